@@ -32,7 +32,7 @@ static MigError error_code(int virt_code)
     }
 }
 
-/* libvirt's last error is per thread: it has to be taken here. */
+/* libvirt's last error is per thread, and gone with its next call, also one that frees: it has to be taken at once. */
 static gboolean fail(GError **error, const char *what)
 {
     const virError *last = virGetLastError();
@@ -102,10 +102,10 @@ gboolean mig_host_call_look(MigHost *host, MigHostArgs *args, GError **error)
     }
 
     if (virDomainGetState(dom, &look.state, &look.reason, 0) < 0 || virDomainGetUUIDString(dom, look.uuid) < 0)
-        return fail(error, "cannot read the domain's state");
+        return virGetLastErrorCode() == VIR_ERR_NO_DOMAIN || fail(error, "cannot read the domain's state");
     int persistent = virDomainIsPersistent(dom);
     if (persistent < 0)
-        return fail(error, "cannot read the domain's persistence");
+        return virGetLastErrorCode() == VIR_ERR_NO_DOMAIN || fail(error, "cannot read the domain's persistence");
     look.present = TRUE;
     look.persistent = persistent == 1;
     look.job = args->flag ? job_of(dom) : MIG_JOB_NONE;
@@ -406,7 +406,7 @@ gboolean mig_host_call_compare_cpu(MigHost *host, MigHostArgs *args, GError **er
 }
 
 /* Both hosts are reached from here. libvirt gives up when we end. */
-static gboolean migrate_by_client(virDomain *dom, const MigHostArgs *args)
+static gboolean migrate_by_client(virDomain *dom, const MigHostArgs *args, GError **error)
 {
     const MigOptions *options = &args->options;
     virConnectPtr there = virConnectOpen(args->text);
@@ -415,6 +415,8 @@ static gboolean migrate_by_client(virDomain *dom, const MigHostArgs *args)
 
     if (moved)
         virDomainFree(moved);
+    else
+        fail(error, "the migration failed");
     if (there)
         virConnectClose(there);
     return moved != NULL;
@@ -426,7 +428,7 @@ gboolean mig_host_call_migrate(MigHost *host, MigHostArgs *args, GError **error)
     g_autoptr(virDomain) dom = lookup(host, args, error);
 
     if (dom && !(options->flags & VIR_MIGRATE_PEER2PEER))
-        return migrate_by_client(dom, args) || fail(error, "the migration failed");
+        return migrate_by_client(dom, args, error);
 
     return dom && (virDomainMigrateToURI3(
                        dom, args->text, options->params, (unsigned int)options->n_params, options->flags) == 0 ||

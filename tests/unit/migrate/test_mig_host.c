@@ -93,9 +93,27 @@ static void a_silent_libvirt_is_given_up(void **state)
     close(fd);
 }
 
+/* libvirt forgets it with the next call, also one that frees something. */
+static void a_failure_has_libvirt_s_reason(void **state)
+{
+    g_autoptr(MigHost) host = mig_host_open("test:///default", MIG_HOST_OPEN_MS, NULL);
+    g_autoptr(GError) size = NULL, file = NULL, move = NULL;
+    MigOptions by_client = {.flags = VIR_MIGRATE_LIVE};
+    guint64 bytes = 0;
+
+    assert_false(mig_host_disk_size(host, "test", "vdz", &bytes, &size));
+    assert_null(strstr(size->message, "no reason"));
+    assert_false(mig_host_file_make(host, "/srv/a.img", "nonsense", 512, &file));
+    assert_non_null(strstr(file->message, "nonsense"));
+    mig_host_migrate_begin(host, "test", "test:///default", &by_client);
+    assert_int_equal(mig_host_wait(host, MIG_HOST_CALL_MS, &move), MIG_WAIT_FAILED);
+    assert_null(strstr(move->message, "no reason"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_failure_has_libvirt_s_reason),
         cmocka_unit_test(looks),
         cmocka_unit_test(names_those_that_are_off_too),
         cmocka_unit_test(a_life),
