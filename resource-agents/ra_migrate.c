@@ -60,26 +60,9 @@ static gboolean is_cancelled(const RaEnv *env)
     return g_file_test(path, G_FILE_TEST_EXISTS);
 }
 
-/* What a policy does to a guest is in Pacemaker's log, whoever else is told. */
-static void note_step(const char *vm, const MigSample *sample)
+static void on_progress(const MigSample *sample, gpointer progress)
 {
-    static MigStep last = MIG_STEP_MEMORY;
-
-    if (sample->step == last)
-        return;
-    last = sample->step;
-    if (last >= MIG_STEP_PAUSE)
-        g_printerr("%s: pass %u: %s, %u ms permitted\n", vm, sample->iteration, mig_step_word(last), sample->permitted_ms);
-}
-
-static void on_progress(const MigSample *sample, gpointer user_data)
-{
-    RaProgress *progress = user_data;
-
-    note_step(progress->vm, sample);
-    if (sample->processed_bytes && !progress->prepared_ms)
-        progress->prepared_ms = (guint32)((g_get_monotonic_time() - progress->begun_us) / 1000);
-    ra_progress_send(progress, "running", sample, NULL);
+    ra_progress_sample(progress, sample, g_get_monotonic_time());
 }
 
 static MigLimits limits_for(const RaEnv *env, guint64 operation_ms)
@@ -309,6 +292,8 @@ static void migrate_now(const RaEnv *env, const char *uuid, const RaAim *aim, Ra
     request.wish.target_xml = renamed;
     request.wish.settles = env->abroad;
     ra_carry_wish(&carry, &request.wish);
+    /* A guest that has to leave, and may be slowed for it, does not outrun the copy of its disks. */
+    request.wish.disks.synchronous = carry.disks && request.wish.throttle && request.limits.last_pause_ms;
 
     gboolean emulated = ra_local_is_emulated(env);
 
@@ -318,6 +303,7 @@ static void migrate_now(const RaEnv *env, const char *uuid, const RaAim *aim, Ra
     } else {
         ra_turn_begin(&turn, env->run_dir);
         request.limits.in_turn = !emulated && ra_turn_waits(&turn);
+        request.limits.brief = emulated ? MIG_BRIEF_AT_FIRST : MIG_BRIEF_WHILE_SHRINKING;
     }
     request.take_turn = ra_turn_take;
     request.end_turn = aim->alone ? NULL : ra_turn_end; /* nobody waits for it: QEMU is asked less often */

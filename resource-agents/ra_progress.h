@@ -19,6 +19,8 @@ typedef struct {
     const char *vm; /* borrowed */
     gint64 begun_us;      /* monotonic; 0: no migration has */
     guint32 prepared_ms;  /* until its memory was seen to flow; 0: not yet */
+    gint64 told_us; /* when a sample was last sent; 0: never */
+    MigStep step;   /* of that one */
 } RaProgress;
 
 void ra_progress_open(RaProgress *progress, const char *run_dir, const char *vm);
@@ -35,3 +37,7 @@ char *ra_progress_took(const HaTransfer *transfer);
 
 /** ra_progress_line - the line itself, pure; owned by the caller. */
 char *ra_progress_line(const char *vm, const char *phase, const MigSample *sample, const char *reason);
+
+/** ra_progress_sample - of one that runs: sent when it is at another step, and else twice a second, since hactld tells
+ * each to the whole cluster. @now_us: monotonic. */
+void ra_progress_sample(RaProgress *progress, const MigSample *sample, gint64 now_us);

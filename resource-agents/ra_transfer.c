@@ -57,7 +57,7 @@ static void leave_out(HaTransfer *transfer, guint held_ms)
 HaTransfer *ra_transfer_measure(
     const RaEnv *env, const char *uuid, const char *target_uri, const char *path, const MigReport *result)
 {
-    g_auto(MigArrival) arrival = {0};
+    g_auto(MigArrival) arrival = {.figures = result->figures, .seen = result->witnessed};
 
     if (!result->begun || env->abroad) /* the cluster keeps records of moves between its nodes */
         return NULL;
@@ -68,11 +68,13 @@ HaTransfer *ra_transfer_measure(
     take_sample(transfer, &result->last);
     if (result->outcome != MIG_OUTCOME_ON_TARGET)
         return transfer;
-    if (ra_env_left_ms(env->end_us) < LOOK_MS) { /* Pacemaker would take us for hanging, and the VM for lost */
+    /* Pacemaker would take us for hanging, and the VM for lost. */
+    if (!arrival.seen && ra_env_left_ms(env->end_us) < LOOK_MS) {
         ra_transfer_remark(transfer, g_strdup("no time was left to look at it there"));
         return transfer;
     }
-    mig_arrival_look(env->vm, uuid, env->libvirt_uri, target_uri, &arrival);
+    if (!arrival.seen)
+        mig_arrival_look(env->vm, uuid, env->libvirt_uri, target_uri, &arrival);
     if (arrival.figures.took_ms)
         take_figures(transfer, &arrival.figures);
     leave_out(transfer, result->last.held_ms);

@@ -4,6 +4,8 @@
 #define FLAT_PASSES_BEFORE_RAISE 2
 #define PASSES_TO_WAIT 4 /* for a good one: a busy guest has its quiet moments */
 #define HOLD_MAX_MS 5000 /* one whose passes don't shrink needs the ladder, not its turn */
+#define BRIEF_PART 4
+#define BRIEF_FIRST_MS 1000
 
 static const MigAction go_on = {.kind = MIG_ACTION_GO_ON};
 
@@ -125,15 +127,32 @@ MigAction mig_policy_release(MigPolicy *policy)
     return (MigAction){.kind = MIG_ACTION_SET_DOWNTIME, .downtime_ms = policy->downtime_ms};
 }
 
+/* ---- the beginning ---- */
+
+guint mig_policy_first_ms(const MigLimits *limits)
+{
+    if (limits->in_turn)
+        return MIG_DOWNTIME_HOLD_MS;
+    return limits->brief == MIG_BRIEF_NEVER ? limits->downtime_start_ms : MAX(limits->downtime_start_ms / BRIEF_PART, 1);
+}
+
 static MigAction begin(MigPolicy *policy)
 {
-    MigAction first = permit(policy, policy->limits.downtime_start_ms, policy->limits.downtime_max_ms, MIG_STEP_MEMORY);
+    const MigLimits *limits = &policy->limits;
 
-    if (!policy->limits.in_turn)
-        return first;
-    policy->holds = TRUE;
-    policy->step = MIG_STEP_HOLDING;
-    return (MigAction){.kind = MIG_ACTION_SET_DOWNTIME, .downtime_ms = MIG_DOWNTIME_HOLD_MS};
+    policy->holds = limits->in_turn;
+    policy->brief = !policy->holds && limits->brief != MIG_BRIEF_NEVER;
+    permit(policy, limits->downtime_start_ms, limits->downtime_max_ms, policy->holds ? MIG_STEP_HOLDING : MIG_STEP_MEMORY);
+    return (MigAction){.kind = MIG_ACTION_SET_DOWNTIME, .downtime_ms = mig_policy_first_ms(limits)};
+}
+
+static MigAction try_briefly(MigPolicy *policy, gboolean late, guint64 elapsed_ms)
+{
+    gboolean at_first =
+        policy->iteration < 2 && (policy->processed_bytes == 0 || elapsed_ms - policy->begun_ms < BRIEF_FIRST_MS);
+
+    policy->brief = !late && (policy->limits.brief == MIG_BRIEF_AT_FIRST ? at_first : policy->flat_passes == 0);
+    return policy->brief ? go_on : (MigAction){.kind = MIG_ACTION_SET_DOWNTIME, .downtime_ms = policy->downtime_ms};
 }
 
 /* ---- the ladder ---- */
@@ -234,6 +253,8 @@ MigAction mig_policy_step(MigPolicy *policy, const MigSample *sample, guint64 el
         return begin(policy);
     if (policy->holds)
         return hold(policy, has_had(policy, sample, elapsed_ms, 3), elapsed_ms);
+    if (policy->brief)
+        return try_briefly(policy, has_had(policy, sample, elapsed_ms, 2), elapsed_ms);
     return climb(policy, sample, fresh, elapsed_ms);
 }
 

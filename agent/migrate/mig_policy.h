@@ -12,6 +12,9 @@
  * left little, since passes of a busy guest differ. Auto-converge (QEMU slows the guest) is on from the start, or never.
  * At the deadline, or when no data has moved for long, the migration is aborted; the guest then goes on where it was.
  *
+ * QEMU uses all of what is permitted: it stops even a guest that writes nothing as soon as the rest fits. So a move may
+ * begin with a part of it, and gets the whole with the first pass that does not shrink.
+ *
  * Migrations of one host switch over in turn: one that holds is permitted next to no interruption, so that it only
  * prepares. When what is left fits into the permitted one, it asks for its turn.
  *
@@ -76,6 +79,13 @@ typedef struct {
     HaTransport transport;
 } MigSample;
 
+/** For how long a part of downtime_start_ms has to do. */
+typedef enum {
+    MIG_BRIEF_NEVER,
+    MIG_BRIEF_AT_FIRST, /* within the first pass and second: for a guest to which each more pass is a risk */
+    MIG_BRIEF_WHILE_SHRINKING
+} MigBrief;
+
 typedef struct {
     guint downtime_start_ms; /* > 0 */
     guint downtime_max_ms;   /* >= downtime_start_ms */
@@ -86,6 +96,7 @@ typedef struct {
     guint passes;            /* its time is what so many passes over the whole memory take, at least MIG_BUDGET_MIN_MS:
                                 then the last steps are taken, or without any it ends; 0: the deadline alone */
     gboolean in_turn;        /* it begins holding */
+    MigBrief brief;          /* unless it holds */
 } MigLimits;
 
 /** The policy's memory; no field is for outsiders. */
@@ -94,6 +105,7 @@ typedef struct {
     MigStep step;
     guint downtime_ms;       /* permitted now; 0 before the first action */
     gboolean holds;          /* MIG_DOWNTIME_HOLD_MS is permitted, whatever downtime_ms says */
+    gboolean brief;          /* a part of downtime_ms is */
     guint iteration;         /* the pass the last sample was in */
     guint64 pass_bytes;      /* what was left when that pass began */
     guint64 least_bytes;     /* the least of these since the first pass; 0: none yet */
@@ -114,6 +126,9 @@ typedef struct {
  * @limits: copied; the ranges above hold.
  */
 void mig_policy_init(MigPolicy *policy, const MigLimits *limits);
+
+/** mig_policy_first_ms - the interruption to permit before it begins: a small guest has moved before the first sample. */
+guint mig_policy_first_ms(const MigLimits *limits);
 
 /**
  * mig_policy_step - decide on one sample.

@@ -114,16 +114,12 @@ static void learn(MigWish *wish, MigHost *local, MigHost *target, const char *vm
 }
 
 /* Returns FALSE, with error, when nothing was begun. */
-static gboolean begin(const MigRequest *request, MigHost *local, const MigLook *look, MigWish *wish, GError **error)
+static gboolean begin(
+    const MigRequest *request, MigHost *local, MigHost *target, const MigLook *look, MigWish *wish, GError **error)
 {
-    if (request->against) {
-        g_set_error(error, MIG_ERROR, MIG_ERROR_REFUSED, "%s", request->against);
-        return FALSE;
-    }
     g_auto(MigOptions) options = {0};
-    g_autoptr(MigHost) target = mig_host_open(request->target_uri, MIG_HOST_OPEN_MS, error);
 
-    if (target == NULL || !mig_check_ready(local, target, request->vm, wish->disks.copy != MIG_COPY_NONE, error))
+    if (!mig_check_ready(local, target, request->vm, wish->disks.copy != MIG_COPY_NONE, error))
         return FALSE;
     wish->persistent = look->persistent;
     if ((wish->persistent || wish->settles) &&
@@ -139,14 +135,13 @@ static gboolean begin(const MigRequest *request, MigHost *local, const MigLook *
     if (!mig_options_make(wish, &options, error))
         return FALSE;
     wish->transport = options.transport;
-    /* Else it has the limit that one was left with whose watcher died. */
-    mig_host_set_speed(local, request->vm, wish->bandwidth_mibps, MIG_HOST_CALL_MS, NULL);
-    if (request->limits.in_turn)
-        mig_host_permit_downtime(local, request->vm, MIG_DOWNTIME_HOLD_MS, MIG_HOST_CALL_MS, NULL);
     if (request->stop && g_atomic_int_get(request->stop)) {
         g_set_error(error, MIG_ERROR, MIG_ERROR_ABORTED, "it was aborted on request");
         return FALSE;
     }
+    /* Else it has the limits that one was left with whose watcher died. */
+    mig_host_set_speed(local, request->vm, wish->bandwidth_mibps, MIG_HOST_CALL_MS, NULL);
+    mig_host_permit_downtime(local, request->vm, mig_policy_first_ms(&request->limits), MIG_HOST_CALL_MS, NULL);
     mig_host_migrate_begin(local, request->vm, request->target_uri, &options);
     return TRUE;
 }
@@ -189,8 +184,8 @@ static void mend(const MigRequest *request, const MigWish *wish)
     g_clear_pointer(&target.host, mig_host_close);
 }
 
-static void watch_and_settle(
-    const MigRequest *request, const MigWish *wish, MigHost *migrating, MigSentry *sentry, MigReport *report)
+static void watch_and_settle(const MigRequest *request, const MigWish *wish, MigHost *migrating, MigSentry *sentry,
+    MigWitness *witness, MigReport *report)
 {
     MigWatch watch = {
         .vm = request->vm,
@@ -200,6 +195,7 @@ static void watch_and_settle(
         .end_us = request->end_us,
         .stop = request->stop,
         .sentry = sentry,
+        .witness = witness,
         .transport = wish->transport,
         .take_link = migrating ? request->take_link : NULL,
         .take_turn = request->take_turn,
@@ -219,6 +215,12 @@ static void watch_and_settle(
     MigEnd end = mig_watch_run(&watch, &aborted, &report->last, &error);
     if (request->end_turn)
         request->end_turn(request->turn_data);
+    if (witness && witness->arrived) {
+        report->switched = report->witnessed = TRUE;
+        mig_host_figures(witness->target, request->vm, &report->figures, SETTLE_CALL_MS, NULL);
+        conclude(report, MIG_OUTCOME_ON_TARGET, NULL);
+        return;
+    }
     if (end != MIG_END_SUCCEEDED && report->last.step == MIG_STEP_POSTCOPY)
         mend(request, wish);
     conclude(report, settle(request, end == MIG_END_SUCCEEDED, report),
@@ -272,7 +274,7 @@ static void attach(const MigRequest *request, MigReport *report)
     MigWish wish = request->wish;
 
     wish.postcopy = FALSE;
-    watch_and_settle(request, &wish, NULL, sentry, report);
+    watch_and_settle(request, &wish, NULL, sentry, NULL, report);
 }
 
 /* The target's QEMU needs userfaultfd for it, and says so only when it was started. */
@@ -282,10 +284,26 @@ static gboolean lacks_postcopy(const MigWish *wish, const MigReport *report)
            report->reason && strstr(report->reason, "ostcopy");
 }
 
-static void run_from_here(const MigRequest *request, MigHost *local, const MigLook *look, MigReport *report)
+static void attempt(const MigRequest *request, MigHost *local, const MigLook *look, MigWish *wish, MigSentry *sentry,
+    MigReport *report)
 {
     g_autoptr(GError) error = NULL;
-    const char *against = obstacle(mig_side_of_source(look, request->uuid));
+    g_autoptr(MigHost) target = mig_host_open(request->target_uri, MIG_HOST_OPEN_MS, &error);
+    g_auto(MigWitness) witness = {.qemu.fd = -1};
+    /* What follows it may take a definition or images away that libvirt is not done with. */
+    gboolean leaves_more = look->persistent || wish->settles || wish->disks.copy != MIG_COPY_NONE;
+
+    mig_witness_init(&witness, request->vm, request->uuid, target, NULL);
+    if (target && begin(request, local, target, look, wish, &error))
+        watch_and_settle(request, wish, local, sentry, leaves_more ? NULL : &witness, report);
+    else
+        conclude(report, MIG_OUTCOME_ON_SOURCE, error->message);
+}
+
+static void run_from_here(const MigRequest *request, MigHost *local, const MigLook *look, MigReport *report)
+{
+    const char *state = obstacle(mig_side_of_source(look, request->uuid));
+    const char *against = state ? state : request->against;
     g_autoptr(MigSentry) sentry = against ? NULL : post_sentry(request);
     g_autofree char *stream_uri = request->stream_host ? mig_run_host_uri(request->stream_host)
                                                        : mig_run_stream_uri(request->target_uri);
@@ -296,18 +314,12 @@ static void run_from_here(const MigRequest *request, MigHost *local, const MigLo
         conclude(report, MIG_OUTCOME_ON_SOURCE, against);
         return;
     }
-    if (begin(request, local, look, &wish, &error))
-        watch_and_settle(request, &wish, local, sentry, report);
-    else
-        conclude(report, MIG_OUTCOME_ON_SOURCE, error->message);
+    attempt(request, local, look, &wish, sentry, report);
     if (!lacks_postcopy(&wish, report))
         return;
     wish.postcopy = FALSE;
     mig_report_clear(report);
-    if (begin(request, local, look, &wish, &error))
-        watch_and_settle(request, &wish, local, sentry, report);
-    else
-        conclude(report, MIG_OUTCOME_ON_SOURCE, error->message);
+    attempt(request, local, look, &wish, sentry, report);
 }
 
 void mig_run(const MigRequest *request, MigReport *ret_report)

@@ -43,6 +43,8 @@ typedef struct {
     gboolean switched; /* the source had stopped for the switch-over, or libvirt says that the VM went: the target may
                           have the newer disks, wherever the VM is */
     MigSample last; /* with the pass, the step and the transport */
+    gboolean witnessed; /* its process here was seen to end, and the guest to run there: nobody need ask again */
+    MigFigures figures; /* the target's, where it was witnessed; all 0: none */
 } MigReport;
 
 /**

@@ -7,6 +7,7 @@
 #define STATS_CALL_MS 2000
 #define ABORT_EVERY_MS 1000
 #define SPEED_EVERY_MS 1000
+#define WITNESS_MS 10
 #define MEASURE_MS 1000
 #define SHORT_MS 3000 /* who takes longer is looked at less often */
 #define SPEED_UNKNOWN G_MAXUINT64
@@ -295,9 +296,26 @@ static gint step_ms(const Run *run)
 {
     if (run->crawls)
         return run->ready_us ? MIG_WATCH_LINK_MS : MIG_WATCH_TURN_MS;
-    gboolean keeps_others = run->plan->end_turn && !run->policy.holds && elapsed_ms(run) < SHORT_MS;
+    gboolean keeps_others = run->plan->end_turn && !run->policy.holds && run->last.remaining_bytes && elapsed_ms(run) < SHORT_MS;
 
     return keeps_others || (run->policy.holds && run->policy.iteration > 1) ? MIG_WATCH_TURN_MS : MIG_WATCH_STEP_MS;
+}
+
+static MigWait wait_own(const Run *run, GError **error)
+{
+    const MigWatch *plan = run->plan;
+
+    if (plan->witness == NULL)
+        return mig_host_wait(plan->migrating, step_ms(run), error);
+    for (gint left_ms = step_ms(run); left_ms > 0; left_ms -= WITNESS_MS) {
+        MigWait wait = mig_host_wait(plan->migrating, WITNESS_MS, error);
+
+        if (wait != MIG_WAIT_PENDING)
+            return wait;
+        if (mig_witness_look(plan->witness))
+            return MIG_WAIT_DONE;
+    }
+    return MIG_WAIT_PENDING;
 }
 
 static MigEnd run_until_end(Run *run, GError **error)
@@ -305,7 +323,7 @@ static MigEnd run_until_end(Run *run, GError **error)
     MigHost *migrating = run->plan->migrating;
 
     while (g_get_monotonic_time() < run->plan->end_us) {
-        switch (migrating ? mig_host_wait(migrating, step_ms(run), error) : wait_attached(run)) {
+        switch (migrating ? wait_own(run, error) : wait_attached(run)) {
         case MIG_WAIT_DONE:
             return migrating ? MIG_END_SUCCEEDED : MIG_END_OVER;
         case MIG_WAIT_FAILED:
@@ -328,8 +346,7 @@ static void restore(Run *run)
 {
     if (run->mibps)
         tell_speed(run, 0);
-    if (!run->plan->limits.in_turn)
-        return;
+    run->link_bytes_per_s = 0;
     run->permit_ms = MIG_DOWNTIME_START_MS;
     tell_downtime(run);
 }

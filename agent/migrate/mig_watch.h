@@ -9,6 +9,7 @@
 
 #include "agent/migrate/mig_host.h"
 #include "agent/migrate/mig_sentry.h"
+#include "agent/migrate/mig_witness.h"
 
 #define MIG_WATCH_STEP_MS 250
 #define MIG_WATCH_TURN_MS 50 /* for one that waits for its turn, or has others wait */
@@ -28,6 +29,7 @@ typedef struct {
     gint64 end_us;         /* monotonic; give up watching then */
     const gint *stop;      /* atomic; non-zero asks for an abort; NULL: never */
     MigSentry *sentry;     /* when it holds the VM, the migrate call will not return; dismissed by post-copy */
+    MigWitness *witness;   /* nullable: the call is waited for */
     HaTransport transport; /* told with each sample */
     MigTurnFn take_link; /* nullable; else it was begun at MIG_CRAWL_MIBPS, and is sent so until it may. Needs speed */
     MigTurnFn take_turn; /* to switch over; for limits.in_turn */
@@ -41,7 +43,7 @@ typedef struct {
 } MigWatch;
 
 typedef enum {
-    MIG_END_SUCCEEDED, /* the migrate call said so */
+    MIG_END_SUCCEEDED, /* the migrate call said so, or the witness */
     MIG_END_FAILED,    /* the migrate call said so; error set */
     MIG_END_OVER,      /* attached: no outgoing migration is left */
     MIG_END_LOST       /* still under way, or libvirt is silent, at end_us; error set */

@@ -321,9 +321,26 @@ static void what_a_migration_took(void **state)
     assert_string_equal(took, " to=\"node2\" pause_ms=312 sent=21474836480 seen=1 amiss=\"it said \\\"no\\\"\"");
 }
 
+static void a_step_is_told_at_once_and_numbers_seldom(void **state)
+{
+    RaProgress progress;
+
+    ra_progress_open(&progress, "/nonexistent", "web1");
+    ra_progress_sample(&progress, &(MigSample){0}, 1000);
+    ra_progress_sample(&progress, &(MigSample){.processed_bytes = 1}, 51000);
+    assert_int_equal(progress.told_us, 1000);
+    assert_int_equal(progress.prepared_ms, 51);
+    ra_progress_sample(&progress, &(MigSample){.step = MIG_STEP_HOLDING}, 101000);
+    assert_int_equal(progress.told_us, 101000);
+    ra_progress_sample(&progress, &(MigSample){.step = MIG_STEP_HOLDING}, 601000);
+    assert_int_equal(progress.told_us, 601000);
+    ra_progress_close(&progress);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_step_is_told_at_once_and_numbers_seldom),
         cmocka_unit_test_setup(presets, fresh),
         cmocka_unit_test_setup(everything_given, fresh),
         cmocka_unit_test_setup(names, fresh),

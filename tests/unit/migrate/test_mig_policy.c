@@ -350,9 +350,53 @@ static void there_is_no_abort_in_postcopy(void **state)
     assert_int_equal(mig_policy_step(&policy, &sample, 10 * must_finish.deadline_ms).kind, MIG_ACTION_GO_ON);
 }
 
+static void a_brief_pause_does_while_passes_shrink(void **state)
+{
+    static const Row rows[] = {
+        {250, 1, 1000, 10, MIG_ACTION_SET_DOWNTIME, 75},
+        {5000, 2, 500, 1000, MIG_ACTION_GO_ON, 0},
+        {5250, 3, 200, 1500, MIG_ACTION_GO_ON, 0},
+        {5500, 4, 200, 1700, MIG_ACTION_SET_DOWNTIME, 300},
+        {5750, 5, 200, 1900, MIG_ACTION_SET_DOWNTIME, 600}, /* no later than without it */
+    };
+    static const Row late[] = {
+        {250, 1, 1000, 10, MIG_ACTION_SET_DOWNTIME, 75},
+        {50000, 1, 500, 500, MIG_ACTION_SET_DOWNTIME, 300},
+    };
+    MigLimits brief = limits;
+
+    brief.brief = MIG_BRIEF_WHILE_SHRINKING;
+    assert_int_equal(mig_policy_first_ms(&brief), 75);
+    play(&brief, rows, G_N_ELEMENTS(rows));
+    play(&brief, late, G_N_ELEMENTS(late));
+    brief.downtime_start_ms = 2;
+    assert_int_equal(mig_policy_first_ms(&brief), 1); /* 0 means something else to QEMU */
+}
+
+static void a_brief_pause_at_first_alone(void **state)
+{
+    static const Row slow[] = {
+        {250, 0, 0, 0, MIG_ACTION_SET_DOWNTIME, 75},
+        {2000, 0, 0, 0, MIG_ACTION_GO_ON, 0}, /* its target is being started */
+        {2250, 1, 1000, 10, MIG_ACTION_GO_ON, 0},
+        {3250, 1, 900, 100, MIG_ACTION_SET_DOWNTIME, 300},
+    };
+    static const Row busy[] = {
+        {250, 1, 1000, 10, MIG_ACTION_SET_DOWNTIME, 75},
+        {500, 2, 100, 1000, MIG_ACTION_SET_DOWNTIME, 300},
+    };
+    MigLimits brief = limits;
+
+    brief.brief = MIG_BRIEF_AT_FIRST;
+    play(&brief, slow, G_N_ELEMENTS(slow));
+    play(&brief, busy, G_N_ELEMENTS(busy));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_brief_pause_does_while_passes_shrink),
+        cmocka_unit_test(a_brief_pause_at_first_alone),
         cmocka_unit_test(a_guest_that_never_converges),
         cmocka_unit_test(a_guest_that_converges_is_not_pushed),
         cmocka_unit_test(one_that_holds_asks_for_its_turn),

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * mig_witness - see that a VM has arrived, before libvirt's call says so.
+ *
+ * When the guest runs on the target, libvirt ends its QEMU here and sleeps for 200 ms before it looks again. A process
+ * that has ended can't run a second copy, whatever the call will say: Pacemaker may go on meanwhile.
+ */
+#pragma once
+
+#include "agent/migrate/mig_host.h"
+#include "agent/migrate/mig_qemu.h"
+
+typedef struct {
+    const char *vm, *uuid; /* borrowed */
+    MigHost *target;       /* borrowed */
+    MigQemu qemu;          /* none: it sees nothing, or nothing more */
+    gboolean arrived;
+} MigWitness;
+
+/** mig_witness_init - before the migration begins. @uuid: NULL: it sees nothing. @qemu_dir: NULL: MIG_QEMU_DIR. */
+void mig_witness_init(MigWitness *witness, const char *vm, const char *uuid, MigHost *target, const char *qemu_dir);
+void mig_witness_clear(MigWitness *witness);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(MigWitness, mig_witness_clear)
+
+/**
+ * mig_witness_look - has the process here ended, and does the guest run there, whole and under its uuid?
+ *
+ * The target is asked once, when the process has ended; until then it does not block. What it leaves open is for
+ * mig_settle.
+ */
+gboolean mig_witness_look(MigWitness *witness);
