@@ -11,6 +11,7 @@
 #include "agent/setup/su_service.h"
 
 #include <string.h>
+#include <sys/stat.h>
 
 #define BEGIN_MS 40000u /* below HD_REQUEST_MS */
 #define LOOK_MS 5000u
@@ -70,7 +71,7 @@ void hd_disk_look(HdDaemon *daemon)
 
 /* ---- orders ---- */
 
-static void on_begun(const IoToolResult *result, gpointer data)
+static void on_handed_back(const IoToolResult *result, gpointer data)
 {
     g_autofree Order *order = data;
     g_autofree char *said = g_strdup(result->err);
@@ -84,7 +85,7 @@ static void on_begun(const IoToolResult *result, gpointer data)
     hd_disk_look(order->daemon);
 }
 
-static void begin(HdDaemon *daemon, const WireDiskOrder *wanted)
+static void hand_on(HdDaemon *daemon, const WireDiskOrder *wanted)
 {
     static const char *const outside[] = {"systemd-run", "--quiet", "--collect", "--wait", "--pipe"};
     g_autoptr(GPtrArray) argv = g_ptr_array_new();
@@ -98,7 +99,7 @@ static void begin(HdDaemon *daemon, const WireDiskOrder *wanted)
     for (guint i = 0; wanted->words[i]; i++)
         g_ptr_array_add(argv, wanted->words[i]);
     g_ptr_array_add(argv, NULL);
-    io_tool_run((const char *const *)argv->pdata, NULL, BEGIN_MS, on_begun, order);
+    io_tool_run((const char *const *)argv->pdata, NULL, BEGIN_MS, on_handed_back, order);
 }
 
 static void say_looked(Order *order, const char *text)
@@ -114,9 +115,11 @@ static void on_found(const IoLookFound *found, gpointer data)
     HaReportStorage there = {.ok = found->error == 0};
     if (there.ok)
         io_look_directory(found, order->path, &there);
+    g_autoptr(HaDevice) device = there.ok && S_ISBLK(found->mode) ? io_look_device(found) : NULL;
+    const char *name = device && device->name ? device->name : "";
     g_autofree char *text = g_strdup_printf(
         "%d %d %d %" G_GUINT64_FORMAT " %" G_GINT64_FORMAT " %" G_GUINT64_FORMAT " %s", there.ok, there.shared,
-        there.read_only, there.inode, there.born_s, there.total_bytes, there.ok ? "" : g_strerror(found->error));
+        there.read_only, there.inode, there.born_s, there.total_bytes, there.ok ? name : g_strerror(found->error));
     say_looked(order, text);
 }
 
@@ -184,8 +187,8 @@ void hd_disk_take(HdDaemon *daemon, const WireDiskOrder *order)
     const char *act = order->words[0];
     if (order->node && !g_str_equal(order->node, daemon->self))
         return;
-    if (g_str_equal(act, "begin")) {
-        begin(daemon, order);
+    if (g_str_equal(act, "begin") || g_str_equal(act, "reach")) {
+        hand_on(daemon, order);
     } else if (g_str_equal(act, "look") && n == 2) {
         look(daemon, order);
     } else if (g_str_equal(act, "state") && n == 2) {

@@ -119,32 +119,31 @@ static gboolean make_file(const DkPlace *place, const DkDisk *disk, DkJob *job, 
 }
 
 /* It is there. Whatever it holds is gone afterwards. */
-static gboolean take_target(const DkPlace *place, const DkWish *wish, DkJob *job, GError **error)
+static gboolean take_target(const DkWish *wish, const DkJob *job, GError **error)
 {
-    g_autofree char *address = dk_place_address(place, NULL),
-                    *scratch = dk_job_run_path(DK_JOB_RUN_DIR, job->vm, "front");
+    g_autofree char *scratch = dk_job_run_path(DK_JOB_RUN_DIR, job->vm, "front");
     g_auto(DkImage) image = {0};
     gboolean blank = wish->overwrite;
 
-    g_free(job->format); /* a whole device holds no file format */
-    job->format = g_strdup("raw");
     g_mkdir_with_parents(DK_JOB_RUN_DIR, 0700);
-    if (!dk_image_read(address, "raw", &image, error) ||
-        !accept(dk_check_size(job->size_bytes, image.size_bytes, address), error) ||
-        (!blank && !dk_image_is_blank(address, scratch, &blank, error)))
+    if (!dk_image_read(dk_job_target(job), &image, error) ||
+        !accept(dk_check_size(job->size_bytes, image.size_bytes, job->to), error) ||
+        (!blank && !dk_image_is_blank(dk_job_target(job), scratch, &blank, error)))
         return FALSE;
     return blank || accept(g_strdup_printf("%s is not blank, and the copy would replace what it holds; if that can go, "
                                            "add --force",
-                               address),
+                               job->to),
                         error);
 }
 
-static char *name_of(const char *disk_xml)
+static void name_target(const DkPlace *place, DkJob *job)
 {
-    g_autofree char *xml = g_strdup_printf("<domain><devices>%s</devices></domain>", disk_xml);
-    g_autoptr(GPtrArray) disks = dk_domain_disks(xml);
+    job->xml = dk_place_xml(place, job->to_path, job->format, job->disk);
+    g_autoptr(DkDisk) disk = dk_disk_parse(job->xml);
 
-    return disks->len ? g_strdup(((const DkDisk *)disks->pdata[0])->name) : NULL;
+    job->to = g_steal_pointer(&disk->name);
+    job->to_address = g_steal_pointer(&disk->address);
+    job->to_secret = g_steal_pointer(&disk->secret);
 }
 
 static gboolean is_free(const DkJob *job, const GPtrArray *own, GError **error)
@@ -168,20 +167,24 @@ static gboolean prepare_target(const DkWish *wish, const DkDisk *disk, const GPt
     if (place == NULL)
         return FALSE;
     gboolean file = place->kind == DK_PLACE_DIRECTORY;
-    if (!file) { /* before anybody is told that it could be overwritten */
-        g_autofree char *xml = dk_place_xml(place, NULL, "raw", job->disk);
-        job->to = name_of(xml);
-        if (!is_free(job, own, error))
-            return FALSE;
-        g_clear_pointer(&job->to, g_free);
-    }
-    if (file ? !has_room(place->path, image, remarks, error) || !make_file(place, disk, job, error)
-             : !take_target(place, wish, job, error))
+    job->format = g_strdup(file ? disk->format : "raw"); /* a whole device holds no file format */
+    if (file && (!has_room(place->path, image, remarks, error) || !make_file(place, disk, job, error)))
         return FALSE;
-    job->to_address = dk_place_address(place, job->to_path);
-    job->xml = dk_place_xml(place, job->to_path, job->format, job->disk);
-    job->to = name_of(job->xml);
-    return is_free(job, own, error);
+    name_target(place, job);
+    /* Who has it is said before anybody is told that it could be overwritten. */
+    return is_free(job, own, error) && (file || take_target(wish, job, error));
+}
+
+gboolean dk_begin_reach(const char *to, GError **error)
+{
+    g_autoptr(DkPlace) place = dk_place_parse(to, error);
+    g_auto(DkImage) image = {0};
+
+    if (place == NULL)
+        return FALSE;
+    g_autofree char *xml = dk_place_xml(place, place->path, "raw", "vda");
+    g_autoptr(DkDisk) disk = dk_disk_parse(xml);
+    return dk_image_read(dk_disk_image(disk), &image, error);
 }
 
 /* ---- the job ---- */
@@ -202,7 +205,8 @@ static DkJob *job_new(const DkWish *wish, const Vm *vm, const DkDisk *disk, cons
     job->from_address = g_strdup(disk->address);
     job->from_path = disk->is_file ? g_strdup(disk->path) : NULL;
     job->from_inode = job->from_path && stat(job->from_path, &file) == 0 ? file.st_ino : 0;
-    job->format = g_strdup(disk->format);
+    job->from_secret = g_strdup(disk->secret);
+    job->from_format = g_strdup(disk->format);
     job->size_bytes = image->size_bytes;
     job->bandwidth_mibps = wish->bandwidth_mibps;
     job->source = wish->source;
@@ -220,8 +224,7 @@ DkJob *dk_begin(const DkWish *wish, GString *remarks, GError **error)
         return NULL;
     g_autoptr(GPtrArray) disks = dk_domain_disks(vm.xml);
     const DkDisk *disk = dk_domain_find(disks, wish->disk);
-    if (!accept(dk_check_disk(wish->disk, disk, disks), &why) ||
-        !dk_image_read(disk->address, disk->format, &image, &why) ||
+    if (!accept(dk_check_disk(wish->disk, disk, disks), &why) || !dk_image_read(dk_disk_image(disk), &image, &why) ||
         !accept(dk_check_image(disk, &image, &text), &why)) {
         g_propagate_error(error, g_steal_pointer(&why));
         return NULL;

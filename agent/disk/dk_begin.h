@@ -22,6 +22,9 @@ typedef struct {
  */
 DkJob *dk_begin(const DkWish *wish, GString *remarks, GError **error);
 
+/** dk_begin_reach - on any host: could a VM here open that image of a server? @to: as in DkWish. */
+gboolean dk_begin_reach(const char *to, GError **error);
+
 /** dk_begin_undo - nobody will do it: nothing is left. */
 void dk_begin_undo(const DkJob *job);
 

@@ -20,8 +20,8 @@ char *dk_check_disk(const char *target, const DkDisk *disk, const GPtrArray *all
         return g_strdup_printf("%s is a CD-ROM, or a disk that it shares or only reads; copy the image by hand, and "
                                "name the new one with 'hactl vm edit'",
             target);
-    if (disk->secret || !disk->address)
-        return g_strdup_printf("%s is encrypted, behind a password, or on a kind of storage that hactl copies nothing "
+    if (disk->encrypted || !disk->address)
+        return g_strdup_printf("%s is encrypted, or on a kind of storage that hactl copies nothing "
                                "from; copy it while the VM is off, and name the new one with 'hactl vm edit'",
             target);
     if (strcmp(disk->format, "raw") != 0 && strcmp(disk->format, "qcow2") != 0)
@@ -39,7 +39,7 @@ char *dk_check_image(const DkDisk *disk, const DkImage *image, char **ret_remark
     if (image->snapshots)
         return g_strdup_printf("%s has snapshots within its image, which a copy leaves behind; see 'qemu-img snapshot "
                                "-l %s', and delete them with '-d'",
-            disk->target, disk->address);
+            disk->target, disk->path ? disk->path : disk->name);
     if (image->based_on)
         *ret_remark = g_strdup_printf(
             "%s is based on %s; the copy holds all of it, and is based on nothing", disk->target, image->based_on);
@@ -117,5 +117,18 @@ char *dk_check_host(
         return g_strdup_printf(
             "%s is another storage on %s than where the VM runs; its mount may be missing; mount the same on both", dir,
             node);
+    return NULL;
+}
+
+char *dk_check_device(const char *path, const char *here, const char *node, const char *there, const char *missing)
+{
+    if (missing)
+        return g_strdup_printf(
+            "%s on %s: %s; the VM could not start there; attach it there, or accept that with --allow-local-disk", path,
+            node, missing);
+    if (*here && *there && strcmp(here, there) != 0)
+        return g_strdup_printf("%s is another disk on %s (%s) than where the VM runs (%s); give a name in "
+                               "/dev/disk/by-id of a disk that all hosts have, or accept that with --allow-local-disk",
+            path, node, there, here);
     return NULL;
 }

@@ -39,4 +39,10 @@ char *dk_check_size(guint64 from_bytes, guint64 to_bytes, const char *to);
 char *dk_check_host(
     const char *dir, const HaReportStorage *here, const char *node, const HaReportStorage *there, gboolean allow_local);
 
+/**
+ * dk_check_device - the same of a block device.
+ * @here, @there: the name that the disk bears itself (ha_device.h); "": none. @missing: nullable: why @node has none.
+ */
+char *dk_check_device(const char *path, const char *here, const char *node, const char *there, const char *missing);
+
 #endif

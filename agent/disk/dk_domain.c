@@ -2,6 +2,7 @@
 #include "agent/disk/dk_domain.h"
 
 #include "agent/core/model/ha_disk.h"
+#include "agent/disk/dk_address.h"
 #include "agent/io/definition/io_definition_device.h"
 #include "agent/io/definition/io_definition_disk.h"
 #include "agent/io/definition/io_definition_follow.h"
@@ -16,6 +17,7 @@ void dk_disk_free(DkDisk *disk)
     g_free(disk->name);
     g_free(disk->path);
     g_free(disk->address);
+    g_free(disk->secret);
     g_free(disk->format);
     g_free(disk);
 }
@@ -30,16 +32,6 @@ static DkMirror mirror_of(const xmlNode *disk)
     return ready == NULL ? DK_MIRROR_COPYING : strcmp(ready, "yes") == 0 ? DK_MIRROR_READY : DK_MIRROR_ENDING;
 }
 
-/* qemu-img has no word for a server with several hosts, or behind a socket. */
-static char *address_of(const xmlNode *source, const char *path, const char *name)
-{
-    g_autofree char *protocol = io_xml_copy_attr(source, "protocol");
-    gboolean plain = protocol && (strcmp(protocol, "nbd") == 0 || strcmp(protocol, "iscsi") == 0) &&
-                     !strchr(name, ',') && !strchr(name, '|');
-
-    return path ? g_strdup(path) : plain ? g_strdup(name) : NULL;
-}
-
 static DkDisk *disk_new(const xmlNode *node)
 {
     const xmlNode *source = io_xml_child(node, "source");
@@ -51,13 +43,25 @@ static DkDisk *disk_new(const xmlNode *node)
     disk->name = name;
     disk->path = file ? file : device;
     disk->is_file = file != NULL;
-    disk->address = name ? address_of(source, disk->path, name) : NULL;
+    disk->address = disk->path ? g_strdup(disk->path) : dk_address_of(node);
+    disk->secret = disk->path ? NULL : dk_address_secret(node);
     disk->format = format ? format : g_strdup("raw");
     disk->own = io_definition_disk_is_own(node);
-    disk->secret = io_xml_child(source, "encryption") || io_xml_child(node, "encryption") ||
-                   io_xml_child(source, "auth") || io_xml_child(node, "auth");
+    disk->encrypted = io_xml_child(source, "encryption") || io_xml_child(node, "encryption");
     disk->mirror = mirror_of(node);
     return disk;
+}
+
+DkDisk *dk_disk_parse(const char *xml)
+{
+    g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL);
+
+    return doc ? disk_new(io_xml_root(doc)) : NULL;
+}
+
+DkImageAt dk_disk_image(const DkDisk *disk)
+{
+    return (DkImageAt){disk->name, disk->address, disk->secret, disk->format};
 }
 
 GPtrArray *dk_domain_disks(const char *xml)

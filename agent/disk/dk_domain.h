@@ -3,6 +3,7 @@
 #ifndef DK_DOMAIN_H
 #define DK_DOMAIN_H
 
+#include "agent/disk/dk_image.h"
 #include "agent/disk/dk_rule.h"
 
 typedef struct {
@@ -10,15 +11,21 @@ typedef struct {
     char *name;    /* as ha_disk.h spells it */
     char *path;    /* nullable: of a file or device, as written */
     char *address; /* what qemu-img takes for it; nullable: it can't */
+    char *secret;  /* nullable: libvirt's, for the login at its server */
     char *format;  /* raw where nothing is said */
     gboolean own;  /* the VM writes to it, and shares it with nobody */
     gboolean is_file;
-    gboolean secret; /* encrypted, or behind a password: a copy would need both */
+    gboolean encrypted;
     DkMirror mirror;
 } DkDisk;
 
 void dk_disk_free(DkDisk *disk);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(DkDisk, dk_disk_free)
+
+/** dk_disk_parse - one <disk>, as dk_place_xml makes it. Returns: (transfer full); NULL: it is no XML. */
+DkDisk *dk_disk_parse(const char *xml);
+/** dk_disk_image - Returns: its texts are borrowed. */
+DkImageAt dk_disk_image(const DkDisk *disk);
 
 /** dk_domain_disks - Returns: (transfer full) DkDisk*; those without a storage are left out. */
 GPtrArray *dk_domain_disks(const char *xml);

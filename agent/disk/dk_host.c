@@ -110,9 +110,10 @@ gboolean dk_host_copy(DkHost *host, const DkJob *job, GError **error)
         return FALSE;
     if (job->bandwidth_mibps)
         virTypedParamsAddULLong(&params, &n, &max, VIR_DOMAIN_BLOCK_COPY_BANDWIDTH, job->bandwidth_mibps << 20);
-    gboolean ok = virDomainBlockCopy(domain, job->disk, job->xml, params, n,
-                      VIR_DOMAIN_BLOCK_COPY_REUSE_EXT | VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB) == 0 ||
-                  fail("the copy can't begin", error);
+    unsigned int flags = VIR_DOMAIN_BLOCK_COPY_REUSE_EXT | VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB |
+                         (job->in_step ? VIR_DOMAIN_BLOCK_COPY_SYNCHRONOUS_WRITES : 0);
+    gboolean ok =
+        virDomainBlockCopy(domain, job->disk, job->xml, params, n, flags) == 0 || fail("the copy can't begin", error);
     virTypedParamsFree(params, n);
     virDomainFree(domain);
     return ok;

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_image.h"
 
+#include "agent/disk/dk_address.h"
 #include "agent/disk/dk_job.h"
 #include "agent/io/io_run.h"
+#include "agent/io/libvirt/io_secret.h"
 
 #include <glib/gstdio.h>
 #include <json-glib/json-glib.h>
@@ -50,42 +52,75 @@ gboolean dk_image_parse(const char *json, DkImage *ret_image, GError **error)
     return TRUE;
 }
 
-static char *run(const char *const *argv, GError **error)
+static gboolean add_secret(GStrvBuilder *argv, const char *secret, GError **error)
 {
-    g_autoptr(IoRun) tool = io_run(argv, NULL, TOOL_MS);
+    g_autofree char *path = io_secret_file(secret, error), *id = dk_address_secret_id(secret);
 
-    if (tool->error) {
-        g_set_error(error, DK_JOB_ERROR, 0, "%s", tool->error);
-        return NULL;
-    }
-    return g_strdup(tool->out);
+    if (path == NULL)
+        return FALSE;
+    g_autofree char *object = g_strdup_printf("secret,id=%s,format=base64,file=%s", id, path);
+    g_strv_builder_add_many(argv, "--object", object, NULL);
+    return TRUE;
 }
 
-gboolean dk_image_read(const char *address, const char *format, DkImage *ret_image, GError **error)
+GStrv dk_image_command(const char *const *words, const char *secret, const char *other_secret, GError **error)
 {
-    const char *argv[] = {"qemu-img", "info", "-U", "--backing-chain", "--output=json", "-f", format, address, NULL};
-    g_autofree char *json = run(argv, error);
+    g_autoptr(GStrvBuilder) argv = g_strv_builder_new();
+
+    g_strv_builder_add_many(argv, "qemu-img", words[0], NULL);
+    if ((secret && !add_secret(argv, secret, error)) ||
+        (other_secret && g_strcmp0(secret, other_secret) != 0 && !add_secret(argv, other_secret, error)))
+        return NULL;
+    g_strv_builder_addv(argv, (const char **)words + 1);
+    return g_strv_builder_end(argv);
+}
+
+/* qemu-img repeats the address, which is not what the admin typed. */
+static void set_failure(const IoRun *tool, const DkImageAt *at, GError **error)
+{
+    g_autoptr(GString) text = g_string_new(tool->outcome == IO_TOOL_EXITED && *tool->err ? tool->err : tool->error);
+
+    g_string_replace(text, at->address, at->name, 0);
+    const char *last = g_strrstr(g_strchomp(text->str), "qemu-img: ");
+    g_set_error_literal(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, last ? last : text->str);
+}
+
+static char *run(const char *const *words, const DkImageAt *at, GError **error)
+{
+    g_auto(GStrv) argv = dk_image_command(words, at->secret, NULL, error);
+    g_autoptr(IoRun) tool = argv ? io_run((const char *const *)argv, NULL, TOOL_MS) : NULL;
+
+    if (tool && tool->error)
+        set_failure(tool, at, error);
+    return tool && !tool->error ? g_strdup(tool->out) : NULL;
+}
+
+gboolean dk_image_read(DkImageAt at, DkImage *ret_image, GError **error)
+{
+    const char *words[] = {"info", "-U", "--backing-chain", "--output=json", "-f", at.format, at.address, NULL};
+    g_autofree char *json = run(words, &at, error);
 
     if (json && dk_image_parse(json, ret_image, error))
         return TRUE;
-    g_prefix_error(error, "the image %s can't be looked at: ", address);
+    g_prefix_error(error, "the image %s can't be looked at: ", at.name);
     return FALSE;
 }
 
 gboolean dk_image_create(const char *path, const char *format, guint64 size_bytes, GError **error)
 {
     g_autofree char *size = g_strdup_printf("%" G_GUINT64_FORMAT, size_bytes);
-    const char *argv[] = {"qemu-img", "create", "-q", "-f", format, path, size, NULL};
-    g_autofree char *out = run(argv, error);
+    const char *words[] = {"create", "-q", "-f", format, path, size, NULL};
+    g_autofree char *out = run(words, &(DkImageAt){.name = path, .address = path}, error);
 
     return out != NULL;
 }
 
-gboolean dk_image_is_blank(const char *address, const char *scratch, gboolean *ret_blank, GError **error)
+gboolean dk_image_is_blank(DkImageAt at, const char *scratch, gboolean *ret_blank, GError **error)
 {
-    g_autofree char *from = g_strconcat("if=", address, NULL), *to = g_strconcat("of=", scratch, NULL), *front = NULL;
-    const char *argv[] = {"qemu-img", "dd", "-U", "-f", "raw", "-O", "raw", "bs=1048576", "count=1", from, to, NULL};
-    g_autofree char *out = run(argv, error);
+    g_autofree char *from = g_strconcat("if=", at.address, NULL), *to = g_strconcat("of=", scratch, NULL),
+                    *front = NULL;
+    const char *words[] = {"dd", "-U", "-f", "raw", "-O", "raw", "bs=1048576", "count=1", from, to, NULL};
+    g_autofree char *out = run(words, &at, error);
     gsize len = 0;
 
     gboolean ok = out && g_file_get_contents(scratch, &front, &len, error);

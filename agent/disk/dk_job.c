@@ -47,10 +47,18 @@ void dk_job_free(DkJob *job)
     g_free(job->to_path);
     g_free(job->from_address);
     g_free(job->to_address);
+    g_free(job->from_secret);
+    g_free(job->to_secret);
+    g_free(job->from_format);
     g_free(job->xml);
     g_free(job->format);
     g_free(job->published);
     g_free(job);
+}
+
+DkImageAt dk_job_target(const DkJob *job)
+{
+    return (DkImageAt){job->to, job->to_address, job->to_secret, job->format};
 }
 
 /* ---- text ---- */
@@ -75,6 +83,9 @@ static const Text texts[] = {
     {"to_path", G_STRUCT_OFFSET(DkJob, to_path), FALSE},
     {"from_address", G_STRUCT_OFFSET(DkJob, from_address), TRUE},
     {"to_address", G_STRUCT_OFFSET(DkJob, to_address), TRUE},
+    {"from_secret", G_STRUCT_OFFSET(DkJob, from_secret), FALSE},
+    {"to_secret", G_STRUCT_OFFSET(DkJob, to_secret), FALSE},
+    {"from_format", G_STRUCT_OFFSET(DkJob, from_format), FALSE},
     {"xml", G_STRUCT_OFFSET(DkJob, xml), TRUE},
     {"published", G_STRUCT_OFFSET(DkJob, published), FALSE},
     {"format", G_STRUCT_OFFSET(DkJob, format), TRUE},
@@ -97,6 +108,7 @@ char *dk_job_format(const DkJob *job)
     g_key_file_set_boolean(file, GROUP, "off", job->off);
     g_key_file_set_boolean(file, GROUP, "made", job->made);
     g_key_file_set_boolean(file, GROUP, "begun", job->begun);
+    g_key_file_set_boolean(file, GROUP, "in_step", job->in_step);
     g_key_file_set_boolean(file, GROUP, "stopped", job->stopped);
     g_key_file_set_uint64(file, GROUP, "from_inode", job->from_inode);
     g_key_file_set_uint64(file, GROUP, "size_bytes", job->size_bytes);
@@ -136,6 +148,7 @@ DkJob *dk_job_parse(const char *text, GError **error)
     job->off = g_key_file_get_boolean(file, GROUP, "off", NULL);
     job->made = g_key_file_get_boolean(file, GROUP, "made", NULL);
     job->begun = g_key_file_get_boolean(file, GROUP, "begun", NULL);
+    job->in_step = g_key_file_get_boolean(file, GROUP, "in_step", NULL);
     job->stopped = g_key_file_get_boolean(file, GROUP, "stopped", NULL);
     job->from_inode = g_key_file_get_uint64(file, GROUP, "from_inode", NULL);
     job->size_bytes = g_key_file_get_uint64(file, GROUP, "size_bytes", NULL);
@@ -203,9 +216,10 @@ GPtrArray *dk_job_list(const char *dir)
 
     for (const char *name = open ? g_dir_read_name(open) : NULL; name; name = g_dir_read_name(open)) {
         g_autofree char *path = g_build_filename(dir, name, NULL);
-        DkJob *job = strchr(name, '.') ? NULL : read_path(path, NULL);
-        if (job)
-            g_ptr_array_add(jobs, job);
+        g_autoptr(DkJob) job = read_path(path, NULL);
+        g_autofree char *id = job ? ha_vm_name_id(job->vm) : NULL;
+        if (g_strcmp0(id, name) == 0) /* else it was about to be renamed */
+            g_ptr_array_add(jobs, g_steal_pointer(&job));
     }
     return jobs;
 }

@@ -9,7 +9,7 @@
 #ifndef DK_JOB_H
 #define DK_JOB_H
 
-#include <glib.h>
+#include "agent/disk/dk_image.h"
 
 #define DK_JOB_DIR "/var/lib/hactl/disks"
 #define DK_JOB_RUN_DIR "/run/hactl/disks" /* ID.cancel, ID.progress, ID.end: this boot's alone */
@@ -41,19 +41,25 @@ typedef struct {
     char *from_path, *to_path;       /* nullable: of files */
     guint64 from_inode;              /* of from_path: another file may get its name */
     char *from_address, *to_address; /* what qemu-img takes for them */
+    char *from_secret, *to_secret;   /* nullable: libvirt's, by their names */
     char *xml;                       /* the <disk> with its target storage */
-    char *format;                    /* raw, qcow2 */
+    char *format;                    /* the target's: raw, qcow2 */
+    char *from_format;               /* nullable in the job of an earlier version */
     guint64 size_bytes;              /* as the guest sees it */
     gboolean made;                   /* the target is a file that was made for this */
     guint64 bandwidth_mibps;         /* 0: no limit */
     DkSource source;
     char *published;  /* nullable: the definition with the copy, which every host has already */
     gboolean begun;   /* libvirt was asked to copy */
+    gboolean in_step; /* each write of the guest waits until both images have it */
     gboolean stopped; /* the guest stands still, for the moment of the switch */
 } DkJob;
 
 void dk_job_free(DkJob *job);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(DkJob, dk_job_free)
+
+/** dk_job_target - Returns: its texts are borrowed. */
+DkImageAt dk_job_target(const DkJob *job);
 
 /** dk_job_source - "rename", "keep", "remove". dk_job_source_word - the inverse. Returns: DK_SOURCES for another word.
  */

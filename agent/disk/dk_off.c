@@ -58,13 +58,14 @@ static int follow(DkRun *run, GPid pid, int out, guint64 from, guint64 share)
 }
 
 /* Returns: as follow; 128 with @error when it can't be begun. */
-static int run_tool(DkRun *run, const char *const *argv, guint64 from, guint64 share, GError **error)
+static int run_tool(DkRun *run, const char *const *words, guint64 from, guint64 share, GError **error)
 {
+    g_auto(GStrv) argv = dk_image_command(words, run->job->from_secret, run->job->to_secret, error);
     GPid pid = 0;
     int out = -1;
 
-    if (!g_spawn_async_with_pipes(NULL, (char **)argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_DO_NOT_REAP_CHILD, NULL,
-            NULL, &pid, NULL, &out, NULL, error))
+    if (argv == NULL || !g_spawn_async_with_pipes(NULL, argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_DO_NOT_REAP_CHILD,
+                            NULL, NULL, &pid, NULL, &out, NULL, error))
         return 128;
     int status = follow(run, pid, out, from, share);
     close(out);
@@ -85,7 +86,8 @@ static gboolean convert(DkRun *run)
     g_autofree char *rate = g_strdup_printf("%" G_GUINT64_FORMAT, job->bandwidth_mibps << 20);
     g_autoptr(GPtrArray) argv = g_ptr_array_new();
     GError *error = NULL;
-    const char *const first[] = {"qemu-img", "convert", "-p", "-n", "-f", job->format, "-O", job->format};
+    /* Left to itself qemu-img does not wait until the copy is on its disk. */
+    const char *const first[] = {"convert", "-p", "-n", "-t", "writeback", "-f", job->from_format, "-O", job->format};
 
     for (gsize i = 0; i < G_N_ELEMENTS(first); i++)
         g_ptr_array_add(argv, (gpointer)first[i]);
@@ -107,7 +109,7 @@ static gboolean compare(DkRun *run)
     const DkJob *job = run->job;
     GError *error = NULL;
     const char *argv[] = {
-        "qemu-img", "compare", "-p", "-f", job->format, "-F", job->format, job->from_address, job->to_address, NULL};
+        "compare", "-p", "-f", job->from_format, "-F", job->format, job->from_address, job->to_address, NULL};
     int status = run_tool(run, argv, job->size_bytes / 2, job->size_bytes / 2, &error);
 
     return status == 0 || fail(run, "the copy is not like the disk: was the VM started meanwhile?", status, error);
@@ -131,7 +133,7 @@ static gboolean begin(DkRun *run)
 {
     GError *error = NULL;
 
-    if (run->job->begun) {
+    if (run->job->begun || run->job->from_format == NULL) {
         run->why = g_strdup("it was interrupted half-way; run the command again");
         return FALSE;
     }

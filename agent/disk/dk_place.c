@@ -3,20 +3,36 @@
 
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_job.h"
+#include "agent/io/io_xml.h"
 
+#include <gio/gio.h>
 #include <string.h>
 
-#define FORMS "give a directory that all hosts have, a device in /dev, nbd://HOST/NAME or iscsi://HOST/IQN/LUN"
+#define FORMS                                                                                                          \
+    "give a directory that all hosts have, a device in /dev, nbd://HOST/NAME, iscsi://HOST/IQN/LUN or "                \
+    "rbd://HOST/POOL/IMAGE"
+#define LOGIN "iscsi and rbd take a login as USER@HOST/...?secret=UUID, with a secret that 'virsh secret-list' names"
+#define SERVER "^([a-z]+)://(?:([^/]*)@)?([^/]*)/([^?]+)(?:\\?(.*))?$"
+
+typedef struct {
+    const char *word;
+    guint16 port;       /* 0: it has several servers, or none */
+    const char *secret; /* libvirt's type of it; NULL: it has no login */
+    const char *name;   /* the pattern of an image's */
+} Protocol;
+
+static const Protocol protocols[] = {
+    {"nbd", 10809, NULL, "."},
+    {"iscsi", 3260, "iscsi", "^[^/]+(/[0-9]+)?$"},
+    {"rbd", 0, "ceph", "^[^/]+/[^/@]+$"},
+};
 
 void dk_place_free(DkPlace *place)
 {
     if (place == NULL)
         return;
     g_free(place->path);
-    g_free(place->protocol);
-    g_free(place->host);
-    g_free(place->port);
-    g_free(place->name);
+    g_free(place->source);
     g_free(place);
 }
 
@@ -29,32 +45,103 @@ static DkPlace *path_new(const char *path)
     return place;
 }
 
-static DkPlace *server_new(GUri *uri)
-{
-    const char *protocol = g_uri_get_scheme(uri), *path = g_uri_get_path(uri);
-    gboolean nbd = strcmp(protocol, "nbd") == 0;
-    gint port = g_uri_get_port(uri);
+/* ---- on a server ---- */
 
-    if ((!nbd && strcmp(protocol, "iscsi") != 0) || !g_uri_get_host(uri) || !*g_uri_get_host(uri) || strlen(path) < 2)
+/* @piece: (transfer full). */
+static void append(GString *xml, char *piece)
+{
+    g_string_append(xml, piece);
+    g_free(piece);
+}
+
+static gboolean add_hosts(GString *xml, const Protocol *protocol, const char *list)
+{
+    g_auto(GStrv) hosts = g_strsplit(list, ",", -1);
+
+    for (char **host = hosts; *host; host++) {
+        g_autoptr(GNetworkAddress) at = G_NETWORK_ADDRESS(g_network_address_parse(*host, protocol->port, NULL));
+        if (at == NULL || !*g_network_address_get_hostname(at))
+            return FALSE;
+        append(xml, g_markup_printf_escaped("<host name='%s'", g_network_address_get_hostname(at)));
+        if (g_network_address_get_port(at))
+            g_string_append_printf(xml, " port='%u'", g_network_address_get_port(at));
+        g_string_append(xml, "/>");
+    }
+    return protocol->port == 0 || g_strv_length(hosts) == 1;
+}
+
+static gboolean add_login(GString *xml, const Protocol *protocol, const char *user, const char *query)
+{
+    g_autoptr(GHashTable) keys = g_uri_parse_params(query, -1, "&", G_URI_PARAMS_NONE, NULL);
+    const char *secret = keys && protocol->secret ? g_hash_table_lookup(keys, "secret") : NULL;
+    const char *initiator =
+        keys && g_str_equal(protocol->word, "iscsi") ? g_hash_table_lookup(keys, "initiator") : NULL;
+
+    if (keys == NULL || g_hash_table_size(keys) != (secret ? 1U : 0U) + (initiator ? 1U : 0U))
+        return FALSE;
+    if (initiator)
+        append(xml, g_markup_printf_escaped("<initiator><iqn name='%s'/></initiator>", initiator));
+    if (secret == NULL)
+        return *user == '\0';
+    append(xml, g_markup_printf_escaped("<auth username='%s'><secret type='%s' %s='%s'/></auth>", user,
+                    protocol->secret, g_uuid_string_is_valid(secret) ? "uuid" : "usage", secret));
+    return *user && *secret;
+}
+
+static const Protocol *protocol_of(const char *word)
+{
+    for (gsize i = 0; i < G_N_ELEMENTS(protocols); i++)
+        if (g_ascii_strcasecmp(protocols[i].word, word) == 0)
+            return &protocols[i];
+    return NULL;
+}
+
+/* GLib's URIs have one host. @ret_remedy: static; set where the forms are none. */
+static DkPlace *server_new(const char *text, const char **ret_remedy)
+{
+    g_auto(GStrv) parts = g_regex_split_simple(SERVER, text, G_REGEX_CASELESS, 0);
+    const Protocol *protocol = g_strv_length(parts) > 5 ? protocol_of(parts[1]) : NULL;
+    g_autofree char *name = protocol ? g_uri_unescape_string(parts[4], NULL) : NULL;
+    g_autoptr(GString) xml = g_string_new(NULL);
+
+    if (name == NULL || !g_utf8_validate(name, -1, NULL) || !g_regex_match_simple(protocol->name, name, 0, 0))
         return NULL;
+    append(xml, g_markup_printf_escaped("<source protocol='%s' name='%s'>", protocol->word, name));
+    if (!add_hosts(xml, protocol, parts[3]))
+        return NULL;
+    if (!add_login(xml, protocol, parts[2], parts[5])) {
+        *ret_remedy = LOGIN;
+        return NULL;
+    }
     DkPlace *place = g_new0(DkPlace, 1);
     place->kind = DK_PLACE_SERVER;
-    place->protocol = g_strdup(protocol);
-    place->host = g_strdup(g_uri_get_host(uri));
-    place->port = port > 0 ? g_strdup_printf("%d", port) : g_strdup(nbd ? "10809" : "3260");
-    place->name = g_strdup(path + 1);
+    place->source = g_strconcat(xml->str, "</source>", NULL);
     return place;
+}
+
+/* ---- any ---- */
+
+/* XML has no word for some signs. */
+static gboolean can_be_defined(const DkPlace *place)
+{
+    g_autofree char *xml = dk_place_xml(place, place->path, "raw", "vda");
+    g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL);
+
+    return doc != NULL;
 }
 
 DkPlace *dk_place_parse(const char *text, GError **error)
 {
     const char *path = g_str_has_prefix(text, "file:/") || g_str_has_prefix(text, "block:/") ? strchr(text, '/') : text;
-    g_autoptr(GUri) uri = *path == '/' ? NULL : g_uri_parse(text, G_URI_FLAGS_NONE, NULL);
-    DkPlace *place = *path == '/' ? path_new(path) : uri ? server_new(uri) : NULL;
+    const char *remedy = FORMS;
+    g_autoptr(DkPlace) place = NULL;
 
-    if (place == NULL)
-        g_set_error(error, DK_JOB_ERROR, 0, "'%s' is no place for a disk; " FORMS, text);
-    return place;
+    if (g_utf8_validate(text, -1, NULL))
+        place = *path == '/' ? path_new(path) : server_new(text, &remedy);
+    if (place && can_be_defined(place))
+        return g_steal_pointer(&place);
+    g_set_error(error, DK_JOB_ERROR, 0, "'%s' is no place for a disk; %s", text, remedy);
+    return NULL;
 }
 
 char *dk_place_file_name(const char *from_path, const char *vm, const char *disk, const char *format)
@@ -74,8 +161,7 @@ static char *source_of(const DkPlace *place, const char *file)
     case DK_PLACE_DEVICE:
         return g_markup_printf_escaped("<source dev='%s'/>", place->path);
     case DK_PLACE_SERVER:
-        return g_markup_printf_escaped("<source protocol='%s' name='%s'><host name='%s' port='%s'/></source>",
-            place->protocol, place->name, place->host, place->port);
+        return g_strdup(place->source);
     }
     g_assert_not_reached();
 }
@@ -89,12 +175,4 @@ char *dk_place_xml(const DkPlace *place, const char *file, const char *format, c
     g_autofree char *tail = g_markup_printf_escaped("<target dev='%s'/></disk>", disk);
 
     return g_strconcat(head, source, tail, NULL);
-}
-
-char *dk_place_address(const DkPlace *place, const char *file)
-{
-    if (place->kind != DK_PLACE_SERVER)
-        return g_strdup(place->kind == DK_PLACE_DIRECTORY ? file : place->path);
-    return g_strdup_printf(strchr(place->host, ':') ? "%s://[%s]:%s/%s" : "%s://%s:%s/%s", place->protocol, place->host,
-        place->port, place->name);
 }

@@ -13,13 +13,14 @@ typedef enum {
 
 typedef struct {
     DkPlaceKind kind;
-    char *path;                          /* DIRECTORY, DEVICE: absolute */
-    char *protocol, *host, *port, *name; /* SERVER: nbd, iscsi */
+    char *path;   /* DIRECTORY, DEVICE: absolute */
+    char *source; /* SERVER: libvirt's <source> */
 } DkPlace;
 
 /**
  * dk_place_parse - "/srv/b", "file:/srv/b", "/dev/vg0/web", "block:/dev/vg0/web", "nbd://HOST[:PORT]/NAME",
- * "iscsi://HOST[:PORT]/IQN/LUN": also as `hactl pool list` names them.
+ * "iscsi://HOST[:PORT]/IQN/LUN[?initiator=IQN]", "rbd://[HOST[:PORT],...]/POOL/IMAGE": also as `hactl pool list` names
+ * them. The last two take a login: "USER@" before the hosts, and "?secret=" with the uuid or usage of libvirt's secret.
  * Returns: (transfer full); NULL with DK_JOB_ERROR.
  */
 DkPlace *dk_place_parse(const char *text, GError **error);
@@ -31,8 +32,5 @@ char *dk_place_file_name(const char *from_path, const char *vm, const char *disk
 
 /** dk_place_xml - the <disk> that lies there. @file: the image's path in a DIRECTORY. Returns: (transfer full). */
 char *dk_place_xml(const DkPlace *place, const char *file, const char *format, const char *disk);
-
-/** dk_place_address - what qemu-img takes for it. @file: as above. Returns: (transfer full). */
-char *dk_place_address(const DkPlace *place, const char *file);
 
 #endif

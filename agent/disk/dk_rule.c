@@ -21,11 +21,18 @@ static DkAct when_copying(const DkLook *look)
 {
     if (look->mirror == DK_MIRROR_ENDING)
         return DK_ACT_WAIT;
-    if (look->cancelled || look->next != DK_AT_FROM)
+    if (look->cancelled || look->next != DK_AT_FROM || (look->in_step && !look->begun))
         return DK_ACT_ABORT;
     if (look->mirror == DK_MIRROR_READY)
         return DK_ACT_SWITCH;
-    return look->stopped ? DK_ACT_RESUME : DK_ACT_WAIT;
+    if (look->stopped)
+        return DK_ACT_RESUME;
+    return look->lags && !look->in_step ? DK_ACT_AGAIN : DK_ACT_WAIT;
+}
+
+gboolean dk_rule_lags(guint64 first_bytes, guint64 done_bytes)
+{
+    return first_bytes && done_bytes / 2 > first_bytes;
 }
 
 DkAct dk_rule_next(const DkLook *look)

@@ -33,13 +33,15 @@ typedef struct {
     DkMirror mirror;
     DkAt next; /* by the cluster's definition: where the next start looks */
     gboolean cancelled;
-    gboolean begun, stopped; /* DkJob's */
+    gboolean lags;                    /* dk_rule_lags */
+    gboolean begun, in_step, stopped; /* DkJob's */
 } DkLook;
 
 typedef enum {
     DK_ACT_WAIT,
     DK_ACT_COPY,   /* begin it */
     DK_ACT_ABORT,  /* end it; the disk stays */
+    DK_ACT_AGAIN,  /* it is to be begun anew, in step with the guest's writes: libvirt can't change that on the way */
     DK_ACT_SWITCH, /* stop the guest, go over to the copy */
     DK_ACT_DEFINE, /* the next start has to take the copy */
     DK_ACT_RESUME, /* let the guest go on */
@@ -49,5 +51,12 @@ typedef enum {
 } DkAct;
 
 DkAct dk_rule_next(const DkLook *look);
+
+/**
+ * dk_rule_lags - does the guest write too fast for the copy to end? So it is when twice as much has been copied as
+ * there was to be, which takes a guest that writes at half the copy's speed or more.
+ * @first_bytes: what was to be copied at first; 0: not known yet.
+ */
+gboolean dk_rule_lags(guint64 first_bytes, guint64 done_bytes);
 
 #endif

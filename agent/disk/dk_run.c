@@ -34,6 +34,7 @@ static void say(const DkRun *run, const char *what)
 static void tell(DkRun *run, DkStateKind kind)
 {
     run->state.kind = kind;
+    run->state.in_step = run->job->in_step;
     dk_state_write(DK_JOB_RUN_DIR, run->job->vm, &run->state);
 }
 
@@ -95,12 +96,12 @@ static gboolean is_whole(const DkJob *job, GError **error)
 {
     g_auto(DkImage) image = {0};
 
-    if (!dk_image_read(job->to_address, job->format, &image, error))
+    if (!dk_image_read(dk_job_target(job), &image, error))
         return FALSE;
     if (image.size_bytes == job->size_bytes)
         return TRUE;
     g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s has another size than %s had; the source is kept",
-        job->to_address, job->from);
+        job->to, job->from);
     return FALSE;
 }
 
@@ -150,7 +151,13 @@ static gboolean look(DkRun *run, DkLook *ret_look, DkNext *next)
 {
     g_autofree char *xml = NULL;
     const DkJob *job = run->job;
-    DkLook at = {.begun = job->begun, .stopped = job->stopped, .cancelled = dk_run_cancelled(run)};
+    DkLook at = {
+        .cancelled = dk_run_cancelled(run),
+        .lags = dk_rule_lags(run->first_bytes, run->state.done_bytes),
+        .begun = job->begun,
+        .in_step = job->in_step,
+        .stopped = job->stopped,
+    };
 
     switch (dk_host_look(&run->host, job->uuid, &xml)) {
     case DK_HOST_SILENT:
@@ -173,16 +180,27 @@ static gboolean look(DkRun *run, DkLook *ret_look, DkNext *next)
 static gboolean copy(DkRun *run, const DkNext *next, GError **error)
 {
     g_autoptr(GError) why = NULL;
+    char *hash = dk_run_publish(run, next, error);
 
-    run->job->published = dk_run_publish(run, next, error);
-    if (run->job->published == NULL)
+    if (hash == NULL)
         return FALSE;
+    g_free(run->job->published);
+    run->job->published = hash;
+    run->begun_us = g_get_monotonic_time();
     run->job->begun = TRUE;
     if (!dk_run_note(run, error))
         return FALSE;
     if (!dk_host_copy(&run->host, run->job, &why))
         run->why = g_strdup(why->message);
     return TRUE;
+}
+
+static gboolean again(DkRun *run, GError **error)
+{
+    say(run, "the guest writes faster than it is copied; it is begun anew, and each write waits for both images");
+    run->job->in_step = TRUE;
+    run->job->begun = FALSE;
+    return dk_run_note(run, error);
 }
 
 static gboolean set_stopped(DkRun *run, gboolean stopped, GError **error)
@@ -226,6 +244,8 @@ static void wait_on(DkRun *run)
     gint64 taken_ms = (g_get_monotonic_time() - run->begun_us) / 1000;
 
     dk_host_progress(&run->host, run->job, &run->state.done_bytes, &run->state.total_bytes);
+    if (run->first_bytes == 0 && run->state.done_bytes) /* before that QEMU has not counted it */
+        run->first_bytes = run->state.total_bytes;
     dk_run_wait(run, NULL);
     g_usleep((gulong)MIN(dk_state_left_ms(&run->state, taken_ms) / 2 + FIRST_STEP_MS, STEP_MS) * 1000);
 }
@@ -245,6 +265,9 @@ static gboolean act(DkRun *run, DkAct what, const DkNext *next)
         break;
     case DK_ACT_ABORT:
         ok = dk_host_abort(&run->host, run->job, FALSE, &error);
+        break;
+    case DK_ACT_AGAIN:
+        ok = again(run, &error);
         break;
     case DK_ACT_SWITCH:
         ok = switch_over(run, next, &error);

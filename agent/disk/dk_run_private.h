@@ -13,10 +13,11 @@ typedef struct {
     DkJob *job;
     const DkRunOutside *outside;
     DkHost host;
-    DkState state;   /* as last told */
-    char *why;       /* nullable: of a failure that ends it */
-    gboolean copied; /* dk_off.c: both images are alike */
-    gint64 begun_us; /* this process's part of it */
+    DkState state;       /* as last told */
+    char *why;           /* nullable: of a failure that ends it */
+    gboolean copied;     /* dk_off.c: both images are alike */
+    guint64 first_bytes; /* what was to be copied when this process first looked; 0: not known yet */
+    gint64 begun_us;     /* this process's part of it */
 } DkRun;
 
 /** dk_run_cancelled - by an admin, or with this process. */

@@ -42,6 +42,7 @@ char *dk_state_format(const DkState *state)
     g_key_file_set_uint64(file, GROUP, "done_bytes", state->done_bytes);
     g_key_file_set_uint64(file, GROUP, "total_bytes", state->total_bytes);
     g_key_file_set_uint64(file, GROUP, "pause_ms", state->pause_ms);
+    g_key_file_set_boolean(file, GROUP, "in_step", state->in_step);
     if (state->why)
         g_key_file_set_string(file, GROUP, "why", state->why);
     if (state->where)
@@ -67,6 +68,7 @@ gboolean dk_state_parse(const char *text, DkState *ret_state)
         .kind = kind,
         .done_bytes = g_key_file_get_uint64(file, GROUP, "done_bytes", NULL),
         .total_bytes = g_key_file_get_uint64(file, GROUP, "total_bytes", NULL),
+        .in_step = g_key_file_get_boolean(file, GROUP, "in_step", NULL),
         .pause_ms = (guint32)g_key_file_get_uint64(file, GROUP, "pause_ms", NULL),
         .why = g_key_file_get_string(file, GROUP, "why", NULL),
         .where = g_key_file_get_string(file, GROUP, "where", NULL),

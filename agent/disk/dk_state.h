@@ -18,6 +18,7 @@ typedef struct {
     char *id; /* the job's */
     DkStateKind kind;
     guint64 done_bytes, total_bytes;
+    gboolean in_step;  /* DkJob's */
     guint32 pause_ms;  /* for how long the guest stood still */
     char *why, *where; /* nullable */
 } DkState;

@@ -64,8 +64,8 @@ static const OptionRow rows[] = {
     {CLI_OPTION_COPY_STORAGE, "copy-storage", 0, G_OPTION_ARG_NONE, RAW(options.copy_storage), NULL,
         "VMs take along the disks that their host alone has"},
     {CLI_OPTION_TO_STORAGE, "to", 0, G_OPTION_ARG_STRING, RAW(options.to_storage), "STORAGE",
-        "A directory that all hosts have; a device in /dev, nbd://HOST/NAME or iscsi://HOST/IQN/LUN of the disk's "
-        "size"},
+        "A directory that all hosts have; a device in /dev, nbd://HOST/NAME, iscsi://HOST/IQN/LUN or "
+        "rbd://HOST/POOL/IMAGE of the disk's size; a login is USER@HOST/...?secret=UUID"},
     {CLI_OPTION_BANDWIDTH, "bandwidth", 0, G_OPTION_ARG_INT, RAW(bandwidth), "N",
         "At most N MiB/s (default: no limit)"},
     {CLI_OPTION_KEEP_SOURCE, "keep-source", 0, G_OPTION_ARG_NONE, RAW(options.keep_source), NULL,

@@ -95,6 +95,16 @@ static CliExit begin(char *const *args, GError **error)
     return CLI_EXIT_DONE;
 }
 
+static CliExit reach(const char *to, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    if (dk_begin_reach(to, &why))
+        return CLI_EXIT_DONE;
+    g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s%s", why->message,
+        why->domain == DK_JOB_ERROR ? "; make it in the disk's size, and let every host log in" : "");
+    return CLI_EXIT_REFUSED;
+}
+
 CliExit cmd_disk(CliRun *run, GError **error)
 {
     char *const *args = run->options.args;
@@ -102,6 +112,8 @@ CliExit cmd_disk(CliRun *run, GError **error)
         return CLI_EXIT_PERMISSION;
     if (g_str_equal(args[0], "run") && run->options.n_args == 2)
         return run_job(args[1], error);
+    if (g_str_equal(args[0], "reach") && run->options.n_args == 2)
+        return reach(args[1], error);
     if (g_str_equal(args[0], "begin") && run->options.n_args == 9 && dk_job_source(args[6]) != DK_SOURCES)
         return begin(args + 1, error);
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "__disk: not meant for admins; see 'hactl storage move --help'");

@@ -43,7 +43,7 @@ static gboolean refuse(const Move *move, const char *why, GError **error)
 
 /* ---- does every host reach the target? ---- */
 
-/* As hd_disk.c's look says it. */
+/* As hd_disk.c's look says it. In place of a reason a device that is there has the name that it bears. */
 static gboolean read_look(const char *text, HaReportStorage *ret_there, char **ret_reason)
 {
     int ok = 0, shared = 0, read_only = 0, length = 0;
@@ -77,29 +77,44 @@ static gboolean may_run_on(const Hactl__View *view, const Hactl__ViewVm *vm, con
         const Hactl__Group *group = view->groups[i];
         if (g_strcmp0(group->name, vm->group) != 0 || !group->n_only_on || group->only_on_strength != HA_RULE_HARD)
             continue;
-        return g_strv_contains((const char *const *)group->only_on, node);
+        for (gsize j = 0; j < group->n_only_on; j++)
+            if (g_str_equal(group->only_on[j], node))
+                return TRUE;
+        return FALSE;
     }
     return TRUE;
+}
+
+static gboolean check_server(const Move *move, const char *node, GError **error)
+{
+    const char *words[] = {"reach", move->run->options.to_storage, NULL};
+    g_autofree char *what = g_strdup_printf("%s: %s", move->title, node);
+    g_autoptr(WireResult) result = cli_disk_order(node, words, what, error);
+    return result != NULL;
 }
 
 static gboolean check_node(const Move *move, const HaReportStorage *here, const char *node, GError **error)
 {
     HaReportStorage there = {0};
-    g_autofree char *reason = NULL;
+    g_autofree char *reason = NULL, *why = NULL;
+    if (move->place->kind == DK_PLACE_SERVER)
+        return check_server(move, node, error);
     if (!look(move, node, &there, &reason, error))
         return FALSE;
-    g_autofree char *why = dk_check_host(move->place->path, here, node, &there, move->run->options.allow_local);
+    if (move->place->kind == DK_PLACE_DIRECTORY)
+        why = dk_check_host(move->place->path, here, node, &there, move->run->options.allow_local);
+    else if (here->ok) /* else its own host says what is wrong */
+        why = dk_check_device(move->place->path, here->reason, node, reason, there.ok ? NULL : reason);
     return !why || refuse(move, why, error);
 }
 
-/* A device or an export is looked at by the cluster as soon as a definition names it (docs/storage.md). */
 static gboolean check_hosts(const Move *move, const Hactl__View *view, const Hactl__ViewVm *vm, GError **error)
 {
     HaReportStorage here = {0};
     g_autofree char *reason = NULL;
-    if (move->place->kind != DK_PLACE_DIRECTORY)
+    if (move->place->kind != DK_PLACE_DIRECTORY && move->run->options.allow_local)
         return TRUE;
-    if (!look(move, move->node, &here, &reason, error))
+    if (move->place->path && !look(move, move->node, &here, &reason, error))
         return FALSE;
     for (gsize i = 0; i < view->n_nodes; i++) {
         const Hactl__ViewNode *node = view->nodes[i];
@@ -107,7 +122,7 @@ static gboolean check_hosts(const Move *move, const Hactl__View *view, const Hac
             continue;
         if (!node->agent)
             fprintf(stderr, "%s: %s does not answer, and was not asked whether it has %s\n", move->title, node->node,
-                move->place->path);
+                move->run->options.to_storage);
         else if (!check_node(move, &here, node->node, error))
             return FALSE;
     }
@@ -128,7 +143,8 @@ static void show_progress(const Move *move, const DkJob *job, const DkState *sta
     if (state->why)
         printf("%s: waits: %s\n", job->disk, state->why);
     else
-        printf("%s: %3u %% copied, %s of %s%s%s", job->disk, percent, done, total, tty ? "\033[K" : "", end);
+        printf("%s: %3u %% copied, %s of %s%s%s%s", job->disk, percent, done, total,
+            state->in_step ? "; begun anew: the guest's writes wait for the copy" : "", tty ? "\033[K" : "", end);
     fflush(stdout);
 }
 

@@ -39,8 +39,24 @@ static void drop(xmlNode *node)
     xmlFreeNode(node);
 }
 
+/* @disk has it as @live does, or not at all. */
+static void take_child(const xmlNode *live, xmlNode *disk, const char *name)
+{
+    drop(io_xml_child(disk, name));
+    if (io_xml_child(live, name))
+        xmlAddChild(disk, xmlDocCopyNode(io_xml_child(live, name), disk->doc, 1));
+}
+
+static gboolean chain_has_secret(const xmlNode *disk)
+{
+    for (const xmlNode *image = io_xml_child(disk, "backingStore"); image; image = io_xml_child(image, "backingStore"))
+        if (io_xml_path(image, "source", "auth", NULL) || io_xml_path(image, "source", "encryption", NULL))
+            return TRUE;
+    return FALSE;
+}
+
 /* The image, how it is reached, and its format. What lies below it libvirt reads out of the image itself: a chain that
- * was written down would be wrong after the next commit. */
+ * was written down would be wrong after the next commit. But no image holds the login or key of the next. */
 static void take_source(const xmlNode *live, xmlNode *disk)
 {
     xmlNode *source = xmlDocCopyNode(io_xml_child(live, "source"), disk->doc, 1);
@@ -52,7 +68,9 @@ static void take_source(const xmlNode *live, xmlNode *disk)
     xmlUnsetProp(source, BAD_CAST "index");
     xmlReplaceNode(old, source);
     xmlFreeNode(old);
-    drop(io_xml_child(disk, "backingStore"));
+    take_child(live, disk, "auth");
+    take_child(live, disk, "encryption");
+    take_child(chain_has_secret(live) ? live : NULL, disk, "backingStore");
     drop(io_xml_child(disk, "mirror"));
     if (live_driver && driver == NULL) {
         driver = xmlNewNode(NULL, BAD_CAST "driver");

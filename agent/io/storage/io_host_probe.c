@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_needs.h"
 #include "agent/io/libvirt/io_libvirt.h"
 #include "agent/io/libvirt/io_libvirt_sample.h"
+#include "agent/io/libvirt/io_secret.h"
 #include "agent/io/definition/io_machine.h"
 
 #include <arpa/inet.h>
@@ -219,22 +220,6 @@ static char *probe_network(const char *root G_GNUC_UNUSED, const char *name)
 
 /* ---- libvirt's secrets ---- */
 
-/* @name: a uuid, or TYPE/USAGE. */
-static virSecretPtr find_secret(virConnectPtr conn, const char *name)
-{
-    static const struct {
-        const char *word;
-        int type;
-    } types[] = {{"volume", VIR_SECRET_USAGE_TYPE_VOLUME}, {"ceph", VIR_SECRET_USAGE_TYPE_CEPH},
-        {"iscsi", VIR_SECRET_USAGE_TYPE_ISCSI}};
-    const char *slash = strchr(name, '/');
-
-    for (gsize i = 0; slash && i < G_N_ELEMENTS(types); i++)
-        if (strncmp(name, types[i].word, (gsize)(slash - name)) == 0)
-            return virSecretLookupByUsage(conn, types[i].type, slash + 1);
-    return virSecretLookupByUUIDString(conn, name);
-}
-
 /* Of a private one libvirt says nothing more. */
 static gboolean has_value(virSecretPtr secret)
 {
@@ -256,7 +241,7 @@ static char *probe_secret(const char *root G_GNUC_UNUSED, const char *name)
 
     if (conn == NULL)
         return NULL;
-    virSecretPtr secret = find_secret(conn, name);
+    virSecretPtr secret = io_secret_find(conn, name);
     if (secret == NULL && virGetLastErrorCode() == VIR_ERR_NO_SECRET)
         missing = g_strdup_printf("libvirt has no secret %s; define it, with the same uuid: virsh secret-define, virsh "
                                   "secret-set-value",

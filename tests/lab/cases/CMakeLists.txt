@@ -41,7 +41,7 @@ foreach(name update update_fencing moves switch_over phases compat policies back
              storage_lost history network definitions names roles stops restart firmware nothing_fits drain_rejoin fencing shutdown balance capacity contract pacemaker_traps guests broken_agent)
     ha_lab_case(${name} long)
 endforeach()
-foreach(name first_week border two_lost clocks page capture upgrade upgrade_last releases qdisk qdisk_random disarm_two)
+foreach(name first_week border two_lost clocks page capture upgrade upgrade_last releases qdisk qdisk_random disarm_two storage_kinds)
     ha_lab_own(${name})
     set_tests_properties(lab.${name} PROPERTIES LABELS long TIMEOUT 3600)
 endforeach()

@@ -2,7 +2,7 @@
 # A VM whose disk lies on its host alone moves with it, while its guest writes: by hand, by a drain, with the target's libvirtd killed on the way, and with
 # either host's power lost. There is always one copy that runs, from an image that is whole, and nothing to clear up.
 #
-#   copy_storage.sh [PART...]    parts: moved refused drained libvirtd target source
+#   copy_storage.sh [PART...]    parts: moved refused drained libvirtd target source busy
 source "$(dirname "$0")/lib.sh"
 
 IMAGE=/var/lib/libvirt/images/ci.img
@@ -120,6 +120,25 @@ part_source() {
     say "its own host lost its power: it waited for that, and started from its whole disk"
 }
 
+part_busy() {
+    local to host
+    expect 0 hactl vm stop ci
+    expect 0 hactl vm remove ci
+    lab guest xml ci --disk local --writes 32 | on node1 sh -c 'cat >/tmp/ci.xml'
+    for host in $(hosts); do on "$host" rm -f "$IMAGE"; done
+    on node1 cp /var/tmp/data "$IMAGE"
+    expect 0 on node1 hactl vm add --allow-local-disk --xml /tmp/ci.xml
+    lab wait guest ci
+    mark_ticks
+    to=$(other)
+    lab shape "$to" cluster 80mbit
+    expect 0 move --to "$to" --policy must-finish --timeout $((180 * $(slowness)))
+    lab heal
+    assert_no_restart
+    whole_on "$to"
+    say "a guest that writes faster than the link carries it has moved"
+}
+
 begin
 on "$ADMIN" crm_attribute --type crm_config --name hactl-migration-slow --update "like=default bandwidth_mibps=2"
 lab guest xml ci --disk local | on "$ADMIN" sh -c 'cat >/tmp/ci.xml'
@@ -131,7 +150,7 @@ expect 0 hactl vm add --allow-local-disk --xml /tmp/ci.xml
 [[ $(vm_node ci) == "$ADMIN" ]] || fail "it does not run where its disk is"
 lab wait guest ci
 mark_ticks
-(($#)) || set -- refused moved drained libvirtd target source
+(($#)) || set -- refused moved drained libvirtd target source busy
 for part in "$@"; do "part_$part"; done
 assert_clean
 expect 0 hactl vm stop ci

@@ -17,7 +17,7 @@ static void test_image(void **state G_GNUC_UNUSED)
     static const char chain[] =
         "[{\"virtual-size\": 100, \"actual-size\": 10, \"backing-filename\": \"golden\", \"snapshots\": []},"
         " {\"virtual-size\": 100, \"actual-size\": 30}]";
-    const DkDisk disk = {.target = "vda", .address = "/srv/a"};
+    const DkDisk disk = {.target = "vda", .path = "/srv/a"};
     g_auto(DkImage) image = {0};
     g_autofree char *remark = NULL;
     assert_true(dk_image_parse(chain, &image, NULL));
@@ -88,9 +88,9 @@ static void test_disk(void **state G_GNUC_UNUSED)
     disk.format = "vmdk";
     g_autofree char *format = dk_check_disk("vda", &disk, none);
     assert_non_null(strstr(format, "vmdk"));
-    disk.secret = TRUE;
+    disk.encrypted = TRUE;
     g_autofree char *secret = dk_check_disk("vda", &disk, none);
-    assert_non_null(strstr(secret, "password"));
+    assert_non_null(strstr(secret, "encrypted"));
     disk.own = FALSE;
     g_autofree char *shared = dk_check_disk("vda", &disk, none);
     assert_non_null(strstr(shared, "CD-ROM"));
@@ -117,9 +117,20 @@ static void test_host(void **state G_GNUC_UNUSED)
     assert_non_null(size);
 }
 
+static void test_device(void **state G_GNUC_UNUSED)
+{
+    g_autofree char *other = dk_check_device("/dev/vg0/web", "LVM-a", "node2", "LVM-b", NULL);
+    g_autofree char *missing = dk_check_device("/dev/vg0/web", "LVM-a", "node2", "", "No such file");
+    assert_non_null(strstr(other, "is another disk on node2"));
+    assert_non_null(strstr(missing, "on node2: No such file"));
+    assert_null(dk_check_device("/dev/vg0/web", "LVM-a", "node2", "LVM-a", NULL));
+    assert_null(dk_check_device("/dev/vg0/web", "LVM-a", "node2", "", NULL)); /* an earlier hactld says no name */
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_device),
         cmocka_unit_test(test_image),
         cmocka_unit_test(test_room),
         cmocka_unit_test(test_others),

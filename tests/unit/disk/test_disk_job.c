@@ -49,7 +49,7 @@ static DkJob *job_new(const char *from_path, const char *to_path)
     struct stat file = {0};
     *job = (DkJob){
         .id = g_strdup("one"),
-        .vm = g_strdup("Büro (2)"),
+        .vm = g_strdup("Büro (2).example.org"),
         .uuid = g_strdup("c7a5fdbd-cdaf-9455-926a-d65c16db1809"),
         .node = g_strdup("node1"),
         .by = g_strdup("anna@node1"),
@@ -103,6 +103,7 @@ static void test_file(void **state)
     assert_true(dk_job_write(dir, job, NULL));
     g_autoptr(DkJob) back = dk_job_read(dir, job->vm, NULL);
     assert_string_equal(back->id, "one");
+    g_autofree char *text = dk_job_format(job), *unfinished = put(world, "jobs/web.A1B2C3", text);
     dk_job_remove(dir, job->vm, "another");
     g_autoptr(GPtrArray) list = dk_job_list(dir);
     assert_int_equal(list->len, 1);

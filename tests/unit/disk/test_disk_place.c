@@ -24,31 +24,63 @@ static const char definition[] =
     "<disk type='file' device='cdrom'><source file='/srv/none/x.iso'/><target dev='sda'/></disk>"
     "</devices></domain>";
 
+static DkDisk *disk_at(const char *typed)
+{
+    g_autoptr(DkPlace) place = dk_place_parse(typed, NULL);
+    assert_non_null(place);
+    g_autofree char *xml = dk_place_xml(place, "/srv/b/f", "raw", "vda");
+    return dk_disk_parse(xml);
+}
+
+static void assert_refused(const char *typed, const char *remedy)
+{
+    g_autoptr(GError) error = NULL;
+    assert_null(dk_place_parse(typed, &error));
+    assert_non_null(strstr(error->message, remedy));
+}
+
 static void test_parse(void **state G_GNUC_UNUSED)
 {
     static const struct {
-        const char *typed, *address;
+        const char *typed, *in_address;
     } good[] = {
         {"/srv//b/", "/srv/b/f"},
         {"file:/srv/b", "/srv/b/f"},
         {"/dev/vg0/web", "/dev/vg0/web"},
         {"block:/dev/vg0/web", "/dev/vg0/web"},
-        {"nbd://storage/web", "nbd://storage:10809/web"},
-        {"nbd://[::1]:99/web", "nbd://[::1]:99/web"},
-        {"iscsi://san/iqn.x:y/1", "iscsi://san:3260/iqn.x:y/1"},
+        {"nbd://storage/a%20b", "{'host':'storage','port':'10809','type':'inet'},'export':'a b'"},
+        {"NBD://[::1]:99/web", "{'host':'::1','port':'99'"},
+        {"iscsi://san/iqn.x:y/1", "'portal':'san:3260','target':'iqn.x:y','lun':'1'}"},
+        {"iscsi://[::1]/iqn.x:y?initiator=iqn.z", "'portal':'[::1]:3260','target':'iqn.x:y','initiator-name':'iqn.z'"},
+        {"rbd://a,b:3300/vms/web", "[{'host':'a','port':'0'},{'host':'b','port':'3300'}],'pool':'vms','image':'web'"},
+        {"rbd:///vms/web", "json:{'file':{'driver':'rbd','pool':'vms','image':'web'}}"},
     };
-    static const char *const bad[] = {"", "srv", "nbd://storage", "nbd:///x", "rbd://pool/x", "http://a/b"};
+    static const char *const bad[] = {"", "srv", "nbd://storage", "nbd:///x", "nbd://a,b/x", "nbd://a:99999/x",
+        "rbd://pool/x", "rbd://a,/vms/x", "rbd:///vms/x@snap", "iscsi://san/iqn/one", "http://a/b", "/srv/\xff",
+        "nbd://a/%01", "nbd://a/%ff"};
     for (gsize i = 0; i < G_N_ELEMENTS(good); i++) {
-        g_autoptr(DkPlace) place = dk_place_parse(good[i].typed, NULL);
-        assert_non_null(place);
-        g_autofree char *address = dk_place_address(place, "/srv/b/f");
-        assert_string_equal(address, good[i].address);
+        g_autoptr(DkDisk) disk = disk_at(good[i].typed);
+        if (!strstr(g_strdelimit(disk->address, "\"", '\''), good[i].in_address))
+            fail_msg("%s: %s", good[i].typed, disk->address);
+        assert_null(disk->secret);
     }
-    for (gsize i = 0; i < G_N_ELEMENTS(bad); i++) {
-        g_autoptr(GError) error = NULL;
-        assert_null(dk_place_parse(bad[i], &error));
-        assert_non_null(strstr(error->message, "; give a directory"));
-    }
+    for (gsize i = 0; i < G_N_ELEMENTS(bad); i++)
+        assert_refused(bad[i], "; give a directory");
+}
+
+static void test_login(void **state G_GNUC_UNUSED)
+{
+    static const char *const bad[] = {"rbd://me@a/vms/x", "rbd://a/vms/x?secret=s",
+        "rbd://me@a/vms/x?secret=", "rbd://me@a/vms/x?key=s", "rbd://a/vms/x?initiator=i", "nbd://me@a/x?secret=s"};
+    g_autoptr(DkDisk) ceph = disk_at("rbd://libvirt@a/vms/web?secret=c7a5fdbd-cdaf-9455-926a-d65c16db1809");
+    g_autoptr(DkDisk) chap = disk_at("iscsi://o'neil@san/iqn.x:y/1?secret=my san");
+    assert_string_equal(ceph->name, "rbd://a/vms/web");
+    assert_string_equal(ceph->secret, "c7a5fdbd-cdaf-9455-926a-d65c16db1809");
+    assert_non_null(strstr(ceph->address, "\"user\":\"libvirt\",\"key-secret\":"));
+    assert_string_equal(chap->secret, "iscsi/my san");
+    assert_non_null(strstr(chap->address, "\"user\":\"o'neil\",\"password-secret\":"));
+    for (gsize i = 0; i < G_N_ELEMENTS(bad); i++)
+        assert_refused(bad[i], "virsh secret-list");
 }
 
 static void test_names(void **state G_GNUC_UNUSED)
@@ -66,7 +98,7 @@ static void test_disks(void **state G_GNUC_UNUSED)
     g_autoptr(GPtrArray) disks = dk_domain_disks(definition);
     const DkDisk *a = dk_domain_find(disks, "vda"), *b = dk_domain_find(disks, "vdb"),
                  *c = dk_domain_find(disks, "sda");
-    assert_string_equal(a->address, "nbd://storage:10809/web1");
+    assert_string_equal(a->name, "nbd://storage:10809/web1");
     assert_true(a->own && !a->is_file && a->mirror == DK_MIRROR_NONE);
     assert_true(b->own && b->is_file && b->mirror == DK_MIRROR_READY);
     assert_false(c->own);
@@ -118,6 +150,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_parse),
+        cmocka_unit_test(test_login),
         cmocka_unit_test(test_names),
         cmocka_unit_test(test_disks),
         cmocka_unit_test(test_definition_with_the_copy),

@@ -29,6 +29,22 @@ static const Row rows[] = {
     {"libvirt ends it",
         {HERE, .live = DK_AT_FROM, .mirror = DK_MIRROR_ENDING, .next = DK_AT_FROM, .begun = TRUE, .cancelled = TRUE},
         DK_ACT_WAIT},
+    {"the guest outruns it",
+        {HERE, .live = DK_AT_FROM, .mirror = DK_MIRROR_COPYING, .next = DK_AT_FROM, .lags = TRUE, .begun = TRUE},
+        DK_ACT_AGAIN},
+    {"it has caught up after all",
+        {HERE, .live = DK_AT_FROM, .mirror = DK_MIRROR_READY, .next = DK_AT_FROM, .lags = TRUE, .begun = TRUE},
+        DK_ACT_SWITCH},
+    {"to be begun anew",
+        {HERE, .live = DK_AT_FROM, .mirror = DK_MIRROR_COPYING, .next = DK_AT_FROM, .lags = TRUE, .in_step = TRUE},
+        DK_ACT_ABORT},
+    {"ended for that",
+        {HERE, .live = DK_AT_FROM, .mirror = DK_MIRROR_NONE, .next = DK_AT_FROM, .lags = TRUE, .in_step = TRUE},
+        DK_ACT_COPY},
+    {"begun anew once",
+        {HERE, .live = DK_AT_FROM, .mirror = DK_MIRROR_COPYING, .next = DK_AT_FROM, .lags = TRUE, .in_step = TRUE,
+            .begun = TRUE},
+        DK_ACT_WAIT},
     {"ended", {HERE, .live = DK_AT_FROM, .next = DK_AT_FROM, .begun = TRUE}, DK_ACT_BACK},
     {"ready", {HERE, .live = DK_AT_FROM, .mirror = DK_MIRROR_READY, .next = DK_AT_FROM, .begun = TRUE}, DK_ACT_SWITCH},
     {"ready, edited meanwhile",
@@ -86,9 +102,17 @@ static void test_never_resumed_on_the_wrong_disk(void **state G_GNUC_UNUSED)
     }
 }
 
+static void test_lags(void **state G_GNUC_UNUSED)
+{
+    assert_false(dk_rule_lags(0, 1000));
+    assert_false(dk_rule_lags(100, 200));
+    assert_true(dk_rule_lags(100, 202));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_lags),
         cmocka_unit_test(test_moments),
         cmocka_unit_test(test_never_resumed_on_the_wrong_disk),
     };

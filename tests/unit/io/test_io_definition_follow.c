@@ -62,9 +62,28 @@ static void test_what_is_left_alone(void **state)
     assert_null(io_definition_follow(base, base, "no XML", NULL));
 }
 
+#define LOGIN "<auth username='libvirt'><secret type='ceph' usage='key'/></auth>"
+#define CEPH "<disk type='network'>" LOGIN "<source protocol='rbd' name='vms/web'/><target dev='vda'/></disk>"
+
+static void test_login_goes_with_its_image(void **state)
+{
+    const char *ceph = DOMAIN(CEPH), *file = DOMAIN(DISK("raw", "/srv/web.img"));
+    g_autofree char *away = io_definition_follow(ceph, ceph, file, NULL),
+                    *back = io_definition_follow(file, file, ceph, NULL);
+    g_autofree char *overlay = io_definition_follow(ceph, ceph,
+        DOMAIN("<disk type='file'><source file='/srv/web.s1'/><backingStore type='network'><source protocol='rbd' "
+               "name='vms/web'>" LOGIN "</source></backingStore><target dev='vda'/></disk>"),
+        NULL);
+
+    assert_null(strstr(away, "<auth"));
+    assert_non_null(strstr(back, "<auth"));
+    assert_non_null(strstr(overlay, "</auth></source></backingStore>"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_login_goes_with_its_image),
         cmocka_unit_test(test_snapshot_and_back),
         cmocka_unit_test(test_moved_to_a_server),
         cmocka_unit_test(test_what_is_left_alone),

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* io_secret - the keys and passwords that libvirt keeps on this host. @name: a uuid, or TYPE/USAGE. Both block. */
+#ifndef IO_SECRET_H
+#define IO_SECRET_H
+
+#include <glib.h>
+#include <libvirt/libvirt.h>
+
+/** io_secret_find - Returns: virSecretFree; NULL with libvirt's last error. */
+virSecretPtr io_secret_find(virConnectPtr conn, const char *name);
+
+/**
+ * io_secret_file - where libvirt keeps its value, in base64: of a private one it tells nobody, and a file keeps it off
+ * a command line.
+ * Returns: (transfer full); NULL with the remedy in @error.
+ */
+char *io_secret_file(const char *name, GError **error);
+
+#endif
