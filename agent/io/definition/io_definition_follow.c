@@ -81,6 +81,28 @@ static void take_source(const xmlNode *live, xmlNode *disk)
         copy_attribute(live_driver, driver, "type");
 }
 
+/* Returns: (transfer full) the images below it, a line each. */
+static char *chain_of(const xmlNode *disk)
+{
+    GString *names = g_string_new(NULL);
+
+    for (const xmlNode *image = io_xml_child(disk, "backingStore"); image;
+         image = io_xml_child(image, "backingStore")) {
+        g_autofree char *name = io_definition_disk_name(image);
+        if (name)
+            g_string_append_printf(names, "%s\n", name);
+    }
+    return g_string_free(names, FALSE);
+}
+
+/* A pull or a commit has taken an image out of a chain that is written down; libvirt may know more below its end. */
+static gboolean chain_is_stale(const xmlNode *next, const xmlNode *started, const xmlNode *live)
+{
+    g_autofree char *written = chain_of(next), *before = chain_of(started), *now = chain_of(live);
+
+    return io_xml_child(live, "backingStore") && strcmp(written, before) == 0 && !g_str_has_prefix(now, written);
+}
+
 static void follow_disk(xmlDoc *next, xmlDoc *started, const xmlNode *live, GString *words)
 {
     g_autofree char *target = io_xml_copy_attr(io_xml_child(live, "target"), "dev");
@@ -90,8 +112,8 @@ static void follow_disk(xmlDoc *next, xmlDoc *started, const xmlNode *live, GStr
     g_autofree char *next_name = disk ? io_definition_disk_name(disk) : NULL;
     g_autofree char *before_name = before ? io_definition_disk_name(before) : NULL;
 
-    if (!now_name || !next_name || !before_name || strcmp(now_name, before_name) == 0 ||
-        strcmp(next_name, before_name) != 0)
+    if (!now_name || !next_name || !before_name || strcmp(next_name, before_name) != 0 ||
+        (strcmp(now_name, before_name) == 0 && !chain_is_stale(disk, before, live)))
         return;
     take_source(live, disk);
     g_string_append_printf(words, "%s%s=%s", words->len ? " " : "", target, now_name);

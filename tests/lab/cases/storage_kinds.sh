@@ -115,6 +115,7 @@ part_iscsi() {
     say "to a LUN behind a password, and back to a file"
 }
 
+defined() { on node1 grep -q "$1" "/var/lib/hactl/definitions/$(hactl vm show "$VM" --json | jq -r .definition).xml"; }
 image() { echo "rbd://libvirt@node3-storage/vms/$1?secret=${UUID}2"; }
 part_ceph() {
     local host key name
@@ -137,10 +138,11 @@ part_ceph() {
     assert_no_restart
     # No overlay says how to log in where it is based.
     expect 0 on "$(vm_node "$VM")" virsh snapshot-create-as "$VM" --disk-only --no-metadata --diskspec "vda,snapshot=external,file=$SHARED/a/overlay"
-    until_true 60 "the definition follows" eval 'hactl vm show "$VM" --json | jq -r .definition | on node1 xargs -I % grep -q overlay /var/lib/hactl/definitions/%.xml'
+    until_true 60 "the definition has the overlay" defined overlay
     stop
     start
     expect 0 on "$(vm_node "$VM")" virsh blockpull "$VM" vda --wait
+    until_true 60 "the definition needs Ceph no more" eval '! defined rbd'
     whole qcow2
     say "to Ceph, within it while off and running, and back to a file"
 }

@@ -78,6 +78,10 @@ static void test_login_goes_with_its_image(void **state)
     assert_null(strstr(away, "<auth"));
     assert_non_null(strstr(back, "<auth"));
     assert_non_null(strstr(overlay, "</auth></source></backingStore>"));
+    assert_null(io_definition_follow(overlay, overlay, overlay, NULL));
+    g_autofree char *pulled = io_definition_follow(overlay, overlay,
+        DOMAIN("<disk type='file'><source file='/srv/web.s1'/><backingStore/><target dev='vda'/></disk>"), NULL);
+    assert_null(strstr(pulled, "rbd"));
 }
 
 int main(void)
