@@ -5,6 +5,7 @@
 #include "agent/io/definition/io_definition_store.h"
 #include "agent/migrate/mig_images.h"
 #include "agent/migrate/mig_moved.h"
+#include "agent/migrate/mig_side.h"
 #include "resource-agents/ra_carry_mark.h"
 
 #include <errno.h>
@@ -193,6 +194,7 @@ static void ask(const RaEnv *env, const char *node, MigHost *there, const GPtrAr
     if (there == NULL || !mig_host_glance(there, env->vm, &look, MIG_HOST_CALL_MS, NULL))
         return;
     other.has_vm = look.present && look.state != VIR_DOMAIN_SHUTOFF;
+    other.arrives = mig_side_of(&look, NULL) == MIG_SIDE_ARRIVING;
     for (guint mark = 0; mark < RA_CARRY_MARKS; mark++) {
         g_autofree char *path = ra_carry_mark_there(env, (RaCarryMark)mark, node, paths->pdata[0]);
         if (!mig_host_file_find(there, path, &other.marks[mark], NULL))

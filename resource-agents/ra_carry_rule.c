@@ -14,7 +14,7 @@ static RaCarryVerdict judge_copy(const RaCarryOther *source)
 static RaCarryVerdict judge_source(const RaCarryOther *target)
 {
     if (target->has_vm)
-        return RA_CARRY_THEIRS;
+        return target->arrives ? RA_CARRY_UNKNOWN : RA_CARRY_THEIRS;
     if (target->marks[RA_CARRY_FROM])
         return RA_CARRY_OURS;
     /* Whoever sees the VM run takes the note away; whoever clears up a copy removes that first. */

@@ -23,6 +23,7 @@ typedef enum {
 typedef struct {
     gboolean answers; /* else nothing of it is known */
     gboolean has_vm;  /* its libvirt has it, in whatever state */
+    gboolean arrives; /* and still waits for the rest of it: its image may be half a copy */
     gboolean marks[RA_CARRY_MARKS];
     gboolean image; /* a file lies there where the disk would */
 } RaCarryOther;

@@ -39,6 +39,8 @@ static void one_image_is_the_disk(void **state)
         {"the target has half a copy", RA_CARRY_TO, SAYS(HAS(FROM), .image = TRUE), RA_CARRY_OURS},
         {"the target has made nothing", RA_CARRY_TO, SAYS(), RA_CARRY_OURS},
         {"it runs there", RA_CARRY_TO, SAYS(HAS(FROM), .has_vm = TRUE, .image = TRUE), RA_CARRY_THEIRS},
+        {"the target has not noticed yet that nothing comes", RA_CARRY_TO,
+            SAYS(HAS(FROM), .has_vm = TRUE, .arrives = TRUE, .image = TRUE), RA_CARRY_UNKNOWN},
         {"it ran there, and is off by now", RA_CARRY_TO, SAYS(.image = TRUE), RA_CARRY_THEIRS},
 
         {"it has stayed, whatever the target says", RA_CARRY_STAYS, SILENT, RA_CARRY_OURS},
