@@ -1,0 +1,104 @@
+# shellcheck shell=bash
+# The rounds of `campaign --moves`. ci has its disk on one host, web in a directory of all, and busy writes faster than a slow link carries.
+VMS=(ci web busy)
+IMAGE=/var/lib/libvirt/images/ci.img
+SHARED=/srv/shared
+WRITTEN=8192 # the guests write below it
+
+add_vms() {
+    local host vm
+    if vm_json 'any(.vms[]; .name == "ci" and .managed)' >/dev/null; then return; fi
+    lab guest xml ci --disk local >"$WORK/ci"
+    lab guest xml web --disk shared | sed "s|$SHARED/web.img|$SHARED/a/web.img|" >"$WORK/web"
+    lab guest xml busy --dirty 40 >"$WORK/busy"
+    for host in $(hosts); do on "$host" rm -f "$IMAGE"; done
+    on "$ADMIN" sh -ec "cd $SHARED; rm -rf a b; mkdir a b; head -c 64M /dev/urandom >data; cp data a/web.img; cp data $IMAGE"
+    for vm in "${VMS[@]}"; do
+        on "$ADMIN" sh -c "cat >/tmp/$vm.xml" <"$WORK/$vm"
+        hactl vm add --allow-local-disk --xml "/tmp/$vm.xml" >/dev/null
+    done
+}
+disk_of() { on "$(vm_node "$1")" virsh domblklist "$1" | awk '$1 == "vda" { print $2 }'; }
+
+# ---- a move: from FROM to TO, up to a drawn moment ----
+
+asked() { until_true 120 "hactl takes it: $*" hactl "$@" --wait=no; } # hosts that came back may still be looked at
+move_ci() {
+    lab shape "$TO" cluster 200mbit
+    asked migrate ci --to "$TO" --copy-storage
+    act "ci moves from $FROM to $TO with its disk" true
+    wait_drawn 90
+}
+move_web() {
+    local to=$SHARED/a
+    [[ $(disk_of web) != "$to"/* ]] || to=$SHARED/b
+    TO=$FROM
+    asked storage move web --to "$to" --bandwidth 12 --allow-local-disk --remove-source
+    act "$FROM copies the disk of web to $to" true
+    wait_drawn 60
+}
+move_busy() {
+    lab shape "$TO" cluster 50mbit
+    asked migrate busy --to "$TO" --policy never-throttle
+    act "busy moves from $FROM to $TO, up to post-copy" on "$FROM" timeout $((90 * $(slowness))) \
+        sh -c 'while state=$(virsh domstate busy --reason); do case $state in *post-copy*) exit ;; esac; sleep 0.1; done; false'
+    EXCUSED+=" busy" # it needs both hosts
+    wait_drawn 20
+}
+
+# ---- what goes wrong, besides that of faults.sh ----
+
+fault_kill_qemu() {
+    # At the target it ends the guest only when that has arrived.
+    [[ $1 != "$FROM" ]] && on "$FROM" virsh domstate "$2" 2>&1 | grep -q running || EXCUSED+=" $2"
+    # shellcheck disable=SC2016
+    act "QEMU of $2 on $1 is killed" on "$1" sh -c 'kill -KILL "$(cat "/run/libvirt/qemu/$1.pid")"' sh "$2"
+}
+fault_restart_libvirtd() { act "libvirtd of $1 is restarted" on "$1" timeout 120 systemctl restart libvirtd; }
+fault_cancel() { act "an admin cancels it" hactl "$([[ $2 == web ]] && echo storage || echo migrate)" cancel "$2"; }
+
+# ---- afterwards ----
+
+# QEMU 7.2 does not take every broken post-copy up again (docs/migration.md, "Policies").
+postcopy_remedy() { hactl status --json | jq -er '.problems[] | select(.kind == "vm-postcopy-broken") | .commands[-1]'; }
+end_postcopy() {
+    local until_s=$((SECONDS + 90)) remedy
+    until_true 300 "all VMs run, or hactl says what to do" eval 'all_run || { ((SECONDS > until_s)) && postcopy_remedy; }'
+    if remedy=$(postcopy_remedy); then act "an admin on $TO: $remedy" on "$TO" sh -c "$remedy"; fi
+}
+left_over() {
+    local host at
+    at=$(vm_node ci)
+    for host in $(hosts); do
+        on "$host" sh -c 'find /var/lib/hactl/disks /var/lib/hactl/carried -type f 2>/dev/null; true' | sed "s/^/$host:/"
+        [[ $host == "$at" ]] || ! on "$host" test -e "$IMAGE" || echo "$host:$IMAGE"
+    done
+    on "$ADMIN" find "$SHARED/a" "$SHARED/b" -type f ! -path "$(disk_of web)"
+}
+judge_disks() {
+    local vm host
+    (until_true 180 "nothing is left of a copy" eval '[[ -z $(left_over) ]]') || fail "left: $(left_over)"
+    for vm in ci web; do
+        on "$(vm_node "$vm")" cmp -i "$WRITTEN" "$(disk_of "$vm")" "$SHARED/data" || fail "the disk of $vm is not whole"
+    done
+    for host in $(hosts); do on "$host" sh -c "rm -f $IMAGE.moved-*"; done
+}
+
+round() { # SEED
+    local vm what at
+    EXCUSED=''
+    draw_from "$1"
+    begin
+    acts_begin
+    pick vm ci ci web busy
+    pick what power kill_qemu kill_libvirtd restart_libvirtd kill_hactld cut_cluster cut_storage cancel
+    FROM=$(vm_node "$vm") TO=$(other_than "$FROM") ADMIN=$(other_than "$FROM" "$TO")
+    "move_$vm"
+    pick at "$FROM" "$TO"
+    "fault_$what" "$at" "$vm"
+    wait_drawn 50
+    mend
+    end_postcopy
+    judge
+    judge_disks
+}
