@@ -274,6 +274,7 @@ static char *carry_disks(const RaEnv *env, const char *uuid, const char *uri, co
 static void migrate_now(const RaEnv *env, const char *uuid, const RaAim *aim, RaProgress *progress, RaRun *ret_run)
 {
     g_autofree char *refused = ra_refused(env, env->migrate_target), *renamed = ra_networks_ask(env);
+    g_autofree char *cancel = ra_env_file(env, "cancel");
     g_auto(RaTurn) turn = {.fd = -1};
     g_auto(RaRoute) route = {0};
     g_auto(RaCarry) carry = {0};
@@ -282,6 +283,7 @@ static void migrate_now(const RaEnv *env, const char *uuid, const RaAim *aim, Ra
     MigRequest request = request_for(env, uuid, ret_run->target_uri, progress);
     ra_route_find(env, ret_run->target_uri, &route);
     ret_run->path = g_strdup(route.address);
+    request.stop_path = cancel;
     request.stream_host = route.address;
     request.wish.certificate_host = env->encrypt && route.address ? route.host : NULL;
     request.speed = ra_route_speed;

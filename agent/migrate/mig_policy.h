@@ -82,7 +82,7 @@ typedef struct {
 /** For how long a part of downtime_start_ms has to do. */
 typedef enum {
     MIG_BRIEF_NEVER,
-    MIG_BRIEF_AT_FIRST, /* within the first pass and second: for a guest to which each more pass is a risk */
+    MIG_BRIEF_AT_FIRST, /* in the first pass, for a second at most: each more pass is a risk for this guest */
     MIG_BRIEF_WHILE_SHRINKING
 } MigBrief;
 

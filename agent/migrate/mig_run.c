@@ -184,20 +184,29 @@ static void mend(const MigRequest *request, const MigWish *wish)
     g_clear_pointer(&target.host, mig_host_close);
 }
 
-static void watch_and_settle(const MigRequest *request, const MigWish *wish, MigHost *migrating, MigSentry *sentry,
-    MigWitness *witness, MigReport *report)
+/* What a migration has that was begun here; one that was attached to has none of it. */
+typedef struct {
+    MigHost *migrating;
+    MigWitness *witness;
+    const MigCut *cut;
+} Own;
+
+static void watch_and_settle(
+    const MigRequest *request, const MigWish *wish, MigSentry *sentry, Own own, MigReport *report)
 {
     MigWatch watch = {
         .vm = request->vm,
         .local_uri = request->local_uri,
-        .migrating = migrating,
+        .migrating = own.migrating,
         .limits = request->limits,
         .end_us = request->end_us,
         .stop = request->stop,
+        .stop_path = request->stop_path,
         .sentry = sentry,
-        .witness = witness,
+        .witness = own.witness,
+        .cut = own.cut,
         .transport = wish->transport,
-        .take_link = migrating ? request->take_link : NULL,
+        .take_link = own.migrating ? request->take_link : NULL,
         .take_turn = request->take_turn,
         .end_turn = request->end_turn,
         .turn_data = request->turn_data,
@@ -215,9 +224,9 @@ static void watch_and_settle(const MigRequest *request, const MigWish *wish, Mig
     MigEnd end = mig_watch_run(&watch, &aborted, &report->last, &error);
     if (request->end_turn)
         request->end_turn(request->turn_data);
-    if (witness && witness->arrived) {
+    if (own.witness && own.witness->arrived) {
         report->switched = report->witnessed = TRUE;
-        mig_host_figures(witness->target, request->vm, &report->figures, SETTLE_CALL_MS, NULL);
+        mig_host_figures(own.witness->target, request->vm, &report->figures, SETTLE_CALL_MS, NULL);
         conclude(report, MIG_OUTCOME_ON_TARGET, NULL);
         return;
     }
@@ -274,7 +283,7 @@ static void attach(const MigRequest *request, MigReport *report)
     MigWish wish = request->wish;
 
     wish.postcopy = FALSE;
-    watch_and_settle(request, &wish, NULL, sentry, NULL, report);
+    watch_and_settle(request, &wish, sentry, (Own){0}, report);
 }
 
 /* The target's QEMU needs userfaultfd for it, and says so only when it was started. */
@@ -289,13 +298,15 @@ static void attempt(const MigRequest *request, MigHost *local, const MigLook *lo
 {
     g_autoptr(GError) error = NULL;
     g_autoptr(MigHost) target = mig_host_open(request->target_uri, MIG_HOST_OPEN_MS, &error);
+    g_autofree char *host = wish->stream_uri ? mig_run_host_of(wish->stream_uri) : NULL;
+    g_autoptr(MigCut) cut = host ? mig_cut_new(request->vm, request->uuid, host, NULL) : NULL;
     g_auto(MigWitness) witness = {.qemu.fd = -1};
     /* What follows it may take a definition or images away that libvirt is not done with. */
     gboolean leaves_more = look->persistent || wish->settles || wish->disks.copy != MIG_COPY_NONE;
 
     mig_witness_init(&witness, request->vm, request->uuid, target, NULL);
     if (target && begin(request, local, target, look, wish, &error))
-        watch_and_settle(request, wish, local, sentry, leaves_more ? NULL : &witness, report);
+        watch_and_settle(request, wish, sentry, (Own){local, leaves_more ? NULL : &witness, cut}, report);
     else
         conclude(report, MIG_OUTCOME_ON_SOURCE, error->message);
 }

@@ -24,6 +24,7 @@ typedef struct {
     const char *against; /* nullable: what is known to stand in the way: nothing is begun, one under way goes on */
     gint64 end_us;              /* monotonic; the judgement is given by then, later than limits.deadline_ms allows */
     const gint *stop;           /* see MigWatch */
+    const char *stop_path;      /* likewise */
     MigTurnFn take_link;        /* nullable: it may copy at once; see MigWatch */
     MigTurnFn take_turn;        /* for limits.in_turn */
     void (*end_turn)(gpointer);                     /* nullable: all of it is sent, or will not be; told twice */

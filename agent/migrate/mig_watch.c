@@ -6,6 +6,7 @@
 #define REOPEN_EVERY_MS 2000
 #define STATS_CALL_MS 2000
 #define ABORT_EVERY_MS 1000
+#define CUT_MS 3000
 #define SPEED_EVERY_MS 1000
 #define WITNESS_MS 10
 #define MEASURE_MS 1000
@@ -21,6 +22,8 @@ typedef struct {
     gint64 next_open_us;
     gint64 next_abort_us;
     char *aborted;
+    gint64 aborted_us; /* 0: it is not */
+    gint64 seen_us;    /* when libvirt last had its numbers */
     gint permit_ms, told_ms; /* the interruption that is to be permitted, and what QEMU knows */
     gboolean crawls;         /* others have the link */
     gint64 ready_us;         /* since when the link is all that it waits for; 0: its target is being started */
@@ -81,6 +84,26 @@ static void abort_job(Run *run)
     run->next_abort_us = now_us + ABORT_EVERY_MS * 1000;
     if (!mig_host_abort_job(host, run->plan->vm, MIG_HOST_CALL_MS, &error))
         drop_if_broken(run, error);
+}
+
+static gboolean is_stopped(const MigWatch *plan)
+{
+    return (plan->stop && g_atomic_int_get(plan->stop)) ||
+           (plan->stop_path && g_file_test(plan->stop_path, G_FILE_TEST_EXISTS));
+}
+
+/* Without numbers the policy sees no stall: the connections themselves have to tell. */
+static void cut_if_stuck(Run *run)
+{
+    gint64 now_us = g_get_monotonic_time();
+    guint silent_ms = run->aborted ? CUT_MS : (guint)run->plan->limits.stall_ms;
+
+    if (run->aborted && run->aborted_us == 0)
+        run->aborted_us = now_us;
+    if (run->plan->cut == NULL || now_us - (run->aborted ? run->aborted_us : run->seen_us) < silent_ms * (gint64)1000)
+        return;
+    if (mig_cut_silent(run->plan->cut, silent_ms) && run->aborted == NULL)
+        run->aborted = g_strdup_printf("the target was silent for %u s and it was aborted", silent_ms / 1000);
 }
 
 /* ---- speed ---- */
@@ -242,6 +265,7 @@ static void report(Run *run, const MigSample *now)
 {
     guint held_ms = run->last.held_ms;
 
+    run->seen_us = g_get_monotonic_time();
     run->last = *now;
     run->last.held_ms = held_ms;
     run->last.step = run->crawls && run->ready_us ? MIG_STEP_HOLDING : run->policy.step;
@@ -269,8 +293,9 @@ static void step(Run *run)
         tell_downtime(run);
     if (run->policy.step == MIG_STEP_POSTCOPY)
         return; /* there is no way back */
-    if (run->aborted == NULL && run->plan->stop && g_atomic_int_get(run->plan->stop))
+    if (run->aborted == NULL && is_stopped(run->plan))
         run->aborted = g_strdup("it was aborted on request");
+    cut_if_stuck(run);
     if (run->aborted)
         abort_job(run);
 }
@@ -356,6 +381,7 @@ MigEnd mig_watch_run(const MigWatch *watch, char **ret_aborted, MigSample *ret_l
     Run run = {
         .plan = watch,
         .began_us = g_get_monotonic_time(),
+        .seen_us = g_get_monotonic_time(),
         .crawls = watch->take_link != NULL,
         .mibps = watch->migrating ? watch->mibps : SPEED_UNKNOWN,
         .permit_ms = NOT_TOLD,

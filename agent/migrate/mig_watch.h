@@ -7,6 +7,7 @@
  */
 #pragma once
 
+#include "agent/migrate/mig_cut.h"
 #include "agent/migrate/mig_host.h"
 #include "agent/migrate/mig_sentry.h"
 #include "agent/migrate/mig_witness.h"
@@ -28,6 +29,8 @@ typedef struct {
     MigLimits limits;
     gint64 end_us;         /* monotonic; give up watching then */
     const gint *stop;      /* atomic; non-zero asks for an abort; NULL: never */
+    const char *stop_path; /* nullable: so does this file */
+    const MigCut *cut;     /* nullable: for one that does not end when it is to */
     MigSentry *sentry;     /* when it holds the VM, the migrate call will not return; dismissed by post-copy */
     MigWitness *witness;   /* nullable: the call is waited for */
     HaTransport transport; /* told with each sample */

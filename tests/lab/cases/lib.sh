@@ -20,7 +20,7 @@ leave() {
     local status=$?
     cleanup || true
     rm -rf "$WORK"
-    if ((status == 0)) && [[ -d ${WHOLE%/*} ]]; then touch "$WHOLE"; fi
+    if ((status == 0)) && [[ -d ${WHOLE%/*} ]]; then echo "$HOSTS" >"$WHOLE"; fi
 }
 
 # tests/run gives the lab a budget of time. A case whose turn comes later is left out, and says so.
@@ -232,7 +232,7 @@ restore() {
 # begin [NODE]: everything on, whole and in service, six VMs running and ticking (all of them on NODE), no trace of a case before.
 begin() {
     local node host
-    if [[ -z $BEGUN && ! -e $WHOLE ]]; then
+    if [[ -z $BEGUN ]] && ! grep -qsx "$HOSTS" "$WHOLE"; then
         lab down
         lab_up
     fi

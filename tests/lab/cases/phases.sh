@@ -77,6 +77,20 @@ during source perform3 "the source without power" 1 off_source
 during target finish3 "the target without power" 1 off_target
 during source perform3 "the target without its storage" 0 no_storage
 
+# The target is lost while the guest stands still for the last of its memory, and QEMU hears nobody.
+FROM=$(vm_node "$VM")
+TO=$(other_than "$FROM" "$ADMIN")
+lab shape "$TO" cluster 40mbit
+on "$ADMIN" crm_attribute --name hactl-migration-long --update "downtime_ms=30000 downtime_max_ms=30000"
+mark_ticks
+until_true 30 "the policy is known" hactl migrate "$VM" --to "$TO" --policy long --wait=no
+stands_still() { on "$FROM" virsh domstate "$VM" | grep -q paused; }
+until_true 60 "the guest stands still" stands_still
+lab power off "$TO" --hold
+until_true 120 "it goes on where it was" at_rest
+whole "the target without power in the last pass" 0
+on "$ADMIN" crm_attribute --name hactl-migration-long --delete
+
 # The transfer is broken off in post-copy, when half of the guest is on either host. QEMU 7.2 takes it up again only if its own main thread does not wait
 # for the guest's memory: a busy guest stands still, and hactl says how to start it anew.
 VM=busy

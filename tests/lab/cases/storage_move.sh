@@ -107,9 +107,10 @@ part_killed() {
     say "libvirtd restarted, and whoever copied killed: taken up, and moved"
 }
 
+left() { runs && [[ $(vm_node web) != "$1" ]]; }
 # after_loss NODE DIR: its host was lost; the VM runs elsewhere from its image in DIR.
 after_loss() {
-    until_true 240 "web runs elsewhere" eval 'runs && [[ $(vm_node web) != "$1" ]]'
+    until_true 240 "web runs elsewhere" left "$1"
     at "$2" || fail "it did not start from $2, but from $(image)"
     until_true 120 "every hactld reports and one leads" hactl_ready
     until_true 120 "nothing is left" none_left
