@@ -206,7 +206,8 @@ part_cut() {
     send_slowly
     lab cut "$OTHER" cluster
     until_true 90 "libvirt gives the other host up" on "$FROM" sh -c "! ss -Htn state established dst $ADDRESS dport = :22 | grep ."
-    lab heal # QEMU waits for its copy as long as TCP does, up to 16 minutes
+    until_true 90 "the command ends" eval '! kill -0 "$SENDER"'
+    lab heal
     wait "$SENDER" || status=$?
     ((status == 5)) || fail "it ended with $status: $(<"$WORK/sent")"
     until_true 60 "the cluster has it as before" runs ci

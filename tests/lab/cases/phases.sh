@@ -87,8 +87,8 @@ until_true 30 "the policy is known" hactl migrate "$VM" --to "$TO" --policy long
 stands_still() { on "$FROM" virsh domstate "$VM" | grep -q paused; }
 until_true 60 "the guest stands still" stands_still
 lab power off "$TO" --hold
-until_true 120 "it goes on where it was" at_rest
-whole "the target without power in the last pass" 0
+until_true 120 "it runs again, without that host" at_rest
+whole "the target without power in the last pass" 1 # nobody can say that it never ran there
 on "$ADMIN" crm_attribute --name hactl-migration-long --delete
 
 # The transfer is broken off in post-copy, when half of the guest is on either host. QEMU 7.2 takes it up again only if its own main thread does not wait
