@@ -2,6 +2,7 @@
 #include "resource-agents/ra_carry.h"
 
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/core/plan/ha_bar.h"
 #include "agent/io/definition/io_definition_store.h"
 #include "agent/migrate/mig_images.h"
 #include "agent/migrate/mig_moved.h"
@@ -281,7 +282,9 @@ char *ra_carry_check(const RaEnv *env, const char *xml)
     RaCarryMark mark = RA_CARRY_MARKS;
     g_autofree char *node = env->node ? ra_carry_mark_find(env, &mark) : NULL;
     g_autoptr(MigHost) there = node ? open_node(env, node) : NULL;
-    char *why = node ? act(env, mark, node, there, paths) : NULL;
+    g_autofree char *why = node ? act(env, mark, node, there, paths) : NULL;
 
-    return why ? why : missing(paths);
+    if (why == NULL)
+        why = missing(paths);
+    return why ? g_strconcat(HA_ROOM_NO_DISK, why, NULL) : NULL;
 }

@@ -62,7 +62,7 @@ gboolean ha_bar_heals_by_itself(const char *refusal)
 {
     return refusal && (g_str_has_prefix(refusal, HA_ROOM_REFUSAL) || g_str_has_prefix(refusal, HA_ROOM_NO_STORAGE) ||
                           g_str_has_prefix(refusal, HA_ROOM_USED) || g_str_has_prefix(refusal, HA_ROOM_MISSING) ||
-                          strstr(refusal, HA_ROOM_ELSEWHERE));
+                          g_str_has_prefix(refusal, HA_ROOM_NO_DISK) || strstr(refusal, HA_ROOM_ELSEWHERE));
 }
 
 gboolean ha_bar_heals(const HaConfigPlace *place)

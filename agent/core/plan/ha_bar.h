@@ -14,6 +14,7 @@
 #define HA_ROOM_REFUSAL "no room: "
 #define HA_ROOM_NO_STORAGE "no storage: "
 #define HA_ROOM_MISSING "missing there: " /* a bridge, a network, a file of the host's own */
+#define HA_ROOM_NO_DISK "no disk: "       /* one that a single host has: another, or nobody can tell which */
 #define HA_ROOM_USED "a host writes to its disk: "
 /* Another host had the VM (ra_guard.h): migrated past the cluster, say. The bar is then without a reason, as soon as
  * Pacemaker knows where the VM runs. */

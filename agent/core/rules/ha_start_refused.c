@@ -35,10 +35,26 @@ static gboolean at_rest(const HaCore *core, const HaConfigVm *vm, const HaWhere 
            (where->state == HA_VM_ABSENT || (where->state == HA_VM_RUNNING && where->copies == 1));
 }
 
+/* The planner has no place for such a VM but where it runs. From there it may go anywhere with its disk; and when it
+ * runs nowhere, all hosts together can tell who has that. */
+static gboolean disk_is_found(const HaConfig *config, const HaConfigVm *vm, const HaWhere *where)
+{
+    gboolean missed = FALSE, all_online = TRUE;
+    for (guint i = 0; i < vm->places->len; i++) {
+        const char *refusal = ((const HaConfigPlace *)vm->places->pdata[i])->start_refusal;
+        missed |= refusal && g_str_has_prefix(refusal, HA_ROOM_NO_DISK);
+    }
+    for (guint i = 0; i < config->nodes->len; i++)
+        all_online &= ((const HaConfigNode *)config->nodes->pdata[i])->state == HA_NODE_ONLINE;
+    return missed && (where->node || all_online);
+}
+
 /* For a VM that runs nowhere any host will do; one that runs elsewhere may go to those that refused it, once they can
  * take it: until then Pacemaker's bar is right. */
 static gboolean has_room(const HaView *view, const HaConfigVm *vm, const HaWhere *where)
 {
+    if (disk_is_found(view->config, vm, where))
+        return TRUE;
     g_autoptr(HaPromises) promises = ha_promises_new();
     ha_promises_obey(promises, view);
     ha_promises_forgive(promises);

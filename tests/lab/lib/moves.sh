@@ -96,6 +96,7 @@ round() { # SEED
     "move_$vm"
     pick at "$FROM" "$TO"
     "fault_$what" "$at" "$vm"
+    [[ $what != power ]] || until_true 60 "$at is missed" eval '! hactl_ready'
     wait_drawn 50
     mend
     end_postcopy

@@ -76,8 +76,8 @@ static void it_waits_for_its_storage(void **state)
     tell_needs(&bench);
     for (guint i = 1; i <= 3; i++) {
         g_autofree char *node = g_strdup_printf("node%u", i);
-        g_ptr_array_add(fixture_report(bench.world, node)->storage,
-            ha_report_storage_new("nbd://a:10809", FALSE, "no connection"));
+        g_ptr_array_add(
+            fixture_report(bench.world, node)->storage, ha_report_storage_new("nbd://a:10809", FALSE, "no connection"));
     }
     assert_int_equal(live(&bench, 120), 0);
     ((HaReportStorage *)fixture_report(bench.world, "node2")->storage->pdata[0])->ok = TRUE;
@@ -121,6 +121,19 @@ static void a_bar_goes_when_the_host_could_take_it(void **state)
     bench_free(&bench);
 }
 
+/* Its disk is one host's own, and the planner sees no place: here for want of room. */
+static void hosts_that_missed_its_disk_are_opened(void **state)
+{
+    Bench bench = bench_refused(16000, HA_ROOM_NO_DISK "its disk is on node3");
+    assert_int_equal(live(&bench, 12), 1);
+    HaConfigPlace *place = fixture_place(bench.world, "vm1", "node3");
+    fixture_says(bench.world, "node3", "vm1", HA_VM_RUNNING, 512);
+    place->active = TRUE;
+    place->failed = FALSE;
+    assert_int_equal(live(&bench, 22), 1);
+    bench_free(&bench);
+}
+
 /* virsh migrate past the cluster: the start that found it elsewhere bars no host. */
 static void one_that_ran_elsewhere_may_go_back(void **state)
 {
@@ -132,7 +145,8 @@ static void one_that_ran_elsewhere_may_go_back(void **state)
     give_report(&bench, "node1");
     give_report(&bench, "node3");
     give_config(&bench);
-    assert_string_equal(effect(&bench, HA_EFFECT_CLEANUP)->vm, "vm1"); /* at once: it has nowhere else to go until then */
+    assert_string_equal(
+        effect(&bench, HA_EFFECT_CLEANUP)->vm, "vm1"); /* at once: it has nowhere else to go until then */
     bench_free(&bench);
 }
 
@@ -161,6 +175,7 @@ int main(void)
         cmocka_unit_test(the_delay_grows),
         cmocka_unit_test(other_failures_are_left_alone),
         cmocka_unit_test(a_bar_goes_when_the_host_could_take_it),
+        cmocka_unit_test(hosts_that_missed_its_disk_are_opened),
         cmocka_unit_test(one_that_ran_elsewhere_may_go_back),
         cmocka_unit_test(what_is_being_started_is_left_alone),
         cmocka_unit_test(what_is_stopped_is_left_alone),
