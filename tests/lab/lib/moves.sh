@@ -90,8 +90,8 @@ round() { # SEED
     draw_from "$1"
     begin
     acts_begin
-    pick vm ci ci web busy
-    pick what power kill_qemu kill_libvirtd restart_libvirtd kill_hactld cut_cluster cut_storage cancel
+    pick vm "${VMS[@]}"
+    pick what power power kill_qemu kill_libvirtd restart_libvirtd kill_hactld cut_cluster cut_storage cancel
     FROM=$(vm_node "$vm") TO=$(other_than "$FROM") ADMIN=$(other_than "$FROM" "$TO")
     "move_$vm"
     pick at "$FROM" "$TO"
