@@ -40,6 +40,7 @@ move_web() {
 move_busy() {
     lab shape "$TO" cluster 50mbit
     asked migrate busy --to "$TO" --policy never-throttle
+    # shellcheck disable=SC2016
     act "busy moves from $FROM to $TO, up to post-copy" on "$FROM" timeout $((90 * $(slowness))) \
         sh -c 'while state=$(virsh domstate busy --reason); do case $state in *post-copy*) exit ;; esac; sleep 0.1; done; false'
     EXCUSED+=" busy" # it needs both hosts
@@ -61,9 +62,10 @@ fault_cancel() { act "an admin cancels it" hactl "$([[ $2 == web ]] && echo stor
 
 # QEMU 7.2 does not take every broken post-copy up again (docs/migration.md, "Policies").
 postcopy_remedy() { hactl status --json | jq -er '.problems[] | select(.kind == "vm-postcopy-broken") | .commands[-1]'; }
+run_or_told() { all_run || { ((SECONDS > $1)) && postcopy_remedy; }; } # NOT_BEFORE
 end_postcopy() {
-    local until_s=$((SECONDS + 90)) remedy
-    until_true 300 "all VMs run, or hactl says what to do" eval 'all_run || { ((SECONDS > until_s)) && postcopy_remedy; }'
+    local remedy
+    until_true 300 "all VMs run, or hactl says what to do" run_or_told $((SECONDS + 90))
     if remedy=$(postcopy_remedy); then act "an admin on $TO: $remedy" on "$TO" sh -c "$remedy"; fi
 }
 left_over() {
@@ -75,9 +77,10 @@ left_over() {
     done
     on "$ADMIN" find "$SHARED/a" "$SHARED/b" -type f ! -path "$(disk_of web)"
 }
+none_left() { [[ -z $(left_over) ]]; }
 judge_disks() {
     local vm host
-    (until_true 180 "nothing is left of a copy" eval '[[ -z $(left_over) ]]') || fail "left: $(left_over)"
+    (until_true 180 "nothing is left of a copy" none_left) || fail "left: $(left_over)"
     for vm in ci web; do
         on "$(vm_node "$vm")" cmp -i "$WRITTEN" "$(disk_of "$vm")" "$SHARED/data" || fail "the disk of $vm is not whole"
     done
