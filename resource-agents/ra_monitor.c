@@ -9,6 +9,8 @@
 #include "resource-agents/ra_settle.h"
 #include "resource-agents/ra_state.h"
 
+#include <libvirt/libvirt.h>
+
 #define OPEN_MS 4000
 #define ORPHAN_GRACE_MS 2000
 #define SETTLE_MS 5000
@@ -91,6 +93,10 @@ static RaExit look(const RaEnv *env)
         ra_exit_reason("the domain %s here is another machine (uuid %s)", env->vm, look.uuid);
         return RA_NOT_RUNNING;
     }
+    /* Whatever stands still at the end of a post-copy, libvirt takes for an admin's pause. */
+    if (look.state == VIR_DOMAIN_PAUSED && look.reason == VIR_DOMAIN_PAUSED_USER &&
+        mig_host_has_disk_error(host, env->vm, MIN(OPEN_MS, left_ms / 8 + 1)))
+        look.reason = VIR_DOMAIN_PAUSED_IOERROR;
     return judge_present(env, host, &look);
 }
 

@@ -320,6 +320,13 @@ const char *mig_host_busy(MigHost *host, const char *vm, gint timeout_ms)
     return args ? args->ret_busy : NULL;
 }
 
+gboolean mig_host_has_disk_error(MigHost *host, const char *vm, gint timeout_ms)
+{
+    MigHostArgs *args = finish(host, mig_host_call_disk_error, args_new(vm, NULL), timeout_ms, NULL);
+
+    return args && args->ret_there;
+}
+
 gboolean mig_host_abort_job(MigHost *host, const char *vm, gint timeout_ms, GError **error)
 {
     return finish(host, mig_host_call_abort_job, args_new(vm, NULL), timeout_ms, error) != NULL;

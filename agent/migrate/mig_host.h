@@ -130,6 +130,9 @@ char **mig_host_addresses(MigHost *host, const char *vm, gint timeout_ms, GError
 /** mig_host_busy - Returns: static: what else libvirt is doing with the domain (mig_busy.h); NULL: nothing, or no answer. */
 const char *mig_host_busy(MigHost *host, const char *vm, gint timeout_ms);
 
+/** mig_host_has_disk_error - has QEMU stopped the guest for one since it last went on? FALSE also when nobody says. */
+gboolean mig_host_has_disk_error(MigHost *host, const char *vm, gint timeout_ms);
+
 /** mig_host_abort_job - end the domain's job (a migration); the migrate call then fails with MIG_ERROR_ABORTED. */
 gboolean mig_host_abort_job(MigHost *host, const char *vm, gint timeout_ms, GError **error);
 

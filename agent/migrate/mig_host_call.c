@@ -340,6 +340,17 @@ gboolean mig_host_call_busy(MigHost *host, MigHostArgs *args, GError **error)
     return dom != NULL;
 }
 
+gboolean mig_host_call_disk_error(MigHost *host, MigHostArgs *args, GError **error)
+{
+    g_autoptr(virDomain) dom = lookup(host, args, error);
+    virDomainDiskError first = {0};
+
+    args->ret_there = dom && virDomainGetDiskErrors(dom, &first, 1, 0) > 0;
+    if (args->ret_there)
+        free(first.disk);
+    return dom != NULL;
+}
+
 gboolean mig_host_call_abort_job(MigHost *host, MigHostArgs *args, GError **error)
 {
     g_autoptr(virDomain) dom = lookup(host, args, error);

@@ -64,6 +64,7 @@ gboolean mig_host_call_resume(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_guest_answers(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_addresses(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_busy(MigHost *host, MigHostArgs *args, GError **error);
+gboolean mig_host_call_disk_error(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_abort_job(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_permit_downtime(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_set_speed(MigHost *host, MigHostArgs *args, GError **error);
