@@ -266,8 +266,9 @@ static gboolean is_usable(const CliOptions *options, GError **error)
     const char *wrong = NULL;
     if (!host || !strstr(options->to_uri, "://") || strpbrk(options->to_uri, " '\"<>"))
         wrong = "--to-uri names no host; for instance qemu+ssh://HOST/system";
-    else if (options->to || options->policy || options->transport || options->dry_run || options->json ||
-             !options->wait)
+    else if (options->check_only || options->dry_run)
+        wrong = "--to-uri has no --check and no --dry-run; nothing was done";
+    else if (options->to || options->policy || options->transport || options->json || !options->wait)
         wrong = "--to-uri goes with --copy-storage alone; leave the others out";
     else if (geteuid() != 0)
         wrong = "--to-uri needs root, who reaches libvirt on both hosts";

@@ -480,6 +480,28 @@ static void a_vm_is_started(void **state)
     assert_true(g_str_has_prefix(film.request->by, "anna@"));
 }
 
+/* Where a way of a verb can't be tried out, it is refused before anybody is asked: no hactld is there. */
+static void what_cannot_be_rehearsed_is_not_done(void **state)
+{
+    static const struct {
+        const char *line[8], *named;
+    } rows[] = {
+        {{"migrate", "vm1", "--to-uri", "qemu+ssh://other.invalid/system", "--check"}, "no --check"},
+        {{"migrate", "vm1", "--to-uri", "qemu+ssh://other.invalid/system", "--check", "--copy-storage"}, "no --check"},
+        {{"migrate", "vm1", "--to-uri", "qemu+ssh://other.invalid/system", "--dry-run"}, "no --dry-run"},
+        {{"vm", "add", "--from-uri", "qemu+ssh://other.invalid/system", "vm1", "--check", "vm1.xml"}, "--check"},
+        {{"vm", "add", "--from-uri", "qemu+ssh://other.invalid/system", "vm1", "--dry-run"}, "--dry-run"},
+        {{"vm", "add", "--from-libvirt", "vm1", "--check", "vm1.xml"}, "--check"},
+        {{"storage", "move", "vm1", "--to", "/srv/new", "--dry-run"}, "--dry-run"},
+        {{"storage", "move", "vm1", "--to", "/srv/new", "--check"}, "--check"},
+        {{"drain", "node1", "--copy-storage", "--check"}, "--check"},
+    };
+    for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_auto(Run) run = run_hactl("/nonexistent/hactld.sock", rows[i].line);
+        run_assert_error(&run, CLI_EXIT_USAGE, rows[i].named);
+    }
+}
+
 static void a_wait_ends_in_time(void **state)
 {
     g_auto(Film) film;
@@ -518,6 +540,7 @@ int main(void)
         cmocka_unit_test(bash_completes_names_with_blanks),
         cmocka_unit_test(answers_give_the_exit_code),
         cmocka_unit_test(a_vm_is_started),
+        cmocka_unit_test(what_cannot_be_rehearsed_is_not_done),
         cmocka_unit_test(a_wait_ends_in_time),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
