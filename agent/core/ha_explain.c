@@ -268,7 +268,8 @@ static void say_wish(const HaCore *core, const HaConfigNode *node, GPtrArray *li
 
 static void say_load(const HaCore *core, const HaConfigNode *node, GPtrArray *lines)
 {
-    g_autoptr(HaCluster) cluster = ha_cluster_new(core->view, HA_CLUSTER_MEASURED);
+    HaLimits limits = ha_core_limits(core);
+    g_autoptr(HaCluster) cluster = ha_cluster_new(core->view, &limits, HA_CLUSTER_MEASURED);
     guint32 number = ha_cluster_find_node(cluster, node->node);
     const HaSolveNode *it = &cluster->problem->nodes[number];
     HaSolveLoad load = ha_problem_load(cluster->problem);
@@ -303,7 +304,8 @@ static void say_balance(const HaCore *core, GPtrArray *lines)
     else {
         HaBalanceState state = ha_balance_seen(core);
         HaQuiet quiet = ha_option_quiet(config);
-        g_autoptr(HaCluster) cluster = ha_cluster_new(core->view, HA_CLUSTER_EXPECTED);
+        HaLimits limits = ha_core_limits(core);
+        g_autoptr(HaCluster) cluster = ha_cluster_new(core->view, &limits, HA_CLUSTER_EXPECTED);
         ha_balance_hold(cluster, HA_BALANCE_BY_ITSELF, NULL);
         g_auto(HaBalanceDecision) decision = ha_balance_decide(
             cluster->problem, level, &quiet, &state, core->view->now_s);

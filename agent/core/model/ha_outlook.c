@@ -22,6 +22,19 @@ static double transfer_ms(const HaOutlookFacts *facts, double bandwidth, gboolea
     return *ret_ends ? total_ms + left / bandwidth * 1000 : STUBBORN * used / bandwidth * 1000;
 }
 
+static double bandwidth_of(const HaOutlookFacts *facts)
+{
+    return facts->bandwidth_bytes_per_s ? (double)facts->bandwidth_bytes_per_s : 1;
+}
+
+double ha_outlook_passes(const HaOutlookFacts *facts)
+{
+    gboolean ends = TRUE;
+    double bandwidth = bandwidth_of(facts), sent_bytes = transfer_ms(facts, bandwidth, &ends) / 1000 * bandwidth;
+    double passes = facts->used_bytes ? sent_bytes / (double)facts->used_bytes : 1;
+    return ends ? CLAMP(passes, 1, STUBBORN) : STUBBORN;
+}
+
 static guint32 whole(double ms)
 {
     return ms >= (double)G_MAXUINT32 ? G_MAXUINT32 : (guint32)ms;
@@ -31,7 +44,7 @@ static guint32 whole(double ms)
  * it is not, memory may have to be sent several times. */
 HaOutlook ha_outlook_reckon(const HaOutlookFacts *facts)
 {
-    double bandwidth = facts->bandwidth_bytes_per_s ? (double)facts->bandwidth_bytes_per_s : 1;
+    double bandwidth = bandwidth_of(facts);
     gboolean ends = TRUE;
     double sent_ms = transfer_ms(facts, bandwidth, &ends);
     double once_ms = (double)facts->used_bytes / bandwidth * 1000;

@@ -35,4 +35,8 @@ typedef struct {
 
 HaOutlook ha_outlook_reckon(const HaOutlookFacts *facts);
 
+/** ha_outlook_passes - how many times the memory in use is sent, all passes together. Returns: 1 to 4; 4 also where the
+ * move may not end. */
+double ha_outlook_passes(const HaOutlookFacts *facts);
+
 #endif

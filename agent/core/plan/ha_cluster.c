@@ -10,6 +10,7 @@
 #include "agent/core/model/ha_sorted.h"
 
 #define LOAD_BITS 4u /* of a load that count: a plan made a moment later is the same plan */
+#define PASS_PARTS 8u /* likewise of a pass over the memory; and guests that write little cost alike */
 
 typedef struct {
     HaCluster *cluster;
@@ -17,6 +18,9 @@ typedef struct {
     GHashTable *apart; /* group -> number + 1 */
     HaClusterLoad load;
     HaForecastCommon common;
+    const HaLimits *limits;
+    guint64 *bandwidth;   /* [node]: ha_plan_bandwidth */
+    GHashTable *policies; /* const HaGroup*, nullable -> HaPolicy*, nullable */
 } Builder;
 
 /* ---- loads ---- */
@@ -79,14 +83,24 @@ static guint64 load_of(const Builder *builder, const char *vm, guint32 vcpus, do
     return (guint64)(expected.load * 1000000);
 }
 
-/* Pages that are dirtied while it is sent are sent again; known where a migration of it ran. */
-static guint64 cost_of(const HaWhere *where, guint64 mem_mib)
+/* ---- costs ---- */
+
+/* Read once for a group. Returns: borrowed, nullable. */
+static const HaPolicy *policy_of(Builder *builder, const HaConfigVm *vm)
 {
-    const HaMigration *last = where->report ? &where->report->migration : NULL;
-    if (!last || !last->bandwidth_bytes_per_s)
-        return mem_mib;
-    guint64 again = mem_mib * last->dirty_bytes_per_s / last->bandwidth_bytes_per_s;
-    return mem_mib + MIN(again, 3 * mem_mib);
+    const HaConfig *config = builder->cluster->view->config;
+    const HaGroup *group = ha_config_group_of(config, vm);
+    if (!g_hash_table_contains(builder->policies, group))
+        g_hash_table_insert(builder->policies, (gpointer)group, ha_policy_of_vm(config, vm->name, NULL));
+    return g_hash_table_lookup(builder->policies, group);
+}
+
+/* Pages that are written while it is sent are sent again. */
+static guint64 cost_of(Builder *builder, const HaConfigVm *known, const HaReportVm *report, const HaSolveVm *vm)
+{
+    double passes =
+        ha_plan_passes(builder->limits, policy_of(builder, known), report, vm->mem_mib, builder->bandwidth[vm->node]);
+    return vm->mem_mib * (guint64)(passes * PASS_PARTS) / PASS_PARTS;
 }
 
 /* ---- where a VM may run ---- */
@@ -178,7 +192,7 @@ static void add_vm(Builder *builder, const HaConfigVm *known)
     vm->mem_mib = ha_view_mem_there_mib(view, known, &where);
     vm->vcpus = where.report ? where.report->vcpus : known->vcpus;
     vm->load = load_of(builder, known->name, vm->vcpus, &vm->variance);
-    vm->cost = cost_of(&where, vm->mem_mib);
+    vm->cost = cost_of(builder, known, where.report, vm);
     vm->apart = apart_for(builder, known);
     vm->fixed = known->pin || !needs || (is_forecast(builder) && vm->variance <= 0) ||
                 ha_plan_movable(view, known->name, NULL) != HA_BLOCK_NONE || held_together(view, known);
@@ -213,11 +227,14 @@ static void fill_node(Builder *builder, guint32 node, const guint64 *own_mib)
     }
 }
 
-HaCluster *ha_cluster_new(const HaView *view, HaClusterLoad load)
+HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterLoad load)
 {
     HaCluster *cluster = g_new0(HaCluster, 1);
     Builder builder = {.cluster = cluster,
         .load = load,
+        .limits = limits,
+        .bandwidth = g_new0(guint64, view->config->nodes->len + 1),
+        .policies = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)ha_policy_free),
         .sets = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
         .apart = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)};
     const HaConfig *config = view->config;
@@ -226,6 +243,8 @@ HaCluster *ha_cluster_new(const HaView *view, HaClusterLoad load)
     cluster->problem = ha_problem_new(config->nodes->len, config->vms->len);
     if (is_forecast(&builder))
         learn_common(&builder);
+    for (guint32 node = 0; node < config->nodes->len; node++)
+        builder.bandwidth[node] = ha_plan_bandwidth(view, limits, ha_cluster_node(cluster, node));
     for (guint i = 0; i < config->vms->len; i++)
         add_vm(&builder, config->vms->pdata[i]);
     cluster->problem->n_vms = cluster->vms->len;
@@ -236,6 +255,8 @@ HaCluster *ha_cluster_new(const HaView *view, HaClusterLoad load)
         fill_node(&builder, node, own_mib);
     g_hash_table_unref(builder.sets);
     g_hash_table_unref(builder.apart);
+    g_hash_table_unref(builder.policies);
+    g_free(builder.bandwidth);
     return cluster;
 }
 

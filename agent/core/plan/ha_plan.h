@@ -7,6 +7,7 @@
 #define HA_PLAN_H
 
 #include "agent/core/model/ha_outlook.h"
+#include "agent/core/model/ha_policy.h"
 #include "agent/core/plan/ha_candidate.h"
 #include "agent/core/plan/ha_promises.h"
 #include "agent/core/model/ha_view.h"
@@ -160,6 +161,14 @@ guint32 ha_plan_estimate_ms(const HaLimits *limits, guint64 mem_mib);
  * policy, and what moves before took. @mem_mib: what counts as used where its host does not tell. */
 HaOutlook ha_plan_outlook(
     const HaView *view, const HaLimits *limits, const char *vm, const char *from, const char *to, guint64 mem_mib);
+
+/** ha_plan_bandwidth - the best of the last moves to or from @node. Returns: bytes a second; 0: not measured. */
+guint64 ha_plan_bandwidth(const HaView *view, const HaLimits *limits, const char *node);
+
+/** ha_plan_passes - ha_outlook_passes of a VM whose target is not chosen yet; quick enough for every VM.
+ * @policy, @report: the VM's; nullable. @bandwidth: ha_plan_bandwidth of its host. */
+double ha_plan_passes(
+    const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 mem_mib, guint64 bandwidth);
 
 /** ha_plan_foresee - put that into @move, which has its target. */
 void ha_plan_foresee(const HaView *view, const HaLimits *limits, HaPlanMove *move);

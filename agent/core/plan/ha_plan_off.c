@@ -200,7 +200,7 @@ static HaPlan *plan_of(const Search *search, const HaLimits *limits)
 
 HaPlan *ha_plan_off(const HaView *view, const HaLimits *limits)
 {
-    g_autoptr(HaCluster) cluster = ha_cluster_new(view, HA_CLUSTER_AHEAD);
+    g_autoptr(HaCluster) cluster = ha_cluster_new(view, limits, HA_CLUSTER_AHEAD);
     g_autoptr(GArray) left = g_array_new(FALSE, FALSE, sizeof(Candidate));
     g_autoptr(GArray) off = g_array_new(FALSE, FALSE, sizeof(guint32));
     Search search = {.view = view, .cluster = cluster, .spare = ha_spare_hosts(view->config), .left = left, .off = off};

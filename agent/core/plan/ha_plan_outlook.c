@@ -26,13 +26,10 @@ static guint64 moved_bytes(const HaView *view, const HaLimits *limits, const cha
 }
 
 /* QEMU's process has what the guest ever touched, and its own memory besides: under emulation as much again. */
-static guint64 used_bytes(
-    const HaView *view, const HaLimits *limits, const char *vm, const HaReportVm *report, guint64 mem_mib)
+static guint64 touched_bytes(const HaReportVm *report, guint64 mem_mib)
 {
     guint64 whole = report && report->mem_bytes ? report->mem_bytes : mem_mib << 20;
-    guint64 touched = report && report->rss_bytes ? MIN(report->rss_bytes, whole) : whole;
-    guint64 moved = moved_bytes(view, limits, vm);
-    return moved ? MIN(moved, touched) : touched;
+    return report && report->rss_bytes ? MIN(report->rss_bytes, whole) : whole;
 }
 
 static gboolean is_between(const HaNote *note, const char *a, const char *b)
@@ -132,26 +129,47 @@ static Learned learn(const HaView *view, const HaLimits *limits, const char *fro
     return learned;
 }
 
+/* What needs no look at moves before. @policy, @report: nullable. @bandwidth: 0: not measured. */
+static HaOutlookFacts facts_of(
+    const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 mem_mib, guint64 bandwidth)
+{
+    guint32 cap_mibps = policy && policy->bandwidth_mibps ? policy->bandwidth_mibps : limits->cap_mibps;
+    guint32 pause_ms = policy && policy->downtime_ms ? policy->downtime_ms : limits->pause_ms;
+    return (HaOutlookFacts){
+        .used_bytes = touched_bytes(report, mem_mib),
+        .bandwidth_bytes_per_s = capped(bandwidth ? bandwidth : limits->bandwidth_bytes_per_s, cap_mibps),
+        .written_known = report && report->written_known,
+        .written_bytes_per_s = report ? report->written_bytes_per_s : 0,
+        .pause_ms = pause_ms ? pause_ms : HA_OUTLOOK_PAUSE_MS,
+    };
+}
+
 HaOutlook ha_plan_outlook(
     const HaView *view, const HaLimits *limits, const char *vm, const char *from, const char *to, guint64 mem_mib)
 {
-    const HaReportVm *report = ha_view_where(view, vm).report;
     g_autoptr(HaPolicy) policy = ha_policy_of_vm(view->config, vm, limits->instead);
-    guint32 cap_mibps = policy && policy->bandwidth_mibps ? policy->bandwidth_mibps : limits->cap_mibps;
-    guint32 pause_ms = policy && policy->downtime_ms ? policy->downtime_ms : limits->pause_ms;
     Learned learned = learn(view, limits, from, to);
-    HaOutlookFacts facts = {
-        .used_bytes = used_bytes(view, limits, vm, report, mem_mib),
-        .bandwidth_bytes_per_s =
-            capped(learned.bandwidth ? learned.bandwidth : limits->bandwidth_bytes_per_s, cap_mibps),
-        .written_known = report && report->written_known,
-        .written_bytes_per_s = report ? report->written_bytes_per_s : 0,
-        .prepare_ms = learned.prepare_ms,
-        .disk_bytes = limits->copies ? ha_ground_local_bytes(ha_view_report(view, from), vm) : 0,
-        .learned = learned.n > 0,
-        .pause_ms = pause_ms ? pause_ms : HA_OUTLOOK_PAUSE_MS,
-    };
+    HaOutlookFacts facts = facts_of(limits, policy, ha_view_where(view, vm).report, mem_mib, learned.bandwidth);
+    guint64 moved = moved_bytes(view, limits, vm);
+    facts.used_bytes = moved ? MIN(moved, facts.used_bytes) : facts.used_bytes;
+    facts.prepare_ms = learned.prepare_ms;
+    facts.disk_bytes = limits->copies ? ha_ground_local_bytes(ha_view_report(view, from), vm) : 0;
+    facts.learned = learned.n > 0;
     return ha_outlook_reckon(&facts);
+}
+
+guint64 ha_plan_bandwidth(const HaView *view, const HaLimits *limits, const char *node)
+{
+    Learned learned = {0};
+    guess(view, limits, node, node, &learned);
+    return learned.bandwidth;
+}
+
+double ha_plan_passes(
+    const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 mem_mib, guint64 bandwidth)
+{
+    HaOutlookFacts facts = facts_of(limits, policy, report, mem_mib, bandwidth);
+    return ha_outlook_passes(&facts);
 }
 
 void ha_plan_foresee(const HaView *view, const HaLimits *limits, HaPlanMove *move)

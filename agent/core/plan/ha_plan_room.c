@@ -34,7 +34,7 @@ static HaPlanMove *helper(const HaCluster *cluster, const HaLimits *limits, cons
 
 GPtrArray *ha_plan_room(const HaView *view, const HaLimits *limits, const char *node, GHashTable *ret_aims)
 {
-    g_autoptr(HaCluster) cluster = ha_cluster_new(view, HA_CLUSTER_STATIC);
+    g_autoptr(HaCluster) cluster = ha_cluster_new(view, limits, HA_CLUSTER_STATIC);
     guint32 leaving = ha_cluster_find_node(cluster, node);
     if (leaving == HA_SOLVE_NONE)
         return NULL;

@@ -100,8 +100,9 @@ static GHashTable *resting(const HaCore *core, guint level)
 
 static HaCluster *problem_for(const HaCore *core, HaBalanceBy by, guint level)
 {
+    HaLimits limits = ha_core_limits(core);
     HaCluster *cluster =
-        ha_cluster_new(core->view, by == HA_BALANCE_BY_ITSELF ? HA_CLUSTER_EXPECTED : HA_CLUSTER_MEASURED);
+        ha_cluster_new(core->view, &limits, by == HA_BALANCE_BY_ITSELF ? HA_CLUSTER_EXPECTED : HA_CLUSTER_MEASURED);
     g_autoptr(GHashTable) rest = by == HA_BALANCE_BY_ITSELF ? resting(core, level) : NULL;
     ha_balance_hold(cluster, by, rest);
     return cluster;
