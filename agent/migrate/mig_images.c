@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/migrate/mig_images.h"
 
+#include "agent/core/model/ha_carry.h"
 #include "agent/io/definition/io_mount.h"
 #include "agent/migrate/mig_error.h"
 
@@ -31,17 +32,13 @@ char *mig_images_against(const MigDomain *domain, const char *next)
 
     for (guint i = 0; i < domain->disks->len; i++) {
         const MigDisk *disk = disk_at(domain, i);
-        if (disk->secret)
-            return g_strdup_printf("disk %s is encrypted, and is not copied", disk->target);
-        if (strcmp(disk->format, "raw") != 0 && strcmp(disk->format, "qcow2") != 0)
-            return g_strdup_printf("disk %s is %s; only raw and qcow2 are copied", disk->target, disk->format);
+        char *against = ha_carry_against_image(disk->target, disk->format, disk->secret);
+        if (against)
+            return against;
     }
     for (guint i = 0; later && i < later->disks->len; i++)
         if (disk_at(later, i)->based)
-            return g_strdup_printf(
-                "the VM's definition says what disk %s is based on, and the copy is based on nothing; "
-                "take its <backingStore> out with 'hactl vm edit'",
-                disk_at(later, i)->target);
+            return ha_carry_against_base(disk_at(later, i)->target);
     return NULL;
 }
 

@@ -6,8 +6,10 @@
 #include "agent/core/model/ha_vm_name.h"
 
 /* Details that end in a remedy of their own, after a semicolon. */
-static gboolean has_remedy(HaBlock block)
+static gboolean has_remedy(HaBlock block, const char *detail)
 {
+    if (block == HA_BLOCK_LOCAL_DISK) /* the image's path, or why it can't go along */
+        return detail[0] != '/';
     return block == HA_BLOCK_NODE_STORAGE || block == HA_BLOCK_NODE_MOVE || block == HA_BLOCK_NODE_BANNED ||
            block == HA_BLOCK_NODE_BARRED || block == HA_BLOCK_UNKNOWN || block == HA_BLOCK_NOT_RUNNING ||
            block == HA_BLOCK_NONE;
@@ -28,7 +30,7 @@ static char *fill_in(const char *remedy, const char *vm, const char *node)
 char *ha_block_words(HaBlock block, const char *detail, const char *vm, const char *node, char **ret_remedy)
 {
     const char *usual = NULL, *text = ha_block_text(block, &usual);
-    const char *end = detail && has_remedy(block) ? strstr(detail, "; ") : NULL;
+    const char *end = detail && has_remedy(block, detail) ? strstr(detail, "; ") : NULL;
     g_autofree char *what = end ? g_strndup(detail, (gsize)(end - detail)) : g_strdup(detail);
     *ret_remedy = end ? g_strdup(end + 2) : usual ? fill_in(usual, vm, node) : NULL;
     if (!what)

@@ -38,6 +38,8 @@ void ha_needs_free(HaNeeds *needs)
     g_ptr_array_unref(needs->ports);
     g_ptr_array_unref(needs->mtus);
     g_free(needs->local_disk);
+    g_free(needs->uncopied);
+    g_free(needs->based_disk);
     g_free(needs->host_device);
     g_free(needs->nvram);
     g_free(needs->tpm);

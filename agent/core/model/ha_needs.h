@@ -22,6 +22,8 @@ typedef struct {
                              definition gives it: "5901", "4555/udp", "network card tap1", "vsock address 7" */
     GPtrArray *mtus;      /* char*, ascending: "BRIDGE SIZE": interfaces whose definition names the largest packet */
     char *local_disk;     /* nullable: path of the first image that only this host has */
+    char *uncopied;       /* nullable: ha_carry_against_image of the first such image that can't go along */
+    char *based_disk;     /* nullable: "vda": the first such image that has a <backingStore> here */
     char *host_device;    /* nullable: the first passed-through device, in the admin's words */
     char *nvram;          /* nullable: the file of its UEFI variables, where hactl carries it (ha_firmware.h) */
     gboolean nvram_named; /* by the definition; else libvirt chooses the file's suffix, by the firmware that it finds */

@@ -172,6 +172,8 @@ HaNeeds *ha_networks_needs(const HaNetworks *networks, const HaNeeds *needs)
     there->vcpus = needs->vcpus;
     there->huge_pages = needs->huge_pages;
     there->local_disk = g_strdup(needs->local_disk);
+    there->uncopied = g_strdup(needs->uncopied);
+    there->based_disk = g_strdup(needs->based_disk);
     there->host_device = g_strdup(needs->host_device);
     there->nvram = g_strdup(needs->nvram);
     there->nvram_named = needs->nvram_named;

@@ -3,6 +3,7 @@
 
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/model/ha_block_words.h"
+#include "agent/core/model/ha_carry.h"
 #include "agent/core/model/ha_halt.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
@@ -82,6 +83,17 @@ static char *busy_with(const HaView *view, const char *vm)
     return fact ? g_strdup(fact->text) : NULL;
 }
 
+/* What it runs by says what its images are; where that is not known, @next does. Returns: (transfer full), nullable. */
+static char *uncopied(const HaView *view, const char *vm, const HaNeeds *next)
+{
+    const HaReportVm *report = ha_view_where(view, vm).report;
+    const HaNeeds *running = report && report->definition ? ha_view_needs(view, report->definition) : NULL;
+    const char *against = (running ? running : next)->uncopied;
+    if (against)
+        return g_strdup(against);
+    return next->based_disk ? ha_carry_against_base(next->based_disk) : NULL;
+}
+
 static char *not_wanted(const char *vm, HaBlock block)
 {
     g_autofree char *typed = ha_vm_name_typed(vm);
@@ -114,6 +126,8 @@ HaBlock ha_plan_movable_with(const HaView *view, const char *vm, gboolean copies
     else if (needs->local_disk && !copies) {
         block = HA_BLOCK_LOCAL_DISK;
         detail = g_strdup(needs->local_disk);
+    } else if (needs->local_disk && (detail = uncopied(view, vm, needs))) {
+        block = HA_BLOCK_LOCAL_DISK;
     } else if (needs->host_device) {
         block = HA_BLOCK_HOST_DEVICE;
         detail = g_strdup(needs->host_device);

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_carry.h"
+
 typedef struct {
     IoDefinitionShared is_shared;
     HaNeeds *needs;
@@ -57,6 +59,22 @@ static void add_own_copy(Reader *reader, const xmlNode *source, const char *path
         add_storage(reader, g_strconcat(HA_NEEDS_FILE, path, NULL));
 }
 
+/* A file that one host alone has, and that the VM writes to: would it go along with --copy-storage? */
+static void read_own_image(Reader *reader, const xmlNode *disk)
+{
+    HaNeeds *needs = reader->needs;
+    g_autofree char *target = io_xml_copy_attr(io_xml_child(disk, "target"), "dev");
+    g_autofree char *format = io_xml_copy_attr(io_xml_child(disk, "driver"), "type");
+    gboolean encrypted = io_xml_child(disk, "encryption") || io_xml_path(disk, "source", "encryption", NULL);
+
+    if (target == NULL || io_xml_child(disk, "shareable"))
+        return;
+    if (needs->uncopied == NULL)
+        needs->uncopied = ha_carry_against_image(target, format ? format : "raw", encrypted);
+    if (needs->based_disk == NULL && io_xml_child(io_xml_child(disk, "backingStore"), NULL))
+        needs->based_disk = g_steal_pointer(&target);
+}
+
 static gboolean read_file(Reader *reader, const xmlNode *source, GError **error)
 {
     g_autofree char *path = io_xml_copy_attr(source, "file");
@@ -72,6 +90,8 @@ static gboolean read_file(Reader *reader, const xmlNode *source, GError **error)
         return TRUE;
     }
     add_directory_of(reader, path);
+    if (!shared)
+        read_own_image(reader, source->parent);
     if (reader->needs->local_disk == NULL && !shared)
         reader->needs->local_disk = g_steal_pointer(&path);
     return TRUE;
