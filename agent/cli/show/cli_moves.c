@@ -12,6 +12,7 @@
 #include "agent/wire/wire_item.h"
 
 #define BAR_CELLS 16
+#define BRIEF_BAR_CELLS 10
 #define DETAIL_COLUMN 14u
 
 /* ---- under way ---- */
@@ -27,7 +28,7 @@ static const Hactl__Migration *flowing(const Hactl__ViewVm *vm)
     return vm->migration && vm->migration->total_bytes > 0 ? vm->migration : NULL;
 }
 
-static guint32 progress_of(const Hactl__Migration *migration)
+guint32 cli_moves_progress(const Hactl__Migration *migration)
 {
     guint64 left = MIN(migration->remaining_bytes, migration->total_bytes);
     return cli_format_share(migration->total_bytes - left, migration->total_bytes);
@@ -38,33 +39,54 @@ static char *mib(guint64 bytes)
     return cli_format_mib((bytes + (1 << 20) - 1) >> 20);
 }
 
-static char *left_words(const Hactl__Migration *migration)
+/* How far a move is, in words. Each is NULL while it is not known. */
+typedef struct {
+    char *bar, *pass, *sent, *left, *speed, *dirties, *time_left;
+} Figures;
+
+static void figures_clear(Figures *figures)
 {
+    g_free(figures->bar);
+    g_free(figures->pass);
+    g_free(figures->sent);
+    g_free(figures->left);
+    g_free(figures->speed);
+    g_free(figures->dirties);
+    g_free(figures->time_left);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Figures, figures_clear)
+
+static Figures figures_of(const CliStyle *style, const Hactl__ViewVm *vm, guint bar_cells)
+{
+    const Hactl__Migration *migration = flowing(vm);
+    if (!migration)
+        return (Figures){0};
+    guint32 permille = cli_moves_progress(migration);
     gint64 left_ms = cli_view_left_ms(migration);
-    return left_ms >= 0 ? cli_format_duration(left_ms) : g_strdup("not known");
+    g_autofree char *bar = cli_format_bar(permille, bar_cells, style->utf8);
+    return (Figures){
+        .bar = g_strdup_printf("%s %3u %%", bar, permille / 10),
+        .pass = migration->iteration ? g_strdup_printf("%u", migration->iteration) : NULL,
+        .sent = mib(migration->processed_bytes),
+        .left = mib(migration->remaining_bytes),
+        .speed = cli_format_rate(migration->bandwidth_bytes_per_s),
+        .dirties = cli_format_rate(migration->dirty_bytes_per_s),
+        .time_left = left_ms >= 0 ? cli_format_duration(left_ms) : g_strdup("not known"),
+    };
 }
 
-static void add_numbers(CliTable *table, const CliStyle *style, const Hactl__Migration *migration)
+/* What was done so that the migration ends. Returns: borrowed, nullable. */
+static const char *ladder_step(const Hactl__ViewVm *vm)
 {
-    guint32 permille = progress_of(migration);
-    g_autofree char *bar = cli_format_bar(permille, BAR_CELLS, style->utf8);
-    cli_table_take(table, CLI_PLAIN, g_strdup_printf("%s %3u %%", bar, permille / 10));
-    cli_table_take(table, CLI_PLAIN, migration->iteration ? g_strdup_printf("%u", migration->iteration) : NULL);
-    cli_table_take(table, CLI_PLAIN, mib(migration->processed_bytes));
-    cli_table_take(table, CLI_PLAIN, mib(migration->remaining_bytes));
-    cli_table_take(table, CLI_PLAIN, cli_format_rate(migration->bandwidth_bytes_per_s));
-    cli_table_take(table, CLI_PLAIN, cli_format_rate(migration->dirty_bytes_per_s));
-    cli_table_take(table, CLI_PLAIN, left_words(migration));
+    if (!vm->migration)
+        return NULL;
+    return vm->migration->postcopy ? "the guest runs on the target already" : vm->migration->step;
 }
 
-/* What Pacemaker does, and what was done so that the migration ends. */
+/* What Pacemaker does, and that. */
 static char *step_words(const Hactl__ViewVm *vm)
 {
-    const char *state = ha_move_state_word((HaMoveState)vm->move);
-    if (vm->migration && vm->migration->postcopy)
-        return g_strdup_printf("%s, the guest runs on the target already", state);
-    return vm->migration && vm->migration->step ? g_strdup_printf("%s, %s", state, vm->migration->step)
-                                                : g_strdup(state);
+    return g_strjoin(", ", ha_move_state_word((HaMoveState)vm->move), ladder_step(vm), NULL);
 }
 
 void cli_moves_now(const CliStyle *style, const Hactl__View *view, const char *only, GString *out)
@@ -89,13 +111,57 @@ void cli_moves_now(const CliStyle *style, const Hactl__View *view, const char *o
         cli_table_cell(table, CLI_PLAIN, vm->name);
         cli_table_cell(table, CLI_PLAIN, vm->move_from);
         cli_table_cell(table, CLI_PLAIN, vm->move_to);
-        if (flowing(vm))
-            add_numbers(table, style, vm->migration);
-        for (guint column = 0; !flowing(vm) && column < 7; column++)
-            cli_table_cell(table, CLI_PLAIN, NULL);
+        g_auto(Figures) figures = figures_of(style, vm, BAR_CELLS);
+        cli_table_cell(table, CLI_PLAIN, figures.bar);
+        cli_table_cell(table, CLI_PLAIN, figures.pass);
+        cli_table_cell(table, CLI_PLAIN, figures.sent);
+        cli_table_cell(table, CLI_PLAIN, figures.left);
+        cli_table_cell(table, CLI_PLAIN, figures.speed);
+        cli_table_cell(table, CLI_PLAIN, figures.dirties);
+        cli_table_cell(table, CLI_PLAIN, figures.time_left);
         cli_table_take(table, CLI_PLAIN, step_words(vm));
     }
     cli_table_append(table, out, 0);
+}
+
+static void add_remarks(CliTable *table, const Hactl__ViewVm *vm, const Figures *figures)
+{
+    if (figures->sent) {
+        g_autofree char *pass = figures->pass ? g_strdup_printf("pass %s, ", figures->pass) : g_strdup("");
+        g_autofree char *text = g_strdup_printf("%s%s sent at %s, %s left, dirties %s", pass, figures->sent,
+            figures->speed, figures->left, figures->dirties);
+        cli_table_remark(table, text);
+    }
+    if (ladder_step(vm))
+        cli_table_remark(table, ladder_step(vm));
+}
+
+void cli_moves_brief(const CliStyle *style, const Hactl__View *view, guint indent, GString *out)
+{
+    g_autoptr(CliTable) table = cli_table_new(style);
+    cli_table_column(table, "VM", CLI_COLUMN_LEFT);
+    cli_table_column(table, "FROM", CLI_COLUMN_LEFT);
+    cli_table_column(table, "TO", CLI_COLUMN_LEFT);
+    cli_table_column(table, "WHY", CLI_COLUMN_LEFT);
+    cli_table_column(table, "STEP", CLI_COLUMN_LEFT);
+    cli_table_column(table, "PROGRESS", CLI_COLUMN_LEFT);
+    cli_table_column(table, "TIME LEFT", CLI_COLUMN_RIGHT);
+    for (gsize i = 0; i < view->n_vms; i++) {
+        const Hactl__ViewVm *vm = view->vms[i];
+        if (!cli_view_moving(vm))
+            continue;
+        g_auto(Figures) figures = figures_of(style, vm, BRIEF_BAR_CELLS);
+        cli_table_row(table);
+        cli_table_cell(table, CLI_PLAIN, vm->name);
+        cli_table_cell(table, CLI_PLAIN, vm->move_from);
+        cli_table_cell(table, CLI_PLAIN, vm->move_to);
+        cli_table_cell(table, CLI_PLAIN, ha_reason_word((HaReason)vm->move_reason));
+        cli_table_cell(table, CLI_PLAIN, ha_move_state_word((HaMoveState)vm->move));
+        cli_table_cell(table, CLI_PLAIN, figures.bar);
+        cli_table_cell(table, CLI_PLAIN, figures.time_left);
+        add_remarks(table, vm, &figures);
+    }
+    cli_table_append(table, out, indent);
 }
 
 static void add_now(JsonBuilder *json, const Hactl__ViewVm *vm)
@@ -112,7 +178,7 @@ static void add_now(JsonBuilder *json, const Hactl__ViewVm *vm)
     cli_json_text(json, "reason", vm->has_move_reason ? ha_reason_word((HaReason)vm->move_reason) : NULL);
     cli_json_text(json, "mode", ha_move_mode_word((HaMoveMode)vm->move_mode));
     cli_json_text(json, "state", ha_move_state_word((HaMoveState)vm->move));
-    cli_json_known(json, "progress_permille", known, known ? progress_of(migration) : 0);
+    cli_json_known(json, "progress_permille", known, known ? cli_moves_progress(migration) : 0);
     cli_json_known(json, "pass", known && migration->iteration, migration->iteration);
     cli_json_known(json, "sent_bytes", known, (gint64)migration->processed_bytes);
     cli_json_known(json, "remaining_bytes", known, (gint64)migration->remaining_bytes);

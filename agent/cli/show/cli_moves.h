@@ -13,6 +13,10 @@
 
 /** cli_moves_now - a table of them; @vm: nullable: of that one alone. Nothing is appended when none is. */
 void cli_moves_now(const CliStyle *style, const Hactl__View *view, const char *vm, GString *out);
+/** cli_moves_brief - the same for 80 columns: a short row for each, and its figures in lines below it. */
+void cli_moves_brief(const CliStyle *style, const Hactl__View *view, guint indent, GString *out);
+/** cli_moves_progress - Returns: permille of the memory that is there. */
+guint32 cli_moves_progress(const Hactl__Migration *migration);
 /** cli_moves_now_json - adds an array: docs/schema/move-now.json. */
 void cli_moves_now_json(JsonBuilder *json, const Hactl__View *view, const char *vm);
 

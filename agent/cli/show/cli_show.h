@@ -29,7 +29,6 @@ void cli_show_note(const CliStyle *style, const Hactl__Note *note, gint64 now_s,
 
 /** cli_show_node_table, cli_show_vm_table - rows of a table, with an indent. */
 void cli_show_node_table(const CliStyle *style, const Hactl__View *view, guint indent, GString *out);
-void cli_show_moving_table(const CliStyle *style, const Hactl__View *view, guint indent, GString *out);
 /** cli_show_field - "Name:      value". @value: nullable, then nothing is shown. */
 void cli_show_field(const CliStyle *style, GString *out, const char *name, const char *value);
 /** cli_show_field_at - the same, where names are longer. @column: where values begin. */

@@ -2,6 +2,7 @@
 #include "agent/cli/show/cli_show.h"
 
 #include "agent/cli/show/cli_format.h"
+#include "agent/cli/show/cli_moves.h"
 #include "agent/cli/show/cli_problem.h"
 #include "agent/cli/cli_view.h"
 #include "agent/core/rules/ha_update_run.h"
@@ -107,7 +108,7 @@ static void show_vm_counts(const CliStyle *style, const Hactl__View *view, GStri
 static void show_moves(const CliStyle *style, const Hactl__View *view, GString *out)
 {
     g_autoptr(GString) table = g_string_new(NULL);
-    cli_show_moving_table(style, view, 2, table);
+    cli_moves_brief(style, view, 2, table);
     if (table->len == 0)
         return;
     heading(style, out, "Moving");

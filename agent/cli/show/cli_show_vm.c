@@ -2,13 +2,12 @@
 #include "agent/cli/show/cli_show.h"
 
 #include "agent/cli/show/cli_format.h"
+#include "agent/cli/show/cli_moves.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/cli/cli_view.h"
 #include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_guest.h"
 #include "agent/core/model/ha_vm_name.h"
-
-#define BAR_CELLS 20
 
 CliColour cli_show_vm_colour(const Hactl__ViewVm *vm)
 {
@@ -32,13 +31,6 @@ CliColour cli_show_vm_colour(const Hactl__ViewVm *vm)
         break;
     }
     g_return_val_if_reached(CLI_PLAIN);
-}
-
-static guint32 progress_of(const Hactl__Migration *migration)
-{
-    return migration->total_bytes <= migration->remaining_bytes
-               ? 0
-               : cli_format_share(migration->total_bytes - migration->remaining_bytes, migration->total_bytes);
 }
 
 /* "asked to shut down at 12:03:04, is switched off at 12:07:44" */
@@ -68,7 +60,7 @@ char *cli_show_move_words(const Hactl__ViewVm *vm)
         g_string_append_printf(words, " to %s", vm->move_to);
     g_string_append_printf(words, " (%s", ha_move_state_word((HaMoveState)vm->move));
     if (vm->migration && vm->migration->total_bytes > 0)
-        g_string_append_printf(words, ", %u %%", progress_of(vm->migration) / 10);
+        g_string_append_printf(words, ", %u %%", cli_moves_progress(vm->migration) / 10);
     g_string_append_c(words, ')');
     return g_string_free(words, FALSE);
 }
@@ -110,38 +102,6 @@ void cli_show_vms(const CliStyle *style, const Hactl__View *view, GString *out)
     cli_table_append(table, out, 0);
 }
 
-void cli_show_moving_table(const CliStyle *style, const Hactl__View *view, guint indent, GString *out)
-{
-    g_autoptr(CliTable) table = cli_table_new(style);
-    cli_table_column(table, "VM", CLI_COLUMN_LEFT);
-    cli_table_column(table, "FROM", CLI_COLUMN_LEFT);
-    cli_table_column(table, "TO", CLI_COLUMN_LEFT);
-    cli_table_column(table, "WHY", CLI_COLUMN_LEFT);
-    cli_table_column(table, "STEP", CLI_COLUMN_LEFT);
-    cli_table_column(table, "PROGRESS", CLI_COLUMN_LEFT);
-    cli_table_column(table, "SPEED", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "TIME LEFT", CLI_COLUMN_RIGHT);
-    for (gsize i = 0; i < view->n_vms; i++) {
-        const Hactl__ViewVm *vm = view->vms[i];
-        if (!cli_view_moving(vm))
-            continue;
-        gboolean known = vm->migration && vm->migration->total_bytes > 0;
-        guint32 progress = known ? progress_of(vm->migration) : 0;
-        g_autofree char *bar = cli_format_bar(progress, BAR_CELLS, style->utf8);
-        cli_table_row(table);
-        cli_table_cell(table, CLI_PLAIN, vm->name);
-        cli_table_cell(table, CLI_PLAIN, vm->move_from);
-        cli_table_cell(table, CLI_PLAIN, vm->move_to);
-        cli_table_cell(table, CLI_PLAIN, ha_reason_word((HaReason)vm->move_reason));
-        cli_table_cell(table, CLI_PLAIN, ha_move_state_word((HaMoveState)vm->move));
-        cli_table_take(table, CLI_PLAIN, known ? g_strdup_printf("%s %3u %%", bar, progress / 10) : NULL);
-        cli_table_take(table, CLI_PLAIN, known ? cli_format_rate(vm->migration->bandwidth_bytes_per_s) : NULL);
-        gint64 left_ms = cli_view_left_ms(vm->migration);
-        cli_table_take(table, CLI_PLAIN, left_ms >= 0 ? cli_format_duration(left_ms) : NULL);
-    }
-    cli_table_append(table, out, indent);
-}
-
 static void take_field(const CliStyle *style, GString *out, const char *name, char *value)
 {
     cli_show_field(style, out, name, value);
@@ -169,8 +129,8 @@ static void show_move(const CliStyle *style, const Hactl__ViewVm *vm, GString *o
     g_autofree char *dirty = cli_format_rate(vm->migration->dirty_bytes_per_s);
     g_autofree char *elapsed = cli_format_duration(vm->migration->elapsed_ms);
     take_field(style, out, "Migration",
-        g_strdup_printf("%u %%, %s, dirties %s, for %s, round %u", progress_of(vm->migration) / 10, speed, dirty,
-            elapsed, vm->migration->iteration));
+        g_strdup_printf("%u %%, %s, dirties %s, for %s, round %u", cli_moves_progress(vm->migration) / 10, speed,
+            dirty, elapsed, vm->migration->iteration));
 }
 
 /* "well since 12:03:04"; "ill since 12:03:04: agent: no answer in 3 s" */

@@ -12,6 +12,11 @@ typedef struct {
     gboolean wraps;
 } Column;
 
+typedef struct {
+    guint row;
+    char *text;
+} Remark;
+
 struct CliTable {
     const CliStyle *style;
     struct libscols_table *scols;
@@ -19,15 +24,22 @@ struct CliTable {
     guint n_columns, n_rows, cell;
     GArray *columns;  /* Column */
     GPtrArray *texts; /* char* of each cell, row by row */
+    GArray *remarks;  /* Remark, by ascending row */
 };
 
 #define SEPARATOR "  "
+#define REMARK_INDENT 2u
 #define WRAP_COLUMNS_MIN 12u /* narrower than that, the table is wider than the terminal */
 
 /* libsmartcols reports nothing but a lack of memory, and a lack of memory aborts, as in GLib. */
 static void must(int rc)
 {
     g_assert_cmpint(rc, ==, 0);
+}
+
+static void remark_clear(gpointer remark)
+{
+    g_free(((Remark *)remark)->text);
 }
 
 CliTable *cli_table_new(const CliStyle *style)
@@ -37,6 +49,8 @@ CliTable *cli_table_new(const CliStyle *style)
     table->scols = scols_new_table();
     table->columns = g_array_new(FALSE, TRUE, sizeof(Column));
     table->texts = g_ptr_array_new_with_free_func(g_free);
+    table->remarks = g_array_new(FALSE, FALSE, sizeof(Remark));
+    g_array_set_clear_func(table->remarks, remark_clear);
     g_assert(table->scols);
     must(scols_table_enable_colors(table->scols, style->colour));
     must(scols_table_enable_noheadings(table->scols, style->no_headings));
@@ -53,6 +67,7 @@ void cli_table_free(CliTable *table)
     scols_unref_table(table->scols);
     g_array_unref(table->columns);
     g_ptr_array_unref(table->texts);
+    g_array_unref(table->remarks);
     g_free(table);
 }
 
@@ -107,6 +122,16 @@ void cli_table_take(CliTable *table, CliColour colour, char *text)
     g_free(text);
 }
 
+void cli_table_remark(CliTable *table, const char *text)
+{
+    g_assert(table->line);
+    for (guint i = 0; i < table->n_columns; i++)
+        g_assert(!g_array_index(table->columns, Column, i).wraps);
+    must(scols_table_set_termforce(table->scols, SCOLS_TERMFORCE_NEVER)); /* a row stays one line, however narrow */
+    Remark remark = {table->n_rows - 1, cli_format_clean(text)};
+    g_array_append_val(table->remarks, remark);
+}
+
 guint cli_table_rows(const CliTable *table)
 {
     return table->n_rows;
@@ -150,6 +175,20 @@ static gsize trimmed_length(const char *line)
     return length;
 }
 
+/* Those below line @line of the table, from number @next on. Returns: the number of the first that is left. */
+static guint append_remarks(const CliTable *table, guint line, guint next, guint indent, GString *out)
+{
+    guint headings = table->style->no_headings ? 0 : 1;
+    for (; next < table->remarks->len; next++) {
+        const Remark *remark = &g_array_index(table->remarks, Remark, next);
+        if (remark->row + headings != line)
+            break;
+        g_autofree char *text = cli_format_wrap(remark->text, indent, indent, table->style->width);
+        g_string_append_printf(out, "%*s%s\n", (int)indent, "", text);
+    }
+    return next;
+}
+
 void cli_table_append(CliTable *table, GString *out, guint indent)
 {
     if (table->n_rows == 0)
@@ -163,9 +202,10 @@ void cli_table_append(CliTable *table, GString *out, guint indent)
     g_autoptr(GString) ours = g_string_new(text); /* the cells' own text is clean */
     g_string_replace(ours, "\033", cli_screen_escape(), 0);
     g_auto(GStrv) lines = g_strsplit(ours->str, "\n", -1);
-    for (guint i = 0; lines[i]; i++) {
+    for (guint i = 0, remark = 0; lines[i]; i++) {
         if (*lines[i] || lines[i + 1])
             g_string_append_printf(out, "%*s%.*s\n", (int)indent, "", (int)trimmed_length(lines[i]), lines[i]);
+        remark = append_remarks(table, i, remark, indent + REMARK_INDENT, out);
     }
     free(text);
 }

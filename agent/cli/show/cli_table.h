@@ -30,6 +30,10 @@ void cli_table_cell(CliTable *table, CliColour colour, const char *text);
 /** cli_table_take - the same, (transfer full). */
 void cli_table_take(CliTable *table, CliColour colour, char *text);
 
+/** cli_table_remark - a line below the row, across the columns; only in a table where no column wraps.
+ * @text: copied, cleaned of control characters, broken on a narrow terminal. */
+void cli_table_remark(CliTable *table, const char *text);
+
 guint cli_table_rows(const CliTable *table);
 
 /** cli_table_append - the whole table into @out, each line after @indent blanks; nothing when it has no rows. */

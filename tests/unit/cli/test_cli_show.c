@@ -452,6 +452,13 @@ static void moves_under_way(void **state)
     assert_null(strstr(out->str, "vm5"));
     cli_moves_now(&plain, &f->view, "vm2", g_string_truncate(out, 0));
     assert_int_equal(out->len, 0);
+    cli_show_status(&(CliStyle){.width = 80}, &f->view, g_string_truncate(out, 0));
+    const char *moving = strstr(out->str, "Moving\n");
+    assert_non_null(moving);
+    g_autofree char *table = g_strndup(moving, (gsize)(strstr(moving, "\n\n") - moving) + 1);
+    assert_golden("status-moving.txt", table);
+    cli_moves_brief(&(CliStyle){.width = 40, .no_headings = TRUE}, &f->view, 0, g_string_truncate(out, 0));
+    assert_golden("status-moving-narrow.txt", out->str);
     g_autoptr(JsonBuilder) json = json_builder_new();
     json_builder_begin_object(json);
     json_builder_set_member_name(json, "moves");
