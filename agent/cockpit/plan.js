@@ -41,6 +41,24 @@ function afterwards(model, plan, title) {
         hosts(model, node => drawAfterwards(model, plan, node), () => [plan.moves, plan.node]));
 }
 
+/* ---- how long ---- */
+
+/* A VM that stops and starts has no forecast, and an earlier hactld gives no range. */
+function range(move) {
+    if (move.mode === "restart" || !move.estimate_high_ms)
+        return "";
+    const low = duration(move.estimate_low_ms), high = duration(move.estimate_high_ms);
+    return low === high ? high : _("$0 to $1", low, high);
+}
+
+/* All of them, also those that the table does not show yet. */
+function stubborn(plan) {
+    const moves = goes(plan).filter(move => move.mode !== "restart" && move.may_not_converge);
+    return moves.length > 0 && el("div", { class: "causes" }, el("section", { class: "cause" },
+        el("h2", {}, count(moves.length, "$0 move may not converge", "$0 moves may not converge")), el("div", { class: "names" }, moves.map(move => [vmLink(move.vm), " "])),
+        el("p", {}, _("Memory is written to about as fast as it can be sent, so the times are guesses. Try at a quieter time, or permit more bandwidth."))));
+}
+
 /* ---- in which order ---- */
 
 /* The moves of a wave begin together: the next one begins when the slowest has ended. */
@@ -61,11 +79,11 @@ function order({ model, path, options, go }, plan) {
     const moves = goes(plan).sort((a, b) => a.wave - b.wave), starts = begins(moves), from = new Set(moves.map(move => move.from)).size > 1;
     if (!moves.length)
         return null;
-    const heads = [_("VM"), from && _("from"), _("to"), _("size"), _("begins"), _("why there")].filter(Boolean);
+    const heads = [_("VM"), from && _("from"), _("to"), _("size"), _("begins"), _("lasts"), _("why there")].filter(Boolean);
     return el("section", { class: "card" }, el("h2", {}, _("In this order")), el("div", { class: "wide" }, el("table", {},
         el("thead", {}, el("tr", {}, heads.map(text => el("th", { scope: "col" }, text)))),
         el("tbody", {}, moves.slice(0, options.all ? moves.length : SHOWN).map(move => el("tr", { "data-key": move.vm }, el("td", {}, vmLink(move.vm)), from && el("td", {}, hostLink(move.from)), el("td", {}, hostLink(move.to)),
-            el("td", {}, memory(sizeOf(model, move))), el("td", {}, starts.get(move.wave) ? _("after $0", duration(starts.get(move.wave))) : _("at once")),
+            el("td", {}, memory(sizeOf(model, move))), el("td", {}, starts.get(move.wave) ? _("after $0", duration(starts.get(move.wave))) : _("at once")), el("td", {}, range(move) || "–"),
             el("td", { class: "soft" }, move.mode === "restart" && `${_("stops and starts")}; `, move.detail)))))),
     moves.length > SHOWN && !options.all && el("button", { class: "plain", onclick: () => go(path, { ...options, all: "yes" }, true) }, _("all $0", number(moves.length))));
 }
@@ -117,7 +135,7 @@ function planDrain(app, node) {
         button("operator", leave.length && held ? count(leave.length, "Move $0 VM", "Move $0 VMs") : _("Drain $0", node.name), () => begin([...words, "--wait=no"]), { class: "main" })),
         (moves || restart) && el("label", { class: "choice" }, el("input", { type: "checkbox", checked: restart, onchange: event => go(["drain", node.name], event.target.checked ? { restart: "yes" } : {}) }),
             " ", _("Stop VMs that can't move live, and start them elsewhere: their guests are interrupted")),
-        staying(plan), afterwards(model, plan, _("Afterwards")), order(app, plan), terminal(words),
+        staying(plan), stubborn(plan), afterwards(model, plan, _("Afterwards")), order(app, plan), terminal(words),
     ];
 }
 
@@ -198,7 +216,7 @@ export function undrain(app) {
             [node.drain_by && _("asked by $0", node.drain_by), node.drain_reason, _("it takes no VMs until it is back in service")].filter(Boolean).join(" · "),
             left.length > 0 && button("operator", count(left.length, "Bring $0 VM home", "Bring all $0 VMs home"), () => begin([...words, "--wait=no"]), { class: "main" }),
             button("operator", left.length ? _("Back into service, VMs stay where they are") : _("Back into service"), alone, { class: left.length ? "" : "main" })),
-        plan ? [staying(plan), afterwards(model, { ...plan, node: null }, _("With everybody home")), order(app, plan)] : awaited(answer, _("Who comes home?")).slice(1), terminal(words),
+        plan ? [staying(plan), stubborn(plan), afterwards(model, { ...plan, node: null }, _("With everybody home")), order(app, plan)] : awaited(answer, _("Who comes home?")).slice(1), terminal(words),
     ];
 }
 
@@ -222,9 +240,9 @@ export function migrate(app) {
         return awaited(answer, _("Move $0", name));
     const can = move.block === "none" && move.to;
     return [
-        head(can ? _("Move $0 from $1 to $2", name, move.from || "?", move.to) : _("$0 can't move", name), can ? [_("live"), estimate(plan), move.detail].filter(Boolean).join(" · ") : "",
+        head(can ? _("Move $0 from $1 to $2", name, move.from || "?", move.to) : _("$0 can't move", name), can ? [_("live"), estimate(plan), range(move), move.detail].filter(Boolean).join(" · ") : "",
             can && button("operator", _("Move it"), () => begin([...words, "--wait=no"], () => go(["vm", name])), { class: "main" })),
-        staying(plan), can && afterwards(model, plan, _("Afterwards")), targets(vm, move, to || move.to), terminal(words),
+        staying(plan), stubborn(plan), can && afterwards(model, plan, _("Afterwards")), targets(vm, move, to || move.to), terminal(words),
     ];
 }
 
@@ -239,6 +257,6 @@ export function balance(app) {
     return [
         head(moves.length ? count(moves.length, "One move would level the load", "$0 moves would level the load") : _("The load is level"), [plan.why, moves.length > 0 && estimate(plan)].filter(Boolean).join(" · "),
             moves.length > 0 && button("operator", count(moves.length, "Move $0 VM", "Move $0 VMs"), () => begin(["balance"]), { class: "main" })),
-        afterwards(model, plan, moves.length ? _("Afterwards") : _("Now")), order(app, plan), terminal(["balance"]),
+        stubborn(plan), afterwards(model, plan, moves.length ? _("Afterwards") : _("Now")), order(app, plan), terminal(["balance"]),
     ];
 }
