@@ -87,6 +87,8 @@ gboolean mig_options_permit_postcopy(const MigWish *wish)
 {
     HaTransport transport = mig_options_transport(wish);
 
+    if (wish->disks.copy != MIG_COPY_NONE)
+        return FALSE;
     return transport != HA_TRANSPORT_RDMA && (!is_parallel(transport) || parallel_permits_postcopy(wish));
 }
 
@@ -117,6 +119,9 @@ static const char *against_means(const MigWish *wish)
 {
     if (wish->throttle && !(is_percentage(wish->throttle_percent) && is_percentage(wish->throttle_more_percent)))
         return "a guest can be slowed by 1 to 99 percent; to leave it alone, switch auto_converge off";
+    if (wish->postcopy && wish->disks.copy != MIG_COPY_NONE)
+        return "in post-copy the guest would write to the copy of its disks while the old ones still count; a longer "
+               "pause has to do";
     if (wish->postcopy && !mig_options_permit_postcopy(wish))
         return "post-copy with parallel connections loses the guest before QEMU 10.1, and RDMA has none; use the "
                "transport plain or xbzrle";

@@ -107,5 +107,5 @@ gboolean mig_options_make(const MigWish *wish, MigOptions *ret_options, GError *
 void mig_options_clear(MigOptions *options);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(MigOptions, mig_options_clear)
 
-/** mig_options_permit_postcopy - may @wish's transport be combined with post-copy, on these versions? */
+/** mig_options_permit_postcopy - may @wish's transport and disks be combined with post-copy, on these versions? */
 gboolean mig_options_permit_postcopy(const MigWish *wish);

@@ -2,7 +2,7 @@
 # A VM whose disk lies on its host alone moves with it, while its guest writes: by hand, by a drain, with the target's libvirtd killed on the way, and with
 # either host's power lost. There is always one copy that runs, from an image that is whole, and nothing to clear up.
 #
-#   copy_storage.sh [PART...]    parts: moved refused drained libvirtd target source busy
+#   copy_storage.sh [PART...]    parts: moved refused drained network libvirtd target source busy
 source "$(dirname "$0")/lib.sh"
 
 IMAGE=/var/lib/libvirt/images/ci.img
@@ -84,6 +84,22 @@ part_drained() {
     say "drained with its disk"
 }
 
+received_mib() { echo $(($(on "$1" cat "/sys/class/net/$2/statistics/rx_bytes") >> 20)); } # HOST CARD
+part_network() {
+    local from to host storage cluster
+    from=$(vm_node ci) to=$(other)
+    for host in $(hosts); do on "$host" sh -c 'printf "\n[migration]\nnetwork=10.73.0.0/24\n" >>/etc/hactl/hactl.conf'; done
+    until_true 60 "$from knows the address of $to there" on "$from" grep "^$to 10.73.0." /run/hactl/routes
+    storage=$(received_mib "$to" storage0) cluster=$(received_mib "$to" cluster0)
+    expect 0 move --to "$to"
+    storage=$(($(received_mib "$to" storage0) - storage)) cluster=$(($(received_mib "$to" cluster0) - cluster))
+    for host in $(hosts); do on "$host" sed -i '/^network=/d' /etc/hactl/hactl.conf; done
+    ((storage >= 64 && cluster < 16)) || fail "$storage MiB came over the network for moves, $cluster MiB over the cluster's"
+    until_true 60 "its disk is on $to alone" alone_on "$to"
+    whole_on "$to"
+    say "its disk took the network for moves: $storage MiB there, $cluster MiB on the cluster's"
+}
+
 part_libvirtd() {
     begin_slowly
     lab service "$TO" kill libvirtd
@@ -134,6 +150,8 @@ part_busy() {
     lab shape "$to" cluster 80mbit
     expect 0 move --to "$to" --policy must-finish --timeout $((180 * $(slowness)))
     lab heal
+    hactl migrate history ci --json | jq -e '.moves[-1].transfer.transport | test("post-copy") | not' >/dev/null ||
+        fail "it wrote to the copy while the old image counted"
     assert_no_restart
     whole_on "$to"
     say "a guest that writes faster than the link carries it has moved"
@@ -150,7 +168,7 @@ expect 0 hactl vm add --allow-local-disk --xml /tmp/ci.xml
 [[ $(vm_node ci) == "$ADMIN" ]] || fail "it does not run where its disk is"
 lab wait guest ci
 mark_ticks
-(($#)) || set -- refused moved drained libvirtd target source busy
+(($#)) || set -- refused moved drained network libvirtd target source busy
 for part in "$@"; do "part_$part"; done
 assert_clean
 expect 0 hactl vm stop ci

@@ -224,12 +224,12 @@ static void disks_and_definitions(void **state)
         {"the top of one, by a URI, to both at once",
             {.transport = HA_TRANSPORT_PLAIN,
                 .encrypt = TRUE,
-                .postcopy = TRUE,
                 .disks =
                     {.copy = MIG_COPY_TOP, .targets = one_disk, .uri = "tcp://10.0.5.2:49200", .synchronous = TRUE}},
-            VIR_MIGRATE_NON_SHARED_INC | VIR_MIGRATE_NON_SHARED_SYNCHRONOUS_WRITES | VIR_MIGRATE_TLS |
-                VIR_MIGRATE_POSTCOPY,
+            VIR_MIGRATE_NON_SHARED_INC | VIR_MIGRATE_NON_SHARED_SYNCHRONOUS_WRITES | VIR_MIGRATE_TLS,
             "migrate_disks=vda disks_uri=tcp://10.0.5.2:49200", NULL},
+        {"with post-copy", {.transport = HA_TRANSPORT_PLAIN, .postcopy = TRUE, .disks = {.copy = MIG_COPY_FULL}}, 0, NULL,
+            "the old ones still count"},
         {"a port and a URI",
             {.transport = HA_TRANSPORT_PLAIN, .disks = {.copy = MIG_COPY_FULL, .port = 1, .uri = "tcp://n2:1"}}, 0,
             NULL, "twice"},
@@ -300,6 +300,8 @@ static void postcopy_is_permitted_where_it_would_be_accepted(void **state)
 
         wish.postcopy = TRUE;
         assert_int_equal(mig_options_make(&wish, &options, NULL), mig_options_permit_postcopy(&wish));
+        wish.disks.copy = MIG_COPY_FULL;
+        assert_false(mig_options_permit_postcopy(&wish));
     }
 }
 
