@@ -13,7 +13,7 @@
 #include "agent/io/io_control.h"
 
 #define HD_WATCH_MS 500u     /* a client gets at most one view in this time, */
-#define HD_WATCH_NEWS_MS 40u /* or in this, where more than loads has changed: who waits for a move's end sees it */
+#define HD_WATCH_NEWS_MS 10u /* or in this, where more than loads has changed: who waits for a move's end sees it */
 #define HD_WATCH_SHARE 20    /* of the time at most one part in so many goes into views */
 #define HD_PICTURE_MS 10000u /* and at least one in this, where nothing changes */
 

@@ -23,5 +23,7 @@ add_library(ha_definition STATIC ${HA_DEFINITION_SOURCES})
 target_link_libraries(ha_definition PUBLIC ha_xml ha_core PkgConfig::GLIB PkgConfig::GIO PkgConfig::LIBXML PkgConfig::LIBVIRT)
 
 add_library(ha_io STATIC ${HA_IO_SOURCES})
+string(REGEX MATCH "^[0-9]+" HA_PACEMAKER_MAJOR "${PACEMAKER_CIB_pacemaker_VERSION}")
+set_source_files_properties(cib/io_simulate.c PROPERTIES COMPILE_DEFINITIONS HACTL_PACEMAKER_MAJOR=${HA_PACEMAKER_MAJOR})
 target_link_libraries(ha_io PUBLIC ha_hook ha_setup ha_migrate ha_definition qd_rule ha_cmap ha_wire ha_core PkgConfig::GLIB PkgConfig::GIO PkgConfig::JSON PkgConfig::LIBXML PkgConfig::LIBVIRT
     PkgConfig::CPG PkgConfig::QUORUM PkgConfig::VOTEQUORUM PkgConfig::CMAP PkgConfig::COROSYNC_COMMON PkgConfig::PACEMAKER_CIB Threads::Threads)

@@ -12,7 +12,7 @@
 #include "agent/io/cib/io_cib_xml.h"
 
 #define RECONNECT_S 1
-#define DECODE_DELAY_MS 20
+#define DECODE_DELAY_MS 2
 #define DECODE_SHARE 4                        /* of the time at most one part in so many goes into pictures */
 #define CIB_UPDATE_RESULT "cib_update_result" /* libcib keeps the name to itself */
 #define DIFF_EVENT "cib_diff_notify"

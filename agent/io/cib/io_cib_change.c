@@ -163,6 +163,12 @@ static void forbid_live(xmlNode *primitive, const char *vm)
     io_cib_build_nvpair(set, nvpair_id, "allow-migrate", "false");
 }
 
+static gboolean is_live_forbidden(const IoCibBuild *build, const char *vm)
+{
+    g_autofree char *set_id = g_strconcat("hactl-restart-", vm, NULL);
+    return io_xml_find(io_cib_build_vm(build, vm), "meta_attributes", "id", set_id) != NULL;
+}
+
 static void allow_live(const IoCibBuild *build, const char *vm)
 {
     g_autofree char *id = io_xml_quote(vm);
@@ -192,7 +198,7 @@ static gboolean pin_set(const IoCibBuild *build, const HaChange *change, GError 
     io_cib_build_prop(pin, "score", "INFINITY");
     if (change->mode == HA_MOVE_RESTART)
         forbid_live(primitive, change->vm);
-    else
+    else if (is_live_forbidden(build, change->vm)) /* a removal is an operation more for every host */
         allow_live(build, change->vm);
     forget_moves(build, change->vm);
     return !change->value || set_vm_meta(build, change->vm, "move", "hactl-move", change->value, error);

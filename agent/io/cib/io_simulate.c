@@ -91,6 +91,17 @@ static void on_tool_done(const IoToolResult *result, gpointer data)
     simulation_free(simulation);
 }
 
+/* Half of a simulation's time goes into holding the CIB against its schema, which the CIB manager does anyway. An earlier
+ * schema has to stay: the scheduler converts by it. So does each for Pacemaker 3, which is giving "none" up. */
+static void spare_validation(xmlDoc *cib)
+{
+    xmlNode *root = xmlDocGetRootElement(cib);
+    const char *schema = io_xml_attr(root, "validate-with");
+
+    if (HACTL_PACEMAKER_MAJOR == 2 && schema && g_str_has_prefix(schema, "pacemaker-3."))
+        xmlSetProp(root, BAD_CAST "validate-with", BAD_CAST "none");
+}
+
 IoSimulation *io_simulate_run(xmlDoc *cib, const GPtrArray *vms, guint timeout_ms, IoSimulateDone done, gpointer data)
 {
     static const char *const argv[] = {"crm_simulate", "--xml-pipe", "--run", "--output-as=xml", NULL};
@@ -103,6 +114,7 @@ IoSimulation *io_simulate_run(xmlDoc *cib, const GPtrArray *vms, guint timeout_m
 
     xmlChar *text = NULL;
     int size = 0;
+    spare_validation(cib);
     xmlDocDumpMemory(cib, &text, &size);
     g_autoptr(GBytes) input = g_bytes_new_with_free_func(text, (gsize)size, (GDestroyNotify)xmlFree, text);
     simulation->tool = io_tool_run(argv, input, timeout_ms, on_tool_done, simulation);

@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-#define COALESCE_MS 100
+#define COALESCE_MS 25
 #define NUMBERS_MS 10000 /* loads move slowly, and asking needs every QEMU's monitor */
 #define ONE_END_S 2
 #define CPU_MIN_US 1000000 /* less gives noise */

@@ -146,7 +146,7 @@ static void news_are_told_sooner_than_loads(void **state)
     HdViewers *viewers = hd_viewers_new();
     g_autoptr(GBytes) frame = g_bytes_new_static("", 0);
     hd_viewers_add(viewers, &terminal, FALSE, 1000);
-    hd_viewers_took(viewers, 1);
+    hd_viewers_took(viewers, 0);
     assert_true(hd_viewers_send(viewers, frame, 1000));
     assert_int_equal(hd_viewers_wait_ms(viewers, 1000), HD_WATCH_MS);
     hd_viewers_note(viewers, &(HaEvent){.kind = HA_EVENT_CONFIG});
