@@ -20,6 +20,9 @@ RaExit ra_start(const RaEnv *env);
  */
 RaExit ra_stop(const RaEnv *env);
 
+/** ra_stop_is_done - the VM's QEMU has ended here: would a stop find nothing else to see to? */
+gboolean ra_stop_is_done(const RaEnv *env);
+
 /**
  * ra_shutdown - ask the guest to shut down until it is off, its time is over, or it is to stay on (ra_off.h).
  * Called by hactld while Pacemaker has the VM as started; switches nothing off. A second call for a VM ends at once.

@@ -115,11 +115,6 @@ void ra_aim_parse(xmlDoc *cib, const char *vm, const char *target, RaAim *ret_ai
         g_strdup_printf("/cib/status/node_state[@uname='%s']/transient_attributes//nvpair[@name='standby']", target));
     ret_aim->pin =
         find(cib, "node", g_strdup_printf("/cib/configuration/constraints/rsc_location[@id='hactl-pin-%s']", vm));
-    g_autofree char *other = find(cib, "id",
-        g_strdup_printf("/cib/configuration/constraints/rsc_location[starts-with(@id, 'hactl-pin-') and "
-                        "@id!='hactl-pin-%s']",
-            vm));
-    ret_aim->alone = ret_aim->pin && !other;
     ret_aim->move = find(cib, "value",
         g_strdup_printf("/cib/configuration/resources//primitive[@id='%s']/meta_attributes/nvpair[@name='hactl-move']", vm));
     ret_aim->standby = is_true(permanent) || is_true(transient);
@@ -129,16 +124,36 @@ void ra_aim_parse(xmlDoc *cib, const char *vm, const char *target, RaAim *ret_ai
     ret_aim->against = g_string_free(against, against->len == 0);
 }
 
-gboolean ra_aim_read(const char *vm, const char *target, gint64 timeout_ms, RaAim *ret_aim)
+static gpointer read_aim(gpointer data)
 {
-    if (strpbrk(vm, "'\"") || strpbrk(target, "'\""))
-        return FALSE;
-    xmlDoc *cib = ra_cib_read(NULL, timeout_ms);
+    RaAimQuestion *question = data;
+    xmlDoc *cib = ra_cib_read(NULL, question->timeout_ms);
+
     if (cib == NULL)
-        return FALSE;
-    ra_aim_parse(cib, vm, target, ret_aim);
+        return NULL;
+    ra_aim_parse(cib, question->vm, question->target, &question->aim);
+    question->known = TRUE;
     xmlFreeDoc(cib);
-    return TRUE;
+    return NULL;
+}
+
+void ra_aim_ask(RaAimQuestion *question, const char *vm, const char *target, gint64 timeout_ms)
+{
+    *question = (RaAimQuestion){.vm = vm, .target = target, .timeout_ms = timeout_ms};
+    if (!strpbrk(vm, "'\"") && !strpbrk(target, "'\""))
+        question->thread = g_thread_new("aim", read_aim, question);
+}
+
+RaAim *ra_aim_answer(RaAimQuestion *question)
+{
+    if (question->thread)
+        g_thread_join(g_steal_pointer(&question->thread));
+    return &question->aim;
+}
+
+void ra_aim_question_clear(RaAimQuestion *question)
+{
+    ra_aim_clear(ra_aim_answer(question));
 }
 
 /* Is there one that was not there @before? */

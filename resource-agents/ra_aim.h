@@ -18,7 +18,6 @@ typedef struct {
     gboolean standby; /* the target's, permanent or until its reboot */
     char *against;    /* ids, a space after each: an admin's constraints and the health attributes that rule the
                          target out; nullable for none */
-    gboolean alone;   /* hactl moves it, and no other VM */
     char *move;       /* nullable: hactl-move: who moves it and why, and what outranks its group's policy */
 } RaAim;
 
@@ -28,11 +27,23 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(RaAim, ra_aim_clear)
 /** ra_aim_parse - read it out of a CIB. @cib: borrowed document, any. */
 void ra_aim_parse(xmlDoc *cib, const char *vm, const char *target, RaAim *ret_aim);
 
-/**
- * ra_aim_read - ask the local CIB (`cibadmin --query --local`), for at most @timeout_ms.
- * Returns: FALSE when it can't be asked: then nothing is known to have changed.
- */
-gboolean ra_aim_read(const char *vm, const char *target, gint64 timeout_ms, RaAim *ret_aim);
+/** A question to the local CIB (`cibadmin --query --local`), under way beside whoever asked. */
+typedef struct {
+    const char *vm, *target;
+    gint64 timeout_ms;
+    GThread *thread; /* NULL: it was answered, or never asked */
+    gboolean known;
+    RaAim aim;
+} RaAimQuestion;
+
+/** ra_aim_ask - @question: all 0; stays where it is until it is cleared. @vm, @target: borrowed as long. */
+void ra_aim_ask(RaAimQuestion *question, const char *vm, const char *target, gint64 timeout_ms);
+
+/** ra_aim_answer - wait for it. Returns: borrowed; an empty one where @question->known is FALSE afterwards. */
+RaAim *ra_aim_answer(RaAimQuestion *question);
+
+void ra_aim_question_clear(RaAimQuestion *question);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(RaAimQuestion, ra_aim_question_clear)
 
 /** ra_aim_urgent - does hactl move it since its host is being shut down, or its hardware is failing? */
 gboolean ra_aim_urgent(const RaAim *aim);

@@ -165,7 +165,7 @@ gboolean ra_env_read(RaEnv *env, gint64 now_us, GError **error)
     env->libvirt_uri = g_strdup(variable("HACTL_LIBVIRT_URI", "qemu:///system"));
     env->definitions_dir = g_strdup(variable("HACTL_DEFINITIONS_DIR", "/var/lib/hactl/definitions"));
     env->firmware_dir = g_strdup(variable("HACTL_FIRMWARE_DIR", "/var/lib/hactl/firmware"));
-    env->run_dir = g_strdup(variable("HACTL_RUN_DIR", "/run/hactl"));
+    env->run_dir = g_strdup(variable("HACTL_RUN_DIR", RA_RUN_DIR));
     env->proc_dir = g_strdup(variable("HACTL_PROC_DIR", "/proc"));
     env->hooks_dir = g_strdup(variable("HACTL_HOOKS_DIR", IO_NOTIFIER_HOOKS_DIR));
     env->seen_on = g_strdup(variable("HACTL_SEEN_ON", NULL));

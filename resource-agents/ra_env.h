@@ -74,6 +74,7 @@ typedef struct {
     guint hook_ms;           /* the time of one of them */
 } RaEnv;
 
+#define RA_RUN_DIR "/run/hactl"
 #define RA_MIGRATION_URI_DEFAULT MIG_URI_TCP /* without certificates (mig_address.h) */
 
 /**

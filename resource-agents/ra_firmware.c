@@ -54,12 +54,18 @@ static gboolean is_untold(const RaEnv *env, const HaNeeds *needs)
     return own && (known == NULL || g_strcmp0(known->hash, hash) != 0);
 }
 
-void ra_firmware_settle(const RaEnv *env, gint64 until_us)
+gboolean ra_firmware_is_settled(const RaEnv *env)
 {
     g_autofree char *xml = io_definition_store_read(env->definitions_dir, env->definition, NULL, NULL);
     g_autoptr(HaNeeds) needs = needs_of(xml);
+
+    return needs == NULL || !is_untold(env, needs);
+}
+
+void ra_firmware_settle(const RaEnv *env, gint64 until_us)
+{
     gint64 end_us = MIN(until_us, g_get_monotonic_time() + RA_FIRMWARE_SETTLE_MS * (gint64)1000);
 
-    while (needs && is_untold(env, needs) && g_get_monotonic_time() + RA_STEP_MS * 1000 < end_us)
+    while (!ra_firmware_is_settled(env) && g_get_monotonic_time() + RA_STEP_MS * 1000 < end_us)
         g_usleep(RA_STEP_MS * 1000);
 }

@@ -21,3 +21,6 @@ gboolean ra_firmware_restore(const RaEnv *env, const char *xml, GError **error);
 /** ra_firmware_settle - the VM has stopped here: wait until hactld has told the others, at most RA_FIRMWARE_SETTLE_MS
  * and at most until @until_us (monotonic). Where another host speaks for the VM there is nothing to wait for. */
 void ra_firmware_settle(const RaEnv *env, gint64 until_us);
+
+/** ra_firmware_is_settled - is there nothing to wait for now? */
+gboolean ra_firmware_is_settled(const RaEnv *env);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* ocf:hactl:vm, as Pacemaker starts it. */
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/io/io_notifier.h"
+#include "resource-agents/ra_after.h"
 #include "resource-agents/ra_env.h"
 #include "resource-agents/ra_front.h"
 #include "resource-agents/ra_meta.h"
@@ -14,6 +16,13 @@
 #define MOVE_MS 10000  /* the VM runs where it is */
 #define TIMEOUT_MS 20000
 #define ANSWER_MS 3000
+
+static const char *variable(const char *name, const char *fallback)
+{
+    const char *value = g_getenv(name);
+
+    return value && *value ? value : fallback;
+}
 
 /* Pacemaker gives the operation's timeout, in ms. */
 static gint64 patience_ms(const char *action)
@@ -47,5 +56,12 @@ int main(int argc, char **argv)
         .vm = resource ? ha_vm_name_of(resource, g_getenv("OCF_RESKEY_name")) : "",
         .end_us = g_get_monotonic_time() + patience_ms(action) * 1000,
     };
-    return ra_front_run(&front);
+    RaAfter after = {
+        .run_dir = variable("HACTL_RUN_DIR", RA_RUN_DIR),
+        .hooks_dir = variable("HACTL_HOOKS_DIR", IO_NOTIFIER_HOOKS_DIR),
+        .proc_dir = front.proc_dir,
+        .resource = resource,
+        .vm = front.vm,
+    };
+    return ra_after_is_done(&after, action) ? RA_OK : ra_front_run(&front);
 }

@@ -9,27 +9,17 @@
 
 #define STEP_US 10000
 
-static int lock(const char *path, int how, gboolean *ret_held)
+int ra_gate_try(const char *path, gboolean *ret_held)
 {
     int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
 
     *ret_held = FALSE;
-    if (fd >= 0 && flock(fd, how | LOCK_NB) < 0) {
+    if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) < 0) {
         *ret_held = errno == EWOULDBLOCK;
         close(fd);
         fd = -1;
     }
     return fd;
-}
-
-int ra_gate_try(const char *path, gboolean *ret_held)
-{
-    return lock(path, LOCK_EX, ret_held);
-}
-
-int ra_gate_join(const char *path, gboolean *ret_held)
-{
-    return lock(path, LOCK_SH, ret_held);
 }
 
 int ra_gate_enter(const char *dir, const char *name, gint64 until_us, const gint *stop)

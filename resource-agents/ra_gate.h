@@ -12,9 +12,6 @@
  */
 int ra_gate_try(const char *path, gboolean *ret_held);
 
-/** ra_gate_join - the same, beside others that joined: while one has, nobody gets it alone. */
-int ra_gate_join(const char *path, gboolean *ret_held);
-
 /**
  * ra_gate_enter - wait until nobody else holds @dir/@name, at most until @until_us (monotonic).
  * @dir: made when it is not there.

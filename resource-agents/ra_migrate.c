@@ -3,6 +3,7 @@
 
 #include "agent/migrate/mig_run.h"
 #include "agent/migrate/mig_side.h"
+#include "resource-agents/ra_after.h"
 #include "resource-agents/ra_aim.h"
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_hook.h"
@@ -121,29 +122,18 @@ static MigRequest request_for(const RaEnv *env, const char *uuid, const char *ta
 }
 
 /* Success only if the cluster still wants the VM there: ra_aim.h says why. */
-typedef struct {
-    const RaEnv *env;
-    gboolean known;
-    RaAim now;
-} AimLook;
-
-static gpointer read_aim(gpointer data)
+static RaExit check_aim(const RaEnv *env, RaAim *before, RaAimQuestion *question, gboolean begun)
 {
-    AimLook *look = data;
+    const RaAim *now = ra_aim_answer(question);
 
-    look->known = ra_aim_read(look->env->resource, look->env->migrate_target, AIM_MAX_MS, &look->now);
-    return NULL;
-}
-
-static RaExit check_aim(const AimLook *look, const RaAim *before)
-{
-    const char *target = look->env->migrate_target, *changed = NULL;
-
-    if (look->known)
-        changed = ra_aim_changed(before, &look->now, target);
+    if (!begun) { /* it was there before we asked: what speaks against the target came while it moved */
+        before->standby = FALSE;
+        g_clear_pointer(&before->against, g_free);
+    }
+    const char *changed = question->known ? ra_aim_changed(before, now, env->migrate_target) : NULL;
     if (changed == NULL)
         return RA_OK;
-    ra_exit_reason("%s; it runs on %s and stays there", changed, target);
+    ra_exit_reason("%s; it runs on %s and stays there", changed, env->migrate_target);
     return RA_ERR_GENERIC;
 }
 
@@ -299,16 +289,12 @@ static void migrate_now(const RaEnv *env, const char *uuid, const RaAim *aim, Ra
 
     gboolean emulated = ra_local_is_emulated(env);
 
-    if (emulated && !aim->alone && !carry.disks) {
-        ra_turn_prepare(&turn, env->run_dir, &stop_asked);
-        request.take_link = ra_turn_take;
-    } else {
-        ra_turn_begin(&turn, env->run_dir);
-        request.limits.in_turn = !emulated && ra_turn_waits(&turn);
-        request.limits.brief = emulated ? MIG_BRIEF_AT_FIRST : MIG_BRIEF_WHILE_SHRINKING;
-    }
+    ra_turn_begin(&turn, env->run_dir);
+    request.take_link = emulated && !carry.disks && ra_turn_waits(&turn) ? ra_turn_take : NULL;
+    request.limits.in_turn = !emulated && ra_turn_waits(&turn);
+    request.limits.brief = emulated ? MIG_BRIEF_AT_FIRST : MIG_BRIEF_WHILE_SHRINKING;
     request.take_turn = ra_turn_take;
-    request.end_turn = aim->alone ? NULL : ra_turn_end; /* nobody waits for it: QEMU is asked less often */
+    request.end_turn = ra_turn_end;
     request.turn_data = &turn;
     progress->begun_us = g_get_monotonic_time();
     mig_run(&request, &ret_run->result);
@@ -341,46 +327,43 @@ static RaExit conclude(const RaEnv *env, const RaRun *run, RaHook *hook, guint h
 }
 
 /* Nobody but the other host can say where it runs, and Pacemaker doesn't know that one. */
-static gboolean is_open(const RaEnv *env, MigOutcome outcome)
+static gboolean is_open(const RaEnv *env, const RaRun *run)
 {
+    MigOutcome outcome = run->result.outcome;
+
+    if (run->target_uri == NULL) /* it was refused before it began */
+        return FALSE;
     return outcome == MIG_OUTCOME_SPLIT ||
            (env->abroad && outcome != MIG_OUTCOME_ON_SOURCE && outcome != MIG_OUTCOME_ON_TARGET);
 }
 
-static RaExit migrate(const RaEnv *env, RaProgress *progress, gboolean *ret_open)
+static RaExit migrate(const RaEnv *env, RaProgress *progress, RaRun *run)
 {
-    g_auto(RaAim) aim = {0};
-    g_auto(RaRun) run = {0};
+    g_auto(RaAimQuestion) before = {0}, after = {0};
     const MigSample nothing = {0};
     g_autofree char *uuid = ra_local_uuid(env), *remark = NULL;
     RaEnv own = *env; /* numbers alone become others */
     guint hooks = 0;
 
     ra_progress_send(progress, "precheck", &nothing, NULL);
-    gboolean aimed = !env->abroad && ra_aim_read(env->resource, env->migrate_target, AIM_MAX_MS, &aim);
+    if (!env->abroad)
+        ra_aim_ask(&before, env->resource, env->migrate_target, AIM_MAX_MS);
+    mig_sentry_prepare(); /* libvirt's library sets itself up meanwhile */
+    RaAim *aim = ra_aim_answer(&before);
     if (is_cancelled(env)) /* before libvirt had anything to cancel */
         return refuse_cancelled(progress);
-    RaHook hook = hook_for(env, uuid, ra_aim_urgent(&aim));
+    RaHook hook = hook_for(env, uuid, ra_aim_urgent(aim));
     g_autofree char *against = ask_hooks(env, &hook, &hooks, &remark);
     if (against || (hooks && is_cancelled(env)))
         return refuse_hooked(env, &hook, hooks, against, progress);
-    ra_env_outrank(&own, g_strcmp0(aim.pin, env->migrate_target) == 0 ? aim.move : NULL);
-    migrate_now(&own, uuid, &aim, progress, &run);
-    *ret_open = is_open(env, run.result.outcome);
-    AimLook look = {.env = env};
-    GThread *asks = aimed && !hooks ? g_thread_new("aim", read_aim, &look) : NULL; /* the VM is looked at meanwhile */
-    RaExit code = conclude(env, &run, &hook, hooks, remark, progress);
-    if (asks)
-        g_thread_join(asks);
-    else if (aimed && code == RA_OK)
-        read_aim(&look); /* hooks may have taken minutes */
-    if (!run.result.begun) { /* it was there before we asked: what speaks against the target came while it moved */
-        aim.standby = FALSE;
-        g_clear_pointer(&aim.against, g_free);
-    }
-    code = code == RA_OK ? check_aim(&look, &aim) : code;
-    ra_aim_clear(&look.now);
-    return code;
+    ra_env_outrank(&own, g_strcmp0(aim->pin, env->migrate_target) == 0 ? aim->move : NULL);
+    migrate_now(&own, uuid, aim, progress, run);
+    if (before.known && !hooks) /* the VM is looked at meanwhile */
+        ra_aim_ask(&after, env->resource, env->migrate_target, AIM_MAX_MS);
+    RaExit code = conclude(env, run, &hook, hooks, remark, progress);
+    if (before.known && hooks && code == RA_OK) /* they may have taken minutes */
+        ra_aim_ask(&after, env->resource, env->migrate_target, AIM_MAX_MS);
+    return code == RA_OK ? check_aim(env, aim, &after, run->result.begun) : code;
 }
 
 /* Where an earlier migration left it in doubt, that comes first: another one would forget where it went. */
@@ -401,11 +384,13 @@ static RaExit migrate_when_settled(const RaEnv *env, RaProgress *progress)
         return RA_ERR_GENERIC;
     }
     int gate = ra_settle_leave(env, env->migrate_target, until_us);
-    gboolean open = FALSE;
-    RaExit code = migrate(env, progress, &open);
+    g_auto(RaRun) run = {0};
+    RaExit code = migrate(env, progress, &run);
     held = ra_settle_held(env);
-    if (held == NULL && !open)
+    if (held == NULL && !is_open(env, &run))
         ra_settle_done(env);
+    if (code == RA_OK && run.result.witnessed && ra_stop_is_done(env))
+        ra_after_left(env->run_dir, env->resource);
     if (gate >= 0)
         close(gate);
     return code;

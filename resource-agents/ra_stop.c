@@ -284,6 +284,11 @@ RaExit ra_stop(const RaEnv *env)
     return RA_OK;
 }
 
+gboolean ra_stop_is_done(const RaEnv *env)
+{
+    return !ra_settle_is_marked(env) && ra_off_until_us(env) == 0 && ra_firmware_is_settled(env);
+}
+
 RaExit ra_shutdown(const RaEnv *env)
 {
     g_autofree char *uuid = ra_local_uuid(env);

@@ -8,35 +8,22 @@
 
 #define GATE ".migrates"
 #define WAIT_MS 5000
-#define STEP_MS 10
 
-static void open_turn(RaTurn *turn, const char *run_dir)
+static gboolean try_now(RaTurn *turn)
 {
-    g_mkdir_with_parents(run_dir, 0700);
-    *turn = (RaTurn){.path = g_build_filename(run_dir, GATE, NULL), .fd = -1};
+    gboolean held = FALSE;
+
+    turn->fd = ra_gate_try(turn->path, &held);
+    if (!held)
+        g_clear_pointer(&turn->path, g_free);
+    return !held;
 }
 
 void ra_turn_begin(RaTurn *turn, const char *run_dir)
 {
-    gboolean held = FALSE;
-
-    open_turn(turn, run_dir);
-    turn->fd = ra_gate_try(turn->path, &held);
-    if (!held)
-        g_clear_pointer(&turn->path, g_free);
-}
-
-void ra_turn_prepare(RaTurn *turn, const char *run_dir, const gint *stop)
-{
-    gint64 until_us = g_get_monotonic_time() + WAIT_MS * (gint64)1000;
-    gboolean held = FALSE;
-
-    open_turn(turn, run_dir);
-    turn->fd = ra_gate_join(turn->path, &held);
-    while (held && g_get_monotonic_time() < until_us && !g_atomic_int_get(stop)) {
-        g_usleep(STEP_MS * 1000);
-        turn->fd = ra_gate_join(turn->path, &held);
-    }
+    g_mkdir_with_parents(run_dir, 0700);
+    *turn = (RaTurn){.path = g_build_filename(run_dir, GATE, NULL), .fd = -1};
+    try_now(turn);
 }
 
 gboolean ra_turn_waits(const RaTurn *turn)
@@ -44,19 +31,16 @@ gboolean ra_turn_waits(const RaTurn *turn)
     return turn->path != NULL;
 }
 
-gboolean ra_turn_take(gpointer data)
+gboolean ra_turn_take(gpointer data, gboolean ready)
 {
     RaTurn *turn = data;
     gint64 now_us = g_get_monotonic_time();
-    gboolean held = FALSE;
 
-    if (turn->path == NULL)
+    if (turn->path == NULL || try_now(turn))
         return TRUE;
-    if (turn->waiting_us == 0)
+    if (ready && turn->waiting_us == 0)
         turn->waiting_us = now_us;
-    ra_turn_end(turn);
-    turn->fd = ra_gate_try(turn->path, &held);
-    if (held && now_us - turn->waiting_us < WAIT_MS * (gint64)1000)
+    if (!ready || now_us - turn->waiting_us < WAIT_MS * (gint64)1000)
         return FALSE;
     g_clear_pointer(&turn->path, g_free);
     return TRUE;

@@ -7,9 +7,9 @@
  * longer. Who comes first has the turn from its beginning; the others copy memory meanwhile, and ask for theirs when
  * little is left. One that takes long is not waited for: the next goes on beside it, and ends at another moment.
  *
- * A guest that QEMU emulates copies and switches over in one go, when nobody else does, nor has the target of such a
- * guest started: QEMU may miss a write of theirs while it looks which pages have changed, and the guest crashes where
- * it arrives. So it makes no pass more than it needs.
+ * A guest that QEMU emulates has its target started meanwhile, and copies and switches over in one go when it has the
+ * turn: QEMU may miss a write of theirs while it looks which pages have changed, and the guest crashes where it arrives.
+ * So it makes no pass more than it needs.
  */
 #pragma once
 
@@ -17,25 +17,18 @@
 
 typedef struct {
     char *path;
-    int fd;            /* -1: somebody else has it, or nobody can; shared while @path waits for more */
-    gint64 waiting_us; /* since when it is asked for; 0: not yet */
+    int fd;            /* -1: somebody else has it, or nobody can */
+    gint64 waiting_us; /* since when the turn is all that it waits for; 0: not yet */
 } RaTurn;
 
 /** ra_turn_begin - take it when nobody has it. @turn: clear with ra_turn_clear, which gives it up. */
 void ra_turn_begin(RaTurn *turn, const char *run_dir);
 
-/**
- * ra_turn_prepare - the same for an emulated guest whose target is to be started; its turn is asked for when that runs.
- *
- * Blocks while another guest switches over, which would have less of the CPUs.
- */
-void ra_turn_prepare(RaTurn *turn, const char *run_dir, const gint *stop);
-
 /** ra_turn_waits - does somebody else have it? */
 gboolean ra_turn_waits(const RaTurn *turn);
 
 /** ra_turn_take - a MigTurnFn. @turn: an RaTurn. Returns: TRUE: switch over, or copy and switch over. */
-gboolean ra_turn_take(gpointer turn);
+gboolean ra_turn_take(gpointer turn, gboolean ready);
 
 /** ra_turn_end - the next may have it. @turn: an RaTurn. */
 void ra_turn_end(gpointer turn);

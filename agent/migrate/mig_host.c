@@ -6,6 +6,7 @@
 #include <libvirt/virterror.h>
 
 #define CLOSE_WAIT_MS 500
+#define MOOT_MS 5
 
 static MigHostArgs *args_new(const char *vm, const char *text)
 {
@@ -125,11 +126,27 @@ MigWait mig_host_wait(MigHost *host, gint timeout_ms, GError **error)
     return result;
 }
 
+void mig_host_leave_when(MigHost *host, gboolean (*is_moot)(gpointer), gpointer data)
+{
+    host->is_moot = is_moot;
+    host->moot_data = data;
+}
+
+static MigWait wait_unless_moot(MigHost *host, gint timeout_ms, GError **error)
+{
+    gint64 end_us = g_get_monotonic_time() + (gint64)timeout_ms * 1000;
+    MigWait wait = mig_host_wait(host, host->is_moot ? MIN(timeout_ms, MOOT_MS) : timeout_ms, error);
+
+    while (wait == MIG_WAIT_PENDING && host->is_moot && g_get_monotonic_time() < end_us && !host->is_moot(host->moot_data))
+        wait = mig_host_wait(host, MOOT_MS, error);
+    return wait;
+}
+
 /* Returns the results, borrowed until the next call; NULL and an error otherwise. Takes args. */
 static MigHostArgs *finish(MigHost *host, MigHostCall call, MigHostArgs *args, gint timeout_ms, GError **error)
 {
     begin(host, call, args);
-    switch (mig_host_wait(host, timeout_ms, error)) {
+    switch (wait_unless_moot(host, timeout_ms, error)) {
     case MIG_WAIT_DONE:
         return host->args;
     case MIG_WAIT_FAILED:

@@ -64,6 +64,10 @@ MigHost *mig_host_open(const char *uri, gint timeout_ms, GError **error);
 void mig_host_close(MigHost *host);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(MigHost, mig_host_close)
 
+/** mig_host_leave_when - a call that is not answered at once misses its deadline as soon as @is_moot says so, which is
+ * asked every few milliseconds, in the caller's thread. */
+void mig_host_leave_when(MigHost *host, gboolean (*is_moot)(gpointer), gpointer data);
+
 /**
  * mig_host_look - see a domain's state, identity and job.
  * @ret_look: set on success; a domain that is not there is a success with present == FALSE.

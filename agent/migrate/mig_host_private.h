@@ -36,6 +36,8 @@ struct MigHost {
     GCond changed;
     char *uri;
     virConnectPtr conn; /* the thread's alone */
+    gboolean (*is_moot)(gpointer); /* nullable; the caller's alone */
+    gpointer moot_data;
 
     /* under the lock */
     MigHostCall call; /* NULL: idle */

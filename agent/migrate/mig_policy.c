@@ -129,11 +129,30 @@ MigAction mig_policy_release(MigPolicy *policy)
 
 /* ---- the beginning ---- */
 
+static guint brief_ms(const MigLimits *limits)
+{
+    return MAX(limits->downtime_start_ms / BRIEF_PART, 1);
+}
+
 guint mig_policy_first_ms(const MigLimits *limits)
 {
     if (limits->in_turn)
         return MIG_DOWNTIME_HOLD_MS;
-    return limits->brief == MIG_BRIEF_NEVER ? limits->downtime_start_ms : MAX(limits->downtime_start_ms / BRIEF_PART, 1);
+    switch (limits->brief) {
+    case MIG_BRIEF_NEVER:
+        return limits->downtime_start_ms;
+    case MIG_BRIEF_AT_FIRST:
+        return MIG_DOWNTIME_ONE_PASS;
+    case MIG_BRIEF_WHILE_SHRINKING:
+        return brief_ms(limits);
+    }
+    g_assert_not_reached();
+}
+
+gboolean mig_policy_is_pressed(const MigPolicy *policy)
+{
+    return policy->downtime_ms == 0 ? policy->limits.brief == MIG_BRIEF_AT_FIRST
+                                    : policy->one_pass || (policy->holds && policy->iteration > 1);
 }
 
 static MigAction begin(MigPolicy *policy)
@@ -142,17 +161,23 @@ static MigAction begin(MigPolicy *policy)
 
     policy->holds = limits->in_turn;
     policy->brief = !policy->holds && limits->brief != MIG_BRIEF_NEVER;
+    policy->one_pass = policy->brief && limits->brief == MIG_BRIEF_AT_FIRST;
     permit(policy, limits->downtime_start_ms, limits->downtime_max_ms, policy->holds ? MIG_STEP_HOLDING : MIG_STEP_MEMORY);
     return (MigAction){.kind = MIG_ACTION_SET_DOWNTIME, .downtime_ms = mig_policy_first_ms(limits)};
 }
 
+/* What was written in a pass is sent again in no more time than the pass took. */
 static MigAction try_briefly(MigPolicy *policy, gboolean late, guint64 elapsed_ms)
 {
-    gboolean at_first =
-        policy->iteration < 2 && (policy->processed_bytes == 0 || elapsed_ms - policy->begun_ms < BRIEF_FIRST_MS);
+    guint64 copied_ms = policy->processed_bytes ? elapsed_ms - policy->begun_ms : 0;
+    gboolean at_first = policy->iteration < 2 && copied_ms < BRIEF_FIRST_MS, one_pass = policy->one_pass;
 
     policy->brief = !late && (policy->limits.brief == MIG_BRIEF_AT_FIRST ? at_first : policy->flat_passes == 0);
-    return policy->brief ? go_on : (MigAction){.kind = MIG_ACTION_SET_DOWNTIME, .downtime_ms = policy->downtime_ms};
+    policy->one_pass = one_pass && policy->brief && copied_ms < policy->downtime_ms - brief_ms(&policy->limits);
+    if (policy->brief && policy->one_pass == one_pass)
+        return go_on;
+    return (MigAction){
+        .kind = MIG_ACTION_SET_DOWNTIME, .downtime_ms = policy->brief ? brief_ms(&policy->limits) : policy->downtime_ms};
 }
 
 /* ---- the ladder ---- */

@@ -13,7 +13,8 @@
  * At the deadline, or when no data has moved for long, the migration is aborted; the guest then goes on where it was.
  *
  * QEMU uses all of what is permitted: it stops even a guest that writes nothing as soon as the rest fits. So a move may
- * begin with a part of it, and gets the whole with the first pass that does not shrink.
+ * begin with a part of it, and gets the whole with the first pass that does not shrink. A guest for which each
+ * pass is a risk is not stopped before the end of its first one, as long as that is shorter than what is permitted.
  *
  * Migrations of one host switch over in turn: one that holds is permitted next to no interruption, so that it only
  * prepares. When what is left fits into the permitted one, it asks for its turn.
@@ -33,6 +34,8 @@
 /* So little that QEMU goes on copying. Not 0: with that it does not look for what has changed since the pass began,
  * takes the end of the first one for the end, and stops the guest for all of it. */
 #define MIG_DOWNTIME_HOLD_MS 1u
+/* That, for a first pass that is shorter than the permitted interruption. */
+#define MIG_DOWNTIME_ONE_PASS 0u
 #define MIG_DOWNTIME_MAX_MS 4000u
 #define MIG_STALL_MS 30000u
 #define MIG_BEGIN_MS 600000u  /* a TiB at 2 GiB/s, and some */
@@ -106,6 +109,7 @@ typedef struct {
     guint downtime_ms;       /* permitted now; 0 before the first action */
     gboolean holds;          /* MIG_DOWNTIME_HOLD_MS is permitted, whatever downtime_ms says */
     gboolean brief;          /* a part of downtime_ms is */
+    gboolean one_pass;       /* MIG_DOWNTIME_ONE_PASS is */
     guint iteration;         /* the pass the last sample was in */
     guint64 pass_bytes;      /* what was left when that pass began */
     guint64 least_bytes;     /* the least of these since the first pass; 0: none yet */
@@ -129,6 +133,9 @@ void mig_policy_init(MigPolicy *policy, const MigLimits *limits);
 
 /** mig_policy_first_ms - the interruption to permit before it begins: a small guest has moved before the first sample. */
 guint mig_policy_first_ms(const MigLimits *limits);
+
+/** mig_policy_is_pressed - does its next step hang on some tens of milliseconds? Then it wants samples as often. */
+gboolean mig_policy_is_pressed(const MigPolicy *policy);
 
 /**
  * mig_policy_step - decide on one sample.

@@ -125,8 +125,8 @@ static gboolean begin(
     if ((wish->persistent || wish->settles) &&
         !wish->target_persistent_xml) /* else its next start there has this host's names */
         wish->target_persistent_xml = wish->target_xml;
-    if (request->take_link)
-        wish->bandwidth_mibps = MIG_CRAWL_MIBPS;
+    if (request->take_link) /* a limit in the call would outrank what libvirt is told until the target is ready */
+        wish->bandwidth_mibps = 0;
     else if (request->speed)
         wish->bandwidth_mibps = request->speed(request->speed_data);
     if (wish->transport != HA_TRANSPORT_PLAIN)
@@ -135,6 +135,8 @@ static gboolean begin(
     if (!mig_options_make(wish, &options, error))
         return FALSE;
     wish->transport = options.transport;
+    if (request->take_link)
+        wish->bandwidth_mibps = MIG_CRAWL_MIBPS;
     if (request->stop && g_atomic_int_get(request->stop)) {
         g_set_error(error, MIG_ERROR, MIG_ERROR_ABORTED, "it was aborted on request");
         return FALSE;

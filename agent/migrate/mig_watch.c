@@ -30,6 +30,7 @@ typedef struct {
     gint64 next_look_us;
     guint64 mibps; /* the limit of its speed that QEMU knows; 0: none; SPEED_UNKNOWN */
     gint64 next_speed_us;
+    gboolean told_early; /* its limit, before the first byte */
     guint64 link_bytes_per_s; /* what the link carries without a limit; 0: not measured */
     gint64 measure_us;        /* since when it is measured; 0: it is not */
     guint64 measure_bytes;
@@ -41,13 +42,21 @@ static guint64 elapsed_ms(const Run *run)
     return (guint64)(g_get_monotonic_time() - run->began_us) / 1000;
 }
 
+/* libvirt answers nothing about a VM from when it tells its QEMU to end until it has slept for 200 ms. */
+static gboolean has_arrived(gpointer witness)
+{
+    return mig_witness_look(witness, 0);
+}
+
 /* A connection that missed a deadline is of no use any more; a new one may work. */
 static MigHost *connection(Run *run)
 {
     gint64 now_us = g_get_monotonic_time();
 
-    if (run->host == NULL && now_us >= run->next_open_us) {
+    if (run->host == NULL && now_us >= run->next_open_us && !(run->plan->witness && run->plan->witness->arrived)) {
         run->host = mig_host_open(run->plan->local_uri, STATS_CALL_MS, NULL);
+        if (run->host && run->plan->witness)
+            mig_host_leave_when(run->host, has_arrived, run->plan->witness);
         run->next_open_us = g_get_monotonic_time() + REOPEN_EVERY_MS * 1000;
     }
     return run->host;
@@ -128,8 +137,18 @@ static void share_link(Run *run)
         return;
     run->next_speed_us = now_us + SPEED_EVERY_MS * 1000;
     guint64 mibps = run->plan->speed(run->plan->speed_data);
-    if (mibps != run->mibps && tell_speed(run, mibps))
-        run->mibps = mibps;
+    if (mibps == run->mibps || !tell_speed(run, mibps))
+        return;
+    run->mibps = mibps;
+    run->told_early = run->last.processed_bytes == 0;
+}
+
+/* When the target is ready libvirt gives QEMU a limit that it may have read before. */
+static void tell_again(Run *run)
+{
+    if (!run->told_early || run->last.processed_bytes == 0)
+        return;
+    run->told_early = !tell_speed(run, run->mibps);
 }
 
 /* QEMU reckons the interruption by the speed that the limit leaves, and sends the rest without one. So the limit is
@@ -168,17 +187,20 @@ static guint for_qemu(const Run *run, guint permit_ms)
 
 /* ---- the link ---- */
 
-/* QEMU is asked seldom meanwhile: each question takes time from those that copy. Returns: there is nothing else to do.
- */
+/* One that gets the link while its target is being started is never slowed. QEMU is asked seldom meanwhile: each
+ * question takes time from those that copy. Returns: there is nothing else to do. */
 static gboolean waits_for_link(Run *run)
 {
     gint64 now_us = g_get_monotonic_time();
 
-    if (!run->crawls || run->ready_us == 0)
+    if (!run->crawls)
         return FALSE;
-    if (!run->plan->take_link(run->plan->turn_data))
+    if (!run->plan->take_link(run->plan->turn_data, run->ready_us != 0))
         return now_us < run->next_look_us;
     run->crawls = FALSE;
+    share_link(run);
+    if (run->ready_us == 0)
+        return FALSE;
     run->last.held_ms = (guint)((now_us - run->ready_us) / 1000);
     mig_policy_copy(&run->policy, run->last.processed_bytes, elapsed_ms(run));
     run->began_us = now_us;
@@ -191,7 +213,7 @@ static MigAction decide(Run *run, const MigSample *now)
 
     if (!run->crawls)
         return mig_policy_step(&run->policy, now, elapsed_ms(run));
-    run->next_look_us = now_us + MIG_WATCH_STEP_MS * 1000;
+    run->next_look_us = now_us + (run->ready_us ? MIG_WATCH_STEP_MS : MIG_WATCH_TURN_MS) * 1000;
     if (now && now->processed_bytes && run->ready_us == 0)
         run->ready_us = now_us;
     return mig_policy_crawl(&run->policy, now, elapsed_ms(run));
@@ -242,7 +264,7 @@ static void apply(Run *run, MigAction action)
         run->permit_ms = (gint)action.downtime_ms;
         return;
     case MIG_ACTION_TAKE_TURN:
-        if (run->plan->take_turn == NULL || run->plan->take_turn(run->plan->turn_data))
+        if (run->plan->take_turn == NULL || run->plan->take_turn(run->plan->turn_data, TRUE))
             run->permit_ms = (gint)mig_policy_release(&run->policy).downtime_ms;
         return;
     case MIG_ACTION_POSTCOPY:
@@ -288,6 +310,7 @@ static void step(Run *run)
         report(run, &now);
     if (run->aborted == NULL)
         apply(run, decide(run, known ? &now : NULL));
+    tell_again(run);
     share_link(run);
     if (!known || run->policy.step < MIG_STEP_PAUSE || knows_link(run, &now))
         tell_downtime(run);
@@ -319,11 +342,13 @@ static MigWait wait_attached(Run *run)
 
 static gint step_ms(const Run *run)
 {
-    if (run->crawls)
-        return run->ready_us ? MIG_WATCH_LINK_MS : MIG_WATCH_TURN_MS;
-    gboolean keeps_others = run->plan->end_turn && !run->policy.holds && run->last.remaining_bytes && elapsed_ms(run) < SHORT_MS;
+    const MigPolicy *policy = &run->policy;
 
-    return keeps_others || (run->policy.holds && run->policy.iteration > 1) ? MIG_WATCH_TURN_MS : MIG_WATCH_STEP_MS;
+    if (run->crawls)
+        return MIG_WATCH_LINK_MS;
+    gboolean keeps_others = run->plan->end_turn && !policy->holds && run->last.remaining_bytes && elapsed_ms(run) < SHORT_MS;
+
+    return keeps_others || mig_policy_is_pressed(policy) ? MIG_WATCH_TURN_MS : MIG_WATCH_STEP_MS;
 }
 
 static MigWait wait_own(const Run *run, GError **error)
@@ -333,12 +358,13 @@ static MigWait wait_own(const Run *run, GError **error)
     if (plan->witness == NULL)
         return mig_host_wait(plan->migrating, step_ms(run), error);
     for (gint left_ms = step_ms(run); left_ms > 0; left_ms -= WITNESS_MS) {
-        MigWait wait = mig_host_wait(plan->migrating, WITNESS_MS, error);
+        gboolean sees = mig_witness_sees(plan->witness);
 
+        if (mig_witness_look(plan->witness, WITNESS_MS))
+            return MIG_WAIT_DONE;
+        MigWait wait = mig_host_wait(plan->migrating, sees ? 0 : WITNESS_MS, error);
         if (wait != MIG_WAIT_PENDING)
             return wait;
-        if (mig_witness_look(plan->witness))
-            return MIG_WAIT_DONE;
     }
     return MIG_WAIT_PENDING;
 }
@@ -369,7 +395,7 @@ static MigEnd run_until_end(Run *run, GError **error)
 /* Both outlive the migration, and would be the next one's that somebody begins by hand. */
 static void restore(Run *run)
 {
-    if (run->mibps)
+    if (run->mibps || run->plan->mibps)
         tell_speed(run, 0);
     run->link_bytes_per_s = 0;
     run->permit_ms = MIG_DOWNTIME_START_MS;

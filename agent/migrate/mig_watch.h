@@ -17,8 +17,8 @@
 #define MIG_WATCH_LINK_MS 10 /* for one that others leave the link to */
 
 typedef void (*MigProgressFn)(const MigSample *sample, gpointer user_data);
-/* May it go on now? Asked again and again until it may; does not block. */
-typedef gboolean (*MigTurnFn)(gpointer user_data);
+/* May it go on now? Asked again and again until it may; does not block. @ready: it waits for nothing else. */
+typedef gboolean (*MigTurnFn)(gpointer user_data, gboolean ready);
 /* How much of the link may it take now, in MiB/s? 0: all of it. Asked every second. */
 typedef guint64 (*MigSpeedFn)(gpointer user_data);
 

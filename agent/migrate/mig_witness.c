@@ -17,11 +17,16 @@ void mig_witness_clear(MigWitness *witness)
     mig_qemu_clear(&witness->qemu);
 }
 
-gboolean mig_witness_look(MigWitness *witness)
+gboolean mig_witness_sees(const MigWitness *witness)
+{
+    return witness->qemu.fd >= 0;
+}
+
+gboolean mig_witness_look(MigWitness *witness, gint wait_ms)
 {
     MigLook look = {0};
 
-    if (witness->qemu.fd < 0 || !mig_qemu_await_end(&witness->qemu, 0))
+    if (!mig_witness_sees(witness) || !mig_qemu_await_end(&witness->qemu, wait_ms))
         return witness->arrived;
     mig_qemu_clear(&witness->qemu);
     witness->arrived = mig_host_look(witness->target, witness->vm, &look, CALL_MS, NULL) && look.job == MIG_JOB_NONE &&

@@ -22,10 +22,13 @@ void mig_witness_init(MigWitness *witness, const char *vm, const char *uuid, Mig
 void mig_witness_clear(MigWitness *witness);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(MigWitness, mig_witness_clear)
 
+/** mig_witness_sees - is there a process whose end it waits for? */
+gboolean mig_witness_sees(const MigWitness *witness);
+
 /**
  * mig_witness_look - has the process here ended, and does the guest run there, whole and under its uuid?
  *
- * The target is asked once, when the process has ended; until then it does not block. What it leaves open is for
+ * That end is waited for, @wait_ms at most. The target is asked once, when it has come. What it leaves open is for
  * mig_settle.
  */
-gboolean mig_witness_look(MigWitness *witness);
+gboolean mig_witness_look(MigWitness *witness, gint wait_ms);

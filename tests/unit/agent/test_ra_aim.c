@@ -34,24 +34,24 @@ static void parsing(void **state)
 {
     static const struct {
         const char *constraints, *attributes, *transient, *pin;
-        gboolean standby, alone;
+        gboolean standby;
     } rows[] = {
         {"", "", "", NULL, FALSE},
-        {PIN("vm1", "node2"), "", "", "node2", FALSE, TRUE},
-        {PIN("vm1", "node2") PIN("vm2", "node3"), "", "", "node2", FALSE, FALSE},
+        {PIN("vm1", "node2"), "", "", "node2", FALSE},
+        {PIN("vm1", "node2") PIN("vm2", "node3"), "", "", "node2", FALSE},
         {PIN("vm2", "node2"), "", "", NULL, FALSE},
         {"", STANDBY("on"), "", NULL, TRUE},
         {"", STANDBY("true"), "", NULL, TRUE},
         {"", STANDBY("off"), "", NULL, FALSE},
         {"", "", STANDBY("on"), NULL, TRUE},
-        {PIN("vm1", "node3"), STANDBY("off"), STANDBY("off"), "node3", FALSE, TRUE},
+        {PIN("vm1", "node3"), STANDBY("off"), STANDBY("off"), "node3", FALSE},
     };
 
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_auto(RaAim) aim = parse(rows[i].constraints, rows[i].attributes, rows[i].transient);
 
-        if (g_strcmp0(aim.pin, rows[i].pin) != 0 || aim.standby != rows[i].standby || aim.alone != rows[i].alone)
-            fail_msg("row %zu: pin %s, standby %d, alone %d", i, aim.pin ? aim.pin : "(none)", aim.standby, aim.alone);
+        if (g_strcmp0(aim.pin, rows[i].pin) != 0 || aim.standby != rows[i].standby)
+            fail_msg("row %zu: pin %s, standby %d", i, aim.pin ? aim.pin : "(none)", aim.standby);
     }
 }
 
@@ -139,10 +139,14 @@ static void what_rules_the_target_out(void **state)
 
 static void names_with_quotes_are_not_asked_for(void **state)
 {
-    RaAim aim = {0};
+    g_auto(RaAimQuestion) vm = {0}, node = {0};
 
-    assert_false(ra_aim_read("vm'1", "node2", 1000, &aim));
-    assert_false(ra_aim_read("vm1", "node\"2", 1000, &aim));
+    ra_aim_ask(&vm, "vm'1", "node2", 1000);
+    ra_aim_ask(&node, "vm1", "node\"2", 1000);
+    assert_null(vm.thread);
+    assert_null(node.thread);
+    assert_null(ra_aim_answer(&vm)->pin);
+    assert_false(vm.known);
 }
 
 int main(void)

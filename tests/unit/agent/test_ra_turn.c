@@ -7,8 +7,6 @@
 #include <stddef.h>
 #include <cmocka.h>
 
-static const gint on = 0, stop = 1;
-
 static int make_dir(void **state)
 {
     *state = g_dir_make_tmp("turnXXXXXX", NULL);
@@ -32,32 +30,37 @@ static void one_switches_over_at_a_time(void **state)
     assert_false(ra_turn_waits(&first));
     ra_turn_begin(&second, *state);
     assert_true(ra_turn_waits(&second));
-    assert_false(ra_turn_take(&second));
+    assert_false(ra_turn_take(&second, TRUE));
     ra_turn_end(&first);
-    assert_true(ra_turn_take(&second));
+    assert_true(ra_turn_take(&second, TRUE));
     assert_false(ra_turn_waits(&second));
     ra_turn_clear(&first);
     ra_turn_clear(&second);
 }
 
-static void emulated_guests_copy_when_no_target_is_being_started(void **state)
+static void one_that_is_ready_waits_for_five_seconds(void **state)
 {
-    RaTurn first, second, third;
+    g_auto(RaTurn) first = {.fd = -1}, second = {.fd = -1};
 
-    ra_turn_prepare(&first, *state, &on);
-    ra_turn_prepare(&second, *state, &on);
-    assert_false(ra_turn_take(&first));
-    assert_true(ra_turn_take(&second));
-    assert_false(ra_turn_take(&first));
-    ra_turn_prepare(&third, *state, &stop); /* else it would wait for the second one */
-    assert_int_equal(third.fd, -1);
-    ra_turn_end(&second);
-    assert_true(ra_turn_take(&first));
-    assert_false(ra_turn_take(&third));
-    ra_turn_clear(&first);
-    assert_true(ra_turn_take(&third));
-    ra_turn_clear(&second);
-    ra_turn_clear(&third);
+    ra_turn_begin(&first, *state);
+    ra_turn_begin(&second, *state);
+    assert_false(ra_turn_take(&second, FALSE));
+    assert_int_equal(second.waiting_us, 0); /* the start of its target does not count */
+    assert_false(ra_turn_take(&second, TRUE));
+    second.waiting_us -= (gint64)5 * G_USEC_PER_SEC;
+    assert_true(ra_turn_take(&second, TRUE));
+}
+
+static void a_free_turn_is_taken_before_it_is_needed(void **state)
+{
+    g_auto(RaTurn) first = {.fd = -1}, second = {.fd = -1}, third = {.fd = -1};
+
+    ra_turn_begin(&first, *state);
+    ra_turn_begin(&second, *state);
+    ra_turn_end(&first);
+    assert_true(ra_turn_take(&second, FALSE));
+    ra_turn_begin(&third, *state);
+    assert_true(ra_turn_waits(&third));
 }
 
 static void where_no_file_can_be_made_nobody_waits(void **state)
@@ -66,9 +69,7 @@ static void where_no_file_can_be_made_nobody_waits(void **state)
 
     ra_turn_begin(&turn, "/proc/self/no");
     assert_false(ra_turn_waits(&turn));
-    ra_turn_clear(&turn);
-    ra_turn_prepare(&turn, "/proc/self/no", &on);
-    assert_true(ra_turn_take(&turn));
+    assert_true(ra_turn_take(&turn, TRUE));
     ra_turn_clear(&turn);
 }
 
@@ -76,7 +77,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(one_switches_over_at_a_time, make_dir, drop_dir),
-        cmocka_unit_test_setup_teardown(emulated_guests_copy_when_no_target_is_being_started, make_dir, drop_dir),
+        cmocka_unit_test_setup_teardown(one_that_is_ready_waits_for_five_seconds, make_dir, drop_dir),
+        cmocka_unit_test_setup_teardown(a_free_turn_is_taken_before_it_is_needed, make_dir, drop_dir),
         cmocka_unit_test(where_no_file_can_be_made_nobody_waits),
     };
 

@@ -376,14 +376,17 @@ static void a_brief_pause_does_while_passes_shrink(void **state)
 static void a_brief_pause_at_first_alone(void **state)
 {
     static const Row slow[] = {
-        {250, 0, 0, 0, MIG_ACTION_SET_DOWNTIME, 75},
+        {250, 0, 0, 0, MIG_ACTION_SET_DOWNTIME, MIG_DOWNTIME_ONE_PASS},
         {2000, 0, 0, 0, MIG_ACTION_GO_ON, 0}, /* its target is being started */
         {2250, 1, 1000, 10, MIG_ACTION_GO_ON, 0},
+        {2450, 1, 980, 30, MIG_ACTION_GO_ON, 0},
+        {2500, 1, 970, 40, MIG_ACTION_SET_DOWNTIME, 75}, /* it might have written more than fits into 300 ms */
+        {2750, 1, 950, 60, MIG_ACTION_GO_ON, 0},
         {3250, 1, 900, 100, MIG_ACTION_SET_DOWNTIME, 300},
     };
     static const Row busy[] = {
-        {250, 1, 1000, 10, MIG_ACTION_SET_DOWNTIME, 75},
-        {500, 2, 100, 1000, MIG_ACTION_SET_DOWNTIME, 300},
+        {250, 1, 1000, 10, MIG_ACTION_SET_DOWNTIME, MIG_DOWNTIME_ONE_PASS},
+        {300, 2, 100, 1000, MIG_ACTION_SET_DOWNTIME, 300},
     };
     MigLimits brief = limits;
 

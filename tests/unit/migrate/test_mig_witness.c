@@ -20,10 +20,13 @@ typedef struct {
 } Row;
 
 static const Row *row;
+static GMutex asleep; /* who holds it keeps libvirt from answering */
 
 /* It stands before libvirt's own. */
 int virDomainGetState(virDomainPtr domain, int *state, int *reason, unsigned int flags)
 {
+    g_mutex_lock(&asleep);
+    g_mutex_unlock(&asleep);
     *state = row->state;
     *reason = row->reason;
     return 0;
@@ -59,19 +62,42 @@ static void test_both_ends(void **state)
         g_auto(MigWitness) witness = {.qemu.fd = -1}, late = {.qemu.fd = -1};
 
         mig_witness_init(&witness, row->vm, row->uuid, target, dir);
-        assert_false(mig_witness_look(&witness)); /* it may run twice */
+        assert_false(mig_witness_look(&witness, 0)); /* it may run twice */
         g_subprocess_force_exit(qemu);
         assert_true(g_subprocess_wait(qemu, NULL, NULL));
-        assert_int_equal(mig_witness_look(&witness), row->arrived);
+        assert_int_equal(mig_witness_look(&witness, 0), row->arrived);
         mig_witness_init(&late, row->vm, row->uuid, target, dir);
-        assert_false(mig_witness_look(&late)); /* a process that was not found is none that has ended */
+        assert_false(mig_witness_look(&late, 0)); /* a process that was not found is none that has ended */
     }
     remove_tree(dir);
 }
 
+static gboolean at_the_third_time(gpointer asked)
+{
+    return ++*(guint *)asked == 3;
+}
+
+static void test_a_moot_answer_is_not_waited_for(void **state)
+{
+    static const Row runs = {"test", UUID, VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_BOOTED, FALSE};
+    g_autoptr(MigHost) host = mig_host_open("test:///default", MIG_HOST_OPEN_MS, NULL);
+    MigLook look = {0};
+    guint asked = 0;
+
+    row = &runs;
+    mig_host_leave_when(host, at_the_third_time, &asked);
+    g_mutex_lock(&asleep);
+    assert_false(mig_host_look(host, "test", &look, G_MAXINT, NULL));
+    g_mutex_unlock(&asleep);
+    assert_int_equal(asked, 3);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_both_ends)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_both_ends),
+        cmocka_unit_test(test_a_moot_answer_is_not_waited_for),
+    };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
