@@ -59,12 +59,16 @@ static void say(Looker *looker, HaBlock block, const char *detail, const char *v
     g_ptr_array_add(one->vms, g_strdup(vm));
 }
 
-static void foresee(Looker *looker, const char *vm, const char *here, const char *node)
+/* Returns: (transfer full) why it takes too long; NULL: it doesn't, and is one of the ways. */
+static char *foresee(Looker *looker, const char *vm, const char *here, const char *node)
 {
     const HaConfigNode *known = ha_config_find_node(looker->view->config, node);
     guint64 mem_mib = ha_view_vm_mem_mib(looker->view, vm);
     HaCompatWay way = {known->node, ha_plan_outlook(looker->view, looker->limits, vm, here, node, mem_mib)};
-    g_array_append_val(looker->compat->ways, way);
+    char *overrun = ha_plan_overrun(&way.outlook);
+    if (!overrun)
+        g_array_append_val(looker->compat->ways, way);
+    return overrun;
 }
 
 static void warn(Looker *looker, const char *vm, const HaNeeds *needs, const char *here, const char *node)
@@ -85,12 +89,15 @@ static gboolean look_at_host(Looker *looker, const HaConfigVm *vm, const char *h
     const HaNeeds *needs = vm->definition ? ha_view_needs(looker->view, vm->definition) : NULL;
     if (block == HA_BLOCK_NODE_SELF)
         return TRUE;
+    if (block == HA_BLOCK_NONE && here && looker->vm) {
+        g_free(detail);
+        detail = foresee(looker, vm->name, here, node);
+        block = detail ? HA_BLOCK_NODE_MOVE : HA_BLOCK_NONE;
+    }
     if (block != HA_BLOCK_NONE)
         say(looker, block, detail, vm->name, node);
     else if (here && needs)
         warn(looker, vm->name, needs, here, node);
-    if (block == HA_BLOCK_NONE && here && looker->vm)
-        foresee(looker, vm->name, here, node);
     return block == HA_BLOCK_NONE;
 }
 

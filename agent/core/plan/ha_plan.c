@@ -144,22 +144,6 @@ static gint64 load_of(const Builder *builder, const HaPlanMove *move)
     return ha_load_counted(ha_load_get(builder->view->load, move->vm, builder->view->now_ms));
 }
 
-/* Pacemaker ends an operation that takes longer: better not to begin. Returns: FALSE when it is blocked. */
-static gboolean is_copied_in_time(HaPlanMove *move)
-{
-    if (!move->copies || move->outlook.low_ms <= HA_PLAN_COPY_MAX_MS)
-        return TRUE;
-    g_clear_pointer(&move->to, g_free);
-    set_block(move, HA_BLOCK_NODE_MOVE, NULL,
-        g_strdup_printf("its disks take %u min at least, and a move has %u", move->outlook.low_ms / 60000,
-            HA_PLAN_COPY_MAX_MS / 60000));
-    g_free(move->remedy);
-    move->remedy =
-        g_strdup("permit more bandwidth, or copy the disks alone to a storage that all hosts have: hactl storage "
-                 "move");
-    return FALSE;
-}
-
 static void place_move(const Builder *builder, HaPlanMove *move, HaPromises *promises, const char *fixed)
 {
     const char *node = fixed;
@@ -186,8 +170,12 @@ static void place_move(const Builder *builder, HaPlanMove *move, HaPromises *pro
     }
     move->to = g_strdup(node);
     ha_plan_foresee(builder->view, builder->limits, move);
-    if (!is_copied_in_time(move))
+    char *overrun = ha_plan_overrun(&move->outlook);
+    if (overrun) {
+        g_clear_pointer(&move->to, g_free);
+        set_block(move, HA_BLOCK_NODE_MOVE, NULL, overrun);
         return;
+    }
     ha_promises_add(promises, node, move->mem_mib);
     ha_promises_busy(promises, node, load_of(builder, move));
     ha_promises_move(promises, move->vm, node);

@@ -173,4 +173,8 @@ double ha_plan_passes(
 /** ha_plan_foresee - put that into @move, which has its target. */
 void ha_plan_foresee(const HaView *view, const HaLimits *limits, HaPlanMove *move);
 
+/** ha_plan_overrun - Pacemaker ends a move that takes too long: one with disks is better not begun then.
+ * Returns: (transfer full) the detail of a HA_BLOCK_NODE_MOVE; NULL: nothing against it. */
+char *ha_plan_overrun(const HaOutlook *outlook);
+
 #endif

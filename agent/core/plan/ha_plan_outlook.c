@@ -177,3 +177,12 @@ void ha_plan_foresee(const HaView *view, const HaLimits *limits, HaPlanMove *mov
     move->outlook = ha_plan_outlook(view, limits, move->vm, move->from, move->to, move->mem_mib);
     move->estimate_ms = move->outlook.likely_ms;
 }
+
+char *ha_plan_overrun(const HaOutlook *outlook)
+{
+    if (outlook->disk_bytes == 0 || outlook->low_ms <= HA_PLAN_COPY_MAX_MS)
+        return NULL;
+    return g_strdup_printf("its disks take %u min at least, and a move has %u; permit more bandwidth, or copy the disks "
+                           "alone to a storage that all hosts have: hactl storage move",
+        outlook->low_ms / 60000, HA_PLAN_COPY_MAX_MS / 60000);
+}

@@ -2,6 +2,7 @@
 /* What keeps a VM on a node that is drained, and what is said of it. */
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_local.h"
+#include "agent/core/plan/ha_compat.h"
 #include "tests/unit/plan_fixture.h"
 
 typedef struct {
@@ -322,6 +323,11 @@ static void a_disk_goes_along(void **state)
     move = plan->moves->pdata[0];
     assert_int_equal(move->block, HA_BLOCK_NODE_MOVE);
     assert_null(move->to);
+    assert_non_null(strstr(move->remedy, "hactl storage move"));
+    HaCompat *check = ha_compat_new(view, &with_disks, "vm1", "node2");
+    assert_int_equal(check->ways->len, 0);
+    assert_string_equal(((const HaCompatCase *)check->cases->pdata[0])->reason, move->detail);
+    ha_compat_free(check);
     ha_plan_free(plan);
 }
 
