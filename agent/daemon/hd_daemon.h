@@ -36,7 +36,7 @@
 #include "agent/wire/wire_control.h"
 
 #define HD_REPORT_MS 2000u
-#define HD_COALESCE_MS 25u   /* a change is reported after this, together with what follows it */
+#define HD_COALESCE_MS 100u  /* a change is reported after this, together with what follows it */
 #define HD_REQUEST_MS 45000u /* the leader must have answered by then */
 #define HD_CATCH_UP_MS 5000u /* an answer waits so long at most for this host's picture to show what was done */
 

@@ -36,3 +36,11 @@ assert_no_restart
 no_constraints || fail "a constraint of hactl's is left after undrain --return"
 ! on node1 cibadmin -Q | grep -q 'hactl-home\|hactl-drain\|hactl-move' || fail "a mark of hactl's is left in the configuration"
 say "returned: no restart, nothing left over"
+
+# Each command comes while libvirt on the last source still clears up.
+expect 0 on "$ADMIN" sh -ec 'for node in node1 node3 node1 node2 node3; do hactl migrate vm1 --to $node; done'
+no_constraints || fail "a constraint of hactl's is left after hactl migrate"
+nothing_blocked || fail "an action has failed: $(on "$ADMIN" crm_mon -1r)"
+assert_no_restart
+assert_once
+say "there and back at once"
