@@ -8,8 +8,8 @@
  * little is left. One that takes long is not waited for: the next goes on beside it, and ends at another moment.
  *
  * A guest that QEMU emulates has its target started meanwhile, and copies and switches over in one go when it has the
- * turn: QEMU may miss a write of theirs while it looks which pages have changed, and the guest crashes where it arrives.
- * So it makes no pass more than it needs.
+ * turn: QEMU may miss a write of theirs while it looks which pages have changed, and the guest crashes where it
+ * arrives. So it makes no pass more than it needs.
  */
 #pragma once
 
