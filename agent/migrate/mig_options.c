@@ -272,6 +272,17 @@ static void add_transport(MigOptions *options, const MigWish *wish)
     }
 }
 
+/* With parallel connections libvirt leaves the name to QEMU, and gives the disks' connection an empty one. */
+static void add_certificate_host(MigOptions *options, const MigWish *wish)
+{
+    gboolean needs_one = wish->encrypt && is_parallel(options->transport) && wish->disks.copy != MIG_COPY_NONE;
+    g_autofree char *host = NULL;
+
+    if (needs_one && wish->stream_uri)
+        g_uri_split_network(wish->stream_uri, G_URI_FLAGS_PARSE_RELAXED, NULL, &host, NULL, NULL);
+    add_text(options, VIR_MIGRATE_PARAM_TLS_DESTINATION, wish->certificate_host ? wish->certificate_host : host);
+}
+
 static void add_disks(MigOptions *options, const MigDisks *disks)
 {
     for (const char *const *target = disks->targets; target && *target; target++)
@@ -295,7 +306,7 @@ gboolean mig_options_make(const MigWish *wish, MigOptions *ret_options, GError *
     add_speed(&options, VIR_MIGRATE_PARAM_BANDWIDTH, wish->bandwidth_mibps);
     add_speed(&options, VIR_MIGRATE_PARAM_BANDWIDTH_POSTCOPY, wish->postcopy_mibps);
     add_transport(&options, wish);
-    add_text(&options, VIR_MIGRATE_PARAM_TLS_DESTINATION, wish->certificate_host);
+    add_certificate_host(&options, wish);
     add_text(&options, VIR_MIGRATE_PARAM_DEST_XML, wish->target_xml);
     add_text(&options, VIR_MIGRATE_PARAM_PERSIST_XML, wish->target_persistent_xml);
     add_disks(&options, &wish->disks);
