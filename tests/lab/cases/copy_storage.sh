@@ -124,14 +124,14 @@ part_target() {
 }
 
 part_source() {
-    local before
+    local mark=newest-$EPOCHSECONDS
     begin_slowly
-    before=$(on "$FROM" od -An -tu8 --endian=big -j 4096 -N 8 "$IMAGE" | tr -d ' ')
+    on "$FROM" sh -c "printf $mark | dd of=$IMAGE conv=notrunc status=none" # past QEMU, and behind the copy: no other image has it
     lab power off "$FROM"
     until_true 360 "it starts where its disk is" runs_on "$FROM"
     until_true 180 "nothing is left on $TO" alone_on "$FROM"
     whole_on "$FROM"
-    (($(on "$FROM" od -An -tu8 --endian=big -j 4096 -N 8 "$IMAGE" | tr -d ' ') >= before)) || fail "it started from an old image"
+    [[ $(on "$FROM" head -c "${#mark}" "$IMAGE") == "$mark" ]] || fail "it started from an old image"
     assert_once
     say "its own host lost its power: it waited for that, and started from its whole disk"
 }
