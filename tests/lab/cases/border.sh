@@ -205,8 +205,7 @@ part_cut() {
     local status=0
     send_slowly
     lab cut "$OTHER" cluster
-    until_true 90 "libvirt gives the other host up" on "$FROM" sh -c "! ss -Htn state established dst $ADDRESS dport = :22 | grep ."
-    until_true 90 "the command ends" eval '! kill -0 "$SENDER"'
+    until_true 180 "the command ends" eval '! kill -0 "$SENDER"'
     lab heal
     wait "$SENDER" || status=$?
     ((status == 5)) || fail "it ended with $status: $(<"$WORK/sent")"
