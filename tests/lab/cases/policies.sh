@@ -58,5 +58,6 @@ lab heal
 expect 0 hactl migrate vm1 --to node2 --transport xbzrle
 expect 0 hactl migrate vm1 --to node3 --transport parallel --policy never-throttle
 [[ $(vm_node vm1) == node3 ]] || fail "vm1 is on $(vm_node vm1)"
+lab wait guest vm1
 assert_no_restart
 say "other transports carry it too; what there is not is refused with what there is, and a policy that names it gives way"
