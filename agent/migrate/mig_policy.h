@@ -34,7 +34,7 @@
 /* So little that QEMU goes on copying. Not 0: with that it does not look for what has changed since the pass began,
  * takes the end of the first one for the end, and stops the guest for all of it. */
 #define MIG_DOWNTIME_HOLD_MS 1u
-/* That, for a first pass that is shorter than the permitted interruption. */
+/* The guest stops at the end of the first pass: for one that is shorter than the permitted interruption. */
 #define MIG_DOWNTIME_ONE_PASS 0u
 #define MIG_DOWNTIME_MAX_MS 4000u
 #define MIG_STALL_MS 30000u
