@@ -3,7 +3,7 @@
 # A root is made by debootstrap, once; it is kept with the lab's other programs, and named by what it was made of.
 
 RELEASES=(bookworm trixie)
-ROOT_EXTRA='systemd-sysv dbus udev kmod procps iproute2 nftables socat openssh-server openssh-client'
+ROOT_EXTRA='systemd-sysv dbus udev kmod procps iproute2 nftables socat openssh-server openssh-client glusterfs-client'
 
 need_release() {
     local release
