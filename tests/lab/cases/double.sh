@@ -18,14 +18,28 @@ LOG=/var/log/pacemaker/pacemaker.log
 note_log() { LOGGED=$(on node1 sh -c "wc -l <$LOG"); }
 refused() { on node1 tail -n "+$((LOGGED + 1))" "$LOG" | grep -q "$1"; }
 runs_here() { vm_json --arg node "$1" 'any(.vms[]; .name == "vm1" and .node == $node and .state == "running" and .move.state == "none")'; }
+# Debian leaves libvirt's lock manager off. These are the settings of docs/storage.md.
+lock_manager() { # lockd|nop
+    local host
+    for host in node1 node2; do
+        # shellcheck disable=SC2016
+        on "$host" sh -c 'sed -i "/^lock_manager\|^file_lockspace_dir/d" /etc/libvirt/qemu.conf /etc/libvirt/qemu-lockd.conf
+            [ "$1" = lockd ] || exit 0
+            echo "lock_manager = \"lockd\"" >>/etc/libvirt/qemu.conf
+            echo "file_lockspace_dir = \"/srv/shared/leases/hactl\"" >>/etc/libvirt/qemu-lockd.conf' sh "$1"
+        lab service "$host" restart libvirtd
+    done
+}
 cleanup() { forget; }
 
 # ---- libvirt's locks ----
 begin
-expect 0 create node1 file1 --disk shared
-expect 1 create node2 file1 --disk shared
+expect 0 create node1 file1 --kind tiny --disk nas
+expect 1 create node2 file1 --kind tiny --disk nas
 expect_err 'lock'
-say "a file that hosts share: the second start is refused"
+on node1 virsh -q destroy file1
+say "a file that hosts share: QEMU's own lock refuses the second start"
+lock_manager lockd
 expect 0 create node1 lease1 --lease yes
 expect 1 create node2 lease1 --lease yes
 expect_err "'lease1' is locked"
@@ -34,8 +48,8 @@ expect 0 on node1 virsh migrate --live --p2p lease1 qemu+tcp://node2/system
 expect 1 create node1 lease1 --lease yes
 expect_err "'lease1' is locked"
 say "a network disk with a lease: refused, before and after a live migration"
-on node1 virsh -q destroy file1
 on node2 virsh -q destroy lease1
+lock_manager nop
 assert_once
 
 # ---- the agent's question: an admin started it elsewhere ----

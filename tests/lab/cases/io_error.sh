@@ -3,7 +3,7 @@
 source "$(dirname "$0")/lib.sh"
 
 begin node3
-lab cut node3 storage
+lab cut node3 storage --reset
 begun=$(now_ms)
 stands() { hactl status --json | jq -e 'any(.vms[]; .state == "io-error")'; }
 until_true 30 "hactl status shows an I/O error" stands

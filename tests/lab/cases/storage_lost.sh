@@ -10,7 +10,7 @@ said() { events_since "$FIRST_EVENT" | jq -e --arg text "$1" 'any(.[]; (.text //
 begin
 host=$(vm_node vm1)
 mapfile -t lost < <(vms_on "$host")
-lab cut "$host" storage
+lab cut "$host" storage --reset
 begun=$(now_ms)
 say "$host has lost the storage of ${lost[*]}"
 until_true 180 "the VMs run elsewhere" eval "none_on $host && all_run"
@@ -31,7 +31,7 @@ assert_clean
 
 mark_ticks
 FIRST_EVENT=$(last_event)
-for node in $(hosts); do lab cut "$node" storage; done
+for node in $(hosts); do lab cut "$node" storage --reset; done
 until_true 120 "it is said that no host reaches the storage" said "no host reaches its storage"
 lab heal
 until_true 120 "the guests run on" all_run

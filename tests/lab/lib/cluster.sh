@@ -12,8 +12,8 @@ seed_write() {
     mkdir -p "$common"/{etc/{libvirt,systemd/system},var/log/journal}
     seed_hosts >"$common/etc/hosts"
     seed_ssh "$common/root/.ssh"
-    seed_qemu_conf >"$common/etc/libvirt/qemu.conf"
-    ((LAB_PLAIN)) || echo 'file_lockspace_dir = "/srv/shared/leases/hactl"' >"$common/etc/libvirt/qemu-lockd.conf"
+    echo 'lab /srv/shared tmpfs nofail 0 0' >"$common/etc/fstab" # host/init mounts it; an admin would have it listed
+    nas_seed "$common"
     seed_stat_unit >"$common/etc/systemd/system/lab-stat.service"
     # With either of them systemd shows a service a /proc of its own, and so another boot id than the host's (host/init).
     mkdir -p "$common/etc/systemd/system/hactld.service.d"
@@ -48,15 +48,8 @@ seed_node() {
     echo "$1" >"$etc/hostname"
     printf '%s' "$LAB_PREFIX$1" | md5sum | cut -c1-32 >"$etc/machine-id"
     # All hosts have this machine's serial numbers: libvirt would take them for one.
-    cat >"$etc/libvirt/libvirtd.conf" <<EOF
-host_uuid = "$(uuid_of "$LAB_PREFIX/$1")"
-log_outputs = "3:file:/var/log/libvirt/libvirtd.log"
-EOF
-    ((LAB_PLAIN)) || cat >>"$etc/libvirt/libvirtd.conf" <<EOF
-auth_tcp = "none"
-max_clients = 200
-max_workers = 40
-EOF
+    echo "host_uuid = \"$(uuid_of "$LAB_PREFIX/$1")\"" >"$etc/libvirt/libvirtd.conf"
+    ((LAB_PLAIN)) || echo 'auth_tcp = "none"' >>"$etc/libvirt/libvirtd.conf"
 }
 
 # An admin's own way from host to host, as root.
@@ -95,17 +88,6 @@ seed_hosts() {
             "$n" "$n" "$n" "$n" $((200 + n)) "$n"
     done
     echo '10.73.0.100 storage'
-}
-
-# The guests' kernels are shared by all labs: libvirt must not give them to somebody else.
-seed_qemu_conf() {
-    cat <<EOF
-user = "root"
-group = "root"
-dynamic_ownership = 0
-remember_owner = 0
-$( ((LAB_PLAIN)) || echo 'lock_manager = "lockd"')
-EOF
 }
 
 seed_corosync_conf() {

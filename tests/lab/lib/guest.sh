@@ -178,7 +178,13 @@ guest_disk() { # uses the variables of guest_xml
             guest_file "/srv/shared/$name.img"
             return
             ;;
-        *) die "guest xml: --disk is nbd, iscsi, local, shared or none" ;;
+        nas | squash)
+            source=/srv/${disk/nas/vms}/$name.img
+            nas_image "$source"
+            guest_file "$source" " cache='none'"
+            return
+            ;;
+        *) die "guest xml: --disk is nbd, iscsi, nas, squash, local, shared or none" ;;
     esac
     cat <<EOF
     <disk type='network' device='disk'>
@@ -189,10 +195,10 @@ guest_disk() { # uses the variables of guest_xml
 EOF
 }
 
-guest_file() {
+guest_file() { # PATH [ATTRIBUTES of the driver]
     cat <<EOF
     <disk type='file' device='disk'>
-      <driver name='qemu' type='raw' error_policy='stop'/>
+      <driver name='qemu' type='raw'${2-} error_policy='stop'/>
       <source file='$1'/>
       <target dev='vda' bus='virtio'/>
     </disk>

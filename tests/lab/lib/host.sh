@@ -148,7 +148,7 @@ host_log() {
     case $name in
         corosync) cat "$disk/var/log/corosync/corosync.log" ;;
         pacemaker) cat "$disk/var/log/pacemaker/pacemaker.log" ;;
-        libvirt) cat "$disk/var/log/libvirt/libvirtd.log" ;;
+        libvirt) journalctl --quiet --no-pager --output=short-precise --directory="$disk/var/log/journal" --unit=libvirtd ;;
         hactld) journalctl --quiet --no-pager --output=short-precise --directory="$disk/var/log/journal" --unit=hactld ;;
         boot) journalctl --quiet --no-pager --output=short-precise --directory="$disk/var/log/journal" && cat "$LAB_DIR/log/$host" ;;
         *) die "log: unknown log '$name'" ;;

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # The life of a lab: up, down, status, waiting for it.
 
-TOOLS=(debootstrap tgtd nbdkit ipmi_sim ipmitool busybox jq nft tc ss nsenter unshare journalctl gcc cpio)
+TOOLS=(debootstrap tgtd nbdkit glusterfsd ipmi_sim ipmitool busybox jq nft tc ss nsenter unshare journalctl gcc cpio)
 
 need_tools() {
     local tool missing=()
@@ -66,11 +66,15 @@ life_start() {
     if [[ ! -e $LAB_DIR/ready ]]; then
         net_switch_up
         storage_up
+        nas_up
         seed_write
         bmc_up
     fi
     ticks_start
     for host in $(lab_nodes); do host_power_on "$host"; done
+    for host in $(lab_nodes); do
+        wait_until 120 nas_mounted "$host" 2>/dev/null || die "$host does not mount the file server's exports: see 'lab log $host boot'"
+    done
     ((LAB_CLUSTER)) || return 0
     wait_until 300 cluster_online || die "the hosts do not form a cluster: see 'lab log node1 pacemaker' and corosync"
     [[ -e $LAB_DIR/ready ]] || cluster_configure

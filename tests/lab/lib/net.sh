@@ -114,8 +114,8 @@ net_reapply() {
     done
 }
 
-# A storage path that is gone makes an initiator give up after some seconds. TCP alone would wait for minutes, so the host
-# answers its own connections with a reset: what runs in it sees an error, as it would from a multipath device.
+# Storage that fails instead of hanging: the host answers its own connections with a reset, so what runs in it sees an
+# error, as it would from a soft mount or from a multipath device that does not queue.
 net_reject_tcp() {
     ns_ok "$1" || return 0
     ns_run "$1" nft -f - <<'EOF'
@@ -129,7 +129,7 @@ EOF
 }
 
 net_cut() {
-    local host=${1-} network=${2-} from='' silent=0
+    local host=${1-} network=${2-} from='' reset=0
     lab_load
     need_node "$host"
     need_network "$network"
@@ -137,18 +137,20 @@ net_cut() {
     while (($#)); do
         case $1 in
             --from) from=${2-} && need_node "$from" && shift ;;
-            --silent) silent=1 ;;
+            --reset) reset=1 ;;
+            --silent) reset=0 ;; # the default
             *) die "cut: unknown option '$1'" ;;
         esac
         shift
     done
+    ((!reset)) || [[ $network == storage && -z $from ]] || die "cut: --reset is for the whole storage network of a host"
     if [[ -n $from ]]; then
         ns_run switch nft add element bridge lab pairs \
             "{ $host-$network . $from-$network, $from-$network . $host-$network }"
         return
     fi
     ns_run switch nft add element bridge lab ports "{ $host-$network }"
-    if [[ $network == storage ]] && ((!silent)); then
+    if ((reset)); then
         touch "$LAB_DIR/net/reject.$host"
         net_reject_tcp "$host"
     fi
