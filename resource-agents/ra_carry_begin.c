@@ -5,6 +5,7 @@
 #include "agent/io/definition/io_definition_store.h"
 #include "agent/migrate/mig_images.h"
 #include "resource-agents/ra_carry_mark.h"
+#include "resource-agents/ra_patience.h"
 
 #include <libvirt/libvirt.h>
 
@@ -91,7 +92,7 @@ static char *prepare(Begin *begin, const char *uri, const char *xml, const char 
     if (domain == NULL || domain->disks->len == 0 || against)
         return against;
     begin->domain = domain;
-    begin->there = mig_host_open(uri, MIG_HOST_OPEN_MS, &error);
+    begin->there = ra_patience_open(env, uri, &error);
     gboolean ok = begin->there && make_all(begin, &error);
     g_clear_pointer(&begin->there, mig_host_close);
     if (!ok)
@@ -104,7 +105,7 @@ static char *prepare(Begin *begin, const char *uri, const char *xml, const char 
 char *ra_carry_begin(const RaEnv *env, const char *uri, const char *xml, RaCarry *carry)
 {
     g_autoptr(GError) error = NULL;
-    Begin begin = {.env = env, .here = mig_host_open(env->libvirt_uri, MIG_HOST_OPEN_MS, &error)};
+    Begin begin = {.env = env, .here = ra_patience_open(env, env->libvirt_uri, &error)};
     g_autofree char *running = begin.here ? mig_host_xml(begin.here, env->vm, MIG_HOST_CALL_MS, &error) : NULL;
     char *against = NULL;
 

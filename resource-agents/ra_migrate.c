@@ -9,6 +9,7 @@
 #include "resource-agents/ra_hook.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_networks.h"
+#include "resource-agents/ra_patience.h"
 #include "resource-agents/ra_progress.h"
 #include "resource-agents/ra_refused.h"
 #include "resource-agents/ra_route.h"
@@ -177,20 +178,27 @@ static RaHook hook_for(const RaEnv *env, const char *uuid, gboolean urgent)
 }
 
 /* One that is on its way, or has arrived, is asked for no more: migrate_to may be run again. */
-static gboolean is_still_here(const RaEnv *env, const char *uuid)
+static gboolean is_still_here(const RaEnv *env, const char *uuid, GError **error)
 {
-    g_autoptr(MigHost) host = mig_host_open(env->libvirt_uri, MIG_HOST_OPEN_MS, NULL);
+    g_autoptr(MigHost) host = ra_patience_open(env, env->libvirt_uri, error);
     MigLook look = {0};
 
-    return host && mig_host_look(host, env->vm, &look, MIG_HOST_CALL_MS, NULL) &&
+    return host && mig_host_look(host, env->vm, &look, MIG_HOST_CALL_MS, error) &&
            mig_side_of(&look, uuid) == MIG_SIDE_RUNNING;
 }
 
-/* Returns: (transfer full) why the move may not begin; NULL: it may. @ret_remark: (transfer full) what was passed over. */
-static char *ask_hooks(const RaEnv *env, RaHook *hook, guint *ret_run, char **ret_remark)
+/* Returns: (transfer full) why the move may not begin; NULL: it may. @ret_remark: (transfer full) what was passed over.
+ * @ret_unasked: (transfer full) libvirt's error, if it kept the hooks from running: no new migration may begin then. */
+static char *ask_hooks(const RaEnv *env, RaHook *hook, guint *ret_run, char **ret_remark, char **ret_unasked)
 {
-    if (!ra_hook_any(env->hooks_dir) || !is_still_here(env, hook->uuid))
+    g_autoptr(GError) error = NULL;
+
+    if (!ra_hook_any(env->hooks_dir))
         return NULL;
+    if (!is_still_here(env, hook->uuid, &error)) {
+        *ret_unasked = error ? g_strdup(error->message) : NULL;
+        return NULL;
+    }
     hook->until_us = g_get_monotonic_time() + (gint64)ra_env_left_ms(env->end_us) * 1000 / HOOKS_SHARE;
     hook->stopped = is_unwanted;
     hook->data = env;
@@ -258,17 +266,27 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(RaRun, run_clear)
 /* Returns: (transfer full) why its disks can't go along; NULL: they can, or need not. */
 static char *carry_disks(const RaEnv *env, const char *uuid, const char *uri, const char *xml, RaCarry *carry)
 {
-    return is_still_here(env, uuid) ? ra_carry_begin(env, uri, xml, carry) : NULL;
+    g_autoptr(GError) error = NULL;
+
+    if (is_still_here(env, uuid, &error))
+        return ra_carry_begin(env, uri, xml, carry);
+    return error ? g_strdup(error->message) : NULL;
 }
 
-static void migrate_now(const RaEnv *env, const char *uuid, const RaAim *aim, RaProgress *progress, RaRun *ret_run)
+/* @against: nullable: why no new migration may begin. */
+static void migrate_now(
+    const RaEnv *env, const char *uuid, const RaAim *aim, const char *against, RaProgress *progress, RaRun *ret_run)
 {
-    g_autofree char *refused = ra_refused(env, env->migrate_target), *renamed = ra_networks_ask(env);
+    g_autoptr(GError) silent = NULL;
+    g_autofree char *refused = against ? g_strdup(against) : ra_refused(env, env->migrate_target);
+    g_autofree char *renamed = ra_networks_ask(env, &silent);
     g_autofree char *cancel = ra_env_file(env, "cancel");
     g_auto(RaTurn) turn = {.fd = -1};
     g_auto(RaRoute) route = {0};
     g_auto(RaCarry) carry = {0};
 
+    if (silent && refused == NULL)
+        refused = g_strdup(silent->message);
     ret_run->target_uri = ra_env_target_uri(env, env->migrate_target);
     MigRequest request = request_for(env, uuid, ret_run->target_uri, progress);
     ra_route_find(env, ret_run->target_uri, &route);
@@ -341,7 +359,7 @@ static RaExit migrate(const RaEnv *env, RaProgress *progress, RaRun *run)
 {
     g_auto(RaAimQuestion) before = {0}, after = {0};
     const MigSample nothing = {0};
-    g_autofree char *uuid = ra_local_uuid(env), *remark = NULL;
+    g_autofree char *uuid = ra_local_uuid(env), *remark = NULL, *unasked = NULL;
     RaEnv own = *env; /* numbers alone become others */
     guint hooks = 0;
 
@@ -353,11 +371,11 @@ static RaExit migrate(const RaEnv *env, RaProgress *progress, RaRun *run)
     if (is_cancelled(env)) /* before libvirt had anything to cancel */
         return refuse_cancelled(progress);
     RaHook hook = hook_for(env, uuid, ra_aim_urgent(aim));
-    g_autofree char *against = ask_hooks(env, &hook, &hooks, &remark);
+    g_autofree char *against = ask_hooks(env, &hook, &hooks, &remark, &unasked);
     if (against || (hooks && is_cancelled(env)))
         return refuse_hooked(env, &hook, hooks, against, progress);
     ra_env_outrank(&own, g_strcmp0(aim->pin, env->migrate_target) == 0 ? aim->move : NULL);
-    migrate_now(&own, uuid, aim, progress, run);
+    migrate_now(&own, uuid, aim, unasked, progress, run);
     if (before.known && !hooks) /* the VM is looked at meanwhile */
         ra_aim_ask(&after, env->resource, env->migrate_target, AIM_MAX_MS);
     RaExit code = conclude(env, run, &hook, hooks, remark, progress);
@@ -419,7 +437,7 @@ RaExit ra_send(const RaEnv *env)
     RaExit code = migrate_watched(env);
     if (code == RA_OK)
         return RA_OK;
-    return is_still_here(env, uuid) && !ra_settle_is_marked(env) ? RA_ERR_GENERIC : RA_ERR_PERM;
+    return is_still_here(env, uuid, NULL) && !ra_settle_is_marked(env) ? RA_ERR_GENERIC : RA_ERR_PERM;
 }
 
 RaExit ra_migrate_to(const RaEnv *env)
@@ -453,13 +471,39 @@ static Arrival judge_arrival(const MigLook *look, const char *uuid)
     g_assert_not_reached();
 }
 
-static RaExit await_arrival(const RaEnv *env, MigHost *host, const char *uuid, gint64 until_us)
+/* A failed migrate_from makes Pacemaker restart a guest that runs, so libvirt gets all the time there is. */
+static gboolean look_until(const RaEnv *env, MigHost **host, gint64 until_us, MigLook *ret_look, GError **error)
 {
+    const MigPatience patience = {.until_us = until_us};
+
+    for (;;) {
+        g_autoptr(GError) why = NULL;
+
+        if (*host == NULL)
+            *host = mig_host_open(env->libvirt_uri, ra_env_left_ms(until_us), &why);
+        if (*host) {
+            mig_host_set_patience(*host, &patience);
+            if (mig_host_look(*host, env->vm, ret_look, MIN(ra_env_left_ms(env->end_us), MIG_HOST_CALL_MS), &why))
+                return TRUE;
+        }
+        g_clear_pointer(host, mig_host_close);
+        if (g_get_monotonic_time() + RA_STEP_MS * 1000 >= until_us) {
+            g_propagate_error(error, g_steal_pointer(&why));
+            return FALSE;
+        }
+        g_usleep(RA_STEP_MS * 1000);
+    }
+}
+
+static RaExit await_arrival(const RaEnv *env, const char *uuid, gint64 until_us)
+{
+    g_autoptr(MigHost) host = NULL;
+
     for (;;) {
         g_autoptr(GError) error = NULL;
         MigLook look = {0};
 
-        if (!ra_local_look(env, host, &look, &error)) {
+        if (!look_until(env, &host, until_us, &look, &error)) {
             ra_exit_reason("%s", error->message);
             return RA_ERR_GENERIC;
         }
@@ -503,14 +547,8 @@ RaExit ra_migrate_from(const RaEnv *env)
     gint64 total_ms = ra_env_left_ms(env->end_us);
     gint64 until_us = env->end_us - MIN(ANSWER_MAX_MS, total_ms / 4) * 1000;
     g_autofree char *uuid = ra_local_uuid(env);
-    g_autoptr(GError) error = NULL;
-    g_autoptr(MigHost) host = ra_local_open(env, until_us, &error);
+    RaExit code = await_arrival(env, uuid, until_us);
 
-    if (host == NULL) {
-        ra_exit_reason("%s", error->message);
-        return RA_ERR_GENERIC;
-    }
-    RaExit code = await_arrival(env, host, uuid, until_us);
     if (code == RA_OK)
         tell_arrival(env, uuid, until_us);
     return code;

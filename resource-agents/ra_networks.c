@@ -3,6 +3,7 @@
 
 #include "agent/io/definition/io_definition_networks.h"
 #include "agent/io/definition/io_definition_store.h"
+#include "resource-agents/ra_patience.h"
 
 /* Beside the definitions. Returns: (transfer full), nullable. */
 static char *read_list(const RaEnv *env)
@@ -23,14 +24,16 @@ char *ra_networks_start(const RaEnv *env, const char *xml)
 }
 
 /* A domain that is not here any more has arrived. */
-char *ra_networks_ask(const RaEnv *env)
+char *ra_networks_ask(const RaEnv *env, GError **error)
 {
     g_autofree char *list = read_list(env);
     g_autoptr(HaNetworks) here = list && env->node ? ha_networks_find(list, env->node) : NULL;
     g_autoptr(HaNetworks) there = list ? ha_networks_find(list, env->migrate_target) : NULL;
-    g_autoptr(MigHost) host = here || there ? mig_host_open(env->libvirt_uri, MIG_HOST_OPEN_MS, NULL) : NULL;
+    g_autoptr(MigHost) host = here || there ? ra_patience_open(env, env->libvirt_uri, error) : NULL;
     g_autofree char *xml = host ? mig_host_xml(host, env->vm, MIG_HOST_CALL_MS, NULL) : NULL;
 
+    if (host && !mig_host_check_answered(host, error))
+        return NULL;
     return xml ? ra_networks_move(env, env->migrate_target, xml) : NULL;
 }
 

@@ -13,5 +13,6 @@ char *ra_networks_start(const RaEnv *env, const char *xml);
 char *ra_networks_move(const RaEnv *env, const char *node, const char *xml);
 
 /** ra_networks_ask - the same for env->migrate_target; libvirt is asked for the domain only where a host has names of
- * its own. */
-char *ra_networks_ask(const RaEnv *env);
+ * its own.
+ * Sets @error when libvirt does not answer: the VM must not migrate with this host's names. */
+char *ra_networks_ask(const RaEnv *env, GError **error);

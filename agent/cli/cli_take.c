@@ -50,7 +50,7 @@ static const char *twin_of(const Hactl__View *view, const char *uuid)
 static gboolean is_wanted(const CliRun *run, const char *vm, GError **error)
 {
     const char *uri = run->options.from_uri;
-    g_autoptr(MigHost) far = mig_host_open(uri, MIG_HOST_OPEN_MS, error);
+    g_autoptr(MigHost) far = mig_host_open_patient(uri, NULL, error);
     MigLook look = {0};
 
     if (!far || !mig_host_look(far, vm, &look, MIG_HOST_CALL_MS, error)) {

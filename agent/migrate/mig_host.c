@@ -7,6 +7,7 @@
 
 #define CLOSE_WAIT_MS 500
 #define MOOT_MS 5
+#define PATIENCE_STEP_MS 100
 
 static MigHostArgs *args_new(const char *vm, const char *text)
 {
@@ -45,6 +46,7 @@ static void host_unref(MigHost *host)
     g_mutex_clear(&host->lock);
     g_cond_clear(&host->changed);
     g_free(host->uri);
+    g_free(host->stop_path);
     g_free(host);
 }
 
@@ -106,6 +108,26 @@ static void begin(MigHost *host, MigHostCall call, MigHostArgs *args)
     g_mutex_unlock(&host->lock);
 }
 
+static gboolean fail_unanswered(const MigHost *host, GError **error)
+{
+    g_set_error(
+        error, MIG_ERROR, MIG_ERROR_TIMEOUT, "libvirt at %s did not answer within %d ms", host->uri, host->waited_ms);
+    return FALSE;
+}
+
+gboolean mig_host_check_answered(MigHost *host, GError **error)
+{
+    return !host->stuck || fail_unanswered(host, error);
+}
+
+gboolean mig_host_is_calling(MigHost *host)
+{
+    g_mutex_lock(&host->lock);
+    gboolean calling = host->call != NULL;
+    g_mutex_unlock(&host->lock);
+    return calling;
+}
+
 MigWait mig_host_wait(MigHost *host, gint timeout_ms, GError **error)
 {
     gint64 end_us = g_get_monotonic_time() + (gint64)timeout_ms * 1000;
@@ -116,7 +138,7 @@ MigWait mig_host_wait(MigHost *host, gint timeout_ms, GError **error)
         ;
     if (host->stuck) {
         result = MIG_WAIT_FAILED;
-        g_set_error(error, MIG_ERROR, MIG_ERROR_TIMEOUT, "libvirt at %s no longer answers", host->uri);
+        fail_unanswered(host, error);
     } else if (host->call == NULL) {
         result = host->ok ? MIG_WAIT_DONE : MIG_WAIT_FAILED;
         if (host->error)
@@ -142,11 +164,30 @@ static MigWait wait_unless_moot(MigHost *host, gint timeout_ms, GError **error)
     return wait;
 }
 
+void mig_host_set_patience(MigHost *host, const MigPatience *patience)
+{
+    g_free(host->stop_path);
+    host->patient_us = patience ? patience->until_us : 0;
+    host->stop = patience ? patience->stop : NULL;
+    host->stop_path = patience ? g_strdup(patience->stop_path) : NULL;
+}
+
+static gboolean is_patient(const MigHost *host, gint waited_ms)
+{
+    return waited_ms < MIG_HOST_PATIENCE_MS && g_get_monotonic_time() < host->patient_us &&
+           !(host->stop && g_atomic_int_get(host->stop)) &&
+           !(host->stop_path && g_file_test(host->stop_path, G_FILE_TEST_EXISTS)) &&
+           !(host->is_moot && host->is_moot(host->moot_data));
+}
+
 /* Returns the results, borrowed until the next call; NULL and an error otherwise. Takes args. */
 static MigHostArgs *finish(MigHost *host, MigHostCall call, MigHostArgs *args, gint timeout_ms, GError **error)
 {
     begin(host, call, args);
-    switch (wait_unless_moot(host, timeout_ms, error)) {
+    MigWait wait = wait_unless_moot(host, timeout_ms, error);
+    for (; wait == MIG_WAIT_PENDING && is_patient(host, timeout_ms); timeout_ms += PATIENCE_STEP_MS)
+        wait = mig_host_wait(host, PATIENCE_STEP_MS, error);
+    switch (wait) {
     case MIG_WAIT_DONE:
         return host->args;
     case MIG_WAIT_FAILED:
@@ -157,8 +198,8 @@ static MigHostArgs *finish(MigHost *host, MigHostCall call, MigHostArgs *args, g
     g_mutex_lock(&host->lock);
     host->stuck = TRUE;
     g_mutex_unlock(&host->lock);
-    g_set_error(
-        error, MIG_ERROR, MIG_ERROR_TIMEOUT, "libvirt at %s did not answer within %d ms", host->uri, timeout_ms);
+    host->waited_ms = timeout_ms;
+    fail_unanswered(host, error);
     return NULL;
 }
 
@@ -177,7 +218,7 @@ static void prepare_libvirt(void)
     }
 }
 
-MigHost *mig_host_open(const char *uri, gint timeout_ms, GError **error)
+static MigHost *open_host(const char *uri, gint timeout_ms, const MigPatience *patience, GError **error)
 {
     g_autoptr(MigHost) host = g_new0(MigHost, 1);
 
@@ -185,9 +226,22 @@ MigHost *mig_host_open(const char *uri, gint timeout_ms, GError **error)
     g_mutex_init(&host->lock);
     g_cond_init(&host->changed);
     host->uri = g_strdup(uri);
+    mig_host_set_patience(host, patience);
     host->refs = 2; /* ours and the thread's */
     g_thread_unref(g_thread_new("libvirt", host_thread, host));
     return finish(host, mig_host_call_open, args_new(NULL, NULL), timeout_ms, error) ? g_steal_pointer(&host) : NULL;
+}
+
+MigHost *mig_host_open(const char *uri, gint timeout_ms, GError **error)
+{
+    return open_host(uri, timeout_ms, NULL, error);
+}
+
+MigHost *mig_host_open_patient(const char *uri, const MigPatience *patience, GError **error)
+{
+    static const MigPatience endless = {.until_us = G_MAXINT64};
+
+    return open_host(uri, MIG_HOST_OPEN_MS, patience ? patience : &endless, error);
 }
 
 void mig_host_close(MigHost *host)

@@ -19,6 +19,7 @@
 #define MIG_HOST_CALL_MS 5000
 #define MIG_HOST_OPEN_MS 8000
 #define MIG_HOST_FILE_MS 20000            /* libvirt looks at every image of the directory first */
+#define MIG_HOST_PATIENCE_MS 60000        /* the longest that MigPatience extends one call */
 #define MIG_HOST_DOWNTIME_MAX_MS 2000000u /* what QEMU takes */
 
 typedef struct MigHost MigHost;
@@ -59,6 +60,28 @@ typedef enum {
  * Returns: a new host, free with mig_host_close; NULL and @error MIG_ERROR_UNREACHABLE or MIG_ERROR_TIMEOUT.
  */
 MigHost *mig_host_open(const char *uri, gint timeout_ms, GError **error);
+
+/** How long a caller keeps waiting for a call that has exceeded its own timeout. A busy libvirt answers late, and asking
+ * again on a new connection would only go to the back of its queue. */
+typedef struct {
+    gint64 until_us;       /* monotonic: the end of the operation's time; G_MAXINT64: it has none */
+    const gint *stop;      /* nullable, borrowed: the wait ends when this becomes non-zero */
+    const char *stop_path; /* nullable, copied: or when this file exists */
+} MigPatience;
+
+/** mig_host_open_patient - mig_host_open with MIG_HOST_OPEN_MS, extended by @patience, which then applies to all calls.
+ * @patience: NULL for an operation without a deadline. */
+MigHost *mig_host_open_patient(const char *uri, const MigPatience *patience, GError **error);
+
+/** mig_host_set_patience - extend the timeout of later calls, each up to MIG_HOST_PATIENCE_MS. NULL: no longer. */
+void mig_host_set_patience(MigHost *host, const MigPatience *patience);
+
+/** mig_host_check_answered - for calls that return no error of their own.
+ * Returns: FALSE with the MIG_ERROR_TIMEOUT of the call that made the host stuck. */
+gboolean mig_host_check_answered(MigHost *host, GError **error);
+
+/** mig_host_is_calling - is a call still in progress? One that timed out may yet take effect until this is FALSE. */
+gboolean mig_host_is_calling(MigHost *host);
 
 /** mig_host_close - give the host up. A stuck thread, or a migration still running, is left behind, not waited for. */
 void mig_host_close(MigHost *host);

@@ -38,6 +38,10 @@ struct MigHost {
     virConnectPtr conn; /* the thread's alone */
     gboolean (*is_moot)(gpointer); /* nullable; the caller's alone */
     gpointer moot_data;
+    gint64 patient_us; /* MigPatience, the caller's alone; 0: none */
+    const gint *stop;
+    char *stop_path;
+    gint waited_ms; /* for the call that made it stuck */
 
     /* under the lock */
     MigHostCall call; /* NULL: idle */

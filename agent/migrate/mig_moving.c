@@ -25,7 +25,7 @@ static gboolean moves(MigSide side)
 
 char *mig_moving(const char *uri)
 {
-    g_autoptr(MigHost) host = mig_host_open(uri, MIG_HOST_OPEN_MS, NULL);
+    g_autoptr(MigHost) host = mig_host_open_patient(uri, NULL, NULL);
     g_autoptr(GPtrArray) domains = host ? mig_host_domains(host, MIG_HOST_CALL_MS, NULL) : NULL;
 
     for (guint i = 0; domains && i < domains->len; i++) {

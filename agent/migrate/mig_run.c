@@ -41,11 +41,28 @@ void mig_report_clear(MigReport *report)
     g_clear_pointer(&report->reason, g_free);
 }
 
+/* A slow libvirt is waited for until @until_us, unless the migration is cancelled. */
+static MigPatience patience_of(const MigRequest *request, gint64 until_us)
+{
+    return (MigPatience){.until_us = until_us, .stop = request->stop, .stop_path = request->stop_path};
+}
+
+/* For the calls before the migration begins. The rest of the operation's time is for finding out where the VM is. */
+static MigHost *open_before(const MigRequest *request, const char *uri, GError **error)
+{
+    gint64 now_us = g_get_monotonic_time();
+    MigPatience patience = patience_of(request, now_us + (request->end_us - now_us) / 2);
+
+    return mig_host_open_patient(uri, &patience, error);
+}
+
 /* ---- settle --------------------------------------------------------------------------------------------------- */
 
 typedef struct {
     const MigRequest *request;
-    MigHost *host; /* NULL: to be connected anew */
+    MigHost *host;   /* NULL: to be connected anew */
+    gint open_ms;    /* for the next connection */
+    gint64 until_us; /* a slow answer is waited for until then; 0: it is not */
 } Target;
 
 static MigSide ask_target(gpointer data)
@@ -53,9 +70,14 @@ static MigSide ask_target(gpointer data)
     Target *target = data;
     const MigRequest *request = target->request;
     MigLook look = {0};
+    MigPatience patience = patience_of(request, target->until_us);
 
     if (target->host == NULL)
-        target->host = mig_host_open(request->target_uri, SETTLE_CALL_MS, NULL);
+        target->host = mig_host_open(request->target_uri, target->open_ms, NULL);
+    if (target->host)
+        mig_host_set_patience(target->host, &patience);
+    else /* a TLS handshake with a loaded host takes longer */
+        target->open_ms = (gint)CLAMP((target->until_us - g_get_monotonic_time()) / 1000, SETTLE_CALL_MS, MIG_HOST_OPEN_MS);
     if (target->host && mig_host_look(target->host, request->vm, &look, SETTLE_CALL_MS, NULL))
         return mig_side_of(&look, request->uuid);
     g_clear_pointer(&target->host, mig_host_close);
@@ -64,7 +86,8 @@ static MigSide ask_target(gpointer data)
 
 static MigOutcome settle(const MigRequest *request, gboolean call_succeeded, MigReport *report)
 {
-    Target target = {request, NULL};
+    gint64 end_us = MIN(request->end_us, g_get_monotonic_time() + SETTLE_DOUBT_MS * 1000);
+    Target target = {request, NULL, SETTLE_CALL_MS, end_us};
     MigSettle both = {
         .vm = request->vm,
         .uuid = request->uuid,
@@ -72,7 +95,7 @@ static MigOutcome settle(const MigRequest *request, gboolean call_succeeded, Mig
         .ask_others = ask_target,
         .data = &target,
         .call_succeeded = call_succeeded,
-        .end_us = MIN(request->end_us, g_get_monotonic_time() + SETTLE_DOUBT_MS * 1000),
+        .end_us = end_us,
         .switched = &report->switched,
     };
 
@@ -144,6 +167,9 @@ static gboolean begin(
     /* Else it has the limits that one was left with whose watcher died. */
     mig_host_set_speed(local, request->vm, wish->bandwidth_mibps, MIG_HOST_CALL_MS, NULL);
     mig_host_permit_downtime(local, request->vm, mig_policy_first_ms(&request->limits), MIG_HOST_CALL_MS, NULL);
+    if (!mig_host_check_answered(local, error) || !mig_host_check_answered(target, error))
+        return FALSE;
+    mig_host_set_patience(target, NULL); /* the watch has other ways to learn of the arrival */
     mig_host_migrate_begin(local, request->vm, request->target_uri, &options);
     return TRUE;
 }
@@ -170,7 +196,7 @@ static MigSide ask_half(gpointer data)
 /* A post-copy that broke is mended first: until then neither host has the whole guest. */
 static void mend(const MigRequest *request, const MigWish *wish)
 {
-    Target target = {request, NULL};
+    Target target = {request, NULL, SETTLE_CALL_MS, 0};
     MigMend open = {
         .ask_target = ask_half,
         .data = &target,
@@ -299,7 +325,7 @@ static void attempt(const MigRequest *request, MigHost *local, const MigLook *lo
     MigReport *report)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(MigHost) target = mig_host_open(request->target_uri, MIG_HOST_OPEN_MS, &error);
+    g_autoptr(MigHost) target = open_before(request, request->target_uri, &error);
     g_autofree char *host = wish->stream_uri ? mig_run_host_of(wish->stream_uri) : NULL;
     g_autoptr(MigCut) cut = host ? mig_cut_new(request->vm, request->uuid, host, NULL) : NULL;
     g_auto(MigWitness) witness = {.qemu.fd = -1};
@@ -342,7 +368,7 @@ void mig_run(const MigRequest *request, MigReport *ret_report)
     g_autoptr(GError) error = NULL;
 
     mig_sentry_prepare();
-    g_autoptr(MigHost) local = mig_host_open(request->local_uri, MIG_HOST_OPEN_MS, &error);
+    g_autoptr(MigHost) local = open_before(request, request->local_uri, &error);
     if (local == NULL || !mig_host_look(local, request->vm, &look, MIG_HOST_CALL_MS, &error)) {
         conclude(&report, settle(request, FALSE, &report), error->message);
     } else if (mig_side_of(&look, request->uuid) == MIG_SIDE_ABSENT) {

@@ -237,8 +237,8 @@ static gboolean prepare(Take *run, GError **error)
         return refuse(error,
             g_strdup_printf("%s names no host that can be found; for instance qemu+ssh://HOST/system", take->uri));
     run->stream_uri = mig_run_host_uri(own);
-    run->far = mig_host_open(take->uri, MIG_HOST_OPEN_MS, error);
-    run->here = run->far ? mig_host_open(HERE, MIG_HOST_OPEN_MS, error) : NULL;
+    run->far = mig_host_open_patient(take->uri, NULL, error);
+    run->here = run->far ? mig_host_open_patient(HERE, NULL, error) : NULL;
     return run->here && is_running(run, error) && mig_check_ready(run->far, run->here, take->vm, take->copies, error) &&
            (!take->copies || make_images(run, error));
 }

@@ -240,8 +240,10 @@ static void switch_to_postcopy(Run *run)
 {
     MigHost *host = connection(run);
     g_autoptr(GError) error = NULL;
+    /* A late answer is no refusal: QEMU may have switched, and then the migration can't be aborted. */
+    gint wait_ms = (gint)CLAMP((run->plan->end_us - g_get_monotonic_time()) / 1000, MIG_HOST_CALL_MS, MIG_HOST_PATIENCE_MS);
 
-    if (host && mig_host_start_postcopy(host, run->plan->vm, MIG_HOST_CALL_MS, &error)) {
+    if (host && mig_host_start_postcopy(host, run->plan->vm, wait_ms, &error)) {
         if (run->plan->sentry)
             mig_sentry_dismiss(run->plan->sentry);
         return;

@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/setup/cli_pki.h"
 
+#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "agent/cli/cli_busy.h"
+#include "agent/cli/cli_interrupt.h"
 #include "agent/io/corosync/io_cmap.h"
 #include "agent/migrate/mig_address.h"
-#include "agent/migrate/mig_probe.h"
+#include "agent/migrate/mig_error.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_libvirt.h"
 #include "agent/setup/su_members.h"
@@ -53,6 +55,45 @@ static const char *first_address(const SuMembers *members, const char *node, cha
     return *ret_text;
 }
 
+char *cli_pki_explain(MigProbeResult step, const GError *why, const char *other)
+{
+    gboolean slow = g_error_matches(why, MIG_ERROR, MIG_ERROR_TIMEOUT);
+
+    switch (step) {
+    case MIG_PROBE_START:
+        return g_strdup_printf("live migration with %s was not tested, because the test guest did not start on this "
+                               "host: %s. Check %s, then run this command again",
+            other, why->message,
+            slow ? "this host's load, and whether 'virsh list' answers" : "libvirt's log on this host");
+    case MIG_PROBE_CONNECT:
+        if (slow)
+            return g_strdup_printf("live migration with %s was not tested: %s. Check whether 'virsh list' answers on "
+                                   "%s and that no firewall drops TCP port 16514, then run this command again",
+                other, why->message, other);
+        break;
+    case MIG_PROBE_MIGRATE:
+        if (slow)
+            return g_strdup_printf("the test migration with %s timed out: %s. Check the load of both hosts and that no "
+                                   "firewall drops TCP ports 16514 and 49152 to 49215, then run this command again",
+                other, why->message);
+        break;
+    case MIG_PROBE_INTERRUPTED:
+        return g_strdup_printf("the test migration with %s was interrupted. Run this command again to repeat it", other);
+    case MIG_PROBE_OK:
+        g_assert_not_reached();
+    }
+    return g_strdup_printf("live migration with %s does not work: %s; open TCP ports 16514 and 49152 to 49215 between "
+                           "the hosts, see that %s has its certificates ('hactl pki show' there), then run this again",
+        other, why->message, other);
+}
+
+static gboolean is_interrupted(gpointer unused G_GNUC_UNUSED)
+{
+    struct pollfd fd = {.fd = cli_interrupt_fd(), .events = POLLIN};
+
+    return poll(&fd, 1, 0) > 0;
+}
+
 static gboolean try_one(const SuMembers *members, const char *own, const char *other, GError **error)
 {
     g_autofree char *own_address = NULL, *other_address = NULL;
@@ -60,17 +101,21 @@ static gboolean try_one(const SuMembers *members, const char *own, const char *o
     g_autofree char *there = mig_address_uri(MIG_URI_TLS, first_address(members, other, &other_address));
     g_autofree char *name = g_strconcat("hactl-probe-", own, NULL);
     g_autofree char *what = g_strdup_printf("a small guest to move to %s and back", other);
+    const MigProbe probe = {name, "qemu:///system", there, here, TRUE, MIG_PROBE_STEP_MS, is_interrupted};
+    const char *left = NULL;
     g_autoptr(GError) failed = NULL;
     g_autoptr(CliBusy) busy = cli_busy_new("migration", 0);
     cli_busy_with(busy, what);
-    if (mig_probe(name, "qemu:///system", there, here, TRUE, &failed)) {
+    MigProbeResult step = mig_probe(&probe, &left, &failed);
+    if (left)
+        printf("warning: the test guest could not be removed. Run 'virsh destroy %s' on %s\n", name,
+            left == there ? other : own);
+    if (step == MIG_PROBE_OK) {
         printf("migration: a guest moved to %s and back, encrypted\n", other);
         return TRUE;
     }
-    g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-        "this host is in the cluster, but live migration with %s does not work: %s; open TCP ports 16514 and 49152 to "
-        "49215 between the hosts, see that %s has its certificates ('hactl pki show' there), then run this again",
-        other, failed->message, other);
+    g_autofree char *text = cli_pki_explain(step, failed, other);
+    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "this host is in the cluster, but %s", text);
     return FALSE;
 }
 
@@ -80,6 +125,7 @@ gboolean cli_pki_try(const char *conf, GError **error)
     g_autoptr(IoCmap) cmap = mig_address_certified() ? io_cmap_read(error) : NULL;
     if (!cmap)
         return !mig_address_certified();
+    cli_interrupt_catch(); /* the test guest is removed first */
     for (guint i = 0; i < cmap->nodes->len; i++) {
         const IoCmapNode *node = cmap->nodes->pdata[i];
         if (node->member && strcmp(node->name, io_cmap_self(cmap)) != 0 &&

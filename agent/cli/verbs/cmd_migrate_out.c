@@ -169,7 +169,7 @@ static gboolean migrate(
 static gboolean ask_there(const Send *send, MigLook *ret_look, GError **error)
 {
     g_autoptr(GError) why = NULL;
-    g_autoptr(MigHost) there = mig_host_open(send->uri, MIG_HOST_OPEN_MS, &why);
+    g_autoptr(MigHost) there = mig_host_open_patient(send->uri, NULL, &why);
     return (there && mig_host_look(there, send->vm, ret_look, MIG_HOST_CALL_MS, &why)) ||
            refuse(send, error,
                "it was being sent to %s, which does not say whether it came: %s. If that host is lost for good, with "
@@ -229,7 +229,7 @@ static const char *member_of(const Hactl__View *view, MigHost *there)
 static gboolean is_free_there(const Send *send, const Hactl__View *view, const char *uuid, GError **error)
 {
     g_autoptr(GError) why = NULL;
-    g_autoptr(MigHost) there = mig_host_open(send->uri, MIG_HOST_OPEN_MS, &why);
+    g_autoptr(MigHost) there = mig_host_open_patient(send->uri, NULL, &why);
     MigLook look = {0};
     if (!there || !mig_host_look(there, send->vm, &look, MIG_HOST_CALL_MS, &why))
         return refuse(send, error, "%s; try: virsh -c '%s' list", why->message, send->uri);

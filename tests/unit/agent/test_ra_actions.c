@@ -303,6 +303,17 @@ static void migrate_from(void **state)
     assert_int_equal(ra_migrate_from(&wrong), RA_ERR_GENERIC);
 }
 
+/* The guest runs: a failure here would have Pacemaker restart it. */
+static void migrate_from_outlasts_a_libvirt_that_fails(void **state)
+{
+    g_auto(RaEnv) env = env_for(*state, "test:///default", "test", NULL);
+
+    env.end_us += 60000000;
+    failures_left = 2;
+    assert_int_equal(ra_migrate_from(&env), RA_OK);
+    assert_int_equal(failures_left, 0);
+}
+
 static void validation(void **state)
 {
     g_autofree char *id = store(*state, "<domain><name>web1</name>"
@@ -337,6 +348,7 @@ int main(void)
         WORLD_TEST(migrate_to_obeys_hactld),
         WORLD_TEST(migrate_to_again_is_success),
         WORLD_TEST(migrate_from),
+        WORLD_TEST(migrate_from_outlasts_a_libvirt_that_fails),
         WORLD_TEST(validation),
         WORLD_TEST(a_guest_that_was_asked_may_be_off),
         WORLD_TEST(stop_outlasts_a_libvirt_that_fails),

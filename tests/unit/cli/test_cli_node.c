@@ -12,9 +12,11 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_layout.h"
 #include "agent/cli/setup/cli_node_guard.h"
+#include "agent/cli/setup/cli_pki.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_layout.h"
 #include "agent/core/model/ha_types.h"
+#include "agent/migrate/mig_error.h"
 
 #define NODES 3u
 
@@ -177,6 +179,20 @@ static void a_wait_says_for_what_and_how_long(void **state)
     assert_string_equal(endless, "join: waiting for quorum");
 }
 
+static void a_slow_test_migration_is_not_blamed_on_certificates(void **state)
+{
+    g_autoptr(GError) slow = g_error_new_literal(MIG_ERROR, MIG_ERROR_TIMEOUT, "no answer");
+    g_autoptr(GError) refused = g_error_new_literal(MIG_ERROR, MIG_ERROR_FAILED, "refused");
+
+    for (MigProbeResult step = MIG_PROBE_START; step <= MIG_PROBE_MIGRATE; step++) {
+        g_autofree char *late = cli_pki_explain(step, slow, "node1"), *failed = cli_pki_explain(step, refused, "node1");
+
+        assert_null(strstr(late, "certificates"));
+        assert_int_equal(strstr(failed, "certificates") != NULL, step != MIG_PROBE_START);
+        assert_int_equal(strstr(late, "16514") != NULL, step != MIG_PROBE_START);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -187,6 +203,7 @@ int main(void)
         cmocka_unit_test(a_host_that_runs_keeps_its_address),
         cmocka_unit_test(a_newcomer_is_told_the_next_step),
         cmocka_unit_test(a_wait_says_for_what_and_how_long),
+        cmocka_unit_test(a_slow_test_migration_is_not_blamed_on_certificates),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
