@@ -288,6 +288,8 @@ void hd_answered(HdDaemon *daemon, const WireAnswer *answer)
     }
     if (pending->client)
         hd_access_answered(pending->client, answer->answer, answer->text);
+    else if (pending->taken)
+        hd_follow_refused(daemon, pending->taken, answer->text);
     pending->held = wire_answer_build(0, answer->answer, answer->text, answer->warning);
     pending->epoch = answer->epoch;
     pending->until_ms = hd_now_ms() + HD_CATCH_UP_MS;

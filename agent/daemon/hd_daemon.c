@@ -212,6 +212,7 @@ void hd_daemon_free(HdDaemon *daemon)
     hd_reach_free(daemon->reach);
     hd_guests_free(daemon->guests);
     g_hash_table_unref(daemon->differs);
+    g_clear_pointer(&daemon->stale, g_hash_table_unref);
     g_hash_table_unref(daemon->disks);
     g_hash_table_unref(daemon->images);
     g_clear_pointer(&daemon->store, io_definition_store_free);

@@ -129,6 +129,7 @@ typedef struct {
     struct HdReach *reach;        /* hd_reach.c's */
     struct HdGuests *guests;      /* hd_guests.c's */
     GHashTable *differs;  /* VM -> what was changed in it past the cluster */
+    GHashTable *stale;    /* hd_follow.c's: VM -> since when and why its definition lags behind its disks */
     GHashTable *images;   /* hd_images.c's: definition -> what its disks are based on by their headers */
     gpointer images_look; /* nullable: the one that is under way */
     GHashTable *disks;    /* domain -> GPtrArray of char*: HaReportVm.disks */
@@ -325,6 +326,8 @@ void hd_refused_write(HdDaemon *daemon);
 /* ---- hd_follow.c ---- */
 /** hd_follow_disks - now and then: definitions follow the disks that were changed under running VMs. */
 void hd_follow_disks(HdDaemon *daemon);
+/** hd_follow_refused - the leader did not accept the definition that follows @vm's disks. @why: nullable; copied. */
+void hd_follow_refused(HdDaemon *daemon, const char *vm, const char *why);
 /** hd_follow_fill - what else was changed under running VMs, and which disks are written to past the cluster, into this
  * host's report. */
 void hd_follow_fill(const HdDaemon *daemon, HaReport *report);

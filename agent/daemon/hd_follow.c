@@ -3,6 +3,7 @@
  * while the host lives: a start elsewhere after its death would boot the old image, and ruin the new one. */
 #include "agent/daemon/hd_daemon.h"
 
+#include "agent/core/ground/ha_ground_stale.h"
 #include "agent/core/requests/ha_define.h"
 #include "agent/io/definition/io_definition_differ.h"
 #include "agent/io/definition/io_definition_disk.h"
@@ -11,6 +12,63 @@
 #include <string.h>
 
 #define FOLLOW_MS 5000
+#define STALE_MS 15000 /* a definition normally follows at the first or second attempt */
+
+/* A definition that lags behind the disks of its running VM. */
+typedef struct {
+    gint64 since_ms;
+    char *disks; /* "vda=/srv/a vdb=/srv/b" */
+    char *why;
+    gboolean seen; /* in the current pass */
+} Stale;
+
+static void stale_free(gpointer data)
+{
+    Stale *stale = data;
+    g_free(stale->disks);
+    g_free(stale->why);
+    g_free(stale);
+}
+
+static Stale *stale_of(const HdDaemon *daemon, const char *vm)
+{
+    return daemon->stale ? g_hash_table_lookup(daemon->stale, vm) : NULL;
+}
+
+void hd_follow_refused(HdDaemon *daemon, const char *vm, const char *why)
+{
+    Stale *stale = stale_of(daemon, vm);
+    if (!stale || !why || g_strcmp0(stale->why, why) == 0)
+        return;
+    g_warning("the definition of %s cannot follow its disks: %s", vm, why);
+    g_free(stale->why);
+    stale->why = g_strdup(why);
+}
+
+static void note_stale(HdDaemon *daemon, const char *vm, const char *disks)
+{
+    Stale *stale = stale_of(daemon, vm);
+    if (!daemon->stale)
+        daemon->stale = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, stale_free);
+    if (!stale) {
+        stale = g_new0(Stale, 1);
+        stale->since_ms = hd_now_ms();
+        g_hash_table_insert(daemon->stale, g_strdup(vm), stale);
+    }
+    if (g_strcmp0(stale->disks, disks) != 0)
+        g_message("the disks of %s were changed while it runs: %s", vm, disks);
+    g_free(stale->disks);
+    stale->disks = g_strdup(disks);
+    stale->seen = TRUE;
+}
+
+static gboolean is_over(gpointer vm G_GNUC_UNUSED, gpointer value, gpointer data G_GNUC_UNUSED)
+{
+    Stale *stale = value;
+    gboolean seen = stale->seen;
+    stale->seen = FALSE;
+    return !seen;
+}
 
 /* Returns: (transfer full) the same definition when the VM was started with the one of its next start. */
 static char *followed(HdDaemon *daemon, const char *next_hash, const char *started_hash, const char *live, char **words)
@@ -21,13 +79,15 @@ static char *followed(HdDaemon *daemon, const char *next_hash, const char *start
 }
 
 /* Returns: (transfer full) its hash; NULL when it can't be kept. */
-static char *keep(HdDaemon *daemon, const char *xml)
+static char *keep(HdDaemon *daemon, const char *vm, const char *xml)
 {
     g_autoptr(GError) error = NULL;
     g_autoptr(GBytes) bytes = g_bytes_new(xml, strlen(xml));
     g_autofree char *hash = io_definition_hash(xml, strlen(xml));
     if (!hd_definitions_learn(daemon, hash, bytes, &error)) {
-        g_warning("the definition with a VM's present disks is not kept: %s", error->message);
+        if (!stale_of(daemon, vm))
+            g_warning("the definition with the current disks of %s cannot be stored: %s", vm, error->message);
+        hd_follow_refused(daemon, vm, error->message);
         return NULL;
     }
     hd_cast(daemon, wire_cast_definition(hash, bytes));
@@ -59,35 +119,84 @@ static void define(HdDaemon *daemon, const HaConfigVm *vm, const char *hash, con
     ha_request_free(request);
 }
 
-/* The definition was written, and the running domain does not say yet that it runs by it: else its next change would
- * look like an admin's. */
-static gboolean is_followed(HdDaemon *daemon, const char *next_hash, const char *live)
+static gboolean is_stored(HdDaemon *daemon, const char *hash)
 {
-    g_autofree char *more = followed(daemon, next_hash, next_hash, live, NULL);
-    return more == NULL;
+    g_autofree char *xml = hash ? io_definition_store_get(daemon->store, hash, NULL, NULL) : NULL;
+    return xml != NULL;
+}
+
+/* A VM that was started with virsh and then found by a probe has no mark, and the definition that a mark names may have
+ * been lost. While the disks agree, the current definition can stand in for it. Afterwards nothing tells a snapshot
+ * from an edit for the next start. */
+static void adopt(HdDaemon *daemon, const HaConfigVm *vm, const char *live)
+{
+    const HaView *view = ha_core_view(daemon->core);
+    const HaNeeds *needs = ha_view_needs(view, vm->definition);
+    HaWhere where = ha_view_where(view, vm->name);
+    if (!needs || !where.report || g_strcmp0(where.node, daemon->self) != 0 ||
+        g_strcmp0(needs->uuid, where.report->uuid) != 0 || !is_stored(daemon, vm->definition))
+        return;
+    g_autofree char *disks = NULL, *other = followed(daemon, vm->definition, vm->definition, live, &disks);
+    if (other) {
+        note_stale(daemon, vm->name, disks);
+        hd_follow_refused(daemon, vm->name, "hactl does not know which definition the VM was started with");
+    } else if (ha_core_move(daemon->core, vm->name).state == HA_MOVE_NONE) {
+        hd_mark(daemon, vm->name, vm->definition);
+    }
+}
+
+/* Returns: why the definition cannot be written now; NULL when it can. */
+static const char *obstacle(HdDaemon *daemon, const HaConfigVm *vm, const char *next)
+{
+    if (!is_stored(daemon, vm->definition))
+        return "the VM's definition is missing on its host";
+    if (!next)
+        return "the definition was edited, and names yet another image for that disk";
+    return ha_core_move(daemon->core, vm->name).state != HA_MOVE_NONE ? "the VM is being moved" : NULL;
+}
+
+/* @present: the definition that the VM was started with, but with its current disks. @changed: those disks. */
+static void catch_up(HdDaemon *daemon, const HaConfigVm *vm, const char *started, const char *live, const char *present,
+    const char *changed)
+{
+    g_autofree char *words = NULL, *next = followed(daemon, vm->definition, started, live, &words);
+    const char *why = obstacle(daemon, vm, next);
+    note_stale(daemon, vm->name, changed);
+    hd_follow_refused(daemon, vm->name, why);
+    g_autofree char *present_hash = why ? NULL : keep(daemon, vm->name, present);
+    g_autofree char *next_hash = present_hash ? keep(daemon, vm->name, next) : NULL;
+    if (!next_hash)
+        return;
+    g_autofree char *by = asker(words);
+    define(daemon, vm, next_hash, present_hash, by);
 }
 
 static void follow(HdDaemon *daemon, const char *live)
 {
     const HaView *view = ha_core_view(daemon->core);
-    g_autofree char *name = NULL, *words = NULL;
-    g_autofree char *started = io_definition_follow_mark(live, &name);
-    const HaConfigVm *vm = started && name && view->config ? ha_config_find_vm(view->config, name) : NULL;
-    if (!vm || !vm->definition || ha_core_move(daemon->core, name).state != HA_MOVE_NONE)
+    g_autoptr(GPtrArray) own = g_ptr_array_new_with_free_func(g_free);
+    g_autofree char *name = io_definition_disks_of(live, own), *marked = NULL, *changed = NULL;
+    g_autofree char *started = io_definition_follow_mark(live, &marked);
+    const HaConfigVm *vm = name ? ha_config_find_vm(view->config, name) : NULL;
+    if (!vm || !vm->definition)
         return;
-    g_autofree char *next = followed(daemon, vm->definition, started, live, &words);
-    g_autofree char *present = followed(daemon, started, started, live, NULL);
-    if (!present || (!next && !is_followed(daemon, vm->definition, live)))
+    if (!is_stored(daemon, started)) {
+        adopt(daemon, vm, live);
         return;
-    g_autofree char *present_hash = keep(daemon, present);
-    g_autofree char *next_hash = next && present_hash ? keep(daemon, next) : NULL;
-    if (!next && present_hash)
+    }
+    g_autofree char *present = followed(daemon, started, started, live, &changed);
+    if (!present)
+        return;
+    g_autofree char *lagging = followed(daemon, vm->definition, vm->definition, live, NULL);
+    if (lagging || !is_stored(daemon, vm->definition)) {
+        catch_up(daemon, vm, started, live, present, changed);
+        return;
+    }
+    /* The definition was written, and the domain's mark is still the old one: its next change would look like an edit. */
+    gboolean moves = ha_core_move(daemon->core, name).state != HA_MOVE_NONE;
+    g_autofree char *present_hash = moves ? NULL : keep(daemon, name, present);
+    if (present_hash)
         hd_mark(daemon, name, present_hash);
-    if (!next_hash)
-        return;
-    g_autofree char *by = asker(words);
-    g_message("the disks of %s were changed while it runs: %s; its definition follows", name, words);
-    define(daemon, vm, next_hash, present_hash, by);
 }
 
 /* What the cluster does not take over, and would be lost at the next start. */
@@ -121,11 +230,21 @@ static gboolean is_edited(const HaConfig *config, const HaReportVm *vm)
     return !known || (vm->definition && g_strcmp0(known->definition, vm->definition) != 0);
 }
 
+static void fill_stale(const HdDaemon *daemon, const char *vm, HaReport *report)
+{
+    const Stale *stale = stale_of(daemon, vm);
+    if (!stale || hd_now_ms() - stale->since_ms < STALE_MS)
+        return;
+    g_autofree char *text = g_strdup_printf("%s (cause: %s)", stale->disks, stale->why ? stale->why : "the leader does not answer");
+    g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_STALE, vm, text, 0));
+}
+
 void hd_follow_fill(const HdDaemon *daemon, HaReport *report)
 {
     const HaConfig *config = ha_core_view(daemon->core)->config;
     for (guint i = 0; i < report->vms->len; i++) {
         HaReportVm *vm = report->vms->pdata[i];
+        fill_stale(daemon, vm->name, report);
         const GPtrArray *disks = g_hash_table_lookup(daemon->disks, vm->name);
         for (guint j = 0; disks && j < disks->len; j++)
             g_ptr_array_add(vm->disks, g_strdup(disks->pdata[j]));
@@ -146,14 +265,18 @@ static void on_changed(const char *domains, const GError *error, gpointer data)
     if (error || !ha_core_leader(daemon->core)) /* libvirt's absence is reported by others */
         return;
     g_auto(GStrv) lives = g_strsplit(domains, IO_LIBVIRT_XML_END, -1);
+    gboolean configured = ha_core_view(daemon->core)->config != NULL;
     g_hash_table_remove_all(daemon->differs);
     g_hash_table_remove_all(daemon->disks);
     for (guint i = 0; lives[i]; i++)
         if (*lives[i]) {
             note_difference(daemon, lives[i]);
             note_disks(daemon, lives[i]);
-            follow(daemon, lives[i]);
+            if (configured)
+                follow(daemon, lives[i]);
         }
+    if (configured && daemon->stale)
+        g_hash_table_foreach_remove(daemon->stale, is_over, NULL);
 }
 
 void hd_follow_disks(HdDaemon *daemon)

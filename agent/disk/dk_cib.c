@@ -3,6 +3,7 @@
 
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_job.h"
+#include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
 #include "agent/io/io_run.h"
@@ -91,18 +92,10 @@ char *dk_cib_preview(const char *cib, const DkNext *next)
     return g_strdup(text->str);
 }
 
-static char *found_of(const char *id)
+/* See IO_CIB_FORGET_PROBES. If this fails, the simulation that follows shows the restart. */
+static void forget_probes(void)
 {
-    return g_strdup_printf("//lrm_resource[@id='%s']/lrm_rsc_op[@id='%s_last_failure_0' and @operation='monitor' and "
-                           "@interval='0' and @rc-code='0']",
-        id, id);
-}
-
-/* Pacemaker keeps a probe that has found the VM running among its failures too, without what tells it that the agent
- * takes a new definition as it runs: it would restart the VM. */
-static void forget_found(const char *id)
-{
-    g_autofree char *path = found_of(id);
+    static const char path[] = "/cib/" IO_CIB_FORGET_PROBES;
     const char *argv[] = {"cibadmin", "--delete-all", "--force", "--xpath", path, NULL};
     g_autofree char *out = run(argv, NULL); /* there mostly is none */
 }
@@ -113,7 +106,7 @@ gboolean dk_cib_is_quiet(const char *vm, const DkNext *next, GError **error)
     static const char *const simulate[] = {"crm_simulate", "--xml-pipe", "--run", "--output-as=xml", NULL};
     g_autofree char *id = ha_vm_name_id(vm), *typed = ha_vm_name_typed(vm);
 
-    forget_found(id);
+    forget_probes();
     g_autofree char *cib = run(query, error);
     g_autofree char *preview = cib ? dk_cib_preview(cib, next) : NULL;
     g_autofree char *answer = preview ? run_with(simulate, preview, error) : NULL;

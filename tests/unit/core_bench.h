@@ -53,6 +53,10 @@ static inline void give_report(Bench *bench, const char *node)
         const HaReportStorage *storage = from->storage->pdata[i];
         g_ptr_array_add(report->storage, ha_report_storage_new(storage->key, storage->ok, storage->reason));
     }
+    for (guint i = 0; i < from->facts->len; i++) {
+        const HaFact *fact = from->facts->pdata[i];
+        g_ptr_array_add(report->facts, ha_fact_new(fact->id, fact->subject, fact->text, fact->value));
+    }
     g_ptr_array_add(report->bridges, g_strdup("br0"));
     for (guint i = 0; i < from->vms->len; i++) {
         const HaReportVm *vm = from->vms->pdata[i];

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/requests/ha_restart.h"
 
+#include "agent/core/ground/ha_ground_stale.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_guest_off.h"
@@ -38,6 +39,10 @@ static char *stops_refusal(const HaConfigVm *vm, const char *typed)
 /* It would go off, and stay so. Returns: (transfer full) nullable. */
 static char *start_refusal(const HaView *view, const HaConfigVm *vm, const char *typed)
 {
+    if (ha_ground_stale_fact(view, vm->name))
+        return g_strdup_printf("%s would start from outdated disk images, because its definition has not followed a "
+                               "snapshot or block job; 'hactl status' shows why, 'hactl vm edit %s' corrects it",
+            vm->name, typed);
     g_auto(HaUnmet) halted = ha_unmet_halted(view, vm);
     if (halted.why)
         return g_strdup_printf("%s would not start again: %s; %s", vm->name, halted.why, halted.remedy);

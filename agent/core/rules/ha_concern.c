@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
+#include "agent/core/ground/ha_ground_stale.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/rules/ha_rule.h"
 
@@ -20,6 +21,12 @@ typedef struct {
     gint64 next_ms; /* not before */
 } Look;
 static const HaRecallKind LOOK = {HA_RECALL_CLUSTER, sizeof(Look), NULL};
+
+typedef struct {
+    char *vm;
+    gboolean raised;
+} Alarm;
+static const HaRecallKind ALARM = {HA_RECALL_VMS, sizeof(Alarm), NULL};
 
 static const HaConcern *first_error(const GPtrArray *concerns, const char *node)
 {
@@ -58,6 +65,52 @@ static void look_at(HaCore *core, GPtrArray *effects, const char *node, const Ha
     ha_speak(core, effects, note);
 }
 
+/* An earlier leader may have raised it, since the VM's definition last changed. */
+static gboolean is_raised(const HaCore *core, const char *vm, const char *text)
+{
+    const GPtrArray *notes = ha_memory_notes(core->memory);
+    for (guint i = notes->len; i-- > 0;) {
+        const HaNote *note = notes->pdata[i];
+        if (g_strcmp0(note->vm, vm) != 0)
+            continue;
+        if (note->kind == HA_NOTE_VM_DEFINED)
+            return FALSE;
+        if (note->kind == HA_NOTE_ALARM && g_strcmp0(note->text, text) == 0)
+            return TRUE;
+    }
+    return FALSE;
+}
+
+static void raise_alarm(HaCore *core, GPtrArray *effects, const HaConcern *concern)
+{
+    Alarm *alarm = ha_recall_of(core->recall, &ALARM, concern->subject);
+    g_autofree char *text = g_strdup_printf("VM %s: %s", concern->subject, concern->text);
+    gboolean known = alarm->raised || is_raised(core, concern->subject, text);
+    alarm->raised = TRUE;
+    if (known)
+        return;
+    HaNote *note = ha_note_new(HA_NOTE_ALARM);
+    note->vm = g_strdup(concern->subject);
+    note->node = g_strdup(ha_view_where(core->view, concern->subject).node);
+    note->text = g_steal_pointer(&text);
+    ha_speak(core, effects, note);
+}
+
+/* Without delay: once the VM has ended, this event is the only record of the images that it wrote to. */
+static void look_at_definitions(HaCore *core, GPtrArray *effects, const GPtrArray *concerns)
+{
+    const GPtrArray *alarms = ha_recall_all(core->recall, &ALARM);
+    for (guint i = 0; i < alarms->len; i++) {
+        Alarm *alarm = alarms->pdata[i];
+        alarm->raised = alarm->raised && ha_ground_stale_fact(core->view, alarm->vm);
+    }
+    for (guint i = 0; effects && i < concerns->len; i++) {
+        const HaConcern *concern = concerns->pdata[i];
+        if (strcmp(concern->id, HA_GROUND_STALE) == 0)
+            raise_alarm(core, effects, concern);
+    }
+}
+
 /* The leader tells the first error of each host, once. @effects: NULL on others. */
 static void ha_concern_watch(HaCore *core, GPtrArray *effects)
 {
@@ -71,6 +124,7 @@ static void ha_concern_watch(HaCore *core, GPtrArray *effects)
         const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
         look_at(core, effects, node, first_error(concerns, node));
     }
+    look_at_definitions(core, effects, concerns);
 }
 
 const HaRule ha_rule_concern = {.observe = ha_concern_watch};

@@ -61,7 +61,7 @@ void io_cib_take_term(IoCib *cib, guint64 effect_id, guint64 old_term, const cha
  * io_cib_change - carry out changes, if @term still holds.
  * @changes: HaChange*, borrowed for the call; not empty.
  * @check_pins: first ask the scheduler (crm_simulate) whether the changes would move, stop or restart a VM: one whose
- * pin goes, any VM when a definition changes. If so nothing is written.
+ * pin goes or whose definition changes, any VM when a VM's size or a group changes. If so nothing is written.
  *
  * What removes goes first, in one operation; then everything that sets, in one operation. Each is conditional on the
  * term. What changes groups and has both is one operation (io_cib_patch.h). The configuration that shows the change is

@@ -41,7 +41,7 @@ typedef struct {
     gboolean at_once;  /* what goes and what is set belong together: io_cib_patch.h */
     xmlDoc *doc;       /* its root is the <configuration> to merge, or the <resources> to put in place; owned */
     GPtrArray
-        *undisturbed; /* char*: VMs whose pins go, and every VM when a definition changes: the simulation judges them */
+        *undisturbed; /* char*: VMs whose pins or definitions change, and every VM when a size or a group does */
     GPtrArray *tools; /* GStrv: to run after both, for what lies in the status section */
 } IoCibWrite;
 

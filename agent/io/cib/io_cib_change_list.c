@@ -58,10 +58,20 @@ static gboolean concerns_groups(HaChangeKind kind)
     return kind == HA_CHANGE_GROUP_SET || kind == HA_CHANGE_VM_GROUP_SET || kind == HA_CHANGE_POLICY_COPY;
 }
 
-/* Larger VMs and other rules may push off any VM that was there before. */
-static gboolean may_disturb(HaChangeKind kind)
+static gboolean has_utilization(const xmlNode *vm, const char *name, guint64 value)
 {
-    return kind == HA_CHANGE_VM_DEFINE || concerns_groups(kind);
+    const char *text = io_xml_value(vm, "utilization", name);
+    return text && g_ascii_strtoull(text, NULL, 10) == value;
+}
+
+/* Larger VMs and other rules may push off any VM that was there before. A definition of the same size affects only its
+ * own VM, and must not wait for the rest of the cluster: it may be the one that follows a snapshot. */
+static gboolean may_disturb(const HaChange *change, GHashTable *resources)
+{
+    if (change->kind != HA_CHANGE_VM_DEFINE)
+        return concerns_groups(change->kind);
+    const xmlNode *vm = g_hash_table_lookup(resources, change->vm);
+    return !has_utilization(vm, "memory", change->mem_mib) || !has_utilization(vm, "vcpu", change->vcpus);
 }
 
 static gboolean is_asked_for(const HaChange *change)
@@ -72,20 +82,38 @@ static gboolean is_asked_for(const HaChange *change)
 /* VMs that an admin has started, stopped or removed by these very changes are not disturbed. */
 void io_cib_change_list_neighbours(const GPtrArray *changes, const xmlNode *cib, GPtrArray *names)
 {
+    if (!io_cib_change_list_reloads(changes))
+        return;
     gboolean disturbs = FALSE;
+    const xmlNode *resources = io_xml_path(cib, "configuration", "resources", NULL);
+    g_autoptr(GHashTable) index = io_xml_index(resources);
     g_autoptr(GHashTable) asked = g_hash_table_new(g_str_hash, g_str_equal);
+    g_autoptr(GHashTable) defined = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; i < changes->len; i++) {
         const HaChange *change = changes->pdata[i];
-        disturbs |= may_disturb(change->kind);
+        disturbs |= may_disturb(change, index);
         if (is_asked_for(change))
             g_hash_table_add(asked, change->vm);
+        if (change->kind == HA_CHANGE_VM_DEFINE)
+            g_hash_table_add(defined, change->vm);
     }
-    const xmlNode *vm = io_xml_child(io_xml_path(cib, "configuration", "resources", NULL), "primitive");
-    for (; disturbs && vm; vm = io_xml_next(vm, "primitive")) {
+    for (const xmlNode *vm = io_xml_child(resources, "primitive"); vm; vm = io_xml_next(vm, "primitive")) {
         const char *id = io_xml_attr(vm, "id");
-        if (io_cib_copy_is_vm(vm) && id && !g_hash_table_contains(asked, id))
+        if (id && (disturbs || g_hash_table_contains(defined, id)) && io_cib_copy_is_vm(vm) &&
+            !g_hash_table_contains(asked, id))
             g_ptr_array_add(names, g_strdup(id));
     }
+}
+
+/* Changes that were made while the cluster was disarmed are acted on when it is armed. */
+gboolean io_cib_change_list_reloads(const GPtrArray *changes)
+{
+    for (guint i = 0; i < changes->len; i++) {
+        HaChangeKind kind = ((const HaChange *)changes->pdata[i])->kind;
+        if (kind == HA_CHANGE_VM_DEFINE || kind == HA_CHANGE_DISARM_CLEAR || concerns_groups(kind))
+            return TRUE;
+    }
+    return FALSE;
 }
 
 gboolean io_cib_change_list_at_once(const GPtrArray *changes)

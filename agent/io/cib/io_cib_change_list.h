@@ -29,4 +29,7 @@ void io_cib_change_list_neighbours(const GPtrArray *changes, const xmlNode *cib,
  */
 gboolean io_cib_change_list_at_once(const GPtrArray *changes);
 
+/** io_cib_change_list_reloads - may Pacemaker find that parameters of a running VM have changed after these changes? */
+gboolean io_cib_change_list_reloads(const GPtrArray *changes);
+
 #endif

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_cib_forget.h"
 
+#include <libxml/xpath.h>
+
 #include "agent/io/cib/io_cib_history.h"
 #include "agent/io/cib/io_cib_xml.h"
 
@@ -77,4 +79,15 @@ const char *io_cib_forget_paths(const xmlNode *cib, const char *vm, GPtrArray *p
             add_records(state, vm, state == home, paths);
     }
     return io_xml_attr(home, "uname");
+}
+
+gboolean io_cib_forget_has_probes(const xmlNode *cib)
+{
+    xmlXPathContext *context = xmlXPathNewContext(cib->doc);
+    xmlXPathObject *found = xmlXPathEvalExpression(BAD_CAST "/cib/" IO_CIB_FORGET_PROBES, context);
+    g_assert(found);
+    gboolean any = found->nodesetval && found->nodesetval->nodeNr > 0;
+    xmlXPathFreeObject(found);
+    xmlXPathFreeContext(context);
+    return any;
 }

@@ -28,4 +28,21 @@
  */
 const char *io_cib_forget_paths(const xmlNode *cib, const char *vm, GPtrArray *paths);
 
+/*
+ * XPath, relative to <cib>, of the probes that found a VM running and that Pacemaker recorded as failures.
+ *
+ * Pacemaker expects a probe to find nothing. One that finds the VM (after a takeover, a cleanup or a refresh) is
+ * recorded twice, as VM_last_0 and as VM_last_failure_0, and only the first has the op-restart-digest that marks the
+ * agent's parameters as reloadable (pcmk__create_history_xml). While the second exists, any change of a parameter
+ * restarts the VM. It is selected only while the first one, or a later result, still says that the VM runs.
+ * Exit code 190 is "running, degraded".
+ */
+#define IO_CIB_FORGET_PROBES                                                                                           \
+    "status/node_state/lrm/lrm_resources/lrm_resource[@provider='hactl' and @type='vm']/lrm_rsc_op["                   \
+    "@id=concat(../@id, '_last_failure_0') and @operation='monitor' and @interval='0' and @op-status='0' and "         \
+    "(@rc-code='0' or @rc-code='190') and @call-id <= ../lrm_rsc_op[@id=concat(../@id, '_last_0')]/@call-id]"
+
+/** io_cib_forget_has_probes - does IO_CIB_FORGET_PROBES select anything? @cib: borrowed; the cached <cib>. */
+gboolean io_cib_forget_has_probes(const xmlNode *cib);
+
 #endif

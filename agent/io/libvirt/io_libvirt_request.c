@@ -254,7 +254,7 @@ static gboolean is_of_interest(const char *definitions, const char *live)
     g_autofree char *followed = xml ? io_definition_follow(xml, xml, live, NULL) : NULL;
     g_autofree char *differs = xml ? io_definition_differ(xml, xml, live) : NULL;
 
-    return hash == NULL || followed || differs;
+    return xml == NULL || followed || differs;
 }
 
 static gpointer disks_work(gpointer data)
