@@ -1,14 +1,18 @@
 # Thin adapters: they translate and queue, and decide nothing.
 file(GLOB_RECURSE HA_IO_SOURCES CONFIGURE_DEPENDS io_*.c)
-list(FILTER HA_IO_SOURCES EXCLUDE REGEX "/io_(xml|cmap|child_main|.*_work)\\.c$")
+list(FILTER HA_IO_SOURCES EXCLUDE REGEX "/io_(xml|user|cmap|child_main|.*_work)\\.c$")
 
 # Below everything that reads libvirt's or Pacemaker's XML.
 add_library(ha_xml STATIC io_xml.c)
 target_link_libraries(ha_xml PUBLIC PkgConfig::GLIB PkgConfig::LIBXML)
 
+# Needs the C library only, for hactl-storage.
+add_library(ha_user STATIC io_user.c)
+
 # What may hang in the kernel. Of GLib it takes the names of types: several run at once, and are to be small.
 add_executable(hactl-storage storage/io_child_main.c storage/io_beat_work.c storage/io_device_work.c storage/io_look_work.c)
 target_include_directories(hactl-storage PRIVATE $<TARGET_PROPERTY:PkgConfig::GLIB,INTERFACE_INCLUDE_DIRECTORIES>)
+target_link_libraries(hactl-storage PRIVATE ha_user)
 install(TARGETS hactl-storage RUNTIME DESTINATION lib/hactl)
 
 # By itself, for the resource agent, which needs nothing else of them.
@@ -20,7 +24,7 @@ set(HA_DEFINITION_SOURCES ${HA_IO_SOURCES})
 list(FILTER HA_DEFINITION_SOURCES INCLUDE REGEX "/io_(age|definition.*|conf|device.*|firmware|child|cib_xml|look|storage_way|mount.*|notifier|pages)\\.c$")
 list(REMOVE_ITEM HA_IO_SOURCES ${HA_DEFINITION_SOURCES})
 add_library(ha_definition STATIC ${HA_DEFINITION_SOURCES})
-target_link_libraries(ha_definition PUBLIC ha_xml ha_core PkgConfig::GLIB PkgConfig::GIO PkgConfig::LIBXML PkgConfig::LIBVIRT)
+target_link_libraries(ha_definition PUBLIC ha_user ha_xml ha_core PkgConfig::GLIB PkgConfig::GIO PkgConfig::LIBXML PkgConfig::LIBVIRT)
 
 add_library(ha_io STATIC ${HA_IO_SOURCES})
 string(REGEX MATCH "^[0-9]+" HA_PACEMAKER_MAJOR "${PACEMAKER_CIB_pacemaker_VERSION}")
