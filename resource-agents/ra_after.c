@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_after.h"
 
-#include "resource-agents/ra_proc.h"
+#include "resource-agents/ra_qemu.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
@@ -32,19 +32,18 @@ static gboolean has_hooks(const RaAfter *after)
     return dir && g_dir_read_name(dir);
 }
 
-static RaProc find_qemu(const RaAfter *after)
-{
-    pid_t pid = 0;
-
-    return ra_proc_find(after->proc_dir, after->vm, NULL, &pid);
-}
-
 gboolean ra_after_is_done(const RaAfter *after, const char *action)
 {
     if (after->resource == NULL || strchr(after->resource, '/'))
         return FALSE;
     gboolean left = take_left(after);
+    RaQemu qemu = {after->proc_dir, after->run_dir, after->vm, NULL};
+    pid_t pid = 0;
+
     if (strcmp(action, "stop") == 0)
-        return left && find_qemu(after) == RA_PROC_NONE;
-    return strcmp(action, "migrate_from") == 0 && !has_hooks(after) && find_qemu(after) == RA_PROC_FOUND;
+        return left && ra_qemu_find(&qemu, &pid) == RA_QEMU_GONE;
+    if (strcmp(action, "migrate_from") != 0)
+        return FALSE;
+    ra_qemu_remember(&qemu);
+    return !has_hooks(after) && ra_qemu_find(&qemu, &pid) == RA_QEMU_ALIVE;
 }

@@ -48,6 +48,11 @@ char *ra_env_file(const RaEnv *env, const char *directory)
     return g_build_filename(env->run_dir, directory, id, NULL);
 }
 
+RaQemu ra_env_qemu(const RaEnv *env, const char *uuid)
+{
+    return (RaQemu){env->proc_dir, env->run_dir, env->vm, uuid};
+}
+
 char *ra_env_target_uri(const RaEnv *env, const char *node)
 {
     if (strstr(node, "://"))

@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_ladder.h"
 #include "agent/core/model/ha_transport.h"
 #include "agent/migrate/mig_address.h"
+#include "resource-agents/ra_qemu.h"
 
 #include <glib.h>
 
@@ -108,6 +109,9 @@ gboolean ra_env_is_uri_template(const char *text);
 /** ra_env_file - a file about this VM in @directory of the run directory; hactld and libvirt's hook call it so too.
  * Returns: (transfer full). */
 char *ra_env_file(const RaEnv *env, const char *directory);
+
+/** ra_env_qemu - this VM's process. @uuid: nullable. The result borrows from both. */
+RaQemu ra_env_qemu(const RaEnv *env, const char *uuid);
 
 /** ra_exit_reason - tell the admin why, in one line; Pacemaker shows it with the action's result. */
 void ra_exit_reason(const char *format, ...) G_GNUC_PRINTF(1, 2);

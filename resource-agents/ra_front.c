@@ -2,7 +2,7 @@
 #include "resource-agents/ra_front.h"
 
 #include "resource-agents/ra_env.h"
-#include "resource-agents/ra_proc.h"
+#include "resource-agents/ra_qemu.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -69,11 +69,13 @@ static gboolean looks(const char *action)
 static int answer(const RaFront *front)
 {
     pid_t pid = 0;
-    RaProc qemu = ra_proc_find(front->proc_dir, front->vm, NULL, &pid);
+    RaQemu qemu = {front->proc_dir, front->run_dir, front->vm, NULL};
 
+    ra_qemu_remember(&qemu);
+    RaQemuState state = ra_qemu_await(&qemu, front->end_us, &pid);
     if (looks(front->action))
-        return qemu == RA_PROC_FOUND ? RA_OK : qemu == RA_PROC_NONE ? RA_NOT_RUNNING : RA_ERR_GENERIC;
-    return strcmp(front->action, "stop") == 0 && qemu == RA_PROC_NONE ? RA_OK : -1;
+        return state == RA_QEMU_ALIVE ? RA_OK : state == RA_QEMU_GONE ? RA_NOT_RUNNING : RA_ERR_GENERIC;
+    return strcmp(front->action, "stop") == 0 && state == RA_QEMU_GONE ? RA_OK : -1;
 }
 
 int ra_front_run(const RaFront *front)

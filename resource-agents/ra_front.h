@@ -16,7 +16,8 @@ typedef struct {
     const char *proc_dir;
     const char *action;
     const char *vm;
-    gint64 end_us; /* monotonic; an answer is there by then */
+    gint64 end_us;       /* monotonic; an answer is there by then */
+    const char *run_dir; /* nullable: where the agent records QEMU processes (ra_qemu.h) */
 } RaFront;
 
 /** ra_front_run - SIGTERM and SIGINT are passed on to the agent. Returns: an RaExit. */

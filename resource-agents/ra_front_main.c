@@ -55,9 +55,10 @@ int main(int argc, char **argv)
         .action = action,
         .vm = resource ? ha_vm_name_of(resource, g_getenv("OCF_RESKEY_name")) : "",
         .end_us = g_get_monotonic_time() + patience_ms(action) * 1000,
+        .run_dir = variable("HACTL_RUN_DIR", RA_RUN_DIR),
     };
     RaAfter after = {
-        .run_dir = variable("HACTL_RUN_DIR", RA_RUN_DIR),
+        .run_dir = front.run_dir,
         .hooks_dir = variable("HACTL_HOOKS_DIR", IO_NOTIFIER_HOOKS_DIR),
         .proc_dir = front.proc_dir,
         .resource = resource,

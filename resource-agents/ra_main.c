@@ -40,7 +40,12 @@ static RaExit run_in_environment(RaExit (*run)(const RaEnv *env))
         ra_exit_reason("%s", error->message);
         return RA_ERR_ARGS;
     }
-    return run(&env);
+    RaExit code = run(&env);
+    RaQemu qemu = ra_env_qemu(&env, NULL);
+
+    if (run == ra_start || run == ra_migrate_from) /* also after a failure: the stop that follows has to find it */
+        ra_qemu_remember(&qemu);
+    return code;
 }
 
 static RaExit dispatch(const char *action)

@@ -5,7 +5,6 @@
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_off.h"
-#include "resource-agents/ra_proc.h"
 #include "resource-agents/ra_settle.h"
 #include "resource-agents/ra_state.h"
 
@@ -14,19 +13,50 @@
 #define OPEN_MS 4000
 #define ORPHAN_GRACE_MS 2000
 #define SETTLE_MS 5000
+#define EXIT_MS 10000
+
+static void remember(const RaEnv *env, const char *uuid)
+{
+    RaQemu qemu = ra_env_qemu(env, uuid);
+
+    ra_qemu_remember(&qemu);
+}
+
+/* After a recurring monitor it is the stop that waits for the last thread. A guest that hactld has asked to shut down
+ * is expected to exit. */
+static RaQemuState find_qemu(const RaEnv *env, const char *uuid, pid_t *ret_pid)
+{
+    RaQemu qemu = ra_env_qemu(env, uuid);
+    gint64 now_us = g_get_monotonic_time();
+
+    if (env->probe)
+        return ra_qemu_await(&qemu, MIN(now_us + EXIT_MS * 1000, now_us + (env->end_us - now_us) / 2), ret_pid);
+    RaQemuState state = ra_qemu_find(&qemu, ret_pid);
+    return state == RA_QEMU_EXITING && ra_off_until_us(env) ? RA_QEMU_GONE : state;
+}
+
+/* A failure has Pacemaker stop the VM here before it starts it anywhere; "not running" from a probe would not. */
+static RaExit judge_exiting(pid_t pid)
+{
+    ra_exit_reason("QEMU process %d is exiting and may still write to the VM's disks", (int)pid);
+    return RA_ERR_GENERIC;
+}
 
 /* libvirt does not answer. Nothing automatic stops a running VM, least of all a restart of libvirt. */
 static RaExit judge_blind(const RaEnv *env, const char *uuid, const char *why)
 {
     pid_t pid = 0;
 
-    switch (ra_proc_find(env->proc_dir, env->vm, uuid, &pid)) {
-    case RA_PROC_FOUND:
+    switch (find_qemu(env, uuid, &pid)) {
+    case RA_QEMU_ALIVE:
         ra_exit_reason("%s; its QEMU process %d is alive", why, (int)pid);
+        remember(env, uuid);
         return RA_OK;
-    case RA_PROC_NONE:
+    case RA_QEMU_EXITING:
+        return judge_exiting(pid);
+    case RA_QEMU_GONE:
         return RA_NOT_RUNNING;
-    case RA_PROC_UNKNOWN:
+    case RA_QEMU_UNKNOWN:
         ra_exit_reason("%s, and whether its QEMU process is alive cannot be told", why);
         return RA_ERR_GENERIC;
     }
@@ -37,16 +67,18 @@ static RaExit judge_blind(const RaEnv *env, const char *uuid, const char *why)
 static RaExit judge_absent(const RaEnv *env, const char *uuid)
 {
     gint64 until_us = MIN(env->end_us, g_get_monotonic_time() + ORPHAN_GRACE_MS * 1000);
+    RaQemuState state;
     pid_t pid = 0;
 
-    while (ra_proc_find(env->proc_dir, env->vm, uuid, &pid) == RA_PROC_FOUND) {
+    while ((state = find_qemu(env, uuid, &pid)) == RA_QEMU_ALIVE) {
+        remember(env, uuid);
         if (g_get_monotonic_time() >= until_us) {
             ra_exit_reason("libvirt does not know of it, yet its QEMU process %d is alive", (int)pid);
             return RA_ERR_GENERIC;
         }
         g_usleep(RA_STEP_MS * 1000);
     }
-    return RA_NOT_RUNNING;
+    return state == RA_QEMU_EXITING ? judge_exiting(pid) : RA_NOT_RUNNING;
 }
 
 /* hactld says so, or has until a moment ago. */
@@ -93,6 +125,11 @@ static RaExit look(const RaEnv *env)
         ra_exit_reason("the domain %s here is another machine (uuid %s)", env->vm, look.uuid);
         return RA_NOT_RUNNING;
     }
+    RaState state = ra_state_judge(&look, NULL);
+    if (state == RA_STATE_NOT_RUNNING) /* a persistent domain stays in libvirt when it is off */
+        return judge_absent(env, uuid);
+    if (state != RA_STATE_ARRIVING)
+        remember(env, uuid);
     /* Whatever stands still at the end of a post-copy, libvirt takes for an admin's pause. */
     if (look.state == VIR_DOMAIN_PAUSED && look.reason == VIR_DOMAIN_PAUSED_USER &&
         mig_host_has_disk_error(host, env->vm, MIN(OPEN_MS, left_ms / 8 + 1)))

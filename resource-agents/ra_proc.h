@@ -22,7 +22,7 @@ typedef enum {
  * @vm: as in libvirt's "-name guest=VM".
  * @uuid: as in "-uuid"; NULL: the name alone.
  *
- * A zombie has no command line and does not count.
+ * A process that is exiting has no command line and is not found: ra_qemu.h tells whether it is gone.
  */
 RaProc ra_proc_find(const char *proc_dir, const char *vm, const char *uuid, pid_t *ret_pid);
 
@@ -39,6 +39,6 @@ gboolean ra_proc_is_vm(const char *cmdline, gsize len, const char *vm, const cha
  * time.
  * @until_us: monotonic.
  *
- * Returns: TRUE when no such process is left, FALSE otherwise.
+ * Returns: TRUE when ra_proc_find finds none any more; it may still be exiting.
  */
 gboolean ra_proc_kill(const char *proc_dir, const char *vm, const char *uuid, gint64 until_us);

@@ -16,7 +16,6 @@
 #include "resource-agents/ra_off.h"
 #include "resource-agents/ra_permit.h"
 #include "resource-agents/ra_pool.h"
-#include "resource-agents/ra_proc.h"
 #include "resource-agents/ra_ready.h"
 #include "resource-agents/ra_room.h"
 #include "resource-agents/ra_settle.h"
@@ -148,7 +147,9 @@ static RaExit create(const RaEnv *env, MigHost *host)
         xml = g_steal_pointer(&renamed);
     }
     ra_firmware_wait(env, xml, until_us);
-    if (ra_proc_find(env->proc_dir, env->vm, domain->uuid, &pid) == RA_PROC_FOUND) {
+    RaQemu qemu = ra_env_qemu(env, domain->uuid);
+    RaQemuState left = ra_qemu_await(&qemu, until_us, &pid);
+    if (left == RA_QEMU_ALIVE || left == RA_QEMU_EXITING) {
         ra_exit_reason("its QEMU process %d is alive although libvirt does not know of it", (int)pid);
         return RA_ERR_GENERIC;
     }

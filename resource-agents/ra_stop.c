@@ -23,6 +23,7 @@
  * guest's own time ends early enough for two harder ways, the second of which needs no libvirt.
  */
 #define FORCE_MAX_MS 20000
+#define KILL_MS 30000 /* SIGKILL follows SIGTERM after two thirds of it */
 #define ASK_EVERY_MS 5000
 #define ASK_MAX_MS 8000
 #define AGENTS_MAX 6         /* of libvirtd's 20 workers */
@@ -40,34 +41,46 @@ typedef struct {
     gboolean asks_only;
 } Stop;
 
-/* The last word: there is no domain, so there must be no process either. */
+/* Before QEMU is ended by force. */
+static void drop_unsent(const Stop *stop)
+{
+    RaQemu qemu = ra_env_qemu(stop->env, stop->uuid);
+
+    if (!ra_qemu_drop_unsent(&qemu))
+        g_printerr("%s: cannot have QEMU's network connections reset when it exits\n", stop->env->vm);
+}
+
+/* The last word: there is no domain, so no thread of its process may be left either. */
 static RaExit confirm_gone(const Stop *stop)
 {
+    RaQemu qemu = ra_env_qemu(stop->env, stop->uuid);
     pid_t pid = 0;
+    RaQemuState state = ra_qemu_find(&qemu, &pid);
 
-    if (ra_proc_find(stop->env->proc_dir, stop->env->vm, stop->uuid, &pid) == RA_PROC_NONE)
+    if (state == RA_QEMU_GONE)
         return RA_OK;
-    if (ra_proc_kill(stop->env->proc_dir, stop->env->vm, stop->uuid, stop->end_us))
+    if (state == RA_QEMU_ALIVE) {
+        drop_unsent(stop);
+        ra_proc_kill(qemu.proc_dir, qemu.vm, qemu.uuid, MIN(stop->end_us, g_get_monotonic_time() + KILL_MS * 1000));
+    }
+    while ((state = ra_qemu_await(&qemu, stop->end_us, &pid)) == RA_QEMU_ALIVE && g_get_monotonic_time() < stop->end_us)
+        g_usleep(RA_STEP_MS * 1000);
+    if (state == RA_QEMU_GONE)
         return RA_OK;
-    ra_exit_reason("its QEMU process %d cannot be ended", (int)pid);
+    ra_exit_reason("QEMU process %d cannot be ended and may still write to the VM's disks; check the storage", (int)pid);
     return RA_ERR_GENERIC;
 }
 
 /* Without libvirt there is no graceful way; leaving the VM here would cost the whole host. */
 static RaExit stop_blind(const Stop *stop, const char *why)
 {
+    RaQemu qemu = ra_env_qemu(stop->env, stop->uuid);
     pid_t pid = 0;
 
-    switch (ra_proc_find(stop->env->proc_dir, stop->env->vm, stop->uuid, &pid)) {
-    case RA_PROC_NONE:
-        return RA_OK;
-    case RA_PROC_FOUND:
+    if (ra_qemu_find(&qemu, &pid) != RA_QEMU_UNKNOWN)
         return confirm_gone(stop);
-    case RA_PROC_UNKNOWN:
-        ra_exit_reason("%s, and whether its QEMU process is alive cannot be told", why);
-        return RA_ERR_GENERIC;
-    }
-    g_assert_not_reached();
+    ra_exit_reason("%s, and whether its QEMU process is alive cannot be told", why);
+    return RA_ERR_GENERIC;
 }
 
 /* A guest that cannot run cannot shut down. */
@@ -182,6 +195,8 @@ static gboolean shut_down(Stop *stop, MigLook *now, GError **error)
 
 static gboolean destroy(Stop *stop, MigLook *now, GError **error)
 {
+    if (!is_gone(stop, now))
+        drop_unsent(stop);
     while (!is_gone(stop, now) && g_get_monotonic_time() < stop->kill_us) {
         g_autoptr(GError) refused = NULL;
 
@@ -267,6 +282,9 @@ RaExit ra_stop(const RaEnv *env)
         .kill_us = env->end_us - force_us / 2,
         .end_us = env->end_us - force_us / 10,
     };
+    RaQemu qemu = ra_env_qemu(env, uuid);
+
+    ra_qemu_remember(&qemu);
     /* A copy that may be the older one: its guest's own shutdown would write over what the other has written. */
     if (ra_settle_is_marked(env) && !ra_settle_now(env, now_us + (env->end_us - now_us) / 4)) {
         g_autofree char *held = ra_settle_held(env);
@@ -300,6 +318,8 @@ RaExit ra_shutdown(const RaEnv *env)
 
     if (gate < 0)
         return RA_OK; /* another one does */
+    RaQemu qemu = ra_env_qemu(env, uuid);
+    ra_qemu_remember(&qemu);
     gboolean ok = look(&stop, TRUE, stop.force_us, &now, &error) &&
                   (now.job == MIG_JOB_OUTGOING || !ra_state_is_ours(&now, uuid) || shut_down(&stop, &now, &error));
     if (!ok)
