@@ -34,7 +34,8 @@ set_tests_properties(unit.ha_cpu PROPERTIES LABELS unit TIMEOUT 60)
 
 find_program(SHELLCHECK shellcheck)
 if(SHELLCHECK)
-    file(GLOB LAB_SCRIPTS CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/lib/*.sh ${CMAKE_CURRENT_SOURCE_DIR}/host/*)
+    file(GLOB LAB_SCRIPTS CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/lib/*.sh ${CMAKE_CURRENT_SOURCE_DIR}/host/*
+        ${CMAKE_CURRENT_SOURCE_DIR}/machine/*)
     list(FILTER LAB_SCRIPTS EXCLUDE REGEX "/host/phase$") # Perl
     add_test(NAME lab.shellcheck
         COMMAND ${SHELLCHECK} --external-sources ${CMAKE_CURRENT_SOURCE_DIR}/lab ${CMAKE_CURRENT_SOURCE_DIR}/selftest

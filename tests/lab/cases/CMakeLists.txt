@@ -48,3 +48,18 @@ endforeach()
 
 ha_lab_campaign(campaign_300 long --rounds 300)
 ha_lab_campaign(campaign_moves long --moves --rounds 40 --seed 200) # 234: a disk error in post-copy
+
+# Whole machines: `tests/run machines`. They are also labelled long, so that every run which leaves out "lab|long" leaves them out.
+add_test(NAME lab.machines_up COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/machines.sh up cluster)
+set_tests_properties(lab.machines_up PROPERTIES FIXTURES_SETUP machines)
+add_test(NAME lab.machines_down COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/../lab down)
+set_tests_properties(lab.machines_down PROPERTIES FIXTURES_CLEANUP machines)
+set(machine_parts drain overlap reboot nfs_power nfs_cut iscsi_power iscsi_cut squash)
+foreach(part ${machine_parts})
+    add_test(NAME lab.machines_${part} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/machines.sh ${part})
+    set_tests_properties(lab.machines_${part} PROPERTIES FIXTURES_REQUIRED machines)
+endforeach()
+foreach(part up down ${machine_parts})
+    set_tests_properties(lab.machines_${part} PROPERTIES LABELS "long;machines" RUN_SERIAL TRUE TIMEOUT 3600
+        ENVIRONMENT "HACTL_LAB_PREFIX=machines;HACTL_BUILD=${PROJECT_BINARY_DIR}")
+endforeach()

@@ -4,10 +4,14 @@
  * ha_guest, and boots in a fraction of a second of CPU time even under emulation. It needs 2 MiB of memory.
  *
  * Its command line is the Linux guest's: hactl.name, hactl.address, hactl.recorder. Its network card is an rtl8139, the
- * one that sends with the fewest registers; without one it is silent, and only halts. It has no disk driver and no ARP:
+ * one that sends with the fewest registers; without one it is silent, and only halts. It has no ARP:
  * ticks go to the broadcast MAC address. With hactl.off=S it goes off S seconds after the power button was pressed, and
  * without it never. Where it has a virtio serial port, it opens the first channel and reads nothing: a guest agent that
  * hangs.
+ *
+ * For nested guests, where every exit is expensive: hactl.slow=1 ticks every 220 ms. hactl.records=1 appends numbered
+ * records to the first virtio disk (write_records). hactl.fill=MIB fills that much memory and keeps changing a part of
+ * it, so that a migration has something to copy.
  *
  * Freestanding, 32 bit: gcc -m32 -ffreestanding -nostdlib, linked at 1 MiB. The registers: OSDev's and the RTL8139C
  * datasheet's names.
@@ -23,6 +27,12 @@
 #define TIMER_HZ 1193182U /* over a divisor of 16 bits; 0 is the slowest, 18 a second */
 #define MS_PER_S 1000U
 #define NS_PER_MS 1000000ULL
+#define SLOW_BEAT_MS 55U
+#define SLOW_BEATS_PER_TICK 4U
+#define PAGE_BYTES 4096U
+#define PAGES_PER_MIB 256U
+#define FILL_FROM 0x400000U
+#define DIRTY_PAGES 16U
 
 #define PIC_1 0x20U
 #define PIC_2 0xa0U
@@ -67,6 +77,17 @@
 #define SERIAL_PORT_OPEN 6U
 #define SERIAL_MESSAGES 3U
 
+#define PCI_ID_VIRTIO_DISK 0x10011af4U
+#define VIRTIO_NEXT 1U
+#define VIRTIO_DEVICE_WRITES 2U
+#define VIRTIO_NO_INTERRUPT 1U
+#define DISK_CAPACITY 0x14U
+#define DISK_HAS_FLUSH 0x200U
+#define DISK_READ 0U
+#define DISK_WRITE 1U
+#define DISK_FLUSH 4U
+#define SECTOR_BYTES 512U
+
 #define ETHERTYPE_IPV4 0x0800U
 #define IP_HEADER_BYTES 20U
 #define UDP_HEADER_BYTES 8U
@@ -100,6 +121,28 @@ struct queue {
     uint16_t flags, index, ring[32];
     uint8_t used[4096] __attribute__((aligned(4096)));
 } __attribute__((aligned(4096)));
+
+/* The queue of a virtio disk, which has 256 entries. */
+struct disk_queue {
+    struct {
+        uint64_t address;
+        uint32_t bytes;
+        uint16_t flags, next;
+    } descriptors[256];
+    uint16_t flags, index, ring[256];
+    volatile uint16_t used[2048] __attribute__((aligned(4096))); /* [1] counts the completed requests */
+} __attribute__((aligned(4096)));
+
+struct disk {
+    struct disk_queue queue;
+    struct {
+        uint32_t type, reserved;
+        uint64_t sector;
+    } request;
+    char data[SECTOR_BYTES];
+    volatile uint8_t status;
+    uint16_t port;
+};
 
 struct serial_control {
     uint32_t port;
@@ -137,6 +180,8 @@ volatile uint32_t beats; /* of the timer */
 static struct gate gates[TIMER_VECTOR + 1];
 static struct frame frame __attribute__((aligned(4)));
 static struct queue control_out;
+static struct disk disk;
+static uint32_t beat_ms = HA_TICK_INTERVAL_MS;
 
 static void out8(uint16_t port, uint8_t value)
 {
@@ -362,10 +407,136 @@ static void send(uint16_t port, uint64_t sequence)
     uint16_t descriptor = (uint16_t)(sequence % RTL_DESCRIPTORS * 4U);
 
     frame.tick.sequence = __builtin_bswap64(sequence);
-    frame.tick.guest_monotonic_ns = __builtin_bswap64((uint64_t)beats * HA_TICK_INTERVAL_MS * NS_PER_MS);
+    frame.tick.guest_monotonic_ns = __builtin_bswap64((uint64_t)beats * beat_ms * NS_PER_MS);
     out32(port + RTL_TSAD0 + descriptor, (uint32_t)(uintptr_t)&frame);
     out32(
         port + RTL_TSD0 + descriptor, sizeof frame); /* the card has read it when this returns: it is an emulated one */
+}
+
+static void disk_submit(uint32_t type, uint32_t sector)
+{
+    struct disk_queue *queue = &disk.queue;
+
+    disk.request.type = type;
+    disk.request.sector = sector;
+    queue->descriptors[0].address = (uintptr_t)&disk.request;
+    queue->descriptors[0].bytes = sizeof disk.request;
+    queue->descriptors[0].flags = VIRTIO_NEXT;
+    queue->descriptors[0].next = type == DISK_FLUSH ? 2 : 1;
+    queue->descriptors[1].address = (uintptr_t)disk.data;
+    queue->descriptors[1].bytes = sizeof disk.data;
+    queue->descriptors[1].flags = type == DISK_READ ? VIRTIO_NEXT | VIRTIO_DEVICE_WRITES : VIRTIO_NEXT;
+    queue->descriptors[1].next = 2;
+    queue->descriptors[2].address = (uintptr_t)&disk.status;
+    queue->descriptors[2].bytes = sizeof disk.status;
+    queue->descriptors[2].flags = VIRTIO_DEVICE_WRITES;
+    __asm__ volatile("" : : : "memory");
+    queue->index++; /* every entry of the ring names descriptor 0 */
+    __asm__ volatile("" : : : "memory");
+    out16(disk.port + VIRTIO_NOTIFY, 0);
+}
+
+static bool disk_is_busy(void)
+{
+    __asm__ volatile("" : : : "memory");
+    return disk.queue.used[1] != disk.queue.index;
+}
+
+static bool sector_is_empty(uint32_t sector)
+{
+    do {
+        disk_submit(DISK_READ, sector);
+        while (disk_is_busy()) {
+            __asm__ volatile("hlt" : : : "memory");
+        }
+    } while (disk.status != 0);
+    return disk.data[0] == 0;
+}
+
+/* Record N is in sector N, and the records have no holes. */
+static uint32_t first_empty_sector(void)
+{
+    uint32_t low = 1;
+    uint32_t high = in32(disk.port + DISK_CAPACITY);
+
+    while (low < high) {
+        uint32_t middle = low + (high - low) / 2U;
+
+        if (sector_is_empty(middle)) {
+            high = middle;
+        } else {
+            low = middle + 1;
+        }
+    }
+    return low;
+}
+
+/* A record is a line of text, padded with zeros: the boot in hexadecimal and the record's number. */
+static void write_record(uint32_t number)
+{
+    uint64_t boot = __builtin_bswap64(frame.tick.boot);
+    uint32_t power = 1;
+    size_t at = 0;
+
+    for (; at < 16; at++, boot <<= 4U) {
+        disk.data[at] = "0123456789abcdef"[boot >> 60U];
+    }
+    disk.data[at++] = ' ';
+    while (number / power >= 10U) {
+        power *= 10U;
+    }
+    for (; power > 0; power /= 10U) {
+        disk.data[at++] = (char)('0' + number / power % 10U);
+    }
+    disk.data[at] = '\n';
+    disk_submit(DISK_WRITE, number);
+}
+
+/* Begins the first write, behind the records of earlier boots. Needs the timer. */
+static bool open_disk(void)
+{
+    disk.port = find_device(PCI_ID_VIRTIO_DISK);
+    if (!disk.port) {
+        say("no virtio disk: no records are written\n");
+        return false;
+    }
+    disk.queue.flags = VIRTIO_NO_INTERRUPT;
+    out8(disk.port + VIRTIO_STATUS, 0);
+    out32(disk.port + VIRTIO_FEATURES, DISK_HAS_FLUSH);
+    out16(disk.port + VIRTIO_QUEUE, 0);
+    out32(disk.port + VIRTIO_QUEUE_PAGE, (uint32_t)(uintptr_t)&disk.queue >> 12U);
+    out8(disk.port + VIRTIO_STATUS, VIRTIO_DRIVER_OK);
+    write_record(first_empty_sector());
+    return true;
+}
+
+/* One step: write, flush, and only then acknowledge. It never waits, so the guest ticks on while its disk hangs. */
+static void write_records(void)
+{
+    static uint32_t number;
+
+    if (disk_is_busy()) {
+        return;
+    }
+    number = disk.request.type == DISK_WRITE ? (uint32_t)disk.request.sector : number;
+    if (disk.status != 0) {
+        write_record(number);
+    } else if (disk.request.type == DISK_WRITE) {
+        disk_submit(DISK_FLUSH, 0);
+    } else {
+        frame.tick.record = __builtin_bswap32(number);
+        write_record(number + 1);
+    }
+}
+
+/* One byte is enough: QEMU sends a page whole unless all of it is zero. */
+static void touch_pages(uint32_t pages)
+{
+    volatile uint8_t *memory = (volatile uint8_t *)FILL_FROM;
+
+    for (uint32_t page = 0; page < pages; page++) {
+        memory[page * PAGE_BYTES] = (uint8_t)(beats | 1U);
+    }
 }
 
 /* The button is seen as long as nobody clears it. @pressed_at: in beats; 0: it was not pressed. */
@@ -387,21 +558,36 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
     uint16_t port = find_card();
     bool ticks = port != 0 && fill_frame(port, line);
     const char *off = option(line, "hactl.off=");
-    uint32_t patience = read_number(off) * (ticks ? MS_PER_S / HA_TICK_INTERVAL_MS : TIMER_HZ >> 16U);
-    uint32_t sent_at = 0;
+    bool slow = read_number(option(line, "hactl.slow=")) != 0;
+    bool records = ticks && read_number(option(line, "hactl.records=")) != 0;
+    uint32_t filled_pages = read_number(option(line, "hactl.fill=")) * PAGES_PER_MIB;
+    uint32_t beats_per_tick = slow ? SLOW_BEATS_PER_TICK : 1U;
+    uint32_t patience;
+    uint32_t looked_at = 0;
     uint32_t pressed_at = 0;
 
+    beat_ms = ticks && !slow ? HA_TICK_INTERVAL_MS : SLOW_BEAT_MS;
+    patience = read_number(off) * (MS_PER_S / beat_ms);
     say(ticks ? "tiny guest ticks\n" : "tiny guest without a network card: silent\n");
     open_channel();
+    touch_pages(filled_pages);
     out16(PM_ENABLE, off ? PM_POWER_BUTTON : 0);
-    start_timer(ticks ? TIMER_HZ * HA_TICK_INTERVAL_MS / MS_PER_S : 0);
+    start_timer(ticks && !slow ? TIMER_HZ * HA_TICK_INTERVAL_MS / MS_PER_S : 0);
+    records = records && open_disk();
     for (uint64_t sequence = 1;;) {
         __asm__ volatile("hlt");
+        if (beats - looked_at < beats_per_tick) {
+            continue;
+        }
+        looked_at = beats;
         if (off) {
             obey_button(patience, &pressed_at);
         }
-        if (ticks && beats != sent_at) {
-            sent_at = beats;
+        if (records) {
+            write_records();
+        }
+        touch_pages(filled_pages ? DIRTY_PAGES : 0);
+        if (ticks) {
             send(port, sequence++);
         }
     }

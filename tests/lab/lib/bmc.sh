@@ -33,6 +33,8 @@ bmc_up() {
     done
 }
 
+bmc_system_interface() { :; } # only a whole machine has one (machine/host.sh)
+
 bmc_lan_conf() {
     cat <<EOF
 name "$1"
@@ -47,6 +49,7 @@ set_working_mc 0x20
     guid a123456789abcdefa12345678$(printf '%07x' "$(node_number "$1")")
   endlan
   chassis_control "$LAB_HOME/lab --prefix $LAB_PREFIX bmc-power $1"
+$(bmc_system_interface "$1")
   user 1 false "" "none" user 10 none md2 md5 straight
   user 2 true "$BMC_USER" "$BMC_PASSWORD" admin 10 none md2 md5 straight
 console 127.0.0.1 $((9000 + $(node_number "$1")))

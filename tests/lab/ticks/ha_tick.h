@@ -17,7 +17,7 @@
 
 struct ha_tick {
     uint32_t magic;
-    uint32_t reserved;
+    uint32_t record; /* the last record that this boot's disk has acknowledged, or 0 */
     uint64_t boot;
     uint64_t sequence;
     uint64_t guest_monotonic_ns;

@@ -115,6 +115,23 @@ enum ha_ticks_outcome ha_ticks_note(
     return HA_TICKS_NOTED;
 }
 
+void ha_ticks_note_record(struct ha_ticks *ticks, const char *name, uint64_t boot, uint32_t record)
+{
+    struct ha_ticks_guest *guest = record > 0 ? find_guest(ticks, name) : NULL;
+
+    if (guest == NULL) {
+        return;
+    }
+    for (size_t i = ring_first(guest->boots_total, HA_TICKS_BOOTS_MAX); i < guest->boots_total; i++) {
+        struct ha_ticks_boot *known = &guest->boots[i % HA_TICKS_BOOTS_MAX];
+
+        if (known->id == boot && record > known->last_record) {
+            known->first_record = known->first_record > 0 ? known->first_record : record;
+            known->last_record = record;
+        }
+    }
+}
+
 bool ha_ticks_overlap(const struct ha_ticks_guest *guest)
 {
     return guest->stale > 0 || guest->repeats >= HA_TICKS_REPEATS_OF_A_DOUBLE;
@@ -160,8 +177,11 @@ static void print_boots(const struct ha_ticks_guest *guest, FILE *to)
     for (size_t i = ring_first(guest->boots_total, HA_TICKS_BOOTS_MAX); i < guest->boots_total; i++) {
         const struct ha_ticks_boot *boot = &guest->boots[i % HA_TICKS_BOOTS_MAX];
 
-        fprintf(
-            to, "%s{\"id\":\"%016llx\",\"first_ms\":%.0f}", separator, (unsigned long long)boot->id, boot->first_ms);
+        fprintf(to, "%s{\"id\":\"%016llx\",\"first_ms\":%.0f", separator, (unsigned long long)boot->id, boot->first_ms);
+        if (boot->last_record > 0) {
+            fprintf(to, ",\"records\":{\"first\":%u,\"last\":%u}", boot->first_record, boot->last_record);
+        }
+        fputc('}', to);
         separator = ",";
     }
 }

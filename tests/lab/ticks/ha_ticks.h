@@ -32,6 +32,7 @@ struct ha_ticks_gap {
 struct ha_ticks_boot {
     uint64_t id;
     double first_ms;
+    uint32_t first_record, last_record; /* acknowledged by its disk; 0: none */
 };
 
 struct ha_ticks_guest {
@@ -62,6 +63,9 @@ void ha_ticks_deinit(struct ha_ticks *ticks);
  */
 enum ha_ticks_outcome ha_ticks_note(
     struct ha_ticks *ticks, const char *name, uint64_t boot, uint64_t sequence, double at_ms);
+
+/* A tick that ha_ticks_note has noted says that the guest's disk has acknowledged @record (0: none yet). */
+void ha_ticks_note_record(struct ha_ticks *ticks, const char *name, uint64_t boot, uint32_t record);
 
 /* Two copies of the guest were alive at once: an older boot ticked on beside a newer, or a boot sent its numbers twice.
  */

@@ -113,8 +113,9 @@ static void receive_ticks(int fd, struct ha_ticks *ticks)
         }
         at_ms = arrival_ms(&header);
         last_ms = at_ms > last_ms ? at_ms : last_ms;
-        if (n == (ssize_t)sizeof tick && be32toh(tick.magic) == HA_TICK_MAGIC) {
-            (void)ha_ticks_note(ticks, tick.name, be64toh(tick.boot), be64toh(tick.sequence), last_ms);
+        if (n == (ssize_t)sizeof tick && be32toh(tick.magic) == HA_TICK_MAGIC &&
+            ha_ticks_note(ticks, tick.name, be64toh(tick.boot), be64toh(tick.sequence), last_ms) == HA_TICKS_NOTED) {
+            ha_ticks_note_record(ticks, tick.name, be64toh(tick.boot), be32toh(tick.record));
         }
     }
 }

@@ -132,6 +132,25 @@ static void test_json_report(void **state)
     ha_ticks_deinit(&ticks);
 }
 
+static void test_each_boot_keeps_its_acknowledged_records(void **state)
+{
+    struct ha_ticks ticks = {0};
+
+    note(&ticks, "vm1", (struct beat){BOOT_A, 1, 1000});
+    ha_ticks_note_record(&ticks, "vm1", BOOT_A, 0);
+    ha_ticks_note_record(&ticks, "vm1", BOOT_A, 1);
+    ha_ticks_note_record(&ticks, "vm1", BOOT_A, 7);
+    ha_ticks_note_record(&ticks, "vm1", BOOT_A, 6);
+    note(&ticks, "vm1", (struct beat){BOOT_B, 1, 2000});
+    ha_ticks_note_record(&ticks, "vm1", BOOT_B, 8);
+    ha_ticks_note_record(&ticks, "vm1", BOOT_A, 8); /* a late write of the old boot counts as well */
+    assert_int_equal(ticks.guests[0]->boots[0].first_record, 1);
+    assert_int_equal(ticks.guests[0]->boots[0].last_record, 8);
+    assert_int_equal(ticks.guests[0]->boots[1].first_record, 8);
+    assert_int_equal(ticks.guests[0]->boots[1].last_record, 8);
+    ha_ticks_deinit(&ticks);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -142,6 +161,7 @@ int main(void)
         cmocka_unit_test(test_names_are_not_trusted),
         cmocka_unit_test(test_everything_is_bounded),
         cmocka_unit_test(test_json_report),
+        cmocka_unit_test(test_each_boot_keeps_its_acknowledged_records),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,309 @@
+#!/bin/bash
+# hactl on two whole machines (README.md of the lab, "Whole machines"): KVM guests under AppArmor, on NFS 4.2 and on iSCSI with
+# multipath. After each part every VM runs once, without an admin, and its disk has every write that was acknowledged to it.
+#
+#   machines.sh              all parts, then the machines are taken down (about 90 minutes)
+#   machines.sh PART...      `up` and `cluster` first; the others in any order, on the machines that these two leave running
+#
+# parts: up cluster drain overlap reboot nfs_power nfs_cut iscsi_power iscsi_cut squash
+HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
+source "$(dirname "$0")/lib.sh"
+
+HOSTS=2
+TOKEN_MS=20000 # an emulated host stalls for seconds
+FILL_MIB=24
+declare -A DISK=([nfs1]=nas [nfs2]=nas [lun1]=iscsi [lun2]=iscsi [squash1]=squash) BOOTS=()
+
+# A command costs an emulated host about a second, so polling is slow. The limits are several times what was measured.
+until_true() {
+    local end=$((SECONDS + $1)) what=$2
+    shift 2
+    until "$@" >/dev/null 2>&1; do
+        ((SECONDS < end)) || fail "timed out waiting until $what"
+        sleep 5
+    done
+}
+diagnose() {
+    hactl status || true
+    hactl events -n 30 || true
+    on "$ADMIN" crm_mon -1rf || true
+    lab ticks report || true
+}
+
+# ---- what the guests saw ----
+
+guest_json() { lab ticks report --json --since "$SINCE" | jq -er --arg vm "$1" ".guests[] | select(.name == \$vm) | $2"; }
+last_record() { guest_json "$1" '.boot_ids[-1].records.last // 0' || echo 0; }
+wrote_more() { (($(last_record "$1") > $2)); }
+writes() { until_true 300 "$1 writes to its disk" wrote_more "$1" "$(last_record "$1")"; }
+restarted() { (($(guest_json "$1" .boots) > BOOTS[$1])); }
+restarted_after_s() { guest_json "$1" "(.boot_ids[-1].first_ms - $2) / 1000 | round"; } # VM SINCE_MS
+longest_gap_ms() { for vm in "${VMS[@]}"; do guest_json "$vm" '.worst_gap_ms | ceil'; done | sort -n | tail -n 1; }
+
+disk_file() { # VM: its disk on the storage server
+    local source
+    source=$(on "$(vm_node "$1")" virsh domblklist "$1" | awk '$1 == "vda" { print $2 }')
+    if [[ $source == /dev/* ]]; then echo "/srv/luns/${source: -1}"; else echo "$source"; fi
+}
+
+# assert_intact RESTARTS: each VM was restarted that often, has one QEMU process, still writes, and has lost no write.
+assert_intact() {
+    local vm host processes records restarts
+    until_true 600 "all VMs run" all_run
+    for vm in "${VMS[@]}"; do
+        writes "$vm"
+        [[ $(guest_json "$vm" '.overlap | tostring') == false ]] || broken "two copies of $vm ticked at once"
+        restarts=$(($(guest_json "$vm" .boots) - BOOTS[$vm]))
+        ((restarts == $1)) || fail "$vm was restarted $restarts times, not $1"
+        processes=$(for host in $(hosts); do on "$host" pgrep -f -- "-name guest=$vm," || true; done | wc -l)
+        ((processes == 1)) || broken "$vm has $processes QEMU processes"
+        records=$(lab guest verify "$vm" "$(disk_file "$vm")") || broken "$vm has lost acknowledged writes"
+        say "$vm runs once, and its disk has all $records acknowledged records"
+    done
+    until_true 300 "no hactl- constraint is left" no_constraints
+    until_true 300 "nothing is blocked" nothing_blocked
+}
+
+assert_real() { # VM HOST: it is a KVM guest that AppArmor confines
+    expect 0 on "$2" virsh dumpxml "$1"
+    expect_out "<domain type='kvm'"
+    expect 0 on "$2" sh -c "cat /proc/\$(cat /run/libvirt/qemu/$1.pid)/attr/current"
+    expect_out '^libvirt-.* (enforce)'
+}
+
+# ---- a known beginning ----
+
+in_service() { hactl_ready && hactl node list --json | jq -e 'all(.nodes[]; .drain == "none" and (.standby | not))'; }
+mend() {
+    local host
+    lab heal
+    for host in $(hosts); do lab power on "$host"; done
+    for host in $(hosts); do lab wait host "$host"; done
+    until_true 900 "both hosts are in the cluster" hactl_ready
+}
+
+add_vm() {
+    if vm_json "any(.vms[]; .name == \"$1\" and .managed)" >/dev/null; then
+        expect 0 hactl vm start "$1"
+    else
+        lab guest xml "$1" --disk "${DISK[$1]}" --memory $((FILL_MIB + 8)) --fill "$FILL_MIB" >"$WORK/vm.xml"
+        on "$ADMIN" sh -c "cat >$1.xml" <"$WORK/vm.xml"
+        expect 0 hactl vm add --xml "$1.xml"
+    fi
+}
+
+# begin VM...: only these VMs run, all on the host FROM. The other host, TO, is in service, and hactl is typed there.
+begin() {
+    local vm host
+    VMS=("$@") SINCE=0
+    mend
+    for vm in $(hactl vm list --json | jq -r '.vms[] | select(.managed and .wanted == "running") | .name'); do
+        [[ " $* " == *" $vm "* ]] || expect 0 hactl vm stop "$vm"
+    done
+    in_service >/dev/null || for host in $(hosts); do expect 0 hactl undrain "$host"; done
+    FROM=$(vm_node "$1")
+    : "${FROM:=node1}"
+    TO=$(other_than "$FROM") ADMIN=$TO
+    if ! all_on "$FROM"; then
+        expect 0 hactl drain "$TO"
+        for vm in "$@"; do add_vm "$vm"; done
+        expect 0 hactl undrain "$TO"
+    fi
+    until_true 600 "all VMs run" all_run
+    for vm in "$@"; do
+        writes "$vm"
+        assert_real "$vm" "$FROM"
+        BOOTS[$vm]=$(guest_json "$vm" .boots)
+    done
+    until_true 300 "$TO can take all VMs" can_drain
+    SINCE=$(lab ticks now)
+    FIRST_EVENT=$(last_event)
+}
+can_drain() { hactl drain "$FROM" --dry-run; }
+seconds_since() { echo $((($(lab ticks now) - $1) / 1000)); }
+
+# ---- installation, by the commands of hactl's README ----
+
+part_up() {
+    lab down
+    lab up --machines --package "$(package)"
+    for host in $(hosts); do
+        expect 0 on "$host" findmnt -n -o FSTYPE,OPTIONS /srv/vms
+        expect_out '^nfs4 .*vers=4.2,.*hard'
+        expect 0 on "$host" dpkg --verify libvirt-daemon-system
+        [[ ! -s $WORK/out ]] || fail "libvirt's configuration on $host is not the distribution's: $(<"$WORK/out")"
+    done
+}
+
+part_cluster() {
+    local host n status=0
+    expect 0 hactl init --name prod node1=10.71.0.1 node2=10.71.0.2
+    on node1 sed -i -E "s/^(\s*)token: .*/\1token: $TOKEN_MS\n\1seqno_unchanged_const: 2/" /etc/corosync/corosync.conf
+    expect 0 on node1 corosync-cfgtool -R
+    expect 0 on node2 hactl join node1
+    expect_out "moved to node1 and back, encrypted"
+    until_true 900 "both hosts are in the cluster" hactl_ready
+    for host in $(hosts); do
+        on "$host" sh -c 'umask 077 && mkdir -p /etc/hactl/fence && echo fencing | tee /etc/hactl/fence/n1 >/etc/hactl/fence/n2'
+    done
+    for n in 1 2; do
+        expect 0 hactl fence add "n$n" --agent=fence_ipmilan --host="node$n" ip="10.70.0.20$n" username=lab lanplus=1 cipher=3 \
+            password="@/etc/hactl/fence/n$n"
+    done
+    hactl check || status=$?
+    ((status == 0 || status == 11)) || fail "hactl check ended with $status" # 11: warnings, such as the long token
+}
+
+# ---- planned moves ----
+
+part_drain() {
+    local drained
+    begin nfs1 nfs2
+    expect 0 hactl drain "$FROM"
+    all_on "$TO" || fail "the drain left VMs on $FROM"
+    say "drain: $(seconds_since "$SINCE") s, longest gap between ticks $(longest_gap_ms) ms"
+    drained=$(lab ticks now) SINCE=$drained
+    expect 0 hactl undrain "$FROM" --return
+    all_on "$FROM" || fail "not all VMs have returned to $FROM"
+    say "undrain --return: $(seconds_since "$drained") s, longest gap between ticks $(longest_gap_ms) ms"
+    assert_intact 0
+}
+
+# Of two KVM guests that leave a host together, the second copies its memory, but with a downtime limit of 1 ms: it must not
+# switch over before its turn. At 1 MiB/s the copies take long enough to overlap.
+one_is_held() {
+    hactl migrate list --json | jq -e '[.moves[] | select(.sent_bytes > 0 and .remaining_bytes > 0)]
+        | length == 2 and ([.[] | select(.step == "waits for its turn")] | length == 1)'
+}
+unlimit() { on "$LIMITED" sed -i '/^# test$/,+2d' /etc/hactl/hactl.conf && LIMITED=; }
+cleanup() { [[ ! ${LIMITED-} ]] || unlimit; }
+part_overlap() {
+    local drain
+    begin nfs1 nfs2
+    LIMITED=$FROM
+    on "$FROM" sh -c 'printf "# test\n[migration]\nbandwidth_mibps=1\n" >>/etc/hactl/hactl.conf'
+    hactl drain "$FROM" >"$WORK/drain" 2>&1 &
+    drain=$!
+    until_true 400 "both VMs are being copied, and one waits for its turn" one_is_held
+    wait "$drain" || fail "the drain failed: $(<"$WORK/drain")"
+    say "overlapping copies: drained in $(seconds_since "$SINCE") s, longest gap between ticks $(longest_gap_ms) ms"
+    unlimit
+    all_on "$TO" || fail "the drain left VMs on $FROM"
+    hactl migrate history --json | jq -r '.moves[-2:][] | "   \(.vm): \(.result), \(.transfer | "\(.passes) passes in \(.took_ms) ms, downtime \(.pause_ms) ms")"'
+    expect 0 hactl undrain "$FROM"
+    assert_intact 0
+}
+
+boot_id() { on "$1" cat /proc/sys/kernel/random/boot_id; }
+has_rebooted() { local now && now=$(boot_id "$1") && [[ $now != "$2" ]]; }
+fencings() { grep -c ' bmc set 0' "${WHOLE%/*}/log/power" || true; }
+part_reboot() {
+    local boot fenced
+    begin nfs1 nfs2
+    boot=$(boot_id "$FROM") fenced=$(fencings)
+    on "$FROM" systemctl --no-block reboot
+    until_true 900 "all VMs run on $TO" all_on "$TO"
+    say "reboot: the VMs had left after $(seconds_since "$SINCE") s, longest gap between ticks $(longest_gap_ms) ms"
+    until_true 900 "$FROM has booted again" has_rebooted "$FROM" "$boot"
+    until_true 900 "$FROM is back in service" in_service
+    say "back in service after $(seconds_since "$SINCE") s"
+    [[ $(fencings) == "$fenced" ]] || fail "a host was fenced during the reboot"
+    assert_intact 0
+}
+
+# ---- failures ----
+
+fenced_after_s() { # HOST: from SINCE until its BMC first switched it off; nothing if it did not
+    awk -v host="$1" -v since="$SINCE" '$1 >= since && $2 == host && /bmc set 0/ { printf "%.0f", ($1 - since) / 1000; exit }' "${WHOLE%/*}/log/power"
+}
+await_restarts() { # WHAT: nobody types anything meanwhile
+    local vm fenced
+    for vm in "${VMS[@]}"; do until_true 540 "$vm has been restarted" restarted "$vm"; done # below the 600 s for which a failed start bars a host
+    fenced=$(fenced_after_s "$FROM")
+    say "$1: $FROM was ${fenced:+fenced after $fenced s}$([[ $fenced ]] || echo 'not fenced')"
+    for vm in "${VMS[@]}"; do say "$vm ran again after $(restarted_after_s "$vm" "$SINCE") s"; done
+    until_true 300 "all VMs run on $TO" all_on "$TO"
+}
+
+# The host stays off: by booting it would release its NFS locks.
+power_cut() {
+    lab power off "$FROM" --hold
+    await_restarts "power cut"
+    [[ $(fenced_after_s "$FROM") ]] || broken "the VMs were restarted although $FROM was not fenced"
+}
+
+part_nfs_power() {
+    local lease
+    begin nfs1 nfs2
+    lease=$(on storage cat /proc/fs/nfsd/nfsv4leasetime)
+    power_cut
+    (($(fenced_after_s "$FROM") + 30 < lease)) || fail "fencing took nearly the whole NFS lease of $lease s, so no start met a stale lock"
+    mend
+    assert_intact 1
+}
+
+assert_queues() { # the VMs' LUNs have two paths, and queue requests when both are lost
+    expect 0 on "$FROM" dmsetup table --target multipath
+    [[ $(grep -cE 'queue_if_no_path.*( 8:[0-9]+ .*){2}' "$WORK/out") == 2 ]] || fail "multipath is not set up as expected: $(<"$WORK/out")"
+}
+
+part_iscsi_power() {
+    begin lun1 lun2
+    assert_queues
+    power_cut
+    mend
+    assert_intact 1
+}
+
+# After the cut has ended, a write that still hung on the old host would overwrite a record of the new boot.
+storage_cut() {
+    local vm
+    lab cut "$FROM" storage
+    await_restarts "storage cut"
+    for vm in "${VMS[@]}"; do
+        events_since "$FIRST_EVENT" | grep -q "$vm" || fail "no event mentions $vm"
+        writes "$vm"
+    done
+    mend
+    until_true 600 "$FROM reaches its storage again" can_take_back
+    assert_intact 1
+}
+can_take_back() { hactl drain "$TO" --dry-run; }
+
+part_nfs_cut() {
+    begin nfs1 nfs2
+    storage_cut
+}
+
+part_iscsi_cut() {
+    begin lun1 lun2
+    assert_queues
+    storage_cut
+}
+
+# ---- root_squash ----
+
+part_squash() {
+    begin squash1 nfs1
+    expect 1 on "$FROM" touch /srv/squash/root
+    expect 0 hactl storage move nfs1 --to /srv/squash --remove-source
+    [[ $(disk_file nfs1) == /srv/squash/* ]] || fail "the disk of nfs1 is $(disk_file nfs1) after the storage move"
+    until_true 300 "$TO can take all VMs" can_drain
+    expect 0 hactl drain "$FROM"
+    expect 0 hactl undrain "$FROM"
+    assert_intact 0
+    expect 0 hactl storage move nfs1 --to /srv/vms --remove-source
+    say "root_squash: a VM started and migrated; a disk moved there and back"
+    assert_intact 0
+}
+
+parts=("$@")
+(($#)) || parts=(up cluster drain overlap reboot nfs_power nfs_cut iscsi_power iscsi_cut squash)
+for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done
+for part in "${parts[@]}"; do
+    begun=$SECONDS
+    printf '%(%H:%M:%S)T %s\n' -1 "$part"
+    "part_$part"
+    say "passed in $((SECONDS - begun)) s"
+done
+(($#)) || lab down
