@@ -99,8 +99,8 @@ machine_iscsi_login() {
 printf 'defaults {\n    find_multipaths yes\n    no_path_retry queue\n}\n' >/etc/multipath.conf
 systemctl restart multipathd
 sed -i 's/^node.startup = manual/node.startup = automatic/' /etc/iscsi/iscsid.conf
-iscsiadm -m discovery -t sendtargets -p storage
-for portal in 10.73.0.100 10.73.0.101; do iscsiadm -m node -p \$portal --login; done
+for portal in 10.73.0.100 10.73.0.101; do iscsiadm -m discovery -t sendtargets -p \$portal; done
+iscsiadm -m node --loginall=automatic
 END
     wait_until 300 host_run "$1" sh -c "udevadm settle; test -e $(machine_lun_path 1) -a -e $(machine_lun_path 2)" </dev/null ||
         die "the multipath devices do not appear on $1"
