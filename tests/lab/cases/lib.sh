@@ -173,6 +173,7 @@ hactl_ready() {
         '.quorate and .leader != null and ([.nodes[] | select(.state == "online" and .agent)] | length == $n)'
 }
 
+guest_of() { lab guest xml "$1"; } # a case may have others
 add_vms() {
     local vm
     for vm in "${VMS[@]}"; do
@@ -180,7 +181,7 @@ add_vms() {
             hactl vm start "$vm" --wait=no >/dev/null
             continue
         fi
-        lab guest xml "$vm" | on "$ADMIN" sh -c "cat >/tmp/$vm.xml"
+        guest_of "$vm" | on "$ADMIN" sh -c "cat >/tmp/$vm.xml"
         hactl vm add --xml "/tmp/$vm.xml" --wait=no >/dev/null
     done
 }

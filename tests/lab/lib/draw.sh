@@ -30,8 +30,9 @@ act() { # act WHAT COMMAND...: done at once, noted with its time
     ((status == 0)) || printf '            (ended with %s: %s)\n' "$status" "$(tail -n 1 "$WORK/log" | cut -c1-160)" | tee -a "$acts"
 }
 
-wait_drawn() { # up to so many tenths of a second
+wait_drawn() { # TENTHS [MORE]: up to so many tenths of a second, and so many more in any case
     draw "$1"
+    DRAWN=$((DRAWN + ${2:-0}))
     sleep "$((DRAWN / 10)).$((DRAWN % 10))"
 }
 

@@ -26,8 +26,9 @@ work() {
 
 # ---- what goes wrong ----
 
-FAILURES=(power freeze_hactld freeze_libvirtd freeze_corosync kill_hactld kill_libvirtd kill_pacemaker cut_cluster cut_all cut_storage full_disk
-    ban prefer virsh_shutdown virsh_destroy virsh_migrate standby maintenance)
+STORAGE_FAILURES=(cut_storage reset_storage hang_storage hang_storage stale_locks stale_locks)
+FAILURES=(power freeze_hactld freeze_libvirtd freeze_corosync kill_hactld kill_libvirtd kill_pacemaker cut_cluster cut_all full_disk
+    ban prefer virsh_shutdown virsh_destroy virsh_migrate standby maintenance "${STORAGE_FAILURES[@]}")
 # What does not fail, and hurts all the same (also lib/wear.sh). A campaign with --failures leaves it out.
 WEAR=(switch_over backup managedsave restart_network rename_card upgrade_libvirt upgrade_hactl)
 
@@ -52,8 +53,8 @@ fault_freeze_corosync() { freeze "$1" corosync 60; }
 fault_kill_hactld() { act "hactld of $1 is killed" lab service "$1" kill hactld; }
 fault_kill_libvirtd() { act "libvirtd of $1 is killed" lab service "$1" kill libvirtd; }
 fault_kill_pacemaker() { act "pacemaker of $1 is killed" lab service "$1" kill pacemaker; }
-cut_off() { # HOST NETWORK TENTHS
-    act "$1 is cut off the $2 network" lab cut "$1" "$2"
+cut_off() { # HOST NETWORK TENTHS [--reset]
+    act "$1 is cut off the $2 network${4:+, with resets}" lab cut "$1" "$2" "${@:4}"
     wait_drawn "$3"
     act "and is back in it" lab heal "$1"
 }
@@ -74,7 +75,22 @@ fault_cut_all() {
     wait_drawn 150
     act "and is back" lab heal
 }
+# These two are over long before on_storage_loss may act, so they excuse no restart.
 fault_cut_storage() { cut_off "$1" storage 40; }
+fault_reset_storage() { cut_off "$1" storage 40 --reset; }
+# It ends shortly before, during or after the recovery, which may restart the VMs of that host.
+fault_hang_storage() {
+    excuse_moving "$1"
+    EXCUSED+=" $(hactl vm list --json | jq -r --arg host "$1" '[.vms[] | select(.node == $host) | .name] | join(" ")')" || true
+    act "the storage of $1 hangs" lab cut "$1" storage
+    wait_drawn 250 200
+    act "and answers again" lab heal "$1"
+}
+# The host does not boot again, so the file server keeps its locks for the whole lease.
+fault_stale_locks() {
+    act "$1 loses its power and stays dead" lab power off "$1" --hold
+    wait_drawn 250 100
+}
 fault_full_disk() { act "the disk of $1 is full" on "$1" sh -c 'cat /dev/zero >/var/lib/filler 2>/dev/null; true'; }
 
 fault_ban() { act "an admin bans $2 from $1 (crm_resource)" on "$ADMIN" crm_resource --ban -r "$2" -N "$1"; }
