@@ -45,6 +45,8 @@ foreach(name first_week border two_lost clocks page capture upgrade upgrade_last
     ha_lab_own(${name})
     set_tests_properties(lab.${name} PROPERTIES LABELS long TIMEOUT 3600)
 endforeach()
+add_test(NAME lab.upgrade_second COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/upgrade_last.sh 119ca50)
+set_tests_properties(lab.upgrade_second PROPERTIES LABELS long RUN_SERIAL TRUE TIMEOUT 3600 ENVIRONMENT "HACTL_BUILD=${PROJECT_BINARY_DIR}")
 
 ha_lab_campaign(campaign_300 long --rounds 300)
 ha_lab_campaign(campaign_moves long --moves --rounds 40 --seed 200) # 234: a disk error in post-copy

@@ -2,10 +2,11 @@
 # Two hosts with a quorum disk, certificates of hactl's and every key of hactl.conf set get the next release one after the other, while they run VMs: a manifest with
 # policies and gradings, a VM with UEFI variables, one that a drain has shut down, and an alert are there as before. Half-way VMs move live to the new host and
 # back.
+#   upgrade_last.sh [COMMIT]     the release to start from; the last one by default
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-check}l
 source "$(dirname "$0")/upgrade_lib.sh"
 
-RELEASED=119ca50
+RELEASED=${1:-f817999}
 HOSTS=2
 VMS=(vm1 vm2 vm3)
 DISK=/srv/shared/quorum
@@ -43,6 +44,8 @@ lab guest xml uefi1 --kind tiny --disk none --bridge none | sed -E '
     s|<kernel>.*|<loader readonly="yes" type="pflash">/srv/firmware/code.fd</loader><nvram template="/srv/firmware/vars.fd"/>|' |
     on node1 sh -c 'cat >/tmp/uefi1.xml'
 lab guest xml batch1 --kind tiny --disk none --off 1 | on node1 sh -c 'cat >/tmp/batch1.xml'
+lab guest xml vm3 --disk nas | on node1 sh -c 'cat >/tmp/vm3.xml'
+expect 0 hactl vm add --xml /tmp/vm3.xml --wait=no
 add_vms
 on node1 sh -c 'cat >/root/released.yaml' <<'YAML'
 version: 1
@@ -130,6 +133,7 @@ expect 0 hactl undrain node1 --return
 until_true 60 "no VM is on the move" all_run
 expect 0 on node1 hactl pki show
 assert_no_restart
+expect 0 hactl vm restart vm3
 assert_once
 drop_groups # their rules are constraints
 assert_clean
