@@ -270,12 +270,16 @@ static gboolean replace_file(const char *path, const char *bytes, gsize len, GEr
 }
 
 /* Should the cluster have been wrong about which one is the newest, the other is still there. */
-static void set_aside(const char *path)
+static gboolean set_aside(const char *path, GError **error)
 {
-    g_autofree char *aside = g_strconcat(path, ".replaced", NULL);
+    g_autofree char *aside = g_strconcat(path, ".replaced", NULL), *bytes = NULL;
+    gsize len = 0;
 
     (void)g_unlink(aside);
-    (void)link(path, aside);
+    if (link(path, aside) == 0 || errno == ENOENT)
+        return TRUE;
+    /* Not every file system has hard links. */
+    return g_file_get_contents(path, &bytes, &len, error) && replace_file(aside, (const guint8 *)bytes, len, error);
 }
 
 /* Two plain names below the TPM's directory, and nothing that leaves it. */
@@ -305,15 +309,13 @@ static gboolean put_file(const HaNeeds *needs, const char *name, const char *byt
 
         if (dir == NULL)
             return TRUE; /* the definition was changed: it has no such thing any more */
-        set_aside(nvram);
-        return (g_mkdir_with_parents(dir, 0755) == 0 || fail(error, "making", dir)) &&
+        return (g_mkdir_with_parents(dir, 0755) == 0 || fail(error, "making", dir)) && set_aside(nvram, error) &&
                replace_file(nvram, bytes, len, error);
     }
     if (needs->tpm == NULL || !g_str_has_prefix(name, TPM) || !is_tpm_file(name + strlen(TPM)))
         return TRUE;
     g_autofree char *path = g_build_filename(needs->tpm, name + strlen(TPM), NULL);
-    set_aside(path);
-    return make_directories(path, error) && replace_file(path, bytes, len, error);
+    return make_directories(path, error) && set_aside(path, error) && replace_file(path, bytes, len, error);
 }
 
 static gboolean fail_damaged(const char *uuid, GError **error)
