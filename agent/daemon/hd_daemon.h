@@ -146,6 +146,7 @@ typedef struct {
     gint64 autostart_ms;       /* libvirt's autostart was last looked at; 0 never */
     gboolean autostart_failed; /* the last look did */
 
+    gsize report_bytes; /* of the last report */
     gint64 refused_ms; /* not before: the next list for the resource agent */
 
     HdCounts counts;

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What this host and its resource agent know of the cluster's storage (ha_pool_known.h, ha_device.h). */
+#include "agent/core/ground/ha_ground_pools.h"
 #include "agent/core/model/ha_pool_known.h"
 #include "agent/core/model/ha_pools.h"
 #include "agent/daemon/hd_daemon.h"
+#include "agent/wire/wire_pool.h"
 
 #define POOLS_PATH "/var/lib/hactl/" HA_POOL_KNOWN_FILE
 
@@ -31,10 +33,10 @@ void hd_pools_name(HdDaemon *daemon, const HaNeeds *needs)
     }
 }
 
-static HaDeviceMemory recall(HdDaemon *daemon, const char *key, const HaDevice *device)
+static HaDeviceMemory recall(HdDaemon *daemon, GHashTable *known, const char *key, const HaDevice *device)
 {
     g_autoptr(HaDevice) right = NULL;
-    HaDeviceMemory memory = ha_device_recall(known_text(daemon), key, device, &right);
+    HaDeviceMemory memory = ha_device_recall(ha_pool_known_lines(known, key), key, device, &right);
     guint index;
     gboolean named = find_named(daemon, key, &index);
     if (named && memory != HA_DEVICE_NEW) /* from now on it is what hosts remember that counts */
@@ -44,17 +46,22 @@ static HaDeviceMemory recall(HdDaemon *daemon, const char *key, const HaDevice *
 
 void hd_pools_fill(HdDaemon *daemon, HaReport *report)
 {
+    g_autoptr(GHashTable) known = ha_pool_known_index(known_text(daemon));
+    g_autoptr(GHashTable) used = ha_pools_used(ha_core_view(daemon->core), report);
     for (guint i = report->storage->len; i-- > 0;) {
         HaReportStorage *storage = report->storage->pdata[i];
         HaDevice *device = storage->device;
         if (!device)
             continue;
-        device->used = ha_pools_used(ha_core_view(daemon->core), report, storage->key);
-        device->memory = recall(daemon, storage->key, device);
+        device->used = g_hash_table_contains(used, storage->key);
+        device->memory = recall(daemon, known, storage->key, device);
         storage->fault = device->memory == HA_DEVICE_FOREIGN && !device->used ? HA_POOL_FOREIGN : HA_POOL_SOUND;
         if (!device->settled && !device->used && device->memory == HA_DEVICE_NEW)
             g_ptr_array_remove_index(report->storage, i); /* not known yet which one it is */
     }
+    guint left_out = io_storage_left_out(daemon->storage) + wire_pool_trim(report->storage);
+    if (left_out)
+        g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_POOLS, "", NULL, left_out));
 }
 
 /* ---- the file ---- */

@@ -7,6 +7,8 @@
 #include "agent/daemon/hd_reach.h"
 #include "agent/io/host/io_leave.h"
 
+#define BYTES_PER_MS 400u /* changes are coalesced for longer when reports are large: every host has to read them */
+
 static void send_report(HdDaemon *daemon)
 {
     g_autoptr(GError) error = NULL;
@@ -46,6 +48,7 @@ static void send_report(HdDaemon *daemon)
     GBytes *frame = wire_cast_report(report, io_cpg_joined(daemon->cpg), &error);
     if (!frame)
         g_warning("this host's report can't be sent: %s", error->message);
+    daemon->report_bytes = frame ? g_bytes_get_size(frame) : 0;
     hd_cast(daemon, frame);
 }
 
@@ -88,7 +91,8 @@ static gboolean on_soon(gpointer data)
 void hd_report_soon(HdDaemon *daemon)
 {
     if (!daemon->soon_source)
-        daemon->soon_source = g_timeout_add(HD_COALESCE_MS, on_soon, daemon);
+        daemon->soon_source =
+            g_timeout_add(MAX(HD_COALESCE_MS, (guint)(daemon->report_bytes / BYTES_PER_MS)), on_soon, daemon);
 }
 
 void hd_report_start(HdDaemon *daemon)

@@ -3,6 +3,7 @@
 
 #include "agent/wire/wire_frame.h"
 #include "agent/wire/wire_item.h"
+#include "agent/wire/wire_pool.h"
 #include "agent/wire/wire_request.h"
 #include "agent/wire/wire_text.h"
 
@@ -49,6 +50,7 @@ GBytes *wire_cast_report(const HaReport *report, guint64 joined, GError **error)
     Hactl__Report message;
     Hactl__Cast cast = HACTL__CAST__INIT;
     wire_item_put_report(arena, report, joined, TRUE, &message);
+    wire_pool_split(&message);
     cast.body_case = HACTL__CAST__BODY_REPORT;
     cast.report = &message;
     GBytes *frame = wire_pack(&cast.base, WIRE_FRAME_MAX, error);

@@ -19,7 +19,8 @@
 #include "agent/wire/wire_update.h"
 
 #define WIRE_BRIDGES_MAX 1024u /* a report */
-#define WIRE_STORAGE_MAX 1024u /* a report */
+#define WIRE_STORAGE_MAX 1024u /* in a report's first list, the only one that releases up to 0.9.0 read */
+#define WIRE_STORAGE_ALL_MAX 4096u /* in both lists together */
 #define WIRE_WANTED_MAX 8192u  /* hashes in one WIRE_CAST_DEFINITION_WANTED */
 
 typedef enum {

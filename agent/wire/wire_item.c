@@ -130,7 +130,7 @@ static void put_storage(WireArena *arena, const GPtrArray *storage, Hactl__Repor
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
     Hactl__ReportStorage *structs = wire_arena_array(arena, storage->len, sizeof *structs);
     message->storage = wire_arena_pointers(arena, storage->len);
-    for (guint i = 0; i < storage->len && message->n_storage < WIRE_STORAGE_MAX; i++) {
+    for (guint i = 0; i < storage->len && message->n_storage < WIRE_STORAGE_ALL_MAX; i++) {
         const HaReportStorage *source = g_ptr_array_index(storage, i);
         char *key = wire_item_label(arena, source->key, WIRE_KEY_MAX);
         if (!name_is_new(seen, key))
@@ -378,10 +378,12 @@ static gboolean take_one_storage(const Hactl__ReportStorage *message, HaReport *
 
 static gboolean take_storage(const Hactl__Report *message, HaReport *report, GError **error)
 {
-    if (!wire_text_count("storage", message->n_storage, WIRE_STORAGE_MAX, error))
+    gsize first = message->n_storage;
+    if (!wire_text_count("storage", first, WIRE_STORAGE_MAX, error) ||
+        !wire_text_count("more_storage", message->n_more_storage, WIRE_STORAGE_ALL_MAX - WIRE_STORAGE_MAX, error))
         return FALSE;
-    for (gsize i = 0; i < message->n_storage; i++)
-        if (!take_one_storage(message->storage[i], report, error)) {
+    for (gsize i = 0; i < first + message->n_more_storage; i++)
+        if (!take_one_storage(i < first ? message->storage[i] : message->more_storage[i - first], report, error)) {
             g_prefix_error(error, "storage[%" G_GSIZE_FORMAT "].", i);
             return FALSE;
         }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/wire/wire_pool.h"
 
+#include "agent/core/model/ha_pool_known.h"
+#include "agent/wire/wire_cast.h"
 #include "agent/wire/wire_pack.h"
 #include "agent/wire/wire_text.h"
 
@@ -78,4 +80,51 @@ gboolean wire_pool_take(const Hactl__ReportStorage *message, HaReportStorage *st
     storage->filling = message->filling;
     storage->fault = (HaPoolFault)message->fault;
     return TRUE;
+}
+
+static gsize packed_bytes(const HaReportStorage *storage)
+{
+    const gsize tag_and_length = 4;
+    Hactl__ReportStorage message = HACTL__REPORT_STORAGE__INIT;
+    message.key = storage->key;
+    message.reason = storage->reason;
+    wire_pool_put(storage, &message);
+    return protobuf_c_message_get_packed_size(&message.base) + tag_and_length;
+}
+
+guint wire_pool_trim(GPtrArray *storage)
+{
+    guint before = storage->len;
+    gsize bytes = 0;
+    for (guint i = 0; i < storage->len; i++)
+        bytes += packed_bytes(storage->pdata[i]);
+    for (guint i = storage->len; bytes > WIRE_POOLS_BYTES_MAX && i-- > 0;) {
+        const HaReportStorage *last = storage->pdata[i];
+        if (!ha_pool_is_path(last->key))
+            continue;
+        bytes -= packed_bytes(last);
+        g_ptr_array_remove_index(storage, i);
+    }
+    return before - storage->len;
+}
+
+void wire_pool_split(Hactl__Report *message)
+{
+    Hactl__ReportStorage **all = message->storage;
+    if (message->n_storage <= WIRE_STORAGE_MAX)
+        return;
+    for (gsize i = WIRE_STORAGE_MAX, room = WIRE_STORAGE_MAX; i < message->n_storage; i++) {
+        if (ha_pool_is_path(all[i]->key))
+            continue;
+        while (room > 0 && !ha_pool_is_path(all[room - 1]->key))
+            room--;
+        if (room == 0)
+            break;
+        Hactl__ReportStorage *path = all[--room];
+        all[room] = all[i];
+        all[i] = path;
+    }
+    message->more_storage = all + WIRE_STORAGE_MAX;
+    message->n_more_storage = message->n_storage - WIRE_STORAGE_MAX;
+    message->n_storage = WIRE_STORAGE_MAX;
 }

@@ -51,3 +51,34 @@ void ha_pool_known_keep(GString *text, const char *before, const char *key)
             g_string_append_printf(text, "%s\n", lines[i]);
     }
 }
+
+GHashTable *ha_pool_known_index(const char *text)
+{
+    GHashTable *index = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+
+    for (const char *line = text, *end; *line; line = end + (*end != '\0')) {
+        guint fields = strncmp(line, HA_DEVICE_LINE, strlen(HA_DEVICE_LINE)) == 0 ? HA_DEVICE_LINE_FIELDS : FIELDS;
+        const char *key = line;
+        end = line + strcspn(line, "\n");
+        for (; fields > 1 && key < end; key++)
+            fields -= *key == ' ';
+        if (fields > 1)
+            continue;
+        char *name = g_strndup(key, (gsize)(end - key));
+        g_hash_table_replace(
+            index, name, g_strdup_printf("%s%.*s\n", ha_pool_known_lines(index, name), (int)(end - line), line));
+    }
+    return index;
+}
+
+const char *ha_pool_known_lines(GHashTable *index, const char *key)
+{
+    const char *lines = g_hash_table_lookup(index, key);
+
+    return lines ? lines : "";
+}
+
+gboolean ha_pool_is_path(const char *key)
+{
+    return g_str_has_prefix(key, "file:") || g_str_has_prefix(key, "block:");
+}

@@ -24,4 +24,13 @@ void ha_pool_known_keep(GString *text, const char *before, const char *key);
  */
 gboolean ha_pool_known_find(const char *text, const char *key, HaReportStorage *ret_right);
 
+/** ha_pool_known_index - split @text once, for callers that ask about many keys. Returns: (transfer full) key -> its
+ * lines, which can be passed wherever the whole text can. */
+GHashTable *ha_pool_known_index(const char *text);
+/** ha_pool_known_lines - look @key up in such an index. Returns: borrowed; "" when there is no line. */
+const char *ha_pool_known_lines(GHashTable *index, const char *key);
+
+/** ha_pool_is_path - is @key a directory or a block device? There can be one for each disk of each VM. */
+gboolean ha_pool_is_path(const char *key);
+
 #endif

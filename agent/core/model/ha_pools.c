@@ -11,17 +11,18 @@ static gboolean occupies(const HaReportVm *vm)
     return vm->state != HA_VM_ABSENT && vm->state != HA_VM_INCOMING && vm->state != HA_VM_UNKNOWN;
 }
 
-gboolean ha_pools_used(const HaView *view, const HaReport *report, const char *key)
+GHashTable *ha_pools_used(const HaView *view, const HaReport *report)
 {
+    GHashTable *keys = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; i < report->vms->len; i++) {
         const HaReportVm *vm = report->vms->pdata[i];
         const HaConfigVm *known = view->config ? ha_config_find_vm(view->config, vm->name) : NULL;
         const char *definition = vm->definition ? vm->definition : known ? known->definition : NULL;
         const HaNeeds *needs = definition ? ha_view_needs(view, definition) : NULL;
-        if (needs && occupies(vm) && ha_strings_find(needs->storage, key))
-            return TRUE;
+        for (guint j = 0; needs && occupies(vm) && j < needs->storage->len; j++)
+            g_hash_table_add(keys, needs->storage->pdata[j]);
     }
-    return FALSE;
+    return keys;
 }
 
 /* The first start of a VM waits for this: one host that has looked before the others does not tell what is right. */
@@ -37,7 +38,7 @@ static gboolean all_have_looked(const HaView *view, const char *key)
 
 typedef struct {
     const HaView *view;
-    const char *before;
+    const char *before; /* the lines of the key at hand */
     GString *text;
 } Memory;
 
@@ -74,17 +75,19 @@ char *ha_pools_text(const HaView *view, const GPtrArray *keys, const char *befor
     const HaReport *report = view->self ? ha_view_report(view, view->self) : NULL;
     if (!view->quorate || !view->config || !report)
         return NULL;
-    Memory memory = {view, before, g_string_new(NULL)};
+    g_autoptr(GHashTable) index = ha_pool_known_index(before ? before : "");
+    Memory memory = {view, NULL, g_string_new(NULL)};
     for (guint i = 0; i < keys->len; i++) {
         const char *key = keys->pdata[i];
         const HaReportStorage *storage = ha_report_find_storage(report, key);
         g_autoptr(GPtrArray) said = ha_view_storage(view, key);
+        memory.before = ha_pool_known_lines(index, key);
         if (storage && g_str_has_prefix(key, "block:"))
             add_device(&memory, storage, own(key, data), said);
         else if (storage && storage->total_bytes)
             add_directory(&memory, key, said);
         else /* what this host can't look at now is known all the same */
-            ha_pool_known_keep(memory.text, before, key);
+            ha_pool_known_keep(memory.text, memory.before, key);
     }
     return g_string_free(memory.text, FALSE);
 }

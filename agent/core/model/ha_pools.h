@@ -8,8 +8,8 @@
 
 #include "agent/core/model/ha_view.h"
 
-/** ha_pools_used - is a VM of this host on the storage @key? @report: its own. */
-gboolean ha_pools_used(const HaView *view, const HaReport *report, const char *key);
+/** ha_pools_used - the pools that VMs on the host of @report use. Returns: (transfer container) a set of keys. */
+GHashTable *ha_pools_used(const HaView *view, const HaReport *report);
 
 /* Which disk this host has for a "block:" key now, as it was last seen. Returns: borrowed; NULL: none, or not known. */
 typedef const HaDevice *(*HaPoolsOwn)(const char *key, gpointer data);

@@ -9,7 +9,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#define IDLE_MAX 4u /* three storages can have a heartbeat at once, and pools are looked at besides */
+#define IDLE_MAX 8u /* three storages can have a heartbeat at once, and pools are looked at besides */
 
 struct IoChild {
     GPid pid;

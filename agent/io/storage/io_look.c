@@ -59,6 +59,12 @@ IoLook *io_look_begin(const char *path, guint timeout_ms, const IoLookHandler *h
 void io_look_directory(const IoLookFound *found, const char *path, HaReportStorage *ret_said)
 {
     g_autofree char *type = io_mount_shared_type(path);
+
+    io_look_directory_on(found, type, ret_said);
+}
+
+void io_look_directory_on(const IoLookFound *found, const char *type, HaReportStorage *ret_said)
+{
     gboolean numbered = io_mount_type_is_numbered(type);
 
     ret_said->shared = type != NULL;
@@ -72,9 +78,9 @@ void io_look_directory(const IoLookFound *found, const char *path, HaReportStora
 /* The kernel numbers disks as they come, from 1 after each boot; before 5.15 it does not. */
 static guint64 instance_of(const IoLookDevice *raw, const char *name)
 {
-    g_autofree char *boot = NULL;
+    static char *boot;
 
-    if ((raw->instance == 0 && name == NULL) || !g_file_get_contents(BOOT_ID, &boot, NULL, NULL))
+    if ((raw->instance == 0 && name == NULL) || (!boot && !g_file_get_contents(BOOT_ID, &boot, NULL, NULL)))
         return 0;
     return (guint64)g_str_hash(boot) << 32 | (raw->instance ? (guint32)raw->instance : g_str_hash(name));
 }

@@ -47,6 +47,8 @@ IoLook *io_look_begin(const char *path, guint timeout_ms, const IoLookHandler *h
 
 /** io_look_directory - what a look that found a directory tells of the storage there. Sets shared to free_bytes. */
 void io_look_directory(const IoLookFound *found, const char *path, HaReportStorage *ret_said);
+/** io_look_directory_on - the same for a caller that has io_mount_shared_type() already. @type: nullable. */
+void io_look_directory_on(const IoLookFound *found, const char *type, HaReportStorage *ret_said);
 
 /** io_look_device - what a look that found a block device tells of its identity. Returns: (transfer full). */
 HaDevice *io_look_device(const IoLookFound *found);

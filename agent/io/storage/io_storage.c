@@ -2,51 +2,165 @@
 #include "agent/io/storage/io_storage.h"
 
 #include "agent/core/model/ha_needs.h"
+#include "agent/core/model/ha_pool_known.h"
 #include "agent/core/model/ha_pool_trend.h"
+#include "agent/core/model/ha_sorted.h"
+#include "agent/io/storage/io_backend.h"
 #include "agent/io/storage/io_storage_probe.h"
+#include "agent/io/storage/io_storage_way.h"
 
 #include <string.h>
+#include <sys/stat.h>
 
-#define PROBES_MAX 8u /* at once */
 #define STEP_MS 500
-#define MARKED_MS 2000 /* between two looks at a disk that is told by its content: see HA_DEVICE_STEADY_MS */
+#define FRESH_MAX 3u         /* probes at once that are younger than FRESH_MS: quick storage needs few processes */
+#define FRESH_MS 25          /* a slower probe makes room for the next */
+#define ACTIVE_MAX 64u       /* probes at once, not counting those that were left behind */
+#define RETRIES_MAX 8u       /* of these, for pools that hung last time */
+#define BACKEND_MAX 8u       /* of these, on one backend */
+#define STRIKES 3u           /* further probes that have to hang before all pools of a backend count as hanging */
+#define KEYS_AT_PERIOD 1000u /* with more keys the period grows */
+#define MARKED_MS 2000       /* between two looks at a disk that is told by its content: see HA_DEVICE_STEADY_MS */
+#define MARKED_EACH_MS 15    /* such a look takes a dozen reads: with many of these disks, so much for each */
 
 typedef struct {
-    IoStorage *storage; /* NULL once the key was dropped while its probe is under way */
-    char *key;
-    IoProbe *probe; /* under way; also one that hangs and was left behind */
-    gboolean hangs;
-    gint64 due_us;
+    char *name; /* first: sorted by it */
+    guint n_targets;
+    guint n_active, n_hung; /* probes under way, and left behind */
+    gint64 suspect_us;      /* a probe has hung then, and none was answered since; 0: not so */
+    guint strikes;          /* probes that began after that, and hung too */
+    gint64 retry_us;        /* while it is down: no probe before */
+} Backend;
+
+typedef struct {
+    char *key; /* first: sorted by it */
+    IoStorage *storage;
+    IoStorageWay way;
+    Backend *backend; /* NULL unless it is probed by its path */
+    IoProbe *probe;   /* under way; also one that hangs and was left behind */
+    gboolean hangs;   /* that probe was left behind */
+    gboolean hung;    /* the verdict is a hang, its own or its backend's */
+    gboolean retries; /* that probe began while it was */
+    gint64 due_us, begun_us;
     gboolean has_verdict;
     gboolean ok;
     char *reason;
     HaPoolTrend trend;
     HaReportStorage said; /* by the last look that was answered; without key and reason */
     HaDeviceWatch watch;
+    gint64 watched_us, watch_ms; /* the last look at the device, and its time on the watch's clock */
 } Target;
 
 struct IoStorage {
     guint period_ms;
     IoStorageHandler handler;
     gpointer data;
-    GPtrArray *targets; /* Target*, ascending key */
-    guint n_probes;     /* under way and not hanging */
-    guint step_source;
+    GPtrArray *targets;  /* Target*, ascending key */
+    GPtrArray *backends; /* Backend*, ascending name */
+    GPtrArray *ready;    /* Target*, borrowed: due, the longest waiting first */
+    GPtrArray *active;   /* Target*, borrowed: its probe is under way and does not hang */
+    guint n_marked;      /* disks that are told by their content, as of the last step */
+    guint n_left_out;
+    guint step_source, fresh_source;
 };
 
-static gboolean on_step(gpointer data);
+static void begin_ready(IoStorage *storage);
+
+/* ---- backends ---- */
+
+static void backend_free(gpointer data)
+{
+    Backend *backend = data;
+
+    g_free(backend->name);
+    g_free(backend);
+}
+
+static gboolean is_down(const Backend *backend)
+{
+    return backend && (backend->strikes >= STRIKES || backend->n_hung >= IO_STORAGE_HUNG_MAX);
+}
+
+static void leave_backend(Target *target)
+{
+    Backend *backend = g_steal_pointer(&target->backend);
+
+    if (backend && --backend->n_targets == 0)
+        g_ptr_array_remove(target->storage->backends, backend);
+}
+
+/* @target: has no probe. */
+static void find_backend(Target *target, gboolean answered)
+{
+    if (target->way.kind != IO_STORAGE_BY_PATH)
+        return;
+    g_autofree char *name = io_backend_of(target->way.path, target->way.type == S_IFBLK, answered);
+    if (target->backend && strcmp(target->backend->name, name) == 0)
+        return;
+    leave_backend(target);
+    target->backend = ha_sorted_find(target->storage->backends, name);
+    if (!target->backend) {
+        target->backend = g_new0(Backend, 1);
+        target->backend->name = g_steal_pointer(&name);
+        ha_sorted_put(target->storage->backends, target->backend);
+    }
+    target->backend->n_targets++;
+}
+
+/* Those that were probed least recently stay first. */
+static void hurry(const IoStorage *storage, const Backend *backend)
+{
+    for (guint i = 0; i < storage->targets->len; i++) {
+        Target *target = g_ptr_array_index(storage->targets, i);
+
+        if (target->backend == backend)
+            target->due_us = MIN(target->due_us, target->begun_us);
+    }
+}
+
+/* ---- one pool ---- */
+
+static void end_probe(Target *target)
+{
+    if (target->backend && target->hangs)
+        target->backend->n_hung--;
+    else if (target->backend)
+        target->backend->n_active--;
+    g_ptr_array_remove_fast(target->storage->active, target);
+    target->probe = NULL;
+    target->hangs = FALSE;
+}
 
 static void target_free(gpointer data)
 {
     Target *target = data;
 
-    if (target->probe && !target->hangs)
-        target->storage->n_probes--;
+    if (target == NULL) /* taken over by io_storage_set_keys */
+        return;
     io_probe_drop(target->probe);
+    if (target->probe)
+        end_probe(target);
+    leave_backend(target);
+    io_storage_way_clear(&target->way);
     g_free(target->key);
     g_free(target->reason);
     ha_device_free(target->said.device);
     g_free(target);
+}
+
+static gboolean is_marked(const Target *target)
+{
+    return target->said.device && !ha_device_is_sure(target->said.device->name);
+}
+
+static gint64 period_ms_of(const Target *target)
+{
+    const IoStorage *storage = target->storage;
+    gint64 period_ms = (gint64)storage->period_ms * MAX(storage->targets->len, KEYS_AT_PERIOD) / KEYS_AT_PERIOD;
+
+    if (!is_marked(target))
+        return period_ms;
+    return MAX(MIN(period_ms, MARKED_MS), (gint64)storage->n_marked * MARKED_EACH_MS);
 }
 
 /* Keys that were set together are looked at together once: then each has a time of its own, and drifts. A big cluster's
@@ -55,12 +169,7 @@ static gint64 next_due_us(const Target *target)
 {
     gint32 permille = target->has_verdict ? g_random_int_range(900, 1101) : g_random_int_range(0, 1001);
 
-    const HaDevice *device = target->said.device;
-    guint period_ms = target->storage->period_ms;
-
-    if (device && !ha_device_is_sure(device->name))
-        period_ms = MIN(period_ms, MARKED_MS);
-    return g_get_monotonic_time() + (gint64)period_ms * permille;
+    return g_get_monotonic_time() + period_ms_of(target) * permille;
 }
 
 static void set_verdict(Target *target, gboolean ok, const char *reason)
@@ -76,14 +185,42 @@ static void set_verdict(Target *target, gboolean ok, const char *reason)
         storage->handler.changed(target->key, ok, storage->data);
 }
 
+/* HA_DEVICE_STEADY_MS allows for MARKED_MS between two looks. With a longer period a mark has to be steady for that
+ * much longer, so the watch's clock runs slower. */
+static void watch_device(Target *target)
+{
+    gint64 now_us = g_get_monotonic_time();
+    gint64 steady_ms = HA_DEVICE_STEADY_MS + (is_marked(target) ? MAX(period_ms_of(target) - MARKED_MS, 0) : 0);
+
+    target->watch_ms += (now_us - target->watched_us) / 1000 * HA_DEVICE_STEADY_MS / steady_ms;
+    target->watched_us = now_us;
+    ha_device_watch(&target->watch, target->watch_ms, target->said.device);
+}
+
 static void take(Target *target, const HaReportStorage *said)
 {
+    gboolean same_disk = said->device && target->said.device && said->device->instance == target->said.device->instance;
+
+    if (said->ok && !same_disk)
+        find_backend(target, TRUE);
     ha_device_free(target->said.device);
     target->said = *said;
     target->said.key = target->said.reason = NULL;
     target->said.device = ha_device_copy(said->device);
     if (target->said.device)
-        ha_device_watch(&target->watch, g_get_monotonic_time() / 1000, target->said.device);
+        watch_device(target);
+}
+
+static void backend_answers(const Target *target)
+{
+    Backend *backend = target->backend;
+
+    if (!backend)
+        return;
+    if (backend->strikes >= STRIKES)
+        hurry(target->storage, backend);
+    backend->suspect_us = backend->retry_us = 0;
+    backend->strikes = 0;
 }
 
 static void on_verdict(const HaReportStorage *said, gpointer data)
@@ -91,9 +228,10 @@ static void on_verdict(const HaReportStorage *said, gpointer data)
     Target *target = data;
     g_autofree char *reason = g_strdup(said->reason);
 
-    target->probe = NULL;
-    target->storage->n_probes--;
+    end_probe(target);
+    backend_answers(target);
     take(target, said);
+    target->hung = FALSE;
     target->due_us = next_due_us(target);
     if (said->ok)
         ha_pool_trend_look(&target->trend, g_get_monotonic_time() / 1000, &target->said);
@@ -102,6 +240,37 @@ static void on_verdict(const HaReportStorage *said, gpointer data)
         target->said.full_in_s = 0;
     }
     set_verdict(target, said->ok, reason);
+    begin_ready(target->storage);
+}
+
+static void set_hung(Target *target, const char *reason)
+{
+    target->hung = TRUE;
+    set_verdict(target, FALSE, reason);
+}
+
+static void share_hang(Target *target)
+{
+    if (target->hung || !is_down(target->backend))
+        return;
+    g_autofree char *reason = g_strdup_printf("no answer from %s: the storage hangs", target->backend->name);
+    set_hung(target, reason);
+}
+
+/* A pool that hangs again says nothing new about the others. */
+static void backend_hangs(const Target *target)
+{
+    Backend *backend = target->backend;
+
+    backend->n_active--;
+    backend->n_hung++;
+    if (!target->retries && !backend->suspect_us) {
+        backend->suspect_us = g_get_monotonic_time();
+        hurry(target->storage, backend);
+    } else if (!target->retries && target->begun_us >= backend->suspect_us) {
+        backend->strikes++;
+    }
+    backend->retry_us = g_get_monotonic_time() + (gint64)target->storage->period_ms * 1000;
 }
 
 static void on_hang(const char *reason, gpointer data)
@@ -109,25 +278,91 @@ static void on_hang(const char *reason, gpointer data)
     Target *target = data;
 
     target->hangs = TRUE;
-    target->storage->n_probes--;
-    set_verdict(target, FALSE, reason);
+    g_ptr_array_remove_fast(target->storage->active, target);
+    if (target->backend)
+        backend_hangs(target);
+    set_hung(target, reason);
 }
 
 static void on_return(gpointer data)
 {
     Target *target = data;
 
-    target->probe = NULL;
-    target->hangs = FALSE;
-    target->due_us = 0;
+    end_probe(target);
+    find_backend(target, FALSE); /* it may have returned because its file system was unmounted */
+    target->due_us = g_get_monotonic_time();
+    if (target->backend)
+        target->backend->retry_us = 0;
 }
+
+/* ---- whose turn it is ---- */
 
 static void begin(Target *target)
 {
     static const IoProbeHandler handler = {on_verdict, on_hang, on_return};
 
-    target->storage->n_probes++;
+    g_ptr_array_add(target->storage->active, target);
+    if (target->backend)
+        target->backend->n_active++;
+    target->begun_us = g_get_monotonic_time();
+    target->retries = target->hung;
     target->probe = io_probe_begin(target->key, IO_STORAGE_PROBE_MS, &handler, target);
+}
+
+static gboolean backend_has_room(const Backend *backend, gint64 now_us)
+{
+    if (!backend)
+        return TRUE;
+    if (backend->n_active + backend->n_hung >= IO_STORAGE_HUNG_MAX)
+        return FALSE;
+    if (is_down(backend))
+        return backend->n_active == 0 && now_us >= backend->retry_us;
+    return backend->n_active < (backend->suspect_us ? STRIKES : BACKEND_MAX);
+}
+
+static gboolean on_fresh_over(gpointer data)
+{
+    IoStorage *storage = data;
+
+    storage->fresh_source = 0;
+    begin_ready(storage);
+    return G_SOURCE_REMOVE;
+}
+
+static void begin_ready(IoStorage *storage)
+{
+    gint64 now_us = g_get_monotonic_time();
+    guint fresh = 0, retries = 0;
+
+    for (guint i = 0; i < storage->active->len; i++) {
+        const Target *target = g_ptr_array_index(storage->active, i);
+
+        fresh += now_us - target->begun_us < FRESH_MS * 1000;
+        retries += target->retries;
+    }
+    for (guint i = 0; i < storage->ready->len && fresh < FRESH_MAX && storage->active->len < ACTIVE_MAX;) {
+        Target *target = g_ptr_array_index(storage->ready, i);
+
+        if (!backend_has_room(target->backend, now_us) || (target->hung && retries >= RETRIES_MAX)) {
+            i++;
+            continue;
+        }
+        begin(g_ptr_array_remove_index(storage->ready, i));
+        fresh++;
+        retries += target->retries;
+    }
+    if (fresh >= FRESH_MAX && !storage->fresh_source)
+        storage->fresh_source = g_timeout_add(FRESH_MS, on_fresh_over, storage);
+}
+
+/* Pools that are believed to work come before those that hung: they decide whether a backend is down. */
+static int compare_turns(gconstpointer a, gconstpointer b)
+{
+    const Target *x = *(const Target *const *)a, *y = *(const Target *const *)b;
+
+    if (x->hung != y->hung)
+        return x->hung ? 1 : -1;
+    return (x->due_us > y->due_us) - (x->due_us < y->due_us);
 }
 
 static gboolean on_step(gpointer data)
@@ -135,14 +370,22 @@ static gboolean on_step(gpointer data)
     IoStorage *storage = data;
     gint64 now_us = g_get_monotonic_time();
 
-    for (guint i = 0; i < storage->targets->len && storage->n_probes < PROBES_MAX; i++) {
+    g_ptr_array_set_size(storage->ready, 0);
+    storage->n_marked = 0;
+    for (guint i = 0; i < storage->targets->len; i++) {
         Target *target = g_ptr_array_index(storage->targets, i);
 
+        share_hang(target);
+        storage->n_marked += is_marked(target);
         if (target->probe == NULL && target->due_us <= now_us)
-            begin(target);
+            g_ptr_array_add(storage->ready, target);
     }
+    g_ptr_array_sort(storage->ready, compare_turns);
+    begin_ready(storage);
     return G_SOURCE_CONTINUE;
 }
+
+/* ---- outside ---- */
 
 IoStorage *io_storage_new(guint period_ms, const IoStorageHandler *handler, gpointer data)
 {
@@ -152,6 +395,9 @@ IoStorage *io_storage_new(guint period_ms, const IoStorageHandler *handler, gpoi
     storage->handler = *handler;
     storage->data = data;
     storage->targets = g_ptr_array_new_with_free_func(target_free);
+    storage->backends = g_ptr_array_new_with_free_func(backend_free);
+    storage->ready = g_ptr_array_new();
+    storage->active = g_ptr_array_new();
     return storage;
 }
 
@@ -160,7 +406,11 @@ void io_storage_free(IoStorage *storage)
     if (storage == NULL)
         return;
     g_clear_handle_id(&storage->step_source, g_source_remove);
+    g_clear_handle_id(&storage->fresh_source, g_source_remove);
     g_ptr_array_unref(storage->targets);
+    g_ptr_array_unref(storage->backends);
+    g_ptr_array_unref(storage->ready);
+    g_ptr_array_unref(storage->active);
     g_free(storage);
 }
 
@@ -169,56 +419,65 @@ static int compare_texts(gconstpointer a, gconstpointer b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-static Target *take_or_new(IoStorage *storage, GPtrArray *old, const char *key)
+static Target *target_new(IoStorage *storage, const char *key)
 {
-    for (guint i = 0; i < old->len; i++) {
-        Target *target = g_ptr_array_index(old, i);
-
-        if (strcmp(target->key, key) == 0)
-            return g_ptr_array_steal_index_fast(old, i);
-    }
     Target *target = g_new0(Target, 1);
+
     target->storage = storage;
     target->key = g_strdup(key);
+    io_storage_way(target->key, &target->way);
+    find_backend(target, FALSE);
     return target;
 }
 
-static gboolean is_same(const IoStorage *storage, const GPtrArray *sorted)
+/* Returns: (transfer container) ascending, without doubles. Servers and machine types, which many VMs share, are the
+ * last to be left out. */
+static GPtrArray *choose_keys(const GPtrArray *keys, guint *ret_left_out)
 {
-    guint n = 0;
+    g_autoptr(GPtrArray) all = g_ptr_array_copy((GPtrArray *)keys, NULL, NULL);
+    GPtrArray *chosen = g_ptr_array_sized_new(keys->len);
 
-    for (guint i = 0; i < sorted->len; i++) {
-        const char *key = g_ptr_array_index(sorted, i);
-
-        if (i > 0 && strcmp(key, g_ptr_array_index(sorted, i - 1)) == 0)
-            continue;
-        if (n >= storage->targets->len || strcmp(((Target *)g_ptr_array_index(storage->targets, n))->key, key) != 0)
-            return n == IO_STORAGE_KEYS_MAX;
-        n++;
-    }
-    return n == storage->targets->len;
+    g_ptr_array_set_free_func(all, NULL);
+    g_ptr_array_sort(all, compare_texts);
+    for (guint i = 0; i < all->len; i++)
+        if (i == 0 || strcmp(all->pdata[i], all->pdata[i - 1]) != 0)
+            g_ptr_array_add(chosen, all->pdata[i]);
+    *ret_left_out = chosen->len - MIN(chosen->len, IO_STORAGE_KEYS_MAX);
+    for (guint i = chosen->len; chosen->len > IO_STORAGE_KEYS_MAX && i-- > 0;)
+        if (ha_pool_is_path(chosen->pdata[i]))
+            g_ptr_array_remove_index(chosen, i);
+    g_ptr_array_set_size(chosen, (gint)MIN(chosen->len, IO_STORAGE_KEYS_MAX));
+    return chosen;
 }
 
 void io_storage_set_keys(IoStorage *storage, const GPtrArray *keys)
 {
-    g_autoptr(GPtrArray) sorted = g_ptr_array_copy((GPtrArray *)keys, NULL, NULL);
-
-    g_ptr_array_set_free_func(sorted, NULL);
-    g_ptr_array_sort(sorted, compare_texts);
-    if (is_same(storage, sorted))
-        return;
+    g_autoptr(GPtrArray) chosen = choose_keys(keys, &storage->n_left_out);
     g_autoptr(GPtrArray) old = storage->targets;
-    storage->targets = g_ptr_array_new_with_free_func(target_free);
-    for (guint i = 0; i < sorted->len && storage->targets->len < IO_STORAGE_KEYS_MAX; i++) {
-        const char *key = g_ptr_array_index(sorted, i);
+    guint next = 0, kept = 0;
 
-        if (i == 0 || strcmp(key, g_ptr_array_index(sorted, i - 1)) != 0)
-            g_ptr_array_add(storage->targets, take_or_new(storage, old, key));
+    storage->targets = g_ptr_array_new_full(chosen->len, target_free);
+    for (guint i = 0; i < chosen->len; i++) {
+        const char *key = chosen->pdata[i];
+
+        while (next < old->len && strcmp(((Target *)old->pdata[next])->key, key) < 0)
+            next++;
+        gboolean stays = next < old->len && strcmp(((Target *)old->pdata[next])->key, key) == 0;
+        g_ptr_array_add(storage->targets, stays ? g_steal_pointer(&old->pdata[next]) : target_new(storage, key));
+        next += stays;
+        kept += stays;
     }
+    if (kept < old->len)
+        g_ptr_array_set_size(storage->ready, 0);
     if (storage->targets->len == 0)
         g_clear_handle_id(&storage->step_source, g_source_remove);
     else if (storage->step_source == 0)
         storage->step_source = g_timeout_add(MIN(STEP_MS, storage->period_ms), on_step, storage);
+}
+
+guint io_storage_left_out(const IoStorage *storage)
+{
+    return storage->n_left_out;
 }
 
 static HaReportStorage *say(const Target *target)
@@ -264,11 +523,7 @@ GPtrArray *io_storage_keys(const IoStorage *storage)
 
 const HaDevice *io_storage_device(const IoStorage *storage, const char *key)
 {
-    for (guint i = 0; i < storage->targets->len; i++) {
-        const Target *target = g_ptr_array_index(storage->targets, i);
+    const Target *target = ha_sorted_find(storage->targets, key);
 
-        if (strcmp(target->key, key) == 0)
-            return target->said.device;
-    }
-    return NULL;
+    return target ? target->said.device : NULL;
 }

@@ -2,16 +2,22 @@
 /*
  * io_storage - can this host reach the storage that the cluster's VMs need?
  *
- * Every key is probed every 10 s (each with its own jitter), a new one at once: a TCP connect for network disks, a stat
- * in a thread for directories and devices; 2 s at most. A probe that hangs (a dead NFS server) is left behind and not
- * repeated until it returns; nothing else waits for it.
+ * Every key is probed every 10 s (each with its own jitter), a new one at once: a TCP connect for network disks, system
+ * calls in a child process for directories and devices; 2 s at most. Beyond 1,000 keys the period grows, so that the
+ * cost does not. The key that has waited longest goes first.
+ *
+ * A probe that hangs (a dead NFS server) is left behind and not repeated until it returns. The other pools on the same
+ * backend (io_backend.h) are then probed at once. If three more hang and none answers, all of them count as hanging,
+ * and only one probe at a time goes there until one is answered. So a hang is known for all its pools two timeouts after
+ * it was met, and leaves at most IO_STORAGE_HUNG_MAX processes behind for each backend.
  */
 #ifndef IO_STORAGE_H
 #define IO_STORAGE_H
 
 #include "agent/core/model/ha_report.h"
 
-#define IO_STORAGE_KEYS_MAX 1024u
+#define IO_STORAGE_KEYS_MAX 4096u
+#define IO_STORAGE_HUNG_MAX 16u
 #define IO_STORAGE_PROBE_MS 2000u
 #define IO_STORAGE_PERIOD_MS 10000u
 
@@ -29,10 +35,13 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoStorage, io_storage_free)
 
 /**
  * io_storage_set_keys - what to probe from now on.
- * @keys: borrowed, char*, as in HaNeeds.storage; doubles allowed. Beyond IO_STORAGE_KEYS_MAX the last (in order of
- * name) are not probed. Keys that stay keep their verdicts.
+ * @keys: borrowed, char*, as in HaNeeds.storage; doubles allowed. Beyond IO_STORAGE_KEYS_MAX the last directories and
+ * devices (in order of name) are not probed. Keys that stay keep their verdicts.
  */
 void io_storage_set_keys(IoStorage *storage, const GPtrArray *keys);
+
+/** io_storage_left_out - how many keys are beyond IO_STORAGE_KEYS_MAX. */
+guint io_storage_left_out(const IoStorage *storage);
 
 /** io_storage_looked - has every key a verdict? */
 gboolean io_storage_looked(const IoStorage *storage);

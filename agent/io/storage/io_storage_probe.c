@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_storage_probe.h"
 
+#include "agent/io/storage/io_backend.h"
 #include "agent/io/storage/io_host_probe.h"
 #include "agent/io/storage/io_look.h"
 #include "agent/io/storage/io_storage_way.h"
@@ -64,7 +65,7 @@ static void on_found(const IoLookFound *found, gpointer data)
     g_autoptr(HaDevice) device = NULL;
 
     if (!reason && probe->way.type == S_IFDIR)
-        io_look_directory(found, probe->way.path, &said);
+        io_look_directory_on(found, io_backend_shared_type(probe->way.path), &said);
     else if (!reason && probe->way.type == S_IFBLK)
         said.device = device = io_look_device(found);
     tell_verdict(probe, said, reason);

@@ -42,9 +42,9 @@ static gboolean is_done(void)
     return n_done > 0;
 }
 
-static gboolean are_eight_done(void)
+static gboolean are_all_done(void)
 {
-    return n_done == 8;
+    return n_done == 12;
 }
 
 static void look(void)
@@ -70,9 +70,9 @@ static guint n_children(void)
     return g_strv_length(list) - 1;
 }
 
-static gboolean are_four(void)
+static gboolean are_eight(void)
 {
-    return n_children() == 4;
+    return n_children() == 8;
 }
 
 static void one_child_does_work_after_work(void **state)
@@ -101,11 +101,11 @@ static void one_that_was_killed_is_replaced(void **state)
 static void few_are_kept_when_many_were_needed(void **state)
 {
     n_done = n_answers = 0;
-    for (guint i = 0; i < 8; i++)
+    for (guint i = 0; i < 12; i++)
         begin();
-    assert_true(io_loop_until(are_eight_done, 60000));
-    assert_int_equal(n_answers, 8);
-    assert_true(io_loop_until(are_four, 60000));
+    assert_true(io_loop_until(are_all_done, 60000));
+    assert_int_equal(n_answers, 12);
+    assert_true(io_loop_until(are_eight, 60000));
 }
 
 /* ---- a parent that dies ---- */

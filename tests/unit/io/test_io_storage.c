@@ -297,9 +297,10 @@ static void test_bounded(void **state)
     io_storage_set_keys(storage, keys);
     io_storage_set_keys(storage, keys);
     n_changes = 0;
-    changes_wanted = 8;
-    assert_true(io_loop_until(has_changes, 5000));
-    assert_in_range(n_changes, 8, 16); /* a few at a time */
+    changes_wanted = IO_STORAGE_KEYS_MAX;
+    assert_true(io_loop_until(has_changes, 120000));
+    assert_true(io_storage_looked(storage));
+    assert_int_equal(io_storage_left_out(storage), 5);
     io_storage_free(storage);
 }
 
