@@ -279,7 +279,7 @@ static gboolean set_aside(const char *path, GError **error)
     if (link(path, aside) == 0 || errno == ENOENT)
         return TRUE;
     /* Not every file system has hard links. */
-    return g_file_get_contents(path, &bytes, &len, error) && replace_file(aside, (const guint8 *)bytes, len, error);
+    return g_file_get_contents(path, &bytes, &len, error) && replace_file(aside, bytes, len, error);
 }
 
 /* Two plain names below the TPM's directory, and nothing that leaves it. */
