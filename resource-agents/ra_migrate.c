@@ -32,7 +32,8 @@
  */
 #define ABORT_MAX_MS 15000
 #define ANSWER_MAX_MS 5000
-#define AIM_MAX_MS 3000
+#define AIM_MIN_MS 3000
+#define AIM_MAX_MS 30000
 #define SETTLE_MAX_MS 10000
 #define HOOKS_SHARE 4 /* before a move all hooks together have this part of its time */
 
@@ -120,6 +121,12 @@ static MigRequest request_for(const RaEnv *env, const char *uuid, const char *ta
         .is_lost = is_target_lost,
         .lost_data = (gpointer)env,
     };
+}
+
+/* The CIB holds the options that were typed for this move: without its answer they would be ignored. */
+static void ask_aim(const RaEnv *env, RaAimQuestion *question)
+{
+    ra_aim_ask(question, env->resource, env->migrate_target, CLAMP(ra_env_left_ms(env->end_us) / 10, AIM_MIN_MS, AIM_MAX_MS));
 }
 
 /* Success only if the cluster still wants the VM there: ra_aim.h says why. */
@@ -365,7 +372,7 @@ static RaExit migrate(const RaEnv *env, RaProgress *progress, RaRun *run)
 
     ra_progress_send(progress, "precheck", &nothing, NULL);
     if (!env->abroad)
-        ra_aim_ask(&before, env->resource, env->migrate_target, AIM_MAX_MS);
+        ask_aim(env, &before);
     mig_sentry_prepare(); /* libvirt's library sets itself up meanwhile */
     RaAim *aim = ra_aim_answer(&before);
     if (is_cancelled(env)) /* before libvirt had anything to cancel */
@@ -377,10 +384,10 @@ static RaExit migrate(const RaEnv *env, RaProgress *progress, RaRun *run)
     ra_env_outrank(&own, g_strcmp0(aim->pin, env->migrate_target) == 0 ? aim->move : NULL);
     migrate_now(&own, uuid, aim, unasked, progress, run);
     if (before.known && !hooks) /* the VM is looked at meanwhile */
-        ra_aim_ask(&after, env->resource, env->migrate_target, AIM_MAX_MS);
+        ask_aim(env, &after);
     RaExit code = conclude(env, run, &hook, hooks, remark, progress);
     if (before.known && hooks && code == RA_OK) /* they may have taken minutes */
-        ra_aim_ask(&after, env->resource, env->migrate_target, AIM_MAX_MS);
+        ask_aim(env, &after);
     return code == RA_OK ? check_aim(env, aim, &after, run->result.begun) : code;
 }
 

@@ -21,9 +21,10 @@
 #include "agent/setup/su_members.h"
 #include "agent/setup/su_pki.h"
 
-#define TOOL_MS 10000u
-#define PEER_MS 8000u
-#define DEVICE_MS 25000u
+#define TOOL_MS 30000u
+#define PEER_MS 20000u
+#define DEVICE_MS 40000u
+#define CRM_EXIT_TIMEOUT 124
 #define SHM_DIR "/dev/shm"
 #define CONF_PATH "/etc/corosync/corosync.conf"
 #define CIB_PATH "/var/lib/pacemaker/cib/cib.xml"
@@ -174,7 +175,9 @@ static void take_login(ChkFacts *facts, const HaFenceDevice *device, IoRun *run)
         return;
     }
     io_run_wait(run);
-    g_autofree char *why = run->error ? io_fence_login_reason(run->err ? run->err : "") : NULL;
+    g_autofree char *why = !run->error                       ? NULL
+                           : run->outcome == IO_TOOL_TIMED_OUT ? g_strdup(run->error)
+                                                               : io_fence_login_reason(run->err ? run->err : "");
     chk_probe_put(facts->fence_devices, device->name, run->error ? CHK_BAD : CHK_GOOD, why);
 }
 
@@ -183,7 +186,11 @@ static void ask_devices(ChkFacts *facts)
     const GPtrArray *devices = facts->config->fences;
     g_autoptr(IoRun) cib = START(TOOL_MS, "cibadmin", "--query", "--xpath", io_fence_login_xpath());
     io_run_wait(cib);
-    g_autoptr(GPtrArray) logins = io_fence_login_read(cib->error ? "" : cib->out);
+    for (guint i = 0; cib->error && i < devices->len; i++)
+        chk_probe_put(facts->fence_devices, ((const HaFenceDevice *)devices->pdata[i])->name, CHK_UNKNOWN, cib->error);
+    if (cib->error)
+        return;
+    g_autoptr(GPtrArray) logins = io_fence_login_read(cib->out);
     g_autoptr(GPtrArray) runs = g_ptr_array_new();
     for (guint i = 0; i < devices->len; i++) {
         const HaFenceDevice *device = devices->pdata[i];
@@ -223,8 +230,9 @@ static void ask_targets(ChkFacts *facts)
         IoRun *run = runs->pdata[i];
         io_run_wait(run);
         gboolean found = !run->error && strstr(run->out, "<item ");
-        ChkAnswer answer = found ? CHK_GOOD : known_here(facts, node) ? CHK_BAD : CHK_UNKNOWN;
-        chk_probe_put(facts->fence_targets, node, answer, run->error);
+        gboolean late = run->outcome == IO_TOOL_TIMED_OUT || run->exit_code == CRM_EXIT_TIMEOUT;
+        ChkAnswer answer = found ? CHK_GOOD : !late && known_here(facts, node) ? CHK_BAD : CHK_UNKNOWN;
+        chk_probe_put(facts->fence_targets, node, answer, late || answer == CHK_BAD ? run->error : NULL);
     }
 }
 

@@ -89,7 +89,7 @@ void chk_collect_path(const SuMembers *written, ChkFacts *facts)
         io_run_wait(path->small);
         io_run_wait(path->large);
         g_autofree char *mtu = g_strdup_printf("%u", path->mtu);
-        if (!path->small->error)
+        if (!path->small->error && path->large->outcome == IO_TOOL_EXITED)
             chk_probe_put(facts->paths, path->name, path->large->error ? CHK_BAD : CHK_GOOD, mtu);
     }
 }

@@ -19,7 +19,7 @@ typedef struct {
 } ChkItem;
 
 typedef enum {
-    CHK_UNKNOWN, /* was not asked, or can't be asked from here */
+    CHK_UNKNOWN, /* was not asked, or can't be asked from here; with a text: the question itself failed */
     CHK_GOOD,
     CHK_BAD,
 } ChkAnswer;

@@ -44,6 +44,18 @@ static void silent(const ChkFacts *facts, ChkReport *report)
     }
 }
 
+static void unchecked(const ChkFacts *facts, ChkReport *report)
+{
+    const GPtrArray *const lists[] = {facts->fence_devices, facts->fence_targets};
+    for (gsize i = 0; i < G_N_ELEMENTS(lists); i++)
+        for (guint j = 0; j < lists[i]->len; j++) {
+            const ChkProbe *probe = lists[i]->pdata[j];
+            if (probe->answer == CHK_UNKNOWN && probe->text)
+                chk_find(report, probe->name, "check this host's load and 'crm_mon -1', then run: hactl fence check",
+                    "Pacemaker on %s could not be queried: %s", facts->node, probe->text);
+        }
+}
+
 static void monitored(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; facts->config && i < facts->config->fences->len; i++) {
@@ -142,6 +154,7 @@ static const ChkCheck checks[] = {
     {"fence-failed", CHK_FENCING, CHK_ERROR, "a fence device failed", monitored},
     {"fence-file", CHK_FENCING, CHK_ERROR, "a file with a secret", files},
     {"fence-reader", CHK_FENCING, CHK_ERROR, "somebody can read passwords", readers},
+    {"fence-unchecked", CHK_FENCING, CHK_WARNING, "fencing could not be checked", unchecked},
     {"fence-delay", CHK_FENCING, CHK_WARNING, "a delay that decides nothing", delayed},
     {"fence-allowed", CHK_FENCING, CHK_WARNING, "missing fencing is permitted", allowed},
     {"fence-password", CHK_FENCING, CHK_NOTE, "a password in the configuration", in_cib},

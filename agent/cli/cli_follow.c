@@ -9,6 +9,7 @@
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/cli_watch.h"
+#include "agent/core/ha_unmet.h"
 #include "agent/core/model/ha_vm_name.h"
 
 #include <stdio.h>
@@ -178,6 +179,7 @@ CliExit cli_follow(CliRun *run, CliJob *job, GError **error)
 #define FAILURE_HOLDS_MS 15000 /* Pacemaker tries other nodes first */
 #define AFTER_GUEST_MS 50000   /* a recovery may hold up Pacemaker's part of the stop */
 #define OLD_HOLDS_MS 60000     /* what was on record before: that it is tried again may take a while */
+#define IDLE_HOLDS_MS 120000   /* nothing is against its start: Pacemaker may be slow, or busy with other VMs */
 #define HALT_HOLDS_MS 1500     /* a view may be older than the end of the halt */
 
 typedef struct {
@@ -202,6 +204,8 @@ static gint64 patience_ms(const VmWait *wait, const Hactl__ViewVm *vm)
 {
     if (vm->unmet_halted)
         return HALT_HOLDS_MS;
+    if (vm->unmet && g_str_has_prefix(vm->unmet, HA_UNMET_NOT_STARTED))
+        return IDLE_HOLDS_MS;
     return vm->failure_key && g_strcmp0(vm->failure_key, wait->old_failure) == 0 ? OLD_HOLDS_MS : FAILURE_HOLDS_MS;
 }
 
@@ -209,7 +213,8 @@ static gint64 patience_ms(const VmWait *wait, const Hactl__ViewVm *vm)
 static gboolean has_failed(VmWait *wait, const Hactl__View *view, gint64 now_ms, GError **error)
 {
     const Hactl__ViewVm *vm = cli_view_vm(view, wait->vm);
-    if (!vm || !(vm->unmet || (vm->failure && vm->state == HA_VM_ABSENT))) {
+    gboolean probing = vm && vm->unmet && g_str_has_prefix(vm->unmet, HA_UNMET_PROBING);
+    if (!vm || probing || !(vm->unmet || (vm->failure && vm->state == HA_VM_ABSENT))) {
         wait->failed_ms = 0;
         return FALSE;
     }

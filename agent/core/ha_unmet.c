@@ -3,6 +3,7 @@
 
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ha_fence.h"
+#include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_halt.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_bar.h"
@@ -121,12 +122,47 @@ static HaUnmet by_failures(const HaView *view, const HaConfigVm *vm, const char 
     };
 }
 
+/* A host has it, and its guest is not known to run: another place is not what it lacks. */
+static HaUnmet by_state(const HaConfigVm *vm, HaWhere where)
+{
+    g_autofree char *typed = ha_vm_name_typed(vm->name);
+    return (HaUnmet){
+        .why = g_strdup_printf("its start on %s has not succeeded (its state there: %s)", where.node,
+            ha_vm_state_word(where.state)),
+        .remedy = g_strdup_printf("see: hactl vm show %s, and crm_mon -1", typed),
+    };
+}
+
+/* Returns: a node that has no verdict on the VM's storage yet, borrowed; NULL: none. */
+static const HaCandidate *still_probing(const GPtrArray *candidates)
+{
+    for (guint i = 0; i < candidates->len; i++) {
+        const HaCandidate *candidate = candidates->pdata[i];
+        if (candidate->block == HA_BLOCK_NODE_STORAGE && candidate->detail &&
+            g_str_has_suffix(candidate->detail, HA_BLOCK_NOT_PROBED))
+            return candidate;
+    }
+    return NULL;
+}
+
 HaUnmet ha_unmet_by_place(const HaView *view, const HaConfigVm *vm)
 {
+    HaWhere where = ha_view_where(view, vm->name);
+    if (where.node)
+        return by_state(vm, where);
     g_autoptr(HaPromises) none = ha_promises_new();
     GPtrArray *candidates = NULL;
     ha_promises_obey(none, view);
     const char *node = ha_place_pick(view, vm->name, none, NULL, &candidates);
+    const HaCandidate *probing = node ? NULL : still_probing(candidates);
+    if (probing) {
+        HaUnmet unmet = {
+            .why = g_strdup_printf(HA_UNMET_PROBING " on %s (%s)", probing->node, probing->detail),
+            .remedy = g_strdup("wait for the result, which 'hactl pool list' shows"),
+        };
+        g_ptr_array_unref(candidates);
+        return unmet;
+    }
     GString *text = g_string_new("no node can take it: ");
     for (guint i = 0; !node && i < candidates->len; i++) {
         const HaCandidate *candidate = candidates->pdata[i];
@@ -137,7 +173,7 @@ HaUnmet ha_unmet_by_place(const HaView *view, const HaConfigVm *vm)
     g_ptr_array_unref(candidates);
     if (node) {
         g_string_truncate(text, 0);
-        g_string_append_printf(text, "Pacemaker does not start it, though %s could take it", node);
+        g_string_append_printf(text, HA_UNMET_NOT_STARTED ", though %s could take it", node);
     }
     char *way_out = node ? NULL : ha_bar_way_out(view, vm);
     return (HaUnmet){

@@ -8,6 +8,10 @@
 
 #include "agent/core/model/ha_view.h"
 
+/* Beginnings of HaUnmet.why that say only that the cluster is slow. Commands that wait for a start keep waiting. */
+#define HA_UNMET_PROBING "its storage is still being probed"
+#define HA_UNMET_NOT_STARTED "Pacemaker does not start it"
+
 typedef struct {
     char *why;       /* one sentence; NULL: it is as wanted, or Pacemaker is at it */
     char *remedy;    /* what to do; NULL with @why */

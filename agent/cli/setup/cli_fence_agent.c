@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#define TOOL_MS 30000u
+#define TOOL_MS 60000u
 
 static void parameter_free(CliFenceParameter *parameter)
 {
@@ -58,12 +58,22 @@ CliFenceAgent *cli_fence_agent_parse(const char *name, const char *xml, GError *
     return agent;
 }
 
+static gboolean check_in_time(const IoRun *run, GError **error)
+{
+    if (run->outcome == IO_TOOL_TIMED_OUT)
+        g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT, "%s. Check this host's load, then run the command again",
+            run->error);
+    return run->outcome != IO_TOOL_TIMED_OUT;
+}
+
 CliFenceAgent *cli_fence_agent_load(const char *name, GError **error)
 {
     const char *argv[] = {"stonith_admin", "--metadata", "--agent", name, NULL};
     g_autoptr(IoRun) run = io_run(argv, NULL, TOOL_MS);
     if (!run->error)
         return cli_fence_agent_parse(name, run->out, error);
+    if (!check_in_time(run, error))
+        return NULL;
     g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
         "no fence agent %s on this host: %s; what is installed: stonith_admin --list-installed", name, run->error);
     return NULL;
@@ -196,6 +206,8 @@ gboolean cli_fence_agent_validate(const HaFenceSpec *spec, GError **error)
     set_environment(spec, FALSE);
     if (!run->error)
         return TRUE;
+    if (!check_in_time(run, error))
+        return FALSE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
         "%s does not accept these parameters: %s; see: stonith_admin --metadata --agent %s", spec->agent, run->error,
         spec->agent);

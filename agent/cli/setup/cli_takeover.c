@@ -10,7 +10,7 @@
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_service.h"
 
-#define TOOL_MS 10000u
+#define TOOL_MS 30000u
 #define RUNS_MAX_MS 60000
 #define POLL_MS 500
 
@@ -19,6 +19,16 @@ static char *ask(const char *const *argv)
 {
     g_autoptr(IoRun) run = io_run(argv, NULL, TOOL_MS);
     return run->error ? NULL : g_strdup(run->out);
+}
+
+/* A corosync that is only slow must not be taken for one that is stopped: its cluster would be overwritten. */
+static gboolean check_corosync_in_time(GError **error)
+{
+    g_autoptr(IoRun) run = io_run((const char *const[]){"corosync-cmapctl", NULL}, NULL, TOOL_MS);
+    if (run->outcome == IO_TOOL_TIMED_OUT)
+        g_set_error(error, SU_ERROR, SU_ERROR_HOST,
+            "%s, and nothing was changed. Check 'systemctl status corosync', then run the command again", run->error);
+    return run->outcome != IO_TOOL_TIMED_OUT;
 }
 
 /* Returns: (transfer full); NULL when corosync does not run. */
@@ -50,6 +60,8 @@ gboolean cli_takeover_judge(const char *conf, SuTakeover *ret_takeover, GError *
         g_propagate_error(error, g_steal_pointer(&failed));
         return FALSE;
     }
+    if (!check_corosync_in_time(error))
+        return FALSE;
     g_auto(SuCib) cib = su_cib_read(xml);
     g_autoptr(SuMembers) wanted = su_members_of_conf(conf), runs = running();
     g_autoptr(SuMembers) written = old ? su_members_of_conf(old) : NULL;

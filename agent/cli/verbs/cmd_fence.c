@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define HISTORY_MS 10000u
+#define HISTORY_MS 30000u
 
 /* ---- what was fenced: Pacemaker keeps that apart from its configuration ---- */
 

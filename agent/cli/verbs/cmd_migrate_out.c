@@ -79,13 +79,19 @@ static gboolean drop_meta(const Send *send, const char *name, GError **error)
     return run_tool(send, argv, error);
 }
 
-/* Returns: (transfer full); NULL: it has none. */
-static char *read_meta(const Send *send, const char *name)
+/* @ret_value: (transfer full); NULL: it has none. Returns: FALSE when Pacemaker did not answer in time. */
+static gboolean read_meta(const Send *send, const char *name, char **ret_value, GError **error)
 {
     const char *argv[] = {"crm_resource", "--resource", send->id, "--meta", "--get-parameter", name, NULL};
     g_autoptr(IoRun) tool = io_run(argv, NULL, TOOL_MS);
+    if (tool->outcome == IO_TOOL_TIMED_OUT) {
+        g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT, "%s: %s. Nothing was changed; run the command again",
+            send->title, tool->error);
+        return FALSE;
+    }
     g_autofree char *value = tool->error || !tool->out ? NULL : g_strstrip(g_strdup(tool->out));
-    return value && *value ? g_steal_pointer(&value) : NULL;
+    *ret_value = value && *value ? g_steal_pointer(&value) : NULL;
+    return TRUE;
 }
 
 /* Unmanaged first: a VM that runs here and may not be started again is worse off. */
@@ -250,8 +256,9 @@ static gboolean check(const Send *send, const Hactl__View *view, const Hactl__Vi
         return refuse(send, error, "it does not run under Pacemaker, or is being moved; see 'hactl vm show'");
     if (g_strcmp0(vm->node, view->self) != 0)
         return refuse(send, error, "it runs on %s; type the command there", vm->node);
-    g_autofree char *managed =
-        read_meta(send, "is-managed"); /* by an admin, or by this command that was killed at once */
+    g_autofree char *managed = NULL; /* by an admin, or by this command that was killed at once */
+    if (!read_meta(send, "is-managed", &managed, error))
+        return FALSE;
     if (managed && g_ascii_strcasecmp(managed, "false") == 0)
         return refuse(send, error,
             "Pacemaker leaves it as it is; hand it back first: crm_resource --resource %s --meta --delete-parameter "
@@ -290,7 +297,9 @@ CliExit cmd_migrate_out(CliRun *run, GError **error)
     if (!vm)
         return CLI_EXIT_FAILED;
     cli_interrupt_catch(); /* the agent hears Ctrl-C, too, and takes the move back */
-    g_autofree char *away = read_meta(&send, AWAY);
+    g_autofree char *away = NULL;
+    if (!read_meta(&send, AWAY, &away, error))
+        return CLI_EXIT_FAILED;
     gboolean ok;
     if (away) {
         send.uri = away;

@@ -5,6 +5,11 @@
 
 #include "agent/core/model/ha_vm_name.h"
 
+static gboolean is_unmigratable(HaBlock block, const char *detail)
+{
+    return block == HA_BLOCK_HOST_DEVICE && g_str_has_prefix(detail, HA_BLOCK_UNMIGRATABLE);
+}
+
 /* Details that end in a remedy of their own, after a semicolon. */
 static gboolean has_remedy(HaBlock block, const char *detail)
 {
@@ -12,7 +17,7 @@ static gboolean has_remedy(HaBlock block, const char *detail)
         return detail[0] != '/';
     return block == HA_BLOCK_NODE_STORAGE || block == HA_BLOCK_NODE_MOVE || block == HA_BLOCK_NODE_BANNED ||
            block == HA_BLOCK_NODE_BARRED || block == HA_BLOCK_UNKNOWN || block == HA_BLOCK_NOT_RUNNING ||
-           block == HA_BLOCK_NONE;
+           block == HA_BLOCK_NONE || is_unmigratable(block, detail);
 }
 
 /* "run 'hactl undrain NODE'" */
@@ -35,6 +40,6 @@ char *ha_block_words(HaBlock block, const char *detail, const char *vm, const ch
     *ret_remedy = end ? g_strdup(end + 2) : usual ? fill_in(usual, vm, node) : NULL;
     if (!what)
         return g_strdup(text);
-    return block == HA_BLOCK_NONE || block == HA_BLOCK_UNKNOWN ? g_steal_pointer(&what)
-                                                               : g_strdup_printf("%s: %s", text, what);
+    gboolean whole = block == HA_BLOCK_NONE || block == HA_BLOCK_UNKNOWN || is_unmigratable(block, detail);
+    return whole ? g_steal_pointer(&what) : g_strdup_printf("%s: %s", text, what);
 }

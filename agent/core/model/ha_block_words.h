@@ -8,6 +8,12 @@
 /* The remedy of an HA_BLOCK_UNKNOWN that ends by itself within seconds. */
 #define HA_BLOCK_SOON "wait some seconds, then type the command again"
 
+/* Ends the detail of an HA_BLOCK_NODE_STORAGE that has no verdict yet. */
+#define HA_BLOCK_NOT_PROBED "not probed yet"
+
+/* Begins an HaNeeds.host_device that names a setting rather than a device: "...WHAT; REMEDY". */
+#define HA_BLOCK_UNMIGRATABLE "libvirt cannot migrate "
+
 /**
  * ha_block_words - @detail: nullable; as ha_place_check and ha_plan_movable set it: of some blocks "WHAT; REMEDY".
  * @vm, @node: nullable; whom the remedy is for.

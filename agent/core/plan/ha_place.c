@@ -10,6 +10,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_promises_private.h"
 #include "agent/core/plan/ha_service.h"
+#include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_networks.h"
 #include "agent/core/model/ha_sorted.h"
 
@@ -61,7 +62,7 @@ static HaBlock check_storage(const HaReport *report, const HaNeeds *needs, gbool
     for (guint i = 0; i < needs->storage->len; i++) {
         const char *key = needs->storage->pdata[i];
         const HaReportStorage *storage = ha_report_find_storage(report, key);
-        const char *problem = storage ? ha_report_storage_problem(storage) : "not probed yet";
+        const char *problem = storage ? ha_report_storage_problem(storage) : HA_BLOCK_NOT_PROBED;
         if (storage ? !problem : trusting || ha_needs_is_hosts(key))
             continue;
         set_detail(ret_detail, g_strdup_printf("%s: %s", key, problem));

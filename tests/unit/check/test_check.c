@@ -217,6 +217,7 @@ SPOIL(fencing_off, f->config->stonith_enabled = FALSE; property(f, "no-quorum-po
 SPOIL(uncovered, g_ptr_array_remove_index(f->config->fences, 1))
 SPOIL(no_target, chk_probe_put(f->fence_targets, "node2", CHK_BAD, NULL))
 SPOIL(device_silent, chk_probe_put(f->fence_devices, "fence-node2", CHK_BAD, "timed out"))
+SPOIL(device_unasked, chk_probe_put(f->fence_devices, "fence-node2", CHK_UNKNOWN, "cibadmin did not answer"))
 SPOIL(device_failed, device(f, "fence-node2")->state = HA_FENCE_FAILED; device(f, "fence-node1")->asks = TRUE)
 SPOIL(file_readable, chk_secret_add(f, "/etc/hactl/fence/n2", TRUE, 0644, 0))
 SPOIL(file_foreign, chk_secret_add(f, "/etc/hactl/fence/n2", TRUE, 0600, 1000))
@@ -313,6 +314,7 @@ static const struct {
     {uncovered, "fence-gap", CHK_ERROR},
     {no_target, "fence-no-device", CHK_ERROR},
     {device_silent, "fence-silent", CHK_ERROR},
+    {device_unasked, "fence-unchecked", CHK_WARNING},
     {device_failed, "fence-failed", CHK_ERROR},
     {file_readable, "fence-file", CHK_ERROR},
     {file_foreign, "fence-file", CHK_ERROR},

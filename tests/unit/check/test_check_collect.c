@@ -11,8 +11,10 @@
 #include <string.h>
 
 #include "agent/check/chk_collect.h"
+#include "agent/check/chk_report.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/io_run.h"
+#include "tests/unit/tree.h"
 
 static void corosyncs_map_and_links(void **state)
 {
@@ -201,6 +203,35 @@ static void tools_are_run_and_waited_for(void **state)
     assert_int_equal(none->outcome, IO_TOOL_BROKEN);
 }
 
+/* Pacemaker gives its configuration, and then runs out of time. No other tool is on the path. */
+static void a_pacemaker_that_times_out_is_no_missing_agent(void **state)
+{
+    static const char script[] =
+        "#!/bin/sh\n[ \"$*\" = --query ] || { echo 'Timer expired' >&2; exit 124; }\n"
+        "echo \"<cib><configuration><crm_config/><nodes><node id='1' uname='node1'/></nodes><resources>"
+        "<primitive id='bmc' class='stonith' type='fence_ipmilan'><instance_attributes id='a'>"
+        "<nvpair id='b' name='pcmk_host_list' value='node1'/></instance_attributes></primitive>"
+        "</resources><constraints/></configuration><status/></cib>\"\n";
+    static const char *const tools[] = {"cibadmin", "stonith_admin"};
+    g_autofree char *dir = g_dir_make_tmp("test_check_collect.XXXXXX", NULL), *path = g_strdup(g_getenv("PATH"));
+    g_autoptr(ChkFacts) facts = chk_facts_new("node2");
+    for (gsize i = 0; i < G_N_ELEMENTS(tools); i++) {
+        g_autofree char *tool = g_build_filename(dir, tools[i], NULL);
+        assert_true(g_file_set_contents(tool, script, -1, NULL));
+        assert_int_equal(g_chmod(tool, 0755), 0);
+    }
+    g_setenv("PATH", dir, TRUE);
+    chk_collect(facts, CHK_FENCING);
+    g_setenv("PATH", path, TRUE);
+    remove_tree(dir);
+    assert_int_equal(facts->fence_devices->len, 1);
+    assert_int_equal(facts->fence_targets->len, 1);
+    const ChkProbe *device = facts->fence_devices->pdata[0], *target = facts->fence_targets->pdata[0];
+    assert_int_equal(device->answer, CHK_UNKNOWN);
+    assert_non_null(strstr(device->text, "Timer expired"));
+    assert_int_equal(target->answer, CHK_UNKNOWN);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -213,6 +244,7 @@ int main(void)
         cmocka_unit_test(qemu_conf),
         cmocka_unit_test(definitions),
         cmocka_unit_test(tools_are_run_and_waited_for),
+        cmocka_unit_test(a_pacemaker_that_times_out_is_no_missing_agent),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "agent/cli/cli_error.h"
+#include "agent/core/ha_unmet.h"
 #include "tests/unit/cli/cli_film.h"
 #include "tests/unit/cli/cli_schema.h"
 
@@ -513,6 +514,20 @@ static void a_wait_ends_in_time(void **state)
     assert_int_equal(unwaited.exit, CLI_EXIT_DONE);
 }
 
+/* Any other reason ends the wait after 15 s. */
+static void a_start_waits_for_the_storage_probe(void **state)
+{
+    g_auto(Film) film;
+    film_init(&film);
+    film.cluster->view.vms[0]->state = HA_VM_ABSENT;
+    film.cluster->view.vms[0]->node = NULL;
+    film.cluster->view.vms[0]->unmet = (char *)HA_UNMET_PROBING " on node1";
+    g_autoptr(CliServer) server = cli_server_new(film_play, &film);
+    g_auto(Run) run = HACTL(server, "vm", "start", "vm1", "--timeout", "17s");
+    assert_int_equal(run.exit, CLI_EXIT_TIMEOUT);
+    assert_non_null(strstr(run.err, HA_UNMET_PROBING));
+}
+
 int main(void)
 {
     g_setenv("TZ", "UTC", TRUE);
@@ -542,6 +557,7 @@ int main(void)
         cmocka_unit_test(a_vm_is_started),
         cmocka_unit_test(what_cannot_be_rehearsed_is_not_done),
         cmocka_unit_test(a_wait_ends_in_time),
+        cmocka_unit_test(a_start_waits_for_the_storage_probe),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

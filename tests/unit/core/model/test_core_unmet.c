@@ -63,6 +63,11 @@ static void no_bridge(HaView *view)
     }
 }
 
+static void not_probed(HaView *view)
+{
+    g_ptr_array_add(fixture_needs(view, "vm1")->storage, g_strdup("file:/srv/vms"));
+}
+
 static void away(HaView *view)
 {
     unmanaged(view);
@@ -94,6 +99,7 @@ static void every_reason_has_its_remedy(void **state)
         {worn_everywhere, "node1 3 times, node2 3 times, node3 3 times", "hactl vm start vm1", FALSE},
         {worn_once, "could take it", "crm_mon -1", FALSE},
         {no_bridge, "node2: a network bridge is missing (no bridge br0)", "open one of the nodes", FALSE},
+        {not_probed, HA_UNMET_PROBING, "hactl pool list", FALSE},
         {starting, NULL, NULL, FALSE},
         {stopped, NULL, NULL, FALSE},
     };
@@ -205,6 +211,15 @@ static void a_crash_too_many_is_not_called_a_restart(void **state)
     }
 }
 
+static void a_vm_that_a_host_has_lacks_no_place(void **state)
+{
+    HaView *view = view_down();
+    fixture_says(view, "node1", "vm1", HA_VM_PAUSED, 512);
+    g_auto(HaUnmet) unmet = ha_unmet_by_place(view, fixture_vm(view, "vm1"));
+    assert_string_equal(unmet.why, "its start on node1 has not succeeded (its state there: paused)");
+    ha_view_free(view);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -213,6 +228,7 @@ int main(void)
         cmocka_unit_test(a_start_clears_failures_of_any_kind),
         cmocka_unit_test(a_manifest_that_wants_it_running_clears_them_too),
         cmocka_unit_test(a_crash_too_many_is_not_called_a_restart),
+        cmocka_unit_test(a_vm_that_a_host_has_lacks_no_place),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
