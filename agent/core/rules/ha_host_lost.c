@@ -152,6 +152,13 @@ static gboolean is_back(const HaConfig *config, const HaFailover *failover, cons
     return failover->fenced_ms && node && node->state == HA_NODE_ONLINE && place && place->active;
 }
 
+/* Pacemaker counts a VM as active after a failed start or probe, until it has stopped it. */
+static gboolean has_failed_at(const HaConfigVm *vm, const char *node)
+{
+    const HaConfigPlace *place = place_at(vm, node);
+    return place && (place->failed || place->start_refusal);
+}
+
 /* A report is older than what Pacemaker has begun since. */
 static gboolean is_being_stopped(const HaConfigVm *vm, const char *node)
 {
@@ -171,7 +178,7 @@ static void observe_vm(const HaView *view, const HaFailover *failover, HaFailove
     const char *to = seen ? where.node : active_elsewhere(vm, failover->node);
     if (!to && is_back(view->config, failover, vm))
         to = failover->node;
-    if (!to)
+    if (!to || is_being_stopped(vm, to) || (!seen && has_failed_at(vm, to)))
         return;
     entry->recovered_ms = view->now_unix_ms;
     g_free(entry->to);

@@ -23,8 +23,8 @@ static HaVmState paused(int reason, IoLibvirtJob job)
         return HA_VM_MIGRATING;
     case VIR_DOMAIN_PAUSED_MIGRATION: /* the source in its last moments, or the target */
         return job == IO_LIBVIRT_JOB_OUTGOING ? HA_VM_MIGRATING : HA_VM_INCOMING;
-    case VIR_DOMAIN_PAUSED_STARTING_UP: /* a target, or a start of our own that lets it run in a moment */
-        return job == IO_LIBVIRT_JOB_NONE || job == IO_LIBVIRT_JOB_OTHER ? HA_VM_RUNNING : HA_VM_INCOMING;
+    case VIR_DOMAIN_PAUSED_STARTING_UP: /* a target, or a start that may take minutes and may fail: no guest runs yet */
+        return HA_VM_INCOMING;
     default: /* by a user, a snapshot, a save, a watchdog, ... */
         return job == IO_LIBVIRT_JOB_OUTGOING ? HA_VM_MIGRATING : HA_VM_PAUSED;
     }

@@ -557,6 +557,28 @@ static void records_are_bounded_and_nonsense_is_passed_over(void **state)
     assert_int_equal(ha_failovers_list(failovers)->len, HA_FAILOVERS_KEPT);
 }
 
+/* Pacemaker has the VM active from a failed start until the stop after it has ended. */
+static void a_failed_start_on_the_host_that_is_back_is_no_recovery(void **state)
+{
+    Scene scene = scene_new();
+    lose_node3(&scene, TRUE);
+    members(&scene, 0xe);
+    node_is(&scene, "node3", HA_NODE_ONLINE);
+    HaConfigPlace *place = fixture_place(scene.world, "vm1", "node3");
+    place->active = TRUE;
+    place->start_refusal = g_strdup("timed out");
+    look(&scene, TRUE);
+    assert_null(said(&scene, HA_NOTE_VM_RECOVERED, "vm1"));
+    g_clear_pointer(&place->start_refusal, g_free);
+    place->pending = HA_OP_STOP;
+    look(&scene, TRUE);
+    assert_null(said(&scene, HA_NOTE_VM_RECOVERED, "vm1"));
+    place->pending = HA_OP_NONE;
+    look(&scene, TRUE);
+    assert_string_equal(said(&scene, HA_NOTE_VM_RECOVERED, "vm1")->to, "node3");
+    scene_free(&scene);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -580,6 +602,7 @@ int main(void)
         cmocka_unit_test(an_admins_stop_is_not_missed),
         cmocka_unit_test(notes_alone_make_the_same_record),
         cmocka_unit_test(records_are_bounded_and_nonsense_is_passed_over),
+        cmocka_unit_test(a_failed_start_on_the_host_that_is_back_is_no_recovery),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
