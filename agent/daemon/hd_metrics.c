@@ -4,6 +4,7 @@
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/rules/ha_alerts_kept.h"
 
 void hd_metrics_count(HdCounts *counts, const HaNote *note)
 {
@@ -27,9 +28,10 @@ static void gauge(GString *out, const char *name, const char *help, guint64 valu
 
 /* ---- hosts ---- */
 
-static guint alerts_of(const HaConfigNode *node)
+static guint alerts_of(const HaCore *core, const HaConfigNode *node)
 {
-    g_autoptr(GPtrArray) faults = ha_alerts_groups(node->alerts);
+    g_autoptr(GPtrArray) alerts = ha_alerts_kept_shown(ha_core_view(core), node, NULL);
+    g_autoptr(GPtrArray) faults = ha_alerts_groups(alerts);
     guint n = 0;
     for (guint i = 0; i < faults->len; i++)
         n += ((const HaAlert *)((const GPtrArray *)faults->pdata[i])->pdata[0])->gone_s == 0;
@@ -54,14 +56,14 @@ static guint64 can_be_fenced(const HaCore *core, const HaConfigNode *node)
 
 static guint64 grade_of(const HaCore *core, const HaConfigNode *node)
 {
-    (void)core;
-    return node->grade;
+    HaHealthGrade grade;
+    g_ptr_array_unref(ha_alerts_kept_shown(ha_core_view(core), node, &grade));
+    return grade;
 }
 
 static guint64 n_alerts(const HaCore *core, const HaConfigNode *node)
 {
-    (void)core;
-    return alerts_of(node);
+    return alerts_of(core, node);
 }
 
 static const struct {

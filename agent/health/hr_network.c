@@ -64,6 +64,9 @@ static gboolean take_interface(GHashTable *files, const char *name, GPtrArray *r
         readings, off ? HA_HEALTH_UNREADABLE : HA_HEALTH_FINE, 0, name, g_strdup("the interface is switched off"));
     if (carrier && *carrier == '0')
         ha_health_add(readings, HA_HEALTH_LINK_DOWN, 1, name, g_strdup("carrier 0"));
+    const char *isolated = g_hash_table_lookup(files, "isolates"); /* hactld's own line: sn_isolated.h */
+    if (isolated)
+        ha_health_add(readings, HA_HEALTH_NETWORK, 1, isolated, g_strdup_printf("its uplink %s is down", name));
     if (flaps >= 5)
         ha_health_add(
             readings, HA_HEALTH_LINK_FLAP, 1, name, g_strdup_printf("carrier_down_count %" G_GUINT64_FORMAT, flaps));

@@ -8,6 +8,7 @@
 #include "agent/health/hr_read.h"
 #include "agent/io/io_task.h"
 #include "agent/sensor/sn_hwmon.h"
+#include "agent/sensor/sn_isolated.h"
 #include "agent/sensor/sn_sensor.h"
 
 #define READ_MS 10000
@@ -23,6 +24,7 @@ typedef struct {
     GRegex *wanted;   /* paths below dir */
     const char *sign; /* nullable: folders in dir without this entry are passed over */
     char *more;       /* nullable: a folder whose files are read whole, each after a line "== NAME" */
+    gboolean links;   /* dir holds network interfaces */
 } Tree;
 
 static void tree_free(gpointer data)
@@ -104,6 +106,8 @@ static gpointer work(gpointer input)
     GString *out = g_string_new(NULL);
     guint files = 0;
     walk(tree, tree->dir, "", 0, &files, out);
+    if (tree->links)
+        sn_isolated_read(tree->dir, out);
     if (tree->more)
         read_whole(tree->more, out);
     return g_string_free(out, FALSE);
@@ -162,6 +166,7 @@ static void look(SnSensor *sensor, const char *dir, guint depth, const char *wan
     tree->depth = depth;
     tree->wanted = g_regex_new(wanted, 0, 0, NULL);
     tree->sign = sign;
+    tree->links = sensor->class == &sn_network;
     tree->more = more ? g_strconcat(sensor->root, more, NULL) : NULL;
     own->task = io_task_run(sensor->class->name, work, tree, tree_free, g_free, READ_MS, &handler, sensor, &error);
     if (!own->task)

@@ -88,6 +88,20 @@ static void look_at(HaCore *core, const HaConfigNode *node, GPtrArray *changes, 
     add_news(notes, node->node, news);
 }
 
+GPtrArray *ha_alerts_kept_shown(const HaView *view, const HaConfigNode *node, HaHealthGrade *ret_grade)
+{
+    const HaReport *report = ha_view_report(view, node->node);
+    gint64 decay_s = ha_evacuate_decay_s(view->config);
+    g_autoptr(GPtrArray) alerts =
+        report && report->alerts->len ? ha_alerts_fold(node->alerts, report, view->now_s, decay_s) : NULL;
+    g_autoptr(GPtrArray) news = alerts ? ha_alerts_news(node->alerts, alerts) : NULL;
+    g_autoptr(GPtrArray) gradings = news && news->len ? ha_gradings_read(view->config) : NULL;
+    HaHealthGrade reported = gradings ? ha_grading_worst(gradings, alerts, view->now_s, decay_s) : HA_GRADE_UNKNOWN;
+    if (ret_grade)
+        *ret_grade = MAX(node->grade, reported);
+    return gradings ? g_steal_pointer(&alerts) : g_ptr_array_ref(node->alerts);
+}
+
 /* Write what has changed. Starts at most one write; only when no move is in flight. */
 static void ha_alerts_kept_reconcile(HaCore *core, GPtrArray *effects)
 {
@@ -226,6 +240,13 @@ static const char *done_word(const HaRequest *request)
     return "acknowledged";
 }
 
+static gboolean is_unwritten(const HaCore *core, const HaConfigNode *node, const char *component)
+{
+    g_autoptr(GPtrArray) shown = ha_alerts_kept_shown(core->view, node, NULL);
+    g_autoptr(GPtrArray) news = ha_alerts_news(node->alerts, shown);
+    return is_meant(news, component);
+}
+
 static void change_alerts(HaCore *core, const HaRequest *request, const HaConfigNode *node, GPtrArray *effects)
 {
     const char *component = request->alert ? request->alert->component : "";
@@ -248,6 +269,9 @@ static void change_alerts(HaCore *core, const HaRequest *request, const HaConfig
             "minute; or "
             "let it count for nothing with 'hactl alert mute %s'",
             told->source, told->component, told->text, node->node);
+    else if (!names->len && is_unwritten(core, node, component))
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+            "this alert of %s is new, and is recorded when no VM is migrating. Run the command again then", node->node);
     else if (!names->len)
         ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "%s has no such alert; 'hactl alert list' names them",
             node->node);

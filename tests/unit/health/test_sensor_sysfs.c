@@ -201,6 +201,37 @@ static void a_medium_that_goes_harms_no_host(void **state)
     sensor_bench_free(&bench);
 }
 
+static void vms_that_lose_their_only_card_have_no_network(void **state)
+{
+    (void)state;
+    static const struct {
+        const char *files[6], *verdict; /* below /sys/class/net; each holds 1 */
+    } rows[] = {
+        {{"eth0/upper_br0", "br0/brif/eth0", "br0/brif/vnet0"}, "network ok; network br0 failing; network eth0 degraded"},
+        {{"eth0/upper_eth0.5", "eth0.5/upper_br0", "br0/brif/eth0.5", "br0/brif/vnet0"},
+            "network ok; network br0 failing; network eth0 degraded"},
+        {{"eth0/upper_macvtap0", "macvtap0/macvtap"}, "network ok; network eth0 failing"},
+        {{"eth0/upper_br0", "br0/brif/eth0"}, "network ok; network eth0 degraded"},
+        {{"eth0/upper_br0", "br0/brif/eth0", "br0/brif/vnet0", "br0/brif/eth1", "eth1/carrier"},
+            "network ok; network eth0 degraded"},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        SensorBench bench = sensor_bench_new();
+        put(&bench, "/sys/class/net/eth0/carrier", "1\n");
+        put(&bench, "/sys/class/net/eth0/device/vendor", "0x8086\n");
+        put(&bench, "/sys/class/net/vnet0/tun_flags", "0x5002\n");
+        for (const char *const *file = rows[i].files; *file; file++) {
+            g_autofree char *path = g_strconcat("/sys/class/net/", *file, NULL);
+            put(&bench, path, "1\n");
+        }
+        watch(&bench, SN_NETWORK);
+        await(&bench, "network ok");
+        put(&bench, "/sys/class/net/eth0/carrier", "0\n");
+        await(&bench, rows[i].verdict);
+        sensor_bench_free(&bench);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -214,6 +245,7 @@ int main(void)
         cmocka_unit_test(a_bond_without_links_is_no_network),
         cmocka_unit_test(the_kernels_log_is_read_from_now_on),
         cmocka_unit_test(a_medium_that_goes_harms_no_host),
+        cmocka_unit_test(vms_that_lose_their_only_card_have_no_network),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

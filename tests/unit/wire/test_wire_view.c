@@ -8,6 +8,7 @@
 
 #include <cmocka.h>
 
+#include "agent/wire/wire_alert.h"
 #include "tests/unit/wire_samples.h"
 
 /* ---- a core that has heard of a small cluster ---- */
@@ -449,6 +450,27 @@ static void a_big_view_is_built_quickly(void **state)
     assert_true(big_ms < 10 * small_ms);
 }
 
+static void a_view_has_alerts_that_are_only_reported(void **state)
+{
+    HaSettings settings;
+    ha_settings_init(&settings);
+    HaCore *core = ha_core_new(&settings, "node1", 1);
+    HaConfig *config = ha_config_new();
+    HaReport *report = ha_report_new("node1", 1);
+    g_ptr_array_add(config->nodes, ha_config_node_new("node1"));
+    g_ptr_array_add(report->alerts, ha_alert_new("fan 1", "ipmi-sel", HA_SEVERITY_WARNING, HA_GRADE_DEGRADED, "0 RPM"));
+    hear_members(core, 1);
+    step(core, &(HaEvent){.kind = HA_EVENT_CONFIG, .config = config}, NOW_MS);
+    hear_report(core, report, NOW_MS);
+    g_autoptr(WireArena) arena = wire_arena_new();
+    Hactl__ViewNode node = HACTL__VIEW_NODE__INIT;
+    wire_alert_put_node(arena, core, config->nodes->pdata[0], &node);
+    assert_int_equal(node.grade, HA_GRADE_DEGRADED);
+    assert_int_equal(node.n_alerts, 1);
+    assert_string_equal(node.alerts[0]->text, "0 RPM");
+    ha_core_free(core);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -464,6 +486,7 @@ int main(void)
         cmocka_unit_test(with_pacemaker_away_the_members_and_their_vms_remain),
         cmocka_unit_test(the_newest_notes_are_shown),
         cmocka_unit_test(a_big_view_is_built_quickly),
+        cmocka_unit_test(a_view_has_alerts_that_are_only_reported),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

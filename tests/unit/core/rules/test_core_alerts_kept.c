@@ -152,6 +152,26 @@ static void what_a_sensor_still_says_is_not_cleared(void **state)
     bench_free(&bench);
 }
 
+static void an_alert_is_shown_before_it_is_written(void **state)
+{
+    (void)state;
+    Bench bench = bench_leading();
+    fixture_vm(bench.world, "vm1")->pin = g_strdup("node3");
+    fixture_place(bench.world, "vm1", "node1")->pending = HA_OP_MIGRATE_TO;
+    give_config(&bench);
+    sensor_says(&bench, "node2", HA_GRADE_DEGRADED);
+    assert_null(effect(&bench, HA_EFFECT_CHANGE));
+    const HaView *view = ha_core_view(bench.core);
+    HaHealthGrade grade;
+    g_autoptr(GPtrArray) shown = ha_alerts_kept_shown(view, ha_config_find_node(view->config, "node2"), &grade);
+    assert_int_equal(grade, HA_GRADE_DEGRADED);
+    assert_int_equal(shown->len, 1);
+    assert_string_equal(((const HaAlert *)shown->pdata[0])->component, "fan 1");
+    ask_alert(&bench, HA_REQUEST_ALERT_ACK, "fan", HA_GRADE_DEGRADED);
+    assert_int_equal(answer_of(&bench), HA_ANSWER_REFUSED);
+    bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -160,6 +180,7 @@ int main(void)
         cmocka_unit_test(raised_known_muted_and_cleared_by_hand),
         cmocka_unit_test(a_program_takes_back_its_own_alerts_alone),
         cmocka_unit_test(what_a_sensor_still_says_is_not_cleared),
+        cmocka_unit_test(an_alert_is_shown_before_it_is_written),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
