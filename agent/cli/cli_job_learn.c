@@ -38,6 +38,9 @@ static CliMoveState classify_resting(const CliJob *job, const CliJobMove *move, 
         return has_failed(move, vm) ? CLI_MOVE_RETRYING : CLI_MOVE_WAITING;
     gboolean passing =
         vm->block == HA_BLOCK_UNKNOWN && vm->attempts > 0; /* Pacemaker cleans up, and it is tried again */
+    /* hactld and libvirt report it, so it is unknown only to Pacemaker, which is still starting it */
+    passing |= job->kind == CLI_JOB_DRAIN && vm->block == HA_BLOCK_UNKNOWN && vm->state == HA_VM_RUNNING &&
+               vm->wanted_running && vm->copies <= 1;
     if (vm->block != HA_BLOCK_NONE && !passing)
         return CLI_MOVE_STAYS;
     if (job->kind == CLI_JOB_MIGRATE)

@@ -7,6 +7,8 @@
 #include "agent/core/model/ha_note_query.h"
 #include "agent/core/model/ha_sorted.h"
 
+#define PLAUSIBLE_S 1800 /* migrate_to's timeout */
+
 typedef struct {
     char *name;
     gint64 pinned_ms; /* first seen pinned; 0 not pinned */
@@ -44,12 +46,20 @@ static void recall_forecast(const HaCore *core, HaNote *note)
     note->transfer->forecast_high_ms = begun->transfer->forecast_high_ms;
 }
 
+/* What the source has measured. A host that reboots is gone before the end of its last moves is noted. */
+static const HaTransfer *transfer_of(const HaView *view, const char *vm, const char *from, const char *to)
+{
+    const HaViewReport *parting = from ? ha_view_parting(view, from) : NULL;
+    const HaReport *report = parting ? parting->report : from ? ha_view_report(view, from) : NULL;
+    const HaTransfer *transfer = report && vm ? ha_sorted_find(report->transfers, vm) : NULL;
+    return transfer && g_strcmp0(transfer->to, to) == 0 ? transfer : NULL;
+}
+
 void ha_move_measure(const HaCore *core, HaNote *note)
 {
-    const HaReport *report = note->from ? ha_view_report(core->view, note->from) : NULL;
-    const HaTransfer *transfer = report && note->vm ? ha_sorted_find(report->transfers, note->vm) : NULL;
+    const HaTransfer *transfer = transfer_of(core->view, note->vm, note->from, note->to);
     ha_transfer_free(note->transfer);
-    note->transfer = transfer && g_strcmp0(transfer->to, note->to) == 0 ? ha_transfer_copy(transfer) : NULL;
+    note->transfer = transfer ? ha_transfer_copy(transfer) : NULL;
     if (note->vm)
         recall_forecast(core, note);
 }
@@ -77,12 +87,25 @@ void ha_move_watch(HaCore *core, const HaConfigVm *vm)
         mark->pinned_ms = core->view->now_ms;
 }
 
-guint64 ha_move_ms(const HaCore *core, const HaConfigVm *vm)
+static guint64 watched_ms(const HaCore *core, const HaConfigVm *vm)
 {
     const Pinned *mark = ha_recall_of(core->recall, &PINNED, vm->name);
     if (mark->pinned_ms)
         return (guint64)(core->view->now_ms - mark->pinned_ms);
-    return (guint64)MAX(core->view->now_s - vm->pin_since_s, 0) * 1000;
+    return vm->pin ? (guint64)MAX(core->view->now_s - vm->pin_since_s, 0) * 1000 : 0;
+}
+
+guint64 ha_move_ms(const HaCore *core, const HaConfigVm *vm)
+{
+    const HaNote *begun = ha_memory_begun(core->memory, vm->name);
+    if (!begun || (vm->pin && (begun->id >> 32 == core->my_term || vm->pin_mode != HA_MOVE_LIVE)))
+        return watched_ms(core, vm);
+    /* This leader has not watched all of it. The time of its beginning may be another clock's. */
+    const HaTransfer *transfer = transfer_of(core->view, vm->name, begun->from, begun->to);
+    gint64 since_s = core->view->now_s - begun->time_s;
+    if (transfer && transfer->took_ms)
+        return transfer->took_ms;
+    return MAX(watched_ms(core, vm), since_s > 0 && since_s <= PLAUSIBLE_S ? (guint64)since_s * 1000 : 0);
 }
 
 HaEffect *ha_answer(HaCore *core, GPtrArray *effects, guint64 request_id, HaAnswer answer, const char *format, ...)

@@ -189,7 +189,7 @@ static void check_node_reports(const Hactl__ViewNode *node, GPtrArray *problems)
                 g_strdup_printf("storage %s can't be reached: %s", storage->key,
                     storage->reason ? storage->reason : "no reason given"),
                 g_strdup_printf("check the path from %s to it", node->node));
-        else
+        else if (!ha_needs_is_hosts(storage->key))
             check_pool(node->node, storage, problems);
     }
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_pool_trend.h"
 
+#include "agent/core/model/ha_needs.h"
+
 #include <stdlib.h>
 
 #define NOISE 1000 /* a filesystem that lost less than this part of its size is not filling up */
@@ -69,6 +71,6 @@ void ha_pool_trend_look(HaPoolTrend *trend, gint64 now_ms, HaReportStorage *said
         said->full_in_s = full_in_s(trend, now_ms, said);
         trend->filling = is_filling(trend->filling, said);
     }
-    said->slow = trend->slow;
+    said->slow = trend->slow && !(said->key && ha_needs_is_hosts(said->key)); /* a machine type is no storage */
     said->filling = trend->filling;
 }

@@ -430,11 +430,19 @@ static gboolean arrives(const HaConfigVm *vm, const HaConfigNode *node)
            g_strcmp0(vm->pin, node->node) == 0;
 }
 
-/* What holds while it moves is over by then. */
+/* Likewise one that Pacemaker is starting there. */
+static gboolean starts(const HaConfigVm *vm, const HaConfigNode *node)
+{
+    const HaConfigPlace *place = node ? ha_sorted_find(vm->places, node->node) : NULL;
+    return place && place->pending == HA_OP_START && ha_node_wish(node)->kind == HA_WISH_NONE && vm->wanted_running;
+}
+
+/* What holds while it moves or starts is over by then. */
 static HaPlanMove *new_arrival(const Builder *builder, const HaConfigVm *vm, const char *node)
 {
     HaPlanMove *move = new_move(builder, vm->name, node);
-    if (move->block == HA_BLOCK_UNKNOWN && vm->definition) {
+    gboolean not_yet = move->block == HA_BLOCK_NOT_RUNNING && starts(vm, ha_config_find_node(builder->view->config, node));
+    if ((move->block == HA_BLOCK_UNKNOWN || not_yet) && vm->definition) {
         move->block = HA_BLOCK_NONE;
         g_clear_pointer(&move->detail, g_free);
         g_clear_pointer(&move->remedy, g_free);
@@ -477,12 +485,12 @@ static void add_leaving(const Builder *builder, HaPlan *plan, const char *node)
         const HaConfigVm *vm = view->config->vms->pdata[i];
         if (arrives(vm, known))
             g_ptr_array_add(plan->moves, new_arrival(builder, vm, node));
-        if (ha_config_vm_to(vm) || !ha_view_is_on(view, vm, node) || !ha_plan_leaves(view, vm, known))
+        if (ha_config_vm_to(vm) || !(starts(vm, known) || ha_view_is_on(view, vm, node)) || !ha_plan_leaves(view, vm, known))
             continue;
         if (ha_park_stops(view, vm, node))
             g_ptr_array_add(plan->stops, g_strdup(vm->name));
         else
-            g_ptr_array_add(plan->moves, new_move(builder, vm->name, node));
+            g_ptr_array_add(plan->moves, starts(vm, known) ? new_arrival(builder, vm, node) : new_move(builder, vm->name, node));
     }
     if (!known || !ha_node_wish(known)->hardware)
         add_unmanaged(builder, plan, node);

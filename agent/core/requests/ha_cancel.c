@@ -20,6 +20,12 @@ static const HaMigration *migration_of(const HaView *view, const char *vm)
     return told ? &told->migration : NULL;
 }
 
+static gboolean wishes(const HaView *view, const char *name, HaWishKind kind)
+{
+    const HaConfigNode *node = name ? ha_config_find_node(view->config, name) : NULL;
+    return !node || ha_node_wish(node)->kind == kind;
+}
+
 /* It would begin anew at once. Returns: (transfer full); NULL: nothing begins it anew. */
 static char *who_repeats(const HaView *view, const HaConfigVm *vm)
 {
@@ -28,12 +34,12 @@ static char *who_repeats(const HaView *view, const HaConfigVm *vm)
         return g_strdup_printf("%s is moved by Pacemaker itself, which would begin again at once: a standby or a "
                                "constraint asks for it; 'pcs constraint' and 'crm_mon -1' show which",
             vm->name);
-    if (vm->pin_reason == HA_REASON_DRAIN)
+    if (vm->pin_reason == HA_REASON_DRAIN && wishes(view, source, HA_WISH_DRAIN))
         return g_strdup_printf(
             "%s leaves %s with its drain, which would move it again at once; to end the drain: hactl "
             "undrain %s",
             vm->name, source ? source : "its node", source ? source : "NODE");
-    if (vm->pin_reason == HA_REASON_RETURN)
+    if (vm->pin_reason == HA_REASON_RETURN && wishes(view, vm->pin, HA_WISH_RETURN))
         return g_strdup_printf("%s returns to %s with the others, and would be moved again at once; to end the return: "
                                "hactl undrain %s",
             vm->name, vm->pin, vm->pin);
@@ -49,7 +55,7 @@ static const char *how_soon(HaMoveState state, const HaMigration *migration)
     if (state == HA_MOVE_PINNED)
         return "it had not begun";
     return migration && migration->processed_bytes ? "that takes about a second"
-                                                   : "it has just begun, so that takes 2 to 4 seconds";
+                                                   : "it has just begun, so that takes 2 to 4 seconds, longer on a loaded host";
 }
 
 void ha_cancel_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)

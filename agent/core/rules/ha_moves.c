@@ -408,6 +408,7 @@ static void say_what_was_not_said(Pass *pass, const HaConfigVm *vm)
     end->from = g_strdup(begun->from);
     end->to = g_strdup(begun->to);
     end->reason = begun->reason;
+    end->value = end->kind == HA_NOTE_MOVE_LANDED ? ha_move_ms(core, vm) : 0;
     ha_move_measure(core, end);
     ha_speak(core, pass->effects, end);
 }

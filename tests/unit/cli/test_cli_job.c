@@ -516,6 +516,17 @@ static void ends_from_outside(void **state)
     assert_int_equal(job->ended_ms, 5000);
 }
 
+static void a_drain_waits_for_a_vm_that_pacemaker_is_starting(void **state)
+{
+    g_autoptr(CliJob) job = NULL;
+    g_autoptr(CliFixture) f = begin_drain(&job);
+    land(f->view.vms[4], "node3");
+    f->view.vms[4]->block = HA_BLOCK_UNKNOWN;
+    cli_job_update(job, &f->view, 1500);
+    assert_int_equal(move_of(job, "vm5")->state, CLI_MOVE_WAITING);
+    assert_false(told(job, "start hactld"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -542,6 +553,7 @@ int main(void)
         cmocka_unit_test(an_undrain_waits_for_what_it_cancels),
         cmocka_unit_test(a_migration_lands_or_fails),
         cmocka_unit_test(ends_from_outside),
+        cmocka_unit_test(a_drain_waits_for_a_vm_that_pacemaker_is_starting),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -177,6 +177,17 @@ static void it_is_foreseen_when_a_pool_is_full(void **state)
     assert_true(look(&trend, now_ms += 10000, 1000, 60 * GIB).filling);
 }
 
+static void a_machine_type_is_never_slow(void **state)
+{
+    HaPoolTrend trend = {0};
+    HaReportStorage said;
+    for (guint i = 0; i < HA_POOL_LOOKS; i++) {
+        said = (HaReportStorage){.key = (char *)HA_NEEDS_MACHINE "x86_64/q35", .latency_us = 2 * HA_POOL_SLOW_US};
+        ha_pool_trend_look(&trend, i * 10000LL, &said);
+    }
+    assert_false(said.slow);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -185,6 +196,7 @@ int main(void)
         cmocka_unit_test(what_is_known_is_read_again),
         cmocka_unit_test(slow_has_to_last),
         cmocka_unit_test(it_is_foreseen_when_a_pool_is_full),
+        cmocka_unit_test(a_machine_type_is_never_slow),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Plans of drains, returns and single moves: who goes where, in which order, in which waves. */
+#include "agent/core/model/ha_block_words.h"
 #include "tests/unit/plan_fixture.h"
 
 static void small_ones_go_first_in_waves_of_like_size(void **state)
@@ -147,6 +148,33 @@ static void an_estimate_grows_with_the_memory_and_never_overflows(void **state)
     assert_int_equal(ha_plan_estimate_ms(&none, 1ull << 20), G_MAXUINT32);
 }
 
+static void a_drain_plans_for_a_vm_that_is_being_started(void **state)
+{
+    static const HaVmState states[] = {HA_VM_INCOMING, HA_VM_RUNNING};
+    for (gsize i = 0; i < G_N_ELEMENTS(states); i++) {
+        HaView *view = fixture_new(2);
+        fixture_add(view, "a", NULL, 512);
+        fixture_place(view, "a", "node1")->pending = HA_OP_START;
+        fixture_says(view, "node1", "a", states[i], 512);
+        g_autoptr(HaPlan) plan = ha_plan_drain(view, &limits, "node1", NULL, NULL);
+        assert_int_equal(plan->moves->len, 1);
+        assert_int_equal(plan->n_blocked, 0);
+        assert_string_equal(at(plan, 0)->to, "node2");
+        ha_view_free(view);
+    }
+}
+
+static void a_setting_that_bars_a_migration_has_its_own_remedy(void **state)
+{
+    HaView *view = fixture_new(2);
+    fixture_add(view, "a", "node1", 512);
+    fixture_needs(view, "a")->host_device = g_strdup(HA_BLOCK_UNMIGRATABLE "this; change it");
+    g_autoptr(HaPlan) plan = ha_plan_drain(view, &limits, "node1", NULL, NULL);
+    assert_string_equal(at(plan, 0)->detail, "libvirt cannot migrate this");
+    assert_string_equal(at(plan, 0)->remedy, "change it");
+    ha_view_free(view);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -158,6 +186,8 @@ int main(void)
         cmocka_unit_test(return_brings_home_who_is_away),
         cmocka_unit_test(migrate_goes_where_it_is_told_or_says_why_not),
         cmocka_unit_test(an_estimate_grows_with_the_memory_and_never_overflows),
+        cmocka_unit_test(a_drain_plans_for_a_vm_that_is_being_started),
+        cmocka_unit_test(a_setting_that_bars_a_migration_has_its_own_remedy),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -226,6 +226,57 @@ static void the_end_of_a_move_tells_what_it_took(void **state G_GNUC_UNUSED)
     bench_free(&bench);
 }
 
+static void after_an_undrain_nothing_begins_it_again(void **state G_GNUC_UNUSED)
+{
+    static const HaReason reasons[] = {HA_REASON_DRAIN, HA_REASON_RETURN};
+    for (gsize i = 0; i < G_N_ELEMENTS(reasons); i++) {
+        Bench bench = bench_leading();
+        fixture_vm(bench.world, "vm1")->pin_reason = reasons[i];
+        move_vm1(&bench, &(HaMigration){.total_bytes = 100});
+        assert_int_equal(cancel_vm1(&bench)->answer, HA_ANSWER_OK);
+        bench_free(&bench);
+    }
+}
+
+/* node3 led, moved vm1 away, and rebooted before it could say so: with its pin left behind, and without. */
+static void the_next_leader_tells_what_a_move_took(void **state G_GNUC_UNUSED)
+{
+    for (guint pinned = 0; pinned < 2; pinned++) {
+        Bench bench = bench_new();
+        HaNote *begun = ha_note_new(HA_NOTE_MOVE_BEGUN);
+        begun->id = 1;
+        begun->vm = g_strdup("vm1");
+        begun->from = g_strdup("node3");
+        begun->to = g_strdup("node1");
+        step(&bench, (HaEvent){.kind = HA_EVENT_NOTE, .note = begun});
+        HaReport *report = ha_report_new("node3", 3);
+        HaTransfer *transfer = ha_transfer_new("vm1", "node1");
+        transfer->took_ms = 135000;
+        g_ptr_array_add(report->transfers, transfer);
+        step(&bench, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
+        fixture_node(bench.world, "node3")->state = HA_NODE_OFFLINE;
+        fixture_vm(bench.world, "vm1")->pin = g_strdup(pinned ? "node1" : NULL);
+        give_members(&bench, 2, TRUE);
+        give_config(&bench);
+        take_term(&bench);
+        const HaEffect *write = effect(&bench, HA_EFFECT_CHANGE);
+        guint64 id = write ? write->id : 0;
+        hear_leader(&bench);
+        if (pinned) {
+            id = id ? id : effect(&bench, HA_EFFECT_CHANGE)->id;
+            g_clear_pointer(&fixture_vm(bench.world, "vm1")->pin, g_free);
+            give_config(&bench);
+            give_done(&bench, id, HA_DONE_OK);
+        }
+        const GPtrArray *notes = ha_core_notes(bench.core);
+        const HaNote *last = notes->pdata[notes->len - 1];
+        assert_int_equal(last->kind, HA_NOTE_MOVE_LANDED);
+        assert_int_equal(last->value, 135000);
+        assert_non_null(last->transfer);
+        bench_free(&bench);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -237,6 +288,8 @@ int main(void)
         cmocka_unit_test(what_would_begin_again_is_refused_with_its_remedy),
         cmocka_unit_test(who_rests_is_named_so),
         cmocka_unit_test(the_end_of_a_move_tells_what_it_took),
+        cmocka_unit_test(after_an_undrain_nothing_begins_it_again),
+        cmocka_unit_test(the_next_leader_tells_what_a_move_took),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
