@@ -187,8 +187,8 @@ static void test_few_calls(void **state)
     open_uri(f, f->uri);
     await(HA_LIBVIRT_OK, 2);
     io_loop_for(300);
-    /* each once, libvirt being new, and one before its memory is looked at */
-    assert_int_equal(g_atomic_int_get(&n_job_calls), 3);
+    /* each once, libvirt being new, one before its memory is looked at, and each with its numbers for a backup */
+    assert_int_equal(g_atomic_int_get(&n_job_calls), 5);
     g_atomic_int_set(&n_job_calls, 0);
     g_atomic_int_set(&n_info_calls, 0);
     io_loop_for(1000); /* ten samples */
