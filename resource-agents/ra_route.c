@@ -25,7 +25,7 @@ static guint64 room_beside_corosync(const RaRoute *route)
 
     if (cluster == NULL || (stream && strcmp(stream, cluster) != 0))
         return 0;
-    return (guint64)mig_link_mbps(cluster) * 1000000 / 8 / 10 * 9 >> 20;
+    return (guint64)mig_link_mbps(MIG_LINK_NET_DIR, cluster) * 1000000 / 8 / 10 * 9 >> 20;
 }
 
 void ra_route_find(const RaEnv *env, const char *target_uri, RaRoute *ret_route)

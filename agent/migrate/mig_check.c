@@ -45,7 +45,7 @@ static gboolean check_uuid_is_free(MigHost *target, const MigDomain *domain, GEr
     return FALSE;
 }
 
-static gboolean check_cpu(MigHost *target, const MigDomain *domain, GError **error)
+static gboolean compare_cpu(MigHost *target, const MigDomain *domain, GError **error)
 {
     g_autoptr(GError) cpu_error = NULL;
 
@@ -58,6 +58,24 @@ static gboolean check_cpu(MigHost *target, const MigDomain *domain, GError **err
         return TRUE; /* this hypervisor cannot tell; the migration itself will */
     g_propagate_error(error, g_steal_pointer(&cpu_error));
     return FALSE;
+}
+
+/* A start with check='partial' accepts features that KVM does not offer, and leaves them out. So where the target lacks
+ * something that the definition asks for, the CPU that the guest really has decides. */
+static gboolean check_cpu(MigHost *local, MigHost *target, const MigDomain *domain, GError **error)
+{
+    g_autoptr(GError) asked = NULL;
+
+    if (compare_cpu(target, domain, &asked))
+        return TRUE;
+    if (!g_error_matches(asked, MIG_ERROR, MIG_ERROR_INCOMPATIBLE)) {
+        g_propagate_error(error, g_steal_pointer(&asked));
+        return FALSE;
+    }
+    g_autofree char *xml = mig_host_live_xml(local, domain->name, MIG_HOST_CALL_MS, error);
+    g_autoptr(MigDomain) live = xml ? mig_domain_parse(xml, strlen(xml), error) : NULL;
+
+    return live && compare_cpu(target, live, error);
 }
 
 /* libvirt would wait half a minute for its lock, and name that. */
@@ -87,5 +105,5 @@ gboolean mig_check_ready(MigHost *local, MigHost *target, const char *vm, gboole
         return FALSE;
     }
     return check_target_is_free(target, vm, domain->uuid, error) && check_uuid_is_free(target, domain, error) &&
-           check_cpu(target, domain, error);
+           check_cpu(local, target, domain, error);
 }

@@ -287,6 +287,15 @@ char *mig_host_xml(MigHost *host, const char *vm, gint timeout_ms, GError **erro
     return args ? g_steal_pointer(&args->ret_text) : NULL;
 }
 
+char *mig_host_live_xml(MigHost *host, const char *vm, gint timeout_ms, GError **error)
+{
+    MigHostArgs *args = args_new(vm, NULL);
+
+    args->flag = TRUE;
+    args = finish(host, mig_host_call_xml, args, timeout_ms, error);
+    return args ? g_steal_pointer(&args->ret_text) : NULL;
+}
+
 char *mig_host_name_of(MigHost *host, const char *uuid, gint timeout_ms)
 {
     MigHostArgs *args = finish(host, mig_host_call_name_of, args_new(NULL, uuid), timeout_ms, NULL);

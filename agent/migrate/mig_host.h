@@ -103,6 +103,9 @@ gboolean mig_host_glance(MigHost *host, const char *vm, MigLook *ret_look, gint 
 /** mig_host_xml - the domain's XML as it would migrate; owned by the caller. */
 char *mig_host_xml(MigHost *host, const char *vm, gint timeout_ms, GError **error);
 
+/** mig_host_live_xml - the same with the CPU that the guest got, instead of the one that was asked for. */
+char *mig_host_live_xml(MigHost *host, const char *vm, gint timeout_ms, GError **error);
+
 /** mig_host_name_of - Returns: (transfer full) the domain with that uuid; NULL: none has it, or no answer. */
 char *mig_host_name_of(MigHost *host, const char *uuid, gint timeout_ms);
 

@@ -119,7 +119,7 @@ gboolean mig_host_call_xml(MigHost *host, MigHostArgs *args, GError **error)
     if (dom == NULL)
         return FALSE;
 
-    char *xml = virDomainGetXMLDesc(dom, VIR_DOMAIN_XML_MIGRATABLE | VIR_DOMAIN_XML_SECURE);
+    char *xml = virDomainGetXMLDesc(dom, args->flag ? 0 : VIR_DOMAIN_XML_MIGRATABLE | VIR_DOMAIN_XML_SECURE);
     if (xml == NULL)
         return fail(error, "cannot read the domain's XML");
     args->ret_text = g_strdup(xml);

@@ -7,6 +7,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#define LOWER "lower_"
+
 static gboolean text_of(const struct sockaddr *address, char text[NI_MAXHOST])
 {
     socklen_t len = address->sa_family == AF_INET6 ? sizeof(struct sockaddr_in6) : sizeof(struct sockaddr_in);
@@ -63,13 +65,63 @@ char *mig_link_to(const char *host)
     return own ? card_of(own) : NULL;
 }
 
-guint mig_link_mbps(const char *card)
+/* Returns: (transfer full) without the newline; NULL: the kernel has no answer. */
+static char *read_value(const char *net, const char *card, const char *file)
 {
-    g_autofree char *path = g_build_filename("/sys/class/net", card, "speed", NULL);
-    g_autofree char *text = NULL;
-    gint64 mbps = g_file_get_contents(path, &text, NULL, NULL) ? g_ascii_strtoll(text, NULL, 10) : 0;
+    g_autofree char *path = g_build_filename(net, card, file, NULL);
+    char *text = NULL;
 
-    return mbps > 0 ? (guint)MIN(mbps, G_MAXUINT) : 0; /* -1: the card does not know */
+    return g_file_get_contents(path, &text, NULL, NULL) ? g_strchomp(text) : NULL;
+}
+
+static gboolean has(const char *net, const char *card, const char *file)
+{
+    g_autofree char *path = g_build_filename(net, card, file, NULL);
+
+    return g_file_test(path, G_FILE_TEST_EXISTS);
+}
+
+/* Adds the interfaces directly under @card that may carry its traffic to @found. Returns: it has any under it. */
+static gboolean add_lower(const char *net, const char *card, GPtrArray *found)
+{
+    g_autofree char *path = g_build_filename(net, card, NULL), *active = read_value(net, card, "bonding/active_slave");
+    g_autoptr(GDir) entries = g_dir_open(path, 0, NULL);
+    gboolean any = FALSE;
+
+    for (const char *entry; entries && (entry = g_dir_read_name(entries));) {
+        if (!g_str_has_prefix(entry, LOWER))
+            continue;
+        const char *lower = entry + strlen(LOWER);
+        g_autofree char *carrier = read_value(net, lower, "carrier");
+
+        any = TRUE;
+        if (g_strcmp0(carrier, "1") == 0 && (active == NULL || *active == '\0' || strcmp(active, lower) == 0))
+            g_ptr_array_add(found, g_strdup(lower));
+    }
+    return any;
+}
+
+guint mig_link_mbps(const char *net, const char *card)
+{
+    g_autoptr(GPtrArray) found = g_ptr_array_new_with_free_func(g_free);
+    guint slowest[2] = {0}; /* of virtual ends such as a veth, and of physical cards */
+    gboolean any_physical = FALSE;
+
+    g_ptr_array_add(found, g_strndup(card, strcspn(card, ":"))); /* eth0:1 is a label of an address */
+    for (guint i = 0; i < found->len; i++) {                     /* the kernel permits no cycles */
+        const char *name = found->pdata[i];
+        gboolean physical = has(net, name, "device");
+
+        if (!physical && (has(net, name, "tun_flags") || add_lower(net, name, found)))
+            continue;
+        g_autofree char *text = read_value(net, name, "speed");
+        guint mbps = text ? (guint)CLAMP(g_ascii_strtoll(text, NULL, 10), 0, G_MAXINT) : 0; /* -1: it does not know */
+
+        any_physical |= physical;
+        if (mbps && (slowest[physical] == 0 || mbps < slowest[physical]))
+            slowest[physical] = mbps;
+    }
+    return slowest[any_physical];
 }
 
 gboolean mig_link_has_rdma(void)

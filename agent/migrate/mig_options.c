@@ -291,6 +291,13 @@ static void add_disks(MigOptions *options, const MigDisks *disks)
     add_text(options, VIR_MIGRATE_PARAM_DISKS_URI, disks->uri);
 }
 
+guint64 mig_options_call_mibps(const MigWish *wish)
+{
+    guint disks = wish->disks.targets ? g_strv_length((char **)wish->disks.targets) : 0;
+
+    return wish->bandwidth_mibps && disks ? MAX(wish->bandwidth_mibps / disks, 1) : wish->bandwidth_mibps;
+}
+
 gboolean mig_options_make(const MigWish *wish, MigOptions *ret_options, GError **error)
 {
     HaTransport transport = mig_options_transport(wish);
@@ -303,7 +310,7 @@ gboolean mig_options_make(const MigWish *wish, MigOptions *ret_options, GError *
     virInitialize(); /* without it libvirt's own free() of the parameters ends the program */
     MigOptions options = {.flags = flags_of(wish, transport), .transport = transport};
     add_stream_uri(&options, wish->stream_uri);
-    add_speed(&options, VIR_MIGRATE_PARAM_BANDWIDTH, wish->bandwidth_mibps);
+    add_speed(&options, VIR_MIGRATE_PARAM_BANDWIDTH, mig_options_call_mibps(wish));
     add_speed(&options, VIR_MIGRATE_PARAM_BANDWIDTH_POSTCOPY, wish->postcopy_mibps);
     add_transport(&options, wish);
     add_certificate_host(&options, wish);

@@ -128,7 +128,7 @@ static void learn(MigWish *wish, MigHost *local, MigHost *target, const char *vm
 
     mig_host_versions(local, &wish->source, MIG_HOST_CALL_MS, NULL);
     mig_host_versions(target, &wish->target, MIG_HOST_CALL_MS, NULL);
-    wish->link_mbps = card ? mig_link_mbps(card) : 0;
+    wish->link_mbps = card ? mig_link_mbps(MIG_LINK_NET_DIR, card) : 0;
     wish->mem_bytes = domain ? domain->mem_bytes : 0;
     wish->locks_memory = domain && domain->locks_memory;
     wish->has_rdma = mig_link_has_rdma();
@@ -240,7 +240,7 @@ static void watch_and_settle(
         .turn_data = request->turn_data,
         .speed = request->speed,
         .speed_data = request->speed_data,
-        .mibps = wish->bandwidth_mibps,
+        .mibps = mig_options_call_mibps(wish),
         .progress = request->progress,
         .progress_data = request->progress_data,
     };

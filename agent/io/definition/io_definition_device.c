@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_carry.h"
+#include "agent/io/definition/io_definition_blocker.h"
 
 typedef struct {
     IoDefinitionShared is_shared;
@@ -352,5 +353,6 @@ gboolean io_definition_devices(const xmlNode *root, IoDefinitionShared is_shared
         if (!read_device(&reader, node, error))
             return FALSE;
     }
+    set_host_device(&reader, io_definition_blocker(root));
     return TRUE;
 }

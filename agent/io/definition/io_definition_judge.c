@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/definition/io_definition_judge.h"
 
+#include "agent/core/model/ha_block_words.h"
+#include "agent/io/definition/io_definition_blocker.h"
 #include "agent/io/definition/io_definition_device.h"
 #include "agent/io/definition/io_definition_fill.h"
 #include "agent/io/definition/io_definition_items.h"
@@ -242,7 +244,12 @@ static void judge_machine(Judge *judge)
 
 static void judge_device(Judge *judge)
 {
-    if (judge->needs->host_device)
+    g_autofree char *blocker = io_definition_blocker(judge->root);
+    const char *cut = blocker ? strstr(blocker, "; ") : NULL;
+
+    if (cut)
+        find_holding(judge, "unmigratable", IO_FINDING_WARNING, g_strndup(blocker, (gsize)(cut - blocker)), cut + 2);
+    if (judge->needs->host_device && !g_str_has_prefix(judge->needs->host_device, HA_BLOCK_UNMIGRATABLE))
         find_holding(judge, "host-device", IO_FINDING_WARNING,
             g_strdup_printf("it uses %s, which stays on its host: the VM can't move live", judge->needs->host_device),
             "detach the device, give a network card a <teaming> partner, or let a drain restart the VM: its group's "

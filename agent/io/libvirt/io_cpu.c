@@ -76,6 +76,21 @@ IoCpuKind io_cpu_read(const char *xml, char **ret_text)
     return IO_CPU_TEXT;
 }
 
+char *io_cpu_read_given(const char *asked, const char *live_xml)
+{
+    g_autofree char *live = NULL;
+    if (io_cpu_read(live_xml, &live) != IO_CPU_TEXT)
+        return g_strdup(asked);
+    g_auto(GStrv) wanted = g_strsplit(asked, " ", -1), words = g_strsplit(live, " ", -1);
+    if (g_strv_length(wanted) < 4 || strcmp(wanted[2], words[2]) != 0) /* another model: its features mean other things */
+        return g_steal_pointer(&live);
+    g_autoptr(GString) text = g_string_new(words[0]);
+    for (char **word = words + 1; *word; word++)
+        if (**word != '+' || g_strv_contains((const char *const *)wanted, *word))
+            g_string_append_printf(text, " %s", *word);
+    return g_strdup(text->str);
+}
+
 char *io_cpu_read_own(const char *xml)
 {
     g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL);

@@ -25,6 +25,15 @@ typedef enum {
 /** io_cpu_read - @xml: a running domain's (VIR_DOMAIN_XML_MIGRATABLE). @ret_text: (transfer full), with IO_CPU_TEXT. */
 IoCpuKind io_cpu_read(const char *xml, char **ret_text);
 
+/**
+ * io_cpu_read_given - the CPU that the guest got. A start with check='partial' leaves out what KVM does not offer.
+ * @asked: of io_cpu_read. @live_xml: the same domain's XML without VIR_DOMAIN_XML_MIGRATABLE.
+ *
+ * Features that QEMU has added to the model by itself are not listed: the target's QEMU adds them too, also where
+ * libvirt does not count them among the host's (topoext). Returns: (transfer full); @asked if @live_xml tells nothing.
+ */
+char *io_cpu_read_given(const char *asked, const char *live_xml);
+
 /** io_cpu_read_host - @xml: domain capabilities for KVM. Returns: (transfer full); NULL when they describe none. */
 char *io_cpu_read_host(const char *xml);
 

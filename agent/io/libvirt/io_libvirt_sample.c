@@ -72,6 +72,11 @@ static const char *ask_cpu(IoLibvirtSession *session, virDomainPtr dom)
         xml = virDomainGetXMLDesc(dom, 0);
         kind = xml ? io_cpu_read(xml, &text) : IO_CPU_ANY;
         free(xml);
+    } else if (kind == IO_CPU_TEXT && (xml = virDomainGetXMLDesc(dom, 0))) {
+        g_autofree char *asked = g_steal_pointer(&text);
+
+        text = io_cpu_read_given(asked, xml);
+        free(xml);
     }
     return kind == IO_CPU_HOST ? ask_host_cpu(session) : g_intern_string(text);
 }

@@ -135,6 +135,17 @@ static void a_feature_is_left_out(void **state)
     assert_null(io_cpu_without(less, "ntel"));
 }
 
+static void what_the_guest_did_not_get_is_not_asked_for(void **state)
+{
+    g_autofree char *given = io_cpu_read_given("x86_64 kvm EPYC AMD +ds +svm",
+        DOMAIN("kvm", "<cpu mode='custom' check='full'><model>EPYC</model><vendor>AMD</vendor>"
+                      "<feature policy='disable' name='ds'/><feature policy='require' name='svm'/>"
+                      "<feature policy='require' name='topoext'/></cpu>"));
+    g_autofree char *unknown = io_cpu_read_given(SKYLAKE_TEXT, DOMAIN("kvm", ""));
+    assert_string_equal(given, "x86_64 kvm EPYC AMD -ds +svm");
+    assert_string_equal(unknown, SKYLAKE_TEXT);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -145,6 +156,7 @@ int main(void)
         cmocka_unit_test(a_key_is_short_and_its_own),
         cmocka_unit_test(what_an_older_libvirt_does_not_know),
         cmocka_unit_test(a_feature_is_left_out),
+        cmocka_unit_test(what_the_guest_did_not_get_is_not_asked_for),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

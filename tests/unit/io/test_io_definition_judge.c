@@ -143,12 +143,48 @@ static void nothing_is_refused_too(void **state)
     assert_int_equal(verdict->disks->len, 0);
 }
 
+static void what_libvirt_does_not_migrate_is_named(void **state)
+{
+#define INVTSC "<cpu><feature policy='require' name='invtsc'/></cpu>"
+#define DISK(more) "<devices><disk><source file='/srv/images/a'/><target dev='vda'/>" more "</disk></devices>"
+    static const struct {
+        const char *xml, *named; /* NULL: it migrates */
+    } rows[] = {
+        {INVTSC, "invtsc"},
+        {"<cpu mode='host-passthrough' migratable='off'/>", "invtsc"},
+        {INVTSC "<clock><timer name='tsc' frequency='2400000000'/></clock>", NULL},
+        {"<cpu migratable='off'><feature policy='disable' name='invtsc'/></cpu>", NULL},
+        {"<features><hyperv mode='passthrough'/></features>", "hyperv"},
+        {"<launchSecurity type='sev'/>", "SEV"},
+        {DISK("<transient/>"), "transient"},
+        {DISK("<driver type='vmdk'/>"), "VMDK"},
+        {DISK("<driver type='qcow2'/>"), NULL},
+        {"<devices><shmem name='a' role='master'/></devices>", "shmem"},
+        {"<devices><shmem name='a'><model type='ivshmem-plain'/></shmem></devices>", "shmem"},
+        {"<devices><shmem name='a' role='master'><model type='ivshmem-plain'/></shmem></devices>", NULL},
+        {"<devices><filesystem><source socket='/run/fs'/></filesystem></devices>", "virtiofs"},
+        {"<devices><video><model><acceleration accel3d='yes'/></model></video></devices>", "3D"},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *xml = g_strconcat("<domain type='kvm'><name>a</name><memory>1048576</memory>"
+                                           "<uuid>6695eb01-f6a4-8304-79aa-97f2502e193f</uuid>", rows[i].xml, "</domain>", NULL);
+        g_autoptr(IoDefinitionVerdict) verdict = judge(xml, FALSE);
+        g_autoptr(HaNeeds) needs = io_definition_parse(xml, strlen(xml), is_shared, NULL);
+
+        assert_int_equal(verdict->live, rows[i].named == NULL);
+        assert_int_equal(needs->host_device == NULL, verdict->live); /* the planner agrees */
+        if (rows[i].named)
+            assert_non_null(strstr(((const IoFinding *)verdict->findings->pdata[0])->text, rows[i].named));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_corpus_is_judged),
         cmocka_unit_test(a_local_disk_is_allowed),
         cmocka_unit_test(nothing_is_refused_too),
+        cmocka_unit_test(what_libvirt_does_not_migrate_is_named),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

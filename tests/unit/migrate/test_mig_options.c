@@ -220,7 +220,7 @@ static void disks_and_definitions(void **state)
             {.transport = HA_TRANSPORT_PLAIN,
                 .bandwidth_mibps = 20,
                 .disks = {.copy = MIG_COPY_FULL, .targets = two_disks, .port = 49200}},
-            VIR_MIGRATE_NON_SHARED_DISK, "bandwidth=20 migrate_disks=vda migrate_disks=vdb disks_port=49200", NULL},
+            VIR_MIGRATE_NON_SHARED_DISK, "bandwidth=10 migrate_disks=vda migrate_disks=vdb disks_port=49200", NULL},
         {"the top of one, by a URI, to both at once",
             {.transport = HA_TRANSPORT_PLAIN,
                 .encrypt = TRUE,
