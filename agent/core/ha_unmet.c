@@ -127,8 +127,8 @@ static HaUnmet by_state(const HaConfigVm *vm, HaWhere where)
 {
     g_autofree char *typed = ha_vm_name_typed(vm->name);
     return (HaUnmet){
-        .why = g_strdup_printf("its start on %s has not succeeded (its state there: %s)", where.node,
-            ha_vm_state_word(where.state)),
+        .why = g_strdup_printf(
+            "its start on %s has not succeeded (its state there: %s)", where.node, ha_vm_state_word(where.state)),
         .remedy = g_strdup_printf("see: hactl vm show %s, and crm_mon -1", typed),
     };
 }

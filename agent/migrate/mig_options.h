@@ -110,6 +110,6 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(MigOptions, mig_options_clear)
 /** mig_options_permit_postcopy - may @wish's transport and disks be combined with post-copy, on these versions? */
 gboolean mig_options_permit_postcopy(const MigWish *wish);
 
-/** mig_options_call_mibps - the limit to pass with the migration. libvirt gives all of it to each disk that it copies, so
- * it is divided among them. The memory's limit can be raised afterwards; a disk's stays. Returns: 0: none. */
+/** mig_options_call_mibps - the limit to pass with the migration. libvirt gives all of it to each disk that it copies,
+ * so it is divided among them. The memory's limit can be raised afterwards; a disk's stays. Returns: 0: none. */
 guint64 mig_options_call_mibps(const MigWish *wish);

@@ -78,7 +78,8 @@ char *cli_pki_explain(MigProbeResult step, const GError *why, const char *other)
                 other, why->message);
         break;
     case MIG_PROBE_INTERRUPTED:
-        return g_strdup_printf("the test migration with %s was interrupted. Run this command again to repeat it", other);
+        return g_strdup_printf(
+            "the test migration with %s was interrupted. Run this command again to repeat it", other);
     case MIG_PROBE_OK:
         g_assert_not_reached();
     }

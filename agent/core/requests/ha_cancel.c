@@ -54,8 +54,9 @@ static const char *how_soon(HaMoveState state, const HaMigration *migration)
 {
     if (state == HA_MOVE_PINNED)
         return "it had not begun";
-    return migration && migration->processed_bytes ? "that takes about a second"
-                                                   : "it has just begun, so that takes 2 to 4 seconds, longer on a loaded host";
+    return migration && migration->processed_bytes
+               ? "that takes about a second"
+               : "it has just begun, so that takes 2 to 4 seconds, longer on a loaded host";
 }
 
 void ha_cancel_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)

@@ -207,7 +207,8 @@ static void vms_that_lose_their_only_card_have_no_network(void **state)
     static const struct {
         const char *files[6], *verdict; /* below /sys/class/net; each holds 1 */
     } rows[] = {
-        {{"eth0/upper_br0", "br0/brif/eth0", "br0/brif/vnet0"}, "network ok; network br0 failing; network eth0 degraded"},
+        {{"eth0/upper_br0", "br0/brif/eth0", "br0/brif/vnet0"},
+            "network ok; network br0 failing; network eth0 degraded"},
         {{"eth0/upper_eth0.5", "eth0.5/upper_br0", "br0/brif/eth0.5", "br0/brif/vnet0"},
             "network ok; network br0 failing; network eth0 degraded"},
         {{"eth0/upper_macvtap0", "macvtap0/macvtap"}, "network ok; network eth0 failing"},

@@ -167,7 +167,8 @@ static void what_libvirt_does_not_migrate_is_named(void **state)
     };
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *xml = g_strconcat("<domain type='kvm'><name>a</name><memory>1048576</memory>"
-                                           "<uuid>6695eb01-f6a4-8304-79aa-97f2502e193f</uuid>", rows[i].xml, "</domain>", NULL);
+                                           "<uuid>6695eb01-f6a4-8304-79aa-97f2502e193f</uuid>",
+            rows[i].xml, "</domain>", NULL);
         g_autoptr(IoDefinitionVerdict) verdict = judge(xml, FALSE);
         g_autoptr(HaNeeds) needs = io_definition_parse(xml, strlen(xml), is_shared, NULL);
 

@@ -26,15 +26,16 @@ int virDomainGetJobStats(virDomainPtr domain, int *type, virTypedParameterPtr *p
     int capacity = 0;
 
     *type = backs_up ? VIR_DOMAIN_JOB_UNBOUNDED : VIR_DOMAIN_JOB_NONE;
-    return backs_up ? virTypedParamsAddInt(params, nparams, &capacity, VIR_DOMAIN_JOB_OPERATION, VIR_DOMAIN_JOB_OPERATION_BACKUP) : 0;
+    return backs_up ? virTypedParamsAddInt(
+                          params, nparams, &capacity, VIR_DOMAIN_JOB_OPERATION, VIR_DOMAIN_JOB_OPERATION_BACKUP)
+                    : 0;
 }
 
 char *virDomainGetXMLDesc(virDomainPtr domain, unsigned int flags)
 {
-    return strdup(
-        "<domain type='test'><name>test</name><uuid>6695eb01-f6a4-8304-79aa-97f2502e193f</uuid><os><type>hvm"
-        "</type></os><devices><interface type='bridge'><target dev='vnet2'/></interface>"
-        "<disk type='network'><target dev='vda' bus='virtio'/></disk></devices></domain>");
+    return strdup("<domain type='test'><name>test</name><uuid>6695eb01-f6a4-8304-79aa-97f2502e193f</uuid><os><type>hvm"
+                  "</type></os><devices><interface type='bridge'><target dev='vnet2'/></interface>"
+                  "<disk type='network'><target dev='vda' bus='virtio'/></disk></devices></domain>");
 }
 
 int virDomainGetBlockJobInfo(virDomainPtr domain, const char *disk, virDomainBlockJobInfoPtr info, unsigned int flags)
