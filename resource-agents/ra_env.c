@@ -13,6 +13,8 @@
 #include <string.h>
 
 #define TIMEOUT_DEFAULT_MS 20000 /* Pacemaker's own default for an operation */
+#define PATIENCE_MIN_MS 5000
+#define REPORT_MS 3000
 #define TIMEOUT_MAX_MS (24 * 3600 * 1000)
 
 static const char *variable(const char *name, const char *fallback)
@@ -205,6 +207,18 @@ void ra_env_clear(RaEnv *env)
 gint ra_env_left_ms(gint64 end_us)
 {
     return (gint)CLAMP((end_us - g_get_monotonic_time()) / 1000, 1, G_MAXINT);
+}
+
+gint ra_env_patience_ms(const RaEnv *env)
+{
+    return MAX(ra_env_left_ms(env->end_us) / 4, PATIENCE_MIN_MS);
+}
+
+gint ra_env_answer_ms(const RaEnv *env)
+{
+    gint left_ms = ra_env_left_ms(env->end_us);
+
+    return left_ms - MIN(left_ms / 4, REPORT_MS);
 }
 
 void ra_exit_reason(const char *format, ...)

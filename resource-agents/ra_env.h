@@ -97,6 +97,14 @@ void ra_env_outrank(RaEnv *env, const char *text);
 /** ra_env_left_ms - time until @end_us, at least 1. */
 gint ra_env_left_ms(gint64 end_us);
 
+/** ra_env_patience_ms - how long one of an action's several questions may take: a quarter of the time that is left, and
+ * at least 5 s. */
+gint ra_env_patience_ms(const RaEnv *env);
+
+/** ra_env_answer_ms - how long to wait for an answer that the action can't do without: the time that is left, but for
+ * what it takes to report a timeout before Pacemaker does. */
+gint ra_env_answer_ms(const RaEnv *env);
+
 /** ra_env_target_uri - libvirt of node @node, by the template; owned by the caller. */
 char *ra_env_target_uri(const RaEnv *env, const char *node);
 

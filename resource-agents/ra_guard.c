@@ -13,7 +13,6 @@
 #include "resource-agents/ra_state.h"
 
 #define AGAIN_MS 500
-#define RECORD_MS 5000
 #define DIRECTORY "guard"
 
 /** One question to one host; belongs to its thread, then to the queue. */
@@ -28,6 +27,7 @@ typedef struct {
     GPtrArray *disks; /* char*: that the VM alone writes to */
     gint64 since_us; /* monotonic: no older answer will do */
     gint reach_ms;
+    gint libvirt_ms;
     gboolean looked; /* at the VM itself: then answer says what was seen */
     RaGuardAnswer answer;
 } Question;
@@ -95,8 +95,8 @@ static void look(Question *question, MigHost *host, gint64 end_us)
 
 static RaShare *ask_libvirt(Question *question)
 {
-    gint64 end_us = g_get_monotonic_time() + RA_GUARD_LIBVIRT_MS * 1000;
-    g_autoptr(MigHost) host = mig_host_open(question->uri, RA_GUARD_LIBVIRT_MS, NULL);
+    gint64 end_us = g_get_monotonic_time() + (gint64)question->libvirt_ms * 1000;
+    g_autoptr(MigHost) host = mig_host_open(question->uri, question->libvirt_ms, NULL);
     g_autoptr(GPtrArray) names = host ? mig_host_names(host, ra_env_left_ms(end_us), NULL) : NULL;
 
     if (names == NULL)
@@ -156,6 +156,7 @@ typedef struct {
     const RaEnv *env;
     const char *uuid;
     GPtrArray *disks;
+    gint libvirt_ms; /* for an answer */
 } Wanted;
 
 static void begin(const Wanted *wanted, gint64 since_us, GPtrArray *peers, guint index, GAsyncQueue *answers)
@@ -173,6 +174,7 @@ static void begin(const Wanted *wanted, gint64 since_us, GPtrArray *peers, guint
     question->uuid = g_strdup(wanted->uuid);
     question->disks = g_ptr_array_ref(wanted->disks);
     question->since_us = since_us;
+    question->libvirt_ms = wanted->libvirt_ms;
     question->reach_ms = peer->member ? RA_GUARD_MEMBER_MS : RA_GUARD_LOST_MS;
     g_thread_unref(g_thread_new("guard", ask, question));
 }
@@ -180,7 +182,7 @@ static void begin(const Wanted *wanted, gint64 since_us, GPtrArray *peers, guint
 /* Ask those that have not said no. A thread that hangs in a name lookup is left behind: the agent ends by _exit. */
 static void ask_all(const Wanted *wanted, gint64 since_us, GPtrArray *peers, gint64 until_us)
 {
-    gint64 longest_ms = RA_GUARD_SHARE_MS + RA_GUARD_MEMBER_MS + RA_GUARD_LIBVIRT_MS;
+    gint64 longest_ms = RA_GUARD_SHARE_MS + RA_GUARD_MEMBER_MS + wanted->libvirt_ms;
     gint64 end_us = MIN(g_get_monotonic_time() + longest_ms * 1000, until_us);
     g_autoptr(GAsyncQueue) answers = g_async_queue_new();
     guint asked = 0;
@@ -202,23 +204,40 @@ static void ask_all(const Wanted *wanted, gint64 since_us, GPtrArray *peers, gin
     }
 }
 
-/* Where the history can't be read, it may hold anything. */
-static void read_record(const RaEnv *env, GPtrArray *peers)
+/* Where the history can't be read, it may hold anything. Returns: whether it was read. */
+static gboolean read_record(const RaEnv *env, GPtrArray *peers)
 {
-    xmlDoc *cib = ra_cib_read(NULL, RECORD_MS);
+    xmlDoc *cib = ra_cib_read(NULL, ra_env_patience_ms(env));
 
     for (guint i = 0; i < peers->len; i++) {
         RaGuardPeer *peer = g_ptr_array_index(peers, i);
         peer->migration_on_record = cib == NULL || ra_cib_has_migration(cib, env->resource, peer->node);
     }
-    if (cib)
-        xmlFreeDoc(cib);
+    if (cib == NULL)
+        return FALSE;
+    xmlFreeDoc(cib);
+    return TRUE;
+}
+
+/* Is the start refused only because this member has not answered? */
+static gboolean is_silent_member(const RaGuardPeer *peer)
+{
+    return peer->member && (peer->answer == RA_GUARD_SILENT || peer->answer == RA_GUARD_UNREACHABLE);
+}
+
+static char *reason_for(const RaGuardPeer *peer, gboolean record_known)
+{
+    if (record_known || !is_silent_member(peer))
+        return ra_guard_reason(peer);
+    return g_strdup_printf("libvirt on %s does not answer, and cibadmin failed or timed out: the VM may run there; "
+                           "start libvirt on %s",
+        peer->node, peer->node);
 }
 
 void ra_guard_ask(const RaEnv *env, const char *uuid, GPtrArray *peers, gint64 until_us)
 {
     g_autoptr(GPtrArray) no_disks = g_ptr_array_new();
-    Wanted wanted = {env, uuid, no_disks};
+    Wanted wanted = {env, uuid, no_disks, RA_GUARD_LIBVIRT_MS};
 
     ask_all(&wanted, g_get_monotonic_time(), peers, until_us);
 }
@@ -229,9 +248,9 @@ gboolean ra_guard(const RaEnv *env, const char *uuid, const char *xml, gint64 un
     g_autoptr(GError) error = NULL;
     g_autoptr(GPtrArray) peers = ra_peers_read(env, &error);
     g_autoptr(GPtrArray) disks = g_ptr_array_new_with_free_func(g_free);
-    Wanted wanted = {env, uuid, disks};
+    Wanted wanted = {env, uuid, disks, RA_GUARD_LIBVIRT_MS};
     const RaGuardPeer *peer = NULL;
-    gboolean recorded = FALSE;
+    gboolean recorded = FALSE, record_known = FALSE, asked_patiently = FALSE;
 
     g_free(io_definition_disks_of(xml, disks));
     if (peers == NULL) {
@@ -246,10 +265,16 @@ gboolean ra_guard(const RaEnv *env, const char *uuid, const char *xml, gint64 un
         case RA_GUARD_START:
             return TRUE;
         case RA_GUARD_REFUSE:
-            *ret_why = ra_guard_reason(peer);
-            return FALSE;
+            if (!is_silent_member(peer) || asked_patiently || ra_env_left_ms(until_us) <= AGAIN_MS) {
+                *ret_why = reason_for(peer, record_known);
+                return FALSE;
+            }
+            asked_patiently = TRUE; /* a libvirtd that is only slow gets the rest of the time */
+            wanted.libvirt_ms = ra_env_left_ms(until_us);
+            ask_all(&wanted, now_us, peers, until_us);
+            break;
         case RA_GUARD_RECORD:
-            read_record(env, peers);
+            record_known = read_record(env, peers);
             recorded = TRUE;
             break;
         case RA_GUARD_AGAIN:

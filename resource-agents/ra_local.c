@@ -9,10 +9,9 @@
 
 MigHost *ra_local_open(const RaEnv *env, gint64 until_us, GError **error)
 {
-    for (;;) {
+    for (gint open_ms = MIG_HOST_OPEN_MS;;) {
         g_autoptr(GError) attempt = NULL;
-        gint left_ms = ra_env_left_ms(until_us);
-        MigHost *host = mig_host_open(env->libvirt_uri, MIN(left_ms, MIG_HOST_OPEN_MS), &attempt);
+        MigHost *host = mig_host_open(env->libvirt_uri, MIN(ra_env_left_ms(until_us), open_ms), &attempt);
 
         if (host)
             return host;
@@ -20,13 +19,15 @@ MigHost *ra_local_open(const RaEnv *env, gint64 until_us, GError **error)
             g_propagate_error(error, g_steal_pointer(&attempt));
             return NULL;
         }
+        if (g_error_matches(attempt, MIG_ERROR, MIG_ERROR_TIMEOUT))
+            open_ms *= 2; /* a libvirtd that is always slower than the limit would never be reached */
         g_usleep(RA_STEP_MS * 1000);
     }
 }
 
 gboolean ra_local_look(const RaEnv *env, MigHost *host, MigLook *ret_look, GError **error)
 {
-    return mig_host_look(host, env->vm, ret_look, MIN(ra_env_left_ms(env->end_us), MIG_HOST_CALL_MS), error);
+    return mig_host_look(host, env->vm, ret_look, ra_env_answer_ms(env), error);
 }
 
 gboolean ra_local_is_emulated(const RaEnv *env)

@@ -11,7 +11,7 @@
 /** ra_local_open - connect to libvirt here, again and again until @until_us (monotonic); NULL and @error then. */
 MigHost *ra_local_open(const RaEnv *env, gint64 until_us, GError **error);
 
-/** ra_local_look - mig_host_look with the usual deadline, cut at the operation's. */
+/** ra_local_look - mig_host_look for as long as the operation has time: libvirt may be busy with this VM. */
 gboolean ra_local_look(const RaEnv *env, MigHost *host, MigLook *ret_look, GError **error);
 
 /** ra_local_is_emulated - does this VM's processor consist of software? By its definition. */

@@ -13,7 +13,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#define LOOK_MS 2000
+#define LOOK_MS 10000 /* at most: Pacemaker tries no other host meanwhile */
 #define CONNECT_MS 1000
 #define DEVICE_MS 20000 /* hosts watch a disk without a name for HA_DEVICE_STEADY_MS, and then tell each other */
 #define TRIES 3         /* a server that is being restarted costs no host its turn */
@@ -22,6 +22,7 @@ typedef struct {
     const char *known; /* ha_pool_known.h's text */
     const char *key;   /* borrowed */
     IoStorageWay way;
+    guint timeout_ms;
     guint *pending;
     char *problem;    /* owned, nullable */
     HaDevice *device; /* owned, nullable: the disk that is there */
@@ -60,7 +61,7 @@ static void on_overdue(gpointer data)
 {
     Look *look = data;
 
-    look->problem = g_strdup("it hangs");
+    look->problem = g_strdup_printf("no answer within %u s", look->timeout_ms / 1000);
     (*look->pending)--;
 }
 
@@ -73,19 +74,19 @@ static void begin_look(Look *look)
     static const IoLookHandler handler = {on_found, on_overdue, on_returned};
 
     /* No process to be had: nobody is refused for it. */
-    if (io_look_begin(look->way.path, LOOK_MS, &handler, look, NULL))
+    if (io_look_begin(look->way.path, look->timeout_ms, &handler, look, NULL))
         (*look->pending)++;
 }
 
 /* ---- servers ---- */
 
 /* One of them is enough. */
-static gboolean any_listens(char *const *addresses)
+static gboolean any_listens(char *const *addresses, gint timeout_ms)
 {
     for (guint i = 0; addresses[i]; i++) {
         g_autofree char *uri = g_strdup_printf("tcp://%s", addresses[i]);
 
-        if (ra_reach(uri, CONNECT_MS) == RA_REACH_OPEN)
+        if (ra_reach(uri, timeout_ms) == RA_REACH_OPEN)
             return TRUE;
     }
     return FALSE;
@@ -93,14 +94,14 @@ static gboolean any_listens(char *const *addresses)
 
 static char *connect_to(char *const *list)
 {
-    if (any_listens(list))
+    if (any_listens(list, CONNECT_MS))
         return NULL;
     for (guint i = 1; i < TRIES; i++) {
         g_usleep(CONNECT_MS * 1000);
-        if (any_listens(list))
+        if (any_listens(list, CONNECT_MS << i))
             return NULL;
     }
-    return g_strdup("no connection");
+    return g_strdup("no connection: refused, or timed out");
 }
 
 /* ---- which disk ---- */
@@ -144,11 +145,11 @@ char *ra_pool_check(const RaEnv *env, const GPtrArray *storage)
     g_autofree char *known = read_known(env);
     g_autofree Look *looks = g_new0(Look, storage->len + 1);
     gint64 now_us = g_get_monotonic_time(), until_us = now_us + MIN(DEVICE_MS * 1000, (env->end_us - now_us) / 4);
-    guint pending = 0;
+    guint look_ms = MIN((guint)ra_env_patience_ms(env), LOOK_MS), pending = 0;
     char *why = NULL;
 
     for (guint i = 0; i < storage->len; i++) {
-        looks[i] = (Look){.known = known, .key = storage->pdata[i], .pending = &pending};
+        looks[i] = (Look){.known = known, .key = storage->pdata[i], .timeout_ms = look_ms, .pending = &pending};
         io_storage_way(looks[i].key, &looks[i].way);
         if (looks[i].way.kind == IO_STORAGE_BY_PATH)
             begin_look(&looks[i]);

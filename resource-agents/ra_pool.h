@@ -12,7 +12,7 @@
 #include "resource-agents/ra_env.h"
 
 /**
- * ra_pool_check - look, at all at once; a storage that hangs is out of reach after 2 s.
+ * ra_pool_check - look, at all at once; a storage that hangs is out of reach after 10 s.
  * @storage: char*, as in HaNeeds.storage; what a host has of its own is libvirt's to miss.
  * Returns: (transfer full) why the VM can't be started here, for the admin; NULL: it can.
  */

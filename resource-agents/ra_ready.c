@@ -10,6 +10,7 @@
 #define RESERVE_MS 5000
 #define POLL_MS 1000
 #define CONNECT_MS 1000
+#define CALL_MS 10000 /* libvirt itself gives a silent guest agent 5 s; a lost host is noticed between calls */
 
 static guint64 number_after(const char *word, const char *key, guint64 max)
 {
@@ -56,12 +57,13 @@ static gboolean is_ready(const RaEnv *env, const RaReady *ready, gint64 until_us
     g_autoptr(GError) error = NULL;
     g_autoptr(MigHost) host = mig_host_open(env->libvirt_uri, ra_env_left_ms(until_us), &error);
     g_auto(GStrv) addresses = NULL;
+    gint call_ms = MIN(ra_env_left_ms(until_us), CALL_MS);
 
     g_clear_pointer(ret_why, g_free);
-    if (host && ready->kind == RA_READY_AGENT && mig_host_guest_answers(host, env->vm, MIG_HOST_CALL_MS, &error))
+    if (host && ready->kind == RA_READY_AGENT && mig_host_guest_answers(host, env->vm, call_ms, &error))
         return TRUE;
     if (host && ready->kind == RA_READY_TCP)
-        addresses = mig_host_addresses(host, env->vm, MIG_HOST_CALL_MS, &error);
+        addresses = mig_host_addresses(host, env->vm, call_ms, &error);
     if (addresses && accepts(addresses, ready->port))
         return TRUE;
     *ret_why = addresses ? g_strdup_printf("nothing accepts port %u there", ready->port) : g_strdup(error->message);

@@ -17,8 +17,6 @@
 
 #define DIRECTORY "starts"
 #define GATE ".gate" /* held by whoever makes a claim; no VM's id begins with a dot */
-#define GATE_MS 5000
-#define CIB_MS 5000
 
 struct RaRoomClaim {
     int fd;
@@ -65,7 +63,7 @@ static GPtrArray *uses_new(void)
 
 static GPtrArray *running(const RaEnv *env, MigHost *host, GError **error)
 {
-    g_autoptr(GPtrArray) domains = mig_host_domains(host, MIN(ra_env_left_ms(env->end_us), MIG_HOST_CALL_MS), error);
+    g_autoptr(GPtrArray) domains = mig_host_domains(host, ra_env_answer_ms(env), error);
 
     if (domains == NULL)
         return NULL;
@@ -81,7 +79,7 @@ static GPtrArray *running(const RaEnv *env, MigHost *host, GError **error)
 /* An admin's own word for the node, which hactl's planner takes as well. */
 static guint64 permitted_mib(const RaEnv *env)
 {
-    xmlDoc *nodes = env->node ? ra_cib_read("nodes", CIB_MS) : NULL;
+    xmlDoc *nodes = env->node ? ra_cib_read("nodes", ra_env_patience_ms(env)) : NULL;
     guint64 mib = nodes ? ra_cib_node_memory(nodes, env->node) : 0;
 
     if (nodes)
@@ -146,7 +144,8 @@ static GPtrArray *claim_behind_the_gate(const RaEnv *env, guint64 needed_mib, Ra
     g_autofree char *path = ra_env_file(env, DIRECTORY);
     g_autofree char *dir = g_path_get_dirname(path);
 
-    int gate = ra_gate_enter(dir, GATE, MIN(g_get_monotonic_time() + GATE_MS * 1000, env->end_us), NULL);
+    gint64 until_us = g_get_monotonic_time() + (gint64)ra_env_patience_ms(env) * 1000;
+    int gate = ra_gate_enter(dir, GATE, MIN(until_us, env->end_us), NULL);
     if (gate < 0)
         return NULL;
     GPtrArray *before = read_claims(dir);

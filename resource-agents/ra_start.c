@@ -5,15 +5,19 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/io/definition/io_definition.h"
 #include "agent/io/definition/io_definition_patient.h"
+#include "agent/migrate/mig_error.h"
 #include "resource-agents/ra_carry.h"
+#include "resource-agents/ra_cause.h"
 #include "resource-agents/ra_cib.h"
 #include "resource-agents/ra_disk.h"
 #include "resource-agents/ra_firmware.h"
 #include "resource-agents/ra_guard.h"
 #include "resource-agents/ra_local.h"
+#include "resource-agents/ra_lock.h"
 #include "resource-agents/ra_missing.h"
 #include "resource-agents/ra_networks.h"
 #include "resource-agents/ra_off.h"
+#include "resource-agents/ra_peers.h"
 #include "resource-agents/ra_permit.h"
 #include "resource-agents/ra_pool.h"
 #include "resource-agents/ra_ready.h"
@@ -26,7 +30,7 @@
 #define RESERVE_MS 3000
 #define DEFINITION_WAIT_MS 10000
 #define CREATE_MS 15000 /* kept for the creation itself; at most half of the time */
-#define AWAY_MS 5000
+#define AGAIN_MS 1000  /* the least time in which another attempt makes sense */
 #define TRIES 2
 
 /* An arriving VM either runs here soon, or its migration fails and it is gone. */
@@ -51,14 +55,39 @@ static RaExit accept_present(const RaEnv *env, const MigLook *look, const char *
     return RA_OK;
 }
 
+/* libvirtd may still be starting, just as this node is, or be restarted between two calls. */
+static MigHost *open_and_look(const RaEnv *env, MigLook *look, GError **error)
+{
+    gint64 until_us = g_get_monotonic_time() + (gint64)ra_env_answer_ms(env) * 1000;
+
+    for (;;) {
+        g_autoptr(GError) failure = NULL;
+        g_autoptr(MigHost) host = ra_local_open(env, until_us, &failure);
+
+        if (host && look_when_arrived(env, host, look, &failure))
+            return g_steal_pointer(&host);
+        if (ra_env_left_ms(until_us) <= AGAIN_MS) {
+            g_propagate_error(error, g_steal_pointer(&failure));
+            return NULL;
+        }
+        g_usleep(RA_STEP_MS * 1000);
+    }
+}
+
+/* Until when anything may be waited for, so that the domain can still be created. */
+static gint64 create_by_us(const RaEnv *env)
+{
+    gint64 now_us = g_get_monotonic_time();
+
+    return MAX(env->end_us - (RESERVE_MS + CREATE_MS) * 1000, now_us + (env->end_us - now_us) / 2);
+}
+
 /* The last thing before the domain is created: it may take its time for a member's libvirt that does not answer. */
 static RaExit ask_others(const RaEnv *env, const char *uuid, const char *xml)
 {
-    gint64 now_us = g_get_monotonic_time();
-    gint64 until_us = MAX(env->end_us - (RESERVE_MS + CREATE_MS) * 1000, now_us + (env->end_us - now_us) / 2);
     g_autofree char *why = NULL;
 
-    if (ra_guard(env, uuid, xml, until_us, &why))
+    if (ra_guard(env, uuid, xml, create_by_us(env), &why))
         return RA_OK;
     ra_exit_reason("%s", why);
     return RA_ERR_GENERIC;
@@ -94,24 +123,64 @@ static gboolean never_was(const GError *error)
     return g_str_has_suffix(error->message, "prior to exec");
 }
 
-/* The last look at the others, and the creation. */
-static RaExit create_domain(const RaEnv *env, MigHost *host, const char *uuid, const char *xml)
+static RaExit creation_failed(const GError *error, const char *xml)
+{
+    g_autofree char *cause = ra_cause_of(error->message);
+
+    if (g_error_matches(error, MIG_ERROR, MIG_ERROR_TIMEOUT))
+        ra_exit_reason("the start timed out: %s", cause);
+    else
+        ra_exit_reason("%s%s", ra_missing_is(error->message, xml) ? HA_ROOM_MISSING : "", cause);
+    return RA_ERR_GENERIC;
+}
+
+static gboolean ask_libvirt(const RaEnv *env, MigHost *host, const char *xml, GError **error)
 {
     g_autofree char *patient = io_definition_patient(xml);
 
+    if (!ra_firmware_restore(env, xml, error))
+        return FALSE;
+    ra_permit(env);
+    return mig_host_create(host, patient ? patient : xml, ra_env_answer_ms(env), error);
+}
+
+/* The locks, the last look at the others, and the creation. The others are asked even if an image is locked: that one
+ * of them runs the VM is the better reason. @ret_locked: (transfer full) set if a lock is in the way; no exit reason has
+ * been printed then. */
+static RaExit try_create(const RaEnv *env, MigHost *host, const char *uuid, const char *xml, char **ret_locked)
+{
     for (guint tries = 1;; tries++) {
+        g_autofree char *locked = ra_lock_check(xml, create_by_us(env));
         g_autoptr(GError) error = NULL;
 
         if (ask_others(env, uuid, xml) != RA_OK)
             return RA_ERR_GENERIC;
-        if (ra_firmware_restore(env, xml, &error)) {
-            ra_permit(env);
-            if (mig_host_create(host, patient ? patient : xml, ra_env_left_ms(env->end_us - RESERVE_MS * 1000), &error))
-                return RA_OK;
-        }
-        if (tries == TRIES || !never_was(error)) {
-            ra_exit_reason("%s%s", ra_missing_is(error->message, xml) ? HA_ROOM_MISSING : "", error->message);
-            return RA_ERR_GENERIC;
+        if (locked == NULL && ask_libvirt(env, host, xml, &error))
+            return RA_OK;
+        if (error)
+            ra_cause_log(error->message);
+        *ret_locked = error ? ra_lock_refusal(error->message) : g_steal_pointer(&locked);
+        if (*ret_locked)
+            return RA_ERR_INSTALLED;
+        if (tries == TRIES || !never_was(error))
+            return creation_failed(error, xml);
+    }
+}
+
+static RaExit create_domain(const RaEnv *env, MigHost *host, const char *uuid, const char *xml)
+{
+    gint64 until_us = create_by_us(env);
+    guint hosts_lost = ra_peers_lost(env);
+
+    for (;;) {
+        g_autofree char *locked = NULL;
+        RaExit code = try_create(env, host, uuid, xml, &locked);
+
+        if (locked == NULL)
+            return code;
+        if (!ra_lock_wait(env, xml, until_us, hosts_lost)) {
+            ra_exit_reason("%s", locked);
+            return code;
         }
     }
 }
@@ -119,7 +188,7 @@ static RaExit create_domain(const RaEnv *env, MigHost *host, const char *uuid, c
 /* Pacemaker leaves such a VM alone, unless somebody hands it back without having asked there. */
 static RaExit refuse_away(const RaEnv *env)
 {
-    g_autofree char *uri = ra_cib_away(env->resource, AWAY_MS), *typed = ha_vm_name_typed(env->vm);
+    g_autofree char *uri = ra_cib_away(env->resource, ra_env_patience_ms(env)), *typed = ha_vm_name_typed(env->vm);
 
     if (uri == NULL)
         return RA_OK;
@@ -189,7 +258,7 @@ static RaExit start_from(const RaEnv *env, MigHost *host, const MigLook *look)
     }
     if (accept_present(env, look, uuid) != RA_OK)
         return RA_ERR_GENERIC;
-    if (!mig_host_destroy(host, env->vm, MIG_HOST_CALL_MS, &error)) {
+    if (!mig_host_destroy(host, env->vm, ra_env_answer_ms(env), &error)) {
         ra_exit_reason("%s, and %s", note, error->message);
         return RA_ERR_GENERIC;
     }
@@ -213,9 +282,8 @@ RaExit ra_start(const RaEnv *env)
             return RA_OK; /* it is here */
         }
     }
-    /* libvirt may still be starting, just as this node is. */
-    g_autoptr(MigHost) host = ra_local_open(env, env->end_us - RESERVE_MS * 1000, &error);
-    if (host == NULL || !look_when_arrived(env, host, &look, &error)) {
+    g_autoptr(MigHost) host = open_and_look(env, &look, &error);
+    if (host == NULL) {
         ra_exit_reason("%s", error->message);
         return RA_ERR_GENERIC;
     }

@@ -8,6 +8,7 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/rules/ha_lock_wait.h"
 #include "agent/core/rules/ha_start_refused.h"
 #include "agent/core/rules/ha_disarmed.h"
 #include "agent/core/rules/ha_rulebook.h"
@@ -76,7 +77,9 @@ static void say_bars(const HaView *view, const HaConfigVm *vm, GPtrArray *lines)
     }
     g_autofree char *id = ha_vm_name_id(vm->name), *typed = ha_vm_name_typed(vm->name);
     gboolean runs = ha_view_where(view, vm->name).node != NULL;
-    if (ha_start_refused_is(vm))
+    if (ha_lock_wait_on(view, vm, NULL))
+        say(lines, "hactl starts it as soon as the lock is free");
+    else if (ha_start_refused_is(vm))
         say(lines, "hactl has it tried again as soon as a host can take it");
     else if (ha_start_failed_anywhere(vm))
         say(lines, "once the cause is gone, '%s %s' has it tried again",

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/ha_unmet.h"
 
+#include "agent/core/rules/ha_lock_wait.h"
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_block_words.h"
@@ -105,8 +106,20 @@ static HaUnmet by_refusal(const char *reason)
     };
 }
 
+static HaUnmet by_lock(const HaView *view, const HaConfigVm *vm)
+{
+    return (HaUnmet){
+        .why = ha_lock_wait_reason(view, vm),
+        .remedy = g_strdup("the VM starts by itself when the lock is free. A file server keeps the locks of a failed "
+                           "host until its lease ends ('hactl check' shows the lease of NFS mounts). If no host has "
+                           "failed, end the process that uses the image"),
+    };
+}
+
 static HaUnmet by_failures(const HaView *view, const HaConfigVm *vm, const char *reason)
 {
+    if (ha_lock_wait_on(view, vm, NULL))
+        return by_lock(view, vm);
     if (ha_bar_heals_by_itself(reason))
         return by_refusal(reason);
     g_autofree char *where = failures_text(vm), *typed = ha_vm_name_typed(vm->name);

@@ -5,6 +5,7 @@
 #include "agent/daemon/hd_guests.h"
 #include "agent/daemon/hd_history.h"
 #include "agent/io/io_booted.h"
+#include "agent/daemon/hd_locks.h"
 #include "agent/daemon/hd_reach.h"
 #include "agent/io/io_notifier.h"
 
@@ -162,6 +163,7 @@ HdDaemon *hd_daemon_new(const char *config, const IoCmap *cmap, GMainLoop *loop,
     daemon->layout = hd_layout_new();
     daemon->reach = hd_reach_new(daemon);
     daemon->guests = hd_guests_new(daemon);
+    daemon->locks = hd_locks_new(daemon);
     daemon->differs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     daemon->disks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
     daemon->messenger = io_messenger_new(IO_NOTIFIER_DIR, 1);
@@ -211,6 +213,7 @@ void hd_daemon_free(HdDaemon *daemon)
     hd_layout_free(daemon->layout);
     hd_reach_free(daemon->reach);
     hd_guests_free(daemon->guests);
+    hd_locks_free(daemon->locks);
     g_hash_table_unref(daemon->differs);
     g_clear_pointer(&daemon->stale, g_hash_table_unref);
     g_hash_table_unref(daemon->disks);

@@ -65,6 +65,7 @@ typedef struct HdLayout HdLayout;
 typedef struct HdAccess HdAccess;
 struct HdReach;
 struct HdGuests;
+struct HdLocks;
 
 /* hactl.conf as it was last read. */
 typedef struct {
@@ -128,6 +129,7 @@ typedef struct {
     HdLayout *layout;             /* hd_layout.c's */
     struct HdReach *reach;        /* hd_reach.c's */
     struct HdGuests *guests;      /* hd_guests.c's */
+    struct HdLocks *locks;        /* hd_locks.c's */
     GHashTable *differs;  /* VM -> what was changed in it past the cluster */
     GHashTable *stale;    /* hd_follow.c's: VM -> since when and why its definition lags behind its disks */
     GHashTable *images;   /* hd_images.c's: definition -> what its disks are based on by their headers */

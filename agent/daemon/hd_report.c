@@ -4,6 +4,7 @@
 #include "agent/daemon/hd_daemon.h"
 #include "agent/daemon/hd_guests.h"
 #include "agent/daemon/hd_history.h"
+#include "agent/daemon/hd_locks.h"
 #include "agent/daemon/hd_reach.h"
 #include "agent/io/host/io_leave.h"
 
@@ -40,6 +41,7 @@ static void send_report(HdDaemon *daemon)
     hd_certificates_fill(daemon, report);
     hd_layout_fill(daemon, report);
     hd_disk_fill(report);
+    hd_locks_fill(daemon->locks, report);
     hd_update_fill(daemon, report);
     hd_reach_fill(daemon->reach, report);
     sn_sensors_fill(daemon->sensors, report);

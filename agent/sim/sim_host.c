@@ -6,6 +6,7 @@
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_law.h"
 #include "agent/sim/sim_net.h"
+#include "agent/sim/sim_lock.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_guest.h"
 #include "agent/sim/sim_pool.h"
@@ -95,6 +96,10 @@ gboolean sim_host_start(Sim *sim, guint node, guint vm)
     }
     if (sim_host_refuses_room(sim, node, vm)) {
         sim_tell(sim, "%s refuses to start %s: it has no room", sim_node_name(sim, node), self->name);
+        return FALSE;
+    }
+    if (sim_lock_held(sim, vm)) {
+        sim_tell(sim, "%s refuses to start %s: its image is locked", sim_node_name(sim, node), self->name);
         return FALSE;
     }
     if (!self->excused)
@@ -374,6 +379,7 @@ void sim_host_lost(Sim *sim, guint node)
         if (state != HA_VM_ABSENT && state != HA_VM_INCOMING) {
             sim->vms[vm].excused = TRUE;
             sim->vms[vm].down_since_ms = sim->now_ms;
+            sim_lock_leave(sim, vm);
         }
         if (state != HA_VM_ABSENT && state != HA_VM_INCOMING)
             sim->vms[vm].off_until_ms = 0;
@@ -419,6 +425,7 @@ HaReport *sim_host_report(const Sim *sim, guint node, guint64 seq)
     }
     sim_alert_report(sim, node, report);
     sim_pool_report(sim, node, report);
+    sim_lock_report(sim, node, report);
     sim_beat_report(sim, node, report);
     sim_update_report(sim, node, report);
     ha_report_sort(report);

@@ -8,6 +8,7 @@
 #include "agent/sim/sim_disarm.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_law.h"
+#include "agent/sim/sim_lock.h"
 #include "agent/sim/sim_order.h"
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_rules.h"
@@ -415,6 +416,10 @@ static gint64 forget_later(Sim *sim, guint index, guint node)
 static gboolean end_start(Sim *sim, guint index, guint node)
 {
     SimVm *vm = &sim->vms[index];
+    if (sim_lock_agent_waits(sim, node, index)) {
+        act_for(sim, index, 1000);
+        return FALSE;
+    }
     gboolean ready = vm->readying, started = ready || sim_host_start(sim, node, index);
     gint64 wait_ms = started && !ready ? draw_ready_ms(sim, vm->group->policy) : 0;
     vm->readying = wait_ms > 0;
@@ -427,6 +432,7 @@ static gboolean end_start(Sim *sim, guint index, guint node)
         vm->places[node].refused_ms = sim->now_ms + forget_later(sim, index, node);
         vm->places[node].refusal = sim_host_where(sim, index) != SIM_NOBODY  ? "another host " HA_ROOM_ELSEWHERE
                                    : sim_host_refuses_room(sim, node, index) ? HA_ROOM_REFUSAL "others have it"
+                                   : sim_lock_held(sim, index)               ? HA_ROOM_LOCKED "its image is locked"
                                                                              : NULL;
         sim->dirty = TRUE;
     }

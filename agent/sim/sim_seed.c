@@ -13,6 +13,7 @@
 #include "agent/sim/sim_guest.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_off.h"
+#include "agent/sim/sim_lock.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_plant.h"
 #include "agent/sim/sim_rest.h"
@@ -195,6 +196,7 @@ static void run_faulty(Sim *sim, const SimSeedOptions *options)
         sim_freeze_plan(sim, FAULTS_END_MS);
     sim_alert_plan(sim, FAULTS_END_MS);
     sim_pool_plan(sim, FAULTS_END_MS);
+    sim_lock_plan(sim, FAULTS_END_MS);
     if (migrates_by_hand(sim->seed))
         sim_faults_virsh(sim, FAULTS_END_MS);
     if (updates(sim->seed))

@@ -472,6 +472,12 @@ static gboolean do_lies_on(SimVerbs *verbs, const Args *args)
     return TRUE;
 }
 
+static gboolean do_lease(SimVerbs *verbs, const Args *args)
+{
+    verbs->sim->vms[args->vm].lease_ms = args->number * 1000;
+    return TRUE;
+}
+
 static gboolean do_storage(SimVerbs *verbs, const Args *args)
 {
     guint node;
@@ -550,6 +556,7 @@ static const struct {
         do_rate},
     {"hardware", "NODE GRADE", "its sensors say healthy, watch, degraded, failing, or unknown", do_hardware},
     {"lies-on", "VM POOL", "its disk, 1 or 2; before start", do_lies_on},
+    {"lease", "VM N", "seconds for which a dead host's lock on its image stays", do_lease},
     {"storage", "lost|back POOL [NODE|all]", "a host reaches it no longer, or again", do_storage},
     {"ack", "NODE", "as hactl alert ack", do_ack},
     {"wait", "TIME", "seconds", do_wait},

@@ -163,6 +163,8 @@ typedef struct {
     SimGroup *group;                /* borrowed */
     char *host_device, *local_disk; /* nullable */
     guint pool;                     /* that it lies on, 1 to SIM_POOLS; 0 none */
+    gint64 lease_ms;                /* its server keeps a dead host's lock for so long (sim_lock.h) */
+    gint64 locked_until_ms;
     /* the CIB's configuration */
     guint pin, home, parked; /* SIM_NOBODY none */
     char *pin_text;

@@ -58,8 +58,15 @@ HaBlock ha_bar_constraint(const HaView *view, const HaConfigVm *vm, const char *
 
 /* ---- failures ---- */
 
+gboolean ha_bar_is_lock(const char *refusal)
+{
+    return refusal && g_str_has_prefix(refusal, HA_ROOM_LOCKED);
+}
+
 gboolean ha_bar_heals_by_itself(const char *refusal)
 {
+    if (ha_bar_is_lock(refusal))
+        return TRUE;
     return refusal && (g_str_has_prefix(refusal, HA_ROOM_REFUSAL) || g_str_has_prefix(refusal, HA_ROOM_NO_STORAGE) ||
                           g_str_has_prefix(refusal, HA_ROOM_USED) || g_str_has_prefix(refusal, HA_ROOM_MISSING) ||
                           g_str_has_prefix(refusal, HA_ROOM_NO_DISK) || strstr(refusal, HA_ROOM_ELSEWHERE));

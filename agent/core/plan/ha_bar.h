@@ -16,6 +16,7 @@
 #define HA_ROOM_MISSING "missing there: " /* a bridge, a network, a file of the host's own */
 #define HA_ROOM_NO_DISK "no disk: "       /* one that a single host has: another, or nobody can tell which */
 #define HA_ROOM_USED "a host writes to its disk: "
+#define HA_ROOM_LOCKED "waiting for an image lock: " /* ha_lock_wait.h */
 /* Another host had the VM (ra_guard.h): migrated past the cluster, say. The bar is then without a reason, as soon as
  * Pacemaker knows where the VM runs. */
 #define HA_ROOM_ELSEWHERE "has it already; it is not started a second time"
@@ -24,6 +25,8 @@
 gboolean ha_bar_heals(const HaConfigPlace *place);
 /** ha_bar_heals_by_itself - the same of a reason. @refusal: nullable. */
 gboolean ha_bar_heals_by_itself(const char *refusal);
+/** ha_bar_is_lock - was the start refused because an image is locked? That heals too. @refusal: nullable. */
+gboolean ha_bar_is_lock(const char *refusal);
 
 /**
  * ha_bar_constraint - does a constraint keep @vm off @node?

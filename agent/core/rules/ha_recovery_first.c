@@ -6,6 +6,7 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_failover.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/rules/ha_lock_wait.h"
 #include "agent/core/rules/ha_rule.h"
 
 /* Another leader's clock may have been ahead: a time to come is as old as one that has passed. */
@@ -42,7 +43,7 @@ const char *ha_recovery_first_of(const HaCore *core, gint64 *ret_until_ms)
             *ret_until_ms = core->view->now_ms + HA_RECOVERY_FIRST_MAX_MS - age_ms(core, failover);
         return failover->node;
     }
-    return NULL;
+    return ha_lock_wait_ended(core, ret_until_ms);
 }
 
 gboolean ha_recovery_first_may_end(const HaView *view, const HaConfigVm *vm)

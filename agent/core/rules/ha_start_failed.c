@@ -5,15 +5,18 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_plan.h"
 
-/* The place of a start that failed. */
+/* The place of a start that failed. A host that found a lock could run the VM, so its reason says most. */
 static const HaConfigPlace *refused_place(const HaConfigVm *vm)
 {
+    const HaConfigPlace *first = NULL;
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
-        if (place->start_refusal)
+        if (ha_bar_is_lock(place->start_refusal))
             return place;
+        if (place->start_refusal && !first)
+            first = place;
     }
-    return NULL;
+    return first;
 }
 
 /* The place where it failed as often as its group allows. */

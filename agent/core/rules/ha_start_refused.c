@@ -74,10 +74,22 @@ static gboolean cause_is_over(const HaConfigVm *vm, const HaWhere *where)
 {
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
-        if (ha_bar_heals(place) && !strstr(place->start_refusal, HA_ROOM_ELSEWHERE))
+        if (ha_bar_heals(place) && !strstr(place->start_refusal, HA_ROOM_ELSEWHERE) &&
+            !ha_bar_is_lock(place->start_refusal))
             return FALSE;
     }
     return where->node != NULL;
+}
+
+/* ha_lock_wait.h decides when such a VM is tried again. */
+static gboolean waits_only_for_lock(const HaConfigVm *vm, const HaWhere *where)
+{
+    for (guint i = 0; i < vm->places->len; i++) {
+        const HaConfigPlace *place = vm->places->pdata[i];
+        if (ha_bar_heals(place) && !ha_bar_is_lock(place->start_refusal))
+            return FALSE;
+    }
+    return where->node == NULL;
 }
 
 static gint64 pause_ms(guint tries)
@@ -102,7 +114,7 @@ static void on_vm(HaCore *core, const HaConfigVm *vm, GPtrArray *effects)
     HaWhere where = ha_view_where(core->view, vm->name);
     if (!vm->wanted_running || (!refused && where.node))
         mark->room_tries = 0, mark->room_next_ms = 0;
-    if (!refused || !at_rest(core, vm, &where) || ha_stray_missing(core->view, vm))
+    if (!refused || !at_rest(core, vm, &where) || ha_stray_missing(core->view, vm) || waits_only_for_lock(vm, &where))
         return;
     if (!mark->room_next_ms)
         mark->room_next_ms = now_ms + (cause_is_over(vm, &where) ? 0 : pause_ms(0));

@@ -13,6 +13,7 @@ static const struct {
     [IO_CHILD_LOOK] = {io_look_work, sizeof(IoLookWork), sizeof(IoLookFound)},
     [IO_CHILD_FILES] = {io_beat_work_files, sizeof(IoBeatWork), sizeof(IoBeatFiles)},
     [IO_CHILD_SLOTS] = {io_beat_work_slots, sizeof(IoBeatWork), sizeof(IoBeatSlots)},
+    [IO_CHILD_LOCK] = {io_lock_work, sizeof(IoLockWork), sizeof(IoLockFound)},
 };
 
 int main(void)

@@ -9,12 +9,14 @@
 #define IO_CHILD_WORK_H
 
 #include "agent/io/storage/io_beat_work.h"
+#include "agent/io/storage/io_lock_work.h"
 #include "agent/io/storage/io_look_work.h"
 
 typedef enum {
     IO_CHILD_LOOK,  /* IoLookWork, IoLookFound */
     IO_CHILD_FILES, /* IoBeatWork, IoBeatFiles */
     IO_CHILD_SLOTS, /* IoBeatWork, IoBeatSlots */
+    IO_CHILD_LOCK,  /* IoLockWork, IoLockFound */
     IO_CHILD_WORKS
 } IoChildWork;
 
@@ -22,6 +24,7 @@ typedef union {
     IoLookFound found;
     IoBeatFiles files;
     IoBeatSlots slots;
+    IoLockFound lock;
 } IoChildResult;
 
 typedef struct {
@@ -29,6 +32,7 @@ typedef struct {
     union {
         IoLookWork look;
         IoBeatWork beat;
+        IoLockWork lock;
     } input; /* as long as the work's is */
 } IoChildQuestion;
 

@@ -27,7 +27,7 @@ endfunction()
 
 ha_lab_own(init)
 ha_lab_own(first_reboot)
-foreach(name drain reboot failover alert double)
+foreach(name drain reboot failover stale_lock alert double)
     ha_lab_case(${name} lab)
 endforeach()
 # Daemons, hosts and networks die and hang in it, in turn: the cases of single ones are long. Its seed is fixed, so that a second try sees the same rounds.

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/daemon/hd_locks.h"
+
+#include "agent/core/model/ha_sorted.h"
+#include "agent/core/rules/ha_lock_wait.h"
+#include "agent/io/libvirt/io_firmware.h"
+#include "agent/io/storage/io_lock.h"
+
+#define WATCHED_PATH IO_DOUBT_RUN_DIR "/" HA_LOCK_WATCHED
+#define PERIOD_MS 1000
+#define TESTS_MAX 16u /* at once; each has a process */
+
+typedef struct {
+    char *vm; /* first: sorted by it */
+    char *definition;
+    HdLocks *locks;
+    IoLock *lock;
+    gboolean known; /* a test has ended */
+    HaLockState state;
+    char *path;
+    gboolean queued, testing;
+} Watch;
+
+struct HdLocks {
+    HdDaemon *daemon;
+    GPtrArray *watches; /* Watch* */
+    GQueue queue;       /* Watch*, borrowed: whose turn comes next */
+    guint testing;
+    guint source;
+};
+
+static void watch_free(gpointer data)
+{
+    Watch *watch = data;
+    g_queue_remove(&watch->locks->queue, watch);
+    watch->locks->testing -= watch->testing ? 1 : 0;
+    io_lock_free(watch->lock);
+    g_free(watch->vm);
+    g_free(watch->definition);
+    g_free(watch->path);
+    g_free(watch);
+}
+
+static void begin_tests(HdLocks *locks)
+{
+    while (locks->testing < TESTS_MAX && !g_queue_is_empty(&locks->queue)) {
+        Watch *watch = g_queue_pop_head(&locks->queue);
+        watch->queued = FALSE;
+        watch->testing = TRUE;
+        locks->testing++;
+        io_lock_test(watch->lock);
+    }
+}
+
+static void on_tested(HaLockState state, const char *path, gpointer data)
+{
+    Watch *watch = data;
+    if (!watch->known || watch->state != state || g_strcmp0(watch->path, path) != 0)
+        hd_report_soon(watch->locks->daemon);
+    g_free(watch->path);
+    watch->path = g_strdup(path);
+    watch->state = state;
+    watch->known = TRUE;
+    watch->testing = FALSE;
+    watch->locks->testing--;
+    begin_tests(watch->locks);
+}
+
+/* Without the definition there is no result, and the leader repeats the start at intervals. */
+static void add_watch(HdLocks *locks, const HaConfigVm *vm)
+{
+    g_autofree char *xml = io_definition_store_get(locks->daemon->store, vm->definition, NULL, NULL);
+    if (!xml)
+        return;
+    Watch *watch = g_new0(Watch, 1);
+    *watch = (Watch){.vm = g_strdup(vm->name), .definition = g_strdup(vm->definition), .locks = locks};
+    watch->lock = io_lock_new(xml, IO_LOCK_OPEN_MS, on_tested, watch);
+    ha_sorted_put(locks->watches, watch);
+}
+
+static void follow_config(HdLocks *locks)
+{
+    const HaView *view = ha_core_view(locks->daemon->core);
+    const char *self = locks->daemon->self;
+    for (guint i = locks->watches->len; i-- > 0;) {
+        const Watch *watch = locks->watches->pdata[i];
+        const HaConfigVm *vm = view->config ? ha_config_find_vm(view->config, watch->vm) : NULL;
+        if (!vm || !ha_lock_wait_on(view, vm, self) || g_strcmp0(vm->definition, watch->definition) != 0)
+            g_ptr_array_remove_index(locks->watches, i);
+    }
+    for (guint i = 0; view->config && i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (vm->definition && ha_lock_wait_on(view, vm, self) && !ha_sorted_find(locks->watches, vm->name))
+            add_watch(locks, vm);
+    }
+}
+
+static gboolean leader_repeats_starts(const HdDaemon *daemon)
+{
+    const char *leader = ha_core_leader(daemon->core);
+    const HaReport *report = leader ? ha_view_report(ha_core_view(daemon->core), leader) : NULL;
+    return report && ha_facts_find(report->facts, HA_LOCK_FACT, "");
+}
+
+static gboolean on_period(gpointer data)
+{
+    HdLocks *locks = data;
+    io_firmware_vouch(WATCHED_PATH, leader_repeats_starts(locks->daemon));
+    follow_config(locks);
+    for (guint i = 0; i < locks->watches->len; i++) {
+        Watch *watch = locks->watches->pdata[i];
+        if (watch->queued || watch->testing)
+            continue;
+        watch->queued = TRUE;
+        g_queue_push_tail(&locks->queue, watch);
+    }
+    begin_tests(locks);
+    return G_SOURCE_CONTINUE;
+}
+
+HdLocks *hd_locks_new(HdDaemon *daemon)
+{
+    HdLocks *locks = g_new0(HdLocks, 1);
+    locks->daemon = daemon;
+    locks->watches = g_ptr_array_new_with_free_func(watch_free);
+    locks->source = g_timeout_add(PERIOD_MS, on_period, locks);
+    return locks;
+}
+
+void hd_locks_free(HdLocks *locks)
+{
+    if (!locks)
+        return;
+    io_firmware_vouch(WATCHED_PATH, FALSE);
+    g_source_remove(locks->source);
+    g_ptr_array_unref(locks->watches);
+    g_free(locks);
+}
+
+void hd_locks_fill(const HdLocks *locks, HaReport *report)
+{
+    g_ptr_array_add(report->facts, ha_fact_new(HA_LOCK_FACT, "", NULL, HA_LOCK_FREE));
+    for (guint i = 0; i < locks->watches->len; i++) {
+        const Watch *watch = locks->watches->pdata[i];
+        if (watch->known)
+            g_ptr_array_add(report->facts, ha_fact_new(HA_LOCK_FACT, watch->vm, watch->path, watch->state));
+    }
+}

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/sim/sim_lock.h"
+
+#include "agent/core/model/ha_lock.h"
+#include "agent/core/plan/ha_bar.h"
+#include "agent/sim/sim_daemon.h"
+#include "agent/sim/sim_host.h"
+
+#define AGENT_WAITS_MS 102000 /* of the 120 s that a start has */
+#define HEALED_MS 180000      /* after the last fault: every host is back, and one leads */
+#define LATE_MS 60000         /* far less than the time after which Pacemaker forgets a failed start */
+#define CHECK_MS 10000
+
+void sim_lock_leave(Sim *sim, guint vm)
+{
+    if (sim->vms[vm].lease_ms)
+        sim->vms[vm].locked_until_ms = sim->now_ms + sim->vms[vm].lease_ms;
+}
+
+gboolean sim_lock_held(const Sim *sim, guint vm)
+{
+    return sim->now_ms < sim->vms[vm].locked_until_ms;
+}
+
+gboolean sim_lock_agent_waits(const Sim *sim, guint node, guint vm)
+{
+    return sim_lock_held(sim, vm) && !sim_daemon_running(sim, node) &&
+           sim->now_ms - sim->vms[vm].act_since_ms < AGENT_WAITS_MS;
+}
+
+static gboolean is_barred(const Sim *sim, guint node, guint vm)
+{
+    const SimPlace *place = &sim->vms[vm].places[node];
+    return place->refused_ms > sim->now_ms && ha_bar_is_lock(place->refusal);
+}
+
+void sim_lock_report(const Sim *sim, guint node, HaReport *report)
+{
+    for (guint i = 0; i < sim->n_vms; i++) {
+        if (!is_barred(sim, node, i))
+            continue;
+        g_autofree char *path = sim_lock_held(sim, i) ? g_strdup_printf("/srv/vms/%s.img", sim->vms[i].name) : NULL;
+        g_ptr_array_add(
+            report->facts, ha_fact_new(HA_LOCK_FACT, sim->vms[i].name, path, path ? HA_LOCK_HELD : HA_LOCK_FREE));
+    }
+}
+
+static void on_check(Sim *sim, SimEvent *event G_GNUC_UNUSED)
+{
+    sim_at(sim, CHECK_MS, on_check);
+    for (guint i = 0; i < sim->n_vms; i++) {
+        const SimVm *vm = &sim->vms[i];
+        if (!vm->wanted_running || sim_host_where(sim, i) != SIM_NOBODY || sim->now_ms < vm->locked_until_ms + LATE_MS)
+            continue;
+        for (guint node = 0; node < sim->n_nodes; node++)
+            if (is_barred(sim, node, i) && sim->nodes[node].powered && sim->nodes[node].state == HA_NODE_ONLINE)
+                sim_fail(sim, SIM_NO_PROGRESS, "%s is down and barred from %s, long after its lock ended", vm->name,
+                    sim_node_name(sim, node));
+    }
+}
+
+void sim_lock_plan(Sim *sim, gint64 faults_end_ms)
+{
+    GRand *rand = g_rand_new_with_seed((guint32)sim->seed * 2654435761u + 37);
+    gint64 lease_ms = g_rand_int_range(rand, 0, 5) == 0 ? g_rand_int_range(rand, 10000, 420000) : 0;
+    for (guint i = 0; lease_ms && i < sim->n_vms; i++)
+        sim->vms[i].lease_ms = g_rand_int_range(rand, 0, 4) ? lease_ms : 0;
+    if (lease_ms)
+        sim_at(sim, faults_end_ms + HEALED_MS - sim->now_ms, on_check);
+    g_rand_free(rand);
+}

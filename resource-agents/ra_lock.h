@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * ra_lock - before a VM is started: is one of its images still locked?
+ *
+ * A file server keeps the locks and delegations of a failed host until that host's lease ends. Pacemaker begins
+ * nothing new, not even a fencing, while a start runs. So where hactld runs the start is refused at once, and the
+ * leader has it repeated when the lock is free (ha_lock_wait.h). Without hactld the agent waits itself.
+ */
+#pragma once
+
+#include "resource-agents/ra_env.h"
+
+/** ra_lock_check - test the images of @xml (io_lock.h), no longer than until @until_us (monotonic) for each.
+ * Returns: (transfer full) the exit reason; NULL: nothing is in the way. */
+char *ra_lock_check(const char *xml, gint64 until_us);
+
+/**
+ * ra_lock_refusal - did libvirt fail to start the VM because of a lock of QEMU's, virtlockd's or sanlock's?
+ * @message: libvirt's error. Pure.
+ * Returns: (transfer full) the exit reason; NULL: the error is about something else.
+ */
+char *ra_lock_refusal(const char *message);
+
+/**
+ * ra_lock_wait - after a start found a lock: wait until another attempt makes sense.
+ * @until_us: monotonic. @hosts_lost: ra_peers_lost() when the start began to wait.
+ * Returns: FALSE when the start has to be refused instead: hactld runs here, the time is over, or another host was
+ * lost, whose fencing waits for this action.
+ */
+gboolean ra_lock_wait(const RaEnv *env, const char *xml, gint64 until_us, guint hosts_lost);
