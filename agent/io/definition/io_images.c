@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_disk.h"
 #include "agent/io/definition/io_definition_device.h"
 #include "agent/io/definition/io_definition_disk.h"
+#include "agent/io/definition/io_mount.h"
 
 #include <string.h>
 
@@ -37,6 +38,21 @@ static char *address_of(const char *name)
     return g_str_has_prefix(name, RBD) ? g_strconcat("rbd:", name + strlen(RBD), NULL) : g_strdup(name);
 }
 
+/* A comma within a value is written twice. */
+static char *option_value(const char *text)
+{
+    g_auto(GStrv) parts = g_strsplit(text, ",", -1);
+
+    return g_strjoinv(",,", parts);
+}
+
+char *io_images_direct(const char *path, const char *format)
+{
+    g_autofree char *driver = option_value(format), *file = option_value(path);
+
+    return g_strdup_printf("driver=%s,file.driver=file,file.cache.direct=on,file.filename=%s", driver, file);
+}
+
 /* ---- headers ---- */
 
 /* Returns: (transfer full) what stands behind @label in its line; NULL: no such line. */
@@ -60,16 +76,30 @@ static char *actual(char *image)
     return path;
 }
 
-/* Returns: (transfer full) the image that @name's header names; NULL: none, or it can't be read. */
-static char *backing_of(const char *name, const char *format, char **ret_format)
+/* An NFS client that reads a file gets a delegation for it, unless it uses O_DIRECT. If this host then failed, the VM
+ * could not start on any host until the lease had ended, although it never ran here. */
+static char *info_of(const char *name, const char *format)
 {
-    g_autofree char *address = address_of(name), *out = NULL;
-    const char *argv[] = {"timeout", "-k", "1", SECONDS, "qemu-img", "info", "-U", "-f", format, address, NULL};
+    g_autofree char *type = *name == '/' ? io_mount_shared_type(name) : NULL, *out = NULL;
+    gboolean direct = type && (g_str_has_prefix(type, "nfs") || g_str_equal(type, "autofs"));
+    g_autofree char *image = direct ? io_images_direct(name, format) : address_of(name);
+    g_autofree char *how = direct ? g_strdup("--image-opts") : g_strconcat("-f", format, NULL);
+    const char *argv[] = {"timeout", "-k", "1", SECONDS, "qemu-img", "info", "-U", how, image, NULL};
     int status = 0;
 
     if (!g_spawn_sync(NULL, (char **)argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &out,
             NULL, &status, NULL) ||
         !g_spawn_check_wait_status(status, NULL))
+        return NULL;
+    return g_steal_pointer(&out);
+}
+
+/* Returns: (transfer full) the image that @name's header names; NULL: none, or it can't be read. */
+static char *backing_of(const char *name, const char *format, char **ret_format)
+{
+    g_autofree char *out = info_of(name, format);
+
+    if (out == NULL)
         return NULL;
     *ret_format = value_of(out, "\nbacking file format: ");
     g_autofree char *image = actual(value_of(out, "\nbacking file: "));

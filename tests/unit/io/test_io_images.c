@@ -63,6 +63,13 @@ static void a_header_tells_its_whole_chain(void **state)
     remove_tree(dir);
 }
 
+static void images_on_nfs_are_opened_directly(void **state)
+{
+    g_autofree char *options = io_images_direct("/srv/vms/a,b.qcow2", "qcow2");
+
+    assert_string_equal(options, "driver=qcow2,file.driver=file,file.cache.direct=on,file.filename=/srv/vms/a,,b.qcow2");
+}
+
 static void a_chain_that_is_given_is_not_looked_for(void **state)
 {
     assert_false(io_images_asks("<domain><devices><disk type='file'><driver type='qcow2'/><source file='/a'/>"
@@ -75,6 +82,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(names_are_those_of_definitions),
         cmocka_unit_test(a_header_tells_its_whole_chain),
+        cmocka_unit_test(images_on_nfs_are_opened_directly),
         cmocka_unit_test(a_chain_that_is_given_is_not_looked_for),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
