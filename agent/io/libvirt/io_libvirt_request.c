@@ -362,6 +362,8 @@ typedef struct {
     guint refused_source;
     GError *refusal;
     const char *what;
+    gboolean periodic; /* hactld asks this again and again */
+    gboolean overdue;
     char *vm;
     IoLibvirtDone done; /* one of the two */
     IoLibvirtXmlDone xml_done;
@@ -401,6 +403,7 @@ static void on_overdue(gpointer data)
     g_autoptr(GError) error = g_error_new(
         G_IO_ERROR, G_IO_ERROR_TIMED_OUT, "%s %s: %s", request->what, request->vm, request->io->stuck_reason);
 
+    request->overdue = TRUE;
     answer(request, NULL, error);
 }
 
@@ -429,6 +432,17 @@ static void refuse(Request *request, GError *refusal)
     request->refused_source = g_idle_add(on_refused, request);
 }
 
+static gboolean is_stuck_already(const IoLibvirt *io, const char *what)
+{
+    for (guint i = 0; i < io->requests->len; i++) {
+        const Request *other = g_ptr_array_index(io->requests, i);
+
+        if (other->overdue && g_str_equal(other->what, what))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 /* @request: taken over, its io not yet set. @text: nullable. */
 static void begin(IoLibvirt *io, IoTaskWork work, Request request, const char *vm, const char *text)
 {
@@ -439,6 +453,11 @@ static void begin(IoLibvirt *io, IoTaskWork work, Request request, const char *v
     kept->io = io;
     kept->vm = g_strdup(vm);
     g_ptr_array_add(io->requests, kept);
+    /* One blocked domain blocks every listing. Repeated, these would take up all of our calls and libvirtd's workers. */
+    if (request.periodic && is_stuck_already(io, request.what)) {
+        refuse(kept, g_error_new(G_IO_ERROR, G_IO_ERROR_TIMED_OUT, "%s %s: %s", request.what, vm, io->stuck_reason));
+        return;
+    }
     if (io->requests->len > REQUESTS_MAX) {
         refuse(kept,
             g_error_new(G_IO_ERROR, G_IO_ERROR_BUSY,
@@ -473,19 +492,22 @@ void io_libvirt_domain_xml(IoLibvirt *io, const char *vm, IoLibvirtXmlDone done,
 
 void io_libvirt_no_autostart(IoLibvirt *io, const char *uuids, IoLibvirtXmlDone done, gpointer data)
 {
-    begin(io, autostart_work, (Request){.what = "taking away the autostart of", .xml_done = done, .data = data},
+    begin(io, autostart_work,
+        (Request){.what = "taking away the autostart of", .periodic = TRUE, .xml_done = done, .data = data},
         "the cluster's VMs", uuids);
 }
 
 void io_libvirt_forget_saved(IoLibvirt *io, const char *uuids, IoLibvirtXmlDone done, gpointer data)
 {
-    begin(io, saved_work, (Request){.what = "throwing away the saved memory of", .xml_done = done, .data = data},
+    begin(io, saved_work,
+        (Request){.what = "throwing away the saved memory of", .periodic = TRUE, .xml_done = done, .data = data},
         "the cluster's VMs", uuids);
 }
 
 void io_libvirt_changed_disks(IoLibvirt *io, const char *definitions, IoLibvirtXmlDone done, gpointer data)
 {
-    begin(io, disks_work, (Request){.what = "looking at the disks of", .xml_done = done, .data = data},
+    begin(io, disks_work,
+        (Request){.what = "looking at the disks of", .periodic = TRUE, .xml_done = done, .data = data},
         "the running VMs", definitions);
 }
 

@@ -330,6 +330,29 @@ static void await_answer(void)
     assert_int_equal(n_answers, 1);
 }
 
+/* hactld's own questions must leave room for an admin's while libvirtd is blocked. */
+static void test_periodic_calls_do_not_pile_up(void **state)
+{
+    Fixture *f = *state;
+    g_autofree char *path = g_build_filename(f->dir, "sock", NULL);
+    g_autofree char *uri = g_strdup_printf("qemu+unix:///system?socket=%s", path);
+    int fd = silent_server(path);
+
+    open_uri(f, uri);
+    for (guint i = 0; i < 20; i++) {
+        n_answers = 0;
+        io_libvirt_no_autostart(f->io, "", on_xml, NULL);
+        await_answer();
+        assert_non_null(strstr(answer_error, "did not answer"));
+    }
+    n_answers = 0;
+    io_libvirt_domain_xml(f->io, "web", on_xml, NULL);
+    await_answer();
+    assert_non_null(strstr(answer_error, "did not answer"));
+    close(fd);
+    assert_int_equal(g_unlink(path), 0);
+}
+
 static void test_xml(void **state)
 {
     Fixture *f = *state;
@@ -517,6 +540,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_events, setup, teardown),
         cmocka_unit_test_setup_teardown(test_away, setup, teardown),
         cmocka_unit_test_setup_teardown(test_silent, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_periodic_calls_do_not_pile_up, setup, teardown),
         cmocka_unit_test_setup_teardown(test_xml, setup, teardown),
         cmocka_unit_test_setup_teardown(test_mark, setup, teardown),
         cmocka_unit_test_setup_teardown(test_check, setup, teardown),
