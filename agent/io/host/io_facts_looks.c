@@ -12,6 +12,7 @@
 #include "agent/io/host/io_local_disk.h"
 #include "agent/io/host/io_mtu.h"
 #include "agent/io/host/io_next_boot.h"
+#include "agent/io/host/io_nfs.h"
 #include "agent/io/host/io_ports.h"
 #include "agent/io/host/io_postcopy.h"
 #include "agent/io/host/io_rdma.h"
@@ -38,6 +39,7 @@ static const IoFactsLook looks[] = {
     {"local-disk", 30, io_local_disk_look},
     {"disk-used", 5, io_disk_used_look},
     {"disk-gone", 30, io_disk_gone_look},
+    {"nfs-mount", 30, io_nfs_look},
     {"fence-login", 60, io_look_fence},
     {"corosync-conf", 2, io_layout_look},
     {"votes", 5, io_votes_look},

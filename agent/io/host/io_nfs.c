@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/io/host/io_nfs.h"
+
+#include "agent/core/ground/ha_ground_nfs.h"
+#include "agent/core/model/ha_disk.h"
+#include "agent/core/model/ha_fact.h"
+#include "agent/io/definition/io_mount.h"
+
+#include <string.h>
+
+#define MOUNTSTATS "/proc/self/mountstats"
+#define MOUNTS_MAX 64u /* in a report; a mount for each VM is possible, and they are alike then */
+
+typedef struct {
+    char *point;
+    char *options; /* ",rw,vers=4.2,...,"; NULL: not NFS */
+    gint64 lease_s;
+    gboolean used;
+} Mount;
+
+static void mount_free(gpointer data)
+{
+    Mount *mount = data;
+
+    g_free(mount->point);
+    g_free(mount->options);
+    g_free(mount);
+}
+
+/* "device nas:/vms mounted on /srv/vms with fstype nfs4 statvers=1.1"; blanks in a path are written as \040. */
+static Mount *read_device(const char *line)
+{
+    static const char before[] = " mounted on ";
+    const char *at = *line == '\t' ? NULL : strstr(line, before);
+
+    if (at == NULL)
+        return NULL;
+    at += strlen(before);
+    g_autofree char *point = g_strndup(at, strcspn(at, " "));
+    Mount *mount = g_new0(Mount, 1);
+    mount->point = g_strcompress(point);
+    return mount;
+}
+
+/* Only NFS has these lines (fs/nfs/super.c, nfs_show_stats). */
+static void read_detail(Mount *mount, const char *line)
+{
+    static const char options[] = "\topts:\t", lease[] = ",lease_time=";
+    const char *at = g_str_has_prefix(line, "\tnfsv4:") ? strstr(line, lease) : NULL;
+
+    if (at)
+        mount->lease_s = g_ascii_strtoll(at + strlen(lease), NULL, 10);
+    if (g_str_has_prefix(line, options) && strstr(line, ",vers=") && mount->options == NULL)
+        mount->options = g_strconcat(",", line + strlen(options), ",", NULL);
+}
+
+static GPtrArray *read_mounts(const char *mountstats)
+{
+    GPtrArray *mounts = g_ptr_array_new_with_free_func(mount_free);
+    g_auto(GStrv) lines = g_strsplit(mountstats, "\n", -1);
+
+    for (char **line = lines; *line; line++) {
+        Mount *mount = read_device(*line);
+        if (mount)
+            g_ptr_array_add(mounts, mount);
+        else if (mounts->len)
+            read_detail(mounts->pdata[mounts->len - 1], *line);
+    }
+    return mounts;
+}
+
+/* Of two mounts at one point the later one lies on top. */
+static void mark_mount_of(GPtrArray *mounts, const char *path)
+{
+    Mount *best = NULL;
+
+    for (guint i = 0; *path == '/' && i < mounts->len; i++) {
+        Mount *mount = mounts->pdata[i];
+        if (io_mount_is_above(mount->point, path) && (!best || strlen(mount->point) >= strlen(best->point)))
+            best = mount;
+    }
+    if (best)
+        best->used = TRUE;
+}
+
+static const char *locking_of(const char *options)
+{
+    if (strstr(options, ",vers=4"))
+        return HA_NFS_LEASE;
+    gboolean local =
+        strstr(options, ",nolock,") || strstr(options, ",local_lock=all,") || strstr(options, ",local_lock=posix,");
+    return local ? HA_NFS_LOCAL : HA_NFS_NLM;
+}
+
+static HaFact *fact_of(const Mount *mount)
+{
+    const char *soft = strstr(mount->options, ",soft,")      ? HA_NFS_SOFT
+                       : strstr(mount->options, ",softerr,") ? HA_NFS_SOFTERR
+                                                             : NULL;
+    g_autofree char *words = g_strjoin(" ", locking_of(mount->options), soft, NULL);
+
+    return ha_fact_new(HA_GROUND_NFS, mount->point, words, mount->lease_s);
+}
+
+void io_nfs_find(const HkPlaces *places, const char *mountstats, GPtrArray *facts)
+{
+    g_autoptr(GPtrArray) mounts = read_mounts(mountstats);
+
+    for (guint i = 0; i < places->vms->len; i++) {
+        const HkPlace *place = places->vms->pdata[i];
+        for (guint j = 0; j < place->disks->len; j++)
+            mark_mount_of(mounts, ha_disk_name(place->disks->pdata[j]));
+    }
+    for (guint i = 0, n = 0; i < mounts->len && n < MOUNTS_MAX; i++) {
+        const Mount *mount = mounts->pdata[i];
+        if (!mount->used || !mount->options)
+            continue;
+        g_ptr_array_add(facts, fact_of(mount));
+        n++;
+    }
+}
+
+void io_nfs_look(GPtrArray *facts)
+{
+    g_autofree char *text = NULL, *mountstats = NULL;
+
+    /* Until hactld has written the places, no VM's disks are known. */
+    if (!g_file_get_contents(HK_PLACES_PATH, &text, NULL, NULL) ||
+        !g_file_get_contents(MOUNTSTATS, &mountstats, NULL, NULL))
+        return;
+    g_autoptr(HkPlaces) places = hk_places_parse(text);
+    io_nfs_find(places, mountstats, facts);
+}

@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The NFS mounts that VMs lie on, out of /proc/self/mountstats. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <cmocka.h>
+
+#include "agent/core/ground/ha_ground_nfs.h"
+#include "agent/core/model/ha_fact.h"
+#include "agent/io/host/io_nfs.h"
+
+#define NFS(point, type, options)                                                                                      \
+    "device nas:/export mounted on " point " with fstype " type " statvers=1.1\n"                                      \
+    "\topts:\trw," options ",proto=tcp,timeo=600,retrans=2,sec=sys\n\tage:\t4711\n"
+#define V4(lease) "\tnfsv4:\tbm0=0xfdffbfff,bm1=0xf9be3e,bm2=0x60800,acl=0x3,sessions,pnfs=not configured" lease "\n"
+
+static const char *const MOUNTSTATS[] = {
+    "device /dev/vda1 mounted on / with fstype ext4\n",
+    "device systemd-1 mounted on /srv/vms with fstype autofs\n",
+    NFS("/srv/vms", "nfs4", "vers=4.2,hard,local_lock=none") V4(",lease_time=420,lease_expired=0"),
+    "device tmpfs mounted on /srv/vms/scratch with fstype tmpfs\n",
+    NFS("/srv/old\\040kernel", "nfs4", "vers=4.0,softerr,softreval") V4(""),
+    NFS("/srv/v3", "nfs", "vers=3,soft,mountvers=3,local_lock=none"),
+    NFS("/srv/nolock", "nfs", "vers=3,hard,softreval,nolock,local_lock=all"),
+    NFS("/srv/posix", "nfs", "vers=3,hard,local_lock=posix"),
+    NFS("/srv/flock", "nfs", "vers=3,hard,local_lock=flock"),
+    NULL,
+};
+
+static void each_disk_names_its_mount(void **state)
+{
+    static const struct {
+        const char *disk, *point, *words; /* point NULL: no fact */
+        gint64 lease_s;
+    } rows[] = {
+        {"/srv/vms/web1.qcow2", "/srv/vms", "lease", 420},
+        {"read:/srv/vms/base/debian.qcow2", "/srv/vms", "lease", 420},
+        {"/srv/old kernel/a.img", "/srv/old kernel", "lease softerr", 0},
+        {"/srv/v3/a.img", "/srv/v3", "nlm soft", 0},
+        {"/srv/nolock/a.img", "/srv/nolock", "local", 0},
+        {"/srv/posix/a.img", "/srv/posix", "local", 0},
+        {"/srv/flock/a.img", "/srv/flock", "nlm", 0},
+        {"/srv/vms/scratch/a.img", NULL},
+        {"/srv/vms2/a.img", NULL},
+        {"nbd://nas:10809/a", NULL},
+    };
+    g_autofree char *mountstats = g_strjoinv("", (char **)MOUNTSTATS);
+
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(HkPlaces) places = hk_places_new("boot", "node1");
+        g_autoptr(GPtrArray) facts = ha_facts_new();
+
+        g_ptr_array_add(hk_places_add(places, "web1", "1", HK_PLACE_HERE, NULL)->disks, g_strdup(rows[i].disk));
+        g_ptr_array_add(hk_places_add(places, "web2", "2", HK_PLACE_AWAY, "node2")->disks, g_strdup(rows[i].disk));
+        io_nfs_find(places, mountstats, facts);
+        assert_int_equal(facts->len, rows[i].point ? 1 : 0);
+        if (rows[i].point == NULL)
+            continue;
+        const HaFact *fact = ha_facts_find(facts, HA_GROUND_NFS, rows[i].point);
+        assert_non_null(fact);
+        assert_string_equal(fact->text, rows[i].words);
+        assert_int_equal(fact->value, rows[i].lease_s);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(each_disk_names_its_mount)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
