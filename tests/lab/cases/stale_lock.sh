@@ -21,7 +21,7 @@ add_locked_vms() {
 }
 gather_on() {
     local vm
-    for vm in "${VMS[@]}"; do [[ $(vm_node "$vm") == "$1" ]] || expect 0 hactl migrate "$vm" "$1"; done
+    for vm in "${VMS[@]}"; do [[ $(vm_node "$vm") == "$1" ]] || expect 0 hactl migrate "$vm" --to "$1"; done
 }
 
 # A live process takes the byte by which QEMU denies writing to others. QEMU's own locks are shared ones, so this works beside a running VM.
