@@ -28,3 +28,10 @@ expect 5 hactl migrate vm2 --to node1
 expect_err "a backup of it runs"
 expect 0 on node3 virsh domjobabort vm2
 say "hactl migrate names the backup too"
+
+on node3 journalctl -u libvirtd -o cat --no-pager >"$WORK/libvirtd"
+[[ -s $WORK/libvirtd ]] || fail "libvirtd of node3 has no journal"
+if grep -E "no domain backup job|disk 'vnet" "$WORK/libvirtd"; then
+    fail "hactl makes libvirtd log errors for VMs that are in order"
+fi
+say "looking for backups leaves no errors in libvirtd's log"
