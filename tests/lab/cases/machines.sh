@@ -11,7 +11,7 @@ source "$(dirname "$0")/lib.sh"
 
 HOSTS=2
 TOKEN_MS=20000 # an emulated host stalls for seconds
-FILL_MIB=24
+FILL_MIB=16
 declare -A DISK=([nfs1]=nas [nfs2]=nas [lun1]=iscsi [lun2]=iscsi [squash1]=squash) BOOTS=()
 
 # A command costs an emulated host about a second, so polling is slow. The limits are several times what was measured.
@@ -29,6 +29,8 @@ diagnose() {
     on "$ADMIN" crm_mon -1rf || true
     lab ticks report || true
 }
+
+constraints_left() { on "$ADMIN" cibadmin -Q -o constraints | grep -v 'id="hactl-fence-' | grep -c 'id="hactl-' || true; } # `fence add` makes lasting ones
 
 # ---- what the guests saw ----
 
@@ -137,6 +139,11 @@ part_up() {
 
 part_cluster() {
     local host n status=0
+    # Sensors and fence monitors would take a third of an emulated host.
+    for host in $(hosts); do
+        { echo '[sensors]' && printf '%s=no\n' edac hwmon smartctl ipmi-sel ipmi-sensors redfish; } |
+            on "$host" sh -c 'mkdir -p /etc/hactl && cat >>/etc/hactl/hactl.conf'
+    done
     expect 0 hactl init --name prod node1=10.71.0.1 node2=10.71.0.2
     on node1 sed -i -E "s/^(\s*)token: .*/\1token: $TOKEN_MS\n\1seqno_unchanged_const: 2/" /etc/corosync/corosync.conf
     expect 0 on node1 corosync-cfgtool -R
@@ -149,6 +156,7 @@ part_cluster() {
     for n in 1 2; do
         expect 0 hactl fence add "n$n" --agent=fence_ipmilan --host="node$n" ip="10.70.0.20$n" username=lab lanplus=1 cipher=3 \
             password="@/etc/hactl/fence/n$n"
+        expect 0 on node1 cibadmin --modify --xml-text "<op id='hactl-fence-n$n-monitor' interval='3600s'/>"
     done
     hactl check || status=$?
     ((status == 0 || status == 11)) || fail "hactl check ended with $status" # 11: warnings, such as the long token

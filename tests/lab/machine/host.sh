@@ -4,6 +4,9 @@
 
 # Network N is 10.(70+N).0.0/16, on the machine's card N.
 MACHINE_NETWORKS=(admin cluster guest storage)
+# Both leave out what is expensive to emulate and makes no difference to hactl.
+MACHINE_CPU=EPYC,+svm,+npt,-smap,-xsave,-xsaveopt,-xsavec,-xgetbv1,-avx,-avx2,-fma,-f16c,-pclmulqdq,-aes
+MACHINE_KERNEL_OPTIONS='mitigations=off norandmaps init_on_alloc=0 randomize_kstack_offset=off preempt=none'
 
 machine_number() { if [[ $1 == storage ]]; then echo 100; else node_number "$1"; fi; }
 
@@ -16,10 +19,10 @@ host_power_on_locked() {
     ! host_running "$name" || return 0
     number=$(machine_number "$name")
     # shellcheck disable=SC2054
-    args=(-name "$name" -nodefaults -display none -machine q35 -accel tcg,tb-size=512 -cpu EPYC,+svm,+npt -smp 1
+    args=(-name "$name" -nodefaults -display none -machine q35 -accel tcg,tb-size=512 -cpu "$MACHINE_CPU" -smp 1
         -pidfile "$LAB_DIR/run/$name.pid" -uuid "$(printf '6d616368-696e-4573-8000-%012d' "$number")"
         -kernel "$LAB_IMAGES/vmlinuz" -initrd "$LAB_IMAGES/initrd.img"
-        -append "root=/dev/vda ro console=ttyS0 mitigations=off norandmaps lab.name=$name lab.number=$number"
+        -append "root=/dev/vda ro console=ttyS0 $MACHINE_KERNEL_OPTIONS lab.name=$name lab.number=$number"
         -chardev "file,id=console,path=$LAB_DIR/log/$name.console,append=on" -serial chardev:console
         -drive "file=$LAB_DIR/disk/$name.qcow2,if=virtio,cache=unsafe" -device virtio-rng-pci)
     for n in "${!MACHINE_NETWORKS[@]}"; do
