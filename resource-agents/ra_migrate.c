@@ -9,6 +9,7 @@
 #include "resource-agents/ra_hook.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_networks.h"
+#include "resource-agents/ra_owner.h"
 #include "resource-agents/ra_patience.h"
 #include "resource-agents/ra_progress.h"
 #include "resource-agents/ra_refused.h"
@@ -286,7 +287,7 @@ static void migrate_now(
 {
     g_autoptr(GError) silent = NULL;
     g_autofree char *refused = against ? g_strdup(against) : ra_refused(env, env->migrate_target);
-    g_autofree char *renamed = ra_networks_ask(env, &silent);
+    g_autofree char *renamed = ra_owner_move(env, ra_networks_ask(env, &silent));
     g_autofree char *cancel = ra_env_file(env, "cancel");
     g_auto(RaTurn) turn = {.fd = -1};
     g_auto(RaRoute) route = {0};
@@ -323,6 +324,8 @@ static void migrate_now(
     request.turn_data = &turn;
     progress->begun_us = g_get_monotonic_time();
     mig_run(&request, &ret_run->result);
+    if (ret_run->result.outcome == MIG_OUTCOME_ON_TARGET && ret_run->result.switched)
+        ra_owner_mend_after_end(env);
     ra_carry_end(env, ret_run->result.outcome, ret_run->result.switched);
 }
 

@@ -5,6 +5,7 @@
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_off.h"
+#include "resource-agents/ra_owner.h"
 #include "resource-agents/ra_settle.h"
 #include "resource-agents/ra_state.h"
 
@@ -103,6 +104,8 @@ static RaExit judge_present(const RaEnv *env, MigHost *host, const MigLook *look
         ra_exit_reason("%s", note);
     if (state == RA_STATE_RUNNING && look->job == MIG_JOB_NONE && !ra_settle_is_marked(env))
         ra_carry_runs(env);
+    if (state == RA_STATE_IO_ERROR && !env->probe)
+        ra_owner_mend(env);
     /* Where the storage is back the guest goes on; where it is not, QEMU pauses it again, and no harm is done. */
     if (state == RA_STATE_IO_ERROR && env->on_io_error == RA_IO_RESUME && !env->probe)
         mig_host_resume(host, env->vm, MIG_HOST_CALL_MS, NULL);

@@ -13,6 +13,7 @@
 #include "resource-agents/ra_gate.h"
 #include "resource-agents/ra_guard.h"
 #include "resource-agents/ra_local.h"
+#include "resource-agents/ra_owner.h"
 #include "resource-agents/ra_peers.h"
 #include "resource-agents/ra_settle_rule.h"
 
@@ -228,6 +229,8 @@ static gboolean settle(const RaEnv *env, const char *uuid, gint64 until_us)
         ra_exit_reason("%s", mig_outcome_text(outcome));
     else
         g_printerr("%s: settled: %s\n", env->vm, mig_outcome_text(outcome));
+    if (outcome == MIG_OUTCOME_ON_TARGET)
+        ra_owner_mend_after_end(env);
     ra_carry_end(env, outcome, switched);
     g_free(others.target.node);
     return is_clear(outcome);
@@ -294,6 +297,7 @@ void ra_settle_end(const RaEnv *env)
     if (mig_qemu_open(&qemu, NULL, env->vm, NULL) && mig_qemu_send(&qemu, SIGKILL))
         mig_qemu_await_end(&qemu, ra_env_left_ms(env->end_us) / 4);
     mig_qemu_clear(&qemu);
+    ra_owner_mend_after_end(env);
     ra_settle_done(env);
 }
 

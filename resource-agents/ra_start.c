@@ -17,6 +17,7 @@
 #include "resource-agents/ra_missing.h"
 #include "resource-agents/ra_networks.h"
 #include "resource-agents/ra_off.h"
+#include "resource-agents/ra_owner.h"
 #include "resource-agents/ra_peers.h"
 #include "resource-agents/ra_permit.h"
 #include "resource-agents/ra_pool.h"
@@ -137,11 +138,12 @@ static RaExit creation_failed(const GError *error, const char *xml)
 static gboolean ask_libvirt(const RaEnv *env, MigHost *host, const char *xml, GError **error)
 {
     g_autofree char *patient = io_definition_patient(xml);
+    g_autofree char *owned = ra_owner_start(env, patient ? patient : xml, create_by_us(env), error);
 
-    if (!ra_firmware_restore(env, xml, error))
+    if (owned == NULL || !ra_firmware_restore(env, xml, error))
         return FALSE;
     ra_permit(env);
-    return mig_host_create(host, patient ? patient : xml, ra_env_answer_ms(env), error);
+    return mig_host_create(host, owned, ra_env_answer_ms(env), error);
 }
 
 /* The locks, the last look at the others, and the creation. The others are asked even if an image is locked: that one

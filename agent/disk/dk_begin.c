@@ -5,7 +5,9 @@
 #include "agent/disk/dk_cib.h"
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_host.h"
+#include "agent/io/definition/io_definition_owner.h"
 #include "agent/io/definition/io_definition_store.h"
+#include "agent/io/io_user.h"
 #include "agent/migrate/mig_domain.h"
 
 #include <glib/gstdio.h>
@@ -92,12 +94,24 @@ static gboolean look_at_vm(const char *name, Vm *vm, GError **error)
 
 /* ---- the target ---- */
 
+typedef struct {
+    const char *dir;
+    struct statvfs *room;
+} Room;
+
+static int ask_room(void *data)
+{
+    const Room *asked = data;
+
+    return statvfs(asked->dir, asked->room);
+}
+
 static gboolean has_room(const char *dir, const DkImage *image, GString *remarks, GError **error)
 {
     struct statvfs room;
     char *text = NULL;
 
-    if (statvfs(dir, &room) != 0)
+    if (io_user_retry(ask_room, &(Room){dir, &room}) != 0)
         return accept(g_strdup_printf("%s can't be had: %s", dir, g_strerror(errno)), error);
     guint64 unit = room.f_frsize;
     gboolean ok = accept(dk_check_room(image, room.f_bavail * unit, room.f_blocks * unit, &text), error);
@@ -111,11 +125,13 @@ static gboolean make_file(const DkPlace *place, const DkDisk *disk, DkJob *job, 
     g_autofree char *dir = job->from_path ? g_path_get_dirname(job->from_path) : NULL;
     struct stat a, b;
 
-    if (dir && stat(dir, &a) == 0 && stat(place->path, &b) == 0 && a.st_ino == b.st_ino && a.st_dev == b.st_dev)
+    if (dir && io_user_stat(dir, &a) == 0 && io_user_stat(place->path, &b) == 0 &&
+        a.st_ino == b.st_ino && a.st_dev == b.st_dev)
         return accept(g_strdup_printf("%s lies in %s already", disk->target, place->path), error);
     job->to_path = dk_file_make(place->path, name, job->id, job->from_path, error);
     job->made = job->to_path != NULL;
-    return job->made && dk_image_create(job->to_path, job->format, job->size_bytes, error);
+    return job->made && dk_image_create(job->to_path, job->format, job->size_bytes, error) &&
+           (!job->off || dk_file_share_source(job, error));
 }
 
 /* It is there. Whatever it holds is gone afterwards. */
@@ -189,6 +205,20 @@ gboolean dk_begin_reach(const char *to, GError **error)
 
 /* ---- the job ---- */
 
+/* The copy belongs to QEMU's user, and is to stay so: io_definition_owner.h. */
+static void label_target(const Vm *vm, DkJob *job)
+{
+    IoUser qemu;
+    gboolean ours = job->made && io_definition_owner_is_dynamic() && io_definition_owner_is_default(vm->xml) &&
+                    io_user_qemu(&qemu);
+    char *labelled = ours ? io_definition_owner_label(job->xml, io_definition_owner_is_shared, NULL) : NULL;
+
+    if (labelled == NULL)
+        return;
+    g_free(job->xml);
+    job->xml = labelled;
+}
+
 static DkJob *job_new(const DkWish *wish, const Vm *vm, const DkDisk *disk, const DkImage *image)
 {
     DkJob *job = g_new0(DkJob, 1);
@@ -204,7 +234,7 @@ static DkJob *job_new(const DkWish *wish, const Vm *vm, const DkDisk *disk, cons
     job->from = g_strdup(disk->name);
     job->from_address = g_strdup(disk->address);
     job->from_path = disk->is_file ? g_strdup(disk->path) : NULL;
-    job->from_inode = job->from_path && stat(job->from_path, &file) == 0 ? file.st_ino : 0;
+    job->from_inode = job->from_path && io_user_stat(job->from_path, &file) == 0 ? file.st_ino : 0;
     job->from_secret = g_strdup(disk->secret);
     job->from_format = g_strdup(disk->format);
     job->size_bytes = image->size_bytes;
@@ -231,7 +261,10 @@ DkJob *dk_begin(const DkWish *wish, GString *remarks, GError **error)
     }
     remark(remarks, text);
     g_autoptr(DkJob) job = job_new(wish, &vm, disk, &image);
-    if (prepare_target(wish, disk, disks, &image, job, remarks, &why) && dk_job_write(DK_JOB_DIR, job, &why))
+    gboolean prepared = prepare_target(wish, disk, disks, &image, job, remarks, &why);
+    if (prepared)
+        label_target(&vm, job);
+    if (prepared && dk_job_write(DK_JOB_DIR, job, &why))
         return g_steal_pointer(&job);
     dk_begin_undo(job);
     g_propagate_error(error, g_steal_pointer(&why));

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_file.h"
 
+#include "agent/io/definition/io_definition_owner.h"
+#include "agent/io/definition/io_mount.h"
+#include "agent/io/io_user.h"
 #include "agent/migrate/mig_moved.h"
 
 #include <errno.h>
@@ -28,7 +31,7 @@ static char *mark_of(const char *path)
 static gboolean sync_dir_of(const char *path, GError **error)
 {
     g_autofree char *dir = g_path_get_dirname(path);
-    int fd = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    int fd = io_user_open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     gboolean ok = fd >= 0 && fsync(fd) == 0;
 
     if (!ok)
@@ -64,33 +67,134 @@ static char *path_for(const char *dir, const char *name, guint number)
     return g_strdup_printf("%s/%.*s-%u%s", dir, (int)stem, name, number, name + stem);
 }
 
+static gboolean exists(const char *path)
+{
+    struct stat file;
+
+    return io_user_stat(path, &file) == 0;
+}
+
+static gboolean find_qemu(IoUser *ret_user)
+{
+    return geteuid() == 0 && io_user_qemu(ret_user);
+}
+
+/* As QEMU's user where that may: with root_squash, root's files would belong to nobody. */
+static int make_as(const IoUser *qemu, const char *path, const char *id, GError **error)
+{
+    IoUser before;
+
+    if (qemu && io_user_enter(qemu, &before) == 0) {
+        int fd = make_one(path, id, NULL);
+        io_user_leave(&before);
+        if (fd >= 0)
+            return fd;
+    }
+    int fd = make_one(path, id, error);
+    if (fd < 0 && qemu)
+        g_prefix_error(error, "neither QEMU's user %s nor root can create the copy; if the export has root_squash, make "
+                              "the directory writable for %s: ",
+            qemu->name, qemu->name);
+    return fd;
+}
+
+static gboolean can_open(const IoUser *user, const char *path)
+{
+    IoUser before;
+
+    if (io_user_enter(user, &before) != 0)
+        return FALSE;
+    int fd = open(path, O_RDWR | O_CLOEXEC);
+    io_user_leave(&before);
+    return fd >= 0 && close(fd) == 0;
+}
+
+/* Where libvirt changes no owners, the admin's choice for the source holds. Some file systems let nobody change an
+ * owner: then it is enough that QEMU can use the file. */
+static gboolean set_owner(int fd, const char *path, const IoUser *qemu, const char *like, GError **error)
+{
+    struct stat wanted = {0}, now;
+    gboolean copied = like && io_user_stat(like, &wanted) == 0 &&
+                      (!qemu || (wanted.st_uid != 0 && !io_definition_owner_is_dynamic()));
+
+    if (!copied && !qemu)
+        return TRUE;
+    uid_t uid = copied ? wanted.st_uid : qemu->uid;
+    gid_t gid = copied ? wanted.st_gid : qemu->gid;
+    if ((fstat(fd, &now) == 0 && now.st_uid == uid && now.st_gid == gid) || fchown(fd, uid, gid) == 0)
+        return TRUE;
+    int failure = errno;
+    if (qemu && can_open(qemu, path))
+        return TRUE;
+    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED,
+        "the owner of %s cannot be changed to %u:%u, so QEMU could not open it: %s; if the export has root_squash, make "
+        "the directory writable for QEMU's user",
+        path, (guint)uid, (guint)gid, g_strerror(failure));
+    return FALSE;
+}
+
 char *dk_file_make(const char *dir, const char *name, const char *id, const char *like, GError **error)
 {
-    struct stat owner;
+    IoUser user;
+    const IoUser *qemu = find_qemu(&user) ? &user : NULL;
 
     for (guint number = 1; number <= NAMES_MAX; number++) {
         g_autofree char *path = path_for(dir, name, number), *mark = mark_of(path);
-        if (g_file_test(path, G_FILE_TEST_EXISTS) || g_file_test(mark, G_FILE_TEST_EXISTS))
+        if (exists(path) || exists(mark))
             continue;
-        int fd = make_one(path, id, error);
+        int fd = make_as(qemu, path, id, error);
         if (fd < 0)
             return NULL;
-        /* libvirt gives it to QEMU anyway; where it is not to, this is all there is. */
-        if (like && stat(like, &owner) == 0 && fchown(fd, owner.st_uid, owner.st_gid) != 0)
-            g_debug("%s keeps its owner: %s", path, g_strerror(errno));
+        gboolean usable = set_owner(fd, path, qemu, like, error);
         close(fd);
-        return g_steal_pointer(&path);
+        if (usable)
+            return g_steal_pointer(&path);
+        if (io_user_unlink(path) != 0 || io_user_unlink(mark) != 0)
+            g_prefix_error(error, "the empty file %s is left behind: ", path);
+        return NULL;
     }
     g_set_error(
         error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED, "%s has %u files of the name %s; clear it up", dir, NAMES_MAX, name);
     return NULL;
 }
 
+gboolean dk_file_is_squashed(const char *path)
+{
+    struct stat file;
+
+    if (stat(path, &file) != 0)
+        return errno == EACCES;
+    if (!S_ISREG(file.st_mode))
+        return FALSE;
+    int fd = open(path, O_RDWR | O_CLOEXEC);
+    if (fd < 0 && errno == EROFS)
+        fd = open(path, O_RDONLY | O_CLOEXEC);
+    if (fd < 0)
+        return errno == EACCES;
+    close(fd);
+    return FALSE;
+}
+
+gboolean dk_file_share_source(const DkJob *job, GError **error)
+{
+    IoUser qemu;
+
+    if (!job->from_path || !job->to_path || !dk_file_is_squashed(job->to_path) || !find_qemu(&qemu) ||
+        can_open(&qemu, job->from_path) || !io_mount_is_shared(job->from_path))
+        return TRUE;
+    return chown(job->from_path, qemu.uid, qemu.gid) == 0 ||
+           fail("can't be given to QEMU's user, who alone can write the copy", job->from_path, error);
+}
+
 static gboolean is_marked(const DkJob *job, const char *mark)
 {
-    g_autofree char *id = NULL;
+    char id[128];
+    int fd = io_user_open(mark, O_RDONLY | O_CLOEXEC);
+    ssize_t len = fd < 0 ? -1 : read(fd, id, sizeof id);
 
-    return g_file_get_contents(mark, &id, NULL, NULL) && strcmp(id, job->id) == 0;
+    if (fd >= 0)
+        close(fd);
+    return len == (ssize_t)strlen(job->id) && memcmp(id, job->id, (size_t)len) == 0;
 }
 
 gboolean dk_file_drop(const DkJob *job, GError **error)
@@ -99,9 +203,9 @@ gboolean dk_file_drop(const DkJob *job, GError **error)
 
     if (mark == NULL || !is_marked(job, mark))
         return TRUE;
-    if (g_unlink(job->to_path) != 0 && errno != ENOENT)
+    if (io_user_unlink(job->to_path) != 0 && errno != ENOENT)
         return fail("can't be removed", job->to_path, error);
-    return g_unlink(mark) == 0 || errno == ENOENT || fail("can't be removed", mark, error);
+    return io_user_unlink(mark) == 0 || errno == ENOENT || fail("can't be removed", mark, error);
 }
 
 gboolean dk_file_keep(const DkJob *job, GError **error)
@@ -110,7 +214,7 @@ gboolean dk_file_keep(const DkJob *job, GError **error)
 
     if (mark == NULL || !is_marked(job, mark))
         return TRUE;
-    return (g_unlink(mark) == 0 || fail("can't be removed", mark, error)) && sync_dir_of(mark, error);
+    return (io_user_unlink(mark) == 0 || fail("can't be removed", mark, error)) && sync_dir_of(mark, error);
 }
 
 /* Whoever takes an old job up may find another VM's disk under that name. */
@@ -118,7 +222,7 @@ static gboolean is_source(const DkJob *job)
 {
     struct stat there;
 
-    return stat(job->from_path, &there) == 0 && there.st_ino == job->from_inode;
+    return io_user_stat(job->from_path, &there) == 0 && there.st_ino == job->from_inode;
 }
 
 gboolean dk_file_give_up(const DkJob *job, gint64 now_s, char **ret_where, GError **error)
@@ -134,9 +238,9 @@ gboolean dk_file_give_up(const DkJob *job, gint64 now_s, char **ret_where, GErro
         *ret_where = g_strdup(job->from_path);
         return TRUE;
     case DK_SOURCE_REMOVE:
-        return g_unlink(job->from_path) == 0 || fail("can't be removed", job->from_path, error);
+        return io_user_unlink(job->from_path) == 0 || fail("can't be removed", job->from_path, error);
     case DK_SOURCE_RENAME:
-        if (g_rename(job->from_path, name) != 0)
+        if (io_user_rename(job->from_path, name) != 0)
             return fail("can't be renamed", job->from_path, error);
         *ret_where = g_steal_pointer(&name);
         return TRUE;

@@ -13,10 +13,17 @@
 /**
  * dk_file_make - an empty file that was not there, with its mark.
  * @name: where that is taken, a number goes before its ending.
- * @like: nullable: whose owner it gets.
- * Returns: (transfer full) its path.
+ * @like: nullable: whose owner it gets where libvirt changes no owners. Otherwise it belongs to QEMU's user.
+ * Returns: (transfer full) its path; NULL also when QEMU could not open it.
  */
 char *dk_file_make(const char *dir, const char *name, const char *id, const char *like, GError **error);
+
+/** dk_file_is_squashed - is root denied access to this image, as on an export with root_squash? */
+gboolean dk_file_is_squashed(const char *path);
+
+/** dk_file_share_source - where only QEMU's user can write the target, see that it can read the source too, as it could
+ * after a start of the VM. */
+gboolean dk_file_share_source(const DkJob *job, GError **error);
 
 /** dk_file_drop - remove the target, if it still is no disk. Returns: FALSE when it is in the way still. */
 gboolean dk_file_drop(const DkJob *job, GError **error);

@@ -2,8 +2,10 @@
 #include "agent/disk/dk_image.h"
 
 #include "agent/disk/dk_address.h"
+#include "agent/disk/dk_file.h"
 #include "agent/disk/dk_job.h"
 #include "agent/io/io_run.h"
+#include "agent/io/io_user.h"
 #include "agent/io/libvirt/io_secret.h"
 
 #include <glib/gstdio.h>
@@ -63,10 +65,25 @@ static gboolean add_secret(GStrvBuilder *argv, const char *secret, GError **erro
     return TRUE;
 }
 
+static void add_user(GStrvBuilder *argv, const char *const *words)
+{
+    gboolean squashed = FALSE;
+    IoUserPrefix prefix;
+    IoUser qemu;
+
+    for (; *words && !squashed; words++)
+        squashed = g_path_is_absolute(*words) && dk_file_is_squashed(*words);
+    if (!squashed || !io_user_qemu(&qemu))
+        return;
+    io_user_prefix(&qemu, &prefix);
+    g_strv_builder_addv(argv, prefix.words);
+}
+
 GStrv dk_image_command(const char *const *words, const char *secret, const char *other_secret, GError **error)
 {
     g_autoptr(GStrvBuilder) argv = g_strv_builder_new();
 
+    add_user(argv, words);
     g_strv_builder_add_many(argv, "qemu-img", words[0], NULL);
     if ((secret && !add_secret(argv, secret, error)) ||
         (other_secret && g_strcmp0(secret, other_secret) != 0 && !add_secret(argv, other_secret, error)))

@@ -27,7 +27,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(DkImage, dk_image_clear)
 gboolean dk_image_parse(const char *json, DkImage *ret_image, GError **error);
 
 /**
- * dk_image_command - qemu-img, with the logins that its images need.
+ * dk_image_command - qemu-img, with the logins that its images need; as QEMU's user if root is denied one of them.
  * @words: its verb, and what follows. @secret, @other_secret: nullable.
  * Returns: (transfer full); NULL: libvirt has no such secret.
  */

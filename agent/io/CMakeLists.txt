@@ -10,7 +10,7 @@ target_link_libraries(ha_xml PUBLIC PkgConfig::GLIB PkgConfig::LIBXML)
 add_library(ha_user STATIC io_user.c)
 
 # What may hang in the kernel. Of GLib it takes the names of types: several run at once, and are to be small.
-add_executable(hactl-storage storage/io_child_main.c storage/io_beat_work.c storage/io_device_work.c storage/io_lock_work.c storage/io_look_work.c)
+add_executable(hactl-storage storage/io_child_main.c storage/io_beat_work.c storage/io_device_work.c storage/io_lock_work.c storage/io_look_work.c storage/io_owner_work.c)
 target_include_directories(hactl-storage PRIVATE $<TARGET_PROPERTY:PkgConfig::GLIB,INTERFACE_INCLUDE_DIRECTORIES>)
 target_link_libraries(hactl-storage PRIVATE ha_user)
 install(TARGETS hactl-storage RUNTIME DESTINATION lib/hactl)
@@ -21,7 +21,7 @@ target_link_libraries(ha_cmap PUBLIC PkgConfig::GLIB PkgConfig::GIO PkgConfig::C
 
 # Definitions and their store know nothing of the cluster: the resource agent reads them too.
 set(HA_DEFINITION_SOURCES ${HA_IO_SOURCES})
-list(FILTER HA_DEFINITION_SOURCES INCLUDE REGEX "/io_(age|definition.*|conf|device.*|firmware|child|cib_xml|lock|look|storage_way|mount.*|notifier|pages)\\.c$")
+list(FILTER HA_DEFINITION_SOURCES INCLUDE REGEX "/io_(age|definition.*|conf|device.*|firmware|child|cib_xml|lock|look|owner|storage_way|mount.*|notifier|pages)\\.c$")
 list(REMOVE_ITEM HA_IO_SOURCES ${HA_DEFINITION_SOURCES})
 add_library(ha_definition STATIC ${HA_DEFINITION_SOURCES})
 target_link_libraries(ha_definition PUBLIC ha_user ha_xml ha_core PkgConfig::GLIB PkgConfig::GIO PkgConfig::LIBXML PkgConfig::LIBVIRT)

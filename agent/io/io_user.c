@@ -12,10 +12,12 @@
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <time.h>
 #include <unistd.h>
 
 #define NAME_BYTES 64
 #define NSS_BYTES 16384
+#define RECENT_S 60
 
 /* The C library's setgroups() changes every thread, and is not safe after a fork. */
 #ifdef SYS_setgroups32
@@ -26,11 +28,17 @@
 
 /* ---- who it is ---- */
 
+const char *io_user_conf(void)
+{
+    const char *other = getenv(IO_USER_QEMU_CONF_ENV);
+
+    return other ? other : IO_USER_QEMU_CONF;
+}
+
 /* Outputs stay untouched where qemu.conf sets nothing. The last setting counts. */
 static void read_conf(char ret_user[NAME_BYTES], char ret_group[NAME_BYTES])
 {
-    const char *other = getenv(IO_USER_QEMU_CONF_ENV);
-    FILE *file = fopen(other ? other : IO_USER_QEMU_CONF, "re");
+    FILE *file = fopen(io_user_conf(), "re");
     char line[1024], key[16], value[NAME_BYTES];
 
     while (file && fgets(line, sizeof line, file)) {
@@ -155,20 +163,47 @@ void io_user_leave(const IoUser *before)
     errno = kept;
 }
 
+/* A thousand pools on one export are probed all the time: the user is looked up once a minute. */
+static const IoUser *recent_qemu(void)
+{
+    static _Thread_local IoUser user;
+    static _Thread_local time_t found_s;
+    struct timespec now;
+
+    (void)clock_gettime(CLOCK_MONOTONIC, &now);
+    if (found_s == 0 || now.tv_sec - found_s >= RECENT_S)
+        found_s = io_user_qemu(&user) ? now.tv_sec + 1 : 0;
+    return found_s ? &user : NULL;
+}
+
 int io_user_retry(int (*call)(void *data), void *data)
 {
     int result = call(data), denied = errno;
-    IoUser qemu, before;
+    IoUser before;
 
     if (result >= 0 || (denied != EACCES && denied != EPERM))
         return result;
-    if (!io_user_qemu(&qemu) || io_user_enter(&qemu, &before) != 0) {
+    const IoUser *qemu = recent_qemu();
+    if (!qemu || io_user_enter(qemu, &before) != 0) {
         errno = denied;
         return result;
     }
     result = call(data);
     io_user_leave(&before);
     return result;
+}
+
+void io_user_prefix(const IoUser *user, IoUserPrefix *ret_prefix)
+{
+    IoUserPrefix *prefix = ret_prefix;
+
+    *prefix = (IoUserPrefix){.words = {"setpriv", prefix->uid, prefix->gid, prefix->groups, "--inh-caps=+dac_override",
+                                 "--ambient-caps=+dac_override", "--"}};
+    (void)snprintf(prefix->uid, sizeof prefix->uid, "--reuid=%u", (unsigned)user->uid);
+    (void)snprintf(prefix->gid, sizeof prefix->gid, "--regid=%u", (unsigned)user->gid);
+    size_t at = (size_t)snprintf(prefix->groups, sizeof prefix->groups, "--groups=%u", (unsigned)user->gid);
+    for (int i = 0; i < user->n_groups && at < sizeof prefix->groups; i++)
+        at += (size_t)snprintf(prefix->groups + at, sizeof prefix->groups - at, ",%u", (unsigned)user->groups[i]);
 }
 
 /* ---- system calls ---- */

@@ -23,6 +23,9 @@ typedef struct {
     gid_t groups[IO_USER_GROUPS_MAX];
 } IoUser;
 
+/** io_user_conf - the path of qemu.conf. */
+const char *io_user_conf(void);
+
 /**
  * io_user_qemu - look up QEMU's user: `user` and `group` of qemu.conf (names, or "+NUMBER"), else the distribution's
  * default (libvirt-qemu, qemu). Reads files and asks NSS: call it before a fork, not after.
@@ -48,6 +51,16 @@ void io_user_leave(const IoUser *before);
  * Returns: what the last call returned, with its errno.
  */
 int io_user_retry(int (*call)(void *data), void *data);
+
+/* The words to put before a command so that it runs as QEMU's user. It keeps CAP_DAC_OVERRIDE, which opens this host's
+ * devices and secrets and means nothing to a file server. */
+typedef struct {
+    const char *words[8]; /* ended by NULL; they point into this struct */
+    char uid[32], gid[32], groups[32 + 11 * IO_USER_GROUPS_MAX];
+} IoUserPrefix;
+
+/** io_user_prefix - fill @ret_prefix for @user. */
+void io_user_prefix(const IoUser *user, IoUserPrefix *ret_prefix);
 
 /* These system calls, through io_user_retry(). io_user_open() creates no file. */
 struct stat;

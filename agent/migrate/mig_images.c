@@ -2,7 +2,9 @@
 #include "agent/migrate/mig_images.h"
 
 #include "agent/core/model/ha_carry.h"
+#include "agent/io/definition/io_definition_owner.h"
 #include "agent/io/definition/io_mount.h"
+#include "agent/io/io_xml.h"
 #include "agent/migrate/mig_error.h"
 
 #include <string.h>
@@ -92,6 +94,25 @@ GPtrArray *mig_images_targets(const MigDomain *domain)
     return targets;
 }
 
+/* libvirt creates the copies for root, so it has to give them to QEMU. Returns: (transfer full) NULL: no change. */
+static char *without_labels(const MigDomain *domain, const char *xml)
+{
+    g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL);
+    xmlNode *root = doc ? io_xml_root(doc) : NULL;
+    gboolean changed = FALSE;
+
+    for (xmlNode *disk = io_xml_path(root, "devices", "disk", NULL); disk; disk = io_xml_next(disk, "disk")) {
+        xmlNode *source = io_xml_child(disk, "source");
+        for (guint i = 0; i < domain->disks->len && io_definition_owner_has_label(source); i++) {
+            if (!io_xml_attr_is(source, "file", disk_at(domain, i)->file))
+                continue;
+            io_definition_owner_unlabel(source);
+            changed = TRUE;
+        }
+    }
+    return changed ? io_xml_dump(root) : NULL;
+}
+
 char *mig_images_xml(const MigDomain *domain, const char *xml)
 {
     g_autoptr(GPtrArray) based = g_ptr_array_new();
@@ -99,5 +120,6 @@ char *mig_images_xml(const MigDomain *domain, const char *xml)
     for (guint i = 0; i < domain->disks->len; i++)
         if (disk_at(domain, i)->based)
             g_ptr_array_add(based, disk_at(domain, i)->target);
-    return based->len ? mig_domain_flat(xml, based) : NULL;
+    g_autofree char *plain = without_labels(domain, xml);
+    return based->len ? mig_domain_flat(plain ? plain : xml, based) : g_steal_pointer(&plain);
 }

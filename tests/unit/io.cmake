@@ -1,6 +1,7 @@
 # agent/io: the adapters that can be tested alone; corosync runs for real, in namespaces of its own (as root).
 ha_unit_test(io_task ha_io)
 ha_unit_test(io_user ha_user)
+ha_unit_test(io_owner ha_io)
 ha_unit_test(io_units ha_io)
 ha_unit_test(io_update ha_io)
 ha_unit_test(io_facts ha_io)

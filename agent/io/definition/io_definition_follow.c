@@ -4,6 +4,7 @@
 #include "agent/io/definition/io_definition_device.h"
 #include "agent/io/definition/io_definition_disk.h"
 #include "agent/io/definition/io_definition_mark.h"
+#include "agent/io/definition/io_definition_owner.h"
 
 #include <string.h>
 
@@ -66,6 +67,8 @@ static void take_source(const xmlNode *live, xmlNode *disk)
 
     copy_attribute(live, disk, "type");
     xmlUnsetProp(source, BAD_CAST "index");
+    if (!io_definition_owner_has_label(old)) /* then it is the one that hactl adds at a start */
+        io_definition_owner_unlabel(source);
     xmlReplaceNode(old, source);
     xmlFreeNode(old);
     take_child(live, disk, "auth");

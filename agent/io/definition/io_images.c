@@ -5,6 +5,7 @@
 #include "agent/io/definition/io_definition_device.h"
 #include "agent/io/definition/io_definition_disk.h"
 #include "agent/io/definition/io_mount.h"
+#include "agent/io/io_user.h"
 
 #include <string.h>
 
@@ -76,22 +77,40 @@ static char *actual(char *image)
     return path;
 }
 
+/* @prefix: nullable. @ret_denied: it failed for lack of permission. Returns: (transfer full) NULL on failure. */
+static char *run_info(const IoUserPrefix *prefix, const char *how, const char *image, gboolean *ret_denied)
+{
+    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+    g_autofree char *out = NULL, *err = NULL;
+    int status = 0;
+
+    g_strv_builder_add_many(builder, "timeout", "-k", "1", SECONDS, NULL);
+    if (prefix)
+        g_strv_builder_addv(builder, (const char **)prefix->words);
+    g_strv_builder_add_many(builder, "qemu-img", "info", "-U", how, image, NULL);
+    g_auto(GStrv) argv = g_strv_builder_end(builder);
+    gboolean ok = g_spawn_sync(NULL, argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, &out, &err, &status, NULL) &&
+                  g_spawn_check_wait_status(status, NULL);
+    *ret_denied = !ok && err && strstr(err, "Permission denied");
+    return ok ? g_steal_pointer(&out) : NULL;
+}
+
 /* An NFS client that reads a file gets a delegation for it, unless it uses O_DIRECT. If this host then failed, the VM
  * could not start on any host until the lease had ended, although it never ran here. */
 static char *info_of(const char *name, const char *format)
 {
-    g_autofree char *type = *name == '/' ? io_mount_shared_type(name) : NULL, *out = NULL;
-    gboolean direct = type && (g_str_has_prefix(type, "nfs") || g_str_equal(type, "autofs"));
+    g_autofree char *type = *name == '/' ? io_mount_shared_type(name) : NULL;
+    gboolean direct = type && (g_str_has_prefix(type, "nfs") || g_str_equal(type, "autofs")), denied = FALSE;
     g_autofree char *image = direct ? io_images_direct(name, format) : address_of(name);
     g_autofree char *how = direct ? g_strdup("--image-opts") : g_strconcat("-f", format, NULL);
-    const char *argv[] = {"timeout", "-k", "1", SECONDS, "qemu-img", "info", "-U", how, image, NULL};
-    int status = 0;
+    char *out = run_info(NULL, how, image, &denied);
+    IoUserPrefix prefix;
+    IoUser qemu;
 
-    if (!g_spawn_sync(NULL, (char **)argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &out,
-            NULL, &status, NULL) ||
-        !g_spawn_check_wait_status(status, NULL))
-        return NULL;
-    return g_steal_pointer(&out);
+    if (!denied || !io_user_qemu(&qemu))
+        return out;
+    io_user_prefix(&qemu, &prefix); /* with root_squash only QEMU's user can read the image */
+    return run_info(&prefix, how, image, &denied);
 }
 
 /* Returns: (transfer full) the image that @name's header names; NULL: none, or it can't be read. */

@@ -3,6 +3,7 @@
 
 #include "agent/io/storage/io_child.h"
 
+#include <errno.h>
 #include <string.h>
 #include <time.h>
 
@@ -97,7 +98,11 @@ static void say_trouble(Place *place, const char *why)
 static void take_files(Place *place, const IoBeatFiles *files)
 {
     HaBeat beat;
-    say_trouble(place, files->errors[0] ? g_strerror(files->errors[0]) : NULL);
+    if (files->errors[0] == EACCES || files->errors[0] == EPERM)
+        say_trouble(place, "neither root nor QEMU's user may write " IO_BEAT_DIR " there (root_squash?); make the directory "
+                           "writable for QEMU's user, or name another one in the property hactl-heartbeat");
+    else
+        say_trouble(place, files->errors[0] ? g_strerror(files->errors[0]) : NULL);
     for (guint i = 0; i < place->work->n; i++) {
         const char *text = i ? files->texts[i] : place->work->own;
         if (!files->errors[i] && ha_beat_decode(text, place->work->names[i], &beat))

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_beat_work.h"
 
+#include "agent/io/io_user.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <string.h>
@@ -72,16 +74,29 @@ static int open_dir(const char *path, int *ret_dir)
     return failure;
 }
 
-void io_beat_work_files(gconstpointer input, gpointer ret_result)
+typedef struct {
+    const IoBeatWork *work;
+    IoBeatFiles *result;
+} Files;
+
+/* Fails when this host's own record can't be written. */
+static int write_and_read(void *data)
 {
-    const IoBeatWork *work = input;
-    IoBeatFiles *result = ret_result;
+    const IoBeatWork *work = ((Files *)data)->work;
+    IoBeatFiles *result = ((Files *)data)->result;
     int dir = -1, failure = open_dir(work->path, &dir);
     for (guint i = 0; i < work->n; i++)
         result->errors[i] = failure ? failure
                             : i > 0 ? read_other(dir, work->names[i], result->texts[i])
                                     : write_own(dir, work->names[i], work->own);
     close_file(dir);
+    errno = result->errors[0];
+    return result->errors[0] ? -1 : 0;
+}
+
+void io_beat_work_files(gconstpointer input, gpointer ret_result)
+{
+    (void)io_user_retry(write_and_read, &(Files){input, ret_result}); /* the errors are in the result */
 }
 
 void io_beat_work_slots(gconstpointer input, gpointer ret_result)

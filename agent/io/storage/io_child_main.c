@@ -14,6 +14,7 @@ static const struct {
     [IO_CHILD_FILES] = {io_beat_work_files, sizeof(IoBeatWork), sizeof(IoBeatFiles)},
     [IO_CHILD_SLOTS] = {io_beat_work_slots, sizeof(IoBeatWork), sizeof(IoBeatSlots)},
     [IO_CHILD_LOCK] = {io_lock_work, sizeof(IoLockWork), sizeof(IoLockFound)},
+    [IO_CHILD_OWNER] = {io_owner_work, sizeof(IoLockWork), sizeof(IoOwnerFound)},
 };
 
 int main(void)

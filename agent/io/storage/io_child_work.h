@@ -11,12 +11,14 @@
 #include "agent/io/storage/io_beat_work.h"
 #include "agent/io/storage/io_lock_work.h"
 #include "agent/io/storage/io_look_work.h"
+#include "agent/io/storage/io_owner_work.h"
 
 typedef enum {
     IO_CHILD_LOOK,  /* IoLookWork, IoLookFound */
     IO_CHILD_FILES, /* IoBeatWork, IoBeatFiles */
     IO_CHILD_SLOTS, /* IoBeatWork, IoBeatSlots */
     IO_CHILD_LOCK,  /* IoLockWork, IoLockFound */
+    IO_CHILD_OWNER, /* IoLockWork, IoOwnerFound */
     IO_CHILD_WORKS
 } IoChildWork;
 
@@ -25,6 +27,7 @@ typedef union {
     IoBeatFiles files;
     IoBeatSlots slots;
     IoLockFound lock;
+    IoOwnerFound owner;
 } IoChildResult;
 
 typedef struct {

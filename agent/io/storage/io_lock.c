@@ -94,8 +94,7 @@ static GArray *images_of(const char *xml)
     return images;
 }
 
-/* Returns: (transfer full) NULL unless @name is a file: "nbd://..." and "json:{...}" are not. */
-static char *backing_path(const char *image, const char *name)
+char *io_lock_backing_path(const char *image, const char *name)
 {
     if (*name == '\0' || name[strcspn(name, ":/")] == ':')
         return NULL;
@@ -154,7 +153,7 @@ static void on_found(gconstpointer result, gpointer data)
 {
     const IoLockFound *found = result;
     IoLock *self = data;
-    g_autofree char *backing = found ? backing_path(self->work.path, found->backing) : NULL;
+    g_autofree char *backing = found ? io_lock_backing_path(self->work.path, found->backing) : NULL;
 
     self->child = NULL;
     if (found && found->locked)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_look_work.h"
 
+#include "agent/io/io_user.h"
 #include "agent/io/storage/io_device_work.h"
 
 #include <errno.h>
@@ -66,6 +67,23 @@ static int ask(int fd, const char *path, IoLookFound *found)
     return S_ISBLK(st.stx_mode) ? read_device(path, &st, &found->device) : ask_filesystem(fd, found);
 }
 
+typedef struct {
+    const char *path;
+    IoLookFound *found;
+} Look;
+
+static int look(void *data)
+{
+    const Look *self = data;
+    int fd = open_path(self->path);
+
+    self->found->error = fd < 0 ? errno : ask(fd, self->path, self->found);
+    if (fd >= 0)
+        close(fd);
+    errno = self->found->error;
+    return self->found->error ? -1 : 0;
+}
+
 void io_look_work(gconstpointer input, gpointer ret_found)
 {
     const IoLookWork *work = input;
@@ -73,9 +91,6 @@ void io_look_work(gconstpointer input, gpointer ret_found)
     struct timespec begun;
 
     clock_gettime(CLOCK_MONOTONIC, &begun);
-    int fd = open_path(work->path);
-    found->error = fd < 0 ? errno : ask(fd, work->path, found);
+    (void)io_user_retry(look, &(Look){work->path, found}); /* the error is in @found */
     found->took_us = us_since(&begun);
-    if (fd >= 0)
-        close(fd);
 }
