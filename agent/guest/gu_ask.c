@@ -9,6 +9,7 @@
 
 #include "agent/core/model/ha_probe.h"
 #include "agent/guest/gu_network.h"
+#include "agent/migrate/mig_quiet.h"
 
 #define THREADS 16
 
@@ -42,6 +43,10 @@ static void answer(const Question *question, const char *probe, const char *word
 
 static gboolean agent_answers(virDomainPtr domain, char **ret_why)
 {
+    if (mig_quiet_has_no_agent(domain)) {
+        *ret_why = g_strdup(MIG_QUIET_NO_AGENT);
+        return FALSE;
+    }
     char *reply = virDomainQemuAgentCommand(domain, "{\"execute\":\"guest-ping\"}", GU_PATIENCE_S, 0);
     if (!reply)
         *ret_why = libvirt_why();

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "agent/guest/gu_ask.h"
+#include "agent/migrate/mig_quiet.h"
 
 #define ADDRESSES_MAX 4u
 
@@ -41,7 +42,8 @@ static GPtrArray *addresses_of(virDomainPtr domain, const HaProbe *probe)
     }
     virDomainAgentSetResponseTimeout(domain, GU_PATIENCE_S, 0);
     for (gsize i = 0; i < G_N_ELEMENTS(sources) && !addresses->len; i++)
-        add_from(domain, sources[i], addresses);
+        if (sources[i] != VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_AGENT || !mig_quiet_has_no_agent(domain))
+            add_from(domain, sources[i], addresses);
     return addresses;
 }
 

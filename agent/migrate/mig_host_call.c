@@ -5,6 +5,7 @@
 #include "agent/io/io_xml.h"
 #include "agent/migrate/mig_busy.h"
 #include "agent/migrate/mig_error.h"
+#include "agent/migrate/mig_quiet.h"
 #include "agent/migrate/mig_written.h"
 
 #include <libvirt/virterror.h>
@@ -108,7 +109,11 @@ gboolean mig_host_call_look(MigHost *host, MigHostArgs *args, GError **error)
         return virGetLastErrorCode() == VIR_ERR_NO_DOMAIN || fail(error, "cannot read the domain's persistence");
     look.present = TRUE;
     look.persistent = persistent == 1;
-    look.job = args->flag ? job_of(dom) : MIG_JOB_NONE;
+    if (args->flag && look.state == VIR_DOMAIN_PAUSED && g_str_has_prefix(host->uri, "qemu:///system") &&
+        mig_quiet_is_arriving(dom, NULL))
+        look.job = MIG_JOB_INCOMING;
+    else
+        look.job = args->flag ? job_of(dom) : MIG_JOB_NONE;
     args->ret_look = look;
     return TRUE;
 }
@@ -293,6 +298,10 @@ gboolean mig_host_call_guest_answers(MigHost *host, MigHostArgs *args, GError **
     long long s = 0;
     unsigned int ns = 0;
 
+    if (dom && mig_quiet_has_no_agent(dom)) {
+        g_set_error_literal(error, MIG_ERROR, MIG_ERROR_FAILED, "no guest agent answers: " MIG_QUIET_NO_AGENT);
+        return FALSE;
+    }
     return dom && (virDomainGetTime(dom, &s, &ns, 0) == 0 || fail(error, "no guest agent answers"));
 }
 
@@ -322,7 +331,7 @@ gboolean mig_host_call_addresses(MigHost *host, MigHostArgs *args, GError **erro
         return FALSE;
     add_addresses(dom, VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_LEASE, text);
     add_addresses(dom, VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_ARP, text);
-    if (text->len == 0)
+    if (text->len == 0 && !mig_quiet_has_no_agent(dom))
         add_addresses(dom, VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_AGENT, text);
     if (text->len == 0) {
         g_set_error_literal(error, MIG_ERROR, MIG_ERROR_FAILED, "nobody knows its address: no lease, no ARP, no agent");

@@ -4,6 +4,7 @@
 #include "agent/io/libvirt/io_cpu.h"
 #include "agent/io/libvirt/io_libvirt_written.h"
 #include "agent/migrate/mig_busy.h"
+#include "agent/migrate/mig_quiet.h"
 
 #include <libvirt/virterror.h>
 #include <stdlib.h>
@@ -103,6 +104,8 @@ IoLibvirtJob io_libvirt_ask_job(virDomainPtr domain, HaMigration *ret_migration)
     if (virDomainGetControlInfo(domain, &control, 0) == 0 &&
         (control.state == VIR_DOMAIN_CONTROL_OCCUPIED || control.state == VIR_DOMAIN_CONTROL_ERROR))
         return IO_LIBVIRT_JOB_UNKNOWN;
+    if (mig_quiet_is_arriving(domain, NULL))
+        return IO_LIBVIRT_JOB_INCOMING;
     if (virDomainGetJobStats(domain, &type, &params, &n, 0) < 0)
         return job_of_refusal(virGetLastErrorCode());
 

@@ -58,3 +58,13 @@ char *io_secret_file(const char *name, GError **error)
         name);
     return NULL;
 }
+
+gboolean io_secret_is_stored(virSecretPtr secret)
+{
+    char uuid[VIR_UUID_STRING_BUFLEN];
+
+    if (virSecretGetUUIDString(secret, uuid) < 0)
+        return FALSE;
+    g_autofree char *path = g_strdup_printf(VALUES "/%s.base64", uuid);
+    return g_file_test(path, G_FILE_TEST_IS_REGULAR);
+}

@@ -16,4 +16,7 @@ virSecretPtr io_secret_find(virConnectPtr conn, const char *name);
  */
 char *io_secret_file(const char *name, GError **error);
 
+/** io_secret_is_stored - is there such a file for @secret? An ephemeral secret has none. */
+gboolean io_secret_is_stored(virSecretPtr secret);
+
 #endif

@@ -220,10 +220,13 @@ static char *probe_network(const char *root G_GNUC_UNUSED, const char *name)
 
 /* ---- libvirt's secrets ---- */
 
-/* Of a private one libvirt says nothing more. */
+/* Of a private one libvirt says nothing more, and logs an error for the question. */
 static gboolean has_value(virSecretPtr secret)
 {
     size_t len = 0;
+
+    if (io_secret_is_stored(secret))
+        return TRUE;
     unsigned char *value = virSecretGetValue(secret, &len, 0);
 
     if (value == NULL)
