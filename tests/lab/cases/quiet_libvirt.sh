@@ -3,7 +3,7 @@
 source "$(dirname "$0")/lib.sh"
 
 # What libvirtd logs in the lab whoever starts or ends a domain, or closes a connection.
-NOT_OURS='End of file while reading data|Unable to open /dev/kvm|cgroup|dmidecode|Unable to read from monitor|End of file from qemu monitor'
+NOT_OURS='End of file while reading data|Unable to open /dev/kvm'
 errors() { # since the mark
     local host
     for host in $(hosts); do
