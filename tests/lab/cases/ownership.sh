@@ -3,7 +3,7 @@
 # and storage move. The lab's file server checks permissions only when a file is opened, so the owner itself is watched.
 source "$(dirname "$0")/lib.sh"
 
-CLOSED=/srv/squash/closed # root can't even look into it
+CLOSED=/srv/squash/closed # root can neither list it nor write to it
 qemu() { on "$ADMIN" setpriv --reuid=libvirt-qemu --regid=libvirt-qemu --clear-groups "$@"; }
 at_rest() { vm_json 'any(.vms[]; .name == "own" and .state == "running" and .move.state == "none")'; }
 live_xml() { on "$(vm_node own)" virsh dumpxml own; }
@@ -47,7 +47,7 @@ owned "$path" || fail "the end of a killed QEMU took the image away"
 start_in /srv/vms
 say "the image stays with QEMU's user after a failed start and a killed QEMU"
 
-qemu mkdir -p -m 700 "$CLOSED"
+qemu mkdir -p -m 711 "$CLOSED"
 move_to "$CLOSED"
 [[ $(image) == "$CLOSED"/* ]] || fail "the disk is in $(image)"
 labelled >/dev/null || fail "the copy has no label"
