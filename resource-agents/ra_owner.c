@@ -7,6 +7,7 @@
 
 #include <libvirt/libvirt.h>
 
+#define START_MS 15000 /* the check that no other host runs the VM has been made, and must not get old */
 #define MEND_MS 5000
 #define CLEANUP_MS 10000
 #define STEP_MS 50
@@ -14,7 +15,8 @@
 char *ra_owner_start(const RaEnv *env, const char *xml, gint64 until_us, GError **error)
 {
     g_autoptr(GString) remarks = g_string_new(NULL);
-    char *labelled = io_owner_take(xml, io_definition_owner_is_shared, until_us, remarks, error);
+    gint64 end_us = MIN(until_us, g_get_monotonic_time() + START_MS * 1000);
+    char *labelled = io_owner_take(xml, io_definition_owner_is_shared, end_us, remarks, error);
 
     if (remarks->len)
         g_printerr("%s: %s", env->vm, remarks->str);
