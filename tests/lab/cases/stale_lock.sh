@@ -41,6 +41,11 @@ names_lock() { # VM VERB...
     [[ $text == *"waiting for an image lock: ${IMAGE[$1]} is locked"* ]]
 }
 lease_ended() { ! lab nas holds "$dead"; }
+# In the background, so that the time is right whatever the case is waiting for.
+note_lease_end() {
+    until_true 120 "the lease has ended" lease_ended
+    lab ticks now >"$WORK/ended"
+}
 assert_started_after() { # VM MS: when its lock ended
     local took
     until_true 60 "$1 runs" runs "$1"
@@ -60,6 +65,8 @@ gather_on "$dead"
 hold "$ADMIN" "${IMAGE[vm9]}"
 mark_ticks
 lab power off "$dead" --hold
+note_lease_end &
+noting=$!
 
 until_true 60 "vm1 runs on another host" runs vm1
 if lab nas holds "$dead"; then
@@ -70,16 +77,16 @@ fi
 until_true 60 "status names the lock of vm9" names_lock vm9 status
 names_lock vm8 status || lease_ended || fail "status does not name the lock of vm8"
 
-until_true 120 "the lease has ended" lease_ended
-ended=$(lab ticks now)
+wait "$noting"
+ended=$(<"$WORK/ended")
 assert_started_after vm7 "$ended"
 assert_started_after vm8 "$ended"
 
 names_lock vm9 vm show vm9 || fail "vm show does not name the lock: $(hactl vm show vm9)"
 names_lock vm9 events || fail "no event names the lock"
 [[ $(births vm9) == 0 ]] || fail "vm9 was started although a live process holds its image"
-ended=$(lab ticks now)
 expect 0 on "$ADMIN" systemctl stop holder
+ended=$(lab ticks now)
 assert_started_after vm9 "$ended"
 
 until_true 60 "no host is barred for any VM" nothing_barred
