@@ -5,14 +5,14 @@
 #   machines.sh              all parts, then the machines are taken down (about 90 minutes)
 #   machines.sh PART...      `up` and `cluster` first; the others in any order, on the machines that these two leave running
 #
-# parts: up cluster drain overlap reboot nfs_power nfs_cut iscsi_power iscsi_cut squash
+# parts: up cluster drain overlap reboot power nfs_cut iscsi_cut squash
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
 HOSTS=2
 TOKEN_MS=20000 # an emulated host stalls for seconds
 FILL_MIB=16
-declare -A DISK=([nfs1]=nas [nfs2]=nas [lun1]=iscsi [lun2]=iscsi [squash1]=squash) BOOTS=()
+declare -A DISK=([nfs1]=nas [nfs2]=nas [lun1]=iscsi [squash1]=squash) BOOTS=()
 
 # A command costs an emulated host about a second, so polling is slow. The limits are several times what was measured.
 until_true() {
@@ -231,34 +231,26 @@ await_restarts() { # WHAT: nobody types anything meanwhile
     say "$1: $FROM was ${fenced:+fenced after $fenced s}$([[ $fenced ]] || echo 'not fenced')"
     for vm in "${VMS[@]}"; do say "$vm ran again after $(restarted_after_s "$vm" "$SINCE") s"; done
     until_true 300 "all VMs run on $TO" all_on "$TO"
+    events_since "$FIRST_EVENT" | jq -r '.[] | "   \(.time_s | strflocaltime("%T")) \(.text)"'
 }
 
-# The host stays off: by booting it would release its NFS locks.
-power_cut() {
-    lab power off "$FROM" --hold
-    await_restarts "power cut"
-    [[ $(fenced_after_s "$FROM") ]] || broken "the VMs were restarted although $FROM was not fenced"
-}
-
-part_nfs_power() {
-    local lease
-    begin nfs1 nfs2
-    lease=$(on storage cat /proc/fs/nfsd/nfsv4leasetime)
-    power_cut
-    (($(fenced_after_s "$FROM") + 30 < lease)) || fail "fencing took nearly the whole NFS lease of $lease s, so no start met a stale lock"
-    mend
-    assert_intact 1
-}
-
-assert_queues() { # the VMs' LUNs have two paths, and queue requests when both are lost
+assert_queues() { # the LUNs have two paths, and queue requests when both are lost
     expect 0 on "$FROM" dmsetup table --target multipath
     [[ $(grep -cE 'queue_if_no_path.*( 8:[0-9]+ .*){2}' "$WORK/out") == 2 ]] || fail "multipath is not set up as expected: $(<"$WORK/out")"
 }
 
-part_iscsi_power() {
-    begin lun1 lun2
+# One VM on NFS has to wait for the dead host's lease, and one on iSCSI does not. The host stays off: by booting it would release its locks.
+part_power() {
+    local lease fenced
+    begin nfs1 lun1
     assert_queues
-    power_cut
+    lease=$(on storage cat /proc/fs/nfsd/nfsv4leasetime)
+    lab power off "$FROM" --hold
+    await_restarts "power cut"
+    fenced=$(fenced_after_s "$FROM")
+    [[ $fenced ]] || broken "the VMs were restarted although $FROM was not fenced"
+    ((fenced + 30 < lease)) || fail "fencing took nearly the whole NFS lease of $lease s, so no start met a stale lock"
+    (($(restarted_after_s lun1 "$SINCE") < $(restarted_after_s nfs1 "$SINCE"))) || fail "lun1 started after nfs1, which had to wait"
     mend
     assert_intact 1
 }
@@ -284,7 +276,7 @@ part_nfs_cut() {
 }
 
 part_iscsi_cut() {
-    begin lun1 lun2
+    begin lun1
     assert_queues
     storage_cut
 }
@@ -306,7 +298,7 @@ part_squash() {
 }
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap reboot nfs_power nfs_cut iscsi_power iscsi_cut squash)
+(($#)) || parts=(up cluster drain overlap reboot power nfs_cut iscsi_cut squash)
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done
 for part in "${parts[@]}"; do
     begun=$SECONDS
