@@ -56,7 +56,7 @@ add_test(NAME lab.machines_up COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/machines.sh up
 set_tests_properties(lab.machines_up PROPERTIES FIXTURES_SETUP machines)
 add_test(NAME lab.machines_down COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/../lab down)
 set_tests_properties(lab.machines_down PROPERTIES FIXTURES_CLEANUP machines)
-set(machine_parts drain overlap reboot power nfs_cut iscsi_cut squash)
+set(machine_parts drain overlap reboot power cut squash)
 foreach(part ${machine_parts})
     add_test(NAME lab.machines_${part} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/machines.sh ${part})
     set_tests_properties(lab.machines_${part} PROPERTIES FIXTURES_REQUIRED machines)

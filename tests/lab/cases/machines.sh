@@ -5,7 +5,7 @@
 #   machines.sh              all parts, then the machines are taken down (about 90 minutes)
 #   machines.sh PART...      `up` and `cluster` first; the others in any order, on the machines that these two leave running
 #
-# parts: up cluster drain overlap reboot power nfs_cut iscsi_cut squash
+# parts: up cluster drain overlap reboot power cut squash
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
@@ -178,24 +178,38 @@ part_drain() {
 }
 
 # Of two KVM guests that leave a host together, the second copies its memory, but with a downtime limit of 1 ms: it must not
-# switch over before its turn. At 1 MiB/s the copies take long enough to overlap.
+# switch over before its turn. The target may be ready for one a minute later than for the other, so the switch slows the
+# copies down until they overlap.
 one_is_held() {
     hactl migrate list --json | jq -e '[.moves[] | select(.sent_bytes > 0 and .remaining_bytes > 0)]
         | length == 2 and ([.[] | select(.step == "waits for its turn")] | length == 1)'
 }
-unlimit() { on "$LIMITED" sed -i '/^# test$/,+2d' /etc/hactl/hactl.conf && LIMITED=; }
+limit() {
+    LIMITED=yes
+    on switch nft -f - <<'END'
+table bridge slow {
+    chain forward {
+        type filter hook forward priority 0;
+        tcp dport 49152-49215 tcp sport != { 22, 2049, 3260, 16514 } limit rate over 200 kbytes/second drop
+    }
+}
+END
+}
+unlimit() { on switch nft delete table bridge slow && LIMITED=; }
 cleanup() { [[ ! ${LIMITED-} ]] || unlimit; }
 part_overlap() {
     local drain
-    begin nfs1 nfs2
-    LIMITED=$FROM
-    on "$FROM" sh -c 'printf "# test\n[migration]\nbandwidth_mibps=1\n" >>/etc/hactl/hactl.conf'
+    begin nfs1 lun1
+    limit
     hactl drain "$FROM" >"$WORK/drain" 2>&1 &
     drain=$!
     until_true 400 "both VMs are being copied, and one waits for its turn" one_is_held
+    expect 0 on "$FROM" sh -c 'for vm in nfs1 lun1; do virsh -q migrate-getmaxdowntime $vm; done'
+    say "both are being copied; QEMU's downtime limits in ms: $(xargs <"$WORK/out")"
+    [[ $(grep -cx 1 "$WORK/out") == 1 ]] || fail "exactly one of the two must have a downtime limit of 1 ms"
+    unlimit
     wait "$drain" || fail "the drain failed: $(<"$WORK/drain")"
     say "overlapping copies: drained in $(seconds_since "$SINCE") s, longest gap between ticks $(longest_gap_ms) ms"
-    unlimit
     all_on "$TO" || fail "the drain left VMs on $FROM"
     hactl migrate history --json | jq -r '.moves[-2:][] | "   \(.vm): \(.result), \(.transfer | "\(.passes) passes in \(.took_ms) ms, downtime \(.pause_ms) ms")"'
     expect 0 hactl undrain "$FROM"
@@ -207,7 +221,7 @@ has_rebooted() { local now && now=$(boot_id "$1") && [[ $now != "$2" ]]; }
 fencings() { grep -c ' bmc set 0' "${WHOLE%/*}/log/power" || true; }
 part_reboot() {
     local boot fenced
-    begin nfs1 nfs2
+    begin nfs1 lun1
     boot=$(boot_id "$FROM") fenced=$(fencings)
     on "$FROM" systemctl --no-block reboot
     until_true 900 "all VMs run on $TO" all_on "$TO"
@@ -256,30 +270,25 @@ part_power() {
 }
 
 # After the cut has ended, a write that still hung on the old host would overwrite a record of the new boot.
-storage_cut() {
+part_cut() {
     local vm
+    begin nfs1 lun1
+    assert_queues
     lab cut "$FROM" storage
     await_restarts "storage cut"
     for vm in "${VMS[@]}"; do
-        events_since "$FIRST_EVENT" | grep -q "$vm" || fail "no event mentions $vm"
+        events_since "$FIRST_EVENT" | jq -e --arg vm "$vm" 'any(.[]; .vm == $vm and (.text | test("hang")))' >/dev/null ||
+            fail "no event says that $vm hangs"
         writes "$vm"
     done
     mend
+    # A host that was fenced has booted without its storage.
+    until_true 300 "$FROM has mounted the exports" on "$FROM" mount -a
+    [[ $(on "$FROM" iscsiadm -m session | wc -l) == 2 ]] || expect 0 on "$FROM" iscsiadm -m node --loginall=automatic
     until_true 600 "$FROM reaches its storage again" can_take_back
     assert_intact 1
 }
 can_take_back() { hactl drain "$TO" --dry-run; }
-
-part_nfs_cut() {
-    begin nfs1 nfs2
-    storage_cut
-}
-
-part_iscsi_cut() {
-    begin lun1
-    assert_queues
-    storage_cut
-}
 
 # ---- root_squash ----
 
@@ -298,7 +307,7 @@ part_squash() {
 }
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap reboot power nfs_cut iscsi_cut squash)
+(($#)) || parts=(up cluster drain overlap reboot power cut squash)
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done
 for part in "${parts[@]}"; do
     begun=$SECONDS
