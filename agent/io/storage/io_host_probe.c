@@ -259,7 +259,16 @@ static char *probe_secret(const char *root G_GNUC_UNUSED, const char *name)
 
 static char *probe_machine(const char *root G_GNUC_UNUSED, const char *wish)
 {
-    return io_machine_lack(IO_LIBVIRT_URI, wish);
+    IoLibvirtOptions options;
+
+    io_libvirt_options_init(&options);
+    return io_machine_lack(options.uri, wish);
+}
+
+gboolean io_host_probe_asks_libvirt(const char *key)
+{
+    return g_str_has_prefix(key, HA_NEEDS_NETWORK) || g_str_has_prefix(key, HA_NEEDS_MACHINE) ||
+           g_str_has_prefix(key, HA_NEEDS_SECRET);
 }
 
 char *io_host_probe(const char *root, const char *key)

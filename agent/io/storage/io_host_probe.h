@@ -14,6 +14,9 @@
  */
 char *io_host_probe(const char *root, const char *key);
 
+/** io_host_probe_asks_libvirt - the answer for @key comes from libvirt, which may be busy for many seconds. */
+gboolean io_host_probe_asks_libvirt(const char *key);
+
 /** io_host_probe_size - how much there is of what VMs share, and how much nobody uses: of huge pages. 0: it has no
  * size. */
 void io_host_probe_size(const char *root, const char *key, guint64 *ret_total_bytes, guint64 *ret_free_bytes);

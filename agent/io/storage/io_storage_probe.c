@@ -12,6 +12,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#define LIBVIRT_PATIENCE 15u /* times the timeout for storage: a libvirt that is starting VMs answers late */
+
 struct IoProbe {
     const IoProbeHandler *handler; /* NULL once dropped */
     gpointer data;
@@ -122,11 +124,26 @@ static void refuse(IoProbe *probe, char *reason)
     probe->idle_source = g_idle_add(on_idle, probe);
 }
 
+static void on_task_overdue(gpointer data)
+{
+    IoProbe *probe = data;
+
+    if (!io_host_probe_asks_libvirt(probe->key)) {
+        on_look_overdue(probe);
+        return;
+    }
+    g_autofree char *reason =
+        g_strdup_printf("libvirt did not answer within %u ms; check libvirtd and its log", probe->timeout_ms);
+    probe->handler->hang(reason, probe->data);
+}
+
 static void begin_task(IoProbe *probe)
 {
-    static const IoTaskHandler handler = {on_asked, on_look_overdue, on_look_returned};
+    static const IoTaskHandler handler = {on_asked, on_task_overdue, on_look_returned};
     g_autoptr(GError) error = NULL;
 
+    if (io_host_probe_asks_libvirt(probe->key))
+        probe->timeout_ms *= LIBVIRT_PATIENCE;
     probe->task = io_task_run(
         "storage-probe", ask_host, g_strdup(probe->key), g_free, g_free, probe->timeout_ms, &handler, probe, &error);
     if (probe->task == NULL)

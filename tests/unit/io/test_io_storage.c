@@ -108,6 +108,24 @@ static void test_network(void **state)
     close(fd);
 }
 
+/* A machine type is not missing because libvirt is slower than storage may be. */
+static void test_slow_libvirt(void **state)
+{
+    guint16 port = 0;
+    int fd = listen_on(&port, 16); /* it never answers */
+    g_autofree char *uri = g_strdup_printf("qemu+tcp://127.0.0.1:%u/system", port);
+
+    g_setenv("HACTL_LIBVIRT_URI", uri, TRUE);
+    n_verdicts = 0;
+    io_probe_begin("machine:x86_64/pc", 1000, &probe_handler, NULL);
+    io_loop_for(1500);
+    assert_int_equal(n_verdicts, 0);
+    close(fd);
+    assert_true(io_loop_until(has_verdict, 10000));
+    assert_true(verdict);
+    g_unsetenv("HACTL_LIBVIRT_URI");
+}
+
 /* A monitor without a port has the key that it always had. */
 static void test_monitors(void **state)
 {
@@ -314,6 +332,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_network),
+        cmocka_unit_test(test_slow_libvirt),
         cmocka_unit_test(test_monitors),
         cmocka_unit_test(test_network_silent),
         cmocka_unit_test(test_paths),
