@@ -3,6 +3,7 @@
 
 #include "agent/core/model/ha_guest_watch.h"
 #include "resource-agents/ra_carry.h"
+#include "resource-agents/ra_hang.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_off.h"
 #include "resource-agents/ra_owner.h"
@@ -115,6 +116,13 @@ static RaExit judge_present(const RaEnv *env, MigHost *host, const MigLook *look
 static RaExit look(const RaEnv *env)
 {
     g_autofree char *uuid = ra_local_uuid(env);
+    HaHangMark hang;
+
+    /* Each call for such a VM may hold one of libvirtd's workers. What becomes of the VM is the leader's decision. */
+    if (ra_hang_read(env, &hang)) {
+        RaExit code = judge_blind(env, uuid, "its storage hangs");
+        return code == RA_NOT_RUNNING && hang.outlives_qemu ? RA_ERR_GENERIC : code;
+    }
     g_autoptr(GError) error = NULL;
     MigLook look = {0};
     gint left_ms = ra_env_left_ms(env->end_us);

@@ -120,6 +120,14 @@ static void send(const char *proc_dir, pid_t pid, const char *vm, const char *uu
     close(fd);
 }
 
+void ra_proc_kill_now(const char *proc_dir, const char *vm, const char *uuid)
+{
+    pid_t pid = 0;
+
+    if (ra_proc_find(proc_dir, vm, uuid, &pid) == RA_PROC_FOUND)
+        send(proc_dir, pid, vm, uuid, SIGKILL);
+}
+
 gboolean ra_proc_kill(const char *proc_dir, const char *vm, const char *uuid, gint64 until_us)
 {
     gint64 now_us = g_get_monotonic_time();

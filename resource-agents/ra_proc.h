@@ -34,6 +34,9 @@ RaProc ra_proc_find(const char *proc_dir, const char *vm, const char *uuid, pid_
  */
 gboolean ra_proc_is_vm(const char *cmdline, gsize len, const char *vm, const char *uuid);
 
+/** ra_proc_kill_now - SIGKILL to the VM's QEMU process, if it has one. */
+void ra_proc_kill_now(const char *proc_dir, const char *vm, const char *uuid);
+
 /**
  * ra_proc_kill - end the VM's QEMU process that libvirt cannot end: SIGTERM, then SIGKILL for the last third of the
  * time.

@@ -4,6 +4,7 @@
 #include "agent/migrate/mig_error.h"
 #include "resource-agents/ra_firmware.h"
 #include "resource-agents/ra_gate.h"
+#include "resource-agents/ra_hang.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_off.h"
 #include "resource-agents/ra_proc.h"
@@ -24,6 +25,7 @@
  */
 #define FORCE_MAX_MS 20000
 #define KILL_MS 30000 /* SIGKILL follows SIGTERM after two thirds of it */
+#define LAST_LOOK_MS 500
 #define ASK_EVERY_MS 5000
 #define ASK_MAX_MS 8000
 #define AGENTS_MAX 6         /* of libvirtd's 20 workers */
@@ -57,16 +59,17 @@ static RaExit confirm_gone(const Stop *stop)
     pid_t pid = 0;
     RaQemuState state = ra_qemu_find(&qemu, &pid);
 
-    if (state == RA_QEMU_GONE)
-        return RA_OK;
-    if (state == RA_QEMU_ALIVE) {
+    if (state == RA_QEMU_ALIVE && !ra_hang_is_due(stop->env)) {
         drop_unsent(stop);
         ra_proc_kill(qemu.proc_dir, qemu.vm, qemu.uuid, MIN(stop->end_us, g_get_monotonic_time() + KILL_MS * 1000));
     }
-    while ((state = ra_qemu_await(&qemu, stop->end_us, &pid)) == RA_QEMU_ALIVE && g_get_monotonic_time() < stop->end_us)
+    while (ra_qemu_find(&qemu, &pid) != RA_QEMU_GONE && !ra_hang_is_due(stop->env) &&
+           g_get_monotonic_time() < stop->end_us - LAST_LOOK_MS * 1000)
         g_usleep(RA_STEP_MS * 1000);
-    if (state == RA_QEMU_GONE)
-        return RA_OK;
+    if (ra_hang_is_due(stop->env))
+        return ra_hang_stop(stop->env, stop->uuid);
+    if (ra_qemu_await(&qemu, stop->end_us, &pid) == RA_QEMU_GONE)
+        return ra_hang_outlast(stop->env, stop->end_us);
     ra_exit_reason("QEMU process %d cannot be ended and may still write to the VM's disks; check the storage", (int)pid);
     return RA_ERR_GENERIC;
 }
@@ -108,7 +111,7 @@ static gboolean look(Stop *stop, gboolean with_job, gint64 until_us, MigLook *re
         if (stop->host && (with_job ? mig_host_look : mig_host_glance)(
                               stop->host, stop->env->vm, ret_look, timeout_ms, &failure))
             return TRUE;
-        if (g_get_monotonic_time() + RA_STEP_MS * 1000 >= until_us) {
+        if (g_get_monotonic_time() + RA_STEP_MS * 1000 >= until_us || ra_hang_is_due(stop->env)) {
             g_propagate_error(error, g_steal_pointer(&failure));
             return FALSE;
         }
@@ -180,7 +183,7 @@ static gboolean shut_down(Stop *stop, MigLook *now, GError **error)
     gint64 next_ask_us = 0;
     gboolean acpi_only = FALSE;
 
-    while (!is_gone(stop, now) && can_shut_down(now) && has_time(stop)) {
+    while (!is_gone(stop, now) && can_shut_down(now) && has_time(stop) && !ra_hang_is_due(stop->env)) {
         if (g_get_monotonic_time() >= next_ask_us) {
             ask_guest(stop, acpi_only);
             acpi_only = !acpi_only;
@@ -197,10 +200,13 @@ static gboolean destroy(Stop *stop, MigLook *now, GError **error)
 {
     if (!is_gone(stop, now))
         drop_unsent(stop);
-    while (!is_gone(stop, now) && g_get_monotonic_time() < stop->kill_us) {
+    while (!is_gone(stop, now) && g_get_monotonic_time() < stop->kill_us && !ra_hang_is_due(stop->env)) {
         g_autoptr(GError) refused = NULL;
+        HaHangMark hang;
 
-        if (!mig_host_destroy(stop->host, stop->env->vm, ra_env_left_ms(stop->kill_us), &refused))
+        /* While the storage hangs, libvirt's attempts would outlast the VM's delay. */
+        if (ra_hang_read(stop->env, &hang) ||
+            !mig_host_destroy(stop->host, stop->env->vm, ra_env_left_ms(stop->kill_us), &refused))
             g_usleep(RA_STEP_MS * 1000); /* its process may be ending by itself */
         if (!look(stop, FALSE, stop->kill_us, now, error))
             return FALSE;
@@ -214,7 +220,7 @@ static gboolean destroy(Stop *stop, MigLook *now, GError **error)
 static gboolean abort_migration(Stop *stop, MigLook *now, GError **error)
 {
     while (now->present && now->job == MIG_JOB_OUTGOING && ra_state_judge(now, NULL) != RA_STATE_SPLIT &&
-           g_get_monotonic_time() < stop->force_us) {
+           g_get_monotonic_time() < stop->force_us && !ra_hang_is_due(stop->env)) {
         mig_host_abort_job(stop->host, stop->env->vm, MIG_HOST_CALL_MS, NULL);
         g_usleep(RA_STEP_MS * 1000);
         if (!look(stop, TRUE, stop->force_us, now, error))
@@ -291,7 +297,7 @@ RaExit ra_stop(const RaEnv *env)
         if (held)
             ra_settle_end(env);
     }
-    RaExit code = stop_known(&stop);
+    RaExit code = ra_hang_is_due(env) ? ra_hang_stop(env, uuid) : stop_known(&stop);
 
     g_clear_pointer(&stop.host, mig_host_close);
     leave_slot(&stop);

@@ -6,6 +6,7 @@
 #include "agent/daemon/hd_history.h"
 #include "agent/io/io_booted.h"
 #include "agent/daemon/hd_locks.h"
+#include "agent/daemon/hd_hang.h"
 #include "agent/daemon/hd_reach.h"
 #include "agent/io/io_notifier.h"
 
@@ -162,6 +163,7 @@ HdDaemon *hd_daemon_new(const char *config, const IoCmap *cmap, GMainLoop *loop,
     daemon->certificates = hd_certificates_new();
     daemon->layout = hd_layout_new();
     daemon->reach = hd_reach_new(daemon);
+    daemon->hang = hd_hang_new(daemon);
     daemon->guests = hd_guests_new(daemon);
     daemon->locks = hd_locks_new(daemon);
     daemon->differs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
@@ -212,6 +214,7 @@ void hd_daemon_free(HdDaemon *daemon)
     hd_certificates_free(daemon->certificates);
     hd_layout_free(daemon->layout);
     hd_reach_free(daemon->reach);
+    hd_hang_free(daemon->hang);
     hd_guests_free(daemon->guests);
     hd_locks_free(daemon->locks);
     g_hash_table_unref(daemon->differs);

@@ -127,6 +127,7 @@ typedef struct {
     gint64 zone_s;
     HdCertificates *certificates; /* hd_certificates.c's */
     HdLayout *layout;             /* hd_layout.c's */
+    struct HdHang *hang;          /* hd_hang.c's */
     struct HdReach *reach;        /* hd_reach.c's */
     struct HdGuests *guests;      /* hd_guests.c's */
     struct HdLocks *locks;        /* hd_locks.c's */

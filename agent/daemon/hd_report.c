@@ -3,6 +3,7 @@
 #include "agent/daemon/hd_access.h"
 #include "agent/daemon/hd_daemon.h"
 #include "agent/daemon/hd_guests.h"
+#include "agent/daemon/hd_hang.h"
 #include "agent/daemon/hd_history.h"
 #include "agent/daemon/hd_locks.h"
 #include "agent/daemon/hd_reach.h"
@@ -43,6 +44,7 @@ static void send_report(HdDaemon *daemon)
     hd_disk_fill(report);
     hd_locks_fill(daemon->locks, report);
     hd_update_fill(daemon, report);
+    hd_hang_fill(daemon->hang, report);
     hd_reach_fill(daemon->reach, report);
     sn_sensors_fill(daemon->sensors, report);
     ha_report_sort(report);

@@ -202,10 +202,17 @@ static void job_ends(Sim *sim, guint vm, const char *failure)
         sim_at(sim, sim_draw(sim, 0, 300), on_source_dies)->node = from;
 }
 
+static void end_job_after(Sim *sim, guint vm, gint64 delay_ms, SimFn fn, const char *failure);
+
+/* A QEMU that waits for its disks neither completes a migration nor gives it up. */
 static void on_job_end(Sim *sim, SimEvent *event)
 {
     SimVm *self = &sim->vms[event->vm];
-    if (self->job && self->job_number == event->number)
+    if (!self->job || self->job_number != event->number)
+        return;
+    if (sim_pool_hangs(sim, self->job_from, event->vm))
+        end_job_after(sim, event->vm, 1000, on_job_end, event->data);
+    else
         job_ends(sim, event->vm, event->data);
 }
 

@@ -439,6 +439,22 @@ static gboolean end_start(Sim *sim, guint index, guint node)
     return TRUE;
 }
 
+static void on_act_end(Sim *sim, SimEvent *event);
+
+/* The agent waits for the storage until the VM's delay is over. Then the stop fails, and Pacemaker fences the host. */
+static void stop_hangs(Sim *sim, guint index)
+{
+    const SimVm *vm = &sim->vms[index];
+    if (sim_pool_stop_fails(sim, vm->act_from, index)) {
+        sim_tell(sim, "the stop of %s fails on %s: its storage hangs", vm->name, sim_node_name(sim, vm->act_from));
+        sim_power_off(sim, vm->act_from);
+        return;
+    }
+    SimEvent *again = sim_at(sim, 1000, on_act_end);
+    again->vm = index;
+    again->number = vm->act_number;
+}
+
 static void on_act_end(Sim *sim, SimEvent *event)
 {
     SimVm *vm = &sim->vms[event->vm];
@@ -446,6 +462,10 @@ static void on_act_end(Sim *sim, SimEvent *event)
     gboolean at_source = act == SIM_ACT_STOP_SOURCE || act == SIM_ACT_STOP;
     if (vm->act_number != event->number || !sim->nodes[at_source ? vm->act_from : vm->act_to].powered)
         return; /* a host that died answers nothing; its part of the status goes when it is fenced */
+    if (at_source && sim_pool_hangs(sim, vm->act_from, event->vm)) {
+        stop_hangs(sim, event->vm);
+        return;
+    }
     if (act == SIM_ACT_START && !end_start(sim, event->vm, vm->act_to))
         return;
     vm->act = SIM_ACT_NONE;

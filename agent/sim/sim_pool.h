@@ -16,6 +16,10 @@ void sim_pool_heal(Sim *sim);
 
 /** sim_pool_lost - does @node not reach the pool that @vm lies on? */
 gboolean sim_pool_lost(const Sim *sim, guint node, guint vm);
+/** sim_pool_hangs - the same, where pools hang rather than give errors: nothing of @vm completes there. */
+gboolean sim_pool_hangs(const Sim *sim, guint node, guint vm);
+/** sim_pool_stop_fails - a stop of @vm, which hangs on @node: is its delay over, so that the agent gives up? */
+gboolean sim_pool_stop_fails(const Sim *sim, guint node, guint vm);
 /** sim_pool_monitor - the agent lets VMs go on that stand still; without their storage they stand still again. */
 void sim_pool_monitor(Sim *sim);
 
@@ -23,7 +27,7 @@ void sim_pool_monitor(Sim *sim);
 void sim_pool_needs(const Sim *sim, const SimVm *vm, HaNeeds *needs);
 /** sim_pool_report - what the probes of @node say, put into @report, whose VMs are there. */
 void sim_pool_report(const Sim *sim, guint node, HaReport *report);
-/** sim_pool_pins - are these moves, about to be written, permitted as far as they are made for storage's sake? */
+/** sim_pool_pins - are these moves, about to be written, permitted as far as storage is concerned? */
 void sim_pool_pins(Sim *sim, const GPtrArray *changes);
 
 #endif

@@ -466,6 +466,7 @@ static gboolean do_ack(SimVerbs *verbs, const Args *args)
 
 static gboolean do_lies_on(SimVerbs *verbs, const Args *args)
 {
+    verbs->sim->pools_hang |= is(verbs, 3, "nfs");
     if (verbs->started)
         return FALSE;
     verbs->sim->vms[args->vm].pool = (guint)args->number;
@@ -555,7 +556,7 @@ static const struct {
         "messages-lost",
         do_rate},
     {"hardware", "NODE GRADE", "its sensors say healthy, watch, degraded, failing, or unknown", do_hardware},
-    {"lies-on", "VM POOL", "its disk, 1 or 2; before start", do_lies_on},
+    {"lies-on", "VM POOL [nfs]", "its disk, 1 or 2; before start; nfs: all pools hang when lost", do_lies_on},
     {"lease", "VM N", "seconds for which a dead host's lock on its image stays", do_lease},
     {"storage", "lost|back POOL [NODE|all]", "a host reaches it no longer, or again", do_storage},
     {"ack", "NODE", "as hactl alert ack", do_ack},

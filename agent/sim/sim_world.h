@@ -272,6 +272,7 @@ struct Sim {
     guint64 epoch, updates, term;
     char *term_owner;
     guint dc; /* SIM_NOBODY none */
+    gboolean pools_hang; /* a lost pool gives no errors, like a hard NFS mount */
     guint32 migration_limit, moves_per_cluster;
     char *update;              /* the property HA_UPDATE_PROPERTY, nullable */
     char *disarm;              /* nullable: hactl-disarm (sim_disarm.c) */

@@ -38,6 +38,7 @@ void wire_group_put(WireArena *arena, const HaGroup *group, Hactl__Group *ret_me
     WIRE_SET(ret_message, balance, group->balance);
     WIRE_SET(ret_message, on_shutdown, group->on_shutdown);
     WIRE_SET(ret_message, on_storage_loss, group->on_storage_loss);
+    WIRE_SET(ret_message, storage_loss_delay_s, group->storage_loss_delay_s);
     WIRE_SET(ret_message, shutdown_s, group->shutdown_s);
     ret_message->health = wire_group_put_names(arena, group->health, &ret_message->n_health);
     WIRE_SET(ret_message, health_delay_s, group->health_delay_s);
@@ -115,6 +116,7 @@ static gboolean numbers_check(const Hactl__Group *message, GError **error)
            wire_text_at_most("group.restart_window_s", message->restart_window_s, HA_RESTART_WINDOW_MAX_S, error) &&
            wire_text_at_most("group.ready_port", message->ready_port, G_MAXUINT16, error) &&
            wire_text_at_most("group.ready_delay_s", message->ready_delay_s, HA_READY_DELAY_MAX_S, error) &&
+           wire_text_at_most("group.storage_loss_delay_s", message->storage_loss_delay_s, HA_STORAGE_DELAY_MAX_S, error) &&
            wire_text_positive("group.shutdown_s", message->shutdown_s, error) &&
            wire_text_at_most("group.shutdown_s", message->shutdown_s, HA_SHUTDOWN_MAX_S, error) &&
            (message->ready != HA_READY_TCP || wire_text_positive("group.ready_port", message->ready_port, error));
@@ -151,6 +153,7 @@ static void take_policy(const Hactl__Group *message, HaGroup *group)
     group->balance = (HaBalance)message->balance;
     group->on_shutdown = (HaOnShutdown)message->on_shutdown;
     group->on_storage_loss = (HaOnStorageLoss)message->on_storage_loss;
+    group->storage_loss_delay_s = MAX(message->storage_loss_delay_s, HA_STORAGE_DELAY_MIN_S);
     group->shutdown_s = message->shutdown_s;
     group->health_delay_s = message->health_delay_s;
     group->health_every_s = message->health_every_s;

@@ -13,7 +13,7 @@ static void drop_figures(Hactl__Report *report)
     report->n_beats = 0; /* ages; a host that is lost shows in who is a member */
     for (gsize i = 0; i < report->n_storage; i++) {
         Hactl__ReportStorage *storage = report->storage[i];
-        storage->has_free_bytes = storage->has_full_in_s = FALSE;
+        storage->has_free_bytes = storage->has_full_in_s = storage->has_good_age_ms = FALSE;
         storage->has_latency_us = storage->has_latency_high_us = FALSE;
     }
     for (gsize i = 0; i < report->n_vms; i++) {

@@ -43,6 +43,8 @@ void wire_pool_put(const HaReportStorage *storage, Hactl__ReportStorage *message
         WIRE_SET(message, latency_us, storage->latency_us);
         WIRE_SET(message, latency_high_us, storage->latency_high_us);
     }
+    if (storage->good_age_ms)
+        WIRE_SET(message, good_age_ms, storage->good_age_ms);
     if (storage->slow)
         WIRE_SET(message, slow, TRUE);
     if (storage->device) {
@@ -69,6 +71,7 @@ gboolean wire_pool_take(const Hactl__ReportStorage *message, HaReportStorage *st
         return FALSE;
     storage->latency_us = message->latency_us;
     storage->latency_high_us = message->latency_high_us;
+    storage->good_age_ms = message->good_age_ms;
     storage->slow = message->slow;
     storage->shared = message->shared;
     storage->read_only = message->read_only;

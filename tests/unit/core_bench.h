@@ -51,7 +51,9 @@ static inline void give_report(Bench *bench, const char *node)
         g_ptr_array_add(report->alerts, ha_alert_copy(from->alerts->pdata[i]));
     for (guint i = 0; i < from->storage->len; i++) {
         const HaReportStorage *storage = from->storage->pdata[i];
-        g_ptr_array_add(report->storage, ha_report_storage_new(storage->key, storage->ok, storage->reason));
+        HaReportStorage *copy = ha_report_storage_new(storage->key, storage->ok, storage->reason);
+        copy->good_age_ms = storage->good_age_ms;
+        g_ptr_array_add(report->storage, copy);
     }
     for (guint i = 0; i < from->facts->len; i++) {
         const HaFact *fact = from->facts->pdata[i];

@@ -69,6 +69,7 @@ static inline HaReport *sample_report(void)
     pool->full_in_s = 3600;
     pool->latency_us = 900;
     pool->latency_high_us = 12000;
+    pool->good_age_ms = 4200;
     pool->fault = HA_POOL_READ_ONLY;
     g_ptr_array_add(report->storage, pool);
     g_ptr_array_add(report->storage, ha_report_storage_new("iscsi://san:3260", FALSE, "connection refused"));

@@ -10,7 +10,8 @@
     "evacuation=live|live-or-restart|never|stop, affinity=none|together|apart, affinity_strength=soft|hard,\n"         \
     "only_on=NODE,..., only_on_strength=soft|hard, prefer=NODE,..., prefer_strength=soft|hard, after=GROUP,...,\n"     \
     "ready=started|agent|tcp, ready_port=N, ready_delay_s=N, migration=NAME, alert=evacuate|report,\n"                 \
-    "balance=auto|suggest|never, on_shutdown=restart|stay-off, on_storage_loss=restart|wait|fence, shutdown_s=280,\n"  \
+    "balance=auto|suggest|never, on_shutdown=restart|stay-off, on_storage_loss=restart|wait|fence,\n"                  \
+    "storage_loss_delay_s=30, shutdown_s=280,\n"                                                                       \
     "health=agent,panic,tcp:PORT,http:PORT/PATH, health_delay_s=120, health_every_s=10, health_misses=3,\n"            \
     "on_unhealthy=report|restart, health_restarts=3, health_window_s=86400, health_dump=no|yes.\n"                     \
     "The keys are those of a manifest; " HACTL_DOC_DIR "/groups.md explains them."

@@ -5,6 +5,7 @@
 #include "agent/cli/show/cli_moves.h"
 #include "agent/cli/show/cli_problem.h"
 #include "agent/cli/cli_view.h"
+#include "agent/core/model/ha_hang.h"
 #include "agent/core/rules/ha_update_run.h"
 
 #define EVENTS_SHOWN 8u
@@ -80,6 +81,19 @@ static void show_problems(const CliStyle *style, const Hactl__View *view, GStrin
     }
 }
 
+/* libvirt calls them running, and so does the JSON. */
+static guint count_hung(const Hactl__View *view, HaVmState state)
+{
+    guint n = 0;
+    for (gsize i = 0; i < view->n_concerns; i++) {
+        const Hactl__Concern *concern = view->concerns[i];
+        const Hactl__ViewVm *vm =
+            concern->subject && g_str_equal(concern->id, HA_HANG) ? cli_view_vm(view, concern->subject) : NULL;
+        n += vm && (HaVmState)vm->state == state;
+    }
+    return n;
+}
+
 static void show_vm_counts(const CliStyle *style, const Hactl__View *view, GString *out)
 {
     static const HaVmState order[] = {HA_VM_RUNNING, HA_VM_MIGRATING, HA_VM_INCOMING, HA_VM_PAUSED, HA_VM_IO_ERROR,
@@ -87,12 +101,15 @@ static void show_vm_counts(const CliStyle *style, const Hactl__View *view, GStri
     g_string_append_c(out, '\n');
     cli_style_append(style, out, CLI_BOLD, "VMs");
     g_string_append(out, "  ");
-    guint shown = 0;
+    guint shown = 0, hung = 0;
     for (guint i = 0; i < G_N_ELEMENTS(order); i++) {
-        guint n = cli_view_in_state(view, order[i]);
+        guint hung_here = count_hung(view, order[i]), n = cli_view_in_state(view, order[i]) - hung_here;
+        hung += hung_here;
         if (n > 0)
             g_string_append_printf(out, "%s%u %s", shown++ > 0 ? ", " : "", n, ha_vm_state_word(order[i]));
     }
+    if (hung > 0)
+        g_string_append_printf(out, "%s%u hung on storage", shown++ > 0 ? ", " : "", hung);
     if (shown == 0)
         g_string_append(out, view->pacemaker ? "none; add one: hactl vm add --xml FILE" : "not known");
     g_string_append_c(out, '\n');

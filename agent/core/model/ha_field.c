@@ -54,6 +54,8 @@ const HaField ha_group_fields[] = {
     {"balance", HA_FIELD_WORD, AT(balance), .words = &balance_words},
     {"on_shutdown", HA_FIELD_WORD, AT(on_shutdown), .words = &on_shutdown_words},
     {"on_storage_loss", HA_FIELD_WORD, AT(on_storage_loss), .words = &on_storage_loss_words},
+    {"storage_loss_delay_s", HA_FIELD_NUMBER, AT(storage_loss_delay_s), .min = HA_STORAGE_DELAY_MIN_S,
+        .max = HA_STORAGE_DELAY_MAX_S},
     {"shutdown_s", HA_FIELD_NUMBER, AT(shutdown_s), .min = HA_SHUTDOWN_MIN_S, .max = HA_SHUTDOWN_MAX_S},
     {"health", HA_FIELD_PROBES, AT(health), .max = HA_PROBES_MAX},
     {"health_delay_s", HA_FIELD_NUMBER, AT(health_delay_s), .max = HA_HEALTH_DELAY_MAX_S},

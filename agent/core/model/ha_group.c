@@ -12,6 +12,7 @@ HaGroup *ha_group_new(const char *name)
     group->tier = HA_TIER_DEFAULT;
     group->restarts = 2;
     group->restart_window_s = 600;
+    group->storage_loss_delay_s = HA_STORAGE_DELAY_DEFAULT_S;
     group->shutdown_s = HA_SHUTDOWN_DEFAULT_S;
     group->only_on = g_ptr_array_new_with_free_func(g_free);
     group->prefer = g_ptr_array_new_with_free_func(g_free);
@@ -100,6 +101,7 @@ gboolean ha_group_equal(const HaGroup *a, const HaGroup *b)
            a->ready_port == b->ready_port && a->ready_delay_s == b->ready_delay_s &&
            strcmp(a->migration, b->migration) == 0 && a->alert == b->alert && a->balance == b->balance &&
            a->on_shutdown == b->on_shutdown && a->shutdown_s == b->shutdown_s &&
+           a->storage_loss_delay_s == b->storage_loss_delay_s &&
            a->on_storage_loss == b->on_storage_loss && ha_group_health_equal(a, b);
 }
 

@@ -71,7 +71,12 @@ typedef enum {
     HA_ON_SHUTDOWNS
 } HaOnShutdown;
 
-/* What becomes of a VM that stands still on a disk error because its host alone has lost its storage (ha_storage_lost.h). */
+/* For how long a pool is lost before on_storage_loss acts. It takes up to 20 s to find out that a VM hangs. */
+#define HA_STORAGE_DELAY_DEFAULT_S 30u
+#define HA_STORAGE_DELAY_MIN_S 20u
+#define HA_STORAGE_DELAY_MAX_S 3600u
+
+/* What becomes of a VM that hangs or stands still on a disk error because its host alone has lost its storage (ha_storage_lost.h). */
 typedef enum {
     HA_STORAGE_RESTART, /* stopped there, and started on a host that reaches the storage */
     HA_STORAGE_WAIT,    /* it goes on when the storage is back */
@@ -126,6 +131,7 @@ typedef struct {
     HaBalance balance;
     HaOnShutdown on_shutdown;
     HaOnStorageLoss on_storage_loss;
+    guint32 storage_loss_delay_s;
     guint32 shutdown_s; /* what a guest has to shut down, before it is switched off */
     GPtrArray *health;  /* char*, ascending: how its guests are looked at (ha_probe.h); empty: nobody looks */
     guint32 health_delay_s, health_every_s, health_misses; /* after the start; how often; in a row */

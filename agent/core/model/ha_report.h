@@ -99,6 +99,7 @@ typedef struct {
     guint64 total_bytes, free_bytes;
     gint64 full_in_s; /* at the rate of the last hour; 0: it is not filling up */
     /* of any storage */
+    guint32 good_age_ms; /* since the last probe that succeeded, or else the first one; 0: an earlier hactld */
     guint32 latency_us, latency_high_us; /* of the last looks: the median, and what 95 of 100 stay below */
     gboolean slow, filling;              /* with hysteresis: ha_pool_trend.h */
     HaPoolFault fault;                   /* beside the other hosts': ha_pool_fault.h, ha_pool_device.h */

@@ -5,6 +5,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/model/ha_clock.h"
+#include "agent/core/model/ha_hang.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_rule.h"
 
@@ -33,7 +34,7 @@ gboolean ha_guest_off_possible(const HaView *view, const HaConfigVm *vm)
 {
     HaWhere where = ha_view_where(view, vm->name);
     return vm->managed && where.state == HA_VM_RUNNING && where.copies <= 1 && is_heard(view, where.node) &&
-           ha_move_state(view, vm) == HA_MOVE_NONE;
+           ha_move_state(view, vm) == HA_MOVE_NONE && !ha_hang_pool(view, vm->name, where.node);
 }
 
 guint32 ha_guest_off_guest_s(const HaView *view, const HaConfigVm *vm)
@@ -225,11 +226,13 @@ static void look_at(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, GPtr
 {
     HaWhere where = ha_view_where(core->view, vm->name);
     gboolean off = where.state == HA_VM_ABSENT, late = core->view->now_ms >= end_ms(core, vm);
+    const HaReportStorage *hung = vm->off.to ? ha_hang_pool(core->view, vm->name, where.node) : NULL;
+    gboolean in_vain = late || (hung && hung->good_age_ms >= ha_hang_delay_ms(core->view->config, vm));
     if (is_void(core->view, vm)) {
         give_up(core, effects, vm, changes, notes);
-    } else if (!off && !late && is_heard(core->view, where.node)) {
+    } else if (!off && !in_vain && is_heard(core->view, where.node)) {
         ask(core, effects, vm);
-    } else if ((off || late || !may_answer(core, vm)) && !waits(core, vm, where)) {
+    } else if ((off || in_vain || !may_answer(core, vm)) && !waits(core, vm, where)) {
         if (!off && late)
             g_ptr_array_add(notes, late_note(vm));
         if (vm->off.to)

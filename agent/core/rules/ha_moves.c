@@ -11,6 +11,7 @@
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/requests/ha_group_request.h"
+#include "agent/core/rules/ha_storage_lost.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_guest_off.h"
@@ -31,6 +32,7 @@ typedef struct {
     guint held;                             /* how often in a row its pin's removal would have moved it */
     gint64 held_until_ms;
     char *cancelled_by; /* an admin took it back; NULL not */
+    const char *ended_for; /* static: it was cancelled for hanging storage; NULL not */
     char *refresh_node; /* landed there: its history is to be refreshed once nothing moves */
 } Move;
 
@@ -140,7 +142,10 @@ static void cancel_unwanted(const Pass *pass, const HaConfigVm *vm, Move *mark)
 {
     const char *source = ha_move_source(pass->core->view, vm);
     gboolean waits = ha_move_state(pass->core->view, vm) == HA_MOVE_PINNED;
-    gboolean ends = vm->pin && (mark->cancelled_by || unwanted(pass->core->view, vm) || gives_way(pass->core, vm) ||
+    const char *hang = vm->pin ? ha_storage_lost_ends_move(pass->core, vm) : NULL;
+    if (hang)
+        mark->ended_for = hang;
+    gboolean ends = vm->pin && (hang || mark->cancelled_by || unwanted(pass->core->view, vm) || gives_way(pass->core, vm) ||
                                    (waits && ha_evacuate_holds_back(pass->core->view, vm)));
     if (ends && may_leave(vm, source))
         cancel(pass, vm->name, source, mark);
@@ -229,6 +234,8 @@ static void on_blocked(Pass *pass, const HaConfigVm *vm, Move *mark)
         g_autofree char *why = lost                 ? g_strdup_printf("the VMs of %s are recovered first", lost)
                                : mark->cancelled_by ? g_strdup_printf("asked by %s", mark->cancelled_by)
                                                     : NULL;
+        if (!why)
+            why = g_strdup(mark->ended_for);
         if (!why && ha_evacuate_holds_back(pass->core->view, vm))
             why = g_strdup("several hosts warn of their hardware");
         revoke_pin(pass, vm, HA_NOTE_MOVE_CANCELLED, why);
@@ -347,7 +354,8 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
         return;
     }
     gboolean off = vm->pin_mode == HA_MOVE_RESTART && ha_view_where(core->view, vm->name).state == HA_VM_ABSENT;
-    gint64 patience_ms = off ? HA_PIN_PATIENCE_OFF_MS : HA_PIN_PATIENCE_MS;
+    gboolean fences = vm->pin_reason == HA_REASON_STORAGE; /* its stop may have failed: the start waits for fencing */
+    gint64 patience_ms = off && !fences ? HA_PIN_PATIENCE_OFF_MS : HA_PIN_PATIENCE_MS;
     if (!mark->idle_pin_since_ms)
         mark->idle_pin_since_ms = core->view->now_ms;
     if (core->view->now_ms - mark->idle_pin_since_ms < patience_ms)
@@ -480,6 +488,7 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
     case HA_MOVE_NONE:
         mark->foreign = mark->own_failure = FALSE;
         g_clear_pointer(&mark->cancelled_by, g_free);
+        mark->ended_for = NULL;
         if (mark->cancel_node)
             uncancel(pass, vm->name, NULL, mark);
         break;

@@ -3,6 +3,8 @@
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_halt.h"
+#include "agent/core/model/ha_hang.h"
+#include "agent/core/rules/ha_pool_news.h"
 #include "agent/core/rules/ha_rule.h"
 
 /* As last spoken of. */
@@ -12,8 +14,15 @@ typedef struct {
     gint64 copies_since_ms; /* reported running on several hosts, since; 0 not */
     gboolean alarmed;
     gboolean start_failed;
+    char *hangs_on; /* the node where its disk I/O hangs; NULL: it does not */
 } VmNews;
-static const HaRecallKind VMS = {HA_RECALL_VMS, sizeof(VmNews), NULL};
+
+static void vm_news_clear(void *thing)
+{
+    g_free(((VmNews *)thing)->hangs_on);
+}
+
+static const HaRecallKind VMS = {HA_RECALL_VMS, sizeof(VmNews), vm_news_clear};
 
 typedef struct {
     char *node;
@@ -60,6 +69,22 @@ static void watch_start(HaCore *core, const HaConfigVm *vm, const HaWhere *where
         mark->start_failed = FALSE;
 }
 
+/* Of a VM that is restarted elsewhere, the events of that move tell the rest. */
+static void watch_hang(HaCore *core, const HaConfigVm *vm, const HaWhere *where, VmNews *mark, GPtrArray *effects)
+{
+    const HaReportStorage *pool = ha_hang_pool(core->view, vm->name, where->node);
+    gboolean stays = mark->hangs_on && g_strcmp0(mark->hangs_on, where->node) == 0;
+    if (stays && (pool || !where->report))
+        return;
+    if (pool)
+        say(core, effects, HA_NOTE_VM_STATE, vm->name, where->node,
+            g_strdup_printf("its disk I/O hangs: %s has lost the pool %s", where->node, pool->key));
+    else if (stays && where->state == HA_VM_RUNNING && !ha_config_vm_acts(vm))
+        say(core, effects, HA_NOTE_VM_STATE, vm->name, where->node, g_strdup("its disk I/O no longer hangs"));
+    g_free(mark->hangs_on);
+    mark->hangs_on = pool ? g_strdup(where->node) : NULL;
+}
+
 static void watch_vm(HaCore *core, const HaConfigVm *vm, GPtrArray *effects)
 {
     HaWhere where = ha_view_where(core->view, vm->name);
@@ -72,6 +97,7 @@ static void watch_vm(HaCore *core, const HaConfigVm *vm, GPtrArray *effects)
         mark->vm_state = where.state;
 
     watch_start(core, vm, &where, mark, effects);
+    watch_hang(core, vm, &where, mark, effects);
     if (where.copies <= 1)
         mark->copies_since_ms = 0;
     else if (!mark->copies_since_ms)
@@ -96,6 +122,7 @@ static void watch_node(HaCore *core, const HaConfigNode *node, GPtrArray *effect
 {
     NodeNews *mark = ha_recall_of(core->recall, &NODES, node->node);
     watch_fencing(core, node, mark, effects);
+    ha_pool_news_watch(core, node->node, effects);
     if (mark->seen && mark->node_state != node->state)
         say(core, effects, HA_NOTE_NODE_STATE, NULL, node->node,
             g_strdup_printf("%s -> %s", ha_node_state_word(mark->node_state), ha_node_state_word(node->state)));

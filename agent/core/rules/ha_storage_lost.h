@@ -1,17 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_storage_lost - VMs that stand still on a disk error because their host has lost their storage (docs/states.md,
- * rule R28).
+ * ha_storage_lost - VMs that can't use their disks because their host has lost a pool (docs/states.md, rule R28).
  *
- * Two things have to hold together, for HA_STORAGE_LOST_PATIENCE_MS: QEMU has paused the VM on a disk error, and its
- * host says that it does not reach a storage which the VM needs. Where another host reaches it and can take the VM, the
- * VM's group says what is done. A storage that no host reaches moves nothing.
+ * Two things have to hold together, for the group's storage_loss_delay_s: the host does not reach a pool of the VM, and
+ * either QEMU has paused the VM on a disk error or its requests no longer complete (ha_hang.h). Where another host
+ * reaches the pool and can take the VM, the VM's group says what is done. A pool that no host reaches moves nothing.
  */
 #ifndef HA_STORAGE_LOST_H
 #define HA_STORAGE_LOST_H
 
 #include "agent/core/ha_core.h"
 
-#define HA_STORAGE_LOST_PATIENCE_MS 30000
+/* After an outage for all hosts, they reconnect at different times: NFS and iSCSI clients retry with growing pauses. */
+#define HA_STORAGE_RECONNECT_MS 90000
+
+/**
+ * ha_storage_lost_ends_move - why the live move of @vm is to be cancelled: it can't complete, or the recovery of a
+ * hung VM would have to wait for it. @vm: pinned.
+ * Returns: static; NULL: it goes on.
+ */
+const char *ha_storage_lost_ends_move(HaCore *core, const HaConfigVm *vm);
 
 #endif

@@ -159,6 +159,9 @@ HaGroup *io_cib_group_read(const xmlNode *template)
     ha_balance_parse(meta(template, "hactl-balance"), &group->balance);
     ha_on_shutdown_parse(meta(template, "hactl-on-shutdown"), &group->on_shutdown);
     ha_on_storage_loss_parse(meta(template, "hactl-on-storage-loss"), &group->on_storage_loss);
+    group->storage_loss_delay_s =
+        MAX(number(meta(template, "hactl-storage-loss-delay"), group->storage_loss_delay_s, HA_STORAGE_DELAY_MAX_S),
+            HA_STORAGE_DELAY_MIN_S);
     group->shutdown_s =
         MAX(number(meta(template, "hactl-shutdown"), group->shutdown_s, HA_SHUTDOWN_MAX_S), HA_SHUTDOWN_MIN_S);
     if (migration && ha_name_check(migration)) {
@@ -257,6 +260,8 @@ static void put_policy(const Writer *to, const HaGroup *group)
     put(to, "hactl-balance", ha_balance_word(group->balance));
     put(to, "hactl-on-shutdown", ha_on_shutdown_word(group->on_shutdown));
     put(to, "hactl-on-storage-loss", ha_on_storage_loss_word(group->on_storage_loss));
+    if (group->storage_loss_delay_s != HA_STORAGE_DELAY_DEFAULT_S || meta(to->existing, "hactl-storage-loss-delay"))
+        put_number(to, "hactl-storage-loss-delay", group->storage_loss_delay_s);
     put_number(to, "hactl-shutdown", group->shutdown_s);
     put_health(to, group);
 }

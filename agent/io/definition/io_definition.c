@@ -228,6 +228,7 @@ HaNeeds *io_definition_parse(const char *xml, gsize len, IoDefinitionShared is_s
     sort_unique(needs->mtus);
     sort_unique(needs->bridges);
     sort_unique(needs->storage);
+    sort_unique(needs->disk_pools);
     io_definition_disks_own(root, needs->disks);
     return g_steal_pointer(&needs);
 }

@@ -234,6 +234,22 @@ static gboolean read_disk(Reader *reader, const xmlNode *disk, GError **error)
         disk, error, "a disk has the type \"%.32s\", which hactl can't judge; use file, block or network", type);
 }
 
+/* A guest goes on without its CD-ROM. */
+static gboolean read_drive(Reader *reader, const xmlNode *disk, GError **error)
+{
+    g_autofree char *device = io_xml_copy_attr(disk, "device");
+    const GPtrArray *storage = reader->needs->storage;
+    gboolean removable = g_strcmp0(device, "cdrom") == 0 || g_strcmp0(device, "floppy") == 0;
+    guint first = storage->len;
+
+    if (!read_disk(reader, disk, error))
+        return FALSE;
+    for (guint i = first; !removable && i < storage->len; i++)
+        if (!ha_needs_is_hosts(storage->pdata[i]))
+            g_ptr_array_add(reader->needs->disk_pools, g_strdup(storage->pdata[i]));
+    return TRUE;
+}
+
 /* ---- the rest ---- */
 
 static void read_mac(Reader *reader, const xmlNode *interface)
@@ -320,7 +336,7 @@ static gboolean read_device(Reader *reader, const xmlNode *node, GError **error)
         {"filesystem", read_filesystem}, {"input", read_input}, {"tpm", read_tpm}};
 
     if (io_xml_is(node, "disk"))
-        return read_disk(reader, node, error);
+        return read_drive(reader, node, error);
     for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
         if (io_xml_is(node, table[i].element))
             table[i].read(reader, node);

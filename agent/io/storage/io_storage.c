@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_storage.h"
 
+#include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_needs.h"
 #include "agent/core/model/ha_pool_known.h"
 #include "agent/core/model/ha_pool_trend.h"
@@ -44,6 +45,7 @@ typedef struct {
     gint64 due_us, begun_us;
     gboolean has_verdict;
     gboolean ok;
+    gint64 good_ms; /* monotonic: the last verdict that was ok, or else the first one */
     char *reason;
     HaPoolTrend trend;
     HaReportStorage said; /* by the last look that was answered; without key and reason */
@@ -177,6 +179,8 @@ static void set_verdict(Target *target, gboolean ok, const char *reason)
     IoStorage *storage = target->storage;
     gboolean changed = !target->has_verdict || target->ok != ok;
 
+    if (ok || !target->has_verdict)
+        target->good_ms = g_get_monotonic_time() / 1000;
     target->has_verdict = TRUE;
     target->ok = ok;
     g_free(target->reason);
@@ -253,7 +257,7 @@ static void share_hang(Target *target)
 {
     if (target->hung || !is_down(target->backend))
         return;
-    g_autofree char *reason = g_strdup_printf("no answer from %s: the storage hangs", target->backend->name);
+    g_autofree char *reason = g_strdup_printf("no answer from %s: " HA_HANG_REASON, target->backend->name);
     set_hung(target, reason);
 }
 
@@ -499,9 +503,41 @@ void io_storage_fill(const IoStorage *storage, HaReport *report)
     for (guint i = 0; i < storage->targets->len; i++) {
         const Target *target = g_ptr_array_index(storage->targets, i);
 
-        if (target->has_verdict)
-            g_ptr_array_add(report->storage, say(target));
+        if (!target->has_verdict)
+            continue;
+        HaReportStorage *said = say(target);
+        said->good_age_ms = (guint32)CLAMP(g_get_monotonic_time() / 1000 - target->good_ms, 1, G_MAXUINT32);
+        g_ptr_array_add(report->storage, said);
     }
+}
+
+gboolean io_storage_any_lost(const IoStorage *storage)
+{
+    for (guint i = 0; i < storage->targets->len; i++) {
+        const Target *target = g_ptr_array_index(storage->targets, i);
+
+        if (target->has_verdict && !target->ok)
+            return TRUE;
+    }
+    return FALSE;
+}
+
+gboolean io_storage_lost(const IoStorage *storage, const char *key, IoStorageLoss *ret_loss)
+{
+    const Target *target = ha_sorted_find(storage->targets, key);
+
+    if (target == NULL || !target->has_verdict || target->ok)
+        return FALSE;
+    *ret_loss = (IoStorageLoss){target->good_ms, target->probe ? target->hangs : target->hung};
+    return TRUE;
+}
+
+void io_storage_probe_soon(IoStorage *storage, const char *key)
+{
+    Target *target = key ? ha_sorted_find(storage->targets, key) : NULL;
+
+    if (target && target->ok)
+        target->due_us = MIN(target->due_us, (target->good_ms + IO_STORAGE_PROBE_MS) * 1000);
 }
 
 gboolean io_storage_looked(const IoStorage *storage)

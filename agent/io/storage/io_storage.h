@@ -49,6 +49,17 @@ gboolean io_storage_looked(const IoStorage *storage);
 /** io_storage_fill - append every key with a verdict to report->storage (sorted by the caller's ha_report_sort). */
 void io_storage_fill(const IoStorage *storage, HaReport *report);
 
+typedef struct {
+    gint64 good_ms;       /* monotonic: the last probe that succeeded, or else the first one */
+    gboolean probe_hangs; /* the last probe has not returned */
+} IoStorageLoss;
+
+gboolean io_storage_any_lost(const IoStorage *storage);
+/** io_storage_lost - Returns: FALSE when @key is reachable, or has no verdict. */
+gboolean io_storage_lost(const IoStorage *storage, const char *key, IoStorageLoss *ret_loss);
+/** io_storage_probe_soon - probe a reachable key again when its last answer is 2 s old. @key: nullable. */
+void io_storage_probe_soon(IoStorage *storage, const char *key);
+
 /** io_storage_keys - what is probed, ascending. Returns: (transfer container) char*, borrowed. */
 GPtrArray *io_storage_keys(const IoStorage *storage);
 /** io_storage_device - which disk a "block:" key is here, by the last look. Returns: borrowed; NULL: it is not known. */

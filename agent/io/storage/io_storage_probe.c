@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_storage_probe.h"
 
+#include "agent/core/model/ha_hang.h"
 #include "agent/io/storage/io_backend.h"
 #include "agent/io/storage/io_host_probe.h"
 #include "agent/io/storage/io_look.h"
@@ -93,7 +94,7 @@ static void on_asked(gpointer reason, gpointer data)
 static void on_look_overdue(gpointer data)
 {
     IoProbe *probe = data;
-    g_autofree char *reason = g_strdup_printf("no answer within %u ms: the storage hangs", probe->timeout_ms);
+    g_autofree char *reason = g_strdup_printf("no answer within %u ms: " HA_HANG_REASON, probe->timeout_ms);
 
     probe->handler->hang(reason, probe->data);
 }

@@ -27,7 +27,7 @@ endfunction()
 
 ha_lab_own(init)
 ha_lab_own(first_reboot)
-foreach(name drain reboot failover stale_lock alert double)
+foreach(name drain reboot failover storage_hangs stale_lock alert double)
     ha_lab_case(${name} lab)
 endforeach()
 # Daemons, hosts and networks die and hang in it, in turn: the cases of single ones are long. Its seed is fixed, so that a second try sees the same rounds.
@@ -38,7 +38,7 @@ endforeach()
 
 # `tests/run long` runs them, `tests/run` does not, so that it ends in 35 minutes. pacemaker_traps proves that a naive agent falls into them.
 foreach(name found_running ownership quiet_libvirt update update_fencing moves switch_over phases compat policies backup saved disks behind storage_move copy_storage daemons leader_lost hactld_killed libvirt_killed alert_hold alertd partition outage split heartbeat migration_fails io_error disarm
-             storage_lost history network definitions names roles stops restart firmware nothing_fits drain_rejoin fencing shutdown balance capacity contract pacemaker_traps guests broken_agent)
+             storage_lost storage_hangs_more history network definitions names roles stops restart firmware nothing_fits drain_rejoin fencing shutdown balance capacity contract pacemaker_traps guests broken_agent)
     ha_lab_case(${name} long)
 endforeach()
 foreach(name first_week border two_lost clocks page capture upgrade upgrade_last releases qdisk qdisk_random disarm_two storage_kinds)

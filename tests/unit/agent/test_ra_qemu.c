@@ -4,6 +4,7 @@
 
 #include "resource-agents/ra_after.h"
 #include "resource-agents/ra_front.h"
+#include "resource-agents/ra_hang.h"
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -107,6 +108,44 @@ static void freeing_memory_does_not_fail_a_stop(void **state)
     put_stat(*state, "task/3/stat", 'X', 3, 100);
     assert_int_equal(run(*state, ra_stop, LIBVIRT, FALSE), RA_OK);
     assert_int_equal(run(*state, ra_monitor, LIBVIRT, TRUE), RA_NOT_RUNNING);
+}
+
+/* ---- storage that hangs ---- */
+
+static void mark_hung(const World *world, gint64 age_ms, gint64 due_in_ms, gboolean outlives_qemu)
+{
+    gint64 now_ms = g_get_monotonic_time() / 1000;
+    HaHangMark mark = {now_ms - age_ms, now_ms + due_in_ms, outlives_qemu};
+    g_autofree char *dir = g_build_filename(world->dir, HA_HANG_MARK_DIR, NULL);
+    g_autofree char *path = g_build_filename(dir, "web1", NULL), *text = ha_hang_mark_format(&mark);
+
+    assert_int_equal(g_mkdir_with_parents(dir, 0700), 0);
+    assert_true(g_file_set_contents(path, text, -1, NULL));
+}
+
+static void a_hung_vm_passes_its_monitor_and_fails_its_stop_at_once(void **state)
+{
+    g_auto(RaEnv) env = env_for(*state, NO_LIBVIRT, "web1", NULL);
+
+    write_cmdline(*state, FAKE_PID, QEMU, sizeof QEMU - 1);
+    mark_hung(*state, 0, 0, FALSE);
+    assert_int_equal(run(*state, ra_monitor, LIBVIRT, FALSE), RA_OK); /* this libvirt would not know the VM */
+    env.end_us = env.begin_us + 5 * PATIENCE_US;
+    assert_int_equal(ra_stop(&env), RA_ERR_GENERIC);
+    assert_true(g_get_monotonic_time() < env.begin_us + PATIENCE_US);
+}
+
+static void writes_that_the_kernel_holds_outlive_qemu(void **state)
+{
+    mark_hung(*state, 0, 0, FALSE);
+    assert_int_equal(run(*state, ra_stop, LIBVIRT, FALSE), RA_OK);
+    mark_hung(*state, 0, 0, TRUE);
+    assert_int_equal(run(*state, ra_stop, LIBVIRT, FALSE), RA_ERR_GENERIC);
+    assert_int_equal(run(*state, ra_monitor, LIBVIRT, TRUE), RA_ERR_GENERIC);
+    mark_hung(*state, 0, 60000, TRUE);
+    assert_int_equal(run(*state, ra_stop, LIBVIRT, FALSE), RA_ERR_GENERIC);
+    mark_hung(*state, HA_HANG_MARK_VALID_MS + 1, 0, TRUE);
+    assert_int_equal(run(*state, ra_stop, LIBVIRT, FALSE), RA_OK);
 }
 
 /* ---- a real process: this program, under QEMU's name ---- */
@@ -218,6 +257,8 @@ int main(int argc, char **argv)
         WORLD_TEST(a_thread_that_waits_for_a_disk_is_not_gone),
         WORLD_TEST(a_pid_that_was_used_again_is_another_process),
         WORLD_TEST(freeing_memory_does_not_fail_a_stop),
+        WORLD_TEST(a_hung_vm_passes_its_monitor_and_fails_its_stop_at_once),
+        WORLD_TEST(writes_that_the_kernel_holds_outlive_qemu),
         WORLD_TEST(a_process_outlives_its_main_thread),
         WORLD_TEST(unsent_data_dies_with_the_process),
     };

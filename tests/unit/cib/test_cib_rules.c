@@ -48,6 +48,7 @@ static HaGroup *everything(const char *name)
     group->on_shutdown = HA_SHUTDOWN_STAY_OFF;
     group->on_storage_loss = HA_STORAGE_WAIT;
     group->shutdown_s = 1800;
+    group->storage_loss_delay_s = 45;
     g_ptr_array_add(group->health, g_strdup("agent"));
     g_ptr_array_add(group->health, g_strdup("http:10.0.0.5:80/a?b=c"));
     group->health_delay_s = 0;

@@ -64,6 +64,7 @@ static void assert_pool_equal(const HaReportStorage *a, const HaReportStorage *b
     assert_int_equal(a->full_in_s, b->full_in_s);
     assert_int_equal(a->latency_us, b->latency_us);
     assert_int_equal(a->latency_high_us, b->latency_high_us);
+    assert_int_equal(a->good_age_ms, b->good_age_ms);
     assert_int_equal(a->fault, b->fault);
 }
 

@@ -4,9 +4,12 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_storage_lost.h"
+#include "agent/core/ground/ha_ground.h"
+#include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_sorted.h"
 #include "tests/unit/core_bench.h"
 
+#define DELAY_MS (HA_STORAGE_DELAY_DEFAULT_S * (gint64)1000)
 #define POOL_A "nbd://a:10809"
 #define POOL_B "nbd://b:10809"
 
@@ -75,6 +78,16 @@ static const char *said(const Bench *bench)
     return "";
 }
 
+static const char *said_of(const Bench *bench, HaNoteKind kind)
+{
+    for (guint i = 0; i < bench->effects->len; i++) {
+        const HaEffect *one = bench->effects->pdata[i];
+        if (one->kind == HA_EFFECT_NOTE && one->note->kind == kind)
+            return one->note->text;
+    }
+    return "";
+}
+
 static void lose(Bench *bench)
 {
     say_storage(bench, "node1", POOL_A, FALSE);
@@ -87,8 +100,8 @@ static void who_lost_it_is_restarted_elsewhere(void **state)
     Bench bench = bench_with(HA_STORAGE_RESTART);
     gint64 begun_ms = bench.now_ms;
     lose(&bench);
-    wait_ms(&bench, HA_STORAGE_LOST_PATIENCE_MS * 2);
-    assert_int_equal(bench.now_ms - begun_ms, HA_STORAGE_LOST_PATIENCE_MS);
+    wait_ms(&bench, DELAY_MS * 2);
+    assert_int_equal(bench.now_ms - begun_ms, DELAY_MS);
     const HaEffect *write = effect(&bench, HA_EFFECT_CHANGE);
     assert_non_null(write);
     assert_int_equal(write->changes->len, 1); /* vm2's storage is there */
@@ -106,7 +119,7 @@ static void a_blip_restarts_nothing(void **state)
 {
     Bench bench = bench_with(HA_STORAGE_RESTART);
     lose(&bench);
-    wait_ms(&bench, HA_STORAGE_LOST_PATIENCE_MS - 4000);
+    wait_ms(&bench, DELAY_MS - 4000);
     say_storage(&bench, "node1", POOL_A, TRUE);
     vm1_is(&bench, HA_VM_RUNNING);
     give_reports(&bench);
@@ -114,7 +127,7 @@ static void a_blip_restarts_nothing(void **state)
     vm1_is(&bench, HA_VM_RUNNING); /* for a moment */
     wait_ms(&bench, 2000);
     vm1_is(&bench, HA_VM_IO_ERROR);
-    wait_ms(&bench, HA_STORAGE_LOST_PATIENCE_MS - 4000);
+    wait_ms(&bench, DELAY_MS - 4000);
     assert_null(effect(&bench, HA_EFFECT_CHANGE));
     wait_ms(&bench, 2000);
     assert_non_null(effect(&bench, HA_EFFECT_CHANGE));
@@ -126,13 +139,13 @@ static void who_runs_on_is_left_alone(void **state)
     Bench bench = bench_with(HA_STORAGE_RESTART);
     lose(&bench);
     vm1_is(&bench, HA_VM_RUNNING);
-    wait_ms(&bench, HA_STORAGE_LOST_PATIENCE_MS * 3);
+    wait_ms(&bench, DELAY_MS * 3);
     assert_null(effect(&bench, HA_EFFECT_CHANGE));
     bench_free(&bench);
 
     bench = bench_with(HA_STORAGE_RESTART);
     vm1_is(&bench, HA_VM_IO_ERROR); /* a full disk, say: its storage is there */
-    wait_ms(&bench, HA_STORAGE_LOST_PATIENCE_MS * 3);
+    wait_ms(&bench, DELAY_MS * 3);
     assert_null(effect(&bench, HA_EFFECT_CHANGE));
     bench_free(&bench);
 }
@@ -174,7 +187,7 @@ static void a_group_may_have_its_host_fenced(void **state)
     bench.fences = TRUE;
     give_config(&bench);
     lose(&bench);
-    wait_ms(&bench, HA_STORAGE_LOST_PATIENCE_MS);
+    wait_ms(&bench, DELAY_MS);
     const HaEffect *fence = effect(&bench, HA_EFFECT_FENCE);
     assert_non_null(fence);
     assert_string_equal(fence->node, "node1");
@@ -185,9 +198,168 @@ static void a_group_may_have_its_host_fenced(void **state)
     fixture_node(bench.world, "node3")->state = HA_NODE_OFFLINE;
     give_config(&bench);
     lose(&bench);
-    wait_ms(&bench, HA_STORAGE_LOST_PATIENCE_MS * 2);
+    wait_ms(&bench, DELAY_MS * 2);
     assert_null(effect(&bench, HA_EFFECT_FENCE));
     bench_free(&bench);
+}
+
+/* ---- storage that hangs: vm1 also has a disk on NFS ---- */
+
+#define NFS "file:/srv/vms"
+#define FOUND_MS 15000 /* from the pool's last good answer to the report that vm1 hangs */
+
+static HaReportStorage *nfs_on(Bench *bench, const char *node)
+{
+    return ha_sorted_find(fixture_report(bench->world, node)->storage, NFS);
+}
+
+static Bench bench_on_nfs(HaOnStorageLoss policy, guint32 delay_s)
+{
+    Bench bench = bench_with(policy);
+    bench.fences = TRUE;
+    ((HaGroup *)ha_config_find_group(bench.world->config, "web"))->storage_loss_delay_s = delay_s;
+    bench.now_ms += 1000;
+    g_ptr_array_insert(fixture_needs(bench.world, "vm1")->storage, 0, g_strdup(NFS));
+    tell_needs(&bench);
+    for (guint i = 1; i <= 3; i++) {
+        g_autofree char *node = g_strdup_printf("node%u", i);
+        say_storage(&bench, node, NFS, TRUE);
+        nfs_on(&bench, node)->good_age_ms = 1;
+    }
+    give_config(&bench);
+    give_reports(&bench);
+    return bench;
+}
+
+static void nfs_hangs(Bench *bench, guint32 good_age_ms)
+{
+    HaReportStorage *pool = nfs_on(bench, "node1");
+    pool->ok = FALSE;
+    pool->good_age_ms = good_age_ms;
+    g_free(pool->reason);
+    pool->reason = g_strdup("no answer: " HA_HANG_REASON);
+}
+
+static void vm1_hangs(Bench *bench, guint32 good_age_ms)
+{
+    GPtrArray *facts = fixture_report(bench->world, "node1")->facts;
+    nfs_hangs(bench, good_age_ms);
+    g_ptr_array_add(facts, ha_fact_new(HA_HANG, "vm1", NFS, 0));
+    ha_facts_sort(facts);
+    give_reports(bench);
+}
+
+/* Returns: after how long the leader pinned a VM or fenced a host; -1: not within @ms. */
+static gint64 acts_after_ms(Bench *bench, gint64 ms)
+{
+    for (gint64 passed_ms = 1000; passed_ms <= ms; passed_ms += 1000) {
+        nfs_on(bench, "node1")->good_age_ms += 1000;
+        bench->now_ms += 1000;
+        for (guint i = 1; i <= 3; i++) {
+            g_autofree char *node = g_strdup_printf("node%u", i);
+            give_report(bench, node);
+            if (effect(bench, HA_EFFECT_CHANGE) || effect(bench, HA_EFFECT_FENCE))
+                return passed_ms;
+        }
+    }
+    return -1;
+}
+
+static void a_hang_counts_from_the_last_good_answer(void **state)
+{
+    static const struct {
+        guint32 delay_s, good_age_ms;
+        HaLibvirtState libvirt;
+        gint64 after_ms;
+    } rows[] = {
+        {30, FOUND_MS, HA_LIBVIRT_OK, 30000 - FOUND_MS},
+        {30, FOUND_MS, HA_LIBVIRT_AWAY, 30000 - FOUND_MS},
+        {120, FOUND_MS, HA_LIBVIRT_OK, 120000 - FOUND_MS},
+        {30, 3600000, HA_LIBVIRT_OK, 10000}, /* the probe has failed for an hour, and the VM has worked until now */
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Bench bench = bench_on_nfs(HA_STORAGE_RESTART, rows[i].delay_s);
+        HaReport *report = fixture_report(bench.world, "node1");
+        report->libvirt = rows[i].libvirt;
+        if (rows[i].libvirt == HA_LIBVIRT_AWAY)
+            g_ptr_array_set_size(report->vms, 0);
+        vm1_hangs(&bench, rows[i].good_age_ms);
+        assert_non_null(strstr(said_of(&bench, HA_NOTE_VM_STATE), "its disk I/O hangs"));
+        assert_int_equal(acts_after_ms(&bench, 200000), rows[i].after_ms);
+        const HaChange *change = effect(&bench, HA_EFFECT_CHANGE)->changes->pdata[0];
+        assert_string_equal(change->vm, "vm1");
+        assert_int_equal(change->mode, HA_MOVE_RESTART);
+        bench_free(&bench);
+    }
+}
+
+static void a_hung_vm_is_a_problem_and_does_not_migrate(void **state)
+{
+    Bench bench = bench_on_nfs(HA_STORAGE_WAIT, 30);
+    g_autofree char *idle = NULL, *hung = NULL;
+    const HaView *view = ha_core_view(bench.core);
+    nfs_hangs(&bench, FOUND_MS);
+    bench.now_ms += 1000;
+    give_reports(&bench);
+    assert_string_equal(said_of(&bench, HA_NOTE_NODE_STATE), "pool lost: " NFS);
+    assert_int_equal(ha_plan_movable(view, "vm1", &idle), HA_BLOCK_UNKNOWN);
+    assert_non_null(strstr(idle, NFS " hangs on node1"));
+    assert_int_equal(ha_plan_movable(view, "vm2", NULL), HA_BLOCK_NONE);
+
+    vm1_hangs(&bench, FOUND_MS);
+    assert_int_equal(ha_plan_movable(view, "vm1", &hung), HA_BLOCK_NOT_RUNNING);
+    assert_non_null(strstr(hung, "its disk I/O hangs"));
+    g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
+    const HaConcern *worst = concerns->pdata[0];
+    assert_string_equal(worst->id, "storage-hangs");
+    assert_string_equal(worst->subject, "vm1");
+    assert_int_equal(worst->severity, HA_GROUND_ERROR);
+    assert_int_equal(acts_after_ms(&bench, 200000), -1);
+
+    nfs_on(&bench, "node1")->ok = TRUE;
+    bench.now_ms += 1000;
+    give_reports(&bench);
+    assert_string_equal(said_of(&bench, HA_NOTE_NODE_STATE), "pool reachable again: " NFS);
+    assert_string_equal(said_of(&bench, HA_NOTE_VM_STATE), "its disk I/O no longer hangs");
+    bench_free(&bench);
+}
+
+static void a_failing_probe_alone_stops_nothing(void **state)
+{
+    Bench bench = bench_on_nfs(HA_STORAGE_FENCE, 30);
+    nfs_hangs(&bench, FOUND_MS);
+    assert_int_equal(acts_after_ms(&bench, 200000), -1);
+    bench_free(&bench);
+}
+
+/* The server has failed for all: the others have not found out yet, and later they are the first to reconnect. */
+static void an_outage_for_all_stops_nothing(void **state)
+{
+    Bench bench = bench_on_nfs(HA_STORAGE_RESTART, 20);
+    HaReportStorage *others[] = {nfs_on(&bench, "node2"), nfs_on(&bench, "node3")};
+    others[0]->good_age_ms = others[1]->good_age_ms = 19000;
+    vm1_hangs(&bench, 19000);
+    assert_int_equal(acts_after_ms(&bench, 8000), -1);
+    others[0]->ok = others[1]->ok = FALSE;
+    assert_int_equal(acts_after_ms(&bench, 200000), -1);
+    others[0]->ok = TRUE;
+    others[0]->good_age_ms = 1;
+    assert_in_range(acts_after_ms(&bench, 200000), HA_STORAGE_RECONNECT_MS, HA_STORAGE_RECONNECT_MS + 2000);
+    bench_free(&bench);
+}
+
+static void a_stop_that_ends_in_fencing_needs_a_device_and_quorum(void **state)
+{
+    for (guint i = 0; i < 2; i++) {
+        Bench bench = bench_on_nfs(HA_STORAGE_RESTART, 30);
+        bench.fences = i == 1;
+        if (i == 1)
+            fixture_node(bench.world, "node3")->state = HA_NODE_OFFLINE;
+        give_config(&bench);
+        vm1_hangs(&bench, FOUND_MS);
+        assert_int_equal(acts_after_ms(&bench, 200000), -1);
+        bench_free(&bench);
+    }
 }
 
 int main(void)
@@ -199,6 +371,11 @@ int main(void)
         cmocka_unit_test(what_all_have_lost_moves_nothing_and_is_said),
         cmocka_unit_test(a_group_may_wait),
         cmocka_unit_test(a_group_may_have_its_host_fenced),
+        cmocka_unit_test(a_hang_counts_from_the_last_good_answer),
+        cmocka_unit_test(a_hung_vm_is_a_problem_and_does_not_migrate),
+        cmocka_unit_test(a_failing_probe_alone_stops_nothing),
+        cmocka_unit_test(an_outage_for_all_stops_nothing),
+        cmocka_unit_test(a_stop_that_ends_in_fencing_needs_a_device_and_quorum),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,314 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/daemon/hd_hang.h"
+
+#include "agent/core/model/ha_hang.h"
+#include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_vm_name.h"
+#include "agent/io/io_task.h"
+#include "agent/io/storage/io_stall.h"
+#include "agent/migrate/mig_qemu.h"
+
+#include <errno.h>
+#include <glib/gstdio.h>
+
+#define MARKS "/run/hactl/" HA_HANG_MARK_DIR
+#define STEP_MS 1000
+#define LOOK_MS 30000
+#define EARLY_MS                                                                                                       \
+    2000 /* the leader counts the same delay, from a report: the mark must be due before its stop comes                \
+          */
+
+/* One look, and what is kept for the next. It belongs to the thread while that runs. */
+typedef struct {
+    char *vm, *key;
+    char **others;
+    gboolean probe_hangs;
+    pid_t pid;
+    IoStall *stall; /* nullable */
+    gboolean runs, stalled;
+    GError *error;
+} Look;
+
+/* One VM on one lost pool. */
+typedef struct {
+    char *name; /* "KEY VM"; watches are sorted by it */
+    HdHang *hang;
+    char *vm, *key;
+    Look *look;   /* nullable */
+    IoTask *task; /* nullable: under way */
+    gboolean wanted, hung, warned;
+    gboolean exited; /* QEMU did, while it hung */
+    gint64 due_ms;
+} Watch;
+
+struct HdHang {
+    HdDaemon *daemon;
+    GPtrArray *watches; /* Watch* */
+    guint source;
+};
+
+/* ---- in a thread ---- */
+
+static void look_free(gpointer data)
+{
+    Look *look = data;
+
+    g_free(look->vm);
+    g_free(look->key);
+    g_strfreev(look->others);
+    io_stall_free(look->stall);
+    g_clear_error(&look->error);
+    g_free(look);
+}
+
+/* A process that is exiting has none. */
+static gboolean has_command_line(pid_t pid)
+{
+    g_autofree char *path = g_strdup_printf("/proc/%d/cmdline", (int)pid), *text = NULL;
+
+    return g_file_get_contents(path, &text, NULL, NULL) && *text;
+}
+
+static gpointer look_work(gpointer data)
+{
+    Look *look = data;
+    MigQemu qemu;
+
+    g_clear_error(&look->error);
+    look->stalled = FALSE;
+    look->runs = mig_qemu_open(&qemu, NULL, look->vm, NULL) && has_command_line(qemu.pid);
+    if (look->runs && look->pid != qemu.pid) {
+        io_stall_free(look->stall);
+        look->stall = io_stall_new("/proc", qemu.pid, look->key, (const char *const *)look->others);
+        look->pid = qemu.pid;
+    }
+    if (look->runs)
+        io_stall_look(look->stall, g_get_monotonic_time() / 1000, look->probe_hangs, &look->stalled, &look->error);
+    look->runs = look->runs && has_command_line(qemu.pid);
+    if (!look->runs)
+        g_clear_error(&look->error);
+    mig_qemu_clear(&qemu);
+    return look;
+}
+
+/* ---- marks ---- */
+
+static char *mark_path(const char *vm)
+{
+    g_autofree char *id = ha_vm_name_id(vm);
+
+    return g_build_filename(MARKS, id, NULL);
+}
+
+/* A VM may hang on several pools. */
+static void write_mark(const HdHang *hang, const char *vm)
+{
+    HaHangMark mark = {.written_ms = g_get_monotonic_time() / 1000, .due_ms = G_MAXINT64};
+    g_autofree char *path = mark_path(vm);
+    g_autoptr(GError) error = NULL;
+
+    for (guint i = 0; i < hang->watches->len; i++) {
+        const Watch *watch = hang->watches->pdata[i];
+
+        if (watch->hung && g_str_equal(watch->vm, vm)) {
+            mark.due_ms = MIN(mark.due_ms, watch->due_ms);
+            mark.outlives_qemu = mark.outlives_qemu || ha_hang_outlives_qemu(watch->key);
+        }
+    }
+    if (mark.due_ms == G_MAXINT64) {
+        if (g_unlink(path) != 0 && errno != ENOENT)
+            g_warning("cannot remove %s: %s", path, g_strerror(errno));
+        return;
+    }
+    g_autofree char *text = ha_hang_mark_format(&mark);
+    g_mkdir_with_parents(MARKS, 0700); /* if this fails, the next line says why */
+    if (!g_file_set_contents_full(path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error))
+        g_warning("cannot tell the resource agent that %s hangs: %s", vm, error->message);
+}
+
+static void set_hung(Watch *watch, gboolean hung)
+{
+    if (watch->hung == hung)
+        return;
+    watch->hung = hung;
+    g_message("disk I/O of %s on %s %s", watch->vm, watch->key, hung ? "hangs" : "no longer hangs");
+    write_mark(watch->hang, watch->vm);
+    hd_report_soon(watch->hang->daemon);
+}
+
+/* ---- watches ---- */
+
+static void watch_free(gpointer data)
+{
+    Watch *watch = data;
+
+    io_task_drop(watch->task);
+    g_clear_pointer(&watch->look, look_free);
+    g_free(watch->name);
+    g_free(watch->vm);
+    g_free(watch->key);
+    g_free(watch);
+}
+
+/* Writes that the kernel has taken over from a QEMU that was killed hang for as long as the pool does. */
+static void on_looked(gpointer result, gpointer data)
+{
+    Watch *watch = data;
+    Look *look = result;
+
+    watch->task = NULL;
+    watch->look = look;
+    if (look->error && !watch->warned)
+        g_warning("cannot tell whether disk I/O of %s hangs: %s", watch->vm, look->error->message);
+    watch->warned = look->error != NULL;
+    watch->exited = watch->exited || (watch->hung && !look->runs && ha_hang_outlives_qemu(watch->key));
+    set_hung(watch, look->stalled || watch->exited);
+}
+
+static void on_overdue(gpointer data)
+{
+    g_warning("cannot tell whether disk I/O of %s hangs: /proc does not answer", ((const Watch *)data)->vm);
+}
+
+static void on_returned(gpointer data)
+{
+    ((Watch *)data)->task = NULL;
+}
+
+static Look *look_new(const Watch *watch, const HaNeeds *needs)
+{
+    Look *look = g_new0(Look, 1);
+    GPtrArray *others = g_ptr_array_new();
+
+    for (guint i = 0; i < needs->storage->len; i++)
+        if (!g_str_equal(needs->storage->pdata[i], watch->key))
+            g_ptr_array_add(others, g_strdup(needs->storage->pdata[i]));
+    g_ptr_array_add(others, NULL);
+    look->vm = g_strdup(watch->vm);
+    look->key = g_strdup(watch->key);
+    look->others = (char **)g_ptr_array_free(others, FALSE);
+    return look;
+}
+
+static void begin_look(Watch *watch, const HaNeeds *needs, gboolean probe_hangs)
+{
+    static const IoTaskHandler handler = {on_looked, on_overdue, on_returned};
+    Look *look = watch->look ? g_steal_pointer(&watch->look) : look_new(watch, needs);
+    g_autoptr(GError) error = NULL;
+
+    look->probe_hangs = probe_hangs;
+    watch->task = io_task_run("storage-stall", look_work, look, NULL, look_free, LOOK_MS, &handler, watch, &error);
+    if (watch->task == NULL) {
+        watch->look = look;
+        g_warning("cannot tell whether disk I/O of %s hangs: %s", watch->vm, error->message);
+    }
+}
+
+static Watch *watch_of(HdHang *hang, const char *vm, const char *key)
+{
+    g_autofree char *name = g_strconcat(key, " ", vm, NULL);
+    Watch *watch = ha_sorted_find(hang->watches, name);
+
+    if (watch)
+        return watch;
+    watch = g_new0(Watch, 1);
+    *watch = (Watch){.name = g_steal_pointer(&name), .hang = hang, .vm = g_strdup(vm), .key = g_strdup(key)};
+    ha_sorted_put(hang->watches, watch);
+    return watch;
+}
+
+/* ---- each second ---- */
+
+static void watch_vm(HdHang *hang, const HaView *view, const HaConfigVm *vm)
+{
+    const HaNeeds *needs = ha_hang_needs(view, vm);
+
+    for (guint i = 0; needs && i < needs->disk_pools->len; i++) {
+        const char *key = needs->disk_pools->pdata[i];
+        IoStorageLoss loss;
+
+        if (!io_storage_lost(hang->daemon->storage, key, &loss))
+            continue;
+        Watch *watch = watch_of(hang, vm->name, key);
+        watch->wanted = TRUE;
+        watch->due_ms = loss.good_ms + ha_hang_delay_ms(view->config, vm) - EARLY_MS;
+        if (watch->hung)
+            write_mark(hang, vm->name);
+        if (watch->task == NULL)
+            begin_look(watch, needs, loss.probe_hangs);
+    }
+}
+
+/* By libvirt's account or by Pacemaker's: libvirt may hang, or have forgotten a QEMU that was killed. */
+static gboolean is_here(const HaView *view, const HaConfigVm *vm)
+{
+    const HaConfigPlace *place = ha_sorted_find(vm->places, view->self);
+
+    return (place && (place->active || place->failed || place->pending == HA_OP_STOP)) ||
+           ha_view_is_on(view, vm, view->self);
+}
+
+static void confirm_for_others(const HdHang *hang, const HaView *view)
+{
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        guint first = 0, n = report ? ha_facts_of(report->facts, HA_HANG, &first) : 0;
+
+        for (guint k = first; k < first + n; k++)
+            io_storage_probe_soon(hang->daemon->storage, ((const HaFact *)report->facts->pdata[k])->text);
+    }
+}
+
+static gboolean on_step(gpointer data)
+{
+    HdHang *hang = data;
+    const HaView *view = ha_core_view(hang->daemon->core);
+    gboolean any_lost = io_storage_any_lost(hang->daemon->storage);
+
+    if (view->config == NULL)
+        return G_SOURCE_CONTINUE;
+    confirm_for_others(hang, view);
+    for (guint i = 0; any_lost && i < view->config->vms->len; i++)
+        if (is_here(view, view->config->vms->pdata[i]))
+            watch_vm(hang, view, view->config->vms->pdata[i]);
+    for (guint i = hang->watches->len; i-- > 0;) {
+        Watch *watch = hang->watches->pdata[i];
+
+        if (watch->wanted) {
+            watch->wanted = FALSE;
+            continue;
+        }
+        set_hung(watch, FALSE);
+        g_ptr_array_remove_index(hang->watches, i);
+    }
+    return G_SOURCE_CONTINUE;
+}
+
+HdHang *hd_hang_new(HdDaemon *daemon)
+{
+    HdHang *hang = g_new0(HdHang, 1);
+
+    hang->daemon = daemon;
+    hang->watches = g_ptr_array_new_with_free_func(watch_free);
+    hang->source = g_timeout_add(STEP_MS, on_step, hang);
+    return hang;
+}
+
+void hd_hang_free(HdHang *hang)
+{
+    if (hang == NULL)
+        return;
+    g_source_remove(hang->source);
+    g_ptr_array_unref(hang->watches);
+    g_free(hang);
+}
+
+void hd_hang_fill(const HdHang *hang, HaReport *report)
+{
+    for (guint i = 0; i < hang->watches->len; i++) {
+        const Watch *watch = hang->watches->pdata[i];
+
+        if (watch->hung)
+            g_ptr_array_add(report->facts, ha_fact_new(HA_HANG, watch->vm, watch->key, 0));
+    }
+}

@@ -1,0 +1,47 @@
+#!/bin/bash
+# A host's file server stops answering while a guest writes to it. The VM is a critical problem with an event, is not
+# migrated live, and runs elsewhere within its delay, the fencing and 10 s.
+# shellcheck source=tests/lab/cases/storage_hangs_lib.sh
+source "$(dirname "$0")/storage_hangs_lib.sh"
+
+VMS=(vm1)
+DELAY_S=30 # the default of storage_loss_delay_s
+stop_has_failed() { on "$ADMIN" cibadmin -Q --xpath "//lrm_rsc_op[@operation_key='writer_stop_0'][@rc-code='1']" || is_fenced; }
+is_fenced() { events_since "$FIRST_EVENT" | jq -e --arg host "$host" 'any(.[]; .node == $host and ((.text // "") | endswith("-> offline")))'; }
+
+begin
+add_guest writer --disk nas
+host=$(vm_node writer)
+ADMIN=$(other_than "$host")
+mark_ticks
+FIRST_EVENT=$(last_event)
+
+lab cut "$host" storage
+cut_ms=$(lab ticks now)
+until_true 40 "writer is a critical problem" hangs writer
+say "a critical problem after $(($(lab ticks now) - cut_ms)) ms"
+expect 0 hactl migrate writer --check
+expect_out "no host can take it live"
+expect_out "its disk I/O hangs"
+hactl status >"$WORK/out" || true
+expect_out "hung on storage"
+
+until_true 90 "the stop of writer fails" stop_has_failed
+failed_ms=$(lab ticks now)
+until_true 90 "$host is fenced" is_fenced
+fencing_ms=$(($(lab ticks now) - failed_ms))
+until_true 90 "writer runs elsewhere" runs_elsewhere writer "$host"
+assert_once
+[[ $(births writer) == 1 ]] || fail "writer was started $(births writer) times"
+took_ms=$(($(born_ms writer) - cut_ms))
+say "writer runs elsewhere $took_ms ms after the cut; fencing took $fencing_ms ms"
+((took_ms <= DELAY_S * 1000 + fencing_ms + 10000 * $(slowness))) || fail "that is more than the delay, the fencing and 10 s"
+((failed_ms - cut_ms >= (DELAY_S - 12) * 1000)) || fail "it was stopped before its delay was over"
+said "pool lost: file:/srv/vms" >/dev/null || fail "no event names the lost pool"
+said "its disk I/O hangs: $host has lost the pool file:/srv/vms" >/dev/null || fail "no event says that writer hangs"
+
+! events_since "$FIRST_EVENT" | jq -e 'any(.[]; .kind == "move-failed")' >/dev/null || fail "the restart is said to have failed"
+
+lab heal
+assert_clean
+remove_guest writer
