@@ -10,12 +10,12 @@
 #define DISK(target, inner) "<disk type='file' device='disk'><target dev='" target "'/>" inner "</disk>"
 #define SOURCE "<source file='/tmp/a.img'/>"
 #define BASE "<backingStore type='file'><format type='raw'/><source file='/tmp/base.img'/></backingStore>"
-#define VMDK "<driver type='vmdk'/>"
+#define QED "<driver type='qed'/>"
 #define QCOW2 "<driver type='qcow2'/>"
 
 #define ENCRYPTED "disk vda is encrypted, and is not copied; copy it while the VM is off"
 #define OTHER_FORMAT(target)                                                                                           \
-    "disk " target " is vmdk, and only raw and qcow2 are copied; convert it while the VM is off, with "                \
+    "disk " target " is qed, and only raw and qcow2 are copied; convert it while the VM is off, with "                 \
     "'qemu-img convert'"
 #define BASED                                                                                                          \
     "the VM's definition says what disk vda is based on, and the copy is based on nothing; take its <backingStore> "   \
@@ -31,15 +31,15 @@ static const Row rows[] = {
     {DISK("vda", QCOW2 SOURCE "<backingStore/>"), NULL, NULL},
     {DISK("vda", SOURCE "<encryption format='luks'/>"), NULL, ENCRYPTED},
     {DISK("vda", "<source file='/tmp/a.img'><encryption format='luks'/></source>"), NULL, ENCRYPTED},
-    {DISK("vda", VMDK SOURCE), NULL, OTHER_FORMAT("vda")},
-    {DISK("vda", SOURCE) DISK("vdb", VMDK "<source file='/tmp/b.img'/>"), NULL, OTHER_FORMAT("vdb")},
-    {DISK("vda", SOURCE) DISK("vdb", VMDK "<source file='/tmp/b.img'/><readonly/>"), NULL, NULL},
+    {DISK("vda", QED SOURCE), NULL, OTHER_FORMAT("vda")},
+    {DISK("vda", SOURCE) DISK("vdb", QED "<source file='/tmp/b.img'/>"), NULL, OTHER_FORMAT("vdb")},
+    {DISK("vda", SOURCE) DISK("vdb", QED "<source file='/tmp/b.img'/><readonly/>"), NULL, NULL},
     {DISK("vda", QCOW2 SOURCE BASE), NULL, BASED},
     /* a changed definition waits for the next start */
     {DISK("vda", QCOW2 SOURCE BASE), DISK("vda", QCOW2 SOURCE), NULL},
     {DISK("vda", QCOW2 SOURCE), DISK("vda", QCOW2 SOURCE BASE), BASED},
-    {DISK("vda", VMDK SOURCE), DISK("vda", QCOW2 SOURCE), OTHER_FORMAT("vda")},
-    {DISK("vda", QCOW2 SOURCE), DISK("vda", VMDK SOURCE), NULL},
+    {DISK("vda", QED SOURCE), DISK("vda", QCOW2 SOURCE), OTHER_FORMAT("vda")},
+    {DISK("vda", QCOW2 SOURCE), DISK("vda", QED SOURCE), NULL},
 };
 
 static char *xml_of(const char *disks)
