@@ -235,8 +235,8 @@ part_reboot() {
 
 # ---- failures ----
 
-fenced_after_s() { # HOST: from SINCE until its BMC first switched it off; nothing if it did not
-    awk -v host="$1" -v since="$SINCE" '$1 >= since && $2 == host && /bmc set 0/ { printf "%.0f", ($1 - since) / 1000; exit }' "${WHOLE%/*}/log/power"
+fenced_after_s() { # HOST: from SINCE until its BMC first switched it off or reported it as off; nothing if it did not
+    awk -v host="$1" -v since="$SINCE" '$1 >= since && $2 == host && /bmc [gs]et 0/ { printf "%.0f", ($1 - since) / 1000; exit }' "${WHOLE%/*}/log/power"
 }
 await_restarts() { # WHAT: nobody types anything meanwhile
     local vm fenced
@@ -245,7 +245,7 @@ await_restarts() { # WHAT: nobody types anything meanwhile
     say "$1: $FROM was ${fenced:+fenced after $fenced s}$([[ $fenced ]] || echo 'not fenced')"
     for vm in "${VMS[@]}"; do say "$vm ran again after $(restarted_after_s "$vm" "$SINCE") s"; done
     until_true 300 "all VMs run on $TO" all_on "$TO"
-    events_since "$FIRST_EVENT" | jq -r '.[] | "   \(.time_s | strflocaltime("%T")) \(.text)"'
+    events_since "$FIRST_EVENT" | jq -r '.[] | "   \(.time_s | strflocaltime("%T")) \(.sentence)"'
 }
 
 assert_queues() { # the LUNs have two paths, and queue requests when both are lost
