@@ -125,8 +125,20 @@ char *io_disk_gone_text(const char *xml, const char *fds)
     return text;
 }
 
-static char *look_at_domain(virDomainPtr domain, const char *fds)
+/* A QEMU process that is starting, or waits for an incoming migration, may not have opened its images yet. */
+static gboolean has_opened_images(virDomainPtr domain)
 {
+    int state = 0, reason = 0;
+
+    return virDomainGetState(domain, &state, &reason, 0) == 0 &&
+           !(state == VIR_DOMAIN_PAUSED &&
+               (reason == VIR_DOMAIN_PAUSED_STARTING_UP || reason == VIR_DOMAIN_PAUSED_MIGRATION));
+}
+
+char *io_disk_gone_domain(virDomainPtr domain, const char *fds)
+{
+    if (!has_opened_images(domain))
+        return NULL;
     char *xml = virDomainGetXMLDesc(domain, 0), *text = xml ? io_disk_gone_text(xml, fds) : NULL;
 
     free(xml);
@@ -139,8 +151,8 @@ static void look_at_vm(virDomainPtr domain, GPtrArray *facts)
     MigQemu qemu = {.fd = -1};
     gboolean runs = mig_qemu_open(&qemu, NULL, name, NULL);
     g_autofree char *fds = g_strdup_printf("/proc/%d/fd", (int)qemu.pid);
-    g_autofree char *first = runs ? look_at_domain(domain, fds) : NULL;
-    g_autofree char *text = first ? look_at_domain(domain, fds) : NULL; /* it may just have got another disk */
+    g_autofree char *first = runs ? io_disk_gone_domain(domain, fds) : NULL;
+    g_autofree char *text = first ? io_disk_gone_domain(domain, fds) : NULL; /* it may just have got another disk */
 
     if (text)
         g_ptr_array_add(facts, ha_fact_new(HA_GROUND_GONE, name, text, 1));

@@ -4,6 +4,7 @@
 #define IO_DISK_GONE_H
 
 #include <glib.h>
+#include <libvirt/libvirt.h>
 
 /**
  * io_disk_gone_text - @xml: of a running domain. @fds: a folder of links to the files that its QEMU has open, as
@@ -11,6 +12,9 @@
  * Returns: (transfer full) as ha_ground_disk_gone.h has it; NULL: every image is where it was.
  */
 char *io_disk_gone_text(const char *xml, const char *fds);
+
+/** io_disk_gone_domain - the same for a domain; NULL while it is starting or arriving. */
+char *io_disk_gone_domain(virDomainPtr domain, const char *fds);
 
 /** io_disk_gone_look - the facts of ha_ground_disk_gone.h (IoFactsLook). */
 void io_disk_gone_look(GPtrArray *facts);

@@ -74,10 +74,38 @@ static void an_image_that_is_no_longer_there(void **state G_GNUC_UNUSED)
     remove_tree(dir);
 }
 
+/* In place of libvirt's: a paused domain whose disk exists, and is not open in this process. */
+static int paused_for;
+
+int virDomainGetState(virDomainPtr domain G_GNUC_UNUSED, int *state, int *reason, unsigned flags G_GNUC_UNUSED)
+{
+    *state = VIR_DOMAIN_PAUSED;
+    *reason = paused_for;
+    return 0;
+}
+
+char *virDomainGetXMLDesc(virDomainPtr domain G_GNUC_UNUSED, unsigned flags G_GNUC_UNUSED)
+{
+    return strdup("<domain><name>web</name><devices><disk type='file' device='disk'><source file='/proc/self/exe'/>"
+                  "</disk></devices></domain>");
+}
+
+static void a_starting_vm_has_not_opened_its_images_yet(void **state G_GNUC_UNUSED)
+{
+    paused_for = VIR_DOMAIN_PAUSED_STARTING_UP;
+    assert_null(io_disk_gone_domain(NULL, FDS));
+    paused_for = VIR_DOMAIN_PAUSED_MIGRATION;
+    assert_null(io_disk_gone_domain(NULL, FDS));
+    paused_for = VIR_DOMAIN_PAUSED_USER;
+    g_autofree char *text = io_disk_gone_domain(NULL, FDS);
+    assert_non_null(text);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_image_that_is_no_longer_there),
+        cmocka_unit_test(a_starting_vm_has_not_opened_its_images_yet),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
