@@ -53,6 +53,8 @@ static inline void give_report(Bench *bench, const char *node)
         const HaReportStorage *storage = from->storage->pdata[i];
         HaReportStorage *copy = ha_report_storage_new(storage->key, storage->ok, storage->reason);
         copy->good_age_ms = storage->good_age_ms;
+        copy->total_bytes = storage->total_bytes;
+        copy->shared = storage->shared;
         g_ptr_array_add(report->storage, copy);
     }
     for (guint i = 0; i < from->facts->len; i++) {

@@ -53,13 +53,20 @@ static const HaReportStorage *lost_on(const HaView *view, const HaConfigVm *vm, 
     return NULL;
 }
 
+/* A host that booted during the outage has an empty mount point, and no other host's answer shows that it is foreign.
+ */
+static gboolean is_unmounted(const HaReportStorage *storage)
+{
+    return storage->total_bytes && !storage->shared;
+}
+
 static gboolean reached_anywhere(const HaView *view, const char *key)
 {
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const HaConfigNode *node = view->config->nodes->pdata[i];
         const HaReport *report = node->state == HA_NODE_ONLINE ? ha_view_report(view, node->node) : NULL;
         const HaReportStorage *storage = report ? ha_report_find_storage(report, key) : NULL;
-        if (storage && !ha_report_storage_problem(storage))
+        if (storage && !ha_report_storage_problem(storage) && !is_unmounted(storage))
             return TRUE;
     }
     return FALSE;
@@ -349,7 +356,7 @@ static const char *choose_target(
     g_clear_pointer(&move->candidates, g_ptr_array_unref);
     const char *to =
         ha_place_pick(view, vm->name, pass->promises, attempts ? attempts->tried : NULL, &move->candidates);
-    if (!to)
+    if (!to || !reached_anywhere(view, lost->key))
         say_why_not(pass, mark, node, lost, move->candidates);
     else if (policy_of(view, vm) == HA_STORAGE_WAIT)
         say_once(pass, mark, node,

@@ -43,5 +43,7 @@ said "its disk I/O hangs: $host has lost the pool file:/srv/vms" >/dev/null || f
 ! events_since "$FIRST_EVENT" | jq -e 'any(.[]; .kind == "move-failed")' >/dev/null || fail "the restart is said to have failed"
 
 lab heal
+# The host may have booted while it was cut off.
+until_true 120 "$host has its mounts again" on "$host" sh -c 'mount -a; mountpoint -q /srv/vms && mountpoint -q /srv/squash'
 assert_clean
 remove_guest writer

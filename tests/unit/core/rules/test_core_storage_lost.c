@@ -348,6 +348,18 @@ static void an_outage_for_all_stops_nothing(void **state)
     bench_free(&bench);
 }
 
+static void an_empty_mount_point_is_not_the_pool(void **state)
+{
+    Bench bench = bench_on_nfs(HA_STORAGE_RESTART, 30);
+    nfs_on(&bench, "node3")->ok = FALSE;
+    nfs_on(&bench, "node2")->total_bytes = 1u << 30;
+    vm1_hangs(&bench, FOUND_MS);
+    assert_int_equal(acts_after_ms(&bench, 200000), -1);
+    nfs_on(&bench, "node2")->shared = TRUE;
+    assert_true(acts_after_ms(&bench, 200000) > 0);
+    bench_free(&bench);
+}
+
 static void a_stop_that_ends_in_fencing_needs_a_device_and_quorum(void **state)
 {
     for (guint i = 0; i < 2; i++) {
@@ -375,6 +387,7 @@ int main(void)
         cmocka_unit_test(a_hung_vm_is_a_problem_and_does_not_migrate),
         cmocka_unit_test(a_failing_probe_alone_stops_nothing),
         cmocka_unit_test(an_outage_for_all_stops_nothing),
+        cmocka_unit_test(an_empty_mount_point_is_not_the_pool),
         cmocka_unit_test(a_stop_that_ends_in_fencing_needs_a_device_and_quorum),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
