@@ -82,7 +82,8 @@ static gint64 warned_ms(HaCore *core, const Failing *failing)
     const HaViewReport *last = writer ? ha_view_last_report(view, writer) : NULL;
     if (mark->warned_since_s != failing->since_s) {
         gint64 since_s = failing->since_s - (last ? ha_clock_skew_s(view, writer) : 0);
-        mark->warned_ms = view->now_ms - (view->now_s - since_s) * 1000;
+        /* A time in the future means that the clock was further ahead than is known here. */
+        mark->warned_ms = view->now_ms - MAX(view->now_s - since_s, 0) * 1000;
         mark->warned_since_s = last ? failing->since_s : 0;
     }
     return mark->warned_ms;
