@@ -192,7 +192,8 @@ static void follow(HdDaemon *daemon, const char *live)
         catch_up(daemon, vm, started, live, present, changed);
         return;
     }
-    /* The definition was written, and the domain's mark is still the old one: its next change would look like an edit. */
+    /* The definition was written, and the domain's mark is still the old one: its next change would look like an edit.
+     */
     gboolean moves = ha_core_move(daemon->core, name).state != HA_MOVE_NONE;
     g_autofree char *present_hash = moves ? NULL : keep(daemon, name, present);
     if (present_hash)
@@ -235,7 +236,8 @@ static void fill_stale(const HdDaemon *daemon, const char *vm, HaReport *report)
     const Stale *stale = stale_of(daemon, vm);
     if (!stale || hd_now_ms() - stale->since_ms < STALE_MS)
         return;
-    g_autofree char *text = g_strdup_printf("%s (cause: %s)", stale->disks, stale->why ? stale->why : "the leader does not answer");
+    g_autofree char *text =
+        g_strdup_printf("%s (cause: %s)", stale->disks, stale->why ? stale->why : "the leader does not answer");
     g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_STALE, vm, text, 0));
 }
 

@@ -125,8 +125,8 @@ static gboolean make_file(const DkPlace *place, const DkDisk *disk, DkJob *job, 
     g_autofree char *dir = job->from_path ? g_path_get_dirname(job->from_path) : NULL;
     struct stat a, b;
 
-    if (dir && io_user_stat(dir, &a) == 0 && io_user_stat(place->path, &b) == 0 &&
-        a.st_ino == b.st_ino && a.st_dev == b.st_dev)
+    if (dir && io_user_stat(dir, &a) == 0 && io_user_stat(place->path, &b) == 0 && a.st_ino == b.st_ino &&
+        a.st_dev == b.st_dev)
         return accept(g_strdup_printf("%s lies in %s already", disk->target, place->path), error);
     job->to_path = dk_file_make(place->path, name, job->id, job->from_path, error);
     job->made = job->to_path != NULL;
@@ -209,8 +209,8 @@ gboolean dk_begin_reach(const char *to, GError **error)
 static void label_target(const Vm *vm, DkJob *job)
 {
     IoUser qemu;
-    gboolean ours = job->made && io_definition_owner_is_dynamic() && io_definition_owner_is_default(vm->xml) &&
-                    io_user_qemu(&qemu);
+    gboolean ours =
+        job->made && io_definition_owner_is_dynamic() && io_definition_owner_is_default(vm->xml) && io_user_qemu(&qemu);
     char *labelled = ours ? io_definition_owner_label(job->xml, io_definition_owner_is_shared, NULL) : NULL;
 
     if (labelled == NULL)

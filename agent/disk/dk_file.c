@@ -92,8 +92,9 @@ static int make_as(const IoUser *qemu, const char *path, const char *id, GError 
     }
     int fd = make_one(path, id, error);
     if (fd < 0 && qemu)
-        g_prefix_error(error, "neither QEMU's user %s nor root can create the copy; if the export has root_squash, make "
-                              "the directory writable for %s: ",
+        g_prefix_error(error,
+            "neither QEMU's user %s nor root can create the copy; if the export has root_squash, make "
+            "the directory writable for %s: ",
             qemu->name, qemu->name);
     return fd;
 }
@@ -127,7 +128,8 @@ static gboolean set_owner(int fd, const char *path, const IoUser *qemu, const ch
     if (qemu && can_open(qemu, path))
         return TRUE;
     g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED,
-        "the owner of %s cannot be changed to %u:%u, so QEMU could not open it: %s; if the export has root_squash, make "
+        "the owner of %s cannot be changed to %u:%u, so QEMU could not open it: %s; if the export has root_squash, "
+        "make "
         "the directory writable for QEMU's user",
         path, (guint)uid, (guint)gid, g_strerror(failure));
     return FALSE;

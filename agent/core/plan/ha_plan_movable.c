@@ -101,9 +101,10 @@ static HaBlock storage_hangs(const HaView *view, const HaConfigVm *vm, char **re
     const char *node = ha_view_where(view, vm->name).node;
     const HaReportStorage *pool = ha_hang_pool(view, vm->name, node);
     if (pool) {
-        *ret_detail = g_strdup_printf("its disk I/O hangs, since %s has lost the pool %s; restore the connection to the "
-                                      "pool, or let on_storage_loss restart the VM elsewhere",
-            node, pool->key);
+        *ret_detail =
+            g_strdup_printf("its disk I/O hangs, since %s has lost the pool %s; restore the connection to the "
+                            "pool, or let on_storage_loss restart the VM elsewhere",
+                node, pool->key);
         return HA_BLOCK_NOT_RUNNING;
     }
     const HaReport *report = node ? ha_view_report(view, node) : NULL;

@@ -31,9 +31,9 @@ typedef struct {
     gboolean foreign;                       /* it was not: cleaned up with a growing delay */
     guint held;                             /* how often in a row its pin's removal would have moved it */
     gint64 held_until_ms;
-    char *cancelled_by; /* an admin took it back; NULL not */
+    char *cancelled_by;    /* an admin took it back; NULL not */
     const char *ended_for; /* static: it was cancelled for hanging storage; NULL not */
-    char *refresh_node; /* landed there: its history is to be refreshed once nothing moves */
+    char *refresh_node;    /* landed there: its history is to be refreshed once nothing moves */
 } Move;
 
 static void clear(void *thing)
@@ -145,8 +145,9 @@ static void cancel_unwanted(const Pass *pass, const HaConfigVm *vm, Move *mark)
     const char *hang = vm->pin ? ha_storage_lost_ends_move(pass->core, vm) : NULL;
     if (hang)
         mark->ended_for = hang;
-    gboolean ends = vm->pin && (hang || mark->cancelled_by || unwanted(pass->core->view, vm) || gives_way(pass->core, vm) ||
-                                   (waits && ha_evacuate_holds_back(pass->core->view, vm)));
+    gboolean ends =
+        vm->pin && (hang || mark->cancelled_by || unwanted(pass->core->view, vm) || gives_way(pass->core, vm) ||
+                       (waits && ha_evacuate_holds_back(pass->core->view, vm)));
     if (ends && may_leave(vm, source))
         cancel(pass, vm->name, source, mark);
 }

@@ -19,7 +19,8 @@ GPtrArray *io_images_read(const char *xml);
  * its name as in ha_disk.h; NULL: a form that has none. */
 char *io_images_name(const char *image);
 
-/** io_images_direct - Returns: (transfer full) the argument of qemu-img's --image-opts that opens @path with O_DIRECT. */
+/** io_images_direct - Returns: (transfer full) the argument of qemu-img's --image-opts that opens @path with O_DIRECT.
+ */
 char *io_images_direct(const char *path, const char *format);
 
 #endif

@@ -99,8 +99,9 @@ static void take_files(Place *place, const IoBeatFiles *files)
 {
     HaBeat beat;
     if (files->errors[0] == EACCES || files->errors[0] == EPERM)
-        say_trouble(place, "neither root nor QEMU's user may write " IO_BEAT_DIR " there (root_squash?); make the directory "
-                           "writable for QEMU's user, or name another one in the property hactl-heartbeat");
+        say_trouble(place,
+            "neither root nor QEMU's user may write " IO_BEAT_DIR " there (root_squash?); make the directory "
+            "writable for QEMU's user, or name another one in the property hactl-heartbeat");
     else
         say_trouble(place, files->errors[0] ? g_strerror(files->errors[0]) : NULL);
     for (guint i = 0; i < place->work->n; i++) {

@@ -67,7 +67,8 @@ static void images_on_nfs_are_opened_directly(void **state)
 {
     g_autofree char *options = io_images_direct("/srv/vms/a,b.qcow2", "qcow2");
 
-    assert_string_equal(options, "driver=qcow2,file.driver=file,file.cache.direct=on,file.filename=/srv/vms/a,,b.qcow2");
+    assert_string_equal(
+        options, "driver=qcow2,file.driver=file,file.cache.direct=on,file.filename=/srv/vms/a,,b.qcow2");
 }
 
 static void a_chain_that_is_given_is_not_looked_for(void **state)

@@ -272,8 +272,7 @@ static void a_hang_counts_from_the_last_good_answer(void **state)
         HaLibvirtState libvirt;
         gint64 after_ms;
     } rows[] = {
-        {30, FOUND_MS, HA_LIBVIRT_OK, 30000 - FOUND_MS},
-        {30, FOUND_MS, HA_LIBVIRT_AWAY, 30000 - FOUND_MS},
+        {30, FOUND_MS, HA_LIBVIRT_OK, 30000 - FOUND_MS}, {30, FOUND_MS, HA_LIBVIRT_AWAY, 30000 - FOUND_MS},
         {120, FOUND_MS, HA_LIBVIRT_OK, 120000 - FOUND_MS},
         {30, 3600000, HA_LIBVIRT_OK, 10000}, /* the probe has failed for an hour, and the VM has worked until now */
     };
