@@ -335,12 +335,12 @@ static void write_parameters(xmlNode *primitive, const char *id, const HaFenceSp
         write_nvpair(set, id, "hosts", "pcmk_host_list", list->str);
 }
 
-static void write_monitor(xmlNode *primitive, const char *id)
+static void write_op(xmlNode *operations, const char *id, const char *name, const char *interval)
 {
-    g_autofree char *op_id = g_strconcat(id, "-monitor", NULL);
-    xmlNode *op = child(child(primitive, "operations", NULL), "op", op_id);
-    xmlSetProp(op, BAD_CAST "name", BAD_CAST "monitor");
-    xmlSetProp(op, BAD_CAST "interval", BAD_CAST "60s");
+    g_autofree char *op_id = g_strconcat(id, "-", name, NULL);
+    xmlNode *op = child(operations, "op", op_id);
+    xmlSetProp(op, BAD_CAST "name", BAD_CAST name);
+    xmlSetProp(op, BAD_CAST "interval", BAD_CAST interval);
     xmlSetProp(op, BAD_CAST "timeout", BAD_CAST "60s");
 }
 
@@ -351,7 +351,9 @@ void io_cib_fence_write(xmlNode *configuration, const HaFenceSpec *spec)
     xmlSetProp(primitive, BAD_CAST "class", BAD_CAST "stonith");
     xmlSetProp(primitive, BAD_CAST "type", BAD_CAST spec->agent);
     write_parameters(primitive, id, spec);
-    write_monitor(primitive, id);
+    xmlNode *operations = child(primitive, "operations", NULL);
+    write_op(operations, id, "monitor", "60s");
+    write_op(operations, id, "start", "0s"); /* it logs in like the monitor, and has only 20 s by default */
     if (spec->hosts->len != 1)
         return;
     g_autofree char *ban_id = g_strconcat(id, "-elsewhere", NULL);

@@ -309,6 +309,21 @@ static void a_shared_device_bans_nobody(void **state)
     xmlFreeDoc(doc);
 }
 
+static void a_start_has_as_much_time_as_a_monitor(void **state)
+{
+    xmlDoc *doc = xmlNewDoc(BAD_CAST "1.0");
+    xmlDocSetRootElement(doc, xmlNewNode(NULL, BAD_CAST "configuration"));
+    g_autoptr(HaFenceSpec) spec = ha_fence_spec_new("n1", "fence_ipmilan");
+    io_cib_fence_write(xmlDocGetRootElement(doc), spec);
+    xmlChar *text = NULL;
+    int size = 0;
+    xmlDocDumpMemory(doc, &text, &size);
+    assert_non_null(strstr((const char *)text, "name=\"monitor\" interval=\"60s\" timeout=\"60s\""));
+    assert_non_null(strstr((const char *)text, "name=\"start\" interval=\"0s\" timeout=\"60s\""));
+    xmlFree(text);
+    xmlFreeDoc(doc);
+}
+
 static void a_name_in_use_is_refused(void **state)
 {
     g_autofree char *path = base_path();
@@ -340,6 +355,7 @@ int main(void)
         cmocka_unit_test(a_device_is_written_and_removed),
         cmocka_unit_test(a_shared_device_bans_nobody),
         cmocka_unit_test(a_name_in_use_is_refused),
+        cmocka_unit_test(a_start_has_as_much_time_as_a_monitor),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
