@@ -2,7 +2,7 @@
 # hactl on two whole machines (README.md of the lab, "Whole machines"): KVM guests under AppArmor, on NFS 4.2 and on iSCSI with
 # multipath. After each part every VM runs once, without an admin, and its disk has every write that was acknowledged to it.
 #
-#   machines.sh              all parts, then the machines are taken down (about 90 minutes)
+#   machines.sh              all parts, then the machines are taken down (more than an hour)
 #   machines.sh PART...      `up` and `cluster` first; the others in any order, on the machines that these two leave running
 #
 # parts: up cluster drain overlap reboot power cut squash
@@ -118,9 +118,11 @@ begin() {
         BOOTS[$vm]=$(guest_json "$vm" .boots)
     done
     until_true 300 "$TO can take all VMs" can_drain
+    until_true 900 "both hosts can be fenced" can_fence
     SINCE=$(lab ticks now)
     FIRST_EVENT=$(last_event)
 }
+can_fence() { hactl node list --json | jq -e 'all(.nodes[]; (.fence_gap // "none") == "none")'; }
 can_drain() { hactl drain "$FROM" --dry-run; }
 seconds_since() { echo $((($(lab ticks now) - $1) / 1000)); }
 
