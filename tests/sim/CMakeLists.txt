@@ -17,6 +17,7 @@ add_test(NAME sim.search-uncounted COMMAND hactl-sim search --seeds 200 --hosts 
 set(HA_SIM_TESTS sim.contract sim.program sim.regressions sim.search sim.search-3 sim.search-uncounted)
 set(HA_FIRST_SEED_unguarded 7300) # rare: one run in a thousand shows them, so the search begins shortly before
 set(HA_FIRST_SEED_clean-early 900)
+set(HA_FIRST_SEED_hasty 610)
 foreach(bug clear-pin standby-first clean-early inquorate-write no-cleanup no-unpin mute storm stray unguarded anonymous leash stubborn
         lawless evict heavy orderless tierless restless curfew stampede alarmist meddle panic ghost hasty rash nurse)
     if(NOT HA_FIRST_SEED_${bug})
