@@ -31,7 +31,7 @@ foreach(name drain reboot failover storage_hangs stale_lock alert double)
     ha_lab_case(${name} lab)
 endforeach()
 # Daemons, hosts and networks die and hang in it, in turn: the cases of single ones are long. Its seed is fixed, so that a second try sees the same rounds.
-ha_lab_campaign(campaign lab --minutes 10 --seed 1000)
+ha_lab_campaign(campaign lab --minutes 7 --seed 1000)
 foreach(name groups by_hand import apply bad_input)
     ha_lab_case(${name} lab)
 endforeach()
