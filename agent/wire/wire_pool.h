@@ -12,8 +12,8 @@ void wire_pool_put(const HaReportStorage *storage, Hactl__ReportStorage *message
 /** wire_pool_take - Returns: FALSE with WIRE_ERROR, @storage untouched. */
 gboolean wire_pool_take(const Hactl__ReportStorage *message, HaReportStorage *storage, GError **error);
 
-#define WIRE_POOLS_BYTES_MAX (400u * 1024u) /* in a report, which has to fit into one multicast message with its VMs   \
-                                             */
+/* In a report, which has to fit into one multicast message with its VMs. */
+#define WIRE_POOLS_BYTES_MAX (400u * 1024u)
 
 /** wire_pool_trim - remove the last directories and devices until the rest fits into WIRE_POOLS_BYTES_MAX.
  * @storage: HaReportStorage*, owned by the array. Returns: how many were removed. */
