@@ -101,14 +101,21 @@ static void forget(HdGuests *guests, const HaReport *report)
     }
 }
 
+/* A panic does not wait for the end of health_delay_s. */
+static gboolean is_due(HdGuests *guests, const HaReportVm *vm, const HaGroup *group)
+{
+    const HaGuest *guest = patient_of(guests, vm->name)->guest;
+    gboolean panicked = vm->state == HA_VM_CRASHED && ha_strings_find(group->health, "panic");
+    return (panicked && guest->state != HA_GUEST_ILL) || ha_guest_due(guest, group, hd_now_ms());
+}
+
 static GString *questions(HdGuests *guests, const HaReport *report)
 {
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < report->vms->len; i++) {
         const HaReportVm *vm = report->vms->pdata[i];
         const HaGroup *group = group_of(guests, vm->name);
-        if (!group || !ha_guest_watch_may_ask(config_of(guests), vm) ||
-            !ha_guest_due(patient_of(guests, vm->name)->guest, group, hd_now_ms()))
+        if (!group || !ha_guest_watch_may_ask(config_of(guests), vm) || !is_due(guests, vm, group))
             continue;
         for (guint j = 0; j < group->health->len; j++)
             g_string_append_printf(text, "%s\t%s\n", vm->name, (const char *)group->health->pdata[j]);
@@ -124,9 +131,14 @@ static void take_line(HdGuests *guests, const char *line)
     Patient *patient = g_strv_length(parts) == 5 ? find(guests, parts[0]) : NULL;
     if (!patient || strcmp(parts[2], "skip") == 0)
         return;
-    if (ha_guest_begin(patient->guest, g_ascii_strtoll(parts[3], NULL, 10), hd_now_ms()))
+    char *writes = NULL;
+    gboolean answers = strcmp(parts[2], "yes") == 0;
+    if (ha_guest_begin(patient->guest, g_ascii_strtoll(parts[3], &writes, 10), hd_now_ms()))
         return; /* it boots */
-    ha_guest_take(patient->guest, parts[1], strcmp(parts[2], "yes") == 0, *parts[4] ? parts[4] : NULL);
+    ha_guest_take(patient->guest, parts[1], answers, *parts[4] ? parts[4] : NULL);
+    if (!answers && strcmp(parts[1], "agent") == 0)
+        ha_guest_take_silence(
+            patient->guest, strcmp(parts[2], "closed") == 0, g_ascii_strtoull(writes, NULL, 10), hd_now_ms());
 }
 
 static void judge(HdGuests *guests, Patient *patient)
@@ -242,7 +254,7 @@ void hd_guests_fill(HdGuests *guests, HaReport *report)
             continue;
         vm->guest = guest->state;
         vm->guest_since_s = hd_now_s() - (hd_now_ms() - guest->since_ms) / 1000;
-        vm->guest_misses = ha_guest_misses(guest);
+        vm->guest_misses = ha_guest_misses(guest, group_of(guests, vm->name));
         vm->guest_why = ha_guest_why(guest);
     }
 }

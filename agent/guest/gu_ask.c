@@ -33,10 +33,12 @@ static char *libvirt_why(void)
 }
 
 /* Lines of several threads come out whole. */
-static void answer(const Question *question, const char *probe, const char *word, int id, const char *why)
+static void answer(
+    const Question *question, const char *probe, const char *word, int id, guint64 writes, const char *why)
 {
     g_autofree char *clean = g_strdelimit(g_strdup(why ? why : ""), "\t\n\r", ' ');
-    g_autofree char *line = g_strdup_printf("%s\t%s\t%s\t%d\t%s\n", question->vm, probe, word, id, clean);
+    g_autofree char *line =
+        g_strdup_printf("%s\t%s\t%s\t%d %" G_GUINT64_FORMAT "\t%s\n", question->vm, probe, word, id, writes, clean);
     fputs(line, stdout);
     fflush(stdout);
 }
@@ -79,6 +81,24 @@ static gboolean has_panicked(int state, int reason)
     return state == VIR_DOMAIN_CRASHED && reason == VIR_DOMAIN_CRASHED_PANICKED;
 }
 
+/* Of all its disks together. */
+static guint64 writes_of(virDomainPtr domain)
+{
+    virDomainBlockStatsStruct stats = {0};
+    return virDomainBlockStats(domain, "", &stats, sizeof stats) == 0 && stats.wr_req > 0 ? (guint64)stats.wr_req : 0;
+}
+
+static void ask(const Question *question, virDomainPtr domain, const char *probe, int id)
+{
+    g_autofree char *why = NULL;
+    if (probe_answers(domain, probe, &why))
+        answer(question, probe, "yes", id, 0, NULL);
+    else if (strcmp(probe, "agent") != 0)
+        answer(question, probe, "no", id, 0, why);
+    else
+        answer(question, probe, g_strcmp0(why, MIG_QUIET_NO_AGENT) == 0 ? "closed" : "no", id, writes_of(domain), why);
+}
+
 static void look(gpointer data, gpointer unused)
 {
     Question *question = data;
@@ -90,15 +110,12 @@ static void look(gpointer data, gpointer unused)
     int id = domain ? (int)virDomainGetID(domain) : -1;
     for (guint i = 0; i < question->probes->len; i++) {
         const char *probe = question->probes->pdata[i];
-        g_autofree char *why = NULL;
         if (known && has_panicked(state, reason) && strcmp(probe, "panic") == 0)
-            answer(question, probe, "no", id, "its kernel has panicked");
+            answer(question, probe, "no", id, 0, "its kernel has panicked");
         else if (!runs)
-            answer(question, probe, "skip", id, NULL);
-        else {
-            gboolean answers = probe_answers(domain, probe, &why);
-            answer(question, probe, answers ? "yes" : "no", id, why);
-        }
+            answer(question, probe, "skip", id, 0, NULL);
+        else
+            ask(question, domain, probe, id);
     }
     if (domain)
         virDomainFree(domain);

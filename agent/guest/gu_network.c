@@ -2,6 +2,9 @@
 #include "agent/guest/gu_network.h"
 
 #include <gio/gio.h>
+#include <json-glib/json-glib.h>
+#include <libvirt/libvirt-qemu.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "agent/guest/gu_ask.h"
@@ -31,19 +34,53 @@ static void add_from(virDomainPtr domain, unsigned int source, GPtrArray *addres
     free(cards);
 }
 
+/* Returns: borrowed; NULL unless @node is an object whose member @name is of the @type. The guest may send anything. */
+static JsonNode *member_of(JsonNode *node, const char *name, JsonNodeType type)
+{
+    JsonNode *member =
+        node && JSON_NODE_HOLDS_OBJECT(node) ? json_object_get_member(json_node_get_object(node), name) : NULL;
+    return member && json_node_get_node_type(member) == type ? member : NULL;
+}
+
+static void add_address(JsonArray *list G_GNUC_UNUSED, guint index G_GNUC_UNUSED, JsonNode *entry, gpointer data)
+{
+    GPtrArray *addresses = data;
+    JsonNode *member = member_of(entry, "ip-address", JSON_NODE_VALUE);
+    const char *text = member ? json_node_get_string(member) : NULL;
+    if (text && addresses->len < ADDRESSES_MAX && is_guests(text))
+        g_ptr_array_add(addresses, g_strdup(text));
+}
+
+static void add_card(JsonArray *list G_GNUC_UNUSED, guint index G_GNUC_UNUSED, JsonNode *card, gpointer data)
+{
+    JsonNode *member = member_of(card, "ip-addresses", JSON_NODE_ARRAY);
+    if (member)
+        json_array_foreach_element(json_node_get_array(member), add_address, data);
+}
+
+/* Not by virDomainInterfaceAddresses: its timeout is the domain's, which also limits a backup's freeze. */
+static void add_from_agent(virDomainPtr domain, GPtrArray *addresses)
+{
+    char *reply = virDomainQemuAgentCommand(domain, "{\"execute\":\"guest-network-get-interfaces\"}", GU_PATIENCE_S, 0);
+    g_autoptr(JsonNode) root = reply ? json_from_string(reply, NULL) : NULL;
+    JsonNode *cards = member_of(root, "return", JSON_NODE_ARRAY);
+    free(reply);
+    if (cards)
+        json_array_foreach_element(json_node_get_array(cards), add_card, addresses);
+}
+
 static GPtrArray *addresses_of(virDomainPtr domain, const HaProbe *probe)
 {
-    static const unsigned int sources[] = {VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_LEASE,
-        VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_ARP, VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_AGENT};
     GPtrArray *addresses = g_ptr_array_new_with_free_func(g_free);
     if (probe->address) {
         g_ptr_array_add(addresses, g_strdup(probe->address));
         return addresses;
     }
-    virDomainAgentSetResponseTimeout(domain, GU_PATIENCE_S, 0);
-    for (gsize i = 0; i < G_N_ELEMENTS(sources) && !addresses->len; i++)
-        if (sources[i] != VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_AGENT || !mig_quiet_has_no_agent(domain))
-            add_from(domain, sources[i], addresses);
+    add_from(domain, VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_LEASE, addresses);
+    if (!addresses->len)
+        add_from(domain, VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_ARP, addresses);
+    if (!addresses->len && !mig_quiet_has_no_agent(domain))
+        add_from_agent(domain, addresses);
     return addresses;
 }
 

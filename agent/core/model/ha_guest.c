@@ -49,6 +49,7 @@ void ha_guest_reset(HaGuest *guest, gint64 now_ms)
     guest->state = HA_GUEST_UNKNOWN;
     guest->begun_ms = now_ms;
     guest->looked_ms = 0;
+    guest->silence = (HaGuestSilence){0};
 }
 
 gboolean ha_guest_begin(HaGuest *guest, gint64 life, gint64 now_ms)
@@ -87,37 +88,64 @@ void ha_guest_take(HaGuest *guest, const char *probe, gboolean answers, const ch
     check->misses = answers ? 0 : check->misses + 1;
     if (!answers)
         check->why = g_strdup(why ? why : "no answer");
+    else if (strcmp(probe, "agent") == 0)
+        guest->silence = (HaGuestSilence){0};
 }
 
-/* A panic is told, and needs no second look. */
-static guint limit_of(const HaGuestCheck *check, const HaGroup *group)
+void ha_guest_take_silence(HaGuest *guest, gboolean closed, guint64 writes, gint64 now_ms)
 {
-    return strcmp(check->probe, "panic") == 0 ? 1 : group->health_misses;
+    HaGuestSilence *silence = &guest->silence;
+    if (silence->missed && writes > silence->writes)
+        silence->wrote_ms = now_ms;
+    if (!closed || !silence->closed_ms)
+        silence->closed_ms = closed ? now_ms : 0;
+    silence->missed = TRUE;
+    silence->writes = writes;
+}
+
+static gboolean is_recent(const HaGuest *guest, const HaGroup *group, gint64 at_ms)
+{
+    return at_ms && guest->looked_ms - at_ms < (gint64)group->shutdown_s * 1000;
+}
+
+static gboolean is_panic(const HaGuestCheck *check)
+{
+    return strcmp(check->probe, "panic") == 0;
+}
+
+/* A guest that never had an agent has a closed channel too. */
+static gboolean has_closed(const HaGuest *guest)
+{
+    for (guint i = 0; guest->silence.closed_ms && i < guest->checks->len; i++) {
+        const HaGuestCheck *check = guest->checks->pdata[i];
+        if (strcmp(check->probe, "agent") == 0)
+            return check->answered;
+    }
+    return FALSE;
 }
 
 static HaGuestState state_of(const HaGuest *guest, const HaGroup *group)
 {
     HaGuestState state = HA_GUEST_WELL;
-    gboolean any = FALSE;
+    gboolean any = FALSE, shuts_down = has_closed(guest) && is_recent(guest, group, guest->silence.closed_ms);
     for (guint i = 0; i < guest->checks->len; i++) {
         const HaGuestCheck *check = guest->checks->pdata[i];
         if (!ha_strings_find(group->health, check->probe)) /* the group has it no longer */
             continue;
         any = TRUE;
-        if (check->misses >= limit_of(check, group) && check->answered)
+        gboolean too_many = check->misses >= group->health_misses;
+        if (is_panic(check) ? check->misses > 0 : too_many && check->answered && !shuts_down)
             return HA_GUEST_ILL;
         if (!check->answered)
-            state = check->misses >= limit_of(check, group) ? HA_GUEST_SILENT
-                    : state == HA_GUEST_WELL                ? HA_GUEST_UNKNOWN
-                                                            : state;
+            state = too_many ? HA_GUEST_SILENT : state == HA_GUEST_WELL ? HA_GUEST_UNKNOWN : state;
     }
     return any ? state : HA_GUEST_UNKNOWN;
 }
 
 gboolean ha_guest_judge(HaGuest *guest, const HaGroup *group, gint64 now_ms)
 {
-    HaGuestState state = state_of(guest, group);
     guest->looked_ms = now_ms;
+    HaGuestState state = state_of(guest, group);
     if (state == guest->state)
         return FALSE;
     guest->state = state;
@@ -125,15 +153,23 @@ gboolean ha_guest_judge(HaGuest *guest, const HaGroup *group, gint64 now_ms)
     return TRUE;
 }
 
-guint ha_guest_misses(const HaGuest *guest)
+guint ha_guest_misses(const HaGuest *guest, const HaGroup *group)
 {
     guint misses = 0;
+    gboolean panicked = FALSE, closed = has_closed(guest), lives = closed || guest->silence.wrote_ms;
     for (guint i = 0; i < guest->checks->len; i++) {
         const HaGuestCheck *check = guest->checks->pdata[i];
+        gboolean network = ha_probe_is_network(check->probe);
         if (check->misses)
-            misses |= ha_probe_is_network(check->probe) ? HA_GUEST_MISSES_NETWORK : HA_GUEST_MISSES_ITSELF;
+            misses |= network ? HA_GUEST_MISSES_NETWORK : HA_GUEST_MISSES_ITSELF;
+        panicked |= check->misses && is_panic(check);
+        lives |= network && !check->misses;
     }
-    return misses;
+    if (panicked || !(misses & HA_GUEST_MISSES_ITSELF))
+        return misses;
+    if (closed && is_recent(guest, group, guest->silence.wrote_ms))
+        misses |= HA_GUEST_MISSES_BUT_WORKS;
+    return lives ? misses | HA_GUEST_MISSES_BUT_LIVES : misses;
 }
 
 char *ha_guest_why(const HaGuest *guest)

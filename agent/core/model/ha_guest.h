@@ -4,7 +4,10 @@
  * answers, the leader's rule decides what follows (ha_guest_ill.h).
  *
  * A guest is ill when it has answered since its start, and then missed as many looks in a row as its group allows. One
- * that has never answered is silent: perhaps it has no agent, or no such service. Nobody restarts it for that.
+ * that has never answered is silent: perhaps it has no agent, or no such service. Nobody restarts it for that. A panic
+ * makes a guest ill in any case.
+ *
+ * A guest whose agent has closed its channel is probably shutting down. No miss counts for the group's shutdown_s.
  */
 #ifndef HA_GUEST_H
 #define HA_GUEST_H
@@ -23,6 +26,9 @@ typedef enum {
 typedef enum {
     HA_GUEST_MISSES_ITSELF = 1,  /* its agent, or it has panicked: nobody there hears the power button */
     HA_GUEST_MISSES_NETWORK = 2, /* what is asked over the network */
+    /* With ITSELF, what speaks against a hang: */
+    HA_GUEST_MISSES_BUT_LIVES = 4, /* another probe answers, it has closed the channel, or it writes to its disks */
+    HA_GUEST_MISSES_BUT_WORKS = 8, /* it has closed the channel, and has written to its disks within shutdown_s */
 } HaGuestMisses;
 
 const char *ha_guest_state_word(HaGuestState state);
@@ -35,6 +41,14 @@ typedef struct {
     char *why;         /* nullable: of the last miss */
 } HaGuestCheck;
 
+/* What was seen since the agent last answered. */
+typedef struct {
+    gboolean missed;
+    gint64 closed_ms; /* since when the channel is closed; 0: it is open */
+    guint64 writes;   /* QEMU's count of write requests at the last look */
+    gint64 wrote_ms;  /* when that count last rose; 0 never */
+} HaGuestSilence;
+
 typedef struct {
     char *name;       /* first: sorted by it */
     gint64 life;      /* of its QEMU: another number is another start, or another host's */
@@ -43,6 +57,7 @@ typedef struct {
     HaGuestState state;
     gint64 since_ms;   /* it is so; of a state but UNKNOWN */
     GPtrArray *checks; /* HaGuestCheck* */
+    HaGuestSilence silence;
 } HaGuest;
 
 HaGuest *ha_guest_new(const char *name);
@@ -57,10 +72,13 @@ void ha_guest_reset(HaGuest *guest, gint64 now_ms);
 gboolean ha_guest_due(const HaGuest *guest, const HaGroup *group, gint64 now_ms);
 /** ha_guest_take - an answer to @probe. @why: nullable, of a miss. */
 void ha_guest_take(HaGuest *guest, const char *probe, gboolean answers, const char *why);
+/** ha_guest_take_silence - after a miss of the agent. @closed: the guest has closed the channel. @writes: the number of
+ * write requests to its disks so far. */
+void ha_guest_take_silence(HaGuest *guest, gboolean closed, guint64 writes, gint64 now_ms);
 /** ha_guest_judge - after all answers of a look. Returns: TRUE when its state is another one now. */
 gboolean ha_guest_judge(HaGuest *guest, const HaGroup *group, gint64 now_ms);
 /** ha_guest_misses - Returns: HaGuestMisses, together. */
-guint ha_guest_misses(const HaGuest *guest);
+guint ha_guest_misses(const HaGuest *guest, const HaGroup *group);
 /** ha_guest_why - "agent: no answer in 3 s, tcp:80: refused". Returns: (transfer full), NULL when nothing is missed. */
 char *ha_guest_why(const HaGuest *guest);
 

@@ -189,6 +189,8 @@ static char *spared(const HaView *view, const HaConfigVm *vm, const char *node, 
     guint n = ha_guest_ill_count(vm, view->now_s, group->health_window_s);
     if (excuse)
         return excuse;
+    if (ha_view_where(view, vm->name).report->guest_misses & HA_GUEST_MISSES_BUT_WORKS)
+        return g_strdup("it has stopped its agent and still writes to its disks, as during a shutdown or an update");
     if (n >= group->health_restarts)
         return g_strdup_printf("it was restarted %u time%s within %u %s, as often as its group allows", n,
             n == 1 ? "" : "s", group->health_window_s / (group->health_window_s % 3600 ? 60 : 3600),
@@ -238,8 +240,9 @@ static void restart_one(HaCore *core, GPtrArray *effects)
         if (!may_restart(view, vm, &node))
             continue;
         const HaReportVm *told = ha_view_where(view, vm->name).report;
-        /* Where only a service is silent the guest may still shut down by itself. */
-        gboolean force = told->guest_misses != HA_GUEST_MISSES_NETWORK;
+        /* A guest with any sign of life may still shut down by itself. */
+        gboolean force =
+            told->guest_misses != HA_GUEST_MISSES_NETWORK && !(told->guest_misses & HA_GUEST_MISSES_BUT_LIVES);
         g_autofree char *why_not = spared(view, vm, node, force);
         if (why_not) {
             leave_alone(core, vm, node, why_not, effects);

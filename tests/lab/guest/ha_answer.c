@@ -6,7 +6,7 @@
  *
  * It answers QEMU's guest agent protocol (guest-sync, guest-sync-delimited, guest-ping, guest-network-get-interfaces)
  * on a virtio port, and any request on TCP port 80 with "200 OK". A datagram to UDP port 7777 breaks it: "a" the agent,
- * "s" the service, "p" the kernel, which panics.
+ * "s" the service, "p" the kernel, which panics. "c" closes the agent's channel and the service, as a shutdown does.
  */
 #include <arpa/inet.h>
 #include <fcntl.h>
@@ -122,9 +122,11 @@ static void break_it(int control, int *agent, int *service)
         return;
     printf("ha_answer: told to break '%c'\n", word);
     fflush(stdout);
-    if (word == 'a')
+    if (word == 'c')
+        close(*agent);
+    if (word == 'a' || word == 'c')
         *agent = -1;
-    if (word == 's') {
+    if (word == 's' || word == 'c') {
         close(*service);
         *service = -1;
     }

@@ -67,9 +67,9 @@ static void who_answered_and_stops_is_ill(void **state G_GNUC_UNUSED)
     assert_int_equal(guest->since_ms, now_ms);
     g_autofree char *why = ha_guest_why(guest);
     assert_string_equal(why, "tcp:80: no answer");
-    assert_int_equal(ha_guest_misses(guest), HA_GUEST_MISSES_NETWORK);
+    assert_int_equal(ha_guest_misses(guest, group), HA_GUEST_MISSES_NETWORK);
     look(guest, group, &now_ms, FALSE, FALSE);
-    assert_int_equal(ha_guest_misses(guest), HA_GUEST_MISSES_NETWORK | HA_GUEST_MISSES_ITSELF);
+    assert_int_equal(ha_guest_misses(guest, group), HA_GUEST_MISSES_NETWORK | HA_GUEST_MISSES_ITSELF);
     assert_int_equal(look(guest, group, &now_ms, TRUE, TRUE), HA_GUEST_WELL);
     ha_guest_free(guest);
 }
@@ -84,6 +84,68 @@ static void who_never_answered_is_not(void **state G_GNUC_UNUSED)
         look(guest, group, &now_ms, FALSE, TRUE);
     assert_int_equal(guest->state, HA_GUEST_SILENT);
     assert_int_equal(look(guest, group, &now_ms, TRUE, TRUE), HA_GUEST_WELL);
+    ha_guest_free(guest);
+}
+
+/* Neither the agent nor the service answers. */
+static HaGuestState silent_look(HaGuest *guest, const HaGroup *group, gint64 *now_ms, gboolean closed, guint64 writes)
+{
+    *now_ms += 10000;
+    ha_guest_take(guest, "agent", FALSE, NULL);
+    ha_guest_take_silence(guest, closed, writes, *now_ms);
+    ha_guest_take(guest, "tcp:80", FALSE, NULL);
+    ha_guest_judge(guest, group, *now_ms);
+    return guest->state;
+}
+
+static void a_closed_channel_gets_the_time_of_a_shutdown(void **state G_GNUC_UNUSED)
+{
+    const guint all = HA_GUEST_MISSES_ITSELF | HA_GUEST_MISSES_NETWORK | HA_GUEST_MISSES_BUT_LIVES;
+    g_autoptr(HaGroup) group = looking();
+    HaGuest *guest = ha_guest_new("vm1");
+    gint64 now_ms = 1000;
+    group->shutdown_s = 100;
+    look(guest, group, &now_ms, TRUE, TRUE);
+    for (guint i = 0; i < 10; i++)
+        assert_int_equal(silent_look(guest, group, &now_ms, TRUE, 7), HA_GUEST_WELL);
+    assert_int_equal(silent_look(guest, group, &now_ms, TRUE, 7), HA_GUEST_ILL);
+    assert_int_equal(ha_guest_misses(guest, group), all);
+    for (guint i = 0; i < 10; i++) {
+        silent_look(guest, group, &now_ms, TRUE, 8);
+        assert_int_equal(ha_guest_misses(guest, group), all | HA_GUEST_MISSES_BUT_WORKS);
+    }
+    silent_look(guest, group, &now_ms, TRUE, 8);
+    assert_int_equal(ha_guest_misses(guest, group), all);
+    ha_guest_free(guest);
+}
+
+static void a_hung_agent_is_no_hung_guest(void **state G_GNUC_UNUSED)
+{
+    const guint both = HA_GUEST_MISSES_ITSELF | HA_GUEST_MISSES_NETWORK;
+    g_autoptr(HaGroup) group = looking();
+    HaGuest *guest = ha_guest_new("vm1");
+    gint64 now_ms = 1000;
+    look(guest, group, &now_ms, TRUE, TRUE);
+    for (guint i = 0; i < 3; i++)
+        silent_look(guest, group, &now_ms, FALSE, 7);
+    assert_int_equal(guest->state, HA_GUEST_ILL);
+    assert_int_equal(ha_guest_misses(guest, group), both);
+    look(guest, group, &now_ms, FALSE, TRUE);
+    assert_int_equal(ha_guest_misses(guest, group), HA_GUEST_MISSES_ITSELF | HA_GUEST_MISSES_BUT_LIVES);
+    silent_look(guest, group, &now_ms, FALSE, 8);
+    assert_int_equal(ha_guest_misses(guest, group), both | HA_GUEST_MISSES_BUT_LIVES);
+    ha_guest_free(guest);
+}
+
+static void a_panic_counts_at_the_first_look(void **state G_GNUC_UNUSED)
+{
+    g_autoptr(HaGroup) group = ha_group_new("web");
+    HaGuest *guest = ha_guest_new("vm1");
+    g_ptr_array_add(group->health, g_strdup("panic"));
+    ha_guest_take(guest, "panic", FALSE, "its kernel has panicked");
+    assert_true(ha_guest_judge(guest, group, 1000));
+    assert_int_equal(guest->state, HA_GUEST_ILL);
+    assert_int_equal(ha_guest_misses(guest, group), HA_GUEST_MISSES_ITSELF);
     ha_guest_free(guest);
 }
 
@@ -165,6 +227,9 @@ int main(void)
         cmocka_unit_test(probes_are_read),
         cmocka_unit_test(who_answered_and_stops_is_ill),
         cmocka_unit_test(who_never_answered_is_not),
+        cmocka_unit_test(a_closed_channel_gets_the_time_of_a_shutdown),
+        cmocka_unit_test(a_hung_agent_is_no_hung_guest),
+        cmocka_unit_test(a_panic_counts_at_the_first_look),
         cmocka_unit_test(a_start_begins_anew),
         cmocka_unit_test(whom_a_host_asks),
         cmocka_unit_test(whose_memory_is_written_down),

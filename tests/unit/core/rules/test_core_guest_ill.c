@@ -60,6 +60,21 @@ static void a_silent_service_is_asked_first(void **state G_GNUC_UNUSED)
     bench_free(&bench);
 }
 
+static void a_guest_with_signs_of_life_is_not_switched_off(void **state G_GNUC_UNUSED)
+{
+    for (guint works = 0; works <= 1; works++) {
+        Bench bench = bench_with(HA_UNHEALTHY_RESTART);
+        HaReportVm *vm = (HaReportVm *)ha_report_find_vm(fixture_report(bench.world, "node1"), "vm1");
+        vm->guest = HA_GUEST_ILL;
+        vm->guest_misses = HA_GUEST_MISSES_ITSELF | HA_GUEST_MISSES_BUT_LIVES | (works ? HA_GUEST_MISSES_BUT_WORKS : 0);
+        give_report(&bench, "node1");
+        const HaEffect *write = effect(&bench, HA_EFFECT_CHANGE);
+        assert_false(has(write, HA_CHANGE_PARK));
+        assert_int_equal(has(write, HA_CHANGE_OFF_SET), !works);
+        bench_free(&bench);
+    }
+}
+
 /* Its XML has on_crash=preserve: Pacemaker leaves it to hactl. */
 static void who_has_panicked_is_restarted(void **state G_GNUC_UNUSED)
 {
@@ -120,6 +135,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(who_hangs_is_restarted),
         cmocka_unit_test(a_silent_service_is_asked_first),
+        cmocka_unit_test(a_guest_with_signs_of_life_is_not_switched_off),
         cmocka_unit_test(who_has_panicked_is_restarted),
         cmocka_unit_test(others_are_only_told),
         cmocka_unit_test(often_enough_is_enough),
