@@ -5,9 +5,10 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/io/definition/io_definition_store.h"
 #include "agent/migrate/mig_images.h"
-#include "agent/migrate/mig_moved.h"
 #include "agent/migrate/mig_side.h"
+#include "resource-agents/ra_carry_files.h"
 #include "resource-agents/ra_carry_mark.h"
+#include "resource-agents/ra_disk_host.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>
@@ -42,16 +43,11 @@ static MigHost *open_node(const RaEnv *env, const char *node)
 
 /* ---- what becomes of the images ---- */
 
-static void give_up(const RaEnv *env, const GPtrArray *paths)
+static RaCarryFiles *record_of(const RaEnv *env, RaCarryMark mark, const char *node)
 {
-    for (guint i = 0; i < paths->len; i++) {
-        g_autofree char *name = mig_moved_name(paths->pdata[i], g_get_real_time() / G_USEC_PER_SEC);
-        if (g_rename(paths->pdata[i], name) == 0)
-            g_printerr("%s: its old image is %s; remove it when it isn't needed any more\n", env->vm, name);
-        else if (errno != ENOENT)
-            g_printerr(
-                "%s: %s is old, and can't be renamed: %s\n", env->vm, (const char *)paths->pdata[i], g_strerror(errno));
-    }
+    g_autofree char *text = ra_carry_mark_read(env, mark, node);
+
+    return ra_carry_files_parse(text);
 }
 
 /* Returns: FALSE when it runs there, or nobody can tell. */
@@ -70,72 +66,71 @@ static gboolean is_gone(const RaEnv *env, MigHost *there)
     return FALSE;
 }
 
-/* The images before the note: without it they would be disks. */
-static gboolean drop_copy(const RaEnv *env, const char *node, MigHost *there, const GPtrArray *paths)
-{
-    g_autofree char *mark = ra_carry_mark_there(env, RA_CARRY_FROM, node, paths->pdata[0]);
-
-    if (!is_gone(env, there))
-        return FALSE;
-
-    for (guint i = 0; i < paths->len; i++)
-        if (!mig_host_file_drop(there, paths->pdata[i], NULL))
-            return FALSE;
-    return mig_host_file_drop(there, mark, NULL);
-}
-
-/* The target's note first: as long as it is there, this host's is needed. */
-static void end_left(const RaEnv *env, const char *node, MigHost *there, const GPtrArray *paths)
-{
-    g_autofree char *mark = ra_carry_mark_there(env, RA_CARRY_FROM, node, paths->pdata[0]);
-    gboolean told = there && mig_host_file_drop(there, mark, NULL);
-
-    give_up(env, paths);
-    if (told)
-        ra_carry_mark_drop(env, RA_CARRY_LEFT, node);
-}
-
-/* One note takes the other's place. */
+/* One note takes the other's place, with its record. */
 static void note(const RaEnv *env, const char *node, RaCarryMark before, RaCarryMark now)
 {
     g_autoptr(GError) error = NULL;
 
-    if (before == now)
-        return;
-    if (ra_carry_mark_put(env, now, node, &error))
-        ra_carry_mark_drop(env, before, node);
-    else
+    if (before != now && !ra_carry_mark_change(env, before, now, node, &error))
         g_printerr("%s: %s\n", env->vm, error->message);
+}
+
+/* @there: nullable. */
+static void end_stays(const RaEnv *env, const char *node, MigHost *there)
+{
+    g_autoptr(RaCarryFiles) files = record_of(env, RA_CARRY_STAYS, node);
+
+    if (there && is_gone(env, there) && ra_carry_files_drop(env, files, node, there))
+        ra_carry_mark_drop(env, RA_CARRY_STAYS, node);
+}
+
+/* The target's note first: as long as it is there, this host's is needed. Returns: as ra_carry_end. */
+static char *end_left(const RaEnv *env, const char *node, MigHost *there, const RaCarryFiles *files)
+{
+    g_autoptr(GPtrArray) defined = paths_of(env, NULL);
+    const GPtrArray *paths = files->paths->len ? files->paths : defined;
+    gboolean told = there && paths->len && ra_carry_files_release(env, files, paths->pdata[0], node, there);
+    char *names = ra_carry_files_set_aside(env, files, defined);
+
+    ra_disk_host_forget(env);
+    if (told)
+        ra_carry_mark_drop(env, RA_CARRY_LEFT, node);
+    return names;
+}
+
+/* The images here are the disks. */
+static void end_arrived(const RaEnv *env, RaCarryMark mark, const char *node)
+{
+    ra_carry_mark_drop_images(env);
+    ra_carry_mark_drop(env, mark, node);
 }
 
 /* ---- after a migration ---- */
 
-static void stay(const RaEnv *env, const char *node, const GPtrArray *paths)
-{
-    g_autoptr(MigHost) there = open_node(env, node);
-
-    if (there && drop_copy(env, node, there, paths))
-        ra_carry_mark_drop(env, RA_CARRY_STAYS, node);
-}
-
-void ra_carry_end(const RaEnv *env, MigOutcome outcome, gboolean switched)
+char *ra_carry_end(const RaEnv *env, MigOutcome outcome, gboolean switched)
 {
     RaCarryMark mark = RA_CARRY_MARKS;
     g_autofree char *node = ra_carry_mark_find(env, &mark);
     gboolean went = outcome == MIG_OUTCOME_ON_TARGET || (outcome == MIG_OUTCOME_NOWHERE && switched);
 
-    if (node == NULL || mark == RA_CARRY_FROM || (!went && outcome != MIG_OUTCOME_ON_SOURCE))
-        return;
-    g_autoptr(GPtrArray) paths = paths_of(env, NULL);
-    if (paths->len == 0) /* without the definition nobody knows what to clear up */
-        return;
+    /* STAYS is an earlier move's, whose record says nothing of this one. */
+    if (node == NULL || mark == RA_CARRY_FROM || (went ? mark == RA_CARRY_STAYS : outcome != MIG_OUTCOME_ON_SOURCE))
+        return NULL;
+    g_autoptr(RaCarryFiles) files = record_of(env, mark, node);
     note(env, node, mark, went ? RA_CARRY_LEFT : RA_CARRY_STAYS);
-    if (went) {
-        g_autoptr(MigHost) there = open_node(env, node);
-        end_left(env, node, there, paths);
-    } else {
-        stay(env, node, paths);
-    }
+    g_autoptr(MigHost) there = open_node(env, node);
+    if (went)
+        return end_left(env, node, there, files);
+    end_stays(env, node, there);
+    return NULL;
+}
+
+void ra_carry_clear_earlier(const RaEnv *env, const char *node)
+{
+    g_autofree char *path = ra_carry_mark_path(env, RA_CARRY_STAYS, node);
+    g_autoptr(MigHost) there = g_file_test(path, G_FILE_TEST_EXISTS) ? open_node(env, node) : NULL;
+
+    end_stays(env, node, there);
 }
 
 static void ask_again(const RaEnv *env, const char *node)
@@ -145,7 +140,7 @@ static void ask_again(const RaEnv *env, const char *node)
     if (age_s > GIVE_UP_S)
         ra_carry_mark_drop(env, RA_CARRY_STAYS, node);
     else if (age_s % AGAIN_S < MONITOR_S)
-        ra_carry_end(env, MIG_OUTCOME_ON_SOURCE, FALSE);
+        g_free(ra_carry_end(env, MIG_OUTCOME_ON_SOURCE, FALSE));
 }
 
 void ra_carry_runs(const RaEnv *env)
@@ -158,10 +153,10 @@ void ra_carry_runs(const RaEnv *env)
     switch (mark) {
     case RA_CARRY_FROM:
     case RA_CARRY_LEFT: /* and has come back */
-        ra_carry_mark_drop(env, mark, node);
+        end_arrived(env, mark, node);
         return;
     case RA_CARRY_TO:
-        ra_carry_end(env, MIG_OUTCOME_ON_SOURCE, FALSE);
+        g_free(ra_carry_end(env, MIG_OUTCOME_ON_SOURCE, FALSE));
         return;
     case RA_CARRY_STAYS:
         ask_again(env, node);
@@ -170,6 +165,17 @@ void ra_carry_runs(const RaEnv *env)
         break;
     }
     g_assert_not_reached();
+}
+
+void ra_carry_stops(const RaEnv *env)
+{
+    RaCarryMark mark = RA_CARRY_MARKS;
+    g_autofree char *node = ra_carry_mark_find(env, &mark);
+
+    if (node && mark == RA_CARRY_FROM)
+        end_arrived(env, mark, node);
+    else if (node && mark == RA_CARRY_TO)
+        note(env, node, mark, RA_CARRY_STAYS);
 }
 
 /* ---- before a start ---- */
@@ -206,53 +212,70 @@ static void ask(const RaEnv *env, const char *node, MigHost *there, const GPtrAr
         *ret_other = other;
 }
 
-static void remove_here(const GPtrArray *paths)
+/* What can't be found out counts as a reboot: so does the missing directory after one. */
+static gboolean has_rebooted(const RaEnv *env, MigHost *there)
 {
-    for (guint i = 0; i < paths->len; i++)
-        g_unlink(paths->pdata[i]);
+    g_autofree char *path = ra_carry_mark_awake(env);
+    gboolean awake = FALSE;
+
+    return !mig_host_file_find(there, path, &awake, NULL) || !awake;
 }
 
 static char *unknown_text(const RaEnv *env, RaCarryMark mark, const char *node)
 {
-    g_autofree char *path = ra_carry_mark_path(env, mark, node);
+    g_autofree char *typed = ha_vm_name_typed(env->vm);
 
     if (mark == RA_CARRY_FROM)
         return g_strdup_printf(
             "its disk here may be half a copy, and %s, from where it came, does not say; start that host", node);
     return g_strdup_printf(
         "it was moving to %s with its disk, and may have got there; start that host. If it is lost for "
-        "good, and the disk of before will do: rm '%s'",
-        node, path);
+        "good, and the disk of before will do, run here: hactl storage claim %s",
+        node, typed);
+}
+
+static char *doubt_text(const RaEnv *env, const char *node)
+{
+    g_autofree char *typed = ha_vm_name_typed(env->vm);
+
+    return g_strdup_printf(
+        "this host and %s both went down while its disk moved, so either image may be the current one; "
+        "run on the right host: hactl storage claim %s",
+        node, typed);
 }
 
 /* Returns: (transfer full) why it can't start here; NULL: nothing against it. */
-static char *act(const RaEnv *env, RaCarryMark mark, const char *node, MigHost *there, const GPtrArray *paths)
+static char *act(const RaEnv *env, RaCarryMark mark, const char *node, MigHost *there, const GPtrArray *defined)
 {
+    g_autoptr(RaCarryFiles) files = record_of(env, mark, node);
+    const GPtrArray *paths = files->paths->len ? files->paths : defined;
     RaCarryOther other = {0};
 
-    if (paths->len == 0)
-        return g_strdup("its definition is not on this host");
+    if (paths->len == 0) /* the disks that it was about are no longer the VM's */
+        return NULL;
     ask(env, node, there, paths, &other);
-    RaCarryVerdict verdict = ra_carry_judge(mark, &other);
-    switch (verdict) {
+    other.rebooted =
+        mark == RA_CARRY_TO && other.answers && files->paths->len && !strstr(node, "://") && has_rebooted(env, there);
+    switch (ra_carry_judge(mark, &other)) {
     case RA_CARRY_OURS:
         note(env, node, mark, RA_CARRY_STAYS);
-        if (there && drop_copy(env, node, there, paths))
-            ra_carry_mark_drop(env, RA_CARRY_STAYS, node);
+        end_stays(env, node, there);
         return NULL;
     case RA_CARRY_ARRIVED:
-        ra_carry_mark_drop(env, mark, node);
+        end_arrived(env, mark, node);
         return NULL;
-    case RA_CARRY_WORTHLESS:
-        remove_here(paths);
-        ra_carry_mark_drop(env, mark, node);
+    case RA_CARRY_WORTHLESS: /* with STAYS the source deletes it; else an admin may have chosen, and be wrong */
+        if (!other.marks[RA_CARRY_STAYS] && ra_carry_files_discard(env, defined))
+            ra_carry_mark_drop(env, mark, node);
         break;
     case RA_CARRY_THEIRS:
         if (mark == RA_CARRY_FROM)
             break;
         note(env, node, mark, RA_CARRY_LEFT);
-        end_left(env, node, there, paths);
+        g_free(end_left(env, node, there, files));
         break;
+    case RA_CARRY_DOUBT:
+        return doubt_text(env, node);
     case RA_CARRY_UNKNOWN:
         return unknown_text(env, mark, node);
     }
@@ -286,5 +309,7 @@ char *ra_carry_check(const RaEnv *env, const char *xml)
 
     if (why == NULL)
         why = missing(paths);
+    if (why == NULL)
+        why = ra_disk_host_check(env, paths);
     return why ? g_strconcat(HA_ROOM_NO_DISK, why, NULL) : NULL;
 }

@@ -32,11 +32,17 @@ char *ra_carry_begin(const RaEnv *env, const char *uri, const char *xml, RaCarry
 void ra_carry_wish(const RaCarry *carry, MigWish *wish);
 
 /** ra_carry_end - on the source, when it is known where the VM is. Costs next to nothing for one that took no disk.
- * @switched: MigReport.switched. */
-void ra_carry_end(const RaEnv *env, MigOutcome outcome, gboolean switched);
+ * @switched: MigReport.switched. Returns: (transfer full) the new names of the old images; NULL: there are none. */
+char *ra_carry_end(const RaEnv *env, MigOutcome outcome, gboolean switched);
+
+/** ra_carry_clear_earlier - before another move to @node: remove what the last one has left there. */
+void ra_carry_clear_earlier(const RaEnv *env, const char *node);
 
 /** ra_carry_runs - the VM runs here, and doesn't migrate: its images here are its disks. */
 void ra_carry_runs(const RaEnv *env);
+
+/** ra_carry_stops - the same just before it is stopped, perhaps before any monitor has seen it. Asks no other host. */
+void ra_carry_stops(const RaEnv *env);
 
 /**
  * ra_carry_check - the VM runs nowhere: may it start from the images here? Clears up what is no disk.

@@ -4,10 +4,9 @@
 
 #include "agent/io/definition/io_definition_store.h"
 #include "agent/migrate/mig_images.h"
+#include "resource-agents/ra_carry_files.h"
 #include "resource-agents/ra_carry_mark.h"
 #include "resource-agents/ra_patience.h"
-
-#include <libvirt/libvirt.h>
 
 void ra_carry_clear(RaCarry *carry)
 {
@@ -31,52 +30,23 @@ typedef struct {
     const MigDomain *domain;
 } Begin;
 
-/* What an earlier try left, when the target could not be reached: no VM is there, and the note says whose it is. */
-static gboolean clear_leftover(const Begin *begin, GError **error)
-{
-    MigLook look = {0};
-
-    if (!mig_host_glance(begin->there, begin->env->vm, &look, MIG_HOST_CALL_MS, error))
-        return FALSE;
-    if (!look.present || look.state == VIR_DOMAIN_SHUTOFF)
-        return mig_images_drop(begin->there, begin->domain, begin->domain->disks->len, error);
-    g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_EXIST, "%s still has the VM of an earlier migration",
-        begin->env->migrate_target);
-    return FALSE;
-}
-
-static gboolean note_there(const Begin *begin, const char *mark, GError **error)
-{
-    g_autoptr(GError) why = NULL;
-    gboolean there = FALSE;
-
-    if (mig_host_file_make(begin->there, mark, NULL, 0, &why))
-        return TRUE;
-    if (mig_host_file_find(begin->there, mark, &there, NULL) && there)
-        return clear_leftover(begin, error);
-    g_propagate_prefixed_error(error, g_steal_pointer(&why), "%s: ", begin->env->migrate_target);
-    return FALSE;
-}
-
-/* The notes first, this host's before the other's: an image without one is a disk. */
+/* The record first, then the target's marks, then its images: an image without a mark is a disk. What a failure leaves
+ * is cleared up with the record, as after a migration that failed (ra_carry_end). */
 static gboolean make_all(const Begin *begin, GError **error)
 {
-    const char *target = begin->env->migrate_target;
-    const MigDisk *first = begin->domain->disks->pdata[0];
-    g_autofree char *mark = ra_carry_mark_there(begin->env, RA_CARRY_FROM, target, first->file);
+    const RaEnv *env = begin->env;
+    g_autoptr(RaCarryFiles) files = ra_carry_files_new(env, begin->domain);
+    g_autofree char *record = ra_carry_files_format(files);
 
-    if (!ra_carry_mark_put(begin->env, RA_CARRY_TO, target, error))
+    if (!ra_carry_mark_put(env, RA_CARRY_TO, env->migrate_target, record, error))
         return FALSE;
-    if (!note_there(begin, mark, error)) {
-        ra_carry_mark_drop(begin->env, RA_CARRY_TO, target);
-        return FALSE;
-    }
-    ra_carry_mark_drop(begin->env, RA_CARRY_STAYS, target); /* cleared up just now */
-    if (mig_images_are_free(begin->there, target, begin->domain, error) &&
+    if (ra_carry_files_announce(env, files, env->migrate_target, begin->there, error) &&
         mig_images_make(begin->here, begin->there, begin->domain, error))
         return TRUE;
-    mig_host_file_drop(begin->there, mark, NULL);
-    ra_carry_mark_drop(begin->env, RA_CARRY_TO, target);
+    g_prefix_error(error, "%s: ", env->migrate_target);
+    /* A file that could not be created may be somebody else's, made since the plan. */
+    if (ra_carry_files_withdraw(env, files, env->migrate_target, begin->there))
+        ra_carry_mark_drop(env, RA_CARRY_TO, env->migrate_target);
     return FALSE;
 }
 
@@ -87,13 +57,14 @@ static char *prepare(Begin *begin, const char *uri, const char *xml, const char 
     g_autofree char *definition = io_definition_store_read(env->definitions_dir, env->definition, NULL, NULL);
     g_autoptr(MigDomain) domain = mig_images_of(xml);
     g_autoptr(GError) error = NULL;
-    char *against = domain && domain->disks->len ? mig_images_against(domain, definition) : NULL;
 
-    if (domain == NULL || domain->disks->len == 0 || against)
-        return against;
+    if (domain == NULL || domain->disks->len == 0)
+        return NULL;
+    ra_carry_clear_earlier(env, env->migrate_target);
     begin->domain = domain;
     begin->there = ra_patience_open(env, uri, &error);
-    gboolean ok = begin->there && make_all(begin, &error);
+    const MigImagesMove move = {begin->here, begin->there, env->migrate_target, domain, definition, TRUE};
+    gboolean ok = begin->there && mig_images_plan(&move, &error) && make_all(begin, &error);
     g_clear_pointer(&begin->there, mig_host_close);
     if (!ok)
         return g_strdup(error->message);

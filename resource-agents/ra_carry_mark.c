@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_carry_mark.h"
 
+#include "agent/core/model/ha_carry.h"
 #include "agent/core/model/ha_vm_name.h"
 
 #include <errno.h>
@@ -9,8 +10,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define DIRECTORY "carried" /* beside the definitions */
-
 static const char *const words[RA_CARRY_MARKS] = {
     [RA_CARRY_FROM] = "from", [RA_CARRY_TO] = "to", [RA_CARRY_LEFT] = "left", [RA_CARRY_STAYS] = "stays"};
 
@@ -18,7 +17,7 @@ static char *directory(const RaEnv *env)
 {
     g_autofree char *parent = g_path_get_dirname(env->definitions_dir);
 
-    return g_build_filename(parent, DIRECTORY, NULL);
+    return g_build_filename(parent, HA_CARRY_DIR, NULL);
 }
 
 char *ra_carry_mark_path(const RaEnv *env, RaCarryMark mark, const char *node)
@@ -86,14 +85,28 @@ static gboolean sync_path(const char *path, int flags)
     return ok;
 }
 
-gboolean ra_carry_mark_put(const RaEnv *env, RaCarryMark mark, const char *node, GError **error)
+/* Written under a name that is no mark's. */
+gboolean ra_carry_mark_put(const RaEnv *env, RaCarryMark mark, const char *node, const char *record, GError **error)
 {
-    g_autofree char *dir = directory(env), *path = ra_carry_mark_path(env, mark, node);
+    g_autofree char *dir = directory(env), *path = ra_carry_mark_path(env, mark, node), *id = ha_vm_name_id(env->vm);
+    g_autofree char *fresh = g_strdup_printf("%s/.%s.new", dir, id);
 
-    if (g_mkdir_with_parents(dir, 0755) == 0 && sync_path(path, O_WRONLY | O_CREAT) &&
-        sync_path(dir, O_RDONLY | O_DIRECTORY))
+    if (g_mkdir_with_parents(dir, 0755) == 0 &&
+        g_file_set_contents_full(fresh, record, -1, G_FILE_SET_CONTENTS_NONE, 0600, NULL) &&
+        sync_path(fresh, O_WRONLY) && g_rename(fresh, path) == 0 && sync_path(dir, O_RDONLY | O_DIRECTORY))
         return TRUE;
     g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "%s can't be written: %s", path, g_strerror(errno));
+    return FALSE;
+}
+
+gboolean ra_carry_mark_change(const RaEnv *env, RaCarryMark before, RaCarryMark now, const char *node, GError **error)
+{
+    g_autofree char *dir = directory(env), *from = ra_carry_mark_path(env, before, node);
+    g_autofree char *to = ra_carry_mark_path(env, now, node);
+
+    if (g_utime(from, NULL) == 0 && g_rename(from, to) == 0 && sync_path(dir, O_RDONLY | O_DIRECTORY))
+        return TRUE;
+    g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "%s can't be written: %s", to, g_strerror(errno));
     return FALSE;
 }
 
@@ -103,4 +116,41 @@ void ra_carry_mark_drop(const RaEnv *env, RaCarryMark mark, const char *node)
 
     if (g_unlink(path) == 0)
         sync_path(dir, O_RDONLY | O_DIRECTORY);
+}
+
+char *ra_carry_mark_read(const RaEnv *env, RaCarryMark mark, const char *node)
+{
+    g_autofree char *path = ra_carry_mark_path(env, mark, node);
+    char *record = NULL;
+
+    return g_file_get_contents(path, &record, NULL, NULL) ? record : g_strdup("");
+}
+
+char *ra_carry_mark_image(const RaEnv *env, const char *image)
+{
+    g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm);
+    g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, image, -1);
+
+    return g_strdup_printf("%s/%s:image:%.16s", dir, id, hash);
+}
+
+guint ra_carry_mark_drop_images(const RaEnv *env)
+{
+    g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm), *prefix = g_strconcat(id, ":image:", NULL);
+    g_autoptr(GDir) open = g_dir_open(dir, 0, NULL);
+    guint n = 0;
+
+    for (const char *name = open ? g_dir_read_name(open) : NULL; name; name = g_dir_read_name(open)) {
+        g_autofree char *path = g_build_filename(dir, name, NULL);
+        n += g_str_has_prefix(name, prefix) && g_unlink(path) == 0;
+    }
+    return n;
+}
+
+/* Not in run_dir, which goes when hactld stops. */
+char *ra_carry_mark_awake(const RaEnv *env)
+{
+    g_autofree char *id = ha_vm_name_id(env->vm);
+
+    return g_strdup_printf("%s-" HA_CARRY_DIR "/%s", env->run_dir, id);
 }

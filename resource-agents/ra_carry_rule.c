@@ -15,8 +15,9 @@ static RaCarryVerdict judge_source(const RaCarryOther *target)
 {
     if (target->has_vm)
         return target->arrives ? RA_CARRY_UNKNOWN : RA_CARRY_THEIRS;
+    /* A target that stayed up would still have the VM, or would have taken its note away when it stopped the VM. */
     if (target->marks[RA_CARRY_FROM])
-        return RA_CARRY_OURS;
+        return target->rebooted && target->image ? RA_CARRY_DOUBT : RA_CARRY_OURS;
     /* Whoever sees the VM run takes the note away; whoever clears up a copy removes that first. */
     return target->image ? RA_CARRY_THEIRS : RA_CARRY_OURS;
 }

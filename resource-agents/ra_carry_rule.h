@@ -25,7 +25,8 @@ typedef struct {
     gboolean has_vm;  /* its libvirt has it, in whatever state */
     gboolean arrives; /* and still waits for the rest of it: its image may be half a copy */
     gboolean marks[RA_CARRY_MARKS];
-    gboolean image; /* a file lies there where the disk would */
+    gboolean rebooted; /* since the move began */
+    gboolean image;    /* a file lies there where the disk would */
 } RaCarryOther;
 
 typedef enum {
@@ -33,6 +34,7 @@ typedef enum {
     RA_CARRY_ARRIVED,   /* the image here is the disk */
     RA_CARRY_THEIRS,    /* the other host's is; this one is old */
     RA_CARRY_WORTHLESS, /* likewise, and this one never was a disk */
+    RA_CARRY_DOUBT,     /* both hosts went down: the guest may have run from the copy, and only an admin can tell */
     RA_CARRY_UNKNOWN    /* nobody can tell now */
 } RaCarryVerdict;
 

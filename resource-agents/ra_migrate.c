@@ -6,6 +6,7 @@
 #include "resource-agents/ra_after.h"
 #include "resource-agents/ra_aim.h"
 #include "resource-agents/ra_carry.h"
+#include "resource-agents/ra_checkpoints.h"
 #include "resource-agents/ra_hook.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_networks.h"
@@ -261,6 +262,7 @@ static RaExit refuse_hooked(const RaEnv *env, RaHook *hook, guint run, const cha
 typedef struct {
     MigReport result;
     char *target_uri, *path; /* path nullable: the address for the guest's memory, where it is another */
+    char *old_images;        /* nullable */
 } RaRun;
 
 static void run_clear(RaRun *run)
@@ -268,6 +270,7 @@ static void run_clear(RaRun *run)
     mig_report_clear(&run->result);
     g_free(run->target_uri);
     g_free(run->path);
+    g_free(run->old_images);
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(RaRun, run_clear)
 
@@ -326,7 +329,7 @@ static void migrate_now(
     mig_run(&request, &ret_run->result);
     if (ret_run->result.outcome == MIG_OUTCOME_ON_TARGET && ret_run->result.switched)
         ra_owner_mend_after_end(env);
-    ra_carry_end(env, ret_run->result.outcome, ret_run->result.switched);
+    ret_run->old_images = ra_carry_end(env, ret_run->result.outcome, ret_run->result.switched);
 }
 
 /* hactld is told at once, and again where a hook had something to say. */
@@ -340,6 +343,7 @@ static RaExit conclude(const RaEnv *env, const RaRun *run, RaHook *hook, guint h
 
     if (transfer) {
         ra_transfer_remark(transfer, g_strdup(remark));
+        transfer->old_images = g_strdup(run->old_images);
         transfer->setup_ms = progress->prepared_ms ? progress->prepared_ms : transfer->setup_ms;
     }
     ra_progress_end(progress, &result->last, transfer, reason);
@@ -384,6 +388,7 @@ static RaExit migrate(const RaEnv *env, RaProgress *progress, RaRun *run)
     g_autofree char *against = ask_hooks(env, &hook, &hooks, &remark, &unasked);
     if (against || (hooks && is_cancelled(env)))
         return refuse_hooked(env, &hook, hooks, against, progress);
+    ra_checkpoints_settle(env);
     ra_env_outrank(&own, g_strcmp0(aim->pin, env->migrate_target) == 0 ? aim->move : NULL);
     migrate_now(&own, uuid, aim, unasked, progress, run);
     if (before.known && !hooks) /* the VM is looked at meanwhile */
@@ -519,6 +524,8 @@ static RaExit await_arrival(const RaEnv *env, const char *uuid, gint64 until_us)
         }
         switch (judge_arrival(&look, uuid)) {
         case ARRIVAL_DONE:
+            if (look.state == VIR_DOMAIN_RUNNING && ra_state_judge(&look, NULL) == RA_STATE_RUNNING)
+                ra_checkpoints_restore(env, host);
             return RA_OK;
         case ARRIVAL_WRONG:
             ra_exit_reason("what runs here as %s is another machine (uuid %s)", env->vm, look.uuid);

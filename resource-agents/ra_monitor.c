@@ -3,6 +3,7 @@
 
 #include "agent/core/model/ha_guest_watch.h"
 #include "resource-agents/ra_carry.h"
+#include "resource-agents/ra_checkpoints.h"
 #include "resource-agents/ra_hang.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_off.h"
@@ -105,6 +106,8 @@ static RaExit judge_present(const RaEnv *env, MigHost *host, const MigLook *look
         ra_exit_reason("%s", note);
     if (state == RA_STATE_RUNNING && look->job == MIG_JOB_NONE && !ra_settle_is_marked(env))
         ra_carry_runs(env);
+    if (look->state == VIR_DOMAIN_RUNNING && state == RA_STATE_RUNNING && look->job == MIG_JOB_NONE)
+        ra_checkpoints_restore(env, host);
     if (state == RA_STATE_IO_ERROR && !env->probe)
         ra_owner_mend(env);
     /* Where the storage is back the guest goes on; where it is not, QEMU pauses it again, and no harm is done. */

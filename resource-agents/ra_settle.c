@@ -231,7 +231,7 @@ static gboolean settle(const RaEnv *env, const char *uuid, gint64 until_us)
         g_printerr("%s: settled: %s\n", env->vm, mig_outcome_text(outcome));
     if (outcome == MIG_OUTCOME_ON_TARGET)
         ra_owner_mend_after_end(env);
-    ra_carry_end(env, outcome, switched);
+    g_free(ra_carry_end(env, outcome, switched));
     g_free(others.target.node);
     return is_clear(outcome);
 }

@@ -7,6 +7,7 @@
 #include "agent/io/definition/io_definition_patient.h"
 #include "agent/migrate/mig_error.h"
 #include "resource-agents/ra_carry.h"
+#include "resource-agents/ra_checkpoints.h"
 #include "resource-agents/ra_cause.h"
 #include "resource-agents/ra_cib.h"
 #include "resource-agents/ra_disk.h"
@@ -229,9 +230,11 @@ static RaExit create(const RaEnv *env, MigHost *host)
         return code;
     ra_off_end(env); /* what was asked of the guest before is over */
     code = create_domain(env, host, domain->uuid, xml);
-    if (code == RA_OK)
-        ra_ready_wait(env);
-    return code;
+    if (code != RA_OK)
+        return code;
+    ra_checkpoints_restore(env, host);
+    ra_ready_wait(env);
+    return RA_OK;
 }
 
 static RaExit start_from(const RaEnv *env, MigHost *host, const MigLook *look)

@@ -2,6 +2,8 @@
 #include "resource-agents/ra_actions.h"
 
 #include "agent/migrate/mig_error.h"
+#include "resource-agents/ra_carry.h"
+#include "resource-agents/ra_checkpoints.h"
 #include "resource-agents/ra_firmware.h"
 #include "resource-agents/ra_gate.h"
 #include "resource-agents/ra_hang.h"
@@ -256,6 +258,9 @@ static RaExit stop_present(Stop *stop, MigLook *now)
         ra_exit_reason("%s", note);
         return RA_ERR_GENERIC;
     }
+    if (now->state == VIR_DOMAIN_RUNNING && now->job == MIG_JOB_NONE)
+        ra_carry_stops(stop->env);
+    ra_checkpoints_settle(stop->env);
     if (!shut_down(stop, now, &error) || !destroy(stop, now, &error))
         return stop_blind(stop, error->message);
     return confirm_gone(stop);

@@ -11,6 +11,7 @@
 #include "agent/io/libvirt/io_libvirt.h"
 
 #include <string.h>
+#include <unistd.h>
 
 void cli_cpu_free(CliCpu *cpu)
 {
@@ -44,6 +45,47 @@ static char *find_older(const Hactl__View *view)
     return oldest != own ? g_strdup(oldest->node) : NULL;
 }
 
+/* The names of the hosts that did not count in a line, then the XML. */
+char *cli_cpu_format(const CliCpu *cpu)
+{
+    GString *text = g_string_new(NULL);
+    for (guint i = 0; i < cpu->silent->len; i++)
+        g_string_append_printf(text, "%s ", (const char *)cpu->silent->pdata[i]);
+    g_string_append_printf(text, "\n%s", cpu->xml);
+    return g_string_free(text, FALSE);
+}
+
+static char *ask_hactld(const GPtrArray *nodes, gboolean *counts, const char *what, GError **error)
+{
+    Hactl__Call call = HACTL__CALL__INIT;
+    call.kind = HACTL__CALL_KIND__CALL_BASELINE;
+    g_autoptr(WireResult) result = cli_client_call(&call, what, CLI_REQUEST_TIMEOUT_MS, error);
+    if (!result)
+        return NULL;
+    const ProtobufCBinaryData *told = result->definition ? &result->definition->xml : NULL;
+    g_autofree char *text = told ? g_strndup((const char *)told->data, told->len) : g_strdup("");
+    char *xml = strchr(text, '\n');
+    if (!xml) {
+        cli_client_set_mismatch(what, error);
+        return NULL;
+    }
+    *xml++ = '\0';
+    g_auto(GStrv) silent = g_strsplit(text, " ", -1);
+    for (guint i = 0; i < nodes->len; i++)
+        counts[i] = !g_strv_contains((const char *const *)silent, nodes->pdata[i]);
+    return g_strdup(xml);
+}
+
+static char *ask_libvirt(const GPtrArray *texts, gboolean *counts, const char *what, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    char *xml = io_cpu_common(uri(), texts, counts, &why);
+    if (!xml)
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s; see what each host has: virsh domcapabilities", what,
+            why->message);
+    return xml;
+}
+
 CliCpu *cli_cpu_common(const char *what, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view(what, error);
@@ -65,15 +107,12 @@ CliCpu *cli_cpu_common(const char *what, GError **error)
             "%s: no host has said what processor it can give a VM; look at libvirt there: virsh domcapabilities", what);
         return NULL;
     }
-    g_autoptr(GError) why = NULL;
     g_auto(GStrv) words = g_strsplit(texts->pdata[0], " ", 3);
     g_autofree gboolean *counts = g_new(gboolean, texts->len);
-    cpu->xml = io_cpu_common(uri(), texts, counts, &why);
-    if (!cpu->xml) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s; see what each host has: virsh domcapabilities", what,
-            why->message);
+    gboolean may_ask = geteuid() == 0 || g_getenv(IO_LIBVIRT_URI_ENV);
+    cpu->xml = may_ask ? ask_libvirt(texts, counts, what, error) : ask_hactld(cpu->nodes, counts, what, error);
+    if (!cpu->xml)
         return NULL;
-    }
     for (guint i = texts->len; i-- > 0;)
         if (!counts[i])
             g_ptr_array_add(cpu->silent, g_ptr_array_steal_index(cpu->nodes, i));

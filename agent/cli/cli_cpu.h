@@ -21,6 +21,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(CliCpu, cli_cpu_free)
 /** cli_cpu_common - ask hactld, and this host's libvirt. @what: for the error. Returns: (transfer full). */
 CliCpu *cli_cpu_common(const char *what, GError **error);
 
+/** cli_cpu_format - as hactld passes it on to those who may not ask libvirt. Returns: (transfer full). */
+char *cli_cpu_format(const CliCpu *cpu);
+
 /** cli_cpu_warn - which hosts may lack it, on standard error; nothing when none does. */
 void cli_cpu_warn(const CliCpu *cpu, const char *what);
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/cli_disk.h"
 
+#include <string.h>
+
 WireResult *cli_disk_order(const char *node, const char *const *words, const char *what, GError **error)
 {
     Hactl__Call call = HACTL__CALL__INIT;
@@ -16,6 +18,28 @@ WireResult *cli_disk_order(const char *node, const char *const *words, const cha
         return NULL;
     }
     return g_steal_pointer(&result);
+}
+
+/* One at a time, since an answer is short. */
+GPtrArray *cli_disk_jobs(const char *what, GError **error)
+{
+    g_autoptr(GPtrArray) jobs = g_ptr_array_new_with_free_func((GDestroyNotify)dk_job_free);
+    const char *words[] = {"next", "", NULL};
+    for (;;) {
+        g_autoptr(WireResult) result = cli_disk_order(NULL, words, what, error);
+        if (!result)
+            return NULL;
+        if (!result->answer->text || !*result->answer->text)
+            return g_steal_pointer(&jobs);
+        DkJob *job = dk_job_parse(result->answer->text, NULL);
+        if (!job || strcmp(job->vm, words[1]) <= 0) {
+            dk_job_free(job);
+            cli_client_set_mismatch(what, error);
+            return NULL;
+        }
+        g_ptr_array_add(jobs, job);
+        words[1] = job->vm;
+    }
 }
 
 gboolean cli_disk_state(const char *node, const char *vm, DkState *ret_state, GError **error)

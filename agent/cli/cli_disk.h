@@ -11,6 +11,9 @@
  * @what: for errors. Returns: (transfer full) a result with an answer. */
 WireResult *cli_disk_order(const char *node, const char *const *words, const char *what, GError **error);
 
+/** cli_disk_jobs - the copies under way, as dk_job_summary has them, by VM. Returns: (transfer full) DkJob*. */
+GPtrArray *cli_disk_jobs(const char *what, GError **error);
+
 /** cli_disk_state - how far the copy of a VM's disk is. Returns: FALSE with @error when its host does not say;
  * ret_state->id is NULL when it knows of none. */
 gboolean cli_disk_state(const char *node, const char *vm, DkState *ret_state, GError **error);

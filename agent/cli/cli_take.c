@@ -120,6 +120,9 @@ gboolean cli_take(const CliRun *run, const char *vm, GError **error)
             "%s; virsh undefine %s\n",
             take.uri, vm, vm);
     if (left)
-        fprintf(stderr, "its old images stay there: %s\n", left);
+        fprintf(stderr,
+            "its old images stay on the other host under their names, and are outdated now; remove or rename them "
+            "there: %s\n",
+            left);
     return TRUE;
 }

@@ -39,6 +39,7 @@ void ha_request_free(HaRequest *request)
     g_free(request->vm);
     g_free(request->by);
     g_free(request->expected);
+    g_free(request->disk_host);
     g_clear_pointer(&request->nodes, g_ptr_array_unref);
     g_free(request->why);
     g_free(request->policy);

@@ -119,6 +119,7 @@ typedef struct {
     HaNeeds *needs;       /* nullable */
     GPtrArray *images;    /* nullable: char*: what its disks are based on by their headers: for needs->disks */
     char *expected;       /* nullable: VM_DEFINE: the definition that the change was made from */
+    char *disk_host;      /* nullable: VM_ADD: its local disks on the host that asks (ha_disk_host.h) */
     HaManifest *manifest; /* nullable */
     gboolean restart, returning, running, allow_local, prune, stop;
     gboolean copies; /* DRAIN, MIGRATE: disks that one host alone has go along */

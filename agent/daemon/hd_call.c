@@ -502,6 +502,9 @@ static void on_call(IoControlClient *client, WireCall *call, guint uid, gpointer
     case HACTL__CALL_KIND__CALL_DISK:
         hd_disk_call(daemon, client, call->disk_order);
         return;
+    case HACTL__CALL_KIND__CALL_BASELINE:
+        hd_baseline_call(daemon, client);
+        return;
     case HACTL__CALL_KIND__CALL_WHO: /* hd_access.c has answered it */
     case _HACTL__CALL_KIND_IS_INT_SIZE:
         break;

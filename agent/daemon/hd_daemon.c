@@ -219,6 +219,7 @@ void hd_daemon_free(HdDaemon *daemon)
     hd_locks_free(daemon->locks);
     g_hash_table_unref(daemon->differs);
     g_clear_pointer(&daemon->stale, g_hash_table_unref);
+    g_clear_pointer(&daemon->mounts, g_hash_table_unref);
     g_hash_table_unref(daemon->disks);
     g_hash_table_unref(daemon->images);
     g_clear_pointer(&daemon->store, io_definition_store_free);

@@ -132,6 +132,8 @@ typedef struct {
     struct HdGuests *guests;      /* hd_guests.c's */
     struct HdLocks *locks;        /* hd_locks.c's */
     GHashTable *differs;  /* VM -> what was changed in it past the cluster */
+    GHashTable *mounts;   /* hd_definitions.c's: the mount points of shared filesystems that were ever seen */
+    gboolean baseline_runs; /* hd_baseline.c's */
     GHashTable *stale;    /* hd_follow.c's: VM -> since when and why its definition lags behind its disks */
     GHashTable *images;   /* hd_images.c's: definition -> what its disks are based on by their headers */
     gpointer images_look; /* nullable: the one that is under way */
@@ -248,6 +250,8 @@ void hd_stored(HdDaemon *daemon, const char *hash);
  * borrowed. */
 HdPending *hd_ask(HdDaemon *daemon, HaRequest *request, const char *hash);
 void hd_pending_free(HdPending *pending);
+/** hd_baseline_call - answer a CALL_BASELINE. */
+void hd_baseline_call(HdDaemon *daemon, IoControlClient *client);
 /** hd_answer_now - and let the client go. */
 void hd_answer_now(IoControlClient *client, HaAnswer answer, const char *text);
 /** hd_new_id - unique in the cluster. hd_wait - the client waits for an answer to it. Returns: borrowed. */
@@ -350,6 +354,8 @@ void hd_metrics_end(const HdDaemon *daemon);
 /* ---- hd_definitions.c ---- */
 /** hd_definitions_load - every stored definition into the core's view. */
 void hd_definitions_load(HdDaemon *daemon);
+/** hd_definitions_follow_mounts - read definitions anew whose files have turned out to lie on shared storage. */
+void hd_definitions_follow_mounts(HdDaemon *daemon);
 /** hd_definitions_tell - the core anew of a definition that is stored here. */
 void hd_definitions_tell(HdDaemon *daemon, const char *hash);
 /** hd_definitions_learn - store a definition and tell the core. Returns: FALSE and @error. */

@@ -4,6 +4,7 @@
 #include <gio/gio.h>
 #include <string.h>
 
+#include "agent/io/definition/io_local_images.h"
 #include "agent/io/definition/io_definition_fill.h"
 #include "agent/io/definition/io_mount.h"
 
@@ -67,6 +68,9 @@ static void send_definition(AskLibvirt *ask, IoControlClient *client)
     if (ask->request->kind == HA_REQUEST_VM_ADD) {
         g_free(ask->request->vm);
         ask->request->vm = g_strdup(name);
+        g_free(ask->request->disk_host);
+        ask->request->disk_host =
+            needs->local_disk ? io_local_images_record(ask->daemon->self, needs->disks, NULL) : NULL;
     }
     hd_pools_name(ask->daemon, needs);
     hd_cast(ask->daemon, wire_cast_definition(hash, ask->xml));

@@ -40,9 +40,41 @@ void hd_definitions_tell(HdDaemon *daemon, const char *hash)
         g_warning("definition %s can't be used: %s", hash, error->message);
 }
 
+static gboolean has_new_mount(HdDaemon *daemon)
+{
+    g_autofree char *table = NULL;
+    gboolean found = FALSE;
+    if (!daemon->mounts)
+        daemon->mounts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    g_auto(GStrv) points = io_mount_shared_points(g_file_get_contents(IO_MOUNT_TABLE, &table, NULL, NULL) ? table : "");
+    for (char **point = points; *point; point++)
+        found |= g_hash_table_add(daemon->mounts, g_strdup(*point));
+    return found;
+}
+
+static gboolean has_local_files(const HaNeeds *needs)
+{
+    for (guint i = 0; i < needs->storage->len; i++)
+        if (g_str_has_prefix(needs->storage->pdata[i], HA_NEEDS_FILE))
+            return TRUE;
+    return needs->local_disk != NULL;
+}
+
+/* A host that booted before its file server has taken the images below the mount point for local ones. */
+void hd_definitions_follow_mounts(HdDaemon *daemon)
+{
+    g_autoptr(GPtrArray) hashes = has_new_mount(daemon) ? io_definition_store_list(daemon->store) : NULL;
+    for (guint i = 0; hashes && i < hashes->len; i++) {
+        const HaNeeds *needs = ha_view_needs(ha_core_view(daemon->core), hashes->pdata[i]);
+        if (needs && has_local_files(needs))
+            hd_definitions_tell(daemon, hashes->pdata[i]);
+    }
+}
+
 void hd_definitions_load(HdDaemon *daemon)
 {
     g_autoptr(GPtrArray) hashes = io_definition_store_list(daemon->store);
+    has_new_mount(daemon);
     for (guint i = 0; i < hashes->len; i++)
         hd_definitions_tell(daemon, hashes->pdata[i]);
 }

@@ -4,6 +4,7 @@
  * may not. */
 #include "agent/daemon/hd_daemon.h"
 
+#include "agent/core/ground/ha_ground_busy.h"
 #include "agent/disk/dk_job.h"
 #include "agent/disk/dk_state.h"
 #include "agent/io/io_tool.h"
@@ -82,6 +83,7 @@ static void on_handed_back(const IoToolResult *result, gpointer data)
             *why ? why : result->error, NULL);
     else
         answer(order->daemon, order->request_id, HA_ANSWER_OK, result->out, *said ? said : NULL);
+    hd_report_soon(order->daemon);
     hd_disk_look(order->daemon);
 }
 
@@ -172,6 +174,7 @@ static void cancel(HdDaemon *daemon, const WireDiskOrder *wanted)
 static void drop(HdDaemon *daemon, char *const *words)
 {
     dk_job_remove(DK_JOB_DIR, words[1], words[2]);
+    hd_report_soon(daemon);
     if (!words[3] || !words[4] || !ha_core_is_leader(daemon->core))
         return;
     HaRequest *request = ha_request_new(HA_REQUEST_DISK_MOVED, hd_new_id());
@@ -187,7 +190,7 @@ void hd_disk_take(HdDaemon *daemon, const WireDiskOrder *order)
     const char *act = order->words[0];
     if (order->node && !g_str_equal(order->node, daemon->self))
         return;
-    if (g_str_equal(act, "begin") || g_str_equal(act, "reach")) {
+    if (g_str_equal(act, "begin") || g_str_equal(act, "plan") || g_str_equal(act, "reach")) {
         hand_on(daemon, order);
     } else if (g_str_equal(act, "look") && n == 2) {
         look(daemon, order);
@@ -201,7 +204,7 @@ void hd_disk_take(HdDaemon *daemon, const WireDiskOrder *order)
     } else if (g_str_equal(act, "drop") && n >= 3) {
         drop(daemon, order->words);
     } else {
-        answer(daemon, order->request_id, HA_ANSWER_REFUSED, "hactld there does not know this order; upgrade it", NULL);
+        answer(daemon, order->request_id, HA_ANSWER_REFUSED, DK_JOB_UNKNOWN_ORDER "; upgrade it", NULL);
     }
 }
 
@@ -209,11 +212,34 @@ void hd_disk_take(HdDaemon *daemon, const WireDiskOrder *order)
 
 void hd_disk_fill(HaReport *report)
 {
+    g_autoptr(GPtrArray) jobs = dk_job_list(DK_JOB_DIR);
+    for (guint i = 0; i < jobs->len; i++) {
+        const DkJob *job = jobs->pdata[i];
+        if (job->off && g_str_equal(job->node, report->node))
+            g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_BUSY_OFF, job->vm, job->disk, 0));
+    }
     g_ptr_array_add(report->facts, ha_fact_new(HD_DISK_FACT, "", NULL, 1));
+}
+
+static void answer_list(IoControlClient *client, const char *after)
+{
+    g_autoptr(GPtrArray) jobs = dk_job_list(DK_JOB_DIR);
+    const DkJob *next = NULL;
+    for (guint i = 0; i < jobs->len; i++) {
+        const DkJob *job = jobs->pdata[i];
+        if (strcmp(job->vm, after) > 0 && (!next || strcmp(job->vm, next->vm) < 0))
+            next = job;
+    }
+    g_autofree char *text = next ? dk_job_summary(next) : NULL;
+    hd_answer_now(client, HA_ANSWER_OK, text ? text : "");
 }
 
 void hd_disk_call(HdDaemon *daemon, IoControlClient *client, const WireDiskOrder *order)
 {
+    if (g_str_equal(order->words[0], "next")) {
+        answer_list(client, order->words[1] ? order->words[1] : "");
+        return;
+    }
     const HaReport *report = order->node ? ha_view_report(ha_core_view(daemon->core), order->node) : NULL;
     if (order->node && (!report || !ha_facts_find(report->facts, HD_DISK_FACT, ""))) {
         hd_answer_now(client, HA_ANSWER_REFUSED,

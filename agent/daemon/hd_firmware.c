@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* UEFI variables and a TPM's content travel by the group, as definitions do: the host that runs the VM multicasts them
- * when they change, and who joins says what it has, and is told what is newer. */
+ * when they change, and who joins says what it has, and is told what is newer. So do the checkpoints of backups. */
 #include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/ha_keep.h"
+#include "agent/io/libvirt/io_checkpoints.h"
 #include "agent/io/libvirt/io_firmware.h"
 
 #include <string.h>
 
-#define VOUCH_PATH "/run/hactl/" IO_FIRMWARE_VOUCH
+#define RUN_DIR "/run/hactl"
+#define VOUCH_PATH RUN_DIR "/" IO_FIRMWARE_VOUCH
 #define SETTLE_MS 1000    /* a file that a guest writes is read when it has rested so long */
 #define RESTLESS_MAX 10u  /* looks: after so many it is read all the same; a change meanwhile is noticed */
 #define PATIENCE_MS 10000 /* with hosts that say nothing: an older hactld, or one without such VMs */
@@ -171,18 +173,74 @@ static gboolean look_at(HdDaemon *daemon, const HaConfigVm *vm, const HaNeeds *n
     return TRUE;
 }
 
+static void tell_lost(HdDaemon *daemon, const char *vm, guint n)
+{
+    HaRequest *request = ha_request_new(HA_REQUEST_DISK_MOVED, 0);
+    request->vm = g_strdup(vm);
+    request->node = g_strdup(daemon->self);
+    request->why = g_strdup_printf("%u backup checkpoint%s dropped, because the bitmaps in its disks are missing or "
+                                   "inconsistent, as after a crash; its next backup must be a full one",
+        n, n == 1 ? " was" : "s were");
+    hd_ask(daemon, request, NULL);
+    ha_request_free(request);
+}
+
+/* Of a VM that runs here. Returns: whether files were read. */
+static gboolean look_at_checkpoints(HdDaemon *daemon, const HaReportVm *vm)
+{
+    const IoCheckpoints at = io_checkpoints_of(vm->name, RUN_DIR);
+    g_autofree char *key = io_checkpoints_key(vm->uuid), *stamp = io_checkpoints_stamp(&at);
+    g_autoptr(GError) error = NULL;
+    Entry *entry = entry_of(daemon->firmware, key);
+    HaFirmwareLook look = {
+        .self = daemon->self, .hash = entry->hash, .now_ms = g_get_real_time() / 1000, .runs_here = TRUE};
+    guint lost = entry->known && ha_core_leader(daemon->core) ? io_checkpoints_take_lost(&at) : 0;
+    if (lost)
+        tell_lost(daemon, vm->name, lost);
+    if ((!*stamp && !entry->known) || (g_strcmp0(stamp, entry->stamp) == 0 && !ha_firmware_next(entry->known, &look)))
+        return FALSE;
+    char *hash = NULL;
+    g_autoptr(GBytes) content = io_checkpoints_pack(&at, &hash, &error);
+    if (!content && !error)
+        return FALSE;
+    if (error) /* said once, until the files change */
+        g_warning("the checkpoints of %s are not carried to other hosts: %s", vm->name, error->message);
+    g_free(entry->stamp);
+    g_free(entry->hash);
+    entry->stamp = g_steal_pointer(&stamp);
+    look.hash = entry->hash = hash;
+    guint64 version = ha_firmware_next(entry->known, &look);
+    g_autoptr(HaFirmware) next = version ? ha_firmware_new(key, version, daemon->self, hash, content) : NULL;
+    if (next)
+        send_one(daemon, next);
+    return TRUE;
+}
+
 /* ---- what there is ---- */
+
+/* Returns: (transfer full) char*: the uuids of the copies that the cluster's VMs have, or may have. */
+static GPtrArray *keys_of(const HaView *view)
+{
+    GPtrArray *keys = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        const HaNeeds *needs = vm->definition ? ha_view_needs(view, vm->definition) : NULL;
+        if (needs && io_firmware_has(needs))
+            g_ptr_array_add(keys, g_strdup(needs->uuid));
+        if (needs && needs->uuid)
+            g_ptr_array_add(keys, io_checkpoints_key(needs->uuid));
+    }
+    return keys;
+}
 
 static void say_hello(HdDaemon *daemon)
 {
-    const HaView *view = ha_core_view(daemon->core);
+    g_autoptr(GPtrArray) keys = keys_of(ha_core_view(daemon->core));
     g_autoptr(GPtrArray) have = g_ptr_array_new_with_free_func((GDestroyNotify)ha_firmware_free);
-    for (guint i = 0; i < view->config->vms->len; i++) {
-        const HaNeeds *needs = needs_of(view, view->config->vms->pdata[i]);
-        const HaFirmware *known = needs ? entry_of(daemon->firmware, needs->uuid)->known : NULL;
-        if (needs)
-            g_ptr_array_add(have, ha_firmware_new(needs->uuid, known ? known->version : 0, known ? known->node : NULL,
-                                      known ? known->hash : NULL, NULL));
+    for (guint i = 0; i < keys->len; i++) {
+        const HaFirmware *known = entry_of(daemon->firmware, keys->pdata[i])->known;
+        g_ptr_array_add(have, ha_firmware_new(keys->pdata[i], known ? known->version : 0, known ? known->node : NULL,
+                                  known ? known->hash : NULL, NULL));
         if (have->len == WIRE_FIRMWARES_MAX) {
             hd_cast(daemon, wire_cast_firmwares(have));
             g_ptr_array_set_size(have, 0);
@@ -328,13 +386,10 @@ static void sweep(HdDaemon *daemon)
     if (hd_now_ms() - daemon->firmware->swept_ms < SWEEP_MS)
         return;
     daemon->firmware->swept_ms = hd_now_ms();
-    g_autoptr(GPtrArray) uuids = io_firmware_list(IO_FIRMWARE_DIR);
+    g_autoptr(GPtrArray) uuids = io_firmware_list(IO_FIRMWARE_DIR), keys = keys_of(view);
     g_autoptr(GHashTable) referred = g_hash_table_new(g_str_hash, g_str_equal);
-    for (guint i = 0; i < view->config->vms->len; i++) {
-        const HaNeeds *needs = needs_of(view, view->config->vms->pdata[i]);
-        if (needs)
-            g_hash_table_add(referred, needs->uuid);
-    }
+    for (guint i = 0; i < keys->len; i++)
+        g_hash_table_add(referred, keys->pdata[i]);
     gboolean certain = ha_keep_certain(view);
     for (guint i = 0; i < uuids->len; i++)
         keep_or_not(daemon, uuids->pdata[i], g_hash_table_contains(referred, uuids->pdata[i]), certain);
@@ -357,6 +412,11 @@ void hd_firmware_look(HdDaemon *daemon)
         const HaConfigVm *vm = view->config->vms->pdata[i];
         const HaNeeds *needs = needs_of(view, vm);
         reads += needs && look_at(daemon, vm, needs);
+    }
+    const HaReport *own = ha_view_report(view, daemon->self);
+    for (guint i = 0; own && i < own->vms->len && reads < READS_MAX; i++) {
+        const HaReportVm *vm = own->vms->pdata[i];
+        reads += vm->uuid && ha_config_find_vm(view->config, vm->name) && look_at_checkpoints(daemon, vm);
     }
     sweep(daemon);
 }

@@ -63,6 +63,7 @@ static gboolean on_period(gpointer data)
     send_report(data);
     hd_cpu_look(data);
     hd_definitions_check(data); /* whoever had what is missing may only now be back */
+    hd_definitions_follow_mounts(data);
     hd_definitions_sweep(data);
     hd_follow_disks(data);
     hd_firmware_look(data);

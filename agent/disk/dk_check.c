@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_check.h"
 
+#include "agent/core/model/ha_carry.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_pool_fault.h"
 
 #include <string.h>
-
-#define KEPT_FREE 20u /* a twentieth of the pool: below it is full (docs/storage.md) */
 
 char *dk_check_disk(const char *target, const DkDisk *disk, const GPtrArray *all)
 {
@@ -31,19 +30,44 @@ char *dk_check_disk(const char *target, const DkDisk *disk, const GPtrArray *all
     return NULL;
 }
 
-char *dk_check_image(const DkDisk *disk, const DkImage *image, char **ret_remark)
+char *dk_check_image(const DkDisk *disk, const IoImage *image, char **ret_remark)
 {
+    char *against = io_image_against(disk->target, disk->path ? disk->path : disk->name, image);
+
     *ret_remark = NULL;
-    if (image->encrypted)
-        return g_strdup_printf("%s is encrypted, and the copy would not be; copy it while the VM is off", disk->target);
-    if (image->snapshots)
-        return g_strdup_printf("%s has snapshots within its image, which a copy leaves behind; see 'qemu-img snapshot "
-                               "-l %s', and delete them with '-d'",
-            disk->target, disk->path ? disk->path : disk->name);
+    if (against)
+        return against;
     if (image->based_on)
         *ret_remark = g_strdup_printf(
             "%s is based on %s; the copy holds all of it, and is based on nothing", disk->target, image->based_on);
     return NULL;
+}
+
+char *dk_check_defined(const char *target, const DkDisk *live, const DkDisk *next)
+{
+    if (live && (next == NULL || !next->own))
+        return g_strdup_printf("%s is attached to the running VM, but is not in its definition; add it with 'hactl vm "
+                               "edit' first, or name the disks that are to move",
+            target);
+    if (next && live == NULL)
+        return g_strdup_printf("%s is in the VM's definition, but not attached until its next start; restart the VM "
+                               "first, or name the disks that are to move",
+            target);
+    if (live && !ha_disk_same(live->name, next->name))
+        return g_strdup_printf("%s is %s now, and will be %s after the VM's next start; restart the VM first, or take "
+                               "that change back with 'hactl vm edit'",
+            target, live->name, next->name);
+    return NULL;
+}
+
+char *dk_check_bitmaps(const DkDisk *disk, const IoImage *image, const char *to_format)
+{
+    if (!image->bitmaps || strcmp(to_format, "qcow2") == 0)
+        return NULL;
+    return g_strdup_printf("%s has the bitmaps of incremental backups, which a raw image cannot hold; move it to a "
+                           "directory, or delete them first ('virsh checkpoint-delete' while the VM runs, 'qemu-img "
+                           "bitmap --remove' while it is off) and make the next backup a full one",
+        disk->target);
 }
 
 char *dk_check_own(const GPtrArray *all, const char *to)
@@ -72,9 +96,9 @@ char *dk_check_others(const HkPlaces *places, const char *uuid, const char *from
     return NULL;
 }
 
-char *dk_check_room(const DkImage *image, guint64 free_bytes, guint64 total_bytes, char **ret_remark)
+char *dk_check_room(const IoImage *image, guint64 free_bytes, guint64 total_bytes, char **ret_remark)
 {
-    guint64 spare = total_bytes / KEPT_FREE, usable = free_bytes > spare ? free_bytes - spare : 0;
+    guint64 usable = ha_carry_room(free_bytes, total_bytes);
     guint64 thin = MIN(image->held_bytes, image->size_bytes);
     g_autofree char *free_text = g_format_size_full(usable, G_FORMAT_SIZE_IEC_UNITS);
     g_autofree char *thin_text = g_format_size_full(thin, G_FORMAT_SIZE_IEC_UNITS);
@@ -82,8 +106,8 @@ char *dk_check_room(const DkImage *image, guint64 free_bytes, guint64 total_byte
 
     *ret_remark = NULL;
     if (thin > usable)
-        return g_strdup_printf("the disk holds %s (%s when it is full), and there is room for %s; make room, or give "
-                               "another place",
+        return g_strdup_printf("the copy needs %s (%s when it is full), and the target has room for %s besides its "
+                               "reserve of 5 %%; make room, or give another place",
             thin_text, full_text, free_text);
     if (image->size_bytes > usable)
         *ret_remark = g_strdup_printf("it holds %s, and fits; should the guest fill its %s, there is room for %s",

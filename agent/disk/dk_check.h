@@ -14,7 +14,14 @@
 char *dk_check_disk(const char *target, const DkDisk *disk, const GPtrArray *all);
 
 /** dk_check_image - by its own header. @ret_remark: (transfer full) nullable: what the copy will not have of it. */
-char *dk_check_image(const DkDisk *disk, const DkImage *image, char **ret_remark);
+char *dk_check_image(const DkDisk *disk, const IoImage *image, char **ret_remark);
+
+/** dk_check_defined - a copy takes the disk of the running VM, and changes the definition of its next start: both must
+ * name the same image. @live, @next: nullable: the disk @target in each. */
+char *dk_check_defined(const char *target, const DkDisk *live, const DkDisk *next);
+
+/** dk_check_bitmaps - can an image of @to_format hold them? */
+char *dk_check_bitmaps(const DkDisk *disk, const IoImage *image, const char *to_format);
 
 /** dk_check_own - would the VM lose a disk of its own, or this one? @all: DkDisk*, as it runs. */
 char *dk_check_own(const GPtrArray *all, const char *to);
@@ -27,7 +34,7 @@ char *dk_check_others(const HkPlaces *places, const char *uuid, const char *from
  * dk_check_room - a thin copy takes what the disk holds now; a full one its whole size.
  * @free_bytes, @total_bytes: of the filesystem. @ret_remark: (transfer full) nullable: it fits, and may not for ever.
  */
-char *dk_check_room(const DkImage *image, guint64 free_bytes, guint64 total_bytes, char **ret_remark);
+char *dk_check_room(const IoImage *image, guint64 free_bytes, guint64 total_bytes, char **ret_remark);
 
 /** dk_check_size - of a target that is there. */
 char *dk_check_size(guint64 from_bytes, guint64 to_bytes, const char *to);

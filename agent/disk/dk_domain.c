@@ -48,6 +48,7 @@ static DkDisk *disk_new(const xmlNode *node)
     disk->format = format ? format : g_strdup("raw");
     disk->own = io_definition_disk_is_own(node);
     disk->encrypted = io_xml_child(source, "encryption") || io_xml_child(node, "encryption");
+    disk->discards = io_xml_attr_is(io_xml_child(node, "driver"), "discard", "unmap");
     disk->mirror = mirror_of(node);
     return disk;
 }

@@ -16,6 +16,7 @@ typedef struct {
     gboolean own;  /* the VM writes to it, and shares it with nobody */
     gboolean is_file;
     gboolean encrypted;
+    gboolean discards; /* discard='unmap' */
     DkMirror mirror;
 } DkDisk;
 

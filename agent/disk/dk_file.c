@@ -11,6 +11,7 @@
 #include <glib/gstdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #define NAMES_MAX 100u
@@ -135,6 +136,29 @@ static gboolean set_owner(int fd, const char *path, const IoUser *qemu, const ch
     return FALSE;
 }
 
+typedef struct {
+    int fd;
+    mode_t mode;
+} Mode;
+
+static int change_mode(void *data)
+{
+    const Mode *wanted = data;
+
+    return fchmod(wanted->fd, wanted->mode);
+}
+
+/* A backup user may read the image through its group. Where the file system has no modes, the copy is usable as it is.
+ */
+static void copy_mode(int fd, const char *path, const char *like)
+{
+    struct stat source;
+
+    if (like && io_user_stat(like, &source) == 0 &&
+        io_user_retry(change_mode, &(Mode){fd, (source.st_mode & 0066) | 0600}) != 0)
+        g_printerr("%s keeps the mode 0600: %s\n", path, g_strerror(errno));
+}
+
 char *dk_file_make(const char *dir, const char *name, const char *id, const char *like, GError **error)
 {
     IoUser user;
@@ -148,6 +172,8 @@ char *dk_file_make(const char *dir, const char *name, const char *id, const char
         if (fd < 0)
             return NULL;
         gboolean usable = set_owner(fd, path, qemu, like, error);
+        if (usable)
+            copy_mode(fd, path, like);
         close(fd);
         if (usable)
             return g_steal_pointer(&path);
@@ -158,6 +184,29 @@ char *dk_file_make(const char *dir, const char *name, const char *id, const char
     g_set_error(
         error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED, "%s has %u files of the name %s; clear it up", dir, NAMES_MAX, name);
     return NULL;
+}
+
+typedef struct {
+    const char *path;
+    struct statvfs room;
+} Room;
+
+static int ask_room(void *data)
+{
+    Room *asked = data;
+
+    return statvfs(asked->path, &asked->room);
+}
+
+gboolean dk_file_room(const char *path, guint64 *ret_free_bytes, guint64 *ret_total_bytes)
+{
+    Room asked = {.path = path};
+
+    if (io_user_retry(ask_room, &asked) != 0)
+        return FALSE;
+    *ret_free_bytes = (guint64)asked.room.f_bavail * asked.room.f_frsize;
+    *ret_total_bytes = (guint64)asked.room.f_blocks * asked.room.f_frsize;
+    return TRUE;
 }
 
 gboolean dk_file_is_squashed(const char *path)
@@ -242,7 +291,8 @@ gboolean dk_file_give_up(const DkJob *job, gint64 now_s, char **ret_where, GErro
     case DK_SOURCE_REMOVE:
         return io_user_unlink(job->from_path) == 0 || fail("can't be removed", job->from_path, error);
     case DK_SOURCE_RENAME:
-        if (io_user_rename(job->from_path, name) != 0)
+        errno = EEXIST; /* a second later the name is another one */
+        if (exists(name) || io_user_rename(job->from_path, name) != 0)
             return fail("can't be renamed", job->from_path, error);
         *ret_where = g_steal_pointer(&name);
         return TRUE;

@@ -13,10 +13,14 @@
 /**
  * dk_file_make - an empty file that was not there, with its mark.
  * @name: where that is taken, a number goes before its ending.
- * @like: nullable: whose owner it gets where libvirt changes no owners. Otherwise it belongs to QEMU's user.
+ * @like: nullable: whose mode it gets, and whose owner where libvirt changes no owners. Otherwise it belongs to QEMU's
+ * user.
  * Returns: (transfer full) its path; NULL also when QEMU could not open it.
  */
 char *dk_file_make(const char *dir, const char *name, const char *id, const char *like, GError **error);
+
+/** dk_file_room - of the file system that @path lies on. Returns: FALSE with errno. */
+gboolean dk_file_room(const char *path, guint64 *ret_free_bytes, guint64 *ret_total_bytes);
 
 /** dk_file_is_squashed - is root denied access to this image, as on an export with root_squash? */
 gboolean dk_file_is_squashed(const char *path);

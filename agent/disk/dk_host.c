@@ -99,6 +99,20 @@ char *dk_host_refusal(DkHost *host, const char *uuid)
     return why;
 }
 
+DkHostFacts dk_host_facts(DkHost *host, const char *uuid)
+{
+    virDomainPtr domain = find(host, uuid, NULL);
+    unsigned long version = 0;
+
+    if (domain == NULL)
+        return (DkHostFacts){0};
+    DkHostFacts facts = {.checkpoints = virDomainListAllCheckpoints(domain, NULL, 0) > 0};
+    if (virConnectGetVersion(host->conn, &version) == 0)
+        facts.qemu_version = version;
+    virDomainFree(domain);
+    return facts;
+}
+
 /* The target is there already, made in the right size. */
 gboolean dk_host_copy(DkHost *host, const DkJob *job, GError **error)
 {

@@ -27,6 +27,14 @@ DkHostVm dk_host_look(DkHost *host, const char *uuid, char **ret_xml);
 /** dk_host_refusal - what speaks against a copy. Returns: (transfer full); NULL: nothing. */
 char *dk_host_refusal(DkHost *host, const char *uuid);
 
+typedef struct {
+    guint64 qemu_version; /* as libvirt gives it; 0 unknown */
+    gboolean checkpoints; /* the VM has some, of incremental backups */
+} DkHostFacts;
+
+/** dk_host_facts - of a VM that runs here. */
+DkHostFacts dk_host_facts(DkHost *host, const char *uuid);
+
 /* Each: FALSE with libvirt's reason. */
 gboolean dk_host_copy(DkHost *host, const DkJob *job, GError **error);
 gboolean dk_host_abort(DkHost *host, const DkJob *job, gboolean pivot, GError **error);

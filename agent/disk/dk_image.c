@@ -9,50 +9,11 @@
 #include "agent/io/libvirt/io_secret.h"
 
 #include <glib/gstdio.h>
-#include <json-glib/json-glib.h>
 #include <string.h>
 
 #define TOOL_MS 30000u
+#define MEASURE_MS 15000U /* the order to begin a copy has 40 s */
 #define FRONT_BYTES (1u << 20)
-
-void dk_image_clear(DkImage *image)
-{
-    g_clear_pointer(&image->based_on, g_free);
-}
-
-static gboolean take(JsonArray *chain, DkImage *image)
-{
-    for (guint i = 0; i < json_array_get_length(chain); i++) {
-        JsonObject *one = json_array_get_object_element(chain, i);
-        guint64 size = (guint64)json_object_get_int_member_with_default(one, "virtual-size", 0);
-        guint64 held = (guint64)json_object_get_int_member_with_default(one, "actual-size", (gint64)size);
-        image->held_bytes += held;
-        if (i > 0)
-            continue;
-        image->size_bytes = size;
-        image->based_on = g_strdup(json_object_get_string_member_with_default(one, "backing-filename", NULL));
-        image->encrypted = json_object_get_boolean_member_with_default(one, "encrypted", FALSE);
-        image->snapshots = json_object_has_member(one, "snapshots");
-    }
-    return image->size_bytes > 0;
-}
-
-gboolean dk_image_parse(const char *json, DkImage *ret_image, GError **error)
-{
-    g_autoptr(JsonParser) parser = json_parser_new();
-    g_auto(DkImage) image = {0};
-
-    if (!json_parser_load_from_data(parser, json, -1, error))
-        return FALSE;
-    JsonNode *root = json_parser_get_root(parser);
-    if (!root || !JSON_NODE_HOLDS_ARRAY(root) || !take(json_node_get_array(root), &image)) {
-        g_set_error(error, DK_JOB_ERROR, 0, "qemu-img's answer has no size");
-        return FALSE;
-    }
-    *ret_image = image;
-    memset(&image, 0, sizeof image);
-    return TRUE;
-}
 
 static gboolean add_secret(GStrvBuilder *argv, const char *secret, GError **error)
 {
@@ -102,31 +63,45 @@ static void set_failure(const IoRun *tool, const DkImageAt *at, GError **error)
     g_set_error_literal(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, last ? last : text->str);
 }
 
-static char *run(const char *const *words, const DkImageAt *at, GError **error)
+static char *run_within(const char *const *words, const DkImageAt *at, guint timeout_ms, GError **error)
 {
     g_auto(GStrv) argv = dk_image_command(words, at->secret, NULL, error);
-    g_autoptr(IoRun) tool = argv ? io_run((const char *const *)argv, NULL, TOOL_MS) : NULL;
+    g_autoptr(IoRun) tool = argv ? io_run((const char *const *)argv, NULL, timeout_ms) : NULL;
 
     if (tool && tool->error)
         set_failure(tool, at, error);
     return tool && !tool->error ? g_strdup(tool->out) : NULL;
 }
 
-gboolean dk_image_read(DkImageAt at, DkImage *ret_image, GError **error)
+static char *run(const char *const *words, const DkImageAt *at, GError **error)
+{
+    return run_within(words, at, TOOL_MS, error);
+}
+
+gboolean dk_image_read(DkImageAt at, IoImage *ret_image, GError **error)
 {
     const char *words[] = {"info", "-U", "--backing-chain", "--output=json", "-f", at.format, at.address, NULL};
     g_autofree char *json = run(words, &at, error);
 
-    if (json && dk_image_parse(json, ret_image, error))
+    if (json && io_image_parse(json, ret_image, error))
         return TRUE;
     g_prefix_error(error, "the image %s can't be looked at: ", at.name);
     return FALSE;
 }
 
-gboolean dk_image_create(const char *path, const char *format, guint64 size_bytes, GError **error)
+void dk_image_measure(DkImageAt at, IoImage *image)
 {
-    g_autofree char *size = g_strdup_printf("%" G_GUINT64_FORMAT, size_bytes);
-    const char *words[] = {"create", "-q", "-f", format, path, size, NULL};
+    const char *words[] = {"measure", "-U", "--output=json", "-O", "qcow2", "-f", at.format, at.address, NULL};
+    g_autofree char *json = run_within(words, &at, MEASURE_MS, NULL);
+
+    io_image_take_measure(image, json);
+}
+
+gboolean dk_image_create(const char *path, const char *format, const IoImage *like, GError **error)
+{
+    g_autofree char *size = g_strdup_printf("%" G_GUINT64_FORMAT, like->size_bytes);
+    const char *options = strcmp(format, "qcow2") == 0 ? like->options : NULL;
+    const char *words[] = {"create", "-q", "-f", format, path, size, options ? "-o" : NULL, options, NULL};
     g_autofree char *out = run(words, &(DkImageAt){.name = path, .address = path}, error);
 
     return out != NULL;

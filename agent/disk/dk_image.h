@@ -3,7 +3,7 @@
 #ifndef DK_IMAGE_H
 #define DK_IMAGE_H
 
-#include <glib.h>
+#include "agent/io/definition/io_image.h"
 
 /* How qemu-img gets at one. All borrowed. */
 typedef struct {
@@ -13,19 +13,6 @@ typedef struct {
     const char *format;
 } DkImageAt;
 
-typedef struct {
-    guint64 size_bytes; /* as a guest sees it */
-    guint64 held_bytes; /* that it and what it is based on take; the size where nobody can tell */
-    char *based_on;     /* nullable */
-    gboolean encrypted, snapshots;
-} DkImage;
-
-void dk_image_clear(DkImage *image);
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(DkImage, dk_image_clear)
-
-/** dk_image_parse - `qemu-img info --backing-chain --output=json`; pure. */
-gboolean dk_image_parse(const char *json, DkImage *ret_image, GError **error);
-
 /**
  * dk_image_command - qemu-img, with the logins that its images need; as QEMU's user if root is denied one of them.
  * @words: its verb, and what follows. @secret, @other_secret: nullable.
@@ -34,10 +21,13 @@ gboolean dk_image_parse(const char *json, DkImage *ret_image, GError **error);
 GStrv dk_image_command(const char *const *words, const char *secret, const char *other_secret, GError **error);
 
 /** dk_image_read - also of one that a VM writes to. */
-gboolean dk_image_read(DkImageAt at, DkImage *ret_image, GError **error);
+gboolean dk_image_read(DkImageAt at, IoImage *ret_image, GError **error);
 
-/** dk_image_create - thin, of that size. The file is there, and empty. */
-gboolean dk_image_create(const char *path, const char *format, guint64 size_bytes, GError **error);
+/** dk_image_measure - find out how much a copy of @image has to write (held_bytes). */
+void dk_image_measure(DkImageAt at, IoImage *image);
+
+/** dk_image_create - thin, with the size and layout of @like. The file is there, and empty. */
+gboolean dk_image_create(const char *path, const char *format, const IoImage *like, GError **error);
 
 /** dk_image_is_blank - is there nothing at the front of it, where tables and filesystems begin? */
 gboolean dk_image_is_blank(DkImageAt at, const char *scratch, gboolean *ret_blank, GError **error);

@@ -107,6 +107,7 @@ char *dk_job_format(const DkJob *job)
     }
     g_key_file_set_boolean(file, GROUP, "off", job->off);
     g_key_file_set_boolean(file, GROUP, "made", job->made);
+    g_key_file_set_boolean(file, GROUP, "bitmaps", job->bitmaps);
     g_key_file_set_boolean(file, GROUP, "begun", job->begun);
     g_key_file_set_boolean(file, GROUP, "in_step", job->in_step);
     g_key_file_set_boolean(file, GROUP, "stopped", job->stopped);
@@ -123,6 +124,15 @@ char *dk_job_note(const DkJob *job)
 
     theirs.begun = TRUE;
     return dk_job_format(&theirs);
+}
+
+char *dk_job_summary(const DkJob *job)
+{
+    DkJob shown = *job;
+
+    shown.xml = shown.from_address = shown.to_address = (char *)"";
+    shown.from_secret = shown.to_secret = NULL;
+    return dk_job_format(&shown);
 }
 
 static gboolean take_texts(GKeyFile *file, DkJob *job, GError **error)
@@ -147,6 +157,7 @@ DkJob *dk_job_parse(const char *text, GError **error)
     g_autofree char *source = g_key_file_get_string(file, GROUP, "source", NULL);
     job->off = g_key_file_get_boolean(file, GROUP, "off", NULL);
     job->made = g_key_file_get_boolean(file, GROUP, "made", NULL);
+    job->bitmaps = g_key_file_get_boolean(file, GROUP, "bitmaps", NULL);
     job->begun = g_key_file_get_boolean(file, GROUP, "begun", NULL);
     job->in_step = g_key_file_get_boolean(file, GROUP, "in_step", NULL);
     job->stopped = g_key_file_get_boolean(file, GROUP, "stopped", NULL);

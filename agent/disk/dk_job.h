@@ -14,6 +14,8 @@
 #define DK_JOB_DIR "/var/lib/hactl/disks"
 #define DK_JOB_RUN_DIR "/run/hactl/disks" /* ID.cancel, ID.progress, ID.end: this boot's alone */
 
+#define DK_JOB_UNKNOWN_ORDER "hactld there does not know this order" /* every version answers so */
+
 #define DK_JOB_ERROR dk_job_error_quark()
 GQuark dk_job_error_quark(void);
 typedef enum {
@@ -46,6 +48,7 @@ typedef struct {
     char *format;                    /* the target's: raw, qcow2 */
     char *from_format;               /* nullable in the job of an earlier version */
     guint64 size_bytes;              /* as the guest sees it */
+    gboolean bitmaps;                /* the source has those of incremental backups */
     gboolean made;                   /* the target is a file that was made for this */
     guint64 bandwidth_mibps;         /* 0: no limit */
     DkSource source;
@@ -73,6 +76,8 @@ char *dk_job_format(const DkJob *job);
 /** dk_job_note - the text that the other hosts keep. To them it was begun, whatever its own host has come to: who takes
  * it up after a loss clears up, and never copies into a file that the lost host may remove when it is back. */
 char *dk_job_note(const DkJob *job);
+/** dk_job_summary - what a viewer may know of it: no XML, addresses or secrets. dk_job_parse reads it. */
+char *dk_job_summary(const DkJob *job);
 DkJob *dk_job_parse(const char *text, GError **error);
 
 /** dk_job_read - Returns: (transfer full); NULL without @error: there is none. @vm: its name. */

@@ -42,7 +42,7 @@ static int follow(DkRun *run, GPid pid, int out, guint64 from, guint64 share)
     char text[512];
 
     for (;;) {
-        if (dk_run_cancelled(run)) {
+        if (dk_run_must_end(run)) {
             kill(pid, SIGTERM);
             reap(pid);
             return CANCELLED;
@@ -93,6 +93,10 @@ static gboolean convert(DkRun *run)
         g_ptr_array_add(argv, (gpointer)first[i]);
     if (job->made) /* thin: its holes are read as zeros */
         g_ptr_array_add(argv, "--target-is-zero");
+    if (job->bitmaps) { /* one that a crash has left inconsistent is of no use to any backup */
+        g_ptr_array_add(argv, "--bitmaps");
+        g_ptr_array_add(argv, "--skip-broken-bitmaps");
+    }
     if (job->bandwidth_mibps) {
         g_ptr_array_add(argv, "-r");
         g_ptr_array_add(argv, rate);

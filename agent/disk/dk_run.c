@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_run_private.h"
 
+#include "agent/core/model/ha_carry.h"
 #include "agent/disk/dk_domain.h"
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_image.h"
@@ -23,6 +24,21 @@ gboolean dk_run_cancelled(const DkRun *run)
 
     return g_atomic_int_get(run->outside->stop) ||
            (g_file_get_contents(path, &id, NULL, NULL) && strcmp(id, run->job->id) == 0);
+}
+
+gboolean dk_run_must_end(DkRun *run)
+{
+    const DkJob *job = run->job;
+    guint64 free_bytes = 0, total_bytes = 0;
+
+    if (run->why || dk_run_cancelled(run))
+        return TRUE;
+    if (!job->made || !dk_file_room(job->to_path, &free_bytes, &total_bytes) ||
+        !ha_carry_must_stop(free_bytes, total_bytes))
+        return FALSE;
+    g_autofree char *dir = g_path_get_dirname(job->to_path);
+    run->why = g_strdup_printf("the copy was stopped because %s was running out of space; make room there", dir);
+    return TRUE;
 }
 
 /* For the journal: what GLib sends there itself bears no unit when the process ends right after. */
@@ -94,7 +110,7 @@ char *dk_run_publish(DkRun *run, const DkNext *next, GError **error)
 /* Read back before the source is given up. */
 static gboolean is_whole(const DkJob *job, GError **error)
 {
-    g_auto(DkImage) image = {0};
+    g_auto(IoImage) image = {0};
 
     if (!dk_image_read(dk_job_target(job), &image, error))
         return FALSE;
@@ -114,11 +130,11 @@ static gboolean clear_up(DkRun *run, gboolean moved, GError **error)
 }
 
 /* Without hactld here nobody can be told: it will be back. Who ends before that leaves the job to the next. */
-static void forget(const DkRun *run, gboolean moved)
+static void forget(const DkRun *run)
 {
     g_autofree char *cancel = dk_job_run_path(DK_JOB_RUN_DIR, run->job->vm, "cancel");
 
-    while (!run->outside->forget(run->job, moved)) {
+    while (!run->outside->forget(run->job, &run->state)) {
         if (g_atomic_int_get(run->outside->stop))
             return;
         g_usleep(FORGET_MS * 1000);
@@ -137,11 +153,10 @@ gboolean dk_run_end(DkRun *run, gboolean moved)
         return FALSE;
     }
     g_free(run->state.why);
-    run->state.why =
-        moved || cancelled ? NULL : g_strdup(run->why ? run->why : "the VM stopped, or QEMU ended the copy");
+    run->state.why = moved || cancelled ? NULL : g_strdup(run->why ? run->why : "the VM has stopped");
     say(run, moved ? "moved" : cancelled ? "cancelled" : run->state.why);
     tell(run, moved ? DK_STATE_MOVED : cancelled ? DK_STATE_CANCELLED : DK_STATE_FAILED);
-    forget(run, moved);
+    forget(run);
     return TRUE;
 }
 
@@ -152,7 +167,7 @@ static gboolean look(DkRun *run, DkLook *ret_look, DkNext *next)
     g_autofree char *xml = NULL;
     const DkJob *job = run->job;
     DkLook at = {
-        .cancelled = dk_run_cancelled(run),
+        .cancelled = dk_run_must_end(run),
         .lags = dk_rule_lags(run->first_bytes, run->state.done_bytes),
         .begun = job->begun,
         .in_step = job->in_step,
@@ -251,8 +266,9 @@ static void wait_on(DkRun *run)
 }
 
 /* Returns: TRUE when it is over. */
-static gboolean act(DkRun *run, DkAct what, const DkNext *next)
+static gboolean act(DkRun *run, const DkLook *at, const DkNext *next)
 {
+    DkAct what = dk_rule_next(at);
     GError *error = NULL;
     gboolean ok = TRUE;
 
@@ -280,11 +296,16 @@ static gboolean act(DkRun *run, DkAct what, const DkNext *next)
         break;
     case DK_ACT_MOVED:
     case DK_ACT_BACK:
+        if (what == DK_ACT_BACK && at->present && !at->cancelled)
+            run->why = g_strdup(at->next == DK_AT_FROM
+                                    ? "QEMU ended the copy after an I/O error; check the source and the target"
+                                    : "the VM's definition was changed to another image meanwhile");
         if (dk_run_end(run, what == DK_ACT_MOVED))
             return TRUE;
         g_usleep(STEP_MS * 1000);
         break;
     case DK_ACT_LEAVE:
+        g_free(run->why);
         run->why = g_strdup("somebody else has given the VM another disk meanwhile; both images are left as they are");
         run->job->made = FALSE;
         return dk_run_end(run, FALSE);
@@ -302,7 +323,7 @@ static gboolean live_step(DkRun *run)
     DkLook at = {0};
 
     if (look(run, &at, &next) && at.next != DK_AT_UNKNOWN)
-        return act(run, dk_rule_next(&at), &next);
+        return act(run, &at, &next);
     g_usleep(STEP_MS * 1000);
     return FALSE;
 }

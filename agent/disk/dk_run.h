@@ -8,14 +8,14 @@
 #ifndef DK_RUN_H
 #define DK_RUN_H
 
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_state.h"
 
 typedef struct {
     /* Give every host this definition. Returns: FALSE when that can't be done now: it is tried again. */
     gboolean (*publish)(const char *xml, GError **error);
-    /* No host has to remember the job any more. @moved: and the cluster's events tell that the disk has moved. Returns:
-     * FALSE when nobody can be told now. */
-    gboolean (*forget)(const DkJob *job, gboolean moved);
+    /* No host has to remember the job any more, and the cluster's events tell its @end. Returns: FALSE when nobody can
+     * be told now. */
+    gboolean (*forget)(const DkJob *job, const DkState *end);
     const gint *stop; /* the process is to end: no copy goes on without it */
 } DkRunOutside;
 

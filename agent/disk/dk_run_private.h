@@ -22,6 +22,8 @@ typedef struct {
 
 /** dk_run_cancelled - by an admin, or with this process. */
 gboolean dk_run_cancelled(const DkRun *run);
+/** dk_run_must_end - the same; or it has failed, or is about to fill the target's file system: run->why says so. */
+gboolean dk_run_must_end(DkRun *run);
 /** dk_run_wait - tell why it does not go on. @error: (transfer full) nullable. */
 void dk_run_wait(DkRun *run, GError *error);
 /** dk_run_note - keep what the job has come to. */

@@ -22,6 +22,7 @@ static const struct {
     {"path", TEXT, G_STRUCT_OFFSET(HaTransfer, path)},
     {"transport", TEXT, G_STRUCT_OFFSET(HaTransfer, transport)},
     {"amiss", TEXT, G_STRUCT_OFFSET(HaTransfer, amiss)},
+    {"old_images", TEXT, G_STRUCT_OFFSET(HaTransfer, old_images)},
 };
 
 static gint64 number_of(const HaTransfer *transfer, guint i)

@@ -495,12 +495,36 @@ gboolean mig_host_file_drop(MigHost *host, const char *path, GError **error)
     return finish(host, mig_host_call_file_drop, args_new(NULL, path), MIG_HOST_FILE_MS, error) != NULL;
 }
 
-gboolean mig_host_disk_size(MigHost *host, const char *vm, const char *disk, guint64 *ret_bytes, GError **error)
+gboolean mig_host_checkpoint_define(
+    MigHost *host, const char *vm, const char *xml, gboolean *ret_broken, gint timeout_ms, GError **error)
+{
+    MigHostArgs *args = finish(host, mig_host_call_checkpoint_define, args_new(vm, xml), timeout_ms, error);
+
+    if (args)
+        *ret_broken = !args->ret_there;
+    return args != NULL;
+}
+
+gboolean mig_host_checkpoint_delete(MigHost *host, const char *vm, const char *name, gint timeout_ms, GError **error)
+{
+    return finish(host, mig_host_call_checkpoint_delete, args_new(vm, name), timeout_ms, error) != NULL;
+}
+
+gboolean mig_host_file_room(MigHost *host, const char *path, MigRoom *ret_room, GError **error)
+{
+    MigHostArgs *args = finish(host, mig_host_call_file_room, args_new(NULL, path), MIG_HOST_FILE_MS, error);
+
+    if (args)
+        *ret_room = args->ret_room;
+    return args != NULL;
+}
+
+gboolean mig_host_disk_size(MigHost *host, const char *vm, const char *disk, MigDiskSize *ret_size, GError **error)
 {
     MigHostArgs *args = finish(host, mig_host_call_disk_size, args_new(vm, disk), MIG_HOST_CALL_MS, error);
 
     if (args)
-        *ret_bytes = args->number;
+        *ret_size = args->ret_size;
     return args != NULL;
 }
 

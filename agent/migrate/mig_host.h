@@ -204,8 +204,27 @@ gboolean mig_host_file_find(MigHost *host, const char *path, gboolean *ret_there
 /** mig_host_file_drop - one that isn't there is a success. */
 gboolean mig_host_file_drop(MigHost *host, const char *path, GError **error);
 
-/** mig_host_disk_size - as the guest sees it. @disk: vda. */
-gboolean mig_host_disk_size(MigHost *host, const char *vm, const char *disk, guint64 *ret_bytes, GError **error);
+/** mig_host_checkpoint_define - give a running VM a checkpoint that it had before. @ret_broken: one of its bitmaps is
+ * missing or inconsistent; it is defined all the same, so that it can be deleted. */
+gboolean mig_host_checkpoint_define(MigHost *host, const char *vm, const char *xml, gboolean *ret_broken, gint timeout_ms, GError **error);
+
+/** mig_host_checkpoint_delete - with its bitmaps. */
+gboolean mig_host_checkpoint_delete(MigHost *host, const char *vm, const char *name, gint timeout_ms, GError **error);
+
+typedef struct {
+    guint64 free_bytes, total_bytes;
+} MigRoom;
+
+/** mig_host_file_room - of the file system on which @path would lie. */
+gboolean mig_host_file_room(MigHost *host, const char *path, MigRoom *ret_room, GError **error);
+
+typedef struct {
+    guint64 capacity_bytes;  /* as the guest sees it */
+    guint64 allocated_bytes; /* of its topmost image */
+} MigDiskSize;
+
+/** mig_host_disk_size - @disk: vda. */
+gboolean mig_host_disk_size(MigHost *host, const char *vm, const char *disk, MigDiskSize *ret_size, GError **error);
 
 /**
  * mig_host_migrate_begin - start a live, peer-to-peer migration away from this host and return at once.

@@ -273,7 +273,8 @@ gboolean mig_host_call_undefine(MigHost *host, MigHostArgs *args, GError **error
 {
     g_autoptr(virDomain) dom = lookup(host, args, error);
 
-    return dom && (virDomainUndefineFlags(dom, VIR_DOMAIN_UNDEFINE_MANAGED_SAVE | VIR_DOMAIN_UNDEFINE_KEEP_NVRAM) == 0 ||
+    return dom && (virDomainUndefineFlags(dom, VIR_DOMAIN_UNDEFINE_MANAGED_SAVE | VIR_DOMAIN_UNDEFINE_KEEP_NVRAM |
+                                                   VIR_DOMAIN_UNDEFINE_CHECKPOINTS_METADATA) == 0 ||
                       fail(error, "cannot undefine the domain"));
 }
 

@@ -104,6 +104,20 @@ gboolean mig_host_call_file_drop(MigHost *host, MigHostArgs *args, GError **erro
     return act(host, args, drop, "cannot remove the file", error);
 }
 
+static gboolean room(Pool *pool, const char *name G_GNUC_UNUSED, MigHostArgs *args)
+{
+    virStoragePoolInfo info = {0};
+    gboolean ok = virStoragePoolGetInfo(pool->pool, &info) == 0;
+
+    args->ret_room = (MigRoom){info.available, info.capacity};
+    return ok;
+}
+
+gboolean mig_host_call_file_room(MigHost *host, MigHostArgs *args, GError **error)
+{
+    return act(host, args, room, "cannot find out the free space for", error);
+}
+
 gboolean mig_host_call_disk_size(MigHost *host, MigHostArgs *args, GError **error)
 {
     virDomainPtr domain = virDomainLookupByName(host->conn, args->vm);
@@ -113,6 +127,6 @@ gboolean mig_host_call_disk_size(MigHost *host, MigHostArgs *args, GError **erro
 
     if (domain)
         virDomainFree(domain);
-    args->number = info.capacity;
+    args->ret_size = (MigDiskSize){info.capacity, info.allocation};
     return ok;
 }

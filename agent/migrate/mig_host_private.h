@@ -21,6 +21,8 @@ typedef struct {
     MigSample ret_sample;
     MigVersions ret_versions;
     MigFigures ret_figures;
+    MigRoom ret_room;
+    MigDiskSize ret_size;
     char *ret_text;
     const char *ret_busy;
     GPtrArray *ret_domains; /* MigHostDomain* */
@@ -85,4 +87,8 @@ gboolean mig_host_call_names(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_file_make(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_file_find(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_file_drop(MigHost *host, MigHostArgs *args, GError **error);
+gboolean mig_host_call_file_room(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_disk_size(MigHost *host, MigHostArgs *args, GError **error);
+/* mig_host_checkpoint.c */
+gboolean mig_host_call_checkpoint_define(MigHost *host, MigHostArgs *args, GError **error);
+gboolean mig_host_call_checkpoint_delete(MigHost *host, MigHostArgs *args, GError **error);

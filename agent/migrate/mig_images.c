@@ -3,6 +3,7 @@
 
 #include "agent/core/model/ha_carry.h"
 #include "agent/io/definition/io_definition_owner.h"
+#include "agent/io/definition/io_image.h"
 #include "agent/io/definition/io_mount.h"
 #include "agent/io/io_xml.h"
 #include "agent/migrate/mig_error.h"
@@ -44,7 +45,77 @@ char *mig_images_against(const MigDomain *domain, const char *next)
     return NULL;
 }
 
-gboolean mig_images_are_free(MigHost *there, const char *where, const MigDomain *domain, GError **error)
+/* ---- the plan ---- */
+
+/* @why: (transfer full) nullable. */
+static gboolean accept(char *why, GError **error)
+{
+    if (why == NULL)
+        return TRUE;
+    g_set_error_literal(error, MIG_ERROR, MIG_ERROR_REFUSED, why);
+    g_free(why);
+    return FALSE;
+}
+
+static char *against_pending(const MigImagesMove *move)
+{
+    g_autoptr(MigDomain) later = move->source_is_here ? mig_images_of(move->next) : NULL;
+
+    for (guint i = 0; later && i < later->disks->len; i++) {
+        const char *path = disk_at(later, i)->file;
+        gboolean copied = FALSE;
+        for (guint j = 0; j < move->disks->disks->len; j++)
+            copied |= strcmp(disk_at(move->disks, j)->file, path) == 0;
+        if (!copied && g_file_test(path, G_FILE_TEST_EXISTS))
+            return ha_carry_against_pending(path);
+    }
+    return NULL;
+}
+
+/* libvirt tells what a file on another host occupies, but not what its compressed clusters or backing files hold. */
+static gboolean measure(const MigImagesMove *move, const MigDisk *disk, guint64 *ret_bytes, GError **error)
+{
+    g_auto(IoImage) image = {0};
+    MigVersions versions = {0};
+    MigDiskSize size = {0};
+
+    if (!mig_host_versions(move->source, &versions, MIG_HOST_CALL_MS, error) ||
+        !mig_host_disk_size(move->source, move->disks->name, disk->target, &size, error))
+        return FALSE;
+    if (move->source_is_here && (!io_image_read_file(disk->file, disk->format, &image, error) ||
+                                    !accept(io_image_against(disk->target, disk->file, &image), error)))
+        return FALSE;
+    if (io_image_fills_holes(disk->format, versions.qemu))
+        *ret_bytes = size.capacity_bytes;
+    else
+        *ret_bytes = move->source_is_here ? image.held_bytes : size.allocated_bytes;
+    return TRUE;
+}
+
+/* Directories whose file systems have the same size are taken to be on one. */
+static gboolean has_room(const MigImagesMove *move, GError **error)
+{
+    guint n = move->disks->disks->len;
+    g_autofree MigRoom *rooms = g_new0(MigRoom, n);
+    g_autofree guint64 *needs = g_new0(guint64, n);
+
+    for (guint i = 0; i < n; i++) {
+        const MigDisk *disk = disk_at(move->disks, i);
+        guint64 needed = 0;
+        if (!measure(move, disk, &needs[i], error) || !mig_host_file_room(move->target, disk->file, &rooms[i], error))
+            return FALSE;
+        for (guint j = 0; j <= i; j++)
+            needed += rooms[j].total_bytes == rooms[i].total_bytes ? needs[j] : 0;
+        if (!rooms[i].total_bytes || needed <= ha_carry_room(rooms[i].free_bytes, rooms[i].total_bytes))
+            continue;
+        g_autofree char *dir = g_path_get_dirname(disk->file);
+        g_autofree char *lack = ha_carry_against_room(dir, rooms[i].free_bytes, needed);
+        return accept(g_strdup_printf("%s: %s", move->where, lack), error);
+    }
+    return TRUE;
+}
+
+static gboolean are_free(MigHost *there, const char *where, const MigDomain *domain, GError **error)
 {
     for (guint i = 0; i < domain->disks->len; i++) {
         const char *path = disk_at(domain, i)->file;
@@ -62,6 +133,14 @@ gboolean mig_images_are_free(MigHost *there, const char *where, const MigDomain 
     return TRUE;
 }
 
+gboolean mig_images_plan(const MigImagesMove *move, GError **error)
+{
+    return accept(mig_images_against(move->disks, move->next), error) && accept(against_pending(move), error) &&
+           are_free(move->target, move->where, move->disks, error) && has_room(move, error);
+}
+
+/* ---- the files ---- */
+
 gboolean mig_images_drop(MigHost *there, const MigDomain *domain, guint n, GError **error)
 {
     for (guint i = 0; i < n; i++)
@@ -74,9 +153,9 @@ gboolean mig_images_make(MigHost *here, MigHost *there, const MigDomain *domain,
 {
     for (guint i = 0; i < domain->disks->len; i++) {
         const MigDisk *disk = disk_at(domain, i);
-        guint64 bytes = 0;
-        if (mig_host_disk_size(here, domain->name, disk->target, &bytes, error) &&
-            mig_host_file_make(there, disk->file, disk->format, bytes, error))
+        MigDiskSize size = {0};
+        if (mig_host_disk_size(here, domain->name, disk->target, &size, error) &&
+            mig_host_file_make(there, disk->file, disk->format, size.capacity_bytes, error))
             continue;
         mig_images_drop(there, domain, i, NULL);
         return FALSE;

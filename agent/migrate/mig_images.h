@@ -20,8 +20,17 @@ MigDomain *mig_images_of(const char *xml);
  * full); NULL: they can. */
 char *mig_images_against(const MigDomain *domain, const char *next);
 
-/** mig_images_are_free - nobody's file lies there. @where: the host's name, for @error. */
-gboolean mig_images_are_free(MigHost *there, const char *where, const MigDomain *domain, GError **error);
+/* A move with disks: within the cluster, out of it, or into it. All borrowed. */
+typedef struct {
+    MigHost *source, *target;
+    const char *where;       /* the target's name, for messages */
+    const MigDomain *disks;  /* mig_images_of the running domain */
+    const char *next;        /* nullable: the XML of the VM's next start */
+    gboolean source_is_here; /* so that its images can be read */
+} MigImagesMove;
+
+/** mig_images_plan - would all that the disks hold arrive, replace no file, and fit? Changes nothing. */
+gboolean mig_images_plan(const MigImagesMove *move, GError **error);
 
 /** mig_images_make - @here: has the VM, running. Nothing is left of a failure, as far as @there answers. */
 gboolean mig_images_make(MigHost *here, MigHost *there, const MigDomain *domain, GError **error);

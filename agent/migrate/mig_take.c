@@ -73,13 +73,10 @@ static gboolean make_images(Take *run, GError **error)
         g_clear_pointer(&run->images, mig_domain_free);
         return TRUE;
     }
-    char *against = mig_images_against(run->images, NULL);
-    if (against)
-        return refuse(error, against);
+    const MigImagesMove move = {.source = run->far, .target = run->here, .where = "this host", .disks = run->images};
     run->xml = mig_images_xml(run->images, xml);
     run->targets = mig_images_targets(run->images);
-    if (mig_images_are_free(run->here, "this host", run->images, error) &&
-        mig_images_make(run->far, run->here, run->images, error))
+    if (mig_images_plan(&move, error) && mig_images_make(run->far, run->here, run->images, error))
         return TRUE;
     g_clear_pointer(&run->images, mig_domain_free); /* nothing is left to clear up */
     return FALSE;

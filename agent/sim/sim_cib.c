@@ -264,6 +264,8 @@ static void apply(Sim *sim, const HaChange *change)
         vm->unwell = g_strdup(change->value);
         break;
     }
+    case HA_CHANGE_DISK_HOST_SET: /* simulated hosts have no files, and report no images */
+        break;
     case HA_CHANGE_DISARM_SET:
     case HA_CHANGE_DISARM_CLEAR:
         sim_disarm_set(sim, change->value);

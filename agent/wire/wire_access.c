@@ -90,6 +90,15 @@ static Row row_of_request(HaRequestKind kind)
     g_assert_not_reached();
 }
 
+static Row row_of_disk_order(const WireDiskOrder *order)
+{
+    const char *act = order ? order->words[0] : "";
+
+    if (g_str_equal(act, "next") || g_str_equal(act, "state"))
+        return (Row){WIRE_ACCESS_VIEWER, "storage list"};
+    return g_str_equal(act, "cancel") ? OPERATOR("storage cancel") : ADMIN("storage move");
+}
+
 static Row row_of(const WireCall *call)
 {
     switch (call->kind) {
@@ -103,6 +112,8 @@ static Row row_of(const WireCall *call)
         return (Row){WIRE_ACCESS_VIEWER, "capacity"};
     case HACTL__CALL_KIND__CALL_COMPAT:
         return (Row){WIRE_ACCESS_VIEWER, "compat"};
+    case HACTL__CALL_KIND__CALL_BASELINE:
+        return (Row){WIRE_ACCESS_VIEWER, "cpu baseline"};
     case HACTL__CALL_KIND__CALL_WHO:
         return (Row){WIRE_ACCESS_VIEWER, "version"};
     case HACTL__CALL_KIND__CALL_PLAN: /* a dry run; a manifest's comes with definitions */
@@ -119,7 +130,7 @@ static Row row_of(const WireCall *call)
     case HACTL__CALL_KIND__CALL_LAYOUT:
         return ADMIN("node add");
     case HACTL__CALL_KIND__CALL_DISK:
-        return ADMIN("storage move");
+        return row_of_disk_order(call->disk_order);
     case HACTL__CALL_KIND__CALL_NOTIFY_TEST:
         return ADMIN("notify test");
     case _HACTL__CALL_KIND_IS_INT_SIZE:

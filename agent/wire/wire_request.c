@@ -21,6 +21,7 @@ void wire_request_put(WireArena *arena, const HaRequest *request, const char *ha
     ret_message->by = wire_arena_keep(arena, wire_text_repair_word(request->by));
     ret_message->hash = (char *)hash;
     ret_message->expected = request->expected;
+    ret_message->disk_host = request->disk_host;
     if (request->images != NULL) {
         ret_message->images = (char **)request->images->pdata;
         ret_message->n_images = MIN(request->images->len, IMAGES_MAX);
@@ -157,7 +158,8 @@ static gboolean check(const Hactl__Request *message, GError **error)
            wire_text_word("request.by", message->by, error) &&
            wire_text_at_most("request.deadline_s", (guint64)message->deadline_s, G_MAXINT64, error) &&
            (message->expected == NULL || wire_text_hash("request.expected", message->expected, error)) &&
-           is_complete(message, error) && check_drain(message, error) && check_migrate(message, error) &&
+           wire_text_prose("request.disk_host", message->disk_host, error) && is_complete(message, error) &&
+           check_drain(message, error) && check_migrate(message, error) &&
            (message->fence == NULL ||
                wire_fence_check_spec(message->fence, message->kind == HA_REQUEST_FENCE_ADD, error));
 }
@@ -229,6 +231,7 @@ HaRequest *wire_request_take(const Hactl__Request *message, GError **error)
     request->allow_local = message->allow_local;
     request->deadline_s = message->deadline_s;
     request->expected = g_strdup(message->expected);
+    request->disk_host = g_strdup(message->disk_host);
     take_images(message, request);
     take_drain(message, request);
     request->policy = g_strdup(message->policy);

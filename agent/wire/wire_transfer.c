@@ -36,6 +36,7 @@ static void put(WireArena *arena, const HaTransfer *transfer, Hactl__Transfer *m
     message->path = wire_item_prose(arena, transfer->path);
     message->transport = wire_item_prose(arena, transfer->transport);
     message->amiss = wire_item_prose(arena, transfer->amiss);
+    message->old_images = wire_item_prose(arena, transfer->old_images);
     if (transfer->seen)
         WIRE_SET(message, seen, TRUE);
 }
@@ -71,7 +72,7 @@ static gboolean check(const Hactl__Transfer *message, GError **error)
            wire_text_at_most("used_bytes", message->used_bytes, WIRE_BYTES_MAX, error) &&
            wire_text_at_most("bandwidth_bytes_per_s", message->bandwidth_bytes_per_s, WIRE_BYTES_MAX, error) &&
            wire_text_prose("path", message->path, error) && wire_text_prose("transport", message->transport, error) &&
-           wire_text_prose("amiss", message->amiss, error);
+           wire_text_prose("amiss", message->amiss, error) && wire_text_prose("old_images", message->old_images, error);
 }
 
 gboolean wire_transfer_take(const Hactl__Transfer *message, HaTransfer **ret_transfer, GError **error)
@@ -96,6 +97,7 @@ gboolean wire_transfer_take(const Hactl__Transfer *message, HaTransfer **ret_tra
         transfer->path = g_strdup(message->path);
         transfer->transport = g_strdup(message->transport);
         transfer->amiss = g_strdup(message->amiss);
+        transfer->old_images = g_strdup(message->old_images);
         transfer->seen = message->seen;
     }
     *ret_transfer = transfer;

@@ -52,6 +52,7 @@ static void is_complete(const WireCall *call)
     case HACTL__CALL_KIND__CALL_DISK:
         g_assert(call->request == NULL && call->vm == NULL && call->disk_order->words[0] != NULL);
         return;
+    case HACTL__CALL_KIND__CALL_BASELINE:
     case HACTL__CALL_KIND__CALL_WHO:
     case HACTL__CALL_KIND__CALL_NOTIFY_TEST:
         g_assert(call->request == NULL && call->xml == NULL && call->vm == NULL);

@@ -105,6 +105,7 @@ static inline HaConfigVm *copy_vm(const HaConfigVm *vm)
     copy->home = g_strdup(vm->home);
     copy->parked = g_strdup(vm->parked);
     copy->unwell = g_strdup(vm->unwell);
+    copy->disk_host = g_strdup(vm->disk_host);
     copy->off = vm->off;
     copy->off.by = g_strdup(vm->off.by);
     copy->off.with = g_strdup(vm->off.with);
@@ -224,6 +225,7 @@ static inline void tell_needs(Bench *bench)
         needs->mem_mib = from->mem_mib;
         needs->vcpus = from->vcpus;
         needs->host_device = g_strdup(from->host_device);
+        needs->local_disk = g_strdup(from->local_disk);
         for (guint k = 0; k < from->storage->len; k++)
             g_ptr_array_add(needs->storage, g_strdup(from->storage->pdata[k]));
         for (guint k = 0; k < from->bridges->len; k++)

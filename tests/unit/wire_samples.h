@@ -32,6 +32,7 @@ static inline HaTransfer *sample_transfer(const char *vm, const char *to)
     transfer->path = g_strdup("node2");
     transfer->transport = g_strdup("tcp, encrypted");
     transfer->amiss = g_strdup("its guest is paused there");
+    transfer->old_images = g_strdup("/srv/a.img.moved-20260102-150405");
     transfer->seen = TRUE;
     return transfer;
 }

@@ -69,3 +69,14 @@ CliExit cmd_cpu_baseline(CliRun *run, GError **error)
     cli_cpu_warn(cpu, "cpu baseline");
     return CLI_EXIT_DONE;
 }
+
+/* __baseline: for hactld (hd_baseline.c). */
+CliExit cmd_cpu_for_hactld(CliRun *run G_GNUC_UNUSED, GError **error)
+{
+    g_autoptr(CliCpu) cpu = cli_cpu_common("the common processor", error);
+    if (!cpu)
+        return cli_error_exit(*error);
+    g_autofree char *text = cli_cpu_format(cpu);
+    fputs(text, stdout);
+    return CLI_EXIT_DONE;
+}

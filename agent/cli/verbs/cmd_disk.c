@@ -5,6 +5,7 @@
 #include "agent/cli/cli_disk.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/disk/dk_begin.h"
+#include "agent/disk/dk_plan.h"
 #include "agent/disk/dk_run.h"
 #include "agent/io/definition/io_definition.h"
 
@@ -36,10 +37,21 @@ static gboolean publish(const char *xml, GError **error)
     return result != NULL;
 }
 
-static gboolean forget(const DkJob *job, gboolean moved)
+/* Returns: (transfer full); NULL: it was cancelled, which is no event. */
+static char *end_text(const DkJob *job, const DkState *end)
 {
-    g_autofree char *text =
-        moved ? g_strdup_printf("its disk %s moved from %s to %s", job->disk, job->from, job->to) : NULL;
+    if (end->kind == DK_STATE_FAILED)
+        return g_strdup_printf("its disk %s was not moved: %s", job->disk, end->why);
+    if (end->kind != DK_STATE_MOVED)
+        return NULL;
+    if (end->where == NULL)
+        return g_strdup_printf("its disk %s moved from %s to %s", job->disk, job->from, job->to);
+    return g_strdup_printf("its disk %s moved to %s; the old image is %s", job->disk, job->to, end->where);
+}
+
+static gboolean forget(const DkJob *job, const DkState *end)
+{
+    g_autofree char *text = end_text(job, end);
     const char *words[] = {"drop", job->vm, job->id, text, job->by, NULL};
     g_autoptr(WireResult) result = cli_disk_order(NULL, words, "the end of the copy", NULL);
     return result != NULL;
@@ -64,6 +76,25 @@ static gboolean tell_others(const DkJob *job, GError **error)
     return result != NULL;
 }
 
+static CliExit fail(const GError *why, GError **error)
+{
+    CliExit code = g_error_matches(why, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED) ? CLI_EXIT_REFUSED : CLI_EXIT_FAILED;
+    g_set_error_literal(error, CLI_ERROR, (gint)code, why->message);
+    return code;
+}
+
+/* Prints the disks that a move of all disks would copy, a line each. */
+static CliExit plan_all(const char *vm, const char *to, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    g_autoptr(DkPlan) plan = dk_plan_new(vm, NULL, to, &why);
+    if (!plan)
+        return fail(why, error);
+    for (guint i = 0; i < plan->copied->len; i++)
+        puts(((const DkPlanDisk *)plan->copied->pdata[i])->disk->target);
+    return CLI_EXIT_DONE;
+}
+
 static CliExit begin(char *const *args, GError **error)
 {
     const DkWish wish = {
@@ -83,12 +114,8 @@ static CliExit begin(char *const *args, GError **error)
         dk_begin_undo(job);
         g_clear_pointer(&job, dk_job_free);
     }
-    if (!job) {
-        gboolean refused = g_error_matches(why, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED);
-        CliExit code = refused ? CLI_EXIT_REFUSED : CLI_EXIT_FAILED;
-        g_set_error_literal(error, CLI_ERROR, (gint)code, why->message);
-        return code;
-    }
+    if (!job)
+        return fail(why, error);
     g_autofree char *text = dk_job_format(job);
     fputs(remarks->str, stderr);
     fputs(text, stdout);
@@ -112,6 +139,8 @@ CliExit cmd_disk(CliRun *run, GError **error)
         return CLI_EXIT_PERMISSION;
     if (g_str_equal(args[0], "run") && run->options.n_args == 2)
         return run_job(args[1], error);
+    if (g_str_equal(args[0], "plan") && run->options.n_args == 3)
+        return plan_all(args[1], args[2], error);
     if (g_str_equal(args[0], "reach") && run->options.n_args == 2)
         return reach(args[1], error);
     if (g_str_equal(args[0], "begin") && run->options.n_args == 9 && dk_job_source(args[6]) != DK_SOURCES)

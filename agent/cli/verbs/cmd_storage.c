@@ -4,7 +4,6 @@
 
 #include "agent/cli/cli_disk.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/show/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
@@ -15,13 +14,23 @@
 #define END_MS 30000
 #define LOOK_MS 100
 
+/* Returns: borrowed, nullable. */
+static const DkJob *job_of(const GPtrArray *jobs, const char *vm)
+{
+    for (guint i = 0; i < jobs->len; i++)
+        if (g_str_equal(((const DkJob *)jobs->pdata[i])->vm, vm))
+            return jobs->pdata[i];
+    return NULL;
+}
+
 /* Its host forgets it everywhere when nothing is left of it. Returns: FALSE: that takes longer, or Ctrl-C came. */
 static gboolean has_ended(const char *vm, const DkJob *job)
 {
     gint64 until_ms = cli_interrupt_now_ms() + END_MS;
     cli_interrupt_catch();
     for (;;) {
-        g_autoptr(DkJob) now = dk_job_read(DK_JOB_DIR, vm, NULL);
+        g_autoptr(GPtrArray) jobs = cli_disk_jobs("storage cancel", NULL);
+        const DkJob *now = jobs ? job_of(jobs, vm) : job;
         if (!now || g_strcmp0(now->id, job->id) != 0)
             return TRUE;
         if (cli_interrupt_now_ms() > until_ms || !cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS))
@@ -33,13 +42,13 @@ CliExit cmd_storage_cancel(CliRun *run, GError **error)
 {
     const char *vm = run->options.args[0], *words[] = {"cancel", vm, NULL};
     g_autofree char *title = g_strdup_printf("storage cancel %s", vm);
-    if (!cli_setup_root("storage cancel", error))
-        return CLI_EXIT_PERMISSION;
-    g_autoptr(GError) why = NULL;
-    g_autoptr(DkJob) job = dk_job_read(DK_JOB_DIR, vm, &why);
+    g_autoptr(GPtrArray) jobs = cli_disk_jobs(title, error);
+    if (!jobs)
+        return cli_error_exit(*error);
+    const DkJob *job = job_of(jobs, vm);
     if (!job) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s", title,
-            why ? why->message : "no disk of it is being copied; 'hactl storage list' names those that are");
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
+            "%s: no disk of it is being copied; 'hactl storage list' names those that are", title);
         return CLI_EXIT_REFUSED;
     }
     g_autoptr(WireResult) result = cli_disk_order(job->node, words, title, error);
@@ -97,12 +106,11 @@ static void add_row(CliTable *table, const DkJob *job, const DkState *state)
     cli_table_cell(table, state->why ? CLI_WARN : CLI_PLAIN, progress);
 }
 
-/* The notes of what is under way name storage, and are root's alone. */
 CliExit cmd_storage_list(CliRun *run, GError **error)
 {
-    if (!cli_setup_root("storage list", error))
-        return CLI_EXIT_PERMISSION;
-    g_autoptr(GPtrArray) jobs = dk_job_list(DK_JOB_DIR);
+    g_autoptr(GPtrArray) jobs = cli_disk_jobs("storage list", error);
+    if (!jobs)
+        return cli_error_exit(*error);
     g_autoptr(JsonBuilder) json = json_builder_new();
     g_autoptr(CliTable) table = cli_table_new(&run->style);
     cli_table_column(table, "VM", CLI_COLUMN_LEFT);

@@ -135,6 +135,8 @@ static void show_progress(const Move *move, const DkJob *job, const DkState *sta
 {
     guint percent = state->total_bytes ? (guint)(100 * state->done_bytes / state->total_bytes) : 0;
     gboolean tty = move->run->style.tty;
+    if (dk_state_is_end(state->kind) && state->kind != DK_STATE_MOVED)
+        return;
     if (move->run->options.json || (state->why ? *last == G_MAXUINT : percent / 10 == *last / 10 && !tty))
         return;
     *last = state->why ? G_MAXUINT : percent;
@@ -255,7 +257,7 @@ static gboolean move_disk(const Move *move, const char *disk, GError **error)
 
 /* ---- the verb ---- */
 
-static GPtrArray *own_disks(const Move *move, GError **error)
+static GPtrArray *defined_disks(const Move *move, GError **error)
 {
     g_autoptr(GBytes) xml = cli_definition_fetch(move->vm, CLI_DEFINITION_WANTED, move->title, NULL, error);
     if (!xml)
@@ -268,6 +270,25 @@ static GPtrArray *own_disks(const Move *move, GError **error)
         if (disk->own)
             g_ptr_array_add(names, g_strdup(disk->target));
     }
+    return names;
+}
+
+/* The VM's host checks all of them before the first is copied. A host with an earlier version can't. */
+static GPtrArray *own_disks(const Move *move, GError **error)
+{
+    const char *words[] = {"plan", move->vm, move->run->options.to_storage, NULL};
+    g_autoptr(GError) why = NULL;
+    g_autoptr(WireResult) result = cli_disk_order(move->node, words, move->title, &why);
+    if (!result && strstr(why->message, DK_JOB_UNKNOWN_ORDER))
+        return defined_disks(move, error);
+    if (!result) {
+        g_propagate_error(error, g_steal_pointer(&why));
+        return NULL;
+    }
+    g_auto(GStrv) lines = g_strsplit(result->answer->text ? result->answer->text : "", "\n", -1);
+    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
+    for (char **line = lines; *line && **line; line++)
+        g_ptr_array_add(names, g_strdup(*line));
     return names;
 }
 

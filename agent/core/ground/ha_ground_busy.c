@@ -2,6 +2,21 @@
 #include "agent/core/ground/ha_ground_busy.h"
 
 #include "agent/core/ground/ha_ground.h"
+#include "agent/core/model/ha_vm_name.h"
+
+char *ha_ground_busy_off(const HaView *view, const char *vm)
+{
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        const HaFact *fact = report ? ha_facts_find(report->facts, HA_GROUND_BUSY_OFF, vm) : NULL;
+        g_autofree char *typed = fact ? ha_vm_name_typed(vm) : NULL;
+        if (fact)
+            return g_strdup_printf("the disk %s of %s is being copied by %s; wait until 'hactl storage list' no longer "
+                                   "shows it, or end the copy: hactl storage cancel %s",
+                fact->text ? fact->text : "?", vm, report->node, typed);
+    }
+    return NULL;
+}
 
 static void judge_host(const HaGround *self, const HaReport *report, GPtrArray *concerns)
 {

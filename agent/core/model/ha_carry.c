@@ -1,6 +1,34 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_carry.h"
 
+#define KEPT_FREE 20U /* below it a pool is full (docs/storage.md) */
+
+guint64 ha_carry_room(guint64 free_bytes, guint64 total_bytes)
+{
+    guint64 reserve = total_bytes / KEPT_FREE;
+
+    return free_bytes > reserve ? free_bytes - reserve : 0;
+}
+
+gboolean ha_carry_must_stop(guint64 free_bytes, guint64 total_bytes)
+{
+    return free_bytes < total_bytes / KEPT_FREE / 2;
+}
+
+char *ha_carry_against_room(const char *dir, guint64 free_bytes, guint64 needed_bytes)
+{
+    return g_strdup_printf("%s has %" G_GUINT64_FORMAT " MiB free there, and the copy needs %" G_GUINT64_FORMAT
+                           " MiB besides a reserve of 5 %% of the file system; make room there",
+        dir, free_bytes >> 20, needed_bytes >> 20);
+}
+
+char *ha_carry_against_pending(const char *path)
+{
+    return g_strdup_printf(
+        "the local disk %s is not attached until the VM's next start, and would stay behind; restart the VM first",
+        path);
+}
+
 gboolean ha_carry_asked(const char *text)
 {
     g_auto(GStrv) words = g_strsplit(text ? text : "", " ", -1);

@@ -9,6 +9,21 @@
 
 #define HA_CARRY_WORD "disks=copy"
 
+#define HA_CARRY_DIR "carried" /* beside the definitions: the records of such moves (ra_carry_mark.h) */
+
+/** ha_carry_room - how much a copy of any kind may write to a file system. A twentieth is kept for the VMs there. */
+guint64 ha_carry_room(guint64 free_bytes, guint64 total_bytes);
+
+/** ha_carry_must_stop - has a copy used up half of that reserve? */
+gboolean ha_carry_must_stop(guint64 free_bytes, guint64 total_bytes);
+
+/** ha_carry_against_room - Returns: (transfer full) "WHAT; REMEDY". */
+char *ha_carry_against_room(const char *dir, guint64 free_bytes, guint64 needed_bytes);
+
+/** ha_carry_against_pending - a local disk that only the definition of the next start has would stay behind.
+ * Returns: (transfer full) "WHAT; REMEDY". */
+char *ha_carry_against_pending(const char *path);
+
 /** ha_carry_asked - @text: hactl-move's; nullable. */
 gboolean ha_carry_asked(const char *text);
 

@@ -89,6 +89,7 @@ void ha_config_vm_free(HaConfigVm *vm)
     g_free(vm->group);
     g_free(vm->home);
     g_free(vm->unwell);
+    g_free(vm->disk_host);
     g_free(vm->parked);
     g_free(vm->away);
     ha_off_clear(&vm->off);

@@ -129,6 +129,7 @@ typedef struct {
     char *home;              /* nullable: meta hactl-home */
     char *parked;            /* nullable: meta hactl-parked, the node with whose drain it was stopped (ha_park.h) */
     char *unwell;            /* nullable: meta hactl-unwell, when hactl restarted it for its guest (ha_guest_ill.h) */
+    char *disk_host;         /* nullable: meta hactl-disk-host (ha_disk_host.h) */
     char *away;              /* nullable: meta hactl-away, the libvirt URI that it was sent to, out of the cluster */
     HaOff off;
     char *pin;           /* nullable: node of rsc_location hactl-pin-NAME */
@@ -271,6 +272,7 @@ typedef enum {
     HA_CHANGE_DISARM_SET,   /* value = ha_disarm_format(): in force until then, in place of the one before */
     HA_CHANGE_DISARM_CLEAR, /* no longer */
     HA_CHANGE_ALERTS_SET, /* node, value = ha_alerts_format(), nullable; repels: and #health-hactl = HA_SCORE_REPEL */
+    HA_CHANGE_DISK_HOST_SET, /* vm, value = hactl-disk-host; NULL removes it */
     HA_CHANGES
 } HaChangeKind;
 

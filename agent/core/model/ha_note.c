@@ -186,6 +186,8 @@ static char *landed_sentence(const HaNote *note, const char *vm, const char *to)
         g_string_append_printf(text, ", its guest stood still for %u ms", transfer->pause_ms);
     if (transfer && transfer->amiss)
         g_string_append_printf(text, "; %s", transfer->amiss);
+    if (transfer && transfer->old_images)
+        g_string_append_printf(text, "; its old disk images on the source are kept as %s", transfer->old_images);
     return g_string_free(text, FALSE);
 }
 

@@ -20,6 +20,7 @@ void ha_transfer_free(HaTransfer *transfer)
     g_free(transfer->path);
     g_free(transfer->transport);
     g_free(transfer->amiss);
+    g_free(transfer->old_images);
     g_free(transfer);
 }
 
@@ -33,6 +34,7 @@ HaTransfer *ha_transfer_copy(const HaTransfer *transfer)
     copy->path = g_strdup(transfer->path);
     copy->transport = g_strdup(transfer->transport);
     copy->amiss = g_strdup(transfer->amiss);
+    copy->old_images = g_strdup(transfer->old_images);
     return copy;
 }
 

@@ -26,7 +26,8 @@ typedef struct {
     char *path;                                             /* nullable: where the memory went: "10.71.0.2" */
     char *transport;                                        /* nullable: "tcp", "tcp, encrypted" */
     char *amiss;                                            /* nullable: what is not as it should be since, in words */
-    gboolean seen; /* it was seen to run on the target, under its uuid, and to be gone from the source */
+    char *old_images; /* nullable: the new names of the local disks that it left */
+    gboolean seen;    /* it was seen to run on the target, under its uuid, and to be gone from the source */
 } HaTransfer;
 
 HaTransfer *ha_transfer_new(const char *vm, const char *to);

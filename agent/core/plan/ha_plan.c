@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_room.h"
@@ -185,8 +186,7 @@ static void place_move(const Builder *builder, HaPlanMove *move, HaPromises *pro
 static gboolean has_own_disk(const HaView *view, const char *vm)
 {
     const HaConfigVm *known = ha_config_find_vm(view->config, vm);
-    const HaNeeds *needs = known && known->definition ? ha_view_needs(view, known->definition) : NULL;
-    return needs && needs->local_disk;
+    return known && ha_ground_local_disk(view, known);
 }
 
 static HaPlanMove *new_move(const Builder *builder, const char *vm, const char *from)

@@ -2,6 +2,7 @@
 #include "agent/core/plan/ha_plan.h"
 
 #include "agent/core/ground/ha_ground_busy.h"
+#include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_carry.h"
 #include "agent/core/model/ha_halt.h"
@@ -85,14 +86,14 @@ static char *busy_with(const HaView *view, const char *vm)
 }
 
 /* What it runs by says what its images are; where that is not known, @next does. Returns: (transfer full), nullable. */
-static char *uncopied(const HaView *view, const char *vm, const HaNeeds *next)
+static char *uncopied(const HaView *view, const HaConfigVm *vm, const HaNeeds *next)
 {
-    const HaReportVm *report = ha_view_where(view, vm).report;
+    const HaReportVm *report = ha_view_where(view, vm->name).report;
     const HaNeeds *running = report && report->definition ? ha_view_needs(view, report->definition) : NULL;
     const char *against = (running ? running : next)->uncopied;
     if (against)
         return g_strdup(against);
-    return next->based_disk ? ha_carry_against_base(next->based_disk) : NULL;
+    return next->based_disk ? ha_carry_against_base(next->based_disk) : ha_ground_local_against(view, vm);
 }
 
 /* A migration ends with a flush of the disks, and closes every image, also a CD-ROM's. */
@@ -149,6 +150,7 @@ HaBlock ha_plan_movable_with(const HaView *view, const char *vm, gboolean copies
     HaBlock block = HA_BLOCK_NONE;
     const HaNeeds *needs = known->definition ? ha_view_needs(view, known->definition) : NULL;
     const HaConfigPlace *failed = failed_place(known);
+    const char *local_disk = ha_ground_local_disk(view, known);
     if (view->config->disarmed)
         block = HA_BLOCK_DISARMED;
     else if (view->config->maintenance || !known->managed)
@@ -157,10 +159,10 @@ HaBlock ha_plan_movable_with(const HaView *view, const char *vm, gboolean copies
         block = HA_BLOCK_NO_DEVICE;
     else if (!needs)
         block = HA_BLOCK_UNKNOWN;
-    else if (needs->local_disk && !copies) {
+    else if (local_disk && !copies) {
         block = HA_BLOCK_LOCAL_DISK;
-        detail = g_strdup(needs->local_disk);
-    } else if (needs->local_disk && (detail = uncopied(view, vm, needs))) {
+        detail = g_strdup(local_disk);
+    } else if (local_disk && (detail = uncopied(view, known, needs))) {
         block = HA_BLOCK_LOCAL_DISK;
     } else if (needs->host_device) {
         block = HA_BLOCK_HOST_DEVICE;

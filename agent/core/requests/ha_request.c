@@ -264,6 +264,8 @@ static void do_add(HaCore *core, const HaRequest *request, GPtrArray *effects)
         change->group = g_strdup(group);
         change->running = request->running;
         g_ptr_array_add(changes, change);
+        if (request->disk_host)
+            g_ptr_array_add(changes, ha_change_new(HA_CHANGE_DISK_HOST_SET, needs->name, NULL, request->disk_host));
         ha_write_warn(core, ha_mac_warning(core->view, needs, NULL));
         ha_write_warn(core, ha_ground_nvram_warning(core->view, needs));
         ha_write(core, effects, changes, FALSE, note_list(vm_changed(HA_NOTE_VM_ADDED, needs->name, "added")),
@@ -297,11 +299,15 @@ static void do_autostart(HaCore *core, const HaRequest *request, const HaConfigV
     ha_answer(core, effects, request->id, HA_ANSWER_OK, "noted");
 }
 
+/* With a node it is something that this host has found out about the VM's disks, and that nobody asked for. */
 static void do_disk_moved(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
 {
-    HaNote *note = vm_note(HA_NOTE_VM_DEFINED, vm->name);
-    note->text = g_strdup_printf("%s; asked by %s", request->why ? request->why : "a disk of it was moved",
-        request->by ? request->by : "admin");
+    HaNote *note = vm_note(request->node ? HA_NOTE_VM_STATE : HA_NOTE_VM_DEFINED, vm->name);
+    note->node = g_strdup(request->node);
+    note->text = request->node && request->why
+                     ? g_strdup(request->why)
+                     : g_strdup_printf("%s; asked by %s", request->why ? request->why : "a disk of it was moved",
+                           request->by ? request->by : "admin");
     ha_speak(core, effects, note);
     ha_answer(core, effects, request->id, HA_ANSWER_OK, "noted");
 }

@@ -2,7 +2,9 @@
 #include "agent/core/requests/ha_role_request.h"
 
 #include "agent/core/ha_core_private.h"
+#include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_disk_used.h"
+#include "agent/core/ground/ha_ground_stale.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
@@ -66,9 +68,22 @@ static void keep_on(HaCore *core, const HaRequest *request, const HaConfigVm *vm
             "%s is no longer to stop; should its guest shut down all the same, Pacemaker starts it again", vm->name));
 }
 
+static void refuse_stale(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
+{
+    g_autofree char *typed = ha_vm_name_typed(vm->name);
+    ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+        "the next start of %s would use outdated disk images, because its definition has not followed a snapshot or "
+        "block job; correct it first with 'hactl vm edit %s', or add --force to switch the VM off anyway",
+        vm->name, typed);
+}
+
 void ha_role_request_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
 {
     gboolean running = request->kind == HA_REQUEST_VM_START, force = !running && request->force;
+    if (!running && !force && vm->wanted_running && ha_ground_stale_fact(core->view, vm->name)) {
+        refuse_stale(core, request, vm, effects);
+        return;
+    }
     if (force)
         ha_guest_off_tell(core, effects, vm, 0); /* also in a stop that is under way */
     if (running && !vm->wanted_running)
@@ -91,6 +106,11 @@ void ha_role_request_do(HaCore *core, const HaRequest *request, const HaConfigVm
     if (vm->wanted_running == running && !vm->parked) {
         ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is wanted %s already", vm->name,
             running ? "running" : "stopped");
+        return;
+    }
+    g_autofree char *copied = running ? ha_ground_busy_off(core->view, vm->name) : NULL;
+    if (copied) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", copied);
         return;
     }
     g_autofree char *used = running ? ha_ground_used(core->view, vm->name) : NULL;

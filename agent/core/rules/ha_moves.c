@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground_busy.h"
+#include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/requests/ha_group_request.h"
@@ -32,7 +33,7 @@ typedef struct {
     guint held;                             /* how often in a row its pin's removal would have moved it */
     gint64 held_until_ms;
     char *cancelled_by;    /* an admin took it back; NULL not */
-    const char *ended_for; /* static: it was cancelled for hanging storage; NULL not */
+    const char *ended_for; /* static: it was cancelled for hanging or full storage; NULL not */
     char *refresh_node;    /* landed there: its history is to be refreshed once nothing moves */
 } Move;
 
@@ -138,11 +139,21 @@ static gboolean gives_way(const HaCore *core, const HaConfigVm *vm)
     return ha_recovery_first_of(core, NULL) && ha_recovery_first_may_end(core->view, vm);
 }
 
+/* Returns: static, nullable: what a live move would do to storage, or storage to it. */
+static const char *storage_ends(HaCore *core, const HaConfigVm *vm, const char *source)
+{
+    const HaView *view = core->view;
+    if (source && strcmp(source, vm->pin) != 0 && vm->pin_mode == HA_MOVE_LIVE &&
+        ha_ground_local_fills(ha_view_report(view, source), ha_view_report(view, vm->pin), vm->name))
+        return "the copy of its disks was filling the target's file system; make room there";
+    return ha_storage_lost_ends_move(core, vm);
+}
+
 static void cancel_unwanted(const Pass *pass, const HaConfigVm *vm, Move *mark)
 {
     const char *source = ha_move_source(pass->core->view, vm);
     gboolean waits = ha_move_state(pass->core->view, vm) == HA_MOVE_PINNED;
-    const char *hang = vm->pin ? ha_storage_lost_ends_move(pass->core, vm) : NULL;
+    const char *hang = vm->pin ? storage_ends(pass->core, vm, source) : NULL;
     if (hang)
         mark->ended_for = hang;
     gboolean ends =

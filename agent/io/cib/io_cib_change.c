@@ -3,10 +3,12 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_disk_host.h"
 #include "agent/io/cib/io_cib_fence.h"
 #include "agent/io/cib/io_cib_build.h"
 #include "agent/io/cib/io_cib_change_group.h"
 #include "agent/io/cib/io_cib_change_list.h"
+#include "agent/io/cib/io_cib_change_status.h"
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_disarm.h"
 #include "agent/io/cib/io_cib_foreign.h"
@@ -103,52 +105,6 @@ static void remove_node_attribute(const IoCibBuild *build, const char *node, con
 {
     g_autofree char *uname = io_xml_quote(node);
     io_cib_build_remove(build, "nodes/node[@uname=%s]/instance_attributes/nvpair[@name='%s']", uname, name);
-}
-
-/* ---- the status section: its owner is Pacemaker's attribute manager ---- */
-
-static const xmlNode *transient_set(const xmlNode *state)
-{
-    return io_xml_path(state, "transient_attributes", "instance_attributes", NULL);
-}
-
-static void remove_transient(const IoCibBuild *build, const char *node, const char *name)
-{
-    const char *argv[] = {"attrd_updater", "--delete", "--name", name, "--node", node, NULL};
-    g_ptr_array_add(build->write->tools, g_strdupv((char **)argv));
-}
-
-static void remove_transient_standby(const IoCibBuild *build, const char *node)
-{
-    const xmlNode *state = io_xml_find(io_xml_child(build->cib, "status"), "node_state", "uname", node);
-    if (io_xml_find(transient_set(state), "nvpair", "name", "standby"))
-        remove_transient(build, node, "standby");
-}
-
-/* fail-count-VM#start_0, last-failure-VM#start_0 */
-static gboolean is_failure_of(const char *attribute, const char *vm)
-{
-    static const char *const prefixes[] = {"fail-count-", "last-failure-"};
-    for (gsize i = 0; attribute && i < G_N_ELEMENTS(prefixes); i++) {
-        const char *rest = attribute + strlen(prefixes[i]);
-        if (g_str_has_prefix(attribute, prefixes[i]) && g_str_has_prefix(rest, vm) && rest[strlen(vm)] == '#')
-            return TRUE;
-    }
-    return FALSE;
-}
-
-static void remove_fail_counts(const IoCibBuild *build, const char *vm)
-{
-    const xmlNode *state = io_xml_child(io_xml_child(build->cib, "status"), "node_state");
-    for (; state; state = io_xml_next(state, "node_state")) {
-        const xmlNode *nvpair = io_xml_child(transient_set(state), "nvpair");
-        for (; nvpair; nvpair = io_xml_next(nvpair, "nvpair")) {
-            const char *name = io_xml_attr(nvpair, "name");
-            const char *node = io_xml_attr(state, "uname");
-            if (node && is_failure_of(name, vm))
-                remove_transient(build, node, name);
-        }
-    }
 }
 
 /* ---- the changes, one function a kind ---- */
@@ -274,7 +230,7 @@ static gboolean standby_set(const IoCibBuild *build, const HaChange *change, GEr
 static gboolean standby_clear(const IoCibBuild *build, const HaChange *change, GError **error)
 {
     remove_node_attribute(build, change->node, "standby");
-    remove_transient_standby(build, change->node);
+    io_cib_change_status_drop_standby(build, change->node);
     return TRUE;
 }
 
@@ -349,7 +305,7 @@ static gboolean vm_remove(const IoCibBuild *build, const HaChange *change, GErro
         "constraints/*[starts-with(@id, 'hactl-') and (@rsc=%s or @with-rsc=%s or @first=%s or @then=%s)]", vm, vm, vm,
         vm);
     io_cib_build_remove(build, "resources/primitive[@id=%s]", vm);
-    remove_fail_counts(build, change->vm);
+    io_cib_change_status_drop_failures(build, change->vm);
     return TRUE;
 }
 
@@ -415,7 +371,7 @@ static gboolean fence_remove(const IoCibBuild *build, const HaChange *change, GE
     g_autofree char *id = io_xml_quote(change->value);
     io_cib_build_remove(build, "constraints/rsc_location[@rsc=%s]", id);
     io_cib_build_remove(build, "resources/primitive[@id=%s]", id);
-    remove_fail_counts(build, change->value);
+    io_cib_change_status_drop_failures(build, change->value);
     return TRUE;
 }
 
@@ -487,6 +443,10 @@ static gboolean add_change(const IoCibBuild *build, const HaChange *change, GErr
         return TRUE;
     case HA_CHANGE_UNWELL_SET:
         return set_vm_meta(build, change->vm, "unwell", "hactl-unwell", change->value, error);
+    case HA_CHANGE_DISK_HOST_SET:
+        if (!change->value)
+            remove_vm_meta(build, change->vm, HA_DISK_HOST_META);
+        return !change->value || set_vm_meta(build, change->vm, "disk-host", HA_DISK_HOST_META, change->value, error);
     case HA_CHANGE_DISARM_SET:
         io_cib_disarm_set(build, change->value);
         return TRUE;

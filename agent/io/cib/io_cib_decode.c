@@ -4,6 +4,7 @@
 #include <gio/gio.h>
 #include <string.h>
 
+#include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_disarm.h"
@@ -295,6 +296,7 @@ static void decode_vm_meta(const Decoder *decoder, const Entry *entry)
     vm->home = g_strdup(vm_meta(decoder, entry, "hactl-home"));
     vm->parked = g_strdup(vm_meta(decoder, entry, "hactl-parked"));
     vm->unwell = g_strdup(vm_meta(decoder, entry, "hactl-unwell"));
+    vm->disk_host = g_strdup(vm_meta(decoder, entry, HA_DISK_HOST_META));
     vm->away = g_strdup(vm_meta(decoder, entry, "hactl-away"));
     ha_off_parse(vm_meta(decoder, entry, "hactl-off"), &vm->off);
     const char *note = vm_meta(decoder, entry, "hactl-move");

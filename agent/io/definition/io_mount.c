@@ -69,6 +69,20 @@ char *io_mount_type(const char *table, const char *path)
     return g_steal_pointer(&best);
 }
 
+GStrv io_mount_shared_points(const char *table)
+{
+    g_autoptr(GStrvBuilder) points = g_strv_builder_new();
+
+    for (const char *line = table, *end; *line; line = end + (*end != '\0')) {
+        g_autofree char *mount = NULL, *type = NULL;
+
+        end = line + strcspn(line, "\n");
+        if (read_line(line, end, &mount, &type) && io_mount_type_is_shared(type))
+            g_strv_builder_add(points, mount);
+    }
+    return g_strv_builder_end(points);
+}
+
 char *io_mount_type_towards(const char *table, const char *head, const char *path)
 {
     char *type = io_mount_type(table, head);

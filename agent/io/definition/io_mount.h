@@ -24,6 +24,9 @@ char *io_mount_type(const char *table, const char *path);
  */
 char *io_mount_type_towards(const char *table, const char *head, const char *path);
 
+/** io_mount_shared_points - @table: mountinfo's text. Returns: (transfer full) the mount points of shared filesystems. */
+GStrv io_mount_shared_points(const char *table);
+
 /** io_mount_is_above - is the path the mount point, or does it lie below? */
 gboolean io_mount_is_above(const char *mount, const char *path);
 

@@ -37,6 +37,7 @@ static const IoFactsLook looks[] = {
     {"postcopy", 60, io_postcopy_look},
     {"transport", 60, io_rdma_look},
     {"local-disk", 30, io_local_disk_look},
+    {"local-images", 5, io_local_disk_look_images},
     {"disk-used", 5, io_disk_used_look},
     {"disk-gone", 30, io_disk_gone_look},
     {"nfs-mount", 30, io_nfs_look},

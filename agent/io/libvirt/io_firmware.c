@@ -192,7 +192,7 @@ static gboolean read_file(const char *path, char **ret_bytes, gsize *ret_len, GE
     return FALSE;
 }
 
-static GBytes *pack_files(const GPtrArray *files, GError **error)
+static GVariant *read_files(const GPtrArray *files, GError **error)
 {
     g_auto(GVariantBuilder) builder = G_VARIANT_BUILDER_INIT(FILES_TYPE);
 
@@ -206,22 +206,26 @@ static GBytes *pack_files(const GPtrArray *files, GError **error)
         GVariant *content = g_variant_new_from_data(G_VARIANT_TYPE_BYTESTRING, bytes, len, TRUE, g_free, bytes);
         g_variant_builder_add(&builder, "(s@ay)", file->name, content);
     }
-    g_autoptr(GVariant) all = g_variant_ref_sink(g_variant_builder_end(&builder));
-    return g_variant_get_data_as_bytes(all);
+    return g_variant_ref_sink(g_variant_builder_end(&builder));
+}
+
+GBytes *io_firmware_pack_files(GVariant *files, char **ret_hash, GError **error)
+{
+    g_autoptr(GConverter) zip = G_CONVERTER(g_zlib_compressor_new(G_ZLIB_COMPRESSOR_FORMAT_ZLIB, 6));
+    g_autoptr(GBytes) plain = g_variant_get_data_as_bytes(files);
+    GBytes *packed = convert(zip, plain, HA_FIRMWARE_BYTES_MAX, error);
+
+    if (packed)
+        *ret_hash = g_compute_checksum_for_bytes(G_CHECKSUM_SHA256, plain);
+    return packed;
 }
 
 GBytes *io_firmware_pack(const HaNeeds *needs, char **ret_hash, GError **error)
 {
     g_autoptr(GPtrArray) files = files_of(needs);
-    g_autoptr(GConverter) zip = G_CONVERTER(g_zlib_compressor_new(G_ZLIB_COMPRESSOR_FORMAT_ZLIB, 6));
+    g_autoptr(GVariant) all = files->len ? read_files(files, error) : NULL;
 
-    if (files->len == 0)
-        return NULL;
-    g_autoptr(GBytes) plain = pack_files(files, error);
-    GBytes *packed = plain ? convert(zip, plain, HA_FIRMWARE_BYTES_MAX, error) : NULL;
-    if (packed)
-        *ret_hash = g_compute_checksum_for_bytes(G_CHECKSUM_SHA256, plain);
-    return packed;
+    return all ? io_firmware_pack_files(all, ret_hash, error) : NULL;
 }
 
 /* ---- unpacking ---- */
@@ -325,7 +329,7 @@ static gboolean fail_damaged(const char *uuid, GError **error)
     return FALSE;
 }
 
-static GVariant *unpack(const HaFirmware *firmware, GError **error)
+GVariant *io_firmware_files(const HaFirmware *firmware, GError **error)
 {
     g_autoptr(GConverter) unzip = G_CONVERTER(g_zlib_decompressor_new(G_ZLIB_COMPRESSOR_FORMAT_ZLIB));
     g_autoptr(GBytes) plain = convert(unzip, firmware->content, 2 * IO_FIRMWARE_FILE_MAX, error);
@@ -342,7 +346,7 @@ static GVariant *unpack(const HaFirmware *firmware, GError **error)
 
 gboolean io_firmware_unpack(const HaNeeds *needs, const HaFirmware *firmware, GError **error)
 {
-    g_autoptr(GVariant) files = unpack(firmware, error);
+    g_autoptr(GVariant) files = io_firmware_files(firmware, error);
     gboolean ok = files != NULL;
 
     for (gsize i = 0; ok && i < g_variant_n_children(files); i++) {
@@ -393,7 +397,7 @@ HaFirmware *io_firmware_read(const char *dir, const char *uuid, GError **error)
     const void *bytes = g_variant_get_fixed_array(packed, &packed_len, 1);
     g_autoptr(GBytes) content = g_bytes_new(bytes, packed_len);
     g_autoptr(HaFirmware) firmware = ha_firmware_new(uuid, g_ascii_strtoull(version, NULL, 10), node, hash, content);
-    g_autoptr(GVariant) files = unpack(firmware, error);
+    g_autoptr(GVariant) files = io_firmware_files(firmware, error);
     return files ? g_steal_pointer(&firmware) : NULL;
 }
 

@@ -46,6 +46,11 @@ GBytes *io_firmware_pack(const HaNeeds *needs, char **ret_hash, GError **error);
  * Returns: FALSE and @error. */
 gboolean io_firmware_unpack(const HaNeeds *needs, const HaFirmware *firmware, GError **error);
 
+/** io_firmware_pack_files, io_firmware_files - other files that travel the same way (io_checkpoints.h). @files:
+ * "a(say)", each name with its bytes. Returns: (transfer full); NULL with @error. */
+GBytes *io_firmware_pack_files(GVariant *files, char **ret_hash, GError **error);
+GVariant *io_firmware_files(const HaFirmware *firmware, GError **error);
+
 /** io_firmware_read - a copy. Returns: (transfer full) with its content, verified; NULL without @error when there is
  * none. */
 HaFirmware *io_firmware_read(const char *dir, const char *uuid, GError **error);

@@ -37,6 +37,9 @@ static void one_image_is_the_disk(void **state)
 
         {"this host was lost while it copied, the target too", RA_CARRY_TO, SILENT, RA_CARRY_UNKNOWN},
         {"the target has half a copy", RA_CARRY_TO, SAYS(HAS(FROM), .image = TRUE), RA_CARRY_OURS},
+        {"both went down: the guest may have run there", RA_CARRY_TO, SAYS(HAS(FROM), .image = TRUE, .rebooted = TRUE),
+            RA_CARRY_DOUBT},
+        {"both went down before the copy was made", RA_CARRY_TO, SAYS(HAS(FROM), .rebooted = TRUE), RA_CARRY_OURS},
         {"the target has made nothing", RA_CARRY_TO, SAYS(), RA_CARRY_OURS},
         {"it runs there", RA_CARRY_TO, SAYS(HAS(FROM), .has_vm = TRUE, .image = TRUE), RA_CARRY_THEIRS},
         {"the target has not noticed yet that nothing comes", RA_CARRY_TO,

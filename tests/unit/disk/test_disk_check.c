@@ -18,9 +18,9 @@ static void test_image(void **state G_GNUC_UNUSED)
         "[{\"virtual-size\": 100, \"actual-size\": 10, \"backing-filename\": \"golden\", \"snapshots\": []},"
         " {\"virtual-size\": 100, \"actual-size\": 30}]";
     const DkDisk disk = {.target = "vda", .path = "/srv/a"};
-    g_auto(DkImage) image = {0};
+    g_auto(IoImage) image = {0};
     g_autofree char *remark = NULL;
-    assert_true(dk_image_parse(chain, &image, NULL));
+    assert_true(io_image_parse(chain, &image, NULL));
     assert_int_equal(image.size_bytes, 100);
     assert_int_equal(image.held_bytes, 40);
     g_autofree char *why = dk_check_image(&disk, &image, &remark);
@@ -29,16 +29,46 @@ static void test_image(void **state G_GNUC_UNUSED)
     g_autofree char *none = dk_check_image(&disk, &image, &remark);
     assert_null(none);
     assert_non_null(strstr(remark, "golden"));
-    g_auto(DkImage) server = {0};
-    assert_true(dk_image_parse("[{\"virtual-size\": 100}]", &server, NULL)); /* nobody knows what it holds */
+    g_auto(IoImage) server = {0};
+    assert_true(io_image_parse("[{\"virtual-size\": 100}]", &server, NULL)); /* nobody knows what it holds */
     assert_int_equal(server.held_bytes, 100);
-    assert_false(dk_image_parse("{}", &server, NULL));
-    assert_false(dk_image_parse("[]", &server, NULL));
+    assert_false(io_image_parse("{}", &server, NULL));
+    assert_false(io_image_parse("[]", &server, NULL));
+}
+
+static void test_what_an_image_holds(void **state G_GNUC_UNUSED)
+{
+    static const char info[] =
+        "[{\"virtual-size\": 1000, \"actual-size\": 0, \"cluster-size\": 131072, \"format-specific\": "
+        "{\"data\": {\"refcount-bits\": 16, \"compression-type\": \"zstd\", \"extended-l2\": true, \"bitmaps\": []}}}]";
+    const DkDisk disk = {.target = "vda"};
+    g_auto(IoImage) image = {0};
+    assert_true(io_image_parse(info, &image, NULL));
+    assert_string_equal(
+        image.options, "cluster_size=131072,refcount_bits=16,compression_type=zstd,lazy_refcounts=off,extended_l2=on");
+    io_image_take_measure(&image, "{\"required\": 800}");
+    assert_int_equal(image.held_bytes, 800);
+    io_image_take_measure(&image, NULL);
+    assert_int_equal(image.held_bytes, 1000);
+    assert_null(dk_check_bitmaps(&disk, &image, "qcow2"));
+    g_autofree char *why = dk_check_bitmaps(&disk, &image, "raw");
+    assert_non_null(strstr(why, "bitmaps"));
+}
+
+static void test_both_definitions_name_the_disk(void **state G_GNUC_UNUSED)
+{
+    const DkDisk a = {.name = "/srv/a", .own = TRUE}, b = {.name = "/srv/b", .own = TRUE};
+    g_autofree char *attached = dk_check_defined("vdb", &a, NULL), *pending = dk_check_defined("vdb", NULL, &a);
+    g_autofree char *changed = dk_check_defined("vdb", &a, &b);
+    assert_null(dk_check_defined("vdb", &a, &a));
+    assert_non_null(strstr(attached, "not in its definition"));
+    assert_non_null(strstr(pending, "until its next start"));
+    assert_non_null(strstr(changed, "will be /srv/b"));
 }
 
 static void test_room(void **state G_GNUC_UNUSED)
 {
-    const DkImage image = {.size_bytes = 100 * GIB, .held_bytes = 10 * GIB};
+    const IoImage image = {.size_bytes = 100 * GIB, .held_bytes = 10 * GIB};
     char *remark = NULL;
     assert_null(dk_check_room(&image, 200 * GIB, 1000 * GIB, &remark));
     assert_null(remark);
@@ -132,6 +162,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_device),
         cmocka_unit_test(test_image),
+        cmocka_unit_test(test_what_an_image_holds),
+        cmocka_unit_test(test_both_definitions_name_the_disk),
         cmocka_unit_test(test_room),
         cmocka_unit_test(test_others),
         cmocka_unit_test(test_own),

@@ -4,6 +4,7 @@
 
 #include <glib/gstdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -38,9 +39,19 @@ static void its_own_images_and_what_they_are_based_on(void **state G_GNUC_UNUSED
                                            "</devices></domain>",
         top, base, iso, iso);
 
-    guint64 bytes = io_local_disk_bytes(xml);
-    assert_true(bytes >= 3 * MIB && bytes < 4 * MIB);
-    assert_int_equal(io_local_disk_bytes("no domain"), 0);
+    g_autofree char *line = g_strdup_printf("64 %s\n", dir);
+    HaFact *fact = io_local_disk_fact("vm1", xml, 7002000);
+    assert_int_equal(fact->value, 64);
+    assert_string_equal(fact->text, line);
+    ha_fact_free(fact);
+    assert_int_equal(truncate(top, (off_t)100 * MIB), 0);
+    fact = io_local_disk_fact("vm1", xml, 7002000);
+    assert_int_equal(fact->value, 64);
+    ha_fact_free(fact);
+    fact = io_local_disk_fact("vm1", xml, 10000000); /* it fills the holes of raw images */
+    assert_int_equal(fact->value, 128);
+    ha_fact_free(fact);
+    assert_null(io_local_disk_fact("vm1", "no domain", 0));
     g_unlink(top);
     g_unlink(base);
     g_unlink(iso);

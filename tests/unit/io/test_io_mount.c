@@ -21,6 +21,14 @@ static const char table[] = "22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 
                             "garbage\n"
                             "45 22 0:45 / /cut rw -\n";
 
+static void test_shared_points(void **state)
+{
+    g_auto(GStrv) points = io_mount_shared_points(table);
+    g_autofree char *joined = g_strjoinv("|", points);
+
+    assert_string_equal(joined, "/mnt/nfs|/mnt/with blank|/over");
+}
+
 static void test_type(void **state)
 {
     static const struct {
@@ -107,6 +115,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_libvirt_does_not_take_for_shared),
+        cmocka_unit_test(test_shared_points),
         cmocka_unit_test(test_type),
         cmocka_unit_test(test_shared),
         cmocka_unit_test(test_automount),

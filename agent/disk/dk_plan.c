@@ -1,0 +1,224 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/disk/dk_plan.h"
+
+#include "agent/disk/dk_check.h"
+#include "agent/disk/dk_cib.h"
+#include "agent/disk/dk_file.h"
+#include "agent/disk/dk_host.h"
+#include "agent/io/definition/io_definition_store.h"
+#include "agent/io/io_user.h"
+#include "agent/migrate/mig_domain.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+
+typedef struct {
+    DkPlan *plan;
+    GPtrArray *next; /* DkDisk*: of the definition */
+    DkHostFacts host;
+} Planner;
+
+gboolean dk_plan_accept(char *why, GError **error)
+{
+    if (why == NULL)
+        return TRUE;
+    g_set_error_literal(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED, why);
+    g_free(why);
+    return FALSE;
+}
+
+static void remark(DkPlan *plan, char *text)
+{
+    if (text)
+        g_string_append_printf(plan->remarks, "%s\n", text);
+    g_free(text);
+}
+
+static void plan_disk_free(gpointer data)
+{
+    DkPlanDisk *one = data;
+
+    io_image_clear(&one->image);
+    g_free(one);
+}
+
+void dk_plan_free(DkPlan *plan)
+{
+    if (plan == NULL)
+        return;
+    g_free(plan->xml);
+    g_free(plan->uuid);
+    dk_place_free(plan->place);
+    g_clear_pointer(&plan->all, g_ptr_array_unref);
+    g_ptr_array_unref(plan->copied);
+    g_string_free(plan->remarks, TRUE);
+    g_free(plan);
+}
+
+/* A whole device holds no file format. */
+const char *dk_plan_format(const DkPlan *plan, const DkDisk *disk)
+{
+    return plan->place->kind == DK_PLACE_DIRECTORY ? disk->format : "raw";
+}
+
+/* ---- the VM ---- */
+
+static gboolean none_yet(const char *vm, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    g_autoptr(DkJob) job = dk_job_read(DK_JOB_DIR, vm, &why);
+
+    if (why) {
+        g_propagate_error(error, g_steal_pointer(&why));
+        return FALSE;
+    }
+    return job == NULL ||
+           dk_plan_accept(
+               g_strdup_printf(
+                   "%s of it is on its way to %s already; wait for that, or end it with 'hactl storage cancel'",
+                   job->disk, job->to),
+               error);
+}
+
+/* By libvirt's word, where it runs. */
+static gboolean look_at_vm(Planner *planner, const char *name, GError **error)
+{
+    DkPlan *plan = planner->plan;
+    g_auto(DkNext) next = {0};
+    g_auto(DkHost) host = {0};
+    char *live = NULL;
+
+    if (!dk_cib_read(name, &next, error))
+        return FALSE;
+    plan->xml = io_definition_store_read(IO_DEFINITION_STORE_DIR, next.definition, NULL, error);
+    g_autoptr(MigDomain) domain = plan->xml ? mig_domain_parse(plan->xml, strlen(plan->xml), error) : NULL;
+    if (domain == NULL)
+        return FALSE;
+    plan->uuid = g_strdup(domain->uuid);
+    planner->next = dk_domain_disks(plan->xml);
+    switch (dk_host_look(&host, plan->uuid, &live)) {
+    case DK_HOST_HERE:
+        g_free(plan->xml);
+        plan->xml = live;
+        planner->host = dk_host_facts(&host, plan->uuid);
+        return dk_plan_accept(dk_host_refusal(&host, plan->uuid), error) && dk_cib_is_quiet(name, &next, error);
+    case DK_HOST_SILENT:
+        return dk_plan_accept(g_strdup("libvirt on its host does not answer; see 'systemctl status libvirtd'"), error);
+    case DK_HOST_GONE:
+        break;
+    }
+    plan->off = TRUE;
+    return next.stopped ||
+           dk_plan_accept(
+               g_strdup("it is to run, and does not run here; look with 'hactl status', and try again"), error);
+}
+
+/* ---- its disks ---- */
+
+static gboolean lies_there(const DkPlan *plan, const DkDisk *disk)
+{
+    g_autofree char *dir = disk->is_file ? g_path_get_dirname(disk->path) : NULL;
+    struct stat a, b;
+
+    return dir && plan->place->kind == DK_PLACE_DIRECTORY && io_user_stat(dir, &a) == 0 &&
+           io_user_stat(plan->place->path, &b) == 0 && a.st_ino == b.st_ino && a.st_dev == b.st_dev;
+}
+
+static gboolean add_disk(const Planner *planner, const char *target, GError **error)
+{
+    DkPlan *plan = planner->plan;
+    const DkDisk *disk = dk_domain_find(plan->all, target), *next = dk_domain_find(planner->next, target);
+    char *text = NULL;
+
+    if ((!disk || disk->own) && !dk_plan_accept(dk_check_defined(target, disk, next), error))
+        return FALSE;
+    if (!dk_plan_accept(dk_check_disk(target, disk, plan->all), error))
+        return FALSE;
+    if (lies_there(plan, disk))
+        return dk_plan_accept(g_strdup_printf("%s lies in %s already", target, plan->place->path), error);
+    DkPlanDisk *one = g_new0(DkPlanDisk, 1);
+    one->disk = disk;
+    g_ptr_array_add(plan->copied, one);
+    if (!dk_image_read(dk_disk_image(disk), &one->image, error) ||
+        !dk_plan_accept(dk_check_image(disk, &one->image, &text), error))
+        return FALSE;
+    remark(plan, text);
+    /* QEMU writes a new bitmap into the image only when it closes that. */
+    one->image.bitmaps |= planner->host.checkpoints && strcmp(disk->format, "qcow2") == 0;
+    return dk_plan_accept(dk_check_bitmaps(disk, &one->image, dk_plan_format(plan, disk)), error);
+}
+
+static gboolean is_planned(const DkPlan *plan, const char *target)
+{
+    for (guint i = 0; i < plan->copied->len; i++)
+        if (strcmp(((const DkPlanDisk *)plan->copied->pdata[i])->disk->target, target) == 0)
+            return TRUE;
+    return FALSE;
+}
+
+/* Those that an interrupted move has brought there are left out, unless no other one remains. */
+static gboolean add_all(const Planner *planner, GError **error)
+{
+    const GPtrArray *lists[] = {planner->plan->all, planner->next};
+    const DkDisk *there = NULL;
+
+    for (gsize i = 0; i < G_N_ELEMENTS(lists); i++) {
+        for (guint j = 0; j < lists[i]->len; j++) {
+            const DkDisk *disk = lists[i]->pdata[j];
+            if (!disk->own || is_planned(planner->plan, disk->target))
+                continue;
+            if (lies_there(planner->plan, disk))
+                there = disk;
+            else if (!add_disk(planner, disk->target, error))
+                return FALSE;
+        }
+    }
+    return planner->plan->copied->len || !there || add_disk(planner, there->target, error);
+}
+
+static gboolean has_room(const Planner *planner, GError **error)
+{
+    DkPlan *plan = planner->plan;
+    IoImage sum = {0};
+    guint64 free_bytes = 0, total_bytes = 0;
+    char *text = NULL;
+
+    if (!dk_file_room(plan->place->path, &free_bytes, &total_bytes))
+        return dk_plan_accept(g_strdup_printf("%s can't be had: %s", plan->place->path, g_strerror(errno)), error);
+    for (guint i = 0; i < plan->copied->len; i++) {
+        DkPlanDisk *one = plan->copied->pdata[i];
+        gboolean full = !one->disk->discards && io_image_fills_holes(one->disk->format, planner->host.qemu_version);
+        if (!full)
+            dk_image_measure(dk_disk_image(one->disk), &one->image);
+        sum.size_bytes += one->image.size_bytes;
+        sum.held_bytes += full ? one->image.size_bytes : one->image.held_bytes;
+    }
+    gboolean ok = dk_plan_accept(dk_check_room(&sum, free_bytes, total_bytes, &text), error);
+    remark(plan, text);
+    return ok;
+}
+
+static gboolean fill(Planner *planner, const char *vm, const char *disk, GError **error)
+{
+    DkPlan *plan = planner->plan;
+
+    if (!none_yet(vm, error) || !look_at_vm(planner, vm, error))
+        return FALSE;
+    plan->all = dk_domain_disks(plan->xml);
+    return (disk ? add_disk(planner, disk, error) : add_all(planner, error)) &&
+           (plan->place->kind != DK_PLACE_DIRECTORY || has_room(planner, error));
+}
+
+DkPlan *dk_plan_new(const char *vm, const char *disk, const char *to, GError **error)
+{
+    g_autoptr(DkPlan) plan = g_new0(DkPlan, 1);
+    Planner planner = {.plan = plan};
+
+    plan->copied = g_ptr_array_new_with_free_func(plan_disk_free);
+    plan->remarks = g_string_new(NULL);
+    plan->place = dk_place_parse(to, error);
+    gboolean ok = plan->place && fill(&planner, vm, disk, error);
+    g_clear_pointer(&planner.next, g_ptr_array_unref);
+    return ok ? g_steal_pointer(&plan) : NULL;
+}

@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "resource-agents/ra_disk_host.h"
+
+#include "agent/core/model/ha_disk_host.h"
+#include "agent/core/model/ha_vm_name.h"
+#include "agent/io/definition/io_local_images.h"
+#include "agent/io/definition/io_mount.h"
+
+#include <glib/gstdio.h>
+#include <string.h>
+
+#define DIRECTORY "arrived" /* beside the definitions */
+
+static char *directory(const RaEnv *env)
+{
+    g_autofree char *parent = g_path_get_dirname(env->definitions_dir);
+
+    return g_build_filename(parent, DIRECTORY, NULL);
+}
+
+char *ra_disk_host_proof(const RaEnv *env)
+{
+    if (env->disk_host == NULL)
+        return NULL;
+    g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm);
+    g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, env->disk_host, -1);
+    return g_strdup_printf("%s/%s:%.16s", dir, id, hash);
+}
+
+void ra_disk_host_forget(const RaEnv *env)
+{
+    g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm), *prefix = g_strconcat(id, ":", NULL);
+    g_autoptr(GDir) open = g_dir_open(dir, 0, NULL);
+
+    for (const char *name = open ? g_dir_read_name(open) : NULL; name; name = g_dir_read_name(open)) {
+        g_autofree char *path = g_build_filename(dir, name, NULL);
+        if (g_str_has_prefix(name, prefix))
+            g_unlink(path);
+    }
+}
+
+/* Returns: borrowed: a file here that is not the recorded one; NULL: there is none. */
+static const char *first_other(const char *images, const GPtrArray *paths)
+{
+    for (guint i = 0; i < paths->len; i++) {
+        g_autofree char *path = io_mount_resolve(paths->pdata[i]);
+        g_autofree char *recorded = ha_disk_host_identity(images, path);
+        g_autofree char *here = recorded ? io_local_images_identity(path) : NULL;
+        if (recorded && g_strcmp0(recorded, here) != 0)
+            return paths->pdata[i];
+    }
+    return NULL;
+}
+
+char *ra_disk_host_check(const RaEnv *env, const GPtrArray *paths)
+{
+    g_autofree char *node = ha_disk_host_node(env->disk_host), *proof = ra_disk_host_proof(env);
+
+    if (node == NULL || g_strcmp0(node, env->node) == 0 || g_file_test(proof, G_FILE_TEST_EXISTS))
+        return NULL;
+    const char *other = first_other(ha_disk_host_images(env->disk_host), paths);
+    g_autofree char *typed = ha_vm_name_typed(env->vm);
+    return other ? g_strdup_printf("its disk is on %s, and the file here is another image; if this is the right one, "
+                                   "run here: hactl storage claim %s",
+                       node, typed)
+                 : NULL;
+}
