@@ -45,7 +45,8 @@ static const OptionRow rows[] = {
         "Only say whether the VM of this libvirt XML would be taken, and why not; asks no cluster"},
     {CLI_OPTION_CHECK_ONLY, "check", 0, G_OPTION_ARG_NONE, RAW(options.check_only), NULL,
         "Only say whether it can move there, how long it will take, and what stands in the way"},
-    {CLI_OPTION_STOPPED, "stopped", 0, G_OPTION_ARG_NONE, RAW(options.stopped), NULL, "Add it without starting it"},
+    {CLI_OPTION_STOPPED, "stopped", 0, G_OPTION_ARG_NONE, RAW(options.stopped), NULL,
+        "Leave the VMs stopped instead of starting them"},
     {CLI_OPTION_ALLOW_LOCAL_DISK, "allow-local-disk", 0, G_OPTION_ARG_NONE, RAW(options.allow_local), NULL,
         "Accept a disk that only one host has: such a VM isn't recovered elsewhere, and moves only with "
         "--copy-storage"},

@@ -3,6 +3,9 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_revision.h"
+#include "agent/io/definition/io_definition.h"
+#include "agent/io/definition/io_mount.h"
+#include "agent/io/libvirt/io_firmware.h"
 #include "agent/manifest/mf_write.h"
 #include "agent/wire/wire_manifest.h"
 
@@ -23,7 +26,7 @@ static HaManifest *fetch(const CliRun *run, GError **error)
 }
 
 /* Definitions may hold secrets: root's alone, as in hactld's own store. */
-static gboolean write_definition(const CliRun *run, const char *vm, GError **error)
+static gboolean write_definition(const CliRun *run, const char *vm, guint *with_firmware, GError **error)
 {
     Hactl__Call call = HACTL__CALL__INIT;
     call.kind = HACTL__CALL_KIND__CALL_DEFINITION;
@@ -36,6 +39,9 @@ static gboolean write_definition(const CliRun *run, const char *vm, GError **err
         cli_client_set_mismatch(run->verb->name, error);
     if (!result || !result->definition)
         return FALSE;
+    g_autoptr(HaNeeds) needs = io_definition_parse(
+        (const char *)result->definition->xml.data, result->definition->xml.len, io_mount_is_shared, NULL);
+    *with_firmware += needs && io_firmware_has(needs);
     if (g_file_set_contents_full(path, (const char *)result->definition->xml.data, (gssize)result->definition->xml.len,
             G_FILE_SET_CONTENTS_CONSISTENT, 0600, &why))
         return TRUE;
@@ -51,11 +57,16 @@ static gboolean write_definitions(const CliRun *run, const HaManifest *manifest,
             run->verb->name, run->options.definitions, g_strerror(errno));
         return FALSE;
     }
+    guint with_firmware = 0;
     for (guint i = 0; i < manifest->vms->len; i++) {
         const HaManifestVm *vm = manifest->vms->pdata[i];
-        if (vm->hash && !write_definition(run, vm->name, error))
+        if (vm->hash && !write_definition(run, vm->name, &with_firmware, error))
             return FALSE;
     }
+    if (with_firmware)
+        cli_error_warn(run->verb->name,
+            "an export does not hold the VMs' UEFI variables and TPM content; to save those "
+            "too: hactl backup FILE");
     return TRUE;
 }
 
