@@ -37,11 +37,11 @@ foreach(name groups by_hand import apply bad_input)
 endforeach()
 
 # `tests/run long` runs them, `tests/run` does not, so that it ends in 35 minutes. pacemaker_traps proves that a naive agent falls into them.
-foreach(name found_running ownership quiet_libvirt update update_fencing moves switch_over phases compat policies backup saved disks behind storage_move copy_storage daemons leader_lost hactld_killed libvirt_killed alert_hold alertd partition outage split heartbeat migration_fails io_error disarm
-             storage_lost storage_hangs_more history network definitions names roles stops restart firmware nothing_fits drain_rejoin fencing shutdown balance capacity contract pacemaker_traps guests broken_agent)
+foreach(name found_running ownership quiet_libvirt update update_fencing moves switch_over phases compat policies backup saved disks behind storage_move copy_storage disk_safety daemons leader_lost hactld_killed libvirt_killed alert_hold alertd partition outage split heartbeat migration_fails io_error disarm
+             storage_lost storage_hangs_more history network definitions names roles stops restart firmware nothing_fits drain_rejoin fencing shutdown balance capacity contract pacemaker_traps guests guests_spared broken_agent)
     ha_lab_case(${name} long)
 endforeach()
-foreach(name first_week border two_lost clocks page capture upgrade upgrade_last releases qdisk qdisk_random disarm_two storage_kinds)
+foreach(name first_week checkpoints restore border two_lost clocks page capture upgrade upgrade_last releases qdisk qdisk_random disarm_two storage_kinds)
     ha_lab_own(${name})
     set_tests_properties(lab.${name} PROPERTIES LABELS long TIMEOUT 3600)
 endforeach()
@@ -49,6 +49,7 @@ add_test(NAME lab.upgrade_second COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/upgrade_las
 set_tests_properties(lab.upgrade_second PROPERTIES LABELS long RUN_SERIAL TRUE TIMEOUT 3600 ENVIRONMENT "HACTL_BUILD=${PROJECT_BINARY_DIR}")
 
 ha_lab_campaign(campaign_300 long --rounds 300)
+ha_lab_campaign(campaign_data_200 long --data --rounds 200 --seed 100)
 ha_lab_campaign(campaign_moves long --moves --rounds 40 --seed 200) # 234: a disk error in post-copy
 
 # Whole machines: `tests/run machines`. They are also labelled long, so that every run which leaves out "lab|long" leaves them out.

@@ -10,7 +10,7 @@
  * hangs.
  *
  * For nested guests, where every exit is expensive: hactl.slow=1 ticks every 220 ms. hactl.records=1 appends numbered
- * records to the first virtio disk (write_records). hactl.fill=MIB fills that much memory and keeps changing a part of
+ * records to each virtio disk (write_records). hactl.fill=MIB fills that much memory and keeps changing a part of
  * it, so that a migration has something to copy.
  *
  * Freestanding, 32 bit: gcc -m32 -ffreestanding -nostdlib, linked at 1 MiB. The registers: OSDev's and the RTL8139C
@@ -87,6 +87,7 @@
 #define DISK_WRITE 1U
 #define DISK_FLUSH 4U
 #define SECTOR_BYTES 512U
+#define DISKS_MAX 4U
 
 #define ETHERTYPE_IPV4 0x0800U
 #define IP_HEADER_BYTES 20U
@@ -180,7 +181,8 @@ volatile uint32_t beats; /* of the timer */
 static struct gate gates[TIMER_VECTOR + 1];
 static struct frame frame __attribute__((aligned(4)));
 static struct queue control_out;
-static struct disk disk;
+static struct disk disks[DISKS_MAX];
+static unsigned n_disks;
 static uint32_t beat_ms = HA_TICK_INTERVAL_MS;
 
 static void out8(uint16_t port, uint8_t value)
@@ -280,11 +282,11 @@ static uint32_t pci_read(unsigned slot, unsigned offset)
     return in32(PCI_DATA);
 }
 
-/* The device's first port, 0 if there is none; it is switched on. */
-static uint16_t find_device(uint32_t id)
+/* The first port of such a device after @skipped others, 0 if there is none; it is switched on. */
+static uint16_t find_device(uint32_t id, unsigned skipped)
 {
     for (unsigned slot = 0; slot < PCI_SLOTS; slot++) {
-        if (pci_read(slot, 0) == id) {
+        if (pci_read(slot, 0) == id && skipped-- == 0) {
             uint16_t port = (uint16_t)(pci_read(slot, PCI_BAR0) & ~3U);
 
             (void)pci_read(slot, PCI_COMMAND); /* selects it */
@@ -298,7 +300,7 @@ static uint16_t find_device(uint32_t id)
 /* As find_device; it is reset, and may send. */
 static uint16_t find_card(void)
 {
-    uint16_t port = find_device(PCI_ID_RTL8139);
+    uint16_t port = find_device(PCI_ID_RTL8139, 0);
 
     if (port) {
         out8(port + RTL_CONFIG1, 0);
@@ -314,7 +316,7 @@ static void open_channel(void)
 {
     static const struct serial_control messages[SERIAL_MESSAGES] = {
         {0xffffffffU, SERIAL_DEVICE_READY, 1}, {1, SERIAL_PORT_READY, 1}, {1, SERIAL_PORT_OPEN, 1}};
-    uint16_t port = find_device(PCI_ID_VIRTIO_SERIAL);
+    uint16_t port = find_device(PCI_ID_VIRTIO_SERIAL, 0);
 
     if (!port) {
         return;
@@ -413,56 +415,56 @@ static void send(uint16_t port, uint64_t sequence)
         port + RTL_TSD0 + descriptor, sizeof frame); /* the card has read it when this returns: it is an emulated one */
 }
 
-static void disk_submit(uint32_t type, uint32_t sector)
+static void disk_submit(struct disk *disk, uint32_t type, uint32_t sector)
 {
-    struct disk_queue *queue = &disk.queue;
+    struct disk_queue *queue = &disk->queue;
 
-    disk.request.type = type;
-    disk.request.sector = sector;
-    queue->descriptors[0].address = (uintptr_t)&disk.request;
-    queue->descriptors[0].bytes = sizeof disk.request;
+    disk->request.type = type;
+    disk->request.sector = sector;
+    queue->descriptors[0].address = (uintptr_t)&disk->request;
+    queue->descriptors[0].bytes = sizeof disk->request;
     queue->descriptors[0].flags = VIRTIO_NEXT;
     queue->descriptors[0].next = type == DISK_FLUSH ? 2 : 1;
-    queue->descriptors[1].address = (uintptr_t)disk.data;
-    queue->descriptors[1].bytes = sizeof disk.data;
+    queue->descriptors[1].address = (uintptr_t)disk->data;
+    queue->descriptors[1].bytes = sizeof disk->data;
     queue->descriptors[1].flags = type == DISK_READ ? VIRTIO_NEXT | VIRTIO_DEVICE_WRITES : VIRTIO_NEXT;
     queue->descriptors[1].next = 2;
-    queue->descriptors[2].address = (uintptr_t)&disk.status;
-    queue->descriptors[2].bytes = sizeof disk.status;
+    queue->descriptors[2].address = (uintptr_t)&disk->status;
+    queue->descriptors[2].bytes = sizeof disk->status;
     queue->descriptors[2].flags = VIRTIO_DEVICE_WRITES;
     __asm__ volatile("" : : : "memory");
     queue->index++; /* every entry of the ring names descriptor 0 */
     __asm__ volatile("" : : : "memory");
-    out16(disk.port + VIRTIO_NOTIFY, 0);
+    out16(disk->port + VIRTIO_NOTIFY, 0);
 }
 
-static bool disk_is_busy(void)
+static bool disk_is_busy(const struct disk *disk)
 {
     __asm__ volatile("" : : : "memory");
-    return disk.queue.used[1] != disk.queue.index;
+    return disk->queue.used[1] != disk->queue.index;
 }
 
-static bool sector_is_empty(uint32_t sector)
+static bool sector_is_empty(struct disk *disk, uint32_t sector)
 {
     do {
-        disk_submit(DISK_READ, sector);
-        while (disk_is_busy()) {
+        disk_submit(disk, DISK_READ, sector);
+        while (disk_is_busy(disk)) {
             __asm__ volatile("hlt" : : : "memory");
         }
-    } while (disk.status != 0);
-    return disk.data[0] == 0;
+    } while (disk->status != 0);
+    return disk->data[0] == 0;
 }
 
 /* Record N is in sector N, and the records have no holes. */
-static uint32_t first_empty_sector(void)
+static uint32_t first_empty_sector(struct disk *disk)
 {
     uint32_t low = 1;
-    uint32_t high = in32(disk.port + DISK_CAPACITY);
+    uint32_t high = in32(disk->port + DISK_CAPACITY);
 
     while (low < high) {
         uint32_t middle = low + (high - low) / 2U;
 
-        if (sector_is_empty(middle)) {
+        if (sector_is_empty(disk, middle)) {
             high = middle;
         } else {
             low = middle + 1;
@@ -472,60 +474,73 @@ static uint32_t first_empty_sector(void)
 }
 
 /* A record is a line of text, padded with zeros: the boot in hexadecimal and the record's number. */
-static void write_record(uint32_t number)
+static void write_record(struct disk *disk, uint32_t number)
 {
     uint64_t boot = __builtin_bswap64(frame.tick.boot);
     uint32_t power = 1;
     size_t at = 0;
 
     for (; at < 16; at++, boot <<= 4U) {
-        disk.data[at] = "0123456789abcdef"[boot >> 60U];
+        disk->data[at] = "0123456789abcdef"[boot >> 60U];
     }
-    disk.data[at++] = ' ';
+    disk->data[at++] = ' ';
     while (number / power >= 10U) {
         power *= 10U;
     }
     for (; power > 0; power /= 10U) {
-        disk.data[at++] = (char)('0' + number / power % 10U);
+        disk->data[at++] = (char)('0' + number / power % 10U);
     }
-    disk.data[at] = '\n';
-    disk_submit(DISK_WRITE, number);
+    disk->data[at] = '\n';
+    disk_submit(disk, DISK_WRITE, number);
 }
 
 /* Begins the first write, behind the records of earlier boots. Needs the timer. */
-static bool open_disk(void)
+static bool open_disks(void)
 {
-    disk.port = find_device(PCI_ID_VIRTIO_DISK);
-    if (!disk.port) {
+    for (; n_disks < DISKS_MAX; n_disks++) {
+        struct disk *disk = &disks[n_disks];
+
+        disk->port = find_device(PCI_ID_VIRTIO_DISK, n_disks);
+        if (!disk->port) {
+            break;
+        }
+        disk->queue.flags = VIRTIO_NO_INTERRUPT;
+        out8(disk->port + VIRTIO_STATUS, 0);
+        out32(disk->port + VIRTIO_FEATURES, DISK_HAS_FLUSH);
+        out16(disk->port + VIRTIO_QUEUE, 0);
+        out32(disk->port + VIRTIO_QUEUE_PAGE, (uint32_t)(uintptr_t)&disk->queue >> 12U);
+        out8(disk->port + VIRTIO_STATUS, VIRTIO_DRIVER_OK);
+    }
+    if (n_disks == 0) {
         say("no virtio disk: no records are written\n");
         return false;
     }
-    disk.queue.flags = VIRTIO_NO_INTERRUPT;
-    out8(disk.port + VIRTIO_STATUS, 0);
-    out32(disk.port + VIRTIO_FEATURES, DISK_HAS_FLUSH);
-    out16(disk.port + VIRTIO_QUEUE, 0);
-    out32(disk.port + VIRTIO_QUEUE_PAGE, (uint32_t)(uintptr_t)&disk.queue >> 12U);
-    out8(disk.port + VIRTIO_STATUS, VIRTIO_DRIVER_OK);
-    write_record(first_empty_sector());
+    write_record(&disks[0], first_empty_sector(&disks[0]));
     return true;
 }
 
-/* One step: write, flush, and only then acknowledge. It never waits, so the guest ticks on while its disk hangs. */
+/* One step: write and flush on one disk after the other, and only then acknowledge. It never waits, so the guest ticks
+ * on while a disk hangs. */
 static void write_records(void)
 {
     static uint32_t number;
+    static unsigned at;
+    struct disk *disk = &disks[at];
 
-    if (disk_is_busy()) {
+    if (disk_is_busy(disk)) {
         return;
     }
-    number = disk.request.type == DISK_WRITE ? (uint32_t)disk.request.sector : number;
-    if (disk.status != 0) {
-        write_record(number);
-    } else if (disk.request.type == DISK_WRITE) {
-        disk_submit(DISK_FLUSH, 0);
+    number = disk->request.type == DISK_WRITE ? (uint32_t)disk->request.sector : number;
+    if (disk->status != 0) {
+        write_record(disk, number);
+    } else if (disk->request.type == DISK_WRITE) {
+        disk_submit(disk, DISK_FLUSH, 0);
+    } else if (++at < n_disks) {
+        write_record(&disks[at], number);
     } else {
         frame.tick.record = __builtin_bswap32(number);
-        write_record(number + 1);
+        at = 0;
+        write_record(&disks[0], number + 1);
     }
 }
 
@@ -573,7 +588,7 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
     touch_pages(filled_pages);
     out16(PM_ENABLE, off ? PM_POWER_BUTTON : 0);
     start_timer(ticks && !slow ? TIMER_HZ * HA_TICK_INTERVAL_MS / MS_PER_S : 0);
-    records = records && open_disk();
+    records = records && open_disks();
     for (uint64_t sequence = 1;;) {
         __asm__ volatile("hlt");
         if (beats - looked_at < beats_per_tick) {
