@@ -4,10 +4,8 @@
 #include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/io/definition/io_local_images.h"
-#include "agent/io/definition/io_mount.h"
 
 #include <glib/gstdio.h>
-#include <string.h>
 
 #define DIRECTORY "arrived" /* beside the definitions */
 
@@ -39,29 +37,17 @@ void ra_disk_host_forget(const RaEnv *env)
     }
 }
 
-/* Returns: borrowed: a file here that is not the recorded one; NULL: there is none. */
-static const char *first_other(const char *images, const GPtrArray *paths)
-{
-    for (guint i = 0; i < paths->len; i++) {
-        g_autofree char *path = io_mount_resolve(paths->pdata[i]);
-        g_autofree char *recorded = ha_disk_host_identity(images, path);
-        g_autofree char *here = recorded ? io_local_images_identity(path) : NULL;
-        if (recorded && g_strcmp0(recorded, here) != 0)
-            return paths->pdata[i];
-    }
-    return NULL;
-}
-
 char *ra_disk_host_check(const RaEnv *env, const GPtrArray *paths)
 {
-    g_autofree char *node = ha_disk_host_node(env->disk_host), *proof = ra_disk_host_proof(env);
+    g_autofree char *proof = ra_disk_host_proof(env);
+    gboolean other = FALSE;
 
-    if (node == NULL || g_strcmp0(node, env->node) == 0 || g_file_test(proof, G_FILE_TEST_EXISTS))
+    for (guint i = 0; i < paths->len; i++)
+        other |= io_local_images_is_other(env->disk_host, env->node, paths->pdata[i]);
+    if (!other || g_file_test(proof, G_FILE_TEST_EXISTS))
         return NULL;
-    const char *other = first_other(ha_disk_host_images(env->disk_host), paths);
-    g_autofree char *typed = ha_vm_name_typed(env->vm);
-    return other ? g_strdup_printf("its disk is on %s, and the file here is another image; if this is the right one, "
-                                   "run here: hactl storage claim %s",
-                       node, typed)
-                 : NULL;
+    g_autofree char *node = ha_disk_host_node(env->disk_host), *typed = ha_vm_name_typed(env->vm);
+    return g_strdup_printf("its disk is on %s, and the file here is another image; if this is the right one, run here: "
+                           "hactl storage claim %s",
+        node, typed);
 }

@@ -132,7 +132,7 @@ static DkJob *job_new(const DkWish *wish, const DkPlan *plan, const DkDisk *disk
 
 DkJob *dk_begin(const DkWish *wish, GString *remarks, GError **error)
 {
-    g_autoptr(DkPlan) plan = dk_plan_new(wish->vm, wish->disk, wish->to, error);
+    g_autoptr(DkPlan) plan = dk_plan_new(wish->vm, wish->disk, wish->to, wish->node, error);
     g_autoptr(GError) why = NULL;
 
     if (plan == NULL)

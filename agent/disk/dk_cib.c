@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_cib.h"
 
+#include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_job.h"
 #include "agent/io/cib/io_cib_forget.h"
@@ -17,6 +18,7 @@ void dk_next_clear(DkNext *next)
 {
     g_clear_pointer(&next->definition, g_free);
     g_clear_pointer(&next->nvpair, g_free);
+    g_clear_pointer(&next->disk_host, g_free);
 }
 
 gboolean dk_cib_parse(const char *xml, DkNext *ret_next, GError **error)
@@ -32,6 +34,7 @@ gboolean dk_cib_parse(const char *xml, DkNext *ret_next, GError **error)
     }
     ret_next->definition = g_strdup(definition.value);
     ret_next->nvpair = g_strdup(io_xml_attr(definition.nvpair, "id"));
+    ret_next->disk_host = g_strdup(io_xml_value(primitive, "meta_attributes", HA_DISK_HOST_META));
     ret_next->stopped = g_strcmp0(io_xml_value(primitive, "meta_attributes", "target-role"), "Stopped") == 0;
     return TRUE;
 }
@@ -129,6 +132,16 @@ gboolean dk_cib_define(const char *vm, const DkNext *next, const char *hash, GEr
     g_autofree char *nvpair =
         g_markup_printf_escaped("<nvpair id='%s' name='definition' value='%s'/>", next->nvpair, hash);
     const char *argv[] = {"cibadmin", "--modify", "--sync-call", "--xpath", path, "--xml-text", nvpair, NULL};
+    g_autofree char *out = run(argv, error);
+
+    return out != NULL;
+}
+
+gboolean dk_cib_set_disk_host(const char *vm, const char *record, GError **error)
+{
+    g_autofree char *id = ha_vm_name_id(vm);
+    const char *argv[] = {"crm_resource", "--resource", id, "--meta", "--set-parameter", HA_DISK_HOST_META,
+        "--parameter-value", record, NULL};
     g_autofree char *out = run(argv, error);
 
     return out != NULL;

@@ -14,6 +14,7 @@
 typedef struct {
     char *definition; /* its hash */
     char *nvpair;     /* id of what holds it */
+    char *disk_host;  /* nullable: ha_disk_host.h */
     gboolean stopped; /* the VM is not to run */
 } DkNext;
 
@@ -35,5 +36,8 @@ char *dk_cib_preview(const char *cib, const DkNext *next);
 gboolean dk_cib_is_quiet(const char *vm, const DkNext *next, GError **error);
 /** dk_cib_define - the next start takes @hash. Where next->stopped, only as long as the VM is not to run. */
 gboolean dk_cib_define(const char *vm, const DkNext *next, const char *hash, GError **error);
+
+/** dk_cib_set_disk_host - write the @record of which host has the VM's local disks. */
+gboolean dk_cib_set_disk_host(const char *vm, const char *record, GError **error);
 
 #endif

@@ -4,6 +4,10 @@
  * when both images are alike. */
 #include "agent/disk/dk_run_private.h"
 
+#include "agent/disk/dk_local.h"
+#include "agent/io/definition/io_definition_store.h"
+#include "agent/io/definition/io_mount.h"
+
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
@@ -119,6 +123,16 @@ static gboolean compare(DkRun *run)
     return status == 0 || fail(run, "the copy is not like the disk: was the VM started meanwhile?", status, error);
 }
 
+/* The leader records it only for a VM that runs. */
+static gboolean record_host(const DkJob *job, const char *hash, GError **error)
+{
+    g_autofree char *xml = io_definition_store_read(IO_DEFINITION_STORE_DIR, hash, NULL, error);
+    g_autofree char *record =
+        xml && job->made && !io_mount_is_shared(job->to_path) ? dk_local_record(job->node, xml, NULL) : NULL;
+
+    return xml && (record == NULL || dk_cib_set_disk_host(job->vm, record, error));
+}
+
 /* Returns: FALSE with run->why when it can't be; TRUE also when Pacemaker has to be asked again. */
 static gboolean define(DkRun *run, const DkNext *next)
 {
@@ -149,6 +163,17 @@ static gboolean begin(DkRun *run)
     return FALSE;
 }
 
+static gboolean end_moved(DkRun *run, const DkNext *next)
+{
+    GError *error = NULL;
+
+    if (!next->stopped || record_host(run->job, next->definition, &error))
+        return dk_run_end(run, TRUE);
+    dk_run_wait(run, error);
+    g_usleep((gulong)STEP_MS * 1000);
+    return FALSE;
+}
+
 gboolean dk_off_step(DkRun *run)
 {
     g_auto(DkNext) next = {0};
@@ -159,7 +184,7 @@ gboolean dk_off_step(DkRun *run)
         return FALSE;
     }
     if (at == DK_AT_TO)
-        return dk_run_end(run, TRUE);
+        return end_moved(run, &next);
     if (!run->why && (at != DK_AT_FROM || !next.stopped))
         run->why = g_strdup("the VM was started, or changed, meanwhile; run the command again");
     if (!run->why && !run->copied && !dk_run_cancelled(run) && begin(run) && convert(run) && compare(run))

@@ -5,6 +5,7 @@
 #include "agent/disk/dk_cib.h"
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_host.h"
+#include "agent/disk/dk_local.h"
 #include "agent/io/definition/io_definition_store.h"
 #include "agent/io/io_user.h"
 #include "agent/migrate/mig_domain.h"
@@ -17,6 +18,8 @@ typedef struct {
     DkPlan *plan;
     GPtrArray *next; /* DkDisk*: of the definition */
     DkHostFacts host;
+    const char *vm, *node;
+    char *disk_host; /* nullable */
 } Planner;
 
 gboolean dk_plan_accept(char *why, GError **error)
@@ -96,6 +99,7 @@ static gboolean look_at_vm(Planner *planner, const char *name, GError **error)
     if (domain == NULL)
         return FALSE;
     plan->uuid = g_strdup(domain->uuid);
+    planner->disk_host = g_strdup(next.disk_host);
     planner->next = dk_domain_disks(plan->xml);
     switch (dk_host_look(&host, plan->uuid, &live)) {
     case DK_HOST_HERE:
@@ -134,6 +138,9 @@ static gboolean add_disk(const Planner *planner, const char *target, GError **er
     if ((!disk || disk->own) && !dk_plan_accept(dk_check_defined(target, disk, next), error))
         return FALSE;
     if (!dk_plan_accept(dk_check_disk(target, disk, plan->all), error))
+        return FALSE;
+    if (plan->off && disk->is_file &&
+        !dk_plan_accept(dk_local_against(planner->vm, planner->disk_host, planner->node, disk->path), error))
         return FALSE;
     if (lies_there(plan, disk))
         return dk_plan_accept(g_strdup_printf("%s lies in %s already", target, plan->place->path), error);
@@ -210,15 +217,16 @@ static gboolean fill(Planner *planner, const char *vm, const char *disk, GError 
            (plan->place->kind != DK_PLACE_DIRECTORY || has_room(planner, error));
 }
 
-DkPlan *dk_plan_new(const char *vm, const char *disk, const char *to, GError **error)
+DkPlan *dk_plan_new(const char *vm, const char *disk, const char *to, const char *node, GError **error)
 {
     g_autoptr(DkPlan) plan = g_new0(DkPlan, 1);
-    Planner planner = {.plan = plan};
+    Planner planner = {.plan = plan, .vm = vm, .node = node};
 
     plan->copied = g_ptr_array_new_with_free_func(plan_disk_free);
     plan->remarks = g_string_new(NULL);
     plan->place = dk_place_parse(to, error);
     gboolean ok = plan->place && fill(&planner, vm, disk, error);
     g_clear_pointer(&planner.next, g_ptr_array_unref);
+    g_free(planner.disk_host);
     return ok ? g_steal_pointer(&plan) : NULL;
 }

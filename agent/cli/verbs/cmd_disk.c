@@ -84,10 +84,10 @@ static CliExit fail(const GError *why, GError **error)
 }
 
 /* Prints the disks that a move of all disks would copy, a line each. */
-static CliExit plan_all(const char *vm, const char *to, GError **error)
+static CliExit plan_all(const char *vm, const char *to, const char *node, GError **error)
 {
     g_autoptr(GError) why = NULL;
-    g_autoptr(DkPlan) plan = dk_plan_new(vm, NULL, to, &why);
+    g_autoptr(DkPlan) plan = dk_plan_new(vm, NULL, to, node, &why);
     if (!plan)
         return fail(why, error);
     for (guint i = 0; i < plan->copied->len; i++)
@@ -139,8 +139,8 @@ CliExit cmd_disk(CliRun *run, GError **error)
         return CLI_EXIT_PERMISSION;
     if (g_str_equal(args[0], "run") && run->options.n_args == 2)
         return run_job(args[1], error);
-    if (g_str_equal(args[0], "plan") && run->options.n_args == 3)
-        return plan_all(args[1], args[2], error);
+    if (g_str_equal(args[0], "plan") && run->options.n_args == 4)
+        return plan_all(args[1], args[2], args[3], error);
     if (g_str_equal(args[0], "reach") && run->options.n_args == 2)
         return reach(args[1], error);
     if (g_str_equal(args[0], "begin") && run->options.n_args == 9 && dk_job_source(args[6]) != DK_SOURCES)

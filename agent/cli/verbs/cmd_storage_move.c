@@ -276,7 +276,7 @@ static GPtrArray *defined_disks(const Move *move, GError **error)
 /* The VM's host checks all of them before the first is copied. A host with an earlier version can't. */
 static GPtrArray *own_disks(const Move *move, GError **error)
 {
-    const char *words[] = {"plan", move->vm, move->run->options.to_storage, NULL};
+    const char *words[] = {"plan", move->vm, move->run->options.to_storage, move->node, NULL};
     g_autoptr(GError) why = NULL;
     g_autoptr(WireResult) result = cli_disk_order(move->node, words, move->title, &why);
     if (!result && strstr(why->message, DK_JOB_UNKNOWN_ORDER))

@@ -48,3 +48,15 @@ char *io_local_images_record(const char *node, const GPtrArray *disks, const cha
         *ret_missing = missing;
     return images && !missing ? ha_disk_host_format(node, g_get_real_time() / G_USEC_PER_SEC, images) : NULL;
 }
+
+gboolean io_local_images_is_other(const char *record, const char *self, const char *path)
+{
+    g_autofree char *node = ha_disk_host_node(record);
+
+    if (node == NULL || g_strcmp0(node, self) == 0)
+        return FALSE;
+    g_autofree char *resolved = io_mount_resolve(path);
+    g_autofree char *recorded = ha_disk_host_identity(ha_disk_host_images(record), resolved);
+    g_autofree char *here = recorded ? io_local_images_identity(resolved) : NULL;
+    return recorded && g_strcmp0(recorded, here) != 0;
+}

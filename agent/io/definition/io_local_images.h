@@ -21,4 +21,8 @@ char *io_local_images_list(const GPtrArray *disks, const char **ret_missing);
  * are none, or one is missing. */
 char *io_local_images_record(const char *node, const GPtrArray *disks, const char **ret_missing);
 
+/** io_local_images_is_other - does @record (nullable) say that another host than @self has the image @path, and is the
+ * file here not that very one? */
+gboolean io_local_images_is_other(const char *record, const char *self, const char *path);
+
 #endif

@@ -31,6 +31,8 @@ part_old_image() {
     local_vm
     rests_on safe node1 >/dev/null || fail "it did not start on the host where it was added"
     expect 0 hactl vm stop safe
+    expect 5 on node2 hactl storage move safe --to /srv/vms
+    expect_err "is on node1"
     expect 0 hactl drain node1
     ! hactl vm start safe --timeout 20 >"$WORK/out" 2>&1 || fail "it started on $(vm_node safe), from another file"
     expect 0 hactl undrain node1

@@ -101,7 +101,7 @@ static void a_failure_has_libvirt_s_reason(void **state)
     MigOptions by_client = {.flags = VIR_MIGRATE_LIVE};
     guint64 bytes = 0;
 
-    assert_false(mig_host_disk_size(host, "test", "vdz", &bytes, &size));
+    assert_false(mig_host_disk_size(host, "test", "vdz", &(MigDiskSize){0}, &size));
     assert_null(strstr(size->message, "no reason"));
     assert_false(mig_host_file_make(host, "/srv/a.img", "nonsense", 512, &file));
     assert_non_null(strstr(file->message, "nonsense"));
