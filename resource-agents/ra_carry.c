@@ -290,6 +290,14 @@ static char *missing(const GPtrArray *paths)
     return NULL;
 }
 
+static char *elsewhere(const RaEnv *env, const GPtrArray *paths)
+{
+    g_autoptr(GError) error = NULL;
+    g_autofree char *record = NULL;
+
+    return ra_disk_host_read(env, &record, &error) ? ra_disk_host_check(env, record, paths) : g_strdup(error->message);
+}
+
 void ra_carry_tidy(const RaEnv *env)
 {
     RaCarryMark mark = RA_CARRY_MARKS;
@@ -309,7 +317,7 @@ char *ra_carry_check(const RaEnv *env, const char *xml)
 
     if (why == NULL)
         why = missing(paths);
-    if (why == NULL)
-        why = ra_disk_host_check(env, paths);
+    if (why == NULL && xml && paths->len)
+        why = elsewhere(env, paths);
     return why ? g_strconcat(HA_ROOM_NO_DISK, why, NULL) : NULL;
 }

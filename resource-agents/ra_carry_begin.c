@@ -6,6 +6,7 @@
 #include "agent/migrate/mig_images.h"
 #include "resource-agents/ra_carry_files.h"
 #include "resource-agents/ra_carry_mark.h"
+#include "resource-agents/ra_disk_host.h"
 #include "resource-agents/ra_patience.h"
 
 void ra_carry_clear(RaCarry *carry)
@@ -35,9 +36,12 @@ typedef struct {
 static gboolean make_all(const Begin *begin, GError **error)
 {
     const RaEnv *env = begin->env;
-    g_autoptr(RaCarryFiles) files = ra_carry_files_new(env, begin->domain);
-    g_autofree char *record = ra_carry_files_format(files);
+    g_autofree char *disk_host = NULL;
 
+    if (!env->abroad && !ra_disk_host_read(env, &disk_host, error))
+        return FALSE;
+    g_autoptr(RaCarryFiles) files = ra_carry_files_new(env, begin->domain, disk_host);
+    g_autofree char *record = ra_carry_files_format(files);
     if (!ra_carry_mark_put(env, RA_CARRY_TO, env->migrate_target, record, error))
         return FALSE;
     if (ra_carry_files_announce(env, files, env->migrate_target, begin->there, error) &&

@@ -23,7 +23,7 @@ static RaCarryFiles *files_new(void)
     return files;
 }
 
-RaCarryFiles *ra_carry_files_new(const RaEnv *env, const MigDomain *disks)
+RaCarryFiles *ra_carry_files_new(const RaEnv *env, const MigDomain *disks, const char *disk_host)
 {
     RaCarryFiles *files = files_new();
 
@@ -33,7 +33,7 @@ RaCarryFiles *ra_carry_files_new(const RaEnv *env, const MigDomain *disks)
         g_ptr_array_add(files->paths, g_strdup(path));
         g_ptr_array_add(files->identities, identity ? identity : g_strdup("none"));
     }
-    files->proof = env->abroad ? NULL : ra_disk_host_proof(env);
+    files->proof = ra_disk_host_proof(env, disk_host);
     return files;
 }
 

@@ -17,8 +17,9 @@ typedef struct {
     char *proof;           /* nullable: ra_disk_host_proof on the target */
 } RaCarryFiles;
 
-/** ra_carry_files_new - @disks: those that go along. Returns: (transfer full). */
-RaCarryFiles *ra_carry_files_new(const RaEnv *env, const MigDomain *disks);
+/** ra_carry_files_new - @disks: those that go along. @disk_host: nullable: the cluster's record. Returns: (transfer
+ * full). */
+RaCarryFiles *ra_carry_files_new(const RaEnv *env, const MigDomain *disks, const char *disk_host);
 void ra_carry_files_free(RaCarryFiles *files);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(RaCarryFiles, ra_carry_files_free)
 

@@ -5,37 +5,44 @@
 
 #include <libxml/xpath.h>
 #include <string.h>
+#include <sys/wait.h>
 
-/* @how, @what: --scope or --xpath and its value; or NULL twice. */
-static xmlDoc *query(const char *how, const char *what, gint64 timeout_ms)
+#define TIMED_OUT 124 /* as timeout(1) says it, and cibadmin too */
+
+/* @how, @what: --scope or --xpath and its value; or NULL twice. @ret_late: nullable. */
+static xmlDoc *query(const char *how, const char *what, gint64 timeout_ms, gboolean *ret_late)
 {
     g_autofree char *timeout = g_strdup_printf("%" G_GINT64_FORMAT, MAX(timeout_ms / 1000, 1));
     const char *argv[] = {"timeout", timeout, "cibadmin", "--query", "--local", how, what, NULL};
     g_autofree char *text = NULL;
     int status = 0;
 
-    if (!g_spawn_sync(NULL, (char **)argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &text,
-            NULL, &status, NULL) ||
-        status != 0)
-        return NULL;
-    return io_xml_parse_whole(text);
+    gboolean ran = g_spawn_sync(NULL, (char **)argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL,
+        &text, NULL, &status, NULL);
+    if (ret_late)
+        *ret_late = ran && WIFEXITED(status) && WEXITSTATUS(status) == TIMED_OUT;
+    return ran && status == 0 ? io_xml_parse_whole(text) : NULL;
 }
 
 xmlDoc *ra_cib_read(const char *scope, gint64 timeout_ms)
 {
-    return query(scope ? "--scope" : NULL, scope, timeout_ms);
+    return query(scope ? "--scope" : NULL, scope, timeout_ms, NULL);
+}
+
+char *ra_cib_meta(const char *resource, const char *name, gint64 timeout_ms, gboolean *ret_late)
+{
+    g_autofree char *path = g_strdup_printf("//primitive[@id='%s']/meta_attributes/nvpair[@name='%s']", resource, name);
+    xmlDoc *found = query("--xpath", path, timeout_ms, ret_late);
+    char *value = found ? g_strdup(io_xml_attr(xmlDocGetRootElement(found), "value")) : NULL;
+
+    if (found)
+        xmlFreeDoc(found);
+    return value;
 }
 
 char *ra_cib_away(const char *resource, gint64 timeout_ms)
 {
-    g_autofree char *path =
-        g_strdup_printf("//primitive[@id='%s']/meta_attributes/nvpair[@name='hactl-away']", resource);
-    xmlDoc *found = query("--xpath", path, timeout_ms);
-    char *uri = found ? g_strdup(io_xml_attr(xmlDocGetRootElement(found), "value")) : NULL;
-
-    if (found)
-        xmlFreeDoc(found);
-    return uri;
+    return ra_cib_meta(resource, "hactl-away", timeout_ms, NULL);
 }
 
 /* What can't be asked for counts as found. */

@@ -29,6 +29,10 @@ gboolean ra_cib_may_live(xmlDoc *cib, const char *node);
 /** ra_cib_is_fenced - is the fencing of @node, which is lost, on record? @cib, @node: as above. */
 gboolean ra_cib_is_fenced(xmlDoc *cib, const char *node);
 
+/** ra_cib_meta - a meta attribute of the resource; Pacemaker passes only the operation's to an action. @ret_late: nullable;
+ * there was no answer within @timeout_ms. Returns: (transfer full); NULL: it has none, or the CIB can't be had. */
+char *ra_cib_meta(const char *resource, const char *name, gint64 timeout_ms, gboolean *ret_late);
+
 /** ra_cib_away - where `hactl migrate --to-uri` sent it, out of the cluster; asked for at most @timeout_ms.
  * Returns: (transfer full); NULL: nowhere, or the CIB can't be had. */
 char *ra_cib_away(const char *resource, gint64 timeout_ms);

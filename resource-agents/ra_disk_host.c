@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/io/definition/io_local_images.h"
+#include "resource-agents/ra_cib.h"
 
 #include <glib/gstdio.h>
 
@@ -16,12 +17,23 @@ static char *directory(const RaEnv *env)
     return g_build_filename(parent, DIRECTORY, NULL);
 }
 
-char *ra_disk_host_proof(const RaEnv *env)
+gboolean ra_disk_host_read(const RaEnv *env, char **ret_record, GError **error)
 {
-    if (env->disk_host == NULL)
+    gboolean late = FALSE;
+
+    *ret_record = ra_cib_meta(env->resource, HA_DISK_HOST_META, ra_env_patience_ms(env), &late);
+    if (late)
+        g_set_error_literal(
+            error, G_FILE_ERROR, G_FILE_ERROR_AGAIN, "Pacemaker did not say in time which host has its disks");
+    return !late;
+}
+
+char *ra_disk_host_proof(const RaEnv *env, const char *record)
+{
+    if (record == NULL)
         return NULL;
     g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm);
-    g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, env->disk_host, -1);
+    g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, record, -1);
     return g_strdup_printf("%s/%s:%.16s", dir, id, hash);
 }
 
@@ -37,16 +49,16 @@ void ra_disk_host_forget(const RaEnv *env)
     }
 }
 
-char *ra_disk_host_check(const RaEnv *env, const GPtrArray *paths)
+char *ra_disk_host_check(const RaEnv *env, const char *record, const GPtrArray *paths)
 {
-    g_autofree char *proof = ra_disk_host_proof(env);
+    g_autofree char *proof = ra_disk_host_proof(env, record);
     gboolean other = FALSE;
 
     for (guint i = 0; i < paths->len; i++)
-        other |= io_local_images_is_other(env->disk_host, env->node, paths->pdata[i]);
+        other |= io_local_images_is_other(record, env->node, paths->pdata[i]);
     if (!other || g_file_test(proof, G_FILE_TEST_EXISTS))
         return NULL;
-    g_autofree char *node = ha_disk_host_node(env->disk_host), *typed = ha_vm_name_typed(env->vm);
+    g_autofree char *node = ha_disk_host_node(record), *typed = ha_vm_name_typed(env->vm);
     return g_strdup_printf("its disk is on %s, and the file here is another image; if this is the right one, run here: "
                            "hactl storage claim %s",
         node, typed);

@@ -8,6 +8,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#define TOOK_MAX 1200U
+
 void ra_progress_open(RaProgress *progress, const char *run_dir, const char *vm)
 {
     *progress = (RaProgress){
@@ -83,6 +85,12 @@ char *ra_progress_took(const HaTransfer *transfer)
     add_text(line, "path", transfer->path);
     add_text(line, "transport", transfer->transport);
     add_text(line, "amiss", transfer->amiss);
+    gsize before = line->len;
+    add_text(line, "old_images", transfer->old_images);
+    if (line->len > TOOK_MAX) { /* hactld would drop the whole line; Pacemaker's log has the names */
+        g_string_truncate(line, before);
+        add_text(line, "old_images", transfer->old_images ? "NAME.moved-DATE" : NULL);
+    }
     return g_string_free(line, FALSE);
 }
 

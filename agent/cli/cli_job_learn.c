@@ -194,6 +194,11 @@ static void learn_called_back(CliJob *job, const Hactl__Note *note)
 static void learn_note(CliJob *job, const Hactl__Note *note)
 {
     gboolean back = note->kind == HA_NOTE_DRAIN_CANCELLED || note->kind == HA_NOTE_RETURN_BEGUN;
+    if (note->kind == HA_NOTE_MOVE_LANDED && note->transfer && note->transfer->old_images &&
+        cli_job_find_move(job, note->vm))
+        cli_job_tell(job, CLI_PLAIN, TRUE,
+            g_strdup_printf("%s: its old images are kept on %s as %s; remove them when you no longer need them",
+                note->vm, note->from ? note->from : "the source", note->transfer->old_images));
     if (note->kind == HA_NOTE_MOVE_LANDED)
         learn_landed(job, note);
     else if (note->kind == HA_NOTE_MOVE_CANCELLED)

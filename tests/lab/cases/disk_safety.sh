@@ -40,6 +40,7 @@ part_old_image() {
     expect 5 on node2 hactl storage claim safe
     assert_records safe vda
 
+    until_true 60 "node3 is no longer barred" hactl migrate safe --to node3 --copy-storage --dry-run
     expect 0 hactl migrate safe --to node3 --copy-storage
     expect_out "$IMAGE.moved-"
     told "$IMAGE.moved-" >/dev/null || fail "no event names the old image"
@@ -98,7 +99,7 @@ small_pool() { on "$1" sh -c "mkdir -p $LOCAL/safe && mount -t tmpfs -o size=100
 part_full() {
     local image=$LOCAL/safe/safe.qcow2
     small_pool node2
-    on node1 sh -ec "mkdir $LOCAL/safe; cd $LOCAL/safe; truncate -s 200M raw; qemu-io -f raw -c 'write -q -P 0x0a 8M 192M' raw
+    on node1 sh -ec "mkdir $LOCAL/safe; cd $LOCAL/safe; truncate -s 200M raw; qemu-io -f raw -c 'write -q -P 0x0a 16M 184M' raw
         qemu-img convert -c -O qcow2 raw $image; rm raw"
     until_true 60 "every hactld reports and one leads" hactl_ready
     add_writer node1 safe "$(disk_xml "$image" qcow2 vda)"

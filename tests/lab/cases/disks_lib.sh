@@ -43,7 +43,8 @@ await_writes() { until_true 60 "$1 writes to its disks" wrote_more "$1" "$(ackno
 # records_in HOST FILE. A guest only appends, so an image that is in use has at least what was acknowledged before.
 records_in() {
     # shellcheck disable=SC2016
-    on "$1" sh -ec 'trap "rm -f /tmp/records" EXIT; qemu-img convert -U -O raw "$1" /tmp/records; tr -d "\0" </tmp/records' sh "$2" | sort
+    on "$1" sh -ec 'trap "rm -f /tmp/records" EXIT; qemu-img convert -U -O raw "$1" /tmp/records; head -c 16M /tmp/records | tr -d "\0"' \
+        sh "$2" | sort
 }
 # assert_records VM DISK...: the images that it runs from have every record that was acknowledged.
 assert_records() {

@@ -9,9 +9,9 @@
  * without it never. Where it has a virtio serial port, it opens the first channel and reads nothing: a guest agent that
  * hangs.
  *
- * For nested guests, where every exit is expensive: hactl.slow=1 ticks every 220 ms. hactl.records=1 appends numbered
- * records to each virtio disk (write_records). hactl.fill=MIB fills that much memory and keeps changing a part of
- * it, so that a migration has something to copy.
+ * hactl.records=N appends numbered records to each virtio disk, with a request at every Nth tick (write_records).
+ * hactl.fill=MIB fills that much memory and keeps changing a part of it, so that a migration has something to copy. For
+ * nested guests, where every exit is expensive, hactl.slow=1 ticks every 220 ms.
  *
  * Freestanding, 32 bit: gcc -m32 -ffreestanding -nostdlib, linked at 1 MiB. The registers: OSDev's and the RTL8139C
  * datasheet's names.
@@ -88,6 +88,7 @@
 #define DISK_FLUSH 4U
 #define SECTOR_BYTES 512U
 #define DISKS_MAX 4U
+#define RECORDS_MAX 32768U /* the first 16 MiB; what lies behind them is not looked at */
 
 #define ETHERTYPE_IPV4 0x0800U
 #define IP_HEADER_BYTES 20U
@@ -461,6 +462,7 @@ static uint32_t first_empty_sector(struct disk *disk)
     uint32_t low = 1;
     uint32_t high = in32(disk->port + DISK_CAPACITY);
 
+    high = high < RECORDS_MAX ? high : RECORDS_MAX;
     while (low < high) {
         uint32_t middle = low + (high - low) / 2U;
 
@@ -574,7 +576,8 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
     bool ticks = port != 0 && fill_frame(port, line);
     const char *off = option(line, "hactl.off=");
     bool slow = read_number(option(line, "hactl.slow=")) != 0;
-    bool records = ticks && read_number(option(line, "hactl.records=")) != 0;
+    uint32_t record_pace = read_number(option(line, "hactl.records="));
+    bool records = ticks && record_pace != 0;
     uint32_t filled_pages = read_number(option(line, "hactl.fill=")) * PAGES_PER_MIB;
     uint32_t beats_per_tick = slow ? SLOW_BEATS_PER_TICK : 1U;
     uint32_t patience;
@@ -598,7 +601,7 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
         if (off) {
             obey_button(patience, &pressed_at);
         }
-        if (records) {
+        if (records && (uint32_t)sequence % record_pace == 0) {
             write_records();
         }
         touch_pages(filled_pages ? DIRTY_PAGES : 0);

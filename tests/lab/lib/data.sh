@@ -1,8 +1,6 @@
 # shellcheck shell=bash
 # The rounds of `campaign --data`. Each has a new VM with two disks, on its host or on the file server, and some drawn steps. Afterwards
 # the images that it runs from have every write that was acknowledged, and the decoys are intact. A refused step is no failure.
-# shellcheck source=/dev/null
-source "$CASES/disks_lib.sh"
 VMS=()
 VM=data
 STEPS=(edit attach snapshot backup restart move move move_cancelled move_broken drain storage_move storage_move_cancelled storage_move_broken

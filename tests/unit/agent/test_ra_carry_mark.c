@@ -116,7 +116,7 @@ static RaCarryFiles *record_with(const RaEnv *env, const char *path)
                                 "<target dev='vda'/></disk></devices></domain>",
             path);
     g_autoptr(MigDomain) domain = mig_domain_parse(xml, strlen(xml), NULL);
-    g_autoptr(RaCarryFiles) files = ra_carry_files_new(env, domain);
+    g_autoptr(RaCarryFiles) files = ra_carry_files_new(env, domain, NULL);
     g_autofree char *text = ra_carry_files_format(files);
 
     assert_true(ra_carry_mark_put(env, RA_CARRY_LEFT, "node2", text, NULL));
@@ -178,22 +178,22 @@ static void another_hosts_file_is_not_started(void **state)
 
     assert_int_equal(g_mkdir(notes, 0700), 0);
     g_ptr_array_add(paths, image);
-    assert_null(ra_disk_host_check(env, paths)); /* no record */
-    env->disk_host = io_local_images_record("node2", paths, NULL);
-    assert_null(ra_disk_host_check(env, paths)); /* the very same file */
+    assert_null(ra_disk_host_check(env, NULL, paths));
+    g_autofree char *record = io_local_images_record("node2", paths, NULL);
+    assert_null(ra_disk_host_check(env, record, paths)); /* the very same file */
     g_free(file_in(world, "a b.img"));
-    g_autofree char *why = ra_disk_host_check(env, paths), *proof = ra_disk_host_proof(env),
+    g_autofree char *why = ra_disk_host_check(env, record, paths), *proof = ra_disk_host_proof(env, record),
                     *dir = g_path_get_dirname(proof);
     assert_non_null(strstr(why, "its disk is on node2"));
 
     assert_int_equal(g_mkdir(dir, 0700), 0);
     assert_true(g_file_set_contents(proof, "", 0, NULL));
-    assert_null(ra_disk_host_check(env, paths)); /* it has just arrived */
-    env->disk_host[strlen("node")] = '3';
-    g_autofree char *later = ra_disk_host_check(env, paths);
+    assert_null(ra_disk_host_check(env, record, paths)); /* it has just arrived */
+    record[strlen("node")] = '3';
+    g_autofree char *later = ra_disk_host_check(env, record, paths);
     assert_non_null(later);
-    env->disk_host[strlen("node")] = '1';
-    assert_null(ra_disk_host_check(env, paths)); /* restored from a backup on its own host */
+    record[strlen("node")] = '1';
+    assert_null(ra_disk_host_check(env, record, paths)); /* restored from a backup on its own host */
     ra_disk_host_forget(env);
     assert_int_equal(g_rmdir(dir), 0);
     assert_int_equal(g_unlink(image), 0);

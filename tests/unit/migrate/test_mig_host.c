@@ -99,7 +99,6 @@ static void a_failure_has_libvirt_s_reason(void **state)
     g_autoptr(MigHost) host = mig_host_open("test:///default", MIG_HOST_OPEN_MS, NULL);
     g_autoptr(GError) size = NULL, file = NULL, move = NULL;
     MigOptions by_client = {.flags = VIR_MIGRATE_LIVE};
-    guint64 bytes = 0;
 
     assert_false(mig_host_disk_size(host, "test", "vdz", &(MigDiskSize){0}, &size));
     assert_null(strstr(size->message, "no reason"));
