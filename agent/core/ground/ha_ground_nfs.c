@@ -38,7 +38,8 @@ static void say_lease(const HaGround *self, const char *mount, gint64 lease_s, G
     if (lease_s > 0)
         ha_ground_say(concerns, self, HA_GROUND_NOTE, "cluster", SHORTEN,
             "%s has a lease of %" G_GINT64_FORMAT " s: the server keeps the image locks of a failed host for that "
-            "long, so its VMs start up to %" G_GINT64_FORMAT " s after the failure, however fast the fencing is",
+            "long, so its VMs start about %" G_GINT64_FORMAT " s after the failure, however fast the fencing is; "
+            "if the host held a delegation, it can take more than twice as long",
             mount, lease_s, lease_s);
     else
         ha_ground_say(concerns, self, HA_GROUND_NOTE, "cluster", SHORTEN,
