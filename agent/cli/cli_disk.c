@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/cli_disk.h"
 
+#include "agent/cli/setup/cli_setup.h"
+
 #include <string.h>
 
 WireResult *cli_disk_order(const char *node, const char *const *words, const char *what, GError **error)
@@ -25,6 +27,8 @@ GPtrArray *cli_disk_jobs(const char *what, GError **error)
 {
     g_autoptr(GPtrArray) jobs = g_ptr_array_new_with_free_func((GDestroyNotify)dk_job_free);
     const char *words[] = {"next", "", NULL};
+    if (cli_setup_root(what, NULL)) /* root reads the records itself, also while hactld is stopped */
+        return dk_job_list(DK_JOB_DIR);
     for (;;) {
         g_autoptr(WireResult) result = cli_disk_order(NULL, words, what, error);
         if (!result)

@@ -160,6 +160,7 @@ CliExit cli_follow(CliRun *run, CliJob *job, GError **error)
 {
     gint64 timeout_s = run->options.timeout_s;
     gint64 end_ms = timeout_s > 0 ? job->begun_ms + timeout_s * 1000 : G_MAXINT64;
+    job->copies = run->options.copy_storage;
     {
         g_autoptr(CliProgress) progress = cli_progress_new(&run->style, run->options.json ? NULL : stdout);
         if (!watch_to_end(job, progress, end_ms, error)) {

@@ -91,6 +91,7 @@ typedef struct {
     gint64 candidate_ms;           /* since when */
     guint64 last_note;             /* notes up to this id are known */
     gboolean note_seen;            /* last_note is set */
+    gboolean copies;               /* of disks: the event that names the old images comes just after the landing */
     gboolean sound;                /* the last view could be believed */
     gboolean standby;              /* the node's, in the last view */
     HaDrainState drain;            /* the node's, in the last view */

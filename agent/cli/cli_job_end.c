@@ -112,7 +112,7 @@ static CliJobState judge(CliJob *job, const Hactl__View *view)
 /* The work on it can be trusted to be over: nothing of it is left in the cluster's configuration. */
 static gboolean is_final(const CliJob *job, CliJobState end, const Hactl__View *view)
 {
-    if (end != CLI_JOB_DONE)
+    if (end != CLI_JOB_DONE || job->copies)
         return FALSE;
     const Hactl__ViewVm *vm = job->kind == CLI_JOB_MIGRATE ? cli_view_vm(view, job->subject) : NULL;
     return !vm || vm->move == HA_MOVE_NONE;

@@ -74,6 +74,10 @@ until_true 60 "it runs again" at_rest web1
 assert_checkpoints
 write_more
 ! back_up second >"$WORK/out" 2>&1 || fail "an incremental backup was made from a bitmap that the power cut has spoilt"
+for name in $(checkpoints); do
+    at=$(vm_node web1)
+    on "$at" virsh checkpoint-delete web1 "$name" &>/dev/null || expect 0 on "$at" virsh checkpoint-delete web1 "$name" --metadata
+done
 expect 0 back_up third
 assert_restores third
 say "power cut: the incremental backup fails, and a full one succeeds"

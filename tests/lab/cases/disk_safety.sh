@@ -99,6 +99,7 @@ small_pool() { on "$1" sh -c "mkdir -p $LOCAL/safe && mount -t tmpfs -o size=100
 part_full() {
     local image=$LOCAL/safe/safe.qcow2
     small_pool node2
+    on node3 mkdir "$LOCAL/safe"
     on node1 sh -ec "mkdir $LOCAL/safe; cd $LOCAL/safe; truncate -s 200M raw; qemu-io -f raw -c 'write -q -P 0x0a 16M 184M' raw
         qemu-img convert -c -O qcow2 raw $image; rm raw"
     until_true 60 "every hactld reports and one leads" hactl_ready

@@ -13,6 +13,7 @@
 #include "tests/unit/cli/cli_schema.h"
 
 #include <string.h>
+#include <unistd.h>
 
 typedef struct {
     Film film;
@@ -158,6 +159,10 @@ static void lists(void **state G_GNUC_UNUSED)
 {
     static const char *const words[] = {"storage", "list", "--json", NULL};
     g_auto(Run) list = run_hactl("/nonexistent/hactld.sock", words);
+    if (geteuid() != 0) { /* other users ask hactld */
+        assert_int_equal(list.exit, CLI_EXIT_UNREACHABLE);
+        return;
+    }
     assert_int_equal(list.exit, CLI_EXIT_DONE);
     g_autofree char *wrong = cli_schema_check("storage-list.json", list.out);
     assert_null(wrong);
