@@ -229,19 +229,16 @@ static char *unknown_text(const RaEnv *env, RaCarryMark mark, const char *node)
         return g_strdup_printf(
             "its disk here may be half a copy, and %s, from where it came, does not say; start that host", node);
     return g_strdup_printf(
-        "it was moving to %s with its disk, and may have got there; start that host. If it is lost for "
-        "good, and the disk of before will do, run here: hactl storage claim %s",
-        node, typed);
+        "its disk may have moved to %s; start that host or, if it is lost, run: hactl storage claim %s", node, typed);
 }
 
+/* Pacemaker keeps only 127 bytes of a reason, and the command must be among them. */
 static char *doubt_text(const RaEnv *env, const char *node)
 {
     g_autofree char *typed = ha_vm_name_typed(env->vm);
 
     return g_strdup_printf(
-        "this host and %s both went down while its disk moved, so either image may be the current one; "
-        "run on the right host: hactl storage claim %s",
-        node, typed);
+        "the newer image may be here or on %s; run on the right host: hactl storage claim %s", node, typed);
 }
 
 /* Returns: (transfer full) why it can't start here; NULL: nothing against it. */

@@ -59,7 +59,6 @@ char *ra_disk_host_check(const RaEnv *env, const char *record, const GPtrArray *
     if (!other || g_file_test(proof, G_FILE_TEST_EXISTS))
         return NULL;
     g_autofree char *node = ha_disk_host_node(record), *typed = ha_vm_name_typed(env->vm);
-    return g_strdup_printf("its disk is on %s, and the file here is another image; if this is the right one, run here: "
-                           "hactl storage claim %s",
-        node, typed);
+    return g_strdup_printf(
+        "its disk is on %s; to use this host's file instead, run here: hactl storage claim %s", node, typed);
 }
