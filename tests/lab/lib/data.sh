@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # The rounds of `campaign --data`. Each has a new VM with two disks, on its host or on the file server, and some drawn steps. Afterwards
 # the images that it runs from have every write that was acknowledged, and the decoys are intact. A refused step is no failure.
+# shellcheck disable=SC2034 # begin reads it
 VMS=()
 VM=data
 STEPS=(edit attach snapshot backup restart move move move_cancelled move_broken drain storage_move storage_move_cancelled storage_move_broken
