@@ -181,6 +181,7 @@ static void drop(HdDaemon *daemon, char *const *words)
     request->vm = g_strdup(words[1]);
     request->why = g_strdup(words[3]);
     request->by = g_strdup(words[4]);
+    request->node = g_strdup(words[5]); /* of a copy that failed: the definition is unchanged */
     hd_step(daemon, &(HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
 }
 

@@ -52,7 +52,8 @@ static char *end_text(const DkJob *job, const DkState *end)
 static gboolean forget(const DkJob *job, const DkState *end)
 {
     g_autofree char *text = end_text(job, end);
-    const char *words[] = {"drop", job->vm, job->id, text, job->by, NULL};
+    const char *words[] = {
+        "drop", job->vm, job->id, text, job->by, end->kind == DK_STATE_FAILED ? job->node : NULL, NULL};
     g_autoptr(WireResult) result = cli_disk_order(NULL, words, "the end of the copy", NULL);
     return result != NULL;
 }
