@@ -3,7 +3,6 @@
 # the guest agent alone. A panic right after a move is recovered.
 source "$(dirname "$0")/lib.sh"
 
-VMS=(vm1 vm2)
 guest_of() { lab guest xml "$1" --agent yes --panic yes | sed 's|<on_crash>destroy<|<on_crash>preserve<|'; }
 is() { [[ $(hactl vm show "$1" --json | jq -r '.guest // "-"') == "$2" ]]; }
 break_guest() { on recorder bash -c "printf %s $2 >/dev/udp/$(lab guest xml "$1" | sed -n 's/.*hactl.address=\([0-9.]*\).*/\1/p')/7777"; }
@@ -11,7 +10,9 @@ born() { assert_once && [[ $(births "$1") == "$2" ]]; }
 told() { events_since "$FIRST_EVENT" | jq -e --arg vm "$1" --arg text "$2" 'any(.[]; .vm == $vm and (.text // "" | contains($text)))'; }
 cleanup() { for host in $(hosts); do on "$host" ip addr del "10.72.0.1${host#node}/16" dev br-guest 2>/dev/null || true; done; }
 
-VMS=() begin # without VMs of these names from another case
+VMS=()
+begin # without VMs of these names from another case
+VMS=(vm1 vm2)
 add_vms
 for host in $(hosts); do on "$host" ip addr add "10.72.0.1${host#node}/16" dev br-guest; done
 expect 0 hactl group create slow health=agent,tcp:80 health_delay_s=10 health_every_s=5 shutdown_s=20 on_unhealthy=restart
