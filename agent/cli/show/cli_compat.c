@@ -46,6 +46,14 @@ const Hactl__CompatCase *cli_compat_refusal(const Hactl__Compat *compat)
     return NULL;
 }
 
+gboolean cli_compat_has_target(const Hactl__Compat *compat)
+{
+    for (gsize i = 0; i < compat->n_nodes; i++)
+        if (g_strcmp0(compat->nodes[i], compat->from) != 0 && !is_refused(compat, compat->nodes[i]))
+            return TRUE;
+    return FALSE;
+}
+
 /* ---- people ---- */
 
 /* To the only host that was asked about, or to all: they differ little where hosts are alike. */

@@ -14,6 +14,9 @@ void cli_compat_show(const CliStyle *style, const Hactl__Compat *compat, const c
 /** cli_compat_json - the object of compat.json. @vm: as above. */
 void cli_compat_json(JsonBuilder *json, const Hactl__Compat *compat, const char *vm);
 
+/** cli_compat_has_target - whether some host besides the VM's own could take it. */
+gboolean cli_compat_has_target(const Hactl__Compat *compat);
+
 /** cli_compat_refusal - what keeps the VM from the host that was asked about. Returns: borrowed, nullable. */
 const Hactl__CompatCase *cli_compat_refusal(const Hactl__Compat *compat);
 

@@ -10,7 +10,7 @@
 #include <stdio.h>
 
 typedef struct {
-    gboolean refused, warned;
+    gboolean refused, warned, has_target;
     gboolean runs; /* somewhere */
 } Verdict;
 
@@ -45,6 +45,7 @@ static gboolean ask(
         *ret_verdict = (Verdict){
             .refused = cli_compat_refusal(result->compat) != NULL,
             .warned = result->compat->n_cases > 0,
+            .has_target = cli_compat_has_target(result->compat),
             .runs = result->compat->from != NULL,
         };
     return TRUE;
@@ -68,7 +69,7 @@ CliExit cmd_migrate_check(CliRun *run, GError **error)
             "%s: it runs nowhere, and only starts; if it is off: hactl vm start %s", title, typed);
         return CLI_EXIT_REFUSED;
     }
-    if (!run->options.to) /* some host is always one that can't */
-        return CLI_EXIT_DONE;
+    if (!run->options.to) /* one host that can take it is enough */
+        return verdict.has_target ? CLI_EXIT_DONE : CLI_EXIT_REFUSED;
     return verdict.refused ? CLI_EXIT_REFUSED : verdict.warned ? CLI_EXIT_WARNINGS : CLI_EXIT_DONE;
 }

@@ -85,7 +85,7 @@ part_attached() {
     at=$(vm_node safe) to=$(other_than "$at")
     put_decoy "$at" "$IMAGE"
     expect 0 on "$at" virsh attach-disk safe "$IMAGE" vdb --live
-    until_true 30 "the check names the attached disk" refuses "$IMAGE" migrate safe --to "$to" --check
+    until_true 30 "the check names the attached disk" refuses "$IMAGE" migrate safe --check
     expect 5 hactl storage move safe --to /srv/vms
     expect_err "vdb is attached to the running VM"
     expect 0 hactl migrate safe --to "$to" --copy-storage

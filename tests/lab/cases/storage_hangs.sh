@@ -20,7 +20,7 @@ lab cut "$host" storage
 cut_ms=$(lab ticks now)
 until_true 40 "writer is a critical problem" hangs writer
 say "a critical problem after $(($(lab ticks now) - cut_ms)) ms"
-expect 0 hactl migrate writer --check
+expect 5 hactl migrate writer --check
 expect_out "no host can take it live"
 expect_out "its disk I/O hangs"
 hactl status >"$WORK/out" || true

@@ -135,6 +135,17 @@ static void a_check_says_what_and_how_long(void **state G_GNUC_UNUSED)
     }
 }
 
+static void a_check_without_a_target_needs_one_host(void **state G_GNUC_UNUSED)
+{
+    for (int refused = 0; refused <= 1; refused++) {
+        Cluster cluster = {.n_nodes = 1, .refused = refused};
+        g_autoptr(CliServer) server = cli_server_new(play, &cluster);
+        g_auto(Run) run = run_hactl(cli_server_path(server), (const char *const[]){"migrate", "web1", "--check", NULL});
+        assert_non_null(strstr(run.out, refused ? "no host can take it live" : "can move live to"));
+        assert_int_equal(run.exit, refused ? CLI_EXIT_REFUSED : CLI_EXIT_DONE);
+    }
+}
+
 static void listen_to(CliServer *server G_GNUC_UNUSED, int fd, const WireCall *call, gpointer data)
 {
     char **heard = data;
@@ -172,6 +183,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_large_cluster_fits_a_screen),
         cmocka_unit_test(a_check_says_what_and_how_long),
+        cmocka_unit_test(a_check_without_a_target_needs_one_host),
         cmocka_unit_test(a_check_is_of_what_was_typed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
