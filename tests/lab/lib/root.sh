@@ -21,7 +21,7 @@ release_of() {
 root_of() { # RELEASE: print the directory of its root; made if it is not there
     local release=$1 deps key dir
     deps=$LAB_HOME/../../packaging/install-deps
-    key=$({ echo "$ROOT_EXTRA" && sed -n "/^runtime='/,/^'/p; /^debian1/p" "$deps" && declare -f root_fill; } | sha256sum | cut -c1-12)
+    key=$({ echo "$ROOT_EXTRA" && sed -n "/^runtime='/,/^'/p; /^debian1/p" "$deps" && declare -f root_fill && cat "$LAB_HOME/host/qemu"; } | sha256sum | cut -c1-12)
     dir=$LAB_CACHE/root-$release-$key
     [[ -e $dir/usr ]] || with_lock cache root_make "$release" "$dir" "$deps" >&2
     echo "$dir"
@@ -35,7 +35,7 @@ root_make() {
     mkdir -p "$dir.new"
     # In a mount namespace of its own nothing stays mounted, whatever happens.
     if unshare --mount --propagation private bash -euc "$(declare -f root_fill root_mirror); root_fill \"\$@\"" - \
-        "$release" "$dir.new" "$deps" "$ROOT_EXTRA" >"$log" 2>&1; then
+        "$release" "$dir.new" "$deps" "$ROOT_EXTRA" "$LAB_HOME/host/qemu" >"$log" 2>&1; then
         mv "$dir.new" "$dir"
     else
         rm -rf "$dir.new"
@@ -56,7 +56,7 @@ root_mirror() { # where this machine takes its packages from
 }
 
 root_fill() {
-    local release=$1 root=$2 deps=$3 extra=$4 mirror
+    local release=$1 root=$2 deps=$3 extra=$4 qemu=$5 mirror
     mirror=$(root_mirror)
     debootstrap --variant=minbase "$release" "$root" ${mirror:+"$mirror"}
     apt-config dump | grep -E '^Acquire::https?::' >"$root/etc/apt/apt.conf.d/90lab" || true # a proxy, if there is one
@@ -68,6 +68,8 @@ root_fill() {
     # shellcheck disable=SC2086
     DEBIAN_FRONTEND=noninteractive chroot "$root" apt-get install -y -qq --no-install-recommends $extra
     chroot "$root" /tmp/install-deps --runtime
+    chroot "$root" dpkg-divert --local --rename /usr/bin/qemu-system-x86_64
+    install -m 755 "$qemu" "$root/usr/bin/qemu-system-x86_64"
     chroot "$root" systemctl mask apt-daily.timer apt-daily-upgrade.timer e2scrub_all.timer fstrim.timer systemd-modules-load.service
     rm "$root/usr/sbin/policy-rc.d" "$root/tmp/install-deps"
     ln -sf /etc/machine-id "$root/var/lib/dbus/machine-id"
