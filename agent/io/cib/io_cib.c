@@ -198,18 +198,12 @@ static void on_diff(const char *event, xmlNode *message)
     xmlNode *patch = io_xml_child(io_xml_child(message, CIB_UPDATE_RESULT), NULL);
     if (!patch)
         return;
-    if (io_cib_patch_is_long(patch)) {
+    if (!io_cib_patch_follow(xmlDocGetRootElement(cib->doc), patch)) {
         query(cib);
         return;
     }
-    int rc = xml_apply_patchset(xmlDocGetRootElement(cib->doc), patch, true);
-    if (rc == pcmk_ok) {
-        io_cib_request_wake(cib);
-        decode_soon(cib);
-    } else if (rc != -pcmk_err_old_data) {
-        g_debug("a change of the CIB does not fit (%s): reading it anew", pcmk_strerror(rc));
-        query(cib);
-    }
+    io_cib_request_wake(cib);
+    decode_soon(cib);
 }
 
 /* ---- the connection ---- */

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_cib_patch.h"
 
+#include <crm_config.h>
+#include <crm/crm.h>
+#include <crm/cib.h>
 #include <libxml/xpath.h>
 
 #include "agent/io/cib/io_cib_xml.h"
@@ -197,4 +200,9 @@ gboolean io_cib_patch_is_long(const xmlNode *patch)
     for (; change && n <= CREATIONS_MAX; change = io_xml_next(change, "change"))
         n += io_xml_attr_is(change, "operation", "create");
     return n > CREATIONS_MAX;
+}
+
+gboolean io_cib_patch_follow(xmlNode *cib, xmlNode *patch)
+{
+    return !io_cib_patch_is_long(patch) && xml_apply_patchset(cib, patch, true) == pcmk_ok;
 }

@@ -46,4 +46,12 @@ IoCibPatchOutcome io_cib_patch_judge(const IoToolResult *result);
  */
 gboolean io_cib_patch_is_long(const xmlNode *patch);
 
+/**
+ * io_cib_patch_follow - apply a notification's @patch to our copy of the CIB.
+ *
+ * Returns: FALSE if the CIB has to be read again. That includes a patch that libcib calls old: when a host joins, the
+ * DC may replace the whole CIB without changing its version, and later patches would apply to the outdated copy.
+ */
+gboolean io_cib_patch_follow(xmlNode *cib, xmlNode *patch);
+
 #endif
