@@ -29,6 +29,7 @@ static void on_config(HaConfig *config, gpointer data)
     const HaConfig *known = ha_core_view(daemon->core)->config;
     if (known) /* without Pacemaker the BMC is where it was */
         sn_sensors_set_bmc(daemon->sensors, ha_fence_bmc_of(known, daemon->self));
+    hd_refused_write(daemon);
     hd_definitions_check(daemon);
     hd_history_look(daemon);
 }
@@ -192,6 +193,7 @@ void hd_daemon_free(HdDaemon *daemon)
     g_clear_handle_id(&daemon->soon_source, g_source_remove);
     g_clear_handle_id(&daemon->viewer_source, g_source_remove);
     g_clear_handle_id(&daemon->owed_source, g_source_remove);
+    g_free(daemon->refused);
     hd_access_free(daemon->access);
     io_progress_free(daemon->progress);
     io_cib_free(daemon->cib);

@@ -153,6 +153,7 @@ typedef struct {
 
     gsize report_bytes; /* of the last report */
     gint64 refused_ms; /* not before: the next list for the resource agent */
+    char *refused;     /* nullable: the last one */
 
     HdCounts counts;
     guint64 told_id;   /* of the newest event that this host said */
@@ -328,7 +329,7 @@ void hd_take_over(HdDaemon *daemon, HdPending *pending, const WireAnswer *answer
 void hd_networks_write(HdDaemon *daemon);
 
 /* ---- hd_refused.c: moves that would fail ---- */
-/** hd_refused_write - now and then: tell the resource agent of them. */
+/** hd_refused_write - tell the resource agent of them: periodically, and at once if its list refuses a planned move. */
 void hd_refused_write(HdDaemon *daemon);
 
 /* ---- hd_follow.c ---- */

@@ -23,12 +23,24 @@ static void look_at(const HdDaemon *daemon, const char *vm, GString *text)
     }
 }
 
+/* Does the list refuse a move that the leader has just planned? Its cause may have gone since the list was written. */
+static gboolean refuses_pinned(const HdDaemon *daemon, const HaConfig *config)
+{
+    for (guint i = 0; daemon->refused && i < config->vms->len; i++) {
+        const HaConfigVm *vm = config->vms->pdata[i];
+        g_autofree char *why = vm->pin ? ha_refusal_find(daemon->refused, hd_now_ms(), vm->name, vm->pin) : NULL;
+        if (why)
+            return TRUE;
+    }
+    return FALSE;
+}
+
 void hd_refused_write(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
     const HaReport *own = ha_view_report(view, daemon->self);
     g_autoptr(GError) error = NULL;
-    if (!view->config || !own || hd_now_ms() < daemon->refused_ms)
+    if (!view->config || !own || (hd_now_ms() < daemon->refused_ms && !refuses_pinned(daemon, view->config)))
         return;
     daemon->refused_ms = hd_now_ms() + HA_REFUSAL_EVERY_MS;
     g_autoptr(GString) text = ha_refusal_new(hd_now_ms());
@@ -39,4 +51,6 @@ void hd_refused_write(HdDaemon *daemon)
     }
     if (!g_file_set_contents_full(PATH, text->str, (gssize)text->len, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error))
         g_warning("the resource agent is not told which moves would fail: %s", error->message);
+    g_free(daemon->refused);
+    daemon->refused = g_strdup(text->str);
 }
