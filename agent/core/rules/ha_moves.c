@@ -16,6 +16,7 @@
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_guest_off.h"
+#include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
@@ -358,6 +359,26 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
     g_ptr_array_add(yields ? pass->due->revoke_notes : pass->due->landed_notes, note);
 }
 
+/* When the source is lost during a move, Pacemaker tries a start on the target. If that fails, it bars the target.
+ * Returns: (transfer full) NULL unless that has happened, and the VM runs elsewhere again. */
+static char *target_refusal(const HaView *view, const HaConfigVm *vm)
+{
+    const HaConfigPlace *target = ha_sorted_find(vm->places, vm->pin);
+    if (!target || !target->start_refusal || ha_view_where(view, vm->name).state != HA_VM_RUNNING)
+        return NULL;
+    return g_strdup_printf(
+        "the VM was restarted meanwhile, and %s refused to start it: %s", vm->pin, target->start_refusal);
+}
+
+static const char *idle_text(gboolean off)
+{
+    return off ? "Pacemaker did not start it there, and starts it again where it was; 'crm_mon -1' and 'pcs "
+                 "constraint' "
+                 "show what kept it"
+               : "Pacemaker did not begin the move within a minute; 'crm_mon -1' and 'pcs constraint' show what keeps "
+                 "it";
+}
+
 static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
 {
     HaCore *core = pass->core;
@@ -367,18 +388,15 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
     }
     gboolean off = vm->pin_mode == HA_MOVE_RESTART && ha_view_where(core->view, vm->name).state == HA_VM_ABSENT;
     gboolean fences = vm->pin_reason == HA_REASON_STORAGE; /* its stop may have failed: the start waits for fencing */
-    gint64 patience_ms = off && !fences ? HA_PIN_PATIENCE_OFF_MS : HA_PIN_PATIENCE_MS;
+    g_autofree char *refused = target_refusal(core->view, vm);
+    gint64 patience_ms = (off || refused) && !fences ? HA_PIN_PATIENCE_OFF_MS : HA_PIN_PATIENCE_MS;
     if (!mark->idle_pin_since_ms)
         mark->idle_pin_since_ms = core->view->now_ms;
     if (core->view->now_ms - mark->idle_pin_since_ms < patience_ms)
         ha_wake_at(core, mark->idle_pin_since_ms + patience_ms);
     else if (!ha_stray_missing(core->view, vm)) /* else Pacemaker first has to know where it is (ha_stray.h) */
         revoke_pin(pass, vm, unwanted(core->view, vm) ? HA_NOTE_MOVE_CANCELLED : HA_NOTE_MOVE_FAILED,
-            off ? "Pacemaker did not start it there, and starts it again where it was; 'crm_mon -1' and 'pcs "
-                  "constraint' "
-                  "show what kept it"
-                : "Pacemaker did not begin the move within a minute; 'crm_mon -1' and 'pcs constraint' show what keeps "
-                  "it");
+            refused ? refused : idle_text(off));
 }
 
 static const char *lost_text(const HaConfigVm *vm)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/rules/ha_start_failed.h"
 
+#include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_plan.h"
@@ -62,13 +63,26 @@ gboolean ha_start_failed_is_down(const HaView *view, const HaConfigVm *vm)
     return vm->managed && is_idle(vm) && ha_view_where(view, vm->name).state == HA_VM_ABSENT;
 }
 
+/* Pacemaker may first try hosts that lack the VM's local disk. What counts is the start on the host that has it. */
+static const char *refusal_of(const HaView *view, const HaConfigVm *vm, const HaConfigPlace *refused)
+{
+    g_autofree char *host = ha_disk_host_node(vm->disk_host);
+    const HaConfigNode *node = host ? ha_config_find_node(view->config, host) : NULL;
+    if (!node || !g_str_has_prefix(refused->start_refusal, HA_ROOM_NO_DISK))
+        return refused->start_refusal;
+    const HaConfigPlace *there = ha_sorted_find(vm->places, host);
+    if (there && there->start_refusal)
+        return there->start_refusal;
+    return ha_place_in_service(view, node) && !is_closed(view, vm, host, NULL) ? NULL : refused->start_refusal;
+}
+
 const char *ha_start_failed_reason(const HaView *view, const HaConfigVm *vm)
 {
     const HaConfigPlace *refused = refused_place(vm), *worn = worn_place(vm);
     if (!vm->wanted_running || !(refused || worn) || !ha_start_failed_is_down(view, vm))
         return NULL;
     if (refused)
-        return refused->start_refusal;
+        return refusal_of(view, vm, refused);
     if (!is_closed_everywhere(view, vm, NULL))
         return NULL;
     return worn->exit_reason ? worn->exit_reason : "it failed as often as its group allows";

@@ -16,14 +16,19 @@ static Bench bench_barred(void)
     return bench;
 }
 
-static const char *said(const Bench *bench)
+static const char *text_of(const Bench *bench, HaNoteKind kind)
 {
     for (guint i = 0; i < bench->effects->len; i++) {
         const HaEffect *one = bench->effects->pdata[i];
-        if (one->kind == HA_EFFECT_NOTE && one->note->kind == HA_NOTE_VM_STATE)
+        if (one->kind == HA_EFFECT_NOTE && one->note->kind == kind)
             return one->note->text;
     }
     return "";
+}
+
+static const char *said(const Bench *bench)
+{
+    return text_of(bench, HA_NOTE_VM_STATE);
 }
 
 static void the_reason_is_told_once(void **state)
@@ -35,6 +40,43 @@ static void the_reason_is_told_once(void **state)
     fixture_place(bench.world, "vm1", "node3")->pending = HA_OP_NONE;
     give_config(&bench);
     assert_string_equal(said(&bench), "");
+    bench_free(&bench);
+}
+
+static void the_host_with_the_local_disk_has_the_last_word(void **state)
+{
+    Bench bench = bench_leading();
+    fixture_silent(bench.world, "node1", "vm1");
+    fixture_place(bench.world, "vm1", "node1")->active = FALSE;
+    fixture_vm(bench.world, "vm1")->disk_host = g_strdup("node3 1790000000 /a.img=131-1.0");
+    fixture_place(bench.world, "vm1", "node2")->start_refusal = g_strdup("no disk: /a.img is not on this host");
+    give_report(&bench, "node1");
+    give_config(&bench);
+    assert_string_equal(said(&bench), "");
+    fixture_place(bench.world, "vm1", "node3")->start_refusal = g_strdup("out of memory");
+    give_config(&bench);
+    assert_string_equal(said(&bench), "it does not start: out of memory");
+    bench_free(&bench);
+}
+
+/* Its source was lost during a move with disks, and it runs there again. */
+static void a_move_to_a_host_that_refused_its_start_ends_soon(void **state)
+{
+    Bench bench = bench_leading();
+    const HaEffect *write = NULL;
+    fixture_vm(bench.world, "vm1")->pin = g_strdup("node2");
+    fixture_place(bench.world, "vm1", "node2")->start_refusal = g_strdup("no disk: its disk is on node1");
+    give_config(&bench);
+    for (guint s = 0; s < 12 && !write; s++) {
+        g_autofree char *node = g_strdup_printf("node%u", 1 + s % 3);
+        bench.now_ms += 1000;
+        give_report(&bench, node);
+        write = effect(&bench, HA_EFFECT_CHANGE);
+    }
+    assert_non_null(write);
+    assert_int_equal(((HaChange *)write->changes->pdata[0])->kind, HA_CHANGE_PIN_CLEAR);
+    give_done(&bench, write->id, HA_DONE_OK);
+    assert_non_null(strstr(text_of(&bench, HA_NOTE_MOVE_FAILED), "node2 refused to start it: no disk"));
     bench_free(&bench);
 }
 
@@ -88,6 +130,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_reason_is_told_once),
+        cmocka_unit_test(the_host_with_the_local_disk_has_the_last_word),
+        cmocka_unit_test(a_move_to_a_host_that_refused_its_start_ends_soon),
         cmocka_unit_test(a_start_tries_the_barred_hosts_again),
         cmocka_unit_test(a_vm_that_is_down_can_be_mended),
     };
