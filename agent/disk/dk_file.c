@@ -68,6 +68,24 @@ static char *path_for(const char *dir, const char *name, guint number)
     return g_strdup_printf("%s/%.*s-%u%s", dir, (int)stem, name, number, name + stem);
 }
 
+void dk_file_drop_cache(const char *address)
+{
+    int fd = g_path_is_absolute(address) ? io_user_open(address, O_RDONLY | O_NONBLOCK | O_CLOEXEC) : -1;
+
+    if (fd < 0)
+        return; /* qemu-img will say why */
+    posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED);
+    close(fd);
+}
+
+gboolean dk_file_is_shared(const char *address)
+{
+    struct stat file;
+
+    return g_path_is_absolute(address) &&
+           (io_mount_is_shared(address) || (io_user_stat(address, &file) == 0 && S_ISBLK(file.st_mode)));
+}
+
 static gboolean exists(const char *path)
 {
     struct stat file;

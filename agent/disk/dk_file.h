@@ -25,6 +25,13 @@ gboolean dk_file_room(const char *path, guint64 *ret_free_bytes, guint64 *ret_to
 /** dk_file_is_squashed - is root denied access to this image, as on an export with root_squash? */
 gboolean dk_file_is_squashed(const char *path);
 
+/** dk_file_drop_cache - drop this host's page cache of an image, which is outdated if another host has written to it
+ * since. @address: anything but a path is ignored. */
+void dk_file_drop_cache(const char *address);
+
+/** dk_file_is_shared - can other hosts write to it? True of block devices and of files on shared file systems. */
+gboolean dk_file_is_shared(const char *address);
+
 /** dk_file_share_source - where only QEMU's user can write the target, see that it can read the source too, as it could
  * after a start of the VM. */
 gboolean dk_file_share_source(const DkJob *job, GError **error);

@@ -81,8 +81,9 @@ static char *run(const char *const *words, const DkImageAt *at, GError **error)
 gboolean dk_image_read(DkImageAt at, IoImage *ret_image, GError **error)
 {
     const char *words[] = {"info", "-U", "--backing-chain", "--output=json", "-f", at.format, at.address, NULL};
-    g_autofree char *json = run(words, &at, error);
 
+    dk_file_drop_cache(at.address);
+    g_autofree char *json = run(words, &at, error);
     if (json && io_image_parse(json, ret_image, error))
         return TRUE;
     g_prefix_error(error, "the image %s can't be looked at: ", at.name);
@@ -112,9 +113,10 @@ gboolean dk_image_is_blank(DkImageAt at, const char *scratch, gboolean *ret_blan
     g_autofree char *from = g_strconcat("if=", at.address, NULL), *to = g_strconcat("of=", scratch, NULL),
                     *front = NULL;
     const char *words[] = {"dd", "-U", "-f", "raw", "-O", "raw", "bs=1048576", "count=1", from, to, NULL};
-    g_autofree char *out = run(words, &at, error);
     gsize len = 0;
 
+    dk_file_drop_cache(at.address);
+    g_autofree char *out = run(words, &at, error);
     gboolean ok = out && g_file_get_contents(scratch, &front, &len, error);
     g_unlink(scratch);
     if (!ok)

@@ -4,6 +4,7 @@
  * when both images are alike. */
 #include "agent/disk/dk_run_private.h"
 
+#include "agent/disk/dk_file.h"
 #include "agent/disk/dk_local.h"
 #include "agent/io/definition/io_definition_store.h"
 #include "agent/io/definition/io_mount.h"
@@ -95,6 +96,10 @@ static gboolean convert(DkRun *run)
 
     for (gsize i = 0; i < G_N_ELEMENTS(first); i++)
         g_ptr_array_add(argv, (gpointer)first[i]);
+    if (dk_file_is_shared(job->from_address)) { /* this host's page cache may lack what the guest wrote elsewhere */
+        g_ptr_array_add(argv, "-T");
+        g_ptr_array_add(argv, "none");
+    }
     if (job->made) /* thin: its holes are read as zeros */
         g_ptr_array_add(argv, "--target-is-zero");
     if (job->bitmaps) { /* one that a crash has left inconsistent is of no use to any backup */
@@ -118,8 +123,10 @@ static gboolean compare(DkRun *run)
     GError *error = NULL;
     const char *argv[] = {
         "compare", "-p", "-f", job->from_format, "-F", job->format, job->from_address, job->to_address, NULL};
-    int status = run_tool(run, argv, job->size_bytes / 2, job->size_bytes / 2, &error);
 
+    dk_file_drop_cache(job->from_address);
+    dk_file_drop_cache(job->to_address);
+    int status = run_tool(run, argv, job->size_bytes / 2, job->size_bytes / 2, &error);
     return status == 0 || fail(run, "the copy is not like the disk: was the VM started meanwhile?", status, error);
 }
 

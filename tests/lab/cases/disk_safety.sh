@@ -1,7 +1,7 @@
 #!/bin/bash
 # No copy of a disk loses a write or somebody else's file, and no VM starts from an outdated image.
 #
-#   disk_safety.sh [PART...]    parts: old_image cancelled attached full stopped roles both_down late_mount
+#   disk_safety.sh [PART...]    parts: old_image cancelled attached full stopped cached roles both_down late_mount
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
 
@@ -13,7 +13,7 @@ SLOW=(--copy-storage --policy slow --wait=no)
 tidy() {
     local host
     remove_vm safe
-    for host in $(hosts); do on "$host" sh -c "rm -rf $LOCAL/safe* /srv/shared/safe*"; done
+    for host in $(hosts); do on "$host" sh -c "rm -rf $LOCAL/safe* /srv/shared/safe* /srv/vms/safe*"; done
     lab ticks reset
 }
 local_vm() { # on node1, with 32 MiB behind its records
@@ -146,6 +146,26 @@ part_stopped() {
     say "a stopped VM is not started during its copy, which keeps bitmaps, layout and mode"
 }
 
+# A host that has read a shared image may keep outdated pages of it, also after the VM has written there from another host.
+part_cached() {
+    local image=/srv/vms/safe.img home away
+    make_image node1 "$image" raw
+    add_writer node1 safe "$(disk_xml "$image" raw vda | sed "s|<driver|& cache='none'|")"
+    home=$(vm_node safe) away=$(other_than "$home")
+    await_writes safe
+    on "$home" sh -c "cat $image >/dev/null"
+    expect 0 hactl migrate safe --to "$away"
+    await_writes safe
+    expect 0 hactl migrate safe --to "$home"
+    await_writes safe
+    expect 0 hactl vm stop safe --force
+    on "$home" mkdir /srv/vms/safe-b
+    expect 0 on "$home" hactl storage move safe --to /srv/vms/safe-b --remove-source
+    expect 0 hactl vm start safe
+    assert_records safe vda
+    say "the disk of a stopped VM is copied from the storage, not from the host's page cache"
+}
+
 part_roles() {
     local user
     local_vm
@@ -193,14 +213,17 @@ part_late_mount() {
     on node3 sh -c 'systemctl stop hactld && systemctl stop srv-vms.mount && systemctl start hactld'
     until_true 60 "every hactld reports and one leads" hactl_ready
     until_true 30 "node3, without the mount, plans a live move" on node3 hactl drain "$(vm_node safe)" --dry-run
-    on node3 sh -c 'systemctl start srv-vms.mount && systemctl restart hactld'
-    until_true 60 "every hactld reports and one leads" hactl_ready
     say "a host that lacks the mount does not take the VM's disk for a local one"
+    on node3 systemctl start srv-vms.mount
+    until_true 60 "the VM moves to node3" hactl migrate safe --to node3
+    expect 0 hactl drain node3
+    expect 0 hactl undrain node3
+    say "nor does it after the mount has come, without a restart of hactld"
 }
 
 begin
 on node1 crm_attribute --type crm_config --name hactl-migration-slow --update "like=default bandwidth_mibps=2"
-(($#)) || set -- old_image cancelled attached full stopped roles both_down late_mount
+(($#)) || set -- old_image cancelled attached full stopped cached roles both_down late_mount
 for part in "$@"; do
     tidy
     FIRST_EVENT=$(last_event)
