@@ -10,12 +10,14 @@
 
 #include "agent/migrate/mig_outcome.h"
 #include "agent/migrate/mig_options.h"
+#include "agent/migrate/mig_room_guard.h"
 #include "resource-agents/ra_env.h"
 
 /** What goes along with one migration. */
 typedef struct {
-    GPtrArray *disks; /* (element char*) vda, vdb, and a NULL at the end; NULL: none */
-    char *xml;        /* nullable: the VM as it is to run there, where its disks are based on others here */
+    GPtrArray *disks;    /* (element char*) vda, vdb, and a NULL at the end; NULL: none */
+    char *xml;           /* nullable: the VM as it is to run there, where its disks are based on others here */
+    MigRoomGuard *guard; /* nullable: for a target outside the cluster */
 } RaCarry;
 
 void ra_carry_clear(RaCarry *carry);

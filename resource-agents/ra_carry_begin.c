@@ -13,6 +13,7 @@ void ra_carry_clear(RaCarry *carry)
 {
     g_clear_pointer(&carry->disks, g_ptr_array_unref);
     g_clear_pointer(&carry->xml, g_free);
+    g_clear_pointer(&carry->guard, mig_room_guard_free);
 }
 
 void ra_carry_wish(const RaCarry *carry, MigWish *wish)
@@ -74,6 +75,7 @@ static char *prepare(Begin *begin, const char *uri, const char *xml, const char 
         return g_strdup(error->message);
     carry->disks = mig_images_targets(domain);
     carry->xml = mig_images_xml(domain, renamed ? renamed : xml);
+    carry->guard = env->abroad ? mig_room_guard_new(uri, domain) : NULL;
     return NULL;
 }
 

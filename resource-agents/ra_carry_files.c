@@ -100,7 +100,8 @@ static gboolean put_there(MigHost *there, const char *path, GError **error)
     g_autoptr(GError) why = NULL;
     gboolean found = FALSE;
 
-    if (mig_host_file_make(there, path, NULL, 0, &why) || (mig_host_file_find(there, path, &found, NULL) && found))
+    if (mig_host_file_make(there, path, NULL, 0, NULL, &why) ||
+        (mig_host_file_find(there, path, &found, NULL) && found))
         return TRUE;
     g_propagate_error(error, g_steal_pointer(&why));
     return FALSE;

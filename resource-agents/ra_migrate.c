@@ -313,6 +313,8 @@ static void migrate_now(
     request.wish.target_xml = renamed;
     request.wish.settles = env->abroad;
     ra_carry_wish(&carry, &request.wish);
+    request.veto = carry.guard ? mig_room_guard_veto : NULL;
+    request.veto_data = carry.guard;
     /* A guest that has to leave, and may be slowed for it, does not outrun the copy of its disks. */
     request.wish.disks.synchronous = carry.disks && request.wish.throttle && request.limits.last_pause_ms;
 

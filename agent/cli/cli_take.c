@@ -100,29 +100,32 @@ gboolean cli_take(const CliRun *run, const char *vm, GError **error)
         .stop = &stop,
         .progress = on_progress,
     };
-    g_autofree char *left = NULL;
+    g_auto(MigTakeLeft) left = {0};
 
     if (geteuid() != 0)
         return refuse(error, g_strdup("--from-uri needs root, who reaches libvirt on both hosts"));
     if (!is_wanted(run, vm, error))
         return FALSE;
-    gboolean stale = FALSE, ok = mig_take(&take, &left, &stale, error);
+    gboolean ok = mig_take(&take, &left, error);
     if (isatty(STDERR_FILENO))
         fputs("\r", stderr);
     if (!ok) {
         g_prefix_error(error, "vm add %s: ", vm);
         return FALSE;
     }
-    if (stale)
+    if (left.stale)
         fprintf(stderr,
             "hactl: warning: %s may still have its old copy, which stands still and must not go on; there: virsh "
             "destroy "
             "%s; virsh undefine %s\n",
             take.uri, vm, vm);
-    if (left)
+    if (left.renamed)
+        fprintf(stderr, "its old images are kept on the other host as %s; remove them when you no longer need them\n",
+            left.renamed);
+    if (left.unrenamed)
         fprintf(stderr,
             "its old images stay on the other host under their names, and are outdated now; remove or rename them "
             "there: %s\n",
-            left);
+            left.unrenamed);
     return TRUE;
 }

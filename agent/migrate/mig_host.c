@@ -26,6 +26,7 @@ static void args_free(MigHostArgs *args)
     g_free(args->machine);
     g_free(args->virt_type);
     g_free(args->format);
+    g_free(args->layout);
     mig_options_clear(&args->options);
     g_free(args->ret_text);
     g_clear_pointer(&args->ret_domains, g_ptr_array_unref);
@@ -471,14 +472,30 @@ gboolean mig_host_compare_cpu(MigHost *host, const char *arch, const char *machi
     return finish(host, mig_host_call_compare_cpu, args, timeout_ms, error) != NULL;
 }
 
-gboolean mig_host_file_make(MigHost *host, const char *path, const char *format, guint64 size_bytes, GError **error)
+gboolean mig_host_file_make(
+    MigHost *host, const char *path, const char *format, guint64 size_bytes, const char *layout, GError **error)
 {
     MigHostArgs *args = args_new(NULL, path);
 
     args->format = g_strdup(format ? format : "raw");
+    args->layout = g_strdup(layout ? layout : "");
     args->number = size_bytes;
     args->flag = format == NULL;
     return finish(host, mig_host_call_file_make, args, MIG_HOST_FILE_MS, error) != NULL;
+}
+
+char *mig_host_file_xml(MigHost *host, const char *path, GError **error)
+{
+    MigHostArgs *args = finish(host, mig_host_call_file_xml, args_new(NULL, path), MIG_HOST_FILE_MS, error);
+
+    return args ? g_steal_pointer(&args->ret_text) : NULL;
+}
+
+char *mig_host_blocks(MigHost *host, const char *vm, GError **error)
+{
+    MigHostArgs *args = finish(host, mig_host_call_blocks, args_new(vm, NULL), MIG_HOST_CALL_MS, error);
+
+    return args ? g_steal_pointer(&args->ret_text) : NULL;
 }
 
 gboolean mig_host_file_find(MigHost *host, const char *path, gboolean *ret_there, GError **error)
@@ -510,9 +527,9 @@ gboolean mig_host_checkpoint_delete(MigHost *host, const char *vm, const char *n
     return finish(host, mig_host_call_checkpoint_delete, args_new(vm, name), timeout_ms, error) != NULL;
 }
 
-gboolean mig_host_file_room(MigHost *host, const char *path, MigRoom *ret_room, GError **error)
+gboolean mig_host_file_room(MigHost *host, const char *path, MigRoom *ret_room, gint timeout_ms, GError **error)
 {
-    MigHostArgs *args = finish(host, mig_host_call_file_room, args_new(NULL, path), MIG_HOST_FILE_MS, error);
+    MigHostArgs *args = finish(host, mig_host_call_file_room, args_new(NULL, path), timeout_ms, error);
 
     if (args)
         *ret_room = args->ret_room;

@@ -195,8 +195,16 @@ gboolean mig_host_compare_cpu(MigHost *host, const char *arch, const char *machi
     const char *cpu_xml, gint timeout_ms, GError **error);
 
 /** mig_host_file_make - a file on that host that was not there, in a directory that is there. @format: qcow2, raw: a
- * thin image of that size; NULL: an empty file, and its directory is made, too. */
-gboolean mig_host_file_make(MigHost *host, const char *path, const char *format, guint64 size_bytes, GError **error);
+ * thin image of that size; NULL: an empty file, and its directory is made, too. @layout: nullable: more elements for
+ * the <target> of libvirt's volume XML. */
+gboolean mig_host_file_make(
+    MigHost *host, const char *path, const char *format, guint64 size_bytes, const char *layout, GError **error);
+
+/** mig_host_file_xml - libvirt's volume XML of a file. Returns: (transfer full). */
+char *mig_host_file_xml(MigHost *host, const char *path, GError **error);
+
+/** mig_host_blocks - QEMU's answer to query-block. libvirt logs the domain as tainted. Returns: (transfer full). */
+char *mig_host_blocks(MigHost *host, const char *vm, GError **error);
 
 /** mig_host_file_find - is it there? A directory that is not there is an error. */
 gboolean mig_host_file_find(MigHost *host, const char *path, gboolean *ret_there, GError **error);
@@ -216,7 +224,7 @@ typedef struct {
 } MigRoom;
 
 /** mig_host_file_room - of the file system on which @path would lie. */
-gboolean mig_host_file_room(MigHost *host, const char *path, MigRoom *ret_room, GError **error);
+gboolean mig_host_file_room(MigHost *host, const char *path, MigRoom *ret_room, gint timeout_ms, GError **error);
 
 typedef struct {
     guint64 capacity_bytes;  /* as the guest sees it */

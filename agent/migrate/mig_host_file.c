@@ -5,6 +5,7 @@
 
 #include "agent/migrate/mig_error.h"
 
+#include <libvirt/libvirt-qemu.h>
 #include <libvirt/virterror.h>
 
 #define TRIES 3 /* somebody else's pool of that directory may go while it is used */
@@ -71,7 +72,7 @@ static gboolean make(Pool *pool, const char *name, MigHostArgs *args)
     g_autofree char *head = g_markup_printf_escaped("<volume><name>%s</name><capacity unit='bytes'>%" G_GUINT64_FORMAT
                                                     "</capacity><allocation>0</allocation><target><format type='%s'/>",
         name, args->number, args->format);
-    g_autofree char *xml = g_strconcat(head, compat, "</target></volume>", NULL);
+    g_autofree char *xml = g_strconcat(head, compat, args->layout, "</target></volume>", NULL);
 
     pool->volume = virStorageVolCreateXML(pool->pool, xml, 0);
     return pool->volume != NULL;
@@ -92,6 +93,18 @@ static gboolean find(Pool *pool, const char *name, MigHostArgs *args)
 gboolean mig_host_call_file_find(MigHost *host, MigHostArgs *args, GError **error)
 {
     return act(host, args, find, "cannot look for the file", error);
+}
+
+static gboolean describe(Pool *pool, const char *name, MigHostArgs *args)
+{
+    pool->volume = virStorageVolLookupByName(pool->pool, name);
+    args->ret_text = pool->volume ? virStorageVolGetXMLDesc(pool->volume, 0) : NULL;
+    return args->ret_text != NULL;
+}
+
+gboolean mig_host_call_file_xml(MigHost *host, MigHostArgs *args, GError **error)
+{
+    return act(host, args, describe, "cannot read the options of", error);
 }
 
 static gboolean drop(Pool *pool, const char *name, MigHostArgs *args)
@@ -128,5 +141,17 @@ gboolean mig_host_call_disk_size(MigHost *host, MigHostArgs *args, GError **erro
     if (domain)
         virDomainFree(domain);
     args->ret_size = (MigDiskSize){info.capacity, info.allocation};
+    return ok;
+}
+
+gboolean mig_host_call_blocks(MigHost *host, MigHostArgs *args, GError **error)
+{
+    virDomainPtr domain = virDomainLookupByName(host->conn, args->vm);
+    gboolean ok =
+        (domain && virDomainQemuMonitorCommand(domain, "{\"execute\":\"query-block\"}", &args->ret_text, 0) == 0) ||
+        fail(error, "cannot examine the disk images of", args->vm);
+
+    if (domain)
+        virDomainFree(domain);
     return ok;
 }

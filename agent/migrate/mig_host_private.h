@@ -12,7 +12,7 @@ typedef struct {
     char *vm;
     char *text; /* XML, a CPU, or a URI */
     char *arch, *machine, *virt_type;
-    char *format;
+    char *format, *layout;
     guint64 number;
     gboolean flag;
     MigOptions options;
@@ -85,6 +85,8 @@ gboolean mig_host_call_domains(MigHost *host, MigHostArgs *args, GError **error)
 gboolean mig_host_call_names(MigHost *host, MigHostArgs *args, GError **error);
 /* mig_host_file.c */
 gboolean mig_host_call_file_make(MigHost *host, MigHostArgs *args, GError **error);
+gboolean mig_host_call_file_xml(MigHost *host, MigHostArgs *args, GError **error);
+gboolean mig_host_call_blocks(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_file_find(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_file_drop(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_file_room(MigHost *host, MigHostArgs *args, GError **error);

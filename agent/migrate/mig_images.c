@@ -72,23 +72,24 @@ static char *against_pending(const MigImagesMove *move)
     return NULL;
 }
 
-/* libvirt tells what a file on another host occupies, but not what its compressed clusters or backing files hold. */
+/* Of an image on another host QEMU tells what its files occupy, but not what their compressed clusters hold. */
+static gboolean read_image(const MigImagesMove *move, const MigDisk *disk, IoImage *ret_image, GError **error)
+{
+    if (move->source_is_here)
+        return io_image_read_file(disk->file, disk->format, ret_image, error);
+    g_autofree char *blocks = mig_host_blocks(move->source, move->disks->name, error);
+    return blocks && io_image_parse_running(blocks, disk->file, ret_image, error);
+}
+
 static gboolean measure(const MigImagesMove *move, const MigDisk *disk, guint64 *ret_bytes, GError **error)
 {
     g_auto(IoImage) image = {0};
     MigVersions versions = {0};
-    MigDiskSize size = {0};
 
     if (!mig_host_versions(move->source, &versions, MIG_HOST_CALL_MS, error) ||
-        !mig_host_disk_size(move->source, move->disks->name, disk->target, &size, error))
+        !read_image(move, disk, &image, error) || !accept(io_image_against(disk->target, disk->file, &image), error))
         return FALSE;
-    if (move->source_is_here && (!io_image_read_file(disk->file, disk->format, &image, error) ||
-                                    !accept(io_image_against(disk->target, disk->file, &image), error)))
-        return FALSE;
-    if (io_image_fills_holes(disk->format, versions.qemu))
-        *ret_bytes = size.capacity_bytes;
-    else
-        *ret_bytes = move->source_is_here ? image.held_bytes : size.allocated_bytes;
+    *ret_bytes = io_image_fills_holes(disk->format, versions.qemu) ? image.size_bytes : image.held_bytes;
     return TRUE;
 }
 
@@ -102,7 +103,8 @@ static gboolean has_room(const MigImagesMove *move, GError **error)
     for (guint i = 0; i < n; i++) {
         const MigDisk *disk = disk_at(move->disks, i);
         guint64 needed = 0;
-        if (!measure(move, disk, &needs[i], error) || !mig_host_file_room(move->target, disk->file, &rooms[i], error))
+        if (!measure(move, disk, &needs[i], error) ||
+            !mig_host_file_room(move->target, disk->file, &rooms[i], MIG_HOST_FILE_MS, error))
             return FALSE;
         for (guint j = 0; j <= i; j++)
             needed += rooms[j].total_bytes == rooms[i].total_bytes ? needs[j] : 0;
@@ -149,13 +151,41 @@ gboolean mig_images_drop(MigHost *there, const MigDomain *domain, guint n, GErro
     return TRUE;
 }
 
+static void add_element(GString *layout, xmlNode *element)
+{
+    g_autofree char *xml = element ? io_xml_dump(element) : NULL;
+
+    g_string_append(layout, xml ? xml : "");
+}
+
+char *mig_images_layout(const char *volume_xml)
+{
+    g_autoptr(xmlDoc) doc = io_xml_parse(volume_xml, -1, NULL);
+    xmlNode *target = doc ? io_xml_child(io_xml_root(doc), "target") : NULL;
+    GString *layout = g_string_new(NULL);
+
+    add_element(layout, io_xml_child(target, "clusterSize"));
+    add_element(layout, io_xml_child(target, "features"));
+    g_string_append(layout, "<permissions>"); /* not the owner: libvirt gives the file to QEMU's user on that host */
+    add_element(layout, io_xml_path(target, "permissions", "mode", NULL));
+    g_string_append(layout, "</permissions>");
+    return g_string_free(layout, FALSE);
+}
+
+static gboolean make_one(MigHost *here, MigHost *there, const char *vm, const MigDisk *disk, GError **error)
+{
+    g_autofree char *volume = mig_host_file_xml(here, disk->file, error);
+    g_autofree char *layout = volume ? mig_images_layout(volume) : NULL;
+    MigDiskSize size = {0};
+
+    return layout && mig_host_disk_size(here, vm, disk->target, &size, error) &&
+           mig_host_file_make(there, disk->file, disk->format, size.capacity_bytes, layout, error);
+}
+
 gboolean mig_images_make(MigHost *here, MigHost *there, const MigDomain *domain, GError **error)
 {
     for (guint i = 0; i < domain->disks->len; i++) {
-        const MigDisk *disk = disk_at(domain, i);
-        MigDiskSize size = {0};
-        if (mig_host_disk_size(here, domain->name, disk->target, &size, error) &&
-            mig_host_file_make(there, disk->file, disk->format, size.capacity_bytes, error))
+        if (make_one(here, there, domain->name, disk_at(domain, i), error))
             continue;
         mig_images_drop(there, domain, i, NULL);
         return FALSE;

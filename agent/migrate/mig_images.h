@@ -32,6 +32,10 @@ typedef struct {
 /** mig_images_plan - would all that the disks hold arrive, replace no file, and fit? Changes nothing. */
 gboolean mig_images_plan(const MigImagesMove *move, GError **error);
 
+/** mig_images_layout - the elements of libvirt's volume XML that give a copy the same cluster size, qcow2 features and
+ * file mode. Pure. Returns: (transfer full). */
+char *mig_images_layout(const char *volume_xml);
+
 /** mig_images_make - @here: has the VM, running. Nothing is left of a failure, as far as @there answers. */
 gboolean mig_images_make(MigHost *here, MigHost *there, const MigDomain *domain, GError **error);
 

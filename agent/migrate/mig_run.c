@@ -243,6 +243,8 @@ static void watch_and_settle(
         .mibps = mig_options_call_mibps(wish),
         .progress = request->progress,
         .progress_data = request->progress_data,
+        .veto = request->veto,
+        .veto_data = request->veto_data,
     };
     g_autofree char *aborted = NULL;
     g_autoptr(GError) error = NULL;

@@ -33,6 +33,8 @@ typedef struct {
     gpointer speed_data;
     MigProgressFn progress;
     gpointer progress_data;
+    MigVetoFn veto; /* nullable */
+    gpointer veto_data;
     gboolean (*is_lost)(gpointer); /* nullable: is the target's host lost, and certainly off? */
     gpointer lost_data;
 } MigRequest;

@@ -5,6 +5,8 @@
 #include "agent/migrate/mig_error.h"
 #include "agent/migrate/mig_images.h"
 #include "agent/migrate/mig_link.h"
+#include "agent/migrate/mig_moved.h"
+#include "agent/migrate/mig_room_guard.h"
 #include "agent/migrate/mig_run.h"
 #include "agent/migrate/mig_side.h"
 
@@ -21,10 +23,12 @@
 typedef struct {
     const MigTake *take;
     MigHost *far, *here;
-    MigLook look;       /* there, before */
-    MigDomain *images;  /* nullable: what goes along */
-    GPtrArray *targets; /* with images */
+    MigLook look;        /* there, before */
+    MigDomain *images;   /* nullable: what goes along */
+    GPtrArray *targets;  /* with images */
+    MigRoomGuard *guard; /* with images */
     char *xml, *stream_uri;
+    gboolean resumed; /* libvirt here was told to resume it, whatever it answered */
 } Take;
 
 static void take_clear(Take *run)
@@ -33,6 +37,7 @@ static void take_clear(Take *run)
     g_clear_pointer(&run->here, mig_host_close);
     g_clear_pointer(&run->images, mig_domain_free);
     g_clear_pointer(&run->targets, g_ptr_array_unref);
+    g_clear_pointer(&run->guard, mig_room_guard_free);
     g_free(run->xml);
     g_free(run->stream_uri);
 }
@@ -76,6 +81,7 @@ static gboolean make_images(Take *run, GError **error)
     const MigImagesMove move = {.source = run->far, .target = run->here, .where = "this host", .disks = run->images};
     run->xml = mig_images_xml(run->images, xml);
     run->targets = mig_images_targets(run->images);
+    run->guard = mig_room_guard_new(HERE, run->images);
     if (mig_images_plan(&move, error) && mig_images_make(run->far, run->here, run->images, error))
         return TRUE;
     g_clear_pointer(&run->images, mig_domain_free); /* nothing is left to clear up */
@@ -121,6 +127,8 @@ static MigEnd watch(Take *run, char **ret_aborted, GError **error)
         .stop = take->stop,
         .progress = take->progress,
         .progress_data = take->data,
+        .veto = run->guard ? mig_room_guard_veto : NULL,
+        .veto_data = run->guard,
     };
 
     return mig_watch_run(&plan, ret_aborted, &last, error);
@@ -142,6 +150,12 @@ static MigSide side_at(MigHost **host, const char *uri, const Take *run)
     return MIG_SIDE_UNKNOWN;
 }
 
+static TakeEnd resume(Take *run)
+{
+    run->resumed = TRUE;
+    return mig_host_resume(run->here, run->take->vm, MIG_HOST_CALL_MS, NULL) ? TAKE_CAME : TAKE_OPEN;
+}
+
 /* It has arrived, and stands still here. */
 static TakeEnd choose(Take *run, MigSide there)
 {
@@ -154,10 +168,10 @@ static TakeEnd choose(Take *run, MigSide there)
     case MIG_SIDE_LEFT: /* it waits for a word that was lost */
         if (!mig_host_destroy(run->far, vm, MIG_HOST_CALL_MS, NULL))
             return TAKE_OPEN;
-        return mig_host_resume(run->here, vm, MIG_HOST_CALL_MS, NULL) ? TAKE_CAME : TAKE_OPEN;
+        return resume(run);
     case MIG_SIDE_ABSENT:
     case MIG_SIDE_STRANGER:
-        return mig_host_resume(run->here, vm, MIG_HOST_CALL_MS, NULL) ? TAKE_CAME : TAKE_OPEN;
+        return resume(run);
     case MIG_SIDE_UNKNOWN:
     case MIG_SIDE_HELD:
     case MIG_SIDE_ARRIVING:
@@ -225,6 +239,46 @@ static char *files_of(const MigDomain *images)
     return g_string_free(text, text->len == 0);
 }
 
+static void add_path(char **list, const char *path)
+{
+    g_autofree char *before = *list;
+
+    *list = before ? g_strconcat(before, " ", path, NULL) : g_strdup(path);
+}
+
+static void set_aside(const Take *run, MigTakeLeft *left)
+{
+    for (guint i = 0; run->images && i < run->images->disks->len; i++) {
+        const char *path = ((const MigDisk *)run->images->disks->pdata[i])->file;
+        g_autofree char *name = mig_moved_name(path, g_get_real_time() / G_USEC_PER_SEC);
+        if (!left->stale && mig_moved_rename_at(run->take->uri, path, name))
+            add_path(&left->renamed, name);
+        else
+            add_path(&left->unrenamed, path);
+    }
+}
+
+void mig_take_left_clear(MigTakeLeft *left)
+{
+    g_clear_pointer(&left->renamed, g_free);
+    g_clear_pointer(&left->unrenamed, g_free);
+}
+
+/* The guest arrives paused, so the copies hold nothing new unless it was resumed here. */
+static void fail_stayed(Take *run, const char *reason, GError **error)
+{
+    g_autofree char *copies = files_of(run->images);
+
+    if (copies && run->resumed)
+        g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED,
+            "it ended right after it arrived, and runs nowhere; its current images are here: %s", copies);
+    else if (copies && (run->here == NULL || !mig_images_drop(run->here, run->images, run->images->disks->len, NULL)))
+        g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED, "%s; it stays on %s; remove the unfinished copies here: %s",
+            reason, run->take->uri, copies);
+    else
+        g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED, "%s; it stays on %s", reason, run->take->uri);
+}
+
 static gboolean prepare(Take *run, GError **error)
 {
     const MigTake *take = run->take;
@@ -240,7 +294,7 @@ static gboolean prepare(Take *run, GError **error)
            (!take->copies || make_images(run, error));
 }
 
-gboolean mig_take(const MigTake *take, char **ret_left, gboolean *ret_stale, GError **error)
+gboolean mig_take(const MigTake *take, MigTakeLeft *ret_left, GError **error)
 {
     g_auto(Take) run = {.take = take};
     g_autofree char *aborted = NULL;
@@ -253,8 +307,8 @@ gboolean mig_take(const MigTake *take, char **ret_left, gboolean *ret_stale, GEr
     TakeEnd end = begun ? settle(&run, succeeded) : TAKE_STAYED;
     const char *reason = aborted ? aborted : why ? why->message : "libvirt says that it came, and it is not here";
     if (end == TAKE_CAME) {
-        *ret_stale = !end_there(&run);
-        *ret_left = files_of(run.images);
+        ret_left->stale = !end_there(&run);
+        set_aside(&run, ret_left);
         return TRUE;
     }
     if (end == TAKE_OPEN) {
@@ -265,8 +319,6 @@ gboolean mig_take(const MigTake *take, char **ret_left, gboolean *ret_stale, GEr
             reason, take->uri, take->vm, take->vm, take->vm);
         return FALSE;
     }
-    if (run.images && run.here)
-        mig_images_drop(run.here, run.images, run.images->disks->len, NULL);
-    g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED, "%s; it stays on %s", reason, take->uri);
+    fail_stayed(&run, reason, error);
     return FALSE;
 }

@@ -23,9 +23,15 @@ typedef struct {
     gpointer data;
 } MigTake;
 
-/**
- * mig_take - Returns: TRUE: it runs here. FALSE with the reason, and where it runs.
- * @ret_left: (transfer full) nullable: the images that stay there, a blank between them.
- * @ret_stale: the other host did not say that it has ended its copy, which stands still.
- */
-gboolean mig_take(const MigTake *take, char **ret_left, gboolean *ret_stale, GError **error);
+/* What is left on the other host. Lists are nullable, and have a blank between their paths. */
+typedef struct {
+    char *renamed;   /* the old images, under their new names (mig_moved.h) */
+    char *unrenamed; /* those that could not be renamed: only ssh can do that */
+    gboolean stale;  /* it did not say that it has ended its copy of the VM, which is paused */
+} MigTakeLeft;
+
+void mig_take_left_clear(MigTakeLeft *left);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(MigTakeLeft, mig_take_left_clear)
+
+/** mig_take - Returns: TRUE: it runs here. FALSE with the reason, and where it runs. */
+gboolean mig_take(const MigTake *take, MigTakeLeft *ret_left, GError **error);

@@ -320,6 +320,8 @@ static void step(Run *run)
         return; /* there is no way back */
     if (run->aborted == NULL && is_stopped(run->plan))
         run->aborted = g_strdup("it was aborted on request");
+    if (run->aborted == NULL && run->plan->veto)
+        run->aborted = run->plan->veto(run->plan->veto_data);
     cut_if_stuck(run);
     if (run->aborted)
         abort_job(run);

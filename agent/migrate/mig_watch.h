@@ -21,6 +21,8 @@ typedef void (*MigProgressFn)(const MigSample *sample, gpointer user_data);
 typedef gboolean (*MigTurnFn)(gpointer user_data, gboolean ready);
 /* How much of the link may it take now, in MiB/s? 0: all of it. Asked every second. */
 typedef guint64 (*MigSpeedFn)(gpointer user_data);
+/* Must it be aborted? Asked at every step. Returns: (transfer full) why; NULL: no. */
+typedef char *(*MigVetoFn)(gpointer user_data);
 
 typedef struct {
     const char *vm;
@@ -43,6 +45,8 @@ typedef struct {
     guint64 mibps;          /* the limit that it was begun with; 0: none */
     MigProgressFn progress; /* NULL: nobody listens */
     gpointer progress_data;
+    MigVetoFn veto; /* nullable */
+    gpointer veto_data;
 } MigWatch;
 
 typedef enum {

@@ -78,6 +78,53 @@ gboolean io_image_parse(const char *json, IoImage *ret_image, GError **error)
     return TRUE;
 }
 
+/* QEMU names an image by its options if libvirt gave it another backing file than its header does. */
+static gboolean is_file(const char *filename, const char *path)
+{
+    if (!g_str_has_prefix(filename, "json:"))
+        return strcmp(filename, path) == 0;
+    g_autoptr(JsonNode) options = json_from_string(filename + strlen("json:"), NULL);
+    JsonObject *file =
+        options && JSON_NODE_HOLDS_OBJECT(options) ? object_in(json_node_get_object(options), "file") : NULL;
+    return file && strcmp(json_object_get_string_member_with_default(file, "filename", ""), path) == 0;
+}
+
+static JsonObject *running_image(JsonArray *devices, const char *path)
+{
+    for (guint i = 0; devices && i < json_array_get_length(devices); i++) {
+        JsonNode *device = json_array_get_element(devices, i);
+        JsonObject *inserted =
+            JSON_NODE_HOLDS_OBJECT(device) ? object_in(json_node_get_object(device), "inserted") : NULL;
+        /* Filters such as copy-on-read have the image as their backing image. */
+        for (JsonObject *image = object_in(inserted, "image"); image; image = object_in(image, "backing-image")) {
+            if (is_file(json_object_get_string_member_with_default(image, "filename", ""), path))
+                return image;
+        }
+    }
+    return NULL;
+}
+
+gboolean io_image_parse_running(const char *json, const char *path, IoImage *ret_image, GError **error)
+{
+    g_autoptr(JsonNode) root = json_from_string(json, NULL);
+    JsonNode *answer =
+        root && JSON_NODE_HOLDS_OBJECT(root) ? json_object_get_member(json_node_get_object(root), "return") : NULL;
+    JsonObject *top = running_image(answer && JSON_NODE_HOLDS_ARRAY(answer) ? json_node_get_array(answer) : NULL, path);
+    g_autoptr(JsonArray) chain = json_array_new();
+    g_auto(IoImage) image = {0};
+
+    for (JsonObject *one = top; one; one = object_in(one, "backing-image"))
+        json_array_add_object_element(chain, json_object_ref(one));
+    if (!take(chain, &image)) {
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "QEMU does not list the image %s", path);
+        return FALSE;
+    }
+    image.held_bytes = MIN(image.held_bytes, image.size_bytes);
+    *ret_image = image;
+    memset(&image, 0, sizeof image);
+    return TRUE;
+}
+
 void io_image_take_measure(IoImage *image, const char *json)
 {
     g_autoptr(JsonNode) root = json ? json_from_string(json, NULL) : NULL;

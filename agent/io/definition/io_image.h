@@ -21,6 +21,9 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(IoImage, io_image_clear)
  * files occupy, which is too little for compressed images and block devices. */
 gboolean io_image_parse(const char *json, IoImage *ret_image, GError **error);
 
+/** io_image_parse_running - the same for the image @path, from a running QEMU's answer to query-block; pure. */
+gboolean io_image_parse_running(const char *json, const char *path, IoImage *ret_image, GError **error);
+
 /** io_image_take_measure - set held_bytes from `qemu-img measure -O qcow2 --output=json`; pure. @json: NULL if that
  * failed: the whole size counts then. */
 void io_image_take_measure(IoImage *image, const char *json);

@@ -2,9 +2,10 @@
 # VMs leave the cluster for a host that is no member, and come in from it, live: with a disk that both sides reach, and with one that goes along. The
 # other host's libvirtd is killed on the way, and the VM's own host loses its power: there is never a second copy.
 #
-#   border.sh [PART...]    parts: there_and_back disks taken last_moment no_answer coming_in coming_slowly interrupt libvirtd cut tls power
+#   border.sh [PART...]    parts: there_and_back disks layout full taken last_moment no_answer coming_in coming_slowly interrupt libvirtd cut tls power
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-border}
 source "$(dirname "$0")/lib.sh"
+source "$CASES/disks_lib.sh"
 cleanup() { lab down >/dev/null; }
 
 OTHER=node3
@@ -82,10 +83,67 @@ part_disks() {
     expect 0 hactl vm add --from-uri "$URI" --copy-storage --allow-local-disk ci
     until_true 60 "Pacemaker has it" runs ci
     whole_on "$(host_of ci)"
-    on "$OTHER" rm "$IMAGE"
+    expect_err "kept on the other host as $IMAGE.moved-"
+    on "$OTHER" sh -c "! test -e $IMAGE && rm $IMAGE.moved-*" || fail "the old image on $OTHER was not renamed"
     assert_no_restart ci
     assert_once
     say "out and back with its disk"
+}
+
+layout_of() { # HOST FILE
+    on "$1" stat -c %a "$2"
+    on "$1" qemu-img info -U --output=json "$2" | jq -c '[.["cluster-size"], (.["format-specific"].data | .["extended-l2"], .["lazy-refcounts"])]'
+}
+run_there() { writer_xml "$1" "$(disk_xml "$2" qcow2 vda)" | on "$OTHER" virsh -q create /dev/stdin >/dev/null; } # VM FILE
+take() { hactl vm add --from-uri "$URI" --copy-storage --allow-local-disk "$1"; }
+
+part_layout() {
+    local file=$LOCAL/layout.qcow2 before
+    make_image "$OTHER" "$file" qcow2 -o cluster_size=128k,extended_l2=on,lazy_refcounts=on
+    on "$OTHER" chmod 640 "$file"
+    on "$OTHER" qemu-img snapshot -c old "$file"
+    before=$(layout_of "$OTHER" "$file")
+    run_there layout "$file"
+    expect 1 take layout
+    expect_err "snapshots within its image"
+    on "$OTHER" virsh -q qemu-monitor-command layout --hmp delvm old
+    expect 0 take layout
+    [[ $(layout_of "$ADMIN" "$file") == "$before" ]] || fail "the copy has $(layout_of "$ADMIN" "$file"), not $before"
+    until_true 60 "Pacemaker has it" runs layout
+    await_writes layout
+    assert_records layout vda
+    remove_vm layout
+    say "internal snapshots are refused, and the copy has the source's cluster size, features and mode"
+}
+
+# Somebody else fills the target's file system while the disk is being copied.
+fill_during() { # SOURCE TARGET COMMAND...
+    local mover status=0
+    lab shape "$OTHER" cluster 25mbit
+    "${@:3}" >"$WORK/out" 2>"$WORK/err" &
+    mover=$!
+    until_true 60 "its disk is being copied" on "$1" sh -c "virsh domjobinfo ci | grep -q '^File processed: *[1-9]'"
+    # shellcheck disable=SC2016
+    on "$2" sh -c 'fallocate -l $(($(df -B1 --output=avail /var/tmp | tail -n 1) - 36 * 1024 * 1024)) /var/tmp/filler'
+    wait "$mover" || status=$?
+    on "$2" rm /var/tmp/filler
+    lab heal
+    ((status != 0)) || fail "it succeeded: $(cat "$WORK/out" "$WORK/err")"
+    expect_err "nearly full"
+    until_true 90 "nothing is left on $2" on "$2" test ! -e "$IMAGE"
+}
+part_full() {
+    ADMIN=$(host_of ci)
+    fill_during "$ADMIN" "$OTHER" send ci --copy-storage
+    until_true 60 "the cluster has it as before" runs ci
+    expect 0 send ci --copy-storage
+    fill_during "$OTHER" "$ADMIN" take ci
+    expect 0 take ci
+    until_true 60 "Pacemaker has it" runs ci
+    whole_on "$ADMIN"
+    on "$OTHER" sh -c "rm $IMAGE.moved-*"
+    assert_no_restart ci
+    say "a copy out of the cluster, and one into it, stop before the target is full"
 }
 
 # What has the name or the uuid on the other side is another machine, whatever it is.
@@ -183,7 +241,7 @@ part_coming_slowly() { # with its disk, and the other host's libvirtd ends; then
     ! unknown ci >/dev/null || expect 0 hactl vm add --from-uri "$URI" --copy-storage --allow-local-disk ci
     until_true 60 "Pacemaker has it" runs ci
     whole_on "$(host_of ci)"
-    on "$OTHER" rm "$IMAGE"
+    on "$OTHER" sh -c "rm $IMAGE.moved-*"
 }
 
 part_interrupt() { # Ctrl-C, which reaches every program of the command
@@ -235,7 +293,7 @@ part_tls() {
     ((SEEN == 0)) || fail "$SEEN packets on the way in had what is in the guest"
     until_true 60 "Pacemaker has it" runs ci
     whole_on "$(host_of ci)"
-    on "$OTHER" rm "$IMAGE"
+    on "$OTHER" rm "$IMAGE" # it can't be renamed without ssh
     say "out and back by TLS: nothing to be read, and another name than the certificate's is refused"
     ADMIN=$(host_of web)
     capture_while "$PATTERN" hactl migrate web --to-uri "qemu+ssh://root@$ADDRESS/system?no_verify=1"
@@ -309,7 +367,7 @@ until_true 60 "every hactld reports and one leads" hactl_ready
 for host in $(hosts); do # who can't reach it can't move anything there
     on "$host" ssh -o StrictHostKeyChecking=no -o BatchMode=yes root@$ADDRESS true || fail "$host has no way to root on $OTHER"
 done
-(($#)) || set -- there_and_back disks taken last_moment no_answer coming_in coming_slowly interrupt libvirtd cut tls power
+(($#)) || set -- there_and_back disks layout full taken last_moment no_answer coming_in coming_slowly interrupt libvirtd cut tls power
 if [[ " $* " == *" tls "* ]]; then
     expect 0 on node1 hactl pki init
     expect 5 on node2 hactl join node1

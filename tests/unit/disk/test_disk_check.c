@@ -55,6 +55,25 @@ static void test_what_an_image_holds(void **state G_GNUC_UNUSED)
     assert_non_null(strstr(why, "bitmaps"));
 }
 
+static void test_image_of_a_running_vm(void **state G_GNUC_UNUSED)
+{
+    static const char blocks[] =
+        "{\"return\": [{\"device\": \"empty drive\"},"
+        " {\"inserted\": {\"image\": {\"filename\": \"/srv/a\", \"virtual-size\": 100, \"actual-size\": 10,"
+        "  \"backing-image\": {\"filename\": \"/srv/golden\", \"virtual-size\": 100, \"actual-size\": 30}}}},"
+        " {\"inserted\": {\"image\": {\"virtual-size\": 50, \"actual-size\": 70, \"snapshots\": [{}],"
+        "  \"filename\": \"json:{\\\"backing\\\": null, \\\"file\\\": {\\\"filename\\\": \\\"/srv/b\\\"}}\"}}}]}";
+    g_auto(IoImage) a = {0}, b = {0}, none = {0};
+    assert_true(io_image_parse_running(blocks, "/srv/a", &a, NULL));
+    assert_int_equal(a.held_bytes, 40);
+    assert_false(a.snapshots);
+    assert_true(io_image_parse_running(blocks, "/srv/b", &b, NULL));
+    assert_int_equal(b.held_bytes, 50);
+    assert_true(b.snapshots);
+    assert_false(io_image_parse_running(blocks, "/srv/c", &none, NULL));
+    assert_false(io_image_parse_running("{\"error\": {}}", "/srv/a", &none, NULL));
+}
+
 static void test_both_definitions_name_the_disk(void **state G_GNUC_UNUSED)
 {
     const DkDisk a = {.name = "/srv/a", .own = TRUE}, b = {.name = "/srv/b", .own = TRUE};
@@ -162,6 +181,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_device),
         cmocka_unit_test(test_image),
+        cmocka_unit_test(test_image_of_a_running_vm),
         cmocka_unit_test(test_what_an_image_holds),
         cmocka_unit_test(test_both_definitions_name_the_disk),
         cmocka_unit_test(test_room),

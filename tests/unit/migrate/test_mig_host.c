@@ -102,7 +102,7 @@ static void a_failure_has_libvirt_s_reason(void **state)
 
     assert_false(mig_host_disk_size(host, "test", "vdz", &(MigDiskSize){0}, &size));
     assert_null(strstr(size->message, "no reason"));
-    assert_false(mig_host_file_make(host, "/srv/a.img", "nonsense", 512, &file));
+    assert_false(mig_host_file_make(host, "/srv/a.img", "nonsense", 512, NULL, &file));
     assert_non_null(strstr(file->message, "nonsense"));
     mig_host_migrate_begin(host, "test", "test:///default", &by_client);
     assert_int_equal(mig_host_wait(host, MIG_HOST_CALL_MS, &move), MIG_WAIT_FAILED);

@@ -5,6 +5,7 @@
 #include "agent/core/plan/ha_compat.h"
 #include "agent/io/definition/io_definition.h"
 #include "agent/io/definition/io_mount.h"
+#include "agent/migrate/mig_moved.h"
 #include "tests/unit/plan_fixture.h"
 
 #define DISK(target, inner) "<disk type='file' device='disk'><target dev='" target "'/>" inner "</disk>"
@@ -123,10 +124,34 @@ static void and_so_do_the_plans(void **state G_GNUC_UNUSED)
     }
 }
 
+static void a_copy_gets_the_layout_and_mode_but_not_the_owner(void **state G_GNUC_UNUSED)
+{
+    g_autofree char *layout = mig_images_layout(
+        "<volume><target><path>/a</path><format type='qcow2'/><permissions><mode>0640</mode><owner>64055</owner>"
+        "</permissions><clusterSize "
+        "unit='B'>131072</clusterSize><features><extended_l2/></features></target></volume>");
+    assert_string_equal(layout, "<clusterSize unit=\"B\">131072</clusterSize><features><extended_l2/></features>"
+                                "<permissions><mode>0640</mode></permissions>");
+}
+
+static void old_images_elsewhere_are_renamed_only_by_ssh(void **state G_GNUC_UNUSED)
+{
+    g_auto(GStrv) command =
+        mig_moved_ssh_command("qemu+ssh://admin@[fd00::3]:2222/system?keyfile=/k%201&no_verify=1", "/a b's", "/c;d");
+    g_autofree char *text = g_strjoinv("|", command);
+    assert_string_equal(text, "timeout|30|ssh|-o|BatchMode=yes|-o|StrictHostKeyChecking=no|-i|/k 1|-p|2222|-l|admin|--|"
+                              "fd00::3|test ! -e '/c;d' && mv -n -- '/a b'\\''s' '/c;d'");
+    assert_null(mig_moved_ssh_command("qemu+tls://other/system", "/a", "/b"));
+    assert_null(mig_moved_ssh_command("qemu+ssh:///system", "/a", "/b"));
+    assert_null(mig_moved_ssh_command("qemu+ssh://other/system?command=/bin/other-ssh", "/a", "/b"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_move_refuses),
+        cmocka_unit_test(a_copy_gets_the_layout_and_mode_but_not_the_owner),
+        cmocka_unit_test(old_images_elsewhere_are_renamed_only_by_ssh),
         cmocka_unit_test(the_check_says_so_before),
         cmocka_unit_test(and_so_do_the_plans),
     };
