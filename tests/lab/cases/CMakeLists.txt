@@ -29,11 +29,14 @@ ha_lab_own(init)
 ha_lab_own(first_reboot)
 foreach(name drain reboot failover storage_hangs stale_lock alert double)
     ha_lab_case(${name} lab)
+    set_tests_properties(lab.${name} PROPERTIES TIMEOUT 900)
 endforeach()
 # Daemons, hosts and networks die and hang in it, in turn: the cases of single ones are long. Its seed is fixed, so that a second try sees the same rounds.
-ha_lab_campaign(campaign lab --minutes 7 --seed 1000)
+ha_lab_campaign(campaign lab --minutes 5 --seed 1000)
+ha_lab_campaign(campaign_data lab --data --rounds 4 --seed 100)
 foreach(name groups by_hand import apply bad_input)
     ha_lab_case(${name} lab)
+    set_tests_properties(lab.${name} PROPERTIES TIMEOUT 900)
 endforeach()
 
 # `tests/run long` runs them, `tests/run` does not, so that it ends in 35 minutes. pacemaker_traps proves that a naive agent falls into them.

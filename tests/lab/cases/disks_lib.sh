@@ -41,10 +41,13 @@ wrote_more() { (($(acknowledged "$1" | wc -l) > $2)); }
 await_writes() { until_true 60 "$1 writes to its disks" wrote_more "$1" "$(acknowledged "$1" | wc -l)"; }
 
 # records_in HOST FILE. A guest only appends, so an image that is in use has at least what was acknowledged before.
+# On the file server it is read past the page cache, which may be older than the guest's direct writes.
 records_in() {
+    local cache=writeback
+    [[ $2 != /srv/vms/* ]] || cache=none
     # shellcheck disable=SC2016
-    on "$1" sh -ec 'trap "rm -f /tmp/records" EXIT; qemu-img convert -U -O raw "$1" /tmp/records; head -c 16M /tmp/records | tr -d "\0"' \
-        sh "$2" | sort
+    on "$1" sh -ec 'trap "rm -f /tmp/records" EXIT; qemu-img convert -U -T "$2" -O raw "$1" /tmp/records; head -c 16M /tmp/records | tr -d "\0"' \
+        sh "$2" "$cache" | sort
 }
 # assert_records VM DISK...: the images that it runs from have every record that was acknowledged.
 assert_records() {

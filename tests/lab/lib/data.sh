@@ -129,8 +129,18 @@ step_storage_move_off() {
     act "and starts it" hactl vm start "$VM"
 }
 
+# Where the second disk is. A step after which it is elsewhere has completed a copy.
+place() { echo "$([[ $DIR != "$LOCAL" ]] || vm_node "$VM") $(dirname "$(image_of "$VM" vdb)")"; }
+report_copies() { # ROUNDS
+    local n
+    touch "$WORK/copies"
+    n=$(wc -l <"$WORK/copies")
+    echo "$n copies were completed:$(sort "$WORK/copies" | uniq -c | awk '{ printf " %s %s", $1, $2 }')"
+    ((n > 0 || $1 < 3)) || { echo "every copy was refused or failed, so these rounds prove nothing" && return 1; }
+}
+
 round() { # SEED
-    local what host
+    local what host before
     EDITED='' SERIAL=0
     draw_from "$1"
     begin
@@ -139,9 +149,11 @@ round() { # SEED
     for _ in 1 2 3 4; do
         pick what "${STEPS[@]}"
         FROM=$(vm_node "$VM") TO=$(other_than "$FROM") ADMIN=$(other_than "$FROM" "$TO")
+        before=$(place)
         "step_$what"
         until_true 240 "the VM runs" at_rest "$VM"
         await_writes "$VM"
+        [[ $(place) == "$before" ]] || echo "$what" >>"$WORK/copies"
     done
     assert_records "$VM" vda vdb
     take_edit_back

@@ -164,9 +164,9 @@ mend() {
     for host in $(hosts); do lab power on "$host"; done
     mend_networks
     for host in $(hosts); do
-        on "$host" rm -f /var/lib/filler
+        on "$host" rm -f /var/lib/filler 2>/dev/null # the host may be fenced just now
         for vm in "${VMS[@]}"; do on "$host" virsh undefine --managed-save "$vm" >/dev/null 2>&1 || true; done
-        for service in corosync pacemaker libvirtd hactld; do lab service "$host" start "$service" >/dev/null || true; done
+        for service in corosync pacemaker libvirtd hactld; do lab service "$host" start "$service" >/dev/null 2>&1 || true; done
     done
     until_true 240 "every hactld reports and one leads" ready_or_started
     for vm in "${VMS[@]}"; do on "$ADMIN" crm_resource --clear -r "$vm" >/dev/null 2>&1 || true; done
