@@ -4,7 +4,7 @@
  *
  * "Running" means: this host has the VM, it must not be started elsewhere. It covers a paused one, since its memory and
  * its disks are in use. An incoming migration is not running here: it still runs on its source.
- * Source: docs/states.md, "What monitor reports".
+ * Source: docs/internals/states.md, "What monitor reports".
  */
 #pragma once
 

@@ -7,7 +7,7 @@
  * from the events that every leader multicasts. Effects come only from the leader of a quorate partition; everyone else
  * just keeps the view.
  *
- * The rules in their order: docs/decisions.md.
+ * The rules in their order: docs/internals/decisions.md.
  */
 #ifndef HA_CORE_H
 #define HA_CORE_H

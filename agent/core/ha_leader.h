@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_leader - who leads: the oldest member of the quorate partition (docs/states.md, rule R1). */
+/* ha_leader - who leads: the oldest member of the quorate partition (docs/internals/states.md, rule R1). */
 #ifndef HA_LEADER_H
 #define HA_LEADER_H
 

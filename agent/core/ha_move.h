@@ -7,7 +7,7 @@
 #include "agent/core/ha_core.h"
 
 /**
- * ha_move_state - docs/states.md, table "move".
+ * ha_move_state - docs/internals/states.md, table "move".
  * @vm: borrowed, of the view's config.
  * Never HA_MOVE_QUEUED: that is the plan's to say.
  */

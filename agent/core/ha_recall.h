@@ -3,7 +3,7 @@
  * ha_recall - what a rule remembers from one step to the next, of each VM, each node, or the cluster.
  *
  * The struct is the rule's own, in its .c: nobody else can read it. It begins with `char *name`, is made of zeros when
- * first asked for, and goes with the VM or node. A next leader needs nothing of it (docs/states.md, rule R3).
+ * first asked for, and goes with the VM or node. A next leader needs nothing of it (docs/internals/states.md, rule R3).
  */
 #ifndef HA_RECALL_H
 #define HA_RECALL_H

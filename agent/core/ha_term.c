@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Leading: the term is taken in the CIB, then the group hears of it, then the leader acts (docs/states.md, Leader). */
+/* Leading: the term is taken in the CIB, then the group hears of it, then the leader acts (docs/internals/states.md, Leader). */
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_failover.h"
 #include "agent/core/ha_leader.h"

@@ -42,7 +42,7 @@ typedef enum {
  * Pure. MIG_OUTCOME_UNCLEAR may clear up: the caller asks again until its deadline. A source that is RETURNED or LEFT
  * may go on with MIG_OUTCOME_ON_SOURCE alone; with ON_TARGET and NOWHERE it is to be ended hard (mig_settle.h).
  * Returns: the outcome.
- * Source: docs/states.md, "After a migration".
+ * Source: docs/internals/states.md, "After a migration".
  */
 MigOutcome mig_outcome_judge(gboolean call_succeeded, MigSide source, MigSide target);
 

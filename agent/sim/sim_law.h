@@ -31,7 +31,7 @@ gboolean sim_law_room_taken(const Sim *sim, guint vm, guint node);
 /**
  * sim_law_pushed_off - is @node full with VMs that Pacemaker places before @vm, which runs there, or is half-way? Those
  * of an earlier tier, with affinity those of its group that are listed before it, and lost ones whose score was higher
- * where they ran, or that a running one of their group is with: docs/architecture.md, "What Pacemaker does".
+ * where they ran, or that a running one of their group is with: docs/internals/architecture.md, "What Pacemaker does".
  */
 gboolean sim_law_pushed_off(const Sim *sim, guint vm, guint node);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_pacemaker - the CIB and the scheduler, as far as hactl can tell them from the real ones (docs/architecture.md,
+ * sim_pacemaker - the CIB and the scheduler, as far as hactl can tell them from the real ones (docs/internals/architecture.md,
  * "What Pacemaker does").
  *
  * A transition's actions begin together, within migration-limit; a change of the configuration ends it: nothing new

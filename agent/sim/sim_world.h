@@ -5,7 +5,7 @@
  *   sim_daemon     hactld: one real HaCore a node, its peers, its effects carried out
  *   sim_group      the corosync group: total order, membership, real wire bytes
  *   sim_net        who hears whom          sim_clock  each host's own clocks
- *   sim_pacemaker  the CIB and its transitions, after the results of docs/architecture.md, "What Pacemaker does"
+ *   sim_pacemaker  the CIB and its transitions, after the results of docs/internals/architecture.md, "What Pacemaker does"
  *   sim_schedule   where Pacemaker's scheduler wants each VM; sim_coloc: what VMs do to each other's scores
  *   sim_rules      what the CIB has of groups; sim_order: who begins before whom
  *   sim_fence      members lost and fenced, joined; the DC

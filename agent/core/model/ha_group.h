@@ -2,7 +2,7 @@
 /*
  * ha_group - the policy that a group gives its VMs. Data and words; what follows from it is decided elsewhere.
  *
- * In the CIB a group is `template hactl-group-NAME`, with its rules as ordinary constraints (docs/architecture.md). A
+ * In the CIB a group is `template hactl-group-NAME`, with its rules as ordinary constraints (docs/internals/architecture.md). A
  * VM belongs to one group, "default" if none was named.
  */
 #ifndef HA_GROUP_H

@@ -103,7 +103,7 @@ typedef enum {
     HA_BLOCKS
 } HaBlock;
 
-/* Scores that hactl writes (docs/states.md, "Scores"). All soft ones together, with HA_SCORE_REPEL, stay below the
+/* Scores that hactl writes (docs/internals/states.md, "Scores"). All soft ones together, with HA_SCORE_REPEL, stay below the
  * stickiness: a running VM is not moved by a preference. */
 #define HA_SCORE_STICKINESS 1000
 #define HA_SCORE_REPEL (-500)       /* #health-hactl of a draining node: repels new work, moves nothing */

@@ -7,7 +7,7 @@
  * By itself it moves what saves work: where a node may soon have less CPU than its VMs ask for (ha_relieve.h), and the
  * work saved outweighs what the moves cost. It never swings: every move lessens what may be lost, and a VM that was
  * moved stays for a while. An admin's request levels the load.
- * Rule R20: docs/states.md.
+ * Rule R20: docs/internals/states.md.
  */
 #ifndef HA_BALANCE_H
 #define HA_BALANCE_H

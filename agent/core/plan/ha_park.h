@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * ha_park - VMs that a drain shuts down and the end of the drain starts again: those of groups with evacuation=stop
- * (docs/states.md, rule R22).
+ * (docs/internals/states.md, rule R22).
  *
  * Such a VM is parked: target-role Stopped, and the meta attribute hactl-parked that names the drained node. The mark
  * is what starts it again, whoever leads by then; an admin's own `vm start` or `vm stop` removes it, and counts.

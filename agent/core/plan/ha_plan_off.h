@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * ha_plan_off - which nodes could be off for the next hours, and which VMs would have to move for that. A suggestion:
- * nothing carries it out (hactl balance --plan-off; docs/decisions.md, "Nodes that could be off").
+ * nothing carries it out (hactl balance --plan-off; docs/internals/decisions.md, "Nodes that could be off").
  *
  * The VMs' load is the most that each will take in that time (HA_CLUSTER_AHEAD); no other node is then above
  * HA_PLAN_OFF_FULL_PERMILLE of its CPU. Every hard limit and every rule of the groups holds, and what a VM's group says

@@ -8,7 +8,7 @@
  * being passed in between.
  *
  * Deterministic: the same problem gives the same plan. Effort is counted in steps, never in time. The method and its
- * bounds: docs/decisions.md.
+ * bounds: docs/internals/decisions.md.
  */
 #ifndef HA_SOLVE_H
 #define HA_SOLVE_H

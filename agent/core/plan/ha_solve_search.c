@@ -2,7 +2,7 @@
 /*
  * The search: a first assignment, node by node; then parts of it are taken back and sought anew, exactly (a depth-first
  * search that bounds itself by what the overloaded nodes must at least shed), as long as that finds something cheaper
- * and there is effort left. docs/decisions.md has the reasoning.
+ * and there is effort left. docs/internals/decisions.md has the reasoning.
  */
 #include "agent/core/plan/ha_solve_private.h"
 

@@ -5,7 +5,7 @@
  *
  * All or nothing: with one refusal there are no changes. It starts and stops VMs and gives them groups and definitions;
  * it moves none: a rule that a running VM breaks is refused, and before the write the scheduler is asked whether any
- * VM would move (docs/states.md, R12).
+ * VM would move (docs/internals/states.md, R12).
  */
 #ifndef HA_APPLY_H
 #define HA_APPLY_H

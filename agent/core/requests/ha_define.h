@@ -5,7 +5,7 @@
  * A definition takes effect at the VM's next start. Until then the VM takes what it was started with, and may be
  * restarted (by a host's death, say) with the new one at any moment. So Pacemaker reckons with the larger of the two:
  * what grows is written at once, what shrinks when the VM is seen to run with less, or to be stopped.
- * Source: docs/states.md, R10.
+ * Source: docs/internals/states.md, R10.
  */
 #ifndef HA_DEFINE_H
 #define HA_DEFINE_H

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_disarm_request - `hactl disarm` and `hactl arm`, and what is refused between them (docs/states.md, rule R30).
+ * ha_disarm_request - `hactl disarm` and `hactl arm`, and what is refused between them (docs/internals/states.md, rule
+ * R30).
  */
 #ifndef HA_DISARM_REQUEST_H
 #define HA_DISARM_REQUEST_H

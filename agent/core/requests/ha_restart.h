@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_restart - a VM is shut down and started again, so that a changed definition holds (docs/states.md, rule R29).
+ * ha_restart - a VM is shut down and started again, so that a changed definition holds (docs/internals/states.md, rule
+ * R29).
  *
  * It goes off as with a drain (ha_guest_off.h, ha_park.h), and its marks name HA_PARK_RESTART in place of a node:
  * whoever leads by then starts it as soon as Pacemaker has stopped it.

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_role_request - an admin wants a VM to run, or to be stopped: its guest is asked first (docs/states.md, rule R23).
+/* ha_role_request - an admin wants a VM to run, or to be stopped: its guest is asked first (docs/internals/states.md,
+ * rule R23).
  */
 #ifndef HA_ROLE_REQUEST_H
 #define HA_ROLE_REQUEST_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_disarmed - while the cluster is disarmed the leader does nothing by itself (docs/states.md, rule R30).
+ * ha_disarmed - while the cluster is disarmed the leader does nothing by itself (docs/internals/states.md, rule R30).
  *
  * It tells of hosts that are lost meanwhile, warns before the time is over, and takes the note out of the configuration
  * afterwards. Nothing depends on that: Pacemaker ends it by the clock (ha_disarm.h).

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Wishes on nodes: what each still lacks, and how it ends (docs/states.md, rules R7 and R8). The moves of all of them
+/* Wishes on nodes: what each still lacks, and how it ends (docs/internals/states.md, rules R7 and R8). The moves of all of them
  * go into one wave (ha_wave.h). */
 #include "agent/core/ha_core_private.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_guest_ill - VMs whose guest answers no longer (docs/states.md, rule R31).
+ * ha_guest_ill - VMs whose guest answers no longer (docs/internals/states.md, rule R31).
  *
  * Their host says so (ha_guest.h). The leader tells it, and where the group has on_unhealthy=restart it restarts the VM
  * as `hactl vm restart` does, one at a time. When it did is noted on the VM in the CIB: a next leader counts on.

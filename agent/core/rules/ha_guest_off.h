@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_guest_off - a VM's guest is asked to shut down before Pacemaker is told to stop it (docs/states.md, rule R23).
+ * ha_guest_off - a VM's guest is asked to shut down before Pacemaker is told to stop it (docs/internals/states.md, rule
+ * R23).
  *
  * Pacemaker begins nothing, not even a fencing, while a stop is under way, and a guest may take minutes to shut down or
  * ignore the power button. So the VM gets the mark hactl-off, Pacemaker has it as started for as long, and hactld on

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_host_leaves - a host that is being shut down hands its VMs over (docs/states.md, rule R24).
+ * ha_host_leaves - a host that is being shut down hands its VMs over (docs/internals/states.md, rule R24).
  *
  * The host itself says so in its reports (HaReport.leaving_s), and nothing is written to the CIB for it: when it is
  * back its reports say it no longer, and it is in service. Until then it counts as drained, whoever leads.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Moves under way: each step looks at every VM's move state and gathers what it asks for. A pin is removed only in
- * states where Pacemaker has nothing of that VM in flight (docs/states.md, rule R4); everything else waits.
+ * states where Pacemaker has nothing of that VM in flight (docs/internals/states.md, rule R4); everything else waits.
  */
 #include "agent/core/ha_core_private.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_recovery_first - live moves give way to the recovery of a lost host (docs/states.md, rule R13).
+ * ha_recovery_first - live moves give way to the recovery of a lost host (docs/internals/states.md, rule R13).
  *
  * Pacemaker computes nothing new while an action of its last transition runs: the fencing of a host, and the recovery
  * of its VMs, wait for the longest migration that is in flight anywhere in the cluster. So the leader ends those that

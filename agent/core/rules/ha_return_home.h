@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * ha_return_home - VMs that left a host for its hardware come home when it is well again: by an admin's word, or after
- * a time (docs/states.md, rule R25).
+ * a time (docs/internals/states.md, rule R25).
  *
  * Property hactl-alert-return: "ask", the default, tells once how to bring them home; "never" is silent; a number
  * brings them home when the host has been well for so many seconds. What keeps a home away from home is its VMs'

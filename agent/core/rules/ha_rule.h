@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_rule - something that the leader does by itself: a file, a row in ha_rule_rows.h, and a line in docs/decisions.md.
+ * ha_rule - something that the leader does by itself: a file, a row in ha_rule_rows.h, and a line in
+ * docs/internals/decisions.md.
  *
  * What it remembers is a struct of its own (ha_recall.h).
  */

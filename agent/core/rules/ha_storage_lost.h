@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_storage_lost - VMs that can't use their disks because their host has lost a pool (docs/states.md, rule R28).
+ * ha_storage_lost - VMs that can't use their disks because their host has lost a pool (docs/internals/states.md, rule
+ * R28).
  *
  * Two things have to hold together, for the group's storage_loss_delay_s: the host does not reach a pool of the VM, and
  * either QEMU has paused the VM on a disk error or its requests no longer complete (ha_hang.h). Where another host

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_wave - the moves that are handed to Pacemaker together, in one write (docs/states.md, rules R5 and R6).
+ * ha_wave - the moves that are handed to Pacemaker together, in one write (docs/internals/states.md, rules R5 and R6).
  *
  * Each wish on a node is planned by itself. The wave takes their moves in turn, and leaves out what does not fit beside
  * the moves of the other wishes, or exceeds the limits of a node or of the cluster.

@@ -16,7 +16,7 @@
  * all of <resources> is replaced, on the condition that the configuration is still the one that was read; before that
  * the tags are there, and the constraints name them.
  *
- * What is written keeps to the objects of docs/architecture.md, "What hactl writes into the CIB": ids that begin with
+ * What is written keeps to the objects of docs/internals/architecture.md, "What hactl writes into the CIB": ids that begin with
  * hactl-, apart from VMs' own primitives and the node attribute `standby`, which bears the id that pcs gives it.
  */
 #ifndef IO_CIB_CHANGE_H

@@ -4,7 +4,7 @@
  * its primitive. Plain libxml2.
  *
  * A primitive that names its template would do, but for each of them Pacemaker up to 3.0 searches the whole CIB
- * (docs/measurements.md). The ids of the copy begin with hactl-vm-; its sets have the score -1, so that whatever an
+ * (docs/internals/measurements.md). The ids of the copy begin with hactl-vm-; its sets have the score -1, so that whatever an
  * administrator sets on the VM itself outranks them, as it outranks a template. An operation that he gave the VM
  * himself is not copied. What begins with hactl- is the group's, not the VM's.
  */

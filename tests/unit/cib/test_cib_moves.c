@@ -2,7 +2,8 @@
 /*
  * What Pacemaker's real scheduler does with a VM in each phase of a live move, after each event that can come in
  * between. The configuration is what hactl writes. One VM for each phase lies in one CIB, so that every event costs one
- * scheduler pass. docs/architecture.md, "Pacemaker during a move", names the situations that still stop a running VM.
+ * scheduler pass. docs/internals/architecture.md, "Pacemaker during a move", names the situations that still stop a
+ * running VM.
  */
 #include "tests/unit/cib_lab.h"
 
@@ -270,7 +271,8 @@ static void unmanage(xmlDoc *doc, const char *node)
     }
 }
 
-/* @stopped: a character for each phase; "x" where a running VM is stopped, and docs/architecture.md says why. */
+/* @stopped: a character for each phase; "x" where a running VM is stopped, and docs/internals/architecture.md says why.
+ */
 static const struct {
     const char *what, *node, *stopped;
     void (*make)(xmlDoc *doc, const char *node);

@@ -20,7 +20,7 @@ static char *when_text(const HaRuleRow *row)
 static void the_docs_have_the_table(void **state G_GNUC_UNUSED)
 {
     g_autofree char *page = NULL;
-    assert_true(g_file_get_contents(HA_SOURCE_DIR "/docs/decisions.md", &page, NULL, NULL));
+    assert_true(g_file_get_contents(HA_SOURCE_DIR "/docs/internals/decisions.md", &page, NULL, NULL));
     guint n = 0;
     const HaRuleRow *rows = ha_rulebook_rows(&n);
     const char *at = page;
@@ -29,7 +29,7 @@ static void the_docs_have_the_table(void **state G_GNUC_UNUSED)
         g_autofree char *line = g_strdup_printf("\n| `%s` | %s%s", rows[i].name, when, *when ? " |" : "|");
         at = strstr(at, "\n| `");
         if (!at || !g_str_has_prefix(at, line))
-            fail_msg("docs/decisions.md: row %u is not: %s", i + 1, line + 1);
+            fail_msg("docs/internals/decisions.md: row %u is not: %s", i + 1, line + 1);
         at++;
     }
     assert_null(strstr(at, "\n| `"));
@@ -39,14 +39,14 @@ static void the_docs_have_the_table(void **state G_GNUC_UNUSED)
 static void the_docs_know_the_same_rules(void **state G_GNUC_UNUSED)
 {
     g_autofree char *table = NULL, *states = NULL;
-    assert_true(g_file_get_contents(HA_SOURCE_DIR "/docs/decisions.md", &table, NULL, NULL));
-    assert_true(g_file_get_contents(HA_SOURCE_DIR "/docs/states.md", &states, NULL, NULL));
+    assert_true(g_file_get_contents(HA_SOURCE_DIR "/docs/internals/decisions.md", &table, NULL, NULL));
+    assert_true(g_file_get_contents(HA_SOURCE_DIR "/docs/internals/states.md", &states, NULL, NULL));
     guint found = 0;
     for (guint i = 1; i < 100; i++) {
         g_autofree char *heading = g_strdup_printf("\n- **R%u ", i), *pattern = g_strdup_printf("\\bR%u\\b", i);
         gboolean is_rule = strstr(states, heading) != NULL;
         if (is_rule != g_regex_match_simple(pattern, table, 0, 0))
-            fail_msg("R%u is in only one of docs/states.md and docs/decisions.md", i);
+            fail_msg("R%u is in only one of docs/internals/states.md and docs/internals/decisions.md", i);
         found += is_rule;
     }
     assert_true(found > 15);

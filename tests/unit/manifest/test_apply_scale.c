@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * A manifest of 1,000 VMs, from its text to the CIB: one change, read back, nothing left to do. Prints what each step
- * took; docs/measurements.md has a run. HACTL_SCALE sets another number of VMs.
+ * took; docs/internals/measurements.md has a run. HACTL_SCALE sets another number of VMs.
  */
 #include "tests/unit/cib_lab.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The table "move" of docs/states.md: what Pacemaker's history and the reports together say. */
+/* The table "move" of docs/internals/states.md: what Pacemaker's history and the reports together say. */
 #include "agent/core/ha_move.h"
 
 #include "tests/unit/core_fixture.h"
