@@ -119,8 +119,29 @@ static void watch_hangs(HaCore *core, const HaReport *report)
     }
 }
 
+static gboolean has_lost_any(const HaReport *report)
+{
+    for (guint i = 0; i < report->storage->len; i++)
+        if (!((const HaReportStorage *)report->storage->pdata[i])->ok)
+            return TRUE;
+    return FALSE;
+}
+
+/* A VM that is idle while the server is down for all may begin to hang later, while its host is still reconnecting. */
+static void watch_outage(HaCore *core, const HaReport *report)
+{
+    guint n = has_lost_any(report) ? report->vms->len : 0;
+    for (guint i = 0; i < n; i++) {
+        const HaConfigVm *vm = ha_config_find_vm(core->view->config, ((const HaReportVm *)report->vms->pdata[i])->name);
+        const HaReportStorage *lost = vm ? lost_on(core->view, vm, report->node) : NULL;
+        if (lost && !reached_anywhere(core->view, lost->key))
+            ((Stuck *)ha_recall_of(core->recall, &STUCK, vm->name))->nowhere_ms = core->view->now_ms;
+    }
+}
+
 static void watch_host(HaCore *core, const HaReport *report)
 {
+    watch_outage(core, report);
     watch_errors(core, report);
     watch_hangs(core, report);
 }
@@ -137,8 +158,9 @@ static void forget_recovered(HaCore *core)
     const GPtrArray *marks = ha_recall_all(core->recall, &STUCK);
     for (guint i = 0; i < marks->len; i++) {
         Stuck *mark = marks->pdata[i];
-        const HaConfigVm *vm =
-            is_marked(mark) || mark->hung_last_ms ? ha_config_find_vm(view->config, mark->name) : NULL;
+        const HaConfigVm *vm = is_marked(mark) || mark->hung_last_ms || mark->nowhere_ms
+                                   ? ha_config_find_vm(view->config, mark->name)
+                                   : NULL;
         const char *node = vm ? ha_view_where(view, mark->name).node : NULL;
         const HaReportStorage *lost = vm ? culprit(view, vm, node) : NULL;
         if (!lost)

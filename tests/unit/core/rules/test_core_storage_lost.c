@@ -347,6 +347,20 @@ static void an_outage_for_all_stops_nothing(void **state)
     bench_free(&bench);
 }
 
+static void a_vm_that_was_idle_during_the_outage_has_the_same_time(void **state)
+{
+    Bench bench = bench_on_nfs(HA_STORAGE_RESTART, 20);
+    nfs_hangs(&bench, FOUND_MS);
+    nfs_on(&bench, "node2")->ok = nfs_on(&bench, "node3")->ok = FALSE;
+    assert_int_equal(acts_after_ms(&bench, 200000), -1);
+    nfs_on(&bench, "node2")->ok = TRUE;
+    nfs_on(&bench, "node2")->good_age_ms = 1;
+    assert_int_equal(acts_after_ms(&bench, 5000), -1);
+    vm1_hangs(&bench, 205000);
+    assert_in_range(acts_after_ms(&bench, 200000), HA_STORAGE_RECONNECT_MS - 7000, HA_STORAGE_RECONNECT_MS);
+    bench_free(&bench);
+}
+
 static void an_empty_mount_point_is_not_the_pool(void **state)
 {
     Bench bench = bench_on_nfs(HA_STORAGE_RESTART, 30);
@@ -386,6 +400,7 @@ int main(void)
         cmocka_unit_test(a_hung_vm_is_a_problem_and_does_not_migrate),
         cmocka_unit_test(a_failing_probe_alone_stops_nothing),
         cmocka_unit_test(an_outage_for_all_stops_nothing),
+        cmocka_unit_test(a_vm_that_was_idle_during_the_outage_has_the_same_time),
         cmocka_unit_test(an_empty_mount_point_is_not_the_pool),
         cmocka_unit_test(a_stop_that_ends_in_fencing_needs_a_device_and_quorum),
     };
