@@ -97,6 +97,8 @@ void ha_role_request_do(HaCore *core, const HaRequest *request, const HaConfigVm
         return;
     }
     gboolean barred = running && ha_start_again_helps(core->view, vm);
+    if (running && vm->wanted_running)
+        ha_start_again_afterwards(core, vm);
     if (barred && vm->wanted_running && !vm->parked) {
         ha_start_again_ask(core, vm, effects);
         ha_speak(core, effects, role_note(request, "another start"));

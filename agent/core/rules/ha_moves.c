@@ -360,14 +360,14 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
 }
 
 /* When the source is lost during a move, Pacemaker tries a start on the target. If that fails, it bars the target.
- * Returns: (transfer full) NULL unless that has happened, and the VM runs elsewhere again. */
-static char *target_refusal(const HaView *view, const HaConfigVm *vm)
+ * Returns: (transfer full) NULL unless that has happened. */
+static char *target_refusal(const HaConfigVm *vm)
 {
     const HaConfigPlace *target = ha_sorted_find(vm->places, vm->pin);
-    if (!target || !target->start_refusal || ha_view_where(view, vm->name).state != HA_VM_RUNNING)
+    if (!target || !target->start_refusal || vm->pin_mode != HA_MOVE_LIVE)
         return NULL;
     return g_strdup_printf(
-        "the VM was restarted meanwhile, and %s refused to start it: %s", vm->pin, target->start_refusal);
+        "the move was interrupted, and %s refused to start the VM: %s", vm->pin, target->start_refusal);
 }
 
 static const char *idle_text(gboolean off)
@@ -388,7 +388,7 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
     }
     gboolean off = vm->pin_mode == HA_MOVE_RESTART && ha_view_where(core->view, vm->name).state == HA_VM_ABSENT;
     gboolean fences = vm->pin_reason == HA_REASON_STORAGE; /* its stop may have failed: the start waits for fencing */
-    g_autofree char *refused = target_refusal(core->view, vm);
+    g_autofree char *refused = target_refusal(vm);
     gint64 patience_ms = (off || refused) && !fences ? HA_PIN_PATIENCE_OFF_MS : HA_PIN_PATIENCE_MS;
     if (!mark->idle_pin_since_ms)
         mark->idle_pin_since_ms = core->view->now_ms;

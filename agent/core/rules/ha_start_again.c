@@ -41,6 +41,19 @@ void ha_start_again_ask(HaCore *core, const HaConfigVm *vm, GPtrArray *effects)
         clean_up(core, mark, effects);
 }
 
+/* It is down after a failure, but Pacemaker is still trying other hosts. */
+static gboolean is_undecided(const HaView *view, const HaConfigVm *vm)
+{
+    return vm->managed && has_failed(vm) && !ha_start_failed_is_down(view, vm) &&
+           ha_view_where(view, vm->name).state == HA_VM_ABSENT;
+}
+
+void ha_start_again_afterwards(HaCore *core, const HaConfigVm *vm)
+{
+    if (is_undecided(core->view, vm))
+        ((Wish *)ha_recall_of(core->recall, &WISHES, vm->name))->again = TRUE;
+}
+
 /* The next of those that wait. */
 static void ha_start_again_reconcile(HaCore *core, GPtrArray *effects)
 {
@@ -50,7 +63,7 @@ static void ha_start_again_reconcile(HaCore *core, GPtrArray *effects)
         const HaConfigVm *vm = mark->again ? ha_config_find_vm(core->view->config, mark->name) : NULL;
         if (vm && ha_start_again_helps(core->view, vm))
             clean_up(core, mark, effects);
-        mark->again = FALSE;
+        mark->again = mark->again && vm && is_undecided(core->view, vm);
     }
 }
 

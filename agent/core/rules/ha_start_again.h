@@ -13,5 +13,8 @@
 gboolean ha_start_again_helps(const HaView *view, const HaConfigVm *vm);
 /** ha_start_again_ask - have it tried again. */
 void ha_start_again_ask(HaCore *core, const HaConfigVm *vm, GPtrArray *effects);
+/** ha_start_again_afterwards - if Pacemaker is still working on failed starts of @vm, try again should they all fail.
+ */
+void ha_start_again_afterwards(HaCore *core, const HaConfigVm *vm);
 
 #endif

@@ -76,7 +76,7 @@ static void a_move_to_a_host_that_refused_its_start_ends_soon(void **state)
     assert_non_null(write);
     assert_int_equal(((HaChange *)write->changes->pdata[0])->kind, HA_CHANGE_PIN_CLEAR);
     give_done(&bench, write->id, HA_DONE_OK);
-    assert_non_null(strstr(text_of(&bench, HA_NOTE_MOVE_FAILED), "node2 refused to start it: no disk"));
+    assert_non_null(strstr(text_of(&bench, HA_NOTE_MOVE_FAILED), "node2 refused to start the VM: no disk"));
     bench_free(&bench);
 }
 
@@ -95,6 +95,19 @@ static void a_start_tries_the_barred_hosts_again(void **state)
     ask(&bench, HA_REQUEST_VM_START, NULL, "vm1");
     assert_string_equal(effect(&bench, HA_EFFECT_CLEANUP)->vm, "vm1");
     assert_int_equal(((HaChange *)effect(&bench, HA_EFFECT_CHANGE)->changes->pdata[0])->kind, HA_CHANGE_ROLE_SET);
+    bench_free(&bench);
+}
+
+static void a_start_counts_while_pacemaker_still_tries_other_hosts(void **state)
+{
+    Bench bench = bench_barred();
+    fixture_place(bench.world, "vm1", "node3")->pending = HA_OP_STOP;
+    give_config(&bench);
+    ask(&bench, HA_REQUEST_VM_START, NULL, "vm1");
+    assert_null(effect(&bench, HA_EFFECT_CLEANUP));
+    fixture_place(bench.world, "vm1", "node3")->pending = HA_OP_NONE;
+    give_config(&bench);
+    assert_string_equal(effect(&bench, HA_EFFECT_CLEANUP)->vm, "vm1");
     bench_free(&bench);
 }
 
@@ -133,6 +146,7 @@ int main(void)
         cmocka_unit_test(the_host_with_the_local_disk_has_the_last_word),
         cmocka_unit_test(a_move_to_a_host_that_refused_its_start_ends_soon),
         cmocka_unit_test(a_start_tries_the_barred_hosts_again),
+        cmocka_unit_test(a_start_counts_while_pacemaker_still_tries_other_hosts),
         cmocka_unit_test(a_vm_that_is_down_can_be_mended),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
