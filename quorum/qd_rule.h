@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qd_rule - who gets the disk's vote. Pure: no clock, no I/O; in words, and why it is safe: docs/failover.md.
+ * qd_rule - who gets the disk's vote. Pure: no clock, no I/O; in words, and why it is safe:
+ * docs/internals/quorum-disk.md.
  *
  * Only a partition with exactly half of the nodes needs the disk. Its nodes write a claim into their slots; each node
  * outside gives way to it in its own slot, after corosync has taken its quorum, or has been silent for so long that it

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hactl-qdiskd - gives corosync the vote of a shared disk, where qd_rule says so. hactl-qdiskd(8), docs/failover.md.
+ * hactl-qdiskd - gives corosync the vote of a shared disk, where qd_rule says so. hactl-qdiskd(8),
+ * docs/internals/quorum-disk.md.
  *
  * It runs in the foreground, and ends when corosync does or something is wrong that waiting can't mend; a service
  * manager starts it again. While corosync counts on its word a timer of the kernel would kill it: so a daemon that

@@ -5,7 +5,7 @@
  *
  * What the VM's next start takes is decided by the cluster's configuration alone, at any moment. It changes while the
  * guest stands still between the last write to the source and the first to the copy: both are whole then.
- * Source: docs/migration.md, "Disks", the table of moments.
+ * Source: docs/disks.md, "If the host fails during a move", the table of moments.
  */
 #ifndef DK_RULE_H
 #define DK_RULE_H

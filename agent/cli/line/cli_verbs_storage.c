@@ -16,7 +16,7 @@ const CliVerb cli_verbs_storage[] = {
         .about =
             "DISK is its name in the guest: vda. Without it all disks go, one after the other. The guest stands still "
             "for\na moment at the end; a host's death at any time costs no data. --force replaces what a device or "
-            "an\nexport holds. Ctrl-C leaves the copy going on. See " HACTL_DOC_DIR "/migration.md, \"Disks\".",
+            "an\nexport holds. Ctrl-C leaves the copy going on. See " HACTL_DOC_DIR "/disks.md.",
         .surplus = "hactl storage move {0} --to {1}",
         .examples = "hactl storage move web1 --to /srv/new\n"
                     "hactl storage move web1 vda --to /srv/new --bandwidth 100\n"

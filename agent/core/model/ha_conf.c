@@ -109,7 +109,8 @@ static void enter_section(Reader *reader, const char *line)
             g_strdup_printf("write [%s]", reader->meant));
     else
         ha_conf_complain(reader->conf, reader->line, g_strdup_printf("there is no section [%s]", name),
-            g_strdup("write one of [drain], [shutdown], [host], [sensors], [alertd], [metrics] and [migration]"));
+            g_strdup(
+                "write one of [drain], [shutdown], [host], [sensors], [alertd], [metrics], [migration] and [access]"));
 }
 
 /* ---- values ---- */

@@ -211,7 +211,7 @@ gboolean ha_rules_check_delete(const GPtrArray *groups, const GPtrArray *members
         const HaGroup *other = groups->pdata[i];
         if (ha_strings_find(other->after, group))
             return REFUSE(error, HA_RULES_IN_USE,
-                "group %s waits for group %s ('after'); change that first with 'hactl group set %s --after'",
+                "group %s waits for group %s ('after'); change that first with 'hactl group set %s after='",
                 other->name, group, other->name);
     }
     return TRUE;

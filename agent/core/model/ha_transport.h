@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_transport - how a guest's memory gets to the other host. What each is good for: docs/migration.md, "On the way".
+/* ha_transport - how a guest's memory gets to the other host. What each is good for:
+ * docs/migration-tuning.md, "Transports".
  */
 #ifndef HA_TRANSPORT_H
 #define HA_TRANSPORT_H

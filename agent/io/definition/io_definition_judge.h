@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * io_definition_judge - may a VM be handed to the cluster, and what will it lose or lack there? Pure: no libvirt, no
- * cluster. `hactl vm add --check` prints it, `hactl vm add` warns with it (docs/vms.md has the table).
+ * cluster. `hactl vm add --check` prints it, `hactl vm add` warns with it (docs/vms.md has the tables).
  */
 #ifndef IO_DEFINITION_JUDGE_H
 #define IO_DEFINITION_JUDGE_H

@@ -1,6 +1,6 @@
 #!/bin/bash
 # A VM's disk goes to another storage while its guest writes: to the end, cancelled, with hactld killed and libvirtd restarted on the way, and with its
-# host's power lost in each of the moments of docs/migration.md, "Disks". There is always one copy that runs, with all its data, and nothing to clear up.
+# host's power lost in each of the moments of docs/disks.md, "If the host fails during a move". There is always one copy that runs, with all its data, and nothing to clear up.
 #
 #   storage_move.sh [PART...]    parts: whole cancelled killed lost found off
 source "$(dirname "$0")/lib.sh"

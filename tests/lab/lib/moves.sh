@@ -60,7 +60,7 @@ fault_cancel() { act "an admin cancels it" hactl "$([[ $2 == web ]] && echo stor
 
 # ---- afterwards ----
 
-# QEMU 7.2 does not take every broken post-copy up again (docs/migration.md, "Policies").
+# QEMU 7.2 does not take every broken post-copy up again (docs/migration-tuning.md, "Post-copy").
 postcopy_remedy() { hactl status --json | jq -er '.problems[] | select(.kind == "vm-postcopy-broken") | .commands[-1]'; }
 run_or_told() { all_run || { ((SECONDS > $1)) && postcopy_remedy; }; } # NOT_BEFORE
 end_postcopy() {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What is done next about the copy of a running VM's disk: the table of docs/migration.md, "Disks", row by row. */
+/* What is done next about the copy of a running VM's disk: the table of docs/disks.md, "If the host fails during a
+ * move", row by row. */
 #include "agent/disk/dk_rule.h"
 
 #include <setjmp.h>

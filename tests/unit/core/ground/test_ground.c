@@ -30,7 +30,7 @@ static void the_docs_have_every_row(void **state G_GNUC_UNUSED)
 {
     g_autofree char *page = NULL;
     assert_true(g_file_get_contents(HA_SOURCE_DIR "/docs/health.md", &page, NULL, NULL));
-    char *section = strstr(page, "\n## What hosts stand on\n");
+    char *section = strstr(page, "\n## Periodic checks\n");
     assert_non_null(section);
     char *next = strstr(section + 1, "\n## ");
     if (next)
