@@ -1,7 +1,7 @@
-# hactl: one verb a file (cmd_*.c), tables of verbs (cli_verbs_*.c). Everything but main is a library, so that tests can link it.
+# hactl: the commands are in verbs/cmd_*.c, and listed in verbs/cmd_rows.h. Everything but main is a library, so that tests can link it.
 file(GLOB_RECURSE HA_CLI_SOURCES CONFIGURE_DEPENDS cli_*.c cmd_*.c)
 add_library(ha_cli STATIC ${HA_CLI_SOURCES})
-target_compile_definitions(ha_cli PRIVATE HACTL_DOC_DIR="${CMAKE_INSTALL_FULL_DOCDIR}") # docs/*.md, installed
+target_compile_definitions(ha_cli PUBLIC HACTL_DOC_DIR="${CMAKE_INSTALL_FULL_DOCDIR}") # docs/*.md, installed
 target_link_libraries(ha_cli PUBLIC ha_health ha_setup ha_wire ha_core ha_manifest ha_check ha_collect ha_disk_copy ha_migrate ha_io qd_hands PkgConfig::GIO PkgConfig::JSON PkgConfig::SMARTCOLS)
 
 add_executable(hactl hactl.c)

@@ -1,79 +1,59 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_options - every option of hactl, once: its spelling, its help, its checked value. A verb names those it takes.
+ * cli_options - reads a command line. Each command has its own table of options, which says how each value is checked and
+ * in which member of CliOptions it is stored.
  */
 #ifndef CLI_OPTIONS_H
 #define CLI_OPTIONS_H
 
 #include <glib.h>
 
-/* A verb's options are a set of these. --help is understood by every verb. */
-typedef guint64 CliOptionSet;
-#define CLI_OPTION_BIT(n) (G_GUINT64_CONSTANT(1) << (n))
-#define CLI_OPTION_JSON CLI_OPTION_BIT(0)
-#define CLI_OPTION_NO_HEADINGS CLI_OPTION_BIT(1)
-#define CLI_OPTION_WATCH CLI_OPTION_BIT(2)
-#define CLI_OPTION_FOLLOW CLI_OPTION_BIT(3)
-#define CLI_OPTION_LINES CLI_OPTION_BIT(4)
-#define CLI_OPTION_XML CLI_OPTION_BIT(5)
-#define CLI_OPTION_FROM_LIBVIRT CLI_OPTION_BIT(6)
-#define CLI_OPTION_STOPPED CLI_OPTION_BIT(7)
-#define CLI_OPTION_ALLOW_LOCAL_DISK CLI_OPTION_BIT(8)
-#define CLI_OPTION_TO CLI_OPTION_BIT(9)
-#define CLI_OPTION_RETURN CLI_OPTION_BIT(10)
-#define CLI_OPTION_RESTART CLI_OPTION_BIT(11)
-#define CLI_OPTION_DEADLINE CLI_OPTION_BIT(12)
-#define CLI_OPTION_DRY_RUN CLI_OPTION_BIT(13)
-#define CLI_OPTION_WAIT CLI_OPTION_BIT(14)
-#define CLI_OPTION_TIMEOUT CLI_OPTION_BIT(15)
-#define CLI_OPTION_NAME CLI_OPTION_BIT(16)
-#define CLI_OPTION_SEVERITY CLI_OPTION_BIT(17)
-#define CLI_OPTION_COMPONENT CLI_OPTION_BIT(18)
-#define CLI_OPTION_SOURCE CLI_OPTION_BIT(19)
-#define CLI_OPTION_TEXT CLI_OPTION_BIT(20)
-#define CLI_OPTION_PLAN_OFF CLI_OPTION_BIT(21)
-#define CLI_OPTION_PENDING CLI_OPTION_BIT(22)
-#define CLI_OPTION_REASON CLI_OPTION_BIT(23)
-#define CLI_OPTION_AGENT CLI_OPTION_BIT(40)
-#define CLI_OPTION_HOST CLI_OPTION_BIT(41)
-#define CLI_OPTION_YES CLI_OPTION_BIT(42)
-#define CLI_OPTION_FORCE CLI_OPTION_BIT(43)
-#define CLI_OPTION_FORCE_WITH_VMS CLI_OPTION_BIT(44)
-#define CLI_OPTION_SINCE CLI_OPTION_BIT(45)
-#define CLI_OPTION_UNTIL CLI_OPTION_BIT(46)
-#define CLI_OPTION_VM CLI_OPTION_BIT(47)
-#define CLI_OPTION_OVERWRITE CLI_OPTION_BIT(48)
-#define CLI_OPTION_MEMORY CLI_OPTION_BIT(50)
-#define CLI_OPTION_VCPU CLI_OPTION_BIT(51)
-#define CLI_OPTION_NODE CLI_OPTION_BIT(52)
-#define CLI_OPTION_MOVES CLI_OPTION_BIT(53)
-#define CLI_OPTION_CHECK_ONLY CLI_OPTION_BIT(54)
-#define CLI_OPTION_CPU CLI_OPTION_BIT(55)
-#define CLI_OPTION_TO_STORAGE CLI_OPTION_BIT(24)
-#define CLI_OPTION_BANDWIDTH CLI_OPTION_BIT(25)
-#define CLI_OPTION_KEEP_SOURCE CLI_OPTION_BIT(26)
-#define CLI_OPTION_REMOVE_SOURCE CLI_OPTION_BIT(27)
-#define CLI_OPTION_HOSTS CLI_OPTION_BIT(56)
-#define CLI_OPTION_REBOOT CLI_OPTION_BIT(57)
-#define CLI_OPTION_COMMAND CLI_OPTION_BIT(58)
-#define CLI_OPTION_THROUGH_FENCING CLI_OPTION_BIT(59)
-#define CLI_OPTION_IN_WINDOW CLI_OPTION_BIT(49)
-#define CLI_OPTION_FOR CLI_OPTION_BIT(28)
-#define CLI_OPTION_COPY_STORAGE CLI_OPTION_BIT(29)
-#define CLI_OPTION_TO_URI CLI_OPTION_BIT(38)
-#define CLI_OPTION_FROM_URI CLI_OPTION_BIT(39)
-#define CLI_OPTION_FILE CLI_OPTION_BIT(60)
-#define CLI_OPTION_PRUNE CLI_OPTION_BIT(61)
-#define CLI_OPTION_STOP CLI_OPTION_BIT(62)
-#define CLI_OPTION_DEFINITIONS CLI_OPTION_BIT(63)
-#define CLI_OPTION_LOSE CLI_OPTION_BIT(30)
-#define CLI_OPTION_STRICT CLI_OPTION_BIT(31)
-#define CLI_OPTION_GROUP CLI_OPTION_BIT(32)
-#define CLI_OPTION_CHECK CLI_OPTION_BIT(33)
-#define CLI_OPTION_POLICY CLI_OPTION_BIT(36)
-#define CLI_OPTION_TRANSPORT CLI_OPTION_BIT(37)
-#define CLI_OPTION_CHANGES CLI_OPTION_BIT(34)
-#define CLI_OPTION_BRIEF CLI_OPTION_BIT(35)
+/* What an option takes, and the type of its member. */
+typedef enum {
+    CLI_VALUE_FLAG,     /* gboolean: no value */
+    CLI_VALUE_RESTART,  /* the same, but --NAME=VM,VM adds to `restarts` instead */
+    CLI_VALUE_YES_NO,   /* gboolean */
+    CLI_VALUE_TEXT,     /* char* */
+    CLI_VALUE_TEXTS,    /* char**: the option can be repeated */
+    CLI_VALUE_PATH,     /* char*, in any encoding */
+    CLI_VALUE_NAME,     /* char*: of a node or a group */
+    CLI_VALUE_DOMAIN,   /* char*: the name of a libvirt domain */
+    CLI_VALUE_COUNT,    /* guint32: 1..max */
+    CLI_VALUE_NUMBER,   /* the same, but 0 is accepted and means "not given" */
+    CLI_VALUE_SIZE,     /* guint64: MiB */
+    CLI_VALUE_DURATION, /* gint64: seconds */
+    CLI_VALUE_SINCE,    /* gint64: Unix time; a date means its beginning */
+    CLI_VALUE_UNTIL,    /* the same; a date means its end */
+} CliValue;
+
+/* A table ends with a row without a name. --help is understood without a row. */
+typedef struct {
+    const char *name;
+    CliValue kind;
+    gsize offset;      /* CLI_AT(member) */
+    const char *value; /* what the help calls the value; NULL for a flag */
+    const char *help;
+    guint32 max; /* of a number */
+    char letter; /* 0: no short form */
+} CliOption;
+
+#define CLI_AT(member) G_STRUCT_OFFSET(CliOptions, member)
+
+/* Rows that many commands share. */
+// clang-format off
+#define CLI_JSON {"json", CLI_VALUE_FLAG, CLI_AT(json), NULL, "Print JSON (see " HACTL_DOC_DIR "/json.md)"}
+#define CLI_NO_HEADINGS {"no-headings", CLI_VALUE_FLAG, CLI_AT(no_headings), NULL, "Print tables without headings"}
+#define CLI_WAIT {"wait", CLI_VALUE_YES_NO, CLI_AT(wait), "yes|no", "Wait for the result (default: yes)"}
+#define CLI_TIMEOUT(help) {"timeout", CLI_VALUE_DURATION, CLI_AT(timeout_s), "DURATION", help}
+#define CLI_DRY_RUN(help) {"dry-run", CLI_VALUE_FLAG, CLI_AT(dry_run), NULL, help}
+#define CLI_SINCE {"since", CLI_VALUE_SINCE, CLI_AT(since_s), "TIME", \
+    "Start at this time: 90m, 2h, 2d (ago), 2026-12-01, '2026-12-01 03:00', 03:00, yesterday"}
+#define CLI_UNTIL {"until", CLI_VALUE_UNTIL, CLI_AT(until_s), "TIME", "End at this time; a date includes the whole day"}
+#define CLI_STRICT {"strict", CLI_VALUE_FLAG, CLI_AT(strict), NULL, \
+    "Refuse, rather than warn, if a host failure would then leave a VM without a host"}
+#define CLI_ALLOW_LOCAL_DISK {"allow-local-disk", CLI_VALUE_FLAG, CLI_AT(allow_local), NULL, \
+    "Accept a disk that only one host has. Such a VM cannot fail over, and migrates only with --copy-storage"}
+// clang-format on
 
 typedef struct {
     char **restarts; /* nullable: what each --restart=VM,VM names */
@@ -112,26 +92,30 @@ typedef struct {
     gboolean through_fencing, in_window;
     char **args;                                /* NULL-terminated */
     guint n_args;
+    const CliOption *rows; /* nullable: the table that it was read with */
 } CliOptions;
 
 void cli_options_clear(CliOptions *options);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(CliOptions, cli_options_clear)
 
 /**
- * cli_options_parse - read a verb's command line.
- * @set: the options it takes.
- * @argv: the words after the verb, NULL-terminated, borrowed; options and arguments in any order, "--" ends the
+ * cli_options_parse - read a command's command line.
+ * @rows: nullable: its options; must outlive @ret_options.
+ * @argv: the words after the command's name, NULL-terminated, borrowed; options and arguments in any order, "--" ends the
  * options.
  * @ret_options: set only on success; release with cli_options_clear.
  *
- * Returns: FALSE with CLI_EXIT_USAGE: an option that is unknown or not the verb's, a value that is missing or wrong.
+ * Returns: FALSE with CLI_EXIT_USAGE: an option that is not in @rows, or a value that is missing or wrong.
  */
-gboolean cli_options_parse(CliOptionSet set, char *const *argv, CliOptions *ret_options, GError **error);
+gboolean cli_options_parse(const CliOption *rows, char *const *argv, CliOptions *ret_options, GError **error);
 
-/** cli_options_help - a line an option, "  --json   ..."; --help last. */
-void cli_options_help(CliOptionSet set, GString *out);
+/** cli_option_spelling - "-n, --lines=N". Returns: (transfer full). */
+char *cli_option_spelling(const CliOption *row);
+
+/** cli_options_help - an entry for each option, "  --json   ...", wrapped at @columns; --help is the last. */
+void cli_options_help(const CliOption *rows, guint columns, GString *out);
 
 /** cli_options_words - the options' spellings, one a line, those with a value ending in "=": for the completion. */
-void cli_options_words(CliOptionSet set, GString *out);
+void cli_options_words(const CliOption *rows, GString *out);
 
 #endif

@@ -9,6 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define HELP_COLUMNS 80u
+
 /* "--to node2", "--to=node2" */
 static gboolean has_option(char *const *argv, const char *option)
 {
@@ -52,19 +54,28 @@ static void append_examples(const char *examples, GString *out)
         g_string_append_printf(out, "  %s\n", lines[i]);
 }
 
+static void append_about(const char *about, GString *out)
+{
+    g_auto(GStrv) lines = g_strsplit(about, "\n", -1);
+    for (guint i = 0; lines[i]; i++) {
+        gboolean literal = *lines[i] == ' ';
+        g_autofree char *text = cli_format_wrap(lines[i], 0, 0, literal ? 0 : HELP_COLUMNS);
+        g_string_append_printf(out, "%s%s\n", literal ? "" : "\n", text);
+    }
+}
+
 void cli_verb_help(const CliVerb *verb, GString *out)
 {
     g_string_append_printf(out, "Usage: hactl %s%s%s%s\n\n%s.\n", verb->name, *verb->arguments ? " " : "",
         verb->arguments, verb->options ? " [OPTION...]" : "", verb->summary);
     if (verb->about)
-        g_string_append_printf(out, "%s\n", verb->about);
+        append_about(verb->about, out);
     g_string_append(out, "\nOptions:\n");
-    cli_options_help(verb->options, out);
+    cli_options_help(verb->options, HELP_COLUMNS, out);
     g_string_append(out, "\nExamples:\n");
     append_examples(verb->examples, out);
 }
 
-#define HELP_COLUMNS 80u
 #define NAME_COLUMNS 22u /* "import-virtualdomain" and a gap */
 
 /* A name that is too long for its column has a line of its own. */
@@ -108,18 +119,23 @@ gboolean cli_help_family(const CliVerb *const *all, const char *word, GString *o
     return any;
 }
 
-static void append_subject(const CliVerb *const *all, CliSubject subject, GString *out)
+const char *cli_subject_title(CliSubject subject)
 {
     static const char *const titles[CLI_SUBJECTS] = {
-        [CLI_SUBJECT_LOOK] = "Look",
+        [CLI_SUBJECT_LOOK] = "Status and diagnosis",
         [CLI_SUBJECT_VMS] = "VMs",
         [CLI_SUBJECT_GROUPS] = "Groups of VMs",
         [CLI_SUBJECT_HOSTS] = "Hosts",
         [CLI_SUBJECT_FENCING] = "Fencing",
-        [CLI_SUBJECT_FILE] = "The cluster in a file",
-        [CLI_SUBJECT_SETUP] = "Set-up and help",
+        [CLI_SUBJECT_FILE] = "Manifests and backups",
+        [CLI_SUBJECT_SETUP] = "Setup and help",
     };
-    g_string_append_printf(out, "%s:\n", titles[subject]);
+    return titles[subject];
+}
+
+static void append_subject(const CliVerb *const *all, CliSubject subject, GString *out)
+{
+    g_string_append_printf(out, "%s:\n", cli_subject_title(subject));
     for (guint i = 0; all[i]; i++)
         if (all[i]->summary && all[i]->subject == subject)
             append_verb(all[i]->name, all[i], out);
@@ -129,16 +145,16 @@ static void append_subject(const CliVerb *const *all, CliSubject subject, GStrin
 void cli_help(const CliVerb *const *all, GString *out)
 {
     g_string_append(out,
-        "hactl: high availability for virtual machines on plain Linux hosts.\n\nUsage: hactl VERB [OPTION...]\n\n");
+        "hactl: high availability for virtual machines on plain Linux hosts.\n\nUsage: hactl COMMAND [OPTION...]\n\n");
     for (CliSubject subject = 0; subject < CLI_SUBJECTS; subject++)
         append_subject(all, subject, out);
     g_string_append(out, "Examples:\n"
-                         "  hactl status                     # what runs where, and what needs a hand\n"
-                         "  hactl vm add --xml web1.xml      # hand a VM to the cluster\n"
+                         "  hactl status                     # show VMs, hosts and problems\n"
+                         "  hactl vm add --xml web1.xml      # put a VM under the cluster's control\n"
                          "  hactl drain node3 --dry-run      # what would a drain do?\n"
-                         "  hactl drain node3                # empty node3 live, then work on it\n"
-                         "  hactl undrain node3 --return     # bring its VMs home\n"
-                         "\nA verb's options and examples: hactl help VERB. The manual: man hactl.\n");
+                         "  hactl drain node3                # migrate all VMs off node3\n"
+                         "  hactl undrain node3 --return     # migrate them back\n"
+                         "\nA command's options and examples: hactl help COMMAND. The manual: man hactl.\n");
 }
 
 /* "hactl migrate {0} --to {1}" with what was typed; in "--{1}" it has to be an option's name. Returns: (transfer full),
@@ -192,15 +208,20 @@ static GError *with_help(GError *error, const CliVerb *verb)
     return error;
 }
 
+gboolean cli_verb_parse(const CliVerb *verb, char *const *argv, CliOptions *ret_options, GError **error)
+{
+    GError *wrong = NULL;
+    if (cli_options_parse(verb->options, argv, ret_options, &wrong))
+        return check_arguments(verb, ret_options, error);
+    g_propagate_prefixed_error(error, with_help(wrong, verb), "%s: ", verb->name);
+    return FALSE;
+}
+
 CliExit cli_verb_run(const CliVerb *const *all, const CliVerb *verb, char *const *argv)
 {
     g_autoptr(GError) error = NULL;
     g_auto(CliOptions) options = {0};
-    if (!cli_options_parse(verb->options, argv, &options, &error)) {
-        g_prefix_error(&error, "%s: ", verb->name);
-        return cli_error_print(with_help(error, verb));
-    }
-    if (!check_arguments(verb, &options, &error))
+    if (!cli_verb_parse(verb, argv, &options, &error))
         return cli_error_print(error);
     CliRun run = {.verb = verb, .options = options, .all = all};
     cli_style_detect(STDOUT_FILENO, &run.style);

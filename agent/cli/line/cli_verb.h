@@ -42,9 +42,9 @@ struct CliVerb {
     const char *name;      /* one or two words */
     const char *arguments; /* in the admin's words; "" for none */
     guint args_min, args_max;
-    CliOptionSet options;
-    const char *summary;  /* one line */
-    const char *about;    /* nullable: a few lines more */
+    const CliOption *options; /* nullable */
+    const char *summary;      /* one line */
+    const char *about;    /* nullable: a paragraph on each line; lines that begin with blanks are shown as they are */
     const char *examples; /* lines of "command   # what for" */
     const char *not_with; /* nullable: an option that the shorter verb has: with it the last word is that one's
                              argument: "migrate list --to node2" moves the VM list */
@@ -60,6 +60,13 @@ struct CliVerb {
  * Returns: NULL with CLI_EXIT_USAGE and the nearest verb otherwise.
  */
 const CliVerb *cli_verb_find(const CliVerb *const *all, char *const *argv, guint *ret_words, GError **error);
+
+/** cli_verb_parse - read and check the words after a command's name. @ret_options: cleared by the caller in any case.
+ */
+gboolean cli_verb_parse(const CliVerb *verb, char *const *argv, CliOptions *ret_options, GError **error);
+
+/** cli_subject_title - the heading of a chapter of the help. */
+const char *cli_subject_title(CliSubject subject);
 
 /** cli_verb_help - a verb's help page. */
 void cli_verb_help(const CliVerb *verb, GString *out);

@@ -42,7 +42,7 @@ static void print_alerts_json(const Hactl__View *view, const Hactl__ViewNode *no
     cli_json_print(json, TRUE);
 }
 
-CliExit cmd_alert_list(CliRun *run, GError **error)
+static CliExit cmd_alert_list(CliRun *run, GError **error)
 {
     const Hactl__ViewNode *node;
     g_autoptr(WireResult) result = look(run, &node, error);
@@ -67,7 +67,7 @@ static gboolean is_named(const CliFault *fault, const char *component)
     return FALSE;
 }
 
-CliExit cmd_alert_show(CliRun *run, GError **error)
+static CliExit cmd_alert_show(CliRun *run, GError **error)
 {
     const Hactl__ViewNode *node;
     g_autoptr(WireResult) result = look(run, &node, error);
@@ -136,22 +136,22 @@ static CliExit change(CliRun *run, HaRequestKind kind, gboolean force, GError **
     return ask(run, &request, error);
 }
 
-CliExit cmd_alert_clear(CliRun *run, GError **error)
+static CliExit cmd_alert_clear(CliRun *run, GError **error)
 {
     return change(run, HA_REQUEST_ALERT_CLEAR, FALSE, error);
 }
 
-CliExit cmd_alert_ack(CliRun *run, GError **error)
+static CliExit cmd_alert_ack(CliRun *run, GError **error)
 {
     return change(run, HA_REQUEST_ALERT_ACK, FALSE, error);
 }
 
-CliExit cmd_alert_mute(CliRun *run, GError **error)
+static CliExit cmd_alert_mute(CliRun *run, GError **error)
 {
     return change(run, HA_REQUEST_ALERT_MUTE, FALSE, error);
 }
 
-CliExit cmd_alert_unmute(CliRun *run, GError **error)
+static CliExit cmd_alert_unmute(CliRun *run, GError **error)
 {
     return change(run, HA_REQUEST_ALERT_MUTE, TRUE, error);
 }
@@ -168,7 +168,7 @@ static gboolean read_severity(const char *word, HaHealthSeverity *ret_severity, 
     return FALSE;
 }
 
-CliExit cmd_alert_raise(CliRun *run, GError **error)
+static CliExit cmd_alert_raise(CliRun *run, GError **error)
 {
     const CliOptions *options = &run->options;
     HaHealthSeverity severity;
@@ -192,3 +192,129 @@ CliExit cmd_alert_raise(CliRun *run, GError **error)
         return CLI_EXIT_FAILED;
     return cli_plan_print_dry(run, title, plan->plan);
 }
+
+const CliVerb cmd_verb_alert_list = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "alert list",
+    .arguments = "[NODE]",
+    .args_max = 1,
+    .summary = "List the hardware alerts",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl alert list\nhactl alert list node3 --json\n",
+    .run = cmd_alert_list,
+};
+
+const CliVerb cmd_verb_alert_show = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "alert show",
+    .arguments = "NODE [PART]",
+    .args_min = 1,
+    .args_max = 2,
+    .summary = "Show the details of a host's hardware alerts",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl alert show node3\nhactl alert show node3 memory\n",
+    .run = cmd_alert_show,
+};
+
+const CliVerb cmd_verb_alert_raise = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "alert raise",
+    .arguments = "NODE --severity SEVERITY",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Raise a hardware alert by hand or from a script",
+    .about = "The alert stays until it is cleared.",
+    .options =
+        (const CliOption[]){
+            {"severity", CLI_VALUE_TEXT, CLI_AT(severity), "SEVERITY",
+                "critical: migrate away the VMs of groups with alert=evacuate; warning: place no new VMs on the "
+                "host; info: only report it"},
+            {"component", CLI_VALUE_TEXT, CLI_AT(component), "PART",
+                "The affected part, such as \"memory DIMM 8\" or \"fan 2\" (default: hardware)"},
+            {"source", CLI_VALUE_TEXT, CLI_AT(source), "SOURCE", "Who reports the fault (default: admin)"},
+            {"text", CLI_VALUE_TEXT, CLI_AT(text), "TEXT", "A description, such as a ticket number"},
+            CLI_DRY_RUN("Show which VMs would migrate where, and change nothing"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl alert raise node3 --severity critical --dry-run\n"
+                "hactl alert raise node3 --severity critical --component 'memory DIMM 8'\n",
+    .run = cmd_alert_raise,
+};
+
+const CliVerb cmd_verb_alert_clear = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "alert clear",
+    .arguments = "NODE [PART]",
+    .args_min = 1,
+    .args_max = 2,
+    .summary = "Clear hardware alerts after a repair",
+    .about = "Without PART it clears all alerts of the host. It is refused while a sensor still reports the fault.",
+    .options =
+        (const CliOption[]){
+            {"source", CLI_VALUE_TEXT, CLI_AT(source), "SOURCE", "Clear only the alerts from this source"},
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl alert clear node3\nhactl alert clear node3 memory\nhactl alert clear node3 --source nagios\n",
+    .run = cmd_alert_clear,
+};
+
+const CliVerb cmd_verb_alert_ack = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "alert ack",
+    .arguments = "NODE [PART]",
+    .args_min = 1,
+    .args_max = 2,
+    .summary = "Acknowledge a hardware alert",
+    .about = "When several hosts raise alerts at once, hactl suspects a common cause and migrates nothing. "
+             "Acknowledging a host's alert lets its VMs migrate.",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl alert ack node3\n",
+    .run = cmd_alert_ack,
+};
+
+const CliVerb cmd_verb_alert_mute = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "alert mute",
+    .arguments = "NODE [PART]",
+    .args_min = 1,
+    .args_max = 2,
+    .summary = "Ignore a hardware alert",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl alert mute node3 'fan 2'\n",
+    .run = cmd_alert_mute,
+};
+
+const CliVerb cmd_verb_alert_unmute = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "alert unmute",
+    .arguments = "NODE [PART]",
+    .args_min = 1,
+    .args_max = 2,
+    .summary = "Stop ignoring a hardware alert",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl alert unmute node3 'fan 2'\n",
+    .run = cmd_alert_unmute,
+};

@@ -56,7 +56,7 @@ static void print_end(const CliRun *run, const Hactl__Apply *apply, guint change
             starts_vms(apply) ? "; 'hactl status' shows the VMs start" : "");
 }
 
-CliExit cmd_apply(CliRun *run, GError **error)
+static CliExit cmd_apply(CliRun *run, GError **error)
 {
     g_autoptr(MfFile) file = cli_manifest_read(run, error);
     if (!file)
@@ -82,7 +82,7 @@ CliExit cmd_apply(CliRun *run, GError **error)
     return CLI_EXIT_DONE;
 }
 
-CliExit cmd_diff(CliRun *run, GError **error)
+static CliExit cmd_diff(CliRun *run, GError **error)
 {
     g_autoptr(MfFile) file = cli_manifest_read(run, error);
     g_autoptr(WireResult) result = file ? cli_manifest_plan(run, file, FALSE, error) : NULL;
@@ -93,3 +93,54 @@ CliExit cmd_diff(CliRun *run, GError **error)
     gboolean refused = cli_manifest_count(result->apply, HA_APPLY_REFUSE) > 0;
     return refused || count_changes(result->apply) > 0 ? CLI_EXIT_DIFFERENT : CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_apply = {
+    .subject = CLI_SUBJECT_FILE,
+    .name = "apply",
+    .arguments = "-f FILE",
+    .surplus = "hactl apply -f {0}",
+    .summary = "Apply a manifest of groups, migration policies, VMs and health rules",
+    .about = "The manifest is applied completely or not at all, and applying it again changes "
+             "nothing. Anything that it does not name is left alone. It can start VMs and "
+             "change their groups and definitions, but it is refused if Pacemaker would have "
+             "to move a VM. Errors are reported with line and column. " HACTL_DOC_DIR "/groups.md describes "
+             "the format.",
+    .options =
+        (const CliOption[]){
+            {"file", CLI_VALUE_PATH, CLI_AT(file), "FILE", "The manifest; - is standard input", .letter = 'f'},
+            CLI_DRY_RUN("Show what would change, and change nothing"),
+            {"prune", CLI_VALUE_FLAG, CLI_AT(prune), NULL,
+                "Remove empty groups, unused migration policies and stopped VMs that the manifest does not name"},
+            {"stop", CLI_VALUE_FLAG, CLI_AT(stop), NULL,
+                "Allow shutting down running VMs that the manifest lists as stopped"},
+            {"overwrite", CLI_VALUE_FLAG, CLI_AT(overwrite), NULL,
+                "Also revert changes that were made after the manifest was exported"},
+            CLI_ALLOW_LOCAL_DISK,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl apply -f cluster.yaml --dry-run\n"
+                "hactl apply -f cluster.yaml\n"
+                "hactl apply -f cluster.yaml --prune\n",
+    .run = cmd_apply,
+};
+
+const CliVerb cmd_verb_diff = {
+    .subject = CLI_SUBJECT_FILE,
+    .name = "diff",
+    .arguments = "-f FILE",
+    .surplus = "hactl diff -f {0}",
+    .summary = "Show what 'hactl apply' would change",
+    .about = "The exit status is 0 if nothing would change, and 13 otherwise.",
+    .options =
+        (const CliOption[]){
+            {"file", CLI_VALUE_PATH, CLI_AT(file), "FILE", "The manifest; - is standard input", .letter = 'f'},
+            {"prune", CLI_VALUE_FLAG, CLI_AT(prune), NULL, "As with 'apply --prune'"},
+            {"stop", CLI_VALUE_FLAG, CLI_AT(stop), NULL, "As with 'apply --stop'"},
+            {"allow-local-disk", CLI_VALUE_FLAG, CLI_AT(allow_local), NULL, "As with 'apply --allow-local-disk'"},
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl diff -f cluster.yaml\n",
+    .run = cmd_diff,
+};

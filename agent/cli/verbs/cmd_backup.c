@@ -75,7 +75,7 @@ static gboolean back_up(const char *path, GError **error)
     return TRUE;
 }
 
-CliExit cmd_backup(CliRun *run, GError **error)
+static CliExit cmd_backup(CliRun *run, GError **error)
 {
     if (!cli_setup_root(run->verb->name, error))
         return CLI_EXIT_PERMISSION;
@@ -115,7 +115,7 @@ static gboolean restore_host(const char *path, GError **error)
     return TRUE;
 }
 
-CliExit cmd_restore_host(CliRun *run, GError **error)
+static CliExit cmd_restore_host(CliRun *run, GError **error)
 {
     if (!cli_setup_root(run->verb->name, error))
         return CLI_EXIT_PERMISSION;
@@ -139,10 +139,57 @@ static gboolean restore_cluster(const CliRun *run, GError **error)
     return out != NULL;
 }
 
-CliExit cmd_restore_cluster(CliRun *run, GError **error)
+static CliExit cmd_restore_cluster(CliRun *run, GError **error)
 {
     if (!cli_setup_root(run->verb->name, error))
         return CLI_EXIT_PERMISSION;
     cli_interrupt_catch();
     return conclude(run, restore_cluster(run, error), error);
 }
+
+const CliVerb cmd_verb_backup = {
+    .subject = CLI_SUBJECT_FILE,
+    .name = "backup",
+    .arguments = "FILE",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Save the whole cluster, apart from the VMs' disks, in one archive",
+    .about = "The archive holds the configuration of Pacemaker and corosync, the VMs' definitions, UEFI variables "
+             "and TPM content, the certificate authorities, libvirt's secrets and this host's /etc/hactl. It "
+             "contains keys and passwords, so keep it secret.",
+    .examples = "hactl backup /root/prod.tar.gz\n",
+    .run = cmd_backup,
+};
+
+const CliVerb cmd_verb_restore_host = {
+    .subject = CLI_SUBJECT_FILE,
+    .name = "restore host",
+    .arguments = "FILE",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Set up a newly installed host from a backup archive",
+    .about = "Run it on every host, and then run 'hactl restore cluster' on one of them.",
+    .examples = "hactl restore host /root/prod.tar.gz\n",
+    .run = cmd_restore_host,
+};
+
+const CliVerb cmd_verb_restore_cluster = {
+    .subject = CLI_SUBJECT_FILE,
+    .name = "restore cluster",
+    .arguments = "FILE",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Load the VMs, groups and fence devices from a backup archive",
+    .about = "Run it on one host, after 'hactl restore host' on all. The old hosts must be off, because the VMs "
+             "that were running start at once.",
+    .options =
+        (const CliOption[]){
+            {"stopped", CLI_VALUE_FLAG, CLI_AT(stopped), NULL,
+                "Leave all VMs stopped, for example to restore their disks first"},
+            CLI_TIMEOUT("Stop waiting after this time"),
+            {0},
+        },
+    .examples = "hactl restore cluster /root/prod.tar.gz\n"
+                "hactl restore cluster /root/prod.tar.gz --stopped\n",
+    .run = cmd_restore_cluster,
+};

@@ -28,7 +28,7 @@ static CliExit plan_off(CliRun *run, GError **error)
     return exit;
 }
 
-CliExit cmd_balance(CliRun *run, GError **error)
+static CliExit cmd_balance(CliRun *run, GError **error)
 {
     if (run->options.plan_off)
         return plan_off(run, error);
@@ -51,3 +51,26 @@ CliExit cmd_balance(CliRun *run, GError **error)
     }
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_balance = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "balance",
+    .arguments = "",
+    .summary = "Balance the CPU load of the hosts now",
+    .about = "Shows a plan, and then migrates VMs away from the busiest hosts, preferring VMs that migrate "
+             "quickly. Groups with balance=never are left alone. The leader also balances automatically, but more "
+             "cautiously; see BALANCING in hactl(8).",
+    .options =
+        (const CliOption[]){
+            CLI_DRY_RUN("Show the migrations and the figures behind them, and change nothing"),
+            {"plan-off", CLI_VALUE_FLAG, CLI_AT(plan_off), NULL,
+                "Only show which hosts could be powered off for the next eight hours, and which VMs would have to "
+                "move"},
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl balance --dry-run\n"
+                "hactl balance\n"
+                "hactl balance --plan-off\n",
+    .run = cmd_balance,
+};

@@ -6,6 +6,7 @@
 #include "agent/cli/show/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
+#include "agent/core/plan/ha_capacity.h"
 
 #include <stdio.h>
 
@@ -128,7 +129,7 @@ static void print_text(const CliRun *run, const Hactl__Capacity *capacity)
 }
 
 /* Exit code 3 (partial): some loss leaves VMs down. */
-CliExit cmd_capacity(CliRun *run, GError **error)
+static CliExit cmd_capacity(CliRun *run, GError **error)
 {
     Hactl__Call call = HACTL__CALL__INIT;
     call.kind = HACTL__CALL_KIND__CALL_CAPACITY;
@@ -153,3 +154,31 @@ CliExit cmd_capacity(CliRun *run, GError **error)
         print_text(run, result->capacity);
     return result->capacity->n_bad ? CLI_EXIT_PARTIAL : CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_capacity = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "capacity",
+    .arguments = "",
+    .summary = "Show which VMs could not be restarted after a host failure",
+    .about = "The calculation uses real memory and all hard rules, and includes VMs that the cluster does not "
+             "manage. The cluster property hactl-spare-hosts (0 to 3, default 1) sets how many host failures the "
+             "cluster should survive. A VM that is listed might still fit if other VMs were moved.\n"
+             "The exit status is 3 if a VM would not fit. A VM with a local disk is listed too, since it stays off "
+             "until its host is back, but does not affect the exit status.\n"
+             "The leader repeats this calculation continuously, and reports a change as an event and in 'hactl "
+             "status'.",
+    .options =
+        (const CliOption[]){
+            {"lose", CLI_VALUE_COUNT, CLI_AT(lose), "K",
+                "Assume that K hosts fail at once, 1 to 3 (default: hactl-spare-hosts)", .max = HA_CAPACITY_LOSE_MAX},
+            {"node", CLI_VALUE_NAME, CLI_AT(node), "NODE", "Show where the VMs of this host would be restarted"},
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl capacity\n"
+                "hactl capacity --lose 2       # which pairs of hosts must not fail together?\n"
+                "hactl capacity --node node3\n"
+                "hactl capacity --json\n",
+    .run = cmd_capacity,
+};

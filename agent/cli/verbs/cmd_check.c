@@ -18,7 +18,7 @@ static void print_json(const ChkFacts *facts, const GPtrArray *findings)
     cli_json_print(json, TRUE);
 }
 
-CliExit cmd_check(CliRun *run, GError **error)
+static CliExit cmd_check(CliRun *run, GError **error)
 {
     if (geteuid() != 0) {
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_PERMISSION,
@@ -36,3 +36,22 @@ CliExit cmd_check(CliRun *run, GError **error)
     }
     return cli_findings_exit(findings);
 }
+
+const CliVerb cmd_verb_check = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "check",
+    .arguments = "",
+    .summary = "Check the configuration, and show how to fix each problem",
+    .about = "Checks corosync, Pacemaker, fencing, libvirt, the VM definitions and hactl itself. It examines this "
+             "host directly, and the rest of the cluster through Pacemaker and the hosts' reports, so run it on "
+             "every host.\n"
+             "The exit status is 11 if there are warnings, and 12 if there are errors.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl check\nhactl check --json | jq -r '.findings[] | .id'\n",
+    .run = cmd_check,
+};

@@ -51,7 +51,7 @@ static gboolean ask(
     return TRUE;
 }
 
-CliExit cmd_compat(CliRun *run, GError **error)
+static CliExit cmd_compat(CliRun *run, GError **error)
 {
     return ask(run, run->options.args[0], run->options.node, "compat", NULL, error) ? CLI_EXIT_DONE : CLI_EXIT_FAILED;
 }
@@ -73,3 +73,26 @@ CliExit cmd_migrate_check(CliRun *run, GError **error)
         return verdict.has_target ? CLI_EXIT_DONE : CLI_EXIT_REFUSED;
     return verdict.refused ? CLI_EXIT_REFUSED : verdict.warned ? CLI_EXIT_WARNINGS : CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_compat = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "compat",
+    .arguments = "[VM]",
+    .args_max = 1,
+    .surplus = "hactl compat {0} --node {1}",
+    .summary = "Show which VMs cannot run on which hosts, and why",
+    .about = "Lists each incompatibility with its reason and remedy; combinations that are not listed work. A "
+             "running VM is checked for live migration, and a stopped VM for a start. For a single VM it also "
+             "estimates the migration time. The planner uses the same checks.",
+    .options =
+        (const CliOption[]){
+            {"node", CLI_VALUE_NAME, CLI_AT(node), "NODE", "Check only this target host"},
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl compat                # all VMs and hosts\n"
+                "hactl compat web1           # which hosts could take web1?\n"
+                "hactl compat --node node3   # which VMs cannot go to node3?\n",
+    .run = cmd_compat,
+};

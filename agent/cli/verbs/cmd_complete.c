@@ -57,7 +57,7 @@ static CliExit print_group_keys(void)
     return CLI_EXIT_DONE;
 }
 
-CliExit cmd_complete(CliRun *run, GError **error)
+static CliExit cmd_complete(CliRun *run, GError **error)
 {
     const char *what = run->options.args[0];
     if (g_str_equal(what, "verbs"))
@@ -75,3 +75,12 @@ CliExit cmd_complete(CliRun *run, GError **error)
         what);
     return CLI_EXIT_USAGE;
 }
+
+const CliVerb cmd_verb_internal_complete = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "__complete",
+    .arguments = "verbs|options|nodes|vms [VERB]",
+    .args_min = 1,
+    .args_max = 4,
+    .run = cmd_complete,
+};

@@ -52,7 +52,7 @@ static void print_text(const CliRun *run, const CliCpu *cpu, char *const *words)
     printf("A VM takes it with its next start: hactl vm set VM --cpu=cluster\n");
 }
 
-CliExit cmd_cpu_baseline(CliRun *run, GError **error)
+static CliExit cmd_cpu_baseline(CliRun *run, GError **error)
 {
     g_autoptr(CliCpu) cpu = cli_cpu_common("cpu baseline", error);
     g_autofree char *text = cpu ? io_cpu_read_cpu(cpu->arch, cpu->virt, cpu->xml) : NULL;
@@ -71,7 +71,7 @@ CliExit cmd_cpu_baseline(CliRun *run, GError **error)
 }
 
 /* __baseline: for hactld (hd_baseline.c). */
-CliExit cmd_cpu_for_hactld(CliRun *run G_GNUC_UNUSED, GError **error)
+static CliExit cmd_cpu_for_hactld(CliRun *run G_GNUC_UNUSED, GError **error)
 {
     g_autoptr(CliCpu) cpu = cli_cpu_common("the common processor", error);
     if (!cpu)
@@ -80,3 +80,27 @@ CliExit cmd_cpu_for_hactld(CliRun *run G_GNUC_UNUSED, GError **error)
     fputs(text, stdout);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_cpu_baseline = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "cpu baseline",
+    .arguments = "",
+    .summary = "Show the CPU model that all hosts support",
+    .about = "A VM with this CPU model and these features can migrate live to every host. Hosts that are offline "
+             "are not considered, and are named.",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl cpu baseline\n"
+                "hactl vm set web1 --cpu=cluster   # use it from the next start\n",
+    .run = cmd_cpu_baseline,
+};
+
+const CliVerb cmd_verb_internal_baseline = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "__baseline",
+    .arguments = "",
+    .run = cmd_cpu_for_hactld,
+};

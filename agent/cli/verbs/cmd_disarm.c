@@ -10,7 +10,7 @@
 #include "agent/core/model/ha_disarm.h"
 #include "agent/wire/wire_text.h"
 
-CliExit cmd_disarm(CliRun *run, GError **error)
+static CliExit cmd_disarm(CliRun *run, GError **error)
 {
     g_autofree char *why = run->options.reason ? cli_format_clean(run->options.reason) : NULL;
     if (run->options.for_s < HA_DISARM_MIN_S || run->options.for_s > HA_DISARM_MAX_S) {
@@ -38,7 +38,7 @@ CliExit cmd_disarm(CliRun *run, GError **error)
     return CLI_EXIT_DONE;
 }
 
-CliExit cmd_arm(CliRun *run, GError **error)
+static CliExit cmd_arm(CliRun *run, GError **error)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_ARM;
@@ -49,3 +49,40 @@ CliExit cmd_arm(CliRun *run, GError **error)
     printf("%s\n", said);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_disarm = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "disarm",
+    .arguments = "--for DURATION",
+    .summary = "Suspend fencing and recovery for a while, for network maintenance",
+    .about = "While the cluster is disarmed, no host is fenced and no VM is started, stopped, migrated or "
+             "recovered, so the hosts may lose contact with each other. If a host fails meanwhile, an event "
+             "reports it, and its VMs are recovered when the cluster is armed again. That happens when the time is "
+             "over, or with 'hactl arm'. Running the command again restarts the timer.",
+    .options =
+        (const CliOption[]){
+            {"for", CLI_VALUE_DURATION, CLI_AT(for_s), "DURATION", "How long, from 1m to 24h"},
+            {"reason", CLI_VALUE_TEXT, CLI_AT(reason), "TEXT",
+                "A note for other admins, shown while the cluster is disarmed"},
+            {0},
+        },
+    .examples = "hactl disarm --for 45m --reason 'new switch, ticket 4711'\n",
+    .run = cmd_disarm,
+};
+
+const CliVerb cmd_verb_arm = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "arm",
+    .arguments = "",
+    .summary = "End 'hactl disarm' early",
+    .about = "The command is refused while a host is unreachable and not known to be dead, because that host would "
+             "be fenced.",
+    .options =
+        (const CliOption[]){
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL,
+                "Arm anyway: unreachable hosts are fenced, and their VMs are started elsewhere"},
+            {0},
+        },
+    .examples = "hactl arm\n",
+    .run = cmd_arm,
+};

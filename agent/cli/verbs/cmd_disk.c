@@ -133,7 +133,7 @@ static CliExit reach(const char *to, GError **error)
     return CLI_EXIT_REFUSED;
 }
 
-CliExit cmd_disk(CliRun *run, GError **error)
+static CliExit cmd_disk(CliRun *run, GError **error)
 {
     char *const *args = run->options.args;
     if (!cli_setup_root("__disk", error))
@@ -149,3 +149,12 @@ CliExit cmd_disk(CliRun *run, GError **error)
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "__disk: not meant for admins; see 'hactl storage move --help'");
     return CLI_EXIT_USAGE;
 }
+
+const CliVerb cmd_verb_internal_disk = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "__disk",
+    .arguments = "ACT...",
+    .args_min = 1,
+    .args_max = 9,
+    .run = cmd_disk,
+};

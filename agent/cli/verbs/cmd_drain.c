@@ -8,6 +8,7 @@
 #include "agent/cli/cli_plan.h"
 #include "agent/cli/cli_view.h"
 #include "agent/wire/wire_text.h"
+#include "agent/core/model/ha_types.h"
 
 #include <string.h>
 
@@ -190,7 +191,7 @@ static CliExit begin(CliRun *run, const char *title, const Hactl__View *view, GE
     return CLI_EXIT_DONE;
 }
 
-CliExit cmd_drain(CliRun *run, GError **error)
+static CliExit cmd_drain(CliRun *run, GError **error)
 {
     g_autofree char *names = g_strjoinv(" ", run->options.args), *title = g_strdup_printf("drain %s", names);
     g_autoptr(WireResult) result = cli_client_view(title, error);
@@ -208,3 +209,43 @@ CliExit cmd_drain(CliRun *run, GError **error)
     }
     return begin(run, title, result->view, error);
 }
+
+const CliVerb cmd_verb_drain = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "drain",
+    .arguments = "NODE...",
+    .args_min = 1,
+    .args_max = HA_NODES_MAX,
+    .summary = "Migrate all VMs off a host, and put it in standby",
+    .about = "Shows a plan, and then migrates the VMs live. A VM that cannot migrate keeps running, and is listed "
+             "with the reason and a remedy; the exit status is then 3. VMs of groups with evacuation=stop are shut "
+             "down last, and stay off until 'hactl undrain'. The host stays in standby across reboots.\n"
+             "Several hosts are drained together by one plan, which does not begin unless their VMs fit on the "
+             "remaining hosts.\n"
+             "After Ctrl-C the drain continues. Run the same command to follow it again, or 'hactl undrain NODE' "
+             "to cancel it.",
+    .options =
+        (const CliOption[]){
+            CLI_DRY_RUN("Show each VM's target, size and estimated time, and what blocks the drain; change nothing"),
+            {"restart", CLI_VALUE_RESTART, CLI_AT(restart), NULL,
+                "Stop the VMs that cannot migrate live, and start them elsewhere. --restart=VM,VM allows that for "
+                "these VMs only"},
+            {"copy-storage", CLI_VALUE_FLAG, CLI_AT(copy_storage), NULL,
+                "Also copy local disks. Such VMs stay on their new host after 'undrain --return'"},
+            {"deadline", CLI_VALUE_DURATION, CLI_AT(deadline_s), "DURATION",
+                "Start no further migration after this time: 90s, 5m, 1h30m"},
+            {"reason", CLI_VALUE_TEXT, CLI_AT(reason), "TEXT",
+                "A note for other admins, shown by 'status', 'node show' and 'events'"},
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time; the cluster continues (default: no limit)"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl drain node3 --dry-run\n"
+                "hactl drain node3\n"
+                "hactl drain node3 --restart=db1,db2\n"
+                "hactl drain node3 --deadline 30m --wait=no\n"
+                "hactl drain node3 --reason 'RAM, ticket 4711'\n"
+                "hactl drain node1 node2\n",
+    .run = cmd_drain,
+};

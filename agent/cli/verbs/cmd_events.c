@@ -6,6 +6,7 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/cli_watch.h"
+#include "agent/core/model/ha_types.h"
 
 #include <stdio.h>
 
@@ -117,7 +118,7 @@ static CliExit follow(CliRun *run, const Hactl__Call *call, const GPtrArray *nam
     }
 }
 
-CliExit cmd_events(CliRun *run, GError **error)
+static CliExit cmd_events(CliRun *run, GError **error)
 {
     const CliOptions *options = &run->options;
     gboolean of_a_time = options->since_s || options->until_s;
@@ -139,3 +140,35 @@ CliExit cmd_events(CliRun *run, GError **error)
     call.lines = of_a_time && !options->lines_given ? HA_EVENTS_TOLD_MAX : (guint32)options->lines;
     return options->follow ? follow(run, &call, names, error) : list(run, &call, names, error);
 }
+
+const CliVerb cmd_verb_events = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "events",
+    .arguments = "[VM|NODE|GROUP...]",
+    .args_max = G_MAXUINT,
+    .summary = "Show the event log",
+    .about = "Events are shown oldest first. Names select the events of those VMs, hosts and groups, even if they "
+             "no longer exist. A group's events include those of its VMs.\n"
+             "Every host keeps a year of events, up to 16 MiB, in /var/lib/hactl/events, and passes them on to "
+             "hosts that were offline.",
+    .options =
+        (const CliOption[]){
+            {"follow", CLI_VALUE_FLAG, CLI_AT(follow), NULL, "Keep printing new events", .letter = 'f'},
+            {"lines", CLI_VALUE_COUNT, CLI_AT(lines), "N",
+                "Show the latest N events, up to 20000 (default: 40, or all in the given period)",
+                .max = HA_EVENTS_TOLD_MAX, .letter = 'n'},
+            CLI_SINCE,
+            CLI_UNTIL,
+            {"vm", CLI_VALUE_TEXT, CLI_AT(vm), "VM", "Show only the events of this VM"},
+            {"node", CLI_VALUE_NAME, CLI_AT(node), "NODE", "Show only the events of this host"},
+            {"group", CLI_VALUE_NAME, CLI_AT(group), "GROUP", "Show only the events of this group"},
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl events -n 20\n"
+                "hactl events web1 node2 --since 2d\n"
+                "hactl events --since '2026-12-01 22:00' --until '2026-12-02 06:00'\n"
+                "hactl events --follow\n",
+    .run = cmd_events,
+};

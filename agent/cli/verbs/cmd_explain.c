@@ -40,7 +40,7 @@ static void print_lines(const Hactl__Explanation *explanation)
 }
 
 /* A name is a node's if there is one, else a VM's; only VMs have moves. */
-CliExit cmd_explain(CliRun *run, GError **error)
+static CliExit cmd_explain(CliRun *run, GError **error)
 {
     const char *name = run->options.args[0];
     Hactl__Call call = HACTL__CALL__INIT;
@@ -71,3 +71,29 @@ CliExit cmd_explain(CliRun *run, GError **error)
         print_lines(result->explanation);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_explain = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "explain",
+    .arguments = "VM|NODE",
+    .args_min = 1,
+    .args_max = 1,
+    .surplus = "hactl explain {0} --node {1}",
+    .summary = "Explain the placement of a VM, or the load of a host",
+    .about = "For a VM: why it runs where it does, its last migration, and which other hosts could take it. For a "
+             "host: its load, and what keeps it from taking more VMs.",
+    .options =
+        (const CliOption[]){
+            {"node", CLI_VALUE_NAME, CLI_AT(node), "NODE", "Explain why the VM is, or is not, on this host"},
+            {"moves", CLI_VALUE_FLAG, CLI_AT(moves), NULL,
+                "List the VM's running and past migrations, newest first, with the reason, the result, and the "
+                "figures for up to six candidate hosts"},
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl explain web1\n"
+                "hactl explain web1 --node node2   # why not there?\n"
+                "hactl explain web1 --moves\n"
+                "hactl explain node2\n",
+    .run = cmd_explain,
+};

@@ -83,7 +83,7 @@ static char *revision_of(const CliRun *run)
     return last ? cli_revision_of(last->id) : NULL;
 }
 
-CliExit cmd_export(CliRun *run, GError **error)
+static CliExit cmd_export(CliRun *run, GError **error)
 {
     g_autofree char *revision = revision_of(run); /* first: what is changed in this moment is newer */
     g_autoptr(HaManifest) manifest = fetch(run, error);
@@ -95,3 +95,22 @@ CliExit cmd_export(CliRun *run, GError **error)
     fputs(yaml, stdout);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_export = {
+    .subject = CLI_SUBJECT_FILE,
+    .name = "export",
+    .arguments = "",
+    .summary = "Print the groups, migration policies and VMs as a manifest",
+    .about = "The manifest refers to each VM definition by its SHA-256 hash, unless you give --definitions. To "
+             "save the whole cluster, use 'hactl backup'.",
+    .options =
+        (const CliOption[]){
+            {"definitions", CLI_VALUE_PATH, CLI_AT(definitions), "DIRECTORY",
+                "Write each VM's libvirt XML to a file in DIRECTORY, readable only by root, and refer to the "
+                "files"},
+            {0},
+        },
+    .examples = "hactl export > cluster.yaml\n"
+                "hactl export --definitions xml > cluster.yaml\n",
+    .run = cmd_export,
+};

@@ -37,7 +37,7 @@ static void print_json_list(const HaFailovers *failovers)
     cli_json_print(json, TRUE);
 }
 
-CliExit cmd_failover_list(CliRun *run, GError **error)
+static CliExit cmd_failover_list(CliRun *run, GError **error)
 {
     g_autoptr(HaFailovers) failovers = fetch("failover list", error);
     if (!failovers)
@@ -52,7 +52,7 @@ CliExit cmd_failover_list(CliRun *run, GError **error)
     return CLI_EXIT_DONE;
 }
 
-CliExit cmd_failover_show(CliRun *run, GError **error)
+static CliExit cmd_failover_show(CliRun *run, GError **error)
 {
     const char *name = run->options.n_args ? run->options.args[0] : NULL;
     g_autoptr(HaFailovers) failovers = fetch("failover show", error);
@@ -75,3 +75,38 @@ CliExit cmd_failover_show(CliRun *run, GError **error)
     fputs(out->str, stdout);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_failover_list = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "failover list",
+    .arguments = "",
+    .summary = "List past host failures and their recovery times",
+    .about = "For each failure: when the host was last heard, declared lost and fenced, and how long its VMs were "
+             "down. The list goes back as far as the event log.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl failover list\nhactl failover list --json\n",
+    .run = cmd_failover_list,
+};
+
+const CliVerb cmd_verb_failover_show = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "failover show",
+    .arguments = "[ID|NODE]",
+    .args_max = 1,
+    .summary = "Show the timeline of a failover",
+    .about = "Without an argument it shows the latest failover, and with a host's name the latest of that host. "
+             "Times count from when the host was last heard, which is at most 2 seconds before it failed.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl failover show\nhactl failover show node3\nhactl failover show 7.12 --json\n",
+    .run = cmd_failover_show,
+};

@@ -157,7 +157,7 @@ static void print_json(const Hactl__View *view, const GPtrArray *history)
     cli_json_print(json, TRUE);
 }
 
-CliExit cmd_fence_list(CliRun *run, GError **error)
+static CliExit cmd_fence_list(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view("fence list", error);
     if (!result)
@@ -176,7 +176,7 @@ CliExit cmd_fence_list(CliRun *run, GError **error)
 
 /* ---- remove ---- */
 
-CliExit cmd_fence_remove(CliRun *run, GError **error)
+static CliExit cmd_fence_remove(CliRun *run, GError **error)
 {
     const char *name = run->options.args[0];
     g_autofree char *title = g_strdup_printf("fence remove %s", name);
@@ -192,3 +192,37 @@ CliExit cmd_fence_remove(CliRun *run, GError **error)
     cli_fence_print_end(run, device.name, text);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_fence_list = {
+    .subject = CLI_SUBJECT_FENCING,
+    .name = "fence list",
+    .arguments = "",
+    .summary = "List the fence devices and the hosts that they fence",
+    .about = "Shows all devices, including those that hactl did not add, with their state and latest result. For "
+             "each host it shows whether it can be fenced, and when it last was.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl fence list\n",
+    .run = cmd_fence_list,
+};
+
+const CliVerb cmd_verb_fence_remove = {
+    .subject = CLI_SUBJECT_FENCING,
+    .name = "fence remove",
+    .arguments = "NAME",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Remove a fence device that hactl added",
+    .options =
+        (const CliOption[]){
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Remove it even if a host can then no longer be fenced"},
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl fence remove n3\n",
+    .run = cmd_fence_remove,
+};

@@ -63,7 +63,7 @@ static GPtrArray *look_before(const char *name, const char *title, GError **erro
     return result ? cli_fence_known(result->view, name) : NULL;
 }
 
-CliExit cmd_fence_add(CliRun *run, GError **error)
+static CliExit cmd_fence_add(CliRun *run, GError **error)
 {
     const CliOptions *options = &run->options;
     const char *name = options->args[0];
@@ -87,3 +87,35 @@ CliExit cmd_fence_add(CliRun *run, GError **error)
     cli_fence_print_end(run, name, text ? text : added);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_fence_add = {
+    .subject = CLI_SUBJECT_FENCING,
+    .name = "fence add",
+    .arguments = "NAME PARAMETER=VALUE...",
+    .args_min = 1,
+    .args_max = G_MAXUINT,
+    .summary = "Add a fence device, and check that it responds",
+    .about = "The parameters are those of the fence agent: see 'stonith_admin --metadata --agent AGENT'. A device "
+             "for a single host is never run on that host.\n"
+             "Give a password as password=@FILE, a file that exists on every host and that only root can read. It "
+             "then stays out of the cluster configuration if the agent supports a password script. password=- "
+             "reads it from standard input.\n"
+             "Without cipher=, fence_ipmilan is several times slower with many BMCs.",
+    .options =
+        (const CliOption[]){
+            {"agent", CLI_VALUE_TEXT, CLI_AT(agent), "AGENT",
+                "The fence agent, such as fence_ipmilan or fence_redfish; 'stonith_admin --list-installed' lists "
+                "them"},
+            {"host", CLI_VALUE_TEXTS, CLI_AT(hosts), "NODE", "A host that the device fences; can be repeated"},
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Accept a password in clear text on the command line"},
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting for the device after this time"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl fence add n3 --agent=fence_ipmilan --host=node3 ip=10.0.9.3 \\\n"
+                "    username=admin lanplus=1 cipher=3 password=@/etc/hactl/fence/n3\n"
+                "hactl fence add pdu --agent=fence_apc ip=10.0.9.9 username=apc password=- \\\n"
+                "    pcmk_host_map='node1:1;node2:2;node3:3'\n",
+    .run = cmd_fence_add,
+};

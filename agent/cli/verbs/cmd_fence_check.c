@@ -83,7 +83,7 @@ static void print_json(const ChkFacts *facts, const GPtrArray *findings)
     cli_json_print(json, TRUE);
 }
 
-CliExit cmd_fence_check(CliRun *run, GError **error)
+static CliExit cmd_fence_check(CliRun *run, GError **error)
 {
     if (geteuid() != 0) {
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_PERMISSION,
@@ -109,3 +109,22 @@ CliExit cmd_fence_check(CliRun *run, GError **error)
     }
     return cli_findings_exit(findings);
 }
+
+const CliVerb cmd_verb_fence_check = {
+    .subject = CLI_SUBJECT_FENCING,
+    .name = "fence check",
+    .arguments = "",
+    .summary = "Check from this host that every host can be fenced",
+    .about = "Asks each device that this host may use which hosts it can fence, checks that it responds, and "
+             "checks who can read its password file. It also names other hosts that cannot log in to a device. Run "
+             "it once on every host, since password files can only be checked locally. The exit status is as for "
+             "'hactl check'.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl fence check\n",
+    .run = cmd_fence_check,
+};

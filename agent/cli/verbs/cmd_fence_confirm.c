@@ -39,7 +39,7 @@ static gboolean check(const char *node, const char *title, gboolean force, char 
     return FALSE;
 }
 
-CliExit cmd_fence_confirm(CliRun *run, GError **error)
+static CliExit cmd_fence_confirm(CliRun *run, GError **error)
 {
     const char *node = run->options.args[0];
     g_autofree char *title = g_strdup_printf("fence confirm %s", node);
@@ -66,3 +66,25 @@ CliExit cmd_fence_confirm(CliRun *run, GError **error)
     cli_fence_print_end(run, node, text);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_fence_confirm = {
+    .subject = CLI_SUBJECT_FENCING,
+    .name = "fence confirm",
+    .arguments = "NODE",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Confirm that a lost host is off, so that its VMs are recovered",
+    .about = "Use this when fencing fails and you have made sure yourself that the host has no power. If it is "
+             "still running, its VMs will run twice and corrupt their disks. The command is refused for a host "
+             "that corosync or a hactld still hears.",
+    .options =
+        (const CliOption[]){
+            {"yes", CLI_VALUE_FLAG, CLI_AT(yes), NULL, "Do not ask you to confirm by typing the host's name"},
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL,
+                "Confirm even if the host wrote to shared storage in the last 4 seconds"},
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl fence confirm node3\n",
+    .run = cmd_fence_confirm,
+};

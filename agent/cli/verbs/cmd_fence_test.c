@@ -87,7 +87,7 @@ static gboolean wait_back(const char *node, guint64 joined, gint64 timeout_s, co
     return FALSE;
 }
 
-CliExit cmd_fence_test(CliRun *run, GError **error)
+static CliExit cmd_fence_test(CliRun *run, GError **error)
 {
     const char *node = run->options.args[0];
     g_autofree char *title = g_strdup_printf("fence test %s", node);
@@ -116,3 +116,26 @@ CliExit cmd_fence_test(CliRun *run, GError **error)
     cli_fence_print_end(run, node, text);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_fence_test = {
+    .subject = CLI_SUBJECT_FENCING,
+    .name = "fence test",
+    .arguments = "NODE",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Test fencing by power-cycling a drained host",
+    .about = "The fence device really switches the host off and on, and the command waits until it is back. It is "
+             "refused while another host is offline, or if the cluster would lose quorum.",
+    .options =
+        (const CliOption[]){
+            {"yes", CLI_VALUE_FLAG, CLI_AT(yes), NULL, "Do not ask you to confirm by typing the host's name"},
+            {"force-with-vms", CLI_VALUE_FLAG, CLI_AT(force_with_vms), NULL,
+                "Fence the host even if it is not drained; its VMs are killed and restarted elsewhere"},
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting for the host after this time"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl drain node3 && hactl fence test node3\n",
+    .run = cmd_fence_test,
+};

@@ -8,13 +8,13 @@
 
 #include <stdio.h>
 
-CliExit cmd_group_list(CliRun *run, GError **error)
+static CliExit cmd_group_list(CliRun *run, GError **error)
 {
     static const CliList list = {"groups", cli_group_json_all, cli_group_show_list};
     return cli_list(run, &list, error);
 }
 
-CliExit cmd_group_show(CliRun *run, GError **error)
+static CliExit cmd_group_show(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view("group show", error);
     if (!result)
@@ -35,3 +35,35 @@ CliExit cmd_group_show(CliRun *run, GError **error)
     fputs(out->str, stdout);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_group_list = {
+    .subject = CLI_SUBJECT_GROUPS,
+    .name = "group list",
+    .arguments = "",
+    .surplus = "hactl group show {0}",
+    .summary = "List the groups and their rules",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl group list\n",
+    .run = cmd_group_list,
+};
+
+const CliVerb cmd_verb_group_show = {
+    .subject = CLI_SUBJECT_GROUPS,
+    .name = "group show",
+    .arguments = "GROUP",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Show a group's settings and VMs",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl group show web\n",
+    .run = cmd_group_show,
+};

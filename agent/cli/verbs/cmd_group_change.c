@@ -47,7 +47,7 @@ static CliExit send_policy(const CliRun *run, const HaGroup *group, gboolean cre
     return ask(run, &request, creating ? "created" : "changed", error);
 }
 
-CliExit cmd_group_create(CliRun *run, GError **error)
+static CliExit cmd_group_create(CliRun *run, GError **error)
 {
     g_autoptr(HaGroup) group = ha_group_new(run->options.args[0]);
     if (!cli_group_settings(group, run->options.args + 1, error)) {
@@ -57,7 +57,7 @@ CliExit cmd_group_create(CliRun *run, GError **error)
     return send_policy(run, group, TRUE, error);
 }
 
-CliExit cmd_group_set(CliRun *run, GError **error)
+static CliExit cmd_group_set(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view("group set", error);
     if (!result)
@@ -70,7 +70,7 @@ CliExit cmd_group_set(CliRun *run, GError **error)
     return send_policy(run, group, FALSE, error);
 }
 
-CliExit cmd_group_delete(CliRun *run, GError **error)
+static CliExit cmd_group_delete(CliRun *run, GError **error)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_GROUP_DELETE;
@@ -89,12 +89,121 @@ static CliExit move_vms(const CliRun *run, const char *to, const char *from, con
     return ask(run, &request, done, error);
 }
 
-CliExit cmd_group_add(CliRun *run, GError **error)
+static CliExit cmd_group_add(CliRun *run, GError **error)
 {
     return move_vms(run, run->options.args[0], NULL, "has them now", error);
 }
 
-CliExit cmd_group_remove(CliRun *run, GError **error)
+static CliExit cmd_group_remove(CliRun *run, GError **error)
 {
     return move_vms(run, HA_GROUP_DEFAULT, run->options.args[0], "they are in group " HA_GROUP_DEFAULT " now", error);
 }
+
+#define GROUP_KEYS                                                                                                     \
+    "The keys are the same as in a manifest, and " HACTL_DOC_DIR "/groups.md explains them. Lists are "                \
+    "separated by commas.\n"                                                                                           \
+    "  Recovery     tier=1..5 restarts=N restart_window_s=N shutdown_s=N\n"                                            \
+    "               on_shutdown=restart|stay-off\n"                                                                    \
+    "               on_storage_loss=restart|wait|fence storage_loss_delay_s=N\n"                                       \
+    "  Placement    affinity=none|together|apart affinity_strength=soft|hard\n"                                        \
+    "               only_on=NODE,... only_on_strength=soft|hard\n"                                                     \
+    "               prefer=NODE,... prefer_strength=soft|hard\n"                                                       \
+    "  Start order  after=GROUP,... ready=started|agent|tcp ready_port=N\n"                                            \
+    "               ready_delay_s=N\n"                                                                                 \
+    "  Migration    evacuation=live|live-or-restart|never|stop migration=POLICY\n"                                     \
+    "               alert=evacuate|report balance=auto|suggest|never\n"                                                \
+    "  Guest health health=agent,panic,tcp:PORT,http:PORT/PATH health_delay_s=N\n"                                     \
+    "               health_every_s=N health_misses=N on_unhealthy=report|restart\n"                                    \
+    "               health_restarts=N health_window_s=N health_dump=no|yes\n"                                          \
+    "Rules are refused if they contradict each other, if the hosts cannot satisfy them, or if they would "             \
+    "move running VMs at once."
+
+const CliVerb cmd_verb_group_create = {
+    .subject = CLI_SUBJECT_GROUPS,
+    .name = "group create",
+    .arguments = "GROUP [KEY=VALUE...]",
+    .args_min = 1,
+    .args_max = G_MAXUINT,
+    .summary = "Create a group of VMs with common rules",
+    .about = "Keys that you leave out get their defaults.\n" GROUP_KEYS,
+    .options =
+        (const CliOption[]){
+            CLI_STRICT,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl group create db tier=1 ready=tcp ready_port=5432\n"
+                "hactl group create web after=db affinity=apart affinity_strength=hard\n",
+    .run = cmd_group_create,
+};
+
+const CliVerb cmd_verb_group_set = {
+    .subject = CLI_SUBJECT_GROUPS,
+    .name = "group set",
+    .arguments = "GROUP KEY=VALUE...",
+    .args_min = 2,
+    .args_max = G_MAXUINT,
+    .summary = "Change a group's settings",
+    .about = "Keys that you leave out keep their values.\n" GROUP_KEYS,
+    .options =
+        (const CliOption[]){
+            CLI_STRICT,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl group set web evacuation=live-or-restart\n"
+                "hactl group set web only_on=node1,node2 only_on_strength=hard\n"
+                "hactl group set web only_on=        # remove the rule\n",
+    .run = cmd_group_set,
+};
+
+const CliVerb cmd_verb_group_delete = {
+    .subject = CLI_SUBJECT_GROUPS,
+    .name = "group delete",
+    .arguments = "GROUP",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Delete an empty group",
+    .about = "A group that another group's 'after' names cannot be deleted.",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl group delete web\n",
+    .run = cmd_group_delete,
+};
+
+const CliVerb cmd_verb_group_add = {
+    .subject = CLI_SUBJECT_GROUPS,
+    .name = "group add",
+    .arguments = "GROUP VM...",
+    .args_min = 2,
+    .args_max = G_MAXUINT,
+    .summary = "Move VMs into a group",
+    .about = "A VM belongs to exactly one group, so it leaves its previous one.",
+    .options =
+        (const CliOption[]){
+            CLI_STRICT,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl group add web web1 web2\n",
+    .run = cmd_group_add,
+};
+
+const CliVerb cmd_verb_group_remove = {
+    .subject = CLI_SUBJECT_GROUPS,
+    .name = "group remove",
+    .arguments = "GROUP VM...",
+    .args_min = 2,
+    .args_max = G_MAXUINT,
+    .summary = "Move VMs from a group back to the group 'default'",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl group remove web web2\n",
+    .run = cmd_group_remove,
+};

@@ -122,7 +122,7 @@ static CliExit shut_down_here(const Hactl__View *view)
     return CLI_EXIT_DONE;
 }
 
-CliExit cmd_handover(CliRun *run, GError **error)
+static CliExit cmd_handover(CliRun *run, GError **error)
 {
     guint vms = 0;
     (void)run;
@@ -149,3 +149,15 @@ CliExit cmd_handover(CliRun *run, GError **error)
     }
     g_assert_not_reached();
 }
+
+const CliVerb cmd_verb_handover = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "handover",
+    .arguments = "",
+    .summary = "Move this host's VMs away before a shutdown (run by systemd)",
+    .about = "hactl-handover.service runs this when the host reboots or powers off. It returns when the VMs have "
+             "left or are shut down, at the latest after handover_s in hactl.conf(5). To empty a host that keeps "
+             "running, use 'hactl drain'.",
+    .examples = "hactl handover\n",
+    .run = cmd_handover,
+};

@@ -75,7 +75,7 @@ static void print_text(const CliRun *run, const HaHealthVerdict *verdict)
 }
 
 /* Exit status 11: degraded; 12: failing. */
-CliExit cmd_health_judge(CliRun *run, GError **error)
+static CliExit cmd_health_judge(CliRun *run, GError **error)
 {
     const char *source = run->options.args[0], *path = run->options.args[1];
     if (!hr_read_known(source)) {
@@ -100,3 +100,39 @@ CliExit cmd_health_judge(CliRun *run, GError **error)
            : verdict->grade == HA_GRADE_DEGRADED ? CLI_EXIT_WARNINGS
                                                  : CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_health_judge = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "health judge",
+    .arguments = "SOURCE FILE",
+    .args_min = 2,
+    .args_max = 2,
+    .summary = "Grade the saved output of a hardware monitoring tool",
+    .about =
+        "Shows the grade that a host would get, and the reason for each component. It needs no cluster and "
+        "changes nothing. FILE is a file, a copy of a directory in /sys, or - for standard input. SOURCE says "
+        "what it contains:\n"
+        "  smartctl      smartctl --json -x DEVICE\n"
+        "  ipmi-sensors  ipmi-sensors --output-sensor-state, ipmitool sensor,\n"
+        "                or ipmitool sdr elist\n"
+        "  ipmi-sel      ipmi-sel --output-event-state, or ipmitool sel elist\n"
+        "  redfish       a Redfish resource, log entry or event\n"
+        "  edac          /sys/devices/system/edac/mc, or 'grep -r .' in it\n"
+        "  rasdaemon     ras-mc-ctl --summary, ras-mc-ctl --errors, or mcelog\n"
+        "  kmsg          /dev/kmsg, dmesg, or journalctl -k\n"
+        "  sensors       sensors -j\n"
+        "  network       /proc/net/bonding/BOND, or a copy of /sys/class/net/INTERFACE\n"
+        "  alertmanager  the body of Alertmanager's webhook, version 4\n"
+        "Ambiguous dates are read month first, as LC_ALL=C prints them. The exit status "
+        "is 0 for healthy, watch and unknown, 11 for degraded, and 12 for failing. See " HACTL_DOC_DIR "/health.md.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "smartctl --json -x /dev/sda | hactl health judge smartctl -\n"
+                "ipmitool sel elist | hactl health judge ipmi-sel -\n"
+                "hactl health judge edac /sys/devices/system/edac/mc --json\n",
+    .run = cmd_health_judge,
+};

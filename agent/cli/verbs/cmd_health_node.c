@@ -70,7 +70,7 @@ static void print_table(const CliRun *run, const Hactl__View *view, const Hactl_
 }
 
 /* Exit status 11: a host is degraded; 12: one is failing. */
-CliExit cmd_health(CliRun *run, GError **error)
+static CliExit cmd_health(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view("health", error);
     const Hactl__ViewNode *node = NULL;
@@ -89,3 +89,21 @@ CliExit cmd_health(CliRun *run, GError **error)
         worst = MAX(worst, result->view->nodes[i]->grade);
     return worst == HA_GRADE_FAILING ? CLI_EXIT_ERRORS : worst == HA_GRADE_DEGRADED ? CLI_EXIT_WARNINGS : CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_health = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "health",
+    .arguments = "[NODE]",
+    .args_max = 1,
+    .summary = "Show the hardware health of the hosts",
+    .about = "Shows each host's grade, sensors and alerts. The exit status is 11 if a host is degraded, and 12 if "
+             "one is failing.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl health\nhactl health node3\n",
+    .run = cmd_health,
+};

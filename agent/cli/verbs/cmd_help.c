@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-CliExit cmd_help(CliRun *run, GError **error)
+static CliExit cmd_help(CliRun *run, GError **error)
 {
     g_autoptr(GString) out = g_string_new(NULL);
     if (run->options.n_args == 0) {
@@ -18,3 +18,14 @@ CliExit cmd_help(CliRun *run, GError **error)
     fputs(out->str, stdout);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_help = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "help",
+    .arguments = "[COMMAND]",
+    .args_max = 3,
+    .summary = "Show a command's options and examples",
+    .about = "With only the first word of a family of commands, such as vm, it lists those commands.",
+    .examples = "hactl help drain\nhactl help vm add\n",
+    .run = cmd_help,
+};

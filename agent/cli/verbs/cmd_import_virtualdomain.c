@@ -275,7 +275,7 @@ static guint problems(const GPtrArray *imports)
     return n;
 }
 
-CliExit cmd_import_virtualdomain(CliRun *run, GError **error)
+static CliExit cmd_import_virtualdomain(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) view = cli_client_view(run->verb->name, error);
     g_autoptr(xmlDoc) cib = view ? cli_import_read_cib(error) : NULL;
@@ -297,3 +297,26 @@ CliExit cmd_import_virtualdomain(CliRun *run, GError **error)
         print_json(run, imports);
     return n ? CLI_EXIT_PARTIAL : CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_import_virtualdomain = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "import-virtualdomain",
+    .arguments = "[RESOURCE...]",
+    .args_max = G_MAXUINT,
+    .summary = "Convert ocf:heartbeat:VirtualDomain resources without stopping their VMs",
+    .about = "Converts all such resources, or those that you name. Each VM is named after its libvirt domain, gets "
+             "the definition in the resource's config file on this host, and keeps its constraints.\n"
+             "Every step is first simulated with Pacemaker's scheduler, and nothing is done if a resource would "
+             "start, stop or move. Resources that cannot be converted are listed with the reason, and the exit "
+             "status is 3. If the command is interrupted, run it again on the same host.",
+    .options =
+        (const CliOption[]){
+            CLI_DRY_RUN("Show the steps for each resource, and change nothing"),
+            CLI_ALLOW_LOCAL_DISK,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl import-virtualdomain --dry-run\n"
+                "hactl import-virtualdomain vm-web1\n",
+    .run = cmd_import_virtualdomain,
+};

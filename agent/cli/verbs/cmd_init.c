@@ -156,10 +156,37 @@ static gboolean tune(const CliRun *run, GError **error)
     return cli_setup_wait("init", timeout_s, error) && cli_setup_tune("init", error);
 }
 
-CliExit cmd_init(CliRun *run, GError **error)
+static CliExit cmd_init(CliRun *run, GError **error)
 {
     if (!cli_setup_root("init", error))
         return CLI_EXIT_PERMISSION;
     gboolean done = run->options.n_args ? make(run, error) : tune(run, error);
     return done ? CLI_EXIT_DONE : cli_setup_exit(error);
 }
+
+const CliVerb cmd_verb_init = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "init",
+    .arguments = "[NODE=ADDRESS[,ADDRESS]...]",
+    .args_max = G_MAXUINT,
+    .summary = "Create a cluster, or apply hactl's settings to an existing one",
+    .about = "With a list of hosts, it checks their names, addresses and network paths, writes corosync's "
+             "configuration and key on this host, creates the certificates for live migration, and starts the "
+             "cluster services. This host must be in the list. Give one address for each corosync link, up to 8. "
+             "Then run 'hactl join' on the other hosts.\n"
+             "A host that already belongs to a cluster is left alone, except for the empty one-host cluster that "
+             "the distribution's packages start.\n"
+             "Without arguments, it sets those of the recommended Pacemaker properties that are not set yet. Use "
+             "that to adopt an existing Pacemaker cluster.",
+    .options =
+        (const CliOption[]){
+            {"name", CLI_VALUE_TEXT, CLI_AT(name), "NAME", "The name of the cluster (default: hactl)"},
+            CLI_DRY_RUN("Run the checks and print the configuration, but change nothing"),
+            CLI_TIMEOUT("Stop waiting after this time"),
+            {0},
+        },
+    .examples = "hactl init --name prod node1=10.0.0.1 node2=10.0.0.2 node3=10.0.0.3\n"
+                "hactl init node1=10.0.0.1,10.1.0.1 node2=10.0.0.2,10.1.0.2   # two links\n"
+                "hactl init        # adopt an existing cluster\n",
+    .run = cmd_init,
+};

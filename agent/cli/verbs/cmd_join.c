@@ -14,7 +14,7 @@
 
 #define SKEW_MAX_S 2
 
-CliExit cmd_invite(CliRun *run, GError **error)
+static CliExit cmd_invite(CliRun *run, GError **error)
 {
     if (!cli_setup_root("invite", error))
         return CLI_EXIT_PERMISSION;
@@ -92,9 +92,40 @@ static gboolean join(const CliRun *run, const char *host, GError **error)
            cli_pki_try(invitation->conf, error);
 }
 
-CliExit cmd_join(CliRun *run, GError **error)
+static CliExit cmd_join(CliRun *run, GError **error)
 {
     if (!cli_setup_root("join", error))
         return CLI_EXIT_PERMISSION;
     return join(run, run->options.args[0], error) ? CLI_EXIT_DONE : cli_setup_exit(error);
 }
+
+const CliVerb cmd_verb_invite = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "invite",
+    .arguments = "",
+    .summary = "Print the invitation that a host needs to join",
+    .about = "The invitation contains the cluster's key, so keep it secret.",
+    .examples = "hactl invite | ssh root@node2 hactl join -\n",
+    .run = cmd_invite,
+};
+
+const CliVerb cmd_verb_join = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "join",
+    .arguments = "HOST|-",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Join this host to the cluster of HOST",
+    .about = "Fetches the invitation with 'ssh root@HOST hactl invite', or reads it from standard input (-). It "
+             "then writes corosync's configuration and key, creates this host's certificates, starts the cluster "
+             "services, waits for quorum, and migrates a small test VM to each other host and back. On a host that "
+             "is already a member it repairs what is missing.",
+    .options =
+        (const CliOption[]){
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting for quorum after this time"),
+            {0},
+        },
+    .examples = "hactl join node1\nssh root@node1 hactl invite | hactl join -\n",
+    .run = cmd_join,
+};

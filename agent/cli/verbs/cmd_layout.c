@@ -61,7 +61,7 @@ static gboolean take(const char *conf, GError **error)
     return TRUE;
 }
 
-CliExit cmd_layout(CliRun *run G_GNUC_UNUSED, GError **error)
+static CliExit cmd_layout(CliRun *run G_GNUC_UNUSED, GError **error)
 {
     g_autofree char *conf = g_malloc0(CONF_BYTES_MAX + 1);
     if (!cli_setup_root("__layout", error))
@@ -91,9 +91,23 @@ static gboolean leave(GError **error)
     return TRUE;
 }
 
-CliExit cmd_leave(CliRun *run G_GNUC_UNUSED, GError **error)
+static CliExit cmd_leave(CliRun *run G_GNUC_UNUSED, GError **error)
 {
     if (!cli_setup_root("__leave", error))
         return CLI_EXIT_PERMISSION;
     return leave(error) ? CLI_EXIT_DONE : cli_setup_exit(error);
 }
+
+const CliVerb cmd_verb_internal_layout = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "__layout",
+    .arguments = "",
+    .run = cmd_layout,
+};
+
+const CliVerb cmd_verb_internal_leave = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "__leave",
+    .arguments = "",
+    .run = cmd_leave,
+};

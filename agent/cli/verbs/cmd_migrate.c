@@ -53,7 +53,7 @@ static WireResult *plan_at_rest(Hactl__Request *request, const char *title, GErr
     }
 }
 
-CliExit cmd_migrate(CliRun *run, GError **error)
+static CliExit cmd_migrate(CliRun *run, GError **error)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
     if (run->options.to_uri)
@@ -89,3 +89,49 @@ CliExit cmd_migrate(CliRun *run, GError **error)
         cli_job_new(CLI_JOB_MIGRATE, request.vm, run->options.to, plan->plan, cli_interrupt_now_ms());
     return cli_follow(run, job, error);
 }
+
+const CliVerb cmd_verb_migrate = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "migrate",
+    .arguments = "VM [--to NODE]",
+    .args_min = 1,
+    .args_max = 1,
+    .surplus = "hactl migrate {0} --to {1}",
+    .summary = "Migrate a VM live to another host",
+    .about = "If the guest changes its memory faster than the network can copy it, the migration policy decides "
+             "what happens:\n"
+             "  gentle          give up early, so that the guest is hardly affected\n"
+             "  fast            throttle the guest, and allow up to 4 s of downtime\n"
+             "  must-finish     the same, and then use post-copy or one long pause\n"
+             "  never-throttle  like must-finish, but without throttling\n"
+             "With --check the exit status is 0 if the VM can migrate, 11 if there are warnings, and 5 if it "
+             "cannot.\n"
+             "To migrate a VM called list, show, history, stats or cancel, give --to, or put -- before its name.",
+    .options =
+        (const CliOption[]){
+            {"to", CLI_VALUE_NAME, CLI_AT(to), "NODE", "The target host (default: the most suitable one)"},
+            {"check", CLI_VALUE_FLAG, CLI_AT(check_only), NULL,
+                "Only report whether the VM can migrate, how long it would take, and what prevents it"},
+            CLI_DRY_RUN("Show the target and why it was chosen, and change nothing"),
+            {"policy", CLI_VALUE_TEXT, CLI_AT(policy), "POLICY",
+                "Use this migration policy instead of the group's: default, gentle, fast, must-finish, "
+                "never-throttle, or one of your own"},
+            {"transport", CLI_VALUE_TEXT, CLI_AT(transport), "TRANSPORT",
+                "How memory is sent: auto, plain, xbzrle, parallel (multifd), zstd or rdma"},
+            {"copy-storage", CLI_VALUE_FLAG, CLI_AT(copy_storage), NULL, "Also copy the VM's local disks"},
+            {"to-uri", CLI_VALUE_TEXT, CLI_AT(to_uri), "URI",
+                "Migrate the VM out of the cluster, to qemu+ssh://HOST/system or qemu+tls://HOST/system. Run it "
+                "on the VM's host; --check and --dry-run are not supported"},
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time; the cluster continues (default: no limit)"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl migrate web1\n"
+                "hactl migrate web1 --to node2\n"
+                "hactl migrate web1 --to node2 --check\n"
+                "hactl migrate db1 --to node2 --policy must-finish\n"
+                "hactl migrate ci1 --to node2 --copy-storage\n"
+                "hactl migrate web1 --to-uri qemu+ssh://other/system\n",
+    .run = cmd_migrate,
+};

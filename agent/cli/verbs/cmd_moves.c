@@ -9,6 +9,7 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_moves.h"
 #include "agent/core/model/ha_move_pairs.h"
+#include "agent/core/model/ha_types.h"
 
 #include <stdio.h>
 
@@ -37,7 +38,7 @@ static void json_end(JsonBuilder *json)
 
 /* ---- under way ---- */
 
-CliExit cmd_migrate_list(CliRun *run, GError **error)
+static CliExit cmd_migrate_list(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view("migrate list", error);
     if (!result)
@@ -75,7 +76,7 @@ static GPtrArray *fetch(const CliOptions *options, const char *vm, guint lines, 
     return result ? cli_moves_ended(result->notes, result->n_notes) : NULL;
 }
 
-CliExit cmd_migrate_history(CliRun *run, GError **error)
+static CliExit cmd_migrate_history(CliRun *run, GError **error)
 {
     const CliOptions *options = &run->options;
     gboolean all = (options->since_s || options->until_s) && !options->lines_given;
@@ -96,7 +97,7 @@ CliExit cmd_migrate_history(CliRun *run, GError **error)
     return CLI_EXIT_DONE;
 }
 
-CliExit cmd_migrate_stats(CliRun *run, GError **error)
+static CliExit cmd_migrate_stats(CliRun *run, GError **error)
 {
     g_autoptr(GPtrArray) ended = fetch(&run->options, NULL, HA_EVENTS_TOLD_MAX, "migrate stats", error);
     if (!ended)
@@ -116,7 +117,7 @@ CliExit cmd_migrate_stats(CliRun *run, GError **error)
 
 /* ---- one VM ---- */
 
-CliExit cmd_migrate_show(CliRun *run, GError **error)
+static CliExit cmd_migrate_show(CliRun *run, GError **error)
 {
     const char *name = run->options.args[0];
     g_autoptr(WireResult) result = cli_client_view("migrate show", error);
@@ -194,7 +195,7 @@ static WireResult *await_end(const CliRun *run, const char *vm, GError **error)
     }
 }
 
-CliExit cmd_migrate_cancel(CliRun *run, GError **error)
+static CliExit cmd_migrate_cancel(CliRun *run, GError **error)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_CANCEL;
@@ -214,3 +215,103 @@ CliExit cmd_migrate_cancel(CliRun *run, GError **error)
         return CLI_EXIT_FAILED;
     return print_cancelled(run, request.vm, cli_view_vm(result->view, request.vm)->node, TRUE, answer);
 }
+
+const CliVerb cmd_verb_migrate_list = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "migrate list",
+    .arguments = "",
+    .not_with = "--to",
+    .surplus = "hactl migrate show {0}",
+    .summary = "List the running migrations",
+    .about = "Shows the progress, the pass over the guest's memory, the bytes sent and remaining, the dirty rate, "
+             "and the estimated time left.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl migrate list\n",
+    .run = cmd_migrate_list,
+};
+
+const CliVerb cmd_verb_migrate_show = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "migrate show",
+    .arguments = "VM",
+    .args_min = 1,
+    .args_max = 1,
+    .not_with = "--to",
+    .summary = "Show a VM's running migration, and the figures of its last one",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl migrate show web1\n",
+    .run = cmd_migrate_show,
+};
+
+const CliVerb cmd_verb_migrate_history = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "migrate history",
+    .arguments = "[VM]",
+    .args_max = 1,
+    .not_with = "--to",
+    .summary = "List past migrations with their duration, downtime and bytes sent",
+    .options =
+        (const CliOption[]){
+            {"lines", CLI_VALUE_COUNT, CLI_AT(lines), "N",
+                "Show the latest N migrations (default: 40, or all in the given period)", .max = HA_EVENTS_TOLD_MAX,
+                .letter = 'n'},
+            CLI_SINCE,
+            CLI_UNTIL,
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl migrate history\nhactl migrate history web1 --since 7d\n",
+    .run = cmd_migrate_history,
+};
+
+const CliVerb cmd_verb_migrate_stats = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "migrate stats",
+    .arguments = "",
+    .not_with = "--to",
+    .surplus = "hactl migrate history {0}",
+    .summary = "Summarize past migrations by pair of hosts",
+    .about = "Shows counts, medians and failures.",
+    .options =
+        (const CliOption[]){
+            CLI_SINCE,
+            CLI_UNTIL,
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl migrate stats --since 30d\n",
+    .run = cmd_migrate_stats,
+};
+
+const CliVerb cmd_verb_migrate_cancel = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "migrate cancel",
+    .arguments = "VM",
+    .args_min = 1,
+    .args_max = 1,
+    .not_with = "--to",
+    .summary = "Cancel a migration; the VM keeps running on its source host",
+    .about = "To cancel the migrations of a drain or a return, use 'hactl undrain NODE'. A migration in the "
+             "post-copy phase cannot be cancelled, because the guest already runs on the target.",
+    .options =
+        (const CliOption[]){
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl migrate cancel web1\n",
+    .run = cmd_migrate_cancel,
+};

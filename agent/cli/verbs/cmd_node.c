@@ -8,7 +8,7 @@
 
 #include <stdio.h>
 
-CliExit cmd_node_list(CliRun *run, GError **error)
+static CliExit cmd_node_list(CliRun *run, GError **error)
 {
     static const CliList list = {"nodes", cli_json_nodes, cli_show_nodes};
     return cli_list(run, &list, error);
@@ -35,3 +35,36 @@ CliExit cmd_node_show(CliRun *run, GError **error)
     fputs(out->str, stdout);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_node_list = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "node list",
+    .arguments = "",
+    .surplus = "hactl node show {0}",
+    .summary = "List the hosts with their state and load",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl node list\nhactl node list --no-headings\n",
+    .run = cmd_node_list,
+};
+
+const CliVerb cmd_verb_node_show = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "node show",
+    .arguments = "NODE",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Show a host's state, load, storage, bridges and VMs",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl node show node3\n",
+    .run = cmd_node_show,
+};

@@ -116,7 +116,7 @@ static gboolean add(const CliRun *run, const char *title, const SuNode *node, GE
     return TRUE;
 }
 
-CliExit cmd_node_add(CliRun *run, GError **error)
+static CliExit cmd_node_add(CliRun *run, GError **error)
 {
     if (!cli_setup_root("node add", error))
         return CLI_EXIT_PERMISSION;
@@ -170,7 +170,7 @@ static gboolean remove_node(const CliRun *run, const char *title, const char *na
     return TRUE;
 }
 
-CliExit cmd_node_remove(CliRun *run, GError **error)
+static CliExit cmd_node_remove(CliRun *run, GError **error)
 {
     const char *name = run->options.args[0];
     g_autofree char *title = g_strdup_printf("node remove %s", name);
@@ -213,7 +213,7 @@ static gboolean move(const CliRun *run, const char *title, const SuNode *node, G
     return TRUE;
 }
 
-CliExit cmd_node_address(CliRun *run, GError **error)
+static CliExit cmd_node_address(CliRun *run, GError **error)
 {
     if (!cli_setup_root("node address", error))
         return CLI_EXIT_PERMISSION;
@@ -226,3 +226,58 @@ CliExit cmd_node_address(CliRun *run, GError **error)
     g_autofree char *title = node ? g_strdup_printf("node address %s", node->name) : NULL;
     return node && move(run, title, node, error) ? CLI_EXIT_DONE : cli_setup_exit(error);
 }
+
+const CliVerb cmd_verb_node_add = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "node add",
+    .arguments = "NODE=ADDRESS[,ADDRESS]",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Add a host to the cluster's configuration, so that it can join",
+    .about = "Adds the host to corosync.conf on every host, with one address for each link, and prints the command "
+             "to run on the new host. If the command fails halfway, run it again to finish.",
+    .options =
+        (const CliOption[]){
+            CLI_DRY_RUN("Show what would change, and change nothing"),
+            {0},
+        },
+    .examples = "hactl node add node4=10.0.0.4\nhactl node add node4=10.0.0.4,10.1.0.4 --dry-run\n",
+    .run = cmd_node_add,
+};
+
+const CliVerb cmd_verb_node_remove = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "node remove",
+    .arguments = "NODE",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Remove an empty or dead host from the cluster",
+    .about = "The host must run no VM, or be known to be off. If it is running, its cluster services are stopped. "
+             "It is removed from corosync.conf on every host, from Pacemaker and from group rules, together with "
+             "its fence device. If the command fails halfway, run it again to finish.",
+    .options =
+        (const CliOption[]){
+            CLI_DRY_RUN("Show what would change, and change nothing"),
+            {0},
+        },
+    .examples = "hactl drain node3 && hactl node remove node3\nhactl node remove node3 --dry-run\n",
+    .run = cmd_node_remove,
+};
+
+const CliVerb cmd_verb_node_address = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "node address",
+    .arguments = "NODE=ADDRESS[,ADDRESS]",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Change a host's addresses on the cluster networks",
+    .about = "corosync cannot change the address of a running member, so drain and stop the host first, and let it "
+             "join again afterwards. If the command fails halfway, run it again to finish.",
+    .options =
+        (const CliOption[]){
+            CLI_DRY_RUN("Show what would change, and change nothing"),
+            {0},
+        },
+    .examples = "hactl node address node3=10.0.0.33\n",
+    .run = cmd_node_address,
+};

@@ -65,7 +65,7 @@ static guint print_json(const char *node, char **lines)
     return failed;
 }
 
-CliExit cmd_notify_test(CliRun *run, GError **error)
+static CliExit cmd_notify_test(CliRun *run, GError **error)
 {
     const char *node = run->options.node;
     g_autofree char *by = cli_client_caller();
@@ -95,3 +95,22 @@ CliExit cmd_notify_test(CliRun *run, GError **error)
             failed, g_strv_length(lines), where);
     return !*lines || failed ? CLI_EXIT_FAILED : CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_notify_test = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "notify test",
+    .arguments = "",
+    .summary = "Send a test event to the notification programs",
+    .about = "Runs every program in /etc/hactl/notify.d with a test event, and prints its answer. Real events are "
+             "sent by the leader, which can be any host, so test every host.\n"
+             "The exit status is 1 if a program failed, or if there is none.",
+    .options =
+        (const CliOption[]){
+            {"node", CLI_VALUE_NAME, CLI_AT(node), "NODE", "Run the programs of this host instead of the local ones"},
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl notify test\nhactl notify test --node=node2\n",
+    .run = cmd_notify_test,
+};

@@ -37,7 +37,7 @@ static gboolean init(GError **error)
     return TRUE;
 }
 
-CliExit cmd_pki_init(CliRun *run G_GNUC_UNUSED, GError **error)
+static CliExit cmd_pki_init(CliRun *run G_GNUC_UNUSED, GError **error)
 {
     if (!cli_setup_root("pki init", error))
         return CLI_EXIT_PERMISSION;
@@ -56,7 +56,7 @@ static gboolean renew(GError **error)
     return pki && cli_pki_install(pki, conf, SU_PKI_NEW_KEYS, error) && cli_pki_try(conf, error);
 }
 
-CliExit cmd_pki_renew(CliRun *run G_GNUC_UNUSED, GError **error)
+static CliExit cmd_pki_renew(CliRun *run G_GNUC_UNUSED, GError **error)
 {
     if (!cli_setup_root("pki renew", error))
         return CLI_EXIT_PERMISSION;
@@ -109,7 +109,7 @@ static const char *own_text(SuPkiState state, gboolean others)
     g_assert_not_reached();
 }
 
-CliExit cmd_pki_show(CliRun *run, GError **error G_GNUC_UNUSED)
+static CliExit cmd_pki_show(CliRun *run, GError **error G_GNUC_UNUSED)
 {
     g_autoptr(SuOwn) own = su_own_read("", NULL);
     g_autoptr(GPtrArray) trusts = su_trust_look("", own->reached, g_get_real_time() / G_USEC_PER_SEC);
@@ -128,3 +128,38 @@ CliExit cmd_pki_show(CliRun *run, GError **error G_GNUC_UNUSED)
     }
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_pki_init = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "pki init",
+    .arguments = "",
+    .summary = "Create certificates for live migration in a cluster that has none",
+    .about = "'hactl init' does this for a new cluster. Run it on one host, and then 'hactl join' on each of the "
+             "others. VMs cannot migrate between a host that has certificates and one that has none.",
+    .examples = "hactl pki init\n",
+    .run = cmd_pki_init,
+};
+
+const CliVerb cmd_verb_pki_renew = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "pki renew",
+    .arguments = "",
+    .summary = "Replace this host's keys and certificates",
+    .about = "Afterwards it migrates a small test VM to each other host and back.",
+    .examples = "hactl pki renew\n",
+    .run = cmd_pki_renew,
+};
+
+const CliVerb cmd_verb_pki_show = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "pki show",
+    .arguments = "",
+    .summary = "Show this host's certificates, their expiry and any problems",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl pki show\n",
+    .run = cmd_pki_show,
+};

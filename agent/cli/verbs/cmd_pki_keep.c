@@ -56,7 +56,7 @@ static gboolean keep(GError **error)
     return (!due || renew(own, error)) && serve(error);
 }
 
-CliExit cmd_pki_keep(CliRun *run G_GNUC_UNUSED, GError **error)
+static CliExit cmd_pki_keep(CliRun *run G_GNUC_UNUSED, GError **error)
 {
     if (!cli_setup_root("pki keep", error))
         return CLI_EXIT_PERMISSION;
@@ -91,7 +91,7 @@ static void make_ready(const SuOwn *own)
         printf("%s\n", error->message);
 }
 
-CliExit cmd_pki_ready(CliRun *run G_GNUC_UNUSED, GError **error)
+static CliExit cmd_pki_ready(CliRun *run G_GNUC_UNUSED, GError **error)
 {
     if (!cli_setup_root("pki ready", error))
         return CLI_EXIT_PERMISSION;
@@ -99,3 +99,27 @@ CliExit cmd_pki_ready(CliRun *run G_GNUC_UNUSED, GError **error)
     make_ready(own);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_pki_keep = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "pki keep",
+    .arguments = "",
+    .summary = "Renew this host's certificates if necessary (run by hactld)",
+    .about = "Replaces certificates that expire, are damaged, or lack one of this host's current addresses, and "
+             "keeps the keys. It then has libvirt load the certificates, including those of another authority, and "
+             "listen for TLS connections. hactld runs it on one host at a time.",
+    .examples = "hactl pki keep\n",
+    .run = cmd_pki_keep,
+};
+
+const CliVerb cmd_verb_pki_ready = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "pki ready",
+    .arguments = "",
+    .summary = "Repair certificates before libvirt starts (run by systemd)",
+    .about = "hactl-certificates.service runs this before each start of libvirt's daemon. It renews certificates "
+             "that libvirt would refuse. If that is not possible, libvirt starts without TLS: VMs run, but cannot "
+             "migrate.",
+    .examples = "hactl pki ready\n",
+    .run = cmd_pki_ready,
+};

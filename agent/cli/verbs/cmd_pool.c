@@ -11,12 +11,12 @@
 
 static const CliList pools = {"pools", cli_pool_json, cli_pool_show};
 
-CliExit cmd_pool_list(CliRun *run, GError **error)
+static CliExit cmd_pool_list(CliRun *run, GError **error)
 {
     return cli_list(run, &pools, error);
 }
 
-CliExit cmd_pool_show(CliRun *run, GError **error)
+static CliExit cmd_pool_show(CliRun *run, GError **error)
 {
     const char *name = run->options.args[0];
     g_autoptr(WireResult) result = cli_client_view(run->verb->name, error);
@@ -39,7 +39,7 @@ CliExit cmd_pool_show(CliRun *run, GError **error)
     return CLI_EXIT_DONE;
 }
 
-CliExit cmd_pool_check(CliRun *run, GError **error)
+static CliExit cmd_pool_check(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view(run->verb->name, error);
     g_autoptr(GString) out = g_string_new(NULL);
@@ -52,3 +52,54 @@ CliExit cmd_pool_check(CliRun *run, GError **error)
         fputs(out->str, stdout);
     return problems ? CLI_EXIT_WARNINGS : CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_pool_list = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "pool list",
+    .arguments = "",
+    .summary = "List the storage that VMs use, and which hosts reach it",
+    .about = "A pool is a server, directory or device that holds disks of the cluster's VMs. It is not a libvirt "
+             "storage pool. Hosts probe each pool every 10 seconds.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl pool list\n",
+    .run = cmd_pool_list,
+};
+
+const CliVerb cmd_verb_pool_show = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "pool show",
+    .arguments = "POOL",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Show a pool's state, latency and free space on each host",
+    .about = "The latency is given as median and 95th percentile. The time until the pool is full is estimated "
+             "from the last hour.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl pool show file:/srv/vms\n",
+    .run = cmd_pool_show,
+};
+
+const CliVerb cmd_verb_pool_check = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "pool check",
+    .arguments = "",
+    .summary = "Report storage problems, host by host",
+    .about = "The exit status is 11 if there is a problem.",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl pool check\n",
+    .run = cmd_pool_check,
+};

@@ -116,7 +116,7 @@ static void print_json(const Picture *picture)
     cli_json_print(json, TRUE);
 }
 
-CliExit cmd_quorum_status(CliRun *run, GError **error)
+static CliExit cmd_quorum_status(CliRun *run, GError **error)
 {
     g_auto(Picture) picture = {0};
     if (!cli_setup_root("quorum status", error))
@@ -193,7 +193,7 @@ static guint judge(const Picture *picture)
     return found + judge_nodes(picture);
 }
 
-CliExit cmd_quorum_check(CliRun *run, GError **error)
+static CliExit cmd_quorum_check(CliRun *run, GError **error)
 {
     g_auto(Picture) picture = {0};
     if (!cli_setup_root("quorum check", error))
@@ -205,3 +205,28 @@ CliExit cmd_quorum_check(CliRun *run, GError **error)
     printf("the quorum disk is in order: every host writes to it, and its vote is given\n");
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_quorum_status = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "quorum status",
+    .arguments = "",
+    .summary = "Show corosync's votes, and each host's entry on the quorum disk",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl quorum status\n",
+    .run = cmd_quorum_status,
+};
+
+const CliVerb cmd_verb_quorum_check = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "quorum check",
+    .arguments = "",
+    .summary = "Check the quorum disk on every host",
+    .about = "The exit status is 11 if there is a problem.",
+    .examples = "hactl quorum check\n",
+    .run = cmd_quorum_check,
+};

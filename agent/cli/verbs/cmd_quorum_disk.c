@@ -219,7 +219,7 @@ static gboolean init(const CliRun *run, GError **error)
     return TRUE;
 }
 
-CliExit cmd_quorum_disk_init(CliRun *run, GError **error)
+static CliExit cmd_quorum_disk_init(CliRun *run, GError **error)
 {
     if (!check_name(run->options.args[0], error))
         return cli_quorum_exit("quorum disk init", error);
@@ -230,7 +230,7 @@ CliExit cmd_quorum_disk_init(CliRun *run, GError **error)
 
 /* ---- show ---- */
 
-CliExit cmd_quorum_disk_show(CliRun *run, GError **error)
+static CliExit cmd_quorum_disk_show(CliRun *run, GError **error)
 {
     QdLabel label;
     QdSight slots[QD_NODES_MAX];
@@ -255,3 +255,34 @@ CliExit cmd_quorum_disk_show(CliRun *run, GError **error)
     }
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_quorum_disk_init = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "quorum disk init",
+    .arguments = "DEVICE",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Set up a quorum disk as tiebreaker for an even number of hosts",
+    .about = "DEVICE is a LUN of at least 1 MiB, or a file on a shared file system, with the "
+             "same path on every host. The command adds it to this host's corosync.conf and "
+             "starts hactl-qdiskd(8). Run it on every host. See " HACTL_DOC_DIR "/failover.md.",
+    .options =
+        (const CliOption[]){
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL,
+                "Overwrite a device that contains data or belongs to another cluster"},
+            {0},
+        },
+    .examples = "hactl quorum disk init /dev/disk/by-id/wwn-0x60014051998a1b2c\n",
+    .run = cmd_quorum_disk_init,
+};
+
+const CliVerb cmd_verb_quorum_disk_show = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "quorum disk show",
+    .arguments = "DEVICE",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Show the content of a quorum disk",
+    .examples = "hactl quorum disk show /dev/disk/by-id/wwn-0x60014051998a1b2c\n",
+    .run = cmd_quorum_disk_show,
+};

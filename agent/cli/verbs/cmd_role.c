@@ -142,27 +142,133 @@ static CliExit for_each(CliRun *run, HaRequestKind kind, CliFollowTest test, con
     return conclude(run, outcomes);
 }
 
-CliExit cmd_vm_start(CliRun *run, GError **error)
+static CliExit cmd_vm_start(CliRun *run, GError **error)
 {
     return for_each(run, HA_REQUEST_VM_START, is_running, "asked to start");
 }
 
-CliExit cmd_vm_restart(CliRun *run, GError **error)
+static CliExit cmd_vm_restart(CliRun *run, GError **error)
 {
     return for_each(run, HA_REQUEST_VM_RESTART, is_restarted, "asked to restart");
 }
 
-CliExit cmd_vm_resume(CliRun *run, GError **error)
+static CliExit cmd_vm_resume(CliRun *run, GError **error)
 {
     return for_each(run, HA_REQUEST_VM_RESUME, is_running, "goes on");
 }
 
-CliExit cmd_vm_stop(CliRun *run, GError **error)
+static CliExit cmd_vm_stop(CliRun *run, GError **error)
 {
     return for_each(run, HA_REQUEST_VM_STOP, is_stopped, "asked to stop");
 }
 
-CliExit cmd_vm_remove(CliRun *run, GError **error)
+static CliExit cmd_vm_remove(CliRun *run, GError **error)
 {
     return for_each(run, HA_REQUEST_VM_REMOVE, is_removed, "asked to leave the cluster");
 }
+
+const CliVerb cmd_verb_vm_remove = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm remove",
+    .arguments = "VM...",
+    .args_min = 1,
+    .args_max = G_MAXUINT,
+    .summary = "Remove stopped VMs from the cluster",
+    .about = "Their disks are not deleted. A VM that one of your own Pacemaker constraints or tags names is "
+             "refused; the error gives the command that removes those.",
+    .options =
+        (const CliOption[]){
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time (default: 5m)"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm remove web1\n",
+    .run = cmd_vm_remove,
+};
+
+const CliVerb cmd_verb_vm_start = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm start",
+    .arguments = "VM...",
+    .args_min = 1,
+    .args_max = G_MAXUINT,
+    .summary = "Start VMs, and keep them running",
+    .options =
+        (const CliOption[]){
+            CLI_STRICT,
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time (default: 5m)"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm start web1 web2\n"
+                "hactl vm start web1 --wait=no\n"
+                "hactl vm start web1 --strict\n",
+    .run = cmd_vm_start,
+};
+
+const CliVerb cmd_verb_vm_stop = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm stop",
+    .arguments = "VM...",
+    .args_min = 1,
+    .args_max = G_MAXUINT,
+    .summary = "Shut VMs down, and keep them stopped",
+    .about = "The guest is asked to shut down. It is powered off if it has not done so within its group's "
+             "shutdown_s (default: 280 seconds).",
+    .options =
+        (const CliOption[]){
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Power the VM off at once, like pulling its plug"},
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time (default: 5m, or longer while the guest shuts down)"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm stop web1\nhactl vm stop web1 --force\n",
+    .run = cmd_vm_stop,
+};
+
+const CliVerb cmd_verb_vm_restart = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm restart",
+    .arguments = "VM...",
+    .args_min = 1,
+    .args_max = G_MAXUINT,
+    .summary = "Shut VMs down and start them with their current definition",
+    .about = "This applies the changes made by 'vm set', 'vm edit' and 'apply'; 'virsh reboot' does not. The guest "
+             "is asked to shut down. It is powered off if it has not done so within its group's shutdown_s "
+             "(default: 280 seconds).\n"
+             "A VM that could not start again, for example because no host has a bridge that its new definition "
+             "names, is refused and keeps running. After Ctrl-C the cluster completes the restart.",
+    .options =
+        (const CliOption[]){
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Power the VM off at once instead of asking the guest"},
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm list --pending    # which VMs need a restart?\n"
+                "hactl vm restart web1\n",
+    .run = cmd_vm_restart,
+};
+
+const CliVerb cmd_verb_vm_resume = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm resume",
+    .arguments = "VM...",
+    .args_min = 1,
+    .args_max = G_MAXUINT,
+    .summary = "Resume VMs that were paused by an I/O error or virsh suspend",
+    .about = "A VM that is paused for a migration, a backup or a disk copy resumes by itself, and is refused.",
+    .options =
+        (const CliOption[]){
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm resume web1\n",
+    .run = cmd_vm_resume,
+};

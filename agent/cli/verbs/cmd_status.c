@@ -182,7 +182,7 @@ static gboolean check_options(const CliOptions *options, GError **error)
     return FALSE;
 }
 
-CliExit cmd_status(CliRun *run, GError **error)
+static CliExit cmd_status(CliRun *run, GError **error)
 {
     if (!check_options(&run->options, error))
         return CLI_EXIT_USAGE;
@@ -196,3 +196,31 @@ CliExit cmd_status(CliRun *run, GError **error)
     print_once(run, result->view);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_status = {
+    .subject = CLI_SUBJECT_LOOK,
+    .name = "status",
+    .arguments = "[VM|NODE]",
+    .args_max = 1,
+    .summary = "Show the state of the cluster, problems first",
+    .about = "Shows quorum, the leader and fencing, each problem with its remedy, the hosts, the VMs by state, "
+             "running migrations and drains, and the latest events. With a name it is the same as 'hactl vm show "
+             "VM' or 'hactl node show NODE'.\n"
+             "The exit status is 0 whenever the state could be shown, even if there are problems.",
+    .options =
+        (const CliOption[]){
+            {"watch", CLI_VALUE_FLAG, CLI_AT(watch), NULL,
+                "Redraw on every change. With --json, print a line at least every 2 seconds", .letter = 'w'},
+            {"changes", CLI_VALUE_FLAG, CLI_AT(changes), NULL,
+                "With --watch and --json: print everything once, then only what changed"},
+            {"brief", CLI_VALUE_FLAG, CLI_AT(brief), NULL,
+                "With --json: leave out definitions, load and other figures"},
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl status\n"
+                "hactl status --watch    # keep it up to date\n"
+                "hactl status --json     # for scripts\n",
+    .run = cmd_status,
+};

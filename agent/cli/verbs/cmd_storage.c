@@ -38,7 +38,7 @@ static gboolean has_ended(const char *vm, const DkJob *job)
     }
 }
 
-CliExit cmd_storage_cancel(CliRun *run, GError **error)
+static CliExit cmd_storage_cancel(CliRun *run, GError **error)
 {
     const char *vm = run->options.args[0], *words[] = {"cancel", vm, NULL};
     g_autofree char *title = g_strdup_printf("storage cancel %s", vm);
@@ -106,7 +106,7 @@ static void add_row(CliTable *table, const DkJob *job, const DkState *state)
     cli_table_cell(table, state->why ? CLI_WARN : CLI_PLAIN, progress);
 }
 
-CliExit cmd_storage_list(CliRun *run, GError **error)
+static CliExit cmd_storage_list(CliRun *run, GError **error)
 {
     g_autoptr(GPtrArray) jobs = cli_disk_jobs("storage list", error);
     if (!jobs)
@@ -141,3 +141,35 @@ CliExit cmd_storage_list(CliRun *run, GError **error)
     }
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_storage_cancel = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "storage cancel",
+    .arguments = "VM",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Cancel a disk copy",
+    .about = "The VM keeps its old disk, and the unfinished copy is removed.",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl storage cancel web1\n",
+    .run = cmd_storage_cancel,
+};
+
+const CliVerb cmd_verb_storage_list = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "storage list",
+    .arguments = "",
+    .summary = "List the running disk copies and their progress",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl storage list\n",
+    .run = cmd_storage_list,
+};

@@ -56,7 +56,7 @@ static gboolean claim(const char *name, GError **error)
     return TRUE;
 }
 
-CliExit cmd_storage_claim(CliRun *run, GError **error)
+static CliExit cmd_storage_claim(CliRun *run, GError **error)
 {
     if (!cli_setup_root("storage claim", error))
         return CLI_EXIT_PERMISSION;
@@ -65,3 +65,17 @@ CliExit cmd_storage_claim(CliRun *run, GError **error)
     g_prefix_error(error, "storage claim %s: ", run->options.args[0]);
     return cli_error_exit(*error);
 }
+
+const CliVerb cmd_verb_storage_claim = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "storage claim",
+    .arguments = "VM",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Declare that this host has the current local disks of a stopped VM",
+    .about = "No other host will then start the VM from files of the same names. Use it after restoring the disks "
+             "on another host, or when both hosts failed during a migration with --copy-storage. It changes no "
+             "image.",
+    .examples = "hactl storage claim ci1\n",
+    .run = cmd_storage_claim,
+};

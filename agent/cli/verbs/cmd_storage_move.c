@@ -334,7 +334,7 @@ static gboolean do_it(Move *move, GError **error)
            move_disks(move, error);
 }
 
-CliExit cmd_storage_move(CliRun *run, GError **error)
+static CliExit cmd_storage_move(CliRun *run, GError **error)
 {
     g_auto(Move) move = {.run = run, .vm = run->options.args[0]};
     move.title = g_strdup_printf("storage move %s", move.vm);
@@ -364,3 +364,44 @@ CliExit cmd_storage_move(CliRun *run, GError **error)
         cli_json_print(move.json, TRUE);
     return ok ? CLI_EXIT_DONE : cli_error_exit(*error);
 }
+
+#define BANDWIDTH_MAX_MIBPS (1U << 20)
+
+const CliVerb cmd_verb_storage_move = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "storage move",
+    .arguments = "VM [DISK] --to STORAGE",
+    .args_min = 1,
+    .args_max = 2,
+    .surplus = "hactl storage move {0} --to {1}",
+    .summary = "Move a VM's disks to other storage, while it runs or is stopped",
+    .about =
+        "DISK is a target name such as vda. Without it, all disks are moved, one after another. A running "
+        "guest is paused briefly at the end. No data is lost if the host fails during the move. After Ctrl-C "
+        "the copy continues.\n"
+        "STORAGE is a directory that all hosts have, or one of the following, of exactly the disk's size:\n"
+        "  /dev/DEVICE\n"
+        "  nbd://HOST/NAME\n"
+        "  iscsi://HOST/IQN/LUN\n"
+        "  rbd://HOST/POOL/IMAGE\n"
+        "The last two can log in with a libvirt secret: USER@HOST/...?secret=UUID. See " HACTL_DOC_DIR "/disks.md.",
+    .options =
+        (const CliOption[]){
+            {"to", CLI_VALUE_TEXT, CLI_AT(to_storage), "STORAGE", "The target storage"},
+            {"bandwidth", CLI_VALUE_NUMBER, CLI_AT(bandwidth_mibps), "N",
+                "Limit the copy to N MiB/s (default: no limit)", .max = BANDWIDTH_MAX_MIBPS},
+            {"keep-source", CLI_VALUE_FLAG, CLI_AT(keep_source), NULL,
+                "Leave the old image under its name (default: rename it to NAME.moved-DATE)"},
+            {"remove-source", CLI_VALUE_FLAG, CLI_AT(remove_source), NULL,
+                "Delete the old image after the copy has been checked and is in use"},
+            {"allow-local-disk", CLI_VALUE_FLAG, CLI_AT(allow_local), NULL, "Accept a target that not all hosts have"},
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Overwrite a device or export that contains data"},
+            CLI_WAIT,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl storage move web1 --to /srv/new\n"
+                "hactl storage move web1 vda --to /srv/new --bandwidth 100\n"
+                "hactl storage move web1 vda --to iscsi://san1/iqn.2026-01.org.example:web1/1\n",
+    .run = cmd_storage_move,
+};

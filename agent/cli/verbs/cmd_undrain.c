@@ -6,7 +6,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_plan.h"
 
-CliExit cmd_undrain(CliRun *run, GError **error)
+static CliExit cmd_undrain(CliRun *run, GError **error)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_UNDRAIN;
@@ -30,3 +30,25 @@ CliExit cmd_undrain(CliRun *run, GError **error)
         cli_job_new(kind, request.node, NULL, run->options.returning ? plan->plan : NULL, cli_interrupt_now_ms());
     return cli_follow(run, job, error);
 }
+
+const CliVerb cmd_verb_undrain = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "undrain",
+    .arguments = "NODE",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Put a host back into service, or cancel its drain",
+    .about = "Running migrations of the drain are cancelled, and VMs that the drain shut down are started again.",
+    .options =
+        (const CliOption[]){
+            {"return", CLI_VALUE_FLAG, CLI_AT(returning), NULL, "Also migrate back the VMs that the drain moved away"},
+            CLI_DRY_RUN("Show the plan, and change nothing"),
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time; the cluster continues (default: no limit)"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl undrain node3\n"
+                "hactl undrain node3 --return\n",
+    .run = cmd_undrain,
+};

@@ -129,7 +129,7 @@ static void print_json(JsonBuilder *json)
     cli_json_print(json, TRUE);
 }
 
-CliExit cmd_update_list(CliRun *run, GError **error)
+static CliExit cmd_update_list(CliRun *run, GError **error)
 {
     g_autoptr(GPtrArray) notes = fetch(0, 0, error);
     if (!notes)
@@ -200,7 +200,7 @@ static gboolean show(const CliRun *run, const char *id, GError **error)
     return TRUE;
 }
 
-CliExit cmd_update_show(CliRun *run, GError **error)
+static CliExit cmd_update_show(CliRun *run, GError **error)
 {
     return show(run, run->options.args[0], error) ? CLI_EXIT_DONE : CLI_EXIT_FAILED; /* @error has the exit code */
 }
@@ -324,7 +324,7 @@ static char *rejoined(const HaUpdate *asked, GError **error)
     return g_strdup_printf("an update is under way: %s", sentence);
 }
 
-CliExit cmd_update(CliRun *run, GError **error)
+static CliExit cmd_update(CliRun *run, GError **error)
 {
     g_autoptr(HaUpdate) update = wanted(&run->options, error);
     if (!update)
@@ -350,10 +350,91 @@ CliExit cmd_update(CliRun *run, GError **error)
     return run->options.wait ? follow_last(run, error) : CLI_EXIT_DONE;
 }
 
-CliExit cmd_update_stop(CliRun *run, GError **error)
+static CliExit cmd_update_stop(CliRun *run, GError **error)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_UPDATE_STOP;
     g_autofree char *answer = cli_client_ask(&request, NULL, WHAT " stop", error);
     return answer ? print_answer(run, answer) : CLI_EXIT_FAILED;
 }
+
+const CliVerb cmd_verb_update_stop = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "update stop",
+    .arguments = "",
+    .summary = "Stop the rolling update after the current host",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl update stop\n",
+    .run = cmd_update_stop,
+};
+
+const CliVerb cmd_verb_update_list = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "update list",
+    .arguments = "",
+    .summary = "List past rolling updates",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl update list\n",
+    .run = cmd_update_list,
+};
+
+const CliVerb cmd_verb_update_show = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "update show",
+    .arguments = "[ID]",
+    .args_max = 1,
+    .summary = "Show an update's hosts, packages and VM downtimes",
+    .about = "Without an ID from 'hactl update list' it shows the latest update.",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl update show\nhactl update show 1798000000 --json\n",
+    .run = cmd_update_show,
+};
+
+const CliVerb cmd_verb_update = {
+    .subject = CLI_SUBJECT_HOSTS,
+    .name = "update",
+    .arguments = "",
+    .surplus = "hactl update --hosts {0}",
+    .summary = "Update the packages of all hosts, one host at a time",
+    .about = "Each host is drained, updated, rebooted if necessary and checked, and then gets its VMs back. VMs "
+             "migrate live unless their group's evacuation setting says otherwise. The update halts at the first "
+             "host that does not come back healthy; run the command again to continue. After Ctrl-C the update "
+             "continues, and the same command follows it again.",
+    .options =
+        (const CliOption[]){
+            CLI_DRY_RUN("Show the order of the hosts and what blocks the update; change nothing"),
+            {"hosts", CLI_VALUE_TEXT, CLI_AT(host_list), "NODE,...", "Update only these hosts"},
+            {"reboot", CLI_VALUE_TEXT, CLI_AT(reboot), "always|if-needed|never",
+                "When to reboot a host (default: if-needed, when its system asks for it)"},
+            {"command", CLI_VALUE_TEXT, CLI_AT(command), "COMMAND",
+                "Run this command as root on each host (default: the update command of apt, dnf or zypper)"},
+            {"through-fencing", CLI_VALUE_FLAG, CLI_AT(through_fencing), NULL,
+                "When a drained host has to reboot, do it with its fence device, which tests the device. Add "
+                "--reboot=always to test all. The cluster property hactl-update-fencing does the same"},
+            {"in-window", CLI_VALUE_FLAG, CLI_AT(in_window), NULL,
+                "Begin a host only if it can finish within the cluster property hactl-update-window"},
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time; the cluster continues (default: no limit)"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl update --dry-run\n"
+                "hactl update\n"
+                "hactl update --hosts node2,node3 --reboot always\n"
+                "hactl update --command 'apt-get -y full-upgrade'\n",
+    .run = cmd_update,
+};

@@ -45,7 +45,7 @@ static void print_text(const Hactl__View *view)
 }
 
 /* hactl's own version is always told; that of hactld when it can be asked, and why not when it can't. */
-CliExit cmd_version(CliRun *run, GError **error)
+static CliExit cmd_version(CliRun *run, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view("version of hactld", error);
     const Hactl__View *view = result ? result->view : NULL;
@@ -55,3 +55,18 @@ CliExit cmd_version(CliRun *run, GError **error)
         print_text(view);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_version = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "version",
+    .arguments = "",
+    .summary = "Show the versions of hactl and of hactld on every host",
+    .about = "'hactl --version' prints only the version of hactl, and does not contact hactld.",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl version\n",
+    .run = cmd_version,
+};

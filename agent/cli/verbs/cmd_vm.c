@@ -44,7 +44,7 @@ static gboolean check_filters(const CliOptions *options, const Hactl__View *view
     return !options->group || group;
 }
 
-CliExit cmd_vm_list(CliRun *run, GError **error)
+static CliExit cmd_vm_list(CliRun *run, GError **error)
 {
     static const CliList list = {"vms", cli_json_vms, cli_show_vms};
     g_autoptr(WireResult) result = cli_client_view("vm list", error);
@@ -87,3 +87,43 @@ CliExit cmd_vm_show(CliRun *run, GError **error)
     fputs(out->str, stdout);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_vm_list = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm list",
+    .arguments = "[NODE|GROUP|VM]",
+    .args_max = 1,
+    .summary = "List the VMs with their state and host",
+    .options =
+        (const CliOption[]){
+            {"node", CLI_VALUE_NAME, CLI_AT(node), "NODE", "List only the VMs that run on this host"},
+            {"group", CLI_VALUE_NAME, CLI_AT(group), "GROUP", "List only the VMs of this group"},
+            {"pending", CLI_VALUE_FLAG, CLI_AT(pending), NULL,
+                "List only the VMs whose changed definition needs a restart"},
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm list\n"
+                "hactl vm list --group db\n"
+                "hactl vm list --node node3 --json\n"
+                "hactl vm list --pending\n",
+    .run = cmd_vm_list,
+};
+
+const CliVerb cmd_verb_vm_show = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm show",
+    .arguments = "VM",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Show a VM's state, host, migration and last error",
+    .options =
+        (const CliOption[]){
+            CLI_NO_HEADINGS,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm show web1\n",
+    .run = cmd_vm_show,
+};

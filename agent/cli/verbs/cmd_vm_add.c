@@ -118,7 +118,7 @@ static gboolean take_in(CliRun *run, GError **error)
     return TRUE;
 }
 
-CliExit cmd_vm_add(CliRun *run, GError **error)
+static CliExit cmd_vm_add(CliRun *run, GError **error)
 {
     const CliOptions *options = &run->options;
     const char *path = options->check ? options->check : options->xml;
@@ -167,3 +167,43 @@ CliExit cmd_vm_add(CliRun *run, GError **error)
     cli_definition_print(run, name, text ? text : "the VM was added");
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_vm_add = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm add",
+    .arguments = "--xml FILE|--from-libvirt NAME|--from-uri URI VM",
+    .surplus = "hactl vm add --xml {0}",
+    .summary = "Put a VM under the cluster's control",
+    .about = "Copies the VM's definition to every host, starts the VM and waits until it runs. Give one of --xml, "
+             "--from-libvirt and --from-uri.\n"
+             "--check reports whether the VM would be accepted, lists its disks, networks and devices, and says "
+             "what would prevent live migration. It needs no cluster. Its exit status is 0 if the VM is accepted, "
+             "11 if there are warnings, and 5 if it is refused.",
+    .options =
+        (const CliOption[]){
+            {"xml", CLI_VALUE_PATH, CLI_AT(xml), "FILE", "Read the libvirt domain XML from FILE; - is standard input"},
+            {"from-libvirt", CLI_VALUE_DOMAIN, CLI_AT(from_libvirt), "NAME",
+                "Take over this host's libvirt domain NAME, running or not"},
+            {"from-uri", CLI_VALUE_TEXT, CLI_AT(from_uri), "URI",
+                "Migrate VM live to this host from a libvirt host outside the cluster: qemu+ssh://HOST/system or "
+                "qemu+tls://HOST/system"},
+            {"copy-storage", CLI_VALUE_FLAG, CLI_AT(copy_storage), NULL,
+                "With --from-uri: also copy the disks that this host does not see"},
+            {"check", CLI_VALUE_PATH, CLI_AT(check), "FILE", "Only check the domain XML in FILE, and change nothing"},
+            {"stopped", CLI_VALUE_FLAG, CLI_AT(stopped), NULL, "Add the VM without starting it"},
+            CLI_ALLOW_LOCAL_DISK,
+            {"group", CLI_VALUE_NAME, CLI_AT(group), "GROUP", "Put the VM into this group (default: default)"},
+            {"cpu", CLI_VALUE_TEXT, CLI_AT(cpu), "cluster", "Give the VM the CPU model that all hosts support"},
+            CLI_STRICT,
+            CLI_WAIT,
+            CLI_TIMEOUT("Stop waiting after this time (default: 5m)"),
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm add --check web1.xml\n"
+                "hactl vm add --xml web1.xml\n"
+                "hactl vm add --from-libvirt web1\n"
+                "hactl vm add --from-uri qemu+ssh://old/system web1\n"
+                "hactl vm add --xml web1.xml --group web --stopped\n",
+    .run = cmd_vm_add,
+};

@@ -66,7 +66,7 @@ static void print_text(const Hactl__ViewVm *vm, const char *diff)
         printf("it was changed past the cluster, and its next start knows nothing of it: %s\n", vm->differs);
 }
 
-CliExit cmd_vm_diff(CliRun *run, GError **error)
+static CliExit cmd_vm_diff(CliRun *run, GError **error)
 {
     const char *name = run->options.args[0];
     g_autofree char *title = g_strdup_printf("vm diff %s", name), *diff = NULL;
@@ -86,3 +86,21 @@ CliExit cmd_vm_diff(CliRun *run, GError **error)
         print_text(vm, diff);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_vm_diff = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm diff",
+    .arguments = "VM",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Show the changes that take effect at a VM's next start",
+    .about = "Prints a unified diff against the definition that the VM is running with. Only root may see it, "
+             "because definitions can contain VNC and SPICE passwords.",
+    .options =
+        (const CliOption[]){
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm diff web1\n",
+    .run = cmd_vm_diff,
+};

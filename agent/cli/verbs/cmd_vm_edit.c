@@ -101,7 +101,7 @@ static gboolean edit(CliRun *run, const char *path, const char *hash, GBytes *ol
     }
 }
 
-CliExit cmd_vm_edit(CliRun *run, GError **error)
+static CliExit cmd_vm_edit(CliRun *run, GError **error)
 {
     const char *vm = run->options.args[0];
     g_autofree char *title = g_strdup_printf("vm edit %s", vm), *hash = NULL;
@@ -122,3 +122,23 @@ CliExit cmd_vm_edit(CliRun *run, GError **error)
     cli_definition_print(run, vm, text);
     return CLI_EXIT_DONE;
 }
+
+const CliVerb cmd_verb_vm_edit = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm edit",
+    .arguments = "VM",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Edit a VM's libvirt XML",
+    .about = "Opens $VISUAL, $EDITOR or vi. The change takes effect at the VM's next start. If the XML is refused, "
+             "you can edit it again. The name and UUID cannot change. If somebody else has changed the VM "
+             "meanwhile, nothing is overwritten, and your text is saved in a file.",
+    .options =
+        (const CliOption[]){
+            CLI_ALLOW_LOCAL_DISK,
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm edit web1\nEDITOR=nano hactl vm edit web1\n",
+    .run = cmd_vm_edit,
+};

@@ -6,7 +6,7 @@
 #include "agent/cli/cli_domain.h"
 #include "agent/cli/cli_interrupt.h"
 
-CliExit cmd_vm_set(CliRun *run, GError **error)
+static CliExit cmd_vm_set(CliRun *run, GError **error)
 {
     const CliOptions *options = &run->options;
     const char *vm = options->args[0];
@@ -34,3 +34,31 @@ CliExit cmd_vm_set(CliRun *run, GError **error)
     cli_definition_print(run, vm, text);
     return CLI_EXIT_DONE;
 }
+
+#define VCPUS_MAX 8192 /* as in io_definition_parse */
+
+const CliVerb cmd_verb_vm_set = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "vm set",
+    .arguments = "VM [--memory SIZE] [--vcpu N] [--cpu=cluster]",
+    .args_min = 1,
+    .args_max = 1,
+    .surplus = "hactl vm set {0} --{1}",
+    .summary = "Change a VM's memory, vCPUs or CPU model",
+    .about = "The change takes effect at the VM's next start; nothing is restarted. 'hactl vm diff VM' shows "
+             "pending changes. Until then Pacemaker reserves the larger of the two sizes. A change that would make "
+             "Pacemaker move or stop a VM now is refused.",
+    .options =
+        (const CliOption[]){
+            {"memory", CLI_VALUE_SIZE, CLI_AT(mem_mib), "SIZE", "The memory size: 512M, 4G"},
+            {"vcpu", CLI_VALUE_NUMBER, CLI_AT(vcpus), "N", "The number of vCPUs", .max = VCPUS_MAX},
+            {"cpu", CLI_VALUE_TEXT, CLI_AT(cpu), "cluster",
+                "Use the CPU model that all hosts support (hactl cpu baseline)"},
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl vm set web1 --memory 4G\n"
+                "hactl vm set web1 --vcpu 4 --memory 512M\n"
+                "hactl vm set web1 --cpu=cluster\n",
+    .run = cmd_vm_set,
+};
