@@ -49,7 +49,11 @@ freeze() { # HOST SERVICE TENTHS
 }
 fault_freeze_hactld() { freeze "$1" hactld 400; }
 fault_freeze_libvirtd() { freeze "$1" libvirtd 200; }
-fault_freeze_corosync() { freeze "$1" corosync 60; }
+# For Pacemaker the host is lost, as by a cut. It restarts a VM whose migration from there it has not seen end.
+fault_freeze_corosync() {
+    excuse_moving "$1"
+    freeze "$1" corosync 60
+}
 fault_kill_hactld() { act "hactld of $1 is killed" lab service "$1" kill hactld; }
 fault_kill_libvirtd() { act "libvirtd of $1 is killed" lab service "$1" kill libvirtd; }
 fault_kill_pacemaker() { act "pacemaker of $1 is killed" lab service "$1" kill pacemaker; }
