@@ -26,18 +26,12 @@
 #define LOOK_EVERY_MS 20
 #define PIDS_MAX (4 * 1024 * 1024)
 #define CMDLINE_MAX_BYTES 65536
-#define HOSTS_MAX 64
 #define VCPUS_MAX 16
 #define ALIVE_MAX 512
 /* A process becomes QEMU some time after its birth, by exec: it is looked at again for so many looks. */
 #define LOOKS_OFTEN 10
 #define LOOKS_MAX 250
 #define REQUEST_SIZE 64U
-
-struct host {
-    char name[HA_WATCH_NAME_SIZE];
-    ino_t pid_namespace;
-};
 
 struct alive {
     int pid;
@@ -51,8 +45,6 @@ struct alive {
 static struct {
     struct ha_watch watch;
     const char *run_dir;
-    size_t hosts_n;
-    struct host hosts[HOSTS_MAX]; /* a host that was switched on again is one more */
     size_t alive_n;
     struct alive alive[ALIVE_MAX];
     unsigned look;
@@ -97,47 +89,38 @@ static ino_t pid_namespace_of(int pid)
     return stat(path, &status) == 0 ? status.st_ino : 0;
 }
 
-static const struct host *known_host(ino_t pid_namespace)
-{
-    for (size_t i = 0; i < self.hosts_n; i++) {
-        if (self.hosts[i].pid_namespace == pid_namespace) {
-            return &self.hosts[i];
-        }
-    }
-    return NULL;
-}
-
-static void learn_host(const char *file)
+/* @file: in the lab's run directory; HOST.pid has the host's init. */
+static bool is_host_of(const char *file, ino_t pid_namespace, char *ret_host)
 {
     char path[4096], text[32];
     const char *dot = strrchr(file, '.');
-    ino_t pid_namespace;
 
-    if (dot == NULL || strcmp(dot, ".pid") != 0 || self.hosts_n == HOSTS_MAX) {
-        return;
+    if (dot == NULL || strcmp(dot, ".pid") != 0) {
+        return false;
     }
     snprintf(path, sizeof path, "%s/%s", self.run_dir, file);
-    if (read_file(path, text, sizeof text) == 0 || (pid_namespace = pid_namespace_of(atoi(text))) == 0 ||
-        known_host(pid_namespace) != NULL) {
-        return;
+    if (read_file(path, text, sizeof text) == 0 || pid_namespace_of(atoi(text)) != pid_namespace) {
+        return false;
     }
-    self.hosts[self.hosts_n].pid_namespace = pid_namespace;
-    snprintf(self.hosts[self.hosts_n++].name, HA_WATCH_NAME_SIZE, "%.*s", (int)(dot - file), file);
+    snprintf(ret_host, HA_WATCH_NAME_SIZE, "%.*s", (int)(dot - file), file);
+    return true;
 }
 
-static const struct host *host_of(int pid)
+/* Looked up anew each time: the kernel gives the number of a host's namespace to the next one, also in another lab. */
+static bool find_host(int pid, char *ret_host)
 {
     ino_t pid_namespace = pid_namespace_of(pid);
-    DIR *dir;
+    DIR *dir = pid_namespace ? opendir(self.run_dir) : NULL;
+    bool found = false;
 
-    if (pid_namespace == 0 || known_host(pid_namespace) != NULL || (dir = opendir(self.run_dir)) == NULL) {
-        return known_host(pid_namespace);
+    if (dir == NULL) {
+        return false;
     }
-    for (struct dirent *entry = readdir(dir); entry != NULL; entry = readdir(dir)) {
-        learn_host(entry->d_name);
+    for (struct dirent *entry = readdir(dir); entry != NULL && !found; entry = readdir(dir)) {
+        found = is_host_of(entry->d_name, pid_namespace, ret_host);
     }
     closedir(dir);
-    return known_host(pid_namespace);
+    return found;
 }
 
 /* ---- is it a VM's QEMU ---------------------------------------------------------------------------------------- */
@@ -170,15 +153,14 @@ static bool read_qemu(int pid, char *ret_vm, bool *ret_incoming)
 
 static void look_at_newcomer(int pid, double at_ms)
 {
-    char vm[HA_WATCH_NAME_SIZE];
+    char vm[HA_WATCH_NAME_SIZE], host[HA_WATCH_NAME_SIZE];
     bool incoming;
-    const struct host *host;
     int index;
 
-    if (!read_qemu(pid, vm, &incoming) || (host = host_of(pid)) == NULL || self.alive_n == ALIVE_MAX) {
+    if (!read_qemu(pid, vm, &incoming) || !find_host(pid, host) || self.alive_n == ALIVE_MAX) {
         return;
     }
-    index = ha_watch_born(&self.watch, vm, host->name, pid, incoming, at_ms);
+    index = ha_watch_born(&self.watch, vm, host, pid, incoming, at_ms);
     if (index >= 0) {
         self.alive[self.alive_n++] =
             (struct alive){.pid = pid, .index = index, .seen = self.look, .looked_ms = now_ms()};
