@@ -78,6 +78,13 @@ static char *followed(HdDaemon *daemon, const char *next_hash, const char *start
     return next && started ? io_definition_follow(next, started, live, words) : NULL;
 }
 
+static char *conflicts_of(HdDaemon *daemon, const char *next_hash, const char *started_hash, const char *live)
+{
+    g_autofree char *next = io_definition_store_get(daemon->store, next_hash, NULL, NULL);
+    g_autofree char *started = io_definition_store_get(daemon->store, started_hash, NULL, NULL);
+    return next && started ? io_definition_follow_conflicts(next, started, live) : NULL;
+}
+
 /* Returns: (transfer full) its hash; NULL when it can't be kept. */
 static char *keep(HdDaemon *daemon, const char *vm, const char *xml)
 {
@@ -155,20 +162,26 @@ static const char *obstacle(HdDaemon *daemon, const HaConfigVm *vm, const char *
     return ha_core_move(daemon->core, vm->name).state != HA_MOVE_NONE ? "the VM is being moved" : NULL;
 }
 
-/* @present: the definition that the VM was started with, but with its current disks. @changed: those disks. */
-static void catch_up(HdDaemon *daemon, const HaConfigVm *vm, const char *started, const char *live, const char *present,
-    const char *changed)
+/* @present: the definition that the VM was started with, but with its current disks. @changed: those disks.
+ * Returns: FALSE when the definition has nothing to catch up with. */
+static gboolean catch_up(HdDaemon *daemon, const HaConfigVm *vm, const char *started, const char *live,
+    const char *present, const char *changed)
 {
     g_autofree char *words = NULL, *next = followed(daemon, vm->definition, started, live, &words);
+    g_autofree char *conflicts = conflicts_of(daemon, vm->definition, started, live);
+    if (!next && !conflicts && is_stored(daemon, vm->definition))
+        return FALSE;
     const char *why = obstacle(daemon, vm, next);
-    note_stale(daemon, vm->name, changed);
+    note_stale(daemon, vm->name, !next && conflicts ? conflicts : changed);
     hd_follow_refused(daemon, vm->name, why);
-    g_autofree char *present_hash = why ? NULL : keep(daemon, vm->name, present);
-    g_autofree char *next_hash = present_hash ? keep(daemon, vm->name, next) : NULL;
-    if (!next_hash)
-        return;
-    g_autofree char *by = asker(words);
-    define(daemon, vm, next_hash, present_hash, by);
+    /* With a new mark, a disk that cannot follow would look like an edit for the next start, and no longer be reported.
+     */
+    g_autofree char *mark = why ? NULL : conflicts ? g_strdup(started) : keep(daemon, vm->name, present);
+    g_autofree char *next_hash = mark ? keep(daemon, vm->name, next) : NULL;
+    g_autofree char *by = next_hash ? asker(words) : NULL;
+    if (next_hash)
+        define(daemon, vm, next_hash, mark, by);
+    return TRUE;
 }
 
 static void follow(HdDaemon *daemon, const char *live)
@@ -185,13 +198,8 @@ static void follow(HdDaemon *daemon, const char *live)
         return;
     }
     g_autofree char *present = followed(daemon, started, started, live, &changed);
-    if (!present)
+    if (!present || catch_up(daemon, vm, started, live, present, changed))
         return;
-    g_autofree char *lagging = followed(daemon, vm->definition, vm->definition, live, NULL);
-    if (lagging || !is_stored(daemon, vm->definition)) {
-        catch_up(daemon, vm, started, live, present, changed);
-        return;
-    }
     /* The definition was written, and the domain's mark is still the old one: its next change would look like an edit.
      */
     gboolean moves = ha_core_move(daemon->core, name).state != HA_MOVE_NONE;

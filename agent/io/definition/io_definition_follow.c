@@ -106,41 +106,84 @@ static gboolean chain_is_stale(const xmlNode *next, const xmlNode *started, cons
     return io_xml_child(live, "backingStore") && strcmp(written, before) == 0 && !g_str_has_prefix(now, written);
 }
 
-static void follow_disk(xmlDoc *next, xmlDoc *started, const xmlNode *live, GString *words)
+/* Has the VM gone from @started_name to @next_name, and then onto an overlay of that? So it is when a snapshot comes
+ * right after `storage move`. An image below @started_name is another matter: an admin wants to go back to it. */
+static gboolean has_passed_through(const xmlNode *live, const char *started_name, const char *next_name)
+{
+    for (const xmlNode *image = live; image; image = io_xml_child(image, "backingStore")) {
+        g_autofree char *name = io_definition_disk_name(image);
+        if (g_strcmp0(name, started_name) == 0)
+            return FALSE;
+        if (g_strcmp0(name, next_name) == 0)
+            return image != live;
+    }
+    return FALSE;
+}
+
+typedef struct {
+    xmlDoc *next, *started;
+    GString *followed, *conflicts; /* "vda=/srv/a vdb=/srv/b" */
+} Follow;
+
+static void add_word(GString *words, const char *target, const char *name)
+{
+    g_string_append_printf(words, "%s%s=%s", words->len ? " " : "", target, name);
+}
+
+static void follow_disk(const Follow *follow, const xmlNode *live)
 {
     g_autofree char *target = io_xml_copy_attr(io_xml_child(live, "target"), "dev");
-    xmlNode *disk = target ? find_disk(next, target) : NULL;
-    const xmlNode *before = target ? find_disk(started, target) : NULL;
+    xmlNode *disk = target ? find_disk(follow->next, target) : NULL;
+    const xmlNode *before = target ? find_disk(follow->started, target) : NULL;
     g_autofree char *now_name = io_definition_disk_name(live);
     g_autofree char *next_name = disk ? io_definition_disk_name(disk) : NULL;
     g_autofree char *before_name = before ? io_definition_disk_name(before) : NULL;
 
-    if (!now_name || !next_name || !before_name || strcmp(next_name, before_name) != 0 ||
-        (strcmp(now_name, before_name) == 0 && !chain_is_stale(disk, before, live)))
+    if (!now_name || !next_name || !before_name)
         return;
-    take_source(live, disk);
-    g_string_append_printf(words, "%s%s=%s", words->len ? " " : "", target, now_name);
+    gboolean changed = strcmp(now_name, before_name) != 0, edited = strcmp(next_name, before_name) != 0;
+    if (edited ? has_passed_through(live, before_name, next_name) : changed || chain_is_stale(disk, before, live)) {
+        take_source(live, disk);
+        add_word(follow->followed, target, now_name);
+    } else if (changed && strcmp(now_name, next_name) != 0) {
+        add_word(follow->conflicts, target, now_name);
+    }
 }
 
-char *io_definition_follow(const char *next, const char *started, const char *live, char **ret_words)
+/* Returns: (transfer full) as io_definition_follow. */
+static char *follow_all(const char *next, const char *started, const char *live, GString *followed, GString *conflicts)
 {
     g_autoptr(xmlDoc) next_doc = io_definition_document(next, strlen(next), NULL);
     g_autoptr(xmlDoc) started_doc = io_definition_document(started, strlen(started), NULL);
     g_autoptr(xmlDoc) live_doc = io_definition_document(live, strlen(live), NULL);
-    g_autoptr(GString) words = g_string_new(NULL);
+    const Follow follow = {next_doc, started_doc, followed, conflicts};
 
     if (!next_doc || !started_doc || !live_doc)
         return NULL;
     const xmlNode *devices = io_xml_child(xmlDocGetRootElement(live_doc), "devices");
     for (const xmlNode *node = devices ? devices->children : NULL; node; node = node->next) {
         if (io_xml_is(node, "disk") && io_definition_disk_is_own(node))
-            follow_disk(next_doc, started_doc, node, words);
+            follow_disk(&follow, node);
     }
-    if (words->len == 0)
-        return NULL;
-    if (ret_words)
-        *ret_words = g_string_free(g_steal_pointer(&words), FALSE);
-    return io_xml_dump(io_xml_root(next_doc));
+    return followed->len ? io_xml_dump(io_xml_root(next_doc)) : NULL;
+}
+
+char *io_definition_follow(const char *next, const char *started, const char *live, char **ret_words)
+{
+    g_autoptr(GString) followed = g_string_new(NULL), conflicts = g_string_new(NULL);
+    char *xml = follow_all(next, started, live, followed, conflicts);
+
+    if (xml && ret_words)
+        *ret_words = g_strdup(followed->str);
+    return xml;
+}
+
+char *io_definition_follow_conflicts(const char *next, const char *started, const char *live)
+{
+    g_autoptr(GString) followed = g_string_new(NULL), conflicts = g_string_new(NULL);
+
+    g_free(follow_all(next, started, live, followed, conflicts));
+    return conflicts->len ? g_strdup(conflicts->str) : NULL;
 }
 
 char *io_definition_follow_mark(const char *live, char **ret_name)

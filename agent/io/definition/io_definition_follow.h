@@ -15,10 +15,14 @@
  * @ret_words: nullable; (transfer full), set with the result: "vda=/srv/web.snap1", separated by blanks.
  *
  * A disk that @next changes by itself is left as its author wants it, and so are CD-ROMs, <readonly/>, <shareable/> and
- * <transient/> ones.
+ * <transient/> ones. The exception is an image that the VM has since moved to, and now writes to an overlay of.
  * Returns: (transfer full); NULL when nothing has to change, or a text can't be read.
  */
 char *io_definition_follow(const char *next, const char *started, const char *live, char **ret_words);
+
+/** io_definition_follow_conflicts - the disks that cannot follow: they were changed under the running VM, and @next
+ * names a third image. Returns: (transfer full) like ret_words; NULL: there is none. */
+char *io_definition_follow_conflicts(const char *next, const char *started, const char *live);
 
 /** io_definition_follow_mark - the hash of the definition that a running domain was started with, and its name, out of
  * its XML. Returns: (transfer full), NULL without a mark. @ret_name: (transfer full), set with it. */

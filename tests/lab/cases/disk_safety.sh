@@ -1,7 +1,7 @@
 #!/bin/bash
 # No copy of a disk loses a write or somebody else's file, and no VM starts from an outdated image.
 #
-#   disk_safety.sh [PART...]    parts: old_image cancelled attached full stopped cached roles both_down late_mount
+#   disk_safety.sh [PART...]    parts: old_image cancelled attached full stopped cached snapshot roles both_down late_mount
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
 
@@ -166,6 +166,19 @@ part_cached() {
     say "the disk of a stopped VM is copied from the storage, not from the host's page cache"
 }
 
+# hactld notes every 5 s which images a VM runs with. The snapshot comes before it has seen the move.
+part_snapshot() {
+    local_vm
+    on node1 mkdir "$LOCAL/safe-b"
+    expect 0 on node1 hactl storage move safe --to "$LOCAL/safe-b" --allow-local-disk
+    expect 0 on node1 virsh snapshot-create-as safe s1 --disk-only --no-metadata
+    until_true 30 "the definition follows the snapshot" told "by a snapshot or a block job"
+    await_writes safe
+    expect 0 hactl vm restart safe --force
+    assert_records safe vda
+    say "the definition follows a snapshot right after a storage move"
+}
+
 part_roles() {
     local user
     local_vm
@@ -223,7 +236,7 @@ part_late_mount() {
 
 begin
 on node1 crm_attribute --type crm_config --name hactl-migration-slow --update "like=default bandwidth_mibps=2"
-(($#)) || set -- old_image cancelled attached full stopped cached roles both_down late_mount
+(($#)) || set -- old_image cancelled attached full stopped cached snapshot roles both_down late_mount
 for part in "$@"; do
     tidy
     FIRST_EVENT=$(last_event)

@@ -62,6 +62,48 @@ static void test_what_is_left_alone(void **state)
     assert_null(io_definition_follow(base, base, "no XML", NULL));
 }
 
+#define OVER(target, file, below)                                                                                      \
+    "<disk type='file' device='disk'><source file='" file "'/>" below "<target dev='" target "'/></disk>"
+#define BELOW(file, below) "<backingStore type='file'><source file='" file "'/>" below "</backingStore>"
+
+/* The definition has the moved image, and the domain's mark is still the old one. */
+static void test_snapshot_right_after_a_move(void **state)
+{
+    const char *started = DOMAIN(OVER("vda", "/old", "")), *next = DOMAIN(OVER("vda", "/new", ""));
+    const char *live = DOMAIN(OVER("vda", "/new.s2", BELOW("/new.s1", BELOW("/new", ""))));
+    g_autofree char *words = NULL, *followed = io_definition_follow(next, started, live, &words);
+
+    assert_string_equal(words, "vda=/new.s2");
+    assert_null(io_definition_follow_conflicts(next, started, live));
+    assert_null(io_definition_follow(next, started, next, NULL));
+    assert_null(io_definition_follow_conflicts(next, started, next));
+}
+
+static void test_going_back_is_not_overruled(void **state)
+{
+    const char *started = DOMAIN(OVER("vda", "/s1", "")), *next = DOMAIN(OVER("vda", "/base", ""));
+    const char *same = DOMAIN(OVER("vda", "/s1", BELOW("/base", "")));
+    const char *later = DOMAIN(OVER("vda", "/s2", BELOW("/s1", BELOW("/base", ""))));
+    g_autofree char *conflicts = io_definition_follow_conflicts(next, started, later);
+
+    assert_null(io_definition_follow(next, started, same, NULL));
+    assert_null(io_definition_follow_conflicts(next, started, same));
+    assert_null(io_definition_follow(next, started, later, NULL));
+    assert_string_equal(conflicts, "vda=/s2");
+}
+
+static void test_one_disk_follows_and_another_cannot(void **state)
+{
+    const char *started = DOMAIN(OVER("vda", "/a", "") OVER("vdb", "/b", ""));
+    const char *next = DOMAIN(OVER("vda", "/a", "") OVER("vdb", "/other", ""));
+    const char *live = DOMAIN(OVER("vda", "/a.s1", BELOW("/a", "")) OVER("vdb", "/b.s1", BELOW("/b", "")));
+    g_autofree char *words = NULL, *followed = io_definition_follow(next, started, live, &words);
+    g_autofree char *conflicts = io_definition_follow_conflicts(followed, started, live);
+
+    assert_string_equal(words, "vda=/a.s1");
+    assert_string_equal(conflicts, "vdb=/b.s1");
+}
+
 #define LOGIN "<auth username='libvirt'><secret type='ceph' usage='key'/></auth>"
 #define CEPH "<disk type='network'>" LOGIN "<source protocol='rbd' name='vms/web'/><target dev='vda'/></disk>"
 
@@ -89,6 +131,9 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_login_goes_with_its_image),
         cmocka_unit_test(test_snapshot_and_back),
+        cmocka_unit_test(test_snapshot_right_after_a_move),
+        cmocka_unit_test(test_going_back_is_not_overruled),
+        cmocka_unit_test(test_one_disk_follows_and_another_cannot),
         cmocka_unit_test(test_moved_to_a_server),
         cmocka_unit_test(test_what_is_left_alone),
     };
