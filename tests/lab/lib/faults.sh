@@ -56,7 +56,10 @@ fault_freeze_corosync() {
 }
 fault_kill_hactld() { act "hactld of $1 is killed" lab service "$1" kill hactld; }
 fault_kill_libvirtd() { act "libvirtd of $1 is killed" lab service "$1" kill libvirtd; }
-fault_kill_pacemaker() { act "pacemaker of $1 is killed" lab service "$1" kill pacemaker; }
+fault_kill_pacemaker() { # likewise
+    excuse_moving "$1"
+    act "pacemaker of $1 is killed" lab service "$1" kill pacemaker
+}
 cut_off() { # HOST NETWORK TENTHS [--reset]
     act "$1 is cut off the $2 network${4:+, with resets}" lab cut "$1" "$2" "${@:4}"
     wait_drawn "$3"
