@@ -155,7 +155,7 @@ static void one_link(const ChkFacts *facts, ChkReport *report)
 {
     if (known(facts) && node_count(facts) > 1 && !node_key(facts, 0, "ring1_addr"))
         chk_find(report, "cluster", "add a second link over another switch: ring1_addr in " CONF,
-            "the hosts hear each other over one network: when it fails, all are alone and fence each other");
+            "corosync uses only one network; if that fails, no VM is recovered, or one of two hosts is fenced");
 }
 
 static void transport(const ChkFacts *facts, ChkReport *report)

@@ -102,7 +102,7 @@ const CliVerb cmd_verb_migrate = {
              "what happens:\n"
              "  gentle          give up early, so that the guest is hardly affected\n"
              "  fast            throttle the guest, and allow up to 4 s of downtime\n"
-             "  must-finish     the same, and then use post-copy or one long pause\n"
+             "  must-finish     throttle, allow 2 s, then use post-copy or one long pause\n"
              "  never-throttle  like must-finish, but without throttling\n"
              "With --check the exit status is 0 if the VM can migrate, 11 if there are warnings, and 5 if it "
              "cannot.\n"
