@@ -168,8 +168,9 @@ part_cached() {
 
 # hactld notes every 5 s which images a VM runs with. The snapshot comes before it has seen the move.
 part_snapshot() {
+    local host
     local_vm
-    on node1 mkdir "$LOCAL/safe-b"
+    for host in $(hosts); do on "$host" mkdir "$LOCAL/safe-b"; done
     expect 0 on node1 hactl storage move safe --to "$LOCAL/safe-b" --allow-local-disk
     expect 0 on node1 virsh snapshot-create-as safe s1 --disk-only --no-metadata
     until_true 30 "the definition follows the snapshot" told "by a snapshot or a block job"

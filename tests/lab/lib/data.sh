@@ -57,7 +57,7 @@ step_attach() {
 is_followed() { hactl export --definitions /tmp/xml >/dev/null && on "$ADMIN" grep -qF "$(image_of "$VM" vda)" "/tmp/xml/$VM.xml"; }
 step_snapshot() {
     act "an admin takes a snapshot with virsh" on "$FROM" virsh snapshot-create-as "$VM" "s$((++SERIAL))" --disk-only --no-metadata --atomic
-    until_true 60 "the definition has followed" is_followed
+    (diagnose() { :; } && until_true 60 "the definition has followed" is_followed) || UNFOLLOWED=yes # the records show what that costs
 }
 step_backup() {
     act "a backup begins" begin_backup "$FROM" "$VM"
@@ -141,7 +141,7 @@ report_copies() { # ROUNDS
 
 round() { # SEED
     local what host before
-    EDITED='' SERIAL=0
+    EDITED='' UNFOLLOWED='' SERIAL=0
     draw_from "$1"
     begin
     acts_begin
@@ -163,6 +163,7 @@ round() { # SEED
     assert_records "$VM" vda vdb
     for host in "${DECOYS[@]}"; do assert_decoy "${host% *}" "${host#* }"; done
     assert_once
+    [[ ! $UNFOLLOWED ]] || fail "the definition did not follow a snapshot"
     say "$(wc -l <"$WORK/acknowledged") acknowledged records are on both disks, and ${#DECOYS[@]} decoys are intact"
     remove_vm "$VM"
 }
