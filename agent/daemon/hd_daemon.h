@@ -198,6 +198,8 @@ void hd_cast(HdDaemon *daemon, GBytes *frame);
 void hd_peer_free(HdPeer *peer);
 
 /* ---- hd_report.c: this host's own report ---- */
+/** hd_report_now - before any message that this host sends later. */
+void hd_report_now(HdDaemon *daemon);
 /** hd_report_soon - within HD_COALESCE_MS. */
 void hd_report_soon(HdDaemon *daemon);
 void hd_report_start(HdDaemon *daemon);

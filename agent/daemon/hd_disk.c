@@ -185,6 +185,22 @@ static void drop(HdDaemon *daemon, char *const *words)
     hd_step(daemon, &(HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
 }
 
+/* Returns: (transfer full) the id of the job, if @text is the state of one that has ended. @text: nullable. */
+static char *ended_job(const char *text)
+{
+    g_auto(DkState) state = {0};
+    return text && dk_state_parse(text, &state) && dk_state_is_end(state.kind) ? g_strdup(state.id) : NULL;
+}
+
+/* The report goes first: the leader must know of the end before the admin, whose next command may start the VM. */
+static void tell_state(HdDaemon *daemon, const WireDiskOrder *order)
+{
+    g_autofree char *text = dk_state_read(DK_JOB_RUN_DIR, order->words[1]), *ended = ended_job(text);
+    if (ended)
+        hd_report_now(daemon);
+    answer(daemon, order->request_id, HA_ANSWER_OK, text ? text : "", NULL);
+}
+
 void hd_disk_take(HdDaemon *daemon, const WireDiskOrder *order)
 {
     guint n = g_strv_length(order->words);
@@ -196,8 +212,7 @@ void hd_disk_take(HdDaemon *daemon, const WireDiskOrder *order)
     } else if (g_str_equal(act, "look") && n == 2) {
         look(daemon, order);
     } else if (g_str_equal(act, "state") && n == 2) {
-        g_autofree char *text = dk_state_read(DK_JOB_RUN_DIR, order->words[1]);
-        answer(daemon, order->request_id, HA_ANSWER_OK, text ? text : "", NULL);
+        tell_state(daemon, order);
     } else if (g_str_equal(act, "cancel") && n == 2) {
         cancel(daemon, order);
     } else if (g_str_equal(act, "keep") && n == 2) {
@@ -216,7 +231,10 @@ void hd_disk_fill(HaReport *report)
     g_autoptr(GPtrArray) jobs = dk_job_list(DK_JOB_DIR);
     for (guint i = 0; i < jobs->len; i++) {
         const DkJob *job = jobs->pdata[i];
-        if (job->off && g_str_equal(job->node, report->node))
+        if (!job->off || !g_str_equal(job->node, report->node))
+            continue;
+        g_autofree char *text = dk_state_read(DK_JOB_RUN_DIR, job->vm), *ended = ended_job(text);
+        if (g_strcmp0(ended, job->id) != 0)
             g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_BUSY_OFF, job->vm, job->disk, 0));
     }
     g_ptr_array_add(report->facts, ha_fact_new(HD_DISK_FACT, "", NULL, 1));

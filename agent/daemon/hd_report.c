@@ -11,7 +11,7 @@
 
 #define BYTES_PER_MS 400u /* changes are coalesced for longer when reports are large: every host has to read them */
 
-static void send_report(HdDaemon *daemon)
+void hd_report_now(HdDaemon *daemon)
 {
     g_autoptr(GError) error = NULL;
     g_autoptr(HaReport) report = ha_report_new(daemon->self, daemon->self_id);
@@ -60,7 +60,7 @@ static gboolean on_period(gpointer data)
 {
     hd_conf_look(data);
     hd_access_look(data);
-    send_report(data);
+    hd_report_now(data);
     hd_cpu_look(data);
     hd_definitions_check(data); /* whoever had what is missing may only now be back */
     hd_definitions_follow_mounts(data);
@@ -88,7 +88,7 @@ static gboolean on_soon(gpointer data)
 {
     HdDaemon *daemon = data;
     daemon->soon_source = 0;
-    send_report(daemon);
+    hd_report_now(daemon);
     hd_firmware_look(daemon); /* a stop waits until the others have what the guest wrote last */
     return G_SOURCE_REMOVE;
 }
