@@ -57,7 +57,7 @@ step_attach() {
 is_followed() { hactl export --definitions /tmp/xml >/dev/null && on "$ADMIN" grep -qF "$(image_of "$VM" vda)" "/tmp/xml/$VM.xml"; }
 step_snapshot() {
     act "an admin takes a snapshot with virsh" on "$FROM" virsh snapshot-create-as "$VM" "s$((++SERIAL))" --disk-only --no-metadata --atomic
-    (diagnose() { :; } && until_true 60 "the definition has followed" is_followed) || UNFOLLOWED=yes # the records show what that costs
+    (until_true 60 "the definition has followed" is_followed) || UNFOLLOWED=yes # goes on, so that the records show what is lost
 }
 step_backup() {
     act "a backup begins" begin_backup "$FROM" "$VM"
