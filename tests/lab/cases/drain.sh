@@ -24,6 +24,9 @@ expect 0 hactl drain node3
 say "draining a drained node is a success"
 
 lab power off node3 --hold
+# Otherwise the cluster may still count it as online, and notice the reboot in the middle of the next command.
+is_fenced() { hactl node list --json | jq -e 'any(.nodes[]; .name == "node3" and .state == "offline")'; }
+until_true 120 "node3 is fenced" is_fenced
 lab power on node3
 until_true 120 "node3 is back" hactl_ready
 [[ $(standby node3) == on ]] || fail "the standby did not survive a reboot"

@@ -7,8 +7,8 @@ source "$(dirname "$0")/lib.sh"
 declare -A HEALTH=([vm1]=panic [vm2]=agent [vm3]=tcp:80 [vm4]=http:80/ [vm5]=agent)
 SETTINGS="health_delay_s=20 health_every_s=5 health_misses=3 on_unhealthy=restart health_dump=yes"
 
-guest_of() { hactl vm show "$1" --json | jq -r '.guest // "-"'; }
-is() { [[ $(guest_of "$1") == "$2" ]]; }
+health_of() { hactl vm show "$1" --json | jq -r '.guest // "-"'; }
+is() { [[ $(health_of "$1") == "$2" ]]; }
 address_of() { lab guest xml "$1" | sed -n 's/.*hactl.address=\([0-9.]*\).*/\1/p'; }
 break_guest() { on recorder bash -c "printf %s $2 >/dev/udp/$(address_of "$1")/7777"; }
 births_now() {
