@@ -16,7 +16,7 @@
 #define HA_REPEAT_MS 5000        /* an effect without visible result is asked for again after this */
 #define HA_STABLE_MS 5000        /* a verdict "nothing more can move" must have held so long */
 #define HA_PIN_PATIENCE_MS 60000 /* pinned, and Pacemaker does nothing at all: the move is given up */
-#define HA_PIN_PATIENCE_OFF_MS 10000 /* the same while the VM waits for it, off */
+#define HA_PIN_PATIENCE_OFF_MS 10000 /* the same while the VM is off, or its target has refused a start */
 #define HA_RECOVERY_PATIENCE_MS                                                                                        \
     60000 /* a VM that Pacemaker does not bring up anywhere holds up the end of a drain so long */
 #define HA_RETURN_PATIENCE_MS 20000 /* a VM that can't come home yet is waited for so long */

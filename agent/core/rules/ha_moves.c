@@ -373,8 +373,7 @@ static char *target_refusal(const HaConfigVm *vm)
 static const char *idle_text(gboolean off)
 {
     return off ? "Pacemaker did not start it there, and starts it again where it was; 'crm_mon -1' and 'pcs "
-                 "constraint' "
-                 "show what kept it"
+                 "constraint' show what kept it"
                : "Pacemaker did not begin the move within a minute; 'crm_mon -1' and 'pcs constraint' show what keeps "
                  "it";
 }
