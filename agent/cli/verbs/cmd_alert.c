@@ -86,7 +86,7 @@ static CliExit cmd_alert_show(CliRun *run, GError **error)
         }
     if (!out->len) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-            "alert show: %s has no such alert; 'hactl alert list' has them all", node->node);
+            "alert show: %s has no such alert; run 'hactl alert list' to see all alerts", node->node);
         return CLI_EXIT_UNKNOWN;
     }
     fputs(out->str, stdout);
@@ -163,8 +163,8 @@ static gboolean read_severity(const char *word, HaHealthSeverity *ret_severity, 
             *ret_severity = severity;
             return TRUE;
         }
-    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "alert raise: %s%s; give --severity info, warning or critical",
-        word ? "--severity " : "it has no severity", word ? word : "");
+    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "alert raise: %s%s; use --severity info, warning or critical",
+        word ? "invalid severity " : "no severity given", word ? word : "");
     return FALSE;
 }
 

@@ -60,18 +60,19 @@ static gboolean is_current(const Hactl__View *view, GError **error)
     if (view->quorate)
         return has_definitions(view, error);
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-        "this host has no quorum, so what it knows may be outdated; run the command on a host that has");
+        "this host has no quorum, so its configuration may be outdated; run the command on a host that has quorum");
     return FALSE;
 }
 
 static gboolean back_up(const char *path, GError **error)
 {
     g_autofree char *cib = read_cib(error); /* first: every definition that it names is here by the time of the check */
-    g_autoptr(WireResult) result = cib ? cli_client_view("the cluster's state", error) : NULL;
+    g_autoptr(WireResult) result = cib ? cli_client_view("reading the cluster state", error) : NULL;
     g_autofree char *invitation = result && is_current(result->view, error) ? cli_join_invitation(error) : NULL;
     if (!invitation || !cli_archive_write(path, cib, invitation, error))
         return FALSE;
-    printf("The cluster is saved in %s, without the VMs' disks. It holds keys and passwords: keep it secret.\n", path);
+    printf("Saved the cluster to %s, without the VMs' disks. The file contains keys and passwords: keep it secret.\n",
+        path);
     return TRUE;
 }
 
@@ -97,8 +98,8 @@ static gboolean is_new_host(GError **error)
         if (!result->view->vms[i]->managed)
             continue;
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-            "this host is in a cluster with VMs, and a restore is for newly installed hosts. To replace a single host: "
-            "hactl join");
+            "this host belongs to a cluster with VMs, and only a newly installed host can be restored; to replace a "
+            "single host, run 'hactl join HOST'");
         return FALSE;
     }
     return TRUE;
@@ -134,8 +135,8 @@ static gboolean restore_cluster(const CliRun *run, GError **error)
     g_autofree char *wanted = current ? cli_archive_configuration(saved, current, run->options.stopped, error) : NULL;
     g_autofree char *out = wanted ? run_tool(replace, wanted, error) : NULL;
     if (out)
-        printf("The configuration is restored. %s See: hactl status; hactl check\n",
-            run->options.stopped ? "All VMs are stopped." : "The VMs that were running start now.");
+        printf("The configuration was restored. %s Run 'hactl status' and 'hactl check' to verify it.\n",
+            run->options.stopped ? "All VMs are stopped." : "The VMs that were running are being started.");
     return out != NULL;
 }
 

@@ -10,10 +10,10 @@
 static void print_how(const CliRun *run, const Hactl__Plan *plan)
 {
     for (gsize i = 0; i < plan->n_off; i++)
-        cli_plan_print_text(run, "%s%s", i ? ", " : "Nothing was changed. To do it: hactl drain ", plan->off[i]);
+        cli_plan_print_text(
+            run, "%s 'hactl drain %s'", i ? ", then" : "Nothing was changed. To apply the plan, run", plan->off[i]);
     if (plan->n_off)
-        cli_plan_print_text(run, "%s, then switch %s off\n", plan->n_off > 1 ? " (one after the other)" : "",
-            plan->n_off > 1 ? "them" : "it");
+        cli_plan_print_text(run, ", and power off the host%s\n", plan->n_off > 1 ? "s" : "");
 }
 
 static CliExit plan_off(CliRun *run, GError **error)
@@ -23,7 +23,7 @@ static CliExit plan_off(CliRun *run, GError **error)
     g_autoptr(WireResult) plan = cli_client_plan(&request, "balance", error);
     if (!plan)
         return CLI_EXIT_FAILED;
-    CliExit exit = cli_plan_print_dry(run, "nodes off", plan->plan);
+    CliExit exit = cli_plan_print_dry(run, "power off hosts", plan->plan);
     print_how(run, plan->plan);
     return exit;
 }
@@ -43,7 +43,7 @@ static CliExit cmd_balance(CliRun *run, GError **error)
     g_autofree char *answer = cli_client_ask(&request, NULL, "balance", error);
     if (!answer)
         return CLI_EXIT_FAILED;
-    cli_plan_print_text(run, "balance: begun; follow it: hactl status --watch\n");
+    cli_plan_print_text(run, "balance: started; run 'hactl status --watch' to follow it\n");
     if (run->options.json) {
         g_autoptr(JsonBuilder) json = json_builder_new();
         cli_json_plan(json, plan->plan);

@@ -97,7 +97,7 @@ static void print_places(const CliRun *run, const Hactl__Loss *loss)
     g_autoptr(CliTable) table = cli_table_new(&run->style);
     cli_table_column(table, "VM", CLI_COLUMN_LEFT);
     cli_table_column(table, "MEMORY", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "WOULD GO TO", CLI_COLUMN_LEFT);
+    cli_table_column(table, "RESTARTS ON", CLI_COLUMN_LEFT);
     for (gsize i = 0; i < loss->n_placed; i++) {
         cli_table_row(table);
         cli_table_cell(table, CLI_PLAIN, loss->placed[i]->vm);
@@ -115,11 +115,11 @@ static void print_text(const CliRun *run, const Hactl__Capacity *capacity)
     g_autofree char *text = cli_format_clean(capacity->text ? capacity->text : "");
     cli_style_append(&run->style, out, capacity->n_bad ? CLI_BAD : CLI_GOOD, "%s", text);
     g_string_append(out, "\n");
-    cli_table_column(table, "LOST", CLI_COLUMN_LEFT);
+    cli_table_column(table, "IF LOST", CLI_COLUMN_LEFT);
     cli_table_column(table, "VMS", CLI_COLUMN_RIGHT);
     cli_table_column(table, "MEMORY", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "DOWN", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "WHICH, AND WHY", CLI_COLUMN_WRAP);
+    cli_table_column(table, "STAY DOWN", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "REASON", CLI_COLUMN_WRAP);
     for (gsize i = 0; i < capacity->n_losses; i++)
         add_rows(table, capacity->losses[i]);
     cli_table_append(table, out, 0);
@@ -137,8 +137,8 @@ static CliExit cmd_capacity(CliRun *run, GError **error)
     call.lose = run->options.lose;
     call.node = run->options.node;
     if (call.node && call.has_lose) {
-        g_set_error(
-            error, CLI_ERROR, CLI_EXIT_USAGE, "capacity: --node is the loss of that host alone; leave --lose out");
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
+            "capacity: --node assumes that only that host fails, and cannot be combined with --lose; omit one of them");
         return CLI_EXIT_USAGE;
     }
     g_autoptr(WireResult) result = cli_client_call(&call, "capacity", CLI_CALL_TIMEOUT_MS, error);

@@ -22,7 +22,7 @@ static CliExit cmd_check(CliRun *run, GError **error)
 {
     if (geteuid() != 0) {
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_PERMISSION,
-            "check: most of what there is to see is root's alone; run it as root: sudo hactl check");
+            "check: most checks require root privileges; run 'sudo hactl check'");
         return CLI_EXIT_PERMISSION;
     }
     g_autoptr(ChkFacts) facts = cli_findings_collect(CHK_ALL);

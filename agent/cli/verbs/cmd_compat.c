@@ -66,7 +66,8 @@ CliExit cmd_migrate_check(CliRun *run, GError **error)
     if (!verdict.runs) {
         g_autofree char *typed = ha_vm_name_typed(vm);
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-            "%s: it runs nowhere, and only starts; if it is off: hactl vm start %s", title, typed);
+            "%s: the VM is not running, so it cannot be migrated; if it is stopped, run 'hactl vm start %s'", title,
+            typed);
         return CLI_EXIT_REFUSED;
     }
     if (!run->options.to) /* one host that can take it is enough */

@@ -43,13 +43,13 @@ static void print_text(const CliRun *run, const CliCpu *cpu, char *const *words)
 {
     g_autofree char *features = g_strjoinv(" ", (char **)words + 4);
     g_autofree char *wrapped =
-        cli_format_wrap(*features ? features : "none beside the model's", 10, 10, run->style.width);
+        cli_format_wrap(*features ? features : "none beyond those of the model", 10, 10, run->style.width);
     printf("Model:    %s%s%s\n", words[2], g_str_equal(words[3], "-") ? "" : ", ",
         g_str_equal(words[3], "-") ? "" : words[3]);
     printf("Features: %s\n", wrapped);
-    printf("All %u hosts that say what they have can give a VM this, by %s on %s.\n", cpu->nodes->len, cpu->virt,
-        cpu->arch);
-    printf("A VM takes it with its next start: hactl vm set VM --cpu=cluster\n");
+    printf("This CPU is supported by every host that reported its capabilities (%u host%s, %s on %s).\n",
+        cpu->nodes->len, cpu->nodes->len == 1 ? "" : "s", cpu->virt, cpu->arch);
+    printf("To use it for a VM from its next start, run 'hactl vm set VM --cpu=cluster'.\n");
 }
 
 static CliExit cmd_cpu_baseline(CliRun *run, GError **error)
@@ -58,7 +58,8 @@ static CliExit cmd_cpu_baseline(CliRun *run, GError **error)
     g_autofree char *text = cpu ? io_cpu_read_cpu(cpu->arch, cpu->virt, cpu->xml) : NULL;
     if (cpu && !text)
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-            "cpu baseline: libvirt's answer is no processor; see what each host has: virsh domcapabilities");
+            "cpu baseline: libvirt did not return a valid CPU model; run 'virsh domcapabilities' on each host to see "
+            "what it supports");
     if (!text)
         return CLI_EXIT_FAILED;
     g_auto(GStrv) words = g_strsplit(text, " ", -1);
@@ -73,7 +74,7 @@ static CliExit cmd_cpu_baseline(CliRun *run, GError **error)
 /* __baseline: for hactld (hd_baseline.c). */
 static CliExit cmd_cpu_for_hactld(CliRun *run G_GNUC_UNUSED, GError **error)
 {
-    g_autoptr(CliCpu) cpu = cli_cpu_common("the common processor", error);
+    g_autoptr(CliCpu) cpu = cli_cpu_common("CPU baseline", error);
     if (!cpu)
         return cli_error_exit(*error);
     g_autofree char *text = cli_cpu_format(cpu);

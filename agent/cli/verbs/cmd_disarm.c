@@ -14,13 +14,13 @@ static CliExit cmd_disarm(CliRun *run, GError **error)
 {
     g_autofree char *why = run->options.reason ? cli_format_clean(run->options.reason) : NULL;
     if (run->options.for_s < HA_DISARM_MIN_S || run->options.for_s > HA_DISARM_MAX_S) {
-        g_set_error(
-            error, CLI_ERROR, CLI_EXIT_USAGE, "disarm: say for how long, 1 minute to 24 hours: hactl disarm --for 45m");
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
+            "disarm: a duration of 1 minute to 24 hours is required; for example, run 'hactl disarm --for 45m'");
         return CLI_EXIT_USAGE;
     }
     if (why && strlen(why) > WIRE_LABEL_MAX) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "disarm: --reason is longer than 255 bytes; name the ticket, and put the rest there");
+            "disarm: --reason is longer than 255 bytes; shorten it, for example to a ticket number");
         return CLI_EXIT_USAGE;
     }
     Hactl__Request request = HACTL__REQUEST__INIT;
@@ -32,8 +32,8 @@ static CliExit cmd_disarm(CliRun *run, GError **error)
         return CLI_EXIT_FAILED;
     gint64 now_s = g_get_real_time() / G_USEC_PER_SEC;
     g_autofree char *until = cli_format_clock(now_s + run->options.for_s, now_s);
-    printf("disarmed until %s: no host is fenced, and no VM is started, stopped, moved or recovered\n"
-           "when the work is done: hactl arm\n",
+    printf("disarmed until %s: no host is fenced, and no VM is started, stopped, migrated or recovered\n"
+           "when the work is done, run 'hactl arm'\n",
         until);
     return CLI_EXIT_DONE;
 }

@@ -33,7 +33,7 @@ static gboolean publish(const char *xml, GError **error)
     call.has_keep = call.keep = TRUE;
     call.n_definitions = 1;
     call.definitions = list;
-    g_autoptr(WireResult) result = cli_client_call(&call, "the new definition", CLI_REQUEST_TIMEOUT_MS, error);
+    g_autoptr(WireResult) result = cli_client_call(&call, "storing the new definition", CLI_REQUEST_TIMEOUT_MS, error);
     return result != NULL;
 }
 
@@ -41,12 +41,12 @@ static gboolean publish(const char *xml, GError **error)
 static char *end_text(const DkJob *job, const DkState *end)
 {
     if (end->kind == DK_STATE_FAILED)
-        return g_strdup_printf("its disk %s was not moved: %s", job->disk, end->why);
+        return g_strdup_printf("storage move of disk %s failed: %s", job->disk, end->why);
     if (end->kind != DK_STATE_MOVED)
         return NULL;
     if (end->where == NULL)
-        return g_strdup_printf("its disk %s moved from %s to %s", job->disk, job->from, job->to);
-    return g_strdup_printf("its disk %s moved to %s; the old image is %s", job->disk, job->to, end->where);
+        return g_strdup_printf("disk %s was moved from %s to %s", job->disk, job->from, job->to);
+    return g_strdup_printf("disk %s was moved to %s; the old image is %s", job->disk, job->to, end->where);
 }
 
 static gboolean forget(const DkJob *job, const DkState *end)
@@ -54,7 +54,7 @@ static gboolean forget(const DkJob *job, const DkState *end)
     g_autofree char *text = end_text(job, end);
     const char *words[] = {
         "drop", job->vm, job->id, text, job->by, end->kind == DK_STATE_FAILED ? job->node : NULL, NULL};
-    g_autoptr(WireResult) result = cli_disk_order(NULL, words, "the end of the copy", NULL);
+    g_autoptr(WireResult) result = cli_disk_order(NULL, words, "recording the end of the disk copy", NULL);
     return result != NULL;
 }
 
@@ -73,7 +73,7 @@ static gboolean tell_others(const DkJob *job, GError **error)
 {
     g_autofree char *text = dk_job_note(job);
     const char *words[] = {"keep", text, NULL};
-    g_autoptr(WireResult) result = cli_disk_order(NULL, words, "the copy", error);
+    g_autoptr(WireResult) result = cli_disk_order(NULL, words, "registering the disk copy", error);
     return result != NULL;
 }
 
@@ -129,7 +129,9 @@ static CliExit reach(const char *to, GError **error)
     if (dk_begin_reach(to, &why))
         return CLI_EXIT_DONE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s%s", why->message,
-        why->domain == DK_JOB_ERROR ? "; make it in the disk's size, and let every host log in" : "");
+        why->domain == DK_JOB_ERROR
+            ? "; create the volume with the size of the disk, and allow every host to log in to it"
+            : "");
     return CLI_EXIT_REFUSED;
 }
 
@@ -146,7 +148,8 @@ static CliExit cmd_disk(CliRun *run, GError **error)
         return reach(args[1], error);
     if (g_str_equal(args[0], "begin") && run->options.n_args == 9 && dk_job_source(args[6]) != DK_SOURCES)
         return begin(args + 1, error);
-    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "__disk: not meant for admins; see 'hactl storage move --help'");
+    g_set_error(
+        error, CLI_ERROR, CLI_EXIT_USAGE, "__disk: this command is for internal use; see 'hactl storage move --help'");
     return CLI_EXIT_USAGE;
 }
 

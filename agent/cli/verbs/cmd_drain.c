@@ -19,8 +19,8 @@ static char *reason_of(const CliRun *run, GError **error)
     if (*clean && strlen(clean) <= WIRE_LABEL_MAX)
         return g_steal_pointer(&clean);
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "drain: --reason %s",
-        *clean ? "is longer than 255 bytes; name the ticket, and put the rest there"
-               : "is empty; say in a few words why, or leave it out");
+        *clean ? "is longer than 255 bytes; shorten it, for example to a ticket number"
+               : "is empty; give a short reason, or omit the option");
     return NULL;
 }
 
@@ -87,7 +87,7 @@ static void learn_past(CliJob *job, gint64 since_s)
     if (result)
         cli_job_rejoin(job, result->notes, result->n_notes, since_s);
     else
-        g_debug("rejoining without the events: %s", ignored->message);
+        g_debug("cannot read the earlier events of the drain: %s", ignored->message);
 }
 
 static gboolean is_on(const Hactl__View *view, const char *vm, const char *node)
@@ -148,8 +148,8 @@ static CliExit rejoin(CliRun *run, const Hactl__View *view, GError **error)
 {
     for (guint i = 0; i < run->options.n_args; i++) {
         const Hactl__ViewNode *node = cli_view_node(view, run->options.args[i]);
-        cli_plan_print_text(run, "%s is being drained already, asked by %s%s%s: rejoining\n", node->node,
-            node->drain_by ? node->drain_by : "an administrator", node->drain_why ? ", " : "",
+        cli_plan_print_text(run, "%s is already being drained (requested by %s%s%s), following its progress\n",
+            node->node, node->drain_by ? node->drain_by : "an administrator", node->drain_why ? ", " : "",
             node->drain_why ? node->drain_why : "");
     }
     return run->options.wait ? follow_all(run, NULL, view, error) : CLI_EXIT_DONE;

@@ -53,9 +53,10 @@ static void print_line(const CliRun *run, const Hactl__Note *note)
 static void remark(const CliOptions *options, const GPtrArray *notes, const GPtrArray *names)
 {
     if (!notes->len && (options->since_s || options->until_s || names->len))
-        fputs("hactl: events: there is none of that\n", stderr);
+        fputs("hactl: events: no matching events\n", stderr);
     else if (notes->len == HA_EVENTS_TOLD_MAX && !options->lines_given)
-        fprintf(stderr, "hactl: events: these are the newest %u; --until shows earlier ones\n", notes->len);
+        fprintf(
+            stderr, "hactl: events: showing only the latest %u events; use --until to see earlier ones\n", notes->len);
 }
 
 static CliExit list(CliRun *run, const Hactl__Call *call, const GPtrArray *names, GError **error)
@@ -105,7 +106,7 @@ static CliExit follow(CliRun *run, const Hactl__Call *call, const GPtrArray *nam
                 return CLI_EXIT_FAILED;
             break;
         case CLI_WATCH_LOST:
-            fputs("hactl: events: hactld went away; connecting again for up to 60 s\n", stderr);
+            fputs("hactl: events: lost the connection to hactld; trying to reconnect for up to 60 s\n", stderr);
             break;
         case CLI_WATCH_INTERRUPTED:
             return CLI_EXIT_INTERRUPTED;
@@ -123,7 +124,8 @@ static CliExit cmd_events(CliRun *run, GError **error)
     const CliOptions *options = &run->options;
     gboolean of_a_time = options->since_s || options->until_s;
     if (options->follow && options->until_s) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "events: --follow has no end; leave out --until");
+        g_set_error(
+            error, CLI_ERROR, CLI_EXIT_USAGE, "events: --follow cannot be combined with --until; omit one of them");
         return CLI_EXIT_USAGE;
     }
     g_autoptr(GPtrArray) names = cli_events_names(options, error);

@@ -47,7 +47,7 @@ static CliExit cmd_explain(CliRun *run, GError **error)
     call.kind = HACTL__CALL_KIND__CALL_EXPLAIN;
     call.node = run->options.node;
     if (run->options.moves && call.node) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "--moves and --node ask for different things; give one of them");
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "--moves cannot be combined with --node; omit one of them");
         return CLI_EXIT_FAILED;
     }
     g_autoptr(WireResult) view = cli_client_view("explain", error);

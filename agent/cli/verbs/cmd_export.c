@@ -45,16 +45,17 @@ static gboolean write_definition(const CliRun *run, const char *vm, guint *with_
     if (g_file_set_contents_full(path, (const char *)result->definition->xml.data, (gssize)result->definition->xml.len,
             G_FILE_SET_CONTENTS_CONSISTENT, 0600, &why))
         return TRUE;
-    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: %s; give --definitions a directory that can be written",
-        run->verb->name, why->message);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: %s; give --definitions a writable directory", run->verb->name,
+        why->message);
     return FALSE;
 }
 
 static gboolean write_definitions(const CliRun *run, const HaManifest *manifest, GError **error)
 {
     if (g_mkdir_with_parents(run->options.definitions, 0700) != 0) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: %s can't be made: %s; name a directory that can be written",
-            run->verb->name, run->options.definitions, g_strerror(errno));
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
+            "%s: cannot create %s: %s; give --definitions a writable directory", run->verb->name,
+            run->options.definitions, g_strerror(errno));
         return FALSE;
     }
     guint with_firmware = 0;
@@ -64,9 +65,8 @@ static gboolean write_definitions(const CliRun *run, const HaManifest *manifest,
             return FALSE;
     }
     if (with_firmware)
-        cli_error_warn(run->verb->name,
-            "an export does not hold the VMs' UEFI variables and TPM content; to save those "
-            "too: hactl backup FILE");
+        cli_error_warn(run->verb->name, "an export does not include the VMs' UEFI variables and TPM state; run 'hactl "
+                                        "backup FILE' to save them too");
     return TRUE;
 }
 

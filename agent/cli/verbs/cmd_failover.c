@@ -48,7 +48,7 @@ static CliExit cmd_failover_list(CliRun *run, GError **error)
     }
     g_autoptr(GString) out = g_string_new(NULL);
     cli_failover_table(&run->style, failovers, now_s(), out);
-    fputs(out->len ? out->str : "no host was lost, as far as the events of this cluster go back\n", stdout);
+    fputs(out->len ? out->str : "the event log contains no host failures\n", stdout);
     return CLI_EXIT_DONE;
 }
 
@@ -61,7 +61,8 @@ static CliExit cmd_failover_show(CliRun *run, GError **error)
     const HaFailover *failover = cli_failover_find(failovers, name);
     if (!failover) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-            "failover show: no failover %s is on record; 'hactl failover list' names them", name ? name : "at all");
+            "failover show: the event log contains no failover%s%s; run 'hactl failover list' to see all failovers",
+            name ? " matching " : "", name ? name : "");
         return CLI_EXIT_UNKNOWN;
     }
     if (run->options.json) {

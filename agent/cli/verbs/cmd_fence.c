@@ -40,7 +40,7 @@ static const IoFenceEvent *last_of(const GPtrArray *history, const char *node)
 
 static char *hosts_of(const Hactl__ViewFence *device)
 {
-    GString *text = g_string_new(device->asks ? "(asked of the device)" : NULL);
+    GString *text = g_string_new(device->asks ? "(dynamic list)" : NULL);
     for (gsize i = 0; i < device->n_hosts; i++)
         g_string_append_printf(text, "%s%s", i ? ", " : "", device->hosts[i]);
     return g_string_free(text, FALSE);
@@ -57,7 +57,7 @@ static char *age_of(gint64 when_s, gint64 now_s)
 static void show_devices(const CliStyle *style, const Hactl__View *view, GString *out)
 {
     g_autoptr(CliTable) table = cli_table_new(style);
-    static const char *const headings[] = {"DEVICE", "AGENT", "FENCES", "STATE", "ON", "RESULT", "REASON"};
+    static const char *const headings[] = {"DEVICE", "AGENT", "FENCES", "STATE", "NODE", "LAST RESULT", "REASON"};
     for (guint i = 0; i < G_N_ELEMENTS(headings); i++)
         cli_table_column(table, headings[i], i == 6 ? CLI_COLUMN_WRAP : CLI_COLUMN_LEFT);
     for (gsize i = 0; i < view->n_fences; i++) {
@@ -74,7 +74,7 @@ static void show_devices(const CliStyle *style, const Hactl__View *view, GString
     }
     cli_table_append(table, out, 0);
     if (view->n_fences == 0)
-        g_string_append(out, "no fence device; add one: hactl fence add NAME --agent=AGENT --host=NODE\n");
+        g_string_append(out, "no fence devices; run 'hactl fence add NAME --agent=AGENT --host=NODE' to add one\n");
 }
 
 static void show_hosts(const CliStyle *style, const Hactl__View *view, const GPtrArray *history, GString *out)

@@ -29,11 +29,12 @@ static HaFenceSpec *read_spec(const CliOptions *options, GString *notes, GError 
 {
     if (!options->agent) {
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "which agent? --agent=fence_ipmilan, ...; what is installed: stonith_admin --list-installed");
+            "no fence agent given; add --agent=AGENT, such as fence_ipmilan ('stonith_admin --list-installed' lists "
+            "the installed agents)");
         return NULL;
     }
     g_autoptr(CliBusy) busy = cli_busy_new("fence add", 0);
-    cli_busy_with(busy, "its agent to judge the parameters");
+    cli_busy_with(busy, "the fence agent to validate the parameters");
     g_autoptr(CliFenceAgent) agent = cli_fence_agent_load(options->agent, error);
     if (!agent)
         return NULL;

@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-/* "fence-n3 answers; fence-pdu is monitored by node2". */
+/* "fence-n3 responds to this host; fence-pdu is stopped". */
 static char *proof_of(const ChkFacts *facts, const char *node)
 {
     GString *text = g_string_new(NULL);
@@ -24,12 +24,13 @@ static char *proof_of(const ChkFacts *facts, const char *node)
         g_string_append_printf(text, "%s%s ", text->len ? "; " : "", device->name);
         /* The host's fencer knows a device whose password is wrong: only its monitor logs in. */
         if (device->state == HA_FENCE_FAILED)
-            g_string_append_printf(text, "fails on %s: %s", device->node ? device->node : "its node",
-                device->reason ? device->reason : "no reason given; see the log of Pacemaker there");
+            g_string_append_printf(text, "failed on %s: %s", device->node ? device->node : "its host",
+                device->reason ? device->reason : "no reason given (see the Pacemaker log on that host)");
         else if (probe && probe->answer != CHK_UNKNOWN)
-            g_string_append_printf(text, "%s", probe->answer == CHK_GOOD ? "answers here" : "does not answer here");
+            g_string_append_printf(
+                text, "%s", probe->answer == CHK_GOOD ? "responds to this host" : "does not respond to this host");
         else if (device->state == HA_FENCE_STARTED)
-            g_string_append_printf(text, "is not this host's to use; %s monitors it", device->node);
+            g_string_append_printf(text, "is not used by this host (monitored by %s)", device->node);
         else
             g_string_append_printf(text, "is %s", ha_fence_state_word(device->state));
     }
@@ -47,7 +48,7 @@ static void show_hosts(const CliStyle *style, const ChkFacts *facts, GString *ou
 {
     g_autoptr(CliTable) table = cli_table_new(style);
     cli_table_column(table, "HOST", CLI_COLUMN_LEFT);
-    cli_table_column(table, "FENCED", CLI_COLUMN_LEFT);
+    cli_table_column(table, "CAN BE FENCED", CLI_COLUMN_LEFT);
     cli_table_column(table, "BY", CLI_COLUMN_WRAP);
     for (guint i = 0; facts->config && i < facts->config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)facts->config->nodes->pdata[i])->node;
@@ -87,13 +88,13 @@ static CliExit cmd_fence_check(CliRun *run, GError **error)
 {
     if (geteuid() != 0) {
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_PERMISSION,
-            "fence check: only root may ask the devices; run it as root: sudo hactl fence check");
+            "fence check: querying the fence devices requires root privileges; run 'sudo hactl fence check'");
         return CLI_EXIT_PERMISSION;
     }
     g_autoptr(ChkFacts) facts = cli_findings_collect(CHK_FENCING);
     if (!facts->config) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_NO_PACEMAKER,
-            "fence check: Pacemaker's configuration can't be read: %s; is it running? systemctl status pacemaker",
+            "fence check: cannot read the CIB: %s; run 'systemctl status pacemaker' to check that Pacemaker is running",
             facts->cib_error);
         return CLI_EXIT_NO_PACEMAKER;
     }

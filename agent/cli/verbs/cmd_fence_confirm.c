@@ -15,8 +15,8 @@ static gboolean check(const char *node, const char *title, gboolean force, char 
     if (!known)
         return FALSE;
     if (result->view->halt)
-        *ret_halt = g_strdup_printf("They do not start as long as this is so: %s; %s.\n", result->view->halt,
-            result->view->halt_remedy);
+        *ret_halt = g_strdup_printf("The VMs will not start until this problem is fixed too: %s; %s.\n",
+            result->view->halt, result->view->halt_remedy);
     HaBeatVerdict verdict = cli_view_beat(known);
     gboolean lives = ha_beat_lives(verdict.sign);
     if (known->state == HA_NODE_UNCLEAN && !known->heard && !known->agent && (force || !lives))
@@ -26,15 +26,13 @@ static gboolean check(const char *node, const char *title, gboolean force, char 
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s", title, objection);
     else if (known->heard || known->agent)
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-            "%s: %s still hears %s: it is not off, and its VMs may run; pull its plug and wait until 'hactl status' "
-            "shows "
-            "it as unclean",
+            "%s: %s still receives messages from %s, so the host is not off and its VMs may be running; cut its power, "
+            "and wait until 'hactl status' shows it as unclean",
             title, known->heard ? "corosync" : "hactld", node);
     else
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-            "%s: %s is %s, and nothing waits for its fencing; only a node that 'hactl status' shows as unclean has to "
-            "be "
-            "confirmed",
+            "%s: %s is %s, and is not waiting to be fenced; only a host that 'hactl status' shows as unclean needs to "
+            "be confirmed",
             title, node, ha_node_state_word((HaNodeState)known->state));
     return FALSE;
 }
@@ -46,13 +44,13 @@ static CliExit cmd_fence_confirm(CliRun *run, GError **error)
     g_autofree char *halt = NULL;
     if (!check(node, title, run->options.force, &halt, error))
         return CLI_EXIT_REFUSED;
-    g_autofree char *stake =
-        g_strdup_printf("The cluster has lost %s and could not fence it. It waits, since the VMs there may still run.\n"
-                        "Your word replaces the fencing: its VMs start elsewhere at once. If %s is not off, and it is "
-                        "not enough that it\n"
-                        "does not answer, each of them then runs twice and destroys its disks. Look at the machine: is "
-                        "its power off?\n%s",
-            node, node, halt ? halt : "");
+    g_autofree char *stake = g_strdup_printf(
+        "The cluster lost %s and could not fence it. Recovery is on hold, because its VMs may still be running.\n"
+        "Your confirmation replaces fencing: the VMs start on other hosts immediately.\n"
+        "If %s is not powered off, each VM will run twice and corrupt its disks.\n"
+        "A host that does not respond may still be running. Check the machine itself: is its power off?\n"
+        "%s",
+        node, node, halt ? halt : "");
     if (!run->options.yes && !cli_ask_name(title, stake, node, error))
         return CLI_EXIT_REFUSED;
     Hactl__Request request = HACTL__REQUEST__INIT;

@@ -56,8 +56,9 @@ static gboolean fence(const char *node, const char *title, GError **error)
     if (!run->error)
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-        "%s: it could not be fenced: %s; its VMs would not be recovered when it fails; see: hactl fence check", title,
-        run->error);
+        "%s: fencing failed, so the host's VMs would not be recovered after a real failure: %s; run 'hactl fence "
+        "check'",
+        title, run->error);
     return FALSE;
 }
 
@@ -77,12 +78,13 @@ static gboolean wait_back(const char *node, guint64 joined, gint64 timeout_s, co
             return TRUE;
         if (!cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS)) {
             g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-                "%s: it was fenced; left before it was back; see hactl status", title);
+                "%s: interrupted after the host was fenced; run 'hactl status' to see whether it is back", title);
             return FALSE;
         }
     }
     g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-        "%s: it was fenced, and is not back; look at its console: is it still starting, or was it only switched off?",
+        "%s: the host was fenced, but did not come back in time; check its console to see whether it is still booting "
+        "or was only powered off",
         title);
     return FALSE;
 }
@@ -92,11 +94,11 @@ static CliExit cmd_fence_test(CliRun *run, GError **error)
     const char *node = run->options.args[0];
     g_autofree char *title = g_strdup_printf("fence test %s", node);
     g_autofree char *stake = g_strdup_printf(
-        "%s is now switched off and on by its fence device, without being asked: as if it had failed.\n", node);
+        "%s will be power-cycled by its fence device, without a clean shutdown, as if it had failed.\n", node);
     guint64 joined = 0;
     if (!check(run, node, title, &joined, error) || (!run->options.yes && !cli_ask_name(title, stake, node, error)))
         return CLI_EXIT_REFUSED;
-    fprintf(stderr, "%s is being fenced, which may take %d s\n", node, FENCE_S);
+    fprintf(stderr, "%s is being fenced, which may take up to %d s\n", node, FENCE_S);
     cli_interrupt_catch();
     note(node, title);
     gint64 begun_ms = cli_interrupt_now_ms();
@@ -105,7 +107,7 @@ static CliExit cmd_fence_test(CliRun *run, GError **error)
     g_autofree char *took = cli_format_duration(cli_interrupt_now_ms() - begun_ms);
     gint64 timeout_s = run->options.timeout_s > 0 ? run->options.timeout_s : BACK_DEFAULT_S;
     if (run->options.wait)
-        fprintf(stderr, "%s was fenced in %s; waiting for it to boot, for up to %d s; Ctrl-C leaves it to itself\n", node,
+        fprintf(stderr, "%s was fenced in %s; waiting up to %d s for it to boot (press Ctrl-C to stop waiting)\n", node,
             took, (int)timeout_s);
     if (run->options.wait && !wait_back(node, joined, timeout_s, title, error))
         return CLI_EXIT_FAILED;

@@ -91,12 +91,12 @@ static CliExit move_vms(const CliRun *run, const char *to, const char *from, con
 
 static CliExit cmd_group_add(CliRun *run, GError **error)
 {
-    return move_vms(run, run->options.args[0], NULL, "has them now", error);
+    return move_vms(run, run->options.args[0], NULL, "VMs added", error);
 }
 
 static CliExit cmd_group_remove(CliRun *run, GError **error)
 {
-    return move_vms(run, HA_GROUP_DEFAULT, run->options.args[0], "they are in group " HA_GROUP_DEFAULT " now", error);
+    return move_vms(run, HA_GROUP_DEFAULT, run->options.args[0], "VMs moved to group " HA_GROUP_DEFAULT, error);
 }
 
 #define GROUP_KEYS                                                                                                     \

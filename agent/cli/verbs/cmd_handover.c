@@ -33,7 +33,7 @@ static HaLeaveSight look(guint *ret_vms)
     g_autoptr(WireResult) result = cli_client_call(&call, "handover", ANSWER_MS, &error);
     HaLeaveSight sight = {.now_ms = g_get_monotonic_time() / 1000, .left_ms = G_MAXINT64};
     if (!result || !result->view) {
-        g_debug("%s", error ? error->message : "hactld sent no view");
+        g_debug("%s", error ? error->message : "hactld did not send the cluster state");
         return sight;
     }
     const Hactl__ViewNode *self = self_of(result->view);
@@ -60,7 +60,7 @@ static HaLeaveVerdict follow(guint *ret_vms)
         if (verdict != HA_LEAVE_WAIT)
             return verdict;
         if (sight.leaving && sight.now_ms - said_ms >= SAY_MS) {
-            printf("handover: %u VM%s still here\n", *ret_vms, *ret_vms == 1 ? " is" : "s are");
+            printf("handover: %u VM%s still on this host\n", *ret_vms, *ret_vms == 1 ? " is" : "s are");
             fflush(stdout);
             said_ms = sight.now_ms;
         }
@@ -115,10 +115,11 @@ static guint ask_guests(const Hactl__View *view)
 
 static CliExit shut_down_here(const Hactl__View *view)
 {
-    printf("handover: Pacemaker stops no VM now (%s): this host asks its guests to shut down\n",
-        view->disarm ? "the cluster is disarmed" : "maintenance");
+    printf("handover: Pacemaker will not stop any VM (%s), so this host is asking its guests to shut down\n",
+        view->disarm ? "the cluster is disarmed" : "the cluster is in maintenance mode");
     fflush(stdout);
-    printf("handover: %u guests were asked\n", ask_guests(view));
+    guint asked = ask_guests(view);
+    printf("handover: asked %u guest%s to shut down\n", asked, asked == 1 ? "" : "s");
     return CLI_EXIT_DONE;
 }
 
@@ -127,7 +128,7 @@ static CliExit cmd_handover(CliRun *run, GError **error)
     guint vms = 0;
     (void)run;
     if (!io_leave_begin(IO_LEAVE_PATH, error)) {
-        g_prefix_error(error, "handover: the cluster can't be told; start hactld, or go on without: ");
+        g_prefix_error(error, "handover: cannot notify the cluster (start hactld, or continue without a handover): ");
         return CLI_EXIT_FAILED;
     }
     HaLeaveVerdict verdict = follow(&vms);
@@ -139,10 +140,12 @@ static CliExit cmd_handover(CliRun *run, GError **error)
         printf("handover: every VM has left this host or is shut down\n");
         return CLI_EXIT_DONE;
     case HA_LEAVE_OVER:
-        printf("handover: the time in hactl.conf, handover_s, is over; %u VMs are left to Pacemaker\n", vms);
+        printf(
+            "handover: timed out (handover_s in hactl.conf); leaving %u VM%s to Pacemaker\n", vms, vms == 1 ? "" : "s");
         return CLI_EXIT_PARTIAL;
     case HA_LEAVE_HOPELESS:
-        printf("handover: no quorate cluster with a leader helps; this host's VMs are left to Pacemaker\n");
+        printf("handover: the cluster is not evacuating this host (it may have no quorum or no leader); leaving the "
+               "VMs to Pacemaker\n");
         return CLI_EXIT_PARTIAL;
     case HA_LEAVE_WAIT:
         break;

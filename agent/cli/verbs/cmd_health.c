@@ -48,11 +48,11 @@ static void print_json(const HaHealthVerdict *verdict)
 static void print_text(const CliRun *run, const HaHealthVerdict *verdict)
 {
     static const char *const meanings[] = {
-        "nothing could be read, so nothing follows",
-        "nothing to do",
-        "keep an eye on it, the VMs can stay",
-        "place no new VMs here, and empty the host at a good moment",
-        "the host can fail at any time, move its VMs away",
+        "no usable readings, so the health cannot be determined",
+        "no action is needed",
+        "monitor the host, but its VMs can stay",
+        "place no new VMs on the host, and drain it when convenient",
+        "the host may fail at any time, so migrate its VMs to other hosts",
     };
     g_autoptr(GString) out = g_string_new(NULL);
     g_autoptr(CliTable) table = cli_table_new(&run->style);
@@ -81,13 +81,13 @@ static CliExit cmd_health_judge(CliRun *run, GError **error)
     if (!hr_read_known(source)) {
         g_autofree char *names = hr_read_sources();
         g_set_error(
-            error, CLI_ERROR, CLI_EXIT_USAGE, "health judge: there is no source '%s'; give one of: %s", source, names);
+            error, CLI_ERROR, CLI_EXIT_USAGE, "health judge: unknown source '%s'; use one of: %s", source, names);
         return CLI_EXIT_USAGE;
     }
     g_autoptr(GError) why = NULL;
     g_autoptr(GPtrArray) readings = hr_read(source, path, &why);
     if (!readings) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "health judge: %s can't be judged as %s: %s",
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "health judge: cannot read %s as %s data: %s",
             g_str_equal(path, "-") ? "standard input" : path, source, why->message);
         return CLI_EXIT_FAILED;
     }

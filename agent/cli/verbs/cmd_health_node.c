@@ -24,7 +24,7 @@ static void print_json(const Hactl__View *view, const Hactl__ViewNode *node)
     cli_json_print(json, TRUE);
 }
 
-/* "5 sensors, broken: ipmi-sel (no answer for 20 s)" */
+/* "5 sensors; not working: ipmi-sel (REASON)" */
 static char *sensors_words(const Hactl__ViewNode *node)
 {
     gsize n = node->report ? node->report->n_sensors : 0;
@@ -34,7 +34,7 @@ static char *sensors_words(const Hactl__ViewNode *node)
     for (gsize i = 0; i < n; i++) {
         const Hactl__ReportSensor *sensor = node->report->sensors[i];
         if (!sensor->ok)
-            g_string_append_printf(text, "%s%s (%s)", broken++ ? ", " : "; broken: ", sensor->name,
+            g_string_append_printf(text, "%s%s (%s)", broken++ ? ", " : "; not working: ", sensor->name,
                 sensor->reason ? sensor->reason : "no reason given");
     }
     return g_string_free(text, FALSE);
@@ -64,7 +64,7 @@ static void print_table(const CliRun *run, const Hactl__View *view, const Hactl_
         g_string_insert_c(out, (gssize)len, '\n');
     if (node && node->held) {
         g_autofree char *held = cli_show_wrap(&run->style, node->held, 0);
-        g_string_append_printf(out, "\nIts VMs stay: %s\n", held);
+        g_string_append_printf(out, "\nIts VMs are not being evacuated: %s\n", held);
     }
     fputs(out->str, stdout);
 }

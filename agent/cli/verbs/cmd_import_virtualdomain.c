@@ -32,8 +32,7 @@ static gboolean record(const CliImport *import, xmlDoc *before, GError **error)
     g_autofree char *path = record_path(import->resource);
     if (g_mkdir_with_parents(DIR, 0700) == 0 && xmlSaveFile(path, before) > 0)
         return TRUE;
-    g_set_error(
-        error, CLI_ERROR, CLI_EXIT_FAILED, "%s can't be written: %s; nothing was changed", path, g_strerror(errno));
+    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot write %s: %s; nothing was changed", path, g_strerror(errno));
     return FALSE;
 }
 
@@ -72,7 +71,8 @@ static void print_import(const CliImport *import)
     printf("%s: becomes VM %s, %s%s\n", import->resource, import->vm, import->node ? "running on " : "stopped",
         import->node ? import->node : "");
     for (guint i = 0; i < import->left->len; i++)
-        printf("  not carried over: %s; its group says what holds for it\n", (const char *)import->left->pdata[i]);
+        printf(
+            "  not imported: %s; the settings of the VM's group apply instead\n", (const char *)import->left->pdata[i]);
 }
 
 /* ---- one VM ---- */
@@ -98,9 +98,8 @@ static gboolean await_step(CliImportStep step, const CliImport *import, const ch
             return TRUE;
         if (cli_interrupt_now_ms() >= until_ms) {
             g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-                "%s: a step is not done after %d s; run the command again, "
-                "it goes on from there",
-                title, SETTLE_S);
+                "%s: a step did not complete within %d s; run the command again to continue from that step", title,
+                SETTLE_S);
             return FALSE;
         }
         g_usleep(200000);
@@ -128,8 +127,8 @@ static gboolean is_cared_for(const Hactl__View *view, const char *name, char **r
     const Hactl__ViewVm *vm = cli_view_vm(view, name);
     if (!vm || !vm->managed || vm->state != (vm->wanted_running ? HA_VM_RUNNING : HA_VM_ABSENT))
         return FALSE;
-    *ret_text =
-        g_strdup_printf("%s is in hactl's care%s%s", name, vm->node ? ", running on " : "", vm->node ? vm->node : "");
+    *ret_text = g_strdup_printf(
+        "%s is now managed by hactl%s%s", name, vm->node ? ", running on " : "", vm->node ? vm->node : "");
     return TRUE;
 }
 
@@ -245,8 +244,8 @@ static gboolean rehearse(const CliRun *run, xmlDoc *cib, const GPtrArray *import
         return TRUE;
     gboolean quiet = cli_import_rehearse(cib, fresh, told, error);
     if (quiet && run->options.dry_run && !run->options.json)
-        printf("The steps, rehearsed with Pacemaker's scheduler: after none of them would anything start, stop or "
-               "move.\n%s",
+        printf("These steps were simulated with Pacemaker's scheduler, and none would start, stop or move a resource:\n"
+               "%s",
             told->str);
     return quiet;
 }

@@ -26,7 +26,8 @@ static gboolean check_own(const SuNode *own, guint *ret_mtu, GError **error)
                 g_propagate_error(error, g_steal_pointer(&failed));
             else
                 g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-                    "%s is no address of this host's interfaces; give one of those that 'ip address' shows: %s=ADDRESS",
+                    "no interface of this host has the address %s; give %s=ADDRESS with an address that 'ip address' "
+                    "shows",
                     address, own->name);
             return FALSE;
         }
@@ -41,12 +42,13 @@ static void say_path(const char *name, const char *address, guint mtu)
 {
     SuReach any = su_host_reach(address, 0), whole = any == SU_REACH_ANSWERS ? su_host_reach(address, mtu) : any;
     if (any == SU_REACH_UNKNOWN)
-        printf("warning: the path to %s (%s) is not checked: ping is not installed\n", name, address);
+        printf("warning: the path to %s (%s) was not checked: ping is not installed\n", name, address);
     else if (any == SU_REACH_SILENT)
-        printf("warning: %s (%s) does not answer a ping; is it on, is a firewall between?\n", name, address);
+        printf("warning: %s (%s) does not respond to ping; check that it is powered on and not blocked by a firewall\n",
+            name, address);
     else if (whole == SU_REACH_SILENT)
-        printf("warning: packets of %u bytes do not reach %s (%s) whole; give the path the interfaces' MTU, or the "
-               "interfaces the path's\n",
+        printf("warning: packets of %u bytes do not reach %s (%s) unfragmented; set the same MTU on the interfaces and "
+               "along the network path\n",
             mtu, name, address);
     else
         printf("path to %s (%s): %u bytes\n", name, address, mtu);
@@ -64,8 +66,8 @@ static gboolean check_other(const SuNode *other, guint mtu, GError **error)
         }
         if (own) {
             g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-                "%s, given for node %s, is this host's own address; give %s its own", address, other->name,
-                other->name);
+                "%s, given for host %s, is an address of this host; give an address of %s instead", address,
+                other->name, other->name);
             return FALSE;
         }
         say_path(other->name, address, mtu);
@@ -116,7 +118,8 @@ static gboolean make(const CliRun *run, GError **error)
     const SuNode *own = su_cluster_find(cluster, host);
     if (!own) {
         g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-            "this host, %s, is not among the nodes; name it too, as 'uname -n' does: %s=ADDRESS", host, host);
+            "this host, %s, is not in the list of hosts; add %s=ADDRESS (the name must be what 'uname -n' prints)",
+            host, host);
         return FALSE;
     }
     g_autofree char *conf = conf_of(cluster);
@@ -125,7 +128,7 @@ static gboolean make(const CliRun *run, GError **error)
         !check_network(cluster, own, error))
         return FALSE;
     if (run->options.dry_run) {
-        printf("\n%s would be:\n\n%s", SU_CONF_PATH, conf);
+        printf("\n%s would contain:\n\n%s", SU_CONF_PATH, conf);
         return TRUE;
     }
     g_autoptr(GBytes) key = su_host_key(TRUE, error);
@@ -134,13 +137,16 @@ static gboolean make(const CliRun *run, GError **error)
         !cli_setup_files(conf, key, ha_recommended_ipc_buffer(0), error) ||
         !make_certificates(name, conf, error) || !cli_takeover_start(conf, &started, error))
         return FALSE;
-    printf("\nNow on every other host:\n    hactl join %s              # fetches the invitation by ssh\n"
+    printf("\nNext, run one of these commands on every other host:\n"
+           "    hactl join %s              # fetches the invitation over ssh\n"
            "    ssh root@%s hactl invite | hactl join -\n"
-           "then, on any host:\n    hactl fence add ...           # nothing is recovered without fencing\n"
-           "    hactl check                   # what is still missing\n",
+           "Then, on any host:\n"
+           "    hactl fence add ...           # no VM is recovered without fencing\n"
+           "    hactl check                   # shows what is still missing\n",
         host, host);
     if (cluster->nodes->len % 2 == 0)
-        printf("    hactl quorum disk init DEVICE # on every host: a shared disk decides when two halves lose each other\n");
+        printf("    hactl quorum disk init DEVICE # on every host: a shared disk breaks the tie if the cluster splits "
+               "in half\n");
     return TRUE;
 }
 
@@ -148,7 +154,8 @@ static gboolean tune(const CliRun *run, GError **error)
 {
     if (run->options.dry_run) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "init: --dry-run is for a cluster to be made; 'hactl check' shows which settings of this one are missing");
+            "init: --dry-run applies only to creating a cluster; run 'hactl check' to see which settings the existing "
+            "cluster lacks");
         return FALSE;
     }
     cli_interrupt_catch();

@@ -30,7 +30,8 @@ static GBytes *read_standard_input(GError **error)
     g_autofree char *data = g_malloc(SU_INVITATION_BYTES_MAX + 1);
     gsize len = fread(data, 1, SU_INVITATION_BYTES_MAX + 1, stdin);
     if (ferror(stdin)) {
-        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "standard input can't be read; pipe an invitation into it");
+        g_set_error(error, SU_ERROR, SU_ERROR_HOST,
+            "cannot read standard input; pipe the output of 'hactl invite' into this command");
         return NULL;
     }
     return g_bytes_new(data, len);
@@ -42,18 +43,22 @@ static GBytes *fetch(const char *host, GError **error)
         return read_standard_input(error);
     if (!ha_node_name_check(host)) {
         g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-            "'%s' can't be a host's name; give a host of the cluster, or - for an invitation on standard input", host);
+            "'%s' is not a valid host name; give a member of the cluster, or - to read an invitation from standard "
+            "input",
+            host);
         return NULL;
     }
     g_autofree char *user_host = g_strconcat("root@", host, NULL);
     const char *argv[] = {"ssh", "--", user_host, "hactl", "invite", NULL};
-    g_autofree char *what = g_strdup_printf("%s to send its invitation, by ssh", host);
+    g_autofree char *what = g_strdup_printf("%s to send the invitation over ssh", host);
     g_autoptr(CliBusy) busy = cli_busy_new("join", 0);
     cli_busy_with(busy, what);
     GBytes *out = su_host_run(argv, error);
     if (!out)
-        g_prefix_error(
-            error, "%s gives no invitation (or let 'hactl invite' there write to 'hactl join -' here): ", host);
+        g_prefix_error(error,
+            "cannot fetch an invitation from %s (alternatively, pipe 'hactl invite' on that host into 'hactl join -' "
+            "here): ",
+            host);
     return out;
 }
 
@@ -62,9 +67,8 @@ static void compare_clocks(const SuInvitation *invitation, const char *host)
 {
     gint64 skew_s = g_get_real_time() / G_USEC_PER_SEC - invitation->made_s;
     if (strcmp(host, "-") != 0 && ABS(skew_s) > SKEW_MAX_S)
-        printf("warning: this host's clock and that of %s differ by about %" G_GINT64_FORMAT
-               " s; have both follow one time "
-               "server (chrony)\n",
+        printf("warning: the clocks of this host and %s differ by about %" G_GINT64_FORMAT
+               " s; synchronize both with the same time server (for example with chrony)\n",
             host, ABS(skew_s));
 }
 
@@ -83,7 +87,7 @@ static gboolean join(const CliRun *run, const char *host, GError **error)
     if (!cli_join_take(invitation, NULL, NULL, &started, error))
         return FALSE;
     if (!started || !run->options.wait) {
-        printf("then run 'hactl init' on any host, for the cluster's settings\n");
+        printf("next, run 'hactl init' on any host to apply the recommended cluster settings\n");
         return TRUE;
     }
     cli_interrupt_catch();

@@ -17,7 +17,7 @@
 
 static gboolean refuse(const char *why, GError **error)
 {
-    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "the new corosync.conf is not taken here: %s", why);
+    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "cannot apply the new corosync.conf on this host: %s", why);
     return FALSE;
 }
 
@@ -27,11 +27,13 @@ static gboolean check(const char *old, const char *conf, GError **error)
     g_autoptr(SuMembers) before = su_members_of_conf(old), after = su_members_of_conf(conf);
     g_autofree char *host = su_host_name();
     if (g_strcmp0(before->cluster, after->cluster) != 0)
-        return refuse("it is another cluster's", error);
+        return refuse("it belongs to another cluster", error);
     if (su_members_find(before, host) && !su_members_find(after, host))
-        return refuse("this host is not in it, and is to leave", error);
+        return refuse("it does not list this host, which must leave the cluster instead", error);
     if (su_layout_version(conf) <= su_layout_version(old))
-        return refuse("this host has one as new, and it differs; was another change made meanwhile?", error);
+        return refuse("the current file differs and has the same or a higher version; check whether another change was "
+                      "made in the meantime",
+            error);
     return TRUE;
 }
 
@@ -50,14 +52,14 @@ static gboolean take(const char *conf, GError **error)
 {
     g_autofree char *old = su_host_read(SU_CONF_PATH, error);
     if (!old)
-        return *error ? FALSE : refuse(SU_CONF_PATH " is not there", error);
+        return *error ? FALSE : refuse(SU_CONF_PATH " does not exist", error);
     g_autofree char *has = su_layout_digest(old), *wanted = su_layout_digest(conf);
     if (strcmp(has, wanted) == 0)
         return TRUE;
     if (!check(old, conf, error) || !end_disk(old, conf, error) ||
         !su_host_write(SU_CONF_PATH, conf, strlen(conf), 0644, error))
         return FALSE;
-    printf("corosync.conf: version %" G_GUINT64_FORMAT " taken\n", su_layout_version(conf));
+    printf("corosync.conf: version %" G_GUINT64_FORMAT " applied\n", su_layout_version(conf));
     return TRUE;
 }
 
@@ -68,7 +70,7 @@ static CliExit cmd_layout(CliRun *run G_GNUC_UNUSED, GError **error)
         return CLI_EXIT_PERMISSION;
     gsize len = fread(conf, 1, CONF_BYTES_MAX, stdin);
     if (len == 0 || len == CONF_BYTES_MAX)
-        refuse("it is empty, or too long", error);
+        refuse("it is empty or too large", error);
     return !*error && take(conf, error) ? CLI_EXIT_DONE : cli_setup_exit(error);
 }
 
@@ -86,7 +88,7 @@ static gboolean leave(GError **error)
     if (!su_host_put_aside(SU_CIB_DIR, &kept, error))
         return FALSE;
     if (g_rename(SU_CONF_PATH, LEFT) != 0 || g_unlink(SU_KEY_PATH) != 0)
-        return refuse("this host's own can't be put aside", error);
+        return refuse("the current file could not be renamed, or the cluster key could not be removed", error);
     printf("this host has left its cluster; its corosync.conf is kept as " LEFT "\n");
     return TRUE;
 }

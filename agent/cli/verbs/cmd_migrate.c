@@ -15,7 +15,7 @@ static void set_refused(const char *title, const Hactl__PlanMove *move, GError *
     const char *text = ha_block_text((HaBlock)move->block, &remedy);
     remedy = move->remedy ? move->remedy : remedy;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s; %s", title, move->detail ? move->detail : text,
-        remedy ? remedy : "see where it could go: hactl migrate --dry-run");
+        remedy ? remedy : "run 'hactl migrate VM --dry-run' to see the possible target hosts");
 }
 
 static CliExit already_there(CliRun *run, const Hactl__PlanMove *move)
@@ -23,7 +23,7 @@ static CliExit already_there(CliRun *run, const Hactl__PlanMove *move)
     gint64 now = cli_interrupt_now_ms();
     g_autoptr(CliJob) job = cli_job_new(CLI_JOB_MIGRATE, move->vm, run->options.to, NULL, now);
     cli_job_end(job, CLI_JOB_DONE, now);
-    cli_plan_print_text(run, "%s runs on %s already\n", move->vm, move->from);
+    cli_plan_print_text(run, "%s is already running on %s\n", move->vm, move->from);
     if (run->options.json)
         cli_plan_print_job(job);
     return CLI_EXIT_DONE;
@@ -43,7 +43,7 @@ static WireResult *plan_at_rest(Hactl__Request *request, const char *title, GErr
 {
     gint64 until_ms = cli_interrupt_now_ms() + REST_MS;
     g_autoptr(CliBusy) busy = cli_busy_new(title, REST_MS / 1000);
-    cli_busy_with(busy, "Pacemaker to end the last move");
+    cli_busy_with(busy, "Pacemaker to finish the previous migration");
     for (;;) {
         WireResult *plan = cli_client_plan(request, title, error);
         if (!plan || !rests_soon(plan) || cli_interrupt_now_ms() > until_ms ||

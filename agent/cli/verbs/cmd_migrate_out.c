@@ -85,7 +85,7 @@ static gboolean read_meta(const Send *send, const char *name, char **ret_value, 
     const char *argv[] = {"crm_resource", "--resource", send->id, "--meta", "--get-parameter", name, NULL};
     g_autoptr(IoRun) tool = io_run(argv, NULL, TOOL_MS);
     if (tool->outcome == IO_TOOL_TIMED_OUT) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT, "%s: %s. Nothing was changed; run the command again",
+        g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT, "%s: %s (nothing was changed); run the command again",
             send->title, tool->error);
         return FALSE;
     }
@@ -110,7 +110,7 @@ static gboolean give_back(const Send *send, GError **error)
 /* hactld refuses until it sees that the VM runs here no more. */
 static gboolean remove_vm(const Send *send, GError **error)
 {
-    g_autofree char *why = g_strdup_printf("it went to %s", send->uri);
+    g_autofree char *why = g_strdup_printf("migrated to %s", send->uri);
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_VM_REMOVE;
     request.vm = (char *)send->vm;
@@ -133,12 +133,12 @@ static gboolean forget(const Send *send, GError **error)
     const char *cleanup[] = {"crm_resource", "--cleanup", "--resource", send->id, NULL};
     if (set_meta(send, "target-role", "Stopped", error) && drop_meta(send, "is-managed", error) &&
         run_tool(send, cleanup, error) && remove_vm(send, error)) {
-        printf("%s runs at %s; the cluster has it no more\n", send->vm, send->uri);
+        printf("%s is now running at %s, and was removed from the cluster\n", send->vm, send->uri);
         return TRUE;
     }
     g_prefix_error(error,
-        "it runs at %s, and the cluster does not start it again, but still lists it; run the command "
-        "again: ",
+        "the VM is running at %s, and the cluster will not start it again but still lists it (run the command again to "
+        "remove it): ",
         send->uri);
     return FALSE;
 }
@@ -169,7 +169,8 @@ static gboolean migrate(
     g_autofree char *reason = reason_of(tool);
     if (tool->outcome == IO_TOOL_EXITED && tool->exit_code == STAYS)
         return give_back(send, error) && refuse(send, error, "%s", reason);
-    return refuse(send, error, "%s; the cluster leaves it alone until the same command is run again", reason);
+    return refuse(
+        send, error, "%s; run the same command again (until then, the cluster does not manage the VM)", reason);
 }
 
 static gboolean ask_there(const Send *send, MigLook *ret_look, GError **error)
@@ -178,9 +179,9 @@ static gboolean ask_there(const Send *send, MigLook *ret_look, GError **error)
     g_autoptr(MigHost) there = mig_host_open_patient(send->uri, NULL, &why);
     return (there && mig_host_look(there, send->vm, ret_look, MIG_HOST_CALL_MS, &why)) ||
            refuse(send, error,
-               "it was being sent to %s, which does not say whether it came: %s. If that host is lost for good, with "
-               "the VM, the cluster has it again after: crm_resource --resource %s --meta --delete-parameter " AWAY
-               " && crm_resource --resource %s --meta --delete-parameter is-managed",
+               "cannot determine whether the earlier migration to %s completed: %s; if that host is permanently lost "
+               "together with the VM, return the VM to the cluster with 'crm_resource --resource %s --meta "
+               "--delete-parameter " AWAY " && crm_resource --resource %s --meta --delete-parameter is-managed'",
                send->uri, why->message, send->id, send->id);
 }
 
@@ -188,11 +189,11 @@ static gboolean ask_there(const Send *send, MigLook *ret_look, GError **error)
 static gboolean refuse_off_there(const Send *send, GError **error)
 {
     return refuse(send, error,
-        "it is off here, and %s has it, off too; the end of /var/log/libvirt/qemu/%s.log there says whether it ever "
-        "ran "
-        "there. If it did: crm_resource --resource %s --meta --set-parameter target-role --parameter-value Stopped && "
-        "hactl vm remove %s. If not, the cluster has it again after: crm_resource --resource %s --meta "
-        "--delete-parameter " AWAY " && crm_resource --resource %s --meta --delete-parameter is-managed",
+        "the VM is shut off both here and at %s; check the end of /var/log/libvirt/qemu/%s.log on that host to see "
+        "whether the VM ever ran there. If it did, run 'crm_resource --resource %s --meta --set-parameter target-role "
+        "--parameter-value Stopped && hactl vm remove %s'. If not, return the VM to the cluster with 'crm_resource "
+        "--resource %s --meta --delete-parameter " AWAY
+        " && crm_resource --resource %s --meta --delete-parameter is-managed'",
         send->uri, send->vm, send->id, send->id, send->id, send->id);
 }
 
@@ -204,21 +205,19 @@ static gboolean clear_up(const Send *send, const Hactl__ViewVm *vm, GError **err
         return FALSE;
     MigSide side = mig_side_of(&look, vm->uuid); /* another machine may have the name by now */
     if (side == MIG_SIDE_ARRIVING || vm->state == HA_VM_MIGRATING)
-        return refuse(send, error, "it is on its way to %s; wait for its end", send->uri);
+        return refuse(send, error, "the VM is still migrating to %s; wait for the migration to finish", send->uri);
     if (look.present && side == MIG_SIDE_ABSENT && vm->state == HA_VM_ABSENT)
         return refuse_off_there(send, error);
     if (look.present && side != MIG_SIDE_STRANGER && side != MIG_SIDE_ABSENT)
-        return vm->state == HA_VM_ABSENT
-                   ? forget(send, error)
-                   : refuse(send, error,
-                         "%s has it, too, and the cluster does not say that it is gone here (%s); type "
-                         "the command again in a minute",
-                         send->uri, ha_vm_state_word((HaVmState)vm->state));
-    return give_back(send, error) &&
-           refuse(send, error,
-               "it was being sent to %s before, and has not come: the cluster has it again; once it runs, run the "
-               "command again",
-               send->uri);
+        return vm->state == HA_VM_ABSENT ? forget(send, error)
+                                         : refuse(send, error,
+                                               "the VM also exists at %s, but the cluster does not yet report it as "
+                                               "gone from this host (state: %s); run the command again in a minute",
+                                               send->uri, ha_vm_state_word((HaVmState)vm->state));
+    return give_back(send, error) && refuse(send, error,
+                                         "an earlier migration to %s did not complete, so the cluster manages the VM "
+                                         "again; when the VM is running, run the command again",
+                                         send->uri);
 }
 
 /* By whatever name or address it was typed. Returns: borrowed, nullable. */
@@ -238,13 +237,14 @@ static gboolean is_free_there(const Send *send, const Hactl__View *view, const c
     g_autoptr(MigHost) there = mig_host_open_patient(send->uri, NULL, &why);
     MigLook look = {0};
     if (!there || !mig_host_look(there, send->vm, &look, MIG_HOST_CALL_MS, &why))
-        return refuse(send, error, "%s; try: virsh -c '%s' list", why->message, send->uri);
+        return refuse(send, error, "%s; test the connection with 'virsh -c \"%s\" list'", why->message, send->uri);
     const char *member = member_of(view, there);
     if (member)
-        return refuse(send, error, "that is %s, a host of this cluster; use --to %s", member, member);
+        return refuse(send, error, "the URI refers to %s, a host of this cluster; use --to %s", member, member);
     return !look.present || (uuid && mig_side_of(&look, uuid) == MIG_SIDE_ABSENT) ||
-           refuse(send, error, "that host has a VM %s already (uuid %s); see: virsh -c '%s' list --all", send->vm,
-               look.uuid, send->uri);
+           refuse(send, error,
+               "the target host already has a VM named %s (UUID %s); run 'virsh -c \"%s\" list --all' to see it",
+               send->vm, look.uuid, send->uri);
 }
 
 static gboolean check(const Send *send, const Hactl__View *view, const Hactl__ViewVm *vm, GError **error)
@@ -253,16 +253,18 @@ static gboolean check(const Send *send, const Hactl__View *view, const Hactl__Vi
     if (cli_view_node(view, host))
         return refuse(send, error, "%s is a host of this cluster; use --to %s", host, host);
     if (!vm->managed || vm->state != HA_VM_RUNNING || vm->move != HA_MOVE_NONE)
-        return refuse(send, error, "it does not run under Pacemaker, or is being moved; see 'hactl vm show'");
+        return refuse(send, error,
+            "the VM is not running under Pacemaker's control, or is already migrating; run 'hactl vm show VM' to see "
+            "its state");
     if (g_strcmp0(vm->node, view->self) != 0)
-        return refuse(send, error, "it runs on %s; type the command there", vm->node);
+        return refuse(send, error, "the VM is running on %s; run the command on that host", vm->node);
     g_autofree char *managed = NULL; /* by an admin, or by this command that was killed at once */
     if (!read_meta(send, "is-managed", &managed, error))
         return FALSE;
     if (managed && g_ascii_strcasecmp(managed, "false") == 0)
         return refuse(send, error,
-            "Pacemaker leaves it as it is; hand it back first: crm_resource --resource %s --meta --delete-parameter "
-            "is-managed",
+            "the VM is unmanaged in Pacemaker; first run 'crm_resource --resource %s --meta --delete-parameter "
+            "is-managed'",
             send->id);
     return is_free_there(send, view, vm->uuid, error);
 }
@@ -272,13 +274,13 @@ static gboolean is_usable(const CliOptions *options, GError **error)
     g_autofree char *host = mig_run_host_of(options->to_uri);
     const char *wrong = NULL;
     if (!host || !strstr(options->to_uri, "://") || strpbrk(options->to_uri, " '\"<>"))
-        wrong = "--to-uri names no host; for instance qemu+ssh://HOST/system";
+        wrong = "--to-uri does not name a host; use a URI such as qemu+ssh://HOST/system";
     else if (options->check_only || options->dry_run)
-        wrong = "--to-uri has no --check and no --dry-run; nothing was done";
+        wrong = "--to-uri does not support --check or --dry-run; nothing was done";
     else if (options->to || options->policy || options->transport || options->json || !options->wait)
-        wrong = "--to-uri goes with --copy-storage alone; leave the others out";
+        wrong = "--to-uri can be combined only with --copy-storage; omit the other options";
     else if (geteuid() != 0)
-        wrong = "--to-uri needs root, who reaches libvirt on both hosts";
+        wrong = "--to-uri requires root privileges, to access libvirt on both hosts";
     if (wrong)
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "migrate: %s", wrong);
     return wrong == NULL;

@@ -51,7 +51,8 @@ static CliExit cmd_migrate_list(CliRun *run, GError **error)
     }
     g_autoptr(GString) out = g_string_new(NULL);
     cli_moves_now(&run->style, result->view, NULL, out);
-    fputs(out->len ? out->str : "no VM is being moved; those of before: hactl migrate history\n", stdout);
+    fputs(out->len ? out->str : "no migration is in progress; run 'hactl migrate history' to see past migrations\n",
+        stdout);
     return CLI_EXIT_DONE;
 }
 
@@ -93,7 +94,7 @@ static CliExit cmd_migrate_history(CliRun *run, GError **error)
     }
     g_autoptr(GString) out = g_string_new(NULL);
     cli_moves_history(&run->style, ended, now_s(), out);
-    fputs(out->len ? out->str : "no move is on record, as far as the events of this cluster go back\n", stdout);
+    fputs(out->len ? out->str : "no migrations found in the event log\n", stdout);
     return CLI_EXIT_DONE;
 }
 
@@ -111,7 +112,7 @@ static CliExit cmd_migrate_stats(CliRun *run, GError **error)
     }
     g_autoptr(GString) out = g_string_new(NULL);
     cli_moves_pairs(&run->style, pairs, out);
-    fputs(out->len ? out->str : "no move is on record, as far as the events of this cluster go back\n", stdout);
+    fputs(out->len ? out->str : "no migrations found in the event log\n", stdout);
     return CLI_EXIT_DONE;
 }
 
@@ -141,7 +142,7 @@ static CliExit cmd_migrate_show(CliRun *run, GError **error)
     if (ended->len)
         cli_moves_detail(&run->style, ended->pdata[ended->len - 1], now_s(), out);
     if (!out->len)
-        g_string_append_printf(out, "%s is not being moved, and no move of it is on record\n", name);
+        g_string_append_printf(out, "%s is not migrating, and the event log contains no migration of it\n", name);
     fputs(out->str, stdout);
     return CLI_EXIT_DONE;
 }
@@ -158,7 +159,7 @@ static CliExit print_cancelled(const CliRun *run, const char *vm, const char *no
         cli_json_text(json, "text", answer);
         json_end(json);
     } else if (waited) {
-        printf("%s runs on %s\n", vm, node ? node : "no node");
+        printf("%s is %s%s\n", vm, node ? "running on " : "not running", node ? node : "");
     }
     return CLI_EXIT_DONE;
 }
@@ -182,12 +183,15 @@ static WireResult *await_end(const CliRun *run, const char *vm, GError **error)
             break;
         case CLI_WATCH_INTERRUPTED:
             g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-                "migrate cancel %s: interrupted; it is cancelled all the same: hactl migrate list", vm);
+                "migrate cancel %s: interrupted, but the migration is still being canceled; run 'hactl migrate list' "
+                "to follow it",
+                vm);
             return NULL;
         case CLI_WATCH_TIMEOUT:
             g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-                "migrate cancel %s: not over after %" G_GINT64_FORMAT " s; follow it: hactl migrate list", vm,
-                timeout_s);
+                "migrate cancel %s: the migration has not ended after %" G_GINT64_FORMAT
+                " s; run 'hactl migrate list' to follow it",
+                vm, timeout_s);
             return NULL;
         case CLI_WATCH_FAILED:
             return NULL;
@@ -303,8 +307,8 @@ const CliVerb cmd_verb_migrate_cancel = {
     .args_max = 1,
     .not_with = "--to",
     .summary = "Cancel a migration; the VM keeps running on its source host",
-    .about = "To cancel the migrations of a drain or a return, use 'hactl undrain NODE'. A migration in the "
-             "post-copy phase cannot be cancelled, because the guest already runs on the target.",
+    .about = "To cancel the migrations of a drain or a return, use 'hactl undrain NODE'. A migration in the post-copy "
+             "phase cannot be canceled, because the guest already runs on the target.",
     .options =
         (const CliOption[]){
             CLI_WAIT,

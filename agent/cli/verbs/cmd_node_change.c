@@ -22,7 +22,8 @@ static char *read_conf(GError **error)
     char *conf = su_host_read(SU_CONF_PATH, error);
     if (!conf && !*error)
         g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-            SU_CONF_PATH " is not there; type this on a host of the cluster, or make one: hactl init");
+            SU_CONF_PATH
+            " does not exist; run this command on a cluster member, or create a cluster with 'hactl init'");
     return conf;
 }
 
@@ -35,7 +36,7 @@ static WireResult *look(const char *title, GError **error)
     g_autofree char *unable = cli_layout_unable(result->view);
     if (!result->view->quorate)
         g_set_error(error, CLI_ERROR, CLI_EXIT_NOT_QUORATE,
-            "%s: this part of the cluster is not quorate; bring the other nodes back first", title);
+            "%s: this part of the cluster is not quorate; bring the other hosts back first", title);
     else if (unable)
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s", title, unable);
     else
@@ -46,8 +47,8 @@ static WireResult *look(const char *title, GError **error)
 static gboolean show_change(const char *old, const char *new, GError **error)
 {
     g_autoptr(GBytes) before = g_bytes_new(old, strlen(old)), after = g_bytes_new(new, strlen(new));
-    g_autofree char *diff =
-        cli_definition_diff(before, SU_CONF_PATH ", as it is", after, "as it would be, on every host", error);
+    g_autofree char *diff = cli_definition_diff(
+        before, SU_CONF_PATH " (current)", after, SU_CONF_PATH " (proposed, for every host)", error);
     if (diff)
         fputs(diff, stdout);
     return diff != NULL;
@@ -73,7 +74,8 @@ static gboolean check_absent(const Hactl__View *view, const char *conf, const ch
     if (!off || su_layout_version(conf) > 0)
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-        "%s: %s can't be told of it now; switch on what is off, or take it out of the cluster: hactl node remove",
+        "%s: cannot update the corosync configuration on offline hosts (%s); power them on, or remove them with 'hactl "
+        "node remove NODE'",
         title, off);
     return FALSE;
 }
@@ -84,8 +86,8 @@ static gboolean check_new(const Hactl__View *view, const char *conf, const SuNod
     if (!su_cluster_conf_has_node(conf, node->name) || (is_written(conf, node) && !(known && known->heard)))
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-        "node add %s: it is in the cluster already (hactl node list); to give it another address: hactl node address "
-        "%s=ADDRESS",
+        "node add %s: the host is already in the cluster (see 'hactl node list'); to change its address, run 'hactl "
+        "node address %s=ADDRESS'",
         node->name, node->name);
     return FALSE;
 }
@@ -107,9 +109,11 @@ static gboolean add(const CliRun *run, const char *title, const SuNode *node, GE
         return FALSE;
     cli_node_end_disk(conf, wanted);
     cli_node_say_off(result->view, NULL, host);
-    printf("\nNow on %s, with hactl installed:\n    hactl join %s              # fetches the invitation by ssh\n"
+    printf("\nNext, install hactl on %s and run one of these commands there:\n"
+           "    hactl join %s              # fetches the invitation over ssh\n"
            "    ssh root@%s hactl invite | hactl join -\n"
-           "then, on any host, its fence device:\n    hactl fence add ...           # hactl help fence add\n",
+           "Then, on any host, add its fence device:\n"
+           "    hactl fence add ...           # see 'hactl help fence add'\n",
         node->name, host, host);
     cli_node_say_pending(result->view, wanted, node->name);
     cli_node_say_votes(wanted);
@@ -159,11 +163,11 @@ static gboolean remove_node(const CliRun *run, const char *title, const char *na
     if (!remove_from_corosync(title, conf, wanted, node, error) || !cli_node_forget(result->view, name, title, error))
         return FALSE;
     cli_node_end_disk(conf, wanted);
-    printf("%s is no host of this cluster any more\n", name);
+    printf("%s was removed from the cluster\n", name);
     if (!ran)
-        printf("%s it finds no cluster. There, before it is used otherwise: "
-               "systemctl disable --now hactld pacemaker corosync; mv %s /root/\n",
-            listed ? "it was off: should it be switched on again," : "if it was off, and is switched on again,",
+        printf("%s it will find no cluster; before you reuse the host, run 'systemctl disable --now hactld pacemaker "
+               "corosync' and 'mv %s /root/' on it\n",
+            listed ? "the host was off: if it is powered on again," : "if the host was off and is powered on again,",
             SU_CONF_PATH);
     cli_node_say_off(result->view, name, host);
     cli_node_say_votes(wanted);
@@ -208,8 +212,8 @@ static gboolean move(const CliRun *run, const char *title, const SuNode *node, G
         return show_change(conf, wanted, error);
     if ((between && !cli_layout_spread(title, between, NULL, error)) || !cli_layout_spread(title, wanted, NULL, error))
         return FALSE;
-    printf("\nNow give %s its new address (%s), then type there:\n    hactl join %s\n", node->name,
-        (char *)node->addresses->pdata[0], host);
+    printf("\nNext, configure %s with its new address (%s), and run this command there:\n    hactl join %s\n",
+        node->name, (char *)node->addresses->pdata[0], host);
     return TRUE;
 }
 
@@ -218,8 +222,8 @@ static CliExit cmd_node_address(CliRun *run, GError **error)
     if (!cli_setup_root("node address", error))
         return CLI_EXIT_PERMISSION;
     if (!strchr(run->options.args[0], '=')) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "node address: which one? hactl node address %s=ADDRESS",
-            run->options.args[0]);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
+            "node address: the new address is missing; run 'hactl node address %s=ADDRESS'", run->options.args[0]);
         return CLI_EXIT_USAGE;
     }
     g_autoptr(SuNode) node = su_node_new(run->options.args[0], error);

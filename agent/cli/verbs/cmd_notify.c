@@ -30,13 +30,13 @@ static guint print_text(const CliRun *run, char **lines)
     g_autoptr(GString) out = g_string_new(NULL);
     g_autoptr(CliTable) table = cli_table_new(&run->style);
     cli_table_column(table, "PROGRAM", CLI_COLUMN_LEFT);
-    cli_table_column(table, "ANSWER", CLI_COLUMN_WRAP);
+    cli_table_column(table, "RESULT", CLI_COLUMN_WRAP);
     for (char **line = lines; *line; line++) {
         const char *error = error_of(*line);
         failed += *error != '\0';
         cli_table_row(table);
         cli_table_cell(table, CLI_PLAIN, *line);
-        cli_table_cell(table, *error ? CLI_BAD : CLI_GOOD, *error ? error : "took the event");
+        cli_table_cell(table, *error ? CLI_BAD : CLI_GOOD, *error ? error : "accepted the event");
     }
     cli_table_append(table, out, 0);
     fputs(out->str, stdout);
@@ -85,14 +85,13 @@ static CliExit cmd_notify_test(CliRun *run, GError **error)
     const char *where = node ? node : "this host";
     if (!*lines)
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-            "notify test: nobody is told events: /etc/hactl/notify.d on %s has no program; to mail root, type there: "
-            "ln -s /usr/share/hactl/notify/mail /etc/hactl/notify.d/",
+            "notify test: no notifier is installed in /etc/hactl/notify.d on %s; to mail events to root, run 'ln -s "
+            "/usr/share/hactl/notify/mail /etc/hactl/notify.d/' on that host",
             where);
     else if (failed)
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-            "notify test: %u of %u programs on %s did not take the event; mend what they name, then run the command "
-            "again",
-            failed, g_strv_length(lines), where);
+            "notify test: %u of %u notifier%s on %s failed; fix the reported errors, then run the command again",
+            failed, g_strv_length(lines), lines[1] ? "s" : "", where);
     return !*lines || failed ? CLI_EXIT_FAILED : CLI_EXIT_DONE;
 }
 

@@ -15,7 +15,8 @@ static char *read_conf(GError **error)
 {
     char *conf = su_host_read(SU_CONF_PATH, error);
     if (!conf && !*error)
-        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s is not there; make a cluster first: hactl init", SU_CONF_PATH);
+        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s does not exist; create a cluster first with 'hactl init'",
+            SU_CONF_PATH);
     return conf;
 }
 
@@ -33,7 +34,7 @@ static gboolean init(GError **error)
     if (!pki || !cli_pki_install(pki, conf, SU_PKI_IF_DUE, error))
         return FALSE;
     g_autofree char *host = su_host_name();
-    printf("now on every other host: hactl join %s\n", host);
+    printf("next, run 'hactl join %s' on every other host\n", host);
     return TRUE;
 }
 
@@ -50,9 +51,8 @@ static gboolean renew(GError **error)
     g_autoptr(SuPki) pki = conf ? su_pki_load("", error) : NULL;
     if (conf && !pki && !*error)
         g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-            "this host has no certificate authorities of hactl's; fetch them from a host that has (hactl join HOST), "
-            "or "
-            "make them on one host: hactl pki init");
+            "this host does not have hactl's certificate authorities; run 'hactl join HOST' to fetch them from a host "
+            "that has them, or 'hactl pki init' on one host to create them");
     return pki && cli_pki_install(pki, conf, SU_PKI_NEW_KEYS, error) && cli_pki_try(conf, error);
 }
 
@@ -95,16 +95,18 @@ static const char *own_text(SuPkiState state, gboolean others)
 {
     switch (state) {
     case SU_PKI_WELL:
-        return "this host's certificates are hactl's, and have no end";
+        return "this host's certificates were issued by hactl, and do not expire";
     case SU_PKI_DUE:
-        return "this host's certificates are hactl's, and due; hactld renews them by itself, or at once: hactl pki "
-               "keep";
+        return "this host's certificates were issued by hactl, and need to be renewed; hactld renews them "
+               "automatically, or run 'hactl pki keep' to renew them now";
     case SU_PKI_KEYLESS:
-        return "this host's certificates are hactl's, and it has lost the authorities that renew them: hactl join HOST";
+        return "this host's certificates were issued by hactl, but the certificate authorities that renew them are "
+               "missing; run 'hactl join HOST' to fetch them";
     case SU_PKI_NONE:
-        return others ? "this host's certificates are of another authority, which renews them; then: hactl pki keep"
-                      : "this host has no certificates of hactl's: live migration is as hactl.conf says, by default in "
-                        "clear; make them: hactl pki init";
+        return others ? "this host's certificates were issued by another certificate authority, which must renew them; "
+                        "run 'hactl pki keep' after each renewal"
+                      : "this host has no certificates from hactl, so live migration is unencrypted unless hactl.conf "
+                        "says otherwise; run 'hactl pki init' to create them";
     }
     g_assert_not_reached();
 }

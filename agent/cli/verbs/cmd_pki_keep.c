@@ -45,7 +45,7 @@ static gboolean serve(GError **error)
         return TRUE;
     if (!su_libvirt_open(error))
         return FALSE;
-    printf("libvirt: listens for the other hosts again\n");
+    printf("libvirt: listening for connections from the other hosts again\n");
     return TRUE;
 }
 
@@ -79,14 +79,14 @@ static void make_ready(const SuOwn *own)
     g_autoptr(GPtrArray) before = look(own);
     g_autoptr(GError) error = NULL;
     if (su_pki_state("", (const char *const *)own->names) == SU_PKI_DUE && is_urgent(before) && !renew(own, &error))
-        printf("the certificates can't be renewed: %s\n", error->message);
+        printf("cannot renew the certificates: %s\n", error->message);
     g_clear_error(&error);
     g_autoptr(GPtrArray) after = look(own);
     const SuTrust *refused = su_trust_refused(after);
     if (!refused || !su_service_has_systemd())
         return;
-    printf("%s: %s. libvirt starts without it, so that VMs run; none moves from or to this host\n", refused->path,
-        refused->fault);
+    printf("%s: %s (libvirt is starting without TLS: VMs can run, but cannot migrate to or from this host)\n",
+        refused->path, refused->fault);
     if (!su_libvirt_close(&error))
         printf("%s\n", error->message);
 }

@@ -24,7 +24,7 @@ static CliExit cmd_pool_show(CliRun *run, GError **error)
         return CLI_EXIT_FAILED;
     if (!cli_pool_is_known(result->view, name)) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-            "pool show: no VM has a disk on '%s'; 'hactl pool list' has the names", name);
+            "pool show: no VM has a disk on '%s'; run 'hactl pool list' to see all pools", name);
         return CLI_EXIT_UNKNOWN;
     }
     if (run->options.json) {

@@ -68,11 +68,22 @@ static const char *vote_of(const Picture *picture, guint i)
     return 2 * members > all ? "majority" : sight->slot.claim ? "claims" : "yields";
 }
 
+/* vote_of's words are JSON's; the table spells them out. */
+static const char *vote_text(const char *word)
+{
+    static const char *const texts[][2] = {{"majority", "in the majority"}, {"holds", "holds the vote"},
+        {"claims", "claims the vote"}, {"yields", "yields the vote"}, {"silent", "not writing"}, {"left", "stopped"}};
+    for (guint i = 0; i < G_N_ELEMENTS(texts); i++)
+        if (g_str_equal(word, texts[i][0]))
+            return texts[i][1];
+    return word;
+}
+
 static void append_nodes(const CliRun *run, const Picture *picture, GString *out)
 {
     g_autoptr(CliTable) table = cli_table_new(&run->style);
     cli_table_column(table, "NODE", CLI_COLUMN_LEFT);
-    cli_table_column(table, "ON THE DISK", CLI_COLUMN_LEFT);
+    cli_table_column(table, "DISK STATE", CLI_COLUMN_LEFT);
     cli_table_column(table, "VMS", CLI_COLUMN_RIGHT);
     for (guint i = 0; i < QD_NODES_MAX; i++) {
         const QdSight *sight = &picture->slots[i];
@@ -81,7 +92,7 @@ static void append_nodes(const CliRun *run, const Picture *picture, GString *out
             continue;
         cli_table_row(table);
         cli_table_cell(table, CLI_PLAIN, picture->conf->names[i]);
-        cli_table_cell(table, writes ? CLI_GOOD : CLI_WARN, vote_of(picture, i));
+        cli_table_cell(table, writes ? CLI_GOOD : CLI_WARN, vote_text(vote_of(picture, i)));
         cli_table_take(table, CLI_PLAIN, writes ? g_strdup_printf("%u", sight->slot.weight) : NULL);
     }
     cli_table_append(table, out, 0);
@@ -133,12 +144,12 @@ static CliExit cmd_quorum_status(CliRun *run, GError **error)
         &run->style, out, count->quorate ? CLI_GOOD : CLI_BAD, "%s", count->quorate ? "quorate" : "not quorate");
     g_string_append_printf(out, ": %u of %u votes, %u needed\n", count->votes, count->expected, count->needed);
     if (!picture.conf->disk)
-        g_string_append(out, "quorum disk: none; 'hactl quorum disk init DEVICE' makes one\n");
+        g_string_append(out, "quorum disk: none; run 'hactl quorum disk init DEVICE' to create one\n");
     else if (picture.disk_error)
         g_string_append_printf(out, "quorum disk: %s\n", picture.disk_error);
     else
         g_string_append_printf(out, "quorum disk: %s, its vote %s\n", picture.conf->disk,
-            count->cast ? "counts here" : "does not count here");
+            count->cast ? "counts for this host" : "does not count for this host");
     if (picture.conf->disk && !picture.disk_error)
         append_nodes(run, &picture, out);
     fputs(out->str, stdout);
@@ -159,9 +170,10 @@ static guint judge_nodes(const Picture *picture)
     for (guint i = 0; i < QD_NODES_MAX; i++) {
         if (!(picture->conf->nodes & ~picture->writing & ((QdNodes)1 << i)))
             continue;
-        g_autofree char *what = g_strdup_printf("%s does not write to the quorum disk; is it on, does hactl-qdiskd run "
-                                                "there, is its %s the same disk as here?",
-            picture->conf->names[i], picture->conf->disk);
+        g_autofree char *what =
+            g_strdup_printf("%s is not writing to the quorum disk; check that the host is up, that hactl-qdiskd is "
+                            "running on it, and that %s is the same disk on both hosts",
+                picture->conf->names[i], picture->conf->disk);
         found += complain(what);
     }
     return found;
@@ -172,24 +184,25 @@ static guint judge(const Picture *picture)
     const QdConf *conf = picture->conf;
     guint found = 0;
     if (!conf->disk)
-        return complain("corosync.conf names no quorum disk; run on every host: hactl quorum disk init DEVICE");
+        return complain(
+            "no quorum disk is configured in corosync.conf; run 'hactl quorum disk init DEVICE' on every host");
     if (picture->disk_error)
         return complain(picture->disk_error);
     if (!picture->count.alive)
-        found += complain("hactl-qdiskd on this host gives corosync no vote; see: journalctl -u hactl-qdiskd");
+        found += complain(
+            "hactl-qdiskd on this host is not giving corosync a vote; run 'journalctl -u hactl-qdiskd' to see why");
     if (conf->timeout_ms / 4 * 9 > conf->detect_ms) {
         SuQuorumDisk disk;
         su_quorum_times(conf->detect_ms, &disk);
-        g_autofree char *what = g_strdup_printf("quorum.device.timeout is %u ms: when a host loses its power the other "
-                                                "loses its quorum for a moment; set it to "
-                                                "%u in corosync.conf, or run 'hactl quorum disk init %s' on every host",
-            conf->timeout_ms, disk.timeout_ms, conf->disk);
+        g_autofree char *what =
+            g_strdup_printf("quorum.device.timeout is %u ms: if one host loses power, the other briefly loses quorum; "
+                            "set it to %u in corosync.conf, or run 'hactl quorum disk init %s' on every host",
+                conf->timeout_ms, disk.timeout_ms, conf->disk);
         found += complain(what);
     }
     if (conf->waits_for_all)
-        found +=
-            complain("corosync runs with wait_for_all: a half that was without quorum for a moment does not get it "
-                     "back before the other half returns. " SU_QUORUM_WAIT_FIX);
+        found += complain("corosync is running with wait_for_all: a half of the cluster that briefly loses quorum does "
+                          "not regain it until the other half returns; " SU_QUORUM_WAIT_FIX);
     return found + judge_nodes(picture);
 }
 
@@ -202,7 +215,7 @@ static CliExit cmd_quorum_check(CliRun *run, GError **error)
         return cli_quorum_exit("quorum check", error);
     if (judge(&picture) > 0)
         return CLI_EXIT_WARNINGS;
-    printf("the quorum disk is in order: every host writes to it, and its vote is given\n");
+    printf("the quorum disk is working: every host is writing to it, and corosync receives its vote\n");
     return CLI_EXIT_DONE;
 }
 

@@ -48,7 +48,9 @@ static gboolean check_cluster(const QdConf *conf, GError **error)
     if (nodes % 2 == 0)
         return TRUE;
     g_set_error(error, QD_ERROR, QD_ERROR_CONF,
-        "the cluster has %u hosts, so one side always has a majority; a quorum disk is for 2, 4, 6 ... hosts", nodes);
+        "the cluster has %u hosts, so one side always has a majority; use a quorum disk only with an even number of "
+        "hosts",
+        nodes);
     return FALSE;
 }
 
@@ -63,10 +65,10 @@ static gboolean make_file(const char *path, GError **error)
     if (fd >= 0)
         close(fd);
     if (made)
-        printf("made: %s\n", path);
+        printf("created %s\n", path);
     else
-        g_set_error(
-            error, QD_ERROR, QD_ERROR_DISK, "Making %s: %s; is the shared directory mounted?", path, g_strerror(code));
+        g_set_error(error, QD_ERROR, QD_ERROR_DISK, "cannot create %s: %s; check that the shared directory is mounted",
+            path, g_strerror(code));
     return made;
 }
 
@@ -77,12 +79,12 @@ static gboolean label_disk(QdDisk *disk, const char *cluster, gboolean force, GE
     g_autoptr(GError) no_label = NULL, failed = NULL;
     gboolean labelled = qd_disk_read_label(disk, &label, &no_label);
     if (labelled && !force && strcmp(label.cluster, cluster) == 0) {
-        printf("%s is this cluster's quorum disk already\n", qd_disk_path(disk));
+        printf("%s is already this cluster's quorum disk\n", qd_disk_path(disk));
         return TRUE;
     }
     if (labelled && !force) {
         g_set_error(error, QD_ERROR, QD_ERROR_CONTENT,
-            "%s is the quorum disk of the cluster '%s'; take another, or add --force if that cluster is no more",
+            "%s is the quorum disk of cluster '%s'; use another disk, or add --force if that cluster no longer exists",
             qd_disk_path(disk), label.cluster);
         return FALSE;
     }
@@ -91,14 +93,14 @@ static gboolean label_disk(QdDisk *disk, const char *cluster, gboolean force, GE
             g_propagate_error(error, g_steal_pointer(&failed));
         else
             g_set_error(error, QD_ERROR, QD_ERROR_CONTENT,
-                "%s is not empty; take another, or add --force to destroy what it holds", qd_disk_path(disk));
+                "%s is not empty; use another disk, or add --force to destroy its contents", qd_disk_path(disk));
         return FALSE;
     }
     label.generation++;
     g_strlcpy(label.cluster, cluster, sizeof label.cluster);
     if (!qd_disk_format(disk, &label, error))
         return FALSE;
-    printf("%s is the quorum disk of '%s'\n", qd_disk_path(disk), cluster);
+    printf("%s is now the quorum disk of cluster '%s'\n", qd_disk_path(disk), cluster);
     return TRUE;
 }
 
@@ -110,8 +112,8 @@ static gboolean write_conf(const QdConf *conf, const char *path, GError **error)
     g_autofree char *old = su_host_read(SU_CONF_PATH, error);
     if (!old) {
         if (error && !*error)
-            g_set_error(
-                error, SU_ERROR, SU_ERROR_HOST, "%s is not there; make a cluster first: hactl init", SU_CONF_PATH);
+            g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s does not exist; create a cluster first with 'hactl init'",
+                SU_CONF_PATH);
         return FALSE;
     }
     g_autofree char *text = su_quorum_conf(old, &disk, error);
@@ -120,7 +122,7 @@ static gboolean write_conf(const QdConf *conf, const char *path, GError **error)
     g_autoptr(GBytes) out = su_host_run(reload, error);
     if (!out)
         return FALSE;
-    printf("written: %s, and in force\n", SU_CONF_PATH);
+    printf("updated and reloaded %s\n", SU_CONF_PATH);
     return TRUE;
 }
 
@@ -128,26 +130,28 @@ static gboolean write_conf(const QdConf *conf, const char *path, GError **error)
 static gboolean wait_for_vote(guint32 node_id, GError **error)
 {
     g_autoptr(CliBusy) busy = cli_busy_new("quorum disk init", WAIT_MS / 1000);
-    cli_busy_with(busy, "the disk's vote");
+    cli_busy_with(busy, "the quorum disk's vote");
     for (guint waited = 0; waited < WAIT_MS; waited += POLL_MS) {
         QdCount count;
         if (!qd_corosync_count(node_id, &count, error))
             return FALSE;
         if (count.alive) {
-            printf("corosync counts it: %u of %u votes, %u needed\n", count.votes, count.expected, count.needed);
+            printf("corosync is using the quorum disk: %u of %u votes, %u needed\n", count.votes, count.expected,
+                count.needed);
             return TRUE;
         }
         g_usleep(POLL_MS * 1000UL);
     }
     g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-        "hactl-qdiskd has given corosync no vote for %u s; see: journalctl -u hactl-qdiskd", WAIT_MS / 1000);
+        "hactl-qdiskd did not give corosync a vote within %u s; run 'journalctl -u hactl-qdiskd' to see why",
+        WAIT_MS / 1000);
     return FALSE;
 }
 
 static gboolean start(guint32 node_id, GError **error)
 {
     if (!su_service_has_systemd()) {
-        printf("systemd does not run here: start hactl-qdiskd yourself\n");
+        printf("systemd is not running on this host: start hactl-qdiskd manually\n");
         return TRUE;
     }
     return su_service_start(UNIT, error) && wait_for_vote(node_id, error);
@@ -167,10 +171,11 @@ static void end_fencing_delay(void)
         return;
     g_autoptr(GBytes) done = delay ? su_host_run(end, &failed) : NULL;
     if (done)
-        printf("Pacemaker fences the half without the vote at once: " HA_FENCING_DELAY "=0 (it was %s)\n", delay);
+        printf("set " HA_FENCING_DELAY "=0 (was %s), so that Pacemaker immediately fences the half without the vote\n",
+            delay);
     else
-        printf("warning: Pacemaker does not answer (%s); once it does: crm_attribute --name " HA_FENCING_DELAY
-               " --update 0\n",
+        printf("warning: Pacemaker is not responding (%s); when it is back, run 'crm_attribute --name " HA_FENCING_DELAY
+               " --update 0'\n",
             failed->message);
 }
 
@@ -180,15 +185,15 @@ static gboolean check_name(const char *path, GError **error)
     g_autofree char *lasting = io_device_is_fleeting(path) ? io_device_lasting(path) : NULL;
     if (lasting) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "%s may be another disk on the next host, or after a boot; take its lasting name: hactl quorum disk init "
-            "%s",
+            "%s may refer to a different disk on another host or after a reboot; run 'hactl quorum disk init %s' to "
+            "use its persistent name",
             path, lasting);
         return FALSE;
     }
     if (io_device_is_fleeting(path))
         fprintf(stderr,
-            "warning: %s may be another disk on the next host, or after a boot, and the cluster then lacks its vote; "
-            "where the disk has a name in /dev/disk/by-id, take that\n",
+            "warning: %s may refer to a different disk on another host or after a reboot, and the cluster would then "
+            "lose the disk's vote; use a name in /dev/disk/by-id if the disk has one\n",
             path);
     return TRUE;
 }
@@ -197,8 +202,8 @@ static gboolean init(const CliRun *run, GError **error)
 {
     const char *path = run->options.args[0];
     if (*path != '/') {
-        g_set_error(
-            error, CLI_ERROR, CLI_EXIT_USAGE, "'%s' is no absolute path; every host reads it in corosync.conf", path);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
+            "'%s' is not an absolute path; give the full path, because every host reads it from corosync.conf", path);
         return FALSE;
     }
     g_autoptr(QdConf) conf = qd_conf_read(error);
@@ -210,11 +215,12 @@ static gboolean init(const CliRun *run, GError **error)
         return FALSE;
     end_fencing_delay();
     if (conf->waits_for_all)
-        printf("warning: corosync runs with wait_for_all until it is started anew, and a half that was without quorum "
-               "for a moment would wait for the other one; " SU_QUORUM_WAIT_FIX "\n");
-    printf("\nNow the same, without --force, on every other host that has not done it yet:\n    hactl quorum disk init "
-           "%s\n"
-           "then, on any host:\n    hactl quorum check\n",
+        printf("warning: corosync keeps running with wait_for_all until it is restarted, so a half of the cluster that "
+               "briefly loses quorum would wait for the other half; " SU_QUORUM_WAIT_FIX "\n");
+    printf("\nNext, run this command (without --force) on every host where you have not run it yet:\n"
+           "    hactl quorum disk init %s\n"
+           "Then, on any host:\n"
+           "    hactl quorum check\n",
         path);
     return TRUE;
 }
@@ -243,15 +249,16 @@ static CliExit cmd_quorum_disk_show(CliRun *run, GError **error)
     for (guint i = 0; i < QD_NODES_MAX; i++) {
         const QdSlot *slot = &slots[i].slot;
         if (slots[i].block == QD_BLOCK_OK)
-            printf("node %u: write %" G_GUINT64_FORMAT ", ring %u.%" G_GUINT64_FORMAT " of %u node(s), %u VM(s)%s%s\n",
+            printf("node ID %u: sequence number %" G_GUINT64_FORMAT ", ring %u.%" G_GUINT64_FORMAT
+                   " of %u node(s), %u VM(s)%s%s\n",
                 i + 1, slot->seq, slot->ring.node_id, slot->ring.seq, (guint)__builtin_popcount(slot->members),
                 slot->weight,
                 slot->holds   ? ", has the disk's vote"
                 : slot->claim ? ", claims the disk's vote"
                               : "",
-                slot->lease_ms == 0 ? ", left" : "");
+                slot->lease_ms == 0 ? ", stopped" : "");
         else if (slots[i].block != QD_BLOCK_EMPTY)
-            printf("node %u: its slot can't be read: half of a write, or somebody else's data\n", i + 1);
+            printf("node ID %u: the slot is unreadable (incomplete write or foreign data)\n", i + 1);
     }
     return CLI_EXIT_DONE;
 }

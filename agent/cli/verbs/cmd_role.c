@@ -16,7 +16,7 @@ static gboolean is_running(const Hactl__View *view, const char *name, char **ret
     const Hactl__ViewVm *vm = cli_view_vm(view, name);
     if (!vm || vm->stopping || (vm->state != HA_VM_RUNNING && vm->state != HA_VM_MIGRATING))
         return FALSE;
-    *ret_text = g_strdup_printf("%s runs on %s", name, vm->node ? vm->node : "an unknown node");
+    *ret_text = g_strdup_printf("%s is running on %s", name, vm->node ? vm->node : "an unknown host");
     return TRUE;
 }
 
@@ -27,7 +27,7 @@ static gboolean is_restarted(const Hactl__View *view, const char *name, char **r
     if (!vm || vm->restarting || !is_running(view, name, ret_text))
         return FALSE;
     g_free(*ret_text);
-    *ret_text = g_strdup_printf("%s was restarted and runs on %s", name, vm->node ? vm->node : "an unknown node");
+    *ret_text = g_strdup_printf("%s was restarted and is running on %s", name, vm->node ? vm->node : "an unknown host");
     return TRUE;
 }
 
@@ -45,7 +45,7 @@ static gboolean is_removed(const Hactl__View *view, const char *name, char **ret
     const Hactl__ViewVm *vm = cli_view_vm(view, name);
     if (vm && vm->managed)
         return FALSE;
-    *ret_text = g_strdup_printf("%s is no longer in the cluster's care", name);
+    *ret_text = g_strdup_printf("%s was removed from the cluster", name);
     return TRUE;
 }
 
@@ -144,27 +144,27 @@ static CliExit for_each(CliRun *run, HaRequestKind kind, CliFollowTest test, con
 
 static CliExit cmd_vm_start(CliRun *run, GError **error)
 {
-    return for_each(run, HA_REQUEST_VM_START, is_running, "asked to start");
+    return for_each(run, HA_REQUEST_VM_START, is_running, "start requested");
 }
 
 static CliExit cmd_vm_restart(CliRun *run, GError **error)
 {
-    return for_each(run, HA_REQUEST_VM_RESTART, is_restarted, "asked to restart");
+    return for_each(run, HA_REQUEST_VM_RESTART, is_restarted, "restart requested");
 }
 
 static CliExit cmd_vm_resume(CliRun *run, GError **error)
 {
-    return for_each(run, HA_REQUEST_VM_RESUME, is_running, "goes on");
+    return for_each(run, HA_REQUEST_VM_RESUME, is_running, "resume requested");
 }
 
 static CliExit cmd_vm_stop(CliRun *run, GError **error)
 {
-    return for_each(run, HA_REQUEST_VM_STOP, is_stopped, "asked to stop");
+    return for_each(run, HA_REQUEST_VM_STOP, is_stopped, "stop requested");
 }
 
 static CliExit cmd_vm_remove(CliRun *run, GError **error)
 {
-    return for_each(run, HA_REQUEST_VM_REMOVE, is_removed, "asked to leave the cluster");
+    return for_each(run, HA_REQUEST_VM_REMOVE, is_removed, "removal requested");
 }
 
 const CliVerb cmd_verb_vm_remove = {

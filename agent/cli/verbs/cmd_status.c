@@ -132,7 +132,7 @@ static CliExit watch(CliRun *run, GError **error)
             break;
         case CLI_WATCH_LOST:
             watched.away = TRUE;
-            fputs("hactl: status: hactld went away; connecting again for up to 60 s\n", stderr);
+            fputs("hactl: status: lost the connection to hactld; trying to reconnect for up to 60 s\n", stderr);
             break;
         case CLI_WATCH_INTERRUPTED:
             return CLI_EXIT_INTERRUPTED;
@@ -157,13 +157,13 @@ static CliExit show_one(CliRun *run, GError **error)
         return CLI_EXIT_FAILED;
     gboolean vm = cli_view_vm(result->view, name) != NULL, node = cli_view_node(result->view, name) != NULL;
     if (run->options.watch)
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "status: --watch shows the whole cluster; leave %s out", name);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "status: --watch shows the whole cluster; omit %s", name);
     else if (vm && node)
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "status: %s is a VM and a node; say which: hactl vm show %s, hactl node show %s", name, name, name);
+            "status: %s is both a VM and a host; run 'hactl vm show %s' or 'hactl node show %s'", name, name, name);
     else if (!vm && !node)
         g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-            "status: %s is no VM and no node; see them: hactl vm list, hactl node list", name);
+            "status: there is no VM or host named %s; run 'hactl vm list' or 'hactl node list' to see the names", name);
     else
         return vm ? cmd_vm_show(run, error) : cmd_node_show(run, error);
     return CLI_EXIT_USAGE;
@@ -173,10 +173,10 @@ static gboolean check_options(const CliOptions *options, GError **error)
 {
     if (options->changes && !(options->watch && options->json))
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "status: --changes is for programs that follow the cluster; type: hactl status --watch --changes --json");
+            "status: --changes requires --watch and --json; run 'hactl status --watch --changes --json'");
     else if (options->brief && !options->json)
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "status: --brief leaves out members of the JSON; type: hactl status --brief --json");
+        g_set_error(
+            error, CLI_ERROR, CLI_EXIT_USAGE, "status: --brief requires --json; run 'hactl status --brief --json'");
     else
         return TRUE;
     return FALSE;

@@ -48,7 +48,7 @@ static CliExit cmd_storage_cancel(CliRun *run, GError **error)
     const DkJob *job = job_of(jobs, vm);
     if (!job) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-            "%s: no disk of it is being copied; 'hactl storage list' names those that are", title);
+            "%s: no disk of this VM is being copied; run 'hactl storage list' to see the running disk copies", title);
         return CLI_EXIT_REFUSED;
     }
     g_autoptr(WireResult) result = cli_disk_order(job->node, words, title, error);
@@ -63,8 +63,8 @@ static CliExit cmd_storage_cancel(CliRun *run, GError **error)
         json_builder_end_object(json);
         cli_json_print(json, TRUE);
     } else {
-        printf("the copy of %s's %s %s; the disk stays where it is\n", vm, job->disk,
-            ended ? "has ended" : "is being ended");
+        printf("the copy of disk %s of %s %s; the disk stays where it is\n", job->disk, vm,
+            ended ? "was canceled" : "is being canceled");
     }
     return CLI_EXIT_DONE;
 }
@@ -89,9 +89,9 @@ static void add_json(JsonBuilder *json, const DkJob *job, const DkState *state)
 static char *progress_of(const DkState *state)
 {
     if (!state->id)
-        return g_strdup("its host does not say");
+        return g_strdup("unknown (no report from the host)");
     if (state->why)
-        return g_strdup_printf("waits: %s", state->why);
+        return g_strdup_printf("%s: %s", state->kind == DK_STATE_FAILED ? "failed" : "waiting", state->why);
     return g_strdup_printf("%u %%", state->total_bytes ? (guint)(100 * state->done_bytes / state->total_bytes) : 0);
 }
 

@@ -23,7 +23,7 @@ static gboolean refuse(char *why, GError **error)
 
 static char *record_of(const char *vm, const char *self, GError **error)
 {
-    g_autoptr(GBytes) xml = cli_definition_fetch(vm, CLI_DEFINITION_WANTED, "its definition", NULL, error);
+    g_autoptr(GBytes) xml = cli_definition_fetch(vm, CLI_DEFINITION_WANTED, "reading the VM's definition", NULL, error);
     g_autofree char *missing = NULL;
     if (!xml)
         return NULL;
@@ -34,25 +34,27 @@ static char *record_of(const char *vm, const char *self, GError **error)
             g_strdup_printf("this host has no file %s; run the command on the host that has the VM's disks", missing),
             error);
     else if (!record)
-        refuse(g_strdup("the VM has no local disk, so every host may start it"), error);
+        refuse(g_strdup("the VM has no local disk, so any host can start it"), error);
     return record;
 }
 
 static gboolean claim(const char *name, GError **error)
 {
-    g_autoptr(WireResult) result = cli_client_view("the cluster's state", error);
+    g_autoptr(WireResult) result = cli_client_view("reading the cluster state", error);
     const Hactl__ViewVm *vm = result ? cli_view_check_vm(result->view, name, error) : NULL;
     if (!vm)
         return FALSE;
     g_autofree char *typed = ha_vm_name_typed(name);
     if (vm->state != HA_VM_ABSENT)
-        return refuse(g_strdup_printf("the VM runs, or may run, on %s, and that host has its current disks",
-                          vm->node ? vm->node : "some host"),
+        return refuse(
+            g_strdup_printf("the VM is running (or may be running) on %s, which therefore has its current disks",
+                vm->node ? vm->node : "an unknown host"),
             error);
     g_autofree char *record = record_of(name, result->view->self, error);
     if (!record || !dk_cib_set_disk_host(name, record, error) || !dk_local_forget_moves(name, error))
         return FALSE;
-    printf("%s has the disks of %s now; to start it: hactl vm start %s\n", result->view->self, name, typed);
+    printf("%s is now recorded as the host with the disks of %s; run 'hactl vm start %s' to start the VM\n",
+        result->view->self, name, typed);
     return TRUE;
 }
 

@@ -121,7 +121,7 @@ static gboolean check_hosts(const Move *move, const Hactl__View *view, const Hac
         if (!may_run_on(view, vm, node->node))
             continue;
         if (!node->agent)
-            fprintf(stderr, "%s: %s does not answer, and was not asked whether it has %s\n", move->title, node->node,
+            fprintf(stderr, "%s: %s is not responding, so its access to %s was not checked\n", move->title, node->node,
                 move->run->options.to_storage);
         else if (!check_node(move, &here, node->node, error))
             return FALSE;
@@ -143,10 +143,10 @@ static void show_progress(const Move *move, const DkJob *job, const DkState *sta
     g_autofree char *done = cli_format_mib(state->done_bytes >> 20), *total = cli_format_mib(state->total_bytes >> 20);
     const char *end = tty ? "\r" : "\n";
     if (state->why)
-        printf("%s: waits: %s\n", job->disk, state->why);
+        printf("%s: waiting: %s\n", job->disk, state->why);
     else
         printf("%s: %3u %% copied, %s of %s%s%s%s", job->disk, percent, done, total,
-            state->in_step ? "; begun anew: the guest's writes wait for the copy" : "", tty ? "\033[K" : "", end);
+            state->in_step ? " (restarted with synchronous guest writes)" : "", tty ? "\033[K" : "", end);
     fflush(stdout);
 }
 
@@ -167,19 +167,19 @@ static gboolean conclude(const Move *move, const DkJob *job, const DkState *stat
 {
     add_result(move, job, state);
     if (state->kind != DK_STATE_MOVED) {
-        g_autofree char *why = g_strdup_printf("%s stays where it is: %s; nothing is left of the copy", job->disk,
-            state->why ? state->why : "the copy was cancelled");
+        g_autofree char *why = g_strdup_printf("%s was not moved, and the unfinished copy was discarded: %s", job->disk,
+            state->why ? state->why : "the storage move was canceled");
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: %s", move->title, why);
         return FALSE;
     }
     if (move->run->options.json)
         return TRUE;
-    printf("%s lies on %s", job->disk, job->to);
+    printf("%s was moved to %s", job->disk, job->to);
     if (!job->off)
-        printf("; the guest stood still for %u ms", state->pause_ms);
+        printf(", downtime %u ms", state->pause_ms);
     printf("\n");
     if (state->where)
-        printf("the old image is left as %s; remove it when you don't need it any more\n", state->where);
+        printf("the old image was kept as %s; remove it when you no longer need it\n", state->where);
     return TRUE;
 }
 
@@ -187,8 +187,8 @@ static gboolean interrupted(const Move *move, const DkJob *job, GError **error)
 {
     g_autofree char *typed = ha_vm_name_typed(move->vm);
     g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-        "%s: the copy of %s goes on, further disks are not begun; see 'hactl storage list', or end it: hactl storage "
-        "cancel %s",
+        "%s: interrupted: the copy of %s continues, but no further disks will be copied; run 'hactl storage list' to "
+        "follow it, or 'hactl storage cancel %s' to cancel it",
         move->title, job->disk, typed);
     return FALSE;
 }
@@ -196,9 +196,9 @@ static gboolean interrupted(const Move *move, const DkJob *job, GError **error)
 static gboolean lost(const Move *move, const DkJob *job, GError **error)
 {
     g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL,
-        "%s: %s does not say how far the copy of %s is; if it was lost, the VM starts elsewhere from whichever image "
-        "is "
-        "whole, and the other is cleared up: hactl storage list",
+        "%s: %s has stopped reporting the progress of the copy of %s (if the host has failed, the VM restarts on "
+        "another host from the complete image, and the other image is cleaned up); run 'hactl storage list' to check "
+        "the copy",
         move->title, move->node, job->disk);
     return FALSE;
 }
@@ -302,12 +302,12 @@ static gboolean move_disks(const Move *move, GError **error)
     if (one)
         g_ptr_array_add(names, g_strdup(one));
     if (names->len == 0)
-        return refuse(move, "it has no disk of its own; 'hactl vm edit' shows its definition", error);
+        return refuse(move, "the VM has no disk of its own; run 'hactl vm edit VM' to see its definition", error);
     if (names->len > 1 && move->place->kind != DK_PLACE_DIRECTORY)
-        return refuse(move, "it has several disks, and this place takes one; name the disk", error);
+        return refuse(move, "the VM has several disks, but the target can hold only one; name the disk to move", error);
     if (names->len > 1 && !move->run->options.wait)
-        return refuse(
-            move, "it has several disks, which go one after the other; name one, or leave --wait=no away", error);
+        return refuse(move,
+            "the VM has several disks, which are copied one after another; name one disk, or omit --wait=no", error);
     for (guint i = 0; i < names->len; i++)
         if (!move_disk(move, names->pdata[i], error))
             return FALSE;
@@ -319,9 +319,10 @@ static gboolean choose_node(Move *move, const Hactl__View *view, const Hactl__Vi
 {
     gboolean off = vm->state == HA_VM_ABSENT && !vm->wanted_running;
     if (vm->move != HA_MOVE_NONE)
-        return refuse(move, "it is just being moved to another host; wait until 'hactl vm show' shows no move", error);
+        return refuse(move,
+            "the VM is migrating to another host; wait until 'hactl vm show VM' no longer shows a migration", error);
     if (vm->state != HA_VM_RUNNING && !off)
-        return refuse(move, "it neither runs nor is it off; look with 'hactl vm show'", error);
+        return refuse(move, "the VM is neither running nor stopped; run 'hactl vm show VM' to see its state", error);
     move->node = off ? view->self : vm->node;
     return TRUE;
 }
@@ -341,7 +342,7 @@ static CliExit cmd_storage_move(CliRun *run, GError **error)
     if (!run->options.to_storage || (run->options.keep_source && run->options.remove_source)) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: %s", move.title,
             run->options.to_storage
-                ? "--keep-source and --remove-source exclude each other; give one"
+                ? "--keep-source cannot be combined with --remove-source; omit one of them"
                 : "the target is missing; give --to STORAGE, for instance a directory that all hosts have");
         return CLI_EXIT_USAGE;
     }

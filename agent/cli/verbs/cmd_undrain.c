@@ -38,7 +38,7 @@ const CliVerb cmd_verb_undrain = {
     .args_min = 1,
     .args_max = 1,
     .summary = "Put a host back into service, or cancel its drain",
-    .about = "Running migrations of the drain are cancelled, and VMs that the drain shut down are started again.",
+    .about = "Running migrations of the drain are canceled, and VMs that the drain shut down are started again.",
     .options =
         (const CliOption[]){
             {"return", CLI_VALUE_FLAG, CLI_AT(returning), NULL, "Also migrate back the VMs that the drain moved away"},

@@ -31,14 +31,14 @@ static gboolean take_hosts(const char *list, HaUpdate *update, GError **error)
         if (!ha_node_name_check(names[i])) {
             g_autofree char *shown = g_strescape(names[i], NULL);
             g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-                WHAT ": --hosts \"%s\": not a host's name; 'hactl node list' names them", shown);
+                WHAT ": --hosts \"%s\": not a valid host name; run 'hactl node list' to see the hosts", shown);
             return FALSE;
         }
         g_ptr_array_add(update->left, g_strdup(names[i]));
     }
     if (!list || update->left->len)
         return TRUE;
-    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, WHAT ": --hosts names none; leave it out for all hosts");
+    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, WHAT ": --hosts is empty; omit it to update all hosts");
     return FALSE;
 }
 
@@ -47,7 +47,7 @@ static gboolean take_command(const char *command, HaUpdate *update, GError **err
     g_autofree char *clean = command ? g_strstrip(g_strdup(command)) : NULL;
     if (clean && (!*clean || strlen(clean) > HA_UPDATE_COMMAND_BYTES_MAX || !g_utf8_validate(clean, -1, NULL))) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            WHAT ": --command is %s; put it into a program that all hosts have, and name that",
+            WHAT ": --command is %s; put the commands into a script on all hosts, and give its path",
             !*clean                                       ? "empty"
             : strlen(clean) > HA_UPDATE_COMMAND_BYTES_MAX ? "longer than 1024 bytes"
                                                           : "not valid UTF-8");
@@ -63,14 +63,15 @@ static HaUpdate *wanted(const CliOptions *options, GError **error)
     g_autoptr(HaUpdate) update = ha_update_new();
     if (options->reboot && !ha_update_reboot_read(options->reboot, &update->reboot)) {
         g_autofree char *shown = g_strescape(options->reboot, NULL);
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, WHAT ": --reboot \"%s\": give always, if-needed or never", shown);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
+            WHAT ": --reboot \"%s\": invalid value; use always, if-needed or never", shown);
         return NULL;
     }
     update->fencing = options->through_fencing;
     update->in_window = options->in_window;
     if (update->fencing && update->reboot == HA_UPDATE_REBOOT_NEVER) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            WHAT ": --through-fencing reboots, and --reboot=never forbids it; leave one out");
+            WHAT ": --through-fencing reboots the hosts, and cannot be combined with --reboot=never; omit one of them");
         return NULL;
     }
     if (!take_hosts(options->host_list, update, error) || !take_command(options->command, update, error))
@@ -149,7 +150,7 @@ static CliExit cmd_update_list(CliRun *run, GError **error)
     }
     g_autoptr(GString) out = g_string_new(NULL);
     cli_updates_list(&run->style, records, now_s(), out);
-    fputs(out->len ? out->str : "no update of the hosts is on record\n", stdout);
+    fputs(out->len ? out->str : "the event log contains no updates\n", stdout);
     return CLI_EXIT_DONE;
 }
 
@@ -160,18 +161,18 @@ static const HaUpdateRecord *find(const GPtrArray *records, const char *id, GErr
     if (id && !g_ascii_string_to_signed(id, 10, 1, G_MAXINT64, &number, NULL)) {
         g_autofree char *shown = g_strescape(id, NULL);
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            WHAT " show: \"%s\" is no number of an update; 'hactl update list' has them", shown);
+            WHAT " show: \"%s\" is not a valid update ID; run 'hactl update list' to see the IDs", shown);
         return NULL;
     }
     for (guint i = records->len; i-- > 0;)
         if (!id || ((const HaUpdateRecord *)records->pdata[i])->id == number)
             return records->pdata[i];
     if (id)
-        g_set_error(
-            error, CLI_ERROR, CLI_EXIT_UNKNOWN, WHAT " show: there is no update %s; 'hactl update list' has them", id);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
+            WHAT " show: there is no update %s; run 'hactl update list' to see the IDs", id);
     else
         g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-            WHAT " show: no update of the hosts is on record; 'hactl update' begins one");
+            WHAT " show: the event log contains no updates; run 'hactl update' to start one");
     return NULL;
 }
 
@@ -232,7 +233,7 @@ static void print_new(const CliRun *run, const WireResult *result, Seen *seen)
         seen->last_id = note->id;
         seen->last = (HaNoteKind)note->kind;
         g_free(seen->text);
-        seen->text = g_strdup_printf("%s%s%s", note->node ? note->node : "", note->node ? ": " : "", note->text);
+        seen->text = g_strdup_printf("%s%s: %s", note->node ? " at " : "", note->node ? note->node : "", note->text);
     }
     fflush(stdout);
 }
@@ -243,7 +244,7 @@ static CliExit end_of(const CliRun *run, const Seen *seen, GError **error)
         return CLI_EXIT_FAILED;
     if (seen->last == HA_NOTE_UPDATE_DONE)
         return CLI_EXIT_DONE;
-    g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL, WHAT ": it stands still at %s", seen->text);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL, WHAT ": halted%s", seen->text);
     return CLI_EXIT_PARTIAL;
 }
 
@@ -260,15 +261,17 @@ static CliExit follow(const CliRun *run, CliWatch *watch, Seen *seen, GError **e
                 return end_of(run, seen, error);
             break;
         case CLI_WATCH_LOST:
-            fputs("hactl: update: hactld went away; connecting again for up to 60 s\n", stderr);
+            fputs("hactl: update: lost the connection to hactld; trying to reconnect for up to 60 s\n", stderr);
             break;
         case CLI_WATCH_INTERRUPTED:
             g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-                WHAT ": it goes on without you; 'hactl update' rejoins it, 'hactl update stop' ends it");
+                WHAT ": interrupted, but the update continues; run 'hactl update' to follow it again, or 'hactl update "
+                     "stop' to stop it");
             return CLI_EXIT_INTERRUPTED;
         case CLI_WATCH_TIMEOUT:
             g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-                WHAT ": it has not ended after %" G_GINT64_FORMAT " s, and goes on; 'hactl update' rejoins it",
+                WHAT ": stopped waiting after %" G_GINT64_FORMAT
+                     " s, but the update continues; run 'hactl update' to follow it again",
                 timeout_s);
             return CLI_EXIT_TIMEOUT;
         case CLI_WATCH_FAILED:
@@ -321,7 +324,7 @@ static char *rejoined(const HaUpdate *asked, GError **error)
     if (!there || there->halted || there->stopping || !plain)
         return NULL;
     g_autofree char *sentence = ha_update_run_sentence(there);
-    return g_strdup_printf("an update is under way: %s", sentence);
+    return g_strdup_printf("an update is in progress: %s", sentence);
 }
 
 static CliExit cmd_update(CliRun *run, GError **error)

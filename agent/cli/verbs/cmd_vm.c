@@ -34,7 +34,8 @@ static gboolean check_filters(const CliOptions *options, const Hactl__View *view
 {
     if (options->args[0] && !is_known(view, options->args[0])) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-            "%s is no node, no group and no VM; see them: hactl node list, hactl group list, hactl vm list",
+            "there is no host, group or VM named %s; run 'hactl node list', 'hactl group list' or 'hactl vm list' to "
+            "see the names",
             options->args[0]);
         return FALSE;
     }

@@ -21,7 +21,7 @@ static gboolean runs(const Hactl__View *view, const char *name, char **ret_text)
     const Hactl__ViewVm *vm = cli_view_vm(view, name);
     if (!vm || !vm->managed || (vm->state != HA_VM_RUNNING && vm->state != HA_VM_MIGRATING))
         return FALSE;
-    *ret_text = g_strdup_printf("%s was added and runs on %s", name, vm->node ? vm->node : "an unknown node");
+    *ret_text = g_strdup_printf("%s was added and is running on %s", name, vm->node ? vm->node : "an unknown host");
     return TRUE;
 }
 
@@ -31,7 +31,7 @@ static gboolean is_known(const Hactl__View *view, const char *name, char **ret_t
     if (!vm || !vm->managed)
         return FALSE;
     g_autofree char *typed = ha_vm_name_typed(name);
-    *ret_text = g_strdup_printf("%s was added, stopped; start it: hactl vm start %s", name, typed);
+    *ret_text = g_strdup_printf("%s was added and is stopped; run 'hactl vm start %s' to start it", name, typed);
     return TRUE;
 }
 
@@ -39,26 +39,27 @@ static gboolean check_source(const CliOptions *options, GError **error)
 {
     if (options->from_uri && (options->check || options->xml || options->from_libvirt || options->stopped)) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "--from-uri brings a running VM with its definition; leave out --check, --xml, --from-libvirt and "
+            "--from-uri migrates a running VM together with its definition; omit --check, --xml, --from-libvirt and "
             "--stopped");
         return FALSE;
     }
     if (options->check && (options->xml || options->from_libvirt)) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "--check FILE adds nothing; leave out --xml and --from-libvirt, or leave out --check");
+            "--check cannot be combined with --xml or --from-libvirt, because it does not add the VM; omit one of "
+            "them");
         return FALSE;
     }
     if (options->check && options->cpu) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "--cpu asks the cluster, and --check FILE does not; leave out one of them");
+            "--cpu cannot be combined with --check, which does not contact the cluster; omit one of them");
         return FALSE;
     }
     if (options->check || options->from_uri)
         return TRUE;
     if (!options->xml != !options->from_libvirt)
         return TRUE;
-    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s; give one of --xml FILE and --from-libvirt NAME",
-        options->xml ? "two sources of the definition" : "no definition");
+    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s; use either --xml FILE or --from-libvirt NAME",
+        options->xml ? "two definitions given" : "no definition given");
     return FALSE;
 }
 
@@ -104,7 +105,7 @@ static void say_where(const char *name, GError **error)
         return;
     g_autofree char *said = g_strdup((*error)->message);
     g_free((*error)->message);
-    (*error)->message = g_strdup_printf("%s; it runs on %s: type the command there", said, vm->node);
+    (*error)->message = g_strdup_printf("%s (the VM is running on %s: run the command on that host)", said, vm->node);
 }
 
 /* From here on it is one of this host's own. */
@@ -143,21 +144,21 @@ static CliExit cmd_vm_add(CliRun *run, GError **error)
     g_autofree char *title = g_strdup_printf("vm add %s", name ? name : options->xml);
     if (!add(options, xml, title, error)) {
         if (options->from_uri)
-            g_prefix_error(error,
-                "it runs on this host now, outside the cluster; hand it over with 'hactl vm add --from-libvirt': ");
+            g_prefix_error(error, "the VM is now running on this host, but could not be added to the cluster (retry "
+                                  "with 'hactl vm add --from-libvirt NAME'): ");
         else if (options->from_libvirt)
             say_where(options->from_libvirt, error);
         return CLI_EXIT_FAILED;
     }
     if (options->cpu && !xml && !cli_cpu_change(name, options->cpu, title, error)) {
-        g_prefix_error(error, "it was added, with the processor that it had: ");
+        g_prefix_error(error, "the VM was added, but its CPU model was not changed: ");
         return CLI_EXIT_FAILED;
     }
     if (verdict)
         cli_verdict_warn(title, verdict);
     else
         warn(title, name, options->allow_local);
-    g_autofree char *text = NULL, *added = g_strdup_printf("%s: it was added", title);
+    g_autofree char *text = NULL, *added = g_strdup_printf("%s: the VM was added", title);
     gint64 timeout_s = options->timeout_s > 0 ? options->timeout_s : WAIT_DEFAULT_S;
     if (name && options->wait &&
         !cli_follow_vm(added, name, NULL, options->stopped ? is_known : runs, timeout_s, &text, error))

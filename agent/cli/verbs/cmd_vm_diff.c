@@ -29,8 +29,8 @@ static char *compare(const Hactl__ViewVm *vm, const char *title, GError **error)
         running ? cli_definition_fetch(vm->name, CLI_DEFINITION_WANTED, title, &wanted_hash, error) : NULL;
     if (!wanted)
         return NULL;
-    g_autofree char *old = label(vm->name, "as it runs", running_hash);
-    g_autofree char *new = label(vm->name, "from its next start", wanted_hash);
+    g_autofree char *old = label(vm->name, "running definition", running_hash);
+    g_autofree char *new = label(vm->name, "definition for the next start", wanted_hash);
     g_autoptr(GBytes) running_text = cli_domain_plain(running);
     g_autoptr(GBytes) wanted_text = cli_domain_plain(wanted);
     return cli_definition_diff(running_text, old, wanted_text, new, error);
@@ -55,15 +55,15 @@ static void print_text(const Hactl__ViewVm *vm, const char *diff)
     if (diff && *diff)
         fputs(diff, stdout);
     else if (diff)
-        printf("%s starts with a new definition next time, which says the same in another spelling\n", vm->name);
+        printf("%s has a new definition for its next start, which differs only in formatting\n", vm->name);
     else if (!runs(vm))
-        printf("%s does not run; nothing waits for its next start\n", vm->name);
+        printf("%s is not running; no changes are pending\n", vm->name);
     else if (!vm->running_definition)
-        printf("what %s was started with was not noted; from its next start it will be\n", vm->name);
+        printf("the definition that %s was started with is unknown; it will be recorded at the next start\n", vm->name);
     else
-        printf("%s runs with its present definition; nothing waits for its next start\n", vm->name);
+        printf("%s is running with its current definition; no changes are pending\n", vm->name);
     if (vm->differs)
-        printf("it was changed past the cluster, and its next start knows nothing of it: %s\n", vm->differs);
+        printf("the VM was changed outside hactl, and the change will be lost at its next start: %s\n", vm->differs);
 }
 
 static CliExit cmd_vm_diff(CliRun *run, GError **error)

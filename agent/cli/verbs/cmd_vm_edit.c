@@ -53,7 +53,7 @@ static char *write_temporary(const char *vm, GBytes *xml, GError **error)
         return g_steal_pointer(&path);
     if (path)
         g_unlink(path);
-    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "a file to edit can't be made: %s; has %s space left?",
+    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot create a temporary file: %s; check that %s has free space",
         why ? why->message : g_strerror(saved), g_get_tmp_dir());
     return NULL;
 }
@@ -95,7 +95,8 @@ static gboolean edit(CliRun *run, const char *path, const char *hash, GBytes *ol
             return TRUE;
         if (!wants_again(reason)) {
             g_set_error(error, CLI_ERROR, (gint)cli_error_exit(reason),
-                "%s: nothing was changed; your text is kept in %s, use it or remove it", title, path);
+                "%s: nothing was changed; your edits are saved in %s (remove the file when you no longer need it)",
+                title, path);
             return FALSE;
         }
     }
