@@ -11,7 +11,7 @@
 #define HEADERS_BYTES_MAX 16384u
 #define TOO_LARGE 413 /* releases of libmicrohttpd differ in its name */
 
-static const char too_large[] = "a message has at most 1 MiB; let it name fewer alerts";
+static const char too_large[] = "the message exceeds the limit of 1 MiB; send fewer alerts per message";
 
 struct AdHttp {
     struct MHD_Daemon *server;
@@ -71,9 +71,9 @@ static enum MHD_Result begin(
     const char *bearer = MHD_lookup_connection_value(connection, MHD_HEADER_KIND, MHD_HTTP_HEADER_AUTHORIZATION);
     const char *length = MHD_lookup_connection_value(connection, MHD_HEADER_KIND, MHD_HTTP_HEADER_CONTENT_LENGTH);
     if (!ad_http_permits(bearer, http->token))
-        return answer(connection, MHD_HTTP_UNAUTHORIZED, "this needs the token of hactl-alertd(8)");
+        return answer(connection, MHD_HTTP_UNAUTHORIZED, "the token is missing or wrong; see hactl-alertd(8)");
     if (strcmp(method, MHD_HTTP_METHOD_POST) != 0)
-        return answer(connection, MHD_HTTP_METHOD_NOT_ALLOWED, "only POST is taken");
+        return answer(connection, MHD_HTTP_METHOD_NOT_ALLOWED, "only POST is allowed");
     if (length && g_ascii_strtoull(length, NULL, 10) > AD_BODY_MAX)
         return answer(connection, TOO_LARGE, too_large);
     Upload *upload = g_new0(Upload, 1);
@@ -101,7 +101,7 @@ static enum MHD_Result on_request(void *data, struct MHD_Connection *connection,
     if (upload->too_large)
         return answer(connection, TOO_LARGE, too_large);
     if (strlen(upload->body->str) != upload->body->len)
-        return answer(connection, MHD_HTTP_BAD_REQUEST, "the message has a NUL byte; send JSON in UTF-8");
+        return answer(connection, MHD_HTTP_BAD_REQUEST, "the message contains a NUL byte; send JSON in UTF-8");
     g_autofree char *text = NULL;
     guint status = http->options.take(url, upload->body->str, &text, http->options.data);
     return answer(connection, status, text);
@@ -127,7 +127,7 @@ static gboolean native_address(const AdHttpOptions *options, struct sockaddr_sto
     if (address && g_socket_address_to_native(address, ret_native, sizeof *ret_native, NULL))
         return TRUE;
     g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT,
-        "address %s is no IP address; give one of this host, such as 127.0.0.1", options->address);
+        "address %s is not an IP address; specify an address of this host, such as 127.0.0.1", options->address);
     return FALSE;
 }
 
@@ -148,8 +148,8 @@ AdHttp *ad_http_start(const AdHttpOptions *options, GError **error)
     if (http->server)
         return http;
     g_set_error(error, G_IO_ERROR, G_IO_ERROR_ADDRESS_IN_USE,
-        "%s port %u can't be listened on; is the port free, and the address one of this host?", options->address,
-        options->port);
+        "cannot listen on %s port %u; check that the port is free and that the address belongs to this host",
+        options->address, options->port);
     ad_http_stop(http);
     return NULL;
 }

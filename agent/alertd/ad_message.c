@@ -90,7 +90,8 @@ GPtrArray *ad_message_alertmanager(const char *body, const char *label, GError *
     const char *version = hr_json_text(root, "version");
     if (!alerts || g_strcmp0(version, "4") != 0) {
         g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-            "this is no message of Alertmanager's webhook, version 4; point a webhook_config at it");
+            "the request is not an Alertmanager webhook message (version 4); use this URL in an Alertmanager "
+            "webhook_config");
         return NULL;
     }
     GPtrArray *words = words_new();
@@ -109,7 +110,7 @@ GPtrArray *ad_message_redfish(const char *body, const char *host, GError **error
     g_autoptr(GPtrArray) readings = hr_read_text("redfish", body, NULL, NULL);
     if (!readings) {
         g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-            "this is no Redfish event; subscribe the BMC with EventFormatType Event");
+            "the request is not a Redfish event; create the BMC's subscription with EventFormatType Event");
         return NULL;
     }
     GPtrArray *words = words_new();

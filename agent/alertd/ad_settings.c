@@ -32,20 +32,20 @@ static gboolean read_token(AdSettings *settings, GError **error)
     GStatBuf info;
     if (!g_file_get_contents(path, &settings->token, NULL, &failure)) {
         g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED,
-            "%s; without a token nobody may send alerts: (umask 077; openssl rand -hex 32 >%s)", failure->message,
+            "%s; a token is required, so create one with '(umask 077 && openssl rand -hex 32 >%s)'", failure->message,
             path);
         return FALSE;
     }
     g_strstrip(settings->token);
     if (strlen(settings->token) < AD_TOKEN_MIN) {
         g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED,
-            "%s: the token has less than %u characters; make a longer one: openssl rand -hex 32 >%s", path,
+            "%s: the token is shorter than %u characters; create a longer one with 'openssl rand -hex 32 >%s'", path,
             AD_TOKEN_MIN, path);
         return FALSE;
     }
     if (g_stat(path, &info) == 0 && info.st_mode & 07) {
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED, "%s: everybody on this host can read the token; chmod 600 %s",
-            path, path);
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED,
+            "%s: every user of this host can read the token; run 'chmod 600 %s'", path, path);
         return FALSE;
     }
     return TRUE;

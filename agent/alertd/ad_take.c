@@ -16,7 +16,7 @@ guint ad_take(const char *path, const char *body, char **ret_text, gpointer data
     } else if (*host && !strchr(host, '/')) {
         words = ad_message_redfish(body, host, &error);
     } else {
-        *ret_text = g_strdup("there are /alertmanager and /redfish/NODE");
+        *ret_text = g_strdup("unknown path; use /alertmanager or /redfish/NODE");
         return 404;
     }
     if (!words) {
@@ -26,11 +26,13 @@ guint ad_take(const char *path, const char *body, char **ret_text, gpointer data
     guint n = words->len;
     if (n > AD_QUEUE_MAX) { /* there will never be room for them */
         g_ptr_array_unref(words);
-        *ret_text = g_strdup_printf(
-            "%u alerts in a message, and at most %u are taken; none was: set group_by: [instance]", n, AD_QUEUE_MAX);
+        *ret_text = g_strdup_printf("the message has %u alerts, more than the limit of %u, so none was accepted; set "
+                                    "group_by: [instance] in Alertmanager",
+            n, AD_QUEUE_MAX);
         return 413;
     }
     gboolean taken = ad_queue_put(take->queue, words);
-    *ret_text = taken ? g_strdup_printf("%u taken", n) : g_strdup("too many alerts wait; send it again later");
+    *ret_text = taken ? g_strdup_printf("%u alert%s accepted", n, n == 1 ? "" : "s")
+                      : g_strdup("the alert queue is full; retry later");
     return taken ? 200 : 503; /* Alertmanager sends again after a 5xx alone */
 }

@@ -85,7 +85,8 @@ AdOutcome ad_tell(AdTeller *teller, const AdWord *word, char **ret_text)
     Hactl__Alert alert;
     const char *node = node_of(teller, word->host, &error);
     if (!node && !error) {
-        *ret_text = g_strdup_printf("no host of this cluster is called %s; 'hactl node list' names them", word->host);
+        *ret_text =
+            g_strdup_printf("the cluster has no host named %s; run 'hactl node list' to list the hosts", word->host);
         return AD_REFUSED;
     }
     ad_request_fill(word, node, &request, &alert);

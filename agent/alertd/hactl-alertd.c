@@ -18,7 +18,7 @@
 
 static const char usage[] = "usage: hactl-alertd [--config=FILE]\n"
                             "       hactl-alertd --version\n"
-                            "Takes alerts on hosts' hardware by HTTP. See hactl-alertd(8).\n";
+                            "Receive hardware alerts for cluster hosts over HTTP. See hactl-alertd(8).\n";
 
 static void tell_next(AdTeller *teller, AdQueue *queue)
 {
@@ -27,11 +27,11 @@ static void tell_next(AdTeller *teller, AdQueue *queue)
     if (!word)
         return;
     AdOutcome outcome = ad_tell(teller, word, &text);
-    g_message("%s: %s, %s (%s)%s: %s", word->host, word->alert->component, word->over ? "over" : word->alert->text,
+    g_message("%s: %s, %s (%s)%s: %s", word->host, word->alert->component, word->over ? "resolved" : word->alert->text,
         word->alert->source,
         outcome == AD_TOLD    ? ""
-        : outcome == AD_LATER ? ", told again in 5 s"
-                              : ", not told",
+        : outcome == AD_LATER ? ", retrying in 5 s"
+                              : ", discarded",
         text);
     if (outcome != AD_LATER) {
         ad_word_free(word);
@@ -59,7 +59,8 @@ static int run(const char *config)
         fprintf(stderr, "hactl-alertd: %s\n", error->message);
         return 78; /* an admin has to mend something */
     }
-    g_message("alerts are taken at http://%s:%u/alertmanager and /redfish/NODE", settings->address, ad_http_port(http));
+    g_message(
+        "listening for alerts at http://%s:%u/alertmanager and /redfish/NODE", settings->address, ad_http_port(http));
     for (;;)
         tell_next(teller, queue);
 }
@@ -78,7 +79,7 @@ int main(int argc, char **argv)
             return 0;
         }
         if (!g_str_has_prefix(argv[i], "--config=") || !argv[i][9]) {
-            fprintf(stderr, "hactl-alertd: it knows no \"%s\"\n%s", argv[i], usage);
+            fprintf(stderr, "hactl-alertd: invalid argument \"%s\"\n%s", argv[i], usage);
             return 2;
         }
         config = argv[i] + 9;

@@ -269,7 +269,8 @@ static void tell_fault(const Fault *fault, const GArray *boots, GPtrArray *readi
     if (kind == HA_HEALTH_BUS && at_boot(last, boots))
         kind = HA_HEALTH_BUS_AT_BOOT;
     ha_health_add(readings, kind, fault->n, last->part ? last->part : name_of(last->who),
-        g_strdup_printf("%s: %s, %" G_GUINT64_FORMAT " times, not taken back", last->who, last->event, fault->n));
+        g_strdup_printf("%s: %s, %" G_GUINT64_FORMAT " time%s, not deasserted", last->who, last->event, fault->n,
+            fault->n == 1 ? "" : "s"));
 }
 
 gboolean hr_ipmi_sel(const char *text, const char *name, GPtrArray *readings)
@@ -293,6 +294,7 @@ char *hr_ipmi_sel_why(const char *text)
 {
     g_auto(Log) log = {0};
     read_log(text, &log);
-    return log.date && !log.dated ? g_strdup_printf("its dates, as \"%s\", can't be read without guessing", log.date)
-                                  : NULL;
+    return log.date && !log.dated
+               ? g_strdup_printf("the log's dates, such as \"%s\", are in an unknown or ambiguous format", log.date)
+               : NULL;
 }

@@ -56,7 +56,7 @@ static const char *part_of(const Sensor *sensor)
 
 static char *value_of(const Sensor *sensor, const char *event)
 {
-    return g_strdup_printf("State %s, reading %s, event %s", *sensor->state ? sensor->state : "not told",
+    return g_strdup_printf("State %s, reading %s, event %s", *sensor->state ? sensor->state : "N/A",
         *sensor->reading ? sensor->reading : "N/A", *event ? event : "N/A");
 }
 

@@ -193,7 +193,7 @@ static void add_readings(const Log *log, GPtrArray *readings)
             n = (guint64)((double)n * 3600 / MAX(log->seconds, 3600));
         ha_health_add(readings, kind, n, found->part,
             found->n > 1 && kind != HA_HEALTH_CPU_THROTTLED
-                ? g_strdup_printf("%s (%" G_GUINT64_FORMAT " in all)", found->line, found->n)
+                ? g_strdup_printf("%s (%" G_GUINT64_FORMAT " in total)", found->line, found->n)
                 : g_strdup(found->line));
     }
 }

@@ -34,8 +34,9 @@ static gboolean take_bond(const char *text, const char *bond, GPtrArray *reading
         }
     }
     if (links && down == links)
-        ha_health_add(readings, HA_HEALTH_NETWORK, 1, bond, g_strdup_printf("all %u links are down", links));
-    ha_health_add(readings, links ? HA_HEALTH_FINE : HA_HEALTH_UNREADABLE, 0, bond, g_strdup("no link in this bond"));
+        ha_health_add(readings, HA_HEALTH_NETWORK, 1, bond,
+            links == 1 ? g_strdup("the bond's only link is down") : g_strdup_printf("all %u links are down", links));
+    ha_health_add(readings, links ? HA_HEALTH_FINE : HA_HEALTH_UNREADABLE, 0, bond, g_strdup("the bond has no links"));
     return TRUE;
 }
 
@@ -60,13 +61,13 @@ static gboolean take_interface(GHashTable *files, const char *name, GPtrArray *r
         return FALSE;
     /* An interface that is switched off has no carrier that could be read. */
     gboolean off = !carrier && g_strcmp0(state, "down") == 0;
-    ha_health_add(
-        readings, off ? HA_HEALTH_UNREADABLE : HA_HEALTH_FINE, 0, name, g_strdup("the interface is switched off"));
+    ha_health_add(readings, off ? HA_HEALTH_UNREADABLE : HA_HEALTH_FINE, 0, name,
+        g_strdup("the interface is administratively down"));
     if (carrier && *carrier == '0')
         ha_health_add(readings, HA_HEALTH_LINK_DOWN, 1, name, g_strdup("carrier 0"));
     const char *isolated = g_hash_table_lookup(files, "isolates"); /* hactld's own line: sn_isolated.h */
     if (isolated)
-        ha_health_add(readings, HA_HEALTH_NETWORK, 1, isolated, g_strdup_printf("its uplink %s is down", name));
+        ha_health_add(readings, HA_HEALTH_NETWORK, 1, isolated, g_strdup_printf("uplink %s is down", name));
     if (flaps >= 5)
         ha_health_add(
             readings, HA_HEALTH_LINK_FLAP, 1, name, g_strdup_printf("carrier_down_count %" G_GUINT64_FORMAT, flaps));

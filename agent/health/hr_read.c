@@ -22,18 +22,19 @@ typedef struct {
 } Source;
 
 static const Source sources[] = {
-    {"smartctl", "smart", hr_smart, "smartctl --json -x /dev/sda"},
-    {"smartctl-json", "smartctl-nvme", hr_smart, "smartctl --json -x /dev/sda"},
-    {"ipmi-sensors", "ipmi", hr_ipmi_sensors, "ipmi-sensors --output-sensor-state"},
-    {"ipmi-sel", "sel", hr_ipmi_sel, "ipmi-sel --output-event-state, or: LC_ALL=C ipmitool sel elist", hr_ipmi_sel_why},
-    {"redfish", "redfish-events", hr_redfish, "a Redfish service: a resource, a log entry or an event"},
-    {"redfish-sensors", "redfish-sensor", hr_redfish, "a Redfish service: a resource, a log entry or an event"},
-    {"edac", NULL, hr_edac, "a copy of /sys/devices/system/edac/mc, or: grep -r . in it"},
-    {"rasdaemon", "mcelog", hr_ras, "ras-mc-ctl --summary, ras-mc-ctl --errors or mcelog"},
-    {"kmsg", "dmesg", hr_kmsg, "cat /dev/kmsg, dmesg or journalctl -k"},
-    {"sensors", "sensors-json", hr_sensors, "sensors -j"},
-    {"network", "bonding", hr_network, "cat /proc/net/bonding/bond0, or a copy of /sys/class/net/eth0"},
-    {"alertmanager", "alertmanager-webhook", hr_alertmanager, "Alertmanager's webhook, version 4"},
+    {"smartctl", "smart", hr_smart, "the output of 'smartctl --json -x /dev/sda'"},
+    {"smartctl-json", "smartctl-nvme", hr_smart, "the output of 'smartctl --json -x /dev/sda'"},
+    {"ipmi-sensors", "ipmi", hr_ipmi_sensors, "the output of 'ipmi-sensors --output-sensor-state'"},
+    {"ipmi-sel", "sel", hr_ipmi_sel, "the output of 'ipmi-sel --output-event-state' or 'LC_ALL=C ipmitool sel elist'",
+        hr_ipmi_sel_why},
+    {"redfish", "redfish-events", hr_redfish, "a Redfish resource, log entry or event"},
+    {"redfish-sensors", "redfish-sensor", hr_redfish, "a Redfish resource, log entry or event"},
+    {"edac", NULL, hr_edac, "a copy of /sys/devices/system/edac/mc, or the output of 'grep -r .' in that directory"},
+    {"rasdaemon", "mcelog", hr_ras, "the output of 'ras-mc-ctl --summary', 'ras-mc-ctl --errors' or 'mcelog'"},
+    {"kmsg", "dmesg", hr_kmsg, "the output of 'cat /dev/kmsg', 'dmesg' or 'journalctl -k'"},
+    {"sensors", "sensors-json", hr_sensors, "the output of 'sensors -j'"},
+    {"network", "bonding", hr_network, "the output of 'cat /proc/net/bonding/bond0', or a copy of /sys/class/net/eth0"},
+    {"alertmanager", "alertmanager-webhook", hr_alertmanager, "an Alertmanager webhook message (version 4)"},
 };
 
 static const Source *find(const char *name)
@@ -71,7 +72,8 @@ static gboolean read_stream(GInputStream *stream, GString *out, GError **error)
         g_string_append_len(out, chunk, n);
         if (out->len > BYTES_MAX) {
             g_set_error(error, G_IO_ERROR, G_IO_ERROR_NO_SPACE,
-                "it is larger than %u MiB; of a log give the end alone: tail -c %uM FILE | hactl health judge SOURCE -",
+                "the input is larger than %u MiB; for a log, pass only its end with 'tail -c %uM FILE | hactl health "
+                "judge SOURCE -'",
                 BYTES_MAX >> 20, (BYTES_MAX >> 20) - 1);
             return FALSE;
         }
@@ -162,13 +164,13 @@ static GPtrArray *read_plain(const Source *source, const char *text, const char 
 {
     g_autoptr(GPtrArray) readings = ha_health_readings_new();
     if (text[strspn(text, " \t\n")] == '\0') {
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "it is empty; give the output of: %s", source->made_by);
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "the input is empty; provide %s", source->made_by);
         return NULL;
     }
     if (!(is_json(source) ? read_documents(source->read, text, name, readings) : source->read(text, name, readings))) {
         g_autofree char *why = source->why ? source->why(text) : NULL;
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s; give the output of: %s",
-            why ? why : "it is no whole output of this source", source->made_by);
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s; provide %s",
+            why ? why : "the input is incomplete or in the wrong format", source->made_by);
         return NULL;
     }
     return g_steal_pointer(&readings);

@@ -30,7 +30,7 @@ static void take_attribute(JsonObject *attribute, const char *disk, GPtrArray *r
         name = "attribute";
     if (thresh > 0 && value > 0 && value <= thresh && prefail)
         ha_health_add(readings, HA_HEALTH_DISK_FAILING, 0, disk,
-            g_strdup_printf("%d %s value %d is not over its threshold %d", id, name, value, thresh));
+            g_strdup_printf("%d %s value %d is at or below its threshold %d", id, name, value, thresh));
     else if (prefail && g_strcmp0(failed, "past") == 0)
         ha_health_add(readings, HA_HEALTH_DISK_PAST, 0, disk, g_strdup_printf("%d %s failed in the past", id, name));
     for (gsize i = 0; i < G_N_ELEMENTS(raw_counts); i++)
@@ -73,11 +73,11 @@ static void take_nvme_warning(guint bits, JsonObject *log, const char *disk, GPt
         HaHealthKind kind;
         const char *what;
     } warnings[] = {
-        {1, HA_HEALTH_DISK_FAILING, "available_spare is under its threshold"},
+        {1, HA_HEALTH_DISK_FAILING, "available_spare is below its threshold"},
         {2, HA_HEALTH_TEMPERATURE_HIGH, "the temperature is out of range"},
         {4, worn ? HA_HEALTH_DISK_WORN : HA_HEALTH_DISK_FAILING, "reliability is degraded"},
         {8, HA_HEALTH_DISK_READ_ONLY, "the media is read-only"},
-        {16, HA_HEALTH_DISK_FAILING, "the backup of volatile memory failed, a power cut loses writes"},
+        {16, HA_HEALTH_DISK_FAILING, "the volatile memory backup has failed, so a power failure would lose writes"},
         {32, HA_HEALTH_DISK_FAILING, "the persistent memory region is unreliable"},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(warnings); i++)
@@ -137,7 +137,7 @@ gboolean hr_smart(const char *text, const char *name, GPtrArray *readings)
     if (!ata && !scsi && !nvme && !status) {
         ha_health_add(readings, HA_HEALTH_UNREADABLE, 0, disk,
             g_strdup_printf("exit_status %u%s, no health data", exit_status,
-                exit_status & EXIT_NOT_READ ? ": the disk could not be read or sleeps" : ""));
+                exit_status & EXIT_NOT_READ ? " (the disk could not be read or is in standby)" : ""));
         return TRUE;
     }
     ha_health_add(readings, HA_HEALTH_FINE, 0, disk, g_strdup("smart_status"));

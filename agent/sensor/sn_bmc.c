@@ -96,7 +96,7 @@ static void on_sensors(SnSensor *sensor, const IoToolResult *result)
     if (!readings)
         sn_sensor_broken(sensor, error->message);
     else if (!has_reading(readings))
-        sn_sensor_broken(sensor, "the BMC reads none of its sensors now; it is asked again");
+        sn_sensor_broken(sensor, "the BMC currently returns no sensor readings; hactld will retry");
     else
         sn_sensor_done(sensor, readings);
 }

@@ -139,7 +139,7 @@ static void look(SnSensor *sensor)
         return;
     }
     if (!read_new(own)) {
-        sn_sensor_broken(sensor, "the kernel's log can't be read");
+        sn_sensor_broken(sensor, "cannot read the kernel log");
         return;
     }
     drop_old(own);

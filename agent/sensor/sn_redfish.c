@@ -100,17 +100,17 @@ static char *answer_reason(const HaFenceAccess *access, const char *uri, guint s
 {
     switch (status) {
     case 401:
-        return g_strdup_printf("%s refuses the user or the password of the host's fence device", access->address);
+        return g_strdup_printf("%s rejects the user name or password of the host's fence device", access->address);
     case 403:
         return g_strdup_printf(
-            "%s does not let the user of the host's fence device read %s: give it the right to", access->address, uri);
+            "%s does not allow the user of the host's fence device to read %s: grant that user read access",
+            access->address, uri);
     case 429:
     case 503:
-        return g_strdup_printf(
-            "%s is too busy to answer for %s (HTTP %u); it is asked again", access->address, uri, status);
+        return g_strdup_printf("%s is too busy to serve %s (HTTP %u); hactld will retry", access->address, uri, status);
     default:
         return g_strdup_printf(
-            "%s answers HTTP %u for %s: update its firmware, or restart the BMC", access->address, status, uri);
+            "%s returned HTTP %u for %s: update the BMC's firmware, or restart the BMC", access->address, status, uri);
     }
 }
 
@@ -124,8 +124,8 @@ static gboolean take_answer(SnSensor *sensor, const IoToolResult *result, char *
     guint status = end ? (guint)g_ascii_strtoull(end + 1, NULL, 10) : 0;
     if (result->outcome == IO_TOOL_EXITED && result->exit_code == UNTRUSTED)
         *ret_reason =
-            g_strdup_printf("%s has a certificate that this host does not trust: add its authority to those of "
-                            "the system, or set ssl_insecure=1 of the host's fence device",
+            g_strdup_printf("%s has a certificate that this host does not trust: add its certificate authority to the "
+                            "system's trust store, or set ssl_insecure=1 on the host's fence device",
                 access->address);
     else if (result->error) /* "sh failed with exit code 7: curl: ..." */
         *ret_reason = g_strdup(strstr(result->error, "curl: ") ? strstr(result->error, "curl: ") : result->error);
@@ -138,7 +138,7 @@ static gboolean take_answer(SnSensor *sensor, const IoToolResult *result, char *
     if (status < 200 || status > 299)
         *ret_reason = answer_reason(access, uri, status);
     else if (!take(own, text))
-        *ret_reason = g_strdup_printf("%s answers no JSON for %s", access->address, uri);
+        *ret_reason = g_strdup_printf("%s did not return valid JSON for %s", access->address, uri);
     return own->next && status != 401 && status != 429;
 }
 

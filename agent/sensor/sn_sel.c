@@ -49,7 +49,8 @@ static char *known_keys(const SnSensor *sensor, const char *log, GError **error)
     keys = g_file_get_contents(former, &last, NULL, NULL) ? sn_sel_keys_until(log, g_strchomp(last)) : sn_sel_keys(log);
     g_clear_error(&failed);
     if (!g_file_set_contents(path, keys, -1, &failed))
-        g_warning("the place in the BMC's event log can't be kept, and old records may count: %s", failed->message);
+        g_warning(
+            "cannot save the position in the BMC's event log, so old records may raise alerts: %s", failed->message);
     return g_steal_pointer(&keys);
 }
 
@@ -104,7 +105,7 @@ static void give_up(SnSensor *sensor, const char *reason)
 static gboolean on_timeout(gpointer data)
 {
     ((Own *)((SnSensor *)data)->own)->timer = 0;
-    give_up(data, "the BMC does not answer: nobody can fence this host through it either");
+    give_up(data, "the BMC is not responding, so this host cannot be fenced through it either");
     return G_SOURCE_REMOVE;
 }
 
@@ -167,7 +168,7 @@ static void on_line(GObject *source, GAsyncResult *result, gpointer data)
     SnSensor *sensor = data;
     Own *own = sensor->own;
     if (!line) {
-        give_up(sensor, own->answer->len ? own->answer->str : "ipmitool has ended");
+        give_up(sensor, own->answer->len ? own->answer->str : "ipmitool exited unexpectedly");
         return;
     }
     if (!take_line(own, line)) {
@@ -233,7 +234,7 @@ static void ask(SnSensor *sensor, gboolean reads)
     own->timer = g_timeout_add(reads ? LOG_MS : ANSWER_MS, on_timeout, sensor);
     if (!g_output_stream_write_all(
             g_subprocess_get_stdin_pipe(own->process), question, strlen(question), NULL, NULL, NULL))
-        give_up(sensor, "ipmitool has ended");
+        give_up(sensor, "ipmitool exited unexpectedly");
 }
 
 static void look(SnSensor *sensor)

@@ -136,7 +136,7 @@ static void on_done(gpointer result, gpointer data)
 
 static void on_overdue(gpointer data)
 {
-    sn_sensor_broken(data, "the kernel does not answer within 10 s");
+    sn_sensor_broken(data, "reading from the kernel timed out after 10 s");
     ((SnSensor *)data)->looking = TRUE; /* until the thread comes back */
 }
 

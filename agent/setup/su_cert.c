@@ -56,10 +56,12 @@ static gnutls_datum_t datum(const char *text)
 static gboolean load(const SuCert *from, Pair *pair, GError **error)
 {
     gnutls_datum_t cert = datum(from->cert), key = datum(from->key);
-    return done(gnutls_x509_crt_init(&pair->cert), "no memory for a certificate", error) &&
-           done(gnutls_x509_privkey_init(&pair->key), "no memory for a key", error) &&
-           done(gnutls_x509_crt_import(pair->cert, &cert, GNUTLS_X509_FMT_PEM), "the authority's certificate", error) &&
-           done(gnutls_x509_privkey_import(pair->key, &key, GNUTLS_X509_FMT_PEM), "the authority's key", error);
+    return done(gnutls_x509_crt_init(&pair->cert), "cannot allocate a certificate", error) &&
+           done(gnutls_x509_privkey_init(&pair->key), "cannot allocate a private key", error) &&
+           done(gnutls_x509_crt_import(pair->cert, &cert, GNUTLS_X509_FMT_PEM),
+               "cannot read the certificate authority's certificate", error) &&
+           done(gnutls_x509_privkey_import(pair->key, &key, GNUTLS_X509_FMT_PEM),
+               "cannot read the certificate authority's private key", error);
 }
 
 static gnutls_x509_crt_t read_cert(const char *pem)
@@ -99,21 +101,22 @@ static gboolean begin(Pair *pair, const char *name, const char *key, GError **er
 {
     unsigned bits = GNUTLS_CURVE_TO_BITS(GNUTLS_ECC_CURVE_SECP256R1);
     gnutls_datum_t kept = datum(key ? key : "");
-    return done(gnutls_x509_crt_init(&pair->cert), "no memory for a certificate", error) &&
-           done(gnutls_x509_privkey_init(&pair->key), "no memory for a key", error) &&
+    return done(gnutls_x509_crt_init(&pair->cert), "cannot allocate a certificate", error) &&
+           done(gnutls_x509_privkey_init(&pair->key), "cannot allocate a private key", error) &&
            done(key ? gnutls_x509_privkey_import(pair->key, &kept, GNUTLS_X509_FMT_PEM)
                     : gnutls_x509_privkey_generate(pair->key, GNUTLS_PK_ECDSA, bits, 0),
-               key ? "the key that is there can't be read" : "a key can't be made", error) &&
-           done(name_it(pair, name), "a certificate can't be named", error) &&
-           done(fill(pair, BEGIN_S, SU_CERT_LATEST_S), "a certificate can't be made", error);
+               key ? "cannot read the existing private key" : "cannot generate a private key", error) &&
+           done(name_it(pair, name), "cannot set the certificate's subject", error) &&
+           done(fill(pair, BEGIN_S, SU_CERT_LATEST_S), "cannot create a certificate", error);
 }
 
 /* Returns: (transfer full) PEM. */
 static char *sign(gnutls_x509_crt_t cert, Pair *by, GError **error)
 {
     gnutls_datum_t out = {0};
-    if (!done(gnutls_x509_crt_sign2(cert, by->cert, by->key, GNUTLS_DIG_SHA256, 0), "it can't be signed", error) ||
-        !done(gnutls_x509_crt_export2(cert, GNUTLS_X509_FMT_PEM, &out), "it can't be written", error))
+    if (!done(gnutls_x509_crt_sign2(cert, by->cert, by->key, GNUTLS_DIG_SHA256, 0), "cannot sign the certificate",
+            error) ||
+        !done(gnutls_x509_crt_export2(cert, GNUTLS_X509_FMT_PEM, &out), "cannot export the certificate", error))
         return NULL;
     char *pem = g_strndup((const char *)out.data, out.size);
     gnutls_free(out.data);
@@ -125,7 +128,7 @@ static SuCert *finish(Pair *pair, Pair *by, GError **error)
     gnutls_datum_t key = {0};
     g_autofree char *cert = sign(pair->cert, by, error);
     if (!cert || !done(gnutls_x509_privkey_export2_pkcs8(pair->key, GNUTLS_X509_FMT_PEM, NULL, GNUTLS_PKCS_PLAIN, &key),
-                     "its key can't be written", error))
+                     "cannot export the private key", error))
         return NULL;
     SuCert *made = g_new0(SuCert, 1);
     made->cert = g_steal_pointer(&cert);
@@ -138,8 +141,10 @@ SuCert *su_cert_authority(const char *name, GError **error)
 {
     g_auto(Pair) pair = {0};
     if (!begin(&pair, name, NULL, error) ||
-        !done(gnutls_x509_crt_set_basic_constraints(pair.cert, 1, 0), "it can't be an authority", error) ||
-        !done(gnutls_x509_crt_set_key_usage(pair.cert, GNUTLS_KEY_KEY_CERT_SIGN), "it can't sign", error))
+        !done(gnutls_x509_crt_set_basic_constraints(pair.cert, 1, 0),
+            "cannot mark the certificate as a certificate authority", error) ||
+        !done(gnutls_x509_crt_set_key_usage(pair.cert, GNUTLS_KEY_KEY_CERT_SIGN),
+            "cannot set the certificate authority's key usage", error))
         return NULL;
     return finish(&pair, &pair, error);
 }
@@ -196,7 +201,7 @@ char *su_cert_dated(const char *cert, const SuCert *authority, gint64 begin_s, g
     g_auto(Pair) by = {0};
     if (!load(authority, &by, error) ||
         !done(from.cert ? copy(from.cert, &to, begin_s, end_s) : GNUTLS_E_NO_CERTIFICATE_FOUND,
-            "the certificate can't be copied", error))
+            "cannot copy the certificate", error))
         return NULL;
     return sign(to.cert, &by, error);
 }
@@ -239,11 +244,12 @@ SuCert *su_cert_issue(
     g_auto(Pair) by = {0};
     g_auto(Pair) pair = {0};
     if (!load(authority, &by, error) || !begin(&pair, name, key, error) ||
-        !done(permit(&pair), "its uses can't be set", error) ||
-        !done(add_name(&pair, name), "its name can't be set", error))
+        !done(permit(&pair), "cannot set the certificate's key usage", error) ||
+        !done(add_name(&pair, name), "cannot add the host name to the certificate", error))
         return NULL;
     for (guint i = 0; also[i]; i++)
-        if (strcmp(also[i], name) != 0 && !done(add_name(&pair, also[i]), "an address can't be set", error))
+        if (strcmp(also[i], name) != 0 &&
+            !done(add_name(&pair, also[i]), "cannot add an address to the certificate", error))
             return NULL;
     return finish(&pair, &by, error);
 }

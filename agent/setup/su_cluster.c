@@ -39,8 +39,7 @@ static gboolean add_address(SuNode *node, const char *address, GError **error)
 {
     if (!is_address(address) || is_loopback(address)) {
         g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-            "node %s: '%s' is no address that other hosts can reach; give one of its addresses on the cluster network: "
-            "%s=ADDRESS",
+            "host %s: '%s' is not an address that other hosts can reach; specify its address on the cluster network as %s=ADDRESS",
             node->name, address, node->name);
         return FALSE;
     }
@@ -56,7 +55,7 @@ SuNode *su_node_new(const char *text, GError **error)
     node->addresses = g_ptr_array_new_with_free_func(g_free);
     if (!ha_node_name_check(node->name)) {
         g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-            "'%s' can't be a node's name; give the host's own name, as 'uname -n' prints it there", node->name);
+            "'%s' is not a valid host name; use the name that 'uname -n' prints on that host", node->name);
         return NULL;
     }
     g_auto(GStrv) addresses = g_strsplit(equals ? equals + 1 : node->name, ",", -1);
@@ -64,7 +63,7 @@ SuNode *su_node_new(const char *text, GError **error)
         if (!add_address(node, addresses[i], error))
             return NULL;
     if (node->addresses->len == 0 || node->addresses->len > SU_LINKS_MAX) {
-        g_set_error(error, SU_ERROR, SU_ERROR_CONTENT, "node %s: give 1 to %u addresses, one for each link", node->name,
+        g_set_error(error, SU_ERROR, SU_ERROR_CONTENT, "host %s: specify 1 to %u addresses, one for each link", node->name,
             SU_LINKS_MAX);
         return NULL;
     }
@@ -76,20 +75,20 @@ gboolean su_cluster_check_node(const SuCluster *cluster, const SuNode *node, GEr
     for (guint i = 0; i < cluster->nodes->len; i++) {
         const SuNode *other = cluster->nodes->pdata[i];
         if (strcmp(other->name, node->name) == 0) {
-            g_set_error(error, SU_ERROR, SU_ERROR_CONTENT, "node %s is named twice; name each host once", node->name);
+            g_set_error(error, SU_ERROR, SU_ERROR_CONTENT, "host %s is listed twice; list each host once", node->name);
             return FALSE;
         }
         if (other->addresses->len != node->addresses->len) {
             g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-                "node %s has %u address(es), %s has %u; give every node one for each link", other->name,
-                other->addresses->len, node->name, node->addresses->len);
+                "host %s has %u address%s, but %s has %u; give every host one address for each link", other->name,
+                other->addresses->len, other->addresses->len == 1 ? "" : "es", node->name, node->addresses->len);
             return FALSE;
         }
         for (guint j = 0; j < node->addresses->len; j++) {
             if (!g_ptr_array_find_with_equal_func(other->addresses, node->addresses->pdata[j], g_str_equal, NULL))
                 continue;
             g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-                "nodes %s and %s have the same address %s; give each its own", other->name, node->name,
+                "hosts %s and %s have the same address %s; give each host its own address", other->name, node->name,
                 (char *)node->addresses->pdata[j]);
             return FALSE;
         }
@@ -113,8 +112,8 @@ static gboolean check_size(const SuCluster *cluster, GError **error)
     if (cluster->nodes->len >= 2 && cluster->nodes->len <= SU_NODES_MAX)
         return TRUE;
     g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-        "a cluster has 2 to %u nodes, not %u; name all its hosts: hactl init node1=10.0.0.1 node2=10.0.0.2 "
-        "node3=10.0.0.3",
+        "a cluster must have 2 to %u hosts, not %u; list all of them, for example "
+        "'hactl init node1=10.0.0.1 node2=10.0.0.2 node3=10.0.0.3'",
         SU_NODES_MAX, cluster->nodes->len);
     return FALSE;
 }
@@ -124,7 +123,7 @@ static gboolean check_name(const char *name, GError **error)
     if (is_address(name) && strlen(name) <= CLUSTER_NAME_MAX)
         return TRUE;
     g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-        "'%s' can't be a cluster's name; use letters, digits, '-', '_' and '.', at most %u", name, CLUSTER_NAME_MAX);
+        "'%s' is not a valid cluster name; use at most %u letters, digits, '-', '_' and '.'", name, CLUSTER_NAME_MAX);
     return FALSE;
 }
 
@@ -189,7 +188,7 @@ static void append_node(GString *text, const SuNode *node, guint id)
 /* Corosync wants each brace on a line of its own. */
 char *su_cluster_conf(const SuCluster *cluster)
 {
-    GString *text = g_string_new("# Written by 'hactl init'; the same on every host.\n");
+    GString *text = g_string_new("# Written by 'hactl init'. Keep this file the same on every host.\n");
     g_string_append_printf(text,
         "totem {\n    version: 2\n    config_version: 1\n    cluster_name: %s\n    transport: knet\n    crypto_cipher: aes256\n    "
         "crypto_hash: sha256\n"

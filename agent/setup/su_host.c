@@ -30,7 +30,7 @@ static gboolean read_all(const char *path, char **ret_data, gsize *ret_len, GErr
     if (g_file_get_contents(path, ret_data, ret_len, &failed))
         return TRUE;
     if (!g_error_matches(failed, G_FILE_ERROR, G_FILE_ERROR_NOENT))
-        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s; run it as root", failed->message);
+        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s; run this command as root", failed->message);
     return FALSE;
 }
 
@@ -48,7 +48,7 @@ static GBytes *new_key(GError **error)
     guint8 key[KEY_BYTES];
     if (getrandom(key, sizeof key, 0) == (gssize)sizeof key)
         return g_bytes_new(key, sizeof key);
-    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "the kernel gives no random bytes: %s; make a key with corosync-keygen",
+    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "cannot get random bytes from the kernel: %s; create a key with 'corosync-keygen'",
         g_strerror(errno));
     return NULL;
 }
@@ -65,7 +65,7 @@ GBytes *su_host_key(gboolean create, GError **error)
     if (failed)
         g_propagate_error(error, g_steal_pointer(&failed));
     else
-        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s is not there; run this on a host of the cluster", SU_KEY_PATH);
+        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s does not exist; run this command on a cluster member", SU_KEY_PATH);
     return NULL;
 }
 
@@ -74,7 +74,7 @@ static gboolean keep_old(const char *path, GError **error)
     g_autofree char *kept = g_strconcat(path, KEPT_SUFFIX, NULL);
     if (g_file_test(kept, G_FILE_TEST_EXISTS) || g_rename(path, kept) == 0 || errno == ENOENT)
         return TRUE;
-    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s can't be kept as %s: %s", path, kept, g_strerror(errno));
+    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "cannot back up %s as %s: %s", path, kept, g_strerror(errno));
     return FALSE;
 }
 
@@ -91,7 +91,7 @@ gboolean su_host_write(const char *path, const void *data, gsize len, mode_t mod
     if (g_file_set_contents_full(
             path, data, (gssize)len, G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE, (int)mode, &failed))
         return TRUE;
-    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s; run it as root, and look whether the package is installed",
+    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s; run this command as root, and check that the file's package is installed",
         failed->message);
     return FALSE;
 }
@@ -148,7 +148,7 @@ gboolean su_host_put_aside(const char *path, char **ret_kept, GError **error)
         kept = g_strdup_printf("%s%s-%u", path, KEPT_SUFFIX, i);
     }
     if (g_mkdir(kept, 0700) != 0 || !move_files(path, kept)) {
-        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s can't be put aside as %s: %s; move it away, then try again",
+        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "cannot move %s to %s: %s; move it away yourself, then try again",
             path, kept, g_strerror(errno));
         return FALSE;
     }
@@ -200,7 +200,7 @@ gboolean su_host_is_own_address(const char *address, char **ret_interface, guint
     int status = getaddrinfo(address, NULL, NULL, &resolved);
     if (status != 0) {
         g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-            "%s can't be resolved here: %s; put it into /etc/hosts on every host, or give its address: NODE=ADDRESS",
+            "cannot resolve %s on this host: %s; add it to /etc/hosts on every host, or specify the address as NODE=ADDRESS",
             address, gai_strerror(status));
         return FALSE;
     }
@@ -242,6 +242,6 @@ GBytes *su_host_run(const char *const *argv, GError **error)
     g_set_error(error, SU_ERROR, SU_ERROR_HOST, "'%s' failed: %s", argv[0],
         failed                      ? failed->message
         : said && *g_strstrip(said) ? said
-                                    : "it said nothing");
+                                    : "no error message");
     return NULL;
 }

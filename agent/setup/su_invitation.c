@@ -47,7 +47,7 @@ char *su_invitation_format(const SuInvitation *invitation)
     g_autofree char *key = g_base64_encode(bytes, len);
     g_autofree char *sum = sum_of(conf, key, invitation->made_s);
     g_autoptr(GKeyFile) file = g_key_file_new();
-    g_key_file_set_comment(file, NULL, NULL, " Secret: it holds the cluster's key. 'hactl join' reads it.", NULL);
+    g_key_file_set_comment(file, NULL, NULL, " Keep this secret: it contains the cluster's keys. Pass it to 'hactl join'.", NULL);
     g_key_file_set_string(file, GROUP, "conf", conf);
     g_key_file_set_string(file, GROUP, "key", key);
     g_key_file_set_int64(file, GROUP, "made", invitation->made_s);
@@ -59,7 +59,7 @@ char *su_invitation_format(const SuInvitation *invitation)
 static gboolean refuse(GError **error, const char *why)
 {
     g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-        "this is no invitation to a cluster: %s; make one on a host of the cluster with 'hactl invite'", why);
+        "invalid cluster invitation: %s; create a new one with 'hactl invite' on a cluster member", why);
     return FALSE;
 }
 
@@ -70,10 +70,10 @@ static gboolean check(GKeyFile *file, char **ret_conf, char **ret_key, gint64 *r
     g_autofree char *sum = g_key_file_get_string(file, GROUP, "sum", NULL);
     gint64 made_s = g_key_file_get_int64(file, GROUP, "made", NULL);
     if (!conf || !key || !sum)
-        return refuse(error, "a part of it is missing");
+        return refuse(error, "a required field is missing");
     g_autofree char *right = sum_of(conf, key, made_s);
     if (strcmp(sum, right) != 0)
-        return refuse(error, "it was damaged or changed on its way");
+        return refuse(error, "the checksum does not match, so it was damaged or modified in transit");
     *ret_conf = g_steal_pointer(&conf);
     *ret_key = g_steal_pointer(&key);
     *ret_made_s = made_s;
@@ -84,9 +84,9 @@ static gboolean check(GKeyFile *file, char **ret_conf, char **ret_key, gint64 *r
 static gboolean check_content(const char *conf, gsize conf_len, gsize key_len, GError **error)
 {
     if (!g_utf8_validate(conf, (gssize)conf_len, NULL) || su_cluster_judge_conf(conf, NULL, NULL) != SU_CONF_OTHER)
-        return refuse(error, "its corosync.conf names no host");
+        return refuse(error, "its corosync.conf lists no hosts");
     if (key_len < SU_KEY_BYTES_MIN || key_len > SU_KEY_BYTES_MAX)
-        return refuse(error, "its key has not the size of a corosync key");
+        return refuse(error, "its corosync key has an invalid size");
     return TRUE;
 }
 
@@ -101,7 +101,7 @@ static gboolean take_more(GKeyFile *file, SuInvitation *invitation, GError **err
         return TRUE;
     g_autofree char *right = sum_of_more(sum, bytes, pki64 ? pki64 : "");
     if (g_strcmp0(more, right) != 0)
-        return refuse(error, "it was damaged or changed on its way");
+        return refuse(error, "the checksum does not match, so it was damaged or modified in transit");
     gsize len;
     g_autofree guchar *pki = g_base64_decode(pki64 ? pki64 : "", &len);
     invitation->ipc_buffer_bytes = bytes;
@@ -149,7 +149,7 @@ SuInvitation *su_invitation_parse(const char *text, gsize len, GError **error)
     g_autofree char *conf64 = NULL, *key64 = NULL;
     gint64 made_s = 0;
     if (!clean || !g_key_file_load_from_data(file, clean, strlen(clean), G_KEY_FILE_NONE, NULL)) {
-        refuse(error, len == 0 ? "it is empty" : "it has another form");
+        refuse(error, len == 0 ? "the input is empty" : "the format is not recognized");
         return NULL;
     }
     if (!check(file, &conf64, &key64, &made_s, error))

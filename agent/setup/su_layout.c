@@ -135,8 +135,8 @@ static gboolean check_form(const Layout *layout, GError **error)
     }
     if (!named)
         g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-            "corosync.conf has no section totem, quorum or nodelist, or a node in it without name or nodeid; give "
-            "every host both, on every host, then: corosync-cfgtool -R");
+            "corosync.conf lacks a totem, quorum or nodelist section, or has a node without a name or nodeid; add the "
+            "missing parts on every host, then run 'corosync-cfgtool -R'");
     return named;
 }
 
@@ -252,7 +252,7 @@ char *su_layout_add(const char *conf, const SuNode *node, guint32 id, GError **e
         return NULL;
     if (before >= SU_NODES_MAX) {
         g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-            "the cluster has %u nodes, and can't have more; remove one first", before);
+            "the cluster already has the maximum of %u hosts; remove a host first", before);
         return NULL;
     }
     insert(&layout, node, id ? id : new_id(&layout));
@@ -269,7 +269,7 @@ static gboolean check_there(const Layout *layout, const char *conf, const char *
         return TRUE;
     g_autoptr(SuMembers) members = su_members_of_conf(conf);
     g_autofree char *text = su_members_text(members);
-    g_set_error(error, SU_ERROR, SU_ERROR_CONTENT, "the cluster has no node %s; it is %s", name, text);
+    g_set_error(error, SU_ERROR, SU_ERROR_CONTENT, "the cluster has no host %s; the cluster is %s", name, text);
     return FALSE;
 }
 
@@ -281,8 +281,8 @@ char *su_layout_remove(const char *conf, const char *name, GError **error)
         return NULL;
     if (before <= 2) {
         g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-            "a cluster has at least two nodes, and nobody would take over the VMs of one; add another first: hactl "
-            "node add NODE=ADDRESS");
+            "a cluster needs at least two hosts, so that one can take over the other's VMs; first add a host with "
+            "'hactl node add NODE=ADDRESS'");
         return NULL;
     }
     const Block *node = &g_array_index(layout.nodes, Block, find(&layout, name));

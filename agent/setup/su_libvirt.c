@@ -40,8 +40,8 @@ static gboolean await_rest(GError **error)
         if (waited_s == REST_S) {
             g_autofree char *typed = ha_vm_name_typed(vm);
             g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-                "libvirt has to be restarted here, and %s is on the move: a restart could leave it running on both "
-                "hosts. When it has arrived (hactl vm show %s), type the same once more",
+                "libvirt must be restarted on this host, but %s is migrating, and a restart could leave it running on "
+                "both hosts. Wait until the migration has ended (see 'hactl vm show %s'), then run this command again",
                 vm, typed);
             return FALSE;
         }
@@ -85,7 +85,10 @@ static gboolean restart_well(const char *daemon, GError **error)
 {
     if (restart(daemon, error))
         return TRUE;
-    g_prefix_error(error, "%s does not listen for the other hosts; 'journalctl -u %s' tells why: ", daemon, daemon);
+    g_prefix_error(error,
+        "%s is not listening for connections from the other hosts; see 'journalctl -u %s' for the cause of this "
+        "error: ",
+        daemon, daemon);
     return FALSE;
 }
 

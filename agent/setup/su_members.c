@@ -157,7 +157,7 @@ gboolean su_members_alone(const SuMembers *members)
 char *su_members_text(const SuMembers *members)
 {
     g_autoptr(GString) text = g_string_new(NULL);
-    g_string_append_printf(text, "'%s' with ", members->cluster ? members->cluster : "without a name");
+    g_string_append_printf(text, "'%s' with ", members->cluster ? members->cluster : "(unnamed)");
     for (guint i = 0; i < members->nodes->len; i++)
         g_string_append_printf(text, "%s%s", i ? ", " : "", ((const SuMember *)members->nodes->pdata[i])->name);
     return g_strdup(members->nodes->len ? text->str : "a cluster without a node list");
@@ -168,7 +168,8 @@ static char *nodes_differ(const SuMembers *written, const SuMembers *runs)
     for (guint i = 0; i < written->nodes->len; i++) {
         const SuMember *node = written->nodes->pdata[i], *other = su_members_find(runs, node->name);
         if (other && strcmp(other->addresses, node->addresses) != 0)
-            return g_strdup_printf("%s is at %s, and written is %s", node->name, other->addresses, node->addresses);
+            return g_strdup_printf("%s is using the address %s, but the configured address is %s", node->name,
+                other->addresses, node->addresses);
     }
     return NULL;
 }
@@ -185,10 +186,11 @@ char *su_members_differ(const SuMembers *written, const SuMembers *runs)
 {
     if (g_strcmp0(written->cluster, runs->cluster) != 0 || !same_names(written, runs)) {
         g_autofree char *is = su_members_text(runs), *should = su_members_text(written);
-        return g_strdup_printf("it runs %s, and written is %s", is, should);
+        return g_strdup_printf("the running cluster is %s, but the configured cluster is %s", is, should);
     }
     char *nodes = nodes_differ(written, runs);
     if (nodes || runs->votes == 0 || runs->votes >= written->nodes->len)
         return nodes;
-    return g_strdup_printf("it expects %u votes, and %u nodes are written", runs->votes, written->nodes->len);
+    return g_strdup_printf("corosync expects %u vote%s, but %u hosts are configured", runs->votes,
+        runs->votes == 1 ? "" : "s", written->nodes->len);
 }

@@ -71,7 +71,7 @@ SuPki *su_pki_parse(const char *text, GError **error)
         su_cert_is_by(pki->memory->cert, pki->memory->cert))
         return g_steal_pointer(&pki);
     g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-        "the cluster's certificate authorities are damaged; fetch them from another host: hactl join HOST");
+        "the cluster's certificate authorities are damaged; run 'hactl join HOST' to fetch them from another host");
     return NULL;
 }
 
@@ -110,7 +110,7 @@ static gboolean put(const char *root, const char *path, const char *text, int mo
                                    mode == 0644 ? mode : 0600, &failed)) &&
         (group == 0 || chown(whole, (uid_t)-1, group) == 0) && g_chmod(whole, (mode_t)mode) == 0)
         return TRUE;
-    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s can't be written: %s; run it as root", whole,
+    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "cannot write %s: %s; run this command as root", whole,
         failed ? failed->message : g_strerror(errno));
     return FALSE;
 }
@@ -258,7 +258,7 @@ char *su_pki_qemu_conf(const char *text)
         if (g_str_has_prefix(g_strstrip(lines[i]), "migrate_tls_x509_cert_dir"))
             return NULL;
     return g_strconcat(text, *text && !g_str_has_suffix(text, "\n") ? "\n" : "",
-        "\n# By hactl: guests' memory is encrypted on its way, and only the cluster's hosts may send it.\n"
+        "\n# Added by hactl: encrypt guest memory during migration, and accept it only from cluster hosts.\n"
         "migrate_tls_x509_cert_dir = \"" MIG_MEMORY_DIR "\"\nmigrate_tls_x509_verify = 1\n",
         NULL);
 }

@@ -67,6 +67,6 @@ char *su_quorum_conf(const char *conf, const SuQuorumDisk *disk, GError **error)
     if (found)
         return g_string_free(g_steal_pointer(&out), FALSE);
     g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-        "corosync.conf has no section 'quorum'; add one with 'provider: corosync_votequorum'");
+        "corosync.conf has no quorum section; add one that contains \"provider: corosync_votequorum\"");
     return NULL;
 }

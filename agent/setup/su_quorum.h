@@ -9,8 +9,8 @@
 
 /* Corosync reads wait_for_all when it starts, and not when its file changes. */
 #define SU_QUORUM_WAIT_FIX                                                                                             \
-    "take wait_for_all out of /etc/corosync/corosync.conf on every host; then, one host after the other: hactl drain " \
-    "HOST, there systemctl restart corosync pacemaker, hactl undrain HOST --return"
+    "remove wait_for_all from /etc/corosync/corosync.conf on every host, then for one host at a time run 'hactl "      \
+    "drain HOST', 'systemctl restart corosync pacemaker' on that host, and 'hactl undrain HOST --return'"
 
 typedef struct {
     const char *model; /* quorum.device.model */

@@ -164,10 +164,10 @@ static void look_at_dates(gnutls_x509_crt_t cert, gint64 now_s, SuTrust *trust)
     g_autofree char *begin = date(begin_s), *end = date(end_s), *now = date(now_s);
     trust->end_s = trust->end_s ? MIN(trust->end_s, end_s) : end_s;
     if (end_s < now_s)
-        say(trust, SU_TRUST_REFUSED, g_strdup_printf("it ended on %s", end));
+        say(trust, SU_TRUST_REFUSED, g_strdup_printf("expired on %s", end));
     else if (begin_s > now_s)
         say(trust, SU_TRUST_REFUSED,
-            g_strdup_printf("it is valid from %s on, and by this host's clock it is %s", begin, now));
+            g_strdup_printf("not valid before %s, but this host's clock shows %s", begin, now));
 }
 
 static void look_at_authorities(const List *list, gint64 now_s, SuTrust *trust)
@@ -175,7 +175,7 @@ static void look_at_authorities(const List *list, gint64 now_s, SuTrust *trust)
     for (unsigned i = 0; i < list->n; i++) {
         look_at_dates(list->certs[i], now_s, trust);
         if (gnutls_x509_crt_get_basic_constraints(list->certs[i], NULL, NULL, NULL) <= 0)
-            say(trust, SU_TRUST_REFUSED, g_strdup("a certificate in it is not an authority's"));
+            say(trust, SU_TRUST_REFUSED, g_strdup("contains a certificate that is not a CA certificate"));
     }
 }
 
@@ -196,9 +196,9 @@ static void look_at_purpose(gnutls_x509_crt_t cert, gboolean server, SuTrust *tr
     }
     if (any && !found)
         say(trust, critical ? SU_TRUST_REFUSED : SU_TRUST_ODD,
-            g_strdup_printf("it was not made for a %s", server ? "server" : "client"));
+            g_strdup_printf("not issued for use as a TLS %s", server ? "server" : "client"));
     if (gnutls_x509_crt_get_basic_constraints(cert, NULL, NULL, NULL) > 0)
-        say(trust, SU_TRUST_REFUSED, g_strdup("it is an authority's, and not a host's"));
+        say(trust, SU_TRUST_REFUSED, g_strdup("a CA certificate, not a host certificate"));
 }
 
 static void look_at_key(const char *root, const Set *set, gnutls_x509_crt_t cert, SuTrust *trust)
@@ -211,14 +211,14 @@ static void look_at_key(const char *root, const Set *set, gnutls_x509_crt_t cert
     if (gnutls_x509_privkey_init(&key) < 0)
         return;
     if (!text)
-        say(trust, SU_TRUST_REFUSED, g_strdup_printf("its key is not there: %s", set->key));
+        say(trust, SU_TRUST_REFUSED, g_strdup_printf("private key %s is missing", set->key));
     else if (gnutls_x509_privkey_import(key, &data, GNUTLS_X509_FMT_PEM) < 0)
         say(trust, set->use == SU_TRUST_GUEST ? SU_TRUST_WELL : SU_TRUST_REFUSED, /* libvirt may have its password */
-            g_strdup_printf("its key can't be read: %s", set->key));
+            g_strdup_printf("private key %s cannot be read", set->key));
     else if (gnutls_x509_crt_get_key_id(cert, 0, of_cert, &cert_len) >= 0 &&
              gnutls_x509_privkey_get_key_id(key, 0, of_key, &key_len) >= 0 &&
              (cert_len != key_len || memcmp(of_cert, of_key, key_len) != 0))
-        say(trust, SU_TRUST_REFUSED, g_strdup_printf("%s is not its key", set->key));
+        say(trust, SU_TRUST_REFUSED, g_strdup_printf("does not match the private key %s", set->key));
     gnutls_x509_privkey_deinit(key);
 }
 
@@ -229,7 +229,7 @@ static void look_at_chain(const Set *set, const List *list, const List *authorit
     if (authorities->n && (gnutls_x509_crt_list_verify(list->certs, (int)list->n, authorities->certs,
                                (int)authorities->n, NULL, 0, flags, &status) < 0 ||
                               status != 0))
-        say(trust, SU_TRUST_REFUSED, g_strdup_printf("it was not signed by the authority in %s", set->ca));
+        say(trust, SU_TRUST_REFUSED, g_strdup_printf("not signed by the certificate authority in %s", set->ca));
 }
 
 static SuTrust *trust_of(GPtrArray *trusts, SuTrustUse use, const char *path)
@@ -252,12 +252,12 @@ static void look_at(const char *root, const Set *set, const char *reached, gint6
     if (load(ca, &authorities))
         look_at_authorities(&authorities, now_s, above);
     else
-        say(above, SU_TRUST_REFUSED, g_strdup(ca ? "it is no certificate" : "it is not there"));
+        say(above, SU_TRUST_REFUSED, g_strdup(ca ? "not a valid certificate file" : "file not found"));
     if (!cert && !set->server && set->use == SU_TRUST_GUEST)
         return; /* a client needs none */
     SuTrust *trust = trust_of(trusts, set->use, set->cert);
     if (!load(cert, &list)) {
-        say(trust, SU_TRUST_REFUSED, g_strdup(cert ? "it is no certificate" : "it is not there"));
+        say(trust, SU_TRUST_REFUSED, g_strdup(cert ? "not a valid certificate file" : "file not found"));
         return;
     }
     look_at_dates(list.certs[0], now_s, trust);
@@ -266,7 +266,7 @@ static void look_at(const char *root, const Set *set, const char *reached, gint6
     look_at_chain(set, &list, &authorities, trust);
     if (reached && set->server && set->use != SU_TRUST_GUEST && !gnutls_x509_crt_check_hostname(list.certs[0], reached))
         say(trust, SU_TRUST_DOUBTED,
-            g_strdup_printf("it does not name %s, where the other hosts reach this one", reached));
+            g_strdup_printf("not valid for %s, which the other hosts use to connect to this host", reached));
 }
 
 GPtrArray *su_trust_look(const char *root, const char *reached, gint64 now_s)

@@ -85,7 +85,8 @@ gboolean cli_archive_write(const char *path, const char *cib, const char *invita
 {
     g_autofree char *fresh = g_strconcat(path, ".XXXXXX", NULL);
     if (g_file_test(path, G_FILE_TEST_EXISTS)) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s exists already; give another name, or remove it", path);
+        g_set_error(
+            error, CLI_ERROR, CLI_EXIT_REFUSED, "%s already exists; choose another name, or remove the file", path);
         return FALSE;
     }
     int fd = g_mkstemp_full(fresh, O_WRONLY | O_CLOEXEC, 0600);
@@ -105,7 +106,7 @@ static char *read_member(const char *path, const char *member, GError **error)
 {
     g_autoptr(GStrvBuilder) words = tar_new("--extract", path);
     g_autofree char *name = g_build_filename(TOP, member, NULL);
-    g_autofree char *what = g_strdup_printf("%s is not a complete archive of 'hactl backup'", path);
+    g_autofree char *what = g_strdup_printf("%s is not a complete hactl backup archive", path);
     g_strv_builder_add_many(words, "--to-stdout", name, NULL);
     return tar(words, what, error);
 }
@@ -118,8 +119,8 @@ char *cli_archive_read(const char *path, const char *member, GError **error)
     }
     g_autofree char *format = read_member(path, "format", error);
     if (format && strcmp(format, FORMAT) != 0) {
-        g_set_error(
-            error, CLI_ERROR, CLI_EXIT_REFUSED, "a later version of hactl wrote %s; install that version", path);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
+            "%s was written by a newer version of hactl; install that version", path);
         return NULL;
     }
     return format ? read_member(path, member, error) : NULL;
@@ -146,7 +147,7 @@ gboolean cli_archive_put_files(const char *path, GError **error)
             g_strv_builder_add(words, places[i] + 1);
         any |= has_place(members, places[i]);
     }
-    g_autofree char *out = any ? tar(words, "the archive's files cannot be put in place", error) : g_strdup("");
+    g_autofree char *out = any ? tar(words, "the files in the archive cannot be restored", error) : g_strdup("");
     return out != NULL;
 }
 
@@ -188,18 +189,16 @@ char *cli_archive_configuration(const char *saved, const char *current, gboolean
     const xmlNode *now = new_doc ? io_xml_child(io_xml_root(new_doc), "configuration") : NULL;
     if (!old || !now)
         return refuse(
-            g_strdup_printf("%s has no <configuration>", old ? "Pacemaker's answer" : "the archive's cib.xml"), error);
+            g_strdup_printf("%s has no <configuration>", old ? "the current CIB" : "the archive's cib.xml"), error);
     if (io_xml_child(io_xml_child(now, "resources"), NULL))
-        return refuse(
-            g_strdup("this cluster has VMs or fence devices already, and a restore would replace them; it is for a "
-                     "cluster that 'hactl restore host' has just made"),
+        return refuse(g_strdup("this cluster already has VMs or fence devices, which a restore would replace; restore "
+                               "only into an empty cluster that 'hactl restore host' has just created"),
             error);
     g_autofree char *wanted = hosts_of(old), *there = hosts_of(now);
     if (strcmp(wanted, there) != 0)
-        return refuse(
-            g_strdup_printf("the archive has the hosts %s, and this cluster has %s; run 'hactl restore host' on "
-                            "each of them first",
-                wanted, there),
+        return refuse(g_strdup_printf("the archive lists the hosts %s, but this cluster has %s; first run 'hactl "
+                                      "restore host' on each host that the archive lists",
+                          wanted, there),
             error);
     for (gsize i = 0; i < G_N_ELEMENTS(kept); i++) {
         const char *value = io_xml_property(io_xml_child(now, "crm_config"), kept[i]);

@@ -52,7 +52,7 @@ CliFenceAgent *cli_fence_agent_parse(const char *name, const char *xml, GError *
         agent->lists = io_xml_find(io_xml_child(root, "actions"), "action", "name", "list") != NULL;
     } else {
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-            "the metadata of fence agent %s can't be read; try: stonith_admin --metadata --agent %s", name, name);
+            "cannot read the metadata of fence agent %s; check the output of 'stonith_admin --metadata --agent %s'", name, name);
     }
     xmlFreeDoc(doc);
     return agent;
@@ -75,7 +75,8 @@ CliFenceAgent *cli_fence_agent_load(const char *name, GError **error)
     if (!check_in_time(run, error))
         return NULL;
     g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-        "no fence agent %s on this host: %s; what is installed: stonith_admin --list-installed", name, run->error);
+        "fence agent %s was not found on this host: %s; run 'stonith_admin --list-installed' to list the installed agents",
+        name, run->error);
     return NULL;
 }
 
@@ -132,13 +133,13 @@ static gboolean check_known(const CliFenceAgent *agent, const HaFenceSpec *spec,
         return TRUE;
     if (strcmp(name, "pcmk_host_list") == 0) {
         g_set_error_literal(
-            error, CLI_ERROR, CLI_EXIT_USAGE, "pcmk_host_list is written by hactl; name the hosts with --host");
+            error, CLI_ERROR, CLI_EXIT_USAGE, "hactl sets pcmk_host_list itself; specify the hosts with --host");
         return FALSE;
     }
     const char *near = nearest(agent, name);
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s has no parameter %s; %s%s%s", spec->agent, name,
-        near ? "did you mean " : "see them all: stonith_admin --metadata --agent ", near ? near : spec->agent,
-        near ? "?" : "");
+        near ? "did you mean " : "list its parameters with 'stonith_admin --metadata --agent ", near ? near : spec->agent,
+        near ? "?" : "'");
     return FALSE;
 }
 
@@ -156,7 +157,7 @@ static gboolean check_required(const CliFenceAgent *agent, const HaFenceSpec *sp
         if (!parameter->required || is_given(parameter->name) || has(spec, parameter->name) ||
             has(spec, parameter->obsoletes) || has(spec, script))
             continue;
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s needs %s; give %s=VALUE", spec->agent, parameter->name,
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s requires the parameter %s; add %s=VALUE", spec->agent, parameter->name,
             parameter->name);
         return FALSE;
     }
@@ -170,7 +171,7 @@ gboolean cli_fence_agent_check(const CliFenceAgent *agent, const HaFenceSpec *sp
             return FALSE;
     if (spec->hosts->len == 0 && !has(spec, "pcmk_host_map") && !agent->lists) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "%s can't say by itself whom it fences; name the host with --host=NODE, or several with pcmk_host_map",
+            "%s cannot detect which hosts it fences; specify the host with --host=NODE, or several hosts with pcmk_host_map",
             spec->agent);
         return FALSE;
     }
@@ -209,7 +210,7 @@ gboolean cli_fence_agent_validate(const HaFenceSpec *spec, GError **error)
     if (!check_in_time(run, error))
         return FALSE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-        "%s does not accept these parameters: %s; see: stonith_admin --metadata --agent %s", spec->agent, run->error,
+        "%s does not accept these parameters: %s; see 'stonith_admin --metadata --agent %s'", spec->agent, run->error,
         spec->agent);
     return FALSE;
 }

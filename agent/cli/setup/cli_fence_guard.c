@@ -34,26 +34,25 @@ static char *refusal(const Hactl__View *view, const Hactl__ViewNode *node, gbool
     const Hactl__ViewNode *away = another_away(view, node->node);
     const char *remedy = NULL;
     if (g_strcmp0(view->self, node->node) == 0)
-        return g_strdup_printf("this is %s itself; type it on another host", node->node);
+        return g_strdup_printf("%s is the local host; run this command on another host", node->node);
     if (node->state != HA_NODE_ONLINE)
         return g_strdup_printf(
-            "it is %s; only a host that is online can be tested", ha_node_state_word((HaNodeState)node->state));
+            "the host is %s; only an online host can be tested", ha_node_state_word((HaNodeState)node->state));
     if (away)
         return g_strdup_printf(
             "%s is %s; wait until all hosts are online", away->node, ha_node_state_word((HaNodeState)away->state));
     if (!quorate_without(view))
-        return g_strdup("without it the cluster would have no quorum; add a host or a quorum device first");
+        return g_strdup("the cluster would lose quorum without the host; add a host or a quorum device first");
     if (node->fence_gap != HA_FENCE_GAP_NONE) {
         const char *text = ha_fence_gap_text((HaFenceGap)node->fence_gap, &remedy);
         return g_strdup_printf("%s; %s", text, remedy);
     }
     if (node->n_vms > 0 && !with_vms)
-        return g_strdup_printf("%u VM%s there and would be cut off; drain it first: hactl drain %s, or say "
-                               "--force-with-vms",
-            node->n_vms, node->n_vms == 1 ? " runs" : "s run", node->node);
+        return g_strdup_printf("%u VM%s running on the host and would be powered off; run 'hactl drain %s' first, or add --force-with-vms",
+            node->n_vms, node->n_vms == 1 ? " is" : "s are", node->node);
     if (node->drain != HA_DRAIN_DONE && !with_vms)
         return g_strdup_printf(
-            "it is not drained, and a VM may start there at any moment; drain it first: hactl drain %s", node->node);
+            "the host is not drained, so a VM could start on it at any time; run 'hactl drain %s' first", node->node);
     return NULL;
 }
 
@@ -64,11 +63,11 @@ gboolean cli_fence_test_check(const Hactl__View *view, const char *name, gboolea
         return FALSE;
     if (!view->quorate) {
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_NOT_QUORATE,
-            "this part of the cluster is not quorate; bring the other nodes back first");
+            "this part of the cluster has no quorum; bring the other hosts back online first");
         return FALSE;
     }
     g_autofree char *why = refusal(view, node, with_vms);
     if (why)
-        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s can't be tested now: %s", name, why);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s cannot be tested now: %s", name, why);
     return why == NULL;
 }

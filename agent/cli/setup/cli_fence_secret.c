@@ -14,14 +14,14 @@ static gboolean check_file(const char *path, GError **error)
     struct stat status;
     const char *why = NULL;
     if (!g_path_is_absolute(path))
-        why = "give the whole path, since every host reads it";
+        why = "the path must be absolute, because every host reads the file";
     else if (stat(path, &status) != 0)
-        why = errno == ENOENT ? "it does not exist; write the password into it, on every host, owner root, mode 600"
+        why = errno == ENOENT ? "the file does not exist; create it with the password on every host (owner root, mode 600)"
                               : g_strerror(errno);
     else if (status.st_size == 0)
-        why = "it is empty; write the password into it, on every host";
+        why = "the file is empty; write the password into it on every host";
     else if (status.st_mode & 077)
-        why = "others than its owner can read it; chmod 600 it first";
+        why = "the file is accessible to users other than its owner; change its mode to 600";
     if (why)
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "password file %s: %s", path, why);
     return why == NULL;
@@ -39,7 +39,7 @@ static char *read_file(const char *path, GError **error)
     g_autoptr(GError) wrong = NULL;
     if (g_file_get_contents(path, &text, NULL, &wrong))
         return first_line(text);
-    g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s; give the path of a file with the value", wrong->message);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s; specify a file that contains the value", wrong->message);
     return NULL;
 }
 
@@ -55,7 +55,7 @@ static char *read_stdin(const char *name, GError **error)
 static void note_in_cib(const char *name, const char *why, GString *notes)
 {
     g_string_append_printf(
-        notes, "note: %s is kept in the cluster's configuration, which the group haclient can read%s\n", name, why);
+        notes, "note: %s is stored in the CIB, which members of the group haclient can read%s\n", name, why);
 }
 
 /* A file, whose content stays out of the CIB if the agent can fetch it. */
@@ -70,7 +70,7 @@ static gboolean put_file(
         g_autofree char *quoted = g_shell_quote(path);
         g_autofree char *command = g_strconcat("cat ", quoted, NULL);
         ha_fence_spec_put(spec, script, command);
-        g_string_append_printf(notes, "note: %s has to be on every host, owner root, mode 600\n", path);
+        g_string_append_printf(notes, "note: %s must exist on every host (owner root, mode 600)\n", path);
         return TRUE;
     }
     g_autofree char *value = read_file(path, error);
@@ -78,7 +78,7 @@ static gboolean put_file(
         return FALSE;
     ha_fence_spec_put(spec, name, value);
     if (secret)
-        note_in_cib(name, ": this agent can't fetch it from a file", notes);
+        note_in_cib(name, " (this fence agent cannot read it from a file)", notes);
     return TRUE;
 }
 
@@ -87,8 +87,8 @@ static gboolean put_typed(
 {
     if (cli_fence_secret(name) && !in_clear) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "%s in clear: everybody on this host can see a command line; put it into a file: %s=@FILE, or pipe it: "
-            "%s=-, or say --force",
+            "%s is in clear text on the command line, where every user of this host can see it; read it from a file "
+            "with %s=@FILE or from standard input with %s=-, or add --force",
             name, name, name);
         return FALSE;
     }
@@ -104,7 +104,7 @@ gboolean cli_fence_parameter_put(
     const char *equals = strchr(typed, '=');
     g_autofree char *name = equals ? g_strndup(typed, (gsize)(equals - typed)) : NULL;
     if (!name || !ha_name_check(name) || !equals[1]) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "\"%s\" is no parameter; write NAME=VALUE", typed);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "\"%s\" is not a valid parameter; use NAME=VALUE", typed);
         return FALSE;
     }
     const char *value = equals + 1;

@@ -80,14 +80,15 @@ static void set_silent(const char *name, const Hactl__ViewFenceResult *result, c
     gboolean given = result->reason && *result->reason;
     g_autofree char *said = given ? g_strdup(result->reason) : own_words(result->device);
     g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-        "%s: it was added, and does not answer %s: %s; correct it (address, user, password): hactl fence remove %s "
-        "--force, and add it again",
-        title, result->node, said ? said : "its agent gave no reason; ask it there: hactl fence check", name);
+        "%s: the device was added, but does not respond to %s: %s; run 'hactl fence remove %s --force', then add it "
+        "again with the correct address, user and password",
+        title, result->node,
+        said ? said : "the fence agent gave no reason (run 'hactl fence check' on that host for details)", name);
 }
 
 static char *answer_text(const char *name, const Hactl__ViewFenceResult *result)
 {
-    return g_strdup_printf("fence device %s added; it answers, %s monitors it", name, result->node);
+    return g_strdup_printf("fence device %s added; it responds, and %s monitors it", name, result->node);
 }
 
 gboolean cli_fence_wait(
@@ -95,7 +96,7 @@ gboolean cli_fence_wait(
 {
     gint64 end_ms = cli_interrupt_now_ms() + timeout_s * 1000, silent_ms = 0;
     g_autoptr(CliBusy) busy = cli_busy_new(title, timeout_s);
-    cli_busy_with(busy, "a node to log in to the device, which was added");
+    cli_busy_with(busy, "a host to log in to the new device");
     if (known->len)
         forget_older(name, title);
     do {
@@ -111,16 +112,19 @@ gboolean cli_fence_wait(
         }
         silent_ms = answer != CLI_FENCE_SILENT ? 0 : silent_ms ? silent_ms : now_ms;
         if (silent_ms && now_ms - silent_ms >= SILENT_MS) {
-            cli_busy_with(busy, "its agent to say here what is wrong");
+            cli_busy_with(busy, "the fence agent to report the error on this host");
             set_silent(name, said, title, error);
             return FALSE;
         }
     } while (cli_interrupt_now_ms() < end_ms && cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS));
     if (cli_interrupt_now_ms() < end_ms)
         g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-            "%s: left; it was added, and nobody has logged in to it yet; see: hactl fence list", title);
+            "%s: interrupted: the device was added, but no host has logged in to it yet; run 'hactl fence list' to "
+            "check its state",
+            title);
     else
         g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-            "%s: it was added, and no node has logged in to it yet; see: hactl fence list", title);
+            "%s: the device was added, but no host has logged in to it yet; run 'hactl fence list' to check its state",
+            title);
     return FALSE;
 }

@@ -100,14 +100,14 @@ static void name_policy(CliImport *import, const xmlNode *primitive)
 static void take_place(CliImport *import, const HaConfigPlace *place)
 {
     if (place->pending != HA_OP_NONE && place->pending != HA_OP_MONITOR)
-        set_problem(import, "Pacemaker is just doing something with it on %s; wait until it has ended", place->node);
+        set_problem(import, "a Pacemaker action on the resource is in progress on %s; wait until it has finished", place->node);
     if (place->failed || place->failed_migrate_to)
-        set_problem(import, "an action of it failed on %s; mend that, then: crm_resource --cleanup -r %s", place->node,
+        set_problem(import, "an action on the resource failed on %s; fix the cause, then run 'crm_resource --cleanup -r %s'", place->node,
             import->resource);
     if (!place->active)
         return;
     if (import->node)
-        set_problem(import, "Pacemaker has it on %s and on %s; mend that first", import->node, place->node);
+        set_problem(import, "Pacemaker reports the resource as active on both %s and %s; fix that first", import->node, place->node);
     else
         import->node = g_strdup(place->node);
 }
@@ -169,7 +169,7 @@ static void find_tags(CliImport *import, xmlDoc *cib)
     const xmlNode *tag = io_xml_child(section(cib, "tags"), "tag");
     for (; tag; tag = io_xml_next(tag, "tag"))
         if (io_xml_find(tag, "obj_ref", "id", import->resource))
-            set_problem(import, "the tag %s names it; take it out of the tag first", io_xml_attr(tag, "id"));
+            set_problem(import, "the tag %s refers to the resource; remove the resource from the tag first", io_xml_attr(tag, "id"));
 }
 
 /* ---- all of them ---- */
@@ -182,10 +182,10 @@ static CliImport *import_from(xmlDoc *cib, const xmlNode *primitive)
     import->config = g_strdup(value_of(cib, primitive, "instance_attributes", "config"));
     import->wanted = !role || g_ascii_strcasecmp(role, "Stopped") != 0;
     if (strcmp(parent, "resources") != 0)
-        set_problem(import, "it is a member of the %s %s; take it out of it first (pcs resource group remove %s)",
+        set_problem(import, "the resource is a member of the %s %s; take it out first, for example with 'pcs resource group remove %s'",
             parent, io_xml_attr(primitive->parent, "id"), import->resource);
     if (!import->config)
-        set_problem(import, "it has no parameter config; give it one, or remove the resource");
+        set_problem(import, "the resource has no config parameter; set the parameter, or remove the resource");
     find_tags(import, cib);
     find_place(import, cib);
     name_policy(import, primitive);
@@ -214,7 +214,7 @@ static CliImport *take(GPtrArray *imports, const char *resource)
             return g_ptr_array_steal_index(imports, i);
     CliImport *import = import_new(resource);
     set_problem(
-        import, "the cluster has no ocf:heartbeat:VirtualDomain resource of that name; see: crm_resource --list");
+        import, "the cluster has no ocf:heartbeat:VirtualDomain resource with that name; run 'crm_resource --list' to list the resources");
     return import;
 }
 
@@ -256,13 +256,13 @@ static GBytes *with_uuid(GBytes *file, const Hactl__View *view, char **ret_name,
 static void judge_machine(CliImport *import, const HaNeeds *needs, const Hactl__ViewVm *vm)
 {
     if (vm && vm->uuid && g_ascii_strcasecmp(vm->uuid, needs->uuid) != 0)
-        set_problem(import, "%s has the uuid %s, and the domain that runs has %s; correct the file", import->config,
+        set_problem(import, "%s has the UUID %s, but the running domain has %s; correct the file", import->config,
             needs->uuid, vm->uuid);
     if (vm && vm->shared_disk && vm->shared_with && ha_disk_among(needs, vm->shared_disk))
     {
         g_autofree char *offence =
             ha_disk_offence("writes", vm->shared_disk, vm->shared_with, vm->shared_as ? vm->shared_as : "");
-        set_problem(import, "it %s; stop one of them, or mark the disk <shareable/> in %s where that is meant", offence,
+        set_problem(import, "the VM %s; stop one of the two VMs, or mark the disk <shareable/> in %s if sharing is intended", offence,
             import->config);
     }
 }
@@ -277,7 +277,7 @@ static void judge_needs(CliImport *import, const Hactl__ViewVm *vm, gboolean all
         set_problem(import, "%s: %s", import->config, error->message);
     else if (needs->local_disk && !allow_local)
         set_problem(
-            import, "it has a disk that only one host can reach: %s; " HA_GROUND_LOCAL_REMEDY, needs->local_disk);
+            import, "the VM has a disk that only one host can reach: %s; " HA_GROUND_LOCAL_REMEDY, needs->local_disk);
     if (needs)
         judge_machine(import, needs, vm);
 }
@@ -288,15 +288,15 @@ static void judge_domain(CliImport *import, const Hactl__View *view, gboolean re
     const Hactl__ViewVm *vm = cli_view_vm(view, import->vm);
     gboolean runs = vm && vm->node && vm->state != HA_VM_ABSENT && vm->state != HA_VM_UNKNOWN;
     if (vm && vm->managed && !resumed)
-        set_problem(import, "hactl has a VM named %s already; remove one of the two", import->vm);
+        set_problem(import, "hactl already has a VM named %s; remove one of the two", import->vm);
     else if (import->node && !(runs && vm->state == HA_VM_RUNNING && strcmp(vm->node, import->node) == 0))
         set_problem(import,
-            "Pacemaker has it running on %s, and no hactld has seen a running domain %s there; look at "
-            "'virsh list' on that node, and whether hactld runs there",
+            "Pacemaker reports the resource as running on %s, but hactld has not seen a running domain %s there; check "
+            "'virsh list' on that host, and that hactld is running there",
             import->node, import->vm);
     else if (!import->node && runs)
         set_problem(
-            import, "Pacemaker has it stopped, and the domain %s runs on %s; mend that first", import->vm, vm->node);
+            import, "Pacemaker reports the resource as stopped, but the domain %s is running on %s; fix that first", import->vm, vm->node);
 }
 
 static void judge_name(CliImport *import, xmlDoc *cib, gboolean resumed)
@@ -304,7 +304,7 @@ static void judge_name(CliImport *import, xmlDoc *cib, gboolean resumed)
     const xmlNode *other = io_xml_find(section(cib, "resources"), NULL, "id", import->id);
     if (strcmp(import->id, import->resource) != 0 && other && !resumed)
         set_problem(import,
-            "its domain is named %s, and the cluster has another resource %s; remove or rename that one first",
+            "the domain is named %s, but the cluster already has another resource %s; remove or rename that resource first",
             import->vm, import->id);
 }
 
@@ -315,7 +315,7 @@ void cli_import_define(
     import->xml = with_uuid(file, view, &import->vm, &error);
     if (!import->xml || !ha_vm_name_check(import->vm)) {
         set_problem(import, "%s: %s", import->config,
-            error ? error->message : "the domain has no name that a VM can have; rename the domain");
+            error ? error->message : "the domain's name is missing or not valid for a VM; rename the domain");
         return;
     }
     import->id = ha_vm_name_id(import->vm);

@@ -37,7 +37,7 @@ static char *run(const char *cib_file, const char *input, GError **error, const 
     if (!child || !g_subprocess_communicate_utf8(child, input, NULL, &out, &err, &why) ||
         !g_spawn_check_wait_status(g_subprocess_get_status(child), &why)) {
         g_autofree char *command = g_strjoinv(" ", (char **)argv);
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "'%s' failed: %s %s; is Pacemaker running here?", command,
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "'%s' failed: %s %s; is Pacemaker running on this host?", command,
             why->message, last_line(err));
         return NULL;
     }
@@ -66,7 +66,7 @@ xmlDoc *cli_import_read_cib(GError **error)
     xmlDoc *cib = read_cib(NULL, &why);
     if (!cib)
         g_set_error(error, CLI_ERROR, CLI_EXIT_NO_PACEMAKER, "%s",
-            why ? why->message : "the cluster configuration can't be read; is Pacemaker running here?");
+            why ? why->message : "cannot read the CIB; is Pacemaker running on this host?");
     return cib;
 }
 
@@ -239,21 +239,21 @@ char *cli_import_sentence(CliImportStep step, const CliImport *import)
 {
     switch (step) {
     case CLI_IMPORT_KEEP_ORPHANS:
-        return g_strdup("the cluster leaves alone what is removed from its configuration (" ORPHANS "=false)");
+        return g_strdup("keep resources running when they are removed from the CIB (" ORPHANS "=false)");
     case CLI_IMPORT_UNMANAGE:
-        return g_strdup_printf("resource %s is set unmanaged", import->resource);
+        return g_strdup_printf("set resource %s to unmanaged", import->resource);
     case CLI_IMPORT_REMOVE:
-        return g_strdup_printf("resource %s is removed, with %u constraints; the VM runs on unwatched for some seconds",
-            import->resource, import->removed->len);
+        return g_strdup_printf("remove resource %s and %u constraint%s (the VM keeps running, unmonitored for a few seconds)",
+            import->resource, import->removed->len, import->removed->len == 1 ? "" : "s");
     case CLI_IMPORT_FORGET:
-        return g_strdup_printf("its history and its monitor are dropped");
+        return g_strdup_printf("clear the resource's operation history and cancel its monitor");
     case CLI_IMPORT_ADD:
-        return g_strdup_printf("VM %s is added, and found %s%s", import->vm, import->node ? "running on " : "stopped",
+        return g_strdup_printf("add VM %s, which Pacemaker detects as %s%s", import->vm, import->node ? "running on " : "stopped",
             import->node ? import->node : "");
     case CLI_IMPORT_CONSTRAIN:
-        return g_strdup_printf("its %u constraints are made anew for %s", import->carried->len, import->vm);
+        return g_strdup_printf("re-create %u constraint%s for %s", import->carried->len, import->carried->len == 1 ? "" : "s", import->vm);
     case CLI_IMPORT_STOP_ORPHANS:
-        return g_strdup(ORPHANS " is as it was");
+        return g_strdup("restore the previous value of " ORPHANS);
     case CLI_IMPORT_STEPS:
         break;
     }
@@ -315,9 +315,8 @@ static gboolean judge(const char *cib_file, const char *after, GError **error)
         return TRUE;
     if (names)
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-            "%s, Pacemaker would start, stop or move %s; nothing was changed: let the cluster come to rest, and look "
-            "at "
-            "'crm_simulate -L'",
+            "%s, Pacemaker would start, stop or move %s, so nothing was changed; wait until the cluster is idle, and "
+            "check 'crm_simulate -L'",
             after, names);
     return FALSE;
 }
@@ -326,7 +325,7 @@ static gboolean rehearse_step(
     const char *cib_file, CliImportStep step, const CliImport *import, xmlDoc *before, GString *told, GError **error)
 {
     g_autofree char *sentence = cli_import_sentence(step, import);
-    g_autofree char *after = g_strdup_printf("after the step '%s'", sentence);
+    g_autofree char *after = g_strdup_printf("after the step \"%s\"", sentence);
     gboolean done =
         step == CLI_IMPORT_ADD ? rehearse_add(cib_file, import, error) : do_step(cib_file, step, import, before, error);
     if (told)
@@ -337,7 +336,7 @@ static gboolean rehearse_step(
 static gboolean rehearse_all(
     const char *cib_file, xmlDoc *before, const GPtrArray *imports, GString *told, GError **error)
 {
-    if (!judge(cib_file, "as the cluster is now", error) ||
+    if (!judge(cib_file, "in the cluster's current state", error) ||
         !rehearse_step(cib_file, CLI_IMPORT_KEEP_ORPHANS, NULL, before, told, error))
         return FALSE;
     for (guint i = 0; i < imports->len; i++) {
@@ -359,7 +358,7 @@ gboolean cli_import_rehearse(xmlDoc *cib, const GPtrArray *imports, GString *tol
     g_autofree char *signature = dir ? g_build_filename(dir, "cib.xml.sig", NULL) : NULL;
     if (!dir || xmlSaveFile(file, cib) < 0) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-            "a copy of the CIB to rehearse on can't be made; has %s space left?", g_get_tmp_dir());
+            "cannot create a copy of the CIB to simulate the import; check the free space in %s", g_get_tmp_dir());
         return FALSE;
     }
     gboolean quiet = rehearse_all(file, cib, imports, told, error);

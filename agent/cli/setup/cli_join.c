@@ -13,9 +13,10 @@ char *cli_join_invitation(GError **error)
 {
     g_autofree char *conf = su_host_read(SU_CONF_PATH, error);
     if (!conf && !*error)
-        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s is not there; make a cluster first: hactl init", SU_CONF_PATH);
+        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s does not exist; create a cluster first with 'hactl init'",
+            SU_CONF_PATH);
     else if (conf && su_cluster_judge_conf(conf, NULL, NULL) != SU_CONF_OTHER)
-        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s names no host but this one; make a cluster first: hactl init",
+        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "%s lists no other hosts; create a cluster first with 'hactl init'",
             SU_CONF_PATH);
     g_autoptr(GBytes) key = *error ? NULL : su_host_key(FALSE, error);
     g_autoptr(SuPki) pki = key ? su_pki_load("", error) : NULL;
@@ -44,9 +45,8 @@ static gboolean check_own_address(const char *conf, const char *own, GError **er
             g_propagate_error(error, g_steal_pointer(&failed));
         else
             g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-                "the cluster looks for this host at %s, and none of its interfaces has that address ('ip address'); "
-                "give it "
-                "one, or, on a host of the cluster: hactl node address %s=ADDRESS",
+                "the cluster expects this host at %s, but no interface has that address (see 'ip address'); assign the "
+                "address to an interface, or run 'hactl node address %s=ADDRESS' on a cluster member",
                 address, own);
         return FALSE;
     }
@@ -59,8 +59,8 @@ static gboolean check_invited(const SuInvitation *invitation, GError **error)
     if (su_cluster_conf_has_node(invitation->conf, own))
         return cli_setup_check_taken(invitation->conf, TRUE, error) && check_own_address(invitation->conf, own, error);
     g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-        "the cluster's nodelist has no node %s, and that is this host's name ('uname -n'); name it on a host of the "
-        "cluster: hactl node add %s=ADDRESS; then join again",
+        "this host's name, %s (from 'uname -n'), is not in the cluster's nodelist; run 'hactl node add %s=ADDRESS' on "
+        "a cluster member, then join again",
         own, own);
     return FALSE;
 }
@@ -68,8 +68,9 @@ static gboolean check_invited(const SuInvitation *invitation, GError **error)
 static gboolean take_certificates(const SuInvitation *invitation, GError **error)
 {
     if (!invitation->pki) {
-        printf("warning: the invitation has no certificate authorities (an older hactl made it, or a cluster without): "
-               "migrations are not encrypted; run 'hactl pki init' where it was made, then join again\n");
+        printf("warning: migrations are not encrypted, because the invitation contains no certificate authorities (it "
+               "comes from an older hactl, or from a cluster that has none); run 'hactl pki init' on the inviting "
+               "host, then join again\n");
         return TRUE;
     }
     g_autoptr(SuPki) pki = su_pki_parse(invitation->pki, error);

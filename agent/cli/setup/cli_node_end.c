@@ -59,7 +59,7 @@ static gboolean remove_devices(const Hactl__View *view, const char *node, const 
         if (is_of(fence, node) && !remove_device(fence, title, error))
             return FALSE;
         if (!is_of(fence, node) && has(fence->hosts, fence->n_hosts, node))
-            printf("fence device %s still names %s; that harms nothing\n", fence->name, node);
+            printf("fence device %s still lists %s, which is harmless\n", fence->name, node);
     }
     return TRUE;
 }
@@ -97,7 +97,7 @@ static gboolean leave_group(const Hactl__Group *group, const char *node, const c
     request.group = &changed;
     if (!cli_client_request(&request, NULL, title, error))
         return FALSE;
-    printf("group %s: names %s no more\n", group->name, node);
+    printf("group %s: removed %s from its rules\n", group->name, node);
     return TRUE;
 }
 
@@ -143,27 +143,30 @@ static gboolean forget_node(const char *node, const char *title, GError **error)
     for (guint i = 0; i < TIMES; i++) {
         g_autoptr(IoRun) known = list_nodes();
         if (!known->error && !is_listed(known->out, node)) {
-            printf("Pacemaker has forgotten %s\n", node);
+            printf("removed %s from Pacemaker\n", node);
             return TRUE;
         }
         g_autoptr(IoRun) run = io_run(remove, NULL, TOOL_MS);
         if (run->error) {
             g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-                "%s: corosync has it no more, and Pacemaker can't forget it: %s; type the same again", title,
-                run->error);
+                "%s: the host was removed from corosync, but cannot be removed from Pacemaker: %s; run this command "
+                "again",
+                title, run->error);
             return FALSE;
         }
         cli_interrupt_pause(cli_interrupt_now_ms() + AGAIN_MS);
     }
     g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-        "%s: corosync has it no more, and Pacemaker still lists it (crm_node --list); type the same again", title);
+        "%s: the host was removed from corosync, but 'crm_node --list' still shows it in Pacemaker; run this command "
+        "again",
+        title);
     return FALSE;
 }
 
 gboolean cli_node_forget(const Hactl__View *view, const char *name, const char *title, GError **error)
 {
     g_autoptr(CliBusy) busy = cli_busy_new(title, 0);
-    cli_busy_with(busy, "Pacemaker to take the change");
+    cli_busy_with(busy, "Pacemaker to apply the change");
     return leave_groups(view, name, title, error) && remove_devices(view, name, title, error) &&
            forget_node(name, title, error);
 }
@@ -174,11 +177,11 @@ void cli_node_end_disk(const char *before, const char *after)
     g_autofree char *old = su_layout_device(before), *new = su_layout_device(after);
     if (g_strcmp0(old, "hactl") != 0 || new)
         return;
-    printf("the quorum disk votes no more: it decides nothing among an odd number of hosts\n");
+    printf("the quorum disk no longer votes: an odd number of hosts needs no tie-breaker\n");
     g_autoptr(IoRun) run = io_run(argv, NULL, TOOL_MS);
     if (run->error)
-        printf("warning: Pacemaker does not answer (%s); once it does: crm_attribute --name " HA_FENCING_DELAY
-               " --update 15s\n",
+        printf("warning: Pacemaker is not responding (%s); when it is back, run 'crm_attribute --name " HA_FENCING_DELAY
+               " --update 15s'\n",
             run->error);
 }
 
@@ -188,21 +191,23 @@ void cli_node_say_removal(const Hactl__View *view, const char *name)
 {
     const Hactl__ViewNode *node = cli_view_node(view, name);
     if (node && node->heard)
-        printf("%s would end its part of the cluster: hactld, Pacemaker and corosync\n", name);
+        printf("%s would stop its cluster services: hactld, Pacemaker and corosync\n", name);
     for (gsize i = 0; i < view->n_fences; i++)
         if (is_of(view->fences[i], name))
             printf("fence device %s would be removed\n", view->fences[i]->name + strlen(HA_FENCE_PREFIX));
     for (gsize i = 0; i < view->n_groups; i++)
         if (in_group(view->groups[i], name))
-            printf("group %s would name %s no more\n", view->groups[i]->name, name);
-    printf("Pacemaker would forget %s\n", name);
+            printf("group %s: %s would be removed from its rules\n", view->groups[i]->name, name);
+    printf("%s would be removed from Pacemaker\n", name);
 }
 
 void cli_node_say_off(const Hactl__View *view, const char *but, const char *host)
 {
     g_autofree char *off = cli_layout_off(view, but);
     if (off)
-        printf("off, and still with the old corosync.conf: %s; there, when it is on again: hactl join %s\n", off, host);
+        printf("offline and still using the old corosync.conf: %s; run 'hactl join %s' on each of these hosts when it "
+               "is back\n",
+            off, host);
 }
 
 void cli_node_say_pending(const Hactl__View *view, const char *conf, const char *node)
@@ -213,7 +218,7 @@ void cli_node_say_pending(const Hactl__View *view, const char *conf, const char 
     for (gsize i = 0; i < view->n_nodes; i++)
         heard += view->nodes[i]->heard;
     if (!device && heard == members->nodes->len / 2 + 1)
-        printf("\nDo it soon: until %s has joined, the cluster counts it as lost, and has no quorum when another host "
+        printf("\nJoin soon: until %s has joined, it counts as offline, and the cluster loses quorum if another host "
                "fails\n",
             node);
 }
@@ -223,9 +228,9 @@ void cli_node_say_votes(const char *conf)
     g_autoptr(SuMembers) members = su_members_of_conf(conf);
     g_autofree char *device = su_layout_device(conf);
     if (g_strcmp0(device, "net") == 0)
-        printf("\nThis cluster votes by a quorum server: each new host needs corosync-qdevice, with its certificate\n");
+        printf("\nThis cluster uses a qnetd server: each new host needs corosync-qdevice and its certificate\n");
     else if (!device && members->nodes->len % 2 == 0)
-        printf("\n%u hosts can lose each other in two halves. With shared storage, on every host:\n"
-               "    hactl quorum disk init DEVICE\n",
+        printf("\n%u hosts can split into two equal halves. To add a quorum disk on shared storage as a tie-breaker, "
+               "run this on every host:\n    hactl quorum disk init DEVICE\n",
             members->nodes->len);
 }

@@ -8,7 +8,7 @@
 static gboolean refuse(const Hactl__ViewNode *node, const char *what, char *why, GError **error)
 {
     if (why)
-        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s can't %s now: %s", node->node, what, why);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s cannot %s now: %s", node->node, what, why);
     g_free(why);
     return why == NULL;
 }
@@ -39,10 +39,9 @@ const char *cli_node_only_group(const Hactl__View *view, const char *node)
 /* Pacemaker would forget that nobody knows whether it is off, and start its VMs a second time. */
 static char *lost_text(const Hactl__ViewNode *node)
 {
-    return g_strdup_printf(
-        "it is lost, and nobody has switched it off for certain: its VMs may still run there. Mend its "
-        "fence device (hactl fence check), or, if you know that the machine is off: hactl fence "
-        "confirm %s; then type the same again",
+    return g_strdup_printf("the host is lost and has not been fenced, so its VMs may still be running; repair its "
+                           "fence device (see 'hactl fence check') or, if you are sure that the host is powered off, "
+                           "run 'hactl fence confirm %s', then run this command again",
         node->node);
 }
 
@@ -50,20 +49,19 @@ static char *removal_blocker(const Hactl__View *view, const Hactl__ViewNode *nod
 {
     const char *group = cli_node_only_group(view, node->node);
     if (is_self(view, node))
-        return g_strdup("this is the host itself; type it on another one");
+        return g_strdup("it is the local host; run this command on another host");
     if (node->state == HA_NODE_UNCLEAN)
         return lost_text(node);
     if (node->n_vms > 0)
-        return g_strdup_printf("%u VM%s there; empty it first: hactl drain %s", node->n_vms,
-            node->n_vms == 1 ? " runs" : "s run", node->node);
+        return g_strdup_printf("%u VM%s running on the host; run 'hactl drain %s' first", node->n_vms,
+            node->n_vms == 1 ? " is" : "s are", node->node);
     if (group)
         return g_strdup_printf(
-            "the VMs of group %s may run there alone; give the group other hosts: hactl group set %s only_on=...",
+            "the VMs of group %s may run only on that host; allow other hosts with 'hactl group set %s only_on=...'",
             group, group);
     if (node->heard && !quorate_without(view, device))
-        return g_strdup(
-            "too many other hosts are off, and without it the cluster would have no quorum; switch them on, or "
-            "remove one of them first");
+        return g_strdup("too many other hosts are offline, so the cluster would lose quorum; start those hosts, or "
+                        "remove one of them first");
     return NULL;
 }
 
@@ -76,13 +74,12 @@ gboolean cli_node_address_check(const Hactl__View *view, const Hactl__ViewNode *
 {
     char *why = NULL;
     if (is_self(view, node))
-        why = g_strdup("this is the host itself; type it on another one");
+        why = g_strdup("it is the local host; run this command on another host");
     else if (node->state == HA_NODE_UNCLEAN)
         why = lost_text(node);
     else if (node->heard)
-        why = g_strdup_printf(
-            "corosync takes no new address for a host that runs. So first: hactl drain %s; then, on %s: "
-            "systemctl stop hactld pacemaker corosync; then type the same again",
+        why = g_strdup_printf("corosync cannot change the address of a running host; run 'hactl drain %s', then "
+                              "'systemctl stop hactld pacemaker corosync' on %s, then this command again",
             node->node, node->node);
-    return refuse(node, "get another address", why, error);
+    return refuse(node, "change its address", why, error);
 }

@@ -20,15 +20,17 @@ static gboolean serve(GError **error)
 {
     gboolean restarted;
     if (!su_service_has_systemd()) {
-        printf("no systemd here: have libvirt listen by TLS (port 16514), and name " MIG_MEMORY_DIR
-               " as migrate_tls_x509_cert_dir in qemu.conf\n");
+        printf("this host has no systemd: configure libvirt to listen for TLS connections (port 16514), and "
+               "set " MIG_MEMORY_DIR " as migrate_tls_x509_cert_dir in qemu.conf\n");
         return TRUE;
     }
     g_autoptr(CliBusy) busy = cli_busy_new("certificates", 0);
-    cli_busy_with(busy, "libvirt to take the certificates; it is not restarted while a VM arrives here or leaves");
+    cli_busy_with(
+        busy, "libvirt to load the certificates (it is not restarted during a migration to or from this host)");
     if (!su_libvirt_serve(&restarted, error))
         return FALSE;
-    printf("libvirt: listens for the cluster's hosts, by TLS%s\n", restarted ? " (restarted; no VM was stopped)" : "");
+    printf("libvirt: listening for TLS connections from the cluster's hosts%s\n",
+        restarted ? " (restarted; no VM was stopped)" : "");
     return TRUE;
 }
 
@@ -37,14 +39,15 @@ gboolean cli_pki_install(const SuPki *pki, const char *conf, SuPkiHow how, GErro
     g_autoptr(SuOwn) own = su_own_read("", conf);
     gboolean made;
     if (su_pki_foreign("", pki)) {
-        printf("warning: libvirt here has certificates of another authority (/etc/pki/CA/cacert.pem); they stay, and "
-               "hactl makes none: see \"Migration between hosts\" in the admin guide\n");
+        printf("warning: libvirt on this host has certificates from another certificate authority "
+               "(/etc/pki/CA/cacert.pem), so hactl keeps them and creates none; see \"Migration between hosts\" in the "
+               "admin guide\n");
         return TRUE;
     }
     if (!su_pki_install("", pki, (const char *const *)own->names, how, &made, error))
         return FALSE;
     if (made)
-        printf("certificates: made for %s, without an end; its keys stay here\n", own->names[0]);
+        printf("certificates: created for %s with no expiry date; the private keys stay on this host\n", own->names[0]);
     return serve(error);
 }
 
@@ -64,10 +67,10 @@ char *cli_pki_explain(MigProbeResult step, const GError *why, const char *other)
         return g_strdup_printf("live migration with %s was not tested, because the test guest did not start on this "
                                "host: %s. Check %s, then run this command again",
             other, why->message,
-            slow ? "this host's load, and whether 'virsh list' answers" : "libvirt's log on this host");
+            slow ? "this host's load, and whether 'virsh list' responds" : "libvirt's log on this host");
     case MIG_PROBE_CONNECT:
         if (slow)
-            return g_strdup_printf("live migration with %s was not tested: %s. Check whether 'virsh list' answers on "
+            return g_strdup_printf("live migration with %s was not tested: %s. Check whether 'virsh list' responds on "
                                    "%s and that no firewall drops TCP port 16514, then run this command again",
                 other, why->message, other);
         break;
@@ -84,7 +87,7 @@ char *cli_pki_explain(MigProbeResult step, const GError *why, const char *other)
         g_assert_not_reached();
     }
     return g_strdup_printf("live migration with %s does not work: %s; open TCP ports 16514 and 49152 to 49215 between "
-                           "the hosts, see that %s has its certificates ('hactl pki show' there), then run this again",
+                           "the hosts, check the certificates on %s with 'hactl pki show', then run this command again",
         other, why->message, other);
 }
 
@@ -101,7 +104,7 @@ static gboolean try_one(const SuMembers *members, const char *own, const char *o
     g_autofree char *here = mig_address_uri(MIG_URI_TLS, first_address(members, own, &own_address));
     g_autofree char *there = mig_address_uri(MIG_URI_TLS, first_address(members, other, &other_address));
     g_autofree char *name = g_strconcat("hactl-probe-", own, NULL);
-    g_autofree char *what = g_strdup_printf("a small guest to move to %s and back", other);
+    g_autofree char *what = g_strdup_printf("a test guest to migrate to %s and back", other);
     const MigProbe probe = {name, "qemu:///system", there, here, TRUE, MIG_PROBE_STEP_MS, is_interrupted};
     const char *left = NULL;
     g_autoptr(GError) failed = NULL;
@@ -112,7 +115,7 @@ static gboolean try_one(const SuMembers *members, const char *own, const char *o
         printf("warning: the test guest could not be removed. Run 'virsh destroy %s' on %s\n", name,
             left == there ? other : own);
     if (step == MIG_PROBE_OK) {
-        printf("migration: a guest moved to %s and back, encrypted\n", other);
+        printf("migration: a test guest migrated to %s and back, encrypted\n", other);
         return TRUE;
     }
     g_autofree char *text = cli_pki_explain(step, failed, other);

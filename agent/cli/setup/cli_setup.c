@@ -22,8 +22,7 @@ gboolean cli_setup_root(const char *verb, GError **error)
     if (geteuid() == 0)
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_PERMISSION,
-        "%s: it reads and writes this host's configuration, which is root's; run it as root: sudo hactl %s", verb,
-        verb);
+        "%s: only root can read and write this host's configuration; run it as root with 'sudo hactl %s'", verb, verb);
     return FALSE;
 }
 
@@ -59,9 +58,9 @@ gboolean cli_setup_check_taken(const char *conf, gboolean by_invitation, GError 
         (by_invitation && is_newer(conf, existing, name)))
         return TRUE;
     g_set_error(error, SU_ERROR, SU_ERROR_TAKEN,
-        "this host belongs to the cluster '%s' already (%s); to give that cluster hactl's settings run 'hactl init' "
-        "without nodes; to leave it stop corosync and move that file away",
-        name ? name : "without a name", SU_CONF_PATH);
+        "this host already belongs to the cluster '%s' (%s); to apply hactl's settings to that cluster, run 'hactl init' "
+        "without a list of hosts, or to leave it, stop corosync and move that file away",
+        name ? name : "(unnamed)", SU_CONF_PATH);
     return FALSE;
 }
 
@@ -91,7 +90,7 @@ static char *hosts_missing(const Hactl__View *view)
     g_autoptr(CliBegin) begin = cli_begin_of_view(view);
     const char *count = begin ? strchr(begin->text, ':') : NULL;
     return count ? g_strdup_printf("quorum%s; %s", count, begin->remedy)
-                 : g_strdup("quorum: more of the cluster's hosts have to be on, and to have joined");
+                 : g_strdup("quorum: more of the cluster's hosts must be online and have joined");
 }
 
 /* Returns: (transfer full) what is waited for; NULL when nothing is. */
@@ -100,12 +99,12 @@ static char *missing(const char *verb)
     g_autoptr(GError) error = NULL;
     g_autoptr(WireResult) result = cli_client_view(verb, &error);
     if (!result)
-        return g_strdup("hactld to answer here (systemctl status hactld)");
+        return g_strdup("hactld to respond on this host (see 'systemctl status hactld')");
     if (!result->view->quorate)
         return hosts_missing(result->view);
     if (!result->view->pacemaker)
         return g_strdup("Pacemaker to start");
-    return result->view->leader ? NULL : g_strdup("the hactl daemons to choose a leader");
+    return result->view->leader ? NULL : g_strdup("the hactl daemons to elect a leader");
 }
 
 gboolean cli_setup_wait(const char *verb, gint64 timeout_s, GError **error)
@@ -119,15 +118,14 @@ gboolean cli_setup_wait(const char *verb, gint64 timeout_s, GError **error)
         cli_busy_with(busy, what);
         if (cli_interrupt_now_ms() >= until_ms) {
             g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-                "%s: after %" G_GINT64_FORMAT
-                " s still waiting for %s. When it is so, run 'hactl init' on any host, for the settings that are still to be "
-                "written",
+                "%s: timed out after %" G_GINT64_FORMAT
+                " s waiting for %s. When that is resolved, run 'hactl init' on any host to apply the remaining settings",
                 verb, timeout_s, what);
             return FALSE;
         }
         g_free(what);
         if (!cli_interrupt_pause(cli_interrupt_now_ms() + POLL_MS)) {
-            g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED, "%s: interrupted; run 'hactl init' to go on", verb);
+            g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED, "%s: interrupted; run 'hactl init' to continue", verb);
             return FALSE;
         }
     }

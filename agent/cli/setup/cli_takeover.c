@@ -43,12 +43,13 @@ static SuMembers *running(void)
 
 static void refuse(const SuMembers *own, const SuCib *cib, GError **error)
 {
-    g_autofree char *text = own ? su_members_text(own) : g_strdup("of its own");
+    g_autofree char *text = own ? su_members_text(own) : g_strdup("name unknown");
     g_set_error(error, SU_ERROR, SU_ERROR_TAKEN,
-        "this host has a cluster already, %s, with %u resource(s) (%s ...), and they would be lost; remove them first, "
-        "or, when nobody needs them: systemctl stop pacemaker corosync; mv " SU_CIB_DIR "/cib.xml " SU_CIB_DIR
-        "/cib-*.raw /root/",
-        text, cib->resources, cib->first ? cib->first : "?");
+        "this host already has a cluster (%s), whose %u resource%s (%s%s) would be lost; remove the resources first "
+        "or, if they are not needed, run 'systemctl stop pacemaker corosync' and then 'mv " SU_CIB_DIR
+        "/cib.xml " SU_CIB_DIR "/cib-*.raw /root/'",
+        text, cib->resources, cib->resources == 1 ? "" : "s", cib->first ? cib->first : "?",
+        cib->resources == 1 ? "" : ", ...");
 }
 
 gboolean cli_takeover_judge(const char *conf, SuTakeover *ret_takeover, GError **error)
@@ -84,18 +85,19 @@ gboolean cli_takeover_clear(SuTakeover takeover, GError **error)
         return TRUE;
     if (runs && !su_service_has_systemd()) {
         g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-            "this host runs a cluster of its own, %s, and no systemd that could stop it; stop pacemaker, then corosync",
+            "this host is running another cluster (%s), which hactl cannot stop without systemd; stop pacemaker, then "
+            "corosync",
             text);
         return FALSE;
     }
     g_autoptr(CliBusy) busy = cli_busy_new("services", 0);
-    cli_busy_with(busy, "this host's own cluster to end");
+    cli_busy_with(busy, "this host's previous cluster to stop");
     if ((su_service_has_systemd() && !su_service_stop(units, error)) || !su_host_put_aside(SU_CIB_DIR, &kept, error))
         return FALSE;
     if (text)
-        printf("stopped: this host's own cluster %s, which had no resources\n", text);
+        printf("stopped: this host's previous cluster (%s), which had no resources\n", text);
     if (kept)
-        printf("put aside: its Pacemaker configuration, as %s\n", kept);
+        printf("saved: the previous Pacemaker configuration, as %s\n", kept);
     return TRUE;
 }
 
@@ -106,17 +108,17 @@ static char *pacemaker_differs(const SuMembers *wanted)
     g_autofree char *list = ask((const char *const[]){"crm_node", "--list", NULL});
     gboolean own = FALSE;
     if (!list)
-        return g_strdup("Pacemaker does not answer");
+        return g_strdup("Pacemaker is not responding");
     g_auto(GStrv) lines = g_strsplit(list, "\n", -1);
     for (guint i = 0; lines[i]; i++) {
         g_auto(GStrv) words = g_strsplit(g_strstrip(lines[i]), " ", 3); /* "1 node1 member" */
         if (g_strv_length(words) < 2)
             continue;
         if (!su_members_find(wanted, words[1]))
-            return g_strdup_printf("Pacemaker knows a node %s, which corosync.conf has not", words[1]);
+            return g_strdup_printf("Pacemaker lists a node %s that is not in corosync.conf", words[1]);
         own |= strcmp(words[1], host) == 0;
     }
-    return own ? NULL : g_strdup("Pacemaker does not know this host yet");
+    return own ? NULL : g_strdup("Pacemaker does not list this host yet");
 }
 
 /* Returns: (transfer full) what does not run as it is written; NULL when all does. */
@@ -124,9 +126,10 @@ static char *differs(const SuMembers *wanted)
 {
     g_autoptr(SuMembers) runs = running();
     if (!runs)
-        return g_strdup("corosync does not answer");
+        return g_strdup("corosync is not responding");
     g_autofree char *corosync = su_members_differ(wanted, runs);
-    return corosync ? g_strconcat("corosync is not as written: ", corosync, NULL) : pacemaker_differs(wanted);
+    return corosync ? g_strconcat("corosync does not match corosync.conf: ", corosync, NULL)
+                    : pacemaker_differs(wanted);
 }
 
 /* It runs this cluster by an older file, and the others have the new one already. */
@@ -145,10 +148,10 @@ static gboolean verify(const SuMembers *wanted, CliBusy *busy, GError **error)
     while ((wrong = differs(wanted)) != NULL) {
         if (cli_interrupt_now_ms() >= until_ms) {
             g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-                "%s; 'journalctl -u corosync -u pacemaker' tells why; then run this command again", wrong);
+                "%s; check 'journalctl -u corosync -u pacemaker' for the cause, then run this command again", wrong);
             return FALSE;
         }
-        cli_busy_with(busy, "corosync and Pacemaker to run the cluster that was written");
+        cli_busy_with(busy, "corosync and Pacemaker to use the new configuration");
         g_free(wrong);
         g_usleep(POLL_MS * 1000);
     }
@@ -161,7 +164,7 @@ static gboolean start(const char *service, CliBusy *busy, GError **error)
     cli_busy_with(busy, what);
     if (su_service_start(service, error))
         return TRUE;
-    g_prefix_error(error, "%s does not start; 'journalctl -u %s' tells why: ", service, service);
+    g_prefix_error(error, "%s failed to start; see 'journalctl -u %s' for the cause of this error: ", service, service);
     return FALSE;
 }
 
@@ -170,7 +173,8 @@ gboolean cli_takeover_start(const char *conf, gboolean *ret_started, GError **er
     g_autoptr(SuMembers) wanted = su_members_of_conf(conf);
     *ret_started = su_service_has_systemd();
     if (!*ret_started) {
-        printf("no systemd here: start corosync, pacemaker and hactld, in this order, and have them start at boot\n");
+        printf(
+            "this host has no systemd: start corosync, pacemaker and hactld in this order, and enable them at boot\n");
         return TRUE;
     }
     g_autoptr(CliBusy) busy = cli_busy_new("services", 0);
@@ -180,6 +184,6 @@ gboolean cli_takeover_start(const char *conf, gboolean *ret_started, GError **er
     if (!start("pacemaker", busy, error) || !verify(wanted, busy, error) || !start("hactld", busy, error))
         return FALSE;
     g_autofree char *text = su_members_text(wanted);
-    printf("started: corosync, pacemaker, hactld; they run the cluster %s\n", text);
+    printf("started: corosync, pacemaker, hactld; they are running the cluster %s\n", text);
     return TRUE;
 }
