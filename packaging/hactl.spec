@@ -13,18 +13,21 @@ Recommends:     fence-agents-all ipmitool curl
 %{?systemd_requires}
 
 %description
-hactl plans and drives what corosync, Pacemaker and libvirt carry out: it empties a host live with one command, brings its
-machines home again, takes back what failed without stopping a guest, and explains every move.
+hactl builds on corosync, Pacemaker and libvirt. It restarts the VMs of a
+failed host, drains a host by live migration with one command, and migrates
+the VMs back afterward. A failed migration leaves the guest running, and the
+reason for every migration is recorded.
 
 %package cockpit
-Summary:        Page of Cockpit that shows a cluster of virtual machines
+Summary:        Cockpit page for managing a hactl cluster of virtual machines
 BuildArch:      noarch
 Requires:       hactl >= %{version} cockpit-bridge >= 239
 Recommends:     cockpit-ws cockpit-system
 
 %description cockpit
-It shows every host with its VMs in one picture, what needs a hand and what to do about it. Hosts are emptied and filled
-again, and VMs moved, as hactl does it, by whoever may do so.
+This page shows all hosts with their VMs, and lists problems with suggested
+fixes. Authorized users can drain and undrain hosts and migrate VMs, as with
+the hactl command.
 
 %prep
 %autosetup

@@ -12,54 +12,54 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: No hactld leads
-          description: Nothing drains, balances or evacuates hosts. Pacemaker still recovers VMs. See hactl status.
+          summary: The hactl cluster has no leader
+          description: Drains, load balancing and evacuations are suspended. Pacemaker still recovers VMs. Run 'hactl status'.
       - alert: HactlHostWithoutQuorum
         expr: hactl_quorate == 0 unless on(instance, job) hactl:silent
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} is in no quorate part of the cluster"
-          description: Its VMs are stopped or fenced. See hactl quorum status.
+          summary: "{{ $labels.instance }} has no quorum"
+          description: The host may be fenced, or its VMs may be stopped. Run 'hactl quorum status'.
       - alert: HactlHostOffline
         expr: hactl_node_online == 0 unless on(instance, job) hactl:silent
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} is no member of the cluster"
+          summary: "{{ $labels.node }} is offline"
       - alert: HactlHostNotFenceable
         expr: hactl_node_fenceable == 0 unless on(instance, job) hactl:silent
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.node }} can't be fenced"
-          description: Its VMs would not be recovered after a failure. See hactl fence check.
+          summary: "{{ $labels.node }} cannot be fenced"
+          description: If the host fails, its VMs will not be recovered. Run 'hactl fence check'.
       - alert: HactlHardwareFailing
         expr: hactl_node_hardware_grade == 4 unless on(instance, job) hactl:silent
         labels: {severity: critical}
         annotations:
           summary: The hardware of {{ $labels.node }} is failing
-          description: "Its VMs leave. What warns: hactl alert show {{ $labels.node }}"
+          description: "The host is being evacuated. Run 'hactl alert show {{ $labels.node }}' to see the faults."
       - alert: HactlHardwareDegraded
         expr: hactl_node_hardware_grade == 3 unless on(instance, job) hactl:silent
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: The hardware of {{ $labels.node }} is degraded
-          description: "It gets no new VMs. What warns: hactl alert show {{ $labels.node }}"
+          description: "hactl avoids placing VMs on the host. Run 'hactl alert show {{ $labels.node }}' to see the faults."
       - alert: HactlEvacuationHeld
         expr: increase(hactl_events_total{kind="evacuation-held"}[15m]) > 0
         labels: {severity: critical}
         annotations:
-          summary: A host with failing hardware keeps its VMs
-          description: hactl moves nothing until an admin looks. hactl health says why.
+          summary: The evacuation of a host with failing hardware is on hold
+          description: hactl migrates no VMs off the host until an admin intervenes. Run 'hactl health' to see why.
       - alert: HactlVmsMissing
         expr: hactl_vms_missing > 0 unless on(instance, job) hactl:silent
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} VMs that are to run do not run"
-          description: hactl explain VM says why.
+          summary: "{{ $value }} VMs should be running but are not"
+          description: Run 'hactl explain VM' to see why.
       - alert: HactlVmBroken
         expr: hactl_vms{state="io-error"} + ignoring(state) hactl_vms{state="crashed"} > 0 unless on(instance, job) hactl:silent
         for: 2m
@@ -71,17 +71,17 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: Something that VMs stand on will not hold
-          description: Nothing has failed yet. hactl status has it, with the remedy.
+          summary: A periodic check has found an error that puts VMs at risk
+          description: Nothing has failed yet. Run 'hactl status' to see the problem and its remedy.
       - alert: HactlMovesFail
         expr: increase(hactl_events_total{kind="move-failed"}[15m]) > 3
         labels: {severity: warning}
         annotations:
-          summary: Live migrations fail again and again
-          description: hactl events has the reasons.
+          summary: Live migrations are failing repeatedly
+          description: Run 'hactl events' to see the reasons.
       - alert: HactlAlarm
         expr: increase(hactl_events_total{kind="alarm"}[15m]) > 0
         labels: {severity: critical}
         annotations:
-          summary: hactl sees one of its promises in danger
-          description: hactl events says which.
+          summary: hactl has raised an alarm because one of its guarantees is at risk
+          description: Run 'hactl events' to see the alarm.
