@@ -49,11 +49,11 @@ static void set_forbidden(const char *path, GError **error)
     g_autofree char *operators = group_of(sockets[1]), *viewers = group_of(sockets[2]);
     if (operators && viewers)
         g_set_error(error, CLI_ERROR, CLI_EXIT_PERMISSION,
-            "hactld at %s: permission denied; run it as root: sudo hactl ..., or ask for membership in the group %s (to "
-            "look) or %s (to move and restart VMs)", path, viewers, operators);
+            "cannot connect to hactld at %s: permission denied; use sudo, or ask to be added to the group %s (read-only "
+            "access) or %s (to migrate and restart VMs)", path, viewers, operators);
     else
         g_set_error(error, CLI_ERROR, CLI_EXIT_PERMISSION,
-            "hactld at %s: permission denied; run it as root: sudo hactl ...", path);
+            "cannot connect to hactld at %s: permission denied; use sudo", path);
 }
 
 static void set_connect_error(const char *path, int code, GError **error)
@@ -65,7 +65,8 @@ static void set_connect_error(const char *path, int code, GError **error)
         g_set_error(error, CLI_ERROR, CLI_EXIT_UNREACHABLE, "%s; %s", begin->text, begin->remedy);
     else
         g_set_error(error, CLI_ERROR, CLI_EXIT_UNREACHABLE,
-            "hactld at %s can't be reached: %s; is it running? systemctl status hactld", path, g_strerror(code));
+            "cannot connect to hactld at %s: %s; run 'systemctl status hactld' to check that it is running",
+            path, g_strerror(code));
 }
 
 /* Returns: 0, or errno. */
@@ -118,7 +119,7 @@ CliClient *cli_client_open(const Hactl__Call *call, GError **error)
     g_autoptr(GBytes) frame = wire_call_encode(call, &refused);
     if (!frame) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-            "hactld would refuse it: %s; correct it and run the command again", refused->message);
+            "invalid request: %s; correct it and run the command again", refused->message);
         return NULL;
     }
     CliClient *client = g_new0(CliClient, 1);
@@ -137,7 +138,8 @@ CliClient *cli_client_open(const Hactl__Call *call, GError **error)
 static void set_garbage(GError **error, const GError *why)
 {
     g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-        "hactld's answer can't be read: %s; are hactl and hactld of one version? hactl version", why->message);
+        "cannot parse the response from hactld: %s; run 'hactl version' to check that hactl and hactld are the same version",
+        why->message);
 }
 
 /* Take a whole result from what was received. Returns: FALSE when there is none yet (*ret_state says why). */
@@ -204,7 +206,7 @@ CliReceive cli_client_receive(CliClient *client, gint64 until_ms, WireResult **r
             return wait == WAIT_TIMEOUT ? CLI_RECEIVE_TIMEOUT : CLI_RECEIVE_INTERRUPTED;
         if (read_more(client) == 0) {
             g_set_error(error, CLI_ERROR, CLI_EXIT_UNREACHABLE,
-                "hactld closed the connection before it answered; has it stopped? journalctl -u hactld");
+                "hactld closed the connection without responding; run 'journalctl -u hactld' to see whether it has stopped");
             return CLI_RECEIVE_LOST;
         }
     }
@@ -215,19 +217,19 @@ static WireResult *receive_one(CliClient *client, const char *what, gint64 timeo
     g_autoptr(WireResult) result = NULL;
     g_autoptr(CliBusy) busy = timeout_ms > CLI_CALL_TIMEOUT_MS ? cli_busy_new(what, timeout_ms / 1000) : NULL;
     if (busy)
-        cli_busy_with(busy, "the leading hactld to answer");
+        cli_busy_with(busy, "the leader to respond");
     switch (cli_client_receive(client, cli_interrupt_now_ms() + timeout_ms, &result, error)) {
     case CLI_RECEIVE_RESULT:
         return cli_error_check_answer(result->answer, what, error) ? g_steal_pointer(&result) : NULL;
     case CLI_RECEIVE_TIMEOUT:
         g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-            "%s: no answer within %u s; see whether it was done: hactl status, and why not: hactl check, journalctl -u "
-            "hactld", what,
-            (guint)(timeout_ms / 1000));
+            "%s: no response within %u s; run 'hactl status' to see whether the command took effect, and if not, look "
+            "for the cause with 'hactl check' and 'journalctl -u hactld'",
+            what, (guint)(timeout_ms / 1000));
         return NULL;
     case CLI_RECEIVE_INTERRUPTED:
         g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-            "%s: left before the answer came; see whether it was done: hactl status", what);
+            "%s: interrupted before hactld responded; run 'hactl status' to see whether the command took effect", what);
         return NULL;
     case CLI_RECEIVE_LOST:
     case CLI_RECEIVE_BAD:
@@ -252,7 +254,7 @@ WireResult *cli_client_call(const Hactl__Call *call, const char *what, gint64 ti
 void cli_client_set_mismatch(const char *what, GError **error)
 {
     g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-        "%s: hactld answered something else; are hactl and hactld of one version? hactl version", what);
+        "%s: unexpected response from hactld; run 'hactl version' to check that hactl and hactld are the same version", what);
 }
 
 /* Does the result bring what was asked for? */

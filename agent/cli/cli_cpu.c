@@ -81,8 +81,8 @@ static char *ask_libvirt(const GPtrArray *texts, gboolean *counts, const char *w
     g_autoptr(GError) why = NULL;
     char *xml = io_cpu_common(uri(), texts, counts, &why);
     if (!xml)
-        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s; see what each host has: virsh domcapabilities", what,
-            why->message);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
+            "%s: %s; run 'virsh domcapabilities' on each host to see which CPU models it supports", what, why->message);
     return xml;
 }
 
@@ -104,7 +104,9 @@ CliCpu *cli_cpu_common(const char *what, GError **error)
     }
     if (!texts->len) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-            "%s: no host has said what processor it can give a VM; look at libvirt there: virsh domcapabilities", what);
+            "%s: no host has reported which CPU model it can provide to VMs; run 'virsh domcapabilities' on the hosts "
+            "to check libvirt",
+            what);
         return NULL;
     }
     g_auto(GStrv) words = g_strsplit(texts->pdata[0], " ", 3);
@@ -126,16 +128,17 @@ void cli_cpu_warn(const CliCpu *cpu, const char *what)
 {
     g_autoptr(GString) text = g_string_new(NULL);
     for (guint i = 0; i < cpu->silent->len; i++)
-        g_string_append_printf(text, "%s%s", i ? ", " : "", (const char *)cpu->silent->pdata[i]);
-    g_string_append(text,
-        " did not count, and may lack it: no hactld reports what it can give, or only a later libvirt knows its "
-        "processor; type this again when that has changed");
+        g_string_append_printf(
+            text, "%s%s", i ? ", " : "the CPU model may not work on ", (const char *)cpu->silent->pdata[i]);
+    g_string_append(text, ", whose CPU was not taken into account (hactld has not reported it, or only a newer libvirt "
+                          "recognizes it); run this command again when that is fixed");
     if (cpu->silent->len)
         cli_error_warn(what, text->str);
     if (!cpu->older)
         return;
-    g_autofree char *older = g_strdup_printf(
-        "%s has an older libvirt, which may not know all of this processor; type this there", cpu->older);
+    g_autofree char *older = g_strdup_printf("%s has an older libvirt, which may not recognize all features of this "
+                                             "CPU model; run this command on that host",
+        cpu->older);
     cli_error_warn(what, older);
 }
 
@@ -143,8 +146,8 @@ GBytes *cli_cpu_put(GBytes *xml, const char *wish, const char *what, GError **er
 {
     if (strcmp(wish, "cluster") != 0) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "%s: --cpu \"%s\": write --cpu=cluster; any other processor goes into the definition: hactl vm edit", what,
-            wish);
+            "%s: invalid value \"%s\" for --cpu; use --cpu=cluster, or set any other CPU model with 'hactl vm edit VM'",
+            what, wish);
         return NULL;
     }
     g_autoptr(CliCpu) cpu = cli_cpu_common(what, error);

@@ -21,9 +21,9 @@ static GBytes *check_text(const char *data, gsize len, const char *path, GError 
     g_autofree char *why = NULL;
     GBytes *text = NULL;
     if (len > HA_DEFINITION_BYTES_MAX)
-        why = g_strdup("is larger than 256 KiB; give the VM's libvirt XML, as of: virsh dumpxml --inactive NAME");
+        why = g_strdup("is larger than 256 KiB; provide the VM's libvirt XML, as printed by 'virsh dumpxml --inactive NAME'");
     else if (len == 0)
-        why = g_strdup("is empty; give the VM's libvirt XML, as of: virsh dumpxml --inactive NAME");
+        why = g_strdup("is empty; provide the VM's libvirt XML, as printed by 'virsh dumpxml --inactive NAME'");
     else
         text = io_definition_text(data, len, &why);
     if (!text)
@@ -36,7 +36,7 @@ static GBytes *read_stream(FILE *stream, const char *path, GError **error)
     g_autofree char *data = g_malloc(HA_DEFINITION_BYTES_MAX + 1);
     gsize len = fread(data, 1, HA_DEFINITION_BYTES_MAX + 1, stream);
     if (ferror(stream)) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s can't be read: %s; give the path of the VM's libvirt XML",
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot read %s: %s; specify the path of the VM's libvirt XML",
             path, g_strerror(errno));
         return NULL;
     }
@@ -50,7 +50,7 @@ GBytes *cli_definition_read(const char *path, GError **error)
     FILE *stream = fopen(path, "re");
     if (!stream) {
         g_set_error(error, CLI_ERROR, errno == EACCES ? CLI_EXIT_PERMISSION : CLI_EXIT_FAILED,
-            "%s can't be read: %s; give the path of the VM's libvirt XML", path, g_strerror(errno));
+            "cannot read %s: %s; specify the path of the VM's libvirt XML", path, g_strerror(errno));
         return NULL;
     }
     GBytes *xml = read_stream(stream, path, error);
@@ -101,7 +101,7 @@ static int hold(GBytes *bytes, GError **error)
     int fd = memfd_create("hactl-definition", MFD_CLOEXEC);
     if (fd >= 0 && write(fd, data, len) == (gssize)len && lseek(fd, 0, SEEK_SET) == 0)
         return fd;
-    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "memory for a definition can't be had: %s; is it used up?",
+    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot allocate memory for a definition: %s; check the host's free memory",
         g_strerror(errno));
     if (fd >= 0)
         close(fd);
@@ -118,13 +118,13 @@ static char *run_diff(int old, const char *old_label, int new, const char *new_l
     g_autoptr(GSubprocess) child = g_subprocess_launcher_spawn(launcher, &why, "diff", "--unified", "--label",
         old_label, "--label", new_label, "/dev/fd/3", "/dev/fd/4", NULL);
     if (!child || !g_subprocess_communicate_utf8(child, NULL, NULL, &text, NULL, &why)) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "diff can't be run: %s; install diffutils", why->message);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot run diff: %s; install diffutils", why->message);
         return NULL;
     }
     if (g_subprocess_get_if_exited(child) && g_subprocess_get_exit_status(child) <= 1)
         return text;
     g_free(text);
-    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "diff failed; its own message is above");
+    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "diff failed; see its message above");
     return NULL;
 }
 
@@ -144,7 +144,9 @@ char *cli_definition_diff(GBytes *old, const char *old_label, GBytes *new, const
 char *cli_definition_changed_text(const char *vm)
 {
     g_autofree char *typed = ha_vm_name_typed(vm);
-    return g_strdup_printf("%s is changed; it takes effect at its next start; if it runs: hactl vm restart %s", vm, typed);
+    return g_strdup_printf(
+        "the definition of %s was changed, which takes effect at the next start; if the VM is running, run "
+        "'hactl vm restart %s' to apply it now", vm, typed);
 }
 
 void cli_definition_print(const CliRun *run, const char *vm, const char *text)

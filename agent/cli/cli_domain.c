@@ -9,7 +9,7 @@
 static gboolean refuse(const char *what, GError **error)
 {
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-        "its definition has %s, which has to change with its size; change both with: hactl vm edit", what);
+        "the VM's definition has %s, which must be changed together with the size; change both with 'hactl vm edit VM'", what);
     return FALSE;
 }
 
@@ -53,7 +53,7 @@ static gboolean set_vcpus(xmlNode *root, guint32 vcpus, GError **error)
 {
     const xmlNode *topology = io_xml_path(root, "cpu", "topology", NULL);
     if (topology && topology_product(topology) != vcpus)
-        return refuse("a <topology> of another number of processors", error);
+        return refuse("a <topology> for a different number of vCPUs", error);
     if (io_xml_child(root, "vcpus"))
         return refuse("<vcpus>", error);
     xmlNode *node = io_xml_child(root, "vcpu");
@@ -154,14 +154,16 @@ GBytes *cli_domain_set_cpu(GBytes *xml, const char *cpu, const char *virt, GErro
         return NULL;
     if (g_strcmp0(type, virt) != 0) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-            "it is a VM of %s, and the hosts tell what they have for %s; change its type, or its <cpu>: hactl vm edit",
-            type ? type : "no hypervisor", virt);
+            "the VM's domain type is %s, but the hosts report their CPU models for %s; change the type or the <cpu> "
+            "element with 'hactl vm edit VM'",
+            type ? type : "not set", virt);
         return NULL;
     }
     g_autoptr(xmlDoc) given = io_xml_parse(cpu, -1, NULL);
     xmlNode *old = io_xml_child(root, "cpu"), *new = given ? xmlDocCopyNode(xmlDocGetRootElement(given), doc, 1) : NULL;
     if (!new) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "libvirt's answer is no processor; see: virsh domcapabilities");
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
+            "libvirt did not return a valid CPU model; check the output of 'virsh domcapabilities'");
         return NULL;
     }
     keep_layout(old, new);

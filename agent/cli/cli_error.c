@@ -36,16 +36,16 @@ typedef struct {
 static const CliAnswerClass *class_of(guint32 answer)
 {
     static const CliAnswerClass classes[] = {
-        [HA_ANSWER_UNKNOWN] = {CLI_EXIT_UNKNOWN, "no such node or VM",
-            "the names are in: hactl node list, hactl vm list"},
-        [HA_ANSWER_REFUSED] = {CLI_EXIT_REFUSED, "refused", "see what stands in the way: hactl status"},
-        [HA_ANSWER_NOT_QUORATE] = {CLI_EXIT_NOT_QUORATE, "this part of the cluster is not quorate",
-            "bring the other nodes or the network between them back, or ask on a node that is quorate"},
-        [HA_ANSWER_NO_PACEMAKER] = {CLI_EXIT_NO_PACEMAKER, "Pacemaker's configuration can't be read",
-            "is it running? systemctl status pacemaker"},
-        [HA_ANSWER_FAILED] = {CLI_EXIT_FAILED, "the cluster did not take the change",
-            "see the reason in hactl events and in the log: journalctl -u hactld"},
-        [HA_ANSWER_FORBIDDEN] = {CLI_EXIT_PERMISSION, "your role does not have it", "use sudo"},
+        [HA_ANSWER_UNKNOWN] = {CLI_EXIT_UNKNOWN, "no such host or VM",
+            "run 'hactl node list' or 'hactl vm list' to see the names"},
+        [HA_ANSWER_REFUSED] = {CLI_EXIT_REFUSED, "refused", "run 'hactl status' to see what prevents it"},
+        [HA_ANSWER_NOT_QUORATE] = {CLI_EXIT_NOT_QUORATE, "this partition of the cluster has no quorum",
+            "bring back the other hosts or the network between them, or run the command on a host that has quorum"},
+        [HA_ANSWER_NO_PACEMAKER] = {CLI_EXIT_NO_PACEMAKER, "cannot read Pacemaker's configuration",
+            "run 'systemctl status pacemaker' to check that Pacemaker is running"},
+        [HA_ANSWER_FAILED] = {CLI_EXIT_FAILED, "the cluster did not apply the change",
+            "run 'hactl events' and 'journalctl -u hactld' to see why"},
+        [HA_ANSWER_FORBIDDEN] = {CLI_EXIT_PERMISSION, "your role does not permit this", "use sudo"},
     };
     return answer < G_N_ELEMENTS(classes) && classes[answer].why ? &classes[answer] : &classes[HA_ANSWER_FAILED];
 }

@@ -23,18 +23,20 @@ static void set_interrupted(const CliJob *job, const char *title, GError **error
     switch (job->kind) {
     case CLI_JOB_DRAIN:
         g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-            "%s: left; the drain goes on in the cluster; follow it: hactl drain %s; cancel it: hactl undrain %s", title,
-            job->subject, job->subject);
+            "%s: interrupted, but the drain continues in the cluster; run 'hactl drain %s' to follow it, or "
+            "'hactl undrain %s' to cancel it",
+            title, job->subject, job->subject);
         return;
     case CLI_JOB_RETURN:
         g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-            "%s: left; the return goes on in the cluster; follow it: hactl status --watch; cancel it: hactl undrain %s",
+            "%s: interrupted, but the VMs continue to migrate back; run 'hactl status --watch' to follow them, or "
+            "'hactl undrain %s' to cancel",
             title, job->subject);
         return;
     case CLI_JOB_UNDRAIN:
     case CLI_JOB_MIGRATE:
         g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-            "%s: left; it goes on in the cluster; follow it: hactl status --watch", title);
+            "%s: interrupted, but the operation continues in the cluster; run 'hactl status --watch' to follow it", title);
         return;
     }
 }
@@ -42,8 +44,9 @@ static void set_interrupted(const CliJob *job, const char *title, GError **error
 static void set_partial(const CliJob *job, const char *title, GError **error)
 {
     g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL,
-        "%s: partial: %u of %u VMs stay where they are; remove what holds them (above) and run it again%s", title,
-        cli_job_count(job, CLI_MOVE_STAYS), job->moves->len, job->kind == CLI_JOB_DRAIN ? ", or shut them down" : "");
+        "%s: partial: %u of %u VM%s could not be migrated; fix the causes listed above and run the command again%s", title,
+        cli_job_count(job, CLI_MOVE_STAYS), job->moves->len, job->moves->len == 1 ? "" : "s",
+        job->kind == CLI_JOB_DRAIN ? ", or shut down the remaining VMs" : "");
 }
 
 static void set_failed(const CliJob *job, const char *title, GError **error)
@@ -51,13 +54,13 @@ static void set_failed(const CliJob *job, const char *title, GError **error)
     const CliJobMove *move = job->kind == CLI_JOB_MIGRATE && job->moves->len > 0 ? job->moves->pdata[0] : NULL;
     if (!job->seen && !(move && move->detail))
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-            "%s: the cluster took the request and did not begin within %u s; see hactl status and journalctl -u hactld "
-            "on the leader",
+            "%s: the cluster accepted the request but did not start on it within %u s; run 'hactl status', and "
+            "'journalctl -u hactld' on the leader",
             title, (guint)(job->patience_ms / 1000));
     else
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: %s; %s", title,
-            move && move->detail ? move->detail : "the VM was stopped, removed or lost meanwhile",
-            move && move->remedy ? move->remedy : "see hactl events");
+            move && move->detail ? move->detail : "the VM was stopped, removed or lost in the meantime",
+            move && move->remedy ? move->remedy : "run 'hactl events' for details");
 }
 
 static CliExit conclude(const CliJob *job, GError **error)
@@ -70,12 +73,12 @@ static CliExit conclude(const CliJob *job, GError **error)
         set_partial(job, title, error);
         return CLI_EXIT_PARTIAL;
     case CLI_JOB_CANCELLED:
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: cancelled by %s; see who and when: hactl events %s", title,
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: canceled by %s; run 'hactl events %s' for details", title,
             job->cancelled_by ? job->cancelled_by : "another command", job->subject);
         return CLI_EXIT_FAILED;
     case CLI_JOB_TIMEOUT:
         g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-            "%s: not done in time; it goes on in the cluster; follow it: hactl status --watch", title);
+            "%s: timed out, but the operation continues in the cluster; run 'hactl status --watch' to follow it", title);
         return CLI_EXIT_TIMEOUT;
     case CLI_JOB_INTERRUPTED:
         set_interrupted(job, title, error);
@@ -112,10 +115,10 @@ static gboolean watch_to_end(CliJob *job, CliProgress *progress, gint64 end_ms, 
         case CLI_WATCH_LOST:
             g_clear_pointer(&last, wire_result_free); /* what it said is no longer believed */
             cli_progress_say(progress, CLI_WARN,
-                "hactld went away; the work goes on in the cluster; connecting again for up to 60 s");
+                "lost the connection to hactld, reconnecting for up to 60 s (the operation continues in the cluster)");
             break;
         case CLI_WATCH_FAILED:
-            g_prefix_error(error, "the work goes on in the cluster, but it can't be followed: ");
+            g_prefix_error(error, "the operation continues in the cluster, but its progress cannot be shown: ");
             return FALSE;
         }
         gint64 now = cli_interrupt_now_ms();
@@ -195,9 +198,9 @@ static char *describe(const Hactl__View *view, const char *name)
 {
     const Hactl__ViewVm *vm = view ? cli_view_vm(view, name) : NULL;
     if (!vm)
-        return g_strdup("nothing is known of it");
+        return g_strdup("the VM's state is unknown");
     const char *why = vm->unmet ? vm->unmet : vm->failure;
-    return g_strdup_printf("it is %s%s%s%s%s", ha_vm_state_word((HaVmState)vm->state), vm->node ? " on " : "",
+    return g_strdup_printf("the VM's state is %s%s%s%s%s", ha_vm_state_word((HaVmState)vm->state), vm->node ? " on " : "",
         vm->node ? vm->node : "", why ? ": " : "", why ? why : "");
 }
 
@@ -226,10 +229,11 @@ static gboolean has_failed(VmWait *wait, const Hactl__View *view, gint64 now_ms,
     g_autofree char *typed = ha_vm_name_typed(wait->vm);
     if (vm->unmet)
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: %s; %s", wait->title, vm->unmet,
-            vm->unmet_remedy ? vm->unmet_remedy : "see crm_mon -1");
+            vm->unmet_remedy ? vm->unmet_remedy : "run 'crm_mon -1' for details");
     else
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: %s; remove the cause, in its definition with 'hactl vm edit %s', then: hactl vm start %s", wait->title,
-            vm->failure, typed, typed);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
+            "%s: %s; fix the cause (with 'hactl vm edit %s' if it is in the definition), then run 'hactl vm start %s'",
+            wait->title, vm->failure, typed, typed);
     return TRUE;
 }
 
@@ -251,7 +255,7 @@ static void tell_shutdown(VmWait *wait, const Hactl__View *view)
         return;
     wait->off_until_s = vm->off_until_s;
     g_autofree char *until = cli_format_clock(vm->off_until_s, view->time_s);
-    fprintf(stderr, "%s: its guest is asked to shut down; it is switched off at %s\n", wait->vm, until);
+    fprintf(stderr, "%s: waiting for the guest to shut down, forced power-off at %s\n", wait->vm, until);
 }
 
 /* A guest may have hours to shut down. 0: it is not asked to. */
@@ -266,7 +270,8 @@ static void set_wait_timeout(const VmWait *wait, const Hactl__View *view, gint64
     g_autofree char *now = describe(view, wait->vm), *typed = ha_vm_name_typed(wait->vm);
     g_autofree char *time = cli_format_duration(timeout_s * 1000);
     g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-        "%s: not so after %s, %s; the cluster goes on; see hactl vm show %s", wait->title, time, now, typed);
+        "%s: timed out after %s (%s), but the operation continues in the cluster; run 'hactl vm show %s' to check on it",
+        wait->title, time, now, typed);
 }
 
 /* Returns: (transfer full); NULL when tell_shutdown has said it. */
@@ -276,8 +281,8 @@ static char *awaited(const VmWait *wait, const Hactl__View *view)
     if (!view)
         return g_strdup("quorum and Pacemaker");
     return vm && vm->off_until_s ? NULL
-                                 : g_strdup_printf("Pacemaker; at present it is %s",
-                                       vm ? ha_vm_state_word((HaVmState)vm->state) : "not known there");
+                                 : g_strdup_printf("Pacemaker (current VM state: %s)",
+                                       vm ? ha_vm_state_word((HaVmState)vm->state) : "unknown");
 }
 
 static gboolean follow_vm(
@@ -302,7 +307,8 @@ static gboolean follow_vm(
             break;
         case CLI_WATCH_INTERRUPTED:
             g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-                "%s: left; it goes on in the cluster; see hactl vm show %s", wait->title, typed);
+                "%s: interrupted, but the operation continues in the cluster; run 'hactl vm show %s' to check on it",
+                wait->title, typed);
             return FALSE;
         case CLI_WATCH_FAILED:
             g_prefix_error(error, "%s: ", wait->title);

@@ -29,9 +29,9 @@ static const HaField *field_of(const char *key, GError **error)
     const char *near = ha_nearest(key, (const char *const *)keys->pdata);
     g_autofree char *all = g_strjoinv(", ", (char **)keys->pdata);
     if (near)
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "\"%s\": no such setting; did you mean %s", key, near);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "\"%s\": no such setting; did you mean %s?", key, near);
     else
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "\"%s\": no such setting; there are: %s", key, all);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "\"%s\": no such setting; valid settings are %s", key, all);
     return NULL;
 }
 
@@ -39,7 +39,7 @@ static gboolean set_number(HaGroup *group, const HaField *field, const char *val
 {
     guint64 number;
     if (!g_ascii_string_to_unsigned(value, 10, field->min, field->max, &number, NULL))
-        return REFUSE(error, "%s=%s: not a number that fits; give %u to %u", field->key, value, field->min, field->max);
+        return REFUSE(error, "%s=%s: invalid value; use a number from %u to %u", field->key, value, field->min, field->max);
     *HA_FIELD_AT(guint32, group, field) = (guint32)number;
     return TRUE;
 }
@@ -49,7 +49,7 @@ static gboolean set_word(HaGroup *group, const HaField *field, const char *value
     if (field->words->parse(value, HA_FIELD_AT(void, group, field)))
         return TRUE;
     g_autofree char *all = g_strjoinv(", ", (char **)field->words->all);
-    return REFUSE(error, "%s=%s: no such word; give one of %s", field->key, value, all);
+    return REFUSE(error, "%s=%s: invalid value; use one of %s", field->key, value, all);
 }
 
 static gboolean set_name(HaGroup *group, const HaField *field, const char *value, GError **error)
@@ -57,8 +57,8 @@ static gboolean set_name(HaGroup *group, const HaField *field, const char *value
     char **member = HA_FIELD_AT(char *, group, field);
     if (!ha_name_check(value))
         return REFUSE(error,
-            "%s=%s: not a name; names begin with a letter and have letters, digits, \"_\", \".\" and \"-\"", field->key,
-            value);
+            "%s=%s: invalid name; a name must start with a letter and contain only letters, digits, \"_\", \".\" and \"-\"",
+            field->key, value);
     g_free(*member);
     *member = g_strdup(value);
     return TRUE;
@@ -72,17 +72,18 @@ static gboolean set_list(HaGroup *group, const HaField *field, const char *value
     for (char **word = words; *value && *word; word++) {
         gboolean good = field->type == HA_FIELD_NODES ? ha_node_name_check(*word) : ha_name_check(*word);
         if (field->type == HA_FIELD_PROBES && !ha_probe_check(*word))
-            return REFUSE(error, "%s: \"%s\": write agent, panic, tcp:PORT or http:PORT/PATH; several after commas",
+            return REFUSE(error,
+                "%s: \"%s\" is not a valid probe; use agent, panic, tcp:PORT or http:PORT/PATH, separated by commas",
                 field->key, *word);
         good |= field->type == HA_FIELD_PROBES;
         if (!good)
             return REFUSE(
-                error, "%s: \"%s\" is not a name; separate names by commas, without blanks", field->key, *word);
+                error, "%s: \"%s\" is not a valid name; separate names with commas, without spaces", field->key, *word);
         if (list->len >= field->max)
-            return REFUSE(error, "%s: too many; at most %u", field->key, field->max);
+            return REFUSE(error, "%s: too many entries; the maximum is %u", field->key, field->max);
         for (guint i = 0; i < list->len; i++)
             if (strcmp(list->pdata[i], *word) == 0)
-                return REFUSE(error, "%s: \"%s\" is there twice; name it once", field->key, *word);
+                return REFUSE(error, "%s: \"%s\" is listed twice; remove the duplicate", field->key, *word);
         g_ptr_array_add(list, g_strdup(*word));
     }
     return TRUE;
@@ -111,13 +112,13 @@ static gboolean apply_word(HaGroup *group, const char *word, GHashTable *seen, G
 {
     const char *equals = strchr(word, '=');
     if (!equals)
-        return REFUSE(error, "\"%s\": not a setting; write KEY=VALUE", word);
+        return REFUSE(error, "\"%s\": not a setting; use KEY=VALUE", word);
     g_autofree char *key = g_strndup(word, (gsize)(equals - word));
     const HaField *field = field_of(key, error);
     if (!field)
         return FALSE;
     if (!g_hash_table_add(seen, (gpointer)field->key))
-        return REFUSE(error, "%s: given twice; say it once", key);
+        return REFUSE(error, "%s: specified twice; remove the duplicate", key);
     return set_field(group, field, equals + 1, error);
 }
 
@@ -128,9 +129,9 @@ gboolean cli_group_settings(HaGroup *group, char *const *words, GError **error)
         if (!apply_word(group, *words, seen, error))
             return FALSE;
     if (group->ready == HA_READY_TCP && !group->ready_port)
-        return REFUSE(error, "ready=tcp: which port? add ready_port=PORT");
+        return REFUSE(error, "ready=tcp requires a port; add ready_port=PORT");
     if (group->ready != HA_READY_TCP && group->ready_port && g_hash_table_contains(seen, "ready_port"))
-        return REFUSE(error, "ready_port=%u: only ready=tcp has a port; add ready=tcp", group->ready_port);
+        return REFUSE(error, "ready_port=%u requires ready=tcp; add ready=tcp", group->ready_port);
     if (group->ready != HA_READY_TCP)
         group->ready_port = 0;
     ha_group_sort(group);
@@ -148,7 +149,7 @@ HaGroup *cli_group_find(const Hactl__View *view, const char *name, GError **erro
     for (gsize i = 0; i < view->n_groups; i++)
         if (strcmp(view->groups[i]->name, name) == 0)
             return wire_group_take(view->groups[i], error);
-    g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN, "no group %s; 'hactl group list' names them", name);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN, "no group %s; run 'hactl group list' to see the groups", name);
     return NULL;
 }
 

@@ -17,8 +17,8 @@ char *cli_halt_text(const Hactl__View *view)
     guint n = view->halt ? waiting(view) : 0;
     if (n == 0)
         return NULL;
-    return g_strdup_printf("%u VM%s to run and do%s not start: %s; %s", n, n == 1 ? " is" : "s are", n == 1 ? "es" : "",
-        view->halt, view->halt_remedy);
+    return g_strdup_printf(
+        "%u VM%s should be running but cannot start: %s; %s", n, n == 1 ? "" : "s", view->halt, view->halt_remedy);
 }
 
 void cli_halt_warn(const char *title)

@@ -133,7 +133,7 @@ void cli_job_end(CliJob *job, CliJobState state, gint64 now_ms)
             continue;
         }
         if (!move->detail)
-            cli_job_set_text(&move->detail, "it was not moved in time");
+            cli_job_set_text(&move->detail, "the VM was not migrated in time");
         if (!move->remedy)
             cli_job_set_text(&move->remedy, CLI_JOB_REMEDY_AGAIN);
     }
@@ -162,7 +162,7 @@ void cli_job_update(CliJob *job, const Hactl__View *view, gint64 now_ms)
     if (job->state != CLI_JOB_RUNNING || !job->sound) {
         if (!job->sound && was_sound)
             cli_job_tell(job, CLI_WARN, FALSE,
-                g_strdup("waiting: this host is not quorate or can't read Pacemaker's configuration"));
+                g_strdup("waiting: this host has no quorum or cannot read Pacemaker's configuration"));
         return;
     }
     if (job->updated_ms == 0 || now_ms - job->updated_ms > CLI_JOB_GAP_MS) {

@@ -114,7 +114,7 @@ static void take_reason(CliJobMove *move, const Hactl__ViewVm *vm)
         cli_job_set_text(&move->detail, detail);
         cli_job_set_text(&move->remedy, vm->way_out ? vm->way_out : remedy);
     } else if (vm->block == HA_BLOCK_NONE && (error || !move->detail)) {
-        cli_job_set_text(&move->detail, error ? error : "the migration failed, and nobody said why");
+        cli_job_set_text(&move->detail, error ? error : "the migration failed for an unknown reason");
         cli_job_set_text(&move->remedy, CLI_JOB_REMEDY_AGAIN);
     }
 }
@@ -183,10 +183,10 @@ static void learn_called_back(CliJob *job, const Hactl__Note *note)
         return;
     move->called_back = TRUE;
     move->begun_ms = job->kind == CLI_JOB_MIGRATE ? move->begun_ms : 0;
-    g_autofree char *detail = note->text ? g_strdup_printf("its move was called back: %s", note->text) : NULL;
-    cli_job_set_text(&move->detail, detail ? detail : "its move was called back");
-    cli_job_set_text(
-        &move->remedy, job->kind == CLI_JOB_MIGRATE ? "run the command again later; see hactl events" : NULL);
+    g_autofree char *detail = note->text ? g_strdup_printf("the migration was canceled: %s", note->text) : NULL;
+    cli_job_set_text(&move->detail, detail ? detail : "the migration was canceled");
+    cli_job_set_text(&move->remedy,
+        job->kind == CLI_JOB_MIGRATE ? "run the command again later ('hactl events' has the details)" : NULL);
     if (job->kind != CLI_JOB_MIGRATE)
         cli_job_tell_called_back(job, note);
 }
@@ -197,8 +197,8 @@ static void learn_note(CliJob *job, const Hactl__Note *note)
     if (note->kind == HA_NOTE_MOVE_LANDED && note->transfer && note->transfer->old_images &&
         cli_job_find_move(job, note->vm))
         cli_job_tell(job, CLI_PLAIN, TRUE,
-            g_strdup_printf("%s: its old images are kept on %s as %s; remove them when you no longer need them",
-                note->vm, note->from ? note->from : "the source", note->transfer->old_images));
+            g_strdup_printf("%s: the old disk images are kept on %s as %s; remove them when you no longer need them",
+                note->vm, note->from ? note->from : "the source host", note->transfer->old_images));
     if (note->kind == HA_NOTE_MOVE_LANDED)
         learn_landed(job, note);
     else if (note->kind == HA_NOTE_MOVE_CANCELLED)

@@ -5,7 +5,7 @@
 
 #include "agent/cli/cli_job.h"
 
-#define CLI_JOB_REMEDY_AGAIN "remove the cause, then run the command again"
+#define CLI_JOB_REMEDY_AGAIN "fix the cause, then run the command again"
 
 /** cli_job_add_move - @from, @to: nullable. Returns: borrowed; it waits. */
 CliJobMove *cli_job_add_move(CliJob *job, const char *vm, const char *from, const char *to);

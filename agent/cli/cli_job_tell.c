@@ -21,7 +21,8 @@ static void tell_landed(CliJob *job, const CliJobMove *move)
 {
     g_autofree char *time = move->duration_ms >= 0 ? cli_format_duration(move->duration_ms) : NULL;
     cli_job_tell(job, CLI_GOOD, TRUE,
-        g_strdup_printf("%s landed on %s%s%s (%u of %u)", move->vm, or_unknown(move->to), time ? " after " : "",
+        g_strdup_printf("%s %s %s%s%s (%u of %u)", move->vm,
+            move->mode == HA_MOVE_RESTART ? "restarted on" : "migrated to", or_unknown(move->to), time ? " in " : "",
             time ? time : "", cli_job_count(job, CLI_MOVE_LANDED), job->moves->len));
 }
 
@@ -32,9 +33,9 @@ static void tell_retrying(CliJob *job, CliJobMove *move)
     move->failures_told = move->failures;
     g_autofree char *delay = cli_format_duration(move->retry_in_ms);
     cli_job_tell(job, CLI_WARN, TRUE,
-        g_strdup_printf("%s: its move to %s failed, it stays where it runs: %s%s%s", move->vm, or_unknown(move->to),
-            move->detail ? move->detail : "no reason given", move->retry_in_ms > 0 ? "; tried again in " : "",
-            move->retry_in_ms > 0 ? delay : ""));
+        g_strdup_printf("%s: migration to %s failed (the VM is still running on the source host): %s%s%s", move->vm,
+            or_unknown(move->to), move->detail ? move->detail : "no reason given",
+            move->retry_in_ms > 0 ? "; retrying in " : "", move->retry_in_ms > 0 ? delay : ""));
 }
 
 void cli_job_tell_move(CliJob *job, CliJobMove *move)
@@ -42,8 +43,8 @@ void cli_job_tell_move(CliJob *job, CliJobMove *move)
     switch (move->state) {
     case CLI_MOVE_MOVING:
         cli_job_tell(job, CLI_PLAIN, FALSE,
-            g_strdup_printf("%s moves from %s to %s (%s)", move->vm, or_unknown(move->from), or_unknown(move->to),
-                ha_move_mode_word(move->mode)));
+            g_strdup_printf("%s is migrating from %s to %s (%s)", move->vm, or_unknown(move->from),
+                or_unknown(move->to), ha_move_mode_word(move->mode)));
         break;
     case CLI_MOVE_LANDED:
         tell_landed(job, move);
@@ -54,20 +55,19 @@ void cli_job_tell_move(CliJob *job, CliJobMove *move)
     case CLI_MOVE_STAYS:
         if (!move->told)
             cli_job_tell(job, CLI_WARN, TRUE,
-                g_strdup_printf("%s can't be moved: %s%s%s", move->vm, or_unknown(move->detail),
+                g_strdup_printf("%s cannot be migrated: %s%s%s", move->vm, or_unknown(move->detail),
                     move->remedy ? "; " : "", move->remedy ? move->remedy : ""));
         move->told = TRUE;
         break;
     case CLI_MOVE_DOWN:
-        cli_job_tell(
-            job, CLI_BAD, TRUE, g_strdup_printf("%s runs nowhere at present: Pacemaker recovers it", move->vm));
+        cli_job_tell(job, CLI_BAD, TRUE, g_strdup_printf("%s is not running: Pacemaker is recovering it", move->vm));
         break;
     case CLI_MOVE_GONE:
-        cli_job_tell(job, CLI_PLAIN, TRUE, g_strdup_printf("%s was stopped or removed meanwhile", move->vm));
+        cli_job_tell(job, CLI_PLAIN, TRUE, g_strdup_printf("%s was stopped or removed in the meantime", move->vm));
         break;
     case CLI_MOVE_PARKED:
         cli_job_tell(job, CLI_GOOD, TRUE,
-            g_strdup_printf("%s is shut down; it starts again with: hactl undrain %s", move->vm, job->subject));
+            g_strdup_printf("%s was shut down; 'hactl undrain %s' starts it again", move->vm, job->subject));
         break;
     case CLI_MOVE_WAITING:
     case CLI_MOVE_STATES:
@@ -78,6 +78,6 @@ void cli_job_tell_move(CliJob *job, CliJobMove *move)
 void cli_job_tell_called_back(CliJob *job, const Hactl__Note *note)
 {
     cli_job_tell(job, CLI_PLAIN, TRUE,
-        g_strdup_printf("%s: its move to %s is called back, it stays where it runs%s%s", note->vm, or_unknown(note->to),
-            note->text ? ": " : "", note->text ? note->text : ""));
+        g_strdup_printf("%s: migration to %s was canceled (the VM is still running on the source host)%s%s", note->vm,
+            or_unknown(note->to), note->text ? ": " : "", note->text ? note->text : ""));
 }

@@ -36,9 +36,11 @@ char *cli_layout_unable(const Hactl__View *view)
         if (!node->heard || fact_of(node, ""))
             continue;
         if (!node->agent || !node->report)
-            return g_strdup_printf("hactld on %s does not answer; there: systemctl start hactld", node->node);
-        return g_strdup_printf("%s runs hactl %s, which takes no corosync.conf from another host; upgrade it first",
-            node->node, node->report->version ? node->report->version : "of an earlier version");
+            return g_strdup_printf(
+                "hactld on %s is not responding; run 'systemctl start hactld' on that host", node->node);
+        return g_strdup_printf(
+            "%s runs hactl %s, which cannot receive corosync.conf from another host; upgrade that host first",
+            node->node, node->report->version ? node->report->version : "(an older version)");
     }
     return NULL;
 }
@@ -108,20 +110,23 @@ static char *missing(const Change *change, Goal goal, const Hactl__View *view)
 
 static const char *words(Goal goal)
 {
-    return goal == TAKEN  ? "to take the new corosync.conf"
-           : goal == GONE ? "to end its part of the cluster"
-                          : "to read the new corosync.conf";
+    return goal == TAKEN  ? "to receive the new corosync.conf"
+           : goal == GONE ? "to leave the cluster"
+                          : "to load the new corosync.conf";
 }
 
 static void set_late(const Change *change, Goal goal, const char *who, GError **error)
 {
     static const char *const left[] = {
-        [TAKEN] = "the others have it, and nothing is in force yet: the cluster goes on as it was",
-        [GONE] = "the others have the new file, and it is not in force yet; see there: journalctl -u hactl-leave",
-        [READ] = "the others run it; see there: journalctl -u corosync",
+        [TAKEN] = "(the other hosts have it, but it is not in effect yet, so the cluster is unchanged); run the same "
+                  "command again",
+        [GONE] = "(the other hosts have the new corosync.conf, but it is not in effect yet); check 'journalctl -u "
+                 "hactl-leave' on that host, then run the same command again",
+        [READ] = "(the other hosts have loaded it); check 'journalctl -u corosync' where it is not loaded, then run "
+                 "the same command again",
     };
-    g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT, "%s: still waiting for %s %s; %s. Then type the same again",
-        change->title, who, words(goal), left[goal]);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT, "%s: timed out waiting for %s %s %s", change->title, who,
+        words(goal), left[goal]);
 }
 
 /* A hactld may be away for a moment: only the time decides. */
@@ -133,7 +138,7 @@ static gboolean await(const Change *change, Goal goal, gint64 timeout_s, GError 
     for (;;) {
         g_autoptr(WireResult) result = cli_client_view(change->title, NULL);
         g_free(who);
-        who = result ? missing(change, goal, result->view) : g_strdup("hactld here");
+        who = result ? missing(change, goal, result->view) : g_strdup("the local hactld");
         if (!who)
             return TRUE;
         g_autofree char *what = g_strdup_printf("%s %s", who, words(goal));
@@ -141,7 +146,8 @@ static gboolean await(const Change *change, Goal goal, gint64 timeout_s, GError 
         if (cli_interrupt_now_ms() >= until_ms)
             break;
         if (!cli_interrupt_pause(cli_interrupt_now_ms() + POLL_MS)) {
-            g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED, "%s: left half-way; type the same again to finish it",
+            g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
+                "%s: interrupted before the change was complete; run the same command again to finish it",
                 change->title);
             return FALSE;
         }
@@ -169,7 +175,8 @@ static gboolean reload(const Change *change, GError **error)
     g_autoptr(GBytes) out = su_host_run(argv, &failed);
     if (!out)
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-            "%s: every host has the new corosync.conf, and corosync does not read it: %s; see journalctl -u corosync",
+            "%s: every host has the new corosync.conf, but corosync failed to reload it: %s; run 'journalctl -u "
+            "corosync' for details",
             change->title, failed->message);
     return out != NULL;
 }
@@ -180,13 +187,13 @@ gboolean cli_layout_spread(const char *title, const char *conf, const char *leav
     Change change = {.title = title, .digest = digest, .leaves = leaves, .version = su_layout_version(conf)};
     if (!send(&change, conf, NULL, error) || !await(&change, TAKEN, TAKE_S, error))
         return FALSE;
-    printf("written: " SU_CONF_PATH " on every host that runs\n");
+    printf("wrote " SU_CONF_PATH " on all online hosts\n");
     if (leaves && (!send(&change, conf, leaves, error) || !await(&change, GONE, LEAVE_S, error)))
         return FALSE;
     if (leaves)
-        printf("%s has ended its part of the cluster\n", leaves);
+        printf("%s has left the cluster\n", leaves);
     if (!reload(&change, error) || !await(&change, READ, READ_S, error))
         return FALSE;
-    printf("in force: corosync runs version %" G_GUINT64_FORMAT " of it\n", change.version);
+    printf("corosync has loaded configuration version %" G_GUINT64_FORMAT "\n", change.version);
     return TRUE;
 }

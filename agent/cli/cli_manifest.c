@@ -31,7 +31,7 @@ MfFile *cli_manifest_read(const CliRun *run, GError **error)
 {
     const char *path = run->options.file;
     if (!path) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: no file; name it with -f FILE, or -f - for standard input",
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: no manifest specified; use -f FILE, or -f - for standard input",
             run->verb->name);
         return NULL;
     }
@@ -203,6 +203,6 @@ void cli_manifest_print(const CliRun *run, const MfFile *file, const Hactl__Appl
 void cli_manifest_set_refused(const CliRun *run, const Hactl__Apply *apply, GError **error)
 {
     guint n = cli_manifest_count(apply, HA_APPLY_REFUSE);
-    g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %u thing%s in the way; nothing was changed", run->verb->name,
-        n, n == 1 ? " stands" : "s stand");
+    g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %u problem%s applying the manifest; nothing was changed", run->verb->name,
+        n, n == 1 ? " prevents" : "s prevent");
 }

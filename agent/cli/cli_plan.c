@@ -52,7 +52,7 @@ static CliJobKind kind_of(const char *verb)
 CliExit cli_plan_print_begun(const CliRun *run, const char *verb, const char *subject, const Hactl__Plan *plan)
 {
     gboolean drain = g_str_equal(verb, "drain");
-    cli_plan_print_text(run, "%s %s: begun; follow it: %s%s\n", verb, subject,
+    cli_plan_print_text(run, "%s %s: started; run '%s%s' to follow it\n", verb, subject,
         drain ? "hactl drain " : "hactl status --watch", drain ? subject : "");
     if (run->options.json) {
         g_autoptr(CliJob) job = cli_job_new(kind_of(verb), subject, NULL, plan, cli_interrupt_now_ms());

@@ -72,8 +72,8 @@ gboolean cli_revision_check(const CliRun *run, const HaManifest *manifest, const
     if (!conflicts->len || run->options.dry_run)
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-        "%s: the file would take back %u change%s that somebody made since it was exported; nothing was written; "
-        "export anew and edit that, or take them back with --overwrite",
+        "%s: the manifest would revert %u change%s made since it was exported, so nothing was applied; export it again "
+        "and redo your edits, or use --overwrite to revert anyway",
         run->verb->name, conflicts->len, conflicts->len == 1 ? "" : "s");
     return FALSE;
 }

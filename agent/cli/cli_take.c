@@ -58,7 +58,8 @@ static gboolean is_wanted(const CliRun *run, const char *vm, GError **error)
         return FALSE;
     }
     if (!look.present)
-        return refuse(error, g_strdup_printf("%s has no VM %s; see: virsh -c '%s' list --all", uri, vm, uri));
+        return refuse(
+            error, g_strdup_printf("%s has no VM %s; run 'virsh -c \"%s\" list --all' to see its VMs", uri, vm, uri));
     g_autofree char *text = mig_host_xml(far, vm, MIG_HOST_CALL_MS, error);
     if (text == NULL)
         return FALSE;
@@ -68,13 +69,13 @@ static gboolean is_wanted(const CliRun *run, const char *vm, GError **error)
     if (result == NULL)
         return FALSE;
     if (cli_view_vm(result->view, vm))
-        return refuse(error, g_strdup_printf("the cluster has a VM %s already; this one needs another name", vm));
+        return refuse(
+            error, g_strdup_printf("the cluster already has a VM named %s; rename the VM that you are adding", vm));
     const char *twin = twin_of(result->view, look.uuid);
     if (twin)
-        return refuse(
-            error, g_strdup_printf("the cluster's VM %s has the same uuid %s, and would be the same machine to "
-                                   "libvirt",
-                       twin, look.uuid));
+        return refuse(error,
+            g_strdup_printf("the cluster's VM %s has the same UUID %s, so libvirt would treat the two as the same VM",
+                twin, look.uuid));
     const IoFinding *worst = verdict->findings->len ? verdict->findings->pdata[0] : NULL;
     return !worst || worst->weight != IO_FINDING_REFUSED ||
            refuse(error, g_strdup_printf("%s; %s", worst->text, worst->remedy));
@@ -103,7 +104,7 @@ gboolean cli_take(const CliRun *run, const char *vm, GError **error)
     g_auto(MigTakeLeft) left = {0};
 
     if (geteuid() != 0)
-        return refuse(error, g_strdup("--from-uri needs root, who reaches libvirt on both hosts"));
+        return refuse(error, g_strdup("--from-uri requires root, to access libvirt on both hosts"));
     if (!is_wanted(run, vm, error))
         return FALSE;
     gboolean ok = mig_take(&take, &left, error);
@@ -115,17 +116,17 @@ gboolean cli_take(const CliRun *run, const char *vm, GError **error)
     }
     if (left.stale)
         fprintf(stderr,
-            "hactl: warning: %s may still have its old copy, which stands still and must not go on; there: virsh "
-            "destroy "
-            "%s; virsh undefine %s\n",
+            "hactl: warning: %s may still have the old, paused copy of the VM, which must not be resumed; run 'virsh "
+            "destroy %s' and 'virsh undefine %s' on that host\n",
             take.uri, vm, vm);
     if (left.renamed)
-        fprintf(stderr, "its old images are kept on the other host as %s; remove them when you no longer need them\n",
+        fprintf(stderr,
+            "the old disk images are kept on the source host as %s; remove them when you no longer need them\n",
             left.renamed);
     if (left.unrenamed)
         fprintf(stderr,
-            "its old images stay on the other host under their names, and are outdated now; remove or rename them "
-            "there: %s\n",
+            "the old disk images remain on the source host under their original names and are now outdated; remove or "
+            "rename them there: %s\n",
             left.unrenamed);
     return TRUE;
 }

@@ -120,8 +120,8 @@ gboolean cli_parse_time(const char *text, gint64 now_s, gboolean end, gint64 *re
         take_clock(plain, now_s, ret_s) || take_ago(plain, now_s, ret_s))
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-        "\"%s\" is no time; write how long ago, as 90m, 2h or 2d, or when: 2026-12-01, '2026-12-01 03:00', 03:00, "
-        "yesterday",
+        "\"%s\" is not a valid time; specify how long ago (90m, 2h, 2d) or a date or time (2026-12-01, '2026-12-01 "
+        "03:00', 03:00, yesterday)",
         text);
     return FALSE;
 }

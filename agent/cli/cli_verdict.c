@@ -46,7 +46,7 @@ static void append_head(const CliStyle *style, const IoDefinitionVerdict *verdic
     else
         cli_style_append(style, out, CLI_GOOD, "accepted");
     if (verdict->weight != IO_FINDING_REFUSED)
-        g_string_append_printf(out, "; it may%s move live", verdict->live ? "" : " not");
+        g_string_append_printf(out, "; live migration is%s possible", verdict->live ? "" : " not");
     g_string_append_c(out, '\n');
 }
 

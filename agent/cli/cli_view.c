@@ -60,7 +60,8 @@ static void set_unknown(const Hactl__View *view, const char *kind, const char *l
 {
     if (!view->pacemaker) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_NO_PACEMAKER,
-            "%s %s: Pacemaker's configuration can't be read on this host; is it running? systemctl status pacemaker",
+            "%s %s: cannot read Pacemaker's configuration on this host; run 'systemctl status pacemaker' to check that "
+            "Pacemaker is running",
             kind, name);
         return;
     }
@@ -76,7 +77,7 @@ const Hactl__ViewNode *cli_view_check_node(const Hactl__View *view, const char *
     g_autoptr(GPtrArray) names = g_ptr_array_new();
     for (gsize i = 0; i < view->n_nodes; i++)
         g_ptr_array_add(names, view->nodes[i]->node);
-    set_unknown(view, "node", "node", name, names, error);
+    set_unknown(view, "host", "node", name, names, error);
     return NULL;
 }
 

@@ -16,8 +16,10 @@ static const char *at_mark(GStrv lines, MfMark mark)
 static const char *bad_character(const char *at)
 {
     if (*at == '\t')
-        return "a tab; YAML takes blanks alone: write blanks for it";
-    return *at == '`' ? "a \"`\", as of a Markdown page; take out the line, or put the value in quotes" : NULL;
+        return "found a tab, which YAML does not allow here; use spaces instead";
+    return *at == '`'
+               ? "found a \"`\", perhaps copied from a Markdown page; remove the line, or put the value in quotes"
+               : NULL;
 }
 
 /* ---- "tier:1" ---- */
@@ -28,8 +30,8 @@ char *mf_cause_unspaced(const char *text)
     const char *value = text + key + 1;
     if (key == 0 || text[key] != ':' || !*value || *value == ' ' || *value == '/') /* of an address */
         return NULL;
-    return g_strdup_printf("a blank is missing behind the colon; write \"%.*s: %.*s\"", (int)key, text,
-        (int)strcspn(value, " ,}\n\r"), value);
+    return g_strdup_printf(
+        "missing space after the colon; write \"%.*s: %.*s\"", (int)key, text, (int)strcspn(value, " ,}\n\r"), value);
 }
 
 /* ---- lines ---- */
@@ -97,16 +99,14 @@ static char *other_indent(GStrv lines, guint line)
     if (before < 0)
         return NULL;
     if (indent > indent_of(lines[before]) && !opens(lines[before]))
-        return g_strdup_printf(
-            "from this line on the text is indented otherwise: by %u blanks, behind a line with %u that "
-            "has its value already; write what belongs to one level in one column",
+        return g_strdup_printf("unexpected indentation: this line is indented by %u, but the previous line, indented "
+                               "by %u, already has a value; indent all keys of one level equally",
             (guint)indent, (guint)indent_of(lines[before]));
     gint around = column_around(lines, line, indent);
-    return around < 0
-               ? NULL
-               : g_strdup_printf("this line is indented by %u blanks, and what it goes on with by %d; write what "
-                                 "belongs to one level in one column",
-                     (guint)indent, around);
+    return around < 0 ? NULL
+                      : g_strdup_printf("inconsistent indentation: this line is indented by %u, but the block that it "
+                                        "continues by %d; indent all keys of one level equally",
+                            (guint)indent, around);
 }
 
 char *mf_cause_find(const char *text, gsize len, MfMark *mark)

@@ -28,7 +28,7 @@ static void add_ring(const Walk *walk, const HaGroup *group)
     for (guint i = first + 1; i < walk->path->len; i++)
         g_string_append_printf(ring, " after %s", ((const HaGroup *)walk->path->pdata[i])->name);
     mf_problems_add(walk->problems, place_of(walk->text, group),
-        "group %s would wait for itself: %s after %s; take one of them out of its \"after\"", group->name, ring->str,
+        "group %s has a circular dependency: %s after %s; remove one of these \"after\" entries", group->name, ring->str,
         group->name);
 }
 
@@ -58,9 +58,8 @@ static void check_nodes(const MfText *text, const HaGroup *group, MfProblems *pr
     for (guint i = 0; i < group->prefer->len; i++)
         if (!ha_strings_find(group->only_on, group->prefer->pdata[i]))
             mf_problems_add(problems, place_of(text, group),
-                "group %s: prefer names %s, which the hard rule only_on forbids; take it out of the one or add it to "
-                "the "
-                "other",
+                "group %s: prefer lists %s, which the hard only_on rule excludes; remove the host from prefer, or add it "
+                "to only_on",
                 group->name, (const char *)group->prefer->pdata[i]);
 }
 

@@ -40,7 +40,7 @@ gboolean mf_node_is_null(const MfNode *node)
 
 const char *mf_kind_text(MfKind kind)
 {
-    static const char *const texts[] = {"a value", "a list", "a mapping"};
+    static const char *const texts[] = {"a single value", "a list", "a mapping"};
     return texts[kind];
 }
 
@@ -65,7 +65,7 @@ static void place(Loader *loader, MfNode *node, const yaml_mark_t *mark)
     else
         loader->root = node;
     if (++loader->nodes > MF_NODES_MAX)
-        fail(loader, mark, "too many values; a file has at most a million: divide it");
+        fail(loader, mark, "too many values; the maximum is one million per file, so split the file");
 }
 
 static MfNode *node_new(MfKind kind, const yaml_event_t *event)
@@ -96,7 +96,7 @@ static void take_scalar(Loader *loader, const yaml_event_t *event)
     node->plain = event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
     place(loader, node, &event->start_mark);
     if (strlen(node->text) != len)
-        fail(loader, &event->start_mark, "a NUL in a text; take out the \"\\0\"");
+        fail(loader, &event->start_mark, "a string contains a NUL character; remove the \"\\0\"");
 }
 
 static gboolean has_tag_or_anchor(const yaml_event_t *event)
@@ -116,12 +116,12 @@ static gboolean has_tag_or_anchor(const yaml_event_t *event)
 static void take(Loader *loader, const yaml_event_t *event)
 {
     if (has_tag_or_anchor(event)) {
-        fail(loader, &event->start_mark, "anchors (&) and tags (!) are not read here; write the value itself");
+        fail(loader, &event->start_mark, "anchors (&) and tags (!) are not supported; write the value itself");
         return;
     }
     switch (event->type) {
     case YAML_ALIAS_EVENT:
-        fail(loader, &event->start_mark, "aliases (*) are not read here; write the value itself");
+        fail(loader, &event->start_mark, "aliases (*) are not supported; write the value itself");
         return;
     case YAML_SCALAR_EVENT:
         take_scalar(loader, event);
@@ -138,7 +138,8 @@ static void take(Loader *loader, const yaml_event_t *event)
         return;
     case YAML_DOCUMENT_START_EVENT:
         if (++loader->documents > 1)
-            fail(loader, &event->start_mark, "a second document; a manifest is one, without a \"---\" in between");
+            fail(loader, &event->start_mark,
+                "found a second YAML document; a manifest must be a single document, so remove the \"---\"");
         return;
     case YAML_NO_EVENT:
     case YAML_STREAM_START_EVENT:
@@ -155,13 +156,13 @@ static void fail_syntax(Loader *loader)
     const yaml_parser_t *parser = &loader->parser;
     MfMark mark = mark_of(&parser->problem_mark);
     g_autofree char *cause = mf_cause_find(loader->data, loader->len, &mark);
-    const char *problem = parser->problem ? parser->problem : "it can't be read";
+    const char *problem = parser->problem ? parser->problem : "cannot parse the file";
     const char *context = parser->context ? parser->context : "";
     loader->failed = TRUE;
     if (cause)
         mf_problems_add(loader->problems, mark, "%s", cause);
     else
-        mf_problems_add(loader->problems, mark, "not YAML: %s%s%s", problem, *context ? ", " : "", context);
+        mf_problems_add(loader->problems, mark, "invalid YAML: %s%s%s", problem, *context ? ", " : "", context);
 }
 
 static void run(Loader *loader)
@@ -190,7 +191,7 @@ static gboolean check_text(const char *data, gsize len, MfProblems *problems)
         mark.line += *at == '\n';
         mark.column = *at == '\n' ? 1 : mark.column + 1;
     }
-    mf_problems_add(problems, mark, "not UTF-8: the byte 0x%02x; save the file as UTF-8", (guint8)*bad);
+    mf_problems_add(problems, mark, "invalid UTF-8: byte 0x%02x; save the file as UTF-8", (guint8)*bad);
     return FALSE;
 }
 
@@ -211,7 +212,7 @@ MfNode *mf_document_parse(const char *bytes, gsize n_bytes, MfProblems *problems
     g_ptr_array_unref(loader.open);
     yaml_parser_delete(&loader.parser);
     if (!loader.failed && !loader.root)
-        mf_problems_add(problems, (MfMark){1, 1}, "empty; a manifest begins with \"version: 1\"");
+        mf_problems_add(problems, (MfMark){1, 1}, "the file is empty; a manifest begins with \"version: 1\"");
     if (loader.failed)
         g_clear_pointer(&loader.root, mf_node_free);
     return loader.root;

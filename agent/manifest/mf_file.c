@@ -14,7 +14,7 @@
 #include "agent/manifest/mf_document.h"
 
 #define CHUNK_BYTES 65536u
-#define TOO_LARGE "it is too large"
+#define TOO_LARGE "the file is too large"
 
 static void definition_free(gpointer data)
 {
@@ -117,9 +117,10 @@ static GBytes *source_xml(const MfSource *source, const char *dir, MfProblems *p
     if (xml)
         return xml;
     g_autofree char *typed = ha_vm_name_typed(source->vm);
-    mf_problems_add(problems, source->mark,
-        "VM %s: %s can't be read: %s%s; give the VM's libvirt XML, at most 256 KiB, as of: virsh dumpxml --inactive %s",
-        source->vm, source->path ? source->path : "its definition", why ? "it " : "", why ? why : unread, typed);
+    g_autofree char *remedy = g_strdup_printf(
+        "; provide the VM's libvirt XML (at most 256 KiB), as printed by 'virsh dumpxml --inactive %s'", typed);
+    mf_problems_add(problems, source->mark, "VM %s: %s %s%s%s", source->vm, source->path ? source->path : "the definition",
+        why ? "" : "cannot be read: ", why ? why : unread, why && strstr(why, "; ") ? "" : remedy);
     return NULL;
 }
 
@@ -162,7 +163,7 @@ MfFile *mf_file_read(const char *path, MfProblems *problems)
     guint before = problems->n;
     g_autoptr(GBytes) bytes = read_path(path, MF_BYTES_MAX, &why);
     if (!bytes) {
-        mf_problems_add(problems, (MfMark){0}, "it can't be read: %s; give a manifest of at most %u MiB", why,
+        mf_problems_add(problems, (MfMark){0}, "cannot read the file: %s; specify a readable manifest of at most %u MiB", why,
             MF_BYTES_MAX / (1024u * 1024u));
         return NULL;
     }

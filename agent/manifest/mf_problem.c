@@ -62,6 +62,6 @@ char *mf_problems_text(const MfProblems *problems, const char *file)
     for (guint i = 0; i < sorted->len; i++)
         append_problem(sorted->pdata[i], file, out);
     if (problems->n > sorted->len)
-        g_string_append_printf(out, "%s: and %u more; mend these first\n", file, problems->n - sorted->len);
+        g_string_append_printf(out, "%s: and %u more; fix the problems above first\n", file, problems->n - sorted->len);
     return g_string_free(out, FALSE);
 }

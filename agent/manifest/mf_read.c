@@ -70,14 +70,14 @@ static const char *scalar(Reader *reader, const char *what, const MfNode *value,
 {
     if (value->kind == MF_SCALAR && !mf_node_is_null(value))
         return value->text;
-    WRONG(reader, value, "%s is %s; write %s", what, value->kind == MF_SCALAR ? "empty" : mf_kind_text(value->kind),
+    WRONG(reader, value, "%s is %s; expected %s", what, value->kind == MF_SCALAR ? "empty" : mf_kind_text(value->kind),
         expected);
     return NULL;
 }
 
 static void quoted(Reader *reader, const char *what, const MfNode *value)
 {
-    WRONG(reader, value, "%s is the text \"%s\"; take out the quotes: %s", what, value->text, value->text);
+    WRONG(reader, value, "%s is the quoted string \"%s\"; write %s without quotes", what, value->text, value->text);
 }
 
 static void take_number(
@@ -93,7 +93,7 @@ static void take_number(
     if (fits && !value->plain)
         quoted(reader, what, value);
     else if (!fits)
-        WRONG(reader, value, "%s is \"%s\"; write %s", what, text, expected);
+        WRONG(reader, value, "%s is \"%s\"; expected %s", what, text, expected);
     else
         *ret_number = (guint32)number;
 }
@@ -109,7 +109,7 @@ static gboolean take_yes_no(Reader *reader, const char *what, const MfNode *valu
     if (known && !value->plain)
         quoted(reader, what, value);
     else if (!known)
-        WRONG(reader, value, "%s is \"%s\"; write yes or no", what, text);
+        WRONG(reader, value, "%s is \"%s\"; expected yes or no", what, text);
     if (!known || !value->plain)
         return FALSE;
     *ret_yes = g_strv_contains(yes, word);
@@ -125,9 +125,9 @@ static void take_word(Reader *reader, const char *what, const MfNode *value, con
         return;
     const char *near = ha_nearest(text, words->all);
     if (near)
-        WRONG(reader, value, "%s is \"%s\"; did you mean %s? It is %s", what, text, near, expected);
+        WRONG(reader, value, "%s is \"%s\"; did you mean %s? Expected %s", what, text, near, expected);
     else
-        WRONG(reader, value, "%s is \"%s\"; write %s", what, text, expected);
+        WRONG(reader, value, "%s is \"%s\"; expected %s", what, text, expected);
 }
 
 /* Returns: borrowed, NULL and a problem when it is no name. */
@@ -137,10 +137,11 @@ static const char *name(Reader *reader, const char *what, const MfNode *value, g
     if (!text || check(text))
         return text;
     if (check == ha_probe_check)
-        WRONG(reader, value, "%s is \"%s\"; write agent, panic, tcp:PORT or http:PORT/PATH", what, text);
+        WRONG(reader, value, "%s is \"%s\"; expected agent, panic, tcp:PORT or http:PORT/PATH", what, text);
     else
         WRONG(reader, value,
-        "%s is \"%s\", which is no name; names begin with a letter and have letters, digits, \"_\", \".\" and \"-\"",
+        "%s is \"%s\", which is not a valid name; a name must start with a letter and contain only letters, digits, "
+        "\"_\", \".\" and \"-\"",
         what, text);
     return NULL;
 }
@@ -155,17 +156,17 @@ static void take_names(Reader *reader, const char *what, const MfNode *value, gb
         return;
     }
     if (value->kind != MF_LIST) {
-        WRONG(reader, value, "%s is %s; write a list: [NAME, NAME]", what,
+        WRONG(reader, value, "%s is %s; expected a list such as [NAME, NAME]", what,
             mf_node_is_null(value) ? "empty" : mf_kind_text(value->kind));
         return;
     }
     if (value->items->len > max)
-        WRONG(reader, value, "%s has %u names; at most %u are taken", what, value->items->len, max);
+        WRONG(reader, value, "%s has %u entries; the maximum is %u", what, value->items->len, max);
     for (guint i = 0; i < MIN(value->items->len, max); i++) {
         const MfNode *item = value->items->pdata[i];
         const char *one = name(reader, what, item, check);
         if (one && ha_strings_find(names, one))
-            WRONG(reader, item, "%s names %s twice; take one out", what, one);
+            WRONG(reader, item, "%s lists %s twice; remove the duplicate", what, one);
         else if (one)
             g_ptr_array_add(names, g_strdup(one));
         ha_strings_sort(names);
@@ -185,11 +186,11 @@ static void wrong_key(Reader *reader, const char *what, const MfNode *key, const
     const char *near = ha_nearest(key->text, known);
     g_autofree char *all = g_strjoinv(", ", (char **)known), *cause = mf_cause_unspaced(key->text);
     if (cause)
-        WRONG(reader, key, "%s has no key \"%s\"; %s", what, key->text, cause);
+        WRONG(reader, key, "%s: unknown key \"%s\": %s", what, key->text, cause);
     else if (near)
-        WRONG(reader, key, "%s has no key \"%s\"; did you mean %s?", what, key->text, near);
+        WRONG(reader, key, "%s: unknown key \"%s\"; did you mean %s?", what, key->text, near);
     else
-        WRONG(reader, key, "%s has no key \"%s\"; there are %s", what, key->text, all);
+        WRONG(reader, key, "%s: unknown key \"%s\"; valid keys are %s", what, key->text, all);
 }
 
 /* Every entry once, whose key is a scalar. An empty value is an empty mapping. */
@@ -199,21 +200,21 @@ static void take_map(Reader *reader, const char *what, const MfNode *map, TakeEn
         return;
     if (map->kind != MF_MAP) {
         g_autofree char *cause = map->kind == MF_SCALAR && map->plain ? mf_cause_unspaced(map->text) : NULL;
-        WRONG(reader, map, "%s is %s; %s", what, mf_kind_text(map->kind),
-            cause ? cause : "write a mapping: KEY: VALUE");
+        WRONG(reader, map, "%s is %s%s%s", what, mf_kind_text(map->kind), cause ? ": " : "; ",
+            cause ? cause : "expected a mapping (KEY: VALUE)");
         return;
     }
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal); /* only looked up */
     for (guint i = 0; i + 1 < map->items->len; i += 2) {
         const MfNode *key = map->items->pdata[i];
         if (key->kind != MF_SCALAR) {
-            WRONG(reader, key, "%s: a key is %s; write a word", what, mf_kind_text(key->kind));
+            WRONG(reader, key, "%s: a key is %s; expected a name", what, mf_kind_text(key->kind));
             continue;
         }
         const MfNode *first = g_hash_table_lookup(seen, key->text);
         if (first)
-            WRONG(
-                reader, key, "%s has \"%s\" twice, first in line %u; take one out", what, key->text, first->mark.line);
+            WRONG(reader, key, "%s has the key \"%s\" twice, first on line %u; remove the duplicate", what, key->text,
+                first->mark.line);
         else
             take(reader, what, key, map->items->pdata[i + 1], object);
         g_hash_table_insert(seen, key->text, (gpointer)(first ? first : key));
@@ -283,8 +284,8 @@ static gboolean check_name(Reader *reader, const char *section, const MfNode *ke
     if (ha_name_check(key->text))
         return TRUE;
     WRONG(reader, key,
-        "%s: \"%s\" is no name; names begin with a letter and have letters, digits, \"_\", \".\" and \"-\"", section,
-        key->text);
+        "%s: \"%s\" is not a valid name; a name must start with a letter and contain only letters, digits, \"_\", \".\" and \"-\"",
+        section, key->text);
     return FALSE;
 }
 
@@ -293,7 +294,7 @@ static gboolean check_vm_name(Reader *reader, const char *section, const MfNode 
     if (ha_vm_name_check(key->text))
         return TRUE;
     WRONG(reader, key,
-        "%s: \"%s\" is no VM's name, which has 1 to %u bytes of text without \"/\" and control characters", section,
+        "%s: \"%s\" is not a valid VM name; use 1 to %u bytes of text without \"/\" or control characters", section,
         key->text, HA_VM_NAME_MAX);
     return FALSE;
 }
@@ -301,7 +302,7 @@ static gboolean check_vm_name(Reader *reader, const char *section, const MfNode 
 static gboolean note_place(Reader *reader, const char *section, const MfNode *key, guint n, guint max)
 {
     if (n >= max) {
-        WRONG(reader, key, "%s: more than %u; divide the file", section, max);
+        WRONG(reader, key, "%s: more than %u entries; split the file", section, max);
         return FALSE;
     }
     add_place(reader, g_strconcat(section, ".", key->text, NULL), key);
@@ -323,7 +324,8 @@ static void take_policy(Reader *reader, const char *section, const MfNode *key, 
     g_ptr_array_add(policies, policy);
     take_map(reader, what, value, take_policy_entry, policy);
     if (policy->downtime_ms && policy->downtime_max_ms && policy->downtime_ms > policy->downtime_max_ms)
-        WRONG(reader, key, "%s: downtime_ms %u is above downtime_max_ms %u; lower the one or raise the other", what,
+        WRONG(reader, key,
+            "%s: downtime_ms %u is greater than downtime_max_ms %u; lower downtime_ms, or raise downtime_max_ms", what,
             policy->downtime_ms, policy->downtime_max_ms);
 }
 
@@ -342,9 +344,9 @@ static void take_group(Reader *reader, const char *section, const MfNode *key, c
     g_ptr_array_add(groups, group);
     take_map(reader, what, value, take_group_entry, group);
     if (group->ready == HA_READY_TCP && group->ready_port == 0)
-        WRONG(reader, key, "%s: ready is tcp, without a port; add ready_port", what);
+        WRONG(reader, key, "%s: ready is tcp, but no port is set; add ready_port", what);
     if (group->ready != HA_READY_TCP && group->ready_port != 0)
-        WRONG(reader, key, "%s: ready_port is given, and ready is %s; write ready: tcp, or take the port out", what,
+        WRONG(reader, key, "%s: ready_port is set, but ready is %s; set \"ready: tcp\", or remove ready_port", what,
             ha_ready_word(group->ready));
 }
 
@@ -377,23 +379,23 @@ typedef struct {
 static void take_source(Reader *reader, const char *what, const MfNode *key, const MfNode *value, VmEntry *entry)
 {
     if (entry->source_key) {
-        WRONG(reader, key, "%s has both %s and %s; a VM has one definition: take one out", what, entry->source_key,
+        WRONG(reader, key, "%s has both %s and %s; a VM has only one definition, so remove one of them", what, entry->source_key,
             key->text);
         return;
     }
     entry->source_key = key->text;
     g_autofree char *where = g_strdup_printf("%s: %s", what, key->text);
     const char *text = scalar(reader, where, value,
-        strcmp(key->text, "xml") == 0          ? "the path of a file with its libvirt XML"
-        : strcmp(key->text, "definition") == 0 ? "its libvirt XML, as a block: definition: |"
-                                               : "the sha256 of a definition that the cluster has");
+        strcmp(key->text, "xml") == 0          ? "the path of a file with the VM's libvirt XML"
+        : strcmp(key->text, "definition") == 0 ? "the VM's libvirt XML as a block (\"definition: |\")"
+                                               : "the SHA-256 checksum of a definition stored in the cluster");
     if (!text)
         return;
     if (strcmp(key->text, "sha256") == 0) {
         if (ha_hash_check(text))
             entry->vm->hash = g_strdup(text);
         else
-            WRONG(reader, value, "%s is no sha256; it has 64 lower-case hexadecimal digits", where);
+            WRONG(reader, value, "%s is not a valid SHA-256 checksum; expected 64 lowercase hexadecimal digits", where);
         return;
     }
     MfSource *source = g_new0(MfSource, 1);
@@ -439,9 +441,10 @@ static void take_vm(Reader *reader, const char *section, const MfNode *key, cons
 static void take_network(Reader *reader, const char *what, const MfNode *key, const MfNode *value, gpointer networks)
 {
     g_autofree char *name = g_strconcat(what, ": ", key->text, NULL);
-    const char *there = scalar(reader, name, value, "what the host calls it");
+    const char *there = scalar(reader, name, value, "the name of the bridge or network on that host");
     if (there && !ha_networks_add(networks, key->text, there))
-        WRONG(reader, key, "%s is \"%s\"; both are names of bridges or libvirt networks, without blanks, \"/\" and \"=\"",
+        WRONG(reader, key,
+            "%s is \"%s\"; both the key and the value must be names of bridges or libvirt networks, without spaces, \"/\" or \"=\"",
             name, there);
 }
 
@@ -450,7 +453,7 @@ static void take_networks(Reader *reader, const char *section, const MfNode *key
     GPtrArray *all = reader->text->manifest->networks;
     g_autofree char *what = g_strconcat("networks of ", key->text, NULL);
     if (!ha_node_name_check(key->text)) {
-        WRONG(reader, key, "%s: \"%s\" is no host's name; write one of 'hactl node list'", section, key->text);
+        WRONG(reader, key, "%s: \"%s\" is not a valid host name; run 'hactl node list' to see the names", section, key->text);
         return;
     }
     if (!note_place(reader, section, key, all->len, HA_NODES_MAX))
@@ -464,9 +467,9 @@ static void take_networks(Reader *reader, const char *section, const MfNode *key
 
 static void take_revision(Reader *reader, const MfNode *value)
 {
-    const char *text = scalar(reader, "revision", value, "what 'hactl export' wrote there");
+    const char *text = scalar(reader, "revision", value, "the value written by 'hactl export'");
     if (text && (strspn(text, "0123456789.") != strlen(text) || !strchr(text, '.') || strlen(text) > 32))
-        WRONG(reader, value, "revision is none that 'hactl export' writes; take the line out");
+        WRONG(reader, value, "revision is not a value written by 'hactl export'; remove the line");
     else if (text)
         set_text(&reader->text->manifest->revision, text);
 }

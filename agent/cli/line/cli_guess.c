@@ -231,8 +231,9 @@ static char *others_command(const char *typed, const char *word)
 {
     for (guint i = 0; i < G_N_ELEMENTS(others); i++)
         if (g_str_equal(others[i].typed, word))
-            return g_strdup_printf("%s: no such command; that is %s's: %s%s", typed, others[i].whose, others[i].command,
-                g_str_equal(others[i].whose, "libvirt") ? ", on the node that 'hactl vm show VM' names" : "");
+            return g_strdup_printf("%s: no such command; use %s for this: run '%s'%s", typed, others[i].whose,
+                others[i].command,
+                g_str_equal(others[i].whose, "libvirt") ? " on the host that 'hactl vm show VM' reports" : "");
     return NULL;
 }
 
@@ -248,7 +249,7 @@ static char *guess_habit(char *const *argv)
     if (!command)
         command = habit_of(node ? OF_NODE : OF_VM, word);
     if (command)
-        return g_strdup_printf("%s: no such command; did you mean: %s", typed, command);
+        return g_strdup_printf("%s: no such command; did you mean '%s'?", typed, command);
     return node ? NULL : others_command(typed, word);
 }
 
@@ -386,7 +387,7 @@ static char *family(const CliVerb *const *all, const char *word)
     GString *names = g_string_new(NULL);
     for (guint i = 0; all[i]; i++)
         if (g_str_has_prefix(all[i]->name, prefix))
-            g_string_append_printf(names, "%shactl %s", names->len ? ", " : "", all[i]->name);
+            g_string_append_printf(names, "%s'hactl %s'", names->len ? ", " : "", all[i]->name);
     return g_string_free(names, FALSE);
 }
 
@@ -397,20 +398,20 @@ char *cli_guess(const CliVerb *const *all, char *const *argv)
     gboolean half = *relatives != '\0';
     const char *typed = half && argv[1] ? two : argv[0];
     if (half && !argv[1])
-        return g_strdup_printf("%s: half a command; there are: %s", typed, relatives);
+        return g_strdup_printf("%s: incomplete command; use one of %s", typed, relatives);
     gboolean swapped = argv[1] && family_of(argv[1]); /* "get vms" is not about a VM of that name */
     char *habit = swapped ? NULL : guess_habit(argv);
     if (habit)
         return habit;
     g_autofree char *ordered = put_in_order(all, argv);
     if (ordered)
-        return g_strdup_printf("%s: no such command; did you mean: hactl %s", argv[1] ? two : argv[0], ordered);
+        return g_strdup_printf("%s: no such command; did you mean 'hactl %s'?", argv[1] ? two : argv[0], ordered);
     if (swapped && (habit = guess_habit(argv)))
         return habit;
     const CliVerb *near = nearest(all, argv[0], two);
     if (near)
-        return g_strdup_printf("%s: no such command; did you mean: hactl %s", typed, near->name);
+        return g_strdup_printf("%s: no such command; did you mean 'hactl %s'?", typed, near->name);
     if (half)
-        return g_strdup_printf("%s: no such command; there are: %s", typed, relatives);
-    return g_strdup_printf("%s: no such command; see them all: hactl help", typed);
+        return g_strdup_printf("%s: no such command; use one of %s", typed, relatives);
+    return g_strdup_printf("%s: no such command; run 'hactl help' to list the commands", typed);
 }

@@ -110,7 +110,7 @@ static gboolean check_flags(const CliOption *row, char *const *argv, GError **er
     for (char *const *word = argv; !row->value && *word && !g_str_equal(*word, "--"); word++) {
         if (!g_str_has_prefix(*word, head))
             continue;
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: --%s takes no value; leave it out or write --%s", *word,
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: --%s takes no value; omit the option, or use just --%s", *word,
             row->name, row->name);
         return FALSE;
     }
@@ -147,8 +147,8 @@ static gboolean check_name(const CliOption *row, const char *name, GError **erro
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "--%s \"%s\": %s", row->name, name,
         row->kind == CLI_VALUE_NAME
-            ? "not a name; names begin with a letter and have letters, digits, \"_\", \".\" and \"-\""
-            : "not a name that a VM can have; 'virsh list --all' names them");
+            ? "invalid name; a name must start with a letter and contain only letters, digits, \"_\", \".\" and \"-\""
+            : "invalid VM name; run 'virsh list --all' to see the names");
     return FALSE;
 }
 
@@ -161,7 +161,7 @@ static gboolean take_number(const CliOption *row, gint number, guint32 *ret_numb
         return TRUE;
     }
     g_autofree char *option = row->letter ? g_strdup_printf("-%c", row->letter) : g_strconcat("--", row->name, NULL);
-    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s %d: out of range; give 1 to %u", option, number, row->max);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s %d: out of range; use a number from 1 to %u", option, number, row->max);
     return FALSE;
 }
 
@@ -217,7 +217,7 @@ static gboolean take_values(CliOptions *options, const GArray *typed, GError **e
     options->lines = options->lines_given ? options->lines : LINES_DEFAULT;
     if (!since || !until || options->since_s <= options->until_s)
         return TRUE;
-    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "--until %s lies before --since %s; exchange them", until, since);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "--until %s is earlier than --since %s; swap them", until, since);
     return FALSE;
 }
 

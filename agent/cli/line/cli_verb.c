@@ -179,7 +179,7 @@ static gboolean check_arguments(const CliVerb *verb, const CliOptions *options, 
     gboolean few = options->n_args < verb->args_min + more;
     g_autofree char *meant = few || !verb->surplus ? NULL : fill_surplus(verb, options);
     if (meant)
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: too many arguments; did you mean: %s", verb->name, meant);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: too many arguments; did you mean '%s'?", verb->name, meant);
     else
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: %s; usage: hactl %s%s%s", verb->name,
             few ? "an argument is missing" : "too many arguments", verb->name, *verb->arguments ? " " : "",
@@ -201,7 +201,7 @@ static CliExit run_parsed(CliRun *run, GError **error)
 static GError *with_help(GError *error, const CliVerb *verb)
 {
     if (!strstr(error->message, "; ")) {
-        char *message = g_strdup_printf("%s; see: hactl help %s", error->message, verb->name);
+        char *message = g_strdup_printf("%s; see 'hactl help %s'", error->message, verb->name);
         g_free(error->message);
         error->message = message;
     }
@@ -229,7 +229,7 @@ CliExit cli_verb_run(const CliVerb *const *all, const CliVerb *verb, char *const
     CliExit exit = run_parsed(&run, &error);
     if (!error && (fflush(stdout) != 0 || ferror(stdout)))
         g_set_error(&error, CLI_ERROR, CLI_EXIT_FAILED,
-            "%s: standard output can't be written: %s; is its disk full, or its reader gone?", verb->name,
+            "%s: cannot write to standard output: %s; check for a full disk or a closed pipe", verb->name,
             g_strerror(errno));
     return error ? cli_error_print(error) : exit;
 }

@@ -66,20 +66,20 @@ static void show_outlook(const CliStyle *style, const Hactl__Compat *compat, GSt
     if (!longest)
         return;
     g_autofree char *time = cli_outlook_time(longest), *pause = cli_outlook_pause(longest);
-    g_string_append_printf(out, "  the move takes %s, and the guest stands still for up to %s\n", time, pause);
+    g_string_append_printf(out, "  estimated migration time %s, downtime up to %s\n", time, pause);
     g_autofree char *disks = cli_outlook_disks(longest);
     if (disks)
-        g_string_append_printf(out, "  %s of disks are copied first, while it runs\n", disks);
+        g_string_append_printf(out, "  %s of disk data is copied first, while the VM keeps running\n", disks);
     if (longest->may_not_end)
         cli_style_append(style, out, CLI_WARN,
-            "  it may not converge: the guest writes to its memory about as fast as it can be sent\n");
+            "  the migration may not converge: the guest's dirty rate is close to the available bandwidth\n");
 }
 
 static void show_one(const CliStyle *style, const Hactl__Compat *compat, const char *vm, GString *out)
 {
     g_autoptr(GString) open = g_string_new(NULL);
     if (compat->from && compat->n_nodes == 1 && strcmp(compat->nodes[0], compat->from) == 0) {
-        g_string_append_printf(out, "%s runs on %s already\n", vm, compat->from);
+        g_string_append_printf(out, "%s is already running on %s\n", vm, compat->from);
         return;
     }
     for (gsize i = 0; i < compat->n_nodes; i++)
@@ -87,13 +87,12 @@ static void show_one(const CliStyle *style, const Hactl__Compat *compat, const c
             g_string_append_printf(open, " %s", compat->nodes[i]);
     g_autofree char *text = cli_format_wrap(open->str, 0, 2, style->width);
     cli_style_append(style, out, CLI_BOLD, "%s", vm);
-    g_string_append_printf(
-        out, ", %s%s: ", compat->from ? "on " : "which runs nowhere", compat->from ? compat->from : "");
+    g_string_append_printf(out, ", %s%s: ", compat->from ? "on " : "not running", compat->from ? compat->from : "");
     if (!open->len)
         cli_style_append(
-            style, out, CLI_BAD, "%s", compat->from ? "no host can take it live" : "it can start on no host");
+            style, out, CLI_BAD, "%s", compat->from ? "cannot migrate live to any host" : "cannot start on any host");
     else
-        g_string_append_printf(out, "%s%s", compat->from ? "can move live to" : "can start on", text);
+        g_string_append_printf(out, "%s%s", compat->from ? "can migrate live to" : "can start on", text);
     g_string_append_c(out, '\n');
     show_outlook(style, compat, out);
 }
@@ -103,9 +102,9 @@ static void show_all(const CliStyle *style, const Hactl__Compat *compat, GString
     guint held = compat->n_vms - MIN(compat->n_free, compat->n_vms);
     g_autofree char *where = compat->n_nodes == 1 ? g_strdup(compat->nodes[0])
                                                   : g_strdup_printf("any of the %u hosts", (guint)compat->n_nodes);
-    cli_style_append(style, out, held ? CLI_WARN : CLI_GOOD, "%u of %u VM%s can go to %s", compat->n_free,
+    cli_style_append(style, out, held ? CLI_WARN : CLI_GOOD, "%u of %u VM%s can migrate to %s", compat->n_free,
         compat->n_vms, compat->n_vms == 1 ? "" : "s", where);
-    g_string_append(out, held ? "; not so:\n" : "\n");
+    g_string_append(out, held ? "; exceptions:\n" : "\n");
 }
 
 static void show_cases(const CliStyle *style, const Hactl__Compat *compat, const char *vm, GString *out)
@@ -115,7 +114,7 @@ static void show_cases(const CliStyle *style, const Hactl__Compat *compat, const
         cli_table_column(table, "VMS", CLI_COLUMN_WRAP);
     cli_table_column(table, "HOSTS", CLI_COLUMN_WRAP);
     cli_table_column(table, "", CLI_COLUMN_LEFT);
-    cli_table_column(table, "WHY, AND WHAT TO DO", CLI_COLUMN_WRAP);
+    cli_table_column(table, "REASON AND REMEDY", CLI_COLUMN_WRAP);
     for (gsize i = 0; i < compat->n_cases; i++) {
         const Hactl__CompatCase *one = compat->cases[i];
         gboolean refused = one->block != HA_BLOCK_NONE;
@@ -123,7 +122,7 @@ static void show_cases(const CliStyle *style, const Hactl__Compat *compat, const
         if (!vm)
             cli_table_take(table, CLI_PLAIN, names(one->vms, one->n_vms));
         cli_table_take(table, CLI_PLAIN, one->n_nodes ? names(one->nodes, one->n_nodes) : g_strdup("any"));
-        cli_table_cell(table, refused ? CLI_BAD : CLI_WARN, refused ? "no" : "note");
+        cli_table_cell(table, refused ? CLI_BAD : CLI_WARN, refused ? "blocked" : "warning");
         cli_table_take(table, CLI_PLAIN,
             g_strdup_printf("%s%s%s", one->reason ? one->reason : ha_block_text((HaBlock)one->block, NULL),
                 one->remedy ? "; " : "", one->remedy ? one->remedy : ""));

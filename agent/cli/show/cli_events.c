@@ -32,8 +32,9 @@ static void set_unknown(const Hactl__View *view, const char *word, GError **erro
     g_ptr_array_add(known, NULL);
     const char *near = ha_nearest(word, (const char *const *)known->pdata);
     g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-        "events: %s: no VM, host or group has that name, and no past event tells of one; %s%s", word,
-        near ? "did you mean: hactl events " : "'hactl vm list' and 'hactl node list' name them", near ? near : "");
+        "events: %s: no VM, host or group has that name, and no past event mentions it; %s%s%s", word,
+        near ? "did you mean 'hactl events " : "run 'hactl vm list' or 'hactl node list' to see the names",
+        near ? near : "", near ? "'?" : "");
 }
 
 static gboolean is_group(const Hactl__View *view, const char *word)

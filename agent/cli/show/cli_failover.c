@@ -97,6 +97,18 @@ static CliColour state_colour(HaFailoverState state)
     return CLI_GOOD;
 }
 
+static const char *state_text(HaFailoverState state)
+{
+    return state == HA_FAILOVER_VOID ? "host returned" : ha_failover_state_word(state);
+}
+
+static const char *vm_state_text(const HaFailover *failover, const HaFailoverVm *vm)
+{
+    if (failover->state == HA_FAILOVER_VOID)
+        return "not restarted, because the host returned without being fenced";
+    return vm->unwanted ? "stopped or removed in the meantime" : ha_failover_vm_word(failover, vm);
+}
+
 static char *duration(const HaFailover *failover, gint64 at_ms)
 {
     return at_ms > 0 ? cli_format_duration(after_ms(failover, at_ms)) : NULL;
@@ -116,19 +128,19 @@ void cli_failover_table(const CliStyle *style, const HaFailovers *failovers, gin
     g_autoptr(CliTable) table = cli_table_new(style);
     cli_table_column(table, "ID", CLI_COLUMN_LEFT);
     cli_table_column(table, "NODE", CLI_COLUMN_LEFT);
-    cli_table_column(table, "LAST HEARD", CLI_COLUMN_LEFT);
+    cli_table_column(table, "LAST SEEN", CLI_COLUMN_LEFT);
     cli_table_column(table, "STATE", CLI_COLUMN_LEFT);
-    cli_table_column(table, "DECLARED", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "DETECTED", CLI_COLUMN_RIGHT);
     cli_table_column(table, "FENCED", CLI_COLUMN_RIGHT);
     cli_table_column(table, "TOTAL", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "VMS BACK", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "RECOVERED", CLI_COLUMN_RIGHT);
     for (guint i = 0; i < list->len; i++) {
         const HaFailover *failover = list->pdata[i];
         cli_table_row(table);
         cli_table_take(table, CLI_PLAIN, cli_failover_id(failover));
         cli_table_cell(table, CLI_PLAIN, failover->node);
         cli_table_take(table, CLI_PLAIN, cli_format_clock(failover->heard_ms / 1000, now_s));
-        cli_table_cell(table, state_colour(failover->state), ha_failover_state_word(failover->state));
+        cli_table_cell(table, state_colour(failover->state), state_text(failover->state));
         cli_table_take(table, CLI_PLAIN, duration(failover, failover->declared_ms));
         cli_table_take(table, CLI_PLAIN, duration(failover, failover->fenced_ms));
         cli_table_take(table, CLI_PLAIN, duration(failover, failover->ended_ms));
@@ -154,11 +166,11 @@ static gint by_recovery(gconstpointer a, gconstpointer b)
 static void add_vm_step(CliTable *table, const HaFailover *failover, const HaFailoverVm *vm)
 {
     if (vm->recovered_ms)
-        add_step(table, failover, vm->recovered_ms, CLI_PLAIN, g_strdup_printf("%s runs on %s", vm->vm, vm->to));
+        add_step(table, failover, vm->recovered_ms, CLI_PLAIN, g_strdup_printf("%s restarted on %s", vm->vm, vm->to));
     else if (vm->why)
-        add_step(table, failover, 0, CLI_BAD, g_strdup_printf("%s does not run: %s", vm->vm, vm->why));
+        add_step(table, failover, 0, CLI_BAD, g_strdup_printf("%s is not running: %s", vm->vm, vm->why));
     else
-        add_step(table, failover, 0, CLI_PLAIN, g_strdup_printf("%s: %s", vm->vm, ha_failover_vm_word(failover, vm)));
+        add_step(table, failover, 0, CLI_PLAIN, g_strdup_printf("%s: %s", vm->vm, vm_state_text(failover, vm)));
 }
 
 void cli_failover_show(const CliStyle *style, const HaFailover *failover, gint64 now_s, GString *out)
@@ -167,24 +179,24 @@ void cli_failover_show(const CliStyle *style, const HaFailover *failover, gint64
     g_autofree char *total = duration(failover, failover->ended_ms);
     cli_style_append(style, out, CLI_BOLD, "Failover %s of %s", id, failover->node);
     g_string_append(out, "  ");
-    cli_style_append(style, out, state_colour(failover->state), "%s", ha_failover_state_word(failover->state));
-    g_string_append_printf(out, "%s%s\n", total ? " in " : "", total ? total : "");
+    cli_style_append(style, out, state_colour(failover->state), "%s", state_text(failover->state));
+    g_string_append_printf(out, "%s%s\n", total ? " after " : "", total ? total : "");
 
     g_autoptr(GPtrArray) vms = g_ptr_array_new();
     g_ptr_array_extend(vms, failover->vms, NULL, NULL);
     g_ptr_array_sort(vms, by_recovery);
     g_autoptr(CliTable) table = cli_table_new(style);
     cli_table_column(table, "AFTER", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "WHAT", CLI_COLUMN_WRAP);
+    cli_table_column(table, "EVENT", CLI_COLUMN_WRAP);
     add_step(table, failover, failover->heard_ms, CLI_PLAIN,
-        g_strdup_printf("last heard of, at %s; it was lost within the 2 s after that", clock));
+        g_strdup_printf("last seen at %s (the host was lost within the next 2 s)", clock));
     add_step(table, failover, failover->declared_ms, CLI_PLAIN, g_strdup("declared lost by corosync"));
     if (failover->fenced_ms)
         add_step(table, failover, failover->fenced_ms, CLI_PLAIN,
-            g_strconcat("fenced", failover->heartbeat ? "; by its heartbeat on storage it was " : NULL,
-                failover->heartbeat, NULL));
+            g_strconcat("fenced", failover->heartbeat ? " (storage heartbeat: " : NULL,
+                failover->heartbeat, ")", NULL));
     else if (failover->state == HA_FAILOVER_LOST)
-        add_step(table, failover, 0, CLI_BAD, g_strdup("not fenced yet: nothing of it may be started"));
+        add_step(table, failover, 0, CLI_BAD, g_strdup("not fenced yet, so its VMs cannot be restarted"));
     for (guint i = 0; i < vms->len; i++)
         add_vm_step(table, failover, vms->pdata[i]);
     cli_table_append(table, out, 2);

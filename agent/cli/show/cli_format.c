@@ -184,7 +184,7 @@ gboolean cli_parse_duration(const char *text, gint64 *ret_s, GError **error)
     } while (*at && !wrong && sum <= 366 * (gint64)DAY_S);
     if (wrong || sum < 1 || sum > 366 * (gint64)DAY_S) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "\"%s\": not a duration of 1 s to 366 d; write it like 90s, 5m, 2h, 1h30m or 1d", text);
+            "\"%s\" is not a duration between 1 s and 366 d; use a value such as 90s, 5m, 2h, 1h30m or 1d", text);
         return FALSE;
     }
     *ret_s = sum;
@@ -207,7 +207,7 @@ gboolean cli_parse_mib(const char *text, guint64 *ret_mib, GError **error)
     gdouble mib = unit < 0 ? 0 : number * (gdouble)units[unit].size + 0.5;
     if (unit < 0 || *rest || mib < 1 || mib >= (gdouble)MIB_MAX + 1) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "\"%s\": not a size of 1 MiB to 64 TiB; write it like 512M, 4G or '4 GiB'", text);
+            "\"%s\" is not a size between 1 MiB and 64 TiB; use a value such as 512M, 4G or '4 GiB'", text);
         return FALSE;
     }
     *ret_mib = (guint64)mib;
@@ -225,6 +225,6 @@ gboolean cli_parse_yes(const char *text, gboolean *ret_yes, GError **error)
             }
         }
     }
-    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "\"%s\": neither yes nor no; write yes or no", text);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "\"%s\" is not a valid value; use yes or no", text);
     return FALSE;
 }

@@ -27,9 +27,9 @@ char *cli_hardware_state(const Hactl__Alert *alert, gint64 now_s)
     if (alert->muted)
         return g_strdup("muted");
     if (!alert->gone_s)
-        return g_strdup(alert->acked ? "known" : "new");
+        return g_strdup(alert->acked ? "acknowledged" : "new");
     g_autofree char *age = cli_format_duration((now_s - alert->gone_s) * 1000);
-    return g_strdup_printf("ended %s ago%s", age, alert->counts ? ", still counts" : "");
+    return g_strdup_printf("ended %s ago%s", age, alert->counts ? ", still affects the grade" : "");
 }
 
 static char *sources_of(const CliFault *fault)
@@ -67,7 +67,7 @@ void cli_hardware_table(const CliStyle *style, const Hactl__View *view, const Ha
     cli_table_column(table, "COMPONENT", CLI_COLUMN_LEFT);
     cli_table_column(table, "STATE", CLI_COLUMN_LEFT);
     cli_table_column(table, "SINCE", CLI_COLUMN_LEFT);
-    cli_table_column(table, "WHAT IS SAID", CLI_COLUMN_WRAP);
+    cli_table_column(table, "MESSAGE", CLI_COLUMN_WRAP);
     for (gsize i = 0; i < view->n_nodes; i++)
         if (!node || node == view->nodes[i])
             add_rows(table, view->nodes[i], view->time_s);
@@ -91,8 +91,8 @@ void cli_hardware_fault(
         g_autofree char *often = alert->times > 1 ? g_strdup_printf(", %u times", alert->times) : g_strdup("");
         g_autofree char *text = g_strdup_printf("%s since %s%s: %s, %s: %s", alert->source, since, often,
             alert->component, ha_health_severity_name((HaHealthSeverity)alert->severity),
-            alert->text && *alert->text ? alert->text : "no more is said");
-        cli_show_field(style, out, i ? "" : "Told by", text);
+            alert->text && *alert->text ? alert->text : "no details");
+        cli_show_field(style, out, i ? "" : "Reported by", text);
     }
 }
 

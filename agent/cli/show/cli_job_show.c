@@ -36,6 +36,25 @@ const char *cli_move_word(CliMoveState state)
     return words[state];
 }
 
+/* For people; the words above are those of the JSON. */
+static const char *move_text(CliMoveState state)
+{
+    static const char *const texts[CLI_MOVE_STATES] = {
+        [CLI_MOVE_MOVING] = "in progress",
+        [CLI_MOVE_STAYS] = "not migrated",
+        [CLI_MOVE_LANDED] = "completed",
+        [CLI_MOVE_DOWN] = "not running",
+        [CLI_MOVE_GONE] = "stopped or removed",
+        [CLI_MOVE_PARKED] = "shut down",
+    };
+    return texts[state] ? texts[state] : cli_move_word(state);
+}
+
+static const char *state_text(CliJobState state)
+{
+    return state == CLI_JOB_CANCELLED ? "canceled" : state == CLI_JOB_TIMEOUT ? "timed out" : cli_job_state_word(state);
+}
+
 static const char *kind_word(CliJobKind kind)
 {
     static const char *const words[] = {
@@ -83,7 +102,7 @@ static void show_table(const CliStyle *style, const CliJob *job, GString *out)
     cli_table_column(table, "VM", CLI_COLUMN_LEFT);
     cli_table_column(table, "FROM", CLI_COLUMN_LEFT);
     cli_table_column(table, "TO", CLI_COLUMN_LEFT);
-    cli_table_column(table, "HOW", CLI_COLUMN_LEFT);
+    cli_table_column(table, "MODE", CLI_COLUMN_LEFT);
     cli_table_column(table, "TIME", CLI_COLUMN_RIGHT);
     cli_table_column(table, "RESULT", CLI_COLUMN_LEFT);
     for (guint i = 0; i < job->moves->len; i++) {
@@ -94,7 +113,7 @@ static void show_table(const CliStyle *style, const CliJob *job, GString *out)
         cli_table_cell(table, CLI_PLAIN, move->state == CLI_MOVE_STAYS ? NULL : move->to);
         cli_table_cell(table, CLI_PLAIN, how_word(move));
         cli_table_take(table, CLI_PLAIN, move->duration_ms >= 0 ? cli_format_duration(move->duration_ms) : NULL);
-        cli_table_cell(table, move_colour(move->state), cli_move_word(move->state));
+        cli_table_cell(table, move_colour(move->state), move_text(move->state));
     }
     cli_table_append(table, out, 2);
 }
@@ -119,12 +138,12 @@ void cli_job_show(const CliStyle *style, const CliJob *job, GString *out)
     g_autofree char *title = cli_job_title(job);
     g_autofree char *time = cli_format_duration(job->ended_ms - job->begun_ms);
     gboolean done = job->state == CLI_JOB_DONE;
-    cli_style_append(style, out, done ? CLI_GOOD : CLI_WARN, "%s: %s", title, cli_job_state_word(job->state));
+    cli_style_append(style, out, done ? CLI_GOOD : CLI_WARN, "%s: %s", title, state_text(job->state));
     g_string_append_printf(out, " after %s", time);
     if (job->kind == CLI_JOB_DRAIN && done)
         g_string_append_printf(out, "; %s is empty and in standby", job->subject);
     if ((job->kind == CLI_JOB_UNDRAIN || job->kind == CLI_JOB_RETURN) && done)
-        g_string_append_printf(out, "; %s takes VMs again", job->subject);
+        g_string_append_printf(out, "; %s is accepting VMs again", job->subject);
     g_string_append_c(out, '\n');
     show_table(style, job, out);
     show_reasons(style, job, out);

@@ -13,7 +13,7 @@
 
 #define BAR_CELLS 16
 #define BRIEF_BAR_CELLS 10
-#define DETAIL_COLUMN 14u
+#define DETAIL_COLUMN 16u
 
 /* ---- under way ---- */
 
@@ -32,6 +32,20 @@ guint32 cli_moves_progress(const Hactl__Migration *migration)
 {
     guint64 left = MIN(migration->remaining_bytes, migration->total_bytes);
     return cli_format_share(migration->total_bytes - left, migration->total_bytes);
+}
+
+const char *cli_moves_step(const Hactl__ViewVm *vm)
+{
+    static const char *const texts[HA_MOVE_STATES] = {
+        [HA_MOVE_PINNED] = "starting",
+        [HA_MOVE_MOVING] = "in progress",
+        [HA_MOVE_LANDING] = "finishing",
+        [HA_MOVE_LANDED] = "completed",
+        [HA_MOVE_BLOCKED] = "failed",
+        [HA_MOVE_REVOKED] = "cleaning up",
+    };
+    const char *word = ha_move_state_word((HaMoveState)vm->move);
+    return texts[vm->move] ? texts[vm->move] : word;
 }
 
 static char *mib(guint64 bytes)
@@ -71,7 +85,7 @@ static Figures figures_of(const CliStyle *style, const Hactl__ViewVm *vm, guint 
         .left = mib(migration->remaining_bytes),
         .speed = cli_format_rate(migration->bandwidth_bytes_per_s),
         .dirties = cli_format_rate(migration->dirty_bytes_per_s),
-        .time_left = left_ms >= 0 ? cli_format_duration(left_ms) : g_strdup("not known"),
+        .time_left = left_ms >= 0 ? cli_format_duration(left_ms) : g_strdup("unknown"),
     };
 }
 
@@ -80,13 +94,13 @@ static const char *ladder_step(const Hactl__ViewVm *vm)
 {
     if (!vm->migration)
         return NULL;
-    return vm->migration->postcopy ? "the guest runs on the target already" : vm->migration->step;
+    return vm->migration->postcopy ? "post-copy: the VM is already running on the target host" : vm->migration->step;
 }
 
 /* What Pacemaker does, and that. */
 static char *step_words(const Hactl__ViewVm *vm)
 {
-    return g_strjoin(", ", ha_move_state_word((HaMoveState)vm->move), ladder_step(vm), NULL);
+    return g_strjoin(", ", cli_moves_step(vm), ladder_step(vm), NULL);
 }
 
 void cli_moves_now(const CliStyle *style, const Hactl__View *view, const char *only, GString *out)
@@ -98,9 +112,9 @@ void cli_moves_now(const CliStyle *style, const Hactl__View *view, const char *o
     cli_table_column(table, "PROGRESS", CLI_COLUMN_LEFT);
     cli_table_column(table, "PASS", CLI_COLUMN_RIGHT);
     cli_table_column(table, "SENT", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "LEFT", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "REMAINING", CLI_COLUMN_RIGHT);
     cli_table_column(table, "SPEED", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "DIRTIES", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "DIRTY RATE", CLI_COLUMN_RIGHT);
     cli_table_column(table, "TIME LEFT", CLI_COLUMN_RIGHT);
     cli_table_column(table, "STEP", CLI_COLUMN_WRAP);
     for (gsize i = 0; i < view->n_vms; i++) {
@@ -128,7 +142,7 @@ static void add_remarks(CliTable *table, const Hactl__ViewVm *vm, const Figures 
 {
     if (figures->sent) {
         g_autofree char *pass = figures->pass ? g_strdup_printf("pass %s, ", figures->pass) : g_strdup("");
-        g_autofree char *text = g_strdup_printf("%s%s sent at %s, %s left, dirties %s", pass, figures->sent,
+        g_autofree char *text = g_strdup_printf("%s%s sent at %s, %s remaining, dirty rate %s", pass, figures->sent,
             figures->speed, figures->left, figures->dirties);
         cli_table_remark(table, text);
     }
@@ -142,7 +156,7 @@ void cli_moves_brief(const CliStyle *style, const Hactl__View *view, guint inden
     cli_table_column(table, "VM", CLI_COLUMN_LEFT);
     cli_table_column(table, "FROM", CLI_COLUMN_LEFT);
     cli_table_column(table, "TO", CLI_COLUMN_LEFT);
-    cli_table_column(table, "WHY", CLI_COLUMN_LEFT);
+    cli_table_column(table, "REASON", CLI_COLUMN_LEFT);
     cli_table_column(table, "STEP", CLI_COLUMN_LEFT);
     cli_table_column(table, "PROGRESS", CLI_COLUMN_LEFT);
     cli_table_column(table, "TIME LEFT", CLI_COLUMN_RIGHT);
@@ -156,7 +170,7 @@ void cli_moves_brief(const CliStyle *style, const Hactl__View *view, guint inden
         cli_table_cell(table, CLI_PLAIN, vm->move_from);
         cli_table_cell(table, CLI_PLAIN, vm->move_to);
         cli_table_cell(table, CLI_PLAIN, ha_reason_word((HaReason)vm->move_reason));
-        cli_table_cell(table, CLI_PLAIN, ha_move_state_word((HaMoveState)vm->move));
+        cli_table_cell(table, CLI_PLAIN, cli_moves_step(vm));
         cli_table_cell(table, CLI_PLAIN, figures.bar);
         cli_table_cell(table, CLI_PLAIN, figures.time_left);
         add_remarks(table, vm, &figures);
@@ -228,6 +242,12 @@ static const char *result_word(HaNoteKind kind)
     }
 }
 
+/* For people; result_word is the JSON's. */
+static const char *result_text(HaNoteKind kind)
+{
+    return kind == HA_NOTE_MOVE_LANDED ? "completed" : kind == HA_NOTE_MOVE_CANCELLED ? "canceled" : result_word(kind);
+}
+
 static CliColour result_colour(const HaNote *note)
 {
     switch (note->kind) {
@@ -260,11 +280,11 @@ void cli_moves_history(const CliStyle *style, const GPtrArray *ended, gint64 now
     cli_table_column(table, "VM", CLI_COLUMN_LEFT);
     cli_table_column(table, "FROM", CLI_COLUMN_LEFT);
     cli_table_column(table, "TO", CLI_COLUMN_LEFT);
-    cli_table_column(table, "WHY", CLI_COLUMN_LEFT);
+    cli_table_column(table, "REASON", CLI_COLUMN_LEFT);
     cli_table_column(table, "RESULT", CLI_COLUMN_LEFT);
-    cli_table_column(table, "TOOK", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "DURATION", CLI_COLUMN_RIGHT);
     cli_table_column(table, "EXPECTED", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "PAUSE", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "DOWNTIME", CLI_COLUMN_RIGHT);
     cli_table_column(table, "SENT", CLI_COLUMN_RIGHT);
     cli_table_column(table, "PASSES", CLI_COLUMN_RIGHT);
     cli_table_column(table, "REMARK", CLI_COLUMN_WRAP);
@@ -277,7 +297,7 @@ void cli_moves_history(const CliStyle *style, const GPtrArray *ended, gint64 now
         cli_table_cell(table, CLI_PLAIN, note->from);
         cli_table_cell(table, CLI_PLAIN, note->to);
         cli_table_cell(table, CLI_PLAIN, ha_reason_word(note->reason));
-        cli_table_cell(table, result_colour(note), result_word(note->kind));
+        cli_table_cell(table, result_colour(note), result_text(note->kind));
         cli_table_take(table, CLI_PLAIN, note->value ? cli_format_duration((gint64)note->value) : NULL);
         cli_table_take(table, CLI_PLAIN, took && took->forecast_ms ? cli_format_duration(took->forecast_ms) : NULL);
         cli_table_take(table, CLI_PLAIN, pause_words(took));
@@ -305,9 +325,9 @@ static void show_transfer(const CliStyle *style, const HaTransfer *took, GString
 {
     g_autofree char *time = cli_format_duration(took->took_ms), *setup = cli_format_duration(took->setup_ms);
     g_autofree char *sent = mib(took->sent_bytes), *rate = cli_format_rate(took->bandwidth_bytes_per_s);
-    field(style, out, "Pause", pause_words(took));
-    field(style, out, "Migration",
-        took->took_ms ? g_strdup_printf("%s%s%s", time, took->setup_ms >= 100 ? ", of it to prepare " : "",
+    field(style, out, "Downtime", pause_words(took));
+    field(style, out, "Transfer",
+        took->took_ms ? g_strdup_printf("%s%s%s", time, took->setup_ms >= 100 ? ", including setup " : "",
                             took->setup_ms >= 100 ? setup : "")
                       : NULL);
     field(style, out, "Sent",
@@ -316,21 +336,22 @@ static void show_transfer(const CliStyle *style, const HaTransfer *took, GString
             : NULL);
     if (took->memory_bytes) {
         g_autofree char *all = mib(took->memory_bytes), *used = mib(took->used_bytes);
-        field(style, out, "Memory", g_strdup_printf("%s, of it in use %s", all, used));
+        field(style, out, "Memory", g_strdup_printf("%s (%s in use)", all, used));
     }
     field(style, out, "Path",
         took->path ? g_strdup_printf("%s, %s", took->path, took->transport ? took->transport : "tcp") : NULL);
     if (took->seen)
-        cli_show_field_at(style, out, DETAIL_COLUMN, "Seen", "running there with its uuid, and gone from its old host");
+        cli_show_field_at(style, out, DETAIL_COLUMN, "Verified",
+            "running on the target host with the right UUID, and gone from the source host");
 }
 
 void cli_moves_detail(const CliStyle *style, const HaNote *note, gint64 now_s, GString *out)
 {
     g_autofree char *clock = cli_format_clock(note->time_s, now_s);
-    field(style, out, "Last move",
+    field(style, out, "Last migration",
         g_strdup_printf("%s -> %s, %s, %s at %s", note->from ? note->from : "?", note->to ? note->to : "?",
-            ha_reason_word(note->reason), result_word(note->kind), clock));
-    field(style, out, "Took", note->value ? cli_format_duration((gint64)note->value) : NULL);
+            ha_reason_word(note->reason), result_text(note->kind), clock));
+    field(style, out, "Duration", note->value ? cli_format_duration((gint64)note->value) : NULL);
     field(style, out, "Expected", note->transfer ? forecast_words(note->transfer) : NULL);
     if (note->transfer)
         show_transfer(style, note->transfer, out);
@@ -371,13 +392,13 @@ void cli_moves_pairs(const CliStyle *style, const GPtrArray *pairs, GString *out
     g_autoptr(CliTable) table = cli_table_new(style);
     cli_table_column(table, "FROM", CLI_COLUMN_LEFT);
     cli_table_column(table, "TO", CLI_COLUMN_LEFT);
-    cli_table_column(table, "LANDED", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "COMPLETED", CLI_COLUMN_RIGHT);
     cli_table_column(table, "FAILED", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "MOVE", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "MIGRATION", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "PAUSE", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "DURATION", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "TRANSFER", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "DOWNTIME", CLI_COLUMN_RIGHT);
     cli_table_column(table, "SPEED", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "FORECAST OFF BY", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "ESTIMATE ERROR", CLI_COLUMN_RIGHT);
     for (guint i = 0; i < pairs->len; i++) {
         const HaMovePair *pair = pairs->pdata[i];
         guint64 speed = pair->bandwidth_bytes_per_s;

@@ -3,6 +3,7 @@
 
 #include "agent/cli/show/cli_format.h"
 #include "agent/cli/show/cli_table.h"
+#include "agent/core/model/ha_needs.h"
 #include "agent/core/model/ha_pool_fault.h"
 
 #include <string.h>
@@ -49,23 +50,33 @@ static Grade grade_of(const Hactl__ReportStorage *storage)
     if (!storage)
         return (Grade){NULL, CLI_DIM, NULL, NULL};
     if (!storage->ok)
-        return (Grade){"lost", CLI_BAD, storage->reason ? storage->reason : "no reason was given",
-            "check the way from this host to it"};
+        return (Grade){"lost", CLI_BAD, storage->reason ? storage->reason : "no reason given",
+            "check the connection from this host to the storage"};
     if (storage->fault == HA_POOL_FOREIGN && storage->has_device_sectors)
-        return (Grade){"foreign", CLI_BAD, "it is another disk than elsewhere, or than before; no VM starts there",
-            "give its VM a name that lasts, /dev/disk/by-id/...: hactl vm edit"};
+        return (Grade){"foreign", CLI_BAD,
+            "the device is a different disk than on the other hosts or than before, so no VM can start on it",
+            "run 'hactl vm edit VM' and refer to the disk by a persistent name (/dev/disk/by-id/...)"};
     if (storage->fault == HA_POOL_FOREIGN)
-        return (Grade){"foreign", CLI_BAD, "it is another storage than on the other hosts; no VM starts there",
-            "mount there what the other hosts have"};
+        return (Grade){"foreign", CLI_BAD,
+            "the path leads to different storage than on the other hosts, so no VM can start on it",
+            "mount the same storage as on the other hosts"};
     if (storage->fault == HA_POOL_READ_ONLY)
-        return (Grade){"read-only", CLI_BAD, "it is mounted read-only here, and not on other hosts",
-            "look for the cause in the kernel's log, then mount it anew"};
+        return (Grade){"read-only", CLI_BAD, "mounted read-only on this host, but not on other hosts",
+            "look for the cause in the kernel log, then remount the file system"};
     if (storage->filling)
-        return (Grade){"full", CLI_WARN, "it fills up; VMs that need more room are paused",
-            "make room, or enlarge it; paused VMs then go on by themselves"};
+        return (Grade){"full", CLI_WARN, "running out of space (VMs that need more space will be paused)",
+            "free some space or enlarge the storage (paused VMs then resume automatically)"};
     if (storage->slow)
-        return (Grade){"slow", CLI_WARN, "it answers slowly", "look at its load and at the way to it"};
+        return (Grade){"slow", CLI_WARN, "responding slowly", "check the load on the storage and the connection to it"};
     return (Grade){"ok", CLI_GOOD, NULL, NULL};
+}
+
+/* For people; Grade.word is the JSON's. */
+static void add_state(CliTable *table, const Hactl__ReportStorage *storage)
+{
+    Grade grade = grade_of(storage);
+    gboolean missing = storage && !storage->ok && ha_needs_is_hosts(storage->key);
+    cli_table_cell(table, grade.colour, missing ? "missing" : grade.word);
 }
 
 const char *cli_pool_problem(const Hactl__ReportStorage *storage, const char **ret_remedy)
@@ -96,8 +107,9 @@ static char *dispute_over(const Hactl__View *view, const char *name)
         for (gsize k = i + 1; k < view->n_nodes; k++) {
             const Hactl__ReportStorage *one = find(view->nodes[i], name), *other = find(view->nodes[k], name);
             if (is_taken_for_right(one) && is_taken_for_right(other) && !are_same(one, other))
-                return g_strdup_printf("%s is another storage on %s than on %s, and nothing tells which one is meant",
-                    name, view->nodes[i]->node, view->nodes[k]->node);
+                return g_strdup_printf(
+                    "%s is different storage on %s than on %s, and hactl cannot tell which is the right one", name,
+                    view->nodes[i]->node, view->nodes[k]->node);
         }
     return NULL;
 }
@@ -127,7 +139,8 @@ static void append_reason(
     if (storage->ok)
         cli_style_append(style, out, grade->colour, "%s on %s", storage->key, node);
     else
-        cli_style_append(style, out, grade->colour, "%s does not reach %s", node, storage->key);
+        cli_style_append(style, out, grade->colour, "%s %s %s", node,
+            ha_needs_is_hosts(storage->key) ? "lacks" : "cannot reach", storage->key);
     g_string_append_printf(out, ": %s\n", grade->text);
 }
 
@@ -151,22 +164,42 @@ static guint append_reasons(const CliStyle *style, const Hactl__View *view, cons
     return n + disputes->len;
 }
 
-void cli_pool_show(const CliStyle *style, const Hactl__View *view, GString *out)
+static guint count_pools(const GPtrArray *names)
 {
-    g_autoptr(GPtrArray) names = names_of(view);
+    guint n = 0;
+    for (guint i = 0; i < names->len; i++)
+        n += !ha_needs_is_hosts(names->pdata[i]);
+    return n;
+}
+
+/* @pools: the storage among @names; else the rest. */
+static void append_table(
+    const CliStyle *style, const Hactl__View *view, const GPtrArray *names, gboolean pools, GString *out)
+{
     g_autoptr(CliTable) table = cli_table_new(style);
-    cli_table_column(table, "POOL", CLI_COLUMN_LEFT);
+    cli_table_column(table, pools ? "POOL" : "RESOURCE", CLI_COLUMN_LEFT);
     for (gsize k = 0; k < view->n_nodes; k++)
         cli_table_column(table, view->nodes[k]->node, CLI_COLUMN_LEFT);
     for (guint i = 0; i < names->len; i++) {
+        if (ha_needs_is_hosts(names->pdata[i]) == pools)
+            continue;
         cli_table_row(table);
         cli_table_cell(table, CLI_PLAIN, names->pdata[i]);
-        for (gsize k = 0; k < view->n_nodes; k++) {
-            Grade grade = grade_of(find(view->nodes[k], names->pdata[i]));
-            cli_table_cell(table, grade.colour, grade.word);
-        }
+        for (gsize k = 0; k < view->n_nodes; k++)
+            add_state(table, find(view->nodes[k], names->pdata[i]));
     }
     cli_table_append(table, out, 0);
+}
+
+void cli_pool_show(const CliStyle *style, const Hactl__View *view, GString *out)
+{
+    g_autoptr(GPtrArray) names = names_of(view);
+    guint n_pools = count_pools(names);
+    append_table(style, view, names, TRUE, out);
+    if (n_pools < names->len && !style->no_headings) {
+        g_string_append_printf(out, "%sOther resources that VMs need on each host:\n", n_pools ? "\n" : "");
+        append_table(style, view, names, FALSE, out);
+    }
     append_reasons(style, view, names, out);
 }
 
@@ -209,10 +242,9 @@ void cli_pool_show_one(const CliStyle *style, const Hactl__View *view, const cha
         cli_table_column(table, columns[i], i < 2 ? CLI_COLUMN_LEFT : CLI_COLUMN_RIGHT);
     for (gsize k = 0; k < view->n_nodes; k++) {
         const Hactl__ReportStorage *storage = find(view->nodes[k], name);
-        Grade grade = grade_of(storage);
         cli_table_row(table);
         cli_table_cell(table, CLI_PLAIN, view->nodes[k]->node);
-        cli_table_cell(table, grade.colour, grade.word);
+        add_state(table, storage);
         take_numbers(table, storage);
     }
     cli_table_append(table, out, 0);
@@ -225,9 +257,9 @@ void cli_pool_show_one(const CliStyle *style, const Hactl__View *view, const cha
 guint cli_pool_check(const CliStyle *style, const Hactl__View *view, GString *out)
 {
     g_autoptr(GPtrArray) names = names_of(view);
-    guint n = append_reasons(style, view, names, out);
+    guint n = append_reasons(style, view, names, out), n_pools = count_pools(names);
     if (!n)
-        g_string_append_printf(out, "%u pools, and no host has a problem with any\n", names->len);
+        g_string_append_printf(out, "%u pool%s checked, no problems found\n", n_pools, n_pools == 1 ? "" : "s");
     return n;
 }
 

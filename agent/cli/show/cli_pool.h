@@ -8,7 +8,8 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_style.h"
 
-/** cli_pool_show - a row a pool, a column a node; below it why a host does not reach one. */
+/** cli_pool_show - a row a pool, a column a node; then, unless headings are off, a table of the other resources that
+ * VMs need on each host (ha_needs_is_hosts); below them what is wrong. */
 void cli_pool_show(const CliStyle *style, const Hactl__View *view, GString *out);
 
 /** cli_pool_is_known - does any host look at it? */
@@ -21,7 +22,7 @@ guint cli_pool_check(const CliStyle *style, const Hactl__View *view, GString *ou
 /** cli_pool_disputes - pools under whose name hosts see different storages that can all be shared, with as many hosts
  * each: what is no host's fault alone. Returns: (transfer full) char *, a sentence each. */
 GPtrArray *cli_pool_disputes(const Hactl__View *view);
-#define CLI_POOL_DISPUTE_REMEDY "mount the same one on all hosts"
+#define CLI_POOL_DISPUTE_REMEDY "mount the same storage on all hosts"
 
 /** cli_pool_problem - what is wrong with one host's storage, and what to do. Returns: borrowed; NULL: nothing. */
 const char *cli_pool_problem(const Hactl__ReportStorage *storage, const char **ret_remedy);

@@ -38,15 +38,15 @@ static char *counts_line(const CliJob *job, gint64 now_ms)
     g_autofree char *title = cli_job_title(job);
     g_autofree char *elapsed = cli_format_duration(now_ms - job->begun_ms);
     GString *line = g_string_new(title);
-    g_string_append_printf(line, ": %u of %u moved", cli_job_count(job, CLI_MOVE_LANDED), job->moves->len);
-    add_count(line, cli_job_count(job, CLI_MOVE_MOVING), "moving");
+    g_string_append_printf(line, ": %u of %u migrated", cli_job_count(job, CLI_MOVE_LANDED), job->moves->len);
+    add_count(line, cli_job_count(job, CLI_MOVE_MOVING), "in progress");
     add_count(line, cli_job_count(job, CLI_MOVE_WAITING), "waiting");
-    add_count(line, cli_job_count(job, CLI_MOVE_RETRYING), "to be tried again");
-    add_count(line, cli_job_count(job, CLI_MOVE_DOWN), "down");
+    add_count(line, cli_job_count(job, CLI_MOVE_RETRYING), "waiting to retry");
+    add_count(line, cli_job_count(job, CLI_MOVE_DOWN), "not running");
     add_count(line, cli_job_count(job, CLI_MOVE_PARKED), "shut down");
-    add_count(line, cli_job_count(job, CLI_MOVE_STAYS), "can't be moved");
+    add_count(line, cli_job_count(job, CLI_MOVE_STAYS), "blocked");
     if (job->kind == CLI_JOB_DRAIN && job->drain == HA_DRAIN_SETTLING)
-        g_string_append(line, ", setting standby");
+        g_string_append(line, ", entering standby");
     g_string_append_printf(line, "; %s", elapsed);
     if (!job->sound)
         g_string_append(line, "; waiting for quorum and Pacemaker");
@@ -69,7 +69,7 @@ static char *moving_line(const CliStyle *style, const CliJobMove *move, gint64 n
     }
     if (move->dirty_bytes_per_s > 0) {
         g_autofree char *dirty = cli_format_rate(move->dirty_bytes_per_s);
-        g_string_append_printf(line, "  dirties %s", dirty);
+        g_string_append_printf(line, "  dirty rate %s", dirty);
     }
     return g_string_free(line, FALSE);
 }
@@ -77,7 +77,7 @@ static char *moving_line(const CliStyle *style, const CliJobMove *move, gint64 n
 static char *retrying_line(const CliJobMove *move)
 {
     g_autofree char *delay = cli_format_duration(move->retry_in_ms);
-    return g_strdup_printf("  %-12s failed, again%s%s: %s", move->vm, move->retry_in_ms > 0 ? " in " : " soon",
+    return g_strdup_printf("  %-12s failed, retrying%s%s: %s", move->vm, move->retry_in_ms > 0 ? " in " : " soon",
         move->retry_in_ms > 0 ? delay : "", move->detail ? move->detail : "no reason given");
 }
 

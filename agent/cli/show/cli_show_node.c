@@ -4,6 +4,7 @@
 #include "agent/cli/show/cli_format.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/cli/cli_view.h"
+#include "agent/core/model/ha_needs.h"
 
 static const char *drain_words(HaDrainState drain)
 {
@@ -14,15 +15,20 @@ static const char *drain_words(HaDrainState drain)
     case HA_DRAIN_SETTLING:
         return "draining";
     case HA_DRAIN_PARTIAL:
-        return "drain partial";
+        return "partially drained";
     case HA_DRAIN_DONE:
         return "drained";
     case HA_DRAIN_RETURNING:
-        return "returning";
+        return "VMs returning";
     case HA_DRAIN_STATES:
         break;
     }
     g_return_val_if_reached(NULL);
+}
+
+const char *cli_show_drain_state(const Hactl__ViewNode *node)
+{
+    return node->drain == HA_DRAIN_SETTLING ? "entering standby" : drain_words((HaDrainState)node->drain);
 }
 
 char *cli_show_node_words(const Hactl__ViewNode *node)
@@ -78,9 +84,9 @@ static char *pressure_words(const Hactl__Report *report)
 static char *agent_words(const Hactl__ViewNode *node)
 {
     if (!node->has_report_age_ms)
-        return g_strdup(node->agent ? "reports" : "absent");
+        return g_strdup(node->agent ? "reporting" : "none");
     g_autofree char *age = cli_format_duration(node->report_age_ms);
-    return g_strdup_printf(node->agent ? "%s ago" : "silent for %s", age);
+    return g_strdup_printf(node->agent ? "%s ago" : "none for %s", age);
 }
 
 static void add_row(const Hactl__ViewNode *node, CliTable *table)
@@ -106,7 +112,7 @@ void cli_show_node_table(const CliStyle *style, const Hactl__View *view, guint i
     cli_table_column(table, "CPU", CLI_COLUMN_RIGHT);
     cli_table_column(table, "MEMORY", CLI_COLUMN_RIGHT);
     cli_table_column(table, "PRESSURE", CLI_COLUMN_LEFT);
-    cli_table_column(table, "REPORT", CLI_COLUMN_LEFT);
+    cli_table_column(table, "LAST REPORT", CLI_COLUMN_LEFT);
     for (gsize i = 0; i < view->n_nodes; i++)
         add_row(view->nodes[i], table);
     cli_table_append(table, out, indent);
@@ -123,6 +129,20 @@ static void take_field(const CliStyle *style, GString *out, const char *name, ch
     g_free(value);
 }
 
+/* @pools: the storage; else the other resources that VMs need on the host. */
+static void show_storage(const CliStyle *style, const Hactl__Report *report, gboolean pools, GString *out)
+{
+    const char *label = pools ? "Storage" : "Resources";
+    for (gsize i = 0; i < report->n_storage; i++) {
+        const Hactl__ReportStorage *storage = report->storage[i];
+        if (ha_needs_is_hosts(storage->key) == pools)
+            continue;
+        take_field(style, out, label,
+            g_strconcat(storage->key, storage->ok ? "  ok" : "  FAILED: ", storage->ok ? NULL : storage->reason, NULL));
+        label = "";
+    }
+}
+
 static void show_report(const CliStyle *style, const Hactl__Report *report, GString *out)
 {
     g_autofree char *cpu = cli_format_permille(report->cpu_permille);
@@ -135,11 +155,9 @@ static void show_report(const CliStyle *style, const Hactl__Report *report, GStr
     cli_show_field(style, out, "Hypervisor",
         report->libvirt == HA_LIBVIRT_OK ? report->hypervisor
         : report->libvirt_error          ? report->libvirt_error
-                                         : "libvirt is away");
-    for (gsize i = 0; i < report->n_storage; i++)
-        take_field(style, out, i == 0 ? "Storage" : "",
-            g_strconcat(report->storage[i]->key, report->storage[i]->ok ? "  ok" : "  FAILED: ",
-                report->storage[i]->ok || !report->storage[i]->reason ? "" : report->storage[i]->reason, NULL));
+                                         : "libvirt is unreachable");
+    show_storage(style, report, TRUE, out);
+    show_storage(style, report, FALSE, out);
     g_autoptr(GString) bridges = g_string_new(NULL);
     for (gsize i = 0; i < report->n_bridges; i++)
         g_string_append_printf(bridges, "%s%s", i > 0 ? ", " : "", report->bridges[i]);
@@ -154,7 +172,7 @@ static void show_vms_of(const CliStyle *style, const Hactl__View *view, const ch
     cli_table_column(table, "STATE", CLI_COLUMN_LEFT);
     cli_table_column(table, "MEMORY", CLI_COLUMN_RIGHT);
     cli_table_column(table, "CPU", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "MOVE", CLI_COLUMN_WRAP);
+    cli_table_column(table, "MIGRATION", CLI_COLUMN_WRAP);
     for (gsize i = 0; i < view->n_vms; i++) {
         const Hactl__ViewVm *vm = view->vms[i];
         if (g_strcmp0(vm->node, node) != 0)
@@ -173,18 +191,18 @@ static void show_vms_of(const CliStyle *style, const Hactl__View *view, const ch
 
 void cli_show_node(const CliStyle *style, const Hactl__View *view, const Hactl__ViewNode *node, GString *out)
 {
-    take_field(style, out, "Node", g_strdup_printf("%s (id %u)", node->node, node->node_id));
+    take_field(style, out, "Node", g_strdup_printf("%s (ID %u)", node->node, node->node_id));
     take_field(style, out, "State", cli_show_node_words(node));
     cli_show_field(style, out, "Role", role_words(node));
     if (node->drain != HA_DRAIN_NONE) {
         g_autofree char *since = cli_format_clock(node->drain_since_s, view->time_s);
         take_field(style, out, "Drain",
-            g_strdup_printf("%s, asked by %s at %s", ha_drain_state_word((HaDrainState)node->drain),
+            g_strdup_printf("%s, requested by %s at %s", cli_show_drain_state(node),
                 node->drain_by ? node->drain_by : "an administrator", since));
         cli_show_field(style, out, "Reason", node->drain_why);
     }
     take_field(style, out, "Memory", memory_words(node));
-    take_field(style, out, "Report", agent_words(node));
+    take_field(style, out, "Last report", agent_words(node));
     char *heartbeat = cli_view_heartbeat(node);
     if (heartbeat)
         take_field(style, out, "Heartbeat", heartbeat);

@@ -31,8 +31,8 @@ static void show_stubborn(const CliStyle *style, const Hactl__Plan *plan, GStrin
     }
     if (!vms->len)
         return;
-    g_autofree char *text = g_strdup_printf("may not converge: %s; its memory is written to about as fast as it can be "
-                                            "sent. Try at a quieter time, or permit more bandwidth",
+    g_autofree char *text = g_strdup_printf(
+        "may not converge: %s (the dirty rate is close to the available bandwidth); try at a quieter time, or allow more bandwidth",
         vms->str);
     g_autofree char *wrapped = cli_show_wrap(style, text, 2);
     cli_style_append(style, out, CLI_WARN, "  %s\n", wrapped);
@@ -43,7 +43,7 @@ static void show_copies(const CliStyle *style, const Hactl__Plan *plan, GString 
     for (gsize i = 0; i < plan->n_moves; i++) {
         const Hactl__PlanMove *move = plan->moves[i];
         g_autofree char *disks = move->block == HA_BLOCK_NONE ? cli_outlook_disks(move->outlook) : NULL;
-        g_autofree char *text = disks ? g_strdup_printf("%s takes %s of disks along", move->vm, disks) : NULL;
+        g_autofree char *text = disks ? g_strdup_printf("%s: %s of disk data will be copied", move->vm, disks) : NULL;
         g_autofree char *wrapped = text ? cli_show_wrap(style, text, 2) : NULL;
         if (wrapped)
             g_string_append_printf(out, "  %s\n", wrapped);
@@ -58,12 +58,12 @@ static void show_moves(const CliStyle *style, const Hactl__Plan *plan, GString *
     cli_table_column(table, "VM", CLI_COLUMN_LEFT);
     cli_table_column(table, "FROM", CLI_COLUMN_LEFT);
     cli_table_column(table, "TO", CLI_COLUMN_LEFT);
-    cli_table_column(table, "HOW", CLI_COLUMN_LEFT);
+    cli_table_column(table, "MODE", CLI_COLUMN_LEFT);
     cli_table_column(table, "SIZE", CLI_COLUMN_RIGHT);
     cli_table_column(table, "TIME", CLI_COLUMN_RIGHT);
     if (foreseen)
-        cli_table_column(table, "PAUSE", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "WHY", CLI_COLUMN_WRAP);
+        cli_table_column(table, "DOWNTIME", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "REASON", CLI_COLUMN_WRAP);
     for (gsize i = 0; i < plan->n_moves; i++) {
         const Hactl__PlanMove *move = plan->moves[i];
         if (move->block != HA_BLOCK_NONE)
@@ -91,9 +91,9 @@ static void show_stops(const Hactl__Plan *plan, GString *out)
     for (gsize i = 0; i < plan->n_stops; i++)
         g_string_append_printf(out, "%s%s", i ? ", " : "Shut down last: ", plan->stops[i]);
     if (plan->n_stops)
-        g_string_append_printf(out, "\n  %s with the drain of %s, and start%s again with its undrain\n",
-            plan->n_stops == 1 ? "it stops" : "they stop", plan->node ? plan->node : "their nodes",
-            plan->n_stops == 1 ? "s" : "");
+        g_string_append_printf(out, "\n  %s will be shut down by the drain of %s, and started again by the undrain\n",
+            plan->n_stops == 1 ? "this VM" : "these VMs",
+            plan->node ? plan->node : plan->n_stops == 1 ? "its host" : "their hosts");
 }
 
 static void show_blocked(const CliStyle *style, const Hactl__PlanMove *move, GString *out)
@@ -125,13 +125,13 @@ void cli_show_plan(const CliStyle *style, const char *title, const Hactl__Plan *
     g_autofree char *time = cli_format_duration(plan->estimate_ms);
     cli_style_append(style, out, CLI_BOLD, "Plan: %s", title);
     if (n_moves > 0)
-        g_string_append_printf(out, ", %u VM%s to move, about %s", n_moves, n_moves == 1 ? "" : "s", time);
+        g_string_append_printf(out, ", %u VM%s to migrate, about %s", n_moves, n_moves == 1 ? "" : "s", time);
     else
-        g_string_append(out, ", nothing to move");
+        g_string_append(out, ", nothing to migrate");
     if (plan->n_stops > 0)
         g_string_append_printf(out, ", %u to shut down", (guint)plan->n_stops);
     if (plan->n_blocked > 0)
-        g_string_append_printf(out, ", %u can't", plan->n_blocked);
+        g_string_append_printf(out, ", %u blocked", plan->n_blocked);
     g_string_append_c(out, '\n');
     if (plan->why) {
         g_autofree char *why = cli_show_wrap(style, plan->why, 0);
@@ -140,7 +140,7 @@ void cli_show_plan(const CliStyle *style, const char *title, const Hactl__Plan *
     show_moves(style, plan, out);
     show_stops(plan, out);
     if (plan->n_blocked > 0)
-        g_string_append(out, "Can't be moved:\n");
+        g_string_append(out, "Cannot be migrated:\n");
     for (gsize i = 0; i < plan->n_moves; i++)
         if (plan->moves[i]->block != HA_BLOCK_NONE)
             show_blocked(style, plan->moves[i], out);

@@ -28,7 +28,7 @@ static void show_disarmed(const CliStyle *style, const Hactl__View *view, GStrin
     g_autofree char *until = cli_format_clock(view->disarm->until_s, view->time_s);
     g_autofree char *line = g_strdup_printf("DISARMED until %s", until);
     cli_style_append(style, out, CLI_BAD, "%s", line);
-    g_string_append(out, ": no host is fenced, no VM is recovered\n");
+    g_string_append(out, ": fencing and VM recovery are suspended\n");
 }
 
 static void show_cluster(const CliStyle *style, const Hactl__View *view, GString *result)
@@ -111,7 +111,7 @@ static void show_vm_counts(const CliStyle *style, const Hactl__View *view, GStri
     if (hung > 0)
         g_string_append_printf(out, "%s%u hung on storage", shown++ > 0 ? ", " : "", hung);
     if (shown == 0)
-        g_string_append(out, view->pacemaker ? "none; add one: hactl vm add --xml FILE" : "not known");
+        g_string_append(out, view->pacemaker ? "none; run 'hactl vm add --xml FILE' to add one" : "unknown");
     g_string_append_c(out, '\n');
     if (view->capacity && shown > 0) {
         g_autofree char *text = cli_show_wrap(style, view->capacity, 10);
@@ -128,18 +128,18 @@ static void show_moves(const CliStyle *style, const Hactl__View *view, GString *
     cli_moves_brief(style, view, 2, table);
     if (table->len == 0)
         return;
-    heading(style, out, "Moving");
+    heading(style, out, "Migrations");
     g_string_append(out, table->str);
 }
 
-/* "    stopped with it, start again with its undrain: vm4, vm5" */
+/* "    shut down until the undrain: vm4, vm5" */
 static void show_parked(const Hactl__View *view, const char *node, GString *out)
 {
     guint n = 0;
     for (gsize i = 0; i < view->n_vms; i++)
         if (g_strcmp0(view->vms[i]->parked, node) == 0)
             g_string_append_printf(
-                out, "%s%s", n++ ? ", " : "    stopped with it, to start again with its undrain: ", view->vms[i]->name);
+                out, "%s%s", n++ ? ", " : "    shut down until the undrain: ", view->vms[i]->name);
     if (n)
         g_string_append_c(out, '\n');
 }
@@ -156,12 +156,12 @@ static void show_drains(const CliStyle *style, const Hactl__View *view, GString 
         any = TRUE;
         g_autofree char *age = cli_format_duration((view->time_s - node->drain_since_s) * 1000);
         if (node->report && node->report->leaving_s) {
-            g_string_append_printf(out, "  %s: the host is being shut down since %s, %u VM%s still there\n", node->node,
+            g_string_append_printf(out, "  %s: the host has been shutting down for %s, %u VM%s remaining\n", node->node,
                 age, node->n_vms, node->n_vms == 1 ? "" : "s");
             continue;
         }
-        g_string_append_printf(out, "  %s: %s, %u VM%s there, asked by %s %s ago\n", node->node,
-            ha_drain_state_word((HaDrainState)node->drain), node->n_vms, node->n_vms == 1 ? "" : "s",
+        g_string_append_printf(out, "  %s: %s, %u VM%s on the host, requested by %s %s ago\n", node->node,
+            cli_show_drain_state(node), node->n_vms, node->n_vms == 1 ? "" : "s",
             node->drain_by ? node->drain_by : "an administrator", age);
         if (node->drain_why) {
             g_autofree char *why = cli_show_wrap(style, node->drain_why, 4);
@@ -178,13 +178,13 @@ static void show_update(const CliStyle *style, const Hactl__View *view, GString 
         return;
     g_autofree char *sentence = ha_update_run_sentence(update);
     g_autofree char *wrapped = cli_show_wrap(style, sentence, 2);
-    heading(style, out, "Update of the hosts");
+    heading(style, out, "Host update");
     g_string_append(out, "  ");
     cli_style_append(style, out, update->halted ? CLI_WARN : CLI_PLAIN, "%s", wrapped);
     g_string_append_c(out, '\n');
 }
 
-/* "  web3 on node1: asked to shut down 12 s ago, is switched off in 4 min 28 s" */
+/* "  web3 on node1: shutdown requested 12 s ago, forced power-off in 4 min 28 s" */
 static void show_shutdowns(const CliStyle *style, const Hactl__View *view, GString *out)
 {
     gboolean any = FALSE;
@@ -197,8 +197,8 @@ static void show_shutdowns(const CliStyle *style, const Hactl__View *view, GStri
         any = TRUE;
         g_autofree char *age = cli_format_duration(MAX(view->time_s - vm->off_since_s, 0) * 1000);
         g_autofree char *left = cli_format_duration(MAX(vm->off_until_s - view->time_s, 0) * 1000);
-        g_string_append_printf(out, "  %s on %s: asked to shut down %s ago, is switched off in %s\n", vm->name,
-            vm->node ? vm->node : "no node", age, left);
+        g_string_append_printf(out, "  %s on %s: shutdown requested %s ago, forced power-off in %s\n", vm->name,
+            vm->node ? vm->node : "no host", age, left);
     }
 }
 
@@ -229,7 +229,7 @@ static void show_events(const CliStyle *style, const Hactl__View *view, GString 
 {
     if (view->n_notes == 0)
         return;
-    heading(style, out, "Last events");
+    heading(style, out, "Recent events");
     for (gsize i = view->n_notes - MIN(view->n_notes, EVENTS_SHOWN); i < view->n_notes; i++) {
         g_string_append(out, "  ");
         show_note_at(style, view->notes[i], view->time_s, 2, out);

@@ -33,12 +33,12 @@ CliColour cli_show_vm_colour(const Hactl__ViewVm *vm)
     g_return_val_if_reached(CLI_PLAIN);
 }
 
-/* "asked to shut down at 12:03:04, is switched off at 12:07:44" */
+/* "shutdown requested at 12:03:04, forced power-off at 12:07:44" */
 static char *off_words(const Hactl__ViewVm *vm)
 {
     g_autofree char *since = cli_format_clock(vm->off_since_s, vm->off_since_s);
     g_autofree char *until = cli_format_clock(vm->off_until_s, vm->off_since_s);
-    return g_strdup_printf("asked to shut down at %s, is switched off at %s", since, until);
+    return g_strdup_printf("shutdown requested at %s, forced power-off at %s", since, until);
 }
 
 char *cli_show_move_words(const Hactl__ViewVm *vm)
@@ -46,19 +46,19 @@ char *cli_show_move_words(const Hactl__ViewVm *vm)
     if (vm->off_since_s && !vm->parked)
         return off_words(vm);
     if (vm->parked)
-        return g_strdup_printf("%s with the drain of %s", vm->state == HA_VM_ABSENT ? "stopped" : "stops", vm->parked);
+        return g_strdup_printf("%s by the drain of %s", vm->state == HA_VM_ABSENT ? "shut down" : "being shut down", vm->parked);
     if (vm->move == HA_MOVE_QUEUED && vm->block == HA_BLOCK_NONE && vm->retry_in_ms > 0) {
         g_autofree char *delay = cli_format_duration(vm->retry_in_ms);
-        return g_strdup_printf("failed, again in %s", delay);
+        return g_strdup_printf("failed, retrying in %s", delay);
     }
     if (vm->block != HA_BLOCK_NONE)
-        return g_strdup_printf("can't move: %s", ha_block_text((HaBlock)vm->block, NULL));
+        return g_strdup_printf("blocked: %s", ha_block_text((HaBlock)vm->block, NULL));
     if (vm->move == HA_MOVE_NONE)
         return NULL;
     GString *words = g_string_new(ha_reason_word((HaReason)vm->move_reason));
     if (vm->move_to)
         g_string_append_printf(words, " to %s", vm->move_to);
-    g_string_append_printf(words, " (%s", ha_move_state_word((HaMoveState)vm->move));
+    g_string_append_printf(words, " (%s", cli_moves_step(vm));
     if (vm->migration && vm->migration->total_bytes > 0)
         g_string_append_printf(words, ", %u %%", cli_moves_progress(vm->migration) / 10);
     g_string_append_c(words, ')');
@@ -81,11 +81,11 @@ void cli_show_vms(const CliStyle *style, const Hactl__View *view, GString *out)
     cli_table_column(table, "STATE", CLI_COLUMN_LEFT);
     cli_table_column(table, "NODE", CLI_COLUMN_LEFT);
     cli_table_column(table, "GROUP", CLI_COLUMN_LEFT);
-    cli_table_column(table, "WANTED", CLI_COLUMN_LEFT);
+    cli_table_column(table, "DESIRED", CLI_COLUMN_LEFT);
     cli_table_column(table, "MEMORY", CLI_COLUMN_RIGHT);
     cli_table_column(table, "VCPUS", CLI_COLUMN_RIGHT);
     cli_table_column(table, "CPU", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "MOVE", CLI_COLUMN_WRAP);
+    cli_table_column(table, "MIGRATION", CLI_COLUMN_WRAP);
     for (gsize i = 0; i < view->n_vms; i++) {
         const Hactl__ViewVm *vm = view->vms[i];
         cli_table_row(table);
@@ -111,9 +111,9 @@ static void take_field(const CliStyle *style, GString *out, const char *name, ch
 static void show_move(const CliStyle *style, const Hactl__ViewVm *vm, GString *out)
 {
     if (!vm->parked)
-        take_field(style, out, "Move", cli_show_move_words(vm));
+        take_field(style, out, "Migration", cli_show_move_words(vm));
     if (vm->attempts > 0)
-        take_field(style, out, "Failed moves", g_strdup_printf("%u", vm->attempts));
+        take_field(style, out, "Attempts", g_strdup_printf("%u failed", vm->attempts));
     cli_show_field(style, out, "Last error", vm->last_error);
     if (!vm->unmet)
         cli_show_field(style, out, "Failure", vm->failure);
@@ -128,18 +128,23 @@ static void show_move(const CliStyle *style, const Hactl__ViewVm *vm, GString *o
     g_autofree char *speed = cli_format_rate(vm->migration->bandwidth_bytes_per_s);
     g_autofree char *dirty = cli_format_rate(vm->migration->dirty_bytes_per_s);
     g_autofree char *elapsed = cli_format_duration(vm->migration->elapsed_ms);
-    take_field(style, out, "Migration",
-        g_strdup_printf("%u %%, %s, dirties %s, for %s, round %u", cli_moves_progress(vm->migration) / 10, speed,
+    take_field(style, out, "Progress",
+        g_strdup_printf("%u %%, %s, dirty rate %s, elapsed %s, pass %u", cli_moves_progress(vm->migration) / 10, speed,
             dirty, elapsed, vm->migration->iteration));
 }
 
-/* "well since 12:03:04"; "ill since 12:03:04: agent: no answer in 3 s" */
+static const char *guest_text(HaGuestState state)
+{
+    return state == HA_GUEST_WELL ? "healthy" : state == HA_GUEST_ILL ? "unhealthy" : ha_guest_state_word(state);
+}
+
+/* "healthy since 12:03:04"; "unhealthy since 12:03:04: WHICH PROBE FAILS" */
 static char *guest_words(const Hactl__View *view, const Hactl__ViewVm *vm)
 {
     if (!vm->has_guest)
         return NULL;
     g_autofree char *since = cli_format_clock(vm->guest_since_s, view->time_s);
-    return g_strdup_printf("%s since %s%s%s", ha_guest_state_word((HaGuestState)vm->guest), since,
+    return g_strdup_printf("%s since %s%s%s", guest_text((HaGuestState)vm->guest), since,
         vm->guest_why ? ": " : "", vm->guest_why ? vm->guest_why : "");
 }
 
@@ -149,20 +154,20 @@ void cli_show_vm(const CliStyle *style, const Hactl__View *view, const Hactl__Vi
     cli_show_field(style, out, "State", state_words(vm));
     cli_show_field(style, out, "Node", vm->node);
     take_field(style, out, "Guest", guest_words(view, vm));
-    cli_show_field(style, out, "Kept", vm->guest_kept);
-    cli_show_field(style, out, "Wanted",
+    cli_show_field(style, out, "Diagnostics", vm->guest_kept);
+    cli_show_field(style, out, "Desired state",
         !vm->managed         ? "not managed by hactl"
         : vm->wanted_running ? "running"
                              : "stopped");
-    cli_show_field(style, out, "Why", vm->unmet);
-    cli_show_field(style, out, "Way out", vm->unmet_remedy);
+    cli_show_field(style, out, "Reason", vm->unmet);
+    cli_show_field(style, out, "Remedy", vm->unmet_remedy);
     cli_show_field(style, out, "Group", vm->group);
-    cli_show_field(style, out, "Home", vm->home);
+    cli_show_field(style, out, "Home host", vm->home);
     if (vm->off_since_s)
         take_field(style, out, "Shutdown", off_words(vm));
     if (vm->parked)
         take_field(style, out, "Stopped",
-            g_strdup_printf("with the drain of %s; starts again with: hactl undrain %s", vm->parked, vm->parked));
+            g_strdup_printf("by the drain of %s; 'hactl undrain %s' starts the VM again", vm->parked, vm->parked));
     take_field(style, out, "Memory", vm->mem_mib ? cli_format_mib(vm->mem_mib) : NULL);
     take_field(style, out, "vCPUs", vm->vcpus ? g_strdup_printf("%u", vm->vcpus) : NULL);
     take_field(style, out, "CPU", vm->has_cpu_permille ? cli_format_permille(vm->cpu_permille) : NULL);
@@ -170,9 +175,10 @@ void cli_show_vm(const CliStyle *style, const Hactl__View *view, const Hactl__Vi
     cli_show_field(style, out, "Definition", vm->definition);
     g_autofree char *typed = ha_vm_name_typed(vm->name);
     if (cli_view_definition_waits(vm))
-        take_field(style, out, "Waits",
-            g_strdup_printf("a changed definition waits for the next start; see it: hactl vm diff %s; have it hold: hactl "
-                            "vm restart %s",
+        take_field(style, out, "Pending",
+            g_strdup_printf(
+                "a changed definition takes effect at the next start; run 'hactl vm diff %s' to see the changes, or "
+                "'hactl vm restart %s' to apply them now",
                 typed, typed));
     show_move(style, vm, out);
 }

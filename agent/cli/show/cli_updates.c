@@ -15,9 +15,9 @@
 static char *remark_of(const Hactl__UpdateTurn *turn)
 {
     if (turn->why)
-        return g_strdup_printf("not now: %s", turn->why);
-    return g_strdup_printf("%s%s%s", turn->leads ? "leads hactl, so it comes last" : "ready", turn->costs ? "; " : "",
-        turn->costs ? turn->costs : "");
+        return g_strdup_printf("not ready: %s", turn->why);
+    return g_strdup_printf("%s%s%s", turn->leads ? "ready (updated last because it is the leader)" : "ready",
+        turn->costs ? "; " : "", turn->costs ? turn->costs : "");
 }
 
 void cli_updates_plan(const CliStyle *style, const Hactl__UpdatePlan *plan, GString *out)
@@ -27,7 +27,7 @@ void cli_updates_plan(const CliStyle *style, const Hactl__UpdatePlan *plan, GStr
     cli_table_column(table, "HOST", CLI_COLUMN_LEFT);
     cli_table_column(table, "VMS", CLI_COLUMN_RIGHT);
     cli_table_column(table, "MEMORY", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "ABOUT", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "ESTIMATE", CLI_COLUMN_RIGHT);
     cli_table_column(table, "REMARK", CLI_COLUMN_WRAP);
     for (gsize i = 0; i < plan->n_turns; i++) {
         const Hactl__UpdateTurn *turn = plan->turns[i];
@@ -41,7 +41,8 @@ void cli_updates_plan(const CliStyle *style, const Hactl__UpdatePlan *plan, GStr
     }
     cli_table_append(table, out, 0);
     g_autofree char *all = cli_format_duration(all_s * 1000);
-    g_string_append_printf(out, "\nIn this order, one after the other, about %s in all.\n", all);
+    g_string_append_printf(
+        out, "\nThe hosts are updated one at a time in this order. Estimated total time: %s.\n", all);
 }
 
 void cli_updates_plan_json(JsonBuilder *json, const Hactl__UpdatePlan *plan)
@@ -77,7 +78,7 @@ GPtrArray *cli_updates_notes(Hactl__Note *const *notes, gsize n)
 
 static const char *state_of(const HaUpdateRecord *record)
 {
-    return record->ended_s ? "ended" : record->halted ? "stands still" : "under way";
+    return record->ended_s ? "ended" : record->halted ? "halted" : "in progress";
 }
 
 static char *lasted(gint64 from_s, gint64 to_s)
@@ -89,10 +90,10 @@ void cli_updates_list(const CliStyle *style, const GPtrArray *records, gint64 no
 {
     g_autoptr(CliTable) table = cli_table_new(style);
     cli_table_column(table, "ID", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "BEGUN", CLI_COLUMN_LEFT);
-    cli_table_column(table, "TOOK", CLI_COLUMN_RIGHT);
+    cli_table_column(table, "STARTED", CLI_COLUMN_LEFT);
+    cli_table_column(table, "DURATION", CLI_COLUMN_RIGHT);
     cli_table_column(table, "STATE", CLI_COLUMN_LEFT);
-    cli_table_column(table, "ASKED BY", CLI_COLUMN_WRAP);
+    cli_table_column(table, "REQUESTED BY", CLI_COLUMN_WRAP);
     cli_table_column(table, "RESULT", CLI_COLUMN_WRAP);
     for (guint i = 0; i < records->len; i++) {
         const HaUpdateRecord *record = records->pdata[i];
@@ -117,9 +118,9 @@ static void show_pauses(const CliStyle *style, const HaUpdatedHost *host, GStrin
             g_string_append_printf(text, " %u ms", pause->pause_ms);
     }
     if (host->pauses->len > PAUSES_SHOWN)
-        g_string_append_printf(text, ", and %u that paused no longer", host->pauses->len - PAUSES_SHOWN);
+        g_string_append_printf(text, ", and %u more with the same or less downtime", host->pauses->len - PAUSES_SHOWN);
     if (text->len)
-        cli_show_field_at(style, out, 16, "  Worst pauses", text->str);
+        cli_show_field_at(style, out, 16, "  Max downtime", text->str);
     g_string_free(text, TRUE);
 }
 
@@ -132,7 +133,7 @@ static void show_packages(const GPtrArray *packages, GString *out)
         g_string_append_printf(out, "    %s\n", clean);
     }
     if (n > PACKAGES_SHOWN)
-        g_string_append_printf(out, "    and %u more, which --json has\n", n - PACKAGES_SHOWN);
+        g_string_append_printf(out, "    and %u more (use --json to see all)\n", n - PACKAGES_SHOWN);
 }
 
 static void field(const CliStyle *style, GString *out, const char *name, char *value)
@@ -147,22 +148,23 @@ static void show_host(const CliStyle *style, const HaUpdatedHost *host, GString 
     g_string_append_c(out, '\n');
     cli_style_append(style, out, CLI_BOLD, "%s", host->node);
     g_string_append_c(out, '\n');
-    field(style, out, "  Took", lasted(host->begun_s, host->ended_s));
-    field(style, out, "  Empty for", host->empty_ms ? cli_format_duration(host->empty_ms) : NULL);
+    field(style, out, "  Duration", lasted(host->begun_s, host->ended_s));
+    field(style, out, "  Drained for", host->empty_ms ? cli_format_duration(host->empty_ms) : NULL);
     field(style, out, "  Installed", g_strdup(host->installed));
     show_packages(host->packages, out);
-    field(style, out, "  Left out", host->kept ? g_strdup("newer ones of these were not installed") : NULL);
+    field(style, out, "  Not upgraded",
+        host->kept ? g_strdup("newer versions of these packages were not installed") : NULL);
     show_packages(host->kept, out);
-    field(style, out, "  Stands still", g_strdup(host->halted));
+    field(style, out, "  Halted", g_strdup(host->halted));
     show_pauses(style, host, out);
 }
 
 void cli_updates_show(const CliStyle *style, const HaUpdateRecord *record, gint64 now_s, GString *out)
 {
-    field(style, out, "Begun", cli_format_clock(record->id, now_s));
-    field(style, out, "Asked by", g_strdup(record->text));
+    field(style, out, "Started", cli_format_clock(record->id, now_s));
+    field(style, out, "Requested by", g_strdup(record->text));
     field(style, out, "State", g_strdup(record->end ? record->end : state_of(record)));
-    field(style, out, "Took", lasted(record->id, record->ended_s));
+    field(style, out, "Duration", lasted(record->id, record->ended_s));
     for (guint i = 0; i < record->hosts->len; i++)
         show_host(style, record->hosts->pdata[i], out);
 }
