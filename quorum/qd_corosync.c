@@ -13,7 +13,8 @@
 
 static gboolean away(GError **error, const char *what, cs_error_t code)
 {
-    g_set_error(error, QD_ERROR, QD_ERROR_AWAY, "%s corosync: %s; is corosync running?", what, cs_strerror(code));
+    g_set_error(
+        error, QD_ERROR, QD_ERROR_AWAY, "cannot %s corosync: %s; is corosync running?", what, cs_strerror(code));
     return FALSE;
 }
 
@@ -49,7 +50,7 @@ static gboolean add_node(QdConf *conf, cmap_handle_t map, guint place, guint32 i
 {
     if (id < 1 || id > QD_NODES_MAX) {
         g_set_error(error, QD_ERROR, QD_ERROR_CONF,
-            "a node has nodeid %u in corosync.conf; with a quorum disk nodeids are 1 to %u", id, QD_NODES_MAX);
+            "a host has node ID %u in corosync.conf; a quorum disk requires node IDs from 1 to %u", id, QD_NODES_MAX);
         return FALSE;
     }
     g_autofree char *key = g_strdup_printf("nodelist.node.%u.name", place);
@@ -65,7 +66,7 @@ static gboolean read_nodes(QdConf *conf, cmap_handle_t map, GError **error)
     char key[CMAP_KEYNAME_MAXLEN + 1];
     gboolean fits = TRUE;
     if (cmap_iter_init(map, "nodelist.node.", &iterator) != CS_OK)
-        return away(error, "Reading the nodes of", CS_ERR_NOT_EXIST);
+        return away(error, "read the node list from", CS_ERR_NOT_EXIST);
     while (fits && cmap_iter_next(map, iterator, key, NULL, NULL) == CS_OK) {
         guint place;
         char rest[CMAP_KEYNAME_MAXLEN + 1];
@@ -75,7 +76,7 @@ static gboolean read_nodes(QdConf *conf, cmap_handle_t map, GError **error)
     cmap_iter_finalize(map, iterator);
     if (fits && (conf->node_id < 1 || conf->node_id > QD_NODES_MAX || !(conf->nodes & QD_NODE(conf->node_id)))) {
         g_set_error(error, QD_ERROR, QD_ERROR_CONF,
-            "corosync.conf names no node with this host's nodeid, %u; a quorum disk needs a node list", conf->node_id);
+            "corosync.conf has no entry for this host's node ID %u; a quorum disk requires a nodelist", conf->node_id);
         return FALSE;
     }
     return fits;
@@ -103,7 +104,7 @@ QdConf *qd_conf_read(GError **error)
     cmap_handle_t map;
     cs_error_t code = cmap_initialize(&map);
     if (code != CS_OK) {
-        away(error, "Asking", code);
+        away(error, "query", code);
         return NULL;
     }
     QdConf *conf = g_new0(QdConf, 1);
@@ -173,13 +174,14 @@ QdCorosync *qd_corosync_new(const QdCorosyncHandler *handler, gpointer data, GEr
     g_free(corosync);
     if (code == CS_ERR_ACCESS)
         g_set_error(error, QD_ERROR, QD_ERROR_CONF,
-            "corosync takes no quorum device; two_node, last_man_standing, auto_tie_breaker and allow_downscale in "
-            "corosync.conf exclude it");
+            "corosync refuses the quorum device; remove two_node, last_man_standing, auto_tie_breaker and "
+            "allow_downscale from corosync.conf");
     else if (code == CS_ERR_EXIST)
         g_set_error(error, QD_ERROR, QD_ERROR_CONF,
-            "corosync has another quorum device already; a cluster has one: stop corosync-qdevice on every host");
+            "corosync already has a quorum device, and a cluster can have only one; stop corosync-qdevice on every "
+            "host");
     else
-        away(error, "Registering the quorum disk with", code);
+        away(error, "register the quorum disk with", code);
     return NULL;
 }
 
@@ -201,7 +203,7 @@ int qd_corosync_fd(const QdCorosync *corosync)
 gboolean qd_corosync_dispatch(QdCorosync *corosync, GError **error)
 {
     cs_error_t code = votequorum_dispatch(corosync->handle, CS_DISPATCH_ALL);
-    return code == CS_OK || code == CS_ERR_TRY_AGAIN || away(error, "Listening to", code);
+    return code == CS_OK || code == CS_ERR_TRY_AGAIN || away(error, "receive events from", code);
 }
 
 gboolean qd_corosync_vote(QdCorosync *corosync, gboolean yes, QdRing ring, GError **error)
@@ -209,7 +211,8 @@ gboolean qd_corosync_vote(QdCorosync *corosync, gboolean yes, QdRing ring, GErro
     votequorum_ring_id_t for_ring = {.nodeid = ring.node_id, .seq = ring.seq};
     cs_error_t code = votequorum_qdevice_poll(corosync->handle, DEVICE, yes, for_ring);
     /* The ring is new, and this program will hear of it in a moment. */
-    return code == CS_OK || code == CS_ERR_MESSAGE_ERROR || code == CS_ERR_TRY_AGAIN || away(error, "Voting to", code);
+    return code == CS_OK || code == CS_ERR_MESSAGE_ERROR || code == CS_ERR_TRY_AGAIN ||
+           away(error, "send the vote to", code);
 }
 
 gboolean qd_corosync_count(guint32 node_id, QdCount *ret_count, GError **error)
@@ -219,11 +222,11 @@ gboolean qd_corosync_count(guint32 node_id, QdCount *ret_count, GError **error)
     votequorum_callbacks_t callbacks = {0};
     cs_error_t code = votequorum_initialize(&handle, &callbacks);
     if (code != CS_OK)
-        return away(error, "Asking", code);
+        return away(error, "query", code);
     code = votequorum_getinfo(handle, node_id, &info);
     votequorum_finalize(handle);
     if (code != CS_OK)
-        return away(error, "Asking", code);
+        return away(error, "query", code);
     *ret_count = (QdCount){
         .quorate = (info.flags & VOTEQUORUM_INFO_QUORATE) != 0,
         .alive = (info.flags & VOTEQUORUM_INFO_QDEVICE_ALIVE) != 0,

@@ -50,12 +50,12 @@ static gboolean check_size(int fd, const char *path, GError **error)
 {
     off_t bytes = lseek(fd, 0, SEEK_END);
     if (bytes < 0)
-        return refuse(error, path, "Measuring", "give a block device or a file");
+        return refuse(error, path, "cannot determine the size of", "specify a block device or a file");
     if ((gsize)bytes >= QD_DISK_BYTES)
         return TRUE;
     g_set_error(error, QD_ERROR, QD_ERROR_CONTENT,
-        "%s has %" G_GINT64_FORMAT " bytes, a quorum disk needs %" G_GSIZE_FORMAT "; take one of 1 MiB or more", path,
-        (gint64)bytes, QD_DISK_BYTES);
+        "%s has %" G_GINT64_FORMAT " bytes, but a quorum disk needs %" G_GSIZE_FORMAT "; use a disk of at least 1 MiB",
+        path, (gint64)bytes, QD_DISK_BYTES);
     return FALSE;
 }
 
@@ -63,9 +63,9 @@ QdDisk *qd_disk_open(const char *path, gboolean writable, GError **error)
 {
     int fd = open(path, (writable ? O_RDWR : O_RDONLY) | O_DIRECT | O_DSYNC | O_CLOEXEC);
     if (fd < 0) {
-        refuse(error, path, "Opening",
-            errno == EINVAL ? "its file system has no direct I/O, so it can't be shared; take a LUN or NFS"
-                            : "is the storage connected, is the path the same on every host?");
+        refuse(error, path, "cannot open",
+            errno == EINVAL ? "use a LUN or NFS, because a file system without direct I/O cannot be shared"
+                            : "check that the storage is connected and that the path is the same on every host");
         return NULL;
     }
     if (!check_size(fd, path, error)) {
@@ -89,7 +89,7 @@ static gboolean read_at(QdDisk *disk, guint8 *buffer, gsize bytes, gsize at, GEr
         return TRUE;
     if (done >= 0)
         errno = EIO;
-    return refuse(error, disk->path, "Reading", "is the storage connected?");
+    return refuse(error, disk->path, "cannot read", "is the storage connected?");
 }
 
 static gboolean write_at(QdDisk *disk, const guint8 *buffer, gsize bytes, gsize at, GError **error)
@@ -99,7 +99,7 @@ static gboolean write_at(QdDisk *disk, const guint8 *buffer, gsize bytes, gsize 
         return TRUE;
     if (done >= 0)
         errno = EIO;
-    return refuse(error, disk->path, "Writing", "is the storage connected, and writable from this host?");
+    return refuse(error, disk->path, "cannot write to", "is the storage connected, and writable from this host?");
 }
 
 static QdSight sight_of(const guint8 *block)
@@ -116,14 +116,14 @@ static gboolean check_label(const QdDisk *disk, const guint8 *block, QdLabel *re
     case QD_BLOCK_OK:
         return TRUE;
     case QD_BLOCK_EMPTY:
-        what = "is empty; make it a quorum disk: hactl quorum disk init";
+        what = "is empty; run 'hactl quorum disk init' to make it a quorum disk";
         break;
     case QD_BLOCK_NOISE:
-        what = "holds something else than a quorum disk; was it written over, is it the right one? 'hactl quorum disk "
-               "init --force' takes it, and destroys what it holds";
+        what = "contains data that is not a quorum disk (wrong device, or overwritten); to use it anyway and destroy "
+               "its contents, run 'hactl quorum disk init --force'";
         break;
     case QD_BLOCK_LAYOUT:
-        what = "was made by a later version of hactl; upgrade hactl on this host";
+        what = "was initialized by a newer version of hactl; upgrade hactl on this host";
         break;
     }
     g_set_error(error, QD_ERROR, QD_ERROR_CONTENT, "%s %s", disk->path, what);
@@ -147,8 +147,8 @@ gboolean qd_disk_read(QdDisk *disk, guint64 generation, QdSight *ret_slots, GErr
     if (!read_at(disk, disk->all, QD_DISK_BYTES, 0, error) || !check_label(disk, disk->all, &label, error))
         return FALSE;
     if (generation != 0 && label.generation != generation) {
-        g_set_error(error, QD_ERROR, QD_ERROR_CONTENT, "%s was made anew for cluster '%s' meanwhile", disk->path,
-            label.cluster);
+        g_set_error(
+            error, QD_ERROR, QD_ERROR_CONTENT, "%s has been reinitialized for cluster '%s'", disk->path, label.cluster);
         return FALSE;
     }
     for (guint i = 0; i < QD_NODES_MAX; i++)

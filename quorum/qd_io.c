@@ -79,7 +79,7 @@ QdIoEnd qd_io_end(QdIo *io, QdView *ret_view, GError **error)
     if (!done)
         return QD_IO_BUSY;
     if (read(io->over, &count, sizeof count) < 0)
-        g_debug("the disk's thread has not rung yet: the next look finds nothing new");
+        g_debug("the disk I/O thread has not signaled completion yet, so the next wakeup will be spurious");
     io->busy = FALSE;
     if (io->error) {
         g_propagate_error(error, g_steal_pointer(&io->error));

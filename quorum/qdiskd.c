@@ -74,7 +74,7 @@ static gboolean make_killer(Daemon *daemon, GError **error)
     struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGKILL};
     if (timer_create(CLOCK_BOOTTIME, &event, &daemon->killer) == 0)
         return TRUE;
-    g_set_error(error, QD_ERROR, QD_ERROR_AWAY, "Making a timer: %s", g_strerror(errno));
+    g_set_error(error, QD_ERROR, QD_ERROR_AWAY, "cannot create a timer: %s", g_strerror(errno));
     return FALSE;
 }
 
@@ -100,11 +100,11 @@ static void say(Daemon *daemon)
 {
     const QdRule *rule = &daemon->rule;
     if (rule->holds && !daemon->holds)
-        g_message("this side has the vote of the quorum disk");
+        g_message("this partition has the quorum disk's vote");
     if (!rule->holds && daemon->holds)
-        g_message("this side has the vote of the quorum disk no more, or needs it no more");
+        g_message("this partition no longer has, or no longer needs, the quorum disk's vote");
     if (rule->yields && !daemon->yields)
-        g_message("this side gives way: the other half has the vote of the quorum disk, or the better claim to it");
+        g_message("this partition is yielding: the other half has the quorum disk's vote, or a better claim to it");
     daemon->holds = rule->holds;
     daemon->yields = rule->yields;
 }
@@ -147,7 +147,8 @@ static void begin_round(Daemon *daemon)
 static void complain(Daemon *daemon, const char *what)
 {
     if (!daemon->disk_failed)
-        g_warning("the quorum disk gives no vote here: %s. A majority of the hosts does without it", what);
+        g_warning(
+            "this host gets no vote from the quorum disk: %s (a majority of the hosts has quorum without it)", what);
     daemon->disk_failed = TRUE;
 }
 
@@ -167,20 +168,21 @@ static gboolean end_round(Daemon *daemon, GError **error)
     switch (qd_rule_round(&daemon->rule, daemon->round_ms, now_ms(), &view)) {
     case QD_ROUND_OK:
         if (daemon->disk_failed)
-            g_message("the quorum disk is in order again");
+            g_message("the quorum disk is working again");
         daemon->disk_failed = FALSE;
         return TRUE;
     case QD_ROUND_LATE:
-        complain(daemon, "it is slower than quorum.device.timeout in corosync.conf allows");
+        complain(daemon, "the disk is slower than quorum.device.timeout in corosync.conf allows");
         return TRUE;
     case QD_ROUND_LOST:
-        complain(daemon, "it does not keep what is written; is there a cache that does not write through?");
+        complain(daemon, "the disk is losing writes; check for a cache that is not write-through");
         return TRUE;
     case QD_ROUND_TWIN:
         break;
     }
     g_set_error(error, QD_ERROR, QD_ERROR_CONF,
-        "another host writes the slot of node %u: two hosts have this nodeid; give each its own in corosync.conf",
+        "another host is writing to the slot of node ID %u, so two hosts have the same ID; give each host a unique "
+        "nodeid in corosync.conf",
         daemon->conf->node_id);
     return FALSE;
 }
@@ -199,7 +201,8 @@ static gboolean take_lock(GError **error)
         tell_alive();
         g_usleep(LOCK_PAUSE_MS * 1000);
     }
-    g_set_error(error, QD_ERROR, QD_ERROR_AWAY, "Locking %s: %s; run it as root", LOCK_PATH, g_strerror(errno));
+    g_set_error(
+        error, QD_ERROR, QD_ERROR_AWAY, "cannot lock %s: %s; run hactl-qdiskd as root", LOCK_PATH, g_strerror(errno));
     return FALSE;
 }
 
@@ -207,10 +210,10 @@ static void be_prompt(void)
 {
     struct sched_param param = {.sched_priority = 50};
     if (sched_setscheduler(0, SCHED_RR | SCHED_RESET_ON_FORK, &param) != 0)
-        g_warning("no real-time priority: %s; on a busy host the vote may come late", g_strerror(errno));
+        g_warning("cannot set real-time priority: %s; on a busy host the vote may be late", g_strerror(errno));
     if (mlockall(MCL_CURRENT | MCL_FUTURE) != 0)
-        g_warning(
-            "its memory can't be locked: %s; on a host short of memory the vote may come late", g_strerror(errno));
+        g_warning("cannot lock the daemon's memory: %s; on a host that is low on memory the vote may be late",
+            g_strerror(errno));
 }
 
 static guint64 boot_id(void)
@@ -229,7 +232,7 @@ static gboolean open_disk(Daemon *daemon, QdLabel *ret_label, GError **error)
     const QdConf *conf = daemon->conf;
     if (!conf->disk) {
         g_set_error(error, QD_ERROR, QD_ERROR_CONF,
-            "corosync.conf names no quorum disk; run on every host: hactl quorum disk init DEVICE");
+            "no quorum disk is configured in corosync.conf; run 'hactl quorum disk init DEVICE' on every host");
         return FALSE;
     }
     daemon->disk = qd_disk_open(conf->disk, TRUE, error);
@@ -237,8 +240,9 @@ static gboolean open_disk(Daemon *daemon, QdLabel *ret_label, GError **error)
         return FALSE;
     if (strcmp(ret_label->cluster, conf->cluster) == 0)
         return TRUE;
-    g_set_error(error, QD_ERROR, QD_ERROR_CONTENT, "%s belongs to the cluster '%s', this is '%s'; give each its own",
-        conf->disk, ret_label->cluster, conf->cluster);
+    g_set_error(error, QD_ERROR, QD_ERROR_CONTENT,
+        "%s belongs to cluster '%s', but this cluster is '%s'; use a separate quorum disk for each cluster", conf->disk,
+        ret_label->cluster, conf->cluster);
     return FALSE;
 }
 
@@ -258,15 +262,14 @@ static gboolean begin_slot(Daemon *daemon, GError **error)
             continue;
         case QD_BEGIN_TWIN:
             g_set_error(error, QD_ERROR, QD_ERROR_CONF,
-                "another host writes the slot of node %u (%s): two hosts have this nodeid; give each its own in "
-                "corosync.conf",
+                "another host is writing to the slot of node ID %u (%s), so two hosts have the same ID; give each host "
+                "a unique nodeid in corosync.conf",
                 daemon->conf->node_id, daemon->conf->names[daemon->conf->node_id - 1]);
             return FALSE;
         case QD_BEGIN_FUTURE:
             g_set_error(error, QD_ERROR, QD_ERROR_CONTENT,
-                "%s has a slot that is newer than its label: it was restored from a copy; make it anew: hactl quorum "
-                "disk "
-                "init --force",
+                "%s has a slot that is newer than its label, so it was restored from a copy; run 'hactl quorum disk "
+                "init --force' to reinitialize it",
                 daemon->conf->disk);
             return FALSE;
         }
@@ -309,7 +312,7 @@ static gboolean begin(Daemon *daemon, GError **error)
     daemon->corosync = qd_corosync_new(&handler, daemon, error);
     if (!daemon->corosync)
         return FALSE;
-    g_message("node %u of cluster '%s' votes by %s", conf->node_id, conf->cluster, conf->disk);
+    g_message("node ID %u of cluster '%s' is using quorum disk %s", conf->node_id, conf->cluster, conf->disk);
     return TRUE;
 }
 

@@ -173,8 +173,8 @@ const char *ra_aim_changed(const RaAim *before, const RaAim *now, const char *ta
     if (now->standby && !before->standby)
         return "the target was put in standby while the VM migrated to it";
     if (before->pin && strcmp(before->pin, target) == 0 && g_strcmp0(now->pin, target) != 0)
-        return "the constraint that moves the VM was removed or changed while it migrated";
+        return "the VM's location constraint was removed or changed during the migration";
     if (any_new(before->against, now->against))
-        return "a constraint or the target's health has ruled the target out while the VM migrated to it";
+        return "a constraint or a health attribute excluded the target host during the migration";
     return NULL;
 }

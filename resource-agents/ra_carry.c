@@ -227,9 +227,9 @@ static char *unknown_text(const RaEnv *env, RaCarryMark mark, const char *node)
 
     if (mark == RA_CARRY_FROM)
         return g_strdup_printf(
-            "its disk here may be half a copy, and %s, from where it came, does not say; start that host", node);
+            "the disk here may be an incomplete copy, and the source host %s is not responding; start that host", node);
     return g_strdup_printf(
-        "its disk may have moved to %s; start that host or, if it is lost, run: hactl storage claim %s", node, typed);
+        "the disk may have moved to %s; start that host or, if it is lost, run 'hactl storage claim %s'", node, typed);
 }
 
 /* Pacemaker keeps only 127 bytes of a reason, and the command must be among them. */
@@ -238,7 +238,7 @@ static char *doubt_text(const RaEnv *env, const char *node)
     g_autofree char *typed = ha_vm_name_typed(env->vm);
 
     return g_strdup_printf(
-        "the newer image may be here or on %s; run on the right host: hactl storage claim %s", node, typed);
+        "the newer image may be here or on %s; run 'hactl storage claim %s' on the right host", node, typed);
 }
 
 /* Returns: (transfer full) why it can't start here; NULL: nothing against it. */
@@ -276,14 +276,14 @@ static char *act(const RaEnv *env, RaCarryMark mark, const char *node, MigHost *
     case RA_CARRY_UNKNOWN:
         return unknown_text(env, mark, node);
     }
-    return g_strdup_printf("its disk is on %s", node);
+    return g_strdup_printf("the VM's disk is on %s", node);
 }
 
 static char *missing(const GPtrArray *paths)
 {
     for (guint i = 0; i < paths->len; i++)
         if (g_access(paths->pdata[i], F_OK) != 0 && errno == ENOENT)
-            return g_strdup_printf("its disk %s is not on this host", (const char *)paths->pdata[i]);
+            return g_strdup_printf("disk image %s is not on this host", (const char *)paths->pdata[i]);
     return NULL;
 }
 

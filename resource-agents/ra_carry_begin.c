@@ -87,7 +87,7 @@ char *ra_carry_begin(const RaEnv *env, const char *uri, const char *xml, RaCarry
     char *against = NULL;
 
     if (env->node == NULL)
-        against = g_strdup("Pacemaker does not say what this host is called");
+        against = g_strdup("Pacemaker did not provide the name of this host");
     else if (running == NULL)
         against = g_strdup(error->message);
     else

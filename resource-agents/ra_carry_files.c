@@ -161,7 +161,8 @@ static gboolean drop_one(const RaEnv *env, const char *path, const char *node, M
 gboolean ra_carry_files_drop(const RaEnv *env, const RaCarryFiles *files, const char *node, MigHost *there)
 {
     if (files->paths->len == 0) {
-        g_printerr("%s: an earlier version of hactl began its move to %s; remove the unfinished copies there by hand\n",
+        g_printerr("%s: an earlier version of hactl started the storage migration to %s; remove the incomplete disk "
+                   "copies there manually\n",
             env->vm, node);
         return TRUE;
     }
@@ -178,10 +179,10 @@ static void set_aside(const RaEnv *env, const char *path, GString *names)
     g_autofree char *name = mig_moved_name(path, g_get_real_time() / G_USEC_PER_SEC);
 
     if (mig_moved_rename(path, name) == 0) {
-        g_printerr("%s: its old image is %s; remove it when it isn't needed any more\n", env->vm, name);
+        g_printerr("%s: the old disk image was renamed to %s; remove it when it is no longer needed\n", env->vm, name);
         g_string_append_printf(names, "%s%s", names->len ? ", " : "", name);
     } else if (errno != ENOENT) {
-        g_printerr("%s: %s is old, and can't be renamed: %s\n", env->vm, path, g_strerror(errno));
+        g_printerr("%s: cannot rename the old disk image %s: %s\n", env->vm, path, g_strerror(errno));
     }
 }
 

@@ -95,7 +95,7 @@ gboolean ra_carry_mark_put(const RaEnv *env, RaCarryMark mark, const char *node,
         g_file_set_contents_full(fresh, record, -1, G_FILE_SET_CONTENTS_NONE, 0600, NULL) &&
         sync_path(fresh, O_WRONLY) && g_rename(fresh, path) == 0 && sync_path(dir, O_RDONLY | O_DIRECTORY))
         return TRUE;
-    g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "%s can't be written: %s", path, g_strerror(errno));
+    g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "cannot write %s: %s", path, g_strerror(errno));
     return FALSE;
 }
 
@@ -106,7 +106,7 @@ gboolean ra_carry_mark_change(const RaEnv *env, RaCarryMark before, RaCarryMark 
 
     if (g_utime(from, NULL) == 0 && g_rename(from, to) == 0 && sync_path(dir, O_RDONLY | O_DIRECTORY))
         return TRUE;
-    g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "%s can't be written: %s", to, g_strerror(errno));
+    g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "cannot write %s: %s", to, g_strerror(errno));
     return FALSE;
 }
 

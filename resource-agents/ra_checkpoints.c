@@ -29,7 +29,7 @@ static gboolean hactld_is_current(const RaEnv *env)
 /* Returns: whether it is worth another try. @error: set. */
 static gboolean complain(const RaEnv *env, const char *name, const GError *error)
 {
-    g_printerr("%s: its checkpoint %s is not restored: %s\n", env->vm, name, error->message);
+    g_printerr("%s: cannot restore checkpoint %s: %s\n", env->vm, name, error->message);
     return g_error_matches(error, MIG_ERROR, MIG_ERROR_TIMEOUT);
 }
 

@@ -24,7 +24,7 @@ gboolean ra_disk_host_read(const RaEnv *env, char **ret_record, GError **error)
     *ret_record = ra_cib_meta(env->resource, HA_DISK_HOST_META, ra_env_patience_ms(env), &late);
     if (late)
         g_set_error_literal(
-            error, G_FILE_ERROR, G_FILE_ERROR_AGAIN, "Pacemaker did not say in time which host has its disks");
+            error, G_FILE_ERROR, G_FILE_ERROR_AGAIN, "timed out asking Pacemaker which host has the VM's disks");
     return !late;
 }
 
@@ -60,5 +60,5 @@ char *ra_disk_host_check(const RaEnv *env, const char *record, const GPtrArray *
         return NULL;
     g_autofree char *node = ha_disk_host_node(record), *typed = ha_vm_name_typed(env->vm);
     return g_strdup_printf(
-        "its disk is on %s; to use this host's file instead, run here: hactl storage claim %s", node, typed);
+        "the VM's disk is on %s; to use this host's file instead, run 'hactl storage claim %s' here", node, typed);
 }

@@ -93,7 +93,7 @@ static void read_io_policy(RaEnv *env)
     else if (strcmp(text, "restart") == 0)
         env->on_io_error = RA_IO_RESTART;
     else if (strcmp(text, "resume") != 0)
-        note_problem(env, "on_io_error is '%s'; it can be keep, resume or restart", text);
+        note_problem(env, "invalid on_io_error '%s'; use keep, resume or restart", text);
 }
 
 /* The group's migration policy comes with the operation and outranks the host's configuration, key by key; the text of
@@ -126,7 +126,7 @@ static void read_config(RaEnv *env)
     gboolean usable = ra_env_is_uri_template(uri);
 
     if (!usable)
-        note_problem(env, "the migration URI '%s' needs exactly one %%s, for the target's name", uri);
+        note_problem(env, "the migration URI '%s' must contain exactly one %%s, for the target host's name", uri);
     env->migration_uri = g_strdup(usable ? uri : RA_MIGRATION_URI_DEFAULT);
     env->by_address = !set && certified;
     env->encrypt = ha_conf_encrypts(conf, certified, mig_address_is_tls(env->migration_uri));
@@ -149,14 +149,14 @@ gboolean ra_env_read(RaEnv *env, gint64 now_us, GError **error)
     *env = (RaEnv){0};
     if (!ha_vm_name_check(resource)) {
         g_set_error(error, G_OPTION_ERROR, G_OPTION_ERROR_BAD_VALUE,
-            "OCF_RESOURCE_INSTANCE is '%s', which cannot be the name of a VM", resource);
+            "OCF_RESOURCE_INSTANCE '%s' is not a valid VM name", resource);
         return FALSE;
     }
     env->resource = g_strdup(resource);
     env->vm = g_strdup(ha_vm_name_of(resource, variable("OCF_RESKEY_name", NULL)));
     env->definition = g_strdup(variable("OCF_RESKEY_definition", NULL));
     if (!ra_env_is_definition(env->definition))
-        note_problem(env, "definition is '%s'; it has to be a sha256 in lower-case hexadecimal",
+        note_problem(env, "invalid definition '%s'; it must be a SHA-256 hash in lowercase hexadecimal",
             env->definition ? env->definition : "");
     read_io_policy(env);
     env->probe = number("OCF_RESKEY_CRM_meta_interval", 0, G_MAXUINT32) == 0;

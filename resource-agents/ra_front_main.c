@@ -42,7 +42,7 @@ int main(int argc, char **argv)
 
     signal(SIGPIPE, SIG_IGN);
     if (action == NULL) {
-        fputs("vm: needs one action; 'vm usage' names them\n", stderr);
+        fputs("vm: exactly one action is required; run 'vm usage' to list the actions\n", stderr);
         return RA_ERR_ARGS;
     }
     if (strcmp(action, "meta-data") == 0) {

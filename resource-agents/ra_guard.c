@@ -229,8 +229,7 @@ static char *reason_for(const RaGuardPeer *peer, gboolean record_known)
 {
     if (record_known || !is_silent_member(peer))
         return ra_guard_reason(peer);
-    return g_strdup_printf("libvirt on %s does not answer, and cibadmin failed or timed out: the VM may run there; "
-                           "start libvirt on %s",
+    return g_strdup_printf("the VM may be running on %s: libvirt is not responding, and cibadmin failed or timed out; start libvirt on %s",
         peer->node, peer->node);
 }
 
@@ -254,7 +253,7 @@ gboolean ra_guard(const RaEnv *env, const char *uuid, const char *xml, gint64 un
 
     g_free(io_definition_disks_of(xml, disks));
     if (peers == NULL) {
-        *ret_why = g_strdup_printf("the cluster's other hosts, which might run it, are not known: %s", error->message);
+        *ret_why = g_strdup_printf("cannot list the other hosts, which may be running the VM: %s", error->message);
         return FALSE;
     }
     ask_all(&wanted, MAX(env->begin_us, g_get_monotonic_time() - RA_GUARD_AGE_MS * 1000), peers, until_us);

@@ -68,24 +68,23 @@ char *ra_guard_reason(const RaGuardPeer *peer)
     case RA_GUARD_HAS_IT:
         return peer->member || peer->unfenced
                    ? g_strdup_printf("%s " HA_ROOM_ELSEWHERE, peer->node)
-                   : g_strdup_printf("%s counts as lost, yet its libvirt answers and has the VM: it was not "
-                                     "fenced; switch it off, then clean up this resource",
+                   : g_strdup_printf("%s is considered lost but was not fenced: its libvirt still has the VM; power it off, then "
+                                     "clean up this resource",
                          peer->node);
     case RA_GUARD_TWIN:
-        return g_strdup_printf("%s runs another machine of this name, on the same disk; shut that one down with virsh",
+        return g_strdup_printf("%s is running another domain with the same name and disk; shut down that domain with virsh",
             peer->node);
     case RA_GUARD_ARRIVING:
-        return g_strdup_printf("it is arriving at %s by live migration, which did not end in time", peer->node);
+        return g_strdup_printf("timed out waiting for the VM's live migration to %s to finish", peer->node);
     case RA_GUARD_SILENT:
     case RA_GUARD_UNREACHABLE:
         if (peer->unfenced)
-            return g_strdup_printf("%s is lost, and may run it: this side of the cluster has no quorum, and fences "
-                                   "nobody; bring the network between the hosts back",
+            return g_strdup_printf("%s is lost and may be running the VM, and this partition has no quorum to fence it; restore "
+                                   "the cluster network",
                 peer->node);
         return g_strdup_printf(
-            "a migration of it from or to %s is on record, and libvirt on %s does not answer: it may "
-            "run there; start libvirt on %s, or fence it",
-            peer->node, peer->node, peer->node);
+            "the VM may be running on %s after a migration, and libvirt there is not responding; start libvirt on %s or fence it",
+            peer->node, peer->node);
     case RA_GUARD_ABSENT:
         break;
     }

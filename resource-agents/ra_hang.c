@@ -22,7 +22,8 @@ gboolean ra_hang_is_due(const RaEnv *env)
 
 static RaExit fail_for_kernel(void)
 {
-    ra_exit_reason("its storage hangs, and this host's kernel may still send its writes; the host has to be fenced");
+    ra_exit_reason(
+        "the VM's storage is hung, and this host's kernel may still send its pending writes; the host must be fenced");
     return RA_ERR_GENERIC;
 }
 
@@ -43,7 +44,7 @@ RaExit ra_hang_stop(const RaEnv *env, const char *uuid)
         g_usleep(STEP_MS * (gulong)1000);
     if (state == RA_QEMU_GONE)
         return RA_OK;
-    ra_exit_reason("its storage hangs, and QEMU process %d cannot be ended; the host has to be fenced", (int)pid);
+    ra_exit_reason("the VM's storage is hung, and QEMU process %d cannot be killed; the host must be fenced", (int)pid);
     return RA_ERR_GENERIC;
 }
 

@@ -59,18 +59,18 @@ static char *run_one(const Call *call, const char *path)
     if (fault)
         return NULL;
     if (time_ms <= 0)
-        return g_strdup_printf("no time was left for %s", name);
+        return g_strdup_printf("no time was left to run hook %s", name);
     switch (ra_hook_child_run(&child, &said)) {
     case RA_HOOK_AGREED:
     case RA_HOOK_NOT_RUN:
         return NULL;
     case RA_HOOK_REFUSED:
-        return g_strdup_printf("%s refuses: %s", name, said);
+        return g_strdup_printf("hook %s failed: %s", name, said);
     case RA_HOOK_HUNG:
-        return g_strdup_printf("%s did not end within %d s and was ended%s%s", name, (time_ms + 500) / 1000,
-            *said ? "; it said last: " : "", said);
+        return g_strdup_printf("hook %s timed out after %d s and was killed%s%s", name, (time_ms + 500) / 1000,
+            *said ? "; last output: " : "", said);
     case RA_HOOK_STOPPED:
-        return g_strdup_printf("%s was ended, since the move is no longer wanted", name);
+        return g_strdup_printf("hook %s was killed because the migration was canceled", name);
     }
     g_assert_not_reached();
 }

@@ -136,9 +136,8 @@ static char *last_line(const GString *said)
 
 static char *how_it_ended(int status)
 {
-    return WIFSIGNALED(status)
-               ? g_strdup_printf("it was killed by signal %d, and said nothing", WTERMSIG(status))
-               : g_strdup_printf("it ended with status %d, and said nothing on standard error", WEXITSTATUS(status));
+    return WIFSIGNALED(status) ? g_strdup_printf("killed by signal %d, with no error output", WTERMSIG(status))
+                               : g_strdup_printf("exit status %d, with no error output", WEXITSTATUS(status));
 }
 
 /* ---- the whole ---- */

@@ -58,11 +58,11 @@ static RaExit check_domain(const RaEnv *env, const char *xml, MigDomain **ret_do
         return RA_ERR_ARGS;
     }
     if (strcmp(domain->name, env->vm) != 0) {
-        ra_exit_reason("the definition %s is that of '%s', not of '%s'", env->definition, domain->name, env->vm);
+        ra_exit_reason("the definition %s is for domain '%s', not '%s'", env->definition, domain->name, env->vm);
         return RA_ERR_ARGS;
     }
     if (domain->uuid == NULL) {
-        ra_exit_reason("the definition %s has no <uuid>; a VM needs one to be told from others", env->definition);
+        ra_exit_reason("the definition %s has no <uuid>; add one to identify the VM", env->definition);
         return RA_ERR_ARGS;
     }
     if (ret_domain)
@@ -95,7 +95,7 @@ RaExit ra_local_definition(const RaEnv *env, gint64 until_us, char **ret_xml, Mi
     g_autoptr(GError) error = NULL;
 
     if (!ra_env_is_definition(env->definition)) {
-        ra_exit_reason("'%s' is no sha256 in lower-case hexadecimal", env->definition ? env->definition : "");
+        ra_exit_reason("'%s' is not a SHA-256 hash in lowercase hexadecimal", env->definition ? env->definition : "");
         return RA_ERR_ARGS;
     }
     g_autofree char *xml = wait_for(env, until_us, &error);

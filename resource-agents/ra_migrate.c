@@ -143,7 +143,7 @@ static RaExit check_aim(const RaEnv *env, RaAim *before, RaAimQuestion *question
     const char *changed = question->known ? ra_aim_changed(before, now, env->migrate_target) : NULL;
     if (changed == NULL)
         return RA_OK;
-    ra_exit_reason("%s; it runs on %s and stays there", changed, env->migrate_target);
+    ra_exit_reason("%s; the VM keeps running on %s", changed, env->migrate_target);
     return RA_ERR_GENERIC;
 }
 
@@ -215,7 +215,7 @@ static char *ask_hooks(const RaEnv *env, RaHook *hook, guint *ret_run, char **re
     hook->stopped = NULL;
     if (against == NULL || !hook->urgent)
         return against;
-    *ret_remark = g_strdup_printf("%s; it went on, since its host was about to go", against);
+    *ret_remark = g_strdup_printf("%s; the migration continued because the source host was shutting down or failing", against);
     g_free(against);
     return NULL;
 }
@@ -448,7 +448,7 @@ RaExit ra_send(const RaEnv *env)
     g_autofree char *uuid = ra_local_uuid(env);
 
     if (!env->abroad) {
-        ra_exit_reason("OCF_RESKEY_CRM_meta_migrate_target is no URI of libvirt");
+        ra_exit_reason("OCF_RESKEY_CRM_meta_migrate_target is not a libvirt URI");
         return RA_ERR_ARGS;
     }
     RaExit code = migrate_watched(env);
@@ -460,7 +460,7 @@ RaExit ra_send(const RaEnv *env)
 RaExit ra_migrate_to(const RaEnv *env)
 {
     if (env->migrate_target == NULL || strpbrk(env->migrate_target, "/?#@ ")) {
-        ra_exit_reason("OCF_RESKEY_CRM_meta_migrate_target names no node");
+        ra_exit_reason("OCF_RESKEY_CRM_meta_migrate_target is not a valid node name");
         return RA_ERR_ARGS;
     }
     return migrate_watched(env);
@@ -530,13 +530,14 @@ static RaExit await_arrival(const RaEnv *env, const char *uuid, gint64 until_us)
                 ra_checkpoints_restore(env, host);
             return RA_OK;
         case ARRIVAL_WRONG:
-            ra_exit_reason("what runs here as %s is another machine (uuid %s)", env->vm, look.uuid);
+            ra_exit_reason("domain %s on this host is a different VM (UUID %s)", env->vm, look.uuid);
             return RA_ERR_GENERIC;
         case ARRIVAL_NOT_YET:
             break;
         }
         if (g_get_monotonic_time() >= until_us) {
-            ra_exit_reason("it has not arrived from %s", env->migrate_source ? env->migrate_source : "its source");
+            ra_exit_reason("the VM is not running on this host after its migration from %s",
+                env->migrate_source ? env->migrate_source : "the source host");
             return RA_ERR_GENERIC;
         }
         g_usleep(RA_STEP_MS * 1000);

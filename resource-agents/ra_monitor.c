@@ -52,7 +52,7 @@ static RaExit judge_blind(const RaEnv *env, const char *uuid, const char *why)
 
     switch (find_qemu(env, uuid, &pid)) {
     case RA_QEMU_ALIVE:
-        ra_exit_reason("%s; its QEMU process %d is alive", why, (int)pid);
+        ra_exit_reason("%s; QEMU process %d is still running", why, (int)pid);
         remember(env, uuid);
         return RA_OK;
     case RA_QEMU_EXITING:
@@ -60,7 +60,7 @@ static RaExit judge_blind(const RaEnv *env, const char *uuid, const char *why)
     case RA_QEMU_GONE:
         return RA_NOT_RUNNING;
     case RA_QEMU_UNKNOWN:
-        ra_exit_reason("%s, and whether its QEMU process is alive cannot be told", why);
+        ra_exit_reason("%s, and the state of the QEMU process is unknown", why);
         return RA_ERR_GENERIC;
     }
     g_assert_not_reached();
@@ -76,7 +76,7 @@ static RaExit judge_absent(const RaEnv *env, const char *uuid)
     while ((state = find_qemu(env, uuid, &pid)) == RA_QEMU_ALIVE) {
         remember(env, uuid);
         if (g_get_monotonic_time() >= until_us) {
-            ra_exit_reason("libvirt does not know of it, yet its QEMU process %d is alive", (int)pid);
+            ra_exit_reason("libvirt does not know the VM, but its QEMU process %d is still running", (int)pid);
             return RA_ERR_GENERIC;
         }
         g_usleep(RA_STEP_MS * 1000);
@@ -123,7 +123,7 @@ static RaExit look(const RaEnv *env)
 
     /* Each call for such a VM may hold one of libvirtd's workers. What becomes of the VM is the leader's decision. */
     if (ra_hang_read(env, &hang)) {
-        RaExit code = judge_blind(env, uuid, "its storage hangs");
+        RaExit code = judge_blind(env, uuid, "the VM's storage is hung");
         return code == RA_NOT_RUNNING && hang.outlives_qemu ? RA_ERR_GENERIC : code;
     }
     g_autoptr(GError) error = NULL;
@@ -136,7 +136,7 @@ static RaExit look(const RaEnv *env)
     if (!look.present)
         return judge_absent(env, uuid);
     if (!ra_state_is_ours(&look, uuid)) {
-        ra_exit_reason("the domain %s here is another machine (uuid %s)", env->vm, look.uuid);
+        ra_exit_reason("domain %s on this host is a different VM (UUID %s)", env->vm, look.uuid);
         return RA_NOT_RUNNING;
     }
     RaState state = ra_state_judge(&look, NULL);
@@ -179,6 +179,6 @@ RaExit ra_monitor(const RaEnv *env)
     /* Pacemaker would count a failure, and start it again. */
     if (code != RA_NOT_RUNNING || env->probe || ra_off_until_us(env) == 0)
         return code;
-    ra_exit_reason("its guest was asked to shut down and is off; hactl tells Pacemaker to stop it");
+    ra_exit_reason("the guest has shut down as requested; hactl will tell Pacemaker to stop the VM");
     return RA_OK;
 }

@@ -42,7 +42,7 @@ char *ra_owner_move(const RaEnv *env, char *xml)
     g_autoptr(MigHost) host = xml ? NULL : mig_host_open(env->libvirt_uri, MIG_HOST_OPEN_MS, &error);
     g_autofree char *live = host ? mig_host_xml(host, env->vm, MIG_HOST_CALL_MS, &error) : NULL;
     if (error) {
-        g_printerr("%s: the owner of its images is left to libvirt: %s\n", env->vm, error->message);
+        g_printerr("%s: leaving the ownership of the disk images to libvirt: %s\n", env->vm, error->message);
         return NULL;
     }
     char *labelled = io_definition_owner_label(xml ? xml : live, io_definition_owner_is_shared, NULL);
@@ -60,7 +60,7 @@ void ra_owner_mend(const RaEnv *env)
     if (xml)
         g_free(ra_owner_start(env, xml, at_most(env, MEND_MS), &error));
     if (error)
-        g_printerr("%s: the owner of its images was not checked: %s\n", env->vm, error->message);
+        g_printerr("%s: cannot check the ownership of the disk images: %s\n", env->vm, error->message);
 }
 
 /* A libvirtd that is down cleans up when it is back. Then the monitor of the running copy has to mend the owner. */

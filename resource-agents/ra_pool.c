@@ -46,7 +46,7 @@ static char *judge(Look *look, const IoLookFound *found)
     io_look_directory(found, look->way.path, &here);
     if (ha_pool_fault_same(&here, &right))
         return NULL;
-    return g_strdup("not the storage of the other hosts; is its mount missing?");
+    return g_strdup("not the same storage as on the other hosts; check that it is mounted");
 }
 
 static void on_found(const IoLookFound *found, gpointer data)
@@ -61,7 +61,7 @@ static void on_overdue(gpointer data)
 {
     Look *look = data;
 
-    look->problem = g_strdup_printf("no answer within %u s", look->timeout_ms / 1000);
+    look->problem = g_strdup_printf("no response within %u s", look->timeout_ms / 1000);
     (*look->pending)--;
 }
 
@@ -101,7 +101,7 @@ static char *connect_to(char *const *list)
         if (any_listens(list, CONNECT_MS << i))
             return NULL;
     }
-    return g_strdup("no connection: refused, or timed out");
+    return g_strdup("connection refused or timed out");
 }
 
 /* ---- which disk ---- */
@@ -134,7 +134,7 @@ static char *judge_device(const RaEnv *env, const Look *look, gint64 until_us)
         memory = recall(env, look);
     }
     return memory == HA_DEVICE_FOREIGN
-               ? g_strdup("another disk than elsewhere, or than before; name the right one by /dev/disk/by-id")
+               ? g_strdup("not the same disk as before or on other hosts; use its /dev/disk/by-id path")
                : NULL;
 }
 

@@ -128,7 +128,7 @@ void ra_progress_sample(RaProgress *progress, const MigSample *sample, gint64 no
     if (sample->processed_bytes && !progress->prepared_ms)
         progress->prepared_ms = (guint32)((now_us - progress->begun_us) / 1000);
     if (stepped && sample->step >= MIG_STEP_PAUSE) /* what is done to a guest is in Pacemaker's log, too */
-        g_printerr("%s: pass %u: %s, %u ms permitted\n", progress->vm, sample->iteration, mig_step_word(sample->step),
+        g_printerr("%s: migration pass %u: %s, %u ms of downtime allowed\n", progress->vm, sample->iteration, mig_step_word(sample->step),
             sample->permitted_ms);
     if (!stepped && progress->told_us && now_us - progress->told_us < G_USEC_PER_SEC / 2)
         return;

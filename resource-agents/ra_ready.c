@@ -66,7 +66,7 @@ static gboolean is_ready(const RaEnv *env, const RaReady *ready, gint64 until_us
         addresses = mig_host_addresses(host, env->vm, call_ms, &error);
     if (addresses && accepts(addresses, ready->port))
         return TRUE;
-    *ret_why = addresses ? g_strdup_printf("nothing accepts port %u there", ready->port) : g_strdup(error->message);
+    *ret_why = addresses ? g_strdup_printf("port %u does not accept connections", ready->port) : g_strdup(error->message);
     return FALSE;
 }
 
@@ -75,7 +75,7 @@ static gboolean recovery_waits(const RaEnv *env, guint lost_before)
 {
     if (ra_peers_lost(env) <= lost_before)
         return FALSE;
-    ra_exit_reason("started; its guest is not waited for any longer, since a host was lost and its VMs come first");
+    ra_exit_reason("started; no longer waiting for the guest, because a host was lost and its VMs must be recovered first");
     return TRUE;
 }
 
@@ -100,7 +100,7 @@ void ra_ready_wait(const RaEnv *env)
         gint64 now_us = g_get_monotonic_time();
 
         if (now_us + POLL_MS * 1000 >= until_us) {
-            ra_exit_reason("started, but its guest was not ready in time (%s); those who wait for it go on", why);
+            ra_exit_reason("started, but the guest was not ready in time (%s); dependent VMs start anyway", why);
             return;
         }
         if (recovery_waits(env, lost_before))

@@ -170,7 +170,7 @@ RaExit ra_room_claim(const RaEnv *env, MigHost *host, guint64 needed_mib, RaRoom
         starting = uses_new();
     g_autoptr(GPtrArray) uses = running(env, host, &error);
     if (uses == NULL) {
-        *ret_why = g_strdup_printf("what else runs here is not known: %s", error->message);
+        *ret_why = g_strdup_printf("cannot determine the memory use of the other VMs on this host: %s", error->message);
         return RA_ERR_GENERIC;
     }
     ra_room_count(&room, id, uses, starting);

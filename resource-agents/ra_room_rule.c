@@ -63,8 +63,8 @@ char *ra_room_reason(const RaRoom *room, guint64 needed_mib)
     guint64 capacity = capacity_mib(room), used = room->running_mib + room->starting_mib;
 
     return g_strdup_printf(HA_ROOM_REFUSAL
-        "needs %" G_GUINT64_FORMAT " MiB, %" G_GUINT64_FORMAT " free of %" G_GUINT64_FORMAT
-        " (%u VMs %" G_GUINT64_FORMAT ", %u starting %" G_GUINT64_FORMAT "); stop VMs, or raise utilization memory",
+        "needs %" G_GUINT64_FORMAT " MiB, %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
+        " free (%u running: %" G_GUINT64_FORMAT ", %u starting: %" G_GUINT64_FORMAT "); stop VMs or raise utilization memory",
         needed_mib, capacity > used ? capacity - used : 0, capacity, room->n_running, room->running_mib,
         room->n_starting, room->starting_mib);
 }

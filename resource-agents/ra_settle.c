@@ -41,7 +41,8 @@ static void write_mark(const RaEnv *env, const char *node, gboolean lost)
 
     g_mkdir_with_parents(dir, 0700);
     if (!g_file_set_contents(path, text, -1, &error))
-        g_printerr("%s: %s; should this end half-way, nobody knows where it went\n", env->vm, error->message);
+        g_printerr(
+            "%s: %s; if the migration is interrupted, its target host will be unknown\n", env->vm, error->message);
 }
 
 static RaSettleTarget read_mark(const RaEnv *env)
@@ -92,8 +93,8 @@ char *ra_settle_held(const RaEnv *env)
 
 char *ra_settle_reason(const char *node)
 {
-    return g_strdup_printf("it is held here, since it may run on %s, whose libvirt does not answer; there: systemctl "
-                           "restart libvirtd (or virtqemud)",
+    return g_strdup_printf("VM kept paused: it may be running on %s (libvirt not responding); run 'systemctl restart "
+                           "libvirtd' there (or virtqemud)",
         node);
 }
 
@@ -228,7 +229,7 @@ static gboolean settle(const RaEnv *env, const char *uuid, gint64 until_us)
     if (!is_clear(outcome))
         ra_exit_reason("%s", mig_outcome_text(outcome));
     else
-        g_printerr("%s: settled: %s\n", env->vm, mig_outcome_text(outcome));
+        g_printerr("%s: migration outcome resolved: %s\n", env->vm, mig_outcome_text(outcome));
     if (outcome == MIG_OUTCOME_ON_TARGET)
         ra_owner_mend_after_end(env);
     g_free(ra_carry_end(env, outcome, switched));

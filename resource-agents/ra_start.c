@@ -51,7 +51,7 @@ static gboolean look_when_arrived(const RaEnv *env, MigHost *host, MigLook *look
 static RaExit accept_present(const RaEnv *env, const MigLook *look, const char *uuid)
 {
     if (uuid && g_ascii_strcasecmp(uuid, look->uuid) != 0) {
-        ra_exit_reason("this host already has another machine named %s (uuid %s)", env->vm, look->uuid);
+        ra_exit_reason("this host already has a different domain named %s (UUID %s)", env->vm, look->uuid);
         return RA_ERR_GENERIC;
     }
     return RA_OK;
@@ -195,7 +195,7 @@ static RaExit refuse_away(const RaEnv *env)
 
     if (uri == NULL)
         return RA_OK;
-    ra_exit_reason("it was sent to %s, and may run there; ask that host: hactl migrate %s --to-uri '%s'", uri, typed, uri);
+    ra_exit_reason("the VM may be running outside the cluster; to check, run 'hactl migrate %s --to-uri \"%s\"'", typed, uri);
     return RA_ERR_INSTALLED;
 }
 
@@ -222,7 +222,7 @@ static RaExit create(const RaEnv *env, MigHost *host)
     RaQemu qemu = ra_env_qemu(env, domain->uuid);
     RaQemuState left = ra_qemu_await(&qemu, until_us, &pid);
     if (left == RA_QEMU_ALIVE || left == RA_QEMU_EXITING) {
-        ra_exit_reason("its QEMU process %d is alive although libvirt does not know of it", (int)pid);
+        ra_exit_reason("libvirt does not know the VM, but its QEMU process %d is still running", (int)pid);
         return RA_ERR_GENERIC;
     }
     code = claim_room(env, host, xml, &claim);
@@ -253,7 +253,7 @@ static RaExit start_from(const RaEnv *env, MigHost *host, const MigLook *look)
             ra_carry_runs(env);
         return accept_present(env, look, uuid);
     case RA_STATE_ARRIVING:
-        ra_exit_reason("it was still arriving by live migration when time was up");
+        ra_exit_reason("timed out waiting for the VM's live migration to this host to finish");
         return RA_ERR_GENERIC;
     case RA_STATE_NOT_RUNNING:
         return create(env, host);

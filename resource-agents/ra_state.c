@@ -14,25 +14,25 @@ static const struct {
     const char *note;
 } table[] = {
     {VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_POSTCOPY_FAILED, ANY, RA_STATE_SPLIT,
-        "a post-copy migration to this host broke; destroy neither side"},
-    {VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_POSTCOPY, ANY, RA_STATE_SPLIT, "a post-copy migration is under way"},
+        "a post-copy migration to this host was interrupted; do not destroy the domain on either host"},
+    {VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_POSTCOPY, ANY, RA_STATE_SPLIT, "a post-copy migration is in progress"},
     {VIR_DOMAIN_RUNNING, ANY, ANY, RA_STATE_RUNNING, NULL},
     {VIR_DOMAIN_BLOCKED, ANY, ANY, RA_STATE_RUNNING, NULL},
 
-    {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_POSTCOPY, ANY, RA_STATE_SPLIT, "a post-copy migration is under way"},
+    {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_POSTCOPY, ANY, RA_STATE_SPLIT, "a post-copy migration is in progress"},
     {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_POSTCOPY_FAILED, ANY, RA_STATE_SPLIT,
-        "a post-copy migration from this host broke; destroy neither side"},
-    {VIR_DOMAIN_PAUSED, ANY, MIG_JOB_INCOMING, RA_STATE_ARRIVING, "it is arriving by live migration"},
-    {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_MIGRATION, ANY, RA_STATE_RUNNING, "it is paused for the end of a migration"},
-    {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_USER, ANY, RA_STATE_RUNNING, "it was paused by an administrator"},
+        "a post-copy migration from this host was interrupted; do not destroy the domain on either host"},
+    {VIR_DOMAIN_PAUSED, ANY, MIG_JOB_INCOMING, RA_STATE_ARRIVING, "the VM is being migrated to this host"},
+    {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_MIGRATION, ANY, RA_STATE_RUNNING, "the VM is paused for the switchover of a migration"},
+    {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_USER, ANY, RA_STATE_RUNNING, "the VM was paused by an administrator"},
     {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_IOERROR, ANY, RA_STATE_IO_ERROR,
-        "it is paused on an I/O error: check its storage"},
+        "the VM is paused on an I/O error: check its storage"},
     {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_CRASHED, ANY, RA_STATE_FAILED, "the guest crashed"},
-    {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_STARTING_UP, MIG_JOB_NONE, RA_STATE_FAILED, "its start was never completed"},
-    {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_WATCHDOG, ANY, RA_STATE_RUNNING, "it was paused by its watchdog"},
-    {VIR_DOMAIN_PAUSED, ANY, ANY, RA_STATE_RUNNING, "it is paused"},
+    {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_STARTING_UP, MIG_JOB_NONE, RA_STATE_FAILED, "the VM never finished starting"},
+    {VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_WATCHDOG, ANY, RA_STATE_RUNNING, "the VM was paused by its watchdog"},
+    {VIR_DOMAIN_PAUSED, ANY, ANY, RA_STATE_RUNNING, "the VM is paused"},
 
-    {VIR_DOMAIN_SHUTDOWN, ANY, ANY, RA_STATE_RUNNING, "it is shutting down"},
+    {VIR_DOMAIN_SHUTDOWN, ANY, ANY, RA_STATE_RUNNING, "the VM is shutting down"},
     {VIR_DOMAIN_PMSUSPENDED, ANY, ANY, RA_STATE_RUNNING, "the guest has suspended itself"},
     {VIR_DOMAIN_SHUTOFF, ANY, ANY, RA_STATE_NOT_RUNNING, NULL},
     {VIR_DOMAIN_CRASHED, VIR_DOMAIN_CRASHED_PANICKED, ANY, RA_STATE_PANICKED, "the guest's kernel has panicked"},
@@ -47,7 +47,7 @@ static gboolean matches(int wanted, int is)
 RaState ra_state_judge(const MigLook *look, const char **ret_note)
 {
     RaState verdict = RA_STATE_FAILED;
-    const char *note = "libvirt reports a state that says nothing";
+    const char *note = "libvirt reports an unknown domain state";
 
     if (!look->present) {
         verdict = RA_STATE_NOT_RUNNING;

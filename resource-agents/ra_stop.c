@@ -51,7 +51,7 @@ static void drop_unsent(const Stop *stop)
     RaQemu qemu = ra_env_qemu(stop->env, stop->uuid);
 
     if (!ra_qemu_drop_unsent(&qemu))
-        g_printerr("%s: cannot have QEMU's network connections reset when it exits\n", stop->env->vm);
+        g_printerr("%s: cannot set QEMU's network connections to be reset when it exits\n", stop->env->vm);
 }
 
 /* The last word: there is no domain, so no thread of its process may be left either. */
@@ -72,7 +72,7 @@ static RaExit confirm_gone(const Stop *stop)
         return ra_hang_stop(stop->env, stop->uuid);
     if (ra_qemu_await(&qemu, stop->end_us, &pid) == RA_QEMU_GONE)
         return ra_hang_outlast(stop->env, stop->end_us);
-    ra_exit_reason("QEMU process %d cannot be ended and may still write to the VM's disks; check the storage", (int)pid);
+    ra_exit_reason("QEMU process %d cannot be killed and may still write to the VM's disks; check the storage", (int)pid);
     return RA_ERR_GENERIC;
 }
 
@@ -84,7 +84,7 @@ static RaExit stop_blind(const Stop *stop, const char *why)
 
     if (ra_qemu_find(&qemu, &pid) != RA_QEMU_UNKNOWN)
         return confirm_gone(stop);
-    ra_exit_reason("%s, and whether its QEMU process is alive cannot be told", why);
+    ra_exit_reason("%s, and the state of the QEMU process is unknown", why);
     return RA_ERR_GENERIC;
 }
 
@@ -274,7 +274,7 @@ static RaExit stop_known(Stop *stop)
     if (!look(stop, TRUE, stop->force_us, &now, &error))
         return stop_blind(stop, error->message);
     if (now.present && !ra_state_is_ours(&now, stop->uuid)) {
-        ra_exit_reason("the domain %s here is another machine (uuid %s) and was left alone", stop->env->vm, now.uuid);
+        ra_exit_reason("domain %s on this host is a different VM (UUID %s) and was not stopped", stop->env->vm, now.uuid);
         return RA_OK;
     }
     return is_gone(stop, &now) ? confirm_gone(stop) : stop_present(stop, &now);

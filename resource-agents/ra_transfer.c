@@ -70,7 +70,7 @@ HaTransfer *ra_transfer_measure(
         return transfer;
     /* Pacemaker would take us for hanging, and the VM for lost. */
     if (!arrival.seen && ra_env_left_ms(env->end_us) < LOOK_MS) {
-        ra_transfer_remark(transfer, g_strdup("no time was left to look at it there"));
+        ra_transfer_remark(transfer, g_strdup("no time was left to verify the VM on the target host"));
         return transfer;
     }
     if (!arrival.seen)

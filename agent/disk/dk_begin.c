@@ -36,9 +36,10 @@ static gboolean take_target(const DkWish *wish, const DkJob *job, GError **error
         (!blank && !dk_image_is_blank(dk_job_target(job), scratch, &blank, error)))
         return FALSE;
     return blank ||
-           dk_plan_accept(g_strdup_printf("%s is not blank, and the copy would replace what it holds; if that can go, "
-                                          "add --force",
-                              job->to),
+           dk_plan_accept(
+               g_strdup_printf(
+                   "%s is not blank, and the copy would overwrite its contents; if they are not needed, add --force",
+                   job->to),
                error);
 }
 
@@ -60,7 +61,8 @@ static gboolean is_free(const DkJob *job, const GPtrArray *own, GError **error)
         return FALSE;
     if (!g_file_get_contents(HK_PLACES_PATH, &text, NULL, NULL)) /* hactld has not written it yet */
         return dk_plan_accept(
-            g_strdup("hactld here does not know yet who uses which disk; try again in some seconds"), error);
+            g_strdup("hactld on this host does not yet know which VMs use which disks; try again in a few seconds"),
+            error);
     g_autoptr(HkPlaces) places = hk_places_parse(text);
     return dk_plan_accept(dk_check_others(places, job->uuid, job->from, job->to), error);
 }

@@ -13,19 +13,19 @@ char *dk_check_disk(const char *target, const DkDisk *disk, const GPtrArray *all
         g_autoptr(GString) names = g_string_new(NULL);
         for (guint i = 0; i < all->len; i++)
             g_string_append_printf(names, "%s%s", i ? ", " : "", ((const DkDisk *)all->pdata[i])->target);
-        return g_strdup_printf("it has no disk %s; it has %s", target, names->len ? names->str : "none");
+        return g_strdup_printf("the VM has no disk %s; its disks are: %s", target, names->len ? names->str : "none");
     }
     if (!disk->own)
-        return g_strdup_printf("%s is a CD-ROM, or a disk that it shares or only reads; copy the image by hand, and "
-                               "name the new one with 'hactl vm edit'",
+        return g_strdup_printf("%s is a CD-ROM, or a shareable or read-only disk; copy the image manually, then set "
+                               "the new location with 'hactl vm edit'",
             target);
     if (disk->encrypted || !disk->address)
-        return g_strdup_printf("%s is encrypted, or on a kind of storage that hactl copies nothing "
-                               "from; copy it while the VM is off, and name the new one with 'hactl vm edit'",
+        return g_strdup_printf("%s is encrypted, or on a type of storage that hactl cannot copy from; copy it while "
+                               "the VM is shut off, then set the new location with 'hactl vm edit'",
             target);
     if (strcmp(disk->format, "raw") != 0 && strcmp(disk->format, "qcow2") != 0)
-        return g_strdup_printf("%s has the format %s, and hactl copies raw and qcow2; convert it while the VM is off: "
-                               "qemu-img convert",
+        return g_strdup_printf("%s has the format %s, but hactl copies only raw and qcow2; convert it with 'qemu-img "
+                               "convert' while the VM is shut off",
             target, disk->format);
     return NULL;
 }
@@ -38,8 +38,9 @@ char *dk_check_image(const DkDisk *disk, const IoImage *image, char **ret_remark
     if (against)
         return against;
     if (image->based_on)
-        *ret_remark = g_strdup_printf(
-            "%s is based on %s; the copy holds all of it, and is based on nothing", disk->target, image->based_on);
+        *ret_remark =
+            g_strdup_printf("%s has the backing file %s; the copy will contain all data and have no backing file",
+                disk->target, image->based_on);
     return NULL;
 }
 
@@ -47,15 +48,15 @@ char *dk_check_defined(const char *target, const DkDisk *live, const DkDisk *nex
 {
     if (live && (next == NULL || !next->own))
         return g_strdup_printf("%s is attached to the running VM, but is not in its definition; add it with 'hactl vm "
-                               "edit' first, or name the disks that are to move",
+                               "edit' first, or specify which disks to move",
             target);
     if (next && live == NULL)
         return g_strdup_printf("%s is in the VM's definition, but not attached until its next start; restart the VM "
-                               "first, or name the disks that are to move",
+                               "first, or specify which disks to move",
             target);
     if (live && !ha_disk_same(live->name, next->name))
-        return g_strdup_printf("%s is %s now, and will be %s after the VM's next start; restart the VM first, or take "
-                               "that change back with 'hactl vm edit'",
+        return g_strdup_printf("%s is %s now, and will be %s after the VM's next start; restart the VM first, or "
+                               "revert that change with 'hactl vm edit'",
             target, live->name, next->name);
     return NULL;
 }
@@ -64,9 +65,10 @@ char *dk_check_bitmaps(const DkDisk *disk, const IoImage *image, const char *to_
 {
     if (!image->bitmaps || strcmp(to_format, "qcow2") == 0)
         return NULL;
-    return g_strdup_printf("%s has the bitmaps of incremental backups, which a raw image cannot hold; move it to a "
-                           "directory, or delete them first ('virsh checkpoint-delete' while the VM runs, 'qemu-img "
-                           "bitmap --remove' while it is off) and make the next backup a full one",
+    return g_strdup_printf(
+        "%s has dirty bitmaps for incremental backups, which a raw image cannot store; move the disk to a directory, "
+        "or delete the bitmaps first ('virsh checkpoint-delete' while the VM is running, 'qemu-img bitmap --remove' "
+        "while it is shut off) and make the next backup a full one",
         disk->target);
 }
 
@@ -75,7 +77,7 @@ char *dk_check_own(const GPtrArray *all, const char *to)
     for (guint i = 0; i < all->len; i++) {
         const DkDisk *disk = all->pdata[i];
         if (disk->name && ha_disk_same(disk->name, to))
-            return g_strdup_printf("its %s lies there already; give another place", disk->target);
+            return g_strdup_printf("the target is already the VM's disk %s; choose another target", disk->target);
     }
     return NULL;
 }
@@ -87,10 +89,10 @@ char *dk_check_others(const HkPlaces *places, const char *uuid, const char *from
         for (guint j = 0; g_ascii_strcasecmp(vm->uuid, uuid) != 0 && j < vm->disks->len; j++) {
             const char *disk = vm->disks->pdata[j];
             if (ha_disk_same(ha_disk_name(disk), to))
-                return g_strdup_printf("%s has %s already; give another place", vm->vm, to);
+                return g_strdup_printf("%s already uses %s; choose another target", vm->vm, to);
             if (ha_disk_same(ha_disk_name(disk), from))
-                return g_strdup_printf("%s %s %s, and would lose it; move that VM's disk first", vm->vm,
-                    ha_disk_is_read(disk) ? "is based on" : "uses", from);
+                return g_strdup_printf("%s %s %s and would lose it; move that VM's disk first", vm->vm,
+                    ha_disk_is_read(disk) ? "has the backing file" : "uses", from);
         }
     }
     return NULL;
@@ -106,11 +108,12 @@ char *dk_check_room(const IoImage *image, guint64 free_bytes, guint64 total_byte
 
     *ret_remark = NULL;
     if (thin > usable)
-        return g_strdup_printf("the copy needs %s (%s when it is full), and the target has room for %s besides its "
-                               "reserve of 5 %%; make room, or give another place",
+        return g_strdup_printf("not enough free space: the copy needs %s (%s when fully allocated), and the target has "
+                               "%s beyond its 5%% reserve; free up space or choose another target",
             thin_text, full_text, free_text);
     if (image->size_bytes > usable)
-        *ret_remark = g_strdup_printf("it holds %s, and fits; should the guest fill its %s, there is room for %s",
+        *ret_remark = g_strdup_printf(
+            "the current data (%s) fits, but the guest can fill up to %s, and the target has only %s available",
             thin_text, full_text, free_text);
     return NULL;
 }
@@ -119,8 +122,8 @@ char *dk_check_size(guint64 from_bytes, guint64 to_bytes, const char *to)
 {
     if (from_bytes == to_bytes)
         return NULL;
-    return g_strdup_printf("%s has %" G_GUINT64_FORMAT " bytes, and the disk %" G_GUINT64_FORMAT
-                           ": both must be the same; make it anew in that size",
+    return g_strdup_printf("%s has %" G_GUINT64_FORMAT " bytes, but the disk has %" G_GUINT64_FORMAT
+                           ", and the sizes must match; recreate the target with the disk's size",
         to, to_bytes, from_bytes);
 }
 
@@ -128,31 +131,30 @@ char *dk_check_host(
     const char *dir, const HaReportStorage *here, const char *node, const HaReportStorage *there, gboolean allow_local)
 {
     if (!there->ok)
-        return g_strdup_printf("%s on %s: %s; mount it there, or give another place", dir, node,
-            there->reason ? there->reason : "it can't be had");
+        return g_strdup_printf("%s on %s: %s; mount it there, or choose another target", dir, node,
+            there->reason ? there->reason : "not accessible");
     if (there->read_only)
-        return g_strdup_printf("%s is mounted read-only on %s; mount it for writing", dir, node);
+        return g_strdup_printf("%s is mounted read-only on %s; remount it read-write", dir, node);
     if (!allow_local && !there->shared)
-        return g_strdup_printf(
-            "%s is a directory of %s's own: another host could not start the VM; give a directory on "
-            "shared storage, or accept that with --allow-local-disk",
+        return g_strdup_printf("%s is a local directory on %s, so no other host could start the VM; choose a directory "
+                               "on shared storage, or accept this with --allow-local-disk",
             dir, node);
     if (!allow_local && !ha_pool_fault_same(here, there))
-        return g_strdup_printf(
-            "%s is another storage on %s than where the VM runs; its mount may be missing; mount the same on both", dir,
-            node);
+        return g_strdup_printf("%s on %s is not the same storage as on the VM's host (a mount may be missing); mount "
+                               "the same storage on both hosts",
+            dir, node);
     return NULL;
 }
 
 char *dk_check_device(const char *path, const char *here, const char *node, const char *there, const char *missing)
 {
     if (missing)
-        return g_strdup_printf(
-            "%s on %s: %s; the VM could not start there; attach it there, or accept that with --allow-local-disk", path,
-            node, missing);
+        return g_strdup_printf("%s on %s: %s, so the VM could not start there; attach the device there, or accept this "
+                               "with --allow-local-disk",
+            path, node, missing);
     if (*here && *there && strcmp(here, there) != 0)
-        return g_strdup_printf("%s is another disk on %s (%s) than where the VM runs (%s); give a name in "
-                               "/dev/disk/by-id of a disk that all hosts have, or accept that with --allow-local-disk",
+        return g_strdup_printf("%s on %s (%s) is not the same disk as on the VM's host (%s); use the /dev/disk/by-id "
+                               "path of a disk that all hosts have, or accept this with --allow-local-disk",
             path, node, there, here);
     return NULL;
 }

@@ -13,6 +13,7 @@
 #include <string.h>
 
 #define TOOL_MS 20000u
+#define NO_SUCH_OBJECT 105 /* Pacemaker's CRM_EX_NOSUCH: it did respond */
 
 void dk_next_clear(DkNext *next)
 {
@@ -44,7 +45,9 @@ static char *run_with(const char *const *argv, const char *input, GError **error
     g_autoptr(IoRun) tool = io_run(argv, input, TOOL_MS);
 
     if (tool->error) {
-        g_set_error(error, DK_JOB_ERROR, 0, "%s; is Pacemaker running here?", tool->error);
+        gboolean no_match = tool->outcome == IO_TOOL_EXITED && tool->exit_code == NO_SUCH_OBJECT;
+        g_set_error(error, DK_JOB_ERROR, 0, "%s; %s", tool->error,
+            no_match ? "check whether the VM was started, changed or removed" : "is Pacemaker running here?");
         return NULL;
     }
     return g_strdup(tool->out);
@@ -63,7 +66,8 @@ static gboolean is_quorate(GError **error)
     if (out && atoi(out) == 1)
         return TRUE;
     if (out)
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "this host's side of the cluster is not quorate");
+        g_set_error(
+            error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "this host's partition of the cluster does not have quorum");
     return FALSE;
 }
 
@@ -119,9 +123,8 @@ gboolean dk_cib_is_quiet(const char *vm, const DkNext *next, GError **error)
     g_autofree char *touched = answer ? io_simulate_read(answer, vms, error) : NULL;
     if (touched && *touched)
         g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED,
-            "Pacemaker would restart the VM when its definition names the new disk; move it to another host first: "
-            "hactl "
-            "migrate %s; or restart it: hactl vm restart %s",
+            "Pacemaker would restart the VM when its definition is updated for the new disk; first migrate the VM with "
+            "'hactl migrate %s', or restart it with 'hactl vm restart %s'",
             typed, typed);
     return touched && !*touched;
 }

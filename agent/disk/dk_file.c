@@ -18,7 +18,7 @@
 
 static gboolean fail(const char *what, const char *path, GError **error)
 {
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s %s: %s", path, what, g_strerror(errno));
+    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s %s: %s", what, path, g_strerror(errno));
     return FALSE;
 }
 
@@ -36,7 +36,7 @@ static gboolean sync_dir_of(const char *path, GError **error)
     gboolean ok = fd >= 0 && fsync(fd) == 0;
 
     if (!ok)
-        fail("can't be brought to its disk", dir, error);
+        fail("cannot sync the directory", dir, error);
     if (fd >= 0)
         close(fd);
     return ok;
@@ -52,7 +52,7 @@ static int make_one(const char *path, const char *id, GError **error)
         return -1;
     int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (fd < 0) {
-        fail("can't be made", path, error);
+        fail("cannot create", path, error);
         g_unlink(mark);
     }
     return fd;
@@ -199,8 +199,8 @@ char *dk_file_make(const char *dir, const char *name, const char *id, const char
             g_prefix_error(error, "the empty file %s is left behind: ", path);
         return NULL;
     }
-    g_set_error(
-        error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED, "%s has %u files of the name %s; clear it up", dir, NAMES_MAX, name);
+    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED,
+        "%s already has %u files named like %s; remove those that are not needed", dir, NAMES_MAX, name);
     return NULL;
 }
 
@@ -252,7 +252,8 @@ gboolean dk_file_share_source(const DkJob *job, GError **error)
         can_open(&qemu, job->from_path) || !io_mount_is_shared(job->from_path))
         return TRUE;
     return chown(job->from_path, qemu.uid, qemu.gid) == 0 ||
-           fail("can't be given to QEMU's user, who alone can write the copy", job->from_path, error);
+           fail("QEMU's user, the only user that can write the copy, cannot be made the owner of", job->from_path,
+               error);
 }
 
 static gboolean is_marked(const DkJob *job, const char *mark)
@@ -273,8 +274,8 @@ gboolean dk_file_drop(const DkJob *job, GError **error)
     if (mark == NULL || !is_marked(job, mark))
         return TRUE;
     if (io_user_unlink(job->to_path) != 0 && errno != ENOENT)
-        return fail("can't be removed", job->to_path, error);
-    return io_user_unlink(mark) == 0 || errno == ENOENT || fail("can't be removed", mark, error);
+        return fail("cannot remove", job->to_path, error);
+    return io_user_unlink(mark) == 0 || errno == ENOENT || fail("cannot remove", mark, error);
 }
 
 gboolean dk_file_keep(const DkJob *job, GError **error)
@@ -283,7 +284,7 @@ gboolean dk_file_keep(const DkJob *job, GError **error)
 
     if (mark == NULL || !is_marked(job, mark))
         return TRUE;
-    return (io_user_unlink(mark) == 0 || fail("can't be removed", mark, error)) && sync_dir_of(mark, error);
+    return (io_user_unlink(mark) == 0 || fail("cannot remove", mark, error)) && sync_dir_of(mark, error);
 }
 
 /* Whoever takes an old job up may find another VM's disk under that name. */
@@ -307,11 +308,11 @@ gboolean dk_file_give_up(const DkJob *job, gint64 now_s, char **ret_where, GErro
         *ret_where = g_strdup(job->from_path);
         return TRUE;
     case DK_SOURCE_REMOVE:
-        return io_user_unlink(job->from_path) == 0 || fail("can't be removed", job->from_path, error);
+        return io_user_unlink(job->from_path) == 0 || fail("cannot remove", job->from_path, error);
     case DK_SOURCE_RENAME:
         errno = EEXIST; /* a second later the name is another one */
         if (exists(name) || io_user_rename(job->from_path, name) != 0)
-            return fail("can't be renamed", job->from_path, error);
+            return fail("cannot rename", job->from_path, error);
         *ret_where = g_steal_pointer(&name);
         return TRUE;
     }

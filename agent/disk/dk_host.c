@@ -34,7 +34,7 @@ static gboolean fail(const char *what, GError **error)
 {
     const char *why = virGetLastErrorMessage();
 
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s: libvirt says: %s", what, why);
+    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s: %s", what, why);
     return FALSE;
 }
 
@@ -44,7 +44,7 @@ static virDomainPtr find(DkHost *host, const char *uuid, GError **error)
     virDomainPtr domain = open_host(host) ? virDomainLookupByUUIDString(host->conn, uuid) : NULL;
 
     if (domain == NULL)
-        fail("the VM can't be found", error);
+        fail("libvirt cannot find the VM", error);
     return domain;
 }
 
@@ -75,15 +75,14 @@ static char *refusal(virDomainPtr domain)
     int state = 0;
 
     if (busy)
-        return g_strdup_printf("%s; wait for its end", busy);
+        return g_strdup_printf("%s; wait for the job to finish", busy);
     if (virDomainSnapshotNum(domain, 0) > 0)
-        return g_strdup(
-            "libvirt keeps snapshots of it, which a copy would leave behind; see 'virsh snapshot-list', and "
-            "delete them: virsh snapshot-delete");
+        return g_strdup("the VM has libvirt snapshots, which would not be copied; list them with 'virsh snapshot-list' "
+                        "and delete them with 'virsh snapshot-delete'");
     if (virDomainGetJobInfo(domain, &info) == 0 && info.type != VIR_DOMAIN_JOB_NONE)
-        return g_strdup("libvirt is just moving or saving it; wait for its end");
+        return g_strdup("libvirt is migrating or saving the VM; wait for the job to finish");
     if (virDomainGetState(domain, &state, NULL, 0) == 0 && state != VIR_DOMAIN_RUNNING)
-        return g_strdup("it does not run but stands still; let it go on first: hactl vm resume");
+        return g_strdup("the VM is paused or suspended; resume it first with 'hactl vm resume'");
     return NULL;
 }
 
@@ -126,8 +125,8 @@ gboolean dk_host_copy(DkHost *host, const DkJob *job, GError **error)
         virTypedParamsAddULLong(&params, &n, &max, VIR_DOMAIN_BLOCK_COPY_BANDWIDTH, job->bandwidth_mibps << 20);
     unsigned int flags = VIR_DOMAIN_BLOCK_COPY_REUSE_EXT | VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB |
                          (job->in_step ? VIR_DOMAIN_BLOCK_COPY_SYNCHRONOUS_WRITES : 0);
-    gboolean ok =
-        virDomainBlockCopy(domain, job->disk, job->xml, params, n, flags) == 0 || fail("the copy can't begin", error);
+    gboolean ok = virDomainBlockCopy(domain, job->disk, job->xml, params, n, flags) == 0 ||
+                  fail("libvirt cannot start the disk copy", error);
     virTypedParamsFree(params, n);
     virDomainFree(domain);
     return ok;
@@ -139,8 +138,9 @@ gboolean dk_host_abort(DkHost *host, const DkJob *job, gboolean pivot, GError **
 
     if (domain == NULL)
         return FALSE;
-    gboolean ok = virDomainBlockJobAbort(domain, job->disk, pivot ? VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT : 0) == 0 ||
-                  fail(pivot ? "the VM can't go over to the copy" : "the copy can't be ended", error);
+    gboolean ok =
+        virDomainBlockJobAbort(domain, job->disk, pivot ? VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT : 0) == 0 ||
+        fail(pivot ? "libvirt cannot switch the VM to the copy" : "libvirt cannot abort the disk copy", error);
     virDomainFree(domain);
     return ok;
 }
@@ -170,7 +170,7 @@ gboolean dk_host_stop(DkHost *host, const char *uuid, gboolean stop, GError **er
     gboolean known = virDomainGetState(domain, &state, NULL, 0) == 0;
     gboolean is_so = known && (state == VIR_DOMAIN_PAUSED) == stop;
     gboolean ok = is_so || (stop ? virDomainSuspend(domain) == 0 : resume(domain)) ||
-                  fail(stop ? "the guest can't be stopped for the switch" : "the guest can't go on", error);
+                  fail(stop ? "libvirt cannot pause the VM for the switchover" : "libvirt cannot resume the VM", error);
     virDomainFree(domain);
     return ok;
 }

@@ -86,7 +86,7 @@ gboolean dk_image_read(DkImageAt at, IoImage *ret_image, GError **error)
     g_autofree char *json = run(words, &at, error);
     if (json && io_image_parse(json, ret_image, error))
         return TRUE;
-    g_prefix_error(error, "the image %s can't be looked at: ", at.name);
+    g_prefix_error(error, "cannot inspect disk image %s: ", at.name);
     return FALSE;
 }
 

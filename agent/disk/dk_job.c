@@ -140,7 +140,7 @@ static gboolean take_texts(GKeyFile *file, DkJob *job, GError **error)
     for (gsize i = 0; i < G_N_ELEMENTS(texts); i++) {
         *text_of(job, &texts[i]) = g_key_file_get_string(file, GROUP, texts[i].key, NULL);
         if (texts[i].needed && !*text_of(job, &texts[i])) {
-            g_set_error(error, DK_JOB_ERROR, 0, "it has no %s", texts[i].key);
+            g_set_error(error, DK_JOB_ERROR, 0, "the key '%s' is missing", texts[i].key);
             return FALSE;
         }
     }
@@ -166,7 +166,7 @@ DkJob *dk_job_parse(const char *text, GError **error)
     job->bandwidth_mibps = g_key_file_get_uint64(file, GROUP, "bandwidth_mibps", NULL);
     job->source = dk_job_source(source);
     if (job->source == DK_SOURCES || !ha_vm_name_check(job->vm)) {
-        g_set_error(error, DK_JOB_ERROR, 0, "its source or vm is none");
+        g_set_error(error, DK_JOB_ERROR, 0, "the key 'source' or 'vm' has an invalid value");
         return NULL;
     }
     return g_steal_pointer(&job);
@@ -188,7 +188,7 @@ static DkJob *read_path(const char *path, GError **error)
     DkJob *job = g_file_get_contents(path, &text, NULL, &why) ? dk_job_parse(text, &why) : NULL;
 
     if (why && !g_error_matches(why, G_FILE_ERROR, G_FILE_ERROR_NOENT))
-        g_set_error(error, DK_JOB_ERROR, 0, "%s can't be read: %s", path, why->message);
+        g_set_error(error, DK_JOB_ERROR, 0, "cannot read %s: %s", path, why->message);
     return job;
 }
 
@@ -204,7 +204,7 @@ gboolean dk_job_write(const char *dir, const DkJob *job, GError **error)
     g_autofree char *path = path_of(dir, job->vm), *text = dk_job_format(job);
 
     if (g_mkdir_with_parents(dir, 0700) != 0) {
-        g_set_error(error, DK_JOB_ERROR, 0, "%s can't be made: %s", dir, g_strerror(errno));
+        g_set_error(error, DK_JOB_ERROR, 0, "cannot create %s: %s", dir, g_strerror(errno));
         return FALSE;
     }
     return g_file_set_contents_full(

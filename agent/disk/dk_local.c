@@ -37,9 +37,8 @@ char *dk_local_against(const char *vm, const char *record, const char *self, con
         return g_strdup_printf("the current image %s is on %s; run the command there", path, node);
     if (notes->len == 0)
         return NULL;
-    return g_strdup_printf(
-        "a move with its disks was interrupted, so %s here may be outdated or incomplete; start the VM first, or "
-        "choose the image: hactl storage claim %s",
+    return g_strdup_printf("a storage migration was interrupted, so %s on this host may be outdated or incomplete; "
+                           "start the VM first, or choose the image with 'hactl storage claim %s'",
         path, typed);
 }
 

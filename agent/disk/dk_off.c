@@ -80,7 +80,7 @@ static int run_tool(DkRun *run, const char *const *words, guint64 from, guint64 
 static gboolean fail(DkRun *run, const char *what, int status, GError *error)
 {
     if (status != CANCELLED)
-        run->why = g_strdup_printf("%s (%s)", what, error ? error->message : "the journal has qemu-img's reason");
+        run->why = g_strdup_printf("%s (%s)", what, error ? error->message : "see the journal for qemu-img's error");
     g_clear_error(&error);
     return FALSE;
 }
@@ -114,7 +114,7 @@ static gboolean convert(DkRun *run)
     g_ptr_array_add(argv, job->to_address);
     g_ptr_array_add(argv, NULL);
     int status = run_tool(run, (const char *const *)argv->pdata, 0, job->size_bytes / 2, &error);
-    return status == 0 || fail(run, "the image can't be copied", status, error);
+    return status == 0 || fail(run, "cannot copy the disk image", status, error);
 }
 
 static gboolean compare(DkRun *run)
@@ -127,7 +127,9 @@ static gboolean compare(DkRun *run)
     dk_file_drop_cache(job->from_address);
     dk_file_drop_cache(job->to_address);
     int status = run_tool(run, argv, job->size_bytes / 2, job->size_bytes / 2, &error);
-    return status == 0 || fail(run, "the copy is not like the disk: was the VM started meanwhile?", status, error);
+    return status == 0 ||
+           fail(run, "the copy differs from the original, possibly because the VM was started in the meantime", status,
+               error);
 }
 
 /* The leader records it only for a VM that runs. */
@@ -159,7 +161,7 @@ static gboolean begin(DkRun *run)
     GError *error = NULL;
 
     if (run->job->begun || run->job->from_format == NULL) {
-        run->why = g_strdup("it was interrupted half-way; run the command again");
+        run->why = g_strdup("the disk copy was interrupted; run the command again");
         return FALSE;
     }
     run->job->begun = TRUE;
@@ -193,7 +195,7 @@ gboolean dk_off_step(DkRun *run)
     if (at == DK_AT_TO)
         return end_moved(run, &next);
     if (!run->why && (at != DK_AT_FROM || !next.stopped))
-        run->why = g_strdup("the VM was started, or changed, meanwhile; run the command again");
+        run->why = g_strdup("the VM was started or changed during the copy; run the command again");
     if (!run->why && !run->copied && !dk_run_cancelled(run) && begin(run) && convert(run) && compare(run))
         run->copied = TRUE;
     if (run->copied && !run->why && define(run, &next))

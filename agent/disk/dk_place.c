@@ -9,9 +9,9 @@
 #include <string.h>
 
 #define FORMS                                                                                                          \
-    "give a directory that all hosts have, a device in /dev, nbd://HOST/NAME, iscsi://HOST/IQN/LUN or "                \
+    "specify a directory that all hosts have, a device in /dev, nbd://HOST/NAME, iscsi://HOST/IQN/LUN or "             \
     "rbd://HOST/POOL/IMAGE"
-#define LOGIN "iscsi and rbd take a login as USER@HOST/...?secret=UUID, with a secret that 'virsh secret-list' names"
+#define LOGIN "specify an iscsi or rbd login as USER@HOST/...?secret=UUID, with a UUID from 'virsh secret-list'"
 #define SERVER "^([a-z]+)://(?:([^/]*)@)?([^/]*)/([^?]+)(?:\\?(.*))?$"
 
 typedef struct {
@@ -140,7 +140,7 @@ DkPlace *dk_place_parse(const char *text, GError **error)
         place = *path == '/' ? path_new(path) : server_new(text, &remedy);
     if (place && can_be_defined(place))
         return g_steal_pointer(&place);
-    g_set_error(error, DK_JOB_ERROR, 0, "'%s' is no place for a disk; %s", text, remedy);
+    g_set_error(error, DK_JOB_ERROR, 0, "'%s' is not a valid target for a disk; %s", text, remedy);
     return NULL;
 }
 

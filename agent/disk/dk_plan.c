@@ -76,12 +76,10 @@ static gboolean none_yet(const char *vm, GError **error)
         g_propagate_error(error, g_steal_pointer(&why));
         return FALSE;
     }
-    return job == NULL ||
-           dk_plan_accept(
-               g_strdup_printf(
-                   "%s of it is on its way to %s already; wait for that, or end it with 'hactl storage cancel'",
-                   job->disk, job->to),
-               error);
+    return job == NULL || dk_plan_accept(g_strdup_printf("disk %s is already being moved to %s; wait for the move to "
+                                                         "finish, or cancel it with 'hactl storage cancel'",
+                                             job->disk, job->to),
+                              error);
 }
 
 /* By libvirt's word, where it runs. */
@@ -108,14 +106,16 @@ static gboolean look_at_vm(Planner *planner, const char *name, GError **error)
         planner->host = dk_host_facts(&host, plan->uuid);
         return dk_plan_accept(dk_host_refusal(&host, plan->uuid), error) && dk_cib_is_quiet(name, &next, error);
     case DK_HOST_SILENT:
-        return dk_plan_accept(g_strdup("libvirt on its host does not answer; see 'systemctl status libvirtd'"), error);
+        return dk_plan_accept(
+            g_strdup("libvirt on the VM's host is not responding; run 'systemctl status libvirtd' there"), error);
     case DK_HOST_GONE:
         break;
     }
     plan->off = TRUE;
     return next.stopped ||
            dk_plan_accept(
-               g_strdup("it is to run, and does not run here; look with 'hactl status', and try again"), error);
+               g_strdup("the VM should be running but is not running on this host; check 'hactl status' and try again"),
+               error);
 }
 
 /* ---- its disks ---- */
@@ -143,7 +143,7 @@ static gboolean add_disk(const Planner *planner, const char *target, GError **er
         !dk_plan_accept(dk_local_against(planner->vm, planner->disk_host, planner->node, disk->path), error))
         return FALSE;
     if (lies_there(plan, disk))
-        return dk_plan_accept(g_strdup_printf("%s lies in %s already", target, plan->place->path), error);
+        return dk_plan_accept(g_strdup_printf("%s is already in %s", target, plan->place->path), error);
     DkPlanDisk *one = g_new0(DkPlanDisk, 1);
     one->disk = disk;
     g_ptr_array_add(plan->copied, one);
@@ -192,7 +192,7 @@ static gboolean has_room(const Planner *planner, GError **error)
     char *text = NULL;
 
     if (!dk_file_room(plan->place->path, &free_bytes, &total_bytes))
-        return dk_plan_accept(g_strdup_printf("%s can't be had: %s", plan->place->path, g_strerror(errno)), error);
+        return dk_plan_accept(g_strdup_printf("cannot access %s: %s", plan->place->path, g_strerror(errno)), error);
     for (guint i = 0; i < plan->copied->len; i++) {
         DkPlanDisk *one = plan->copied->pdata[i];
         gboolean full = !one->disk->discards && io_image_fills_holes(one->disk->format, planner->host.qemu_version);

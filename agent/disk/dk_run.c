@@ -37,7 +37,7 @@ gboolean dk_run_must_end(DkRun *run)
         !ha_carry_must_stop(free_bytes, total_bytes))
         return FALSE;
     g_autofree char *dir = g_path_get_dirname(job->to_path);
-    run->why = g_strdup_printf("the copy was stopped because %s was running out of space; make room there", dir);
+    run->why = g_strdup_printf("the copy was stopped because %s was running out of space; free up space there", dir);
     return TRUE;
 }
 
@@ -96,7 +96,7 @@ char *dk_run_publish(DkRun *run, const DkNext *next, GError **error)
     g_autoptr(GError) why = NULL;
 
     if (old && !xml)
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "the copy has no place in the VM's definition");
+        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "cannot add the copy to the VM's definition");
     /* Without hactld here what the hosts have been given will do, unless an admin has changed the VM since. */
     if (hash && !run->outside->publish(xml, &why) && g_strcmp0(hash, run->job->published) != 0) {
         g_propagate_error(error, g_steal_pointer(&why));
@@ -116,7 +116,7 @@ static gboolean is_whole(const DkJob *job, GError **error)
         return FALSE;
     if (image.size_bytes == job->size_bytes)
         return TRUE;
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s has another size than %s had; the source is kept",
+    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "the size of %s differs from that of %s; the source was kept",
         job->to, job->from);
     return FALSE;
 }
@@ -154,7 +154,7 @@ gboolean dk_run_end(DkRun *run, gboolean moved)
     }
     g_free(run->state.why);
     run->state.why = moved || cancelled ? NULL : g_strdup(run->why ? run->why : "the VM has stopped");
-    say(run, moved ? "moved" : cancelled ? "cancelled" : run->state.why);
+    say(run, moved ? "storage move completed" : cancelled ? "storage move canceled" : run->state.why);
     tell(run, moved ? DK_STATE_MOVED : cancelled ? DK_STATE_CANCELLED : DK_STATE_FAILED);
     forget(run);
     return TRUE;
@@ -176,7 +176,7 @@ static gboolean look(DkRun *run, DkLook *ret_look, DkNext *next)
 
     switch (dk_host_look(&run->host, job->uuid, &xml)) {
     case DK_HOST_SILENT:
-        dk_run_wait(run, g_error_new(DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "libvirt does not answer"));
+        dk_run_wait(run, g_error_new(DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "libvirt is not responding"));
         return FALSE;
     case DK_HOST_HERE:
         at.present = TRUE;
@@ -212,7 +212,8 @@ static gboolean copy(DkRun *run, const DkNext *next, GError **error)
 
 static gboolean again(DkRun *run, GError **error)
 {
-    say(run, "the guest writes faster than it is copied; it is begun anew, and each write waits for both images");
+    say(run, "the guest is writing faster than the disk can be copied; restarting the copy with synchronous writes to "
+             "both images");
     run->job->in_step = TRUE;
     run->job->begun = FALSE;
     return dk_run_note(run, error);
@@ -299,14 +300,15 @@ static gboolean act(DkRun *run, const DkLook *at, const DkNext *next)
         if (what == DK_ACT_BACK && at->present && !at->cancelled)
             run->why = g_strdup(at->next == DK_AT_FROM
                                     ? "QEMU ended the copy after an I/O error; check the source and the target"
-                                    : "the VM's definition was changed to another image meanwhile");
+                                    : "the VM's definition was changed to use another image during the copy");
         if (dk_run_end(run, what == DK_ACT_MOVED))
             return TRUE;
         g_usleep(STEP_MS * 1000);
         break;
     case DK_ACT_LEAVE:
         g_free(run->why);
-        run->why = g_strdup("somebody else has given the VM another disk meanwhile; both images are left as they are");
+        run->why = g_strdup(
+            "the VM was switched to a different disk outside this storage move; both images were left unchanged");
         run->job->made = FALSE;
         return dk_run_end(run, FALSE);
     }

@@ -20,19 +20,19 @@ static const char *amiss_there(MigSide side)
     case MIG_SIDE_RETURNED:
         return NULL;
     case MIG_SIDE_HELD:
-        return "its guest stands still there; see: virsh domstate --reason";
+        return "the VM is paused on the target host; run 'virsh domstate --reason' there to see why";
     case MIG_SIDE_SPLIT:
-        return "part of its memory has not arrived yet";
+        return "part of the VM's memory has not been transferred yet";
     case MIG_SIDE_STRANGER:
-        return "what runs there under its name has another uuid";
+        return "the domain with this name on the target host has a different UUID";
     case MIG_SIDE_ABSENT:
     case MIG_SIDE_LOST:
-        return "it has ended there since";
+        return "the VM has since stopped on the target host";
     case MIG_SIDE_ARRIVING:
     case MIG_SIDE_LEFT:
-        return "its guest has not gone on there yet";
+        return "the VM has not yet resumed on the target host";
     case MIG_SIDE_UNKNOWN:
-        return "libvirt there could not be asked how it is";
+        return "the VM's state could not be queried on the target host";
     }
     g_assert_not_reached();
 }
@@ -42,8 +42,8 @@ static const char *amiss_here(MigSide side)
 {
     if (side == MIG_SIDE_ABSENT || side == MIG_SIDE_STRANGER)
         return NULL;
-    return side == MIG_SIDE_UNKNOWN ? "libvirt on its old host could not be asked whether it is gone there"
-                                    : "its old host still has it";
+    return side == MIG_SIDE_UNKNOWN ? "the source host could not be queried to confirm that the domain is gone"
+                                    : "the domain still exists on the source host";
 }
 
 static MigSide side_of(MigHost *host, const char *vm, const char *uuid)

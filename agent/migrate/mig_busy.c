@@ -59,7 +59,7 @@ static gboolean has_backup_job(virDomainPtr domain)
 const char *mig_busy(virDomainPtr domain, int whole)
 {
     if (!is_starting(domain) && (whole || !is_occupied(domain)) && has_backup_job(domain))
-        return "a backup of it runs";
+        return "a backup job is running";
     char *xml = virDomainGetXMLDesc(domain, 0);
     gboolean copied = xml && (strstr(xml, "<mirror") || (whole && has_block_job(domain, xml)));
 

@@ -8,6 +8,6 @@
  * mig_busy - ask. Asks QEMU's monitor for each disk where libvirt's own list says nothing.
  * @whole: also the work that shows nowhere but in the monitor (blockpull, blockcommit of an inner image).
  *
- * Returns: static: "a backup of it runs"; NULL: nothing, or it can't be told.
+ * Returns: static: "a backup job is running"; NULL: nothing, or it can't be told.
  */
 const char *mig_busy(virDomainPtr domain, int whole);

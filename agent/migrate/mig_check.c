@@ -29,7 +29,7 @@ static gboolean check_target_is_free(MigHost *target, const char *vm, const char
     if (!look.present || (look.state == VIR_DOMAIN_SHUTOFF && uuid && g_ascii_strcasecmp(uuid, look.uuid) == 0))
         return TRUE;
     g_set_error(
-        error, MIG_ERROR, MIG_ERROR_REFUSED, "the target already has a domain named %s (uuid %s)", vm, look.uuid);
+        error, MIG_ERROR, MIG_ERROR_REFUSED, "the target host already has a domain named %s (UUID %s)", vm, look.uuid);
     return FALSE;
 }
 
@@ -41,7 +41,7 @@ static gboolean check_uuid_is_free(MigHost *target, const MigDomain *domain, GEr
     if (owner == NULL || strcmp(owner, domain->name) == 0)
         return TRUE;
     g_set_error(error, MIG_ERROR, MIG_ERROR_REFUSED,
-        "the target already has the uuid %s, as %s; one of the two needs another", domain->uuid, owner);
+        "the target host already uses UUID %s for domain %s; change the UUID of one of the two domains", domain->uuid, owner);
     return FALSE;
 }
 

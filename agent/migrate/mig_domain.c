@@ -110,12 +110,12 @@ static xmlDoc *read_document(const char *xml, gsize len, GError **error)
         return NULL;
     }
     if (xmlGetIntSubset(doc) != NULL) { /* no entities, hence nothing to expand */
-        g_set_error(error, MIG_ERROR, MIG_ERROR_XML, "the domain XML has a document type declaration; leave it out");
+        g_set_error(error, MIG_ERROR, MIG_ERROR_XML, "the domain XML has a document type declaration; remove it");
         return NULL;
     }
     xmlNode *root = xmlDocGetRootElement(doc);
     if (root == NULL || !io_xml_is(root, "domain")) {
-        g_set_error(error, MIG_ERROR, MIG_ERROR_XML, "the XML is no libvirt <domain>");
+        g_set_error(error, MIG_ERROR, MIG_ERROR_XML, "the XML is not a libvirt <domain>");
         return NULL;
     }
     return g_steal_pointer(&doc);
@@ -167,15 +167,14 @@ void mig_domain_free(MigDomain *domain)
 char *mig_domain_blocker(const MigDomain *domain, gboolean (*is_local)(const char *path))
 {
     if (domain->host_devices > 0)
-        return g_strdup_printf("it has %u host device%s, which stay on their host", domain->host_devices,
+        return g_strdup_printf("the VM has %u passthrough host device%s, which cannot be migrated", domain->host_devices,
             domain->host_devices == 1 ? "" : "s");
 
     for (guint i = 0; i < domain->disks->len; i++) {
         const MigDisk *disk = g_ptr_array_index(domain->disks, i);
 
         if (disk->writable && disk->file && is_local(disk->file))
-            return g_strdup_printf("disk %s is the file %s on a filesystem of this host alone; "
-                                   "move it to shared storage",
+            return g_strdup_printf("disk %s (%s) is on a local file system; move it to shared storage",
                 disk->target ? disk->target : "?", disk->file);
     }
     return NULL;

@@ -112,7 +112,7 @@ static void begin(MigHost *host, MigHostCall call, MigHostArgs *args)
 static gboolean fail_unanswered(const MigHost *host, GError **error)
 {
     g_set_error(
-        error, MIG_ERROR, MIG_ERROR_TIMEOUT, "libvirt at %s did not answer within %d ms", host->uri, host->waited_ms);
+        error, MIG_ERROR, MIG_ERROR_TIMEOUT, "libvirt at %s did not respond within %d ms", host->uri, host->waited_ms);
     return FALSE;
 }
 

@@ -147,7 +147,7 @@ gboolean mig_host_call_uuid(MigHost *host, MigHostArgs *args, GError **error)
 
     free(capabilities);
     args->ret_text = io_xml_copy_content(io_xml_path(io_xml_root(doc), "host", "uuid", NULL));
-    return args->ret_text != NULL || fail(error, "cannot tell the host's uuid");
+    return args->ret_text != NULL || fail(error, "cannot determine the host's UUID");
 }
 
 static guint64 field(virTypedParameterPtr params, int n_params, const char *name)
@@ -234,7 +234,7 @@ gboolean mig_host_call_figures(MigHost *host, MigHostArgs *args, GError **error)
     virTypedParamsFree(params, n_params);
     if (operation == VIR_DOMAIN_JOB_OPERATION_MIGRATION_IN)
         return TRUE;
-    g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED, "no migration has brought the domain here, as libvirt remembers it");
+    g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED, "libvirt has no record of a migration of the domain to this host");
     return FALSE;
 }
 
@@ -266,7 +266,7 @@ gboolean mig_host_call_destroy(MigHost *host, MigHostArgs *args, GError **error)
 {
     g_autoptr(virDomain) dom = lookup(host, args, error);
 
-    return dom && (virDomainDestroy(dom) == 0 || fail(error, "cannot end the domain"));
+    return dom && (virDomainDestroy(dom) == 0 || fail(error, "cannot destroy the domain"));
 }
 
 gboolean mig_host_call_undefine(MigHost *host, MigHostArgs *args, GError **error)
@@ -300,10 +300,10 @@ gboolean mig_host_call_guest_answers(MigHost *host, MigHostArgs *args, GError **
     unsigned int ns = 0;
 
     if (dom && mig_quiet_has_no_agent(dom)) {
-        g_set_error_literal(error, MIG_ERROR, MIG_ERROR_FAILED, "no guest agent answers: " MIG_QUIET_NO_AGENT);
+        g_set_error_literal(error, MIG_ERROR, MIG_ERROR_FAILED, MIG_QUIET_NO_AGENT);
         return FALSE;
     }
-    return dom && (virDomainGetTime(dom, &s, &ns, 0) == 0 || fail(error, "no guest agent answers"));
+    return dom && (virDomainGetTime(dom, &s, &ns, 0) == 0 || fail(error, "the guest agent is not responding"));
 }
 
 /* What one source knows, without the guest's loopback. */
@@ -335,7 +335,8 @@ gboolean mig_host_call_addresses(MigHost *host, MigHostArgs *args, GError **erro
     if (text->len == 0 && !mig_quiet_has_no_agent(dom))
         add_addresses(dom, VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_AGENT, text);
     if (text->len == 0) {
-        g_set_error_literal(error, MIG_ERROR, MIG_ERROR_FAILED, "nobody knows its address: no lease, no ARP, no agent");
+        g_set_error_literal(
+            error, MIG_ERROR, MIG_ERROR_FAILED, "the guest's IP address is unknown: no DHCP lease, ARP entry or guest agent");
         return FALSE;
     }
     args->ret_text = g_strdup(text->str);
@@ -373,7 +374,7 @@ gboolean mig_host_call_permit_downtime(MigHost *host, MigHostArgs *args, GError 
     g_autoptr(virDomain) dom = lookup(host, args, error);
 
     return dom && (virDomainMigrateSetMaxDowntime(dom, args->number, 0) == 0 ||
-                      fail(error, "cannot set the permitted interruption"));
+                      fail(error, "cannot set the downtime limit"));
 }
 
 /* QEMU counts bytes in 63 bits. */
@@ -384,7 +385,7 @@ gboolean mig_host_call_set_speed(MigHost *host, MigHostArgs *args, GError **erro
     g_autoptr(virDomain) dom = lookup(host, args, error);
 
     return dom && (virDomainMigrateSetMaxSpeed(dom, args->number ? args->number : ALL_OF_IT_MIBPS, 0) == 0 ||
-                      fail(error, "cannot set the migration's speed"));
+                      fail(error, "cannot set the migration bandwidth"));
 }
 
 gboolean mig_host_call_postcopy(MigHost *host, MigHostArgs *args, GError **error)
@@ -423,7 +424,7 @@ gboolean mig_host_call_compare_cpu(MigHost *host, MigHostArgs *args, GError **er
 
     if (result == VIR_CPU_COMPARE_IDENTICAL || result == VIR_CPU_COMPARE_SUPERSET)
         return TRUE;
-    return fail(error, "the target cannot run this CPU");
+    return fail(error, "the target host does not support the VM's CPU model");
 }
 
 /* Both hosts are reached from here. libvirt gives up when we end. */
@@ -462,7 +463,7 @@ gboolean mig_host_call_domains(MigHost *host, MigHostArgs *args, GError **error)
     int n = virConnectListAllDomains(host->conn, &domains, VIR_CONNECT_LIST_DOMAINS_ACTIVE);
 
     if (n < 0)
-        return fail(error, "cannot list the domains that run");
+        return fail(error, "cannot list the running domains");
     args->ret_domains = g_ptr_array_new_with_free_func((GDestroyNotify)mig_host_domain_free);
     for (int i = 0; i < n; i++) {
         g_autoptr(virDomain) dom = domains[i];

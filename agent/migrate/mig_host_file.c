@@ -80,7 +80,7 @@ static gboolean make(Pool *pool, const char *name, MigHostArgs *args)
 
 gboolean mig_host_call_file_make(MigHost *host, MigHostArgs *args, GError **error)
 {
-    return act(host, args, make, "cannot make the file", error);
+    return act(host, args, make, "cannot create the file", error);
 }
 
 static gboolean find(Pool *pool, const char *name, MigHostArgs *args)
@@ -92,7 +92,7 @@ static gboolean find(Pool *pool, const char *name, MigHostArgs *args)
 
 gboolean mig_host_call_file_find(MigHost *host, MigHostArgs *args, GError **error)
 {
-    return act(host, args, find, "cannot look for the file", error);
+    return act(host, args, find, "cannot look up the file", error);
 }
 
 static gboolean describe(Pool *pool, const char *name, MigHostArgs *args)
@@ -128,7 +128,7 @@ static gboolean room(Pool *pool, const char *name G_GNUC_UNUSED, MigHostArgs *ar
 
 gboolean mig_host_call_file_room(MigHost *host, MigHostArgs *args, GError **error)
 {
-    return act(host, args, room, "cannot find out the free space for", error);
+    return act(host, args, room, "cannot determine the free space for", error);
 }
 
 gboolean mig_host_call_disk_size(MigHost *host, MigHostArgs *args, GError **error)

@@ -129,7 +129,7 @@ static gboolean are_free(MigHost *there, const char *where, const MigDomain *dom
         if (!taken)
             continue;
         g_set_error(error, MIG_ERROR, MIG_ERROR_REFUSED,
-            "%s has a file %s already; if no VM needs it, rename or remove it there", where, path);
+            "%s already has a file %s; if no VM needs the file, rename or remove it there", where, path);
         return FALSE;
     }
     return TRUE;

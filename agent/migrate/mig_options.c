@@ -68,11 +68,11 @@ static const char *lack_of(const MigWish *wish, HaTransport transport)
     if (transport == HA_TRANSPORT_ZSTD && !both_know_zstd(wish))
         return "zstd needs libvirt 9.4 or later on both hosts; xbzrle works with earlier ones";
     if (transport == HA_TRANSPORT_RDMA && wish->encrypt)
-        return "RDMA can't encrypt the guest's memory, as hactl.conf wants it; use another transport";
+        return "RDMA does not support the encryption that hactl.conf requires; use another transport";
     if (transport == HA_TRANSPORT_RDMA && !wish->has_rdma)
-        return "this host has no card for RDMA ('rdma link' lists them); use another transport";
+        return "this host has no RDMA device (see 'rdma link'); use another transport";
     if (transport == HA_TRANSPORT_RDMA && !wish->locks_memory)
-        return "RDMA needs a limit of the guest's memory: <memtune><hard_limit> in its definition";
+        return "RDMA requires a memory limit (<memtune><hard_limit>) in the VM's definition";
     return NULL;
 }
 
@@ -98,15 +98,15 @@ static const char *against_streams(const MigWish *wish, HaTransport transport)
     const char *lack = lack_of(wish, transport);
 
     if (is_parallel(transport) && (wish->connections == 0 || wish->connections > CONNECTIONS_MAX))
-        return "parallel connections are 1 to 255; 2 are enough for most links";
+        return "the number of parallel connections must be 1 to 255; 2 are enough for most links";
     if (lack)
         return lack;
     if (wish->zero_copy && transport != HA_TRANSPORT_PARALLEL)
         return "zero-copy needs parallel connections without compression";
     if (wish->zero_copy && wish->encrypt)
-        return "zero-copy can't encrypt the guest's memory; leave one of the two out";
+        return "zero-copy cannot be combined with encryption; disable one of the two";
     if (wish->certificate_host && !wish->encrypt)
-        return "the name in the target's certificate means nothing without encryption";
+        return "a host name for the target's certificate requires encryption";
     return NULL;
 }
 
@@ -118,17 +118,17 @@ static gboolean is_percentage(guint percent)
 static const char *against_means(const MigWish *wish)
 {
     if (wish->throttle && !(is_percentage(wish->throttle_percent) && is_percentage(wish->throttle_more_percent)))
-        return "a guest can be slowed by 1 to 99 percent; to leave it alone, switch auto_converge off";
+        return "CPU throttling must be 1 to 99 percent; to disable it, turn auto_converge off";
     if (wish->postcopy && wish->disks.copy != MIG_COPY_NONE)
-        return "in post-copy the guest would write to the copy of its disks while the old ones still count; a longer "
-               "pause has to do";
+        return "post-copy is unsafe in a storage migration, because the guest would write to the disk copies too "
+               "early; allow a longer downtime instead";
     if (wish->postcopy && !mig_options_permit_postcopy(wish))
-        return "post-copy with parallel connections loses the guest before QEMU 10.1, and RDMA has none; use the "
-               "transport plain or xbzrle";
+        return "post-copy crashes the VM with parallel connections before QEMU 10.1, and is not available with RDMA; "
+               "use the transport plain or xbzrle";
     if (wish->resume && !wish->postcopy)
         return "only a post-copy migration can be resumed";
     if (wish->postcopy_mibps && !wish->postcopy)
-        return "a bandwidth for post-copy means nothing without post-copy";
+        return "a post-copy bandwidth limit requires post-copy";
     return NULL;
 }
 
@@ -136,14 +136,14 @@ static const char *against_disks(const MigDisks *disks)
 {
     if (disks->copy == MIG_COPY_NONE)
         return disks->targets || disks->port || disks->uri || disks->synchronous
-                   ? "disks are named that no copy is wished of"
+                   ? "disk options were specified, but no storage migration was requested"
                    : NULL;
     if (disks->port && disks->uri)
-        return "the disks' way is given twice, as a port and as a URI";
+        return "both a port and a URI were specified for copying the disks";
     if (disks->port > G_MAXUINT16)
-        return "the port for the disks is 1 to 65535";
+        return "the port for copying the disks must be 1 to 65535";
     if (disks->targets && disks->targets[0] == NULL)
-        return "a copy of disks is wished, and none is named";
+        return "a storage migration was requested, but no disk was specified";
     return NULL;
 }
 
@@ -153,9 +153,9 @@ static const char *against_xml(const MigWish *wish)
     gboolean stays_defined = wish->settles || (wish->persistent && !wish->by_client);
 
     if (stays_defined && wish->target_xml && !wish->target_persistent_xml)
-        return "a persistent guest that is to differ on the target needs its persistent definition too";
+        return "a persistent domain with different XML on the target host also needs a persistent definition";
     if (!stays_defined && wish->target_persistent_xml)
-        return "a persistent definition means nothing for a guest that is not persistent";
+        return "a persistent definition cannot be used for a transient domain";
     return NULL;
 }
 

@@ -121,17 +121,17 @@ const char *mig_outcome_text(MigOutcome outcome)
 {
     switch (outcome) {
     case MIG_OUTCOME_ON_TARGET:
-        return "it runs on the target";
+        return "the VM is running on the target host";
     case MIG_OUTCOME_ON_SOURCE:
-        return "it still runs on the source";
+        return "the VM is still running on the source host";
     case MIG_OUTCOME_NOWHERE:
-        return "neither host has it: the guest ended meanwhile";
+        return "the VM has stopped and is running on neither host";
     case MIG_OUTCOME_BOTH:
-        return "both hosts run it: keep them apart from the storage and decide by hand";
+        return "the VM is running on both hosts: keep both copies from writing to the storage and choose one manually";
     case MIG_OUTCOME_SPLIT:
-        return "a post-copy migration stands open: destroy neither side";
+        return "a post-copy migration is unfinished: do not destroy the domain on either host";
     case MIG_OUTCOME_UNCLEAR:
-        return "it is not clear where it runs";
+        return "it is unknown which host is running the VM";
     }
     g_assert_not_reached();
 }

@@ -70,9 +70,10 @@ static gboolean move(const MigProbe *probe, MigHost *from, const char *to, GErro
     while (end == MIG_WAIT_PENDING && g_get_monotonic_time() < end_us && !is_interrupted(probe))
         end = mig_host_wait(from, POLL_MS, error);
     if (end == MIG_WAIT_PENDING)
-        g_set_error(error, MIG_ERROR, MIG_ERROR_TIMEOUT, "it did not arrive within %d s", probe->step_ms / 1000);
+        g_set_error(
+            error, MIG_ERROR, MIG_ERROR_TIMEOUT, "the migration did not complete within %d s", probe->step_ms / 1000);
     if (end != MIG_WAIT_DONE)
-        g_prefix_error(error, "a guest can't move to %s: ", to);
+        g_prefix_error(error, "cannot migrate the test VM to %s: ", to);
     return end == MIG_WAIT_DONE;
 }
 

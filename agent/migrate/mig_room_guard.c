@@ -43,8 +43,8 @@ static char *check_all(MigRoomGuard *guard)
         if (!mig_host_file_room(guard->target, guard->paths->pdata[i], &room, CALL_MS, NULL))
             g_clear_pointer(&guard->target, mig_host_close);
         else if (ha_carry_must_stop(room.free_bytes, room.total_bytes))
-            return g_strdup_printf("the copy was aborted because the target's file system for %s is nearly full; make "
-                                   "room there",
+            return g_strdup_printf(
+                "the copy was aborted because the target's file system for %s is nearly full; free up space there",
                 (const char *)guard->paths->pdata[i]);
     }
     return NULL;

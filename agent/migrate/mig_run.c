@@ -161,7 +161,7 @@ static gboolean begin(
     if (request->take_link)
         wish->bandwidth_mibps = MIG_CRAWL_MIBPS;
     if (request->stop && g_atomic_int_get(request->stop)) {
-        g_set_error(error, MIG_ERROR, MIG_ERROR_ABORTED, "it was aborted on request");
+        g_set_error(error, MIG_ERROR, MIG_ERROR_ABORTED, "the migration was aborted on request");
         return FALSE;
     }
     /* Else it has the limits that one was left with whose watcher died. */
@@ -276,15 +276,15 @@ static const char *obstacle(MigSide side)
     case MIG_SIDE_RETURNED: /* and was found to be the only copy */
         return NULL;
     case MIG_SIDE_HELD:
-        return "it is paused; resume it first";
+        return "the VM is paused; resume it first";
     case MIG_SIDE_SPLIT:
-        return "a post-copy migration of it stands open";
+        return "an earlier post-copy migration of the VM is unfinished";
     case MIG_SIDE_ARRIVING:
-        return "it is itself arriving on this host";
+        return "the VM is still being migrated to this host";
     case MIG_SIDE_STRANGER:
-        return "this host has another domain of that name";
+        return "this host has a different domain with the same name";
     case MIG_SIDE_LEFT:
-        return "it stands still since a migration of it ended half-way";
+        return "the VM is paused after an interrupted migration";
     case MIG_SIDE_UNKNOWN:
     case MIG_SIDE_ABSENT:
     case MIG_SIDE_LEAVING:
@@ -374,7 +374,7 @@ void mig_run(const MigRequest *request, MigReport *ret_report)
     if (local == NULL || !mig_host_look(local, request->vm, &look, MIG_HOST_CALL_MS, &error)) {
         conclude(&report, settle(request, FALSE, &report), error->message);
     } else if (mig_side_of(&look, request->uuid) == MIG_SIDE_ABSENT) {
-        conclude(&report, settle(request, FALSE, &report), "it is not on this host");
+        conclude(&report, settle(request, FALSE, &report), "the VM is not on this host");
     } else if (mig_side_of(&look, request->uuid) == MIG_SIDE_LEAVING) {
         attach(request, &report);
     } else {

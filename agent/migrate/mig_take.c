@@ -57,12 +57,12 @@ static gboolean is_running(Take *run, GError **error)
     if (!mig_host_look(run->far, take->vm, &run->look, MIG_HOST_CALL_MS, error))
         return FALSE;
     if (!run->look.present)
-        return refuse(
-            error, g_strdup_printf("%s has no VM %s; see 'virsh -c %s list --all'", take->uri, take->vm, take->uri));
+        return refuse(error, g_strdup_printf("%s has no VM named %s; run 'virsh -c %s list --all' to list its VMs",
+                                 take->uri, take->vm, take->uri));
     if (mig_side_of(&run->look, NULL) != MIG_SIDE_RUNNING)
         return refuse(
-            error, g_strdup_printf("it does not run there, or is busy; start it, or take its definition: virsh -c %s "
-                                   "dumpxml %s, and its disks by hand",
+            error, g_strdup_printf("the VM is not running on the source host, or is busy; start it, or export its "
+                                   "definition with 'virsh -c %s dumpxml %s' and copy its disks manually",
                        take->uri, take->vm));
     return TRUE;
 }
@@ -271,12 +271,15 @@ static void fail_stayed(Take *run, const char *reason, GError **error)
 
     if (copies && run->resumed)
         g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED,
-            "it ended right after it arrived, and runs nowhere; its current images are here: %s", copies);
+            "the VM stopped right after the migration and is not running on either host; its current disk images are "
+            "on this host: %s",
+            copies);
     else if (copies && (run->here == NULL || !mig_images_drop(run->here, run->images, run->images->disks->len, NULL)))
-        g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED, "%s; it stays on %s; remove the unfinished copies here: %s",
-            reason, run->take->uri, copies);
+        g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED,
+            "%s, and the VM stays on %s; remove the incomplete disk copies on this host: %s", reason, run->take->uri,
+            copies);
     else
-        g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED, "%s; it stays on %s", reason, run->take->uri);
+        g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED, "%s; the VM stays on %s", reason, run->take->uri);
 }
 
 static gboolean prepare(Take *run, GError **error)
@@ -286,7 +289,7 @@ static gboolean prepare(Take *run, GError **error)
 
     if (own == NULL)
         return refuse(error,
-            g_strdup_printf("%s names no host that can be found; for instance qemu+ssh://HOST/system", take->uri));
+            g_strdup_printf("cannot find the host in URI %s; use a URI such as qemu+ssh://HOST/system", take->uri));
     run->stream_uri = mig_run_host_uri(own);
     run->far = mig_host_open_patient(take->uri, NULL, error);
     run->here = run->far ? mig_host_open_patient(HERE, NULL, error) : NULL;
@@ -305,7 +308,9 @@ gboolean mig_take(const MigTake *take, MigTakeLeft *ret_left, GError **error)
     gboolean begun = begin(&run, &why);
     gboolean succeeded = begun && watch(&run, &aborted, &why) == MIG_END_SUCCEEDED;
     TakeEnd end = begun ? settle(&run, succeeded) : TAKE_STAYED;
-    const char *reason = aborted ? aborted : why ? why->message : "libvirt says that it came, and it is not here";
+    const char *reason = aborted ? aborted
+                         : why   ? why->message
+                                 : "libvirt reported a completed migration, but the VM is not running on this host";
     if (end == TAKE_CAME) {
         ret_left->stale = !end_there(&run);
         set_aside(&run, ret_left);
@@ -313,9 +318,8 @@ gboolean mig_take(const MigTake *take, MigTakeLeft *ret_left, GError **error)
     }
     if (end == TAKE_OPEN) {
         g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED,
-            "%s; it stands still here, since nobody can say whether it runs on %s. If it does: virsh destroy %s; if "
-            "not: "
-            "virsh resume %s, and hactl vm add --from-libvirt %s",
+            "%s, and the VM is paused on this host because it may still be running on %s; if it is running there, run "
+            "'virsh destroy %s' here, otherwise run 'virsh resume %s' and 'hactl vm add --from-libvirt %s'",
             reason, take->uri, take->vm, take->vm, take->vm);
         return FALSE;
     }

@@ -112,7 +112,7 @@ static void cut_if_stuck(Run *run)
     if (run->plan->cut == NULL || now_us - (run->aborted ? run->aborted_us : run->seen_us) < silent_ms * (gint64)1000)
         return;
     if (mig_cut_silent(run->plan->cut, silent_ms) && run->aborted == NULL)
-        run->aborted = g_strdup_printf("the target was silent for %u s and it was aborted", silent_ms / 1000);
+        run->aborted = g_strdup_printf("the migration was aborted because the target host did not respond for %u s", silent_ms / 1000);
 }
 
 /* ---- speed ---- */
@@ -254,7 +254,7 @@ static void switch_to_postcopy(Run *run)
 
 static char *late_text(guint64 ms)
 {
-    return g_strdup_printf("it did not converge within %" G_GUINT64_FORMAT " s and was aborted", ms / 1000);
+    return g_strdup_printf("the migration did not converge within %" G_GUINT64_FORMAT " s and was aborted", ms / 1000);
 }
 
 static void apply(Run *run, MigAction action)
@@ -279,7 +279,7 @@ static void apply(Run *run, MigAction action)
         run->aborted = late_text(mig_policy_budget_ms(&run->policy, run->last.total_bytes));
         return;
     case MIG_ACTION_ABORT_STALLED:
-        run->aborted = g_strdup_printf("no data moved for %" G_GUINT64_FORMAT " s and it was aborted",
+        run->aborted = g_strdup_printf("the migration transferred no data for %" G_GUINT64_FORMAT " s and was aborted",
             mig_policy_patience_ms(&run->policy) / 1000);
         return;
     }
@@ -319,7 +319,7 @@ static void step(Run *run)
     if (run->policy.step == MIG_STEP_POSTCOPY)
         return; /* there is no way back */
     if (run->aborted == NULL && is_stopped(run->plan))
-        run->aborted = g_strdup("it was aborted on request");
+        run->aborted = g_strdup("the migration was aborted on request");
     if (run->aborted == NULL && run->plan->veto)
         run->aborted = run->plan->veto(run->plan->veto_data);
     cut_if_stuck(run);
@@ -388,11 +388,11 @@ static MigEnd run_until_end(Run *run, GError **error)
             break;
         }
         if (run->plan->sentry && g_atomic_int_get(mig_sentry_held(run->plan->sentry))) {
-            g_set_error(error, MIG_ERROR, MIG_ERROR_UNREACHABLE, "libvirt on the target ended as the VM changed over");
+            g_set_error(error, MIG_ERROR, MIG_ERROR_UNREACHABLE, "libvirt on the target host exited during the switchover");
             return MIG_END_LOST;
         }
     }
-    g_set_error(error, MIG_ERROR, MIG_ERROR_TIMEOUT, "the migration had not ended when time was up");
+    g_set_error(error, MIG_ERROR, MIG_ERROR_TIMEOUT, "timed out waiting for the migration to finish");
     return MIG_END_LOST;
 }
 
