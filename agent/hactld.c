@@ -36,7 +36,7 @@ static void write_pid(void)
     g_autoptr(GError) error = NULL;
     g_autofree char *text = g_strdup_printf("%d\n", (int)getpid());
     if (!g_file_set_contents(PID_PATH, text, -1, &error))
-        g_warning("%s; ocf:hactl:agent will look at the socket instead", error->message);
+        g_warning("%s; ocf:hactl:agent will check the socket instead", error->message);
 }
 
 static gboolean on_trim(gpointer data)
@@ -58,7 +58,7 @@ static void begin(Program *program, const IoCmap *cmap)
     }
     write_pid();
     g_timeout_add_seconds(TRIM_S, on_trim, NULL);
-    g_message("hactld %s runs on %s (node %u)", HACTL_VERSION, io_cmap_self(cmap), cmap->self_id);
+    g_message("hactld %s started on %s (node ID %u)", HACTL_VERSION, io_cmap_self(cmap), cmap->self_id);
 }
 
 static gboolean on_try(gpointer data)
@@ -99,10 +99,10 @@ int main(int argc, char **argv)
     gboolean version = FALSE;
     const GOptionEntry entries[] = {
         {"config", 'c', 0, G_OPTION_ARG_FILENAME, &config, "Read FILE instead of " HA_CONF_PATH, "FILE"},
-        {"version", 'V', 0, G_OPTION_ARG_NONE, &version, "Print the version and leave", NULL},
+        {"version", 'V', 0, G_OPTION_ARG_NONE, &version, "Print the version and exit", NULL},
         {NULL},
     };
-    g_autoptr(GOptionContext) context = g_option_context_new("- the node agent of hactl");
+    g_autoptr(GOptionContext) context = g_option_context_new("- the hactl daemon that runs on every cluster host");
     g_autoptr(GError) error = NULL;
     Program program = {.status = EXIT_SUCCESS};
 
@@ -111,7 +111,7 @@ int main(int argc, char **argv)
         setlocale(LC_CTYPE, "C.UTF-8");
     g_option_context_add_main_entries(context, entries, NULL);
     if (!g_option_context_parse(context, &argc, &argv, &error)) {
-        g_printerr("hactld: %s; 'hactld --help' names the options\n", error->message);
+        g_printerr("hactld: %s; run 'hactld --help' to see the options\n", error->message);
         return EX_USAGE;
     }
     if (version) {
@@ -119,7 +119,7 @@ int main(int argc, char **argv)
         return EXIT_SUCCESS;
     }
     if (geteuid() != 0) {
-        g_printerr("hactld: it manages the cluster and needs root; run it as root\n");
+        g_printerr("hactld: root privileges are required; run hactld as root\n");
         return EX_NOPERM;
     }
     program.config = config;

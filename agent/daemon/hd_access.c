@@ -51,7 +51,7 @@ void hd_access_answered(const IoControlClient *client, HaAnswer answer, const ch
     if (answer == HA_ANSWER_OK)
         g_message("%s: done", label);
     else
-        g_message("%s: not done: %s", label, text ? text : "no reason given");
+        g_message("%s: failed: %s", label, text ? text : "no reason given");
 }
 
 /* Those of one who tries again and again leave room for others'. */
@@ -60,23 +60,25 @@ static void log_refused(HdAccess *access, const char *label)
     gint64 now_ms = hd_now_ms();
     if (now_ms - access->refused_ms >= 60000) {
         if (access->refused > REFUSED_MAX)
-            g_message("%u more requests were refused for want of the role", access->refused - REFUSED_MAX);
+            g_message("%u more requests were refused because the caller's role does not permit them",
+                access->refused - REFUSED_MAX);
         access->refused_ms = now_ms;
         access->refused = 0;
     }
     if (++access->refused <= REFUSED_MAX)
-        g_message("%s: refused, the role does not have it", label);
+        g_message("%s: refused: the caller's role does not permit this command", label);
 }
 
 /* ---- a call ---- */
 
-static char *refusal(const HdAccess *access, WireAccess needed, const char *what)
+static char *refusal(const HdAccess *access, WireAccess needed)
 {
     const Door *operators = &access->doors[WIRE_ACCESS_OPERATOR];
     if (needed == WIRE_ACCESS_OPERATOR)
-        return g_strdup_printf("%s: only an operator may do that; ask for membership in the group %s, or use sudo",
-            what, operators->group ? operators->group : operators->usual);
-    return g_strdup_printf("%s: only root may do that; use sudo", what);
+        return g_strdup_printf(
+            "this command requires the operator role; ask for membership in the group %s, or use sudo",
+            operators->group ? operators->group : operators->usual);
+    return g_strdup("this command requires root; use sudo");
 }
 
 static void sign(WireCall *call, const char *by)
@@ -100,7 +102,7 @@ static void serve(const Door *door, IoControlClient *client, WireCall *call, con
     g_autofree char *label = g_strdup_printf("%s (%s): %s", by, role, what);
     g_strcanon(by, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "_.@-", '_');
     if (needed > door->role) {
-        g_autofree char *text = refusal(access, needed, what);
+        g_autofree char *text = refusal(access, needed);
         log_refused(access, label);
         hd_answer_now(client, HA_ANSWER_FORBIDDEN, text);
         return;
@@ -226,13 +228,13 @@ static void on_group(gpointer result, gpointer data)
         return;
     door->control = io_control_new_for(door->path, group->gid, CLIENTS_MAX, &door_handler, door, &error);
     if (!door->control)
-        g_warning("members of %s can't use hactl without root: %s", door->group, error->message);
+        g_warning("members of the group %s cannot use hactl without root: %s", door->group, error->message);
 }
 
 static void on_group_overdue(gpointer data)
 {
     const Door *door = data;
-    g_warning("the group %s can't be looked up: no answer within %u s; its members can't use hactl without root yet",
+    g_warning("the lookup of the group %s timed out after %u s; its members cannot use hactl without root yet",
         door->group, LOOKUP_MS / 1000);
 }
 

@@ -43,7 +43,8 @@ void hd_baseline_call(HdDaemon *daemon, IoControlClient *client)
 {
     static const char *const argv[] = {"hactl", "__baseline", NULL};
     if (daemon->baseline_runs) {
-        hd_answer_now(client, HA_ANSWER_REFUSED, "libvirt is answering the same question for somebody else; try again");
+        hd_answer_now(
+            client, HA_ANSWER_REFUSED, "libvirt is already computing a CPU baseline for another caller; try again");
         return;
     }
     Question *question = g_new0(Question, 1);

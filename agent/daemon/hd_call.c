@@ -143,7 +143,7 @@ static gboolean pacemaker_there(HdDaemon *daemon, IoControlClient *client)
     if (ha_core_view(daemon->core)->config)
         return TRUE;
     hd_answer_now(client, HA_ANSWER_NO_PACEMAKER,
-        "Pacemaker's configuration can't be read on this node; start Pacemaker here, or use another node");
+        "Pacemaker's configuration cannot be read on this host; start Pacemaker here, or use another host");
     return FALSE;
 }
 
@@ -152,9 +152,8 @@ static gboolean quorate_here(HdDaemon *daemon, IoControlClient *client)
     if (daemon->quorate)
         return TRUE;
     hd_answer_now(client, HA_ANSWER_NOT_QUORATE,
-        "this node is not in the quorate part of the cluster, nothing is changed from here; restore its network, or "
-        "use a node of the "
-        "quorate part");
+        "this host does not have quorum, so no changes can be made from it; restore its network, or use a host that "
+        "has quorum");
     return FALSE;
 }
 
@@ -199,7 +198,7 @@ static gboolean can_ask(HdDaemon *daemon, IoControlClient *client)
         return FALSE;
     if (ha_core_leader(daemon->core))
         return TRUE;
-    hd_answer_now(client, HA_ANSWER_FAILED, "the hactl daemons are just choosing a leader; try again in a few seconds");
+    hd_answer_now(client, HA_ANSWER_FAILED, "the hactl daemons are electing a leader; try again in a few seconds");
     return FALSE;
 }
 
@@ -256,7 +255,7 @@ HdPending *hd_ask(HdDaemon *daemon, HaRequest *request, const char *hash)
 static void on_marked(const GError *error, gpointer data)
 {
     if (error)
-        g_warning("%s; what it was started with is not known until its next start", error->message);
+        g_warning("%s; the definition that the VM was started with is unknown until its next start", error->message);
 }
 
 void hd_mark(HdDaemon *daemon, const char *vm, const char *hash)
@@ -304,8 +303,10 @@ static void expire(const HdPending *pending, gboolean led)
     if (!pending->client)
         return;
     hd_answer_now(pending->client, HA_ANSWER_FAILED,
-        led ? "the leader did not answer in time; 'hactl status' shows what is so, then run the command again"
-            : "the leader changed meanwhile; 'hactl status' shows what is so, then run the command again");
+        led ? "the request to the leader timed out; check the current state with 'hactl status', then run the command "
+              "again"
+            : "the leader changed during the request; check the current state with 'hactl status', then run the "
+              "command again");
 }
 
 void hd_pending_expire(HdDaemon *daemon)
@@ -336,7 +337,7 @@ static void call_store(HdDaemon *daemon, IoControlClient *client, const WireCall
     else if (call->keep)
         hd_wait(daemon, client, hd_new_id())->stored = g_steal_pointer(&last);
     else
-        hd_answer_now(client, HA_ANSWER_OK, "kept here");
+        hd_answer_now(client, HA_ANSWER_OK, "stored on this host");
 }
 
 void hd_stored(HdDaemon *daemon, const char *hash)
@@ -374,13 +375,14 @@ static void call_definition(HdDaemon *daemon, IoControlClient *client, const Wir
     const HaView *view = ha_core_view(daemon->core);
     const HaConfigVm *vm = ha_config_find_vm(view->config, call->vm);
     if (!vm || !vm->definition) {
-        hd_answer_now(client, HA_ANSWER_UNKNOWN, "no such VM in the cluster; 'hactl vm list' names them");
+        hd_answer_now(client, HA_ANSWER_UNKNOWN, "no such VM in the cluster; run 'hactl vm list' to see the VMs");
         return;
     }
     const HaReportVm *report = call->running ? ha_view_where(view, call->vm).report : NULL;
     const char *hash = call->running ? (report ? report->definition : NULL) : vm->definition;
     if (!hash) {
-        hd_answer_now(client, HA_ANSWER_REFUSED, "what it was started with was not noted; from its next start it will be");
+        hd_answer_now(client, HA_ANSWER_REFUSED,
+            "the definition that the VM was started with was not recorded; it will be recorded at the VM's next start");
         return;
     }
     char *xml = io_definition_store_get(daemon->store, hash, &len, &error);
@@ -399,9 +401,9 @@ static void call_explain(HdDaemon *daemon, IoControlClient *client, const WireCa
         call->moves ? ha_explain_moves(daemon->core, call->vm) : ha_explain(daemon->core, call->vm, call->node);
     if (!lines)
         hd_answer_now(client, HA_ANSWER_UNKNOWN,
-            call->node && call->vm ? "no such VM or node; 'hactl vm list' and 'hactl node list' name them"
-            : call->vm             ? "no such VM; 'hactl vm list' names them"
-                                   : "no such node; 'hactl node list' names them");
+            call->node && call->vm ? "no such VM or host; run 'hactl vm list' or 'hactl node list' to see the names"
+            : call->vm             ? "no such VM; run 'hactl vm list' to see the VMs"
+                                   : "no such host; run 'hactl node list' to see the hosts");
     else
         send_last(client, wire_explanation_build(lines));
 }
@@ -412,7 +414,7 @@ static void call_capacity(HdDaemon *daemon, IoControlClient *client, const WireC
         return;
     const HaView *view = ha_core_view(daemon->core);
     if (call->node && !ha_config_find_node(view->config, call->node)) {
-        hd_answer_now(client, HA_ANSWER_UNKNOWN, "no such node; 'hactl node list' names them");
+        hd_answer_now(client, HA_ANSWER_UNKNOWN, "no such host; run 'hactl node list' to see the hosts");
         return;
     }
     guint lose = call->lose ? call->lose : MAX(ha_spare_hosts(view->config), 1);
@@ -442,7 +444,7 @@ static void call_compat(HdDaemon *daemon, IoControlClient *client, const WireCal
         hd_answer_now(client, HA_ANSWER_UNKNOWN, text);
     else if (!compat)
         hd_answer_now(client, HA_ANSWER_REFUSED,
-            "so many VMs and hosts can't be looked at in one go; ask for one: hactl compat VM, hactl compat --node NODE");
+            "there are too many VMs and hosts to compare at once; run 'hactl compat VM' or 'hactl compat --node NODE'");
     else
         send_last(client, wire_compat_build(compat));
 }

@@ -76,7 +76,7 @@ static void on_state(gboolean connected, gpointer data)
     HdDaemon *daemon = data;
     if (connected)
         return;
-    g_message("corosync is away: %s", io_cpg_last_error(daemon->cpg));
+    g_message("not connected to corosync: %s", io_cpg_last_error(daemon->cpg));
     on_members(NULL, 0, 0, data);
 }
 
@@ -147,7 +147,7 @@ static void take_note(HdDaemon *daemon, WireCast *cast)
 static void on_cancelled(const GError *error, gpointer data)
 {
     if (error)
-        g_warning("a migration can't be cancelled: %s", error->message);
+        g_warning("cannot cancel a migration: %s", error->message);
 }
 
 static void take_cancel(HdDaemon *daemon, const WireCast *cast)
@@ -169,14 +169,14 @@ static void take_off(HdDaemon *daemon, const WireCast *cast)
     if (strcmp(cast->off.node, daemon->self) != 0)
         return;
     if (!io_off_ask(daemon->off, cast->off.vm, vm ? vm->definition : NULL, cast->off.left_ms, &error))
-        g_warning("the guest of %s can't be asked to shut down: %s", cast->off.vm, error->message);
+        g_warning("cannot ask the guest of %s to shut down: %s", cast->off.vm, error->message);
 }
 
 static void take_definition(HdDaemon *daemon, WireCast *cast)
 {
     g_autoptr(GError) error = NULL;
     if (!hd_definitions_learn(daemon, cast->definition.hash, cast->definition.xml, &error))
-        g_warning("definition %s: %s", cast->definition.hash, error->message);
+        g_warning("cannot store definition %s: %s", cast->definition.hash, error->message);
 }
 
 static void take_definitions(HdDaemon *daemon, guint32 from, const WireCast *cast)
@@ -184,7 +184,7 @@ static void take_definitions(HdDaemon *daemon, guint32 from, const WireCast *cas
     g_autoptr(GError) error = NULL;
     const WireDefinition *last = cast->definitions->pdata[cast->definitions->len - 1];
     if (!hd_definitions_learn_all(daemon, cast->definitions, &error))
-        g_warning("%u definitions: %s", cast->definitions->len, error->message);
+        g_warning("cannot store a batch of %u definitions: %s", cast->definitions->len, error->message);
     if (from == daemon->self_id)
         hd_stored(daemon, last->hash);
 }
@@ -195,7 +195,7 @@ static void on_message(guint32 from, const guint8 *bytes, gsize len, gpointer da
     g_autoptr(GError) error = NULL;
     g_auto(WireCast) cast = {0};
     if (!wire_cast_decode(bytes, len, &cast, &error)) {
-        g_warning("a message of node %u is passed over: %s", from, error->message);
+        g_warning("ignoring a message from node ID %u: %s", from, error->message);
         return;
     }
     switch (cast.kind) {
@@ -263,6 +263,6 @@ void hd_cast(HdDaemon *daemon, GBytes *frame)
         return;
     const guint8 *bytes = g_bytes_get_data(frame, &len);
     if (!io_cpg_send(daemon->cpg, bytes, len, &error) && !g_error_matches(error, IO_CPG_ERROR, IO_CPG_ERROR_AWAY))
-        g_warning("a message is lost: %s", error->message);
+        g_warning("a cluster message was lost: %s", error->message);
     g_bytes_unref(frame);
 }

@@ -50,7 +50,7 @@ void hd_conf_look(HdDaemon *daemon)
         return;
     HdSettings before = daemon->settings;
     daemon->settings = hd_settings_of(daemon->conf.read);
-    g_message("%s has changed, and holds from now on", daemon->conf.path);
+    g_message("%s has changed and was reloaded", daemon->conf.path);
     ha_core_set(daemon->core, &daemon->settings.core);
     io_host_set_reserve(daemon->host, daemon->settings.reserve_bytes);
     if (memcmp(before.sensors_off, daemon->settings.sensors_off, sizeof before.sensors_off) != 0)

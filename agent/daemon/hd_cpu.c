@@ -38,7 +38,8 @@ static void on_compared(const GError *error, gpointer data)
     cpu->asking = FALSE;
     cpu->due_ms = hd_now_ms() + (error && !lacks ? ASK_LATER_MS : ASK_AGAIN_MS);
     if (lacks && !cpu->lack)
-        g_message("this host can't take VMs live that were given another processor: %s", error->message);
+        g_message(
+            "VMs that were started with a different CPU model cannot migrate live to this host: %s", error->message);
     g_free(cpu->lack);
     cpu->lack = lacks ? g_strdup(error->message) : NULL; /* who can't tell says nothing */
 }

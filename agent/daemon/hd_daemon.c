@@ -22,7 +22,7 @@ static void on_config(HaConfig *config, gpointer data)
 {
     HdDaemon *daemon = data;
     if (!config)
-        g_message("Pacemaker is away");
+        g_message("not connected to Pacemaker");
     else
         hd_update_zone(daemon, config);
     hd_step(daemon, &(HaEvent){.kind = HA_EVENT_CONFIG, .config = config});
@@ -37,7 +37,7 @@ static void on_config(HaConfig *config, gpointer data)
 static void on_done(guint64 effect_id, HaOutcome outcome, const char *text, gpointer data)
 {
     if (outcome != HA_DONE_OK)
-        g_message("effect %" G_GUINT64_FORMAT " ended with outcome %d: %s", effect_id, outcome,
+        g_message("action %" G_GUINT64_FORMAT " ended with outcome %d: %s", effect_id, outcome,
             text ? text : "no reason given");
     hd_step(data, &(HaEvent){.kind = HA_EVENT_DONE, .effect_id = effect_id, .outcome = outcome, .text = text});
 }
@@ -59,7 +59,7 @@ static const IoLibvirtHandler libvirt_handler = {.changed = on_libvirt_changed, 
 
 static void on_storage_changed(const char *key, gboolean ok, gpointer data)
 {
-    g_message("storage %s is %s from here", key, ok ? "reachable" : "out of reach");
+    g_message("storage %s is %s from this host", key, ok ? "reachable" : "unreachable");
     hd_report_soon(data);
 }
 
@@ -105,7 +105,7 @@ static void open_sensors(HdDaemon *daemon)
     SnOptions options = {.root = "", .state_dir = SENSORS_DIR};
     memcpy(options.off, daemon->settings.sensors_off, sizeof options.off);
     if (g_mkdir_with_parents(SENSORS_DIR, 0700) != 0)
-        g_warning("%s can't be made: %s", SENSORS_DIR, g_strerror(errno));
+        g_warning("cannot create %s: %s", SENSORS_DIR, g_strerror(errno));
     daemon->sensors = sn_sensors_new(&options, on_hardware, daemon);
 }
 

@@ -116,10 +116,9 @@ static void on_libvirt_xml(const char *xml, const GError *error, gpointer data)
         hd_answer_now(client, HA_ANSWER_REFUSED, error->message);
     } else if (client && has_outer_blanks(ask->request->vm)) {
         g_autofree char *trimmed = g_strstrip(g_strdup(ask->request->vm));
-        g_autofree char *text =
-            g_strdup_printf("libvirt's domain has blanks around its name; shut it down, then rename it: "
-                            "virsh domrename '%s' '%s'",
-                ask->request->vm, trimmed);
+        g_autofree char *text = g_strdup_printf("the libvirt domain's name begins or ends with whitespace; shut the "
+                                                "domain down, then rename it with: virsh domrename '%s' '%s'",
+            ask->request->vm, trimmed);
         hd_answer_now(client, HA_ANSWER_REFUSED, text);
     } else if (client) {
         g_autoptr(GBytes) bytes = g_bytes_new(xml, strlen(xml));

@@ -22,7 +22,8 @@ static void judge_trust(HaNeeds *needs)
     const char *dir = needs->host_device ? NULL : io_definition_untrusted(needs, &host);
     if (dir)
         needs->host_device = g_strdup_printf(
-            "%s, a filesystem that libvirt does not take for shared (see shared_filesystems in " IO_MOUNT_QEMU_CONF ")",
+            "%s, a filesystem that libvirt does not recognize as shared (see shared_filesystems in " IO_MOUNT_QEMU_CONF
+            ")",
             dir);
 }
 
@@ -37,7 +38,7 @@ void hd_definitions_tell(HdDaemon *daemon, const char *hash)
         hd_images_add(daemon, needs);
         hd_step(daemon, &(HaEvent){.kind = HA_EVENT_NEEDS, .needs = needs});
     } else
-        g_warning("definition %s can't be used: %s", hash, error->message);
+        g_warning("definition %s cannot be used: %s", hash, error->message);
 }
 
 static gboolean has_new_mount(HdDaemon *daemon)
@@ -127,7 +128,7 @@ static gboolean has(const HdDaemon *daemon, const char *hash)
         return FALSE;
     if (io_definition_store_intact(daemon->store, hash, &error))
         return TRUE;
-    g_warning("%s; it is asked for anew", error->message);
+    g_warning("%s; requesting it from the other hosts again", error->message);
     return FALSE;
 }
 
@@ -204,7 +205,7 @@ static void keep_or_not(HdDaemon *daemon, const char *hash, gboolean referred, g
         touch(daemon, hash);
         break;
     case HA_KEEP_REMOVE:
-        g_message("definition %s is removed: nothing has referred to it for a month", hash);
+        g_message("removing definition %s, which has not been used for a month", hash);
         forget(daemon, hash);
         break;
     }
@@ -231,7 +232,7 @@ static void send_definition(HdDaemon *daemon, const char *hash)
     gsize len;
     char *xml = io_definition_store_get(daemon->store, hash, &len, &error);
     if (!xml) {
-        g_warning("definition %s can't be sent to a peer: %s", hash, error->message);
+        g_warning("cannot send definition %s to another host: %s", hash, error->message);
         return;
     }
     g_autoptr(GBytes) bytes = g_bytes_new_take(xml, len);

@@ -37,7 +37,7 @@ static void answer(HdDaemon *daemon, guint64 request_id, HaAnswer kind, const ch
 static void on_started(const IoToolResult *result, gpointer data G_GNUC_UNUSED)
 {
     if (result->error)
-        g_warning("a copy of a disk is not taken up: %s", result->error);
+        g_warning("cannot start or resume a disk copy: %s", result->error);
 }
 
 static void start(const DkJob *job)
@@ -128,7 +128,7 @@ static void on_found(const IoLookFound *found, gpointer data)
 /* What comes after it is not told: the order is gone. */
 static void on_overdue(gpointer data)
 {
-    say_looked(data, "0 0 0 0 0 0 it hangs");
+    say_looked(data, "0 0 0 0 0 0 the storage is not responding");
 }
 
 static void on_returned(gpointer data G_GNUC_UNUSED)
@@ -156,7 +156,7 @@ static void keep(const HdDaemon *daemon, const char *text)
     if (job && !g_str_equal(job->node, daemon->self))
         dk_job_write(DK_JOB_DIR, job, &error);
     if (error)
-        g_warning("a copy of a disk is not noted: %s", error->message);
+        g_warning("cannot record a disk copy: %s", error->message);
 }
 
 static void cancel(HdDaemon *daemon, const WireDiskOrder *wanted)
@@ -168,7 +168,9 @@ static void cancel(HdDaemon *daemon, const WireDiskOrder *wanted)
         answer(daemon, wanted->request_id, HA_ANSWER_OK, job->id, NULL);
     else
         answer(daemon, wanted->request_id, error ? HA_ANSWER_FAILED : HA_ANSWER_REFUSED,
-            error ? error->message : "no disk of it is being copied; 'hactl storage list' names those that are", NULL);
+            error ? error->message
+                  : "none of the VM's disks is being copied; run 'hactl storage list' to see the running copies",
+            NULL);
 }
 
 static void drop(HdDaemon *daemon, char *const *words)
@@ -220,7 +222,7 @@ void hd_disk_take(HdDaemon *daemon, const WireDiskOrder *order)
     } else if (g_str_equal(act, "drop") && n >= 3) {
         drop(daemon, order->words);
     } else {
-        answer(daemon, order->request_id, HA_ANSWER_REFUSED, DK_JOB_UNKNOWN_ORDER "; upgrade it", NULL);
+        answer(daemon, order->request_id, HA_ANSWER_REFUSED, DK_JOB_UNKNOWN_ORDER "; upgrade hactl on that host", NULL);
     }
 }
 
@@ -262,8 +264,8 @@ void hd_disk_call(HdDaemon *daemon, IoControlClient *client, const WireDiskOrder
     const HaReport *report = order->node ? ha_view_report(ha_core_view(daemon->core), order->node) : NULL;
     if (order->node && (!report || !ha_facts_find(report->facts, HD_DISK_FACT, ""))) {
         hd_answer_now(client, HA_ANSWER_REFUSED,
-            report ? "hactl is older there, and copies no disks; upgrade it on every host"
-                   : "no hactld of that name reports; 'hactl node list' names the hosts");
+            report ? "hactl on that host is too old to copy disks; upgrade hactl on every host"
+                   : "no host of that name is reporting; run 'hactl node list' to see the hosts");
         return;
     }
     g_autoptr(WireDiskOrder) sent =

@@ -80,7 +80,7 @@ HdFirmware *hd_firmware_new(void)
         if (copy)
             remember(entry_of(firmware, copy->uuid), copy);
         else if (error)
-            g_warning("%s; it comes anew from the others", error->message);
+            g_warning("%s; it will be fetched from the other hosts again", error->message);
     }
     return firmware;
 }
@@ -204,7 +204,7 @@ static gboolean look_at_checkpoints(HdDaemon *daemon, const HaReportVm *vm)
     if (!content && !error)
         return FALSE;
     if (error) /* said once, until the files change */
-        g_warning("the checkpoints of %s are not carried to other hosts: %s", vm->name, error->message);
+        g_warning("cannot replicate the checkpoints of %s to other hosts: %s", vm->name, error->message);
     g_free(entry->stamp);
     g_free(entry->hash);
     entry->stamp = g_steal_pointer(&stamp);
@@ -355,7 +355,8 @@ void hd_firmware_take(HdDaemon *daemon, guint32 from, const GPtrArray *firmwares
         if (!one->content || !ha_firmware_is_newer(one, entry->known))
             continue;
         if (!io_firmware_write(IO_FIRMWARE_DIR, one, &error))
-            g_warning("the UEFI variables and TPM content of VM %s are not kept here: %s", one->uuid, error->message);
+            g_warning(
+                "cannot store the UEFI variables and TPM state of VM %s on this host: %s", one->uuid, error->message);
         remember(entry, one);
     }
 }

@@ -40,7 +40,7 @@ void hd_follow_refused(HdDaemon *daemon, const char *vm, const char *why)
     Stale *stale = stale_of(daemon, vm);
     if (!stale || !why || g_strcmp0(stale->why, why) == 0)
         return;
-    g_warning("the definition of %s cannot follow its disks: %s", vm, why);
+    g_warning("cannot update the definition of %s to its current disks: %s", vm, why);
     g_free(stale->why);
     stale->why = g_strdup(why);
 }
@@ -56,7 +56,7 @@ static void note_stale(HdDaemon *daemon, const char *vm, const char *disks)
         g_hash_table_insert(daemon->stale, g_strdup(vm), stale);
     }
     if (g_strcmp0(stale->disks, disks) != 0)
-        g_message("the disks of %s were changed while it runs: %s", vm, disks);
+        g_message("the disks of the running VM %s have changed: %s", vm, disks);
     g_free(stale->disks);
     stale->disks = g_strdup(disks);
     stale->seen = TRUE;
@@ -158,8 +158,8 @@ static const char *obstacle(HdDaemon *daemon, const HaConfigVm *vm, const char *
     if (!is_stored(daemon, vm->definition))
         return "the VM's definition is missing on its host";
     if (!next)
-        return "the definition was edited, and names yet another image for that disk";
-    return ha_core_move(daemon->core, vm->name).state != HA_MOVE_NONE ? "the VM is being moved" : NULL;
+        return "the definition was edited and names a different image for that disk";
+    return ha_core_move(daemon->core, vm->name).state != HA_MOVE_NONE ? "the VM is being migrated" : NULL;
 }
 
 /* @present: the definition that the VM was started with, but with its current disks. @changed: those disks.
@@ -245,7 +245,7 @@ static void fill_stale(const HdDaemon *daemon, const char *vm, HaReport *report)
     if (!stale || hd_now_ms() - stale->since_ms < STALE_MS)
         return;
     g_autofree char *text =
-        g_strdup_printf("%s (cause: %s)", stale->disks, stale->why ? stale->why : "the leader does not answer");
+        g_strdup_printf("%s (cause: %s)", stale->disks, stale->why ? stale->why : "the leader is not responding");
     g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_STALE, vm, text, 0));
 }
 

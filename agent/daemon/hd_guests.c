@@ -158,7 +158,7 @@ static void on_asked(const IoToolResult *result, gpointer data)
     g_auto(GStrv) lines = g_strsplit(result->out ? result->out : "", "\n", -1);
     guests->ask = NULL;
     if (result->error)
-        g_warning("how the guests are is not known: %s", result->error);
+        g_warning("cannot run the guest health probes: %s", result->error);
     for (char **line = lines; *line; line++)
         take_line(guests, *line);
     for (char **line = lines; *line; line++) {
@@ -177,7 +177,7 @@ static void on_kept(const IoToolResult *result, gpointer data)
     Patient *patient = find(guests, guests->kept_vm);
     guests->keep = NULL;
     if (result->error)
-        g_message("what ails the guest of %s could not be kept: %s", guests->kept_vm, result->error);
+        g_message("cannot save diagnostic data for the guest of %s: %s", guests->kept_vm, result->error);
     if (!patient)
         return;
     patient->examined = TRUE;
@@ -209,7 +209,7 @@ static void write_wards(HdGuests *guests, const HaReport *report)
     guests->wards_ms = now_ms;
     g_autofree char *text = ha_guest_watch_wards(config_of(guests), report, now_ms);
     if (!g_file_set_contents_full(WARDS_PATH, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error))
-        g_warning("the resource agent is not told whose panics hactl sees to: %s", error->message);
+        g_warning("cannot tell the resource agent which VMs' kernel panics hactl handles: %s", error->message);
 }
 
 void hd_guests_look(HdGuests *guests)

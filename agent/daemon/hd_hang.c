@@ -167,7 +167,7 @@ static void on_looked(gpointer result, gpointer data)
 
 static void on_overdue(gpointer data)
 {
-    g_warning("cannot tell whether disk I/O of %s hangs: /proc does not answer", ((const Watch *)data)->vm);
+    g_warning("cannot tell whether disk I/O of %s hangs: /proc is not responding", ((const Watch *)data)->vm);
 }
 
 static void on_returned(gpointer data)

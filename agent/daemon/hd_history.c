@@ -48,8 +48,8 @@ static void say(const HdHistory *history, const HaNote *note)
         return;
     }
     g_autoptr(GDateTime) time = g_date_time_new_from_unix_local(note->time_s);
-    g_autofree char *when = time ? g_date_time_format(time, "%F %T") : g_strdup("long ago");
-    g_message("heard later, of %s: %s", when, sentence);
+    g_autofree char *when = time ? g_date_time_format(time, "%F %T") : g_strdup("an unknown time");
+    g_message("earlier event, from %s: %s", when, sentence);
 }
 
 static void take_new(HdHistory *history, const HaNote *note)
@@ -110,7 +110,7 @@ static gboolean on_load_overdue(gpointer data)
 {
     HdHistory *history = data;
     history->load_source = 0;
-    g_warning("the events of before can't be read yet: the disk of " IO_HISTORY_DIR " does not answer");
+    g_warning("cannot read the event history yet: the disk that holds " IO_HISTORY_DIR " is not responding");
     begin(history, ha_history_new());
     return G_SOURCE_REMOVE;
 }

@@ -73,8 +73,8 @@ void hd_history_share_hello(HdHistoryShare *share)
 static void say_what_came(HdHistoryShare *share)
 {
     if (share->fresh && share->fresh == share->said) {
-        g_message("%u event%s of the time when this host was away %s added; 'hactl events' shows them", share->fresh,
-            share->fresh == 1 ? "" : "s", share->fresh == 1 ? "is" : "are");
+        g_message("added %u event%s that this host had missed; run 'hactl events' to see the history", share->fresh,
+            share->fresh == 1 ? "" : "s");
         share->fresh = 0;
     }
     share->said = share->fresh;

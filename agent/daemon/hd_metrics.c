@@ -70,11 +70,12 @@ static const struct {
     const char *name, *help;
     guint64 (*value)(const HaCore *core, const HaConfigNode *node);
 } per_node[] = {
-    {"hactl_node_online", "1: the host is a member, and Pacemaker runs there", is_online},
-    {"hactl_node_draining", "1: the host is drained, or its VMs return", is_drained},
-    {"hactl_node_fenceable", "0: the host can't be fenced, and its VMs would not be recovered", can_be_fenced},
+    {"hactl_node_online", "1 if the host is a cluster member and Pacemaker is running on it", is_online},
+    {"hactl_node_draining", "1 if the host is draining or drained, or its VMs are returning", is_drained},
+    {"hactl_node_fenceable", "1 if the host can be fenced, 0 if it cannot and its VMs would not be recovered",
+        can_be_fenced},
     {"hactl_node_hardware_grade", "0 unknown, 1 healthy, 2 watch, 3 degraded, 4 failing", grade_of},
-    {"hactl_node_alerts", "hardware faults that are told now", n_alerts},
+    {"hactl_node_alerts", "number of active hardware faults", n_alerts},
 };
 
 static void add_nodes(const HaCore *core, const HaConfig *config, GString *out)
@@ -101,25 +102,27 @@ static void add_vms(const HaCore *core, const HaConfig *config, GString *out)
         moving += ha_move_in_flight(ha_move_state(ha_core_view(core), vm));
         missing += vm->wanted_running && where.state == HA_VM_ABSENT;
     }
-    family(out, "hactl_vms", "gauge", "VMs in the cluster's care");
+    family(out, "hactl_vms", "gauge", "number of VMs that the cluster manages");
     for (HaVmState state = 0; state < HA_VM_STATES; state++)
         g_string_append_printf(out, "hactl_vms{state=\"%s\"} %u\n", ha_vm_state_word(state), states[state]);
-    gauge(out, "hactl_vms_missing", "VMs that are to run, and run nowhere", missing);
-    gauge(out, "hactl_moves_in_flight", "VMs that are being moved", moving);
+    gauge(out, "hactl_vms_missing", "number of VMs that should be running but are not", missing);
+    gauge(out, "hactl_moves_in_flight", "number of VMs that are being migrated or restarted on another host", moving);
 }
 
 /* ---- the whole ---- */
 
 static void add_counts(const HdCounts *counts, GString *out)
 {
-    family(out, "hactl_events_total", "counter", "events, by what hactl events calls them");
+    family(out, "hactl_events_total", "counter", "number of events, by kind");
     for (HaNoteKind kind = 0; kind < HA_NOTES; kind++)
         g_string_append_printf(
             out, "hactl_events_total{kind=\"%s\"} %" G_GUINT64_FORMAT "\n", ha_note_word(kind), counts->events[kind]);
-    family(out, "hactl_moves_seconds_total", "counter", "time that landed moves took");
+    family(out, "hactl_moves_seconds_total", "counter",
+        "total duration of completed migrations and restarts on another host");
     g_string_append_printf(out, "hactl_moves_seconds_total %" G_GUINT64_FORMAT ".%03u\n", counts->landed_ms / 1000,
         (guint)(counts->landed_ms % 1000));
-    family(out, "hactl_failovers_seconds_total", "counter", "time from a host's loss until all its VMs ran again");
+    family(out, "hactl_failovers_seconds_total", "counter",
+        "total time from a host's failure until all its VMs were running again");
     g_string_append_printf(out, "hactl_failovers_seconds_total %" G_GUINT64_FORMAT ".%03u\n",
         counts->failover_ms / 1000, (guint)(counts->failover_ms % 1000));
 }
@@ -131,7 +134,8 @@ static void add_concerns(const HaView *view, GString *out)
     guint n[HA_GROUND_SEVERITIES] = {0};
     for (guint i = 0; i < concerns->len; i++)
         n[((const HaConcern *)concerns->pdata[i])->severity]++;
-    family(out, "hactl_concerns", "gauge", "what hactl status warns of, of that on which VMs and hosts stand");
+    family(out, "hactl_concerns", "gauge",
+        "number of errors and warnings from the health checks of VMs, hosts and the cluster");
     g_string_append_printf(out, "hactl_concerns{severity=\"error\"} %u\n", n[HA_GROUND_ERROR]);
     g_string_append_printf(out, "hactl_concerns{severity=\"warning\"} %u\n", n[HA_GROUND_WARNING]);
 }
@@ -141,9 +145,10 @@ char *hd_metrics_text(const HaCore *core, const HdCounts *counts)
     const HaView *view = ha_core_view(core);
     GString *out = g_string_new(NULL);
     gauge(out, "hactl_written_timestamp_seconds",
-        "when this was written; node_exporter goes on telling it when hactld has ended", (guint64)view->now_s);
-    gauge(out, "hactl_quorate", "1: this host is in the quorate part of the cluster", view->quorate);
-    gauge(out, "hactl_leader", "1: this host's hactld leads", ha_core_is_leader(core));
+        "time when this file was written (node_exporter keeps exporting the file after hactld has stopped)",
+        (guint64)view->now_s);
+    gauge(out, "hactl_quorate", "1 if this host has quorum", view->quorate);
+    gauge(out, "hactl_leader", "1 if this host's hactld is the leader", ha_core_is_leader(core));
     add_counts(counts, out);
     if (view->config && ha_core_is_leader(core)) {
         add_nodes(core, view->config, out);

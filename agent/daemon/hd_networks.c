@@ -18,7 +18,7 @@ void hd_networks_write(HdDaemon *daemon)
     if (g_str_equal(text, daemon->networks))
         return;
     if (!g_file_set_contents_full(PATH, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error)) {
-        g_warning("the resource agent is not told what hosts call networks: %s", error->message);
+        g_warning("cannot pass the hosts' network names to the resource agent: %s", error->message);
         return;
     }
     g_free(daemon->networks);

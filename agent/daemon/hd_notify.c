@@ -40,7 +40,7 @@ void hd_notify_test(HdDaemon *daemon, guint64 request_id, const char *by)
     note->time_s = hd_agreed_s(daemon, hd_now_s());
     note->node = g_strdup(daemon->self);
     note->text = g_strdup_printf(
-        "this is only a test of %s's notifications, asked for by %s", daemon->self, by ? by : "an administrator");
+        "this is only a test of %s's notifications, requested by %s", daemon->self, by ? by : "an administrator");
     g_autofree char *sentence = ha_note_sentence(note);
     g_autofree char *json = io_note_json(note);
     ha_note_free(note);
@@ -52,9 +52,9 @@ static gboolean can_answer(const HdDaemon *daemon, const char *node, const char 
     const HaView *view = ha_core_view(daemon->core);
     const HaReport *report = ha_view_report(view, node);
     if (!report)
-        *ret_why = "no hactld of that name reports; 'hactl node list' names the hosts";
+        *ret_why = "no host of that name is reporting; run 'hactl node list' to see the hosts";
     else if (!report->history) /* came with the same version */
-        *ret_why = "hactl is older there, and has no such test; upgrade it";
+        *ret_why = "hactl on that host is too old for this test; upgrade it";
     return report && report->history;
 }
 

@@ -57,7 +57,7 @@ void hd_places_write(HdDaemon *daemon)
     if (g_strcmp0(text, daemon->places) == 0)
         return;
     if (!g_file_set_contents_full(HK_PLACES_PATH, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error)) {
-        g_warning("libvirt's hook is not told where the VMs run: %s", error->message);
+        g_warning("cannot tell the libvirt hook where the VMs are running: %s", error->message);
         return;
     }
     g_free(daemon->places);
@@ -88,13 +88,13 @@ static void on_taken(const char *names, const GError *error, gpointer data)
 {
     HdDaemon *daemon = data;
     if (error && !daemon->autostart_failed) /* once, not every ten seconds */
-        g_warning("libvirt's autostart of the cluster's VMs is not looked at: %s", error->message);
+        g_warning("cannot check libvirt's autostart setting of the cluster's VMs: %s", error->message);
     daemon->autostart_failed = error != NULL;
     if (error)
         return;
     g_auto(GStrv) vms = g_strsplit(names, "\n", -1);
     for (guint i = 0; vms[i] && *vms[i]; i++) {
-        g_message("libvirt would have started %s when this host boots: its autostart is taken away", vms[i]);
+        g_message("disabled libvirt's autostart for %s, which would have started the VM when this host boots", vms[i]);
         tell_leader(daemon, vms[i]);
     }
 }
@@ -105,8 +105,8 @@ static void on_forgotten(const char *names, const GError *error, gpointer data)
 {
     g_auto(GStrv) vms = g_strsplit(error ? "" : names, "\n", -1); /* the next look is soon */
     for (guint i = 0; vms[i] && *vms[i]; i++)
-        g_message(
-            "%s runs again, and its disks have gone on: the memory that was saved of it here is thrown away", vms[i]);
+        g_message("discarded the saved memory of %s on this host: the VM is running again, and its disks have changed",
+            vms[i]);
 }
 
 /* One that was saved here and runs here again was started with that memory, or without it by the agent, which throws it
@@ -155,9 +155,10 @@ static void on_autostart_taken(const char *names, const GError *error, gpointer 
     TakeOver *take = data;
     WireAnswer answer = take->answer;
     g_autofree char *text = answer.text, *warning = answer.warning, *more = NULL;
-    const char *said = error      ? "libvirt's autostart of it could not be looked at; hactld does that soon"
-                       : names[0] ? "libvirt's autostart of it was on, and is taken away: the cluster starts it"
-                                  : NULL;
+    const char *said =
+        error      ? "could not check libvirt's autostart setting of the VM; hactld will retry shortly"
+        : names[0] ? "libvirt's autostart was enabled for the VM and is now disabled, because the cluster starts the VM"
+                   : NULL;
     if (said)
         answer.warning = more = warning ? g_strdup_printf("%s; %s", warning, said) : g_strdup(said);
     hd_answered(take->daemon, &answer);

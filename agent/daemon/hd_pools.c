@@ -79,7 +79,7 @@ void hd_pools_write(HdDaemon *daemon)
     if (!text || g_str_equal(text, known_text(daemon)))
         return;
     if (!g_file_set_contents_full(POOLS_PATH, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error)) {
-        g_warning("the resource agent is not told which storage is the right one: %s", error->message);
+        g_warning("cannot tell the resource agent how to identify the pools: %s", error->message);
         return;
     }
     g_free(daemon->pools);

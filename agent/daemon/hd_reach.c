@@ -143,9 +143,11 @@ static void on_announced(const IoToolResult *result, gpointer data)
 {
     g_autofree char *vm = data;
     if (result->error)
-        g_warning("%s can't be announced to the network anew: %s", vm, result->error);
+        g_warning("cannot announce %s on the network again: %s", vm, result->error);
     else
-        g_message("%s was announced to the network anew: its old host had not heard it from here", vm);
+        g_message("announced %s on the network again, because the source host of its migration had not seen its "
+                  "traffic arrive from this host",
+            vm);
 }
 
 static void announce(const char *vm)

@@ -50,7 +50,7 @@ void hd_refused_write(HdDaemon *daemon)
             look_at(daemon, vm, text);
     }
     if (!g_file_set_contents_full(PATH, text->str, (gssize)text->len, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error))
-        g_warning("the resource agent is not told which moves would fail: %s", error->message);
+        g_warning("cannot tell the resource agent which migrations would fail: %s", error->message);
     g_free(daemon->refused);
     daemon->refused = g_strdup(text->str);
 }

@@ -51,7 +51,7 @@ void hd_report_now(HdDaemon *daemon)
     g_clear_error(&error);
     GBytes *frame = wire_cast_report(report, io_cpg_joined(daemon->cpg), &error);
     if (!frame)
-        g_warning("this host's report can't be sent: %s", error->message);
+        g_warning("cannot send this host's report: %s", error->message);
     daemon->report_bytes = frame ? g_bytes_get_size(frame) : 0;
     hd_cast(daemon, frame);
 }

@@ -18,7 +18,7 @@ static void on_resumed(const GError *error, gpointer data)
 {
     Resume *resume = data;
     answer(resume->daemon, resume->request_id, error ? HA_ANSWER_FAILED : HA_ANSWER_OK,
-        error ? g_strdup(error->message) : g_strdup_printf("%s goes on, on %s", resume->vm, resume->daemon->self));
+        error ? g_strdup(error->message) : g_strdup_printf("%s resumed on %s", resume->vm, resume->daemon->self));
     g_free(resume->vm);
     g_free(resume);
 }
@@ -28,9 +28,9 @@ void hd_resume(HdDaemon *daemon, guint64 request_id, const char *vm)
     g_autofree char *held = io_doubt_held(daemon->doubt, vm), *target = io_doubt_target(daemon->doubt, vm);
     if (held || target) {
         answer(daemon, request_id, HA_ANSWER_REFUSED,
-            g_strdup_printf(
-                "%s may run on %s already, and stands still here until that is certain; it goes on by itself", vm,
-                held ? held : target));
+            g_strdup_printf("%s may already be running on %s, and stays paused here until the migration's outcome is "
+                            "known; it resumes automatically",
+                vm, held ? held : target));
         return;
     }
     Resume *resume = g_new0(Resume, 1);

@@ -32,7 +32,9 @@ void hd_routes_write(HdDaemon *daemon)
     if (g_str_equal(text->str, daemon->routes))
         return;
     if (!g_file_set_contents_full(HK_ROUTES_PATH, text->str, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error)) {
-        g_warning("moves take the cluster's network, since the agent is not told another: %s", error->message);
+        g_warning(
+            "migrations will use the cluster network: cannot pass the migration addresses to the resource agent: %s",
+            error->message);
         return;
     }
     g_free(daemon->routes);

@@ -37,6 +37,7 @@ void hd_metrics_end(const HdDaemon *daemon)
 {
     const char *path = daemon->settings.metrics_path;
     if (*path && g_unlink(path) < 0 && errno != ENOENT)
-        g_warning(
-            "[metrics] textfile: %s can't be removed: %s; remove it, or its numbers stay", path, g_strerror(errno));
+        g_warning("[metrics] textfile: cannot remove %s: %s; remove it by hand, or its outdated values will still be "
+                  "exported",
+            path, g_strerror(errno));
 }

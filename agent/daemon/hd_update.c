@@ -19,14 +19,14 @@ void hd_update_take(HdDaemon *daemon, const WireUpdateOrder *sent)
     if (order->reboot) {
         if (ABS(order->booted_s - daemon->booted_s) > SAME_BOOT_S)
             return; /* it has rebooted since */
-        g_message("this host reboots for its update");
+        g_message("rebooting this host for its update");
         io_update_reboot();
         return;
     }
     g_autoptr(HaUpdateSaid) said = io_update_read(IO_UPDATE_DIR);
     if (said && said->order >= order->id)
         return;
-    g_message("this host is updated: %s/output", IO_UPDATE_DIR);
+    g_message("updating this host, with output in %s/output", IO_UPDATE_DIR);
     io_update_begin(IO_UPDATE_DIR, order);
     hd_report_soon(daemon);
 }

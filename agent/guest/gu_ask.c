@@ -61,7 +61,7 @@ static gboolean probe_answers(virDomainPtr domain, const char *text, char **ret_
 {
     g_auto(HaProbe) probe = {0};
     if (!ha_probe_parse(text, &probe)) {
-        *ret_why = g_strdup("this hactl does not know the probe");
+        *ret_why = g_strdup("this version of hactl does not support the probe");
         return FALSE;
     }
     switch (probe.kind) {
@@ -111,7 +111,7 @@ static void look(gpointer data, gpointer unused)
     for (guint i = 0; i < question->probes->len; i++) {
         const char *probe = question->probes->pdata[i];
         if (known && has_panicked(state, reason) && strcmp(probe, "panic") == 0)
-            answer(question, probe, "no", id, 0, "its kernel has panicked");
+            answer(question, probe, "no", id, 0, "the guest kernel has panicked");
         else if (!runs)
             answer(question, probe, "skip", id, 0, NULL);
         else

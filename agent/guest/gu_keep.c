@@ -127,7 +127,7 @@ static void keep_memory(virDomainPtr domain, const char *dir, const char *base)
     g_autofree char *path = g_strconcat(base, ".dump", NULL);
     guint64 bytes = (guint64)virDomainGetMaxMemory(domain) * 1024;
     if (!has_room(dir, bytes))
-        g_printerr("no memory dump: %s has no room for twice the VM's memory\n", dir);
+        g_printerr("no memory dump: %s needs free space of twice the VM's memory\n", dir);
     else if (virDomainCoreDumpWithFormat(domain, path, VIR_DOMAIN_CORE_DUMP_FORMAT_KDUMP_ZLIB, VIR_DUMP_MEMORY_ONLY) <
              0) {
         g_printerr("no memory dump: %s\n", virGetLastErrorMessage());
@@ -219,6 +219,7 @@ int gu_keep(virConnectPtr conn, const char *dir, const char *vm, gboolean dump)
         keep_memory(domain, dir, base);
     virDomainFree(domain);
     bound(dir, id);
-    printf("%s%s%skept in %s.*\n", *line ? "the last line of its console: \"" : "", line, *line ? "\"; " : "", base);
+    printf(
+        "%s%s%sdiagnostic data saved in %s.*\n", *line ? "last console line: \"" : "", line, *line ? "\"; " : "", base);
     return 0;
 }

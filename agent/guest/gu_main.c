@@ -20,12 +20,12 @@ int main(int argc, char **argv)
     gboolean ask = argc == 2 && strcmp(argv[1], "ask") == 0, keep = argc >= 4 && strcmp(argv[1], "keep") == 0;
     virSetErrorFunc(NULL, silent);
     if (!ask && !keep) {
-        fputs("usage: hactl-guest ask | keep DIR VM [dump]; hactld calls it\n", stderr);
+        fputs("usage: hactl-guest ask | keep DIR VM [dump] (for internal use by hactld)\n", stderr);
         return 2;
     }
     virConnectPtr conn = virConnectOpen(uri ? uri : "qemu:///system");
     if (!conn) {
-        fprintf(stderr, "libvirt can't be reached: %s\n", virGetLastErrorMessage());
+        fprintf(stderr, "cannot connect to libvirt: %s\n", virGetLastErrorMessage());
         return 1;
     }
     int status = ask ? gu_ask(conn) : gu_keep(conn, argv[2], argv[3], argc > 4 && strcmp(argv[4], "dump") == 0);

@@ -93,7 +93,7 @@ static gboolean status_is_good(const char *line, char **ret_why)
     gint64 status = blank ? g_ascii_strtoll(blank, NULL, 10) : 0;
     if (status >= 200 && status < 400)
         return TRUE;
-    *ret_why = status ? g_strdup_printf("HTTP status %" G_GINT64_FORMAT, status) : g_strdup("it does not speak HTTP");
+    *ret_why = status ? g_strdup_printf("HTTP status %" G_GINT64_FORMAT, status) : g_strdup("the response is not HTTP");
     return FALSE;
 }
 
@@ -136,7 +136,8 @@ static gboolean answers_at(const char *address, const HaProbe *probe, char **ret
 gboolean gu_network_answers(virDomainPtr domain, const HaProbe *probe, char **ret_why)
 {
     g_autoptr(GPtrArray) addresses = addresses_of(domain, probe);
-    *ret_why = addresses->len ? NULL : g_strdup("nobody knows the guest's address; write it: tcp:ADDRESS:PORT");
+    *ret_why =
+        addresses->len ? NULL : g_strdup("the guest's address is unknown; specify it in the probe as tcp:ADDRESS:PORT");
     for (guint i = 0; i < addresses->len; i++)
         if (answers_at(addresses->pdata[i], probe, ret_why))
             return TRUE;

@@ -8,18 +8,20 @@
 
 #include <string.h>
 
-#define ELSEWHERE "may run on another host"
+#define ELSEWHERE "may be running on another host"
 
 /* Returns: (transfer full) where the VM is or may be; NULL: nowhere but here. */
 static char *whereabouts(const HkPlaces *places, const HkPlace *place, gboolean current, const char *boot)
 {
     if (strcmp(places->boot, boot) != 0) /* others may have recovered it since */
-        return g_strdup(ELSEWHERE ", which this one has not heard of since it was booted");
+        return g_strdup(ELSEWHERE " (this host has had no cluster status since it booted)");
     if (place->kind == HK_PLACE_AWAY)
-        return g_strdup_printf("runs on %s", place->node);
+        return g_strdup_printf("is running on %s", place->node);
     if (place->kind == HK_PLACE_UNKNOWN)
-        return g_strdup_printf("may run on %s, or is about to be started", place->node ? place->node : "another host");
-    return current ? NULL : g_strdup(ELSEWHERE " by now, since hactld does not run here to hear of it");
+        return g_strdup_printf(
+            "may be running on %s or about to be started", place->node ? place->node : "another host");
+    return current ? NULL
+                   : g_strdup(ELSEWHERE " (this host has no current cluster status, because hactld is not running)");
 }
 
 /* Returns: (transfer full) what to do instead of starting it here past the cluster. */
@@ -28,18 +30,19 @@ static char *remedy(const HkPlaces *places, const HkPlace *place, const char *bo
     g_autofree char *vm = ha_vm_name_typed(place->vm);
 
     if (strcmp(places->boot, boot) != 0 || place->kind == HK_PLACE_UNKNOWN)
-        return g_strdup_printf("hactl vm show %s says where it is, hactl vm start %s starts it", vm, vm);
+        return g_strdup_printf("run 'hactl vm show %s' to see where it is, or 'hactl vm start %s' to start it", vm, vm);
     if (place->kind == HK_PLACE_AWAY)
-        return g_strdup_printf("hactl migrate %s --to %s", vm, places->self);
-    return g_strdup("systemctl start hactld, then once more");
+        return g_strdup_printf("run 'hactl migrate %s --to %s'", vm, places->self);
+    return g_strdup("run 'systemctl start hactld', then try again");
 }
 
 static char *refuse(const HkDomain *domain, const HkPlace *place, const char *offence, const char *instead)
 {
     g_autofree char *id = ha_vm_name_id(domain->name);
 
-    return g_strdup_printf("hactl: %s. Instead: %s. Only when it is certain that %s runs nowhere: touch " HK_TICKET_DIR
-                           "/%s, then start it again",
+    return g_strdup_printf(
+        "hactl: %s. Instead, %s. Only if you are certain that %s is not running anywhere, run 'touch " HK_TICKET_DIR
+        "/%s' and start the domain again",
         offence, instead, place->vm, id);
 }
 
@@ -53,7 +56,7 @@ static char *judge_copy(
         return NULL;
     g_autofree char *instead = remedy(places, place, boot);
     g_autofree char *offence =
-        g_strdup_printf("%s is a VM of the cluster and %s; a second copy would destroy its disks", place->vm, where);
+        g_strdup_printf("%s is managed by the cluster and %s; a second copy would corrupt its disks", place->vm, where);
     return refuse(domain, place, offence, instead);
 }
 
@@ -69,20 +72,20 @@ static char *judge_disk(
         return judge_copy(places, place, current, boot, domain);
     g_autofree char *where = whereabouts(places, place, current, boot);
     if (where == NULL && place->kind == HK_PLACE_HERE)
-        where = g_strdup("runs here");
+        where = g_strdup("is running on this host");
     if (where == NULL && ha_disk_is_read(others)) /* what it is based on must not change while it is down, either */
-        where = g_strdup("is down");
+        where = g_strdup("is stopped");
     if (where == NULL)
         return NULL;
     if (!ha_disk_is_read(disk) && !ha_disk_is_read(others)) {
         g_autofree char *offence =
-            g_strdup_printf("%s would write to %s, the disk of the cluster's VM %s, which %s; " HA_DISK_HARM,
-                domain->name, disk, place->vm, where);
+            g_strdup_printf("%s would write to %s, a disk of the cluster VM %s, which %s; " HA_DISK_HARM, domain->name,
+                disk, place->vm, where);
         return refuse(domain, place, offence, HA_DISK_REMEDY);
     }
     g_autofree char *what = ha_disk_offence("would write", disk, place->vm, others);
     g_autofree char *offence =
-        g_strdup_printf("%s %s, a VM of the cluster that %s; " HA_DISK_BASE_HARM, domain->name, what, where);
+        g_strdup_printf("%s %s, a cluster VM that %s; " HA_DISK_BASE_HARM, domain->name, what, where);
     return refuse(domain, place, offence, HA_DISK_BASE_REMEDY);
 }
 
@@ -116,7 +119,7 @@ char *hk_rule_disk(const HkPlaces *places, const HkDomain *domain)
         if (disk && (place->kind == HK_PLACE_HERE || place->kind == HK_PLACE_AWAY || ha_disk_is_read(others))) {
             g_autofree char *offence = ha_disk_offence("would write", disk, place->vm, others);
             return g_strdup_printf(
-                "it %s%s%s", offence, place->node ? ", which runs on " : "", place->node ? place->node : "");
+                "the VM %s%s%s", offence, place->node ? ", which is running on " : "", place->node ? place->node : "");
         }
     }
     return NULL;
@@ -142,10 +145,10 @@ char *hk_rule_restore(const HkPlaces *places, const HkDomain *domain)
     if (place == NULL || strcmp(place->vm, domain->name) != 0) /* another one is judged when it is started */
         return NULL;
     g_autofree char *vm = ha_vm_name_typed(place->vm), *id = ha_vm_name_id(place->vm);
-    return g_strdup_printf(
-        "hactl: %s is a VM of the cluster, which starts a VM anew when it was saved: its disks have "
-        "gone on, and the old memory would destroy them. Instead: virsh managedsave-remove %s (or "
-        "delete the file), then hactl vm start %s. Only when it is certain that it has not run since: "
-        "touch " HK_TICKET_DIR "/%s, then restore it again",
+    return g_strdup_printf("hactl: %s is managed by the cluster, which boots a saved VM from scratch: its disks may "
+                           "have changed since the save, and restoring the old memory would corrupt them. Instead, run "
+                           "'virsh managedsave-remove %s' (or delete the save file), then 'hactl vm start %s'. Only if "
+                           "you are certain that the VM has not run since it was saved, run 'touch " HK_TICKET_DIR
+                           "/%s' and restore it again",
         place->vm, vm, vm, id);
 }

@@ -14,8 +14,8 @@ HaConf *io_conf_read(const char *path)
     HaConf *conf = ha_conf_parse(NULL, 0);
     /* a link that leads nowhere was meant to be a file */
     if (!g_error_matches(error, G_FILE_ERROR, G_FILE_ERROR_NOENT) || g_file_test(path, G_FILE_TEST_IS_SYMLINK))
-        ha_conf_complain(conf, 0, g_strdup_printf("%s; everything has its default", error->message),
-            g_strdup_printf("see: ls -l %s", path));
+        ha_conf_complain(conf, 0, g_strdup_printf("%s; all settings use their defaults", error->message),
+            g_strdup_printf("check the file with 'ls -l %s'", path));
     return conf;
 }
 

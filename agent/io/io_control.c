@@ -133,7 +133,7 @@ static gboolean on_deadline(gpointer data)
     IoControlClient *client = data;
     source_drop(&client->deadline);
     if (client->state == CLIENT_ASKING)
-        client_refuse(client, "no complete call arrived in time: the message is cut short");
+        client_refuse(client, "timed out waiting for the rest of the call: the message is truncated");
     else
         client_close(client);
     return G_SOURCE_REMOVE;
@@ -246,7 +246,7 @@ static void client_parse(IoControlClient *client)
         return;
     case WIRE_FRAME_OK:
         if (client->in->len > WIRE_FRAME_HEADER_BYTES + len)
-            client_refuse(client, "more bytes follow the call: one connection carries one call");
+            client_refuse(client, "unexpected data after the call: only one call is allowed per connection");
         else
             client_serve(client, payload, len);
     }
@@ -279,7 +279,7 @@ static void client_ended(IoControlClient *client)
             client_close(client);
             return;
         }
-        client_refuse(client, "the message is cut short: the sender ended it before its length");
+        client_refuse(client, "the message is truncated: the sender closed the connection before its end");
         G_GNUC_FALLTHROUGH;
     case CLIENT_FLUSHING: /* it may still read */
         source_drop(&client->readable);
@@ -323,13 +323,13 @@ static gboolean read_peer(IoControlClient *client)
 /* One too many: told so at once, with what its empty socket buffer takes. */
 static void turn_away(int fd)
 {
-    g_autoptr(GBytes) frame = wire_answer_build(
-        0, HA_ANSWER_REFUSED, "hactld serves as many clients as it can at once; end some, or try again later",
-        NULL);
+    g_autoptr(GBytes) frame = wire_answer_build(0, HA_ANSWER_REFUSED,
+        "hactld has reached its limit of simultaneous clients; close some of them, or try again later", NULL);
     gsize size = 0;
     const void *bytes = g_bytes_get_data(frame, &size);
     if (send(fd, bytes, size, MSG_NOSIGNAL | MSG_DONTWAIT) < 0)
-        g_debug("control socket: a client too many hung up before it was told: %s", g_strerror(errno));
+        g_debug(
+            "control socket: a client over the limit disconnected before it could be notified: %s", g_strerror(errno));
     close(fd);
 }
 
@@ -346,9 +346,9 @@ static void welcome(IoControl *control, int fd)
         source_start(control->context, g_unix_fd_source_new(fd, G_IO_IN), G_SOURCE_FUNC(on_readable), client);
     client_deadline(client, control->limits.frame_ms);
     if (!read_peer(client))
-        client_refuse(client, "the kernel does not say who is calling");
+        client_refuse(client, "cannot get the caller's credentials from the kernel");
     else if (!control->shared && client->uid != 0 && client->uid != geteuid())
-        client_refuse(client, "only root may talk to hactld: run as root (sudo hactl ...)");
+        client_refuse(client, "only root may connect to this socket of hactld: run the command as root or with sudo");
 }
 
 static void accept_pause(IoControl *control);

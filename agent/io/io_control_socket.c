@@ -29,7 +29,7 @@ static gboolean fail(const char *what, const char *path, int code, GError **erro
 static gboolean in_use(const char *path, GError **error)
 {
     g_set_error(error, G_IO_ERROR, G_IO_ERROR_ADDRESS_IN_USE,
-        "control socket %s: another hactld is running and serves it; stop that one first (systemctl stop hactld)",
+        "control socket %s: in use by another hactld; stop that hactld first with 'systemctl stop hactld'",
         path);
     return FALSE;
 }
@@ -50,7 +50,7 @@ static gboolean make_directory(const char *path, GError **error)
         return TRUE;
     /* Whatever the umask: hactl looks into it as any user, to tell "not root" from "not running". */
     if (g_mkdir_with_parents(directory, 0755) < 0 || chmod(directory, 0755) < 0)
-        return fail("can't make its directory", path, errno, error);
+        return fail("cannot create its directory", path, errno, error);
     return TRUE;
 }
 
@@ -61,12 +61,12 @@ static gboolean take_lock(IoControlSocket *self, GError **error)
     g_autofree char *lock_path = g_strconcat(self->path, ".lock", NULL);
     self->lock_fd = open(lock_path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (self->lock_fd < 0)
-        return fail("can't open its lock file PATH.lock", self->path, errno, error);
+        return fail("cannot open its lock file PATH.lock", self->path, errno, error);
     if (flock(self->lock_fd, LOCK_EX | LOCK_NB) == 0)
         return TRUE;
     if (errno == EWOULDBLOCK)
         return in_use(self->path, error);
-    return fail("can't lock its lock file PATH.lock", self->path, errno, error);
+    return fail("cannot lock its lock file PATH.lock", self->path, errno, error);
 }
 
 /* Does anybody answer there, even somebody without the lock? */
@@ -84,16 +84,16 @@ static gboolean clear_stale(const char *path, const struct sockaddr_un *address,
 {
     struct stat found;
     if (lstat(path, &found) < 0)
-        return errno == ENOENT || fail("can't look at it", path, errno, error);
+        return errno == ENOENT || fail("cannot stat it", path, errno, error);
     if (!S_ISSOCK(found.st_mode)) {
         g_set_error(
-            error, G_IO_ERROR, G_IO_ERROR_EXISTS, "control socket %s: something else is there; remove it", path);
+            error, G_IO_ERROR, G_IO_ERROR_EXISTS, "control socket %s: the path exists and is not a socket; remove it", path);
         return FALSE;
     }
     if (is_served(address))
         return in_use(path, error);
     return unlink(path) == 0 || errno == ENOENT ||
-           fail("can't remove the one left by a killed hactld", path, errno, error);
+           fail("cannot remove the stale socket of a killed hactld", path, errno, error);
 }
 
 static gboolean start_listening(
@@ -101,14 +101,14 @@ static gboolean start_listening(
 {
     int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     if (fd < 0)
-        return fail("can't create it", self->path, errno, error);
+        return fail("cannot create it", self->path, errno, error);
     /* The mode before bind: there is no moment at which others could connect. */
     gboolean shared = group != IO_CONTROL_ROOT_ALONE;
     if (fchmod(fd, 0600) < 0 || bind(fd, (const struct sockaddr *)address, sizeof *address) < 0 ||
         (shared && (chown(address->sun_path, (uid_t)-1, group) < 0 || chmod(address->sun_path, 0660) < 0)) || listen(fd, IO_CONTROL_BACKLOG) < 0) {
         int code = errno;
         close(fd);
-        return fail("can't listen", self->path, code, error);
+        return fail("cannot listen", self->path, code, error);
     }
     self->fd = fd;
     return TRUE;

@@ -104,9 +104,10 @@ static void say_trouble(IoHistory *history, const GError *error)
 {
     if (g_strcmp0(history->trouble, error ? error->message : NULL) == 0)
         return;
-    char *text = error              ? g_strdup_printf("new events are kept in memory alone: %s", error->message)
-                 : history->dropped ? g_strdup_printf("events are written again; %u are lost", history->dropped)
-                                    : g_strdup("events are written again, none is lost");
+    char *text = error ? g_strdup_printf("new events are kept in memory only: %s", error->message)
+                 : history->dropped
+                     ? g_strdup_printf("events are being written to disk again; events lost: %u", history->dropped)
+                     : g_strdup("events are being written to disk again, and none were lost");
     post(history, (News){.text = text});
     g_free(history->trouble);
     history->trouble = g_strdup(error ? error->message : NULL);
@@ -300,7 +301,7 @@ IoHistory *io_history_new(const char *dir, guint64 bytes_max, const IoHistoryHan
         g_thread_unref(thread);
         return history;
     }
-    post(history, (News){.text = g_strdup_printf("events are not kept: %s", error->message)});
+    post(history, (News){.text = g_strdup_printf("events will not be saved to disk: %s", error->message)});
     history->over = TRUE;
     unref(history);
     return history;
@@ -324,8 +325,9 @@ static gboolean is_stuck(IoHistory *history)
 {
     gboolean stuck = g_async_queue_length(history->jobs) > STUCK;
     if (stuck && !history->stuck)
-        post(
-            history, (News){.text = g_strdup("the disk that events are kept on does not answer; they wait in memory")});
+        post(history,
+            (News){.text = g_strdup(
+                       "the disk that holds the event history is not responding; new events are queued in memory")});
     history->stuck = stuck;
     return g_async_queue_length(history->jobs) > (gint)IO_HISTORY_UNSAVED_MAX;
 }

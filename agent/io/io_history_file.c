@@ -133,11 +133,11 @@ static GBytes *read_part(const char *path, GPtrArray *told)
     char *text = NULL;
     gsize len = 0;
     if (!g_file_test(path, G_FILE_TEST_IS_REGULAR))
-        g_set_error(&error, G_IO_ERROR, G_IO_ERROR_NOT_REGULAR_FILE, "%s is no file; remove it", path);
+        g_set_error(&error, G_IO_ERROR, G_IO_ERROR_NOT_REGULAR_FILE, "%s is not a regular file; remove it", path);
     else if (g_file_get_contents(path, &text, &len, &error))
         return g_bytes_new_take(text, len);
     if (told)
-        g_ptr_array_add(told, g_strdup_printf("the events in it are not known here: %s", error->message));
+        g_ptr_array_add(told, g_strdup_printf("cannot load part of the event history: %s", error->message));
     return NULL;
 }
 
@@ -170,13 +170,13 @@ static void mend_part(const char *path, gboolean last, GPtrArray *told)
     const IoHistoryLine *newest = lines->len ? &g_array_index(lines, IoHistoryLine, lines->len - 1) : NULL;
     gboolean torn = whole < len && newest && newest->line < text + whole;
     if (!lines->len) {
-        g_ptr_array_add(told, g_strdup_printf("%s holds no events and is left alone; remove it", path));
+        g_ptr_array_add(told, g_strdup_printf("%s contains no events and is ignored; remove it", path));
     } else if (last && torn && truncate(path, (off_t)whole) == 0) {
-        g_ptr_array_add(told, g_strdup_printf("the last line of %s was not written to its end, and is left out", path));
+        g_ptr_array_add(told, g_strdup_printf("the last line of %s was incomplete and has been removed", path));
         damaged--;
     }
     if (lines->len && damaged)
-        g_ptr_array_add(told, g_strdup_printf("%u line%s of %s can't be read and %s passed over; the other %u can",
+        g_ptr_array_add(told, g_strdup_printf("%u line%s of %s cannot be read and %s skipped; readable lines: %u",
                                   damaged, damaged == 1 ? "" : "s", path, damaged == 1 ? "is" : "are", lines->len));
 }
 
@@ -194,8 +194,7 @@ void io_history_file_mend(IoHistoryFile *file, GPtrArray *told)
 static gboolean failed(GError **error, const char *path)
 {
     int code = errno;
-    g_set_error(
-        error, G_IO_ERROR, (gint)g_io_error_from_errno(code), "%s can't be written: %s", path, g_strerror(code));
+    g_set_error(error, G_IO_ERROR, (gint)g_io_error_from_errno(code), "cannot write %s: %s", path, g_strerror(code));
     return FALSE;
 }
 
@@ -226,7 +225,7 @@ static gboolean add_to(int fd, off_t size, const char *text, gsize len)
         return TRUE;
     int code = errno;
     if (ftruncate(fd, size) != 0)
-        g_debug("half a line stays: %s", g_strerror(errno)); /* it is passed over */
+        g_debug("cannot remove an incomplete line: %s", g_strerror(errno)); /* it is passed over */
     errno = code;
     return FALSE;
 }

@@ -80,9 +80,9 @@ static char *lacks_something(const char *line)
         if (len && (*word)[len - 1] == '.')
             (*word)[len - 1] = '\0';
         if (**word && !g_str_equal(*word, "and") && !g_str_equal(*word, "a") && !is_there(*word))
-            return g_strdup_printf("%s is missing, which it needs; %s", *word,
-                g_str_has_suffix(*word, "sendmail") ? "install a mail system, as postfix or msmtp-mta"
-                : g_str_has_prefix(*word, "/etc/")  ? "write it"
+            return g_strdup_printf("it needs %s, which is missing; %s", *word,
+                g_str_has_suffix(*word, "sendmail") ? "install a mail system, such as postfix or msmtp-mta"
+                : g_str_has_prefix(*word, "/etc/")  ? "create the file"
                                                     : "install it");
     }
     return NULL;
@@ -102,17 +102,17 @@ static char *head_of(const char *path)
 char *io_notifier_fault(const char *path)
 {
     if (!g_file_test(path, G_FILE_TEST_EXISTS))
-        return g_strdup("it is a link that leads nowhere; remove it, or make it anew");
+        return g_strdup("it is a broken symbolic link; remove or recreate it");
     if (g_file_test(path, G_FILE_TEST_IS_DIR))
-        return g_strdup("it is a folder, and only files beside it are run; move them there");
+        return g_strdup("it is a subdirectory, whose files are not run; move them to the parent directory");
     if (!is_program(path))
-        return g_strdup_printf("it can't be run; chmod +x %s", path);
+        return g_strdup_printf("it is not executable; run 'chmod +x %s'", path);
     g_autofree char *head = head_of(path);
     g_auto(GStrv) lines = g_strsplit(head, "\n", HEAD_LINES);
     gboolean script = lines[0] && g_str_has_prefix(lines[0], "#!");
     if (script && g_str_has_suffix(lines[0], "\r")) /* the kernel takes that for the end of the interpreter's name */
         return g_strdup_printf(
-            "its lines end as Windows writes them, and so it can't be run; sed -i 's/\\r$//' %s", path);
+            "it has Windows line endings and cannot be run; convert it with 'sed -i \"s/\\r$//\" %s'", path);
     char *fault = script ? lacks_interpreter(lines[0]) : NULL;
     for (char **line = lines; !fault && *line; line++)
         if (g_str_has_prefix(*line, NEEDS))

@@ -53,7 +53,7 @@ static char *last_words(const char *text)
     g_autofree char *copy = g_strchomp(g_strdup(text));
     const char *line = strrchr(copy, '\n');
     g_autofree char *words = g_strdup(line ? line + 1 : copy);
-    return *words ? g_utf8_make_valid(words, -1) : g_strdup("it gave no reason");
+    return *words ? g_utf8_make_valid(words, -1) : g_strdup("no reason given");
 }
 
 static void report(IoTool *tool)
@@ -123,7 +123,7 @@ static void on_read(GObject *source, GAsyncResult *result, gpointer data)
     else if (size > 0)
         pipe_read(pipe);
     else if (error && !g_error_matches(error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-        stop(tool, IO_TOOL_BROKEN, g_strdup_printf("the output of %s can't be read: %s", tool->name, error->message));
+        stop(tool, IO_TOOL_BROKEN, g_strdup_printf("cannot read the output of %s: %s", tool->name, error->message));
     end(tool);
 }
 
@@ -154,7 +154,7 @@ static gboolean on_deadline(gpointer data)
 {
     IoTool *tool = data;
     tool->timer = 0;
-    stop(tool, IO_TOOL_TIMED_OUT, g_strdup_printf("%s did not answer within %u ms", tool->name, tool->timeout_ms));
+    stop(tool, IO_TOOL_TIMED_OUT, g_strdup_printf("%s timed out after %u ms", tool->name, tool->timeout_ms));
     return G_SOURCE_REMOVE;
 }
 
@@ -226,7 +226,7 @@ IoTool *io_tool_run(const char *const *argv, GBytes *input, guint timeout_ms, Io
     }
     tool->outcome = IO_TOOL_BROKEN;
     tool->error =
-        g_strdup_printf("%s can't be started: %s; install Pacemaker's command-line tools", tool->name, error->message);
+        g_strdup_printf("%s cannot be started: %s; install Pacemaker's command-line tools", tool->name, error->message);
     begin(tool);
     g_idle_add(on_not_started, tool);
     return tool;

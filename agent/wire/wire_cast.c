@@ -55,7 +55,7 @@ GBytes *wire_cast_report(const HaReport *report, guint64 joined, GError **error)
     cast.report = &message;
     GBytes *frame = wire_pack(&cast.base, WIRE_FRAME_MAX, error);
     if (frame == NULL)
-        g_prefix_error(error, "can't multicast the report of %s with %u VMs: ", report->node, report->vms->len);
+        g_prefix_error(error, "cannot multicast the report of %s with %u VMs: ", report->node, report->vms->len);
     return frame;
 }
 
@@ -247,7 +247,7 @@ static gboolean take_request(const Hactl__Request *message, WireCast *cast, GErr
     gboolean wanted = ha_request_has_definition(cast->request->kind);
     if (!wanted && message->hash != NULL) {
         g_set_error(
-            error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "request.hash is given, and only a VM_ADD or VM_DEFINE has one");
+            error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "request.hash is allowed only in a VM_ADD or VM_DEFINE request");
         return FALSE;
     }
     if (wanted && !wire_text_hash("request.hash", message->hash, error))
@@ -430,7 +430,7 @@ static gboolean take_body(const Hactl__Cast *message, WireCast *cast, GError **e
         break;
     }
     g_set_error(error, WIRE_ERROR, WIRE_ERROR_SYNTAX,
-        "message without a body of a kind known here: its sender may run a newer hactl");
+        "message of an unknown kind: the sender may be running a newer version of hactl");
     return FALSE;
 }
 

@@ -76,15 +76,15 @@ static gboolean plan_check(const HaRequest *request, GError **error)
         break;
     }
     return mismatch(
-        error, "call.request.kind: only a drain, an undrain, a migrate, a balance, an apply and an alert can be planned");
+        error, "call.request.kind: only drain, undrain, migrate, balance, apply and alert requests can be planned");
 }
 
 static gboolean take_request(const Hactl__Call *message, WireCall *call, GError **error)
 {
     if (message->request == NULL)
-        return mismatch(error, "call.request is missing, and this kind of call needs it");
+        return mismatch(error, "call.request is required for this kind of call");
     if (message->request->hash != NULL)
-        return mismatch(error, "call.request.hash is given, and it is hactld's to compute");
+        return mismatch(error, "call.request.hash must not be set: hactld computes it");
     call->request = wire_request_take(message->request, error);
     if (call->request == NULL)
         return FALSE;
@@ -96,7 +96,7 @@ static gboolean take_xml(const Hactl__Call *message, WireCall *call, GError **er
 {
     gboolean wanted = message->kind == HACTL__CALL_KIND__CALL_REQUEST && ha_request_has_definition(call->request->kind);
     if (!wanted)
-        return !message->has_xml || mismatch(error, "call.xml is given, and only a VM's definition has one");
+        return !message->has_xml || mismatch(error, "call.xml is allowed only in a request that defines a VM");
     if (!message->has_xml) /* vm names a domain that the host's own libvirt has */
         return (call->request->kind == HA_REQUEST_VM_ADD && call->request->vm != NULL) ||
                mismatch(error, "call.xml is missing: a VM's definition needs its libvirt XML, or a domain's name");
@@ -110,9 +110,9 @@ static gboolean take_xml(const Hactl__Call *message, WireCall *call, GError **er
 static gboolean take_explain(const Hactl__Call *message, WireCall *call, GError **error)
 {
     if (message->vm == NULL && message->node == NULL)
-        return mismatch(error, "call.vm and call.node are missing: what is to be explained?");
+        return mismatch(error, "call.vm or call.node is required in an explain call");
     if (message->moves && (message->vm == NULL || message->node != NULL))
-        return mismatch(error, "call.moves is given, and only a VM, without a node, has moves to explain");
+        return mismatch(error, "call.moves requires call.vm, and cannot be combined with call.node");
     if (message->vm && !wire_text_label("call.vm", message->vm, WIRE_LABEL_MAX, error))
         return FALSE;
     if (message->node && !wire_text_label("call.node", message->node, WIRE_LABEL_MAX, error))
@@ -127,7 +127,7 @@ static gboolean take_explain(const Hactl__Call *message, WireCall *call, GError 
 static gboolean take_compat(const Hactl__Call *message, WireCall *call, GError **error)
 {
     if (message->moves)
-        return mismatch(error, "call.moves is given, and only a call for an explanation has it");
+        return mismatch(error, "call.moves is allowed only in an explain call");
     if ((message->vm && !wire_text_label("call.vm", message->vm, WIRE_LABEL_MAX, error)) ||
         (message->node && !wire_text_label("call.node", message->node, WIRE_LABEL_MAX, error)) ||
         (message->policy && !wire_text_label("call.policy", message->policy, WIRE_LABEL_MAX, error)) ||
@@ -144,7 +144,7 @@ static gboolean take_compat(const Hactl__Call *message, WireCall *call, GError *
 static gboolean take_notify_test(const Hactl__Call *message, WireCall *call, GError **error)
 {
     if (message->vm != NULL || message->moves)
-        return mismatch(error, "call.vm is given, and a test of notifications has none");
+        return mismatch(error, "call.vm is not allowed in a notification test");
     if ((message->node && !wire_text_node("call.node", message->node, error)) ||
         !wire_text_word("call.by", message->by, error))
         return FALSE;
@@ -156,7 +156,7 @@ static gboolean take_notify_test(const Hactl__Call *message, WireCall *call, GEr
 static gboolean take_lost(const Hactl__Call *message, WireCall *call, GError **error)
 {
     if (message->vm != NULL || message->moves)
-        return mismatch(error, "call.vm is given, and the capacity is that of hosts");
+        return mismatch(error, "call.vm is not allowed in a capacity call");
     if (message->node && !wire_text_label("call.node", message->node, WIRE_LABEL_MAX, error))
         return FALSE;
     call->node = g_strdup(message->node);
@@ -174,13 +174,13 @@ static gboolean take_vm(const Hactl__Call *message, WireCall *call, GError **err
     if (message->kind == HACTL__CALL_KIND__CALL_CAPACITY)
         return take_lost(message, call, error);
     if (message->node != NULL)
-        return mismatch(error, "call.node is given, and only a call for an explanation has one");
+        return mismatch(error, "call.node is not allowed in this kind of call");
     if (message->moves)
-        return mismatch(error, "call.moves is given, and only a call for an explanation has it");
+        return mismatch(error, "call.moves is allowed only in an explain call");
     if (message->kind != HACTL__CALL_KIND__CALL_DEFINITION)
-        return message->vm == NULL || mismatch(error, "call.vm is given, and only a call for a definition has one");
+        return message->vm == NULL || mismatch(error, "call.vm is not allowed in this kind of call");
     if (message->vm == NULL)
-        return mismatch(error, "call.vm is missing: whose definition?");
+        return mismatch(error, "call.vm is required in a definition call");
     if (!wire_text_label("call.vm", message->vm, WIRE_LABEL_MAX, error))
         return FALSE;
     call->vm = g_strdup(message->vm);
@@ -192,7 +192,7 @@ static gboolean take_definitions(const Hactl__Call *message, WireCall *call, GEr
 {
     if (message->kind != HACTL__CALL_KIND__CALL_STORE)
         return message->n_definitions == 0 ||
-               mismatch(error, "call.definitions are given, and only a call to store has them");
+               mismatch(error, "call.definitions is allowed only in a store call");
     call->keep = message->keep;
     call->definitions = wire_definitions_take(message->definitions, message->n_definitions, error);
     return call->definitions != NULL;
@@ -201,7 +201,7 @@ static gboolean take_definitions(const Hactl__Call *message, WireCall *call, GEr
 static gboolean take_lose(const Hactl__Call *message, WireCall *call, GError **error)
 {
     if (message->kind != HACTL__CALL_KIND__CALL_CAPACITY)
-        return !message->has_lose || mismatch(error, "call.lose is given, and only a call for the capacity has one");
+        return !message->has_lose || mismatch(error, "call.lose is allowed only in a capacity call");
     call->lose = message->lose;
     return wire_text_below("call.lose", message->lose, HA_CAPACITY_LOSE_MAX + 1, error);
 }
@@ -210,7 +210,8 @@ static gboolean take_layout(const Hactl__Call *message, WireCall *call, GError *
 {
     gboolean wanted = message->kind == HACTL__CALL_KIND__CALL_LAYOUT;
     if (wanted != (message->layout != NULL))
-        return mismatch(error, "call.layout belongs to a call that changes corosync.conf, and to no other");
+        return mismatch(
+            error, "call.layout is required in a call that changes corosync.conf, and not allowed in any other");
     call->layout = wanted ? wire_layout_take(message->layout, error) : NULL;
     return !wanted || call->layout;
 }
@@ -220,7 +221,7 @@ static gboolean take_query(const Hactl__Call *message, HaNoteQuery *query, GErro
     gboolean given = message->has_since_s || message->has_until_s || message->n_names || message->has_failovers ||
                      message->has_changes || message->has_only_moves || message->has_only_updates || message->has_lines;
     if (message->kind != HACTL__CALL_KIND__CALL_EVENTS)
-        return !given || mismatch(error, "call.since_s or the like is given, and only a call for events has them");
+        return !given || mismatch(error, "call.since_s and the other event filters are allowed only in an events call");
     if (!wire_text_count("call.names", message->n_names, HA_VMS_MAX, error))
         return FALSE;
     query->names = g_ptr_array_new_with_free_func(g_free);
@@ -243,7 +244,7 @@ static gboolean take_disk_order(const Hactl__Call *message, WireCall *call, GErr
 {
     gboolean wanted = message->kind == HACTL__CALL_KIND__CALL_DISK;
     if (wanted != (message->disk_order != NULL))
-        return mismatch(error, "call.disk_order belongs to a call about a copy of a disk, and to no other");
+        return mismatch(error, "call.disk_order is required in a disk copy call, and not allowed in any other");
     call->disk_order = wanted ? wire_disk_order_take(message->disk_order, error) : NULL;
     return !wanted || call->disk_order;
 }
@@ -253,7 +254,7 @@ static gboolean kind_check(const Hactl__Call *message, GError **error)
     /* protobuf-c passes on any number that it reads for an enumeration. */
     if (protobuf_c_enum_descriptor_get_value(&hactl__call_kind__descriptor, message->kind) != NULL)
         return TRUE;
-    g_set_error(error, WIRE_ERROR, WIRE_ERROR_RANGE, "call.kind is %d, which is not known here", (int)message->kind);
+    g_set_error(error, WIRE_ERROR, WIRE_ERROR_RANGE, "call.kind has the unknown value %d", (int)message->kind);
     return FALSE;
 }
 
@@ -266,7 +267,7 @@ static gboolean take_call(const Hactl__Call *message, WireCall *call, GError **e
     call->picture = message->picture;
     gboolean has_request = call->kind == HACTL__CALL_KIND__CALL_PLAN || call->kind == HACTL__CALL_KIND__CALL_REQUEST;
     if (!has_request && message->request != NULL)
-        return mismatch(error, "call.request is given, and this kind of call has none");
+        return mismatch(error, "call.request is not allowed in this kind of call");
     if (has_request && !take_request(message, call, error))
         return FALSE;
     return take_xml(message, call, error) && take_vm(message, call, error) &&

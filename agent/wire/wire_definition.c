@@ -19,8 +19,8 @@ WireDefinition *wire_definition_take(const Hactl__Definition *message, GError **
         return NULL;
     g_autofree char *actual = g_compute_checksum_for_data(G_CHECKSUM_SHA256, message->xml.data, message->xml.len);
     if (!g_str_equal(actual, message->hash)) {
-        g_set_error(error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "definition %s has content with the sha256 %s",
-            message->hash, actual);
+        g_set_error(error, WIRE_ERROR, WIRE_ERROR_MISMATCH,
+            "definition %s does not match its content, whose SHA-256 checksum is %s", message->hash, actual);
         return NULL;
     }
     WireDefinition *definition = g_new0(WireDefinition, 1);
@@ -60,7 +60,7 @@ GPtrArray *wire_definitions_take(Hactl__Definition *const *messages, gsize n, GE
         g_ptr_array_add(definitions, definition);
         bytes += g_bytes_get_size(definition->xml);
     }
-    if (!wire_text_at_most("the definitions' bytes", bytes, WIRE_DEFINITIONS_BYTES_MAX, error))
+    if (!wire_text_at_most("the definitions' size in bytes", bytes, WIRE_DEFINITIONS_BYTES_MAX, error))
         return NULL;
     return g_steal_pointer(&definitions);
 }

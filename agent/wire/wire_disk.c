@@ -32,7 +32,7 @@ void wire_disk_order_put(const WireDiskOrder *order, Hactl__DiskOrder *ret_messa
 WireDiskOrder *wire_disk_order_take(const Hactl__DiskOrder *message, GError **error)
 {
     if (message->n_words == 0) {
-        g_set_error(error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "disk_order.words is empty: what is to be done?");
+        g_set_error(error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "disk_order.words is empty");
         return NULL;
     }
     if (!wire_text_count("disk_order.words", message->n_words, WIRE_DISK_WORDS_MAX, error) ||

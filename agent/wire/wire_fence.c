@@ -41,7 +41,8 @@ static gboolean id_check(const char *what, const char *text, GError **error)
     if (ha_name_check(text))
         return TRUE;
     g_set_error(error, WIRE_ERROR, WIRE_ERROR_MISMATCH,
-        "%s is not a name: it begins with a letter and has letters, digits, \"_\", \".\" and \"-\"", what);
+        "%s is not a valid name: it must begin with a letter and contain only letters, digits, \"_\", \".\" and \"-\"",
+        what);
     return FALSE;
 }
 
@@ -64,7 +65,7 @@ gboolean wire_fence_check_spec(const Hactl__FenceDevice *message, gboolean addin
         return FALSE;
     if (adding && message->agent == NULL) {
         g_set_error_literal(error, WIRE_ERROR, WIRE_ERROR_MISMATCH,
-            "request.fence.agent is missing, and the adding of a device needs it");
+            "request.fence.agent is required to add a fence device");
         return FALSE;
     }
     if (message->agent != NULL && !wire_text_label("request.fence.agent", message->agent, HA_NAME_MAX, error))

@@ -33,7 +33,7 @@ static gboolean refuse(const char *what, GError **error)
 static gboolean check(const Hactl__Firmware *message, GError **error)
 {
     if (!ha_firmware_uuid_check(message->uuid))
-        return refuse("firmware.uuid is none", error);
+        return refuse("firmware.uuid is not a valid UUID", error);
     if (!wire_text_at_most("firmware.version", message->version, WIRE_UNIX_MS_MAX, error))
         return FALSE;
     if (message->version && (!wire_text_node("firmware.node", message->node, error) ||
@@ -51,7 +51,7 @@ GPtrArray *wire_firmwares_take(Hactl__Firmware *const *messages, gsize n, GError
     g_autoptr(GPtrArray) firmwares = g_ptr_array_new_with_free_func((GDestroyNotify)ha_firmware_free);
 
     if (n == 0) {
-        refuse("firmwares are missing", error);
+        refuse("the list of firmware states is empty", error);
         return NULL;
     }
     if (!wire_text_count("firmwares", n, WIRE_FIRMWARES_MAX, error))

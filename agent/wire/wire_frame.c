@@ -43,7 +43,8 @@ static WireFrameState header_check(const guint8 *data, gsize len, gsize max, GEr
     }
     if (len >= 6 && read_u16(data + 4) != WIRE_FRAME_VERSION) {
         g_set_error(error, WIRE_ERROR, WIRE_ERROR_FRAME,
-            "message of protocol version %u, and this is version %u: bring hactl to the same version everywhere",
+            "the message has protocol version %u, but this hactl uses version %u: install the same version of hactl on "
+            "all hosts",
             read_u16(data + 4), WIRE_FRAME_VERSION);
         return WIRE_FRAME_BAD;
     }
@@ -53,7 +54,7 @@ static WireFrameState header_check(const guint8 *data, gsize len, gsize max, GEr
     }
     if (len >= WIRE_FRAME_HEADER_BYTES && read_u32(data + 8) > max) {
         g_set_error(error, WIRE_ERROR, WIRE_ERROR_FRAME,
-            "message of %u bytes, and at most %" G_GSIZE_FORMAT " are taken", read_u32(data + 8), max);
+            "message of %u bytes exceeds the limit of %" G_GSIZE_FORMAT " bytes", read_u32(data + 8), max);
         return WIRE_FRAME_BAD;
     }
     return len >= WIRE_FRAME_HEADER_BYTES ? WIRE_FRAME_OK : WIRE_FRAME_NEED_MORE;
@@ -82,7 +83,7 @@ gboolean wire_frame_whole(
     case WIRE_FRAME_BAD:
         return FALSE;
     case WIRE_FRAME_NEED_MORE:
-        g_set_error(error, WIRE_ERROR, WIRE_ERROR_FRAME, "message cut short at %" G_GSIZE_FORMAT " bytes", len);
+        g_set_error(error, WIRE_ERROR, WIRE_ERROR_FRAME, "message truncated at %" G_GSIZE_FORMAT " bytes", len);
         return FALSE;
     case WIRE_FRAME_OK:
         break;

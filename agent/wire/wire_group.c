@@ -68,8 +68,9 @@ static gboolean name_check(const char *what, const char *name, GError **error)
     if (ha_name_check(name))
         return TRUE;
     g_set_error(error, WIRE_ERROR, WIRE_ERROR_TEXT,
-        "%s is not a group's name (letters, digits, \"_\", \".\", \"-\"; begins with a letter; at most %u)", what,
-        HA_NAME_MAX);
+        "%s is not a valid group name (letters, digits, \"_\", \".\", \"-\", beginning with a letter, at most %u "
+        "characters)",
+        what, HA_NAME_MAX);
     return FALSE;
 }
 

@@ -512,7 +512,8 @@ static gboolean at_check(gint64 at_ms, GError **error)
 {
     if (at_ms >= 0 && at_ms <= WIRE_UNIX_MS_MAX)
         return TRUE;
-    g_set_error(error, WIRE_ERROR, WIRE_ERROR_RANGE, "note.at_ms is %" G_GINT64_FORMAT ", and no such time", at_ms);
+    g_set_error(
+        error, WIRE_ERROR, WIRE_ERROR_RANGE, "note.at_ms is %" G_GINT64_FORMAT ", which is not a valid time", at_ms);
     return FALSE;
 }
 

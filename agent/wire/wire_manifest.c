@@ -99,7 +99,7 @@ static gboolean name_check(const char *what, const char *name, GError **error)
 {
     if (ha_name_check(name))
         return TRUE;
-    g_set_error(error, WIRE_ERROR, WIRE_ERROR_TEXT, "%s is not a name", what);
+    g_set_error(error, WIRE_ERROR, WIRE_ERROR_TEXT, "%s is not a valid name", what);
     return FALSE;
 }
 
@@ -107,7 +107,7 @@ static gboolean vm_name_check(const char *name, GError **error)
 {
     if (ha_vm_name_check(name))
         return TRUE;
-    g_set_error(error, WIRE_ERROR, WIRE_ERROR_TEXT, "name is not a VM's");
+    g_set_error(error, WIRE_ERROR, WIRE_ERROR_TEXT, "name is not a valid VM name");
     return FALSE;
 }
 
@@ -182,7 +182,8 @@ static gboolean take_networks(const Hactl__Networks *message, HaManifest *manife
     g_ptr_array_add(manifest->networks, networks);
     for (gsize i = 0; i < message->n_names; i++)
         if (!ha_networks_add(networks, message->names[i]->name, message->names[i]->value)) {
-            g_set_error(error, WIRE_ERROR, WIRE_ERROR_TEXT, "names[%" G_GSIZE_FORMAT "] is no network's", i);
+            g_set_error(error, WIRE_ERROR, WIRE_ERROR_TEXT,
+                "names[%" G_GSIZE_FORMAT "] is not a valid network name mapping", i);
             return FALSE;
         }
     return TRUE;

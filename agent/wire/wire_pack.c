@@ -32,7 +32,7 @@ GBytes *wire_pack(const ProtobufCMessage *message, gsize max, GError **error)
     gsize len = protobuf_c_message_get_packed_size(message);
     if (len > max) {
         g_set_error(error, WIRE_ERROR, WIRE_ERROR_TOO_MANY,
-            "message of %" G_GSIZE_FORMAT " bytes, and at most %" G_GSIZE_FORMAT " can be sent", len, max);
+            "message of %" G_GSIZE_FORMAT " bytes exceeds the limit of %" G_GSIZE_FORMAT " bytes", len, max);
         return NULL;
     }
     guint8 *frame = g_malloc(WIRE_FRAME_HEADER_BYTES + len);
@@ -118,8 +118,9 @@ static void unpack_failed(const char *what, gsize len, gboolean exceeded, GError
             WIRE_UNPACK_MEMORY_MAX >> 20);
     else
         g_set_error(error, WIRE_ERROR, WIRE_ERROR_SYNTAX,
-            "%" G_GSIZE_FORMAT " bytes are not a hactl %s: cut short, of wrong types, or without a required field", len,
-            what);
+            "%" G_GSIZE_FORMAT
+            " bytes are not a valid hactl %s: it is truncated, has fields of the wrong type, or lacks a required field",
+            len, what);
 }
 
 ProtobufCMessage *wire_unpack(

@@ -128,8 +128,7 @@ static gboolean is_complete(const Hactl__Request *message, GError **error)
     }
     if (missing == NULL)
         return TRUE;
-    g_set_error(
-        error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "request.%s is missing, and this kind of request needs it", missing);
+    g_set_error(error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "request.%s is required for this kind of request", missing);
     return FALSE;
 }
 
@@ -170,15 +169,15 @@ gboolean wire_request_check_manifest(const Hactl__Request *message, GError **err
     if (message->manifest == NULL)
         return TRUE;
     if (message->kind != HA_REQUEST_APPLY) {
-        g_set_error(error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "request.manifest is given, and only an APPLY has one");
+        g_set_error(error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "request.manifest is allowed only in an APPLY request");
         return FALSE;
     }
     gsize bytes = protobuf_c_message_get_packed_size(&message->manifest->base);
     if (bytes <= WIRE_MANIFEST_BYTES_MAX)
         return TRUE;
     g_set_error(error, WIRE_ERROR, WIRE_ERROR_TOO_MANY,
-        "the manifest takes %" G_GSIZE_FORMAT
-        " KiB without its definitions, and at most %u are taken; divide the file, its VMs into several",
+        "the manifest's size is %" G_GSIZE_FORMAT
+        " KiB without its definitions, but the limit is %u KiB; split its VMs into several files",
         bytes / 1024, WIRE_MANIFEST_BYTES_MAX / 1024);
     return FALSE;
 }

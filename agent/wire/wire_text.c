@@ -16,7 +16,7 @@ static gboolean length_check(const char *what, gsize len, gsize min, gsize max, 
     if (len >= min && len <= max)
         return TRUE;
     g_set_error(error, WIRE_ERROR, WIRE_ERROR_TEXT,
-        "%s has %" G_GSIZE_FORMAT " bytes, and %" G_GSIZE_FORMAT " to %" G_GSIZE_FORMAT " are allowed", what, len, min,
+        "%s has %" G_GSIZE_FORMAT " bytes, but must have %" G_GSIZE_FORMAT " to %" G_GSIZE_FORMAT, what, len, min,
         max);
     return FALSE;
 }
@@ -62,15 +62,16 @@ gboolean wire_text_node(const char *what, const char *text, GError **error)
 {
     if (text == NULL)
         return refuse(error, WIRE_ERROR_TEXT, what, "is missing");
-    return ha_node_name_check(text) || refuse(error, WIRE_ERROR_TEXT, what,
-                                           "is not a node's name (letters, digits, \"_\", \".\", \"-\"; at most 128)");
+    return ha_node_name_check(text) ||
+           refuse(error, WIRE_ERROR_TEXT, what,
+               "is not a valid host name (letters, digits, \"_\", \".\", \"-\", at most 128 characters)");
 }
 
 gboolean wire_text_hash(const char *what, const char *text, GError **error)
 {
     if (text == NULL)
         return refuse(error, WIRE_ERROR_TEXT, what, "is missing");
-    return ha_hash_check(text) || refuse(error, WIRE_ERROR_TEXT, what, "is not a sha256 in lower-case hex");
+    return ha_hash_check(text) || refuse(error, WIRE_ERROR_TEXT, what, "is not a SHA-256 checksum in lower-case hex");
 }
 
 gboolean wire_text_content(const char *what, const guint8 *data, gsize len, GError **error)
@@ -79,7 +80,7 @@ gboolean wire_text_content(const char *what, const guint8 *data, gsize len, GErr
         return refuse(error, WIRE_ERROR_TEXT, what, "is empty");
     if (len > HA_DEFINITION_BYTES_MAX) {
         g_set_error(error, WIRE_ERROR, WIRE_ERROR_TOO_MANY,
-            "%s has %" G_GSIZE_FORMAT " bytes, and at most %u are taken", what, len, HA_DEFINITION_BYTES_MAX);
+            "%s has %" G_GSIZE_FORMAT " bytes, but the limit is %u", what, len, HA_DEFINITION_BYTES_MAX);
         return FALSE;
     }
     return g_utf8_validate_len((const char *)data, len, NULL) ||
@@ -91,7 +92,8 @@ gboolean wire_text_below(const char *what, guint64 value, guint64 end, GError **
     if (value < end)
         return TRUE;
     g_set_error(error, WIRE_ERROR, WIRE_ERROR_RANGE,
-        "%s is %" G_GUINT64_FORMAT ", and only values below %" G_GUINT64_FORMAT " are known here", what, value, end);
+        "%s is %" G_GUINT64_FORMAT ", but this version of hactl knows only values below %" G_GUINT64_FORMAT, what,
+        value, end);
     return FALSE;
 }
 
@@ -105,7 +107,7 @@ gboolean wire_text_at_most(const char *what, guint64 value, guint64 max, GError 
     if (value <= max)
         return TRUE;
     g_set_error(error, WIRE_ERROR, WIRE_ERROR_RANGE,
-        "%s is %" G_GUINT64_FORMAT ", and at most %" G_GUINT64_FORMAT " is possible", what, value, max);
+        "%s is %" G_GUINT64_FORMAT ", but the maximum is %" G_GUINT64_FORMAT, what, value, max);
     return FALSE;
 }
 
@@ -114,7 +116,7 @@ gboolean wire_text_count(const char *what, gsize n, gsize max, GError **error)
     if (n <= max)
         return TRUE;
     g_set_error(error, WIRE_ERROR, WIRE_ERROR_TOO_MANY,
-        "%s has %" G_GSIZE_FORMAT " elements, and at most %" G_GSIZE_FORMAT " are taken", what, n, max);
+        "%s has %" G_GSIZE_FORMAT " elements, but the limit is %" G_GSIZE_FORMAT, what, n, max);
     return FALSE;
 }
 

@@ -63,7 +63,7 @@ gboolean wire_update_wanted(const char *text, HaUpdate **ret_update, GError **er
 {
     g_autoptr(HaUpdate) update = ha_update_parse(text);
     if (text && !update) {
-        g_set_error_literal(error, WIRE_ERROR, WIRE_ERROR_SYNTAX, "request.update can't be read");
+        g_set_error_literal(error, WIRE_ERROR, WIRE_ERROR_SYNTAX, "request.update cannot be parsed");
         return FALSE;
     }
     if (update && !check(update, error))

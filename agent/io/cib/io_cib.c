@@ -34,12 +34,12 @@ static void on_written(IoCibRequest *request, int rc)
     g_autofree char *text = NULL;
     if (rc == -ENXIO) {
         io_cib_request_finish(request, HA_DONE_REFUSED,
-            "meanwhile another leader was elected, or Pacemaker began to migrate one of these VMs; run the command "
-            "again");
+            "another leader was elected in the meantime, or Pacemaker began to migrate one of these VMs; run the "
+            "command again");
         return;
     }
     text = g_strdup_printf(
-        "Pacemaker refused the change of its configuration: %s; its log says more (journalctl -u pacemaker)",
+        "Pacemaker refused the configuration change: %s; run 'journalctl -u pacemaker' for details",
         pcmk_strerror(rc));
     io_cib_request_finish(request, rc == -ETIME ? HA_DONE_TIMED_OUT : HA_DONE_FAILED, text);
 }
@@ -155,7 +155,7 @@ static void on_query_answer(xmlNode *message, int call_id, int rc, xmlNode *outp
         return;
     cib->querying = FALSE;
     if (rc != pcmk_ok || !output) {
-        g_debug("the CIB can't be read: %s", pcmk_strerror(rc));
+        g_debug("cannot read the CIB: %s", pcmk_strerror(rc));
         lose(cib);
         return;
     }
@@ -251,7 +251,7 @@ static gboolean on_lost(gpointer data)
     /* What they set off in their turn comes after them, and finds Pacemaker away. */
     for (guint left = cib->requests->len; left > 0; left--)
         io_cib_request_finish(cib->requests->pdata[0], HA_DONE_FAILED,
-            "Pacemaker went away on this host meanwhile; the change may or may not have been carried out");
+            "the connection to Pacemaker on this host was lost; the change may or may not have been applied");
     withdraw(cib);
     reconnect_later(cib);
     return G_SOURCE_REMOVE;

@@ -43,7 +43,7 @@ static char *term_condition(const xmlNode *cib, guint64 term, GError **error)
     guint64 held = text ? g_ascii_strtoull(text, NULL, 10) : 0;
     if (held > term) {
         g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_LOST,
-            "the CIB bears the later term %s, not %" G_GUINT64_FORMAT ": another leader was elected", text, term);
+            "the CIB has the later term %s, not %" G_GUINT64_FORMAT ": another leader was elected", text, term);
         return NULL;
     }
     if (term == 0)
@@ -59,7 +59,7 @@ static xmlNode *vm_element(const IoCibBuild *build, const char *vm, GError **err
     if (io_cib_build_vm(build, vm) || io_cib_build_wanted(build, "primitive", vm))
         return io_cib_build_resource(build, "primitive", vm);
     g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE,
-        "VM %s is not in the cluster's configuration any more; was it removed meanwhile?", vm);
+        "VM %s is no longer in the cluster's configuration; check whether it was removed in the meantime", vm);
     return NULL;
 }
 
@@ -89,7 +89,7 @@ static gboolean set_node_attribute(const IoCibBuild *build, const char *node, co
     const char *id = io_xml_attr(existing, "id");
     if (!id) {
         g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE,
-            "node %s is not in the cluster's configuration any more; was it removed meanwhile?", node);
+            "host %s is no longer in the cluster's configuration; check whether it was removed in the meantime", node);
         return FALSE;
     }
     xmlNode *element = io_cib_build_child(io_cib_build_section(build, "nodes"), "node", id);
@@ -254,14 +254,14 @@ static gboolean vm_add(const IoCibBuild *build, const HaChange *change, GError *
     const char *vm = change->vm, *foreign = io_cib_foreign_domain(build->cib, change->name ? change->name : vm);
     if (foreign) {
         g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE,
-            "Pacemaker runs the domain already, by the ocf:heartbeat:VirtualDomain resource %s; take it over, it runs on: "
-            "hactl import-virtualdomain %s",
+            "Pacemaker already runs the domain as the ocf:heartbeat:VirtualDomain resource %s; run 'hactl "
+            "import-virtualdomain %s' to import it without stopping it",
             foreign, foreign);
         return FALSE;
     }
     if (io_cib_build_vm(build, vm)) {
         g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE,
-            "the cluster has a resource named %s already; remove that one first, or give the VM another name", vm);
+            "the cluster already has a resource named %s; remove that resource first, or give the VM another name", vm);
         return FALSE;
     }
     const char *group = change->group ? change->group : HA_GROUP_DEFAULT;
@@ -359,7 +359,7 @@ static gboolean fence_add(const IoCibBuild *build, const HaChange *change, GErro
     g_autofree char *id = g_strconcat(HA_FENCE_PREFIX, spec->name, NULL);
     if (io_cib_build_vm(build, id)) {
         g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE,
-            "the cluster has a resource named %s already; give the fence device another name", id);
+            "the cluster already has a resource named %s; give the fence device another name", id);
         return FALSE;
     }
     io_cib_fence_write(xmlDocGetRootElement(build->write->doc), spec);

@@ -58,7 +58,7 @@ gboolean io_cib_change_group_need(const IoCibBuild *build, const char *group, GE
         return TRUE;
     }
     g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE,
-        "group %s is not in the cluster's configuration any more; was it deleted meanwhile?", group);
+        "group %s is no longer in the cluster's configuration; check whether it was deleted in the meantime", group);
     return FALSE;
 }
 
@@ -79,8 +79,8 @@ gboolean io_cib_change_group_join(const IoCibBuild *build, xmlNode *primitive, c
     g_autofree char *named_by = io_cib_foreign_constraints(build->cib, template);
     if (*named_by && has_agent) {
         g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE,
-            "%s can't join the group %s while constraints name its template, which hactl did not make: %s; have them "
-            "name the tag %s, which stands for all its VMs",
+            "%s cannot join the group %s, because constraints that hactl did not create refer to the group's template: "
+            "%s; change them to refer to the tag %s, which covers all VMs of the group",
             vm, group, named_by, tag);
         return FALSE;
     }
@@ -168,7 +168,8 @@ static gboolean count_members(const Outcome *outcome, GArray *counts, GError **e
         guint index;
         if (!ha_sorted_index(outcome->groups, member->group, &index)) {
             g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE,
-                "VM %s is in group %s, which would be gone; was it added meanwhile?", member->vm, member->group);
+                "VM %s is in group %s, which would be deleted; check whether the VM was added to it in the meantime",
+                member->vm, member->group);
             return FALSE;
         }
         g_array_index(counts, IoCibRulesGroup, index).n_vms++;

@@ -454,7 +454,8 @@ HaConfig *io_cib_decode(const xmlNode *cib, GError **error)
     const xmlNode *configuration = io_xml_child(cib, "configuration");
     if (!cib || strcmp((const char *)cib->name, "cib") != 0 || !configuration) {
         g_set_error_literal(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-            "Pacemaker's answer is no CIB: it has no <cib> with a <configuration>; look at `cibadmin --query`");
+            "Pacemaker's response is not a CIB: it has no <cib> with a <configuration>; check the output of 'cibadmin "
+            "--query'");
         return NULL;
     }
     Decoder decoder = {

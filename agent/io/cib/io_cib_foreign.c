@@ -53,13 +53,14 @@ gboolean io_cib_foreign_free(const xmlNode *cib, const char *vm, GError **error)
     const char *tag = tag_of(cib, vm);
     if (*ids)
         g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE,
-            "%s is named by constraints that hactl did not make: %s; look at them, and remove them first: 'pcs "
+            "%s is referred to by constraints that hactl did not create: %s; review them, then remove them with 'pcs "
             "constraint delete %s' or 'crm configure delete %s'",
             vm, ids, ids, ids);
     else if (tag)
         g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE,
-            "%s has the tag %s, which hactl did not make; take it off first: 'pcs tag update %s remove %s'", vm, tag,
-            tag, vm);
+            "%s has the tag %s, which hactl did not create; remove the VM from the tag first with 'pcs tag update %s "
+            "remove %s'",
+            vm, tag, tag, vm);
     return !*ids && !tag;
 }
 

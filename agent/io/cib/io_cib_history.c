@@ -239,7 +239,7 @@ static char *reason_of(const Record *record, const char *node)
     if (!reason || strlen(reason) < REASON_BYTES_MAX)
         return g_strdup(reason);
     const char *last = strrchr(reason, ' ');
-    return g_strdup_printf("%.*s ... (Pacemaker keeps no more of it, the whole is in its log on %s: journalctl -u pacemaker)",
+    return g_strdup_printf("%.*s ... (truncated by Pacemaker, run 'journalctl -u pacemaker' on %s for the full text)",
         (int)(last ? last - reason : (gssize)strlen(reason)), reason, node);
 }
 
@@ -249,7 +249,7 @@ static char *refusal_of(const Record *start, const char *node)
     if (start->exit_reason && *start->exit_reason)
         return reason_of(start, node);
     return g_strdup(
-        start->status == STATUS_TIMEOUT ? "the start did not end in time" : "the start failed without a reason");
+        start->status == STATUS_TIMEOUT ? "the start timed out" : "the start failed with no reason given");
 }
 
 gboolean io_cib_history_read(const xmlNode *resource, const char *node, IoCibHistory *ret_history)

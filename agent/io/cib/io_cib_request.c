@@ -36,7 +36,7 @@ static gboolean on_request_deadline(gpointer data)
     IoCibRequest *request = data;
     request->timer = 0;
     g_autofree char *text = g_strdup_printf(
-        "Pacemaker did not answer within %u ms; the change may still be carried out", request->timeout_ms);
+        "Pacemaker did not respond within %u ms; the change may still be applied", request->timeout_ms);
     io_cib_request_finish(request, HA_DONE_TIMED_OUT, text);
     return G_SOURCE_REMOVE;
 }
@@ -58,7 +58,8 @@ static const char *unwritable(const IoCib *cib)
     if (!cib->link || !cib->doc)
         return "Pacemaker is not reachable on this host; is pacemaker.service running?";
     if (cib->inquorate || !io_xml_true(io_xml_attr(xmlDocGetRootElement(cib->doc), "have-quorum")))
-        return "this partition of the cluster has no quorum: a change made here would be lost, or undo the majority's";
+        return "this partition of the cluster has no quorum: a change made here would be lost, or would undo the "
+               "majority's changes";
     return NULL;
 }
 
@@ -288,6 +289,8 @@ void io_cib_refresh(IoCib *cib, guint64 effect_id, const char *vm, const char *n
     request->write = io_cib_write_forget(xmlDocGetRootElement(cib->doc), vm, &rests);
     if (g_strcmp0(rests, node) == 0)
         return;
-    g_autofree char *text = g_strdup_printf("VM %s is not at rest on node %s; its history is left as it is", vm, node);
+    g_autofree char *text = g_strdup_printf(
+        "VM %s is not running only on host %s, or an action is pending; its operation history was left unchanged", vm,
+        node);
     request_refuse(request, HA_DONE_REFUSED, text);
 }

@@ -67,7 +67,7 @@ GPtrArray *io_fence_history_read(const char *xml, GError **error)
     xmlDoc *doc = io_xml_parse_whole(xml);
     if (!doc) {
         g_set_error_literal(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-            "stonith_admin's answer is not understood; try: stonith_admin --history '*' --output-as=xml");
+            "cannot parse the output of stonith_admin; check it with 'stonith_admin --history \"*\" --output-as=xml'");
         return NULL;
     }
     GPtrArray *events = g_ptr_array_new_with_free_func((GDestroyNotify)event_free);

@@ -62,7 +62,7 @@ char *io_simulate_read(const char *xml, const GPtrArray *vms, GError **error)
         names = touched_names(io_xml_child(root, "actions"), vms);
     else
         g_set_error_literal(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-            "crm_simulate's answer is not understood; try `crm_simulate --live-check --run --output-as=xml`");
+            "cannot parse the output of crm_simulate; check it with 'crm_simulate --live-check --run --output-as=xml'");
     xmlFreeDoc(doc);
     return names;
 }

@@ -127,8 +127,8 @@ IoCmap *io_cmap_read(GError **error)
 
     if (code != CS_OK || io_cmap_name(cmap, cmap->self_id) == NULL) {
         g_set_error(error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND,
-            "corosync's node list does not have this host (%s); give corosync.conf a nodelist with nodeid and name for "
-            "every host",
+            "this host is not in corosync's node list (%s); add a nodelist to corosync.conf, with a nodeid and a name "
+            "for every host",
             cs_strerror(code));
         return NULL;
     }

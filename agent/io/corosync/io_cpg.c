@@ -41,7 +41,7 @@ static void note_error(IoCpg *cpg, const char *what, cs_error_t code)
 {
     g_free(cpg->last_error);
     cpg->last_error =
-        g_strdup_printf("%s of corosync's process groups failed: %s; is corosync running?", what, cs_strerror(code));
+        g_strdup_printf("%s corosync's process group failed: %s; is corosync running?", what, cs_strerror(code));
 }
 
 static void drop_queue(IoCpg *cpg)
@@ -170,7 +170,7 @@ static gboolean on_readable(int fd, GIOCondition condition, gpointer data)
         code = CS_ERR_LIBRARY;
     }
     cpg->fd_source = 0;
-    lose(cpg, "Reading", code);
+    lose(cpg, "reading from", code);
     return G_SOURCE_REMOVE;
 }
 
@@ -183,7 +183,7 @@ static cs_error_t open_and_join(IoCpg *cpg, const char **ret_what)
         .flags = CPG_MODEL_V1_DELIVER_INITIAL_TOTEM_CONF};
     int fd = -1;
 
-    *ret_what = "Opening";
+    *ret_what = "connecting to";
     cs_error_t code = cpg_model_initialize(&cpg->handle, CPG_MODEL_V1, (cpg_model_data_t *)&model, cpg);
     if (code != CS_OK)
         return code;
@@ -193,7 +193,7 @@ static cs_error_t open_and_join(IoCpg *cpg, const char **ret_what)
         code = cpg_fd_get(cpg->handle, &fd);
     if (code != CS_OK)
         return code;
-    *ret_what = "Joining";
+    *ret_what = "joining";
     code = cpg_join(cpg->handle, &cpg->group);
     if (code == CS_OK)
         cpg->fd_source = g_unix_fd_add(fd, G_IO_IN | G_IO_HUP | G_IO_ERR, on_readable, cpg);
@@ -271,8 +271,8 @@ static gboolean enqueue(IoCpg *cpg, const guint8 *bytes, gsize len, GError **err
 {
     if (cpg->queue.length >= IO_CPG_QUEUE_MESSAGES_MAX || cpg->queued_bytes + len > IO_CPG_QUEUE_BYTES_MAX) {
         g_set_error(error, IO_CPG_ERROR, IO_CPG_ERROR_FULL,
-            "a message of %" G_GSIZE_FORMAT " bytes was not sent: %u wait already (%" G_GSIZE_FORMAT
-            " bytes), since corosync takes none; look at corosync-cfgtool -s",
+            "a message of %" G_GSIZE_FORMAT " bytes was not sent: the queue already holds %u messages (%" G_GSIZE_FORMAT
+            " bytes), because corosync is not accepting any; check the links with 'corosync-cfgtool -s'",
             len, cpg->queue.length, cpg->queued_bytes);
         return FALSE;
     }
@@ -287,12 +287,13 @@ gboolean io_cpg_send(IoCpg *cpg, const guint8 *bytes, gsize len, GError **error)
 {
     if (len == 0 || len > IO_CPG_MESSAGE_BYTES_MAX) {
         g_set_error(error, IO_CPG_ERROR, IO_CPG_ERROR_SIZE,
-            "a message of %" G_GSIZE_FORMAT " bytes can't be sent; 1 to %u can", len, IO_CPG_MESSAGE_BYTES_MAX);
+            "a message of %" G_GSIZE_FORMAT " bytes cannot be sent; the size must be 1 to %u bytes", len,
+            IO_CPG_MESSAGE_BYTES_MAX);
         return FALSE;
     }
     if (!is_joined(cpg)) {
         g_set_error(error, IO_CPG_ERROR, IO_CPG_ERROR_AWAY, "a message was not sent: %s",
-            cpg->last_error ? cpg->last_error : "this process is not in the group yet");
+            cpg->last_error ? cpg->last_error : "this process has not joined the process group yet");
         return FALSE;
     }
     if (g_queue_is_empty(&cpg->queue) && multicast(cpg, bytes, len) == CS_OK)

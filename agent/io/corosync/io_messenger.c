@@ -77,7 +77,7 @@ static char *error_of(const IoToolResult *result)
         return NULL;
     if (*said)
         return g_steal_pointer(&said);
-    return g_str_has_prefix(result->error, "env ") ? g_strconcat("it ", result->error + strlen("env "), NULL)
+    return g_str_has_prefix(result->error, "env ") ? g_strconcat("the notifier ", result->error + strlen("env "), NULL)
                                                    : g_strdup(result->error);
 }
 
@@ -90,7 +90,7 @@ static void on_done(const IoToolResult *result, gpointer data)
     if (trial)
         run->answer->error = error_of(result), trial->awaited--;
     else if (result->error)
-        g_message("%s was not told of events: %s", run->program, result->error);
+        g_message("cannot pass events to the notifier %s: %s", run->program, result->error);
     g_ptr_array_remove(messenger->runs, run);
     if (trial)
         end_if_all_answered(trial);

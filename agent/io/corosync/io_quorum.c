@@ -86,7 +86,7 @@ static gboolean on_readable(int fd, GIOCondition condition, gpointer data)
         code = CS_ERR_LIBRARY;
     }
     quorum->fd_source = 0;
-    lose(quorum, "Reading", code);
+    lose(quorum, "reading from", code);
     return G_SOURCE_REMOVE;
 }
 
@@ -122,7 +122,7 @@ static gboolean on_reconnect(gpointer data)
     if (code == CS_OK)
         g_clear_pointer(&quorum->last_error, g_free);
     else
-        lose(quorum, "Following", code);
+        lose(quorum, "subscribing to", code);
     return G_SOURCE_REMOVE;
 }
 

@@ -23,9 +23,9 @@ static const char *foreign_text(const char *text, gsize len)
 {
     static const struct {
         const char *word, *remedy;
-    } rows[] = {{"scsihw:", "it is a Proxmox VE configuration; make libvirt's XML of it with virt-install --import and "
-                            "the VM's disks, or with virt-manager"},
-        {"virtualHW.version", "it is a VMware configuration; convert the VM with virt-v2v -i vmx"}};
+    } rows[] = {{"scsihw:", "it is a Proxmox VE configuration; create libvirt XML for the VM's disks with "
+                            "'virt-install --import' or with virt-manager"},
+        {"virtualHW.version", "it is a VMware configuration; convert the VM with 'virt-v2v -i vmx'"}};
 
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         if (g_strstr_len(text, (gssize)len, rows[i].word))
@@ -50,7 +50,7 @@ static gboolean refuse_root(const xmlNode *root, GError **error)
 
     g_set_error(error, IO_DEFINITION_ERROR, IO_DEFINITION_ERROR_XML,
         "line %ld: the root element is <%s>; a libvirt <domain> is needed%s", xmlGetLineNo(root),
-        (const char *)root->name, ovf ? ": convert the OVF export with virt-v2v -i ova" : "");
+        (const char *)root->name, ovf ? ": convert the OVF export with 'virt-v2v -i ova'" : "");
     return FALSE;
 }
 
@@ -70,19 +70,21 @@ xmlDoc *io_definition_document(const char *xml, gsize len, GError **error)
         }
         if (holds_two(xml, len)) {
             g_set_error(error, IO_DEFINITION_ERROR, IO_DEFINITION_ERROR_XML,
-                "line %d: a second definition begins here, and a file holds one VM; virt-install prints one for the "
-                "installation and one for afterwards: give the last one alone, as of virt-install --print-xml 2",
+                "line %d: a second definition begins here, but a file may contain only one VM; virt-install prints one "
+                "definition for the installation and one for later boots: use only the last, as printed by "
+                "'virt-install --print-xml 2'",
                 fault.line);
             return NULL;
         }
         g_set_error(error, IO_DEFINITION_ERROR, IO_DEFINITION_ERROR_XML,
-            "line %d: the definition is not well-formed XML: %s; write it anew, e.g. with virsh dumpxml --inactive",
+            "line %d: the definition is not well-formed XML: %s; regenerate it, for example with 'virsh dumpxml "
+            "--inactive'",
             fault.line, text);
         return NULL;
     }
     if (doc->intSubset) { /* where entities would be declared */
         g_set_error(error, IO_DEFINITION_ERROR, IO_DEFINITION_ERROR_XML,
-            "line 1: the definition has a document type declaration (<!DOCTYPE>), which is not accepted; take it out");
+            "line 1: the definition has a document type declaration (<!DOCTYPE>), which is not accepted; remove it");
         return NULL;
     }
     xmlNode *root = xmlDocGetRootElement(doc);
@@ -97,11 +99,11 @@ static gboolean read_name(const xmlNode *root, HaNeeds *needs, GError **error)
     g_autofree char *name = io_xml_copy_content(node);
 
     if (node == NULL)
-        return io_definition_refuse(root, error, "the domain has no <name>; give it one");
+        return io_definition_refuse(root, error, "the domain has no <name>; add one");
     if (!ha_vm_name_check(name))
         return io_definition_refuse(node, error,
-            "the name \"%.64s\" can't be a VM's, which has 1 to %u bytes of text without \"/\" and control characters; "
-            "give it another",
+            "\"%.64s\" is not a valid VM name, which has 1 to %u bytes of text without \"/\" or control characters; "
+            "choose another name",
             name, HA_VM_NAME_MAX);
     needs->name = g_steal_pointer(&name);
     return TRUE;
@@ -130,12 +132,12 @@ static gboolean read_uuid(const xmlNode *root, HaNeeds *needs, GError **error)
 
     if (node == NULL)
         return io_definition_refuse(root, error,
-            "the domain has no <uuid>, so that every host would give it another one; add the one that 'virsh domuuid' "
-            "tells if it runs already, else one made with uuidgen");
+            "the domain has no <uuid>, so every host would assign a different one; add the UUID that 'virsh domuuid' "
+            "prints if the domain is already running, or generate one with 'uuidgen'");
     needs->uuid = canonical_uuid(text);
     if (needs->uuid == NULL)
         return io_definition_refuse(
-            node, error, "<uuid> \"%.64s\" is not 32 hexadecimal digits; make one with uuidgen", text);
+            node, error, "<uuid> \"%.64s\" is not 32 hexadecimal digits; generate a UUID with 'uuidgen'", text);
     return TRUE;
 }
 
@@ -163,15 +165,15 @@ static gboolean read_memory(const xmlNode *root, HaNeeds *needs, GError **error)
     guint64 value, bytes;
 
     if (node == NULL)
-        return io_definition_refuse(root, error, "the domain has no <memory>; give its size");
+        return io_definition_refuse(root, error, "the domain has no <memory>; add the memory size");
     guint64 factor = io_definition_unit(unit ? unit : "KiB");
     if (factor == 0)
         return io_definition_refuse(
-            node, error, "<memory> has the unit \"%.16s\", which libvirt doesn't know; use MiB", unit);
+            node, error, "<memory> has the unit \"%.16s\", which libvirt does not know; use MiB", unit);
     if (!g_ascii_string_to_unsigned(text, 10, 1, G_MAXUINT64, &value, NULL) ||
         !g_uint64_checked_mul(&bytes, value, factor) || bytes > MEM_MIB_MAX * (guint64)HA_MIB)
         return io_definition_refuse(
-            node, error, "<memory> \"%.32s\" is no size between 1 byte and 64 TiB; correct it", text);
+            node, error, "<memory> \"%.32s\" is not a size between 1 byte and 64 TiB; correct it", text);
     needs->mem_mib = (bytes + (guint64)HA_MIB - 1) / (guint64)HA_MIB;
     return TRUE;
 }
@@ -186,7 +188,7 @@ static gboolean read_vcpus(const xmlNode *root, HaNeeds *needs, GError **error)
 
     if (text && !g_ascii_string_to_unsigned(text, 10, 1, VCPUS_MAX, &value, NULL))
         return io_definition_refuse(
-            node, error, "<vcpu> \"%.32s\" is no number of processors in 1 to %u; correct it", text, VCPUS_MAX);
+            node, error, "<vcpu> \"%.32s\" is not a number from 1 to %u; correct it", text, VCPUS_MAX);
     needs->vcpus = (guint32)value;
     return TRUE;
 }

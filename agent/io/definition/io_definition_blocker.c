@@ -26,8 +26,8 @@ static const char *of_machine(const xmlNode *root)
     if (io_xml_attr_is(io_xml_path(root, "features", "hyperv", NULL), "mode", "passthrough"))
         return "a VM with <hyperv mode='passthrough'>; list the Hyper-V features one by one";
     if (security && g_str_has_prefix(security, "sev"))
-        return "a VM whose memory is encrypted with SEV; let a drain restart it, with its group's "
-               "evacuation=live-or-restart";
+        return "a VM whose memory is encrypted with SEV; set evacuation=live-or-restart in its group, so that a drain "
+               "restarts the VM";
     return NULL;
 }
 

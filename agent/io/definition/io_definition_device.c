@@ -84,7 +84,7 @@ static gboolean read_file(Reader *reader, const xmlNode *source, GError **error)
         return TRUE; /* an empty drive */
     if (!g_path_is_absolute(path))
         return io_definition_refuse(
-            source, error, "the image file \"%.200s\" is not an absolute path; make it one", path);
+            source, error, "the image file \"%.200s\" is not an absolute path; specify the full path", path);
     gboolean shared = reader->is_shared(path);
     if (!shared && is_only_read(source->parent)) {
         add_own_copy(reader, source, path);
@@ -106,7 +106,7 @@ static gboolean read_block(Reader *reader, const xmlNode *source, GError **error
         return TRUE;
     if (!g_path_is_absolute(path))
         return io_definition_refuse(
-            source, error, "the block device \"%.200s\" is not an absolute path; make it one", path);
+            source, error, "the block device \"%.200s\" is not an absolute path; specify the full path", path);
     add_storage(reader, g_strconcat("block:", path, NULL));
     return TRUE;
 }
@@ -148,10 +148,10 @@ static gboolean read_host(Reader *reader, const char *protocol, const xmlNode *h
             host, error, "a %s disk has a <host> without a usable name; name the server", protocol);
     if (port_text && !g_ascii_string_to_unsigned(port_text, 10, 1, 65535, &port, NULL))
         return io_definition_refuse(
-            host, error, "the port \"%.16s\" of %s is no number in 1 to 65535; correct it", port_text, name);
+            host, error, "the port \"%.16s\" of %s is not a number from 1 to 65535; correct it", port_text, name);
     if (port == 0)
         return io_definition_refuse(
-            host, error, "%s has no port, and %s no usual one; add port=\"...\"", name, protocol);
+            host, error, "%s has no port, and %s has no default port; add port=\"...\"", name, protocol);
     *ret_address = g_strdup_printf(strchr(name, ':') && *name != '[' ? "[%s]:%u" : "%s:%u", name, (guint)port);
     return TRUE;
 }
@@ -196,7 +196,7 @@ static gboolean read_network(Reader *reader, const xmlNode *source, GError **err
         gsize pool_len = name ? strcspn(name, "/") : 0;
         add_storage(reader, g_strdup_printf("rbd://%.*s", (int)pool_len, name ? name : ""));
     } else if (n_hosts == 0)
-        return io_definition_refuse(source, error, "a %s disk names no <host>; name the server", protocol);
+        return io_definition_refuse(source, error, "a %s disk has no <host>; name the server", protocol);
     return TRUE;
 }
 
@@ -227,11 +227,10 @@ static gboolean read_disk(Reader *reader, const xmlNode *disk, GError **error)
     }
     if (strcmp(type, "volume") == 0)
         return io_definition_refuse(disk, error,
-            "a disk is a volume of a libvirt pool, of which nobody can tell from here whether other hosts have it; "
-            "name the "
-            "volume's path or server instead (virsh vol-path)");
+            "a disk is a volume of a libvirt storage pool, so hactl cannot tell whether other hosts can reach it; "
+            "specify the volume's path or server instead (see 'virsh vol-path')");
     return io_definition_refuse(
-        disk, error, "a disk has the type \"%.32s\", which hactl can't judge; use file, block or network", type);
+        disk, error, "a disk has the type \"%.32s\", which hactl does not support; use file, block or network", type);
 }
 
 /* A guest goes on without its CD-ROM. */

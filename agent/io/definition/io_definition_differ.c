@@ -149,7 +149,7 @@ static void compare_size(Differ *differ, guint64 (*size)(const xmlNode *root), g
     guint64 next = size(differ->next), started = size(differ->started), now = size(differ->now);
 
     if (MAX(now, started) - MIN(now, started) > slack && next == started)
-        say(differ, "it has %" G_GUINT64_FORMAT " %s instead of %" G_GUINT64_FORMAT, now, what, started);
+        say(differ, "the VM has %" G_GUINT64_FORMAT " %s instead of %" G_GUINT64_FORMAT, now, what, started);
 }
 
 char *io_definition_differ(const char *next, const char *started, const char *now)
@@ -164,7 +164,7 @@ char *io_definition_differ(const char *next, const char *started, const char *no
         g_string_new(NULL)};
     compare_devices(&differ, "disk");
     compare_devices(&differ, "interface");
-    compare_size(&differ, processors, 0, "processors");
+    compare_size(&differ, processors, 0, "vCPUs");
     compare_size(&differ, memory_mib, MEMORY_SLACK_MIB, "MiB of memory");
     return g_string_free(differ.words, differ.words->len == 0);
 }

@@ -13,7 +13,7 @@
  * io_definition_differ - compare.
  * @next: the definition for its next start. @started: the one that it was started with; often the same.
  * @now: the running domain's XML.
- * Returns: (transfer full) "disk vdb (/srv/logs.img) was attached; it has 4 processors instead of 2"; NULL when nothing
+ * Returns: (transfer full) "disk vdb (/srv/logs.img) was attached; the VM has 4 vCPUs instead of 2"; NULL when nothing
  * would be lost, or a text can't be read.
  */
 char *io_definition_differ(const char *next, const char *started, const char *now);

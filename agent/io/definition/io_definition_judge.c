@@ -72,8 +72,9 @@ static void judge_template(Judge *judge)
     g_autofree char *template = ha_needs_template(judge->needs);
 
     if (template)
-        find_holding(judge, "template", IO_FINDING_REFUSED, g_strdup_printf("a template left %s in it", template),
-            "fill the template in, and give what comes out");
+        find_holding(judge, "template", IO_FINDING_REFUSED,
+            g_strdup_printf("the definition contains the unexpanded template placeholder %s", template),
+            "expand the template, and use the result");
 }
 
 /* ---- disks ---- */
@@ -82,8 +83,8 @@ static void judge_local_disk(Judge *judge)
 {
     if (judge->needs->local_disk)
         find_holding(judge, "local-disk", judge->allow_local ? IO_FINDING_WARNING : IO_FINDING_REFUSED,
-            g_strdup_printf("only one host can reach its disk %s: the VM moves only together with it, and is not "
-                            "recovered elsewhere",
+            g_strdup_printf("only one host can reach the disk %s: the VM can migrate only with a storage migration, "
+                            "and cannot be recovered on another host",
                 judge->needs->local_disk),
             judge->allow_local ? "put the image on shared storage"
                                : "put the image on shared storage, or accept it with --allow-local-disk");
@@ -107,11 +108,11 @@ static void judge_trust(Judge *judge)
 
     if (dir)
         find_holding(judge, "filesystem", IO_FINDING_WARNING,
-            g_strdup_printf("libvirt does not take the filesystem of %s for a shared one, and refuses to move the VM "
-                            "live; it is recovered elsewhere all the same",
+            g_strdup_printf("libvirt does not recognize the filesystem of %s as shared and refuses to migrate the VM "
+                            "live, but the VM can still be recovered on another host",
                 dir),
-            "name the directory in shared_filesystems of " QEMU_CONF " where libvirt has that setting, or use NFS, "
-            "CephFS, GFS2 or a network disk");
+            "add the directory to shared_filesystems in " QEMU_CONF
+            " if your libvirt has that setting, or use NFS, CephFS, GFS2 or a network disk");
 }
 
 static void judge_media(Judge *judge, const xmlNode *disk)
@@ -123,15 +124,15 @@ static void judge_media(Judge *judge, const xmlNode *disk)
 
     if (key == NULL || !g_ptr_array_find_with_equal_func(judge->needs->storage, key, g_str_equal, NULL))
         return;
-    g_autofree char *remedy = g_strcmp0(device, "cdrom") == 0
-                                  ? g_strdup_printf("copy it to every host; when it is no longer needed: "
-                                                    "virsh change-media %s %s --eject --live, and take it out with "
-                                                    "hactl vm edit",
-                                        judge->needs->name, target ? target : "sda")
-                                  : g_strdup("copy it to every host");
+    g_autofree char *remedy =
+        g_strcmp0(device, "cdrom") == 0
+            ? g_strdup_printf("copy the file to every host, or, if it is no longer needed, run 'virsh change-media %s "
+                              "%s --eject --live' and remove it with 'hactl vm edit'",
+                  judge->needs->name, target ? target : "sda")
+            : g_strdup("copy the file to every host");
     find(judge, "media", IO_FINDING_NOTE,
-        g_strdup_printf("%s has %s: the VM moves to and starts on hosts that have this file too",
-            g_strcmp0(device, "cdrom") == 0 ? "its CD drive" : "a disk that is only read", file),
+        g_strdup_printf("%s uses %s: the VM can migrate to and start on only those hosts that have this file",
+            g_strcmp0(device, "cdrom") == 0 ? "the CD drive" : "a read-only disk", file),
         remedy);
 }
 
@@ -144,12 +145,12 @@ static void judge_name(Judge *judge, const xmlNode *disk)
     g_autofree char *lasting = judge->host->lasting ? judge->host->lasting(path) : NULL;
     if (lasting == NULL && g_str_has_prefix(path, "/dev/mapper/")) /* hosts may well call a map alike, by one list */
         return;
-    g_autofree char *remedy =
-        lasting ? g_strdup_printf("write %s", lasting)
-                : g_strdup("write its name in /dev/disk/by-id, where it has one; of a loop device the file itself");
+    g_autofree char *remedy = lasting ? g_strdup_printf("use %s instead", lasting)
+                                      : g_strdup("use the disk's name in /dev/disk/by-id if it has one, or the backing "
+                                                 "file in the case of a loop device");
     find(judge, "device-name", IO_FINDING_WARNING,
-        g_strdup_printf("its disk %s may be another one on the next host, or after a boot: the VM is then started "
-                        "there no more",
+        g_strdup_printf(
+            "%s may be a different disk on another host or after a reboot, and the VM will then not be started there",
             path),
         remedy);
 }
@@ -163,8 +164,9 @@ static void judge_secret(Judge *judge, const xmlNode *disk)
     for (gsize i = 0; i < G_N_ELEMENTS(holders); i++) {
         if (io_xml_child(holders[i], "secret")) {
             find(judge, "secret", IO_FINDING_NOTE,
-                g_strdup("a disk needs a secret that libvirt keeps on each host by itself"),
-                "define it with the same uuid on every host: virsh secret-define, virsh secret-set-value");
+                g_strdup("a disk needs a secret, which libvirt stores separately on each host"),
+                "define the secret with the same UUID on every host, using 'virsh secret-define' and 'virsh "
+                "secret-set-value'");
             return;
         }
     }
@@ -172,7 +174,7 @@ static void judge_secret(Judge *judge, const xmlNode *disk)
 
 /* ---- what is kept beside the disks ---- */
 
-#define CARRIED "every host keeps the newest copy, and the VM starts with it"
+#define CARRIED "hactl keeps the newest copy on every host, and starts the VM with it"
 
 static void judge_nvram(Judge *judge)
 {
@@ -180,7 +182,7 @@ static void judge_nvram(Judge *judge)
 
     if (judge->needs->nvram)
         find(judge, "nvram", IO_FINDING_NOTE,
-            g_strdup_printf("its UEFI variables lie on the host that runs it (%s): " CARRIED, path), "");
+            g_strdup_printf("the UEFI variables are stored locally on the VM's host (%s): " CARRIED, path), "");
 }
 
 static void judge_tpm(Judge *judge, const xmlNode *tpm)
@@ -192,19 +194,18 @@ static void judge_tpm(Judge *judge, const xmlNode *tpm)
 
     if (judge->needs->tpm)
         find(judge, "tpm-state", IO_FINDING_NOTE,
-            g_strdup_printf("its TPM's content lies on the host that runs it (%s): " CARRIED, judge->needs->tpm), "");
+            g_strdup_printf("the TPM state is stored locally on the VM's host (%s): " CARRIED, judge->needs->tpm), "");
     else if (g_strcmp0(type, "emulator") == 0 && g_strcmp0(kept, "no") == 0)
         find(judge, "tpm-state", IO_FINDING_WARNING,
-            g_strdup("its TPM has persistent_state='no': each stop empties it, and BitLocker or LUKS asks for the "
-                     "recovery key"),
-            "write persistent_state='yes'");
+            g_strdup("the TPM has persistent_state='no': its state is lost at every stop, and BitLocker or LUKS will "
+                     "ask for the recovery key"),
+            "set persistent_state='yes'");
     else if (path && !judge->host->is_shared(path))
         find(judge, "tpm-state", IO_FINDING_WARNING,
-            g_strdup_printf(
-                "its TPM's content lies on one host (%s): after that host's loss it is empty, and BitLocker "
-                "or LUKS asks for the recovery key",
+            g_strdup_printf("the TPM state is stored on only one host (%s): it is lost if that host fails, and "
+                            "BitLocker or LUKS will ask for the recovery key",
                 path),
-            "leave <source> out, so that the content is kept on every host, or put it on shared storage");
+            "remove <source> so that hactl replicates the state to every host, or put the state on shared storage");
 }
 
 /* ---- what hactl writes into the definition ---- */
@@ -215,7 +216,8 @@ static void judge_mac(Judge *judge, const xmlNode *interface)
 
     if (mac == NULL)
         find(judge, "mac", IO_FINDING_NOTE,
-            g_strdup("a network interface has no <mac>: hactl gives it one that stays, made from the VM's uuid"), "");
+            g_strdup("a network interface has no <mac>: hactl assigns a permanent address, derived from the VM's UUID"),
+            "");
 }
 
 static void judge_genid(Judge *judge)
@@ -225,7 +227,7 @@ static void judge_genid(Judge *judge)
 
     if (genid && *id == '\0')
         find(judge, "genid", IO_FINDING_NOTE,
-            g_strdup("its <genid> is empty: hactl gives it an ID that stays, made from the VM's uuid"), "");
+            g_strdup("<genid> is empty: hactl assigns a permanent ID, derived from the VM's UUID"), "");
 }
 
 static void judge_machine(Judge *judge)
@@ -234,9 +236,9 @@ static void judge_machine(Judge *judge)
 
     if (io_definition_is_alias(machine))
         find(judge, "machine", IO_FINDING_NOTE,
-            g_strdup_printf("the machine type %s stands for another one on each release of QEMU: hactl writes the full "
-                            "name that it has on the host where the VM is added",
-                machine ? machine : "(none is given)"),
+            g_strdup_printf("the machine type %s is an alias whose meaning changes with each QEMU release: hactl "
+                            "replaces it with the versioned name that it has on the host where the VM is added",
+                machine ? machine : "(default)"),
             "add the VM on the host with the oldest QEMU");
 }
 
@@ -251,9 +253,10 @@ static void judge_device(Judge *judge)
         find_holding(judge, "unmigratable", IO_FINDING_WARNING, g_strndup(blocker, (gsize)(cut - blocker)), cut + 2);
     if (judge->needs->host_device && !g_str_has_prefix(judge->needs->host_device, HA_BLOCK_UNMIGRATABLE))
         find_holding(judge, "host-device", IO_FINDING_WARNING,
-            g_strdup_printf("it uses %s, which stays on its host: the VM can't move live", judge->needs->host_device),
-            "detach the device, give a network card a <teaming> partner, or let a drain restart the VM: its group's "
-            "evacuation=live-or-restart");
+            g_strdup_printf(
+                "the VM uses %s, which is tied to its host: the VM cannot migrate live", judge->needs->host_device),
+            "detach the device, give a network card a <teaming> partner, or set evacuation=live-or-restart in the VM's "
+            "group so that a drain restarts the VM");
 }
 
 static void judge_poweroff(Judge *judge)
@@ -262,9 +265,9 @@ static void judge_poweroff(Judge *judge)
 
     if (g_strcmp0(action, "restart") == 0)
         find(judge, "on-poweroff", IO_FINDING_WARNING,
-            g_strdup("<on_poweroff> is restart: each time the VM is asked to shut down it starts again, until it is "
-                     "cut off"),
-            "write <on_poweroff>destroy</on_poweroff>");
+            g_strdup("<on_poweroff> is restart: the VM starts again after every shutdown request, until it is forcibly "
+                     "powered off"),
+            "set <on_poweroff>destroy</on_poweroff>");
 }
 
 static void judge_reboot(Judge *judge)
@@ -273,10 +276,10 @@ static void judge_reboot(Judge *judge)
 
     if (action && strcmp(action, "restart") != 0)
         find(judge, "on-reboot", IO_FINDING_WARNING,
-            g_strdup_printf("<on_reboot> is %s, as virt-install writes it for an installation: outside the cluster the "
-                            "VM ends when its guest reboots; the cluster starts it with restart",
+            g_strdup_printf("<on_reboot> is %s, as virt-install sets it for an installation: outside the cluster the "
+                            "VM stops when its guest reboots, but the cluster overrides the setting with restart",
                 action),
-            "write <on_reboot>restart</on_reboot>");
+            "set <on_reboot>restart</on_reboot>");
 }
 
 /* The very host where the definition is judged may be one that can't run it. */
@@ -289,7 +292,8 @@ static void judge_host(Judge *judge)
 
         if (lack)
             find(judge, "host-lacks", IO_FINDING_WARNING,
-                g_strdup_printf("this host can't run it: %.*s", (int)(cut ? cut - lack : (gssize)strlen(lack)), lack),
+                g_strdup_printf(
+                    "this host cannot run the VM: %.*s", (int)(cut ? cut - lack : (gssize)strlen(lack)), lack),
                 cut ? cut + 2 : "");
     }
 }
@@ -301,9 +305,10 @@ static void judge_files(Judge *judge)
     io_definition_files(judge->root, named);
     for (guint i = 0; i < named->storage->len; i++)
         find(judge, "file", IO_FINDING_NOTE,
-            g_strdup_printf("it needs the file %s: the VM moves to and starts on hosts that have it too",
+            g_strdup_printf(
+                "the VM needs the file %s: it can migrate to and start on only those hosts that have this file",
                 (const char *)named->storage->pdata[i] + strlen(HA_NEEDS_FILE)),
-            "copy it to every host");
+            "copy the file to every host");
 }
 
 static void judge_processor(Judge *judge)
@@ -312,24 +317,27 @@ static void judge_processor(Judge *judge)
 
     if (g_strcmp0(mode, "host-passthrough") == 0 || g_strcmp0(mode, "maximum") == 0)
         find(judge, "processor", IO_FINDING_NOTE,
-            g_strdup_printf("its processor is %s: it moves live only between hosts with the very same one", mode),
-            "where hosts differ, give it one that all have: hactl vm set VM --cpu=cluster");
+            g_strdup_printf("the CPU mode is %s: the VM can migrate live only between hosts with identical CPUs", mode),
+            "if the hosts' CPUs differ, run 'hactl vm set VM --cpu=cluster' to use a CPU model that all of them "
+            "support");
 }
 
 static void judge_pages(Judge *judge)
 {
     if (judge->needs->huge_pages)
         find(judge, "huge-pages", IO_FINDING_NOTE,
-            g_strdup("its memory is of huge pages: it moves to and starts on hosts that have set enough aside"),
-            "set them aside on every host that is to take it: vm.nr_hugepages");
+            g_strdup("the VM uses huge pages: it can migrate to and start on only those hosts that have reserved "
+                     "enough of them"),
+            "reserve huge pages with vm.nr_hugepages on every host that may run the VM");
 }
 
 static void judge_pinning(Judge *judge)
 {
     if (io_xml_path(judge->root, "cputune", "vcpupin", NULL) || io_xml_path(judge->root, "numatune", "memory", NULL))
         find(judge, "pinning", IO_FINDING_NOTE,
-            g_strdup("it is bound to certain processors or NUMA nodes: every host needs those numbers"),
-            "take the binding out, or keep the hosts alike");
+            g_strdup("the VM is pinned to specific CPUs or NUMA nodes: every host needs CPUs and NUMA nodes with those "
+                     "numbers"),
+            "remove the pinning, or use hosts with the same topology");
 }
 
 static void judge_interface(Judge *judge, const xmlNode *interface)
@@ -341,9 +349,10 @@ static void judge_interface(Judge *judge, const xmlNode *interface)
     if (g_strcmp0(type, "network") != 0 || network == NULL)
         return;
     g_autofree char *remedy =
-        g_strdup_printf("on every host: virsh net-start %s; virsh net-autostart %s", network, network);
+        g_strdup_printf("run 'virsh net-start %s' and 'virsh net-autostart %s' on every host", network, network);
     find(judge, "network", IO_FINDING_NOTE,
-        g_strdup_printf("it needs libvirt's network %s, active on every host that is to take it", network), remedy);
+        g_strdup_printf("the VM needs the libvirt network %s to be active on every host that may run it", network),
+        remedy);
 }
 
 static void judge_graphics(Judge *judge, const xmlNode *graphics)
@@ -356,12 +365,15 @@ static void judge_graphics(Judge *judge, const xmlNode *graphics)
 
     if (io_definition_is_hosts_address(at))
         find(judge, "graphics-address", IO_FINDING_WARNING,
-            g_strdup_printf("its console listens on %s, an address that one host has: it runs nowhere else", at),
+            g_strdup_printf(
+                "the console listens on %s, an address that only one host has: the VM cannot run on any other host",
+                at),
             "listen on 0.0.0.0 (with a password or a firewall) or on 127.0.0.1");
     if (port)
         find(judge, "graphics-port", IO_FINDING_WARNING,
-            g_strdup_printf("its console has the fixed port %s: where another VM has it too, it can't run", port),
-            "write autoport='yes' and no port, or give each VM of the cluster its own");
+            g_strdup_printf(
+                "the console has the fixed port %s: the VM cannot run on a host where another VM uses that port", port),
+            "set autoport='yes' and remove the port, or give each VM in the cluster its own port");
 }
 
 /* libvirt writes the first serial port once more, as a console. */
@@ -376,13 +388,15 @@ static void judge_chardev(Judge *judge, const xmlNode *device)
     if (io_definition_is_hosts_address(address))
         find(judge, "listen-address", IO_FINDING_WARNING,
             g_strdup_printf(
-                "its %s device listens on %s, an address that one host has: it runs nowhere else", kind, address),
+                "the %s device listens on %s, an address that only one host has: the VM cannot run on any other host",
+                kind, address),
             "listen on 0.0.0.0 (behind a firewall) or on 127.0.0.1");
     if (port)
         find(judge, "listen-port", IO_FINDING_WARNING,
-            g_strdup_printf(
-                "its %s device listens on the fixed port %s: where another VM has it too, it can't run", kind, port),
-            "give each VM of the cluster its own, or write type='pty' and use virsh console");
+            g_strdup_printf("the %s device listens on the fixed port %s: the VM cannot run on a host where another VM "
+                            "uses that port",
+                kind, port),
+            "give each VM in the cluster its own port, or set type='pty' and use 'virsh console'");
 }
 
 static void judge_hostdev(Judge *judge, const xmlNode *hostdev)
@@ -391,9 +405,10 @@ static void judge_hostdev(Judge *judge, const xmlNode *hostdev)
 
     if (key && !io_definition_stays(hostdev))
         find(judge, "usb", IO_FINDING_NOTE,
-            g_strdup_printf("it uses the USB device %s: it moves to and starts on hosts that have one of these",
+            g_strdup_printf("the VM uses the USB device %s: it can migrate to and start on only those hosts that have "
+                            "such a device",
                 key + strlen(HA_NEEDS_USB)),
-            "plug one into every host, or write startupPolicy='optional' if it can do without");
+            "plug such a device into every host, or set startupPolicy='optional' if the VM can run without it");
 }
 
 static void judge_disk(Judge *judge, const xmlNode *disk)

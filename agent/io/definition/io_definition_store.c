@@ -23,8 +23,7 @@ static gboolean fail(GError **error, const char *what, const char *path)
     int saved = errno;
 
     g_set_error(error, IO_DEFINITION_ERROR, IO_DEFINITION_ERROR_IO,
-        "%s %s failed: %s; the directory must be root's, on a "
-        "writable filesystem with space left",
+        "%s %s failed: %s; the directory must belong to root and be on a writable filesystem with free space",
         what, path, g_strerror(saved));
     return FALSE;
 }
@@ -72,11 +71,11 @@ IoDefinitionStore *io_definition_store_new(const char *dir, GError **error)
     store->hashes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     store->verified = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     if (g_mkdir_with_parents(dir, 0700) < 0) {
-        fail(error, "making the definition store", dir);
+        fail(error, "creating the definition store", dir);
         return NULL;
     }
     if (chmod(dir, 0700) < 0) {
-        fail(error, "closing the definition store to others,", dir);
+        fail(error, "restricting access to the definition store", dir);
         return NULL;
     }
     if (!scan(store, error))
@@ -186,7 +185,8 @@ gboolean io_definition_store_put(
     g_autofree char *hash = io_definition_hash(xml, len);
     if (expected && strcmp(expected, hash) != 0) {
         g_set_error(error, IO_DEFINITION_ERROR, IO_DEFINITION_ERROR_HASH,
-            "a definition was sent as %.64s, but its content is %s: it was damaged on the way and is not kept",
+            "a definition was sent with the checksum %.64s, but its content has the checksum %s: it was damaged in "
+            "transit and is discarded",
             expected, hash);
         return FALSE;
     }
@@ -295,7 +295,7 @@ static char *read_bounded(int fd, gsize *ret_len)
 static gboolean missing(const char *hash, GError **error)
 {
     g_set_error(error, IO_DEFINITION_ERROR, IO_DEFINITION_ERROR_MISSING,
-        "definition %.64s is not on this host; it comes from the others as soon as one that has it is up",
+        "definition %.64s is not on this host; it will be fetched as soon as a host that has it is online",
         hash ? hash : "(none)");
     return FALSE;
 }
@@ -332,8 +332,9 @@ char *io_definition_store_read(const char *dir, const char *hash, gsize *ret_len
     g_autofree char *actual = io_definition_hash(text, len);
     if (strcmp(actual, hash) != 0) {
         g_set_error(error, IO_DEFINITION_ERROR, IO_DEFINITION_ERROR_HASH,
-            "%s is damaged: its content is %s; remove the file, and hactld fetches it anew from another host", path,
-            actual);
+            "%s is damaged: its content has the checksum %s; remove the file, and hactld will fetch it again from "
+            "another host",
+            path, actual);
         return NULL;
     }
     if (ret_len)

@@ -49,8 +49,8 @@ static char *not_utf8(const char *text, gsize len)
     g_utf8_validate_len(text, len, &bad);
     for (const char *c = text; c < bad; c++)
         line += *c == '\n';
-    return g_strdup_printf("is no UTF-8 text: line %u has the byte 0x%02X; save it as UTF-8, or name its encoding in "
-                           "its first line, as in <?xml version='1.0' encoding='ISO-8859-1'?>",
+    return g_strdup_printf("is not valid UTF-8: line %u has the byte 0x%02X; save it as UTF-8, or declare its encoding "
+                           "in its first line, as in <?xml version='1.0' encoding='ISO-8859-1'?>",
         line, (guint)(guchar)*bad);
 }
 
@@ -62,8 +62,8 @@ static GBytes *convert(const char *text, gsize len, const char *encoding, char *
     g_autofree char *declared = NULL;
 
     if (new == NULL || !g_utf8_validate_len(new, new_len, NULL)) {
-        *ret_why = g_strdup_printf("can't be read as %.32s, which it says it is: %s; save it as UTF-8", encoding,
-            error ? error->message : "that gives no text");
+        *ret_why = g_strdup_printf("cannot be read in its declared encoding %.32s: %s; save it as UTF-8", encoding,
+            error ? error->message : "the result is not valid text");
         return NULL;
     }
     gsize skip = declaration(new, new_len, &declared); /* it would name the old encoding */

@@ -70,7 +70,7 @@ gboolean io_image_parse(const char *json, IoImage *ret_image, GError **error)
     g_auto(IoImage) image = {0};
 
     if (!root || !JSON_NODE_HOLDS_ARRAY(root) || !take(json_node_get_array(root), &image)) {
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "qemu-img's answer has no size");
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "qemu-img did not report the image's size");
         return FALSE;
     }
     *ret_image = image;
@@ -145,7 +145,7 @@ static char *ask(const char *verb, const char *option, const char *path, const c
     if (status == 0)
         return g_steal_pointer(&out);
     g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED, "the image %s cannot be read: %s", path,
-        *g_strchomp(err) ? err : "qemu-img did not answer within " TOOL_S " s");
+        *g_strchomp(err) ? err : "qemu-img did not respond within " TOOL_S " s");
     return NULL;
 }
 
@@ -165,8 +165,8 @@ char *io_image_against(const char *disk, const char *name, const IoImage *image)
     if (image->encrypted)
         return g_strdup_printf("%s is encrypted, and the copy would not be; copy it while the VM is off", disk);
     if (image->snapshots)
-        return g_strdup_printf("%s has snapshots within its image, which a copy leaves behind; see 'qemu-img snapshot "
-                               "-l %s', and delete them with '-d'",
+        return g_strdup_printf("%s has internal snapshots, which would not be copied; list them with 'qemu-img "
+                               "snapshot -l %s', and delete them with its option -d",
             disk, name);
     return NULL;
 }

@@ -23,8 +23,8 @@ char *io_machine_name(const char *uri, const char *xml, GError **error)
     if (capabilities)
         name = io_definition_machine_read(capabilities);
     else
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED, "libvirt at %s does not tell the full name of %s: %s", uri,
-            machine ? machine : "its default machine type", io_libvirt_why());
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED, "libvirt at %s did not return the versioned name of %s: %s",
+            uri, machine ? machine : "its default machine type", io_libvirt_why());
     free(capabilities);
     virConnectClose(conn);
     return g_steal_pointer(&name);
@@ -55,9 +55,8 @@ char *io_machine_lack(const char *uri, const char *wish)
     free(capabilities);
     virConnectClose(conn);
     if (other)
-        return g_strdup_printf(
-            "QEMU has no machine type %s; upgrade QEMU if a newer one has it; of another distribution's "
-            "write machine='%s' instead (hactl vm edit)",
+        return g_strdup_printf("QEMU has no machine type %s; upgrade QEMU if a newer version has it, or, if the type "
+                               "is from another distribution, set machine='%s' with 'hactl vm edit'",
             words[1], other);
     return lacks ? g_strdup_printf("QEMU has no machine type %s; upgrade QEMU, or give the VM an older type", words[1])
                  : NULL;

@@ -104,7 +104,7 @@ static void add_mount(const Host *host, const char *line)
     gboolean sees = is_read_only(right[2]);
     g_autofree char *mount = g_strcompress(left[4]), *typed = ha_typed_path(mount);
     g_autofree char *tail = g_strconcat(sees ? " mounted read-only at " : " mounted at ", mount, NULL);
-    g_autofree char *remedy = g_strconcat("umount ", typed, NULL);
+    g_autofree char *remedy = g_strdup_printf(*typed == '\'' ? "run umount %s" : "run 'umount %s'", typed);
     add_below(host, &(Way){"has", tail, remedy, sees}, kernel, 0);
 }
 
@@ -115,7 +115,7 @@ static void add_swap(const Host *host, const char *line)
 
     if (!g_str_has_prefix(path, "/dev/"))
         return;
-    g_autofree char *kernel = io_device_kernel(path), *remedy = g_strconcat("swapoff ", path, NULL);
+    g_autofree char *kernel = io_device_kernel(path), *remedy = g_strdup_printf("run 'swapoff %s'", path);
     add_below(host, &(Way){"swaps to", "", remedy, FALSE}, kernel, 0);
 }
 
@@ -142,7 +142,7 @@ static void add_array(const Host *host, const char *kernel)
     if (state == NULL || g_strv_contains(idle, state))
         return;
     g_autofree char *tail = g_strdup_printf(" in its RAID array %s", kernel);
-    g_autofree char *remedy = g_strdup_printf("mdadm --stop /dev/%s", kernel);
+    g_autofree char *remedy = g_strdup_printf("run 'mdadm --stop /dev/%s'", kernel);
     add_below(host, &(Way){"has", tail, remedy, FALSE}, kernel, 1);
 }
 
@@ -167,9 +167,10 @@ static void add_volume(const Host *host, const char *kernel)
         return;
     g_autofree char *group = group_of(name);
     g_autofree char *tail = g_strdup_printf(
-        ", whose volume group %s is active there (global_filter in /etc/lvm/lvm.conf keeps LVM from it)", group);
-    g_autofree char *remedy = g_strdup_printf("vgchange --activate n %s", group);
-    add_below(host, &(Way){"sees into", tail, remedy, TRUE}, kernel, 1);
+        ", whose volume group %s is active there (global_filter in /etc/lvm/lvm.conf can hide the disk from LVM)",
+        group);
+    g_autofree char *remedy = g_strdup_printf("run 'vgchange --activate n %s'", group);
+    add_below(host, &(Way){"has access to", tail, remedy, TRUE}, kernel, 1);
 }
 
 static void add_devices(const Host *host, const char *prefix, void (*add_device)(const Host *host, const char *kernel))

@@ -19,15 +19,15 @@ static GPtrArray *questions_of(const GPtrArray *texts, char **ret_arch, char **r
         g_autofree char *arch = NULL, *virt = NULL;
         char *xml = NULL;
         if (!io_cpu_question(texts->pdata[i], &arch, &virt, &xml)) {
-            g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "no processor is described by \"%.64s\"",
+            g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "invalid CPU description \"%.64s\"",
                 (const char *)texts->pdata[i]);
             return NULL;
         }
         g_ptr_array_add(questions, xml);
         if (i > 0 && (strcmp(arch, first_arch) != 0 || strcmp(virt, first_virt) != 0)) {
             g_set_error(error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED,
-                "some hosts run VMs by %s on %s, and others by %s on %s: no VM moves live between them", first_virt,
-                first_arch, virt, arch);
+                "some hosts run VMs with %s on %s, and others with %s on %s: VMs cannot migrate live between them",
+                first_virt, first_arch, virt, arch);
             return NULL;
         }
         if (i == 0) {
@@ -82,8 +82,8 @@ static char *ask(virConnectPtr conn, const GPtrArray *texts, const gboolean *cou
                           : NULL;
     char *common = g_strdup(xml);
     if (!xml)
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED, "libvirt finds no processor that all hosts have: %s",
-            some->len ? io_libvirt_why() : "it knows none of theirs");
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED, "libvirt cannot find a CPU model that all hosts support: %s",
+            some->len ? io_libvirt_why() : "it does not know any of the hosts' CPU models");
     free(xml);
     return common;
 }

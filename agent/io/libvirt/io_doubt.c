@@ -110,7 +110,7 @@ void io_doubt_leaves(IoDoubt *doubt, const char *vm, const char *node)
         return;
     g_mkdir_with_parents(dir, 0700);
     if (!g_file_set_contents(path, text, -1, &error))
-        g_warning("that %s moves to %s is not noted: %s", vm, node, error->message);
+        g_warning("cannot record that %s is migrating to %s: %s", vm, node, error->message);
 }
 
 void io_doubt_over(IoDoubt *doubt, const char *vm)

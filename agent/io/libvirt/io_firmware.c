@@ -41,7 +41,7 @@ static gboolean fail(GError **error, const char *what, const char *path)
     int saved = errno;
 
     g_set_error(error, IO_FIRMWARE_ERROR, IO_FIRMWARE_ERROR_IO,
-        "%s %s failed: %s; it has to be on a writable filesystem with space left", what, path, g_strerror(saved));
+        "%s %s failed: %s; it must be on a writable filesystem with free space", what, path, g_strerror(saved));
     return FALSE;
 }
 
@@ -167,8 +167,8 @@ static GBytes *convert(GConverter *converter, GBytes *bytes, gsize max, GError *
         return NULL;
     if (result->len > max) {
         g_set_error(error, IO_FIRMWARE_ERROR, IO_FIRMWARE_ERROR_SIZE,
-            "the UEFI variables and the TPM's content have more than %" G_GSIZE_FORMAT
-            " bytes packed, and are not carried; keep them on shared storage",
+            "the UEFI variables and TPM state exceed %" G_GSIZE_FORMAT
+            " bytes after compression, and are not replicated to other hosts; keep them on shared storage",
             max);
         return NULL;
     }
@@ -182,7 +182,7 @@ static gboolean read_file(const char *path, char **ret_bytes, gsize *ret_len, GE
 
     if (stat(path, &st) == 0 && st.st_size > (off_t)IO_FIRMWARE_FILE_MAX) {
         g_set_error(error, IO_FIRMWARE_ERROR, IO_FIRMWARE_ERROR_SIZE,
-            "%s has more than %u bytes and is not carried to other hosts; keep it on shared storage", path,
+            "%s is larger than %u bytes and is not replicated to other hosts; keep it on shared storage", path,
             IO_FIRMWARE_FILE_MAX);
         return FALSE;
     }
@@ -261,7 +261,7 @@ static gboolean replace_file(const char *path, const char *bytes, gsize len, GEr
     if (!g_file_set_contents_full(
             fresh, bytes, (gssize)len, G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE, 0600, &reason)) {
         g_set_error(error, IO_FIRMWARE_ERROR, IO_FIRMWARE_ERROR_IO,
-            "%s; %s has to be on a writable filesystem with space left", reason->message, path);
+            "%s; %s must be on a writable filesystem with free space", reason->message, path);
         return FALSE;
     }
     if (own(fresh, path) && g_rename(fresh, path) == 0) {
@@ -301,8 +301,8 @@ static gboolean make_directories(const char *path, GError **error)
     g_autofree char *version = g_path_get_dirname(path);
     g_autofree char *vm = g_path_get_dirname(version);
 
-    return (g_mkdir_with_parents(vm, 0711) == 0 || fail(error, "making", vm)) &&
-           (g_mkdir_with_parents(version, 0700) == 0 || fail(error, "making", version));
+    return (g_mkdir_with_parents(vm, 0711) == 0 || fail(error, "creating", vm)) &&
+           (g_mkdir_with_parents(version, 0700) == 0 || fail(error, "creating", version));
 }
 
 static gboolean put_file(const HaNeeds *needs, const char *name, const char *bytes, gsize len, GError **error)
@@ -313,7 +313,7 @@ static gboolean put_file(const HaNeeds *needs, const char *name, const char *byt
 
         if (dir == NULL)
             return TRUE; /* the definition was changed: it has no such thing any more */
-        return (g_mkdir_with_parents(dir, 0755) == 0 || fail(error, "making", dir)) && set_aside(nvram, error) &&
+        return (g_mkdir_with_parents(dir, 0755) == 0 || fail(error, "creating", dir)) && set_aside(nvram, error) &&
                replace_file(nvram, bytes, len, error);
     }
     if (needs->tpm == NULL || !g_str_has_prefix(name, TPM) || !is_tpm_file(name + strlen(TPM)))
@@ -325,7 +325,7 @@ static gboolean put_file(const HaNeeds *needs, const char *name, const char *byt
 static gboolean fail_damaged(const char *uuid, GError **error)
 {
     g_set_error(error, IO_FIRMWARE_ERROR, IO_FIRMWARE_ERROR_DAMAGED,
-        "the copy of the UEFI variables and TPM content of VM %s is damaged", uuid);
+        "the copy of the UEFI variables and TPM state of VM %s is damaged", uuid);
     return FALSE;
 }
 
@@ -412,7 +412,7 @@ gboolean io_firmware_write(const char *dir, const HaFirmware *firmware, GError *
         g_variant_ref_sink(g_variant_new("(ssss@ay)", version, firmware->node, firmware->hash, sum, content));
 
     if (g_mkdir_with_parents(dir, 0700) < 0)
-        return fail(error, "making", dir);
+        return fail(error, "creating", dir);
     return replace_file(path, g_variant_get_data(copy), g_variant_get_size(copy), error);
 }
 
@@ -428,7 +428,7 @@ gboolean io_firmware_touch(const char *dir, const char *uuid, GError **error)
 {
     g_autofree char *path = g_build_filename(dir, uuid, NULL);
 
-    return utimensat(AT_FDCWD, path, NULL, 0) == 0 || errno == ENOENT || fail(error, "noting the use of", path);
+    return utimensat(AT_FDCWD, path, NULL, 0) == 0 || errno == ENOENT || fail(error, "updating the timestamp of", path);
 }
 
 gboolean io_firmware_remove(const char *dir, const char *uuid, GError **error)

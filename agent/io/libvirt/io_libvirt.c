@@ -383,11 +383,11 @@ static void free_daemon(IoLibvirt *io)
     static const char *const daemons[] = {"libvirtd", "virtqemud", NULL};
 
     if (io->sample.stuck > 0 && io_forked_end(&io->forked, daemons))
-        g_warning("libvirt waited for a child that would never have become QEMU; the child was ended, and the start "
-                  "or the migration that it was for fails");
+        g_warning("libvirt was blocked by a child process that hung before it could execute QEMU; hactld killed the "
+                  "process, and the start or migration that it belonged to will fail");
     if (io_inquiry_end(&io->inquiry, IO_INQUIRY_DIR, g_get_monotonic_time() / 1000))
-        g_warning("libvirt waited for a QEMU that it had asked what it can do, and no VM could start; that QEMU was "
-                  "ended, and ran no VM");
+        g_warning("libvirt was blocked by a QEMU capability probe, so no VM could start; hactld killed that QEMU "
+                  "process, which was not running a VM");
 }
 
 static gboolean on_period(gpointer data)
@@ -476,9 +476,9 @@ IoLibvirt *io_libvirt_new(const IoLibvirtOptions *options, const IoLibvirtHandle
     io->data = data;
     io->domains = g_ptr_array_new_with_free_func(io_libvirt_domain_free);
     io->suspects = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    io->error = g_strdup("libvirt has not answered yet");
+    io->error = g_strdup("libvirt has not responded yet");
     io->stuck_reason =
-        g_strdup_printf("libvirt at %s did not answer within %u ms; look at libvirtd (or virtqemud) and its log",
+        g_strdup_printf("libvirt at %s did not respond within %u ms; check libvirtd (or virtqemud) and its log",
             io->uri, io->deadline_ms);
     io->hub = g_atomic_rc_box_new0(IoLibvirtHub);
     io->hub->io = io;
@@ -553,7 +553,7 @@ static HaReportVm *to_report(const IoLibvirtDomain *domain, HaVmState state)
     vm->cpu_permille = domain->cpu_permille;
     vm->snapshots = domain->facts.snapshots;
     if (domain->defined)
-        vm->differs = g_strdup("libvirt was given a new definition of it (virsh edit or define)");
+        vm->differs = g_strdup("its definition in libvirt was changed (virsh edit or virsh define)");
     vm->cpu = domain->facts.cpu ? io_cpu_key(domain->facts.cpu) : NULL;
     if (domain->job == IO_LIBVIRT_JOB_OUTGOING)
         vm->migration = domain->migration;

@@ -76,7 +76,7 @@ static Output *with_domain(const Input *input, void (*work)(const Input *input, 
         virDomainFree(domain);
     } else if (virGetLastErrorCode() == VIR_ERR_NO_DOMAIN)
         g_set_error(&output->error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND,
-            "libvirt on this host has no domain %s; virsh list --all shows those it has", input->vm);
+            "libvirt on this host has no domain %s; run 'virsh list --all' to see its domains", input->vm);
     else
         fail(output, input, "looking up");
     virConnectClose(conn);
@@ -92,8 +92,9 @@ static void abort_outgoing(const Input *input, virDomainPtr domain, Output *outp
     g_autofree char *reason = g_strdup(io_libvirt_why());
     if (io_libvirt_ask_job(domain, NULL) == IO_LIBVIRT_JOB_OUTGOING) /* else it ended by itself meanwhile */
         g_set_error(&output->error, G_IO_ERROR, G_IO_ERROR_FAILED,
-            "stopping the migration of %s failed: %s; it goes on (in post-copy it can't be stopped)", input->vm,
-            reason);
+            "canceling the migration of %s failed: %s; the migration continues (it cannot be canceled during "
+            "post-copy)",
+            input->vm, reason);
 }
 
 /* Whose pause an admin may end: those of a migration, a save or a snapshot end with it. */
@@ -121,21 +122,22 @@ static void go_on(const Input *input, virDomainPtr domain, Output *output)
 {
     int state = 0, reason = 0;
     if (virDomainGetState(domain, &state, &reason, 0) < 0) {
-        fail(output, input, "asking for the state of");
+        fail(output, input, "querying the state of");
         return;
     }
     if (state == VIR_DOMAIN_RUNNING)
         return;
     if (!may_go_on(state, reason))
         g_set_error(&output->error, G_IO_ERROR, G_IO_ERROR_BUSY,
-            "%s does not stand still by an admin's word or for an I/O error, and libvirt lets it go on by itself; see: "
-            "virsh domstate \"%s\" --reason",
+            "%s was not paused by an administrator or by an I/O error, and libvirt will resume it automatically; run "
+            "'virsh domstate \"%s\" --reason' to see the cause",
             input->vm, input->vm);
     else if ((state == VIR_DOMAIN_PMSUSPENDED ? virDomainPMWakeup(domain, 0) : virDomainResume(domain)) < 0)
         fail(output, input, "resuming");
     else if (stops_again(domain))
         g_set_error(&output->error, G_IO_ERROR, G_IO_ERROR_FAILED,
-            "%s went on, and stopped again with an I/O error; restore its storage first: hactl pool check", input->vm);
+            "%s resumed, but paused again with an I/O error; restore its storage first (see 'hactl pool check')",
+            input->vm);
 }
 
 static gpointer resume_work(gpointer input)
@@ -156,9 +158,9 @@ static void dump(const Input *input, virDomainPtr domain, Output *output)
 {
     if (virDomainIsActive(domain) == 0 && virDomainHasManagedSaveImage(domain, 0) == 1) {
         g_set_error(&output->error, G_IO_ERROR, G_IO_ERROR_FAILED,
-            "the memory of %s is saved (virsh managedsave), and the cluster would boot it anew: what its guest had not "
-            "written would be lost. Let it go on first: virsh start \"%s\"; or give that memory up: virsh "
-            "managedsave-remove \"%s\"",
+            "%s has saved memory (from virsh managedsave), but the cluster would boot it from scratch, losing data "
+            "that the guest had not written to disk; resume it first with 'virsh start \"%s\"', or discard the saved "
+            "memory with 'virsh managedsave-remove \"%s\"'",
             input->vm, input->vm, input->vm);
         return;
     }
@@ -184,7 +186,7 @@ static void put_mark(const Input *input, virDomainPtr domain, Output *output)
         return;
     if (virDomainSetMetadata(domain, VIR_DOMAIN_METADATA_ELEMENT, element, IO_DEFINITION_MARK_PREFIX,
             IO_DEFINITION_MARK_URI, VIR_DOMAIN_AFFECT_LIVE) < 0)
-        fail(output, input, "noting the definition in");
+        fail(output, input, "recording the definition's checksum in");
 }
 
 static gpointer mark_work(gpointer input)
@@ -238,7 +240,8 @@ static gpointer take_from_each(
 
 static gpointer autostart_work(gpointer input)
 {
-    return take_from_each(input, VIR_CONNECT_LIST_DOMAINS_AUTOSTART, take_autostart, "listing the autostart of");
+    return take_from_each(
+        input, VIR_CONNECT_LIST_DOMAINS_AUTOSTART, take_autostart, "checking the autostart setting of");
 }
 
 static gpointer saved_work(gpointer input)
@@ -332,7 +335,7 @@ static gpointer check_cpu_work(gpointer data)
     g_autofree char *reason = NULL, *arch = NULL, *virt = NULL, *xml = NULL;
 
     if (!io_cpu_question(input->text, &arch, &virt, &xml)) {
-        g_set_error(&output->error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED, "no processor is described by \"%.64s\"",
+        g_set_error(&output->error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED, "invalid CPU description \"%.64s\"",
             input->text);
         return output;
     }
@@ -345,7 +348,7 @@ static gpointer check_cpu_work(gpointer data)
         virConnectCompareHypervisorCPU(conn, NULL, arch, NULL, virt, xml, VIR_CONNECT_COMPARE_CPU_FAIL_INCOMPATIBLE);
     g_autofree char *unknown = result < 0 ? io_cpu_blamed(input->text) : NULL;
     if (unknown)
-        g_set_error(&output->error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "its libvirt does not know %s", unknown);
+        g_set_error(&output->error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "the host's libvirt does not know %s", unknown);
     else if (result < 0 && virGetLastErrorCode() == VIR_ERR_CPU_INCOMPATIBLE)
         g_set_error_literal(&output->error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, io_libvirt_why());
     else if (result < 0)
@@ -461,7 +464,7 @@ static void begin(IoLibvirt *io, IoTaskWork work, Request request, const char *v
     if (io->requests->len > REQUESTS_MAX) {
         refuse(kept,
             g_error_new(G_IO_ERROR, G_IO_ERROR_BUSY,
-                "%s %s: %u calls to libvirt are under way already; look at libvirtd", request.what, vm, REQUESTS_MAX));
+                "%s %s: %u calls to libvirt are already in progress; check libvirtd", request.what, vm, REQUESTS_MAX));
         return;
     }
     Input *input = g_new0(Input, 1);
@@ -493,27 +496,28 @@ void io_libvirt_domain_xml(IoLibvirt *io, const char *vm, IoLibvirtXmlDone done,
 void io_libvirt_no_autostart(IoLibvirt *io, const char *uuids, IoLibvirtXmlDone done, gpointer data)
 {
     begin(io, autostart_work,
-        (Request){.what = "taking away the autostart of", .periodic = TRUE, .xml_done = done, .data = data},
+        (Request){.what = "disabling autostart for", .periodic = TRUE, .xml_done = done, .data = data},
         "the cluster's VMs", uuids);
 }
 
 void io_libvirt_forget_saved(IoLibvirt *io, const char *uuids, IoLibvirtXmlDone done, gpointer data)
 {
     begin(io, saved_work,
-        (Request){.what = "throwing away the saved memory of", .periodic = TRUE, .xml_done = done, .data = data},
+        (Request){.what = "discarding the saved memory of", .periodic = TRUE, .xml_done = done, .data = data},
         "the cluster's VMs", uuids);
 }
 
 void io_libvirt_changed_disks(IoLibvirt *io, const char *definitions, IoLibvirtXmlDone done, gpointer data)
 {
     begin(io, disks_work,
-        (Request){.what = "looking at the disks of", .periodic = TRUE, .xml_done = done, .data = data},
+        (Request){.what = "checking the disks of", .periodic = TRUE, .xml_done = done, .data = data},
         "the running VMs", definitions);
 }
 
 void io_libvirt_mark(IoLibvirt *io, const char *vm, const char *hash, IoLibvirtDone done, gpointer data)
 {
-    begin(io, mark_work, (Request){.what = "noting the definition in", .done = done, .data = data}, vm, hash);
+    begin(io, mark_work, (Request){.what = "recording the definition's checksum in", .done = done, .data = data}, vm,
+        hash);
 }
 
 void io_libvirt_resume(IoLibvirt *io, const char *vm, IoLibvirtDone done, gpointer data)
@@ -528,13 +532,13 @@ void io_libvirt_check(IoLibvirt *io, const char *vm, const char *xml, IoLibvirtD
 
 void io_libvirt_machine(IoLibvirt *io, const char *xml, IoLibvirtXmlDone done, gpointer data)
 {
-    begin(io, machine_work, (Request){.what = "asking for the machine type of", .xml_done = done, .data = data},
+    begin(io, machine_work, (Request){.what = "querying the machine type of", .xml_done = done, .data = data},
         "a new VM", xml);
 }
 
 void io_libvirt_check_cpu(IoLibvirt *io, const char *text, IoLibvirtDone done, gpointer data)
 {
-    begin(io, check_cpu_work, (Request){.what = "comparing", .done = done, .data = data}, "a VM's processor", text);
+    begin(io, check_cpu_work, (Request){.what = "comparing", .done = done, .data = data}, "a VM's CPU model", text);
 }
 
 /* ---- the cancel mark ---- */
@@ -545,7 +549,7 @@ static char *mark_path(const IoLibvirt *io, const char *vm, GError **error)
 
     if (id)
         return g_build_filename(io->cancel_dir, id, NULL);
-    g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT, "\"%.64s\" can't be a VM's name", vm);
+    g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT, "\"%.64s\" is not a valid VM name", vm);
     return NULL;
 }
 
@@ -562,7 +566,8 @@ static gboolean mark(const IoLibvirt *io, const char *vm, GError **error)
         int saved = errno;
 
         g_set_error(error, G_IO_ERROR, g_io_error_from_errno(saved),
-            "writing the cancel mark %s failed: %s; the migration of %s was not stopped", path, g_strerror(saved), vm);
+            "writing the cancellation marker %s failed: %s; the migration of %s was not canceled", path,
+            g_strerror(saved), vm);
         return FALSE;
     }
     close(fd);
@@ -571,7 +576,7 @@ static gboolean mark(const IoLibvirt *io, const char *vm, GError **error)
 
 void io_libvirt_cancel(IoLibvirt *io, const char *vm, IoLibvirtDone done, gpointer data)
 {
-    Request request = {.what = "stopping the migration of", .done = done, .data = data};
+    Request request = {.what = "canceling the migration of", .done = done, .data = data};
     GError *error = NULL;
 
     if (mark(io, vm, &error)) {
@@ -594,6 +599,7 @@ gboolean io_libvirt_uncancel(IoLibvirt *io, const char *vm, GError **error)
         return TRUE;
     int saved = errno;
     g_set_error(error, G_IO_ERROR, g_io_error_from_errno(saved),
-        "removing the cancel mark %s failed: %s; remove it, or %s can't migrate", path, g_strerror(saved), vm);
+        "removing the cancellation marker %s failed: %s; remove it by hand, or %s cannot migrate", path,
+        g_strerror(saved), vm);
     return FALSE;
 }

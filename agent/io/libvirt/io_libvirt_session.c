@@ -220,7 +220,7 @@ gboolean io_libvirt_session_run(IoLibvirtSession *session, gboolean (*ask)(IoLib
             return TRUE;
         g_free(*ret_error);
         *ret_error =
-            g_strdup_printf("asking libvirt at %s failed: %s; look at libvirtd's log", session->uri, io_libvirt_why());
+            g_strdup_printf("querying libvirt at %s failed: %s; check libvirtd's log", session->uri, io_libvirt_why());
         disconnect(session);
         if (*ret_reconnected) /* it was new */
             return FALSE;

@@ -54,7 +54,7 @@ static void on_done(const IoToolResult *result, gpointer data)
 {
     Call *call = data;
     if (result->error)
-        g_warning("asking the guest of %s to shut down: %s", call->vm, result->error);
+        g_warning("cannot ask the guest of %s to shut down: %s", call->vm, result->error);
     g_ptr_array_remove_fast(call->off->calls, call);
 }
 
@@ -86,15 +86,15 @@ static gboolean remove_mark(const char *path, GError **error)
     if (g_unlink(path) == 0 || errno == ENOENT)
         return TRUE;
     int saved = errno;
-    g_set_error(error, G_IO_ERROR, g_io_error_from_errno(saved), "removing the mark %s failed: %s; remove it", path,
-        g_strerror(saved));
+    g_set_error(error, G_IO_ERROR, g_io_error_from_errno(saved),
+        "removing the marker file %s failed: %s; remove it by hand", path, g_strerror(saved));
     return FALSE;
 }
 
 gboolean io_off_ask(IoOff *off, const char *vm, const char *definition, gint64 left_ms, GError **error)
 {
     if (!ha_vm_name_check(vm)) {
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT, "\"%.64s\" can't be a VM's name", vm);
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT, "\"%.64s\" is not a valid VM name", vm);
         return FALSE;
     }
     g_autofree char *id = ha_vm_name_id(vm), *path = g_build_filename(off->dir, id, NULL);

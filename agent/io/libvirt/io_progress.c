@@ -55,7 +55,7 @@ static gboolean set_phase(IoProgressLine *line, const char *value, GError **erro
             return TRUE;
         }
     }
-    return refuse(error, value, "is no phase");
+    return refuse(error, value, "is not a known phase");
 }
 
 static gboolean set_number(IoProgressLine *line, const char *key, const char *value, GError **error)
@@ -81,7 +81,7 @@ static gboolean set_number(IoProgressLine *line, const char *key, const char *va
         if (strcmp(key, fields[i].key) != 0)
             continue;
         if (!g_ascii_string_to_unsigned(value, 10, 0, fields[i].wide ? G_MAXUINT64 : G_MAXUINT32, &number, NULL))
-            return refuse(error, value, "is no number of that size");
+            return refuse(error, value, "is not a number in the allowed range");
         if (fields[i].wide)
             *fields[i].wide = number;
         else
@@ -105,7 +105,7 @@ static gboolean set_vm(IoProgressLine *line, const char *value, GError **error)
     g_autofree char *name = g_strcompress(value);
 
     if (!ha_vm_name_check(name))
-        return refuse(error, value, "is no VM's name");
+        return refuse(error, value, "is not a valid VM name");
     line->vm = g_steal_pointer(&name);
     return TRUE;
 }
@@ -129,7 +129,7 @@ static gboolean set_word(IoProgressLine *line, const char *key, const char *valu
     if (strcmp(key, "step") == 0)
         return set_step(line, value);
     if (io_transfer_takes(key))
-        return io_transfer_set(&line->transfer, key, value) || refuse(error, value, "is nothing that a migration takes");
+        return io_transfer_set(&line->transfer, key, value) || refuse(error, value, "is not a valid migration setting");
     return set_number(line, key, value, error);
 }
 
@@ -144,7 +144,7 @@ static gboolean next_word(char **at, char **ret_key, char **ret_value, GError **
         return FALSE;
     char *equals = p + strcspn(p, "= ");
     if (*equals != '=' || equals == p)
-        return refuse(error, p, "is no KEY=VALUE");
+        return refuse(error, p, "is not of the form KEY=VALUE");
     *equals = '\0';
     if (equals[1] == '"') {
         for (end = equals + 2; *end && *end != '"'; end++) {
@@ -174,7 +174,7 @@ static gboolean read_words(char *text, IoProgressLine *line, GError **error)
 
     while (next_word(&text, &key, &value, &reason)) {
         if (!g_hash_table_add(seen, key))
-            return refuse(error, key, "comes twice");
+            return refuse(error, key, "appears twice");
         if (!set_word(line, key, value, error))
             return FALSE;
     }
@@ -194,7 +194,7 @@ gboolean io_progress_parse(const char *text, gsize len, IoProgressLine *ret_line
     if (len > 0 && text[len - 1] == '\n')
         len--;
     if (len == 0 || len > IO_PROGRESS_LINE_MAX || memchr(text, '\0', len) || memchr(text, '\n', len))
-        return refuse(error, "", "it is empty, too long, or not one line of text");
+        return refuse(error, "", "is empty, too long, or not one line of text");
     g_autofree char *copy = g_strndup(text, len);
     if (!read_words(copy, &line, error)) {
         io_progress_line_clear(&line);
@@ -313,7 +313,7 @@ static gboolean fail(GError **error, const char *what, const char *path)
     int saved = errno;
 
     g_set_error(error, G_IO_ERROR, g_io_error_from_errno(saved),
-        "%s the progress socket %s failed: %s; its directory must be root's and writable", what, path,
+        "%s the progress socket %s failed: %s; its directory must belong to root and be writable", what, path,
         g_strerror(saved));
     return FALSE;
 }
@@ -326,14 +326,14 @@ static gboolean bind_socket(int fd, const char *path, GError **error)
 
     if (g_strlcpy(address.sun_path, path, sizeof address.sun_path) >= sizeof address.sun_path) {
         errno = ENAMETOOLONG;
-        return fail(error, "naming", path);
+        return fail(error, "setting the address of", path);
     }
     if (g_mkdir_with_parents(dir, 0755) < 0)
-        return fail(error, "making the directory of", path);
+        return fail(error, "creating the directory of", path);
     if (lstat(path, &st) == 0 && S_ISSOCK(st.st_mode) && g_unlink(path) < 0) /* of a daemon that was killed */
         return fail(error, "replacing", path);
     if (fchmod(fd, 0600) < 0) /* bind gives the file the socket's mode */
-        return fail(error, "closing to others", path);
+        return fail(error, "restricting access to", path);
     return bind(fd, (struct sockaddr *)&address, sizeof address) == 0 || fail(error, "binding", path);
 }
 

@@ -30,7 +30,7 @@ static gboolean find_uuid(const char *name, char *ret_uuid, GError **error)
 
     if (conn == NULL) {
         g_set_error(
-            error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "libvirt can't be asked for the secret %s: %s", name, reason);
+            error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "cannot query libvirt for the secret %s: %s", name, reason);
         return FALSE;
     }
     virSecretPtr secret = io_secret_find(conn, name);
@@ -40,7 +40,8 @@ static gboolean find_uuid(const char *name, char *ret_uuid, GError **error)
     virConnectClose(conn);
     if (!found)
         g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_NOENT,
-            "libvirt has no secret %s; define it on every host: virsh secret-define, virsh secret-set-value", name);
+            "libvirt has no secret %s; define it on every host with 'virsh secret-define' and 'virsh secret-set-value'",
+            name);
     return found;
 }
 
@@ -54,7 +55,8 @@ char *io_secret_file(const char *name, GError **error)
     if (g_file_test(path, G_FILE_TEST_IS_REGULAR))
         return g_steal_pointer(&path);
     g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_NOENT,
-        "libvirt keeps no value of the secret %s; define it with ephemeral='no', and set it: virsh secret-set-value",
+        "libvirt has no stored value for the secret %s; define it with ephemeral='no', then run 'virsh "
+        "secret-set-value'",
         name);
     return NULL;
 }

@@ -90,7 +90,7 @@ static void say_trouble(Place *place, const char *why)
     if (g_strcmp0(why, place->trouble) == 0)
         return;
     if (why)
-        g_message("this host has no heartbeat on %s: %s", place->key, why);
+        g_message("this host cannot write its storage heartbeat on %s: %s", place->key, why);
     g_free(place->trouble);
     place->trouble = g_strdup(why);
 }
@@ -99,9 +99,9 @@ static void take_files(Place *place, const IoBeatFiles *files)
 {
     HaBeat beat;
     if (files->errors[0] == EACCES || files->errors[0] == EPERM)
-        say_trouble(place,
-            "neither root nor QEMU's user may write " IO_BEAT_DIR " there (root_squash?); make the directory "
-            "writable for QEMU's user, or name another one in the property hactl-heartbeat");
+        say_trouble(place, "neither root nor QEMU's user may write to " IO_BEAT_DIR
+                           " there (root_squash?); make the directory writable for QEMU's user, or name another "
+                           "directory in the cluster property hactl-heartbeat");
     else
         say_trouble(place, files->errors[0] ? g_strerror(files->errors[0]) : NULL);
     for (guint i = 0; i < place->work->n; i++) {
@@ -139,14 +139,14 @@ static void on_done(gconstpointer result, gpointer data)
     else if (result)
         take_files(place, result);
     else
-        say_trouble(place, "who writes it was killed");
+        say_trouble(place, "the process that writes it was killed");
     round_over(place);
 }
 
 static void on_overdue(gpointer data)
 {
     Place *place = data;
-    g_message("%s hangs: no heartbeat there until it answers", place->key);
+    g_message("%s is not responding: no storage heartbeat is written there until it responds", place->key);
 }
 
 static void on_returned(gpointer data)

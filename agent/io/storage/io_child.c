@@ -77,7 +77,7 @@ static IoChild *start(GError **error)
         errno = failure;
     }
     if (pid < 0) {
-        g_set_error(error, G_SPAWN_ERROR, G_SPAWN_ERROR_FORK, "no process: %s", g_strerror(errno));
+        g_set_error(error, G_SPAWN_ERROR, G_SPAWN_ERROR_FORK, "cannot start a helper process: %s", g_strerror(errno));
         return NULL;
     }
     IoChild *self = g_new0(IoChild, 1);
@@ -170,7 +170,8 @@ static IoChild *ask_any(IoChildWork work, gconstpointer input, gsize input_bytes
     IoChild *self = start(error);
     if (!self || ask(self, work, input, input_bytes))
         return self;
-    g_set_error(error, G_IO_ERROR, g_io_error_from_errno(errno), "%s takes no work: %s", program(), g_strerror(errno));
+    g_set_error(error, G_IO_ERROR, g_io_error_from_errno(errno), "cannot send a request to %s: %s", program(),
+        g_strerror(errno));
     let_go(self);
     return NULL;
 }

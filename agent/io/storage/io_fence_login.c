@@ -165,7 +165,7 @@ char *io_fence_login_reason(const char *err)
             g_string_append_printf(text, "%s%s", text->len ? "; " : "", said);
     }
     if (!text->len)
-        g_string_assign(text, "its agent gave no reason");
+        g_string_assign(text, "the fence agent gave no reason");
     g_autofree char *raw = g_string_free(text, FALSE);
     return g_utf8_make_valid(raw, -1);
 }
@@ -203,9 +203,9 @@ char *io_fence_login_stamp(const IoFenceLogin *device)
 const char *io_fence_login_cause(const char *err)
 {
     if (strstr(err, "indicates an error : unauthorized name"))
-        return "the device knows no user of this name (username)";
+        return "the device has no user with this name (parameter username)";
     if (strstr(err, "RAKP 2 HMAC is invalid"))
-        return "the device refuses the password";
+        return "the device rejected the password";
     return NULL;
 }
 
@@ -242,14 +242,15 @@ char *io_fence_login_try(const IoFenceLogin *device, gint64 *ret_took_ms)
     gboolean well = FALSE;
     *ret_took_ms = 0;
     if (!argv)
-        return g_strdup_printf("its agent %s is not installed there", device->agent ? device->agent : "(none)");
+        return g_strdup_printf(
+            "the fence agent %s is not installed on that host", device->agent ? device->agent : "(none)");
     if (!ask(argv, input, &well, &err, &error))
-        return g_strdup_printf("%s can't be run: %s", device->agent, error->message);
+        return g_strdup_printf("cannot run %s: %s", device->agent, error->message);
     *ret_took_ms = (g_get_monotonic_time() - begun_us) / 1000;
     if (well)
         return NULL;
     if (*ret_took_ms >= IO_FENCE_LOGIN_S * 1000)
-        return g_strdup_printf("no answer within %d s", IO_FENCE_LOGIN_S);
+        return g_strdup_printf("no response within %d s", IO_FENCE_LOGIN_S);
     const char *cause = cause_of(device, argv, input);
     return cause ? g_strdup(cause) : io_fence_login_reason(err ? err : "");
 }

@@ -30,13 +30,12 @@ static char *probe_file(const char *root G_GNUC_UNUSED, const char *path)
     struct stat st;
 
     if (stat(path, &st) < 0 && is_program(path))
-        return g_strdup_printf(
-            "%s: %s; install the package that has it there, or take <emulator> out of the definition "
-            "(hactl vm edit): each host then takes its own QEMU",
+        return g_strdup_printf("%s: %s; install the package that provides it, or remove <emulator> from the definition "
+                               "with 'hactl vm edit' so that each host uses its own QEMU",
             path, g_strerror(errno));
     if (stat(path, &st) < 0)
-        return g_strdup_printf("%s: %s; copy it there, or eject the medium", path, g_strerror(errno));
-    return S_ISDIR(st.st_mode) ? g_strdup_printf("%s is a directory; put the file there", path) : NULL;
+        return g_strdup_printf("%s: %s; copy the file to that host, or eject the medium", path, g_strerror(errno));
+    return S_ISDIR(st.st_mode) ? g_strdup_printf("%s is a directory; replace it with the file", path) : NULL;
 }
 
 static char *probe_link(const char *root, const char *name)
@@ -71,7 +70,9 @@ static char *probe_address(const char *root G_GNUC_UNUSED, const char *text)
     }
     freeifaddrs(all);
     return found ? NULL
-                 : g_strdup_printf("the VM listens on %s, another host's address; have it listen on 0.0.0.0", text);
+                 : g_strdup_printf(
+                       "the VM listens on %s, which is another host's address; change its listen address to 0.0.0.0",
+                       text);
 }
 
 /* ---- USB ---- */
@@ -142,8 +143,8 @@ static char *probe_pages(const char *root, const char *wish)
 
     if (have_mib >= wanted_mib)
         return NULL;
-    return g_strdup_printf("%" G_GUINT64_FORMAT " MiB are set aside in huge pages of %" G_GUINT64_FORMAT
-                           " KiB, %" G_GUINT64_FORMAT " are needed; raise vm.nr_hugepages",
+    return g_strdup_printf("%" G_GUINT64_FORMAT " MiB are reserved as huge pages of %" G_GUINT64_FORMAT
+                           " KiB, but %" G_GUINT64_FORMAT " MiB are needed; raise vm.nr_hugepages",
         have_mib, size_kib, wanted_mib);
 }
 
@@ -181,14 +182,13 @@ static char *probe_numbers(const char *root, const char *set, const char *file, 
     if (!g_file_get_contents(path, &have, NULL, NULL) || is_within(set, g_strstrip(have)))
         return NULL;
     return g_strdup_printf(
-        "the VM is bound to the %s %s, and this host has %s; bind it to these (hactl vm edit), or take "
-        "the binding out",
-        what, set, have);
+        "the VM is pinned to %s %s, but this host has %s; change or remove the pinning with 'hactl vm edit'", what, set,
+        have);
 }
 
 static char *probe_processors(const char *root, const char *set)
 {
-    return probe_numbers(root, set, "/sys/devices/system/cpu/online", "processors");
+    return probe_numbers(root, set, "/sys/devices/system/cpu/online", "CPUs");
 }
 
 static char *probe_numa(const char *root, const char *set)
@@ -208,10 +208,11 @@ static char *probe_network(const char *root G_GNUC_UNUSED, const char *name)
     virNetworkPtr network = virNetworkLookupByName(conn, name);
     char *missing = NULL;
     if (network == NULL)
-        missing = g_strdup_printf("libvirt has no network %s; define it: virsh net-define", name);
+        missing = g_strdup_printf("libvirt has no network %s; define it with 'virsh net-define'", name);
     else if (virNetworkIsActive(network) == 0)
-        missing = g_strdup_printf(
-            "libvirt's network %s is not active; virsh net-start %s, virsh net-autostart %s", name, name, name);
+        missing =
+            g_strdup_printf("libvirt's network %s is not active; run 'virsh net-start %s' and 'virsh net-autostart %s'",
+                name, name, name);
     if (network)
         virNetworkFree(network);
     virConnectClose(conn);
@@ -246,11 +247,11 @@ static char *probe_secret(const char *root G_GNUC_UNUSED, const char *name)
         return NULL;
     virSecretPtr secret = io_secret_find(conn, name);
     if (secret == NULL && virGetLastErrorCode() == VIR_ERR_NO_SECRET)
-        missing = g_strdup_printf("libvirt has no secret %s; define it, with the same uuid: virsh secret-define, virsh "
-                                  "secret-set-value",
+        missing = g_strdup_printf("libvirt has no secret %s; define it with the same UUID, using 'virsh secret-define' "
+                                  "and 'virsh secret-set-value'",
             name);
     else if (secret && !has_value(secret))
-        missing = g_strdup_printf("libvirt's secret %s has no value; set it: virsh secret-set-value", name);
+        missing = g_strdup_printf("libvirt's secret %s has no value; set it with 'virsh secret-set-value'", name);
     if (secret)
         virSecretFree(secret);
     virConnectClose(conn);

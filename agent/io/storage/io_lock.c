@@ -136,7 +136,7 @@ static void test_file(IoLock *self, const Image *image)
         IO_CHILD_LOCK, &self->work, sizeof self->work, sizeof(IoLockFound), self->timeout_ms, &handler, self, &error);
     if (self->child)
         return;
-    g_debug("the locks on %s are not tested: %s", image->path, error->message);
+    g_debug("cannot test the locks on %s: %s", image->path, error->message);
     finish(self, HA_LOCK_FREE);
 }
 

@@ -51,7 +51,7 @@ IoLook *io_look_begin(const char *path, guint timeout_ms, const IoLookHandler *h
         io_child_begin(IO_CHILD_LOOK, &work, sizeof work, sizeof(IoLookFound), timeout_ms, &child_handler, self, error);
     if (self->child)
         return self;
-    g_prefix_error(error, "looking at %s: ", path);
+    g_prefix_error(error, "probing %s: ", path);
     g_free(self);
     return NULL;
 }

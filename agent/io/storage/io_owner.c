@@ -65,7 +65,7 @@ static IoOwnerFound ask(const Take *take, const char *path, gboolean top, gboole
 
 static gboolean leave(Take *take, const char *path, const char *why)
 {
-    g_string_append_printf(take->remarks, "the owner of %s is left to libvirt: %s\n", path, why);
+    g_string_append_printf(take->remarks, "libvirt will manage the ownership of %s: %s\n", path, why);
     return FALSE;
 }
 
@@ -75,8 +75,8 @@ static gboolean refuse(Take *take, const char *path, const IoOwnerFound *found)
         return leave(take, path, g_strerror(found->error));
     if (!take->denied)
         g_set_error(&take->denied, G_FILE_ERROR, G_FILE_ERROR_ACCES,
-            "QEMU cannot open its image, and root may not change the owner (root_squash?); on the file server: chown "
-            "%u:%u %s",
+            "QEMU cannot open its image, and root cannot chown it (root_squash?); on the file server, run 'chown %u:%u "
+            "%s'",
             (guint)take->qemu.uid, (guint)take->qemu.gid, path);
     return FALSE;
 }
@@ -103,7 +103,7 @@ static gboolean give_chain(Take *take, const char *first, gboolean top, gboolean
         path = below;
         follow = found.header.backing_is_qcow2 != 0;
     }
-    return leave(take, first, "its backing chain does not end");
+    return leave(take, first, "its backing chain is too long or circular");
 }
 
 /* As libvirt does, only the header of the last image that the definition names is read. An empty <backingStore/> ends
@@ -120,7 +120,7 @@ static gboolean give_disk(const xmlNode *disk, gpointer data)
         const char *format = io_xml_attr(io_xml_child(image, image == disk ? "driver" : "format"), "type");
         gboolean qcow2 = g_strcmp0(format, "qcow2") == 0;
         if (!path || (format && !qcow2 && strcmp(format, "raw") != 0))
-            return leave(take, top, "its chain has an image that is neither a raw nor a qcow2 file");
+            return leave(take, top, "its backing chain has an image that is neither a raw nor a qcow2 file");
         if (!give_chain(take, path, image == disk, qcow2 && !io_xml_child(image, "backingStore")))
             return FALSE;
     }

@@ -257,7 +257,7 @@ static void share_hang(Target *target)
 {
     if (target->hung || !is_down(target->backend))
         return;
-    g_autofree char *reason = g_strdup_printf("no answer from %s: " HA_HANG_REASON, target->backend->name);
+    g_autofree char *reason = g_strdup_printf("no response from %s: " HA_HANG_REASON, target->backend->name);
     set_hung(target, reason);
 }
 

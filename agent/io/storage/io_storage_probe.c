@@ -94,7 +94,7 @@ static void on_asked(gpointer reason, gpointer data)
 static void on_look_overdue(gpointer data)
 {
     IoProbe *probe = data;
-    g_autofree char *reason = g_strdup_printf("no answer within %u ms: " HA_HANG_REASON, probe->timeout_ms);
+    g_autofree char *reason = g_strdup_printf("no response within %u ms: " HA_HANG_REASON, probe->timeout_ms);
 
     probe->handler->hang(reason, probe->data);
 }
@@ -134,7 +134,7 @@ static void on_task_overdue(gpointer data)
         return;
     }
     g_autofree char *reason =
-        g_strdup_printf("libvirt did not answer within %u ms; check libvirtd and its log", probe->timeout_ms);
+        g_strdup_printf("libvirt did not respond within %u ms; check libvirtd and its log", probe->timeout_ms);
     probe->handler->hang(reason, probe->data);
 }
 
@@ -232,7 +232,7 @@ static void begin(IoProbe *probe)
         begin_connect(probe);
         return;
     case IO_STORAGE_NOT_KNOWN:
-        refuse(probe, g_strdup("this kind of storage is not understood by this version of hactld"));
+        refuse(probe, g_strdup("this version of hactld does not support this kind of storage"));
         return;
     }
     g_assert_not_reached();

@@ -59,5 +59,5 @@ char *io_storage_way_wrong(const IoStorageWay *way, guint32 mode)
         return NULL;
     for (guint i = 0; i < G_N_ELEMENTS(types); i++)
         word = types[i].type == way->type ? types[i].word : word;
-    return g_strdup_printf("%s is no %s", way->path, word);
+    return g_strdup_printf("%s is not a %s", way->path, word);
 }
