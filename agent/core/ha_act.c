@@ -184,8 +184,8 @@ gboolean ha_write_ready(HaCore *core)
 char *ha_outcome_text(HaOutcome outcome, const char *text)
 {
     if (outcome == HA_DONE_WOULD_MOVE)
-        return g_strdup_printf("with this change Pacemaker would move, stop or restart %s, as crm_simulate shows; make "
-                               "room on the node first, or let the cluster come to rest, and run the command again",
+        return g_strdup_printf("with this change Pacemaker would move, stop or restart %s, as crm_simulate shows; free "
+                               "up capacity on the host or wait until the cluster is idle, then run the command again",
             text ? text : "other VMs");
     if (text && *text)
         return g_strdup(text);
@@ -193,13 +193,13 @@ char *ha_outcome_text(HaOutcome outcome, const char *text)
     case HA_DONE_OK:
         return g_strdup("done");
     case HA_DONE_REFUSED:
-        return g_strdup("the cluster configuration changed meanwhile; run the command again");
+        return g_strdup("the cluster configuration changed in the meantime; run the command again");
     case HA_DONE_WOULD_MOVE:
         break;
     case HA_DONE_FAILED:
-        return g_strdup("the cluster configuration did not accept the change");
+        return g_strdup("Pacemaker rejected the change to the cluster configuration");
     case HA_DONE_TIMED_OUT:
-        return g_strdup("the cluster configuration did not answer in time; run the command again");
+        return g_strdup("the change to the cluster configuration timed out; run the command again");
     }
     g_assert_not_reached();
 }

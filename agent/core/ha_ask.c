@@ -116,10 +116,11 @@ static void on_its_way(const HaView *view, const HaConfigVm *vm, HaPlanMove *mov
     if (state == HA_MOVE_NONE)
         return;
     g_autofree char *typed = ha_vm_name_typed(vm->name);
-    g_autofree char *detail = goes ? g_strdup_printf("it is on its way from %s to %s; wait for that, or take it back: "
-                                                     "hactl migrate cancel %s",
-                                         from ? from : "its host", to, typed)
-                                   : g_strdup("Pacemaker is about to end its last move; " HA_BLOCK_SOON);
+    g_autofree char *detail =
+        goes ? g_strdup_printf("the VM is already migrating from %s to %s; wait for the migration to end, or run "
+                               "'hactl migrate cancel %s'",
+                   from ? from : "its host", to, typed)
+             : g_strdup("Pacemaker is still finishing the VM's previous migration; " HA_BLOCK_SOON);
     move->block = HA_BLOCK_UNKNOWN;
     g_clear_pointer(&move->to, g_free);
     g_free(move->detail);

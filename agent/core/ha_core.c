@@ -191,12 +191,12 @@ static void take_request(HaCore *core, HaRequest *request, GPtrArray *effects)
         ha_request_free(request);
     } else if (!core->view->config) { /* it would be done when nobody expects it any more */
         ha_answer(core, effects, request->id, HA_ANSWER_NO_PACEMAKER,
-            "the leader, %s, can't read the cluster configuration; start Pacemaker there and run the command again",
+            "the leader, %s, cannot read the cluster configuration; start Pacemaker there and run the command again",
             core->view->self);
         ha_request_free(request);
     } else if (core->waiting->len >= HA_REQUESTS_WAITING_MAX) {
         ha_answer(
-            core, effects, request->id, HA_ANSWER_REFUSED, "too many requests wait at the leader; try again shortly");
+            core, effects, request->id, HA_ANSWER_REFUSED, "too many requests are waiting at the leader; try again shortly");
         ha_request_free(request);
     } else {
         g_ptr_array_add(core->waiting, request);

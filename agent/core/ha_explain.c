@@ -41,16 +41,16 @@ static void say_where(const HaCore *core, const HaConfigVm *vm, GPtrArray *lines
     guint64 mem_mib = ha_view_vm_mem_mib(core->view, vm->name);
     if (!where.node) {
         say(lines, "%s is %s: %s", vm->name, ha_vm_state_word(where.state),
-            ha_park_restarts(vm)          ? "it is being restarted"
-            : vm->parked                  ? "it was stopped with the drain of its host"
-            : !vm->wanted_running         ? "it is wanted stopped; 'hactl vm start' starts it"
-            : where.state == HA_VM_ABSENT ? "it is wanted running, and Pacemaker has not brought it up anywhere"
-                                          : "not every host has answered, so nobody can say whether it runs");
+            ha_park_restarts(vm)          ? "the VM is being restarted"
+            : vm->parked                  ? "the VM was shut down by the drain of its host"
+            : !vm->wanted_running         ? "the VM is configured to be stopped; run 'hactl vm start' to start it"
+            : where.state == HA_VM_ABSENT ? "the VM should be running, but Pacemaker has not started it"
+                                          : "not all hosts have reported, so the VM may or may not be running");
         return;
     }
     say(lines,
-        "%s is on %s (%s), with %" G_GUINT64_FORMAT " MiB; over %u s it took " PERCENT
-        " of a core, at its peak " PERCENT,
+        "%s is on %s (%s), with %" G_GUINT64_FORMAT " MiB; CPU usage over %u s: " PERCENT
+        " of a core on average, peak " PERCENT,
         vm->name, where.node, ha_vm_state_word(where.state), mem_mib, load.seconds, PERCENT_OF(load.mean_permille),
         PERCENT_OF(load.peak_permille));
 }
@@ -68,21 +68,22 @@ static void say_bars(const HaView *view, const HaConfigVm *vm, GPtrArray *lines)
 {
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
-        if (place->start_refusal)
-            say(lines, "its start on %s failed, and Pacemaker does not start it there again: %s", place->node,
-                place->start_refusal);
+        g_autofree char *refusal = place->start_refusal ? ha_unmet_refusal_text(place->start_refusal) : NULL;
+        if (refusal)
+            say(lines, "the VM failed to start on %s, and Pacemaker has banned it from that host: %s", place->node, refusal);
         else if (ha_bar_failure(vm, place->node, NULL) != HA_BLOCK_NONE)
-            say(lines, "it failed %u times on %s, and Pacemaker does not start it there again%s%s", place->failures,
-                place->node, place->exit_reason ? ": " : "", place->exit_reason ? place->exit_reason : "");
+            say(lines, "the VM failed %u time%s on %s, and Pacemaker has banned it from that host%s%s", place->failures,
+                place->failures == 1 ? "" : "s", place->node, place->exit_reason ? ": " : "",
+                place->exit_reason ? place->exit_reason : "");
     }
     g_autofree char *id = ha_vm_name_id(vm->name), *typed = ha_vm_name_typed(vm->name);
     gboolean runs = ha_view_where(view, vm->name).node != NULL;
     if (ha_lock_wait_on(view, vm, NULL))
-        say(lines, "hactl starts it as soon as the lock is free");
+        say(lines, "hactl will start the VM as soon as the image lock is released");
     else if (ha_start_refused_is(vm))
-        say(lines, "hactl has it tried again as soon as a host can take it");
+        say(lines, "hactl will retry the start as soon as a host can run the VM");
     else if (ha_start_failed_anywhere(vm))
-        say(lines, "once the cause is gone, '%s %s' has it tried again",
+        say(lines, "fix the cause, then run '%s %s' to allow another attempt",
             runs ? "crm_resource --cleanup -r" : "hactl vm start", runs ? id : typed);
 }
 
@@ -103,38 +104,38 @@ static void say_last_move(const HaCore *core, const HaConfigVm *vm, GPtrArray *l
     const HaNote *begun = last_note(core, vm->name, HA_NOTE_MOVE_BEGUN);
     HaMoveStatus status = ha_core_move(core, vm->name);
     if (status.state != HA_MOVE_NONE)
-        say(lines, "it is under way: %s%s%s, reason %s", ha_move_state_word(status.state), status.to ? ", to " : "",
-            status.to ? status.to : "", ha_reason_word(status.reason));
+        say(lines, "a migration%s%s is in progress (state: %s, reason: %s)", status.to ? " to " : "",
+            status.to ? status.to : "", ha_move_state_word(status.state), ha_reason_word(status.reason));
     if (begun)
-        say(lines, "its last move, %s to %s, was for reason %s: %s", begun->from ? begun->from : "from somewhere",
-            begun->to ? begun->to : "somewhere", ha_reason_word(begun->reason),
-            begun->text ? begun->text : "no numbers were noted");
+        say(lines, "last migration: from %s to %s (reason: %s): %s", begun->from ? begun->from : "an unknown host",
+            begun->to ? begun->to : "an unknown host", ha_reason_word(begun->reason),
+            begun->text ? begun->text : "no details recorded");
     else if (status.state == HA_MOVE_NONE && ha_view_where(core->view, vm->name).node)
-        say(lines, "hactl did not move it as far as its %u events tell: Pacemaker started it where it is",
-            ha_memory_notes(core->memory)->len);
+        say(lines, "no migration of the VM is recorded in the last %u event%s: Pacemaker started it on its current host",
+            ha_memory_notes(core->memory)->len, ha_memory_notes(core->memory)->len == 1 ? "" : "s");
     if (begun && begun->others)
-        say(lines, "the other nodes when it began: %s", begun->others);
+        say(lines, "other hosts at the start of that migration: %s", begun->others);
     if (status.attempts)
-        say(lines, "its migration failed %u times, last: %s", status.attempts,
+        say(lines, "migration failed %u time%s, last error: %s", status.attempts, status.attempts == 1 ? "" : "s",
             status.last_error ? status.last_error : "no reason given");
     if (vm->home)
-        say(lines, "its home is %s: 'hactl undrain %s --return' brings it back", vm->home, vm->home);
+        say(lines, "the VM's home host is %s; run 'hactl undrain %s --return' to migrate it back", vm->home, vm->home);
 }
 
 static void say_policy(const HaConfig *config, const HaConfigVm *vm, GPtrArray *lines)
 {
     const HaGroup *group = ha_config_group_of(config, vm);
     if (group)
-        say(lines, "its group %s: tier %u, evacuation %s, balance %s%s%s", group->name, group->tier,
+        say(lines, "group %s: tier %u, evacuation %s, balance %s%s%s", group->name, group->tier,
             ha_evacuation_word(group->evacuation), ha_balance_word(group->balance),
-            group->affinity == HA_AFFINITY_NONE ? "" : ", its VMs lie ",
+            group->affinity == HA_AFFINITY_NONE ? "" : ", affinity ",
             group->affinity == HA_AFFINITY_NONE ? "" : ha_affinity_word(group->affinity));
 }
 
 static char *candidate_text(const HaCandidate *candidate)
 {
     if (candidate->block == HA_BLOCK_NONE)
-        return g_strdup_printf("could take it: %s", candidate->detail);
+        return g_strdup_printf("can run the VM: %s", candidate->detail);
     return g_strdup_printf("%s%s%s%s", ha_block_text(candidate->block, NULL), candidate->detail ? " (" : "",
         candidate->detail ? candidate->detail : "", candidate->detail ? ")" : "");
 }
@@ -146,7 +147,7 @@ static void say_movable(const HaCore *core, const HaConfigVm *vm, GPtrArray *lin
     if (block != HA_BLOCK_NONE) {
         g_autofree char *remedy = NULL;
         g_autofree char *text = ha_block_words(block, detail, vm->name, NULL, &remedy);
-        say(lines, "it can't be moved live: %s; %s", text, remedy);
+        say(lines, "live migration is not possible: %s; %s", text, remedy);
     }
 }
 
@@ -159,7 +160,7 @@ static void say_candidates(const HaCore *core, const HaConfigVm *vm, GPtrArray *
     const char *best = ha_place_pick(core->view, vm->name, none, NULL, &candidates);
     g_autofree char *typed = ha_vm_name_typed(vm->name);
     if (best)
-        say(lines, "'hactl migrate %s' would take it to %s", typed, best);
+        say(lines, "'hactl migrate %s' would choose %s", typed, best);
     for (guint i = 0; i < candidates->len; i++) {
         const HaCandidate *candidate = candidates->pdata[i];
         g_autofree char *text = candidate_text(candidate);
@@ -173,7 +174,7 @@ static void say_waiting(HaCore *core, const HaConfigVm *vm, GPtrArray *lines)
     g_autofree char *why = NULL;
     const HaRuleRow *row = ha_rulebook_waiting(core, vm, &why);
     if (row)
-        say(lines, "the rule %s has something to do for it, and waits %s", row->name, why);
+        say(lines, "the leader's rule %s has a pending action for the VM, and is waiting %s", row->name, why);
 }
 
 static void say_disarmed(const HaConfig *config, GPtrArray *lines)
@@ -181,7 +182,8 @@ static void say_disarmed(const HaConfig *config, GPtrArray *lines)
     if (!config->disarmed)
         return;
     g_autofree char *said = ha_disarmed_said(&config->disarm);
-    say(lines, "the cluster is disarmed %s: nothing is fenced, started, stopped, moved or recovered until 'hactl arm'", said);
+    say(lines, "the cluster was disarmed %s (no host is fenced and no VM is started, stopped, migrated or recovered "
+        "until that time is over or you run 'hactl arm')", said);
 }
 
 static void explain_vm(HaCore *core, const HaConfigVm *vm, GPtrArray *lines)
@@ -210,12 +212,12 @@ static void say_preference(const HaCore *core, const HaConfigVm *vm, const char 
     for (guint i = 0; i < candidates->len; i++) {
         const HaCandidate *candidate = candidates->pdata[i];
         if (strcmp(candidate->node, node) == 0)
-            say(lines, "%s could take it: %s", node, candidate->detail);
+            say(lines, "%s can run the VM: %s", node, candidate->detail);
         else if (best && strcmp(candidate->node, best) == 0)
-            say(lines, "of all nodes %s suits it best: %s", best, candidate->detail);
+            say(lines, "the best host for the VM is %s: %s", best, candidate->detail);
     }
     g_autofree char *typed = ha_vm_name_typed(vm->name);
-    say(lines, "nothing moves a running VM without a reason; 'hactl migrate %s --to %s' is one", typed, node);
+    say(lines, "hactl does not migrate a running VM without a reason; to migrate it, run 'hactl migrate %s --to %s'", typed, node);
     g_ptr_array_unref(candidates);
 }
 
@@ -233,11 +235,11 @@ static void explain_pair(const HaCore *core, const HaConfigVm *vm, const char *n
     if (block != HA_BLOCK_NONE) {
         g_autofree char *remedy = NULL;
         g_autofree char *text = ha_block_words(block, detail, vm->name, node, &remedy);
-        say(lines, "%s can't be on %s: %s; %s", vm->name, node, text, remedy);
+        say(lines, "%s cannot run on %s: %s; %s", vm->name, node, text, remedy);
         say_where(core, vm, lines);
         return;
     }
-    say(lines, "nothing forbids %s on %s", vm->name, node);
+    say(lines, "nothing prevents %s from running on %s", vm->name, node);
     say_where(core, vm, lines);
     say_movable(core, vm, lines);
     say_preference(core, vm, node, lines);
@@ -248,24 +250,25 @@ static void explain_pair(const HaCore *core, const HaConfigVm *vm, const char *n
 static void say_wish(const HaCore *core, const HaConfigNode *node, GPtrArray *lines)
 {
     if (ha_node_wish(node)->hardware)
-        say(lines, "its hardware is failing: VMs whose group says alert=evacuate leave; 'hactl health %s' says why",
+        say(lines, "the host's hardware is failing: VMs of groups with alert=evacuate are evacuated; "
+            "run 'hactl health %s' for details",
             node->node);
     else if (ha_node_wish(node)->kind != HA_WISH_NONE)
-        say(lines, "it is %s, asked by %s; 'hactl undrain %s' puts it back into service",
+        say(lines, "drain state: %s, requested by %s; run 'hactl undrain %s' to put the host back into service",
             ha_drain_state_word(ha_core_drain(core, node->node)),
             ha_node_wish(node)->by ? ha_node_wish(node)->by : "an admin", node->node);
     else if (node->standby)
-        say(lines, "it is in standby and takes no VMs; 'hactl undrain %s' puts it back into service", node->node);
+        say(lines, "the host is in standby and accepts no VMs; run 'hactl undrain %s' to put it back into service", node->node);
     g_autoptr(HaUpdate) update = ha_update_run_of(core->view->config);
     g_autofree char *updating = update ? ha_update_run_sentence(update) : NULL;
     if (updating && (g_strcmp0(update->node, node->node) == 0 ||
                         g_ptr_array_find_with_equal_func(update->left, node->node, g_str_equal, NULL)))
-        say(lines, "the hosts are being updated, as %s asked: %s", update->by ? update->by : "an admin", updating);
+        say(lines, "an update of the hosts is in progress, requested by %s: %s", update->by ? update->by : "an admin", updating);
     HaFenceGap gap = ha_fence_gap_of(core->view->config, node->node);
     if (gap != HA_FENCE_GAP_NONE) {
         const char *remedy = NULL;
         const char *text = ha_fence_gap_text(gap, &remedy);
-        say(lines, "it can't be fenced: %s; %s", text, remedy);
+        say(lines, "the host cannot be fenced: %s; %s", text, remedy);
     }
 }
 
@@ -284,15 +287,15 @@ static void say_load(const HaCore *core, const HaConfigNode *node, GPtrArray *li
             busy += cluster->problem->vms[vm].load;
             n++;
         }
-    say(lines, "%u VMs of hactl run there; %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " MiB are taken", n, used_mib,
-        it->mem_mib);
+    say(lines, "%u managed VM%s running on the host; %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " MiB are in use", n,
+        n == 1 ? " is" : "s are", used_mib, it->mem_mib);
     if (it->cores)
-        say(lines, "its VMs take " PERCENT " of its CPU over five minutes; the mean of all nodes is " PERCENT,
+        say(lines, "VMs used " PERCENT " of the host's CPU over five minutes; the average of all hosts is " PERCENT,
             PERCENT_OF(busy / (it->cores * 1000ull)), PERCENT_OF(load.mean_permille));
     if (it->load_fixed)
-        say(lines, "of that " PERCENT " is taken by domains outside hactl, which nothing moves",
+        say(lines, "this includes " PERCENT " used by domains that hactl does not manage or migrate",
             PERCENT_OF(it->load_fixed / (MAX(it->cores, 1) * 1000ull)));
-    say(lines, it->takes ? "it takes VMs" : "it takes no VMs now");
+    say(lines, it->takes ? "the host accepts VMs" : "the host currently accepts no VMs");
 }
 
 static void say_balance(const HaCore *core, GPtrArray *lines)
@@ -301,9 +304,9 @@ static void say_balance(const HaCore *core, GPtrArray *lines)
     guint level = ha_balance_level_of(config);
     g_autofree char *why = NULL;
     if (!level)
-        say(lines, "balancing by itself is off (hactl-balance-level)");
+        say(lines, "automatic load balancing is off (hactl-balance-level)");
     else if (!ha_fence_permits(config, &why))
-        say(lines, "nothing is balanced by itself: %s", why);
+        say(lines, "automatic load balancing is suspended: %s", why);
     else {
         HaBalanceState state = ha_balance_seen(core);
         HaQuiet quiet = ha_option_quiet(config);
@@ -321,8 +324,8 @@ static void explain_node(const HaCore *core, const HaConfigNode *node, GPtrArray
 {
     const HaReport *report = ha_view_report(core->view, node->node);
     say(lines, "%s is %s%s%s", node->node, ha_node_state_word(node->state), node->maintenance ? ", in maintenance" : "",
-        !report                            ? "; no hactld reports from there"
-        : report->libvirt != HA_LIBVIRT_OK ? "; its libvirt is away"
+        !report                            ? "; its hactld is not reporting"
+        : report->libvirt != HA_LIBVIRT_OK ? "; its libvirt is unreachable"
                                            : "");
     say_disarmed(core->view->config, lines);
     HaBeatVerdict verdict = ha_beat_judge(core->view, node->node);

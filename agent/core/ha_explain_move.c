@@ -42,18 +42,18 @@ static char *end_text(const HaCore *core, const HaNote *begun, const HaNote *end
         HaMoveStatus status = ha_core_move(core, begun->vm);
         const HaNote *under_way = ha_memory_begun(core->memory, begun->vm);
         gboolean this_one = under_way && under_way->id == begun->id && status.state != HA_MOVE_NONE;
-        return this_one ? g_strdup_printf("it is under way: %s", ha_move_state_word(status.state))
-                        : g_strdup("nobody said how it ended");
+        return this_one ? g_strdup_printf("in progress (state: %s)", ha_move_state_word(status.state))
+                        : g_strdup("outcome not recorded");
     }
     const char *why = end->text ? end->text : "no reason given";
     if (end->kind == HA_NOTE_MOVE_FAILED)
-        return g_strdup_printf("it failed, and the VM ran on where it was: %s", why);
+        return g_strdup_printf("failed, the VM stayed on the source host: %s", why);
     if (end->kind == HA_NOTE_MOVE_CANCELLED)
-        return g_strdup_printf("it was cancelled%s%s", end->text ? ": " : "", end->text ? end->text : "");
+        return g_strdup_printf("canceled%s%s", end->text ? ": " : "", end->text ? ha_note_cancel_reason(end) : "");
     if (end->kind == HA_NOTE_MOVE_LOST)
-        return g_strdup_printf("it came to nothing (%s); what becomes of the VM is Pacemaker's to decide", why);
+        return g_strdup_printf("did not complete (%s), and the VM was left to Pacemaker", why);
     return g_strdup_printf(
-        "it landed after %" G_GUINT64_FORMAT ".%u s", end->value / 1000, (guint)(end->value % 1000 / 100));
+        "completed in %" G_GUINT64_FORMAT ".%u s", end->value / 1000, (guint)(end->value % 1000 / 100));
 }
 
 GPtrArray *ha_explain_moves(const HaCore *core, const char *vm)
@@ -68,14 +68,15 @@ GPtrArray *ha_explain_moves(const HaCore *core, const char *vm)
             continue;
         g_autofree char *ago = age(core->view->now_s - begun->time_s), *end = end_text(core, begun, end_of(notes, i));
         g_ptr_array_add(
-            lines, g_strdup_printf("%s ago from %s to %s, reason %s: %s; %s%s%s", ago,
-                       begun->from ? begun->from : "somewhere", begun->to ? begun->to : "somewhere",
-                       ha_reason_word(begun->reason), begun->text ? begun->text : "no numbers were noted", end,
-                       begun->others ? "; the other nodes when it began: " : "", begun->others ? begun->others : ""));
+            lines, g_strdup_printf("%s ago from %s to %s (reason: %s): %s; %s%s%s", ago,
+                       begun->from ? begun->from : "an unknown host", begun->to ? begun->to : "an unknown host",
+                       ha_reason_word(begun->reason), begun->text ? begun->text : "no details recorded", end,
+                       begun->others ? "; other hosts at the start: " : "", begun->others ? begun->others : ""));
     }
     g_ptr_array_insert(lines, 0,
-        lines->len ? g_strdup_printf("%s was moved by hactl %u times, as far as the last %u events tell", vm,
-                         lines->len, notes->len)
-                   : g_strdup_printf("hactl did not move %s as far as its %u events tell", vm, notes->len));
+        lines->len ? g_strdup_printf("%u migration%s of %s found in the last %u event%s", lines->len,
+                         lines->len == 1 ? "" : "s", vm, notes->len, notes->len == 1 ? "" : "s")
+                   : g_strdup_printf("no migration of %s found in the last %u event%s", vm, notes->len,
+                         notes->len == 1 ? "" : "s"));
     return lines;
 }

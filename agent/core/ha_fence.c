@@ -24,18 +24,18 @@ const char *ha_fence_gap_text(HaFenceGap gap, const char **ret_remedy)
     static const struct {
         const char *text, *remedy;
     } table[HA_FENCE_GAPS] = {
-        [HA_FENCE_GAP_OFF] = {"fencing is switched off (stonith-enabled=false)",
-            "add a device for every node, then switch it on: crm_attribute --name stonith-enabled --update true"},
+        [HA_FENCE_GAP_OFF] = {"fencing is disabled (stonith-enabled=false)",
+            "add a fence device for every host, then run 'crm_attribute --name stonith-enabled --update true'"},
         [HA_FENCE_GAP_NO_DEVICE] = {"the cluster has no fence device",
-            "add one for every node: hactl fence add NAME --agent=AGENT --host=NODE"},
-        [HA_FENCE_GAP_UNCOVERED] = {"no fence device can fence it",
-            "add one: hactl fence add NAME --agent=AGENT --host=NODE; what there is: hactl fence list"},
-        [HA_FENCE_GAP_SELF] = {"only the node itself may use its fence device",
-            "let another node use it: remove the location constraints that ban them"},
-        [HA_FENCE_GAP_DISABLED] = {"its fence device is disabled (target-role=Stopped)",
-            "enable it: crm_resource --resource DEVICE --meta --delete-parameter target-role"},
-        [HA_FENCE_GAP_FAILED] = {"its fence device does not answer",
-            "see why: hactl fence check; mend it, then: crm_resource --cleanup -r DEVICE"},
+            "add a fence device for every host with 'hactl fence add NAME --agent=AGENT --host=NODE'"},
+        [HA_FENCE_GAP_UNCOVERED] = {"no fence device covers the host",
+            "add a device with 'hactl fence add NAME --agent=AGENT --host=NODE' ('hactl fence list' shows the existing ones)"},
+        [HA_FENCE_GAP_SELF] = {"only the host itself is allowed to use its fence device",
+            "remove the location constraints that ban the device from the other hosts"},
+        [HA_FENCE_GAP_DISABLED] = {"the host's fence device is disabled (target-role=Stopped)",
+            "enable the device with 'crm_resource --resource DEVICE --meta --delete-parameter target-role'"},
+        [HA_FENCE_GAP_FAILED] = {"the host's fence device is not responding",
+            "find the cause with 'hactl fence check', repair the device, then run 'crm_resource --cleanup -r DEVICE'"},
     };
     g_assert(gap > HA_FENCE_GAP_NONE && gap < HA_FENCE_GAPS);
     if (ret_remedy)
@@ -135,16 +135,15 @@ const char *ha_fence_gap_cost(HaFenceGap gap)
 {
     switch (gap) {
     case HA_FENCE_GAP_OFF:
-        return "the VMs of a lost node start elsewhere though they may still run there, and each then destroys its "
-               "disks";
+        return "the VMs of a lost host are restarted elsewhere while they may still be running, which corrupts their disks";
     case HA_FENCE_GAP_NO_DEVICE:
-        return "Pacemaker starts, stops and moves no VM, and recovers none";
+        return "Pacemaker does not start, stop, migrate or recover any VM";
     case HA_FENCE_GAP_NONE:
     case HA_FENCE_GAP_UNCOVERED:
     case HA_FENCE_GAP_SELF:
     case HA_FENCE_GAP_DISABLED:
     case HA_FENCE_GAP_FAILED:
-        return "its VMs are not recovered when it fails";
+        return "its VMs cannot be recovered if the host fails";
     case HA_FENCE_GAPS:
         break;
     }
@@ -187,9 +186,9 @@ char *ha_fence_qualify(const HaConfig *config, const char *capacity)
     if (gap == HA_FENCE_GAP_NONE || gap == HA_FENCE_GAP_OFF)
         return g_strdup(capacity);
     if (gap == HA_FENCE_GAP_NO_DEVICE)
-        return g_strdup_printf("no VM is recovered: %s; with one: %s", ha_fence_gap_text(gap, NULL), capacity);
+        return g_strdup_printf("no VM can be recovered: %s; with a fence device: %s", ha_fence_gap_text(gap, NULL), capacity);
     return g_strdup_printf(
-        "%s; but no VM is recovered when %s is lost: %s", capacity, node, ha_fence_gap_text(gap, NULL));
+        "%s; but no VM can be recovered if %s fails: %s", capacity, node, ha_fence_gap_text(gap, NULL));
 }
 
 gboolean ha_fence_permits(const HaConfig *config, char **ret_why)
@@ -200,7 +199,7 @@ gboolean ha_fence_permits(const HaConfig *config, char **ret_why)
         return TRUE;
     const char *text = ha_fence_gap_text(gap, &remedy);
     if (ret_why)
-        *ret_why = g_strdup_printf("%s can't be fenced: %s; %s", node, text, remedy);
+        *ret_why = g_strdup_printf("%s cannot be fenced: %s; %s", node, text, remedy);
     return FALSE;
 }
 
@@ -218,18 +217,18 @@ char *ha_fence_confirm_refusal(const HaView *view, const char *node, gboolean fo
 {
     const HaConfigNode *known = ha_config_find_node(view->config, node);
     if (!known)
-        return g_strdup_printf("no node %s; 'hactl node list' names them", node);
+        return g_strdup_printf("no host named %s; run 'hactl node list' to see the hosts", node);
     if (known->heard)
-        return g_strdup_printf("corosync still hears %s: it is not off, and its VMs may run; pull its plug, or stop "
-                               "corosync there, and try again",
+        return g_strdup_printf("%s is still a corosync member: the host is not off, and its VMs may be running; power it off "
+                               "or stop corosync on it, then try again",
             node);
     if (in_group(view, node) || ha_view_report(view, node))
-        return g_strdup_printf("hactld on %s still speaks: it is not off, and its VMs may run; pull its plug and wait "
-                               "until 'hactl status' shows it as unclean",
+        return g_strdup_printf("hactld on %s is still responding: the host is not off, and its VMs may be running; power it "
+                               "off and wait until 'hactl status' shows it as unclean",
             node);
     if (known->state != HA_NODE_UNCLEAN)
-        return g_strdup_printf("%s is %s, and nothing waits for its fencing; only a node that 'hactl status' shows as "
-                               "unclean has to be confirmed",
+        return g_strdup_printf("%s is %s and is not waiting to be fenced; only a host that 'hactl status' shows as "
+                               "unclean needs to be confirmed",
             node, ha_node_state_word(known->state));
     HaBeatVerdict verdict = ha_beat_judge(view, node);
     return ha_beat_lives(verdict.sign) && !force ? ha_beat_objection(node, &verdict) : NULL;

@@ -27,8 +27,8 @@ static HaUnmet by_border(const HaConfigVm *vm)
 {
     g_autofree char *typed = ha_vm_name_typed(vm->name);
     return (HaUnmet){
-        .why = g_strdup_printf("it was being sent to %s, and may run there", vm->away),
-        .remedy = g_strdup_printf("ask that host: hactl migrate %s --to-uri '%s'", typed, vm->away),
+        .why = g_strdup_printf("the VM was being migrated to %s, and may be running there", vm->away),
+        .remedy = g_strdup_printf("run 'hactl migrate %s --to-uri \"%s\"' to query that host", typed, vm->away),
         .halted = TRUE,
     };
 }
@@ -39,9 +39,9 @@ static HaUnmet by_management(const HaConfigVm *vm)
         return by_border(vm);
     g_autofree char *id = ha_vm_name_id(vm->name);
     return (HaUnmet){
-        .why =
-            g_strdup_printf("Pacemaker leaves it as it is (%s)", vm->maintenance ? "maintenance" : "is-managed=false"),
-        .remedy = g_strdup_printf("hand it back: crm_resource --resource %s --meta --set-parameter %s", id,
+        .why = g_strdup_printf(
+            "Pacemaker is not managing the VM (%s)", vm->maintenance ? "maintenance" : "is-managed=false"),
+        .remedy = g_strdup_printf("run 'crm_resource --resource %s --meta --set-parameter %s'", id,
             vm->maintenance ? "maintenance --parameter-value false" : "is-managed --parameter-value true"),
         .halted = TRUE,
     };
@@ -66,19 +66,19 @@ static HaUnmet by_fencing(const HaConfig *config, const HaConfigNode *node)
     const char *remedy = NULL, *text = gap == HA_FENCE_GAP_NONE ? NULL : ha_fence_gap_text(gap, &remedy);
     if (!text)
         return (HaUnmet){
-            .why = g_strdup_printf("%s is lost, and Pacemaker starts no VM before it is fenced", node->node),
-            .remedy = g_strdup("nothing to do yet; if it takes minutes, see why: hactl fence check"),
+            .why = g_strdup_printf("%s is lost, and Pacemaker starts no VM until that host is fenced", node->node),
+            .remedy = g_strdup("nothing to do yet, but if fencing takes minutes, run 'hactl fence check'"),
         };
     return (HaUnmet){
         .why = g_strdup_printf(
-            "%s is lost and can't be fenced (%s), and Pacemaker starts no VM before that", node->node, text),
-        .remedy = g_strdup_printf("%s; if that can't be done, go there, see that its power is off, then: hactl fence "
-                                  "confirm %s",
+            "%s is lost and cannot be fenced (%s), and Pacemaker starts no VM until it is", node->node, text),
+        .remedy = g_strdup_printf("%s, or, if that is not possible, verify in person that the host is powered off and "
+                                  "run 'hactl fence confirm %s'",
             remedy, node->node),
     };
 }
 
-/* "node1 3 times, node2 at its start" */
+/* "on node1 3 times, on node2 at startup" */
 static char *failures_text(const HaConfigVm *vm)
 {
     GString *text = g_string_new(NULL);
@@ -86,13 +86,23 @@ static char *failures_text(const HaConfigVm *vm)
         const HaConfigPlace *place = vm->places->pdata[i];
         if (ha_bar_failure(vm, place->node, NULL) == HA_BLOCK_NONE)
             continue;
-        g_string_append_printf(text, "%s%s ", text->len ? ", " : "", place->node);
+        g_string_append_printf(text, "%son %s ", text->len ? ", " : "", place->node);
         if (place->start_refusal || place->failures >= HA_FAILURES_MAX)
-            g_string_append(text, "at its start");
+            g_string_append(text, "at startup");
         else
-            g_string_append_printf(text, "%u times", place->failures);
+            g_string_append_printf(text, "%u time%s", place->failures, place->failures == 1 ? "" : "s");
     }
     return g_string_free(text, FALSE);
+}
+
+/* Hosts of earlier versions recognize these prefixes, so the resource agent has to keep them. */
+char *ha_unmet_refusal_text(const char *reason)
+{
+    if (g_str_has_prefix(reason, HA_ROOM_REFUSAL))
+        return g_strconcat("not enough memory: ", reason + strlen(HA_ROOM_REFUSAL), NULL);
+    if (g_str_has_prefix(reason, HA_ROOM_MISSING))
+        return g_strconcat("missing on the host: ", reason + strlen(HA_ROOM_MISSING), NULL);
+    return g_strdup(reason);
 }
 
 /* Pacemaker's bar is lifted by hactl when the cause has gone (ha_start_refused.h). What is to be done may stand in the
@@ -101,8 +111,8 @@ static HaUnmet by_refusal(const char *reason)
 {
     const char *mark = g_str_has_prefix(reason, HA_ROOM_USED) ? g_strrstr(reason, "; ") : NULL;
     return (HaUnmet){
-        .why = mark ? g_strndup(reason, (gsize)(mark - reason)) : g_strdup(reason),
-        .remedy = g_strconcat(mark ? mark + 2 : "remove the cause", "; then it starts by itself", NULL),
+        .why = mark ? g_strndup(reason, (gsize)(mark - reason)) : ha_unmet_refusal_text(reason),
+        .remedy = g_strconcat(mark ? mark + 2 : "fix the cause", ", and the VM will start automatically", NULL),
     };
 }
 
@@ -110,9 +120,10 @@ static HaUnmet by_lock(const HaView *view, const HaConfigVm *vm)
 {
     return (HaUnmet){
         .why = ha_lock_wait_reason(view, vm),
-        .remedy = g_strdup("the VM starts by itself when the lock is free. A file server keeps the locks of a failed "
-                           "host until its lease ends ('hactl check' shows the lease of NFS mounts). If no host has "
-                           "failed, end the process that uses the image"),
+        .remedy =
+            g_strdup("the VM starts automatically when the lock is released. A file server keeps the locks of a failed "
+                     "host until its lease ends ('hactl check' shows the lease of NFS mounts). If no host has "
+                     "failed, end the process that uses the image"),
     };
 }
 
@@ -128,10 +139,11 @@ static HaUnmet by_failures(const HaView *view, const HaConfigVm *vm, const char 
         group && group->restart_window_s ? g_strdup_printf(" for %u s", group->restart_window_s) : g_strdup("");
     return (HaUnmet){
         .why = *where ? g_strdup_printf(
-                            "it failed (%s), and Pacemaker does not try it there again%s: %s", where, until, reason)
+                            "the VM failed (%s), and Pacemaker will not retry it there%s: %s", where, until, reason)
                       : g_strdup(reason),
         .remedy = g_strdup_printf(
-            "remove the cause, in its definition with 'hactl vm edit %s', then: hactl vm start %s", typed, typed),
+            "fix the cause (with 'hactl vm edit %s' if it is in the definition), then run 'hactl vm start %s'", typed,
+            typed),
     };
 }
 
@@ -141,8 +153,8 @@ static HaUnmet by_state(const HaConfigVm *vm, HaWhere where)
     g_autofree char *typed = ha_vm_name_typed(vm->name);
     return (HaUnmet){
         .why = g_strdup_printf(
-            "its start on %s has not succeeded (its state there: %s)", where.node, ha_vm_state_word(where.state)),
-        .remedy = g_strdup_printf("see: hactl vm show %s, and crm_mon -1", typed),
+            "the VM has not started successfully on %s (state: %s)", where.node, ha_vm_state_word(where.state)),
+        .remedy = g_strdup_printf("run 'hactl vm show %s' and 'crm_mon -1' for details", typed),
     };
 }
 
@@ -176,7 +188,7 @@ HaUnmet ha_unmet_by_place(const HaView *view, const HaConfigVm *vm)
         g_ptr_array_unref(candidates);
         return unmet;
     }
-    GString *text = g_string_new("no node can take it: ");
+    GString *text = g_string_new("no host can run the VM: ");
     for (guint i = 0; !node && i < candidates->len; i++) {
         const HaCandidate *candidate = candidates->pdata[i];
         g_string_append_printf(text, "%s%s: %s", i ? "; " : "", candidate->node, ha_block_text(candidate->block, NULL));
@@ -186,14 +198,15 @@ HaUnmet ha_unmet_by_place(const HaView *view, const HaConfigVm *vm)
     g_ptr_array_unref(candidates);
     if (node) {
         g_string_truncate(text, 0);
-        g_string_append_printf(text, HA_UNMET_NOT_STARTED ", though %s could take it", node);
+        g_string_append_printf(text, HA_UNMET_NOT_STARTED ", although %s could run it", node);
     }
     char *way_out = node ? NULL : ha_bar_way_out(view, vm);
     return (HaUnmet){
         .why = g_string_free(text, FALSE),
-        .remedy = way_out ? way_out
-                  : node  ? g_strdup("'crm_mon -1' and 'crm_simulate -sL' show what keeps it")
-                          : g_strdup("open one of the nodes to it, or add one; it then starts by itself"),
+        .remedy =
+            way_out ? way_out
+            : node  ? g_strdup("run 'crm_mon -1' and 'crm_simulate -sL' to see what blocks the start")
+                    : g_strdup("fix the cause on one of the hosts or add a host, and the VM will start automatically"),
     };
 }
 
@@ -218,9 +231,9 @@ static HaUnmet of_unwanted(const HaConfigVm *vm)
             continue;
         g_autofree char *id = ha_vm_name_id(vm->name);
         return (HaUnmet){
-            .why = g_strdup_printf("an action of it failed on %s, and Pacemaker leaves it alone: %s", place->node,
-                place->exit_reason ? place->exit_reason : "no reason given"),
-            .remedy = g_strdup_printf("remove the cause, then: crm_resource --cleanup -r %s", id),
+            .why = g_strdup_printf("an operation on the VM failed on %s, and Pacemaker is taking no further action: %s",
+                place->node, place->exit_reason ? place->exit_reason : "no reason given"),
+            .remedy = g_strdup_printf("fix the cause, then run 'crm_resource --cleanup -r %s'", id),
         };
     }
     return (HaUnmet){0};

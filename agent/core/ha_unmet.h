@@ -9,8 +9,8 @@
 #include "agent/core/model/ha_view.h"
 
 /* Beginnings of HaUnmet.why that say only that the cluster is slow. Commands that wait for a start keep waiting. */
-#define HA_UNMET_PROBING "its storage is still being probed"
-#define HA_UNMET_NOT_STARTED "Pacemaker does not start it"
+#define HA_UNMET_PROBING "the VM's storage is still being probed"
+#define HA_UNMET_NOT_STARTED "Pacemaker has not started the VM"
 
 typedef struct {
     char *why;       /* one sentence; NULL: it is as wanted, or Pacemaker is at it */
@@ -26,6 +26,8 @@ HaUnmet ha_unmet_halted(const HaView *view, const HaConfigVm *vm);
 /** ha_unmet_by_place - the planner's account of a VM that is known to be down: why no node can take it, or which could.
  */
 HaUnmet ha_unmet_by_place(const HaView *view, const HaConfigVm *vm);
+/** ha_unmet_refusal_text - the exit reason of a refused start, as it is shown. Returns: (transfer full). */
+char *ha_unmet_refusal_text(const char *reason);
 void ha_unmet_clear(HaUnmet *unmet);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(HaUnmet, ha_unmet_clear)
 

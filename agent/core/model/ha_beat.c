@@ -202,11 +202,15 @@ char *ha_beat_sentence(const HaBeatVerdict *verdict)
     switch (verdict->sign) {
     case HA_BEAT_DEAD:
         return g_strdup_printf(
-            "it has written nothing to %s for %.0f s: it is most likely dead", verdict->place, since_s);
+            "the host has written no heartbeat to %s for %.0f s and is most likely down", verdict->place, since_s);
     case HA_BEAT_ISOLATED:
-        return g_strdup_printf("it wrote to %s %.0f s ago: it lives, and hears no other host", verdict->place, since_s);
+        return g_strdup_printf(
+            "the host wrote a heartbeat to %s %.0f s ago, so it is running but cannot reach any other host",
+            verdict->place, since_s);
     case HA_BEAT_PARTITIONED:
-        return g_strdup_printf("it wrote to %s %.0f s ago: it lives, and hears other hosts", verdict->place, since_s);
+        return g_strdup_printf(
+            "the host wrote a heartbeat to %s %.0f s ago, so it is running, in another network partition",
+            verdict->place, since_s);
     case HA_BEAT_UNKNOWN:
     case HA_BEAT_SIGNS:
         break;
@@ -217,8 +221,8 @@ char *ha_beat_sentence(const HaBeatVerdict *verdict)
 char *ha_beat_objection(const char *node, const HaBeatVerdict *verdict)
 {
     return g_strdup_printf(
-        "%s wrote to %s %.0f s ago: it is not off, and its VMs may run; pull its plug, and try again "
-        "after %d s; if you see that its power is off all the same, say --force",
+        "%s wrote a heartbeat to %s %.0f s ago: the host is not off, and its VMs may be running; power it off and try "
+        "again after %d s, or use --force if you have verified that it is powered off",
         node, verdict->place, (double)verdict->since_ms / 1000.0, HA_BEAT_STALE_MS / 1000);
 }
 
@@ -227,11 +231,13 @@ char *ha_beat_record(const HaBeatVerdict *verdict)
     const char *word = ha_beat_word(verdict->sign);
     switch (verdict->sign) {
     case HA_BEAT_DEAD:
-        return g_strdup_printf("%s: it wrote nothing to %s any more", word, verdict->place);
+        return g_strdup_printf("%s: the host had stopped writing its heartbeat to %s", word, verdict->place);
     case HA_BEAT_ISOLATED:
-        return g_strdup_printf("%s: it still wrote to %s, and heard no other host", word, verdict->place);
+        return g_strdup_printf("%s: the host was still writing its heartbeat to %s, and could not reach any other host",
+            word, verdict->place);
     case HA_BEAT_PARTITIONED:
-        return g_strdup_printf("%s: it still wrote to %s, and heard other hosts", word, verdict->place);
+        return g_strdup_printf("%s: the host was still writing its heartbeat to %s, and could reach some other hosts",
+            word, verdict->place);
     case HA_BEAT_UNKNOWN:
     case HA_BEAT_SIGNS:
         break;

@@ -6,7 +6,7 @@
 #include "agent/core/model/ha_types.h"
 
 /* The remedy of an HA_BLOCK_UNKNOWN that ends by itself within seconds. */
-#define HA_BLOCK_SOON "wait some seconds, then type the command again"
+#define HA_BLOCK_SOON "wait a few seconds, then run the command again"
 
 /* Ends the detail of an HA_BLOCK_NODE_STORAGE that has no verdict yet. */
 #define HA_BLOCK_NOT_PROBED "not probed yet"

@@ -105,12 +105,12 @@ static void enter_section(Reader *reader, const char *line)
     g_autofree char *name = ha_typed_shown(reader->section);
     if (reader->meant)
         ha_conf_complain(reader->conf, reader->line,
-            g_strdup_printf("there is no section [%s]; it is read as [%s]", name, reader->meant),
-            g_strdup_printf("write [%s]", reader->meant));
+            g_strdup_printf("unknown section [%s], treated as [%s]", name, reader->meant),
+            g_strdup_printf("change it to [%s]", reader->meant));
     else
-        ha_conf_complain(reader->conf, reader->line, g_strdup_printf("there is no section [%s]", name),
+        ha_conf_complain(reader->conf, reader->line, g_strdup_printf("unknown section [%s]", name),
             g_strdup(
-                "write one of [drain], [shutdown], [host], [sensors], [alertd], [metrics], [migration] and [access]"));
+                "use one of [drain], [shutdown], [host], [sensors], [alertd], [metrics], [migration] and [access]"));
 }
 
 /* ---- values ---- */
@@ -154,8 +154,8 @@ static void name_value(Reader *reader, const HaConfRow *row, const char *typed, 
     g_autofree char *value = ha_typed_shown(typed);
     g_autofree char *holds = held(row, number);
     ha_conf_complain(reader->conf, reader->line,
-        g_strdup_printf("%s is \"%s\", which %s; it counts as %s", row->name, value, what, holds),
-        g_strdup_printf("after %s= write %s, or remove the line", row->name, row->form));
+        g_strdup_printf("%s is \"%s\", which %s (treated as %s)", row->name, value, what, holds),
+        g_strdup_printf("set %s to %s, or remove the line", row->name, row->form));
 }
 
 /* Returns: FALSE when it can't be read. */
@@ -193,7 +193,7 @@ static void take_value(Reader *reader, HaConfKey key, const char *typed)
         value.state = HA_CONF_UNREAD;
         value.number = row->cautious;
         g_clear_pointer(&value.text, g_free);
-        name_value(reader, row, bare, *bare ? "can't be read" : "is no value", value.number);
+        name_value(reader, row, bare, *bare ? "is not valid" : "is empty", value.number);
     } else if (value.text && !*value.text) {
         value.state = HA_CONF_UNSET;
         g_clear_pointer(&value.text, g_free);
@@ -201,7 +201,8 @@ static void take_value(Reader *reader, HaConfKey key, const char *typed)
     if (before->line &&
         (before->state != value.state || before->number != value.number || g_strcmp0(before->text, value.text) != 0))
         ha_conf_complain(reader->conf, reader->line,
-            g_strdup_printf("%s stands in line %u too, with another value; this one counts", row->name, before->line),
+            g_strdup_printf("%s is also set in line %u, to a different value (the later line takes effect)", row->name,
+                before->line),
             g_strdup("remove one of the two lines"));
     g_free(before->text);
     *before = value;
@@ -214,18 +215,17 @@ static void name_unknown(Reader *reader, const char *typed)
     HaConfKey near = nearest_key(typed, reader->meant);
     g_autofree char *name = ha_typed_shown(typed);
     if (near == HA_CONF_KEYS) {
-        ha_conf_complain(reader->conf, reader->line,
-            g_strdup_printf("there is no key \"%s\"; the line means nothing", name),
-            g_strdup("remove the line; the keys are in hactl.conf(5)"));
+        ha_conf_complain(reader->conf, reader->line, g_strdup_printf("unknown key \"%s\" is ignored", name),
+            g_strdup("remove the line (hactl.conf(5) lists the valid keys)"));
         return;
     }
     const HaConfRow *row = ha_conf_row(near);
     g_autofree char *holds =
         held(row, reader->conf->values[near].line ? reader->conf->values[near].number : row->usual);
     ha_conf_complain(reader->conf, reader->line,
-        g_strdup_printf("there is no key \"%s\", and the line means nothing: %s is %s", name, row->name,
-            near == HA_CONF_ENCRYPT ? "its default" : holds),
-        g_strdup_printf("did you mean %s? It stands in [%s]", row->name, row->section));
+        g_strdup_printf("unknown key \"%s\" is ignored (%s is %s)", name, row->name,
+            near == HA_CONF_ENCRYPT ? "at its default" : holds),
+        g_strdup_printf("did you mean %s? It belongs in section [%s]", row->name, row->section));
 }
 
 static void take_key(Reader *reader, const char *name, const char *value)
@@ -237,14 +237,14 @@ static void take_key(Reader *reader, const char *name, const char *value)
     }
     const HaConfRow *row = ha_conf_row(key);
     if (strcmp(name, row->name) != 0)
-        ha_conf_complain(reader->conf, reader->line, g_strdup_printf("\"%s\" is read as %s", name, row->name),
-            g_strdup_printf("write %s", row->name));
+        ha_conf_complain(reader->conf, reader->line, g_strdup_printf("key \"%s\" is treated as %s", name, row->name),
+            g_strdup_printf("change it to %s", row->name));
     if (g_strcmp0(reader->meant, row->section) != 0) {
         g_autofree char *section = reader->section ? ha_typed_shown(reader->section) : NULL;
         ha_conf_complain(reader->conf, reader->line,
-            section ? g_strdup_printf("%s is no key of [%s]; it is read all the same", row->name, section)
-                    : g_strdup_printf("%s stands before the first section; it is read all the same", row->name),
-            g_strdup_printf("put it below [%s]", row->section));
+            section ? g_strdup_printf("%s does not belong in section [%s], but takes effect anyway", row->name, section)
+                    : g_strdup_printf("%s comes before the first section, but takes effect anyway", row->name),
+            g_strdup_printf("move the line to section [%s]", row->section));
     }
     take_value(reader, key, value);
 }
@@ -276,8 +276,8 @@ HaConf *ha_conf_parse(const char *data, gsize len)
     Reader reader = {.conf = conf};
     conf->problems = g_ptr_array_new_with_free_func((GDestroyNotify)problem_free);
     if (strlen(text) != text_len) {
-        ha_conf_complain(conf, 0, g_strdup("it is no text, and everything has its default"),
-            g_strdup("write it anew; every key is in hactl.conf(5)"));
+        ha_conf_complain(conf, 0, g_strdup("not a text file, so all settings have their defaults"),
+            g_strdup("recreate the file (hactl.conf(5) lists the keys)"));
         return conf;
     }
     for (const char *at = text; *at; at += *at != '\0') {

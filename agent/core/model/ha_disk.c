@@ -85,10 +85,10 @@ char *ha_disk_offence(const char *verb, const char *disk, const char *vm, const 
 {
     const char *name = ha_disk_name(disk);
     if (ha_disk_is_read(disk))
-        return g_strdup_printf("has a disk that is based on %s, to which %s writes", name, vm);
+        return g_strdup_printf("uses the backing image %s, which is written to by %s", name, vm);
     if (ha_disk_is_read(others))
-        return g_strdup_printf("%s to %s, on which a disk of %s is based", verb, name, vm);
-    return g_strdup_printf("%s to the disk of %s, %s", verb, vm, name);
+        return g_strdup_printf("%s to %s, a backing image of %s", verb, name, vm);
+    return g_strdup_printf("%s to %s, a disk of %s", verb, name, vm);
 }
 
 gboolean ha_disk_among(const HaNeeds *needs, const char *disk)

@@ -27,14 +27,15 @@ gboolean ha_disk_clash(const char *a, const char *b);
  * Returns: borrowed from @a; NULL: none. */
 const char *ha_disk_common(const GPtrArray *a, const GPtrArray *b, const char **ret_other);
 
-/** ha_disk_offence - what is wrong with it: "writes to the disk of web2, /srv/a.img".
+/** ha_disk_offence - what is wrong with it: "writes to /srv/a.img, a disk of web2".
  * @disk, @others: as each of them has it. @verb: "writes", "would write". Returns: (transfer full). */
 char *ha_disk_offence(const char *verb, const char *disk, const char *vm, const char *others);
 
-#define HA_DISK_HARM "two guests on one disk destroy it"
-#define HA_DISK_REMEDY "give it a disk of its own, or mark the disk <shareable/> or <readonly/> where that is meant"
-#define HA_DISK_BASE_HARM "what is written there destroys the disks that are based on it"
-#define HA_DISK_BASE_REMEDY "give it a copy of its own (qemu-img convert), or mark the template's own disk <readonly/>"
+#define HA_DISK_HARM "two guests that write to the same disk corrupt it"
+#define HA_DISK_REMEDY "give the VM its own disk, or mark the disk <shareable/> or <readonly/> if sharing is intended"
+#define HA_DISK_BASE_HARM "writing to a backing image corrupts the disks that are based on it"
+#define HA_DISK_BASE_REMEDY                                                                                            \
+    "give the VM its own copy with 'qemu-img convert', or mark the template's own disk <readonly/>"
 
 /** ha_disk_among - does the VM of this definition use that disk so already? @needs: nullable. */
 gboolean ha_disk_among(const HaNeeds *needs, const char *disk);

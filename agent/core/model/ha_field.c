@@ -165,7 +165,7 @@ char *ha_field_changes(const HaField *fields, gconstpointer from, gconstpointer 
             continue;
         g_autofree char *old = ha_field_text(field, from);
         g_autofree char *new = ha_field_text(field, to);
-        g_string_append_printf(text, "%s%s %s to %s", text->len ? ", " : "", field->key, old, new);
+        g_string_append_printf(text, "%s%s from %s to %s", text->len ? ", " : "", field->key, old, new);
     }
     return g_string_free(text, FALSE);
 }

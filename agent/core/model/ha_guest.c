@@ -87,7 +87,7 @@ void ha_guest_take(HaGuest *guest, const char *probe, gboolean answers, const ch
     check->answered |= answers;
     check->misses = answers ? 0 : check->misses + 1;
     if (!answers)
-        check->why = g_strdup(why ? why : "no answer");
+        check->why = g_strdup(why ? why : "no response");
     else if (strcmp(probe, "agent") == 0)
         guest->silence = (HaGuestSilence){0};
 }

@@ -34,16 +34,16 @@ const char *ha_halt_text(HaHalt halt, const char **ret_remedy)
         text = ha_block_text(HA_BLOCK_NO_DEVICE, &remedy);
         break;
     case HA_HALT_DISARMED:
-        text = "the cluster is disarmed: no host is fenced, and no VM is started, stopped, moved or recovered";
-        remedy = "when the work is done: hactl arm";
+        text = "the cluster is disarmed: no host is fenced, and no VM is started, stopped, migrated or recovered";
+        remedy = "run 'hactl arm' when the maintenance work is done";
         break;
     case HA_HALT_MAINTENANCE:
-        text = "maintenance mode: Pacemaker starts, stops and recovers nothing";
-        remedy = "end it: crm_attribute --name maintenance-mode --delete";
+        text = "the cluster is in maintenance mode: Pacemaker does not start, stop or recover any VM";
+        remedy = "end maintenance mode with 'crm_attribute --name maintenance-mode --delete'";
         break;
     case HA_HALT_STOP_ALL:
         text = "stop-all-resources is set: Pacemaker stops every VM and starts none";
-        remedy = "end it: crm_attribute --name stop-all-resources --delete";
+        remedy = "unset the property with 'crm_attribute --name stop-all-resources --delete'";
         break;
     case HA_HALT_NONE:
         g_assert_not_reached();

@@ -4,13 +4,14 @@
 #include <string.h>
 
 static const HaLadder ladders[HA_LADDERS] = {
-    [HA_LADDER_DEFAULT] = {"default", "VMs that no policy is named for", {{HA_STEP_SLOW}, {HA_STEP_PAUSE, 4000}}, 0},
-    [HA_LADDER_GENTLE] = {"gentle", "VMs whose users notice any delay, and that may as well stay",
-        {{HA_STEP_PAUSE, 1000}}, 5},
-    [HA_LADDER_FAST] = {"fast", "VMs that bear being slowed for a while", {{HA_STEP_SLOW}, {HA_STEP_PAUSE, 4000}}, 0},
-    [HA_LADDER_MUST_FINISH] = {"must-finish", "VMs that have to leave, whatever they do",
+    [HA_LADDER_DEFAULT] = {"default", "VMs without an explicit policy", {{HA_STEP_SLOW}, {HA_STEP_PAUSE, 4000}}, 0},
+    [HA_LADDER_GENTLE] = {"gentle", "latency-sensitive VMs that do not have to migrate", {{HA_STEP_PAUSE, 1000}}, 5},
+    [HA_LADDER_FAST] = {"fast", "VMs that tolerate CPU throttling for a while", {{HA_STEP_SLOW}, {HA_STEP_PAUSE, 4000}},
+        0},
+    [HA_LADDER_MUST_FINISH] = {"must-finish", "VMs that have to migrate, whatever their load",
         {{HA_STEP_SLOW}, {HA_STEP_PAUSE, 2000}, {HA_STEP_POSTCOPY}, {HA_STEP_PAUSE, 30000}}, 5},
-    [HA_LADDER_NEVER_THROTTLE] = {"never-throttle", "VMs that need all of their CPU time, and bear one pause",
+    [HA_LADDER_NEVER_THROTTLE] = {"never-throttle",
+        "VMs that need all of their CPU time, and tolerate a longer downtime",
         {{HA_STEP_PAUSE, 2000}, {HA_STEP_POSTCOPY}, {HA_STEP_PAUSE, 10000}}, 5},
 };
 
@@ -64,16 +65,16 @@ char *ha_ladder_text(const HaLadder *ladder)
     for (const HaStep *step = ladder->steps;; step++) {
         switch (step->kind) {
         case HA_STEP_SLOW:
-            g_string_append(text, "slow the guest, ");
+            g_string_append(text, "throttle the guest, ");
             continue;
         case HA_STEP_PAUSE:
-            g_string_append_printf(text, "pause it for up to %u s, ", step->ms / 1000);
+            g_string_append_printf(text, "allow up to %u s of downtime, ", step->ms / 1000);
             continue;
         case HA_STEP_POSTCOPY:
             g_string_append(text, "post-copy, ");
             continue;
         case HA_STEP_GIVE_UP:
-            g_string_append(text, "give up");
+            g_string_append(text, "abort");
             return g_string_free(text, FALSE);
         }
         g_assert_not_reached();

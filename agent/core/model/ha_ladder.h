@@ -52,7 +52,7 @@ gboolean ha_ladder_has_postcopy(const HaLadder *ladder);
 guint32 ha_ladder_pause_ms(const HaLadder *ladder);
 guint32 ha_ladder_last_pause_ms(const HaLadder *ladder);
 
-/** ha_ladder_text - "slow the guest, pause it for up to 2 s, post-copy, give up". Returns: (transfer full). */
+/** ha_ladder_text - "throttle the guest, allow up to 2 s of downtime, post-copy, abort". Returns: (transfer full). */
 char *ha_ladder_text(const HaLadder *ladder);
 
 /** ha_ladder_word - "must-finish"; static. */

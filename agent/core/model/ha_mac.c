@@ -58,8 +58,8 @@ char *ha_mac_warning(const HaView *view, const HaNeeds *needs, const HaNeeds *ol
         const char *other = old && ha_strings_find(old->macs, mac) ? NULL : owner_of(view, mac, needs->name);
         if (other)
             return g_strdup_printf(
-                "%s has the MAC address of %s, %s: on one network both lose their connections; give it "
-                "another, or take <mac> out of its definition, and it gets one",
+                "%s has the same MAC address as %s (%s): on the same network, both VMs lose their connections; change "
+                "the address, or remove <mac> from the definition to have one generated",
                 needs->name, other, mac);
     }
     return NULL;

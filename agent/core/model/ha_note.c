@@ -177,17 +177,30 @@ static const char *or_dash(const char *text)
     return text ? text : "-";
 }
 
+/* The resource agent's marker, HA_GROUND_BUSY_REASON, is meant for the leader. */
+const char *ha_note_cancel_reason(const HaNote *note)
+{
+    static const char marker[] = "it moves later: ";
+    return note->text && g_str_has_prefix(note->text, marker) ? note->text + strlen(marker) : note->text;
+}
+
+/* A VM whose host has lost its storage is always restarted on the target. */
+static const char *move_noun(const HaNote *note)
+{
+    return note->reason == HA_REASON_STORAGE ? "recovery" : "migration";
+}
+
 static char *landed_sentence(const HaNote *note, const char *vm, const char *to)
 {
     const HaTransfer *transfer = note->transfer;
     GString *text = g_string_new(NULL);
-    g_string_append_printf(text, "%s landed on %s after %.1f s", vm, to, (double)note->value / 1000.0);
+    g_string_append_printf(text, "%s of %s to %s completed in %.1f s", move_noun(note), vm, to, (double)note->value / 1000.0);
     if (transfer && transfer->pause_ms)
-        g_string_append_printf(text, ", its guest stood still for %u ms", transfer->pause_ms);
+        g_string_append_printf(text, ", downtime %u ms", transfer->pause_ms);
     if (transfer && transfer->amiss)
         g_string_append_printf(text, "; %s", transfer->amiss);
     if (transfer && transfer->old_images)
-        g_string_append_printf(text, "; its old disk images on the source are kept as %s", transfer->old_images);
+        g_string_append_printf(text, "; the old disk images on the source host are kept as %s", transfer->old_images);
     return g_string_free(text, FALSE);
 }
 
@@ -199,32 +212,33 @@ char *ha_note_sentence(const HaNote *note)
     double seconds = (double)note->value / 1000.0;
     switch (note->kind) {
     case HA_NOTE_LEADER:
-        return g_strdup_printf("%s leads, term %" G_GUINT64_FORMAT, node, note->value);
+        return g_strdup_printf("%s is the leader, term %" G_GUINT64_FORMAT, node, note->value);
     case HA_NOTE_DRAIN_BEGUN:
-        return g_strdup_printf("drain of %s begun, asked by %s", node, text);
+        return g_strdup_printf("drain of %s started, requested by %s", node, text);
     case HA_NOTE_DRAIN_DONE:
-        return g_strdup_printf("drain of %s done: it is empty and in standby", node);
+        return g_strdup_printf("drain of %s completed: the host is empty and in standby", node);
     case HA_NOTE_DRAIN_PARTIAL:
         return g_strdup_printf("drain of %s is partial: %s", node, text);
     case HA_NOTE_DRAIN_CANCELLED:
-        return g_strdup_printf("%s put back into service, asked by %s", node, text);
+        return g_strdup_printf("%s put back into service, requested by %s", node, text);
     case HA_NOTE_RETURN_BEGUN:
-        return g_strdup_printf("%s put back into service, its VMs return; asked by %s", node, text);
+        return g_strdup_printf("%s put back into service, its VMs are migrating back, requested by %s", node, text);
     case HA_NOTE_RETURN_DONE:
         return g_strdup_printf(
-            "return of VMs to %s done%s%s", node, note->text ? ": " : "", note->text ? note->text : "");
+            "return of VMs to %s completed%s%s", node, note->text ? ": " : "", note->text ? note->text : "");
     case HA_NOTE_MOVE_BEGUN:
         return g_strdup_printf(
-            "%s moves from %s to %s, reason %s: %s", vm, from, to, ha_reason_word(note->reason), text);
+            "%s of %s from %s to %s started (reason: %s): %s", move_noun(note), vm, from, to, ha_reason_word(note->reason), text);
     case HA_NOTE_MOVE_LANDED:
         return landed_sentence(note, vm, to);
     case HA_NOTE_MOVE_FAILED:
-        return g_strdup_printf("move of %s from %s to %s failed, it stays where it runs: %s", vm, from, to, text);
+        return g_strdup_printf(
+            "%s of %s from %s to %s failed, the VM stays on the source host: %s", move_noun(note), vm, from, to, text);
     case HA_NOTE_MOVE_LOST:
-        return g_strdup_printf("move of %s to %s has no end: %s", vm, to, text);
+        return g_strdup_printf("%s of %s to %s did not complete: %s", move_noun(note), vm, to, text);
     case HA_NOTE_MOVE_CANCELLED:
-        return g_strdup_printf("move of %s from %s to %s cancelled, it stays where it runs%s%s", vm, from, to,
-            note->text ? ": " : "", note->text ? note->text : "");
+        return g_strdup_printf("%s of %s from %s to %s canceled, the VM stays on the source host%s%s", move_noun(note), vm,
+            from, to, note->text ? ": " : "", note->text ? ha_note_cancel_reason(note) : "");
     case HA_NOTE_VM_ADDED:
         return g_strdup_printf("VM %s added", vm);
     case HA_NOTE_VM_REMOVED:
@@ -234,11 +248,11 @@ char *ha_note_sentence(const HaNote *note)
             return g_strdup_printf("%s %s", vm, text);
         return note->node ? g_strdup_printf("%s on %s: %s", vm, node, text) : g_strdup_printf("%s: %s", vm, text);
     case HA_NOTE_NODE_STATE:
-        return note->node || !note->text ? g_strdup_printf("node %s: %s", node, text) : g_strdup(text);
+        return note->node || !note->text ? g_strdup_printf("host %s: %s", node, text) : g_strdup(text);
     case HA_NOTE_ALARM:
         return g_strdup_printf("ALARM: %s", text);
     case HA_NOTE_TUNED:
-        return g_strdup_printf("cluster settings written: %s", text);
+        return g_strdup_printf("cluster settings changed: %s", text);
     case HA_NOTE_VM_DEFINED:
         return g_strdup_printf("VM %s has a new definition: %s", vm, text);
     case HA_NOTE_FENCING:
@@ -246,65 +260,66 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_GROUP:
         return g_strdup_printf("%s%s", note->changes || g_str_has_prefix(text, "group ") ? "" : "groups: ", text);
     case HA_NOTE_PLAN_OFF:
-        return g_strdup_printf("%s; 'hactl balance --plan-off' names the moves", text);
+        return g_strdup_printf("%s; run 'hactl balance --plan-off' to list the migrations", text);
     case HA_NOTE_BALANCE:
         return g_strdup_printf("balance: %s", text);
     case HA_NOTE_FAILOVER_BEGUN:
-        return g_strdup_printf("%s is lost, declared so %.1f s after it was last heard; it ran %s", node, seconds,
-            note->text && *note->text ? note->text : "no VM");
+        return g_strdup_printf("%s was declared lost %.1f s after it last responded; it was running %s", node, seconds,
+            note->text && *note->text ? note->text : "no VMs");
     case HA_NOTE_NODE_FENCED:
-        return g_strdup_printf("%s is fenced, %.1f s after it was last heard%s%s%s", node, seconds,
+        return g_strdup_printf("%s was fenced %.1f s after it last responded%s%s%s", node, seconds,
             note->text ? " (" : "", note->text ? note->text : "", note->text ? ")" : "");
     case HA_NOTE_VM_RECOVERED:
-        return g_strdup_printf("%s of %s runs again on %s, after %.1f s", vm, node, to, seconds);
+        return g_strdup_printf("%s from %s was recovered on %s after %.1f s", vm, node, to, seconds);
     case HA_NOTE_VM_UNPLACED:
-        return g_strdup_printf("%s of %s does not run: %s", vm, node, text);
+        return g_strdup_printf("%s from %s has not been recovered: %s", vm, node, text);
     case HA_NOTE_FAILOVER_DONE:
-        return g_strdup_printf("failover of %s done in %.1f s: %s", node, seconds, text);
+        return g_strdup_printf("failover of %s completed in %.1f s: %s", node, seconds, text);
     case HA_NOTE_FAILOVER_PARTIAL:
         return g_strdup_printf("failover of %s is partial: %s", node, text);
     case HA_NOTE_FAILOVER_VOID:
-        return g_strdup_printf("%s came back without being fenced", node);
+        return g_strdup_printf("%s rejoined the cluster without being fenced", node);
     case HA_NOTE_APPLIED:
-        return g_strdup_printf("a manifest was applied, %" G_GUINT64_FORMAT " change%s; asked by %s", note->value,
+        return g_strdup_printf("a manifest was applied, %" G_GUINT64_FORMAT " change%s, requested by %s", note->value,
             note->value == 1 ? "" : "s", text);
     case HA_NOTE_CAPACITY:
-        return g_strdup_printf("%s: %s", note->value ? "capacity is short" : "capacity", text);
+        return g_strdup_printf("%s: %s", note->value ? "not enough capacity" : "capacity", text);
     case HA_NOTE_VM_PARKED:
-        return g_strdup_printf("%s stops with the drain of %s, and starts again with its undrain", vm, node);
+        return g_strdup_printf(
+            "%s is being stopped for the drain of %s, and will start again when the host is undrained", vm, node);
     case HA_NOTE_LEAVING:
-        return g_strdup_printf("%s is being shut down: its VMs leave", node);
+        return g_strdup_printf("%s is shutting down: its VMs are being evacuated", node);
     case HA_NOTE_VM_UNPARKED:
-        return g_strdup_printf("%s starts again: %s is no longer drained", vm, node);
+        return g_strdup_printf("%s is being started again: %s is no longer drained", vm, node);
     case HA_NOTE_ALERT:
         return g_strdup_printf("hardware of %s: %s", node, text);
     case HA_NOTE_GRADE:
         return g_strdup_printf("hardware of %s: %s", node, text);
     case HA_NOTE_EVACUATION_BEGUN:
-        return g_strdup_printf("the hardware of %s is failing: its VMs leave", node);
+        return g_strdup_printf("the hardware of %s is failing: its VMs are being evacuated", node);
     case HA_NOTE_EVACUATION_DONE:
-        return g_strdup_printf("the VMs that were to leave %s have left it: its hardware is failing", node);
+        return g_strdup_printf("evacuation of %s completed: its hardware is failing", node);
     case HA_NOTE_EVACUATION_PARTIAL:
-        return g_strdup_printf("the hardware of %s is failing, and some VMs can't leave: %s", node, text);
+        return g_strdup_printf("the hardware of %s is failing, and some VMs cannot be evacuated: %s", node, text);
     case HA_NOTE_EVACUATION_HELD:
-        return g_strdup_printf("the hardware of %s is failing, and its VMs stay: %s", node, text);
+        return g_strdup_printf("the hardware of %s is failing, but its VMs are not being evacuated: %s", node, text);
     case HA_NOTE_UPDATE_BEGUN:
-        return g_strdup_printf("update of the hosts begun, asked by %s", text);
+        return g_strdup_printf("update of the hosts started, requested by %s", text);
     case HA_NOTE_UPDATE_STEP:
         return note->node ? g_strdup_printf("update of %s: %s", node, text) : g_strdup_printf("update: %s", text);
     case HA_NOTE_UPDATE_INSTALLED:
         return g_strdup_printf("update of %s: %s", node, text);
     case HA_NOTE_UPDATE_HOST_DONE:
-        return g_strdup_printf("%s is updated and back, after %.0f s", node, seconds);
+        return g_strdup_printf("update of %s completed in %.0f s", node, seconds);
     case HA_NOTE_UPDATE_HALTED:
-        return note->node ? g_strdup_printf("the update stands still at %s: %s", node, text)
-                          : g_strdup_printf("the update stands still: %s", text);
+        return note->node ? g_strdup_printf("update halted at %s: %s", node, text)
+                          : g_strdup_printf("update halted: %s", text);
     case HA_NOTE_UPDATE_DONE:
         return g_strdup_printf("update ended: %s", text);
     case HA_NOTE_GUEST:
         return g_strdup_printf("the guest of %s on %s %s", vm, node, text);
     case HA_NOTE_DISARMED:
-        return g_strdup_printf("the cluster is disarmed, and protects no VM: %s", text);
+        return g_strdup_printf("the cluster was disarmed %s (no VM is protected)", text);
     case HA_NOTE_ARMED:
         return g_strdup_printf("the cluster is armed again: %s", text);
     case HA_NOTES:

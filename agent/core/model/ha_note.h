@@ -95,6 +95,8 @@ guint ha_note_weight(const HaNote *note);
 char *ha_note_join(const GPtrArray *parts);
 /** ha_note_changed - one more change. @text: (transfer full). */
 void ha_note_changed(HaNote *note, const char *subject, char *text);
+/** ha_note_cancel_reason - the text of a MOVE_CANCELLED as it is shown. Returns: borrowed, nullable. */
+const char *ha_note_cancel_reason(const HaNote *note);
 /** ha_note_sentence - one line for an admin, without the time. Returns: (transfer full). */
 char *ha_note_sentence(const HaNote *note);
 

@@ -10,6 +10,7 @@
 #include "agent/core/model/ha_policy.h"
 #include "agent/core/model/ha_typed.h"
 #include "agent/core/model/ha_update.h"
+#include "agent/core/model/ha_vm_name.h"
 
 #define SPARE_HOSTS_MAX 3u          /* HA_CAPACITY_LOSE_MAX */
 #define HEARTBEATS_MAX 2u           /* HA_BEAT_PLACES_MAX */
@@ -173,45 +174,47 @@ typedef struct {
 } Row;
 
 static const Row rows[HA_OPTIONS] = {
-    [HA_OPTION_BALANCE_LEVEL] = {"hactl-balance-level", read_level, 3, 0, "hactl moves nothing to level the load",
-        "moderate", "off, conservative, cautious, moderate, active, aggressive, or 0 to 5"},
+    [HA_OPTION_BALANCE_LEVEL] = {"hactl-balance-level", read_level, 3, 0, "automatic load balancing is off", "moderate",
+        "off, conservative, cautious, moderate, active, aggressive, or 0 to 5"},
     [HA_OPTION_BALANCE_QUIET] = {"hactl-balance-quiet", read_quiet, 0, 0,
-        "all hours are quiet: hactl moves nothing to level the load", "22:00-06:30",
-        "hours in UTC, several after commas, or none"},
-    [HA_OPTION_BALANCE_CONSOLIDATE] = {"hactl-balance-consolidate", read_suggest, 0, 0, "nothing is suggested",
-        "suggest", "suggest or never"},
+        "all hours count as quiet hours, and automatic load balancing is off", "22:00-06:30",
+        "time ranges in UTC, separated by commas, or none"},
+    [HA_OPTION_BALANCE_CONSOLIDATE] = {"hactl-balance-consolidate", read_suggest, 0, 0,
+        "hactl does not suggest hosts to power off", "suggest", "suggest or never"},
     [HA_OPTION_SPARE_HOSTS] = {"hactl-spare-hosts", read_spare, 1, 1, NULL, "1", "0 to 3"},
     [HA_OPTION_HEARTBEAT] = {"hactl-heartbeat", read_heartbeat, 0, 0,
-        "hosts write their heartbeat only to the first two directories that can be read", "/srv/a",
-        "whole paths of directories with blanks between them, two at most, or off"},
+        "hosts write their heartbeat only to the first two valid directories", "/srv/a",
+        "one or two absolute directory paths, separated by spaces, or off"},
     [HA_OPTION_ALERT_DECAY] = {"hactl-alert-decay", read_decay, HA_ALERT_DECAY_S, HA_ALERT_DECAY_S, NULL, "600",
         "seconds, or a time such as 30min, up to a day"},
     [HA_OPTION_ALERT_RETURN] = {"hactl-alert-return", read_return, HA_OPTION_RETURN_ASK, HA_OPTION_RETURN_ASK,
-        "hactl asks before it brings VMs home", "ask", "ask, never, or a time such as 1h, up to 30 days"},
-    [HA_OPTION_MOVES_PER_CLUSTER] = {"hactl-moves-per-cluster", read_moves, 0, 0, "hactl.conf decides", "4",
-        "a number from 1 on"},
+        "hactl asks before it migrates VMs back to their home host", "ask",
+        "ask, never, or a time such as 1h, up to 30 days"},
+    [HA_OPTION_MOVES_PER_CLUSTER] = {"hactl-moves-per-cluster", read_moves, 0, 0, "the limit in hactl.conf applies",
+        "4", "1 or more"},
     [HA_OPTION_ALLOW_UNFENCED] = {"hactl-allow-unfenced", read_yes, 0, 0,
-        "hactl moves nothing by itself where fencing is missing", "false", "true or false"},
+        "hactl does not migrate VMs automatically if a host cannot be fenced", "false", "true or false"},
     [HA_OPTION_UPDATE_WINDOW] = {"hactl-update-window", read_window, 0, 0,
-        "hactl update --in-window begins with no host", "sat,sun 01:00-05:00",
-        "days and hours, several after semicolons, then a time zone such as Europe/Berlin if not UTC; or none"},
-    [HA_OPTION_UPDATE_FENCING] = {"hactl-update-fencing", read_yes, 0, 0, "hosts reboot by themselves after an update",
-        "true", "true or false"},
-    [HA_OPTION_MIGRATION_LIMIT] = {"migration-limit", read_limit, 0, 0, "hactl.conf decides", "2",
-        "a number; -1 for no limit"},
-    [HA_OPTION_STONITH_ENABLED] = {"stonith-enabled", read_pacemakers_yes, 1, 1, "Pacemaker takes it for true", "true",
+        "'hactl update --in-window' does not start on any host", "sat,sun 01:00-05:00",
+        "days and hours, separated by semicolons and followed by a time zone such as Europe/Berlin if not UTC, or "
+        "none"},
+    [HA_OPTION_UPDATE_FENCING] = {"hactl-update-fencing", read_yes, 0, 0,
+        "hosts reboot normally after an update, without being fenced", "true", "true or false"},
+    [HA_OPTION_MIGRATION_LIMIT] = {"migration-limit", read_limit, 0, 0, "the limit in hactl.conf applies", "2",
+        "a number, or -1 for no limit"},
+    [HA_OPTION_STONITH_ENABLED] = {"stonith-enabled", read_pacemakers_yes, 1, 1, "Pacemaker treats it as true", "true",
         "true or false"},
-    [HA_OPTION_MAINTENANCE_MODE] = {"maintenance-mode", read_pacemakers_yes, 0, 0, "Pacemaker takes it for false",
+    [HA_OPTION_MAINTENANCE_MODE] = {"maintenance-mode", read_pacemakers_yes, 0, 0, "Pacemaker treats it as false",
         "false", "true or false"},
     [HA_OPTION_NO_QUORUM_POLICY] = {"no-quorum-policy", read_policy, 0, 0,
-        "Pacemaker takes it for stop, which ends every VM when the cluster's network fails", "freeze",
+        "Pacemaker treats it as stop, which stops every VM if the cluster network fails", "freeze",
         "freeze, stop, demote, ignore or suicide"},
-    [HA_OPTION_PLACEMENT_STRATEGY] = {"placement-strategy", read_placement, 0, 0, "Pacemaker takes it for default",
+    [HA_OPTION_PLACEMENT_STRATEGY] = {"placement-strategy", read_placement, 0, 0, "Pacemaker treats it as default",
         "default", "default, utilization, minimal or balanced"},
     [HA_OPTION_HEALTH_STRATEGY] = {"node-health-strategy", read_health, 0, 0,
-        "Pacemaker takes it for none, and an ailing host does not repel new work", "progressive",
+        "Pacemaker treats it as none, and does not avoid unhealthy hosts when it places VMs", "progressive",
         "progressive, none, custom, migrate-on-red or only-green"},
-    [HA_OPTION_SHUTDOWN_LOCK] = {"shutdown-lock", read_pacemakers_yes, 0, 0, "Pacemaker takes it for false", "false",
+    [HA_OPTION_SHUTDOWN_LOCK] = {"shutdown-lock", read_pacemakers_yes, 0, 0, "Pacemaker treats it as false", "false",
         "true or false"},
 };
 
@@ -310,10 +313,11 @@ static void look_at_row(GPtrArray *problems, const HaConfigSetting *setting, HaO
     guint64 value;
     if (understood(option, setting->value, &value))
         return;
-    char *text = row->holds ? g_strdup_printf("it can't be read; meanwhile %s", row->holds)
-                            : g_strdup_printf("it can't be read, and counts as %" G_GUINT64_FORMAT, value);
+    char *text = row->holds ? g_strdup_printf("invalid value, so %s", row->holds)
+                            : g_strdup_printf("invalid value, treated as %" G_GUINT64_FORMAT, value);
     complain(problems, setting, text,
-        g_strdup_printf("crm_attribute --name %s --update %s; it may be %s", row->name, row->example, row->form));
+        g_strdup_printf("set a valid value, for example with 'crm_attribute --name %s --update %s' (allowed: %s)",
+            row->name, row->example, row->form));
 }
 
 /* What hactl keeps there for itself, and what has a module of its own. */
@@ -334,10 +338,12 @@ static void look_at_stranger(GPtrArray *problems, const HaConfigSetting *setting
         names[option] = rows[option].name;
     names[HA_OPTIONS] = NULL;
     const char *near = ha_nearest(g_strdelimit(small, "_", '-'), names);
-    g_autofree char *name = g_shell_quote(setting->name);
-    complain(problems, setting, g_strdup("there is no such property, and it does nothing"),
-        near ? g_strdup_printf("did you mean %s? Take this one away: crm_attribute --name %s --delete", near, name)
-             : g_strdup_printf("take it away: crm_attribute --name %s --delete", name));
+    g_autofree char *name = ha_vm_name_typed(setting->name);
+    complain(problems, setting, g_strdup("unknown property, which has no effect"),
+        near
+            ? g_strdup_printf(
+                  "did you mean %s? Delete the misspelled property with 'crm_attribute --name %s --delete'", near, name)
+            : g_strdup_printf("delete the property with 'crm_attribute --name %s --delete'", name));
 }
 
 /* A policy or a grading: words that it does not know. */
@@ -352,8 +358,9 @@ static void look_at_pairs(GPtrArray *problems, const HaConfigSetting *setting)
     if (!bad)
         return;
     g_autofree char *shown = ha_typed_shown(bad);
-    complain(problems, setting, g_strdup_printf("\"%s\" in it can't be read, and has its default", shown),
-        g_strdup("write it with hactl apply, which checks it: hactl export shows it as it is understood"));
+    complain(problems, setting, g_strdup_printf("\"%s\" is not valid, so the default applies", shown),
+        g_strdup(
+            "set the property with 'hactl apply', which validates it ('hactl export' shows the values in effect)"));
 }
 
 static gint by_name(gconstpointer a, gconstpointer b)

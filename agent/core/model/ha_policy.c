@@ -169,7 +169,7 @@ static char *unknown_policy(const HaConfig *config, const char *name)
 {
     g_autoptr(GPtrArray) own = ha_policies_read(config);
     GString *text = g_string_new(NULL);
-    g_string_append_printf(text, "no migration policy %s; there are", name);
+    g_string_append_printf(text, "no migration policy named %s; the available policies are", name);
     for (guint i = 0; i < HA_LADDERS; i++)
         g_string_append_printf(text, "%s %s", i ? "," : "", ha_ladder_word((HaLadderName)i));
     for (guint i = 0; i < own->len; i++) {
@@ -190,7 +190,7 @@ char *ha_policy_override(const HaConfig *config, const char *policy, const char 
     }
     if (transport && !ha_transport_parse(transport, &way)) {
         *ret_why = g_strdup_printf(
-            "no transport %s; there are auto, plain, xbzrle, parallel, zstd and rdma", transport);
+            "no transport named %s; the available transports are auto, plain, xbzrle, parallel, zstd and rdma", transport);
         return NULL;
     }
     g_autofree char *whole = named ? format(named, TRUE) : g_strdup("");

@@ -4,21 +4,21 @@
 #include <string.h>
 
 static const HaRecommended table[] = {
-    {HA_SCOPE_PROPERTY, "stonith-enabled", "true", "a host that is lost is fenced before its VMs start elsewhere"},
+    {HA_SCOPE_PROPERTY, "stonith-enabled", "true", "a lost host is fenced before its VMs start elsewhere"},
     {HA_SCOPE_PROPERTY, "no-quorum-policy", "freeze",
-        "VMs outlive an outage of the cluster's network; only a side with quorum fences and recovers"},
-    {HA_SCOPE_PROPERTY, "cluster-ipc-limit", "5000", "a daemon may be that many messages behind: VMs times hosts"},
-    {HA_SCOPE_PROPERTY, "dc-deadtime", "5s", "a cluster that starts after a power cut elects sooner"},
+        "VMs keep running if the cluster network fails, and only a partition with quorum fences hosts and recovers VMs"},
+    {HA_SCOPE_PROPERTY, "cluster-ipc-limit", "5000", "a Pacemaker daemon may fall behind by that many messages (VMs times hosts)"},
+    {HA_SCOPE_PROPERTY, "dc-deadtime", "5s", "the cluster elects a DC sooner after a power failure"},
     {HA_SCOPE_PROPERTY, "load-threshold", "0%", "a busy host recovers VMs as fast as an idle one"},
-    {HA_SCOPE_PROPERTY, "node-action-limit", "30", "a host starts many VMs at once"},
-    {HA_SCOPE_PROPERTY, "migration-limit", "2", "at most two moves at a host, as source or target"},
-    {HA_SCOPE_PROPERTY, "node-health-strategy", "progressive", "a host being drained repels new work"},
+    {HA_SCOPE_PROPERTY, "node-action-limit", "30", "a host can start many VMs at once"},
+    {HA_SCOPE_PROPERTY, "migration-limit", "2", "a host takes part in at most two migrations at a time, as source or target"},
+    {HA_SCOPE_PROPERTY, "node-health-strategy", "progressive", "Pacemaker avoids placing VMs on a host that is being drained"},
     {HA_SCOPE_PROPERTY, "node-health-base", "10000", "the health score never falls below 0, which would stop VMs"},
-    {HA_SCOPE_PROPERTY, HA_FENCING_DELAY, "15s", "of two halves the one with the more important VMs survives"},
-    {HA_SCOPE_PROPERTY, "shutdown-lock", "false", "a host that is shut down hands its VMs over"},
-    {HA_SCOPE_DEFAULT, "resource-stickiness", "1000", "a running VM stays when a host comes back"},
+    {HA_SCOPE_PROPERTY, HA_FENCING_DELAY, "15s", "in an even split, the half with the more important VMs survives"},
+    {HA_SCOPE_PROPERTY, "shutdown-lock", "false", "the VMs of a host that shuts down continue on other hosts"},
+    {HA_SCOPE_DEFAULT, "resource-stickiness", "1000", "a running VM stays on its host when another host rejoins"},
     {HA_SCOPE_DEFAULT, "migration-threshold", "3", "a VM that keeps failing on one host is tried on another"},
-    {HA_SCOPE_DEFAULT, "failure-timeout", "10min", "failures are forgotten, so that a host is not barred for ever"},
+    {HA_SCOPE_DEFAULT, "failure-timeout", "10min", "failures expire, and a VM is not banned from a host forever"},
 };
 
 const HaRecommended *ha_recommended(guint *ret_n)

@@ -69,12 +69,13 @@ void ha_report_storage_free(HaReportStorage *storage)
 const char *ha_report_storage_problem(const HaReportStorage *storage)
 {
     static const char *const faults[HA_POOL_FAULTS] = {
-        [HA_POOL_FOREIGN] = "it is another storage than on the other hosts; is its mount missing?",
-        [HA_POOL_READ_ONLY] = "it is mounted read-only here, and not on other hosts",
+        [HA_POOL_FOREIGN] = "the storage is not the same as on the other hosts; check that it is mounted",
+        [HA_POOL_READ_ONLY] = "the storage is mounted read-only on this host, but not on the others",
     };
     if (storage->ok && storage->device && storage->fault == HA_POOL_FOREIGN)
-        return "it is another disk than elsewhere, or than before; name the right one by /dev/disk/by-id";
-    return storage->ok ? faults[storage->fault] : storage->reason ? storage->reason : "no reason was given";
+        return "the disk is not the same as on the other hosts, or has changed; specify the correct disk by its "
+               "/dev/disk/by-id path";
+    return storage->ok ? faults[storage->fault] : storage->reason ? storage->reason : "no reason given";
 }
 
 HaReportCpu *ha_report_cpu_new(const char *key, const char *text)

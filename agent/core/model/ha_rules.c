@@ -47,7 +47,7 @@ static gboolean nodes_exist(
         g_autofree char *known = ha_strings_find(nodes, node) ? NULL : join(nodes);
         if (known)
             return REFUSE(error, HA_RULES_UNKNOWN,
-                "group %s: %s names node %s, and the cluster has %s; correct the name", group->name, rule, node, known);
+                "group %s: %s names the unknown host %s (the cluster has %s); correct the name", group->name, rule, node, known);
     }
     return TRUE;
 }
@@ -66,7 +66,7 @@ static gboolean names_check(const HaGroup *group, const GPtrArray *groups, const
         const char *first = group->after->pdata[i];
         if (!group_exists(groups, first))
             return REFUSE(error, HA_RULES_UNKNOWN,
-                "group %s: after names group %s, which does not exist; create it first, or correct the name",
+                "group %s: 'after' names group %s, which does not exist; create it first, or correct the name",
                 group->name, first);
     }
     return TRUE;
@@ -85,7 +85,7 @@ static gboolean no_cycle(
         for (guint j = path->len; j-- > i;)
             g_string_append_printf(text, " before %s", ((const HaGroup *)path->pdata[j])->name);
         g_autofree char *cycle = g_string_free(text, FALSE);
-        return REFUSE(error, HA_RULES_CYCLE, "groups wait for each other: %s; remove one of these 'after'", cycle);
+        return REFUSE(error, HA_RULES_CYCLE, "the groups have a circular dependency: %s; remove one of the 'after' rules", cycle);
     }
     if (ha_sorted_find(done, group->name))
         return TRUE;
@@ -141,8 +141,9 @@ static gboolean places_check(const HaGroup *group, GError **error)
         return TRUE;
     g_autofree char *only = join(group->only_on), *prefer = join(group->prefer);
     return REFUSE(error, HA_RULES_CONTRADICTION,
-        "group %s: '%s prefer %s' contradicts '%s only-on %s'; prefer nodes of those, or widen only-on", group->name,
-        ha_rule_strength_word(group->prefer_strength), prefer, ha_rule_strength_word(group->only_on_strength), only);
+        "group %s: '%s prefer %s' contradicts '%s only-on %s'; prefer hosts from the only-on list, or extend that list",
+        group->name, ha_rule_strength_word(group->prefer_strength), prefer,
+        ha_rule_strength_word(group->only_on_strength), only);
 }
 
 /* ---- what the nodes can meet ---- */
@@ -166,8 +167,8 @@ static gboolean apart_check(const HaGroup *group, const GPtrArray *members, cons
         return TRUE;
     g_autofree char *names = join(allowed);
     return REFUSE(error, HA_RULES_UNSATISFIABLE,
-        "group %s: 'hard apart' can't be met by its %u VMs %s%s (%u); make it soft, or take VMs out", group->name, n,
-        narrowed ? "within 'hard only-on' " : "on the nodes that exist: ", names, allowed->len);
+        "group %s: 'hard apart' cannot be met for its %u VMs %s%s (%u); make the rule soft, or remove VMs from the group",
+        group->name, n, narrowed ? "on the 'hard only-on' hosts " : "on the cluster's hosts ", names, allowed->len);
 }
 
 gboolean ha_rules_check(const GPtrArray *groups, const GPtrArray *members, const GPtrArray *nodes, GError **error)
@@ -199,19 +200,19 @@ gboolean ha_rules_check(const GPtrArray *groups, const GPtrArray *members, const
 gboolean ha_rules_check_delete(const GPtrArray *groups, const GPtrArray *members, const char *group, GError **error)
 {
     if (strcmp(group, HA_GROUP_DEFAULT) == 0)
-        return REFUSE(error, HA_RULES_IN_USE, "group %s always exists: VMs that name no group are in it", group);
+        return REFUSE(error, HA_RULES_IN_USE, "group %s cannot be deleted: it contains all VMs that have no other group", group);
     for (guint i = 0; i < members->len; i++) {
         const HaRulesMember *member = members->pdata[i];
         if (strcmp(member->group, group) == 0)
             return REFUSE(error, HA_RULES_IN_USE,
-                "group %s has %u VMs, %s among them; move them first with 'hactl group remove %s VM...'", group,
-                n_members(members, group), member->vm, group);
+                "group %s still has %u VM%s, including %s; empty it first with 'hactl group remove %s VM...'", group,
+                n_members(members, group), n_members(members, group) == 1 ? "" : "s", member->vm, group);
     }
     for (guint i = 0; i < groups->len; i++) {
         const HaGroup *other = groups->pdata[i];
         if (ha_strings_find(other->after, group))
             return REFUSE(error, HA_RULES_IN_USE,
-                "group %s waits for group %s ('after'); change that first with 'hactl group set %s after='",
+                "group %s depends on group %s ('after'); remove the dependency first with 'hactl group set %s after='",
                 other->name, group, other->name);
     }
     return TRUE;
@@ -263,7 +264,7 @@ gboolean ha_rules_check_running(const HaGroup *group, const GPtrArray *members, 
     if (failed)
         return REFUSE(error, HA_RULES_BROKEN,
             "group %s: VM %s has failed on %s more often than this group allows (restarts=%u), so Pacemaker would "
-            "move or stop it at once; let Pacemaker forget that first: crm_resource --cleanup --resource %s",
+            "move or stop it at once; clear the failures first with 'crm_resource --cleanup --resource %s'",
             group->name, failed->vm, failed->node, group->restarts, id);
     g_autoptr(GString) wrong = g_string_new(NULL);
     const char *rule = NULL;

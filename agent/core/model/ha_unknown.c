@@ -19,7 +19,7 @@ static const char *hidden_word(gunichar c)
         return "a soft hyphen";
     default:
         if (c != ' ' && g_unichar_isspace(c))
-            return "a space that is no blank";
+            return "a non-standard space character";
         return g_unichar_type(c) == G_UNICODE_FORMAT ? "an invisible character" : NULL;
     }
 }
@@ -91,6 +91,7 @@ char *ha_unknown_text(const char *kind, const char *list, const char *typed, con
 {
     const char *meant = ha_unknown_meant(typed, names);
     g_autofree char *hidden = ha_unknown_hidden(typed);
-    return g_strdup_printf("no %s %s%s%s; %s%s%s'hactl %s list' names them", kind, typed, hidden ? ", which has " : "",
-        hidden ? hidden : "", meant ? "did you mean " : "", meant ? meant : "", meant ? "? " : "", list);
+    return g_strdup_printf("no %s named %s%s%s; %s%s%s 'hactl %s list' to see the %ss", kind, typed,
+        hidden ? ", which contains " : "", hidden ? hidden : "", meant ? "did you mean " : "", meant ? meant : "",
+        meant ? "? Run" : "run", list, kind);
 }

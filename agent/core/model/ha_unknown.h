@@ -19,8 +19,8 @@ const char *ha_unknown_meant(const char *typed, const GPtrArray *names);
  * char*, borrowed. */
 GPtrArray *ha_unknown_names(const GPtrArray *named);
 
-/** ha_unknown_text - "no VM web; did you mean web1? 'hactl vm list' names them". @kind: "VM". @list: "vm". @names:
- * char*, those that there are. Returns: (transfer full). */
+/** ha_unknown_text - "no VM named web; did you mean web1? Run 'hactl vm list' to see the VMs". @kind: "VM". @list:
+ * "vm". @names: char*, those that there are. Returns: (transfer full). */
 char *ha_unknown_text(const char *kind, const char *list, const char *typed, const GPtrArray *names);
 
 #endif

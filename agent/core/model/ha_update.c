@@ -68,7 +68,7 @@ gboolean ha_update_reboot_read(const char *word, HaUpdateReboot *ret_reboot)
 const char *ha_update_step_text(HaUpdateStep step)
 {
     static const char *const texts[HA_UPDATE_STEPS] = {
-        "its VMs leave", "the update runs", "it reboots", "it comes back", "its VMs come home"};
+        "draining", "installing updates", "rebooting", "rejoining the cluster", "migrating its VMs back"};
     g_assert(step < HA_UPDATE_STEPS);
     return texts[step];
 }

@@ -122,8 +122,8 @@ static gboolean lacks_zone(const HaWindow *window)
 
 char *ha_window_lacks_zone(const HaWindow *window)
 {
-    return lacks_zone(window) ? g_strdup_printf("the host that leads knows no time zone %s; on it, 'timedatectl "
-                                                "list-timezones' names those that it knows",
+    return lacks_zone(window) ? g_strdup_printf("time zone %s is unknown on the leader; run 'timedatectl "
+                                                "list-timezones' on the leader to list the valid zones",
                                     window->zone_name)
                               : NULL;
 }
