@@ -170,7 +170,7 @@ static void take_login(ChkFacts *facts, const HaFenceDevice *device, IoRun *run)
 {
     if (!run) {
         gboolean ours = device->agent && g_str_has_prefix(device->agent, "fence_");
-        g_autofree char *text = ours ? g_strdup_printf("its agent %s is not installed here", device->agent) : NULL;
+        g_autofree char *text = ours ? g_strdup_printf("fence agent %s is not installed on this host", device->agent) : NULL;
         chk_probe_put(facts->fence_devices, device->name, ours ? CHK_BAD : CHK_UNKNOWN, text);
         return;
     }

@@ -6,7 +6,7 @@
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_sorted.h"
 
-#define CONF "/etc/corosync/corosync.conf on every host, then: corosync-cfgtool -R"
+#define CONF "/etc/corosync/corosync.conf on every host, then run 'corosync-cfgtool -R'"
 #define NODES_MAX 128u
 
 /* One entry of the node list; Returns: borrowed, NULL when there is none. */
@@ -40,7 +40,7 @@ static gboolean known(const ChkFacts *facts)
 static void away(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->corosync_error)
-        chk_find(report, facts->node, "systemctl status corosync; start it: systemctl start corosync", "%s",
+        chk_find(report, facts->node, "check 'systemctl status corosync', and start corosync with 'systemctl start corosync'", "%s",
             facts->corosync_error);
 }
 
@@ -49,21 +49,22 @@ static void unlike_conf(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->unlike_conf)
         chk_find(report, facts->node,
-            "a host added or removed: corosync-cfgtool -R; another address: write the old one again, then see hactl help node "
-            "address; another cluster: on this host, with no "
-            "VM on it, systemctl restart corosync pacemaker hactld",
-            "corosync does not run what /etc/corosync/corosync.conf says: %s", facts->unlike_conf);
+            "if a host was added or removed, run 'corosync-cfgtool -R', and if an address changed, restore the old one and see 'hactl "
+            "help node address'; if the file describes another cluster, run 'systemctl restart corosync pacemaker hactld' on this host "
+            "while it has no VMs",
+            "corosync's running configuration differs from /etc/corosync/corosync.conf: %s", facts->unlike_conf);
 }
 
 static void apart(const ChkFacts *facts, ChkReport *report)
 {
-    g_autofree char *fix = g_strdup_printf("if it has not joined yet, there: hactl join %s; else see there: systemctl status "
-                                           "corosync, corosync-quorumtool -s; open UDP port 5405 between the hosts",
+    g_autofree char *fix = g_strdup_printf("if that host has not joined yet, run 'hactl join %s' on it; otherwise check 'systemctl "
+                                           "status corosync' and 'corosync-quorumtool -s' there, and open UDP port 5405 between the "
+                                           "hosts",
         facts->node);
     for (guint i = 0; i < facts->apart->len; i++)
         chk_find(report, facts->apart->pdata[i],
             fix,
-            "it is up and no member of %s's cluster: if it believes to be alone, it may start the same VMs",
+            "the host is up but is not a member of %s's cluster: if it considers itself alone, it may start the same VMs",
             facts->node);
 }
 
@@ -74,10 +75,9 @@ static void paths(const ChkFacts *facts, ChkReport *report)
         const ChkProbe *path = facts->paths->pdata[i];
         if (path->answer == CHK_BAD)
             chk_find(report, path->name,
-                "let the switch pass them, or give the hosts' cards what it passes: ip link set CARD mtu 1500, and the "
-                "same in the network's configuration",
-                "packets of %s bytes, which %s's card is set to, get lost on the way: corosync can stand still, and live "
-                "moves hang",
+                "raise the MTU on the switch, or lower it on the hosts with 'ip link set INTERFACE mtu 1500' and in their network "
+                "configuration",
+                "packets of %s bytes, the MTU of %s's interface, are dropped on the way: corosync can stall, and live migrations hang",
                 path->text, facts->node);
     }
 }
@@ -86,17 +86,17 @@ static void names_missing(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; i < NODES_MAX; i++)
         if (node_key(facts, i, "ring0_addr") && !node_key(facts, i, "name"))
-            chk_find(report, node_key(facts, i, "ring0_addr"), "give each node a name in " CONF,
-                "its entry in the node list has no name: Pacemaker takes whatever its address resolves to");
+            chk_find(report, node_key(facts, i, "ring0_addr"), "give each host a name in " CONF,
+                "the entry in the node list has no name, so Pacemaker uses whatever name the address resolves to");
 }
 
 /* Pacemaker takes the node list's name; scripts, tools and certificates take the host's own. */
 static void own_name(const ChkFacts *facts, ChkReport *report)
 {
     if (known(facts) && node_count(facts) > 0 && (strcmp(facts->uname, facts->node) != 0 || !lists(facts, facts->node)))
-        chk_find(report, facts->uname, "make `uname -n` and the node's name in corosync.conf the same",
-            "this host calls itself %s, and corosync's node list %s%s", facts->uname,
-            lists(facts, facts->node) ? "calls it " : "has no such node", lists(facts, facts->node) ? facts->node : "");
+        chk_find(report, facts->uname, "make the host name ('uname -n') match the name in corosync.conf",
+            "this host's name is %s, but corosync's node list %s%s", facts->uname,
+            lists(facts, facts->node) ? "calls it " : "has no such entry", lists(facts, facts->node) ? facts->node : "");
 }
 
 static void unlisted(const ChkFacts *facts, ChkReport *report)
@@ -105,8 +105,8 @@ static void unlisted(const ChkFacts *facts, ChkReport *report)
         const char *node = ((const HaConfigNode *)facts->config->nodes->pdata[i])->node;
         if (!lists(facts, node))
             chk_find(report, node,
-                "if it is to be a host: hactl node add {}=ADDRESS; if it is not: hactl node remove {}",
-                "Pacemaker knows it, and corosync's node list does not");
+                "run 'hactl node add {}=ADDRESS' if the host belongs in the cluster, or 'hactl node remove {}' if it does not",
+                "Pacemaker knows the host, but it is not in corosync's node list");
     }
 }
 
@@ -116,11 +116,11 @@ static void token(const ChkFacts *facts, ChkReport *report)
     if (token > 3 * HA_RECOMMENDED_TOKEN_MS)
         chk_find(report, "cluster",
             "set token: " G_STRINGIFY(HA_RECOMMENDED_TOKEN_MS) " and token_coefficient: 0 in " CONF,
-            "a lost host is noticed only after %" G_GUINT64_FORMAT " ms (token), and its VMs wait so much longer",
+            "a host failure is detected only after %" G_GUINT64_FORMAT " ms (token), which delays the recovery of its VMs",
             token);
     else if (token > 0 && token < 1000)
         chk_find(report, "cluster", "set a token of 1000 ms or more in " CONF,
-            "a token of %" G_GUINT64_FORMAT " ms: a busy host is easily taken for a lost one, and fenced", token);
+            "with a token of %" G_GUINT64_FORMAT " ms, a busy host can easily be mistaken for a failed one and fenced", token);
 }
 
 static void consensus(const ChkFacts *facts, ChkReport *report)
@@ -128,8 +128,8 @@ static void consensus(const ChkFacts *facts, ChkReport *report)
     guint64 token = chk_item_number(facts->cmap, "runtime.config.totem.token");
     guint64 consensus = chk_item_number(facts->cmap, "runtime.config.totem.consensus");
     if (token && consensus > 2 * token)
-        chk_find(report, "cluster", "leave consensus out of corosync.conf (it is 1.2 times the token then): " CONF,
-            "after the token another %" G_GUINT64_FORMAT " ms pass before a lost host is declared (consensus)",
+        chk_find(report, "cluster", "remove consensus (the default is 1.2 times the token) from " CONF,
+            "after the token timeout, another %" G_GUINT64_FORMAT " ms (consensus) pass before a host is declared lost",
             consensus);
 }
 
@@ -138,7 +138,7 @@ static void coefficient(const ChkFacts *facts, ChkReport *report)
     const char *set = chk_item_get(facts->cmap, "totem.token_coefficient");
     if (known(facts) && node_count(facts) > 2 && (!set || strcmp(set, "0") != 0))
         chk_find(report, "cluster", "set token_coefficient: 0 in " CONF,
-            "with %u nodes the token grows by %s ms for each node above two", node_count(facts), set ? set : "650");
+            "with %u hosts, the token timeout grows by %s ms for each host beyond two", node_count(facts), set ? set : "650");
 }
 
 static void links(const ChkFacts *facts, ChkReport *report)
@@ -146,7 +146,7 @@ static void links(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->links->len; i++) {
         const ChkProbe *link = facts->links->pdata[i];
         if (link->answer == CHK_BAD)
-            chk_find(report, link->name, "mend the network between the two hosts; see: corosync-cfgtool -s",
+            chk_find(report, link->name, "repair the network between the two hosts, and check it with 'corosync-cfgtool -s'",
                 "this link is down");
     }
 }
@@ -154,7 +154,7 @@ static void links(const ChkFacts *facts, ChkReport *report)
 static void one_link(const ChkFacts *facts, ChkReport *report)
 {
     if (known(facts) && node_count(facts) > 1 && !node_key(facts, 0, "ring1_addr"))
-        chk_find(report, "cluster", "add a second link over another switch: ring1_addr in " CONF,
+        chk_find(report, "cluster", "add a second link through another switch: set ring1_addr in " CONF,
             "corosync uses only one network; if that fails, no VM is recovered, or one of two hosts is fenced");
 }
 
@@ -179,10 +179,9 @@ static void in_clear(const ChkFacts *facts, ChkReport *report)
         (is_none(chk_item_get(facts->cmap, "totem.crypto_cipher")) ||
             is_none(chk_item_get(facts->cmap, "totem.crypto_hash"))))
         chk_find(report, "cluster",
-            "make a key (corosync-keygen), copy it to every host, set crypto_cipher: aes256 and crypto_hash: sha256 "
-            "in " CONF,
-            "what the hosts say to each other is neither encrypted nor signed: passwords of fence devices travel in "
-            "it, and whoever reaches the network can join");
+            "create a key with 'corosync-keygen', copy it to every host, and set crypto_cipher: aes256 and crypto_hash: sha256 in " CONF,
+            "cluster traffic is not protected by encryption and authentication: it carries the passwords of fence devices, and anyone "
+            "with access to the network can join the cluster");
 }
 
 static void two_node(const ChkFacts *facts, ChkReport *report)
@@ -192,26 +191,26 @@ static void two_node(const ChkFacts *facts, ChkReport *report)
     const char *wait = chk_item_get(facts->cmap, "quorum.wait_for_all");
     if (two && n > 2)
         chk_find(report, "cluster", "remove two_node from " CONF,
-            "two_node is set, and there are %u nodes: two of them alone would both be quorate", n);
+            "two_node is set, but there are %u hosts: two isolated hosts could each be quorate", n);
     else if (two && wait && strcmp(wait, "0") == 0)
         chk_find(report, "cluster", "remove wait_for_all: 0 from " CONF,
-            "two_node without wait_for_all: two hosts that start without hearing each other fence each other");
+            "two_node is set without wait_for_all: two hosts that start without reaching each other will fence each other");
 }
 
 static void two_without(const ChkFacts *facts, ChkReport *report)
 {
     if (node_count(facts) == 2 && !chk_item_number(facts->cmap, "quorum.two_node") &&
         !chk_item_get(facts->cmap, "quorum.device.model"))
-        chk_find(report, "cluster", "add a quorum device, or set two_node: 1 in section quorum of " CONF,
-            "two nodes and no two_node: when one fails the other has no quorum, and recovers nothing");
+        chk_find(report, "cluster", "add a quorum device, or set two_node: 1 in the quorum section of " CONF,
+            "there are two hosts, but two_node is not set: if one fails, the other loses quorum and recovers no VMs");
 }
 
 static void even(const ChkFacts *facts, ChkReport *report)
 {
     guint n = node_count(facts);
     if (n >= 4 && n % 2 == 0 && !chk_item_get(facts->cmap, "quorum.device.model"))
-        chk_find(report, "cluster", "add a quorum device (corosync-qnetd on a third site), or a host",
-            "%u nodes and no quorum device: when they part in equal halves, neither recovers anything", n);
+        chk_find(report, "cluster", "add a quorum device (corosync-qnetd at a third site) or another host",
+            "there are %u hosts and no quorum device: if the cluster splits into equal halves, neither half recovers VMs", n);
 }
 
 static void device(const ChkFacts *facts, ChkReport *report)
@@ -223,13 +222,13 @@ static void device(const ChkFacts *facts, ChkReport *report)
         chk_find(report, "cluster", "remove two_node from " CONF, "two_node and a quorum device contradict each other");
     if (model && chk_item_number(facts->cmap, "quorum.wait_for_all"))
         chk_find(report, "cluster",
-            "take wait_for_all out of /etc/corosync/corosync.conf on every host; then, one host after the other: hactl "
-            "drain HOST, there systemctl restart corosync pacemaker, hactl undrain HOST --return",
-            "wait_for_all beside a quorum device: a half that was without quorum for a moment does not get it back "
-            "before the other half returns, and recovers nothing");
+            "remove wait_for_all from /etc/corosync/corosync.conf on every host; then, one host at a time, run 'hactl drain HOST', "
+            "'systemctl restart corosync pacemaker' on that host, and 'hactl undrain HOST --return'",
+            "wait_for_all is set together with a quorum device: a half that briefly loses quorum does not regain it until the other "
+            "half returns, and recovers no VMs");
     if (sync > 60000)
         chk_find(report, "cluster", "lower quorum.device.sync_timeout in " CONF,
-            "a lost host is waited for up to %" G_GUINT64_FORMAT " ms at the quorum device", sync);
+            "the quorum device waits up to %" G_GUINT64_FORMAT " ms for a failed host", sync);
     if (model && chk_item_get(facts->cmap, "quorum.device.votes") && votes == 0)
         chk_find(report, "cluster", "set votes: 1 in quorum.device in " CONF, "the quorum device has no vote");
 }
@@ -239,30 +238,30 @@ static void votes(const ChkFacts *facts, ChkReport *report)
     guint64 expected = chk_item_number(facts->cmap, "quorum.expected_votes");
     guint n = node_count(facts);
     if (n && expected && expected != n && !chk_item_get(facts->cmap, "quorum.device.model"))
-        chk_find(report, "cluster", "remove expected_votes from " CONF " (the node list says it)",
-            "expected_votes is %" G_GUINT64_FORMAT ", and the node list has %u nodes", expected, n);
+        chk_find(report, "cluster", "remove expected_votes (the node list determines it) from " CONF,
+            "expected_votes is %" G_GUINT64_FORMAT ", but the node list has %u hosts", expected, n);
 }
 
 static const ChkCheck checks[] = {
-    {"corosync-away", CHK_COROSYNC, CHK_ERROR, "corosync can't be asked", away},
-    {"corosync-unlike-conf", CHK_COROSYNC, CHK_ERROR, "corosync runs another cluster than is written", unlike_conf},
-    {"corosync-apart", CHK_COROSYNC, CHK_ERROR, "a host is up and outside", apart},
-    {"corosync-path", CHK_COROSYNC, CHK_ERROR, "long packets get lost", paths},
-    {"corosync-names", CHK_COROSYNC, CHK_ERROR, "a node has no name", names_missing},
-    {"corosync-own-name", CHK_COROSYNC, CHK_WARNING, "a host with two names", own_name},
-    {"corosync-unlisted", CHK_COROSYNC, CHK_WARNING, "corosync and Pacemaker know different nodes", unlisted},
+    {"corosync-away", CHK_COROSYNC, CHK_ERROR, "cannot query corosync", away},
+    {"corosync-unlike-conf", CHK_COROSYNC, CHK_ERROR, "corosync.conf is not in effect", unlike_conf},
+    {"corosync-apart", CHK_COROSYNC, CHK_ERROR, "a host is up but not a member", apart},
+    {"corosync-path", CHK_COROSYNC, CHK_ERROR, "large packets are dropped", paths},
+    {"corosync-names", CHK_COROSYNC, CHK_ERROR, "a host has no name", names_missing},
+    {"corosync-own-name", CHK_COROSYNC, CHK_WARNING, "a host has two names", own_name},
+    {"corosync-unlisted", CHK_COROSYNC, CHK_WARNING, "corosync and Pacemaker list different hosts", unlisted},
     {"corosync-link-down", CHK_COROSYNC, CHK_ERROR, "a link is down", links},
-    {"corosync-two-node", CHK_COROSYNC, CHK_ERROR, "quorum of two nodes", two_node},
-    {"corosync-no-two-node", CHK_COROSYNC, CHK_ERROR, "two nodes without a way to go on", two_without},
-    {"corosync-device", CHK_COROSYNC, CHK_ERROR, "the quorum device", device},
-    {"corosync-votes", CHK_COROSYNC, CHK_WARNING, "votes are counted wrongly", votes},
-    {"corosync-clear", CHK_COROSYNC, CHK_ERROR, "the cluster talks in clear", in_clear},
-    {"corosync-transport", CHK_COROSYNC, CHK_WARNING, "an old transport", transport},
-    {"corosync-token", CHK_COROSYNC, CHK_WARNING, "the token", token},
-    {"corosync-consensus", CHK_COROSYNC, CHK_WARNING, "the consensus time", consensus},
-    {"corosync-coefficient", CHK_COROSYNC, CHK_NOTE, "the token grows with the nodes", coefficient},
-    {"corosync-one-link", CHK_COROSYNC, CHK_NOTE, "a single network", one_link},
-    {"corosync-even", CHK_COROSYNC, CHK_NOTE, "an even number of nodes", even},
+    {"corosync-two-node", CHK_COROSYNC, CHK_ERROR, "two_node is misconfigured", two_node},
+    {"corosync-no-two-node", CHK_COROSYNC, CHK_ERROR, "two hosts cannot survive a failure", two_without},
+    {"corosync-device", CHK_COROSYNC, CHK_ERROR, "the quorum device is misconfigured", device},
+    {"corosync-votes", CHK_COROSYNC, CHK_WARNING, "expected_votes is wrong", votes},
+    {"corosync-clear", CHK_COROSYNC, CHK_ERROR, "cluster traffic is not encrypted", in_clear},
+    {"corosync-transport", CHK_COROSYNC, CHK_WARNING, "the corosync transport is outdated", transport},
+    {"corosync-token", CHK_COROSYNC, CHK_WARNING, "the token timeout is unsuitable", token},
+    {"corosync-consensus", CHK_COROSYNC, CHK_WARNING, "the consensus timeout is too long", consensus},
+    {"corosync-coefficient", CHK_COROSYNC, CHK_NOTE, "the token timeout grows with the cluster", coefficient},
+    {"corosync-one-link", CHK_COROSYNC, CHK_NOTE, "corosync has no redundant link", one_link},
+    {"corosync-even", CHK_COROSYNC, CHK_NOTE, "the number of hosts is even", even},
 };
 
 const ChkCheck *chk_corosync_checks(guint *ret_n)

@@ -10,7 +10,7 @@
 static void away(const ChkFacts *facts, ChkReport *report)
 {
     if (!facts->hactld && facts->hactld_error)
-        chk_find(report, facts->node, "systemctl status hactld; start it: systemctl start hactld", "%s",
+        chk_find(report, facts->node, "check 'systemctl status hactld', and start hactld with 'systemctl start hactld'", "%s",
             facts->hactld_error);
 }
 
@@ -19,8 +19,8 @@ static void silent(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->hosts->len; i++) {
         const ChkHost *host = facts->hosts->pdata[i];
         if (host->online && !host->reports)
-            chk_find(report, host->name, "there: systemctl status hactld",
-                "no hactld reports from there: nothing is moved to or from it");
+            chk_find(report, host->name, "run 'systemctl status hactld' on that host",
+                "hactld is not reporting, so no VM is migrated to or from the host");
     }
 }
 
@@ -29,8 +29,8 @@ static void clocks(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->hosts->len; i++) {
         const ChkHost *host = facts->hosts->pdata[i];
         if (host->reports && ABS(host->skew_s) > SKEW_MAX_S && ABS(host->skew_s) < OFF_S)
-            chk_find(report, host->name, "synchronise the hosts' clocks: chrony or systemd-timesyncd",
-                "its clock is %d s %s that of %s: logs and deadlines don't fit together", (int)ABS(host->skew_s),
+            chk_find(report, host->name, "synchronize the hosts' clocks with chrony or systemd-timesyncd",
+                "the host's clock is %d s %s the clock of %s, so log times and deadlines do not match", (int)ABS(host->skew_s),
                 host->skew_s > 0 ? "ahead of" : "behind", facts->node);
     }
 }
@@ -51,7 +51,7 @@ static void versions(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->hosts->len; i++) {
         const ChkHost *host = facts->hosts->pdata[i];
         if (host->version && strcmp(host->version, first) != 0)
-            chk_find(report, host->name, "install one version on every host", "hactld %s there, %s elsewhere",
+            chk_find(report, host->name, "install the same version on every host", "the host runs hactld %s, but another host runs %s",
                 host->version, first);
     }
 }
@@ -62,8 +62,8 @@ static void definitions(const ChkFacts *facts, ChkReport *report)
         const ChkHost *host = facts->hosts->pdata[i];
         if (host->reports && host->missing)
             chk_find(report, host->name,
-                "it asks the others for them; if that lasts, see journalctl -u hactld there: its disk may be full",
-                "%u VM definition%s missing there: such a VM can't start on it", host->missing,
+                "the host fetches them from the other hosts; if this persists, check 'journalctl -u hactld' there (its disk may be full)",
+                "%u VM definition%s missing on the host, and a VM cannot start without its definition", host->missing,
                 host->missing == 1 ? " is" : "s are");
     }
 }
@@ -71,9 +71,9 @@ static void definitions(const ChkFacts *facts, ChkReport *report)
 /* Such a host can neither take a new configuration nor tell much: where its hactld does, it says so (ha_ground.h). */
 static void full(const ChkFacts *facts, ChkReport *report)
 {
-    static const char fix[] = "make room there; the journal's: journalctl --vacuum-size=200M";
+    static const char fix[] = "free up space on that host, for example by shrinking the journal with 'journalctl --vacuum-size=200M'";
     if (facts->full && !facts->hactld)
-        chk_find(report, facts->node, fix, "%s: Pacemaker, libvirt and hactl can't work without it", facts->full);
+        chk_find(report, facts->node, fix, "%s: Pacemaker, libvirt and hactl cannot work without free space", facts->full);
 }
 
 /* This and the next: where hactld runs, it tells them of every host. */
@@ -91,8 +91,8 @@ static void conf(const ChkFacts *facts, ChkReport *report)
 static void handover(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; i < facts->inactive->len && !facts->hactld; i++)
-        chk_find(report, facts->node, "systemctl enable --now hactl-handover.service",
-            "%s is not active: a reboot of this host kills its VMs instead of handing them over",
+        chk_find(report, facts->node, "run 'systemctl enable --now hactl-handover.service'",
+            "%s is not active: a reboot of this host would kill its VMs instead of migrating them",
             (const char *)facts->inactive->pdata[i]);
 }
 
@@ -102,7 +102,7 @@ static void notifiers(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->notifiers->len; i++) {
         const char *text = facts->notifiers->pdata[i], *fix = strrchr(text, ';');
         g_autofree char *detail = fix ? g_strndup(text, (gsize)(fix - text)) : g_strdup(text);
-        g_autofree char *whole = g_strdup_printf("%s; then try it: hactl notify test", fix ? fix + 2 : "mend it");
+        g_autofree char *whole = g_strdup_printf("%s, then run 'hactl notify test'", fix ? fix + 2 : "fix the program");
         chk_find(report, facts->node, whole, "/etc/hactl/notify.d/%s", detail);
     }
 }
@@ -113,18 +113,18 @@ static void hooks(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->hooks->len; i++) {
         const char *text = facts->hooks->pdata[i], *fix = strrchr(text, ';');
         g_autofree char *detail = fix ? g_strndup(text, (gsize)(fix - text)) : g_strdup(text);
-        chk_find(report, facts->node, fix ? fix + 2 : "mend it", "/etc/hactl/migrate.d/%s", detail);
+        chk_find(report, facts->node, fix ? fix + 2 : "fix the program", "/etc/hactl/migrate.d/%s", detail);
     }
 }
 
 static const ChkCheck checks[] = {
-    {"hactld-away", CHK_HACTL, CHK_ERROR, "hactld can't be asked", away},
-    {"hactld-silent", CHK_HACTL, CHK_WARNING, "a host does not report", silent},
+    {"hactld-away", CHK_HACTL, CHK_ERROR, "cannot query hactld", away},
+    {"hactld-silent", CHK_HACTL, CHK_WARNING, "a host is not reporting", silent},
     {"host-full", CHK_HACTL, CHK_ERROR, "a host's own disk is full", full},
     {"handover", CHK_HACTL, CHK_ERROR, "a reboot would kill VMs", handover},
-    {"hactl-conf", CHK_HACTL, CHK_WARNING, "hactl.conf is not understood", conf},
-    {"notify", CHK_HACTL, CHK_WARNING, "nobody is told of events", notifiers},
-    {"migrate-hook", CHK_HACTL, CHK_WARNING, "migrations pass over a hook", hooks},
+    {"hactl-conf", CHK_HACTL, CHK_WARNING, "hactl.conf has an invalid line", conf},
+    {"notify", CHK_HACTL, CHK_WARNING, "a notifier cannot run", notifiers},
+    {"migrate-hook", CHK_HACTL, CHK_WARNING, "a migration hook cannot run", hooks},
     {"definitions-missing", CHK_HACTL, CHK_WARNING, "definitions are missing", definitions},
     {"clock", CHK_HACTL, CHK_WARNING, "clocks differ", clocks},
     {"version", CHK_HACTL, CHK_WARNING, "versions differ", versions},

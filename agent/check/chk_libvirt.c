@@ -10,15 +10,15 @@
 static void away(const ChkFacts *facts, ChkReport *report)
 {
     if (!facts->libvirt && facts->libvirt_error)
-        chk_find(report, facts->node, "systemctl status libvirtd (or virtqemud); start it", "%s", facts->libvirt_error);
+        chk_find(report, facts->node, "check 'systemctl status libvirtd' (or virtqemud), and start the daemon", "%s", facts->libvirt_error);
 }
 
 static const char *peer_fix(const char *text)
 {
     if (text && strstr(text, "certificate"))
-        return "'hactl pki show' on both hosts names what is wrong with the certificates; hactl's own are renewed there by: "
-               "hactl pki renew";
-    return "let its libvirt listen, and open the port; another address: [migration] uri in /etc/hactl/hactl.conf";
+        return "run 'hactl pki show' on both hosts to see what is wrong with the certificates; to renew hactl's own, run 'hactl pki "
+               "renew' there";
+    return "make libvirt on that host listen, and open its port; to use another address, set [migration] uri in /etc/hactl/hactl.conf";
 }
 
 static void peers(const ChkFacts *facts, ChkReport *report)
@@ -27,7 +27,7 @@ static void peers(const ChkFacts *facts, ChkReport *report)
         const ChkProbe *peer = facts->peers->pdata[i];
         if (peer->answer == CHK_BAD)
             chk_find(report, peer->name, peer_fix(peer->text),
-                "its libvirt can't be reached from %s, so nothing can move there: %s", facts->node,
+                "the host's libvirt is unreachable from %s, so no VM can migrate to it: %s", facts->node,
                 peer->text ? peer->text : "no reason given");
     }
 }
@@ -37,10 +37,10 @@ static void certificates(const ChkFacts *facts, ChkReport *report)
 {
     gint64 days = (facts->certificates_end_s - facts->now_s) / (24 * 60 * 60);
     if (!facts->hactld && facts->certificates_end_s > 0 && days < CERTIFICATE_WARN_DAYS)
-        chk_find(report, facts->node, "hactl pki renew, on that host",
-            days < 0 ? "its certificates expired %" G_GINT64_FORMAT " day(s) ago: no VM moves from or to it"
-                     : "its certificates expire in %" G_GINT64_FORMAT " day(s): no VM moves from or to it then",
-            ABS(days));
+        chk_find(report, facts->node, "run 'hactl pki renew' on that host",
+            days < 0 ? "the host's certificates expired %" G_GINT64_FORMAT " day%s ago, so no VM can migrate from or to it"
+                     : "the host's certificates expire in %" G_GINT64_FORMAT " day%s, after which no VM can migrate from or to it",
+            ABS(days), ABS(days) == 1 ? "" : "s");
 }
 
 static void autostart(const ChkFacts *facts, ChkReport *report)
@@ -48,8 +48,8 @@ static void autostart(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; facts->config && i < facts->autostart->len; i++) {
         const char *vm = facts->autostart->pdata[i];
         if (ha_config_find_vm(facts->config, vm))
-            chk_find(report, vm, "virsh autostart --disable {}",
-                "libvirt on %s starts it by itself at boot, whoever runs it then", facts->node);
+            chk_find(report, vm, "run 'virsh autostart --disable {}'",
+                "libvirt on %s autostarts the VM at boot, even if it is running on another host", facts->node);
     }
 }
 
@@ -57,10 +57,10 @@ static void guests(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->libvirt_guests && !facts->hactld) /* where it runs, it tells this of every host */
         chk_find(report, facts->node,
-            "systemctl daemon-reload; if it is still named then, install the package hactl anew. Do not stop or disable "
-            "the unit before",
-            "libvirt-guests.service does not know hactl's drop-in: when it is stopped, as by a reboot, it shuts down or "
-            "saves the cluster's VMs too");
+            "run 'systemctl daemon-reload', and reinstall the hactl package if the problem is still reported (do not stop or disable "
+            "the unit until it is fixed)",
+            "libvirt-guests.service has not loaded hactl's drop-in: when the unit stops, for example at a reboot, it also shuts down "
+            "or saves the cluster's VMs");
 }
 
 static void locks(const ChkFacts *facts, ChkReport *report)
@@ -69,9 +69,9 @@ static void locks(const ChkFacts *facts, ChkReport *report)
                       (strcmp(facts->lock_manager, "lockd") == 0 || strcmp(facts->lock_manager, "sanlock") == 0);
     if (facts->qemu_conf && !locked)
         chk_find(report, facts->node,
-            "where images are files on a shared file system, set lock_manager = \"lockd\" (or \"sanlock\") in "
-            "/etc/libvirt/qemu.conf, start virtlockd, restart libvirtd; block devices it does not lock between hosts",
-            "libvirt has no lock manager: hactl's hook alone refuses a `virsh start` of a VM that runs elsewhere");
+            "for images on a shared file system, set lock_manager = \"lockd\" (or \"sanlock\") in /etc/libvirt/qemu.conf, start "
+            "virtlockd and restart libvirtd; this does not lock block devices across hosts",
+            "libvirt has no lock manager: only hactl's hook refuses 'virsh start' for a VM that is running elsewhere");
 }
 
 static void processors(const ChkFacts *facts, ChkReport *report)
@@ -79,11 +79,11 @@ static void processors(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->definitions->len; i++) {
         const ChkDefinition *definition = facts->definitions->pdata[i];
         if (definition->cpu && g_str_has_prefix(definition->cpu, "host-") && strcmp(definition->cpu, "host-model") != 0)
-            chk_find(report, definition->vm, "give it a processor that every host has: hactl vm set {} --cpu=cluster",
-                "its processor is %s: it moves only between hosts with the very same one", definition->cpu);
+            chk_find(report, definition->vm, "run 'hactl vm set {} --cpu=cluster' to use a CPU model that every host supports",
+                "the CPU mode is %s, so the VM can migrate only between hosts with identical CPUs", definition->cpu);
         else if (definition->cpu && strcmp(definition->cpu, "host-model") == 0)
-            chk_find(report, definition->vm, "give it a processor that every host has: hactl vm set {} --cpu=cluster",
-                "its processor is host-model: started on a newer host it can't move to an older one");
+            chk_find(report, definition->vm, "run 'hactl vm set {} --cpu=cluster' to use a CPU model that every host supports",
+                "the CPU mode is host-model: once started on a host with a newer CPU, the VM cannot migrate to an older one");
     }
 }
 
@@ -92,8 +92,8 @@ static void disks(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->definitions->len; i++) {
         const ChkDefinition *definition = facts->definitions->pdata[i];
         if (definition->local_disk)
-            chk_find(report, definition->vm, "put the image on storage that every host reaches",
-                "%s lies on one host: the VM moves only together with it, and is not recovered elsewhere",
+            chk_find(report, definition->vm, "put the image on storage that every host can reach",
+                "%s is on local storage: the VM can migrate only with a copy of the disk, and cannot be recovered on another host",
                 definition->local_disk);
     }
 }
@@ -109,10 +109,10 @@ static void networks(const ChkFacts *facts, ChkReport *report)
         const ChkDefinition *definition = facts->definitions->pdata[i];
         for (guint j = 0; j < definition->networks->len; j++) {
             const char *network = definition->networks->pdata[j];
-            g_autofree char *fix = g_strdup_printf("virsh net-autostart %s", network);
+            g_autofree char *fix = g_strdup_printf("run 'virsh net-autostart %s'", network);
             if (starts_by_hand(facts, network))
                 chk_find(report, definition->vm, fix,
-                    "libvirt's network %s does not start by itself on %s: after a reboot the VM can't run there",
+                    "libvirt network %s does not start automatically on %s, so the VM cannot run there after a reboot",
                     network, facts->node);
         }
     }
@@ -134,23 +134,23 @@ static void memory(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->tls && !facts->encrypted)
         chk_find(report, facts->node,
-            "'hactl pki init' makes certificates for it; with your own, name them in qemu.conf and set encrypt=yes in "
-            "hactl.conf, [migration]",
-            "live migrations go over qemu+tls, but the guests' memory crosses the network in the clear");
+            "run 'hactl pki init' to create certificates; to use your own, configure them in qemu.conf and set encrypt=yes in the "
+            "[migration] section of hactl.conf",
+            "live migrations use qemu+tls, but guest memory is sent over the network unencrypted");
 }
 
 static const ChkCheck checks[] = {
-    {"libvirt-away", CHK_LIBVIRT, CHK_ERROR, "libvirt can't be asked", away},
-    {"libvirt-peer", CHK_LIBVIRT, CHK_ERROR, "a host can't be reached for a migration", peers},
+    {"libvirt-away", CHK_LIBVIRT, CHK_ERROR, "cannot query libvirt", away},
+    {"libvirt-peer", CHK_LIBVIRT, CHK_ERROR, "a host is unreachable for migration", peers},
     {"certificates", CHK_LIBVIRT, CHK_WARNING, "certificates expire", certificates},
-    {"memory-clear", CHK_LIBVIRT, CHK_WARNING, "a guest's memory is not encrypted", memory},
-    {"libvirt-autostart", CHK_LIBVIRT, CHK_ERROR, "libvirt starts a VM of the cluster", autostart},
+    {"memory-clear", CHK_LIBVIRT, CHK_WARNING, "migration traffic is not encrypted", memory},
+    {"libvirt-autostart", CHK_LIBVIRT, CHK_ERROR, "libvirt autostarts a cluster VM", autostart},
     {"libvirt-guests", CHK_LIBVIRT, CHK_ERROR, "libvirt-guests stops VMs of the cluster", guests},
     {"libvirt-locks", CHK_LIBVIRT, CHK_WARNING, "no lock manager", locks},
-    {"vm-local-disk", CHK_LIBVIRT, CHK_WARNING, "a disk on one host", disks},
-    {"vm-network", CHK_LIBVIRT, CHK_WARNING, "a network that does not start by itself", networks},
-    {"vm-definition", CHK_LIBVIRT, CHK_WARNING, "a VM may lose something", warnings},
-    {"vm-processor", CHK_LIBVIRT, CHK_NOTE, "a VM's processor", processors},
+    {"vm-local-disk", CHK_LIBVIRT, CHK_WARNING, "a VM has a local disk", disks},
+    {"vm-network", CHK_LIBVIRT, CHK_WARNING, "a network does not start automatically", networks},
+    {"vm-definition", CHK_LIBVIRT, CHK_WARNING, "a VM definition has a risky setting", warnings},
+    {"vm-processor", CHK_LIBVIRT, CHK_NOTE, "a VM's CPU mode limits migration", processors},
 };
 
 const ChkCheck *chk_libvirt_checks(guint *ret_n)

@@ -20,7 +20,7 @@ static gboolean is(const char *value, const char *word)
 static void away(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->cib_error)
-        chk_find(report, facts->node, "systemctl status pacemaker; start it: systemctl start pacemaker", "%s",
+        chk_find(report, facts->node, "check 'systemctl status pacemaker', and start Pacemaker with 'systemctl start pacemaker'", "%s",
             facts->cib_error);
 }
 
@@ -28,15 +28,15 @@ static void quorum_ignored(const ChkFacts *facts, ChkReport *report)
 {
     const char *policy = property(facts, "no-quorum-policy");
     if (is(policy, "ignore"))
-        chk_find(report, "cluster", "crm_attribute --name no-quorum-policy --update freeze",
-            "no-quorum-policy=ignore: both halves of a parted cluster start every VM");
+        chk_find(report, "cluster", "run 'crm_attribute --name no-quorum-policy --update freeze'",
+            "no-quorum-policy=ignore: if the cluster splits, both halves start every VM");
     else if (is(policy, "suicide"))
-        chk_find(report, "cluster", "crm_attribute --name no-quorum-policy --update freeze",
-            "no-quorum-policy=suicide: hosts that lose quorum for a moment reset themselves, with every VM");
+        chk_find(report, "cluster", "run 'crm_attribute --name no-quorum-policy --update freeze'",
+            "no-quorum-policy=suicide: a host that loses quorum even briefly resets itself, killing all its VMs");
     else if (is(policy, "freeze") && !facts->config->stonith_enabled)
         chk_find(report, "cluster",
-            "switch fencing on: crm_attribute --name stonith-enabled --update true; until then: crm_attribute --name "
-            "no-quorum-policy --update stop",
+            "enable fencing with 'crm_attribute --name stonith-enabled --update true'; until then, run 'crm_attribute --name "
+            "no-quorum-policy --update stop'",
             "no-quorum-policy=freeze without fencing: a host that is cut off keeps its VMs running, and the others "
             "start "
             "them a second time");
@@ -47,15 +47,15 @@ static void quorum_stops(const ChkFacts *facts, ChkReport *report)
 {
     const char *policy = property(facts, "no-quorum-policy");
     if (facts->config && facts->config->stonith_enabled && (!policy || is(policy, "stop")))
-        chk_find(report, "cluster", "crm_attribute --name no-quorum-policy --update freeze",
-            "no-quorum-policy=stop: when the cluster's network fails for some seconds, every VM is stopped");
+        chk_find(report, "cluster", "run 'crm_attribute --name no-quorum-policy --update freeze'",
+            "no-quorum-policy=stop: if the cluster network fails for a few seconds, every VM is stopped");
 }
 
 static void maintenance(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->config && facts->config->maintenance)
-        chk_find(report, "cluster", "crm_attribute --name maintenance-mode --delete",
-            "maintenance mode: Pacemaker starts, stops and recovers nothing");
+        chk_find(report, "cluster", "run 'crm_attribute --name maintenance-mode --delete'",
+            "the cluster is in maintenance mode: Pacemaker does not start, stop or recover VMs");
 }
 
 /* With a strategy, a node without a stated capacity has none, and no VM with a size starts there. */
@@ -68,9 +68,9 @@ static void placement(const ChkFacts *facts, ChkReport *report)
         const HaConfigNode *node = facts->config->nodes->pdata[i];
         if (node->mem_mib == 0)
             chk_find(report, node->node,
-                "set it: crm_attribute --utilization --node {} --name memory --update MIB (and vcpu); or "
+                "run 'crm_attribute --utilization --node {} --name memory --update MIB' (and likewise for vcpu), or set "
                 "placement-strategy=default",
-                "placement-strategy=%s, and the node has no utilization: no VM starts there", strategy);
+                "placement-strategy=%s, but the host has no utilization attributes, so no VM can start on it", strategy);
     }
 }
 
@@ -83,9 +83,9 @@ static void makes_room(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->config->nodes->len; i++)
         if (((const HaConfigNode *)facts->config->nodes->pdata[i])->mem_mib == 0)
             return; /* placement() says what is worse */
-    chk_find(report, "cluster", "crm_attribute --name placement-strategy --update default",
-        "placement-strategy=%s: where memory is short, Pacemaker stops running VMs to start others, such as those of a "
-        "lost host; by default it stops none, and each host sees to its own memory",
+    chk_find(report, "cluster", "run 'crm_attribute --name placement-strategy --update default'",
+        "placement-strategy=%s: when memory is short, Pacemaker stops running VMs to start others, such as those of a failed host "
+        "(with the default strategy it stops none, and each host checks its own free memory)",
         strategy);
 }
 
@@ -94,9 +94,10 @@ static void health(const ChkFacts *facts, ChkReport *report)
     const char *strategy = property(facts, "node-health-strategy");
     if (is(strategy, "migrate-on-red") || is(strategy, "only-green"))
         chk_find(report, "cluster",
-            "crm_attribute --name node-health-strategy --update progressive; crm_attribute --name node-health-base "
-            "--update 10000",
-            "node-health-strategy=%s: when all nodes are unwell every VM is stopped, and a drain moves them by itself",
+            "run 'crm_attribute --name node-health-strategy --update progressive' and 'crm_attribute --name node-health-base --update "
+            "10000'",
+            "node-health-strategy=%s: if all hosts are unhealthy, every VM is stopped, and during a drain Pacemaker moves the VMs on "
+            "its own",
             strategy);
 }
 
@@ -123,9 +124,9 @@ static void fencing_delay(const ChkFacts *facts, ChkReport *report)
 {
     const char *delay = property(facts, HA_FENCING_DELAY);
     if (delay && g_ascii_strtoull(delay, NULL, 10) && has_quorum_device(facts))
-        chk_find(report, "cluster", "crm_attribute --name " HA_FENCING_DELAY " --update 0",
-            HA_FENCING_DELAY "=%s: half of the hosts wait so long before they recover the other half's VMs, though the "
-                             "quorum device has decided already",
+        chk_find(report, "cluster", "run 'crm_attribute --name " HA_FENCING_DELAY " --update 0'",
+            HA_FENCING_DELAY "=%s delays the recovery of VMs after half of the hosts are lost, although the quorum device already "
+                             "decides which half survives",
             delay);
 }
 
@@ -135,7 +136,7 @@ static void unset(const ChkFacts *facts, ChkReport *report)
     const HaRecommended *table = ha_recommended(&n);
     for (guint i = 0; facts->config && i < n; i++)
         if (!said_elsewhere(facts, &table[i]) && !set_value(facts, &table[i]))
-            chk_find(report, table[i].name, "hactl init, without nodes, sets what is missing",
+            chk_find(report, table[i].name, "run 'hactl init' without arguments to apply the missing settings",
                 "not set; recommended: %s, so that %s", table[i].value, table[i].why);
 }
 
@@ -146,8 +147,8 @@ static void differs(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; facts->config && i < n; i++) {
         const char *value = set_value(facts, &table[i]);
         if (value && !said_elsewhere(facts, &table[i]) && strcmp(value, table[i].value) != 0)
-            chk_find(report, table[i].name, "see " HACTL_DOC_DIR "/failover.md, or leave it if it is meant",
-                "is %s; recommended: %s, so that %s", value, table[i].value, table[i].why);
+            chk_find(report, table[i].name, "see " HACTL_DOC_DIR "/failover.md, or keep the value if it is intended",
+                "set to %s; recommended: %s, so that %s", value, table[i].value, table[i].why);
     }
 }
 
@@ -159,8 +160,8 @@ static guint64 buffer_here(const ChkFacts *facts)
 
 static void advise_buffer(const ChkFacts *facts, ChkReport *report, const char *found)
 {
-    g_autofree char *fix = g_strdup_printf("set PCMK_ipc_buffer=%" G_GUINT64_FORMAT " in %s on every host, and restart "
-                                           "Pacemaker there, one drained host after the other",
+    g_autofree char *fix = g_strdup_printf("set PCMK_ipc_buffer=%" G_GUINT64_FORMAT " in %s on every host, then drain each host in "
+                                           "turn and restart Pacemaker on it",
         ha_recommended_ipc_buffer(facts->cib_bytes),
         facts->pacemaker_defaults ? facts->pacemaker_defaults : "/etc/default/pacemaker");
     chk_find(report, facts->node, fix, "%s", found);
@@ -170,8 +171,8 @@ static void buffer(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->cib_error || buffer_here(facts) >= ha_recommended_ipc_buffer(facts->cib_bytes))
         return;
-    g_autofree char *found = g_strdup_printf("PCMK_ipc_buffer is %" G_GUINT64_FORMAT " KiB, and the configuration "
-                                             "%" G_GUINT64_FORMAT " KiB: as it grows it can't be read any more",
+    g_autofree char *found = g_strdup_printf("PCMK_ipc_buffer is %" G_GUINT64_FORMAT " KiB, and the CIB is %" G_GUINT64_FORMAT " KiB: "
+                                             "if the CIB keeps growing, it will become unreadable",
         buffer_here(facts) / 1024, facts->cib_bytes / 1024);
     advise_buffer(facts, report, found);
 }
@@ -182,9 +183,8 @@ static void buffer_cost(const ChkFacts *facts, ChkReport *report)
     if (facts->cib_error || buffer_here(facts) < 4 * needed)
         return;
     g_autofree char *found =
-        g_strdup_printf("PCMK_ipc_buffer is %" G_GUINT64_FORMAT " MiB, and %" G_GUINT64_FORMAT " are enough: each "
-                        "connection to Pacemaker takes %u times as much real memory, in all %" G_GUINT64_FORMAT
-                        " MiB of this host's /dev/shm",
+        g_strdup_printf("PCMK_ipc_buffer is %" G_GUINT64_FORMAT " MiB, but %" G_GUINT64_FORMAT " MiB is enough: each connection to "
+                        "Pacemaker uses %u times the buffer size in RAM, in total %" G_GUINT64_FORMAT " MiB of this host's /dev/shm",
             buffer_here(facts) >> 20, needed >> 20, HA_IPC_BUFFERS_PER_CONNECTION, facts->ipc_shm_bytes >> 20);
     advise_buffer(facts, report, found);
 }
@@ -195,11 +195,10 @@ static void buffers_differ(const ChkFacts *facts, ChkReport *report)
         const ChkHost *host = facts->hosts->pdata[i];
         if (host->reports && host->ipc_buffer_bytes != facts->ipc_buffer_bytes)
             chk_find(report, host->name,
-                "set the same PCMK_ipc_buffer on every host; where it changes: hactl drain HOST, there systemctl "
-                "restart pacemaker "
-                "hactld, then hactl undrain HOST --return",
-                "PCMK_ipc_buffer is %" G_GUINT64_FORMAT " there and %" G_GUINT64_FORMAT " here", host->ipc_buffer_bytes,
-                facts->ipc_buffer_bytes);
+                "set the same PCMK_ipc_buffer on every host; for each host that you change, run 'hactl drain HOST', 'systemctl restart "
+                "pacemaker hactld' on that host, and 'hactl undrain HOST --return'",
+                "PCMK_ipc_buffer is %" G_GUINT64_FORMAT " on that host, but %" G_GUINT64_FORMAT " on the local host",
+                host->ipc_buffer_bytes, facts->ipc_buffer_bytes);
     }
 }
 
@@ -219,8 +218,8 @@ static void left_by_tools(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->constraints->len; i++) {
         const ChkItem *item = facts->constraints->pdata[i];
         if (g_str_has_prefix(item->name, "cli-"))
-            chk_find(report, item->value ? item->value : item->name, "crm_resource --clear --resource {}",
-                "constraint %s of an old `crm_resource --move` or `pcs resource move` is still there", item->name);
+            chk_find(report, item->value ? item->value : item->name, "run 'crm_resource --clear --resource {}'",
+                "constraint %s is left over from an earlier 'crm_resource --move' or 'pcs resource move'", item->name);
     }
 }
 
@@ -231,8 +230,8 @@ static void pins_left(const ChkFacts *facts, ChkReport *report)
         const char *vm = g_str_has_prefix(item->name, "hactl-pin-") ? item->name + strlen("hactl-pin-") : NULL;
         const HaConfigVm *known = vm && facts->config ? ha_config_find_vm(facts->config, vm) : NULL;
         if (vm && facts->config && (!known || known->pin_since_s == 0))
-            chk_find(report, vm, "remove it: cibadmin --delete --xpath \"//rsc_location[@id='hactl-pin-{}']\"",
-                "constraint %s belongs to no move", item->name);
+            chk_find(report, vm, "remove the constraint with: cibadmin --delete --xpath \"//rsc_location[@id='hactl-pin-{}']\"",
+                "constraint %s does not belong to any migration in progress", item->name);
     }
 }
 
@@ -240,27 +239,26 @@ static void foreign(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; i < facts->foreign->len; i++)
         chk_find(report, facts->foreign->pdata[i],
-            "take it over without stopping it: hactl import-virtualdomain; or leave it, and know that hactl does not "
-            "see it",
-            "is run by ocf:heartbeat:VirtualDomain beside hactl: a failed migration of it reboots the guest");
+            "run 'hactl import-virtualdomain' to take over the VM without stopping it; otherwise the VM remains invisible to hactl",
+            "the VM is managed by ocf:heartbeat:VirtualDomain, not by hactl: a failed migration reboots the guest");
 }
 
 static const ChkCheck checks[] = {
-    {"pacemaker-away", CHK_PACEMAKER, CHK_ERROR, "Pacemaker can't be asked", away},
-    {"quorum-policy", CHK_PACEMAKER, CHK_ERROR, "without quorum", quorum_ignored},
-    {"quorum-stops", CHK_PACEMAKER, CHK_WARNING, "VMs without quorum", quorum_stops},
-    {"fencing-delay", CHK_PACEMAKER, CHK_WARNING, "a delay that decides nothing", fencing_delay},
-    {"placement", CHK_PACEMAKER, CHK_ERROR, "a node counts as full", placement},
-    {"placement-stops", CHK_PACEMAKER, CHK_WARNING, "VMs make room for others", makes_room},
-    {"health-strategy", CHK_PACEMAKER, CHK_ERROR, "health stops VMs", health},
+    {"pacemaker-away", CHK_PACEMAKER, CHK_ERROR, "cannot query Pacemaker", away},
+    {"quorum-policy", CHK_PACEMAKER, CHK_ERROR, "no-quorum-policy is unsafe", quorum_ignored},
+    {"quorum-stops", CHK_PACEMAKER, CHK_WARNING, "loss of quorum stops VMs", quorum_stops},
+    {"fencing-delay", CHK_PACEMAKER, CHK_WARNING, "a fencing delay is unnecessary", fencing_delay},
+    {"placement", CHK_PACEMAKER, CHK_ERROR, "a host has no declared capacity", placement},
+    {"placement-stops", CHK_PACEMAKER, CHK_WARNING, "VMs may be stopped to start others", makes_room},
+    {"health-strategy", CHK_PACEMAKER, CHK_ERROR, "node-health-strategy can stop VMs", health},
     {"maintenance", CHK_PACEMAKER, CHK_WARNING, "maintenance mode", maintenance},
-    {"ipc-buffer", CHK_PACEMAKER, CHK_WARNING, "Pacemaker's message buffer is small", buffer},
-    {"ipc-buffer-cost", CHK_PACEMAKER, CHK_WARNING, "Pacemaker's message buffer takes memory", buffer_cost},
-    {"ipc-buffer-differs", CHK_PACEMAKER, CHK_WARNING, "message buffers differ", buffers_differ},
+    {"ipc-buffer", CHK_PACEMAKER, CHK_WARNING, "Pacemaker's IPC buffer is too small", buffer},
+    {"ipc-buffer-cost", CHK_PACEMAKER, CHK_WARNING, "Pacemaker's IPC buffer wastes memory", buffer_cost},
+    {"ipc-buffer-differs", CHK_PACEMAKER, CHK_WARNING, "IPC buffer sizes differ", buffers_differ},
     {"constraint-left", CHK_PACEMAKER, CHK_WARNING, "a constraint was left behind", left_by_tools},
     {"pin-left", CHK_PACEMAKER, CHK_WARNING, "a pin was left behind", pins_left},
-    {"virtualdomain", CHK_PACEMAKER, CHK_WARNING, "VMs beside hactl", foreign},
-    {"property-unread", CHK_PACEMAKER, CHK_WARNING, "a property can't be read", unread},
+    {"virtualdomain", CHK_PACEMAKER, CHK_WARNING, "a VM is not managed by hactl", foreign},
+    {"property-unread", CHK_PACEMAKER, CHK_WARNING, "a cluster property has an invalid value", unread},
     {"setting-unset", CHK_PACEMAKER, CHK_WARNING, "a setting is missing", unset},
     {"setting-differs", CHK_PACEMAKER, CHK_NOTE, "a setting is not the recommended one", differs},
 };

@@ -48,6 +48,26 @@ static GPtrArray *worst_first(GPtrArray *findings)
     return sorted;
 }
 
+/* Leaders of every version recognize a host's stored event by the row's title (ha_concern.c), so these rows keep their
+ * old titles and are reworded only here. */
+static const char *title_of(const HaConcern *concern)
+{
+    static const struct {
+        const char *id, *title;
+    } titles[] = {
+        {"agent", "the resource agent cannot run"},
+        {"certificates", "a certificate is expiring or unusable"},
+        {"fence-login", "a fence device is unusable or slow"},
+        {"host-copied", "two hosts have the same identity"},
+        {"migration-ports", "the migration ports are blocked or in use"},
+        {"uplink", "a network has no uplink"},
+    };
+    for (guint i = 0; i < G_N_ELEMENTS(titles); i++)
+        if (strcmp(titles[i].id, concern->id) == 0)
+            return titles[i].title;
+    return concern->title;
+}
+
 /* The list that `hactl status` and the planner read, too. */
 static void take_concerns(const ChkFacts *facts, guint areas, ChkReport *report)
 {
@@ -61,7 +81,7 @@ static void take_concerns(const ChkFacts *facts, guint areas, ChkReport *report)
         if (fencing && areas & CHK_FENCING && g_strcmp0(concern->subject, facts->node) == 0)
             continue; /* this host has just been asked: fence-silent */
         const ChkCheck check = {
-            .id = concern->id, .severity = severities[concern->severity], .title = concern->title};
+            .id = concern->id, .severity = severities[concern->severity], .title = title_of(concern)};
         report->check = &check;
         chk_find(report, concern->subject, concern->remedy, "%s", concern->text);
     }
@@ -70,7 +90,7 @@ static void take_concerns(const ChkFacts *facts, guint areas, ChkReport *report)
 /* All else would be said of a cluster that nobody has made yet. */
 static void say_begin(const ChkFacts *facts, ChkReport *report)
 {
-    static const ChkCheck check = {.id = "no-cluster", .severity = CHK_ERROR, .title = "the cluster is not made yet"};
+    static const ChkCheck check = {.id = "no-cluster", .severity = CHK_ERROR, .title = "the cluster is not set up yet"};
     report->check = &check;
     chk_find(report, facts->node, facts->begin_fix, "%s", facts->begin);
 }

@@ -25,10 +25,9 @@ CliBegin *cli_begin_of_conf(const char *conf)
 {
     if (su_cluster_judge_conf(conf, NULL, NULL) != SU_CONF_NONE)
         return NULL;
-    return begin_new(g_strdup("this host is in no cluster yet"),
-        g_strdup(
-            "on the first host name all of them: hactl init node1=10.0.0.1 node2=10.0.0.2 node3=10.0.0.3; then on each "
-            "other one: hactl join node1"));
+    return begin_new(g_strdup("this host is not in a cluster yet"),
+        g_strdup("on the first host, list all hosts with 'hactl init node1=10.0.0.1 node2=10.0.0.2 node3=10.0.0.3', "
+                 "then run 'hactl join node1' on each of the others"));
 }
 
 CliBegin *cli_begin_here(void)
@@ -44,14 +43,21 @@ CliBegin *cli_begin_of_view(const Hactl__View *view)
 {
     g_autoptr(GString) others = g_string_new(NULL);
     guint heard = 0;
+    gboolean member = FALSE;
     for (gsize i = 0; i < view->n_nodes; i++) {
         heard += view->nodes[i]->heard;
+        member |= view->nodes[i]->heard && g_strcmp0(view->nodes[i]->node, view->self) == 0;
         if (!view->nodes[i]->heard)
             g_string_append_printf(others, "%s%s", others->len ? ", " : "", view->nodes[i]->node);
     }
     if (view->quorate || view->term || view->n_vms || !others->len || !view->self)
         return NULL;
-    return begin_new(g_strdup_printf("the cluster has no quorum yet: %u of its %u hosts %s joined", heard,
-                         (guint)view->n_nodes, heard == 1 ? "has" : "have"),
-        g_strdup_printf("on %s: hactl join %s", others->str, view->self));
+    if (!member) /* a host that is starting up knows nothing of the others yet */
+        return begin_new(g_strdup("quorum is not known yet: this host is still connecting to the cluster"),
+            g_strdup("if this takes more than a minute, check 'systemctl status corosync pacemaker'"));
+    /* The others may be a running cluster that this host is about to join. */
+    return begin_new(
+        g_strdup_printf("the cluster has no quorum yet: this host sees %u of %u hosts", heard, (guint)view->n_nodes),
+        g_strdup_printf("run 'hactl join %s' on any missing host (%s) that has not joined the cluster yet", view->self,
+            others->str));
 }

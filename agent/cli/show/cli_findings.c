@@ -103,7 +103,7 @@ void cli_findings_show(const CliStyle *style, const GPtrArray *findings, GString
             out, "%s: %s: %s  [%s]\n        -> %s\n", finding->title, subject, detail, finding->id, fix);
     }
     if (findings->len == 0)
-        g_string_append(out, "nothing found: all is as it should be\n");
+        g_string_append(out, "no problems found\n");
     else
         show_counts(findings, out);
 }

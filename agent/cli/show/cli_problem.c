@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_guest.h"
+#include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_needs.h"
 
 #include "agent/cli/cli_begin.h"
@@ -86,7 +87,7 @@ static void add_fence_gap(const Hactl__View *view, const char *subject, HaFenceG
     const char *remedy = NULL, *text = ha_fence_gap_text(gap, &remedy);
     add(problems, "fencing", CLI_SEVERITY_CRITICAL, subject,
         g_strdup_printf("%s: %s%s", text, ha_fence_gap_cost(gap),
-            view->allow_unfenced ? "" : ", and nothing is balanced or evacuated by itself"),
+            view->allow_unfenced ? "" : ", and automatic load balancing and evacuation are disabled"),
         gap_remedy(view, subject, gap, remedy));
 }
 
@@ -107,9 +108,9 @@ static void add_disarmed(const Hactl__Disarm *disarm, gint64 now_s, GPtrArray *p
 {
     g_autofree char *until = cli_format_clock(disarm->until_s, now_s);
     add(problems, "disarmed", CLI_SEVERITY_CRITICAL, "cluster",
-        g_strdup_printf("disarmed by %s until %s%s%s: no host is fenced, and no VM is started, stopped, moved or recovered",
+        g_strdup_printf("disarmed by %s until %s%s%s: no host is fenced, and no VM is started, stopped, migrated or recovered",
             disarm->by ? disarm->by : "an admin", until, disarm->why ? ", " : "", disarm->why ? disarm->why : ""),
-        g_strdup("when the work is done: hactl arm; for more time: hactl disarm --for 30m"));
+        g_strdup("run 'hactl arm' when the work is done, or 'hactl disarm --for 30m' for more time"));
 }
 
 /* Whatever is wanted of a VM: Pacemaker does nothing. */
@@ -126,33 +127,54 @@ static void check_cluster(const Hactl__View *view, GPtrArray *problems)
 {
     if (!view->quorate)
         add_static(problems, "no-quorum", CLI_SEVERITY_CRITICAL, "cluster",
-            "this part of the cluster is not quorate: nothing is recovered or moved by it",
-            "bring the other nodes or the network between them back; see corosync-quorumtool -s");
+            "this partition of the cluster has no quorum, so it cannot recover or migrate VMs",
+            "bring the other hosts back or repair the network between them (see 'corosync-quorumtool -s')");
     if (!view->pacemaker) {
-        add_static(problems, "no-pacemaker", CLI_SEVERITY_CRITICAL, "cluster", "Pacemaker's configuration can't be read on this host",
-            "is it running? systemctl status pacemaker");
+        add_static(problems, "no-pacemaker", CLI_SEVERITY_CRITICAL, "cluster", "cannot read Pacemaker's configuration on this host",
+            "run 'systemctl status pacemaker' to check that Pacemaker is running");
         return;
     }
     check_halt(view, problems);
     check_fencing(view, problems);
     if (view->quorate && !view->leader)
-        add_static(problems, "no-leader", CLI_SEVERITY_WARNING, "cluster", "no hactld leads: nothing is moved at present",
-            "it is elected within seconds; if not, see journalctl -u hactld");
+        add_static(problems, "no-leader", CLI_SEVERITY_WARNING, "cluster", "there is no leader, so hactl cannot migrate VMs at the moment",
+            "a leader is normally elected within seconds; if not, check 'journalctl -u hactld'");
     if (view->capacity_down > 0)
-        add(problems, "capacity", CLI_SEVERITY_WARNING, "capacity", g_strdup(view->capacity ? view->capacity : "too little"),
-            view->capacity_kept ? g_strdup_printf("%s; see each host's loss: hactl capacity", view->capacity_kept)
-                                : g_strdup("add memory or a host, or stop VMs; see each host's loss: hactl capacity"));
+        add(problems, "capacity", CLI_SEVERITY_WARNING, "capacity", g_strdup(view->capacity ? view->capacity : "not enough capacity"),
+            view->capacity_kept ? g_strdup_printf("%s; run 'hactl capacity' to see the effect of each host's failure", view->capacity_kept)
+                                : g_strdup("add memory or a host, or stop VMs; run 'hactl capacity' to see the effect of each host's "
+                                           "failure"));
 }
 
 /* ---- nodes ---- */
 
+/* @key: one of ha_needs_is_hosts. Returns: (transfer full) "machine type x86_64/pc-i440fx-7.2". */
+static char *host_resource(const char *key)
+{
+    static const struct {
+        const char *prefix, *noun;
+    } kinds[] = {{HA_NEEDS_FILE, "file"}, {HA_NEEDS_LINK, "interface"}, {HA_NEEDS_NETWORK, "libvirt network"},
+        {HA_NEEDS_ADDRESS, "IP address"}, {HA_NEEDS_USB, "USB device"}, {HA_NEEDS_HUGE_PAGES, "huge pages"},
+        {HA_NEEDS_PROGRAM, "program"}, {HA_NEEDS_MACHINE, "machine type"}, {HA_NEEDS_PROCESSORS, "CPU set"},
+        {HA_NEEDS_NUMA, "NUMA node set"}, {HA_NEEDS_SECRET, "libvirt secret"}};
+    for (guint i = 0; i < G_N_ELEMENTS(kinds); i++)
+        if (g_str_has_prefix(key, kinds[i].prefix))
+            return g_strdup_printf("%s %s", kinds[i].noun, key + strlen(kinds[i].prefix));
+    return g_strdup(key);
+}
+
 /* Something of its own that a VM asks of each host. Its reason: "WHAT; REMEDY". */
 static void check_host(const char *node, const Hactl__ReportStorage *storage, GPtrArray *problems)
 {
-    const char *reason = storage->reason ? storage->reason : storage->key;
+    g_autofree char *resource = host_resource(storage->key);
+    g_autofree char *reason = !storage->reason ? g_strdup_printf("%s is not available", resource)
+                              : g_str_has_suffix(storage->reason, HA_HANG_REASON) /* which would call it storage */
+                                  ? g_strdup_printf("the probe for %s timed out", resource)
+                                  : g_strdup(storage->reason);
     const char *cut = strstr(reason, "; ");
     g_autofree char *what = cut ? g_strndup(reason, (gsize)(cut - reason)) : g_strdup(reason);
-    add(problems, "host-lacks", CLI_SEVERITY_WARNING, node, g_strdup_printf("%s can't run there: %s", storage->needed_by ? storage->needed_by : "some VM", what),
+    add(problems, "host-lacks", CLI_SEVERITY_WARNING, node,
+        g_strdup_printf("%s cannot run on the host: %s", storage->needed_by ? storage->needed_by : "a VM", what),
         g_strdup(cut ? cut + 2 : "see 'hactl node show'"));
 }
 
@@ -164,7 +186,7 @@ static void check_pool(const char *node, const Hactl__ReportStorage *storage, GP
         return;
     g_autofree char *left = storage->full_in_s ? cli_format_duration(storage->full_in_s * 1000) : NULL;
     add(problems, "storage-warns", CLI_SEVERITY_WARNING, node,
-        g_strdup_printf("storage %s: %s%s%s", storage->key, problem, left ? "; full in " : "", left ? left : ""),
+        g_strdup_printf("pool %s: %s%s%s", storage->key, problem, left ? ", full in " : "", left ? left : ""),
         g_strdup(remedy));
 }
 
@@ -173,22 +195,23 @@ static void check_node_reports(const Hactl__ViewNode *node, GPtrArray *problems)
     const Hactl__Report *report = node->report;
     if (node->state == HA_NODE_ONLINE && !node->agent)
         add(problems, "no-hactld", CLI_SEVERITY_WARNING, node->node,
-            g_strdup("hactld does not report from there: its VMs' states are unknown"),
-            g_strdup_printf("on %s: systemctl status hactld; if it runs, see what the network loses: hactl check", node->node));
+            g_strdup("hactld is not reporting, so the states of the host's VMs are unknown"),
+            g_strdup_printf("run 'systemctl status hactld' on %s; if hactld is running, run 'hactl check' to look for packet loss",
+                node->node));
     else if (report && report->libvirt == HA_LIBVIRT_AWAY)
         add(problems, "no-libvirt", CLI_SEVERITY_WARNING, node->node,
             g_strdup_printf(
-                "libvirt can't be reached: %s", report->libvirt_error ? report->libvirt_error : "no reason given"),
-            g_strdup_printf("on %s: systemctl status libvirtd", node->node));
+                "cannot connect to libvirt: %s", report->libvirt_error ? report->libvirt_error : "no reason given"),
+            g_strdup_printf("run 'systemctl status libvirtd' on %s", node->node));
     for (gsize i = 0; report && i < report->n_storage; i++) {
         const Hactl__ReportStorage *storage = report->storage[i];
         if (!storage->ok && ha_needs_is_hosts(storage->key))
             check_host(node->node, storage, problems);
         else if (!storage->ok)
             add(problems, "storage-lost", CLI_SEVERITY_WARNING, node->node,
-                g_strdup_printf("storage %s can't be reached: %s", storage->key,
+                g_strdup_printf("pool %s is unreachable: %s", storage->key,
                     storage->reason ? storage->reason : "no reason given"),
-                g_strdup_printf("check the path from %s to it", node->node));
+                g_strdup_printf("check the connection from %s to the pool", node->node));
         else if (!ha_needs_is_hosts(storage->key))
             check_pool(node->node, storage, problems);
     }
@@ -212,35 +235,35 @@ static void check_lost(const Hactl__View *view, const Hactl__ViewNode *node, GPt
     g_autofree char *seen = cli_view_heartbeat(node);
     if (view->disarm) {
         add(problems, "node-lost", CLI_SEVERITY_CRITICAL, node->node,
-            g_strdup_printf("not heard, and not fenced while the cluster is disarmed: if it is dead, its VMs wait%s%s",
+            g_strdup_printf("unreachable, and not fenced while the cluster is disarmed: if the host is down, its VMs are not recovered%s%s",
                 seen ? "; " : "", seen ? seen : ""),
-            g_strdup("mend its network; if it is dead, have its VMs start elsewhere: hactl arm --force"));
+            g_strdup("repair the host's network; if the host is down, run 'hactl arm --force' to restart its VMs elsewhere"));
         return;
     }
     const Hactl__ViewVm *slow = node->fence_gap == HA_FENCE_GAP_NONE ? holds_up(view, node) : NULL;
     if (slow) {
         g_autofree char *typed = ha_vm_name_typed(slow->name);
         add(problems, "node-lost", CLI_SEVERITY_CRITICAL, node->node,
-            g_strdup_printf("lost, and fenced when %s has shut down on %s: Pacemaker waits for that%s%s", slow->name,
+            g_strdup_printf("lost, and not fenced yet: Pacemaker is waiting for %s to shut down on %s%s%s", slow->name,
                 slow->node, seen ? "; " : "", seen ? seen : ""),
-            g_strdup_printf("to switch %s off at once: hactl vm stop %s --force", slow->name, typed));
+            g_strdup_printf("to power off %s immediately, run 'hactl vm stop %s --force'", slow->name, typed));
         return;
     }
     if (node->fence_gap == HA_FENCE_GAP_NONE) {
         add(problems, "node-lost", CLI_SEVERITY_CRITICAL, node->node,
-            g_strdup_printf("lost, and being fenced: its VMs start elsewhere as soon as it is off%s%s",
+            g_strdup_printf("lost, and being fenced: its VMs restart elsewhere as soon as the host is off%s%s",
                 seen ? "; " : "", seen ? seen : ""),
             g_strdup(
-                "nothing to do yet; follow it: hactl status --watch; if it takes minutes, see why: hactl fence check"));
+                "nothing to do yet: follow the progress with 'hactl status --watch', and run 'hactl fence check' if it takes minutes"));
         return;
     }
     const char *gap = ha_fence_gap_text((HaFenceGap)node->fence_gap, &remedy);
     g_autofree char *typed = gap_remedy(view, node->node, (HaFenceGap)node->fence_gap, remedy);
     add(problems, "node-lost", CLI_SEVERITY_CRITICAL, node->node,
         g_strdup_printf(
-            "lost, and can't be fenced: %s; its VMs wait for that%s%s", gap, seen ? "; " : "", seen ? seen : ""),
-        g_strdup_printf("%s; only if that can't be done: go there and see that its power is off (that it does not "
-                        "answer is not enough), then: hactl fence confirm %s",
+            "lost, and cannot be fenced: %s, so its VMs are not recovered yet%s%s", gap, seen ? "; " : "", seen ? seen : ""),
+        g_strdup_printf("%s; only if that is impossible, verify in person that the host is powered off (not responding is not enough), "
+                        "then run 'hactl fence confirm %s'",
             typed, node->node));
 }
 
@@ -255,10 +278,10 @@ static void check_hardware(const Hactl__ViewNode *node, GPtrArray *problems)
     if (!worst || node->grade < HA_GRADE_DEGRADED)
         return;
     add(problems, "hardware", failing ? CLI_SEVERITY_CRITICAL : CLI_SEVERITY_WARNING, node->node,
-        g_strdup_printf("its hardware is %s: %s: %s%s%s", ha_health_grade_name((HaHealthGrade)node->grade),
-            worst->component, worst->text ? worst->text : "", node->held ? "; its VMs stay: " : "",
+        g_strdup_printf("hardware is %s: %s: %s%s%s", ha_health_grade_name((HaHealthGrade)node->grade),
+            worst->component, worst->text ? worst->text : "", node->held ? "; its VMs are not evacuated: " : "",
             node->held ? node->held : ""),
-        g_strdup_printf("see all that warns: hactl health %s; empty the host: hactl drain %s", node->node, node->node));
+        g_strdup_printf("run 'hactl health %s' to see all alerts, or 'hactl drain %s' to empty the host", node->node, node->node));
 }
 
 static void check_node(const Hactl__View *view, const Hactl__ViewNode *node, GPtrArray *problems)
@@ -268,16 +291,17 @@ static void check_node(const Hactl__View *view, const Hactl__ViewNode *node, GPt
         check_lost(view, node, problems);
     else if (node->state == HA_NODE_OFFLINE)
         add(problems, "node-offline", CLI_SEVERITY_WARNING, node->node, g_strdup("offline"),
-            g_strdup_printf("bring it up; on %s: systemctl start corosync pacemaker; if it has never joined the cluster: "
-                            "hactl join %s",
+            g_strdup_printf("start the host, and run 'systemctl start corosync pacemaker' on %s; if it has never joined the cluster, "
+                            "run 'hactl join %s' there",
                 node->node, view->self ? view->self : "HOST"));
     if (node->maintenance)
-        add(problems, "node-maintenance", CLI_SEVERITY_WARNING, node->node, g_strdup("in maintenance: Pacemaker does not look after it"),
-            g_strdup_printf("end it: crm_attribute --node %s --name maintenance --delete", node->node));
+        add(problems, "node-maintenance", CLI_SEVERITY_WARNING, node->node,
+            g_strdup("in maintenance mode: Pacemaker is not managing the host"),
+            g_strdup_printf("run 'crm_attribute --node %s --name maintenance --delete' to end maintenance mode", node->node));
     if (node->drain == HA_DRAIN_PARTIAL)
         add(problems, "drain-partial", CLI_SEVERITY_WARNING, node->node,
-            g_strdup_printf("its drain is partial: %u VM%s can't leave", node->n_vms, node->n_vms == 1 ? "" : "s"),
-            g_strdup_printf("see what holds them: hactl drain %s --dry-run", node->node));
+            g_strdup_printf("the drain is partial: %u VM%s cannot be migrated", node->n_vms, node->n_vms == 1 ? "" : "s"),
+            g_strdup_printf("run 'hactl drain %s --dry-run' to see what blocks the drain", node->node));
     check_node_reports(node, problems);
 }
 
@@ -294,43 +318,43 @@ static gboolean check_unmet(const Hactl__ViewVm *vm, GPtrArray *problems)
     if (!vm->unmet || cli_view_moving(vm))
         return FALSE;
     add(problems, "vm-unmet", CLI_SEVERITY_CRITICAL, vm->name,
-        g_strdup_printf("is to %s: %s", vm->wanted_running ? "run, and runs nowhere" : "be off, and is not", vm->unmet),
-        g_strdup(vm->unmet_remedy ? vm->unmet_remedy : "see crm_mon -1"));
+        g_strdup_printf("should be %s: %s", vm->wanted_running ? "running but is not" : "stopped but is not", vm->unmet),
+        g_strdup(vm->unmet_remedy ? vm->unmet_remedy : "see 'crm_mon -1'"));
     return TRUE;
 }
 
 static void check_vm_state(const Hactl__ViewVm *vm, GPtrArray *problems)
 {
     g_autofree char *where = on_node(vm), *typed = ha_vm_name_typed(vm->name);
-    const char *node = vm->node ? vm->node : "its node";
+    const char *node = vm->node ? vm->node : "the VM's host";
     switch ((HaVmState)vm->state) {
     case HA_VM_IO_ERROR:
         add(problems, "vm-io-error", CLI_SEVERITY_CRITICAL, vm->name, g_strdup_printf("paused on an I/O error%s", where),
-            g_strdup_printf("restore its storage, then: hactl vm resume %s", typed));
+            g_strdup_printf("restore the VM's storage, then run 'hactl vm resume %s'", typed));
         break;
     case HA_VM_CRASHED:
         add(problems, "vm-crashed", CLI_SEVERITY_CRITICAL, vm->name, g_strdup_printf("crashed%s", where),
-            g_strdup_printf("see its log on %s: /var/log/libvirt/qemu/%s.log", node, vm->name));
+            g_strdup_printf("see the VM's log on %s: /var/log/libvirt/qemu/%s.log", node, vm->name));
         break;
     case HA_VM_POSTCOPY_BROKEN:
         add(problems, "vm-postcopy-broken", CLI_SEVERITY_CRITICAL, vm->name,
-            g_strdup_printf("its post-copy migration broke%s: neither half may be destroyed", where),
-            g_strdup_printf("restore the network between the two hosts; where it is whole, and the guest stands still for "
-                            "minutes, half of its memory is lost: to start it anew, on %s: virsh destroy %s",
-                vm->move_to ? vm->move_to : "the target", typed));
+            g_strdup_printf("post-copy migration was interrupted%s: do not destroy the domain on either host", where),
+            g_strdup_printf("restore the network between the two hosts; if the network works and the guest stays frozen for minutes, "
+                            "part of its memory is lost: to restart the VM, on %s run 'virsh destroy %s'",
+                vm->move_to ? vm->move_to : "the target host", typed));
         break;
     case HA_VM_UNKNOWN:
-        add(problems, "vm-unknown", CLI_SEVERITY_WARNING, vm->name, g_strdup_printf("its state%s is unknown", where),
+        add(problems, "vm-unknown", CLI_SEVERITY_WARNING, vm->name, g_strdup_printf("the VM's state%s is unknown", where),
             g_strdup_printf("start hactld and libvirt on %s", node));
         break;
     case HA_VM_ABSENT:
         if (vm->managed && vm->wanted_running && !cli_view_moving(vm))
-            add(problems, "vm-down", CLI_SEVERITY_CRITICAL, vm->name, g_strdup("is to run, and runs nowhere"),
-                g_strdup_printf("see why: hactl vm show %s, crm_mon -1", typed));
+            add(problems, "vm-down", CLI_SEVERITY_CRITICAL, vm->name, g_strdup("should be running but is not"),
+                g_strdup_printf("run 'hactl vm show %s' or 'crm_mon -1' to see why", typed));
         break;
     case HA_VM_PAUSED:
         add(problems, "vm-paused", CLI_SEVERITY_WARNING, vm->name, g_strdup_printf("paused%s", where),
-            g_strdup_printf("let it go on: hactl vm resume %s", typed));
+            g_strdup_printf("run 'hactl vm resume %s'", typed));
         break;
     case HA_VM_RUNNING:
     case HA_VM_MIGRATING:
@@ -345,21 +369,21 @@ static void check_vm_move(const Hactl__ViewVm *vm, GPtrArray *problems)
     const char *error = vm->last_error ? vm->last_error : vm->failure;
     if (vm->move == HA_MOVE_LOST) {
         add(problems, "move-lost", CLI_SEVERITY_WARNING, vm->name,
-            g_strdup_printf("its move to %s has no end", vm->move_to ? vm->move_to : "another node"),
-            g_strdup("Pacemaker recovers it; see crm_mon -1"));
+            g_strdup_printf("the migration to %s did not finish", vm->move_to ? vm->move_to : "another host"),
+            g_strdup("Pacemaker will recover the VM; see 'crm_mon -1'"));
     } else if (vm->block != HA_BLOCK_NONE) {
         g_autofree char *remedy = NULL;
         g_autofree char *text = ha_block_words((HaBlock)vm->block, NULL, vm->name, vm->move_to, &remedy);
         add(problems, "move-blocked", CLI_SEVERITY_WARNING, vm->name,
-            g_strdup_printf("is to move, and can't: %s%s%s", text, error ? ": " : "", error ? error : ""),
+            g_strdup_printf("should migrate but cannot: %s%s%s", text, error ? ": " : "", error ? error : ""),
             g_strdup(vm->way_out ? vm->way_out
                      : remedy    ? remedy
-                                 : "see hactl vm show"));
+                                 : "see 'hactl vm show'"));
     } else if (vm->move == HA_MOVE_QUEUED && vm->retry_in_ms > 0) {
         g_autofree char *delay = cli_format_duration(vm->retry_in_ms);
         add(problems, "move-failed", CLI_SEVERITY_WARNING, vm->name,
-            g_strdup_printf("its migration failed, it stays where it runs: %s", error ? error : "no reason given"),
-            g_strdup_printf("nothing to do: it is tried again in %s (%u failed so far)", delay, vm->attempts));
+            g_strdup_printf("migration failed, and the VM keeps running on the source host: %s", error ? error : "no reason given"),
+            g_strdup_printf("nothing to do: the migration is retried in %s (%u failed so far)", delay, vm->attempts));
     }
 }
 
@@ -367,13 +391,13 @@ static void check_guest(const Hactl__ViewVm *vm, const char *typed, GPtrArray *p
 {
     const char *why = vm->guest_why ? vm->guest_why : "no reason given";
     if (vm->guest == HA_GUEST_ILL)
-        add(problems, "guest-ill", CLI_SEVERITY_CRITICAL, vm->name, g_strdup_printf("its guest does not answer any more: %s", why),
-            g_strdup_printf("look at its console; to start it anew: hactl vm restart %s --force", typed));
+        add(problems, "guest-ill", CLI_SEVERITY_CRITICAL, vm->name, g_strdup_printf("the guest has stopped responding: %s", why),
+            g_strdup_printf("check the guest's console; to restart the VM, run 'hactl vm restart %s --force'", typed));
     else if (vm->guest == HA_GUEST_SILENT)
         add(problems, "guest-silent", CLI_SEVERITY_WARNING, vm->name,
-            g_strdup_printf("its guest has not answered since its start: %s", why),
-            g_strdup_printf("start there what its group looks for, or look for something else: hactl group set %s "
-                            "health=...",
+            g_strdup_printf("the guest has not responded since the VM started: %s", why),
+            g_strdup_printf("start the service that the group's health probe checks in the guest, or change the probe with 'hactl "
+                            "group set %s health=...'",
                 vm->group ? vm->group : HA_GROUP_DEFAULT));
 }
 
@@ -381,18 +405,17 @@ static void check_vm(const Hactl__ViewVm *vm, GPtrArray *problems)
 {
     g_autofree char *typed = ha_vm_name_typed(vm->name), *id = ha_vm_name_id(vm->name);
     if (vm->copies > 1)
-        add(problems, "vm-copies", CLI_SEVERITY_CRITICAL, vm->name, g_strdup_printf("runs on %u hosts at once", vm->copies),
-            g_strdup_printf("destroy the wrong copy now: virsh destroy %s on the host where Pacemaker does not have it "
-                            "(crm_mon -1)",
+        add(problems, "vm-copies", CLI_SEVERITY_CRITICAL, vm->name, g_strdup_printf("is running on %u hosts at once", vm->copies),
+            g_strdup_printf("destroy the wrong copy now: run 'virsh destroy %s' on the host where 'crm_mon -1' does not show the VM",
                 typed));
     if (vm->shared_disk && vm->shared_with)
         add(problems, "disk-shared", CLI_SEVERITY_CRITICAL, vm->name,
             ha_disk_offence("writes", vm->shared_disk, vm->shared_with, vm->shared_as ? vm->shared_as : ""),
-            g_strdup_printf("stop one of them, and give it a disk of its own: hactl vm edit %s", typed));
+            g_strdup_printf("stop one of the VMs, and give it its own disk with 'hactl vm edit %s'", typed));
     if (vm->differs)
         add(problems, "vm-differs", CLI_SEVERITY_WARNING, vm->name,
-            g_strdup_printf("was changed past the cluster, and its next start knows nothing of it: %s", vm->differs),
-            g_strdup_printf("to keep the change: hactl vm edit %s; else undo it with virsh", typed));
+            g_strdup_printf("was changed outside the cluster, and the change will be lost at its next start: %s", vm->differs),
+            g_strdup_printf("run 'hactl vm edit %s' to keep the change, or undo it with virsh", typed));
     if (vm->has_guest)
         check_guest(vm, typed, problems);
     gboolean explained = check_unmet(vm, problems), panicked = vm->state == HA_VM_CRASHED && vm->guest == HA_GUEST_ILL;
@@ -401,8 +424,8 @@ static void check_vm(const Hactl__ViewVm *vm, GPtrArray *problems)
     check_vm_move(vm, problems);
     if (!explained && vm->failure && vm->block == HA_BLOCK_NONE && vm->move == HA_MOVE_NONE)
         add(problems, "action-failed", CLI_SEVERITY_WARNING, vm->name, g_strdup_printf("an action failed in Pacemaker: %s", vm->failure),
-            vm->state == HA_VM_ABSENT ? g_strdup_printf("remove the cause, then: hactl vm start %s", typed)
-                                      : g_strdup_printf("remove the cause, then: crm_resource --cleanup -r %s", id));
+            vm->state == HA_VM_ABSENT ? g_strdup_printf("fix the cause, then run 'hactl vm start %s'", typed)
+                                      : g_strdup_printf("fix the cause, then run 'crm_resource --cleanup -r %s'", id));
 }
 
 /* Stable: the array is filled in its final order within a severity. */

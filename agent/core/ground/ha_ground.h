@@ -45,7 +45,7 @@ typedef struct {
 typedef struct HaGround HaGround;
 struct HaGround {
     const char *id;    /* part of the interface: in JSON and in reports; never renamed */
-    const char *title; /* "a host's own disk is full" */
+    const char *title; /* "a host's own disk is full". Of a host's error also a key in stored events (ha_concern.c) */
     const char *who;   /* finds it out: "every host", "the leader" */
     guint every_s;     /* how often */
 

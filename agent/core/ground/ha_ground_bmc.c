@@ -42,14 +42,14 @@ const HaFenceDevice *ha_ground_bmc_other(
 static void say(const HaGround *self, const HaFenceDevice *device, const HaFenceDevice *other, GPtrArray *concerns)
 {
     const char *host = device->hosts->pdata[0], *others = another(device->hosts, other->hosts);
-    g_autofree char *remedy = g_strdup_printf(
-        "give the wrong one the address of its own host's BMC, e.g. crm_resource --resource %s --set-parameter ip "
-        "--parameter-value ADDRESS; then see which host it switches: hactl drain %s && hactl fence test %s",
-        device->name, host, host);
+    g_autofree char *remedy =
+        g_strdup_printf("set the wrong device to the address of its own host's BMC, for example with 'crm_resource "
+                        "--resource %s --set-parameter ip --parameter-value ADDRESS', then run 'hactl drain %s && "
+                        "hactl fence test %s' to verify which host it powers off",
+            device->name, host, host);
     ha_ground_say(concerns, self, HA_GROUND_ERROR, device->name, remedy,
-        "it is to fence %s, and has the address of %s, which is to fence %s: %s; one of the two hosts would be "
-        "switched "
-        "off for the other, whose VMs then run twice",
+        "the device for %s has the same address as %s, the device for %s (%s): fencing one of these hosts would power "
+        "off the other, and its VMs would then run twice",
         host, other->name, others, device->access->address);
 }
 
@@ -69,7 +69,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 
 const HaGround ha_ground_bmc = {
     .id = "fence-shared",
-    .title = "one fence device for two hosts",
+    .title = "two hosts have the same BMC address",
     .who = "every hactld",
     .every_s = 2,
     .judge = judge,

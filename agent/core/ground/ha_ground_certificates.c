@@ -13,10 +13,13 @@ static char *remedy_of(const HaReport *report)
 {
     const char *node = report->node;
     if (ha_facts_find(report->facts, HA_CERTIFICATES, HA_CERTIFICATES_KEYLESS))
-        return g_strdup_printf("fetch the authorities from another host; on %s: hactl join HOST", node);
+        return g_strdup_printf(
+            "run 'hactl join HOST' on %s to fetch the certificate authorities from another host", node);
     if (ha_facts_find(report->facts, HA_CERTIFICATES, HA_CERTIFICATES_DUE))
-        return g_strdup_printf("hactld renews it in this host's turn; at once, on %s: hactl pki renew", node);
-    return g_strdup_printf("have its authority renew it, put it in place, then on %s: hactl pki keep", node);
+        return g_strdup_printf(
+            "hactld renews certificates on one host at a time (to renew now, run 'hactl pki renew' on %s)", node);
+    return g_strdup_printf(
+        "have the certificate authority renew the certificate, install it, then run 'hactl pki keep' on %s", node);
 }
 
 typedef enum { WELL, SOON, VERY_SOON, ENDED } Urgency;
@@ -49,15 +52,17 @@ static void judge_files(const HaGround *self, const HaView *view, const HaReport
     if (worst == WELL)
         return;
     g_autofree char *remedy = remedy_of(report);
-    g_autofree char *others = more > 1 ? g_strdup_printf(" (and %u more: hactl pki show)", more - 1) : g_strdup("");
+    g_autofree char *others =
+        more > 1 ? g_strdup_printf(" (and %u more, see 'hactl pki show')", more - 1) : g_strdup("");
+    gint64 days = (worst_fact->value - view->now_s) / DAY_S;
     g_autofree char *what = worst_fact->text ? g_strdup(worst_fact->text)
-                            : worst == ENDED ? g_strdup("it has ended")
-                                             : g_strdup_printf("it ends in %" G_GINT64_FORMAT " days",
-                                                   (worst_fact->value - view->now_s) / DAY_S);
+                            : worst == ENDED
+                                ? g_strdup("expired")
+                                : g_strdup_printf("expires in %" G_GINT64_FORMAT " day%s", days, days == 1 ? "" : "s");
     ha_ground_say(concerns, self, worst == SOON ? HA_GROUND_WARNING : HA_GROUND_ERROR, report->node, remedy,
-        "certificate %s: %s%s; %s", worst_fact->subject, what, others,
-        worst == ENDED ? "VMs can't be moved from or to this host, or not start there"
-                       : "then VMs can't be moved from or to this host, or not start there");
+        "certificate %s: %s%s, %s", worst_fact->subject, what, others,
+        worst == ENDED ? "so VMs cannot migrate from or to the host, or cannot start on it"
+                       : "after which VMs cannot migrate from or to the host, or cannot start on it");
 }
 
 static void judge_renewal(const HaGround *self, const HaReport *report, GPtrArray *concerns)
@@ -66,20 +71,22 @@ static void judge_renewal(const HaGround *self, const HaReport *report, GPtrArra
     const HaFact *closed = ha_facts_find(report->facts, HA_CERTIFICATES, HA_CERTIFICATES_CLOSED);
     const HaFact *failed = due && due->text ? due : closed && closed->text ? closed : NULL;
     if (failed) {
-        g_autofree char *remedy = g_strdup_printf("remove the cause, then on %s: hactl pki keep", report->node);
-        ha_ground_say(concerns, self, HA_GROUND_WARNING, report->node, remedy, "its certificates can't be renewed: %s",
-            failed->text);
+        g_autofree char *remedy = g_strdup_printf("fix the cause, then run 'hactl pki keep' on %s", report->node);
+        ha_ground_say(concerns, self, HA_GROUND_WARNING, report->node, remedy,
+            "the host's certificates cannot be renewed: %s", failed->text);
     }
     if (ha_facts_find(report->facts, HA_CERTIFICATES, HA_CERTIFICATES_KEYLESS)) {
         g_autofree char *remedy = remedy_of(report);
         ha_ground_say(concerns, self, HA_GROUND_WARNING, report->node, remedy,
-            "it has lost the authorities that renew its certificates, /etc/hactl/pki/authorities.pem");
+            "the certificate authorities that renew the host's certificates are missing "
+            "(/etc/hactl/pki/authorities.pem)");
     }
     if (closed) {
-        g_autofree char *remedy =
-            g_strdup_printf("hactld opens it in this host's turn; at once, on %s: hactl pki keep", report->node);
+        g_autofree char *remedy = g_strdup_printf(
+            "hactld enables listening on one host at a time (to enable it now, run 'hactl pki keep' on %s)",
+            report->node);
         ha_ground_say(concerns, self, HA_GROUND_ERROR, report->node, remedy,
-            "its libvirt does not listen for the other hosts: no VM can be moved there");
+            "libvirt is not listening for connections from the other hosts, so no VM can migrate to the host");
     }
 }
 
@@ -106,7 +113,8 @@ static char *forbids_move(const HaGroundMove *move)
     g_autofree char *remedy = remedy_of(host);
     if (!sends && !takes)
         return g_strdup_printf(
-            "%s's libvirt does not listen for the other hosts; on %s: hactl pki keep", host->node, host->node);
+            "libvirt on %s is not listening for connections from the other hosts; run 'hactl pki keep' on %s",
+            host->node, host->node);
     return g_strdup_printf("%s's certificate %s; %s", host->node, sends ? sends->text : takes->text, remedy);
 }
 

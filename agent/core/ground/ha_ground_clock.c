@@ -17,10 +17,12 @@ static char *apart(gint64 s)
 static void say(const HaGround *self, const char *node, gint64 off_s, const char *than, GPtrArray *concerns)
 {
     g_autofree char *by = apart(off_s);
-    g_autofree char *remedy = g_strdup_printf(
-        "on %s: timedatectl; set it right, and keep it so: systemctl enable --now systemd-timesyncd (or chrony)", node);
+    g_autofree char *remedy =
+        g_strdup_printf("on %s, check and correct the time with 'timedatectl', and keep it synchronized with "
+                        "'systemctl enable --now systemd-timesyncd' (or chrony)",
+            node);
     ha_ground_say(concerns, self, ABS(off_s) >= DAY_S ? HA_GROUND_ERROR : HA_GROUND_WARNING, node, remedy,
-        "its clock is %s %s %s", by, off_s > 0 ? "ahead of" : "behind", than);
+        "the host's clock is %s %s %s", by, off_s > 0 ? "ahead of" : "behind", than);
 }
 
 /* With two hosts nobody knows whose is wrong: the one that is behind, mostly, for its battery is empty. */
@@ -29,7 +31,8 @@ static void judge_pair(const HaGround *self, const HaView *view, GPtrArray *conc
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
         gint64 skew_s = ha_view_report(view, node) ? ha_view_last_report(view, node)->skew_s : 0;
-        g_autofree char *than = g_strdup_printf("that of %s; one of the two is wrong", skew_s < 0 ? view->self : node);
+        g_autofree char *than =
+            g_strdup_printf("the clock of %s (one of the two is wrong)", skew_s < 0 ? view->self : node);
         if (ABS(skew_s) * 1000 >= HA_CLOCK_APART_MS)
             say(self, skew_s < 0 ? node : view->self, -ABS(skew_s), than, concerns);
     }
@@ -45,7 +48,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
         gint64 off_s = ha_clock_off_s(view, node);
         if (off_s)
-            say(self, node, off_s, "those of most hosts", concerns);
+            say(self, node, off_s, "the clocks of most hosts", concerns);
     }
 }
 

@@ -19,7 +19,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 
 const HaGround ha_ground_conf = {
     .id = "hactl-conf",
-    .title = "hactl.conf is not understood",
+    .title = "hactl.conf has an invalid line",
     .who = "every host",
     .every_s = 2,
     .judge = judge,

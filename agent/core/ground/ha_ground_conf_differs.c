@@ -38,9 +38,9 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         if (text && strcmp(text, common) != 0)
             ha_ground_say(concerns, self, HA_GROUND_WARNING,
                 ((const HaConfigNode *)view->config->nodes->pdata[i])->node,
-                "write the same into [drain] and [migration] of /etc/hactl/hactl.conf on every host",
-                "its hactl.conf says: %s; that of other hosts: %s", *text ? text : "nothing of it",
-                *common ? common : "nothing of it");
+                "use the same [drain] and [migration] settings in /etc/hactl/hactl.conf on every host",
+                "hactl.conf differs: the host has %s, but other hosts have %s", *text ? text : "the defaults",
+                *common ? common : "the defaults");
     }
 }
 

@@ -10,17 +10,17 @@ static const struct {
     HaGroundSeverity severity;
 } kinds[] = {
     {HA_GROUND_COPIED_ISCSI, "iSCSI initiator name",
-        "the storage takes both for one host, and may end one's disks when the other logs in",
-        "echo InitiatorName=$(iscsi-iname) >/etc/iscsi/initiatorname.iscsi; admit the new name at the storage, then: "
-        "reboot",
+        "the storage treats both as one host, and may disconnect the disks of one when the other logs in",
+        "run 'echo InitiatorName=$(iscsi-iname) >/etc/iscsi/initiatorname.iscsi', allow the new name on the storage, "
+        "and reboot",
         HA_GROUND_ERROR},
-    {HA_GROUND_COPIED_NVME, "NVMe host name",
-        "the storage takes both for one host, with one's reservations for the other",
-        "nvme gen-hostnqn >/etc/nvme/hostnqn; uuidgen >/etc/nvme/hostid; admit the new name at the storage, then: "
-        "reboot",
+    {HA_GROUND_COPIED_NVME, "NVMe host name", "the storage treats both as one host, so they share their reservations",
+        "run 'nvme gen-hostnqn >/etc/nvme/hostnqn' and 'uuidgen >/etc/nvme/hostid', allow the new name on the storage, "
+        "and reboot",
         HA_GROUND_ERROR},
-    {HA_GROUND_COPIED_MACHINE, "/etc/machine-id", "by DHCP both may be given one address",
-        "rm -f /etc/machine-id /var/lib/dbus/machine-id; systemd-machine-id-setup; then: reboot", HA_GROUND_NOTE},
+    {HA_GROUND_COPIED_MACHINE, "/etc/machine-id", "DHCP may give both the same address",
+        "run 'rm -f /etc/machine-id /var/lib/dbus/machine-id' and 'systemd-machine-id-setup', and reboot",
+        HA_GROUND_NOTE},
 };
 
 /* Returns: borrowed: the first host before @before that has the same name; NULL: none. */
@@ -43,11 +43,11 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
             const HaFact *fact = ha_facts_find(report->facts, self->id, kinds[k].subject);
             const char *other = fact && fact->text ? namesake(view, i, fact) : NULL;
             g_autofree char *remedy =
-                g_strdup_printf("hactl drain %s; on %s: %s", report->node, report->node, kinds[k].remedy);
+                g_strdup_printf("run 'hactl drain %s', then on %s %s", report->node, report->node, kinds[k].remedy);
             if (other)
                 ha_ground_say(concerns, self, kinds[k].severity, report->node, remedy,
-                    "it has the same %s as %s, %s, as a copied host has: %s", kinds[k].what, other, fact->text,
-                    kinds[k].harm);
+                    "the host has the same %s as %s (%s), as happens with cloned hosts: %s", kinds[k].what, other,
+                    fact->text, kinds[k].harm);
         }
     }
 }

@@ -50,19 +50,18 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         if (held.n > NAMED)
             g_string_append_printf(names, " and %u more", held.n - NAMED);
         g_autofree char *typed = ha_vm_name_typed(held.first);
-        g_autofree char *remedy =
-            g_strdup_printf("give %s a processor that every host has: hactl vm set %s --cpu=cluster, then hactl vm "
-                            "restart %s",
-                held.n == 1 ? "it" : "each", typed, typed);
+        g_autofree char *remedy = g_strdup_printf("give %s a CPU model that every host supports: run 'hactl vm set %s "
+                                                  "--cpu=cluster', then 'hactl vm restart %s'",
+            held.n == 1 ? "the VM" : "each VM", typed, typed);
         ha_ground_say(concerns, self, HA_GROUND_WARNING, host->node, remedy,
-            "%s can't move there live: its processor lacks what %s given (%s)", names->str,
-            held.n == 1 ? "it was" : "they were", held.lack ? held.lack : "no reason given");
+            "%s cannot migrate live to the host: its CPU lacks features that %s (%s)", names->str,
+            held.n == 1 ? "the VM uses" : "the VMs use", held.lack ? held.lack : "no reason given");
     }
 }
 
 const HaGround ha_ground_cpu = {
     .id = "processor",
-    .title = "a host that VMs can't move to for its processor",
+    .title = "a host's CPU lacks features that VMs use",
     .who = "every host",
     .every_s = 600,
     .judge = judge,

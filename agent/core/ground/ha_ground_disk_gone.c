@@ -15,7 +15,7 @@ static void judge_host(const HaGround *self, const HaView *view, const HaReport 
         /* one that has just ended had closed its files before */
         if (ha_config_find_vm(view->config, fact->subject) && ha_report_find_vm(report, fact->subject))
             ha_ground_say(concerns, self, HA_GROUND_ERROR, fact->subject, remedy,
-                "%s, and what it writes is lost when it ends", what);
+                "%s, so the data that the VM writes will be lost when it stops", what);
     }
 }
 
@@ -33,12 +33,12 @@ static char *forbids(const HaView *view, const HaReport *host, const HaNeeds *ne
     if (!fact)
         return NULL;
     ha_ground_split(fact, &what);
-    return g_strdup_printf("%s: it would not find its data there", what);
+    return g_strdup_printf("%s, so the VM would not find its data on another host", what);
 }
 
 const HaGround ha_ground_disk_gone = {
     .id = HA_GROUND_GONE,
-    .title = "a VM runs on an image that is no longer there",
+    .title = "a running VM's disk image is missing",
     .who = "the VM's host",
     .every_s = 30,
     .judge = judge,

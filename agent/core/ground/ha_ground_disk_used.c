@@ -41,13 +41,13 @@ static void judge_fact(
     g_autofree char *remedy = g_strdup_printf("on %s: %s", report->node, ha_ground_split(fact, &how));
     if (!fact->value)
         ha_ground_say(concerns, self, HA_GROUND_NOTE, fact->subject, remedy,
-            "%s %s: it writes nothing there, and does not notice what the guest changes", report->node, how);
+            "%s %s: the host does not write to the disk, and does not see the guest's changes", report->node, how);
     else if (runs)
         ha_ground_say(concerns, self, HA_GROUND_ERROR, fact->subject, remedy,
-            "%s %s, while the VM uses it: two that write to one disk destroy it", report->node, how);
+            "%s %s, while the VM is using it: two writers will corrupt the disk", report->node, how);
     else
         ha_ground_say(concerns, self, HA_GROUND_WARNING, fact->subject, remedy,
-            "%s %s: until that ends the VM is not started", report->node, how);
+            "%s %s: the VM will not start until the host releases the disk", report->node, how);
 }
 
 static void judge_host(const HaGround *self, const HaView *view, const HaReport *report, GPtrArray *concerns)

@@ -26,13 +26,12 @@ static char *remedy_of(const char *node, const HaFact *fact)
 {
     if (strstr(fact->text, "No such file"))
         return g_strdup_printf(
-            "put the file there as on the other hosts, owner root, mode 600; %s looks again within a "
-            "minute",
-            node);
+            "copy the file from another host (owner root, mode 600), and %s will check again within a minute", node);
     if (strstr(fact->text, "is not installed"))
-        return g_strdup_printf("on %s: apt install fence-agents, or the package that has it", node);
-    return g_strdup_printf("compare its password file and its network on %s with a host where it works; ask it there: "
-                           "hactl fence check",
+        return g_strdup_printf(
+            "run 'apt install fence-agents' on %s, or install the package that provides the fence agent", node);
+    return g_strdup_printf("compare the device's password file and network access on %s with a host where it works, "
+                           "then run 'hactl fence check' there",
         node);
 }
 
@@ -42,8 +41,8 @@ static void judge_login(
     g_autofree char *remedy = remedy_of(report->node, fact);
     gboolean covered = another_can(view, report, fact->subject);
     ha_ground_say(concerns, self, covered ? HA_GROUND_WARNING : HA_GROUND_ERROR, report->node, remedy,
-        "it can't fence with %s: %s%s", fact->subject, fact->text,
-        covered ? "; another host can, as long as it is there" : "");
+        "the host cannot use fence device %s: %s%s", fact->subject, fact->text,
+        covered ? " (another host can use it, as long as that host is online)" : "");
 }
 
 /* For IPMI without a cipher suite ipmitool tries one after the other, at each call. */
@@ -53,12 +52,12 @@ static void judge_pace(
     const HaFenceDevice *known = ha_sorted_find(view->config->fences, device);
     gboolean guesses = known && known->access && !known->access->redfish && !known->access->cipher;
     g_autofree char *remedy =
-        guesses ? g_strdup_printf("state its cipher suite, 17 or 3 on most BMCs: crm_resource --resource %s "
-                                  "--set-parameter cipher --parameter-value 3",
+        guesses ? g_strdup_printf("set the device's cipher suite (17 or 3 on most BMCs) with 'crm_resource --resource "
+                                  "%s --set-parameter cipher --parameter-value 3'",
                       device)
-                : g_strdup("look at its network and its load; a BMC that was not restarted for years may need that");
+                : g_strdup("check the device's network and load (a BMC that has been up for years may need a restart)");
     ha_ground_say(concerns, self, HA_GROUND_WARNING, device, remedy,
-        "it takes %.1f s to answer: a fencing asks it several times, and lost VMs wait for that",
+        "the fence device takes %.1f s to respond: fencing queries it several times, which delays the recovery of VMs",
         (double)took_ms / 1000);
 }
 

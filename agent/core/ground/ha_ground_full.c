@@ -9,16 +9,17 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         const HaReport *report = ha_view_report(view, node);
         if (!report || !report->full)
             continue;
-        g_autofree char *remedy =
-            g_strdup_printf("make room on %s; the journal's: journalctl --vacuum-size=200M", node);
+        g_autofree char *remedy = g_strdup_printf(
+            "free up space on %s, for example by shrinking the journal with 'journalctl --vacuum-size=200M'", node);
         ha_ground_say(concerns, self, HA_GROUND_ERROR, node, remedy,
-            "%s: Pacemaker, libvirt and hactl can't work without it, and hactl moves no VM there", report->full);
+            "%s: Pacemaker, libvirt and hactl cannot work without free space, and hactl places no VM on the host",
+            report->full);
     }
 }
 
 static char *forbids(const HaView *view G_GNUC_UNUSED, const HaReport *host, const HaNeeds *needs G_GNUC_UNUSED)
 {
-    return host->full ? g_strdup_printf("its own disk is full: %s", host->full) : NULL;
+    return host->full ? g_strdup_printf("the host's own disk is full: %s", host->full) : NULL;
 }
 
 const HaGround ha_ground_full = {

@@ -10,11 +10,10 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         const HaReport *report = ha_view_report(view, node);
         if (report && ha_facts_find(report->facts, self->id, ""))
             ha_ground_say(concerns, self, HA_GROUND_ERROR, node,
-                "there: systemctl daemon-reload; if it is still named a minute later, install the package hactl anew. "
-                "Do not stop "
-                "or disable the unit before",
-                "libvirt-guests.service does not know hactl's drop-in: when it is stopped, as by a reboot, it shuts "
-                "down or saves the cluster's VMs too");
+                "run 'systemctl daemon-reload' on that host, and reinstall the hactl package if the problem is still "
+                "reported a minute later (do not stop or disable the unit until it is fixed)",
+                "libvirt-guests.service has not loaded hactl's drop-in: when the unit stops, for example at a reboot, "
+                "it also shuts down or saves the cluster's VMs");
     }
 }
 

@@ -9,8 +9,9 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         const HaReport *report = ha_view_report(view, node);
         guint first = 0, n = report && !report->leaving_s ? ha_facts_of(report->facts, self->id, &first) : 0;
         for (guint j = first; j < first + n; j++)
-            ha_ground_say(concerns, self, HA_GROUND_ERROR, node, "there: systemctl enable --now hactl-handover.service",
-                "%s is not active: a reboot of this host kills its VMs instead of handing them over",
+            ha_ground_say(concerns, self, HA_GROUND_ERROR, node,
+                "run 'systemctl enable --now hactl-handover.service' on that host",
+                "%s is not active: a reboot of the host would kill its VMs instead of migrating them",
                 ((const HaFact *)report->facts->pdata[j])->subject);
     }
 }

@@ -8,10 +8,11 @@ static char *remedy_for(const HaView *view, const char *target)
 {
     const HaConfigNode *node = ha_config_find_node(view->config, target);
     if (node && node->state != HA_NODE_ONLINE)
-        return g_strdup_printf("it starts anew when %s has been fenced; if nothing can fence it, switch it off, then: "
-                               "hactl fence confirm %s",
+        return g_strdup_printf("the VM restarts when %s has been fenced: if fencing is impossible, power that host "
+                               "off, then run 'hactl fence confirm %s'",
             target, target);
-    return g_strdup_printf("it goes on when libvirt on %s answers; there: systemctl restart libvirtd", target);
+    return g_strdup_printf(
+        "the VM continues when libvirt on %s responds: run 'systemctl restart libvirtd' on that host", target);
 }
 
 static void judge_host(const HaGround *self, const HaView *view, const HaReport *report, GPtrArray *concerns)
@@ -21,8 +22,8 @@ static void judge_host(const HaGround *self, const HaView *view, const HaReport 
         const HaFact *fact = report->facts->pdata[i];
         g_autofree char *remedy = remedy_for(view, fact->text);
         ha_ground_say(concerns, self, HA_GROUND_ERROR, fact->subject, remedy,
-            "stands still on %s: its migration broke off in the last moment, and it may run on %s", report->node,
-            fact->text);
+            "paused on %s: its migration was interrupted at the last moment, and the VM may be running on %s",
+            report->node, fact->text);
     }
 }
 
@@ -33,7 +34,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 
 const HaGround ha_ground_held = {
     .id = HA_GROUND_HELD,
-    .title = "a VM stands still after a migration",
+    .title = "a VM is held paused after an interrupted migration",
     .who = "the VM's host",
     .every_s = 2,
     .judge = judge,

@@ -19,22 +19,25 @@ static void say(const HaGround *self, const HaView *view, HaGroundSeverity sever
 
 static void judge_hook(const HaGround *self, const HaView *view, GPtrArray *concerns)
 {
-    say(self, view, HA_GROUND_WARNING, "install the package hactl anew there, then: systemctl reload libvirtd",
-        "hactl's hook in libvirt can't run there, so a `virsh start` of a VM that runs elsewhere is not refused",
+    say(self, view, HA_GROUND_WARNING, "reinstall the hactl package on that host, then run 'systemctl reload libvirtd'",
+        "hactl's libvirt hook cannot run on the host, so 'virsh start' is not refused for a VM that is running "
+        "elsewhere",
         concerns);
 }
 
 static void judge_agent(const HaGround *self, const HaView *view, GPtrArray *concerns)
 {
     say(self, view, HA_GROUND_ERROR,
-        "finish the upgrade that is under way there (Debian: apt --fix-broken install); then install the package "
-        "hactl anew",
-        "hactl's agent can't run there: its VMs run on, and none can be started, stopped or moved", concerns);
+        "finish the package upgrade in progress on that host (Debian: 'apt --fix-broken install'), then reinstall the "
+        "hactl package",
+        "hactl's resource agent cannot run on the host, so its VMs keep running but none can be started, stopped or "
+        "migrated",
+        concerns);
 }
 
 const HaGround ha_ground_hook = {
     .id = "hook",
-    .title = "libvirt can't ask hactl",
+    .title = "the libvirt hook cannot run",
     .who = "every host",
     .every_s = 60,
     .judge = judge_hook,

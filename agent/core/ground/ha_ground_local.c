@@ -148,10 +148,9 @@ static void judge_host(const HaGround *self, const HaView *view, const HaReport 
         const HaFact *fact = report->facts->pdata[i];
         if (ha_config_find_vm(view->config, fact->subject))
             ha_ground_say(concerns, self, HA_GROUND_NOTE, fact->subject,
-                "take it along when the VM moves, with --copy-storage, or move it to a storage that all hosts have: "
-                "hactl "
-                "storage move",
-                "only %s has its disk: if that host is lost, the VM stays off until it is back", report->node);
+                "migrate the VM with --copy-storage, or move the disk to shared storage with 'hactl storage move'",
+                "has a disk that only %s can reach: if that host fails, the VM stays down until the host is back",
+                report->node);
     }
 }
 
@@ -162,7 +161,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 
 const HaGround ha_ground_local = {
     .id = HA_GROUND_LOCAL,
-    .title = "a VM whose disk one host alone has",
+    .title = "a VM has a local disk",
     .who = "the VM's host",
     .every_s = 30,
     .judge = judge,

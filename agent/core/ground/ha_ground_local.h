@@ -14,8 +14,8 @@
 
 /* For whoever adds such a VM. */
 #define HA_GROUND_LOCAL_REMEDY                                                                                         \
-    "put the image on shared storage, or accept with --allow-local-disk that it isn't recovered elsewhere, and moves " \
-    "only with --copy-storage"
+    "put the image on shared storage, or use --allow-local-disk to accept that the VM cannot be recovered on "         \
+    "another host and can migrate only with --copy-storage"
 
 /** ha_ground_local_images - the list of the host that runs @vm. Returns: borrowed; NULL: it reports none. */
 const char *ha_ground_local_images(const HaView *view, const char *vm);

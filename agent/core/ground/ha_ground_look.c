@@ -7,11 +7,11 @@ static void judge_host(const HaGround *self, const HaReport *report, GPtrArray *
     guint first, n = ha_facts_of(report->facts, self->id, &first);
     for (guint i = first; i < first + n; i++) {
         const HaFact *fact = report->facts->pdata[i]; /* value: seconds that it was given */
-        g_autofree char *remedy =
-            g_strdup_printf("see what hangs on %s: journalctl -k -n 50; then: systemctl restart hactld", report->node);
+        g_autofree char *remedy = g_strdup_printf(
+            "on %s, run 'journalctl -k -n 50' to see what is hanging, then 'systemctl restart hactld'", report->node);
         ha_ground_say(concerns, self, HA_GROUND_WARNING, report->node, remedy,
-            "hactld can't find out about \"%s\" there: it has had no answer for over %" G_GINT64_FORMAT " s",
-            fact->subject, fact->value);
+            "hactld's periodic check \"%s\" has not finished after more than %" G_GINT64_FORMAT " s", fact->subject,
+            fact->value);
     }
 }
 
@@ -26,7 +26,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 
 const HaGround ha_ground_look = {
     .id = "look",
-    .title = "a host can't be looked at",
+    .title = "a host check timed out",
     .who = "every host",
     .every_s = 60,
     .judge = judge,

@@ -11,16 +11,16 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         const HaMacClash *clash = clashes->pdata[i];
         g_autofree char *typed = ha_vm_name_typed(clash->other);
         g_autofree char *remedy = g_strdup_printf(
-            "take <mac> out of one definition, and it gets another: hactl vm edit %s; then restart the VM", typed);
+            "run 'hactl vm edit %s' and remove <mac> so that the VM gets a new address, then restart the VM", typed);
         ha_ground_say(concerns, self, HA_GROUND_WARNING, clash->vm, remedy,
-            "has the MAC address %s, and so has %s: on one network both lose their connections", clash->mac,
-            clash->other);
+            "has the same MAC address (%s) as %s: if they are on the same network, both lose their connections",
+            clash->mac, clash->other);
     }
 }
 
 const HaGround ha_ground_mac = {
     .id = "mac",
-    .title = "two VMs have one MAC address",
+    .title = "two VMs have the same MAC address",
     .who = "the leader",
     .every_s = 2,
     .judge = judge,

@@ -21,8 +21,8 @@ static const HaFact *mtu_of(const HaReport *host, const char *bridge)
 
 static char *remedy_of(const HaReport *host, const HaFact *fact, gint64 wanted)
 {
-    return g_strdup_printf("on %s: ip link set %s mtu %" G_GINT64_FORMAT
-                           ", and the same in its network's configuration",
+    return g_strdup_printf("on %s, run 'ip link set %s mtu %" G_GINT64_FORMAT
+                           "' and set the same MTU in the host's network configuration",
         host->node, fact->text ? fact->text : fact->subject, wanted);
 }
 
@@ -53,9 +53,9 @@ static char *forbids_move(const HaGroundMove *move)
         const HaFact *there = mtu_of(move->to, bridge);
         g_autofree char *remedy = there ? remedy_of(move->to, there, card) : NULL;
         if (there && there->value < card)
-            return g_strdup_printf("%s lets packets of up to %" G_GINT64_FORMAT
-                                   " bytes out of %s, and the VM's network card "
-                                   "sends up to %" G_GINT64_FORMAT ": the large ones would be lost; %s",
+            return g_strdup_printf("%s has MTU %" G_GINT64_FORMAT
+                                   " on %s, but the VM's network interface has MTU %" G_GINT64_FORMAT
+                                   ", so large packets would be lost; %s",
                 bridge, there->value, move->to->node, card, remedy);
     }
     return NULL;
@@ -69,9 +69,8 @@ static char *warns_move(const HaGroundMove *move)
         gboolean smaller = here && there && there->value < here->value && !names_size(move->needs, bridge);
         g_autofree char *remedy = smaller ? remedy_of(move->to, there, here->value) : NULL;
         if (smaller)
-            return g_strdup_printf("%s lets packets of up to %" G_GINT64_FORMAT
-                                   " bytes out of %s, and %" G_GINT64_FORMAT
-                                   " out of %s: a guest that was set to larger ones loses them; %s",
+            return g_strdup_printf("%s has MTU %" G_GINT64_FORMAT " on %s but %" G_GINT64_FORMAT
+                                   " on %s: a guest that is set to the larger MTU will lose large packets; %s",
                 bridge, here->value, move->from->node, there->value, move->to->node, remedy);
     }
     return NULL;
@@ -110,16 +109,16 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
             g_autofree char *remedy = remedy_of(host, fact, largest);
             if (vms)
                 ha_ground_say(concerns, self, HA_GROUND_WARNING, host->node, remedy,
-                    "%s lets packets of up to %" G_GINT64_FORMAT " bytes out there, and %u VM%s larger ones, up to "
-                    "%" G_GINT64_FORMAT ": no such VM moves there live, and one that is started there loses them",
-                    fact->subject, fact->value, vms, vms == 1 ? " sends" : "s send", largest);
+                    "%s has MTU %" G_GINT64_FORMAT " on the host, but %u VM%s a larger MTU (up to %" G_GINT64_FORMAT
+                    "): such VMs cannot migrate live to the host, and lose large packets if started on it",
+                    fact->subject, fact->value, vms, vms == 1 ? " uses" : "s use", largest);
         }
     }
 }
 
 const HaGround ha_ground_mtu = {
     .id = ID,
-    .title = "a bridge lets through smaller packets than VMs send",
+    .title = "a bridge's MTU is too small for VMs",
     .who = "every host",
     .every_s = 15,
     .judge = judge,

@@ -25,7 +25,7 @@ static void judge_host(const HaGround *self, const HaView *view, const HaReport 
         g_autofree char *what = NULL;
         g_autofree char *remedy = g_strdup_printf("on %s: %s", report->node, ha_ground_split(fact, &what));
         ha_ground_say(concerns, self, fact->value ? HA_GROUND_WARNING : HA_GROUND_NOTE, report->node, remedy,
-            "after its next boot %s", what);
+            "after the host's next boot, %s", what);
     }
 }
 
@@ -36,7 +36,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 
 const HaGround ha_ground_next_boot = {
     .id = HA_NEXT_BOOT,
-    .title = "a host would lack something after its next boot",
+    .title = "a host's setup will not survive a reboot",
     .who = "every host",
     .every_s = 60,
     .judge = judge,

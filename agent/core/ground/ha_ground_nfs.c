@@ -60,7 +60,7 @@ static void judge_mount(const HaGround *self, const HaFact *fact, const char *ho
         ha_ground_say(concerns, self, HA_GROUND_WARNING, "cluster",
             "mount it with vers=4.2; if the server has only NFSv3, mount it with nolock on every host",
             "%s uses NFSv3 with network locks: the server keeps the image locks of a failed host until that host has "
-            "booted again, and its VMs can't start before that",
+            "booted again, and its VMs cannot start before that",
             mount);
     if (g_strv_contains(words, HA_NFS_LOCAL))
         ha_ground_say(concerns, self, HA_GROUND_NOTE, "cluster",

@@ -19,8 +19,9 @@ char *ha_ground_nvram_warning(const HaView *view, const HaNeeds *needs)
         const char *vm = ((const HaConfigVm *)view->config->vms->pdata[i])->name;
         const HaNeeds *other = needs_at(view, i);
         if (other && g_strcmp0(vm, needs->name) != 0 && g_str_equal(other->nvram, needs->nvram))
-            return g_strdup_printf("%s has its UEFI variables in the file of %s, %s: each start of one may take the "
-                                   "other's away; take <nvram> out of its definition, and it gets a file of its own",
+            return g_strdup_printf(
+                "%s uses the same UEFI variables file as %s (%s): starting either VM may overwrite the other's "
+                "variables; remove <nvram> from the definition so that the VM gets its own file",
                 needs->name, vm, needs->nvram);
     }
     return NULL;
@@ -38,20 +39,19 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         if (!owner)
             continue;
         g_autofree char *typed = ha_vm_name_typed(vm);
-        g_autofree char *remedy = g_strdup_printf("take <nvram> out of the definition of the one that was copied, and "
-                                                  "it gets a file of its own: hactl vm edit "
-                                                  "%s; then: hactl vm restart %s",
+        g_autofree char *remedy = g_strdup_printf("remove <nvram> from the definition of the cloned VM so that it gets "
+                                                  "its own file: run 'hactl vm edit %s', then 'hactl vm restart %s'",
             typed, typed);
         ha_ground_say(concerns, self, HA_GROUND_ERROR, vm, remedy,
-            "it has its UEFI variables in the file of %s, %s: each start of one may take the other's boot entries and "
-            "keys away",
+            "uses the same UEFI variables file as %s (%s): starting either VM may overwrite the other's boot entries "
+            "and keys",
             owner, needs->nvram);
     }
 }
 
 const HaGround ha_ground_nvram = {
     .id = "uefi-shared",
-    .title = "two VMs have one file of UEFI variables",
+    .title = "two VMs share a UEFI variables file",
     .who = "every hactld",
     .every_s = 2,
     .judge = judge,

@@ -16,7 +16,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 
 const HaGround ha_ground_option = {
     .id = "property-unread",
-    .title = "a property can't be read",
+    .title = "a cluster property has an invalid value",
     .who = "every hactld",
     .every_s = 2,
     .judge = judge,

@@ -8,7 +8,7 @@ static void judge_host(const HaGround *self, const HaView *view, const HaReport 
     const HaFact *fact = ha_facts_find(report->facts, self->id, "");
     if (fact)
         ha_ground_say(concerns, self, HA_GROUND_ERROR, report->node,
-            "put the images of several VMs into one directory (hactl storage move), or remove VMs",
+            "put the images of several VMs into one directory with 'hactl storage move', or remove VMs",
             "the cluster's VMs need %" G_GINT64_FORMAT
             " more pools than the %u that this host can monitor; VMs on those "
             "pools cannot be moved here, and on_storage_loss does not act for them",

@@ -18,8 +18,8 @@ static char *occupied(const HaReport *host)
 {
     const HaFact *fact = own(host);
     return fact && !fact->value
-               ? g_strdup_printf("all TCP ports by which VMs come to %s (%s) are taken; on %s see by whom: "
-                                 "ss -ltnp; or widen migration_port_max in /etc/libvirt/qemu.conf",
+               ? g_strdup_printf("all migration ports on %s (TCP %s) are in use; run 'ss -ltnp' on %s to see what is "
+                                 "using them, or raise migration_port_max in /etc/libvirt/qemu.conf",
                      host->node, range_of(host), host->node)
                : NULL;
 }
@@ -30,9 +30,8 @@ static char *forbids_move(const HaGroundMove *move)
     const HaFact *shut = move->from ? ha_facts_find(move->from->facts, HA_GROUND_PORTS, move->to->node) : NULL;
     if (why || !shut)
         return why;
-    return g_strdup_printf(
-        "%s does not get through to %s by the TCP ports %s (%s); open them in %s's firewall, or on the "
-        "way",
+    return g_strdup_printf("%s cannot reach the migration ports of %s, TCP %s (%s); open them in the firewall of %s "
+                           "and in any firewall between the hosts",
         move->from->node, move->to->node, range_of(move->to), shut->text, move->to->node);
 }
 
@@ -49,12 +48,13 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         }
         if (shut->len)
             ha_ground_say(concerns, self, HA_GROUND_ERROR, host->node,
-                "open the TCP ports 49152-49215 among the hosts, in their firewalls and on the way",
-                "no VM can move live from there to %s: the ports for it are shut", shut->str);
+                "open TCP ports 49152-49215 in the hosts' firewalls and in any firewall between them",
+                "no VM can migrate live from the host to %s: the migration ports are blocked", shut->str);
         if (host && own(host) && !own(host)->value)
             ha_ground_say(concerns, self, HA_GROUND_ERROR, host->node,
-                "see by whom: ss -ltnp; or widen migration_port_max in /etc/libvirt/qemu.conf",
-                "all TCP ports by which VMs come there (%s) are taken", range_of(host));
+                "run 'ss -ltnp' on that host to see what is using them, or raise migration_port_max in "
+                "/etc/libvirt/qemu.conf",
+                "all migration ports on the host (TCP %s) are in use", range_of(host));
     }
 }
 

@@ -31,10 +31,10 @@ static char *warns_move(const HaGroundMove *move)
     if (!policy || !ha_ladder_has_postcopy(ha_ladder_of(policy->like)))
         return NULL;
     if (rules_it_out(policy->transport, move->from) || rules_it_out(policy->transport, move->to))
-        return g_strdup_printf("with the transport %s there is no post-copy, the last step of this VM's migration "
-                               "policy; take another: --transport plain",
+        return g_strdup_printf("transport %s does not support post-copy, the last step of this VM's migration policy; "
+                               "use --transport plain",
             ha_transport_word(policy->transport));
-    return lack ? g_strdup_printf("%s takes no VM by post-copy, the last step of this VM's migration policy: %s",
+    return lack ? g_strdup_printf("%s does not support post-copy, the last step of this VM's migration policy: %s",
                       move->to->node, lack)
                 : NULL;
 }
@@ -47,14 +47,14 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         g_auto(GStrv) halves = lack ? g_strsplit(lack, "; ", 2) : NULL;
         if (lack)
             ha_ground_say(concerns, self, HA_GROUND_NOTE, host->node,
-                halves[1] ? halves[1] : "see what QEMU may do there",
-                "VMs can't be moved there by post-copy, the last resort for busy ones: %s", halves[0]);
+                halves[1] ? halves[1] : "check QEMU's permissions on that host",
+                "VMs cannot migrate to the host with post-copy, the last resort for busy VMs: %s", halves[0]);
     }
 }
 
 const HaGround ha_ground_postcopy = {
     .id = HA_GROUND_POSTCOPY,
-    .title = "a host takes no VM by post-copy",
+    .title = "a host does not support post-copy",
     .who = "every host",
     .every_s = 60,
     .judge = judge,

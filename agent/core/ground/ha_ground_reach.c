@@ -17,13 +17,12 @@ static void say(const HaGround *self, const HaView *view, const HaReport *host, 
         return;
     g_autofree char *typed = ha_vm_name_typed(fact->subject);
     g_autofree char *remedy = g_strdup_printf(
-        "let it send something: a ping from within, or on %s: virsh qemu-monitor-command %s --hmp announce_self; if "
-        "that does not help, the switch has not opened the port of %s (spanning tree, VLANs)",
+        "make the guest send traffic: ping from inside it, or on %s run 'virsh qemu-monitor-command %s --hmp "
+        "announce_self' (if that does not help, the switch is blocking the port of %s: check spanning tree and VLANs)",
         where.node, typed, where.node);
     ha_ground_say(concerns, self, HA_GROUND_WARNING, fact->subject, remedy,
-        "the network does not know that it runs on %s: %s on %s, which it left, has not heard it from there, and "
-        "others "
-        "may not reach it",
+        "may be unreachable since it migrated to %s: %s on the source host %s has seen no traffic from the VM's new "
+        "location",
         where.node, fact->text ? fact->text : "a bridge", host->node);
 }
 
@@ -39,7 +38,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 
 const HaGround ha_ground_reach = {
     .id = HA_REACH,
-    .title = "the network does not know where a VM is",
+    .title = "the network has not learned a VM's new location",
     .who = "the host that it left",
     .every_s = 2,
     .judge = judge,

@@ -35,14 +35,15 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
             continue;
         if (fact)
             ha_ground_say(concerns, self, HA_GROUND_WARNING, node,
-                "see 'ip -brief address' there, and correct network= in [migration] of /etc/hactl/hactl.conf",
-                "it has no address in the migration network %s: its VMs move over the cluster's network",
+                "run 'ip -brief address' on that host, and correct network= in the [migration] section of "
+                "/etc/hactl/hactl.conf",
+                "the host has no address in the migration network %s, so its VMs migrate over the cluster network",
                 fact->subject);
         else
             ha_ground_say(concerns, self, HA_GROUND_WARNING, node,
-                "write network= into [migration] of /etc/hactl/hactl.conf there, too",
-                "other hosts have the migration network %s, and it names none: VMs move there over the cluster's "
-                "network",
+                "set network= in the [migration] section of /etc/hactl/hactl.conf on that host too",
+                "other hosts use the migration network %s, but the host has none configured, so VMs migrate to it "
+                "over the cluster network",
                 any->subject);
     }
 }

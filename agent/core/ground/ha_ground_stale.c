@@ -20,8 +20,8 @@ static void judge_host(const HaGround *self, const HaView *view, const HaReport 
         if (!ha_config_find_vm(view->config, fact->subject) || ha_ground_stale_fact(view, fact->subject) != fact)
             continue;
         g_autofree char *typed = ha_vm_name_typed(fact->subject);
-        g_autofree char *remedy = g_strdup_printf("do not stop the VM; remove the cause (hactld keeps trying), or put "
-                                                  "the current images into the definition: hactl vm edit %s",
+        g_autofree char *remedy = g_strdup_printf("do not stop the VM; fix the cause (hactld keeps retrying), or run "
+                                                  "'hactl vm edit %s' to put the current images into the definition",
             typed);
         ha_ground_say(concerns, self, HA_GROUND_ERROR, fact->subject, remedy,
             "its definition could not be updated, so its next start would not use the images that it writes to now: %s",

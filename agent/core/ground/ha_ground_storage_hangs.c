@@ -8,8 +8,8 @@ static char *remedy_for(const HaConfig *config, const HaConfigVm *vm, const char
     const HaGroup *group = ha_config_group_of(config, vm);
     if (group && group->on_storage_loss == HA_STORAGE_WAIT)
         return g_strdup_printf("restore the connection from %s to the pool; the VM waits (on_storage_loss=wait)", node);
-    return g_strdup_printf("restore the connection from %s to the pool; if another host reaches the pool and has room, "
-                           "the VM is restarted there after %" G_GINT64_FORMAT " s; follow it: hactl events",
+    return g_strdup_printf("restore the connection from %s to the pool; if another host can reach the pool and has "
+                           "capacity, the VM is restarted there after %" G_GINT64_FORMAT " s (see 'hactl events')",
         node, ha_hang_delay_ms(config, vm) / 1000);
 }
 

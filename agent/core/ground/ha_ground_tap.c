@@ -13,10 +13,12 @@ static void say(const HaGround *self, const HaReport *report, const HaFact *fact
         return;
     g_autofree char *device = g_strndup(fact->subject, (gsize)(blank - fact->subject));
     g_autofree char *typed = ha_vm_name_typed(blank + 1);
-    g_autofree char *remedy = g_strdup_printf(
-        "on %s: ip link set %s master %s; or move it: hactl migrate %s", node, device, fact->text, typed);
+    g_autofree char *remedy =
+        g_strdup_printf("on %s, run 'ip link set %s master %s', or migrate the VM with 'hactl migrate %s'", node,
+            device, fact->text, typed);
     ha_ground_say(concerns, self, HA_GROUND_ERROR, blank + 1, remedy,
-        "its network card %s on %s is not in the bridge %s: nobody reaches it there", device, node, fact->text);
+        "network interface %s on %s is not attached to bridge %s, so the VM is unreachable on that network", device,
+        node, fact->text);
 }
 
 static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
@@ -31,7 +33,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 
 const HaGround ha_ground_tap = {
     .id = "tap",
-    .title = "a VM's network card is in no bridge",
+    .title = "a VM's network interface is detached from its bridge",
     .who = "every host",
     .every_s = 15,
     .judge = judge,

@@ -13,7 +13,7 @@ static char *lack_of(HaTransport transport, const HaReport *host)
     const HaFact *card =
         transport == HA_TRANSPORT_RDMA ? ha_facts_find(host->facts, HA_GROUND_TRANSPORT, "rdma") : NULL;
     if (card && !card->value)
-        return g_strdup_printf("%s has no card for RDMA", host->node);
+        return g_strdup_printf("%s has no RDMA adapter", host->node);
     guint32 libvirt = host->hypervisor ? ha_versions_parse(host->hypervisor).libvirt : 0;
     if (transport == HA_TRANSPORT_ZSTD && libvirt && libvirt < ZSTD_SINCE)
         return g_strdup_printf(
@@ -25,7 +25,7 @@ char *ha_ground_transport_lack(HaTransport transport, const HaReport *from, cons
 {
     g_autofree char *there = lack_of(transport, to), *here = from ? lack_of(transport, from) : NULL;
     const char *lack = here ? here : there;
-    return lack ? g_strdup_printf("%s; take another: --transport %s", lack,
+    return lack ? g_strdup_printf("%s; use --transport %s", lack,
                       ha_transport_word(transport == HA_TRANSPORT_ZSTD ? HA_TRANSPORT_XBZRLE : HA_TRANSPORT_PLAIN))
                 : NULL;
 }
@@ -41,9 +41,9 @@ static void judge_policy(const HaGround *self, const HaView *view, const HaPolic
     }
     if (hosts->len)
         ha_ground_say(concerns, self, HA_GROUND_NOTE, "cluster",
-            "nothing to do; or name another transport in the manifest",
-            "the migration policy %s names the transport %s, which can't be had on %s: moves from and to there take "
-            "another",
+            "nothing to do, or choose another transport in the manifest",
+            "migration policy %s uses transport %s, which is not available on %s: migrations from and to there use "
+            "another transport",
             policy->name, ha_transport_word(policy->transport), hosts->str);
 }
 
@@ -56,7 +56,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 
 const HaGround ha_ground_transport = {
     .id = HA_GROUND_TRANSPORT,
-    .title = "a migration policy names a transport that not every host has",
+    .title = "a migration transport is not available on every host",
     .who = "every host",
     .every_s = 60,
     .judge = judge,

@@ -66,13 +66,14 @@ static void judge_host(const HaGround *self, const HaView *view, const HaReport 
         g_autofree char *here = NULL;
         if (!fact || !users(view, host, name, &here))
             continue;
-        g_autofree char *remedy =
-            g_strdup_printf("on %s see what has become of its card: ip -br link; %s%s", host->node,
-                here ? "until that is mended move the VMs away: hactl drain " : "hactl moves no VM there until then",
-                here ? host->node : "");
+        g_autofree char *remedy = g_strdup_printf("run 'ip -br link' on %s to check the interface; %s%s%s", host->node,
+            here ? "until the link is repaired, migrate the VMs away with 'hactl drain "
+                 : "until the link is repaired, hactl places no VM that needs it on that host",
+            here ? host->node : "", here ? "'" : "");
         ha_ground_say(concerns, self, here ? HA_GROUND_ERROR : HA_GROUND_WARNING, host->node, remedy,
-            "%s leads nowhere there (%s), and does on other hosts%s%s", name,
-            fact->text ? fact->text : "no reason given", here ? "; VMs without a network: " : "", here ? here : "");
+            "%s has no uplink on the host (%s), but has one on other hosts%s%s", name,
+            fact->text ? fact->text : "no reason given", here ? ", so these VMs have no network: " : "",
+            here ? here : "");
     }
 }
 
@@ -84,7 +85,7 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 static char *say(const HaView *view, const HaReport *host, const char *name)
 {
     const HaFact *fact = fault(view, host, name);
-    return fact ? g_strdup_printf("%s leads nowhere there: %s", name, fact->text ? fact->text : "no reason given")
+    return fact ? g_strdup_printf("%s has no uplink on the host: %s", name, fact->text ? fact->text : "no reason given")
                 : NULL;
 }
 

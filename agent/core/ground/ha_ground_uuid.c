@@ -27,13 +27,12 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
             const HaReport *b = ha_view_report(view, ((const HaConfigNode *)nodes->pdata[i])->node);
             if (!is_one(a, b))
                 continue;
-            g_autofree char *remedy =
-                g_strdup_printf("on %s give /etc/libvirt/libvirtd.conf one line host_uuid = \"...\", with what uuidgen "
-                                "prints; then: systemctl restart libvirtd",
-                    b->node);
+            g_autofree char *remedy = g_strdup_printf("on %s, set host_uuid = \"...\" in /etc/libvirt/libvirtd.conf to "
+                                                      "the output of 'uuidgen', then run 'systemctl restart libvirtd'",
+                b->node);
             ha_ground_say(concerns, self, HA_GROUND_WARNING, b->node, remedy,
-                "it has the same system uuid as %s, %s: libvirt takes both for one host, and moves no VM live between "
-                "them",
+                "the host has the same system UUID as %s (%s): libvirt treats both as one host, and refuses live "
+                "migrations between them",
                 a->node, uuid_of(b));
             break; /* one remedy a host */
         }
@@ -46,13 +45,14 @@ static char *forbids(const HaView *view, const HaReport *host, const HaNeeds *ne
     const HaReport *source =
         where.node && g_strcmp0(where.node, host->node) != 0 ? ha_view_report(view, where.node) : NULL;
     return source && is_one(source, host)
-               ? g_strdup_printf("it has the same system uuid as %s, and libvirt moves no VM between them", where.node)
+               ? g_strdup_printf(
+                     "the host has the same system UUID as %s, so libvirt refuses migrations between them", where.node)
                : NULL;
 }
 
 const HaGround ha_ground_uuid = {
     .id = HA_GROUND_UUID,
-    .title = "two hosts have one system uuid",
+    .title = "two hosts have the same system UUID",
     .who = "every host",
     .every_s = 60,
     .judge = judge,

@@ -17,12 +17,11 @@ static char *warns_move(const HaGroundMove *move)
     if (!from.qemu || !to.qemu || from.qemu == to.qemu)
         return NULL;
     if (from.qemu < to.qemu)
-        return g_strdup_printf("this move can't be taken back for certain: %s has QEMU %u.%u, and %s the older %u.%u; "
-                               "upgrade %s, and it can",
+        return g_strdup_printf("the VM may be unable to migrate back: %s has QEMU %u.%u, and %s has the older %u.%u; "
+                               "upgrade %s before migrating back",
             move->to->node, HA_VERSION_PARTS(to.qemu), move->from->node, HA_VERSION_PARTS(from.qemu), move->from->node);
-    return g_strdup_printf(
-        "%s has the older QEMU %u.%u, and %s %u.%u: the move may fail, and the VM then stays where it "
-        "is; upgrade %s first",
+    return g_strdup_printf("%s has the older QEMU %u.%u, and %s has %u.%u: the migration may fail, in which case the "
+                           "VM stays on the source host; upgrade %s first",
         move->to->node, HA_VERSION_PARTS(to.qemu), move->from->node, HA_VERSION_PARTS(from.qemu), move->to->node);
 }
 
@@ -37,9 +36,9 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
         guint32 qemu = versions_of(ha_view_report(view, node)).qemu;
         if (qemu && qemu < newest)
-            ha_ground_say(concerns, self, HA_GROUND_NOTE, node, "upgrade it, too",
-                "it has QEMU %u.%u, and others have %u.%u: VMs that move from there to them can't come back live for "
-                "certain",
+            ha_ground_say(concerns, self, HA_GROUND_NOTE, node, "upgrade QEMU on that host too",
+                "the host has QEMU %u.%u, but others have %u.%u: VMs that migrate to those hosts may be unable to "
+                "migrate back live",
                 HA_VERSION_PARTS(qemu), HA_VERSION_PARTS(newest));
     }
 }

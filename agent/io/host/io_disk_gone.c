@@ -78,14 +78,15 @@ static char *way_out(const char *xml, const char *path, const char *fds, const c
     g_autofree char *typed = ha_vm_name_typed(vm), *there = now ? ha_typed_path(now) : NULL;
 
     if (there)
-        return g_strdup_printf("mv --backup=numbered %s %s", there, image);
+        return g_strdup_printf("run 'mv --backup=numbered %s %s'", there, image);
     if (fd == NULL)
-        return g_strdup_printf("see by 'ls -l %s' under which name QEMU has it, and rename it back", fds);
+        return g_strdup_printf(
+            "run 'ls -l %s' to find the name under which QEMU has the image open, and rename it back", fds);
     if (!written)
-        return g_strdup_printf("cp --backup=numbered --sparse=always %s %s", fd, image);
-    return g_strdup_printf("sleep infinity <%s & hactl vm stop %s && cp --backup=numbered --sparse=always "
-                           "/proc/$!/fd/0 %s && hactl vm start "
-                           "%s && kill $!",
+        return g_strdup_printf("run 'cp --backup=numbered --sparse=always %s %s'", fd, image);
+    return g_strdup_printf(
+        "stop the VM, restore the image and start the VM with this command line: sleep infinity <%s & hactl vm stop %s "
+        "&& cp --backup=numbered --sparse=always /proc/$!/fd/0 %s && hactl vm start %s && kill $!",
         fd, typed, image, typed);
 }
 
@@ -94,8 +95,7 @@ static char *tell(const char *xml, const xmlNode *root, const char *path, const 
     g_autofree char *name = io_xml_copy_content(io_xml_child(root, "name"));
     g_autofree char *remedy = way_out(xml, path, fds, name ? name : "VM", !base);
 
-    return g_strdup_printf("%s %s was %s while the VM runs; %s",
-        base ? "an image on which its disk is based," : "its disk", path,
+    return g_strdup_printf("%s %s was %s while the VM was running; %s", base ? "backing image" : "disk image", path,
         image == MISSING ? "deleted or renamed" : "replaced by another file", remedy);
 }
 

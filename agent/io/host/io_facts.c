@@ -91,7 +91,7 @@ static gboolean begin(gpointer data)
     look->task = io_task_run(look->look->name, work, (gpointer)look->look, NULL, (GDestroyNotify)g_ptr_array_unref,
         look->facts->overdue_ms, &handler, look, &error);
     if (!look->task) {
-        g_warning("looking at this host (%s): %s", look->look->name, error->message);
+        g_warning("cannot start the periodic check \"%s\": %s", look->look->name, error->message);
         wait_for_next(look);
     }
     return G_SOURCE_REMOVE;

@@ -48,7 +48,7 @@ static void add_moves(GPtrArray *facts, const GPtrArray *trusts, gint64 now_s)
         gboolean memory = trust->use == SU_TRUST_MEMORY;
         if (trust->use == SU_TRUST_GUEST || (memory && !encrypted) || !fails(trust, now_s))
             continue;
-        g_autofree char *text = g_strdup_printf("%s: %s", trust->path, trust->fault ? trust->fault : "it has ended");
+        g_autofree char *text = g_strdup_printf("%s: %s", trust->path, trust->fault ? trust->fault : "expired");
         if (trust->use == SU_TRUST_CLIENT || (memory && !g_str_has_suffix(trust->path, "/server-cert.pem")))
             add(facts, HA_CERTIFICATES_SENDS, text, 0);
         if (trust->use == SU_TRUST_SERVER || (memory && !g_str_has_suffix(trust->path, "/client-cert.pem")))

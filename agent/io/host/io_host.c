@@ -76,7 +76,7 @@ static gboolean fill_cpu(IoHost *host, HaReport *report, GError **error)
         &t[0], &t[1], &t[2], &t[3], &t[4], &t[5], &t[6], &t[7]);
     if (n < 4) {
         g_set_error(
-            error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s/proc/stat has no line of processor times", host->root);
+            error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s/proc/stat has no valid cpu line", host->root);
         return FALSE;
     }
     guint64 idle = t[3] + t[4];

@@ -91,13 +91,16 @@ void io_next_boot_units(const char *shown, GPtrArray *facts)
     for (guint i = 0; blocks[i]; i++) {
         if (is(blocks[i], "Id", PACEMAKER) && is_off(blocks[i])) /* some want to look first */
             say(facts, FALSE, g_strdup(PACEMAKER),
-                g_strdup("it does not come back to the cluster by itself; systemctl enable pacemaker"));
+                g_strdup("Pacemaker will not start automatically, so the host will not rejoin the cluster; run "
+                         "'systemctl enable pacemaker'"));
         if (is(blocks[i], "Id", HACTLD) && is_off(blocks[i]))
-            say(facts, TRUE, g_strdup(HACTLD), g_strdup("hactld does not start by itself; systemctl enable hactld"));
+            say(facts, TRUE, g_strdup(HACTLD),
+                g_strdup("hactld will not start automatically; run 'systemctl enable hactld'"));
     }
     if (!libvirt_starts(blocks, &libvirt))
         say(facts, TRUE, g_strdup("libvirt"),
-            g_strdup_printf("libvirt does not start by itself, and so no VM; systemctl enable %s", libvirt));
+            g_strdup_printf(
+                "libvirt will not start automatically, so no VM can start; run 'systemctl enable %s'", libvirt));
 }
 
 static void look_at_units(GPtrArray *facts)
@@ -123,9 +126,9 @@ static gboolean is_cared_for(const char *block, const char *where, const char *c
 static const char *fault_of(const char *block)
 {
     if (is(block, "FragmentPath", ""))
-        return "it was mounted by hand";
+        return "it was mounted manually";
     return is(block, "WantedBy", "") && is(block, "RequiredBy", "") && is(block, "TriggeredBy", "")
-               ? "nothing mounts it by itself (noauto)"
+               ? "it is not mounted automatically (noauto)"
                : NULL;
 }
 
@@ -158,9 +161,9 @@ void io_next_boot_mounts(const char *shown, const char *cib, const GPtrArray *pa
         const char *block = block_of(blocks, paths->pdata[i], cib, &where), *fault = block ? fault_of(block) : NULL;
         if (fault)
             say(facts, TRUE, g_strconcat("mount:", where, NULL),
-                g_strdup_printf(
-                    "it has no %s, where VMs' disks lie: %s; write it into /etc/fstab, as 'findmnt %s' has it", where,
-                    fault, where));
+                g_strdup_printf("%s, which holds VM disks, will be missing: %s; add the mount to /etc/fstab as "
+                                "'findmnt %s' shows it",
+                    where, fault, where));
     }
 }
 
@@ -233,8 +236,8 @@ void io_next_boot_iscsi(const char *root, const GPtrArray *kernels, GPtrArray *f
             g_autofree char *target = target_of(root, below->pdata[j]);
             if (target && is_manual(root, target))
                 say(facts, TRUE, g_strconcat("iscsi:", target, NULL),
-                    g_strdup_printf("it does not log in to the iSCSI target %s, which has VMs' disks; iscsiadm -m node "
-                                    "-T %s -o update -n node.startup -v automatic",
+                    g_strdup_printf("there will be no automatic login to iSCSI target %s, which holds VM disks; run "
+                                    "'iscsiadm -m node -T %s -o update -n node.startup -v automatic'",
                         target, target));
         }
     }
@@ -249,13 +252,12 @@ static void look_at_network(virNetworkPtr network, GPtrArray *facts)
 
     if (virNetworkIsPersistent(network) == 0)
         say(facts, TRUE, g_strconcat(HA_NEEDS_NETWORK, name, NULL),
-            g_strdup_printf(
-                "libvirt's network %s is gone, since it was only created; virsh net-dumpxml %s >/root/%s.xml && "
-                "virsh net-define /root/%s.xml && virsh net-autostart %s",
+            g_strdup_printf("libvirt network %s will be missing because it is transient; run 'virsh net-dumpxml %s "
+                            ">/root/%s.xml && virsh net-define /root/%s.xml && virsh net-autostart %s'",
                 name, name, name, name, name));
     else if (virNetworkGetAutostart(network, &starts) == 0 && !starts)
         say(facts, TRUE, g_strconcat(HA_NEEDS_NETWORK, name, NULL),
-            g_strdup_printf("libvirt's network %s is not active; virsh net-autostart %s", name, name));
+            g_strdup_printf("libvirt network %s will not be active; run 'virsh net-autostart %s'", name, name));
 }
 
 static void look_at_networks(GPtrArray *facts)

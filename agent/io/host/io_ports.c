@@ -97,7 +97,7 @@ static void end(IoPortKnock *knock, int fd, gboolean answered, guint16 port)
     close(fd);
     if (answered && (code == 0 || code == ECONNREFUSED || code == ECONNRESET))
         return;
-    knock->why = g_strdup_printf("%s port %u: %s", knock->host, port, answered ? g_strerror(code) : "no answer");
+    knock->why = g_strdup_printf("%s port %u: %s", knock->host, port, answered ? g_strerror(code) : "timed out");
 }
 
 void io_ports_knock(IoPortKnock *knocks, guint n, guint16 port, guint timeout_ms)

@@ -72,9 +72,8 @@ void io_postcopy_read(const char *root, GPtrArray *facts)
     gboolean is_root = strcmp(user, "root") == 0 || strcmp(user, "+0") == 0;
     gboolean can = is_root || *text == '1' || may_open(root, user);
     if (!can)
-        why = g_strdup_printf(
-            "QEMU runs as %s, which may not use userfaultfd; sysctl -w vm.unprivileged_userfaultfd=1, and "
-            "the same in a file of /etc/sysctl.d",
+        why = g_strdup_printf("QEMU runs as user %s, which is not allowed to use userfaultfd; run 'sysctl -w "
+                              "vm.unprivileged_userfaultfd=1' and add the setting to a file in /etc/sysctl.d",
             user);
     g_ptr_array_add(facts, ha_fact_new(HA_GROUND_POSTCOPY, "", why, can));
 }

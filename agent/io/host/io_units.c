@@ -58,7 +58,7 @@ void io_units_look_hook(GPtrArray *facts)
     if (g_file_test(HOOK, G_FILE_TEST_IS_EXECUTABLE))
         try("hook", argv, facts);
     else
-        g_ptr_array_add(facts, ha_fact_new("hook", NULL, HOOK " is not there, or can't be executed", 0));
+        g_ptr_array_add(facts, ha_fact_new("hook", NULL, HOOK " is missing or not executable", 0));
 }
 
 void io_units_look_agent(GPtrArray *facts)

@@ -89,8 +89,8 @@ HaUpdateSaid *io_update_read(const char *dir)
     now->order = id;
     now->state = is_locked(dir) || is_young(dir) ? HA_UPDATE_SAID_RUNS : HA_UPDATE_SAID_FAILED;
     if (now->state == HA_UPDATE_SAID_FAILED)
-        now->why = g_strdup_printf("it ended without a word: the host went down meanwhile, or somebody ended it; "
-                                   "%s/output has how far it came",
+        now->why = g_strdup_printf("the update command ended without a result because the host went down or the "
+                                   "command was killed (%s/output shows how far it got)",
             dir);
     return now;
 }
@@ -109,14 +109,15 @@ static void note_failure(const char *dir, gint64 id, const char *why)
     g_autofree char *line = g_strdelimit(g_strdup(why), "\n", ' ');
     g_autofree char *text = g_strdup_printf("order %" G_GINT64_FORMAT "\nfailed %s\n", id, line);
     if (!g_file_set_contents(path, text, -1, &error))
-        g_warning("what came of this host's update can't be noted: %s", error->message);
+        g_warning("cannot record the result of this host's update: %s", error->message);
 }
 
 static void on_started(const IoToolResult *result, gpointer data)
 {
     Begun *begun = data;
     if (result->error) {
-        g_autofree char *why = g_strdup_printf("it can't be started: %s", *result->err ? result->err : result->error);
+        g_autofree char *why =
+            g_strdup_printf("cannot start the update command: %s", *result->err ? result->err : result->error);
         note_failure(begun->dir, begun->id, why);
     }
     g_free(begun->dir);
@@ -133,7 +134,7 @@ static gboolean note_order(const char *dir, const HaUpdateOrder *order, GError *
 {
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT "\n", order->id);
     if (g_mkdir_with_parents(dir, 0700) != 0) {
-        g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "%s can't be made: %s", dir, g_strerror(errno));
+        g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_FAILED, "cannot create %s: %s", dir, g_strerror(errno));
         return FALSE;
     }
     return put(dir, "command", order->command ? order->command : "", error) && put(dir, "order", id, error);
@@ -147,7 +148,7 @@ void io_update_begin(const char *dir, const HaUpdateOrder *order)
         "--property=KillMode=process", "--description=hactl: update of this host", PROGRAM, id, NULL};
     const char *plain[] = {"setsid", "--fork", PROGRAM, id, NULL};
     if (!note_order(dir, order, &error)) {
-        g_warning("this host can't be updated: %s", error->message);
+        g_warning("cannot update this host: %s", error->message);
         return;
     }
     Begun *begun = g_new0(Begun, 1);
@@ -158,7 +159,7 @@ void io_update_begin(const char *dir, const HaUpdateOrder *order)
 static void on_rebooting(const IoToolResult *result, gpointer data G_GNUC_UNUSED)
 {
     if (result->error)
-        g_warning("this host can't be rebooted: %s", *result->err ? result->err : result->error);
+        g_warning("cannot reboot this host: %s", *result->err ? result->err : result->error);
 }
 
 void io_update_reboot(void)

@@ -53,9 +53,9 @@ static gboolean bridge_leads_out(const char *net, const char *bridge, char **ret
         if (stands && *stands && !why)
             why = g_strdup_printf("%s %s", port, stands);
     }
-    *ret_why = !is_up(net, bridge) ? g_strdup("it is down")
+    *ret_why = !is_up(net, bridge) ? g_strdup("the bridge is down")
                : why               ? g_steal_pointer(&why)
-                                   : g_strdup("no network card is in it");
+                                   : g_strdup("no network interface is attached to the bridge");
     return FALSE;
 }
 
@@ -68,7 +68,7 @@ static void read_one(const char *net, const char *interface, GPtrArray *facts)
     } else {
         const char *stands = obstacle(net, interface);
         out = !stands;
-        why = stands ? g_strdup_printf("it %s", stands) : NULL;
+        why = stands ? g_strdup_printf("the interface %s", stands) : NULL;
     }
     g_ptr_array_add(facts, ha_fact_new("uplink", interface, why, out));
 }
