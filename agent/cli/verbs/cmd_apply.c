@@ -21,7 +21,7 @@ static guint count_changes(const Hactl__Apply *apply)
 static gboolean starts_vms(const Hactl__Apply *apply)
 {
     for (gsize i = 0; i < apply->n_lines; i++)
-        if (apply->lines[i]->kind != HA_APPLY_REFUSE && strstr(apply->lines[i]->text, "is started"))
+        if (apply->lines[i]->kind != HA_APPLY_REFUSE && strstr(apply->lines[i]->text, "will be started"))
             return TRUE;
     return FALSE;
 }
@@ -53,7 +53,7 @@ static void print_end(const CliRun *run, const Hactl__Apply *apply, guint change
         printf("%u change%s; nothing was written\n", changes, changes == 1 ? "" : "s");
     else
         printf("%u change%s written%s\n", changes, changes == 1 ? "" : "s",
-            starts_vms(apply) ? "; 'hactl status' shows the VMs start" : "");
+            starts_vms(apply) ? "; run 'hactl status' to see the VMs start" : "");
 }
 
 static CliExit cmd_apply(CliRun *run, GError **error)

@@ -135,7 +135,7 @@ void ha_balance_decision_clear(HaBalanceDecision *decision)
 
 static char *lie(const HaSolveLoad *load)
 {
-    return g_strdup_printf("the busiest node is at %u.%u %% CPU, the mean is %u.%u %%", load->busiest_permille / 10,
+    return g_strdup_printf("the busiest host is at %u.%u %% CPU, the average is %u.%u %%", load->busiest_permille / 10,
         load->busiest_permille % 10, load->mean_permille / 10, load->mean_permille % 10);
 }
 
@@ -143,7 +143,8 @@ static char *lie(const HaSolveLoad *load)
 static char *lacks(const HaBalanceDecision *decision)
 {
     return g_strdup_printf(
-        "a node may leave %" G_GUINT64_FORMAT " core-seconds undone in the next half hour", decision->lost_core_s);
+        "a host may fall %" G_GUINT64_FORMAT " core-seconds short of its VMs' CPU demand in the next 30 minutes",
+        decision->lost_core_s);
 }
 
 char *ha_balance_sentence(const HaBalanceDecision *decision, guint level_number)
@@ -153,25 +154,25 @@ char *ha_balance_sentence(const HaBalanceDecision *decision, guint level_number)
     g_autofree char *lost = lacks(decision);
     switch (decision->verdict) {
     case HA_BALANCE_LEVEL_ENOUGH:
-        return g_strdup_printf("%s: level enough for %s", before, level->word);
+        return g_strdup_printf("%s: balanced enough for level %s", before, level->word);
     case HA_BALANCE_NOT_BUSY:
-        return g_strdup_printf("%s: uneven, but every node has enough for its VMs", before);
+        return g_strdup_printf("%s: the load is uneven, but every host has enough CPU for its VMs", before);
     case HA_BALANCE_WAITS:
         return g_strdup_printf(
-            "%s: %s, and is waited for: it must last another %" G_GINT64_FORMAT " s", before, lost, decision->wait_s);
+            "%s: %s, but balancing starts only if this lasts another %" G_GINT64_FORMAT " s", before, lost, decision->wait_s);
     case HA_BALANCE_QUIET:
-        return g_strdup_printf("%s: %s, and these are quiet hours", before, lost);
+        return g_strdup_printf("%s: %s, but balancing is suspended during quiet hours", before, lost);
     case HA_BALANCE_NO_WAY:
-        return g_strdup_printf("%s: no VM that may be moved fits where it would help", before);
+        return g_strdup_printf("%s: no VM that may be migrated fits on a host where it would improve the balance", before);
     case HA_BALANCE_NOT_WORTH:
-        return g_strdup_printf("%s: %s, but the best move would cost %" G_GUINT64_FORMAT
-                               " core-seconds and save %" G_GUINT64_FORMAT,
+        return g_strdup_printf("%s: %s, but the best migration would cost %" G_GUINT64_FORMAT " core-seconds and gain "
+                               "only %" G_GUINT64_FORMAT,
             before, lost, decision->cost_core_s, decision->gain_core_s);
     case HA_BALANCE_MOVES:
-        return g_strdup_printf("%s: %u moves bring it to %u.%u %%, save %" G_GUINT64_FORMAT
-                               " core-seconds of work in half an hour and cost %" G_GUINT64_FORMAT,
-            before, decision->solution->moves->len, decision->after.busiest_permille / 10,
-            decision->after.busiest_permille % 10, decision->gain_core_s, decision->cost_core_s);
+        return g_strdup_printf("%s: %u migration%s can bring the busiest host to %u.%u %%, gaining "
+                               "%" G_GUINT64_FORMAT " core-seconds in 30 minutes at a cost of %" G_GUINT64_FORMAT,
+            before, decision->solution->moves->len, decision->solution->moves->len == 1 ? "" : "s",
+            decision->after.busiest_permille / 10, decision->after.busiest_permille % 10, decision->gain_core_s, decision->cost_core_s);
     case HA_BALANCE_VERDICTS:
         break;
     }

@@ -106,7 +106,7 @@ static HaCandidate *candidate(const Builder *builder, guint32 vm, guint32 node, 
         guint load = permille_of(builder->load[node] + problem->vms[vm].load, it);
         guint mem = (guint)((builder->mem[node] + problem->vms[vm].mem_mib) * 1000 / MAX(it->mem_mib, 1));
         detail = g_strdup_printf(
-            "CPU " PERCENT " %%, memory " PERCENT " %% after the move", PERCENT_OF(load), PERCENT_OF(mem));
+            "CPU " PERCENT " %%, memory " PERCENT " %% after migration", PERCENT_OF(load), PERCENT_OF(mem));
     }
     HaCandidate *made = ha_candidate_new(ha_cluster_node(builder->cluster, node), block, detail);
     g_free(detail);
@@ -122,11 +122,11 @@ static char *sentence(const Builder *builder, const HaSolveMove *move)
     guint from_is = permille_of(builder->load[move->from], from), to_is = permille_of(builder->load[move->to], to);
     guint from_will = permille_of(builder->load[move->from] - vm->load, from);
     guint to_will = permille_of(builder->load[move->to] + vm->load, to);
-    return g_strdup_printf("it takes " PERCENT " %% of a core; CPU of %s " PERCENT " -> " PERCENT " %%, of %s " PERCENT
+    return g_strdup_printf("the VM uses " PERCENT " %% of a core; CPU of %s " PERCENT " -> " PERCENT " %%, of %s " PERCENT
                            " -> " PERCENT " %%%s",
         PERCENT_OF(cpu), ha_cluster_node(builder->cluster, move->from), PERCENT_OF(from_is), PERCENT_OF(from_will),
         ha_cluster_node(builder->cluster, move->to), PERCENT_OF(to_is), PERCENT_OF(to_will),
-        move->hop == HA_SOLVE_NONE ? "" : "; a stop on its way");
+        move->hop == HA_SOLVE_NONE ? "" : "; the target is only an intermediate host");
 }
 
 /* May @move be handed over together with those of the wave before it (rules R5, R6)? */

@@ -49,9 +49,9 @@ HaBlock ha_bar_constraint(const HaView *view, const HaConfigVm *vm, const char *
         return HA_BLOCK_NONE;
     if (ret_detail) {
         g_autofree char *removal = removal_of(vm, tie);
-        g_autofree char *where = ban ? NULL : g_strdup_printf(" ties it to %s", tie->node);
-        *ret_detail = g_strdup_printf(
-            "%s%s; %s removes it", tie->constraint ? tie->constraint : "a constraint", where ? where : "", removal);
+        g_autofree char *where = ban ? NULL : g_strdup_printf(" binds the VM to %s", tie->node);
+        *ret_detail = g_strdup_printf("%s%s; run %s to remove the constraint",
+            tie->constraint ? tie->constraint : "a constraint", where ? where : "", removal);
     }
     return HA_BLOCK_NODE_BANNED;
 }
@@ -77,14 +77,32 @@ gboolean ha_bar_heals(const HaConfigPlace *place)
     return ha_bar_heals_by_itself(place->start_refusal);
 }
 
+char *ha_bar_shown(const char *refusal)
+{
+    static const char *const words[][2] = {
+        {HA_ROOM_REFUSAL, "not enough memory: "},
+        {HA_ROOM_NO_STORAGE, "storage unavailable: "},
+        {HA_ROOM_MISSING, "missing on the host: "},
+        {HA_ROOM_NO_DISK, "disk unavailable: "},
+        {HA_ROOM_USED, "disk in use: "},
+        {HA_ROOM_ELSEWHERE, "already has the VM, so it is not started a second time"},
+    };
+    if (!refusal)
+        return NULL;
+    GString *text = g_string_new(refusal);
+    for (guint i = 0; i < G_N_ELEMENTS(words); i++)
+        g_string_replace(text, words[i][0], words[i][1], 1);
+    return g_string_free(text, FALSE);
+}
+
 static char *failure_text(const HaConfigVm *vm, const HaConfigPlace *place)
 {
     g_autofree char *id = ha_vm_name_id(vm->name);
-    const char *reason = place->start_refusal ? place->start_refusal : place->exit_reason;
+    g_autofree char *reason = ha_bar_shown(place->start_refusal ? place->start_refusal : place->exit_reason);
     if (ha_bar_heals(place))
-        return g_strdup_printf("%s; hactl has it tried again once the node can take it", reason);
-    return g_strdup_printf("%s; once the cause is gone, 'crm_resource --cleanup -r %s -N %s' opens the node",
-        reason ? reason : "it failed as often as its group allows", id, place->node);
+        return g_strdup_printf("%s; the start is retried automatically once the host can run the VM", reason);
+    return g_strdup_printf("%s; fix the cause, then run 'crm_resource --cleanup -r %s -N %s' to lift the ban",
+        reason ? reason : "the VM has reached its group's failure limit", id, place->node);
 }
 
 HaBlock ha_bar_failure(const HaConfigVm *vm, const char *node, char **ret_detail)
@@ -113,7 +131,7 @@ char *ha_bar_way_out(const HaView *view, const HaConfigVm *vm)
             ha_bar_failure(vm, node->node, &detail);
         if (!detail)
             continue;
-        char *text = g_strdup_printf("open %s to it: %s", node->node, detail);
+        char *text = g_strdup_printf("allow the VM on %s: %s", node->node, detail);
         g_free(detail);
         return text;
     }

@@ -28,6 +28,10 @@ gboolean ha_bar_heals_by_itself(const char *refusal);
 /** ha_bar_is_lock - was the start refused because an image is locked? That heals too. @refusal: nullable. */
 gboolean ha_bar_is_lock(const char *refusal);
 
+/** ha_bar_shown - an exit reason as an admin reads it. The HA_ROOM_ words themselves cannot change, because other
+ * versions send and match them. @refusal: nullable. Returns: (transfer full); NULL for NULL. */
+char *ha_bar_shown(const char *refusal);
+
 /**
  * ha_bar_constraint - does a constraint keep @vm off @node?
  * @moves: it runs, and is to be moved there: one that ties it to another node counts too.

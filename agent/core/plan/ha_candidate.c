@@ -48,12 +48,12 @@ char *ha_candidates_choice(const GPtrArray *candidates, const char *chosen, cons
             detail = candidate->detail;
     }
     if (fit == 1 || aimed)
-        return g_strdup_printf("%s, %s", fit == 1 ? "the only node that fits" : aimed, detail);
+        return g_strdup_printf("%s, %s", fit == 1 ? "the only suitable host" : aimed, detail);
     const char *least = measured ? "the least loaded" : "the least full";
     if (!others_spend)
-        return g_strdup_printf("%s that fits, %s", least, detail);
+        return g_strdup_printf("%s suitable host, %s", least, detail);
     g_autofree char *hosts = others_spend == 1 ? g_strdup("one host") : g_strdup_printf("%u hosts", others_spend);
-    return g_strdup_printf("%s with which the loss of any %s can be made up for, %s", least, hosts, detail);
+    return g_strdup_printf("%s host that leaves enough capacity for the failure of any %s, %s", least, hosts, detail);
 }
 
 static void say_other(GString *text, const HaCandidate *candidate)
@@ -61,7 +61,7 @@ static void say_other(GString *text, const HaCandidate *candidate)
     const char *detail = candidate->detail;
     g_string_append_printf(text, "%s%s", text->len ? "; " : "", candidate->node);
     if (candidate->block == HA_BLOCK_NONE)
-        g_string_append_printf(text, " could take it%s%s", detail ? ", " : "", detail ? detail : "");
+        g_string_append_printf(text, " was also suitable%s%s", detail ? ", " : "", detail ? detail : "");
     else
         g_string_append_printf(text, ": %s%s%s%s", ha_block_text(candidate->block, NULL), detail ? " (" : "",
             detail ? detail : "", detail ? ")" : "");

@@ -16,7 +16,7 @@ typedef struct {
 HaCandidate *ha_candidate_new(const char *node, HaBlock block, const char *detail);
 void ha_candidate_free(HaCandidate *candidate);
 
-/** ha_candidates_refused - "node1: not enough free memory (needs ...); node2: the node is in standby". (transfer full)
+/** ha_candidates_refused - "node1: not enough free memory (needs ...); node2: the host is in standby". (transfer full)
  */
 char *ha_candidates_refused(const GPtrArray *candidates);
 

@@ -149,7 +149,7 @@ static gboolean others_allow(const Model *model, const Guest *guest, guint node,
     if (!guest->seated)
         return TRUE;
     g_autofree char *port = ha_seats_port(model->seats, vm, name);
-    char *why = port ? g_strdup_printf("another VM has the same port, %s", port)
+    char *why = port ? g_strdup_printf("another VM uses the same port (%s)", port)
                      : ha_seats_pages(model->seats, vm, ha_view_report(model->view, name));
     gboolean allows = why == NULL;
     if (ret_why)
@@ -306,7 +306,7 @@ static char *why_not(Model *model, guint index, guint node)
 
 static char *why_nowhere(Model *model, guint guest)
 {
-    g_autoptr(GString) text = g_string_new("none of the hosts left may run it");
+    g_autoptr(GString) text = g_string_new("none of the remaining hosts can run it");
     guint shown = 0;
     for (guint i = 0; i < model->n_nodes && shown < REASONS_SHOWN; i++) {
         if (model->lost[i] || allowed(model, guest, i))
@@ -322,7 +322,7 @@ static char *why_down(Model *model, guint guest, gboolean *ret_nowhere)
 {
     if (guest_at(model, guest)->tied) {
         const char *host = model->nodes[guest_at(model, guest)->at].name;
-        return g_strdup_printf("only %s has its disk: it stays off until %s is back", host, host);
+        return g_strdup_printf("its disk is only on %s, so it stays down until %s is back", host, host);
     }
     guint64 most_mib = 0;
     guint allowing = 0;
@@ -336,11 +336,10 @@ static char *why_down(Model *model, guint guest, gboolean *ret_nowhere)
     *ret_nowhere = !allowing;
     if (!allowing)
         return why_nowhere(model, guest);
-    return g_strdup_printf("needs %" G_GUINT64_FORMAT
-                           " MiB; of the %u host%s left that may run it the emptiest has %" G_GUINT64_FORMAT
-                           " MiB, before the others are placed%s",
-        guest_at(model, guest)->mem_mib, allowing, allowing == 1 ? "" : "s", most_mib,
-        guest_at(model, guest)->seated ? ", some of which want its ports or huge pages" : "");
+    return g_strdup_printf("needs %" G_GUINT64_FORMAT " MiB, and the %u remaining host%s that can run it ha%s at most "
+                           "%" G_GUINT64_FORMAT " MiB free before the other VMs are placed%s",
+        guest_at(model, guest)->mem_mib, allowing, allowing == 1 ? "" : "s", allowing == 1 ? "s" : "ve", most_mib,
+        guest_at(model, guest)->seated ? ", some of which need the same ports or huge pages" : "");
 }
 
 static void add_down(Model *model, HaCapacityLoss *loss, const GArray *down)

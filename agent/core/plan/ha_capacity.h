@@ -78,7 +78,7 @@ const HaCapacityVm *ha_capacity_first(const HaCapacity *capacity, gboolean nowhe
  */
 char *ha_capacity_kept(const HaCapacity *capacity);
 
-/** ha_capacity_sentence - "every VM finds a place when any 1 host is lost", or whose loss leaves which VMs down.
+/** ha_capacity_sentence - "all VMs can be restarted if any 1 host fails", or whose loss leaves which VMs down.
  * Returns: (transfer full). */
 char *ha_capacity_sentence(const HaCapacity *capacity);
 

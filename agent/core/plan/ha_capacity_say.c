@@ -47,14 +47,15 @@ static void add_worst(GString *text, const HaCapacity *capacity, const HaCapacit
         if (!vm->tied)
             g_ptr_array_add(names, vm->vm);
     }
-    g_string_append(text, "the loss of ");
+    g_string_append(text, "a failure of ");
     for (guint i = 0; i < worst->hosts->len; i++)
         g_string_append_printf(text, "%s%s", i ? " and " : "", (const char *)worst->hosts->pdata[i]);
-    g_string_append_printf(text, " would leave %u of %u VMs without a place: ", worst->n_short, worst->n_vms);
+    g_string_append_printf(
+        text, " would leave %u of %u VMs with no host to restart on: ", worst->n_short, worst->n_vms);
     add_names(text, names);
     g_autofree char *kept = ha_capacity_kept(capacity); /* it is no matter of memory */
     if (worst->could_fit && !kept)
-        g_string_append(text, " (there is memory enough in all: moving others may make room)");
+        g_string_append(text, " (there is enough free memory in total, so migrating other VMs may help)");
 }
 
 static void add_tied(GString *text, const GPtrArray *tied)
@@ -62,9 +63,8 @@ static void add_tied(GString *text, const GPtrArray *tied)
     gboolean one = tied->len == 1;
     if (!tied->len)
         return;
-    g_string_append_printf(text,
-        "; %s off as long as %s host is, which alone has %s disk%s: ", one ? "one VM stays" : "some VMs stay",
-        one ? "its" : "their", one ? "its" : "their", one ? "" : "s");
+    g_string_append_printf(text, "; %s down while %s host is down, because no other host has %s disk%s: ",
+        one ? "one VM stays" : "some VMs stay", one ? "its" : "their", one ? "its" : "their", one ? "" : "s");
     add_names(text, tied);
 }
 
@@ -73,12 +73,14 @@ char *ha_capacity_sentence(const HaCapacity *capacity)
     const HaCapacityLoss *worst = ha_capacity_worst(capacity);
     GString *text = g_string_new(NULL);
     if (!capacity->n_sets) {
-        g_string_append_printf(text, "there are no %u hosts to lose", capacity->lose);
+        g_string_append_printf(
+            text, "the cluster has fewer than %u host%s online", capacity->lose, capacity->lose == 1 ? "" : "s");
     } else if (worst) {
         add_worst(text, capacity, worst);
     } else {
-        g_string_append_printf(text, "every VM finds a place when any %u host%s lost%s", capacity->lose,
-            capacity->lose == 1 ? " is" : "s are", capacity->exhaustive ? "" : " (of the fullest hosts)");
+        g_string_append_printf(text, "all VMs can be restarted if any %u host%s%s", capacity->lose,
+            capacity->lose == 1 ? " fails" : "s fail",
+            capacity->exhaustive ? "" : " (only the fullest hosts were checked)");
         add_tied(text, capacity->tied);
     }
     return g_string_free(text, FALSE);

@@ -109,7 +109,7 @@ static gint by_rank(gconstpointer a, gconstpointer b)
 static void say_spends(HaCandidate *candidate, guint lose)
 {
     g_autofree char *hosts = lose == 1 ? g_strdup("one host") : g_strdup_printf("%u hosts", lose);
-    char *text = g_strdup_printf("%s, and the loss of %s would leave a VM without memory", candidate->detail, hosts);
+    char *text = g_strdup_printf("%s, but a failure of %s would then leave too little memory to restart all VMs", candidate->detail, hosts);
     candidate->spends = lose;
     g_free(candidate->detail);
     candidate->detail = text;
@@ -166,10 +166,11 @@ static char *fit_text(const Asker *asker, const Rank *rank)
         asker->measured ? g_strdup_printf(" and CPU %" G_GUINT64_FORMAT " %% busy", (rank->cpu_permille + 5) / 10)
                         : g_strdup("");
     const char *flaw = rank->degraded ? ", its hardware is degraded"
-                       : rank->older  ? ", its QEMU is older than where the VM runs"
+                       : rank->older  ? ", its QEMU is older than the source host's"
                                       : "";
-    return g_strdup_printf("memory %" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT " %% full%s after the move%s%s",
-        rank->mem_permille / 10, rank->mem_permille % 10, cpu, flaw, rank->cost.soft || rank->cost.hard ? ", against a preference of its group" : "");
+    return g_strdup_printf("memory %" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT " %% full%s after migration%s%s",
+        rank->mem_permille / 10, rank->mem_permille % 10, cpu, flaw,
+        rank->cost.soft || rank->cost.hard ? ", violates a preference of the VM's group" : "");
 }
 
 static HaCandidate *ask(const Asker *asker, const char *node, const GPtrArray *tried, GArray *fits)

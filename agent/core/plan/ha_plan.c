@@ -158,7 +158,7 @@ static void place_move(const Builder *builder, HaPlanMove *move, HaPromises *pro
             return;
         }
         g_free(detail);
-        move->detail = g_strdup(builder->reason == HA_REASON_RETURN ? "its home" : "as asked");
+        move->detail = g_strdup(builder->reason == HA_REASON_RETURN ? "its home host" : "requested target");
     } else {
         node = pick_or_restart(builder, move, promises);
         if (!node) {
@@ -358,7 +358,7 @@ static guint place_anew(const Builder *builder, HaPlan *plan, GHashTable *aims, 
 {
     Builder anew = *builder;
     anew.aims = aims;
-    anew.aimed = aims == builder->aims ? builder->aimed : "chosen together with the others that leave";
+    anew.aimed = aims == builder->aims ? builder->aimed : "chosen together with the targets of the other VMs being drained";
     unplace(plan);
     return place_all(&anew, plan, room, NULL);
 }
@@ -499,7 +499,7 @@ static void add_leaving(const Builder *builder, HaPlan *plan, const char *node)
 HaPlan *ha_plan_drain_on(
     const HaView *view, const HaLimits *limits, const char *node, const HaPermit *permit, GHashTable *tried, GHashTable *aims)
 {
-    Builder builder = {view, limits, tried, aims, "chosen before, and it still fits", permit, HA_REASON_DRAIN, FALSE};
+    Builder builder = {view, limits, tried, aims, "chosen earlier and still suitable", permit, HA_REASON_DRAIN, FALSE};
     HaPlan *plan = ha_plan_new(node);
     add_leaving(&builder, plan, node);
     finish(&builder, plan, NULL);

@@ -36,10 +36,11 @@ static HaBlock movable_state(const HaView *view, HaWhere where, char **ret_detai
     case HA_VM_IO_ERROR:
     case HA_VM_CRASHED:
     case HA_VM_POSTCOPY_BROKEN:
-        *ret_detail = g_strdup_printf("it is in state %s", ha_vm_state_word(where.state));
+        *ret_detail = g_strdup_printf("its state is %s%s", ha_vm_state_word(where.state),
+            where.state == HA_VM_PAUSED ? " (or the guest has suspended itself)" : "");
         return HA_BLOCK_NOT_RUNNING;
     case HA_VM_ABSENT:
-        *ret_detail = g_strdup("it runs nowhere; see why: hactl status");
+        *ret_detail = g_strdup("it is not running; run 'hactl status' to see why");
         return HA_BLOCK_NOT_RUNNING;
     case HA_VM_INCOMING:
     case HA_VM_STATES:
@@ -102,10 +103,9 @@ static HaBlock storage_hangs(const HaView *view, const HaConfigVm *vm, char **re
     const char *node = ha_view_where(view, vm->name).node;
     const HaReportStorage *pool = ha_hang_pool(view, vm->name, node);
     if (pool) {
-        *ret_detail =
-            g_strdup_printf("its disk I/O hangs, since %s has lost the pool %s; restore the connection to the "
-                            "pool, or let on_storage_loss restart the VM elsewhere",
-                node, pool->key);
+        *ret_detail = g_strdup_printf("its disk I/O is hanging because %s has lost access to pool %s; restore the "
+                                      "connection to the pool, or let on_storage_loss restart the VM elsewhere",
+            node, pool->key);
         return HA_BLOCK_NOT_RUNNING;
     }
     const HaReport *report = node ? ha_view_report(view, node) : NULL;
@@ -114,7 +114,7 @@ static HaBlock storage_hangs(const HaView *view, const HaConfigVm *vm, char **re
         pool = ha_report_find_storage(report, needs->storage->pdata[i]);
         if (pool && ha_hang_probe_hangs(pool) && !ha_needs_is_hosts(pool->key)) {
             *ret_detail = g_strdup_printf(
-                "the pool %s hangs on %s, so a live migration would hang too; restore the connection to the pool",
+                "pool %s is not responding on %s, so a live migration would hang; restore the connection to the pool",
                 pool->key, node);
             return HA_BLOCK_UNKNOWN;
         }
@@ -132,8 +132,9 @@ static HaBlock movable_now(const HaView *view, const HaConfigVm *vm, char **ret_
 static char *not_wanted(const char *vm, HaBlock block)
 {
     g_autofree char *typed = ha_vm_name_typed(vm);
-    return g_strdup_printf("%s; to have it run: hactl vm start %s",
-        block == HA_BLOCK_NOT_RUNNING ? "it is off" : "it is to be off, and Pacemaker has not stopped it yet", typed);
+    return g_strdup_printf("%s; run 'hactl vm start %s' to start it",
+        block == HA_BLOCK_NOT_RUNNING ? "it is stopped" : "it should be stopped, but Pacemaker has not stopped it yet",
+        typed);
 }
 
 HaBlock ha_plan_movable(const HaView *view, const char *vm, char **ret_detail)
@@ -180,10 +181,10 @@ HaBlock ha_plan_movable_with(const HaView *view, const char *vm, gboolean copies
         detail = not_wanted(vm, block);
     } else if (known->off.since_s) {
         block = HA_BLOCK_NOT_RUNNING;
-        detail = g_strdup("its guest is asked to shut down");
+        detail = g_strdup("its guest has been asked to shut down");
     } else if (half_way(known, ha_view_where(view, vm))) {
         block = HA_BLOCK_UNKNOWN;
-        detail = g_strdup("Pacemaker is in the middle of moving or starting it; " HA_BLOCK_SOON);
+        detail = g_strdup("Pacemaker is currently migrating or starting the VM; " HA_BLOCK_SOON);
     } else
         block = movable_now(view, known, &detail);
     if (ret_detail)

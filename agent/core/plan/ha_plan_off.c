@@ -145,15 +145,16 @@ static void find(Search *search)
 static char *none_sentence(const Search *search, gboolean any)
 {
     if (!most_off(search))
-        return g_strdup_printf("no node could be off: %u of %u are in service, %u have to be up for the quorum, and %u "
-                               "more may be lost (" HA_SPARE_PROPERTY ")",
+        return g_strdup_printf("no host can be powered off: %u of %u are in service, and the cluster needs %u for "
+                               "quorum plus %u spare (" HA_SPARE_PROPERTY ")",
             search->n_up, search->n_all, search->n_all / 2 + 1, search->spare);
     if (!any)
-        return g_strdup("no node could be off: on each runs something that may not be moved live, or that is known for "
-                        "less than five minutes; 'hactl drain NODE --dry-run' names what can't be moved");
+        return g_strdup(
+            "no host can be powered off: each runs a VM that may not be migrated live or has less than 5 minutes of "
+            "load history; run 'hactl drain NODE --dry-run' to see which VMs cannot be migrated");
     return g_strdup_printf(
-        "no node could be off for the next %u hours: the others would lack CPU or memory for its VMs, "
-        "or for those of a lost node; 'hactl capacity' shows what would be lacking now",
+        "no host can be powered off for the next %u hours: the other hosts would not have enough CPU or memory for its "
+        "VMs, or for those of a failed host; run 'hactl capacity' to see the current capacity",
         HA_CLUSTER_AHEAD_HOURS);
 }
 
@@ -173,13 +174,15 @@ static char *sentence(const Search *search, const HaPlan *plan)
     for (guint i = 0; i < plan->off->len; i++)
         g_string_append_printf(
             text, "%s%s", i ? i + 1 < plan->off->len ? ", " : " and " : "", (const char *)plan->off->pdata[i]);
-    g_string_append_printf(text, " could be off for the next %u hours: the busiest other node would be at %u.%u %% CPU",
+    g_string_append_printf(text,
+        " could be powered off for the next %u hours: the busiest remaining host would be at %u.%u %% CPU",
         HA_CLUSTER_AHEAD_HOURS, busiest / 10, busiest % 10);
     if (search->spare)
-        g_string_append_printf(text, ", and any %u could still be lost", search->spare);
+        g_string_append_printf(
+            text, ", and any %u host%s could still fail", search->spare, search->spare == 1 ? "" : "s");
     if (search->cluster->n_no_day)
-        g_string_append_printf(text, "; %u VM%s known for less than a day, and count as they are now",
-            search->cluster->n_no_day, search->cluster->n_no_day == 1 ? " is" : "s are");
+        g_string_append_printf(text, "; current load is assumed for %u VM%s less than a day of load history",
+            search->cluster->n_no_day, search->cluster->n_no_day == 1 ? " with" : "s with");
     return g_string_free(g_steal_pointer(&text), FALSE);
 }
 

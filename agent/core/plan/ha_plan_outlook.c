@@ -182,8 +182,7 @@ char *ha_plan_overrun(const HaOutlook *outlook)
 {
     if (outlook->disk_bytes == 0 || outlook->low_ms <= HA_PLAN_COPY_MAX_MS)
         return NULL;
-    return g_strdup_printf(
-        "its disks take %u min at least, and a move has %u; permit more bandwidth, or copy the disks "
-        "alone to a storage that all hosts have: hactl storage move",
+    return g_strdup_printf("copying its disks would take at least %u min, but a migration is limited to %u min; allow "
+                           "more bandwidth, or run 'hactl storage move' to move the disks to shared storage",
         outlook->low_ms / 60000, HA_PLAN_COPY_MAX_MS / 60000);
 }

@@ -27,7 +27,7 @@ static HaPlanMove *helper(const HaCluster *cluster, const HaLimits *limits, cons
     made->reason = HA_REASON_BALANCE;
     made->mem_mib = vm->mem_mib;
     ha_plan_foresee(cluster->view, limits, made);
-    made->detail = g_strdup_printf("makes %" G_GUINT64_FORMAT " MiB of room on %s for what leaves %s", vm->mem_mib,
+    made->detail = g_strdup_printf("frees %" G_GUINT64_FORMAT " MiB on %s for the VMs being drained from %s", vm->mem_mib,
         made->from, ha_cluster_node(cluster, leaving));
     return made;
 }

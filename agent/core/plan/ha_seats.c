@@ -115,7 +115,7 @@ char *ha_seats_pages(const HaSeats *seats, const char *vm, const HaReport *repor
     guint64 used_mib = pool_mib ? used_by_others(seats, self, report->node) : 0;
     if (!pool_mib || used_mib + self->needs->mem_mib <= pool_mib)
         return NULL;
-    return g_strdup_printf("needs %" G_GUINT64_FORMAT " MiB of huge pages, other VMs leave %" G_GUINT64_FORMAT
-                           " of %" G_GUINT64_FORMAT " MiB; raise vm.nr_hugepages",
+    return g_strdup_printf("needs %" G_GUINT64_FORMAT " MiB of huge pages, but other VMs leave only %" G_GUINT64_FORMAT
+                           " of %" G_GUINT64_FORMAT " MiB free; increase vm.nr_hugepages",
         self->needs->mem_mib, pool_mib > used_mib ? pool_mib - used_mib : 0, pool_mib);
 }

@@ -10,7 +10,7 @@ char *ha_spare_breach(const HaView *view, const HaView *would_be, const char *pl
         return NULL;
     if (place_lacking) {
         g_autofree char *typed = ha_vm_name_typed(place_lacking);
-        return g_strdup_printf("no host has a place for %s even now; 'hactl explain %s' names what each lacks",
+        return g_strdup_printf("no host can run %s, even without a host failure; run 'hactl explain %s' to see what each host lacks",
             place_lacking, typed);
     }
     g_autoptr(HaCapacity) before = ha_capacity_check(view, spare);
@@ -22,5 +22,5 @@ char *ha_spare_breach(const HaView *view, const HaView *would_be, const char *pl
         return NULL;
     g_autofree char *text = ha_capacity_sentence(after);
     return g_strdup_printf(
-        "with it %s (%s: %s); add memory or a host, stop other VMs, or lower " HA_SPARE_PROPERTY, text, first->vm, first->why);
+        "after this change, %s (%s: %s); add memory or a host, stop other VMs, or lower " HA_SPARE_PROPERTY, text, first->vm, first->why);
 }

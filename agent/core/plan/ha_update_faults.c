@@ -25,7 +25,7 @@ static void add_storage(const HaReport *report, GPtrArray *faults)
         const HaReportStorage *storage = report->storage->pdata[i];
         const char *problem = ha_report_storage_problem(storage);
         if (problem)
-            add(faults, storage->key, "it does not reach its storage %s: %s", storage->key, problem);
+            add(faults, storage->key, "the host cannot access storage %s: %s", storage->key, problem);
     }
 }
 
@@ -57,7 +57,7 @@ static void add_homes(const HaView *view, const char *node, GPtrArray *faults)
             continue;
         HaBlock block = ha_place_check_home(view, vm->name, node, none, &detail);
         if (is_fault(block))
-            add(faults, vm->name, "%s can't come back to it: %s%s%s%s", vm->name, ha_block_text(block, NULL),
+            add(faults, vm->name, "%s cannot return to the host: %s%s%s%s", vm->name, ha_block_text(block, NULL),
                 detail ? " (" : "", detail ? detail : "", detail ? ")" : "");
     }
 }
@@ -68,17 +68,18 @@ GPtrArray *ha_update_faults(const HaView *view, const char *node)
     const HaConfigNode *known = ha_config_find_node(view->config, node);
     const HaReport *report = ha_view_report(view, node);
     if (!known || known->state != HA_NODE_ONLINE)
-        add(faults, "pacemaker", "Pacemaker has it as %s (on it: systemctl start corosync pacemaker)",
+        add(faults, "pacemaker", "Pacemaker reports the host as %s (run 'systemctl start corosync pacemaker' there)",
             known ? ha_node_state_word(known->state) : "removed");
     if (!report) {
-        add(faults, "hactld", "its hactld does not report (on it: systemctl start hactld)");
+        add(faults, "hactld", "hactld is not reporting (run 'systemctl start hactld' on the host)");
         return faults;
     }
     if (report->libvirt != HA_LIBVIRT_OK)
-        add(faults, "libvirt", "its libvirt does not answer%s%s", report->libvirt_error ? ": " : "",
+        add(faults, "libvirt", "libvirt is not responding%s%s", report->libvirt_error ? ": " : "",
             report->libvirt_error ? report->libvirt_error : "");
     if (report->definitions_missing)
-        add(faults, "definitions", "it has not got the definitions of %u VMs yet", report->definitions_missing);
+        add(faults, "definitions", "the host has not yet received %u VM definition%s", report->definitions_missing,
+            report->definitions_missing == 1 ? "" : "s");
     add_storage(report, faults);
     add_concerns(view, node, faults);
     add_homes(view, node, faults);

@@ -39,25 +39,28 @@ static char *cluster_blocker(const HaUpdateSight *sight, const char *node)
 {
     const HaConfig *config = sight->view->config;
     if (sight->recovering)
-        return g_strdup_printf("the VMs of %s, which was lost, are being recovered; hactl failover", sight->recovering);
+        return g_strdup_printf(
+            "the VMs of the failed host %s are being recovered; run 'hactl failover' to see the progress",
+            sight->recovering);
     if (config->maintenance)
-        return g_strdup("the cluster is in maintenance mode, and moves no VM; crm_attribute --name maintenance-mode "
-                        "--update false");
+        return g_strdup("the cluster is in maintenance mode, so no VM can be migrated; run 'crm_attribute --name "
+                        "maintenance-mode --update false'");
     for (guint i = 0; i < config->nodes->len; i++) {
         const HaConfigNode *other = config->nodes->pdata[i];
         if (strcmp(other->node, node) == 0)
             continue;
         if (other->state == HA_NODE_UNCLEAN)
-            return g_strdup_printf("%s is lost; hactl failover says how far its recovery is", other->node);
+            return g_strdup_printf("%s is lost; run 'hactl failover' to see the progress of its recovery", other->node);
         if (other->grade >= HA_GRADE_DEGRADED)
             return g_strdup_printf(
-                "the hardware of %s warns, and VMs would move there; hactl alert list %s", other->node, other->node);
+                "%s has hardware alerts, and VMs would be migrated to it; run 'hactl alert list %s' to see the alerts",
+                other->node, other->node);
         if (ha_node_wish(other)->kind == HA_WISH_RETURN)
-            return g_strdup_printf("VMs return to %s; that ends by itself", other->node);
+            return g_strdup_printf("VMs are returning to %s; wait until they have returned", other->node);
     }
     if (!ha_votes_spare(sight->view, node))
-        return g_strdup(
-            "without it the cluster would have no quorum; bring the other hosts, or its quorum device, back first");
+        return g_strdup("the cluster would lose quorum without this host; bring the other hosts or the quorum device "
+                        "back online first");
     return g_strdup(sight->unfenced);
 }
 
@@ -66,14 +69,17 @@ static char *host_blocker(const HaUpdateSight *sight, const HaConfigNode *node)
     const HaReport *report = ha_view_report(sight->view, node->node);
     g_autoptr(HaUpdateSaid) said = report ? ha_update_said_of(report) : NULL;
     if (node->state != HA_NODE_ONLINE)
-        return g_strdup_printf("it is %s; start it, or leave it out: --hosts", ha_node_state_word(node->state));
-    if (!report)
-        return g_strdup("its hactld does not report; on it: systemctl start hactld");
-    if (!said)
-        return g_strdup("its hactl is of an earlier version, which takes no orders to update; upgrade hactl there");
-    if (node->grade == HA_GRADE_FAILING)
         return g_strdup_printf(
-            "its hardware is failing, and it may not come back from a reboot; hactl alert list %s", node->node);
+            "the host is %s; start it, or use --hosts to update only the other hosts", ha_node_state_word(node->state));
+    if (!report)
+        return g_strdup("hactld is not reporting; run 'systemctl start hactld' on the host");
+    if (!said)
+        return g_strdup(
+            "the host's version of hactl is too old to be updated this way; upgrade hactl on that host first");
+    if (node->grade == HA_GRADE_FAILING)
+        return g_strdup_printf("the host's hardware is failing, so it might not come back from a reboot; run 'hactl "
+                               "alert list %s' to see the alerts",
+            node->node);
     return NULL;
 }
 
@@ -82,8 +88,8 @@ static char *plan_blocker(const HaPlan *plan)
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
         if (move->block != HA_BLOCK_NONE)
-            return g_strdup_printf("%s can't leave it: %s%s%s", move->vm, move->detail ? move->detail : "",
-                move->remedy ? "; " : "", move->remedy ? move->remedy : "");
+            return g_strdup_printf("%s cannot be migrated off the host: %s%s%s", move->vm,
+                move->detail ? move->detail : "", move->remedy ? "; " : "", move->remedy ? move->remedy : "");
     }
     return NULL;
 }
@@ -95,21 +101,22 @@ static char *costs_of(const HaUpdateSight *sight, HaSuppose *suppose, const HaPl
     guint spare = ha_spare_hosts(sight->view->config);
     g_autoptr(GPtrArray) parts = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < plan->stops->len; i++)
-        g_ptr_array_add(parts, g_strdup_printf("%s is shut down meanwhile, as its group says (evacuation=stop)",
+        g_ptr_array_add(parts, g_strdup_printf("%s will be shut down during the update (its group has evacuation=stop)",
                                    (const char *)plan->stops->pdata[i]));
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
         ha_suppose_move(suppose, move->vm, move->to);
         if (move->mode == HA_MOVE_RESTART)
-            g_ptr_array_add(parts, g_strdup_printf("%s is restarted, as its group permits", move->vm));
+            g_ptr_array_add(parts, g_strdup_printf("%s will be restarted (its group allows this)", move->vm));
     }
     g_autoptr(HaCapacity) before = spare ? ha_capacity_check(sight->view, 1) : NULL;
     g_autoptr(HaCapacity) after = before && !before->n_bad ? ha_capacity_check(ha_suppose_view(suppose), 1) : NULL;
     const HaCapacityLoss *worst = after ? ha_capacity_worst(after) : NULL;
     if (worst)
-        g_ptr_array_add(
-            parts, g_strdup_printf("while it is away, the loss of %s would leave %u VM%s without a place",
-                       (const char *)worst->hosts->pdata[0], worst->n_short, worst->n_short == 1 ? "" : "s"));
+        g_ptr_array_add(parts,
+            g_strdup_printf(
+                "while the host is out of service, a failure of %s would leave %u VM%s with no host to restart on",
+                (const char *)worst->hosts->pdata[0], worst->n_short, worst->n_short == 1 ? "" : "s"));
     return parts->len ? ha_note_join(parts) : NULL;
 }
 
@@ -122,8 +129,8 @@ static void add_window(const HaUpdateSight *sight, HaUpdateTurn *turn)
     g_autofree char *lacks = ha_window_lacks_zone(sight->window);
     turn->costs = g_strdup_printf("%s%s%s%s", before ? before : "", before ? "; " : "",
         lacks    ? lacks
-        : next_s ? "it begins with its window, not before "
-                 : "no window is long enough for it",
+        : next_s ? "will start in the update window, not before "
+                 : "no update window is long enough for this host",
         next_s ? when : "");
 }
 

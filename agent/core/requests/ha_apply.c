@@ -131,7 +131,7 @@ static void compare_networks(HaApplyPass *pass)
             continue;
         if (!ha_config_find_node(pass->config, networks->node)) {
             ha_apply_say(pass, HA_APPLY_REFUSE, NETWORKS, networks->node,
-                g_strdup("there is no such host; 'hactl node list' names them"));
+                g_strdup("there is no such host; run 'hactl node list' to see the hosts"));
             continue;
         }
         ha_apply_say(pass, old ? HA_APPLY_CHANGE : HA_APPLY_ADD, NETWORKS, networks->node, g_strdup(text));
@@ -157,7 +157,7 @@ static void compare_groups(HaApplyPass *pass)
         if (strcmp(group->migration, HA_POLICY_DEFAULT) != 0 && !ha_sorted_find(pass->policies, group->migration) &&
             !ha_sorted_find(pass->manifest->policies, group->migration) && !ha_policy_builtin(group->migration))
             ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_GROUPS, group->name,
-                g_strdup_printf("names the migration policy %s, which does not exist; add it to migration_policies",
+                g_strdup_printf("uses migration policy %s, which does not exist; add the policy to migration_policies",
                     group->migration));
         if (old && ha_group_equal(old, group))
             continue;
@@ -190,7 +190,7 @@ static void leave_groups(HaApplyPass *pass, const GPtrArray *used)
         if (!pass->flags.prune || keeps || left_now) {
             ha_apply_say(pass, HA_APPLY_LEAVE, HA_APPLY_GROUPS, group->name,
                 g_strdup(keeps               ? "in use"
-                         : pass->flags.prune ? "its VMs leave it with this change; apply once more to remove it"
+                         : pass->flags.prune ? "still has VMs until this change is applied; apply the manifest again to remove the group"
                                              : "not in the manifest"));
             continue;
         }
@@ -212,7 +212,7 @@ static void check_moves(HaApplyPass *pass)
         if (state != HA_MOVE_NONE)
             ha_apply_refuse_vm(pass, vm->name,
                 g_strdup_printf(
-                    "is being moved (%s); wait until 'hactl status' shows no move", ha_move_state_word(state)));
+                    "is being migrated (%s); wait until 'hactl status' shows no migration", ha_move_state_word(state)));
     }
 }
 

@@ -54,7 +54,7 @@ static void check_uuids(HaApplyPass *pass)
         const char *named = ha_sorted_find(pass->manifest->vms, b->vm) ? b->vm : a->vm;
         ha_apply_refuse_vm(pass, named,
             g_strdup_printf(
-                "has the same uuid as %s, %s; give it one of its own", named == b->vm ? a->vm : b->vm, b->key));
+                "has the same UUID as %s (%s); give each VM a unique UUID", named == b->vm ? a->vm : b->vm, b->key));
     }
 }
 

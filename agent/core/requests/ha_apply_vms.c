@@ -18,9 +18,9 @@ static char *without_definition(const HaConfig *config, const char *vm)
     g_autoptr(GPtrArray) names = ha_unknown_names(config->vms);
     const char *meant = ha_unknown_meant(vm, names);
     g_autofree char *hidden = ha_unknown_hidden(vm);
-    return g_strdup_printf("is new%s%s%s and has no definition; %s%s%sgive its libvirt XML: xml: FILE",
+    return g_strdup_printf("is new%s%s%s and has no definition; %s%s%sspecify its libvirt XML with \"xml: FILE\"",
         hidden ? ", has " : "", hidden ? hidden : "", hidden ? " in its name," : "", meant ? "did you mean " : "",
-        meant ? meant : "", meant ? "? Else " : "");
+        meant ? meant : "", meant ? "? Otherwise, " : "");
 }
 
 /* Returns: borrowed; NULL, and a refusal, when the VM's new definition can't be had. */
@@ -31,13 +31,13 @@ static const HaNeeds *new_needs(HaApplyPass *pass, const HaManifestVm *vm)
         ha_apply_refuse_vm(pass, vm->name, without_definition(pass->view->config, vm->name));
     else if (!needs)
         ha_apply_refuse_vm(pass, vm->name,
-            g_strdup_printf(
-                "has the definition %.12s..., which this host does not have; give its libvirt XML: xml: FILE",
+            g_strdup_printf("refers to definition %.12s..., which this host does not have; specify its libvirt XML "
+                            "with \"xml: FILE\"",
                 vm->hash));
     else if (strcmp(needs->name, vm->name) != 0)
         ha_apply_refuse_vm(pass, vm->name,
-            g_strdup_printf(
-                "has the definition of the domain %s; give its own, or name the VM %s", needs->name, needs->name));
+            g_strdup_printf("has a definition for domain %s; use the VM's own definition, or name the VM %s",
+                needs->name, needs->name));
     else
         return needs;
     return NULL;
@@ -50,7 +50,8 @@ static void add_vm(HaApplyPass *pass, const HaManifestVm *vm)
         return;
     if (needs->local_disk && !pass->flags.allow_local) {
         ha_apply_refuse_vm(pass, vm->name,
-            g_strdup_printf("has a disk that only one host can reach: %s; " HA_GROUND_LOCAL_REMEDY, needs->local_disk));
+            g_strdup_printf(
+                "has a disk that only one host can access: %s; " HA_GROUND_LOCAL_REMEDY, needs->local_disk));
         return;
     }
     char *refusal = ha_define_name_refusal(pass->view, needs);
@@ -65,7 +66,7 @@ static void add_vm(HaApplyPass *pass, const HaManifestVm *vm)
     change->running = vm->role != HA_ROLE_STOPPED;
     ha_apply_set(pass, change);
     ha_apply_say(pass, HA_APPLY_ADD, HA_APPLY_VMS, vm->name,
-        g_strdup_printf("to group %s, %s", vm->group, change->running ? "is started" : "stays stopped"));
+        g_strdup_printf("to group %s, %s", vm->group, change->running ? "will be started" : "will stay stopped"));
 }
 
 static void change_group(HaApplyPass *pass, const HaManifestVm *vm, const HaConfigVm *old, GString *text)
@@ -76,7 +77,7 @@ static void change_group(HaApplyPass *pass, const HaManifestVm *vm, const HaConf
     HaChange *change = ha_change_new(HA_CHANGE_VM_GROUP_SET, vm->name, NULL, NULL);
     change->group = g_strdup(vm->group);
     ha_apply_set(pass, change);
-    g_string_append_printf(text, "group %s to %s", group, vm->group);
+    g_string_append_printf(text, "group %s -> %s", group, vm->group);
 }
 
 static void change_definition(HaApplyPass *pass, const HaManifestVm *vm, const HaConfigVm *old, GString *text)
@@ -102,7 +103,8 @@ static void change_role(HaApplyPass *pass, const HaManifestVm *vm, const HaConfi
         return;
     if (!running && old->wanted_running && !pass->flags.stop) {
         ha_apply_refuse_vm(pass, vm->name,
-            g_strdup_printf("runs, and is to be stopped; permit it with --stop, or take \"running: no\" out"));
+            g_strdup_printf("is running, but the manifest lists it as stopped; add --stop to allow the shutdown, or "
+                            "remove \"running: no\""));
         return;
     }
     gboolean asks = !running && ha_guest_off_possible(pass->view, old);
@@ -110,7 +112,7 @@ static void change_role(HaApplyPass *pass, const HaManifestVm *vm, const HaConfi
                             : ha_change_new(HA_CHANGE_ROLE_SET, vm->name, NULL, NULL);
     change->running = running;
     ha_apply_set(pass, change);
-    g_string_append_printf(text, "%s%s", text->len ? ", " : "", running ? "is started" : "is shut down");
+    g_string_append_printf(text, "%s%s", text->len ? ", " : "", running ? "will be started" : "will be shut down");
 }
 
 /* It may be wanted running already: then nothing is written, and its failures are cleaned up all the same. */
@@ -120,7 +122,7 @@ static void try_again(HaApplyPass *pass, const HaManifestVm *vm, const HaConfigV
         return;
     g_ptr_array_add(pass->apply->again, g_strdup(vm->name));
     if (old->wanted_running)
-        g_string_append_printf(text, "%shas failed, and is tried again", text->len ? ", " : "");
+        g_string_append_printf(text, "%shas failed and will be retried", text->len ? ", " : "");
 }
 
 static void change_vm(HaApplyPass *pass, const HaManifestVm *vm, const HaConfigVm *old)
@@ -142,7 +144,8 @@ static void compare_vms(HaApplyPass *pass)
         if (strcmp(vm->group, HA_GROUP_DEFAULT) != 0 && !ha_config_find_group(pass->config, vm->group) &&
             !ha_sorted_find(pass->manifest->groups, vm->group))
             ha_apply_refuse_vm(pass, vm->name,
-                g_strdup_printf("is to be in the group %s, which does not exist; add it to groups", vm->group));
+                g_strdup_printf(
+                    "is assigned to group %s, which does not exist; add the group to the groups section", vm->group));
         else if (old)
             change_vm(pass, vm, old);
         else

@@ -31,21 +31,22 @@ static char *who_repeats(const HaView *view, const HaConfigVm *vm)
 {
     const char *source = ha_move_source(view, vm);
     if (!vm->pin)
-        return g_strdup_printf("%s is moved by Pacemaker itself, which would begin again at once: a standby or a "
-                               "constraint asks for it; 'pcs constraint' and 'crm_mon -1' show which",
+        return g_strdup_printf(
+            "%s is being migrated by Pacemaker because of a standby host or a constraint, and the migration would "
+            "restart immediately; run 'pcs constraint' and 'crm_mon -1' to find the cause",
             vm->name);
     if (vm->pin_reason == HA_REASON_DRAIN && wishes(view, source, HA_WISH_DRAIN))
-        return g_strdup_printf(
-            "%s leaves %s with its drain, which would move it again at once; to end the drain: hactl "
-            "undrain %s",
-            vm->name, source ? source : "its node", source ? source : "NODE");
+        return g_strdup_printf("%s is being migrated by the drain of %s, which would restart the migration "
+                               "immediately; run 'hactl undrain %s' to end the drain and cancel its migrations",
+            vm->name, source ? source : "its host", source ? source : "NODE");
     if (vm->pin_reason == HA_REASON_RETURN && wishes(view, vm->pin, HA_WISH_RETURN))
-        return g_strdup_printf("%s returns to %s with the others, and would be moved again at once; to end the return: "
-                               "hactl undrain %s",
+        return g_strdup_printf("%s is one of the VMs returning to %s, and its migration would restart immediately; run "
+                               "'hactl undrain %s' (without --return) to end the return and cancel its migrations",
             vm->name, vm->pin, vm->pin);
     if (vm->pin_mode == HA_MOVE_RESTART)
         return g_strdup_printf(
-            "%s is not migrated, but stopped and started on %s; that can't be cancelled half-way", vm->name, vm->pin);
+            "%s is being stopped and restarted on %s instead of migrated live; this cannot be canceled", vm->name,
+            vm->pin);
     return NULL;
 }
 
@@ -53,10 +54,10 @@ static char *who_repeats(const HaView *view, const HaConfigVm *vm)
 static const char *how_soon(HaMoveState state, const HaMigration *migration)
 {
     if (state == HA_MOVE_PINNED)
-        return "it had not begun";
+        return "it had not started yet";
     return migration && migration->processed_bytes
-               ? "that takes about a second"
-               : "it has just begun, so that takes 2 to 4 seconds, longer on a loaded host";
+               ? "this takes about a second"
+               : "it has only just started, so this takes 2 to 4 seconds (longer on a busy host)";
 }
 
 void ha_cancel_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
@@ -68,19 +69,20 @@ void ha_cancel_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
 
     if (state == HA_MOVE_BLOCKED || state == HA_MOVE_REVOKED) {
         ha_answer(core, effects, request->id, HA_ANSWER_OK,
-            "the move of %s has failed already, and is being cleaned up", vm->name);
+            "the migration of %s has already failed and is being cleaned up", vm->name);
         return;
     }
     if (state == HA_MOVE_LANDING || state == HA_MOVE_LANDED) {
         refuse(core, request, effects,
-            g_strdup_printf("%s runs on %s already; to move it back, when 'hactl migrate list' no longer has it: hactl "
-                            "migrate %s --to NODE",
+            g_strdup_printf("%s is already running on %s; to migrate it back, wait until 'hactl migrate list' no "
+                            "longer shows it, then run 'hactl migrate %s --to NODE'",
                 vm->name, vm->pin, typed));
         return;
     }
     if (!ha_move_in_flight(state)) {
         refuse(core, request, effects,
-            g_strdup_printf("%s is not being moved; 'hactl migrate list' names who is", vm->name));
+            g_strdup_printf(
+                "%s is not being migrated; run 'hactl migrate list' to see the migrations in progress", vm->name));
         return;
     }
     char *repeats = who_repeats(core->view, vm);
@@ -90,12 +92,12 @@ void ha_cancel_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
     }
     if (migration && migration->postcopy) {
         refuse(core, request, effects,
-            g_strdup_printf("the guest of %s runs on %s already, and the rest of its memory follows (post-copy): that "
-                            "can't be cancelled; afterwards: hactl migrate %s --to %s",
+            g_strdup_printf("%s is already running on %s in post-copy mode, so its migration cannot be canceled; to "
+                            "migrate it back afterward, run 'hactl migrate %s --to %s'",
                 vm->name, vm->pin, typed, from ? from : "NODE"));
         return;
     }
     ha_moves_cancel(core, vm->name, request->by ? request->by : "an administrator");
-    ha_answer(core, effects, request->id, HA_ANSWER_OK, "the move of %s to %s is being cancelled; %s", vm->name,
+    ha_answer(core, effects, request->id, HA_ANSWER_OK, "the migration of %s to %s is being canceled; %s", vm->name,
         vm->pin, how_soon(state, migration));
 }

@@ -54,19 +54,19 @@ char *ha_define_refusal(const HaView *view, const HaConfigVm *vm, const HaNeeds 
     const char *uuid = uuid_of(view, vm), *node = NULL;
     guint64 largest = largest_host(view, &node);
     if (strcmp(needs->name, vm->name) != 0)
-        return g_strdup_printf("the definition is that of %s, not of %s: a VM's name can't change; keep the name, or "
-                               "add another VM with 'hactl vm add'",
+        return g_strdup_printf("the definition is for %s, not %s, and a VM cannot be renamed; keep the name, or add a "
+                               "new VM with 'hactl vm add'",
             needs->name, vm->name);
     if (uuid && g_strcmp0(needs->uuid, uuid) != 0)
-        return g_strdup_printf("the definition has the uuid %s, and %s is %s: a VM's uuid can't change; keep the uuid, "
-                               "or add another VM with 'hactl vm add'",
+        return g_strdup_printf("the definition has UUID %s, but %s has %s, and a VM's UUID cannot be changed; keep the "
+                               "UUID, or add a new VM with 'hactl vm add'",
             needs->uuid, vm->name, uuid);
     if (largest && needs->mem_mib > largest)
-        return g_strdup_printf("%s would need %" G_GUINT64_FORMAT " MiB, and no host has that much for VMs: the "
-                               "largest, %s, has %" G_GUINT64_FORMAT " MiB; give it less",
+        return g_strdup_printf("%s would need %" G_GUINT64_FORMAT " MiB, but no host has that much memory for VMs (the "
+                               "largest, %s, has %" G_GUINT64_FORMAT " MiB); reduce the VM's memory",
             vm->name, needs->mem_mib, node, largest);
     if (needs->local_disk && !allow_local && !(old && old->local_disk))
-        return g_strdup_printf("%s would have a disk that only one host can reach: %s; " HA_GROUND_LOCAL_REMEDY,
+        return g_strdup_printf("%s would have a disk that only one host can access: %s; " HA_GROUND_LOCAL_REMEDY,
             vm->name, needs->local_disk);
     return NULL;
 }
@@ -88,21 +88,20 @@ char *ha_define_name_refusal(const HaView *view, const HaNeeds *needs)
     HaWhere where = ha_view_where(view, name);
     g_autofree char *template = ha_needs_template(needs);
     if (template)
-        return g_strdup_printf("has %s in its definition, which a template left there; fill the template in, and give "
-                               "what comes out",
+        return g_strdup_printf("has the unexpanded template placeholder %s in its definition; render the template and use the result",
             template);
     if (where.report && where.report->uuid && g_strcmp0(where.report->uuid, needs->uuid) != 0) {
         g_autofree char *typed = ha_vm_name_typed(name);
-        return g_strdup_printf("runs on %s, past the cluster and with another uuid, %s: this definition would be a second "
-                               "copy of it; on %s type 'hactl vm add --from-libvirt %s', which takes it over as it runs, "
-                               "or shut it down there first",
+        return g_strdup_printf("is already running on %s outside the cluster with a different UUID (%s), so this "
+                               "definition would create a second copy; on %s, run 'hactl vm add --from-libvirt %s' to "
+                               "adopt the running VM, or shut it down first",
             where.node, where.report->uuid, where.node, typed);
     }
     for (guint i = 0; !ha_name_check(name) && i < view->config->nodes->len; i++) {
         const HaConfigNode *node = view->config->nodes->pdata[i];
         const HaReport *report = ha_view_report(view, node->node);
         if (report && report->version && g_str_has_prefix(report->version, LAST_WITH_IDS_ALONE))
-            return g_strdup_printf("has a name that hactl %s on %s does not take; upgrade hactl on every host first",
+            return g_strdup_printf("has a name that hactl %s on %s does not support; upgrade hactl on every host first",
                 report->version, node->node);
     }
     return NULL;
@@ -122,11 +121,11 @@ char *ha_define_summary(const HaNeeds *old, const HaNeeds *needs)
     GString *text = g_string_new(NULL);
     if (old && old->mem_mib != needs->mem_mib)
         g_string_append_printf(
-            text, "memory %" G_GUINT64_FORMAT " to %" G_GUINT64_FORMAT " MiB", old->mem_mib, needs->mem_mib);
+            text, "memory %" G_GUINT64_FORMAT " -> %" G_GUINT64_FORMAT " MiB", old->mem_mib, needs->mem_mib);
     if (old && old->vcpus != needs->vcpus)
-        g_string_append_printf(text, "%svcpu %u to %u", text->len ? ", " : "", old->vcpus, needs->vcpus);
+        g_string_append_printf(text, "%svcpu %u -> %u", text->len ? ", " : "", old->vcpus, needs->vcpus);
     if (!text->len)
-        g_string_append(text, "same size");
+        g_string_append(text, "same memory and vCPUs");
     return g_string_free(text, FALSE);
 }
 
@@ -155,7 +154,7 @@ static GPtrArray *parts_of(const HaNeeds *old, const HaNeeds *now)
         tell_list(parts, "MAC address", old->macs, now->macs);
     }
     if (!parts->len)
-        g_ptr_array_add(parts, g_strdup("other settings, of the same size"));
+        g_ptr_array_add(parts, g_strdup("changes other than memory and vCPUs"));
     return parts;
 }
 
@@ -170,10 +169,10 @@ static GPtrArray *defined_note(const HaView *view, const HaConfigVm *vm, const H
     note->vm = g_strdup(vm->name);
     const char *by = request->by ? request->by : "admin";
     gboolean disks = g_str_has_prefix(by, HA_DEFINE_BY_DISKS);
-    note->text = disks ? g_strdup_printf("its disks were changed while it runs (%s), by a snapshot or a block job; its "
-                                         "next start takes the present ones",
+    note->text = disks ? g_strdup_printf("a snapshot or block job changed the disks of the running VM (%s); its next "
+                                         "start will use the current disks",
                              by + strlen(HA_DEFINE_BY_DISKS))
-                       : g_strdup_printf("%s, effective at its next start; asked by %s", summary, by);
+                       : g_strdup_printf("%s, effective at its next start; requested by %s", summary, by);
     for (guint i = 0; i < parts->len && !disks; i++)
         ha_note_changed(note, subject, g_strdup(parts->pdata[i]));
     g_ptr_array_add(notes, note);
@@ -184,8 +183,8 @@ static GPtrArray *defined_note(const HaView *view, const HaConfigVm *vm, const H
 static char *nowhere_warning(const HaView *view, const HaConfigVm *vm, const HaNeeds *needs)
 {
     g_autofree char *nowhere = ha_startable_with(view, vm->name, needs), *typed = ha_vm_name_typed(vm->name);
-    return nowhere ? g_strdup_printf("no host could start %s so: %s; correct it with 'hactl vm edit %s', or give a host "
-                                     "what is missing, before its next start",
+    return nowhere ? g_strdup_printf("no host could start %s with this definition: %s; before its next start, run "
+                                     "'hactl vm edit %s' to correct the definition, or add what is missing to a host",
                          vm->name, nowhere, typed)
                    : NULL;
 }
@@ -197,14 +196,14 @@ void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
     g_autofree char *refusal = NULL, *typed = ha_vm_name_typed(vm->name);
     if (g_strcmp0(request->expected, vm->definition) != 0) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "the definition of %s was changed by somebody else meanwhile, and yours was made from the one before; look "
-            "at what it is now with 'hactl vm diff %s', and make your change anew",
+            "the definition of %s has changed since your change was prepared; run 'hactl vm diff %s' to see the "
+            "current definition, then make your change again",
             vm->name, typed);
     } else if (g_strcmp0(request->needs->hash, vm->definition) == 0) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s has that definition already", vm->name);
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s already has this definition", vm->name);
     } else if (state != HA_MOVE_NONE) { /* a parameter that changes under a migration may end in a restart */
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s is being moved (%s); wait until 'hactl vm show %s' shows no move", vm->name, ha_move_state_word(state),
+            "%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name, ha_move_state_word(state),
             typed);
     } else if ((refusal = ha_define_refusal(view, vm, request->needs, request->allow_local)) ||
                (refusal = ha_disk_refusal(view, vm->name, request->needs, needs_of(view, vm)))) {
@@ -218,7 +217,7 @@ void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
         ha_write_warn(core, ha_ground_nvram_warning(view, request->needs));
         ha_write_warn(core, nowhere_warning(view, vm, request->needs));
         ha_write(core, effects, changes, !down, defined_note(view, vm, request), request->id,
-            failed ? g_strdup_printf("%s has a new definition; 'hactl vm start %s' tries it", vm->name, typed)
+            failed ? g_strdup_printf("%s has a new definition; run 'hactl vm start %s' to retry the start", vm->name, typed)
                    : g_strdup_printf("%s has a new definition, effective at its next start", vm->name));
     }
 }

@@ -18,12 +18,12 @@ static char *under_way(const HaView *view)
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
         if (ha_move_state(view, vm) != HA_MOVE_NONE || vm->off.since_s || ha_park_restarts(vm) || ha_config_vm_acts(vm))
-            return g_strdup_printf("%s is being moved, started or stopped", vm->name);
+            return g_strdup_printf("%s is being migrated, started or stopped", vm->name);
     }
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const HaConfigNode *node = view->config->nodes->pdata[i];
         if (node->state == HA_NODE_UNCLEAN)
-            return g_strdup_printf("%s is lost, and its VMs are not recovered yet", node->node);
+            return g_strdup_printf("%s is lost and its VMs are still being recovered", node->node);
         if (node->imposed.leaving)
             return g_strdup_printf("%s is being shut down", node->node);
     }
@@ -35,12 +35,11 @@ static const char *self_fencing(const HaConfig *config)
 {
     const char *policy = ha_config_find_setting(config->properties, ha_option_name(HA_OPTION_NO_QUORUM_POLICY));
     if (config->fence_watchdog)
-        return "sbd resets a host that is cut off (stonith-watchdog-timeout), and nothing can keep it from that; "
-               "replace "
-               "one link after the other, or stop the cluster on all hosts first";
+        return "sbd resets a host that is cut off (stonith-watchdog-timeout), even while the cluster is disarmed; "
+               "replace one network link at a time, or stop the cluster on all hosts first";
     if (policy && (g_ascii_strcasecmp(policy, "suicide") == 0 || g_ascii_strcasecmp(policy, "fence") == 0))
-        return "hosts that lose their quorum reset themselves (no-quorum-policy); first: crm_attribute --name "
-               "no-quorum-policy --update freeze";
+        return "hosts that lose quorum reset themselves (no-quorum-policy); run 'crm_attribute --name no-quorum-policy "
+               "--update freeze' first";
     return NULL;
 }
 
@@ -59,12 +58,12 @@ static void do_disarm(HaCore *core, const HaRequest *request, GPtrArray *effects
     g_autofree char *busy = config->disarmed ? NULL : under_way(core->view);
     const char *resets = self_fencing(config);
     if (request->deadline_s < HA_DISARM_MIN_S || request->deadline_s > HA_DISARM_MAX_S) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "a cluster is disarmed for 1 minute to 24 hours");
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "the duration must be between 1 minute and 24 hours");
     } else if (resets) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", resets);
     } else if (busy) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s, which would stand still half-way; try again when it has ended, see 'hactl status'", busy);
+            "%s, and disarming would interrupt that; try again when 'hactl status' shows that it has finished", busy);
     } else {
         HaDisarm disarm = {.since_s = core->view->now_s,
             .until_s = core->view->now_s + request->deadline_s,
@@ -92,9 +91,9 @@ static char *would_fence(const HaView *view)
         if (beat.sign == HA_BEAT_DEAD)
             continue;
         g_autofree char *sign = ha_beat_sentence(&beat);
-        return g_strdup_printf("%s is not heard%s%s%s, and would be fenced at once with all VMs that run there",
-            node->node, sign ? ": " : "", sign ? sign : "",
-            sign ? "" : ", and nobody can say whether it is dead or cut off");
+        return g_strdup_printf(
+            "%s is not responding%s%s%s, and arming would fence it immediately, with any VMs that are running on it",
+            node->node, sign ? " (" : "", sign ? sign : "", sign ? ")" : " (it may be down or only cut off)");
     }
     return NULL;
 }
@@ -105,21 +104,21 @@ static void do_arm(HaCore *core, const HaRequest *request, GPtrArray *effects)
     const HaConfigNode *lost = ha_disarmed_lost(config);
     g_autofree char *objection = config->disarmed && !request->force ? would_fence(core->view) : NULL;
     if (!config->disarm.until_s) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "the cluster is armed, nothing to do");
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "the cluster is already armed");
         return;
     }
     if (objection) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s; mend its network first, or, to have its VMs started elsewhere: hactl arm --force", objection);
+            "%s; repair the host's network first, or run 'hactl arm --force' to restart its VMs on other hosts",
+            objection);
         return;
     }
     HaNote *note = ha_note_new(HA_NOTE_ARMED);
     note->text = g_strdup_printf("by %s", request->by ? request->by : "an admin");
     if (lost)
-        ha_write_warn(
-            core, g_strdup_printf("%s is lost: it is fenced now, and its VMs start elsewhere; follow it: hactl "
-                                  "failover show %s",
-                      lost->node, lost->node));
+        ha_write_warn(core, g_strdup_printf("%s is lost: it will now be fenced and its VMs restarted on other hosts; "
+                                            "run 'hactl failover show %s' to see the progress",
+                                lost->node, lost->node));
     write_one(core, request, ha_change_new(HA_CHANGE_DISARM_CLEAR, NULL, NULL, NULL), note,
         g_strdup("the cluster is armed again"), effects);
 }
@@ -183,6 +182,6 @@ gboolean ha_disarm_request_refuses(HaCore *core, const HaRequest *request, GPtrA
         return FALSE;
     g_autofree char *said = ha_disarmed_said(&core->view->config->disarm);
     ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-        "the cluster is disarmed (%s), and Pacemaker does nothing meanwhile; end that first: hactl arm", said);
+        "the cluster is disarmed (%s), so Pacemaker takes no action; run 'hactl arm' first", said);
     return TRUE;
 }

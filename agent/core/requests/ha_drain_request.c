@@ -70,8 +70,8 @@ static gboolean finds_room(HaCore *core, const HaRequest *request, const GPtrArr
         if (move->block != HA_BLOCK_NO_TARGET)
             continue;
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s of %s finds no place while all of them are drained: %s; nothing was begun; drain them one after the "
-            "other, beginning with 'hactl drain %s'",
+            "cannot drain these hosts together, because %s on %s would have no target host: %s; drain them one at a "
+            "time, starting with 'hactl drain %s' (no drain was started)",
             move->vm, move->from, move->detail, move->from);
         return FALSE;
     }
@@ -117,7 +117,7 @@ static gboolean is_drained(const HaConfigNode *node, const HaRequest *request)
 static void ask_again(HaCore *core, const HaRequest *request, const HaConfigNode *node, GPtrArray *effects)
 {
     ha_speak(core, effects, begun_note(request, node->node, ha_node_wish(node)->why));
-    ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is being drained already, asked by %s", node->node,
+    ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is already being drained, requested by %s", node->node,
         ha_node_wish(node)->by ? ha_node_wish(node)->by : "hactl");
 }
 
@@ -146,7 +146,7 @@ static char *answer_text(const GPtrArray *nodes)
     GString *text = g_string_new("drain of ");
     for (guint i = 0; i < nodes->len; i++)
         g_string_append_printf(text, "%s%s", i ? ", " : "", (const char *)nodes->pdata[i]);
-    g_string_append(text, " begun");
+    g_string_append(text, " started");
     return g_string_free(text, FALSE);
 }
 
@@ -155,13 +155,14 @@ void ha_drain_request_do(HaCore *core, const HaRequest *request, GPtrArray *effe
     g_autoptr(GPtrArray) nodes = ha_request_drained(request);
     const char *unknown = unknown_of(core, nodes);
     if (unknown) {
-        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no node %s; 'hactl node list' names them", unknown);
+        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN,
+            "no host named %s; run 'hactl node list' to see the hosts", unknown);
         return;
     }
     if (request->vms && request->vms->len > HA_PERMIT_VMS_MAX) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "--restart names %u VMs, and can name %u; without names it permits it for all", request->vms->len,
-            HA_PERMIT_VMS_MAX);
+            "--restart lists %u VMs, but the limit is %u; use --restart without names to allow a restart of all VMs",
+            request->vms->len, HA_PERMIT_VMS_MAX);
         return;
     }
     const HaConfigNode *first = ha_config_find_node(core->view->config, request->node);

@@ -55,9 +55,9 @@ static char *shared_warning(const HaConfig *config, const char *id, const HaFenc
         .redfish = g_strcmp0(spec->agent, "fence_redfish") == 0};
     const HaFenceDevice *other = ha_ground_bmc_other(config, id, &access, spec->hosts);
     return other ? g_strdup_printf(
-                       "it has the address of %s, %s, which fences another host: one of the two hosts would be "
-                       "switched off for the other; remove the wrong one, and add it with its own: hactl fence "
-                       "remove %s",
+                       "the new device has the same address as %s (%s), which fences another host, so the wrong host "
+                       "could be powered off; remove the incorrect device (for the new one, run "
+                       "'hactl fence remove %s') and add it again with the right address",
                        other->name, access.address, spec->name)
                  : NULL;
 }
@@ -69,11 +69,10 @@ static void do_add(HaCore *core, const HaRequest *request, GPtrArray *effects)
     const char *stranger = unknown_host(core->view->config, spec);
     if (ha_fence_find(core->view->config, id)) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "fence device %s exists already; remove it first with 'hactl fence remove %s', or give the new one another "
-            "name",
+            "fence device %s already exists; run 'hactl fence remove %s' first, or choose another name",
             spec->name, spec->name);
     } else if (stranger) {
-        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no node %s; 'hactl node list' names them", stranger);
+        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no host named %s; run 'hactl node list' to see the hosts", stranger);
     } else {
         GPtrArray *changes = ha_change_list_new();
         HaChange *change = ha_change_new(HA_CHANGE_FENCE_ADD, NULL, NULL, NULL);
@@ -99,10 +98,10 @@ static const HaFenceDevice *own_device(HaCore *core, const HaRequest *request, G
         own = ha_fence_find(config, name);
     if (!own)
         ha_answer(
-            core, effects, request->id, HA_ANSWER_UNKNOWN, "no fence device %s; 'hactl fence list' names them", name);
+            core, effects, request->id, HA_ANSWER_UNKNOWN, "no fence device named %s; run 'hactl fence list' to see the devices", name);
     else if (!g_str_has_prefix(own->name, HA_FENCE_PREFIX))
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "fence device %s was not made by hactl; remove it with the tool that made it, e.g. pcs stonith delete %s",
+            "fence device %s was not created by hactl; remove it with the tool that created it, for example 'pcs stonith delete %s'",
             name, name);
     return own && g_str_has_prefix(own->name, HA_FENCE_PREFIX) ? own : NULL;
 }
@@ -114,7 +113,7 @@ static char *last_warning(const HaConfig *config, const HaFenceDevice *device)
     if (ha_halt_without(config, device->name) != HA_HALT_NO_DEVICE)
         return NULL;
     const char *text = ha_halt_text(HA_HALT_NO_DEVICE, &remedy);
-    return g_strdup_printf("it is the last one: %s; %s", text, remedy);
+    return g_strdup_printf("this was the last fence device: %s; %s", text, remedy);
 }
 
 static void do_remove(HaCore *core, const HaRequest *request, GPtrArray *effects)
@@ -126,8 +125,8 @@ static void do_remove(HaCore *core, const HaRequest *request, GPtrArray *effects
     g_autofree char *last = last_warning(core->view->config, device);
     if (node && !request->force) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "without %s nothing could fence %s%s; add another device for it first, or say --force", device->name, node,
-            last ? ", and Pacemaker would start, stop and move no VM at all" : "");
+            "without %s, no device could fence %s%s; add another fence device for that host first, or use --force", device->name, node,
+            last ? ", and Pacemaker would not start, stop or migrate any VM" : "");
         return;
     }
     g_free(core->write_warning);
@@ -148,14 +147,14 @@ static char *prospect(const HaConfig *config, const char *node)
     HaHalt halt = ha_halt_of(config);
     if (halt != HA_HALT_NONE) {
         const char *text = ha_halt_text(halt, &remedy);
-        return g_strdup_printf("its VMs do not start yet: %s; %s", text, remedy);
+        return g_strdup_printf("its VMs cannot be restarted yet: %s; %s", text, remedy);
     }
     for (guint i = 0; i < config->nodes->len; i++) {
         const HaConfigNode *other = config->nodes->pdata[i];
         if (other->state == HA_NODE_UNCLEAN && g_strcmp0(other->node, node) != 0)
-            return g_strdup_printf("its VMs start when %s is fenced too, or confirmed to be off", other->node);
+            return g_strdup_printf("its VMs will be restarted once %s is also fenced or confirmed to be off", other->node);
     }
-    return g_strdup("its VMs start elsewhere, where there is room");
+    return g_strdup("its VMs will be restarted on other hosts as capacity allows");
 }
 
 static void do_confirm(HaCore *core, const HaRequest *request, GPtrArray *effects)
@@ -164,7 +163,7 @@ static void do_confirm(HaCore *core, const HaRequest *request, GPtrArray *effect
     if (refusal || core->confirm_effect) {
         ha_answer(core, effects, request->id,
             ha_config_find_node(core->view->config, request->node) ? HA_ANSWER_REFUSED : HA_ANSWER_UNKNOWN, "%s",
-            refusal ? refusal : "another confirmation is under way; try again in a few seconds");
+            refusal ? refusal : "another confirmation is in progress; try again in a few seconds");
         return;
     }
     HaEffect *effect = ha_emit(core, effects, HA_EFFECT_CONFIRM, CONFIRM_TIMEOUT_MS);
@@ -190,8 +189,8 @@ void ha_fence_confirm_done(HaCore *core, const HaEvent *event, GPtrArray *effect
     g_autofree char *next = prospect(core->view->config, core->confirm_node);
     note->text = g_strdup_printf("confirmed to be off by %s: %s", core->confirm_by, next);
     ha_speak(core, effects, note);
-    ha_answer(core, effects, core->confirm_request, HA_ANSWER_OK, "%s is taken to be off; %s; see how it goes: hactl "
-                                                                  "failover show %s",
+    ha_answer(core, effects, core->confirm_request, HA_ANSWER_OK,
+        "%s is now considered powered off, and %s; run 'hactl failover show %s' to see the progress",
         core->confirm_node, next, core->confirm_node);
 }
 
@@ -201,9 +200,9 @@ static void note_test(HaCore *core, const HaRequest *request, GPtrArray *effects
 {
     HaNote *note = ha_note_new(HA_NOTE_FENCING);
     note->node = g_strdup(request->node);
-    note->text = g_strdup_printf("tested by %s: it is switched off and on", by_of(request));
+    note->text = g_strdup_printf("test requested by %s: the host is being power-cycled", by_of(request));
     ha_speak(core, effects, note);
-    ha_answer(core, effects, request->id, HA_ANSWER_OK, "noted");
+    ha_answer(core, effects, request->id, HA_ANSWER_OK, "recorded");
 }
 
 void ha_fence_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects)

@@ -77,7 +77,7 @@ static gboolean at_rest(const Task *task, const char *vm)
         return TRUE;
     g_autofree char *typed = ha_vm_name_typed(vm);
     ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_REFUSED,
-        "%s is being moved; wait until 'hactl vm show %s' shows no move", vm, typed);
+        "%s is being migrated; wait until 'hactl vm show %s' shows no migration", vm, typed);
     return FALSE;
 }
 
@@ -161,14 +161,14 @@ static void do_set(const Task *task)
     const HaGroup *now = ha_sorted_find(task->groups, wanted->name);
     if (now && task->request->creating)
         ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_REFUSED,
-            "group %s exists already; change it with 'hactl group set %s'", wanted->name, wanted->name);
+            "group %s already exists; run 'hactl group set %s' to change it", wanted->name, wanted->name);
     else if (!now && !task->request->creating)
         ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_UNKNOWN,
-            "no group %s; 'hactl group list' names them", wanted->name);
+            "no group named %s; run 'hactl group list' to see the groups", wanted->name);
     else if (now && ha_group_equal(now, wanted))
-        ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_OK, "group %s is so already", wanted->name);
+        ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_OK, "group %s already has these settings", wanted->name);
     else if (!now && task->groups->len >= HA_GROUPS_MAX)
-        answer(task, HA_ANSWER_REFUSED, "there are as many groups as hactl takes; delete one first");
+        answer(task, HA_ANSWER_REFUSED, "the maximum number of groups has been reached; delete a group first");
     else if (has_policy(task, now, wanted)) {
         gboolean fresh = now == NULL;
         HaNote *note = set_note(now, wanted);
@@ -189,7 +189,7 @@ static void do_delete(const Task *task)
     const char *name = task->request->group_name;
     if (!ha_sorted_find(task->groups, name)) {
         ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_UNKNOWN,
-            "no group %s; 'hactl group list' names them", name);
+            "no group named %s; run 'hactl group list' to see the groups", name);
         return;
     }
     if (!ha_rules_check_delete(task->groups, task->members, name, &error)) {
@@ -214,15 +214,14 @@ static HaRulesMember *member_to_move(const Task *task, const char *vm)
     HaRulesMember *member = ha_sorted_find(task->members, vm);
     if (!ha_config_find_vm(task->core->view->config, vm))
         ha_answer(
-            task->core, task->effects, request->id, HA_ANSWER_UNKNOWN, "no VM %s; 'hactl vm list' names them", vm);
+            task->core, task->effects, request->id, HA_ANSWER_UNKNOWN, "no VM named %s; run 'hactl vm list' to see the VMs", vm);
     else if (!member)
         ha_answer(task->core, task->effects, request->id, HA_ANSWER_REFUSED,
-            "VM %s is in none of hactl's groups, so it can't change to another; remove it and add it with 'hactl vm "
-            "add'",
+            "VM %s is not in any hactl group, so its group cannot be changed; remove the VM and add it again with 'hactl vm add'",
             vm);
     else if (request->from_group && strcmp(member->group, request->from_group) != 0)
         ha_answer(task->core, task->effects, request->id, HA_ANSWER_REFUSED,
-            "VM %s is in group %s, not in %s; 'hactl group show %s' names its VMs", vm, member->group,
+            "VM %s is in group %s, not in %s; run 'hactl group show %s' to list that group's VMs", vm, member->group,
             request->from_group, request->from_group);
     else if (at_rest(task, vm))
         return member;
@@ -238,7 +237,7 @@ static void do_vms(const Task *task)
     g_autoptr(HaNote) note = ha_note_new(HA_NOTE_GROUP);
     if (!ha_sorted_find(task->groups, name)) {
         ha_answer(task->core, task->effects, request->id, HA_ANSWER_UNKNOWN,
-            "no group %s; 'hactl group list' names them", name);
+            "no group named %s; run 'hactl group list' to see the groups", name);
         return;
     }
     for (guint i = 0; i < request->vms->len; i++) {
@@ -257,10 +256,10 @@ static void do_vms(const Task *task)
         member->group = g_strdup(name);
     }
     if (!changes->len)
-        ha_answer(task->core, task->effects, request->id, HA_ANSWER_OK, "they are in group %s already", name);
+        ha_answer(task->core, task->effects, request->id, HA_ANSWER_OK, "the VMs are already in group %s", name);
     else if (sound(task, name) && group_at_rest(task, name) && spares(task)) {
         g_autofree char *names = ha_note_join(moved);
-        char *text = g_strdup_printf("%s put into group %s", names, name);
+        char *text = g_strdup_printf("%s assigned to group %s", names, name);
         note->text = g_strdup(text);
         write_it(task, g_steal_pointer(&changes), text, g_steal_pointer(&note));
     }
@@ -301,7 +300,7 @@ gboolean ha_group_admits(HaCore *core, const HaRequest *request, const char *vm,
     if (!ha_sorted_find(task.groups, group)) {
         g_autofree char *names = names_of(task.groups);
         ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN,
-            "no group %s; there are: %s. Make it first: hactl group create %s", group, names, group);
+            "no group named %s (existing groups: %s); run 'hactl group create %s' to create it", group, names, group);
         return FALSE;
     }
     if (!group_at_rest(&task, group))

@@ -72,7 +72,7 @@ static gboolean has_homes(const HaConfig *config, const char *node)
     return FALSE;
 }
 
-/* "; vm4, vm5 start again". Returns: (transfer full), empty when none was stopped with the drain. */
+/* "; vm4, vm5 will be started again". Returns: (transfer full), empty when none was stopped with the drain. */
 static char *parked_text(const HaConfig *config, const char *node)
 {
     guint n = 0;
@@ -83,7 +83,7 @@ static char *parked_text(const HaConfig *config, const char *node)
             g_string_append_printf(text, "%s%s", n++ ? ", " : "; ", vm->name);
     }
     if (n)
-        g_string_append(text, n == 1 ? " starts again" : " start again");
+        g_string_append(text, " will be started again");
     return g_string_free(text, FALSE);
 }
 
@@ -106,10 +106,9 @@ static gboolean takes_back(HaCore *core, const HaRequest *request, const HaConfi
     if (!request->returning || node->grade != HA_GRADE_FAILING)
         return TRUE;
     ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-        "the hardware of %s is failing (%s%s%s), and its VMs stay away from it; when it is repaired: 'hactl alert "
-        "clear "
-        "%s', then this again",
-        node->node, alert ? alert->component : "see hactl alert list", alert && *alert->text ? ": " : "",
+        "the hardware of %s is failing (%s%s%s), so its VMs cannot return; repair the host, run "
+        "'hactl alert clear %s', then run this command again",
+        node->node, alert ? alert->component : "see 'hactl alert list'", alert && *alert->text ? ": " : "",
         alert ? alert->text : "", node->node);
     return FALSE;
 }
@@ -121,13 +120,13 @@ static void undrain(HaCore *core, const HaRequest *request, const HaConfigNode *
              settled = !homes || (ha_node_wish(node)->stays && !request->returning);
     if (ha_node_wish(node)->hardware && !node->standby) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "the hardware of %s is failing, and no drain keeps it out of service; 'hactl alert list %s' says what "
-            "warns, 'hactl alert clear' and 'hactl alert mute' end it",
+            "%s is out of service because its hardware is failing, not because of a drain; run 'hactl alert list %s' "
+            "to see the alerts, then 'hactl alert clear' or 'hactl alert mute' to end them",
             request->node, request->node);
         return;
     }
     if (ha_node_wish(node)->kind == HA_WISH_NONE && !node->standby && settled) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is in service, nothing to do", request->node);
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is already in service", request->node);
         return;
     }
     if (!takes_back(core, request, node, effects))
@@ -147,7 +146,7 @@ static void undrain(HaCore *core, const HaRequest *request, const HaConfigNode *
     g_autofree char *parked = parked_text(config, request->node);
     ha_write(core, effects, changes, FALSE,
         note_list(node_note(returning ? HA_NOTE_RETURN_BEGUN : HA_NOTE_DRAIN_CANCELLED, request)), request->id,
-        g_strdup_printf("%s is in service%s%s", request->node, returning ? ", its VMs return" : "", parked));
+        g_strdup_printf("%s is in service%s%s", request->node, returning ? ", and its VMs are returning" : "", parked));
 }
 
 static void do_undrain(HaCore *core, const HaRequest *request, GPtrArray *effects)
@@ -157,7 +156,7 @@ static void do_undrain(HaCore *core, const HaRequest *request, GPtrArray *effect
         undrain(core, request, node, effects);
     else
         ha_answer(
-            core, effects, request->id, HA_ANSWER_UNKNOWN, "no node %s; 'hactl node list' names them", request->node);
+            core, effects, request->id, HA_ANSWER_UNKNOWN, "no host named %s; run 'hactl node list' to see the hosts", request->node);
 }
 
 /* ---- one VM ---- */
@@ -179,21 +178,21 @@ static void do_migrate(HaCore *core, const HaRequest *request, const HaConfigVm 
     if (state != HA_MOVE_NONE) {
         g_autofree char *typed = ha_vm_name_typed(vm->name);
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s is being moved already (%s); wait until 'hactl vm show %s' shows no move", vm->name,
+            "%s is already being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name,
             ha_move_state_word(state), typed);
         return;
     }
     const char *at = ha_stray_missing(core->view, vm);
     if (at) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "Pacemaker does not know yet that %s runs on %s; try again in half a minute", vm->name, at);
+            "Pacemaker does not know yet that %s is running on %s; try again in 30 seconds", vm->name, at);
         return;
     }
     const char *lost = ha_recovery_first_of(core, NULL);
     if (lost) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "the VMs of %s are being recovered, which would wait for the end of this migration; try again when "
-            "'hactl failover list' shows it done",
+            "the VMs of %s are being recovered, and this migration would delay their recovery; try again when "
+            "'hactl failover list' shows that the failover is done",
             lost);
         return;
     }
@@ -207,7 +206,7 @@ static void do_migrate(HaCore *core, const HaRequest *request, const HaConfigVm 
     g_autoptr(HaPlan) plan = ha_core_plan_migrate(core, vm->name, request->node, request->copies, instead);
     const HaPlanMove *move = plan->moves->pdata[0];
     if (move->block != HA_BLOCK_NONE) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s can't be moved%s%s: %s%s%s", vm->name,
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s cannot be migrated%s%s: %s%s%s", vm->name,
             request->node ? " to " : "", request->node ? request->node : "", move->detail, move->remedy ? "; " : "",
             move->remedy ? move->remedy : "");
         return;
@@ -218,7 +217,7 @@ static void do_migrate(HaCore *core, const HaRequest *request, const HaConfigVm 
     g_ptr_array_add(changes, admin_pin(core, request, move, instead));
     ha_uncancel(core, effects, vm->name, move->from);
     ha_write(core, effects, changes, FALSE, note_list(ha_begun_note(move)), request->id,
-        g_strdup_printf("%s moves from %s to %s", vm->name, move->from, move->to));
+        g_strdup_printf("%s is migrating from %s to %s", vm->name, move->from, move->to));
 }
 
 static const HaConfigVm *find_uuid(const HaView *view, const char *uuid)
@@ -241,16 +240,14 @@ static void do_add(HaCore *core, const HaRequest *request, GPtrArray *effects)
     g_autofree char *name_refusal = ha_define_name_refusal(core->view, needs);
     if (ha_config_find_vm(core->view->config, needs->name)) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "VM %s exists already; change it with 'hactl vm edit', or a manifest and 'hactl apply'; another VM needs "
-            "another "
-            "name",
+            "VM %s already exists; change it with 'hactl vm edit' or 'hactl apply', or give the new VM a different name",
             needs->name);
     } else if (twin) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "VM %s has the same uuid %s; give the new one a uuid of its own", twin->name, needs->uuid);
+            "VM %s already has UUID %s; give the new VM a unique UUID", twin->name, needs->uuid);
     } else if (needs->local_disk && !request->allow_local) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s has a disk that only one host can reach: %s; " HA_GROUND_LOCAL_REMEDY, needs->name, needs->local_disk);
+            "%s has a disk that only one host can access: %s; " HA_GROUND_LOCAL_REMEDY, needs->name, needs->local_disk);
     } else if (disk_refusal) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", disk_refusal);
     } else if (name_refusal) {
@@ -279,7 +276,7 @@ static void do_remove(HaCore *core, const HaRequest *request, const HaConfigVm *
     if (where.state != HA_VM_ABSENT || vm->wanted_running) {
         g_autofree char *typed = ha_vm_name_typed(vm->name);
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s is %s%s%s; stop it first with 'hactl vm stop %s'",
-            vm->name, where.state == HA_VM_ABSENT ? "wanted running" : ha_vm_state_word(where.state),
+            vm->name, where.state == HA_VM_ABSENT ? "configured to run" : ha_vm_state_word(where.state),
             where.node ? " on " : "", where.node ? where.node : "", typed);
         return;
     }
@@ -294,9 +291,9 @@ static void do_autostart(HaCore *core, const HaRequest *request, const HaConfigV
 {
     HaNote *note = vm_note(HA_NOTE_VM_STATE, vm->name);
     note->node = g_strdup(request->node);
-    note->text = g_strdup("libvirt's autostart is taken away: it would start a second copy when the host boots");
+    note->text = g_strdup("libvirt autostart was disabled, because it would start a second copy of the VM when the host boots");
     ha_speak(core, effects, note);
-    ha_answer(core, effects, request->id, HA_ANSWER_OK, "noted");
+    ha_answer(core, effects, request->id, HA_ANSWER_OK, "recorded");
 }
 
 /* With a node it is something that this host has found out about the VM's disks, and that nobody asked for. */
@@ -306,10 +303,10 @@ static void do_disk_moved(HaCore *core, const HaRequest *request, const HaConfig
     note->node = g_strdup(request->node);
     note->text = request->node && request->why
                      ? g_strdup(request->why)
-                     : g_strdup_printf("%s; asked by %s", request->why ? request->why : "a disk of it was moved",
+                     : g_strdup_printf("%s; requested by %s", request->why ? request->why : "one of its disks was moved",
                            request->by ? request->by : "admin");
     ha_speak(core, effects, note);
-    ha_answer(core, effects, request->id, HA_ANSWER_OK, "noted");
+    ha_answer(core, effects, request->id, HA_ANSWER_OK, "recorded");
 }
 
 /* ---- the cluster's settings ---- */
@@ -329,13 +326,13 @@ static void do_tune(HaCore *core, const HaRequest *request, GPtrArray *effects)
     g_autofree char *other = NULL;
     g_autoptr(GPtrArray) changes = ha_recommended_missing(core->view->config, request->quorum_device, &other);
     if (changes->len == 0) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "every recommended setting is there%s%s",
-            other ? ", apart from " : "", other ? other : "");
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "all recommended settings are already in place%s%s",
+            other ? ", except " : "", other ? other : "");
         return;
     }
     HaNote *note = ha_note_new(HA_NOTE_TUNED);
     note->text = settings_text(changes);
-    char *answer = g_strdup_printf("set: %s%s%s", note->text, other ? "; left as they are: " : "", other ? other : "");
+    char *answer = g_strdup_printf("set: %s%s%s", note->text, other ? "; left unchanged: " : "", other ? other : "");
     ha_write(core, effects, g_steal_pointer(&changes), FALSE, note_list(note), request->id, answer);
 }
 
@@ -386,12 +383,12 @@ static void do_apply(HaCore *core, const HaRequest *request, GPtrArray *effects)
     } else if (n == 0) {
         try_again(core, apply, effects);
         ha_answer(core, effects, request->id, HA_ANSWER_OK,
-            apply->again->len ? "VMs that had failed are tried again" : "nothing to change");
+            apply->again->len ? "failed VMs are being retried" : "nothing to change");
     } else {
         try_again(core, apply, effects);
         HaNote *note = applied_note(apply, request);
         ha_write(core, effects, g_ptr_array_ref(apply->changes), TRUE, note_list(note), request->id,
-            g_strdup_printf("%u changes written", n));
+            g_strdup_printf("%u change%s written", n, n == 1 ? "" : "s"));
     }
 }
 
@@ -401,12 +398,12 @@ static void do_vm(HaCore *core, const HaRequest *request, GPtrArray *effects)
 {
     const HaConfigVm *vm = ha_config_find_vm(core->view->config, request->vm);
     if (!vm) {
-        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no VM %s; 'hactl vm list' names them", request->vm);
+        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no VM named %s; run 'hactl vm list' to see the VMs", request->vm);
         return;
     }
     if (request->kind == HA_REQUEST_MIGRATE && request->node && !ha_config_find_node(core->view->config, request->node))
         ha_answer(
-            core, effects, request->id, HA_ANSWER_UNKNOWN, "no node %s; 'hactl node list' names them", request->node);
+            core, effects, request->id, HA_ANSWER_UNKNOWN, "no host named %s; run 'hactl node list' to see the hosts", request->node);
     else if (request->kind == HA_REQUEST_MIGRATE)
         do_migrate(core, request, vm, effects);
     else if (request->kind == HA_REQUEST_VM_REMOVE)
@@ -489,7 +486,7 @@ void ha_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects)
         break;
     case HA_REQUEST_PLAN_OFF:
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "hactl switches no node off; drain those that 'hactl balance --plan-off' names, then switch them off");
+            "hactl does not power off hosts; drain the hosts that 'hactl balance --plan-off' lists, then power them off yourself");
         break;
     case HA_REQUESTS:
         g_assert_not_reached();

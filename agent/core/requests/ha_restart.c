@@ -26,29 +26,32 @@ static char *stops_refusal(const HaConfigVm *vm, const char *typed)
     const char *with = vm->parked ? vm->parked : vm->off.with;
     if (with)
         return g_strdup_printf(
-            "%s is shut down with the drain of %s; 'hactl undrain %s' starts it again", vm->name, with, with);
+            "%s is shut down for the drain of %s; run 'hactl undrain %s' to start it again", vm->name, with, with);
     if (vm->off.since_s)
         return g_strdup_printf(
-            "%s is being stopped; 'hactl vm start %s' takes that back, or starts it once it is off", vm->name, typed);
+            "%s is being stopped; run 'hactl vm start %s' to cancel the stop, or to start the VM once it is off",
+            vm->name, typed);
     return vm->wanted_running
                ? NULL
-               : g_strdup_printf(
-                     "%s is stopped, there is nothing to restart; 'hactl vm start %s' starts it", vm->name, typed);
+               : g_strdup_printf("%s is stopped, so there is nothing to restart; run 'hactl vm start %s' to start it",
+                     vm->name, typed);
 }
 
 /* It would go off, and stay so. Returns: (transfer full) nullable. */
 static char *start_refusal(const HaView *view, const HaConfigVm *vm, const char *typed)
 {
     if (ha_ground_stale_fact(view, vm->name))
-        return g_strdup_printf("%s would start from outdated disk images, because its definition has not followed a "
-                               "snapshot or block job; 'hactl status' shows why, 'hactl vm edit %s' corrects it",
+        return g_strdup_printf(
+            "%s would start from outdated disk images, because its definition was not updated after a snapshot or "
+            "block job; run 'hactl status' to see why, and 'hactl vm edit %s' to correct the definition",
             vm->name, typed);
     g_auto(HaUnmet) halted = ha_unmet_halted(view, vm);
     if (halted.why)
         return g_strdup_printf("%s would not start again: %s; %s", vm->name, halted.why, halted.remedy);
     g_autofree char *nowhere = ha_startable_nowhere(view, vm->name);
-    return nowhere ? g_strdup_printf("%s would not start again, no host could take it: %s; 'hactl vm diff %s' shows "
-                                     "what changes at its next start, 'hactl vm edit %s' corrects it",
+    return nowhere ? g_strdup_printf(
+                         "%s would not start again, because no host could run it: %s; run 'hactl vm diff %s' to see "
+                         "what changes at its next start, and 'hactl vm edit %s' to correct the definition",
                          vm->name, nowhere, typed, typed)
                    : NULL;
 }
@@ -59,14 +62,14 @@ static char *guest_refusal(const HaView *view, const HaConfigVm *vm, gboolean fo
     HaMoveState move = ha_move_state(view, vm);
     HaWhere where = ha_view_where(view, vm->name);
     if (move != HA_MOVE_NONE)
-        return g_strdup_printf("%s is being moved (%s); wait until 'hactl vm show %s' shows no move", vm->name,
+        return g_strdup_printf("%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name,
             ha_move_state_word(move), typed);
     if (!where.node)
-        return g_strdup_printf("%s runs nowhere at present; see why: hactl explain %s", vm->name, typed);
+        return g_strdup_printf("%s is not running; run 'hactl explain %s' to see why", vm->name, typed);
     if (force || ha_guest_off_possible(view, vm))
         return NULL;
-    return g_strdup_printf("the guest of %s can't be asked to shut down now (%s on %s); 'hactl vm restart %s --force' "
-                           "switches it off and starts it again",
+    return g_strdup_printf("%s cannot be shut down gracefully now (%s on %s); run 'hactl vm restart %s --force' to "
+                           "power it off and start it again",
         vm->name, ha_vm_state_word(where.state), where.node, typed);
 }
 
@@ -85,7 +88,7 @@ void ha_restart_write(HaCore *core, const HaConfigVm *vm, const char *by, gboole
     GPtrArray *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     HaNote *note = ha_note_new(HA_NOTE_VM_STATE);
     note->vm = g_strdup(vm->name);
-    note->text = g_strdup_printf("restart asked by %s%s%s", by, why ? ": " : "", why ? why : "");
+    note->text = g_strdup_printf("restart requested by %s%s%s", by, why ? ": " : "", why ? why : "");
     g_ptr_array_add(notes, note);
     if (force) {
         ha_guest_off_tell(core, effects, vm, 0);
@@ -94,16 +97,16 @@ void ha_restart_write(HaCore *core, const HaConfigVm *vm, const char *by, gboole
         g_ptr_array_add(changes, ha_guest_off_change(core->view, vm->name, by, HA_PARK_RESTART, NULL));
     }
     ha_write(core, effects, changes, FALSE, notes, request_id,
-        force ? g_strdup_printf("%s is switched off, and starts again", vm->name)
-              : g_strdup_printf(
-                    "the guest of %s is asked to shut down, and switched off after %u s; it then starts again",
+        force ? g_strdup_printf("%s is being powered off and will be started again", vm->name)
+              : g_strdup_printf("%s was asked to shut down, and will be powered off if it is still running after %u s; "
+                                "it will then be started again",
                     vm->name, ha_guest_off_guest_s(core->view, vm)));
 }
 
 void ha_restart_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
 {
     if (ha_park_restarts(vm) && !(request->force && vm->wanted_running)) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is being restarted already", vm->name);
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is already being restarted", vm->name);
         return;
     }
     g_autofree char *refusal = ha_restart_refusal(core->view, vm, request->force);

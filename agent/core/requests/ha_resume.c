@@ -22,22 +22,25 @@ static char *refusal(const HaView *view, const HaConfigVm *vm, const HaWhere *wh
     switch (where->state) {
     case HA_VM_PAUSED:
     case HA_VM_IO_ERROR:
-        return busy ? g_strdup_printf(
-                          "%s: libvirt is busy with it: %s; try again when that has ended", vm->name, busy->text)
+        return busy ? g_strdup_printf("%s is busy with a libvirt job: %s; try again when the job has finished",
+                          vm->name, busy->text)
                     : NULL;
     case HA_VM_MIGRATING:
     case HA_VM_INCOMING:
-        return g_strdup_printf("%s is being moved, and goes on by itself; see 'hactl migrate list'", vm->name);
+        return g_strdup_printf(
+            "%s is being migrated and will resume automatically; run 'hactl migrate list' to see the progress",
+            vm->name);
     case HA_VM_CRASHED:
         return g_strdup_printf(
-            "%s has crashed, and can't go on; to start it anew: hactl vm restart %s --force", vm->name, typed);
+            "%s has crashed and cannot be resumed; run 'hactl vm restart %s --force' to restart it", vm->name, typed);
     case HA_VM_POSTCOPY_BROKEN:
-        return g_strdup_printf(
-            "half of the memory of %s is on another host; restore the network between the two", vm->name);
+        return g_strdup_printf("the post-copy migration of %s was interrupted, and part of its memory is on another "
+                               "host; restore the network between the two hosts",
+            vm->name);
     case HA_VM_ABSENT:
-        return g_strdup_printf("%s is off; to start it: hactl vm start %s", vm->name, typed);
+        return g_strdup_printf("%s is not running; run 'hactl vm start %s' to start it", vm->name, typed);
     case HA_VM_UNKNOWN:
-        return g_strdup_printf("nobody can say how %s is; start hactld and libvirt on %s", vm->name,
+        return g_strdup_printf("the state of %s is unknown; start hactld and libvirt on %s", vm->name,
             where->node ? where->node : "its host");
     case HA_VM_RUNNING:
     case HA_VM_STATES:
@@ -50,7 +53,7 @@ void ha_resume_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
 {
     HaWhere where = ha_view_where(core->view, vm->name);
     if (where.state == HA_VM_RUNNING) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s runs on %s", vm->name, where.node);
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is already running on %s", vm->name, where.node);
         return;
     }
     g_autofree char *why = refusal(core->view, vm, &where);

@@ -6,7 +6,6 @@
 #include "agent/core/ground/ha_ground_disk_used.h"
 #include "agent/core/ground/ha_ground_stale.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/requests/ha_spare_check.h"
 #include "agent/core/rules/ha_guest_off.h"
@@ -22,7 +21,7 @@ static HaNote *role_note(const HaRequest *request, const char *what)
     HaNote *note = ha_note_new(HA_NOTE_VM_STATE);
     note->vm = g_strdup(request->vm);
     g_autofree char *subject = g_strconcat("vms.", request->vm, NULL);
-    note->text = g_strdup_printf("%s asked by %s", what, by_of(request));
+    note->text = g_strdup_printf("%s requested by %s", what, by_of(request));
     ha_note_changed(note, subject, g_strdup(what));
     return note;
 }
@@ -40,15 +39,15 @@ static void ask_guest(HaCore *core, const HaRequest *request, const HaConfigVm *
     if (vm->off.since_s && !vm->off.with) {
         g_autofree char *typed = ha_vm_name_typed(vm->name);
         ha_answer(core, effects, request->id, HA_ANSWER_OK,
-            "the guest of %s is asked to shut down already; 'hactl vm stop %s --force' switches it off at once",
+            "%s has already been asked to shut down; run 'hactl vm stop %s --force' to power it off immediately",
             vm->name, typed);
         return;
     }
     GPtrArray *changes = ha_change_list_new();
     g_ptr_array_add(changes, ha_guest_off_change(core->view, vm->name, by_of(request), NULL, NULL));
     ha_write(core, effects, changes, FALSE, role_notes(request, "stop"), request->id,
-        g_strdup_printf("the guest of %s is asked to shut down, and switched off after %u s", vm->name,
-            ha_guest_off_guest_s(core->view, vm)));
+        g_strdup_printf("%s was asked to shut down, and will be powered off if it is still running after %u s",
+            vm->name, ha_guest_off_guest_s(core->view, vm)));
 }
 
 /* A guest that was asked may go off all the same. */
@@ -56,7 +55,8 @@ static void keep_on(HaCore *core, const HaRequest *request, const HaConfigVm *vm
 {
     if (vm->off.with && !ha_park_restarts(vm)) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s is being shut down with the drain of %s; start it when it is off, and it starts on another node",
+            "%s is being shut down for the drain of %s; wait until it is off, then start it again to run it on another "
+            "host",
             vm->name, vm->off.with);
         return;
     }
@@ -65,15 +65,15 @@ static void keep_on(HaCore *core, const HaRequest *request, const HaConfigVm *vm
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_OFF_CLEAR, vm->name, NULL, NULL));
     ha_write(core, effects, changes, FALSE, role_notes(request, "start"), request->id,
         g_strdup_printf(
-            "%s is no longer to stop; should its guest shut down all the same, Pacemaker starts it again", vm->name));
+            "the stop of %s was canceled; if the guest shuts down anyway, Pacemaker will start it again", vm->name));
 }
 
 static void refuse_stale(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
 {
     g_autofree char *typed = ha_vm_name_typed(vm->name);
     ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-        "the next start of %s would use outdated disk images, because its definition has not followed a snapshot or "
-        "block job; correct it first with 'hactl vm edit %s', or add --force to switch the VM off anyway",
+        "the next start of %s would use outdated disk images, because its definition was not updated after a snapshot "
+        "or block job; correct it first with 'hactl vm edit %s', or add --force to power off the VM anyway",
         vm->name, typed);
 }
 
@@ -101,12 +101,13 @@ void ha_role_request_do(HaCore *core, const HaRequest *request, const HaConfigVm
         ha_start_again_afterwards(core, vm);
     if (barred && vm->wanted_running && !vm->parked) {
         ha_start_again_ask(core, vm, effects);
-        ha_speak(core, effects, role_note(request, "another start"));
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is tried again on the nodes where it failed", vm->name);
+        ha_speak(core, effects, role_note(request, "start retry"));
+        ha_answer(core, effects, request->id, HA_ANSWER_OK,
+            "the start of %s is being retried on the hosts where it failed", vm->name);
         return;
     }
     if (vm->wanted_running == running && !vm->parked) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is wanted %s already", vm->name,
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is already configured to be %s", vm->name,
             running ? "running" : "stopped");
         return;
     }
@@ -117,7 +118,7 @@ void ha_role_request_do(HaCore *core, const HaRequest *request, const HaConfigVm
     }
     g_autofree char *used = running ? ha_ground_used(core->view, vm->name) : NULL;
     if (used) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, HA_ROOM_USED "%s", used);
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "disk in use: %s", used);
         return;
     }
     if (running && !ha_spare_check_start(core, request, vm->name, NULL, effects))
@@ -130,7 +131,7 @@ void ha_role_request_do(HaCore *core, const HaRequest *request, const HaConfigVm
     g_ptr_array_add(changes, change);
     ha_write(core, effects, changes, FALSE, role_notes(request, running ? "start" : "stop"), request->id,
         g_strdup_printf("%s %s", vm->name,
-            running ? "starts"
-            : force ? "is switched off"
-                    : "stops"));
+            running ? "is starting"
+            : force ? "is being powered off"
+                    : "is stopping"));
 }

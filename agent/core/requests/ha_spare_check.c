@@ -9,7 +9,7 @@ gboolean ha_spare_check_permits(
 {
     g_autofree char *breach = ha_spare_breach(core->view, ha_suppose_view(would_be), place_lacking);
     if (breach && request->strict) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s; or do it without --strict", breach);
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s, or run the command without --strict", breach);
         return FALSE;
     }
     g_free(core->write_warning);

@@ -50,8 +50,8 @@ static char *refusal(const HaCore *core, const HaUpdate *wanted, const GPtrArray
 {
     HaWindow window = ha_option_window(core->view->config);
     if (wanted->in_window && !window.n)
-        return g_strdup_printf("there is no window to keep to; set one: crm_attribute --name %s --update "
-                               "'sat,sun 01:00-05:00'",
+        return g_strdup_printf("no update window is configured; set one, for example with 'crm_attribute --name %s "
+                               "--update \"sat,sun 01:00-05:00\"'",
             ha_option_name(HA_OPTION_UPDATE_WINDOW));
     char *lacks = wanted->in_window ? ha_window_lacks_zone(&window) : NULL;
     if (lacks)
@@ -61,15 +61,16 @@ static char *refusal(const HaCore *core, const HaUpdate *wanted, const GPtrArray
         if (!((const HaUpdateTurn *)turns->pdata[i])->why)
             return NULL;
     const HaUpdateTurn *first = turns->pdata[0];
-    return g_strdup_printf("no host can be updated now, and nothing was begun; %s: %s", first->node, first->why);
+    return g_strdup_printf(
+        "the update was not started, because no host can be updated now; %s: %s", first->node, first->why);
 }
 
 static char *begun_text(const HaUpdate *update, const char *by)
 {
     g_autofree char *names = ha_update_run_names(update->left);
     return g_strdup_printf("%s: %s; reboot %s%s%s%s%s", by, names, ha_update_reboot_word(update->reboot),
-        update->fencing ? ", through fencing" : "", update->in_window ? ", in its window" : "",
-        update->command ? ", by " : "", update->command ? update->command : "");
+        update->fencing ? ", by fencing" : "", update->in_window ? ", within the update window" : "",
+        update->command ? ", with command " : "", update->command ? update->command : "");
 }
 
 static void begin(HaCore *core, const HaRequest *request, GPtrArray *effects)
@@ -77,7 +78,8 @@ static void begin(HaCore *core, const HaRequest *request, GPtrArray *effects)
     const HaConfig *config = core->view->config;
     const char *unknown = unknown_of(config, request->update);
     if (unknown) {
-        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no node %s; 'hactl node list' names them", unknown);
+        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN,
+            "no host named %s; run 'hactl node list' to see the hosts", unknown);
         return;
     }
     g_autoptr(HaUpdate) update = ha_update_copy(request->update);
@@ -98,7 +100,7 @@ static void begin(HaCore *core, const HaRequest *request, GPtrArray *effects)
     HaNote *note = ha_update_run_note(HA_NOTE_UPDATE_BEGUN, NULL, text);
     note->value = (guint64)update->id;
     answer_written(core, request, changes, note,
-        g_strdup_printf("the update of %u host%s has begun", update->left->len, update->left->len == 1 ? "" : "s"),
+        g_strdup_printf("the update of %u host%s has started", update->left->len, update->left->len == 1 ? "" : "s"),
         effects);
 }
 
@@ -129,23 +131,23 @@ static void go_on(HaCore *core, const HaRequest *request, HaUpdate *update, GPtr
     g_autofree char *sentence = ha_update_run_sentence(update);
     if (!asks_nothing(request->update)) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "an update that %s asked for is under way: %s; 'hactl update' without options follows it, or has it go on; "
-            "'hactl update stop' ends it",
-            update->by ? update->by : "somebody", sentence);
+            "an update requested by %s is already in progress: %s; run 'hactl update' without options to follow or "
+            "resume it, or 'hactl update stop' to end it",
+            update->by ? update->by : "an admin", sentence);
         return;
     }
     if (!update->halted && !update->stopping) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "an update is under way: %s", sentence);
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "an update is in progress: %s", sentence);
         return;
     }
     take_up(core->view->config, update, core->view->now_s);
     GPtrArray *changes = ha_change_list_new();
     g_ptr_array_add(changes, ha_update_run_save(update));
-    g_autofree char *text = g_strdup_printf("it goes on, asked by %s", by_of(request));
+    g_autofree char *text = g_strdup_printf("resumed by %s", by_of(request));
     if (update->node && update->step == HA_UPDATE_DRAIN) /* VMs that failed to move are tried afresh */
         ha_speak(core, effects, ha_update_run_note(HA_NOTE_DRAIN_BEGUN, update->node, HA_UPDATE_WHY));
     answer_written(core, request, changes, ha_update_run_note(HA_NOTE_UPDATE_STEP, update->node, text),
-        g_strdup(update->node ? "the update goes on where it stood still" : "the update goes on"), effects);
+        g_strdup(update->node ? "the update is resuming where it halted" : "the update is resuming"), effects);
 }
 
 static void stop(HaCore *core, const HaRequest *request, HaUpdate *update, GPtrArray *effects)
@@ -153,19 +155,19 @@ static void stop(HaCore *core, const HaRequest *request, HaUpdate *update, GPtrA
     gboolean now = !update->node || update->halted;
     g_autofree char *left = ha_update_run_names(update->left);
     if (update->stopping && !now) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "the update ends after %s already", update->node);
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "the update is already set to end after %s", update->node);
         return;
     }
     char *answer =
-        !now ? g_strdup_printf("the update ends after %s%s%s", update->node, *left ? "; left out: " : "", left)
+        !now ? g_strdup_printf("the update will end after %s%s%s", update->node, *left ? "; skipped: " : "", left)
         : update->node && !update->drained
-            ? g_strdup_printf("the update has ended; %s stays out of service, until: hactl undrain %s --return",
+            ? g_strdup_printf("the update has ended; %s stays out of service until you run 'hactl undrain %s --return'",
                   update->node, update->node)
             : g_strdup("the update has ended");
     HaNote *note = ha_update_run_note(now ? HA_NOTE_UPDATE_DONE : HA_NOTE_UPDATE_STEP, now ? NULL : update->node, NULL);
-    note->text = now ? g_strdup_printf("%u host%s updated; stopped by %s%s%s", update->done,
-                           update->done == 1 ? "" : "s", by_of(request), *left ? "; left out: " : "", left)
-                     : g_strdup_printf("it is the last one: stopped by %s", by_of(request));
+    note->text = now ? g_strdup_printf("%u host%s updated, stopped by %s%s%s", update->done,
+                           update->done == 1 ? "" : "s", by_of(request), *left ? "; skipped: " : "", left)
+                     : g_strdup_printf("stop requested by %s: the update will end after this host", by_of(request));
     note->value = now ? update->done : 0;
     update->stopping = TRUE;
     GPtrArray *changes = ha_change_list_new();
@@ -183,5 +185,5 @@ void ha_update_request_do(HaCore *core, const HaRequest *request, GPtrArray *eff
     else if (update)
         stop(core, request, update, effects);
     else
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "no update is under way");
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "no update is in progress");
 }

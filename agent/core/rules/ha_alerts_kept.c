@@ -56,7 +56,7 @@ static HaNote *note_of(const char *node, char *text)
 static char *sentence(const HaAlert *alert)
 {
     return g_strdup_printf("%s, %s: %s (%s)", alert->component, ha_health_severity_name(alert->severity),
-        *alert->text ? alert->text : "no more is said", alert->source);
+        *alert->text ? alert->text : "no details", alert->source);
 }
 
 static void add_news(GPtrArray *notes, const char *node, const GPtrArray *news)
@@ -64,7 +64,8 @@ static void add_news(GPtrArray *notes, const char *node, const GPtrArray *news)
     for (guint i = 0; i < news->len && i < NAMED_MAX; i++)
         g_ptr_array_add(notes, note_of(node, sentence(news->pdata[i])));
     if (news->len > NAMED_MAX)
-        g_ptr_array_add(notes, note_of(node, g_strdup_printf("and %u more alerts", news->len - NAMED_MAX)));
+        g_ptr_array_add(notes, note_of(node, g_strdup_printf("and %u more alert%s", news->len - NAMED_MAX,
+                                                 news->len - NAMED_MAX == 1 ? "" : "s")));
 }
 
 /* ---- what sensors report ---- */
@@ -161,14 +162,15 @@ static void raise_alert(HaCore *core, const HaRequest *request, const HaConfigNo
     if (!ha_alerts_put(alerts, alert, core->view->now_s)) {
         g_free(said);
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s has %u alerts that weigh as much; 'hactl alert clear %s' ends those that are over", node->node,
-            HA_ALERTS_MAX, node->node);
+            "%s already has the maximum of %u alerts, all at least as severe; run 'hactl alert clear %s' to clear "
+            "those that are resolved",
+            node->node, HA_ALERTS_MAX, node->node);
         return;
     }
     const char *grade = ha_health_grade_name(grade_of(core, alerts));
     if (same(node->alerts, alerts)) {
         g_free(said);
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s has this alert already; its hardware is %s", node->node,
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s already has this alert; its hardware is %s", node->node,
             grade);
         return;
     }
@@ -236,7 +238,7 @@ static const char *done_word(const HaRequest *request)
     if (request->kind == HA_REQUEST_ALERT_CLEAR)
         return "cleared";
     if (request->kind == HA_REQUEST_ALERT_MUTE)
-        return request->force ? "counts again" : "muted";
+        return request->force ? "unmuted" : "muted";
     return "acknowledged";
 }
 
@@ -265,16 +267,17 @@ static void change_alerts(HaCore *core, const HaRequest *request, const HaConfig
     }
     if (told)
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s still warns of %s (%s); repair it, and clear the source's own log, which is read again within a "
-            "minute; or "
-            "let it count for nothing with 'hactl alert mute %s'",
+            "%s still reports a fault in %s (%s); repair the component and clear the source's own log, which is read "
+            "again within a minute, or run 'hactl alert mute %s' to ignore the alert",
             told->source, told->component, told->text, node->node);
     else if (!names->len && is_unwritten(core, node, component))
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "this alert of %s is new, and is recorded when no VM is migrating. Run the command again then", node->node);
-    else if (!names->len)
-        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "%s has no such alert; 'hactl alert list' names them",
+            "this alert on %s is new and cannot be recorded while VMs are migrating; run the command again after the "
+            "migrations have finished",
             node->node);
+    else if (!names->len)
+        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN,
+            "%s has no such alert; run 'hactl alert list' to see the alerts", node->node);
     else
         write_alerts(core, request, node, alerts,
             note_of(node->node, g_strdup_printf("%s: %s, by %s", names->str, done_word(request), by_of(request))),
@@ -286,8 +289,8 @@ void ha_alerts_kept_request_do(HaCore *core, const HaRequest *request, GPtrArray
 {
     const HaConfigNode *node = ha_config_find_node(core->view->config, request->node);
     if (!node)
-        ha_answer(
-            core, effects, request->id, HA_ANSWER_UNKNOWN, "no node %s; 'hactl node list' names them", request->node);
+        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN,
+            "no host named %s; run 'hactl node list' to see the hosts", request->node);
     else if (request->kind == HA_REQUEST_ALERT_RAISE)
         raise_alert(core, request, node, effects);
     else

@@ -53,9 +53,8 @@ static void look(HaCore *core, GPtrArray *effects)
     g_autofree char *hosts = ha_note_join(names);
     HaNote *note = ha_note_new(HA_NOTE_NODE_STATE);
     note->at_ms = up_s * 1000;
-    note->text = g_strdup_printf(
-        "%s were all off at once, since the last event before this or later; the first booted %" G_GINT64_FORMAT
-        " s after that event",
+    note->text = g_strdup_printf("all hosts (%s) were down at the same time; the first one booted %" G_GINT64_FORMAT
+                                 " s after the last event recorded before the outage",
         hosts, gap_s);
     ha_speak(core, effects, note);
 }

@@ -45,15 +45,15 @@ static const char *restless_node(const HaCore *core, const HaConfigNode *node)
     const HaView *view = core->view;
     const HaReport *report = ha_view_report(view, node->node);
     if (ha_node_wish(node)->kind == HA_WISH_RETURN)
-        return "VMs return to it";
+        return "VMs are returning to this host";
     if (ha_node_wish(node)->hardware)
-        return ha_evacuate_has_work(core, node) ? "its hardware is failing, and its VMs leave" : NULL;
+        return ha_evacuate_has_work(core, node) ? "the host is being evacuated because its hardware is failing" : NULL;
     if (ha_node_wish(node)->kind == HA_WISH_DRAIN && !node->standby)
-        return "it is being drained";
+        return "the host is being drained";
     if (node->state == HA_NODE_UNCLEAN)
-        return "it was lost and waits to be fenced";
+        return "the host is lost and is waiting to be fenced";
     if (node->state == HA_NODE_ONLINE && (!report || report->libvirt != HA_LIBVIRT_OK))
-        return "its hactld or its libvirt is away";
+        return "hactld or libvirt is not responding";
     return NULL;
 }
 
@@ -73,11 +73,11 @@ static char *unrest(const HaCore *core)
         const HaConfigVm *vm = view->config->vms->pdata[i];
         HaMoveState state = ha_move_state(view, vm);
         if (state != HA_MOVE_NONE)
-            return g_strdup_printf("%s is under way (%s)", vm->name, ha_move_state_word(state));
+            return g_strdup_printf("%s is being migrated (%s)", vm->name, ha_move_state_word(state));
         if (vm->wanted_running && vm->managed && ha_stray_missing(view, vm))
-            return g_strdup_printf("Pacemaker does not know yet where %s runs", vm->name);
+            return g_strdup_printf("Pacemaker does not know yet where %s is running", vm->name);
         if (vm->wanted_running && vm->managed && !ha_view_where(view, vm->name).node)
-            return g_strdup_printf("%s is wanted and runs nowhere", vm->name);
+            return g_strdup_printf("%s should be running but is not", vm->name);
     }
     return NULL;
 }
@@ -170,7 +170,7 @@ static void begin(HaCore *core, GPtrArray *effects, HaPlan *plan, const char *by
     g_free(balance->round_by);
     balance->round_by = g_strdup(by);
     HaNote *note = ha_note_new(HA_NOTE_BALANCE);
-    note->text = g_strdup_printf("%s; by %s", sentence, by);
+    note->text = g_strdup_printf("%s; started by %s", sentence, by);
     ha_speak(core, effects, note);
 }
 
@@ -274,7 +274,7 @@ void ha_balance_request(HaCore *core, const HaRequest *request, GPtrArray *effec
     g_autofree char *sentence = NULL;
     if (why) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "nothing is moved for balance now: %s; wait until 'hactl status' shows it at rest", why);
+            "cannot balance the load now: %s; try again when 'hactl status' no longer shows this", why);
         return;
     }
     HaPlan *plan = ha_core_plan_balance(core);

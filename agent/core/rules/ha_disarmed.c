@@ -65,11 +65,14 @@ static void tell_lost(HaCore *core, const HaFailover *failover, GPtrArray *effec
     const HaNote *last = ha_memory_last_of_node(core->memory, failover->node, HA_NOTE_ALARM, HA_NOTE_ALARM);
     if (!failover->id || failover->fenced_ms || (last && last->id > failover->id))
         return;
+    guint n = failover->vms->len;
+    g_autofree char *vms =
+        n ? g_strdup_printf(", and its %u VM%s will not be recovered,", n, n == 1 ? "" : "s") : g_strdup("");
     HaNote *note = ha_note_new(HA_NOTE_ALARM);
     note->node = g_strdup(failover->node);
-    note->text = g_strdup_printf("%s is lost while the cluster is disarmed: it is not fenced, and its %u VM%s for "
-                                 "'hactl arm'",
-        failover->node, failover->vms->len, failover->vms->len == 1 ? " waits" : "s wait");
+    note->text =
+        g_strdup_printf("%s is lost while the cluster is disarmed: it will not be fenced%s until you run 'hactl arm'",
+            failover->node, vms);
     ha_speak(core, effects, note);
 }
 
@@ -84,10 +87,10 @@ static void warn_of_end(HaCore *core, const HaDisarm *disarm, GPtrArray *effects
         return;
     seen->warned_s = disarm->until_s;
     HaNote *note = ha_note_new(HA_NOTE_ALARM);
-    note->text =
-        g_strdup_printf("the cluster is armed again in %" G_GINT64_FORMAT
-                        " s, and fences %s then, which it does not hear; for more time: hactl disarm --for 30m",
-            (rest_ms + 999) / 1000, lost->node);
+    note->text = g_strdup_printf(
+        "the cluster will be armed again in %" G_GINT64_FORMAT
+        " s and will then fence %s, which is not responding; run 'hactl disarm --for 30m' if you need more time",
+        (rest_ms + 999) / 1000, lost->node);
     ha_speak(core, effects, note);
 }
 
@@ -114,7 +117,7 @@ static void tidy(HaCore *core, GPtrArray *effects)
         return;
     GPtrArray *changes = ha_change_list_new(), *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     HaNote *note = ha_note_new(HA_NOTE_ARMED);
-    note->text = g_strdup("its time was over");
+    note->text = g_strdup("the disarm period expired");
     g_ptr_array_add(notes, note);
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_DISARM_CLEAR, NULL, NULL, NULL));
     ha_write(core, effects, changes, FALSE, notes, 0, NULL);

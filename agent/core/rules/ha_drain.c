@@ -92,8 +92,8 @@ static gboolean last_resort(const HaCore *core, Wish *wish, HaPlanMove *move, co
         move->mode = HA_MOVE_RESTART;
         return TRUE;
     }
-    g_autofree char *why = g_strdup_printf("its migration failed %u times, last: %s", attempts->attempts,
-        attempts->last_error ? attempts->last_error : "no reason given");
+    g_autofree char *why = g_strdup_printf("migration failed %u time%s, last error: %s", attempts->attempts,
+        attempts->attempts == 1 ? "" : "s", attempts->last_error ? attempts->last_error : "no reason given");
     add_stay(wish, move->vm, why);
     return FALSE;
 }

@@ -175,11 +175,11 @@ char *ha_evacuate_hold_text(const HaCore *core, const char *node, HaHold hold)
     switch (hold) {
     case HA_HOLD_COMMON:
         return g_strdup_printf(
-            "several hosts warned within %d minutes, which points to a common cause (power, cooling, "
-            "a switch, the monitoring); look at it, then 'hactl alert ack %s' lets its VMs leave",
+            "several hosts raised hardware alerts within %d minutes, which suggests a common cause (power, cooling, a "
+            "switch, monitoring); investigate, then run 'hactl alert ack %s' to allow the evacuation",
             HA_EVACUATE_COMMON_S / 60, node);
     case HA_HOLD_TURN:
-        return g_strdup_printf("at most %u of %u hosts are emptied for their hardware at a time",
+        return g_strdup_printf("at most %u of %u hosts can be evacuated at a time for failing hardware",
             ha_evacuate_at_once(core->view->config), core->view->config->nodes->len);
     case HA_HOLD_FENCING:
         if (!ha_fence_permits(core->view->config, &why))
@@ -188,7 +188,7 @@ char *ha_evacuate_hold_text(const HaCore *core, const char *node, HaHold hold)
     case HA_HOLD_NONE:
         break;
     }
-    return g_strdup("its VMs leave in a moment");
+    return g_strdup("the evacuation is about to start");
 }
 
 /* ---- what is said of it ---- */

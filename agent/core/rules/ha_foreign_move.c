@@ -44,7 +44,7 @@ static HaNote *found_note(const HaView *view, const HaConfigVm *vm, const char *
     note->from = g_strdup(ha_move_source(view, vm));
     note->to = g_strdup(to);
     note->reason = HA_REASON_ADMIN;
-    note->text = g_strdup("Pacemaker began it, for a rule, a constraint or the state of a node");
+    note->text = g_strdup("started by Pacemaker because of a rule, a constraint or a host's state");
     return note;
 }
 
@@ -66,7 +66,8 @@ static void spare_guest(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, 
     ha_guest_off_tell(core, effects, vm, -1);
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_OFF_CLEAR, vm->name, NULL, NULL));
     if (ha_memory_begun(core->memory, vm->name))
-        g_ptr_array_add(notes, ha_guest_off_note(vm, HA_NOTE_MOVE_CANCELLED, vm->off.to, "Pacemaker moves it live"));
+        g_ptr_array_add(notes,
+            ha_guest_off_note(vm, HA_NOTE_MOVE_CANCELLED, vm->off.to, "Pacemaker is migrating the VM live instead"));
 }
 
 static gboolean sends_to(const GPtrArray *changes, const char *node)
@@ -100,8 +101,8 @@ static void take_others_back(HaCore *core, GPtrArray *effects, GPtrArray *change
         if (source)
             ha_uncancel(core, effects, vm->name, source);
         g_ptr_array_add(changes, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));
-        g_ptr_array_add(notes,
-            ha_move_note(core, HA_NOTE_MOVE_CANCELLED, vm, "Pacemaker sent another VM there in the same moment"));
+        g_ptr_array_add(notes, ha_move_note(core, HA_NOTE_MOVE_CANCELLED, vm,
+                                   "Pacemaker chose the same target host for another VM at the same time"));
     }
 }
 

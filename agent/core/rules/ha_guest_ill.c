@@ -85,17 +85,17 @@ char *ha_guest_ill_excuse(const HaView *view, const HaConfigVm *vm, const char *
     const HaReport *report = ha_view_report(view, node);
     const HaNeeds *needs = vm->definition ? ha_view_needs(view, vm->definition) : NULL;
     if (!report || report->libvirt != HA_LIBVIRT_OK)
-        return g_strdup_printf("%s does not report", node);
+        return g_strdup_printf("%s is not reporting", node);
     if (ha_plan_movable(view, vm->name, NULL) == HA_BLOCK_BUSY)
-        return g_strdup("libvirt is busy with it (a backup, or a copy of a disk)");
+        return g_strdup("a libvirt job (backup or disk copy) is in progress");
     const char *storage = ill_storage(needs, report), *bridge = missing_bridge(needs, report);
     if (storage)
-        return g_strdup_printf("%s has trouble with its storage %s", node, storage);
+        return g_strdup_printf("%s has a problem with storage %s", node, storage);
     if (bridge)
-        return g_strdup_printf("%s lacks its bridge %s", node, bridge);
+        return g_strdup_printf("%s has no bridge %s", node, bridge);
     const HaReportVm *told = ha_report_find_vm(report, vm->name);
     if (told && (told->guest_misses & HA_GUEST_MISSES_NETWORK) && network_is_ill(view, node))
-        return g_strdup_printf("no guest on %s answers over the network", node);
+        return g_strdup_printf("no guest on %s is responding over the network", node);
     return NULL;
 }
 
@@ -159,10 +159,10 @@ static void tell_state(
         return;
     const char *why = told->guest_why ? told->guest_why : "no reason given";
     say(core, vm->name, node, told->guest,
-        told->guest == HA_GUEST_WELL ? g_strdup("answers")
+        told->guest == HA_GUEST_WELL ? g_strdup("is responding")
         : told->guest == HA_GUEST_SILENT
-            ? g_strdup_printf("has not answered since its start, and is left alone: %s", why)
-            : g_strdup_printf("does not answer any more: %s%s%s", why, told->guest_kept ? "; " : "",
+            ? g_strdup_printf("has not responded since it started, so no action is taken: %s", why)
+            : g_strdup_printf("has stopped responding: %s%s%s", why, told->guest_kept ? "; " : "",
                   told->guest_kept ? told->guest_kept : ""),
         effects);
 }
@@ -190,9 +190,10 @@ static char *spared(const HaView *view, const HaConfigVm *vm, const char *node, 
     if (excuse)
         return excuse;
     if (ha_view_where(view, vm->name).report->guest_misses & HA_GUEST_MISSES_BUT_WORKS)
-        return g_strdup("it has stopped its agent and still writes to its disks, as during a shutdown or an update");
+        return g_strdup(
+            "its guest agent has stopped but it is still writing to its disks, as during a shutdown or an update");
     if (n >= group->health_restarts)
-        return g_strdup_printf("it was restarted %u time%s within %u %s, as often as its group allows", n,
+        return g_strdup_printf("it was already restarted %u time%s within %u %s, which is its group's limit", n,
             n == 1 ? "" : "s", group->health_window_s / (group->health_window_s % 3600 ? 60 : 3600),
             group->health_window_s % 3600 ? "min" : "h");
     return ha_restart_refusal(view, vm, force);
@@ -228,7 +229,7 @@ static void leave_alone(HaCore *core, const HaConfigVm *vm, const char *node, co
     if (mark->excused) /* once; the words may change with the minutes */
         return;
     mark->excused = g_strdup(why);
-    say(core, vm->name, node, HA_GUEST_ILL, g_strdup_printf("is not restarted: %s", why), effects);
+    say(core, vm->name, node, HA_GUEST_ILL, g_strdup_printf("will not be restarted: %s", why), effects);
 }
 
 static void restart_one(HaCore *core, GPtrArray *effects)

@@ -132,8 +132,8 @@ static HaNote *late_note(const HaConfigVm *vm)
 {
     HaNote *note = ha_note_new(HA_NOTE_VM_STATE);
     note->vm = g_strdup(vm->name);
-    note->text = g_strdup_printf(
-        "its guest has not shut down in %" G_GINT64_FORMAT " s and is switched off", vm->off.until_s - vm->off.since_s);
+    note->text = g_strdup_printf("the guest did not shut down within %" G_GINT64_FORMAT " s and is being powered off",
+        vm->off.until_s - vm->off.since_s);
     return note;
 }
 
@@ -168,9 +168,8 @@ static void start_elsewhere(HaCore *core, const HaConfigVm *vm, GPtrArray *chang
     const char *to = target_of(core->view, vm);
     if (strcmp(to, vm->off.to) != 0) {
         g_ptr_array_add(
-            notes, ha_guest_off_note(vm, HA_NOTE_MOVE_CANCELLED, vm->off.to, "that node takes no VM any more"));
-        g_ptr_array_add(
-            notes, ha_guest_off_note(vm, HA_NOTE_MOVE_BEGUN, to, "in place of the node that was chosen first"));
+            notes, ha_guest_off_note(vm, HA_NOTE_MOVE_CANCELLED, vm->off.to, "the target host no longer accepts VMs"));
+        g_ptr_array_add(notes, ha_guest_off_note(vm, HA_NOTE_MOVE_BEGUN, to, "replaces the original target host"));
     }
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_OFF_CLEAR, vm->name, NULL, NULL));
     g_ptr_array_add(changes, ha_pin_change(core, vm->name, to, HA_MOVE_RESTART, HA_REASON_DRAIN, vm->off.by));
@@ -201,9 +200,11 @@ static void give_up(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, GPtr
         ha_guest_off_tell(core, effects, vm, -1);
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_OFF_CLEAR, vm->name, NULL, NULL));
     if (vm->off.to)
-        g_ptr_array_add(notes,
-            ha_guest_off_note(vm, with && with->state != HA_NODE_ONLINE ? HA_NOTE_MOVE_LOST : HA_NOTE_MOVE_CANCELLED,
-                vm->off.to, with && with->state != HA_NODE_ONLINE ? "its host is lost" : "it is no longer to leave"));
+        g_ptr_array_add(
+            notes, ha_guest_off_note(vm,
+                       with && with->state != HA_NODE_ONLINE ? HA_NOTE_MOVE_LOST : HA_NOTE_MOVE_CANCELLED, vm->off.to,
+                       with && with->state != HA_NODE_ONLINE ? "the source host was lost"
+                                                             : "the VM no longer needs to leave its host"));
 }
 
 /* Told at once, Pacemaker would wait for the guest itself, and for nothing else. */

@@ -124,7 +124,8 @@ static gboolean unclean_for_certain(HaCore *core, const HaConfigNode *node, HaFa
     return view->now_ms - failover->unclean_since_ms >= HA_STABLE_MS;
 }
 
-/* When the cut heals, Pacemaker has a host offline for an instant that runs on: its hactld is back in the group then. */
+/* When the cut heals, Pacemaker has a host offline for an instant that runs on: its hactld is back in the group then.
+ */
 static gboolean is_off(const HaView *view, const HaConfigNode *node)
 {
     return node->state == HA_NODE_OFFLINE && !has_member(view->members, node->node_id);
@@ -307,7 +308,7 @@ static Tally tally(const HaFailover *failover)
     return sum;
 }
 
-/* "declared lost after 1.9 s, fenced after 5.2 s, 2 VMs run again: web1 on node1 after 7.1 s, ..." */
+/* "declared lost after 1.9 s, fenced after 5.2 s, 2 VMs recovered: web1 on node1 after 7.1 s, ..." */
 static char *timeline(const HaFailover *failover, const Tally *sum)
 {
     GString *text = g_string_new(NULL);
@@ -315,9 +316,9 @@ static char *timeline(const HaFailover *failover, const Tally *sum)
     if (failover->fenced_ms)
         g_string_append_printf(text, "fenced after %.1f s, ", seconds(failover, failover->fenced_ms));
     if (failover->vms->len)
-        g_string_append_printf(text, "%u VM%s again", sum->recovered, sum->recovered == 1 ? " runs" : "s run");
+        g_string_append_printf(text, "%u VM%s recovered", sum->recovered, sum->recovered == 1 ? "" : "s");
     else
-        g_string_append(text, "no VM ran there");
+        g_string_append(text, "no VMs were running on the host");
     guint shown = 0;
     for (guint i = 0; i < failover->vms->len && shown < VMS_IN_SUMMARY; i++) {
         const HaFailoverVm *vm = failover->vms->pdata[i];
@@ -328,7 +329,7 @@ static char *timeline(const HaFailover *failover, const Tally *sum)
     if (sum->recovered > shown)
         g_string_append_printf(text, ", ..., the last after %.1f s", seconds(failover, sum->last_ms));
     if (sum->unplaced)
-        g_string_append_printf(text, "; %u do%s not", sum->unplaced, sum->unplaced == 1 ? "es" : "");
+        g_string_append_printf(text, "; %u VM%s not recovered", sum->unplaced, sum->unplaced == 1 ? "" : "s");
     return g_string_free(text, FALSE);
 }
 
@@ -351,7 +352,8 @@ static void say_lives(HaCore *core, HaFailover *failover, GPtrArray *effects)
     failover->lives_told = TRUE;
     HaNote *note = ha_note_new(HA_NOTE_FENCING);
     note->node = g_strdup(failover->node);
-    note->text = g_strdup_printf("%s; it is fenced all the same before its VMs start elsewhere", failover->heartbeat);
+    note->text = g_strdup_printf(
+        "%s; the host must still be fenced before its VMs are restarted elsewhere", failover->heartbeat);
     ha_speak(core, effects, note);
 }
 

@@ -18,6 +18,7 @@
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/core/plan/ha_bar.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
 
@@ -146,7 +147,7 @@ static const char *storage_ends(HaCore *core, const HaConfigVm *vm, const char *
     const HaView *view = core->view;
     if (source && strcmp(source, vm->pin) != 0 && vm->pin_mode == HA_MOVE_LIVE &&
         ha_ground_local_fills(ha_view_report(view, source), ha_view_report(view, vm->pin), vm->name))
-        return "the copy of its disks was filling the target's file system; make room there";
+        return "the disk copy was about to fill the target host's file system; free up space there";
     return ha_storage_lost_ends_move(core, vm);
 }
 
@@ -204,7 +205,8 @@ static gboolean wait_for_job(const Pass *pass, const HaConfigVm *vm, Move *mark)
 static const char *error_text(const HaView *view, const HaConfigVm *vm)
 {
     const char *error = ha_move_error(view, vm);
-    return error ? error : "the migration failed, and nobody could say why; the log of the agent on the source may";
+    return error ? error
+                 : "the migration failed for an unknown reason; check the resource agent's log on the source host";
 }
 
 /* The source's hactld tells the reason in its next report; who is not there can't tell. */
@@ -244,13 +246,13 @@ static void on_blocked(Pass *pass, const HaConfigVm *vm, Move *mark)
     } else {
         gboolean asked = mark->cancelled_by || unwanted(pass->core->view, vm);
         const char *lost = asked ? NULL : ha_recovery_first_of(pass->core, NULL);
-        g_autofree char *why = lost                 ? g_strdup_printf("the VMs of %s are recovered first", lost)
-                               : mark->cancelled_by ? g_strdup_printf("asked by %s", mark->cancelled_by)
+        g_autofree char *why = lost                 ? g_strdup_printf("recovering the VMs of %s takes priority", lost)
+                               : mark->cancelled_by ? g_strdup_printf("requested by %s", mark->cancelled_by)
                                                     : NULL;
         if (!why)
             why = g_strdup(mark->ended_for);
         if (!why && ha_evacuate_holds_back(pass->core->view, vm))
-            why = g_strdup("several hosts warn of their hardware");
+            why = g_strdup("several hosts have hardware alerts");
         revoke_pin(pass, vm, HA_NOTE_MOVE_CANCELLED, why);
     }
 }
@@ -366,16 +368,16 @@ static char *target_refusal(const HaConfigVm *vm)
     const HaConfigPlace *target = ha_sorted_find(vm->places, vm->pin);
     if (!target || !target->start_refusal || vm->pin_mode != HA_MOVE_LIVE)
         return NULL;
-    return g_strdup_printf(
-        "the move was interrupted, and %s refused to start the VM: %s", vm->pin, target->start_refusal);
+    g_autofree char *refusal = ha_bar_shown(target->start_refusal);
+    return g_strdup_printf("the migration was interrupted, and %s refused to start the VM: %s", vm->pin, refusal);
 }
 
 static const char *idle_text(gboolean off)
 {
-    return off ? "Pacemaker did not start it there, and starts it again where it was; 'crm_mon -1' and 'pcs "
-                 "constraint' show what kept it"
-               : "Pacemaker did not begin the move within a minute; 'crm_mon -1' and 'pcs constraint' show what keeps "
-                 "it";
+    return off ? "Pacemaker did not start the VM on the target host and is restarting it on the source host; run "
+                 "'crm_mon -1' and 'pcs constraint' to see what blocked it"
+               : "Pacemaker did not start the migration within a minute; run 'crm_mon -1' and 'pcs constraint' to see "
+                 "what blocks it";
 }
 
 static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
@@ -400,7 +402,7 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
 
 static const char *lost_text(const HaConfigVm *vm)
 {
-    return vm->wanted_running ? "the target is gone" : "the VM is to be stopped";
+    return vm->wanted_running ? "the target host is no longer available" : "a stop of the VM was requested";
 }
 
 /* When the target comes back in this moment, Pacemaker moves the VM there at once: then the pin has to stay. */
@@ -432,15 +434,18 @@ static void say_what_was_not_said(Pass *pass, const HaConfigVm *vm)
     if ((vm->pin || vm->off.to) == (begun != NULL))
         return;
     if (vm->pin || vm->off.to) {
-        HaNote *found = vm->pin ? ha_move_note(pass->core, HA_NOTE_MOVE_BEGUN, vm, "found under way")
-                                : ha_guest_off_note(vm, HA_NOTE_MOVE_BEGUN, vm->off.to, "found under way");
+        HaNote *found =
+            vm->pin ? ha_move_note(pass->core, HA_NOTE_MOVE_BEGUN, vm, "already in progress when the leader noticed it")
+                    : ha_guest_off_note(
+                          vm, HA_NOTE_MOVE_BEGUN, vm->off.to, "already in progress when the leader noticed it");
         if (g_strcmp0(found->from, found->to) == 0)
             g_clear_pointer(&found->from, g_free); /* it is there already: nobody knows where it came from */
         ha_speak(core, pass->effects, found);
         return;
     }
     HaNote *end = ha_move_note(pass->core, unsaid_end(core, vm, begun), vm,
-        ha_move_error(core->view, vm) ? ha_move_error(core->view, vm) : "its end was not seen");
+        ha_move_error(core->view, vm) ? ha_move_error(core->view, vm)
+                                      : "the leader did not see how the migration ended");
     g_free(end->from);
     end->from = g_strdup(begun->from);
     end->to = g_strdup(begun->to);

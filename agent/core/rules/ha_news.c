@@ -4,6 +4,7 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_halt.h"
 #include "agent/core/model/ha_hang.h"
+#include "agent/core/plan/ha_bar.h"
 #include "agent/core/rules/ha_pool_news.h"
 #include "agent/core/rules/ha_rule.h"
 
@@ -60,9 +61,9 @@ static gboolean worth_saying(HaVmState state)
 /* Said once: until it runs, or is no longer wanted. Pacemaker may try one host after the other meanwhile. */
 static void watch_start(HaCore *core, const HaConfigVm *vm, const HaWhere *where, VmNews *mark, GPtrArray *effects)
 {
-    const char *reason = ha_start_failed_reason(core->view, vm);
+    g_autofree char *reason = ha_bar_shown(ha_start_failed_reason(core->view, vm));
     if (reason && !mark->start_failed)
-        say(core, effects, HA_NOTE_VM_STATE, vm->name, NULL, g_strdup_printf("it does not start: %s", reason));
+        say(core, effects, HA_NOTE_VM_STATE, vm->name, NULL, g_strdup_printf("cannot start: %s", reason));
     if (reason)
         mark->start_failed = TRUE;
     else if (where->state == HA_VM_RUNNING || !vm->wanted_running)
@@ -78,9 +79,9 @@ static void watch_hang(HaCore *core, const HaConfigVm *vm, const HaWhere *where,
         return;
     if (pool)
         say(core, effects, HA_NOTE_VM_STATE, vm->name, where->node,
-            g_strdup_printf("its disk I/O hangs: %s has lost the pool %s", where->node, pool->key));
+            g_strdup_printf("disk I/O is hanging: %s has lost access to pool %s", where->node, pool->key));
     else if (stays && where->state == HA_VM_RUNNING && !ha_config_vm_acts(vm))
-        say(core, effects, HA_NOTE_VM_STATE, vm->name, where->node, g_strdup("its disk I/O no longer hangs"));
+        say(core, effects, HA_NOTE_VM_STATE, vm->name, where->node, g_strdup("disk I/O is no longer hanging"));
     g_free(mark->hangs_on);
     mark->hangs_on = pool ? g_strdup(where->node) : NULL;
 }
@@ -114,7 +115,7 @@ static void watch_fencing(HaCore *core, const HaConfigNode *node, NodeNews *mark
     HaFenceGap gap = ha_fence_gap_of(core->view->config, node->node);
     if (mark->seen && gap != mark->fence_gap)
         say(core, effects, HA_NOTE_FENCING, NULL, node->node,
-            g_strdup(gap == HA_FENCE_GAP_NONE ? "it can be fenced again" : ha_fence_gap_text(gap, NULL)));
+            g_strdup(gap == HA_FENCE_GAP_NONE ? "the host can be fenced again" : ha_fence_gap_text(gap, NULL)));
     mark->fence_gap = gap;
 }
 

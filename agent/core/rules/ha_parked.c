@@ -56,7 +56,7 @@ HaNote *ha_parked_note(HaNoteKind kind, const char *vm, const char *node)
     HaNote *note = ha_note_new(restarted ? HA_NOTE_VM_STATE : kind);
     note->vm = g_strdup(vm);
     if (restarted) {
-        note->text = g_strdup("it is off, and starts again");
+        note->text = g_strdup("stopped for its restart, now starting again");
         return note;
     }
     note->node = g_strdup(node);

@@ -23,7 +23,7 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaFac
     note->vm = g_strdup(vm->name);
     note->node = g_strdup(node);
     note->at_ms = fact->value;
-    note->text = g_strdup_printf(HA_REBOOTED_TEXT "%s after its move to %s", fact->text ? fact->text : "", node);
+    note->text = g_strdup_printf(HA_REBOOTED_TEXT "%s after its migration to %s", fact->text ? fact->text : "", node);
     ha_speak(core, effects, note);
 }
 

@@ -45,8 +45,8 @@ static void ask(HaCore *core, const char *node, guint away, GPtrArray *effects)
 {
     HaNote *note = ha_note_new(HA_NOTE_ALERT);
     note->node = g_strdup(node);
-    note->text = g_strdup_printf("its hardware is well again; 'hactl undrain %s --return' brings %s home", node,
-        away == 1 ? "the VM that left it" : "the VMs that left it");
+    note->text = g_strdup_printf("healthy again; run 'hactl undrain %s --return' to bring back %s", node,
+        away == 1 ? "the evacuated VM" : "the evacuated VMs");
     ha_speak(core, effects, note);
 }
 

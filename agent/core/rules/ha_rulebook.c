@@ -109,12 +109,13 @@ static char *wait_text(const HaCore *core, HaWhen when)
     case HA_WHEN_NO_WRITE:
         return g_strdup("until the cluster configuration shows the last change");
     case HA_WHEN_NOTHING_MOVES:
-        return g_strdup("until the moves under way have ended");
+        return g_strdup("until the migrations in progress have finished");
     case HA_WHEN_PACEMAKER_IDLE:
-        return g_strdup("until Pacemaker has started, stopped and moved what it is at");
+        return g_strdup("until Pacemaker has finished its current starts, stops and migrations");
     case HA_WHEN_NO_VM_RESTARTS:
     case HA_WHEN_NO_HOST_LOST:
-        return g_strdup_printf("until the VMs of %s, which was lost, run again", ha_recovery_first_of(core, NULL));
+        return g_strdup_printf(
+            "until the VMs of the failed host %s have been recovered", ha_recovery_first_of(core, NULL));
     }
     g_assert_not_reached();
 }

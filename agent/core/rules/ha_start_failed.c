@@ -85,7 +85,7 @@ const char *ha_start_failed_reason(const HaView *view, const HaConfigVm *vm)
         return refusal_of(view, vm, refused);
     if (!is_closed_everywhere(view, vm, NULL))
         return NULL;
-    return worn->exit_reason ? worn->exit_reason : "it failed as often as its group allows";
+    return worn->exit_reason ? worn->exit_reason : "the VM has reached its group's failure limit";
 }
 
 gboolean ha_start_failed_anywhere(const HaConfigVm *vm)

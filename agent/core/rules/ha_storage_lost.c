@@ -311,11 +311,12 @@ static gboolean may_lose_host(Pass *pass, const char *node, const char *key, Stu
     const HaView *view = pass->core->view;
     HaFenceGap gap = ha_fence_gap_of(view->config, node);
     const char *why = gap != HA_FENCE_GAP_NONE      ? ha_fence_gap_text(gap, NULL)
-                      : !ha_votes_spare(view, node) ? "the other hosts would lose their quorum"
+                      : !ha_votes_spare(view, node) ? "the other hosts would lose quorum"
                                                     : NULL;
     if (why)
         say_once(pass, mark, node,
-            g_strdup_printf("%s does not reach its storage %s, and can't be fenced: %s; it waits", node, key, why));
+            g_strdup_printf("%s cannot access storage %s and cannot be fenced: %s; the VM is waiting for its storage",
+                node, key, why));
     if (why || !none_unclean(view->config) || pass->core->tool_effect ||
         (pass->doomed && strcmp(pass->doomed, node) != 0)) {
         look_later(pass, mark, why ? LOOK_MS : CONFIRM_MS);
@@ -338,7 +339,7 @@ static void fence_host(Pass *pass, const HaConfigVm *vm, const char *node, const
     }
     ha_tool_run(core, pass->effects, HA_EFFECT_FENCE, vm->name, node);
     mark->stuck_said = FALSE;
-    say_once(pass, mark, node, g_strdup_printf("%s does not reach its storage %s, and is fenced", node, key));
+    say_once(pass, mark, node, g_strdup_printf("%s cannot access storage %s and is being fenced", node, key));
     for (guint i = 0; i < marks->len; i++) {
         Stuck *other = marks->pdata[i];
         if (is_marked(other) && g_strcmp0(ha_view_where(core->view, other->name).node, node) == 0)
@@ -352,11 +353,11 @@ static void say_why_not(
     g_autofree char *refused = ha_candidates_refused(candidates);
     if (!reached_anywhere(pass->core->view, lost->key))
         say_once(pass, mark, node,
-            g_strdup_printf("no host reaches its storage %s: it waits, and goes on when that is back", lost->key));
+            g_strdup_printf("no host can access storage %s: the VM will continue when the storage is back", lost->key));
     else
         say_once(pass, mark, node,
             g_strdup_printf(
-                "%s does not reach its storage %s, and no other host can take it: %s", node, lost->key, refused));
+                "%s cannot access storage %s, and no other host can run the VM: %s", node, lost->key, refused));
     look_later(pass, mark, LOOK_MS);
 }
 
@@ -382,7 +383,9 @@ static const char *choose_target(
         say_why_not(pass, mark, node, lost, move->candidates);
     else if (policy_of(view, vm) == HA_STORAGE_WAIT)
         say_once(pass, mark, node,
-            g_strdup_printf("%s does not reach its storage %s: it waits, as its group wants", node, lost->key));
+            g_strdup_printf(
+                "%s cannot access storage %s: the VM is waiting for it (its group has on_storage_loss=wait)", node,
+                lost->key));
     else if (!is_confirmed(view, vm, mark, to, lost->key))
         look_later(pass, mark, CONFIRM_MS);
     else
@@ -405,7 +408,7 @@ static void recover(Pass *pass, const HaConfigVm *vm, const char *node, Stuck *m
             look_later(pass, mark, LOOK_MS);
     } else if (to && (!stop_fences || may_lose_host(pass, node, key, mark))) {
         g_autofree char *choice = ha_candidates_choice(move->candidates, to, NULL);
-        move->detail = g_strdup_printf("%s does not reach %s, %s is %s", node, key, to, choice);
+        move->detail = g_strdup_printf("%s cannot access %s, and %s is %s", node, key, to, choice);
         mark->pinned = TRUE;
         restart_elsewhere(pass, vm, to, move);
     }
@@ -500,11 +503,11 @@ const char *ha_storage_lost_ends_move(HaCore *core, const HaConfigVm *vm)
     if (!ha_recovery_first_may_end(view, vm))
         return NULL;
     if (ha_hang_pool(view, vm->name, ha_move_source(view, vm)))
-        return "its disk I/O hangs";
+        return "the VM's disk I/O is hanging";
     const HaReportStorage *there = lost_on(view, vm, vm->pin);
     if (there && ha_hang_probe_hangs(there))
-        return "its storage hangs on the target";
-    return view->now_ms < urgent->until_ms ? "a VM whose storage hangs is recovered first" : NULL;
+        return "the VM's storage is not responding on the target host";
+    return view->now_ms < urgent->until_ms ? "recovering a VM whose storage is hanging takes priority" : NULL;
 }
 
 static gboolean wants(const HaCore *core, const HaConfigVm *vm)

@@ -42,7 +42,8 @@ static void begin_host(const HaUpdatePass *pass, const HaUpdateTurn *turn)
         drain(pass, turn->node, changes);
     ha_update_pass_save(pass, changes,
         ha_update_run_note(HA_NOTE_UPDATE_STEP, turn->node,
-            update->drained ? "its turn has come; it is drained, and stays so" : "its turn has come; its VMs leave"),
+            update->drained ? "starting; the host was already drained and will stay drained"
+                            : "starting; draining the host"),
         drained ? NULL : ha_update_run_note(HA_NOTE_DRAIN_BEGUN, turn->node, HA_UPDATE_WHY));
 }
 
@@ -57,11 +58,11 @@ static gboolean fits_window(const HaUpdatePass *pass, const HaUpdateTurn *turn)
     gint64 next_s = ha_window_next_s(&window, view->now_s, takes_s);
     g_autofree char *when = next_s ? ha_window_text(&window, next_s) : NULL;
     char *lacks = ha_window_lacks_zone(&window);
-    ha_update_pass_wait(
-        pass, lacks  ? lacks
-              : when ? g_strdup_printf("it waits for its window, until %s", when)
-                     : g_strdup_printf("a host takes about %" G_GINT64_FORMAT " min, and no window of %s is that long",
-                           takes_s / 60, ha_option_name(HA_OPTION_UPDATE_WINDOW)));
+    ha_update_pass_wait(pass, lacks  ? lacks
+                              : when ? g_strdup_printf("waiting for the update window until %s", when)
+                                     : g_strdup_printf("updating a host takes about %" G_GINT64_FORMAT
+                                                       " min, and no window in %s is that long",
+                                           takes_s / 60, ha_option_name(HA_OPTION_UPDATE_WINDOW)));
     return FALSE;
 }
 
@@ -99,5 +100,5 @@ void ha_update_next(HaUpdatePass *pass)
         return;
     }
     const HaUpdateTurn *first = turns->pdata[0];
-    ha_update_pass_blocked(pass, g_strdup_printf("%s can't be updated now: %s", first->node, first->why));
+    ha_update_pass_blocked(pass, g_strdup_printf("%s cannot be updated now: %s", first->node, first->why));
 }

@@ -59,7 +59,7 @@ static HaNote *end_note(const HaUpdate *update)
     HaNote *note = ha_note_new(HA_NOTE_UPDATE_DONE);
     note->value = update->done;
     note->text = g_strdup_printf("%u host%s updated%s%s", update->done, update->done == 1 ? "" : "s",
-        *left ? "; left out, since it was stopped: " : "", left);
+        *left ? "; skipped because the update was stopped: " : "", left);
     return note;
 }
 

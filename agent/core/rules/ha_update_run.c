@@ -39,14 +39,14 @@ char *ha_update_run_sentence(const HaUpdate *update)
     g_autofree char *left = ha_update_run_names(update->left);
     GString *text = g_string_new(NULL);
     if (update->halted)
-        g_string_append_printf(text, "the update stands still%s%s: %s", update->node ? " at " : "",
+        g_string_append_printf(text, "the update is halted%s%s: %s", update->node ? " at " : "",
             update->node ? update->node : "", update->halted);
     else if (update->node)
         g_string_append_printf(text, "%s is being updated: %s", update->node, ha_update_step_text(update->step));
     else
         g_string_append(text, "the next host is being chosen");
     if (*left)
-        g_string_append_printf(text, "; %s %s", update->stopping ? "left out:" : "to come:", left);
+        g_string_append_printf(text, "; %s %s", update->stopping ? "skipped:" : "remaining:", left);
     return g_string_free(text, FALSE);
 }
 

@@ -17,7 +17,7 @@
 #define REBOOT_AGAIN_MS 60000 /* an order that got lost */
 #define FENCE_AGAIN_MS 180000
 #define FENCED_MAX 2u /* then its fence device does not do it */
-#define TAKEN_BACK "somebody put it back into service; to begin with it again: hactl update"
+#define TAKEN_BACK "the host was put back into service during its update; run 'hactl update' to start its update again"
 #define KEPT_NAMED 3u /* packages, in the event's one line */
 #define SAME_BOOT_S 5 /* the time of a boot is reckoned back from now, and clocks are set */
 
@@ -36,12 +36,13 @@ static void step_drain(HaUpdatePass *pass)
     case HA_DRAIN_DONE:
         ha_update_pass_enter(pass, HA_UPDATE_INSTALL);
         ha_update_pass_save(
-            pass, NULL, ha_update_run_note(HA_NOTE_UPDATE_STEP, node, "it is empty; the update runs"), NULL);
+            pass, NULL, ha_update_run_note(HA_NOTE_UPDATE_STEP, node, "the host is drained; installing updates"), NULL);
         return;
     case HA_DRAIN_PARTIAL:
         stays = ha_memory_last_of_node(pass->core->memory, node, HA_NOTE_DRAIN_PARTIAL, HA_NOTE_DRAIN_PARTIAL);
-        ha_update_pass_halt(pass, g_strdup_printf("VMs can't leave it: %s; when they can: hactl update",
-                                      stays && stays->text ? stays->text : "'hactl drain' says which"));
+        ha_update_pass_halt(
+            pass, g_strdup_printf("some VMs cannot be migrated off the host: %s; resolve this, then run 'hactl update'",
+                      stays && stays->text ? stays->text : "run 'hactl drain' to see which"));
         return;
     case HA_DRAIN_NONE:
     case HA_DRAIN_RETURNING:
@@ -91,7 +92,7 @@ static void add_kept(GString *text, const HaUpdateSaid *said)
 {
     for (guint i = 0; i < MIN(said->kept->len, KEPT_NAMED); i++) {
         const char *package = said->kept->pdata[i], *colon = strstr(package, ": ");
-        g_string_append(text, i ? ", " : "; left as they were, though there are newer ones: ");
+        g_string_append(text, i ? ", " : "; not upgraded, although newer versions exist: ");
         g_string_append_len(text, package, colon ? colon - package : -1);
     }
     if (said->n_kept > KEPT_NAMED)
@@ -104,13 +105,13 @@ static char *installed_text(const HaUpdate *update, const HaUpdateSaid *said, gb
     if (said->n_changes)
         g_string_append_printf(text, "%u package%s changed", said->n_changes, said->n_changes == 1 ? "" : "s");
     else
-        g_string_append(text, "no package changed");
+        g_string_append(text, "no packages changed");
     add_kept(text, said);
     if (reboots)
-        g_string_append_printf(text, "; it %s%s%s", update->fencing ? "is fenced, and so reboots" : "reboots",
+        g_string_append_printf(text, "; %s%s%s", update->fencing ? "rebooting by fencing" : "rebooting",
             said->reboot ? ": " : "", said->reboot ? said->reboot : "");
     else if (said->reboot)
-        g_string_append_printf(text, "; it needs a reboot, which was left out: %s", said->reboot);
+        g_string_append_printf(text, "; a reboot is required but was skipped: %s", said->reboot);
     return g_string_free(text, FALSE);
 }
 
@@ -149,15 +150,16 @@ static void step_install(HaUpdatePass *pass)
     if (heard && said->state == HA_UPDATE_SAID_DONE)
         installed(pass, said);
     else if (heard && said->state == HA_UPDATE_SAID_FAILED)
-        ha_update_pass_halt(pass, g_strdup_printf("the update fails there: %s; mend it, then: hactl update",
-                                      said->why ? said->why : "no reason"));
+        ha_update_pass_halt(
+            pass, g_strdup_printf("the update failed on the host: %s; fix the cause, then run 'hactl update'",
+                      said->why ? said->why : "no reason given"));
     else if (heard && ha_update_pass_lasts_s(pass) >= INSTALL_S)
         ha_update_pass_halt(
-            pass, g_strdup("its update still runs after three hours; /var/lib/hactl/update/output there shows what it "
-                           "waits for; then: hactl update"));
+            pass, g_strdup("the update is still running after 3 hours; check /var/lib/hactl/update/output on the host "
+                           "to see what it is waiting for, then run 'hactl update'"));
     else if (is_silent(pass, heard))
-        ha_update_pass_halt(
-            pass, g_strdup("it has said nothing of its update for 20 minutes; see to its hactld, then: hactl update"));
+        ha_update_pass_halt(pass, g_strdup("the host has not reported on its update for 20 minutes; check hactld on "
+                                           "the host, then run 'hactl update'"));
     else if (said && !heard && ha_core_drain(pass->core, pass->update->node) == HA_DRAIN_NONE)
         ha_update_pass_halt(pass, g_strdup(TAKEN_BACK));
     else if (said && !heard && is_due(pass, HA_REPEAT_MS))
@@ -172,12 +174,12 @@ static void fence(const HaUpdatePass *pass)
     if (core->tool_effect || !is_due(pass, FENCE_AGAIN_MS))
         return;
     if (pass->mark->fenced++ == FENCED_MAX) {
-        ha_update_pass_halt(pass,
-            g_strdup_printf("its fence device does not reboot it, and would not when it fails: hactl fence check names "
-                            "the reason; mend it, then: hactl update"));
+        ha_update_pass_halt(
+            pass, g_strdup_printf("the fence device did not reboot the host, so fencing would also fail in a failover; "
+                                  "run 'hactl fence check' to see why, repair the device, then run 'hactl update'"));
         return;
     }
-    ha_speak(core, pass->effects, ha_update_run_note(HA_NOTE_FENCING, node, "its update has it switched off and on"));
+    ha_speak(core, pass->effects, ha_update_run_note(HA_NOTE_FENCING, node, "power-cycling the host for its update"));
     ha_tool_run(core, pass->effects, HA_EFFECT_FENCE, NULL, node);
 }
 
@@ -190,10 +192,11 @@ static void order_reboot(HaUpdatePass *pass)
     if (drain == HA_DRAIN_NONE || drain == HA_DRAIN_RETURNING) {
         ha_update_pass_halt(pass, g_strdup(TAKEN_BACK));
     } else if (vm || drain != HA_DRAIN_DONE) {
-        ha_update_pass_blocked(
-            pass, g_strdup_printf("its reboot waits until it is empty: %s", vm ? vm : "Pacemaker is still busy there"));
+        ha_update_pass_blocked(pass, g_strdup_printf("the reboot is waiting until the host is empty: %s",
+                                         vm ? vm : "Pacemaker is still busy there"));
     } else if (!ha_votes_spare(core->view, node)) {
-        ha_update_pass_wait(pass, g_strdup("its reboot waits: without it the cluster would have no quorum now"));
+        ha_update_pass_wait(
+            pass, g_strdup("the reboot is waiting, because the cluster would lose quorum without this host"));
     } else if (pass->update->fencing) {
         fence(pass);
     } else if (is_due(pass, REBOOT_AGAIN_MS)) {
@@ -220,12 +223,12 @@ static void step_reboot(HaUpdatePass *pass)
     ha_wake_at(pass->core, pass->core->view->now_ms + HA_UPDATE_LOOK_MS);
     if (now_booted_s && update->booted_s && ABS(now_booted_s - update->booted_s) > SAME_BOOT_S) {
         ha_update_pass_enter(pass, HA_UPDATE_BACK);
-        ha_update_pass_save(
-            pass, NULL, ha_update_run_note(HA_NOTE_UPDATE_STEP, update->node, "it has booted, and is looked at"), NULL);
+        ha_update_pass_save(pass, NULL,
+            ha_update_run_note(HA_NOTE_UPDATE_STEP, update->node, "the host has booted and is being checked"), NULL);
     } else if (boots_too_long(pass, now_booted_s != 0)) {
-        ha_update_pass_halt(
-            pass, g_strdup_printf("it is not back %d minutes after it was %s; look at its console, then: hactl update",
-                      BOOT_S / 60, update->fencing ? "to be fenced" : "told to reboot"));
+        ha_update_pass_halt(pass,
+            g_strdup_printf("the host is not back %d minutes after %s; check its console, then run 'hactl update'",
+                BOOT_S / 60, update->fencing ? "fencing was requested" : "the reboot was requested"));
     } else if (now_booted_s) {
         order_reboot(pass);
     }
@@ -295,7 +298,8 @@ static void step_back(HaUpdatePass *pass)
     g_autofree char *missing = ha_update_missing(faults, pass->update->before);
     if (missing && ha_update_pass_lasts_s(pass) >= BACK_S) {
         ha_update_pass_halt(
-            pass, g_strdup_printf("it is not as it was before: %s; mend that, then: hactl update", missing));
+            pass, g_strdup_printf(
+                      "the host has new problems after its update: %s; fix them, then run 'hactl update'", missing));
         return;
     }
     if (missing) {

@@ -50,8 +50,9 @@ static const char *stopped_text(const HaCore *core, const HaConfigVm *vm, const 
 {
     if (how == HA_END_CRASHED || !vm->managed || is_ours(core, vm, node))
         return NULL;
-    return vm->wanted_running ? "Pacemaker stopped it, and starts it again; hactl did not ask for that"
-                              : "Pacemaker stopped it, asked by another tool than hactl (crm_resource, pcs or crm)";
+    return vm->wanted_running
+               ? "Pacemaker stopped the VM and is starting it again; hactl did not request this"
+               : "Pacemaker stopped the VM at the request of a tool other than hactl (crm_resource, pcs or crm)";
 }
 
 static gboolean stays_off(const HaConfig *config, const HaConfigVm *vm)
@@ -64,10 +65,10 @@ static gboolean stays_off(const HaConfig *config, const HaConfigVm *vm)
 static const char *next_text(const HaView *view, const HaConfigVm *vm, const char *node)
 {
     if (ha_halt_of(view->config) != HA_HALT_NONE)
-        return "and Pacemaker starts no VM at present; 'hactl status' says why";
+        return "and Pacemaker is currently not starting any VMs; run 'hactl status' to see why";
     return ha_start_failed_after(view, vm, node)
-               ? "and is not started again: it has failed as often as its group allows; 'hactl vm start' has it tried"
-               : "and is started again";
+               ? "and will not be restarted: it has reached its group's failure limit; run 'hactl vm start' to retry"
+               : "and will be restarted";
 }
 
 static char *crash_text(End *mark, gint64 time_s, const char *next)
@@ -76,19 +77,19 @@ static char *crash_text(End *mark, gint64 time_s, const char *next)
         mark->crashes = 0;
     mark->crashed_s = time_s;
     if (++mark->crashes == 1)
-        return g_strdup_printf("it crashed, %s", next);
-    return g_strdup_printf("it crashed, for the %u. time in a row, %s", mark->crashes, next);
+        return g_strdup_printf("the VM crashed, %s", next);
+    return g_strdup_printf("the VM crashed (%u times in a row), %s", mark->crashes, next);
 }
 
 /* How it ended, but for a crash. Returns: (transfer full). */
 static char *end_text(HaVmEnd how, gboolean stays_off, const char *next)
 {
     if (stays_off)
-        return g_strdup("it was shut down from inside, and stays off, as its group wants");
+        return g_strdup("the VM was shut down from inside the guest and stays off, as configured for its group");
     return g_strdup_printf("%s, %s",
-        how == HA_END_SWITCHED_OFF ? "it was switched off past the cluster (virsh destroy)"
-        : how == HA_END_SAVED      ? "it was saved past the cluster (virsh save)"
-                                   : "it was shut down from inside",
+        how == HA_END_SWITCHED_OFF ? "the VM was powered off outside the cluster's control (virsh destroy)"
+        : how == HA_END_SAVED      ? "the VM was saved outside the cluster's control (virsh save)"
+                                   : "the VM was shut down from inside the guest",
         next);
 }
 
