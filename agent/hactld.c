@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "agent/daemon/hd_daemon.h"
-#include "agent/io/io_notify.h"
-#include "agent/io/io_trim.h"
+#include "agent/base/io_notify.h"
+#include "agent/base/io_trim.h"
 
 #define PID_PATH "/run/hactl/hactld.pid"
 #define COROSYNC_PAUSE_MS 1000u

@@ -5,6 +5,6 @@ target_link_libraries(qd_rule PUBLIC PkgConfig::GLIB)
 add_library(qd_hands STATIC qd_disk.c qd_io.c qd_corosync.c)
 target_link_libraries(qd_hands PUBLIC qd_rule PRIVATE PkgConfig::VOTEQUORUM PkgConfig::CMAP PkgConfig::COROSYNC_COMMON)
 
-add_executable(hactl-qdiskd qdiskd.c ${PROJECT_SOURCE_DIR}/agent/io/io_notify.c)
+add_executable(hactl-qdiskd qdiskd.c ${PROJECT_SOURCE_DIR}/agent/base/io_notify.c)
 target_link_libraries(hactl-qdiskd PRIVATE qd_hands Threads::Threads)
 install(TARGETS hactl-qdiskd RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})

@@ -23,7 +23,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "agent/io/io_notify.h"
+#include "agent/base/io_notify.h"
 #include "quorum/qd_corosync.h"
 #include "quorum/qd_io.h"
 

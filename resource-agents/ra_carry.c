@@ -3,7 +3,7 @@
 
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_bar.h"
-#include "agent/io/definition/io_definition_store.h"
+#include "agent/definition/io_definition_store.h"
 #include "agent/migrate/mig_images.h"
 #include "agent/migrate/mig_side.h"
 #include "resource-agents/ra_carry_files.h"

@@ -2,7 +2,7 @@
 /* Everything that is checked and made before a VM leaves with its disks. */
 #include "resource-agents/ra_carry.h"
 
-#include "agent/io/definition/io_definition_store.h"
+#include "agent/definition/io_definition_store.h"
 #include "agent/migrate/mig_images.h"
 #include "resource-agents/ra_carry_files.h"
 #include "resource-agents/ra_carry_mark.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_carry_files.h"
 
-#include "agent/io/definition/io_local_images.h"
+#include "agent/definition/io_local_images.h"
 #include "agent/migrate/mig_moved.h"
 #include "resource-agents/ra_carry_mark.h"
 #include "resource-agents/ra_disk_host.h"

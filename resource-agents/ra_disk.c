@@ -3,7 +3,7 @@
 
 #include "agent/core/plan/ha_bar.h"
 #include "agent/hook/hk_rule.h"
-#include "agent/io/definition/io_mount_use.h"
+#include "agent/definition/io_mount_use.h"
 #include "agent/io/libvirt/io_firmware.h"
 
 #define PLACES_FILE "places" /* beside the definitions' directory */

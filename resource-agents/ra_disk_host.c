@@ -3,7 +3,7 @@
 
 #include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/io/definition/io_local_images.h"
+#include "agent/definition/io_local_images.h"
 #include "resource-agents/ra_cib.h"
 
 #include <glib/gstdio.h>

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_firmware.h"
 
-#include "agent/io/definition/io_definition.h"
-#include "agent/io/definition/io_definition_store.h"
+#include "agent/definition/io_definition.h"
+#include "agent/definition/io_definition_store.h"
 #include "agent/io/libvirt/io_firmware.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_mount.h"
 #include "resource-agents/ra_local.h"
 
 #include <string.h>

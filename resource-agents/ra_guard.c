@@ -2,7 +2,7 @@
 #include "resource-agents/ra_guard.h"
 
 #include "agent/core/model/ha_disk.h"
-#include "agent/io/definition/io_definition_disk.h"
+#include "agent/definition/io_definition_disk.h"
 #include "agent/migrate/mig_host.h"
 #include "agent/migrate/mig_side.h"
 #include "resource-agents/ra_cib.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_local.h"
 
-#include "agent/io/definition/io_definition_mark.h"
-#include "agent/io/definition/io_definition_store.h"
+#include "agent/definition/io_definition_mark.h"
+#include "agent/definition/io_definition_store.h"
 #include "agent/migrate/mig_error.h"
 
 #include <string.h>

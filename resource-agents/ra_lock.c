@@ -2,7 +2,7 @@
 #include "resource-agents/ra_lock.h"
 
 #include "agent/core/plan/ha_bar.h"
-#include "agent/io/host/io_age.h"
+#include "agent/base/io_age.h"
 #include "agent/io/storage/io_lock.h"
 #include "resource-agents/ra_cause.h"
 #include "resource-agents/ra_peers.h"

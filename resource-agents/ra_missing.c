@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_missing.h"
 
-#include "agent/io/definition/io_definition.h"
+#include "agent/definition/io_definition.h"
 
 #include <string.h>
 

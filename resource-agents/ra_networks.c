@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_networks.h"
 
-#include "agent/io/definition/io_definition_networks.h"
-#include "agent/io/definition/io_definition_store.h"
+#include "agent/definition/io_definition_networks.h"
+#include "agent/definition/io_definition_store.h"
 #include "resource-agents/ra_patience.h"
 
 /* Beside the definitions. Returns: (transfer full), nullable. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_owner.h"
 
-#include "agent/io/definition/io_definition_store.h"
+#include "agent/definition/io_definition_store.h"
 #include "agent/io/storage/io_owner.h"
 #include "agent/migrate/mig_host.h"
 

@@ -3,7 +3,7 @@
 
 #include "agent/core/model/ha_report.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/io/io_pages.h"
+#include "agent/base/io_pages.h"
 #include "resource-agents/ra_cib.h"
 #include "resource-agents/ra_gate.h"
 #include "resource-agents/ra_room_rule.h"

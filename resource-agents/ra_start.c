@@ -3,8 +3,8 @@
 
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_bar.h"
-#include "agent/io/definition/io_definition.h"
-#include "agent/io/definition/io_definition_patient.h"
+#include "agent/definition/io_definition.h"
+#include "agent/definition/io_definition_patient.h"
 #include "agent/migrate/mig_error.h"
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_checkpoints.h"

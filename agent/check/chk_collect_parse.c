@@ -7,12 +7,12 @@
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_xml.h"
-#include "agent/io/definition/io_definition.h"
+#include "agent/definition/io_definition.h"
 #include "agent/io/cib/io_fence_history.h"
-#include "agent/io/definition/io_definition_judge.h"
-#include "agent/io/definition/io_device.h"
-#include "agent/io/definition/io_mount.h"
-#include "agent/io/definition/io_mount_trust.h"
+#include "agent/definition/io_definition_judge.h"
+#include "agent/definition/io_device.h"
+#include "agent/definition/io_mount.h"
+#include "agent/definition/io_mount_trust.h"
 
 /* ---- corosync ---- */
 

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "agent/hook/hk_routes.h"
-#include "agent/io/io_run.h"
+#include "agent/state/hk_routes.h"
+#include "agent/base/io_run.h"
 #include "agent/setup/su_host.h"
 
 #define PING_MS 8000u

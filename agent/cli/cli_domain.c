@@ -2,7 +2,7 @@
 #include "agent/cli/cli_domain.h"
 
 #include "agent/cli/cli_error.h"
-#include "agent/io/definition/io_definition_device.h"
+#include "agent/definition/io_definition_device.h"
 
 #include <string.h>
 

@@ -9,7 +9,7 @@
 #ifndef CLI_JOB_H
 #define CLI_JOB_H
 
-#include "agent/cli/show/cli_style.h"
+#include "agent/cli/cli_style.h"
 #include "agent/core/ha_core.h"
 #include "proto/hactl.pb-c.h"
 

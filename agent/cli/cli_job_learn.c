@@ -2,7 +2,7 @@
 /* What a job learns from a view: how each VM is, and what the events say of its move. */
 #include "agent/cli/cli_job_private.h"
 #include "agent/cli/cli_view.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/core/model/ha_block_words.h"
 
 /* ---- one VM ---- */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What is told of a job as it goes on. */
 #include "agent/cli/cli_job_private.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 
 void cli_job_tell(CliJob *job, CliColour colour, gboolean lasting, char *text)
 {

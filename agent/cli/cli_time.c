@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 
 #define DAY_S 86400
 

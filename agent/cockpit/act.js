@@ -35,10 +35,10 @@ const putAway = outcome => {
 };
 
 export function drawOutcomes() {
-    const said = { runs: _("is under way"), done: _("done"), failed: _("refused or failed") };
+    const said = { runs: _("in progress"), done: _("done"), failed: _("refused or failed") };
     return el("div", { class: "outcomes", role: "status" }, outcomes.map(outcome => el("div", { class: `outcome ${outcome.state}` },
         el("div", { class: "grow" }, el("code", {}, typed(outcome.words)), " ", el("b", {}, said[outcome.state]), outcome.text && el("p", {}, outcome.text)),
-        el("button", { class: "plain", "aria-label": _("Put away"), onclick: () => putAway(outcome) }, "✕"))));
+        el("button", { class: "plain", "aria-label": _("Dismiss"), onclick: () => putAway(outcome) }, "✕"))));
 }
 
 async function copyText(event, text) {
@@ -53,8 +53,8 @@ export function command(text) {
         el("button", { class: "plain copy", "aria-label": _("Copy $0", text), onclick: event => copyText(event, text) }, _("Copy")));
 }
 
-/* "The same in a terminal": under everything that the page can do. */
-export const terminal = words => el("p", { class: "terminal" }, _("The same in a terminal:"), " ", command(typed(words)));
+/* "Equivalent command": under everything that the page can do. */
+export const terminal = words => el("p", { class: "terminal" }, _("Equivalent command:"), " ", command(typed(words)));
 
 export const whoCan = role => role === "operator" ? _("Only an operator may do this.") : _("Only an administrator may do this.");
 

@@ -16,44 +16,44 @@ function draw(model, loss, node) {
     return {
         href: `#/lose/${encodeURIComponent(node.name)}`, frame: lost ? "source" : "", free: lost ? "" : freeText(then, node), above: come,
         state: lost ? el("b", {}, _("lost")) : come.length ? el("b", {}, `+${number(come.length)}${model.few ? ` · ${fullness(used, node)} → ${fullness(then, node)}` : ""}`) : fullness(used, node),
-        said: lost ? _("is lost") : _("takes $0, memory $1 full", vmCount(come.length), fullness(then, node)),
-        items: model.on(node.name).map(vm => !lost ? block(vm) : down.has(vm.name) ? { ...block(vm), look: "bad", note: _("no place") } : vm.managed ? { ...block(vm), look: "ghost", note: _("starts elsewhere") } :
-            { ...block(vm), look: "unknown", note: _("is not managed") }),
+        said: lost ? _("is lost") : _("receives $0, memory $1 full", vmCount(come.length), fullness(then, node)),
+        items: model.on(node.name).map(vm => !lost ? block(vm) : down.has(vm.name) ? { ...block(vm), look: "bad", note: _("cannot restart") } : vm.managed ? { ...block(vm), look: "ghost", note: _("restarts on another host") } :
+            { ...block(vm), look: "unknown", note: _("not managed") }),
     };
 }
 
 function without(loss) {
-    return loss.down.length > 0 && el("section", { class: "card" }, el("h2", {}, _("Without a place")), loss.could_fit && el("p", {}, _("There is memory enough in all: moving other VMs may make room.")),
+    return loss.down.length > 0 && el("section", { class: "card" }, el("h2", {}, _("VMs that cannot be restarted")), loss.could_fit && el("p", {}, _("The cluster has enough free memory in total: migrating other VMs may free enough on one host.")),
         el("table", {}, el("tbody", {}, loss.down.map(vm => el("tr", { "data-key": vm.vm }, el("td", {}, vmLink(vm.vm)), el("td", {}, memory(vm.mem_mib)), el("td", { class: "soft" }, vm.reason))))));
 }
 
 /* All hosts, each with what its loss would mean. */
 function drawEach(model, capacity, node) {
     const loss = lossOf(capacity, node.name), down = new Set(loss ? loss.down.map(vm => vm.vm) : []);
-    const said = !loss ? _("lost") : down.size ? count(down.size, "$0 finds no place", "$0 find no place") : model.few ? _("all start elsewhere") : "✓";
+    const said = !loss ? _("lost") : down.size ? count(down.size, "$0 cannot restart", "$0 cannot restart") : model.few ? _("all VMs can restart") : "✓";
     return {
         href: `#/lose/${encodeURIComponent(node.name)}`, frame: down.size ? "critical" : "", free: freeText(usedOn(model, node), node), said, state: down.size ? el("b", {}, said) : said,
-        items: model.on(node.name).map(vm => down.has(vm.name) ? { ...block(vm), look: "bad", note: _("no place") } : block(vm)),
+        items: model.on(node.name).map(vm => down.has(vm.name) ? { ...block(vm), look: "bad", note: _("cannot restart") } : block(vm)),
     };
 }
 
-const each = (model, capacity) => el("section", { class: "card" }, el("div", { class: "row" }, el("h2", { class: "grow" }, _("Each host's loss")),
-    legend([["runs", _("starts elsewhere")], ["bad", _("no place")], ["empty", _("free memory")]])), hosts(model, node => drawEach(model, capacity, node), () => [capacity]));
+const each = (model, capacity) => el("section", { class: "card" }, el("div", { class: "row" }, el("h2", { class: "grow" }, _("Effect of each host's failure")),
+    legend([["runs", _("restarts on another host")], ["bad", _("cannot restart")], ["empty", _("free memory")]])), hosts(model, node => drawEach(model, capacity, node), () => [capacity]));
 
 export function lose({ model, path: [, name] }) {
     const words = ["capacity", name ? `--node=${name}` : "--lose=1"], { data: capacity, error } = load(words), top = (title, under) => el("header", { class: "top" }, el("h1", {}, title), el("p", { class: "soft" }, under));
     if (!capacity)
-        return [top(_("What if a host is lost?"), error || _("It is being reckoned…"))];
+        return [top(_("What if a host fails?"), error || _("Calculating…"))];
     const loss = name && lossOf(capacity, name);
     if (!loss)
-        return [top(_("What if a host is lost?"), capacity.text || model.status.capacity), each(model, capacity), terminal(words)];
+        return [top(_("What if a host fails?"), capacity.text || model.status.capacity), each(model, capacity), terminal(words)];
     const placed = loss.vms - loss.down.length;
     return [
-        top(!loss.vms ? _("If $0 is lost, no VM is hurt: none runs there", name) : loss.down.length ? _("If $0 is lost, $1 of $2 VMs find no place", name, number(loss.down.length), number(loss.vms)) : _("If $0 is lost, all its VMs start elsewhere", name),
-            [placed > 0 && count(placed, "$0 VM starts on another host", "$0 VMs start on other hosts"), placed > 0 && _("after the host has been fenced"), hostLink(name)].filter(Boolean).flatMap((part, i) => [i ? " · " : "", part])),
+        top(!loss.vms ? _("If $0 fails, no VMs are affected: none are running on it", name) : loss.down.length ? _("If $0 fails, $1 of $2 VMs cannot be restarted", name, number(loss.down.length), number(loss.vms)) : _("If $0 fails, all its VMs can be restarted on other hosts", name),
+            [placed > 0 && count(placed, "$0 VM restarts on another host", "$0 VMs restart on other hosts"), placed > 0 && _("after the host has been fenced"), hostLink(name)].filter(Boolean).flatMap((part, i) => [i ? " · " : "", part])),
         without(loss),
-        el("section", { class: "card" }, el("div", { class: "row" }, el("h2", { class: "grow" }, _("Hosts")), legend([["arrives", _("starts there")], ["ghost", _("starts elsewhere")], ["bad", _("no place")], ["runs", _("is there")], ["empty", _("free memory")]])),
+        el("section", { class: "card" }, el("div", { class: "row" }, el("h2", { class: "grow" }, _("Hosts")), legend([["arrives", _("restarts on this host")], ["ghost", _("restarts on another host")], ["bad", _("cannot restart")], ["runs", _("already on the host")], ["empty", _("free memory")]])),
             hosts(model, node => draw(model, loss, node), () => [loss])),
-        el("p", { class: "terminal" }, link(["lose"], _("Each host's loss"))), terminal(words),
+        el("p", { class: "terminal" }, link(["lose"], _("Effect of each host's failure"))), terminal(words),
     ];
 }

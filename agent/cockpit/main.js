@@ -48,20 +48,20 @@ function silence() {
     const seconds = Math.floor((performance.now() - heard) / 1000), others = elsewhere(), name = status && status.self || _("The host");
     if (seconds * 1000 < SILENT_MS)
         return null;
-    return el("div", { class: "silent", role: "alert" }, el("b", {}, _("$0 has not answered for $1 s.", name, number(seconds < 10 ? seconds : seconds - seconds % 10))), " ", model && _("What you see is how it was."), " ", trouble,
-        others.length > 0 && el("div", {}, _("Every host shows the same cluster. Go on at:"), " ", others.map(link => [link, " "])));
+    return el("div", { class: "silent", role: "alert" }, el("b", {}, _("$0 has not responded for $1 s.", name, number(seconds < 10 ? seconds : seconds - seconds % 10))), " ", model && _("This page shows the last known state."), " ", trouble,
+        others.length > 0 && el("div", {}, _("This page is also available on the other hosts:"), " ", others.map(link => [link, " "])));
 }
 
 /* ---- drawing ---- */
 
 const tab = (path, text) => el("a", { href: `#/${path}`, "aria-current": (at().path[0] || "") === path && "page" }, text);
-const roles = () => ({ viewer: _("you may look"), operator: _("you are an operator"), admin: _("you are an administrator") });
+const roles = () => ({ viewer: _("you have read-only access"), operator: _("you are an operator"), admin: _("you are an administrator") });
 
 function shut() {
     const [title, help] = {
-        missing: [_("hactl is not installed on this host"), _("Install the package hactl, or log in at a host of the cluster.")],
-        refused: [_("You may not look at the cluster"), _("An administrator turns on administrative access at the top of this window.")],
-        down: [_("hactl does not answer on this host"), _("This page tries again. Every other host of the cluster shows the same.")],
+        missing: [_("hactl is not installed on this host"), _("Install the hactl package, or log in to one of the cluster's hosts.")],
+        refused: [_("You do not have permission to view the cluster"), _("If you are an administrator, turn on administrative access at the top of this window.")],
+        down: [_("hactl is not responding on this host"), _("This page keeps retrying. You can also open it on any other host of the cluster.")],
     }[access.problem];
     return el("main", {}, el("h1", {}, title), access.problem !== "missing" && el("p", {}, access.why), el("p", {}, help));
 }
@@ -76,7 +76,7 @@ function page() {
     };
     return el("body", {}, el("nav", { "aria-label": _("Views") }, tab("", _("Overview")), tab("events", _("Events")), tab("groups", _("Groups")), el("span", { class: "grow" }),
         el("span", { class: "soft" }, [access.user, roles()[access.role]].filter(Boolean).join(": "))),
-    silence(), drawOutcomes(), el("main", { "data-key": `view ${path.slice(0, 2).join("/")}` }, model ? view({ model, path, options, go, filter, narrow }) : el("p", { class: "soft" }, _("hactl is asked…"))));
+    silence(), drawOutcomes(), el("main", { "data-key": `view ${path.slice(0, 2).join("/")}` }, model ? view({ model, path, options, go, filter, narrow }) : el("p", { class: "soft" }, _("Loading…"))));
 }
 
 function drawNow() {

@@ -72,9 +72,9 @@ export function condition(node) {
 export function remedyParts(text, commands = []) {
     const parts = [];
     for (const command of commands) {
-        const at = text.indexOf(command);
+        const written = text.includes(`'${command}'`) ? `'${command}'` : command, at = text.indexOf(written); // a button needs no quotes
         parts.push(text.slice(0, at), { command });
-        text = text.slice(at + command.length);
+        text = text.slice(at + written.length);
     }
     return [...parts, text].filter(part => part !== "");
 }

@@ -18,7 +18,7 @@ function problem(at, line) {
     remedy(withName(line.remedy, one), line.commands.map(command => withName(command, one))));
 }
 
-const titles = () => ({ "": _("VMs that run nowhere"), cluster: _("The cluster"), capacity: _("Spare room"), storage: _("Storage") });
+const titles = () => ({ "": _("VMs that are not running"), cluster: _("Cluster"), capacity: _("Capacity"), storage: _("Storage") });
 
 function cause(card) {
     return el("section", { class: `cause ${card.critical ? "critical" : "warning"}`, "data-key": `cause ${card.at}` },
@@ -32,11 +32,11 @@ function job(model, node) {
     const { left, here, moving, all } = progress(model, node.name), returns = node.drain === "returning";
     const done = returns ? here.length : left.length;
     return el("li", { class: "job", "data-key": `job ${node.name}` },
-        el("div", { class: "grow" }, el("b", {}, returns ? _("VMs come home to $0", node.name) : _("$0 is being drained", node.name)), " ",
-            el("span", { class: "soft" }, [_("$0 of $1 VMs", number(done), number(all)), moving.length && count(moving.length, "$0 is moving", "$0 are moving"),
-                node.drain_by && _("asked by $0", node.drain_by), node.drain_since_s && ago(model.status.time_s - node.drain_since_s), node.drain_reason]
+        el("div", { class: "grow" }, el("b", {}, returns ? _("VMs are migrating back to $0", node.name) : _("$0 is being drained", node.name)), " ",
+            el("span", { class: "soft" }, [_("$0 of $1 VMs", number(done), number(all)), moving.length && count(moving.length, "$0 migrating", "$0 migrating"),
+                node.drain_by && _("requested by $0", node.drain_by), node.drain_since_s && ago(model.status.time_s - node.drain_since_s), node.drain_reason]
                 .filter(Boolean).join(" · ")),
-            bar(done, all, _("VMs that have moved"))),
+            bar(done, all, _("VMs migrated"))),
         link([returns ? "undrain" : "drain", node.name], _("Watch"), { class: "button", "aria-label": _("Watch $0", node.name) }));
 }
 
@@ -44,7 +44,7 @@ function underWay(model, waiting) {
     const drains = model.nodes.filter(node => ["draining", "settling", "returning"].includes(node.drain));
     if (!drains.length && !waiting.length)
         return null;
-    return el("section", { class: "card" }, el("h2", {}, _("Under way")), el("ul", { class: "jobs" },
+    return el("section", { class: "card" }, el("h2", {}, _("In progress")), el("ul", { class: "jobs" },
         waiting.map(card => el("li", { class: "job", "data-key": `wait ${card.at}` }, el("div", { class: "grow" },
             el("b", {}, card.host ? hostLink(card.at) : card.at || _("VMs")), " ", card.vms.size > 0 && `(${vmCount(card.vms.size)}) `,
             el("span", { class: "soft" }, card.lines[0].text)))),
@@ -63,7 +63,7 @@ function drawHost(model, node, frames, filter, fits) {
         said: [vmCount(vms.length), _("memory $0 full", full), word].filter(Boolean).join(", "),
         items: vms.map(vm => ({ ...block(vm), look: `${look(vm)}${searched && !fits(vm) ? " faded" : ""}` })),
         free: model.few && freeText(used, node),
-        action: model.few && node.state === "online" && may("operator") && (leaving ? link(["drain", node.name], _("Watch"), { class: "button small", "aria-label": _("Watch $0", node.name) }) : away ? link(["undrain", node.name], _("Bring back"), { class: "button small", "aria-label": _("Bring $0 back", node.name) }) :
+        action: model.few && node.state === "online" && may("operator") && (leaving ? link(["drain", node.name], _("Watch"), { class: "button small", "aria-label": _("Watch $0", node.name) }) : away ? link(["undrain", node.name], _("Undrain"), { class: "button small", "aria-label": _("Undrain $0", node.name) }) :
             link(["drain", node.name], _("Drain"), { class: "button small", "aria-label": _("Drain $0", node.name) })),
     };
 }
@@ -78,13 +78,13 @@ function search(model, filter, narrow) {
         el("input", { type: "search", id: "find", value: filter.find || "", placeholder: _("Find a VM, host or group"), "aria-label": _("Find a VM, host or group"),
             oninput: event => narrow({ ...filter, find: event.target.value }) }),
         model.status.groups.length > 1 && choice(_("All groups"), filter.group || "", model.status.groups.map(group => [group.name, group.name]), group => narrow({ ...filter, group })),
-        choice(_("All states"), filter.state || "", [["bad", _("needs a hand")], ...["running", "migrating", "paused", "stopped", "unknown"].map(state => [state, vmState({ state })])],
+        choice(_("All states"), filter.state || "", [["bad", _("needs attention")], ...["running", "migrating", "paused", "stopped", "unknown"].map(state => [state, vmState({ state })])],
             state => narrow({ ...filter, state })));
 }
 
 function found(model, fits) {
     const vms = model.vms.filter(fits);
-    return el("div", { class: "found", role: "status" }, el("h3", {}, vms.length ? count(vms.length, "$0 VM found", "$0 VMs found") : _("No VM is called so or is like that")),
+    return el("div", { class: "found", role: "status" }, el("h3", {}, vms.length ? count(vms.length, "$0 VM found", "$0 VMs found") : _("No matching VMs")),
         vms.length > 0 && vmTable(model, vms));
 }
 
@@ -95,17 +95,17 @@ function picture(model, cards, filter, narrow) {
         el("div", { class: "row" }, el("h2", { class: "grow" }, _("Hosts")), search(model, filter, narrow)),
         isSearch(filter) && found(model, fits),
         hosts(model, node => drawHost(model, node, frames, filter, fits), node => [filter, frames.get(node.name)]),
-        el("div", { class: "row under" }, legend([["runs", _("runs")], ["moves", _("moves")], ["bad", _("needs a hand")], ["unknown", _("unknown")], ["empty", _("free memory")]]),
+        el("div", { class: "row under" }, legend([["runs", _("running")], ["moves", _("migrating")], ["bad", _("needs attention")], ["unknown", _("unknown")], ["empty", _("free memory")]]),
             el("span", { class: "grow" }),
-            off > 0 && el("button", { class: "plain", onclick: () => narrow({ state: "stopped" }) }, count(off, "$0 VM is off, as wanted", "$0 VMs are off, as wanted")),
-            link(["lose"], _("What if a host is lost?")), may("operator") && link(["balance"], _("Level the load"))));
+            off > 0 && el("button", { class: "plain", onclick: () => narrow({ state: "stopped" }) }, count(off, "$0 VM is intentionally stopped", "$0 VMs are intentionally stopped")),
+            link(["lose"], _("What if a host fails?")), may("operator") && link(["balance"], _("Balance the load"))));
 }
 
 /* ---- the verdict ---- */
 
 function verdict(model, calls) {
     const hurt = new Set(calls.flatMap(card => [...card.vms])).size;
-    return (calls.length ? count(calls.length, "$0 thing needs a hand", "$0 things need a hand") : _("All is well")) +
+    return (calls.length ? count(calls.length, "$0 problem needs attention", "$0 problems need attention") : _("No problems")) +
         (hurt ? `, ${count(hurt, "$0 VM affected", "$0 VMs affected")}` : "");
 }
 
@@ -115,12 +115,12 @@ export function overview({ model, filter, narrow }) {
     const used = model.up.reduce((all, node) => all + usedOn(model, node), 0), grade = calls.some(card => card.critical) ? "bad" : calls.length ? "warn" : "good";
     return [
         el("header", { class: `verdict ${grade}` }, el("h1", {}, verdict(model, calls)),
-            el("p", { class: "soft" }, [count(runs, "$0 VM runs", "$0 VMs run"), model.up.length < model.nodes.length ? _("$0 of $1 hosts are there", number(model.up.length), number(model.nodes.length)) : count(model.up.length, "$0 host", "$0 hosts"),
+            el("p", { class: "soft" }, [count(runs, "$0 VM running", "$0 VMs running"), model.up.length < model.nodes.length ? _("$0 of $1 hosts online", number(model.up.length), number(model.nodes.length)) : count(model.up.length, "$0 host", "$0 hosts"),
                 _("memory $0 full", percent(used / (capacityOf(model.up) || 1))), !model.status.capacity_down && model.status.capacity].filter(Boolean).join(" · "))),
-        calls.length > 0 && el("div", { class: "causes", role: "region", "aria-label": _("What needs a hand") }, calls.map(cause)),
+        calls.length > 0 && el("div", { class: "causes", role: "region", "aria-label": _("Problems that need attention") }, calls.map(cause)),
         underWay(model, waiting),
         picture(model, cards, filter, narrow),
-        el("section", { class: "card" }, el("div", { class: "row" }, el("h2", { class: "grow" }, _("Latest")), link(["events"], _("All events"))),
+        el("section", { class: "card" }, el("div", { class: "row" }, el("h2", { class: "grow" }, _("Recent events")), link(["events"], _("All events"))),
             eventList(model.status.events.slice(-6).reverse(), model.status.time_s)),
     ];
 }

@@ -30,14 +30,14 @@ export function bar(done, all, label) {
 }
 
 const STATES = () => ({ lost: _("lost"), offline: _("offline"), draining: _("draining"), "partly drained": _("partly drained"), drained: _("drained"),
-    returning: _("returning"), storage: _("no storage"), "lacks something": _("lacks something"), "no fencing": _("no fencing"), maintenance: _("maintenance"), standby: _("standby"),
-    "hactld is silent": _("hactld is silent") });
+    returning: _("returning"), storage: _("no storage"), "lacks something": _("missing resource"), "no fencing": _("no fencing"), maintenance: _("maintenance"), standby: _("standby"),
+    "hactld is silent": _("not reporting") });
 export const conditionText = node => {
     const [word] = condition(node);
     return word && STATES()[word];
 };
-const VM_STATES = () => ({ paused: _("paused"), "io-error": _("I/O error"), crashed: _("crashed"), "postcopy-broken": _("broken move"),
-    stopped: _("stopped"), unknown: _("unknown"), migrating: _("moves"), incoming: _("arrives"), running: _("runs") });
+const VM_STATES = () => ({ paused: _("paused"), "io-error": _("I/O error"), crashed: _("crashed"), "postcopy-broken": _("post-copy interrupted"),
+    stopped: _("stopped"), unknown: _("unknown"), migrating: _("migrating"), incoming: _("incoming"), running: _("running") });
 export const vmState = vm => VM_STATES()[vm.state] || vm.state;
 
 export const block = vm => ({ name: vm.name, mem: vm.mem_mib || 0, look: look(vm), note: look(vm) === "runs" ? "" : vmState(vm) });
@@ -49,7 +49,7 @@ export function vmTable(model, vms) {
         el("tbody", {}, vms.slice(0, SHOWN).map(vm => el("tr", { "data-key": vm.name }, el("td", {}, vmLink(vm.name)),
             el("td", { class: look(vm) === "bad" ? "alarm" : "" }, vmState(vm)), el("td", {}, vm.node ? hostLink(vm.node) : "–"),
             el("td", {}, vm.group ? link(["groups", vm.group], vm.group) : "–"))))),
-    vms.length > SHOWN && el("p", { class: "soft" }, _("$0 more: search for less", number(vms.length - SHOWN))));
+    vms.length > SHOWN && el("p", { class: "soft" }, _("$0 more not shown: narrow the search", number(vms.length - SHOWN))));
 }
 
 const LOUD = new Set(["alarm", "failover-begun", "vm-unplaced", "failover-partial", "move-failed", "move-lost", "drain-partial"]);

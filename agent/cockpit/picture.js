@@ -118,5 +118,5 @@ export function legend(entries) {
 
 export const fullness = (used, node) => percent(used / (node.mem_capacity_mib || used || 1));
 export const vmCount = n => count(n, "$0 VM", "$0 VMs");
-export const freeText = (used, node) => node.state === "offline" ? _("nothing runs there")
+export const freeText = (used, node) => node.state === "offline" ? _("no VMs running")
     : node.state === "online" && node.mem_capacity_mib ? _("$0 free", memory(Math.max(0, node.mem_capacity_mib - used))) : "";

@@ -18,18 +18,18 @@ const stays = plan => plan.moves.filter(move => move.block !== "none");
 function drawAfterwards(model, plan, node) {
     const leaves = new Set(goes(plan).filter(move => move.from === node.name).map(move => move.vm));
     const kept = new Set(stays(plan).map(move => move.vm)), off = new Set(plan.stops);
-    const come = goes(plan).filter(move => move.to === node.name).map(move => ({ name: move.vm, mem: sizeOf(model, move), look: "arrives", note: move.mode === "restart" ? _("restarts here") : "" }));
-    const items = model.on(node.name).map(vm => leaves.has(vm.name) ? { ...block(vm), look: "ghost", note: _("leaves") } :
-        off.has(vm.name) ? { ...block(vm), look: "ghost", note: _("is shut down") } :
-            kept.has(vm.name) && node.name === plan.node ? { ...block(vm), look: "bad", note: _("stays") } : block(vm));
+    const come = goes(plan).filter(move => move.to === node.name).map(move => ({ name: move.vm, mem: sizeOf(model, move), look: "arrives", note: move.mode === "restart" ? _("will restart here") : "" }));
+    const items = model.on(node.name).map(vm => leaves.has(vm.name) ? { ...block(vm), look: "ghost", note: _("outgoing") } :
+        off.has(vm.name) ? { ...block(vm), look: "ghost", note: _("will be shut down") } :
+            kept.has(vm.name) && node.name === plan.node ? { ...block(vm), look: "bad", note: _("cannot be migrated") } : block(vm));
     const sum = list => list.reduce((all, item) => all + item.mem, 0), used = usedOn(model, node), then = used + sum(come) - sum(items.filter(item => item.look === "ghost"));
     const source = node.name === plan.node && !come.length, left = items.filter(item => item.look !== "ghost").length;
     const change = come.length || leaves.size ? `${fullness(used, node)} → ${fullness(then, node)}` : fullness(used, node);
     return {
         frame: source ? "source" : come.length ? "busy" : "", items, above: come, free: source ? "" : freeText(then, node),
-        state: source ? el("b", {}, left ? count(left, "$0 stays", "$0 stay") : _("empty")) :
+        state: source ? el("b", {}, left ? count(left, "$0 remains", "$0 remain") : _("empty")) :
             condition(node)[0] && !come.length ? conditionText(node) : come.length ? el("b", {}, model.few ? `+${number(come.length)} · ${change}` : `+${number(come.length)}`) : change,
-        said: _("takes $0, memory $1 full", vmCount(come.length), change),
+        said: _("receives $0, memory $1 full", vmCount(come.length), change),
     };
 }
 
@@ -37,7 +37,7 @@ function afterwards(model, plan, title) {
     const any = goes(plan).length > 0;
     return el("section", { class: "card" },
         el("div", { class: "row" }, el("h2", { class: "grow" }, title),
-            legend([any && ["arrives", _("comes")], any && ["ghost", _("leaves")], ["runs", _("is there")], stays(plan).length > 0 && ["bad", _("stays")], ["empty", _("free memory")]].filter(Boolean))),
+            legend([any && ["arrives", _("incoming")], any && ["ghost", _("outgoing")], ["runs", _("already on the host")], stays(plan).length > 0 && ["bad", _("cannot be migrated")], ["empty", _("free memory")]].filter(Boolean))),
         hosts(model, node => drawAfterwards(model, plan, node), () => [plan.moves, plan.node]));
 }
 
@@ -55,8 +55,8 @@ function range(move) {
 function stubborn(plan) {
     const moves = goes(plan).filter(move => move.mode !== "restart" && move.may_not_converge);
     return moves.length > 0 && el("div", { class: "causes" }, el("section", { class: "cause" },
-        el("h2", {}, count(moves.length, "$0 move may not converge", "$0 moves may not converge")), el("div", { class: "names" }, moves.map(move => [vmLink(move.vm), " "])),
-        el("p", {}, _("Memory is written to about as fast as it can be sent, so the times are guesses. Try at a quieter time, or permit more bandwidth."))));
+        el("h2", {}, count(moves.length, "$0 migration may not converge", "$0 migrations may not converge")), el("div", { class: "names" }, moves.map(move => [vmLink(move.vm), " "])),
+        el("p", {}, _("The dirty rate is close to the available bandwidth, so the time estimates are unreliable. Try at a quieter time, or allow more bandwidth."))));
 }
 
 /* ---- in which order ---- */
@@ -79,13 +79,13 @@ function order({ model, path, options, go }, plan) {
     const moves = goes(plan).sort((a, b) => a.wave - b.wave), starts = begins(moves), from = new Set(moves.map(move => move.from)).size > 1;
     if (!moves.length)
         return null;
-    const heads = [_("VM"), from && _("from"), _("to"), _("size"), _("begins"), _("lasts"), _("why there")].filter(Boolean);
-    return el("section", { class: "card" }, el("h2", {}, _("In this order")), el("div", { class: "wide" }, el("table", {},
+    const heads = [_("VM"), from && _("from"), _("to"), _("size"), _("starts"), _("duration"), _("reason")].filter(Boolean);
+    return el("section", { class: "card" }, el("h2", {}, _("Migration order")), el("div", { class: "wide" }, el("table", {},
         el("thead", {}, el("tr", {}, heads.map(text => el("th", { scope: "col" }, text)))),
         el("tbody", {}, moves.slice(0, options.all ? moves.length : SHOWN).map(move => el("tr", { "data-key": move.vm }, el("td", {}, vmLink(move.vm)), from && el("td", {}, hostLink(move.from)), el("td", {}, hostLink(move.to)),
-            el("td", {}, memory(sizeOf(model, move))), el("td", {}, starts.get(move.wave) ? _("after $0", duration(starts.get(move.wave))) : _("at once")), el("td", {}, range(move) || "–"),
-            el("td", { class: "soft" }, move.mode === "restart" && `${_("stops and starts")}; `, move.detail)))))),
-    moves.length > SHOWN && !options.all && el("button", { class: "plain", onclick: () => go(path, { ...options, all: "yes" }, true) }, _("all $0", number(moves.length))));
+            el("td", {}, memory(sizeOf(model, move))), el("td", {}, starts.get(move.wave) ? _("after $0", duration(starts.get(move.wave))) : _("immediately")), el("td", {}, range(move) || "–"),
+            el("td", { class: "soft" }, move.mode === "restart" && `${_("shutdown and restart")}; `, move.detail)))))),
+    moves.length > SHOWN && !options.all && el("button", { class: "plain", onclick: () => go(path, { ...options, all: "yes" }, true) }, _("Show all $0", number(moves.length))));
 }
 
 /* Those of one reason are one card: storage that only this host reaches holds all of its VMs. */
@@ -93,8 +93,8 @@ function staying(plan) {
     const cards = new Map(), why = move => `${move.detail || move.block}\n${move.remedy}`;
     for (const move of stays(plan))
         cards.set(why(move), [...cards.get(why(move)) || [], move]);
-    return cards.size > 0 && el("div", { class: "causes", role: "region", "aria-label": _("VMs that stay") }, [...cards.values()].map(([first, ...more]) => el("section", { class: "cause critical", "data-key": first.vm },
-        more.length ? [el("h2", {}, count(more.length + 1, "$0 VM stays", "$0 VMs stay")), el("div", { class: "names" }, [first, ...more].map(move => [vmLink(move.vm), " "]))] : el("h2", {}, vmLink(first.vm), " ", _("stays")),
+    return cards.size > 0 && el("div", { class: "causes", role: "region", "aria-label": _("VMs that cannot be migrated") }, [...cards.values()].map(([first, ...more]) => el("section", { class: "cause critical", "data-key": first.vm },
+        more.length ? [el("h2", {}, count(more.length + 1, "$0 VM cannot be migrated", "$0 VMs cannot be migrated")), el("div", { class: "names" }, [first, ...more].map(move => [vmLink(move.vm), " "]))] : el("h2", {}, vmLink(first.vm), " ", _("cannot be migrated")),
         el("p", {}, first.detail || first.block), first.remedy && remedy(first.remedy.replace(/, or allow a stop and start with --restart$/, ""), first.commands))));
 }
 
@@ -105,10 +105,10 @@ function head(title, under, ...buttons) {
 /* ---- an answer that is not there yet, or a refusal ---- */
 
 function awaited(answer, title) {
-    return [head(title, answer.error ? "" : _("The plan is being made…")), answer.error && el("div", { class: "cause critical", role: "alert" }, remedy(answer.error))];
+    return [head(title, answer.error ? "" : _("Planning…")), answer.error && el("div", { class: "cause critical", role: "alert" }, remedy(answer.error))];
 }
 
-const estimate = plan => plan.estimate_ms ? _("in about $0", duration(plan.estimate_ms)) : "";
+const estimate = plan => plan.estimate_ms ? _("takes about $0", duration(plan.estimate_ms)) : "";
 const begin = (words, then) => act(words, () => {
     forget();
     if (then)
@@ -119,8 +119,8 @@ const begin = (words, then) => act(words, () => {
 
 function drainTitle(name, plan) {
     const all = plan.moves.length, leave = goes(plan).length;
-    return !all ? _("Drain $0: no VM is there", name) : leave === all ? count(all, "Drain $1: its VM can leave", "Drain $1: all $0 VMs can leave", name) :
-        _("Drain $0: $1 of $2 VMs can leave", name, number(leave), number(all));
+    return !all ? _("Drain $0: no VMs to migrate", name) : leave === all ? count(all, "Drain $1: its VM can be migrated", "Drain $1: all $0 VMs can be migrated", name) :
+        _("Drain $0: $1 of $2 VMs can be migrated", name, number(leave), number(all));
 }
 
 function planDrain(app, node) {
@@ -130,12 +130,12 @@ function planDrain(app, node) {
         return awaited(answer, _("Drain $0", node.name));
     const leave = goes(plan), targets = new Set(leave.map(move => move.to)).size, held = stays(plan).length, moves = leave.some(move => move.mode === "restart") || held > 0;
     return [
-        head(drainTitle(node.name, plan), [leave.length > 0 && _("live, to $0", count(targets, "$0 host", "$0 hosts")), estimate(plan), plan.stops.length && count(plan.stops.length, "$0 VM is shut down until the host is back", "$0 VMs are shut down until the host is back"),
-            held ? _("$0 is free for maintenance only when nothing stays", node.name) : _("nothing has been done yet")].filter(Boolean).join(" · "),
-        button("operator", leave.length && held ? count(leave.length, "Move $0 VM", "Move $0 VMs") : _("Drain $0", node.name), () => begin([...words, "--wait=no"]), { class: "main" })),
+        head(drainTitle(node.name, plan), [leave.length > 0 && _("migration to $0", count(targets, "$0 host", "$0 hosts")), estimate(plan), plan.stops.length && count(plan.stops.length, "$0 VM will be shut down until the undrain", "$0 VMs will be shut down until the undrain"),
+            held ? _("$0 is not ready for maintenance while VMs remain on it", node.name) : _("nothing has been done yet")].filter(Boolean).join(" · "),
+        button("operator", leave.length && held ? count(leave.length, "Migrate $0 VM", "Migrate $0 VMs") : _("Drain $0", node.name), () => begin([...words, "--wait=no"]), { class: "main" })),
         (moves || restart) && el("label", { class: "choice" }, el("input", { type: "checkbox", checked: restart, onchange: event => go(["drain", node.name], event.target.checked ? { restart: "yes" } : {}) }),
-            " ", _("Stop VMs that can't move live, and start them elsewhere: their guests are interrupted")),
-        staying(plan), stubborn(plan), afterwards(model, plan, _("Afterwards")), order(app, plan), terminal(words),
+            " ", _("Shut down VMs that cannot be migrated live, and start them on another host (this interrupts their guests)")),
+        staying(plan), stubborn(plan), afterwards(model, plan, _("Expected result")), order(app, plan), terminal(words),
     ];
 }
 
@@ -145,12 +145,12 @@ const comingTo = (here, node) => here.filter(vm => vm.move && vm.move.to === nod
 function drawLive(model, name, { left, here }, node) {
     const source = node.name === name, used = usedOn(model, node);
     const come = new Set(left.filter(vm => vm.node === node.name).map(vm => vm.name));
-    const coming = comingTo(here, node).map(vm => ({ ...block(vm), look: "travels", note: _("on its way") }));
-    const items = model.on(node.name).map(vm => come.has(vm.name) ? { ...block(vm), look: "arrives", note: "" } : vm.state === "migrating" && source ? { ...block(vm), look: "travels", note: _("leaves") } : block(vm));
+    const coming = comingTo(here, node).map(vm => ({ ...block(vm), look: "travels", note: _("migrating") }));
+    const items = model.on(node.name).map(vm => come.has(vm.name) ? { ...block(vm), look: "arrives", note: "" } : vm.state === "migrating" && source ? { ...block(vm), look: "travels", note: _("outgoing") } : block(vm));
     return {
         frame: source ? "source" : coming.length ? "busy" : "", items, above: source ? [] : coming, free: freeText(used, node),
-        state: source ? el("b", {}, items.length ? _("$0 left", number(items.length)) : _("empty")) : come.size ? el("b", {}, `+${number(come.size)}`) : fullness(used, node),
-        said: source ? _("is emptied") : _("has taken $0", vmCount(come.size)),
+        state: source ? el("b", {}, items.length ? _("$0 remaining", number(items.length)) : _("empty")) : come.size ? el("b", {}, `+${number(come.size)}`) : fullness(used, node),
+        said: source ? _("is being drained") : _("has received $0", vmCount(come.size)),
     };
 }
 
@@ -162,27 +162,27 @@ function live(model, name) {
 function travels(vm) {
     const { migration, move } = vm, done = migration && migration.total_bytes ? Math.min(1, migration.processed_bytes / migration.total_bytes) : 0;
     return el("tr", { "data-key": vm.name }, el("td", {}, vmLink(vm.name)), el("td", {}, move && move.to ? hostLink(move.to) : "–"), el("td", {}, memory(vm.mem_mib || 0)),
-        el("td", {}, vm.state === "migrating" ? el("div", { class: "row" }, bar(Math.round(done * 100), 100, _("Memory of $0 that is there", vm.name)), percent(done)) :
-            move && move.last_error ? _("is tried again: $0", move.last_error) : vm.shutdown_since_s ? _("shuts down") : vm.state === "running" ? _("waits") : vmState(vm)));
+        el("td", {}, vm.state === "migrating" ? el("div", { class: "row" }, bar(Math.round(done * 100), 100, _("Transferred memory of $0", vm.name)), percent(done)) :
+            move && move.last_error ? _("failed, will be retried: $0", move.last_error) : vm.shutdown_since_s ? _("shutting down") : vm.state === "running" ? _("waiting") : vmState(vm)));
 }
 
 function liveOrder(here) {
     const rows = here.slice().sort((a, b) => (b.state === "migrating") - (a.state === "migrating"));
-    return rows.length > 0 && el("section", { class: "card" }, el("h2", {}, _("Still to leave")), el("div", { class: "wide" }, el("table", {},
-        el("thead", {}, el("tr", {}, [_("VM"), _("to"), _("size"), _("now")].map(text => el("th", { scope: "col" }, text)))), el("tbody", {}, rows.slice(0, 40).map(travels)))));
+    return rows.length > 0 && el("section", { class: "card" }, el("h2", {}, _("Remaining VMs")), el("div", { class: "wide" }, el("table", {},
+        el("thead", {}, el("tr", {}, [_("VM"), _("to"), _("size"), _("status")].map(text => el("th", { scope: "col" }, text)))), el("tbody", {}, rows.slice(0, 40).map(travels)))));
 }
 
 function liveDrain({ model }, node) {
     const { left, here, all } = progress(model, node.name), partial = node.drain === "partial", plan = partial ? load(["drain", node.name, "--dry-run"]).data : null;
     const words = ["undrain", node.name];
     return [
-        head(partial ? _("$0 is drained in part: $1 stay", node.name, vmCount(here.length)) : _("$0 is being drained: $1 of $2 VMs have left", node.name, number(left.length), number(all)),
-            [node.drain_by && _("asked by $0", node.drain_by), node.drain_reason].filter(Boolean).join(" · "),
-            button("operator", _("Cancel: VMs stay where they run"), () => begin([...words, "--wait=no"]))),
-        bar(left.length, all, _("VMs that have left")),
+        head(partial ? _("$0 is partly drained: $1 remaining", node.name, vmCount(here.length)) : _("$0 is being drained: $1 of $2 VMs migrated", node.name, number(left.length), number(all)),
+            [node.drain_by && _("requested by $0", node.drain_by), node.drain_reason].filter(Boolean).join(" · "),
+            button("operator", _("Cancel the drain (VMs stay where they are)"), () => begin([...words, "--wait=no"]))),
+        bar(left.length, all, _("VMs migrated")),
         plan && staying(plan),
-        el("section", { class: "card" }, el("div", { class: "row" }, el("h2", { class: "grow" }, _("Now")),
-            legend([["arrives", _("has arrived")], ["travels", _("moves")], ["runs", _("is there")], ["empty", _("free memory")]])), live(model, node.name)),
+        el("section", { class: "card" }, el("div", { class: "row" }, el("h2", { class: "grow" }, _("Current state")),
+            legend([["arrives", _("migrated")], ["travels", _("migrating")], ["runs", _("already on the host")], ["empty", _("free memory")]])), live(model, node.name)),
         !partial && liveOrder(here), terminal(words),
     ];
 }
@@ -190,7 +190,7 @@ function liveDrain({ model }, node) {
 export function drain(app) {
     const node = app.model.node(app.path[1]);
     if (!node)
-        return [head(_("No host is called $0", app.path[1] || ""), link([], _("Overview")))];
+        return [head(_("There is no host named $0", app.path[1] || ""), link([], _("Overview")))];
     return ["draining", "settling", "partial"].includes(node.drain) ? liveDrain(app, node) :
         node.drain === "drained" || node.drain === "returning" || node.standby ? undrain(app) : planDrain(app, node);
 }
@@ -205,18 +205,18 @@ export function undrain(app) {
         return drain(app);
     const { left, here, all } = progress(model, node.name);
     if (node.drain === "returning")
-        return [head(_("VMs come home to $0: $1 of $2 are there", node.name, number(here.length), number(all)), ""), bar(here.length, all, _("VMs that are home")),
+        return [head(_("VMs are migrating back to $0: $1 of $2 completed", node.name, number(here.length), number(all)), ""), bar(here.length, all, _("VMs migrated back")),
             el("section", { class: "card" }, live(model, ""))];
     if (node.drain === "none" && !node.standby)
-        return [head(_("$0 is in service", node.name), _("It takes VMs."), link(["host", node.name], node.name, { class: "button" }))];
+        return [head(_("$0 is in service", node.name), _("The host is accepting VMs."), link(["host", node.name], node.name, { class: "button" }))];
     const words = ["undrain", node.name, "--return"], answer = load([...words, "--dry-run"]), plan = answer.data;
     const alone = () => begin(["undrain", node.name, "--wait=no"]);
     return [
-        head(here.length ? _("$0 takes no VMs", node.name) : _("$0 is empty: you may work on it", node.name),
-            [node.drain_by && _("asked by $0", node.drain_by), node.drain_reason, _("it takes no VMs until it is back in service")].filter(Boolean).join(" · "),
-            left.length > 0 && button("operator", count(left.length, "Bring $0 VM home", "Bring all $0 VMs home"), () => begin([...words, "--wait=no"]), { class: "main" }),
-            button("operator", left.length ? _("Back into service, VMs stay where they are") : _("Back into service"), alone, { class: left.length ? "" : "main" })),
-        plan ? [staying(plan), stubborn(plan), afterwards(model, { ...plan, node: null }, _("With everybody home")), order(app, plan)] : awaited(answer, _("Who comes home?")).slice(1), terminal(words),
+        head(here.length ? _("$0 is not accepting VMs", node.name) : _("$0 is empty and ready for maintenance", node.name),
+            [node.drain_by && _("requested by $0", node.drain_by), node.drain_reason, _("the host accepts no VMs until it is undrained")].filter(Boolean).join(" · "),
+            left.length > 0 && button("operator", count(left.length, "Undrain and migrate $0 VM back", "Undrain and migrate all $0 VMs back"), () => begin([...words, "--wait=no"]), { class: "main" }),
+            button("operator", left.length ? _("Undrain without migrating VMs back") : _("Undrain"), alone, { class: left.length ? "" : "main" })),
+        plan ? [staying(plan), stubborn(plan), afterwards(model, { ...plan, node: null }, _("After the VMs have migrated back")), order(app, plan)] : awaited(answer, _("VMs to migrate back")).slice(1), terminal(words),
     ];
 }
 
@@ -224,25 +224,25 @@ export function undrain(app) {
 
 function targets(vm, move, wanted) {
     const all = [...move.to ? [{ node: move.to, block: "none", detail: move.detail }] : [], ...move.candidates.filter(candidate => candidate.node !== move.to)];
-    return el("section", { class: "card" }, el("h2", {}, _("Choose a host")), el("ul", { class: "plain-list" }, all.map(({ node, block: why, detail }) => el("li", { "data-key": node },
-        why === "none" || why === null ? link(["migrate", vm.name, node], node, { "aria-current": node === wanted && "true" }) : el("b", {}, node), " ", el("span", { class: "soft" }, why === "self" ? _("it runs there") : detail || why)))));
+    return el("section", { class: "card" }, el("h2", {}, _("Choose a target host")), el("ul", { class: "plain-list" }, all.map(({ node, block: why, detail }) => el("li", { "data-key": node },
+        why === "none" || why === null ? link(["migrate", vm.name, node], node, { "aria-current": node === wanted && "true" }) : el("b", {}, node), " ", el("span", { class: "soft" }, why === "self" ? _("current host") : detail || why)))));
 }
 
 export function migrate(app) {
     const { model, path: [, name, to], go } = app, vm = model.vm(name);
     if (!vm)
-        return [head(_("No VM is called $0", name || ""), link([], _("Overview")))];
+        return [head(_("There is no VM named $0", name || ""), link([], _("Overview")))];
     const words = ["migrate", name, ...to ? [`--to=${to}`] : []];
     if (vm.state === "migrating" || vm.move && vm.move.state !== "none")
-        return [head(_("$0 moves", name), _("It runs on while it moves.")), el("section", { class: "card" }, el("table", {}, el("tbody", {}, travels(vm))))];
+        return [head(_("$0 is migrating", name), _("The VM keeps running during the migration.")), el("section", { class: "card" }, el("table", {}, el("tbody", {}, travels(vm))))];
     const answer = load([...words, "--dry-run"]), plan = answer.data, move = plan && plan.moves[0];
     if (!move)
-        return awaited(answer, _("Move $0", name));
+        return awaited(answer, _("Migrate $0", name));
     const can = move.block === "none" && move.to;
     return [
-        head(can ? _("Move $0 from $1 to $2", name, move.from || "?", move.to) : _("$0 can't move", name), can ? [_("live"), estimate(plan), range(move), move.detail].filter(Boolean).join(" · ") : "",
-            can && button("operator", _("Move it"), () => begin([...words, "--wait=no"], () => go(["vm", name])), { class: "main" })),
-        staying(plan), stubborn(plan), can && afterwards(model, plan, _("Afterwards")), targets(vm, move, to || move.to), terminal(words),
+        head(can ? _("Migrate $0 from $1 to $2", name, move.from || "?", move.to) : _("$0 cannot be migrated", name), can ? [_("live migration"), estimate(plan), range(move), move.detail].filter(Boolean).join(" · ") : "",
+            can && button("operator", _("Migrate"), () => begin([...words, "--wait=no"], () => go(["vm", name])), { class: "main" })),
+        staying(plan), stubborn(plan), can && afterwards(model, plan, _("Expected result")), targets(vm, move, to || move.to), terminal(words),
     ];
 }
 
@@ -252,11 +252,11 @@ export function balance(app) {
     const { model } = app;
     const answer = load(["balance", "--dry-run"]), plan = answer.data;
     if (!plan)
-        return awaited(answer, _("Level the load"));
+        return awaited(answer, _("Balance the load"));
     const moves = goes(plan);
     return [
-        head(moves.length ? count(moves.length, "One move would level the load", "$0 moves would level the load") : _("The load is level"), [plan.why, moves.length > 0 && estimate(plan)].filter(Boolean).join(" · "),
-            moves.length > 0 && button("operator", count(moves.length, "Move $0 VM", "Move $0 VMs"), () => begin(["balance"]), { class: "main" })),
-        stubborn(plan), afterwards(model, plan, moves.length ? _("Afterwards") : _("Now")), order(app, plan), terminal(["balance"]),
+        head(moves.length ? count(moves.length, "One migration would balance the load", "$0 migrations would balance the load") : _("No migrations are planned for load balancing"), [plan.why, moves.length > 0 && estimate(plan)].filter(Boolean).join(" · "),
+            moves.length > 0 && button("operator", count(moves.length, "Migrate $0 VM", "Migrate $0 VMs"), () => begin(["balance"]), { class: "main" })),
+        stubborn(plan), afterwards(model, plan, moves.length ? _("Expected result") : _("Current state")), order(app, plan), terminal(["balance"]),
     ];
 }

@@ -3,7 +3,7 @@
 
 #include "agent/io/host/io_caller.h"
 #include "agent/io/io_control_socket.h"
-#include "agent/io/io_task.h"
+#include "agent/base/io_task.h"
 #include "agent/wire/wire_access.h"
 
 #define LOOKUP_MS 5000u

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_sorted.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_mount.h"
 #include "agent/wire/wire_definition.h"
 #include "agent/wire/wire_manifest.h"
 

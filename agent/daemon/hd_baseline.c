@@ -2,8 +2,8 @@
 /* libvirt computes a common processor only for those who may change it. So hactld asks for viewers and operators. */
 #include "agent/daemon/hd_daemon.h"
 
-#include "agent/io/definition/io_definition.h"
-#include "agent/io/io_tool.h"
+#include "agent/definition/io_definition.h"
+#include "agent/base/io_tool.h"
 
 #include <string.h>
 

@@ -2,7 +2,7 @@
 /* Where this host's heartbeat goes, and whose is looked for. */
 #include "agent/core/model/ha_beat.h"
 #include "agent/daemon/hd_daemon.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_mount.h"
 
 #define DISK_LOOK_MS 30000 /* a quorum disk is set up while hactld runs */
 

@@ -8,14 +8,14 @@
 #include <gio/gio.h>
 #include <string.h>
 
-#include "agent/core/ha_explain.h"
-#include "agent/core/ha_explain_move.h"
+#include "agent/core/entry/ha_explain.h"
+#include "agent/core/entry/ha_explain_move.h"
 #include "agent/core/model/ha_policy.h"
 #include "agent/core/model/ha_unknown.h"
 #include "agent/core/plan/ha_spare.h"
 #include "agent/core/rules/ha_update_run.h"
-#include "agent/io/definition/io_definition_fill.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_definition_fill.h"
+#include "agent/definition/io_mount.h"
 
 #define NOTES_ALL 0u
 
@@ -128,7 +128,7 @@ static gboolean names_known(HdDaemon *daemon, IoControlClient *client, const HaR
     const char *unknown = unknown_node(config, request);
     g_autoptr(GPtrArray) names = ha_unknown_names(unknown ? config->nodes : config->vms);
     if (unknown)
-        text = ha_unknown_text("node", "node", unknown, names);
+        text = ha_unknown_text("host", "node", unknown, names);
     else if (request->kind != HA_REQUEST_VM_ADD && request->vm && !ha_config_find_vm(config, request->vm))
         text = ha_unknown_text("VM", "vm", request->vm, names);
     else
@@ -429,7 +429,7 @@ static void call_compat(HdDaemon *daemon, IoControlClient *client, const WireCal
     g_autofree char *text = NULL;
     if (call->node && !ha_config_find_node(config, call->node)) {
         g_autoptr(GPtrArray) names = ha_unknown_names(config->nodes);
-        text = ha_unknown_text("node", "node", call->node, names);
+        text = ha_unknown_text("host", "node", call->node, names);
     } else if (call->vm && !ha_config_find_vm(config, call->vm)) {
         g_autoptr(GPtrArray) names = ha_unknown_names(config->vms);
         text = ha_unknown_text("VM", "vm", call->vm, names);

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_mount.h"
 
 void hd_peer_free(HdPeer *peer)
 {

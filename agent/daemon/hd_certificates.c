@@ -4,7 +4,7 @@
 #include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/model/ha_certificates.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 #include "agent/setup/su_service.h"
 
 #define KEEP_MS 400000u /* it waits until no VM is on the move */

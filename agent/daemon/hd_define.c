@@ -4,9 +4,9 @@
 #include <gio/gio.h>
 #include <string.h>
 
-#include "agent/io/definition/io_local_images.h"
-#include "agent/io/definition/io_definition_fill.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_local_images.h"
+#include "agent/definition/io_definition_fill.h"
+#include "agent/definition/io_mount.h"
 
 /* A request that waits for libvirt's word, the definition that it has, or what it says of one; then for that of the
  * disks' own headers. */

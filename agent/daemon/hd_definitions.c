@@ -5,9 +5,9 @@
 
 #include "agent/core/ha_keep.h"
 #include "agent/core/model/ha_sorted.h"
-#include "agent/io/definition/io_definition_judge.h"
-#include "agent/io/definition/io_mount.h"
-#include "agent/io/definition/io_mount_trust.h"
+#include "agent/definition/io_definition_judge.h"
+#include "agent/definition/io_mount.h"
+#include "agent/definition/io_mount_trust.h"
 
 #define WANT_AGAIN_MS 3000
 #define TURN_MS 200u /* each holder waits its turn, and keeps silent when another was quicker */

@@ -7,7 +7,7 @@
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/disk/dk_job.h"
 #include "agent/disk/dk_state.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 #include "agent/io/storage/io_look.h"
 #include "agent/setup/su_service.h"
 

@@ -5,9 +5,9 @@
 
 #include "agent/core/ground/ha_ground_stale.h"
 #include "agent/core/requests/ha_define.h"
-#include "agent/io/definition/io_definition_differ.h"
-#include "agent/io/definition/io_definition_disk.h"
-#include "agent/io/definition/io_definition_follow.h"
+#include "agent/definition/io_definition_differ.h"
+#include "agent/definition/io_definition_disk.h"
+#include "agent/definition/io_definition_follow.h"
 
 #include <string.h>
 

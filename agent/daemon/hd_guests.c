@@ -6,7 +6,7 @@
 #include "agent/core/model/ha_guest.h"
 #include "agent/core/model/ha_guest_watch.h"
 #include "agent/core/model/ha_sorted.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 #include "agent/io/libvirt/io_doubt.h"
 
 #define ASK_MS 30000u

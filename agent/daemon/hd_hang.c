@@ -4,7 +4,7 @@
 #include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/io/io_task.h"
+#include "agent/base/io_task.h"
 #include "agent/io/storage/io_stall.h"
 #include "agent/migrate/mig_qemu.h"
 

@@ -3,8 +3,8 @@
  * and then, since qemu-img may change it while the VM is down. */
 #include "agent/daemon/hd_daemon.h"
 
-#include "agent/io/definition/io_images.h"
-#include "agent/io/io_task.h"
+#include "agent/definition/io_images.h"
+#include "agent/base/io_task.h"
 
 #include <string.h>
 

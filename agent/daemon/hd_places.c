@@ -4,7 +4,7 @@
 #include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/ground/ha_ground_disk_used.h"
-#include "agent/hook/hk_places.h"
+#include "agent/state/hk_places.h"
 
 #define AUTOSTART_MS 10000
 

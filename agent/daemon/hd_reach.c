@@ -5,7 +5,7 @@
 #include "agent/core/model/ha_networks.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/host/io_forward.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 
 #define FIRST_MS 1500     /* QEMU announces the guest by itself until then */
 #define AGAIN_MS 8000     /* a port that opens late has opened by then */

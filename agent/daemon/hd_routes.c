@@ -4,7 +4,7 @@
 #include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/ground/ha_ground_route.h"
-#include "agent/hook/hk_routes.h"
+#include "agent/state/hk_routes.h"
 
 #include <string.h>
 

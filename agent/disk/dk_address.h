@@ -3,7 +3,7 @@
 #ifndef DK_ADDRESS_H
 #define DK_ADDRESS_H
 
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 
 /** dk_address_secret - what a <disk> logs in with. Returns: (transfer full) a uuid or TYPE/USAGE; NULL: nothing. */
 char *dk_address_secret(const xmlNode *disk);

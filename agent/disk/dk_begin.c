@@ -4,8 +4,8 @@
 #include "agent/disk/dk_check.h"
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_plan.h"
-#include "agent/io/definition/io_definition_owner.h"
-#include "agent/io/io_user.h"
+#include "agent/definition/io_definition_owner.h"
+#include "agent/base/io_user.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

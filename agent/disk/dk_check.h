@@ -8,7 +8,7 @@
 #include "agent/disk/dk_domain.h"
 #include "agent/disk/dk_image.h"
 #include "agent/disk/dk_place.h"
-#include "agent/hook/hk_places.h"
+#include "agent/state/hk_places.h"
 
 /** dk_check_disk - by what the definition says of it. @disk: nullable. */
 char *dk_check_disk(const char *target, const DkDisk *disk, const GPtrArray *all);

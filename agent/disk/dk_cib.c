@@ -7,7 +7,7 @@
 #include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
-#include "agent/io/io_run.h"
+#include "agent/base/io_run.h"
 
 #include <stdlib.h>
 #include <string.h>

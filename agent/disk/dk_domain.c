@@ -3,9 +3,9 @@
 
 #include "agent/core/model/ha_disk.h"
 #include "agent/disk/dk_address.h"
-#include "agent/io/definition/io_definition_device.h"
-#include "agent/io/definition/io_definition_disk.h"
-#include "agent/io/definition/io_definition_follow.h"
+#include "agent/definition/io_definition_device.h"
+#include "agent/definition/io_definition_disk.h"
+#include "agent/definition/io_definition_follow.h"
 
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_file.h"
 
-#include "agent/io/definition/io_definition_owner.h"
-#include "agent/io/definition/io_mount.h"
-#include "agent/io/io_user.h"
+#include "agent/definition/io_definition_owner.h"
+#include "agent/definition/io_mount.h"
+#include "agent/base/io_user.h"
 #include "agent/migrate/mig_moved.h"
 
 #include <errno.h>

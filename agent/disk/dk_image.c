@@ -4,8 +4,8 @@
 #include "agent/disk/dk_address.h"
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_job.h"
-#include "agent/io/io_run.h"
-#include "agent/io/io_user.h"
+#include "agent/base/io_run.h"
+#include "agent/base/io_user.h"
 #include "agent/io/libvirt/io_secret.h"
 
 #include <glib/gstdio.h>

@@ -5,9 +5,9 @@
 #include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_job.h"
-#include "agent/io/definition/io_definition_disk.h"
-#include "agent/io/definition/io_definition_store.h"
-#include "agent/io/definition/io_local_images.h"
+#include "agent/definition/io_definition_disk.h"
+#include "agent/definition/io_definition_store.h"
+#include "agent/definition/io_local_images.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>

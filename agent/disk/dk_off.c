@@ -6,8 +6,8 @@
 
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_local.h"
-#include "agent/io/definition/io_definition_store.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_definition_store.h"
+#include "agent/definition/io_mount.h"
 
 #include <fcntl.h>
 #include <poll.h>

@@ -3,7 +3,7 @@
 
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_job.h"
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 
 #include <gio/gio.h>
 #include <string.h>

@@ -6,8 +6,8 @@
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_host.h"
 #include "agent/disk/dk_local.h"
-#include "agent/io/definition/io_definition_store.h"
-#include "agent/io/io_user.h"
+#include "agent/definition/io_definition_store.h"
+#include "agent/base/io_user.h"
 #include "agent/migrate/mig_domain.h"
 
 #include <errno.h>

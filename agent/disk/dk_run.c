@@ -5,8 +5,8 @@
 #include "agent/disk/dk_domain.h"
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_image.h"
-#include "agent/io/definition/io_definition.h"
-#include "agent/io/definition/io_definition_store.h"
+#include "agent/definition/io_definition.h"
+#include "agent/definition/io_definition_store.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

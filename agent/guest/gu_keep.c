@@ -13,7 +13,7 @@
 
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 
 /* ---- the console ---- */
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/hook/hk_domain.h"
 
-#include "agent/io/definition/io_definition_device.h"
-#include "agent/io/definition/io_definition_disk.h"
+#include "agent/definition/io_definition_device.h"
+#include "agent/definition/io_definition_disk.h"
 
 #include <string.h>
 

@@ -6,8 +6,8 @@
  */
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/hook/hk_rule.h"
-#include "agent/hook/hk_ticket.h"
-#include "agent/io/host/io_age.h"
+#include "agent/state/hk_ticket.h"
+#include "agent/base/io_age.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -4,7 +4,7 @@
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_bar.h"
-#include "agent/hook/hk_ticket.h"
+#include "agent/state/hk_ticket.h"
 
 #include <string.h>
 

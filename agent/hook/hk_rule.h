@@ -9,7 +9,7 @@
 #define HK_RULE_H
 
 #include "agent/hook/hk_domain.h"
-#include "agent/hook/hk_places.h"
+#include "agent/state/hk_places.h"
 
 /**
  * hk_rule_refusal - why not.

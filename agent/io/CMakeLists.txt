@@ -1,13 +1,13 @@
 # Thin adapters: they translate and queue, and decide nothing.
-file(GLOB_RECURSE HA_IO_SOURCES CONFIGURE_DEPENDS io_*.c)
+file(GLOB_RECURSE HA_IO_SOURCES CONFIGURE_DEPENDS io_*.c ../base/io_*.c ../definition/io_*.c)
 list(FILTER HA_IO_SOURCES EXCLUDE REGEX "/io_(xml|user|cmap|child_main|.*_work)\\.c$")
 
 # Below everything that reads libvirt's or Pacemaker's XML.
-add_library(ha_xml STATIC io_xml.c)
+add_library(ha_xml STATIC ../base/io_xml.c)
 target_link_libraries(ha_xml PUBLIC PkgConfig::GLIB PkgConfig::LIBXML)
 
 # Needs the C library only, for hactl-storage.
-add_library(ha_user STATIC io_user.c)
+add_library(ha_user STATIC ../base/io_user.c)
 
 # What may hang in the kernel. Of GLib it takes the names of types: several run at once, and are to be small.
 add_executable(hactl-storage storage/io_child_main.c storage/io_beat_work.c storage/io_device_work.c storage/io_lock_work.c storage/io_look_work.c storage/io_owner_work.c)

@@ -9,8 +9,8 @@
 
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/io/definition/io_definition_fill.h"
-#include "agent/io/definition/io_definition_text.h"
+#include "agent/definition/io_definition_fill.h"
+#include "agent/definition/io_definition_text.h"
 #include "agent/manifest/mf_document.h"
 
 #define CHUNK_BYTES 65536u

@@ -2,7 +2,7 @@
 #include "agent/migrate/mig_check.h"
 
 #include "agent/core/ground/ha_ground_busy.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_mount.h"
 #include "agent/migrate/mig_error.h"
 
 #include <libvirt/libvirt.h>

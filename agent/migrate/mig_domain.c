@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/migrate/mig_domain.h"
 
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 #include "agent/migrate/mig_error.h"
 
 #include <string.h>

@@ -2,7 +2,7 @@
 /* What a MigHost asks of libvirt, in its thread. */
 #include "agent/migrate/mig_host_private.h"
 
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 #include "agent/migrate/mig_busy.h"
 #include "agent/migrate/mig_error.h"
 #include "agent/migrate/mig_quiet.h"

@@ -2,10 +2,10 @@
 #include "agent/migrate/mig_images.h"
 
 #include "agent/core/model/ha_carry.h"
-#include "agent/io/definition/io_definition_owner.h"
-#include "agent/io/definition/io_image.h"
-#include "agent/io/definition/io_mount.h"
-#include "agent/io/io_xml.h"
+#include "agent/definition/io_definition_owner.h"
+#include "agent/definition/io_image.h"
+#include "agent/definition/io_mount.h"
+#include "agent/base/io_xml.h"
 #include "agent/migrate/mig_error.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/migrate/mig_quiet.h"
 
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 #include "agent/migrate/mig_qemu.h"
 
 #include <stdlib.h>

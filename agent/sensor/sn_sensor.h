@@ -4,7 +4,7 @@
 #define SN_SENSOR_H
 
 #include "agent/core/model/ha_health.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 #include "agent/sensor/sn_sensors.h"
 
 typedef struct SnSensor SnSensor;

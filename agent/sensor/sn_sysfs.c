@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "agent/health/hr_read.h"
-#include "agent/io/io_task.h"
+#include "agent/base/io_task.h"
 #include "agent/sensor/sn_hwmon.h"
 #include "agent/sensor/sn_isolated.h"
 #include "agent/sensor/sn_sensor.h"

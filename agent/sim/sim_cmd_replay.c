@@ -22,17 +22,17 @@ typedef struct {
 
 static void print_row(const SimPolicy *policy, const SimReplayResult *result)
 {
-    printf("%-10s %8" G_GUINT64_FORMAT " %9.1f %9.3f %% %9.4f %% %9.4f %% %7.4f %8.1f %9.3f\n", policy->word,
+    printf("%-10s %10" G_GUINT64_FORMAT " %9.1f %9.3f %% %11.4f %% %12.4f %% %7.4f %11.1f %9.3f\n", policy->word,
         result->moves, result->moved_gib, result->overload_share * 100, result->lost_overload_share * 100,
         result->lost_migration_share * 100, result->spread, result->hosts_spare, result->policy_s);
 }
 
 static void print_header(const SimTraces *traces, const SimReplayCluster *cluster)
 {
-    printf("%u VMs, %u steps of 5 minutes, on %u hosts of %u cores and %" G_GUINT64_FORMAT " MiB\n\n",
-        traces->names->len, traces->n_steps, cluster->hosts, cluster->cores, cluster->mem_mib);
-    printf("%-10s %8s %9s %11s %11s %11s %7s %8s %9s\n", "policy", "moves", "GiB", "overload", "lost to it", "to moves",
-        "spread", "spare", "CPU s");
+    printf("%u VMs, %u steps of 5 minutes, on %u hosts with %u core%s and %" G_GUINT64_FORMAT " MiB each\n\n",
+        traces->names->len, traces->n_steps, cluster->hosts, cluster->cores, cluster->cores == 1 ? "" : "s", cluster->mem_mib);
+    printf("%-10s %10s %9s %11s %13s %14s %7s %11s %9s\n", "policy", "migrations", "GiB", "overload", "overload loss", "migration loss",
+        "spread", "spare hosts", "CPU s");
 }
 
 /* To the first policy: below 1 is better. */
@@ -106,7 +106,7 @@ static int replay(const Options *options, const SimTraces *traces, const SimRepl
         if (!asked_for(options, policies[i].word))
             continue;
         if (!sim_replay_run(traces, cluster, &policies[i], &results[i])) {
-            fprintf(stderr, "hactl-sim: replay: %u hosts have no room for the memory of %u VMs; give more --nodes\n",
+            fprintf(stderr, "hactl-sim: replay: %u hosts do not have enough memory for %u VMs; increase --nodes or --mem\n",
                 cluster->hosts, traces->names->len);
             return EX_DATAERR;
         }
@@ -143,11 +143,11 @@ static gboolean check(const Options *options)
     if (!options->traces || options->cores < 1 || options->mem_mib < 1 || options->vm_mem_mib < 1 ||
         options->vm_mem_mib > options->mem_mib || options->hosts < 0 || options->hosts > 100000 ||
         !(options->scale > 0) || !(options->mib_per_s > 0)) {
-        fprintf(stderr, "hactl-sim: replay: give --traces FILE, and numbers above 0; --help shows the options\n");
+        fprintf(stderr, "hactl-sim: replay: --traces FILE is required, numbers must be above 0, and --vm-mem cannot exceed --mem; 'hactl-sim replay --help' shows the options\n");
         return FALSE;
     }
     if (!level_of(options->level)) {
-        fprintf(stderr, "hactl-sim: replay: no level is called %s; give one of the words of hactl-balance-level\n",
+        fprintf(stderr, "hactl-sim: replay: unknown level %s; use conservative, cautious, moderate, active or aggressive\n",
             options->level);
         return FALSE;
     }
@@ -157,7 +157,7 @@ static gboolean check(const Options *options)
             known |= strcmp(*word, policies[i].word) == 0;
         if (known)
             continue;
-        fprintf(stderr, "hactl-sim: replay: no policy is called %s; --help lists them\n", *word);
+        fprintf(stderr, "hactl-sim: replay: unknown policy %s; 'hactl-sim replay --help' lists the policies\n", *word);
         return FALSE;
     }
     return TRUE;
@@ -194,11 +194,11 @@ static char *description(void)
 {
     guint n;
     const SimPolicy *policies = sim_policies(&n);
-    GString *text = g_string_new("Policies, the first one is what the others are compared with:\n");
+    GString *text = g_string_new("Policies (the first one that runs is the baseline for the ratios):\n");
     for (guint i = 0; i < n; i++)
         g_string_append_printf(text, "  %-10s %s\n", policies[i].word, policies[i].summary);
     g_string_append(text,
-        "\nA trace is a line a VM: its name, and its CPU use in percent of a core for each 5 minutes.\n"
+        "\nA trace has one line per VM: the VM's name, then its CPU usage (percent of a core) for every 5 minutes.\n"
         "Example: hactl-sim replay --traces monday.txt.xz --nodes 12 --cores 16");
     return g_string_free(text, FALSE);
 }
@@ -207,22 +207,22 @@ int sim_cmd_replay(int argc, char **argv)
 {
     Options options = {.cores = 16, .mem_mib = 131072, .vm_mem_mib = 1024, .scale = 1, .mib_per_s = 1000};
     const GOptionEntry entries[] = {
-        {"traces", 't', 0, G_OPTION_ARG_FILENAME_ARRAY, &options.traces, "Recorded load, plain or .xz; more may follow",
+        {"traces", 't', 0, G_OPTION_ARG_FILENAME_ARRAY, &options.traces, "Recorded CPU usage, plain or .xz; more files may follow",
             "FILE"},
-        {"nodes", 'n', 0, G_OPTION_ARG_INT, &options.hosts, "How many hosts (enough to be half full)", "N"},
-        {"cores", 'c', 0, G_OPTION_ARG_INT, &options.cores, "Cores of a host (16)", "C"},
-        {"mem", 'm', 0, G_OPTION_ARG_INT, &options.mem_mib, "Memory of a host (131072)", "MIB"},
-        {"vm-mem", 0, 0, G_OPTION_ARG_INT, &options.vm_mem_mib, "Memory of a VM (1024)", "MIB"},
-        {"scale", 0, 0, G_OPTION_ARG_DOUBLE, &options.scale, "Multiply every load (1)", "X"},
-        {"bandwidth", 0, 0, G_OPTION_ARG_DOUBLE, &options.mib_per_s, "Of a migration, MiB/s (1000)", "X"},
-        {"policy", 'p', 0, G_OPTION_ARG_STRING_ARRAY, &options.policies, "Only this one; may be repeated", "WORD"},
+        {"nodes", 'n', 0, G_OPTION_ARG_INT, &options.hosts, "Number of hosts (default: enough for 50 % average CPU load)", "N"},
+        {"cores", 'c', 0, G_OPTION_ARG_INT, &options.cores, "Cores per host (default 16)", "C"},
+        {"mem", 'm', 0, G_OPTION_ARG_INT, &options.mem_mib, "Memory per host (default 131072)", "MIB"},
+        {"vm-mem", 0, 0, G_OPTION_ARG_INT, &options.vm_mem_mib, "Memory per VM (default 1024)", "MIB"},
+        {"scale", 0, 0, G_OPTION_ARG_DOUBLE, &options.scale, "Multiply all CPU usage by X (default 1)", "X"},
+        {"bandwidth", 0, 0, G_OPTION_ARG_DOUBLE, &options.mib_per_s, "Migration bandwidth in MiB/s (default 1000)", "X"},
+        {"policy", 'p', 0, G_OPTION_ARG_STRING_ARRAY, &options.policies, "Run only this policy; may be repeated", "POLICY"},
         {"level", 'l', 0, G_OPTION_ARG_STRING, &options.level,
-            "How eagerly hactl balances: conservative, cautious, moderate (default), active, aggressive", "WORD"},
-        {"json", 0, 0, G_OPTION_ARG_NONE, &options.json, "A list of objects, one a policy", NULL},
+            "Balancing level: conservative, cautious, moderate (default), active, aggressive", "LEVEL"},
+        {"json", 0, 0, G_OPTION_ARG_NONE, &options.json, "Print a JSON array with one object per policy", NULL},
         {NULL},
     };
     g_autofree char *text = description();
-    if (!sim_cmd_parse(&argc, &argv, entries, "[FILE...] - replay recorded load", text))
+    if (!sim_cmd_parse(&argc, &argv, entries, "[FILE...] - compare load balancing policies on recorded CPU usage", text))
         return EX_USAGE;
     int status = check(&options) ? load_and_replay(&options, argv + 1) : EX_USAGE;
     g_strfreev(options.traces);

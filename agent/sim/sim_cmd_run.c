@@ -12,16 +12,16 @@ int sim_cmd_run(int argc, char **argv)
 {
     gboolean verbose = FALSE, rewrite = FALSE;
     const GOptionEntry entries[] = {
-        {"rewrite", 0, 0, G_OPTION_ARG_NONE, &rewrite, "Put what happened into the scenarios", NULL},
+        {"rewrite", 0, 0, G_OPTION_ARG_NONE, &rewrite, "Replace each scenario's expected output with the actual output", NULL},
         {"verbose", 'v', 0, G_OPTION_ARG_NONE, &verbose, "Print the whole trace", NULL},
         {NULL},
     };
     g_autofree char *verbs = sim_verbs_help();
-    g_autofree char *help = g_strconcat("Commands of a scenario:\n", verbs, NULL);
+    g_autofree char *help = g_strconcat("Scenario commands:\n", verbs, NULL);
     if (!sim_cmd_parse(&argc, &argv, entries, "SCENARIO... - run scenarios", help))
         return EX_USAGE;
     if (argc < 2) {
-        fprintf(stderr, "hactl-sim: run: name a scenario; tests/scenarios has some\n");
+        fprintf(stderr, "hactl-sim: run: no scenario file given; see tests/scenarios in the source tree for examples\n");
         return EX_USAGE;
     }
     int status = EXIT_SUCCESS;

@@ -60,11 +60,11 @@ static int search_planted(const Options *options)
         guint64 seed = (guint64)(options->from + i);
         if (run_one(options, seed) != options->wanted)
             continue;
-        printf("planted bug %s: class %d found at seed %" G_GUINT64_FORMAT ", after %" G_GINT64_FORMAT " seeds\n",
-            options->plant, (int)options->wanted, seed, i + 1);
+        printf("planted bug %s: class %d found at seed %" G_GUINT64_FORMAT ", after %" G_GINT64_FORMAT " seed%s\n",
+            options->plant, (int)options->wanted, seed, i + 1, i ? "s" : "");
         return EXIT_SUCCESS;
     }
-    printf("planted bug %s was not found in %" G_GINT64_FORMAT " seeds\n", options->plant, options->seeds);
+    printf("planted bug %s was not found in %" G_GINT64_FORMAT " seed%s\n", options->plant, options->seeds, options->seeds == 1 ? "" : "s");
     return EXIT_FAILURE;
 }
 
@@ -78,7 +78,7 @@ static int search(const Options *options)
         worst = MAX(worst, class);
     }
     if (!failures || options->keep_going)
-        printf("%" G_GINT64_FORMAT " seeds from %" G_GINT64_FORMAT ", %d hosts: %u failed\n", options->seeds,
+        printf("%" G_GINT64_FORMAT " seed%s from %" G_GINT64_FORMAT ", %d hosts: %u failed\n", options->seeds, options->seeds == 1 ? "" : "s",
             options->from, options->hosts, failures);
     return (int)worst;
 }
@@ -98,7 +98,7 @@ static gboolean run_line(const Options *options, const char *path, guint number,
     if (!words[1] || !g_ascii_string_to_unsigned(words[0], 10, 0, G_MAXUINT64, &seed, NULL) ||
         !g_ascii_string_to_unsigned(words[1], 10, SIM_HOSTS_MIN, SIM_HOSTS_MAX, &hosts, NULL) ||
         (words[2] && strcmp(words[2], "plain") != 0 && strcmp(words[2], "uncounted") != 0)) {
-        fprintf(stderr, "hactl-sim: search: %s, line %u: not \"SEED HOSTS [plain|uncounted]\", with %u to %u hosts\n",
+        fprintf(stderr, "hactl-sim: search: %s, line %u: expected \"SEED HOSTS [plain|uncounted]\", with %u to %u hosts\n",
             path, number, SIM_HOSTS_MIN, SIM_HOSTS_MAX);
         return FALSE;
     }
@@ -126,7 +126,7 @@ static int search_list(const Options *options)
             return EX_DATAERR;
         worst = MAX(worst, class);
     }
-    printf("%s: %s\n", options->list, worst == SIM_OK ? "no seed fails any more" : "FAILED");
+    printf("%s: %s\n", options->list, worst == SIM_OK ? "all seeds passed" : "FAILED");
     return (int)worst;
 }
 
@@ -134,12 +134,25 @@ static char *description(void)
 {
     g_autofree char *words = g_strjoinv(", ", (char **)sim_plant_words());
     return g_strdup_printf(
-        "Planted bugs: %s\n\n"
-        "Exit codes: 0 all kept; 10 two copies; 11 a VM restarted; 12 over a limit; 13 acted without quorum; 14 left "
-        "over;\n"
-        "15 notes; 16 unbounded; 17 no progress; 18 not as planned; 19 standby while occupied; 20 trace differs;\n"
-        "21 a move unexplained; 22 unprotected without hactl; 23 a hard rule broken by a move; 24 out of order; 25 "
-        "balanced at the wrong time",
+        "Bugs for --plant: %s\n\n"
+        "Exit status (from 10 up, the class of the failed check):\n"
+        "   0  all checks passed, or the planted bug was found\n"
+        "   1  the planted bug was not found\n"
+        "  10  a VM ran on two hosts at once\n"
+        "  11  a VM was stopped or restarted without cause\n"
+        "  12  a limit on migrations or evacuations was exceeded\n"
+        "  13  hactl acted without quorum\n"
+        "  14  temporary state was not cleaned up\n"
+        "  15  an event or a reply was missing or duplicated\n"
+        "  16  hactld's state grew beyond its bounds\n"
+        "  17  the cluster did not reach the expected stable state\n"
+        "  18  a drain did not follow its plan\n"
+        "  19  a host was put in standby or updated while it ran VMs\n"
+        "  21  an action or a verdict had no valid reason\n"
+        "  22  a VM was not recovered while hactld was down\n"
+        "  23  a migration or a plan broke a hard rule\n"
+        "  24  VMs started in the wrong order\n"
+        "  25  hactl acted at the wrong time, or balanced against a group's policy",
         words);
 }
 
@@ -147,29 +160,29 @@ int sim_cmd_search(int argc, char **argv)
 {
     Options options = {.from = 1, .seeds = 1000, .hosts = 5};
     const GOptionEntry entries[] = {
-        {"seeds", 'n', 0, G_OPTION_ARG_INT64, &options.seeds, "How many seeds (1000)", "N"},
-        {"from", 'f', 0, G_OPTION_ARG_INT64, &options.from, "The first seed (1)", "SEED"},
-        {"hosts", 0, 0, G_OPTION_ARG_INT, &options.hosts, "How many hosts each cluster has, 3 to 8 (5)", "N"},
-        {"plant", 0, 0, G_OPTION_ARG_STRING, &options.plant, "Plant a bug; succeed when the search finds it", "BUG"},
-        {"plain", 0, 0, G_OPTION_ARG_NONE, &options.plain, "Clusters without groups", NULL},
+        {"seeds", 'n', 0, G_OPTION_ARG_INT64, &options.seeds, "Number of seeds to run (default 1000)", "N"},
+        {"from", 'f', 0, G_OPTION_ARG_INT64, &options.from, "First seed (default 1)", "SEED"},
+        {"hosts", 0, 0, G_OPTION_ARG_INT, &options.hosts, "Hosts in each cluster, 3 to 8 (default 5)", "N"},
+        {"plant", 0, 0, G_OPTION_ARG_STRING, &options.plant, "Inject a known bug, and succeed if the search finds it", "BUG"},
+        {"plain", 0, 0, G_OPTION_ARG_NONE, &options.plain, "Simulate clusters without groups", NULL},
         {"uncounted", 0, 0, G_OPTION_ARG_NONE, &options.uncounted,
-            "Pacemaker counts no memory (placement-strategy=default)", NULL},
+            "Let Pacemaker ignore memory when it places VMs (placement-strategy=default)", NULL},
         {"list", 0, 0, G_OPTION_ARG_FILENAME, &options.list,
-            "Run the seeds of a file, \"SEED HOSTS [plain|uncounted]\" a line", "FILE"},
-        {"keep-going", 'k', 0, G_OPTION_ARG_NONE, &options.keep_going, "Name every seed that fails", NULL},
+            "Run the seeds in FILE, one \"SEED HOSTS [plain|uncounted]\" per line", "FILE"},
+        {"keep-going", 'k', 0, G_OPTION_ARG_NONE, &options.keep_going, "Continue after a failure, and list every seed that fails", NULL},
         {"verbose", 'v', 0, G_OPTION_ARG_NONE, &options.verbose, "Print the whole trace", NULL},
         {NULL},
     };
     g_autofree char *text = description();
-    if (!sim_cmd_parse(&argc, &argv, entries, "- search seeds for a broken promise", text))
+    if (!sim_cmd_parse(&argc, &argv, entries, "- simulate random clusters until a check fails", text))
         return EX_USAGE;
     if (options.hosts < (int)SIM_HOSTS_MIN || options.hosts > (int)SIM_HOSTS_MAX || options.seeds < 1 || argc > 1) {
-        fprintf(stderr, "hactl-sim: search: give 1 seed or more, and %u to %u hosts\n", SIM_HOSTS_MIN, SIM_HOSTS_MAX);
+        fprintf(stderr, "hactl-sim: search: --seeds must be at least 1, --hosts must be %u to %u, and only options are accepted\n", SIM_HOSTS_MIN, SIM_HOSTS_MAX);
         return EX_USAGE;
     }
     options.planted = sim_plant_find(options.plant, &options.wanted);
     if (options.plant && !options.planted) {
-        fprintf(stderr, "hactl-sim: search: no planted bug is called %s; --help lists them\n", options.plant);
+        fprintf(stderr, "hactl-sim: search: unknown bug %s; 'hactl-sim search --help' lists the bugs\n", options.plant);
         return EX_USAGE;
     }
     int status = options.list ? search_list(&options) : options.planted ? search_planted(&options) : search(&options);

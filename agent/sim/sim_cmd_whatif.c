@@ -67,12 +67,12 @@ static guint print_vm(const Sim *sim, guint index, guint was)
     const SimVm *vm = &sim->vms[index];
     guint now = sim_host_where(sim, index);
     if (now == SIM_NOBODY && vm->wanted_running) {
-        printf("  %s: does not run any more; it ran on %s\n", vm->name, sim_node_name(sim, was));
+        printf("  %s: no longer running (was on %s)\n", vm->name, sim_node_name(sim, was));
         print_no_place(sim, vm);
         return 1;
     }
     if (vm->boots > 0)
-        printf("  %s: from %s to %s, started anew, %.1f s without it\n", vm->name, sim_node_name(sim, was),
+        printf("  %s: from %s to %s, restarted, down for %.1f s\n", vm->name, sim_node_name(sim, was),
             sim_node_name(sim, now), (gdouble)vm->down_ms / 1000.0);
     else if (now != was)
         printf("  %s: from %s to %s, live\n", vm->name, sim_node_name(sim, was), sim_node_name(sim, now));
@@ -82,14 +82,14 @@ static guint print_vm(const Sim *sim, guint index, guint was)
 static guint print_outcome(const Sim *sim, const guint *was)
 {
     guint homeless = 0, moved = 0;
-    printf("\nAfterwards:\n");
+    printf("\nResult:\n");
     for (guint i = 0; i < sim->n_vms; i++) {
         homeless += print_vm(sim, i, was[i]);
         moved += sim_host_where(sim, i) != was[i];
     }
     if (!sim_group_quorum(sim))
-        printf("  the cluster has no quorum: nobody is fenced, nothing is recovered, hactl does nothing\n");
-    printf("  %u of %u VMs elsewhere than before, %u without a place\n", moved, sim->n_vms, homeless);
+        printf("  the cluster has no quorum: no host is fenced, no VM is recovered, and hactl takes no action\n");
+    printf("  %u of %u VMs no longer on their original host, %u left down\n", moved, sim->n_vms, homeless);
     return homeless;
 }
 
@@ -108,7 +108,7 @@ static gboolean do_commands(SimVerbs *verbs, int argc, char **argv)
         if (sim_verbs_do(verbs, argv[i]))
             continue;
         g_autofree char *why = sim_verbs_why(argv[i]);
-        fprintf(stderr, "hactl-sim: whatif: %s; --help lists the commands\n", why);
+        fprintf(stderr, "hactl-sim: whatif: %s; 'hactl-sim whatif --help' lists the commands\n", why);
         return FALSE;
     }
     return TRUE;
@@ -137,11 +137,11 @@ static int whatif(const Options *options, int argc, char **argv)
     g_autofree char *unsettled = sim_rest_await(sim, (gint64)options->patience_s * 1000, &unused);
     print_story(sim, first, zero_ms);
     if (sim->failed) {
-        printf("\nA promise would be broken (class %d): %s\n", (int)sim->failed, sim->failure);
+        printf("\nOne of the simulator's checks failed (class %d, see hactl-sim(1)): %s\n", (int)sim->failed, sim->failure);
         return (int)sim->failed;
     }
     if (unsettled && sim_group_quorum(sim)) /* else the outcome says why nobody acts */
-        printf("\nNot at rest after %d s: %s.\n", options->patience_s, unsettled);
+        printf("\nThe cluster is not stable after %d s: %s.\n", options->patience_s, unsettled);
     return print_outcome(sim, was) ? 1 : EXIT_SUCCESS;
 }
 
@@ -150,22 +150,22 @@ int sim_cmd_whatif(int argc, char **argv)
     Options options = {.seed = 1, .patience_s = PATIENCE_S};
     const GOptionEntry entries[] = {
         {"from", 'f', 0, G_OPTION_ARG_FILENAME, &options.from,
-            "What 'hactl status --json' printed; - for standard input", "FILE"},
-        {"seed", 0, 0, G_OPTION_ARG_INT64, &options.seed, "Another run of the same, with other delays (1)", "SEED"},
-        {"patience", 0, 0, G_OPTION_ARG_INT, &options.patience_s, "Watch it for so long at most (600)", "SECONDS"},
+            "Output of 'hactl status --json', or - for standard input", "FILE"},
+        {"seed", 0, 0, G_OPTION_ARG_INT64, &options.seed, "Seed for the random delays (default 1)", "SEED"},
+        {"patience", 0, 0, G_OPTION_ARG_INT, &options.patience_s, "Simulated time to wait for a stable cluster (default 600)", "SECONDS"},
         {"verbose", 'v', 0, G_OPTION_ARG_NONE, &options.verbose, "Print the whole trace", NULL},
         {NULL},
     };
     g_autofree char *verbs = sim_verbs_help();
-    g_autofree char *help = g_strconcat("Commands, each as one argument:\n", verbs,
+    g_autofree char *help = g_strconcat("Commands (quote each as one argument):\n", verbs,
         "\nExamples:\n  hactl status --json | hactl-sim whatif --from - 'power off node3'\n"
         "  hactl-sim whatif --from status.json 'drain node3'\n\n"
-        "Exit codes: 0 every VM runs; 1 some VM finds no place; 10 and more: a promise would be broken",
+        "Exit status: 0 if every VM that should run is running, 1 if not, 10 to 25 if a check failed",
         NULL);
-    if (!sim_cmd_parse(&argc, &argv, entries, "COMMAND... - what would happen in a live cluster", help))
+    if (!sim_cmd_parse(&argc, &argv, entries, "COMMAND... - predict the effect of a failure or a command on a real cluster", help))
         return EX_USAGE;
     if (!options.from || argc < 2 || options.patience_s < 1) {
-        fprintf(stderr, "hactl-sim: whatif: give --from FILE and a command; --help shows examples\n");
+        fprintf(stderr, "hactl-sim: whatif: --from FILE and a command are required, and --patience must be at least 1; 'hactl-sim whatif --help' shows examples\n");
         return EX_USAGE;
     }
     int status = whatif(&options, argc, argv);

@@ -47,7 +47,7 @@ static JsonObject *element(JsonArray *array, guint index, const char *what, GErr
     JsonObject *object = JSON_NODE_HOLDS_OBJECT(node) ? json_node_get_object(node) : NULL;
     if (object && ha_node_name_check(text(object, "name")))
         return object;
-    g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s %u has no name", what, index + 1);
+    g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s %u has no valid name", what, index + 1);
     return NULL;
 }
 
@@ -72,7 +72,7 @@ static void take_node(Sim *sim, guint index, JsonObject *from)
 static gboolean take_nodes(Sim *sim, JsonArray *nodes, GError **error)
 {
     for (guint i = 0; i < sim->n_nodes; i++) {
-        JsonObject *from = element(nodes, i, "node", error);
+        JsonObject *from = element(nodes, i, "host", error);
         if (!from)
             return FALSE;
         take_node(sim, i, from);
@@ -161,7 +161,7 @@ static gboolean take_vm(Sim *sim, JsonObject *from, GError **error)
     }
     if (sim->n_vms == SIM_VMS_MAX) {
         g_set_error(
-            error, G_IO_ERROR, G_IO_ERROR_NO_SPACE, "more than %u VMs; the simulator takes no more", SIM_VMS_MAX);
+            error, G_IO_ERROR, G_IO_ERROR_NO_SPACE, "too many VMs: the simulator supports at most %u", SIM_VMS_MAX);
         return FALSE;
     }
     take_managed(sim, from, node, MAX(mem_mib, 1));
@@ -185,7 +185,7 @@ static Sim *take_cluster(JsonObject *root, guint64 seed, guint *ret_leader, GErr
     JsonArray *nodes = list(root, "nodes");
     guint n = nodes ? json_array_get_length(nodes) : 0;
     if (n < 1 || n > SIM_NODES_MAX) {
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "it names %u nodes; the simulator takes 1 to %u", n,
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "the cluster has %u hosts, but the simulator supports 1 to %u", n,
             SIM_NODES_MAX);
         return NULL;
     }
@@ -206,12 +206,12 @@ Sim *sim_import(const char *path, guint64 seed, guint *ret_leader, GError **erro
     g_autoptr(JsonParser) parser = json_parser_new();
     const char *file = strcmp(path, "-") == 0 ? "/dev/stdin" : path;
     if (!json_parser_load_from_file(parser, file, error)) {
-        g_prefix_error(error, "%s is not what 'hactl status --json' prints: ", path);
+        g_prefix_error(error, "cannot read the output of 'hactl status --json' from %s: ", path);
         return NULL;
     }
     JsonNode *root = json_parser_get_root(parser);
     if (!root || !JSON_NODE_HOLDS_OBJECT(root)) {
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s is not what 'hactl status --json' prints", path);
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s is not the output of 'hactl status --json'", path);
         return NULL;
     }
     Sim *sim = take_cluster(json_node_get_object(root), seed, ret_leader, error);

@@ -8,16 +8,16 @@
 #include "agent/sim/sim_cmd.h"
 
 static const SimCmd commands[] = {
-    {"run", "SCENARIO...", "run scenarios and compare what happens with what they expect", sim_cmd_run},
-    {"search", "", "run seeds, each a cluster with faults, until a promise is broken", sim_cmd_search},
-    {"whatif", "--from EXPORT COMMAND...", "what would happen in a live cluster, from its own state", sim_cmd_whatif},
-    {"replay", "--traces FILE...", "give recorded load to the balancer, and measure it", sim_cmd_replay},
+    {"run", "SCENARIO...", "run scenarios and compare their output with the expected output", sim_cmd_run},
+    {"search", "", "simulate random clusters with faults until a check fails", sim_cmd_search},
+    {"whatif", "--from FILE COMMAND...", "predict the effect of a failure or a command on a real cluster", sim_cmd_whatif},
+    {"replay", "--traces FILE...", "compare load balancing policies on recorded CPU usage", sim_cmd_replay},
 };
 
 static void print_help(void)
 {
     printf("Usage: hactl-sim COMMAND [OPTION...]\n\n"
-           "A whole cluster in one process: hactl's own core, and fakes of everything around it.\n\n");
+           "Simulate a cluster in one process: hactl's real decision code, with models of everything around it.\n\n");
     for (gsize i = 0; i < G_N_ELEMENTS(commands); i++)
         printf("  %-7s %-25s %s\n", commands[i].verb, commands[i].arguments, commands[i].summary);
     printf("\n'hactl-sim COMMAND --help' shows a command's options; hactl-sim(1) explains them.\n");
@@ -49,6 +49,6 @@ int main(int argc, char **argv)
         if (strcmp(verb, commands[i].verb) == 0)
             return commands[i].fn(argc - 1, argv + 1);
     fprintf(stderr, "hactl-sim: %s%s; 'hactl-sim --help' lists the commands\n",
-        *verb ? "no command is called " : "no command", verb);
+        *verb ? "unknown command " : "no command given", verb);
     return EX_USAGE;
 }

@@ -164,11 +164,11 @@ static void planner_step(gpointer state, const SimPolicyView *view, GArray *move
 const SimPolicy *sim_policies(guint *ret_n)
 {
     static const SimPolicy table[] = {
-        {"never", "nothing is ever moved", never_begin, never_step, g_free},
-        {"threshold", "from a host above 80 % its busiest VMs to the idlest host", threshold_begin, threshold_step,
+        {"never", "never migrates a VM", never_begin, never_step, g_free},
+        {"threshold", "migrates the busiest VMs of a host above 80 % CPU to the least loaded host", threshold_begin, threshold_step,
             threshold_end},
-        {"planner", "hactl's own balancing, at the level given", planner_begin, planner_step, planner_end},
-        {"foresight", "knows the next hour: how little could be lost", never_begin, sim_foresight_step, g_free},
+        {"planner", "hactl's own load balancing, at the given --level", planner_begin, planner_step, planner_end},
+        {"foresight", "knows the next hour's load in advance, and shows how little work could be lost", never_begin, sim_foresight_step, g_free},
     };
     *ret_n = G_N_ELEMENTS(table);
     return table;

@@ -41,7 +41,7 @@ static gboolean compare(const char *path, const char *commands, const char *expe
         g_autofree char *whole = g_strconcat(commands, SEPARATOR, story, NULL);
         return g_file_set_contents(path, whole, -1, error);
     }
-    printf("%s: expected:\n%s\nhappened (hactl-sim run --rewrite puts it there):\n%s", path, expected, story);
+    printf("%s: expected:\n%s\nactual ('hactl-sim run --rewrite' saves this as the expected output):\n%s", path, expected, story);
     *ret_class = SIM_TRACE_DIFFERS;
     return TRUE;
 }

@@ -100,14 +100,14 @@ static const char *add_line(SimTraces *traces, const char *line, guint begin)
     g_autofree char *whole = g_string_free(name, FALSE);
     g_strchomp(whole);
     if (!*whole || !words[n])
-        return "no name, or no numbers";
+        return "the VM name or the values are missing";
     GArray *series = series_of(traces, whole, begin);
     for (char **word = words + n; *word; word++) {
         gdouble percent;
         if (!**word)
             continue;
         if (!read_percent(*word, &percent))
-            return "a value is no percentage of a core";
+            return "a value is not a valid percentage of a core";
         gfloat value = (gfloat)percent;
         g_array_append_val(series, value);
     }
@@ -119,7 +119,7 @@ gboolean sim_traces_add(SimTraces *traces, const char *path, GError **error)
 {
     g_autofree char *text = read_file(path, error);
     if (!text) {
-        g_prefix_error(error, "%s can't be read: ", path);
+        g_prefix_error(error, "cannot read %s: ", path);
         return FALSE;
     }
     g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
@@ -130,7 +130,7 @@ gboolean sim_traces_add(SimTraces *traces, const char *path, GError **error)
         if (!wrong)
             continue;
         g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-            "%s, line %u: %s; a line is a VM's name and a number for each 5 minutes", path, i + 1, wrong);
+            "%s, line %u: %s; each line must have a VM's name, then one number for every 5 minutes", path, i + 1, wrong);
         return FALSE;
     }
     return TRUE;

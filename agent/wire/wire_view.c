@@ -7,7 +7,7 @@
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ground/ha_ground_uuid.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/ha_unmet.h"
+#include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_beat.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_halt.h"

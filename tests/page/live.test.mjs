@@ -15,7 +15,7 @@ after(() => browser.close());
 test("a viewer looks, and is offered nothing else", async () => {
     const page = await login(browser, "vera");
     await open(page);
-    await page.getByText("you may look").waitFor();
+    await page.getByText("you have read-only access").waitFor();
     for (const name of ["node1", "node2", "node3"])
         await page.getByText(name).first().waitFor();
     assert.equal(await page.getByRole("link", { name: /^Drain node/ }).count(), 0);
@@ -28,10 +28,10 @@ test("an operator drains a host, sees it get empty, and brings its VMs home", as
     const page = await login(browser, "otto");
     await open(page);
     await page.getByRole("link", { name: `Drain ${host}` }).click();
-    await page.getByRole("button", { name: /^(Move|Drain) / }).click();
-    await page.getByRole("button", { name: /^Bring / }).waitFor();
+    await page.getByRole("button", { name: /^(Migrate|Drain) / }).click();
+    await page.getByRole("button", { name: /^Undrain and migrate / }).waitFor();
     assert.deepEqual(on(host), []);
-    await page.getByRole("button", { name: /^Bring / }).click();
+    await page.getByRole("button", { name: /^Undrain and migrate / }).click();
     await page.waitForFunction(() => !document.querySelector(".outcome.runs"));
     for (const end = Date.now() + 180000; on(host).join() !== were.join();)
         assert.ok(Date.now() < end, `${were} did not come home to ${host}`);

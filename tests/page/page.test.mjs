@@ -37,7 +37,7 @@ test("each role is offered what it may do", async () => {
     }
     const stranger = await login(browser, "nora");
     await open(stranger);
-    assert.match(await text(stranger), /You may not look at the cluster[^]*hactl-view/);
+    assert.match(await text(stranger), /You do not have permission to view the cluster[^]*hactl-view/);
     await stranger.context().close();
 });
 
@@ -60,7 +60,7 @@ test("an admin of no group turns on administrative access, and the open page not
     situation("calm");
     const page = await login(browser, "anna"), frame = page.frameLocator("iframe[name='cockpit1:localhost/hactl']");
     await page.goto(`${ORIGIN}/hactl`);
-    await frame.getByText("You may not look at the cluster").waitFor();
+    await frame.getByText("You do not have permission to view the cluster").waitFor();
     await page.getByRole("button", { name: "Limited access" }).first().click();
     await page.getByRole("dialog").locator("input[type=password]").fill("anna-page");
     await page.getByRole("button", { name: "Authenticate" }).click();
@@ -86,12 +86,12 @@ test("a host is drained, and its progress is seen", async () => {
     const page = await login(browser, "otto");
     await open(page);
     await page.getByRole("link", { name: "Drain node3" }).click();
-    await page.getByRole("button", { name: /^(Move|Drain) / }).click();
+    await page.getByRole("button", { name: /^(Migrate|Drain) / }).click();
     await until("hactl is called", () => typed().includes("otto\tdrain node3 --wait=no"));
     situation("draining");
     await page.getByText(/node3 is being drained/).waitFor();
     situation("drained");
-    await page.getByRole("button", { name: /^Bring / }).click();
+    await page.getByRole("button", { name: /^Undrain and migrate / }).click();
     await until("hactl is called", () => typed().includes("otto\tundrain node3 --return --wait=no"));
     await page.context().close();
 });
@@ -105,7 +105,7 @@ test("the keyboard finds a VM", async () => {
     await page.getByText("1 VM found").waitFor();
     await page.getByRole("cell", { name: "db1" }).getByRole("link").focus();
     await page.keyboard.press("Enter");
-    await page.getByRole("heading", { name: /^db1 runs on/ }).waitFor();
+    await page.getByRole("heading", { name: /^db1 is running on/ }).waitFor();
     await page.context().close();
 });
 

@@ -43,7 +43,7 @@ for (const [path, file] of VIEWS) {
     });
 
     test(`${path[0]}: a move that may not converge is named`, () => {
-        const card = draw(path, file, { may_not_converge: true }).all("section").find(section => section.text.startsWith("1 move may not converge"));
+        const card = draw(path, file, { may_not_converge: true }).all("section").find(section => section.text.startsWith("1 migration may not converge"));
         assert.deepEqual(card.all("a").map(link => link.text), [globalThis.answer.moves[0].vm]);
     });
 }
@@ -52,7 +52,7 @@ test("no range is made up", () => {
     const lasts = forecast => {
         const page = draw(...VIEWS[0], forecast);
         assert.doesNotMatch(page.text, /may not converge/);
-        return page.all("td")[page.all("th").findIndex(head => head.text === "lasts")].text;
+        return page.all("td")[page.all("th").findIndex(head => head.text === "duration")].text;
     };
     assert.equal(lasts({ estimate_low_ms: null, estimate_high_ms: null, may_not_converge: null }), "–");
     assert.equal(lasts({ mode: "restart", may_not_converge: true }), "–");

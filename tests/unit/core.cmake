@@ -65,9 +65,8 @@ foreach(library ha_core ha_wire ha_cli)
     add_test(NAME unit.circles-${library} COMMAND ${CMAKE_CURRENT_LIST_DIR}/purity/circles ${CMAKE_NM} $<TARGET_FILE:${library}>)
     set_tests_properties(unit.circles-${library} PROPERTIES LABELS unit TIMEOUT 60)
 endforeach()
-add_test(NAME unit.core-floors
-    COMMAND ${CMAKE_COMMAND} -DCORE=${PROJECT_SOURCE_DIR}/agent/core -P ${CMAKE_CURRENT_LIST_DIR}/purity/floors.cmake)
-set_tests_properties(unit.core-floors PROPERTIES LABELS unit TIMEOUT 60)
+add_test(NAME unit.circles-folders COMMAND ${CMAKE_CURRENT_LIST_DIR}/purity/folders ${PROJECT_SOURCE_DIR})
+set_tests_properties(unit.circles-folders PROPERTIES LABELS unit TIMEOUT 60)
 ha_unit_test(core_beam ha_core PkgConfig::GIO m)
 target_sources(test_core_beam PRIVATE ${PROJECT_SOURCE_DIR}/tests/bench/plan_case.c)
 # What the cluster stands on: the list, and a test for each of its rows.

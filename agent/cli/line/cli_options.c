@@ -2,7 +2,7 @@
 #include "agent/cli/line/cli_options.h"
 
 #include "agent/cli/cli_error.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/cli_time.h"
 #include "agent/core/model/ha_types.h"
 #include "agent/core/model/ha_vm_name.h"

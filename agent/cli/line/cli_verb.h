@@ -7,7 +7,7 @@
 
 #include "agent/cli/cli_error.h"
 #include "agent/cli/line/cli_options.h"
-#include "agent/cli/show/cli_style.h"
+#include "agent/cli/cli_style.h"
 
 typedef struct CliVerb CliVerb;
 

@@ -4,8 +4,8 @@
 #include "agent/cli/cli_error.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_xml.h"
-#include "agent/io/definition/io_definition_store.h"
-#include "agent/io/io_run.h"
+#include "agent/definition/io_definition_store.h"
+#include "agent/base/io_run.h"
 #include "agent/io/libvirt/io_firmware.h"
 
 #include <errno.h>

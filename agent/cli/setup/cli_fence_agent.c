@@ -5,7 +5,7 @@
 #include "agent/core/model/ha_nearest.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_xml.h"
-#include "agent/io/io_run.h"
+#include "agent/base/io_run.h"
 
 #include <string.h>
 

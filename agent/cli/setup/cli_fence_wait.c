@@ -4,11 +4,11 @@
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/io/storage/io_fence_login.h"
-#include "agent/io/io_run.h"
+#include "agent/base/io_run.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -6,9 +6,9 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/io/cib/io_cib_history.h"
 #include "agent/io/cib/io_cib_xml.h"
-#include "agent/io/definition/io_definition.h"
-#include "agent/io/definition/io_definition_device.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_definition.h"
+#include "agent/definition/io_definition_device.h"
+#include "agent/definition/io_mount.h"
 
 #include <string.h>
 

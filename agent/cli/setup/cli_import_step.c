@@ -5,8 +5,8 @@
 #include "agent/io/cib/io_cib_change.h"
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_xml.h"
-#include "agent/io/definition/io_definition.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_definition.h"
+#include "agent/definition/io_mount.h"
 #include "agent/io/cib/io_simulate.h"
 
 #include <gio/gio.h>

@@ -10,7 +10,7 @@
 #include "agent/cli/cli_view.h"
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/core/model/ha_recommended.h"
-#include "agent/io/io_run.h"
+#include "agent/base/io_run.h"
 #include "agent/setup/su_layout.h"
 #include "agent/setup/su_members.h"
 

@@ -6,7 +6,7 @@
 
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/io/io_run.h"
+#include "agent/base/io_run.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_service.h"
 

@@ -3,7 +3,7 @@
 #ifndef CLI_COMPAT_H
 #define CLI_COMPAT_H
 
-#include "agent/cli/show/cli_style.h"
+#include "agent/cli/cli_style.h"
 #include "proto/hactl.pb-c.h"
 
 #include <json-glib/json-glib.h>

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/cli/cli_view.h"
 

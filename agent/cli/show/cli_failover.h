@@ -6,7 +6,7 @@
 #define CLI_FAILOVER_H
 
 #include "agent/cli/show/cli_json.h"
-#include "agent/cli/show/cli_style.h"
+#include "agent/cli/cli_style.h"
 #include "agent/core/ha_failover.h"
 
 /** cli_failover_fold - @notes: oldest first, in range as wire_result_decode leaves them. Returns: (transfer full). */

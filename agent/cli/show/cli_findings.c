@@ -4,7 +4,7 @@
 #include "agent/check/chk_collect.h"
 #include "agent/cli/cli_begin.h"
 #include "agent/cli/cli_client.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 
 /* ---- what hactld knows of the hosts ---- */

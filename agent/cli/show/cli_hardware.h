@@ -6,7 +6,7 @@
 #define CLI_HARDWARE_H
 
 #include "agent/cli/show/cli_json.h"
-#include "agent/cli/show/cli_style.h"
+#include "agent/cli/cli_style.h"
 #include "agent/core/model/ha_health.h"
 
 /* What is said of one fault: alerts[0..n) of its node's, the heaviest first. */

@@ -3,7 +3,7 @@
 
 #include "agent/cli/show/cli_outlook.h"
 
-#include "agent/cli/cli_group.h"
+#include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_problem.h"
 #include "agent/cli/show/cli_remedy.h"
 #include "agent/cli/cli_screen.h"

@@ -2,7 +2,7 @@
 #include "agent/cli/show/cli_moves.h"
 
 #include "agent/cli/cli_view.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/show/cli_table.h"

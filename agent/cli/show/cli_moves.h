@@ -3,7 +3,7 @@
 #ifndef CLI_MOVES_H
 #define CLI_MOVES_H
 
-#include "agent/cli/show/cli_style.h"
+#include "agent/cli/cli_style.h"
 #include "agent/core/model/ha_note.h"
 #include "proto/hactl.pb-c.h"
 

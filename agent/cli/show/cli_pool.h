@@ -6,7 +6,7 @@
 #define CLI_POOL_H
 
 #include "agent/cli/show/cli_json.h"
-#include "agent/cli/show/cli_style.h"
+#include "agent/cli/cli_style.h"
 
 /** cli_pool_show - a row a pool, a column a node; then, unless headings are off, a table of the other resources that
  * VMs need on each host (ha_needs_is_hosts); below them what is wrong. */

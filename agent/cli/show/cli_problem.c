@@ -11,7 +11,7 @@
 #include "agent/core/model/ha_needs.h"
 
 #include "agent/cli/cli_begin.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_pool.h"
 #include "agent/cli/cli_view.h"
 #include "agent/core/ground/ha_ground.h"

@@ -7,7 +7,7 @@
 #ifndef CLI_SHOW_H
 #define CLI_SHOW_H
 
-#include "agent/cli/show/cli_style.h"
+#include "agent/cli/cli_style.h"
 #include "proto/hactl.pb-c.h"
 
 /** cli_show_status - the whole story: cluster, problems with remedies, nodes, VMs by state, moves, drains, the newest

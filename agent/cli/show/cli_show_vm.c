@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/show/cli_show.h"
 
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_moves.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/cli/cli_view.h"

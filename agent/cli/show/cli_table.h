@@ -5,7 +5,7 @@
 #ifndef CLI_TABLE_H
 #define CLI_TABLE_H
 
-#include "agent/cli/show/cli_style.h"
+#include "agent/cli/cli_style.h"
 
 typedef struct CliTable CliTable;
 

@@ -3,7 +3,7 @@
 #ifndef CLI_UPDATES_H
 #define CLI_UPDATES_H
 
-#include "agent/cli/show/cli_style.h"
+#include "agent/cli/cli_style.h"
 #include "agent/core/model/ha_update_record.h"
 #include "agent/wire/wire_control.h"
 

@@ -3,9 +3,9 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_hardware.h"
-#include "agent/cli/cli_plan.h"
+#include "agent/cli/verbs/cli_plan.h"
 #include "agent/cli/cli_view.h"
 
 #include <stdio.h>

@@ -3,9 +3,9 @@
 
 #include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/cli/cli_manifest.h"
-#include "agent/cli/cli_revision.h"
-#include "agent/cli/cli_verdict.h"
+#include "agent/cli/verbs/cli_manifest.h"
+#include "agent/cli/verbs/cli_revision.h"
+#include "agent/cli/verbs/cli_verdict.h"
 #include "agent/core/requests/ha_apply.h"
 
 #include <stdio.h>

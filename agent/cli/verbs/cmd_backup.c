@@ -7,8 +7,8 @@
 #include "agent/cli/setup/cli_archive.h"
 #include "agent/cli/setup/cli_join.h"
 #include "agent/cli/setup/cli_setup.h"
-#include "agent/io/definition/io_definition_store.h"
-#include "agent/io/io_run.h"
+#include "agent/definition/io_definition_store.h"
+#include "agent/base/io_run.h"
 
 #include <stdio.h>
 #include <string.h>

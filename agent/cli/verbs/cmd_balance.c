@@ -3,7 +3,7 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/cli/cli_plan.h"
+#include "agent/cli/verbs/cli_plan.h"
 #include "agent/core/ha_core.h"
 
 /* The command that does it, for the eye alone. */

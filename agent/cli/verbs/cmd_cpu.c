@@ -2,8 +2,8 @@
 /* cpu baseline: the processor that every host can give a VM. */
 #include "agent/cli/verbs/cmd.h"
 
-#include "agent/cli/cli_cpu.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/verbs/cli_cpu.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/io/libvirt/io_cpu.h"
 

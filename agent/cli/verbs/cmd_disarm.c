@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/core/model/ha_disarm.h"
 #include "agent/wire/wire_text.h"
 

@@ -2,12 +2,12 @@
 /* __disk: what hactld has done on its host about copies of disks. Not for admins. */
 #include "agent/cli/verbs/cmd.h"
 
-#include "agent/cli/cli_disk.h"
+#include "agent/cli/verbs/cli_disk.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/disk/dk_begin.h"
 #include "agent/disk/dk_plan.h"
 #include "agent/disk/dk_run.h"
-#include "agent/io/definition/io_definition.h"
+#include "agent/definition/io_definition.h"
 
 #include <signal.h>
 #include <stdio.h>

@@ -2,10 +2,10 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_follow.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/verbs/cli_follow.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/cli/cli_plan.h"
+#include "agent/cli/verbs/cli_plan.h"
 #include "agent/cli/cli_view.h"
 #include "agent/wire/wire_text.h"
 #include "agent/core/model/ha_types.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 
 static gboolean is_node(const Hactl__View *view, const char *name)

@@ -2,9 +2,9 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_revision.h"
-#include "agent/io/definition/io_definition.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/cli/verbs/cli_revision.h"
+#include "agent/definition/io_definition.h"
+#include "agent/definition/io_mount.h"
 #include "agent/io/libvirt/io_firmware.h"
 #include "agent/manifest/mf_write.h"
 #include "agent/wire/wire_manifest.h"

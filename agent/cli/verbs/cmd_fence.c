@@ -4,12 +4,12 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/setup/cli_fence_end.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/ha_fence.h"
 #include "agent/io/cib/io_fence_history.h"
-#include "agent/io/io_run.h"
+#include "agent/base/io_run.h"
 
 #include <stdio.h>
 #include <string.h>

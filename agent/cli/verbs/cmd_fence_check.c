@@ -3,7 +3,7 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/show/cli_findings.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/ha_fence.h"

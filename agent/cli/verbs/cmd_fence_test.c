@@ -9,10 +9,10 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/setup/cli_fence_end.h"
 #include "agent/cli/setup/cli_fence_guard.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
-#include "agent/io/io_run.h"
+#include "agent/base/io_run.h"
 
 #include <stdio.h>
 

@@ -3,7 +3,7 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_group.h"
+#include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/wire/wire_group.h"
 

@@ -3,12 +3,12 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_definition.h"
-#include "agent/cli/cli_follow.h"
+#include "agent/cli/verbs/cli_definition.h"
+#include "agent/cli/verbs/cli_follow.h"
 #include "agent/cli/setup/cli_import_step.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>

@@ -3,9 +3,9 @@
 
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_follow.h"
+#include "agent/cli/verbs/cli_follow.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/cli/cli_plan.h"
+#include "agent/cli/verbs/cli_plan.h"
 #include "agent/core/ha_core.h"
 #include "agent/core/model/ha_block_words.h"
 

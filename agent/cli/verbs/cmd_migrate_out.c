@@ -13,7 +13,7 @@
 #include "agent/cli/cli_view.h"
 #include "agent/core/ha_core.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/io/io_run.h"
+#include "agent/base/io_run.h"
 #include "agent/io/libvirt/io_doubt.h"
 #include "agent/migrate/mig_host.h"
 #include "agent/migrate/mig_run.h"

@@ -3,7 +3,7 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_definition.h"
+#include "agent/cli/verbs/cli_definition.h"
 #include "agent/cli/cli_layout.h"
 #include "agent/cli/setup/cli_node_end.h"
 #include "agent/cli/setup/cli_node_guard.h"

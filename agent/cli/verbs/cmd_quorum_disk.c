@@ -6,7 +6,7 @@
 #include "agent/cli/setup/cli_quorum.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/core/model/ha_recommended.h"
-#include "agent/io/definition/io_device.h"
+#include "agent/definition/io_device.h"
 #include "agent/setup/su_service.h"
 
 #include <errno.h>

@@ -3,7 +3,7 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_follow.h"
+#include "agent/cli/verbs/cli_follow.h"
 #include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/show/cli_json.h"

@@ -2,9 +2,9 @@
 /* storage cancel, storage list: disks that are on their way to another storage. */
 #include "agent/cli/verbs/cmd.h"
 
-#include "agent/cli/cli_disk.h"
+#include "agent/cli/verbs/cli_disk.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/model/ha_vm_name.h"

@@ -4,7 +4,7 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_definition.h"
+#include "agent/cli/verbs/cli_definition.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/core/model/ha_vm_name.h"

@@ -2,11 +2,11 @@
 /* storage move: the disks of a VM go to another storage, while it runs. */
 #include "agent/cli/verbs/cmd.h"
 
-#include "agent/cli/cli_definition.h"
-#include "agent/cli/cli_disk.h"
+#include "agent/cli/verbs/cli_definition.h"
+#include "agent/cli/verbs/cli_disk.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_vm_name.h"

@@ -2,9 +2,9 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_follow.h"
+#include "agent/cli/verbs/cli_follow.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/cli/cli_plan.h"
+#include "agent/cli/verbs/cli_plan.h"
 
 static CliExit cmd_undrain(CliRun *run, GError **error)
 {

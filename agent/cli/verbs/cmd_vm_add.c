@@ -2,13 +2,13 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_cpu.h"
-#include "agent/cli/cli_definition.h"
-#include "agent/cli/cli_follow.h"
+#include "agent/cli/verbs/cli_cpu.h"
+#include "agent/cli/verbs/cli_definition.h"
+#include "agent/cli/verbs/cli_follow.h"
 #include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/cli/cli_take.h"
-#include "agent/cli/cli_verdict.h"
+#include "agent/cli/verbs/cli_take.h"
+#include "agent/cli/verbs/cli_verdict.h"
 #include "agent/cli/cli_view.h"
 #include "agent/core/model/ha_vm_name.h"
 

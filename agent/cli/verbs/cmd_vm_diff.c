@@ -2,7 +2,7 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/cli_definition.h"
+#include "agent/cli/verbs/cli_definition.h"
 #include "agent/cli/cli_domain.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/cli_view.h"

@@ -2,8 +2,8 @@
 /* vm edit: the definition in the admin's editor, again and again until it is accepted or given up. */
 #include "agent/cli/verbs/cmd.h"
 
-#include "agent/cli/cli_definition.h"
-#include "agent/cli/cli_verdict.h"
+#include "agent/cli/verbs/cli_definition.h"
+#include "agent/cli/verbs/cli_verdict.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>

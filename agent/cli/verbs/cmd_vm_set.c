@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/verbs/cmd.h"
 
-#include "agent/cli/cli_cpu.h"
-#include "agent/cli/cli_definition.h"
+#include "agent/cli/verbs/cli_cpu.h"
+#include "agent/cli/verbs/cli_definition.h"
 #include "agent/cli/cli_domain.h"
 #include "agent/cli/cli_interrupt.h"
 

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "agent/core/requests/ha_group_request.h"
+#include "agent/core/model/ha_group_members.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_sorted.h"

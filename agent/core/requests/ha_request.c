@@ -14,7 +14,7 @@
 #include "agent/core/requests/ha_drain_request.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/requests/ha_restart.h"
+#include "agent/core/rules/ha_restart.h"
 #include "agent/core/requests/ha_resume.h"
 #include "agent/core/requests/ha_role_request.h"
 #include "agent/core/requests/ha_update_request.h"

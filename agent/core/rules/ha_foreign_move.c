@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/requests/ha_group_request.h"
+#include "agent/core/model/ha_group_members.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_rule.h"

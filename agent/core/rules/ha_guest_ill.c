@@ -8,7 +8,7 @@
 #include "agent/core/model/ha_probe.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_park.h"
-#include "agent/core/requests/ha_restart.h"
+#include "agent/core/rules/ha_restart.h"
 #include "agent/core/rules/ha_rule.h"
 
 #define REST_S 60 /* between two restarts, of whichever VM */

@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#include "agent/core/ha_unmet.h"
+#include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_beat.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"

@@ -11,7 +11,7 @@
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_evacuate.h"
-#include "agent/core/requests/ha_group_request.h"
+#include "agent/core/model/ha_group_members.h"
 #include "agent/core/rules/ha_storage_lost.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"

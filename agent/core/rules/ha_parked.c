@@ -3,7 +3,7 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/core/rules/ha_rule.h"
 
-#include "agent/core/requests/ha_restart.h"
+#include "agent/core/rules/ha_restart.h"
 #include "agent/core/plan/ha_park.h"
 
 /* Its node is drained no longer; or somebody has started it by other means than hactl's, and the mark alone is left. */

@@ -13,7 +13,7 @@
 #define IO_CIB_PATCH_H
 
 #include "agent/io/cib/io_cib_change.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 
 /* The command that takes a patchset on its standard input. */
 extern const char *const io_cib_patch_command[];

@@ -6,7 +6,7 @@
 #include "agent/io/cib/io_cib.h"
 #include "agent/io/cib/io_cib_change.h"
 #include "agent/io/cib/io_simulate.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 
 struct cib_s; /* libcib's */
 

@@ -7,7 +7,7 @@
 #ifndef IO_CIB_XML_H
 #define IO_CIB_XML_H
 
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 
 #define IO_CIB_INFINITY 1000000
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_confirm.h"
 
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 
 struct IoConfirm {
     IoConfirmDone done;

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "agent/io/cib/io_cib_xml.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 
 struct IoSimulation {
     IoTool *tool;

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agent/io/io_notifier.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 
 #define SUBJECT_CHARS_MAX 200
 

@@ -11,7 +11,7 @@
 #include "agent/core/model/ha_typed.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/io/host/io_running.h"
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 #include "agent/migrate/mig_qemu.h"
 
 typedef enum { HELD, REPLACED, MISSING } Image;

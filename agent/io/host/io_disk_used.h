@@ -3,7 +3,7 @@
 #ifndef IO_DISK_USED_H
 #define IO_DISK_USED_H
 
-#include "agent/hook/hk_places.h"
+#include "agent/state/hk_places.h"
 
 /** io_disk_used_find - the facts of ha_ground_disk_used.h. @uses: as io_mount_uses gives them. */
 void io_disk_used_find(const HkPlaces *places, const GPtrArray *uses, GPtrArray *facts);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_facts.h"
 
-#include "agent/io/io_task.h"
+#include "agent/base/io_task.h"
 
 typedef struct {
     IoFacts *facts;

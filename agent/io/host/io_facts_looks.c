@@ -4,7 +4,7 @@
 #include "agent/io/host/io_copied.h"
 #include "agent/io/host/io_host_uuid.h"
 #include "agent/io/host/io_facts_certificates.h"
-#include "agent/io/io_layout.h"
+#include "agent/io/host/io_layout.h"
 #include "agent/io/corosync/io_votes.h"
 #include "agent/io/storage/io_look_fence.h"
 #include "agent/io/host/io_disk_gone.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_host.h"
 
-#include "agent/io/io_pages.h"
+#include "agent/base/io_pages.h"
 
 #include <gio/gio.h>
 #include <errno.h>

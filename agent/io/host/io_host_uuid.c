@@ -3,7 +3,7 @@
 
 #include "agent/core/ground/ha_ground_uuid.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 #include "agent/io/libvirt/io_libvirt.h"
 #include "agent/io/libvirt/io_libvirt_sample.h"
 

@@ -5,12 +5,12 @@
 #include <sys/stat.h>
 
 #include "agent/core/ground/ha_ground_local.h"
-#include "agent/hook/hk_places.h"
-#include "agent/io/definition/io_image.h"
-#include "agent/io/definition/io_local_images.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/state/hk_places.h"
+#include "agent/definition/io_image.h"
+#include "agent/definition/io_local_images.h"
+#include "agent/definition/io_mount.h"
 #include "agent/io/host/io_running.h"
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 
 #define STEP_MIB 64 /* a fact that changed at each look would be told at once each time */
 #define BLOCK_BYTES 512

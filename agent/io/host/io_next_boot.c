@@ -7,9 +7,9 @@
 #include "agent/core/ground/ha_ground_next_boot.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/hook/hk_places.h"
-#include "agent/io/definition/io_device_below.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/state/hk_places.h"
+#include "agent/definition/io_device_below.h"
+#include "agent/definition/io_mount.h"
 
 static void say(GPtrArray *facts, gboolean missed, char *subject, char *text)
 {

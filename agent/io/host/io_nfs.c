@@ -4,7 +4,7 @@
 #include "agent/core/ground/ha_ground_nfs.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_mount.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #ifndef IO_NFS_H
 #define IO_NFS_H
 
-#include "agent/hook/hk_places.h"
+#include "agent/state/hk_places.h"
 
 /** io_nfs_find - add the facts of ha_ground_nfs.h. @mountstats: the text of /proc/self/mountstats. Pure. */
 void io_nfs_find(const HkPlaces *places, const char *mountstats, GPtrArray *facts);

@@ -3,7 +3,7 @@
 
 #include "agent/core/ground/ha_ground_ports.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/hook/hk_routes.h"
+#include "agent/state/hk_routes.h"
 #include "agent/io/corosync/io_cmap.h"
 #include "agent/io/io_conf.h"
 #include "agent/migrate/mig_address.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_fact.h"
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 
 /* Returns: (transfer full); NULL: in none. */
 static char *bridge_of(const char *root, const char *device)

@@ -8,7 +8,7 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 #include "agent/setup/su_service.h"
 
 #define PROGRAM "/usr/lib/hactl/host-update"

@@ -3,7 +3,7 @@
 
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 #include "agent/io/libvirt/io_firmware.h"
 
 #include <glib/gstdio.h>

@@ -2,7 +2,7 @@
 #include "agent/io/libvirt/io_doubt.h"
 
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 #include "agent/migrate/mig_qemu.h"
 
 #include <errno.h>

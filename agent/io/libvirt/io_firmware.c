@@ -2,7 +2,7 @@
 #include "agent/io/libvirt/io_firmware.h"
 
 #include "agent/core/model/ha_sorted.h"
-#include "agent/io/host/io_age.h"
+#include "agent/base/io_age.h"
 
 #include <errno.h>
 #include <fcntl.h>

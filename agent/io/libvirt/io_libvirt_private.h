@@ -10,7 +10,7 @@
 #include "agent/io/libvirt/io_libvirt.h"
 #include "agent/io/libvirt/io_libvirt_reboot.h"
 #include "agent/io/libvirt/io_libvirt_sample.h"
-#include "agent/io/io_task.h"
+#include "agent/base/io_task.h"
 
 /* A kind of call of which one runs at a time, over one connection that is kept. */
 typedef struct {

@@ -2,13 +2,13 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/io/libvirt/io_cpu.h"
 #include "agent/io/libvirt/io_cpu_common.h"
-#include "agent/io/definition/io_definition_differ.h"
-#include "agent/io/definition/io_definition_fill.h"
-#include "agent/io/definition/io_definition_follow.h"
-#include "agent/io/definition/io_definition_mark.h"
-#include "agent/io/definition/io_definition_store.h"
+#include "agent/definition/io_definition_differ.h"
+#include "agent/definition/io_definition_fill.h"
+#include "agent/definition/io_definition_follow.h"
+#include "agent/definition/io_definition_mark.h"
+#include "agent/definition/io_definition_store.h"
 #include "agent/io/libvirt/io_libvirt_private.h"
-#include "agent/io/definition/io_machine.h"
+#include "agent/io/libvirt/io_machine.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -2,7 +2,7 @@
 #include "agent/io/libvirt/io_libvirt_sample.h"
 
 #include "agent/io/libvirt/io_cpu.h"
-#include "agent/io/definition/io_definition_mark.h"
+#include "agent/definition/io_definition_mark.h"
 
 #include <libvirt/virterror.h>
 #include <string.h>

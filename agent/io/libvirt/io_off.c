@@ -2,7 +2,7 @@
 #include "agent/io/libvirt/io_off.h"
 
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 
 #include <errno.h>
 #include <gio/gio.h>

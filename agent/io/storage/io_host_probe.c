@@ -5,7 +5,7 @@
 #include "agent/io/libvirt/io_libvirt.h"
 #include "agent/io/libvirt/io_libvirt_sample.h"
 #include "agent/io/libvirt/io_secret.h"
-#include "agent/io/definition/io_machine.h"
+#include "agent/io/libvirt/io_machine.h"
 
 #include <arpa/inet.h>
 #include <errno.h>

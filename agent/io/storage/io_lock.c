@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_lock.h"
 
-#include "agent/io/io_xml.h"
+#include "agent/base/io_xml.h"
 #include "agent/io/storage/io_child.h"
 
 #include <string.h>

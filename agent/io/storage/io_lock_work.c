@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_lock_work.h"
 
-#include "agent/io/io_user.h"
+#include "agent/base/io_user.h"
 
 #include <errno.h>
 #include <fcntl.h>

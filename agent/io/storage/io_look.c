@@ -2,8 +2,8 @@
 #include "agent/io/storage/io_look.h"
 
 #include "agent/io/storage/io_child.h"
-#include "agent/io/definition/io_device.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_device.h"
+#include "agent/definition/io_mount.h"
 
 #include <errno.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_look_work.h"
 
-#include "agent/io/io_user.h"
+#include "agent/base/io_user.h"
 #include "agent/io/storage/io_device_work.h"
 
 #include <errno.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_owner.h"
 
-#include "agent/io/io_user.h"
-#include "agent/io/io_xml.h"
+#include "agent/base/io_user.h"
+#include "agent/base/io_xml.h"
 #include "agent/io/storage/io_child.h"
 #include "agent/io/storage/io_lock.h"
 

@@ -7,7 +7,7 @@
 #ifndef IO_OWNER_H
 #define IO_OWNER_H
 
-#include "agent/io/definition/io_definition_owner.h"
+#include "agent/definition/io_definition_owner.h"
 
 /**
  * io_owner_take - give the writable images of a domain, with their backing files, to QEMU's user.

@@ -6,7 +6,7 @@
 #include "agent/io/storage/io_host_probe.h"
 #include "agent/io/storage/io_look.h"
 #include "agent/io/storage/io_storage_way.h"
-#include "agent/io/io_task.h"
+#include "agent/base/io_task.h"
 
 #include <errno.h>
 #include <gio/gio.h>

@@ -2,7 +2,7 @@
 /* What a host notes of a VM that moves with its disks. */
 #include "resource-agents/ra_carry_mark.h"
 
-#include "agent/io/definition/io_local_images.h"
+#include "agent/definition/io_local_images.h"
 #include "resource-agents/ra_carry_files.h"
 #include "resource-agents/ra_disk_host.h"
 

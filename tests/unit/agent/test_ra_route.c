@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_route.h"
 
-#include "agent/hook/hk_routes.h"
+#include "agent/state/hk_routes.h"
 
 #include <glib/gstdio.h>
 #include <setjmp.h>

@@ -13,7 +13,7 @@
 #include "agent/check/chk_collect.h"
 #include "agent/check/chk_report.h"
 #include "agent/core/model/ha_sorted.h"
-#include "agent/io/io_run.h"
+#include "agent/base/io_run.h"
 #include "tests/unit/tree.h"
 
 static void corosyncs_map_and_links(void **state)

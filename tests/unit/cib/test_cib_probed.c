@@ -14,7 +14,7 @@
 #include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
-#include "agent/io/io_run.h"
+#include "agent/base/io_run.h"
 
 #define NEW_HASH "7777777777777777777777777777777777777777777777777777777777777777"
 #define RELOADABLE "op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8'"

@@ -10,7 +10,7 @@
 #include <signal.h>
 #include <string.h>
 
-#include "agent/io/io_tool.h"
+#include "agent/base/io_tool.h"
 
 typedef struct {
     GMainLoop *loop;

@@ -8,7 +8,7 @@
 
 #include "agent/cli/cli_error.h"
 #include "agent/core/ha_core.h"
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 
 #include <string.h>
 

@@ -9,9 +9,9 @@
 #include <cmocka.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/cli/cli_group.h"
+#include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/cli/line/cli_verbs.h"
+#include "agent/cli/verbs/cli_verbs.h"
 #include "agent/core/model/ha_field.h"
 #include "agent/wire/wire_group.h"
 #include "tests/unit/cli/cli_schema.h"

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "agent/cli/line/cli_guess.h"
-#include "agent/cli/line/cli_verbs.h"
+#include "agent/cli/verbs/cli_verbs.h"
 #include "agent/cli/verbs/cmd.h"
 
 #include <string.h>

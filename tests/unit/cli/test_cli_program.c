@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/core/ha_unmet.h"
+#include "agent/core/rules/ha_unmet.h"
 #include "tests/unit/cli/cli_film.h"
 #include "tests/unit/cli/cli_schema.h"
 

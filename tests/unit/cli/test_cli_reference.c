@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "agent/cli/line/cli_verbs.h"
+#include "agent/cli/verbs/cli_verbs.h"
 
 #include <string.h>
 

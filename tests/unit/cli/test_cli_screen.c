@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "agent/cli/show/cli_format.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/cli_screen.h"
 
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* virsh attach-disk, detach-interface, change-media, setvcpus: what the next start would not know. */
-#include "agent/io/definition/io_definition_differ.h"
+#include "agent/definition/io_definition_differ.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

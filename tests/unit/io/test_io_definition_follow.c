@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A snapshot, a block copy, a commit back: the next start finds the image that the guest wrote to last. */
-#include "agent/io/definition/io_definition_follow.h"
+#include "agent/definition/io_definition_follow.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,7 +3,7 @@
  * The corpus: definitions in the forms that people have (tests/unit/definitions), each with the verdict that a model
  * wrote beside it. A verdict's lines are all there is to say; of the remedies it holds the part that matters.
  */
-#include "agent/io/definition/io_definition_judge.h"
+#include "agent/definition/io_definition_judge.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The mark that tells what a domain was started with: put in, taken out, read back, also through libvirt itself. */
-#include "agent/io/definition/io_definition.h"
-#include "agent/io/definition/io_definition_mark.h"
+#include "agent/definition/io_definition.h"
+#include "agent/definition/io_definition_mark.h"
 
 #include <libvirt/libvirt.h>
 #include <setjmp.h>

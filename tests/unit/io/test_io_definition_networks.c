@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A host's own names of networks, put into what starts or arrives there. */
-#include "agent/io/definition/io_definition_networks.h"
+#include "agent/definition/io_definition_networks.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

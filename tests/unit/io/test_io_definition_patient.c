@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/io/definition/io_definition_patient.h"
+#include "agent/definition/io_definition_patient.h"
 
 #include <glib.h>
 #include <setjmp.h>

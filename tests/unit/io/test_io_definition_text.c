@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The same definition as editors save it. */
-#include "agent/io/definition/io_definition.h"
-#include "agent/io/definition/io_definition_text.h"
+#include "agent/definition/io_definition.h"
+#include "agent/definition/io_definition_text.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_host_probe.h"
-#include "agent/io/io_pages.h"
+#include "agent/base/io_pages.h"
 
 #include <glib/gstdio.h>
 #include <setjmp.h>

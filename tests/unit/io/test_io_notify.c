@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What systemd hears, on a socket of the test's own. */
-#include "agent/io/io_notify.h"
+#include "agent/base/io_notify.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

@@ -2,8 +2,8 @@
 /* Images are given to QEMU's user before a start, and libvirt is told to leave their owner alone. Needs root. */
 #include "agent/io/storage/io_owner.h"
 
-#include "agent/io/definition/io_definition_follow.h"
-#include "agent/io/io_user.h"
+#include "agent/definition/io_definition_follow.h"
+#include "agent/base/io_user.h"
 #include "agent/migrate/mig_images.h"
 
 #include <glib/gstdio.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/io/io_task.h"
+#include "agent/base/io_task.h"
 
 #include "tests/unit/io_loop.h"
 

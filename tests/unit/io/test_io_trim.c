@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/io/io_trim.h"
+#include "agent/base/io_trim.h"
 
-#include "agent/io/definition/io_definition.h"
+#include "agent/definition/io_definition.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Who QEMU's user is, and file access as that user. Changing users needs root. */
-#include "agent/io/io_user.h"
+#include "agent/base/io_user.h"
 
 #include <errno.h>
 #include <fcntl.h>

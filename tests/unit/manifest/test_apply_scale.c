@@ -9,7 +9,7 @@
 
 #include "agent/core/requests/ha_apply.h"
 #include "agent/core/model/ha_sorted.h"
-#include "agent/io/definition/io_definition_store.h"
+#include "agent/definition/io_definition_store.h"
 #include "agent/manifest/mf_file.h"
 #include "agent/manifest/mf_write.h"
 

@@ -3,8 +3,8 @@
 #include "agent/migrate/mig_images.h"
 
 #include "agent/core/plan/ha_compat.h"
-#include "agent/io/definition/io_definition.h"
-#include "agent/io/definition/io_mount.h"
+#include "agent/definition/io_definition.h"
+#include "agent/definition/io_mount.h"
 #include "agent/migrate/mig_moved.h"
 #include "tests/unit/plan_fixture.h"
 

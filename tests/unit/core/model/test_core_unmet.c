@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A VM that is not as it is wanted (agent/core/ha_unmet.h): why, and what helps. */
+/* A VM that is not as it is wanted (agent/core/rules/ha_unmet.h): why, and what helps. */
 #include <string.h>
 
 #include "agent/core/requests/ha_apply.h"
-#include "agent/core/ha_unmet.h"
+#include "agent/core/rules/ha_unmet.h"
 #include "agent/core/plan/ha_plan.h"
 #include "tests/unit/core_bench.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A restart: shut down, stopped by Pacemaker, started again (agent/core/requests/ha_restart.h). vm1 runs on node1. */
+/* A restart: shut down, stopped by Pacemaker, started again (agent/core/rules/ha_restart.h). vm1 runs on node1. */
 #include <string.h>
 
 #include "agent/core/plan/ha_park.h"

@@ -4,7 +4,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ground/ha_ground_stale.h"
-#include "agent/core/requests/ha_restart.h"
+#include "agent/core/rules/ha_restart.h"
 #include "agent/core/rules/ha_concern.h"
 #include "tests/unit/core_bench.h"
 

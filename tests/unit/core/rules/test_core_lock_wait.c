@@ -2,7 +2,7 @@
 /* A VM whose image is locked waits for as long as the hosts see the lock, and no longer. */
 #include <string.h>
 
-#include "agent/core/ha_unmet.h"
+#include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_lock.h"
 #include "agent/core/plan/ha_bar.h"
 #include "tests/unit/core_bench.h"

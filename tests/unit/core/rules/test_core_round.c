@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Balancing by the leader: when it acts, when it holds its hands still, and that it does what the plan said. */
-#include "agent/core/ha_explain.h"
-#include "agent/core/ha_explain_move.h"
+#include "agent/core/entry/ha_explain.h"
+#include "agent/core/entry/ha_explain_move.h"
 
 #include <string.h>
 
@@ -235,6 +235,23 @@ static void said(Bench *bench, HaNoteKind kind, const char *text, guint64 value)
     ha_note_free(note);
 }
 
+static void a_recovered_vm_is_explained_by_its_failover(void **state)
+{
+    Bench bench = lopsided();
+    said(&bench, HA_NOTE_MOVE_BEGUN, "node1 is being drained", 0);
+    said(&bench, HA_NOTE_MOVE_LANDED, NULL, 900);
+    g_autoptr(GPtrArray) restarted = ha_explain(bench.core, "vm1", NULL);
+    assert_true(any_line(restarted, "last migrated to node2, and has since been started on node1"));
+
+    HaNote note = {.id = (guint64)1 << 41, .kind = HA_NOTE_VM_RECOVERED, .vm = "vm1", .node = "node2", .to = "node1", .value = 8200};
+    assert_true(ha_memory_learn(bench.core->memory, &note, bench.now_ms));
+    g_autoptr(GPtrArray) lines = ha_explain(bench.core, "vm1", NULL);
+    assert_non_null(strstr(lines->pdata[1], "failover: node2 was lost, and the VM was restarted on node1 8.2 s later"));
+    assert_non_null(strstr(lines->pdata[2], "last migration before that: from node1 to node2"));
+    assert_false(any_line(lines, "has since been started"));
+    bench_free(&bench);
+}
+
 static void a_move_is_explained_by_what_was_noted(void **state)
 {
     Bench bench = lopsided();
@@ -307,6 +324,7 @@ int main(void)
         cmocka_unit_test(a_rule_that_waits_is_named),
         cmocka_unit_test(a_hard_rule_forbids_a_node),
         cmocka_unit_test(a_failed_start_is_explained),
+        cmocka_unit_test(a_recovered_vm_is_explained_by_its_failover),
         cmocka_unit_test(a_move_is_explained_by_what_was_noted),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

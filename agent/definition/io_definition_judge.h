@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * io_definition_judge - may a VM be handed to the cluster, and what will it lose or lack there? Pure: no libvirt, no
+ * cluster. `hactl vm add --check` prints it, `hactl vm add` warns with it (docs/vms.md has the tables).
+ */
+#ifndef IO_DEFINITION_JUDGE_H
+#define IO_DEFINITION_JUDGE_H
+
+#include "agent/definition/io_definition.h"
+
+typedef enum {
+    IO_FINDING_NOTE,    /* hactl sees to it, or it is good to know */
+    IO_FINDING_WARNING, /* accepted; something may be lost or not work */
+    IO_FINDING_REFUSED,
+} IoFindingWeight;
+
+typedef struct {
+    const char *kind; /* static, a stable word: "local-disk", "nvram", ... */
+    IoFindingWeight weight;
+    gboolean holds; /* it keeps the VM from moving live */
+    char *text;     /* what, and why that matters */
+    char *remedy;   /* what the admin can do; "" when nothing is asked of him */
+} IoFinding;
+
+/* A disk, a network interface or another device, as the definition has it. */
+typedef struct {
+    char *kind;   /* "disk", "cdrom", "bridge", "network", "pci", "tpm", ... */
+    char *target; /* nullable: what the guest sees: vda; a MAC */
+    char *source; /* nullable: a path, a server, a bridge; NULL for an empty drive */
+} IoDefinitionItem;
+
+typedef struct {
+    char *name; /* nullable: it has none, or is no XML */
+    IoFindingWeight weight;
+    gboolean live;       /* it may move live between hosts that have what it needs */
+    GPtrArray *disks;    /* IoDefinitionItem* */
+    GPtrArray *networks; /* IoDefinitionItem* */
+    GPtrArray *devices;  /* IoDefinitionItem* */
+    GPtrArray *findings; /* IoFinding*, the heaviest first */
+} IoDefinitionVerdict;
+
+/* What can be asked of the host where the definition is judged. */
+typedef struct {
+    IoDefinitionShared is_shared;
+    IoDefinitionShared is_trusted;      /* nullable: does libvirt take the shared filesystem for one? */
+    char *(*lasting)(const char *path); /* nullable: io_device_lasting */
+    char *(*lack)(const char *key);     /* nullable: why this host has not what a key of ha_needs_is_hosts asks for */
+} IoDefinitionHost;
+
+/**
+ * io_definition_judge - the verdict.
+ * @xml: @len bytes, as io_definition_parse takes them.
+ * @allow_local: the admin accepts a disk that only one host has.
+ *
+ * Never fails: what can't be read is refused, with the reason. Returns: (transfer full).
+ */
+IoDefinitionVerdict *io_definition_judge(
+    const char *xml, gsize len, const IoDefinitionHost *host, gboolean allow_local);
+void io_definition_verdict_free(IoDefinitionVerdict *verdict);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoDefinitionVerdict, io_definition_verdict_free)
+
+/** io_definition_untrusted - the directory of a disk that libvirt would not move live: shared, and not taken for it.
+ * Returns: (transfer none) nullable. */
+const char *io_definition_untrusted(const HaNeeds *needs, const IoDefinitionHost *host);
+
+/** io_finding_weight_word - "note", "warning", "refused". */
+const char *io_finding_weight_word(IoFindingWeight weight);
+
+#endif

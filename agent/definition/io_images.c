@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/definition/io_images.h"
+
+#include "agent/core/model/ha_disk.h"
+#include "agent/definition/io_definition_device.h"
+#include "agent/definition/io_definition_disk.h"
+#include "agent/definition/io_mount.h"
+#include "agent/base/io_user.h"
+
+#include <string.h>
+
+#define CHAIN_MAX 16u /* a header may name itself */
+#define SECONDS "5"
+#define RBD "rbd:///"
+
+/* ---- names ---- */
+
+char *io_images_name(const char *image)
+{
+    if (*image == '/')
+        return io_definition_path_name(image);
+    if (g_str_has_prefix(image, "rbd:"))
+        return g_strdup_printf(RBD "%.*s", (int)strcspn(image + strlen("rbd:"), ":@"), image + strlen("rbd:"));
+    gboolean nbd = g_str_has_prefix(image, "nbd://");
+    if (!nbd && !g_str_has_prefix(image, "iscsi://"))
+        return NULL;
+    const char *host = strstr(image, "://") + 3, *user = strchr(host, '@'), *slash = strchr(host, '/');
+    if (slash == NULL)
+        return NULL;
+    host = user && user < slash ? user + 1 : host;
+    g_autofree char *address = g_strndup(host, (gsize)(slash - host)), *lower = g_ascii_strdown(address, -1);
+    const char *port = strchr(lower, ':') ? "" : nbd ? ":10809" : ":3260";
+    return g_strdup_printf("%s://%s%s%s", nbd ? "nbd" : "iscsi", lower, port, slash);
+}
+
+/* The other way round. */
+static char *address_of(const char *name)
+{
+    return g_str_has_prefix(name, RBD) ? g_strconcat("rbd:", name + strlen(RBD), NULL) : g_strdup(name);
+}
+
+/* A comma within a value is written twice. */
+static char *option_value(const char *text)
+{
+    g_auto(GStrv) parts = g_strsplit(text, ",", -1);
+
+    return g_strjoinv(",,", parts);
+}
+
+char *io_images_direct(const char *path, const char *format)
+{
+    g_autofree char *driver = option_value(format), *file = option_value(path);
+
+    return g_strdup_printf("driver=%s,file.driver=file,file.cache.direct=on,file.filename=%s", driver, file);
+}
+
+/* ---- headers ---- */
+
+/* Returns: (transfer full) what stands behind @label in its line; NULL: no such line. */
+static char *value_of(const char *text, const char *label)
+{
+    const char *line = strstr(text, label);
+
+    return line ? g_strndup(line + strlen(label), strcspn(line + strlen(label), "\n")) : NULL;
+}
+
+/* "golden.img (actual path: /srv/golden.img)" */
+static char *actual(char *image)
+{
+    static const char mark[] = " (actual path: ";
+    char *at = image ? strstr(image, mark) : NULL;
+
+    if (at == NULL)
+        return image;
+    char *path = g_strndup(at + strlen(mark), strlen(at + strlen(mark)) - 1);
+    g_free(image);
+    return path;
+}
+
+/* @prefix: nullable. @ret_denied: it failed for lack of permission. Returns: (transfer full) NULL on failure. */
+static char *run_info(const IoUserPrefix *prefix, const char *how, const char *image, gboolean *ret_denied)
+{
+    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+    g_autofree char *out = NULL, *err = NULL;
+    int status = 0;
+
+    g_strv_builder_add_many(builder, "timeout", "-k", "1", SECONDS, NULL);
+    if (prefix)
+        g_strv_builder_addv(builder, (const char **)prefix->words);
+    g_strv_builder_add_many(builder, "qemu-img", "info", "-U", how, image, NULL);
+    g_auto(GStrv) argv = g_strv_builder_end(builder);
+    gboolean ok = g_spawn_sync(NULL, argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, &out, &err, &status, NULL) &&
+                  g_spawn_check_wait_status(status, NULL);
+    *ret_denied = !ok && err && strstr(err, "Permission denied");
+    return ok ? g_steal_pointer(&out) : NULL;
+}
+
+/* An NFS client that reads a file gets a delegation for it, unless it uses O_DIRECT. If this host then failed, the VM
+ * could not start on any host until the lease had ended, although it never ran here. */
+static char *info_of(const char *name, const char *format)
+{
+    g_autofree char *type = *name == '/' ? io_mount_shared_type(name) : NULL;
+    gboolean direct = type && (g_str_has_prefix(type, "nfs") || g_str_equal(type, "autofs")), denied = FALSE;
+    g_autofree char *image = direct ? io_images_direct(name, format) : address_of(name);
+    g_autofree char *how = direct ? g_strdup("--image-opts") : g_strconcat("-f", format, NULL);
+    char *out = run_info(NULL, how, image, &denied);
+    IoUserPrefix prefix;
+    IoUser qemu;
+
+    if (!denied || !io_user_qemu(&qemu))
+        return out;
+    io_user_prefix(&qemu, &prefix); /* with root_squash only QEMU's user can read the image */
+    return run_info(&prefix, how, image, &denied);
+}
+
+/* Returns: (transfer full) the image that @name's header names; NULL: none, or it can't be read. */
+static char *backing_of(const char *name, const char *format, char **ret_format)
+{
+    g_autofree char *out = info_of(name, format);
+
+    if (out == NULL)
+        return NULL;
+    *ret_format = value_of(out, "\nbacking file format: ");
+    g_autofree char *image = actual(value_of(out, "\nbacking file: "));
+    return image ? io_images_name(image) : NULL;
+}
+
+static gboolean has_header(const char *format)
+{
+    return format && strcmp(format, "raw") != 0;
+}
+
+static void add_chain(GPtrArray *names, const char *disk, const char *disk_format)
+{
+    g_autofree char *at = g_strdup(disk), *format = g_strdup(disk_format);
+
+    for (guint i = 0; i < CHAIN_MAX && at && has_header(format); i++) {
+        char *next_format = NULL, *next = backing_of(at, format, &next_format);
+
+        if (next)
+            g_ptr_array_add(names, g_strconcat(HA_DISK_READ, next, NULL));
+        g_free(at);
+        g_free(format);
+        at = next;
+        format = next_format;
+    }
+}
+
+/* ---- definitions ---- */
+
+/* Returns: (transfer full) the format of a disk whose header is to be read; NULL: there is nothing to learn. */
+static char *format_of(const xmlNode *disk)
+{
+    g_autofree char *format = io_xml_copy_attr(io_xml_child(disk, "driver"), "type");
+
+    return io_xml_is(disk, "disk") && io_definition_disk_is_own(disk) && !io_xml_child(disk, "backingStore") &&
+                   has_header(format)
+               ? g_steal_pointer(&format)
+               : NULL;
+}
+
+static gboolean read_all(const char *xml, GPtrArray *names)
+{
+    g_autoptr(xmlDoc) doc = io_definition_document(xml, strlen(xml), NULL);
+    const xmlNode *devices = doc ? io_xml_child(xmlDocGetRootElement(doc), "devices") : NULL;
+    gboolean any = FALSE;
+
+    for (const xmlNode *node = devices ? devices->children : NULL; node; node = node->next) {
+        g_autofree char *format = format_of(node), *disk = format ? io_definition_disk_name(node) : NULL;
+        any = any || disk;
+        if (disk && names)
+            add_chain(names, disk, format);
+    }
+    return any;
+}
+
+gboolean io_images_asks(const char *xml)
+{
+    return read_all(xml, NULL);
+}
+
+GPtrArray *io_images_read(const char *xml)
+{
+    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
+
+    read_all(xml, names);
+    return names;
+}
