@@ -31,8 +31,8 @@ static void print_header(const SimTraces *traces, const SimReplayCluster *cluste
 {
     printf("%u VMs, %u steps of 5 minutes, on %u hosts with %u core%s and %" G_GUINT64_FORMAT " MiB each\n\n",
         traces->names->len, traces->n_steps, cluster->hosts, cluster->cores, cluster->cores == 1 ? "" : "s", cluster->mem_mib);
-    printf("%-10s %10s %9s %11s %13s %14s %7s %11s %9s\n", "policy", "migrations", "GiB", "overload", "overload loss", "migration loss",
-        "spread", "spare hosts", "CPU s");
+    printf("%-10s %10s %9s %11s %13s %14s %7s %11s %9s\n", "policy", "migrations", "GiB", "overload", "overload loss",
+        "migration loss", "spread", "spare hosts", "CPU s");
 }
 
 /* To the first policy: below 1 is better. */
@@ -143,7 +143,8 @@ static gboolean check(const Options *options)
     if (!options->traces || options->cores < 1 || options->mem_mib < 1 || options->vm_mem_mib < 1 ||
         options->vm_mem_mib > options->mem_mib || options->hosts < 0 || options->hosts > 100000 ||
         !(options->scale > 0) || !(options->mib_per_s > 0)) {
-        fprintf(stderr, "hactl-sim: replay: --traces FILE is required, numbers must be above 0, and --vm-mem cannot exceed --mem; 'hactl-sim replay --help' shows the options\n");
+        fprintf(stderr, "hactl-sim: replay: --traces FILE is required, numbers must be above 0, and --vm-mem cannot exceed --mem; "
+                        "'hactl-sim replay --help' shows the options\n");
         return FALSE;
     }
     if (!level_of(options->level)) {

@@ -64,7 +64,8 @@ static int search_planted(const Options *options)
             options->plant, (int)options->wanted, seed, i + 1, i ? "s" : "");
         return EXIT_SUCCESS;
     }
-    printf("planted bug %s was not found in %" G_GINT64_FORMAT " seed%s\n", options->plant, options->seeds, options->seeds == 1 ? "" : "s");
+    printf("planted bug %s was not found in %" G_GINT64_FORMAT " seed%s\n", options->plant, options->seeds,
+        options->seeds == 1 ? "" : "s");
     return EXIT_FAILURE;
 }
 
@@ -78,8 +79,8 @@ static int search(const Options *options)
         worst = MAX(worst, class);
     }
     if (!failures || options->keep_going)
-        printf("%" G_GINT64_FORMAT " seed%s from %" G_GINT64_FORMAT ", %d hosts: %u failed\n", options->seeds, options->seeds == 1 ? "" : "s",
-            options->from, options->hosts, failures);
+        printf("%" G_GINT64_FORMAT " seed%s from %" G_GINT64_FORMAT ", %d hosts: %u failed\n", options->seeds,
+            options->seeds == 1 ? "" : "s", options->from, options->hosts, failures);
     return (int)worst;
 }
 
@@ -169,7 +170,8 @@ int sim_cmd_search(int argc, char **argv)
             "Let Pacemaker ignore memory when it places VMs (placement-strategy=default)", NULL},
         {"list", 0, 0, G_OPTION_ARG_FILENAME, &options.list,
             "Run the seeds in FILE, one \"SEED HOSTS [plain|uncounted]\" per line", "FILE"},
-        {"keep-going", 'k', 0, G_OPTION_ARG_NONE, &options.keep_going, "Continue after a failure, and list every seed that fails", NULL},
+        {"keep-going", 'k', 0, G_OPTION_ARG_NONE, &options.keep_going,
+            "Continue after a failure, and list every seed that fails", NULL},
         {"verbose", 'v', 0, G_OPTION_ARG_NONE, &options.verbose, "Print the whole trace", NULL},
         {NULL},
     };
@@ -177,7 +179,8 @@ int sim_cmd_search(int argc, char **argv)
     if (!sim_cmd_parse(&argc, &argv, entries, "- simulate random clusters until a check fails", text))
         return EX_USAGE;
     if (options.hosts < (int)SIM_HOSTS_MIN || options.hosts > (int)SIM_HOSTS_MAX || options.seeds < 1 || argc > 1) {
-        fprintf(stderr, "hactl-sim: search: --seeds must be at least 1, --hosts must be %u to %u, and only options are accepted\n", SIM_HOSTS_MIN, SIM_HOSTS_MAX);
+        fprintf(stderr, "hactl-sim: search: --seeds must be at least 1, --hosts must be %u to %u, and only options are accepted\n",
+            SIM_HOSTS_MIN, SIM_HOSTS_MAX);
         return EX_USAGE;
     }
     options.planted = sim_plant_find(options.plant, &options.wanted);

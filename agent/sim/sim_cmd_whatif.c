@@ -165,7 +165,8 @@ int sim_cmd_whatif(int argc, char **argv)
     if (!sim_cmd_parse(&argc, &argv, entries, "COMMAND... - predict the effect of a failure or a command on a real cluster", help))
         return EX_USAGE;
     if (!options.from || argc < 2 || options.patience_s < 1) {
-        fprintf(stderr, "hactl-sim: whatif: --from FILE and a command are required, and --patience must be at least 1; 'hactl-sim whatif --help' shows examples\n");
+        fprintf(stderr, "hactl-sim: whatif: --from FILE and a command are required, and --patience must be at least 1; "
+                        "'hactl-sim whatif --help' shows examples\n");
         return EX_USAGE;
     }
     int status = whatif(&options, argc, argv);
