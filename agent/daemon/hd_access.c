@@ -14,7 +14,7 @@
 
 typedef struct {
     HdAccess *access;
-    WireAccess role;
+    HaAccess role;
     const char *path;
     HaConfKey key; /* which group */
     const char *usual;
@@ -34,7 +34,7 @@ typedef struct {
 
 struct HdAccess {
     HdDaemon *daemon;
-    Door doors[WIRE_ACCESSES];
+    Door doors[HA_ACCESSES];
     GHashTable *names; /* uid -> char* */
     GPtrArray *held;   /* Held* */
     gint64 refused_ms; /* the minute that is counted began */
@@ -71,10 +71,10 @@ static void log_refused(HdAccess *access, const char *label)
 
 /* ---- a call ---- */
 
-static char *refusal(const HdAccess *access, WireAccess needed)
+static char *refusal(const HdAccess *access, HaAccess needed)
 {
-    const Door *operators = &access->doors[WIRE_ACCESS_OPERATOR];
-    if (needed == WIRE_ACCESS_OPERATOR)
+    const Door *operators = &access->doors[HA_ACCESS_OPERATOR];
+    if (needed == HA_ACCESS_OPERATOR)
         return g_strdup_printf(
             "this command requires the operator role; ask for membership in the group %s, or use sudo",
             operators->group ? operators->group : operators->usual);
@@ -97,7 +97,7 @@ static void serve(const Door *door, IoControlClient *client, WireCall *call, con
 {
     HdAccess *access = door->access;
     const char *role = wire_access_word(door->role);
-    WireAccess needed = wire_access_needed(call);
+    HaAccess needed = wire_access_needed(call);
     g_autofree char *what = wire_access_what(call), *by = g_strdup_printf("%s@%s", name, access->daemon->self);
     g_autofree char *label = g_strdup_printf("%s (%s): %s", by, role, what);
     g_strcanon(by, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "_.@-", '_');
@@ -277,8 +277,8 @@ static void look_at(Door *door, const HaConf *conf)
 
 void hd_access_look(HdDaemon *daemon)
 {
-    look_at(&daemon->access->doors[WIRE_ACCESS_VIEWER], daemon->conf.read);
-    look_at(&daemon->access->doors[WIRE_ACCESS_OPERATOR], daemon->conf.read);
+    look_at(&daemon->access->doors[HA_ACCESS_VIEWER], daemon->conf.read);
+    look_at(&daemon->access->doors[HA_ACCESS_OPERATOR], daemon->conf.read);
 }
 
 HdAccess *hd_access_new(HdDaemon *daemon, GError **error)
@@ -287,15 +287,15 @@ HdAccess *hd_access_new(HdDaemon *daemon, GError **error)
     access->daemon = daemon;
     access->names = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     access->held = g_ptr_array_new_with_free_func(held_free);
-    access->doors[WIRE_ACCESS_VIEWER] =
+    access->doors[HA_ACCESS_VIEWER] =
         (Door){.path = HD_ACCESS_VIEW_PATH, .key = HA_CONF_VIEW_GROUP, .usual = "hactl-view"};
-    access->doors[WIRE_ACCESS_OPERATOR] =
+    access->doors[HA_ACCESS_OPERATOR] =
         (Door){.path = HD_ACCESS_OPERATE_PATH, .key = HA_CONF_OPERATE_GROUP, .usual = "hactl-operate"};
-    for (WireAccess role = 0; role < WIRE_ACCESSES; role++) {
+    for (HaAccess role = 0; role < HA_ACCESSES; role++) {
         access->doors[role].access = access;
         access->doors[role].role = role;
     }
-    Door *root = &access->doors[WIRE_ACCESS_ADMIN];
+    Door *root = &access->doors[HA_ACCESS_ADMIN];
     root->control = io_control_new(IO_CONTROL_PATH, &door_handler, root, error);
     if (root->control)
         return access;
@@ -307,7 +307,7 @@ void hd_access_free(HdAccess *access)
 {
     if (!access)
         return;
-    for (WireAccess role = 0; role < WIRE_ACCESSES; role++) {
+    for (HaAccess role = 0; role < HA_ACCESSES; role++) {
         io_task_drop(access->doors[role].lookup);
         io_control_free(access->doors[role].control);
         g_free(access->doors[role].group);

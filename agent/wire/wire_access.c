@@ -2,92 +2,19 @@
 #include "agent/wire/wire_access.h"
 
 typedef struct {
-    WireAccess access;
+    HaAccess access;
     const char *word;
 } Row;
 
-#define OPERATOR(word) ((Row){WIRE_ACCESS_OPERATOR, word})
-#define ADMIN(word) ((Row){WIRE_ACCESS_ADMIN, word})
+#define OPERATOR(word) ((Row){HA_ACCESS_OPERATOR, word})
+#define ADMIN(word) ((Row){HA_ACCESS_ADMIN, word})
 
-const char *wire_access_word(WireAccess access)
+const char *wire_access_word(HaAccess access)
 {
-    static const char *const words[WIRE_ACCESSES] = {"viewer", "operator", "admin"};
+    static const char *const words[HA_ACCESSES] = {"viewer", "operator", "admin"};
 
-    g_assert(access < WIRE_ACCESSES);
+    g_assert(access < HA_ACCESSES);
     return words[access];
-}
-
-static Row row_of_request(HaRequestKind kind)
-{
-    switch (kind) {
-    case HA_REQUEST_DRAIN:
-        return OPERATOR("drain");
-    case HA_REQUEST_UNDRAIN:
-        return OPERATOR("undrain");
-    case HA_REQUEST_MIGRATE:
-        return OPERATOR("migrate");
-    case HA_REQUEST_CANCEL:
-        return OPERATOR("migrate cancel");
-    case HA_REQUEST_VM_START:
-        return OPERATOR("vm start");
-    case HA_REQUEST_VM_STOP:
-        return OPERATOR("vm stop");
-    case HA_REQUEST_VM_RESTART:
-        return OPERATOR("vm restart");
-    case HA_REQUEST_VM_RESUME:
-        return OPERATOR("vm resume");
-    case HA_REQUEST_BALANCE:
-        return OPERATOR("balance");
-    case HA_REQUEST_ALERT_ACK:
-        return OPERATOR("alert ack");
-    case HA_REQUEST_ALERT_MUTE:
-        return OPERATOR("alert mute");
-    case HA_REQUEST_PLAN_OFF:
-        return (Row){WIRE_ACCESS_VIEWER, "balance --consolidate"};
-    case HA_REQUEST_VM_ADD:
-        return ADMIN("vm add");
-    case HA_REQUEST_VM_REMOVE:
-        return ADMIN("vm remove");
-    case HA_REQUEST_VM_DEFINE:
-        return ADMIN("vm edit");
-    case HA_REQUEST_TUNE:
-        return ADMIN("init");
-    case HA_REQUEST_FENCE_ADD:
-        return ADMIN("fence add");
-    case HA_REQUEST_FENCE_REMOVE:
-        return ADMIN("fence remove");
-    case HA_REQUEST_FENCE_CONFIRM:
-        return ADMIN("fence confirm");
-    case HA_REQUEST_FENCE_TEST:
-        return ADMIN("fence test");
-    case HA_REQUEST_GROUP_SET:
-        return ADMIN("group set");
-    case HA_REQUEST_GROUP_DELETE:
-        return ADMIN("group delete");
-    case HA_REQUEST_GROUP_VMS:
-        return ADMIN("group add");
-    case HA_REQUEST_DISARM:
-        return ADMIN("disarm");
-    case HA_REQUEST_ARM:
-        return ADMIN("arm");
-    case HA_REQUEST_APPLY:
-        return ADMIN("apply");
-    case HA_REQUEST_DISK_MOVED:
-        return ADMIN("storage move");
-    case HA_REQUEST_AUTOSTART:
-        return ADMIN("vm autostart");
-    case HA_REQUEST_ALERT_RAISE:
-        return ADMIN("alert raise");
-    case HA_REQUEST_ALERT_CLEAR:
-        return ADMIN("alert clear");
-    case HA_REQUEST_UPDATE: /* its command runs as root */
-        return ADMIN("update");
-    case HA_REQUEST_UPDATE_STOP:
-        return OPERATOR("update stop");
-    case HA_REQUESTS:
-        break;
-    }
-    g_assert_not_reached();
 }
 
 static Row row_of_disk_order(const WireDiskOrder *order)
@@ -95,7 +22,7 @@ static Row row_of_disk_order(const WireDiskOrder *order)
     const char *act = order ? order->words[0] : "";
 
     if (g_str_equal(act, "next") || g_str_equal(act, "state"))
-        return (Row){WIRE_ACCESS_VIEWER, "storage list"};
+        return (Row){HA_ACCESS_VIEWER, "storage list"};
     return g_str_equal(act, "cancel") ? OPERATOR("storage cancel") : ADMIN("storage move");
 }
 
@@ -103,24 +30,24 @@ static Row row_of(const WireCall *call)
 {
     switch (call->kind) {
     case HACTL__CALL_KIND__CALL_VIEW:
-        return (Row){WIRE_ACCESS_VIEWER, "status"};
+        return (Row){HA_ACCESS_VIEWER, "status"};
     case HACTL__CALL_KIND__CALL_EVENTS:
-        return (Row){WIRE_ACCESS_VIEWER, "events"};
+        return (Row){HA_ACCESS_VIEWER, "events"};
     case HACTL__CALL_KIND__CALL_EXPLAIN:
-        return (Row){WIRE_ACCESS_VIEWER, "explain"};
+        return (Row){HA_ACCESS_VIEWER, "explain"};
     case HACTL__CALL_KIND__CALL_CAPACITY:
-        return (Row){WIRE_ACCESS_VIEWER, "capacity"};
+        return (Row){HA_ACCESS_VIEWER, "capacity"};
     case HACTL__CALL_KIND__CALL_COMPAT:
-        return (Row){WIRE_ACCESS_VIEWER, "compat"};
+        return (Row){HA_ACCESS_VIEWER, "compat"};
     case HACTL__CALL_KIND__CALL_BASELINE:
-        return (Row){WIRE_ACCESS_VIEWER, "cpu baseline"};
+        return (Row){HA_ACCESS_VIEWER, "cpu baseline"};
     case HACTL__CALL_KIND__CALL_WHO:
-        return (Row){WIRE_ACCESS_VIEWER, "version"};
+        return (Row){HA_ACCESS_VIEWER, "version"};
     case HACTL__CALL_KIND__CALL_PLAN: /* a dry run; a manifest's comes with definitions */
         return call->request->kind == HA_REQUEST_APPLY ? ADMIN("apply --dry-run")
-                                                       : (Row){WIRE_ACCESS_VIEWER, "a dry run"};
+                                                       : (Row){HA_ACCESS_VIEWER, "a dry run"};
     case HACTL__CALL_KIND__CALL_REQUEST:
-        return row_of_request(call->request->kind);
+        return (Row){ha_request_row(call->request->kind)->role, ha_request_row(call->request->kind)->command};
     case HACTL__CALL_KIND__CALL_DEFINITION:
         return ADMIN("vm edit");
     case HACTL__CALL_KIND__CALL_STORE:
@@ -139,7 +66,7 @@ static Row row_of(const WireCall *call)
     g_assert_not_reached();
 }
 
-WireAccess wire_access_needed(const WireCall *call)
+HaAccess wire_access_needed(const WireCall *call)
 {
     return row_of(call).access;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/wire/wire_control.h"
 
+#include "agent/core/requests/ha_request.h"
 #include "agent/wire/wire_alert.h"
 
 #include "agent/core/ha_fence.h"
@@ -36,49 +37,6 @@ static gboolean mismatch(GError **error, const char *text)
     return FALSE;
 }
 
-static gboolean plan_check(const HaRequest *request, GError **error)
-{
-    switch (request->kind) {
-    case HA_REQUEST_DRAIN:
-    case HA_REQUEST_UNDRAIN:
-    case HA_REQUEST_MIGRATE:
-    case HA_REQUEST_BALANCE:
-    case HA_REQUEST_PLAN_OFF:
-    case HA_REQUEST_APPLY:
-    case HA_REQUEST_ALERT_RAISE:
-    case HA_REQUEST_UPDATE:
-        return TRUE;
-    case HA_REQUEST_VM_ADD:
-    case HA_REQUEST_VM_REMOVE:
-    case HA_REQUEST_VM_START:
-    case HA_REQUEST_VM_STOP:
-    case HA_REQUEST_VM_RESTART:
-    case HA_REQUEST_VM_RESUME:
-    case HA_REQUEST_CANCEL:
-    case HA_REQUEST_DISARM:
-    case HA_REQUEST_ARM:
-    case HA_REQUEST_TUNE:
-    case HA_REQUEST_FENCE_ADD:
-    case HA_REQUEST_FENCE_REMOVE:
-    case HA_REQUEST_FENCE_CONFIRM:
-    case HA_REQUEST_FENCE_TEST:
-    case HA_REQUEST_GROUP_SET:
-    case HA_REQUEST_GROUP_DELETE:
-    case HA_REQUEST_GROUP_VMS:
-    case HA_REQUESTS:
-    case HA_REQUEST_VM_DEFINE:
-    case HA_REQUEST_AUTOSTART:
-    case HA_REQUEST_DISK_MOVED:
-    case HA_REQUEST_ALERT_CLEAR:
-    case HA_REQUEST_ALERT_ACK:
-    case HA_REQUEST_ALERT_MUTE:
-    case HA_REQUEST_UPDATE_STOP:
-        break;
-    }
-    return mismatch(
-        error, "call.request.kind: only drain, undrain, migrate, balance, apply and alert requests can be planned");
-}
-
 static gboolean take_request(const Hactl__Call *message, WireCall *call, GError **error)
 {
     if (message->request == NULL)
@@ -89,7 +47,8 @@ static gboolean take_request(const Hactl__Call *message, WireCall *call, GError 
     if (call->request == NULL)
         return FALSE;
     call->request->id = 0;
-    return message->kind != HACTL__CALL_KIND__CALL_PLAN || plan_check(call->request, error);
+    return message->kind != HACTL__CALL_KIND__CALL_PLAN || ha_request_row(call->request->kind)->dry_run ||
+           mismatch(error, "call.request.kind: only drain, undrain, migrate, balance, apply, update and alert requests can be planned");
 }
 
 static gboolean take_xml(const Hactl__Call *message, WireCall *call, GError **error)

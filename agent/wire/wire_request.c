@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/wire/wire_request.h"
 
+#include "agent/core/requests/ha_request.h"
 #include "agent/wire/wire_alert.h"
 #include "agent/wire/wire_cast.h"
 #include "agent/wire/wire_fence.h"
@@ -60,76 +61,28 @@ void wire_request_put(WireArena *arena, const HaRequest *request, const char *ha
     ret_message->update = request->update ? wire_arena_keep(arena, ha_update_format(request->update)) : NULL;
 }
 
-/* What the kind can't do without. */
+static gboolean has_field(const Hactl__Request *message, const char *name)
+{
+    const ProtobufCFieldDescriptor *field =
+        protobuf_c_message_descriptor_get_field_by_name(message->base.descriptor, name);
+    g_assert(field);
+    if (field->label == PROTOBUF_C_LABEL_REPEATED)
+        return G_STRUCT_MEMBER(size_t, message, field->quantifier_offset) > 0;
+    if (field->type == PROTOBUF_C_TYPE_STRING || field->type == PROTOBUF_C_TYPE_MESSAGE)
+        return G_STRUCT_MEMBER(gpointer, message, field->offset) != NULL;
+    return G_STRUCT_MEMBER(gint64, message, field->offset) != 0;
+}
+
 static gboolean is_complete(const Hactl__Request *message, GError **error)
 {
-    const char *missing = NULL;
-    switch ((HaRequestKind)message->kind) {
-    case HA_REQUEST_DRAIN:
-    case HA_REQUEST_UNDRAIN:
-        missing = message->node == NULL ? "node" : NULL;
-        break;
-    case HA_REQUEST_MIGRATE:
-    case HA_REQUEST_VM_REMOVE:
-    case HA_REQUEST_VM_START:
-    case HA_REQUEST_VM_STOP:
-    case HA_REQUEST_VM_RESTART:
-    case HA_REQUEST_AUTOSTART:
-    case HA_REQUEST_DISK_MOVED:
-    case HA_REQUEST_CANCEL:
-    case HA_REQUEST_VM_RESUME:
-        missing = message->vm == NULL ? "vm" : NULL;
-        break;
-    case HA_REQUEST_VM_DEFINE:
-        missing = message->vm == NULL ? "vm" : message->expected == NULL ? "expected" : NULL;
-        break;
-    case HA_REQUEST_FENCE_CONFIRM:
-    case HA_REQUEST_FENCE_TEST:
-        missing = message->node == NULL ? "node" : NULL;
-        break;
-    case HA_REQUEST_FENCE_ADD:
-    case HA_REQUEST_FENCE_REMOVE:
-        missing = message->fence == NULL ? "fence" : NULL;
-        break;
-    case HA_REQUEST_GROUP_SET:
-        missing = message->group == NULL ? "group" : NULL;
-        break;
-    case HA_REQUEST_GROUP_DELETE:
-        missing = message->group_name == NULL ? "group_name" : NULL;
-        break;
-    case HA_REQUEST_GROUP_VMS:
-        missing = message->group_name == NULL ? "group_name" : message->n_vms == 0 ? "vms" : NULL;
-        break;
-    case HA_REQUEST_ALERT_RAISE:
-        missing = message->node == NULL ? "node" : message->alert == NULL ? "alert" : NULL;
-        break;
-    case HA_REQUEST_ALERT_CLEAR:
-    case HA_REQUEST_ALERT_ACK:
-    case HA_REQUEST_ALERT_MUTE:
-        missing = message->node == NULL ? "node" : NULL;
-        break;
-    case HA_REQUEST_APPLY:
-        missing = message->manifest == NULL ? "manifest" : NULL;
-        break;
-    case HA_REQUEST_UPDATE:
-        missing = message->update == NULL ? "update" : NULL;
-        break;
-    case HA_REQUEST_VM_ADD:
-    case HA_REQUEST_TUNE:
-    case HA_REQUEST_BALANCE:
-    case HA_REQUEST_PLAN_OFF:
-    case HA_REQUEST_UPDATE_STOP:
-    case HA_REQUEST_ARM:
-    case HA_REQUESTS:
-        break;
-    case HA_REQUEST_DISARM:
-        missing = message->deadline_s == 0 ? "deadline_s" : NULL;
-        break;
-    }
-    if (missing == NULL)
-        return TRUE;
-    g_set_error(error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "request.%s is required for this kind of request", missing);
-    return FALSE;
+    const HaRequestRow *row = ha_request_row((HaRequestKind)message->kind);
+    for (guint i = 0; i < G_N_ELEMENTS(row->needs); i++)
+        if (row->needs[i] && !has_field(message, row->needs[i])) {
+            g_set_error(error, WIRE_ERROR, WIRE_ERROR_MISMATCH, "request.%s is required for this kind of request",
+                row->needs[i]);
+            return FALSE;
+        }
+    return TRUE;
 }
 
 static gboolean check_drain(const Hactl__Request *message, GError **error)

@@ -133,55 +133,9 @@ void ha_disarm_request_do(HaCore *core, const HaRequest *request, GPtrArray *eff
 
 /* ---- between them ---- */
 
-static gboolean needs_pacemaker(HaRequestKind kind)
+void ha_disarm_request_refuse(HaCore *core, const HaRequest *request, GPtrArray *effects)
 {
-    switch (kind) {
-    case HA_REQUEST_DISARM:
-    case HA_REQUEST_ARM:
-    case HA_REQUEST_FENCE_ADD: /* a BMC may have another address behind the new switch */
-    case HA_REQUEST_FENCE_REMOVE:
-    case HA_REQUEST_AUTOSTART:
-    case HA_REQUEST_DISK_MOVED:
-    case HA_REQUEST_ALERT_RAISE:
-    case HA_REQUEST_ALERT_CLEAR:
-    case HA_REQUEST_ALERT_ACK:
-    case HA_REQUEST_ALERT_MUTE:
-    case HA_REQUEST_PLAN_OFF:
-    case HA_REQUEST_VM_RESUME: /* libvirt does it */
-    case HA_REQUEST_UPDATE_STOP:
-        return FALSE;
-    case HA_REQUEST_DRAIN:
-    case HA_REQUEST_UNDRAIN:
-    case HA_REQUEST_MIGRATE:
-    case HA_REQUEST_VM_ADD:
-    case HA_REQUEST_VM_REMOVE:
-    case HA_REQUEST_VM_START:
-    case HA_REQUEST_VM_STOP:
-    case HA_REQUEST_VM_RESTART:
-    case HA_REQUEST_VM_DEFINE:
-    case HA_REQUEST_TUNE:
-    case HA_REQUEST_FENCE_CONFIRM:
-    case HA_REQUEST_FENCE_TEST:
-    case HA_REQUEST_GROUP_SET:
-    case HA_REQUEST_GROUP_DELETE:
-    case HA_REQUEST_GROUP_VMS:
-    case HA_REQUEST_BALANCE:
-    case HA_REQUEST_APPLY:
-    case HA_REQUEST_CANCEL:
-    case HA_REQUEST_UPDATE:
-        return TRUE;
-    case HA_REQUESTS:
-        break;
-    }
-    g_assert_not_reached();
-}
-
-gboolean ha_disarm_request_refuses(HaCore *core, const HaRequest *request, GPtrArray *effects)
-{
-    if (!core->view->config->disarmed || !needs_pacemaker(request->kind))
-        return FALSE;
     g_autofree char *said = ha_disarmed_said(&core->view->config->disarm);
     ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
         "the cluster is disarmed (%s), so Pacemaker takes no action; run 'hactl arm' first", said);
-    return TRUE;
 }

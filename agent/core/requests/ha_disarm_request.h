@@ -11,8 +11,7 @@
 /** ha_disarm_request_do - answer a HA_REQUEST_DISARM or _ARM. */
 void ha_disarm_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects);
 
-/** ha_disarm_request_refuses - is @request one that Pacemaker would have to act on, while it does nothing? Then it is
- * answered. */
-gboolean ha_disarm_request_refuses(HaCore *core, const HaRequest *request, GPtrArray *effects);
+/** ha_disarm_request_refuse - refuse @request because the cluster is disarmed. */
+void ha_disarm_request_refuse(HaCore *core, const HaRequest *request, GPtrArray *effects);
 
 #endif

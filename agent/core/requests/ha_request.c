@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* An admin's wishes: each is checked against the view, written as one change, and answered when the change is in. */
-#include "agent/core/ha_core_private.h"
+#include "agent/core/requests/ha_request.h"
 
+#include "agent/core/ha_core_private.h"
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/ground/ha_ground_nvram.h"
 #include "agent/core/model/ha_vm_name.h"
@@ -394,101 +395,68 @@ static void do_apply(HaCore *core, const HaRequest *request, GPtrArray *effects)
 
 /* ---- the table ---- */
 
-static void do_vm(HaCore *core, const HaRequest *request, GPtrArray *effects)
+static void refuse_power_off(HaCore *core, const HaRequest *request, GPtrArray *effects)
 {
-    const HaConfigVm *vm = ha_config_find_vm(core->view->config, request->vm);
-    if (!vm) {
-        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no VM named %s; run 'hactl vm list' to see the VMs", request->vm);
-        return;
-    }
-    if (request->kind == HA_REQUEST_MIGRATE && request->node && !ha_config_find_node(core->view->config, request->node))
-        ha_answer(
-            core, effects, request->id, HA_ANSWER_UNKNOWN, "no host named %s; run 'hactl node list' to see the hosts", request->node);
-    else if (request->kind == HA_REQUEST_MIGRATE)
-        do_migrate(core, request, vm, effects);
-    else if (request->kind == HA_REQUEST_VM_REMOVE)
-        do_remove(core, request, vm, effects);
-    else if (request->kind == HA_REQUEST_VM_DEFINE)
-        ha_define_do(core, request, vm, effects);
-    else if (request->kind == HA_REQUEST_AUTOSTART)
-        do_autostart(core, request, vm, effects);
-    else if (request->kind == HA_REQUEST_DISK_MOVED)
-        do_disk_moved(core, request, vm, effects);
-    else if (request->kind == HA_REQUEST_VM_RESTART)
-        ha_restart_do(core, request, vm, effects);
-    else if (request->kind == HA_REQUEST_CANCEL)
-        ha_cancel_do(core, request, vm, effects);
-    else if (request->kind == HA_REQUEST_VM_RESUME)
-        ha_resume_do(core, request, vm, effects);
-    else
-        ha_role_request_do(core, request, vm, effects);
+    ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+        "hactl does not power off hosts; drain the hosts that 'hactl balance --plan-off' lists, then power them off yourself");
+}
+
+static const HaRequestRow rows[HA_REQUESTS] = {
+    [HA_REQUEST_DRAIN] = {"drain", HA_ACCESS_OPERATOR, {"node"}, .dry_run = TRUE, .run = ha_drain_request_do},
+    [HA_REQUEST_UNDRAIN] = {"undrain", HA_ACCESS_OPERATOR, {"node"}, .dry_run = TRUE, .run = do_undrain},
+    [HA_REQUEST_MIGRATE] = {"migrate", HA_ACCESS_OPERATOR, {"vm"}, .dry_run = TRUE, .run_vm = do_migrate},
+    [HA_REQUEST_CANCEL] = {"migrate cancel", HA_ACCESS_OPERATOR, {"vm"}, .run_vm = ha_cancel_do},
+    [HA_REQUEST_BALANCE] = {"balance", HA_ACCESS_OPERATOR, .dry_run = TRUE, .run = ha_balance_request},
+    [HA_REQUEST_PLAN_OFF] = {"balance --plan-off", HA_ACCESS_VIEWER, .dry_run = TRUE, .while_disarmed = TRUE, .run = refuse_power_off},
+    [HA_REQUEST_VM_ADD] = {"vm add", HA_ACCESS_ADMIN, .run = do_add},
+    [HA_REQUEST_VM_REMOVE] = {"vm remove", HA_ACCESS_ADMIN, {"vm"}, .run_vm = do_remove},
+    [HA_REQUEST_VM_DEFINE] = {"vm edit", HA_ACCESS_ADMIN, {"vm", "expected"}, .run_vm = ha_define_do},
+    [HA_REQUEST_VM_START] = {"vm start", HA_ACCESS_OPERATOR, {"vm"}, .run_vm = ha_role_request_do},
+    [HA_REQUEST_VM_STOP] = {"vm stop", HA_ACCESS_OPERATOR, {"vm"}, .run_vm = ha_role_request_do},
+    [HA_REQUEST_VM_RESTART] = {"vm restart", HA_ACCESS_OPERATOR, {"vm"}, .run_vm = ha_restart_do},
+    [HA_REQUEST_VM_RESUME] = {"vm resume", HA_ACCESS_OPERATOR, {"vm"}, .while_disarmed = TRUE, .run_vm = ha_resume_do},
+    [HA_REQUEST_AUTOSTART] = {"vm autostart", HA_ACCESS_ADMIN, {"vm"}, .while_disarmed = TRUE, .run_vm = do_autostart},
+    [HA_REQUEST_DISK_MOVED] = {"storage move", HA_ACCESS_ADMIN, {"vm"}, .while_disarmed = TRUE, .run_vm = do_disk_moved},
+    [HA_REQUEST_TUNE] = {"init", HA_ACCESS_ADMIN, .run = do_tune},
+    [HA_REQUEST_APPLY] = {"apply", HA_ACCESS_ADMIN, {"manifest"}, .dry_run = TRUE, .run = do_apply},
+    [HA_REQUEST_FENCE_ADD] = {"fence add", HA_ACCESS_ADMIN, {"fence"}, .while_disarmed = TRUE, .run = ha_fence_request_do},
+    [HA_REQUEST_FENCE_REMOVE] = {"fence remove", HA_ACCESS_ADMIN, {"fence"}, .while_disarmed = TRUE, .run = ha_fence_request_do},
+    [HA_REQUEST_FENCE_CONFIRM] = {"fence confirm", HA_ACCESS_ADMIN, {"node"}, .run = ha_fence_request_do},
+    [HA_REQUEST_FENCE_TEST] = {"fence test", HA_ACCESS_ADMIN, {"node"}, .run = ha_fence_request_do},
+    [HA_REQUEST_GROUP_SET] = {"group set", HA_ACCESS_ADMIN, {"group"}, .run = ha_group_request_do},
+    [HA_REQUEST_GROUP_DELETE] = {"group delete", HA_ACCESS_ADMIN, {"group_name"}, .run = ha_group_request_do},
+    [HA_REQUEST_GROUP_VMS] = {"group add", HA_ACCESS_ADMIN, {"group_name", "vms"}, .run = ha_group_request_do},
+    [HA_REQUEST_ALERT_RAISE] = {"alert raise", HA_ACCESS_ADMIN, {"node", "alert"}, .dry_run = TRUE, .while_disarmed = TRUE,
+        .run = ha_alerts_kept_request_do},
+    [HA_REQUEST_ALERT_CLEAR] = {"alert clear", HA_ACCESS_ADMIN, {"node"}, .while_disarmed = TRUE, .run = ha_alerts_kept_request_do},
+    [HA_REQUEST_ALERT_ACK] = {"alert ack", HA_ACCESS_OPERATOR, {"node"}, .while_disarmed = TRUE, .run = ha_alerts_kept_request_do},
+    [HA_REQUEST_ALERT_MUTE] = {"alert mute", HA_ACCESS_OPERATOR, {"node"}, .while_disarmed = TRUE, .run = ha_alerts_kept_request_do},
+    [HA_REQUEST_UPDATE] = {"update", HA_ACCESS_ADMIN, {"update"}, .dry_run = TRUE, .run = ha_update_request_do},
+    [HA_REQUEST_UPDATE_STOP] = {"update stop", HA_ACCESS_OPERATOR, .while_disarmed = TRUE, .run = ha_update_request_do},
+    [HA_REQUEST_DISARM] = {"disarm", HA_ACCESS_ADMIN, {"deadline_s"}, .while_disarmed = TRUE, .run = ha_disarm_request_do},
+    [HA_REQUEST_ARM] = {"arm", HA_ACCESS_ADMIN, .while_disarmed = TRUE, .run = ha_disarm_request_do},
+};
+
+const HaRequestRow *ha_request_row(HaRequestKind kind)
+{
+    g_assert(kind < HA_REQUESTS && rows[kind].command);
+    return &rows[kind];
 }
 
 void ha_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects)
 {
-    if (ha_disarm_request_refuses(core, request, effects))
-        return;
-    switch (request->kind) {
-    case HA_REQUEST_DRAIN:
-        ha_drain_request_do(core, request, effects);
-        break;
-    case HA_REQUEST_UNDRAIN:
-        do_undrain(core, request, effects);
-        break;
-    case HA_REQUEST_VM_ADD:
-        do_add(core, request, effects);
-        break;
-    case HA_REQUEST_MIGRATE:
-    case HA_REQUEST_VM_REMOVE:
-    case HA_REQUEST_VM_START:
-    case HA_REQUEST_VM_STOP:
-    case HA_REQUEST_VM_DEFINE:
-    case HA_REQUEST_VM_RESTART:
-    case HA_REQUEST_AUTOSTART:
-    case HA_REQUEST_DISK_MOVED:
-    case HA_REQUEST_CANCEL:
-    case HA_REQUEST_VM_RESUME:
-        do_vm(core, request, effects);
-        break;
-    case HA_REQUEST_TUNE:
-        do_tune(core, request, effects);
-        break;
-    case HA_REQUEST_FENCE_ADD:
-    case HA_REQUEST_FENCE_REMOVE:
-    case HA_REQUEST_FENCE_CONFIRM:
-    case HA_REQUEST_FENCE_TEST:
-        ha_fence_request_do(core, request, effects);
-        break;
-    case HA_REQUEST_GROUP_SET:
-    case HA_REQUEST_GROUP_DELETE:
-    case HA_REQUEST_GROUP_VMS:
-        ha_group_request_do(core, request, effects);
-        break;
-    case HA_REQUEST_BALANCE:
-        ha_balance_request(core, request, effects);
-        break;
-    case HA_REQUEST_ALERT_RAISE:
-    case HA_REQUEST_ALERT_CLEAR:
-    case HA_REQUEST_ALERT_ACK:
-    case HA_REQUEST_ALERT_MUTE:
-        ha_alerts_kept_request_do(core, request, effects);
-        break;
-    case HA_REQUEST_DISARM:
-    case HA_REQUEST_ARM:
-        ha_disarm_request_do(core, request, effects);
-        break;
-    case HA_REQUEST_APPLY:
-        do_apply(core, request, effects);
-        break;
-    case HA_REQUEST_UPDATE:
-    case HA_REQUEST_UPDATE_STOP:
-        ha_update_request_do(core, request, effects);
-        break;
-    case HA_REQUEST_PLAN_OFF:
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "hactl does not power off hosts; drain the hosts that 'hactl balance --plan-off' lists, then power them off yourself");
-        break;
-    case HA_REQUESTS:
-        g_assert_not_reached();
-    }
+    const HaRequestRow *row = ha_request_row(request->kind);
+    const HaConfig *config = core->view->config;
+    const HaConfigVm *vm = row->run_vm ? ha_config_find_vm(config, request->vm) : NULL;
+    if (config->disarmed && !row->while_disarmed)
+        ha_disarm_request_refuse(core, request, effects);
+    else if (row->run)
+        row->run(core, request, effects);
+    else if (!vm)
+        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no VM named %s; run 'hactl vm list' to see the VMs", request->vm);
+    else if (request->kind == HA_REQUEST_MIGRATE && request->node && !ha_config_find_node(config, request->node))
+        ha_answer(
+            core, effects, request->id, HA_ANSWER_UNKNOWN, "no host named %s; run 'hactl node list' to see the hosts", request->node);
+    else
+        row->run_vm(core, request, vm, effects);
 }

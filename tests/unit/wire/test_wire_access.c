@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Who may ask what (wire_access.h). That nothing is forgotten is the compiler's matter. */
+/* Who may ask what (wire_access.h). */
 #include "agent/wire/wire_access.h"
 
 #include <setjmp.h>
@@ -19,10 +19,15 @@ static void test_requests(void **state)
     for (HaRequestKind kind = 0; kind < HA_REQUESTS; kind++) {
         HaRequest request = {.kind = kind};
         WireCall call = {.kind = HACTL__CALL_KIND__CALL_REQUEST, .request = &request};
-        WireAccess expected = kind == HA_REQUEST_PLAN_OFF ? WIRE_ACCESS_VIEWER : WIRE_ACCESS_ADMIN;
+        HaAccess expected = kind == HA_REQUEST_PLAN_OFF ? HA_ACCESS_VIEWER : HA_ACCESS_ADMIN;
         for (guint i = 0; i < G_N_ELEMENTS(operators); i++)
-            expected = kind == operators[i] ? WIRE_ACCESS_OPERATOR : expected;
+            expected = kind == operators[i] ? HA_ACCESS_OPERATOR : expected;
         assert_int_equal(wire_access_needed(&call), expected);
+        const HaRequestRow *row = ha_request_row(kind);
+        assert_true(!row->run != !row->run_vm);
+        for (guint i = 0; i < G_N_ELEMENTS(row->needs) && row->needs[i]; i++)
+            assert_non_null(
+                protobuf_c_message_descriptor_get_field_by_name(&hactl__request__descriptor, row->needs[i]));
     }
 }
 
@@ -31,18 +36,18 @@ static void test_calls(void **state)
     static const struct {
         Hactl__CallKind kind;
         HaRequestKind request;
-        WireAccess needed;
+        HaAccess needed;
     } rows[] = {
-        {HACTL__CALL_KIND__CALL_VIEW, 0, WIRE_ACCESS_VIEWER},
-        {HACTL__CALL_KIND__CALL_EVENTS, 0, WIRE_ACCESS_VIEWER},
-        {HACTL__CALL_KIND__CALL_EXPLAIN, 0, WIRE_ACCESS_VIEWER},
-        {HACTL__CALL_KIND__CALL_CAPACITY, 0, WIRE_ACCESS_VIEWER},
-        {HACTL__CALL_KIND__CALL_PLAN, HA_REQUEST_DRAIN, WIRE_ACCESS_VIEWER},
-        {HACTL__CALL_KIND__CALL_PLAN, HA_REQUEST_APPLY, WIRE_ACCESS_ADMIN},
-        {HACTL__CALL_KIND__CALL_DEFINITION, 0, WIRE_ACCESS_ADMIN},
-        {HACTL__CALL_KIND__CALL_EXPORT, 0, WIRE_ACCESS_ADMIN},
-        {HACTL__CALL_KIND__CALL_STORE, 0, WIRE_ACCESS_ADMIN},
-        {HACTL__CALL_KIND__CALL_LAYOUT, 0, WIRE_ACCESS_ADMIN},
+        {HACTL__CALL_KIND__CALL_VIEW, 0, HA_ACCESS_VIEWER},
+        {HACTL__CALL_KIND__CALL_EVENTS, 0, HA_ACCESS_VIEWER},
+        {HACTL__CALL_KIND__CALL_EXPLAIN, 0, HA_ACCESS_VIEWER},
+        {HACTL__CALL_KIND__CALL_CAPACITY, 0, HA_ACCESS_VIEWER},
+        {HACTL__CALL_KIND__CALL_PLAN, HA_REQUEST_DRAIN, HA_ACCESS_VIEWER},
+        {HACTL__CALL_KIND__CALL_PLAN, HA_REQUEST_APPLY, HA_ACCESS_ADMIN},
+        {HACTL__CALL_KIND__CALL_DEFINITION, 0, HA_ACCESS_ADMIN},
+        {HACTL__CALL_KIND__CALL_EXPORT, 0, HA_ACCESS_ADMIN},
+        {HACTL__CALL_KIND__CALL_STORE, 0, HA_ACCESS_ADMIN},
+        {HACTL__CALL_KIND__CALL_LAYOUT, 0, HA_ACCESS_ADMIN},
     };
 
     (void)state;
