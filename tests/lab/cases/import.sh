@@ -61,7 +61,7 @@ where=$(vm_node legacy)
 epoch=$(on node1 cibadmin -Q | sed -n '1s/.* epoch="\([0-9]*\)".*/\1/p')
 expect 0 hactl import-virtualdomain --dry-run
 expect_out 'vm-legacy: becomes VM legacy, running on'
-expect_out 'after none of them would anything start, stop or move'
+expect_out 'none would start, stop or move a resource'
 [[ $(on node1 cibadmin -Q | sed -n '1s/.* epoch="\([0-9]*\)".*/\1/p') == "$epoch" ]] || fail "the dry run changed the CIB"
 say "dry run: every step rehearsed, nothing changed"
 

@@ -34,11 +34,11 @@ marks_on_the_way() { # COMMAND...: how often the guest's mark passes node1's cab
 lab down >/dev/null
 lab up --hosts 3 --plain --package "$(package)"
 
-refused 2 "is not among the nodes" init node2=10.71.0.2 node3=10.71.0.3
+refused 2 "is not in the list of hosts" init node2=10.71.0.2 node3=10.71.0.3
 refused 2 "same address" init node1=10.71.0.1 node2=10.71.0.1
-refused 5 "no address of this host" init node1=10.71.0.9 node2=10.71.0.2
-refused 5 "this host's own address" init node1=10.71.0.1 node2=10.73.0.1
-refused 5 "make a cluster first" invite
+refused 5 "no interface of this host has the address" init node1=10.71.0.9 node2=10.71.0.2
+refused 5 "is an address of this host" init node1=10.71.0.1 node2=10.73.0.1
+refused 5 "create a cluster first" invite
 expect 0 hactl init --name trial "${NODES[@]}" --dry-run
 expect_out "cluster_name: trial"
 expect_out "path to node3 (10.71.0.3): 1500 bytes"
@@ -46,20 +46,20 @@ expect_out "path to node3 (10.71.0.3): 1500 bytes"
 until_true 60 "Pacemaker takes a resource" on node1 cibadmin -C -o resources \
     -X "<primitive id='kept' class='ocf' provider='pacemaker' type='Dummy'/>"
 until_true 10 "it is on the disk" on node1 grep -q kept /var/lib/pacemaker/cib/cib.xml
-refused 5 "1 resource(s) (kept" init --name trial "${NODES[@]}"
+refused 5 "1 resource (kept)" init --name trial "${NODES[@]}"
 on node1 cibadmin -D -o resources -X "<primitive id='kept'/>"
 until_true 10 "it is gone from the disk" on node1 sh -c '! grep -q kept /var/lib/pacemaker/cib/cib.xml'
 say "what can't be a cluster is refused, and a cluster with resources stays; --dry-run writes nothing"
 
 expect 0 hactl init --name trial "${NODES[@]}"
-expect_out "they run the cluster 'trial'"
+expect_out "they are running the cluster 'trial'"
 on node1 hactl invite >"$WORK/invitation"
 head -c 300 "$WORK/invitation" | expect 2 on node2 hactl join -
-expect_err "no invitation"
+expect_err "invalid cluster invitation"
 expect 0 on node2 hactl join node1
-expect_out "moved to node1 and back, encrypted"
+expect_out "migrated to node1 and back, encrypted"
 expect 0 on node3 hactl join - <"$WORK/invitation"
-expect_out "moved to node2 and back, encrypted"
+expect_out "migrated to node2 and back, encrypted"
 for host in node1 node2 node3; do
     until_true 30 "$host is in the one cluster" runs_trial "$host"
 done
@@ -78,10 +78,10 @@ on node1 virsh destroy vm1 >/dev/null
 say "a VM moved live, and its memory was not seen on the way; without encryption it is"
 
 expect 0 hactl pki renew
-expect_out "moved to node3 and back, encrypted"
+expect_out "migrated to node3 and back, encrypted"
 expect 0 hactl init --timeout 120s
 [[ $(property migration-limit) == 2 && $(property resource-stickiness rsc_defaults) == 1000 ]] || fail "the settings are not there"
 on node1 crm_attribute -n migration-limit -v 5
 until_true 30 "an admin's own value stays" sh -c "'$CASES/../lab' exec node1 hactl init | grep -q 'migration-limit=5 (recommended: 2)'"
-refused 5 "belongs to the cluster 'trial' already" init --name other "${NODES[@]}"
+refused 5 "already belongs to the cluster 'trial'" init --name other "${NODES[@]}"
 say "settings written once, an admin's own stay, a host with a cluster is left alone"

@@ -150,7 +150,7 @@ part_cluster() {
     on node1 sed -i -E "s/^(\s*)token: .*/\1token: $TOKEN_MS\n\1seqno_unchanged_const: 2/" /etc/corosync/corosync.conf
     expect 0 on node1 corosync-cfgtool -R
     expect 0 on node2 hactl join node1
-    expect_out "moved to node1 and back, encrypted"
+    expect_out "migrated to node1 and back, encrypted"
     until_true 900 "both hosts are in the cluster" hactl_ready
     for host in $(hosts); do
         on "$host" sh -c 'umask 077 && mkdir -p /etc/hactl/fence && echo fencing | tee /etc/hactl/fence/n1 >/etc/hactl/fence/n2'
@@ -184,7 +184,7 @@ part_drain() {
 # copies down until they overlap.
 one_is_held() {
     hactl migrate list --json | jq -e '[.moves[] | select(.sent_bytes > 0 and .remaining_bytes > 0)]
-        | length == 2 and ([.[] | select(.step == "waits for its turn")] | length == 1)'
+        | length == 2 and ([.[] | select(.step == "waiting for another migration")] | length == 1)'
 }
 limit() {
     LIMITED=yes

@@ -37,13 +37,13 @@ for vm in "${VMS[@]}"; do
     ((pause <= heard + 50)) || fail "the pause on record is longer than the silence was"
 done
 expect 0 hactl migrate show vm1
-expect_out 'Pause'
+expect_out 'Downtime'
 sed 's/^/      /' "$WORK/out"
 expect 0 hactl migrate stats
 expect_out 'node3'
 sed 's/^/      /' "$WORK/out"
 expect 0 hactl undrain node3
-hactl status --json | jq -e '[.problems[] | select(.text | test("network does not know"))] == []' >/dev/null ||
+hactl status --json | jq -e '[.problems[] | select(.text | test("may be unreachable since"))] == []' >/dev/null ||
     fail "the network is said not to know a VM: $(hactl status --json | jq -c .problems)"
 
 # ---- a move that is taken back ----
@@ -61,15 +61,15 @@ lab heal "$from"
 assert_clean
 hactl migrate history vm1 --json | jq -e '.moves[-1].result == "cancelled"' >/dev/null || fail "the cancelled move is not on record"
 expect 5 hactl migrate cancel vm1
-expect_err 'not being moved'
+expect_err 'not being migrated'
 
 # ---- a network that does not hear where a VM has gone ----
 
 lab cut "$from" guest --from "$to"
 expect 0 hactl migrate vm1 --to "$to"
-unheard() { hactl status --json | jq -e 'any(.problems[]; .subject == "vm1" and (.text | test("the network does not know that it runs on")))'; }
+unheard() { hactl status --json | jq -e 'any(.problems[]; .subject == "vm1" and (.text | test("may be unreachable since it migrated to")))'; }
 until_true 60 "status tells that the network does not know vm1" unheard
-on "$to" journalctl -u hactld -o cat | grep -q 'vm1 was announced to the network anew' || fail "vm1 was not announced anew"
+on "$to" journalctl -u hactld -o cat | grep -q 'announced vm1 on the network again' || fail "vm1 was not announced anew"
 lab heal
 heard() { ! unheard; }
 until_true 90 "the network has heard vm1" heard
@@ -97,7 +97,7 @@ hook '[ "$1" = before ] || exit 0; echo "a backup of $2 runs" >&2; exit 1'
 expect 1 hactl migrate vm1 --to "$from"
 expect_err 'a backup of vm1 runs'
 [[ $(vm_node vm1) == "$to" ]] || fail "vm1 moved although a hook refused"
-hactl migrate history vm1 --json | jq -e '.moves[-1] | .result == "failed" and (.text | test("10-test refuses: a backup of vm1 runs"))' >/dev/null ||
+hactl migrate history vm1 --json | jq -e '.moves[-1] | .result == "failed" and (.text | test("10-test failed: a backup of vm1 runs"))' >/dev/null ||
     fail "the refusal is not on record"
 assert_clean
 say "a hook that refuses: the VM stays, its reason is told"
@@ -116,7 +116,7 @@ say "a move that Pacemaker begins: hooks are run too"
 for host in $(hosts); do on "$host" sh -c 'printf "\n[migration]\nhook_s=2\n" >>/etc/hactl/hactl.conf'; done
 hook '[ "$1" = before ] || exit 0; echo "waiting for the SAN" >&2; sleep 6000 & wait'
 expect 1 hactl migrate vm1 --to "$to"
-expect_err 'did not end within 2 s'
+expect_err 'timed out after 2 s'
 ! on "$from" pgrep -f 'sleep 6000' >/dev/null || fail "the hook's child still runs"
 assert_clean
 say "a hook that hangs: ended with its child, the VM stays"
@@ -125,7 +125,7 @@ hook '[ "$1" = before ] || exit 0; echo "never" >&2; exit 1'
 expect 0 hactl alert raise "$from" --severity critical --text "test of a rescue"
 gone() { [[ -z $(vms_on "$from") ]]; }
 until_true 180 "the VMs have left the failing host" gone
-overruled() { hactl migrate history vm1 --json | jq -e '.moves[-1] | .result == "landed" and (.transfer.amiss | test("refuses: never"))'; }
+overruled() { hactl migrate history vm1 --json | jq -e '.moves[-1] | .result == "landed" and (.transfer.amiss | test("failed: never"))'; }
 until_true 60 "the refusal that was passed over is on record" overruled
 expect 0 hactl alert clear "$from"
 say "a hook that refuses a rescue: noted, and not obeyed"

@@ -15,7 +15,7 @@ begin
 for i in "${!NAMES[@]}"; do
     lab guest xml "${GUESTS[i]}" --kind tiny --off 1 | sed "s|<name>.*</name>|<name>${NAMES[i]}</name>|" | on "$ADMIN" sh -c 'cat >/tmp/odd.xml'
     expect 0 hactl vm add --xml /tmp/odd.xml
-    expect_out "${NAMES[i]} was added and runs on"
+    expect_out "${NAMES[i]} was added and is running on"
 done
 on "$ADMIN" cibadmin -Q --xpath "//primitive[@id='Windows_x0020_10']" >/dev/null || fail "the resource has another id"
 for guest in "${GUESTS[@]}"; do lab wait guest "$guest"; done

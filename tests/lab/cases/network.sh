@@ -15,11 +15,11 @@ cleanup() {
 
 begin node1
 card node2 nomaster
-until_true 60 "the bridge that leads nowhere is named" problem node2 "br-guest leads nowhere"
+until_true 60 "the bridge that leads nowhere is named" problem node2 "br-guest has no uplink"
 expect 3 hactl drain node1 --dry-run --json
 jq -e 'all(.moves[]; .block == "no-target")' "$WORK/out" >/dev/null || fail "a VM is planned to where it has no network: $(<"$WORK/out")"
 expect 0 hactl explain vm1 --node node2
-expect_out "no network card is in it"
+expect_out "no network interface is attached to the bridge"
 until_true 60 "capacity counts without that host" eval 'hactl status --json | jq -e ".capacity_down == 2"'
 card node2 master br-guest
 until_true 60 "the plan takes the host again" eval 'hactl drain node1 --dry-run --json | jq -e "all(.moves[]; .to == \"node2\")"'
@@ -28,16 +28,17 @@ say "no VM is planned to a host whose bridge leads nowhere"
 # What a restart of the host's network does.
 on node1 sh -c 'address=$(ip -o -4 addr show br-guest | awk "{print \$4}"); ip link del br-guest; ip link add br-guest type bridge
     ip link set guest0 master br-guest; ip link set br-guest up; [ -z "$address" ] || ip addr add "$address" dev br-guest'
-until_true 60 "both VMs' cards are missed" eval 'problem vm1 "is not in the bridge br-guest" && problem vm2 "is not in the bridge br-guest"'
+until_true 60 "both VMs' cards are missed" eval 'problem vm1 "is not attached to bridge br-guest" && problem vm2 "is not attached to bridge br-guest"'
 typed=$(remedy vm1)
-typed=${typed#on node1: }
+typed=${typed#"on node1, run '"}
 # shellcheck disable=SC2086
-on node1 ${typed%%; *}
-until_true 60 "vm1 is reached again" eval '! problem vm1 "is not in the bridge"'
+on node1 ${typed%%\'*}
+until_true 60 "vm1 is reached again" eval '! problem vm1 "is not attached to bridge"'
 typed=$(remedy vm2)
+typed=${typed##*", or migrate the VM with '"}
 # shellcheck disable=SC2086
-on node1 ${typed##*; or move it: }
-until_true 60 "vm2 is reached again" eval '! problem vm2 "is not in the bridge"'
+on node1 ${typed%\'}
+until_true 60 "vm2 is reached again" eval '! problem vm2 "is not attached to bridge"'
 [[ $(vm_node vm2) == node2 ]] || fail "vm2 is on $(vm_node vm2)"
 assert_once
 say "cards outside their bridge are named, and both remedies help"

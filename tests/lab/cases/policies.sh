@@ -36,7 +36,7 @@ assert_clean
 say "must-finish brings it there: silent for $(gap_ms busy) ms"
 
 expect 4 hactl migrate vm1 --to node2 --policy hasty
-expect_err "there are default, gentle, fast, must-finish, never-throttle"
+expect_err "the available policies are default, gentle, fast, must-finish, never-throttle"
 expect 4 hactl migrate vm1 --to node2 --transport tunnel
 expect_err "xbzrle"
 expect 4 hactl migrate vm1 --to node2 --check --policy hasty
@@ -45,7 +45,7 @@ if [[ ${HACTL_LAB_RELEASE:-bookworm} == bookworm ]]; then
     expect_out "zstd needs libvirt 9.4"
     on node1 crm_attribute --name hactl-migration-night --update "transport=zstd"
     expect 5 hactl migrate vm1 --to node2 --policy night
-    expect_err "take another: --transport xbzrle"
+    expect_err "use --transport xbzrle"
     expect 0 hactl group create night migration=night
     expect 0 hactl group add night vm1
     expect 0 hactl migrate vm1 --to node2

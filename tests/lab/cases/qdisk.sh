@@ -16,7 +16,7 @@ disk_state() { on "$1" hactl quorum status --json | jq -r --arg node "$2" '.node
 begin
 for host in $(hosts); do
     expect 0 on "$host" hactl quorum disk init "$DISK"
-    expect_out "corosync counts it"
+    expect_out "corosync is using the quorum disk"
 done
 for host in $(hosts); do until_true 30 "the disk votes on $host" disk_votes "$host"; done
 on node1 corosync-quorumtool -s >"$WORK/tool" || true
@@ -31,7 +31,7 @@ expect_err "needs 135168"
 expect 5 on node1 hactl quorum disk init /srv/shared/noise
 expect_err "is not empty"
 expect 5 on node1 hactl quorum disk show /srv/shared/noise
-expect_err "holds something else"
+expect_err "contains data that is not a quorum disk"
 say "a disk that is too small, or not empty, is refused"
 
 # ---- the daemon ----

@@ -71,7 +71,7 @@ part_both() {
 
     [[ $(vm_node vm1) == node1 ]] || expect 0 hactl migrate vm1 --to node1
     expect 11 hactl migrate vm1 --to node2 --check
-    expect_out "this move can't be taken back for certain"
+    expect_out "the VM may be unable to migrate back"
     expect 5 hactl migrate vm1 --to node2 --check --transport zstd
     expect_out "zstd needs libvirt 9.4"
     expect 5 hactl migrate vm1 --to node2 --transport zstd
@@ -105,12 +105,12 @@ part_model() {
     [[ $(vm_node model) == node2 ]] || fail "model is on $(vm_node model)"
     lab wait guest model
     mark_ticks
-    until_true 60 "the older host says what it lacks" eval 'hactl compat model --node node1 | grep -q "its processor lacks"'
+    until_true 60 "the older host says what it lacks" eval 'hactl compat model --node node1 | grep -q "CPU lacks features"'
     expect 5 hactl migrate model --to node1 --check
     expect 5 hactl migrate model --to node1
     expect_err "hactl vm set model --cpu=cluster"
     expect 3 hactl drain node2 --dry-run
-    expect_out "its processor lacks"
+    expect_out "CPU lacks features"
     assert_no_restart
     expect 0 hactl vm set model --cpu=cluster
     expect 0 hactl vm restart model

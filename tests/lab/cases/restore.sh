@@ -49,19 +49,19 @@ grep -v '^revision' "$WORK/out" >"$WORK/manifest"
 on node1 cat /etc/corosync/corosync.conf /etc/hactl/pki/authorities.pem >"$WORK/identity"
 expect 0 hactl backup /root/prod.tar.gz
 expect 5 hactl backup /root/prod.tar.gz
-expect_err "exists already"
+expect_err "already exists"
 [[ $(on node1 stat -c %a /root/prod.tar.gz) == 600 ]] || fail "others can read the archive"
 expect 5 hactl restore host /root/prod.tar.gz
-expect_err "newly installed hosts"
+expect_err "only a newly installed host"
 expect 5 hactl restore cluster /root/prod.tar.gz
-expect_err "has VMs or fence devices already"
+expect_err "already has VMs or fence devices"
 on node1 cat /root/prod.tar.gz >"$WORK/archive"
 say "the archive is made, and is not restored over a cluster that runs"
 
 new_hosts
 head -c 2000 "$WORK/archive" | on node1 sh -c 'cat >/root/half.tar.gz'
 expect 1 hactl restore host /root/half.tar.gz
-expect_err "not a complete archive"
+expect_err "not a complete hactl backup archive"
 for host in $(hosts); do
     on "$host" sh -c 'cat >/root/prod.tar.gz' <"$WORK/archive"
     expect 0 on "$host" hactl restore host /root/prod.tar.gz

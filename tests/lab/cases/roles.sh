@@ -33,7 +33,7 @@ on node1 journalctl -u hactld | grep -q "oskar@node1 (operator): migrate vm1 $to
 for words in "vm edit vm1" "export" "group create mine" "vm remove vm1"; do
     # shellcheck disable=SC2086
     out=$(as oskar hactl $words 2>&1) && fail "an operator may '$words'"
-    [[ $out == *"only root"* || $out == *"as root"* ]] || fail "'$words' is refused without the reason: $out"
+    [[ $out == *"requires root"* || $out == *"as root"* ]] || fail "'$words' is refused without the reason: $out"
 done
 
 out=$(as ute hactl status 2>&1) && fail "anybody sees the status"

@@ -3,7 +3,7 @@
 source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/lib.sh"
 
 longest_gap() { lab ticks report --json --since "$SINCE" | jq '[.guests[].worst_gap_ms] | max | ceil'; }
-leaving_seen_on() { on "$1" hactl status | grep -q "$2: the host is being shut down"; }
+leaving_seen_on() { on "$1" hactl status | grep -q "$2: the host has been shutting down"; }
 is_off() { hactl node list --json | jq -e --arg node "$1" 'any(.nodes[]; .name == $node and .state == "offline")'; }
 back_in_service() { hactl_ready && hactl node list --json | jq -e 'all(.nodes[]; .drain == "none" and (.standby | not))'; }
 

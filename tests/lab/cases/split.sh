@@ -18,7 +18,7 @@ for verb in "drain node1" "undrain node1" "migrate vm1" "vm stop vm1"; do
     # shellcheck disable=SC2086
     expect 8 hactl $verb
 done
-expect_err quorate
+expect_err "does not have quorum"
 say "the inquorate side refuses every change, exit status 8"
 ADMIN=node1
 quorate() { hactl status --json | jq -e '.quorate and .leader != null and .leader != "node3"'; }

@@ -21,8 +21,8 @@ cut_ms=$(lab ticks now)
 until_true 40 "writer is a critical problem" hangs writer
 say "a critical problem after $(($(lab ticks now) - cut_ms)) ms"
 expect 5 hactl migrate writer --check
-expect_out "no host can take it live"
-expect_out "its disk I/O hangs"
+expect_out "cannot migrate live to any host"
+expect_out "its disk I/O is hanging"
 hactl status >"$WORK/out" || true
 expect_out "hung on storage"
 
@@ -38,7 +38,7 @@ say "writer runs elsewhere $took_ms ms after the cut; fencing took $fencing_ms m
 ((took_ms <= DELAY_S * 1000 + fencing_ms + 10000 * $(slowness))) || fail "that is more than the delay, the fencing and 10 s"
 ((failed_ms - cut_ms >= (DELAY_S - 12) * 1000)) || fail "it was stopped before its delay was over"
 said "pool lost: file:/srv/vms" >/dev/null || fail "no event names the lost pool"
-said "its disk I/O hangs: $host has lost the pool file:/srv/vms" >/dev/null || fail "no event says that writer hangs"
+said "disk I/O is hanging: $host has lost access to pool file:/srv/vms" >/dev/null || fail "no event says that writer hangs"
 
 ! events_since "$FIRST_EVENT" | jq -e 'any(.[]; .kind == "move-failed")' >/dev/null || fail "the restart is said to have failed"
 

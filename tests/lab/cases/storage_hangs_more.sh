@@ -24,7 +24,7 @@ add_guest writer --disk nas
 
 anew
 for node in $(hosts); do lab cut "$node" storage; done
-until_true 90 "it is said that no host reaches the pool" said "no host reaches its storage file:/srv/vms"
+until_true 90 "it is said that no host reaches the pool" said "no host can access storage file:/srv/vms"
 lab heal
 until_true 180 "writer goes on" is_well writer
 assert_untouched writer vm1
@@ -35,7 +35,7 @@ expect 0 hactl group create patient on_storage_loss=wait storage_loss_delay_s=20
 expect 0 hactl group add patient writer vm1
 anew
 lab cut "$(vm_node writer)" storage
-until_true 90 "it is said that writer waits" said "file:/srv/vms: it waits, as its group wants"
+until_true 90 "it is said that writer waits" said "file:/srv/vms: the VM is waiting for it (its group has on_storage_loss=wait)"
 lab heal
 until_true 180 "writer goes on" is_well writer
 assert_untouched writer vm1
@@ -59,7 +59,7 @@ NFT
 until_true 60 "the pool is reported lost" said "pool lost"
 lost_ms=$(lab ticks now)
 until_true 90 "twice the delay has passed" lost_for 40
-! said "I/O hangs" >/dev/null || fail "a VM whose requests complete was taken for hung"
+! said "I/O is hanging" >/dev/null || fail "a VM whose requests complete was taken for hung"
 on "$host" nft delete table inet refuse
 until_true 60 "every host reaches the pools" hosts_reach_pools
 assert_untouched lun vm1

@@ -85,7 +85,7 @@ part_device() {
     for host in node1 node2; do plug "$host" "${LOOPS[0]}"; done
     refused "/dev/sdb on node3: No such file" --to /dev/sdb
     plug node3 "${LOOPS[1]}"
-    refused "another disk on node3" --to /dev/sdb
+    refused "on node3 (.*) is not the same disk" --to /dev/sdb
     plug node3 "${LOOPS[0]}"
     moved --to /dev/sdb
     start
@@ -126,10 +126,10 @@ part_ceph() {
     ceph_on node3 rbd create --size 65M vms/large
     add
     refused "No such file" --to "$(image none)"
-    refused "both must be the same" --to "$(image large)"
+    refused "the sizes must match" --to "$(image large)"
     moved --to "$(image one)"
     goes_on_elsewhere
-    refused "lies there already" --to "$(image one)" --force
+    refused "the target is already the VM's disk" --to "$(image one)" --force
     stop
     moved --to "$(image two)"
     start
@@ -151,7 +151,7 @@ part_busy() {
     add --writes 32
     on node1 mkdir -p "$SHARED/c"
     moved --to "$SHARED/c" --allow-local-disk --bandwidth 8
-    expect_out "begun anew"
+    expect_out "restarted with synchronous guest writes"
     whole qcow2
     say "a guest that writes faster than its disk is copied has moved"
 }

@@ -22,9 +22,9 @@ for vm in "${VMS[@]}"; do
     [[ " ${lost[*]} " != *" $vm "* ]] || wanted=1
     [[ $(births "$vm") == "$wanted" ]] || fail "$vm was started $(births "$vm") times, not $wanted"
 done
-said "does not reach" || fail "no event names the storage"
+said "$host cannot access" || fail "no event names the storage"
 expect 11 hactl pool check
-expect_out "$host does not reach"
+expect_out "$host cannot reach"
 lab heal
 until_true 60 "every host reaches the storage" hactl pool check
 assert_clean
@@ -32,7 +32,7 @@ assert_clean
 mark_ticks
 FIRST_EVENT=$(last_event)
 for node in $(hosts); do lab cut "$node" storage --reset; done
-until_true 120 "it is said that no host reaches the storage" said "no host reaches its storage"
+until_true 120 "it is said that no host reaches the storage" said "no host can access storage"
 lab heal
 until_true 120 "the guests run on" all_run
 assert_once

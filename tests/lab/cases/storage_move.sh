@@ -73,7 +73,7 @@ part_cancelled() {
     from=$(dirname "$(image)")
     begin_slowly
     expect 5 move --to "$TO"
-    expect_err "on its way"
+    expect_err "is already being moved"
     expect 0 hactl storage cancel web
     until_true 60 "nothing is left" none_left
     stayed "$from"

@@ -48,7 +48,7 @@ in_phase "$to" "$VM" finish3 STOP &
 expect 0 hactl migrate "$VM" --to "$to" --wait=no
 wait $!
 lab service "$to" kill libvirtd
-held() { hactl status --json | jq -e --arg vm "$VM" 'any(.problems[]; .subject == $vm and (.text | test("stands still")))'; }
+held() { hactl status --json | jq -e --arg vm "$VM" 'any(.problems[]; .subject == $vm and (.text | test("paused on .*: its migration was interrupted")))'; }
 until_true 90 "hactl status names the VM that is held" held
 lab service "$to" start libvirtd
 clear_up "libvirtd of the target away for a minute"

@@ -22,7 +22,7 @@ run_on() { # HOST COMMAND
 }
 
 none_on() { all_run >/dev/null && [[ -z $(vms_on "$1") ]]; }
-failover_is_over() { hactl events | grep -q "failover of $1 done"; }
+failover_is_over() { hactl events | grep -q "failover of $1 completed"; }
 lose() { # HOST
     all_on "$1" || fail "the VMs do not run on $1, as the page says"
     lab watch start

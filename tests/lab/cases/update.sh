@@ -15,7 +15,7 @@ prepare_hosts
 publish 2.0 'touch /run/reboot-required; echo lab-thing >>/run/reboot-required.pkgs'
 newer=$(publish_hactl)
 expect 0 hactl update --dry-run
-expect_out "leads hactl, so it comes last"
+expect_out "updated last because it is the leader"
 first_leader=$(leader)
 declare -A before
 for host in $(hosts); do before[$host]=$(boots "$host"); done
