@@ -50,10 +50,10 @@ static void somebodys_own(void **state G_GNUC_UNUSED)
         const char *text, *begins, *has;
     } rows[] = {
         {400, NULL, "", ""},
-        {179, NULL, "warning ", "ends in 179 days"},
-        {59, NULL, "error ", "ends in 59 days"},
-        {0, NULL, "error ", "ends in 0 days"},
-        {-3, NULL, "error ", "it has ended"},
+        {179, NULL, "warning ", "expires in 179 days"},
+        {59, NULL, "error ", "expires in 59 days"},
+        {0, NULL, "error ", "expires in 0 days"},
+        {-3, NULL, "error ", ": expired"},
         {400, "it does not name 10.0.0.7", "error ", "it does not name 10.0.0.7"},
     };
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -64,8 +64,8 @@ static void somebodys_own(void **state G_GNUC_UNUSED)
             assert_string_equal(text, "");
         assert_true(g_str_has_prefix(text, rows[i].begins));
         assert_non_null(strstr(text, rows[i].has));
-        assert_true(
-            !*text || strstr(text, "have its authority renew it, put it in place, then on node2: hactl pki keep"));
+        assert_true(!*text || strstr(text, "have the certificate authority renew the certificate, install it, then run "
+                                           "'hactl pki keep' on node2"));
     }
 }
 
@@ -79,8 +79,8 @@ static void hactls_own(void **state G_GNUC_UNUSED)
     view->now_s += 90 * DAY_S;
     add_fact(view, "node2", CLIENT, NULL, view->now_s + 11 * DAY_S);
     g_autofree char *text = said(view);
-    assert_non_null(strstr(text, "(and 1 more: hactl pki show)"));
-    assert_non_null(strstr(text, "at once, on node2: hactl pki renew"));
+    assert_non_null(strstr(text, "(and 1 more, see 'hactl pki show')"));
+    assert_non_null(strstr(text, "to renew now, run 'hactl pki renew' on node2"));
 }
 
 static void what_keeps_them_from_renewing(void **state G_GNUC_UNUSED)
@@ -90,10 +90,11 @@ static void what_keeps_them_from_renewing(void **state G_GNUC_UNUSED)
     add_fact(keyless, "node2", HA_CERTIFICATES_KEYLESS, NULL, 0);
     add_fact(closed, "node2", HA_CERTIFICATES_CLOSED, NULL, 0);
     g_autofree char *of_full = said(full), *of_keyless = said(keyless), *of_closed = said(closed);
-    assert_true(g_str_has_prefix(of_full, "warning its certificates can't be renewed: no space left on device"));
+    assert_true(
+        g_str_has_prefix(of_full, "warning the host's certificates cannot be renewed: no space left on device"));
     assert_true(g_str_has_prefix(of_keyless, "warning "));
-    assert_non_null(strstr(of_keyless, "on node2: hactl join HOST"));
-    assert_true(g_str_has_prefix(of_closed, "error its libvirt does not listen"));
+    assert_non_null(strstr(of_keyless, "run 'hactl join HOST' on node2"));
+    assert_true(g_str_has_prefix(of_closed, "error libvirt is not listening"));
 }
 
 /* ---- turns ---- */

@@ -38,10 +38,10 @@ static void most_hosts_know_the_time(void **state G_GNUC_UNUSED)
     } rows[] = {
         {1, {-YEAR_S}, -YEAR_S, NULL, NULL},
         {2, {0, 9}, 0, NULL, NULL},
-        {2, {0, -YEAR_S}, 0, "node2", "365 days behind that of node1"},
-        {2, {0, YEAR_S}, 0, "node1", "365 days behind that of node2"},
-        {3, {-2 * YEAR_S, 0, 1}, 0, "node1", "730 days behind those of most hosts"},
-        {3, {0, 3, 40}, 0, "node3", "40 s ahead of those of most hosts"},
+        {2, {0, -YEAR_S}, 0, "node2", "365 days behind the clock of node1"},
+        {2, {0, YEAR_S}, 0, "node1", "365 days behind the clock of node2"},
+        {3, {-2 * YEAR_S, 0, 1}, 0, "node1", "730 days behind the clocks of most hosts"},
+        {3, {0, 3, 40}, 0, "node3", "40 s ahead of the clocks of most hosts"},
         {5, {YEAR_S, YEAR_S, 0, 0, 0}, 0, "node1", "365 days ahead"},
     };
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {

@@ -47,7 +47,7 @@ static void copied_uefi_variables_are_told(void **state)
     copy->name = g_strdup("vm3");
     copy->nvram = g_strdup(file);
     g_autofree char *warning = ha_ground_nvram_warning(view, copy);
-    assert_non_null(strstr(warning, "in the file of vm1"));
+    assert_non_null(strstr(warning, "the same UEFI variables file as vm1"));
 
     g_free(fixture_needs(view, "vm2")->nvram);
     fixture_needs(view, "vm2")->nvram = g_strdup(file);

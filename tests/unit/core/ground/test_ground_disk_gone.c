@@ -18,10 +18,11 @@ static void it_stays_and_is_told(void **state G_GNUC_UNUSED)
     const HaConcern *concern = concerns->pdata[0];
     assert_int_equal(concern->severity, HA_GROUND_ERROR);
     assert_string_equal(concern->subject, "web1");
-    assert_string_equal(concern->text, "its disk /srv/a.img was deleted, and what it writes is lost when it ends");
+    assert_string_equal(
+        concern->text, "its disk /srv/a.img was deleted, so the data that the VM writes will be lost when it stops");
     assert_string_equal(concern->remedy, "on node1: mv /srv/b /srv/a");
     g_autofree char *why = ha_ground_forbids(view, fixture_report(view, "node2"), fixture_needs(view, "web1"));
-    assert_string_equal(why, "its disk /srv/a.img was deleted: it would not find its data there");
+    assert_string_equal(why, "its disk /srv/a.img was deleted, so the VM would not find its data on another host");
     assert_null(ha_ground_forbids(view, fixture_report(view, "node1"), fixture_needs(view, "web1")));
     assert_null(ha_ground_forbids(view, fixture_report(view, "node2"), fixture_needs(view, "web2")));
 }

@@ -41,16 +41,17 @@ static void no_host_starts_a_vm_whose_disk_is_mounted(void **state G_GNUC_UNUSED
 {
     g_autoptr(HaView) off = view_with(NULL, MOUNTED, 1), running = view_with("node1", MOUNTED, 1);
     assert_true(ha_ground_used_any(off));
-    check(off, HA_GROUND_WARNING, "node2 has /dev/vg/web mounted at /mnt: until that ends the VM is not started",
+    check(off, HA_GROUND_WARNING,
+        "node2 has /dev/vg/web mounted at /mnt: the VM will not start until the host releases the disk",
         "on node2: umount /mnt", "node2 has /dev/vg/web mounted at /mnt; on node2: umount /mnt");
-    check(running, HA_GROUND_ERROR, "two that write to one disk destroy it", "on node2: umount /mnt", NULL);
+    check(running, HA_GROUND_ERROR, "two writers will corrupt the disk", "on node2: umount /mnt", NULL);
 }
 
 static void one_that_only_sees_it_is_a_note(void **state G_GNUC_UNUSED)
 {
     g_autoptr(HaView) view =
         view_with(NULL, "sees into /dev/sde, whose volume group g is active there; vgchange -an g", 0);
-    check(view, HA_GROUND_NOTE, "it writes nothing there", "on node2: vgchange -an g", NULL);
+    check(view, HA_GROUND_NOTE, "the host does not write to the disk", "on node2: vgchange -an g", NULL);
     g_autoptr(HaView) sound = fixture_new(2);
     assert_false(ha_ground_used_any(sound));
 }

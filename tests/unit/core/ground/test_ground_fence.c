@@ -82,8 +82,9 @@ static void one_bmc_does_not_fence_two_hosts(void **state G_GNUC_UNUSED)
         g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
         assert_int_equal(concerns->len, seconds[i].says);
         const HaConcern *concern = concerns->len ? concerns->pdata[0] : NULL;
-        assert_true(!concern || (strstr(concern->text, "to fence node2") && strstr(concern->text, "to fence node1") &&
-                                    concern->severity == HA_GROUND_ERROR));
+        assert_true(
+            !concern || (strstr(concern->text, "the device for node2") &&
+                            strstr(concern->text, "the device for node1") && concern->severity == HA_GROUND_ERROR));
     }
 }
 

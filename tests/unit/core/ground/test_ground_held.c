@@ -16,8 +16,8 @@ static char *remedy_when(HaNodeState state)
     const HaConcern *concern = concerns->pdata[0];
     assert_int_equal(concern->severity, HA_GROUND_ERROR);
     assert_string_equal(concern->subject, "web1");
-    assert_non_null(strstr(concern->text, "stands still on node1"));
-    assert_non_null(strstr(concern->text, "may run on node2"));
+    assert_non_null(strstr(concern->text, "paused on node1"));
+    assert_non_null(strstr(concern->text, "may be running on node2"));
     return g_strdup(concern->remedy);
 }
 

@@ -32,11 +32,11 @@ static void a_copied_card_is_told(void **state)
     copy->name = g_strdup("vm3");
     g_ptr_array_add(copy->macs, g_strdup(MAC));
     g_autofree char *warning = ha_mac_warning(view, copy, NULL);
-    assert_non_null(strstr(warning, "vm3 has the MAC address of vm1, " MAC));
+    assert_non_null(strstr(warning, "vm3 has the same MAC address as vm1 (" MAC ")"));
     assert_null(ha_mac_warning(view, copy, copy));
 
     g_ptr_array_add(fixture_needs(view, "vm2")->macs, g_strdup(MAC));
-    assert_int_equal(count(view, MAC ", and so has vm2"), 1);
+    assert_int_equal(count(view, MAC ") as vm2"), 1);
     assert_int_equal(count(view, ""), 1);
 }
 

@@ -90,21 +90,22 @@ static void each_refusal_has_its_words(void **state G_GNUC_UNUSED)
         const char *want; /* NULL: it can */
     } rows[] = {
         {sends_large_packets,
-            "br0 lets packets of up to 1500 bytes out of node2, and the VM's network card sends up to 9000: the large "
-            "ones "
-            "would be lost; on node2: ip link set eth1 mtu 9000, and the same in its network's configuration"},
+            "br0 has MTU 1500 on node2, but the VM's network interface has MTU 9000, so large packets would be lost; "
+            "on node2, run 'ip link set eth1 mtu 9000' and set the same MTU in the host's network configuration"},
         {sends_packets_that_fit, NULL},
-        {target_has_ended, "node2's certificate /etc/pki/libvirt/servercert.pem: it ended on 2026-01-31; have its "
-                           "authority renew it, put it in place, then on node2: hactl pki keep"},
-        {source_has_ended,
-            "node1's certificate /etc/pki/libvirt/clientcert.pem: it was not signed by the authority in "
-            "/etc/pki/CA/cacert.pem; fetch the authorities from another host; on node1: hactl join HOST"},
-        {target_is_deaf, "node2's libvirt does not listen for the other hosts; on node2: hactl pki keep"},
-        {all_ports_taken, "all TCP ports by which VMs come to node2 (49152-49215) are taken; on node2 see by whom: ss "
-                          "-ltnp; or widen migration_port_max in /etc/libvirt/qemu.conf"},
+        {target_has_ended,
+            "node2's certificate /etc/pki/libvirt/servercert.pem: it ended on 2026-01-31; have the certificate "
+            "authority renew the certificate, install it, then run 'hactl pki keep' on node2"},
+        {source_has_ended, "node1's certificate /etc/pki/libvirt/clientcert.pem: it was not signed by the authority in "
+                           "/etc/pki/CA/cacert.pem; run 'hactl join HOST' on node1 to fetch the certificate "
+                           "authorities from another host"},
+        {target_is_deaf,
+            "libvirt on node2 is not listening for connections from the other hosts; run 'hactl pki keep' on node2"},
+        {all_ports_taken, "all migration ports on node2 (TCP 49152-49215) are in use; run 'ss -ltnp' on node2 to see "
+                          "what is using them, or raise migration_port_max in /etc/libvirt/qemu.conf"},
         {ports_free, NULL},
-        {firewall, "node1 does not get through to node2 by the TCP ports 49152-49215 (10.0.0.2 port 49215: no answer); "
-                   "open them in node2's firewall, or on the way"},
+        {firewall, "node1 cannot reach the migration ports of node2, TCP 49152-49215 (10.0.0.2 port 49215: no answer); "
+                   "open them in the firewall of node2 and in any firewall between the hosts"},
         {firewall_elsewhere, NULL},
         {no_postcopy, NULL},
     };
@@ -148,11 +149,10 @@ static void a_move_that_can_not_be_taken_back_is_told(void **state G_GNUC_UNUSED
     assert_string_equal(alike, "");
     hypervisor(view, "node2", "QEMU 10.0.13, libvirt 11.3.0");
     g_autofree char *forth = warnings(view, "node1", "node2"), *back = warnings(view, "node2", "node1");
-    assert_string_equal(forth,
-        "this move can't be taken back for certain: node2 has QEMU 10.0, and node1 the older 7.2; "
-        "upgrade node1, and it can");
-    assert_string_equal(back, "node1 has the older QEMU 7.2, and node2 10.0: the move may fail, and the VM then stays "
-                              "where it is; upgrade node1 first");
+    assert_string_equal(forth, "the VM may be unable to migrate back: node2 has QEMU 10.0, and node1 has the older "
+                               "7.2; upgrade node1 before migrating back");
+    assert_string_equal(back, "node1 has the older QEMU 7.2, and node2 has 10.0: the migration may fail, in which case "
+                              "the VM stays on the source host; upgrade node1 first");
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
     const HaConcern *concern = concerns->pdata[0];
@@ -168,9 +168,8 @@ static void a_guest_that_may_have_been_set_to_large_packets_is_told(void **state
     say(view, "node2", "mtu", "br0", "eth1", 1500);
     g_autofree char *forth = warnings(view, "node1", "node2"), *back = warnings(view, "node2", "node1");
     assert_string_equal(forth,
-        "br0 lets packets of up to 9000 bytes out of node1, and 1500 out of node2: a guest that was "
-        "set to larger ones loses them; on node2: ip link set eth1 mtu 9000, and the same in its "
-        "network's configuration");
+        "br0 has MTU 9000 on node1 but 1500 on node2: a guest that is set to the larger MTU will lose large packets; "
+        "on node2, run 'ip link set eth1 mtu 9000' and set the same MTU in the host's network configuration");
     assert_string_equal(back, "");
     g_ptr_array_add(fixture_needs(view, "web1")->mtus, g_strdup("br0 1500"));
     g_autofree char *sized = warnings(view, "node1", "node2");
@@ -192,14 +191,13 @@ static void a_policy_that_counts_on_postcopy_is_told(void **state G_GNUC_UNUSED)
     ha_config_sort(view->config);
     g_autofree char *told = warnings(view, "node1", "node2");
     assert_string_equal(told,
-        "node2 takes no VM by post-copy, the last step of this VM's migration policy: QEMU runs as "
-        "qemu; sysctl");
+        "node2 does not support post-copy, the last step of this VM's migration policy: QEMU runs as qemu; sysctl");
     HaGroundMove move = {view, fixture_report(view, "node1"), fixture_report(view, "node2"),
         fixture_needs(view, "web1"), "transport=parallel"};
     hypervisor(view, "node2", "QEMU 10.0.13, libvirt 11.3.0");
     g_autoptr(GPtrArray) said = ha_ground_warns_move(&move);
-    assert_string_equal(said->pdata[0], "with the transport parallel there is no post-copy, the last step of this VM's "
-                                        "migration policy; take another: --transport plain");
+    assert_string_equal(said->pdata[0], "transport parallel does not support post-copy, the last step of this VM's "
+                                        "migration policy; use --transport plain");
 }
 
 /* ---- hactl check and status ---- */
@@ -216,12 +214,12 @@ static void hosts_are_told_of(void **state G_GNUC_UNUSED)
     const HaConcern *ports = concerns->pdata[0], *mtu = concerns->pdata[1], *postcopy = concerns->pdata[2];
     assert_string_equal(ports->id, "migration-ports");
     assert_int_equal(ports->severity, HA_GROUND_ERROR);
-    assert_string_equal(ports->text,
-        "no VM can move live from there to node2 (10.0.0.2 port 49215: no answer): the ports for it are shut");
+    assert_string_equal(ports->text, "no VM can migrate live from the host to node2 (10.0.0.2 port 49215: no answer): "
+                                     "the migration ports are blocked");
     assert_string_equal(mtu->id, "mtu");
     assert_string_equal(mtu->subject, "node2");
     assert_int_equal(mtu->severity, HA_GROUND_WARNING);
-    assert_non_null(strstr(mtu->text, "1 VM sends larger ones, up to 9000"));
+    assert_non_null(strstr(mtu->text, "1 VM uses a larger MTU (up to 9000)"));
     assert_string_equal(postcopy->id, "postcopy");
     assert_int_equal(postcopy->severity, HA_GROUND_NOTE);
     assert_string_equal(postcopy->remedy, "sysctl");

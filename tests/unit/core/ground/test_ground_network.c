@@ -31,7 +31,7 @@ static void a_bridge_that_leads_nowhere_is_no_bridge(void **state G_GNUC_UNUSED)
     says_of(view, "node2", "br0", "eth0 has no carrier");
     const HaReport *host = fixture_report(view, "node2");
     g_autofree char *why = ha_ground_forbids(view, host, fixture_needs(view, "web1"));
-    assert_string_equal(why, "br0 leads nowhere there: eth0 has no carrier");
+    assert_string_equal(why, "br0 has no uplink on the host: eth0 has no carrier");
     assert_false(ha_place_allows(view, "web1", "node2"));
 
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
@@ -103,8 +103,8 @@ static void a_card_outside_its_bridge_is_told(void **state G_GNUC_UNUSED)
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_string_equal(only(concerns)->subject, "web 1");
     assert_int_equal(only(concerns)->severity, HA_GROUND_ERROR);
-    assert_string_equal(
-        only(concerns)->remedy, "on node1: ip link set vnet3 master br0; or move it: hactl migrate \"web 1\"");
+    assert_string_equal(only(concerns)->remedy,
+        "on node1, run 'ip link set vnet3 master br0', or migrate the VM with 'hactl migrate \"web 1\"'");
 }
 
 int main(void)

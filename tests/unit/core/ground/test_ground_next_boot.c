@@ -22,7 +22,7 @@ static void what_vms_need_is_told(void **state G_GNUC_UNUSED)
     assert_int_equal(concerns->len, 2);
     const HaConcern *network = concerns->pdata[0], *pacemaker = concerns->pdata[1];
     assert_string_equal(network->subject, "node2");
-    assert_string_equal(network->text, "after its next boot the network lan is not active");
+    assert_string_equal(network->text, "after the host's next boot, the network lan is not active");
     assert_string_equal(network->remedy, "on node2: virsh net-autostart lan");
     assert_int_equal(network->severity, HA_GROUND_WARNING);
     assert_int_equal(pacemaker->severity, HA_GROUND_NOTE);

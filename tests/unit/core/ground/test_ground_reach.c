@@ -27,7 +27,7 @@ static void it_is_told_when_announcing_did_not_help(void **state G_GNUC_UNUSED)
     g_autofree char *text = NULL;
     assert_int_equal(concerns_after(HA_REACH_PATIENCE_S - 1, "node2", NULL), 0);
     assert_int_equal(concerns_after(HA_REACH_PATIENCE_S, "node2", &text), 1);
-    assert_non_null(strstr(text, "web1: the network does not know that it runs on node2: br0 on node1"));
+    assert_non_null(strstr(text, "web1: may be unreachable since it migrated to node2: br0 on the source host node1"));
     assert_non_null(strstr(text, "announce_self"));
     assert_int_equal(concerns_after(HA_REACH_PATIENCE_S, "node1", NULL), 0); /* it has come back */
 }

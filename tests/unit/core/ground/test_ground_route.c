@@ -35,7 +35,7 @@ static void who_has_none_is_named(void **state G_GNUC_UNUSED)
     assert_string_equal(without->subject, "node2");
     assert_non_null(strstr(without->text, "no address in the migration network 10.0.5.0/24"));
     assert_string_equal(silent->subject, "node3");
-    assert_non_null(strstr(silent->text, "it names none"));
+    assert_non_null(strstr(silent->text, "the host has none configured"));
     assert_null(ha_ground_route_of(view, "node2"));
 }
 

@@ -42,7 +42,7 @@ static void hosts_that_disagree(void **state G_GNUC_UNUSED)
     say(view, "node3", "hactl-conf-differs", NULL, NULL);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     const HaConcern *concern = only(concerns, "hactl-conf-differs", "node1");
-    assert_non_null(strstr(concern->text, "[drain] moves_per_node=4; that of other hosts: nothing of it"));
+    assert_non_null(strstr(concern->text, "[drain] moves_per_node=4, but other hosts have the defaults"));
 }
 
 static void a_property_that_can_not_be_read(void **state G_GNUC_UNUSED)

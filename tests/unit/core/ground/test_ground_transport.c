@@ -24,16 +24,16 @@ static HaView *two_releases(void)
 }
 
 #define ZSTD "zstd needs libvirt 9.4 or later on both hosts, and node2 has 9.0"
-#define RDMA "node3 has no card for RDMA"
+#define RDMA "node3 has no RDMA adapter"
 
 static void what_is_typed_is_refused_beforehand(void **state G_GNUC_UNUSED)
 {
     static const struct {
         const char *policy, *transport, *to, *why, *remedy;
     } rows[] = {
-        {NULL, "zstd", "node2", ZSTD, "take another: --transport xbzrle"}, {NULL, "zstd", "node3", NULL, NULL},
-        {"night", NULL, "node2", ZSTD, "take another: --transport xbzrle"}, {"night", "xbzrle", "node2", NULL, NULL},
-        {NULL, "rdma", "node3", RDMA, "take another: --transport plain"}, {NULL, "rdma", "node2", NULL, NULL},
+        {NULL, "zstd", "node2", ZSTD, "use --transport xbzrle"}, {NULL, "zstd", "node3", NULL, NULL},
+        {"night", NULL, "node2", ZSTD, "use --transport xbzrle"}, {"night", "xbzrle", "node2", NULL, NULL},
+        {NULL, "rdma", "node3", RDMA, "use --transport plain"}, {NULL, "rdma", "node2", NULL, NULL},
         {NULL, "auto", "node2", NULL, NULL},
         {NULL, NULL, "node2", NULL, NULL}, /* its group's policy names it, and gives way */
     };
@@ -83,8 +83,8 @@ static void a_policy_that_gives_way_is_a_note(void **state G_GNUC_UNUSED)
             found = concerns->pdata[i];
     assert_non_null(found);
     assert_int_equal(found->severity, HA_GROUND_NOTE);
-    assert_string_equal(found->text, "the migration policy night names the transport zstd, which can't be had on "
-                                     "node2: moves from and to there take another");
+    assert_string_equal(found->text, "migration policy night uses transport zstd, which is not available on node2: "
+                                     "migrations from and to there use another transport");
 }
 
 int main(void)

@@ -21,9 +21,10 @@ static void each_is_told_of_its_host(void **state G_GNUC_UNUSED)
         HaGroundSeverity severity;
     } rows[] = {
         {"handover", "hactl-handover.service", NULL, "hactl-handover.service is not active", 1, HA_GROUND_ERROR},
-        {"libvirt-guests", NULL, NULL, "saves the cluster's VMs too", 1, HA_GROUND_ERROR},
-        {"hook", NULL, "libglib-2.0.so.0: cannot open", "is not refused: libglib", 0, HA_GROUND_WARNING},
-        {"agent", NULL, "libssh.so.4: cannot open", "its VMs run on", 0, HA_GROUND_ERROR},
+        {"libvirt-guests", NULL, NULL, "also shuts down or saves the cluster's VMs", 1, HA_GROUND_ERROR},
+        {"hook", NULL, "libglib-2.0.so.0: cannot open", "is not refused for a VM that is running elsewhere: libglib", 0,
+            HA_GROUND_WARNING},
+        {"agent", NULL, "libssh.so.4: cannot open", "its VMs keep running", 0, HA_GROUND_ERROR},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(HaView) view = view_with(rows[i].id, rows[i].subject, rows[i].text, rows[i].value);

@@ -25,7 +25,7 @@ static void no_vm_is_moved_between_them(void **state)
     assert_int_equal(concerns->len, 1);
     assert_string_equal(((const HaConcern *)concerns->pdata[0])->subject, "node2");
     g_autofree char *why = ha_ground_forbids(view, fixture_report(view, "node2"), fixture_needs(view, "vm1"));
-    assert_non_null(strstr(why, "the same system uuid as node1"));
+    assert_non_null(strstr(why, "the same system UUID as node1"));
     assert_null(ha_ground_forbids(view, fixture_report(view, "node3"), fixture_needs(view, "vm1")));
     assert_null(ha_ground_forbids(view, fixture_report(view, "node1"), fixture_needs(view, "vm1"))); /* it runs there */
     assert_null(ha_ground_forbids(view, fixture_report(view, "node2"), fixture_needs(view, "vm2"))); /* a start */

@@ -26,7 +26,7 @@ static guint told(gint64 node3_ago_s, gint64 recalled_ago_s)
     if (n) {
         const GPtrArray *notes = ha_core_notes(bench.core);
         g_autofree char *sentence = ha_note_sentence(notes->pdata[notes->len - 1]);
-        assert_ptr_equal(strstr(sentence, "node1, node2, node3 were all off at once"), sentence);
+        assert_ptr_equal(strstr(sentence, "all hosts (node1, node2, node3) were down at the same time"), sentence);
     }
     step(&bench, (HaEvent){.kind = HA_EVENT_TICK});
     n += notes_of(&bench, HA_NOTE_NODE_STATE);

@@ -195,7 +195,7 @@ static void who_writes_is_not_off(void **state)
     HaReportBeat *beat = put(view, "node2", "node3", 55900, 100, TRUE);
     g_autofree char *refusal = ha_fence_confirm_refusal(view, "node3", FALSE);
     assert_non_null(refusal);
-    assert_non_null(strstr(refusal, "node3 wrote to " PLACE " 0 s ago"));
+    assert_non_null(strstr(refusal, "node3 wrote a heartbeat to " PLACE " 0 s ago"));
     assert_non_null(strstr(refusal, "--force"));
     assert_null(ha_fence_confirm_refusal(view, "node3", TRUE));
     beat->age_ms = HA_BEAT_STALE_MS;

@@ -85,7 +85,7 @@ static void each_key_is_found_in_its_section(void **state)
         g_autofree char *text = g_strdup_printf("[%s]\n%s=1\n", row->section, row->name);
         g_autoptr(HaConf) conf = parse(text);
         g_autofree char *problems = problems_of(conf);
-        if (ha_conf_state(conf, key) == HA_CONF_UNSET || strstr(problems, "is no key of"))
+        if (ha_conf_state(conf, key) == HA_CONF_UNSET || strstr(problems, "does not belong in section"))
             fail_msg("%s%s", text, problems);
     }
     g_autoptr(HaConf) conf = parse("[sensors]\nnetwork=no\n[migration]\nnetwork=10.0.5.0/24\n");
@@ -103,28 +103,30 @@ static void what_is_not_understood_is_named(void **state)
         const char *says[4];
     } rows[] = {
         {"[drain]\nmoves_per_nodes=4\n", HA_CONF_MOVES_PER_NODE, 2,
-            {"2: there is no key \"moves_per_nodes\"", "did you mean moves_per_node?"}},
+            {"2: unknown key \"moves_per_nodes\"", "did you mean moves_per_node?"}},
         {"[Migration]\nbandwidth_mibps=200\n", HA_CONF_BANDWIDTH_MIBPS, 200,
-            {"1: there is no section [Migration]", "write [migration]"}},
+            {"1: unknown section [Migration]", "change it to [migration]"}},
         {"[migraton]\nencrypt=no\n", HA_CONF_ENCRYPT, 0, {"[migraton]", "[migration]"}},
         {"[network]\nencrypt=no\n", HA_CONF_ENCRYPT, 0,
-            {"1: there is no section [network]", "2: encrypt is no key", "put it below [migration]"}},
+            {"1: unknown section [network]", "2: encrypt does not belong in section",
+                "move the line to section [migration]"}},
         {"[migration]\nnetwrok=10.0.5.0/24\n", HA_CONF_NETWORK, 1,
-            {"there is no key \"netwrok\"", "network is not set", "did you mean network? It stands in [migration]"}},
+            {"unknown key \"netwrok\"", "network is not set",
+                "did you mean network? It belongs in section [migration]"}},
         {"encrypt=no\n", HA_CONF_ENCRYPT, 0,
-            {"1: encrypt stands before the first section", "put it below [migration]"}},
-        {"[drain]\nMoves-per-node=4\n", HA_CONF_MOVES_PER_NODE, 4, {"\"Moves-per-node\" is read as moves_per_node"}},
+            {"1: encrypt comes before the first section", "move the line to section [migration]"}},
+        {"[drain]\nMoves-per-node=4\n", HA_CONF_MOVES_PER_NODE, 4, {"\"Moves-per-node\" is treated as moves_per_node"}},
         {"[migration]\nencrypt=maybe\n", HA_CONF_ENCRYPT, 1,
-            {"2: encrypt is \"maybe\"", "it counts as yes", "after encrypt= write yes or no"}},
-        {"[migration]\nencrypt=\n", HA_CONF_ENCRYPT, 1, {"2: encrypt is \"\", which is no value"}},
-        {"[migration]\nbandwidth_mibps=fast\n", HA_CONF_BANDWIDTH_MIBPS, 60, {"it counts as 60"}},
+            {"2: encrypt is \"maybe\"", "treated as yes", "set encrypt to yes or no"}},
+        {"[migration]\nencrypt=\n", HA_CONF_ENCRYPT, 1, {"2: encrypt is \"\", which is empty"}},
+        {"[migration]\nbandwidth_mibps=fast\n", HA_CONF_BANDWIDTH_MIBPS, 60, {"treated as 60"}},
         {"[migration]\nbandwidth_mibps=200 Mb/s\n", HA_CONF_BANDWIDTH_MIBPS, 60, {"\"200 Mb/s\"", "800 Mbit/s"}},
-        {"[migration]\ndowntime_ms=5000\n", HA_CONF_DOWNTIME_MS, 4000, {"out of range; it counts as 4000"}},
-        {"[drain]\nmoves_per_node=0\n", HA_CONF_MOVES_PER_NODE, 1, {"out of range; it counts as 1"}},
-        {"[drain]\nmoves_per_node=-1\n", HA_CONF_MOVES_PER_NODE, 2, {"it counts as 2", "from 1 to 64"}},
-        {"[drain]\nattempts=4\nattempts=5\n", HA_CONF_ATTEMPTS, 5, {"3: attempts stands in line 2 too"}},
+        {"[migration]\ndowntime_ms=5000\n", HA_CONF_DOWNTIME_MS, 4000, {"out of range (treated as 4000)"}},
+        {"[drain]\nmoves_per_node=0\n", HA_CONF_MOVES_PER_NODE, 1, {"out of range (treated as 1)"}},
+        {"[drain]\nmoves_per_node=-1\n", HA_CONF_MOVES_PER_NODE, 2, {"treated as 2", "from 1 to 64"}},
+        {"[drain]\nattempts=4\nattempts=5\n", HA_CONF_ATTEMPTS, 5, {"3: attempts is also set in line 2"}},
         {"[drain]\nattempts=\xff\x01\n", HA_CONF_ATTEMPTS, 3, {"attempts is \"??\""}},
-        {"this is no key file\n", HA_CONF_ATTEMPTS, 3, {"1: there is no key \"this\""}},
+        {"this is no key file\n", HA_CONF_ATTEMPTS, 3, {"1: unknown key \"this\""}},
     };
 
     (void)state;

@@ -40,7 +40,7 @@ static void a_definition_with_anothers_disk_is_refused(void **state)
     g_ptr_array_add(copy->disks, g_strdup("/srv/a.img"));
 
     g_autofree char *refusal = ha_disk_refusal(view, "vm3", copy, NULL);
-    assert_non_null(strstr(refusal, "the disk of vm1, /srv/a.img"));
+    assert_non_null(strstr(refusal, "/srv/a.img, a disk of vm1"));
     assert_null(ha_disk_refusal(view, "vm1", copy, NULL)); /* its own */
     assert_null(ha_disk_refusal(view, "vm3", copy, copy)); /* so already: another change passes */
     ha_view_free(view);
@@ -59,12 +59,12 @@ static void many_read_one_image_and_nobody_writes_to_it(void **state)
 
     assert_null(ha_disk_refusal(view, "clone2", clone2, NULL));
     g_autofree char *refusal = ha_disk_refusal(view, "golden", golden, NULL);
-    assert_non_null(strstr(refusal, "golden would write to nbd://s:10809/golden, on which a disk of clone1 is based"));
+    assert_non_null(strstr(refusal, "golden would write to nbd://s:10809/golden, a backing image of clone1"));
 
     fixture_add(view, "golden", "node2", 512);
     g_ptr_array_add(fixture_needs(view, "golden")->disks, g_strdup("nbd://s:10809/golden"));
     g_autofree char *other = ha_disk_refusal(view, "clone2", clone2, NULL);
-    assert_non_null(strstr(other, "clone2 has a disk that is based on nbd://s:10809/golden, to which golden writes"));
+    assert_non_null(strstr(other, "clone2 uses the backing image nbd://s:10809/golden, which is written to by golden"));
     assert_null(ha_disk_refusal(view, "clone2", clone2, clone2)); /* so already */
     g_autoptr(GPtrArray) uses = ha_disk_uses(view);
     assert_int_equal(uses->len, 2);
@@ -86,7 +86,7 @@ static void what_runs_past_the_cluster_counts_too(void **state)
     g_ptr_array_add(copy->disks, g_strdup("/srv/b.img"));
 
     g_autofree char *refusal = ha_disk_refusal(view, "new", copy, NULL);
-    assert_non_null(strstr(refusal, "the disk of old, /srv/b.img"));
+    assert_non_null(strstr(refusal, "/srv/b.img, a disk of old"));
     assert_null(ha_disk_refusal(view, "old", copy, NULL)); /* that one itself is handed over */
 
     g_ptr_array_add(old->disks, g_strdup("/srv/a.img"));
@@ -120,7 +120,7 @@ static void a_disk_is_free_when_its_vm_has_been_restarted(void **state)
     g_ptr_array_add(other->disks, g_strdup("/srv/a.img"));
 
     g_autofree char *refusal = ha_disk_refusal(view, "vm2", other, NULL);
-    assert_non_null(strstr(refusal, "the disk of vm1, /srv/a.img"));
+    assert_non_null(strstr(refusal, "/srv/a.img, a disk of vm1"));
     g_free(said->definition);
     said->definition = g_strdup(vm1->definition);
     assert_null(ha_disk_refusal(view, "vm2", other, NULL));

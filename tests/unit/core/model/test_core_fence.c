@@ -181,7 +181,7 @@ static void the_first_node_is_named(void **state)
     assert_string_equal(node, "node2");
     g_autofree char *why = NULL;
     assert_false(ha_fence_permits(view->config, &why));
-    assert_non_null(strstr(why, "node2 can't be fenced"));
+    assert_non_null(strstr(why, "node2 cannot be fenced"));
     view->config->allow_unfenced = TRUE;
     assert_true(ha_fence_permits(view->config, NULL));
     ha_view_free(view);
@@ -225,9 +225,9 @@ static void only_the_lost_are_confirmed(void **state)
     assert_null(ha_fence_confirm_refusal(view, "node3", FALSE));
 
     g_autofree char *unknown = ha_fence_confirm_refusal(view, "node9", FALSE);
-    assert_non_null(strstr(unknown, "no node"));
+    assert_non_null(strstr(unknown, "no host named"));
     g_autofree char *alive = ha_fence_confirm_refusal(view, "node2", FALSE);
-    assert_non_null(strstr(alive, "speaks"));
+    assert_non_null(strstr(alive, "is still responding"));
 
     fixture_node(view, "node3")->heard = TRUE;
     g_autofree char *heard = ha_fence_confirm_refusal(view, "node3", FALSE);
@@ -246,7 +246,7 @@ static void only_the_lost_are_confirmed(void **state)
 
     fixture_node(view, "node3")->state = HA_NODE_OFFLINE;
     g_autofree char *offline = ha_fence_confirm_refusal(view, "node3", FALSE);
-    assert_non_null(strstr(offline, "nothing waits"));
+    assert_non_null(strstr(offline, "is not waiting to be fenced"));
     ha_view_free(view);
 }
 
@@ -320,7 +320,7 @@ static void a_device_with_the_address_of_another_hosts_is_warned_of(void **state
     g_ptr_array_add(other->hosts, g_strdup("node2"));
     ha_sorted_put(bench.core->view->config->fences, other);
     assert_int_equal(ask(&bench, HA_REQUEST_FENCE_ADD, NULL, spec_for("n1", "node1"), FALSE)->kind, HA_EFFECT_CHANGE);
-    assert_non_null(strstr(bench.core->write_warning, "the address of hactl-fence-n2, 10.0.0.1"));
+    assert_non_null(strstr(bench.core->write_warning, "the same address as hactl-fence-n2 (10.0.0.1)"));
     bench_free(&bench);
 }
 
@@ -348,7 +348,7 @@ static void only_own_and_spare_devices_go(void **state)
     assert_int_equal(effect->answer, HA_ANSWER_UNKNOWN);
     effect = ask(&bench, HA_REQUEST_FENCE_REMOVE, NULL, ha_fence_spec_new("fence-node2", NULL), TRUE);
     assert_int_equal(effect->answer, HA_ANSWER_REFUSED);
-    assert_non_null(strstr(effect->text, "not made by hactl"));
+    assert_non_null(strstr(effect->text, "not created by hactl"));
 
     failed(bench.core->view); /* so that node2 stands on hactl's device alone */
     effect = ask(&bench, HA_REQUEST_FENCE_REMOVE, NULL, ha_fence_spec_new("n2", NULL), FALSE);
@@ -362,7 +362,7 @@ static void only_own_and_spare_devices_go(void **state)
         if (config->fences->pdata[i] != own)
             g_ptr_array_remove_index(config->fences, i);
     ask(&bench, HA_REQUEST_FENCE_REMOVE, NULL, ha_fence_spec_new("n2", NULL), TRUE);
-    assert_non_null(strstr(bench.core->write_warning, "it is the last one"));
+    assert_non_null(strstr(bench.core->write_warning, "this was the last fence device"));
     bench_free(&bench);
 }
 
@@ -374,7 +374,7 @@ static void a_test_is_in_the_events(void **state)
     assert_int_equal(answer->answer, HA_ANSWER_OK);
     assert_int_equal(note->note->kind, HA_NOTE_FENCING);
     assert_string_equal(note->note->node, "node2");
-    assert_non_null(strstr(note->note->text, "tested by root@node1"));
+    assert_non_null(strstr(note->note->text, "test requested by root@node1"));
     bench_free(&bench);
 }
 

@@ -32,7 +32,7 @@ static void changes_read_as_sentences(void **state)
     g_ptr_array_add(to->after, g_strdup("db"));
     g_ptr_array_add(to->after, g_strdup("dns"));
     g_autofree char *text = ha_field_changes(ha_group_fields, from, to);
-    assert_string_equal(text, "tier 3 to 1, evacuation live to never, after none to db, dns");
+    assert_string_equal(text, "tier from 3 to 1, evacuation from live to never, after from none to db, dns");
     assert_false(ha_group_equal(from, to));
 }
 
@@ -44,8 +44,9 @@ static void policies(void **state)
                             "bandwidth_mibps=1 downtime_ms=2 downtime_max_ms=3 deadline_s=4 auto_converge=0 like=fast "
                             "transport=zstd");
     g_autofree char *text = ha_field_changes(ha_policy_fields, from, to);
-    assert_string_equal(text, "bandwidth_mibps 0 to 1, downtime_ms 0 to 2, downtime_max_ms 0 to 3, deadline_s 0 to 4, "
-                              "auto_converge yes to no, like default to fast, transport plain to zstd");
+    assert_string_equal(text, "bandwidth_mibps from 0 to 1, downtime_ms from 0 to 2, downtime_max_ms from 0 to 3, "
+                              "deadline_s from 0 to 4, auto_converge from yes to no, like from default to fast, "
+                              "transport from plain to zstd");
 }
 
 int main(void)

@@ -66,7 +66,7 @@ static void who_answered_and_stops_is_ill(void **state G_GNUC_UNUSED)
     assert_int_equal(look(guest, group, &now_ms, TRUE, FALSE), HA_GUEST_ILL);
     assert_int_equal(guest->since_ms, now_ms);
     g_autofree char *why = ha_guest_why(guest);
-    assert_string_equal(why, "tcp:80: no answer");
+    assert_string_equal(why, "tcp:80: no response");
     assert_int_equal(ha_guest_misses(guest, group), HA_GUEST_MISSES_NETWORK);
     look(guest, group, &now_ms, FALSE, FALSE);
     assert_int_equal(ha_guest_misses(guest, group), HA_GUEST_MISSES_NETWORK | HA_GUEST_MISSES_ITSELF);

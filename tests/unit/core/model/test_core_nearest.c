@@ -41,15 +41,17 @@ static void names_that_nothing_has(void **state)
     static const struct {
         const char *typed, *text;
     } rows[] = {
-        {"databse1", "no VM databse1; did you mean database1? 'hactl vm list' names them"},
-        {"wbserver", "no VM wbserver; did you mean webserver? 'hactl vm list' names them"},
-        {"database2", "no VM database2; 'hactl vm list' names them"}, /* another one, that is gone */
-        {"db", "no VM db; 'hactl vm list' names them"},
+        {"databse1", "no VM named databse1; did you mean database1? Run 'hactl vm list' to see the VMs"},
+        {"wbserver", "no VM named wbserver; did you mean webserver? Run 'hactl vm list' to see the VMs"},
+        {"database2", "no VM named database2; run 'hactl vm list' to see the VMs"}, /* another one, that is gone */
+        {"db", "no VM named db; run 'hactl vm list' to see the VMs"},
         {"vm1\xc2\xa0",
-            "no VM vm1\xc2\xa0, which has a no-break space (U+00A0); did you mean vm1? 'hactl vm list' names them"},
-        {"v\xe2\x80\x8bm1", "no VM v\xe2\x80\x8bm1, which has a zero-width space (U+200B); did you mean vm1? 'hactl vm "
-                            "list' names them"},
-        {" vm1", "no VM  vm1; did you mean vm1? 'hactl vm list' names them"},
+            "no VM named vm1\xc2\xa0, which contains a no-break space (U+00A0); "
+            "did you mean vm1? Run 'hactl vm list' to see the VMs"},
+        {"v\xe2\x80\x8bm1",
+            "no VM named v\xe2\x80\x8bm1, which contains a zero-width space (U+200B); "
+            "did you mean vm1? Run 'hactl vm list' to see the VMs"},
+        {" vm1", "no VM named  vm1; did you mean vm1? Run 'hactl vm list' to see the VMs"},
     };
     static const char *const known[] = {"database1", "vm1", "webserver"};
     g_autoptr(GPtrArray) names = g_ptr_array_new();

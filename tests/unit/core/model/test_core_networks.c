@@ -60,7 +60,7 @@ static void plans_take_the_hosts_names(void **state G_GNUC_UNUSED)
     g_ptr_array_add(fixture_needs(view, "web1")->mtus, g_strdup("br0 9000"));
     g_autofree char *why = NULL;
     assert_int_equal(ha_place_check_live(view, "web1", "node2", &why), HA_BLOCK_NODE_MOVE);
-    assert_true(g_str_has_prefix(why, "br-lan lets packets of up to 1500 bytes out of node2"));
+    assert_true(g_str_has_prefix(why, "br-lan has MTU 1500 on node2"));
 }
 
 int main(void)

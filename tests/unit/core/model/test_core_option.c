@@ -91,23 +91,23 @@ static void what_is_not_understood_is_told(void **state)
         guint64 value;
         const char *says;
     } rows[] = {
-        {HA_OPTION_BALANCE_LEVEL, "of", 0, "moves nothing"},
+        {HA_OPTION_BALANCE_LEVEL, "of", 0, "load balancing is off"},
         {HA_OPTION_BALANCE_LEVEL, "9", 0, "moderate"},
         {HA_OPTION_BALANCE_LEVEL, "", 0, "moderate"},
         {HA_OPTION_BALANCE_CONSOLIDATE, "sugest", 0, "suggest"},
-        {HA_OPTION_SPARE_HOSTS, "two", 1, "counts as 1"},
-        {HA_OPTION_SPARE_HOSTS, "17", 3, "counts as 3"},
-        {HA_OPTION_ALERT_DECAY, "a while", 600, "counts as 600"},
-        {HA_OPTION_ALERT_DECAY, "1 week", 86400, "counts as 86400"},
+        {HA_OPTION_SPARE_HOSTS, "two", 1, "treated as 1"},
+        {HA_OPTION_SPARE_HOSTS, "17", 3, "treated as 3"},
+        {HA_OPTION_ALERT_DECAY, "a while", 600, "treated as 600"},
+        {HA_OPTION_ALERT_DECAY, "1 week", 86400, "treated as 86400"},
         {HA_OPTION_ALERT_RETURN, "soon", HA_OPTION_RETURN_ASK, "hactl asks"},
-        {HA_OPTION_MOVES_PER_CLUSTER, "many", 0, "hactl.conf decides"},
-        {HA_OPTION_ALLOW_UNFENCED, "maybe", 0, "moves nothing by itself"},
+        {HA_OPTION_MOVES_PER_CLUSTER, "many", 0, "the limit in hactl.conf applies"},
+        {HA_OPTION_ALLOW_UNFENCED, "maybe", 0, "does not migrate VMs automatically"},
         {HA_OPTION_MIGRATION_LIMIT, "two", 0, "migration-limit --update 2"},
-        {HA_OPTION_STONITH_ENABLED, "ture", 1, "takes it for true"},
-        {HA_OPTION_MAINTENANCE_MODE, "ture", 0, "takes it for false"},
-        {HA_OPTION_NO_QUORUM_POLICY, "freze", 0, "ends every VM"},
+        {HA_OPTION_STONITH_ENABLED, "ture", 1, "treats it as true"},
+        {HA_OPTION_MAINTENANCE_MODE, "ture", 0, "treats it as false"},
+        {HA_OPTION_NO_QUORUM_POLICY, "freze", 0, "stops every VM"},
         {HA_OPTION_HEALTH_STRATEGY, "progresive", 0, "progressive"},
-        {HA_OPTION_HEARTBEAT, "srv/a", 0, "whole paths"},
+        {HA_OPTION_HEARTBEAT, "srv/a", 0, "absolute directory paths"},
         {HA_OPTION_HEARTBEAT, "/a,/b,/c", 0, "first two"},
     };
     (void)state;
@@ -132,7 +132,7 @@ static void remedies_are_right(void **state)
         g_autofree char *problems = problems_of(config);
         const char *example = strstr(problems, " --update ");
         assert_non_null(example);
-        g_autofree char *value = g_strndup(example + 10, strcspn(example + 10, ";"));
+        g_autofree char *value = g_strndup(example + 10, strcspn(example + 10, "'"));
         g_autoptr(HaConfig) mended = config_of(name, value);
         g_autofree char *none = problems_of(mended);
         assert_string_equal(none, "");
@@ -156,7 +156,7 @@ static void strangers_are_named(void **state)
     } rows[] = {
         {"hactl-spare-host", "2", "did you mean hactl-spare-hosts?"},
         {"hactl_balance_quiet", "22-6", "did you mean hactl-balance-quiet?"},
-        {"hactl-colour", "red", "crm_attribute --name 'hactl-colour' --delete"},
+        {"hactl-colour", "red", "crm_attribute --name hactl-colour --delete"},
         {"hactl-migration-slow", "bandwith_mibps=100", "bandwith_mibps=100"},
         {"hactl-health-fan", "warning=fine", "warning=fine"},
         {"hactl-health-fans", "warning=healthy", "\"fans\""},

@@ -59,8 +59,8 @@ static void steps_read_as_a_sentence(void **state)
 {
     g_autofree char *must = ha_ladder_text(ha_ladder_of(HA_LADDER_MUST_FINISH));
     g_autofree char *gentle = ha_ladder_text(ha_ladder_of(HA_LADDER_GENTLE));
-    assert_string_equal(must, "slow the guest, pause it for up to 2 s, post-copy, pause it for up to 30 s, give up");
-    assert_string_equal(gentle, "pause it for up to 1 s, give up");
+    assert_string_equal(must, "throttle the guest, allow up to 2 s of downtime, post-copy, allow up to 30 s of downtime, abort");
+    assert_string_equal(gentle, "allow up to 1 s of downtime, abort");
 }
 
 static HaConfig *config_with(const char *name, const char *text)
@@ -124,7 +124,8 @@ static void what_does_not_exist_is_named_with_what_does(void **state)
     g_autofree char *policy = NULL, *transport = NULL;
     assert_null(ha_policy_override(config, "quick", NULL, &policy));
     assert_string_equal(
-        policy, "no migration policy quick; there are default, gentle, fast, must-finish, never-throttle, slow");
+        policy, "no migration policy named quick; "
+                "the available policies are default, gentle, fast, must-finish, never-throttle, slow");
     assert_null(ha_policy_override(config, NULL, "mt", &transport));
     assert_non_null(strstr(transport, "xbzrle"));
 }

@@ -161,17 +161,17 @@ static const struct {
     {sound, -1, NULL, NULL},
     {soft_overlap, -1, NULL, NULL},
     {soft_crowd, -1, NULL, NULL},
-    {node_unknown, HA_RULES_UNKNOWN, "group web: only-on names node node9", "node4"},
-    {liked_unknown, HA_RULES_UNKNOWN, "group db: prefer names node nodule", ""},
-    {after_unknown, HA_RULES_UNKNOWN, "group web: after names group dbs", "create it"},
+    {node_unknown, HA_RULES_UNKNOWN, "group web: only-on names the unknown host node9", "node4"},
+    {liked_unknown, HA_RULES_UNKNOWN, "group db: prefer names the unknown host nodule", ""},
+    {after_unknown, HA_RULES_UNKNOWN, "group web: 'after' names group dbs", "create it"},
     {after_itself, HA_RULES_CYCLE, "web before web", ""},
     {after_in_a_ring, HA_RULES_CYCLE, "cache before db before web before cache", ""},
     {tier_too_late, HA_RULES_CONTRADICTION, "'after db' contradicts 'tier 1'", "db has tier 3"},
     {liked_and_kept_off, HA_RULES_CONTRADICTION, "'soft prefer node2, node3' contradicts",
         "'hard only-on node1, node2'"},
     {soft_and_disjoint, HA_RULES_CONTRADICTION, "'soft prefer node3' contradicts", "'soft only-on node1'"},
-    {apart_on_too_few, HA_RULES_UNSATISFIABLE, "'hard apart' can't be met by its 3 VMs", "'hard only-on' node1, node2"},
-    {apart_in_a_small_cluster, HA_RULES_UNSATISFIABLE, "'hard apart' can't be met by its 3 VMs", "node1, node2 (2)"},
+    {apart_on_too_few, HA_RULES_UNSATISFIABLE, "'hard apart' cannot be met for its 3 VMs", "'hard only-on' hosts node1, node2"},
+    {apart_in_a_small_cluster, HA_RULES_UNSATISFIABLE, "'hard apart' cannot be met for its 3 VMs", "node1, node2 (2)"},
     {member_of_nothing, HA_RULES_UNKNOWN, "VM x: group gone does not exist", ""},
 };
 
@@ -198,9 +198,9 @@ static void deleting(void **state)
     add(group(world, "web")->after, "cache");
     assert_true(ha_rules_check_delete(world->groups, world->members, "nothing", NULL));
     assert_false(ha_rules_check_delete(world->groups, world->members, "web", &has_vms));
-    assert_non_null(strstr(has_vms->message, "has 3 VMs, web1 among them"));
+    assert_non_null(strstr(has_vms->message, "has 3 VMs, including web1"));
     assert_false(ha_rules_check_delete(world->groups, world->members, "cache", &waited));
-    assert_non_null(strstr(waited->message, "group web waits for group cache"));
+    assert_non_null(strstr(waited->message, "group web depends on group cache"));
     assert_false(ha_rules_check_delete(world->groups, world->members, HA_GROUP_DEFAULT, &always));
 }
 

@@ -95,7 +95,7 @@ static void no_vm_is_placed_there(void **state)
     give(view, "node2", 2, &empty);
     assert_int_equal(ha_place_check(view, "vm1", "node1", promises, NULL, NULL), HA_BLOCK_NONE);
     assert_int_equal(ha_place_check(view, "vm1", "node2", promises, NULL, &detail), HA_BLOCK_NODE_STORAGE);
-    assert_non_null(strstr(detail, "is its mount missing?"));
+    assert_non_null(strstr(detail, "check that it is mounted"));
     give(view, "node2", 2, &right);
     assert_int_equal(ha_place_check(view, "vm1", "node2", promises, NULL, NULL), HA_BLOCK_NONE);
     ha_view_free(view);

@@ -94,11 +94,11 @@ static void every_reason_has_its_remedy(void **state)
         {no_device, "no fence device", "hactl fence add", TRUE},
         {maintenance, "maintenance", "crm_attribute --name maintenance-mode --delete", TRUE},
         {unmanaged, "is-managed=false", "crm_resource --resource vm1 --meta", TRUE},
-        {away, "may run there", "hactl migrate vm1 --to-uri 'qemu+ssh://other/system'", TRUE},
+        {away, "may be running there", "hactl migrate vm1 --to-uri \"qemu+ssh://other/system\"", TRUE},
         {another_is_lost, "node3 is lost", "hactl fence check", FALSE},
-        {worn_everywhere, "node1 3 times, node2 3 times, node3 3 times", "hactl vm start vm1", FALSE},
-        {worn_once, "could take it", "crm_mon -1", FALSE},
-        {no_bridge, "node2: a network bridge is missing (no bridge br0)", "open one of the nodes", FALSE},
+        {worn_everywhere, "on node1 3 times, on node2 3 times, on node3 3 times", "hactl vm start vm1", FALSE},
+        {worn_once, "could run it", "crm_mon -1", FALSE},
+        {no_bridge, "node2: a network bridge is missing (no bridge br0)", "fix the cause on one of the hosts", FALSE},
         {not_probed, HA_UNMET_PROBING, "hactl pool list", FALSE},
         {starting, NULL, NULL, FALSE},
         {stopped, NULL, NULL, FALSE},
@@ -165,7 +165,7 @@ static gboolean says(const Bench *bench, const char *part)
 static void a_start_clears_failures_of_any_kind(void **state)
 {
     Bench bench = bench_worn();
-    assert_true(says(&bench, "it does not start: it failed as often as its group allows"));
+    assert_true(says(&bench, "cannot start: the VM has reached its group's failure limit"));
     ask(&bench, HA_REQUEST_VM_START, NULL, "vm1");
     const HaEffect *first = effect(&bench, HA_EFFECT_CLEANUP);
     assert_string_equal(first->vm, "vm1");
@@ -206,7 +206,7 @@ static void a_crash_too_many_is_not_called_a_restart(void **state)
         report->libvirt = HA_LIBVIRT_OK;
         g_ptr_array_add(report->ends, ha_report_end_new("vm1", HA_END_CRASHED, 1000));
         step(&bench, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
-        assert_true(says(&bench, others ? "and is started again" : "and is not started again"));
+        assert_true(says(&bench, others ? "and will be restarted" : "and will not be restarted"));
         bench_free(&bench);
     }
 }
@@ -216,7 +216,7 @@ static void a_vm_that_a_host_has_lacks_no_place(void **state)
     HaView *view = view_down();
     fixture_says(view, "node1", "vm1", HA_VM_PAUSED, 512);
     g_auto(HaUnmet) unmet = ha_unmet_by_place(view, fixture_vm(view, "vm1"));
-    assert_string_equal(unmet.why, "its start on node1 has not succeeded (its state there: paused)");
+    assert_string_equal(unmet.why, "the VM has not started successfully on node1 (state: paused)");
     ha_view_free(view);
 }
 

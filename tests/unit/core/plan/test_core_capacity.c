@@ -90,7 +90,7 @@ static void two_at_once_are_too_many(void **state)
     assert_int_equal(worst->down->len, 2); /* 8 of 16 GiB are free, 16 are needed */
     assert_false(worst->could_fit);
     g_autofree char *text = ha_capacity_sentence(capacity);
-    assert_non_null(strstr(text, "the loss of node1 and node2 would leave 2 of 4 VMs without a place"));
+    assert_non_null(strstr(text, "a failure of node1 and node2 would leave 2 of 4 VMs with no host to restart on"));
     ha_view_free(view);
 }
 
@@ -177,13 +177,13 @@ static void a_disk_of_one_host_goes_down_with_it(void **state)
     assert_int_equal(loss->placed->len, 1);
     const HaCapacityVm *down = loss->down->pdata[0];
     assert_true(down->tied);
-    assert_string_equal(down->why, "only node1 has its disk: it stays off until node1 is back");
+    assert_string_equal(down->why, "its disk is only on node1, so it stays down until node1 is back");
     g_autoptr(HaCapacity) every = ha_capacity_check(view, 1);
     assert_int_equal(every->n_bad, 0);
     assert_int_equal(loss_of(every, "node2")->down->len, 0);
     g_autofree char *text = ha_capacity_sentence(every);
-    assert_string_equal(text, "every VM finds a place when any 1 host is lost; one VM stays off as long as its host is, "
-                              "which alone has its disk: vm1");
+    assert_string_equal(text, "all VMs can be restarted if any 1 host fails; one VM stays down while its host is down, "
+                              "because no other host has its disk: vm1");
 
     fixture_add(view, "vm7", "node1", 14336);
     g_autoptr(HaCapacity) full = ha_capacity_check(view, 1);
@@ -191,7 +191,7 @@ static void a_disk_of_one_host_goes_down_with_it(void **state)
     assert_int_equal(loss_of(full, "node1")->down->len, 2);
     assert_int_equal(loss_of(full, "node1")->n_short, 1);
     g_autofree char *lacking = ha_capacity_sentence(full), *kept = ha_capacity_kept(full);
-    assert_non_null(strstr(lacking, "the loss of node1 would leave 1 of 3 VMs without a place: vm7"));
+    assert_non_null(strstr(lacking, "a failure of node1 would leave 1 of 3 VMs with no host to restart on: vm7"));
     assert_null(kept);
     ha_view_free(view);
 }
@@ -370,7 +370,7 @@ static void a_start_is_supposed_where_there_is_room(void **state)
     assert_true(ha_suppose_start(two, "vm8"));
     g_autofree char *breach = ha_spare_breach(view, ha_suppose_view(two), NULL);
     assert_non_null(breach);
-    assert_non_null(strstr(breach, "with it the loss of node"));
+    assert_non_null(strstr(breach, "after this change, a failure of node"));
     assert_non_null(strstr(breach, "hactl-spare-hosts"));
     ha_view_free(view);
 }
@@ -401,7 +401,7 @@ static void a_new_vm_may_bring_new_storage(void **state)
             fixture_report(view, node)->storage, ha_report_storage_new("iscsi://10.0.0.9:3260", FALSE, "no route"));
     }
     g_autofree char *breach = ha_spare_breach(view, ha_suppose_view(one_host), NULL);
-    assert_non_null(strstr(breach, "the loss of node1"));
+    assert_non_null(strstr(breach, "a failure of node1"));
     ha_needs_free(needs);
     ha_view_free(view);
 }
@@ -425,7 +425,7 @@ static void a_vm_that_fits_nowhere_is_named(void **state)
     g_autoptr(HaSuppose) suppose = ha_suppose_new(view);
     assert_false(ha_suppose_start(suppose, "huge"));
     g_autofree char *breach = ha_spare_breach(view, ha_suppose_view(suppose), "huge");
-    assert_non_null(strstr(breach, "no host has a place for huge even now"));
+    assert_non_null(strstr(breach, "no host can run huge, even without a host failure"));
     ha_config_add_setting(view->config->properties, "hactl-spare-hosts", "0");
     assert_null(ha_spare_breach(view, ha_suppose_view(suppose), "huge"));
     ha_view_free(view);

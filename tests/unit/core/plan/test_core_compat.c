@@ -91,26 +91,26 @@ static void each_cell_has_its_words(void **state G_GNUC_UNUSED)
         void (*spoil)(HaView *view);
         const char *want;
     } rows[] = {
-        {standby, "web1 @ node2: the node is in standby -> run 'hactl undrain node2'\n"},
-        {no_bridge, "web1 @ node2: a network bridge is missing: no bridge br0 -> create the bridge on the node\n"},
-        {console,
-            "web1 @ node2: storage, or something else that it needs, is not there: address:10.0.0.1: the VM listens "
-            "on 10.0.0.1, another host's address -> have it listen on 0.0.0.0\n"},
-        {machine,
-            "web1 @ node2: storage, or something else that it needs, is not there: machine:x86_64/pc-q35-10.0: QEMU "
-            "has no machine type pc-q35-10.0 -> upgrade QEMU, or give the VM an older type\n"},
-        {small,
-            "web1 @ node2: not enough free memory: needs 512 MiB, 500 of 500 MiB free -> free memory there, or add a "
-            "node\n"},
-        {ports, "web1 @ node2: a live move there would fail: node1 does not get through to node2 by the TCP ports "
-                "49152-49215 (10.0.0.2 port 49215: no answer) -> open them in node2's firewall, or on the way\n"},
-        {busy,
-            "web1 @ : libvirt is busy with it (a backup, or a copy of a disk): a backup of it runs -> wait for its "
-            "end, as a drain does, or end it: 'hactl storage cancel web1', a backup on its host by 'virsh domjobabort "
-            "web1'\n"},
+        {standby, "web1 @ node2: the host is in standby -> run 'hactl undrain node2'\n"},
+        {no_bridge, "web1 @ node2: a network bridge is missing: no bridge br0 -> create the bridge on the host\n"},
+        {console, "web1 @ node2: storage or another resource that the VM needs is unavailable: address:10.0.0.1: the "
+                  "VM listens "
+                  "on 10.0.0.1, another host's address -> have it listen on 0.0.0.0\n"},
+        {machine, "web1 @ node2: storage or another resource that the VM needs is unavailable: "
+                  "machine:x86_64/pc-q35-10.0: QEMU "
+                  "has no machine type pc-q35-10.0 -> upgrade QEMU, or give the VM an older type\n"},
+        {small, "web1 @ node2: not enough free memory: needs 512 MiB, 500 of 500 MiB free -> free up memory on the "
+                "host, or add a host\n"},
+        {ports, "web1 @ node2: a live migration to the host would fail: node1 cannot reach the migration ports of "
+                "node2, TCP "
+                "49152-49215 (10.0.0.2 port 49215: no answer) -> open them in the firewall of node2 and in any "
+                "firewall between the hosts\n"},
+        {busy, "web1 @ : libvirt is running a backup or disk copy for the VM: a backup of it runs -> wait for the job "
+               "to finish (a drain does so automatically), or cancel it with 'hactl storage cancel web1' or, for a "
+               "backup, with 'virsh domjobabort web1' on the VM's host\n"},
         {processor,
-            "web1 @ node2: its processor lacks what the running VM was given: missing features: avx512f -> give "
-            "the VM a processor that every host has, 'hactl vm set web1 --cpu=cluster', and restart it\n"},
+            "web1 @ node2: the host's CPU lacks features that the running VM uses: missing features: avx512f -> set a "
+            "CPU model that all hosts support with 'hactl vm set web1 --cpu=cluster', then restart the VM\n"},
     };
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(HaView) view = fixture_new(2);
@@ -145,9 +145,9 @@ static void what_is_common_is_said_once(void **state G_GNUC_UNUSED)
     g_ptr_array_set_size(fixture_report(view, "node2")->bridges, 0);
     g_ptr_array_set_size(fixture_needs(view, "db1")->bridges, 0);
     expect(view, NULL, NULL,
-        "db1 spare web1 web2 @ node3: the node is in standby -> run 'hactl undrain node3'\n"
-        "db1 spare web1 web2 @ node4: the node is in standby -> run 'hactl undrain node4'\n"
-        "spare web1 web2 @ node2: a network bridge is missing: no bridge br0 -> create the bridge on the node\n");
+        "db1 spare web1 web2 @ node3: the host is in standby -> run 'hactl undrain node3'\n"
+        "db1 spare web1 web2 @ node4: the host is in standby -> run 'hactl undrain node4'\n"
+        "spare web1 web2 @ node2: a network bridge is missing: no bridge br0 -> create the bridge on the host\n");
     g_autoptr(HaCompat) compat = ha_compat_new(view, &limits, NULL, "node1");
     assert_int_equal(compat->n_free, 4);
 }

@@ -188,7 +188,7 @@ static void the_undrain_starts_it(void **state)
     fixture_node(bench.world, "node1")->standby = FALSE;
     fixture_node(bench.world, "node1")->wish = (HaWish){0};
     written(&bench);
-    assert_string_equal(effect(&bench, HA_EFFECT_ANSWER)->text, "node1 is in service; vm2 starts again");
+    assert_string_equal(effect(&bench, HA_EFFECT_ANSWER)->text, "node1 is in service; vm2 will be started again");
     assert_string_equal(change(&bench, HA_CHANGE_UNPARK)->vm, "vm2");
     fixture_vm(bench.world, "vm2")->wanted_running = TRUE;
     g_clear_pointer(&fixture_vm(bench.world, "vm2")->parked, g_free);

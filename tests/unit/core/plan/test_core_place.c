@@ -340,7 +340,7 @@ static void a_processor_stands_in_the_way_of_live_moves_alone(void **state)
     cpu_lacking(view);
     g_autoptr(HaPlan) live = ha_plan_drain(view, &limits, "node1", NULL, NULL);
     assert_int_equal(at(live, 0)->block, HA_BLOCK_NO_TARGET);
-    assert_non_null(strstr(at(live, 0)->detail, "node2: its processor lacks"));
+    assert_non_null(strstr(at(live, 0)->detail, "node2: the host's CPU lacks"));
     assert_non_null(strstr(at(live, 0)->detail, "avx2"));
     assert_false(ha_place_allows(view, "vm1", "node2"));
     assert_int_equal(ha_place_check_fixed(view, "vm1", "node2", NULL), HA_BLOCK_NONE);

@@ -135,7 +135,7 @@ static void a_drain_spreads_the_busy(void **state)
     g_autoptr(HaPlan) plan = ha_plan_drain(view, &limits, "node1", NULL, NULL);
     assert_string_not_equal(move_of(plan, "a")->to, move_of(plan, "c")->to);
     assert_string_equal(
-        move_of(plan, "a")->detail, "the least loaded that fits, memory 6.2 % full and CPU 25 % busy after the move");
+        move_of(plan, "a")->detail, "the least loaded suitable host, memory 6.2 % full and CPU 25 % busy after migration");
     ha_view_free(view);
 }
 
@@ -173,13 +173,12 @@ static void the_others_are_noted_those_that_fit_first(void **state)
     fixture_node(view, "node3")->mem_mib = 511;
     g_autoptr(HaPlan) only = ha_plan_migrate(view, &limits, "vm1", NULL, NULL);
     g_autofree char *refused = ha_candidates_others(move_of(only, "vm1")->candidates, "node4");
-    assert_string_equal(refused, "node2: the node is in standby; node3: not enough free memory (needs 512 MiB, "
-                                 "511 of 511 MiB free)");
+    assert_string_equal(refused, "node2: the host is in standby; node3: not enough free memory (needs 512 MiB, 511 of 511 MiB free)");
     fixture_node(view, "node3")->mem_mib = 1024;
     g_autoptr(HaPlan) two = ha_plan_migrate(view, &limits, "vm1", NULL, NULL);
     g_autofree char *passed_over = ha_candidates_others(move_of(two, "vm1")->candidates, "node4");
     assert_string_equal(
-        passed_over, "node3 could take it, memory 50.0 % full after the move; node2: the node is in standby");
+        passed_over, "node3 was also suitable, memory 50.0 % full after migration; node2: the host is in standby");
     g_autoptr(HaPlan) asked = ha_plan_migrate(view, &limits, "vm1", "node4", NULL);
     assert_null(ha_candidates_others(move_of(asked, "vm1")->candidates, "node4"));
     ha_view_free(view);

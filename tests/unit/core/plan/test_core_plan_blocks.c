@@ -159,13 +159,13 @@ static void who_only_has_to_wait_is_told_so(void **state)
         void (*spoil)(HaView *view);
         const char *detail, *remedy;
     } rows[] = {
-        {half_way, "Pacemaker is in the middle of moving or starting it", "wait some seconds, then type the command again"},
-        {to_be_stopped, "it is to be off, and Pacemaker has not stopped it yet", "to have it run: hactl vm start vm1"},
-        {off, "it can't be moved live in its present state: it is off", "to have it run: hactl vm start vm1"},
-        {down, "it can't be moved live in its present state: it runs nowhere", "see why: hactl status"},
-        {snapshots, "libvirt moves no VM that has snapshots: it has 2 snapshots",
-            "on its host: 'virsh snapshot-list vm1', then 'virsh snapshot-delete vm1 SNAPSHOT' (with --metadata the "
-            "images stay as they are)"},
+        {half_way, "Pacemaker is currently migrating or starting the VM", "wait a few seconds, then run the command again"},
+        {to_be_stopped, "it should be stopped, but Pacemaker has not stopped it yet", "run 'hactl vm start vm1' to start it"},
+        {off, "the VM's current state does not allow live migration: it is stopped", "run 'hactl vm start vm1' to start it"},
+        {down, "the VM's current state does not allow live migration: it is not running", "run 'hactl status' to see why"},
+        {snapshots, "libvirt cannot migrate a VM that has snapshots: it has 2 snapshots",
+            "on the VM's host, run 'virsh snapshot-list vm1', then 'virsh snapshot-delete vm1 SNAPSHOT' "
+            "(add --metadata to leave the images unchanged)"},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autoptr(HaView) view = fixture_new(3);
@@ -267,7 +267,7 @@ static void no_target_names_each_candidate(void **state)
     g_autoptr(HaPlan) plan = ha_plan_drain(view, &limits, "node1", NULL, NULL);
     const char *detail = at(plan, 0)->detail;
     assert_non_null(strstr(detail, "node2: not enough free memory (needs 512 MiB, 100 of 100 MiB free)"));
-    assert_non_null(strstr(detail, "node3: the node is in standby"));
+    assert_non_null(strstr(detail, "node3: the host is in standby"));
     assert_null(strstr(detail, "node1"));
     ha_view_free(view);
 }

@@ -55,8 +55,8 @@ static void hard_apart_blocks_what_is_too_much(void **state)
     assert_string_equal(move_of(plan, "web2")->to, "node3");
     const HaPlanMove *stays = move_of(plan, "web3");
     assert_int_equal(stays->block, HA_BLOCK_NO_TARGET);
-    assert_non_null(strstr(stays->detail, "node2: a hard rule of its group forbids it (group web: apart from web1)"));
-    assert_non_null(strstr(stays->detail, "node3: a hard rule of its group forbids it (group web: apart from web2)"));
+    assert_non_null(strstr(stays->detail, "node2: a hard rule of the VM's group excludes the host (group web: apart from web1)"));
+    assert_non_null(strstr(stays->detail, "node3: a hard rule of the VM's group excludes the host (group web: apart from web2)"));
     ha_view_free(view);
 }
 
@@ -137,7 +137,7 @@ static void soft_rules_yield_to_memory(void **state)
     web->prefer_strength = HA_RULE_HARD;
     g_autoptr(HaPlan) hard = drain(view);
     assert_string_equal(move_of(hard, "web1")->to, "node4");
-    assert_null(strstr(move_of(hard, "web1")->detail, "against"));
+    assert_null(strstr(move_of(hard, "web1")->detail, "violates"));
     ha_view_free(view);
 }
 
@@ -187,7 +187,7 @@ static void hard_together_is_not_parted(void **state)
     assert_int_equal(plan->n_blocked, 3);
     assert_int_equal(move_of(plan, "web3")->block, HA_BLOCK_NO_TARGET);
     assert_int_equal(move_of(plan, "web1")->block, HA_BLOCK_TOGETHER);
-    assert_non_null(strstr(move_of(plan, "web1")->detail, "web3: no other node can take it"));
+    assert_non_null(strstr(move_of(plan, "web1")->detail, "web3: no other host can run the VM"));
     assert_null(move_of(plan, "web1")->to);
     ha_view_free(view);
 }

@@ -50,8 +50,8 @@ static void those_with_least_to_move_and_a_majority_stays(void **state)
     assert_int_equal(plan->moves->len, 1);
     assert_string_equal(at(plan, 0)->vm, "vm1");
     assert_int_equal(at(plan, 0)->wave, 1);
-    assert_non_null(strstr(plan->why, "node1 could be off for the next 8 hours"));
-    assert_non_null(strstr(plan->why, "any 1 could still be lost"));
+    assert_non_null(strstr(plan->why, "node1 could be powered off for the next 8 hours"));
+    assert_non_null(strstr(plan->why, "any 1 host could still fail"));
     spare(view, "0");
     assert_off(view, "node1 node2");
     ha_view_free(view);
@@ -62,7 +62,7 @@ static void of_three_none_while_one_may_be_lost(void **state)
     HaView *view = nodes(3);
     g_autoptr(HaPlan) plan = ha_plan_off(view, &limits);
     assert_int_equal(plan->off->len + plan->moves->len, 0);
-    assert_non_null(strstr(plan->why, "2 have to be up for the quorum, and 1 more may be lost"));
+    assert_non_null(strstr(plan->why, "needs 2 for quorum plus 1 spare"));
     spare(view, "0");
     assert_off(view, "node1");
     ha_view_free(view);
@@ -149,7 +149,7 @@ static void who_is_not_known_yet_stays(void **state)
         ha_load_put(view->load, "fresh", view->now_ms - s * 1000, 100);
     g_autoptr(HaPlan) plan = ha_plan_off(view, &limits);
     assert_string_equal(plan->off->pdata[0], "node1");
-    assert_non_null(strstr(plan->why, "1 VM is known for less than a day"));
+    assert_non_null(strstr(plan->why, "1 VM with less than a day of load history"));
     ha_view_free(view);
 }
 

@@ -23,7 +23,7 @@ static void others_make_room_where_a_vm_fits_nowhere(void **state)
     assert_string_equal(at(first, 0)->to, "node3");
     assert_int_equal(at(first, 0)->wave, 1);
     assert_int_equal(at(first, 0)->reason, HA_REASON_BALANCE);
-    assert_non_null(strstr(at(first, 0)->detail, "for what leaves node1"));
+    assert_non_null(strstr(at(first, 0)->detail, "for the VMs being drained from node1"));
     for (guint i = 1; i < 3; i++) {
         assert_int_equal(at(first, i)->wave, i + 1);
         assert_int_equal(at(first, i)->reason, HA_REASON_DRAIN);
@@ -56,7 +56,7 @@ static void places_are_sought_together_where_one_by_one_fails(void **state)
         assert_int_equal(at(plan, i)->reason, HA_REASON_DRAIN);
         assert_non_null(at(plan, i)->detail);
     }
-    assert_non_null(strstr(at(plan, 3)->detail, "chosen together with the others that leave"));
+    assert_non_null(strstr(at(plan, 3)->detail, "chosen together with the targets of the other VMs being drained"));
     ha_view_free(view);
 }
 
@@ -100,9 +100,9 @@ static void a_target_keeps_the_loss_of_any_host_survivable(void **state)
     g_autoptr(HaPlan) plan = ha_plan_drain(view, &limits, "node1", NULL, NULL);
     const HaPlanMove *move = at(plan, 0);
     assert_string_equal(move->to, "node4"); /* on node2 three would find no place if node3 were lost */
-    assert_non_null(strstr(move->detail, "the loss of any one host can be made up for"));
+    assert_non_null(strstr(move->detail, "leaves enough capacity for the failure of any one host"));
     assert_true(((HaCandidate *)move->candidates->pdata[1])->spends);
-    assert_non_null(strstr(((HaCandidate *)move->candidates->pdata[1])->detail, "without memory"));
+    assert_non_null(strstr(((HaCandidate *)move->candidates->pdata[1])->detail, "too little memory"));
     ha_config_add_setting(view->config->properties, "hactl-spare-hosts", "0");
     g_autoptr(HaPlan) careless = ha_plan_drain(view, &limits, "node1", NULL, NULL);
     assert_string_equal(at(careless, 0)->to, "node2");

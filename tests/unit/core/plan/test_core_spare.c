@@ -72,7 +72,7 @@ static void a_shortage_is_said_once_and_its_end_once(void **state)
     strangers(&bench, 8000);
     assert_int_equal(live(&bench, 60, &note), 1);
     assert_int_equal(note->value, 1);
-    assert_non_null(strstr(note->text, "the loss of node1 would leave 1 of 2 VMs without a place: vm1"));
+    assert_non_null(strstr(note->text, "a failure of node1 would leave 1 of 2 VMs with no host to restart on: vm1"));
     assert_int_equal(live(&bench, 60, NULL), 0);
     strangers(&bench, 9000); /* worse is no news */
     assert_int_equal(live(&bench, 60, NULL), 0);
@@ -139,7 +139,8 @@ static void a_strict_start_is_refused(void **state)
     const HaEffect *answer = effect(&bench, HA_EFFECT_ANSWER);
     assert_non_null(answer);
     assert_int_equal(answer->answer, HA_ANSWER_REFUSED);
-    assert_non_null(strstr(answer->text, "with it the loss of node1 would leave 1 of 2 VMs without a place: vm1"));
+    assert_non_null(strstr(answer->text,
+        "after this change, a failure of node1 would leave 1 of 2 VMs with no host to restart on: vm1"));
     assert_non_null(strstr(answer->text, "--strict"));
     assert_null(effect(&bench, HA_EFFECT_CHANGE));
     bench_free(&bench);
@@ -154,7 +155,7 @@ static void another_is_done_with_a_warning(void **state)
     give_done(&bench, change->id, HA_DONE_OK);
     const HaEffect *answer = effect(&bench, HA_EFFECT_ANSWER);
     assert_int_equal(answer->answer, HA_ANSWER_OK);
-    assert_non_null(strstr(answer->warning, "with it the loss of node1"));
+    assert_non_null(strstr(answer->warning, "after this change, a failure of node1"));
 
     bench.now_ms += 10000;
     ask(&bench, HA_REQUEST_VM_STOP, NULL, "vm1"); /* the next answer has none */
@@ -174,7 +175,7 @@ static void a_rule_that_costs_the_spare_place_is_refused(void **state)
     step(&bench, (HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
     const HaEffect *answer = effect(&bench, HA_EFFECT_ANSWER);
     assert_int_equal(answer->answer, HA_ANSWER_REFUSED);
-    assert_non_null(strstr(answer->text, "with it the loss of node1 would leave 2 of 2 VMs without a place"));
+    assert_non_null(strstr(answer->text, "after this change, a failure of node1 would leave 2 of 2 VMs with no host to restart on"));
     assert_non_null(strstr(answer->text, "only on node1"));
     bench_free(&bench);
 }

@@ -69,7 +69,7 @@ static void what_keeps_a_host_is_named(void **state G_GNUC_UNUSED)
     g_autoptr(HaView) view = three_hosts();
     expect_why(view, "node2", "no device", "no device");
     fixture_node(view, "node3")->state = HA_NODE_OFFLINE;
-    expect_why(view, "node2", "no quorum", NULL);
+    expect_why(view, "node2", "would lose quorum", NULL);
     expect_why(view, "node3", "offline", NULL);
     fixture_node(view, "node3")->state = HA_NODE_UNCLEAN;
     expect_why(view, "node2", "node3 is lost", NULL);
@@ -79,9 +79,9 @@ static void what_keeps_a_host_is_named(void **state G_GNUC_UNUSED)
     fixture_node(view, "node3")->grade = HA_GRADE_HEALTHY;
     fixture_add(view, "gpu1", "node2", 512);
     fixture_needs(view, "gpu1")->host_device = g_strdup("a GPU");
-    expect_why(view, "node2", "gpu1 can't leave it", NULL);
+    expect_why(view, "node2", "gpu1 cannot be migrated off the host", NULL);
     g_ptr_array_set_size(fixture_report(view, "node1")->facts, 0);
-    expect_why(view, "node1", "earlier version", NULL);
+    expect_why(view, "node1", "version of hactl is too old", NULL);
 }
 
 static void give_votes(HaView *view, const char *node, HaVotes votes)

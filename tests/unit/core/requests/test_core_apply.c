@@ -83,25 +83,25 @@ static void what_changes(void **state)
         {"version: 1\ngroups:\n  db: {tier: 2}\nvms:\n  vm1: {group: db, running: yes}\n  vm3: {running: no}\n", {0},
             "", 0},
         {"version: 1\ngroups:\n  db: {tier: 4, after: [idle]}\n  web: {balance: never}\n", {0},
-            "change groups.db: tier 2 to 4, after none to idle\nadd groups.web: balance auto to never\n", 2},
+            "change groups.db: tier from 2 to 4, after from none to idle\nadd groups.web: balance from auto to never\n", 2},
         {"version: 1\nmigration_policies:\n  slow: {bandwidth_mibps: 50}\n  quick: {}\n", {0},
-            "add migration_policies.quick: \nchange migration_policies.slow: bandwidth_mibps 100 to 50\n", 2},
+            "add migration_policies.quick: \nchange migration_policies.slow: bandwidth_mibps from 100 to 50\n", 2},
         {"version: 1\nhealth:\n  fan: {warning: watch}\n  disk: {critical: failing}\n", {0},
-            "add health.disk: critical default to failing\nchange health.fan: warning healthy to watch\n", 2},
+            "add health.disk: critical from default to failing\nchange health.fan: warning from healthy to watch\n", 2},
         {"version: 1\nhealth: {fan: {warning: healthy}}\n", {0}, "", 0},
         {"version: 1\nnetworks: {node2: {br0: br-lan}}\nhealth: {fan: {warning: healthy}}\n", {0},
             "add networks.node2: br0=br-lan\n", 1},
         {"version: 1\nnetworks: {node9: {br0: br-lan}}\nhealth: {fan: {warning: healthy}}\n", {0},
-            "refuse networks.node9: there is no such host; 'hactl node list' names them\n", 0},
+            "refuse networks.node9: there is no such host; run 'hactl node list' to see the hosts\n", 0},
         {"version: 1\nvms:\n  vm2: {group: db}\n  vm3: {running: yes}\n", {0},
-            "change vms.vm2: group default to db\nchange vms.vm3: is started\n", 2},
-        {"version: 1\nvms:\n  new: {group: db, sha256: " NEW_HASH "}\n", {0}, "add vms.new: to group db, is started\n",
+            "change vms.vm2: group default -> db\nchange vms.vm3: will be started\n", 2},
+        {"version: 1\nvms:\n  new: {group: db, sha256: " NEW_HASH "}\n", {0}, "add vms.new: to group db, will be started\n",
             1},
         {"version: 1\nvms:\n  new: {running: no, sha256: " NEW_HASH "}\n", {0},
-            "add vms.new: to group default, stays stopped\n", 1},
-        {"version: 1\nvms:\n  vm2: {running: no}\n", {.stop = TRUE}, "change vms.vm2: is shut down\n", 1},
+            "add vms.new: to group default, will stay stopped\n", 1},
+        {"version: 1\nvms:\n  vm2: {running: no}\n", {.stop = TRUE}, "change vms.vm2: will be shut down\n", 1},
         {"version: 1\nvms:\n  vm2: {sha256: " OTHER_HASH "}\n", {0},
-            "change vms.vm2: new definition at its next start (vcpu 1 to 2)\n", 1},
+            "change vms.vm2: new definition at its next start (vcpu 1 -> 2)\n", 1},
         /* vm3 is stopped, and goes; vm1 and vm2 run, and stay; db has a VM, and stays; the default group stays. */
         {"version: 1\n", {.prune = TRUE},
             "remove health.fan: not in the manifest\nremove vms.vm3: not in the manifest\n"
@@ -109,12 +109,12 @@ static void what_changes(void **state)
             4},
         /* vm1 leaves db with this very change: db goes the next time. */
         {"version: 1\nvms: {vm1: {}, vm2: {}, vm3: {}}\nhealth: {fan: {warning: healthy}}\n", {.prune = TRUE},
-            "change vms.vm1: group db to default\nremove groups.idle: not in the manifest\n"
+            "change vms.vm1: group db -> default\nremove groups.idle: not in the manifest\n"
             "remove migration_policies.slow: not in the manifest\n",
             3},
         {"version: 1\nhealth: {fan: {warning: healthy}}\nvms: {vm3: {group: idle}}\ngroups: {idle: {migration: "
          "slow}}\n",
-            {.prune = TRUE}, "change groups.idle: migration default to slow\nchange vms.vm3: group default to idle\n",
+            {.prune = TRUE}, "change groups.idle: migration from default to slow\nchange vms.vm3: group default -> idle\n",
             2},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -146,7 +146,7 @@ static void a_uuid_passes_on_with_the_name(void **state)
     static const struct {
         gboolean prune;
         const char *part;
-    } rows[] = {{FALSE, "refuse vms.new: has the same uuid as vm3, u3"}, {TRUE, "add vms.new"}};
+    } rows[] = {{FALSE, "refuse vms.new: has the same UUID as vm3 (u3)"}, {TRUE, "add vms.new"}};
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         HaView *view = cluster();
         put_needs(view, NEW_HASH, "new", "u3");
@@ -161,7 +161,7 @@ static void a_disk_has_one_writer(void **state)
     static const struct {
         gboolean prune;
         const char *part;
-    } rows[] = {{FALSE, "refuse vms.new: would write to the disk of vm3, /srv/a.img"}, {TRUE, "add vms.new"}};
+    } rows[] = {{FALSE, "refuse vms.new: would write to /srv/a.img, a disk of vm3"}, {TRUE, "add vms.new"}};
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         HaView *view = cluster();
         g_ptr_array_add(put_needs(view, NEW_HASH, "new", NULL)->disks, g_strdup("/srv/a.img"));
@@ -176,11 +176,11 @@ static void what_is_refused(void **state)
         const char *yaml, *part;
     } rows[] = {
         {"version: 1\nvms:\n  vm2: {group: nowhere}\n",
-            "refuse vms.vm2: is to be in the group nowhere, which does not"},
+            "refuse vms.vm2: is assigned to group nowhere, which does not"},
         {"version: 1\ngroups:\n  db: {migration: quick}\n",
-            "refuse groups.db: names the migration policy quick, which"},
+            "refuse groups.db: uses migration policy quick, which"},
         {"version: 1\nvms:\n  vm2: {running: no}\n",
-            "refuse vms.vm2: runs, and is to be stopped; permit it with --stop"},
+            "refuse vms.vm2: is running, but the manifest lists it as stopped; add --stop"},
         {"version: 1\ngroups:\n  db: {only_on: [node9]}\n", "refuse groups: "},
         {"version: 1\ngroups:\n  db: {after: [nowhere]}\n", "refuse groups: "},
         {"version: 1\ngroups:\n  db: {only_on: [node2], only_on_strength: hard}\n", "refuse groups.db: "},
@@ -190,13 +190,13 @@ static void what_is_refused(void **state)
         {"version: 1\nvms:\n  vm2\xc2\xa0: {}\n",
             "is new, has a no-break space (U+00A0) in its name, and has no definition; did you mean vm2?"},
         {"version: 1\nvms:\n  new: {sha256: " LOST_HASH "}\n",
-            "refuse vms.new: has the definition 333333333333..., which this host does not have; "},
+            "refuse vms.new: refers to definition 333333333333..., which this host does not have; "},
         {"version: 1\nvms:\n  new: {sha256: " NEW_HASH "}\n  vm2: {sha256: " NEW_HASH "}\n",
-            "refuse vms.vm2: has the definition of the domain new; "},
+            "refuse vms.vm2: has a definition for domain new; "},
         {"version: 1\nvms:\n  local: {sha256: " OTHER_HASH "}\n",
-            "refuse vms.local: has a disk that only one host can reach: /a.img; "},
+            "refuse vms.local: has a disk that only one host can access: /a.img; "},
         {"version: 1\nvms:\n  twin: {sha256: 4444444444444444444444444444444444444444444444444444444444444444}\n",
-            "refuse vms.twin: has the same uuid as vm1, u1; give it one of its own"},
+            "refuse vms.twin: has the same UUID as vm1 (u1); give each VM a unique UUID"},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         HaView *view = cluster();
@@ -221,7 +221,7 @@ static void nothing_while_a_vm_moves(void **state)
     g_autofree char *same = plan_text(view, "version: 1\n", (HaApplyFlags){0}, &changes);
     assert_string_equal(same, "");
     g_autofree char *text = plan_text(view, "version: 1\nvms: {vm3: {running: yes}}\n", (HaApplyFlags){0}, &changes);
-    assert_non_null(strstr(text, "refuse vms.vm1: is being moved (pinned); wait until"));
+    assert_non_null(strstr(text, "refuse vms.vm1: is being migrated (pinned); wait until"));
     assert_int_equal(changes, 0);
     ha_view_free(view);
 }
@@ -314,7 +314,7 @@ static void a_refusal_writes_nothing_and_says_why(void **state)
     ask_apply(&bench, "version: 1\ngroups: {db: {}}\nvms: {vm1: {running: no}}\n");
     assert_null(effect(&bench, HA_EFFECT_CHANGE));
     assert_int_equal(effect(&bench, HA_EFFECT_ANSWER)->answer, HA_ANSWER_REFUSED);
-    assert_non_null(strstr(effect(&bench, HA_EFFECT_ANSWER)->text, "vms.vm1: runs, and is to be stopped"));
+    assert_non_null(strstr(effect(&bench, HA_EFFECT_ANSWER)->text, "vms.vm1: is running, but the manifest lists it as stopped"));
     bench_free(&bench);
 }
 

@@ -47,8 +47,8 @@ static void a_vm_on_its_way_is_nowhere_already(void **state G_GNUC_UNUSED)
         g_autoptr(HaPlan) plan = ha_core_plan_migrate(bench.core, "vm1", targets[i], FALSE, NULL);
         const HaPlanMove *move = plan->moves->pdata[0];
         assert_int_equal(move->block, HA_BLOCK_UNKNOWN);
-        assert_string_equal(move->detail, "it is on its way from node1 to node2");
-        assert_string_equal(move->remedy, "wait for that, or take it back: hactl migrate cancel vm1");
+        assert_string_equal(move->detail, "the VM is already migrating from node1 to node2");
+        assert_string_equal(move->remedy, "wait for the migration to end, or run 'hactl migrate cancel vm1'");
     }
     bench_free(&bench);
 }
@@ -62,7 +62,7 @@ static void a_move_that_has_landed_is_waited_for(void **state G_GNUC_UNUSED)
     assert_int_equal(ha_core_move(bench.core, "vm1").state, HA_MOVE_LANDED);
     g_autoptr(HaPlan) plan = ha_core_plan_migrate(bench.core, "vm1", "node2", FALSE, NULL);
     const HaPlanMove *move = plan->moves->pdata[0];
-    assert_string_equal(move->detail, "Pacemaker is about to end its last move");
+    assert_string_equal(move->detail, "Pacemaker is still finishing the VM's previous migration");
     assert_string_equal(move->remedy, HA_BLOCK_SOON);
     bench_free(&bench);
 }
@@ -135,7 +135,7 @@ static void it_is_told_as_cancelled(void **state G_GNUC_UNUSED)
     assert_int_equal(notes_of(&bench, HA_NOTE_MOVE_CANCELLED), 1);
     const GPtrArray *notes = ha_core_notes(bench.core);
     const HaNote *last = notes->pdata[notes->len - 1];
-    assert_string_equal(last->text, "asked by root@node1");
+    assert_string_equal(last->text, "requested by root@node1");
     assert_null(ha_memory_attempts(bench.core->memory, "vm1"));
     bench_free(&bench);
 }
@@ -150,7 +150,7 @@ static void what_would_begin_again_is_refused_with_its_remedy(void **state G_GNU
     } rows[] = {
         {HA_REASON_DRAIN, HA_MOVE_LIVE, FALSE, "hactl undrain node1"},
         {HA_REASON_RETURN, HA_MOVE_LIVE, FALSE, "hactl undrain node2"},
-        {HA_REASON_ADMIN, HA_MOVE_RESTART, FALSE, "stopped and started"},
+        {HA_REASON_ADMIN, HA_MOVE_RESTART, FALSE, "stopped and restarted"},
         {HA_REASON_ADMIN, HA_MOVE_LIVE, TRUE, "post-copy"},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -185,7 +185,7 @@ static void who_rests_is_named_so(void **state G_GNUC_UNUSED)
     Bench bench = bench_leading();
     const HaEffect *answer = cancel_vm1(&bench);
     assert_int_equal(answer->answer, HA_ANSWER_REFUSED);
-    assert_non_null(strstr(answer->text, "is not being moved"));
+    assert_non_null(strstr(answer->text, "is not being migrated"));
     bench_free(&bench);
 }
 
@@ -222,7 +222,7 @@ static void the_end_of_a_move_tells_what_it_took(void **state G_GNUC_UNUSED)
     assert_non_null(last->transfer);
     assert_int_equal(last->transfer->pause_ms, 312);
     g_autofree char *sentence = ha_note_sentence(last);
-    assert_non_null(strstr(sentence, "its guest stood still for 312 ms"));
+    assert_non_null(strstr(sentence, "downtime 312 ms"));
     bench_free(&bench);
 }
 

@@ -40,8 +40,8 @@ static void check_refusal(const char *name, const char *uuid, guint64 mem_mib, c
 static void what_may_change_and_what_may_not(void **state)
 {
     check_refusal("vm1", UUID, 1024, NULL, NULL, FALSE, NULL);
-    check_refusal("vm2", UUID, 512, NULL, NULL, FALSE, "name can't change");
-    check_refusal("vm1", "99999999-2222-3333-4444-555555555555", 512, NULL, NULL, FALSE, "uuid can't change");
+    check_refusal("vm2", UUID, 512, NULL, NULL, FALSE, "cannot be renamed");
+    check_refusal("vm1", "99999999-2222-3333-4444-555555555555", 512, NULL, NULL, FALSE, "UUID cannot be changed");
     check_refusal("vm1", UUID, 16384, NULL, NULL, FALSE, NULL);
     check_refusal("vm1", UUID, 16385, NULL, NULL, FALSE, "no host has that much");
     check_refusal("vm1", UUID, 512, "/a.img", NULL, FALSE, "--allow-local-disk");
@@ -92,7 +92,7 @@ static void a_machine_that_runs_past_the_cluster_is_taken_over_or_left(void **st
     g_autoptr(HaNeeds) same = new_needs("web1", UUID, 512, 1);
     g_autoptr(HaNeeds) other = new_needs("web1", "99999999-2222-3333-4444-555555555555", 512, 1);
     g_autofree char *refusal = ha_define_name_refusal(view, other);
-    assert_non_null(strstr(refusal, "on node2 type 'hactl vm add --from-libvirt web1'"));
+    assert_non_null(strstr(refusal, "on node2, run 'hactl vm add --from-libvirt web1'"));
     assert_null(ha_define_name_refusal(view, same));
     ha_view_free(view);
 }
@@ -204,7 +204,7 @@ static void the_second_of_two_is_told(void **state)
     for (guint i = 0; i < bench.effects->len; i++) {
         const HaEffect *one = bench.effects->pdata[i];
         told |= one->kind == HA_EFFECT_ANSWER && one->answer == HA_ANSWER_REFUSED &&
-                strstr(one->text, "somebody else") != NULL;
+                strstr(one->text, "has changed since your change was prepared") != NULL;
         assert_int_not_equal(one->kind, HA_EFFECT_CHANGE);
     }
     assert_true(told);
@@ -217,7 +217,7 @@ static void a_vm_that_moves_keeps_its_definition(void **state)
     fixture_vm(bench.world, "vm1")->pin = g_strdup("node2");
     give_config(&bench);
     ask_define(&bench, fixture_vm(bench.world, "vm1")->definition, 1024);
-    assert_answer(&bench, HA_ANSWER_REFUSED, "is being moved");
+    assert_answer(&bench, HA_ANSWER_REFUSED, "is being migrated");
     bench_free(&bench);
 }
 

@@ -72,7 +72,7 @@ static void without_room_nothing_begins(void **state)
     ask_drain(&bench, NULL, all);
     const HaEffect *answer = effect(&bench, HA_EFFECT_ANSWER);
     assert_int_equal(answer->answer, HA_ANSWER_REFUSED);
-    assert_non_null(strstr(answer->text, "vm1 of node1 finds no place"));
+    assert_non_null(strstr(answer->text, "vm1 on node1 would have no target host"));
     assert_non_null(strstr(answer->text, "'hactl drain node1'"));
     assert_null(effect(&bench, HA_EFFECT_CHANGE));
     bench_free(&bench);

@@ -74,11 +74,11 @@ static void a_group_is_created_once(void **state)
 {
     Bench bench = bench_groups();
     set(&bench, ha_group_new("db"), TRUE);
-    assert_answer(&bench, HA_ANSWER_REFUSED, "group db exists already");
+    assert_answer(&bench, HA_ANSWER_REFUSED, "group db already exists");
     set(&bench, ha_group_new("web"), FALSE);
-    assert_answer(&bench, HA_ANSWER_UNKNOWN, "no group web");
+    assert_answer(&bench, HA_ANSWER_UNKNOWN, "no group named web");
     set(&bench, ha_group_new("db"), FALSE);
-    assert_answer(&bench, HA_ANSWER_OK, "is so already");
+    assert_answer(&bench, HA_ANSWER_OK, "already has these settings");
     set(&bench, apart("web"), TRUE);
     assert_string_equal(only_change(&bench, HA_CHANGE_GROUP_SET)->policy->name, "web");
     guint64 id = effect(&bench, HA_EFFECT_CHANGE)->id;
@@ -97,9 +97,9 @@ static void an_unsound_group_is_refused(void **state)
     g_ptr_array_add(nowhere->only_on, g_strdup("node9"));
     g_ptr_array_add(later->after, g_strdup("web"));
     set(&bench, nowhere, TRUE);
-    assert_answer(&bench, HA_ANSWER_REFUSED, "names node node9");
+    assert_answer(&bench, HA_ANSWER_REFUSED, "names the unknown host node9");
     set(&bench, later, TRUE);
-    assert_answer(&bench, HA_ANSWER_REFUSED, "wait for each other");
+    assert_answer(&bench, HA_ANSWER_REFUSED, "circular dependency");
     bench_free(&bench);
 }
 
@@ -112,7 +112,7 @@ static void a_migration_policy_has_to_exist(void **state)
     g_free(gentle->migration);
     gentle->migration = g_strdup("gentle");
     set(&bench, wrong, TRUE);
-    assert_answer(&bench, HA_ANSWER_UNKNOWN, "no migration policy nightly; there are default, gentle");
+    assert_answer(&bench, HA_ANSWER_UNKNOWN, "no migration policy named nightly; the available policies are default, gentle");
     set(&bench, gentle, TRUE);
     only_change(&bench, HA_CHANGE_GROUP_SET);
     bench_free(&bench);
@@ -137,9 +137,9 @@ static void vms_join_when_the_rules_allow(void **state)
     ha_sorted_put(bench.world->config->groups, apart("db"));
     give_config(&bench);
     put(&bench, "nothing", NULL, "vm1");
-    assert_answer(&bench, HA_ANSWER_UNKNOWN, "no group nothing");
+    assert_answer(&bench, HA_ANSWER_UNKNOWN, "no group named nothing");
     put(&bench, "db", NULL, "vm1 vm9");
-    assert_answer(&bench, HA_ANSWER_UNKNOWN, "no VM vm9");
+    assert_answer(&bench, HA_ANSWER_UNKNOWN, "no VM named vm9");
     put(&bench, "db", "db", "vm1");
     assert_answer(&bench, HA_ANSWER_REFUSED, "vm1 is in group default, not in db");
     put(&bench, "db", NULL, "vm1 vm2");
@@ -160,13 +160,13 @@ static void nothing_changes_for_a_vm_on_its_way(void **state)
     HaGroup *liked = ha_group_new(HA_GROUP_DEFAULT);
     g_ptr_array_add(liked->prefer, g_strdup("node3"));
     put(&bench, "db", NULL, "vm1");
-    assert_answer(&bench, HA_ANSWER_REFUSED, "vm1 is being moved");
+    assert_answer(&bench, HA_ANSWER_REFUSED, "vm1 is being migrated");
     put(&bench, "db", NULL, "vm2");
     guint64 id = effect(&bench, HA_EFFECT_CHANGE)->id;
     give_config(&bench);
     give_done(&bench, id, HA_DONE_OK);
     set(&bench, liked, FALSE);
-    assert_answer(&bench, HA_ANSWER_REFUSED, "vm1 is being moved");
+    assert_answer(&bench, HA_ANSWER_REFUSED, "vm1 is being migrated");
     bench_free(&bench);
 }
 
@@ -177,8 +177,8 @@ static void a_group_in_use_stays(void **state)
         const char *name, *says;
         HaAnswer answer;
     } table[] = {
-        {"nothing", "no group nothing", HA_ANSWER_UNKNOWN},
-        {HA_GROUP_DEFAULT, "always exists", HA_ANSWER_REFUSED},
+        {"nothing", "no group named nothing", HA_ANSWER_UNKNOWN},
+        {HA_GROUP_DEFAULT, "cannot be deleted: it contains all VMs", HA_ANSWER_REFUSED},
         {"db", NULL, HA_ANSWER_OK},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
@@ -221,7 +221,7 @@ static void a_new_vm_of_no_group_is_refused(void **state)
 {
     Bench bench = bench_groups();
     add(&bench, "vm3", "dbs");
-    assert_answer(&bench, HA_ANSWER_UNKNOWN, "no group dbs; there are: db, default. Make it first");
+    assert_answer(&bench, HA_ANSWER_UNKNOWN, "no group named dbs (existing groups: db, default); run 'hactl group create dbs'");
     bench_free(&bench);
 }
 

@@ -41,9 +41,9 @@ static void whoever_is_held_otherwise_is_refused(void **state G_GNUC_UNUSED)
         const char *busy, *text;
         HaAnswer answer;
     } rows[] = {
-        {HA_VM_RUNNING, NULL, "vm1 runs on node1", HA_ANSWER_OK},
+        {HA_VM_RUNNING, NULL, "vm1 is already running on node1", HA_ANSWER_OK},
         {HA_VM_PAUSED, "a copy of vda", "a copy of vda", HA_ANSWER_REFUSED},
-        {HA_VM_MIGRATING, NULL, "is being moved", HA_ANSWER_REFUSED},
+        {HA_VM_MIGRATING, NULL, "is being migrated", HA_ANSWER_REFUSED},
         {HA_VM_CRASHED, NULL, "hactl vm restart vm1 --force", HA_ANSWER_REFUSED},
         {HA_VM_POSTCOPY_BROKEN, NULL, "another host", HA_ANSWER_REFUSED},
     };

@@ -270,7 +270,7 @@ static void who_finds_no_place_is_named_with_why(void **state)
     look(&scene, TRUE);
     const HaNote *down = said(&scene, HA_NOTE_VM_UNPLACED, "vm2");
     assert_non_null(down);
-    assert_non_null(strstr(down->text, "no node can take it"));
+    assert_non_null(strstr(down->text, "no host can run the VM"));
     assert_int_equal(said(&scene, HA_NOTE_FAILOVER_PARTIAL, NULL)->value, 6000);
     scene.now_ms = 200000;
     reports(&scene);

@@ -121,7 +121,7 @@ static void the_admin_is_told_the_whole_path(void **state)
     finds(&bench, NULL, HA_LOCK_HELD);
     g_auto(HaUnmet) unmet = ha_unmet_of(bench.world, fixture_vm(bench.world, "vm1"));
     assert_non_null(strstr(unmet.why, IMAGE " is locked"));
-    assert_non_null(strstr(unmet.remedy, "starts by itself"));
+    assert_non_null(strstr(unmet.remedy, "starts automatically"));
     bench_free(&bench);
 }
 

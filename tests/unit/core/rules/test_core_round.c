@@ -98,7 +98,7 @@ static void while_a_node_is_lost_an_admin_is_refused(void **state)
     ask(&bench, HA_REQUEST_BALANCE, NULL, NULL);
     const HaEffect *answer = effect(&bench, HA_EFFECT_ANSWER);
     assert_int_equal(answer->answer, HA_ANSWER_REFUSED);
-    assert_non_null(strstr(answer->text, "node3: it was lost and waits to be fenced"));
+    assert_non_null(strstr(answer->text, "node3: the host is lost and is waiting to be fenced"));
     bench_free(&bench);
 }
 
@@ -151,17 +151,17 @@ static void everything_can_be_explained(void **state)
     g_autoptr(GPtrArray) vm = ha_explain(bench.core, "vm1", NULL);
     assert_non_null(strstr(vm->pdata[0], "vm1 is on node1 (running), with 512 MiB"));
     assert_non_null(strstr(vm->pdata[0], "300.0 %"));
-    assert_true(any_line(vm, "node2: could take it: memory"));
+    assert_true(any_line(vm, "node2: can run the VM: memory"));
     g_autoptr(GPtrArray) here = ha_explain(bench.core, "vm1", "node1");
     assert_non_null(strstr(here->pdata[0], "vm1 is on node1"));
     g_autoptr(GPtrArray) there = ha_explain(bench.core, "vm1", "node3");
-    assert_non_null(strstr(there->pdata[0], "nothing forbids vm1 on node3"));
+    assert_non_null(strstr(there->pdata[0], "nothing prevents vm1 from running on node3"));
     fixture_node(bench.world, "node3")->standby = TRUE;
     give_config(&bench);
     g_autoptr(GPtrArray) not_there = ha_explain(bench.core, "vm1", "node3");
-    assert_non_null(strstr(not_there->pdata[0], "vm1 can't be on node3: the node is in standby"));
+    assert_non_null(strstr(not_there->pdata[0], "vm1 cannot run on node3: the host is in standby"));
     g_autoptr(GPtrArray) node = ha_explain(bench.core, NULL, "node1");
-    assert_true(any_line(node, "2 VMs of hactl run there; 1024 of 16384 MiB are taken"));
+    assert_true(any_line(node, "2 managed VMs are running on the host; 1024 of 16384 MiB are in use"));
     assert_true(any_line(node, "balance: "));
     assert_null(ha_explain(bench.core, "vm9", NULL));
     assert_null(ha_explain(bench.core, NULL, "node9"));
@@ -178,9 +178,10 @@ static void a_rule_that_waits_is_named(void **state)
     ((HaConfigPlace *)first->places->pdata[0])->pending = HA_OP_MIGRATE_TO;
     give_config(&bench);
     g_autoptr(GPtrArray) other = ha_explain(bench.core, "vm2", NULL);
-    assert_true(any_line(other, "the rule drain has something to do for it, and waits until the moves under way have ended"));
+    assert_true(any_line(other, "the leader's rule drain has a pending action for the VM, and is waiting "
+                                "until the migrations in progress have finished"));
     g_autoptr(GPtrArray) itself = ha_explain(bench.core, "vm1", NULL);
-    assert_false(any_line(itself, "the rule drain"));
+    assert_false(any_line(itself, "the leader's rule drain"));
     bench_free(&bench);
 }
 
@@ -198,7 +199,7 @@ static void a_hard_rule_forbids_a_node(void **state)
     vm->group = g_strdup("web");
     give_config(&bench);
     g_autoptr(GPtrArray) lines = ha_explain(bench.core, "vm1", "node3");
-    assert_non_null(strstr(lines->pdata[0], "vm1 can't be on node3: a hard rule of its group forbids it"));
+    assert_non_null(strstr(lines->pdata[0], "vm1 cannot run on node3: a hard rule of the VM's group excludes the host"));
     bench_free(&bench);
 }
 
@@ -212,9 +213,9 @@ static void a_failed_start_is_explained(void **state)
     give_config(&bench);
     reports(&bench);
     g_autoptr(GPtrArray) lines = ha_explain(bench.core, "vm1", NULL);
-    assert_true(any_line(lines, "its start on node1 failed, and Pacemaker does not start it there again: its disk"));
-    assert_false(any_line(lines, "it can't be moved live"));
-    assert_false(any_line(lines, "Pacemaker started it where it is"));
+    assert_true(any_line(lines, "the VM failed to start on node1, and Pacemaker has banned it from that host: its disk"));
+    assert_false(any_line(lines, "live migration is not possible"));
+    assert_false(any_line(lines, "Pacemaker started it on its current host"));
     bench_free(&bench);
 }
 
@@ -257,7 +258,7 @@ static void a_move_is_explained_by_what_was_noted(void **state)
     Bench bench = lopsided();
     g_autoptr(GPtrArray) none = ha_explain_moves(bench.core, "vm1");
     assert_int_equal(none->len, 1);
-    assert_non_null(strstr(none->pdata[0], "hactl did not move vm1 as far as its"));
+    assert_non_null(strstr(none->pdata[0], "no migration of vm1 found in the last"));
     said(&bench, HA_NOTE_MOVE_BEGUN, "the least full that fits", 0);
     said(&bench, HA_NOTE_MOVE_FAILED, "no route to host", 0);
     said(&bench, HA_NOTE_MOVE_BEGUN, "the only node that fits", 0);
@@ -265,17 +266,17 @@ static void a_move_is_explained_by_what_was_noted(void **state)
     said(&bench, HA_NOTE_MOVE_BEGUN, "its home", 0);
     g_autoptr(GPtrArray) moves = ha_explain_moves(bench.core, "vm1");
     assert_int_equal(moves->len, 4);
-    assert_non_null(strstr(moves->pdata[0], "vm1 was moved by hactl 3 times"));
-    assert_non_null(strstr(moves->pdata[1], "0 s ago from node1 to node2, reason drain: its home; nobody said how"));
+    assert_non_null(strstr(moves->pdata[0], "3 migrations of vm1 found"));
+    assert_non_null(strstr(moves->pdata[1], "0 s ago from node1 to node2 (reason: drain): its home; outcome not recorded"));
     assert_string_equal(moves->pdata[2],
-        "0 s ago from node1 to node2, reason drain: the only node that fits; it landed after 2.3 s; "
-        "the other nodes when it began: node3: the node is in standby");
+        "0 s ago from node1 to node2 (reason: drain): the only node that fits; completed in 2.3 s; "
+        "other hosts at the start: node3: the node is in standby");
     assert_non_null(
-        strstr(moves->pdata[3], "the least full that fits; it failed, and the VM ran on where it was: no route"));
+        strstr(moves->pdata[3], "the least full that fits; failed, the VM stayed on the source host: no route"));
     fixture_vm(bench.world, "vm1")->pin = g_strdup("node2");
     give_config(&bench);
     g_autoptr(GPtrArray) under_way = ha_explain_moves(bench.core, "vm1");
-    assert_non_null(strstr(under_way->pdata[1], "its home; it is under way: pinned"));
+    assert_non_null(strstr(under_way->pdata[1], "its home; in progress (state: pinned)"));
     assert_null(ha_explain_moves(bench.core, "vm9"));
     bench_free(&bench);
 }

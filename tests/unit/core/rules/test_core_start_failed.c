@@ -34,7 +34,7 @@ static const char *said(const Bench *bench)
 static void the_reason_is_told_once(void **state)
 {
     Bench bench = bench_barred();
-    assert_string_equal(said(&bench), "it does not start: no such disk");
+    assert_string_equal(said(&bench), "cannot start: no such disk");
     fixture_place(bench.world, "vm1", "node3")->pending = HA_OP_START; /* Pacemaker tries the next host */
     give_config(&bench);
     fixture_place(bench.world, "vm1", "node3")->pending = HA_OP_NONE;
@@ -55,7 +55,7 @@ static void the_host_with_the_local_disk_has_the_last_word(void **state)
     assert_string_equal(said(&bench), "");
     fixture_place(bench.world, "vm1", "node3")->start_refusal = g_strdup("out of memory");
     give_config(&bench);
-    assert_string_equal(said(&bench), "it does not start: out of memory");
+    assert_string_equal(said(&bench), "cannot start: out of memory");
     bench_free(&bench);
 }
 
@@ -76,7 +76,7 @@ static void a_move_to_a_host_that_refused_its_start_ends_soon(void **state)
     assert_non_null(write);
     assert_int_equal(((HaChange *)write->changes->pdata[0])->kind, HA_CHANGE_PIN_CLEAR);
     give_done(&bench, write->id, HA_DONE_OK);
-    assert_non_null(strstr(text_of(&bench, HA_NOTE_MOVE_FAILED), "node2 refused to start the VM: no disk"));
+    assert_non_null(strstr(text_of(&bench, HA_NOTE_MOVE_FAILED), "node2 refused to start the VM: disk unavailable"));
     bench_free(&bench);
 }
 

@@ -161,7 +161,7 @@ static void what_all_have_lost_moves_nothing_and_is_said(void **state)
         wait_ms(&bench, 2000);
         assert_null(effect(&bench, HA_EFFECT_CHANGE));
         assert_null(effect(&bench, HA_EFFECT_FENCE));
-        times += strstr(said(&bench), "no host reaches its storage " POOL_A) != NULL;
+        times += strstr(said(&bench), "no host can access storage " POOL_A) != NULL;
     }
     assert_int_equal(times, 1);
     bench_free(&bench);
@@ -175,7 +175,7 @@ static void a_group_may_wait(void **state)
     for (guint i = 0; i < 60; i++) {
         wait_ms(&bench, 2000);
         assert_null(effect(&bench, HA_EFFECT_CHANGE));
-        times += strstr(said(&bench), "it waits, as its group wants") != NULL;
+        times += strstr(said(&bench), "the VM is waiting for it (its group has on_storage_loss=wait)") != NULL;
     }
     assert_int_equal(times, 1);
     bench_free(&bench);
@@ -283,7 +283,7 @@ static void a_hang_counts_from_the_last_good_answer(void **state)
         if (rows[i].libvirt == HA_LIBVIRT_AWAY)
             g_ptr_array_set_size(report->vms, 0);
         vm1_hangs(&bench, rows[i].good_age_ms);
-        assert_non_null(strstr(said_of(&bench, HA_NOTE_VM_STATE), "its disk I/O hangs"));
+        assert_non_null(strstr(said_of(&bench, HA_NOTE_VM_STATE), "disk I/O is hanging"));
         assert_int_equal(acts_after_ms(&bench, 200000), rows[i].after_ms);
         const HaChange *change = effect(&bench, HA_EFFECT_CHANGE)->changes->pdata[0];
         assert_string_equal(change->vm, "vm1");
@@ -302,12 +302,12 @@ static void a_hung_vm_is_a_problem_and_does_not_migrate(void **state)
     give_reports(&bench);
     assert_string_equal(said_of(&bench, HA_NOTE_NODE_STATE), "pool lost: " NFS);
     assert_int_equal(ha_plan_movable(view, "vm1", &idle), HA_BLOCK_UNKNOWN);
-    assert_non_null(strstr(idle, NFS " hangs on node1"));
+    assert_non_null(strstr(idle, NFS " is not responding on node1"));
     assert_int_equal(ha_plan_movable(view, "vm2", NULL), HA_BLOCK_NONE);
 
     vm1_hangs(&bench, FOUND_MS);
     assert_int_equal(ha_plan_movable(view, "vm1", &hung), HA_BLOCK_NOT_RUNNING);
-    assert_non_null(strstr(hung, "its disk I/O hangs"));
+    assert_non_null(strstr(hung, "its disk I/O is hanging"));
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     const HaConcern *worst = concerns->pdata[0];
     assert_string_equal(worst->id, "storage-hangs");
@@ -319,7 +319,7 @@ static void a_hung_vm_is_a_problem_and_does_not_migrate(void **state)
     bench.now_ms += 1000;
     give_reports(&bench);
     assert_string_equal(said_of(&bench, HA_NOTE_NODE_STATE), "pool reachable again: " NFS);
-    assert_string_equal(said_of(&bench, HA_NOTE_VM_STATE), "its disk I/O no longer hangs");
+    assert_string_equal(said_of(&bench, HA_NOTE_VM_STATE), "disk I/O is no longer hanging");
     bench_free(&bench);
 }
 

@@ -90,7 +90,7 @@ static void one_that_nobody_can_begin_is_refused_at_once(void **state G_GNUC_UNU
     bench.fences = TRUE;
     give_config(&bench);
     ask_update(&bench, "run");
-    expect_answer(&bench, HA_ANSWER_REFUSED, "earlier version");
+    expect_answer(&bench, HA_ANSWER_REFUSED, "version of hactl is too old");
     bench_free(&bench);
 }
 
@@ -98,7 +98,7 @@ static void one_that_is_there(void **state G_GNUC_UNUSED)
 {
     Bench bench = bench_able();
     ask(&bench, HA_REQUEST_UPDATE_STOP, NULL, NULL);
-    expect_answer(&bench, HA_ANSWER_OK, "no update is under way");
+    expect_answer(&bench, HA_ANSWER_OK, "no update is in progress");
     set_run(&bench, "run id=5 by=root@node3 left=node3 node=node2 step=drain since=6 halted=it%20is%20ill");
     ask_update(&bench, "run reboot=always");
     expect_answer(&bench, HA_ANSWER_REFUSED, "it is ill");

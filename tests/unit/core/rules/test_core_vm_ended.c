@@ -43,14 +43,14 @@ static void a_crash_is_told_once_and_counted(void **state)
 {
     Bench bench = bench_with(HA_SHUTDOWN_STAY_OFF);
     give_end(&bench, HA_END_CRASHED, 1000);
-    assert_string_equal(said(&bench), "it crashed, and is started again");
+    assert_string_equal(said(&bench), "the VM crashed, and will be restarted");
     assert_null(effect(&bench, HA_EFFECT_CHANGE)); /* that is Pacemaker's to do, whatever its group says */
     give_end(&bench, HA_END_CRASHED, 1000);
     assert_string_equal(said(&bench), "");
     give_end(&bench, HA_END_CRASHED, 1100);
-    assert_non_null(strstr(said(&bench), "for the 2. time"));
+    assert_non_null(strstr(said(&bench), "2 times in a row"));
     give_end(&bench, HA_END_CRASHED, 9000);
-    assert_string_equal(said(&bench), "it crashed, and is started again");
+    assert_string_equal(said(&bench), "the VM crashed, and will be restarted");
     bench_free(&bench);
 }
 
@@ -58,7 +58,7 @@ static gboolean tells_crash(const Bench *bench)
 {
     for (guint i = 0; i < bench->effects->len; i++) {
         const HaEffect *one = bench->effects->pdata[i];
-        if (one->kind == HA_EFFECT_NOTE && g_strcmp0(one->note->text, "it crashed, and is started again") == 0)
+        if (one->kind == HA_EFFECT_NOTE && g_strcmp0(one->note->text, "the VM crashed, and will be restarted") == 0)
             return TRUE;
     }
     return FALSE;
@@ -88,7 +88,7 @@ static void a_shutdown_from_inside_is_the_groups_choice(void **state)
 {
     Bench bench = bench_with(HA_SHUTDOWN_RESTART);
     give_end(&bench, HA_END_SHUT_DOWN, 1000);
-    assert_string_equal(said(&bench), "it was shut down from inside, and is started again");
+    assert_string_equal(said(&bench), "the VM was shut down from inside the guest, and will be restarted");
     assert_null(effect(&bench, HA_EFFECT_CHANGE));
     bench_free(&bench);
 
@@ -158,7 +158,7 @@ static void what_pacemaker_stopped_behind_a_cut_does_not_stay_off(void **state)
         bench.now_ms += 2000;
     }
     give_end(&bench, HA_END_SHUT_DOWN, ended_s);
-    assert_non_null(strstr(said(&bench), "Pacemaker stopped it"));
+    assert_non_null(strstr(said(&bench), "Pacemaker stopped the VM"));
     assert_null(effect(&bench, HA_EFFECT_OFF));
     assert_null(effect(&bench, HA_EFFECT_CHANGE));
     bench_free(&bench);
@@ -187,9 +187,9 @@ static void every_other_end_is_told_by_what_it_was(void **state)
     } rows[] = {
         {HA_END_SWITCHED_OFF, HA_OP_NONE, TRUE, "virsh destroy"},
         {HA_END_SAVED, HA_OP_NONE, TRUE, "virsh save"},
-        {HA_END_SHUT_DOWN, HA_OP_STOP, FALSE, "asked by another tool than hactl"}, /* crm_resource --restart */
-        {HA_END_SWITCHED_OFF, HA_OP_STOP, FALSE, "asked by another tool than hactl"},
-        {HA_END_SHUT_DOWN, HA_OP_STOP, TRUE, "hactl did not ask for that"},
+        {HA_END_SHUT_DOWN, HA_OP_STOP, FALSE, "at the request of a tool other than hactl"}, /* crm_resource --restart */
+        {HA_END_SWITCHED_OFF, HA_OP_STOP, FALSE, "at the request of a tool other than hactl"},
+        {HA_END_SHUT_DOWN, HA_OP_STOP, TRUE, "hactl did not request this"},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         Bench bench = bench_with(HA_SHUTDOWN_STAY_OFF);
