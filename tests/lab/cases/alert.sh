@@ -21,7 +21,7 @@ assert_clean
 expect 12 hactl health node3
 expect_out 'Uncorrectable ECC'
 expect 5 hactl alert clear node3
-expect_err 'still warns'
+expect_err 'still reports a fault'
 repaired node3
 come_home
 say "repaired: the VMs are home, no restart"

@@ -38,7 +38,7 @@ vms:
   vm6: {group: back}
 YAML
 expect 0 hactl apply -f /tmp/cluster.yaml --dry-run
-expect_out "+ groups.front: tier 3 to 2"
+expect_out "+ groups.front: tier from 3 to 2"
 same "a dry run"
 expect 13 hactl diff -f /tmp/cluster.yaml
 same "diff"
@@ -111,11 +111,11 @@ vms:
   vm1: {running: no}
 YAML
 expect 5 hactl apply -f /tmp/cluster.yaml
-expect_err "cluster.yaml:3:3: group a would wait for itself"
-expect_err "cluster.yaml:3:19: group a has no key"
+expect_err "cluster.yaml:3:3: group a has a circular dependency"
+expect_err "cluster.yaml:3:19: group a: unknown key"
 on node1 sed -i 's/, teir: 1//; s/b: {after: \[a\]}/b: {}/' /tmp/cluster.yaml
 expect 5 hactl apply -f /tmp/cluster.yaml
-expect_err "cluster.yaml:6:3: vms.vm1: runs, and is to be stopped"
+expect_err "cluster.yaml:6:3: vms.vm1: is running, but the manifest lists it as stopped"
 on node1 truncate -s 50M /tmp/huge.yaml
 expect 5 hactl apply -f /tmp/huge.yaml
 expect_err "too large"
@@ -126,7 +126,7 @@ expect 0 hactl migrate vm1
 on node1 sh -c 'printf "version: 1\nvms: {vm1: {}, vm2: {}, vm3: {}, vm4: {}, vm5: {}, vm6: {}}\n" >/tmp/cluster.yaml'
 until_true 20 "the configuration is at rest" quiet
 expect 0 hactl apply -f /tmp/cluster.yaml --prune
-expect_out "apply once more to remove it"
+expect_out "apply the manifest again to remove the group"
 # At once: node1 does not lead any more, but answers when its own picture shows what was done.
 expect 0 hactl apply -f /tmp/cluster.yaml --prune
 expect_out "- groups.front"

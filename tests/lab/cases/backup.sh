@@ -4,7 +4,7 @@ source "$(dirname "$0")/lib.sh"
 
 # A plan that leaves a VM where it is ends with a status of its own.
 # shellcheck disable=SC2016
-foreseen() { { hactl drain node3 --dry-run --json || true; } | jq -e --arg vm "$1" '.. | objects | select(.vm? == $vm) | tostring | test("a backup of it runs")'; }
+foreseen() { { hactl drain node3 --dry-run --json || true; } | jq -e --arg vm "$1" '.. | objects | select(.vm? == $vm) | tostring | test("a backup job is running")'; }
 named() { hactl status --json | jq -e --arg vm "$1" 'any(.problems[]; .subject == $vm and (.text | test("a backup")))'; }
 
 begin node3
@@ -25,7 +25,7 @@ until_true 120 "the VMs are back on node3" all_on node3
 expect 0 begin_backup node3 vm2
 until_true 30 "the plan names the backup" foreseen vm2
 expect 5 hactl migrate vm2 --to node1
-expect_err "a backup of it runs"
+expect_err "a backup job is running"
 expect 0 on node3 virsh domjobabort vm2
 say "hactl migrate names the backup too"
 

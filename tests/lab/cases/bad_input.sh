@@ -15,11 +15,11 @@ refused() { # refused STATUS WORD ARGS...
     same "$*"
 }
 
-refused 4 "no node nowhere" drain nowhere
-refused 4 "no node nowhere" drain nowhere --dry-run
-refused 4 "no VM ghost" migrate ghost
-refused 4 "no node nowhere" migrate vm1 --to nowhere
-refused 4 "no VM ghost" vm start ghost
+refused 4 "no host named nowhere" drain nowhere
+refused 4 "no host named nowhere" drain nowhere --dry-run
+refused 4 "no VM named ghost" migrate ghost
+refused 4 "no host named nowhere" migrate vm1 --to nowhere
+refused 4 "no VM named ghost" vm start ghost
 refused 2 "option" drain node1 --frobnicate
 refused 2 "drian" drian node1
 refused 5 "running" vm remove vm1
@@ -30,9 +30,9 @@ refused 5 "line" vm add --xml /tmp/garbage.xml
 refused 5 "" vm add --xml /tmp/random.xml
 refused 1 "No such file" vm add --xml /tmp/missing.xml
 lab guest xml local1 --disk local | on node1 sh -c 'cat >/tmp/local1.xml'
-refused 5 "only one host can reach" vm add --xml /tmp/local1.xml
+refused 5 "only one host can access" vm add --xml /tmp/local1.xml
 lab guest xml vm1 | on node1 sh -c 'cat >/tmp/twice.xml'
-refused 5 "exists already" vm add --xml /tmp/twice.xml
+refused 5 "already exists" vm add --xml /tmp/twice.xml
 say "garbage XML, a local disk, a name twice"
 
 # A definition damaged on disk: the agent refuses to start from it and says so. hactld would mend it from another host's.
@@ -59,7 +59,7 @@ done
 say "oversized, truncated and garbage frames"
 
 expect 7 on node1 setpriv --reuid=65534 --regid=65534 --clear-groups hactl drain node1
-expect_err root
+expect_err "use sudo"
 say "not root"
 
 lab service node1 stop pacemaker

@@ -32,12 +32,12 @@ LOOP=$(losetup --find)
 on node2 sh -c "mknod -m 660 /dev/loop-control c 10 237; rm -f $LOOP; mknod -m 660 $LOOP b 7 ${LOOP#/dev/loop}; losetup $LOOP $IMAGE && mount $LOOP /mnt"
 until_true 60 "status tells of the mount" problem "node2 has $IMAGE mounted at /mnt"
 expect 5 hactl vm start web
-expect_err "a host writes to its disk: .*mounted at /mnt"
+expect_err "disk in use: .*mounted at /mnt"
 on node1 crm_resource --resource web --meta --set-parameter target-role --parameter-value Started >/dev/null
 until_true 60 "every host refuses it" refused_everywhere
 ! runs >/dev/null || fail "it was started while node2 had its disk mounted"
 remedy=$(remedy "mounted at /mnt")
-[[ $remedy == "on node2: umount /mnt"* ]] || fail "the remedy is '$remedy'"
+[[ $remedy == "on node2: run 'umount /mnt'"* ]] || fail "the remedy is '$remedy'"
 on node2 umount /mnt
 until_true 120 "it is started as soon as the disk is its own again" runs
 until_true 60 "the problem is gone" no_problem "mounted at /mnt"
@@ -45,10 +45,12 @@ say "a VM is not started while a host has its disk mounted, and starts by itself
 
 # Somebody clears up.
 typed_as_said() { # PART: on the VM's host
-    local remedy
+    local remedy command
     remedy=$(remedy "$1")
+    command=${remedy##*: } # "on HOST: run 'COMMAND'" or "on HOST: ... with this command line: COMMAND"
+    [[ $command != "run '"*"'" ]] || command=${command:5:-1}
     say "typed $remedy"
-    expect 0 on "$host" sh -c "${remedy#*: }"
+    expect 0 on "$host" sh -c "$command"
     until_true 90 "the problem is gone" no_problem "$1"
 }
 host=$(vm_node web)
@@ -70,9 +72,9 @@ assert_once
 say "a VM whose image was renamed or deleted gets it back by what status says, and may move again"
 
 on node3 systemctl -q disable hactld
-until_true 120 "status tells of the next boot" problem "after its next boot hactld does not start by itself"
+until_true 120 "status tells of the next boot" problem "after the host's next boot, hactld will not start automatically"
 on node3 systemctl -q enable hactld
-until_true 120 "the problem is gone" no_problem "after its next boot"
+until_true 120 "the problem is gone" no_problem "after the host's next boot"
 say "a daemon that would not come back is told of before the boot"
 expect 0 hactl vm stop web
 expect 0 hactl vm remove web

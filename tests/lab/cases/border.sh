@@ -55,7 +55,7 @@ part_there_and_back() {
     local at
     at=$(host_of web) ADMIN=$(other_than "$at" "$OTHER")
     expect 5 hactl migrate web --to-uri "$URI"
-    expect_err "it runs on $at; type the command there"
+    expect_err "the VM is running on $at; run the command on that host"
     expect 2 hactl migrate web --to-uri /nowhere
     expect 2 hactl migrate web --to-uri "$URI" --to node2
     expect 0 send web
@@ -83,7 +83,7 @@ part_disks() {
     expect 0 hactl vm add --from-uri "$URI" --copy-storage --allow-local-disk ci
     until_true 60 "Pacemaker has it" runs ci
     whole_on "$(host_of ci)"
-    expect_err "kept on the other host as $IMAGE.moved-"
+    expect_err "kept on the source host as $IMAGE.moved-"
     on "$OTHER" sh -c "! test -e $IMAGE && rm $IMAGE.moved-*" || fail "the old image on $OTHER was not renamed"
     assert_no_restart ci
     assert_once
@@ -105,7 +105,7 @@ part_layout() {
     before=$(layout_of "$OTHER" "$file")
     run_there layout "$file"
     expect 1 take layout
-    expect_err "snapshots within its image"
+    expect_err "has internal snapshots"
     on "$OTHER" virsh -q qemu-monitor-command layout --hmp delvm old
     expect 0 take layout
     [[ $(layout_of "$ADMIN" "$file") == "$before" ]] || fail "the copy has $(layout_of "$ADMIN" "$file"), not $before"
@@ -155,7 +155,7 @@ part_taken() {
 EOF
     on "$OTHER" virsh -q define /tmp/other.xml
     expect 5 send web
-    expect_err "has a VM web already"
+    expect_err "already has a VM named web"
     on "$OTHER" virsh -q undefine web
     on "$OTHER" sh -c "sed -i 's|<name>web</name>|<name>web2</name><uuid>$uuid</uuid>|' /tmp/other.xml; virsh -q define /tmp/other.xml"
     expect 5 send web
@@ -163,7 +163,7 @@ EOF
     until_true 30 "it goes on as before" runs web
     on "$OTHER" virsh -q start web2
     expect 5 hactl vm add --from-uri "$URI" web2
-    expect_err "web has the same uuid"
+    expect_err "web has the same UUID"
     on "$OTHER" sh -c 'virsh -q destroy web2; virsh -q undefine web2'
     is_as_before web || fail "something is left of the refused moves"
     assert_no_restart web
@@ -331,9 +331,9 @@ part_no_answer() {
     on "$OTHER" systemctl kill --signal CONT libvirtd
     wait "$sender" || status=$?
     ((status == 5)) || fail "it ended with $status: $(<"$WORK/sent")"
-    grep -q "until the same command is run again" "$WORK/sent" || fail "it does not say that it is in doubt: $(<"$WORK/sent")"
+    grep -q "run the same command again (until then, the cluster does not manage the VM)" "$WORK/sent" || fail "it does not say that it is in doubt: $(<"$WORK/sent")"
     expect 5 hactl migrate web --to-uri "$URI"
-    expect_err "does not say whether it came"
+    expect_err "cannot determine whether the earlier migration to .* completed"
     lab heal
     until_true 120 "it is clear where it runs" is_settled web
     assert_no_restart web
@@ -351,9 +351,9 @@ part_power() {
     until_true 240 "its host is back" hactl_ready
     until_true 60 "half of it is gone on $OTHER" not_there ci
     [[ $(state ci) != running ]] || fail "it was started although it may run elsewhere"
-    hactl status | grep -q "ask that host: hactl migrate ci --to-uri" || fail "the status does not say what to do"
+    hactl status | grep -q "run 'hactl migrate ci --to-uri" || fail "the status does not say what to do"
     expect 5 hactl migrate ci --to-uri "$URI"
-    expect_err "the cluster has it again"
+    expect_err "the cluster manages the VM again"
     until_true 120 "it runs" runs ci
     whole_on "$(host_of ci)"
     assert_once
@@ -371,7 +371,7 @@ done
 if [[ " $* " == *" tls "* ]]; then
     expect 0 on node1 hactl pki init
     expect 5 on node2 hactl join node1
-    expect_err "node3 has its certificates"
+    expect_err "check the certificates on node3"
     expect 0 on node3 hactl join node1
     until_true 120 "every hactld reports and one leads" hactl_ready
 fi

@@ -6,7 +6,7 @@ source "$(dirname "$0")/lib.sh"
 LIBRARY=/usr/lib/x86_64-linux-gnu/libssh.so.4
 LOG=/var/log/pacemaker/pacemaker.log
 pacemaker_says() { on node3 tail -n "+$KNOWN" "$LOG" | grep -qE "$1"; }
-is_told() { hactl status | grep -q "agent can't run there"; }
+is_told() { hactl status | grep -q "resource agent cannot run on the host"; }
 is_off() { hactl vm list --json | jq -e '.vms[] | select(.name == "vm1") | .state == "stopped"'; }
 
 begin node3

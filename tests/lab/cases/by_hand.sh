@@ -25,7 +25,7 @@ expect_err "$home"
 expect 1 create_as "$ADMIN" vm1
 expect_err "$home"
 expect 1 create_as "$ADMIN" copy1
-expect_err "the disk of the cluster's VM vm1"
+expect_err "a disk of the cluster VM vm1"
 say "virsh create on $ADMIN: refused, with another uuid and another name too, and the reason names $home"
 
 on "$home" sh -c 'virsh dumpxml vm1 >/tmp/vm1.xml && virsh -q define /tmp/vm1.xml && virsh -q autostart vm1' >/dev/null

@@ -21,17 +21,17 @@ until_true 90 "the drains' own warning is over" calm
 FIRST_EVENT=$(last_event)
 lab guest xml vm7 | on "$ADMIN" sh -c 'cat >/tmp/vm7.xml'
 expect 4 hactl vm add --xml /tmp/vm7.xml --group nosuch
-expect_err "no group nosuch; there are: .*default"
+expect_err "no group named nosuch (existing groups: .*default"
 expect 0 hactl vm add --xml /tmp/vm7.xml --stopped
 size=$(hactl vm list --json | jq '.vms[] | select(.name == "vm7") | .mem_mib')
 
 room node1 $((3 * size))
 room node2 $((3 * size))
 expect 0 hactl capacity
-expect_out "every VM finds a place when any 1 host is lost"
+expect_out "all VMs can be restarted if any 1 host fails"
 room node2 $((2 * size))
 expect 3 hactl capacity
-expect_out "the loss of node3 would leave 1 of 6 VMs without a place"
+expect_out "a failure of node3 would leave 1 of 6 VMs with no host to restart on"
 expect 3 hactl capacity --lose 2
 until_true 60 "a warning event" said short
 hactl status --json | jq -e '.capacity_down == 1 and any(.problems[]; .subject == "capacity")' >/dev/null || fail "status is silent"
@@ -41,16 +41,16 @@ until_true 90 "the end of the warning" said enough
 say "a shortage was said once, and its end once"
 
 expect 5 hactl vm start vm7 --strict
-expect_err "with it the loss of node3 would leave 1 of .* VMs without a place"
+expect_err "after this change, a failure of node3 would leave 1 of .* VMs with no host to restart on"
 expect 0 hactl vm start vm7
-expect_err "warning: vm start vm7: with it the loss of node3"
+expect_err "warning: vm start vm7: after this change, a failure of node3"
 expect 0 hactl vm stop vm7
 say "a start that costs the last room is refused (--strict), or warned of"
 
 for node in node1 node2; do room "$node" $((size - 1)); done
 room node3 $((6 * size + size - 1))
 expect 0 hactl vm start vm7 --wait=no
-expect_err "no host has a place for vm7"
+expect_err "no host can run vm7, even without a host failure"
 until_true 90 "every host refuses vm7" refused_everywhere
 [[ -z $(vm_node vm7) ]] || fail "vm7 runs on $(vm_node vm7)"
 all_on node3 || fail "something made room for it"

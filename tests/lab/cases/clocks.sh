@@ -53,7 +53,7 @@ make_old() { # HOST ADDRESS
     lab clock "$1" 0
 }
 ended() { ! on "$1" openssl x509 -checkend 0 -noout -in /etc/pki/libvirt/servercert.pem; }
-fits() { on "$1" hactl pki show | grep -q 'no end'; }
+fits() { on "$1" hactl pki show | grep -q 'do not expire'; }
 
 lab down >/dev/null
 lab up --hosts 2 --plain --package "$(package)"
@@ -92,8 +92,8 @@ lab clock node2 $((-700 * DAY))
 powerless
 moves_both_ways
 hactl status >"$WORK/out"
-expect_out "node2: its clock is .* behind that of node1"
+expect_out "node2: the host's clock is .* behind the clock of node1"
 lab clock node2 0
-until_true 30 "the clock is right again" sh -c "$(declare -f on lab hactl); CASES='$CASES' ADMIN=node1; ! hactl status | grep -q 'its clock is'"
+until_true 30 "the clock is right again" sh -c "$(declare -f on lab hactl); CASES='$CASES' ADMIN=node1; ! hactl status | grep -q 'host.s clock is'"
 moves_both_ways
 say "one clock 700 days behind at boot, and set right: the VM moves there all the same, and status names the host"

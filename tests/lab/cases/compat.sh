@@ -43,21 +43,21 @@ add_guest() {
 begin node1
 add_guest sized "s|<mac |<mtu size='1500'/><mac |"
 add_guest shown "s|</devices>|<graphics type='vnc' autoport='yes' listen='10.71.0.1'/></devices>|"
-until_true 60 "nothing stands in the way of vm1" eval 'says vm1 0 "can move live to node2"'
+until_true 60 "nothing stands in the way of vm1" eval 'says vm1 0 "can migrate live to node2"'
 cat "$WORK/said"
 mark_ticks
 
 refuse
-refused vm1 "node1 does not get through to node2 by the TCP ports 49152-49215"
-hactl compat | grep -q "does not get through" || fail "the matrix does not say it"
+refused vm1 "node1 cannot reach the migration ports of node2, TCP 49152-49215"
+hactl compat | grep -q "cannot reach the migration ports" || fail "the matrix does not say it"
 say "shut ports are named, and no VM is sent there"
 
 # Pacemaker asks nobody: the agent knows what hactld knows.
-told() { on node1 grep -q "^vm1.*does not get through" /run/hactl/refused; }
+told() { on node1 grep -q "^vm1.*cannot reach the migration ports" /run/hactl/refused; }
 until_true 60 "the agent is told" told
 before=$(last_event)
 on node1 crm_resource --move -r vm1 -N node2 >/dev/null 2>&1 || true
-failed() { events_since "$before" | jq -e 'any(.[]; .kind == "move-failed" and .vm == "vm1" and (.text | test("does not get through")))'; }
+failed() { events_since "$before" | jq -e 'any(.[]; .kind == "move-failed" and .vm == "vm1" and (.text | test("cannot reach the migration ports")))'; }
 until_true 90 "Pacemaker's move is refused, with the reason" failed
 [[ $(arrivals) == 0 ]] || fail "a QEMU was started on the target"
 [[ $(vm_node vm1) == node1 ]] || fail "vm1 is on $(vm_node vm1)"
@@ -68,20 +68,20 @@ assert_no_restart
 say "a move that Pacemaker begins is refused in the same words, and the VM runs on"
 
 on node2 ip link set guest0 mtu 1400
-refused sized "br-guest lets packets of up to 1400 bytes out of node2, and the VM's network card sends up to 1500"
-until_true 60 "a VM without a size is only warned of" eval 'says vm2 11 "a guest that was set to larger ones loses them"'
+refused sized "br-guest has MTU 1400 on node2, but the VM's network interface has MTU 1500"
+until_true 60 "a VM without a size is only warned of" eval 'says vm2 11 "a guest that is set to the larger MTU will lose large packets"'
 on node2 ip link set guest0 mtu 1500
 say "a bridge that would lose the VM's packets is named"
 
-refused shown "the VM listens on 10.71.0.1, another host's address"
+refused shown "the VM listens on 10.71.0.1, which is another host's address"
 say "a console's address that the target lacks is named"
 
 expect 0 begin_backup node1 vm2
-refused vm2 "a backup of it runs"
+refused vm2 "a backup job is running"
 expect 0 on node1 virsh domjobabort vm2
 say "a backup is named"
 
-until_true 90 "nothing stands in the way any more" eval 'says vm1 0 "the move takes"'
+until_true 90 "nothing stands in the way any more" eval 'says vm1 0 "estimated migration time"'
 expect 0 hactl migrate vm1 --to node2
 [[ $(arrivals) == 1 ]] || fail "$(arrivals) QEMUs were started on the target for one move"
 assert_no_restart
@@ -94,7 +94,7 @@ rename br-guest br-lan
 until_true 60 "the bridge is missed" says vm1 5 "no bridge br-guest"
 printf 'version: 1\nnetworks:\n  node2:\n    br-guest: br-lan\n' | on node1 sh -c 'cat >/tmp/networks.yaml'
 expect 0 hactl apply -f /tmp/networks.yaml
-until_true 60 "node2 counts again" says vm1 0 "can move live to node2"
+until_true 60 "node2 counts again" says vm1 0 "can migrate live to node2"
 until_true 60 "the agent knows the name" on node1 grep -q br-lan /var/lib/hactl/networks
 mark_ticks
 expect 0 hactl migrate vm1 --to node2

@@ -8,7 +8,7 @@ VMS=(vm1 vm2)
 foretell() { # COMMAND: what the simulator says of it, from the cluster's own account
     on "$ADMIN" sh -c "hactl status --json | hactl-sim whatif --from - '$1'" >"$WORK/foretold" || fail "hactl-sim: $(<"$WORK/foretold")"
 }
-foretold() { sed -n "s/^  $1: from .* to \(node[0-9]*\), $2.*/\1/p" "$WORK/foretold"; } # VM live|started
+foretold() { sed -n "s/^  $1: from .* to \(node[0-9]*\), $2.*/\1/p" "$WORK/foretold"; } # VM live|restarted
 empty() { [[ -z $(vms_on "$1") ]]; }
 back() { # VM: it was restarted once, and ticks
     [[ $(restarts "$1") == 1 ]] && lab wait guest "$1" --timeout 2
@@ -49,14 +49,14 @@ rather=$(printf '%s\n' node1 node2 node3 | grep -vx "$lost" | tail -1)
 expect 0 hactl group create choosy tier=1 "prefer=$rather"
 expect 0 hactl group add choosy vm1
 foretell "power off $lost"
-[[ $(foretold vm1 started) == "$rather" ]] || fail "not foretold: $(<"$WORK/foretold")"
+[[ $(foretold vm1 restarted) == "$rather" ]] || fail "not foretold: $(<"$WORK/foretold")"
 mark_ticks
 lab wait guest vm1
 lab power off "$lost"
 until_true 60 "vm1 is back" back vm1
 [[ $(vm_node vm1) == "$rather" ]] || fail "vm1 is on $(vm_node vm1), not on $rather"
 for vm in "${VMS[@]}"; do
-    wanted=$([[ -n $(foretold "$vm" started) ]] && echo 1 || echo 0)
+    wanted=$([[ -n $(foretold "$vm" restarted) ]] && echo 1 || echo 0)
     [[ $(restarts "$vm") == "$wanted" ]] || fail "$vm: $(restarts "$vm") restarts, $wanted foretold"
 done
 expect 0 hactl group add default vm1

@@ -25,7 +25,7 @@ move() { hactl migrate ci --copy-storage "$@"; }
 left() { runs && [[ $(vm_node ci) != "$1" ]]; }
 copying() { on "$1" virsh domjobinfo ci | grep -q '^File processed: *[1-9]'; }
 other() { other_than "$(vm_node ci)"; }
-libvirt_answers() { ! hactl status | grep -q "libvirt can't be reached"; }
+libvirt_answers() { ! hactl status | grep -q "cannot connect to libvirt"; }
 begin_slowly() { # sets FROM and TO
     until_true 60 "libvirt answers on every host" libvirt_answers
     FROM=$(vm_node ci)
@@ -35,7 +35,7 @@ begin_slowly() { # sets FROM and TO
     until_true 60 "its disk is being copied" copying "$FROM"
 }
 
-tells_its_disk() { hactl migrate ci --to "$TO" --dry-run --copy-storage | grep -q "of disks along"; }
+tells_its_disk() { hactl migrate ci --to "$TO" --dry-run --copy-storage | grep -q "of disk data will be copied"; }
 
 part_refused() {
     local from
@@ -44,10 +44,10 @@ part_refused() {
     expect_err "copy-storage"
     until_true 30 "the size of its disk is known" tells_its_disk
     hactl migrate ci --to "$TO" --check --copy-storage >"$WORK/out" || [[ $? == 11 ]] || fail "not to be moved: $(<"$WORK/out")"
-    expect_out "disks are copied first"
+    expect_out "disk data is copied first"
     on "$TO" sh -c "echo somebody >$IMAGE"
     expect 1 move --to "$TO"
-    expect_err "has a file $IMAGE already"
+    expect_err "already has a file $IMAGE"
     [[ $(on "$TO" cat "$IMAGE") == somebody ]] || fail "somebody's file was changed"
     on "$TO" rm "$IMAGE"
     until_true 60 "it is where it was" runs_on "$from"

@@ -39,15 +39,15 @@ say "from $base to $((base + 32)) MiB, running: it waits for the next start, and
 
 # ---- two at once: vm edit was begun, and somebody else is quicker ----
 expect 5 on "$ADMIN" env VISUAL='edit() { hactl vm set vm1 --memory 112M; echo >>"$1"; }; edit' hactl vm edit vm1 </dev/null
-expect_err 'changed by somebody else'
-kept=$(sed -n 's/.*is kept in \([^,]*\),.*/\1/p' "$WORK/err")
+expect_err 'has changed since your change was prepared'
+kept=$(sed -n 's/.*your edits are saved in \([^ ]*\) .*/\1/p' "$WORK/err")
 on "$ADMIN" rm "$kept"
 say "of two who edit at once the second is told"
 
 # ---- what libvirt would not start is refused now, not then ----
 expect 5 on "$ADMIN" env VISUAL='edit() { sed -i s/utc/nonsense/ "$1"; }; edit' hactl vm edit vm1 </dev/null
 expect_err 'libvirt does not accept the definition'
-on "$ADMIN" rm "$(sed -n 's/.*is kept in \([^,]*\),.*/\1/p' "$WORK/err")"
+on "$ADMIN" rm "$(sed -n 's/.*your edits are saved in \([^ ]*\) .*/\1/p' "$WORK/err")"
 say "an edit that libvirt does not understand is refused"
 
 # ---- it migrates as what it was started with ----

@@ -71,7 +71,7 @@ part_cancelled() {
     until_true 60 "the copy is removed" on node2 test ! -e "$IMAGE"
     assert_decoy node2 "$LOCAL/safe-later.img"
     put_decoy node1 "$LOCAL/safe-later.img"
-    until_true 30 "a disk that would stay behind is named" refuses "would stay behind" migrate safe --to node3 --copy-storage --check
+    until_true 30 "a disk that would stay behind is named" refuses "next start, and would not be copied" migrate safe --to node3 --copy-storage --check
     expect 5 hactl storage move safe --to /srv/vms
     expect_err "not attached until its next start"
     assert_records safe vda
@@ -104,8 +104,8 @@ part_full() {
         qemu-img convert -c -O qcow2 raw $image; rm raw"
     until_true 60 "every hactld reports and one leads" hactl_ready
     add_writer node1 safe "$(disk_xml "$image" qcow2 vda)"
-    refuses "MiB free there" migrate safe --to node2 --copy-storage || fail "the lack of room is not named: $(<"$WORK/out")"
-    until_true 60 "the check counts what a compressed image holds" refuses "MiB free there" migrate safe --to node2 --copy-storage --check
+    refuses "MiB free on the target" migrate safe --to node2 --copy-storage || fail "the lack of room is not named: $(<"$WORK/out")"
+    until_true 60 "the check counts what a compressed image holds" refuses "MiB free on the target" migrate safe --to node2 --copy-storage --check
     remove_vm safe
 
     make_image node2 "$IMAGE" raw
@@ -114,7 +114,7 @@ part_full() {
     add_writer node2 safe "$(disk_xml "$IMAGE" raw vda)"
     on node2 fallocate -l 60M "$LOCAL/safe/other"
     expect 5 hactl storage move safe --to "$LOCAL/safe" --allow-local-disk
-    expect_err "make room"
+    expect_err "free up space"
     on node2 rm "$LOCAL/safe/other"
     expect 0 hactl storage move safe --to "$LOCAL/safe" --allow-local-disk --bandwidth 1 --wait=no
     until_true 30 "the copy has begun" on node2 sh -c "[ \$(stat -c %b $LOCAL/safe/safe.img) -gt 2048 ]"
@@ -173,7 +173,7 @@ part_snapshot() {
     for host in $(hosts); do on "$host" mkdir "$LOCAL/safe-b"; done
     expect 0 on node1 hactl storage move safe --to "$LOCAL/safe-b" --allow-local-disk
     expect 0 on node1 virsh snapshot-create-as safe s1 --disk-only --no-metadata
-    until_true 30 "the definition follows the snapshot" told "by a snapshot or a block job"
+    until_true 30 "the definition follows the snapshot" told "a snapshot or block job changed the disks"
     await_writes safe
     expect 0 hactl vm restart safe --force
     assert_records safe vda
@@ -191,7 +191,7 @@ part_roles() {
     expect 0 on node2 runuser -u safe-viewer -- hactl cpu baseline
     [[ $(<"$WORK/out") == "$(on node2 hactl cpu baseline)" ]] || fail "a viewer is shown another processor than root"
     ! on node2 runuser -u safe-viewer -- hactl storage cancel safe 2>"$WORK/err" || fail "a viewer has cancelled a copy"
-    expect_err "only an operator"
+    expect_err "requires the operator role"
     expect 0 on node2 runuser -u safe-operator -- hactl storage cancel safe
     for user in safe-viewer safe-operator; do on node2 userdel "$user"; done
     say "a viewer sees copies and the common processor, and an operator cancels a copy"

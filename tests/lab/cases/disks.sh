@@ -42,7 +42,7 @@ expect_err "by-id"
 until_true 60 "web runs on node1" runs_on node1
 until_true 60 "node2 is said to have another disk" foreign node2
 expect 5 hactl migrate web --to node2
-expect_err "another disk\|foreign"
+expect_err "the disk is not the same\|foreign"
 say "a move to a host whose /dev/sdb is another VM's disk is refused"
 
 [[ $ADMIN != node1 ]] || ADMIN=node3
@@ -68,7 +68,7 @@ done
 expect 0 hactl vm add --allow-local-disk --xml /tmp/clone1.xml
 expect 0 hactl vm add --allow-local-disk --xml /tmp/clone2.xml
 expect 5 hactl vm add --xml /tmp/golden.xml
-expect_err "on which a disk of clone[12] is based"
+expect_err "a backing image of clone[12]"
 say "two clones of a template run; the template itself is refused"
 for name in clone1 clone2; do
     expect 0 hactl vm stop "$name"
@@ -76,7 +76,7 @@ for name in clone1 clone2; do
 done
 expect 0 hactl vm add --xml /tmp/golden.xml
 expect 5 hactl vm add --allow-local-disk --xml /tmp/clone1.xml
-expect_err "based on .*golden, to which golden writes"
+expect_err "uses the backing image .*golden, which is written to by golden"
 expect 0 hactl vm stop golden
 expect 0 hactl vm remove golden
 say "and while the template runs, no clone of it is taken"

@@ -74,7 +74,7 @@ on node1 crm_attribute -n stonith-enabled -v false # as after a wrong confirmati
 note_log
 lab service node2 kill pacemaker
 lab service node2 kill corosync
-until_true 90 "the start elsewhere is refused" refused 'node2 counts as lost'
+until_true 90 "the start elsewhere is refused" refused 'node2 is considered lost'
 say "lost but alive: nothing is started, and the reason says so"
 lab service node2 start corosync
 lab service node2 start pacemaker

@@ -19,7 +19,7 @@ set_parameter pcmk_reboot_timeout 8s # else an attempt that is in vain takes a m
 
 # All is well.
 expect 0 hactl fence check
-expect_out 'fence-node2 answers here'
+expect_out 'fence-node2 responds to this host'
 for node in node1 node2 node3; do gap_is "$node" none || fail "$node can't be fenced: $(gap_of "$node")"; done
 say "fence check: every host is covered, every device answers"
 
@@ -50,7 +50,7 @@ expect 12 hactl fence check --json
 findings | grep -qx fence-failed || fail "fence check does not name the device: $(findings)"
 events_since "$FIRST_EVENT" | jq -e 'any(.[]; .kind == "fencing" and .node == "node3")' >/dev/null || fail "no event says so"
 expect 5 hactl fence confirm node3 --yes
-expect_err 'still hears'
+expect_err 'still receives messages from'
 expect 5 hactl fence test node3 --yes
 say "a wrong password: named by status, events and fence check; a host that is alive can't be confirmed"
 

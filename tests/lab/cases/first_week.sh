@@ -40,9 +40,9 @@ expect 12 hactl check
 expect_out "1 error, 0 warnings"
 expect 0 hactl init --name prod node1=10.71.0.1 node2=10.71.0.2 node3=10.71.0.3
 until_true 30 "status names the next step, and nothing else" \
-    sh -c "'$CASES/../lab' exec node1 hactl status | grep -q 'on node2, node3: hactl join node1'"
+    sh -c "'$CASES/../lab' exec node1 hactl status | grep -q \"run 'hactl join node1' on any missing host (node2, node3)\""
 expect 10 hactl init --timeout 4s
-expect_err "waiting for quorum: 1 of its 3 hosts has joined"
+expect_err "waiting for quorum: this host sees 1 of 3 hosts"
 for host in node2 node3; do expect 0 on "$host" hactl join node1; done
 until_true 60 "three hosts are one cluster" same_everywhere node1 node2 node3
 for host in node1 node2 node3 node4; do on "$host" sh -c 'umask 077; mkdir -p /etc/hactl/fence; echo fencing >/etc/hactl/fence/bmc'; done
@@ -53,7 +53,7 @@ lab wait guest web1
 mark_ticks
 say "three plain hosts are a cluster, and each step was named"
 
-refused "in the cluster already" node add node2=10.71.0.9
+refused "already in the cluster" node add node2=10.71.0.9
 expect 0 hactl node add node4=10.71.0.4 --dry-run
 expect_out "+        name: node4"
 until_true 10 "--dry-run changes nothing" same_everywhere node1 node2 node3
@@ -76,22 +76,22 @@ cibadmin --delete --scope status --xml-text "<node_state uname='$3'/>"
 EOF
 # shellcheck disable=SC2016
 expect 10 on node1 sh -c 'PATH=/root/deaf:$PATH hactl node remove node3'
-expect_err "type the same again"
+expect_err "run this command again"
 expect 0 hactl node remove node3
-expect_out "Pacemaker has forgotten node3"
+expect_out "removed node3 from Pacemaker"
 refused_again=$(hactl node remove node3 2>&1) && fail "a host that has gone can be removed again"
-[[ $refused_again == *"has no node node3"* ]] || fail "it says: $refused_again"
+[[ $refused_again == *"has no host node3"* ]] || fail "it says: $refused_again"
 until_true 60 "three are left" same_everywhere node1 node2 node4
 until_true 30 "nothing is left of node3" no_word_of node3
 expect 6 on node3 hactl status
-expect_err "in no cluster yet"
+expect_err "not in a cluster yet"
 say "a host left in good order"
 
 [[ $(vm_node web1) == node1 ]] || expect 0 hactl migrate web1 --to node1
 lab power off node4 --hold
 until_true 120 "node4 is fenced" is_off node4
 expect 0 hactl node remove node4
-expect_out "it was off"
+expect_out "the host was off"
 until_true 60 "two are left" same_everywhere node1 node2
 [[ $(on node1 corosync-quorumtool -s) == *2Node* ]] || fail "two hosts, and corosync is not in its mode for two"
 lab power on node4

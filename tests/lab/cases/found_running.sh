@@ -30,7 +30,7 @@ follows() { # VM
     local id top=$POOL/$1-top.qcow2
     id=$(domain_id "$1")
     snapshot "$1" "$top"
-    until_true 60 "the definition of $1 follows" has_event "$1" "disks were changed"
+    until_true 60 "the definition of $1 follows" has_event "$1" "changed the disks of the running VM"
     same_guest "$1" "$id"
     expect 0 hactl vm restart "$1" --force
     until_true 120 "$1 runs again" at_rest "$1"

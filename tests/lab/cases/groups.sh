@@ -15,9 +15,9 @@ expect 0 hactl group create stop evacuation=stop
 expect 0 hactl group create db tier=1
 expect 0 hactl group create web after=db
 expect 5 hactl group create web
-expect_err 'exists already'
+expect_err 'already exists'
 expect 5 hactl group set db after=web
-expect_err 'wait for each other'
+expect_err 'the groups have a circular dependency'
 expect 5 hactl group add apart vm1 vm2
 expect_err 'vm1 on node3, vm2 on node3'
 say "bad settings, a second web, a circle, and a hard rule that running VMs break are refused"
@@ -41,7 +41,7 @@ parked() { hactl vm list --json | jq -e '.vms[] | select(.name == "vm4") | .park
 say "while one may not leave, none is shut down in vain"
 expect 0 hactl migrate vm3 --to node2
 until_true 60 "the drain goes on, and vm4 is shut down" parked
-hactl status | grep -q 'to start again with its undrain: vm4' || fail "status does not say what stopped vm4"
+hactl status | grep -q 'shut down until the undrain: vm4' || fail "status does not say what stopped vm4"
 for vm in vm1 vm2 vm3 vm5 vm6; do assert_no_restart "$vm"; done
 until_true 60 "only the rules are left" only_rules
 say "drained: apart, never touched, shut down, and the others live under their order"

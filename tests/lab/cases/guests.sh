@@ -42,17 +42,17 @@ break_guest vm1 p
 until_true 120 "vm1 is ill" is vm1 ill
 expect 0 on "$(vm_node vm1)" crm_resource --resource vm1 --force-check
 [[ $(births_now vm1) == 0 ]] || fail "vm1 was restarted, though its group has its guests only reported"
-! told vm1 'started again' >/dev/null || fail "an event says that vm1 is started again"
+! told vm1 'be restarted' >/dev/null || fail "an event says that vm1 is started again"
 say "vm1, whose kernel panicked, was left as it is"
 expect 0 hactl group set gvm1 on_unhealthy=restart
 until_true 120 "vm1 was restarted after its panic" born vm1 1
 say "and started anew when its group wanted that"
 
 break_guest vm2 a
-until_true 120 "vm2 is told as ill" told vm2 'does not answer any more'
+until_true 120 "vm2 is told as ill" told vm2 'has stopped responding'
 until_true 120 "vm2 was restarted for its agent" born vm2 1
-told vm2 'restart asked by hactl' >/dev/null || fail "no event says why vm2 was restarted"
-told vm2 'kept in /var/lib/hactl/guests/vm2-' >/dev/null || fail "no event says what was kept of vm2"
+told vm2 'restart requested by hactl' >/dev/null || fail "no event says why vm2 was restarted"
+told vm2 'saved in /var/lib/hactl/guests/vm2-' >/dev/null || fail "no event says what was kept of vm2"
 dumped() { # as QEMU writes it
     local host
     for host in $(hosts); do on "$host" sh -c 'head -qc 16 /var/lib/hactl/guests/vm2-*.dump' 2>/dev/null || true; done | grep -aqE 'makedumpfile|KDUMP'

@@ -16,8 +16,8 @@ for host in node1 node2; do lab cut "$host" storage; done # their way to the BMC
 lab cut node3 cluster
 until_true 90 "node3 is seen to live" sign_is node3 isolated
 expect 5 hactl fence confirm node3 --yes
-expect_err "wrote to file:/srv/shared"
-said "it is fenced all the same" || fail "no event says that node3 lives"
+expect_err "wrote a heartbeat to file:/srv/shared"
+said "the host must still be fenced" || fail "no event says that node3 lives"
 say "cut off and not fenced: isolated, and not taken for off"
 
 lab power off node3 --hold

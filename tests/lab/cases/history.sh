@@ -40,14 +40,14 @@ until_true 180 "all VMs run" all_run
 until_true 60 "every host tells the same" same_everywhere
 hactl failover show "$lost" --json | jq -S . | diff "$WORK/before" - || fail "the failover reads differently"
 expect 0 hactl events "$lost" --since "@$NIGHT_S"
-expect_out "$lost is lost, declared so"
+expect_out "$lost was declared lost"
 expect 4 hactl events no-such-thing
 say "the events and the failover of before are there, the same on every host"
 
 for host in $(hosts); do
-    doubled=$(journal "$host" | grep -E ' is lost, declared so | is fenced, |failover of |leads, term ' | sed 's/^heard later, of [^:]*:[0-9:]* *//' | sort | uniq -d)
+    doubled=$(journal "$host" | grep -E ' was declared lost | was fenced [0-9.]+ s after |failover of |is the leader, term ' | sed 's/^earlier event, from [^:]*:[0-9:]* *//' | sort | uniq -d)
     [[ -z $doubled ]] || fail "the journal of $host has twice: $doubled"
-    [[ $host == "$lost" || $(journal "$host" | grep -c "$lost is lost, declared so") == 1 ]] || fail "the journal of $host does not have the loss of $lost once"
+    [[ $host == "$lost" || $(journal "$host" | grep -c "$lost was declared lost") == 1 ]] || fail "the journal of $host does not have the loss of $lost once"
 done
 say "no journal has an event twice"
 assert_clean
