@@ -38,11 +38,26 @@ static gboolean begins_command(const char *at)
     return !g_str_has_prefix(at, "hactl ") || is_one_of(verbs, next, strcspn(next, " ,;:.()'`"));
 }
 
+/* An argument may have quotes of its own (ha_vm_name_typed): 'hactl vm start "Bob's"', 'hactl vm start 'a$b''. */
+static const char *end_of_quoted(const char *at, char quote)
+{
+    for (; *at; at++) {
+        gboolean escaped = g_str_has_prefix(at, "\\''"); /* as in 'a'\''b' */
+        gboolean opens = escaped || *at == '"' || (*at == '\'' && at[-1] == ' ');
+        const char *start = escaped ? at + 2 : at, *closing = opens ? strchr(start + 1, *start) : NULL;
+        if (closing)
+            at = closing;
+        else if (*at == quote)
+            break;
+    }
+    return at;
+}
+
 /* Returns: where it ends. @quote: what it stands in; 0: nothing. */
 static const char *end_of(const char *at, char quote)
 {
     if (quote)
-        return at + strcspn(at, (const char[]){quote, 0});
+        return end_of_quoted(at, quote);
     const char *end = at + strcspn(at, ";,()");
     for (guint i = 0; afterwards[i]; i++) {
         const char *cut = strstr(at, afterwards[i]);

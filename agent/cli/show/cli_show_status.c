@@ -160,9 +160,11 @@ static void show_drains(const CliStyle *style, const Hactl__View *view, GString 
                 age, node->n_vms, node->n_vms == 1 ? "" : "s");
             continue;
         }
-        g_string_append_printf(out, "  %s: %s, %u VM%s on the host, requested by %s %s ago\n", node->node,
+        g_autofree char *line = g_strdup_printf("%s: %s, %u VM%s on the host, requested by %s %s ago", node->node,
             cli_show_drain_state(node), node->n_vms, node->n_vms == 1 ? "" : "s",
             node->drain_by ? node->drain_by : "an administrator", age);
+        g_autofree char *wrapped = cli_show_wrap(style, line, 2);
+        g_string_append_printf(out, "  %s\n", wrapped);
         if (node->drain_why) {
             g_autofree char *why = cli_show_wrap(style, node->drain_why, 4);
             g_string_append_printf(out, "    %s\n", why);

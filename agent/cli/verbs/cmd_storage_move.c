@@ -167,7 +167,7 @@ static gboolean conclude(const Move *move, const DkJob *job, const DkState *stat
 {
     add_result(move, job, state);
     if (state->kind != DK_STATE_MOVED) {
-        g_autofree char *why = g_strdup_printf("%s was not moved, and the unfinished copy was discarded: %s", job->disk,
+        g_autofree char *why = g_strdup_printf("%s was not moved: %s; the unfinished copy was discarded", job->disk,
             state->why ? state->why : "the storage move was canceled");
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: %s", move->title, why);
         return FALSE;
