@@ -96,7 +96,7 @@ static void serve_definition(const Film *film, int fd, const WireCall *call)
 /* node3 may not be lost: vm6 would find no place. */
 static void serve_capacity(Film *film, int fd, const WireCall *call)
 {
-    HaCapacityVm vm = {(char *)"vm6", 512, (char *)"needs 512 MiB; of the 2 hosts left the emptiest has 80 MiB"};
+    HaCapacityVm vm = {(char *)"vm6", 512, (char *)"needs 512 MiB, and the 2 remaining hosts that can run it have at most 80 MiB free"};
     HaCapacityLoss loss = {
         .hosts = g_ptr_array_new(), .n_vms = 2, .mem_mib = 1024, .down = g_ptr_array_new(), .n_short = 1};
     HaCapacity capacity = {

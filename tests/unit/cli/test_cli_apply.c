@@ -116,12 +116,12 @@ static void applied_in_one_request(void **state)
     g_autofree char *path = file_in(server, "c.yaml", manifest_of_two);
     g_auto(Run) run = HACTL(server, "apply", "-f", path);
     assert_string_equal(run.err, "");
-    assert_string_equal(run.out, "+ groups.db: tier 3 to 1\n"
-                                 "+ vms.new: to group db, is started\n"
-                                 "~ vms.vm1: group default to db\n"
+    assert_string_equal(run.out, "+ groups.db: tier from 3 to 1\n"
+                                 "+ vms.new: to group db, will be started\n"
+                                 "~ vms.vm1: group default -> db\n"
                                  "  vms.vm2: not in the manifest\n"
                                  "  groups.default: in use\n"
-                                 "3 changes written; 'hactl status' shows the VMs start\n");
+                                 "3 changes written; run 'hactl status' to see the VMs start\n");
     assert_int_equal(run.exit, CLI_EXIT_DONE);
     assert_int_equal(played.n_kept, 1);
     assert_int_equal(played.n_requests, 1);
@@ -192,8 +192,8 @@ static void problems_of_the_file(void **state)
     g_autoptr(CliServer) server = cli_server_new(play, &played);
     g_autofree char *path = file_in(server, "c.yaml", "version: 1\ngroup: {}\nvms: {vm1: {runing: yes}}\n");
     g_auto(Run) run = HACTL(server, "apply", "-f", path);
-    g_autofree char *expected = g_strdup_printf("%s:2:1: the manifest has no key \"group\"; did you mean groups?\n"
-                                                "%s:3:13: VM vm1 has no key \"runing\"; did you mean running?\n"
+    g_autofree char *expected = g_strdup_printf("%s:2:1: the manifest: unknown key \"group\"; did you mean groups?\n"
+                                                "%s:3:13: VM vm1: unknown key \"runing\"; did you mean running?\n"
                                                 "hactl: apply: %s has 2 problems; nothing was changed\n",
         path, path, path);
     assert_string_equal(run.err, expected);
@@ -210,11 +210,11 @@ static void refusals_of_the_cluster(void **state)
     g_autoptr(CliServer) server = cli_server_new(play, &played);
     g_autofree char *path = file_in(server, "c.yaml", "version: 1\nvms:\n  vm1: {running: no}\n  vm9: {}\n");
     g_auto(Run) run = HACTL(server, "apply", "-f", path);
-    g_autofree char *first = g_strdup_printf("%s:3:3: vms.vm1: runs, and is to be stopped; ", path);
+    g_autofree char *first = g_strdup_printf("%s:3:3: vms.vm1: is running, but the manifest lists it as stopped; ", path);
     g_autofree char *second = g_strdup_printf("\n%s:4:3: vms.vm9: is new and has no definition; ", path);
     assert_true(g_str_has_prefix(run.err, first));
     assert_non_null(strstr(run.err, second));
-    assert_non_null(strstr(run.err, "\nhactl: apply: 2 things stand in the way; nothing was changed\n"));
+    assert_non_null(strstr(run.err, "\nhactl: apply: 2 problems prevent applying the manifest; nothing was changed\n"));
     assert_int_equal(run.exit, CLI_EXIT_REFUSED);
     assert_int_equal(played.n_requests, 0);
     g_unlink(path);

@@ -57,9 +57,9 @@ static HaCompat *answer(const Cluster *cluster, const WireCall *call)
     guint n_vms = call->vm ? 1 : 120;
     if (cluster->refused)
         add_case(compat, HA_BLOCK_NODE_BRIDGE, "a network bridge is missing: no bridge br7",
-            "create the bridge on the node", 1, n_vms);
+            "create the bridge on the host", 1, n_vms);
     if (cluster->warned)
-        add_case(compat, HA_BLOCK_NONE, "this move can't be taken back for certain", "upgrade node9", 2, n_vms);
+        add_case(compat, HA_BLOCK_NONE, "the VM may be unable to migrate back", "upgrade node9", 2, n_vms);
     if (call->vm && !cluster->refused) {
         HaCompatWay way = {"node1", {11600, 15000, 20300, 1000, 480, cluster->stubborn}};
         g_array_append_val(compat->ways, way);
@@ -93,9 +93,9 @@ static void a_large_cluster_fits_a_screen(void **state G_GNUC_UNUSED)
     g_auto(Run) run = run_hactl(cli_server_path(server), (const char *const[]){"compat", NULL});
     assert_int_equal(run.exit, CLI_EXIT_DONE);
     assert_true(lines(run.out) <= 6);
-    assert_non_null(strstr(run.out, "880 of 1000 VMs can go to any of the 32 hosts; not so:"));
+    assert_non_null(strstr(run.out, "880 of 1000 VMs can migrate to any of the 32 hosts; exceptions:"));
     assert_non_null(strstr(run.out, "web1 web2 web3 web4 and 116 more"));
-    assert_non_null(strstr(run.out, "no bridge br7; create the bridge on the node"));
+    assert_non_null(strstr(run.out, "no bridge br7; create the bridge on the host"));
     g_auto(Run) json = run_hactl(cli_server_path(server), (const char *const[]){"compat", "--json", NULL});
     g_autofree char *wrong = cli_schema_check("compat.json", json.out);
     if (wrong)
@@ -110,12 +110,12 @@ static void a_check_says_what_and_how_long(void **state G_GNUC_UNUSED)
         const char *said[3];
     } rows[] = {
         {{.n_nodes = 3}, CLI_EXIT_DONE,
-            {"web1, on node9: can move live to node1", "takes 12-20 s, and the guest stands still for up to 0.5 s",
+            {"web1, on node9: can migrate live to node1", "estimated migration time 12-20 s, downtime up to 0.5 s",
                 ""}},
-        {{.n_nodes = 3, .stubborn = TRUE}, CLI_EXIT_DONE, {"it may not converge", "", ""}},
-        {{.n_nodes = 3, .warned = TRUE}, CLI_EXIT_WARNINGS, {"can't be taken back for certain; upgrade node9", "", ""}},
+        {{.n_nodes = 3, .stubborn = TRUE}, CLI_EXIT_DONE, {"the migration may not converge", "", ""}},
+        {{.n_nodes = 3, .warned = TRUE}, CLI_EXIT_WARNINGS, {"may be unable to migrate back; upgrade node9", "", ""}},
         {{.n_nodes = 3, .refused = TRUE}, CLI_EXIT_REFUSED,
-            {"web1, on node9: no host can take it live", "no bridge br7", "create the bridge"}},
+            {"web1, on node9: cannot migrate live to any host", "no bridge br7", "create the bridge"}},
     };
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
         Cluster cluster = rows[i].cluster;
@@ -141,7 +141,7 @@ static void a_check_without_a_target_needs_one_host(void **state G_GNUC_UNUSED)
         Cluster cluster = {.n_nodes = 1, .refused = refused};
         g_autoptr(CliServer) server = cli_server_new(play, &cluster);
         g_auto(Run) run = run_hactl(cli_server_path(server), (const char *const[]){"migrate", "web1", "--check", NULL});
-        assert_non_null(strstr(run.out, refused ? "no host can take it live" : "can move live to"));
+        assert_non_null(strstr(run.out, refused ? "cannot migrate live to any host" : "can migrate live to"));
         assert_int_equal(run.exit, refused ? CLI_EXIT_REFUSED : CLI_EXIT_DONE);
     }
 }
@@ -174,7 +174,7 @@ static void a_check_is_of_what_was_typed(void **state G_GNUC_UNUSED)
     g_auto(Run) run = run_hactl(cli_server_path(server),
         (const char *const[]){"migrate", "web1", "--to=node1", "--check", "--policy=night", "--transport=zstd", NULL});
     assert_string_equal(heard, "night zstd");
-    assert_string_equal(run.out, "web1 runs on node1 already\n");
+    assert_string_equal(run.out, "web1 is already running on node1\n");
     assert_int_equal(run.exit, CLI_EXIT_DONE);
 }
 

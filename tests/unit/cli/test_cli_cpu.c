@@ -41,7 +41,7 @@ static void another_hypervisor_is_refused(void **state G_GNUC_UNUSED)
     g_autoptr(GError) error = NULL;
     assert_null(put("<domain type='qemu'><name>web1</name></domain>", &error));
     assert_int_equal(error->code, CLI_EXIT_REFUSED);
-    assert_non_null(strstr(error->message, "VM of qemu"));
+    assert_non_null(strstr(error->message, "domain type is qemu"));
 }
 
 int main(void)

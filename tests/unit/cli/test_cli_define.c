@@ -34,20 +34,20 @@ static void definitions_are_read(void **state)
     run_assert_error(&oversized, CLI_EXIT_REFUSED, "larger than 256 KiB");
     assert_true(g_file_set_contents(path, "<domain>\0\377</domain>", 19, NULL));
     g_auto(Run) binary = HACTL(server, "vm", "add", "--xml", path);
-    run_assert_error(&binary, CLI_EXIT_REFUSED, "no UTF-8 text");
+    run_assert_error(&binary, CLI_EXIT_REFUSED, "not valid UTF-8");
     g_auto(Run) directory = HACTL(server, "vm", "add", "--xml", cli_server_dir(server));
     run_assert_error(&directory, CLI_EXIT_FAILED, "directory");
     g_auto(Run) neither = HACTL(server, "vm", "add");
     run_assert_error(&neither, CLI_EXIT_USAGE, "--xml");
     g_auto(Run) both = HACTL(server, "vm", "add", "--xml", path, "--from-libvirt", "vm1");
-    run_assert_error(&both, CLI_EXIT_USAGE, "two sources");
+    run_assert_error(&both, CLI_EXIT_USAGE, "two definitions given");
     assert_int_equal(film.n_requests, 0);
 
     assert_true(g_file_set_contents(
         path, "<domain type='kvm'><metadata><name>no</name></metadata><name>vm2</name></domain>", -1, NULL));
     g_auto(Run) good = HACTL(server, "vm", "add", "--xml", path);
     assert_int_equal(good.exit, CLI_EXIT_DONE);
-    assert_string_equal(good.out, "vm2 was added and runs on node1\n");
+    assert_string_equal(good.out, "vm2 was added and is running on node1\n");
     assert_int_equal(film.request->kind, HA_REQUEST_VM_ADD);
     assert_true(film.request->running);
 }
@@ -61,8 +61,8 @@ static void a_definition_is_checked(void **state)
     static const struct {
         const char *action, *head;
         CliExit exit;
-    } rows[] = {{"destroy", "a: accepted; it may move live\n", CLI_EXIT_DONE},
-        {"restart", "a: accepted with 1 warning; it may move live\n", CLI_EXIT_WARNINGS}};
+    } rows[] = {{"destroy", "a: accepted; live migration is possible\n", CLI_EXIT_DONE},
+        {"restart", "a: accepted with 1 warning; live migration is possible\n", CLI_EXIT_WARNINGS}};
     g_autofree char *path = g_build_filename(g_get_tmp_dir(), "hactl-check-XXXXXX", NULL);
     int fd = g_mkstemp(path);
     assert_true(fd >= 0);
@@ -89,7 +89,7 @@ static void a_definition_is_checked(void **state)
     assert_non_null(strstr(refused.out, "refused"));
     const char *const both_words[] = {"vm", "add", "--check", path, "--xml", path, NULL};
     g_auto(Run) both = run_hactl("/nonexistent/hactld.sock", both_words);
-    run_assert_error(&both, CLI_EXIT_USAGE, "--check FILE adds nothing");
+    run_assert_error(&both, CLI_EXIT_USAGE, "--check cannot be combined with --xml");
     g_unlink(path);
 }
 
@@ -116,8 +116,8 @@ static void a_vm_is_resized(void **state)
     g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, FILM_WANTED, -1);
     g_auto(Run) run = HACTL(server, "vm", "set", "vm1", "--memory", "512M", "--vcpu=4");
     assert_string_equal(run.err, "");
-    assert_string_equal(
-        run.out, "vm1 is changed; it takes effect at its next start; if it runs: hactl vm restart vm1\n");
+    assert_string_equal(run.out, "the definition of vm1 was changed, which takes effect at the next start; if the VM "
+                                 "is running, run 'hactl vm restart vm1' to apply it now\n");
     assert_int_equal(film.request->kind, HA_REQUEST_VM_DEFINE);
     assert_string_equal(film.request->vm, "vm1");
     assert_string_equal(film.request->expected, hash); /* it was made from that one */
@@ -165,14 +165,14 @@ static void what_waits_is_shown(void **state)
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) diff = HACTL(server, "vm", "diff", "vm1");
     assert_string_equal(diff.err, "");
-    assert_true(g_str_has_prefix(diff.out, "--- vm1, as it runs ("));
+    assert_true(g_str_has_prefix(diff.out, "--- vm1, running definition ("));
     assert_non_null(strstr(diff.out, "\n-  <memory unit='GiB'>1</memory>\n+  <memory unit='GiB'>2</memory>\n"));
     g_auto(Run) show = HACTL(server, "vm", "show", "vm1");
-    assert_non_null(strstr(show.out, "a changed definition waits for the next start"));
+    assert_non_null(strstr(show.out, "a changed definition takes effect at the next start"));
     g_auto(Run) unnoted = HACTL(server, "vm", "diff", "vm2");
-    assert_non_null(strstr(unnoted.out, "was not noted"));
+    assert_non_null(strstr(unnoted.out, "was started with is unknown"));
     g_auto(Run) ghost = HACTL(server, "vm", "diff", "ghost");
-    run_assert_error(&ghost, CLI_EXIT_UNKNOWN, "no VM ghost");
+    run_assert_error(&ghost, CLI_EXIT_UNKNOWN, "no VM named ghost");
 }
 
 /* hactl vm edit vm1 with an editor that is a shell command; its file is the command's last argument. */
@@ -196,8 +196,8 @@ static void a_definition_is_edited(void **state)
     assert_string_equal(same.out, "vm1 was not changed\n");
     assert_int_equal(film.n_requests, 0);
     g_auto(Run) changed = edit(server, "sed -i s/2/3/ \"$1\"");
-    assert_string_equal(
-        changed.out, "vm1 is changed; it takes effect at its next start; if it runs: hactl vm restart vm1\n");
+    assert_string_equal(changed.out, "the definition of vm1 was changed, which takes effect at the next start; if the "
+                                     "VM is running, run 'hactl vm restart vm1' to apply it now\n");
     assert_string_equal(film.request->expected, hash);
     assert_memory_equal(g_bytes_get_data(film.xml, NULL), "<domain>\n  <name>vm1</name>\n  <memory unit='GiB'>3", 49);
     g_auto(Run) broken = edit(server, "false");
@@ -217,9 +217,9 @@ static void a_refused_edit_is_kept(void **state)
     g_auto(Run) run = edit(server, "sed -i s/2/3/ \"$1\"");
     assert_int_equal(run.exit, CLI_EXIT_REFUSED);
     assert_non_null(strstr(run.err, "somebody else was quicker"));
-    const char *kept = strstr(run.err, "is kept in ");
+    const char *kept = strstr(run.err, "are saved in ");
     assert_non_null(kept);
-    g_autofree char *path = g_strndup(kept + 11, strcspn(kept + 11, ","));
+    g_autofree char *path = g_strndup(kept + 13, strcspn(kept + 13, " "));
     g_autofree char *text = NULL;
     GStatBuf st;
     assert_int_equal(g_stat(path, &st), 0);

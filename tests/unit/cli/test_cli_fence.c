@@ -49,7 +49,7 @@ static void parameters_are_checked_against_the_agent(void **state)
         {"node1", {"ipaddr", "username"}, NULL},
         {"node1", {"ip", "pcmk_delay_base", "pcmk_reboot_timeout"}, NULL},
         {NULL, {"ip", "pcmk_host_map"}, NULL},
-        {"node1", {"username"}, "needs ip"},
+        {"node1", {"username"}, "requires the parameter ip"},
         {"node1", {"ip", "usrename"}, "did you mean username?"},
         {"node1", {"ip", "frobnicate"}, "has no parameter frobnicate"},
         {"node1", {"ip", "pcmk_reboot_colour"}, "has no parameter"},
@@ -109,10 +109,10 @@ static void passwords_stay_out_of_sight(void **state)
         {by_file, FALSE, "password_script", "cat '", "every host", NULL},
         {token_by_file, FALSE, "token", "geheim", "haclient", NULL}, /* the agent has no script for it */
         {"password=x", TRUE, "password", "x", "haclient", NULL},
-        {"password=x", FALSE, NULL, NULL, NULL, "in clear"},
-        {by_open_file, FALSE, NULL, NULL, NULL, "chmod 600"},
-        {"password=@relative", FALSE, NULL, NULL, NULL, "whole path"},
-        {"password=@/nonexistent/x", FALSE, NULL, NULL, NULL, "it does not exist"},
+        {"password=x", FALSE, NULL, NULL, NULL, "in clear text"},
+        {by_open_file, FALSE, NULL, NULL, NULL, "change its mode to 600"},
+        {"password=@relative", FALSE, NULL, NULL, NULL, "path must be absolute"},
+        {"password=@/nonexistent/x", FALSE, NULL, NULL, NULL, "the file does not exist"},
         {"password=", FALSE, NULL, NULL, NULL, "NAME=VALUE"},
         {"password", FALSE, NULL, NULL, NULL, "NAME=VALUE"},
         {"=x", FALSE, NULL, NULL, NULL, "NAME=VALUE"},
@@ -208,15 +208,15 @@ static void a_test_is_guarded(void **state)
         const char *says;
     } rows[] = {
         {drained, "node3", FALSE, 0, NULL},
-        {drained, "node9", FALSE, CLI_EXIT_UNKNOWN, "no node"},
+        {drained, "node9", FALSE, CLI_EXIT_UNKNOWN, "no host"},
         {with_vms, "node3", FALSE, CLI_EXIT_REFUSED, "hactl drain node3"},
         {with_vms, "node3", TRUE, 0, NULL},
         {only_empty, "node3", FALSE, CLI_EXIT_REFUSED, "not drained"},
         {another_offline, "node3", TRUE, CLI_EXIT_REFUSED, "node2 is offline"},
-        {offline, "node3", TRUE, CLI_EXIT_REFUSED, "only a host that is online"},
+        {offline, "node3", TRUE, CLI_EXIT_REFUSED, "only an online host"},
         {not_covered, "node3", TRUE, CLI_EXIT_REFUSED, "no fence device"},
         {itself, "node3", TRUE, CLI_EXIT_REFUSED, "another host"},
-        {inquorate, "node3", TRUE, CLI_EXIT_NOT_QUORATE, "quorate"},
+        {inquorate, "node3", TRUE, CLI_EXIT_NOT_QUORATE, "has no quorum"},
         {alone, "node3", TRUE, CLI_EXIT_REFUSED, "quorum"},
         {two_hosts, "node3", FALSE, 0, NULL},
     };
@@ -311,7 +311,7 @@ static void devices_are_listed(void **state)
     g_auto(Run) text = HACTL(server, "fence", "list");
     assert_int_equal(text.exit, CLI_EXIT_DONE);
     assert_non_null(strstr(text.out, "hactl-fence-n2"));
-    assert_non_null(strstr(text.out, "does not answer"));
+    assert_non_null(strstr(text.out, "is not responding"));
     assert_non_null(strstr(text.out, "no route"));
     g_auto(Run) json = HACTL(server, "fence", "list", "--json");
     assert_schema("fence-list.json", &json);
@@ -414,19 +414,19 @@ static void only_the_lost_are_confirmed(void **state)
     node->has_heard = node->heard = TRUE;
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) alive = HACTL(server, "fence", "confirm", "node3", "--yes");
-    run_assert_error(&alive, CLI_EXIT_REFUSED, "corosync still hears node3");
+    run_assert_error(&alive, CLI_EXIT_REFUSED, "corosync still receives messages from node3");
     node->heard = FALSE;
     g_auto(Run) spoke = HACTL(server, "fence", "confirm", "node3", "--yes");
-    run_assert_error(&spoke, CLI_EXIT_REFUSED, "hactld still hears node3");
+    run_assert_error(&spoke, CLI_EXIT_REFUSED, "hactld still receives messages from node3");
     node->agent = FALSE;
     g_auto(Run) idle = HACTL(server, "fence", "confirm", "node3", "--yes");
-    run_assert_error(&idle, CLI_EXIT_REFUSED, "nothing waits");
+    run_assert_error(&idle, CLI_EXIT_REFUSED, "is not waiting to be fenced");
     assert_int_equal(film.n_requests, 0);
 
     node->state = HA_NODE_UNCLEAN;
     g_auto(Run) silent = HACTL(server, "fence", "confirm", "node3"); /* nothing was typed */
     assert_int_equal(silent.exit, CLI_EXIT_REFUSED);
-    assert_non_null(strstr(silent.err, "runs twice"));
+    assert_non_null(strstr(silent.err, "will run twice"));
     assert_int_equal(film.n_requests, 0);
     g_auto(Run) done = HACTL(server, "fence", "confirm", "node3", "--yes", "--json");
     assert_int_equal(done.exit, CLI_EXIT_DONE);

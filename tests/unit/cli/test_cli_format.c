@@ -122,7 +122,7 @@ static void answers_become_errors(void **state)
         const char *message;
     } rows[] = {
         {HA_ANSWER_UNKNOWN, CLI_EXIT_UNKNOWN, NULL,
-            "drain n: no such node or VM; the names are in: hactl node list, hactl vm list"},
+            "drain n: no such host or VM; run 'hactl node list' or 'hactl vm list' to see the names"},
         {HA_ANSWER_REFUSED, CLI_EXIT_REFUSED, "no; do this", "drain n: no; do this"},
         {HA_ANSWER_NOT_QUORATE, CLI_EXIT_NOT_QUORATE, "", NULL},
         {HA_ANSWER_NO_PACEMAKER, CLI_EXIT_NO_PACEMAKER, NULL, NULL},

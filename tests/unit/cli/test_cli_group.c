@@ -60,24 +60,24 @@ static void bad_settings_are_refused(void **state)
     static const struct {
         const char *words, *says;
     } table[] = {
-        {"tier", "write KEY=VALUE"},
+        {"tier", "use KEY=VALUE"},
         {"health=tcp", "tcp:PORT"},
         {"health=tcp:0", "tcp:PORT"},
         {"health=web", "http:PORT/PATH"},
         {"teir=1", "did you mean tier"},
-        {"colour=red", "there are: tier, restarts"},
-        {"tier=6", "give 1 to 5"},
-        {"tier=-1", "give 1 to 5"},
-        {"tier=", "give 1 to 5"},
-        {"tier=1 tier=2", "given twice"},
-        {"affinity=close", "give one of none, together, apart"},
-        {"only_on=node1,", "not a name"},
-        {"only_on=node1,node1", "there twice"},
-        {"after=1st", "not a name"},
-        {"migration=a/b", "not a name"},
-        {"ready=tcp", "which port"},
-        {"ready_port=80", "only ready=tcp has a port"},
-        {"ready=tcp ready_port=70000", "give 0 to 65535"},
+        {"colour=red", "valid settings are tier, restarts"},
+        {"tier=6", "use a number from 1 to 5"},
+        {"tier=-1", "use a number from 1 to 5"},
+        {"tier=", "use a number from 1 to 5"},
+        {"tier=1 tier=2", "specified twice"},
+        {"affinity=close", "use one of none, together, apart"},
+        {"only_on=node1,", "not a valid name"},
+        {"only_on=node1,node1", "listed twice"},
+        {"after=1st", "not a valid name"},
+        {"migration=a/b", "invalid name"},
+        {"ready=tcp", "requires a port"},
+        {"ready_port=80", "requires ready=tcp"},
+        {"ready=tcp ready_port=70000", "use a number from 0 to 65535"},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
         g_autoptr(HaGroup) group = ha_group_new("web");

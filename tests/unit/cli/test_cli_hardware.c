@@ -106,7 +106,7 @@ static void status_names_the_worst(void **state)
     assert_string_equal(first->subject, "node3");
     assert_int_equal(first->severity, CLI_SEVERITY_CRITICAL);
     assert_non_null(strstr(first->text, "failing: memory DIMM 8"));
-    assert_non_null(strstr(first->text, "its VMs stay: others first"));
+    assert_non_null(strstr(first->text, "its VMs are not evacuated: others first"));
     ailing_free(f);
 }
 

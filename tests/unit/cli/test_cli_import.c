@@ -94,7 +94,7 @@ static void every_resource_is_found(void **state)
     char *names[] = {(char *)"ip", (char *)"web", NULL};
     g_autoptr(GPtrArray) named = cli_import_find(cib, names);
     assert_int_equal(named->len, 2);
-    assert_problem(named->pdata[0], "no ocf:heartbeat:VirtualDomain resource of that name");
+    assert_problem(named->pdata[0], "no ocf:heartbeat:VirtualDomain resource with that name");
     assert_null(((CliImport *)named->pdata[1])->problem);
     xmlFreeDoc(cib);
 }
@@ -144,11 +144,11 @@ static void what_does_not_fit_is_a_problem(void **state)
         gboolean managed;
         const char *problem;
     } rows[] = {
-        {"vm-db", "db", HA_VM_RUNNING, TRUE, "hactl has a VM named db already"},
-        {"vm-db", "db", HA_VM_PAUSED, FALSE, "no hactld has seen a running domain db there"},
-        {"vm-db", "other", HA_VM_RUNNING, FALSE, "no hactld has seen a running domain other there"},
+        {"vm-db", "db", HA_VM_RUNNING, TRUE, "hactl already has a VM named db"},
+        {"vm-db", "db", HA_VM_PAUSED, FALSE, "hactld has not seen a running domain db there"},
+        {"vm-db", "other", HA_VM_RUNNING, FALSE, "hactld has not seen a running domain other there"},
         {"vm-db", "a/b", HA_VM_RUNNING, FALSE, "rename the domain"},
-        {"idle", "db", HA_VM_RUNNING, FALSE, "has it stopped, and the domain db runs on node2"},
+        {"idle", "db", HA_VM_RUNNING, FALSE, "as stopped, but the domain db is running on node2"},
         {"vm-db", "ip", HA_VM_RUNNING, FALSE, "another resource ip"},
     };
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -173,8 +173,8 @@ static void a_second_copy_is_a_problem(void **state)
     static const struct {
         const char *uuid, *disk, *problem;
     } rows[] = {
-        {"99999999-2222-3333-4444-555555555555", "/srv/db.img", "has the uuid 99999999"},
-        {UUID, "/srv/web.img", "it writes to the disk of web, /srv/web.img"},
+        {"99999999-2222-3333-4444-555555555555", "/srv/db.img", "has the UUID 99999999"},
+        {UUID, "/srv/web.img", "the VM writes to /srv/web.img, a disk of web"},
         {UUID, "/srv/db.img", NULL},
     };
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -228,8 +228,8 @@ static void no_step_moves_anything(void **state)
     for (const char *at = told->str; (at = strchr(at, '\n')); at++)
         lines++;
     assert_int_equal(lines, 2 + 2 * 5);
-    assert_non_null(strstr(told->str, "VM web is added, and found running on node1\n"));
-    assert_non_null(strstr(told->str, "VM db is added, and found running on node2\n"));
+    assert_non_null(strstr(told->str, "add VM web, which Pacemaker detects as running on node1\n"));
+    assert_non_null(strstr(told->str, "add VM db, which Pacemaker detects as running on node2\n"));
     xmlFreeDoc(cib);
 }
 
@@ -250,7 +250,7 @@ static void a_step_that_would_move_something_is_refused(void **state)
     assert_false(cli_import_rehearse(cib, imports, NULL, &error));
     assert_int_equal(cli_error_exit(error), CLI_EXIT_REFUSED);
     assert_non_null(strstr(error->message, "would start, stop or move ip"));
-    assert_non_null(strstr(error->message, "resource web is removed"));
+    assert_non_null(strstr(error->message, "remove resource web"));
     xmlFreeDoc(cib);
 }
 

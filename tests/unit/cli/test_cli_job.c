@@ -66,12 +66,12 @@ static void a_drain_ends_when_the_node_is_in_standby(void **state)
     cli_fixture_moving(f, f->view.vms[4], "node3", "node1", 256);
     cli_job_update(job, &f->view, 2000);
     assert_int_equal(move_of(job, "vm5")->progress_permille, 500);
-    assert_true(told(job, "vm5 moves from node3 to node1 (live)"));
+    assert_true(told(job, "vm5 is migrating from node3 to node1 (live)"));
     land(f->view.vms[4], "node1");
     cli_fixture_moving(f, f->view.vms[5], "node3", "node2", 0);
     cli_job_update(job, &f->view, 3600);
     assert_int_equal(move_of(job, "vm5")->duration_ms, 1600);
-    assert_true(told(job, "vm5 landed on node1 after 1.6 s (1 of 2)"));
+    assert_true(told(job, "vm5 migrated to node1 in 1.6 s (1 of 2)"));
     land(f->view.vms[5], "node2");
     f->view.nodes[2]->drain = HA_DRAIN_SETTLING;
     cli_job_update(job, &f->view, 5000);
@@ -106,8 +106,8 @@ static void a_landing_is_told_once(void **state)
     cli_job_update(job, &f->view, 3100);
     land(vm, "node1");
     cli_job_update(job, &f->view, 3200);
-    assert_int_equal(times_told(job, "vm5 moves"), 1);
-    assert_int_equal(times_told(job, "vm5 landed"), 1);
+    assert_int_equal(times_told(job, "vm5 is migrating"), 1);
+    assert_int_equal(times_told(job, "vm5 migrated"), 1);
 }
 
 /* Another drain sent it here, and it has to leave again. */
@@ -117,10 +117,10 @@ static void who_arrives_does_not_leave_yet(void **state)
     g_autoptr(CliFixture) f = begin_drain(&job);
     cli_fixture_moving(f, f->view.vms[4], "node2", "node3", 0);
     cli_job_update(job, &f->view, 2000);
-    assert_int_equal(times_told(job, "vm5 moves"), 0);
+    assert_int_equal(times_told(job, "vm5 is migrating"), 0);
     cli_fixture_moving(f, f->view.vms[4], "node3", "node1", 0);
     cli_job_update(job, &f->view, 3000);
-    assert_int_equal(times_told(job, "vm5 moves from node3 to node1"), 1);
+    assert_int_equal(times_told(job, "vm5 is migrating from node3 to node1"), 1);
 }
 
 static void the_leaders_time_outranks_the_watchers(void **state)
@@ -161,8 +161,8 @@ static void a_failed_move_is_told_and_tried_again(void **state)
     vm->retry_in_ms = 9000;
     cli_job_update(job, &f->view, 3500);
     assert_int_equal(move_of(job, "vm5")->state, CLI_MOVE_RETRYING);
-    assert_int_equal(times_told(job, "vm5: its move to node1 failed"), 1);
-    assert_false(told(job, "can't be moved"));
+    assert_int_equal(times_told(job, "vm5: migration to node1 failed"), 1);
+    assert_false(told(job, "cannot be migrated"));
     land(vm, "node2");
     cli_job_update(job, &f->view, 14000);
     assert_int_equal(move_of(job, "vm5")->state, CLI_MOVE_LANDED);
@@ -199,7 +199,7 @@ static void a_cancelled_drain_is_no_failure(void **state)
     assert_int_equal(job->state, CLI_JOB_CANCELLED);
     assert_string_equal(job->cancelled_by, "root@node1");
     assert_false(told(job, "failed"));
-    assert_int_equal(times_told(job, "vm5: its move to node1 is called back, it stays where it runs"), 1);
+    assert_int_equal(times_told(job, "vm5: migration to node1 was canceled (the VM is still running on the source host)"), 1);
     assert_int_equal(move_of(job, "vm5")->state, CLI_MOVE_STAYS);
     assert_null(move_of(job, "vm5")->remedy);
 }
@@ -218,14 +218,14 @@ static void a_move_that_gives_way_says_to_whom(void **state)
     Hactl__Note *note = cli_fixture_note(f, 9, HA_NOTE_MOVE_CANCELLED);
     note->vm = (char *)"vm5";
     note->to = (char *)"node1";
-    note->text = (char *)"the VMs of node2 are recovered first";
+    note->text = (char *)"the VMs of node2 are being recovered first";
     queue(vm);
     cli_job_update(job, &f->view, 3000);
-    assert_true(told(job, "called back, it stays where it runs: the VMs of node2 are recovered first"));
+    assert_true(told(job, "was canceled (the VM is still running on the source host): the VMs of node2 are being recovered first"));
     assert_false(told(job, "failed"));
     cli_fixture_moving(f, vm, "node3", "node1", 100);
     cli_job_update(job, &f->view, 9000);
-    assert_int_equal(times_told(job, "vm5 moves"), 2);
+    assert_int_equal(times_told(job, "vm5 is migrating"), 2);
     land(vm, "node3");
     vm->move = HA_MOVE_BLOCKED;
     vm->last_error = (char *)"Connection refused";
@@ -244,11 +244,11 @@ static void a_migration_that_gives_way_says_so(void **state)
     land(f->view.vms[4], "node3");
     Hactl__Note *note = cli_fixture_note(f, 9, HA_NOTE_MOVE_CANCELLED);
     note->vm = (char *)"vm5";
-    note->text = (char *)"the VMs of node2 are recovered first";
+    note->text = (char *)"the VMs of node2 are being recovered first";
     cli_job_update(job, &f->view, 3000);
     cli_job_update(job, &f->view, 7000);
     assert_int_equal(job->state, CLI_JOB_FAILED);
-    assert_string_equal(move_of(job, "vm5")->detail, "its move was called back: the VMs of node2 are recovered first");
+    assert_string_equal(move_of(job, "vm5")->detail, "the migration was canceled: the VMs of node2 are being recovered first");
 }
 
 /* A VM with a snapshot: while Pacemaker still ends the failed move, nobody says that its state is unknown. */
@@ -272,7 +272,7 @@ static void the_remedy_is_that_of_the_reason(void **state)
     assert_int_equal(job->state, CLI_JOB_PARTIAL);
     assert_non_null(strstr(move_of(job, "vm5")->detail, "1 snapshots"));
     assert_null(strstr(move_of(job, "vm5")->remedy, "start hactld"));
-    assert_non_null(strstr(move_of(job, "vm5")->remedy, "remove the cause"));
+    assert_non_null(strstr(move_of(job, "vm5")->remedy, "fix the reported cause"));
 }
 
 static void partial_must_hold_before_it_is_believed(void **state)
@@ -292,7 +292,7 @@ static void partial_must_hold_before_it_is_believed(void **state)
     assert_int_equal(job->state, CLI_JOB_PARTIAL);
     assert_int_equal(move_of(job, "vm6")->state, CLI_MOVE_STAYS);
     assert_non_null(move_of(job, "vm6")->remedy);
-    assert_true(told(job, "vm6 can't be moved"));
+    assert_true(told(job, "vm6 cannot be migrated"));
 }
 
 static void a_fresh_plan_explains_what_stays(void **state)
@@ -385,7 +385,7 @@ static void a_vm_that_the_drain_shuts_down_is_told(void **state)
     f->view.vms[5]->node = NULL;
     cli_job_update(job, &f->view, 2000);
     assert_int_equal(move_of(job, "vm6")->state, CLI_MOVE_PARKED);
-    assert_true(told(job, "vm6 is shut down; it starts again with: hactl undrain node3"));
+    assert_true(told(job, "vm6 was shut down; 'hactl undrain node3' starts it again"));
 }
 
 /* The undrain is over when they have been told to start. */

@@ -85,11 +85,11 @@ static void a_drain_is_followed_to_its_end(void **state)
         assert_int_equal(film.n_requests, 1);
         assert_int_equal(film.request->kind, HA_REQUEST_DRAIN);
         assert_true(film.request->deadline_s > g_get_real_time() / G_USEC_PER_SEC + 200);
-        assert_non_null(strstr(run.out, json ? "\"outcome\" : \"done\"" : "Plan: drain node3, 2 VMs to move"));
+        assert_non_null(strstr(run.out, json ? "\"outcome\" : \"done\"" : "Plan: drain node3, 2 VMs to migrate"));
         if (json)
             continue;
-        assert_non_null(strstr(run.out, "vm5 moves from node3 to node1 (live)\n"));
-        assert_non_null(strstr(run.out, "vm6 landed on node2"));
+        assert_non_null(strstr(run.out, "vm5 is migrating from node3 to node1 (live)\n"));
+        assert_non_null(strstr(run.out, "vm6 migrated to node2"));
         assert_non_null(strstr(run.out, "drain node3: done after"));
         assert_non_null(strstr(run.out, "node3 is empty and in standby\n"));
     }
@@ -115,8 +115,8 @@ static void a_partial_drain_names_its_blockers(void **state)
     film.watch = stop_half_way;
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) run = HACTL(server, "drain", "node3");
-    run_assert_error(&run, CLI_EXIT_PARTIAL, "1 of 2 VMs stay");
-    assert_non_null(strstr(run.out, "vm6: it uses a device of this host"));
+    run_assert_error(&run, CLI_EXIT_PARTIAL, "1 of 2 VMs could not be migrated");
+    assert_non_null(strstr(run.out, "vm6: the VM uses a host device"));
     assert_non_null(strstr(run.out, "-> detach the device"));
 }
 
@@ -142,7 +142,7 @@ static void a_restart_of_hactld_is_survived(void **state)
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) run = HACTL(server, "drain", "node3");
     assert_int_equal(run.exit, CLI_EXIT_DONE);
-    assert_non_null(strstr(run.out, "hactld went away"));
+    assert_non_null(strstr(run.out, "lost the connection to hactld"));
     assert_non_null(strstr(run.out, "drain node3: done"));
     assert_int_equal(film.n_watches, 2);
     assert_int_equal(film.n_requests, 1);
@@ -159,7 +159,7 @@ static void a_running_drain_is_rejoined(void **state)
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) run = HACTL(server, "drain", "node3");
     assert_int_equal(run.exit, CLI_EXIT_DONE);
-    assert_non_null(strstr(run.out, "rejoining"));
+    assert_non_null(strstr(run.out, "following its progress"));
     assert_non_null(strstr(run.out, "vm6"));
     assert_int_equal(film.n_requests, 0);
 }
@@ -186,7 +186,7 @@ static void a_migration_that_is_refused(void **state)
     cli_fixture_move(film.plan, "vm5", "node3", NULL);
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) refused = HACTL(server, "migrate", "vm5", "--to", "node1");
-    run_assert_error(&refused, CLI_EXIT_REFUSED, "no other node can take it");
+    run_assert_error(&refused, CLI_EXIT_REFUSED, "no other host can run the VM");
     film.plan->plan.moves[0]->block = HA_BLOCK_NODE_SELF;
     g_auto(Run) there = HACTL(server, "migrate", "vm5", "--to", "node3");
     assert_int_equal(there.exit, CLI_EXIT_DONE);
@@ -202,7 +202,7 @@ static void ends_soon(CliServer *server G_GNUC_UNUSED, int fd, const WireCall *c
     g_autoptr(HaPlan) plan = ha_plan_new(NULL);
     HaPlanMove *move = ha_plan_move_new("vm5", "node1");
     move->block = ++*n_plans < 3 ? HA_BLOCK_UNKNOWN : HA_BLOCK_NODE_SELF;
-    move->detail = g_strdup("Pacemaker is about to end its last move");
+    move->detail = g_strdup("Pacemaker is still finishing the VM's previous migration");
     move->remedy = g_strdup(HA_BLOCK_SOON);
     g_ptr_array_add(plan->moves, move);
     g_autoptr(GBytes) frame = wire_plan_build(plan);
@@ -216,7 +216,7 @@ static void the_end_of_another_move_is_waited_for(void **state)
     g_autoptr(CliServer) server = cli_server_new(ends_soon, &n_plans);
     g_auto(Run) run = HACTL(server, "migrate", "vm5", "--to", "node1");
     assert_int_equal(run.exit, CLI_EXIT_DONE);
-    assert_string_equal(run.out, "vm5 runs on node1 already\n");
+    assert_string_equal(run.out, "vm5 is already running on node1\n");
     assert_int_equal(n_plans, 3);
 }
 
@@ -233,7 +233,7 @@ static void a_drain_goes_on_after_an_interrupt(void **state)
     assert_non_null(g_async_queue_timeout_pop(film.watched, 20 * G_USEC_PER_SEC));
     g_subprocess_send_signal(child, SIGINT);
     g_auto(Run) run = run_finish(child);
-    run_assert_error(&run, CLI_EXIT_INTERRUPTED, "the drain goes on");
+    run_assert_error(&run, CLI_EXIT_INTERRUPTED, "the drain continues");
     assert_non_null(strstr(run.err, "hactl drain node3"));
     assert_non_null(strstr(run.err, "hactl undrain node3"));
     assert_int_equal(film.n_requests, 1);
@@ -323,7 +323,7 @@ static void a_terminal_gets_a_live_display(void **state)
         assert_non_null(strstr(screen.out->str, "118 MiB/s"));
         assert_non_null(strstr(screen.out->str, "\033[J")); /* drawn in place */
         assert_int_equal(strstr(screen.out->str, "\033[32m") != NULL, !no_color);
-        assert_non_null(strstr(screen.out->str, "vm6 landed on node2"));
+        assert_non_null(strstr(screen.out->str, "vm6 migrated to node2"));
         g_string_free(screen.out, TRUE);
     }
 }
@@ -341,7 +341,7 @@ static void ctrl_c_on_a_terminal(void **state)
     plan_drain(&film);
     film.watch = drain_half;
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
-    Screen screen = on_terminal(server, TRUE, "dirties", "\003");
+    Screen screen = on_terminal(server, TRUE, "/s  dirty rate", "\003");
     assert_int_equal(screen.exit, CLI_EXIT_INTERRUPTED);
     if (!strstr(screen.out->str, "hactl undrain node3"))
         fail_msg("the way to cancel the drain is not on the screen: %s", screen.out->str);

@@ -114,11 +114,11 @@ static void a_host_leaves_when_nothing_is_lost(void **state)
     assert_true(cli_node_remove_check(&f.view, &f.nodes[2], FALSE, NULL));
 
     f.nodes[2].n_vms = 2;
-    refused(&f, "2 VMs run there; empty it first: hactl drain node3");
+    refused(&f, "2 VMs are running on the host; run 'hactl drain node3' first");
     f.nodes[2].n_vms = 0;
 
     f.nodes[1].heard = FALSE;
-    refused(&f, "would have no quorum");
+    refused(&f, "would lose quorum");
     f.nodes[2].heard = FALSE; /* it has burnt down: the others are no fewer without it */
     f.nodes[2].state = HA_NODE_OFFLINE;
     assert_true(cli_node_remove_check(&f.view, &f.nodes[2], FALSE, NULL));
@@ -166,8 +166,9 @@ static void a_newcomer_is_told_the_next_step(void **state)
     begin(&f);
     f.view.quorate = f.nodes[1].heard = f.nodes[2].heard = FALSE;
     g_autoptr(CliBegin) alone = cli_begin_of_view(&f.view);
-    assert_string_equal(alone->text, "the cluster has no quorum yet: 1 of its 3 hosts has joined");
-    assert_string_equal(alone->remedy, "on node2, node3: hactl join node1");
+    assert_string_equal(alone->text, "the cluster has no quorum yet: this host sees 1 of 3 hosts");
+    assert_string_equal(
+        alone->remedy, "run 'hactl join node1' on any missing host (node2, node3) that has not joined the cluster yet");
     f.view.term = 4; /* somebody led once: these hosts are lost */
     assert_null(cli_begin_of_view(&f.view));
 }

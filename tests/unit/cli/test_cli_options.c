@@ -181,7 +181,7 @@ static void the_nearest_verb_is_named(void **state)
         const char *words[2];
         const char *named;
     } rows[] = {{{"stats"}, "hactl status"}, {{"dran"}, "hactl drain"}, {{"vm", "strat"}, "hactl vm start"},
-        {{"node"}, "hactl node list, hactl node show, hactl node add"}, {{"vm", "frobnicate"}, "hactl vm add"},
+        {{"node"}, "'hactl node list', 'hactl node show', 'hactl node add'"}, {{"vm", "frobnicate"}, "hactl vm add"},
         {{"frobnicate"}, "hactl help"}, {{""}, "hactl help"}, {{"lst"}, "list"}, /* and words of other tools */
         {{"vm", "move"}, "hactl migrate VM"}, {{"vm", "migrate"}, "hactl migrate VM"}, {{"move"}, "hactl migrate VM"},
         {{"ls"}, "hactl vm list"}, {{"list"}, "hactl vm list"}, {{"show"}, "hactl vm show VM"},
@@ -260,7 +260,7 @@ static void other_tools_verbs_are_answered(void **state)
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
         char *argv[] = {(char *)rows[i].words[0], (char *)rows[i].words[1], NULL};
         g_autofree char *guess = cli_guess(cli_verbs(), argv);
-        gboolean suggests = strstr(guess, "did you mean: ") || strstr(guess, "that is ");
+        gboolean suggests = strstr(guess, "did you mean '") || strstr(guess, " for this: run '");
         if (suggests != (rows[i].answer != NULL) || (suggests && !strstr(guess, rows[i].answer)))
             fail_msg("%s", guess);
     }
@@ -272,17 +272,17 @@ static void the_words_are_put_in_order(void **state)
     static const struct {
         const char *words[3], *answer;
     } rows[] = {
-        {{"get", "vms"}, "did you mean: hactl vm list"},
-        {{"get", "nodes"}, "did you mean: hactl node list"},
-        {{"list", "groups"}, "did you mean: hactl group list"},
-        {{"get", "events"}, "did you mean: hactl events"},
-        {{"hosts"}, "did you mean: hactl node list"},
-        {{"host", "show", "node1"}, "did you mean: hactl node show node1"},
-        {{"describe", "vm", "web1"}, "did you mean: hactl vm show web1"},
-        {{"restart", "vm", "web1"}, "did you mean: hactl vm restart web1"},
-        {{"delete", "group", "web"}, "did you mean: hactl group delete web"},
-        {{"create", "group", "web"}, "did you mean: hactl group create web"},
-        {{"frobnicate", "vm", "web1"}, "see them all: hactl help"},
+        {{"get", "vms"}, "did you mean 'hactl vm list'?"},
+        {{"get", "nodes"}, "did you mean 'hactl node list'?"},
+        {{"list", "groups"}, "did you mean 'hactl group list'?"},
+        {{"get", "events"}, "did you mean 'hactl events'?"},
+        {{"hosts"}, "did you mean 'hactl node list'?"},
+        {{"host", "show", "node1"}, "did you mean 'hactl node show node1'?"},
+        {{"describe", "vm", "web1"}, "did you mean 'hactl vm show web1'?"},
+        {{"restart", "vm", "web1"}, "did you mean 'hactl vm restart web1'?"},
+        {{"delete", "group", "web"}, "did you mean 'hactl group delete web'?"},
+        {{"create", "group", "web"}, "did you mean 'hactl group create web'?"},
+        {{"frobnicate", "vm", "web1"}, "run 'hactl help' to list the commands"},
     };
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
         char *argv[] = {(char *)rows[i].words[0], (char *)rows[i].words[1], (char *)rows[i].words[2], NULL};
@@ -299,11 +299,11 @@ static void no_guess_takes_away(void **state)
     for (guint i = 0; i < G_N_ELEMENTS(typed); i++) {
         char *argv[] = {(char *)"vm", (char *)typed[i], NULL};
         g_autofree char *guess = cli_guess(cli_verbs(), argv);
-        assert_null(strstr(guess, "did you mean: hactl vm remove"));
+        assert_null(strstr(guess, "did you mean 'hactl vm remove"));
     }
     char *slip[] = {(char *)"vm", (char *)"remve", NULL};
     g_autofree char *guess = cli_guess(cli_verbs(), slip);
-    assert_non_null(strstr(guess, "did you mean: hactl vm remove"));
+    assert_non_null(strstr(guess, "did you mean 'hactl vm remove'?"));
 }
 
 /* Each verb stands under one subject, its summary in the one column, in 80 columns. */

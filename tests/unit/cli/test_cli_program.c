@@ -48,7 +48,7 @@ static void a_quorum_disk_is_not_named_by_the_kernel(void **state)
     g_auto(Run) run =
         run_hactl("/nonexistent/hactld.sock", (const char *const[]){"quorum", "disk", "init", "/dev/sdzzz", NULL});
     assert_int_not_equal(run.exit, CLI_EXIT_DONE);
-    assert_non_null(strstr(run.err, "/dev/sdzzz may be another disk"));
+    assert_non_null(strstr(run.err, "/dev/sdzzz may refer to a different disk"));
 }
 
 static void become_nobody(gpointer data)
@@ -80,7 +80,7 @@ static void not_permitted(void **state)
     g_autoptr(GSubprocess) child = g_subprocess_launcher_spawn(launcher, NULL, program, "status", NULL);
     assert_non_null(child);
     g_auto(Run) run = run_finish(child);
-    run_assert_error(&run, CLI_EXIT_PERMISSION, "sudo hactl");
+    run_assert_error(&run, CLI_EXIT_PERMISSION, "use sudo");
 }
 
 static void nonsense_from_hactld(void **state)
@@ -91,11 +91,11 @@ static void nonsense_from_hactld(void **state)
         int exit;
         const char *named;
     } rows[] = {
-        {"HTTP/1.1 400 Bad Request\r\n\r\n", 28, CLI_EXIT_FAILED, "one version"},
+        {"HTTP/1.1 400 Bad Request\r\n\r\n", 28, CLI_EXIT_FAILED, "the same version"},
         {"HACT\0\2\0\0\0\0\0\0", 12, CLI_EXIT_FAILED, "version"},                         /* of another version */
-        {"HACT\0\1\0\0\177\377\377\377", 12, CLI_EXIT_FAILED, "one version"},             /* oversized */
-        {"HACT\0\1\0\0\0\0\0\4\377\377\377\377", 16, CLI_EXIT_FAILED, "one version"},     /* no protobuf */
-        {"HACT\0\1\0\0\0\0\0\0", 12, CLI_EXIT_FAILED, "one version"},                     /* an empty result */
+        {"HACT\0\1\0\0\177\377\377\377", 12, CLI_EXIT_FAILED, "the same version"},             /* oversized */
+        {"HACT\0\1\0\0\0\0\0\4\377\377\377\377", 16, CLI_EXIT_FAILED, "the same version"},     /* no protobuf */
+        {"HACT\0\1\0\0\0\0\0\0", 12, CLI_EXIT_FAILED, "the same version"},                     /* an empty result */
         {"HACT\0\1\0\0\0\0\0\20half", 16, CLI_EXIT_UNREACHABLE, "closed the connection"}, /* cut short */
         {"", 0, CLI_EXIT_UNREACHABLE, "closed the connection"},
     };
@@ -149,7 +149,7 @@ static void add_failover(CliFixture *cluster)
     back->to = (char *)"node1";
     Hactl__Note *down = failover_note(cluster, 13, HA_NOTE_VM_UNPLACED, 1800000016000);
     down->vm = (char *)"vm6";
-    down->text = (char *)"no node can take it: node1: not enough free memory";
+    down->text = (char *)"no host can run the VM: node1: not enough free memory";
     failover_note(cluster, 14, HA_NOTE_FAILOVER_PARTIAL, 1800000006000)->text = (char *)"1 of 2";
 }
 
@@ -167,8 +167,8 @@ static void failovers_are_printed(void **state)
     g_auto(Run) show = HACTL(server, "failover", "show");
     assert_int_equal(show.exit, CLI_EXIT_DONE);
     assert_non_null(strstr(show.out, "4.0 s"));
-    assert_non_null(strstr(show.out, "vm5 runs on node1"));
-    assert_non_null(strstr(show.out, "vm6 does not run: no node can take it"));
+    assert_non_null(strstr(show.out, "vm5 restarted on node1"));
+    assert_non_null(strstr(show.out, "vm6 is not running: no host can run the VM"));
     g_auto(Run) unknown = HACTL(server, "failover", "show", "node9");
     run_assert_error(&unknown, CLI_EXIT_UNKNOWN, "failover list");
 }
@@ -234,7 +234,7 @@ static void capacity_names_who_would_be_down(void **state)
     g_auto(Run) text = HACTL(server, "capacity", "--lose=2");
     assert_int_equal(text.exit, CLI_EXIT_PARTIAL);
     assert_int_equal(film.lose, 2);
-    assert_non_null(strstr(text.out, "the loss of node3 would leave 1 of 2 VMs without a place: vm6"));
+    assert_non_null(strstr(text.out, "a failure of node3 would leave 1 of 2 VMs with no host to restart on: vm6"));
     assert_non_null(strstr(text.out, "vm6: needs 512 MiB"));
     g_auto(Run) json = HACTL(server, "capacity", "--json");
     assert_int_equal(json.exit, CLI_EXIT_PARTIAL);
@@ -252,13 +252,14 @@ static void a_warning_of_the_leader_is_told(void **state)
 {
     g_auto(Film) film;
     film_init(&film);
-    film.warning = "with it the loss of node3 would leave 1 of 2 VMs without a place: vm6";
+    film.warning = "after this change, a failure of node3 would leave 1 of 2 VMs with no host to restart on: vm6";
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) run = HACTL(server, "vm", "start", "vm1", "--strict", "--json");
     assert_int_equal(run.exit, CLI_EXIT_DONE);
     assert_true(film.request->strict);
     assert_string_equal(run.err,
-        "hactl: warning: vm start vm1: with it the loss of node3 would leave 1 of 2 VMs without a place: vm6\n");
+        "hactl: warning: vm start vm1: after this change, a failure of node3 would leave 1 of 2 VMs with no host to "
+        "restart on: vm6\n");
     g_autofree char *wrong = cli_schema_check("vm-change.json", run.out);
     if (wrong)
         fail_msg("vm-change.json: %s", wrong);
@@ -278,7 +279,7 @@ static void explain_tells_nodes_from_vms(void **state)
     g_auto(Run) moves = HACTL(server, "explain", "vm1", "--moves");
     assert_string_equal(moves.out, "vm1 on its moves\n");
     g_auto(Run) both = HACTL(server, "explain", "vm1", "--moves", "--node", "node2");
-    run_assert_error(&both, CLI_EXIT_USAGE, "--moves and --node ask for different things");
+    run_assert_error(&both, CLI_EXIT_USAGE, "--moves cannot be combined with --node");
 }
 
 static void vms_are_listed_by_node_and_group(void **state)
@@ -299,7 +300,7 @@ static void vms_are_listed_by_node_and_group(void **state)
     assert_true(g_str_has_prefix(group.out, "vm2"));
     assert_null(strstr(group.out, "vm3"));
     g_auto(Run) nobody = HACTL(server, "vm", "list", "--node=node9");
-    run_assert_error(&nobody, CLI_EXIT_UNKNOWN, "no node node9");
+    run_assert_error(&nobody, CLI_EXIT_UNKNOWN, "no host named node9");
     g_auto(Run) no_group = HACTL(server, "vm", "list", "--group=bd");
     run_assert_error(&no_group, CLI_EXIT_UNKNOWN, "no group bd");
 }
@@ -318,11 +319,11 @@ static void a_name_alone_is_enough(void **state)
     assert_true(g_str_has_prefix(vm.out, "vm2"));
     assert_null(strstr(vm.out, "vm1"));
     g_auto(Run) nobody = HACTL(server, "vm", "list", "web9");
-    run_assert_error(&nobody, CLI_EXIT_UNKNOWN, "web9 is no node, no group and no VM");
+    run_assert_error(&nobody, CLI_EXIT_UNKNOWN, "there is no host, group or VM named web9");
     g_auto(Run) status = HACTL(server, "status", "vm2"), show = HACTL(server, "vm", "show", "vm2");
     assert_string_equal(status.out, show.out);
     g_auto(Run) ghost = HACTL(server, "status", "ghost");
-    run_assert_error(&ghost, CLI_EXIT_UNKNOWN, "ghost is no VM and no node");
+    run_assert_error(&ghost, CLI_EXIT_UNKNOWN, "there is no VM or host named ghost");
     g_auto(Run) pending = HACTL(server, "vm", "list", "--no-headings", "--pending");
     assert_true(g_str_has_prefix(pending.out, "vm1"));
     assert_null(strstr(pending.out, "vm2"));
@@ -341,7 +342,7 @@ static void several_nodes_are_one_request(void **state)
     assert_string_equal(film.request->why, "RAM, ticket 4711");
     assert_non_null(strstr(run.out, "hactl drain node2"));
     g_auto(Run) unknown = HACTL(server, "drain", "node1", "node9");
-    run_assert_error(&unknown, CLI_EXIT_UNKNOWN, "no node node9");
+    run_assert_error(&unknown, CLI_EXIT_UNKNOWN, "no host named node9");
     g_auto(Run) empty = HACTL(server, "drain", "node1", "--reason=");
     run_assert_error(&empty, CLI_EXIT_USAGE, "--reason is empty");
 }
@@ -374,9 +375,9 @@ static void unknown_names(void **state)
     film_init(&film);
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) node = HACTL(server, "drain", "node9");
-    run_assert_error(&node, CLI_EXIT_UNKNOWN, "no node node9");
+    run_assert_error(&node, CLI_EXIT_UNKNOWN, "no host named node9");
     g_auto(Run) vm = HACTL(server, "vm", "show", "ghost");
-    run_assert_error(&vm, CLI_EXIT_UNKNOWN, "no VM ghost");
+    run_assert_error(&vm, CLI_EXIT_UNKNOWN, "no VM named ghost");
     assert_int_equal(film.n_requests, 0);
 }
 
@@ -475,7 +476,7 @@ static void a_vm_is_started(void **state)
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) run = HACTL(server, "vm", "start", "vm1", "vm6");
     assert_int_equal(run.exit, CLI_EXIT_DONE);
-    assert_string_equal(run.out, "vm1 runs on node1\nvm6 runs on node3\n");
+    assert_string_equal(run.out, "vm1 is running on node1\nvm6 is running on node3\n");
     assert_int_equal(film.n_requests, 2);
     assert_int_equal(film.request->kind, HA_REQUEST_VM_START);
     assert_true(g_str_has_prefix(film.request->by, "anna@"));
@@ -487,9 +488,9 @@ static void what_cannot_be_rehearsed_is_not_done(void **state)
     static const struct {
         const char *line[8], *named;
     } rows[] = {
-        {{"migrate", "vm1", "--to-uri", "qemu+ssh://other.invalid/system", "--check"}, "no --check"},
-        {{"migrate", "vm1", "--to-uri", "qemu+ssh://other.invalid/system", "--check", "--copy-storage"}, "no --check"},
-        {{"migrate", "vm1", "--to-uri", "qemu+ssh://other.invalid/system", "--dry-run"}, "no --dry-run"},
+        {{"migrate", "vm1", "--to-uri", "qemu+ssh://other.invalid/system", "--check"}, "does not support --check"},
+        {{"migrate", "vm1", "--to-uri", "qemu+ssh://other.invalid/system", "--check", "--copy-storage"}, "does not support --check"},
+        {{"migrate", "vm1", "--to-uri", "qemu+ssh://other.invalid/system", "--dry-run"}, "does not support --check or --dry-run"},
         {{"vm", "add", "--from-uri", "qemu+ssh://other.invalid/system", "vm1", "--check", "vm1.xml"}, "--check"},
         {{"vm", "add", "--from-uri", "qemu+ssh://other.invalid/system", "vm1", "--dry-run"}, "--dry-run"},
         {{"vm", "add", "--from-libvirt", "vm1", "--check", "vm1.xml"}, "--check"},
@@ -509,7 +510,7 @@ static void a_wait_ends_in_time(void **state)
     film_init(&film);
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) run = HACTL(server, "vm", "stop", "vm1", "--timeout", "1s");
-    run_assert_error(&run, CLI_EXIT_TIMEOUT, "it is running on node1");
+    run_assert_error(&run, CLI_EXIT_TIMEOUT, "the VM's state is running on node1");
     g_auto(Run) unwaited = HACTL(server, "vm", "stop", "vm1", "--wait=no");
     assert_int_equal(unwaited.exit, CLI_EXIT_DONE);
 }

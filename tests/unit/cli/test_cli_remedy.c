@@ -17,6 +17,11 @@ static void commands_are_found(void **state)
     static const struct {
         const char *remedy, *commands;
     } rows[] = {
+        {"run 'hactl vm show vm4' or 'crm_mon -1' to see why", "hactl vm show vm4|crm_mon -1"},
+        {"restore the VM's storage, then run 'hactl vm resume \"Bob's VM\"'", "hactl vm resume \"Bob's VM\""},
+        {"run 'hactl vm show 'a$b'' or 'crm_mon -1' to see why", "hactl vm show 'a$b'|crm_mon -1"},
+        {"run 'hactl vm stop 'a$'\\''b' --force' first", "hactl vm stop 'a$'\\''b' --force"},
+        /* Older versions do not put commands in quotes. */
         {"see why: hactl vm show vm4, crm_mon -1", "hactl vm show vm4|crm_mon -1"},
         {"restore its storage, then on node1: virsh resume vm1", "virsh resume vm1"},
         {"destroy the wrong copy now: virsh destroy vm2 on the host where Pacemaker does not have it (crm_mon -1)",

@@ -56,8 +56,8 @@ static CliFixture *bad_cluster(void)
     view->nodes[0]->fence_gap = HA_FENCE_GAP_FAILED;
     view->nodes[1]->fence_gap = HA_FENCE_GAP_UNCOVERED;
     view->maintenance = TRUE;
-    view->halt = (char *)"maintenance mode: Pacemaker starts, stops and recovers nothing";
-    view->halt_remedy = (char *)"end it: crm_attribute --name maintenance-mode --delete";
+    view->halt = (char *)"the cluster is in maintenance mode: Pacemaker does not start, stop or recover any VM";
+    view->halt_remedy = (char *)"end maintenance mode with 'crm_attribute --name maintenance-mode --delete'";
     view->nodes[1]->state = HA_NODE_UNCLEAN;
     view->nodes[1]->agent = FALSE;
     view->nodes[1]->has_report_age_ms = FALSE;
@@ -69,7 +69,7 @@ static CliFixture *bad_cluster(void)
     view->nodes[2]->report->libvirt = HA_LIBVIRT_AWAY;
     view->nodes[2]->report->libvirt_error = (char *)"Failed to connect socket:\nNo such file or directory";
     view->nodes[0]->report->storage[0]->ok = FALSE;
-    view->nodes[0]->report->storage[0]->reason = (char *)"no answer for 5 s";
+    view->nodes[0]->report->storage[0]->reason = (char *)"no response within 5 s";
     view->nodes[0]->report->has_psi_io_permille = TRUE;
     view->nodes[0]->report->psi_io_permille = 480;
     view->vms[0]->state = HA_VM_IO_ERROR;
@@ -88,7 +88,7 @@ static CliFixture *bad_cluster(void)
     view->vms[5]->last_error = (char *)"unable to connect to server at 'node1:49152': Connection refused";
     Hactl__Note *note = cli_fixture_note(f, 41, HA_NOTE_ALARM);
     note->text = (char *)"vm2 is reported running on 2 hosts at once";
-    f->view.capacity = (char *)"the loss of node1 would leave 1 of 2 VMs without a place: vm1";
+    f->view.capacity = (char *)"a failure of node1 would leave 1 of 2 VMs with no host to restart on: vm1";
     f->view.has_capacity_down = TRUE;
     f->view.capacity_down = 1;
     return f;
@@ -174,7 +174,7 @@ static void nodes_and_vms(void **state)
     cli_show_vm(&plain, &f->view, f->view.vms[4], g_string_truncate(out, 0));
     assert_golden("vm-show.txt", out->str);
     cli_show_vm(&plain, &f->view, f->view.vms[6], g_string_truncate(out, 0));
-    assert_non_null(strstr(out->str, "with the drain of node3; starts again with: hactl undrain node3"));
+    assert_non_null(strstr(out->str, "by the drain of node3; 'hactl undrain node3' starts the VM again"));
     CliStyle bare = {.no_headings = TRUE};
     cli_show_nodes(&bare, &f->view, g_string_truncate(out, 0));
     assert_null(strstr(out->str, "NODE"));
@@ -239,9 +239,9 @@ static void two_storages_under_one_name(void **state)
     assert_int_equal(cli_pool_check(&plain, &f->view, out), 0);
     f->view.nodes[1]->report->storage[0]->born_s++;
     assert_int_equal(cli_pool_check(&plain, &f->view, g_string_truncate(out, 0)), 1);
-    assert_non_null(strstr(out->str, "is another storage on node1 than on node2"));
+    assert_non_null(strstr(out->str, "is different storage on node1 than on node2"));
     cli_show_status(&plain, &f->view, g_string_truncate(out, 0));
-    assert_non_null(strstr(out->str, "is another storage on node1"));
+    assert_non_null(strstr(out->str, "is different storage on node1"));
     f->view.nodes[1]->report->storage[0]->fault = HA_POOL_FOREIGN; /* outnumbered: said of that host alone */
     g_autoptr(GPtrArray) none = cli_pool_disputes(&f->view);
     assert_int_equal(none->len, 0);
@@ -253,8 +253,8 @@ static CliFixture *plan_fixture(void)
     cli_fixture_move(f, "vm5", "node3", "node1")->detail = (char *)"least full: 25 % afterwards";
     cli_fixture_move(f, "vm6", "node3", "node2")->detail = (char *)"least full: 25 % afterwards";
     Hactl__PlanMove *blocked = cli_fixture_move(f, "vm7", "node3", NULL);
-    blocked->detail = (char *)"no other node can take it";
-    blocked->remedy = (char *)"free a node of those listed with their reasons, or shut the VM down";
+    blocked->detail = (char *)"no other host can run the VM";
+    blocked->remedy = (char *)"fix the listed cause on one of the hosts, or shut the VM down";
     cli_fixture_candidate(f, blocked, "node1", HA_BLOCK_NODE_MEMORY, "needs 9216 MiB, 4096 MiB free");
     cli_fixture_candidate(f, blocked, "node2", HA_BLOCK_NODE_BRIDGE, "br7");
     cli_fixture_candidate(f, blocked, "node3", HA_BLOCK_NODE_SELF, NULL);
@@ -277,7 +277,7 @@ static void plans(void **state)
     assert_golden_json("plan.json", "plan.json", json);
     g_autoptr(CliFixture) empty = cli_fixture_new();
     cli_show_plan(&plain, "drain node3", &empty->plan, g_string_truncate(out, 0));
-    assert_string_equal(out->str, "Plan: drain node3, nothing to move\n");
+    assert_string_equal(out->str, "Plan: drain node3, nothing to migrate\n");
 }
 
 static void events(void **state)
@@ -371,11 +371,12 @@ static void a_lost_host_is_confirmed_only_when_its_fencing_failed(void **state)
     Hactl__ViewVm *slow = vm_on(&f->view, "node1");
     slow->stopping = TRUE;
     cli_show_status(&plain, &f->view, g_string_truncate(out, 0));
-    assert_non_null(strstr(out->str, "has shut down on node1: Pacemaker waits for that"));
+    g_autofree char *waits = g_strdup_printf("Pacemaker is waiting for %s to shut down on node1", slow->name);
+    assert_non_null(strstr(out->str, waits));
     assert_non_null(strstr(out->str, "--force"));
     f->view.nodes[1]->fence_gap = HA_FENCE_GAP_FAILED;
     cli_show_status(&plain, &f->view, g_string_truncate(out, 0));
-    assert_non_null(strstr(out->str, "see that its power is off"));
+    assert_non_null(strstr(out->str, "verify in person that the host is powered off"));
     assert_non_null(strstr(out->str, "hactl fence confirm node2"));
 }
 
@@ -442,7 +443,7 @@ static void moves_under_way(void **state)
     Hactl__Migration *migration = f->view.vms[4]->migration;
     migration->iteration = 3;
     migration->processed_bytes = 900 << 20;
-    migration->step = (char *)"600 ms of pause permitted";
+    migration->step = (char *)"600 ms of downtime allowed";
     f->view.vms[0]->move = HA_MOVE_PINNED; /* nothing is known of it yet */
     f->view.vms[0]->move_to = (char *)"node2";
     g_autoptr(GString) out = g_string_new(NULL);
@@ -453,7 +454,7 @@ static void moves_under_way(void **state)
     cli_moves_now(&plain, &f->view, "vm2", g_string_truncate(out, 0));
     assert_int_equal(out->len, 0);
     cli_show_status(&(CliStyle){.width = 80}, &f->view, g_string_truncate(out, 0));
-    const char *moving = strstr(out->str, "Moving\n");
+    const char *moving = strstr(out->str, "Migrations\n");
     assert_non_null(moving);
     g_autofree char *table = g_strndup(moving, (gsize)(strstr(moving, "\n\n") - moving) + 1);
     assert_golden("status-moving.txt", table);
@@ -497,7 +498,7 @@ static void moves_that_ended(void **state)
     took.path = (char *)"10.0.0.1";
     took.transport = (char *)"tcp, encrypted";
     took.seen = TRUE;
-    ended(f, 60, HA_NOTE_MOVE_FAILED, "10-backup refuses: a backup runs");
+    ended(f, 60, HA_NOTE_MOVE_FAILED, "hook 10-backup failed: a backup is running");
     ended(f, 61, HA_NOTE_MOVE_LANDED, NULL); /* of an earlier version */
     ended(f, 62, HA_NOTE_MOVE_LANDED, NULL)->transfer = &took;
     g_autoptr(GPtrArray) notes = cli_moves_ended(f->view.notes, f->view.n_notes), pairs = ha_move_pairs(notes);
@@ -515,7 +516,7 @@ static void moves_that_ended(void **state)
     cli_json_note(event, f->view.notes[f->view.n_notes - 1]);
     g_autofree char *text = cli_json_take(event, TRUE), *wrong = cli_schema_check("event.json", text);
     assert_null(wrong);
-    assert_non_null(strstr(text, "its guest stood still for 312 ms"));
+    assert_non_null(strstr(text, "downtime 312 ms"));
 }
 
 static HaNote *update_note(GPtrArray *notes, HaNoteKind kind, const char *node, const char *text)

@@ -107,7 +107,7 @@ static void a_disk_moves(void **state G_GNUC_UNUSED)
     assert_true(g_str_has_prefix(disks.begun, "begin|vm1|vda|/srv/b|node1|50|rename||"));
     assert_int_equal(disks.n_looks, 4); /* the VM's own host says it first, to compare with */
     assert_non_null(strstr(text.out, "vda:  50 % copied"));
-    assert_non_null(strstr(text.out, "vda lies on /srv/b/vm1; the guest stood still for 120 ms"));
+    assert_non_null(strstr(text.out, "vda was moved to /srv/b/vm1, downtime 120 ms"));
     assert_non_null(strstr(text.out, "/srv/a/vm1.moved-1"));
     disks.n_states = 0;
     g_auto(Run) json = HACTL(server, "storage", "move", "vm1", "vda", "--to", "/srv/b", "--json", "--remove-source");
@@ -139,16 +139,16 @@ static void nothing_is_begun(void **state G_GNUC_UNUSED)
     g_autoptr(CliServer) server = cli_server_new(serve, &disks);
     disks.node2_sees = "1 1 0 8 9 1000000 ";
     g_auto(Run) foreign = HACTL(server, "storage", "move", "vm1", "vda", "--to", "/srv/b");
-    run_assert_error(&foreign, CLI_EXIT_REFUSED, "another storage on node2");
+    run_assert_error(&foreign, CLI_EXIT_REFUSED, "on node2 is not the same storage");
     disks.node2_sees = "0 0 0 0 0 0 No such file or directory";
     g_auto(Run) missing = HACTL(server, "storage", "move", "vm1", "vda", "--to", "/srv/b");
     run_assert_error(&missing, CLI_EXIT_REFUSED, "No such file");
     g_auto(Run) nowhere = HACTL(server, "storage", "move", "vm1");
     run_assert_error(&nowhere, CLI_EXIT_USAGE, "--to STORAGE");
     g_auto(Run) place = HACTL(server, "storage", "move", "vm1", "--to", "node2");
-    run_assert_error(&place, CLI_EXIT_USAGE, "no place for a disk");
+    run_assert_error(&place, CLI_EXIT_USAGE, "not a valid target for a disk");
     g_auto(Run) both = HACTL(server, "storage", "move", "vm1", "--to", "/srv/b", "--keep-source", "--remove-source");
-    run_assert_error(&both, CLI_EXIT_USAGE, "exclude each other");
+    run_assert_error(&both, CLI_EXIT_USAGE, "cannot be combined with");
     g_auto(Run) unknown = HACTL(server, "storage", "move", "vm99", "--to", "/srv/b");
     run_assert_error(&unknown, CLI_EXIT_UNKNOWN, "vm99");
     assert_null(disks.begun);
@@ -168,7 +168,7 @@ static void lists(void **state G_GNUC_UNUSED)
     assert_null(wrong);
     static const char *const cancel[] = {"storage", "cancel", "vm1", NULL};
     g_auto(Run) none = run_hactl("/nonexistent/hactld.sock", cancel);
-    run_assert_error(&none, CLI_EXIT_REFUSED, "no disk of it is being copied");
+    run_assert_error(&none, CLI_EXIT_REFUSED, "no disk of this VM is being copied");
 }
 
 int main(void)

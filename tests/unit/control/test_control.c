@@ -293,7 +293,7 @@ static void a_truncated_call_is_refused_when_its_sender_ends(void **state)
         Client client = connect_to(server->path);
         assert_true(say(&client, g_bytes_get_data(frame, NULL), n));
         shutdown(client.fd, SHUT_WR);
-        assert_hears_refusal(&client, "cut short");
+        assert_hears_refusal(&client, "truncated");
         hang_up(&client);
     }
     assert_undisturbed(server);
@@ -307,8 +307,8 @@ static void a_truncated_call_is_refused_when_time_is_up(void **state)
     Client silent = connect_to(server->path), half = connect_to(server->path);
     g_autoptr(GBytes) frame = sample_call(1);
     assert_true(say(&half, g_bytes_get_data(frame, NULL), g_bytes_get_size(frame) - 1));
-    assert_hears_refusal(&half, "cut short");
-    assert_hears_refusal(&silent, "in time");
+    assert_hears_refusal(&half, "truncated");
+    assert_hears_refusal(&silent, "timed out");
     hang_up(&half);
     hang_up(&silent);
     assert_undisturbed(server);
@@ -320,7 +320,7 @@ static void a_call_that_is_no_protobuf_is_refused(void **state)
     Client client = connect_to(server->path);
     g_autoptr(GBytes) frame = wire_frame_encode((const guint8 *)"\xff\xff\xff", 3);
     assert_true(say_frame(&client, frame));
-    assert_hears_refusal(&client, "not a hactl Call");
+    assert_hears_refusal(&client, "not a valid hactl Call");
     hang_up(&client);
     assert_undisturbed(server);
 }
@@ -334,7 +334,7 @@ static void more_bytes_after_the_call_are_refused(void **state)
     for (guint i = 0; i < 2; i++)
         g_byte_array_append(twice, g_bytes_get_data(frame, NULL), (guint)g_bytes_get_size(frame));
     assert_true(say(&client, twice->data, twice->len));
-    assert_hears_refusal(&client, "one connection carries one call");
+    assert_hears_refusal(&client, "only one call is allowed per connection");
     hang_up(&client);
     assert_undisturbed(server);
 }
@@ -359,7 +359,7 @@ static void one_client_too_many_is_told_so(void **state)
     Client first = connect_to(server->path), second = connect_to(server->path);
     settle();
     Client third = connect_to(server->path);
-    assert_hears_refusal(&third, "as many clients as it can");
+    assert_hears_refusal(&third, "limit of simultaneous clients");
     hang_up(&third);
     hang_up(&first);
     settle();
@@ -388,7 +388,7 @@ static void another_user_is_refused(void **state)
         if (connect(fd, (struct sockaddr *)&address, sizeof address) < 0)
             _exit(3);
         ssize_t n = recv(fd, text, sizeof text - 1, MSG_WAITALL);
-        _exit(n > 0 && memmem(text, (size_t)n, "run as root", 11) != NULL ? 0 : 4);
+        _exit(n > 0 && memmem(text, (size_t)n, "run the command as root", 23) != NULL ? 0 : 4);
     }
     int status = child_status(child);
     assert_true(WIFEXITED(status));

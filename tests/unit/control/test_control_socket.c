@@ -84,7 +84,7 @@ static void assert_not_started(Server *server, const char *path, gint code, cons
 static void a_living_daemon_keeps_its_socket(void **state)
 {
     Server *server = *state;
-    assert_not_started(server, server->path, G_IO_ERROR_ADDRESS_IN_USE, "another hactld is running");
+    assert_not_started(server, server->path, G_IO_ERROR_ADDRESS_IN_USE, "in use by another hactld");
     assert_undisturbed(server);
 }
 
@@ -93,7 +93,7 @@ static void a_living_daemon_keeps_its_place_without_its_socket(void **state)
 {
     Server *server = *state;
     assert_int_equal(g_unlink(server->path), 0);
-    assert_not_started(server, server->path, G_IO_ERROR_ADDRESS_IN_USE, "another hactld is running");
+    assert_not_started(server, server->path, G_IO_ERROR_ADDRESS_IN_USE, "in use by another hactld");
     assert_false(g_file_test(server->path, G_FILE_TEST_EXISTS));
 }
 
@@ -106,7 +106,7 @@ static void a_socket_that_somebody_else_serves_is_left_alone(void **state)
     int fd = socket(AF_UNIX, SOCK_STREAM, 0);
     assert_int_equal(bind(fd, (struct sockaddr *)&address, sizeof address), 0);
     assert_int_equal(listen(fd, 1), 0);
-    assert_not_started(server, path, G_IO_ERROR_ADDRESS_IN_USE, "another hactld is running");
+    assert_not_started(server, path, G_IO_ERROR_ADDRESS_IN_USE, "in use by another hactld");
     assert_true(g_file_test(path, G_FILE_TEST_EXISTS));
     close(fd);
 }
@@ -116,7 +116,7 @@ static void what_is_no_socket_is_left_alone(void **state)
     Server *server = *state;
     g_autofree char *path = g_build_filename(server->directory, "file", NULL);
     assert_true(g_file_set_contents(path, "precious", -1, NULL));
-    assert_not_started(server, path, G_IO_ERROR_EXISTS, "something else is there");
+    assert_not_started(server, path, G_IO_ERROR_EXISTS, "the path exists and is not a socket");
     g_autofree char *content = NULL;
     assert_true(g_file_get_contents(path, &content, NULL, NULL));
     assert_string_equal(content, "precious");
@@ -130,7 +130,7 @@ static void impossible_paths_are_errors(void **state)
     g_autofree char *filler = g_strnfill(150, 'x');
     g_autofree char *too_long = g_build_filename(server->directory, filler, NULL);
     assert_true(g_file_set_contents(blocker, "", -1, NULL));
-    assert_not_started(server, below, G_IO_ERROR_NOT_DIRECTORY, "can't make its directory");
+    assert_not_started(server, below, G_IO_ERROR_NOT_DIRECTORY, "cannot create its directory");
     assert_not_started(server, too_long, G_IO_ERROR_FILENAME_TOO_LONG, "path is too long");
 }
 

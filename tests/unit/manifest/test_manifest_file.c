@@ -118,11 +118,11 @@ static void what_cant_be_read_is_named_where_it_is_named(void **state)
     static const struct {
         const char *name, *what;
     } rows[] = {
-        {"nowhere.xml", ":3:15: VM web1: nowhere.xml can't be read: No such file or directory; "},
-        {"big.xml", ":3:15: VM web1: big.xml can't be read: it is too large; "},
-        {"latin1.xml", ":3:15: VM web1: latin1.xml can't be read: it is no UTF-8 text: "},
-        {"/", ":3:15: VM web1: / can't be read: Is a directory; "},
-        {"/dev/null", ":3:15: VM web1: /dev/null can't be read: it is empty; "},
+        {"nowhere.xml", ":3:15: VM web1: nowhere.xml cannot be read: No such file or directory; "},
+        {"big.xml", ":3:15: VM web1: big.xml cannot be read: the file is too large; "},
+        {"latin1.xml", ":3:15: VM web1: latin1.xml is not valid UTF-8: "},
+        {"/", ":3:15: VM web1: / cannot be read: Is a directory; "},
+        {"/dev/null", ":3:15: VM web1: /dev/null is empty; "},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         g_autofree char *yaml = g_strdup_printf("version: 1\nvms:\n  web1: {xml: %s}\n", rows[i].name);
@@ -130,7 +130,7 @@ static void what_cant_be_read_is_named_where_it_is_named(void **state)
         assert_problem(path, rows[i].what);
     }
     assert_problem(
-        "/nowhere/c.yaml", ": it can't be read: No such file or directory; give a manifest of at most 32 MiB");
+        "/nowhere/c.yaml", ": cannot read the file: No such file or directory; specify a readable manifest of at most 32 MiB");
 }
 
 /* Memory that this process has ever held at once. */
@@ -146,14 +146,14 @@ static void a_huge_file_is_refused_unread(void **state)
     g_autofree char *path = write_file("c.yaml", "version: 1\n");
     assert_int_equal(truncate(path, FIFTY_MIB), 0);
     glong before_kib = peak_kib();
-    assert_problem(path, ": it can't be read: it is too large; ");
+    assert_problem(path, ": cannot read the file: the file is too large; ");
     assert_true(peak_kib() - before_kib < 4096);
 }
 
 /* /dev/zero never ends: a stream is read up to the limit, and no further. */
 static void an_endless_stream_is_refused(void **state)
 {
-    assert_problem("/dev/zero", ": it can't be read: it is too large; ");
+    assert_problem("/dev/zero", ": cannot read the file: the file is too large; ");
 }
 
 int main(void)

@@ -94,108 +94,108 @@ static void problems_have_places(void **state)
     static const struct {
         const char *yaml, *problems;
     } rows[] = {
-        {"", "c.yaml:1:1: empty; a manifest begins with \"version: 1\"\n"},
-        {"# nothing\n", "c.yaml:1:1: empty; a manifest begins with \"version: 1\"\n"},
+        {"", "c.yaml:1:1: the file is empty; a manifest begins with \"version: 1\"\n"},
+        {"# nothing\n", "c.yaml:1:1: the file is empty; a manifest begins with \"version: 1\"\n"},
         {"groups: {}\n", "c.yaml:1:1: the manifest has no version; begin it with \"version: 1\"\n"},
         {"~\n", "c.yaml:1:1: the manifest has no version; begin it with \"version: 1\"\n"},
-        {"version: 2\n", "c.yaml:1:10: version is \"2\"; write 1\n"},
-        {"- a\n", "c.yaml:1:1: the manifest is a list; write a mapping: KEY: VALUE\n"},
-        {"version: 1\ngroup: {}\n", "c.yaml:2:1: the manifest has no key \"group\"; did you mean groups?\n"},
-        {"version: 1\nstorage_pools: {}\n", "c.yaml:2:1: the manifest has no key \"storage_pools\"; there are version, "
+        {"version: 2\n", "c.yaml:1:10: version is \"2\"; expected 1\n"},
+        {"- a\n", "c.yaml:1:1: the manifest is a list; expected a mapping (KEY: VALUE)\n"},
+        {"version: 1\ngroup: {}\n", "c.yaml:2:1: the manifest: unknown key \"group\"; did you mean groups?\n"},
+        {"version: 1\nstorage_pools: {}\n", "c.yaml:2:1: the manifest: unknown key \"storage_pools\"; valid keys are version, "
                                             "migration_policies, groups, health, networks, vms\n"},
-        {"version: 1\ngroups:\n  db:\n    teir: 1\n", "c.yaml:4:5: group db has no key \"teir\"; did you mean tier?\n"},
+        {"version: 1\ngroups:\n  db:\n    teir: 1\n", "c.yaml:4:5: group db: unknown key \"teir\"; did you mean tier?\n"},
         {"version: 1\ngroups:\n  db: {tier: high}\n",
-            "c.yaml:3:14: group db: tier is \"high\"; write a number from 1 to 5\n"},
+            "c.yaml:3:14: group db: tier is \"high\"; expected a number from 1 to 5\n"},
         {"version: 1\ngroups:\n  db: {tier: \"1\"}\n",
-            "c.yaml:3:14: group db: tier is the text \"1\"; take out the quotes: 1\n"},
+            "c.yaml:3:14: group db: tier is the quoted string \"1\"; write 1 without quotes\n"},
         {"version: 1\ngroups:\n  db: {tier: [1]}\n",
-            "c.yaml:3:14: group db: tier is a list; write a number from 1 to 5\n"},
-        {"version: 1\ngroups:\n  db: {tier: }\n", "c.yaml:3:14: group db: tier is empty; write a number from 1 to 5\n"},
+            "c.yaml:3:14: group db: tier is a list; expected a number from 1 to 5\n"},
+        {"version: 1\ngroups:\n  db: {tier: }\n", "c.yaml:3:14: group db: tier is empty; expected a number from 1 to 5\n"},
         {"version: 1\ngroups:\n  db: {balance: sugest}\n",
-            "c.yaml:3:17: group db: balance is \"sugest\"; did you mean suggest? It is one of auto, suggest, never\n"},
+            "c.yaml:3:17: group db: balance is \"sugest\"; did you mean suggest? Expected one of auto, suggest, never\n"},
         {"version: 1\ngroups:\n  db: {balance: sometimes}\n",
-            "c.yaml:3:17: group db: balance is \"sometimes\"; write one of auto, suggest, never\n"},
+            "c.yaml:3:17: group db: balance is \"sometimes\"; expected one of auto, suggest, never\n"},
         {"version: 1\ngroups:\n  db: {only_on: {node1: x}}\n",
-            "c.yaml:3:17: group db: only_on is a mapping; write a list: [NAME, NAME]\n"},
+            "c.yaml:3:17: group db: only_on is a mapping; expected a list such as [NAME, NAME]\n"},
         {"version: 1\ngroups:\n  db: {only_on: [node1, node1]}\n",
-            "c.yaml:3:25: group db: only_on names node1 twice; take one out\n"},
+            "c.yaml:3:25: group db: only_on lists node1 twice; remove the duplicate\n"},
         {"version: 1\ngroups:\n  db: {only_on: [\"a b\"]}\n",
-            "c.yaml:3:18: group db: only_on is \"a b\", which is no name; names begin with a letter and have letters, "
+            "c.yaml:3:18: group db: only_on is \"a b\", which is not a valid name; a name must start with a letter "
+            "and contain only letters, "
             "digits, \"_\", \".\" and \"-\"\n"},
         {"version: 1\ngroups:\n  db: {tier: 1}\n  web: {}\n  db: {tier: 2}\n",
-            "c.yaml:5:3: groups has \"db\" twice, first in line 3; take one out\n"},
+            "c.yaml:5:3: groups has the key \"db\" twice, first on line 3; remove the duplicate\n"},
         {"version: 1\ngroups:\n  db: {ready: tcp}\n",
-            "c.yaml:3:3: group db: ready is tcp, without a port; add ready_port\n"},
-        {"version: 1\ngroups:\n  db: {ready_port: 80}\n", "c.yaml:3:3: group db: ready_port is given, and ready is "
-                                                          "started; write ready: tcp, or take the port out\n"},
-        {"version: 1\ngroups:\n  [a]: {}\n", "c.yaml:3:3: groups: a key is a list; write a word\n"},
+            "c.yaml:3:3: group db: ready is tcp, but no port is set; add ready_port\n"},
+        {"version: 1\ngroups:\n  db: {ready_port: 80}\n",
+            "c.yaml:3:3: group db: ready_port is set, but ready is started; set \"ready: tcp\", or remove ready_port\n"},
+        {"version: 1\ngroups:\n  [a]: {}\n", "c.yaml:3:3: groups: a key is a list; expected a name\n"},
         {"version: 1\ngroups:\n  a: {after: [c]}\n  b: {after: [a]}\n  c: {after: [b, d]}\n  d: {}\n",
-            "c.yaml:3:3: group a would wait for itself: a after c after b after a; take one of them out of its "
-            "\"after\"\n"},
+            "c.yaml:3:3: group a has a circular dependency: a after c after b after a; remove one of these \"after\" entries\n"},
         {"version: 1\ngroups:\n  a: {after: [a]}\n",
-            "c.yaml:3:3: group a would wait for itself: a after a; take one of them out of its \"after\"\n"},
+            "c.yaml:3:3: group a has a circular dependency: a after a; remove one of these \"after\" entries\n"},
         {"version: 1\ngroups:\n  a: {only_on: [node1], only_on_strength: hard, prefer: [node1, node2]}\n",
-            "c.yaml:3:3: group a: prefer names node2, which the hard rule only_on forbids; take it out of the one or "
-            "add "
-            "it to the other\n"},
+            "c.yaml:3:3: group a: prefer lists node2, which the hard only_on rule excludes; remove the host from "
+            "prefer, or add it to only_on\n"},
         {"version: 1\nmigration_policies:\n  slow: {downtime_ms: 900, downtime_max_ms: 300}\n",
-            "c.yaml:3:3: migration policy slow: downtime_ms 900 is above downtime_max_ms 300; lower the one or raise "
-            "the other\n"},
+            "c.yaml:3:3: migration policy slow: downtime_ms 900 is greater than downtime_max_ms 300; lower "
+            "downtime_ms, or raise downtime_max_ms\n"},
         {"version: 1\ngroups:\n  1st: {}\n",
-            "c.yaml:3:3: groups: \"1st\" is no name; names begin with a letter and have letters, digits, \"_\", \".\" "
+            "c.yaml:3:3: groups: \"1st\" is not a valid name; a name must start with a letter and contain only "
+            "letters, digits, \"_\", \".\" "
             "and \"-\"\n"},
         {"version: 1\nvms:\n  a/b: {}\n",
-            "c.yaml:3:3: vms: \"a/b\" is no VM's name, which has 1 to 240 bytes of text without \"/\" and control "
+            "c.yaml:3:3: vms: \"a/b\" is not a valid VM name; use 1 to 240 bytes of text without \"/\" or control "
             "characters\n"},
         {"version: 1\nvms:\n  web1: {running: maybe}\n",
-            "c.yaml:3:19: VM web1: running is \"maybe\"; write yes or no\n"},
+            "c.yaml:3:19: VM web1: running is \"maybe\"; expected yes or no\n"},
         {"version: 1\nvms:\n  web1: {xml: a.xml, sha256: " HASH "}\n",
-            "c.yaml:3:22: VM web1 has both xml and sha256; a VM has one definition: take one out\n"},
+            "c.yaml:3:22: VM web1 has both xml and sha256; a VM has only one definition, so remove one of them\n"},
         {"version: 1\nvms:\n  web1: {sha256: 12ab}\n",
-            "c.yaml:3:18: VM web1: sha256 is no sha256; it has 64 lower-case hexadecimal digits\n"},
+            "c.yaml:3:18: VM web1: sha256 is not a valid SHA-256 checksum; expected 64 lowercase hexadecimal digits\n"},
         {"version: 1\nhealth:\n  temprature: {critical: failing}\n",
-            "c.yaml:3:3: health has no key \"temprature\"; did you mean temperature?\n"},
-        {"version: 1\nhealth:\n  fan: {warning: bad}\n", "c.yaml:3:18: health of fan: warning is \"bad\"; write one of "
+            "c.yaml:3:3: health: unknown key \"temprature\"; did you mean temperature?\n"},
+        {"version: 1\nhealth:\n  fan: {warning: bad}\n", "c.yaml:3:18: health of fan: warning is \"bad\"; expected one of "
                                                          "default, healthy, watch, degraded, failing\n"},
         {"version: 1\nnetworks:\n  node3: {br-guest: br lan}\n",
-            "c.yaml:3:11: networks of node3: br-guest is \"br lan\"; both are names of bridges or libvirt networks, without "
-            "blanks, \"/\" and \"=\"\n"},
+            "c.yaml:3:11: networks of node3: br-guest is \"br lan\"; both the key and the value must be names of "
+            "bridges or libvirt networks, without spaces, \"/\" or \"=\"\n"},
         {"version: 1\nnetworks: {\"a b\": {}}\n",
-            "c.yaml:2:12: networks: \"a b\" is no host's name; write one of 'hactl node list'\n"},
-        {"version: 1\nvms: [web1]\n", "c.yaml:2:6: vms is a list; write a mapping: KEY: VALUE\n"},
+            "c.yaml:2:12: networks: \"a b\" is not a valid host name; run 'hactl node list' to see the names\n"},
+        {"version: 1\nvms: [web1]\n", "c.yaml:2:6: vms is a list; expected a mapping (KEY: VALUE)\n"},
         {"version: 1\ngroups: {a: &x {tier: 1}, b: *x}\n",
-            "c.yaml:2:13: anchors (&) and tags (!) are not read here; write the value itself\n"},
-        {"version: 1\ngroups: *x\n", "c.yaml:2:9: aliases (*) are not read here; write the value itself\n"},
-        {"version: !!int 1\n", "c.yaml:1:10: anchors (&) and tags (!) are not read here; write the value itself\n"},
+            "c.yaml:2:13: anchors (&) and tags (!) are not supported; write the value itself\n"},
+        {"version: 1\ngroups: *x\n", "c.yaml:2:9: aliases (*) are not supported; write the value itself\n"},
+        {"version: !!int 1\n", "c.yaml:1:10: anchors (&) and tags (!) are not supported; write the value itself\n"},
         {"version: 1\n---\nversion: 1\n",
-            "c.yaml:2:1: a second document; a manifest is one, without a \"---\" in between\n"},
-        {"version: 1\ngroups:\n\tdb: {}\n", "c.yaml:3:1: a tab; YAML takes blanks alone: write blanks for it\n"},
+            "c.yaml:2:1: found a second YAML document; a manifest must be a single document, so remove the \"---\"\n"},
+        {"version: 1\ngroups:\n\tdb: {}\n", "c.yaml:3:1: found a tab, which YAML does not allow here; use spaces instead\n"},
         {"```yaml\nversion: 1\n```\n",
-            "c.yaml:1:1: a \"`\", as of a Markdown page; take out the line, or put the value "
+            "c.yaml:1:1: found a \"`\", perhaps copied from a Markdown page; remove the line, or put the value "
             "in quotes\n"},
-        {"", "c.yaml:1:1: empty; a manifest begins with \"version: 1\"\n"},
-        {"\xef\xbb\xbf", "c.yaml:1:1: empty; a manifest begins with \"version: 1\"\n"},
+        {"", "c.yaml:1:1: the file is empty; a manifest begins with \"version: 1\"\n"},
+        {"\xef\xbb\xbf", "c.yaml:1:1: the file is empty; a manifest begins with \"version: 1\"\n"},
         {"version:1\ngroups:\n  db: {tier: 1}\n",
-            "c.yaml:1:1: a blank is missing behind the colon; write \"version: 1\"\n"},
+            "c.yaml:1:1: missing space after the colon; write \"version: 1\"\n"},
         {"version: 1\ngroups:\n  db:\n    tier:1\n    restarts: 3\n",
-            "c.yaml:4:5: a blank is missing behind the colon; write \"tier: 1\"\n"},
+            "c.yaml:4:5: missing space after the colon; write \"tier: 1\"\n"},
         {"version: 1\ngroups:\n  db:\n    tier:1\n",
-            "c.yaml:4:5: group db is a value; a blank is missing behind the colon; write \"tier: 1\"\n"},
+            "c.yaml:4:5: group db is a single value: missing space after the colon; write \"tier: 1\"\n"},
         {"version: 1\ngroups:\n  db: {tier:1}\n",
-            "c.yaml:3:8: group db has no key \"tier:1\"; a blank is missing behind the colon; write \"tier: 1\"\n"},
-        {"version: 1\n\n    groups:\n      db:\n", "c.yaml:3:5: from this line on the text is indented otherwise: by 4 "
-                                                   "blanks, behind a line with 0 that has its "
-                                                   "value already; write what belongs to one level in one column\n"},
-        {"  version: 1\ngroups:\n  db: {}\n", "c.yaml:2:1: this line is indented by 0 blanks, and what it goes on with "
-                                              "by 2; write what belongs to one level "
-                                              "in one column\n"},
+            "c.yaml:3:8: group db: unknown key \"tier:1\": missing space after the colon; write \"tier: 1\"\n"},
+        {"version: 1\n\n    groups:\n      db:\n",
+            "c.yaml:3:5: unexpected indentation: this line is indented by 4, but the previous line, indented by 0, "
+            "already has a value; indent all keys of one level equally\n"},
+        {"  version: 1\ngroups:\n  db: {}\n",
+            "c.yaml:2:1: inconsistent indentation: this line is indented by 0, but the block that it continues by 2; "
+            "indent all keys of one level equally\n"},
         {"version: 1\nvms:\n  vm1: {running: \"yes\"}\n",
-            "c.yaml:3:18: VM vm1: running is the text \"yes\"; take out the quotes: yes\n"},
-        {"version: [1\n", "c.yaml:2:1: not YAML: did not find expected ',' or ']', while parsing a flow sequence\n"},
-        {"version: \"\\0\"\n", "c.yaml:1:10: a NUL in a text; take out the \"\\0\"\n"},
+            "c.yaml:3:18: VM vm1: running is the quoted string \"yes\"; write yes without quotes\n"},
+        {"version: [1\n", "c.yaml:2:1: invalid YAML: did not find expected ',' or ']', while parsing a flow sequence\n"},
+        {"version: \"\\0\"\n", "c.yaml:1:10: a string contains a NUL character; remove the \"\\0\"\n"},
         {"version: 1\nvms:\n  gr\xc3\xbc\x66\xff: {}\n",
-            "c.yaml:3:7: not UTF-8: the byte 0xff; save the file as UTF-8\n"},
-        {"\xff\xfev\0", "c.yaml:1:1: not UTF-8: the byte 0xff; save the file as UTF-8\n"},
+            "c.yaml:3:7: invalid UTF-8: byte 0xff; save the file as UTF-8\n"},
+        {"\xff\xfev\0", "c.yaml:1:1: invalid UTF-8: byte 0xff; save the file as UTF-8\n"},
         {"a: {a: {a: {a: {a: {a: {a: {a: {a: {a: {a: {a: {a: {a: {a: {a: {a: {}}}}}}}}}}}}}}}}}\n",
             "c.yaml:1:64: nested too deeply; a manifest needs no more than four levels\n"},
     };
@@ -239,9 +239,9 @@ static void all_problems_at_once_in_order(void **state)
                           "  db: {ready_port: 80, tier: 9}\n",
         &problems));
     assert_string_equal(problems,
-        "c.yaml:3:10: VM web1 has no key \"runing\"; did you mean running?\n"
-        "c.yaml:5:3: group db: ready_port is given, and ready is started; write ready: tcp, or take the port out\n"
-        "c.yaml:5:30: group db: tier is \"9\"; write a number from 1 to 5\n");
+        "c.yaml:3:10: VM web1: unknown key \"runing\"; did you mean running?\n"
+        "c.yaml:5:3: group db: ready_port is set, but ready is started; set \"ready: tcp\", or remove ready_port\n"
+        "c.yaml:5:30: group db: tier is \"9\"; expected a number from 1 to 5\n");
 }
 
 static void the_number_of_problems_is_capped(void **state)
@@ -253,7 +253,7 @@ static void the_number_of_problems_is_capped(void **state)
     assert_null(read_text(yaml->str, &problems));
     g_auto(GStrv) lines = g_strsplit(problems, "\n", -1);
     assert_int_equal(g_strv_length(lines), MF_PROBLEMS_MAX + 2);
-    assert_string_equal(lines[MF_PROBLEMS_MAX], "c.yaml: and 7 more; mend these first");
+    assert_string_equal(lines[MF_PROBLEMS_MAX], "c.yaml: and 7 more; fix the problems above first");
 }
 
 int main(void)
