@@ -53,16 +53,16 @@ may 'Pacemaker does not run'
 pacemaker 105 off pve2
 may 'no VM in the cluster'
 pacemaker 0 off pve1
-may_not 'a VM runs here' 'runs here: web1$'
+may_not 'a VM runs here' 'running these resources on this host: web1$'
 grep -q 'hactl drain pve1' "$dir/said" || fail 'no remedy'
 pacemaker 0 on pve1
-may_not 'a VM still runs here, in standby' 'runs here: web1$'
+may_not 'a VM still runs here, in standby' 'running these resources on this host: web1$'
 pacemaker 0 off pve2
 may_not 'VMs may come' 'may start VMs on pve1'
 pacemaker 0 on pve2
 may 'drained'
 pacemaker 124 off pve2
-may_not 'Pacemaker is silent' 'does not say'
+may_not 'Pacemaker is silent' 'cannot be queried'
 
 install_conf() {
     DESTDIR=$dir/root cmake -D source="$source/packaging/hactl.conf" -P "$source/packaging/install_conf.cmake" >"$dir/said" 2>&1

@@ -184,7 +184,7 @@ static void another_hosts_file_is_not_started(void **state)
     g_free(file_in(world, "a b.img"));
     g_autofree char *why = ra_disk_host_check(env, record, paths), *proof = ra_disk_host_proof(env, record),
                     *dir = g_path_get_dirname(proof);
-    assert_non_null(strstr(why, "its disk is on node2"));
+    assert_non_null(strstr(why, "the VM's disk is on node2"));
 
     assert_int_equal(g_mkdir(dir, 0700), 0);
     assert_true(g_file_set_contents(proof, "", 0, NULL));

@@ -34,8 +34,8 @@ static void the_cause_comes_first(void **state)
         {START "Cannot access storage file '/srv/vms/a.img': No such file or directory",
             "Cannot access storage file '/srv/vms/a.img': No such file or directory"},
         {EXITED, EXITED},
-        {"libvirt at qemu:///system did not answer within 117000 ms",
-            "libvirt at qemu:///system did not answer within 117000 ms"},
+        {"libvirt at qemu:///system did not respond within 117000 ms",
+            "libvirt at qemu:///system did not respond within 117000 ms"},
     };
 
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {

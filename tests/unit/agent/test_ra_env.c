@@ -124,12 +124,12 @@ static void problems_are_noted(void **state)
     static const struct {
         const char *name, *value, *want;
     } rows[] = {
-        {"OCF_RESKEY_definition", "", "definition is ''"},
-        {"OCF_RESKEY_definition", "abc", "definition is 'abc'"},
+        {"OCF_RESKEY_definition", "", "invalid definition ''"},
+        {"OCF_RESKEY_definition", "abc", "invalid definition 'abc'"},
         {"OCF_RESKEY_definition", "0123456789ABCDEF0123456789abcdef0123456789abcdef0123456789abcdef", "definition"},
         {"OCF_RESKEY_definition", HASH "0", "definition"},
         {"OCF_RESKEY_definition", "../../../../etc/passwd", "definition"},
-        {"OCF_RESKEY_on_io_error", "explode", "on_io_error is 'explode'"},
+        {"OCF_RESKEY_on_io_error", "explode", "invalid on_io_error 'explode'"},
         {"OCF_RESKEY_migration_uri", "qemu+tcp://node/system", "exactly one %s"},
         {"OCF_RESKEY_migration_uri", "qemu+tcp://%s/%s", "exactly one %s"},
         {"OCF_RESKEY_migration_uri", "qemu+tcp://%n/system", "exactly one %s"},
@@ -305,8 +305,8 @@ static void the_step_is_told_when_there_is_one(void **state)
     g_autofree char *first = ra_progress_line("web1", "running", &longer, NULL);
     g_autofree char *second = ra_progress_line("web1", "running", &holding, NULL);
 
-    assert_non_null(strstr(first, " step=\"longer pause, 600 ms\"\n"));
-    assert_non_null(strstr(second, " step=\"waits for its turn\"\n"));
+    assert_non_null(strstr(first, " step=\"higher downtime limit, 600 ms\"\n"));
+    assert_non_null(strstr(second, " step=\"waiting for another migration\"\n"));
 }
 
 static void what_a_migration_took(void **state)

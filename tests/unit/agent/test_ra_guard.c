@@ -30,7 +30,7 @@ static void a_namesake_on_our_disk_is_a_copy(void **state)
         const char *part; /* NULL: it may start */
     } cases[] = {
         {"web1", OURS, "/srv/web1.img", "node2 has it already"},
-        {"web1", OTHER, "/srv/web1.img", "node2 runs another machine of this name, on the same disk"},
+        {"web1", OTHER, "/srv/web1.img", "node2 is running another domain with the same name and disk"},
         {"web1", OTHER, "/srv/other.img", NULL},
         {"web2", OTHER, "/srv/other.img", NULL},
     };

@@ -99,12 +99,12 @@ static void reasons_name_the_host_and_the_remedy(void **state G_GNUC_UNUSED)
     g_autofree char *unfenced = ra_guard_reason(&lost);
     g_autofree char *unknown = ra_guard_reason(&silent);
 
-    assert_non_null(strstr(unfenced, "n2 counts as lost"));
-    assert_non_null(strstr(unfenced, "switch it off"));
+    assert_non_null(strstr(unfenced, "n2 is considered lost"));
+    assert_non_null(strstr(unfenced, "power it off"));
     assert_non_null(strstr(unknown, "start libvirt on n3"));
     RaGuardPeer apart = {"n4", LOST, RA_GUARD_UNREACHABLE, FALSE, TRUE};
     g_autofree char *no_quorum = ra_guard_reason(&apart);
-    assert_non_null(strstr(no_quorum, "n4 is lost, and may run it"));
+    assert_non_null(strstr(no_quorum, "n4 is lost and may be running the VM"));
 }
 
 int main(void)

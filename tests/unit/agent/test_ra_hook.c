@@ -103,7 +103,7 @@ static void the_last_line_is_the_reason(void **state G_GNUC_UNUSED)
     script("20-backup", "echo 'looking' >&2; echo 'a backup runs until 04:00' >&2; echo >&2; exit 3");
     script("30-last", "echo last $1 >>%s");
     g_autofree char *against = ra_hook_before(&one, &run);
-    assert_string_equal(against, "20-backup refuses: a backup runs until 04:00");
+    assert_string_equal(against, "hook 20-backup failed: a backup runs until 04:00");
     assert_int_equal(run, 2); /* the third was not asked, and has nothing to take back */
     g_free(ra_hook_after(&one, run, "stayed", against));
     g_autofree char *text = logged();
@@ -117,7 +117,7 @@ static void who_says_nothing_is_quoted_so(void **state G_GNUC_UNUSED)
 
     script("10-mute", "exit 4");
     g_autofree char *against = ra_hook_before(&one, &run);
-    assert_string_equal(against, "10-mute refuses: it ended with status 4, and said nothing on standard error");
+    assert_string_equal(against, "hook 10-mute failed: exit status 4, with no error output");
 }
 
 /* Its child has left the process group, as a daemon does. */
@@ -129,7 +129,7 @@ static void who_hangs_is_ended_with_its_children(void **state G_GNUC_UNUSED)
     script("10-hangs", "echo 'waiting for the SAN' >&2\n(trap '' TERM; setsid sh -c 'echo $$ >%s; sleep 600')");
     gint64 begin_us = g_get_monotonic_time();
     g_autofree char *against = ra_hook_before(&one, &run);
-    assert_string_equal(against, "10-hangs did not end within 1 s and was ended; it said last: waiting for the SAN");
+    assert_string_equal(against, "hook 10-hangs timed out after 1 s and was killed; last output: waiting for the SAN");
     assert_true(g_get_monotonic_time() - begin_us < 30 * G_USEC_PER_SEC);
     g_autofree char *text = logged();
     pid_t child = (pid_t)g_ascii_strtoll(text, NULL, 10);
@@ -175,7 +175,7 @@ static void in_a_hurry_all_are_run(void **state G_GNUC_UNUSED)
     script("10-no", "echo no >&2; exit 1");
     script("20-yes", "echo $HACTL_URGENT >>%s");
     g_autofree char *against = ra_hook_before(&one, &run);
-    assert_string_equal(against, "10-no refuses: no");
+    assert_string_equal(against, "hook 10-no failed: no");
     assert_int_equal(run, 2);
     g_autofree char *text = logged();
     assert_string_equal(text, "yes\n");
@@ -195,7 +195,7 @@ static void a_cancelled_move_waits_for_nobody(void **state G_GNUC_UNUSED)
     script("10-slow", "sleep 60");
     gint64 begin_us = g_get_monotonic_time();
     g_autofree char *against = ra_hook_before(&one, &run);
-    assert_non_null(strstr(against, "no longer wanted"));
+    assert_non_null(strstr(against, "the migration was canceled"));
     assert_true(g_get_monotonic_time() - begin_us < 20 * G_USEC_PER_SEC);
 }
 

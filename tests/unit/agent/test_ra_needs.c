@@ -82,7 +82,7 @@ static void no_start_on_another_disk_of_the_same_path(void **state)
     remember(world, keys->pdata[0], &(HaDevice){.sectors = 9, .marks = {77}});
     g_autofree char *why = ra_pool_check(&env, keys);
     assert_non_null(why);
-    assert_non_null(strstr(why, "another disk"));
+    assert_non_null(strstr(why, "not the same disk"));
     remember(world, keys->pdata[0], &(HaDevice){.sectors = LOOP_BYTES / 512});
     g_autofree char *right = ra_pool_check(&env, keys);
     assert_null(right);

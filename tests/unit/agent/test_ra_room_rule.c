@@ -60,7 +60,7 @@ static void the_reason_has_the_numbers(void **state G_GNUC_UNUSED)
     g_autofree char *longest = ra_room_reason(&big, 1048576);
 
     assert_true(g_str_has_prefix(why, HA_ROOM_REFUSAL));
-    assert_non_null(strstr(why, "needs 1024 MiB, 336 free of 14336 (7 VMs 14000, 0 starting 0); stop VMs"));
+    assert_non_null(strstr(why, "needs 1024 MiB, 336 of 14336 free (7 running: 14000, 0 starting: 0); stop VMs"));
     assert_true(strlen(longest) < 128); /* Pacemaker cuts it off */
 }
 

@@ -60,7 +60,7 @@ typedef struct {
 #define LONG_REASON_SHOWN                                                                                              \
     "unsupported configuration: IDE controllers are unsupported for this QEMU binary or machine"                       \
     " type, and this host has no other"                                                                                \
-    " ... (Pacemaker keeps no more of it, the whole is in its log on node9: journalctl -u pacemaker)"
+    " ... (truncated by Pacemaker, run 'journalctl -u pacemaker' on node9 for the full text)"
 
 typedef struct {
     const char *name;
@@ -93,9 +93,9 @@ static const Case cases[] = {
         .active = TRUE, .failed = TRUE, .exit_reason = "no answer"},
     {"stop timed out", {FAILURE("stop", 11, 1, 2, 0, NULL)}, .active = TRUE, .failed = TRUE},
     {"start timed out", {FAILURE("start", 11, 1, 2, 0, NULL)}, .active = TRUE, .failed = TRUE,
-        .start_refusal = "the start did not end in time"},
+        .start_refusal = "the start timed out"},
     {"start says not running", {FAILURE("start", 11, 7, 0, 0, NULL)}, .failed = TRUE,
-        .start_refusal = "the start failed without a reason"},
+        .start_refusal = "the start failed with no reason given"},
     {"start refused, at length", {PROBE(5, 7), FAILURE("start", 11, 5, 0, 0, LONG_REASON)}, .failed = TRUE,
         .exit_reason = LONG_REASON_SHOWN, .start_refusal = LONG_REASON_SHOWN},
     {"start refused", {PROBE(5, 7), FAILURE("start", 11, 5, 0, 0, "no room")}, .failed = TRUE, .exit_reason = "no room",

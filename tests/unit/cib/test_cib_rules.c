@@ -180,7 +180,7 @@ static void impossible_lists_are_refused(void **state)
     HaChange *gone = ha_change_new(HA_CHANGE_GROUP_DELETE, NULL, NULL, NULL);
     gone->group = g_strdup("default");
     HaChange *table[] = {gone, join("vm1", "nowhere"), join("ghost", "default")};
-    const char *says[] = {"VM vm1 is in group default", "group nowhere is not", "VM ghost is not"};
+    const char *says[] = {"VM vm1 is in group default", "group nowhere is no longer", "VM ghost is no longer"};
     for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
         xmlNode *cib = query(lab);
         g_autoptr(GPtrArray) changes = ha_change_list_new();

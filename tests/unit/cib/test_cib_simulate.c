@@ -247,7 +247,7 @@ static void test_simulation_times_out(void **state)
     g_autofree char *text = NULL;
     xmlDoc *doc = load("landed.xml");
     assert_int_equal(simulate(doc, "vm1", 1, &text), HA_DONE_TIMED_OUT);
-    assert_string_equal(text, "crm_simulate did not answer within 1 ms");
+    assert_string_equal(text, "crm_simulate timed out after 1 ms");
     xmlFreeDoc(doc);
 }
 

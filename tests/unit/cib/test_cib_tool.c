@@ -75,7 +75,7 @@ static void test_failure(void **state)
     } table[] = {
         {"echo first >&2; echo 'no such thing' >&2; exit 107", "sh failed with exit code 107: no such thing"},
         {"echo 'only here'; exit 1", "sh failed with exit code 1: only here"},
-        {"exit 2", "sh failed with exit code 2: it gave no reason"},
+        {"exit 2", "sh failed with exit code 2: no reason given"},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
         Answer answer = run_shell(table[i].script, NULL, 10000);
@@ -98,7 +98,7 @@ static void test_no_such_tool(void **state)
     const char *argv[] = {"hactl-no-such-tool", NULL};
     Answer answer = run(argv, "input", 10000);
     assert_int_equal(answer.outcome, IO_TOOL_BROKEN);
-    assert_non_null(strstr(answer.error, "hactl-no-such-tool can't be started"));
+    assert_non_null(strstr(answer.error, "hactl-no-such-tool cannot be started"));
     answer_clear(&answer);
 }
 
@@ -107,7 +107,7 @@ static void test_deadline(void **state)
 {
     Answer answer = run_shell("echo $$; exec sleep 60", NULL, 200);
     assert_int_equal(answer.outcome, IO_TOOL_TIMED_OUT);
-    assert_string_equal(answer.error, "sh did not answer within 200 ms");
+    assert_string_equal(answer.error, "sh timed out after 200 ms");
     int pid = atoi(answer.out);
     assert_true(pid > 1);
     assert_int_equal(kill(pid, 0), -1);

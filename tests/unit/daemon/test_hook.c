@@ -26,21 +26,22 @@ static void what_would_be_a_second_copy_is_refused(void **state)
         const char *part; /* NULL: it may start */
         gboolean stale;
     } cases[] = {
-        {HK_PLACE_AWAY, "node2", WEB, "b1", "runs on node2"},
+        {HK_PLACE_AWAY, "node2", WEB, "b1", "is running on node2"},
         {HK_PLACE_AWAY, "node2", WEB, "b1", "hactl migrate web --to node1"},
         {HK_PLACE_AWAY, "node2", OTHER, "b1", NULL},
         {HK_PLACE_HERE, "node1", WEB, "b1", NULL},
         {HK_PLACE_NOWHERE, NULL, WEB, "b1", NULL},
-        {HK_PLACE_UNKNOWN, "node2", WEB, "b1", "may run on node2"},
-        {HK_PLACE_UNKNOWN, NULL, WEB, "b1", "may run on another host"},
+        {HK_PLACE_UNKNOWN, "node2", WEB, "b1", "may be running on node2"},
+        {HK_PLACE_UNKNOWN, NULL, WEB, "b1", "may be running on another host"},
         /* hactld ended, and the VM may have been moved since */
         {HK_PLACE_HERE, "node1", WEB, "b1", "systemctl start hactld", TRUE},
-        {HK_PLACE_NOWHERE, NULL, WEB, "b1", "may run on another host by now", TRUE},
-        {HK_PLACE_AWAY, "node2", WEB, "b1", "runs on node2", TRUE},
+        {HK_PLACE_NOWHERE, NULL, WEB, "b1", "may be running on another host (this host has no current cluster status",
+            TRUE},
+        {HK_PLACE_AWAY, "node2", WEB, "b1", "is running on node2", TRUE},
         {HK_PLACE_HERE, "node1", OTHER, "b1", NULL, TRUE},
         /* a fenced host comes back, and libvirt starts what it ran */
-        {HK_PLACE_HERE, "node1", WEB, "b2", "since it was booted"},
-        {HK_PLACE_NOWHERE, NULL, WEB, "b2", "since it was booted"},
+        {HK_PLACE_HERE, "node1", WEB, "b2", "since it booted"},
+        {HK_PLACE_NOWHERE, NULL, WEB, "b2", "since it booted"},
         {HK_PLACE_HERE, "node1", OTHER, "b2", NULL},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -84,9 +85,9 @@ static void names_that_are_no_ids_are_typed_in_quotes(void **state)
     g_autoptr(HkDomain) domain = hk_domain_read("Windows 10", "<domain><uuid>" WEB "</uuid></domain>");
     g_autofree char *refusal = hk_rule_refusal(places, TRUE, "b1", domain);
 
-    assert_non_null(strstr(refusal, "Windows 10 is a VM of the cluster and runs on node2"));
+    assert_non_null(strstr(refusal, "Windows 10 is managed by the cluster and is running on node2"));
     assert_non_null(strstr(refusal, "hactl migrate \"Windows 10\" --to node1"));
-    assert_non_null(strstr(refusal, "touch /run/hactl/start/Windows_x0020_10,"));
+    assert_non_null(strstr(refusal, "touch /run/hactl/start/Windows_x0020_10'"));
 }
 
 /* virsh create of a file without a uuid, a domain prepared on each host, a copy whose disk was forgotten. */
@@ -97,14 +98,15 @@ static void a_disk_of_the_cluster_is_not_written_to_by_others(void **state)
         const char *name, *disk;
         const char *part; /* NULL: it may start */
     } cases[] = {
-        {HK_PLACE_AWAY, "web", "<source file='/srv/a b.img'/>", "web is a VM of the cluster and runs on node2"},
+        {HK_PLACE_AWAY, "web", "<source file='/srv/a b.img'/>",
+            "web is managed by the cluster and is running on node2"},
         {HK_PLACE_AWAY, "test", "<source file='/srv/a b.img'/>",
-            "test would write to /srv/a b.img, the disk of the cluster's VM web, which runs on node2"},
-        {HK_PLACE_AWAY, "test", "<source file='/srv/a b.img'/>", "touch /run/hactl/start/test,"},
+            "test would write to /srv/a b.img, a disk of the cluster VM web, which is running on node2"},
+        {HK_PLACE_AWAY, "test", "<source file='/srv/a b.img'/>", "touch /run/hactl/start/test'"},
         {HK_PLACE_AWAY, "test", "<source file='/srv/other.img'/>", NULL},
         {HK_PLACE_AWAY, "test", "<source file='/srv/a b.img'/><readonly/>", NULL},
-        {HK_PLACE_HERE, "test", "<source file='/srv/a b.img'/>", "which runs here"},
-        {HK_PLACE_UNKNOWN, "test", "<source file='/srv/a b.img'/>", "which may run on node2"},
+        {HK_PLACE_HERE, "test", "<source file='/srv/a b.img'/>", "which is running on this host"},
+        {HK_PLACE_UNKNOWN, "test", "<source file='/srv/a b.img'/>", "which may be running on node2"},
         {HK_PLACE_NOWHERE, "rescue", "<source file='/srv/a b.img'/>", NULL},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -136,13 +138,13 @@ static void a_template_is_not_written_to_under_its_clones(void **state)
         const char *part, *wanted; /* past the cluster, and by its will; NULL: it may start */
     } cases[] = {
         {HK_PLACE_AWAY, HK_PLACE_NOWHERE, "test", "<source file='/srv/golden.img'/>",
-            "would write to /srv/golden.img, on which a disk of clone is based", "on which a disk of clone is based"},
-        {HK_PLACE_NOWHERE, HK_PLACE_NOWHERE, "test", "<source file='/srv/golden.img'/>", "that is down",
-            "on which a disk of clone is based"},
-        {HK_PLACE_AWAY, HK_PLACE_AWAY, "test", BASED("/srv/golden.img"), "to which golden writes",
-            "to which golden writes, which runs on node2"},
+            "would write to /srv/golden.img, a backing image of clone", "a backing image of clone"},
+        {HK_PLACE_NOWHERE, HK_PLACE_NOWHERE, "test", "<source file='/srv/golden.img'/>", "that is stopped",
+            "a backing image of clone"},
+        {HK_PLACE_AWAY, HK_PLACE_AWAY, "test", BASED("/srv/golden.img"), "which is written to by golden",
+            "which is written to by golden, which is running on node2"},
         {HK_PLACE_AWAY, HK_PLACE_NOWHERE, "test", BASED("/srv/golden.img"), NULL, NULL},
-        {HK_PLACE_AWAY, HK_PLACE_UNKNOWN, "test", BASED("/srv/golden.img"), "to which golden writes", NULL},
+        {HK_PLACE_AWAY, HK_PLACE_UNKNOWN, "test", BASED("/srv/golden.img"), "which is written to by golden", NULL},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(cases); i++) {
         g_autoptr(HkPlaces) known = hk_places_new("b1", "node1");
@@ -224,7 +226,7 @@ static void as_libvirt_calls_it(void **state)
     assert_true(g_file_set_contents(world->places, text, -1, NULL));
 
     assert_false(call("prepare", WEB, &said));
-    assert_non_null(strstr(said, "runs on node2"));
+    assert_non_null(strstr(said, "is running on node2"));
     assert_true(call("prepare", OTHER, NULL));
     assert_true(call("start", WEB, NULL));
 

@@ -108,10 +108,10 @@ static void test_others(void **state G_GNUC_UNUSED)
     g_ptr_array_add(clone->disks, g_strdup("/srv/a/web2"));
     assert_null(dk_check_others(places, "AAAA", "/srv/a/web1", "/srv/b/web1"));
     g_autofree char *taken = dk_check_others(places, "aaaa", "/srv/a/web1", "/srv/a/web2");
-    assert_non_null(strstr(taken, "web2 has"));
+    assert_non_null(strstr(taken, "web2 already uses"));
     g_ptr_array_add(clone->disks, g_strdup("read:/srv/a/web1"));
     g_autofree char *based = dk_check_others(places, "aaaa", "/srv/a/web1", "/srv/b/web1");
-    assert_non_null(strstr(based, "is based on"));
+    assert_non_null(strstr(based, "has the backing file"));
 }
 
 /* Whoever forces it would copy a disk onto itself, or onto the guest's other one. */
@@ -124,8 +124,8 @@ static void test_own(void **state G_GNUC_UNUSED)
     g_ptr_array_add(all, &system);
     g_ptr_array_add(all, &data);
     g_autofree char *first = dk_check_own(all, "nbd://san:10809/web1"), *second = dk_check_own(all, "/dev/vg/data");
-    assert_string_equal(first, "its vda lies there already; give another place");
-    assert_string_equal(second, "its vdb lies there already; give another place");
+    assert_string_equal(first, "the target is already the VM's disk vda; choose another target");
+    assert_string_equal(second, "the target is already the VM's disk vdb; choose another target");
     assert_null(dk_check_own(all, "/dev/vg/other"));
 }
 
@@ -144,7 +144,7 @@ static void test_disk(void **state G_GNUC_UNUSED)
     g_autofree char *shared = dk_check_disk("vda", &disk, none);
     assert_non_null(strstr(shared, "CD-ROM"));
     g_autofree char *missing = dk_check_disk("vdz", NULL, none);
-    assert_non_null(strstr(missing, "it has none"));
+    assert_non_null(strstr(missing, "its disks are: none"));
 }
 
 static void test_host(void **state G_GNUC_UNUSED)
@@ -153,7 +153,7 @@ static void test_host(void **state G_GNUC_UNUSED)
     assert_null(dk_check_host("/srv/b", &here, "node2", &there, FALSE));
     there.inode = 2;
     g_autofree char *other = dk_check_host("/srv/b", &here, "node2", &there, FALSE);
-    assert_non_null(strstr(other, "another storage"));
+    assert_non_null(strstr(other, "not the same storage"));
     there.shared = FALSE;
     g_autofree char *local = dk_check_host("/srv/b", &here, "node2", &there, FALSE);
     assert_non_null(strstr(local, "--allow-local-disk"));
@@ -170,7 +170,7 @@ static void test_device(void **state G_GNUC_UNUSED)
 {
     g_autofree char *other = dk_check_device("/dev/vg0/web", "LVM-a", "node2", "LVM-b", NULL);
     g_autofree char *missing = dk_check_device("/dev/vg0/web", "LVM-a", "node2", "", "No such file");
-    assert_non_null(strstr(other, "is another disk on node2"));
+    assert_true(g_pattern_match_simple("* on node2 (*) is not the same disk *", other));
     assert_non_null(strstr(missing, "on node2: No such file"));
     assert_null(dk_check_device("/dev/vg0/web", "LVM-a", "node2", "LVM-a", NULL));
     assert_null(dk_check_device("/dev/vg0/web", "LVM-a", "node2", "", NULL)); /* an earlier hactld says no name */

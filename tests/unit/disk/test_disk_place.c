@@ -65,7 +65,7 @@ static void test_parse(void **state G_GNUC_UNUSED)
         assert_null(disk->secret);
     }
     for (gsize i = 0; i < G_N_ELEMENTS(bad); i++)
-        assert_refused(bad[i], "; give a directory");
+        assert_refused(bad[i], "; specify a directory");
 }
 
 static void test_login(void **state G_GNUC_UNUSED)

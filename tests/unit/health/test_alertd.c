@@ -99,7 +99,7 @@ static void what_a_bmc_says(void **state)
     g_autofree char *text = words_text(words);
     assert_string_equal(text, "node2 memory DIMM 3 failing\n");
     assert_null(ad_message_redfish("{}", "node2", &error));
-    assert_non_null(strstr(error->message, "no Redfish event"));
+    assert_non_null(strstr(error->message, "not a Redfish event"));
 }
 
 static void which_host_is_meant(void **state)
@@ -159,7 +159,7 @@ static void a_message_is_taken_whole_or_refused(void **state)
     static const struct {
         guint alerts, status;
         const char *says;
-    } rows[] = {{900, 200, "900 taken"}, {3500, 503, "send it again later"}, {AD_QUEUE_MAX + 1, 413, "none was"}};
+    } rows[] = {{900, 200, "900 alerts accepted"}, {3500, 503, "retry later"}, {AD_QUEUE_MAX + 1, 413, "none was"}};
     g_autoptr(AdQueue) queue = ad_queue_new();
     AdTake take = {.queue = queue, .host_label = "instance"};
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -324,7 +324,7 @@ static void from_a_message_to_hactld(void **state)
     assert_asked(asked, "raise node2, fan, alertmanager Fan");
     assert_answer(port, "/alertmanager", TOKEN,
         MESSAGE(ALERT("firing", "Fan", "warning", "\"instance\":\"other\"", "fan failed")), "200");
-    await_said(lines, "no host of this cluster is called other");
+    await_said(lines, "the cluster has no host named other");
 
     cli_server_away(server); /* hactld is restarted: nothing is lost */
     assert_answer(
@@ -371,7 +371,7 @@ static void without_a_good_token_it_does_not_run(void **state)
     g_autofree char *said = NULL;
     assert_true(g_subprocess_communicate_utf8(child, NULL, NULL, NULL, &said, NULL));
     assert_int_equal(g_subprocess_get_exit_status(child), 78);
-    assert_non_null(strstr(said, "less than 16 characters; make a longer one"));
+    assert_non_null(strstr(said, "shorter than 16 characters; create a longer one"));
 }
 
 int main(void)

@@ -90,7 +90,7 @@ static void other_files_are_refused(void **state)
             g_autoptr(GPtrArray) readings = hr_read(sources[k], path, &error);
             if (readings)
                 fail_msg("%s takes text %u", sources[k], (guint)i);
-            assert_non_null(strstr(error->message, "give the output of"));
+            assert_non_null(strstr(error->message, "; provide "));
         }
     }
     g_unlink(path);

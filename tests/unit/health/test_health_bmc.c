@@ -211,7 +211,7 @@ static void a_date_that_would_be_guessed_is_refused(void **state)
     };
     for (gsize i = 0; i < G_N_ELEMENTS(logs); i++) {
         g_autofree char *verdict = judged("ipmi-sel", logs[i]);
-        if (!strstr(verdict, "can't be read without guessing; give the output of"))
+        if (!strstr(verdict, "are in an unknown or ambiguous format; provide the output of"))
             fail_msg("%s: %s", logs[i], verdict);
     }
 }

@@ -126,8 +126,8 @@ static void a_part_that_is_refused_ends_no_alert(void **state)
 {
     static const struct {
         const char *status, *reason;
-    } answers[] = {{"401", "refuses the user"}, {"403", "does not let"}, {"429", "(HTTP 429)"}, {"503", "(HTTP 503)"},
-        {"500", "bmc answers HTTP 500 for /redfish/v1/Systems/1"}};
+    } answers[] = {{"401", "rejects the user"}, {"403", "does not allow"}, {"429", "(HTTP 429)"}, {"503", "(HTTP 503)"},
+        {"500", "bmc returned HTTP 500 for /redfish/v1/Systems/1"}};
     (void)state;
     SensorBench bench = redfish_bench();
     put(&bench, "/redfish/Systems_1_Memory", "{\"Members\":[" LINK("Systems/1/Memory/B1") "]}");
@@ -174,7 +174,7 @@ static void an_untrusted_certificate_names_the_setting(void **state)
     watch(&bench, SN_REDFISH);
     sn_sensors_set_bmc(bench.sensors, &bmc);
     await(&bench, "redfish broken");
-    await_reason(&bench, "set ssl_insecure=1 of the host's fence device");
+    await_reason(&bench, "set ssl_insecure=1 on the host's fence device");
     sensor_bench_free(&bench);
 }
 

@@ -47,7 +47,7 @@ static void the_agents_own_words_are_kept(void **state)
     assert_string_equal(missing, "cat: /etc/hactl/fence/n2: No such file or directory; Unable to obtain correct plug "
                                  "status or plug is not available");
     g_autofree char *mute = io_fence_login_reason("\n");
-    assert_string_equal(mute, "its agent gave no reason");
+    assert_string_equal(mute, "the fence agent gave no reason");
 }
 
 static void a_wrong_user_and_a_wrong_password_are_told_apart(void **state)
@@ -57,7 +57,7 @@ static void a_wrong_user_and_a_wrong_password_are_told_apart(void **state)
         "obtain correct plug status or plug is not available\n";
     g_autofree char *user = g_strconcat("RAKP 2 message indicates an error : unauthorized name", failed, NULL);
     g_autofree char *password = g_strconcat("> RAKP 2 HMAC is invalid", failed, NULL);
-    assert_non_null(strstr(io_fence_login_cause(user), "no user of this name"));
+    assert_non_null(strstr(io_fence_login_cause(user), "no user with this name"));
     assert_non_null(strstr(io_fence_login_cause(password), "password"));
     assert_null(io_fence_login_cause(failed));
 }
@@ -80,7 +80,7 @@ static void a_changed_file_is_noticed(void **state)
     g_unlink(path);
     gint64 took_ms = 0;
     g_autofree char *why = io_fence_login_try(devices->pdata[0], &took_ms);
-    assert_string_equal(why, "its agent fence_x is not installed there");
+    assert_string_equal(why, "the fence agent fence_x is not installed on that host");
 }
 
 int main(void)

@@ -126,7 +126,7 @@ static void who_does_not_answer_is_told(void **state G_GNUC_UNUSED)
     }
     IoPortKnock silent = {"127.0.0.1", NULL};
     io_ports_knock(&silent, 1, port, 300);
-    g_autofree char *want = g_strdup_printf("127.0.0.1 port %u: no answer", port);
+    g_autofree char *want = g_strdup_printf("127.0.0.1 port %u: timed out", port);
     assert_string_equal(silent.why, want);
     g_free(silent.why);
     for (guint i = 0; i < G_N_ELEMENTS(waiting); i++)
@@ -160,7 +160,7 @@ static void postcopy_needs_userfaultfd(void **state)
         const HaFact *fact = facts->len ? facts->pdata[0] : NULL;
         assert_true(!fact || fact->value == rows[i].can);
         if (fact && !fact->value)
-            assert_non_null(strstr(fact->text, "; sysctl -w vm.unprivileged_userfaultfd=1"));
+            assert_non_null(strstr(fact->text, "; run 'sysctl -w vm.unprivileged_userfaultfd=1'"));
     }
     g_autoptr(GPtrArray) facts = ha_facts_new();
     put(*state, "/dev/userfaultfd", "");

@@ -34,7 +34,7 @@ static void changes_are_named(void **state)
             "interface 52:54:00:00:00:01 was detached"},
         {DOMAIN(TWO, PLAIN), DOMAIN(TWO, DISK("vda", "/srv/web") CARD("52:54:00:00:00:01") DRIVE("/srv/b.iso")),
             "the medium in drive sda was changed (/srv/b.iso instead of /srv/a.iso)"},
-        {DOMAIN(TWO, PLAIN), DOMAIN("<vcpu current='4'>4</vcpu>", PLAIN), "it has 4 processors instead of 2"},
+        {DOMAIN(TWO, PLAIN), DOMAIN("<vcpu current='4'>4</vcpu>", PLAIN), "the VM has 4 vCPUs instead of 2"},
         /* a snapshot's overlay: io_definition_follow takes it over */
         {DOMAIN(TWO, PLAIN), DOMAIN(TWO, DISK("vda", "/srv/web.s1") CARD("52:54:00:00:00:01") DRIVE("/srv/a.iso")),
             NULL},

@@ -75,7 +75,7 @@ static void what_can_not_be_known_is_asked(void **state)
     g_autofree char *why = NULL, *why_wrong = NULL;
 
     assert_null(io_definition_text(latin, strlen(latin), &why));
-    assert_non_null(strstr(why, "no UTF-8 text: line 2 has the byte 0xFC"));
+    assert_non_null(strstr(why, "not valid UTF-8: line 2 has the byte 0xFC"));
     assert_non_null(strstr(why, "encoding='ISO-8859-1'"));
     assert_null(io_definition_text(wrong, strlen(wrong), &why_wrong));
     assert_non_null(strstr(why_wrong, "klingon"));

@@ -46,7 +46,7 @@ static void an_image_that_is_no_longer_there(void **state G_GNUC_UNUSED)
     g_autofree char *copy = g_strdup_printf("cp --backup=numbered --sparse=always /proc/self/fd/%d %s", base_fd, base);
     expect(xml, NULL);
     assert_int_equal(g_rename(top, old), 0);
-    expect(xml, "web.img was deleted or renamed while the VM runs; ");
+    expect(xml, "web.img was deleted or renamed while the VM was running; ");
     expect(xml, back);
     assert_true(g_file_set_contents(top, "another", -1, NULL));
     expect(xml, "web.img was replaced by another file");
@@ -67,7 +67,7 @@ static void an_image_that_is_no_longer_there(void **state G_GNUC_UNUSED)
     top_fd = open(top, O_RDWR | O_CLOEXEC);
     expect(xml, NULL);
     assert_int_equal(g_unlink(base), 0);
-    expect(xml, "an image on which its disk is based, ");
+    expect(xml, "backing image ");
     expect(xml, copy);
     close(top_fd);
     close(base_fd);

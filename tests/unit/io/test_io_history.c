@@ -175,7 +175,7 @@ static void a_torn_line_costs_itself_alone(void **state)
         append(path, tails[i].text, tails[i].len);
         bench_open(bench);
         assert_int_equal(ha_history_len(bench->known), 2 * i + 1);
-        assert_non_null(strstr(bench->told->str, "was not written to its end"));
+        assert_non_null(strstr(bench->told->str, "was incomplete"));
         add(bench, 2 * i + 2);
         assert_int_equal(read_all(bench, 100, FALSE), 2 * i + 2);
         bench_close(bench);
@@ -223,7 +223,7 @@ static void a_foreign_file_is_named_and_left(void **state)
         "ELF\0\1\2",
         7, NULL));
     bench_open(bench);
-    assert_non_null(strstr(bench->told->str, "holds no events"));
+    assert_non_null(strstr(bench->told->str, "contains no events"));
     add(bench, 1);
     assert_int_equal(read_all(bench, 100, FALSE), 1);
     bench_close(bench);
@@ -246,7 +246,7 @@ static void a_bad_disk_is_named_and_events_stay_in_memory(void **state)
     bench_open(bench);
     add(bench, 1);
     assert_true(io_loop_until(is_told, PATIENCE_MS));
-    assert_non_null(strstr(bench->told->str, "kept in memory alone"));
+    assert_non_null(strstr(bench->told->str, "kept in memory only"));
     assert_int_equal(read_all(bench, 100, FALSE), 1);
     bench_close(bench);
 }

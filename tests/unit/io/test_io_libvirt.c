@@ -254,7 +254,7 @@ static gboolean is_stuck(void)
 {
     g_autoptr(HaReport) report = look();
 
-    return report->libvirt_error && strstr(report->libvirt_error, "did not answer within 400 ms");
+    return report->libvirt_error && strstr(report->libvirt_error, "did not respond within 400 ms");
 }
 
 static guint n_beats;
@@ -343,12 +343,12 @@ static void test_periodic_calls_do_not_pile_up(void **state)
         n_answers = 0;
         io_libvirt_no_autostart(f->io, "", on_xml, NULL);
         await_answer();
-        assert_non_null(strstr(answer_error, "did not answer"));
+        assert_non_null(strstr(answer_error, "did not respond"));
     }
     n_answers = 0;
     io_libvirt_domain_xml(f->io, "web", on_xml, NULL);
     await_answer();
-    assert_non_null(strstr(answer_error, "did not answer"));
+    assert_non_null(strstr(answer_error, "did not respond"));
     close(fd);
     assert_int_equal(g_unlink(path), 0);
 }
@@ -424,7 +424,7 @@ static void test_cancel(void **state)
     io_libvirt_cancel(f->io, "../../escape", on_done, NULL);
     assert_int_equal(n_answers, 0);
     await_answer();
-    assert_non_null(strstr(answer_error, "can't be a VM's name"));
+    assert_non_null(strstr(answer_error, "is not a valid VM name"));
     assert_false(io_libvirt_uncancel(f->io, "../x", NULL));
 }
 
@@ -464,7 +464,7 @@ static void test_check(void **state)
 
 static gboolean are_refused(void)
 {
-    return n_answers >= 20 && strstr(answer_error, "under way already");
+    return n_answers >= 20 && strstr(answer_error, "already in progress");
 }
 
 static void test_request_silent(void **state)
@@ -478,8 +478,8 @@ static void test_request_silent(void **state)
     n_answers = 0;
     io_libvirt_cancel(f->io, "web", on_done, NULL);
     await_answer();
-    assert_non_null(strstr(answer_error, "stopping the migration of web"));
-    assert_non_null(strstr(answer_error, "did not answer within 400 ms"));
+    assert_non_null(strstr(answer_error, "canceling the migration of web"));
+    assert_non_null(strstr(answer_error, "did not respond within 400 ms"));
     n_answers = 0;
     for (guint i = 0; i < 40; i++)
         io_libvirt_domain_xml(f->io, "web", on_xml, NULL);

@@ -182,11 +182,11 @@ static void programs_that_cannot_work_are_named(void **state)
     assert_int_equal(symlink("/no/such/program", link), 0);
     g_autoptr(GPtrArray) faults = io_notifier_faults(dir);
     assert_int_equal(faults->len, 5);
-    assert_string_equal(faults->pdata[0], "link: it is a link that leads nowhere; remove it, or make it anew");
-    assert_non_null(strstr(faults->pdata[1], "mail: /no/such/sendmail is missing"));
-    assert_non_null(strstr(faults->pdata[2], "plain: it can't be run; chmod +x "));
+    assert_string_equal(faults->pdata[0], "link: it is a broken symbolic link; remove or recreate it");
+    assert_non_null(strstr(faults->pdata[1], "mail: it needs /no/such/sendmail, which is missing"));
+    assert_non_null(strstr(faults->pdata[2], "plain: it is not executable; run 'chmod +x "));
     assert_non_null(strstr(faults->pdata[3], "python: its interpreter, python99, is missing"));
-    assert_non_null(strstr(faults->pdata[4], "windows: its lines end as Windows writes them"));
+    assert_non_null(strstr(faults->pdata[4], "windows: it has Windows line endings"));
 }
 
 int main(void)

@@ -96,19 +96,19 @@ static void what_the_host_uses_is_found(void **state G_GNUC_UNUSED)
         const char *disk, *how, *remedy; /* how NULL: the host leaves it alone */
         gboolean writes;
     } cases[] = {
-        {"/dev/disk/by-id/wwn-0x600140", "mounted at /mnt/web rescue", "umount '/mnt/web rescue'", TRUE},
-        {"/dev/disk/by-id/wwn-0x600140-part1", "mounted at /mnt/web rescue", "umount '/mnt/web rescue'", TRUE},
-        {"/dev/mapper/vg-web", "has /dev/mapper/vg-web mounted at /mnt/lv", "umount /mnt/lv", TRUE},
+        {"/dev/disk/by-id/wwn-0x600140", "mounted at /mnt/web rescue", "run umount '/mnt/web rescue'", TRUE},
+        {"/dev/disk/by-id/wwn-0x600140-part1", "mounted at /mnt/web rescue", "run umount '/mnt/web rescue'", TRUE},
+        {"/dev/mapper/vg-web", "has /dev/mapper/vg-web mounted at /mnt/lv", "run 'umount /mnt/lv'", TRUE},
         {"/dev/mapper/vg-other", NULL, NULL, FALSE},
-        {"/dev/sda", "mounted at /", "umount /", TRUE},
-        {"/srv/vms/db disk.img", "mounted read-only at /mnt/db", "umount /mnt/db", FALSE},
-        {"read:/srv/vms/db disk.img", "mounted read-only at /mnt/db", "umount /mnt/db", FALSE},
+        {"/dev/sda", "mounted at /", "run 'umount /'", TRUE},
+        {"/srv/vms/db disk.img", "mounted read-only at /mnt/db", "run 'umount /mnt/db'", FALSE},
+        {"read:/srv/vms/db disk.img", "mounted read-only at /mnt/db", "run 'umount /mnt/db'", FALSE},
         {"/srv/iso/debian.iso", NULL, NULL, FALSE},
-        {"/dev/sdc", "has /dev/sdc in its RAID array md0", "mdadm --stop /dev/md0", TRUE},
+        {"/dev/sdc", "has /dev/sdc in its RAID array md0", "run 'mdadm --stop /dev/md0'", TRUE},
         {"/dev/sdd", NULL, NULL, FALSE},
-        {"/dev/sde", "sees into /dev/sde, whose volume group my-guest is active", "vgchange --activate n my-guest",
-            FALSE},
-        {"/dev/sdf", "swaps to /dev/sdf", "swapoff /dev/sdf", TRUE},
+        {"/dev/sde", "has access to /dev/sde, whose volume group my-guest is active",
+            "run 'vgchange --activate n my-guest'", FALSE},
+        {"/dev/sdf", "swaps to /dev/sdf", "run 'swapoff /dev/sdf'", TRUE},
         {"/swap", NULL, NULL, FALSE},
     };
     g_autofree char *root = host_new();
@@ -138,7 +138,7 @@ static void a_vm_is_told_of_once_and_the_worst_first(void **state G_GNUC_UNUSED)
     assert_int_equal(facts->len, 1);
     const HaFact *fact = facts->pdata[0];
     assert_string_equal(fact->subject, "web");
-    assert_string_equal(fact->text, "has /dev/sdc in its RAID array md0; mdadm --stop /dev/md0");
+    assert_string_equal(fact->text, "has /dev/sdc in its RAID array md0; run 'mdadm --stop /dev/md0'");
     assert_int_equal(fact->value, 1);
     remove_tree(root);
 }

@@ -109,7 +109,7 @@ static void vms_alone_are_no_way_out(void **state)
     g_autofree char *port = g_build_filename(sys->root, "sys/class/net/br0/brif/eth0", NULL);
     g_unlink(port);
     g_autofree char *why = why_not(sys, "br0");
-    assert_string_equal(why, "no network card is in it");
+    assert_string_equal(why, "no network interface is attached to the bridge");
 }
 
 static void a_bridge_that_is_down_passes_nothing(void **state)
@@ -117,7 +117,7 @@ static void a_bridge_that_is_down_passes_nothing(void **state)
     const Sys *sys = *state;
     put(sys, "br0", "flags", "0x1002\n");
     g_autofree char *why = why_not(sys, "br0");
-    assert_string_equal(why, "it is down");
+    assert_string_equal(why, "the bridge is down");
 }
 
 static const char domain[] =

@@ -72,8 +72,8 @@ static void mounts_that_nobody_wrote_down(void **state G_GNUC_UNUSED)
     for (gsize i = 0; i < G_N_ELEMENTS(paths); i++)
         g_ptr_array_add(list, (gpointer)paths[i]);
     io_next_boot_mounts(shown, cib, list, facts);
-    expect(facts, (const char *const[]){"it has no /srv/hand, where VMs' disks lie: it was mounted by hand",
-                      "it has no /srv/noauto, where VMs' disks lie: nothing mounts it by itself", NULL});
+    expect(facts, (const char *const[]){"/srv/hand, which holds VM disks, will be missing: it was mounted manually",
+                      "/srv/noauto, which holds VM disks, will be missing: it is not mounted automatically", NULL});
 }
 
 static void put(const char *root, const char *path, const char *text)

@@ -120,7 +120,7 @@ static void a_failed_change_of_owner_is_reported(void **state)
     run("umount ro");
     assert_null(started);
     assert_non_null(strstr(error->message, "chown 54321:54321"));
-    assert_true(g_str_has_suffix(error->message, "ro/base"));
+    assert_true(g_str_has_suffix(error->message, "ro/base'"));
 }
 
 static void the_label_stays_out_of_definitions_and_copies(void **state)

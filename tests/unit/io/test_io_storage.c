@@ -181,11 +181,11 @@ static void test_paths(void **state)
     assert_false(probe(gone, 2000));
     assert_non_null(strstr(why, "No such file"));
     assert_false(probe("file:/dev/null", 2000));
-    assert_non_null(strstr(why, "is no directory"));
+    assert_non_null(strstr(why, "is not a directory"));
     assert_false(probe(no_block, 2000));
-    assert_non_null(strstr(why, "is no block device"));
+    assert_non_null(strstr(why, "is not a block device"));
     assert_false(probe(no_socket, 2000));
-    assert_non_null(strstr(why, "is no socket"));
+    assert_non_null(strstr(why, "is not a socket"));
     assert_int_equal(g_rmdir(dir), 0);
 }
 
@@ -195,7 +195,7 @@ static void test_not_understood(void **state)
 
     for (guint i = 0; i < G_N_ELEMENTS(keys); i++) {
         assert_false(probe(keys[i], 2000));
-        assert_non_null(strstr(why, "not understood"));
+        assert_non_null(strstr(why, "does not support this kind of storage"));
     }
 }
 

@@ -48,7 +48,7 @@ static void test_type(void **state)
     io_storage_way("block:/dev/sdb", &way);
     assert_null(io_storage_way_wrong(&way, S_IFBLK | 0660));
     g_autofree char *wrong = io_storage_way_wrong(&way, S_IFREG | 0644);
-    assert_string_equal(wrong, "/dev/sdb is no block device");
+    assert_string_equal(wrong, "/dev/sdb is not a block device");
 }
 
 int main(void)

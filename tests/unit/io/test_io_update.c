@@ -72,7 +72,7 @@ static void one_that_ends_well(void **state)
     g_autoptr(HaUpdateSaid) said = io_update_read(world->dir);
     assert_int_equal(said->order, 7);
     assert_int_equal(said->state, HA_UPDATE_SAID_DONE);
-    assert_string_equal(said->reboot, "the system asks for it: thing");
+    assert_string_equal(said->reboot, "the system requests a reboot: thing");
 }
 
 static void one_that_fails_says_why(void **state)
@@ -98,7 +98,7 @@ static void one_that_was_cut_off(void **state)
     assert_int_equal(g_utime(path, &long_ago), 0);
     g_autoptr(HaUpdateSaid) said = io_update_read(world->dir);
     assert_int_equal(said->state, HA_UPDATE_SAID_FAILED);
-    assert_non_null(strstr(said->why, "ended without a word"));
+    assert_non_null(strstr(said->why, "ended without a result"));
 }
 
 /* ---- other distributions ---- */

@@ -65,7 +65,7 @@ static void what_libvirt_is_busy_with_is_named(void **state)
     g_autofree char *copy = refusal();
 
     assert_false(g_str_has_prefix(idle, HA_GROUND_BUSY_REASON));
-    assert_string_equal(backup, HA_GROUND_BUSY_REASON "a backup of it runs");
+    assert_string_equal(backup, HA_GROUND_BUSY_REASON "a backup job is running");
     assert_true(g_str_has_prefix(copy, HA_GROUND_BUSY_REASON) && strstr(copy, "copied"));
     assert_int_equal(logged_errors, 0);
 }

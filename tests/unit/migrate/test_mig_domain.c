@@ -109,14 +109,14 @@ static void blockers(void **state)
     } rows[] = {
         {"", NULL},
         {"<disk><source file='/shared.img'/><target dev='vda'/></disk>", NULL},
-        {"<disk><source file='/local.img'/><target dev='vdb'/></disk>", "disk vdb is the file /local.img"},
+        {"<disk><source file='/local.img'/><target dev='vdb'/></disk>", "disk vdb (/local.img) is on a local file system"},
         {"<disk><source file='/local.img'/><target dev='vdb'/><readonly/></disk>", NULL},
         {"<disk device='cdrom'><source file='/local.img'/></disk>", NULL},
         {"<disk device='cdrom'/>", NULL},
         {"<hostdev type='usb'/>", NULL},
         {"<hostdev type='pci'><teaming type='transient' persistent='ua-a'/></hostdev>", NULL},
-        {"<hostdev/>", "1 host device,"},
-        {"<hostdev/><hostdev/>", "2 host devices,"},
+        {"<hostdev/>", "1 passthrough host device,"},
+        {"<hostdev/><hostdev/>", "2 passthrough host devices,"},
     };
 
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {

@@ -14,13 +14,13 @@
 #define QED "<driver type='qed'/>"
 #define QCOW2 "<driver type='qcow2'/>"
 
-#define ENCRYPTED "disk vda is encrypted, and is not copied; copy it while the VM is off"
+#define ENCRYPTED "disk vda is encrypted and cannot be copied live; copy it while the VM is off"
 #define OTHER_FORMAT(target)                                                                                           \
-    "disk " target " is qed, and only raw and qcow2 are copied; convert it while the VM is off, with "                 \
-    "'qemu-img convert'"
+    "disk " target " has format qed, but only raw and qcow2 can be copied; convert it with "                           \
+    "'qemu-img convert' while the VM is off"
 #define BASED                                                                                                          \
-    "the VM's definition says what disk vda is based on, and the copy is based on nothing; take its <backingStore> "   \
-    "out with 'hactl vm edit'"
+    "the VM's definition names a backing image for disk vda, but the copy has none; remove the disk's <backingStore> " \
+    "with 'hactl vm edit'"
 
 typedef struct {
     const char *running, *next; /* disks; next NULL: the same */

@@ -126,7 +126,7 @@ static void patience_ends(void **state)
         g_atomic_int_set(&xml_ms, 1500);
         assert_null(mig_host_xml(host, "test", 1, NULL));
         assert_false(mig_host_look(host, "test", &look, LONG_MS, &later));
-        assert_string_equal(later->message, "libvirt at " URI " did not answer within 1 ms");
+        assert_string_equal(later->message, "libvirt at " URI " did not respond within 1 ms");
         while (mig_host_is_calling(host))
             g_usleep(10000);
     }
@@ -141,7 +141,7 @@ static void the_pre_check_waits_for_a_slow_answer(void **state)
     request.end_us = g_get_monotonic_time() + (gint64)LONG_MS * 4000;
     xml_ms = MIG_HOST_CALL_MS + 500;
     mig_run(&request, &report);
-    assert_non_null(strstr(report.reason, "the target already has a domain"));
+    assert_non_null(strstr(report.reason, "the target host already has a domain"));
     mig_report_clear(&report);
 }
 

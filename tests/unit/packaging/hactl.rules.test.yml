@@ -24,8 +24,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: No hactld leads
-              description: Nothing drains, balances or evacuates hosts. Pacemaker still recovers VMs. See hactl status.
+              summary: The hactl cluster has no leader
+              description: Drains, load balancing and evacuations are suspended. Pacemaker still recovers VMs. Run 'hactl status'.
   - name: nobody tells anything
     interval: 30s
     input_series: [{series: 'up{instance="node1", job="node"}', values: "1x40"}]
@@ -48,5 +48,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: node2, job: node}
             exp_annotations:
-              summary: 2 VMs that are to run do not run
-              description: hactl explain VM says why.
+              summary: 2 VMs should be running but are not
+              description: Run 'hactl explain VM' to see why.

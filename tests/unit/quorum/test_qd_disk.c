@@ -52,10 +52,10 @@ static void each_fault_has_its_message(void **state)
     g_autoptr(GError) error = NULL;
     write_file(QD_DISK_BYTES - 1, 0);
     assert_null(qd_disk_open(path, TRUE, &error));
-    assert_non_null(strstr(error->message, "take one of 1 MiB"));
+    assert_non_null(strstr(error->message, "use a disk of at least 1 MiB"));
     g_clear_error(&error);
     assert_null(qd_disk_open("/nowhere/disk", TRUE, &error));
-    assert_non_null(strstr(error->message, "is the storage connected"));
+    assert_non_null(strstr(error->message, "check that the storage is connected"));
 
     write_file(QD_DISK_BYTES, 0);
     g_autoptr(QdDisk) disk = qd_disk_open(path, TRUE, NULL);
@@ -65,7 +65,7 @@ static void each_fault_has_its_message(void **state)
     write_file(QD_DISK_BYTES, 'x');
     disk = qd_disk_open(path, TRUE, NULL);
     assert_false(qd_disk_is_empty(disk, NULL));
-    refused(disk, "holds something else");
+    refused(disk, "contains data that is not a quorum disk");
 }
 
 static void a_round_writes_and_reads(void **state)
@@ -96,7 +96,7 @@ static void a_round_writes_and_reads(void **state)
     qd_io_begin(io, &slot);
     assert_int_equal(poll(&over, 1, 60000), 1);
     assert_int_equal(qd_io_end(io, &view, &error), QD_IO_FAILED);
-    assert_non_null(strstr(error->message, "made anew"));
+    assert_non_null(strstr(error->message, "reinitialized"));
 }
 
 int main(void)

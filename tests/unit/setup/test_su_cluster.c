@@ -58,18 +58,18 @@ static void test_refusals(void **state)
         char *nodes[4];
         const char *says;
     } cases[] = {
-        {"c", {"node1=10.0.0.1"}, "2 to 32 nodes, not 1"},
+        {"c", {"node1=10.0.0.1"}, "2 to 32 hosts, not 1"},
         {"c", {NULL}, "not 0"},
-        {"c", {"a=10.0.0.1", "a=10.0.0.2"}, "named twice"},
+        {"c", {"a=10.0.0.1", "a=10.0.0.2"}, "listed twice"},
         {"c", {"a=10.0.0.1", "b=10.0.0.1"}, "same address 10.0.0.1"},
         {"c", {"a=10.0.0.1,10.1.0.1", "b=10.0.0.2"}, "each link"},
-        {"c", {"a=127.0.0.1", "b=10.0.0.2"}, "no address that other hosts can reach"},
+        {"c", {"a=127.0.0.1", "b=10.0.0.2"}, "not an address that other hosts can reach"},
         {"c", {"a=", "b=10.0.0.2"}, "1 to 8 addresses"},
-        {"c", {"a=10.0.0.1,", "b=10.0.0.2"}, "no address"},
-        {"c", {"a=10.0.0.1\n}", "b=10.0.0.2"}, "no address"},
-        {"c", {"-a=10.0.0.1", "b=10.0.0.2"}, "can't be a node's name"},
-        {"a b", {"a=10.0.0.1", "b=10.0.0.2"}, "can't be a cluster's name"},
-        {"", {"a=10.0.0.1", "b=10.0.0.2"}, "can't be a cluster's name"},
+        {"c", {"a=10.0.0.1,", "b=10.0.0.2"}, "not an address"},
+        {"c", {"a=10.0.0.1\n}", "b=10.0.0.2"}, "not an address"},
+        {"c", {"-a=10.0.0.1", "b=10.0.0.2"}, "is not a valid host name"},
+        {"a b", {"a=10.0.0.1", "b=10.0.0.2"}, "is not a valid cluster name"},
+        {"", {"a=10.0.0.1", "b=10.0.0.2"}, "is not a valid cluster name"},
     };
     for (guint i = 0; i < G_N_ELEMENTS(cases); i++) {
         g_autoptr(GError) error = NULL;

@@ -75,14 +75,14 @@ static void test_refusals(void **state)
 {
     g_autofree char *text = make(256), *small = make(16);
     refused("", 0, "empty");
-    refused("root@node1's password:", 22, "another form");
+    refused("root@node1's password:", 22, "format is not recognized");
     refused("[hactl invitation]\nconf=YQ==\n", 29, "missing");
-    refused(small, strlen(small), "size of a corosync key");
+    refused(small, strlen(small), "corosync key has an invalid size");
     g_autofree char *half = g_strndup(text, strlen(text) / 2);
-    refused(half, strlen(half), "is no invitation");
+    refused(half, strlen(half), "invalid cluster invitation");
     char *made = strstr(text, "made=1");
     made[5] = '2';
-    refused(text, strlen(text), "damaged or changed");
+    refused(text, strlen(text), "damaged or modified");
 }
 
 /* Every single byte that is changed is noticed, or does not matter to what is read. */

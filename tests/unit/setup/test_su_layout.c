@@ -111,7 +111,7 @@ static void what_does_not_fit_is_refused(void **state)
 {
     static const struct {
         const char *node, *says;
-    } cases[] = {{"a=10.0.0.9", "named twice"}, {"c=10.0.0.1", "same address"}, {"c=10.0.0.3,10.1.0.3", "each link"}};
+    } cases[] = {{"a=10.0.0.9", "listed twice"}, {"c=10.0.0.1", "same address"}, {"c=10.0.0.3,10.1.0.3", "each link"}};
     g_autofree char *conf = conf_of(N("a=10.0.0.1", "b=10.0.0.2"));
     for (guint i = 0; i < G_N_ELEMENTS(cases); i++) {
         g_autoptr(GError) error = NULL;
@@ -122,10 +122,10 @@ static void what_does_not_fit_is_refused(void **state)
     g_autoptr(GError) unknown = NULL;
     g_autoptr(GError) nameless = NULL;
     assert_null(su_layout_remove(conf, "c", &unknown));
-    has(unknown->message, "no node c; it is 'prod' with a, b");
+    has(unknown->message, "no host c; the cluster is 'prod' with a, b");
     assert_null(su_layout_remove(
         "totem {\n}\nquorum {\n}\nnodelist {\n node {\n ring0_addr: 10.0.0.1\n }\n}\n", "x", &nameless));
-    has(nameless->message, "without name or nodeid");
+    has(nameless->message, "without a name or nodeid");
 }
 
 static void a_digest_tells_what_has_to_agree(void **state)

@@ -35,8 +35,9 @@ static void test_running_against_written(void **state)
     } rows[] = {
         {CMAP, "Expected votes:   2\n", NULL},
         {CMAP, NULL, NULL},
-        {CMAP, "Expected votes:   1\n", "expects 1 votes"},
-        {PACKAGE_CMAP, "Expected votes:   1\n", "it runs 'debian' with node1, and written is 'prod' with node1, node2"},
+        {CMAP, "Expected votes:   1\n", "expects 1 vote,"},
+        {PACKAGE_CMAP, "Expected votes:   1\n",
+            "the running cluster is 'debian' with node1, but the configured cluster is 'prod' with node1, node2"},
         {"", NULL, "without a node list"},
     };
     g_autofree char *text = conf();
@@ -58,7 +59,7 @@ static void test_an_address_that_changed(void **state)
     g_free(node->addresses);
     node->addresses = g_strdup("10.0.0.9");
     g_autofree char *differ = su_members_differ(written, runs);
-    assert_non_null(strstr(differ, "node2 is at 10.0.0.9, and written is 10.0.0.2"));
+    assert_non_null(strstr(differ, "node2 is using the address 10.0.0.9, but the configured address is 10.0.0.2"));
 }
 
 static void test_takeover(void **state)

@@ -108,10 +108,10 @@ static void dates(void **state)
     assert_int_equal(judge(bench, SERVER, NULL, NULL, &end_s), SU_TRUST_WELL);
     assert_int_equal(end_s, NOW_S + 9 * DAY_S);
     date(bench, SERVER, NOW_S - 9 * DAY_S, NOW_S - DAY_S);
-    assert_int_equal(judge(bench, SERVER, NULL, "it ended on 2027-01-14", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, SERVER, NULL, "expired on 2027-01-14", NULL), SU_TRUST_REFUSED);
     assert_true(libvirt_refuses(bench));
     date(bench, SERVER, NOW_S + 99 * DAY_S, NOW_S + 999 * DAY_S); /* the clock's battery is empty */
-    assert_int_equal(judge(bench, SERVER, NULL, "by this host's clock it is 2027-01-15", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, SERVER, NULL, "this host's clock shows 2027-01-15", NULL), SU_TRUST_REFUSED);
     assert_true(libvirt_refuses(bench));
 }
 
@@ -119,7 +119,7 @@ static void a_client_does_not_stop_the_daemon(void **state)
 {
     const Bench *bench = *state;
     date(bench, CLIENT, NOW_S - 9 * DAY_S, NOW_S - DAY_S);
-    assert_int_equal(judge(bench, CLIENT, NULL, "ended", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, CLIENT, NULL, "expired", NULL), SU_TRUST_REFUSED);
     assert_false(libvirt_refuses(bench));
 }
 
@@ -132,7 +132,7 @@ static void one_ended_authority_is_enough(void **state)
     cert_date_authority(old, NOW_S - 9 * DAY_S, NOW_S - DAY_S);
     g_autofree char *both = g_strconcat(ca, old->cert, NULL);
     root_put(bench->root, CA, both);
-    assert_int_equal(judge(bench, CA, NULL, "it ended", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, CA, NULL, "expired", NULL), SU_TRUST_REFUSED);
     assert_true(libvirt_refuses(bench));
 }
 
@@ -142,25 +142,26 @@ static void chain_key_and_kind(void **state)
     g_autoptr(SuCert) other = su_cert_authority("other", NULL);
     g_autofree char *ca = root_text(bench->root, CA);
     root_put(bench->root, CA, other->cert);
-    assert_int_equal(judge(bench, SERVER, NULL, "not signed by the authority in " CA, NULL), SU_TRUST_REFUSED);
+    assert_int_equal(
+        judge(bench, SERVER, NULL, "not signed by the certificate authority in " CA, NULL), SU_TRUST_REFUSED);
     root_put(bench->root, CA, ca);
     root_put(bench->root, SERVER_KEY, other->key);
-    assert_int_equal(judge(bench, SERVER, NULL, "not its key", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, SERVER, NULL, "does not match the private key", NULL), SU_TRUST_REFUSED);
     root_remove(bench->root, SERVER_KEY);
-    assert_int_equal(judge(bench, SERVER, NULL, "its key is not there", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, SERVER, NULL, "private key " SERVER_KEY " is missing", NULL), SU_TRUST_REFUSED);
     root_put(bench->root, SERVER, ca);
-    assert_int_equal(judge(bench, SERVER, NULL, "an authority's", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, SERVER, NULL, "a CA certificate, not a host", NULL), SU_TRUST_REFUSED);
     root_put(bench->root, SERVER, "nonsense");
-    assert_int_equal(judge(bench, SERVER, NULL, "no certificate", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, SERVER, NULL, "not a valid certificate file", NULL), SU_TRUST_REFUSED);
     root_remove(bench->root, CA);
-    assert_int_equal(judge(bench, CA, NULL, "it is not there", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, CA, NULL, "file not found", NULL), SU_TRUST_REFUSED);
 }
 
 static void the_other_hosts_look_for_the_name(void **state)
 {
     const Bench *bench = *state;
     assert_int_equal(judge(bench, SERVER, "10.0.0.1", NULL, NULL), SU_TRUST_WELL);
-    assert_int_equal(judge(bench, SERVER, "10.0.0.77", "does not name 10.0.0.77", NULL), SU_TRUST_DOUBTED);
+    assert_int_equal(judge(bench, SERVER, "10.0.0.77", "not valid for 10.0.0.77", NULL), SU_TRUST_DOUBTED);
     assert_int_equal(
         judge(bench, "/etc/pki/qemu/hactl/server-cert.pem", "10.0.0.77", "10.0.0.77", NULL), SU_TRUST_DOUBTED);
     assert_false(libvirt_refuses(bench));
@@ -175,7 +176,7 @@ static void own_places_are_looked_at(void **state)
     date(bench, "/srv/tls/host.pem", NOW_S - 9 * DAY_S, NOW_S - DAY_S);
     root_put(bench->root, "/etc/libvirt/libvirtd.conf",
         "#cert_file = \"/x\"\ncert_file = \"/srv/tls/host.pem\"\n key_file=\"/srv/tls/host.key\" # ours\n");
-    assert_int_equal(judge(bench, "/srv/tls/host.pem", NULL, "ended", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, "/srv/tls/host.pem", NULL, "expired", NULL), SU_TRUST_REFUSED);
     assert_true(libvirt_refuses(bench));
 }
 
@@ -191,7 +192,7 @@ static void guests_need_certificates_too(void **state)
     date(bench, VNC "server-cert.pem", NOW_S - 9 * DAY_S, NOW_S - DAY_S);
     assert_int_equal(judge(bench, VNC "server-cert.pem", NULL, NULL, NULL), SU_TRUST_WELL); /* not in use */
     root_put(bench->root, "/etc/libvirt/qemu.conf", "vnc_tls = 1\n");
-    assert_int_equal(judge(bench, VNC "server-cert.pem", "10.0.0.77", "ended", NULL), SU_TRUST_REFUSED);
+    assert_int_equal(judge(bench, VNC "server-cert.pem", "10.0.0.77", "expired", NULL), SU_TRUST_REFUSED);
     assert_false(libvirt_refuses(bench));
 }
 

@@ -218,37 +218,37 @@ static const struct {
     WireError code;
     const char *says;
 } refusals[] = {
-    {kind_zero, WIRE_ERROR_RANGE, "call.kind is 0"},
-    {kind_high, WIRE_ERROR_RANGE, "call.kind is 6"},
-    {kind_huge, WIRE_ERROR_RANGE, "call.kind is 2147483647"},
-    {no_request, WIRE_ERROR_MISMATCH, "call.request is missing"},
-    {plan_no_request, WIRE_ERROR_MISMATCH, "call.request is missing"},
-    {view_with_request, WIRE_ERROR_MISMATCH, "call.request is given"},
-    {view_with_vm, WIRE_ERROR_MISMATCH, "call.vm is given"},
-    {drain_no_node, WIRE_ERROR_MISMATCH, "request.node is missing"},
-    {drain_bad_node, WIRE_ERROR_TEXT, "request.node is not a node's name"},
-    {undrain_no_node, WIRE_ERROR_MISMATCH, "request.node is missing"},
-    {migrate_no_vm, WIRE_ERROR_MISMATCH, "request.vm is missing"},
-    {remove_no_vm, WIRE_ERROR_MISMATCH, "request.vm is missing"},
-    {start_no_vm, WIRE_ERROR_MISMATCH, "request.vm is missing"},
-    {define_no_expected, WIRE_ERROR_MISMATCH, "request.expected is missing"},
+    {kind_zero, WIRE_ERROR_RANGE, "call.kind has the unknown value 0"},
+    {kind_high, WIRE_ERROR_RANGE, "call.kind has the unknown value 6"},
+    {kind_huge, WIRE_ERROR_RANGE, "call.kind has the unknown value 2147483647"},
+    {no_request, WIRE_ERROR_MISMATCH, "call.request is required"},
+    {plan_no_request, WIRE_ERROR_MISMATCH, "call.request is required"},
+    {view_with_request, WIRE_ERROR_MISMATCH, "call.request is not allowed"},
+    {view_with_vm, WIRE_ERROR_MISMATCH, "call.vm is not allowed"},
+    {drain_no_node, WIRE_ERROR_MISMATCH, "request.node is required"},
+    {drain_bad_node, WIRE_ERROR_TEXT, "request.node is not a valid host name"},
+    {undrain_no_node, WIRE_ERROR_MISMATCH, "request.node is required"},
+    {migrate_no_vm, WIRE_ERROR_MISMATCH, "request.vm is required"},
+    {remove_no_vm, WIRE_ERROR_MISMATCH, "request.vm is required"},
+    {start_no_vm, WIRE_ERROR_MISMATCH, "request.vm is required"},
+    {define_no_expected, WIRE_ERROR_MISMATCH, "request.expected is required"},
     {define_no_xml, WIRE_ERROR_MISMATCH, "call.xml is missing"},
-    {stop_no_vm, WIRE_ERROR_MISMATCH, "request.vm is missing"},
+    {stop_no_vm, WIRE_ERROR_MISMATCH, "request.vm is required"},
     {stop_utf8, WIRE_ERROR_TEXT, "Call.request.vm is not valid UTF-8"},
     {plan_of_start, WIRE_ERROR_MISMATCH, "can be planned"},
     {plan_of_add, WIRE_ERROR_MISMATCH, "can be planned"},
     {add_no_xml, WIRE_ERROR_MISMATCH, "call.xml is missing"},
     {add_empty, WIRE_ERROR_TEXT, "call.xml is empty"},
-    {add_big, WIRE_ERROR_TOO_MANY, "at most 262144"},
+    {add_big, WIRE_ERROR_TOO_MANY, "the limit is 262144"},
     {add_binary, WIRE_ERROR_TEXT, "call.xml is not valid UTF-8"},
-    {add_hash, WIRE_ERROR_MISMATCH, "hactld's to compute"},
-    {drain_with_xml, WIRE_ERROR_MISMATCH, "call.xml is given"},
-    {lose_for_a_view, WIRE_ERROR_MISMATCH, "only a call for the capacity"},
+    {add_hash, WIRE_ERROR_MISMATCH, "hactld computes it"},
+    {drain_with_xml, WIRE_ERROR_MISMATCH, "call.xml is allowed only"},
+    {lose_for_a_view, WIRE_ERROR_MISMATCH, "only in a capacity call"},
     {lose_too_many, WIRE_ERROR_RANGE, "call.lose"},
-    {definition_no_vm, WIRE_ERROR_MISMATCH, "call.vm is missing"},
+    {definition_no_vm, WIRE_ERROR_MISMATCH, "call.vm is required"},
     {definition_empty_vm, WIRE_ERROR_TEXT, "call.vm has 0 bytes"},
-    {moves_no_vm, WIRE_ERROR_MISMATCH, "call.moves is given, and only a VM"},
-    {definition_moves, WIRE_ERROR_MISMATCH, "call.moves is given, and only a call for an explanation"},
+    {moves_no_vm, WIRE_ERROR_MISMATCH, "call.moves requires call.vm"},
+    {definition_moves, WIRE_ERROR_MISMATCH, "call.moves is allowed only in an explain call"},
     {by_with_space, WIRE_ERROR_TEXT, "request.by has white space"},
 };
 
@@ -296,7 +296,7 @@ static void a_manifest_too_large_is_called_that(void **state)
         call.kind = HACTL__CALL_KIND__CALL_PLAN;
         call.request = &request;
         assert_null(wire_call_encode(&call, &error));
-        assert_reason(error, WIRE_ERROR_TOO_MANY, "divide the file");
+        assert_reason(error, WIRE_ERROR_TOO_MANY, "split its VMs into several files");
     }
 }
 
@@ -307,7 +307,7 @@ static void a_call_beyond_the_frame_is_not_sent(void **state)
     add(&parts, xml, WIRE_FRAME_MAX);
     g_autoptr(GError) error = NULL;
     assert_null(wire_call_encode(&parts.call, &error));
-    assert_reason(error, WIRE_ERROR_TOO_MANY, "at most 1048576");
+    assert_reason(error, WIRE_ERROR_TOO_MANY, "the limit of 1048576");
 }
 
 static void cut_calls_are_refused(void **state)
@@ -319,7 +319,7 @@ static void cut_calls_are_refused(void **state)
         g_autoptr(GError) error = NULL;
         WireCall call = {0};
         assert_false(wire_call_decode(payload, 0, &call, &error));
-        assert_reason(error, WIRE_ERROR_SYNTAX, "not a hactl Call");
+        assert_reason(error, WIRE_ERROR_SYNTAX, "not a valid hactl Call");
         for (gsize n = 1; n < len; n++) {
             g_autoptr(GError) refusal = NULL;
             g_auto(WireCall) cut = {0};

@@ -208,9 +208,9 @@ static const struct {
     void (*spoil)(Parts *p);
     const char *says;
 } refusals[] = {
-    {HACTL__CAST__BODY_REPORT, WIRE_ERROR_SYNTAX, no_body, "newer hactl"},
-    {HACTL__CAST__BODY_REPORT, WIRE_ERROR_TEXT, report_node_bad, "node's name"},
-    {HACTL__CAST__BODY_REPORT, WIRE_ERROR_TEXT, report_node_empty, "node's name"},
+    {HACTL__CAST__BODY_REPORT, WIRE_ERROR_SYNTAX, no_body, "newer version of hactl"},
+    {HACTL__CAST__BODY_REPORT, WIRE_ERROR_TEXT, report_node_bad, "valid host name"},
+    {HACTL__CAST__BODY_REPORT, WIRE_ERROR_TEXT, report_node_empty, "valid host name"},
     {HACTL__CAST__BODY_REPORT, WIRE_ERROR_TEXT, report_node_utf8, "report.node is not valid UTF-8"},
     {HACTL__CAST__BODY_REPORT, WIRE_ERROR_RANGE, report_node_id, "node_id is 0"},
     {HACTL__CAST__BODY_REPORT, WIRE_ERROR_RANGE, report_libvirt, "report of node1: libvirt is 2"},
@@ -250,8 +250,8 @@ static const struct {
     {HACTL__CAST__BODY_NOTE, WIRE_ERROR_TEXT, note_text_escape, "note.text has control characters"},
     {HACTL__CAST__BODY_NOTE, WIRE_ERROR_RANGE, note_reason, "note.reason"},
     {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_RANGE, request_kind, "request.kind is "},
-    {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_MISMATCH, request_no_node, "request.node is missing"},
-    {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_MISMATCH, request_no_vm, "request.vm is missing"},
+    {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_MISMATCH, request_no_node, "request.node is required"},
+    {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_MISMATCH, request_no_vm, "request.vm is required"},
     {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_TEXT, request_node, "request.node"},
     {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_TEXT, request_vm, "request.vm"},
     {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_TEXT, request_by_space, "request.by has white space"},
@@ -259,20 +259,20 @@ static const struct {
     {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_RANGE, request_deadline, "request.deadline_s"},
     {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_MISMATCH, request_hash_unasked, "request.hash"},
     {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_TEXT, request_add_no_hash, "request.hash is missing"},
-    {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_TEXT, request_add_bad_hash, "request.hash is not a sha256"},
+    {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_TEXT, request_add_bad_hash, "request.hash is not a SHA-256 checksum"},
     {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_TEXT, request_define_no_hash, "request.hash"},
-    {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_MISMATCH, request_define_no_expected, "request.expected is missing"},
+    {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_MISMATCH, request_define_no_expected, "request.expected is required"},
     {HACTL__CAST__BODY_REQUEST, WIRE_ERROR_TEXT, request_expected, "request.expected"},
     {HACTL__CAST__BODY_ANSWER, WIRE_ERROR_RANGE, answer_range, "answer.answer"},
     {HACTL__CAST__BODY_ANSWER, WIRE_ERROR_TEXT, answer_text, "answer.text"},
-    {HACTL__CAST__BODY_DEFINITION, WIRE_ERROR_TEXT, definition_hash, "definition.hash is not a sha256"},
-    {HACTL__CAST__BODY_DEFINITION, WIRE_ERROR_MISMATCH, definition_wrong, "content with the sha256"},
+    {HACTL__CAST__BODY_DEFINITION, WIRE_ERROR_TEXT, definition_hash, "definition.hash is not a SHA-256 checksum"},
+    {HACTL__CAST__BODY_DEFINITION, WIRE_ERROR_MISMATCH, definition_wrong, "does not match its content"},
     {HACTL__CAST__BODY_DEFINITION, WIRE_ERROR_TEXT, definition_empty, "definition.xml is empty"},
     {HACTL__CAST__BODY_DEFINITION, WIRE_ERROR_TOO_MANY, definition_big, "definition.xml has 262145 bytes"},
     {HACTL__CAST__BODY_DEFINITION, WIRE_ERROR_TEXT, definition_utf8, "definition.xml is not valid UTF-8"},
     {HACTL__CAST__BODY_DEFINITION, WIRE_ERROR_TEXT, definition_nul, "definition.xml is not valid UTF-8"},
     {HACTL__CAST__BODY_DEFINITION_WANTED, WIRE_ERROR_MISMATCH, wanted_none, "hashes is missing"},
-    {HACTL__CAST__BODY_DEFINITION_WANTED, WIRE_ERROR_TEXT, wanted_bad, "not a sha256"},
+    {HACTL__CAST__BODY_DEFINITION_WANTED, WIRE_ERROR_TEXT, wanted_bad, "not a SHA-256 checksum"},
     {HACTL__CAST__BODY_CANCEL, WIRE_ERROR_TEXT, cancel_vm, "cancel.vm"},
     {HACTL__CAST__BODY_CANCEL, WIRE_ERROR_TEXT, cancel_node, "cancel.node"},
 };
@@ -369,7 +369,7 @@ static void what_is_no_protobuf_is_refused(void **state)
     };
     for (guint i = 0; i < G_N_ELEMENTS(cases); i++) {
         g_autoptr(GBytes) frame = wire_frame_encode((const guint8 *)cases[i].bytes, cases[i].len);
-        assert_refused(frame, WIRE_ERROR_SYNTAX, "not a hactl Cast");
+        assert_refused(frame, WIRE_ERROR_SYNTAX, "not a valid hactl Cast");
     }
 }
 
@@ -382,7 +382,7 @@ static void cut_and_lengthened_casts_are_refused(void **state)
         const guint8 *data = g_bytes_get_data(casts->pdata[i], &len);
         for (gsize n = 0; n < len; n++) {
             g_autoptr(GBytes) cut = g_bytes_new(data, n);
-            assert_refused(cut, WIRE_ERROR_FRAME, "cut short");
+            assert_refused(cut, WIRE_ERROR_FRAME, "truncated");
         }
         g_autoptr(GByteArray) more = g_byte_array_new();
         g_byte_array_append(more, data, (guint)len);

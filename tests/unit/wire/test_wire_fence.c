@@ -96,9 +96,9 @@ static void odd_devices_are_refused(void **state)
     } rows[] = {
         {none, NULL},
         {remove_by_name, NULL},
-        {no_device, "request.fence is missing"},
-        {no_device_to_remove, "request.fence is missing"},
-        {no_node_to_confirm, "request.node is missing"},
+        {no_device, "request.fence is required"},
+        {no_device_to_remove, "request.fence is required"},
+        {no_node_to_confirm, "request.node is required"},
         {name_odd, "fence.name"},
         {no_agent, "fence.agent"},
         {host_odd, "fence.hosts"},

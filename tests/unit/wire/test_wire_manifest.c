@@ -143,7 +143,7 @@ static void one_that_fits_no_message_is_refused(void **state)
     call.kind = HACTL__CALL_KIND__CALL_PLAN;
     call.request = &request;
     assert_null(wire_call_encode(&call, &error));
-    assert_non_null(strstr(error->message, "divide the file"));
+    assert_non_null(strstr(error->message, "split its VMs into several files"));
 }
 
 static void a_store_needs_definitions(void **state)

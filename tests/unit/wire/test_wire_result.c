@@ -138,7 +138,7 @@ static void what_is_too_much_for_a_result_is_said(void **state)
     assert_true(result->last);
     assert_null(result->definition);
     assert_int_equal(result->answer->answer, HA_ANSWER_FAILED);
-    assert_non_null(strstr(result->answer->text, "at most 16777216 can be sent"));
+    assert_non_null(strstr(result->answer->text, "exceeds the limit of 16777216 bytes"));
 }
 
 /* The CLI indexes tables of words by these numbers. */
