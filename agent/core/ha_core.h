@@ -33,7 +33,8 @@ typedef enum {
     HA_MOVE_STATES
 } HaMoveState;
 
-const char *ha_move_state_word(HaMoveState state);
+const char *ha_move_state_word(HaMoveState state); /* for JSON */
+const char *ha_move_state_text(HaMoveState state); /* for people: "starting", "in progress" */
 
 /* How the agent's exit reason begins when it ended a migration on hactl's word. */
 #define HA_MOVE_CANCELLED_PREFIX "cancelled"

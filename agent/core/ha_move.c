@@ -21,6 +21,13 @@ const char *ha_move_state_word(HaMoveState state)
     return words[state];
 }
 
+const char *ha_move_state_text(HaMoveState state)
+{
+    static const char *const texts[HA_MOVE_STATES] = {[HA_MOVE_PINNED] = "starting", [HA_MOVE_MOVING] = "in progress",
+        [HA_MOVE_LANDING] = "finishing", [HA_MOVE_LANDED] = "completed", [HA_MOVE_BLOCKED] = "failed", [HA_MOVE_REVOKED] = "cleaning up"};
+    return texts[state] ? texts[state] : ha_move_state_word(state);
+}
+
 /* Pacemaker's account of the VM, all nodes together. */
 typedef struct {
     gboolean on_pin;       /* active on the pin's node */

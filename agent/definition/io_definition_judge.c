@@ -83,7 +83,7 @@ static void judge_local_disk(Judge *judge)
 {
     if (judge->needs->local_disk)
         find_holding(judge, "local-disk", judge->allow_local ? IO_FINDING_WARNING : IO_FINDING_REFUSED,
-            g_strdup_printf("only one host can reach the disk %s: the VM can migrate only with a storage migration, "
+            g_strdup_printf("only one host can access the disk %s: the VM can migrate only with a storage migration, "
                             "and cannot be recovered on another host",
                 judge->needs->local_disk),
             judge->allow_local ? "put the image on shared storage"

@@ -307,8 +307,7 @@ static gboolean act(DkRun *run, const DkLook *at, const DkNext *next)
         break;
     case DK_ACT_LEAVE:
         g_free(run->why);
-        run->why = g_strdup(
-            "the VM was switched to a different disk outside this storage move; both images were left unchanged");
+        run->why = g_strdup(DK_STATE_BOTH_KEPT);
         run->job->made = FALSE;
         return dk_run_end(run, FALSE);
     }

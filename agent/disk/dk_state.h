@@ -23,6 +23,9 @@ typedef struct {
     char *why, *where; /* nullable */
 } DkState;
 
+/* The reason of the only failure after which the copy is kept. */
+#define DK_STATE_BOTH_KEPT "the VM was switched to a different disk outside this storage move; both images were kept"
+
 void dk_state_clear(DkState *state);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(DkState, dk_state_clear)
 

@@ -287,9 +287,9 @@ const char *mig_step_word(MigStep step)
 {
     static const char *const words[MIG_STEPS] = {
         [MIG_STEP_MEMORY] = "memory",
-        [MIG_STEP_HOLDING] = "waiting for another migration",
-        [MIG_STEP_PAUSE] = "higher downtime limit",
-        [MIG_STEP_LONGEST] = "final downtime limit",
+        [MIG_STEP_HOLDING] = "waits for its turn",
+        [MIG_STEP_PAUSE] = "longer pause",
+        [MIG_STEP_LONGEST] = "longest pause",
         [MIG_STEP_POSTCOPY] = "post-copy",
     };
 

@@ -173,5 +173,5 @@ guint64 mig_policy_patience_ms(const MigPolicy *policy);
  * @total_bytes: the guest's memory. */
 guint64 mig_policy_budget_ms(const MigPolicy *policy, guint64 total_bytes);
 
-/** mig_step_word - "post-copy", for people; static. */
+/** mig_step_word - "post-copy"; static. These are values of "step" in JSON, and must not change. */
 const char *mig_step_word(MigStep step);

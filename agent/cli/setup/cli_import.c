@@ -182,7 +182,7 @@ static CliImport *import_from(xmlDoc *cib, const xmlNode *primitive)
     import->config = g_strdup(value_of(cib, primitive, "instance_attributes", "config"));
     import->wanted = !role || g_ascii_strcasecmp(role, "Stopped") != 0;
     if (strcmp(parent, "resources") != 0)
-        set_problem(import, "the resource is a member of the %s %s; take it out first, for example with 'pcs resource group remove %s'",
+        set_problem(import, "the resource is a member of the %s %s; take %s out of it first",
             parent, io_xml_attr(primitive->parent, "id"), import->resource);
     if (!import->config)
         set_problem(import, "the resource has no config parameter; set the parameter, or remove the resource");
@@ -277,7 +277,7 @@ static void judge_needs(CliImport *import, const Hactl__ViewVm *vm, gboolean all
         set_problem(import, "%s: %s", import->config, error->message);
     else if (needs->local_disk && !allow_local)
         set_problem(
-            import, "the VM has a disk that only one host can reach: %s; " HA_GROUND_LOCAL_REMEDY, needs->local_disk);
+            import, "the VM has a disk that only one host can access: %s; " HA_GROUND_LOCAL_REMEDY, needs->local_disk);
     if (needs)
         judge_machine(import, needs, vm);
 }

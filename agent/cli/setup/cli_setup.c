@@ -84,7 +84,7 @@ gboolean cli_setup_files(const char *conf, GBytes *key, guint64 ipc_buffer_bytes
     return TRUE;
 }
 
-/* What quorum waits for: "quorum: 1 of 3 hosts is there; on node2, node3: hactl join node1". */
+/* Says which hosts quorum is waiting for. */
 static char *hosts_missing(const Hactl__View *view)
 {
     g_autoptr(CliBegin) begin = cli_begin_of_view(view);

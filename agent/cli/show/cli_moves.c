@@ -34,20 +34,6 @@ guint32 cli_moves_progress(const Hactl__Migration *migration)
     return cli_format_share(migration->total_bytes - left, migration->total_bytes);
 }
 
-const char *cli_moves_step(const Hactl__ViewVm *vm)
-{
-    static const char *const texts[HA_MOVE_STATES] = {
-        [HA_MOVE_PINNED] = "starting",
-        [HA_MOVE_MOVING] = "in progress",
-        [HA_MOVE_LANDING] = "finishing",
-        [HA_MOVE_LANDED] = "completed",
-        [HA_MOVE_BLOCKED] = "failed",
-        [HA_MOVE_REVOKED] = "cleaning up",
-    };
-    const char *word = ha_move_state_word((HaMoveState)vm->move);
-    return texts[vm->move] ? texts[vm->move] : word;
-}
-
 static char *mib(guint64 bytes)
 {
     return cli_format_mib((bytes + (1 << 20) - 1) >> 20);
@@ -89,18 +75,24 @@ static Figures figures_of(const CliStyle *style, const Hactl__ViewVm *vm, guint 
     };
 }
 
-/* What was done so that the migration ends. Returns: borrowed, nullable. */
-static const char *ladder_step(const Hactl__ViewVm *vm)
+/* What was done to make the migration converge. Returns: (transfer full), nullable. */
+static char *ladder_step(const Hactl__ViewVm *vm)
 {
-    if (!vm->migration)
+    if (vm->migration && vm->migration->postcopy)
+        return g_strdup("post-copy: the VM is already running on the target host");
+    if (!vm->migration || !vm->migration->step)
         return NULL;
-    return vm->migration->postcopy ? "post-copy: the VM is already running on the target host" : vm->migration->step;
+    GString *text = g_string_new(vm->migration->step); /* a value of the JSON interface */
+    g_string_replace(text, "waits for its turn", "waiting for another migration", 1);
+    g_string_replace(text, "longer pause", "higher downtime limit", 1);
+    g_string_replace(text, "longest pause", "final downtime limit", 1);
+    return g_string_free(text, FALSE);
 }
 
-/* What Pacemaker does, and that. */
 static char *step_words(const Hactl__ViewVm *vm)
 {
-    return g_strjoin(", ", cli_moves_step(vm), ladder_step(vm), NULL);
+    g_autofree char *step = ladder_step(vm);
+    return g_strjoin(", ", ha_move_state_text((HaMoveState)vm->move), step, NULL);
 }
 
 void cli_moves_now(const CliStyle *style, const Hactl__View *view, const char *only, GString *out)
@@ -146,8 +138,9 @@ static void add_remarks(CliTable *table, const Hactl__ViewVm *vm, const Figures 
             figures->speed, figures->left, figures->dirties);
         cli_table_remark(table, text);
     }
-    if (ladder_step(vm))
-        cli_table_remark(table, ladder_step(vm));
+    g_autofree char *step = ladder_step(vm);
+    if (step)
+        cli_table_remark(table, step);
 }
 
 void cli_moves_brief(const CliStyle *style, const Hactl__View *view, guint indent, GString *out)
@@ -170,7 +163,7 @@ void cli_moves_brief(const CliStyle *style, const Hactl__View *view, guint inden
         cli_table_cell(table, CLI_PLAIN, vm->move_from);
         cli_table_cell(table, CLI_PLAIN, vm->move_to);
         cli_table_cell(table, CLI_PLAIN, ha_reason_word((HaReason)vm->move_reason));
-        cli_table_cell(table, CLI_PLAIN, cli_moves_step(vm));
+        cli_table_cell(table, CLI_PLAIN, ha_move_state_text((HaMoveState)vm->move));
         cli_table_cell(table, CLI_PLAIN, figures.bar);
         cli_table_cell(table, CLI_PLAIN, figures.time_left);
         add_remarks(table, vm, &figures);

@@ -17,8 +17,6 @@ void cli_moves_now(const CliStyle *style, const Hactl__View *view, const char *v
 void cli_moves_brief(const CliStyle *style, const Hactl__View *view, guint indent, GString *out);
 /** cli_moves_progress - Returns: permille of the memory that is there. */
 guint32 cli_moves_progress(const Hactl__Migration *migration);
-/** cli_moves_step - the state of a VM's move for people: "starting", "in progress". Returns: static. */
-const char *cli_moves_step(const Hactl__ViewVm *vm);
 /** cli_moves_now_json - adds an array: docs/schema/move-now.json. */
 void cli_moves_now_json(JsonBuilder *json, const Hactl__View *view, const char *vm);
 

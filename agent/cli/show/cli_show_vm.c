@@ -58,7 +58,7 @@ char *cli_show_move_words(const Hactl__ViewVm *vm)
     GString *words = g_string_new(ha_reason_word((HaReason)vm->move_reason));
     if (vm->move_to)
         g_string_append_printf(words, " to %s", vm->move_to);
-    g_string_append_printf(words, " (%s", cli_moves_step(vm));
+    g_string_append_printf(words, " (%s", ha_move_state_text((HaMoveState)vm->move));
     if (vm->migration && vm->migration->total_bytes > 0)
         g_string_append_printf(words, ", %u %%", cli_moves_progress(vm->migration) / 10);
     g_string_append_c(words, ')');
@@ -155,8 +155,8 @@ void cli_show_vm(const CliStyle *style, const Hactl__View *view, const Hactl__Vi
     cli_show_field(style, out, "Node", vm->node);
     take_field(style, out, "Guest", guest_words(view, vm));
     cli_show_field(style, out, "Diagnostics", vm->guest_kept);
-    cli_show_field(style, out, "Desired state",
-        !vm->managed         ? "not managed by hactl"
+    cli_show_field(style, out, "Should be",
+        !vm->managed         ? "left alone (not managed by hactl)"
         : vm->wanted_running ? "running"
                              : "stopped");
     cli_show_field(style, out, "Reason", vm->unmet);

@@ -194,7 +194,7 @@ static gboolean refuse_off_there(const Send *send, GError **error)
         "--parameter-value Stopped && hactl vm remove %s'. If not, return the VM to the cluster with 'crm_resource "
         "--resource %s --meta --delete-parameter " AWAY
         " && crm_resource --resource %s --meta --delete-parameter is-managed'",
-        send->uri, send->vm, send->id, send->id, send->id, send->id);
+        send->uri, send->vm, send->id, send->vm, send->id, send->id);
 }
 
 /* An earlier command was interrupted: the host that it went to has the say. */

@@ -167,8 +167,9 @@ static gboolean conclude(const Move *move, const DkJob *job, const DkState *stat
 {
     add_result(move, job, state);
     if (state->kind != DK_STATE_MOVED) {
-        g_autofree char *why = g_strdup_printf("%s was not moved: %s; the unfinished copy was discarded", job->disk,
-            state->why ? state->why : "the storage move was canceled");
+        g_autofree char *why = g_strdup_printf("%s was not moved: %s%s", job->disk,
+            state->why ? state->why : "the storage move was canceled",
+            g_strcmp0(state->why, DK_STATE_BOTH_KEPT) == 0 ? "" : "; the unfinished copy was discarded");
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: %s", move->title, why);
         return FALSE;
     }

@@ -124,8 +124,8 @@ static void say_last_move(const HaCore *core, const HaConfigVm *vm, GPtrArray *l
     const HaNote *begun = last_note(core, vm->name, HA_NOTE_MOVE_BEGUN);
     HaMoveStatus status = ha_core_move(core, vm->name);
     if (status.state != HA_MOVE_NONE)
-        say(lines, "a migration%s%s is in progress (state: %s, reason: %s)", status.to ? " to " : "",
-            status.to ? status.to : "", ha_move_state_word(status.state), ha_reason_word(status.reason));
+        say(lines, "a migration%s%s is under way (state: %s, reason: %s)", status.to ? " to " : "",
+            status.to ? status.to : "", ha_move_state_text(status.state), ha_reason_word(status.reason));
     gboolean started = say_started(core, vm, begun, lines);
     if (begun)
         say(lines, "last migration%s: from %s to %s (reason: %s): %s", started ? " before that" : "",

@@ -321,7 +321,7 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_DISARMED:
         return g_strdup_printf("the cluster was disarmed %s (no VM is protected)", text);
     case HA_NOTE_ARMED:
-        return g_strdup_printf("the cluster is armed again: %s", text);
+        return g_strdup_printf("the cluster was armed again%s %s", g_str_has_prefix(text, "by ") ? "" : ":", text);
     case HA_NOTES:
         break;
     }

@@ -315,9 +315,10 @@ static void look_at_row(GPtrArray *problems, const HaConfigSetting *setting, HaO
         return;
     char *text = row->holds ? g_strdup_printf("invalid value, so %s", row->holds)
                             : g_strdup_printf("invalid value, treated as %" G_GUINT64_FORMAT, value);
+    const char *quote = strchr(row->example, ' ') ? "\"" : "";
     complain(problems, setting, text,
-        g_strdup_printf("set a valid value, for example with 'crm_attribute --name %s --update %s' (allowed: %s)",
-            row->name, row->example, row->form));
+        g_strdup_printf("set a valid value, for example with 'crm_attribute --name %s --update %s%s%s' (allowed: %s)",
+            row->name, quote, row->example, quote, row->form));
 }
 
 /* What hactl keeps there for itself, and what has a module of its own. */

@@ -203,7 +203,7 @@ void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
         ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s already has this definition", vm->name);
     } else if (state != HA_MOVE_NONE) { /* a parameter that changes under a migration may end in a restart */
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name, ha_move_state_word(state),
+            "%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name, ha_move_state_text(state),
             typed);
     } else if ((refusal = ha_define_refusal(view, vm, request->needs, request->allow_local)) ||
                (refusal = ha_disk_refusal(view, vm->name, request->needs, needs_of(view, vm)))) {

@@ -180,7 +180,7 @@ static void do_migrate(HaCore *core, const HaRequest *request, const HaConfigVm 
         g_autofree char *typed = ha_vm_name_typed(vm->name);
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "%s is already being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name,
-            ha_move_state_word(state), typed);
+            ha_move_state_text(state), typed);
         return;
     }
     const char *at = ha_stray_missing(core->view, vm);

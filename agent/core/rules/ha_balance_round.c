@@ -73,7 +73,7 @@ static char *unrest(const HaCore *core)
         const HaConfigVm *vm = view->config->vms->pdata[i];
         HaMoveState state = ha_move_state(view, vm);
         if (state != HA_MOVE_NONE)
-            return g_strdup_printf("%s is being migrated (%s)", vm->name, ha_move_state_word(state));
+            return g_strdup_printf("%s is being migrated (%s)", vm->name, ha_move_state_text(state));
         if (vm->wanted_running && vm->managed && ha_stray_missing(view, vm))
             return g_strdup_printf("Pacemaker does not know yet where %s is running", vm->name);
         if (vm->wanted_running && vm->managed && !ha_view_where(view, vm->name).node)

@@ -63,7 +63,7 @@ static char *guest_refusal(const HaView *view, const HaConfigVm *vm, gboolean fo
     HaWhere where = ha_view_where(view, vm->name);
     if (move != HA_MOVE_NONE)
         return g_strdup_printf("%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name,
-            ha_move_state_word(move), typed);
+            ha_move_state_text(move), typed);
     if (!where.node)
         return g_strdup_printf("%s is not running; run 'hactl explain %s' to see why", vm->name, typed);
     if (force || ha_guest_off_possible(view, vm))

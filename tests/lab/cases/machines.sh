@@ -184,7 +184,7 @@ part_drain() {
 # copies down until they overlap.
 one_is_held() {
     hactl migrate list --json | jq -e '[.moves[] | select(.sent_bytes > 0 and .remaining_bytes > 0)]
-        | length == 2 and ([.[] | select(.step == "waiting for another migration")] | length == 1)'
+        | length == 2 and ([.[] | select(.step == "waits for its turn")] | length == 1)'
 }
 limit() {
     LIMITED=yes

@@ -305,8 +305,8 @@ static void the_step_is_told_when_there_is_one(void **state)
     g_autofree char *first = ra_progress_line("web1", "running", &longer, NULL);
     g_autofree char *second = ra_progress_line("web1", "running", &holding, NULL);
 
-    assert_non_null(strstr(first, " step=\"higher downtime limit, 600 ms\"\n"));
-    assert_non_null(strstr(second, " step=\"waiting for another migration\"\n"));
+    assert_non_null(strstr(first, " step=\"longer pause, 600 ms\"\n"));
+    assert_non_null(strstr(second, " step=\"waits for its turn\"\n"));
 }
 
 static void what_a_migration_took(void **state)

@@ -133,7 +133,10 @@ static void remedies_are_right(void **state)
         const char *example = strstr(problems, " --update ");
         assert_non_null(example);
         g_autofree char *value = g_strndup(example + 10, strcspn(example + 10, "'"));
-        g_autoptr(HaConfig) mended = config_of(name, value);
+        g_auto(GStrv) words = NULL;
+        assert_true(g_shell_parse_argv(value, NULL, &words, NULL));
+        assert_null(words[1]);
+        g_autoptr(HaConfig) mended = config_of(name, words[0]);
         g_autofree char *none = problems_of(mended);
         assert_string_equal(none, "");
     }

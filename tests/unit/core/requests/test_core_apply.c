@@ -221,7 +221,7 @@ static void nothing_while_a_vm_moves(void **state)
     g_autofree char *same = plan_text(view, "version: 1\n", (HaApplyFlags){0}, &changes);
     assert_string_equal(same, "");
     g_autofree char *text = plan_text(view, "version: 1\nvms: {vm3: {running: yes}}\n", (HaApplyFlags){0}, &changes);
-    assert_non_null(strstr(text, "refuse vms.vm1: is being migrated (pinned); wait until"));
+    assert_non_null(strstr(text, "refuse vms.vm1: is being migrated (starting); wait until"));
     assert_int_equal(changes, 0);
     ha_view_free(view);
 }

@@ -276,7 +276,7 @@ static void a_move_is_explained_by_what_was_noted(void **state)
     fixture_vm(bench.world, "vm1")->pin = g_strdup("node2");
     give_config(&bench);
     g_autoptr(GPtrArray) under_way = ha_explain_moves(bench.core, "vm1");
-    assert_non_null(strstr(under_way->pdata[1], "its home; in progress (state: pinned)"));
+    assert_non_null(strstr(under_way->pdata[1], "its home; under way (state: starting)"));
     assert_null(ha_explain_moves(bench.core, "vm9"));
     bench_free(&bench);
 }
