@@ -1,27 +1,23 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_cib.h"
 
+#include "agent/base/io_run.h"
 #include "agent/io/cib/io_cib_xml.h"
 
 #include <libxml/xpath.h>
 #include <string.h>
-#include <sys/wait.h>
 
-#define TIMED_OUT 124 /* as timeout(1) says it, and cibadmin too */
+#define TIMED_OUT 124 /* cibadmin's exit code */
 
 /* @how, @what: --scope or --xpath and its value; or NULL twice. @ret_late: nullable. */
 static xmlDoc *query(const char *how, const char *what, gint64 timeout_ms, gboolean *ret_late)
 {
-    g_autofree char *timeout = g_strdup_printf("%" G_GINT64_FORMAT, MAX(timeout_ms / 1000, 1));
-    const char *argv[] = {"timeout", timeout, "cibadmin", "--query", "--local", how, what, NULL};
-    g_autofree char *text = NULL;
-    int status = 0;
+    const char *argv[] = {"cibadmin", "--query", "--local", how, what, NULL};
+    g_autoptr(IoRun) run = io_run(argv, NULL, (guint)CLAMP(timeout_ms, 1000, G_MAXINT));
 
-    gboolean ran = g_spawn_sync(NULL, (char **)argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL,
-        &text, NULL, &status, NULL);
     if (ret_late)
-        *ret_late = ran && WIFEXITED(status) && WEXITSTATUS(status) == TIMED_OUT;
-    return ran && status == 0 ? io_xml_parse_whole(text) : NULL;
+        *ret_late = run->outcome == IO_TOOL_TIMED_OUT || run->exit_code == TIMED_OUT;
+    return run->error ? NULL : io_xml_parse_whole(run->out);
 }
 
 xmlDoc *ra_cib_read(const char *scope, gint64 timeout_ms)

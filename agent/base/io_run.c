@@ -3,6 +3,15 @@
 
 #include <string.h>
 
+/* One for each thread, so that waiting for one command serves the thread's others too. */
+static GMainContext *own_context(void)
+{
+    static GPrivate context = G_PRIVATE_INIT((GDestroyNotify)g_main_context_unref);
+    if (!g_private_get(&context))
+        g_private_set(&context, g_main_context_new());
+    return g_private_get(&context);
+}
+
 static void on_done(const IoToolResult *result, gpointer data)
 {
     IoRun *run = data;
@@ -18,14 +27,14 @@ IoRun *io_run_start(const char *const *argv, const char *input, guint timeout_ms
 {
     IoRun *run = g_new0(IoRun, 1);
     g_autoptr(GBytes) bytes = input ? g_bytes_new(input, strlen(input)) : NULL;
-    io_tool_run(argv, bytes, timeout_ms, on_done, run);
+    io_tool_run_in(own_context(), argv, bytes, timeout_ms, on_done, run);
     return run;
 }
 
 void io_run_wait(IoRun *run)
 {
     while (!run->done)
-        g_main_context_iteration(NULL, TRUE);
+        g_main_context_iteration(own_context(), TRUE);
 }
 
 void io_run_free(IoRun *run)
@@ -44,4 +53,12 @@ IoRun *io_run(const char *const *argv, const char *input, guint timeout_ms)
     IoRun *run = io_run_start(argv, input, timeout_ms);
     io_run_wait(run);
     return run;
+}
+
+char *io_run_output(const char *const *argv, const char *input, guint timeout_ms, GError **error)
+{
+    g_autoptr(IoRun) run = io_run(argv, input, timeout_ms);
+    if (run->error)
+        g_set_error_literal(error, G_SPAWN_ERROR, G_SPAWN_ERROR_FAILED, run->error);
+    return run->error ? NULL : g_steal_pointer(&run->out);
 }

@@ -1,195 +1,219 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
+/* A tool is one GSource over three pipes and a pidfd. GSubprocess would add a thread to the resource agent, and cannot
+ * tell whether a process that nobody waits for any more is still there. */
 #include "agent/base/io_tool.h"
 
-#include <gio/gio.h>
-#include <gio/gunixoutputstream.h>
+#include <errno.h>
 #include <glib-unix.h>
 #include <signal.h>
 #include <string.h>
+#include <sys/pidfd.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
-#define CHUNK_BYTES (64u * 1024u)
+#define CHUNK_BYTES (64 * 1024) /* a full pipe */
+#define DYING_MS 1000           /* a process that survives SIGKILL for this long is stuck in the kernel */
+#define NO_PIDFD_POLL_MS 10
 
-typedef struct {
-    IoTool *tool;
-    GInputStream *stream; /* borrowed from the process */
-    GString *text;
-} Pipe;
+enum { IN, OUT, ERR, EXIT, N_FDS };
 
 struct IoTool {
-    guint refs;           /* the owner's, and one for each operation under way */
-    GSubprocess *process; /* NULL when it could not be started */
-    GCancellable *cancel;
-    GBytes *input;
-    Pipe out, err;
-    char *name;
-    char *error; /* nullable */
+    GSource source;
+    GPid pid;            /* 0: not started, reaped or abandoned */
+    int fds[N_FDS];      /* -1: closed */
+    gpointer tags[N_FDS];
+    GBytes *input;       /* nullable */
+    gsize fed_bytes;
+    GString *out, *err;
+    char *name, *command;
     guint timeout_ms;
-    guint timer;
-    guint pending; /* operations that have to end before done() */
+    gint64 deadline_us;  /* to kill it, and then to abandon it */
+    gboolean may_abandon;
+    int status;          /* from waitpid */
     IoToolOutcome outcome;
-    IoToolDone done; /* NULL once called or cancelled */
+    char *error;         /* nullable */
+    IoToolDone done;     /* NULL once canceled */
     gpointer data;
 };
 
-static void tool_release(IoTool *tool, guint refs)
+/* ---- abandoned processes ---- */
+
+static GMutex stuck_lock;
+static GHashTable *stuck; /* process ID -> command */
+
+static void abandon(IoTool *tool)
 {
-    tool->refs -= refs;
-    if (tool->refs > 0)
+    g_autoptr(GMutexLocker) locker = g_mutex_locker_new(&stuck_lock);
+    stuck = stuck ? stuck : g_hash_table_new_full(NULL, NULL, NULL, g_free);
+    g_hash_table_insert(stuck, GINT_TO_POINTER(tool->pid), g_strdup(tool->command));
+    tool->pid = 0;
+}
+
+static gboolean is_reaped(gpointer pid, gpointer command G_GNUC_UNUSED, gpointer data G_GNUC_UNUSED)
+{
+    return waitpid(GPOINTER_TO_INT(pid), NULL, WNOHANG) != 0;
+}
+
+static gboolean is_command(gpointer pid G_GNUC_UNUSED, gpointer command, gpointer wanted)
+{
+    return g_str_equal(command, wanted);
+}
+
+static gboolean is_stuck(char *command)
+{
+    g_autoptr(GMutexLocker) locker = g_mutex_locker_new(&stuck_lock);
+    if (stuck)
+        g_hash_table_foreach_remove(stuck, is_reaped, NULL);
+    return stuck && g_hash_table_find(stuck, is_command, command);
+}
+
+/* ---- a running process ---- */
+
+static void close_fd(IoTool *tool, int which)
+{
+    if (tool->fds[which] < 0)
         return;
-    g_clear_handle_id(&tool->timer, g_source_remove);
-    g_clear_object(&tool->process);
-    g_clear_object(&tool->cancel);
-    g_clear_pointer(&tool->input, g_bytes_unref);
-    g_string_free(tool->out.text, TRUE);
-    g_string_free(tool->err.text, TRUE);
-    g_free(tool->name);
-    g_free(tool->error);
-    g_free(tool);
+    g_source_remove_unix_fd(&tool->source, tool->tags[which]);
+    close(tool->fds[which]);
+    tool->fds[which] = -1;
+}
+
+/* The first reason counts. A grandchild may keep the pipes open, so their ends are not waited for. */
+G_GNUC_PRINTF(3, 4) static void stop(IoTool *tool, IoToolOutcome outcome, const char *format, ...)
+{
+    if (tool->error)
+        return;
+    va_list args;
+    va_start(args, format);
+    g_autofree char *what = g_strdup_vprintf(format, args);
+    va_end(args);
+    tool->outcome = outcome;
+    tool->error = g_strconcat(tool->name, " ", what, NULL);
+    tool->deadline_us = tool->may_abandon ? g_get_monotonic_time() + (gint64)DYING_MS * 1000 : G_MAXINT64;
+    for (int which = IN; which <= ERR; which++)
+        close_fd(tool, which);
+    if (tool->pid)
+        kill(tool->pid, SIGKILL);
+    g_source_set_ready_time(&tool->source, 0);
+}
+
+/* A tool that ends before it has read its input is judged by its exit code, not by the broken pipe. */
+static void feed(IoTool *tool)
+{
+    if (tool->fds[IN] < 0)
+        return;
+    gsize size = 0;
+    const char *bytes = g_bytes_get_data(tool->input, &size);
+    gssize n = size ? write(tool->fds[IN], bytes + tool->fed_bytes, size - tool->fed_bytes) : 0;
+    tool->fed_bytes += (gsize)MAX(n, 0);
+    if (tool->fed_bytes == size || (n < 0 && errno != EAGAIN))
+        close_fd(tool, IN);
+}
+
+/* Two reads find the end of a process that has exited; more would let a fast writer hold up the main loop. */
+static void drain(IoTool *tool, int which, GString *text)
+{
+    char chunk[CHUNK_BYTES];
+    for (int i = 0; i < 2 && tool->fds[which] >= 0; i++) {
+        gssize n = read(tool->fds[which], chunk, sizeof chunk);
+        if (n > 0)
+            g_string_append_len(text, chunk, n);
+        else if (n == 0)
+            close_fd(tool, which);
+        else if (errno != EAGAIN)
+            stop(tool, IO_TOOL_BROKEN, "wrote output that cannot be read: %s", g_strerror(errno));
+    }
+    if (text->len > IO_TOOL_OUTPUT_BYTES_MAX)
+        stop(tool, IO_TOOL_BROKEN, "wrote more than %u MiB", IO_TOOL_OUTPUT_BYTES_MAX >> 20);
+}
+
+static void reap(IoTool *tool)
+{
+    GPid ended = tool->pid ? waitpid(tool->pid, &tool->status, WNOHANG) : 0;
+    if (ended == 0)
+        return;
+    tool->pid = 0;
+    if (ended < 0)
+        stop(tool, IO_TOOL_BROKEN, "ended with an unknown exit code: %s", g_strerror(errno));
+    close_fd(tool, EXIT);
+}
+
+static gboolean is_over(const IoTool *tool)
+{
+    return !tool->pid && tool->fds[IN] < 0 && tool->fds[OUT] < 0 && tool->fds[ERR] < 0;
 }
 
 /* The last line a tool wrote is where it says why. */
 static char *last_words(const char *text)
 {
     g_autofree char *copy = g_strchomp(g_strdup(text));
-    const char *line = strrchr(copy, '\n');
-    g_autofree char *words = g_strdup(line ? line + 1 : copy);
-    return *words ? g_utf8_make_valid(words, -1) : g_strdup("no reason given");
+    const char *line = strrchr(copy, '\n'), *words = line ? line + 1 : copy;
+    return g_utf8_make_valid(*words ? words : "no reason given", -1);
 }
 
 static void report(IoTool *tool)
 {
-    IoToolResult result = {.outcome = tool->outcome, .out = tool->out.text->str, .err = tool->err.text->str};
-    if (tool->outcome == IO_TOOL_EXITED && g_subprocess_get_if_exited(tool->process)) {
-        result.exit_code = g_subprocess_get_exit_status(tool->process);
-    } else if (tool->outcome == IO_TOOL_EXITED) {
-        result.outcome = IO_TOOL_BROKEN;
-        tool->error =
-            g_strdup_printf("%s was killed by signal %d", tool->name, g_subprocess_get_term_sig(tool->process));
-    }
-    if (result.outcome == IO_TOOL_EXITED && result.exit_code != 0) {
+    IoToolResult result = {.out = tool->out->str, .err = tool->err->str};
+    if (WIFSIGNALED(tool->status))
+        stop(tool, IO_TOOL_BROKEN, "was killed by signal %d", WTERMSIG(tool->status));
+    if (!tool->error && (result.exit_code = WEXITSTATUS(tool->status)) != 0) {
         g_autofree char *words = last_words(*result.err ? result.err : result.out);
-        tool->error = g_strdup_printf("%s failed with exit code %d: %s", tool->name, result.exit_code, words);
+        stop(tool, IO_TOOL_EXITED, "failed with exit code %d: %s", result.exit_code, words);
     }
+    result.outcome = tool->outcome;
     result.error = tool->error;
-    tool->done(&result, tool->data);
+    if (tool->done)
+        tool->done(&result, tool->data);
 }
 
-static void begin(IoTool *tool)
+static gboolean dispatch(GSource *source, GSourceFunc callback G_GNUC_UNUSED, gpointer data G_GNUC_UNUSED)
 {
-    tool->refs++;
-    tool->pending++;
-}
-
-static void end(IoTool *tool)
-{
-    guint refs = 1;
-    if (--tool->pending == 0 && tool->done) {
-        g_clear_handle_id(&tool->timer, g_source_remove);
+    IoTool *tool = (IoTool *)source;
+    gint64 now_us = g_get_monotonic_time();
+    reap(tool);
+    feed(tool);
+    drain(tool, OUT, tool->out);
+    drain(tool, ERR, tool->err);
+    if (!is_over(tool) && now_us >= tool->deadline_us) {
+        if (tool->error)
+            abandon(tool);
+        else
+            stop(tool, IO_TOOL_TIMED_OUT, "timed out after %u ms", tool->timeout_ms);
+    }
+    if (is_over(tool)) {
+        close_fd(tool, EXIT);
         report(tool);
-        tool->done = NULL;
-        refs++; /* the owner's */
+        return G_SOURCE_REMOVE;
     }
-    tool_release(tool, refs);
+    gboolean polls = tool->pid && tool->fds[EXIT] < 0;
+    gint64 next_us = polls ? now_us + (gint64)NO_PIDFD_POLL_MS * 1000 : tool->deadline_us;
+    g_source_set_ready_time(source, next_us == G_MAXINT64 ? -1 : next_us);
+    return G_SOURCE_CONTINUE;
 }
 
-/* A grandchild may keep the pipes open after the tool's death: what is left of them is not waited for. */
-static void stop(IoTool *tool, IoToolOutcome outcome, char *error)
+static void finalize(GSource *source)
 {
-    if (tool->outcome == IO_TOOL_EXITED) {
-        tool->outcome = outcome;
-        tool->error = error;
-    } else {
-        g_free(error);
-    }
-    g_subprocess_force_exit(tool->process);
-    g_cancellable_cancel(tool->cancel);
+    IoTool *tool = (IoTool *)source;
+    g_clear_pointer(&tool->input, g_bytes_unref);
+    g_string_free(tool->out, TRUE);
+    g_string_free(tool->err, TRUE);
+    g_free(tool->name);
+    g_free(tool->command);
+    g_free(tool->error);
 }
 
-static void pipe_read(Pipe *pipe);
+/* ---- starting ---- */
 
-static void on_read(GObject *source, GAsyncResult *result, gpointer data)
+static const char *remedy_for(const char *name, const GError *error)
 {
-    Pipe *pipe = data;
-    IoTool *tool = pipe->tool;
-    g_autoptr(GError) error = NULL;
-    g_autoptr(GBytes) bytes = g_input_stream_read_bytes_finish(G_INPUT_STREAM(source), result, &error);
-    gsize size = 0;
-    const char *chunk = bytes ? g_bytes_get_data(bytes, &size) : NULL;
-    if (size > 0)
-        g_string_append_len(pipe->text, chunk, (gssize)size);
-    if (pipe->text->len > IO_TOOL_OUTPUT_BYTES_MAX)
-        stop(tool, IO_TOOL_BROKEN,
-            g_strdup_printf("%s wrote more than %u MiB", tool->name, IO_TOOL_OUTPUT_BYTES_MAX >> 20));
-    else if (size > 0)
-        pipe_read(pipe);
-    else if (error && !g_error_matches(error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-        stop(tool, IO_TOOL_BROKEN, g_strdup_printf("cannot read the output of %s: %s", tool->name, error->message));
-    end(tool);
+    if (!g_error_matches(error, G_SPAWN_ERROR, G_SPAWN_ERROR_NOENT) || strchr(name, '/'))
+        return "";
+    return g_str_has_prefix(name, "crm_") || g_str_equal(name, "cibadmin") || g_str_equal(name, "stonith_admin")
+               ? "; install Pacemaker's command-line tools"
+               : "; install the package that provides it";
 }
 
-static void pipe_read(Pipe *pipe)
-{
-    begin(pipe->tool);
-    g_input_stream_read_bytes_async(pipe->stream, CHUNK_BYTES, G_PRIORITY_DEFAULT, pipe->tool->cancel, on_read, pipe);
-}
-
-/* A tool that ends before it has read its input is judged by its exit code, not by the broken pipe. */
-static void on_written(GObject *source, GAsyncResult *result, gpointer data)
-{
-    IoTool *tool = data;
-    g_output_stream_write_all_finish(G_OUTPUT_STREAM(source), result, NULL, NULL);
-    g_output_stream_close(G_OUTPUT_STREAM(source), NULL, NULL);
-    end(tool);
-}
-
-static void on_exited(GObject *source, GAsyncResult *result, gpointer data)
-{
-    IoTool *tool = data;
-    /* No cancellable: it always ends, and always well. */
-    g_subprocess_wait_finish(G_SUBPROCESS(source), result, NULL);
-    end(tool);
-}
-
-static gboolean on_deadline(gpointer data)
-{
-    IoTool *tool = data;
-    tool->timer = 0;
-    stop(tool, IO_TOOL_TIMED_OUT, g_strdup_printf("%s timed out after %u ms", tool->name, tool->timeout_ms));
-    return G_SOURCE_REMOVE;
-}
-
-static gboolean on_not_started(gpointer data)
-{
-    end(data);
-    return G_SOURCE_REMOVE;
-}
-
-static void feed(IoTool *tool, GBytes *input)
-{
-    gsize size = 0;
-    tool->input = g_bytes_ref(input);
-    const void *bytes = g_bytes_get_data(tool->input, &size);
-    GOutputStream *stream = g_subprocess_get_stdin_pipe(tool->process);
-    /* Else GIO writes the whole of it at once, and the main loop waits until the tool has read it. */
-    g_unix_set_fd_nonblocking(g_unix_output_stream_get_fd(G_UNIX_OUTPUT_STREAM(stream)), TRUE, NULL);
-    begin(tool);
-    g_output_stream_write_all_async(stream, bytes, size, G_PRIORITY_DEFAULT, tool->cancel, on_written, tool);
-}
-
-static void watch(IoTool *tool, GBytes *input)
-{
-    tool->out.stream = g_subprocess_get_stdout_pipe(tool->process);
-    tool->err.stream = g_subprocess_get_stderr_pipe(tool->process);
-    pipe_read(&tool->out);
-    pipe_read(&tool->err);
-    if (input)
-        feed(tool, input);
-    begin(tool);
-    g_subprocess_wait_async(tool->process, NULL, on_exited, tool);
-    tool->timer = g_timeout_add(tool->timeout_ms, on_deadline, tool);
-}
-
-/* A tool may end before it has read all of its input. (GSubprocess gives the child the default again.) */
+/* A tool may end before it has read all of its input. (GLib gives the child the default again.) */
 static void ignore_broken_pipes(void)
 {
     struct sigaction action;
@@ -197,46 +221,64 @@ static void ignore_broken_pipes(void)
         signal(SIGPIPE, SIG_IGN);
 }
 
-static GSubprocess *spawn(const char *const *argv, gboolean fed, GError **error)
+static void spawn(IoTool *tool, const char *const *argv)
 {
-    GSubprocessFlags flags = G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE;
-    if (fed)
-        flags |= G_SUBPROCESS_FLAGS_STDIN_PIPE;
-    g_autoptr(GSubprocessLauncher) launcher = g_subprocess_launcher_new(flags);
-    g_subprocess_launcher_setenv(launcher, "LC_ALL", "C", TRUE);
-    return g_subprocess_launcher_spawnv(launcher, argv, error);
+    const GSpawnFlags flags = G_SPAWN_SEARCH_PATH | G_SPAWN_DO_NOT_REAP_CHILD | G_SPAWN_CLOEXEC_PIPES;
+    g_auto(GStrv) env = g_environ_setenv(g_get_environ(), "LC_ALL", "C", TRUE);
+    g_autoptr(GError) error = NULL;
+    int *fds = tool->fds;
+    for (; argv[1] && **argv != '/' && strchr(*argv, '='); argv++) {
+        g_auto(GStrv) pair = g_strsplit(*argv, "=", 2);
+        env = g_environ_setenv(env, pair[0], pair[1], TRUE);
+    }
+    tool->name = g_strdup(*argv);
+    if (tool->input)
+        ignore_broken_pipes();
+    if (tool->may_abandon && is_stuck(tool->command))
+        stop(tool, IO_TOOL_TIMED_OUT, "timed out earlier, and is still stuck in the kernel");
+    else if (!g_spawn_async_with_pipes(NULL, (char **)argv, env, flags, NULL, NULL, &tool->pid,
+                 tool->input ? &fds[IN] : NULL, &fds[OUT], &fds[ERR], &error))
+        stop(tool, IO_TOOL_BROKEN, "cannot be started: %s%s", error->message, remedy_for(*argv, error));
+    else
+        fds[EXIT] = pidfd_open(tool->pid, 0);
+    for (int which = 0; which < N_FDS; which++) {
+        if (fds[which] < 0)
+            continue;
+        g_unix_set_fd_nonblocking(fds[which], TRUE, NULL);
+        tool->tags[which] = g_source_add_unix_fd(&tool->source, fds[which], which == IN ? G_IO_OUT : G_IO_IN);
+    }
+}
+
+IoTool *io_tool_run_in(
+    GMainContext *context, const char *const *argv, GBytes *input, guint timeout_ms, IoToolDone done, gpointer data)
+{
+    static GSourceFuncs funcs = {.dispatch = dispatch, .finalize = finalize};
+    g_assert(argv && argv[0] && timeout_ms > 0 && done);
+    g_autoptr(GSource) source = g_source_new(&funcs, sizeof(IoTool));
+    IoTool *tool = (IoTool *)source;
+    memset(tool->fds, -1, sizeof tool->fds);
+    tool->input = input ? g_bytes_ref(input) : NULL;
+    tool->out = g_string_new(NULL);
+    tool->err = g_string_new(NULL);
+    tool->command = g_strjoinv(" ", (char **)argv);
+    tool->timeout_ms = timeout_ms;
+    tool->deadline_us = g_get_monotonic_time() + (gint64)timeout_ms * 1000;
+    tool->may_abandon = context != NULL;
+    tool->done = done;
+    tool->data = data;
+    spawn(tool, argv);
+    g_source_set_ready_time(source, 0);
+    g_source_attach(source, context);
+    return tool;
 }
 
 IoTool *io_tool_run(const char *const *argv, GBytes *input, guint timeout_ms, IoToolDone done, gpointer data)
 {
-    g_assert(argv && argv[0] && timeout_ms > 0 && done);
-    IoTool *tool = g_new0(IoTool, 1);
-    *tool = (IoTool){.refs = 1, .timeout_ms = timeout_ms, .done = done, .data = data};
-    tool->name = g_strdup(argv[0]);
-    tool->cancel = g_cancellable_new();
-    tool->out = (Pipe){.tool = tool, .text = g_string_new(NULL)};
-    tool->err = (Pipe){.tool = tool, .text = g_string_new(NULL)};
-
-    g_autoptr(GError) error = NULL;
-    ignore_broken_pipes();
-    tool->process = spawn(argv, input != NULL, &error);
-    if (tool->process) {
-        watch(tool, input);
-        return tool;
-    }
-    tool->outcome = IO_TOOL_BROKEN;
-    tool->error =
-        g_strdup_printf("%s cannot be started: %s; install Pacemaker's command-line tools", tool->name, error->message);
-    begin(tool);
-    g_idle_add(on_not_started, tool);
-    return tool;
+    return io_tool_run_in(NULL, argv, input, timeout_ms, done, data);
 }
 
 void io_tool_cancel(IoTool *tool)
 {
     tool->done = NULL;
-    g_clear_handle_id(&tool->timer, g_source_remove);
-    if (tool->process)
-        stop(tool, IO_TOOL_BROKEN, NULL);
-    tool_release(tool, 1);
+    stop(tool, IO_TOOL_BROKEN, "was canceled");
 }

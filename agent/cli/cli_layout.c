@@ -172,13 +172,12 @@ static gboolean reload(const Change *change, GError **error)
 {
     static const char *const argv[] = {"corosync-cfgtool", "-R", NULL};
     g_autoptr(GError) failed = NULL;
-    g_autoptr(GBytes) out = su_host_run(argv, &failed);
-    if (!out)
+    if (!su_host_run(argv, IO_RUN_QUICK_MS, NULL, &failed))
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
             "%s: every host has the new corosync.conf, but corosync failed to reload it: %s; run 'journalctl -u "
             "corosync' for details",
             change->title, failed->message);
-    return out != NULL;
+    return !failed;
 }
 
 gboolean cli_layout_spread(const char *title, const char *conf, const char *leaves, GError **error)

@@ -170,8 +170,8 @@ HdDaemon *hd_daemon_new(const char *config, const IoCmap *cmap, GMainLoop *loop,
     daemon->differs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     daemon->disks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
     daemon->messenger = io_messenger_new(IO_NOTIFIER_DIR, 1);
-    daemon->off = io_off_new(IO_OFF_DIR, IO_OFF_AGENT);
-    daemon->doubt = io_doubt_new(IO_DOUBT_RUN_DIR, IO_DOUBT_AGENT);
+    daemon->off = io_off_new(IO_OFF_DIR, IO_AGENT_PATH);
+    daemon->doubt = io_doubt_new(IO_DOUBT_RUN_DIR, IO_AGENT_PATH);
     if (!open_local(daemon, error)) {
         hd_daemon_free(daemon);
         return NULL;

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/definition/io_image.h"
 
+#include "agent/base/io_run.h"
+
 #include <gio/gio.h>
 #include <json-glib/json-glib.h>
 #include <string.h>
 
-#define TOOL_S "30"
+#define TOOL_MS 30000u
 #define QEMU_FILLS_HOLES 10000000U
 
 void io_image_clear(IoImage *image)
@@ -136,16 +138,13 @@ void io_image_take_measure(IoImage *image, const char *json)
 
 static char *ask(const char *verb, const char *option, const char *path, const char *format, GError **error)
 {
-    const char *argv[] = {"timeout", TOOL_S, "qemu-img", verb, "-U", option, "--output=json", "-f", format, path, NULL};
-    g_autofree char *out = NULL, *err = NULL;
-    int status = 0;
+    const char *argv[] = {"qemu-img", verb, "-U", option, "--output=json", "-f", format, path, NULL};
+    g_autoptr(IoRun) run = io_run(argv, NULL, TOOL_MS);
 
-    if (!g_spawn_sync(NULL, (char **)argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, &out, &err, &status, error))
-        return NULL;
-    if (status == 0)
-        return g_steal_pointer(&out);
+    if (!run->error)
+        return g_steal_pointer(&run->out);
     g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED, "the image %s cannot be read: %s", path,
-        *g_strchomp(err) ? err : "qemu-img did not respond within " TOOL_S " s");
+        *g_strchomp(run->err) ? run->err : run->error);
     return NULL;
 }
 

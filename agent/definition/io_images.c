@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/definition/io_images.h"
 
+#include "agent/base/io_run.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/definition/io_definition_device.h"
 #include "agent/definition/io_definition_disk.h"
@@ -10,7 +11,7 @@
 #include <string.h>
 
 #define CHAIN_MAX 16u /* a header may name itself */
-#define SECONDS "5"
+#define INFO_MS 5000u
 #define RBD "rbd:///"
 
 /* ---- names ---- */
@@ -81,18 +82,14 @@ static char *actual(char *image)
 static char *run_info(const IoUserPrefix *prefix, const char *how, const char *image, gboolean *ret_denied)
 {
     g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
-    g_autofree char *out = NULL, *err = NULL;
-    int status = 0;
 
-    g_strv_builder_add_many(builder, "timeout", "-k", "1", SECONDS, NULL);
     if (prefix)
         g_strv_builder_addv(builder, (const char **)prefix->words);
     g_strv_builder_add_many(builder, "qemu-img", "info", "-U", how, image, NULL);
     g_auto(GStrv) argv = g_strv_builder_end(builder);
-    gboolean ok = g_spawn_sync(NULL, argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, &out, &err, &status, NULL) &&
-                  g_spawn_check_wait_status(status, NULL);
-    *ret_denied = !ok && err && strstr(err, "Permission denied");
-    return ok ? g_steal_pointer(&out) : NULL;
+    g_autoptr(IoRun) run = io_run((const char *const *)argv, NULL, INFO_MS);
+    *ret_denied = run->error && strstr(run->err, "Permission denied");
+    return run->error ? NULL : g_steal_pointer(&run->out);
 }
 
 /* An NFS client that reads a file gets a delegation for it, unless it uses O_DIRECT. If this host then failed, the VM

@@ -1,10 +1,14 @@
 # Thin adapters: they translate and queue, and decide nothing.
 file(GLOB_RECURSE HA_IO_SOURCES CONFIGURE_DEPENDS io_*.c ../base/io_*.c ../definition/io_*.c)
-list(FILTER HA_IO_SOURCES EXCLUDE REGEX "/io_(xml|user|cmap|child_main|.*_work)\\.c$")
+list(FILTER HA_IO_SOURCES EXCLUDE REGEX "/io_(xml|run|tool|user|cmap|child_main|.*_work)\\.c$")
 
 # Below everything that reads libvirt's or Pacemaker's XML.
 add_library(ha_xml STATIC ../base/io_xml.c)
 target_link_libraries(ha_xml PUBLIC PkgConfig::GLIB PkgConfig::LIBXML)
+
+# Below everything that runs a command.
+add_library(ha_run STATIC ../base/io_run.c ../base/io_tool.c)
+target_link_libraries(ha_run PUBLIC PkgConfig::GLIB)
 
 # Needs the C library only, for hactl-storage.
 add_library(ha_user STATIC ../base/io_user.c)
@@ -24,7 +28,7 @@ set(HA_DEFINITION_SOURCES ${HA_IO_SOURCES})
 list(FILTER HA_DEFINITION_SOURCES INCLUDE REGEX "/io_(age|definition.*|conf|device.*|firmware|checkpoints|image|local_images|child|cib_xml|lock|look|owner|storage_way|mount.*|notifier|pages)\\.c$")
 list(REMOVE_ITEM HA_IO_SOURCES ${HA_DEFINITION_SOURCES})
 add_library(ha_definition STATIC ${HA_DEFINITION_SOURCES})
-target_link_libraries(ha_definition PUBLIC ha_user ha_xml ha_core PkgConfig::GLIB PkgConfig::GIO PkgConfig::JSON PkgConfig::LIBXML PkgConfig::LIBVIRT)
+target_link_libraries(ha_definition PUBLIC ha_run ha_user ha_xml ha_core PkgConfig::GLIB PkgConfig::GIO PkgConfig::JSON PkgConfig::LIBXML PkgConfig::LIBVIRT)
 
 add_library(ha_io STATIC ${HA_IO_SOURCES})
 string(REGEX MATCH "^[0-9]+" HA_PACEMAKER_MAJOR "${PACEMAKER_CIB_pacemaker_VERSION}")

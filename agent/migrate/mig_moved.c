@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/migrate/mig_moved.h"
 
+#include "agent/base/io_run.h"
+
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
+
+#define SSH_MS 30000u
 
 char *mig_moved_name(const char *path, gint64 now_s)
 {
@@ -55,7 +59,7 @@ GStrv mig_moved_ssh_command(const char *uri, const char *path, const char *name)
     g_autoptr(GStrvBuilder) words = g_strv_builder_new();
     g_autofree char *from = g_shell_quote(path), *to = g_shell_quote(name);
     g_autofree char *script = g_strdup_printf("test ! -e %s && mv -n -- %s %s", to, from, to);
-    g_strv_builder_add_many(words, "timeout", "30", "ssh", NULL);
+    g_strv_builder_add(words, "ssh");
     add_ssh_options(words, parsed, parameters);
     g_strv_builder_add_many(words, "--", host, script, NULL);
     return g_strv_builder_end(words);
@@ -64,10 +68,9 @@ GStrv mig_moved_ssh_command(const char *uri, const char *path, const char *name)
 gboolean mig_moved_rename_at(const char *uri, const char *path, const char *name)
 {
     g_auto(GStrv) command = mig_moved_ssh_command(uri, path, name);
-    int status = 0;
+    g_autoptr(IoRun) ssh = command ? io_run((const char *const *)command, NULL, SSH_MS) : NULL;
 
-    return command &&
-           g_spawn_sync(NULL, command, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDOUT_TO_DEV_NULL, NULL, NULL, NULL, NULL,
-               &status, NULL) &&
-           status == 0;
+    if (ssh)
+        fputs(ssh->err, stderr); /* the caller only says that the file was not renamed */
+    return ssh && !ssh->error;
 }

@@ -223,25 +223,19 @@ SuReach su_host_reach(const char *address, guint bytes)
     const char *argv[] = {"ping", "-q", "-n", "-c", "2", "-i", "0.2", "-w", "2", "-M", "do", "-s", size, address, NULL};
     if (!ping)
         return SU_REACH_UNKNOWN;
-    g_autoptr(GBytes) out = su_host_run(argv, NULL);
-    return out ? SU_REACH_ANSWERS : SU_REACH_SILENT;
+    return su_host_run(argv, IO_RUN_QUICK_MS, NULL, NULL) ? SU_REACH_ANSWERS : SU_REACH_SILENT;
 }
 
 /* ---- programs ---- */
 
-GBytes *su_host_run(const char *const *argv, GError **error)
+gboolean su_host_run(const char *const *argv, guint timeout_ms, char **ret_out, GError **error)
 {
-    g_autoptr(GError) failed = NULL;
-    g_autoptr(GBytes) out = NULL, err = NULL;
-    g_autoptr(GSubprocess) process =
-        g_subprocess_newv(argv, G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE, &failed);
-    if (process && g_subprocess_communicate(process, NULL, NULL, &out, &err, &failed) &&
-        g_subprocess_get_successful(process))
-        return g_steal_pointer(&out);
-    g_autofree char *said = err ? g_strndup(g_bytes_get_data(err, NULL), g_bytes_get_size(err)) : NULL;
-    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "'%s' failed: %s", argv[0],
-        failed                      ? failed->message
-        : said && *g_strstrip(said) ? said
-                                    : "no error message");
-    return NULL;
+    g_autoptr(IoRun) run = io_run(argv, NULL, timeout_ms);
+    if (run->error && run->outcome == IO_TOOL_EXITED && *g_strstrip(run->err))
+        g_set_error(error, SU_ERROR, SU_ERROR_HOST, "'%s' failed: %s", argv[0], run->err);
+    else if (run->error)
+        g_set_error_literal(error, SU_ERROR, SU_ERROR_HOST, run->error);
+    else if (ret_out)
+        *ret_out = g_steal_pointer(&run->out);
+    return !run->error;
 }

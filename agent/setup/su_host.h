@@ -8,6 +8,7 @@
 #ifndef SU_HOST_H
 #define SU_HOST_H
 
+#include "agent/base/io_run.h"
 #include "agent/setup/su_invitation.h"
 
 #define SU_CONF_PATH "/etc/corosync/corosync.conf"
@@ -62,8 +63,8 @@ typedef enum {
  */
 SuReach su_host_reach(const char *address, guint bytes);
 
-/** su_host_run - run a program, take its standard output. Blocks. @argv: NULL-terminated. Returns: (transfer full);
- * NULL with @error. */
-GBytes *su_host_run(const char *const *argv, GError **error);
+/** su_host_run - io_run, with all that the program wrote to standard error in @error: the last line of systemctl or
+ * ssh does not say enough. @ret_out: nullable; (transfer full) its standard output. */
+gboolean su_host_run(const char *const *argv, guint timeout_ms, char **ret_out, GError **error);
 
 #endif

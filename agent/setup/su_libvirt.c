@@ -12,12 +12,8 @@
 
 #define QEMU_CONF "/etc/libvirt/qemu.conf"
 #define REST_S 300 /* for so long VMs may take to arrive */
-
-static gboolean run(const char *const *argv, GError **error)
-{
-    g_autoptr(GBytes) out = su_host_run(argv, error);
-    return out != NULL;
-}
+#define SYSTEMCTL(error, ...)                                                                                          \
+    su_host_run((const char *[]){"systemctl", __VA_ARGS__, NULL}, IO_RUN_NO_TIMEOUT, NULL, error)
 
 /* @ret_changed: (transfer full) qemu.conf with the certificates' names; NULL when it has them. */
 static gboolean name_certificates(char **ret_changed, GError **error)
@@ -57,17 +53,16 @@ static gboolean restart(const char *daemon, GError **error)
 {
     g_autofree char *service = g_strconcat(daemon, ".service", NULL), *socket = g_strconcat(daemon, ".socket", NULL);
     g_autofree char *tls = g_strconcat(daemon, "-tls.socket", NULL);
-    const char *stop[] = {"systemctl", "stop", socket, service, NULL};
-    const char *start[] = {"systemctl", "start", socket, service, NULL};
-    gboolean served = run(stop, error) && su_service_start(tls, error);
-    return run(start, served ? error : NULL) && served; /* in any case: VMs need it */
+    gboolean served = SYSTEMCTL(error, "stop", socket, service) && su_service_start(tls, error);
+    return SYSTEMCTL(served ? error : NULL, "start", socket, service) && served; /* in any case: VMs need it */
 }
 
 /* A daemon that runs takes new certificates without a restart. */
 static gboolean reload(const char *daemon)
 {
     g_autofree char *uri = g_strconcat(daemon, ":///system", NULL);
-    return run((const char *[]){"virt-admin", "--connect", uri, "server-update-tls", daemon, NULL}, NULL);
+    const char *argv[] = {"virt-admin", "--connect", uri, "server-update-tls", daemon, NULL};
+    return su_host_run(argv, IO_RUN_QUICK_MS, NULL, NULL);
 }
 
 /* Has libvirt a daemon for each kind of thing? virtqemud reads qemu.conf then. */
@@ -105,7 +100,7 @@ gboolean su_libvirt_serve(gboolean *ret_restarted, GError **error)
         return FALSE;
     if (conf && !su_host_write(QEMU_CONF, conf, strlen(conf), 0644, error))
         return FALSE;
-    if (parted && conf && !run((const char *[]){"systemctl", "try-restart", "virtqemud.service", NULL}, error))
+    if (parted && conf && !SYSTEMCTL(error, "try-restart", "virtqemud.service"))
         return FALSE;
     *ret_restarted = restarted;
     return !restarted || restart_well(daemon, error);
@@ -132,5 +127,5 @@ gboolean su_libvirt_open(GError **error)
 gboolean su_libvirt_close(GError **error)
 {
     g_autofree char *tls = g_strconcat(who_listens(is_parted()), "-tls.socket", NULL);
-    return !su_service_is("active", tls) || run((const char *[]){"systemctl", "stop", tls, NULL}, error);
+    return !su_service_is("active", tls) || SYSTEMCTL(error, "stop", tls);
 }

@@ -11,26 +11,21 @@ gboolean su_service_has_systemd(void)
 gboolean su_service_start(const char *unit, GError **error)
 {
     const char *argv[] = {"systemctl", "enable", "--now", "--quiet", unit, NULL};
-    g_autoptr(GBytes) out = su_host_run(argv, error);
-    return out != NULL;
+    return su_host_run(argv, IO_RUN_NO_TIMEOUT, NULL, error);
 }
 
 gboolean su_service_is(const char *what, const char *unit)
 {
     g_autofree char *verb = g_strconcat("is-", what, NULL);
     const char *argv[] = {"systemctl", verb, "--quiet", unit, NULL};
-    g_autoptr(GBytes) out = su_host_run(argv, NULL);
-    return out != NULL;
+    return su_host_run(argv, IO_RUN_QUICK_MS, NULL, NULL);
 }
 
 gboolean su_service_stop(const char *const *units, GError **error)
 {
     for (guint i = 0; units[i]; i++) {
         const char *argv[] = {"systemctl", "stop", units[i], NULL};
-        if (!su_service_is("active", units[i]))
-            continue;
-        g_autoptr(GBytes) out = su_host_run(argv, error);
-        if (!out)
+        if (su_service_is("active", units[i]) && !su_host_run(argv, IO_RUN_NO_TIMEOUT, NULL, error))
             return FALSE;
     }
     return TRUE;

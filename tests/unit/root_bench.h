@@ -16,7 +16,7 @@ static inline int root_set_up(void **state)
 
 static inline int root_tear_down(void **state)
 {
-    g_autoptr(GBytes) out = su_host_run((const char *[]){"rm", "-r", *state, NULL}, NULL);
+    su_host_run((const char *[]){"rm", "-r", *state, NULL}, IO_RUN_QUICK_MS, NULL, NULL);
     g_free(*state);
     return out ? 0 : -1;
 }

@@ -178,33 +178,19 @@ gboolean cli_fence_agent_check(const CliFenceAgent *agent, const HaFenceSpec *sp
     return check_required(agent, spec, error);
 }
 
-/* Set, or taken back: no later tool is to find a password in its environment. */
-static void set_environment(const HaFenceSpec *spec, gboolean on)
-{
-    for (guint i = 0; i < spec->parameters->len; i++) {
-        const HaFenceParameter *parameter = spec->parameters->pdata[i];
-        g_autofree char *variable = g_strconcat("OCF_RESKEY_", parameter->name, NULL);
-        if (on)
-            g_setenv(variable, parameter->value, TRUE);
-        else
-            g_unsetenv(variable);
-    }
-}
-
 gboolean cli_fence_agent_validate(const HaFenceSpec *spec, GError **error)
 {
-    g_autoptr(GPtrArray) argv = g_ptr_array_new();
-    const char *fixed[] = {"stonith_admin", "--validate", "--agent", spec->agent};
-    for (guint i = 0; i < G_N_ELEMENTS(fixed); i++)
-        g_ptr_array_add(argv, (gpointer)fixed[i]);
-    for (guint i = 0; i < spec->parameters->len; i++) {
-        g_ptr_array_add(argv, (gpointer) "--env-option");
-        g_ptr_array_add(argv, ((HaFenceParameter *)spec->parameters->pdata[i])->name);
+    g_autoptr(GStrvBuilder) words = g_strv_builder_new();
+    for (guint i = 0; i < spec->parameters->len; i++) { /* in the environment, where other users cannot see them */
+        const HaFenceParameter *parameter = spec->parameters->pdata[i];
+        g_autofree char *variable = g_strconcat("OCF_RESKEY_", parameter->name, "=", parameter->value, NULL);
+        g_strv_builder_add(words, variable);
     }
-    g_ptr_array_add(argv, NULL);
-    set_environment(spec, TRUE);
-    g_autoptr(IoRun) run = io_run((const char *const *)argv->pdata, NULL, TOOL_MS);
-    set_environment(spec, FALSE);
+    g_strv_builder_add_many(words, "stonith_admin", "--validate", "--agent", spec->agent, NULL);
+    for (guint i = 0; i < spec->parameters->len; i++)
+        g_strv_builder_add_many(words, "--env-option", ((HaFenceParameter *)spec->parameters->pdata[i])->name, NULL);
+    g_auto(GStrv) argv = g_strv_builder_end(words);
+    g_autoptr(IoRun) run = io_run((const char *const *)argv, NULL, TOOL_MS);
     if (!run->error)
         return TRUE;
     if (!check_in_time(run, error))

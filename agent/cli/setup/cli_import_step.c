@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/setup/cli_import_step.h"
 
+#include "agent/base/io_run.h"
 #include "agent/cli/cli_error.h"
 #include "agent/io/cib/io_cib_change.h"
 #include "agent/io/cib/io_cib_copy.h"
@@ -9,39 +10,30 @@
 #include "agent/definition/io_mount.h"
 #include "agent/io/cib/io_simulate.h"
 
-#include <gio/gio.h>
 #include <glib/gstdio.h>
 #include <string.h>
 
 #define ORPHANS "stop-orphan-resources"
+#define TOOL_MS 600000u /* a simulation of a large cluster takes minutes */
 
 /* ---- tools ---- */
-
-/* A tool that refuses may print the whole CIB first, and that may hold passwords. Returns: its last line, borrowed. */
-static const char *last_line(char *text)
-{
-    const char *start = text ? strrchr(g_strchomp(text), '\n') : NULL;
-    return start ? start + 1 : text ? text : "";
-}
 
 /* @cib_file: nullable; a rehearsal's CIB, instead of the cluster's. Returns: (transfer full) what it printed. */
 static char *run(const char *cib_file, const char *input, GError **error, const char *const *argv)
 {
-    g_autoptr(GSubprocessLauncher) launcher = g_subprocess_launcher_new(
-        G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE | (input ? G_SUBPROCESS_FLAGS_STDIN_PIPE : 0));
-    g_autoptr(GError) why = NULL;
-    g_autofree char *out = NULL, *err = NULL;
-    if (cib_file)
-        g_subprocess_launcher_setenv(launcher, "CIB_file", cib_file, TRUE);
-    g_autoptr(GSubprocess) child = g_subprocess_launcher_spawnv(launcher, argv, &why);
-    if (!child || !g_subprocess_communicate_utf8(child, input, NULL, &out, &err, &why) ||
-        !g_spawn_check_wait_status(g_subprocess_get_status(child), &why)) {
-        g_autofree char *command = g_strjoinv(" ", (char **)argv);
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "'%s' failed: %s %s; is Pacemaker running on this host?", command,
-            why->message, last_line(err));
-        return NULL;
-    }
-    return g_steal_pointer(&out);
+    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+    g_autofree char *file = cib_file ? g_strconcat("CIB_file=", cib_file, NULL) : NULL;
+    g_strv_builder_add_many(builder, file, NULL);
+    g_strv_builder_addv(builder, (const char **)argv);
+    g_auto(GStrv) words = g_strv_builder_end(builder);
+    g_autoptr(IoRun) tool = io_run((const char *const *)words, input, TOOL_MS);
+    if (!tool->error)
+        return g_steal_pointer(&tool->out);
+    /* Only its last line: a tool that refuses may print the whole CIB first, and that may hold passwords. */
+    g_autofree char *command = g_strjoinv(" ", (char **)argv);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "'%s'%s; is Pacemaker running on this host?", command,
+        tool->error + strlen(argv[0]));
+    return NULL;
 }
 
 #define RUN(cib_file, error, ...) run_quietly(cib_file, error, (const char *const[]){__VA_ARGS__, NULL})

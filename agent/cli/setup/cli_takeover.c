@@ -13,13 +13,7 @@
 #define TOOL_MS 30000u
 #define RUNS_MAX_MS 60000
 #define POLL_MS 500
-
-/* What a tool prints; NULL when it fails. */
-static char *ask(const char *const *argv)
-{
-    g_autoptr(IoRun) run = io_run(argv, NULL, TOOL_MS);
-    return run->error ? NULL : g_strdup(run->out);
-}
+#define ASK(...) io_run_output((const char *const[]){__VA_ARGS__, NULL}, NULL, TOOL_MS, NULL)
 
 /* A corosync that is only slow must not be taken for one that is stopped: its cluster would be overwritten. */
 static gboolean check_corosync_in_time(GError **error)
@@ -34,8 +28,8 @@ static gboolean check_corosync_in_time(GError **error)
 /* Returns: (transfer full); NULL when corosync does not run. */
 static SuMembers *running(void)
 {
-    g_autofree char *cmap = ask((const char *const[]){"corosync-cmapctl", NULL});
-    g_autofree char *quorum = cmap ? ask((const char *const[]){"corosync-quorumtool", "-s", NULL}) : NULL;
+    g_autofree char *cmap = ASK("corosync-cmapctl");
+    g_autofree char *quorum = cmap ? ASK("corosync-quorumtool", "-s") : NULL;
     return cmap ? su_members_of_tools(cmap, quorum) : NULL;
 }
 
@@ -105,7 +99,7 @@ gboolean cli_takeover_clear(SuTakeover takeover, GError **error)
 static char *pacemaker_differs(const SuMembers *wanted)
 {
     g_autofree char *host = su_host_name();
-    g_autofree char *list = ask((const char *const[]){"crm_node", "--list", NULL});
+    g_autofree char *list = ASK("crm_node", "--list");
     gboolean own = FALSE;
     if (!list)
         return g_strdup("Pacemaker is not responding");
@@ -138,7 +132,7 @@ static void reload_older(const SuMembers *wanted)
     g_autoptr(SuMembers) runs = running();
     g_autofree char *wrong = runs ? su_members_differ(wanted, runs) : NULL;
     if (wrong && g_strcmp0(runs->cluster, wanted->cluster) == 0)
-        g_free(ask((const char *const[]){"corosync-cfgtool", "-R", NULL}));
+        g_free(ASK("corosync-cfgtool", "-R"));
 }
 
 static gboolean verify(const SuMembers *wanted, CliBusy *busy, GError **error)

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/verbs/cli_definition.h"
 
+#include "agent/base/io_run.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/definition/io_definition_text.h"
 
 #include <errno.h>
-#include <gio/gio.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -108,34 +108,19 @@ static int hold(GBytes *bytes, GError **error)
     return -1;
 }
 
-static char *run_diff(int old, const char *old_label, int new, const char *new_label, GError **error)
-{
-    g_autoptr(GSubprocessLauncher) launcher = g_subprocess_launcher_new(G_SUBPROCESS_FLAGS_STDOUT_PIPE);
-    g_autoptr(GError) why = NULL;
-    char *text = NULL;
-    g_subprocess_launcher_take_fd(launcher, old, 3);
-    g_subprocess_launcher_take_fd(launcher, new, 4);
-    g_autoptr(GSubprocess) child = g_subprocess_launcher_spawn(launcher, &why, "diff", "--unified", "--label",
-        old_label, "--label", new_label, "/dev/fd/3", "/dev/fd/4", NULL);
-    if (!child || !g_subprocess_communicate_utf8(child, NULL, NULL, &text, NULL, &why)) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot run diff: %s; install diffutils", why->message);
-        return NULL;
-    }
-    if (g_subprocess_get_if_exited(child) && g_subprocess_get_exit_status(child) <= 1)
-        return text;
-    g_free(text);
-    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "diff failed; see its message above");
-    return NULL;
-}
-
 char *cli_definition_diff(GBytes *old, const char *old_label, GBytes *new, const char *new_label, GError **error)
 {
     int old_fd = hold(old, error);
-    int new_fd = old_fd < 0 ? -1 : hold(new, error);
-    if (new_fd >= 0)
-        return run_diff(old_fd, old_label, new_fd, new_label, error);
-    if (old_fd >= 0)
-        close(old_fd);
+    if (old_fd < 0)
+        return NULL;
+    g_autofree char *old_path = g_strdup_printf("/proc/%d/fd/%d", (int)getpid(), old_fd);
+    g_autofree char *new_text = g_strndup(g_bytes_get_data(new, NULL), g_bytes_get_size(new));
+    const char *argv[] = {"diff", "--unified", "--label", old_label, "--label", new_label, old_path, "-", NULL};
+    g_autoptr(IoRun) diff = io_run(argv, new_text, IO_RUN_QUICK_MS);
+    close(old_fd);
+    if (diff->outcome == IO_TOOL_EXITED && diff->exit_code <= 1)
+        return g_steal_pointer(&diff->out);
+    g_set_error_literal(error, CLI_ERROR, CLI_EXIT_FAILED, diff->error);
     return NULL;
 }
 

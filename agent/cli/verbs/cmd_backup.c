@@ -15,18 +15,10 @@
 
 #define TOOL_MS 120000U
 
-static char *run_tool(const char *const *argv, const char *input, GError **error)
-{
-    g_autoptr(IoRun) tool = io_run(argv, input, TOOL_MS);
-    if (tool->error)
-        g_set_error_literal(error, CLI_ERROR, CLI_EXIT_FAILED, tool->error);
-    return tool->error ? NULL : g_strdup(tool->out);
-}
-
 static char *read_cib(GError **error)
 {
     static const char *const argv[] = {"cibadmin", "--query", NULL};
-    return run_tool(argv, NULL, error);
+    return io_run_output(argv, NULL, TOOL_MS, error);
 }
 
 static CliExit conclude(const CliRun *run, gboolean ok, GError **error)
@@ -133,7 +125,7 @@ static gboolean restore_cluster(const CliRun *run, GError **error)
         return FALSE;
     g_autofree char *current = read_cib(error);
     g_autofree char *wanted = current ? cli_archive_configuration(saved, current, run->options.stopped, error) : NULL;
-    g_autofree char *out = wanted ? run_tool(replace, wanted, error) : NULL;
+    g_autofree char *out = wanted ? io_run_output(replace, wanted, TOOL_MS, error) : NULL;
     if (out)
         printf("The configuration was restored. %s Run 'hactl status' and 'hactl check' to verify it.\n",
             run->options.stopped ? "All VMs are stopped." : "The VMs that were running are being started.");

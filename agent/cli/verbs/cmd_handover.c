@@ -93,7 +93,7 @@ static gint64 left_ms(const Hactl__View *view)
 /* Returns: how many guests were asked. Those that run when the time is over are cut off with the host. */
 static guint ask_guests(const Hactl__View *view)
 {
-    g_autoptr(IoOff) off = io_off_new(IO_OFF_DIR, IO_OFF_AGENT);
+    g_autoptr(IoOff) off = io_off_new(IO_OFF_DIR, IO_AGENT_PATH);
     gint64 time_ms = left_ms(view);
     guint n = 0;
     for (gsize i = 0; time_ms > 0 && i < view->n_vms; i++) {

@@ -53,13 +53,13 @@ static GBytes *fetch(const char *host, GError **error)
     g_autofree char *what = g_strdup_printf("%s to send the invitation over ssh", host);
     g_autoptr(CliBusy) busy = cli_busy_new("join", 0);
     cli_busy_with(busy, what);
-    GBytes *out = su_host_run(argv, error);
-    if (!out)
+    char *out = NULL;
+    if (!su_host_run(argv, IO_RUN_NO_TIMEOUT, &out, error)) /* ssh may ask for a password */
         g_prefix_error(error,
             "cannot fetch an invitation from %s (alternatively, pipe 'hactl invite' on that host into 'hactl join -' "
             "here): ",
             host);
-    return out;
+    return out ? g_bytes_new_take(out, strlen(out)) : NULL;
 }
 
 /* Only an invitation that has just been made tells the time. */

@@ -44,8 +44,7 @@ static gboolean end_disk(const char *old, const char *conf, GError **error)
     g_autofree char *before = su_layout_device(old), *after = su_layout_device(conf);
     if (g_strcmp0(before, after) == 0 || g_strcmp0(before, "hactl") != 0 || !su_service_has_systemd())
         return TRUE;
-    g_autoptr(GBytes) out = su_host_run(argv, error);
-    return out != NULL;
+    return su_host_run(argv, IO_RUN_NO_TIMEOUT, NULL, error);
 }
 
 static gboolean take(const char *conf, GError **error)
@@ -83,7 +82,7 @@ static gboolean leave(GError **error)
         return FALSE;
     for (guint i = 0; units[i]; i++) {
         const char *const argv[] = {"systemctl", "disable", "--quiet", units[i], NULL};
-        g_autoptr(GBytes) out = su_host_run(argv, NULL); /* one that is not installed is not enabled */
+        su_host_run(argv, IO_RUN_NO_TIMEOUT, NULL, NULL); /* one that is not installed is not enabled */
     }
     if (!su_host_put_aside(SU_CIB_DIR, &kept, error))
         return FALSE;

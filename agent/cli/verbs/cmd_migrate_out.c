@@ -14,7 +14,7 @@
 #include "agent/core/ha_core.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/base/io_run.h"
-#include "agent/io/libvirt/io_doubt.h"
+#include "agent/io/libvirt/io_agent.h"
 #include "agent/migrate/mig_host.h"
 #include "agent/migrate/mig_run.h"
 #include "agent/migrate/mig_side.h"
@@ -155,15 +155,12 @@ static char *reason_of(const IoRun *tool)
 static gboolean migrate(
     const Send *send, const Hactl__View *view, const Hactl__ViewVm *vm, gboolean copies, GError **error)
 {
-    g_autofree char *instance = g_strdup_printf("OCF_RESOURCE_INSTANCE=%s", send->id);
-    g_autofree char *name = g_strdup_printf("OCF_RESKEY_name=%s", send->vm);
-    g_autofree char *hash = g_strdup_printf("OCF_RESKEY_definition=%s", vm->definition ? vm->definition : "");
     g_autofree char *node = g_strdup_printf("OCF_RESKEY_CRM_meta_on_node=%s", view->self);
     g_autofree char *target = g_strdup_printf("OCF_RESKEY_CRM_meta_migrate_target=%s", send->uri);
-    g_autofree char *timeout = g_strdup_printf("OCF_RESKEY_CRM_meta_timeout=%u", SEND_MS);
-    const char *argv[] = {"env", instance, name, hash, node, target, timeout,
-        copies ? "HACTL_COPY_STORAGE=yes" : "HACTL_SEND=yes", IO_DOUBT_AGENT, "send", NULL};
-    g_autoptr(IoRun) tool = io_run(argv, NULL, SEND_MS);
+    const char *how = copies ? "HACTL_COPY_STORAGE=yes" : "HACTL_SEND=yes";
+    const IoAgentCall call = {"send", send->vm, vm->definition, SEND_MS, {node, target, how}};
+    g_auto(GStrv) argv = io_agent_command(IO_AGENT_PATH, &call);
+    g_autoptr(IoRun) tool = io_run((const char *const *)argv, NULL, SEND_MS);
     if (tool->outcome == IO_TOOL_EXITED && tool->exit_code == SENT)
         return forget(send, error);
     g_autofree char *reason = reason_of(tool);

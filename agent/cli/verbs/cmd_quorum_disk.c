@@ -119,8 +119,7 @@ static gboolean write_conf(const QdConf *conf, const char *path, GError **error)
     g_autofree char *text = su_quorum_conf(old, &disk, error);
     if (!text || !su_host_write(SU_CONF_PATH, text, strlen(text), 0644, error))
         return FALSE;
-    g_autoptr(GBytes) out = su_host_run(reload, error);
-    if (!out)
+    if (!su_host_run(reload, IO_RUN_QUICK_MS, NULL, error))
         return FALSE;
     printf("updated and reloaded %s\n", SU_CONF_PATH);
     return TRUE;
@@ -165,12 +164,10 @@ static void end_fencing_delay(void)
         "crm_attribute", "--name", HA_FENCING_DELAY, "--query", "--quiet", "--default", "unset", NULL};
     static const char *const end[] = {"crm_attribute", "--name", HA_FENCING_DELAY, "--update", "0", NULL};
     g_autoptr(GError) failed = NULL;
-    g_autoptr(GBytes) answer = su_host_run(ask, &failed);
-    g_autofree char *delay = answer ? g_strndup(g_bytes_get_data(answer, NULL), g_bytes_get_size(answer)) : NULL;
-    if (delay && strcmp(g_strstrip(delay), "0") == 0)
+    g_autofree char *delay = NULL;
+    if (su_host_run(ask, IO_RUN_QUICK_MS, &delay, &failed) && strcmp(g_strstrip(delay), "0") == 0)
         return;
-    g_autoptr(GBytes) done = delay ? su_host_run(end, &failed) : NULL;
-    if (done)
+    if (delay && su_host_run(end, IO_RUN_QUICK_MS, NULL, &failed))
         printf("set " HA_FENCING_DELAY "=0 (was %s), so that Pacemaker immediately fences the half without the vote\n",
             delay);
     else

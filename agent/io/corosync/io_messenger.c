@@ -70,15 +70,14 @@ static void end_if_all_answered(Trial *trial)
 }
 
 /* What it said itself tells more than how it ended. (It is run by env.) */
-static char *error_of(const IoToolResult *result)
+static char *error_of(const char *program, const IoToolResult *result)
 {
     g_autofree char *said = g_strstrip(g_strdup(result->err ? result->err : ""));
     if (!result->error)
         return NULL;
     if (*said)
         return g_steal_pointer(&said);
-    return g_str_has_prefix(result->error, "env ") ? g_strconcat("the notifier ", result->error + strlen("env "), NULL)
-                                                   : g_strdup(result->error);
+    return g_strconcat("the notifier", result->error + strlen(program), NULL);
 }
 
 static void on_done(const IoToolResult *result, gpointer data)
@@ -88,7 +87,7 @@ static void on_done(const IoToolResult *result, gpointer data)
     IoMessenger *messenger = run->messenger;
     run->tool = NULL;
     if (trial)
-        run->answer->error = error_of(result), trial->awaited--;
+        run->answer->error = error_of(run->program, result), trial->awaited--;
     else if (result->error)
         g_message("cannot pass events to the notifier %s: %s", run->program, result->error);
     g_ptr_array_remove(messenger->runs, run);
@@ -118,7 +117,7 @@ static Run *start(IoMessenger *messenger, const char *program, const char *subje
     g_autofree char *subject_is = g_strdup_printf("HACTL_SUBJECT=%s", line);
     g_autofree char *events = g_strdup_printf("HACTL_EVENTS=%u", n_events);
     g_autofree char *dropped = g_strdup_printf("HACTL_DROPPED=%u", messenger->dropped);
-    const char *argv[] = {"env", subject_is, events, dropped, program, NULL};
+    const char *argv[] = {subject_is, events, dropped, program, NULL};
     Run *run = g_new0(Run, 1);
     run->messenger = messenger;
     run->program = g_strdup(program);

@@ -4,6 +4,7 @@
 #include <libvirt/libvirt.h>
 #include <string.h>
 
+#include "agent/base/io_run.h"
 #include "agent/core/ground/ha_ground_next_boot.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_fact.h"
@@ -37,19 +38,6 @@ static gboolean is(const char *block, const char *key, const char *value)
     g_autofree char *found = value_of(block, key);
 
     return strcmp(found, value) == 0;
-}
-
-static char *show(char **argv)
-{
-    char *out = NULL;
-    int status = 0;
-
-    if (g_spawn_sync(NULL, argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &out, NULL,
-            &status, NULL) &&
-        status == 0)
-        return out;
-    g_free(out);
-    return NULL;
 }
 
 /* ---- daemons ---- */
@@ -105,8 +93,9 @@ void io_next_boot_units(const char *shown, GPtrArray *facts)
 
 static void look_at_units(GPtrArray *facts)
 {
-    char *argv[] = {"systemctl", "show", "--property=Id,LoadState,UnitFileState", PACEMAKER, HACTLD, LIBVIRT, NULL};
-    g_autofree char *shown = show(argv);
+    const char *argv[] = {
+        "systemctl", "show", "--property=Id,LoadState,UnitFileState", PACEMAKER, HACTLD, LIBVIRT, NULL};
+    g_autofree char *shown = io_run_output(argv, NULL, IO_RUN_QUICK_MS, NULL);
 
     if (shown)
         io_next_boot_units(shown, facts);
@@ -169,17 +158,18 @@ void io_next_boot_mounts(const char *shown, const char *cib, const GPtrArray *pa
 
 static void look_at_mounts(const GPtrArray *paths, GPtrArray *facts)
 {
-    char *argv[] = {
+    const char *argv[] = {
         "systemctl", "show", "--property=Where,Type,FragmentPath,WantedBy,RequiredBy,TriggeredBy", "*.mount", NULL};
-    char *query[] = {"cibadmin", "--query", "--local", "--xpath", "//primitive[@type='Filesystem']", NULL};
-    g_autofree char *shown = paths->len ? show(argv) : NULL;
+    const char *query[] = {"cibadmin", "--query", "--local", "--xpath", "//primitive[@type='Filesystem']", NULL};
+    g_autofree char *shown = paths->len ? io_run_output(argv, NULL, IO_RUN_QUICK_MS, NULL) : NULL;
     guint before = facts->len;
 
     if (shown)
         io_next_boot_mounts(shown, NULL, paths, facts);
     if (facts->len == before)
         return;
-    g_autofree char *cib = show(query); /* Pacemaker mounts cluster filesystems itself */
+    g_autofree char *cib =
+        io_run_output(query, NULL, IO_RUN_QUICK_MS, NULL); /* Pacemaker mounts cluster filesystems itself */
     g_ptr_array_set_size(facts, (gint)before);
     io_next_boot_mounts(shown, cib, paths, facts);
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_units.h"
 
+#include "agent/base/io_run.h"
+
 #include <string.h>
 
 #define HOOK "/etc/libvirt/hooks/qemu.d/hactl"
@@ -31,30 +33,25 @@ void io_units_read(const char *text, GPtrArray *facts)
 
 void io_units_look(GPtrArray *facts)
 {
-    char *argv[] = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState,Environment",
+    const char *argv[] = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState,Environment",
         "hactl-handover.service", "virt-guest-shutdown.target", GUESTS, NULL};
-    g_autofree char *out = NULL;
-    int status = 0;
-    if (g_file_test("/run/systemd/system", G_FILE_TEST_IS_DIR) &&
-        g_spawn_sync(NULL, argv, NULL, G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &out, NULL,
-            &status, NULL) &&
-        status == 0)
+    gboolean systemd = g_file_test("/run/systemd/system", G_FILE_TEST_IS_DIR);
+    g_autofree char *out = systemd ? io_run_output(argv, NULL, IO_RUN_QUICK_MS, NULL) : NULL;
+    if (out)
         io_units_read(out, facts);
 }
 
-static void try(const char *id, char **argv, GPtrArray *facts)
+static void try(const char *id, const char *const *argv, GPtrArray *facts)
 {
-    g_autoptr(GError) error = NULL;
-    g_autofree char *said = NULL;
-    int status = 0;
-    if (!g_spawn_sync(NULL, argv, NULL, G_SPAWN_STDOUT_TO_DEV_NULL, NULL, NULL, NULL, &said, &status, &error) ||
-        !g_spawn_check_wait_status(status, &error))
-        g_ptr_array_add(facts, ha_fact_new(id, NULL, said && *said ? g_strstrip(said) : error->message, 0));
+    g_autoptr(IoRun) run = io_run(argv, NULL, IO_RUN_QUICK_MS);
+    if (run->error)
+        g_ptr_array_add(facts, ha_fact_new(id, NULL, *run->err ? g_strstrip(run->err) : run->error, 0));
 }
 
 void io_units_look_hook(GPtrArray *facts)
 {
-    char *argv[] = {HOOK_PROGRAM, "hactl-test", "prepare", "begin", "-", NULL}; /* no VM has this name and no uuid */
+    const char *argv[] = {
+        HOOK_PROGRAM, "hactl-test", "prepare", "begin", "-", NULL}; /* no VM has this name and no uuid */
     if (g_file_test(HOOK, G_FILE_TEST_IS_EXECUTABLE))
         try("hook", argv, facts);
     else
@@ -63,6 +60,6 @@ void io_units_look_hook(GPtrArray *facts)
 
 void io_units_look_agent(GPtrArray *facts)
 {
-    char *argv[] = {"/usr/lib/hactl/ocf-vm", "usage", NULL};
+    const char *argv[] = {"/usr/lib/hactl/ocf-vm", "usage", NULL};
     try("agent", argv, facts);
 }

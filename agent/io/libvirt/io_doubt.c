@@ -2,7 +2,6 @@
 #include "agent/io/libvirt/io_doubt.h"
 
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/base/io_tool.h"
 #include "agent/migrate/mig_qemu.h"
 
 #include <errno.h>
@@ -16,23 +15,17 @@
 #define MOMENT_S 90       /* longer than libvirt's word of a VM's end is told */
 
 struct IoDoubt {
-    char *run_dir, *agent;
-    GPtrArray *calls; /* Call* */
+    char *run_dir;
+    IoAgents *agents;
     GHashTable *last; /* VM -> gint64*: monotonic, when it was last in doubt */
 };
 
-typedef struct {
-    IoDoubt *doubt;
-    char *vm;
-    IoTool *tool;
-} Call;
-
-static void call_free(gpointer data)
+static void on_settled(const char *vm G_GNUC_UNUSED, const IoToolResult *result)
 {
-    Call *call = data;
-
-    g_free(call->vm);
-    g_free(call);
+    if (*result->err) /* without a word: it still migrates, or was in no doubt */
+        g_message("%s", result->err);
+    else if (result->outcome == IO_TOOL_BROKEN)
+        g_message("%s", result->error);
 }
 
 IoDoubt *io_doubt_new(const char *run_dir, const char *agent)
@@ -40,8 +33,7 @@ IoDoubt *io_doubt_new(const char *run_dir, const char *agent)
     IoDoubt *doubt = g_new0(IoDoubt, 1);
 
     doubt->run_dir = g_strdup(run_dir);
-    doubt->agent = g_strdup(agent);
-    doubt->calls = g_ptr_array_new_with_free_func(call_free);
+    doubt->agents = io_agents_new(agent, IO_DOUBT_AGENTS_MAX, on_settled);
     doubt->last = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     return doubt;
 }
@@ -50,12 +42,9 @@ void io_doubt_free(IoDoubt *doubt)
 {
     if (doubt == NULL)
         return;
-    for (guint i = 0; i < doubt->calls->len; i++)
-        io_tool_cancel(((const Call *)doubt->calls->pdata[i])->tool);
-    g_ptr_array_unref(doubt->calls);
+    io_agents_free(doubt->agents);
     g_hash_table_unref(doubt->last);
     g_free(doubt->run_dir);
-    g_free(doubt->agent);
     g_free(doubt);
 }
 
@@ -135,38 +124,11 @@ static void note_doubt(IoDoubt *doubt, const char *vm)
     g_hash_table_insert(doubt->last, g_strdup(vm), g_memdup2(&now_us, sizeof now_us));
 }
 
-static void on_done(const IoToolResult *result, gpointer data)
-{
-    Call *call = data;
-
-    if (*result->err) /* without a word: it still migrates, or was in no doubt */
-        g_message("%s", result->err);
-    g_ptr_array_remove_fast(call->doubt->calls, call);
-}
-
-static gboolean is_called(const IoDoubt *doubt, const char *vm)
-{
-    for (guint i = 0; i < doubt->calls->len; i++)
-        if (g_str_equal(((const Call *)doubt->calls->pdata[i])->vm, vm))
-            return TRUE;
-    return FALSE;
-}
-
 void io_doubt_settle(IoDoubt *doubt, const char *vm, const char *definition, const char *seen_on)
 {
-    note_doubt(doubt, vm);
-    if (!ha_vm_name_check(vm) || is_called(doubt, vm) || doubt->calls->len >= IO_DOUBT_AGENTS_MAX || is_busy(doubt, vm))
-        return;
-    g_autofree char *id = ha_vm_name_id(vm), *instance = g_strdup_printf("OCF_RESOURCE_INSTANCE=%s", id);
-    g_autofree char *name = g_strdup_printf("OCF_RESKEY_name=%s", vm);
-    g_autofree char *hash = g_strdup_printf("OCF_RESKEY_definition=%s", definition ? definition : "");
-    g_autofree char *timeout = g_strdup_printf("OCF_RESKEY_CRM_meta_timeout=%d", SETTLE_MS);
-    g_autofree char *seen = g_strdup_printf("HACTL_SEEN_ON=%s", seen_on ? seen_on : "");
-    const char *const argv[] = {"env", instance, name, hash, timeout, seen, doubt->agent, "settle", NULL};
-    Call *call = g_new0(Call, 1);
+    g_autofree char *seen = g_strconcat("HACTL_SEEN_ON=", seen_on, NULL);
 
-    call->doubt = doubt;
-    call->vm = g_strdup(vm);
-    g_ptr_array_add(doubt->calls, call);
-    call->tool = io_tool_run(argv, NULL, SETTLE_MS, on_done, call);
+    note_doubt(doubt, vm);
+    if (ha_vm_name_check(vm) && io_agents_can_call(doubt->agents, vm) && !is_busy(doubt, vm))
+        io_agents_call(doubt->agents, &(IoAgentCall){"settle", vm, definition, SETTLE_MS, {seen}});
 }

@@ -6,10 +6,9 @@
 #ifndef IO_DOUBT_H
 #define IO_DOUBT_H
 
-#include <glib.h>
+#include "agent/io/libvirt/io_agent.h"
 
 #define IO_DOUBT_RUN_DIR "/run/hactl"
-#define IO_DOUBT_AGENT "/usr/lib/ocf/resource.d/hactl/vm"
 #define IO_DOUBT_AGENTS_MAX 16u /* at once; the others are settled when it is their turn */
 
 typedef struct IoDoubt IoDoubt;

@@ -9,10 +9,9 @@
 #ifndef IO_OFF_H
 #define IO_OFF_H
 
-#include <glib.h>
+#include "agent/io/libvirt/io_agent.h"
 
 #define IO_OFF_DIR "/run/hactl/off"
-#define IO_OFF_AGENT "/usr/lib/ocf/resource.d/hactl/vm"
 #define IO_OFF_AGENTS_MAX 64u /* at once; the others are asked when it is their turn */
 
 typedef struct IoOff IoOff;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_fence_login.h"
 
-#include <gio/gio.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "agent/base/io_run.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_xml.h"
 
@@ -12,6 +12,7 @@
 #define SECRETS_DIR "/var/lib/pacemaker/lrm/secrets/" /* where cibsecret keeps them */
 #define SECRET "lrm://"
 #define REASON_BYTES_MAX 300u
+#define RUN_MS ((IO_FENCE_LOGIN_S + 5) * 1000u) /* after timeout(1) has had its turn */
 
 /* ---- what the CIB says ---- */
 
@@ -209,48 +210,35 @@ const char *io_fence_login_cause(const char *err)
     return NULL;
 }
 
-/* @ret_err: (transfer full) what it wrote to standard error. Returns: FALSE with @error when it could not be run. */
-static gboolean ask(const char *const *argv, const char *input, gboolean *ret_well, char **ret_err, GError **error)
-{
-    g_autoptr(GSubprocess) process = g_subprocess_newv(argv,
-        G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_SILENCE | G_SUBPROCESS_FLAGS_STDERR_PIPE, error);
-    if (!process || !g_subprocess_communicate_utf8(process, input, NULL, NULL, ret_err, error))
-        return FALSE;
-    *ret_well = g_subprocess_get_successful(process);
-    return TRUE;
-}
-
 /* fence_ipmilan, by any of its names, says the same of everything; only when it is verbose it passes ipmitool's words
  * on. Returns: static; NULL. */
 static const char *cause_of(const IoFenceLogin *device, const char *const *argv, const char *input)
 {
     static const char *const agents[] = {"fence_ipmilan", "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5",
         "fence_imm", "fence_ipmilanplus", NULL};
-    g_autofree char *verbose = g_strconcat(input, "verbose=1\nverbose_level=2\n", NULL), *err = NULL;
-    gboolean well = FALSE;
-    return g_strv_contains(agents, device->agent) && ask(argv, verbose, &well, &err, NULL) && !well && err
-               ? io_fence_login_cause(err)
-               : NULL;
+    if (!g_strv_contains(agents, device->agent))
+        return NULL;
+    g_autofree char *verbose = g_strconcat(input, "verbose=1\nverbose_level=2\n", NULL);
+    g_autoptr(IoRun) run = io_run(argv, verbose, RUN_MS);
+    return run->error ? io_fence_login_cause(run->err) : NULL;
 }
 
 char *io_fence_login_try(const IoFenceLogin *device, gint64 *ret_took_ms)
 {
-    g_autofree char *path = NULL, *input = io_fence_login_input(device), *err = NULL;
+    g_autofree char *path = NULL, *input = io_fence_login_input(device);
     g_autofree const char **argv = io_fence_login_argv(device, &path);
-    g_autoptr(GError) error = NULL;
     gint64 begun_us = g_get_monotonic_time();
-    gboolean well = FALSE;
     *ret_took_ms = 0;
     if (!argv)
         return g_strdup_printf(
             "the fence agent %s is not installed on that host", device->agent ? device->agent : "(none)");
-    if (!ask(argv, input, &well, &err, &error))
-        return g_strdup_printf("cannot run %s: %s", device->agent, error->message);
+    g_autoptr(IoRun) run = io_run(argv, input, RUN_MS);
     *ret_took_ms = (g_get_monotonic_time() - begun_us) / 1000;
-    if (well)
+    if (!run->error)
         return NULL;
-    if (*ret_took_ms >= IO_FENCE_LOGIN_S * 1000)
+    if (run->outcome == IO_TOOL_TIMED_OUT || *ret_took_ms >= IO_FENCE_LOGIN_S * 1000)
         return g_strdup_printf("no response within %d s", IO_FENCE_LOGIN_S);
     const char *cause = cause_of(device, argv, input);
-    return cause ? g_strdup(cause) : io_fence_login_reason(err ? err : "");
+    return cause ? g_strdup(cause)
+                 : io_fence_login_reason(run->outcome == IO_TOOL_EXITED || *run->err ? run->err : run->error);
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_look_fence.h"
 
-#include <gio/gio.h>
 #include <string.h>
 
+#include "agent/base/io_run.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/storage/io_fence_login.h"
@@ -27,19 +27,6 @@ static void known_free(gpointer data)
     g_free(known->stamp);
     g_free(known->reason);
     g_free(known);
-}
-
-/* Returns: (transfer full) what the tool printed; NULL: it failed, as it does without a cluster, or without a match. */
-static char *ask(const char *const *argv)
-{
-    char *out = NULL;
-    g_autoptr(GSubprocess) process =
-        g_subprocess_newv(argv, G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_SILENCE, NULL);
-    if (process && g_subprocess_communicate_utf8(process, NULL, NULL, &out, NULL, NULL) &&
-        g_subprocess_get_successful(process))
-        return out;
-    g_free(out);
-    return NULL;
 }
 
 /* A host is not asked to fence itself while another can. */
@@ -93,8 +80,9 @@ void io_look_fence(GPtrArray *facts)
     static GPtrArray *all; /* of one thread at a time: a look begins when the last has come back */
     const char *name_argv[] = {"crm_node", "--name", NULL};
     const char *cib_argv[] = {"cibadmin", "--query", "--local", "--xpath", io_fence_login_xpath(), NULL};
-    g_autofree char *node = ask(name_argv), *xml = node ? ask(cib_argv) : NULL;
-    if (!xml)
+    g_autofree char *node = io_run_output(name_argv, NULL, IO_RUN_QUICK_MS, NULL);
+    g_autofree char *xml = node ? io_run_output(cib_argv, NULL, IO_RUN_QUICK_MS, NULL) : NULL;
+    if (!xml) /* no cluster, or no fence device */
         return;
     g_strchomp(node);
     all = all ? all : g_ptr_array_new_with_free_func(known_free);
