@@ -17,7 +17,6 @@
 
 #define OPEN_MS 3000 /* a host that is off is found out by its silence */
 #define END_MS 10000 /* for QEMU to end there after a migration that failed */
-#define STEP_MS 200
 #define AGAIN_S 60 /* a target that could not clear up is asked anew */
 #define MONITOR_S 11
 #define GIVE_UP_S 86400 /* it is gone for good, or clears up by itself when it is back */
@@ -59,9 +58,8 @@ static gboolean is_gone(const RaEnv *env, MigHost *there)
     while (mig_host_glance(there, env->vm, &look, MIG_HOST_CALL_MS, NULL)) {
         if (!look.present || look.state == VIR_DOMAIN_SHUTOFF)
             return TRUE;
-        if (look.state == VIR_DOMAIN_RUNNING || g_get_monotonic_time() >= until_us)
+        if (look.state == VIR_DOMAIN_RUNNING || !ra_env_wait(until_us))
             return FALSE;
-        g_usleep(STEP_MS * 1000);
     }
     return FALSE;
 }

@@ -209,6 +209,14 @@ gint ra_env_left_ms(gint64 end_us)
     return (gint)CLAMP((end_us - g_get_monotonic_time()) / 1000, 1, G_MAXINT);
 }
 
+gboolean ra_env_wait(gint64 until_us)
+{
+    if (g_get_monotonic_time() >= until_us)
+        return FALSE;
+    g_usleep(RA_STEP_MS * 1000);
+    return TRUE;
+}
+
 gint ra_env_patience_ms(const RaEnv *env)
 {
     return MAX(ra_env_left_ms(env->end_us) / 4, PATIENCE_MIN_MS);

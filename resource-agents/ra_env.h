@@ -97,6 +97,10 @@ void ra_env_outrank(RaEnv *env, const char *text);
 /** ra_env_left_ms - time until @end_us, at least 1. */
 gint ra_env_left_ms(gint64 end_us);
 
+#define RA_STEP_MS 200
+/** ra_env_wait - one step of a polling loop: sleep for RA_STEP_MS. Returns: FALSE, at once, from @until_us on. */
+gboolean ra_env_wait(gint64 until_us);
+
 /** ra_env_patience_ms - how long one of an action's several questions may take: a quarter of the time that is left, and
  * at least 5 s. */
 gint ra_env_patience_ms(const RaEnv *env);

@@ -15,13 +15,12 @@ MigHost *ra_local_open(const RaEnv *env, gint64 until_us, GError **error)
 
         if (host)
             return host;
-        if (g_get_monotonic_time() + RA_STEP_MS * 1000 >= until_us) {
+        if (!ra_env_wait(until_us - RA_STEP_MS * 1000)) {
             g_propagate_error(error, g_steal_pointer(&attempt));
             return NULL;
         }
         if (g_error_matches(attempt, MIG_ERROR, MIG_ERROR_TIMEOUT))
             open_ms *= 2; /* a libvirtd that is always slower than the limit would never be reached */
-        g_usleep(RA_STEP_MS * 1000);
     }
 }
 
@@ -82,11 +81,10 @@ static char *wait_for(const RaEnv *env, gint64 until_us, GError **error)
 
         if (xml)
             return xml;
-        if (!may_change || g_get_monotonic_time() >= until_us) {
+        if (!may_change || !ra_env_wait(until_us)) {
             g_propagate_error(error, g_steal_pointer(&reason));
             return NULL;
         }
-        g_usleep(RA_STEP_MS * 1000);
     }
 }
 

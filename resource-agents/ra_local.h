@@ -6,8 +6,6 @@
 #include "agent/migrate/mig_host.h"
 #include "resource-agents/ra_env.h"
 
-#define RA_STEP_MS 200
-
 /** ra_local_open - connect to libvirt here, again and again until @until_us (monotonic); NULL and @error then. */
 MigHost *ra_local_open(const RaEnv *env, gint64 until_us, GError **error);
 

@@ -504,11 +504,10 @@ static gboolean look_until(const RaEnv *env, MigHost **host, gint64 until_us, Mi
                 return TRUE;
         }
         g_clear_pointer(host, mig_host_close);
-        if (g_get_monotonic_time() + RA_STEP_MS * 1000 >= until_us) {
+        if (!ra_env_wait(until_us - RA_STEP_MS * 1000)) {
             g_propagate_error(error, g_steal_pointer(&why));
             return FALSE;
         }
-        g_usleep(RA_STEP_MS * 1000);
     }
 }
 
@@ -535,12 +534,11 @@ static RaExit await_arrival(const RaEnv *env, const char *uuid, gint64 until_us)
         case ARRIVAL_NOT_YET:
             break;
         }
-        if (g_get_monotonic_time() >= until_us) {
+        if (!ra_env_wait(until_us)) {
             ra_exit_reason("the VM is not running on this host after its migration from %s",
                 env->migrate_source ? env->migrate_source : "the source host");
             return RA_ERR_GENERIC;
         }
-        g_usleep(RA_STEP_MS * 1000);
     }
 }
 

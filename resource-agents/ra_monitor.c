@@ -75,11 +75,10 @@ static RaExit judge_absent(const RaEnv *env, const char *uuid)
 
     while ((state = find_qemu(env, uuid, &pid)) == RA_QEMU_ALIVE) {
         remember(env, uuid);
-        if (g_get_monotonic_time() >= until_us) {
+        if (!ra_env_wait(until_us)) {
             ra_exit_reason("libvirt does not know the VM, but its QEMU process %d is still running", (int)pid);
             return RA_ERR_GENERIC;
         }
-        g_usleep(RA_STEP_MS * 1000);
     }
     return state == RA_QEMU_EXITING ? judge_exiting(pid) : RA_NOT_RUNNING;
 }

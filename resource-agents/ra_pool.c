@@ -129,10 +129,8 @@ static char *judge_device(const RaEnv *env, const Look *look, gint64 until_us)
     g_autofree char *vouch = g_build_filename(env->run_dir, IO_FIRMWARE_VOUCH, NULL);
     HaDeviceMemory memory = recall(env, look);
 
-    while (memory == HA_DEVICE_NEW && io_firmware_is_vouched(vouch) && g_get_monotonic_time() < until_us) {
-        g_usleep(RA_STEP_MS * 1000);
+    while (memory == HA_DEVICE_NEW && io_firmware_is_vouched(vouch) && ra_env_wait(until_us))
         memory = recall(env, look);
-    }
     return memory == HA_DEVICE_FOREIGN
                ? g_strdup("not the same disk as before or on other hosts; use its /dev/disk/by-id path")
                : NULL;

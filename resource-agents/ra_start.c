@@ -41,10 +41,8 @@ static gboolean look_when_arrived(const RaEnv *env, MigHost *host, MigLook *look
     for (;;) {
         if (!ra_local_look(env, host, look, error))
             return FALSE;
-        if (ra_state_judge(look, NULL) != RA_STATE_ARRIVING ||
-            g_get_monotonic_time() >= env->end_us - RESERVE_MS * 1000)
+        if (ra_state_judge(look, NULL) != RA_STATE_ARRIVING || !ra_env_wait(env->end_us - RESERVE_MS * 1000))
             return TRUE;
-        g_usleep(RA_STEP_MS * 1000);
     }
 }
 
@@ -68,11 +66,10 @@ static MigHost *open_and_look(const RaEnv *env, MigLook *look, GError **error)
 
         if (host && look_when_arrived(env, host, look, &failure))
             return g_steal_pointer(&host);
-        if (ra_env_left_ms(until_us) <= AGAIN_MS) {
+        if (!ra_env_wait(until_us - AGAIN_MS * 1000)) {
             g_propagate_error(error, g_steal_pointer(&failure));
             return NULL;
         }
-        g_usleep(RA_STEP_MS * 1000);
     }
 }
 

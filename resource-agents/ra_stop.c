@@ -235,8 +235,7 @@ static gboolean abort_migration(Stop *stop, MigLook *now, GError **error)
  * that ends both halves. */
 static gboolean outlast_split(Stop *stop, MigLook *now, GError **error)
 {
-    while (ra_state_judge(now, NULL) == RA_STATE_SPLIT && g_get_monotonic_time() < stop->kill_us) {
-        g_usleep(RA_STEP_MS * 1000);
+    while (ra_state_judge(now, NULL) == RA_STATE_SPLIT && ra_env_wait(stop->kill_us)) {
         if (!look(stop, FALSE, stop->kill_us, now, error))
             return FALSE;
     }
