@@ -17,7 +17,7 @@
 
 #define OPEN_MS 3000 /* a host that is off is found out by its silence */
 #define END_MS 10000 /* for QEMU to end there after a migration that failed */
-#define AGAIN_S 60 /* a target that could not clear up is asked anew */
+#define AGAIN_S 60   /* a target that could not clear up is asked anew */
 #define MONITOR_S 11
 #define GIVE_UP_S 86400 /* it is gone for good, or clears up by itself when it is back */
 

@@ -16,9 +16,9 @@ static inline int root_set_up(void **state)
 
 static inline int root_tear_down(void **state)
 {
-    su_host_run((const char *[]){"rm", "-r", *state, NULL}, IO_RUN_QUICK_MS, NULL, NULL);
+    gboolean removed = su_host_run((const char *[]){"rm", "-r", *state, NULL}, IO_RUN_QUICK_MS, NULL, NULL);
     g_free(*state);
-    return out ? 0 : -1;
+    return removed ? 0 : -1;
 }
 
 static inline char *root_text(const char *root, const char *path)

@@ -139,7 +139,7 @@ static void old_images_elsewhere_are_renamed_only_by_ssh(void **state G_GNUC_UNU
     g_auto(GStrv) command =
         mig_moved_ssh_command("qemu+ssh://admin@[fd00::3]:2222/system?keyfile=/k%201&no_verify=1", "/a b's", "/c;d");
     g_autofree char *text = g_strjoinv("|", command);
-    assert_string_equal(text, "timeout|30|ssh|-o|BatchMode=yes|-o|StrictHostKeyChecking=no|-i|/k 1|-p|2222|-l|admin|--|"
+    assert_string_equal(text, "ssh|-o|BatchMode=yes|-o|StrictHostKeyChecking=no|-i|/k 1|-p|2222|-l|admin|--|"
                               "fd00::3|test ! -e '/c;d' && mv -n -- '/a b'\\''s' '/c;d'");
     assert_null(mig_moved_ssh_command("qemu+tls://other/system", "/a", "/b"));
     assert_null(mig_moved_ssh_command("qemu+ssh:///system", "/a", "/b"));

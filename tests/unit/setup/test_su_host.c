@@ -85,9 +85,11 @@ static void test_addresses(void **state)
 static void test_run(void **state)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(GBytes) out = su_host_run((const char *[]){"sh", "-c", "printf said", NULL}, &error);
-    assert_memory_equal(g_bytes_get_data(out, NULL), "said", 4);
-    assert_null(su_host_run((const char *[]){"sh", "-c", "echo why >&2; exit 3", NULL}, &error));
+    g_autofree char *out = NULL;
+    assert_true(su_host_run((const char *[]){"sh", "-c", "printf said", NULL}, IO_RUN_QUICK_MS, &out, &error));
+    assert_string_equal(out, "said");
+    assert_false(su_host_run(
+        (const char *[]){"sh", "-c", "echo why >&2; echo more >&2; exit 3", NULL}, IO_RUN_QUICK_MS, NULL, &error));
     assert_non_null(strstr(error->message, "why"));
 }
 
