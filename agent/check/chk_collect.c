@@ -11,6 +11,7 @@
 #include "agent/io/io_conf.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/io/storage/io_fence_login.h"
+#include "agent/io/host/io_facts_certificates.h"
 #include "agent/io/host/io_host.h"
 #include "agent/io/io_notifier.h"
 #include "agent/base/io_run.h"
@@ -19,7 +20,6 @@
 #include "agent/migrate/mig_address.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_members.h"
-#include "agent/setup/su_pki.h"
 
 #define TOOL_MS 30000u
 #define PEER_MS 20000u
@@ -317,7 +317,6 @@ static void collect_libvirt(const IoRun *list, const IoRun *networks, ChkFacts *
     facts->libvirt_error = g_strdup(list->error);
     take_lines(list, facts->autostart);
     take_lines(networks, facts->manual);
-    facts->certificates_end_s = su_pki_end_s("");
     collect_encryption(facts);
     if (g_file_get_contents(QEMU_CONF_PATH, &conf, NULL, NULL))
         chk_collect_qemu_conf(conf, facts);
@@ -325,6 +324,15 @@ static void collect_libvirt(const IoRun *list, const IoRun *networks, ChkFacts *
         return;
     ask_peers(facts);
     collect_definitions(facts);
+}
+
+/* What hactld would report of this host. */
+static void collect_own(ChkFacts *facts)
+{
+    io_units_look(facts->own);
+    io_facts_certificates(facts->own);
+    ha_conf_facts(facts->conf, HA_CONF_PATH, facts->own);
+    ha_facts_sort(facts->own);
 }
 
 void chk_collect(ChkFacts *facts, guint areas)
@@ -338,7 +346,6 @@ void chk_collect(ChkFacts *facts, guint areas)
         START(TOOL_MS, "virsh", "--quiet", "--connect", "qemu:///system", "list", "--all", "--autostart", "--name");
     g_autoptr(IoRun) networks = START(
         TOOL_MS, "virsh", "--quiet", "--connect", "qemu:///system", "net-list", "--all", "--no-autostart", "--name");
-    g_autoptr(GPtrArray) units = ha_facts_new();
     facts->now_s = g_get_real_time() / G_USEC_PER_SEC;
     facts->ipc_buffer_bytes = io_host_ipc_buffer("");
     facts->ipc_shm_bytes = shm_bytes();
@@ -357,8 +364,8 @@ void chk_collect(ChkFacts *facts, guint areas)
     io_run_wait(history);
     io_run_wait(list);
     io_run_wait(networks);
-    io_units_look(units);
-    chk_collect_units(units, facts);
+    if (!facts->hactld && areas & CHK_HACTL)
+        collect_own(facts);
     if (areas & CHK_FENCING)
         collect_fencing(history, facts);
     if (areas & CHK_LIBVIRT)

@@ -32,8 +32,6 @@ const char *chk_collect_address(const ChkFacts *facts, const char *node);
 gboolean chk_collect_cib(const xmlNode *cib, ChkFacts *facts, GError **error);
 /** chk_collect_history - `stonith_admin --history '*' --output-as=xml`. */
 void chk_collect_history(const char *xml, ChkFacts *facts);
-/** chk_collect_units - @units: HaFact*, of io_units_look. */
-void chk_collect_units(const GPtrArray *units, ChkFacts *facts);
 /** chk_collect_qemu_conf - /etc/libvirt/qemu.conf. */
 void chk_collect_qemu_conf(const char *text, ChkFacts *facts);
 /** chk_collect_definition - libvirt XML of @vm. */

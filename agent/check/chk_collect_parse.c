@@ -226,16 +226,6 @@ void chk_collect_qemu_conf(const char *text, ChkFacts *facts)
     }
 }
 
-void chk_collect_units(const GPtrArray *units, ChkFacts *facts)
-{
-    for (guint i = 0; i < units->len; i++) {
-        const HaFact *fact = units->pdata[i];
-        if (strcmp(fact->id, "handover") == 0)
-            g_ptr_array_add(facts->inactive, g_strdup(fact->subject));
-        facts->libvirt_guests |= strcmp(fact->id, "libvirt-guests") == 0;
-    }
-}
-
 /* What `hactl vm add` warned of when the VM came, or would have: some are older than the warning. */
 static void take_warnings(const char *xml, gsize len, ChkDefinition *definition)
 {
@@ -243,8 +233,8 @@ static void take_warnings(const char *xml, gsize len, ChkDefinition *definition)
         .is_shared = io_mount_is_shared, .is_trusted = io_mount_is_trusted, .lasting = io_device_lasting};
     g_autoptr(IoDefinitionVerdict) verdict = io_definition_judge(xml, len, &host, TRUE);
     for (guint i = 0; i < verdict->findings->len; i++) {
-        const IoFinding *finding = verdict->findings->pdata[i];
-        if (finding->weight == IO_FINDING_WARNING && strcmp(finding->kind, "local-disk") != 0)
+        const HaFinding *finding = verdict->findings->pdata[i];
+        if (finding->severity == HA_FINDING_WARNING && strcmp(finding->id, "local-disk") != 0)
             chk_item_put(definition->warnings, finding->text, finding->remedy);
     }
 }

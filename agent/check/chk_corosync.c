@@ -6,7 +6,7 @@
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_sorted.h"
 
-#define CONF "/etc/corosync/corosync.conf on every host, then run 'corosync-cfgtool -R'"
+#define CONF "/etc/corosync/corosync.conf on every host, then run `corosync-cfgtool -R`"
 #define NODES_MAX 128u
 
 /* One entry of the node list; Returns: borrowed, NULL when there is none. */
@@ -40,7 +40,7 @@ static gboolean known(const ChkFacts *facts)
 static void away(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->corosync_error)
-        chk_find(report, facts->node, "check 'systemctl status corosync', and start corosync with 'systemctl start corosync'", "%s",
+        chk_find(report, facts->node, ha_remedy("check `systemctl status corosync`, and start corosync with `systemctl start corosync`"), "%s",
             facts->corosync_error);
 }
 
@@ -49,21 +49,18 @@ static void unlike_conf(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->unlike_conf)
         chk_find(report, facts->node,
-            "if a host was added or removed, run 'corosync-cfgtool -R', and if an address changed, restore the old one and see 'hactl "
-            "help node address'; if the file describes another cluster, run 'systemctl restart corosync pacemaker hactld' on this host "
-            "while it has no VMs",
+            ha_remedy("if a host was added or removed, run `corosync-cfgtool -R`, and if an address changed, restore the old one and see `hactl "
+                      "help node address`; if the file describes another cluster, run `systemctl restart corosync pacemaker hactld` on this host "
+                      "while it has no VMs"),
             "corosync's running configuration differs from /etc/corosync/corosync.conf: %s", facts->unlike_conf);
 }
 
 static void apart(const ChkFacts *facts, ChkReport *report)
 {
-    g_autofree char *fix = g_strdup_printf("if that host has not joined yet, run 'hactl join %s' on it; otherwise check 'systemctl "
-                                           "status corosync' and 'corosync-quorumtool -s' there, and open UDP port 5405 between the "
-                                           "hosts",
-        facts->node);
     for (guint i = 0; i < facts->apart->len; i++)
         chk_find(report, facts->apart->pdata[i],
-            fix,
+            ha_remedy("if that host has not joined yet, run `hactl join %s` on it; otherwise check `systemctl status corosync` and "
+                      "`corosync-quorumtool -s` there, and open UDP port 5405 between the hosts", facts->node),
             "the host is up but is not a member of %s's cluster: if it considers itself alone, it may start the same VMs",
             facts->node);
 }
@@ -75,8 +72,8 @@ static void paths(const ChkFacts *facts, ChkReport *report)
         const ChkProbe *path = facts->paths->pdata[i];
         if (path->answer == CHK_BAD)
             chk_find(report, path->name,
-                "raise the MTU on the switch, or lower it on the hosts with 'ip link set INTERFACE mtu 1500' and in their network "
-                "configuration",
+                ha_remedy("raise the MTU on the switch, or lower it on the hosts with `ip link set INTERFACE mtu 1500` and in their network "
+                          "configuration"),
                 "packets of %s bytes, the MTU of %s's interface, are dropped on the way: corosync can stall, and live migrations hang",
                 path->text, facts->node);
     }
@@ -86,7 +83,7 @@ static void names_missing(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; i < NODES_MAX; i++)
         if (node_key(facts, i, "ring0_addr") && !node_key(facts, i, "name"))
-            chk_find(report, node_key(facts, i, "ring0_addr"), "give each host a name in " CONF,
+            chk_find(report, node_key(facts, i, "ring0_addr"), ha_remedy("give each host a name in " CONF),
                 "the entry in the node list has no name, so Pacemaker uses whatever name the address resolves to");
 }
 
@@ -94,7 +91,7 @@ static void names_missing(const ChkFacts *facts, ChkReport *report)
 static void own_name(const ChkFacts *facts, ChkReport *report)
 {
     if (known(facts) && node_count(facts) > 0 && (strcmp(facts->uname, facts->node) != 0 || !lists(facts, facts->node)))
-        chk_find(report, facts->uname, "make the host name ('uname -n') match the name in corosync.conf",
+        chk_find(report, facts->uname, ha_remedy("make the host name (`uname -n`) match the name in corosync.conf"),
             "this host's name is %s, but corosync's node list %s%s", facts->uname,
             lists(facts, facts->node) ? "calls it " : "has no such entry", lists(facts, facts->node) ? facts->node : "");
 }
@@ -105,7 +102,7 @@ static void unlisted(const ChkFacts *facts, ChkReport *report)
         const char *node = ((const HaConfigNode *)facts->config->nodes->pdata[i])->node;
         if (!lists(facts, node))
             chk_find(report, node,
-                "run 'hactl node add {}=ADDRESS' if the host belongs in the cluster, or 'hactl node remove {}' if it does not",
+                ha_remedy("run `hactl node add {}=ADDRESS` if the host belongs in the cluster, or `hactl node remove {}` if it does not"),
                 "Pacemaker knows the host, but it is not in corosync's node list");
     }
 }
@@ -115,11 +112,11 @@ static void token(const ChkFacts *facts, ChkReport *report)
     guint64 token = chk_item_number(facts->cmap, "runtime.config.totem.token");
     if (token > 3 * HA_RECOMMENDED_TOKEN_MS)
         chk_find(report, "cluster",
-            "set token: " G_STRINGIFY(HA_RECOMMENDED_TOKEN_MS) " and token_coefficient: 0 in " CONF,
+            ha_remedy("set token: " G_STRINGIFY(HA_RECOMMENDED_TOKEN_MS) " and token_coefficient: 0 in " CONF),
             "a host failure is detected only after %" G_GUINT64_FORMAT " ms (token), which delays the recovery of its VMs",
             token);
     else if (token > 0 && token < 1000)
-        chk_find(report, "cluster", "set a token of 1000 ms or more in " CONF,
+        chk_find(report, "cluster", ha_remedy("set a token of 1000 ms or more in " CONF),
             "with a token of %" G_GUINT64_FORMAT " ms, a busy host can easily be mistaken for a failed one and fenced", token);
 }
 
@@ -128,7 +125,7 @@ static void consensus(const ChkFacts *facts, ChkReport *report)
     guint64 token = chk_item_number(facts->cmap, "runtime.config.totem.token");
     guint64 consensus = chk_item_number(facts->cmap, "runtime.config.totem.consensus");
     if (token && consensus > 2 * token)
-        chk_find(report, "cluster", "remove consensus (the default is 1.2 times the token) from " CONF,
+        chk_find(report, "cluster", ha_remedy("remove consensus (the default is 1.2 times the token) from " CONF),
             "after the token timeout, another %" G_GUINT64_FORMAT " ms (consensus) pass before a host is declared lost",
             consensus);
 }
@@ -137,7 +134,7 @@ static void coefficient(const ChkFacts *facts, ChkReport *report)
 {
     const char *set = chk_item_get(facts->cmap, "totem.token_coefficient");
     if (known(facts) && node_count(facts) > 2 && (!set || strcmp(set, "0") != 0))
-        chk_find(report, "cluster", "set token_coefficient: 0 in " CONF,
+        chk_find(report, "cluster", ha_remedy("set token_coefficient: 0 in " CONF),
             "with %u hosts, the token timeout grows by %s ms for each host beyond two", node_count(facts), set ? set : "650");
 }
 
@@ -146,7 +143,7 @@ static void links(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->links->len; i++) {
         const ChkProbe *link = facts->links->pdata[i];
         if (link->answer == CHK_BAD)
-            chk_find(report, link->name, "repair the network between the two hosts, and check it with 'corosync-cfgtool -s'",
+            chk_find(report, link->name, ha_remedy("repair the network between the two hosts, and check it with `corosync-cfgtool -s`"),
                 "this link is down");
     }
 }
@@ -154,7 +151,7 @@ static void links(const ChkFacts *facts, ChkReport *report)
 static void one_link(const ChkFacts *facts, ChkReport *report)
 {
     if (known(facts) && node_count(facts) > 1 && !node_key(facts, 0, "ring1_addr"))
-        chk_find(report, "cluster", "add a second link through another switch: set ring1_addr in " CONF,
+        chk_find(report, "cluster", ha_remedy("add a second link through another switch: set ring1_addr in " CONF),
             "corosync uses only one network; if that fails, no VM is recovered, or one of two hosts is fenced");
 }
 
@@ -162,7 +159,7 @@ static void transport(const ChkFacts *facts, ChkReport *report)
 {
     const char *transport = chk_item_get(facts->cmap, "totem.transport");
     if (transport && strcmp(transport, "knet") != 0)
-        chk_find(report, "cluster", "set transport: knet in corosync.conf, with all hosts stopped",
+        chk_find(report, "cluster", ha_remedy("set transport: knet in corosync.conf, with all hosts stopped"),
             "transport %s has neither encryption nor more than one link", transport);
 }
 
@@ -179,7 +176,7 @@ static void in_clear(const ChkFacts *facts, ChkReport *report)
         (is_none(chk_item_get(facts->cmap, "totem.crypto_cipher")) ||
             is_none(chk_item_get(facts->cmap, "totem.crypto_hash"))))
         chk_find(report, "cluster",
-            "create a key with 'corosync-keygen', copy it to every host, and set crypto_cipher: aes256 and crypto_hash: sha256 in " CONF,
+            ha_remedy("create a key with `corosync-keygen`, copy it to every host, and set crypto_cipher: aes256 and crypto_hash: sha256 in " CONF),
             "cluster traffic is not protected by encryption and authentication: it carries the passwords of fence devices, and anyone "
             "with access to the network can join the cluster");
 }
@@ -190,10 +187,10 @@ static void two_node(const ChkFacts *facts, ChkReport *report)
     guint n = node_count(facts);
     const char *wait = chk_item_get(facts->cmap, "quorum.wait_for_all");
     if (two && n > 2)
-        chk_find(report, "cluster", "remove two_node from " CONF,
+        chk_find(report, "cluster", ha_remedy("remove two_node from " CONF),
             "two_node is set, but there are %u hosts: two isolated hosts could each be quorate", n);
     else if (two && wait && strcmp(wait, "0") == 0)
-        chk_find(report, "cluster", "remove wait_for_all: 0 from " CONF,
+        chk_find(report, "cluster", ha_remedy("remove wait_for_all: 0 from " CONF),
             "two_node is set without wait_for_all: two hosts that start without reaching each other will fence each other");
 }
 
@@ -201,7 +198,7 @@ static void two_without(const ChkFacts *facts, ChkReport *report)
 {
     if (node_count(facts) == 2 && !chk_item_number(facts->cmap, "quorum.two_node") &&
         !chk_item_get(facts->cmap, "quorum.device.model"))
-        chk_find(report, "cluster", "add a quorum device, or set two_node: 1 in the quorum section of " CONF,
+        chk_find(report, "cluster", ha_remedy("add a quorum device, or set two_node: 1 in the quorum section of " CONF),
             "there are two hosts, but two_node is not set: if one fails, the other loses quorum and recovers no VMs");
 }
 
@@ -209,7 +206,7 @@ static void even(const ChkFacts *facts, ChkReport *report)
 {
     guint n = node_count(facts);
     if (n >= 4 && n % 2 == 0 && !chk_item_get(facts->cmap, "quorum.device.model"))
-        chk_find(report, "cluster", "add a quorum device (corosync-qnetd at a third site) or another host",
+        chk_find(report, "cluster", ha_remedy("add a quorum device (corosync-qnetd at a third site) or another host"),
             "there are %u hosts and no quorum device: if the cluster splits into equal halves, neither half recovers VMs", n);
 }
 
@@ -219,18 +216,18 @@ static void device(const ChkFacts *facts, ChkReport *report)
     const char *model = chk_item_get(facts->cmap, "quorum.device.model");
     guint64 votes = chk_item_number(facts->cmap, "quorum.device.votes");
     if (model && chk_item_number(facts->cmap, "quorum.two_node"))
-        chk_find(report, "cluster", "remove two_node from " CONF, "two_node and a quorum device contradict each other");
+        chk_find(report, "cluster", ha_remedy("remove two_node from " CONF), "two_node and a quorum device contradict each other");
     if (model && chk_item_number(facts->cmap, "quorum.wait_for_all"))
         chk_find(report, "cluster",
-            "remove wait_for_all from /etc/corosync/corosync.conf on every host; then, one host at a time, run 'hactl drain HOST', "
-            "'systemctl restart corosync pacemaker' on that host, and 'hactl undrain HOST --return'",
+            ha_remedy("remove wait_for_all from /etc/corosync/corosync.conf on every host; then, one host at a time, run `hactl drain HOST`, "
+                      "`systemctl restart corosync pacemaker` on that host, and `hactl undrain HOST --return`"),
             "wait_for_all is set together with a quorum device: a half that briefly loses quorum does not regain it until the other "
             "half returns, and recovers no VMs");
     if (sync > 60000)
-        chk_find(report, "cluster", "lower quorum.device.sync_timeout in " CONF,
+        chk_find(report, "cluster", ha_remedy("lower quorum.device.sync_timeout in " CONF),
             "the quorum device waits up to %" G_GUINT64_FORMAT " ms for a failed host", sync);
     if (model && chk_item_get(facts->cmap, "quorum.device.votes") && votes == 0)
-        chk_find(report, "cluster", "set votes: 1 in quorum.device in " CONF, "the quorum device has no vote");
+        chk_find(report, "cluster", ha_remedy("set votes: 1 in quorum.device in " CONF), "the quorum device has no vote");
 }
 
 static void votes(const ChkFacts *facts, ChkReport *report)
@@ -238,34 +235,29 @@ static void votes(const ChkFacts *facts, ChkReport *report)
     guint64 expected = chk_item_number(facts->cmap, "quorum.expected_votes");
     guint n = node_count(facts);
     if (n && expected && expected != n && !chk_item_get(facts->cmap, "quorum.device.model"))
-        chk_find(report, "cluster", "remove expected_votes (the node list determines it) from " CONF,
+        chk_find(report, "cluster", ha_remedy("remove expected_votes (the node list determines it) from " CONF),
             "expected_votes is %" G_GUINT64_FORMAT ", but the node list has %u hosts", expected, n);
 }
 
-static const ChkCheck checks[] = {
-    {"corosync-away", CHK_COROSYNC, CHK_ERROR, "cannot query corosync", away},
-    {"corosync-unlike-conf", CHK_COROSYNC, CHK_ERROR, "corosync.conf is not in effect", unlike_conf},
-    {"corosync-apart", CHK_COROSYNC, CHK_ERROR, "a host is up but not a member", apart},
-    {"corosync-path", CHK_COROSYNC, CHK_ERROR, "large packets are dropped", paths},
-    {"corosync-names", CHK_COROSYNC, CHK_ERROR, "a host has no name", names_missing},
-    {"corosync-own-name", CHK_COROSYNC, CHK_WARNING, "a host has two names", own_name},
-    {"corosync-unlisted", CHK_COROSYNC, CHK_WARNING, "corosync and Pacemaker list different hosts", unlisted},
-    {"corosync-link-down", CHK_COROSYNC, CHK_ERROR, "a link is down", links},
-    {"corosync-two-node", CHK_COROSYNC, CHK_ERROR, "two_node is misconfigured", two_node},
-    {"corosync-no-two-node", CHK_COROSYNC, CHK_ERROR, "two hosts cannot survive a failure", two_without},
-    {"corosync-device", CHK_COROSYNC, CHK_ERROR, "the quorum device is misconfigured", device},
-    {"corosync-votes", CHK_COROSYNC, CHK_WARNING, "expected_votes is wrong", votes},
-    {"corosync-clear", CHK_COROSYNC, CHK_ERROR, "cluster traffic is not encrypted", in_clear},
-    {"corosync-transport", CHK_COROSYNC, CHK_WARNING, "the corosync transport is outdated", transport},
-    {"corosync-token", CHK_COROSYNC, CHK_WARNING, "the token timeout is unsuitable", token},
-    {"corosync-consensus", CHK_COROSYNC, CHK_WARNING, "the consensus timeout is too long", consensus},
-    {"corosync-coefficient", CHK_COROSYNC, CHK_NOTE, "the token timeout grows with the cluster", coefficient},
-    {"corosync-one-link", CHK_COROSYNC, CHK_NOTE, "corosync has no redundant link", one_link},
-    {"corosync-even", CHK_COROSYNC, CHK_NOTE, "the number of hosts is even", even},
+const ChkCheck chk_corosync_checks[] = {
+    {"corosync-away", HA_FINDING_ERROR, away},
+    {"corosync-unlike-conf", HA_FINDING_ERROR, unlike_conf},
+    {"corosync-apart", HA_FINDING_ERROR, apart},
+    {"corosync-path", HA_FINDING_ERROR, paths},
+    {"corosync-names", HA_FINDING_ERROR, names_missing},
+    {"corosync-own-name", HA_FINDING_WARNING, own_name},
+    {"corosync-unlisted", HA_FINDING_WARNING, unlisted},
+    {"corosync-link-down", HA_FINDING_ERROR, links},
+    {"corosync-two-node", HA_FINDING_ERROR, two_node},
+    {"corosync-no-two-node", HA_FINDING_ERROR, two_without},
+    {"corosync-device", HA_FINDING_ERROR, device},
+    {"corosync-votes", HA_FINDING_WARNING, votes},
+    {"corosync-clear", HA_FINDING_ERROR, in_clear},
+    {"corosync-transport", HA_FINDING_WARNING, transport},
+    {"corosync-token", HA_FINDING_WARNING, token},
+    {"corosync-consensus", HA_FINDING_WARNING, consensus},
+    {"corosync-coefficient", HA_FINDING_NOTE, coefficient},
+    {"corosync-one-link", HA_FINDING_NOTE, one_link},
+    {"corosync-even", HA_FINDING_NOTE, even},
+    {0},
 };
-
-const ChkCheck *chk_corosync_checks(guint *ret_n)
-{
-    *ret_n = G_N_ELEMENTS(checks);
-    return checks;
-}

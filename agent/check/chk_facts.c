@@ -47,8 +47,7 @@ ChkFacts *chk_facts_new(const char *uname)
         &facts->cmap, &facts->constraints, &facts->clear_passwords, &facts->fenced, &facts->fence_delays};
     GPtrArray **const probes[] = {&facts->links, &facts->paths, &facts->fence_targets, &facts->fence_devices, &facts->peers};
     GPtrArray **const strings[] = {
-        &facts->foreign, &facts->haclient, &facts->autostart, &facts->manual, &facts->apart, &facts->inactive,
-        &facts->notifiers, &facts->hooks};
+        &facts->foreign, &facts->haclient, &facts->autostart, &facts->manual, &facts->apart, &facts->notifiers, &facts->hooks};
     facts->node = g_strdup(uname);
     facts->uname = g_strdup(uname);
     for (guint i = 0; i < G_N_ELEMENTS(items); i++)
@@ -60,7 +59,8 @@ ChkFacts *chk_facts_new(const char *uname)
     facts->secrets = g_ptr_array_new_with_free_func((GDestroyNotify)secret_free);
     facts->hosts = g_ptr_array_new_with_free_func((GDestroyNotify)host_free);
     facts->definitions = g_ptr_array_new_with_free_func((GDestroyNotify)definition_free);
-    facts->concerns = g_ptr_array_new_with_free_func((GDestroyNotify)ha_concern_free);
+    facts->concerns = ha_findings_new();
+    facts->own = ha_facts_new();
     return facts;
 }
 
@@ -70,17 +70,17 @@ void chk_facts_free(ChkFacts *facts)
         return;
     GPtrArray *const arrays[] = {facts->cmap, facts->links, facts->paths, facts->constraints, facts->foreign, facts->clear_passwords,
         facts->fence_targets, facts->fence_devices, facts->secrets, facts->haclient, facts->fenced, facts->autostart,
-        facts->manual, facts->peers, facts->definitions, facts->hosts, facts->apart, facts->inactive,
+        facts->manual, facts->peers, facts->definitions, facts->hosts, facts->apart, facts->own,
         facts->fence_delays, facts->concerns, facts->notifiers, facts->hooks};
     char *const texts[] = {facts->node, facts->uname, facts->corosync_error, facts->cib_error, facts->libvirt_error,
-        facts->lock_manager, facts->hactld_error, facts->unlike_conf, facts->pacemaker_defaults, facts->full, facts->begin,
-        facts->begin_fix};
+        facts->lock_manager, facts->hactld_error, facts->unlike_conf, facts->pacemaker_defaults, facts->full};
     for (guint i = 0; i < G_N_ELEMENTS(arrays); i++)
         g_ptr_array_unref(arrays[i]);
     for (guint i = 0; i < G_N_ELEMENTS(texts); i++)
         g_free(texts[i]);
     ha_config_free(facts->config);
     ha_conf_free(facts->conf);
+    g_clear_pointer(&facts->begin, ha_finding_free);
     g_free(facts);
 }
 

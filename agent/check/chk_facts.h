@@ -64,7 +64,7 @@ typedef struct {
     char *uname; /* as it calls itself: uname -n */
     gint64 now_s;
 
-    char *begin, *begin_fix; /* nullable: there is no cluster yet, or not enough of it, and the next step */
+    HaFinding *begin; /* nullable: there is no cluster yet, or not enough of it, and the next step */
 
     char *corosync_error; /* nullable: why it can't be asked */
     GPtrArray *cmap;      /* ChkItem*, ascending: corosync's configuration map; empty when it can't be asked */
@@ -95,11 +95,8 @@ typedef struct {
 
     char *libvirt_error;       /* nullable */
     gboolean libvirt;          /* it answers */
-    gint64 certificates_end_s; /* when the first of hactl's certificates expires, Unix time; 0: it has none */
     gboolean qemu_conf;        /* /etc/libvirt/qemu.conf could be read */
     char *lock_manager;        /* nullable: of qemu.conf */
-    gboolean libvirt_guests;   /* the service would stop the cluster's VMs when it is stopped */
-    GPtrArray *inactive;       /* char*: units that are not active, without which a reboot kills the VMs */
     gboolean tls;              /* migrations go over qemu+tls, */
     gboolean encrypted;        /* and the guests' memory is encrypted */
     GPtrArray *autostart;      /* char*: domains that libvirt starts by itself */
@@ -111,10 +108,11 @@ typedef struct {
     GPtrArray *notifiers; /* char*: programs of this host that are to be told events and can't work, and why */
     HaConf *conf;       /* nullable: this host's hactl.conf */
     char *full;         /* nullable: as ChkHost's, of this host, whether its hactld speaks or not */
+    GPtrArray *own;     /* HaFact*, sorted: of this host, for the health checks while its hactld is down */
     char *hactld_error; /* nullable: why this host's can't be asked */
     gboolean hactld;    /* it answers */
     GPtrArray *hosts;   /* ChkHost*, ascending name */
-    GPtrArray *concerns; /* HaConcern*: what hactld makes of what the hosts stand on */
+    GPtrArray *concerns; /* HaFinding*: what hactld makes of what the hosts stand on */
 } ChkFacts;
 
 /** chk_facts_new - @uname: this host's; its name in the cluster too, until corosync's map says another. */

@@ -11,12 +11,10 @@
 static void gap(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; facts->config && i < facts->config->nodes->len; i++) {
-        const char *node = ((const HaConfigNode *)facts->config->nodes->pdata[i])->node, *remedy = NULL;
+        const char *node = ((const HaConfigNode *)facts->config->nodes->pdata[i])->node;
         HaFenceGap gap = ha_fence_gap_of(facts->config, node);
-        if (gap != HA_FENCE_GAP_NONE) {
-            const char *text = ha_fence_gap_text(gap, &remedy);
-            chk_find(report, node, remedy, "%s", text);
-        }
+        if (gap != HA_FENCE_GAP_NONE)
+            chk_find(report, node, ha_fence_remedy(facts->config, node), "%s", ha_fence_gap_text(gap));
     }
 }
 
@@ -27,7 +25,7 @@ static void no_target(const ChkFacts *facts, ChkReport *report)
         const ChkProbe *target = facts->fence_targets->pdata[i];
         if (target->answer == CHK_BAD && facts->config &&
             ha_fence_gap_of(facts->config, target->name) == HA_FENCE_GAP_NONE)
-            chk_find(report, target->name, "check 'stonith_admin --list {}' and 'hactl fence list'",
+            chk_find(report, target->name, ha_remedy("check `stonith_admin --list {}` and `hactl fence list`"),
                 "Pacemaker finds no device that can fence the host%s%s", target->text ? ": " : "",
                 target->text ? target->text : "");
     }
@@ -39,7 +37,7 @@ static void silent(const ChkFacts *facts, ChkReport *report)
         const ChkProbe *device = facts->fence_devices->pdata[i];
         if (device->answer == CHK_BAD)
             chk_find(report, device->name,
-                "check the device's address, user name, password and network, then run 'crm_resource --cleanup -r {}'",
+                ha_remedy("check the device's address, user name, password and network, then run `crm_resource --cleanup -r {}`"),
                 "the device does not respond to %s: %s", facts->node, device->text ? device->text : "no reason given");
     }
 }
@@ -51,7 +49,7 @@ static void unchecked(const ChkFacts *facts, ChkReport *report)
         for (guint j = 0; j < lists[i]->len; j++) {
             const ChkProbe *probe = lists[i]->pdata[j];
             if (probe->answer == CHK_UNKNOWN && probe->text)
-                chk_find(report, probe->name, "check this host's load and 'crm_mon -1', then run 'hactl fence check'",
+                chk_find(report, probe->name, ha_remedy("check this host's load and `crm_mon -1`, then run `hactl fence check`"),
                     "Pacemaker on %s could not be queried: %s", facts->node, probe->text);
         }
 }
@@ -61,7 +59,7 @@ static void monitored(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; facts->config && i < facts->config->fences->len; i++) {
         const HaFenceDevice *device = facts->config->fences->pdata[i];
         if (device->state == HA_FENCE_FAILED)
-            chk_find(report, device->name, "repair the device, then run 'crm_resource --cleanup -r {}'",
+            chk_find(report, device->name, ha_remedy("repair the device, then run `crm_resource --cleanup -r {}`"),
                 "the device's monitor operation failed on %s%s%s", device->node ? device->node : "every host", device->reason ? ": " : "",
                 device->reason ? device->reason : "");
     }
@@ -71,11 +69,9 @@ static void in_cib(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; i < facts->clear_passwords->len; i++) {
         const ChkItem *item = facts->clear_passwords->pdata[i];
-        g_autofree char *fix =
-            item->value ? g_strdup_printf("put the password in a file that only root can read, on every host, and use %s to print it "
-                                          "(see " HACTL_DOC_DIR "/failover.md)",
-                              item->value)
-                        : g_strdup("keep the haclient group empty");
+        HaRemedy fix = item->value ? ha_remedy("put the password in a file that only root can read, on every host, and use %s to "
+                                               "print it (see " HACTL_DOC_DIR "/failover.md)", item->value)
+                                   : ha_remedy("keep the haclient group empty");
         chk_find(report, item->name, fix,
             "the password is stored in the CIB, where the haclient group can read it, and in every backup of the CIB");
     }
@@ -86,7 +82,7 @@ static void readers(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; facts->clear_passwords->len && i < facts->haclient->len; i++) {
         const char *user = facts->haclient->pdata[i];
         chk_find(report, user,
-            "remove the user from the group with 'gpasswd --delete {} haclient', or remove the passwords from the CIB",
+            ha_remedy("remove the user from the group with `gpasswd --delete {} haclient`, or remove the passwords from the CIB"),
             "the user is in the haclient group and can read the passwords of the fence devices");
     }
 }
@@ -96,13 +92,13 @@ static void files(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->secrets->len; i++) {
         const ChkSecret *secret = facts->secrets->pdata[i];
         if (!secret->there)
-            chk_find(report, secret->path, "copy the file from a host that has it (owner root, mode 600)",
+            chk_find(report, secret->path, ha_remedy("copy the file from a host that has it (owner root, mode 600)"),
                 "the configuration refers to this file, but it is missing on %s", facts->node);
         else if (secret->mode & 077)
-            chk_find(report, secret->path, "run 'chmod 600 {}'", "the file has mode %03o, so users other than its owner can read it",
+            chk_find(report, secret->path, ha_remedy("run `chmod 600 {}`"), "the file has mode %03o, so users other than its owner can read it",
                 secret->mode);
         else if (secret->uid != 0)
-            chk_find(report, secret->path, "run 'chown root {}'", "the file is owned by user ID %u, not by root", secret->uid);
+            chk_find(report, secret->path, ha_remedy("run `chown root {}`"), "the file is owned by user ID %u, not by root", secret->uid);
     }
 }
 
@@ -113,8 +109,7 @@ static void delayed(const ChkFacts *facts, ChkReport *report)
          facts->cmap->len && !chk_item_number(facts->cmap, "quorum.two_node") && i < facts->fence_delays->len; i++) {
         const ChkItem *item = facts->fence_delays->pdata[i];
         g_auto(GStrv) words = g_strsplit(item->name, " ", 2); /* device, parameter */
-        g_autofree char *fix = g_strdup_printf("run 'crm_resource --resource %s --delete-parameter %s'", words[0], words[1]);
-        chk_find(report, words[0], fix,
+        chk_find(report, words[0], ha_remedy("run `crm_resource --resource {} --delete-parameter %s`", words[1]),
             "%s=%s delays the recovery of a failed host's VMs, although quorum already decides which side fences",
             words[1], item->value);
     }
@@ -123,7 +118,7 @@ static void delayed(const ChkFacts *facts, ChkReport *report)
 static void allowed(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->config && facts->config->allow_unfenced)
-        chk_find(report, "cluster", "once every host can be fenced, run 'crm_attribute --name hactl-allow-unfenced --delete'",
+        chk_find(report, "cluster", ha_remedy("once every host can be fenced, run `crm_attribute --name hactl-allow-unfenced --delete`"),
             "hactl-allow-unfenced is set: load balancing and evacuation may place VMs on hosts from which they cannot be recovered");
 }
 
@@ -135,30 +130,25 @@ static void tested(const ChkFacts *facts, ChkReport *report)
         const char *node = ((const HaConfigNode *)facts->config->nodes->pdata[i])->node;
         gint64 when_s = (gint64)chk_item_number(facts->fenced, node);
         if (!when_s)
-            chk_find(report, node, "run 'hactl drain {} && hactl fence test {}'",
+            chk_find(report, node, ha_remedy("run `hactl drain {} && hactl fence test {}`"),
                 "the host has not been fenced since the cluster started, so its fencing is unverified");
         else if (facts->now_s - when_s > TEST_AGE_MAX_S)
-            chk_find(report, node, "run 'hactl drain {} && hactl fence test {}'", "the host was last fenced %d days ago",
+            chk_find(report, node, ha_remedy("run `hactl drain {} && hactl fence test {}`"), "the host was last fenced %d days ago",
                 (int)((facts->now_s - when_s) / 86400));
     }
 }
 
-static const ChkCheck checks[] = {
-    {"fence-gap", CHK_FENCING, CHK_ERROR, "a host cannot be fenced", gap},
-    {"fence-no-device", CHK_FENCING, CHK_ERROR, "a host cannot be fenced", no_target},
-    {"fence-silent", CHK_FENCING, CHK_ERROR, "a fence device is not responding", silent},
-    {"fence-failed", CHK_FENCING, CHK_ERROR, "a fence device failed", monitored},
-    {"fence-file", CHK_FENCING, CHK_ERROR, "a secret file is missing or unprotected", files},
-    {"fence-reader", CHK_FENCING, CHK_ERROR, "a user can read fence passwords", readers},
-    {"fence-unchecked", CHK_FENCING, CHK_WARNING, "fencing could not be checked", unchecked},
-    {"fence-delay", CHK_FENCING, CHK_WARNING, "a fencing delay is unnecessary", delayed},
-    {"fence-allowed", CHK_FENCING, CHK_WARNING, "hosts without fencing are allowed", allowed},
-    {"fence-password", CHK_FENCING, CHK_NOTE, "a password is stored in the CIB", in_cib},
-    {"fence-tested", CHK_FENCING, CHK_NOTE, "fencing is not tested", tested},
+const ChkCheck chk_fence_checks[] = {
+    {"fence-gap", HA_FINDING_ERROR, gap},
+    {"fence-no-device", HA_FINDING_ERROR, no_target},
+    {"fence-silent", HA_FINDING_ERROR, silent},
+    {"fence-failed", HA_FINDING_ERROR, monitored},
+    {"fence-file", HA_FINDING_ERROR, files},
+    {"fence-reader", HA_FINDING_ERROR, readers},
+    {"fence-unchecked", HA_FINDING_WARNING, unchecked},
+    {"fence-delay", HA_FINDING_WARNING, delayed},
+    {"fence-allowed", HA_FINDING_WARNING, allowed},
+    {"fence-password", HA_FINDING_NOTE, in_cib},
+    {"fence-tested", HA_FINDING_NOTE, tested},
+    {0},
 };
-
-const ChkCheck *chk_fence_checks(guint *ret_n)
-{
-    *ret_n = G_N_ELEMENTS(checks);
-    return checks;
-}

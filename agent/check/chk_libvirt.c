@@ -5,20 +5,18 @@
 #include "agent/check/chk_report.h"
 #include "agent/core/model/ha_sorted.h"
 
-#define CERTIFICATE_WARN_DAYS 30
-
 static void away(const ChkFacts *facts, ChkReport *report)
 {
     if (!facts->libvirt && facts->libvirt_error)
-        chk_find(report, facts->node, "check 'systemctl status libvirtd' (or virtqemud), and start the daemon", "%s", facts->libvirt_error);
+        chk_find(report, facts->node, ha_remedy("check `systemctl status libvirtd` (or virtqemud), and start the daemon"), "%s", facts->libvirt_error);
 }
 
-static const char *peer_fix(const char *text)
+static HaRemedy peer_fix(const char *text)
 {
     if (text && strstr(text, "certificate"))
-        return "run 'hactl pki show' on both hosts to see what is wrong with the certificates; to renew hactl's own, run 'hactl pki "
-               "renew' there";
-    return "make libvirt on that host listen, and open its port; to use another address, set [migration] uri in /etc/hactl/hactl.conf";
+        return ha_remedy("run `hactl pki show` on both hosts to see what is wrong with the certificates; to renew hactl's own, "
+                         "run `hactl pki renew` there");
+    return ha_remedy("make libvirt on that host listen, and open its port; to use another address, set [migration] uri in /etc/hactl/hactl.conf");
 }
 
 static void peers(const ChkFacts *facts, ChkReport *report)
@@ -32,35 +30,14 @@ static void peers(const ChkFacts *facts, ChkReport *report)
     }
 }
 
-/* Where its hactld does, it says so (ha_ground.h). */
-static void certificates(const ChkFacts *facts, ChkReport *report)
-{
-    gint64 days = (facts->certificates_end_s - facts->now_s) / (24 * 60 * 60);
-    if (!facts->hactld && facts->certificates_end_s > 0 && days < CERTIFICATE_WARN_DAYS)
-        chk_find(report, facts->node, "run 'hactl pki renew' on that host",
-            days < 0 ? "the host's certificates expired %" G_GINT64_FORMAT " day%s ago, so no VM can migrate from or to it"
-                     : "the host's certificates expire in %" G_GINT64_FORMAT " day%s, after which no VM can migrate from or to it",
-            ABS(days), ABS(days) == 1 ? "" : "s");
-}
-
 static void autostart(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; facts->config && i < facts->autostart->len; i++) {
         const char *vm = facts->autostart->pdata[i];
         if (ha_config_find_vm(facts->config, vm))
-            chk_find(report, vm, "run 'virsh autostart --disable {}'",
+            chk_find(report, vm, ha_remedy("run `virsh autostart --disable {}`"),
                 "libvirt on %s autostarts the VM at boot, even if it is running on another host", facts->node);
     }
-}
-
-static void guests(const ChkFacts *facts, ChkReport *report)
-{
-    if (facts->libvirt_guests && !facts->hactld) /* where it runs, it tells this of every host */
-        chk_find(report, facts->node,
-            "run 'systemctl daemon-reload', and reinstall the hactl package if the problem is still reported (do not stop or disable "
-            "the unit until it is fixed)",
-            "libvirt-guests.service has not loaded hactl's drop-in: when the unit stops, for example at a reboot, it also shuts down "
-            "or saves the cluster's VMs");
 }
 
 static void locks(const ChkFacts *facts, ChkReport *report)
@@ -69,8 +46,8 @@ static void locks(const ChkFacts *facts, ChkReport *report)
                       (strcmp(facts->lock_manager, "lockd") == 0 || strcmp(facts->lock_manager, "sanlock") == 0);
     if (facts->qemu_conf && !locked)
         chk_find(report, facts->node,
-            "for images on a shared file system, set lock_manager = \"lockd\" (or \"sanlock\") in /etc/libvirt/qemu.conf, start "
-            "virtlockd and restart libvirtd; this does not lock block devices across hosts",
+            ha_remedy("for images on a shared file system, set lock_manager = \"lockd\" (or \"sanlock\") in /etc/libvirt/qemu.conf, start "
+                      "virtlockd and restart libvirtd; this does not lock block devices across hosts"),
             "libvirt has no lock manager: only hactl's hook refuses 'virsh start' for a VM that is running elsewhere");
 }
 
@@ -79,10 +56,10 @@ static void processors(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->definitions->len; i++) {
         const ChkDefinition *definition = facts->definitions->pdata[i];
         if (definition->cpu && g_str_has_prefix(definition->cpu, "host-") && strcmp(definition->cpu, "host-model") != 0)
-            chk_find(report, definition->vm, "run 'hactl vm set {} --cpu=cluster' to use a CPU model that every host supports",
+            chk_find(report, definition->vm, ha_remedy("run `hactl vm set {} --cpu=cluster` to use a CPU model that every host supports"),
                 "the CPU mode is %s, so the VM can migrate only between hosts with identical CPUs", definition->cpu);
         else if (definition->cpu && strcmp(definition->cpu, "host-model") == 0)
-            chk_find(report, definition->vm, "run 'hactl vm set {} --cpu=cluster' to use a CPU model that every host supports",
+            chk_find(report, definition->vm, ha_remedy("run `hactl vm set {} --cpu=cluster` to use a CPU model that every host supports"),
                 "the CPU mode is host-model: once started on a host with a newer CPU, the VM cannot migrate to an older one");
     }
 }
@@ -92,7 +69,7 @@ static void disks(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->definitions->len; i++) {
         const ChkDefinition *definition = facts->definitions->pdata[i];
         if (definition->local_disk)
-            chk_find(report, definition->vm, "put the image on storage that every host can reach",
+            chk_find(report, definition->vm, ha_remedy("put the image on storage that every host can reach"),
                 "%s is on local storage: the VM can migrate only with a copy of the disk, and cannot be recovered on another host",
                 definition->local_disk);
     }
@@ -109,9 +86,8 @@ static void networks(const ChkFacts *facts, ChkReport *report)
         const ChkDefinition *definition = facts->definitions->pdata[i];
         for (guint j = 0; j < definition->networks->len; j++) {
             const char *network = definition->networks->pdata[j];
-            g_autofree char *fix = g_strdup_printf("run 'virsh net-autostart %s'", network);
             if (starts_by_hand(facts, network))
-                chk_find(report, definition->vm, fix,
+                chk_find(report, definition->vm, ha_remedy("run `virsh net-autostart %s`", network),
                     "libvirt network %s does not start automatically on %s, so the VM cannot run there after a reboot",
                     network, facts->node);
         }
@@ -124,7 +100,7 @@ static void warnings(const ChkFacts *facts, ChkReport *report)
         const ChkDefinition *definition = facts->definitions->pdata[i];
         for (guint j = 0; j < definition->warnings->len; j++) {
             const ChkItem *warning = definition->warnings->pdata[j];
-            chk_find(report, definition->vm, warning->value, "%s", warning->name);
+            chk_find(report, definition->vm, ha_remedy_received(warning->value), "%s", warning->name);
         }
     }
 }
@@ -134,27 +110,20 @@ static void memory(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->tls && !facts->encrypted)
         chk_find(report, facts->node,
-            "run 'hactl pki init' to create certificates; to use your own, configure them in qemu.conf and set encrypt=yes in the "
-            "[migration] section of hactl.conf",
+            ha_remedy("run `hactl pki init` to create certificates; to use your own, configure them in qemu.conf and set encrypt=yes in the "
+                      "[migration] section of hactl.conf"),
             "live migrations use qemu+tls, but guest memory is sent over the network unencrypted");
 }
 
-static const ChkCheck checks[] = {
-    {"libvirt-away", CHK_LIBVIRT, CHK_ERROR, "cannot query libvirt", away},
-    {"libvirt-peer", CHK_LIBVIRT, CHK_ERROR, "a host is unreachable for migration", peers},
-    {"certificates", CHK_LIBVIRT, CHK_WARNING, "certificates expire", certificates},
-    {"memory-clear", CHK_LIBVIRT, CHK_WARNING, "migration traffic is not encrypted", memory},
-    {"libvirt-autostart", CHK_LIBVIRT, CHK_ERROR, "libvirt autostarts a cluster VM", autostart},
-    {"libvirt-guests", CHK_LIBVIRT, CHK_ERROR, "libvirt-guests stops VMs of the cluster", guests},
-    {"libvirt-locks", CHK_LIBVIRT, CHK_WARNING, "no lock manager", locks},
-    {"vm-local-disk", CHK_LIBVIRT, CHK_WARNING, "a VM has a local disk", disks},
-    {"vm-network", CHK_LIBVIRT, CHK_WARNING, "a network does not start automatically", networks},
-    {"vm-definition", CHK_LIBVIRT, CHK_WARNING, "a VM definition has a risky setting", warnings},
-    {"vm-processor", CHK_LIBVIRT, CHK_NOTE, "a VM's CPU mode limits migration", processors},
+const ChkCheck chk_libvirt_checks[] = {
+    {"libvirt-away", HA_FINDING_ERROR, away},
+    {"libvirt-peer", HA_FINDING_ERROR, peers},
+    {"memory-clear", HA_FINDING_WARNING, memory},
+    {"libvirt-autostart", HA_FINDING_ERROR, autostart},
+    {"libvirt-locks", HA_FINDING_WARNING, locks},
+    {"vm-local-disk", HA_FINDING_WARNING, disks},
+    {"vm-network", HA_FINDING_WARNING, networks},
+    {"vm-definition", HA_FINDING_WARNING, warnings},
+    {"vm-processor", HA_FINDING_NOTE, processors},
+    {0},
 };
-
-const ChkCheck *chk_libvirt_checks(guint *ret_n)
-{
-    *ret_n = G_N_ELEMENTS(checks);
-    return checks;
-}

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "agent/check/chk_report.h"
-#include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_sorted.h"
 
@@ -20,7 +19,7 @@ static gboolean is(const char *value, const char *word)
 static void away(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->cib_error)
-        chk_find(report, facts->node, "check 'systemctl status pacemaker', and start Pacemaker with 'systemctl start pacemaker'", "%s",
+        chk_find(report, facts->node, ha_remedy("check `systemctl status pacemaker`, and start Pacemaker with `systemctl start pacemaker`"), "%s",
             facts->cib_error);
 }
 
@@ -28,15 +27,15 @@ static void quorum_ignored(const ChkFacts *facts, ChkReport *report)
 {
     const char *policy = property(facts, "no-quorum-policy");
     if (is(policy, "ignore"))
-        chk_find(report, "cluster", "run 'crm_attribute --name no-quorum-policy --update freeze'",
+        chk_find(report, "cluster", ha_remedy("run `crm_attribute --name no-quorum-policy --update freeze`"),
             "no-quorum-policy=ignore: if the cluster splits, both halves start every VM");
     else if (is(policy, "suicide"))
-        chk_find(report, "cluster", "run 'crm_attribute --name no-quorum-policy --update freeze'",
+        chk_find(report, "cluster", ha_remedy("run `crm_attribute --name no-quorum-policy --update freeze`"),
             "no-quorum-policy=suicide: a host that loses quorum even briefly resets itself, killing all its VMs");
     else if (is(policy, "freeze") && !facts->config->stonith_enabled)
         chk_find(report, "cluster",
-            "enable fencing with 'crm_attribute --name stonith-enabled --update true'; until then, run 'crm_attribute --name "
-            "no-quorum-policy --update stop'",
+            ha_remedy("enable fencing with `crm_attribute --name stonith-enabled --update true`; until then, run `crm_attribute --name "
+                      "no-quorum-policy --update stop`"),
             "no-quorum-policy=freeze without fencing: a host that is cut off keeps its VMs running, and the others "
             "start "
             "them a second time");
@@ -47,14 +46,14 @@ static void quorum_stops(const ChkFacts *facts, ChkReport *report)
 {
     const char *policy = property(facts, "no-quorum-policy");
     if (facts->config && facts->config->stonith_enabled && (!policy || is(policy, "stop")))
-        chk_find(report, "cluster", "run 'crm_attribute --name no-quorum-policy --update freeze'",
+        chk_find(report, "cluster", ha_remedy("run `crm_attribute --name no-quorum-policy --update freeze`"),
             "no-quorum-policy=stop: if the cluster network fails for a few seconds, every VM is stopped");
 }
 
 static void maintenance(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->config && facts->config->maintenance)
-        chk_find(report, "cluster", "run 'crm_attribute --name maintenance-mode --delete'",
+        chk_find(report, "cluster", ha_remedy("run `crm_attribute --name maintenance-mode --delete`"),
             "the cluster is in maintenance mode: Pacemaker does not start, stop or recover VMs");
 }
 
@@ -68,8 +67,8 @@ static void placement(const ChkFacts *facts, ChkReport *report)
         const HaConfigNode *node = facts->config->nodes->pdata[i];
         if (node->mem_mib == 0)
             chk_find(report, node->node,
-                "run 'crm_attribute --utilization --node {} --name memory --update MIB' (and likewise for vcpu), or set "
-                "placement-strategy=default",
+                ha_remedy("run `crm_attribute --utilization --node {} --name memory --update MIB` (and likewise for vcpu), or set "
+                          "placement-strategy=default"),
                 "placement-strategy=%s, but the host has no utilization attributes, so no VM can start on it", strategy);
     }
 }
@@ -83,7 +82,7 @@ static void makes_room(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->config->nodes->len; i++)
         if (((const HaConfigNode *)facts->config->nodes->pdata[i])->mem_mib == 0)
             return; /* placement() says what is worse */
-    chk_find(report, "cluster", "run 'crm_attribute --name placement-strategy --update default'",
+    chk_find(report, "cluster", ha_remedy("run `crm_attribute --name placement-strategy --update default`"),
         "placement-strategy=%s: when memory is short, Pacemaker stops running VMs to start others, such as those of a failed host "
         "(with the default strategy it stops none, and each host checks its own free memory)",
         strategy);
@@ -94,8 +93,8 @@ static void health(const ChkFacts *facts, ChkReport *report)
     const char *strategy = property(facts, "node-health-strategy");
     if (is(strategy, "migrate-on-red") || is(strategy, "only-green"))
         chk_find(report, "cluster",
-            "run 'crm_attribute --name node-health-strategy --update progressive' and 'crm_attribute --name node-health-base --update "
-            "10000'",
+            ha_remedy("run `crm_attribute --name node-health-strategy --update progressive` and `crm_attribute --name node-health-base --update "
+                      "10000`"),
             "node-health-strategy=%s: if all hosts are unhealthy, every VM is stopped, and during a drain Pacemaker moves the VMs on "
             "its own",
             strategy);
@@ -124,7 +123,7 @@ static void fencing_delay(const ChkFacts *facts, ChkReport *report)
 {
     const char *delay = property(facts, HA_FENCING_DELAY);
     if (delay && g_ascii_strtoull(delay, NULL, 10) && has_quorum_device(facts))
-        chk_find(report, "cluster", "run 'crm_attribute --name " HA_FENCING_DELAY " --update 0'",
+        chk_find(report, "cluster", ha_remedy("run `crm_attribute --name " HA_FENCING_DELAY " --update 0`"),
             HA_FENCING_DELAY "=%s delays the recovery of VMs after half of the hosts are lost, although the quorum device already "
                              "decides which half survives",
             delay);
@@ -136,7 +135,7 @@ static void unset(const ChkFacts *facts, ChkReport *report)
     const HaRecommended *table = ha_recommended(&n);
     for (guint i = 0; facts->config && i < n; i++)
         if (!said_elsewhere(facts, &table[i]) && !set_value(facts, &table[i]))
-            chk_find(report, table[i].name, "run 'hactl init' without arguments to apply the missing settings",
+            chk_find(report, table[i].name, ha_remedy("run `hactl init` without arguments to apply the missing settings"),
                 "not set; recommended: %s, so that %s", table[i].value, table[i].why);
 }
 
@@ -147,7 +146,7 @@ static void differs(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; facts->config && i < n; i++) {
         const char *value = set_value(facts, &table[i]);
         if (value && !said_elsewhere(facts, &table[i]) && strcmp(value, table[i].value) != 0)
-            chk_find(report, table[i].name, "see " HACTL_DOC_DIR "/failover.md, or keep the value if it is intended",
+            chk_find(report, table[i].name, ha_remedy("see " HACTL_DOC_DIR "/failover.md, or keep the value if it is intended"),
                 "set to %s; recommended: %s, so that %s", value, table[i].value, table[i].why);
     }
 }
@@ -160,8 +159,8 @@ static guint64 buffer_here(const ChkFacts *facts)
 
 static void advise_buffer(const ChkFacts *facts, ChkReport *report, const char *found)
 {
-    g_autofree char *fix = g_strdup_printf("set PCMK_ipc_buffer=%" G_GUINT64_FORMAT " in %s on every host, then drain each host in "
-                                           "turn and restart Pacemaker on it",
+    HaRemedy fix = ha_remedy("set PCMK_ipc_buffer=%" G_GUINT64_FORMAT " in %s on every host, then drain each host in "
+                             "turn and restart Pacemaker on it",
         ha_recommended_ipc_buffer(facts->cib_bytes),
         facts->pacemaker_defaults ? facts->pacemaker_defaults : "/etc/default/pacemaker");
     chk_find(report, facts->node, fix, "%s", found);
@@ -195,21 +194,10 @@ static void buffers_differ(const ChkFacts *facts, ChkReport *report)
         const ChkHost *host = facts->hosts->pdata[i];
         if (host->reports && host->ipc_buffer_bytes != facts->ipc_buffer_bytes)
             chk_find(report, host->name,
-                "set the same PCMK_ipc_buffer on every host; for each host that you change, run 'hactl drain HOST', 'systemctl restart "
-                "pacemaker hactld' on that host, and 'hactl undrain HOST --return'",
+                ha_remedy("set the same PCMK_ipc_buffer on every host; for each host that you change, run `hactl drain HOST`, `systemctl restart "
+                          "pacemaker hactld` on that host, and `hactl undrain HOST --return`"),
                 "PCMK_ipc_buffer is %" G_GUINT64_FORMAT " on that host, but %" G_GUINT64_FORMAT " on the local host",
                 host->ipc_buffer_bytes, facts->ipc_buffer_bytes);
-    }
-}
-
-/* Where hactld runs, it tells them. */
-static void unread(const ChkFacts *facts, ChkReport *report)
-{
-    g_autoptr(GPtrArray) problems = facts->config && !facts->hactld ? ha_option_problems(facts->config) : NULL;
-    for (guint i = 0; problems && i < problems->len; i++) {
-        const HaOptionProblem *problem = problems->pdata[i];
-        chk_find(report, problem->name, problem->fix, "%s=\"%s\": %s", problem->name, problem->value,
-            problem->text);
     }
 }
 
@@ -218,7 +206,7 @@ static void left_by_tools(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->constraints->len; i++) {
         const ChkItem *item = facts->constraints->pdata[i];
         if (g_str_has_prefix(item->name, "cli-"))
-            chk_find(report, item->value ? item->value : item->name, "run 'crm_resource --clear --resource {}'",
+            chk_find(report, item->value ? item->value : item->name, ha_remedy("run `crm_resource --clear --resource {}`"),
                 "constraint %s is left over from an earlier 'crm_resource --move' or 'pcs resource move'", item->name);
     }
 }
@@ -230,7 +218,7 @@ static void pins_left(const ChkFacts *facts, ChkReport *report)
         const char *vm = g_str_has_prefix(item->name, "hactl-pin-") ? item->name + strlen("hactl-pin-") : NULL;
         const HaConfigVm *known = vm && facts->config ? ha_config_find_vm(facts->config, vm) : NULL;
         if (vm && facts->config && (!known || known->pin_since_s == 0))
-            chk_find(report, vm, "remove the constraint with: cibadmin --delete --xpath \"//rsc_location[@id='hactl-pin-{}']\"",
+            chk_find(report, vm, ha_remedy("remove the constraint with: cibadmin --delete --xpath \"//rsc_location[@id='hactl-pin-{}']\""),
                 "constraint %s does not belong to any migration in progress", item->name);
     }
 }
@@ -239,32 +227,26 @@ static void foreign(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; i < facts->foreign->len; i++)
         chk_find(report, facts->foreign->pdata[i],
-            "run 'hactl import-virtualdomain' to take over the VM without stopping it; otherwise the VM remains invisible to hactl",
+            ha_remedy("run `hactl import-virtualdomain` to take over the VM without stopping it; otherwise the VM remains invisible to hactl"),
             "the VM is managed by ocf:heartbeat:VirtualDomain, not by hactl: a failed migration reboots the guest");
 }
 
-static const ChkCheck checks[] = {
-    {"pacemaker-away", CHK_PACEMAKER, CHK_ERROR, "cannot query Pacemaker", away},
-    {"quorum-policy", CHK_PACEMAKER, CHK_ERROR, "no-quorum-policy is unsafe", quorum_ignored},
-    {"quorum-stops", CHK_PACEMAKER, CHK_WARNING, "loss of quorum stops VMs", quorum_stops},
-    {"fencing-delay", CHK_PACEMAKER, CHK_WARNING, "a fencing delay is unnecessary", fencing_delay},
-    {"placement", CHK_PACEMAKER, CHK_ERROR, "a host has no declared capacity", placement},
-    {"placement-stops", CHK_PACEMAKER, CHK_WARNING, "VMs may be stopped to start others", makes_room},
-    {"health-strategy", CHK_PACEMAKER, CHK_ERROR, "node-health-strategy can stop VMs", health},
-    {"maintenance", CHK_PACEMAKER, CHK_WARNING, "maintenance mode", maintenance},
-    {"ipc-buffer", CHK_PACEMAKER, CHK_WARNING, "Pacemaker's IPC buffer is too small", buffer},
-    {"ipc-buffer-cost", CHK_PACEMAKER, CHK_WARNING, "Pacemaker's IPC buffer wastes memory", buffer_cost},
-    {"ipc-buffer-differs", CHK_PACEMAKER, CHK_WARNING, "IPC buffer sizes differ", buffers_differ},
-    {"constraint-left", CHK_PACEMAKER, CHK_WARNING, "a constraint was left behind", left_by_tools},
-    {"pin-left", CHK_PACEMAKER, CHK_WARNING, "a pin was left behind", pins_left},
-    {"virtualdomain", CHK_PACEMAKER, CHK_WARNING, "a VM is not managed by hactl", foreign},
-    {"property-unread", CHK_PACEMAKER, CHK_WARNING, "a cluster property has an invalid value", unread},
-    {"setting-unset", CHK_PACEMAKER, CHK_WARNING, "a setting is missing", unset},
-    {"setting-differs", CHK_PACEMAKER, CHK_NOTE, "a setting is not the recommended one", differs},
+const ChkCheck chk_pacemaker_checks[] = {
+    {"pacemaker-away", HA_FINDING_ERROR, away},
+    {"quorum-policy", HA_FINDING_ERROR, quorum_ignored},
+    {"quorum-stops", HA_FINDING_WARNING, quorum_stops},
+    {"fencing-delay", HA_FINDING_WARNING, fencing_delay},
+    {"placement", HA_FINDING_ERROR, placement},
+    {"placement-stops", HA_FINDING_WARNING, makes_room},
+    {"health-strategy", HA_FINDING_ERROR, health},
+    {"maintenance", HA_FINDING_WARNING, maintenance},
+    {"ipc-buffer", HA_FINDING_WARNING, buffer},
+    {"ipc-buffer-cost", HA_FINDING_WARNING, buffer_cost},
+    {"ipc-buffer-differs", HA_FINDING_WARNING, buffers_differ},
+    {"constraint-left", HA_FINDING_WARNING, left_by_tools},
+    {"pin-left", HA_FINDING_WARNING, pins_left},
+    {"virtualdomain", HA_FINDING_WARNING, foreign},
+    {"setting-unset", HA_FINDING_WARNING, unset},
+    {"setting-differs", HA_FINDING_NOTE, differs},
+    {0},
 };
-
-const ChkCheck *chk_pacemaker_checks(guint *ret_n)
-{
-    *ret_n = G_N_ELEMENTS(checks);
-    return checks;
-}

@@ -4,33 +4,19 @@
 #include "agent/setup/su_cluster.h"
 #include "agent/setup/su_host.h"
 
-void cli_begin_free(CliBegin *begin)
-{
-    if (!begin)
-        return;
-    g_free(begin->text);
-    g_free(begin->remedy);
-    g_free(begin);
-}
+#define BEGIN(...) ha_finding_add(NULL, "not-set-up", HA_FINDING_ERROR, "cluster", __VA_ARGS__)
 
-static CliBegin *begin_new(char *text, char *remedy)
-{
-    CliBegin *begin = g_new0(CliBegin, 1);
-    begin->text = text;
-    begin->remedy = remedy;
-    return begin;
-}
-
-CliBegin *cli_begin_of_conf(const char *conf)
+HaFinding *cli_begin_of_conf(const char *conf)
 {
     if (su_cluster_judge_conf(conf, NULL, NULL) != SU_CONF_NONE)
         return NULL;
-    return begin_new(g_strdup("this host is not in a cluster yet"),
-        g_strdup("on the first host, list all hosts with 'hactl init node1=10.0.0.1 node2=10.0.0.2 node3=10.0.0.3', "
-                 "then run 'hactl join node1' on each of the others"));
+    return BEGIN(
+        ha_remedy("on the first host, list all hosts with `hactl init node1=10.0.0.1 node2=10.0.0.2 node3=10.0.0.3`, "
+                  "then run `hactl join node1` on each of the others"),
+        "this host is not in a cluster yet");
 }
 
-CliBegin *cli_begin_here(void)
+HaFinding *cli_begin_here(void)
 {
     g_autoptr(GError) error = NULL;
     g_autofree char *conf = su_host_read(SU_CONF_PATH, &error);
@@ -39,7 +25,7 @@ CliBegin *cli_begin_here(void)
 }
 
 /* Whoever led once has left a term; whoever has VMs has had a quorum. */
-CliBegin *cli_begin_of_view(const Hactl__View *view)
+HaFinding *cli_begin_of_view(const Hactl__View *view)
 {
     g_autoptr(GString) others = g_string_new(NULL);
     guint heard = 0;
@@ -53,11 +39,10 @@ CliBegin *cli_begin_of_view(const Hactl__View *view)
     if (view->quorate || view->term || view->n_vms || !others->len || !view->self)
         return NULL;
     if (!member) /* a host that is starting up knows nothing of the others yet */
-        return begin_new(g_strdup("quorum is not known yet: this host is still connecting to the cluster"),
-            g_strdup("if this takes more than a minute, check 'systemctl status corosync pacemaker'"));
+        return BEGIN(ha_remedy("if this takes more than a minute, check `systemctl status corosync pacemaker`"),
+            "quorum is not known yet: this host is still connecting to the cluster");
     /* The others may be a running cluster that this host is about to join. */
-    return begin_new(
-        g_strdup_printf("the cluster has no quorum yet: this host sees %u of %u hosts", heard, (guint)view->n_nodes),
-        g_strdup_printf("run 'hactl join %s' on any missing host (%s) that has not joined the cluster yet", view->self,
-            others->str));
+    return BEGIN(ha_remedy("run `hactl join %s` on any missing host (%s) that has not joined the cluster yet",
+                     view->self, others->str),
+        "the cluster has no quorum yet: this host sees %u of %u hosts", heard, (guint)view->n_nodes);
 }

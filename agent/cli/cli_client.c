@@ -58,7 +58,7 @@ static void set_forbidden(const char *path, GError **error)
 
 static void set_connect_error(const char *path, int code, GError **error)
 {
-    g_autoptr(CliBegin) begin = cli_begin_here();
+    g_autoptr(HaFinding) begin = cli_begin_here();
     if (code == EACCES || code == EPERM)
         set_forbidden(path, error);
     else if (begin)

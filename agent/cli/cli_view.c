@@ -2,6 +2,8 @@
 #include "agent/cli/cli_view.h"
 
 #include "agent/cli/cli_error.h"
+#include "agent/core/ha_fence.h"
+#include "agent/core/model/ha_problem.h"
 #include "agent/core/model/ha_unknown.h"
 #include "agent/wire/wire_item.h"
 #include "agent/wire/wire_transfer.h"
@@ -135,4 +137,30 @@ char *cli_view_heartbeat(const Hactl__ViewNode *node)
 {
     HaBeatVerdict verdict = cli_view_beat(node);
     return ha_beat_sentence(&verdict);
+}
+
+HaRemedy cli_view_fence_remedy(const Hactl__View *view, const Hactl__ViewNode *node)
+{
+    HaFenceGap gap = (HaFenceGap)node->fence_gap;
+    HaFenceState state = gap == HA_FENCE_GAP_DISABLED ? HA_FENCE_DISABLED : HA_FENCE_FAILED;
+    for (gsize i = 0; i < view->n_fences; i++) {
+        const Hactl__ViewFence *fence = view->fences[i];
+        for (gsize j = 0; fence->state == state && j < fence->n_hosts; j++)
+            if (g_str_equal(fence->hosts[j], node->node))
+                return ha_fence_gap_remedy(gap, node->node, fence->name);
+    }
+    return ha_fence_gap_remedy(gap, node->node, NULL);
+}
+
+void cli_view_concern(const Hactl__Concern *concern, GPtrArray *findings)
+{
+    HaFinding *finding = ha_finding_add(findings, g_intern_string(concern->id), (HaFindingSeverity)concern->severity,
+        concern->subject ? concern->subject : "cluster", ha_remedy_received(concern->remedy), "%s",
+        concern->text ? concern->text : "");
+    if (concern->title && !ha_problem_find(concern->id, NULL)) /* hactld is newer */
+        finding->title = g_intern_string(concern->title);
+    if (concern->n_commands)
+        finding->commands = g_ptr_array_new_with_free_func(g_free);
+    for (gsize i = 0; i < concern->n_commands; i++)
+        g_ptr_array_add(finding->commands, g_strdup(concern->commands[i]));
 }

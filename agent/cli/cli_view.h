@@ -7,6 +7,7 @@
 #ifndef CLI_VIEW_H
 #define CLI_VIEW_H
 
+#include "agent/core/model/ha_finding.h"
 #include "agent/core/ha_core.h"
 #include "agent/core/model/ha_beat.h"
 #include "proto/hactl.pb-c.h"
@@ -53,5 +54,10 @@ HaBeatVerdict cli_view_beat(const Hactl__ViewNode *node);
 /** cli_view_heartbeat - what a lost node's heartbeat on storage tells. Returns: (transfer full) a clause; NULL when
  * nothing is known. */
 char *cli_view_heartbeat(const Hactl__ViewNode *node);
+
+/** cli_view_fence_remedy - how to make @node fenceable. It must have a fence_gap. */
+HaRemedy cli_view_fence_remedy(const Hactl__View *view, const Hactl__ViewNode *node);
+/** cli_view_concern - add a finding of hactld's health checks to @findings. */
+void cli_view_concern(const Hactl__Concern *concern, GPtrArray *findings);
 
 #endif

@@ -19,28 +19,42 @@ const char *ha_fence_gap_word(HaFenceGap gap)
     return words[gap];
 }
 
-const char *ha_fence_gap_text(HaFenceGap gap, const char **ret_remedy)
+const char *ha_fence_gap_text(HaFenceGap gap)
 {
-    static const struct {
-        const char *text, *remedy;
-    } table[HA_FENCE_GAPS] = {
-        [HA_FENCE_GAP_OFF] = {"fencing is disabled (stonith-enabled=false)",
-            "add a fence device for every host, then run 'crm_attribute --name stonith-enabled --update true'"},
-        [HA_FENCE_GAP_NO_DEVICE] = {"the cluster has no fence device",
-            "add a fence device for every host with 'hactl fence add NAME --agent=AGENT --host=NODE'"},
-        [HA_FENCE_GAP_UNCOVERED] = {"no fence device covers the host",
-            "add a device with 'hactl fence add NAME --agent=AGENT --host=NODE' ('hactl fence list' shows the existing ones)"},
-        [HA_FENCE_GAP_SELF] = {"only the host itself is allowed to use its fence device",
-            "remove the location constraints that ban the device from the other hosts"},
-        [HA_FENCE_GAP_DISABLED] = {"the host's fence device is disabled (target-role=Stopped)",
-            "enable the device with 'crm_resource --resource DEVICE --meta --delete-parameter target-role'"},
-        [HA_FENCE_GAP_FAILED] = {"the host's fence device is not responding",
-            "find the cause with 'hactl fence check', repair the device, then run 'crm_resource --cleanup -r DEVICE'"},
+    static const char *const texts[HA_FENCE_GAPS] = {
+        [HA_FENCE_GAP_OFF] = "fencing is disabled (stonith-enabled=false)",
+        [HA_FENCE_GAP_NO_DEVICE] = "the cluster has no fence device",
+        [HA_FENCE_GAP_UNCOVERED] = "no fence device covers the host",
+        [HA_FENCE_GAP_SELF] = "only the host itself is allowed to use its fence device",
+        [HA_FENCE_GAP_DISABLED] = "the host's fence device is disabled (target-role=Stopped)",
+        [HA_FENCE_GAP_FAILED] = "the host's fence device is not responding",
     };
     g_assert(gap > HA_FENCE_GAP_NONE && gap < HA_FENCE_GAPS);
-    if (ret_remedy)
-        *ret_remedy = table[gap].remedy;
-    return table[gap].text;
+    return texts[gap];
+}
+
+HaRemedy ha_fence_gap_remedy(HaFenceGap gap, const char *node, const char *device)
+{
+    device = device ? device : "DEVICE";
+    switch (gap) {
+    case HA_FENCE_GAP_OFF:
+        return ha_remedy("add a fence device for every host, then run `crm_attribute --name stonith-enabled --update true`");
+    case HA_FENCE_GAP_NO_DEVICE:
+        return ha_remedy("add a fence device for every host with `hactl fence add NAME --agent=AGENT --host=%s`", node);
+    case HA_FENCE_GAP_UNCOVERED:
+        return ha_remedy(
+            "add a device with `hactl fence add NAME --agent=AGENT --host=%s` (`hactl fence list` shows the existing ones)", node);
+    case HA_FENCE_GAP_SELF:
+        return ha_remedy("remove the location constraints that ban the device from the other hosts");
+    case HA_FENCE_GAP_DISABLED:
+        return ha_remedy("enable the device with `crm_resource --resource %s --meta --delete-parameter target-role`", device);
+    case HA_FENCE_GAP_FAILED:
+        return ha_remedy("find the cause with `hactl fence check`, repair the device, then run `crm_resource --cleanup -r %s`", device);
+    case HA_FENCE_GAP_NONE:
+    case HA_FENCE_GAPS:
+        break;
+    }
+    g_assert_not_reached();
 }
 
 const HaFenceAccess *ha_fence_bmc_of(const HaConfig *config, const char *node)
@@ -155,6 +169,15 @@ HaFenceGap ha_fence_gap_of(const HaConfig *config, const char *node)
     return gap_of(config, node, NULL);
 }
 
+HaRemedy ha_fence_remedy(const HaConfig *config, const char *node)
+{
+    HaFenceGap gap = ha_fence_gap_of(config, node);
+    for (guint i = 0; i < config->fences->len; i++)
+        if (gap_with(config, config->fences->pdata[i], node, NULL) == gap)
+            return ha_fence_gap_remedy(gap, node, ((const HaFenceDevice *)config->fences->pdata[i])->name);
+    return ha_fence_gap_remedy(gap, node, NULL);
+}
+
 const char *ha_fence_needed_by(const HaConfig *config, const HaFenceDevice *device)
 {
     for (guint i = 0; i < config->nodes->len; i++) {
@@ -186,20 +209,20 @@ char *ha_fence_qualify(const HaConfig *config, const char *capacity)
     if (gap == HA_FENCE_GAP_NONE || gap == HA_FENCE_GAP_OFF)
         return g_strdup(capacity);
     if (gap == HA_FENCE_GAP_NO_DEVICE)
-        return g_strdup_printf("no VM can be recovered: %s; with a fence device: %s", ha_fence_gap_text(gap, NULL), capacity);
+        return g_strdup_printf("no VM can be recovered: %s; with a fence device: %s", ha_fence_gap_text(gap), capacity);
     return g_strdup_printf(
-        "%s; but no VM can be recovered if %s fails: %s", capacity, node, ha_fence_gap_text(gap, NULL));
+        "%s; but no VM can be recovered if %s fails: %s", capacity, node, ha_fence_gap_text(gap));
 }
 
 gboolean ha_fence_permits(const HaConfig *config, char **ret_why)
 {
-    const char *node = NULL, *remedy = NULL;
+    const char *node = NULL;
     HaFenceGap gap = config->allow_unfenced ? HA_FENCE_GAP_NONE : ha_fence_gap(config, &node);
     if (gap == HA_FENCE_GAP_NONE)
         return TRUE;
-    const char *text = ha_fence_gap_text(gap, &remedy);
+    g_autofree char *remedy = ha_remedy_finish(ha_fence_remedy(config, node), NULL, NULL);
     if (ret_why)
-        *ret_why = g_strdup_printf("%s cannot be fenced: %s; %s", node, text, remedy);
+        *ret_why = g_strdup_printf("%s cannot be fenced: %s; %s", node, ha_fence_gap_text(gap), remedy);
     return FALSE;
 }
 

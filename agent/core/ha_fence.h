@@ -8,9 +8,10 @@
 #ifndef HA_FENCE_H
 #define HA_FENCE_H
 
+#include "agent/core/model/ha_remedy.h"
 #include "agent/core/model/ha_view.h"
 
-/* Why a node can't be fenced. Each has one sentence and one remedy (ha_fence_gap_text). */
+/* Why a node can't be fenced. Each has one sentence and one remedy. */
 typedef enum {
     HA_FENCE_GAP_NONE,
     HA_FENCE_GAP_OFF,       /* stonith-enabled=false */
@@ -23,8 +24,12 @@ typedef enum {
 } HaFenceGap;
 
 const char *ha_fence_gap_word(HaFenceGap gap);
-/** ha_fence_gap_text - one sentence: what is missing. @ret_remedy: nullable. Both static. @gap: not NONE. */
-const char *ha_fence_gap_text(HaFenceGap gap, const char **ret_remedy);
+/** ha_fence_gap_text - one sentence: what is missing. Static. @gap: not NONE. */
+const char *ha_fence_gap_text(HaFenceGap gap);
+/** ha_fence_gap_remedy - how to close it. @device: nullable; the one that is disabled or has failed. */
+HaRemedy ha_fence_gap_remedy(HaFenceGap gap, const char *node, const char *device);
+/** ha_fence_remedy - the same for the gap of @node, which must have one. */
+HaRemedy ha_fence_remedy(const HaConfig *config, const char *node);
 
 /** ha_fence_gap_cost - what comes of it, in a clause about the node. Static. */
 const char *ha_fence_gap_cost(HaFenceGap gap);

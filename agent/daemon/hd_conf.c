@@ -59,13 +59,7 @@ void hd_conf_look(HdDaemon *daemon)
 
 void hd_conf_fill(const HdConf *conf, HaReport *report)
 {
-    const GPtrArray *problems = ha_conf_problems(conf->read);
     g_autofree char *common = ha_conf_common(conf->read);
-    for (guint i = 0; i < problems->len; i++) {
-        const HaConfProblem *problem = problems->pdata[i];
-        g_autofree char *where = ha_conf_where(conf->path, problem), *number = g_strdup_printf("%02u", i);
-        g_autofree char *text = g_strdup_printf("%s: %s\n%s", where, problem->text, problem->fix);
-        g_ptr_array_add(report->facts, ha_fact_new("hactl-conf", number, text, problem->line));
-    }
+    ha_conf_facts(conf->read, conf->path, report->facts);
     g_ptr_array_add(report->facts, ha_fact_new("hactl-conf-differs", NULL, common, 0));
 }

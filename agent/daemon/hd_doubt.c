@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* VMs of this host that a migration may have left running on two. Migrations that an admin begins past the cluster have
  * nobody else to look after them. */
-#include "agent/core/ground/ha_ground_held.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/daemon/hd_daemon.h"
 
 /* Its word counts as much as that host's libvirt's: it may be out of reach from here. */

@@ -131,13 +131,12 @@ static void add_counts(const HdCounts *counts, GString *out)
 static void add_concerns(const HaView *view, GString *out)
 {
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
-    guint n[HA_GROUND_SEVERITIES] = {0};
-    for (guint i = 0; i < concerns->len; i++)
-        n[((const HaConcern *)concerns->pdata[i])->severity]++;
     family(out, "hactl_concerns", "gauge",
         "number of errors and warnings from the health checks of VMs, hosts and the cluster");
-    g_string_append_printf(out, "hactl_concerns{severity=\"error\"} %u\n", n[HA_GROUND_ERROR]);
-    g_string_append_printf(out, "hactl_concerns{severity=\"warning\"} %u\n", n[HA_GROUND_WARNING]);
+    g_string_append_printf(
+        out, "hactl_concerns{severity=\"error\"} %u\n", ha_findings_count(concerns, HA_FINDING_ERROR));
+    g_string_append_printf(
+        out, "hactl_concerns{severity=\"warning\"} %u\n", ha_findings_count(concerns, HA_FINDING_WARNING));
 }
 
 char *hd_metrics_text(const HaCore *core, const HdCounts *counts)

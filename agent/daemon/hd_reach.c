@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/daemon/hd_reach.h"
 
-#include "agent/core/ground/ha_ground_reach.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_networks.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/host/io_forward.h"

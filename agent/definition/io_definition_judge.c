@@ -22,14 +22,8 @@ typedef struct {
 
 /* ---- findings ---- */
 
-static void finding_free(gpointer data)
-{
-    IoFinding *finding = data;
-
-    g_free(finding->text);
-    g_free(finding->remedy);
-    g_free(finding);
-}
+#define FIND(judge, id, severity, ...)                                                                                 \
+    ha_finding_add((judge)->verdict->findings, id, severity, (judge)->verdict->name, __VA_ARGS__)
 
 void io_definition_verdict_free(IoDefinitionVerdict *verdict)
 {
@@ -41,30 +35,12 @@ void io_definition_verdict_free(IoDefinitionVerdict *verdict)
     g_free(verdict);
 }
 
-const char *io_finding_weight_word(IoFindingWeight weight)
+gboolean io_definition_blocks_live(const HaFinding *finding)
 {
-    static const char *const words[] = {
-        [IO_FINDING_NOTE] = "note", [IO_FINDING_WARNING] = "warning", [IO_FINDING_REFUSED] = "refused"};
+    static const char *const ids[] = {
+        "definition", "template", "local-disk", "filesystem", "unmigratable", "host-device", NULL};
 
-    return words[weight];
-}
-
-/* @text: taken over. Returns: borrowed. */
-static IoFinding *find(Judge *judge, const char *kind, IoFindingWeight weight, char *text, const char *remedy)
-{
-    IoFinding *finding = g_new0(IoFinding, 1);
-
-    finding->kind = kind;
-    finding->weight = weight;
-    finding->text = text;
-    finding->remedy = g_strdup(remedy);
-    g_ptr_array_add(judge->verdict->findings, finding);
-    return finding;
-}
-
-static void find_holding(Judge *judge, const char *kind, IoFindingWeight weight, char *text, const char *remedy)
-{
-    find(judge, kind, weight, text, remedy)->holds = TRUE;
+    return g_strv_contains(ids, finding->id);
 }
 
 static void judge_template(Judge *judge)
@@ -72,9 +48,8 @@ static void judge_template(Judge *judge)
     g_autofree char *template = ha_needs_template(judge->needs);
 
     if (template)
-        find_holding(judge, "template", IO_FINDING_REFUSED,
-            g_strdup_printf("the definition contains the unexpanded template placeholder %s", template),
-            "expand the template, and use the result");
+        FIND(judge, "template", HA_FINDING_ERROR, ha_remedy("expand the template, and use the result"),
+            "the definition contains the unexpanded template placeholder %s", template);
 }
 
 /* ---- disks ---- */
@@ -82,12 +57,12 @@ static void judge_template(Judge *judge)
 static void judge_local_disk(Judge *judge)
 {
     if (judge->needs->local_disk)
-        find_holding(judge, "local-disk", judge->allow_local ? IO_FINDING_WARNING : IO_FINDING_REFUSED,
-            g_strdup_printf("only one host can access the disk %s: the VM can migrate only with a storage migration, "
-                            "and cannot be recovered on another host",
-                judge->needs->local_disk),
-            judge->allow_local ? "put the image on shared storage"
-                               : "put the image on shared storage, or accept it with --allow-local-disk");
+        FIND(judge, "local-disk", judge->allow_local ? HA_FINDING_WARNING : HA_FINDING_ERROR,
+            judge->allow_local ? ha_remedy("put the image on shared storage")
+                               : ha_remedy("put the image on shared storage, or accept it with --allow-local-disk"),
+            "only one host can access the disk %s: the VM can migrate only with a storage migration, and cannot be "
+            "recovered on another host",
+            judge->needs->local_disk);
 }
 
 const char *io_definition_untrusted(const HaNeeds *needs, const IoDefinitionHost *host)
@@ -107,12 +82,12 @@ static void judge_trust(Judge *judge)
     const char *dir = io_definition_untrusted(judge->needs, judge->host);
 
     if (dir)
-        find_holding(judge, "filesystem", IO_FINDING_WARNING,
-            g_strdup_printf("libvirt does not recognize the filesystem of %s as shared and refuses to migrate the VM "
-                            "live, but the VM can still be recovered on another host",
-                dir),
-            "add the directory to shared_filesystems in " QEMU_CONF
-            " if your libvirt has that setting, or use NFS, CephFS, GFS2 or a network disk");
+        FIND(judge, "filesystem", HA_FINDING_WARNING,
+            ha_remedy("add the directory to shared_filesystems in " QEMU_CONF
+                      " if your libvirt has that setting, or use NFS, CephFS, GFS2 or a network disk"),
+            "libvirt does not recognize the filesystem of %s as shared and refuses to migrate the VM live, but the VM "
+            "can still be recovered on another host",
+            dir);
 }
 
 static void judge_media(Judge *judge, const xmlNode *disk)
@@ -124,16 +99,14 @@ static void judge_media(Judge *judge, const xmlNode *disk)
 
     if (key == NULL || !g_ptr_array_find_with_equal_func(judge->needs->storage, key, g_str_equal, NULL))
         return;
-    g_autofree char *remedy =
-        g_strcmp0(device, "cdrom") == 0
-            ? g_strdup_printf("copy the file to every host, or, if it is no longer needed, run 'virsh change-media %s "
-                              "%s --eject --live' and remove it with 'hactl vm edit'",
-                  judge->needs->name, target ? target : "sda")
-            : g_strdup("copy the file to every host");
-    find(judge, "media", IO_FINDING_NOTE,
-        g_strdup_printf("%s uses %s: the VM can migrate to and start on only those hosts that have this file",
-            g_strcmp0(device, "cdrom") == 0 ? "the CD drive" : "a read-only disk", file),
-        remedy);
+    HaRemedy remedy = g_strcmp0(device, "cdrom") == 0
+                          ? ha_remedy("copy the file to every host, or, if it is no longer needed, run `virsh "
+                                      "change-media {} %s --eject --live` and remove it with `hactl vm edit {}`",
+                                target ? target : "sda")
+                          : ha_remedy("copy the file to every host");
+    FIND(judge, "media", HA_FINDING_NOTE, remedy,
+        "%s uses %s: the VM can migrate to and start on only those hosts that have this file",
+        g_strcmp0(device, "cdrom") == 0 ? "the CD drive" : "a read-only disk", file);
 }
 
 static void judge_name(Judge *judge, const xmlNode *disk)
@@ -145,14 +118,12 @@ static void judge_name(Judge *judge, const xmlNode *disk)
     g_autofree char *lasting = judge->host->lasting ? judge->host->lasting(path) : NULL;
     if (lasting == NULL && g_str_has_prefix(path, "/dev/mapper/")) /* hosts may well call a map alike, by one list */
         return;
-    g_autofree char *remedy = lasting ? g_strdup_printf("use %s instead", lasting)
-                                      : g_strdup("use the disk's name in /dev/disk/by-id if it has one, or the backing "
-                                                 "file in the case of a loop device");
-    find(judge, "device-name", IO_FINDING_WARNING,
-        g_strdup_printf(
-            "%s may be a different disk on another host or after a reboot, and the VM will then not be started there",
-            path),
-        remedy);
+    HaRemedy remedy = lasting ? ha_remedy("use %s instead", lasting)
+                              : ha_remedy("use the disk's name in /dev/disk/by-id if it has one, or the backing file "
+                                          "in the case of a loop device");
+    FIND(judge, "device-name", HA_FINDING_WARNING, remedy,
+        "%s may be a different disk on another host or after a reboot, and the VM will then not be started there",
+        path);
 }
 
 static void judge_secret(Judge *judge, const xmlNode *disk)
@@ -163,10 +134,10 @@ static void judge_secret(Judge *judge, const xmlNode *disk)
 
     for (gsize i = 0; i < G_N_ELEMENTS(holders); i++) {
         if (io_xml_child(holders[i], "secret")) {
-            find(judge, "secret", IO_FINDING_NOTE,
-                g_strdup("a disk needs a secret, which libvirt stores separately on each host"),
-                "define the secret with the same UUID on every host, using 'virsh secret-define' and 'virsh "
-                "secret-set-value'");
+            FIND(judge, "secret", HA_FINDING_NOTE,
+                ha_remedy("define the secret with the same UUID on every host, using `virsh secret-define` and `virsh "
+                          "secret-set-value`"),
+                "a disk needs a secret, which libvirt stores separately on each host");
             return;
         }
     }
@@ -181,8 +152,8 @@ static void judge_nvram(Judge *judge)
     g_autofree char *path = io_definition_nvram_path(judge->root);
 
     if (judge->needs->nvram)
-        find(judge, "nvram", IO_FINDING_NOTE,
-            g_strdup_printf("the UEFI variables are stored locally on the VM's host (%s): " CARRIED, path), "");
+        FIND(judge, "nvram", HA_FINDING_NOTE, HA_NO_REMEDY,
+            "the UEFI variables are stored locally on the VM's host (%s): " CARRIED, path);
 }
 
 static void judge_tpm(Judge *judge, const xmlNode *tpm)
@@ -193,19 +164,19 @@ static void judge_tpm(Judge *judge, const xmlNode *tpm)
     g_autofree char *path = io_xml_copy_attr(io_xml_child(backend, "source"), "path");
 
     if (judge->needs->tpm)
-        find(judge, "tpm-state", IO_FINDING_NOTE,
-            g_strdup_printf("the TPM state is stored locally on the VM's host (%s): " CARRIED, judge->needs->tpm), "");
+        FIND(judge, "tpm-state", HA_FINDING_NOTE, HA_NO_REMEDY,
+            "the TPM state is stored locally on the VM's host (%s): " CARRIED, judge->needs->tpm);
     else if (g_strcmp0(type, "emulator") == 0 && g_strcmp0(kept, "no") == 0)
-        find(judge, "tpm-state", IO_FINDING_WARNING,
-            g_strdup("the TPM has persistent_state='no': its state is lost at every stop, and BitLocker or LUKS will "
-                     "ask for the recovery key"),
-            "set persistent_state='yes'");
+        FIND(judge, "tpm-state", HA_FINDING_WARNING, ha_remedy("set persistent_state='yes'"),
+            "the TPM has persistent_state='no': its state is lost at every stop, and BitLocker or LUKS will ask for "
+            "the recovery key");
     else if (path && !judge->host->is_shared(path))
-        find(judge, "tpm-state", IO_FINDING_WARNING,
-            g_strdup_printf("the TPM state is stored on only one host (%s): it is lost if that host fails, and "
-                            "BitLocker or LUKS will ask for the recovery key",
-                path),
-            "remove <source> so that hactl replicates the state to every host, or put the state on shared storage");
+        FIND(judge, "tpm-state", HA_FINDING_WARNING,
+            ha_remedy(
+                "remove <source> so that hactl replicates the state to every host, or put the state on shared storage"),
+            "the TPM state is stored on only one host (%s): it is lost if that host fails, and BitLocker or LUKS will "
+            "ask for the recovery key",
+            path);
 }
 
 /* ---- what hactl writes into the definition ---- */
@@ -215,9 +186,8 @@ static void judge_mac(Judge *judge, const xmlNode *interface)
     g_autofree char *mac = io_xml_copy_attr(io_xml_child(interface, "mac"), "address");
 
     if (mac == NULL)
-        find(judge, "mac", IO_FINDING_NOTE,
-            g_strdup("a network interface has no <mac>: hactl assigns a permanent address, derived from the VM's UUID"),
-            "");
+        FIND(judge, "mac", HA_FINDING_NOTE, HA_NO_REMEDY,
+            "a network interface has no <mac>: hactl assigns a permanent address, derived from the VM's UUID");
 }
 
 static void judge_genid(Judge *judge)
@@ -226,8 +196,8 @@ static void judge_genid(Judge *judge)
     g_autofree char *id = io_xml_copy_content(genid);
 
     if (genid && *id == '\0')
-        find(judge, "genid", IO_FINDING_NOTE,
-            g_strdup("<genid> is empty: hactl assigns a permanent ID, derived from the VM's UUID"), "");
+        FIND(judge, "genid", HA_FINDING_NOTE, HA_NO_REMEDY,
+            "<genid> is empty: hactl assigns a permanent ID, derived from the VM's UUID");
 }
 
 static void judge_machine(Judge *judge)
@@ -235,11 +205,10 @@ static void judge_machine(Judge *judge)
     g_autofree char *machine = io_xml_copy_attr(io_xml_path(judge->root, "os", "type", NULL), "machine");
 
     if (io_definition_is_alias(machine))
-        find(judge, "machine", IO_FINDING_NOTE,
-            g_strdup_printf("the machine type %s is an alias whose meaning changes with each QEMU release: hactl "
-                            "replaces it with the versioned name that it has on the host where the VM is added",
-                machine ? machine : "(default)"),
-            "add the VM on the host with the oldest QEMU");
+        FIND(judge, "machine", HA_FINDING_NOTE, ha_remedy("add the VM on the host with the oldest QEMU"),
+            "the machine type %s is an alias whose meaning changes with each QEMU release: hactl replaces it with the "
+            "versioned name that it has on the host where the VM is added",
+            machine ? machine : "(default)");
 }
 
 /* ---- the rest ---- */
@@ -247,16 +216,16 @@ static void judge_machine(Judge *judge)
 static void judge_device(Judge *judge)
 {
     g_autofree char *blocker = io_definition_blocker(judge->root);
-    const char *cut = blocker ? strstr(blocker, "; ") : NULL;
+    g_autofree char *what = NULL;
+    const char *remedy = ha_remedy_split(blocker, HA_SPLIT_FIRST, &what);
 
-    if (cut)
-        find_holding(judge, "unmigratable", IO_FINDING_WARNING, g_strndup(blocker, (gsize)(cut - blocker)), cut + 2);
+    if (*remedy)
+        FIND(judge, "unmigratable", HA_FINDING_WARNING, ha_remedy_received(remedy), "%s", what);
     if (judge->needs->host_device && !g_str_has_prefix(judge->needs->host_device, HA_BLOCK_UNMIGRATABLE))
-        find_holding(judge, "host-device", IO_FINDING_WARNING,
-            g_strdup_printf(
-                "the VM uses %s, which is tied to its host: the VM cannot migrate live", judge->needs->host_device),
-            "detach the device, give a network card a <teaming> partner, or set evacuation=live-or-restart in the VM's "
-            "group so that a drain restarts the VM");
+        FIND(judge, "host-device", HA_FINDING_WARNING,
+            ha_remedy("detach the device, give a network card a <teaming> partner, or set evacuation=live-or-restart "
+                      "in the VM's group so that a drain restarts the VM"),
+            "the VM uses %s, which is tied to its host: the VM cannot migrate live", judge->needs->host_device);
 }
 
 static void judge_poweroff(Judge *judge)
@@ -264,10 +233,9 @@ static void judge_poweroff(Judge *judge)
     g_autofree char *action = io_xml_copy_content(io_xml_child(judge->root, "on_poweroff"));
 
     if (g_strcmp0(action, "restart") == 0)
-        find(judge, "on-poweroff", IO_FINDING_WARNING,
-            g_strdup("<on_poweroff> is restart: the VM starts again after every shutdown request, until it is forcibly "
-                     "powered off"),
-            "set <on_poweroff>destroy</on_poweroff>");
+        FIND(judge, "on-poweroff", HA_FINDING_WARNING, ha_remedy("set <on_poweroff>destroy</on_poweroff>"),
+            "<on_poweroff> is restart: the VM starts again after every shutdown request, until it is forcibly powered "
+            "off");
 }
 
 static void judge_reboot(Judge *judge)
@@ -275,11 +243,10 @@ static void judge_reboot(Judge *judge)
     g_autofree char *action = io_xml_copy_content(io_xml_child(judge->root, "on_reboot"));
 
     if (action && strcmp(action, "restart") != 0)
-        find(judge, "on-reboot", IO_FINDING_WARNING,
-            g_strdup_printf("<on_reboot> is %s, as virt-install sets it for an installation: outside the cluster the "
-                            "VM stops when its guest reboots, but the cluster overrides the setting with restart",
-                action),
-            "set <on_reboot>restart</on_reboot>");
+        FIND(judge, "on-reboot", HA_FINDING_WARNING, ha_remedy("set <on_reboot>restart</on_reboot>"),
+            "<on_reboot> is %s, as virt-install sets it for an installation: outside the cluster the VM stops when its "
+            "guest reboots, but the cluster overrides the setting with restart",
+            action);
 }
 
 /* The very host where the definition is judged may be one that can't run it. */
@@ -288,13 +255,12 @@ static void judge_host(Judge *judge)
     for (guint i = 0; judge->host->lack && i < judge->needs->storage->len; i++) {
         const char *key = judge->needs->storage->pdata[i];
         g_autofree char *lack = ha_needs_is_hosts(key) ? judge->host->lack(key) : NULL;
-        const char *cut = lack ? strstr(lack, "; ") : NULL;
+        g_autofree char *what = NULL;
+        const char *remedy = ha_remedy_split(lack, HA_SPLIT_FIRST, &what);
 
         if (lack)
-            find(judge, "host-lacks", IO_FINDING_WARNING,
-                g_strdup_printf(
-                    "this host cannot run the VM: %.*s", (int)(cut ? cut - lack : (gssize)strlen(lack)), lack),
-                cut ? cut + 2 : "");
+            FIND(judge, "host-lacks", HA_FINDING_WARNING, ha_remedy_received(remedy), "this host cannot run the VM: %s",
+                what);
     }
 }
 
@@ -304,11 +270,9 @@ static void judge_files(Judge *judge)
 
     io_definition_files(judge->root, named);
     for (guint i = 0; i < named->storage->len; i++)
-        find(judge, "file", IO_FINDING_NOTE,
-            g_strdup_printf(
-                "the VM needs the file %s: it can migrate to and start on only those hosts that have this file",
-                (const char *)named->storage->pdata[i] + strlen(HA_NEEDS_FILE)),
-            "copy the file to every host");
+        FIND(judge, "file", HA_FINDING_NOTE, ha_remedy("copy the file to every host"),
+            "the VM needs the file %s: it can migrate to and start on only those hosts that have this file",
+            (const char *)named->storage->pdata[i] + strlen(HA_NEEDS_FILE));
 }
 
 static void judge_processor(Judge *judge)
@@ -316,28 +280,26 @@ static void judge_processor(Judge *judge)
     g_autofree char *mode = io_xml_copy_attr(io_xml_child(judge->root, "cpu"), "mode");
 
     if (g_strcmp0(mode, "host-passthrough") == 0 || g_strcmp0(mode, "maximum") == 0)
-        find(judge, "processor", IO_FINDING_NOTE,
-            g_strdup_printf("the CPU mode is %s: the VM can migrate live only between hosts with identical CPUs", mode),
-            "if the hosts' CPUs differ, run 'hactl vm set VM --cpu=cluster' to use a CPU model that all of them "
-            "support");
+        FIND(judge, "processor", HA_FINDING_NOTE,
+            ha_remedy("if the hosts' CPUs differ, run `hactl vm set {} --cpu=cluster` to use a CPU model that all of "
+                      "them support"),
+            "the CPU mode is %s: the VM can migrate live only between hosts with identical CPUs", mode);
 }
 
 static void judge_pages(Judge *judge)
 {
     if (judge->needs->huge_pages)
-        find(judge, "huge-pages", IO_FINDING_NOTE,
-            g_strdup("the VM uses huge pages: it can migrate to and start on only those hosts that have reserved "
-                     "enough of them"),
-            "reserve huge pages with vm.nr_hugepages on every host that may run the VM");
+        FIND(judge, "huge-pages", HA_FINDING_NOTE,
+            ha_remedy("reserve huge pages with vm.nr_hugepages on every host that may run the VM"),
+            "the VM uses huge pages: it can migrate to and start on only those hosts that have reserved enough of "
+            "them");
 }
 
 static void judge_pinning(Judge *judge)
 {
     if (io_xml_path(judge->root, "cputune", "vcpupin", NULL) || io_xml_path(judge->root, "numatune", "memory", NULL))
-        find(judge, "pinning", IO_FINDING_NOTE,
-            g_strdup("the VM is pinned to specific CPUs or NUMA nodes: every host needs CPUs and NUMA nodes with those "
-                     "numbers"),
-            "remove the pinning, or use hosts with the same topology");
+        FIND(judge, "pinning", HA_FINDING_NOTE, ha_remedy("remove the pinning, or use hosts with the same topology"),
+            "the VM is pinned to specific CPUs or NUMA nodes: every host needs CPUs and NUMA nodes with those numbers");
 }
 
 static void judge_interface(Judge *judge, const xmlNode *interface)
@@ -348,11 +310,10 @@ static void judge_interface(Judge *judge, const xmlNode *interface)
     judge_mac(judge, interface);
     if (g_strcmp0(type, "network") != 0 || network == NULL)
         return;
-    g_autofree char *remedy =
-        g_strdup_printf("run 'virsh net-start %s' and 'virsh net-autostart %s' on every host", network, network);
-    find(judge, "network", IO_FINDING_NOTE,
-        g_strdup_printf("the VM needs the libvirt network %s to be active on every host that may run it", network),
-        remedy);
+    HaRemedy remedy =
+        ha_remedy("run `virsh net-start %s` and `virsh net-autostart %s` on every host", network, network);
+    FIND(judge, "network", HA_FINDING_NOTE, remedy,
+        "the VM needs the libvirt network %s to be active on every host that may run it", network);
 }
 
 static void judge_graphics(Judge *judge, const xmlNode *graphics)
@@ -364,16 +325,13 @@ static void judge_graphics(Judge *judge, const xmlNode *graphics)
     const char *at = address ? address : attribute;
 
     if (io_definition_is_hosts_address(at))
-        find(judge, "graphics-address", IO_FINDING_WARNING,
-            g_strdup_printf(
-                "the console listens on %s, an address that only one host has: the VM cannot run on any other host",
-                at),
-            "listen on 0.0.0.0 (with a password or a firewall) or on 127.0.0.1");
+        FIND(judge, "graphics-address", HA_FINDING_WARNING,
+            ha_remedy("listen on 0.0.0.0 (with a password or a firewall) or on 127.0.0.1"),
+            "the console listens on %s, an address that only one host has: the VM cannot run on any other host", at);
     if (port)
-        find(judge, "graphics-port", IO_FINDING_WARNING,
-            g_strdup_printf(
-                "the console has the fixed port %s: the VM cannot run on a host where another VM uses that port", port),
-            "set autoport='yes' and remove the port, or give each VM in the cluster its own port");
+        FIND(judge, "graphics-port", HA_FINDING_WARNING,
+            ha_remedy("set autoport='yes' and remove the port, or give each VM in the cluster its own port"),
+            "the console has the fixed port %s: the VM cannot run on a host where another VM uses that port", port);
 }
 
 /* libvirt writes the first serial port once more, as a console. */
@@ -386,17 +344,15 @@ static void judge_chardev(Judge *judge, const xmlNode *device)
     if (io_xml_is(device, "console") && io_xml_child(device->parent, "serial"))
         return;
     if (io_definition_is_hosts_address(address))
-        find(judge, "listen-address", IO_FINDING_WARNING,
-            g_strdup_printf(
-                "the %s device listens on %s, an address that only one host has: the VM cannot run on any other host",
-                kind, address),
-            "listen on 0.0.0.0 (behind a firewall) or on 127.0.0.1");
+        FIND(judge, "listen-address", HA_FINDING_WARNING,
+            ha_remedy("listen on 0.0.0.0 (behind a firewall) or on 127.0.0.1"),
+            "the %s device listens on %s, an address that only one host has: the VM cannot run on any other host", kind,
+            address);
     if (port)
-        find(judge, "listen-port", IO_FINDING_WARNING,
-            g_strdup_printf("the %s device listens on the fixed port %s: the VM cannot run on a host where another VM "
-                            "uses that port",
-                kind, port),
-            "give each VM in the cluster its own port, or set type='pty' and use 'virsh console'");
+        FIND(judge, "listen-port", HA_FINDING_WARNING,
+            ha_remedy("give each VM in the cluster its own port, or set type='pty' and use `virsh console`"),
+            "the %s device listens on the fixed port %s: the VM cannot run on a host where another VM uses that port",
+            kind, port);
 }
 
 static void judge_hostdev(Judge *judge, const xmlNode *hostdev)
@@ -404,11 +360,11 @@ static void judge_hostdev(Judge *judge, const xmlNode *hostdev)
     g_autofree char *key = io_definition_usb_key(hostdev);
 
     if (key && !io_definition_stays(hostdev))
-        find(judge, "usb", IO_FINDING_NOTE,
-            g_strdup_printf("the VM uses the USB device %s: it can migrate to and start on only those hosts that have "
-                            "such a device",
-                key + strlen(HA_NEEDS_USB)),
-            "plug such a device into every host, or set startupPolicy='optional' if the VM can run without it");
+        FIND(judge, "usb", HA_FINDING_NOTE,
+            ha_remedy(
+                "plug such a device into every host, or set startupPolicy='optional' if the VM can run without it"),
+            "the VM uses the USB device %s: it can migrate to and start on only those hosts that have such a device",
+            key + strlen(HA_NEEDS_USB));
 }
 
 static void judge_disk(Judge *judge, const xmlNode *disk)
@@ -451,28 +407,22 @@ static void judge_all(Judge *judge)
 /* "WHAT; REMEDY", as every refusal of io_definition_parse reads. */
 static void refuse(Judge *judge, const GError *error)
 {
-    const char *cut = strstr(error->message, "; ");
-    char *text = cut ? g_strndup(error->message, (gsize)(cut - error->message)) : g_strdup(error->message);
+    g_autofree char *what = NULL;
+    const char *remedy = ha_remedy_split(error->message, HA_SPLIT_FIRST, &what);
 
-    find_holding(judge, "definition", IO_FINDING_REFUSED, text, cut ? cut + 2 : "");
-}
-
-static gint heaviest_first(gconstpointer a, gconstpointer b)
-{
-    const IoFinding *x = *(const IoFinding *const *)a, *y = *(const IoFinding *const *)b;
-
-    return (gint)y->weight - (gint)x->weight;
+    FIND(judge, "definition", HA_FINDING_ERROR, ha_remedy_received(remedy), "%s", what);
 }
 
 static void sum_up(IoDefinitionVerdict *verdict)
 {
     verdict->live = TRUE;
-    g_ptr_array_sort(verdict->findings, heaviest_first); /* stable */
+    verdict->severity = HA_FINDING_NOTE;
+    ha_findings_sort(verdict->findings);
     for (guint i = 0; i < verdict->findings->len; i++) {
-        const IoFinding *finding = verdict->findings->pdata[i];
+        const HaFinding *finding = verdict->findings->pdata[i];
 
-        verdict->weight = MAX(verdict->weight, finding->weight);
-        verdict->live = verdict->live && !finding->holds;
+        verdict->severity = MIN(verdict->severity, finding->severity);
+        verdict->live = verdict->live && !io_definition_blocks_live(finding);
     }
 }
 
@@ -485,7 +435,7 @@ IoDefinitionVerdict *io_definition_judge(const char *xml, gsize len, const IoDef
     verdict->disks = io_definition_items_new();
     verdict->networks = io_definition_items_new();
     verdict->devices = io_definition_items_new();
-    verdict->findings = g_ptr_array_new_with_free_func(finding_free);
+    verdict->findings = ha_findings_new();
     g_autoptr(HaNeeds) needs = io_definition_parse(xml, len, host->is_shared, &error);
     g_autoptr(xmlDoc) doc = len > 0 && len <= HA_DEFINITION_BYTES_MAX ? io_definition_document(xml, len, NULL) : NULL;
     judge.root = doc ? xmlDocGetRootElement(doc) : NULL;

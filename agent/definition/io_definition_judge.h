@@ -6,21 +6,8 @@
 #ifndef IO_DEFINITION_JUDGE_H
 #define IO_DEFINITION_JUDGE_H
 
+#include "agent/core/model/ha_finding.h"
 #include "agent/definition/io_definition.h"
-
-typedef enum {
-    IO_FINDING_NOTE,    /* hactl sees to it, or it is good to know */
-    IO_FINDING_WARNING, /* accepted; something may be lost or not work */
-    IO_FINDING_REFUSED,
-} IoFindingWeight;
-
-typedef struct {
-    const char *kind; /* static, a stable word: "local-disk", "nvram", ... */
-    IoFindingWeight weight;
-    gboolean holds; /* it keeps the VM from moving live */
-    char *text;     /* what, and why that matters */
-    char *remedy;   /* what the admin can do; "" when nothing is asked of him */
-} IoFinding;
 
 /* A disk, a network interface or another device, as the definition has it. */
 typedef struct {
@@ -30,13 +17,13 @@ typedef struct {
 } IoDefinitionItem;
 
 typedef struct {
-    char *name; /* nullable: it has none, or is no XML */
-    IoFindingWeight weight;
-    gboolean live;       /* it may move live between hosts that have what it needs */
-    GPtrArray *disks;    /* IoDefinitionItem* */
-    GPtrArray *networks; /* IoDefinitionItem* */
-    GPtrArray *devices;  /* IoDefinitionItem* */
-    GPtrArray *findings; /* IoFinding*, the heaviest first */
+    char *name;                 /* nullable: it has none, or is no XML */
+    HaFindingSeverity severity; /* of the worst finding; with an error the definition is refused */
+    gboolean live;              /* it may move live between hosts that have what it needs */
+    GPtrArray *disks;           /* IoDefinitionItem* */
+    GPtrArray *networks;        /* IoDefinitionItem* */
+    GPtrArray *devices;         /* IoDefinitionItem* */
+    GPtrArray *findings;        /* HaFinding*, the worst first */
 } IoDefinitionVerdict;
 
 /* What can be asked of the host where the definition is judged. */
@@ -63,7 +50,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoDefinitionVerdict, io_definition_verdict_free)
  * Returns: (transfer none) nullable. */
 const char *io_definition_untrusted(const HaNeeds *needs, const IoDefinitionHost *host);
 
-/** io_finding_weight_word - "note", "warning", "refused". */
-const char *io_finding_weight_word(IoFindingWeight weight);
+/** io_definition_blocks_live - does this finding of a verdict keep the VM from migrating live? */
+gboolean io_definition_blocks_live(const HaFinding *finding);
 
 #endif

@@ -50,7 +50,7 @@ Hactl__Concern **wire_concern_put(WireArena *arena, const GPtrArray *concerns, g
     Hactl__Concern *structs = wire_arena_array(arena, n, sizeof *structs);
     Hactl__Concern **pointers = wire_arena_pointers(arena, n);
     for (gsize i = 0; i < n; i++) {
-        const HaConcern *source = concerns->pdata[i];
+        const HaFinding *source = concerns->pdata[i];
         hactl__concern__init(&structs[i]);
         structs[i].id = (char *)source->id;
         structs[i].severity = source->severity;
@@ -58,6 +58,10 @@ Hactl__Concern **wire_concern_put(WireArena *arena, const GPtrArray *concerns, g
         structs[i].subject = label(arena, source->subject, WIRE_LABEL_MAX);
         structs[i].text = wire_item_prose(arena, source->text);
         structs[i].remedy = wire_item_prose(arena, source->remedy);
+        structs[i].n_commands = source->commands ? source->commands->len : 0;
+        structs[i].commands = wire_arena_pointers(arena, structs[i].n_commands);
+        for (gsize j = 0; j < structs[i].n_commands; j++)
+            structs[i].commands[j] = wire_item_prose(arena, source->commands->pdata[j]);
         pointers[i] = &structs[i];
     }
     *ret_n = n;
@@ -67,7 +71,7 @@ Hactl__Concern **wire_concern_put(WireArena *arena, const GPtrArray *concerns, g
 gboolean wire_concern_check(Hactl__Concern *const *concerns, gsize n, GError **error)
 {
     for (gsize i = 0; i < n; i++)
-        if (!wire_text_below("view.concerns.severity", concerns[i]->severity, HA_GROUND_SEVERITIES, error))
+        if (!wire_text_below("view.concerns.severity", concerns[i]->severity, HA_FINDING_SEVERITIES, error))
             return FALSE;
     return TRUE;
 }

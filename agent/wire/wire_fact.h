@@ -17,7 +17,7 @@ Hactl__Fact **wire_fact_put(WireArena *arena, const GPtrArray *facts, gsize *ret
 /** wire_fact_take - add to @to, which the caller sorts. */
 gboolean wire_fact_take(Hactl__Fact *const *facts, gsize n, GPtrArray *to, GError **error);
 
-/** wire_concern_put - @concerns: HaConcern*, outlives the message. */
+/** wire_concern_put - @concerns: HaFinding*, outlives the message. */
 Hactl__Concern **wire_concern_put(WireArena *arena, const GPtrArray *concerns, gsize *ret_n);
 /** wire_concern_check - the client's side: are the enumerations in range? */
 gboolean wire_concern_check(Hactl__Concern *const *concerns, gsize n, GError **error);

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_start_failed.h"
-#include "agent/core/ground/ha_ground_uuid.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_beat.h"

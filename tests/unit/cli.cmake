@@ -1,6 +1,6 @@
 # hactl: its pure parts by themselves, and the program against a hactld that the test plays.
 set(HA_CLI_TESTS ${CMAKE_CURRENT_LIST_DIR}/cli)
-foreach(name cli_format cli_options cli_reference cli_show cli_job cli_group cli_hardware)
+foreach(name cli_format cli_options cli_problems cli_reference cli_show cli_job cli_group cli_hardware)
     ha_unit_test(${name} ha_cli)
     target_sources(test_${name} PRIVATE ${HA_CLI_TESTS}/cli_fixture.c ${HA_CLI_TESTS}/cli_schema.c)
 endforeach()
@@ -20,6 +20,6 @@ ha_unit_test(cli_time ha_cli)
 ha_unit_test(cli_revision ha_cli)
 ha_unit_test(cli_remedy ha_cli)
 
-# Regenerates docs/commands.md and the commands in docs/man/hactl.8.
+# Regenerates docs/commands.md, docs/troubleshooting.md and the commands in docs/man/hactl.8.
 add_custom_target(reference COMMAND ${CMAKE_COMMAND} -E env HACTL_UPDATE_GOLDEN=1 $<TARGET_FILE:test_cli_reference>
     DEPENDS test_cli_reference)

@@ -154,7 +154,8 @@ void cli_help(const CliVerb *const *all, GString *out)
                          "  hactl drain node3 --dry-run      # what would a drain do?\n"
                          "  hactl drain node3                # migrate all VMs off node3\n"
                          "  hactl undrain node3 --return     # migrate them back\n"
-                         "\nA command's options and examples: hactl help COMMAND. The manual: man hactl.\n");
+                         "\nA command's options and examples: hactl help COMMAND. The manual: man hactl.\n"
+                         "The problems that hactl reports: hactl help problems.\n");
 }
 
 /* "hactl migrate {0} --to {1}" with what was typed; in "--{1}" it has to be an option's name. Returns: (transfer full),

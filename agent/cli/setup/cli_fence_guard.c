@@ -32,7 +32,6 @@ static gboolean quorate_without(const Hactl__View *view)
 static char *refusal(const Hactl__View *view, const Hactl__ViewNode *node, gboolean with_vms)
 {
     const Hactl__ViewNode *away = another_away(view, node->node);
-    const char *remedy = NULL;
     if (g_strcmp0(view->self, node->node) == 0)
         return g_strdup_printf("%s is the local host; run this command on another host", node->node);
     if (node->state != HA_NODE_ONLINE)
@@ -44,8 +43,8 @@ static char *refusal(const Hactl__View *view, const Hactl__ViewNode *node, gbool
     if (!quorate_without(view))
         return g_strdup("the cluster would lose quorum without the host; add a host or a quorum device first");
     if (node->fence_gap != HA_FENCE_GAP_NONE) {
-        const char *text = ha_fence_gap_text((HaFenceGap)node->fence_gap, &remedy);
-        return g_strdup_printf("%s; %s", text, remedy);
+        g_autofree char *remedy = ha_remedy_finish(cli_view_fence_remedy(view, node), NULL, NULL);
+        return g_strdup_printf("%s; %s", ha_fence_gap_text((HaFenceGap)node->fence_gap), remedy);
     }
     if (node->n_vms > 0 && !with_vms)
         return g_strdup_printf("%u VM%s running on the host and would be powered off; run 'hactl drain %s' first, or add --force-with-vms",

@@ -87,7 +87,7 @@ gboolean cli_setup_files(const char *conf, GBytes *key, guint64 ipc_buffer_bytes
 /* Says which hosts quorum is waiting for. */
 static char *hosts_missing(const Hactl__View *view)
 {
-    g_autoptr(CliBegin) begin = cli_begin_of_view(view);
+    g_autoptr(HaFinding) begin = cli_begin_of_view(view);
     const char *count = begin ? strchr(begin->text, ':') : NULL;
     return count ? g_strdup_printf("quorum%s; %s", count, begin->remedy)
                  : g_strdup("quorum: more of the cluster's hosts must be online and have joined");

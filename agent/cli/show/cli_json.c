@@ -65,25 +65,6 @@ static void add_names(JsonBuilder *json, const char *name, char *const *names, g
     json_builder_end_array(json);
 }
 
-void cli_json_problems(JsonBuilder *json, const Hactl__View *view)
-{
-    g_autoptr(GPtrArray) problems = cli_problem_list(view);
-    json_builder_begin_array(json);
-    for (guint i = 0; i < problems->len; i++) {
-        const CliProblem *problem = problems->pdata[i];
-        json_builder_begin_object(json);
-        cli_json_text(json, "severity", cli_severity_word(problem->severity));
-        cli_json_text(json, "kind", problem->kind);
-        cli_json_text(json, "subject", problem->subject);
-        cli_json_text(json, "node", problem->node);
-        add_names(json, "vms", (char *const *)problem->vms->pdata, problem->vms->len);
-        cli_json_text(json, "text", problem->text);
-        cli_remedy_json(json, problem->remedy);
-        json_builder_end_object(json);
-    }
-    json_builder_end_array(json);
-}
-
 /* ---- nodes ---- */
 
 static void add_storage(JsonBuilder *json, const Hactl__Report *report)
@@ -319,7 +300,7 @@ static void add_plan_move(JsonBuilder *json, const Hactl__PlanMove *move)
     cli_json_text(json, "reason", ha_reason_word((HaReason)move->reason));
     cli_json_text(json, "block", ha_block_word((HaBlock)move->block));
     cli_json_text(json, "detail", move->detail);
-    cli_remedy_json(json, move->remedy);
+    cli_remedy_json(json, move->remedy, NULL);
     cli_json_known(json, "mem_mib", move->mem_mib > 0, (gint64)move->mem_mib);
     cli_json_known(json, "estimate_ms", move->block == HA_BLOCK_NONE, move->estimate_ms);
     cli_outlook_json(json, move->block == HA_BLOCK_NONE ? move->outlook : NULL);
@@ -358,7 +339,7 @@ void cli_json_status(JsonBuilder *json, const Hactl__View *view)
     json_builder_begin_object(json);
     add_cluster(json, view);
     json_builder_set_member_name(json, "problems");
-    cli_json_problems(json, view);
+    cli_problem_json(json, view);
     json_builder_set_member_name(json, "nodes");
     cli_json_nodes(json, view);
     json_builder_set_member_name(json, "vms");

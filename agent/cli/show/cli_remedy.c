@@ -5,66 +5,54 @@
 
 #include <string.h>
 
-static const char *const tools[] = {"hactl", "virsh", "crm_mon", "crm_resource", "crm_attribute", "crm_simulate",
-    "systemctl", "journalctl", "pcs", "umount", "swapoff", "mdadm", "vgchange", "iscsiadm", NULL};
-
-static const char *const verbs[] = {"alert", "apply", "balance", "capacity", "check", "compat", "diff", "drain",
-    "events", "explain", "export", "failover", "fence", "group", "health", "init", "join", "migrate", "node", "notify",
-    "pki", "pool", "quorum", "status", "undrain", "vm", NULL};
+static const char *const programs[] = {"hactl ", "virsh ", "crm_mon ", "crm_resource ", "crm_attribute ",
+    "crm_simulate ", "systemctl ", "journalctl ", "pcs ", "umount ", "swapoff ", "mdadm ", "vgchange ", "iscsiadm ",
+    NULL};
 
 /* What a sentence goes on with behind a command that stands in it without quotes. */
 static const char *const afterwards[] = {
-    " on the ", " on each ", " if ", " when ", " where ", " and ", " or ", " starts ", NULL};
+    "; ", ", ", "(", ")", " on the ", " on each ", " if ", " when ", " where ", " and ", " or ", " starts ", NULL};
 
-const char *const *cli_remedy_verbs(void)
+static const CliVerb *const *verbs;
+
+void cli_remedy_init(const CliVerb *const *all)
 {
-    return verbs;
+    verbs = all;
 }
 
-static gboolean is_one_of(const char *const *words, const char *at, gsize len)
+static gboolean is_verb(const char *at)
 {
-    for (guint i = 0; words[i]; i++)
-        if (strlen(words[i]) == len && strncmp(words[i], at, len) == 0)
+    gsize len = strcspn(at, " ,;:.()");
+    for (guint i = 0; verbs && verbs[i]; i++)
+        if (strcspn(verbs[i]->name, " ") == len && strncmp(verbs[i]->name, at, len) == 0)
             return TRUE;
     return FALSE;
 }
 
-static gboolean begins_command(const char *at)
+static gboolean begins_with(const char *at, const char *const *words)
 {
-    gsize len = strcspn(at, " ");
-    if (!at[len] || !is_one_of(tools, at, len))
-        return FALSE;
-    const char *next = at + len + 1;
-    return !g_str_has_prefix(at, "hactl ") || is_one_of(verbs, next, strcspn(next, " ,;:.()'`"));
+    for (; *words; words++)
+        if (strncmp(at, *words, strlen(*words)) == 0)
+            return TRUE;
+    return FALSE;
 }
 
-/* An argument may have quotes of its own (ha_vm_name_typed): 'hactl vm start "Bob's"', 'hactl vm start 'a$b''. */
-static const char *end_of_quoted(const char *at, char quote)
+/* @at: inside a command. Returns: the next character, or the one behind a quoted argument (ha_vm_name_typed). */
+static const char *step(const char *at)
 {
-    for (; *at; at++) {
-        gboolean escaped = g_str_has_prefix(at, "\\''"); /* as in 'a'\''b' */
-        gboolean opens = escaped || *at == '"' || (*at == '\'' && at[-1] == ' ');
-        const char *start = escaped ? at + 2 : at, *closing = opens ? strchr(start + 1, *start) : NULL;
-        if (closing)
-            at = closing;
-        else if (*at == quote)
-            break;
-    }
-    return at;
+    const char *end = at[-1] == ' ' && strchr("\"'", *at) ? strchr(at + 1, *at) : NULL;
+    while (end && g_str_has_prefix(end, "'\\''")) /* an apostrophe in single quotes */
+        end = strchr(end + 4, '\'');
+    return (end ? end : at) + 1;
 }
 
 /* Returns: where it ends. @quote: what it stands in; 0: nothing. */
 static const char *end_of(const char *at, char quote)
 {
-    if (quote)
-        return end_of_quoted(at, quote);
-    const char *end = at + strcspn(at, ";,()");
-    for (guint i = 0; afterwards[i]; i++) {
-        const char *cut = strstr(at, afterwards[i]);
-        if (cut && cut < end)
-            end = cut;
-    }
-    while (end > at && strchr(" .:", end[-1]))
+    const char *end = at + 1;
+    while (*end && !(quote ? *end == quote && end[-1] != ' ' : begins_with(end, afterwards)))
+        end = step(end);
+    while (!quote && strchr(" .:,;", end[-1]))
         end--;
     return end;
 }
@@ -74,20 +62,23 @@ GPtrArray *cli_remedy_commands(const char *remedy)
     GPtrArray *commands = g_ptr_array_new_with_free_func(g_free);
     for (const char *at = remedy; at && *at;) {
         char before = at == remedy ? ' ' : at[-1];
-        if (!strchr(" '`(", before) || !begins_command(at)) {
+        char quote = strchr("'`", before) ? before : 0;
+        gboolean prose = !quote && g_str_has_prefix(at, "hactl ") && !is_verb(at + strlen("hactl "));
+        if (!strchr(" '`(", before) || !begins_with(at, programs) || prose) {
             at++;
             continue;
         }
-        const char *end = end_of(at, strchr("'`", before) ? before : 0);
+        const char *end = end_of(at, quote);
         g_ptr_array_add(commands, g_strndup(at, (gsize)(end - at)));
         at = end;
     }
     return commands;
 }
 
-void cli_remedy_json(JsonBuilder *json, const char *remedy)
+void cli_remedy_json(JsonBuilder *json, const char *remedy, GPtrArray *commands)
 {
-    g_autoptr(GPtrArray) commands = cli_remedy_commands(remedy);
+    g_autoptr(GPtrArray) decoded = commands ? NULL : cli_remedy_commands(remedy);
+    commands = commands ? commands : decoded;
     cli_json_text(json, "remedy", remedy);
     json_builder_set_member_name(json, "commands");
     json_builder_begin_array(json);

@@ -2,6 +2,7 @@
 #include "agent/cli/show/cli_show.h"
 
 #include "agent/cli/cli_format.h"
+#include "agent/cli/show/cli_findings.h"
 #include "agent/cli/show/cli_moves.h"
 #include "agent/cli/show/cli_problem.h"
 #include "agent/cli/cli_view.h"
@@ -70,15 +71,16 @@ static void show_problems(const CliStyle *style, const Hactl__View *view, GStrin
     if (problems->len > 0)
         heading(style, out, "Problems");
     for (guint i = 0; i < problems->len; i++) {
-        const CliProblem *problem = problems->pdata[i];
-        g_autofree char *line = g_strdup_printf("%s: %s", problem->subject, problem->text);
+        const HaFinding *problem = problems->pdata[i];
+        g_autofree char *line = g_strdup_printf("%s: %s [%s]", problem->subject, problem->text, problem->id);
         g_autofree char *text = cli_show_wrap(style, line, PROBLEM_INDENT);
         g_autofree char *remedy = cli_show_wrap(style, problem->remedy, PROBLEM_INDENT + 3);
         g_string_append(out, "  ");
-        cli_style_append(style, out, problem->severity == CLI_SEVERITY_CRITICAL ? CLI_BAD : CLI_WARN, "%-8s",
-            cli_severity_word(problem->severity));
+        cli_style_append(style, out, cli_finding_colour(problem->severity), "%-8s", cli_severity_word(problem->severity));
         g_string_append_printf(out, "  %s\n%*s-> %s\n", text, (int)PROBLEM_INDENT, "", remedy);
     }
+    if (problems->len > 0)
+        g_string_append(out, "  " CLI_FINDINGS_HINT "\n");
 }
 
 /* libvirt calls them running, and so does the JSON. */

@@ -76,8 +76,8 @@ static gboolean is_wanted(const CliRun *run, const char *vm, GError **error)
         return refuse(error,
             g_strdup_printf("the cluster's VM %s has the same UUID %s, so libvirt would treat the two as the same VM",
                 twin, look.uuid));
-    const IoFinding *worst = verdict->findings->len ? verdict->findings->pdata[0] : NULL;
-    return !worst || worst->weight != IO_FINDING_REFUSED ||
+    const HaFinding *worst = verdict->findings->len ? verdict->findings->pdata[0] : NULL;
+    return !worst || worst->severity != HA_FINDING_ERROR ||
            refuse(error, g_strdup_printf("%s; %s", worst->text, worst->remedy));
 }
 

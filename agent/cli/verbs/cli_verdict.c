@@ -2,6 +2,7 @@
 #include "agent/cli/verbs/cli_verdict.h"
 
 #include "agent/cli/cli_format.h"
+#include "agent/cli/show/cli_findings.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/definition/io_device.h"
 #include "agent/io/storage/io_host_probe.h"
@@ -26,26 +27,23 @@ IoDefinitionVerdict *cli_verdict_of(GBytes *xml, gboolean allow_local)
 
 /* ---- text ---- */
 
-static guint count(const IoDefinitionVerdict *verdict, IoFindingWeight weight)
+static const char *weight_word(HaFindingSeverity severity)
 {
-    guint n = 0;
-    for (guint i = 0; i < verdict->findings->len; i++)
-        n += ((const IoFinding *)verdict->findings->pdata[i])->weight == weight;
-    return n;
+    return severity == HA_FINDING_ERROR ? "refused" : cli_finding_word(severity);
 }
 
 static void append_head(const CliStyle *style, const IoDefinitionVerdict *verdict, GString *out)
 {
-    guint warnings = count(verdict, IO_FINDING_WARNING);
+    guint warnings = ha_findings_count(verdict->findings, HA_FINDING_WARNING);
     g_autofree char *name = verdict->name ? cli_format_clean(verdict->name) : g_strdup("the definition");
     g_string_append_printf(out, "%s: ", name);
-    if (verdict->weight == IO_FINDING_REFUSED)
+    if (verdict->severity == HA_FINDING_ERROR)
         cli_style_append(style, out, CLI_BAD, "refused");
     else if (warnings)
         cli_style_append(style, out, CLI_WARN, "accepted with %u warning%s", warnings, warnings == 1 ? "" : "s");
     else
         cli_style_append(style, out, CLI_GOOD, "accepted");
-    if (verdict->weight != IO_FINDING_REFUSED)
+    if (verdict->severity != HA_FINDING_ERROR)
         g_string_append_printf(out, "; live migration is%s possible", verdict->live ? "" : " not");
     g_string_append_c(out, '\n');
 }
@@ -61,13 +59,11 @@ static void append_items(const GPtrArray *items, GString *out)
     }
 }
 
-static void append_finding(const CliStyle *style, const IoFinding *finding, GString *out)
+static void append_finding(const CliStyle *style, const HaFinding *finding, GString *out)
 {
-    static const CliColour colours[] = {
-        [IO_FINDING_NOTE] = CLI_PLAIN, [IO_FINDING_WARNING] = CLI_WARN, [IO_FINDING_REFUSED] = CLI_BAD};
     g_autofree char *text = cli_format_clean(finding->text), *remedy = cli_format_clean(finding->remedy);
-    cli_style_append(style, out, colours[finding->weight], "%-8s", io_finding_weight_word(finding->weight));
-    g_string_append_printf(out, "%s  [%s]\n", text, finding->kind);
+    cli_style_append(style, out, cli_finding_colour(finding->severity), "%-8s", weight_word(finding->severity));
+    g_string_append_printf(out, "%s  [%s]\n", text, finding->id);
     if (*remedy)
         g_string_append_printf(out, "        -> %s\n", remedy);
 }
@@ -106,11 +102,11 @@ static void put_findings(JsonBuilder *json, const GPtrArray *findings)
     json_builder_set_member_name(json, "findings");
     json_builder_begin_array(json);
     for (guint i = 0; i < findings->len; i++) {
-        const IoFinding *finding = findings->pdata[i];
+        const HaFinding *finding = findings->pdata[i];
         json_builder_begin_object(json);
-        cli_json_text(json, "kind", finding->kind);
-        cli_json_text(json, "weight", io_finding_weight_word(finding->weight));
-        cli_json_bool(json, "blocks_live", finding->holds);
+        cli_json_text(json, "kind", finding->id);
+        cli_json_text(json, "weight", weight_word(finding->severity));
+        cli_json_bool(json, "blocks_live", io_definition_blocks_live(finding));
         cli_json_text(json, "text", finding->text);
         cli_json_text(json, "remedy", *finding->remedy ? finding->remedy : NULL);
         json_builder_end_object(json);
@@ -121,8 +117,8 @@ static void put_findings(JsonBuilder *json, const GPtrArray *findings)
 static const char *verdict_word(const IoDefinitionVerdict *verdict)
 {
     static const char *const words[] = {
-        [IO_FINDING_NOTE] = "accepted", [IO_FINDING_WARNING] = "warnings", [IO_FINDING_REFUSED] = "refused"};
-    return words[verdict->weight];
+        [HA_FINDING_NOTE] = "accepted", [HA_FINDING_WARNING] = "warnings", [HA_FINDING_ERROR] = "refused"};
+    return words[verdict->severity];
 }
 
 static void print_json(const IoDefinitionVerdict *verdict)
@@ -142,20 +138,20 @@ static void print_json(const IoDefinitionVerdict *verdict)
 
 CliExit cli_verdict_print(const CliRun *run, const IoDefinitionVerdict *verdict)
 {
-    static const CliExit exits[] = {[IO_FINDING_NOTE] = CLI_EXIT_DONE,
-        [IO_FINDING_WARNING] = CLI_EXIT_WARNINGS,
-        [IO_FINDING_REFUSED] = CLI_EXIT_REFUSED};
+    static const CliExit exits[] = {[HA_FINDING_NOTE] = CLI_EXIT_DONE,
+        [HA_FINDING_WARNING] = CLI_EXIT_WARNINGS,
+        [HA_FINDING_ERROR] = CLI_EXIT_REFUSED};
     if (run->options.json)
         print_json(verdict);
     else
         print_text(&run->style, verdict);
-    return exits[verdict->weight];
+    return exits[verdict->severity];
 }
 
-static gboolean has(const IoDefinitionVerdict *verdict, const IoFinding *finding)
+static gboolean has(const IoDefinitionVerdict *verdict, const HaFinding *finding)
 {
     for (guint i = 0; verdict && i < verdict->findings->len; i++)
-        if (g_str_equal(((const IoFinding *)verdict->findings->pdata[i])->text, finding->text))
+        if (g_str_equal(((const HaFinding *)verdict->findings->pdata[i])->text, finding->text))
             return TRUE;
     return FALSE;
 }
@@ -163,9 +159,9 @@ static gboolean has(const IoDefinitionVerdict *verdict, const IoFinding *finding
 static void warn(const char *what, const IoDefinitionVerdict *verdict, const IoDefinitionVerdict *before)
 {
     for (guint i = 0; i < verdict->findings->len; i++) {
-        const IoFinding *finding = verdict->findings->pdata[i];
+        const HaFinding *finding = verdict->findings->pdata[i];
         g_autofree char *text = g_strdup_printf("%s; %s", finding->text, finding->remedy);
-        if (finding->weight == IO_FINDING_WARNING && !has(before, finding))
+        if (finding->severity == HA_FINDING_WARNING && !has(before, finding))
             cli_error_warn(what, text);
     }
 }

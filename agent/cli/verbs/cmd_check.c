@@ -45,6 +45,7 @@ const CliVerb cmd_verb_check = {
     .about = "Checks corosync, Pacemaker, fencing, libvirt, the VM definitions and hactl itself. It examines this "
              "host directly, and the rest of the cluster through Pacemaker and the hosts' reports, so run it on "
              "every host.\n"
+             "Each problem ends with its ID, which 'hactl help PROBLEM-ID' explains.\n"
              "The exit status is 11 if there are warnings, and 12 if there are errors.",
     .options =
         (const CliOption[]){

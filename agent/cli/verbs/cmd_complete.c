@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hactl __complete verbs|options VERB|nodes|vms|groups|group-keys: words, one a line, for packaging/completion/hactl.
+/* hactl __complete verbs|options VERB|nodes|vms|groups|group-keys|problems: words, one a line, for packaging/completion/hactl.
  */
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_group.h"
+#include "agent/cli/show/cli_problem_help.h"
 
 #include <stdio.h>
 
@@ -57,6 +58,14 @@ static CliExit print_group_keys(void)
     return CLI_EXIT_DONE;
 }
 
+static CliExit print_problems(void)
+{
+    g_autofree const char **ids = cli_problem_help_ids();
+    for (guint i = 0; ids[i]; i++)
+        printf("%s\n", ids[i]);
+    return CLI_EXIT_DONE;
+}
+
 static CliExit cmd_complete(CliRun *run, GError **error)
 {
     const char *what = run->options.args[0];
@@ -70,8 +79,10 @@ static CliExit cmd_complete(CliRun *run, GError **error)
         return print_groups(error);
     if (g_str_equal(what, "group-keys"))
         return print_group_keys();
+    if (g_str_equal(what, "problems"))
+        return print_problems();
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-        "__complete: %s: not one of verbs, options, nodes, vms, groups, group-keys; see packaging/completion/hactl",
+        "__complete: %s: not one of verbs, options, nodes, vms, groups, group-keys, problems; see packaging/completion/hactl",
         what);
     return CLI_EXIT_USAGE;
 }

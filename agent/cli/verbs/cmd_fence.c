@@ -91,7 +91,7 @@ static void show_hosts(const CliStyle *style, const Hactl__View *view, const GPt
         cli_table_row(table);
         cli_table_cell(table, CLI_PLAIN, node->node);
         cli_table_cell(table, gap == HA_FENCE_GAP_NONE ? CLI_PLAIN : CLI_BAD,
-            gap == HA_FENCE_GAP_NONE ? "yes" : ha_fence_gap_text(gap, NULL));
+            gap == HA_FENCE_GAP_NONE ? "yes" : ha_fence_gap_text(gap));
         cli_table_take(table, event && strcmp(event->status ? event->status : "", "failed") == 0 ? CLI_BAD : CLI_PLAIN,
             event ? g_strdup_printf("%s %s %s%s%s", event->action, event->status, age ? age : "",
                         event->reason ? ": " : "", event->reason ? event->reason : "")

@@ -2,6 +2,7 @@
 /*
  * hactl - the admin's command. It talks to the hactld of its own host, and to nothing else.
  */
+#include "agent/cli/show/cli_remedy.h"
 #include "agent/cli/cli_screen.h"
 #include "agent/cli/cli_style.h"
 #include "agent/cli/verbs/cli_verbs.h"
@@ -47,6 +48,7 @@ int main(int argc, char **argv)
 {
     cli_style_locale();
     cli_screen_guard();
+    cli_remedy_init(cli_verbs());
     if (argc < 2)
         return help(stderr, CLI_EXIT_USAGE);
     if (g_str_equal(argv[1], "--help") || g_str_equal(argv[1], "-h"))

@@ -288,9 +288,8 @@ static void say_wish(const HaCore *core, const HaConfigNode *node, GPtrArray *li
         say(lines, "an update of the hosts is in progress, requested by %s: %s", update->by ? update->by : "an admin", updating);
     HaFenceGap gap = ha_fence_gap_of(core->view->config, node->node);
     if (gap != HA_FENCE_GAP_NONE) {
-        const char *remedy = NULL;
-        const char *text = ha_fence_gap_text(gap, &remedy);
-        say(lines, "the host cannot be fenced: %s; %s", text, remedy);
+        g_autofree char *remedy = ha_remedy_finish(ha_fence_remedy(core->view->config, node->node), NULL, NULL);
+        say(lines, "the host cannot be fenced: %s; %s", ha_fence_gap_text(gap), remedy);
     }
 }
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/ground/ha_ground.h"
 
-#include "agent/core/ground/ha_ground_ports.h"
 #include "agent/core/model/ha_certificates.h"
 
 #define ROW(name) extern const HaGround ha_ground_##name;
@@ -14,23 +13,41 @@ static const HaGround *const rows[] = {
 #undef ROW
 };
 
-const HaGround *const *ha_ground_rows(guint *ret_n)
+static void judge_host(const HaGround *row, const HaView *view, const HaReport *host, GPtrArray *concerns)
 {
-    *ret_n = G_N_ELEMENTS(rows);
-    return rows;
-}
-
-static int compare_severity(gconstpointer a, gconstpointer b)
-{
-    return (int)(*(HaConcern *const *)a)->severity - (int)(*(HaConcern *const *)b)->severity;
+    guint first = 0, n = row->judge_fact ? ha_facts_of(host->facts, row->id, &first) : 0;
+    for (guint i = first; i < first + n; i++)
+        row->judge_fact(row, view, host, host->facts->pdata[i], concerns);
+    if (row->judge_host)
+        row->judge_host(row, view, host, concerns);
 }
 
 GPtrArray *ha_ground_judge(const HaView *view)
 {
-    GPtrArray *concerns = g_ptr_array_new_with_free_func((GDestroyNotify)ha_concern_free);
-    for (guint i = 0; view->config && i < G_N_ELEMENTS(rows); i++)
-        rows[i]->judge(rows[i], view, concerns);
-    g_ptr_array_sort(concerns, compare_severity); /* stable */
+    GPtrArray *concerns = ha_findings_new();
+    for (guint i = 0; view->config && i < G_N_ELEMENTS(rows); i++) {
+        for (guint j = 0; j < view->config->nodes->len; j++) {
+            const HaReport *host = ha_ground_report(view, j);
+            if (host)
+                judge_host(rows[i], view, host, concerns);
+        }
+        if (rows[i]->judge)
+            rows[i]->judge(rows[i], view, concerns);
+    }
+    ha_findings_sort(concerns);
+    return concerns;
+}
+
+GPtrArray *ha_ground_judge_alone(const HaView *view, const HaReport *host)
+{
+    GPtrArray *concerns = ha_findings_new();
+    for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
+        if (rows[i]->alone)
+            judge_host(rows[i], view, host, concerns);
+        if (rows[i]->alone && rows[i]->judge && view->config)
+            rows[i]->judge(rows[i], view, concerns);
+    }
+    ha_findings_sort(concerns);
     return concerns;
 }
 

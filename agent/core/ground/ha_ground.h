@@ -1,37 +1,21 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_ground - what every VM, host and the cluster stand on: one list of it, a row each. Pure.
+ * ha_ground - the health checks that hactld runs on what VMs, hosts and the cluster depend on, a row each. Pure.
  *
- * A row says who finds it out and how often, what it warns of, and what it forbids at once. `hactl status`, `hactl
- * check` and the planner read this list and have none of their own beside it for what stands here. What ends by a date,
- * a boot or a rename belongs here as much as what has failed.
+ * A row reports findings, and may keep VMs away from a host. `hactl status`, `hactl check`, the planner, the metrics
+ * and the events all read this list. What will end at a date, a boot or a rename belongs here as much as what has
+ * failed.
  *
- * A new row: a file ha_ground_NAME.c with its HaGround, a line in ha_ground_rows.h, a test in
- * tests/unit/test_ground_NAME.c, and a row in docs/health.md (unit.ground holds the two together). What hosts have to
- * find out for it is a look in agent/io/host/io_facts_looks.c, which adds an HaFact with the row's id to the host's
- * report.
+ * A new row is a file ha_ground_NAME.c with its HaGround, a line in ha_ground_rows.h, and an entry in ha_problem.c.
+ * If hosts have to find something out for it, a probe in agent/io/host/io_facts_looks.c adds an HaFact with the row's
+ * id to their reports.
  */
 #ifndef HA_GROUND_H
 #define HA_GROUND_H
 
+#include "agent/core/ground/ha_ground_facts.h"
+#include "agent/core/model/ha_finding.h"
 #include "agent/core/model/ha_view.h"
-
-typedef enum {
-    HA_GROUND_ERROR,   /* VMs are, or will be, in danger: stopped, lost, not recovered */
-    HA_GROUND_WARNING, /* works, and worse than it could */
-    HA_GROUND_NOTE,    /* good to know: `hactl check` alone tells */
-    HA_GROUND_SEVERITIES
-} HaGroundSeverity;
-
-/* What a row has to say of one thing. */
-typedef struct {
-    const char *id;    /* the row's */
-    const char *title; /* the row's */
-    HaGroundSeverity severity;
-    char *subject; /* a node's or a VM's name, "cluster" */
-    char *text;    /* what is wrong: one sentence, lower case, no full stop */
-    char *remedy;  /* what to do; every command in it was typed */
-} HaConcern;
 
 /* A VM that runs on one host and is to come live to another. */
 typedef struct {
@@ -44,13 +28,17 @@ typedef struct {
 
 typedef struct HaGround HaGround;
 struct HaGround {
-    const char *id;    /* part of the interface: in JSON and in reports; never renamed */
-    const char *title; /* "a host's own disk is full". Of a host's error also a key in stored events (ha_concern.c) */
-    const char *who;   /* finds it out: "every host", "the leader" */
-    guint every_s;     /* how often */
+    const char *id; /* of the problem (ha_problem.h), and of the hosts' facts about it */
 
-    /** judge - add what there is to say (ha_ground_say). The view has a config. */
+    /* Each is nullable, and adds to @concerns what it finds (ha_finding_add). */
+    /** judge_fact - called for each fact with the row's id, of each host that reports. */
+    void (*judge_fact)(
+        const HaGround *self, const HaView *view, const HaReport *host, const HaFact *fact, GPtrArray *concerns);
+    /** judge_host - called for each host that reports. */
+    void (*judge_host)(const HaGround *self, const HaView *view, const HaReport *host, GPtrArray *concerns);
+    /** judge - called once. The view has a config. */
     void (*judge)(const HaGround *self, const HaView *view, GPtrArray *concerns);
+    gboolean alone; /* they need no more than ha_ground_judge_alone has */
 
     /**
      * forbids - nullable; why @host may not take this VM now, by a start or a move. A VM that runs there stays.
@@ -70,12 +58,15 @@ struct HaGround {
     char *(*warns_move)(const HaGroundMove *move);
 };
 
-/** ha_ground_rows - the list, in the order in which it is read. */
-const HaGround *const *ha_ground_rows(guint *ret_n);
-
-/** ha_ground_judge - all rows. Returns: (transfer full) HaConcern*, errors first, else in the rows' order; empty
+/** ha_ground_judge - all rows. Returns: (transfer full) HaFinding*, errors first, else in the rows' order; empty
  * without a config. */
 GPtrArray *ha_ground_judge(const HaView *view);
+
+/**
+ * ha_ground_judge_alone - the rows that a host can judge while its hactld is down.
+ * @view: only now_s and config, which is nullable. @host: only node, full and facts. Returns: as ha_ground_judge.
+ */
+GPtrArray *ha_ground_judge_alone(const HaView *view, const HaReport *host);
 
 /** ha_ground_forbids - the first row that is against @host for this VM. @needs: borrowed. Returns: (transfer full),
  * NULL: none. */
@@ -92,18 +83,18 @@ GPtrArray *ha_ground_warns_move(const HaGroundMove *move);
  * @from: nullable. Returns: borrowed. */
 const char *ha_ground_move_key(const HaReport *from);
 
-/** ha_ground_say - for judge(). @remedy: copied. */
-void ha_ground_say(GPtrArray *concerns, const HaGround *ground, HaGroundSeverity severity, const char *subject,
-    const char *remedy, const char *format, ...) G_GNUC_PRINTF(6, 7);
+/** ha_ground_report - of the config's node @i. Returns: borrowed; NULL: it is not reporting. */
+static inline const HaReport *ha_ground_report(const HaView *view, guint i)
+{
+    return ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+}
 
-/** ha_ground_each_host - have judge() look at each host that reports. */
-typedef void (*HaGroundLook)(const HaGround *self, const HaView *view, const HaReport *host, GPtrArray *concerns);
-void ha_ground_each_host(const HaGround *self, const HaView *view, HaGroundLook look, GPtrArray *concerns);
-
-/** ha_ground_split - a fact's text that is "WHAT; REMEDY". @ret_what: (transfer full). Returns: borrowed, the remedy;
- * "" when it has none. */
-const char *ha_ground_split(const HaFact *fact, char **ret_what);
-
-void ha_concern_free(HaConcern *concern);
+/** ha_ground_remedy_of - of a fact whose text is "WHAT; REMEDY": what to do on that host. @ret_what: (transfer full).
+ */
+static inline HaRemedy ha_ground_remedy_of(const HaReport *host, const HaFact *fact, char **ret_what)
+{
+    return ha_remedy_join(
+        ha_remedy("on %s: ", host->node), ha_remedy_received(ha_remedy_split(fact->text, HA_SPLIT_LAST, ret_what)));
+}
 
 #endif

@@ -42,12 +42,11 @@ const HaFenceDevice *ha_ground_bmc_other(
 static void say(const HaGround *self, const HaFenceDevice *device, const HaFenceDevice *other, GPtrArray *concerns)
 {
     const char *host = device->hosts->pdata[0], *others = another(device->hosts, other->hosts);
-    g_autofree char *remedy =
-        g_strdup_printf("set the wrong device to the address of its own host's BMC, for example with 'crm_resource "
-                        "--resource %s --set-parameter ip --parameter-value ADDRESS', then run 'hactl drain %s && "
-                        "hactl fence test %s' to verify which host it powers off",
-            device->name, host, host);
-    ha_ground_say(concerns, self, HA_GROUND_ERROR, device->name, remedy,
+    HaRemedy remedy = ha_remedy("set the wrong device to the address of its own host's BMC, for example with "
+                                "`crm_resource --resource %s --set-parameter ip --parameter-value ADDRESS`, then run "
+                                "`hactl drain %s && hactl fence test %s` to verify which host it powers off",
+        device->name, host, host);
+    ha_finding_add(concerns, self->id, HA_FINDING_ERROR, device->name, remedy,
         "the device for %s has the same address as %s, the device for %s (%s): fencing one of these hosts would power "
         "off the other, and its VMs would then run twice",
         host, other->name, others, device->access->address);
@@ -67,10 +66,4 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
     }
 }
 
-const HaGround ha_ground_bmc = {
-    .id = "fence-shared",
-    .title = "two hosts have the same BMC address",
-    .who = "every hactld",
-    .every_s = 2,
-    .judge = judge,
-};
+const HaGround ha_ground_bmc = {.id = "fence-shared", .judge = judge};

@@ -7,7 +7,7 @@
 char *ha_ground_busy_off(const HaView *view, const char *vm)
 {
     for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        const HaReport *report = ha_ground_report(view, i);
         const HaFact *fact = report ? ha_facts_find(report->facts, HA_GROUND_BUSY_OFF, vm) : NULL;
         g_autofree char *typed = fact ? ha_vm_name_typed(vm) : NULL;
         if (fact)
@@ -18,30 +18,12 @@ char *ha_ground_busy_off(const HaView *view, const char *vm)
     return NULL;
 }
 
-static void judge_host(const HaGround *self, const HaReport *report, GPtrArray *concerns)
+static void judge_fact(
+    const HaGround *self, const HaView *view, const HaReport *report, const HaFact *fact, GPtrArray *concerns)
 {
-    guint first, n = ha_facts_of(report->facts, self->id, &first);
-    for (guint i = first; i < first + n; i++) {
-        const HaFact *fact = report->facts->pdata[i];
-        ha_ground_say(concerns, self, HA_GROUND_NOTE, fact->subject,
-            "nothing to do: a drain waits for the job to finish",
-            "cannot migrate until libvirt on %s has finished a job: %s", report->node, fact->text);
-    }
+    ha_finding_add(concerns, self->id, HA_FINDING_NOTE, fact->subject,
+        ha_remedy("nothing to do: a drain waits for the job to finish"),
+        "cannot migrate until libvirt on %s has finished a job: %s", report->node, fact->text);
 }
 
-static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
-{
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
-        if (report)
-            judge_host(self, report, concerns);
-    }
-}
-
-const HaGround ha_ground_busy = {
-    .id = HA_GROUND_BUSY,
-    .title = "a VM is temporarily unable to migrate",
-    .who = "the VM's host",
-    .every_s = 10,
-    .judge = judge,
-};
+const HaGround ha_ground_busy = {.id = HA_GROUND_BUSY, .judge_fact = judge_fact};

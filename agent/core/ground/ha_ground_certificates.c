@@ -9,17 +9,16 @@
 #define WARNING_DAYS 180
 
 /* Who can renew it. */
-static char *remedy_of(const HaReport *report)
+static HaRemedy remedy_of(const HaReport *report)
 {
     const char *node = report->node;
     if (ha_facts_find(report->facts, HA_CERTIFICATES, HA_CERTIFICATES_KEYLESS))
-        return g_strdup_printf(
-            "run 'hactl join HOST' on %s to fetch the certificate authorities from another host", node);
+        return ha_remedy("run `hactl join HOST` on %s to fetch the certificate authorities from another host", node);
     if (ha_facts_find(report->facts, HA_CERTIFICATES, HA_CERTIFICATES_DUE))
-        return g_strdup_printf(
-            "hactld renews certificates on one host at a time (to renew now, run 'hactl pki renew' on %s)", node);
-    return g_strdup_printf(
-        "have the certificate authority renew the certificate, install it, then run 'hactl pki keep' on %s", node);
+        return ha_remedy(
+            "hactld renews certificates on one host at a time (to renew now, run `hactl pki renew` on %s)", node);
+    return ha_remedy(
+        "have the certificate authority renew the certificate, install it, then run `hactl pki keep` on %s", node);
 }
 
 typedef enum { WELL, SOON, VERY_SOON, ENDED } Urgency;
@@ -51,7 +50,7 @@ static void judge_files(const HaGround *self, const HaView *view, const HaReport
     }
     if (worst == WELL)
         return;
-    g_autofree char *remedy = remedy_of(report);
+    HaRemedy remedy = remedy_of(report);
     g_autofree char *others =
         more > 1 ? g_strdup_printf(" (and %u more, see 'hactl pki show')", more - 1) : g_strdup("");
     gint64 days = (worst_fact->value - view->now_s) / DAY_S;
@@ -59,7 +58,7 @@ static void judge_files(const HaGround *self, const HaView *view, const HaReport
                             : worst == ENDED
                                 ? g_strdup("expired")
                                 : g_strdup_printf("expires in %" G_GINT64_FORMAT " day%s", days, days == 1 ? "" : "s");
-    ha_ground_say(concerns, self, worst == SOON ? HA_GROUND_WARNING : HA_GROUND_ERROR, report->node, remedy,
+    ha_finding_add(concerns, self->id, worst == SOON ? HA_FINDING_WARNING : HA_FINDING_ERROR, report->node, remedy,
         "certificate %s: %s%s, %s", worst_fact->subject, what, others,
         worst == ENDED ? "so VMs cannot migrate from or to the host, or cannot start on it"
                        : "after which VMs cannot migrate from or to the host, or cannot start on it");
@@ -71,34 +70,29 @@ static void judge_renewal(const HaGround *self, const HaReport *report, GPtrArra
     const HaFact *closed = ha_facts_find(report->facts, HA_CERTIFICATES, HA_CERTIFICATES_CLOSED);
     const HaFact *failed = due && due->text ? due : closed && closed->text ? closed : NULL;
     if (failed) {
-        g_autofree char *remedy = g_strdup_printf("fix the cause, then run 'hactl pki keep' on %s", report->node);
-        ha_ground_say(concerns, self, HA_GROUND_WARNING, report->node, remedy,
+        HaRemedy remedy = ha_remedy("fix the cause, then run `hactl pki keep` on %s", report->node);
+        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, report->node, remedy,
             "the host's certificates cannot be renewed: %s", failed->text);
     }
     if (ha_facts_find(report->facts, HA_CERTIFICATES, HA_CERTIFICATES_KEYLESS)) {
-        g_autofree char *remedy = remedy_of(report);
-        ha_ground_say(concerns, self, HA_GROUND_WARNING, report->node, remedy,
+        HaRemedy remedy = remedy_of(report);
+        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, report->node, remedy,
             "the certificate authorities that renew the host's certificates are missing "
             "(/etc/hactl/pki/authorities.pem)");
     }
     if (closed) {
-        g_autofree char *remedy = g_strdup_printf(
-            "hactld enables listening on one host at a time (to enable it now, run 'hactl pki keep' on %s)",
-            report->node);
-        ha_ground_say(concerns, self, HA_GROUND_ERROR, report->node, remedy,
+        HaRemedy remedy =
+            ha_remedy("hactld enables listening on one host at a time (to enable it now, run `hactl pki keep` on %s)",
+                report->node);
+        ha_finding_add(concerns, self->id, HA_FINDING_ERROR, report->node, remedy,
             "libvirt is not listening for connections from the other hosts, so no VM can migrate to the host");
     }
 }
 
-static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
+static void judge_host(const HaGround *self, const HaView *view, const HaReport *report, GPtrArray *concerns)
 {
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
-        if (!report)
-            continue;
-        judge_files(self, view, report, concerns);
-        judge_renewal(self, report, concerns);
-    }
+    judge_files(self, view, report, concerns);
+    judge_renewal(self, report, concerns);
 }
 
 /* The side that shows a certificate, and the one that is shown it, both have to be content. */
@@ -110,7 +104,7 @@ static char *forbids_move(const HaGroundMove *move)
     const HaReport *host = sends ? move->from : move->to;
     if (!sends && !takes && !closed)
         return NULL;
-    g_autofree char *remedy = remedy_of(host);
+    g_autofree char *remedy = ha_remedy_finish(remedy_of(host), NULL, NULL);
     if (!sends && !takes)
         return g_strdup_printf(
             "libvirt on %s is not listening for connections from the other hosts; run 'hactl pki keep' on %s",
@@ -119,10 +113,4 @@ static char *forbids_move(const HaGroundMove *move)
 }
 
 const HaGround ha_ground_certificates = {
-    .id = HA_CERTIFICATES,
-    .title = "a certificate ends or does not fit",
-    .who = "every host",
-    .every_s = 30,
-    .judge = judge,
-    .forbids_move = forbids_move,
-};
+    .id = HA_CERTIFICATES, .judge_host = judge_host, .alone = TRUE, .forbids_move = forbids_move};

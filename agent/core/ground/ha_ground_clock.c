@@ -17,11 +17,10 @@ static char *apart(gint64 s)
 static void say(const HaGround *self, const char *node, gint64 off_s, const char *than, GPtrArray *concerns)
 {
     g_autofree char *by = apart(off_s);
-    g_autofree char *remedy =
-        g_strdup_printf("on %s, check and correct the time with 'timedatectl', and keep it synchronized with "
-                        "'systemctl enable --now systemd-timesyncd' (or chrony)",
-            node);
-    ha_ground_say(concerns, self, ABS(off_s) >= DAY_S ? HA_GROUND_ERROR : HA_GROUND_WARNING, node, remedy,
+    HaRemedy remedy = ha_remedy("on %s, check and correct the time with `timedatectl`, and keep it synchronized with "
+                                "`systemctl enable --now systemd-timesyncd` (or chrony)",
+        node);
+    ha_finding_add(concerns, self->id, ABS(off_s) >= DAY_S ? HA_FINDING_ERROR : HA_FINDING_WARNING, node, remedy,
         "the host's clock is %s %s %s", by, off_s > 0 ? "ahead of" : "behind", than);
 }
 
@@ -52,10 +51,4 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
     }
 }
 
-const HaGround ha_ground_clock = {
-    .id = "clock",
-    .title = "a clock is wrong",
-    .who = "every hactld",
-    .every_s = 2,
-    .judge = judge,
-};
+const HaGround ha_ground_clock = {.id = "clock", .judge = judge};

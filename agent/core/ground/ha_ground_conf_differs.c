@@ -7,7 +7,7 @@
 /* Returns: borrowed; NULL: the host does not tell, as one of an earlier version. */
 static const char *says(const HaGround *self, const HaView *view, guint i)
 {
-    const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+    const HaReport *report = ha_ground_report(view, i);
     const HaFact *fact = report ? ha_facts_find(report->facts, self->id, "") : NULL;
     return !fact ? NULL : fact->text ? fact->text : "";
 }
@@ -36,18 +36,12 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
     for (guint i = 0; common && i < view->config->nodes->len; i++) {
         const char *text = says(self, view, i);
         if (text && strcmp(text, common) != 0)
-            ha_ground_say(concerns, self, HA_GROUND_WARNING,
+            ha_finding_add(concerns, self->id, HA_FINDING_WARNING,
                 ((const HaConfigNode *)view->config->nodes->pdata[i])->node,
-                "use the same [drain] and [migration] settings in /etc/hactl/hactl.conf on every host",
+                ha_remedy("use the same [drain] and [migration] settings in /etc/hactl/hactl.conf on every host"),
                 "hactl.conf differs: the host has %s, but other hosts have %s", *text ? text : "the defaults",
                 *common ? common : "the defaults");
     }
 }
 
-const HaGround ha_ground_conf_differs = {
-    .id = "hactl-conf-differs",
-    .title = "hosts have different settings",
-    .who = "every host",
-    .every_s = 2,
-    .judge = judge,
-};
+const HaGround ha_ground_conf_differs = {.id = "hactl-conf-differs", .judge = judge};

@@ -37,32 +37,23 @@ static void look_at(const HaView *view, const HaReport *host, const HaConfigVm *
     held->n++;
 }
 
-static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
+static void judge_host(const HaGround *self, const HaView *view, const HaReport *host, GPtrArray *concerns)
 {
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *host = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
-        g_autoptr(GString) names = g_string_new(NULL);
-        Held held = {.names = names};
-        for (guint k = 0; host && host->cpu_lacks->len && k < view->config->vms->len; k++)
-            look_at(view, host, view->config->vms->pdata[k], &held);
-        if (!held.n)
-            continue;
-        if (held.n > NAMED)
-            g_string_append_printf(names, " and %u more", held.n - NAMED);
-        g_autofree char *typed = ha_vm_name_typed(held.first);
-        g_autofree char *remedy = g_strdup_printf("give %s a CPU model that every host supports: run 'hactl vm set %s "
-                                                  "--cpu=cluster', then 'hactl vm restart %s'",
-            held.n == 1 ? "the VM" : "each VM", typed, typed);
-        ha_ground_say(concerns, self, HA_GROUND_WARNING, host->node, remedy,
-            "%s cannot migrate live to the host: its CPU lacks features that %s (%s)", names->str,
-            held.n == 1 ? "the VM uses" : "the VMs use", held.lack ? held.lack : "no reason given");
-    }
+    g_autoptr(GString) names = g_string_new(NULL);
+    Held held = {.names = names};
+    for (guint k = 0; host->cpu_lacks->len && k < view->config->vms->len; k++)
+        look_at(view, host, view->config->vms->pdata[k], &held);
+    if (!held.n)
+        return;
+    if (held.n > NAMED)
+        g_string_append_printf(names, " and %u more", held.n - NAMED);
+    g_autofree char *typed = ha_vm_name_typed(held.first);
+    HaRemedy remedy = ha_remedy(
+        "give %s a CPU model that every host supports: run `hactl vm set %s --cpu=cluster`, then `hactl vm restart %s`",
+        held.n == 1 ? "the VM" : "each VM", typed, typed);
+    ha_finding_add(concerns, self->id, HA_FINDING_WARNING, host->node, remedy,
+        "%s cannot migrate live to the host: its CPU lacks features that %s (%s)", names->str,
+        held.n == 1 ? "the VM uses" : "the VMs use", held.lack ? held.lack : "no reason given");
 }
 
-const HaGround ha_ground_cpu = {
-    .id = "processor",
-    .title = "a host's CPU lacks features that VMs use",
-    .who = "every host",
-    .every_s = 600,
-    .judge = judge,
-};
+const HaGround ha_ground_cpu = {.id = "processor", .judge_host = judge_host};

@@ -13,7 +13,7 @@
 static gboolean another_can(const HaView *view, const HaReport *but, const char *device)
 {
     for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        const HaReport *report = ha_ground_report(view, i);
         const HaFact *fact = report && report != but ? ha_facts_find(report->facts, "fence-login", device) : NULL;
         if (fact && !fact->text)
             return TRUE;
@@ -21,27 +21,27 @@ static gboolean another_can(const HaView *view, const HaReport *but, const char 
     return FALSE;
 }
 
-/* Returns: (transfer full). */
-static char *remedy_of(const char *node, const HaFact *fact)
+static HaRemedy remedy_of(const char *node, const HaFact *fact)
 {
     if (strstr(fact->text, "No such file"))
-        return g_strdup_printf(
+        return ha_remedy(
             "copy the file from another host (owner root, mode 600), and %s will check again within a minute", node);
     if (strstr(fact->text, "is not installed"))
-        return g_strdup_printf(
-            "run 'apt install fence-agents' on %s, or install the package that provides the fence agent", node);
-    return g_strdup_printf("compare the device's password file and network access on %s with a host where it works, "
-                           "then run 'hactl fence check' there",
+        return ha_remedy(
+            "run `apt install fence-agents` on %s, or install the package that provides the fence agent", node);
+    return ha_remedy("compare the device's password file and network access on %s with a host where it works, then run "
+                     "`hactl fence check` there",
         node);
 }
 
 static void judge_login(
     const HaGround *self, const HaView *view, const HaReport *report, const HaFact *fact, GPtrArray *concerns)
 {
-    g_autofree char *remedy = remedy_of(report->node, fact);
+    if (!fact->text || !ha_sorted_find(view->config->fences, fact->subject))
+        return;
     gboolean covered = another_can(view, report, fact->subject);
-    ha_ground_say(concerns, self, covered ? HA_GROUND_WARNING : HA_GROUND_ERROR, report->node, remedy,
-        "the host cannot use fence device %s: %s%s", fact->subject, fact->text,
+    ha_finding_add(concerns, self->id, covered ? HA_FINDING_WARNING : HA_FINDING_ERROR, report->node,
+        remedy_of(report->node, fact), "the host cannot use fence device %s: %s%s", fact->subject, fact->text,
         covered ? " (another host can use it, as long as that host is online)" : "");
 }
 
@@ -51,12 +51,13 @@ static void judge_pace(
 {
     const HaFenceDevice *known = ha_sorted_find(view->config->fences, device);
     gboolean guesses = known && known->access && !known->access->redfish && !known->access->cipher;
-    g_autofree char *remedy =
-        guesses ? g_strdup_printf("set the device's cipher suite (17 or 3 on most BMCs) with 'crm_resource --resource "
-                                  "%s --set-parameter cipher --parameter-value 3'",
-                      device)
-                : g_strdup("check the device's network and load (a BMC that has been up for years may need a restart)");
-    ha_ground_say(concerns, self, HA_GROUND_WARNING, device, remedy,
+    HaRemedy remedy =
+        guesses
+            ? ha_remedy("set the device's cipher suite (17 or 3 on most BMCs) with `crm_resource --resource %s "
+                        "--set-parameter cipher --parameter-value 3`",
+                  device)
+            : ha_remedy("check the device's network and load (a BMC that has been up for years may need a restart)");
+    ha_finding_add(concerns, self->id, HA_FINDING_WARNING, device, remedy,
         "the fence device takes %.1f s to respond: fencing queries it several times, which delays the recovery of VMs",
         (double)took_ms / 1000);
 }
@@ -66,7 +67,7 @@ static gint64 pace_of(const HaView *view, const char *device)
 {
     gint64 best_ms = 0;
     for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        const HaReport *report = ha_ground_report(view, i);
         const HaFact *fact = report ? ha_facts_find(report->facts, "fence-login", device) : NULL;
         if (fact && !fact->text)
             best_ms = best_ms ? MIN(best_ms, fact->value) : fact->value;
@@ -76,15 +77,6 @@ static gint64 pace_of(const HaView *view, const char *device)
 
 static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 {
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
-        guint first = 0, n = report ? ha_facts_of(report->facts, self->id, &first) : 0;
-        for (guint j = first; j < first + n; j++) {
-            const HaFact *fact = report->facts->pdata[j];
-            if (fact->text && ha_sorted_find(view->config->fences, fact->subject))
-                judge_login(self, view, report, fact, concerns);
-        }
-    }
     for (guint i = 0; i < view->config->fences->len; i++) {
         const char *device = ((const HaFenceDevice *)view->config->fences->pdata[i])->name;
         gint64 took_ms = pace_of(view, device);
@@ -93,10 +85,4 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
     }
 }
 
-const HaGround ha_ground_fence = {
-    .id = "fence-login",
-    .title = "a host can't use a fence device",
-    .who = "every host",
-    .every_s = 60,
-    .judge = judge,
-};
+const HaGround ha_ground_fence = {.id = "fence-login", .judge_fact = judge_login, .judge = judge};

@@ -4,49 +4,27 @@
  * nothing else can be done with them (resource-agents/ra_front.h). */
 #include "agent/core/ground/ha_ground.h"
 
-static void say(const HaGround *self, const HaView *view, HaGroundSeverity severity, const char *remedy,
-    const char *what, GPtrArray *concerns)
+static void judge_hook(
+    const HaGround *self, const HaView *view, const HaReport *report, const HaFact *fact, GPtrArray *concerns)
 {
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
-        const HaReport *report = ha_view_report(view, node);
-        const HaFact *fact = report ? ha_facts_find(report->facts, self->id, "") : NULL;
-        if (fact)
-            ha_ground_say(
-                concerns, self, severity, node, remedy, "%s: %s", what, fact->text ? fact->text : "no reason given");
-    }
-}
-
-static void judge_hook(const HaGround *self, const HaView *view, GPtrArray *concerns)
-{
-    say(self, view, HA_GROUND_WARNING, "reinstall the hactl package on that host, then run 'systemctl reload libvirtd'",
+    ha_finding_add(concerns, self->id, HA_FINDING_WARNING, report->node,
+        ha_remedy("reinstall the hactl package on that host, then run `systemctl reload libvirtd`"),
         "hactl's libvirt hook cannot run on the host, so 'virsh start' is not refused for a VM that is running "
-        "elsewhere",
-        concerns);
+        "elsewhere: %s",
+        fact->text ? fact->text : "no reason given");
 }
 
-static void judge_agent(const HaGround *self, const HaView *view, GPtrArray *concerns)
+static void judge_agent(
+    const HaGround *self, const HaView *view, const HaReport *report, const HaFact *fact, GPtrArray *concerns)
 {
-    say(self, view, HA_GROUND_ERROR,
-        "finish the package upgrade in progress on that host (Debian: 'apt --fix-broken install'), then reinstall the "
-        "hactl package",
+    ha_finding_add(concerns, self->id, HA_FINDING_ERROR, report->node,
+        ha_remedy("finish the package upgrade in progress on that host (Debian: `apt --fix-broken install`), then "
+                  "reinstall the hactl package"),
         "hactl's resource agent cannot run on the host, so its VMs keep running but none can be started, stopped or "
-        "migrated",
-        concerns);
+        "migrated: %s",
+        fact->text ? fact->text : "no reason given");
 }
 
-const HaGround ha_ground_hook = {
-    .id = "hook",
-    .title = "the libvirt hook cannot run",
-    .who = "every host",
-    .every_s = 60,
-    .judge = judge_hook,
-};
+const HaGround ha_ground_hook = {.id = "hook", .judge_fact = judge_hook};
 
-const HaGround ha_ground_agent = {
-    .id = "agent",
-    .title = "Pacemaker can't manage VMs",
-    .who = "every host",
-    .every_s = 60,
-    .judge = judge_agent,
-};
+const HaGround ha_ground_agent = {.id = "agent", .judge_fact = judge_agent};

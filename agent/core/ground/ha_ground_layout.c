@@ -7,7 +7,7 @@
 
 static const HaFact *fact_of(const HaView *view, guint i, const char *subject)
 {
-    const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+    const HaReport *report = ha_ground_report(view, i);
     return report ? ha_facts_find(report->facts, HA_LAYOUT, subject) : NULL;
 }
 
@@ -30,24 +30,19 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         return;
     const HaFact *right = fact_of(view, best, "");
     const char *model = ((const HaConfigNode *)view->config->nodes->pdata[best])->node;
-    g_autofree char *join = g_strdup_printf("run 'hactl join %s' on that host", model);
-    g_autofree char *copy = g_strdup_printf(
-        "copy /etc/corosync/corosync.conf from %s to that host, then run 'corosync-cfgtool -R' on any host", model);
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const HaFact *fact = fact_of(view, i, "");
         if (fact && g_strcmp0(fact->text, right->text) != 0)
-            ha_ground_say(concerns, self, HA_GROUND_WARNING,
-                ((const HaConfigNode *)view->config->nodes->pdata[i])->node, fact->value < right->value ? join : copy,
+            ha_finding_add(concerns, self->id, HA_FINDING_WARNING,
+                ((const HaConfigNode *)view->config->nodes->pdata[i])->node,
+                fact->value < right->value ? ha_remedy("run `hactl join %s` on that host", model)
+                                           : ha_remedy("copy /etc/corosync/corosync.conf from %s to that host, then "
+                                                       "run `corosync-cfgtool -R` on any host",
+                                                 model),
                 "the host's corosync.conf lists different hosts, addresses or votes than the one on %s: the host will "
                 "be unable to join the cluster after its next restart",
                 model);
     }
 }
 
-const HaGround ha_ground_layout = {
-    .id = HA_LAYOUT,
-    .title = "corosync.conf differs between hosts",
-    .who = "every host",
-    .every_s = 2,
-    .judge = judge,
-};
+const HaGround ha_ground_layout = {.id = HA_LAYOUT, .judge = judge};

@@ -141,28 +141,15 @@ gboolean ha_ground_local_fills(const HaReport *from, const HaReport *to, const c
     return FALSE;
 }
 
-static void judge_host(const HaGround *self, const HaView *view, const HaReport *report, GPtrArray *concerns)
+static void judge_fact(
+    const HaGround *self, const HaView *view, const HaReport *report, const HaFact *fact, GPtrArray *concerns)
 {
-    guint first, n = ha_facts_of(report->facts, self->id, &first);
-    for (guint i = first; i < first + n; i++) {
-        const HaFact *fact = report->facts->pdata[i];
-        if (ha_config_find_vm(view->config, fact->subject))
-            ha_ground_say(concerns, self, HA_GROUND_NOTE, fact->subject,
-                "migrate the VM with --copy-storage, or move the disk to shared storage with 'hactl storage move'",
-                "has a disk that only %s can reach: if that host fails, the VM stays down until the host is back",
-                report->node);
-    }
+    if (ha_config_find_vm(view->config, fact->subject))
+        ha_finding_add(concerns, self->id, HA_FINDING_NOTE, fact->subject,
+            ha_remedy("migrate the VM with --copy-storage, or move the disk to shared storage with `hactl storage move "
+                      "{} --to STORAGE`"),
+            "has a disk that only %s can reach: if that host fails, the VM stays down until the host is back",
+            report->node);
 }
 
-static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
-{
-    ha_ground_each_host(self, view, judge_host, concerns);
-}
-
-const HaGround ha_ground_local = {
-    .id = HA_GROUND_LOCAL,
-    .title = "a VM has a local disk",
-    .who = "the VM's host",
-    .every_s = 30,
-    .judge = judge,
-};
+const HaGround ha_ground_local = {.id = HA_GROUND_LOCAL, .judge_fact = judge_fact};

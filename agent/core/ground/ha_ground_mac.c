@@ -10,18 +10,12 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
     for (guint i = 0; i < clashes->len; i++) {
         const HaMacClash *clash = clashes->pdata[i];
         g_autofree char *typed = ha_vm_name_typed(clash->other);
-        g_autofree char *remedy = g_strdup_printf(
-            "run 'hactl vm edit %s' and remove <mac> so that the VM gets a new address, then restart the VM", typed);
-        ha_ground_say(concerns, self, HA_GROUND_WARNING, clash->vm, remedy,
+        HaRemedy remedy = ha_remedy(
+            "run `hactl vm edit %s` and remove <mac> so that the VM gets a new address, then restart the VM", typed);
+        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, clash->vm, remedy,
             "has the same MAC address (%s) as %s: if they are on the same network, both lose their connections",
             clash->mac, clash->other);
     }
 }
 
-const HaGround ha_ground_mac = {
-    .id = "mac",
-    .title = "two VMs have the same MAC address",
-    .who = "the leader",
-    .every_s = 2,
-    .judge = judge,
-};
+const HaGround ha_ground_mac = {.id = "mac", .judge = judge};

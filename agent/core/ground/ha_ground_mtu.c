@@ -19,10 +19,10 @@ static const HaFact *mtu_of(const HaReport *host, const char *bridge)
     return host ? ha_facts_find(host->facts, ID, bridge) : NULL;
 }
 
-static char *remedy_of(const HaReport *host, const HaFact *fact, gint64 wanted)
+static HaRemedy remedy_of(const HaReport *host, const HaFact *fact, gint64 wanted)
 {
-    return g_strdup_printf("on %s, run 'ip link set %s mtu %" G_GINT64_FORMAT
-                           "' and set the same MTU in the host's network configuration",
+    return ha_remedy("on %s, run `ip link set %s mtu %" G_GINT64_FORMAT
+                     "` and set the same MTU in the host's network configuration",
         host->node, fact->text ? fact->text : fact->subject, wanted);
 }
 
@@ -51,7 +51,7 @@ static char *forbids_move(const HaGroundMove *move)
         g_autofree char *bridge = NULL;
         gint64 card = take_apart(move->needs->mtus->pdata[i], &bridge);
         const HaFact *there = mtu_of(move->to, bridge);
-        g_autofree char *remedy = there ? remedy_of(move->to, there, card) : NULL;
+        g_autofree char *remedy = there ? ha_remedy_finish(remedy_of(move->to, there, card), NULL, NULL) : NULL;
         if (there && there->value < card)
             return g_strdup_printf("%s has MTU %" G_GINT64_FORMAT
                                    " on %s, but the VM's network interface has MTU %" G_GINT64_FORMAT
@@ -67,7 +67,8 @@ static char *warns_move(const HaGroundMove *move)
         const char *bridge = move->needs->bridges->pdata[i];
         const HaFact *here = mtu_of(move->from, bridge), *there = mtu_of(move->to, bridge);
         gboolean smaller = here && there && there->value < here->value && !names_size(move->needs, bridge);
-        g_autofree char *remedy = smaller ? remedy_of(move->to, there, here->value) : NULL;
+        g_autofree char *remedy =
+            smaller ? ha_remedy_finish(remedy_of(move->to, there, here->value), NULL, NULL) : NULL;
         if (smaller)
             return g_strdup_printf("%s has MTU %" G_GINT64_FORMAT " on %s but %" G_GINT64_FORMAT
                                    " on %s: a guest that is set to the larger MTU will lose large packets; %s",
@@ -97,31 +98,17 @@ static guint too_large(const HaView *view, const char *bridge, gint64 there, gin
     return n;
 }
 
-static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
+static void judge_fact(
+    const HaGround *self, const HaView *view, const HaReport *host, const HaFact *fact, GPtrArray *concerns)
 {
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *host = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
-        guint first, n = host ? ha_facts_of(host->facts, ID, &first) : 0;
-        for (guint k = 0; k < n; k++) {
-            const HaFact *fact = host->facts->pdata[first + k];
-            gint64 largest = 0;
-            guint vms = too_large(view, fact->subject, fact->value, &largest);
-            g_autofree char *remedy = remedy_of(host, fact, largest);
-            if (vms)
-                ha_ground_say(concerns, self, HA_GROUND_WARNING, host->node, remedy,
-                    "%s has MTU %" G_GINT64_FORMAT " on the host, but %u VM%s a larger MTU (up to %" G_GINT64_FORMAT
-                    "): such VMs cannot migrate live to the host, and lose large packets if started on it",
-                    fact->subject, fact->value, vms, vms == 1 ? " uses" : "s use", largest);
-        }
-    }
+    gint64 largest = 0;
+    guint vms = too_large(view, fact->subject, fact->value, &largest);
+    if (vms)
+        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, host->node, remedy_of(host, fact, largest),
+            "%s has MTU %" G_GINT64_FORMAT " on the host, but %u VM%s a larger MTU (up to %" G_GINT64_FORMAT
+            "): such VMs cannot migrate live to the host, and lose large packets if started on it",
+            fact->subject, fact->value, vms, vms == 1 ? " uses" : "s use", largest);
 }
 
 const HaGround ha_ground_mtu = {
-    .id = ID,
-    .title = "a bridge's MTU is too small for VMs",
-    .who = "every host",
-    .every_s = 15,
-    .judge = judge,
-    .forbids_move = forbids_move,
-    .warns_move = warns_move,
-};
+    .id = ID, .judge_fact = judge_fact, .forbids_move = forbids_move, .warns_move = warns_move};

@@ -1,17 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* All hosts usually mount an export alike, so hosts that say the same of a mount point share one finding. */
-#include "agent/core/ground/ha_ground_nfs.h"
-
 #include "agent/core/ground/ha_ground.h"
 
 #define SHORTEN                                                                                                        \
     "to shorten the lease on a Linux server, set lease-time=20 in the [nfsd] section of /etc/nfs.conf and restart "    \
     "nfs-server; the lease applies to all clients of that server"
-
-static const HaReport *report_at(const HaView *view, guint i)
-{
-    return ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
-}
 
 static gboolean says_the_same(const HaReport *report, const HaFact *fact)
 {
@@ -19,16 +12,16 @@ static gboolean says_the_same(const HaReport *report, const HaFact *fact)
     return own && own->value == fact->value && g_strcmp0(own->text, fact->text) == 0;
 }
 
-/* Returns: (transfer full) the hosts that report @fact; NULL if one of them comes before the node @first. */
-static char *hosts_of(const HaView *view, const HaFact *fact, guint first)
+/* Returns: (transfer full) the hosts that report @fact; NULL unless @first is the first of them. */
+static char *hosts_of(const HaView *view, const HaFact *fact, const HaReport *first)
 {
     g_autoptr(GString) hosts = g_string_new(NULL);
     for (guint i = 0; i < view->config->nodes->len; i++) {
-        if (!says_the_same(report_at(view, i), fact))
+        if (!says_the_same(ha_ground_report(view, i), fact))
             continue;
-        if (i < first)
+        if (!hosts->len && ha_ground_report(view, i) != first)
             return NULL;
-        g_string_append_printf(hosts, "%s%s", hosts->len ? ", " : "", report_at(view, i)->node);
+        g_string_append_printf(hosts, "%s%s", hosts->len ? ", " : "", ha_ground_report(view, i)->node);
     }
     return g_strdup(hosts->str);
 }
@@ -36,13 +29,14 @@ static char *hosts_of(const HaView *view, const HaFact *fact, guint first)
 static void say_lease(const HaGround *self, const char *mount, gint64 lease_s, GPtrArray *concerns)
 {
     if (lease_s > 0)
-        ha_ground_say(concerns, self, HA_GROUND_NOTE, "cluster", SHORTEN,
+        ha_finding_add(concerns, self->id, HA_FINDING_NOTE, "cluster", ha_remedy(SHORTEN),
             "%s has a lease of %" G_GINT64_FORMAT " s: the server keeps the image locks of a failed host for that "
-            "long, so its VMs start about %" G_GINT64_FORMAT " s after the failure, however fast the fencing is; "
-            "if the host held a delegation, it can take more than twice as long",
+            "long, so its VMs start about %" G_GINT64_FORMAT
+            " s after the failure, however fast the fencing is; if the host held a delegation, it can take more than "
+            "twice as long",
             mount, lease_s, lease_s);
     else
-        ha_ground_say(concerns, self, HA_GROUND_NOTE, "cluster", SHORTEN,
+        ha_finding_add(concerns, self->id, HA_FINDING_NOTE, "cluster", ha_remedy(SHORTEN),
             "%s has a lease that this kernel does not report, usually 90 s: the VMs of a failed host start only when "
             "it has ended, since the server keeps their image locks",
             mount);
@@ -57,43 +51,32 @@ static void judge_mount(const HaGround *self, const HaFact *fact, const char *ho
     if (g_strv_contains(words, HA_NFS_LEASE))
         say_lease(self, mount, fact->value, concerns);
     if (g_strv_contains(words, HA_NFS_NLM))
-        ha_ground_say(concerns, self, HA_GROUND_WARNING, "cluster",
-            "mount it with vers=4.2; if the server has only NFSv3, mount it with nolock on every host",
+        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, "cluster",
+            ha_remedy("mount it with vers=4.2; if the server has only NFSv3, mount it with nolock on every host"),
             "%s uses NFSv3 with network locks: the server keeps the image locks of a failed host until that host has "
             "booted again, and its VMs cannot start before that",
             mount);
     if (g_strv_contains(words, HA_NFS_LOCAL))
-        ha_ground_say(concerns, self, HA_GROUND_NOTE, "cluster",
-            "never open an image on another host while its VM runs; with vers=4.2 the locks prevent that",
+        ha_finding_add(concerns, self->id, HA_FINDING_NOTE, "cluster",
+            ha_remedy("never open an image on another host while its VM runs; with vers=4.2 the locks prevent that"),
             "%s keeps locks local to each host: recovery waits for no lock, and no lock keeps a second host from "
             "writing to an image",
             mount);
     if (g_strv_contains(words, HA_NFS_SOFT) || g_strv_contains(words, HA_NFS_SOFTERR))
-        ha_ground_say(concerns, self, HA_GROUND_WARNING, "cluster",
-            "change the option to hard in /etc/fstab; it takes effect when the host has been drained and the export "
-            "mounted again",
+        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, "cluster",
+            ha_remedy("change the option to hard in /etc/fstab; it takes effect when the host has been drained and the "
+                      "export mounted again"),
             "%s has the option %s: when the server is slow, requests fail although they may still be carried out, "
             "which can corrupt images",
             mount, g_strv_contains(words, HA_NFS_SOFT) ? HA_NFS_SOFT : HA_NFS_SOFTERR);
 }
 
-static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
+static void judge_fact(
+    const HaGround *self, const HaView *view, const HaReport *report, const HaFact *fact, GPtrArray *concerns)
 {
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *report = report_at(view, i);
-        guint first = 0, n = report ? ha_facts_of(report->facts, self->id, &first) : 0;
-        for (guint j = first; j < first + n; j++) {
-            g_autofree char *hosts = hosts_of(view, report->facts->pdata[j], i);
-            if (hosts)
-                judge_mount(self, report->facts->pdata[j], hosts, concerns);
-        }
-    }
+    g_autofree char *hosts = hosts_of(view, fact, report);
+    if (hosts)
+        judge_mount(self, fact, hosts, concerns);
 }
 
-const HaGround ha_ground_nfs = {
-    .id = HA_GROUND_NFS,
-    .title = "an NFS mount delays or endangers recovery",
-    .who = "every host",
-    .every_s = 30,
-    .judge = judge,
-};
+const HaGround ha_ground_nfs = {.id = HA_GROUND_NFS, .judge_fact = judge_fact};

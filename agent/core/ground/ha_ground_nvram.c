@@ -4,7 +4,6 @@
 #include "agent/core/ground/ha_ground_nvram.h"
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_vm_name.h"
 
 static const HaNeeds *needs_at(const HaView *view, guint i)
 {
@@ -38,21 +37,13 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
             g_hash_table_insert(owners, needs->nvram, (char *)vm);
         if (!owner)
             continue;
-        g_autofree char *typed = ha_vm_name_typed(vm);
-        g_autofree char *remedy = g_strdup_printf("remove <nvram> from the definition of the cloned VM so that it gets "
-                                                  "its own file: run 'hactl vm edit %s', then 'hactl vm restart %s'",
-            typed, typed);
-        ha_ground_say(concerns, self, HA_GROUND_ERROR, vm, remedy,
+        HaRemedy remedy = ha_remedy("remove <nvram> from the definition of the cloned VM so that it gets its own file: "
+                                    "run `hactl vm edit {}`, then `hactl vm restart {}`");
+        ha_finding_add(concerns, self->id, HA_FINDING_ERROR, vm, remedy,
             "uses the same UEFI variables file as %s (%s): starting either VM may overwrite the other's boot entries "
             "and keys",
             owner, needs->nvram);
     }
 }
 
-const HaGround ha_ground_nvram = {
-    .id = "uefi-shared",
-    .title = "two VMs share a UEFI variables file",
-    .who = "every hactld",
-    .every_s = 2,
-    .judge = judge,
-};
+const HaGround ha_ground_nvram = {.id = "uefi-shared", .judge = judge};

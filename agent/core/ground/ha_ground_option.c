@@ -9,15 +9,9 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
     g_autoptr(GPtrArray) problems = ha_option_problems(view->config);
     for (guint i = 0; i < problems->len; i++) {
         const HaOptionProblem *problem = problems->pdata[i];
-        ha_ground_say(concerns, self, HA_GROUND_WARNING, "cluster", problem->fix, "%s=\"%s\": %s", problem->name,
-            problem->value, problem->text);
+        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, "cluster", ha_remedy_received(problem->fix),
+            "%s=\"%s\": %s", problem->name, problem->value, problem->text);
     }
 }
 
-const HaGround ha_ground_option = {
-    .id = "property-unread",
-    .title = "a cluster property has an invalid value",
-    .who = "every hactld",
-    .every_s = 2,
-    .judge = judge,
-};
+const HaGround ha_ground_option = {.id = "property-unread", .judge = judge, .alone = TRUE};

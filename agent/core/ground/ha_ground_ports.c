@@ -1,6 +1,4 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/core/ground/ha_ground_ports.h"
-
 #include "agent/core/ground/ha_ground.h"
 
 static const HaFact *own(const HaReport *host)
@@ -35,34 +33,24 @@ static char *forbids_move(const HaGroundMove *move)
         move->from->node, move->to->node, range_of(move->to), shut->text, move->to->node);
 }
 
-static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
+static void judge_host(const HaGround *self, const HaView *view, const HaReport *host, GPtrArray *concerns)
 {
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *host = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
-        g_autoptr(GString) shut = g_string_new(NULL);
-        guint first, n = host ? ha_facts_of(host->facts, self->id, &first) : 0;
-        for (guint k = 0; k < n; k++) {
-            const HaFact *fact = host->facts->pdata[first + k];
-            if (*fact->subject && ha_view_report(view, fact->subject))
-                g_string_append_printf(shut, "%s%s (%s)", shut->len ? ", " : "", fact->subject, fact->text);
-        }
-        if (shut->len)
-            ha_ground_say(concerns, self, HA_GROUND_ERROR, host->node,
-                "open TCP ports 49152-49215 in the hosts' firewalls and in any firewall between them",
-                "no VM can migrate live from the host to %s: the migration ports are blocked", shut->str);
-        if (host && own(host) && !own(host)->value)
-            ha_ground_say(concerns, self, HA_GROUND_ERROR, host->node,
-                "run 'ss -ltnp' on that host to see what is using them, or raise migration_port_max in "
-                "/etc/libvirt/qemu.conf",
-                "all migration ports on the host (TCP %s) are in use", range_of(host));
+    g_autoptr(GString) shut = g_string_new(NULL);
+    guint first, n = ha_facts_of(host->facts, self->id, &first);
+    for (guint k = 0; k < n; k++) {
+        const HaFact *fact = host->facts->pdata[first + k];
+        if (*fact->subject && ha_view_report(view, fact->subject))
+            g_string_append_printf(shut, "%s%s (%s)", shut->len ? ", " : "", fact->subject, fact->text);
     }
+    if (shut->len)
+        ha_finding_add(concerns, self->id, HA_FINDING_ERROR, host->node,
+            ha_remedy("open TCP ports 49152-49215 in the hosts' firewalls and in any firewall between them"),
+            "no VM can migrate live from the host to %s: the migration ports are blocked", shut->str);
+    if (own(host) && !own(host)->value)
+        ha_finding_add(concerns, self->id, HA_FINDING_ERROR, host->node,
+            ha_remedy("run `ss -ltnp` on that host to see what is using them, or raise migration_port_max in "
+                      "/etc/libvirt/qemu.conf"),
+            "all migration ports on the host (TCP %s) are in use", range_of(host));
 }
 
-const HaGround ha_ground_ports = {
-    .id = HA_GROUND_PORTS,
-    .title = "the ports for live moves are shut or taken",
-    .who = "every host",
-    .every_s = 30,
-    .judge = judge,
-    .forbids_move = forbids_move,
-};
+const HaGround ha_ground_ports = {.id = HA_GROUND_PORTS, .judge_host = judge_host, .forbids_move = forbids_move};

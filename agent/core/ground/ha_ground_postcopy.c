@@ -39,24 +39,15 @@ static char *warns_move(const HaGroundMove *move)
                 : NULL;
 }
 
-static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
+static void judge_host(const HaGround *self, const HaView *view, const HaReport *host, GPtrArray *concerns)
 {
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *host = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
-        const char *lack = host ? ha_ground_postcopy_lack(host) : NULL;
-        g_auto(GStrv) halves = lack ? g_strsplit(lack, "; ", 2) : NULL;
-        if (lack)
-            ha_ground_say(concerns, self, HA_GROUND_NOTE, host->node,
-                halves[1] ? halves[1] : "check QEMU's permissions on that host",
-                "VMs cannot migrate to the host with post-copy, the last resort for busy VMs: %s", halves[0]);
-    }
+    const char *lack = ha_ground_postcopy_lack(host);
+    g_autofree char *what = NULL;
+    const char *remedy = ha_remedy_split(lack, HA_SPLIT_FIRST, &what);
+    if (lack)
+        ha_finding_add(concerns, self->id, HA_FINDING_NOTE, host->node,
+            *remedy ? ha_remedy_received(remedy) : ha_remedy("check QEMU's permissions on that host"),
+            "VMs cannot migrate to the host with post-copy, the last resort for busy VMs: %s", what);
 }
 
-const HaGround ha_ground_postcopy = {
-    .id = HA_GROUND_POSTCOPY,
-    .title = "a host does not support post-copy",
-    .who = "every host",
-    .every_s = 60,
-    .judge = judge,
-    .warns_move = warns_move,
-};
+const HaGround ha_ground_postcopy = {.id = HA_GROUND_POSTCOPY, .judge_host = judge_host, .warns_move = warns_move};

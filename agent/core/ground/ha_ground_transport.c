@@ -34,14 +34,14 @@ static void judge_policy(const HaGround *self, const HaView *view, const HaPolic
 {
     g_autoptr(GString) hosts = g_string_new(NULL);
     for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *host = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        const HaReport *host = ha_ground_report(view, i);
         g_autofree char *lack = host ? lack_of(policy->transport, host) : NULL;
         if (lack)
             g_string_append_printf(hosts, "%s%s", hosts->len ? ", " : "", host->node);
     }
     if (hosts->len)
-        ha_ground_say(concerns, self, HA_GROUND_NOTE, "cluster",
-            "nothing to do, or choose another transport in the manifest",
+        ha_finding_add(concerns, self->id, HA_FINDING_NOTE, "cluster",
+            ha_remedy("nothing to do, or choose another transport in the manifest"),
             "migration policy %s uses transport %s, which is not available on %s: migrations from and to there use "
             "another transport",
             policy->name, ha_transport_word(policy->transport), hosts->str);
@@ -54,10 +54,4 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         judge_policy(self, view, policies->pdata[i], concerns);
 }
 
-const HaGround ha_ground_transport = {
-    .id = HA_GROUND_TRANSPORT,
-    .title = "a migration transport is not available on every host",
-    .who = "every host",
-    .every_s = 60,
-    .judge = judge,
-};
+const HaGround ha_ground_transport = {.id = HA_GROUND_TRANSPORT, .judge = judge};

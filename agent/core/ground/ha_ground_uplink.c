@@ -18,7 +18,7 @@ static const HaFact *uplink(const HaReport *report, const char *name)
 static gboolean leads_out_elsewhere(const HaView *view, const HaReport *here, const char *name)
 {
     for (guint i = 0; i < view->config->nodes->len; i++) {
-        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        const HaReport *report = ha_ground_report(view, i);
         const HaFact *fact = report && report != here ? uplink(report, name) : NULL;
         if (fact && fact->value)
             return TRUE;
@@ -57,29 +57,19 @@ static guint users(const HaView *view, const HaReport *host, const char *name, c
     return n;
 }
 
-static void judge_host(const HaGround *self, const HaView *view, const HaReport *host, GPtrArray *concerns)
+static void judge_fact(
+    const HaGround *self, const HaView *view, const HaReport *host, const HaFact *fact, GPtrArray *concerns)
 {
-    guint first, n = ha_facts_of(host->facts, self->id, &first);
-    for (guint i = first; i < first + n; i++) {
-        const char *name = ((const HaFact *)host->facts->pdata[i])->subject;
-        const HaFact *fact = fault(view, host, name);
-        g_autofree char *here = NULL;
-        if (!fact || !users(view, host, name, &here))
-            continue;
-        g_autofree char *remedy = g_strdup_printf("run 'ip -br link' on %s to check the interface; %s%s%s", host->node,
-            here ? "until the link is repaired, migrate the VMs away with 'hactl drain "
-                 : "until the link is repaired, hactl places no VM that needs it on that host",
-            here ? host->node : "", here ? "'" : "");
-        ha_ground_say(concerns, self, here ? HA_GROUND_ERROR : HA_GROUND_WARNING, host->node, remedy,
-            "%s has no uplink on the host (%s), but has one on other hosts%s%s", name,
-            fact->text ? fact->text : "no reason given", here ? ", so these VMs have no network: " : "",
-            here ? here : "");
-    }
-}
-
-static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
-{
-    ha_ground_each_host(self, view, judge_host, concerns);
+    g_autofree char *here = NULL;
+    if (!fault(view, host, fact->subject) || !users(view, host, fact->subject, &here))
+        return;
+    HaRemedy remedy =
+        ha_remedy_join(ha_remedy("run `ip -br link` on {} to check the interface; until the link is repaired, "),
+            here ? ha_remedy("migrate the VMs away with `hactl drain {}`")
+                 : ha_remedy("hactl places no VM that needs it on that host"));
+    ha_finding_add(concerns, self->id, here ? HA_FINDING_ERROR : HA_FINDING_WARNING, host->node, remedy,
+        "%s has no uplink on the host (%s), but has one on other hosts%s%s", fact->subject,
+        fact->text ? fact->text : "no reason given", here ? ", so these VMs have no network: " : "", here ? here : "");
 }
 
 static char *say(const HaView *view, const HaReport *host, const char *name)
@@ -100,11 +90,4 @@ static char *forbids(const HaView *view, const HaReport *host, const HaNeeds *ne
     return why;
 }
 
-const HaGround ha_ground_uplink = {
-    .id = "uplink",
-    .title = "a network leads nowhere",
-    .who = "every host",
-    .every_s = 5,
-    .judge = judge,
-    .forbids = forbids,
-};
+const HaGround ha_ground_uplink = {.id = "uplink", .judge_fact = judge_fact, .forbids = forbids};

@@ -2,8 +2,6 @@
 /* Two hosts with one system uuid, as boards of one series or copied virtual machines have it. libvirt takes them for
  * one host, and refuses every live migration between them. A fact's text is the uuid by which libvirt knows its host.
  */
-#include "agent/core/ground/ha_ground_uuid.h"
-
 #include "agent/core/ground/ha_ground.h"
 
 static const char *uuid_of(const HaReport *report)
@@ -23,14 +21,14 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
     const GPtrArray *nodes = view->config->nodes;
     for (guint i = 0; i < nodes->len; i++)
         for (guint j = 0; j < i; j++) {
-            const HaReport *a = ha_view_report(view, ((const HaConfigNode *)nodes->pdata[j])->node);
-            const HaReport *b = ha_view_report(view, ((const HaConfigNode *)nodes->pdata[i])->node);
+            const HaReport *a = ha_ground_report(view, j);
+            const HaReport *b = ha_ground_report(view, i);
             if (!is_one(a, b))
                 continue;
-            g_autofree char *remedy = g_strdup_printf("on %s, set host_uuid = \"...\" in /etc/libvirt/libvirtd.conf to "
-                                                      "the output of 'uuidgen', then run 'systemctl restart libvirtd'",
+            HaRemedy remedy = ha_remedy("on %s, set host_uuid = \"...\" in /etc/libvirt/libvirtd.conf to the output of "
+                                        "`uuidgen`, then run `systemctl restart libvirtd`",
                 b->node);
-            ha_ground_say(concerns, self, HA_GROUND_WARNING, b->node, remedy,
+            ha_finding_add(concerns, self->id, HA_FINDING_WARNING, b->node, remedy,
                 "the host has the same system UUID as %s (%s): libvirt treats both as one host, and refuses live "
                 "migrations between them",
                 a->node, uuid_of(b));
@@ -50,11 +48,4 @@ static char *forbids(const HaView *view, const HaReport *host, const HaNeeds *ne
                : NULL;
 }
 
-const HaGround ha_ground_uuid = {
-    .id = HA_GROUND_UUID,
-    .title = "two hosts have the same system UUID",
-    .who = "every host",
-    .every_s = 60,
-    .judge = judge,
-    .forbids = forbids,
-};
+const HaGround ha_ground_uuid = {.id = HA_GROUND_UUID, .judge = judge, .forbids = forbids};

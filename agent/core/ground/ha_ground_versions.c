@@ -36,18 +36,11 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
         const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
         guint32 qemu = versions_of(ha_view_report(view, node)).qemu;
         if (qemu && qemu < newest)
-            ha_ground_say(concerns, self, HA_GROUND_NOTE, node, "upgrade QEMU on that host too",
+            ha_finding_add(concerns, self->id, HA_FINDING_NOTE, node, ha_remedy("upgrade QEMU on that host too"),
                 "the host has QEMU %u.%u, but others have %u.%u: VMs that migrate to those hosts may be unable to "
                 "migrate back live",
                 HA_VERSION_PARTS(qemu), HA_VERSION_PARTS(newest));
     }
 }
 
-const HaGround ha_ground_versions = {
-    .id = "versions",
-    .title = "hosts have different versions of QEMU",
-    .who = "every host",
-    .every_s = 2,
-    .judge = judge,
-    .warns_move = warns_move,
-};
+const HaGround ha_ground_versions = {.id = "versions", .judge = judge, .warns_move = warns_move};

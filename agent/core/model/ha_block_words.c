@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_block_words.h"
 
-#include <string.h>
-
+#include "agent/core/model/ha_remedy.h"
 #include "agent/core/model/ha_vm_name.h"
 
 static gboolean is_unmigratable(HaBlock block, const char *detail)
@@ -35,11 +34,13 @@ static char *fill_in(const char *remedy, const char *vm, const char *node)
 char *ha_block_words(HaBlock block, const char *detail, const char *vm, const char *node, char **ret_remedy)
 {
     const char *usual = NULL, *text = ha_block_text(block, &usual);
-    const char *end = detail && has_remedy(block, detail) ? strstr(detail, "; ") : NULL;
-    g_autofree char *what = end ? g_strndup(detail, (gsize)(end - detail)) : g_strdup(detail);
-    *ret_remedy = end ? g_strdup(end + 2) : usual ? fill_in(usual, vm, node) : NULL;
+    g_autofree char *cut = NULL;
+    const char *own = detail && has_remedy(block, detail) ? ha_remedy_split(detail, HA_SPLIT_FIRST, &cut) : "";
+    const char *what = cut ? cut : detail;
+    vm = block == HA_BLOCK_NO_DEVICE ? NULL : vm; /* its NAME is that of a new fence device */
+    *ret_remedy = *own ? g_strdup(own) : usual ? fill_in(usual, vm, node) : NULL;
     if (!what)
         return g_strdup(text);
     gboolean whole = block == HA_BLOCK_NONE || block == HA_BLOCK_UNKNOWN || is_unmigratable(block, detail);
-    return whole ? g_steal_pointer(&what) : g_strdup_printf("%s: %s", text, what);
+    return whole ? g_strdup(what) : g_strdup_printf("%s: %s", text, what);
 }

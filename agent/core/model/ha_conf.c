@@ -5,6 +5,7 @@
 
 #include "agent/core/model/ha_conf_row.h"
 #include "agent/core/model/ha_decode.h"
+#include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_nearest.h"
 
 typedef struct {
@@ -355,4 +356,15 @@ char *ha_conf_common(const HaConf *conf)
             text, "%s[%s] %s=%s", text->len ? ", " : "", row->section, row->name, number ? number : value->text);
     }
     return g_string_free(text, FALSE);
+}
+
+void ha_conf_facts(const HaConf *conf, const char *path, GPtrArray *facts)
+{
+    const GPtrArray *problems = ha_conf_problems(conf);
+    for (guint i = 0; i < problems->len; i++) {
+        const HaConfProblem *problem = problems->pdata[i];
+        g_autofree char *where = ha_conf_where(path, problem), *number = g_strdup_printf("%02u", i);
+        g_autofree char *text = g_strdup_printf("%s: %s\n%s", where, problem->text, problem->fix);
+        g_ptr_array_add(facts, ha_fact_new("hactl-conf", number, text, problem->line));
+    }
 }

@@ -76,6 +76,8 @@ void ha_conf_complain(HaConf *conf, guint line, char *text, char *fix);
 const GPtrArray *ha_conf_problems(const HaConf *conf);
 /** ha_conf_where - "/etc/hactl/hactl.conf, line 3". Returns: (transfer full). */
 char *ha_conf_where(const char *path, const HaConfProblem *problem);
+/** ha_conf_facts - add an HaFact for each of its problems, as ha_ground_conf.c reads them. */
+void ha_conf_facts(const HaConf *conf, const char *path, GPtrArray *facts);
 
 HaConfState ha_conf_state(const HaConf *conf, HaConfKey key);
 /** ha_conf_number - of a number, in the unit that the key's name ends in; of a yes or no: 1 or 0. Returns: what holds,

@@ -33,8 +33,8 @@ static void add_concerns(const HaView *view, const char *node, GPtrArray *faults
 {
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     for (guint i = 0; i < concerns->len; i++) {
-        const HaConcern *concern = concerns->pdata[i];
-        if (strcmp(concern->subject, node) == 0 && concern->severity <= HA_GROUND_WARNING &&
+        const HaFinding *concern = concerns->pdata[i];
+        if (strcmp(concern->subject, node) == 0 && concern->severity <= HA_FINDING_WARNING &&
             !g_strv_contains(passing, concern->id))
             add(faults, concern->id, "%s; %s", concern->text, concern->remedy);
     }

@@ -28,24 +28,24 @@ typedef struct {
 } Alarm;
 static const HaRecallKind ALARM = {HA_RECALL_VMS, sizeof(Alarm), NULL};
 
-static const HaConcern *first_error(const GPtrArray *concerns, const char *node)
+static const HaFinding *first_error(const GPtrArray *concerns, const char *node)
 {
     for (guint i = 0; i < concerns->len; i++) {
-        const HaConcern *concern = concerns->pdata[i];
-        if (concern->severity == HA_GROUND_ERROR && strcmp(concern->subject, node) == 0)
+        const HaFinding *concern = concerns->pdata[i];
+        if (concern->severity == HA_FINDING_ERROR && strcmp(concern->subject, node) == 0)
             return concern;
     }
     return NULL;
 }
 
 /* An earlier leader may have told it. */
-static gboolean is_told(const HaCore *core, const char *node, const HaConcern *concern)
+static gboolean is_told(const HaCore *core, const char *node, const HaFinding *concern)
 {
     const HaNote *last = ha_memory_last_of_node(core->memory, node, HA_NOTE_NODE_STATE, HA_NOTE_NODE_STATE);
     return last && last->text && g_str_has_prefix(last->text, concern->title);
 }
 
-static void look_at(HaCore *core, GPtrArray *effects, const char *node, const HaConcern *concern)
+static void look_at(HaCore *core, GPtrArray *effects, const char *node, const HaFinding *concern)
 {
     Told *mark = ha_recall_of(core->recall, &TOLD, node);
     if (!concern || g_strcmp0(mark->concern, concern->id) != 0) {
@@ -81,7 +81,7 @@ static gboolean is_raised(const HaCore *core, const char *vm, const char *text)
     return FALSE;
 }
 
-static void raise_alarm(HaCore *core, GPtrArray *effects, const HaConcern *concern)
+static void raise_alarm(HaCore *core, GPtrArray *effects, const HaFinding *concern)
 {
     Alarm *alarm = ha_recall_of(core->recall, &ALARM, concern->subject);
     g_autofree char *text = g_strdup_printf("VM %s: %s", concern->subject, concern->text);
@@ -105,7 +105,7 @@ static void look_at_definitions(HaCore *core, GPtrArray *effects, const GPtrArra
         alarm->raised = alarm->raised && ha_ground_stale_fact(core->view, alarm->vm);
     }
     for (guint i = 0; effects && i < concerns->len; i++) {
-        const HaConcern *concern = concerns->pdata[i];
+        const HaFinding *concern = concerns->pdata[i];
         if (strcmp(concern->id, HA_GROUND_STALE) == 0)
             raise_alarm(core, effects, concern);
     }

@@ -310,7 +310,7 @@ static gboolean may_lose_host(Pass *pass, const char *node, const char *key, Stu
 {
     const HaView *view = pass->core->view;
     HaFenceGap gap = ha_fence_gap_of(view->config, node);
-    const char *why = gap != HA_FENCE_GAP_NONE      ? ha_fence_gap_text(gap, NULL)
+    const char *why = gap != HA_FENCE_GAP_NONE      ? ha_fence_gap_text(gap)
                       : !ha_votes_spare(view, node) ? "the other hosts would lose quorum"
                                                     : NULL;
     if (why)

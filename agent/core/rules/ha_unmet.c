@@ -63,15 +63,15 @@ static const HaConfigNode *lost_node(const HaConfig *config)
 static HaUnmet by_fencing(const HaConfig *config, const HaConfigNode *node)
 {
     HaFenceGap gap = ha_fence_gap_of(config, node->node);
-    const char *remedy = NULL, *text = gap == HA_FENCE_GAP_NONE ? NULL : ha_fence_gap_text(gap, &remedy);
-    if (!text)
+    if (gap == HA_FENCE_GAP_NONE)
         return (HaUnmet){
             .why = g_strdup_printf("%s is lost, and Pacemaker starts no VM until that host is fenced", node->node),
             .remedy = g_strdup("nothing to do yet, but if fencing takes minutes, run 'hactl fence check'"),
         };
+    g_autofree char *remedy = ha_remedy_finish(ha_fence_remedy(config, node->node), NULL, NULL);
     return (HaUnmet){
-        .why = g_strdup_printf(
-            "%s is lost and cannot be fenced (%s), and Pacemaker starts no VM until it is", node->node, text),
+        .why = g_strdup_printf("%s is lost and cannot be fenced (%s), and Pacemaker starts no VM until it is",
+            node->node, ha_fence_gap_text(gap)),
         .remedy = g_strdup_printf("%s, or, if that is not possible, verify in person that the host is powered off and "
                                   "run 'hactl fence confirm %s'",
             remedy, node->node),
@@ -99,11 +99,11 @@ static char *failures_text(const HaConfigVm *vm)
  * reason. */
 static HaUnmet by_refusal(const char *reason)
 {
-    const char *mark = g_str_has_prefix(reason, HA_ROOM_USED) ? g_strrstr(reason, "; ") : NULL;
-    g_autofree char *what = mark ? g_strndup(reason, (gsize)(mark - reason)) : g_strdup(reason);
+    g_autofree char *what = NULL;
+    const char *remedy = g_str_has_prefix(reason, HA_ROOM_USED) ? ha_remedy_split(reason, HA_SPLIT_LAST, &what) : "";
     return (HaUnmet){
-        .why = ha_bar_shown(what),
-        .remedy = g_strconcat(mark ? mark + 2 : "fix the cause", ", and the VM will start automatically", NULL),
+        .why = ha_bar_shown(what ? what : reason),
+        .remedy = g_strconcat(*remedy ? remedy : "fix the cause", ", and the VM will start automatically", NULL),
     };
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_copied.h"
 
-#include "agent/core/ground/ha_ground_copied.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/setup/su_setting.h"
 

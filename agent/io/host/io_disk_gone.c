@@ -6,7 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "agent/core/ground/ha_ground_disk_gone.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_typed.h"
 #include "agent/core/model/ha_vm_name.h"

@@ -9,14 +9,14 @@
 /**
  * io_disk_gone_text - @xml: of a running domain. @fds: a folder of links to the files that its QEMU has open, as
  * /proc/PID/fd is.
- * Returns: (transfer full) as ha_ground_disk_gone.h has it; NULL: every image is where it was.
+ * Returns: (transfer full) as ha_ground_facts.h has it; NULL: every image is where it was.
  */
 char *io_disk_gone_text(const char *xml, const char *fds);
 
 /** io_disk_gone_domain - the same for a domain; NULL while it is starting or arriving. */
 char *io_disk_gone_domain(virDomainPtr domain, const char *fds);
 
-/** io_disk_gone_look - the facts of ha_ground_disk_gone.h (IoFactsLook). */
+/** io_disk_gone_look - the facts of ha_ground_facts.h (IoFactsLook). */
 void io_disk_gone_look(GPtrArray *facts);
 
 #endif

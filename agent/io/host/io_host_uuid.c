@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_host_uuid.h"
 
-#include "agent/core/ground/ha_ground_uuid.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/base/io_xml.h"
 #include "agent/io/libvirt/io_libvirt.h"

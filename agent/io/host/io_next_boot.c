@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "agent/base/io_run.h"
-#include "agent/core/ground/ha_ground_next_boot.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/state/hk_places.h"

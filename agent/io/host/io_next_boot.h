@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* io_next_boot - what VMs need of this host that was begun by hand, and would not be there after its next boot. Finds
- * the facts of ha_ground_next_boot.h. */
+ * the facts of ha_ground_facts.h. */
 #ifndef IO_NEXT_BOOT_H
 #define IO_NEXT_BOOT_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_nfs.h"
 
-#include "agent/core/ground/ha_ground_nfs.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/definition/io_mount.h"

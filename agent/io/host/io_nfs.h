@@ -5,7 +5,7 @@
 
 #include "agent/state/hk_places.h"
 
-/** io_nfs_find - add the facts of ha_ground_nfs.h. @mountstats: the text of /proc/self/mountstats. Pure. */
+/** io_nfs_find - add the facts of ha_ground_facts.h. @mountstats: the text of /proc/self/mountstats. Pure. */
 void io_nfs_find(const HkPlaces *places, const char *mountstats, GPtrArray *facts);
 
 /** io_nfs_look - the same for this host (IoFactsLook). */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_ports.h"
 
-#include "agent/core/ground/ha_ground_ports.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/state/hk_routes.h"
 #include "agent/io/corosync/io_cmap.h"

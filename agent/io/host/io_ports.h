@@ -33,7 +33,7 @@ typedef struct {
 /** io_ports_knock - at all of them at once. Blocks for @timeout_ms at most, and as long as names take to resolve. */
 void io_ports_knock(IoPortKnock *knocks, guint n, guint16 port, guint timeout_ms);
 
-/** io_ports_look - of this host, and from it to the others (IoFactsLook): ha_ground_ports.h has the facts. */
+/** io_ports_look - of this host, and from it to the others (IoFactsLook): ha_ground_facts.h has the facts. */
 void io_ports_look(GPtrArray *facts);
 
 #endif

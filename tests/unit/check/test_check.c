@@ -11,6 +11,7 @@
 #include "agent/check/chk_report.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_sorted.h"
+#include "tests/unit/cli/cli_command.h"
 
 /* ---- a sound cluster of three ---- */
 
@@ -96,6 +97,11 @@ static ChkFacts *sound(void)
 static void cmap(ChkFacts *f, const char *name, const char *value)
 {
     chk_item_put(f->cmap, name, value);
+}
+
+static void own(ChkFacts *f, const char *id, const char *subject, gint64 value)
+{
+    g_ptr_array_add(f->own, ha_fact_new(id, subject, NULL, value));
 }
 
 static void drop(GPtrArray *items, const char *name)
@@ -232,12 +238,12 @@ SPOIL(tested_long_ago, chk_item_put(f->fenced, "node2", "900000000"))
 
 SPOIL(libvirt_away, f->libvirt = FALSE; set_text(&f->libvirt_error, "virsh failed"))
 SPOIL(peer, chk_probe_put(f->peers, "node2", CHK_BAD, "refused"))
-SPOIL(certificates, f->hactld = FALSE; f->certificates_end_s = f->now_s + 29 * 86400)
+SPOIL(certificates, f->hactld = FALSE; own(f, "certificates", "/etc/pki/libvirt/clientcert.pem", f->now_s + 179 * 86400))
 SPOIL(autostart, g_ptr_array_add(f->autostart, g_strdup("vm1")))
 SPOIL(manual_network, g_ptr_array_add(((ChkDefinition *)f->definitions->pdata[0])->networks, g_strdup("default"));
       g_ptr_array_add(f->manual, g_strdup("default")))
 SPOIL(local_nvram, chk_item_put(((ChkDefinition *)f->definitions->pdata[0])->warnings, "its UEFI variables", "share"))
-SPOIL(guests, f->hactld = FALSE; f->libvirt_guests = TRUE)
+SPOIL(guests, f->hactld = FALSE; own(f, "libvirt-guests", "", 0))
 SPOIL(no_locks, g_clear_pointer(&f->lock_manager, g_free))
 SPOIL(nop_locks, set_text(&f->lock_manager, "nop"))
 SPOIL(passthrough, set_text(&definition(f)->cpu, "host-passthrough"))
@@ -246,10 +252,10 @@ SPOIL(local_disk, set_text(&definition(f)->local_disk, "/var/vm1.img"))
 
 SPOIL(memory_clear, f->tls = TRUE)
 
-SPOIL(no_handover, f->hactld = FALSE; g_ptr_array_add(f->inactive, g_strdup("hactl-handover.service")))
+SPOIL(no_handover, f->hactld = FALSE; own(f, "handover", "hactl-handover.service", 0))
 SPOIL(own_disk_full, f->hactld = FALSE; set_text(&f->full, "/var/log is full"))
 SPOIL(property_unread, f->hactld = FALSE; ha_config_add_setting(f->config->properties, "hactl-balance-quiet", "at night"))
-SPOIL(conf_unread, f->hactld = FALSE; f->conf = ha_conf_parse("[drain]\nmoves_per_nodes=4\n", 26))
+SPOIL(conf_unread, f->hactld = FALSE; f->conf = ha_conf_parse("[drain]\nmoves_per_nodes=4\n", 26); ha_conf_facts(f->conf, HA_CONF_PATH, f->own))
 SPOIL(hactld_away, f->hactld = FALSE; set_text(&f->hactld_error, "no socket"))
 SPOIL(host_silent, host(f)->reports = FALSE)
 SPOIL(clock_ahead, host(f)->skew_s = 10)
@@ -262,100 +268,100 @@ SPOIL(missing, host(f)->missing = 2)
 static const struct {
     void (*spoil)(ChkFacts *f);
     const char *id;
-    ChkSeverity severity;
+    HaFindingSeverity severity;
 } rows[] = {
-    {corosync_away, "corosync-away", CHK_ERROR},
-    {no_name, "corosync-names", CHK_ERROR},
-    {own_name, "corosync-own-name", CHK_WARNING},
-    {not_in_the_list, "corosync-own-name", CHK_WARNING},
-    {unlisted, "corosync-unlisted", CHK_WARNING},
-    {link_down, "corosync-link-down", CHK_ERROR},
-    {two_of_three, "corosync-two-node", CHK_ERROR},
-    {two_no_wait, "corosync-two-node", CHK_ERROR},
-    {two_alone, "corosync-no-two-node", CHK_ERROR},
-    {qdevice_slow, "corosync-device", CHK_ERROR},
-    {qdevice_waits, "corosync-device", CHK_ERROR},
-    {qdevice_no_vote, "corosync-device", CHK_ERROR},
-    {votes, "corosync-votes", CHK_WARNING},
-    {in_clear, "corosync-clear", CHK_ERROR},
-    {unsigned_talk, "corosync-clear", CHK_ERROR},
-    {transport, "corosync-transport", CHK_WARNING},
-    {token_long, "corosync-token", CHK_WARNING},
-    {token_short, "corosync-token", CHK_WARNING},
-    {consensus, "corosync-consensus", CHK_WARNING},
-    {coefficient, "corosync-coefficient", CHK_NOTE},
-    {one_link, "corosync-one-link", CHK_NOTE},
-    {even, "corosync-even", CHK_NOTE},
-    {pacemaker_away, "pacemaker-away", CHK_ERROR},
-    {quorum_ignored, "quorum-policy", CHK_ERROR},
-    {quorum_suicide, "quorum-policy", CHK_ERROR},
-    {quorum_stops, "quorum-stops", CHK_WARNING},
-    {qdevice_delay, "fencing-delay", CHK_WARNING},
-    {quorum_unset, "quorum-stops", CHK_WARNING},
-    {quorum_freezes, "quorum-policy", CHK_ERROR},
-    {placement, "placement", CHK_ERROR},
-    {makes_room, "placement-stops", CHK_WARNING},
-    {health, "health-strategy", CHK_ERROR},
-    {maintenance, "maintenance", CHK_WARNING},
-    {buffer, "ipc-buffer", CHK_WARNING},
-    {buffer_cost, "ipc-buffer-cost", CHK_WARNING},
-    {buffer_outgrown, "ipc-buffer", CHK_WARNING},
-    {unlike_conf, "corosync-unlike-conf", CHK_ERROR},
-    {apart, "corosync-apart", CHK_ERROR},
-    {path_short, "corosync-path", CHK_ERROR},
-    {buffers_differ, "ipc-buffer-differs", CHK_WARNING},
-    {cli_left, "constraint-left", CHK_WARNING},
-    {pin_left, "pin-left", CHK_WARNING},
-    {pin_of_nobody, "pin-left", CHK_WARNING},
-    {foreign, "virtualdomain", CHK_WARNING},
-    {unset, "setting-unset", CHK_WARNING},
-    {differs, "setting-differs", CHK_NOTE},
-    {fencing_off, "fence-gap", CHK_ERROR},
-    {uncovered, "fence-gap", CHK_ERROR},
-    {no_target, "fence-no-device", CHK_ERROR},
-    {device_silent, "fence-silent", CHK_ERROR},
-    {device_unasked, "fence-unchecked", CHK_WARNING},
-    {device_failed, "fence-failed", CHK_ERROR},
-    {file_readable, "fence-file", CHK_ERROR},
-    {file_foreign, "fence-file", CHK_ERROR},
-    {file_gone, "fence-file", CHK_ERROR},
-    {password, "fence-password", CHK_NOTE},
-    {reader, "fence-reader", CHK_ERROR},
-    {delayed, "fence-delay", CHK_WARNING},
-    {allowed, "fence-allowed", CHK_WARNING},
-    {never_tested, "fence-tested", CHK_NOTE},
-    {tested_long_ago, "fence-tested", CHK_NOTE},
-    {libvirt_away, "libvirt-away", CHK_ERROR},
-    {peer, "libvirt-peer", CHK_ERROR},
-    {certificates, "certificates", CHK_WARNING},
-    {memory_clear, "memory-clear", CHK_WARNING},
-    {autostart, "libvirt-autostart", CHK_ERROR},
-    {guests, "libvirt-guests", CHK_ERROR},
-    {no_locks, "libvirt-locks", CHK_WARNING},
-    {nop_locks, "libvirt-locks", CHK_WARNING},
-    {passthrough, "vm-processor", CHK_NOTE},
-    {host_model, "vm-processor", CHK_NOTE},
-    {local_disk, "vm-local-disk", CHK_WARNING},
-    {manual_network, "vm-network", CHK_WARNING},
-    {local_nvram, "vm-definition", CHK_WARNING},
-    {hactld_away, "hactld-away", CHK_ERROR},
-    {host_silent, "hactld-silent", CHK_WARNING},
-    {own_disk_full, "host-full", CHK_ERROR},
-    {property_unread, "property-unread", CHK_WARNING},
-    {conf_unread, "hactl-conf", CHK_WARNING},
-    {no_handover, "handover", CHK_ERROR},
-    {no_sendmail, "notify", CHK_WARNING},
-    {hook_of_windows, "migrate-hook", CHK_WARNING},
-    {clock_ahead, "clock", CHK_WARNING},
-    {clock_behind, "clock", CHK_WARNING},
-    {version, "version", CHK_WARNING},
-    {missing, "definitions-missing", CHK_WARNING},
+    {corosync_away, "corosync-away", HA_FINDING_ERROR},
+    {no_name, "corosync-names", HA_FINDING_ERROR},
+    {own_name, "corosync-own-name", HA_FINDING_WARNING},
+    {not_in_the_list, "corosync-own-name", HA_FINDING_WARNING},
+    {unlisted, "corosync-unlisted", HA_FINDING_WARNING},
+    {link_down, "corosync-link-down", HA_FINDING_ERROR},
+    {two_of_three, "corosync-two-node", HA_FINDING_ERROR},
+    {two_no_wait, "corosync-two-node", HA_FINDING_ERROR},
+    {two_alone, "corosync-no-two-node", HA_FINDING_ERROR},
+    {qdevice_slow, "corosync-device", HA_FINDING_ERROR},
+    {qdevice_waits, "corosync-device", HA_FINDING_ERROR},
+    {qdevice_no_vote, "corosync-device", HA_FINDING_ERROR},
+    {votes, "corosync-votes", HA_FINDING_WARNING},
+    {in_clear, "corosync-clear", HA_FINDING_ERROR},
+    {unsigned_talk, "corosync-clear", HA_FINDING_ERROR},
+    {transport, "corosync-transport", HA_FINDING_WARNING},
+    {token_long, "corosync-token", HA_FINDING_WARNING},
+    {token_short, "corosync-token", HA_FINDING_WARNING},
+    {consensus, "corosync-consensus", HA_FINDING_WARNING},
+    {coefficient, "corosync-coefficient", HA_FINDING_NOTE},
+    {one_link, "corosync-one-link", HA_FINDING_NOTE},
+    {even, "corosync-even", HA_FINDING_NOTE},
+    {pacemaker_away, "pacemaker-away", HA_FINDING_ERROR},
+    {quorum_ignored, "quorum-policy", HA_FINDING_ERROR},
+    {quorum_suicide, "quorum-policy", HA_FINDING_ERROR},
+    {quorum_stops, "quorum-stops", HA_FINDING_WARNING},
+    {qdevice_delay, "fencing-delay", HA_FINDING_WARNING},
+    {quorum_unset, "quorum-stops", HA_FINDING_WARNING},
+    {quorum_freezes, "quorum-policy", HA_FINDING_ERROR},
+    {placement, "placement", HA_FINDING_ERROR},
+    {makes_room, "placement-stops", HA_FINDING_WARNING},
+    {health, "health-strategy", HA_FINDING_ERROR},
+    {maintenance, "maintenance", HA_FINDING_WARNING},
+    {buffer, "ipc-buffer", HA_FINDING_WARNING},
+    {buffer_cost, "ipc-buffer-cost", HA_FINDING_WARNING},
+    {buffer_outgrown, "ipc-buffer", HA_FINDING_WARNING},
+    {unlike_conf, "corosync-unlike-conf", HA_FINDING_ERROR},
+    {apart, "corosync-apart", HA_FINDING_ERROR},
+    {path_short, "corosync-path", HA_FINDING_ERROR},
+    {buffers_differ, "ipc-buffer-differs", HA_FINDING_WARNING},
+    {cli_left, "constraint-left", HA_FINDING_WARNING},
+    {pin_left, "pin-left", HA_FINDING_WARNING},
+    {pin_of_nobody, "pin-left", HA_FINDING_WARNING},
+    {foreign, "virtualdomain", HA_FINDING_WARNING},
+    {unset, "setting-unset", HA_FINDING_WARNING},
+    {differs, "setting-differs", HA_FINDING_NOTE},
+    {fencing_off, "fence-gap", HA_FINDING_ERROR},
+    {uncovered, "fence-gap", HA_FINDING_ERROR},
+    {no_target, "fence-no-device", HA_FINDING_ERROR},
+    {device_silent, "fence-silent", HA_FINDING_ERROR},
+    {device_unasked, "fence-unchecked", HA_FINDING_WARNING},
+    {device_failed, "fence-failed", HA_FINDING_ERROR},
+    {file_readable, "fence-file", HA_FINDING_ERROR},
+    {file_foreign, "fence-file", HA_FINDING_ERROR},
+    {file_gone, "fence-file", HA_FINDING_ERROR},
+    {password, "fence-password", HA_FINDING_NOTE},
+    {reader, "fence-reader", HA_FINDING_ERROR},
+    {delayed, "fence-delay", HA_FINDING_WARNING},
+    {allowed, "fence-allowed", HA_FINDING_WARNING},
+    {never_tested, "fence-tested", HA_FINDING_NOTE},
+    {tested_long_ago, "fence-tested", HA_FINDING_NOTE},
+    {libvirt_away, "libvirt-away", HA_FINDING_ERROR},
+    {peer, "libvirt-peer", HA_FINDING_ERROR},
+    {certificates, "certificates", HA_FINDING_WARNING},
+    {memory_clear, "memory-clear", HA_FINDING_WARNING},
+    {autostart, "libvirt-autostart", HA_FINDING_ERROR},
+    {guests, "libvirt-guests", HA_FINDING_ERROR},
+    {no_locks, "libvirt-locks", HA_FINDING_WARNING},
+    {nop_locks, "libvirt-locks", HA_FINDING_WARNING},
+    {passthrough, "vm-processor", HA_FINDING_NOTE},
+    {host_model, "vm-processor", HA_FINDING_NOTE},
+    {local_disk, "vm-local-disk", HA_FINDING_WARNING},
+    {manual_network, "vm-network", HA_FINDING_WARNING},
+    {local_nvram, "vm-definition", HA_FINDING_WARNING},
+    {hactld_away, "hactld-away", HA_FINDING_ERROR},
+    {host_silent, "hactld-silent", HA_FINDING_WARNING},
+    {own_disk_full, "host-full", HA_FINDING_ERROR},
+    {property_unread, "property-unread", HA_FINDING_WARNING},
+    {conf_unread, "hactl-conf", HA_FINDING_WARNING},
+    {no_handover, "handover", HA_FINDING_ERROR},
+    {no_sendmail, "notify", HA_FINDING_WARNING},
+    {hook_of_windows, "migrate-hook", HA_FINDING_WARNING},
+    {clock_ahead, "clock", HA_FINDING_WARNING},
+    {clock_behind, "clock", HA_FINDING_WARNING},
+    {version, "version", HA_FINDING_WARNING},
+    {missing, "definitions-missing", HA_FINDING_WARNING},
 };
 
-static const ChkFinding *find(const GPtrArray *findings, const char *id)
+static const HaFinding *find(const GPtrArray *findings, const char *id)
 {
     for (guint i = 0; i < findings->len; i++) {
-        const ChkFinding *finding = findings->pdata[i];
+        const HaFinding *finding = findings->pdata[i];
         if (strcmp(finding->id, id) == 0)
             return finding;
     }
@@ -372,7 +378,7 @@ static gboolean has_c_suffix(const char *text)
 static gboolean leaves_a_name_out(const char *fix)
 {
     return strstr(fix, "{}") ||
-           g_regex_match_simple("(-r|--resource|--node|--list|--disable|vm set|fence test|node remove|hactl-pin-) ?"
+           g_regex_match_simple("(--host=|-r|--resource|--node|--list|--disable|vm set|fence test|node remove|hactl-pin-) ?"
                                 "(NAME|VM|NODE|DEVICE)\\b",
                fix, 0, 0);
 }
@@ -382,9 +388,8 @@ static void a_sound_cluster_has_no_findings(void **state)
     g_autoptr(ChkFacts) facts = sound();
     g_autoptr(GPtrArray) findings = chk_examine(facts, CHK_ALL);
     for (guint i = 0; i < findings->len; i++)
-        print_message("%s: %s\n", ((ChkFinding *)findings->pdata[i])->id, ((ChkFinding *)findings->pdata[i])->detail);
+        print_message("%s: %s\n", ((HaFinding *)findings->pdata[i])->id, ((HaFinding *)findings->pdata[i])->text);
     assert_int_equal(findings->len, 0);
-    assert_int_equal(chk_worst(findings), CHK_SEVERITIES);
 }
 
 static void each_fault_is_found(void **state)
@@ -393,17 +398,18 @@ static void each_fault_is_found(void **state)
         g_autoptr(ChkFacts) facts = sound();
         rows[i].spoil(facts);
         g_autoptr(GPtrArray) findings = chk_examine(facts, CHK_ALL);
-        const ChkFinding *finding = find(findings, rows[i].id);
+        const HaFinding *finding = find(findings, rows[i].id);
         if (!finding)
             fail_msg("row %u: %s is not found", i, rows[i].id);
         assert_int_equal(finding->severity, rows[i].severity);
-        assert_true(finding->subject && *finding->subject && *finding->detail && *finding->fix);
+        assert_true(finding->subject && *finding->subject && *finding->text && *finding->remedy);
         for (guint j = 0; j < findings->len; j++) {
-            const ChkFinding *each = findings->pdata[j];
-            if (leaves_a_name_out(each->fix))
-                fail_msg("%s: a remedy that can't be typed as it stands: %s", each->id, each->fix);
-            if (has_c_suffix(each->detail) || has_c_suffix(each->fix))
-                fail_msg("%s: a number with C's suffix: %s -> %s", each->id, each->detail, each->fix);
+            const HaFinding *each = findings->pdata[j];
+            assert_finding_is_sound(each);
+            if (leaves_a_name_out(each->remedy))
+                fail_msg("%s: a remedy that can't be typed as it stands: %s", each->id, each->remedy);
+            if (has_c_suffix(each->text) || has_c_suffix(each->remedy))
+                fail_msg("%s: a number with C's suffix: %s -> %s", each->id, each->text, each->remedy);
         }
     }
 }
@@ -424,19 +430,15 @@ static void most_faults_are_found_alone(void **state)
 
 static void every_check_is_tried(void **state)
 {
-    const ChkCheck *(*const tables[])(guint *) = {
-        chk_corosync_checks, chk_pacemaker_checks, chk_fence_checks, chk_libvirt_checks, chk_hactl_checks};
-    for (guint t = 0; t < G_N_ELEMENTS(tables); t++) {
-        guint n = 0;
-        const ChkCheck *checks = tables[t](&n);
-        for (guint i = 0; i < n; i++) {
+    const ChkCheck *const tables[] = {chk_corosync_checks, chk_pacemaker_checks, chk_fence_checks, chk_libvirt_checks, chk_hactl_checks};
+    for (guint t = 0; t < G_N_ELEMENTS(tables); t++)
+        for (const ChkCheck *check = tables[t]; check->id; check++) {
             gboolean tried = FALSE;
             for (guint j = 0; j < G_N_ELEMENTS(rows); j++)
-                tried |= strcmp(rows[j].id, checks[i].id) == 0;
+                tried |= strcmp(rows[j].id, check->id) == 0;
             if (!tried)
-                fail_msg("no row makes %s fail", checks[i].id);
+                fail_msg("no row makes %s fail", check->id);
         }
-    }
 }
 
 static void errors_come_first_and_areas_are_kept(void **state)
@@ -447,12 +449,12 @@ static void errors_come_first_and_areas_are_kept(void **state)
     device_silent(facts);
     g_autoptr(GPtrArray) all = chk_examine(facts, CHK_ALL);
     assert_int_equal(all->len, 3);
-    assert_string_equal(((ChkFinding *)all->pdata[0])->id, "fence-silent");
-    assert_string_equal(((ChkFinding *)all->pdata[2])->id, "setting-differs");
-    assert_int_equal(chk_worst(all), CHK_ERROR);
+    assert_string_equal(((HaFinding *)all->pdata[0])->id, "fence-silent");
+    assert_string_equal(((HaFinding *)all->pdata[2])->id, "setting-differs");
+    assert_int_equal(((HaFinding *)all->pdata[0])->severity, HA_FINDING_ERROR);
     g_autoptr(GPtrArray) hactl = chk_examine(facts, CHK_HACTL);
     assert_int_equal(hactl->len, 1);
-    assert_int_equal(chk_worst(hactl), CHK_WARNING);
+    assert_int_equal(((HaFinding *)hactl->pdata[0])->severity, HA_FINDING_WARNING);
 }
 
 static void nothing_known_is_nothing_found(void **state)

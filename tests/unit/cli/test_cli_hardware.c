@@ -102,9 +102,9 @@ static void status_names_the_worst(void **state)
     (void)state;
     f->cluster->view.nodes[2]->held = (char *)"others first";
     g_autoptr(GPtrArray) problems = cli_problem_list(&f->cluster->view);
-    const CliProblem *first = problems->pdata[0];
+    const HaFinding *first = problems->pdata[0];
     assert_string_equal(first->subject, "node3");
-    assert_int_equal(first->severity, CLI_SEVERITY_CRITICAL);
+    assert_int_equal(first->severity, HA_FINDING_ERROR);
     assert_non_null(strstr(first->text, "failing: memory DIMM 8"));
     assert_non_null(strstr(first->text, "its VMs are not evacuated: others first"));
     ailing_free(f);

@@ -159,13 +159,13 @@ static void a_host_that_runs_keeps_its_address(void **state)
 static void a_newcomer_is_told_the_next_step(void **state)
 {
     Fixture f;
-    g_autoptr(CliBegin) plain = cli_begin_of_conf(NULL);
+    g_autoptr(HaFinding) plain = cli_begin_of_conf(NULL);
     assert_non_null(strstr(plain->remedy, "hactl init "));
     assert_null(cli_begin_of_conf("nodelist {\n node {\n ring0_addr: 10.0.0.1\n }\n}\n"));
 
     begin(&f);
     f.view.quorate = f.nodes[1].heard = f.nodes[2].heard = FALSE;
-    g_autoptr(CliBegin) alone = cli_begin_of_view(&f.view);
+    g_autoptr(HaFinding) alone = cli_begin_of_view(&f.view);
     assert_string_equal(alone->text, "the cluster has no quorum yet: this host sees 1 of 3 hosts");
     assert_string_equal(
         alone->remedy, "run 'hactl join node1' on any missing host (node2, node3) that has not joined the cluster yet");

@@ -394,6 +394,32 @@ static void a_full_disk_is_an_error(void **state)
     assert_int_equal(g_subprocess_get_exit_status(child), CLI_EXIT_FAILED);
 }
 
+static void help_explains_problems(void **state)
+{
+    static const struct {
+        const char *word;
+        int exit;
+        const char *part, *other;
+    } rows[] = {
+        {"node-lost", 0, "Problem node-lost: a host is lost\n", "Shown by 'hactl status'."},
+        {"capacity", 0, "Usage: hactl capacity", "\nProblem capacity: "},
+        {"notify", 0, "notify test", "\nProblem notify: "},
+        {"problems", 0, "\nFencing:\n", "\n  fence-gap "},
+        {"node-lsot", 2, "no such command or problem", "'hactl help node-lost'"},
+        {"drian", 2, "no such command;", "'hactl drain'"},
+    };
+    g_autoptr(CliServer) server = cli_server_new(NULL, NULL);
+    for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_auto(Run) run = HACTL(server, "help", rows[i].word);
+        const char *text = rows[i].exit ? run.err : run.out;
+        assert_int_equal(run.exit, rows[i].exit);
+        if (!strstr(text, rows[i].part) || !strstr(text, rows[i].other))
+            fail_msg("help %s: %s", rows[i].word, text);
+    }
+    g_auto(Run) ids = HACTL(server, "__complete", "problems");
+    assert_non_null(strstr(ids.out, "\nnode-lost\n"));
+}
+
 static void bash_completes(void **state)
 {
     static const struct {
@@ -552,6 +578,7 @@ int main(void)
         cmocka_unit_test(a_line_too_long_is_understood),
         cmocka_unit_test(unknown_names),
         cmocka_unit_test(a_full_disk_is_an_error),
+        cmocka_unit_test(help_explains_problems),
         cmocka_unit_test(bash_completes),
         cmocka_unit_test(bash_completes_names_with_blanks),
         cmocka_unit_test(answers_give_the_exit_code),

@@ -10,6 +10,7 @@
 
 #include <cmocka.h>
 
+#include "agent/cli/show/cli_problem_help.h"
 #include "agent/cli/verbs/cli_verbs.h"
 
 #include <string.h>
@@ -137,6 +138,28 @@ static void the_reference_is_current(void **state)
     assert_page("docs/commands.md", page);
 }
 
+static void the_troubleshooting_page_is_current(void **state)
+{
+    g_autoptr(GString) page = g_string_new(
+        "# Troubleshooting\n\n"
+        "<!-- Generated from agent/core/model/ha_problem.c by the build target \"reference\". Do not edit. -->\n\n"
+        "This page explains every problem that `hactl status`, `hactl check` and `hactl vm add --check` report.\n"
+        "Each problem is printed with its ID in brackets, such as `[node-lost]`; in JSON the ID is `kind` or `id`.\n"
+        "`hactl help PROBLEM-ID` prints the same text as this page, and `hactl help problems` lists the IDs.\n\n"
+        "Follow the remedy that hactl prints after `->` first: it has the actual names filled in. For symptoms\n"
+        "without an ID, see the [admin guide](admin-guide.md#troubleshooting).\n");
+    for (const HaProblemChapter *chapter = ha_problem_chapters(); chapter->title; chapter++) {
+        g_string_append_printf(page, "\n## %s\n\nSee also [%s](%s).\n", chapter->title, chapter->page, chapter->page);
+        for (const HaProblem *problem = chapter->problems; problem->id; problem++) {
+            g_autofree char *shown = cli_problem_help_shown(problem);
+            g_autofree char *text = g_strdup_printf("%s\n\n%s", problem->explanation, shown),
+                            *escaped = escape_markdown(text);
+            g_string_append_printf(page, "\n### %s\n\n**Problem: %s.** %s\n", problem->id, problem->title, escaped);
+        }
+    }
+    assert_page("docs/troubleshooting.md", page);
+}
+
 static void the_man_page_is_current(void **state)
 {
     g_autofree char *old = read_page("docs/man/hactl.8");
@@ -258,6 +281,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_reference_is_current),
+        cmocka_unit_test(the_troubleshooting_page_is_current),
         cmocka_unit_test(the_man_page_is_current),
         cmocka_unit_test(the_man_page_has_every_exit_status),
         cmocka_unit_test(every_documented_command_parses),

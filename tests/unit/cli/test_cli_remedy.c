@@ -30,6 +30,9 @@ static void commands_are_found(void **state)
             "hactl fence check|crm_resource --cleanup -r DEVICE"},
         {"let it count for nothing with 'hactl alert mute node1'", "hactl alert mute node1"},
         {"the journal's: journalctl --vacuum-size=200M", "journalctl --vacuum-size=200M"},
+        {"then: hactl vm start \"this or that, (old)\" if you like", "hactl vm start \"this or that, (old)\""},
+        {"hactl arm when it is done; hactl disarm --for 30m.", "hactl arm|hactl disarm --for 30m"},
+        {"cut off: 'hactl vm start \"a", "hactl vm start \"a"},
         {"hactl moves no VM there until then", ""},
         {"hactl asks before it brings VMs home; hactld opens it", ""},
         {"check the path from node1 to it", ""},
@@ -44,26 +47,24 @@ static void commands_are_found(void **state)
     }
 }
 
-static gboolean is_verb(const char *word)
+static void every_command_of_hactl_is_found(void **state)
 {
-    for (const CliVerb *const *verb = cli_verbs(); *verb; verb++)
-        if (strncmp((*verb)->name, word, strlen(word)) == 0 && strchr(" ", (*verb)->name[strlen(word)]))
-            return TRUE;
-    return FALSE;
-}
-
-static void the_verbs_are_hactls(void **state)
-{
-    for (const char *const *word = cli_remedy_verbs(); *word; word++)
-        if (!is_verb(*word))
-            fail_msg("hactl has no verb %s", *word);
+    for (const CliVerb *const *verb = cli_verbs(); *verb; verb++) {
+        g_autofree char *command = g_strconcat("hactl ", (*verb)->name, NULL);
+        g_autofree char *remedy = g_strdup_printf("run '%s', or as before: %s", command, command);
+        g_autoptr(GPtrArray) commands = cli_remedy_commands(remedy);
+        assert_int_equal(commands->len, 2);
+        assert_string_equal(commands->pdata[0], command);
+        assert_string_equal(commands->pdata[1], command);
+    }
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(commands_are_found),
-        cmocka_unit_test(the_verbs_are_hactls),
+        cmocka_unit_test(every_command_of_hactl_is_found),
     };
+    cli_remedy_init(cli_verbs());
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "agent/core/ground/ha_ground_copied.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
 #include "tests/unit/tree.h"
 

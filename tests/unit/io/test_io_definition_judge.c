@@ -49,18 +49,19 @@ static void put_items(GString *out, const GPtrArray *items)
 
 static char *told(const IoDefinitionVerdict *verdict)
 {
-    static const char *const words[] = {"accepted", "warnings", "refused"};
-    GString *out = g_string_new(words[verdict->weight]);
+    static const char *const words[] = {"refused", "warnings", "accepted"};
+    static const char *const weights[] = {"refused", "warning", "note"};
+    GString *out = g_string_new(words[verdict->severity]);
 
-    if (verdict->weight != IO_FINDING_REFUSED)
+    if (verdict->severity != HA_FINDING_ERROR)
         g_string_append(out, verdict->live ? " live" : " stays");
     g_string_append_c(out, '\n');
     put_items(out, verdict->disks);
     put_items(out, verdict->networks);
     put_items(out, verdict->devices);
     for (guint i = 0; i < verdict->findings->len; i++) {
-        const IoFinding *finding = verdict->findings->pdata[i];
-        g_string_append_printf(out, "%s %s\n", io_finding_weight_word(finding->weight), finding->kind);
+        const HaFinding *finding = verdict->findings->pdata[i];
+        g_string_append_printf(out, "%s %s\n", weights[finding->severity], finding->id);
     }
     return g_string_free(out, FALSE);
 }
@@ -68,7 +69,7 @@ static char *told(const IoDefinitionVerdict *verdict)
 static gboolean advises(const IoDefinitionVerdict *verdict, const char *part)
 {
     for (guint i = 0; i < verdict->findings->len; i++) {
-        const IoFinding *finding = verdict->findings->pdata[i];
+        const HaFinding *finding = verdict->findings->pdata[i];
         if (strstr(finding->remedy, part) || strstr(finding->text, part))
             return TRUE;
     }
@@ -100,7 +101,7 @@ static gboolean check_one(const char *name)
         return TRUE;
     print_error("%s: expected\n%s%s%s\ngot\n%s", name, expected, remedy ? "with " : "", remedy ? remedy : "", got);
     for (guint i = 0; i < verdict->findings->len; i++) {
-        const IoFinding *finding = verdict->findings->pdata[i];
+        const HaFinding *finding = verdict->findings->pdata[i];
         print_error("  %s; %s\n", finding->text, finding->remedy);
     }
     return FALSE;
@@ -130,7 +131,7 @@ static void a_local_disk_is_allowed(void **state)
 
     assert_true(g_file_get_contents(CORPUS "/virt-install-local-image.xml", &text, NULL, NULL));
     g_autoptr(IoDefinitionVerdict) verdict = judge(text, TRUE);
-    assert_int_equal(verdict->weight, IO_FINDING_WARNING);
+    assert_int_equal(verdict->severity, HA_FINDING_WARNING);
     assert_false(verdict->live);
 }
 
@@ -138,7 +139,7 @@ static void nothing_is_refused_too(void **state)
 {
     g_autoptr(IoDefinitionVerdict) verdict = judge("", FALSE);
 
-    assert_int_equal(verdict->weight, IO_FINDING_REFUSED);
+    assert_int_equal(verdict->severity, HA_FINDING_ERROR);
     assert_null(verdict->name);
     assert_int_equal(verdict->disks->len, 0);
 }
@@ -175,7 +176,7 @@ static void what_libvirt_does_not_migrate_is_named(void **state)
         assert_int_equal(verdict->live, rows[i].named == NULL);
         assert_int_equal(needs->host_device == NULL, verdict->live); /* the planner agrees */
         if (rows[i].named)
-            assert_non_null(strstr(((const IoFinding *)verdict->findings->pdata[0])->text, rows[i].named));
+            assert_non_null(strstr(((const HaFinding *)verdict->findings->pdata[0])->text, rows[i].named));
     }
 }
 

@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <cmocka.h>
 
-#include "agent/core/ground/ha_ground_nfs.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/io/host/io_nfs.h"
 

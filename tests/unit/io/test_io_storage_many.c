@@ -3,7 +3,7 @@
 #include "agent/io/storage/io_storage.h"
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/ground/ha_ground_pools.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/definition/io_mount.h"
 #include "agent/io/storage/io_backend.h"
 #include "agent/wire/wire_cast.h"
@@ -267,8 +267,8 @@ static void what_does_not_fit_is_a_critical_problem(void **state)
     g_autoptr(HaView) view = fixture_new(2);
     g_ptr_array_add(fixture_report(view, "node2")->facts, ha_fact_new(HA_GROUND_POOLS, "", NULL, 77));
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
-    const HaConcern *concern = concerns->pdata[0];
-    assert_int_equal(concern->severity, HA_GROUND_ERROR);
+    const HaFinding *concern = concerns->pdata[0];
+    assert_int_equal(concern->severity, HA_FINDING_ERROR);
     assert_non_null(strstr(concern->text, "77 more pools"));
 }
 

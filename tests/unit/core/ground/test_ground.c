@@ -25,39 +25,13 @@ static void facts_are_found_by_id_and_subject(void **state G_GNUC_UNUSED)
     assert_int_equal(ha_facts_of(facts, "z", &first), 0);
 }
 
-/* Both ways: a row without a line in the docs is as wrong as a line without its row. */
-static void the_docs_have_every_row(void **state G_GNUC_UNUSED)
-{
-    g_autofree char *page = NULL;
-    assert_true(g_file_get_contents(HA_SOURCE_DIR "/docs/health.md", &page, NULL, NULL));
-    char *section = strstr(page, "\n## Periodic checks\n");
-    assert_non_null(section);
-    char *next = strstr(section + 1, "\n## ");
-    if (next)
-        *next = '\0';
-    g_auto(GStrv) lines = g_strsplit(section, "\n", -1);
-    guint n = 0, told = 0;
-    const HaGround *const *rows = ha_ground_rows(&n);
-    for (guint i = 0; lines[i]; i++)
-        told += g_str_has_prefix(lines[i], "| `");
-    for (guint i = 0; i < n; i++) {
-        g_autofree char *cell = g_strdup_printf("\n| `%s` |", rows[i]->id);
-        if (!strstr(section, cell))
-            fail_msg("docs/health.md has no row for %s", rows[i]->id);
-        assert_true(rows[i]->title && rows[i]->who && rows[i]->every_s > 0 && rows[i]->judge);
-        for (guint j = 0; j < i; j++)
-            assert_string_not_equal(rows[i]->id, rows[j]->id);
-    }
-    assert_int_equal(told, n);
-}
-
 static void a_sound_cluster_has_no_concerns(void **state G_GNUC_UNUSED)
 {
     g_autoptr(HaView) view = fixture_new(3);
     fixture_add(view, "web1", "node1", 1024);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     for (guint i = 0; i < concerns->len; i++)
-        print_message("%s\n", ((const HaConcern *)concerns->pdata[i])->text);
+        print_message("%s\n", ((const HaFinding *)concerns->pdata[i])->text);
     assert_int_equal(concerns->len, 0);
     assert_null(ha_ground_forbids(view, fixture_report(view, "node2"), fixture_needs(view, "web1")));
 }
@@ -69,10 +43,10 @@ static void a_full_disk_keeps_vms_away(void **state G_GNUC_UNUSED)
     fixture_report(view, "node2")->full = g_strdup("/var/lib has 3 MiB left");
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
-    const HaConcern *concern = concerns->pdata[0];
+    const HaFinding *concern = concerns->pdata[0];
     assert_string_equal(concern->id, "host-full");
     assert_string_equal(concern->subject, "node2");
-    assert_int_equal(concern->severity, HA_GROUND_ERROR);
+    assert_int_equal(concern->severity, HA_FINDING_ERROR);
     g_autofree char *why = ha_ground_forbids(view, fixture_report(view, "node2"), fixture_needs(view, "web1"));
     assert_non_null(strstr(why, "/var/lib has 3 MiB left"));
 }
@@ -85,7 +59,7 @@ static void a_host_that_can_not_be_looked_at_is_told(void **state G_GNUC_UNUSED)
     fixture_report(view, "node2")->full = g_strdup("/var/lib has 3 MiB left");
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 2);
-    const HaConcern *concern = concerns->pdata[1];
+    const HaFinding *concern = concerns->pdata[1];
     assert_string_equal(concern->subject, "node1");
     assert_non_null(strstr(concern->text, "certificates"));
 }
@@ -94,7 +68,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(facts_are_found_by_id_and_subject),
-        cmocka_unit_test(the_docs_have_every_row),
         cmocka_unit_test(a_sound_cluster_has_no_concerns),
         cmocka_unit_test(a_full_disk_keeps_vms_away),
         cmocka_unit_test(a_host_that_can_not_be_looked_at_is_told),

@@ -24,9 +24,9 @@ static void add_fact(HaView *view, const char *node, const char *subject, const 
     ha_facts_sort(facts);
 }
 
-static const char *word(HaGroundSeverity severity)
+static const char *word(HaFindingSeverity severity)
 {
-    return severity == HA_GROUND_ERROR ? "error" : severity == HA_GROUND_WARNING ? "warning" : "note";
+    return severity == HA_FINDING_ERROR ? "error" : severity == HA_FINDING_WARNING ? "warning" : "note";
 }
 
 /* What is said of node2: "error text -> remedy"; "" nothing. */
@@ -35,7 +35,7 @@ static char *said(const HaView *view)
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     g_autoptr(GString) all = g_string_new(NULL);
     for (guint i = 0; i < concerns->len; i++) {
-        const HaConcern *concern = concerns->pdata[i];
+        const HaFinding *concern = concerns->pdata[i];
         assert_string_equal(concern->id, "certificates");
         assert_string_equal(concern->subject, "node2");
         g_string_append_printf(all, "%s %s -> %s\n", word(concern->severity), concern->text, concern->remedy);

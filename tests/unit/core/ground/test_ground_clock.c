@@ -51,7 +51,7 @@ static void most_hosts_know_the_time(void **state G_GNUC_UNUSED)
         assert_int_equal(concerns->len > 0, rows[i].named != NULL);
         if (!rows[i].named)
             continue;
-        const HaConcern *concern = concerns->pdata[0];
+        const HaFinding *concern = concerns->pdata[0];
         assert_string_equal(concern->subject, rows[i].named);
         assert_non_null(strstr(concern->text, rows[i].words));
     }

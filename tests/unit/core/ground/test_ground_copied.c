@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/ground/ha_ground_copied.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ground/ha_ground_nvram.h"
 #include "tests/unit/core_fixture.h"
 
@@ -24,12 +24,12 @@ static void a_copied_host_is_told(void **state)
     says(view, "node2", HA_GROUND_COPIED_MACHINE, "1");
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 2);
-    const HaConcern *initiator = concerns->pdata[0], *machine = concerns->pdata[1];
+    const HaFinding *initiator = concerns->pdata[0], *machine = concerns->pdata[1];
     assert_string_equal(initiator->subject, "node3");
-    assert_int_equal(initiator->severity, HA_GROUND_ERROR);
+    assert_int_equal(initiator->severity, HA_FINDING_ERROR);
     assert_non_null(strstr(initiator->text, "the same iSCSI initiator name as node1"));
     assert_string_equal(machine->subject, "node2");
-    assert_int_equal(machine->severity, HA_GROUND_NOTE);
+    assert_int_equal(machine->severity, HA_FINDING_NOTE);
 }
 
 static void copied_uefi_variables_are_told(void **state)
@@ -53,7 +53,7 @@ static void copied_uefi_variables_are_told(void **state)
     fixture_needs(view, "vm2")->nvram = g_strdup(file);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
-    assert_string_equal(((const HaConcern *)concerns->pdata[0])->subject, "vm2");
+    assert_string_equal(((const HaFinding *)concerns->pdata[0])->subject, "vm2");
 }
 
 int main(void)

@@ -25,10 +25,10 @@ static void an_old_host_names_whom_it_would_not_take(void **state G_GNUC_UNUSED)
     lacks(view, "node2", "new");
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
-    const HaConcern *concern = concerns->pdata[0];
+    const HaFinding *concern = concerns->pdata[0];
     assert_string_equal(concern->id, "processor");
     assert_string_equal(concern->subject, "node2");
-    assert_int_equal(concern->severity, HA_GROUND_WARNING);
+    assert_int_equal(concern->severity, HA_FINDING_WARNING);
     assert_string_equal(concern->text,
         "web 1 cannot migrate live to the host: its CPU lacks features that the VM uses (missing features: avx512f)");
     assert_string_equal(concern->remedy, "give the VM a CPU model that every host supports: run 'hactl vm set \"web "
@@ -46,7 +46,7 @@ static void many_are_counted(void **state G_GNUC_UNUSED)
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
     assert_true(
-        g_str_has_prefix(((const HaConcern *)concerns->pdata[0])->text, "vm1, vm2, vm3 and 2 more cannot migrate"));
+        g_str_has_prefix(((const HaFinding *)concerns->pdata[0])->text, "vm1, vm2, vm3 and 2 more cannot migrate"));
 }
 
 /* Where a group's rule keeps them from the host anyway, nobody is to do anything. */

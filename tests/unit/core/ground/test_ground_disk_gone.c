@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/ground/ha_ground_disk_gone.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "tests/unit/core_fixture.h"
 
 static void it_stays_and_is_told(void **state G_GNUC_UNUSED)
@@ -15,8 +15,8 @@ static void it_stays_and_is_told(void **state G_GNUC_UNUSED)
         ha_fact_new(HA_GROUND_GONE, "web1", "its disk /srv/a.img was deleted; mv /srv/b /srv/a", 1));
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
-    const HaConcern *concern = concerns->pdata[0];
-    assert_int_equal(concern->severity, HA_GROUND_ERROR);
+    const HaFinding *concern = concerns->pdata[0];
+    assert_int_equal(concern->severity, HA_FINDING_ERROR);
     assert_string_equal(concern->subject, "web1");
     assert_string_equal(
         concern->text, "its disk /srv/a.img was deleted, so the data that the VM writes will be lost when it stops");

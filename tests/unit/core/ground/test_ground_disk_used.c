@@ -20,11 +20,11 @@ static HaView *view_with(const char *runs_on, const char *text, gint64 value)
     return view;
 }
 
-static void check(HaView *view, HaGroundSeverity severity, const char *text, const char *remedy, const char *against)
+static void check(HaView *view, HaFindingSeverity severity, const char *text, const char *remedy, const char *against)
 {
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
-    const HaConcern *concern = concerns->pdata[0];
+    const HaFinding *concern = concerns->pdata[0];
     assert_string_equal(concern->subject, "web1");
     assert_int_equal(concern->severity, severity);
     assert_non_null(strstr(concern->text, text));
@@ -41,17 +41,17 @@ static void no_host_starts_a_vm_whose_disk_is_mounted(void **state G_GNUC_UNUSED
 {
     g_autoptr(HaView) off = view_with(NULL, MOUNTED, 1), running = view_with("node1", MOUNTED, 1);
     assert_true(ha_ground_used_any(off));
-    check(off, HA_GROUND_WARNING,
+    check(off, HA_FINDING_WARNING,
         "node2 has /dev/vg/web mounted at /mnt: the VM will not start until the host releases the disk",
         "on node2: umount /mnt", "node2 has /dev/vg/web mounted at /mnt; on node2: umount /mnt");
-    check(running, HA_GROUND_ERROR, "two writers will corrupt the disk", "on node2: umount /mnt", NULL);
+    check(running, HA_FINDING_ERROR, "two writers will corrupt the disk", "on node2: umount /mnt", NULL);
 }
 
 static void one_that_only_sees_it_is_a_note(void **state G_GNUC_UNUSED)
 {
     g_autoptr(HaView) view =
         view_with(NULL, "sees into /dev/sde, whose volume group g is active there; vgchange -an g", 0);
-    check(view, HA_GROUND_NOTE, "the host does not write to the disk", "on node2: vgchange -an g", NULL);
+    check(view, HA_FINDING_NOTE, "the host does not write to the disk", "on node2: vgchange -an g", NULL);
     g_autoptr(HaView) sound = fixture_new(2);
     assert_false(ha_ground_used_any(sound));
 }

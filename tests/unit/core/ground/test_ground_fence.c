@@ -27,9 +27,9 @@ static void a_host_without_the_password_is_named(void **state G_GNUC_UNUSED)
         says(view, "node3", "cat: /etc/hactl/fence/n1: No such file or directory", 300);
         g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
         assert_int_equal(concerns->len, covered ? 1 : 2);
-        const HaConcern *concern = concerns->pdata[covered ? 0 : 1];
+        const HaFinding *concern = concerns->pdata[covered ? 0 : 1];
         assert_string_equal(concern->subject, "node3");
-        assert_int_equal(concern->severity, covered ? HA_GROUND_WARNING : HA_GROUND_ERROR);
+        assert_int_equal(concern->severity, covered ? HA_FINDING_WARNING : HA_FINDING_ERROR);
         assert_non_null(strstr(concern->text, "/etc/hactl/fence/n1"));
         assert_non_null(strstr(concern->remedy, "mode 600"));
     }
@@ -42,7 +42,7 @@ static void a_slow_device_is_named_with_its_seconds(void **state G_GNUC_UNUSED)
     says(view, "node3", NULL, 15500);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
-    const HaConcern *concern = concerns->pdata[0];
+    const HaFinding *concern = concerns->pdata[0];
     assert_non_null(strstr(concern->text, "14.4 s"));
     assert_non_null(strstr(concern->remedy, "--resource hactl-fence-n1 --set-parameter cipher"));
     says(view, "node1", NULL, 240); /* one host gets a quick answer: the others are busy */
@@ -81,10 +81,10 @@ static void one_bmc_does_not_fence_two_hosts(void **state G_GNUC_UNUSED)
         second->access->system = g_strdup(seconds[i].system);
         g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
         assert_int_equal(concerns->len, seconds[i].says);
-        const HaConcern *concern = concerns->len ? concerns->pdata[0] : NULL;
+        const HaFinding *concern = concerns->len ? concerns->pdata[0] : NULL;
         assert_true(
             !concern || (strstr(concern->text, "the device for node2") &&
-                            strstr(concern->text, "the device for node1") && concern->severity == HA_GROUND_ERROR));
+                            strstr(concern->text, "the device for node1") && concern->severity == HA_FINDING_ERROR));
     }
 }
 

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/ground/ha_ground_held.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "tests/unit/core_fixture.h"
 
 static char *remedy_when(HaNodeState state)
@@ -13,8 +13,8 @@ static char *remedy_when(HaNodeState state)
     ((HaConfigNode *)ha_config_find_node(view->config, "node2"))->state = state;
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
-    const HaConcern *concern = concerns->pdata[0];
-    assert_int_equal(concern->severity, HA_GROUND_ERROR);
+    const HaFinding *concern = concerns->pdata[0];
+    assert_int_equal(concern->severity, HA_FINDING_ERROR);
     assert_string_equal(concern->subject, "web1");
     assert_non_null(strstr(concern->text, "paused on node1"));
     assert_non_null(strstr(concern->text, "may be running on node2"));

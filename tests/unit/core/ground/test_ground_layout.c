@@ -19,7 +19,7 @@ static void the_newest_file_counts(void **state G_GNUC_UNUSED)
     say(view, "node3", "new", 2);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
-    const HaConcern *concern = concerns->pdata[0];
+    const HaFinding *concern = concerns->pdata[0];
     assert_string_equal(concern->subject, "node1");
     assert_string_equal(concern->remedy, "run 'hactl join node2' on that host");
 }
@@ -35,7 +35,7 @@ static void hosts_that_agree_are_not_named(void **state G_GNUC_UNUSED)
     say(view, "node3", "edited by hand", 0); /* as new as the others: nobody can tell which is right */
     g_autoptr(GPtrArray) edited = ha_ground_judge(view);
     assert_int_equal(edited->len, 1);
-    assert_non_null(strstr(((const HaConcern *)edited->pdata[0])->remedy, "corosync.conf from node1"));
+    assert_non_null(strstr(((const HaFinding *)edited->pdata[0])->remedy, "corosync.conf from node1"));
 }
 
 int main(void)

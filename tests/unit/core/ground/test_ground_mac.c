@@ -13,7 +13,7 @@ static guint count(const HaView *view, const char *part)
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     guint n = 0;
     for (guint i = 0; i < concerns->len; i++) {
-        const HaConcern *concern = concerns->pdata[i];
+        const HaFinding *concern = concerns->pdata[i];
         n += strcmp(concern->id, "mac") == 0 && strstr(concern->text, part);
     }
     return n;

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/ground/ha_ground_ports.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ground/ha_ground_postcopy.h"
 #include "agent/core/model/ha_certificates.h"
 #include "agent/core/model/ha_versions.h"
@@ -155,8 +155,8 @@ static void a_move_that_can_not_be_taken_back_is_told(void **state G_GNUC_UNUSED
                               "the VM stays on the source host; upgrade node1 first");
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
-    const HaConcern *concern = concerns->pdata[0];
-    assert_int_equal(concern->severity, HA_GROUND_NOTE);
+    const HaFinding *concern = concerns->pdata[0];
+    assert_int_equal(concern->severity, HA_FINDING_NOTE);
     assert_string_equal(concern->subject, "node1");
 }
 
@@ -211,17 +211,17 @@ static void hosts_are_told_of(void **state G_GNUC_UNUSED)
     no_postcopy(view);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 3);
-    const HaConcern *ports = concerns->pdata[0], *mtu = concerns->pdata[1], *postcopy = concerns->pdata[2];
+    const HaFinding *ports = concerns->pdata[0], *mtu = concerns->pdata[1], *postcopy = concerns->pdata[2];
     assert_string_equal(ports->id, "migration-ports");
-    assert_int_equal(ports->severity, HA_GROUND_ERROR);
+    assert_int_equal(ports->severity, HA_FINDING_ERROR);
     assert_string_equal(ports->text, "no VM can migrate live from the host to node2 (10.0.0.2 port 49215: no answer): "
                                      "the migration ports are blocked");
     assert_string_equal(mtu->id, "mtu");
     assert_string_equal(mtu->subject, "node2");
-    assert_int_equal(mtu->severity, HA_GROUND_WARNING);
+    assert_int_equal(mtu->severity, HA_FINDING_WARNING);
     assert_non_null(strstr(mtu->text, "1 VM uses a larger MTU (up to 9000)"));
     assert_string_equal(postcopy->id, "postcopy");
-    assert_int_equal(postcopy->severity, HA_GROUND_NOTE);
+    assert_int_equal(postcopy->severity, HA_FINDING_NOTE);
     assert_string_equal(postcopy->remedy, "sysctl");
 }
 

@@ -17,7 +17,7 @@ static void says_of(HaView *view, const char *node, const char *bridge, const ch
     ha_facts_sort(facts);
 }
 
-static const HaConcern *only(const GPtrArray *concerns)
+static const HaFinding *only(const GPtrArray *concerns)
 {
     assert_int_equal(concerns->len, 1);
     return concerns->pdata[0];
@@ -35,7 +35,7 @@ static void a_bridge_that_leads_nowhere_is_no_bridge(void **state G_GNUC_UNUSED)
     assert_false(ha_place_allows(view, "web1", "node2"));
 
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
-    assert_int_equal(only(concerns)->severity, HA_GROUND_WARNING);
+    assert_int_equal(only(concerns)->severity, HA_FINDING_WARNING);
     assert_string_equal(only(concerns)->subject, "node2");
 
     /* as soon as its card is back it is one again */
@@ -51,7 +51,7 @@ static void who_runs_there_has_no_network(void **state G_GNUC_UNUSED)
     says_of(view, "node1", "br0", "no network card is in it");
     says_of(view, "node2", "br0", NULL);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
-    assert_int_equal(only(concerns)->severity, HA_GROUND_ERROR);
+    assert_int_equal(only(concerns)->severity, HA_FINDING_ERROR);
     assert_non_null(strstr(only(concerns)->text, "web1 web2"));
     assert_non_null(strstr(only(concerns)->remedy, "hactl drain node1"));
 }
@@ -102,7 +102,7 @@ static void a_card_outside_its_bridge_is_told(void **state G_GNUC_UNUSED)
         fixture_report(view, "node2")->facts, ha_fact_new("tap", "vnet0 web 1", "br0", 0)); /* it has left */
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_string_equal(only(concerns)->subject, "web 1");
-    assert_int_equal(only(concerns)->severity, HA_GROUND_ERROR);
+    assert_int_equal(only(concerns)->severity, HA_FINDING_ERROR);
     assert_string_equal(only(concerns)->remedy,
         "on node1, run 'ip link set vnet3 master br0', or migrate the VM with 'hactl migrate \"web 1\"'");
 }

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/ground/ha_ground_next_boot.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "tests/unit/core_fixture.h"
 
 static void what_vms_need_is_told(void **state G_GNUC_UNUSED)
@@ -20,12 +20,12 @@ static void what_vms_need_is_told(void **state G_GNUC_UNUSED)
     ha_facts_sort(facts);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 2);
-    const HaConcern *network = concerns->pdata[0], *pacemaker = concerns->pdata[1];
+    const HaFinding *network = concerns->pdata[0], *pacemaker = concerns->pdata[1];
     assert_string_equal(network->subject, "node2");
     assert_string_equal(network->text, "after the host's next boot, the network lan is not active");
     assert_string_equal(network->remedy, "on node2: virsh net-autostart lan");
-    assert_int_equal(network->severity, HA_GROUND_WARNING);
-    assert_int_equal(pacemaker->severity, HA_GROUND_NOTE);
+    assert_int_equal(network->severity, HA_FINDING_WARNING);
+    assert_int_equal(pacemaker->severity, HA_FINDING_NOTE);
 }
 
 int main(void)

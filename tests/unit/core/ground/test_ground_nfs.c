@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/ground/ha_ground_nfs.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "tests/unit/core_fixture.h"
 
 static void mounts(HaView *view, const char *node, const char *words, gint64 lease_s)
@@ -11,7 +11,7 @@ static void mounts(HaView *view, const char *node, const char *words, gint64 lea
     g_ptr_array_add(fixture_report(view, node)->facts, ha_fact_new(HA_GROUND_NFS, "/srv/vms", words, lease_s));
 }
 
-static void assert_concern(const HaConcern *concern, HaGroundSeverity severity, const char *text, const char *remedy)
+static void assert_concern(const HaFinding *concern, HaFindingSeverity severity, const char *text, const char *remedy)
 {
     assert_int_equal(concern->severity, severity);
     if (!strstr(concern->text, text) || !strstr(concern->remedy, remedy))
@@ -26,8 +26,9 @@ static void hosts_that_agree_share_a_note(void **state G_GNUC_UNUSED)
     mounts(view, "node3", HA_NFS_LEASE, 90);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 2);
-    assert_concern(concerns->pdata[0], HA_GROUND_NOTE, "/srv/vms on node1, node3 has a lease of 90 s", "lease-time=");
-    assert_concern(concerns->pdata[1], HA_GROUND_NOTE, "on node2 has a lease that this kernel does not", "lease-time=");
+    assert_concern(concerns->pdata[0], HA_FINDING_NOTE, "/srv/vms on node1, node3 has a lease of 90 s", "lease-time=");
+    assert_concern(
+        concerns->pdata[1], HA_FINDING_NOTE, "on node2 has a lease that this kernel does not", "lease-time=");
 }
 
 static void nfsv3_locks_and_soft_mounts_are_warnings(void **state G_GNUC_UNUSED)
@@ -37,10 +38,10 @@ static void nfsv3_locks_and_soft_mounts_are_warnings(void **state G_GNUC_UNUSED)
     mounts(view, "node2", HA_NFS_LOCAL " " HA_NFS_SOFTERR, 0);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 4);
-    assert_concern(concerns->pdata[0], HA_GROUND_WARNING, "on node1 uses NFSv3 with network locks", "vers=4.2");
-    assert_concern(concerns->pdata[1], HA_GROUND_WARNING, "on node1 has the option soft:", "hard");
-    assert_concern(concerns->pdata[2], HA_GROUND_WARNING, "on node2 has the option softerr:", "hard");
-    assert_concern(concerns->pdata[3], HA_GROUND_NOTE, "on node2 keeps locks local", "another host");
+    assert_concern(concerns->pdata[0], HA_FINDING_WARNING, "on node1 uses NFSv3 with network locks", "vers=4.2");
+    assert_concern(concerns->pdata[1], HA_FINDING_WARNING, "on node1 has the option soft:", "hard");
+    assert_concern(concerns->pdata[2], HA_FINDING_WARNING, "on node2 has the option softerr:", "hard");
+    assert_concern(concerns->pdata[3], HA_FINDING_NOTE, "on node2 keeps locks local", "another host");
 }
 
 int main(void)

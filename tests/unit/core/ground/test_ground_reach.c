@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/ground/ha_ground_reach.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "tests/unit/core_fixture.h"
 
 static guint concerns_after(gint64 seconds, const char *runs_on, char **ret_text)
@@ -16,7 +16,7 @@ static guint concerns_after(gint64 seconds, const char *runs_on, char **ret_text
     ha_facts_sort(left->facts);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     if (concerns->len && ret_text) {
-        const HaConcern *concern = concerns->pdata[0];
+        const HaFinding *concern = concerns->pdata[0];
         *ret_text = g_strdup_printf("%s: %s -> %s", concern->subject, concern->text, concern->remedy);
     }
     return concerns->len;

@@ -31,7 +31,7 @@ static void who_has_none_is_named(void **state G_GNUC_UNUSED)
     say(view, "node2", NULL);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 2);
-    const HaConcern *without = concerns->pdata[0], *silent = concerns->pdata[1];
+    const HaFinding *without = concerns->pdata[0], *silent = concerns->pdata[1];
     assert_string_equal(without->subject, "node2");
     assert_non_null(strstr(without->text, "no address in the migration network 10.0.5.0/24"));
     assert_string_equal(silent->subject, "node3");

@@ -12,10 +12,10 @@ static void say(HaView *view, const char *node, const char *id, const char *subj
     ha_facts_sort(report->facts);
 }
 
-static const HaConcern *only(const GPtrArray *concerns, const char *id, const char *subject)
+static const HaFinding *only(const GPtrArray *concerns, const char *id, const char *subject)
 {
     assert_int_equal(concerns->len, 1);
-    const HaConcern *concern = concerns->pdata[0];
+    const HaFinding *concern = concerns->pdata[0];
     assert_string_equal(concern->id, id);
     assert_string_equal(concern->subject, subject);
     return concern;
@@ -28,7 +28,7 @@ static void a_line_that_can_not_be_read(void **state G_GNUC_UNUSED)
         "/etc/hactl/hactl.conf, line 3: encrypt is \"maybe\"\nafter encrypt= write yes or no");
     say(view, "node2", "hactl-conf", "01", "half of it");
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
-    const HaConcern *concern = only(concerns, "hactl-conf", "node2");
+    const HaFinding *concern = only(concerns, "hactl-conf", "node2");
     assert_string_equal(concern->text, "/etc/hactl/hactl.conf, line 3: encrypt is \"maybe\"");
     assert_string_equal(concern->remedy, "after encrypt= write yes or no");
 }
@@ -41,7 +41,7 @@ static void hosts_that_disagree(void **state G_GNUC_UNUSED)
     say(view, "node2", "hactl-conf-differs", NULL, "");
     say(view, "node3", "hactl-conf-differs", NULL, NULL);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
-    const HaConcern *concern = only(concerns, "hactl-conf-differs", "node1");
+    const HaFinding *concern = only(concerns, "hactl-conf-differs", "node1");
     assert_non_null(strstr(concern->text, "[drain] moves_per_node=4, but other hosts have the defaults"));
 }
 
@@ -50,7 +50,7 @@ static void a_property_that_can_not_be_read(void **state G_GNUC_UNUSED)
     g_autoptr(HaView) view = fixture_new(2);
     ha_config_add_setting(view->config->properties, "hactl-balance-quiet", "at night");
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
-    const HaConcern *concern = only(concerns, "property-unread", "cluster");
+    const HaFinding *concern = only(concerns, "property-unread", "cluster");
     assert_non_null(strstr(concern->text, "hactl-balance-quiet=\"at night\""));
     assert_non_null(strstr(concern->remedy, "crm_attribute --name hactl-balance-quiet --update 22:00-06:30"));
 }

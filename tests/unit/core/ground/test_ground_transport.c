@@ -77,12 +77,12 @@ static void a_policy_that_gives_way_is_a_note(void **state G_GNUC_UNUSED)
     ha_config_add_setting(view->config->properties, "hactl-migration-night", "transport=zstd");
     ha_config_sort(view->config);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
-    const HaConcern *found = NULL;
+    const HaFinding *found = NULL;
     for (guint i = 0; i < concerns->len; i++)
-        if (strcmp(((const HaConcern *)concerns->pdata[i])->id, HA_GROUND_TRANSPORT) == 0)
+        if (strcmp(((const HaFinding *)concerns->pdata[i])->id, HA_GROUND_TRANSPORT) == 0)
             found = concerns->pdata[i];
     assert_non_null(found);
-    assert_int_equal(found->severity, HA_GROUND_NOTE);
+    assert_int_equal(found->severity, HA_FINDING_NOTE);
     assert_string_equal(found->text, "migration policy night uses transport zstd, which is not available on node2: "
                                      "migrations from and to there use another transport");
 }

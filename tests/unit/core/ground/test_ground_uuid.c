@@ -23,7 +23,7 @@ static void no_vm_is_moved_between_them(void **state)
 
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_equal(concerns->len, 1);
-    assert_string_equal(((const HaConcern *)concerns->pdata[0])->subject, "node2");
+    assert_string_equal(((const HaFinding *)concerns->pdata[0])->subject, "node2");
     g_autofree char *why = ha_ground_forbids(view, fixture_report(view, "node2"), fixture_needs(view, "vm1"));
     assert_non_null(strstr(why, "the same system UUID as node1"));
     assert_null(ha_ground_forbids(view, fixture_report(view, "node3"), fixture_needs(view, "vm1")));

@@ -199,9 +199,10 @@ static void a_device_may_be_the_last(void **state)
 static void every_gap_has_its_words(void **state)
 {
     for (guint gap = HA_FENCE_GAP_NONE + 1; gap < HA_FENCE_GAPS; gap++) {
-        const char *remedy = NULL;
-        assert_non_null(ha_fence_gap_text((HaFenceGap)gap, &remedy));
-        assert_non_null(remedy);
+        g_autofree char *remedy = ha_remedy_finish(ha_fence_gap_remedy((HaFenceGap)gap, "node1", "bmc1"), NULL, NULL);
+        assert_non_null(ha_fence_gap_text((HaFenceGap)gap));
+        assert_null(strstr(remedy, "NODE"));
+        assert_null(strstr(remedy, "DEVICE"));
         for (guint other = 0; other < gap; other++)
             assert_string_not_equal(ha_fence_gap_word((HaFenceGap)gap), ha_fence_gap_word((HaFenceGap)other));
     }

@@ -69,8 +69,8 @@ static void a_stale_definition_is_critical_and_raises_one_alarm(void **state G_G
 
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     assert_int_not_equal(concerns->len, 0);
-    assert_string_equal(((const HaConcern *)concerns->pdata[0])->id, HA_GROUND_STALE);
-    assert_int_equal(((const HaConcern *)concerns->pdata[0])->severity, HA_GROUND_ERROR);
+    assert_string_equal(((const HaFinding *)concerns->pdata[0])->id, HA_GROUND_STALE);
+    assert_int_equal(((const HaFinding *)concerns->pdata[0])->severity, HA_FINDING_ERROR);
     g_autofree char *refusal = ha_restart_refusal(view, ha_config_find_vm(view->config, "vm1"), TRUE);
     assert_non_null(strstr(refusal, "outdated disk images"));
     bench_free(&bench);

@@ -309,10 +309,10 @@ static void a_hung_vm_is_a_problem_and_does_not_migrate(void **state)
     assert_int_equal(ha_plan_movable(view, "vm1", &hung), HA_BLOCK_NOT_RUNNING);
     assert_non_null(strstr(hung, "its disk I/O is hanging"));
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
-    const HaConcern *worst = concerns->pdata[0];
+    const HaFinding *worst = concerns->pdata[0];
     assert_string_equal(worst->id, "storage-hangs");
     assert_string_equal(worst->subject, "vm1");
-    assert_int_equal(worst->severity, HA_GROUND_ERROR);
+    assert_int_equal(worst->severity, HA_FINDING_ERROR);
     assert_int_equal(acts_after_ms(&bench, 200000), -1);
 
     nfs_on(&bench, "node1")->ok = TRUE;

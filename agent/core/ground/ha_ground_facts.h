@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* ha_ground_facts - what hosts report for the health checks (ha_fact.h): the ids, and what each fact's members hold. */
+#ifndef HA_GROUND_FACTS_H
+#define HA_GROUND_FACTS_H
+
+#define HA_GROUND_GONE "disk-gone" /* subject: a VM of the host; text: "WHAT; REMEDY" */
+#define HA_GROUND_HELD "vm-held"   /* subject: a paused VM; text: the host where it may be running too */
+#define HA_GROUND_POOLS                                                                                                \
+    "too-many-pools"               /* value: how many pools the host leaves out. Older versions do not report it */
+#define HA_GROUND_UUID "host-uuid" /* subject: ""; text: the UUID by which libvirt knows the host */
+
+#define HA_GROUND_COPIED "host-copied" /* text: a name of the host; subject: which one, as below */
+#define HA_GROUND_COPIED_ISCSI "iscsi"
+#define HA_GROUND_COPIED_NVME "nvme"
+#define HA_GROUND_COPIED_MACHINE "machine-id"
+
+/* Subject: what the next boot would lose, unique on the host; text: "WHAT; REMEDY"; value 1: VMs would miss it, 0: a
+ * note. A subject that is a key of ha_needs.h counts only if a VM needs it. */
+#define HA_NEXT_BOOT "next-boot"
+
+/* Subject: the mount point; text: the words below that apply, separated by blanks; value: the server's lease in
+ * seconds, 0 if it is not known. Older versions do not report it. */
+#define HA_GROUND_NFS "nfs-mount"
+#define HA_NFS_LEASE "lease"     /* NFSv4: a dead client's locks end with its lease */
+#define HA_NFS_NLM "nlm"         /* NFSv3 with network locks, which have no lease */
+#define HA_NFS_LOCAL "local"     /* NFSv3 whose locks stay on each client */
+#define HA_NFS_SOFT "soft"       /* requests fail after a timeout */
+#define HA_NFS_SOFTERR "softerr" /* the same, with another errno */
+
+/* Subject "": this host's own migration ports; text: the range, "49152-49215"; value 1: one is free, 0: none is.
+ * Subject a host's name: its range is unreachable from here; text: "ADDRESS port PORT: what came back". */
+#define HA_GROUND_PORTS "migration-ports"
+
+/* Of the host that a VM has left. Subject: the VM; text: the bridge; value: since when, by that host's Unix time. */
+#define HA_REACH "vm-unheard"
+#define HA_REACH_PATIENCE_S 15 /* by then the VM has been announced again, twice */
+
+#endif
