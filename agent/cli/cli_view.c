@@ -5,8 +5,7 @@
 #include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_problem.h"
 #include "agent/core/model/ha_unknown.h"
-#include "agent/wire/wire_item.h"
-#include "agent/wire/wire_transfer.h"
+#include "agent/wire/wire_note.h"
 
 const Hactl__ViewNode *cli_view_node(const Hactl__View *view, const char *name)
 {
@@ -107,7 +106,7 @@ HaNote cli_view_note(const Hactl__Note *message)
         .to = message->to,
         .text = message->text,
         .value = message->value,
-        .reason = wire_item_reason(message),
+        .reason = wire_note_reason(message),
         .at_ms = message->at_ms,
         .others = message->others,
     };
@@ -115,8 +114,7 @@ HaNote cli_view_note(const Hactl__Note *message)
 
 HaTransfer *cli_view_transfer(const Hactl__Note *message)
 {
-    HaTransfer *transfer = NULL;
-    return wire_transfer_take(message->transfer, &transfer, NULL) ? transfer : NULL;
+    return message->transfer ? wire_record_take(&wire_transfer, message->transfer, NULL) : NULL;
 }
 
 gint64 cli_view_left_ms(const Hactl__Migration *migration)

@@ -137,6 +137,10 @@ typedef struct {
     HaUpdate *update; /* nullable: UPDATE: what is wanted; left: of which hosts, none: all */
 } HaRequest;
 
+#define HA_REQUEST_IMAGES_MAX 256u
+
+extern const HaRecord ha_request_record;
+
 HaRequest *ha_request_new(HaRequestKind kind, guint64 id);
 void ha_request_free(HaRequest *request);
 /** ha_request_drained - which nodes a DRAIN is for, each once. Returns: (transfer full) char*, borrowed. */

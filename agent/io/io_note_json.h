@@ -8,7 +8,12 @@
 
 #include "agent/core/model/ha_note.h"
 
-/** io_note_json - as `hactl events --follow --json` prints it. Returns: (transfer full) one line, without its end. */
+#include <json-glib/json-glib.h>
+
+/** io_note_json_add - add @note as an object. @with_reason: else its reason is null. */
+void io_note_json_add(JsonBuilder *json, const HaNote *note, gboolean with_reason, const char *sentence);
+
+/** io_note_json - for notifiers and the journal. Returns: (transfer full) one line, without its end. */
 char *io_note_json(const HaNote *note);
 
 /** io_note_json_short - for the file: begins with id and time, and leaves out what is not there. Returns: as above. */

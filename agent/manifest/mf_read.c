@@ -116,14 +116,15 @@ static gboolean take_yes_no(Reader *reader, const char *what, const MfNode *valu
     return TRUE;
 }
 
-static void take_word(Reader *reader, const char *what, const MfNode *value, const HaFieldWords *words, gpointer member)
+static void take_word(Reader *reader, const char *what, const MfNode *value, const HaField *field, gpointer object)
 {
-    g_autofree char *all = g_strjoinv(", ", (char **)words->all);
+    g_auto(GStrv) words = ha_field_words(field);
+    g_autofree char *all = g_strjoinv(", ", words);
     g_autofree char *expected = g_strconcat("one of ", all, NULL);
     const char *text = scalar(reader, what, value, expected);
-    if (!text || words->parse(text, member))
+    if (!text || ha_field_set_word(field, object, text))
         return;
-    const char *near = ha_nearest(text, words->all);
+    const char *near = ha_nearest(text, (const char *const *)words);
     if (near)
         WRONG(reader, value, "%s is \"%s\"; did you mean %s? Expected %s", what, text, near, expected);
     else
@@ -225,32 +226,16 @@ static void take_field(Reader *reader, const char *what, const HaField *field, c
 {
     g_autofree char *where = g_strdup_printf("%s: %s", what, field->key);
     const char *text;
-    switch (field->type) {
-    case HA_FIELD_NUMBER:
+    if (field->list)
+        take_names(reader, where, value, ha_field_check(field), field->list, *HA_FIELD_AT(GPtrArray *, object, field));
+    else if (field->type == HA_FIELD_NUMBER)
         take_number(reader, where, value, field->min, field->max, HA_FIELD_AT(guint32, object, field));
-        return;
-    case HA_FIELD_YES_NO:
+    else if (field->type == HA_FIELD_YES_NO)
         take_yes_no(reader, where, value, HA_FIELD_AT(gboolean, object, field));
-        return;
-    case HA_FIELD_WORD:
-        take_word(reader, where, value, field->words, HA_FIELD_AT(void, object, field));
-        return;
-    case HA_FIELD_NAME:
-        text = name(reader, where, value, ha_name_check);
-        if (text)
-            set_text(HA_FIELD_AT(char *, object, field), text);
-        return;
-    case HA_FIELD_NODES:
-        take_names(reader, where, value, ha_node_name_check, field->max, *HA_FIELD_AT(GPtrArray *, object, field));
-        return;
-    case HA_FIELD_GROUPS:
-        take_names(reader, where, value, ha_name_check, field->max, *HA_FIELD_AT(GPtrArray *, object, field));
-        return;
-    case HA_FIELD_PROBES:
-        take_names(reader, where, value, ha_probe_check, field->max, *HA_FIELD_AT(GPtrArray *, object, field));
-        return;
-    }
-    g_assert_not_reached();
+    else if (field->type == HA_FIELD_WORD)
+        take_word(reader, where, value, field, object);
+    else if ((text = name(reader, where, value, ha_field_check(field))))
+        set_text(HA_FIELD_AT(char *, object, field), text);
 }
 
 static void take_field_of(

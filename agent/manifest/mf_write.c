@@ -72,7 +72,7 @@ static void put_field(Writer *writer, const HaField *field, gconstpointer object
 {
     g_autofree char *text = ha_field_text(field, object);
     put_text(writer, field->key);
-    if (ha_field_is_list(field))
+    if (field->list)
         put_list(writer, *HA_FIELD_AT(GPtrArray *, object, field));
     else
         put_text(writer, text);

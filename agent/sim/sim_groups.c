@@ -219,23 +219,14 @@ static gboolean set_list(GPtrArray *names, const char *value)
 static gboolean set_field(HaGroup *policy, const HaField *field, const char *value)
 {
     guint64 number;
-    switch (field->type) {
-    case HA_FIELD_NUMBER:
-        if (!g_ascii_string_to_unsigned(value, 10, field->min, field->max, &number, NULL))
-            return FALSE;
-        *HA_FIELD_AT(guint32, policy, field) = (guint32)number;
-        return TRUE;
-    case HA_FIELD_WORD:
-        return field->words->parse(value, HA_FIELD_AT(void, policy, field));
-    case HA_FIELD_NODES:
-    case HA_FIELD_GROUPS:
-    case HA_FIELD_PROBES:
+    if (field->list)
         return set_list(*HA_FIELD_AT(GPtrArray *, policy, field), value);
-    case HA_FIELD_YES_NO:
-    case HA_FIELD_NAME:
+    if (field->type != HA_FIELD_NUMBER)
+        return ha_field_set_word(field, policy, value);
+    if (!g_ascii_string_to_unsigned(value, 10, field->min, field->max, &number, NULL))
         return FALSE;
-    }
-    g_assert_not_reached();
+    ha_field_set_number(field, policy, number);
+    return TRUE;
 }
 
 gboolean sim_groups_set(HaGroup *policy, const char *setting)

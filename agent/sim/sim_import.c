@@ -96,25 +96,13 @@ static void take_list(JsonObject *from, const char *key, GPtrArray *words)
 /* What is missing or unknown stays at its default, as with an account that an older hactl printed. */
 static void take_field(JsonObject *from, const HaField *field, HaGroup *policy)
 {
-    const char *word = text(from, field->key);
-    switch (field->type) {
-    case HA_FIELD_NUMBER: {
-        guint32 *value = HA_FIELD_AT(guint32, policy, field);
-        *value = (guint32)CLAMP(number(from, field->key, *value), field->min, field->max);
-        break;
-    }
-    case HA_FIELD_WORD:
-        if (word)
-            field->words->parse(word, HA_FIELD_AT(void, policy, field));
-        break;
-    case HA_FIELD_NODES:
-    case HA_FIELD_GROUPS:
-    case HA_FIELD_PROBES:
+    if (field->list)
         take_list(from, field->key, *HA_FIELD_AT(GPtrArray *, policy, field));
-        break;
-    case HA_FIELD_YES_NO:
-    case HA_FIELD_NAME: /* how its VMs are moved is not simulated */
-        break;
+    else if (field->type == HA_FIELD_WORD)
+        ha_field_set_word(field, policy, text(from, field->key));
+    else if (field->type == HA_FIELD_NUMBER) { /* migration policies are not simulated */
+        guint32 *value = HA_FIELD_AT(guint32, policy, field);
+        *value = (guint32)CLAMP(number(from, field->key, *value), (guint32)field->min, (guint32)field->max);
     }
 }
 

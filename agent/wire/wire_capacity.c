@@ -2,72 +2,53 @@
 #include "agent/wire/wire_control.h"
 
 #include "agent/core/ha_fence.h"
-#include "agent/wire/wire_item.h"
 #include "agent/wire/wire_result.h"
 
-static void put_down(WireArena *arena, const GPtrArray *down, Hactl__Loss *message)
-{
-    Hactl__LossVm *structs = wire_arena_array(arena, down->len, sizeof *structs);
-    message->n_down = down->len;
-    message->down = wire_arena_pointers(arena, down->len);
-    for (guint i = 0; i < down->len; i++) {
-        const HaCapacityVm *vm = g_ptr_array_index(down, i);
-        hactl__loss_vm__init(&structs[i]);
-        structs[i].vm = vm->vm;
-        structs[i].why = wire_item_prose(arena, vm->why);
-        WIRE_SET(&structs[i], mem_mib, vm->mem_mib);
-        message->down[i] = &structs[i];
-    }
-}
+static const HaField down_fields[] = {
+    {HA_AT(HaCapacityVm, vm), HA_FIELD_VM},
+    {HA_AT(HaCapacityVm, mem_mib), HA_FIELD_NUMBER},
+    {HA_AT(HaCapacityVm, why), HA_FIELD_TEXT},
+    {NULL},
+};
+static const HaRecord down_record = {down_fields, sizeof(HaCapacityVm)};
 
-static void put_placed(WireArena *arena, const GPtrArray *placed, Hactl__Loss *message)
-{
-    Hactl__LossPlace *structs = wire_arena_array(arena, placed->len, sizeof *structs);
-    message->n_placed = placed->len;
-    message->placed = wire_arena_pointers(arena, placed->len);
-    for (guint i = 0; i < placed->len; i++) {
-        const HaCapacityPlace *place = g_ptr_array_index(placed, i);
-        hactl__loss_place__init(&structs[i]);
-        structs[i].vm = place->vm;
-        structs[i].node = place->node;
-        WIRE_SET(&structs[i], mem_mib, place->mem_mib);
-        message->placed[i] = &structs[i];
-    }
-}
+static const HaField placed_fields[] = {
+    {HA_AT(HaCapacityPlace, vm), HA_FIELD_VM},
+    {HA_AT(HaCapacityPlace, mem_mib), HA_FIELD_NUMBER},
+    {HA_AT(HaCapacityPlace, node), HA_FIELD_NODE},
+    {NULL},
+};
+static const HaRecord placed_record = {placed_fields, sizeof(HaCapacityPlace)};
 
-static void put_loss(WireArena *arena, const HaCapacityLoss *loss, Hactl__Loss *message)
-{
-    hactl__loss__init(message);
-    message->n_hosts = loss->hosts->len;
-    message->hosts = (char **)loss->hosts->pdata;
-    WIRE_SET(message, n_vms, loss->n_vms);
-    WIRE_SET(message, mem_mib, loss->mem_mib);
-    WIRE_SET(message, could_fit, loss->could_fit);
-    put_down(arena, loss->down, message);
-    if (loss->placed != NULL)
-        put_placed(arena, loss->placed, message);
-}
+static const HaField loss_fields[] = {
+    {HA_AT(HaCapacityLoss, hosts), HA_FIELD_NODE, .list = HA_FIELD_UNLIMITED},
+    {HA_AT(HaCapacityLoss, n_vms), HA_FIELD_NUMBER},
+    {HA_AT(HaCapacityLoss, mem_mib), HA_FIELD_NUMBER},
+    {HA_AT(HaCapacityLoss, could_fit), HA_FIELD_YES_NO},
+    {HA_AT(HaCapacityLoss, down), HA_FIELD_RECORD, .list = HA_FIELD_UNLIMITED, .record = &down_record},
+    {HA_AT(HaCapacityLoss, placed), HA_FIELD_RECORD, .list = HA_FIELD_UNLIMITED, .record = &placed_record},
+    {NULL},
+};
+static const HaRecord loss_record = {loss_fields, sizeof(HaCapacityLoss)};
+
+static const HaField capacity_fields[] = {
+    {HA_AT(HaCapacity, lose), HA_FIELD_NUMBER},
+    {HA_AT(HaCapacity, n_sets), HA_FIELD_NUMBER},
+    {HA_AT(HaCapacity, n_bad), HA_FIELD_NUMBER},
+    {HA_AT(HaCapacity, exhaustive), HA_FIELD_YES_NO},
+    {HA_AT(HaCapacity, losses), HA_FIELD_RECORD, .list = HA_CAPACITY_LISTED, .record = &loss_record},
+    {NULL},
+};
+static const HaRecord capacity_record = {capacity_fields, sizeof(HaCapacity)};
+
+WireType wire_capacity = {"capacity", &capacity_record, &hactl__capacity__descriptor};
 
 GBytes *wire_capacity_build(const HaCapacity *capacity, const HaConfig *config)
 {
     g_autoptr(WireArena) arena = wire_arena_new();
     g_autofree char *sentence = ha_capacity_sentence(capacity);
-    g_autofree char *text = config != NULL ? ha_fence_qualify(config, sentence) : g_strdup(sentence);
-    Hactl__Capacity message = HACTL__CAPACITY__INIT;
     Hactl__Result result = HACTL__RESULT__INIT;
-    guint n = MIN(capacity->losses->len, HA_CAPACITY_LISTED);
-    Hactl__Loss *structs = wire_arena_array(arena, n, sizeof *structs);
-    message.lose = capacity->lose;
-    message.text = text;
-    WIRE_SET(&message, n_sets, capacity->n_sets);
-    WIRE_SET(&message, n_bad, capacity->n_bad);
-    WIRE_SET(&message, exhaustive, capacity->exhaustive);
-    message.n_losses = n;
-    message.losses = wire_arena_pointers(arena, n);
-    for (guint i = 0; i < n; i++) {
-        put_loss(arena, g_ptr_array_index(capacity->losses, i), &structs[i]);
-        message.losses[i] = &structs[i];
-    }
-    result.capacity = &message;
+    result.capacity = wire_record_put(arena, &wire_capacity, capacity);
+    result.capacity->text = config != NULL ? wire_arena_keep(arena, ha_fence_qualify(config, sentence)) : sentence;
     return wire_result_pack(&result, TRUE);
 }

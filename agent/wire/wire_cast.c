@@ -2,10 +2,69 @@
 #include "agent/wire/wire_cast.h"
 
 #include "agent/wire/wire_frame.h"
-#include "agent/wire/wire_item.h"
 #include "agent/wire/wire_pool.h"
 #include "agent/wire/wire_request.h"
 #include "agent/wire/wire_text.h"
+#include "agent/wire/wire_note.h"
+#include "agent/wire/wire_report.h"
+
+static const HaField answer_fields[] = {
+    {HA_AT(WireAnswer, request_id), HA_FIELD_NUMBER},
+    {HA_AT(WireAnswer, answer), HA_FIELD_WORD, .end = HA_ANSWER_FAILED + 1},
+    {HA_AT(WireAnswer, text), HA_FIELD_TEXT},
+    {HA_AT(WireAnswer, warning), HA_FIELD_TEXT},
+    {HA_AT(WireAnswer, epoch), HA_FIELD_NUMBER},
+    {NULL},
+};
+static const HaRecord answer_record = {answer_fields, sizeof(WireAnswer)};
+static WireType wire_answer = {"answer", &answer_record, &hactl__answer__descriptor};
+
+static const HaField cancel_fields[] = {
+    {HA_AT(WireOrder, vm), HA_FIELD_LABEL},
+    {HA_AT(WireOrder, node), HA_FIELD_NODE},
+    {HA_AT(WireOrder, on), HA_FIELD_YES_NO},
+    {NULL},
+};
+static const HaRecord cancel_record = {cancel_fields, sizeof(WireOrder)};
+static WireType wire_cancel = {"cancel", &cancel_record, &hactl__cancel__descriptor};
+
+static const HaField off_fields[] = {
+    {HA_AT(WireOrder, vm), HA_FIELD_LABEL},
+    {HA_AT(WireOrder, node), HA_FIELD_NODE},
+    {HA_AT(WireOrder, left_ms), HA_FIELD_NUMBER},
+    {NULL},
+};
+static const HaRecord off_record = {off_fields, sizeof(WireOrder)};
+static WireType wire_off = {"off", &off_record, &hactl__off__descriptor};
+
+static const HaField resume_fields[] = {
+    {HA_AT(WireOrder, request_id), HA_FIELD_NUMBER},
+    {HA_AT(WireOrder, vm), HA_FIELD_LABEL},
+    {HA_AT(WireOrder, node), HA_FIELD_NODE},
+    {NULL},
+};
+static const HaRecord resume_record = {resume_fields, sizeof(WireOrder)};
+static WireType wire_resume = {"resume", &resume_record, &hactl__resume__descriptor};
+
+static const HaField test_fields[] = {
+    {HA_AT(WireOrder, request_id), HA_FIELD_NUMBER},
+    {HA_AT(WireOrder, node), HA_FIELD_NODE},
+    {HA_AT(WireOrder, by), HA_FIELD_USER},
+    {NULL},
+};
+static const HaRecord test_record = {test_fields, sizeof(WireOrder)};
+static WireType wire_test = {"notify_test", &test_record, &hactl__notify_test__descriptor};
+
+static const HaField update_fields[] = {
+    {HA_AT(WireUpdateOrder, node), HA_FIELD_NODE},
+    {HA_AS("id", WireUpdateOrder, order.id), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .max = G_MAXINT64},
+    {HA_AS("reboot", WireUpdateOrder, order.reboot), HA_FIELD_YES_NO},
+    {HA_AS("booted_s", WireUpdateOrder, order.booted_s), HA_FIELD_NUMBER},
+    {HA_AS("command", WireUpdateOrder, order.command), HA_FIELD_TEXT},
+    {NULL},
+};
+static const HaRecord update_record = {update_fields, sizeof(WireUpdateOrder)};
+static WireType wire_update = {"update_order", &update_record, &hactl__update_order__descriptor};
 
 void wire_cast_clear(WireCast *cast)
 {
@@ -13,47 +72,53 @@ void wire_cast_clear(WireCast *cast)
     g_clear_pointer(&cast->note, ha_note_free);
     g_clear_pointer(&cast->request, ha_request_free);
     g_clear_pointer(&cast->hash, g_free);
-    g_clear_pointer(&cast->answer.text, g_free);
-    g_clear_pointer(&cast->answer.warning, g_free);
+    ha_record_clear(&answer_record, &cast->answer);
     g_clear_pointer(&cast->definition.hash, g_free);
     g_clear_pointer(&cast->definition.xml, g_bytes_unref);
     g_clear_pointer(&cast->wanted, g_ptr_array_unref);
     g_clear_pointer(&cast->definitions, g_ptr_array_unref);
-    g_clear_pointer(&cast->resume.vm, g_free);
-    g_clear_pointer(&cast->resume.node, g_free);
-    g_clear_pointer(&cast->cancel.vm, g_free);
-    g_clear_pointer(&cast->cancel.node, g_free);
-    g_clear_pointer(&cast->off.vm, g_free);
-    g_clear_pointer(&cast->off.node, g_free);
+    ha_record_clear(&resume_record, &cast->resume);
+    ha_record_clear(&cancel_record, &cast->cancel);
+    ha_record_clear(&off_record, &cast->off);
     g_clear_pointer(&cast->firmwares, g_ptr_array_unref);
     g_clear_pointer(&cast->layout, wire_layout_free);
     g_clear_pointer(&cast->history, wire_history_free);
-    g_clear_pointer(&cast->test.node, g_free);
-    g_clear_pointer(&cast->test.by, g_free);
+    ha_record_clear(&test_record, &cast->test);
     g_clear_pointer(&cast->disk_order, wire_disk_order_free);
-    g_clear_pointer(&cast->update_order, wire_update_order_free);
+    ha_record_free(&update_record, g_steal_pointer(&cast->update_order));
 }
 
 /* ---- encoders ---- */
 
-/* A message whose parts are all bounded below WIRE_FRAME_MAX. */
-static GBytes *pack_bounded(const Hactl__Cast *cast)
+static GBytes *pack(Hactl__Cast__BodyCase kind, gpointer body, GError **error)
 {
-    GBytes *frame = wire_pack(&cast->base, WIRE_FRAME_MAX, NULL);
+    Hactl__Cast cast = HACTL__CAST__INIT;
+    cast.body_case = kind;
+    cast.report = body; /* all bodies share one pointer */
+    return wire_pack(&cast.base, WIRE_FRAME_MAX, error);
+}
+
+/* A message whose parts are all bounded below WIRE_FRAME_MAX. */
+static GBytes *pack_bounded(Hactl__Cast__BodyCase kind, gpointer body)
+{
+    GBytes *frame = pack(kind, body, NULL);
     g_assert(frame != NULL);
     return frame;
+}
+
+static GBytes *pack_record(Hactl__Cast__BodyCase kind, WireType *type, gconstpointer object)
+{
+    g_autoptr(WireArena) arena = wire_arena_new();
+    return pack_bounded(kind, wire_record_put(arena, type, object));
 }
 
 GBytes *wire_cast_report(const HaReport *report, guint64 joined, GError **error)
 {
     g_autoptr(WireArena) arena = wire_arena_new();
-    Hactl__Report message;
-    Hactl__Cast cast = HACTL__CAST__INIT;
-    wire_item_put_report(arena, report, joined, TRUE, &message);
-    wire_pool_split(&message);
-    cast.body_case = HACTL__CAST__BODY_REPORT;
-    cast.report = &message;
-    GBytes *frame = wire_pack(&cast.base, WIRE_FRAME_MAX, error);
+    Hactl__Report *message = wire_record_put(arena, &wire_report, report);
+    message->joined = joined;
+    wire_pool_split(message);
+    GBytes *frame = pack(HACTL__CAST__BODY_REPORT, message, error);
     if (frame == NULL)
         g_prefix_error(error, "cannot multicast the report of %s with %u VMs: ", report->node, report->vms->len);
     return frame;
@@ -61,41 +126,21 @@ GBytes *wire_cast_report(const HaReport *report, guint64 joined, GError **error)
 
 GBytes *wire_cast_note(const HaNote *note)
 {
-    g_autoptr(WireArena) arena = wire_arena_new();
-    Hactl__Note message;
-    Hactl__Cast cast = HACTL__CAST__INIT;
-    wire_item_put_note(arena, note, &message);
-    cast.body_case = HACTL__CAST__BODY_NOTE;
-    cast.note = &message;
-    return pack_bounded(&cast);
+    return pack_record(HACTL__CAST__BODY_NOTE, &wire_note, note);
 }
 
 GBytes *wire_cast_request(const HaRequest *request, const char *hash)
 {
     g_assert(ha_request_has_definition(request->kind) == (hash != NULL));
     g_autoptr(WireArena) arena = wire_arena_new();
-    Hactl__Request message;
-    Hactl__Cast cast = HACTL__CAST__INIT;
-    wire_request_put(arena, request, hash, &message);
-    cast.body_case = HACTL__CAST__BODY_REQUEST;
-    cast.request = &message;
-    return pack_bounded(&cast);
+    Hactl__Request *message = wire_record_put(arena, &wire_request, request);
+    message->hash = (char *)hash;
+    return pack_bounded(HACTL__CAST__BODY_REQUEST, message);
 }
 
 GBytes *wire_cast_answer(const WireAnswer *answer)
 {
-    g_autofree char *text = wire_text_repair_prose(answer->text);
-    g_autofree char *warning = wire_text_repair_prose(answer->warning);
-    Hactl__Answer message = HACTL__ANSWER__INIT;
-    Hactl__Cast cast = HACTL__CAST__INIT;
-    message.request_id = answer->request_id;
-    message.answer = answer->answer;
-    message.text = text;
-    message.warning = warning;
-    WIRE_SET(&message, epoch, answer->epoch);
-    cast.body_case = HACTL__CAST__BODY_ANSWER;
-    cast.answer = &message;
-    return pack_bounded(&cast);
+    return pack_record(HACTL__CAST__BODY_ANSWER, &wire_answer, answer);
 }
 
 GBytes *wire_cast_definition(const char *hash, GBytes *xml)
@@ -103,12 +148,9 @@ GBytes *wire_cast_definition(const char *hash, GBytes *xml)
     g_assert(ha_hash_check(hash));
     g_assert(g_bytes_get_size(xml) <= HA_DEFINITION_BYTES_MAX);
     Hactl__Definition message = HACTL__DEFINITION__INIT;
-    Hactl__Cast cast = HACTL__CAST__INIT;
     message.hash = (char *)hash;
     message.xml.data = (guint8 *)g_bytes_get_data(xml, &message.xml.len);
-    cast.body_case = HACTL__CAST__BODY_DEFINITION;
-    cast.definition = &message;
-    return pack_bounded(&cast);
+    return pack_bounded(HACTL__CAST__BODY_DEFINITION, &message);
 }
 
 GBytes *wire_cast_definitions(const GPtrArray *definitions)
@@ -116,86 +158,54 @@ GBytes *wire_cast_definitions(const GPtrArray *definitions)
     g_assert(definitions->len > 0);
     g_autoptr(WireArena) arena = wire_arena_new();
     Hactl__Definitions message = HACTL__DEFINITIONS__INIT;
-    Hactl__Cast cast = HACTL__CAST__INIT;
     message.n_definitions = definitions->len;
     message.definitions = wire_definitions_put(arena, definitions);
-    cast.body_case = HACTL__CAST__BODY_DEFINITIONS;
-    cast.definitions = &message;
-    return pack_bounded(&cast);
+    return pack_bounded(HACTL__CAST__BODY_DEFINITIONS, &message);
 }
 
 GBytes *wire_cast_definition_wanted(const GPtrArray *hashes)
 {
     g_assert(hashes->len > 0);
     Hactl__DefinitionWanted message = HACTL__DEFINITION_WANTED__INIT;
-    Hactl__Cast cast = HACTL__CAST__INIT;
     message.hashes = (char **)hashes->pdata;
     message.n_hashes = MIN(hashes->len, WIRE_WANTED_MAX);
-    cast.body_case = HACTL__CAST__BODY_DEFINITION_WANTED;
-    cast.definition_wanted = &message;
-    return pack_bounded(&cast);
+    return pack_bounded(HACTL__CAST__BODY_DEFINITION_WANTED, &message);
 }
 
 GBytes *wire_cast_cancel(const char *vm, const char *node, gboolean on)
 {
-    g_autofree char *repaired = wire_text_repair_label(vm, WIRE_LABEL_MAX);
-    Hactl__Cancel message = HACTL__CANCEL__INIT;
-    Hactl__Cast cast = HACTL__CAST__INIT;
-    message.vm = repaired;
-    message.node = (char *)node;
-    message.on = on;
-    cast.body_case = HACTL__CAST__BODY_CANCEL;
-    cast.cancel = &message;
-    return pack_bounded(&cast);
+    const WireOrder order = {.node = (char *)node, .vm = (char *)vm, .on = on};
+    return pack_record(HACTL__CAST__BODY_CANCEL, &wire_cancel, &order);
 }
 
 GBytes *wire_cast_off(const char *vm, const char *node, gint64 left_ms)
 {
-    g_autofree char *repaired = wire_text_repair_label(vm, WIRE_LABEL_MAX);
-    Hactl__Off message = HACTL__OFF__INIT;
-    Hactl__Cast cast = HACTL__CAST__INIT;
-    message.vm = repaired;
-    message.node = (char *)node;
-    message.left_ms = left_ms;
-    cast.body_case = HACTL__CAST__BODY_OFF;
-    cast.off = &message;
-    return pack_bounded(&cast);
+    const WireOrder order = {.node = (char *)node, .vm = (char *)vm, .left_ms = left_ms};
+    return pack_record(HACTL__CAST__BODY_OFF, &wire_off, &order);
 }
 
 GBytes *wire_cast_resume(guint64 request_id, const char *vm, const char *node)
 {
-    g_autofree char *repaired = wire_text_repair_label(vm, WIRE_LABEL_MAX);
-    Hactl__Resume message = HACTL__RESUME__INIT;
-    Hactl__Cast cast = HACTL__CAST__INIT;
-    message.request_id = request_id;
-    message.vm = repaired;
-    message.node = (char *)node;
-    cast.body_case = HACTL__CAST__BODY_RESUME;
-    cast.resume = &message;
-    return pack_bounded(&cast);
+    const WireOrder order = {.node = (char *)node, .vm = (char *)vm, .request_id = request_id};
+    return pack_record(HACTL__CAST__BODY_RESUME, &wire_resume, &order);
 }
 
 GBytes *wire_cast_notify_test(guint64 request_id, const char *node, const char *by)
 {
-    g_autofree char *word = wire_text_repair_word(by);
-    Hactl__NotifyTest message = HACTL__NOTIFY_TEST__INIT;
-    Hactl__Cast cast = HACTL__CAST__INIT;
-    message.request_id = request_id;
-    message.node = (char *)node;
-    message.by = word;
-    cast.body_case = HACTL__CAST__BODY_NOTIFY_TEST;
-    cast.notify_test = &message;
-    return pack_bounded(&cast);
+    const WireOrder order = {.node = (char *)node, .request_id = request_id, .by = (char *)by};
+    return pack_record(HACTL__CAST__BODY_NOTIFY_TEST, &wire_test, &order);
+}
+
+GBytes *wire_cast_update(const char *node, const HaUpdateOrder *order)
+{
+    return pack_record(HACTL__CAST__BODY_UPDATE_ORDER, &wire_update, &(WireUpdateOrder){(char *)node, *order});
 }
 
 GBytes *wire_cast_disk_order(const WireDiskOrder *order)
 {
     Hactl__DiskOrder message = HACTL__DISK_ORDER__INIT;
-    Hactl__Cast cast = HACTL__CAST__INIT;
     wire_disk_order_put(order, &message);
-    cast.body_case = HACTL__CAST__BODY_DISK_ORDER;
-    cast.disk_order = &message;
-    return pack_bounded(&cast);
+    return pack_bounded(HACTL__CAST__BODY_DISK_ORDER, &message);
 }
 
 GBytes *wire_cast_firmwares(const GPtrArray *firmwares)
@@ -203,40 +213,19 @@ GBytes *wire_cast_firmwares(const GPtrArray *firmwares)
     g_assert(firmwares->len > 0 && firmwares->len <= WIRE_FIRMWARES_MAX);
     g_autoptr(WireArena) arena = wire_arena_new();
     Hactl__Firmwares message = HACTL__FIRMWARES__INIT;
-    Hactl__Cast cast = HACTL__CAST__INIT;
     message.n_firmwares = firmwares->len;
     message.firmwares = wire_firmwares_put(arena, firmwares);
-    cast.body_case = HACTL__CAST__BODY_FIRMWARES;
-    cast.firmwares = &message;
-    return pack_bounded(&cast);
+    return pack_bounded(HACTL__CAST__BODY_FIRMWARES, &message);
 }
 
 GBytes *wire_cast_layout(const WireLayout *layout)
 {
     Hactl__Layout message;
-    Hactl__Cast cast = HACTL__CAST__INIT;
     wire_layout_put(layout, &message);
-    cast.body_case = HACTL__CAST__BODY_LAYOUT;
-    cast.layout = &message;
-    return pack_bounded(&cast);
+    return pack_bounded(HACTL__CAST__BODY_LAYOUT, &message);
 }
 
 /* ---- decoders ---- */
-
-static gboolean take_report(const Hactl__Report *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_REPORT;
-    cast->joined = message->joined;
-    cast->report = wire_item_take_report(message, error);
-    return cast->report != NULL;
-}
-
-static gboolean take_note(const Hactl__Note *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_NOTE;
-    cast->note = wire_item_take_note(message, error);
-    return cast->note != NULL;
-}
 
 static gboolean take_request(const Hactl__Request *message, WireCast *cast, GError **error)
 {
@@ -256,21 +245,6 @@ static gboolean take_request(const Hactl__Request *message, WireCast *cast, GErr
     return TRUE;
 }
 
-static gboolean take_answer(const Hactl__Answer *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_ANSWER;
-    if (!wire_text_below("answer.answer", message->answer, HA_ANSWER_FAILED + 1, error) ||
-        !wire_text_prose("answer.text", message->text, error) ||
-        !wire_text_prose("answer.warning", message->warning, error))
-        return FALSE;
-    cast->answer.request_id = message->request_id;
-    cast->answer.answer = (HaAnswer)message->answer;
-    cast->answer.epoch = message->epoch;
-    cast->answer.text = g_strdup(message->text);
-    cast->answer.warning = g_strdup(message->warning);
-    return TRUE;
-}
-
 static gboolean take_definition(const Hactl__Definition *message, WireCast *cast, GError **error)
 {
     cast->kind = WIRE_CAST_DEFINITION;
@@ -280,13 +254,6 @@ static gboolean take_definition(const Hactl__Definition *message, WireCast *cast
     cast->definition.hash = g_steal_pointer(&definition->hash);
     cast->definition.xml = g_bytes_ref(definition->xml);
     return TRUE;
-}
-
-static gboolean take_definitions(const Hactl__Definitions *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_DEFINITIONS;
-    cast->definitions = wire_definitions_take(message->definitions, message->n_definitions, error);
-    return cast->definitions != NULL;
 }
 
 static gboolean take_wanted(const Hactl__DefinitionWanted *message, WireCast *cast, GError **error)
@@ -307,124 +274,63 @@ static gboolean take_wanted(const Hactl__DefinitionWanted *message, WireCast *ca
     return TRUE;
 }
 
-static gboolean take_cancel(const Hactl__Cancel *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_CANCEL;
-    if (!wire_text_label("cancel.vm", message->vm, WIRE_LABEL_MAX, error) ||
-        !wire_text_node("cancel.node", message->node, error))
-        return FALSE;
-    cast->cancel.vm = g_strdup(message->vm);
-    cast->cancel.node = g_strdup(message->node);
-    cast->cancel.on = message->on;
-    return TRUE;
-}
-
-static gboolean take_off(const Hactl__Off *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_OFF;
-    if (!wire_text_label("off.vm", message->vm, WIRE_LABEL_MAX, error) ||
-        !wire_text_node("off.node", message->node, error))
-        return FALSE;
-    cast->off.vm = g_strdup(message->vm);
-    cast->off.node = g_strdup(message->node);
-    cast->off.left_ms = message->left_ms;
-    return TRUE;
-}
-
-static gboolean take_firmwares(const Hactl__Firmwares *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_FIRMWARES;
-    cast->firmwares = wire_firmwares_take(message->firmwares, message->n_firmwares, error);
-    return cast->firmwares != NULL;
-}
-
-static gboolean take_layout(const Hactl__Layout *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_LAYOUT;
-    cast->layout = wire_layout_take(message, error);
-    return cast->layout != NULL;
-}
-
-static gboolean take_history(const Hactl__History *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_HISTORY;
-    cast->history = wire_history_take(message, error);
-    return cast->history != NULL;
-}
-
-static gboolean take_resume(const Hactl__Resume *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_RESUME;
-    if (!wire_text_label("resume.vm", message->vm, WIRE_LABEL_MAX, error) ||
-        !wire_text_node("resume.node", message->node, error))
-        return FALSE;
-    cast->resume.request_id = message->request_id;
-    cast->resume.vm = g_strdup(message->vm);
-    cast->resume.node = g_strdup(message->node);
-    return TRUE;
-}
-
-static gboolean take_test(const Hactl__NotifyTest *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_NOTIFY_TEST;
-    if (!wire_text_node("notify_test.node", message->node, error) ||
-        !wire_text_word("notify_test.by", message->by, error))
-        return FALSE;
-    cast->test.request_id = message->request_id;
-    cast->test.node = g_strdup(message->node);
-    cast->test.by = g_strdup(message->by);
-    return TRUE;
-}
-
-static gboolean take_disk_order(const Hactl__DiskOrder *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_DISK_ORDER;
-    cast->disk_order = wire_disk_order_take(message, error);
-    return cast->disk_order != NULL;
-}
-
-static gboolean take_update_order(const Hactl__UpdateOrder *message, WireCast *cast, GError **error)
-{
-    cast->kind = WIRE_CAST_UPDATE_ORDER;
-    cast->update_order = wire_update_order_take(message, error);
-    return cast->update_order != NULL;
-}
-
 static gboolean take_body(const Hactl__Cast *message, WireCast *cast, GError **error)
 {
     switch (message->body_case) {
     case HACTL__CAST__BODY_REPORT:
-        return take_report(message->report, cast, error);
+        cast->kind = WIRE_CAST_REPORT;
+        cast->joined = message->report->joined;
+        cast->report = wire_report_take(message->report, error);
+        return cast->report != NULL;
     case HACTL__CAST__BODY_NOTE:
-        return take_note(message->note, cast, error);
+        cast->kind = WIRE_CAST_NOTE;
+        cast->note = wire_record_take(&wire_note, message->note, error);
+        return cast->note != NULL;
     case HACTL__CAST__BODY_REQUEST:
         return take_request(message->request, cast, error);
     case HACTL__CAST__BODY_ANSWER:
-        return take_answer(message->answer, cast, error);
+        cast->kind = WIRE_CAST_ANSWER;
+        return wire_record_take_into(&wire_answer, message->answer, &cast->answer, error);
     case HACTL__CAST__BODY_DEFINITION:
         return take_definition(message->definition, cast, error);
     case HACTL__CAST__BODY_DEFINITION_WANTED:
         return take_wanted(message->definition_wanted, cast, error);
     case HACTL__CAST__BODY_DEFINITIONS:
-        return take_definitions(message->definitions, cast, error);
+        cast->kind = WIRE_CAST_DEFINITIONS;
+        cast->definitions = wire_definitions_take(message->definitions->definitions, message->definitions->n_definitions, error);
+        return cast->definitions != NULL;
     case HACTL__CAST__BODY_CANCEL:
-        return take_cancel(message->cancel, cast, error);
+        cast->kind = WIRE_CAST_CANCEL;
+        return wire_record_take_into(&wire_cancel, message->cancel, &cast->cancel, error);
     case HACTL__CAST__BODY_OFF:
-        return take_off(message->off, cast, error);
+        cast->kind = WIRE_CAST_OFF;
+        return wire_record_take_into(&wire_off, message->off, &cast->off, error);
     case HACTL__CAST__BODY_FIRMWARES:
-        return take_firmwares(message->firmwares, cast, error);
+        cast->kind = WIRE_CAST_FIRMWARES;
+        cast->firmwares = wire_firmwares_take(message->firmwares->firmwares, message->firmwares->n_firmwares, error);
+        return cast->firmwares != NULL;
     case HACTL__CAST__BODY_LAYOUT:
-        return take_layout(message->layout, cast, error);
+        cast->kind = WIRE_CAST_LAYOUT;
+        cast->layout = wire_layout_take(message->layout, error);
+        return cast->layout != NULL;
     case HACTL__CAST__BODY_HISTORY:
-        return take_history(message->history, cast, error);
+        cast->kind = WIRE_CAST_HISTORY;
+        cast->history = wire_history_take(message->history, error);
+        return cast->history != NULL;
     case HACTL__CAST__BODY_RESUME:
-        return take_resume(message->resume, cast, error);
+        cast->kind = WIRE_CAST_RESUME;
+        return wire_record_take_into(&wire_resume, message->resume, &cast->resume, error);
     case HACTL__CAST__BODY_NOTIFY_TEST:
-        return take_test(message->notify_test, cast, error);
+        cast->kind = WIRE_CAST_NOTIFY_TEST;
+        return wire_record_take_into(&wire_test, message->notify_test, &cast->test, error);
     case HACTL__CAST__BODY_DISK_ORDER:
-        return take_disk_order(message->disk_order, cast, error);
+        cast->kind = WIRE_CAST_DISK_ORDER;
+        cast->disk_order = wire_disk_order_take(message->disk_order, error);
+        return cast->disk_order != NULL;
     case HACTL__CAST__BODY_UPDATE_ORDER:
-        return take_update_order(message->update_order, cast, error);
+        cast->kind = WIRE_CAST_UPDATE_ORDER;
+        cast->update_order = wire_record_take(&wire_update, message->update_order, error);
+        return cast->update_order != NULL;
     case HACTL__CAST__BODY__NOT_SET:
     case _HACTL__CAST__BODY__CASE_IS_INT_SIZE:
         break;

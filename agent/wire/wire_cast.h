@@ -18,9 +18,6 @@
 #include "agent/wire/wire_text.h"
 #include "agent/wire/wire_update.h"
 
-#define WIRE_BRIDGES_MAX 1024u /* a report */
-#define WIRE_STORAGE_MAX 1024u /* in a report's first list, the only one that releases up to 0.9.0 read */
-#define WIRE_STORAGE_ALL_MAX 4096u /* in both lists together */
 #define WIRE_WANTED_MAX 8192u  /* hashes in one WIRE_CAST_DEFINITION_WANTED */
 
 typedef enum {
@@ -49,6 +46,21 @@ typedef struct {
     guint64 epoch;        /* of the configuration that the leader sees; 0: it sees none */
 } WireAnswer;
 
+/* An order to one host. Each kind has only some of the members. */
+typedef struct {
+    char *node;
+    char *vm;           /* cancel, off, resume */
+    guint64 request_id; /* test, resume */
+    gboolean on;        /* cancel */
+    gint64 left_ms;     /* off */
+    char *by;           /* test; nullable */
+} WireOrder;
+
+typedef struct {
+    char *node;
+    HaUpdateOrder order;
+} WireUpdateOrder;
+
 /* By kind; what does not belong to the kind is NULL or 0. Everything is owned: wire_cast_clear releases it, and a
  * member taken over (g_steal_pointer) is skipped. */
 typedef struct {
@@ -65,25 +77,10 @@ typedef struct {
     } definition;
     GPtrArray *wanted;      /* char*: hashes */
     GPtrArray *definitions; /* WireDefinition*, at least one */
-    struct {
-        char *vm, *node;
-        gboolean on;
-    } cancel;
-    struct {
-        char *vm, *node;
-        gint64 left_ms;
-    } off;
+    WireOrder cancel, off, test, resume;
     GPtrArray *firmwares; /* HaFirmware*, at least one */
     WireLayout *layout;
     WireHistory *history;
-    struct {
-        guint64 request_id;
-        char *node, *by; /* by: nullable */
-    } test;
-    struct {
-        guint64 request_id;
-        char *vm, *node;
-    } resume;
     WireDiskOrder *disk_order;
     WireUpdateOrder *update_order;
 } WireCast;
@@ -116,6 +113,7 @@ GBytes *wire_cast_resume(guint64 request_id, const char *vm, const char *node);
 GBytes *wire_cast_notify_test(guint64 request_id, const char *node, const char *by);
 /** wire_cast_firmwares - @firmwares: HaFirmware*, 1..WIRE_FIRMWARES_MAX, of those with content only one. */
 GBytes *wire_cast_firmwares(const GPtrArray *firmwares);
+GBytes *wire_cast_update(const char *node, const HaUpdateOrder *order);
 GBytes *wire_cast_layout(const WireLayout *layout);
 GBytes *wire_cast_disk_order(const WireDiskOrder *order);
 

@@ -1,21 +1,30 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/wire/wire_control.h"
 
-#include "agent/wire/wire_item.h"
 #include "agent/wire/wire_outlook.h"
 #include "agent/wire/wire_result.h"
 
-static void put_case(WireArena *arena, const HaCompatCase *one, Hactl__CompatCase *message)
-{
-    hactl__compat_case__init(message);
-    message->block = one->block;
-    message->reason = wire_item_prose(arena, one->reason);
-    message->remedy = wire_item_prose(arena, one->remedy);
-    message->n_nodes = one->nodes->len;
-    message->nodes = (char **)one->nodes->pdata;
-    message->n_vms = one->vms->len;
-    message->vms = (char **)one->vms->pdata;
-}
+static const HaField case_fields[] = {
+    {HA_AT(HaCompatCase, block), HA_FIELD_WORD, .end = HA_BLOCKS},
+    {HA_AT(HaCompatCase, reason), HA_FIELD_TEXT},
+    {HA_AT(HaCompatCase, remedy), HA_FIELD_TEXT},
+    {HA_AT(HaCompatCase, nodes), HA_FIELD_NODE, .list = HA_FIELD_UNLIMITED},
+    {HA_AT(HaCompatCase, vms), HA_FIELD_VM, .list = HA_FIELD_UNLIMITED},
+    {NULL},
+};
+static const HaRecord case_record = {case_fields, sizeof(HaCompatCase)};
+
+static const HaField compat_fields[] = {
+    {HA_AT(HaCompat, from), HA_FIELD_NODE},
+    {HA_AT(HaCompat, nodes), HA_FIELD_NODE, .list = HA_FIELD_UNLIMITED},
+    {HA_AT(HaCompat, n_vms), HA_FIELD_NUMBER},
+    {HA_AT(HaCompat, n_free), HA_FIELD_NUMBER},
+    {HA_AT(HaCompat, cases), HA_FIELD_RECORD, .list = HA_FIELD_UNLIMITED, .record = &case_record},
+    {NULL},
+};
+static const HaRecord compat_record = {compat_fields, sizeof(HaCompat)};
+
+WireType wire_compat = {"compat", &compat_record, &hactl__compat__descriptor};
 
 static void put_ways(WireArena *arena, const GArray *ways, Hactl__Compat *message)
 {
@@ -33,21 +42,8 @@ static void put_ways(WireArena *arena, const GArray *ways, Hactl__Compat *messag
 GBytes *wire_compat_build(const HaCompat *compat)
 {
     g_autoptr(WireArena) arena = wire_arena_new();
-    Hactl__Compat message = HACTL__COMPAT__INIT;
     Hactl__Result result = HACTL__RESULT__INIT;
-    Hactl__CompatCase *structs = wire_arena_array(arena, compat->cases->len, sizeof *structs);
-    message.from = (char *)compat->from;
-    message.n_nodes = compat->nodes->len;
-    message.nodes = (char **)compat->nodes->pdata;
-    WIRE_SET(&message, n_vms, compat->n_vms);
-    WIRE_SET(&message, n_free, compat->n_free);
-    message.n_cases = compat->cases->len;
-    message.cases = wire_arena_pointers(arena, compat->cases->len);
-    for (guint i = 0; i < compat->cases->len; i++) {
-        put_case(arena, compat->cases->pdata[i], &structs[i]);
-        message.cases[i] = &structs[i];
-    }
-    put_ways(arena, compat->ways, &message);
-    result.compat = &message;
+    result.compat = wire_record_put(arena, &wire_compat, compat);
+    put_ways(arena, compat->ways, result.compat);
     return wire_result_pack(&result, TRUE);
 }

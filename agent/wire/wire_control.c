@@ -8,11 +8,10 @@
 #include "agent/wire/wire_definition.h"
 #include "agent/wire/wire_fact.h"
 #include "agent/wire/wire_frame.h"
-#include "agent/wire/wire_group.h"
-#include "agent/wire/wire_item.h"
 #include "agent/wire/wire_request.h"
 #include "agent/wire/wire_manifest.h"
 #include "agent/wire/wire_text.h"
+#include "agent/wire/wire_result.h"
 
 /* ---- Call ---- */
 
@@ -274,23 +273,12 @@ static gboolean nodes_check(const Hactl__View *view, GError **error)
         if (!wire_text_below("view.nodes.state", node->state, HA_NODE_STATES, error) ||
             !wire_text_below("view.nodes.drain", node->drain, HA_DRAIN_STATES, error) ||
             !wire_text_below("view.nodes.fence_gap", node->fence_gap, HA_FENCE_GAPS, error) ||
-            !wire_alert_check(node, error) ||
+            !wire_text_below("view.nodes.grade", node->grade, HA_GRADE_FAILING + 1, error) ||
+            !wire_record_check_words(&wire_alert, node->alerts, node->n_alerts, error) ||
             (node->report != NULL &&
                 !wire_text_below("view.nodes.report.libvirt", node->report->libvirt, HA_LIBVIRT_OK + 1, error)))
             return FALSE;
     }
-    return TRUE;
-}
-
-static gboolean fences_check(const Hactl__View *view, GError **error)
-{
-    for (gsize i = 0; i < view->n_fences; i++)
-        if (!wire_text_below("view.fences.state", view->fences[i]->state, HA_FENCE_STATES, error))
-            return FALSE;
-    for (gsize i = 0; i < view->n_fence_results; i++)
-        if (!wire_text_below(
-                "view.fence_results.outcome", view->fence_results[i]->outcome, HA_FENCE_OUTCOMES, error))
-            return FALSE;
     return TRUE;
 }
 
@@ -318,69 +306,27 @@ static gboolean notes_check(Hactl__Note *const *notes, gsize n, GError **error)
     return TRUE;
 }
 
-static gboolean candidates_check(const Hactl__PlanMove *move, GError **error)
+static gboolean view_check(const Hactl__View *view, GError **error)
 {
-    for (gsize i = 0; i < move->n_candidates; i++)
-        if (!wire_text_below("plan.moves.candidates.block", move->candidates[i]->block, HA_BLOCKS, error))
+    for (gsize i = 0; i < view->n_groups; i++)
+        if (!wire_record_check(&wire_group, view->groups[i], error))
             return FALSE;
-    return TRUE;
-}
-
-static gboolean plan_moves_check(const Hactl__Plan *plan, GError **error)
-{
-    for (gsize i = 0; i < plan->n_moves; i++) {
-        const Hactl__PlanMove *move = plan->moves[i];
-        if (!wire_text_below("plan.moves.mode", move->mode, HA_MOVE_RESTART + 1, error) ||
-            !wire_text_below("plan.moves.reason", move->reason, HA_REASONS, error) ||
-            !wire_text_below("plan.moves.block", move->block, HA_BLOCKS, error) || !candidates_check(move, error))
-            return FALSE;
-    }
-    return TRUE;
-}
-
-static gboolean groups_check(const Hactl__View *view, GError **error)
-{
-    for (gsize i = 0; i < view->n_groups; i++) {
-        g_autoptr(HaGroup) group = wire_group_take(view->groups[i], error);
-        if (group == NULL)
-            return FALSE;
-    }
-    return TRUE;
-}
-
-static gboolean apply_check(const Hactl__Apply *apply, GError **error)
-{
-    for (gsize i = 0; i < apply->n_lines; i++)
-        if (!wire_text_below("apply.lines.kind", apply->lines[i]->kind, HA_APPLY_KINDS, error))
-            return FALSE;
-    return TRUE;
-}
-
-static gboolean compat_check(const Hactl__Compat *compat, GError **error)
-{
-    for (gsize i = 0; i < compat->n_cases; i++)
-        if (!wire_text_below("compat.cases.block", compat->cases[i]->block, HA_BLOCKS, error))
-            return FALSE;
-    return TRUE;
+    return nodes_check(view, error) && vms_check(view, error) && notes_check(view->notes, view->n_notes, error) &&
+           wire_record_check_words(&wire_fence_device, view->fences, view->n_fences, error) &&
+           wire_record_check_words(&wire_fence_result, view->fence_results, view->n_fence_results, error) &&
+           wire_concern_check(view->concerns, view->n_concerns, error);
 }
 
 static gboolean result_check(const Hactl__Result *result, GError **error)
 {
-    const Hactl__View *view = result->view;
     if (result->answer != NULL &&
         !wire_text_below("answer.answer", result->answer->answer, HA_ANSWER_FORBIDDEN + 1, error))
         return FALSE;
-    if (view != NULL && (!nodes_check(view, error) || !fences_check(view, error) || !vms_check(view, error) ||
-                            !groups_check(view, error) || !notes_check(view->notes, view->n_notes, error) ||
-                            !wire_concern_check(view->concerns, view->n_concerns, error)))
-        return FALSE;
-    if (result->plan != NULL && !plan_moves_check(result->plan, error))
-        return FALSE;
-    if (result->compat != NULL && !compat_check(result->compat, error))
-        return FALSE;
-    if (result->apply != NULL && !apply_check(result->apply, error))
-        return FALSE;
-    return notes_check(result->notes, result->n_notes, error);
+    return (result->view == NULL || view_check(result->view, error)) &&
+           wire_record_check_words(&wire_plan, &result->plan, 1, error) &&
+           wire_record_check_words(&wire_compat, &result->compat, 1, error) &&
+           wire_record_check_words(&wire_apply, &result->apply, 1, error) &&
+           notes_check(result->notes, result->n_notes, error);
 }
 
 WireResult *wire_result_decode(const guint8 *data, gsize len, GError **error)

@@ -2,8 +2,8 @@
 #include "agent/wire/wire_history.h"
 
 #include "agent/wire/wire_frame.h"
-#include "agent/wire/wire_item.h"
 #include "agent/wire/wire_text.h"
+#include "agent/wire/wire_note.h"
 
 void wire_history_free(WireHistory *history)
 {
@@ -49,7 +49,7 @@ GBytes *wire_history_tell(const GPtrArray *notes)
     g_assert(notes->len > 0 && notes->len <= WIRE_HISTORY_NOTES_MAX);
     g_autoptr(WireArena) arena = wire_arena_new();
     Hactl__History message = HACTL__HISTORY__INIT;
-    message.notes = wire_item_put_notes(arena, notes, 0, notes->len);
+    message.notes = wire_record_put_all(arena, &wire_note, notes->pdata, notes->len);
     message.n_notes = notes->len;
     return pack(&message);
 }
@@ -68,7 +68,7 @@ static gboolean take_notes(const Hactl__History *message, WireHistory *history, 
     for (gsize i = 0; i < message->n_notes; i++) {
         if (message->notes[i]->kind >= HA_NOTES)
             continue; /* a newer hactl's; the others are wanted all the same */
-        HaNote *note = wire_item_take_note(message->notes[i], error);
+        HaNote *note = wire_record_take(&wire_note, message->notes[i], error);
         if (!note)
             return FALSE;
         g_ptr_array_add(history->notes, note);

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/wire/wire_outlook.h"
 
-#include "agent/wire/wire_item.h"
-
 Hactl__Outlook *wire_outlook_put(WireArena *arena, const HaOutlook *outlook)
 {
     if (!outlook->high_ms)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "agent/wire/wire_frame.h"
+#include "agent/wire/wire_text.h"
 
 WireArena *wire_arena_new(void)
 {
@@ -25,6 +26,21 @@ void *wire_arena_array(WireArena *arena, gsize n, gsize size)
 void *wire_arena_pointers(WireArena *arena, gsize n)
 {
     return wire_arena_array(arena, n, sizeof(gpointer));
+}
+
+/* Generated structs have char *, and never write through it. */
+char *wire_arena_label(WireArena *arena, const char *text, gsize max)
+{
+    if (text != NULL && g_utf8_validate(text, -1, NULL) && wire_text_label("", text, max, NULL))
+        return (char *)text;
+    return wire_arena_keep(arena, wire_text_repair_label(text, max));
+}
+
+char *wire_arena_prose(WireArena *arena, const char *text)
+{
+    if (text != NULL && g_utf8_validate(text, -1, NULL) && wire_text_prose("", text, NULL))
+        return (char *)text;
+    return wire_arena_keep(arena, wire_text_repair_prose(text));
 }
 
 GBytes *wire_pack(const ProtobufCMessage *message, gsize max, GError **error)

@@ -27,6 +27,10 @@ void *wire_arena_keep(WireArena *arena, void *memory);
 void *wire_arena_array(WireArena *arena, gsize n, gsize size);
 /** wire_arena_pointers - the same, of pointers: protobuf-c's repeated fields. */
 void *wire_arena_pointers(WireArena *arena, gsize n);
+/** wire_arena_prose - @text (nullable) as it may be sent: itself, or a repaired copy that the arena keeps. */
+char *wire_arena_prose(WireArena *arena, const char *text);
+/** wire_arena_label - the same of a name of at most @max bytes. */
+char *wire_arena_label(WireArena *arena, const char *text, gsize max);
 
 /** wire_pack - Returns: (transfer full) a whole frame; NULL with WIRE_ERROR_TOO_MANY when the payload passes @max. */
 GBytes *wire_pack(const ProtobufCMessage *message, gsize max, GError **error);

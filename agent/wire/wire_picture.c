@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/wire/wire_picture.h"
 
-#include "agent/wire/wire_item.h"
+#include "agent/wire/wire_report.h"
 
 /* What is left out is known to be a figure: a field that is new shows until somebody says that it is one. */
 static void drop_figures(Hactl__Report *report)
@@ -25,11 +25,10 @@ static void drop_figures(Hactl__Report *report)
 GBytes *wire_picture_of(const HaReport *report)
 {
     g_autoptr(WireArena) arena = wire_arena_new();
-    Hactl__Report message;
-    wire_item_put_report(arena, report, 0, TRUE, &message);
-    drop_figures(&message);
-    gsize len = hactl__report__get_packed_size(&message);
+    Hactl__Report *message = wire_record_put(arena, &wire_report, report);
+    drop_figures(message);
+    gsize len = hactl__report__get_packed_size(message);
     guint8 *bytes = g_malloc(len);
-    hactl__report__pack(&message, bytes);
+    hactl__report__pack(message, bytes);
     return g_bytes_new_take(bytes, len);
 }

@@ -4,13 +4,11 @@
 #define WIRE_REQUEST_H
 
 #include "agent/core/ha_core.h"
-#include "agent/wire/wire_error.h"
-#include "agent/wire/wire_pack.h"
-#include "proto/hactl.pb-c.h"
+#include "agent/wire/wire_record.h"
 
-/** wire_request_put - strings are borrowed from @request where they need no repair. @hash: borrowed, nullable. */
-void wire_request_put(WireArena *arena, const HaRequest *request, const char *hash, Hactl__Request *ret_message);
-/** wire_request_take - Returns: (transfer full), NULL with WIRE_ERROR. */
+extern WireType wire_request, wire_fence_spec;
+
+/** wire_request_take - also checks that it has what its kind needs. Returns: (transfer full), NULL with WIRE_ERROR. */
 HaRequest *wire_request_take(const Hactl__Request *message, GError **error);
 
 /** wire_request_check_manifest - is the manifest that comes with it, if any, small enough for one multicast message?

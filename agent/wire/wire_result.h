@@ -5,8 +5,9 @@
 #ifndef WIRE_RESULT_H
 #define WIRE_RESULT_H
 
-#include "agent/wire/wire_pack.h"
-#include "proto/hactl.pb-c.h"
+#include "agent/wire/wire_record.h"
+
+extern WireType wire_plan, wire_capacity, wire_compat, wire_update_turn, wire_fence_device, wire_fence_result;
 
 /**
  * wire_result_pack - a whole frame.

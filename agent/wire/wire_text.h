@@ -13,7 +13,6 @@
 #define WIRE_TEXT_MAX 4096u /* bytes of an error or explanation */
 #define WIRE_LABEL_MAX 255u /* bytes of a VM's or bridge's name, of "who asked" */
 #define WIRE_KEY_MAX 1024u  /* bytes of a storage key */
-#define WIRE_CHANGES_MAX 1000u            /* that one event tells */
 #define WIRE_CHANGES_BYTES_MAX (32u << 10) /* about: its changes together */
 /* Any size or rate: the sum of HA_VMS_MAX of them, in MiB, stays far below 2^64. */
 #define WIRE_BYTES_MAX (G_GUINT64_CONSTANT(1) << 56)

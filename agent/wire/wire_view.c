@@ -17,11 +17,11 @@
 #include "agent/core/plan/ha_park.h"
 #include "agent/wire/wire_alert.h"
 #include "agent/wire/wire_fact.h"
-#include "agent/wire/wire_fence.h"
-#include "agent/wire/wire_group.h"
-#include "agent/wire/wire_item.h"
 #include "agent/wire/wire_text.h"
 #include "agent/wire/wire_result.h"
+#include "agent/wire/wire_manifest.h"
+#include "agent/wire/wire_note.h"
+#include "agent/wire/wire_report.h"
 
 #define WIRE_VIEW_NOTES 8u
 
@@ -97,7 +97,7 @@ static void put_failure_key(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *mes
             g_string_append_printf(keys, "%s ", place->failure_key);
     }
     if (keys->len)
-        message->failure_key = wire_item_prose(b->arena, wire_arena_keep(b->arena, g_strdup(keys->str)));
+        message->failure_key = wire_arena_prose(b->arena, wire_arena_keep(b->arena, g_strdup(keys->str)));
 }
 
 static void put_unmet(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *message)
@@ -105,8 +105,8 @@ static void put_unmet(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *message)
     HaUnmet unmet = ha_unmet_of(b->view, vm);
     if (unmet.why == NULL)
         return;
-    message->unmet = wire_item_prose(b->arena, wire_arena_keep(b->arena, unmet.why));
-    message->unmet_remedy = wire_item_prose(b->arena, wire_arena_keep(b->arena, unmet.remedy));
+    message->unmet = wire_arena_prose(b->arena, wire_arena_keep(b->arena, unmet.why));
+    message->unmet_remedy = wire_arena_prose(b->arena, wire_arena_keep(b->arena, unmet.remedy));
     WIRE_SET(message, unmet_halted, unmet.halted);
 }
 
@@ -132,10 +132,10 @@ static void put_config_vm(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *messa
         if (place->pending == HA_OP_STOP && place->active)
             WIRE_SET(message, stopping, TRUE);
         if (place->failed || place->failed_migrate_to)
-            message->failure = wire_item_prose(b->arena, place->exit_reason);
+            message->failure = wire_arena_prose(b->arena, place->exit_reason);
     }
     if (message->failure == NULL)
-        message->failure = wire_item_prose(b->arena, ha_start_failed_reason(b->view, vm));
+        message->failure = wire_arena_prose(b->arena, ha_start_failed_reason(b->view, vm));
     put_failure_key(b, vm, message);
     put_unmet(b, vm, message);
 }
@@ -145,7 +145,7 @@ static void put_way_out(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *message
 {
     char *way_out = message->block == HA_BLOCK_NO_TARGET ? ha_bar_way_out(b->view, vm) : NULL;
     if (way_out != NULL)
-        message->way_out = wire_item_prose(b->arena, wire_arena_keep(b->arena, way_out));
+        message->way_out = wire_arena_prose(b->arena, wire_arena_keep(b->arena, way_out));
 }
 
 static void put_where(Builder *b, const HaWhere *where, Hactl__ViewVm *message)
@@ -155,14 +155,14 @@ static void put_where(Builder *b, const HaWhere *where, Hactl__ViewVm *message)
     WIRE_SET(message, copies, where->copies);
     if (where->report == NULL)
         return;
-    message->uuid = where->report->uuid != NULL ? where->report->uuid : message->uuid;
-    message->running_definition = where->report->definition;
-    message->differs = wire_item_prose(b->arena, where->report->differs);
-    WIRE_SET(message, cpu_permille, where->report->cpu_permille);
-    if (where->state == HA_VM_MIGRATING) {
-        message->migration = wire_arena_array(b->arena, 1, sizeof *message->migration);
-        wire_item_put_migration(&where->report->migration, message->migration);
-    }
+    HaReportVm shown = *where->report;
+    if (where->state != HA_VM_RUNNING && where->state != HA_VM_CRASHED) /* a guest that panicked may be left crashed */
+        shown.guest = HA_GUEST_UNKNOWN;
+    wire_record_put_into(b->arena, &wire_vm_in_view, &shown, message);
+    message->uuid = shown.uuid != NULL ? shown.uuid : message->uuid;
+    message->running_definition = shown.definition;
+    if (where->state == HA_VM_MIGRATING)
+        message->migration = wire_record_put(b->arena, &wire_migration, &where->report->migration);
 }
 
 static void put_move(Builder *b, const HaMoveStatus *move, const HaWhere *where, Hactl__ViewVm *message)
@@ -177,7 +177,7 @@ static void put_move(Builder *b, const HaMoveStatus *move, const HaWhere *where,
     }
     WIRE_SET(message, attempts, move->attempts);
     WIRE_SET(message, retry_in_ms, move->retry_in_ms);
-    message->last_error = wire_item_prose(b->arena, move->last_error);
+    message->last_error = wire_arena_prose(b->arena, move->last_error);
 }
 
 static int compare_to_name(gconstpointer name, gconstpointer element)
@@ -201,18 +201,6 @@ static guint32 vcpus_of(const HaConfigVm *known, const HaReportVm *report)
     return report != NULL ? report->vcpus : 0;
 }
 
-/* A guest that has panicked may stand there as it crashed. */
-static void put_guest(Builder *b, const HaWhere *where, Hactl__ViewVm *message)
-{
-    const HaReportVm *vm = where->state == HA_VM_RUNNING || where->state == HA_VM_CRASHED ? where->report : NULL;
-    if (vm == NULL || vm->guest == HA_GUEST_UNKNOWN)
-        return;
-    WIRE_SET(message, guest, vm->guest);
-    WIRE_SET(message, guest_since_s, vm->guest_since_s);
-    message->guest_why = wire_item_prose(b->arena, vm->guest_why);
-    message->guest_kept = wire_item_prose(b->arena, vm->guest_kept);
-}
-
 static void put_vm(Builder *b, const char *name, Hactl__ViewVm *message)
 {
     const HaConfigVm *known = ha_config_find_vm(b->view->config, name);
@@ -226,7 +214,6 @@ static void put_vm(Builder *b, const char *name, Hactl__ViewVm *message)
     if (known != NULL)
         put_config_vm(b, known, message);
     put_where(b, &where, message);
-    put_guest(b, &where, message);
     put_move(b, &move, &where, message);
     if (known != NULL)
         put_way_out(b, known, message);
@@ -287,16 +274,15 @@ static void put_config_node(Builder *b, const HaConfigNode *node, Hactl__ViewNod
     WIRE_SET(message, maintenance, node->maintenance);
     WIRE_SET(message, is_dc, node->is_dc);
     WIRE_SET(message, heard, node->heard);
-    put_wish(ha_node_wish(node), wire_item_prose(b->arena, ha_node_wish(node)->why), message);
+    put_wish(ha_node_wish(node), wire_arena_prose(b->arena, ha_node_wish(node)->why), message);
 }
 
 static void put_layout(Builder *b, const HaReport *report, Hactl__ViewNode *message)
 {
-    guint first = 0, n = ha_facts_of(report->facts, HA_LAYOUT, &first);
-    g_autoptr(GPtrArray) facts = g_ptr_array_new();
-    for (guint i = 0; i < n; i++)
-        g_ptr_array_add(facts, report->facts->pdata[first + i]);
-    message->layout = wire_fact_put(b->arena, facts, &message->n_layout);
+    guint first = 0;
+    message->n_layout = ha_facts_of(report->facts, HA_LAYOUT, &first);
+    if (message->n_layout)
+        message->layout = wire_record_put_all(b->arena, &wire_fact, report->facts->pdata + first, message->n_layout);
 }
 
 /* "web1, web2 and 3 more". Returns: (transfer full) nullable. */
@@ -321,7 +307,7 @@ static void put_needed_by(Builder *b, const Hactl__Report *report)
     for (gsize i = 0; i < report->n_storage; i++)
         if (!report->storage[i]->ok && ha_needs_is_hosts(report->storage[i]->key))
             report->storage[i]->needed_by =
-                wire_item_prose(b->arena, wire_arena_keep(b->arena, who_needs(b->view, report->storage[i]->key)));
+                wire_arena_prose(b->arena, wire_arena_keep(b->arena, who_needs(b->view, report->storage[i]->key)));
 }
 
 static void put_node_report(Builder *b, const char *name, Hactl__ViewNode *message)
@@ -337,11 +323,12 @@ static void put_node_report(Builder *b, const char *name, Hactl__ViewNode *messa
         return;
     put_layout(b, fresh, message);
     const HaFact *uuid = ha_facts_find(fresh->facts, HA_GROUND_UUID, "");
-    message->host_uuid = uuid ? wire_item_prose(b->arena, uuid->text) : NULL;
+    message->host_uuid = uuid ? wire_arena_prose(b->arena, uuid->text) : NULL;
     if (!message->has_node_id)
         WIRE_SET(message, node_id, fresh->node_id);
-    message->report = wire_arena_array(b->arena, 1, sizeof *message->report);
-    wire_item_put_report(b->arena, fresh, 0, FALSE, message->report);
+    HaReport host = *fresh; /* without the lists that hactl does not read here */
+    host.vms = host.cpus = host.cpu_lacks = host.facts = host.beats = host.ends = host.transfers = NULL;
+    message->report = wire_record_put(b->arena, &wire_report, &host);
     put_needed_by(b, message->report);
 }
 
@@ -420,8 +407,8 @@ static void put_disarm(const Builder *b, const HaConfig *config, Hactl__View *me
     hactl__disarm__init(message->disarm);
     WIRE_SET(message->disarm, since_s, config->disarm.since_s);
     WIRE_SET(message->disarm, until_s, config->disarm.until_s);
-    message->disarm->by = wire_item_label(b->arena, config->disarm.by, WIRE_LABEL_MAX);
-    message->disarm->why = wire_item_label(b->arena, config->disarm.why, WIRE_LABEL_MAX);
+    message->disarm->by = wire_arena_label(b->arena, config->disarm.by, WIRE_LABEL_MAX);
+    message->disarm->why = wire_arena_label(b->arena, config->disarm.why, WIRE_LABEL_MAX);
 }
 
 static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
@@ -446,11 +433,12 @@ static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
     message->update = (char *)ha_config_find_setting(config->properties, HA_UPDATE_PROPERTY);
     put_disarm(b, config, message);
     message->n_fences = config->fences->len;
-    message->fences = wire_fence_put_devices(b->arena, config->fences);
+    message->fences = wire_record_put_all(b->arena, &wire_fence_device, config->fences->pdata, message->n_fences);
     message->n_fence_results = config->fence_results->len;
-    message->fence_results = wire_fence_put_results(b->arena, config->fence_results);
+    message->fence_results =
+        wire_record_put_all(b->arena, &wire_fence_result, config->fence_results->pdata, message->n_fence_results);
     message->n_groups = config->groups->len;
-    message->groups = wire_groups_put(b->arena, config->groups);
+    message->groups = wire_record_put_all(b->arena, &wire_group, config->groups->pdata, message->n_groups);
 }
 
 static void put_notes(Builder *b, Hactl__View *message)
@@ -458,7 +446,7 @@ static void put_notes(Builder *b, Hactl__View *message)
     const GPtrArray *notes = ha_core_notes(b->core);
     guint n = MIN(notes->len, WIRE_VIEW_NOTES);
     message->n_notes = n;
-    message->notes = wire_item_put_notes(b->arena, notes, notes->len - n, n);
+    message->notes = n ? wire_record_put_all(b->arena, &wire_note, notes->pdata + notes->len - n, n) : NULL;
 }
 
 static void put_capacity(const Builder *b, Hactl__View *message, char *text)
@@ -472,7 +460,7 @@ static void put_capacity(const Builder *b, Hactl__View *message, char *text)
     WIRE_SET(message, capacity_down, worst != NULL ? worst->n_short : 0);
     char *kept = ha_capacity_kept(capacity);
     if (kept != NULL)
-        message->capacity_kept = wire_item_prose(b->arena, wire_arena_keep(b->arena, kept));
+        message->capacity_kept = wire_arena_prose(b->arena, wire_arena_keep(b->arena, kept));
 }
 
 GBytes *wire_view_build(const HaCore *core, gint64 now_s, gboolean last)

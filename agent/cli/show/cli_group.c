@@ -11,7 +11,8 @@
 #include "agent/core/model/ha_probe.h"
 #include "agent/core/model/ha_nearest.h"
 #include "agent/core/model/ha_field.h"
-#include "agent/wire/wire_group.h"
+#include "agent/wire/wire_manifest.h"
+#include "agent/io/io_record_json.h"
 
 #define REFUSE(error, ...) (g_set_error((error), CLI_ERROR, CLI_EXIT_USAGE, __VA_ARGS__), FALSE)
 
@@ -39,16 +40,18 @@ static gboolean set_number(HaGroup *group, const HaField *field, const char *val
 {
     guint64 number;
     if (!g_ascii_string_to_unsigned(value, 10, field->min, field->max, &number, NULL))
-        return REFUSE(error, "%s=%s: invalid value; use a number from %u to %u", field->key, value, field->min, field->max);
-    *HA_FIELD_AT(guint32, group, field) = (guint32)number;
+        return REFUSE(error, "%s=%s: invalid value; use a number from %u to %u", field->key, value,
+            (guint)field->min, (guint)field->max);
+    ha_field_set_number(field, group, number);
     return TRUE;
 }
 
 static gboolean set_word(HaGroup *group, const HaField *field, const char *value, GError **error)
 {
-    if (field->words->parse(value, HA_FIELD_AT(void, group, field)))
+    if (ha_field_set_word(field, group, value))
         return TRUE;
-    g_autofree char *all = g_strjoinv(", ", (char **)field->words->all);
+    g_auto(GStrv) words = ha_field_words(field);
+    g_autofree char *all = g_strjoinv(", ", words);
     return REFUSE(error, "%s=%s: invalid value; use one of %s", field->key, value, all);
 }
 
@@ -70,17 +73,16 @@ static gboolean set_list(HaGroup *group, const HaField *field, const char *value
     g_auto(GStrv) words = g_strsplit(value, ",", -1);
     g_ptr_array_set_size(list, 0);
     for (char **word = words; *value && *word; word++) {
-        gboolean good = field->type == HA_FIELD_NODES ? ha_node_name_check(*word) : ha_name_check(*word);
-        if (field->type == HA_FIELD_PROBES && !ha_probe_check(*word))
+        gboolean good = ha_field_check(field)(*word);
+        if (!good && field->type == HA_FIELD_PROBE)
             return REFUSE(error,
                 "%s: \"%s\" is not a valid probe; use agent, panic, tcp:PORT or http:PORT/PATH, separated by commas",
                 field->key, *word);
-        good |= field->type == HA_FIELD_PROBES;
         if (!good)
             return REFUSE(
                 error, "%s: \"%s\" is not a valid name; separate names with commas, without spaces", field->key, *word);
-        if (list->len >= field->max)
-            return REFUSE(error, "%s: too many entries; the maximum is %u", field->key, field->max);
+        if (list->len >= field->list)
+            return REFUSE(error, "%s: too many entries; the maximum is %u", field->key, field->list);
         for (guint i = 0; i < list->len; i++)
             if (strcmp(list->pdata[i], *word) == 0)
                 return REFUSE(error, "%s: \"%s\" is listed twice; remove the duplicate", field->key, *word);
@@ -91,21 +93,11 @@ static gboolean set_list(HaGroup *group, const HaField *field, const char *value
 
 static gboolean set_field(HaGroup *group, const HaField *field, const char *value, GError **error)
 {
-    switch (field->type) {
-    case HA_FIELD_NUMBER:
-        return set_number(group, field, value, error);
-    case HA_FIELD_WORD:
-        return set_word(group, field, value, error);
-    case HA_FIELD_NAME:
-        return set_name(group, field, value, error);
-    case HA_FIELD_NODES:
-    case HA_FIELD_GROUPS:
-    case HA_FIELD_PROBES:
+    if (field->list)
         return set_list(group, field, value, error);
-    case HA_FIELD_YES_NO: /* no group has one */
-        break;
-    }
-    g_assert_not_reached();
+    if (field->type == HA_FIELD_NUMBER)
+        return set_number(group, field, value, error);
+    return field->word ? set_word(group, field, value, error) : set_name(group, field, value, error);
 }
 
 static gboolean apply_word(HaGroup *group, const char *word, GHashTable *seen, GError **error)
@@ -148,7 +140,7 @@ HaGroup *cli_group_find(const Hactl__View *view, const char *name, GError **erro
 {
     for (gsize i = 0; i < view->n_groups; i++)
         if (strcmp(view->groups[i]->name, name) == 0)
-            return wire_group_take(view->groups[i], error);
+            return wire_record_take(&wire_group, view->groups[i], error);
     g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN, "no group %s; run 'hactl group list' to see the groups", name);
     return NULL;
 }
@@ -202,7 +194,7 @@ void cli_group_show_list(const CliStyle *style, const Hactl__View *view, GString
         cli_table_column(table, headings[i], i == 1 || i == 2 ? CLI_COLUMN_RIGHT : CLI_COLUMN_LEFT);
     cli_table_column(table, "RULES", CLI_COLUMN_WRAP);
     for (gsize i = 0; i < view->n_groups; i++) {
-        g_autoptr(HaGroup) group = wire_group_take(view->groups[i], NULL); /* wire_result_decode has checked it */
+        g_autoptr(HaGroup) group = wire_record_take(&wire_group, view->groups[i], NULL); /* wire_result_decode has checked it */
         g_autoptr(GPtrArray) vms = vms_of(view, group->name);
         g_autofree char *rules = rules_text(group);
         cli_table_row(table);
@@ -218,21 +210,7 @@ void cli_group_show_list(const CliStyle *style, const Hactl__View *view, GString
 
 static char *value_text(const HaGroup *group, const HaField *field)
 {
-    switch (field->type) {
-    case HA_FIELD_NUMBER:
-        return g_strdup_printf("%u", *HA_FIELD_AT(guint32, group, field));
-    case HA_FIELD_WORD:
-        return g_strdup(field->words->word(HA_FIELD_AT(void, group, field)));
-    case HA_FIELD_NAME:
-        return g_strdup(*HA_FIELD_AT(char *, group, field));
-    case HA_FIELD_NODES:
-    case HA_FIELD_GROUPS:
-    case HA_FIELD_PROBES:
-        return join(*HA_FIELD_AT(GPtrArray *, group, field));
-    case HA_FIELD_YES_NO:
-        break;
-    }
-    g_assert_not_reached();
+    return field->list ? join(*HA_FIELD_AT(GPtrArray *, group, field)) : ha_field_text(field, group);
 }
 
 void cli_group_show(const CliStyle *style, const Hactl__View *view, const HaGroup *group, GString *out)
@@ -265,17 +243,7 @@ void cli_group_json(JsonBuilder *json, const Hactl__View *view, const HaGroup *g
 {
     g_autoptr(GPtrArray) vms = vms_of(view, group->name);
     json_builder_begin_object(json);
-    cli_json_text(json, "name", group->name);
-    for (const HaField *field = ha_group_fields; field->key; field++) {
-        if (field->type == HA_FIELD_NUMBER)
-            cli_json_int(json, field->key, *HA_FIELD_AT(guint32, group, field));
-        else if (ha_field_is_list(field))
-            json_list(json, field->key, *HA_FIELD_AT(GPtrArray *, group, field));
-        else {
-            g_autofree char *value = value_text(group, field);
-            cli_json_text(json, field->key, value);
-        }
-    }
+    io_record_json_members(json, &ha_group_record, group, TRUE);
     json_list(json, "vms", vms);
     json_builder_end_object(json);
 }
@@ -284,7 +252,7 @@ void cli_group_json_all(JsonBuilder *json, const Hactl__View *view)
 {
     json_builder_begin_array(json);
     for (gsize i = 0; i < view->n_groups; i++) {
-        g_autoptr(HaGroup) group = wire_group_take(view->groups[i], NULL); /* wire_result_decode has checked it */
+        g_autoptr(HaGroup) group = wire_record_take(&wire_group, view->groups[i], NULL); /* wire_result_decode has checked it */
         if (group)
             cli_group_json(json, view, group);
     }

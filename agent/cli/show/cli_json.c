@@ -11,8 +11,10 @@
 #include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_layout.h"
 #include "agent/core/rules/ha_update_run.h"
-#include "agent/core/model/ha_guest.h"
-#include "agent/io/io_transfer_json.h"
+#include "agent/io/io_note_json.h"
+#include "agent/io/io_record_json.h"
+#include "agent/wire/wire_note.h"
+#include "agent/wire/wire_report.h"
 
 #include <stdio.h>
 
@@ -67,41 +69,19 @@ static void add_names(JsonBuilder *json, const char *name, char *const *names, g
 
 /* ---- nodes ---- */
 
-static void add_storage(JsonBuilder *json, const Hactl__Report *report)
+/* The members that have a description in the record's table. Without a message, they are null or empty. */
+static void add_members(JsonBuilder *json, WireType *type, gconstpointer message)
 {
-    json_builder_set_member_name(json, "storage");
-    json_builder_begin_array(json);
-    for (gsize i = 0; report && i < report->n_storage; i++) {
-        json_builder_begin_object(json);
-        cli_json_text(json, "key", report->storage[i]->key);
-        cli_json_bool(json, "ok", report->storage[i]->ok);
-        cli_json_text(json, "reason", report->storage[i]->reason);
-        json_builder_end_object(json);
-    }
-    json_builder_end_array(json);
+    gpointer object = wire_record_read(type, message);
+    io_record_json_members(json, type->record, object, TRUE);
+    ha_record_free(type->record, object);
 }
 
-/* Without a report its numbers are null and its lists empty. */
 static void add_report(JsonBuilder *json, const Hactl__Report *report)
 {
-    static const Hactl__Report none = HACTL__REPORT__INIT;
-    gboolean known = report != NULL;
-    const Hactl__Report *from = known ? report : &none;
-    cli_json_text(json, "version", from->version);
-    cli_json_text(json, "libvirt", !known ? "unknown" : from->libvirt == HA_LIBVIRT_OK ? "ok" : "away");
-    cli_json_text(json, "libvirt_error", from->libvirt_error);
-    cli_json_text(json, "hypervisor", from->hypervisor);
-    cli_json_known(json, "cores", known, from->cores);
-    cli_json_known(json, "mem_total_bytes", known, (gint64)from->mem_total_bytes);
-    cli_json_known(json, "mem_available_bytes", known, (gint64)from->mem_available_bytes);
-    cli_json_known(json, "mem_reserve_bytes", known, (gint64)from->mem_reserve_bytes);
-    cli_json_known(json, "cpu_permille", known, from->cpu_permille);
-    cli_json_known(json, "load1_permille", known, from->load1_permille);
-    cli_json_known(json, "psi_cpu_permille", known, from->psi_cpu_permille);
-    cli_json_known(json, "psi_memory_permille", known, from->psi_memory_permille);
-    cli_json_known(json, "psi_io_permille", known, from->psi_io_permille);
-    add_names(json, "bridges", report ? report->bridges : NULL, report ? report->n_bridges : 0);
-    add_storage(json, report);
+    cli_json_text(json, "version", report ? report->version : NULL);
+    cli_json_text(json, "libvirt", !report ? "unknown" : report->libvirt == HA_LIBVIRT_OK ? "ok" : "away");
+    add_members(json, &wire_report, report);
 }
 
 /* Returns: borrowed; NULL: it does not report, or runs an earlier version. */
@@ -175,14 +155,7 @@ static void add_migration(JsonBuilder *json, const Hactl__Migration *migration)
         return;
     }
     json_builder_begin_object(json);
-    cli_json_int(json, "total_bytes", (gint64)migration->total_bytes);
-    cli_json_int(json, "processed_bytes", (gint64)migration->processed_bytes);
-    cli_json_int(json, "remaining_bytes", (gint64)migration->remaining_bytes);
-    cli_json_int(json, "dirty_bytes_per_s", (gint64)migration->dirty_bytes_per_s);
-    cli_json_int(json, "bandwidth_bytes_per_s", (gint64)migration->bandwidth_bytes_per_s);
-    cli_json_int(json, "downtime_ms", migration->downtime_ms);
-    cli_json_int(json, "iteration", migration->iteration);
-    cli_json_int(json, "elapsed_ms", migration->elapsed_ms);
+    add_members(json, &wire_migration, migration);
     cli_json_known(json, "left_ms", cli_view_left_ms(migration) >= 0, cli_view_left_ms(migration));
     cli_json_text(json, "step", migration->step);
     cli_json_bool(json, "postcopy", migration->postcopy);
@@ -211,9 +184,7 @@ void cli_json_vm(JsonBuilder *json, const Hactl__ViewVm *vm)
     cli_json_bool(json, "restarting", vm->restarting);
     cli_json_known(json, "shutdown_since_s", vm->has_off_since_s, vm->off_since_s);
     cli_json_known(json, "shutdown_until_s", vm->has_off_until_s, vm->off_until_s);
-    cli_json_text(json, "guest", vm->has_guest ? ha_guest_state_word((HaGuestState)vm->guest) : NULL);
-    cli_json_known(json, "guest_since_s", vm->has_guest_since_s, vm->guest_since_s);
-    cli_json_text(json, "guest_why", vm->guest_why);
+    add_members(json, &wire_vm_in_view, vm);
     cli_json_int(json, "copies", vm->copies);
     add_move(json, vm);
     add_migration(json, vm->migration);
@@ -234,44 +205,13 @@ void cli_json_vms(JsonBuilder *json, const Hactl__View *view)
 
 /* ---- events, plans, status ---- */
 
-static void add_changes(JsonBuilder *json, const Hactl__Note *message)
-{
-    if (!message->n_changes)
-        return;
-    json_builder_set_member_name(json, "changes");
-    json_builder_begin_array(json);
-    for (gsize i = 0; i < message->n_changes; i++)
-        json_builder_add_string_value(json, message->changes[i]);
-    json_builder_end_array(json);
-}
-
 void cli_json_note(JsonBuilder *json, const Hactl__Note *message)
 {
-    HaNote note = cli_view_note(message);
-    g_autoptr(HaTransfer) transfer = note.transfer = cli_view_transfer(message);
-    g_autofree char *sentence = ha_note_sentence(&note);
-    json_builder_begin_object(json);
-    cli_json_int(json, "id", (gint64)note.id);
-    cli_json_text(json, "kind", ha_note_word(note.kind));
-    cli_json_int(json, "time_s", note.time_s);
-    cli_json_text(json, "vm", note.vm);
-    cli_json_text(json, "node", note.node);
-    cli_json_text(json, "from", note.from);
-    cli_json_text(json, "to", note.to);
-    cli_json_text(json, "reason", message->has_reason && note.vm ? ha_reason_word(note.reason) : NULL);
-    cli_json_text(json, "text", note.text);
-    cli_json_text(json, "others", note.others);
-    cli_json_known(json, "value", message->has_value, (gint64)note.value);
-    cli_json_known(json, "at_ms", note.at_ms > 0, note.at_ms);
-    add_changes(json, message);
-    if (message->revision)
-        cli_json_text(json, "revision", message->revision);
-    if (transfer) {
-        json_builder_set_member_name(json, "transfer");
-        io_transfer_json(json, transfer, TRUE);
-    }
-    cli_json_text(json, "sentence", sentence);
-    json_builder_end_object(json);
+    g_autoptr(HaNote) note = wire_record_read(&wire_note, message);
+    HaNote shown = cli_view_note(message); /* the sentence is the one that is printed without --json */
+    shown.transfer = note->transfer;
+    g_autofree char *sentence = ha_note_sentence(&shown);
+    io_note_json_add(json, note, message->has_reason && note->vm, sentence);
 }
 
 static void add_candidates(JsonBuilder *json, const Hactl__PlanMove *move)
@@ -318,16 +258,8 @@ void cli_json_plan(JsonBuilder *json, const Hactl__Plan *plan)
     for (gsize i = 0; i < plan->n_moves; i++)
         add_plan_move(json, plan->moves[i]);
     json_builder_end_array(json);
-    json_builder_set_member_name(json, "stops");
-    json_builder_begin_array(json);
-    for (gsize i = 0; i < plan->n_stops; i++)
-        json_builder_add_string_value(json, plan->stops[i]);
-    json_builder_end_array(json);
-    json_builder_set_member_name(json, "off");
-    json_builder_begin_array(json);
-    for (gsize i = 0; i < plan->n_off; i++)
-        json_builder_add_string_value(json, plan->off[i]);
-    json_builder_end_array(json);
+    add_names(json, "stops", plan->stops, plan->n_stops);
+    add_names(json, "off", plan->off, plan->n_off);
     cli_json_int(json, "moves_blocked", plan->n_blocked);
     cli_json_int(json, "estimate_ms", plan->estimate_ms);
     cli_json_text(json, "why", plan->why);

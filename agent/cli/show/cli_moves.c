@@ -8,8 +8,8 @@
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/model/ha_move_pairs.h"
 #include "agent/core/model/ha_note_query.h"
-#include "agent/io/io_transfer_json.h"
-#include "agent/wire/wire_item.h"
+#include "agent/io/io_record_json.h"
+#include "agent/wire/wire_note.h"
 
 #define BAR_CELLS 16
 #define BRIEF_BAR_CELLS 10
@@ -214,7 +214,8 @@ GPtrArray *cli_moves_ended(Hactl__Note *const *notes, gsize n)
 {
     GPtrArray *ended = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     for (gsize i = 0; i < n; i++) {
-        HaNote *note = ha_note_is_move_end((HaNoteKind)notes[i]->kind) ? wire_item_take_note(notes[i], NULL) : NULL;
+        HaNote *note =
+            ha_note_is_move_end((HaNoteKind)notes[i]->kind) ? wire_record_take(&wire_note, notes[i], NULL) : NULL;
         if (note)
             g_ptr_array_add(ended, note);
     }
@@ -367,7 +368,7 @@ void cli_moves_history_json(JsonBuilder *json, const GPtrArray *ended)
         cli_json_known(json, "move_ms", note->value > 0, (gint64)note->value);
         cli_json_text(json, "text", note->text);
         json_builder_set_member_name(json, "transfer");
-        io_transfer_json(json, note->transfer, TRUE);
+        io_record_json(json, &ha_transfer_record, note->transfer, TRUE);
         json_builder_end_object(json);
     }
     json_builder_end_array(json);

@@ -5,7 +5,7 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/show/cli_table.h"
-#include "agent/wire/wire_item.h"
+#include "agent/wire/wire_note.h"
 
 #define PAUSES_SHOWN 10u
 #define PACKAGES_SHOWN 20u
@@ -69,7 +69,7 @@ GPtrArray *cli_updates_notes(Hactl__Note *const *notes, gsize n)
 {
     GPtrArray *taken = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     for (gsize i = 0; i < n; i++) {
-        HaNote *note = wire_item_take_note(notes[i], NULL);
+        HaNote *note = wire_record_take(&wire_note, notes[i], NULL);
         if (note)
             g_ptr_array_add(taken, note);
     }

@@ -65,7 +65,7 @@ static Hactl__Request apply_request(const CliRun *run, Hactl__Manifest *manifest
 static WireResult *plan(const CliRun *run, const MfFile *file, GError **error)
 {
     g_autoptr(WireArena) arena = wire_arena_new();
-    Hactl__Request request = apply_request(run, wire_manifest_put(arena, file->text->manifest));
+    Hactl__Request request = apply_request(run, wire_record_put(arena, &wire_manifest, file->text->manifest));
     Hactl__Call call = HACTL__CALL__INIT;
     call.kind = HACTL__CALL_KIND__CALL_PLAN;
     call.request = &request;
@@ -128,7 +128,7 @@ WireResult *cli_manifest_plan(const CliRun *run, const MfFile *file, gboolean ke
 gboolean cli_manifest_apply(const CliRun *run, const MfFile *file, GError **error)
 {
     g_autoptr(WireArena) arena = wire_arena_new();
-    Hactl__Request request = apply_request(run, wire_manifest_put(arena, file->text->manifest));
+    Hactl__Request request = apply_request(run, wire_record_put(arena, &wire_manifest, file->text->manifest));
     return cli_client_request(&request, NULL, run->verb->name, error);
 }
 

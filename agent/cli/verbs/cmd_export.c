@@ -22,7 +22,7 @@ static HaManifest *fetch(const CliRun *run, GError **error)
     g_autoptr(WireResult) result = cli_client_call(&call, run->verb->name, CLI_CALL_TIMEOUT_MS, error);
     if (result && !result->manifest)
         cli_client_set_mismatch(run->verb->name, error);
-    return result && result->manifest ? wire_manifest_take(result->manifest, error) : NULL;
+    return result && result->manifest ? wire_record_take(&wire_manifest, result->manifest, error) : NULL;
 }
 
 /* Definitions may hold secrets: root's alone, as in hactld's own store. */

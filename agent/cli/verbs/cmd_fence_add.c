@@ -7,7 +7,7 @@
 #include "agent/cli/setup/cli_fence_secret.h"
 #include "agent/cli/setup/cli_fence_wait.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/wire/wire_fence.h"
+#include "agent/wire/wire_request.h"
 
 #include <stdio.h>
 
@@ -53,7 +53,7 @@ static gboolean ask(const HaFenceSpec *spec, const char *title, GError **error)
     g_autoptr(WireArena) arena = wire_arena_new();
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_FENCE_ADD;
-    request.fence = wire_fence_put_spec(arena, spec);
+    request.fence = wire_record_put(arena, &wire_fence_spec, spec);
     return cli_client_request(&request, NULL, title, error);
 }
 

@@ -5,7 +5,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/wire/wire_group.h"
+#include "agent/wire/wire_manifest.h"
 
 #include <stdio.h>
 
@@ -39,8 +39,8 @@ static CliExit send_policy(const CliRun *run, const HaGroup *group, gboolean cre
 {
     g_autoptr(WireArena) arena = wire_arena_new();
     Hactl__Request request = HACTL__REQUEST__INIT;
-    Hactl__Group message;
-    wire_group_put(arena, group, &message);
+    Hactl__Group message = HACTL__GROUP__INIT;
+    wire_record_put_into(arena, &wire_group, group, &message);
     request.kind = HA_REQUEST_GROUP_SET;
     request.group = &message;
     request.has_creating = request.creating = creating;

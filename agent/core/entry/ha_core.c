@@ -23,40 +23,6 @@ void ha_settings_init(HaSettings *settings)
 
 /* ---- requests ---- */
 
-HaRequest *ha_request_new(HaRequestKind kind, guint64 id)
-{
-    HaRequest *request = g_new0(HaRequest, 1);
-    request->kind = kind;
-    request->id = id;
-    return request;
-}
-
-void ha_request_free(HaRequest *request)
-{
-    if (!request)
-        return;
-    g_free(request->node);
-    g_free(request->vm);
-    g_free(request->by);
-    g_free(request->expected);
-    g_free(request->disk_host);
-    g_clear_pointer(&request->nodes, g_ptr_array_unref);
-    g_free(request->why);
-    g_free(request->policy);
-    g_free(request->transport);
-    g_clear_pointer(&request->images, g_ptr_array_unref);
-    ha_needs_free(request->needs);
-    ha_fence_spec_free(request->fence);
-    ha_group_free(request->group);
-    g_free(request->group_name);
-    g_free(request->from_group);
-    g_clear_pointer(&request->vms, g_ptr_array_unref);
-    ha_manifest_free(request->manifest);
-    ha_alert_free(request->alert);
-    ha_update_free(request->update);
-    g_free(request);
-}
-
 gboolean ha_request_has_definition(HaRequestKind kind)
 {
     return kind == HA_REQUEST_VM_ADD || kind == HA_REQUEST_VM_DEFINE;

@@ -11,6 +11,7 @@
 
 #include "agent/core/model/ha_health.h"
 #include "agent/core/model/ha_report.h"
+#include "agent/core/model/ha_field.h"
 
 #define HA_ALERTS_MAX 16u      /* of one node; the heaviest stay */
 #define HA_ALERT_WORD_MAX 80u  /* bytes of a component and of a source */
@@ -34,6 +35,8 @@ typedef struct HaAlert {
     gboolean acked;   /* an admin knows of it */
     gboolean muted;   /* and it counts for nothing */
 } HaAlert;
+
+extern const HaRecord ha_alert_record;
 
 /** ha_alert_new - all copied; shortened to what is kept. @text: nullable. */
 HaAlert *ha_alert_new(

@@ -3,6 +3,23 @@
 
 #include <string.h>
 
+static const HaField alert_fields[] = {
+    {HA_AT(HaAlert, component), HA_FIELD_TEXT},
+    {HA_AT(HaAlert, source), HA_FIELD_TEXT},
+    {HA_AT(HaAlert, severity), HA_FIELD_WORD, .end = HA_SEVERITY_CRITICAL + 1},
+    {HA_AT(HaAlert, grade), HA_FIELD_WORD, .end = HA_GRADE_FAILING + 1},
+    {HA_AT(HaAlert, text), HA_FIELD_TEXT},
+    {HA_AT(HaAlert, lasting), HA_FIELD_YES_NO},
+    {HA_AT(HaAlert, clock), HA_FIELD_TEXT, HA_FIELD_CUSTOM},
+    {HA_AT(HaAlert, since_s), HA_FIELD_NUMBER},
+    {HA_AT(HaAlert, gone_s), HA_FIELD_NUMBER},
+    {HA_AT(HaAlert, times), HA_FIELD_NUMBER},
+    {HA_AT(HaAlert, acked), HA_FIELD_YES_NO},
+    {HA_AT(HaAlert, muted), HA_FIELD_YES_NO},
+    {NULL},
+};
+const HaRecord ha_alert_record = {alert_fields, sizeof(HaAlert), (GDestroyNotify)ha_alert_free};
+
 /* At most @max bytes, and no half of a character. */
 static char *shorten(const char *text, gsize max)
 {
@@ -28,23 +45,12 @@ HaAlert *ha_alert_new(
 
 HaAlert *ha_alert_copy(const HaAlert *alert)
 {
-    HaAlert *copy = g_memdup2(alert, sizeof *alert);
-    copy->component = g_strdup(alert->component);
-    copy->source = g_strdup(alert->source);
-    copy->text = g_strdup(alert->text);
-    copy->clock = g_strdup(alert->clock);
-    return copy;
+    return ha_record_copy(&ha_alert_record, alert);
 }
 
 void ha_alert_free(HaAlert *alert)
 {
-    if (!alert)
-        return;
-    g_free(alert->component);
-    g_free(alert->source);
-    g_free(alert->text);
-    g_free(alert->clock);
-    g_free(alert);
+    ha_record_free(&ha_alert_record, alert);
 }
 
 GPtrArray *ha_alerts_new(void)

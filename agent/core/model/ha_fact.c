@@ -3,6 +3,15 @@
 
 #include <string.h>
 
+static const HaField fact_fields[] = {
+    {HA_AT(HaFact, id), HA_FIELD_LABEL, HA_FIELD_EXACT},
+    {HA_AT(HaFact, subject), HA_FIELD_KEY},
+    {HA_AT(HaFact, text), HA_FIELD_TEXT},
+    {HA_AT(HaFact, value), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
+    {NULL},
+};
+const HaRecord ha_fact_record = {fact_fields, sizeof(HaFact), (GDestroyNotify)ha_fact_free};
+
 HaFact *ha_fact_new(const char *id, const char *subject, const char *text, gint64 value)
 {
     HaFact *fact = g_new0(HaFact, 1);
@@ -15,10 +24,7 @@ HaFact *ha_fact_new(const char *id, const char *subject, const char *text, gint6
 
 void ha_fact_free(HaFact *fact)
 {
-    g_free(fact->id);
-    g_free(fact->subject);
-    g_free(fact->text);
-    g_free(fact);
+    ha_record_free(&ha_fact_record, fact);
 }
 
 GPtrArray *ha_facts_new(void)

@@ -9,7 +9,7 @@
 #ifndef HA_FACT_H
 #define HA_FACT_H
 
-#include <glib.h>
+#include "agent/core/model/ha_field.h"
 
 typedef struct {
     char *id;      /* whose fact it is: the id of a row in ha_ground.c; never renamed */
@@ -17,6 +17,8 @@ typedef struct {
     char *text;    /* nullable: in words, or a value to compare; the row says which */
     gint64 value;  /* the row says of what: a second in time, a number; 0 */
 } HaFact;
+
+extern const HaRecord ha_fact_record;
 
 HaFact *ha_fact_new(const char *id, const char *subject, const char *text, gint64 value);
 void ha_fact_free(HaFact *fact);

@@ -2,70 +2,73 @@
 #include "agent/core/model/ha_fence_device.h"
 
 #include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_types.h"
+
+static const HaField access_fields[] = {
+    {HA_AT(HaFenceAccess, address), HA_FIELD_TEXT},
+    {HA_AT(HaFenceAccess, port), HA_FIELD_TEXT},
+    {HA_AT(HaFenceAccess, user), HA_FIELD_TEXT},
+    {HA_AT(HaFenceAccess, password), HA_FIELD_TEXT},
+    {HA_AT(HaFenceAccess, script), HA_FIELD_TEXT},
+    {HA_AT(HaFenceAccess, cipher), HA_FIELD_TEXT},
+    {HA_AT(HaFenceAccess, system), HA_FIELD_TEXT},
+    {HA_AT(HaFenceAccess, redfish), HA_FIELD_YES_NO},
+    {HA_AT(HaFenceAccess, insecure), HA_FIELD_YES_NO},
+    {NULL},
+};
+static const HaRecord access_record = {access_fields, sizeof(HaFenceAccess), (GDestroyNotify)ha_fence_access_free};
 
 HaFenceAccess *ha_fence_access_copy(const HaFenceAccess *access)
 {
-    if (!access)
-        return NULL;
-    HaFenceAccess *copy = g_new0(HaFenceAccess, 1);
-    copy->address = g_strdup(access->address);
-    copy->port = g_strdup(access->port);
-    copy->user = g_strdup(access->user);
-    copy->password = g_strdup(access->password);
-    copy->script = g_strdup(access->script);
-    copy->cipher = g_strdup(access->cipher);
-    copy->redfish = access->redfish;
-    copy->insecure = access->insecure;
-    copy->system = g_strdup(access->system);
-    return copy;
+    return ha_record_copy(&access_record, access);
 }
 
 void ha_fence_access_free(HaFenceAccess *access)
 {
-    if (!access)
-        return;
-    g_free(access->address);
-    g_free(access->port);
-    g_free(access->user);
-    g_free(access->password);
-    g_free(access->script);
-    g_free(access->cipher);
-    g_free(access->system);
-    g_free(access);
+    ha_record_free(&access_record, access);
 }
 
 gboolean ha_fence_access_equal(const HaFenceAccess *a, const HaFenceAccess *b)
 {
-    if (!a || !b)
-        return a == b;
-    return g_strcmp0(a->address, b->address) == 0 && g_strcmp0(a->port, b->port) == 0 &&
-           g_strcmp0(a->user, b->user) == 0 && g_strcmp0(a->password, b->password) == 0 &&
-           g_strcmp0(a->script, b->script) == 0 && g_strcmp0(a->cipher, b->cipher) == 0 &&
-           a->redfish == b->redfish && a->insecure == b->insecure && g_strcmp0(a->system, b->system) == 0;
+    return a && b ? ha_record_equal(&access_record, a, b) : a == b;
 }
+
+static const HaField fence_device_fields[] = {
+    {HA_AT(HaFenceDevice, name), HA_FIELD_NAME},
+    {HA_AT(HaFenceDevice, agent), HA_FIELD_LABEL, HA_FIELD_EXACT},
+    {HA_AT(HaFenceDevice, hosts), HA_FIELD_NODE, .list = HA_FIELD_UNLIMITED},
+    {HA_AT(HaFenceDevice, asks), HA_FIELD_YES_NO},
+    {HA_AT(HaFenceDevice, banned), HA_FIELD_NODE, .list = HA_FIELD_UNLIMITED},
+    {HA_AT(HaFenceDevice, state), HA_FIELD_WORD, .end = HA_FENCE_STATES},
+    {HA_AT(HaFenceDevice, node), HA_FIELD_NODE},
+    {HA_AT(HaFenceDevice, reason), HA_FIELD_TEXT},
+    {HA_AT(HaFenceDevice, since_s), HA_FIELD_NUMBER},
+    {HA_AT(HaFenceDevice, access), HA_FIELD_RECORD, HA_FIELD_CUSTOM, .record = &access_record},
+    {NULL},
+};
+const HaRecord ha_fence_device_record = {fence_device_fields, sizeof(HaFenceDevice)};
 
 HaFenceDevice *ha_fence_device_new(const char *name)
 {
-    HaFenceDevice *device = g_new0(HaFenceDevice, 1);
+    HaFenceDevice *device = ha_record_new(&ha_fence_device_record);
     device->name = g_strdup(name);
-    device->hosts = g_ptr_array_new_with_free_func(g_free);
-    device->banned = g_ptr_array_new_with_free_func(g_free);
     return device;
 }
 
 void ha_fence_device_free(HaFenceDevice *device)
 {
-    if (!device)
-        return;
-    g_free(device->name);
-    g_free(device->agent);
-    g_ptr_array_unref(device->hosts);
-    g_ptr_array_unref(device->banned);
-    g_free(device->node);
-    g_free(device->reason);
-    ha_fence_access_free(device->access);
-    g_free(device);
+    ha_record_free(&ha_fence_device_record, device);
 }
+
+static const HaField fence_result_fields[] = {
+    {HA_AT(HaFenceResult, device), HA_FIELD_NAME},
+    {HA_AT(HaFenceResult, node), HA_FIELD_NODE},
+    {HA_AT(HaFenceResult, key), HA_FIELD_TEXT},
+    {HA_AT(HaFenceResult, outcome), HA_FIELD_WORD, .end = HA_FENCE_OUTCOMES},
+    {HA_AT(HaFenceResult, reason), HA_FIELD_TEXT},
+    {NULL},
+};
+const HaRecord ha_fence_result_record = {fence_result_fields, sizeof(HaFenceResult)};
 
 HaFenceResult *ha_fence_result_new(
     const char *device, const char *node, const char *key, HaFenceOutcome outcome, const char *reason)
@@ -81,13 +84,7 @@ HaFenceResult *ha_fence_result_new(
 
 void ha_fence_result_free(HaFenceResult *result)
 {
-    if (!result)
-        return;
-    g_free(result->device);
-    g_free(result->node);
-    g_free(result->key);
-    g_free(result->reason);
-    g_free(result);
+    ha_record_free(&ha_fence_result_record, result);
 }
 
 HaFenceLevel *ha_fence_level_new(const char *node, guint32 index)
@@ -115,13 +112,28 @@ static void parameter_free(HaFenceParameter *parameter)
     g_free(parameter);
 }
 
+static const HaField parameter_fields[] = {
+    {HA_AT(HaFenceParameter, name), HA_FIELD_NAME},
+    {HA_AT(HaFenceParameter, value), HA_FIELD_LABEL, HA_FIELD_EXACT, .max = HA_FENCE_VALUE_MAX},
+    {NULL},
+};
+static const HaRecord parameter_record = {parameter_fields, sizeof(HaFenceParameter), (GDestroyNotify)parameter_free};
+
+static const HaField fence_spec_fields[] = {
+    {HA_AT(HaFenceSpec, name), HA_FIELD_NAME},
+    {HA_AT(HaFenceSpec, agent), HA_FIELD_LABEL, HA_FIELD_EXACT, .max = HA_NAME_MAX},
+    {HA_AT(HaFenceSpec, hosts), HA_FIELD_NODE, HA_FIELD_EXACT, .list = HA_NODES_MAX},
+    {HA_AT(HaFenceSpec, parameters), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_SORTED,
+        .list = HA_FENCE_PARAMETERS_MAX, .record = &parameter_record},
+    {NULL},
+};
+const HaRecord ha_fence_spec_record = {fence_spec_fields, sizeof(HaFenceSpec), (GDestroyNotify)ha_fence_spec_free};
+
 HaFenceSpec *ha_fence_spec_new(const char *name, const char *agent)
 {
-    HaFenceSpec *spec = g_new0(HaFenceSpec, 1);
+    HaFenceSpec *spec = ha_record_new(&ha_fence_spec_record);
     spec->name = g_strdup(name);
     spec->agent = g_strdup(agent);
-    spec->hosts = g_ptr_array_new_with_free_func(g_free);
-    spec->parameters = g_ptr_array_new_with_free_func((GDestroyNotify)parameter_free);
     return spec;
 }
 
@@ -135,25 +147,12 @@ void ha_fence_spec_put(HaFenceSpec *spec, const char *name, const char *value)
 
 HaFenceSpec *ha_fence_spec_copy(const HaFenceSpec *spec)
 {
-    HaFenceSpec *copy = ha_fence_spec_new(spec->name, spec->agent);
-    for (guint i = 0; i < spec->hosts->len; i++)
-        g_ptr_array_add(copy->hosts, g_strdup(spec->hosts->pdata[i]));
-    for (guint i = 0; i < spec->parameters->len; i++) {
-        const HaFenceParameter *parameter = spec->parameters->pdata[i];
-        ha_fence_spec_put(copy, parameter->name, parameter->value);
-    }
-    return copy;
+    return ha_record_copy(&ha_fence_spec_record, spec);
 }
 
 void ha_fence_spec_free(HaFenceSpec *spec)
 {
-    if (!spec)
-        return;
-    g_free(spec->name);
-    g_free(spec->agent);
-    g_ptr_array_unref(spec->hosts);
-    g_ptr_array_unref(spec->parameters);
-    g_free(spec);
+    ha_record_free(&ha_fence_spec_record, spec);
 }
 
 const char *ha_fence_state_word(HaFenceState state)

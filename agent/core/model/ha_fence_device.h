@@ -5,7 +5,7 @@
 #ifndef HA_FENCE_DEVICE_H
 #define HA_FENCE_DEVICE_H
 
-#include <glib.h>
+#include "agent/core/model/ha_field.h"
 
 #define HA_FENCE_PREFIX "hactl-fence-" /* ids of the devices that hactl made */
 #define HA_FENCE_PARAMETERS_MAX 64u
@@ -94,6 +94,8 @@ typedef struct {
     GPtrArray *hosts;      /* char*: pcmk_host_list, and who may not use it */
     GPtrArray *parameters; /* HaFenceParameter*, ascending name */
 } HaFenceSpec;
+
+extern const HaRecord ha_fence_device_record, ha_fence_result_record, ha_fence_spec_record;
 
 HaFenceSpec *ha_fence_spec_new(const char *name, const char *agent);
 /** ha_fence_spec_put - set a parameter. */

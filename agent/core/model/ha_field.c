@@ -4,98 +4,149 @@
 #include <string.h>
 
 #include "agent/core/model/ha_probe.h"
+#include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_types.h"
+#include "agent/core/model/ha_vm_name.h"
 
-/* The words of one enumeration of ha_group.h, reached by a pointer to the member that holds it. */
-#define WORDS(stem, Type, ...)                                                                                         \
-    static gboolean stem##_parse(const char *word, gpointer ret_value)                                                 \
-    {                                                                                                                  \
-        return ha_##stem##_parse(word, (Type *)ret_value);                                                             \
-    }                                                                                                                  \
-    static const char *stem##_word(gconstpointer value)                                                                \
-    {                                                                                                                  \
-        return ha_##stem##_word(*(const Type *)value);                                                                 \
-    }                                                                                                                  \
-    static const char *const stem##_all[] = {__VA_ARGS__, NULL};                                                       \
-    static const HaFieldWords stem##_words = {stem##_parse, stem##_word, stem##_all};
+/* ---- one member ---- */
 
-WORDS(rule_strength, HaRuleStrength, "soft", "hard")
-WORDS(evacuation, HaEvacuation, "live", "live-or-restart", "never", "stop")
-WORDS(affinity, HaAffinity, "none", "together", "apart")
-WORDS(balance, HaBalance, "auto", "suggest", "never")
-WORDS(alert_policy, HaAlertPolicy, "evacuate", "report")
-WORDS(on_shutdown, HaOnShutdown, "restart", "stay-off")
-WORDS(on_storage_loss, HaOnStorageLoss, "restart", "wait", "fence")
-WORDS(on_unhealthy, HaOnUnhealthy, "report", "restart")
-WORDS(health_dump, HaHealthDump, "no", "yes")
-WORDS(ready, HaReady, "started", "agent", "tcp")
-WORDS(ladder, HaLadderName, "default", "gentle", "fast", "must-finish", "never-throttle")
-WORDS(transport, HaTransport, "auto", "plain", "xbzrle", "parallel", "zstd", "rdma")
-WORDS(grading, HaHealthGrade, "default", "healthy", "watch", "degraded", "failing")
+gboolean ha_field_is_number(const HaField *field)
+{
+    return field->type < HA_FIELD_RECORD;
+}
 
-#define AT(member) .offset = G_STRUCT_OFFSET(HaGroup, member)
+guint64 ha_field_number(const HaField *field, gconstpointer object)
+{
+    if (field->type == HA_FIELD_TIME)
+        return (guint64)MAX(*HA_FIELD_AT(gint64, object, field), 0);
+    return field->size == sizeof(guint64) ? *HA_FIELD_AT(guint64, object, field) : *HA_FIELD_AT(guint32, object, field);
+}
 
-const HaField ha_group_fields[] = {
-    {"tier", HA_FIELD_NUMBER, AT(tier), .min = HA_TIER_MIN, .max = HA_TIER_MAX},
-    {"restarts", HA_FIELD_NUMBER, AT(restarts), .max = HA_RESTARTS_MAX},
-    {"restart_window_s", HA_FIELD_NUMBER, AT(restart_window_s), .max = HA_RESTART_WINDOW_MAX_S},
-    {"evacuation", HA_FIELD_WORD, AT(evacuation), .words = &evacuation_words},
-    {"affinity", HA_FIELD_WORD, AT(affinity), .words = &affinity_words},
-    {"affinity_strength", HA_FIELD_WORD, AT(affinity_strength), .words = &rule_strength_words},
-    {"only_on", HA_FIELD_NODES, AT(only_on), .max = HA_NODES_MAX},
-    {"only_on_strength", HA_FIELD_WORD, AT(only_on_strength), .words = &rule_strength_words},
-    {"prefer", HA_FIELD_NODES, AT(prefer), .max = HA_NODES_MAX},
-    {"prefer_strength", HA_FIELD_WORD, AT(prefer_strength), .words = &rule_strength_words},
-    {"after", HA_FIELD_GROUPS, AT(after), .max = HA_GROUP_AFTER_MAX},
-    {"ready", HA_FIELD_WORD, AT(ready), .words = &ready_words},
-    {"ready_port", HA_FIELD_NUMBER, AT(ready_port), .max = 65535},
-    {"ready_delay_s", HA_FIELD_NUMBER, AT(ready_delay_s), .max = HA_READY_DELAY_MAX_S},
-    {"migration", HA_FIELD_NAME, AT(migration)},
-    {"alert", HA_FIELD_WORD, AT(alert), .words = &alert_policy_words},
-    {"balance", HA_FIELD_WORD, AT(balance), .words = &balance_words},
-    {"on_shutdown", HA_FIELD_WORD, AT(on_shutdown), .words = &on_shutdown_words},
-    {"on_storage_loss", HA_FIELD_WORD, AT(on_storage_loss), .words = &on_storage_loss_words},
-    {"storage_loss_delay_s", HA_FIELD_NUMBER, AT(storage_loss_delay_s), .min = HA_STORAGE_DELAY_MIN_S,
-        .max = HA_STORAGE_DELAY_MAX_S},
-    {"shutdown_s", HA_FIELD_NUMBER, AT(shutdown_s), .min = HA_SHUTDOWN_MIN_S, .max = HA_SHUTDOWN_MAX_S},
-    {"health", HA_FIELD_PROBES, AT(health), .max = HA_PROBES_MAX},
-    {"health_delay_s", HA_FIELD_NUMBER, AT(health_delay_s), .max = HA_HEALTH_DELAY_MAX_S},
-    {"health_every_s", HA_FIELD_NUMBER, AT(health_every_s), .min = HA_HEALTH_EVERY_MIN_S,
-        .max = HA_HEALTH_EVERY_MAX_S},
-    {"health_misses", HA_FIELD_NUMBER, AT(health_misses), .min = 1, .max = HA_HEALTH_MISSES_MAX},
-    {"on_unhealthy", HA_FIELD_WORD, AT(on_unhealthy), .words = &on_unhealthy_words},
-    {"health_restarts", HA_FIELD_NUMBER, AT(health_restarts), .max = HA_HEALTH_RESTARTS_MAX},
-    {"health_window_s", HA_FIELD_NUMBER, AT(health_window_s), .min = HA_HEALTH_WINDOW_MIN_S,
-        .max = HA_HEALTH_WINDOW_MAX_S},
-    {"health_dump", HA_FIELD_WORD, AT(health_dump), .words = &health_dump_words},
-    {NULL},
-};
+void ha_field_set_number(const HaField *field, gpointer object, guint64 number)
+{
+    if (field->size == sizeof(guint64))
+        *HA_FIELD_AT(guint64, object, field) = number;
+    else
+        *HA_FIELD_AT(guint32, object, field) = (guint32)number;
+}
 
-#undef AT
-#define AT(member) .offset = G_STRUCT_OFFSET(HaPolicy, member)
+gboolean ha_field_known(const HaField *field, gconstpointer object)
+{
+    if (!ha_field_is_number(field) && !*HA_FIELD_AT(gpointer, object, field))
+        return FALSE;
+    while (field->flags & HA_FIELD_DETAIL)
+        field--;
+    return !(field->flags & HA_FIELD_OPTIONAL) || !ha_field_is_number(field) || ha_field_number(field, object) != 0;
+}
 
-const HaField ha_policy_fields[] = {
-    {"bandwidth_mibps", HA_FIELD_NUMBER, AT(bandwidth_mibps), .max = HA_POLICY_BANDWIDTH_MAX_MIBPS},
-    {"downtime_ms", HA_FIELD_NUMBER, AT(downtime_ms), .min = HA_POLICY_DOWNTIME_MIN_MS,
-        .max = HA_POLICY_DOWNTIME_MAX_MS},
-    {"downtime_max_ms", HA_FIELD_NUMBER, AT(downtime_max_ms), .min = HA_POLICY_DOWNTIME_MIN_MS,
-        .max = HA_POLICY_DOWNTIME_MAX_MS},
-    {"deadline_s", HA_FIELD_NUMBER, AT(deadline_s), .min = HA_POLICY_DEADLINE_MIN_S, .max = HA_POLICY_DEADLINE_MAX_S},
-    {"auto_converge", HA_FIELD_YES_NO, AT(auto_converge)},
-    {"like", HA_FIELD_WORD, AT(like), .words = &ladder_words},
-    {"transport", HA_FIELD_WORD, AT(transport), .words = &transport_words},
-    {NULL},
-};
+static GDestroyNotify free_function(const HaField *field)
+{
+    return field->record ? field->record->free : g_free;
+}
 
-#undef AT
-#define AT(member) .offset = G_STRUCT_OFFSET(HaGrading, member)
+void ha_field_add(const HaField *field, gpointer object, gpointer element)
+{
+    GPtrArray **list = HA_FIELD_AT(GPtrArray *, object, field);
+    if (!*list)
+        *list = g_ptr_array_new_with_free_func(free_function(field));
+    if (!(field->flags & HA_FIELD_SORTED))
+        g_ptr_array_add(*list, element);
+    else if (*(char **)element)
+        ha_sorted_put(*list, element);
+    else
+        free_function(field)(element); /* without a name it has no place; only an unchecked message has one */
+}
 
-const HaField ha_grading_fields[] = {
-    {"info", HA_FIELD_WORD, AT(info), .words = &grading_words},
-    {"warning", HA_FIELD_WORD, AT(warning), .words = &grading_words},
-    {"critical", HA_FIELD_WORD, AT(critical), .words = &grading_words},
-    {"failing_after_s", HA_FIELD_NUMBER, AT(failing_after_s), .max = HA_GRADING_AFTER_MAX_S},
-    {NULL},
-};
+HaFieldCheck ha_field_check(const HaField *field)
+{
+    static const HaFieldCheck checks[] = {
+        [HA_FIELD_NODE] = ha_node_name_check,
+        [HA_FIELD_NAME] = ha_name_check,
+        [HA_FIELD_VM] = ha_vm_name_check,
+        [HA_FIELD_HASH] = ha_hash_check,
+        [HA_FIELD_PROBE] = ha_probe_check,
+    };
+    return checks[field->type];
+}
+
+gboolean ha_field_set_word(const HaField *field, gpointer object, const char *word)
+{
+    for (guint value = 0; value < field->end; value++)
+        if (g_strcmp0(field->word(value), word) == 0) {
+            ha_field_set_number(field, object, value);
+            return TRUE;
+        }
+    return FALSE;
+}
+
+GStrv ha_field_words(const HaField *field)
+{
+    GStrv words = g_new0(char *, field->end + 1);
+    for (guint value = 0; value < field->end; value++)
+        words[value] = g_strdup(field->word(value));
+    return words;
+}
+
+/* ---- a whole record ---- */
+
+gpointer ha_record_new(const HaRecord *record)
+{
+    gpointer object = g_malloc0(record->size);
+    for (const HaField *field = record->fields; field->key; field++)
+        if (field->list && !(field->flags & HA_FIELD_OPTIONAL))
+            *HA_FIELD_AT(GPtrArray *, object, field) = g_ptr_array_new_with_free_func(free_function(field));
+    return object;
+}
+
+static gpointer copy_value(gconstpointer value, gpointer row)
+{
+    const HaField *field = row;
+    return field->record ? ha_record_copy(field->record, value) : g_strdup(value);
+}
+
+gpointer ha_record_copy(const HaRecord *record, gconstpointer object)
+{
+    gpointer copy = g_memdup2(object, record->size);
+    for (const HaField *field = record->fields; copy && field->key; field++) {
+        gpointer *member = HA_FIELD_AT(gpointer, copy, field);
+        if (ha_field_is_number(field) || !*member)
+            continue;
+        *member = field->list ? g_ptr_array_copy(*member, copy_value, (gpointer)field)
+                              : copy_value(*member, (gpointer)field);
+    }
+    return copy;
+}
+
+void ha_record_clear(const HaRecord *record, gpointer object)
+{
+    for (const HaField *field = record->fields; field->key; field++) {
+        gpointer *member = HA_FIELD_AT(gpointer, object, field);
+        if (ha_field_is_number(field) || !*member)
+            continue;
+        if (field->list)
+            g_ptr_array_unref(*member);
+        else
+            free_function(field)(*member);
+        *member = NULL;
+    }
+}
+
+void ha_record_free(const HaRecord *record, gpointer object)
+{
+    if (object)
+        ha_record_clear(record, object);
+    g_free(object);
+}
+
+gboolean ha_record_equal(const HaRecord *record, gconstpointer a, gconstpointer b)
+{
+    for (const HaField *field = record->fields; field->key; field++)
+        if (!ha_field_equal(field, a, b))
+            return FALSE;
+    return TRUE;
+}
+
+/* ---- settings ---- */
 
 static gboolean lists_equal(const GPtrArray *a, const GPtrArray *b)
 {
@@ -105,29 +156,14 @@ static gboolean lists_equal(const GPtrArray *a, const GPtrArray *b)
     return same;
 }
 
-gboolean ha_field_is_list(const HaField *field)
-{
-    return field->type == HA_FIELD_NODES || field->type == HA_FIELD_GROUPS || field->type == HA_FIELD_PROBES;
-}
-
 gboolean ha_field_equal(const HaField *field, gconstpointer a, gconstpointer b)
 {
-    switch (field->type) {
-    case HA_FIELD_NUMBER:
-        return *HA_FIELD_AT(guint32, a, field) == *HA_FIELD_AT(guint32, b, field);
-    case HA_FIELD_YES_NO:
-        return *HA_FIELD_AT(gboolean, a, field) == *HA_FIELD_AT(gboolean, b, field);
-    case HA_FIELD_WORD:
-        return strcmp(field->words->word(HA_FIELD_AT(void, a, field)),
-                   field->words->word(HA_FIELD_AT(void, b, field))) == 0;
-    case HA_FIELD_NAME:
-        return strcmp(*HA_FIELD_AT(char *, a, field), *HA_FIELD_AT(char *, b, field)) == 0;
-    case HA_FIELD_NODES:
-    case HA_FIELD_GROUPS:
-    case HA_FIELD_PROBES:
+    g_assert(!field->record);
+    if (ha_field_is_number(field))
+        return ha_field_number(field, a) == ha_field_number(field, b);
+    if (field->list)
         return lists_equal(*HA_FIELD_AT(GPtrArray *, a, field), *HA_FIELD_AT(GPtrArray *, b, field));
-    }
-    g_assert_not_reached();
+    return g_strcmp0(*HA_FIELD_AT(char *, a, field), *HA_FIELD_AT(char *, b, field)) == 0;
 }
 
 static char *list_text(const GPtrArray *names)
@@ -140,21 +176,14 @@ static char *list_text(const GPtrArray *names)
 
 char *ha_field_text(const HaField *field, gconstpointer object)
 {
-    switch (field->type) {
-    case HA_FIELD_NUMBER:
-        return g_strdup_printf("%u", *HA_FIELD_AT(guint32, object, field));
-    case HA_FIELD_YES_NO:
-        return g_strdup(*HA_FIELD_AT(gboolean, object, field) ? "yes" : "no");
-    case HA_FIELD_WORD:
-        return g_strdup(field->words->word(HA_FIELD_AT(void, object, field)));
-    case HA_FIELD_NAME:
-        return g_strdup(*HA_FIELD_AT(char *, object, field));
-    case HA_FIELD_NODES:
-    case HA_FIELD_GROUPS:
-    case HA_FIELD_PROBES:
+    if (field->list)
         return list_text(*HA_FIELD_AT(GPtrArray *, object, field));
-    }
-    g_assert_not_reached();
+    if (!ha_field_is_number(field))
+        return g_strdup(*HA_FIELD_AT(char *, object, field));
+    guint64 number = ha_field_number(field, object);
+    if (field->type == HA_FIELD_YES_NO)
+        return g_strdup(number ? "yes" : "no");
+    return field->word ? g_strdup(field->word((guint)number)) : g_strdup_printf("%" G_GUINT64_FORMAT, number);
 }
 
 char *ha_field_changes(const HaField *fields, gconstpointer from, gconstpointer to)

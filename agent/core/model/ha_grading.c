@@ -32,6 +32,17 @@ char **ha_grading_parts(void)
     return (char **)g_ptr_array_free(g_steal_pointer(&names), FALSE);
 }
 
+static const HaField grading_fields[] = {
+    {HA_AT(HaGrading, name), HA_FIELD_NAME},
+    {HA_AT(HaGrading, info), HA_FIELD_WORD, .end = HA_GRADE_FAILING + 1, .word = ha_grading_word},
+    {HA_AT(HaGrading, warning), HA_FIELD_WORD, .end = HA_GRADE_FAILING + 1, .word = ha_grading_word},
+    {HA_AT(HaGrading, critical), HA_FIELD_WORD, .end = HA_GRADE_FAILING + 1, .word = ha_grading_word},
+    {HA_AT(HaGrading, failing_after_s), HA_FIELD_NUMBER, .max = HA_GRADING_AFTER_MAX_S},
+    {NULL},
+};
+const HaRecord ha_grading_record = {grading_fields, sizeof(HaGrading), (GDestroyNotify)ha_grading_free};
+const HaField *const ha_grading_fields = grading_fields + 1;
+
 HaGrading *ha_grading_new(const char *name)
 {
     HaGrading *grading = g_new0(HaGrading, 1);
@@ -42,10 +53,7 @@ HaGrading *ha_grading_new(const char *name)
 
 void ha_grading_free(HaGrading *grading)
 {
-    if (!grading)
-        return;
-    g_free(grading->name);
-    g_free(grading);
+    ha_record_free(&ha_grading_record, grading);
 }
 
 gboolean ha_grading_equal(const HaGrading *a, const HaGrading *b)

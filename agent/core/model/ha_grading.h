@@ -9,6 +9,7 @@
 #define HA_GRADING_H
 
 #include "agent/core/model/ha_config.h"
+#include "agent/core/model/ha_field.h"
 
 #define HA_GRADING_PROPERTY "hactl-health-" /* the name of its property begins so */
 #define HA_GRADINGS_MAX 64u
@@ -20,6 +21,9 @@ typedef struct {
     HaHealthGrade info, warning, critical; /* of alerts of that severity; HA_GRADE_UNKNOWN: what their source says */
     guint32 failing_after_s; /* a critical alert that makes the host degraded makes it failing after it; 0: never */
 } HaGrading;
+
+extern const HaRecord ha_grading_record;
+extern const HaField *const ha_grading_fields; /* its settings: all rows but the name */
 
 /** ha_grading_new - what counts for @name without an admin's word. */
 HaGrading *ha_grading_new(const char *name);

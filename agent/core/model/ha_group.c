@@ -4,21 +4,76 @@
 #include <string.h>
 
 #include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_probe.h"
+
+static const HaField group_fields[] = {
+    {HA_AT(HaGroup, name), HA_FIELD_NAME, .doc = "the group's name"},
+    {HA_AT(HaGroup, tier), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_TIER_MIN, .max = HA_TIER_MAX,
+        .doc = "1 to 5; 1 is recovered first"},
+    {HA_AT(HaGroup, restarts), HA_FIELD_NUMBER, .max = HA_RESTARTS_MAX,
+        .doc = "restarts on one host before another is tried"},
+    {HA_AT(HaGroup, restart_window_s), HA_FIELD_NUMBER, .max = HA_RESTART_WINDOW_MAX_S,
+        .doc = "older failures are forgotten; 0: never"},
+    {HA_AT(HaGroup, evacuation), HA_FIELD_WORD, .end = HA_EVACUATIONS, .word = ha_evacuation_word,
+        .doc = "what a drain may do with the VMs"},
+    {HA_AT(HaGroup, affinity), HA_FIELD_WORD, .end = HA_AFFINITIES, .word = ha_affinity_word,
+        .doc = "affinity or anti-affinity among the VMs"},
+    {HA_AT(HaGroup, affinity_strength), HA_FIELD_WORD, .end = HA_RULE_STRENGTHS, .word = ha_rule_strength_word,
+        .doc = "how strictly affinity applies"},
+    {HA_AT(HaGroup, only_on), HA_FIELD_NODE, HA_FIELD_EXACT, .list = HA_NODES_MAX, .doc = "allowed hosts"},
+    {HA_AT(HaGroup, only_on_strength), HA_FIELD_WORD, .end = HA_RULE_STRENGTHS, .word = ha_rule_strength_word,
+        .doc = "how strictly only_on applies"},
+    {HA_AT(HaGroup, prefer), HA_FIELD_NODE, HA_FIELD_EXACT, .list = HA_NODES_MAX, .doc = "preferred hosts"},
+    {HA_AT(HaGroup, prefer_strength), HA_FIELD_WORD, .end = HA_RULE_STRENGTHS, .word = ha_rule_strength_word,
+        .doc = "how strictly prefer applies"},
+    {HA_AT(HaGroup, after), HA_FIELD_NAME, HA_FIELD_EXACT, .list = HA_GROUP_AFTER_MAX,
+        .doc = "groups that start first"},
+    {HA_AT(HaGroup, ready), HA_FIELD_WORD, .end = HA_READIES, .word = ha_ready_word,
+        .doc = "when a VM counts as ready"},
+    {HA_AT(HaGroup, ready_port), HA_FIELD_NUMBER, .max = G_MAXUINT16, .doc = "0: none"},
+    {HA_AT(HaGroup, ready_delay_s), HA_FIELD_NUMBER, .max = HA_READY_DELAY_MAX_S, .doc = "extra wait once ready"},
+    {HA_AT(HaGroup, migration), HA_FIELD_NAME, .doc = "the migration policy"},
+    {HA_AT(HaGroup, alert), HA_FIELD_WORD, .end = HA_ALERTS, .word = ha_alert_policy_word,
+        .doc = "the response to failing hardware"},
+    {HA_AT(HaGroup, balance), HA_FIELD_WORD, .end = HA_BALANCES, .word = ha_balance_word,
+        .doc = "whether load balancing migrates the VMs"},
+    {HA_AT(HaGroup, on_shutdown), HA_FIELD_WORD, .end = HA_ON_SHUTDOWNS, .word = ha_on_shutdown_word,
+        .doc = "the response to a shutdown from inside the guest"},
+    {HA_AT(HaGroup, on_storage_loss), HA_FIELD_WORD, .end = HA_ON_STORAGE_LOSSES, .word = ha_on_storage_loss_word,
+        .doc = "the response when a host loses a VM's storage"},
+    {HA_AT(HaGroup, storage_loss_delay_s), HA_FIELD_NUMBER, .min = HA_STORAGE_DELAY_MIN_S,
+        .max = HA_STORAGE_DELAY_MAX_S, .doc = "how long a pool has to be lost before on_storage_loss acts"},
+    {HA_AT(HaGroup, shutdown_s), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_SHUTDOWN_MIN_S,
+        .max = HA_SHUTDOWN_MAX_S, .doc = "how long a guest may take to shut down before it is powered off"},
+    {HA_AT(HaGroup, health), HA_FIELD_PROBE, HA_FIELD_EXACT, .list = HA_PROBES_MAX, .doc = "guest health probes"},
+    {HA_AT(HaGroup, health_delay_s), HA_FIELD_NUMBER, .max = HA_HEALTH_DELAY_MAX_S, .doc = "grace period at start"},
+    {HA_AT(HaGroup, health_every_s), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_HEALTH_EVERY_MIN_S,
+        .max = HA_HEALTH_EVERY_MAX_S, .doc = "the interval between probes"},
+    {HA_AT(HaGroup, health_misses), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = 1, .max = HA_HEALTH_MISSES_MAX,
+        .doc = "consecutive failures that make a guest unhealthy"},
+    {HA_AT(HaGroup, on_unhealthy), HA_FIELD_WORD, .end = HA_ON_UNHEALTHIES, .word = ha_on_unhealthy_word,
+        .doc = "the response to an unhealthy guest"},
+    {HA_AT(HaGroup, health_restarts), HA_FIELD_NUMBER, .max = HA_HEALTH_RESTARTS_MAX,
+        .doc = "the most restarts within health_window_s"},
+    {HA_AT(HaGroup, health_window_s), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_HEALTH_WINDOW_MIN_S,
+        .max = HA_HEALTH_WINDOW_MAX_S, .doc = "the period for health_restarts"},
+    {HA_AT(HaGroup, health_dump), HA_FIELD_WORD, .end = HA_HEALTH_DUMPS, .word = ha_health_dump_word,
+        .doc = "whether the guest's memory is dumped before a restart"},
+    {NULL},
+};
+const HaRecord ha_group_record = {group_fields, sizeof(HaGroup), (GDestroyNotify)ha_group_free};
+const HaField *const ha_group_fields = group_fields + 1;
 
 HaGroup *ha_group_new(const char *name)
 {
-    HaGroup *group = g_new0(HaGroup, 1);
+    HaGroup *group = ha_record_new(&ha_group_record);
     group->name = g_strdup(name);
     group->tier = HA_TIER_DEFAULT;
     group->restarts = 2;
     group->restart_window_s = 600;
     group->storage_loss_delay_s = HA_STORAGE_DELAY_DEFAULT_S;
     group->shutdown_s = HA_SHUTDOWN_DEFAULT_S;
-    group->only_on = g_ptr_array_new_with_free_func(g_free);
-    group->prefer = g_ptr_array_new_with_free_func(g_free);
-    group->after = g_ptr_array_new_with_free_func(g_free);
     group->migration = g_strdup("default");
-    group->health = g_ptr_array_new_with_free_func(g_free);
     group->health_delay_s = 120;
     group->health_every_s = 10;
     group->health_misses = 3;
@@ -27,34 +82,14 @@ HaGroup *ha_group_new(const char *name)
     return group;
 }
 
-static gpointer copy_string(gconstpointer string, gpointer data)
-{
-    return g_strdup(string);
-}
-
 HaGroup *ha_group_copy(const HaGroup *group)
 {
-    HaGroup *copy = g_memdup2(group, sizeof *group);
-    copy->name = g_strdup(group->name);
-    copy->migration = g_strdup(group->migration);
-    copy->only_on = g_ptr_array_copy(group->only_on, copy_string, NULL);
-    copy->prefer = g_ptr_array_copy(group->prefer, copy_string, NULL);
-    copy->health = g_ptr_array_copy(group->health, copy_string, NULL);
-    copy->after = g_ptr_array_copy(group->after, copy_string, NULL);
-    return copy;
+    return ha_record_copy(&ha_group_record, group);
 }
 
 void ha_group_free(HaGroup *group)
 {
-    if (!group)
-        return;
-    g_free(group->name);
-    g_free(group->migration);
-    g_ptr_array_unref(group->only_on);
-    g_ptr_array_unref(group->prefer);
-    g_ptr_array_unref(group->after);
-    g_ptr_array_unref(group->health);
-    g_free(group);
+    ha_record_free(&ha_group_record, group);
 }
 
 static void strings_unique(GPtrArray *strings)
@@ -93,16 +128,7 @@ gboolean ha_group_health_equal(const HaGroup *a, const HaGroup *b)
 
 gboolean ha_group_equal(const HaGroup *a, const HaGroup *b)
 {
-    return strcmp(a->name, b->name) == 0 && a->tier == b->tier && a->restarts == b->restarts &&
-           a->restart_window_s == b->restart_window_s && a->evacuation == b->evacuation && a->affinity == b->affinity &&
-           a->affinity_strength == b->affinity_strength && strings_equal(a->only_on, b->only_on) &&
-           a->only_on_strength == b->only_on_strength && strings_equal(a->prefer, b->prefer) &&
-           a->prefer_strength == b->prefer_strength && strings_equal(a->after, b->after) && a->ready == b->ready &&
-           a->ready_port == b->ready_port && a->ready_delay_s == b->ready_delay_s &&
-           strcmp(a->migration, b->migration) == 0 && a->alert == b->alert && a->balance == b->balance &&
-           a->on_shutdown == b->on_shutdown && a->shutdown_s == b->shutdown_s &&
-           a->storage_loss_delay_s == b->storage_loss_delay_s &&
-           a->on_storage_loss == b->on_storage_loss && ha_group_health_equal(a, b);
+    return ha_record_equal(&ha_group_record, a, b);
 }
 
 /* ---- words ---- */

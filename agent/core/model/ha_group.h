@@ -9,6 +9,7 @@
 #define HA_GROUP_H
 
 #include "agent/core/model/ha_types.h"
+#include "agent/core/model/ha_field.h"
 
 #define HA_GROUP_DEFAULT "default"
 #define HA_GROUPS_MAX 1000u
@@ -139,6 +140,9 @@ typedef struct {
     guint32 health_restarts, health_window_s; /* at most so many within so long */
     HaHealthDump health_dump;
 } HaGroup;
+
+extern const HaRecord ha_group_record;
+extern const HaField *const ha_group_fields; /* its settings: all rows but the name */
 
 /** ha_group_new - the defaults: tier 3, 2 restarts in 600 s, live, no rules, ready when started, balance auto. @name:
  * copied. */

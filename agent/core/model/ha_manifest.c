@@ -5,28 +5,38 @@
 
 #include <string.h>
 
+static const HaField vm_fields[] = {
+    {HA_AT(HaManifestVm, name), HA_FIELD_VM},
+    {HA_AT(HaManifestVm, group), HA_FIELD_NAME},
+    {HA_AT(HaManifestVm, hash), HA_FIELD_HASH},
+    {HA_AT(HaManifestVm, role), HA_FIELD_WORD, .end = HA_ROLES},
+    {NULL},
+};
+static const HaRecord vm_record = {vm_fields, sizeof(HaManifestVm), (GDestroyNotify)ha_manifest_vm_free};
+
+static const HaField manifest_fields[] = {
+    {HA_AT(HaManifest, policies), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_POLICIES_MAX,
+        .record = &ha_policy_record},
+    {HA_AT(HaManifest, groups), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_GROUPS_MAX,
+        .record = &ha_group_record},
+    {HA_AT(HaManifest, vms), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_VMS_MAX,
+        .record = &vm_record},
+    {HA_AT(HaManifest, health), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_GRADINGS_MAX,
+        .record = &ha_grading_record},
+    {HA_AT(HaManifest, networks), HA_FIELD_RECORD, HA_FIELD_EXACT, .list = HA_NODES_MAX, .record = &ha_networks_record},
+    {HA_AT(HaManifest, revision), HA_FIELD_LABEL},
+    {NULL},
+};
+const HaRecord ha_manifest_record = {manifest_fields, sizeof(HaManifest), (GDestroyNotify)ha_manifest_free};
+
 HaManifest *ha_manifest_new(void)
 {
-    HaManifest *manifest = g_new0(HaManifest, 1);
-    manifest->policies = g_ptr_array_new_with_free_func((GDestroyNotify)ha_policy_free);
-    manifest->groups = g_ptr_array_new_with_free_func((GDestroyNotify)ha_group_free);
-    manifest->vms = g_ptr_array_new_with_free_func((GDestroyNotify)ha_manifest_vm_free);
-    manifest->health = g_ptr_array_new_with_free_func((GDestroyNotify)ha_grading_free);
-    manifest->networks = g_ptr_array_new_with_free_func((GDestroyNotify)ha_networks_free);
-    return manifest;
+    return ha_record_new(&ha_manifest_record);
 }
 
 void ha_manifest_free(HaManifest *manifest)
 {
-    if (!manifest)
-        return;
-    g_ptr_array_unref(manifest->policies);
-    g_ptr_array_unref(manifest->groups);
-    g_ptr_array_unref(manifest->vms);
-    g_ptr_array_unref(manifest->health);
-    g_ptr_array_unref(manifest->networks);
-    g_free(manifest->revision);
-    g_free(manifest);
+    ha_record_free(&ha_manifest_record, manifest);
 }
 
 HaManifestVm *ha_manifest_vm_new(const char *name)
@@ -39,12 +49,7 @@ HaManifestVm *ha_manifest_vm_new(const char *name)
 
 void ha_manifest_vm_free(HaManifestVm *vm)
 {
-    if (!vm)
-        return;
-    g_free(vm->name);
-    g_free(vm->group);
-    g_free(vm->hash);
-    g_free(vm);
+    ha_record_free(&vm_record, vm);
 }
 
 void ha_manifest_sort(HaManifest *manifest)

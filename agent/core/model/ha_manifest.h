@@ -13,6 +13,7 @@
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_networks.h"
 #include "agent/core/model/ha_policy.h"
+#include "agent/core/model/ha_field.h"
 
 typedef enum {
     HA_ROLE_KEEP,    /* as it is; a VM that is new is started */
@@ -36,6 +37,8 @@ typedef struct {
     GPtrArray *networks; /* HaNetworks*, ascending node */
     char *revision;      /* nullable: the newest change that it was exported with: an event's id */
 } HaManifest;
+
+extern const HaRecord ha_manifest_record;
 
 HaManifest *ha_manifest_new(void);
 void ha_manifest_free(HaManifest *manifest);

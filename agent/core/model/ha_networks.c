@@ -14,6 +14,21 @@ static void setting_free(gpointer data)
     g_free(setting);
 }
 
+static const HaField name_fields[] = {
+    {HA_AT(HaConfigSetting, name), HA_FIELD_TEXT, HA_FIELD_EXACT},
+    {HA_AT(HaConfigSetting, value), HA_FIELD_TEXT, HA_FIELD_EXACT},
+    {NULL},
+};
+static const HaRecord name_record = {name_fields, sizeof(HaConfigSetting), (GDestroyNotify)setting_free};
+
+static const HaField networks_fields[] = {
+    {HA_AT(HaNetworks, node), HA_FIELD_NODE},
+    {HA_AT(HaNetworks, names), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_SORTED, .list = HA_NETWORKS_NAMES_MAX,
+        .record = &name_record},
+    {NULL},
+};
+const HaRecord ha_networks_record = {networks_fields, sizeof(HaNetworks), (GDestroyNotify)ha_networks_free};
+
 HaNetworks *ha_networks_new(const char *node)
 {
     HaNetworks *networks = g_new0(HaNetworks, 1);
@@ -24,11 +39,7 @@ HaNetworks *ha_networks_new(const char *node)
 
 void ha_networks_free(HaNetworks *networks)
 {
-    if (!networks)
-        return;
-    g_free(networks->node);
-    g_ptr_array_unref(networks->names);
-    g_free(networks);
+    ha_record_free(&ha_networks_record, networks);
 }
 
 gboolean ha_networks_equal(const HaNetworks *a, const HaNetworks *b)

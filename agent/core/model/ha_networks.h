@@ -10,6 +10,7 @@
 
 #include "agent/core/model/ha_config.h"
 #include "agent/core/model/ha_needs.h"
+#include "agent/core/model/ha_field.h"
 
 #define HA_NETWORKS_PROPERTY "hactl-networks-" /* the name of its property begins so */
 #define HA_NETWORKS_NAMES_MAX 256u             /* of one host */
@@ -19,6 +20,8 @@ typedef struct {
     char *node;       /* first: sorted by it */
     GPtrArray *names; /* HaConfigSetting*, ascending: name: in definitions; value: what the host has */
 } HaNetworks;
+
+extern const HaRecord ha_networks_record;
 
 HaNetworks *ha_networks_new(const char *node);
 void ha_networks_free(HaNetworks *networks);

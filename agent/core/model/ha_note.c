@@ -7,6 +7,31 @@
 
 #define LINE_BYTES_MAX 200
 
+static const HaField note_fields[] = {
+    {HA_AT(HaNote, id), HA_FIELD_NUMBER, .doc = "ascending"},
+    {HA_AT(HaNote, kind), HA_FIELD_WORD, .end = HA_NOTES, .word = ha_note_word, .doc = "what happened"},
+    {HA_AT(HaNote, time_s), HA_FIELD_NUMBER, .doc = "Unix time"},
+    {HA_AT(HaNote, vm), HA_FIELD_LABEL, .doc = "the VM that the event is about"},
+    {HA_AT(HaNote, node), HA_FIELD_NODE, .doc = "the host that the event is about"},
+    {HA_AT(HaNote, from), HA_FIELD_NODE, .doc = "the source host"},
+    {HA_AT(HaNote, to), HA_FIELD_NODE, .doc = "the target host"},
+    {HA_AT(HaNote, reason), HA_FIELD_WORD, .end = HA_REASONS, .word = ha_reason_word, .doc = "why the VM is migrated"},
+    {HA_AT(HaNote, text), HA_FIELD_TEXT, .doc = "details, depending on the kind"},
+    {HA_AT(HaNote, others), HA_FIELD_TEXT, .doc = "move-begun: how some of the other hosts were rated as targets"},
+    {HA_AT(HaNote, value), HA_FIELD_NUMBER,
+        .doc = "leader: term; move-landed: duration in ms; failovers: ms since the last contact; capacity: VMs down"},
+    {HA_AT(HaNote, at_ms), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL, .max = G_GUINT64_CONSTANT(1) << 53,
+        .doc = "failovers: when it happened, in Unix ms by the leader's clock"},
+    {HA_AT(HaNote, changes), HA_FIELD_TEXT, HA_FIELD_OPTIONAL | HA_FIELD_EXACT | HA_FIELD_RARE,
+        .list = HA_NOTE_CHANGES_MAX, .doc = "what an admin changed, one setting each: groups.web: tier 3 -> 2"},
+    {HA_AT(HaNote, kept), HA_FIELD_TEXT, HA_FIELD_OPTIONAL | HA_FIELD_EXACT, .list = HA_NOTE_CHANGES_MAX},
+    {HA_AT(HaNote, revision), HA_FIELD_LABEL, HA_FIELD_RARE, .doc = "applied: the manifest's revision"},
+    {HA_AT(HaNote, transfer), HA_FIELD_RECORD, HA_FIELD_RARE, .record = &ha_transfer_record,
+        .doc = "the migration's statistics"},
+    {NULL},
+};
+const HaRecord ha_note_record = {note_fields, sizeof(HaNote)};
+
 HaNote *ha_note_new(HaNoteKind kind)
 {
     HaNote *note = g_new0(HaNote, 1);
@@ -16,35 +41,12 @@ HaNote *ha_note_new(HaNoteKind kind)
 
 void ha_note_free(HaNote *note)
 {
-    if (!note)
-        return;
-    g_free(note->vm);
-    g_free(note->node);
-    g_free(note->from);
-    g_free(note->to);
-    g_free(note->text);
-    g_free(note->others);
-    g_clear_pointer(&note->changes, g_ptr_array_unref);
-    g_clear_pointer(&note->kept, g_ptr_array_unref);
-    g_free(note->revision);
-    ha_transfer_free(note->transfer);
-    g_free(note);
+    ha_record_free(&ha_note_record, note);
 }
 
 HaNote *ha_note_copy(const HaNote *note)
 {
-    HaNote *copy = g_memdup2(note, sizeof *note);
-    copy->vm = g_strdup(note->vm);
-    copy->node = g_strdup(note->node);
-    copy->from = g_strdup(note->from);
-    copy->to = g_strdup(note->to);
-    copy->text = g_strdup(note->text);
-    copy->others = g_strdup(note->others);
-    copy->changes = note->changes ? g_ptr_array_ref(note->changes) : NULL; /* written once */
-    copy->kept = note->kept ? g_ptr_array_ref(note->kept) : NULL;
-    copy->revision = g_strdup(note->revision);
-    copy->transfer = ha_transfer_copy(note->transfer);
-    return copy;
+    return ha_record_copy(&ha_note_record, note);
 }
 
 char *ha_note_join(const GPtrArray *parts)

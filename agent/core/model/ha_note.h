@@ -7,6 +7,7 @@
 
 #include "agent/core/model/ha_transfer.h"
 #include "agent/core/model/ha_types.h"
+#include "agent/core/model/ha_field.h"
 
 typedef enum {
     HA_NOTE_LEADER,      /* node leads, term in value */
@@ -80,6 +81,10 @@ typedef struct {
     char *revision;     /* nullable; APPLIED: of the manifest */
     HaTransfer *transfer; /* nullable; MOVE_LANDED, FAILED: what it took; BEGUN: what is expected */
 } HaNote;
+
+#define HA_NOTE_CHANGES_MAX 1000u /* on the wire, of changes and of kept */
+
+extern const HaRecord ha_note_record;
 
 HaNote *ha_note_new(HaNoteKind kind);
 void ha_note_free(HaNote *note);

@@ -6,6 +6,21 @@
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_typed.h"
 
+static const HaField policy_fields[] = {
+    {HA_AT(HaPolicy, name), HA_FIELD_NAME},
+    {HA_AT(HaPolicy, bandwidth_mibps), HA_FIELD_NUMBER, .max = HA_POLICY_BANDWIDTH_MAX_MIBPS},
+    {HA_AT(HaPolicy, downtime_ms), HA_FIELD_NUMBER, .min = HA_POLICY_DOWNTIME_MIN_MS, .max = HA_POLICY_DOWNTIME_MAX_MS},
+    {HA_AT(HaPolicy, downtime_max_ms), HA_FIELD_NUMBER, .min = HA_POLICY_DOWNTIME_MIN_MS,
+        .max = HA_POLICY_DOWNTIME_MAX_MS},
+    {HA_AT(HaPolicy, deadline_s), HA_FIELD_NUMBER, .min = HA_POLICY_DEADLINE_MIN_S, .max = HA_POLICY_DEADLINE_MAX_S},
+    {HA_AT(HaPolicy, auto_converge), HA_FIELD_YES_NO},
+    {HA_AT(HaPolicy, like), HA_FIELD_WORD, .end = HA_LADDERS, .word = ha_ladder_word},
+    {HA_AT(HaPolicy, transport), HA_FIELD_WORD, .end = HA_TRANSPORTS, .word = ha_transport_word},
+    {NULL},
+};
+const HaRecord ha_policy_record = {policy_fields, sizeof(HaPolicy), (GDestroyNotify)ha_policy_free};
+const HaField *const ha_policy_fields = policy_fields + 1;
+
 HaPolicy *ha_policy_new(const char *name)
 {
     HaPolicy *policy = g_new0(HaPolicy, 1);
@@ -17,17 +32,12 @@ HaPolicy *ha_policy_new(const char *name)
 
 HaPolicy *ha_policy_copy(const HaPolicy *policy)
 {
-    HaPolicy *copy = g_memdup2(policy, sizeof *policy);
-    copy->name = g_strdup(policy->name);
-    return copy;
+    return ha_record_copy(&ha_policy_record, policy);
 }
 
 void ha_policy_free(HaPolicy *policy)
 {
-    if (!policy)
-        return;
-    g_free(policy->name);
-    g_free(policy);
+    ha_record_free(&ha_policy_record, policy);
 }
 
 gboolean ha_policy_equal(const HaPolicy *a, const HaPolicy *b)

@@ -11,6 +11,7 @@
 #include "agent/core/model/ha_config.h"
 #include "agent/core/model/ha_ladder.h"
 #include "agent/core/model/ha_transport.h"
+#include "agent/core/model/ha_field.h"
 
 #define HA_POLICY_DEFAULT                                                                                              \
     "default" /* what hactl.conf says on each host, unless the cluster has a policy of that name */
@@ -32,6 +33,9 @@ typedef struct {
     HaLadderName like;       /* the built-in policy whose steps it takes */
     HaTransport transport;
 } HaPolicy;
+
+extern const HaRecord ha_policy_record;
+extern const HaField *const ha_policy_fields; /* its settings: all rows but the name */
 
 /** ha_policy_new - no limits, auto_converge. @name: copied. */
 HaPolicy *ha_policy_new(const char *name);

@@ -13,8 +13,10 @@
 #include "agent/core/model/ha_guest.h"
 #include "agent/core/model/ha_transfer.h"
 #include "agent/core/model/ha_types.h"
+#include "agent/core/model/ha_field.h"
 
 #define HA_STEP_BYTES 64u
+#define HA_REPORT_STORAGE_MAX 4096u
 
 /* A migration that is running on this host as its source. All 0 when none. */
 typedef struct {
@@ -160,6 +162,9 @@ typedef struct {
     GPtrArray *beats;            /* HaReportBeat*, in no order */
     GPtrArray *facts;            /* HaFact*, sorted: what else it stands on (agent/core/ground/ha_ground.h) */
 } HaReport;
+
+extern const HaRecord ha_report_record, ha_report_vm_record, ha_migration_record, ha_report_storage_record,
+    ha_report_end_record;
 
 /** ha_migration_set_step - @text: UTF-8; what is too long is cut, control characters are left out. */
 void ha_migration_set_step(HaMigration *migration, const char *text);

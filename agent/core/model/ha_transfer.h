@@ -8,7 +8,7 @@
 #ifndef HA_TRANSFER_H
 #define HA_TRANSFER_H
 
-#include <glib.h>
+#include "agent/core/model/ha_field.h"
 
 typedef struct {
     char *vm;             /* first: reports are sorted by it; NULL in an event, which names it itself */
@@ -29,6 +29,8 @@ typedef struct {
     char *old_images; /* nullable: the new names of the local disks that it left */
     gboolean seen;    /* it was seen to run on the target, under its uuid, and to be gone from the source */
 } HaTransfer;
+
+extern const HaRecord ha_transfer_record;
 
 HaTransfer *ha_transfer_new(const char *vm, const char *to);
 void ha_transfer_free(HaTransfer *transfer);

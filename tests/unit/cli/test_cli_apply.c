@@ -245,9 +245,9 @@ static void check_schema(JsonObject *properties, const HaField *fields)
             assert_int_equal(json_object_get_int_member(one, "minimum"), field->min);
             assert_int_equal(json_object_get_int_member(one, "maximum"), field->max);
         }
-        for (guint i = 0; field->type == HA_FIELD_WORD && field->words->all[i]; i++)
+        for (guint i = 0; i < field->end; i++)
             assert_string_equal(
-                json_array_get_string_element(json_object_get_array_member(one, "enum"), i), field->words->all[i]);
+                json_array_get_string_element(json_object_get_array_member(one, "enum"), i), field->word(i));
     }
     assert_int_equal(json_object_get_size(properties), n);
 }
@@ -258,7 +258,7 @@ static void the_schema_is_the_reader_s(void **state)
     assert_true(json_parser_load_from_file(parser, HA_SOURCE_DIR "/docs/schema/manifest.json", NULL));
     JsonObject *sections =
         json_object_get_object_member(json_node_get_object(json_parser_get_root(parser)), "properties");
-    static const struct {
+    const struct {
         const char *section;
         const HaField *fields;
     } rows[] = {{"migration_policies", ha_policy_fields}, {"groups", ha_group_fields}, {"health", ha_grading_fields}};

@@ -13,7 +13,7 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/verbs/cli_verbs.h"
 #include "agent/core/model/ha_field.h"
-#include "agent/wire/wire_group.h"
+#include "agent/wire/wire_manifest.h"
 #include "tests/unit/cli/cli_schema.h"
 
 static gboolean apply(HaGroup *group, const char *words, GError **error)
@@ -99,7 +99,8 @@ static void a_group_is_shown_with_its_vms(void **state)
     Hactl__View view = HACTL__VIEW__INIT;
     Hactl__Group *groups[] = {&message};
     Hactl__ViewVm *vms[] = {&loose, &vm};
-    wire_group_put(arena, web, &message);
+    hactl__group__init(&message);
+    wire_record_put_into(arena, &wire_group, web, &message);
     vm.name = (char *)"web1";
     vm.group = (char *)"web";
     loose.name = (char *)"loose";
@@ -129,7 +130,7 @@ static void a_group_is_shown_with_its_vms(void **state)
     assert_non_null(strstr(text, "\"vms\":[\"web1\"]"));
 }
 
-/* The table of ha_field.h is the one list: who adds a key there is told here where else admins read of it. */
+/* The table in ha_group.c is the one list: who adds a key there is told here where else admins read of it. */
 static void every_key_is_explained(void **state)
 {
     static const char *const pages[] = {"docs/groups.md", "docs/man/hactl.8", "docs/schema/group.json"};

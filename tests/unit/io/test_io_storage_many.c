@@ -8,7 +8,7 @@
 #include "agent/io/storage/io_backend.h"
 #include "agent/wire/wire_cast.h"
 #include "agent/wire/wire_frame.h"
-#include "agent/wire/wire_item.h"
+#include "agent/wire/wire_report.h"
 #include "agent/wire/wire_pool.h"
 #include "tests/unit/core_fixture.h"
 #include "tests/unit/io_loop.h"
@@ -249,7 +249,7 @@ static void earlier_releases_can_read_a_long_report(void **state)
     Hactl__Cast *raw = hactl__cast__unpack(NULL, len - WIRE_FRAME_HEADER_BYTES, bytes + WIRE_FRAME_HEADER_BYTES);
     assert_int_equal(raw->report->n_storage, 1024);
     assert_string_equal(raw->report->storage[1023]->key, "machine:x86_64/pc");
-    g_autoptr(HaReport) taken = wire_item_take_report(raw->report, NULL);
+    g_autoptr(HaReport) taken = wire_report_take(raw->report, NULL);
     assert_int_equal(taken->storage->len, 2501);
     assert_non_null(ha_report_find_storage(taken, "machine:x86_64/pc"));
     hactl__cast__free_unpacked(raw, NULL);

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "agent/wire/wire_pack.h"
+#include "agent/wire/wire_pool.h"
 #include "tests/unit/wire_samples.h"
 
 static WireCast decode_ok(GBytes *frame)
@@ -335,7 +336,7 @@ static void too_many_elements_are_refused(void **state)
     assert_refused(many_storages, WIRE_ERROR_TOO_MANY, "storage has 1025 elements");
     parts->report.n_storage = 0;
     parts->report.bridges = bridges;
-    parts->report.n_bridges = WIRE_BRIDGES_MAX + 1;
+    parts->report.n_bridges = 1024 + 1;
     g_autoptr(GBytes) many_bridges = wire_pack(&parts->cast.base, WIRE_FRAME_MAX, NULL);
     assert_refused(many_bridges, WIRE_ERROR_TOO_MANY, "bridges has 1025 elements");
 }

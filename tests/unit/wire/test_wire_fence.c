@@ -10,7 +10,6 @@
 
 #include "agent/wire/wire_cast.h"
 #include "agent/wire/wire_control.h"
-#include "agent/wire/wire_fence.h"
 #include "agent/wire/wire_frame.h"
 
 static void a_wanted_device_arrives_whole(void **state)
@@ -102,10 +101,10 @@ static void odd_devices_are_refused(void **state)
         {name_odd, "fence.name"},
         {no_agent, "fence.agent"},
         {host_odd, "fence.hosts"},
-        {parameter_odd, "parameters.name"},
-        {value_control, "parameters.value"},
-        {value_empty, "parameters.value"},
-        {value_long, "parameters.value"},
+        {parameter_odd, "parameters[0].name"},
+        {value_control, "parameters[0].value"},
+        {value_empty, "parameters[0].value"},
+        {value_long, "parameters[0].value"},
     };
     memset(long_value, 'x', sizeof long_value - 1);
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "agent/wire/wire_group.h"
+#include "agent/wire/wire_manifest.h"
 
 static HaGroup *sample(void)
 {
@@ -51,9 +51,9 @@ static void a_group_arrives_as_it_was_sent(void **state)
 {
     g_autoptr(WireArena) arena = wire_arena_new();
     g_autoptr(HaGroup) sent = sample();
-    Hactl__Group message;
-    wire_group_put(arena, sent, &message);
-    g_autoptr(HaGroup) taken = wire_group_take(&message, NULL);
+    Hactl__Group message = HACTL__GROUP__INIT;
+    wire_record_put_into(arena, &wire_group, sent, &message);
+    g_autoptr(HaGroup) taken = wire_record_take(&wire_group, &message, NULL);
     assert_non_null(taken);
     assert_true(ha_group_equal(sent, taken));
 }
@@ -62,7 +62,7 @@ static void what_is_not_given_is_the_default(void **state)
 {
     Hactl__Group message = HACTL__GROUP__INIT;
     message.name = (char *)"web";
-    g_autoptr(HaGroup) taken = wire_group_take(&message, NULL);
+    g_autoptr(HaGroup) taken = wire_record_take(&wire_group, &message, NULL);
     g_autoptr(HaGroup) fresh = ha_group_new("web");
     assert_true(ha_group_equal(taken, fresh));
 }
@@ -121,10 +121,10 @@ static void everything_else_is_refused(void **state)
         g_autoptr(WireArena) arena = wire_arena_new();
         g_autoptr(HaGroup) group = sample();
         g_autoptr(GError) error = NULL;
-        Hactl__Group message;
-        wire_group_put(arena, group, &message);
+        Hactl__Group message = HACTL__GROUP__INIT;
+        wire_record_put_into(arena, &wire_group, group, &message);
         refusals[i].spoil(&message);
-        assert_null(wire_group_take(&message, &error));
+        assert_null(wire_record_take(&wire_group, &message, &error));
         assert_int_equal(error->code, refusals[i].code);
         assert_true(g_str_has_prefix(error->message, refusals[i].says));
     }

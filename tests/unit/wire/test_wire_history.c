@@ -50,7 +50,7 @@ static void events_arrive_with_all_they_tell(void **state)
         note->text = g_strdup(text);
         note->others = g_strdup(text);
         note->revision = g_strdup("7.12");
-        for (guint j = 0; j < 3 * WIRE_CHANGES_MAX; j++)
+        for (guint j = 0; j < 3 * HA_NOTE_CHANGES_MAX; j++)
             ha_note_changed(note, "groups.web", g_strdup("tier 3 -> 2, evacuation live -> never"));
         note->kept = g_ptr_array_ref(note->changes);
         g_ptr_array_add(notes, note);
@@ -62,7 +62,7 @@ static void events_arrive_with_all_they_tell(void **state)
     assert_int_equal(last->time_s, 1700000000 + WIRE_HISTORY_NOTES_MAX - 1);
     assert_string_equal(last->revision, "7.12");
     assert_string_equal(last->changes->pdata[0], "groups.web: tier 3 -> 2, evacuation live -> never");
-    g_autofree char *more = g_strdup_printf("and %u more", 3 * WIRE_CHANGES_MAX + 1 - last->changes->len);
+    g_autofree char *more = g_strdup_printf("and %u more", 3 * HA_NOTE_CHANGES_MAX + 1 - last->changes->len);
     assert_string_equal(last->changes->pdata[last->changes->len - 1], more);
     assert_non_null(last->kept);
 }

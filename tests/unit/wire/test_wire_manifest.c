@@ -67,7 +67,7 @@ static void a_result_brings_it_to_the_client(void **state)
         wire_result_decode(data + WIRE_FRAME_HEADER_BYTES, len - WIRE_FRAME_HEADER_BYTES, NULL);
     assert_non_null(result);
     assert_true(result->last);
-    g_autoptr(HaManifest) taken = wire_manifest_take(result->manifest, NULL);
+    g_autoptr(HaManifest) taken = wire_record_take(&wire_manifest, result->manifest, NULL);
     assert_true(ha_manifest_equal(taken, manifest));
 }
 
@@ -77,9 +77,9 @@ static void check_refusal(void (*edit)(Hactl__Manifest *message), const char *pa
     g_autoptr(HaManifest) manifest = sample();
     g_autoptr(WireArena) arena = wire_arena_new();
     g_autoptr(GError) error = NULL;
-    Hactl__Manifest *message = wire_manifest_put(arena, manifest);
+    Hactl__Manifest *message = wire_record_put(arena, &wire_manifest, manifest);
     edit(message);
-    assert_null(wire_manifest_take(message, &error));
+    assert_null(wire_record_take(&wire_manifest, message, &error));
     if (!strstr(error->message, part))
         fail_msg("\"%s\" is not in \"%s\"", part, error->message);
 }
@@ -139,7 +139,7 @@ static void one_that_fits_no_message_is_refused(void **state)
     Hactl__Request request = HACTL__REQUEST__INIT;
     Hactl__Call call = HACTL__CALL__INIT;
     request.kind = HA_REQUEST_APPLY;
-    request.manifest = wire_manifest_put(arena, manifest);
+    request.manifest = wire_record_put(arena, &wire_manifest, manifest);
     call.kind = HACTL__CALL_KIND__CALL_PLAN;
     call.request = &request;
     assert_null(wire_call_encode(&call, &error));

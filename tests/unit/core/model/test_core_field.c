@@ -6,7 +6,8 @@
 
 #include <cmocka.h>
 
-#include "agent/core/model/ha_field.h"
+#include "agent/core/model/ha_group.h"
+#include "agent/core/model/ha_policy.h"
 
 static void every_word_is_known_and_comes_back(void **state)
 {
@@ -14,11 +15,13 @@ static void every_word_is_known_and_comes_back(void **state)
     for (const HaField *field = ha_group_fields; field->key; field++) {
         if (field->type != HA_FIELD_WORD)
             continue;
-        for (const char *const *word = field->words->all; *word; word++) {
-            assert_true(field->words->parse(*word, HA_FIELD_AT(void, group, field)));
-            assert_string_equal(field->words->word(HA_FIELD_AT(void, group, field)), *word);
+        g_auto(GStrv) words = ha_field_words(field);
+        for (char **word = words; *word; word++) {
+            assert_true(ha_field_set_word(field, group, *word));
+            g_autofree char *text = ha_field_text(field, group);
+            assert_string_equal(text, *word);
         }
-        assert_false(field->words->parse("colour", HA_FIELD_AT(void, group, field)));
+        assert_false(ha_field_set_word(field, group, "colour"));
     }
 }
 

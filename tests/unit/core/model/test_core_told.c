@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "agent/core/model/ha_field.h"
+#include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_note_query.h"
 
 static void long_changes_are_counted(void **state)

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* wire_note - an event (ha_note.h). */
+#ifndef WIRE_NOTE_H
+#define WIRE_NOTE_H
+
+#include "agent/core/model/ha_note.h"
+#include "agent/wire/wire_record.h"
+#include "agent/wire/wire_note.h"
+
+extern WireType wire_note, wire_transfer;
+
+/** wire_note_reason - the reason of a checked message, from whichever field has it. */
+HaReason wire_note_reason(const Hactl__Note *message);
+
+#endif
