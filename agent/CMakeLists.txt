@@ -1,5 +1,6 @@
 add_subdirectory(core)
 add_subdirectory(wire)
+add_subdirectory(state)
 add_subdirectory(io)
 add_subdirectory(hook)
 add_subdirectory(sensor)

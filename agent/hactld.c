@@ -12,7 +12,6 @@
 #include "agent/base/io_notify.h"
 #include "agent/base/io_trim.h"
 
-#define PID_PATH "/run/hactl/hactld.pid"
 #define COROSYNC_PAUSE_MS 1000u
 #define TRIM_S 15u /* everything has been connected by then */
 
@@ -35,7 +34,7 @@ static void write_pid(void)
 {
     g_autoptr(GError) error = NULL;
     g_autofree char *text = g_strdup_printf("%d\n", (int)getpid());
-    if (!g_file_set_contents(PID_PATH, text, -1, &error))
+    if (!g_file_set_contents(ST_PID, text, -1, &error))
         g_warning("%s; ocf:hactl:agent will check the socket instead", error->message);
 }
 
@@ -88,7 +87,7 @@ static int run(Program *program)
         g_main_loop_run(program->loop);
     hd_daemon_free(program->daemon);
     if (program->daemon)
-        unlink(PID_PATH);
+        unlink(ST_PID);
     g_main_loop_unref(program->loop);
     return program->status;
 }

@@ -2,16 +2,15 @@
 #include "resource-agents/ra_after.h"
 
 #include "resource-agents/ra_qemu.h"
+#include "agent/state/st_file.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
 
-#define LEFT "left"
-
 /* Without the note the stop asks libvirt. */
 void ra_after_left(const char *run_dir, const char *resource)
 {
-    g_autofree char *dir = g_build_filename(run_dir, LEFT, NULL);
+    g_autofree char *dir = st_file_below(run_dir, ST_LEFT);
     g_autofree char *path = g_build_filename(dir, resource, NULL);
 
     if (g_mkdir_with_parents(dir, 0700) == 0)
@@ -20,7 +19,7 @@ void ra_after_left(const char *run_dir, const char *resource)
 
 static gboolean take_left(const RaAfter *after)
 {
-    g_autofree char *path = g_build_filename(after->run_dir, LEFT, after->resource, NULL);
+    g_autofree char *dir = st_file_below(after->run_dir, ST_LEFT), *path = g_build_filename(dir, after->resource, NULL);
 
     return g_unlink(path) == 0;
 }

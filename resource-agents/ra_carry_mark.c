@@ -13,16 +13,9 @@
 static const char *const words[RA_CARRY_MARKS] = {
     [RA_CARRY_FROM] = "from", [RA_CARRY_TO] = "to", [RA_CARRY_LEFT] = "left", [RA_CARRY_STAYS] = "stays"};
 
-static char *directory(const RaEnv *env)
-{
-    g_autofree char *parent = g_path_get_dirname(env->definitions_dir);
-
-    return g_build_filename(parent, HA_CARRY_DIR, NULL);
-}
-
 char *ra_carry_mark_path(const RaEnv *env, RaCarryMark mark, const char *node)
 {
-    g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm);
+    g_autofree char *dir = ra_env_path(env, ST_CARRIED), *id = ha_vm_name_id(env->vm);
     g_autofree char *name = g_uri_escape_string(node, NULL, FALSE); /* a URI has slashes */
 
     return g_strdup_printf("%s/%s:%s:%s", dir, id, words[mark], name);
@@ -49,7 +42,7 @@ static guint mark_of(const char *word)
 
 char *ra_carry_mark_find(const RaEnv *env, RaCarryMark *ret_mark)
 {
-    g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm);
+    g_autofree char *dir = ra_env_path(env, ST_CARRIED), *id = ha_vm_name_id(env->vm);
     g_autoptr(GDir) open = g_dir_open(dir, 0, NULL);
     guint found = RA_CARRY_MARKS;
     char *node = NULL;
@@ -88,7 +81,8 @@ static gboolean sync_path(const char *path, int flags)
 /* Written under a name that is no mark's. */
 gboolean ra_carry_mark_put(const RaEnv *env, RaCarryMark mark, const char *node, const char *record, GError **error)
 {
-    g_autofree char *dir = directory(env), *path = ra_carry_mark_path(env, mark, node), *id = ha_vm_name_id(env->vm);
+    g_autofree char *dir = ra_env_path(env, ST_CARRIED), *path = ra_carry_mark_path(env, mark, node),
+                    *id = ha_vm_name_id(env->vm);
     g_autofree char *fresh = g_strdup_printf("%s/.%s.new", dir, id);
 
     if (g_mkdir_with_parents(dir, 0755) == 0 &&
@@ -101,7 +95,7 @@ gboolean ra_carry_mark_put(const RaEnv *env, RaCarryMark mark, const char *node,
 
 gboolean ra_carry_mark_change(const RaEnv *env, RaCarryMark before, RaCarryMark now, const char *node, GError **error)
 {
-    g_autofree char *dir = directory(env), *from = ra_carry_mark_path(env, before, node);
+    g_autofree char *dir = ra_env_path(env, ST_CARRIED), *from = ra_carry_mark_path(env, before, node);
     g_autofree char *to = ra_carry_mark_path(env, now, node);
 
     if (g_utime(from, NULL) == 0 && g_rename(from, to) == 0 && sync_path(dir, O_RDONLY | O_DIRECTORY))
@@ -112,7 +106,7 @@ gboolean ra_carry_mark_change(const RaEnv *env, RaCarryMark before, RaCarryMark 
 
 void ra_carry_mark_drop(const RaEnv *env, RaCarryMark mark, const char *node)
 {
-    g_autofree char *dir = directory(env), *path = ra_carry_mark_path(env, mark, node);
+    g_autofree char *dir = ra_env_path(env, ST_CARRIED), *path = ra_carry_mark_path(env, mark, node);
 
     if (g_unlink(path) == 0)
         sync_path(dir, O_RDONLY | O_DIRECTORY);
@@ -128,7 +122,7 @@ char *ra_carry_mark_read(const RaEnv *env, RaCarryMark mark, const char *node)
 
 char *ra_carry_mark_image(const RaEnv *env, const char *image)
 {
-    g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm);
+    g_autofree char *dir = ra_env_path(env, ST_CARRIED), *id = ha_vm_name_id(env->vm);
     g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, image, -1);
 
     return g_strdup_printf("%s/%s:image:%.16s", dir, id, hash);
@@ -136,7 +130,8 @@ char *ra_carry_mark_image(const RaEnv *env, const char *image)
 
 guint ra_carry_mark_drop_images(const RaEnv *env)
 {
-    g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm), *prefix = g_strconcat(id, ":image:", NULL);
+    g_autofree char *dir = ra_env_path(env, ST_CARRIED), *id = ha_vm_name_id(env->vm),
+                    *prefix = g_strconcat(id, ":image:", NULL);
     g_autoptr(GDir) open = g_dir_open(dir, 0, NULL);
     guint n = 0;
 
@@ -150,7 +145,5 @@ guint ra_carry_mark_drop_images(const RaEnv *env)
 /* Not in run_dir, which goes when hactld stops. */
 char *ra_carry_mark_awake(const RaEnv *env)
 {
-    g_autofree char *id = ha_vm_name_id(env->vm);
-
-    return g_strdup_printf("%s-" HA_CARRY_DIR "/%s", env->run_dir, id);
+    return ra_env_file(env, ST_CARRIED_AWAKE);
 }

@@ -21,7 +21,7 @@ static HaFirmware *copy_of(const RaEnv *env)
 
 static gboolean hactld_is_current(const RaEnv *env)
 {
-    g_autofree char *path = g_build_filename(env->run_dir, IO_FIRMWARE_VOUCH, NULL);
+    g_autofree char *path = ra_env_path(env, ST_FIRMWARE_CURRENT);
 
     return io_firmware_is_vouched(path);
 }

@@ -6,8 +6,6 @@
 #include "agent/definition/io_mount_use.h"
 #include "agent/io/libvirt/io_firmware.h"
 
-#define PLACES_FILE "places" /* beside the definitions' directory */
-
 /* By its own mounts, as they are now: hactld looks from time to time. */
 static char *check_host(const HkDomain *domain)
 {
@@ -23,13 +21,13 @@ static char *check_host(const HkDomain *domain)
 
 char *ra_disk_check(const RaEnv *env, const char *xml)
 {
-    g_autofree char *path = g_build_filename(env->definitions_dir, "..", PLACES_FILE, NULL), *text = NULL;
-    g_autofree char *vouch = g_build_filename(env->run_dir, IO_FIRMWARE_VOUCH, NULL), *boot = hk_places_boot();
+    g_autofree char *path = ra_env_path(env, ST_PLACES);
+    g_autofree char *vouch = ra_env_path(env, ST_FIRMWARE_CURRENT), *boot = hk_places_boot();
     g_autoptr(HkDomain) domain = hk_domain_read(env->vm, xml);
     char *why = check_host(domain);
 
-    if (why || !io_firmware_is_vouched(vouch) || !g_file_get_contents(path, &text, NULL, NULL))
+    if (why || !io_firmware_is_vouched(vouch))
         return why;
-    g_autoptr(HkPlaces) places = hk_places_parse(text);
-    return g_str_equal(places->boot, boot) ? hk_rule_disk(places, domain) : NULL;
+    g_autoptr(HkPlaces) places = hk_places_read(path);
+    return places && g_str_equal(places->boot, boot) ? hk_rule_disk(places, domain) : NULL;
 }

@@ -8,15 +8,6 @@
 
 #include <glib/gstdio.h>
 
-#define DIRECTORY "arrived" /* beside the definitions */
-
-static char *directory(const RaEnv *env)
-{
-    g_autofree char *parent = g_path_get_dirname(env->definitions_dir);
-
-    return g_build_filename(parent, DIRECTORY, NULL);
-}
-
 gboolean ra_disk_host_read(const RaEnv *env, char **ret_record, GError **error)
 {
     gboolean late = FALSE;
@@ -32,14 +23,15 @@ char *ra_disk_host_proof(const RaEnv *env, const char *record)
 {
     if (record == NULL)
         return NULL;
-    g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm);
+    g_autofree char *dir = ra_env_path(env, ST_ARRIVED), *id = ha_vm_name_id(env->vm);
     g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, record, -1);
     return g_strdup_printf("%s/%s:%.16s", dir, id, hash);
 }
 
 void ra_disk_host_forget(const RaEnv *env)
 {
-    g_autofree char *dir = directory(env), *id = ha_vm_name_id(env->vm), *prefix = g_strconcat(id, ":", NULL);
+    g_autofree char *dir = ra_env_path(env, ST_ARRIVED), *id = ha_vm_name_id(env->vm),
+                    *prefix = g_strconcat(id, ":", NULL);
     g_autoptr(GDir) open = g_dir_open(dir, 0, NULL);
 
     for (const char *name = open ? g_dir_read_name(open) : NULL; name; name = g_dir_read_name(open)) {

@@ -43,11 +43,27 @@ gboolean ra_env_is_uri_template(const char *text)
     return percent && percent[1] == 's' && strchr(percent + 1, '%') == NULL;
 }
 
+char *ra_env_path(const RaEnv *env, const char *path)
+{
+    if (!g_str_has_prefix(path, ST_LIB))
+        return st_file_below(env->run_dir, path);
+    g_autofree char *lib_dir = g_path_get_dirname(env->definitions_dir);
+
+    return g_build_filename(lib_dir, path + strlen(ST_LIB), NULL);
+}
+
+char *ra_env_text(const RaEnv *env, const char *path)
+{
+    g_autofree char *here = ra_env_path(env, path);
+
+    return st_file_read(here);
+}
+
 char *ra_env_file(const RaEnv *env, const char *directory)
 {
-    g_autofree char *id = ha_vm_name_id(env->vm);
+    g_autofree char *dir = ra_env_path(env, directory), *id = ha_vm_name_id(env->vm);
 
-    return g_build_filename(env->run_dir, directory, id, NULL);
+    return g_build_filename(dir, id, NULL);
 }
 
 RaQemu ra_env_qemu(const RaEnv *env, const char *uuid)
@@ -170,9 +186,9 @@ gboolean ra_env_read(RaEnv *env, gint64 now_us, GError **error)
     env->begin_us = now_us;
     env->end_us = now_us + (gint64)number("OCF_RESKEY_CRM_meta_timeout", TIMEOUT_DEFAULT_MS, TIMEOUT_MAX_MS) * 1000;
     env->libvirt_uri = g_strdup(variable("HACTL_LIBVIRT_URI", "qemu:///system"));
-    env->definitions_dir = g_strdup(variable("HACTL_DEFINITIONS_DIR", "/var/lib/hactl/definitions"));
-    env->firmware_dir = g_strdup(variable("HACTL_FIRMWARE_DIR", "/var/lib/hactl/firmware"));
-    env->run_dir = g_strdup(variable("HACTL_RUN_DIR", RA_RUN_DIR));
+    env->definitions_dir = g_strdup(variable("HACTL_DEFINITIONS_DIR", ST_DEFINITIONS));
+    env->firmware_dir = g_strdup(variable("HACTL_FIRMWARE_DIR", ST_FIRMWARE));
+    env->run_dir = g_strdup(variable("HACTL_RUN_DIR", ST_RUN));
     env->proc_dir = g_strdup(variable("HACTL_PROC_DIR", "/proc"));
     env->hooks_dir = g_strdup(variable("HACTL_HOOKS_DIR", IO_NOTIFIER_HOOKS_DIR));
     env->seen_on = g_strdup(variable("HACTL_SEEN_ON", NULL));

@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_ladder.h"
 #include "agent/core/model/ha_transport.h"
 #include "agent/migrate/mig_address.h"
+#include "agent/state/st_file.h"
 #include "resource-agents/ra_qemu.h"
 
 #include <glib.h>
@@ -75,7 +76,6 @@ typedef struct {
     guint hook_ms;           /* the time of one of them */
 } RaEnv;
 
-#define RA_RUN_DIR "/run/hactl"
 #define RA_MIGRATION_URI_DEFAULT MIG_URI_TCP /* without certificates (mig_address.h) */
 
 /**
@@ -118,8 +118,12 @@ gboolean ra_env_is_definition(const char *text);
 /** ra_env_is_uri_template - does it hold exactly one %s, and no other %? */
 gboolean ra_env_is_uri_template(const char *text);
 
-/** ra_env_file - a file about this VM in @directory of the run directory; hactld and libvirt's hook call it so too.
- * Returns: (transfer full). */
+/** ra_env_path, ra_env_text - the location of a row of st_file_rows.h, which tests move with HACTL_RUN_DIR and
+ * HACTL_DEFINITIONS_DIR, and its text (NULL if it cannot be read). Returns: (transfer full). */
+char *ra_env_path(const RaEnv *env, const char *path);
+char *ra_env_text(const RaEnv *env, const char *path);
+
+/** ra_env_file - this VM's file in @directory, a row of st_file_rows.h. Returns: (transfer full). */
 char *ra_env_file(const RaEnv *env, const char *directory);
 
 /** ra_env_qemu - this VM's process. @uuid: nullable. The result borrows from both. */

@@ -20,7 +20,7 @@ static HaNeeds *needs_of(const char *xml)
 
 void ra_firmware_wait(const RaEnv *env, const char *xml, gint64 until_us)
 {
-    g_autofree char *path = g_build_filename(env->run_dir, IO_FIRMWARE_VOUCH, NULL);
+    g_autofree char *path = ra_env_path(env, ST_FIRMWARE_CURRENT);
     g_autoptr(HaNeeds) needs = needs_of(xml);
 
     while (needs && !io_firmware_is_vouched(path) && g_get_monotonic_time() < until_us)

@@ -55,7 +55,7 @@ int main(int argc, char **argv)
         .action = action,
         .vm = resource ? ha_vm_name_of(resource, g_getenv("OCF_RESKEY_name")) : "",
         .end_us = g_get_monotonic_time() + patience_ms(action) * 1000,
-        .run_dir = variable("HACTL_RUN_DIR", RA_RUN_DIR),
+        .run_dir = variable("HACTL_RUN_DIR", ST_RUN),
     };
     RaAfter after = {
         .run_dir = front.run_dir,

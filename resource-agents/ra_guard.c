@@ -13,7 +13,6 @@
 #include "resource-agents/ra_state.h"
 
 #define AGAIN_MS 500
-#define DIRECTORY "guard"
 
 /** One question to one host; belongs to its thread, then to the queue. */
 typedef struct {
@@ -167,7 +166,7 @@ static void begin(const Wanted *wanted, gint64 since_us, GPtrArray *peers, guint
 
     question->answers = g_async_queue_ref(answers);
     question->index = index;
-    question->dir = g_build_filename(env->run_dir, DIRECTORY, NULL);
+    question->dir = ra_env_path(env, ST_GUARD);
     question->node = g_strdup(peer->node);
     question->uri = ra_env_target_uri(env, peer->node);
     question->vm = g_strdup(env->vm);

@@ -7,7 +7,7 @@
 
 gboolean ra_hang_read(const RaEnv *env, HaHangMark *ret_mark)
 {
-    g_autofree char *path = ra_env_file(env, HA_HANG_MARK_DIR), *text = NULL;
+    g_autofree char *path = ra_env_file(env, ST_HUNG), *text = NULL;
 
     return g_file_get_contents(path, &text, NULL, NULL) &&
            ha_hang_mark_parse(text, g_get_monotonic_time() / 1000, ret_mark);

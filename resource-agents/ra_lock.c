@@ -92,7 +92,7 @@ char *ra_lock_refusal(const char *message)
 
 static gboolean hactld_watches(const RaEnv *env)
 {
-    g_autofree char *path = g_build_filename(env->run_dir, HA_LOCK_WATCHED, NULL);
+    g_autofree char *path = ra_env_path(env, ST_LOCKS_WATCHED);
     gint64 age_s;
 
     return io_age_s(path, &age_s) && ABS(age_s) <= HA_LOCK_WATCHED_S;

@@ -60,7 +60,7 @@ static void catch_term(void)
 
 static gboolean is_cancelled(const RaEnv *env)
 {
-    g_autofree char *path = ra_env_file(env, "cancel");
+    g_autofree char *path = ra_env_file(env, ST_CANCEL);
 
     return g_file_test(path, G_FILE_TEST_EXISTS);
 }
@@ -167,7 +167,7 @@ static gboolean is_unwanted(gconstpointer env)
 /* Pacemaker moves VMs off a host that is being shut down also when no hactld is there to ask it to. */
 static gboolean is_leaving(const RaEnv *env)
 {
-    g_autofree char *path = g_build_filename(env->run_dir, "leaving", NULL);
+    g_autofree char *path = ra_env_path(env, ST_LEAVING);
 
     return g_file_test(path, G_FILE_TEST_EXISTS);
 }
@@ -291,7 +291,7 @@ static void migrate_now(
     g_autoptr(GError) silent = NULL;
     g_autofree char *refused = against ? g_strdup(against) : ra_refused(env, env->migrate_target);
     g_autofree char *renamed = ra_owner_move(env, ra_networks_ask(env, &silent));
-    g_autofree char *cancel = ra_env_file(env, "cancel");
+    g_autofree char *cancel = ra_env_file(env, ST_CANCEL);
     g_auto(RaTurn) turn = {.fd = -1};
     g_auto(RaRoute) route = {0};
     g_auto(RaCarry) carry = {0};

@@ -86,10 +86,9 @@ static RaExit judge_absent(const RaEnv *env, const char *uuid)
 /* hactld says so, or has until a moment ago. */
 static gboolean is_ward(const RaEnv *env)
 {
-    g_autofree char *path = g_build_filename(env->run_dir, HA_WARDS_FILE, NULL), *text = NULL;
+    g_autofree char *text = ra_env_text(env, ST_PANICS);
 
-    return g_file_get_contents(path, &text, NULL, NULL) &&
-           ha_guest_watch_is_ward(text, g_get_monotonic_time() / 1000, env->vm);
+    return text && ha_guest_watch_is_ward(text, g_get_monotonic_time() / 1000, env->vm);
 }
 
 static RaExit judge_present(const RaEnv *env, MigHost *host, const MigLook *look)

@@ -5,19 +5,9 @@
 #include "agent/definition/io_definition_store.h"
 #include "resource-agents/ra_patience.h"
 
-/* Beside the definitions. Returns: (transfer full), nullable. */
-static char *read_list(const RaEnv *env)
-{
-    g_autofree char *dir = g_path_get_dirname(env->definitions_dir);
-    g_autofree char *path = g_build_filename(dir, HA_NETWORKS_FILE, NULL);
-    char *list = NULL;
-
-    return g_file_get_contents(path, &list, NULL, NULL) ? list : NULL;
-}
-
 char *ra_networks_start(const RaEnv *env, const char *xml)
 {
-    g_autofree char *list = read_list(env);
+    g_autofree char *list = ra_env_text(env, ST_NETWORKS);
     g_autoptr(HaNetworks) here = list && env->node ? ha_networks_find(list, env->node) : NULL;
 
     return io_definition_networks(xml, here);
@@ -26,7 +16,7 @@ char *ra_networks_start(const RaEnv *env, const char *xml)
 /* A domain that is not here any more has arrived. */
 char *ra_networks_ask(const RaEnv *env, GError **error)
 {
-    g_autofree char *list = read_list(env);
+    g_autofree char *list = ra_env_text(env, ST_NETWORKS);
     g_autoptr(HaNetworks) here = list && env->node ? ha_networks_find(list, env->node) : NULL;
     g_autoptr(HaNetworks) there = list ? ha_networks_find(list, env->migrate_target) : NULL;
     g_autoptr(MigHost) host = here || there ? ra_patience_open(env, env->libvirt_uri, error) : NULL;
@@ -39,7 +29,7 @@ char *ra_networks_ask(const RaEnv *env, GError **error)
 
 char *ra_networks_move(const RaEnv *env, const char *node, const char *xml)
 {
-    g_autofree char *list = read_list(env);
+    g_autofree char *list = ra_env_text(env, ST_NETWORKS);
     g_autoptr(HaNetworks) here = list && env->node ? ha_networks_find(list, env->node) : NULL;
     g_autoptr(HaNetworks) there = list ? ha_networks_find(list, node) : NULL;
     g_autofree char *definition =

@@ -5,7 +5,7 @@
 
 gint64 ra_off_until_us(const RaEnv *env)
 {
-    g_autofree char *path = ra_env_file(env, "off"), *text = NULL;
+    g_autofree char *path = ra_env_file(env, ST_OFF), *text = NULL;
 
     if (!g_file_get_contents(path, &text, NULL, NULL))
         return 0;
@@ -15,7 +15,7 @@ gint64 ra_off_until_us(const RaEnv *env)
 
 void ra_off_end(const RaEnv *env)
 {
-    g_autofree char *path = ra_env_file(env, "off");
+    g_autofree char *path = ra_env_file(env, ST_OFF);
 
     g_unlink(path);
 }

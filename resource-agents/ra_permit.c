@@ -7,7 +7,7 @@
 
 void ra_permit(const RaEnv *env)
 {
-    g_autofree char *path = ra_env_file(env, "start");
+    g_autofree char *path = ra_env_file(env, ST_TICKETS);
     g_autofree char *dir = g_path_get_dirname(path);
 
     if (g_mkdir_with_parents(dir, 0700) < 0)

@@ -106,17 +106,9 @@ static char *connect_to(char *const *list)
 
 /* ---- which disk ---- */
 
-static char *read_known(const RaEnv *env)
-{
-    g_autofree char *path = g_build_filename(env->definitions_dir, "..", HA_POOL_KNOWN_FILE, NULL);
-    char *text = NULL;
-
-    return g_file_get_contents(path, &text, NULL, NULL) ? text : NULL;
-}
-
 static HaDeviceMemory recall(const RaEnv *env, const Look *look)
 {
-    g_autofree char *known = read_known(env);
+    g_autofree char *known = ra_env_text(env, ST_POOLS);
     g_autoptr(HaDevice) right = NULL;
 
     return ha_device_recall(known, look->key, look->device, &right);
@@ -126,7 +118,7 @@ static HaDeviceMemory recall(const RaEnv *env, const Look *look)
  * hactld there is nobody to wait for. */
 static char *judge_device(const RaEnv *env, const Look *look, gint64 until_us)
 {
-    g_autofree char *vouch = g_build_filename(env->run_dir, IO_FIRMWARE_VOUCH, NULL);
+    g_autofree char *vouch = ra_env_path(env, ST_FIRMWARE_CURRENT);
     HaDeviceMemory memory = recall(env, look);
 
     while (memory == HA_DEVICE_NEW && io_firmware_is_vouched(vouch) && ra_env_wait(until_us))
@@ -140,7 +132,7 @@ static char *judge_device(const RaEnv *env, const Look *look, gint64 until_us)
 
 char *ra_pool_check(const RaEnv *env, const GPtrArray *storage)
 {
-    g_autofree char *known = read_known(env);
+    g_autofree char *known = ra_env_text(env, ST_POOLS);
     g_autofree Look *looks = g_new0(Look, storage->len + 1);
     gint64 now_us = g_get_monotonic_time(), until_us = now_us + MIN(DEVICE_MS * 1000, (env->end_us - now_us) / 4);
     guint look_ms = MIN((guint)ra_env_patience_ms(env), LOOK_MS), pending = 0;

@@ -2,6 +2,7 @@
 #include "resource-agents/ra_progress.h"
 
 #include "agent/core/model/ha_types.h"
+#include "agent/state/st_file.h"
 
 #include <string.h>
 #include <sys/socket.h>
@@ -14,7 +15,7 @@ void ra_progress_open(RaProgress *progress, const char *run_dir, const char *vm)
 {
     *progress = (RaProgress){
         .fd = socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0),
-        .path = g_strdup_printf("%s/progress.sock", run_dir),
+        .path = st_file_below(run_dir, ST_PROGRESS_SOCKET),
         .vm = vm,
     };
 }

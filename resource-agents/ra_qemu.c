@@ -3,6 +3,7 @@
 
 #include "agent/core/model/ha_vm_name.h"
 #include "resource-agents/ra_proc.h"
+#include "agent/state/st_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -13,7 +14,6 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define DIRECTORY "qemu"
 #define STEP_MS 50
 #define FREEING_MS 300  /* between the two looks that show a thread freeing memory */
 #define PF_EXITING 0x4u /* the kernel's include/linux/sched.h */
@@ -60,9 +60,9 @@ static char *process_dir(const RaQemu *qemu, pid_t pid)
 
 static char *record_path(const RaQemu *qemu)
 {
-    g_autofree char *id = ha_vm_name_id(qemu->vm);
+    g_autofree char *dir = st_file_below(qemu->run_dir, ST_QEMU), *id = ha_vm_name_id(qemu->vm);
 
-    return g_build_filename(qemu->run_dir, DIRECTORY, id, NULL);
+    return g_build_filename(dir, id, NULL);
 }
 
 /* A zombie without other threads has exited: the same condition makes a pidfd readable. Returns: 0 for none. */

@@ -5,8 +5,7 @@
 
 char *ra_refused(const RaEnv *env, const char *node)
 {
-    g_autofree char *path = g_build_filename(env->run_dir, HA_REFUSAL_FILE, NULL), *text = NULL;
+    g_autofree char *text = ra_env_text(env, ST_REFUSED);
 
-    g_file_get_contents(path, &text, NULL, NULL);
     return ha_refusal_find(text, g_get_monotonic_time() / 1000, env->vm, node);
 }

@@ -15,7 +15,6 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#define DIRECTORY "starts"
 #define GATE ".gate" /* held by whoever makes a claim; no VM's id begins with a dot */
 
 struct RaRoomClaim {
@@ -141,7 +140,7 @@ static RaRoomClaim *write_claim(const char *path, guint64 mem_mib)
 /* Returns: (transfer full) RaRoomUse*, the claims made before ours; NULL when none can be made here. */
 static GPtrArray *claim_behind_the_gate(const RaEnv *env, guint64 needed_mib, RaRoomClaim **ret_claim)
 {
-    g_autofree char *path = ra_env_file(env, DIRECTORY);
+    g_autofree char *path = ra_env_file(env, ST_STARTS);
     g_autofree char *dir = g_path_get_dirname(path);
 
     gint64 until_us = g_get_monotonic_time() + (gint64)ra_env_patience_ms(env) * 1000;

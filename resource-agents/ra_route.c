@@ -9,11 +9,8 @@
 
 static char *read_address(const RaEnv *env)
 {
-    g_autofree char *path = g_build_filename(env->run_dir, HK_ROUTES_NAME, NULL);
-    g_autofree char *text = NULL;
+    g_autofree char *text = env->network ? ra_env_text(env, ST_ROUTES) : NULL;
 
-    if (env->network == NULL || !g_file_get_contents(path, &text, NULL, NULL))
-        return NULL;
     return hk_routes_find(text, env->migrate_target);
 }
 
@@ -34,7 +31,7 @@ void ra_route_find(const RaEnv *env, const char *target_uri, RaRoute *ret_route)
 
     route.address = read_address(env);
     route.host = mig_run_host_of(target_uri);
-    route.moves_dir = g_build_filename(env->run_dir, "moves", NULL);
+    route.moves_dir = ra_env_path(env, ST_MOVES);
     if (route.host_mibps == 0 && route.host)
         route.host_mibps = room_beside_corosync(&route);
     *ret_route = route;

@@ -22,8 +22,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define MARK "moves" /* "leaving" is the file of a host that is shut down (io_leave.h) */
-#define GATE "settle"
 #define LOST " lost" /* after the node's name */
 #define ASK_MS 6000
 #define CIB_MS 5000
@@ -35,7 +33,7 @@
 
 static void write_mark(const RaEnv *env, const char *node, gboolean lost)
 {
-    g_autofree char *path = ra_env_file(env, MARK), *dir = g_path_get_dirname(path);
+    g_autofree char *path = ra_env_file(env, ST_MOVES), *dir = g_path_get_dirname(path);
     g_autofree char *text = g_strconcat(node, lost ? LOST : "", "\n", NULL);
     g_autoptr(GError) error = NULL;
 
@@ -47,7 +45,7 @@ static void write_mark(const RaEnv *env, const char *node, gboolean lost)
 
 static RaSettleTarget read_mark(const RaEnv *env)
 {
-    g_autofree char *path = ra_env_file(env, MARK), *text = NULL;
+    g_autofree char *path = ra_env_file(env, ST_MOVES), *text = NULL;
     RaSettleTarget target = {0};
 
     if (!g_file_get_contents(path, &text, NULL, NULL) || *g_strstrip(text) == '\0')
@@ -59,14 +57,15 @@ static RaSettleTarget read_mark(const RaEnv *env)
 
 void ra_settle_done(const RaEnv *env)
 {
-    g_autofree char *path = ra_env_file(env, MARK);
+    g_autofree char *path = ra_env_file(env, ST_MOVES);
 
     g_unlink(path);
 }
 
 static int enter(const RaEnv *env, gint64 until_us)
 {
-    g_autofree char *path = ra_env_file(env, GATE), *dir = g_path_get_dirname(path), *id = g_path_get_basename(path);
+    g_autofree char *path = ra_env_file(env, ST_SETTLE), *dir = g_path_get_dirname(path),
+                    *id = g_path_get_basename(path);
 
     return ra_gate_enter(dir, id, until_us, NULL);
 }
@@ -286,7 +285,7 @@ gboolean ra_settle_now(const RaEnv *env, gint64 until_us)
 
 gboolean ra_settle_is_marked(const RaEnv *env)
 {
-    g_autofree char *path = ra_env_file(env, MARK);
+    g_autofree char *path = ra_env_file(env, ST_MOVES);
 
     return g_file_test(path, G_FILE_TEST_EXISTS);
 }

@@ -132,7 +132,7 @@ static gboolean look(Stop *stop, gboolean with_job, gint64 until_us, MigLook *re
  */
 static gboolean may_ask_agent(Stop *stop)
 {
-    g_autofree char *dir = g_build_filename(stop->env->run_dir, "shutdown", NULL);
+    g_autofree char *dir = ra_env_path(stop->env, ST_SHUTDOWN);
 
     if (g_get_monotonic_time() < stop->agent_until_us)
         return FALSE;
@@ -320,7 +320,7 @@ gboolean ra_stop_is_done(const RaEnv *env)
 RaExit ra_shutdown(const RaEnv *env)
 {
     g_autofree char *uuid = ra_local_uuid(env);
-    g_autofree char *path = ra_env_file(env, "asking"), *dir = g_path_get_dirname(path), *id = g_path_get_basename(path);
+    g_autofree char *path = ra_env_file(env, ST_ASKING), *dir = g_path_get_dirname(path), *id = g_path_get_basename(path);
     g_autoptr(GError) error = NULL;
     MigLook now = {0};
     Stop stop = {.env = env, .uuid = uuid, .force_us = env->end_us, .agent_slot = -1, .asks_only = TRUE};

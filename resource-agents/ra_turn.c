@@ -2,11 +2,11 @@
 #include "resource-agents/ra_turn.h"
 
 #include "resource-agents/ra_gate.h"
+#include "agent/state/st_file.h"
 
 #include <glib/gstdio.h>
 #include <unistd.h>
 
-#define GATE ".migrates"
 #define WAIT_MS 5000
 
 /* The file has the time at which the last turn ended. */
@@ -36,7 +36,7 @@ static gboolean try_now(RaTurn *turn)
 void ra_turn_begin(RaTurn *turn, const char *run_dir)
 {
     g_mkdir_with_parents(run_dir, 0700);
-    *turn = (RaTurn){.path = g_build_filename(run_dir, GATE, NULL), .fd = -1};
+    *turn = (RaTurn){.path = st_file_below(run_dir, ST_MIGRATES), .fd = -1};
     try_now(turn);
 }
 

@@ -20,6 +20,7 @@
 #include "agent/migrate/mig_address.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_members.h"
+#include "agent/state/st_file.h"
 
 #define TOOL_MS 30000u
 #define PEER_MS 20000u
@@ -294,7 +295,7 @@ static void collect_definitions(ChkFacts *facts)
     for (guint i = 0; i < facts->config->vms->len; i++) {
         const HaConfigVm *vm = facts->config->vms->pdata[i];
         g_autofree char *path =
-            g_strdup_printf("%s/%s.xml", IO_DEFINITION_STORE_DIR, vm->definition ? vm->definition : "");
+            g_strdup_printf("%s/%s.xml", ST_DEFINITIONS, vm->definition ? vm->definition : "");
         g_autofree char *xml = NULL;
         gsize len = 0;
         if (g_file_get_contents(path, &xml, &len, NULL) && len <= HA_DEFINITION_BYTES_MAX)

@@ -75,8 +75,7 @@ void chk_collect_path(const SuMembers *written, ChkFacts *facts)
 {
     const SuMember *self = su_members_find(written, facts->node);
     g_autoptr(GPtrArray) paths = g_ptr_array_new_with_free_func((GDestroyNotify)path_free);
-    g_autofree char *routes = NULL;
-    g_file_get_contents(HK_ROUTES_PATH, &routes, NULL, NULL);
+    g_autofree char *routes = st_file_read(ST_ROUTES);
     for (guint i = 0; self && i < written->nodes->len; i++) {
         const SuMember *other = written->nodes->pdata[i];
         if (other == self)

@@ -6,6 +6,7 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/wire/wire_frame.h"
+#include "agent/state/st_file.h"
 
 #include <errno.h>
 #include <grp.h>
@@ -34,7 +35,7 @@ void cli_client_free(CliClient *client)
 }
 
 /* Root's, then those of groups: the first that this user may open has most. */
-static const char *const sockets[] = {CLI_SOCKET_DEFAULT, "/run/hactl/operate.sock", "/run/hactl/view.sock"};
+static const char *const sockets[] = {ST_SOCKET, ST_OPERATE_SOCKET, ST_VIEW_SOCKET};
 
 /* Whose members may open it. Returns: (transfer full) nullable. */
 static char *group_of(const char *path)

@@ -2,14 +2,13 @@
 /*
  * cli_client - one call to the hactld of this host: connect, send, receive results (wire_control.h).
  *
- * The socket is CLI_SOCKET_DEFAULT, or for who is not root the one of his group, or what HACTL_SOCKET names. One connection a call, as the protocol has it.
+ * The socket is ST_SOCKET, or for who is not root the one of his group, or what HACTL_SOCKET names. One connection a call, as the protocol has it.
  */
 #ifndef CLI_CLIENT_H
 #define CLI_CLIENT_H
 
 #include "agent/wire/wire_control.h"
 
-#define CLI_SOCKET_DEFAULT "/run/hactl/hactld.sock"
 #define CLI_CALL_TIMEOUT_MS 15000    /* for what hactld answers by itself */
 #define CLI_REQUEST_TIMEOUT_MS 60000 /* for what the leader answers after a change of the CIB */
 

@@ -287,16 +287,15 @@ HdAccess *hd_access_new(HdDaemon *daemon, GError **error)
     access->daemon = daemon;
     access->names = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     access->held = g_ptr_array_new_with_free_func(held_free);
-    access->doors[HA_ACCESS_VIEWER] =
-        (Door){.path = HD_ACCESS_VIEW_PATH, .key = HA_CONF_VIEW_GROUP, .usual = "hactl-view"};
+    access->doors[HA_ACCESS_VIEWER] = (Door){.path = ST_VIEW_SOCKET, .key = HA_CONF_VIEW_GROUP, .usual = "hactl-view"};
     access->doors[HA_ACCESS_OPERATOR] =
-        (Door){.path = HD_ACCESS_OPERATE_PATH, .key = HA_CONF_OPERATE_GROUP, .usual = "hactl-operate"};
+        (Door){.path = ST_OPERATE_SOCKET, .key = HA_CONF_OPERATE_GROUP, .usual = "hactl-operate"};
     for (HaAccess role = 0; role < HA_ACCESSES; role++) {
         access->doors[role].access = access;
         access->doors[role].role = role;
     }
     Door *root = &access->doors[HA_ACCESS_ADMIN];
-    root->control = io_control_new(IO_CONTROL_PATH, &door_handler, root, error);
+    root->control = io_control_new(ST_SOCKET, &door_handler, root, error);
     if (root->control)
         return access;
     hd_access_free(access);

@@ -11,9 +11,6 @@
 
 #include "agent/daemon/hd_daemon.h"
 
-#define HD_ACCESS_VIEW_PATH "/run/hactl/view.sock"
-#define HD_ACCESS_OPERATE_PATH "/run/hactl/operate.sock"
-
 /** hd_access_new - listen for root. Returns: NULL and @error. */
 HdAccess *hd_access_new(HdDaemon *daemon, GError **error);
 void hd_access_free(HdAccess *access);

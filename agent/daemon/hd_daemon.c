@@ -13,7 +13,6 @@
 #include <errno.h>
 #include <string.h>
 
-#define SENSORS_DIR "/var/lib/hactl/sensors"
 #define FACTS_OVERDUE_MS 30000u
 
 /* ---- what the adapters say ---- */
@@ -90,22 +89,22 @@ static const IoProgressHandler progress_handler = {.changed = on_progress};
 
 static gboolean open_local(HdDaemon *daemon, GError **error)
 {
-    daemon->store = io_definition_store_new(IO_DEFINITION_STORE_DIR, error);
+    daemon->store = io_definition_store_new(ST_DEFINITIONS, error);
     if (!daemon->store)
         return FALSE;
     daemon->access = hd_access_new(daemon, error);
     if (!daemon->access)
         return FALSE;
-    daemon->progress = io_progress_new(IO_PROGRESS_PATH, &progress_handler, daemon, error);
+    daemon->progress = io_progress_new(ST_PROGRESS_SOCKET, &progress_handler, daemon, error);
     return daemon->progress != NULL;
 }
 
 static void open_sensors(HdDaemon *daemon)
 {
-    SnOptions options = {.root = "", .state_dir = SENSORS_DIR};
+    SnOptions options = {.root = "", .state_dir = ST_SENSORS};
     memcpy(options.off, daemon->settings.sensors_off, sizeof options.off);
-    if (g_mkdir_with_parents(SENSORS_DIR, 0700) != 0)
-        g_warning("cannot create %s: %s", SENSORS_DIR, g_strerror(errno));
+    if (g_mkdir_with_parents(ST_SENSORS, 0700) != 0)
+        g_warning("cannot create %s: %s", ST_SENSORS, g_strerror(errno));
     daemon->sensors = sn_sensors_new(&options, on_hardware, daemon);
 }
 
@@ -170,14 +169,14 @@ HdDaemon *hd_daemon_new(const char *config, const IoCmap *cmap, GMainLoop *loop,
     daemon->differs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     daemon->disks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
     daemon->messenger = io_messenger_new(IO_NOTIFIER_DIR, 1);
-    daemon->off = io_off_new(IO_OFF_DIR, IO_AGENT_PATH);
-    daemon->doubt = io_doubt_new(IO_DOUBT_RUN_DIR, IO_AGENT_PATH);
+    daemon->off = io_off_new(ST_OFF, IO_AGENT_PATH);
+    daemon->doubt = io_doubt_new(ST_RUN, IO_AGENT_PATH);
     if (!open_local(daemon, error)) {
         hd_daemon_free(daemon);
         return NULL;
     }
     hd_definitions_load(daemon);
-    daemon->history = hd_history_new(daemon, IO_HISTORY_DIR);
+    daemon->history = hd_history_new(daemon, ST_EVENTS);
     open_cluster(daemon);
     hd_report_start(daemon);
     return daemon;

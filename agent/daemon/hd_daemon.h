@@ -32,6 +32,7 @@
 #include "agent/io/corosync/io_quorum.h"
 #include "agent/io/storage/io_storage.h"
 #include "agent/sensor/sn_sensors.h"
+#include "agent/state/st_file.h"
 #include "agent/wire/wire_cast.h"
 #include "agent/wire/wire_control.h"
 

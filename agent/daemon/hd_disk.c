@@ -62,10 +62,10 @@ void hd_disk_look(HdDaemon *daemon)
 {
     if (!daemon->quorate || !ha_core_view(daemon->core)->config)
         return;
-    g_autoptr(GPtrArray) jobs = dk_job_list(DK_JOB_DIR);
+    g_autoptr(GPtrArray) jobs = dk_job_list(ST_DISK_JOBS);
     for (guint i = 0; i < jobs->len; i++) {
         const DkJob *job = jobs->pdata[i];
-        if (is_ours(daemon, job) && !dk_job_is_locked(DK_JOB_RUN_DIR, job->vm))
+        if (is_ours(daemon, job) && !dk_job_is_locked(ST_DISK_RUNS, job->vm))
             start(job);
     }
 }
@@ -154,7 +154,7 @@ static void keep(const HdDaemon *daemon, const char *text)
     g_autoptr(GError) error = NULL;
     g_autoptr(DkJob) job = dk_job_parse(text, &error);
     if (job && !g_str_equal(job->node, daemon->self))
-        dk_job_write(DK_JOB_DIR, job, &error);
+        dk_job_write(ST_DISK_JOBS, job, &error);
     if (error)
         g_warning("cannot record a disk copy: %s", error->message);
 }
@@ -162,8 +162,8 @@ static void keep(const HdDaemon *daemon, const char *text)
 static void cancel(HdDaemon *daemon, const WireDiskOrder *wanted)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(DkJob) job = dk_job_read(DK_JOB_DIR, wanted->words[1], &error);
-    g_autofree char *path = dk_job_run_path(DK_JOB_RUN_DIR, wanted->words[1], "cancel");
+    g_autoptr(DkJob) job = dk_job_read(ST_DISK_JOBS, wanted->words[1], &error);
+    g_autofree char *path = dk_job_run_path(ST_DISK_RUNS, wanted->words[1], "cancel");
     if (job && g_file_set_contents(path, job->id, -1, &error))
         answer(daemon, wanted->request_id, HA_ANSWER_OK, job->id, NULL);
     else
@@ -175,7 +175,7 @@ static void cancel(HdDaemon *daemon, const WireDiskOrder *wanted)
 
 static void drop(HdDaemon *daemon, char *const *words)
 {
-    dk_job_remove(DK_JOB_DIR, words[1], words[2]);
+    dk_job_remove(ST_DISK_JOBS, words[1], words[2]);
     hd_report_soon(daemon);
     if (!words[3] || !words[4] || !ha_core_is_leader(daemon->core))
         return;
@@ -197,7 +197,7 @@ static char *ended_job(const char *text)
 /* The report goes first: the leader must know of the end before the admin, whose next command may start the VM. */
 static void tell_state(HdDaemon *daemon, const WireDiskOrder *order)
 {
-    g_autofree char *text = dk_state_read(DK_JOB_RUN_DIR, order->words[1]), *ended = ended_job(text);
+    g_autofree char *text = dk_state_read(ST_DISK_RUNS, order->words[1]), *ended = ended_job(text);
     if (ended)
         hd_report_now(daemon);
     answer(daemon, order->request_id, HA_ANSWER_OK, text ? text : "", NULL);
@@ -230,12 +230,12 @@ void hd_disk_take(HdDaemon *daemon, const WireDiskOrder *order)
 
 void hd_disk_fill(HaReport *report)
 {
-    g_autoptr(GPtrArray) jobs = dk_job_list(DK_JOB_DIR);
+    g_autoptr(GPtrArray) jobs = dk_job_list(ST_DISK_JOBS);
     for (guint i = 0; i < jobs->len; i++) {
         const DkJob *job = jobs->pdata[i];
         if (!job->off || !g_str_equal(job->node, report->node))
             continue;
-        g_autofree char *text = dk_state_read(DK_JOB_RUN_DIR, job->vm), *ended = ended_job(text);
+        g_autofree char *text = dk_state_read(ST_DISK_RUNS, job->vm), *ended = ended_job(text);
         if (g_strcmp0(ended, job->id) != 0)
             g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_BUSY_OFF, job->vm, job->disk, 0));
     }
@@ -244,7 +244,7 @@ void hd_disk_fill(HaReport *report)
 
 static void answer_list(IoControlClient *client, const char *after)
 {
-    g_autoptr(GPtrArray) jobs = dk_job_list(DK_JOB_DIR);
+    g_autoptr(GPtrArray) jobs = dk_job_list(ST_DISK_JOBS);
     const DkJob *next = NULL;
     for (guint i = 0; i < jobs->len; i++) {
         const DkJob *job = jobs->pdata[i];

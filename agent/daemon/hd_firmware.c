@@ -9,8 +9,6 @@
 
 #include <string.h>
 
-#define RUN_DIR "/run/hactl"
-#define VOUCH_PATH RUN_DIR "/" IO_FIRMWARE_VOUCH
 #define SETTLE_MS 1000    /* a file that a guest writes is read when it has rested so long */
 #define RESTLESS_MAX 10u  /* looks: after so many it is read all the same; a change meanwhile is noticed */
 #define PATIENCE_MS 10000 /* with hosts that say nothing: an older hactld, or one without such VMs */
@@ -69,14 +67,14 @@ static void remember(Entry *entry, const HaFirmware *firmware)
 HdFirmware *hd_firmware_new(void)
 {
     HdFirmware *firmware = g_new0(HdFirmware, 1);
-    g_autoptr(GPtrArray) uuids = io_firmware_list(IO_FIRMWARE_DIR);
+    g_autoptr(GPtrArray) uuids = io_firmware_list(ST_FIRMWARE);
     firmware->entries = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, entry_free);
     firmware->owed = g_ptr_array_new_with_free_func(g_free);
     firmware->heard = g_hash_table_new(g_direct_hash, g_direct_equal);
-    io_firmware_vouch(VOUCH_PATH, FALSE);
+    io_firmware_vouch(ST_FIRMWARE_CURRENT, FALSE);
     for (guint i = 0; i < uuids->len; i++) {
         g_autoptr(GError) error = NULL;
-        g_autoptr(HaFirmware) copy = io_firmware_read(IO_FIRMWARE_DIR, uuids->pdata[i], &error);
+        g_autoptr(HaFirmware) copy = io_firmware_read(ST_FIRMWARE, uuids->pdata[i], &error);
         if (copy)
             remember(entry_of(firmware, copy->uuid), copy);
         else if (error)
@@ -188,7 +186,7 @@ static void tell_lost(HdDaemon *daemon, const char *vm, guint n)
 /* Of a VM that runs here. Returns: whether files were read. */
 static gboolean look_at_checkpoints(HdDaemon *daemon, const HaReportVm *vm)
 {
-    const IoCheckpoints at = io_checkpoints_of(vm->name, RUN_DIR);
+    const IoCheckpoints at = io_checkpoints_of(vm->name, ST_RUN);
     g_autofree char *key = io_checkpoints_key(vm->uuid), *stamp = io_checkpoints_stamp(&at);
     g_autoptr(GError) error = NULL;
     Entry *entry = entry_of(daemon->firmware, key);
@@ -292,7 +290,7 @@ static gboolean is_current(HdDaemon *daemon)
     HdFirmware *firmware = daemon->firmware;
     firmware->current = firmware->current || hd_now_ms() - firmware->hello_ms >= PATIENCE_MS ||
                         (all_have_spoken(daemon) && nothing_is_awaited(firmware));
-    io_firmware_vouch(VOUCH_PATH, firmware->current);
+    io_firmware_vouch(ST_FIRMWARE_CURRENT, firmware->current);
     return firmware->current;
 }
 
@@ -306,7 +304,7 @@ static gboolean on_turn(gpointer data)
     for (guint i = 0; i < PER_TURN && firmware->owed->len; i++) {
         g_autoptr(GError) error = NULL;
         g_autofree char *uuid = g_ptr_array_steal_index(firmware->owed, 0);
-        g_autoptr(HaFirmware) copy = io_firmware_read(IO_FIRMWARE_DIR, uuid, &error);
+        g_autoptr(HaFirmware) copy = io_firmware_read(ST_FIRMWARE, uuid, &error);
         if (copy)
             send_one(daemon, copy);
         else
@@ -354,7 +352,7 @@ void hd_firmware_take(HdDaemon *daemon, guint32 from, const GPtrArray *firmwares
         }
         if (!one->content || !ha_firmware_is_newer(one, entry->known))
             continue;
-        if (!io_firmware_write(IO_FIRMWARE_DIR, one, &error))
+        if (!io_firmware_write(ST_FIRMWARE, one, &error))
             g_warning(
                 "cannot store the UEFI variables and TPM state of VM %s on this host: %s", one->uuid, error->message);
         remember(entry, one);
@@ -366,14 +364,14 @@ void hd_firmware_take(HdDaemon *daemon, guint32 from, const GPtrArray *firmwares
 static void keep_or_not(HdDaemon *daemon, const char *uuid, gboolean referred, gboolean certain)
 {
     g_autoptr(GError) error = NULL;
-    switch (ha_keep_judge(referred, certain, io_firmware_referred_s(IO_FIRMWARE_DIR, uuid), hd_now_s())) {
+    switch (ha_keep_judge(referred, certain, io_firmware_referred_s(ST_FIRMWARE, uuid), hd_now_s())) {
     case HA_KEEP_LEAVE:
         return;
     case HA_KEEP_TOUCH:
-        io_firmware_touch(IO_FIRMWARE_DIR, uuid, &error);
+        io_firmware_touch(ST_FIRMWARE, uuid, &error);
         break;
     case HA_KEEP_REMOVE:
-        if (io_firmware_remove(IO_FIRMWARE_DIR, uuid, &error))
+        if (io_firmware_remove(ST_FIRMWARE, uuid, &error))
             g_hash_table_remove(daemon->firmware->entries, uuid);
         break;
     }
@@ -387,7 +385,7 @@ static void sweep(HdDaemon *daemon)
     if (hd_now_ms() - daemon->firmware->swept_ms < SWEEP_MS)
         return;
     daemon->firmware->swept_ms = hd_now_ms();
-    g_autoptr(GPtrArray) uuids = io_firmware_list(IO_FIRMWARE_DIR), keys = keys_of(view);
+    g_autoptr(GPtrArray) uuids = io_firmware_list(ST_FIRMWARE), keys = keys_of(view);
     g_autoptr(GHashTable) referred = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; i < keys->len; i++)
         g_hash_table_add(referred, keys->pdata[i]);

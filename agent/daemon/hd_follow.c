@@ -294,5 +294,5 @@ void hd_follow_disks(HdDaemon *daemon)
     if (!daemon->quorate || (daemon->followed_ms && hd_now_ms() - daemon->followed_ms < FOLLOW_MS))
         return;
     daemon->followed_ms = hd_now_ms();
-    io_libvirt_changed_disks(daemon->libvirt, IO_DEFINITION_STORE_DIR, on_changed, daemon);
+    io_libvirt_changed_disks(daemon->libvirt, ST_DEFINITIONS, on_changed, daemon);
 }

@@ -12,7 +12,6 @@
 #define ASK_MS 30000u
 #define KEEP_MS 60000u
 #define DUMP_MS 600000u /* a guest's memory */
-#define WARDS_PATH IO_DOUBT_RUN_DIR "/" HA_WARDS_FILE
 
 typedef struct {
     HaGuest *guest;
@@ -190,8 +189,7 @@ static void keep_reason(HdGuests *guests, Patient *patient)
 {
     const HaGroup *group = group_of(guests, patient->guest->name);
     gboolean dump = ha_guest_watch_dumps(group);
-    const char *const argv[] = {
-        HD_GUESTS_PROGRAM, "keep", HD_GUESTS_DIR, patient->guest->name, dump ? "dump" : NULL, NULL};
+    const char *const argv[] = {HD_GUESTS_PROGRAM, "keep", ST_GUESTS, patient->guest->name, dump ? "dump" : NULL, NULL};
     patient->asked = TRUE;
     g_free(guests->kept_vm);
     guests->kept_vm = g_strdup(patient->guest->name);
@@ -208,7 +206,7 @@ static void write_wards(HdGuests *guests, const HaReport *report)
         return;
     guests->wards_ms = now_ms;
     g_autofree char *text = ha_guest_watch_wards(config_of(guests), report, now_ms);
-    if (!g_file_set_contents_full(WARDS_PATH, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error))
+    if (!st_file_write(ST_PANICS, text, &error))
         g_warning("cannot tell the resource agent which VMs' kernel panics hactl handles: %s", error->message);
 }
 

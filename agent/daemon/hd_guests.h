@@ -11,7 +11,6 @@
 #include "agent/daemon/hd_daemon.h"
 
 #define HD_GUESTS_PROGRAM "/usr/lib/hactl/hactl-guest"
-#define HD_GUESTS_DIR "/var/lib/hactl/guests"
 
 typedef struct HdGuests HdGuests;
 

@@ -11,7 +11,6 @@
 #include <errno.h>
 #include <glib/gstdio.h>
 
-#define MARKS "/run/hactl/" HA_HANG_MARK_DIR
 #define STEP_MS 1000
 #define LOOK_MS 30000
 #define EARLY_MS                                                                                                       \
@@ -97,7 +96,7 @@ static char *mark_path(const char *vm)
 {
     g_autofree char *id = ha_vm_name_id(vm);
 
-    return g_build_filename(MARKS, id, NULL);
+    return g_build_filename(ST_HUNG, id, NULL);
 }
 
 /* A VM may hang on several pools. */
@@ -121,8 +120,8 @@ static void write_mark(const HdHang *hang, const char *vm)
         return;
     }
     g_autofree char *text = ha_hang_mark_format(&mark);
-    g_mkdir_with_parents(MARKS, 0700); /* if this fails, the next line says why */
-    if (!g_file_set_contents_full(path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error))
+    g_mkdir_with_parents(ST_HUNG, 0700); /* if this fails, the next line says why */
+    if (!st_file_write(path, text, &error))
         g_warning("cannot tell the resource agent that %s hangs: %s", vm, error->message);
 }
 

@@ -110,7 +110,7 @@ static gboolean on_load_overdue(gpointer data)
 {
     HdHistory *history = data;
     history->load_source = 0;
-    g_warning("cannot read the event history yet: the disk that holds " IO_HISTORY_DIR " is not responding");
+    g_warning("cannot read the event history yet: the disk that holds %s is not responding", ST_EVENTS);
     begin(history, ha_history_new());
     return G_SOURCE_REMOVE;
 }

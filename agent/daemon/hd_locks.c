@@ -6,7 +6,6 @@
 #include "agent/io/libvirt/io_firmware.h"
 #include "agent/io/storage/io_lock.h"
 
-#define WATCHED_PATH IO_DOUBT_RUN_DIR "/" HA_LOCK_WATCHED
 #define PERIOD_MS 1000
 #define TESTS_MAX 16u /* at once; each has a process */
 
@@ -105,7 +104,7 @@ static gboolean leader_repeats_starts(const HdDaemon *daemon)
 static gboolean on_period(gpointer data)
 {
     HdLocks *locks = data;
-    io_firmware_vouch(WATCHED_PATH, leader_repeats_starts(locks->daemon));
+    io_firmware_vouch(ST_LOCKS_WATCHED, leader_repeats_starts(locks->daemon));
     follow_config(locks);
     for (guint i = 0; i < locks->watches->len; i++) {
         Watch *watch = locks->watches->pdata[i];
@@ -131,7 +130,7 @@ void hd_locks_free(HdLocks *locks)
 {
     if (!locks)
         return;
-    io_firmware_vouch(WATCHED_PATH, FALSE);
+    io_firmware_vouch(ST_LOCKS_WATCHED, FALSE);
     g_source_remove(locks->source);
     g_ptr_array_unref(locks->watches);
     g_free(locks);

@@ -54,14 +54,8 @@ void hd_places_write(HdDaemon *daemon)
     for (guint i = 0; i < view->config->vms->len; i++)
         add_place(daemon, places, view->config->vms->pdata[i], any_used);
     g_autofree char *text = hk_places_format(places);
-    if (g_strcmp0(text, daemon->places) == 0)
-        return;
-    if (!g_file_set_contents_full(HK_PLACES_PATH, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error)) {
+    if (!st_file_update(ST_PLACES, &daemon->places, text, &error))
         g_warning("cannot tell the libvirt hook where the VMs are running: %s", error->message);
-        return;
-    }
-    g_free(daemon->places);
-    daemon->places = g_steal_pointer(&text);
 }
 
 void hd_places_heard(HdDaemon *daemon)

@@ -6,15 +6,6 @@
 #include "agent/daemon/hd_daemon.h"
 #include "agent/wire/wire_pool.h"
 
-#define POOLS_PATH "/var/lib/hactl/" HA_POOL_KNOWN_FILE
-
-static const char *known_text(HdDaemon *daemon)
-{
-    if (!daemon->pools && !g_file_get_contents(POOLS_PATH, &daemon->pools, NULL, NULL))
-        daemon->pools = g_strdup("");
-    return daemon->pools;
-}
-
 /* ---- this host's devices, for its report ---- */
 
 static gboolean find_named(const HdDaemon *daemon, const char *key, guint *ret_index)
@@ -46,7 +37,7 @@ static HaDeviceMemory recall(HdDaemon *daemon, GHashTable *known, const char *ke
 
 void hd_pools_fill(HdDaemon *daemon, HaReport *report)
 {
-    g_autoptr(GHashTable) known = ha_pool_known_index(known_text(daemon));
+    g_autoptr(GHashTable) known = ha_pool_known_index(st_file_text(ST_POOLS, &daemon->pools));
     g_autoptr(GHashTable) used = ha_pools_used(ha_core_view(daemon->core), report);
     for (guint i = report->storage->len; i-- > 0;) {
         HaReportStorage *storage = report->storage->pdata[i];
@@ -74,14 +65,9 @@ static const HaDevice *own_device(const char *key, gpointer daemon)
 void hd_pools_write(HdDaemon *daemon)
 {
     g_autoptr(GPtrArray) keys = io_storage_keys(daemon->storage);
-    g_autofree char *text = ha_pools_text(ha_core_view(daemon->core), keys, known_text(daemon), own_device, daemon);
+    g_autofree char *text =
+        ha_pools_text(ha_core_view(daemon->core), keys, st_file_text(ST_POOLS, &daemon->pools), own_device, daemon);
     g_autoptr(GError) error = NULL;
-    if (!text || g_str_equal(text, known_text(daemon)))
-        return;
-    if (!g_file_set_contents_full(POOLS_PATH, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error)) {
+    if (text && !st_file_update(ST_POOLS, &daemon->pools, text, &error))
         g_warning("cannot tell the resource agent how to identify the pools: %s", error->message);
-        return;
-    }
-    g_free(daemon->pools);
-    daemon->pools = g_steal_pointer(&text);
 }

@@ -6,8 +6,6 @@
 #include "agent/daemon/hd_daemon.h"
 #include "agent/io/libvirt/io_doubt.h"
 
-#define PATH IO_DOUBT_RUN_DIR "/" HA_REFUSAL_FILE
-
 static void look_at(const HdDaemon *daemon, const char *vm, GString *text)
 {
     const HaView *view = ha_core_view(daemon->core);
@@ -49,7 +47,7 @@ void hd_refused_write(HdDaemon *daemon)
         if (ha_config_find_vm(view->config, vm))
             look_at(daemon, vm, text);
     }
-    if (!g_file_set_contents_full(PATH, text->str, (gssize)text->len, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error))
+    if (!st_file_write(ST_REFUSED, text->str, &error))
         g_warning("cannot tell the resource agent which migrations would fail: %s", error->message);
     g_free(daemon->refused);
     daemon->refused = g_strdup(text->str);

@@ -19,7 +19,7 @@ void hd_report_now(HdDaemon *daemon)
     report->version = g_strdup(HACTL_VERSION);
     report->time_s = hd_now_s();
     report->ipc_buffer_bytes = daemon->ipc_buffer_bytes;
-    gint64 leaving_s = io_leave_since(IO_LEAVE_PATH);
+    gint64 leaving_s = io_leave_since(ST_LEAVING);
     report->leaving_s = leaving_s ? leaving_s + daemon->settings.handover_s : 0;
     report->newest_note = ha_core_newest_note(daemon->core);
     report->history = TRUE;

@@ -27,16 +27,8 @@ void hd_routes_write(HdDaemon *daemon)
         if (address && same_kind(own, address))
             g_string_append_printf(text, "%s %s\n", node, address);
     }
-    if (!daemon->routes && !g_file_get_contents(HK_ROUTES_PATH, &daemon->routes, NULL, NULL)) /* of an earlier hactld */
-        daemon->routes = g_strdup("");
-    if (g_str_equal(text->str, daemon->routes))
-        return;
-    if (!g_file_set_contents_full(HK_ROUTES_PATH, text->str, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, &error)) {
+    if (!st_file_update(ST_ROUTES, &daemon->routes, text->str, &error))
         g_warning(
             "migrations will use the cluster network: cannot pass the migration addresses to the resource agent: %s",
             error->message);
-        return;
-    }
-    g_free(daemon->routes);
-    daemon->routes = g_strdup(text->str);
 }

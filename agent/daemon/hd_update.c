@@ -23,11 +23,11 @@ void hd_update_take(HdDaemon *daemon, const WireUpdateOrder *sent)
         io_update_reboot();
         return;
     }
-    g_autoptr(HaUpdateSaid) said = io_update_read(IO_UPDATE_DIR);
+    g_autoptr(HaUpdateSaid) said = io_update_read(ST_UPDATE);
     if (said && said->order >= order->id)
         return;
-    g_message("updating this host, with output in %s/output", IO_UPDATE_DIR);
-    io_update_begin(IO_UPDATE_DIR, order);
+    g_message("updating this host, with output in %s/output", ST_UPDATE);
+    io_update_begin(ST_UPDATE, order);
     hd_report_soon(daemon);
 }
 
@@ -50,7 +50,7 @@ void hd_update_fill(const HdDaemon *daemon, HaReport *report)
     const HaConfig *config = ha_core_view(daemon->core)->config;
     g_autoptr(HaUpdate) update = config ? ha_update_run_of(config) : NULL;
     gboolean mine = update && g_strcmp0(update->node, daemon->self) == 0;
-    g_autoptr(HaUpdateSaid) said = mine && update->step == HA_UPDATE_INSTALL ? io_update_read(IO_UPDATE_DIR) : NULL;
+    g_autoptr(HaUpdateSaid) said = mine && update->step == HA_UPDATE_INSTALL ? io_update_read(ST_UPDATE) : NULL;
     ha_update_said_fill(said, report);
     if (mine && update->step == HA_UPDATE_BACK && io_storage_looked(daemon->storage) && io_facts_looked(daemon->facts))
         ha_update_said_looked_fill(report);

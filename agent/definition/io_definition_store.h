@@ -10,8 +10,6 @@
 
 #include "agent/definition/io_definition.h"
 
-#define IO_DEFINITION_STORE_DIR "/var/lib/hactl/definitions"
-
 /**
  * io_definition_store_read - read one and verify it, without opening the store: for the resource agent.
  * @dir: the store. A symbolic link as the last component of the file's path is refused.

@@ -26,11 +26,11 @@ static gboolean make_file(const DkPlace *place, const IoImage *image, DkJob *job
 /* It is there. Whatever it holds is gone afterwards. */
 static gboolean take_target(const DkWish *wish, const DkJob *job, GError **error)
 {
-    g_autofree char *scratch = dk_job_run_path(DK_JOB_RUN_DIR, job->vm, "front");
+    g_autofree char *scratch = dk_job_run_path(ST_DISK_RUNS, job->vm, "front");
     g_auto(IoImage) image = {0};
     gboolean blank = wish->overwrite;
 
-    g_mkdir_with_parents(DK_JOB_RUN_DIR, 0700);
+    g_mkdir_with_parents(ST_DISK_RUNS, 0700);
     if (!dk_image_read(dk_job_target(job), &image, error) ||
         !dk_plan_accept(dk_check_size(job->size_bytes, image.size_bytes, job->to), error) ||
         (!blank && !dk_image_is_blank(dk_job_target(job), scratch, &blank, error)))
@@ -55,15 +55,14 @@ static void name_target(const DkPlace *place, DkJob *job)
 
 static gboolean is_free(const DkJob *job, const GPtrArray *own, GError **error)
 {
-    g_autofree char *text = NULL;
+    g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
 
     if (!dk_plan_accept(dk_check_own(own, job->to), error))
         return FALSE;
-    if (!g_file_get_contents(HK_PLACES_PATH, &text, NULL, NULL)) /* hactld has not written it yet */
+    if (!places)
         return dk_plan_accept(
             g_strdup("hactld on this host does not yet know which VMs use which disks; try again in a few seconds"),
             error);
-    g_autoptr(HkPlaces) places = hk_places_parse(text);
     return dk_plan_accept(dk_check_others(places, job->uuid, job->from, job->to), error);
 }
 
@@ -145,7 +144,7 @@ DkJob *dk_begin(const DkWish *wish, GString *remarks, GError **error)
     gboolean prepared = prepare_target(wish, plan, &one->image, job, &why);
     if (prepared)
         label_target(plan, job);
-    if (prepared && dk_job_write(DK_JOB_DIR, job, &why))
+    if (prepared && dk_job_write(ST_DISK_JOBS, job, &why))
         return g_steal_pointer(&job);
     dk_begin_undo(job);
     g_propagate_error(error, g_steal_pointer(&why));
@@ -158,5 +157,5 @@ void dk_begin_undo(const DkJob *job)
 
     if (!dk_file_drop(job, &error))
         g_warning("%s", error->message);
-    dk_job_remove(DK_JOB_DIR, job->vm, job->id);
+    dk_job_remove(ST_DISK_JOBS, job->vm, job->id);
 }

@@ -16,7 +16,7 @@ typedef struct {
 } DkWish;
 
 /**
- * dk_begin - check, make the target and note the job (DK_JOB_DIR).
+ * dk_begin - check, make the target and note the job (ST_DISK_JOBS).
  * @remarks: sentences that the admin should know are appended, a line each.
  * Returns: (transfer full); NULL with DK_JOB_ERROR.
  */

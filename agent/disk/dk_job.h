@@ -11,9 +11,6 @@
 
 #include "agent/disk/dk_image.h"
 
-#define DK_JOB_DIR "/var/lib/hactl/disks"
-#define DK_JOB_RUN_DIR "/run/hactl/disks" /* ID.cancel, ID.progress, ID.end: this boot's alone */
-
 #define DK_JOB_UNKNOWN_ORDER "hactld there does not know this order" /* every version answers so */
 
 #define DK_JOB_ERROR dk_job_error_quark()

@@ -8,6 +8,7 @@
 #include "agent/definition/io_definition_disk.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/definition/io_local_images.h"
+#include "agent/state/st_file.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>
@@ -17,14 +18,13 @@
  */
 static GPtrArray *notes_of(const char *vm)
 {
-    g_autofree char *parent = g_path_get_dirname(IO_DEFINITION_STORE_DIR), *id = ha_vm_name_id(vm);
-    g_autofree char *dir = g_build_filename(parent, HA_CARRY_DIR, NULL), *prefix = g_strconcat(id, ":", NULL);
-    g_autoptr(GDir) open = g_dir_open(dir, 0, NULL);
+    g_autofree char *id = ha_vm_name_id(vm), *prefix = g_strconcat(id, ":", NULL);
+    g_autoptr(GDir) open = g_dir_open(ST_CARRIED, 0, NULL);
     GPtrArray *paths = g_ptr_array_new_with_free_func(g_free);
 
     for (const char *name = open ? g_dir_read_name(open) : NULL; name; name = g_dir_read_name(open))
         if (g_str_has_prefix(name, prefix) && !strstr(name, ":stays:"))
-            g_ptr_array_add(paths, g_build_filename(dir, name, NULL));
+            g_ptr_array_add(paths, g_build_filename(ST_CARRIED, name, NULL));
     return paths;
 }
 

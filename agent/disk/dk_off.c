@@ -8,6 +8,7 @@
 #include "agent/disk/dk_local.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/definition/io_mount.h"
+#include "agent/state/st_file.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -135,7 +136,7 @@ static gboolean compare(DkRun *run)
 /* The leader records it only for a VM that runs. */
 static gboolean record_host(const DkJob *job, const char *hash, GError **error)
 {
-    g_autofree char *xml = io_definition_store_read(IO_DEFINITION_STORE_DIR, hash, NULL, error);
+    g_autofree char *xml = io_definition_store_read(ST_DEFINITIONS, hash, NULL, error);
     g_autofree char *record =
         xml && job->made && !io_mount_is_shared(job->to_path) ? dk_local_record(job->node, xml, NULL) : NULL;
 

@@ -70,7 +70,7 @@ const char *dk_plan_format(const DkPlan *plan, const DkDisk *disk)
 static gboolean none_yet(const char *vm, GError **error)
 {
     g_autoptr(GError) why = NULL;
-    g_autoptr(DkJob) job = dk_job_read(DK_JOB_DIR, vm, &why);
+    g_autoptr(DkJob) job = dk_job_read(ST_DISK_JOBS, vm, &why);
 
     if (why) {
         g_propagate_error(error, g_steal_pointer(&why));
@@ -92,7 +92,7 @@ static gboolean look_at_vm(Planner *planner, const char *name, GError **error)
 
     if (!dk_cib_read(name, &next, error))
         return FALSE;
-    plan->xml = io_definition_store_read(IO_DEFINITION_STORE_DIR, next.definition, NULL, error);
+    plan->xml = io_definition_store_read(ST_DEFINITIONS, next.definition, NULL, error);
     g_autoptr(MigDomain) domain = plan->xml ? mig_domain_parse(plan->xml, strlen(plan->xml), error) : NULL;
     if (domain == NULL)
         return FALSE;

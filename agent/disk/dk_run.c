@@ -7,6 +7,7 @@
 #include "agent/disk/dk_image.h"
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_store.h"
+#include "agent/state/st_file.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
@@ -20,7 +21,7 @@
 
 gboolean dk_run_cancelled(const DkRun *run)
 {
-    g_autofree char *path = dk_job_run_path(DK_JOB_RUN_DIR, run->job->vm, "cancel"), *id = NULL;
+    g_autofree char *path = dk_job_run_path(ST_DISK_RUNS, run->job->vm, "cancel"), *id = NULL;
 
     return g_atomic_int_get(run->outside->stop) ||
            (g_file_get_contents(path, &id, NULL, NULL) && strcmp(id, run->job->id) == 0);
@@ -51,7 +52,7 @@ static void tell(DkRun *run, DkStateKind kind)
 {
     run->state.kind = kind;
     run->state.in_step = run->job->in_step;
-    dk_state_write(DK_JOB_RUN_DIR, run->job->vm, &run->state);
+    dk_state_write(ST_DISK_RUNS, run->job->vm, &run->state);
 }
 
 void dk_run_wait(DkRun *run, GError *error)
@@ -66,12 +67,12 @@ void dk_run_wait(DkRun *run, GError *error)
 
 gboolean dk_run_note(DkRun *run, GError **error)
 {
-    return dk_job_write(DK_JOB_DIR, run->job, error);
+    return dk_job_write(ST_DISK_JOBS, run->job, error);
 }
 
 static char *definition_of(const DkNext *next, GError **error)
 {
-    return io_definition_store_read(IO_DEFINITION_STORE_DIR, next->definition, NULL, error);
+    return io_definition_store_read(ST_DEFINITIONS, next->definition, NULL, error);
 }
 
 DkAt dk_run_next(DkRun *run, DkNext *ret_next)
@@ -132,7 +133,7 @@ static gboolean clear_up(DkRun *run, gboolean moved, GError **error)
 /* Without hactld here nobody can be told: it will be back. Who ends before that leaves the job to the next. */
 static void forget(const DkRun *run)
 {
-    g_autofree char *cancel = dk_job_run_path(DK_JOB_RUN_DIR, run->job->vm, "cancel");
+    g_autofree char *cancel = dk_job_run_path(ST_DISK_RUNS, run->job->vm, "cancel");
 
     while (!run->outside->forget(run->job, &run->state)) {
         if (g_atomic_int_get(run->outside->stop))
@@ -140,7 +141,7 @@ static void forget(const DkRun *run)
         g_usleep(FORGET_MS * 1000);
     }
     g_unlink(cancel);
-    dk_job_remove(DK_JOB_DIR, run->job->vm, run->job->id);
+    dk_job_remove(ST_DISK_JOBS, run->job->vm, run->job->id);
 }
 
 gboolean dk_run_end(DkRun *run, gboolean moved)
@@ -331,13 +332,13 @@ static gboolean live_step(DkRun *run)
 
 gboolean dk_run(const char *vm, const DkRunOutside *outside, GError **error)
 {
-    int lock = dk_job_lock(DK_JOB_RUN_DIR, vm);
+    int lock = dk_job_lock(ST_DISK_RUNS, vm);
     g_autoptr(GError) why = NULL;
     DkRun run = {.outside = outside, .begun_us = g_get_monotonic_time()};
 
     if (lock < 0)
         return TRUE;
-    run.job = dk_job_read(DK_JOB_DIR, vm, &why);
+    run.job = dk_job_read(ST_DISK_JOBS, vm, &why);
     if (run.job) {
         run.state.id = g_strdup(run.job->id);
         while (!(run.job->off ? dk_off_step(&run) : live_step(&run)))

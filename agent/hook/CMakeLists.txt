@@ -1,6 +1,6 @@
 # What libvirt calls before a start. It needs no shared library beyond GLib's and libxml2: it runs in milliseconds, whatever hangs
 # beside it (unit.hook.slim).
-add_library(ha_hook STATIC hk_domain.c ../state/hk_places.c ../state/hk_routes.c hk_rule.c)
+add_library(ha_hook STATIC hk_domain.c hk_rule.c)
 target_link_libraries(ha_hook PUBLIC ha_definition ha_core PkgConfig::GLIB)
 
 add_executable(hactl-hook hk_main.c)

@@ -19,7 +19,6 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#define SOCKET_PATH "/run/hactl/hactld.sock"
 #define LIMIT_S 1u /* a disk that hangs must not hold up a start for longer */
 
 static const char *path_of(const char *variable, const char *usual)
@@ -33,7 +32,7 @@ static char *ticket_of(const char *vm)
 {
     g_autofree char *id = ha_vm_name_check(vm) ? ha_vm_name_id(vm) : NULL;
 
-    return id ? g_build_filename(path_of("HACTL_START_DIR", HK_TICKET_DIR), id, NULL) : NULL;
+    return id ? g_build_filename(path_of("HACTL_START_DIR", ST_TICKETS), id, NULL) : NULL;
 }
 
 /* @keep: the start itself comes after this, and takes it. */
@@ -80,7 +79,7 @@ static gboolean hactld_runs(void)
     struct sockaddr_un address = {.sun_family = AF_UNIX};
     int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 
-    g_strlcpy(address.sun_path, path_of("HACTL_SOCKET", SOCKET_PATH), sizeof address.sun_path);
+    g_strlcpy(address.sun_path, path_of("HACTL_SOCKET", ST_SOCKET), sizeof address.sun_path);
     gboolean away = fd >= 0 && connect(fd, (struct sockaddr *)&address, sizeof address) < 0 &&
                     (errno == ENOENT || errno == ECONNREFUSED);
     if (fd >= 0)
@@ -90,11 +89,11 @@ static gboolean hactld_runs(void)
 
 static char *judge(const char *name, const char *xml, gboolean restore)
 {
-    g_autofree char *boot = hk_places_boot(), *text = NULL;
+    g_autofree char *boot = hk_places_boot();
+    g_autoptr(HkPlaces) places = hk_places_read(path_of("HACTL_PLACES", ST_PLACES));
 
-    if (!g_file_get_contents(path_of("HACTL_PLACES", HK_PLACES_PATH), &text, NULL, NULL))
+    if (!places)
         return NULL;
-    g_autoptr(HkPlaces) places = hk_places_parse(text);
     g_autoptr(HkDomain) domain = hk_domain_read(name, xml);
     return restore ? hk_rule_restore(places, domain) : hk_rule_refusal(places, hactld_runs(), boot, domain);
 }
@@ -120,7 +119,7 @@ int main(int argc, char **argv)
     g_autofree char *refusal = judge(argv[1], xml, restore);
     if (refusal == NULL)
         return 0;
-    (void)g_mkdir_with_parents(path_of("HACTL_START_DIR", HK_TICKET_DIR), 0700); /* where the text sends the admin */
+    (void)g_mkdir_with_parents(path_of("HACTL_START_DIR", ST_TICKETS), 0700); /* where the text sends the admin */
     fprintf(stderr, "%s\n", refusal);
     return 1;
 }

@@ -41,9 +41,9 @@ static char *refuse(const HkDomain *domain, const HkPlace *place, const char *of
     g_autofree char *id = ha_vm_name_id(domain->name);
 
     return g_strdup_printf(
-        "hactl: %s. Instead, %s. Only if you are certain that %s is not running anywhere, run 'touch " HK_TICKET_DIR
-        "/%s' and start the domain again",
-        offence, instead, place->vm, id);
+        "hactl: %s. Instead, %s. Only if you are certain that %s is not running anywhere, run 'touch %s/%s' and start "
+        "the domain again",
+        offence, instead, place->vm, ST_TICKETS, id);
 }
 
 /* Returns: (transfer full) nullable: why this one would be another copy of the place's VM. */
@@ -148,7 +148,7 @@ char *hk_rule_restore(const HkPlaces *places, const HkDomain *domain)
     return g_strdup_printf("hactl: %s is managed by the cluster, which boots a saved VM from scratch: its disks may "
                            "have changed since the save, and restoring the old memory would corrupt them. Instead, run "
                            "'virsh managedsave-remove %s' (or delete the save file), then 'hactl vm start %s'. Only if "
-                           "you are certain that the VM has not run since it was saved, run 'touch " HK_TICKET_DIR
-                           "/%s' and restore it again",
-        place->vm, vm, vm, id);
+                           "you are certain that the VM has not run since it was saved, run 'touch %s/%s' and "
+                           "restore it again",
+        place->vm, vm, vm, ST_TICKETS, id);
 }

@@ -28,7 +28,7 @@ set(HA_DEFINITION_SOURCES ${HA_IO_SOURCES})
 list(FILTER HA_DEFINITION_SOURCES INCLUDE REGEX "/io_(age|definition.*|conf|device.*|firmware|checkpoints|image|local_images|child|cib_xml|lock|look|owner|storage_way|mount.*|notifier|pages)\\.c$")
 list(REMOVE_ITEM HA_IO_SOURCES ${HA_DEFINITION_SOURCES})
 add_library(ha_definition STATIC ${HA_DEFINITION_SOURCES})
-target_link_libraries(ha_definition PUBLIC ha_run ha_user ha_xml ha_core PkgConfig::GLIB PkgConfig::GIO PkgConfig::JSON PkgConfig::LIBXML PkgConfig::LIBVIRT)
+target_link_libraries(ha_definition PUBLIC ha_state ha_run ha_user ha_xml ha_core PkgConfig::GLIB PkgConfig::GIO PkgConfig::JSON PkgConfig::LIBXML PkgConfig::LIBVIRT)
 
 add_library(ha_io STATIC ${HA_IO_SOURCES})
 string(REGEX MATCH "^[0-9]+" HA_PACEMAKER_MAJOR "${PACEMAKER_CIB_pacemaker_VERSION}")

@@ -13,7 +13,6 @@
 
 #include <sys/types.h>
 
-#define IO_CONTROL_PATH "/run/hactl/hactld.sock"
 #define IO_CONTROL_CLIENTS_MAX 64u
 #define IO_CONTROL_OUTPUT_MAX (4u * 1024u * 1024u) /* bytes waiting for one client; a single frame may be larger */
 

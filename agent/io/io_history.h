@@ -11,7 +11,6 @@
 
 #include "agent/core/model/ha_history.h"
 
-#define IO_HISTORY_DIR "/var/lib/hactl/events"
 #define IO_HISTORY_BYTES_MAX (16u * 1024u * 1024u)
 #define IO_HISTORY_AGE_S (366 * 86400)
 #define IO_HISTORY_UNSAVED_MAX 8192u

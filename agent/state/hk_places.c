@@ -137,6 +137,13 @@ HkPlaces *hk_places_parse(const char *text)
     return places;
 }
 
+HkPlaces *hk_places_read(const char *path)
+{
+    g_autofree char *text = st_file_read(path);
+
+    return text ? hk_places_parse(text) : NULL;
+}
+
 char *hk_places_boot(void)
 {
     char *text = NULL;

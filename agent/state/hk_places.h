@@ -6,9 +6,7 @@
 #ifndef HK_PLACES_H
 #define HK_PLACES_H
 
-#include <glib.h>
-
-#define HK_PLACES_PATH "/var/lib/hactl/places"
+#include "agent/state/st_file.h"
 
 typedef enum {
     HK_PLACE_HERE,
@@ -44,6 +42,8 @@ const HkPlace *hk_places_find(const HkPlaces *places, const char *uuid);
  * read is passed over. */
 char *hk_places_format(const HkPlaces *places);
 HkPlaces *hk_places_parse(const char *text);
+/** hk_places_read - @path: normally ST_PLACES. Returns: (transfer full); NULL if hactld has not written it yet. */
+HkPlaces *hk_places_read(const char *path);
 
 /** hk_places_boot - the present boot's id. Returns: (transfer full), never NULL. */
 char *hk_places_boot(void);

@@ -4,10 +4,7 @@
 #ifndef HK_ROUTES_H
 #define HK_ROUTES_H
 
-#include <glib.h>
-
-#define HK_ROUTES_PATH "/run/hactl/routes"
-#define HK_ROUTES_NAME "routes"
+#include "agent/state/st_file.h"
 
 /** hk_routes_find - @text: nullable: the file's. Returns: (transfer full); NULL: none is known. */
 char *hk_routes_find(const char *text, const char *node);

@@ -9,7 +9,6 @@
 #ifndef HK_TICKET_H
 #define HK_TICKET_H
 
-#define HK_TICKET_DIR "/run/hactl/start"
 #define HK_TICKET_S 120 /* it counts for so long */
 
 #endif

@@ -7,6 +7,7 @@
 #include "agent/definition/io_definition_store.h"
 #include "agent/base/io_run.h"
 #include "agent/io/libvirt/io_firmware.h"
+#include "agent/state/st_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -21,7 +22,7 @@
 
 /* Nothing else is ever taken out of an archive. The certificate authorities come with the invitation. */
 static const char *const places[] = {
-    "/etc/hactl", "/etc/libvirt/secrets", "/var/lib/pacemaker/lrm/secrets", IO_DEFINITION_STORE_DIR, IO_FIRMWARE_DIR};
+    "/etc/hactl", "/etc/libvirt/secrets", "/var/lib/pacemaker/lrm/secrets", ST_DEFINITIONS, ST_FIRMWARE};
 
 static gboolean fail(const char *path, const char *what, GError **error)
 {

@@ -2,6 +2,7 @@
 #include "agent/cli/verbs/cli_disk.h"
 
 #include "agent/cli/setup/cli_setup.h"
+#include "agent/state/st_file.h"
 
 #include <string.h>
 
@@ -28,7 +29,7 @@ GPtrArray *cli_disk_jobs(const char *what, GError **error)
     g_autoptr(GPtrArray) jobs = g_ptr_array_new_with_free_func((GDestroyNotify)dk_job_free);
     const char *words[] = {"next", "", NULL};
     if (cli_setup_root(what, NULL)) /* root reads the records itself, also while hactld is stopped */
-        return dk_job_list(DK_JOB_DIR);
+        return dk_job_list(ST_DISK_JOBS);
     for (;;) {
         g_autoptr(WireResult) result = cli_disk_order(NULL, words, what, error);
         if (!result)

@@ -9,6 +9,7 @@
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/base/io_run.h"
+#include "agent/state/st_file.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -35,9 +36,8 @@ static gboolean has_definitions(const Hactl__View *view, GError **error)
 {
     for (gsize i = 0; i < view->n_vms; i++) {
         const Hactl__ViewVm *vm = view->vms[i];
-        g_autofree char *xml = vm->managed && vm->definition
-                                   ? io_definition_store_read(IO_DEFINITION_STORE_DIR, vm->definition, NULL, NULL)
-                                   : NULL;
+        g_autofree char *xml =
+            vm->managed && vm->definition ? io_definition_store_read(ST_DEFINITIONS, vm->definition, NULL, NULL) : NULL;
         if (!vm->managed || xml)
             continue;
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,

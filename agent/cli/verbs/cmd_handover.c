@@ -11,6 +11,7 @@
 #include "agent/core/ha_core.h"
 #include "agent/io/host/io_leave.h"
 #include "agent/io/libvirt/io_off.h"
+#include "agent/state/st_file.h"
 
 #define LOOK_MS 1000u
 #define SAY_MS 10000
@@ -93,7 +94,7 @@ static gint64 left_ms(const Hactl__View *view)
 /* Returns: how many guests were asked. Those that run when the time is over are cut off with the host. */
 static guint ask_guests(const Hactl__View *view)
 {
-    g_autoptr(IoOff) off = io_off_new(IO_OFF_DIR, IO_AGENT_PATH);
+    g_autoptr(IoOff) off = io_off_new(ST_OFF, IO_AGENT_PATH);
     gint64 time_ms = left_ms(view);
     guint n = 0;
     for (gsize i = 0; time_ms > 0 && i < view->n_vms; i++) {
@@ -127,7 +128,7 @@ static CliExit cmd_handover(CliRun *run, GError **error)
 {
     guint vms = 0;
     (void)run;
-    if (!io_leave_begin(IO_LEAVE_PATH, error)) {
+    if (!io_leave_begin(ST_LEAVING, error)) {
         g_prefix_error(error, "handover: cannot notify the cluster (start hactld, or continue without a handover): ");
         return CLI_EXIT_FAILED;
     }

@@ -9,6 +9,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/base/io_xml.h"
+#include "agent/state/st_file.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>
@@ -16,7 +17,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#define DIR "/var/lib/hactl/import"
 #define SETTLE_S 60
 
 /* ---- the CIB as it was before, kept until everything is done: whoever was interrupted goes on ---- */
@@ -24,13 +24,13 @@
 static char *record_path(const char *resource)
 {
     g_autofree char *file = g_strconcat(resource, ".xml", NULL);
-    return g_build_filename(DIR, file, NULL);
+    return g_build_filename(ST_IMPORT, file, NULL);
 }
 
 static gboolean record(const CliImport *import, xmlDoc *before, GError **error)
 {
     g_autofree char *path = record_path(import->resource);
-    if (g_mkdir_with_parents(DIR, 0700) == 0 && xmlSaveFile(path, before) > 0)
+    if (g_mkdir_with_parents(ST_IMPORT, 0700) == 0 && xmlSaveFile(path, before) > 0)
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot write %s: %s; nothing was changed", path, g_strerror(errno));
     return FALSE;
@@ -190,7 +190,7 @@ static void print_json(const CliRun *run, const GPtrArray *imports)
 /* Those that were begun and not ended, whatever was asked for. */
 static void add_resumed(GPtrArray *imports, const Hactl__View *view, const CliRun *run)
 {
-    g_autoptr(GDir) dir = g_dir_open(DIR, 0, NULL);
+    g_autoptr(GDir) dir = g_dir_open(ST_IMPORT, 0, NULL);
     for (const char *file; dir && (file = g_dir_read_name(dir));) {
         g_autofree char *name = g_strndup(file, strcspn(file, "."));
         char *names[] = {name, NULL};

@@ -9,8 +9,6 @@
 
 #define HA_CARRY_WORD "disks=copy"
 
-#define HA_CARRY_DIR "carried" /* beside the definitions: the records of such moves (ra_carry_mark.h) */
-
 /** ha_carry_room - how much a copy of any kind may write to a file system. A twentieth is kept for the VMs there. */
 guint64 ha_carry_room(guint64 free_bytes, guint64 total_bytes);
 

@@ -12,7 +12,7 @@
 #include "agent/core/model/ha_config.h"
 #include "agent/core/model/ha_report.h"
 
-#define HA_WARDS_FILE "panics" /* below /run/hactl: "at MS", then a VM a line */
+/* The file `panics`: "at MS", then one line for each VM. */
 #define HA_WARDS_EVERY_MS 10000
 #define HA_WARDS_OLD_MS 30000
 

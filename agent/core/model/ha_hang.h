@@ -37,7 +37,6 @@ gint64 ha_hang_delay_ms(const HaConfig *config, const HaConfigVm *vm);
 
 /* ---- what hactld tells the resource agent: the file RUN_DIR/hung/ID, rewritten every second ---- */
 
-#define HA_HANG_MARK_DIR "hung"
 #define HA_HANG_MARK_VALID_MS 15000 /* a mark that hactld has not renewed for this long says nothing */
 
 typedef struct {

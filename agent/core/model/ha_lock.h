@@ -14,9 +14,8 @@
 
 #define HA_LOCK_FACT "image-lock"
 
-/* A file in /run/hactl that tells the resource agent that a refused start will be repeated: hactld touches it every
+/* The file locks-watched tells the resource agent that a refused start will be repeated: hactld touches it every
  * second, as long as there is a leader whose release does that. */
-#define HA_LOCK_WATCHED "locks-watched"
 #define HA_LOCK_WATCHED_S 3 /* an older file was left by a hactld that has died, or hangs */
 
 /* The numbers are on the wire. */

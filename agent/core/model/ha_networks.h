@@ -14,7 +14,6 @@
 
 #define HA_NETWORKS_PROPERTY "hactl-networks-" /* the name of its property begins so */
 #define HA_NETWORKS_NAMES_MAX 256u             /* of one host */
-#define HA_NETWORKS_FILE "networks"            /* below /var/lib/hactl, for the resource agent: a line a host */
 
 typedef struct {
     char *node;       /* first: sorted by it */

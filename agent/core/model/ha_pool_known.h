@@ -8,8 +8,6 @@
 
 #include "agent/core/model/ha_report.h"
 
-#define HA_POOL_KNOWN_FILE "pools" /* beside the definitions' directory */
-
 /** ha_pool_known_add - one line more. @right: as of ha_pool_fault_right. */
 void ha_pool_known_add(GString *text, const HaReportStorage *right);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * ha_pools - what a host remembers of the cluster's storage, for its resource agent and for the day when the others are
- * gone: the text of HA_POOL_KNOWN_FILE (ha_pool_known.h, ha_device.h). Pure.
+ * gone: the text of the file `pools` (ha_pool_known.h, ha_device.h). Pure.
  */
 #ifndef HA_POOLS_H
 #define HA_POOLS_H

@@ -10,7 +10,6 @@
 
 #include <glib.h>
 
-#define HA_REFUSAL_FILE "refused" /* below /run/hactl */
 #define HA_REFUSAL_EVERY_MS 10000 /* it is written anew */
 #define HA_REFUSAL_OLD_MS 30000   /* and believed for so long */
 

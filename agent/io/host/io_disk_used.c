@@ -30,11 +30,10 @@ void io_disk_used_find(const HkPlaces *places, const GPtrArray *uses, GPtrArray 
 
 void io_disk_used_look(GPtrArray *facts)
 {
-    g_autofree char *text = NULL;
+    g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
 
-    if (!g_file_get_contents(HK_PLACES_PATH, &text, NULL, NULL)) /* hactld has not written it yet */
+    if (!places)
         return;
-    g_autoptr(HkPlaces) places = hk_places_parse(text);
     g_autoptr(GPtrArray) uses = io_mount_uses("");
     io_disk_used_find(places, uses, facts);
 }

@@ -8,8 +8,6 @@
 
 #include <glib.h>
 
-#define IO_LEAVE_PATH "/run/hactl/leaving"
-
 /** io_leave_begin - from now on; a beginning that is on record stays. Returns: FALSE and @error. */
 gboolean io_leave_begin(const char *path, GError **error);
 

@@ -118,11 +118,10 @@ void io_local_disk_look(GPtrArray *facts)
 
 void io_local_disk_look_images(GPtrArray *facts)
 {
-    g_autofree char *text = NULL;
+    g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
 
-    if (!g_file_get_contents(HK_PLACES_PATH, &text, NULL, NULL)) /* hactld has not written it yet */
+    if (!places)
         return;
-    g_autoptr(HkPlaces) places = hk_places_parse(text);
     for (guint i = 0; i < places->vms->len; i++) {
         const HkPlace *place = places->vms->pdata[i];
         g_autofree char *images = place->kind == HK_PLACE_HERE ? io_local_images_list(place->disks, NULL) : NULL;

@@ -279,11 +279,10 @@ static void add_dir(GPtrArray *dirs, const char *path)
 /* @paths: folders of images. @kernels: block devices, by the kernel's names. */
 static void find_disks(GPtrArray *paths, GPtrArray *kernels)
 {
-    g_autofree char *text = NULL;
+    g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
 
-    if (!g_file_get_contents(HK_PLACES_PATH, &text, NULL, NULL))
+    if (!places)
         return;
-    g_autoptr(HkPlaces) places = hk_places_parse(text);
     for (guint i = 0; i < places->vms->len; i++) {
         const HkPlace *place = places->vms->pdata[i];
         for (guint j = 0; j < place->disks->len; j++) {

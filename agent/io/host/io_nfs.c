@@ -122,12 +122,10 @@ void io_nfs_find(const HkPlaces *places, const char *mountstats, GPtrArray *fact
 
 void io_nfs_look(GPtrArray *facts)
 {
-    g_autofree char *text = NULL, *mountstats = NULL;
+    g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
+    g_autofree char *mountstats = NULL;
 
     /* Until hactld has written the places, no VM's disks are known. */
-    if (!g_file_get_contents(HK_PLACES_PATH, &text, NULL, NULL) ||
-        !g_file_get_contents(MOUNTSTATS, &mountstats, NULL, NULL))
-        return;
-    g_autoptr(HkPlaces) places = hk_places_parse(text);
-    io_nfs_find(places, mountstats, facts);
+    if (places && g_file_get_contents(MOUNTSTATS, &mountstats, NULL, NULL))
+        io_nfs_find(places, mountstats, facts);
 }

@@ -127,8 +127,7 @@ void io_ports_knock(IoPortKnock *knocks, guint n, guint16 port, guint timeout_ms
 static char *host_of(const HaConf *conf, const IoCmapNode *node)
 {
     const char *uri = ha_conf_text(conf, HA_CONF_MIGRATION_URI);
-    g_autofree char *routes = NULL;
-    g_file_get_contents(HK_ROUTES_PATH, &routes, NULL, NULL);
+    g_autofree char *routes = st_file_read(ST_ROUTES);
     char *route = hk_routes_find(routes, node->name);
     if (route)
         return route;

@@ -9,8 +9,6 @@
 #include "agent/core/ha_core.h"
 #include "agent/core/model/ha_update_said.h"
 
-#define IO_UPDATE_DIR "/var/lib/hactl/update"
-
 /** io_update_read - what is known of the last one. Returns: (transfer full); NULL: there was none. */
 HaUpdateSaid *io_update_read(const char *dir);
 

@@ -3,6 +3,7 @@
 
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/migrate/mig_qemu.h"
+#include "agent/state/st_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -50,15 +51,15 @@ void io_doubt_free(IoDoubt *doubt)
 
 static char *file_of(const IoDoubt *doubt, const char *directory, const char *vm)
 {
-    g_autofree char *id = ha_vm_name_id(vm);
+    g_autofree char *dir = st_file_below(doubt->run_dir, directory), *id = ha_vm_name_id(vm);
 
-    return g_build_filename(doubt->run_dir, directory, id, NULL);
+    return g_build_filename(dir, id, NULL);
 }
 
 /* Whoever migrates or settles a VM has its file locked. */
 static gboolean is_busy(const IoDoubt *doubt, const char *vm)
 {
-    g_autofree char *path = file_of(doubt, "settle", vm);
+    g_autofree char *path = file_of(doubt, ST_SETTLE, vm);
     int fd = open(path, O_RDWR | O_CLOEXEC);
     gboolean busy = fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) < 0 && errno == EWOULDBLOCK;
 
@@ -69,7 +70,7 @@ static gboolean is_busy(const IoDoubt *doubt, const char *vm)
 
 char *io_doubt_target(const IoDoubt *doubt, const char *vm)
 {
-    g_autofree char *path = file_of(doubt, "moves", vm);
+    g_autofree char *path = file_of(doubt, ST_MOVES, vm);
     char *text = NULL;
 
     if (!g_file_get_contents(path, &text, NULL, NULL))
@@ -91,7 +92,7 @@ char *io_doubt_held(const IoDoubt *doubt, const char *vm)
 
 void io_doubt_leaves(IoDoubt *doubt, const char *vm, const char *node)
 {
-    g_autofree char *path = file_of(doubt, "moves", vm), *dir = g_path_get_dirname(path);
+    g_autofree char *path = file_of(doubt, ST_MOVES, vm), *dir = g_path_get_dirname(path);
     g_autofree char *text = g_strconcat(node, "\n", NULL), *known = io_doubt_target(doubt, vm);
     g_autoptr(GError) error = NULL;
 
@@ -104,7 +105,7 @@ void io_doubt_leaves(IoDoubt *doubt, const char *vm, const char *node)
 
 void io_doubt_over(IoDoubt *doubt, const char *vm)
 {
-    g_autofree char *path = file_of(doubt, "moves", vm);
+    g_autofree char *path = file_of(doubt, ST_MOVES, vm);
 
     if (g_file_test(path, G_FILE_TEST_EXISTS) && !is_busy(doubt, vm))
         g_unlink(path);

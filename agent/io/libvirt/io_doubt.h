@@ -8,7 +8,6 @@
 
 #include "agent/io/libvirt/io_agent.h"
 
-#define IO_DOUBT_RUN_DIR "/run/hactl"
 #define IO_DOUBT_AGENTS_MAX 16u /* at once; the others are settled when it is their turn */
 
 typedef struct IoDoubt IoDoubt;

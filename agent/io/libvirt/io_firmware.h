@@ -12,8 +12,6 @@
 #include "agent/core/model/ha_firmware.h"
 #include "agent/core/model/ha_needs.h"
 
-#define IO_FIRMWARE_DIR "/var/lib/hactl/firmware"
-#define IO_FIRMWARE_VOUCH "firmware-current"       /* in /run/hactl */
 #define IO_FIRMWARE_FILE_MAX (16u * 1024u * 1024u) /* a file of it: OVMF's variables have half a MiB */
 
 #define IO_FIRMWARE_ERROR io_firmware_error_quark()

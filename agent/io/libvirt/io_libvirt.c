@@ -7,6 +7,7 @@
 #include "agent/io/libvirt/io_libvirt_event.h"
 #include "agent/io/libvirt/io_libvirt_private.h"
 #include "agent/io/libvirt/io_libvirt_sample.h"
+#include "agent/state/st_file.h"
 
 #include <string.h>
 
@@ -21,7 +22,7 @@ void io_libvirt_options_init(IoLibvirtOptions *options)
     const char *uri = g_getenv(IO_LIBVIRT_URI_ENV);
 
     *options = (IoLibvirtOptions){.uri = uri && *uri ? uri : IO_LIBVIRT_URI,
-        .cancel_dir = IO_LIBVIRT_CANCEL_DIR,
+        .cancel_dir = ST_CANCEL,
         .sample_ms = 2000,
         .deadline_ms = 5000};
 }

@@ -16,7 +16,6 @@
 
 #define IO_LIBVIRT_URI "qemu:///system"
 #define IO_LIBVIRT_URI_ENV "HACTL_LIBVIRT_URI" /* outranks the default: tests and rehearsals */
-#define IO_LIBVIRT_CANCEL_DIR "/run/hactl/cancel"
 #define IO_LIBVIRT_STUCK_MAX 4u /* threads left behind in calls that never returned; at that many, no new ones */
 
 #define IO_LIBVIRT_ENDS_S 60 /* a VM that ended by itself is reported for so long */

@@ -11,7 +11,6 @@
 
 #include "agent/io/libvirt/io_agent.h"
 
-#define IO_OFF_DIR "/run/hactl/off"
 #define IO_OFF_AGENTS_MAX 64u /* at once; the others are asked when it is their turn */
 
 typedef struct IoOff IoOff;

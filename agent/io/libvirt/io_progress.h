@@ -11,7 +11,6 @@
 
 #include "agent/core/model/ha_report.h"
 
-#define IO_PROGRESS_PATH "/run/hactl/progress.sock"
 #define IO_PROGRESS_LINE_MAX 2048u
 #define IO_PROGRESS_VMS_MAX 1024u
 #define IO_PROGRESS_KEEP_MS 5000    /* after done */

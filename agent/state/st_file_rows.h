@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * st_file_rows - every file and directory that hactl keeps on a host: ROW(PATH, DIRECTORY, NAME, WRITER, READERS,
+ * LIFETIME). "agent" is the resource agent. docs/internals/architecture.md adds what each one contains.
+ *
+ * Names and formats are fixed: during an upgrade, the writer and the readers can be of different versions.
+ */
+ROW(ST_DEFINITIONS, ST_LIB, "definitions", "hactld", "agent, hactl", "a month after the last use")
+ROW(ST_FIRMWARE, ST_LIB, "firmware", "hactld", "agent, hactl", "a month after the last use")
+ROW(ST_EVENTS, ST_LIB, "events", "hactld", "hactld", "a year")
+ROW(ST_PLACES, ST_LIB, "places", "hactld", "hook, agent, hactl", "until replaced")
+ROW(ST_POOLS, ST_LIB, "pools", "hactld", "agent", "until replaced")
+ROW(ST_NETWORKS, ST_LIB, "networks", "hactld", "agent", "until replaced")
+ROW(ST_SENSORS, ST_LIB, "sensors", "hactld", "hactld", "until replaced")
+ROW(ST_GUESTS, ST_LIB, "guests", "hactl-guest", "admins", "until replaced")
+ROW(ST_UPDATE, ST_LIB, "update", "host-update", "hactld", "until the next update")
+ROW(ST_DISK_JOBS, ST_LIB, "disks", "hactl, hactld", "hactl, hactld", "one storage move")
+ROW(ST_CARRIED, ST_LIB, "carried", "agent", "agent, hactl", "until the old copy is deleted")
+ROW(ST_ARRIVED, ST_LIB, "arrived", "agent", "agent", "until replaced")
+ROW(ST_IMPORT, ST_LIB, "import", "hactl", "hactl", "until removed")
+
+ROW(ST_SOCKET, ST_RUN, "hactld.sock", "hactld", "hactl, hook", "while hactld runs")
+ROW(ST_OPERATE_SOCKET, ST_RUN, "operate.sock", "hactld", "hactl", "while hactld runs")
+ROW(ST_VIEW_SOCKET, ST_RUN, "view.sock", "hactld", "hactl", "while hactld runs")
+ROW(ST_PROGRESS_SOCKET, ST_RUN, "progress.sock", "agent", "hactld", "while hactld runs")
+ROW(ST_PID, ST_RUN, "hactld.pid", "hactld", "ocf:hactl:agent", "while hactld runs")
+ROW(ST_ROUTES, ST_RUN, "routes", "hactld", "agent, hactl", "until replaced")
+ROW(ST_REFUSED, ST_RUN, "refused", "hactld", "agent", "expires unless refreshed")
+ROW(ST_PANICS, ST_RUN, "panics", "hactld", "agent", "expires unless refreshed")
+ROW(ST_HUNG, ST_RUN, "hung", "hactld", "agent", "expires unless refreshed")
+ROW(ST_FIRMWARE_CURRENT, ST_RUN, "firmware-current", "hactld", "agent", "expires unless refreshed")
+ROW(ST_LOCKS_WATCHED, ST_RUN, "locks-watched", "hactld", "agent", "expires unless refreshed")
+ROW(ST_CANCEL, ST_RUN, "cancel", "hactld", "agent", "one migration")
+ROW(ST_OFF, ST_RUN, "off", "hactld, hactl", "agent", "one guest shutdown")
+ROW(ST_LEAVING, ST_RUN, "leaving", "hactl", "hactld, agent", "until the reboot")
+ROW(ST_DISK_RUNS, ST_RUN, "disks", "hactl, hactld", "hactl, hactld", "until the reboot")
+ROW(ST_TICKETS, ST_RUN, "start", "agent, hook, admins", "hook", "one start")
+ROW(ST_MOVES, ST_RUN, "moves", "agent, hactld", "agent, hactld", "until the outcome is known")
+ROW(ST_SETTLE, ST_RUN, "settle", "agent", "agent, hactld", "lock")
+ROW(ST_QEMU, ST_RUN, "qemu", "agent", "agent", "while the VM runs")
+ROW(ST_LEFT, ST_RUN, "left", "agent", "agent", "until the next stop")
+ROW(ST_STARTS, ST_RUN, "starts", "agent", "agent", "one start")
+ROW(ST_GUARD, ST_RUN, "guard", "agent", "agent", "until replaced")
+ROW(ST_ASKING, ST_RUN, "asking", "agent", "agent", "lock")
+ROW(ST_SHUTDOWN, ST_RUN, "shutdown", "agent", "agent", "lock")
+ROW(ST_MIGRATES, ST_RUN, ".migrates", "agent", "agent", "lock")
+ROW(ST_CARRIED_AWAKE, "/run", "hactl-carried", "agent", "agent", "until the reboot")
