@@ -48,7 +48,7 @@ static gboolean on_trim(gpointer data)
 static void begin(Program *program, const IoCmap *cmap)
 {
     g_autoptr(GError) error = NULL;
-    program->daemon = hd_daemon_new(program->config, cmap, program->loop, &error);
+    program->daemon = hd_daemon_new(program->config, cmap, &error);
     if (!program->daemon) {
         g_printerr("hactld: %s\n", error->message);
         program->status = EX_UNAVAILABLE;

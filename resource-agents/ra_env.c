@@ -61,9 +61,9 @@ char *ra_env_text(const RaEnv *env, const char *path)
 
 char *ra_env_file(const RaEnv *env, const char *directory)
 {
-    g_autofree char *dir = ra_env_path(env, directory), *id = ha_vm_name_id(env->vm);
+    g_autofree char *dir = ra_env_path(env, directory);
 
-    return g_build_filename(dir, id, NULL);
+    return st_file_of(dir, env->vm);
 }
 
 RaQemu ra_env_qemu(const RaEnv *env, const char *uuid)

@@ -60,9 +60,9 @@ static char *process_dir(const RaQemu *qemu, pid_t pid)
 
 static char *record_path(const RaQemu *qemu)
 {
-    g_autofree char *dir = st_file_below(qemu->run_dir, ST_QEMU), *id = ha_vm_name_id(qemu->vm);
+    g_autofree char *dir = st_file_below(qemu->run_dir, ST_QEMU);
 
-    return g_build_filename(dir, id, NULL);
+    return st_file_of(dir, qemu->vm);
 }
 
 /* A zombie without other threads has exited: the same condition makes a pidfd readable. Returns: 0 for none. */

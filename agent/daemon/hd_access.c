@@ -1,5 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/daemon/hd_access.h"
+/*
+ * hd_access - the control sockets, one for each role, and who asked.
+ *
+ * Root's is there from the start. The two others come when their groups are known, which may be a directory's: a group
+ * is looked up aside, and again every minute while there is none of that name. Who asks is written by hactld, from what
+ * the kernel says of the caller; every request is logged with it.
+ */
+#include "agent/daemon/hd_pending.h"
 
 #include "agent/io/host/io_caller.h"
 #include "agent/io/io_control_socket.h"
@@ -11,6 +18,8 @@
 #define CLIENTS_MAX 48u /* of each group */
 #define NAMES_MAX 4096u
 #define REFUSED_MAX 10u /* lines in the log a minute */
+
+typedef struct HdAccess HdAccess;
 
 typedef struct {
     HdAccess *access;
@@ -42,17 +51,6 @@ struct HdAccess {
 };
 
 /* ---- the log ---- */
-
-void hd_access_answered(const IoControlClient *client, HaAnswer answer, const char *text)
-{
-    const char *label = io_control_label(client);
-    if (!label)
-        return;
-    if (answer == HA_ANSWER_OK)
-        g_message("%s: done", label);
-    else
-        g_message("%s: failed: %s", label, text ? text : "no reason given");
-}
 
 /* Those of one who tries again and again leave room for others'. */
 static void log_refused(HdAccess *access, const char *label)
@@ -93,6 +91,17 @@ static void sign(WireCall *call, const char *by)
     }
 }
 
+static void dispatch(HdDaemon *daemon, IoControlClient *client, WireCall *call)
+{
+    for (const HdPart *const *part = daemon->parts; *part; part++)
+        for (guint i = 0; i < HD_KINDS_MAX && (*part)->calls[i].answer; i++)
+            if ((*part)->calls[i].kind == call->kind) {
+                (*part)->calls[i].answer(daemon, client, call);
+                return;
+            }
+    g_assert_not_reached(); /* unit.hd_parts */
+}
+
 static void serve(const Door *door, IoControlClient *client, WireCall *call, const char *name)
 {
     HdAccess *access = door->access;
@@ -115,7 +124,7 @@ static void serve(const Door *door, IoControlClient *client, WireCall *call, con
     sign(call, by);
     if (call->kind == HACTL__CALL_KIND__CALL_REQUEST)
         io_control_set_label(client, g_steal_pointer(&label));
-    hd_control_handler.call(client, call, 0, access->daemon);
+    dispatch(access->daemon, client, call);
 }
 
 /* ---- the caller's name ---- */
@@ -199,7 +208,7 @@ static void on_gone(IoControlClient *client, gpointer data)
         if (held->client == client)
             held->client = NULL;
     }
-    hd_control_handler.gone(client, access->daemon);
+    HD_PARTS_CALL(access->daemon, client_gone, client);
 }
 
 static const IoControlHandler door_handler = {.call = on_call, .gone = on_gone};
@@ -275,15 +284,22 @@ static void look_at(Door *door, const HaConf *conf)
         io_task_run("group", look_up_group, g_strdup(door->group), g_free, g_free, LOOKUP_MS, &handler, door, NULL);
 }
 
-void hd_access_look(HdDaemon *daemon)
+static void tick(HdDaemon *daemon)
 {
-    look_at(&daemon->access->doors[HA_ACCESS_VIEWER], daemon->conf.read);
-    look_at(&daemon->access->doors[HA_ACCESS_OPERATOR], daemon->conf.read);
+    look_at(&daemon->own.access->doors[HA_ACCESS_VIEWER], daemon->conf);
+    look_at(&daemon->own.access->doors[HA_ACCESS_OPERATOR], daemon->conf);
 }
 
-HdAccess *hd_access_new(HdDaemon *daemon, GError **error)
+static gboolean listen_for_root(HdDaemon *daemon, GError **error)
 {
-    HdAccess *access = g_new0(HdAccess, 1);
+    Door *root = &daemon->own.access->doors[HA_ACCESS_ADMIN];
+    root->control = io_control_new(ST_SOCKET, &door_handler, root, error);
+    return root->control != NULL;
+}
+
+static void start(HdDaemon *daemon)
+{
+    HdAccess *access = daemon->own.access;
     access->daemon = daemon;
     access->names = g_hash_table_new_full(NULL, NULL, NULL, g_free);
     access->held = g_ptr_array_new_with_free_func(held_free);
@@ -294,18 +310,11 @@ HdAccess *hd_access_new(HdDaemon *daemon, GError **error)
         access->doors[role].access = access;
         access->doors[role].role = role;
     }
-    Door *root = &access->doors[HA_ACCESS_ADMIN];
-    root->control = io_control_new(ST_SOCKET, &door_handler, root, error);
-    if (root->control)
-        return access;
-    hd_access_free(access);
-    return NULL;
 }
 
-void hd_access_free(HdAccess *access)
+static void stop(HdDaemon *daemon)
 {
-    if (!access)
-        return;
+    HdAccess *access = daemon->own.access;
     for (HaAccess role = 0; role < HA_ACCESSES; role++) {
         io_task_drop(access->doors[role].lookup);
         io_control_free(access->doors[role].control);
@@ -313,5 +322,7 @@ void hd_access_free(HdAccess *access)
     }
     g_ptr_array_unref(access->held);
     g_hash_table_unref(access->names);
-    g_free(access);
 }
+
+const HdPart hd_part_access = {
+    .size = sizeof(HdAccess), .open = listen_for_root, .start = start, .stop = stop, .tick = tick};

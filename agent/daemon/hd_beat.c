@@ -3,8 +3,15 @@
 #include "agent/core/model/ha_beat.h"
 #include "agent/daemon/hd_daemon.h"
 #include "agent/definition/io_mount.h"
+#include "agent/io/storage/io_beat.h"
 
 #define DISK_LOOK_MS 30000 /* a quorum disk is set up while hactld runs */
+
+struct HdBeat {
+    IoBeats *io;
+    char *disk;     /* nullable: the quorum disk, as last asked for */
+    gint64 disk_ms; /* not before: asking again */
+};
 
 /* A pool whose mount is missing is an empty directory of this host's own. */
 static void drop_unmounted(const HaView *view, GPtrArray *places)
@@ -18,23 +25,14 @@ static void drop_unmounted(const HaView *view, GPtrArray *places)
 
 static const char *quorum_disk(HdDaemon *daemon)
 {
-    if (!daemon->disk_ms || hd_now_ms() - daemon->disk_ms >= DISK_LOOK_MS) {
-        daemon->disk_ms = hd_now_ms();
-        g_free(daemon->disk);
-        daemon->disk = io_cmap_quorum_disk();
+    if (hd_is_due(&daemon->own.beat->disk_ms, DISK_LOOK_MS)) {
+        g_free(daemon->own.beat->disk);
+        daemon->own.beat->disk = io_cmap_quorum_disk();
     }
-    return daemon->disk;
+    return daemon->own.beat->disk;
 }
 
-static gboolean is_member(const HdDaemon *daemon, guint32 id)
-{
-    for (guint i = 0; i < daemon->member_ids->len; i++)
-        if (g_array_index(daemon->member_ids, guint32, i) == id)
-            return TRUE;
-    return FALSE;
-}
-
-void hd_beat_look(HdDaemon *daemon)
+static void tick(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
     g_autoptr(GPtrArray) places = ha_beat_places(view);
@@ -45,9 +43,29 @@ void hd_beat_look(HdDaemon *daemon)
         g_ptr_array_add(places, g_strconcat(IO_BEAT_QUORUM, disk, NULL));
     for (guint i = 0; view->config && i < view->config->nodes->len; i++) {
         const HaConfigNode *node = view->config->nodes->pdata[i];
-        if (!is_member(daemon, node->node_id))
+        if (!hd_is_member(daemon, node->node_id))
             g_ptr_array_add(lost, ha_member_new(node->node_id, node->node, 0));
     }
-    io_beats_set_places(daemon->beats, places);
-    io_beats_set_hosts(daemon->beats, lost, daemon->member_ids->len);
+    io_beats_set_places(daemon->own.beat->io, places);
+    io_beats_set_hosts(daemon->own.beat->io, lost, daemon->member_ids->len);
 }
+
+static void fill_report(HdDaemon *daemon, HaReport *report)
+{
+    io_beats_fill(daemon->own.beat->io, report);
+}
+
+/* Whoever decides on a lost host must know at once that it lives, so a heartbeat is reported soon. */
+static void start(HdDaemon *daemon)
+{
+    daemon->own.beat->io = io_beats_new(daemon->self, daemon->self_id, HA_BEAT_PERIOD_MS, hd_report_soon, daemon);
+}
+
+static void stop(HdDaemon *daemon)
+{
+    io_beats_free(daemon->own.beat->io);
+    g_free(daemon->own.beat->disk);
+}
+
+const HdPart hd_part_beat = {
+    .size = sizeof(struct HdBeat), .start = start, .stop = stop, .tick = tick, .fill_report = fill_report};

@@ -11,32 +11,25 @@
 #define AGAIN_MS 600000
 #define AFTER_FAILURE_MS 3600000
 
-struct HdCertificates {
+typedef struct HdCertificates {
     gboolean turn;   /* claimed */
     IoTool *tool;    /* nullable: it is at work */
     gint64 again_ms; /* not before */
     char *failure;   /* nullable: of the last attempt */
-};
+} HdCertificates;
 
-HdCertificates *hd_certificates_new(void)
+static void stop(HdDaemon *daemon)
 {
-    return g_new0(HdCertificates, 1);
-}
-
-void hd_certificates_free(HdCertificates *certificates)
-{
-    if (!certificates)
-        return;
+    HdCertificates *certificates = daemon->own.certificates;
     if (certificates->tool)
         io_tool_cancel(certificates->tool);
     g_free(certificates->failure);
-    g_free(certificates);
 }
 
-void hd_certificates_fill(const HdDaemon *daemon, HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     static const char *const subjects[] = {HA_CERTIFICATES_DUE, HA_CERTIFICATES_CLOSED, NULL};
-    const HdCertificates *certificates = daemon->certificates;
+    const HdCertificates *certificates = daemon->own.certificates;
     if (certificates->turn)
         g_ptr_array_add(report->facts, ha_fact_new(HA_CERTIFICATES, HA_CERTIFICATES_TURN, NULL, 1));
     for (guint i = 0; certificates->failure && i < report->facts->len; i++) {
@@ -49,7 +42,7 @@ void hd_certificates_fill(const HdDaemon *daemon, HaReport *report)
 static void on_kept(const IoToolResult *result, gpointer data)
 {
     HdDaemon *daemon = data;
-    HdCertificates *certificates = daemon->certificates;
+    HdCertificates *certificates = daemon->own.certificates;
     certificates->tool = NULL;
     certificates->turn = FALSE;
     certificates->again_ms = hd_now_ms() + (result->error ? AFTER_FAILURE_MS : AGAIN_MS);
@@ -68,14 +61,15 @@ static void begin(HdDaemon *daemon)
     static const char *const outside[] = {"systemd-run", "--quiet", "--wait", "--pipe", "--collect",
         "--unit=hactl-pki-keep", "hactl", "pki", "keep", NULL};
     static const char *const plain[] = {"hactl", "pki", "keep", NULL};
-    daemon->certificates->tool =
+    daemon->own.certificates->tool =
         io_tool_run(su_service_has_systemd() ? outside : plain, NULL, KEEP_MS, on_kept, daemon);
 }
 
-void hd_certificates_heard(HdDaemon *daemon)
+/* When this host's own report has come back from the group, it may be its turn to renew. */
+static void take_report(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
-    HdCertificates *certificates = daemon->certificates;
-    if (certificates->tool || hd_now_ms() < certificates->again_ms)
+    HdCertificates *certificates = daemon->own.certificates;
+    if (from != daemon->self_id || certificates->tool || hd_now_ms() < certificates->again_ms)
         return;
     gboolean claimed = certificates->turn;
     HaCertificatesStep next = ha_certificates_next(ha_core_view(daemon->core));
@@ -85,3 +79,10 @@ void hd_certificates_heard(HdDaemon *daemon)
     if (certificates->turn != claimed)
         hd_report_soon(daemon);
 }
+
+const HdPart hd_part_certificates = {
+    .size = sizeof(HdCertificates),
+    .stop = stop,
+    .fill_report = fill_report,
+    .casts = {{WIRE_CAST_REPORT, take_report}},
+};

@@ -18,17 +18,16 @@ typedef struct {
     char *lack;             /* nullable: why this host can't offer it */
 } Cpu;
 
+struct HdCpu {
+    GPtrArray *cpus; /* Cpu*, ascending key */
+};
+
 static void cpu_free(gpointer data)
 {
     Cpu *cpu = data;
     g_free(cpu->key);
     g_free(cpu->lack);
     g_free(cpu);
-}
-
-GPtrArray *hd_cpu_list_new(void)
-{
-    return g_ptr_array_new_with_free_func(cpu_free);
 }
 
 static void on_compared(const GError *error, gpointer data)
@@ -46,12 +45,12 @@ static void on_compared(const GError *error, gpointer data)
 
 static Cpu *cpu_for(HdDaemon *daemon, const char *key)
 {
-    Cpu *cpu = ha_sorted_find(daemon->cpus, key);
-    if (cpu || daemon->cpus->len == CPUS_MAX)
+    Cpu *cpu = ha_sorted_find(daemon->own.cpu->cpus, key);
+    if (cpu || daemon->own.cpu->cpus->len == CPUS_MAX)
         return cpu;
     cpu = g_new0(Cpu, 1);
     cpu->key = g_strdup(key);
-    ha_sorted_put(daemon->cpus, cpu);
+    ha_sorted_put(daemon->own.cpu->cpus, cpu);
     return cpu;
 }
 
@@ -70,28 +69,41 @@ static void look_at(HdDaemon *daemon, const HaReport *report)
     }
 }
 
-void hd_cpu_look(HdDaemon *daemon)
+static void tick(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
-    for (guint i = 0; i < daemon->cpus->len; i++)
-        ((Cpu *)daemon->cpus->pdata[i])->named = FALSE;
+    for (guint i = 0; i < daemon->own.cpu->cpus->len; i++)
+        ((Cpu *)daemon->own.cpu->cpus->pdata[i])->named = FALSE;
     for (guint i = 0; view->config && i < view->config->nodes->len; i++) {
         const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
         if (report)
             look_at(daemon, report);
     }
-    for (guint i = daemon->cpus->len; i-- > 0;) {
-        const Cpu *cpu = daemon->cpus->pdata[i];
+    for (guint i = daemon->own.cpu->cpus->len; i-- > 0;) {
+        const Cpu *cpu = daemon->own.cpu->cpus->pdata[i];
         if (!cpu->named && !cpu->asking)
-            g_ptr_array_remove_index(daemon->cpus, i);
+            g_ptr_array_remove_index(daemon->own.cpu->cpus, i);
     }
 }
 
-void hd_cpu_fill(const HdDaemon *daemon, HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
-    for (guint i = 0; i < daemon->cpus->len; i++) {
-        const Cpu *cpu = daemon->cpus->pdata[i];
+    for (guint i = 0; i < daemon->own.cpu->cpus->len; i++) {
+        const Cpu *cpu = daemon->own.cpu->cpus->pdata[i];
         if (cpu->lack)
             g_ptr_array_add(report->cpu_lacks, ha_report_cpu_new(cpu->key, cpu->lack));
     }
 }
+
+static void start(HdDaemon *daemon)
+{
+    daemon->own.cpu->cpus = g_ptr_array_new_with_free_func(cpu_free);
+}
+
+static void stop(HdDaemon *daemon)
+{
+    g_ptr_array_unref(daemon->own.cpu->cpus);
+}
+
+const HdPart hd_part_cpu = {
+    .size = sizeof(struct HdCpu), .start = start, .stop = stop, .tick = tick, .fill_report = fill_report};

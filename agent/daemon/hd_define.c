@@ -4,6 +4,10 @@
 #include <gio/gio.h>
 #include <string.h>
 
+#include "agent/daemon/hd_autostart.h"
+#include "agent/daemon/hd_definitions.h"
+#include "agent/daemon/hd_images.h"
+#include "agent/daemon/hd_pools.h"
 #include "agent/definition/io_local_images.h"
 #include "agent/definition/io_definition_fill.h"
 #include "agent/definition/io_mount.h"
@@ -26,16 +30,6 @@ static AskLibvirt *ask_libvirt_new(HdDaemon *daemon, IoControlClient *client, Ha
     ask->request = request;
     ask->xml = xml;
     return ask;
-}
-
-/* Returns: the client, NULL when it has gone or was answered. */
-static IoControlClient *ask_libvirt_client(AskLibvirt *ask)
-{
-    HdPending *pending = hd_take_pending(ask->daemon, ask->pending_id);
-    IoControlClient *client = pending ? pending->client : NULL;
-    if (pending)
-        hd_pending_free(pending);
-    return client;
 }
 
 static void ask_libvirt_free(AskLibvirt *ask)
@@ -75,14 +69,15 @@ static void send_definition(AskLibvirt *ask, IoControlClient *client)
     hd_pools_name(ask->daemon, needs);
     hd_cast(ask->daemon, wire_cast_definition(hash, ask->xml));
     HdPending *pending = hd_ask_leader(ask->daemon, client, ask->request, hash);
-    pending->taken = ask->taken ? g_steal_pointer(&name) : NULL;
+    pending->intercept = ask->taken ? hd_take_over : NULL;
+    pending->taken = g_steal_pointer(&name);
     pending->hash = g_steal_pointer(&hash);
 }
 
 static void on_images(const GPtrArray *names, gpointer data)
 {
     AskLibvirt *ask = data;
-    IoControlClient *client = ask_libvirt_client(ask);
+    IoControlClient *client = hd_end_wait(ask->daemon, ask->pending_id);
     ask->request->images = names ? g_ptr_array_copy((GPtrArray *)names, copy_text, NULL) : NULL;
     if (client)
         send_definition(ask, client);
@@ -111,7 +106,7 @@ static void send_with_definition(
 static void on_libvirt_xml(const char *xml, const GError *error, gpointer data)
 {
     AskLibvirt *ask = data;
-    IoControlClient *client = ask_libvirt_client(ask);
+    IoControlClient *client = hd_end_wait(ask->daemon, ask->pending_id);
     if (client && !xml) {
         hd_answer_now(client, HA_ANSWER_REFUSED, error->message);
     } else if (client && has_outer_blanks(ask->request->vm)) {
@@ -137,7 +132,7 @@ void hd_define_from_libvirt(HdDaemon *daemon, IoControlClient *client, HaRequest
 static void on_libvirt_machine(const char *machine, const GError *error, gpointer data)
 {
     AskLibvirt *ask = data;
-    IoControlClient *client = ask_libvirt_client(ask);
+    IoControlClient *client = hd_end_wait(ask->daemon, ask->pending_id);
     if (error)
         g_warning("%s", error->message);
     if (client)
@@ -171,7 +166,7 @@ static void define(AskLibvirt *ask, IoControlClient *client)
 static void on_libvirt_checked(const GError *error, gpointer data)
 {
     AskLibvirt *ask = data;
-    IoControlClient *client = ask_libvirt_client(ask);
+    IoControlClient *client = hd_end_wait(ask->daemon, ask->pending_id);
     if (client && g_error_matches(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA)) {
         g_autofree char *text =
             g_strdup_printf("libvirt does not accept the definition: %s; correct it", error->message);

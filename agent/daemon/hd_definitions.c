@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Definitions travel by the group: a new one is multicast before the request that needs it; who lacks one asks, and
  * whoever has it answers, the lowest node id first. */
-#include "agent/daemon/hd_daemon.h"
+#include "agent/daemon/hd_definitions.h"
 
 #include "agent/core/ha_keep.h"
 #include "agent/core/model/ha_sorted.h"
+#include "agent/daemon/hd_pending.h"
 #include "agent/definition/io_definition_judge.h"
 #include "agent/definition/io_mount.h"
 #include "agent/definition/io_mount_trust.h"
@@ -14,6 +15,15 @@
 #define PER_TURN 16u
 #define NEXT_TURN_MS 50u
 #define SWEEP_MS 600000
+
+typedef struct HdDefinitions {
+    GPtrArray *owed; /* char*: hashes that a peer lacks and this host will send unless another is quicker */
+    guint owed_source;
+    gint64 want_ms;     /* not before: asking for missing definitions */
+    gint64 swept_ms;    /* the store was last swept; 0 never */
+    GHashTable *mounts; /* the mount points of shared filesystems that were ever seen */
+    GHashTable *images; /* hash -> GPtrArray of char*: what its disks are based on by their headers */
+} HdDefinitions;
 
 /* Recovered elsewhere it is all the same, and a restart gets around it: as with a device of the host. */
 static void judge_trust(HaNeeds *needs)
@@ -27,7 +37,7 @@ static void judge_trust(HaNeeds *needs)
             dir);
 }
 
-void hd_definitions_tell(HdDaemon *daemon, const char *hash)
+static void tell_core(HdDaemon *daemon, const char *hash)
 {
     g_autoptr(GError) error = NULL;
     gsize len;
@@ -35,21 +45,38 @@ void hd_definitions_tell(HdDaemon *daemon, const char *hash)
     HaNeeds *needs = xml ? io_definition_parse(xml, len, io_mount_is_shared, &error) : NULL;
     if (needs) {
         judge_trust(needs);
-        hd_images_add(daemon, needs);
+        const GPtrArray *images = g_hash_table_lookup(daemon->own.definitions->images, needs->hash);
+        for (guint i = 0; images && i < images->len; i++)
+            g_ptr_array_add(needs->disks, g_strdup(images->pdata[i]));
         hd_step(daemon, &(HaEvent){.kind = HA_EVENT_NEEDS, .needs = needs});
     } else
         g_warning("definition %s cannot be used: %s", hash, error->message);
+}
+
+static gboolean is_same(const GPtrArray *a, const GPtrArray *b)
+{
+    for (guint i = 0; i < MIN(a->len, b->len); i++)
+        if (!g_str_equal(a->pdata[i], b->pdata[i]))
+            return FALSE;
+    return a->len == b->len;
+}
+
+void hd_definitions_set_images(HdDaemon *daemon, const char *hash, GPtrArray *names)
+{
+    const GPtrArray *before = g_hash_table_lookup(daemon->own.definitions->images, hash);
+    gboolean news = before ? !is_same(before, names) : names->len > 0;
+    g_hash_table_replace(daemon->own.definitions->images, g_strdup(hash), names);
+    if (news && ha_view_needs(ha_core_view(daemon->core), hash))
+        tell_core(daemon, hash);
 }
 
 static gboolean has_new_mount(HdDaemon *daemon)
 {
     g_autofree char *table = NULL;
     gboolean found = FALSE;
-    if (!daemon->mounts)
-        daemon->mounts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     g_auto(GStrv) points = io_mount_shared_points(g_file_get_contents(IO_MOUNT_TABLE, &table, NULL, NULL) ? table : "");
     for (char **point = points; *point; point++)
-        found |= g_hash_table_add(daemon->mounts, g_strdup(*point));
+        found |= g_hash_table_add(daemon->own.definitions->mounts, g_strdup(*point));
     return found;
 }
 
@@ -62,29 +89,21 @@ static gboolean has_local_files(const HaNeeds *needs)
 }
 
 /* A host that booted before its file server has taken the images below the mount point for local ones. */
-void hd_definitions_follow_mounts(HdDaemon *daemon)
+static void follow_mounts(HdDaemon *daemon)
 {
     g_autoptr(GPtrArray) hashes = has_new_mount(daemon) ? io_definition_store_list(daemon->store) : NULL;
     for (guint i = 0; hashes && i < hashes->len; i++) {
         const HaNeeds *needs = ha_view_needs(ha_core_view(daemon->core), hashes->pdata[i]);
         if (needs && has_local_files(needs))
-            hd_definitions_tell(daemon, hashes->pdata[i]);
+            tell_core(daemon, hashes->pdata[i]);
     }
-}
-
-void hd_definitions_load(HdDaemon *daemon)
-{
-    g_autoptr(GPtrArray) hashes = io_definition_store_list(daemon->store);
-    has_new_mount(daemon);
-    for (guint i = 0; i < hashes->len; i++)
-        hd_definitions_tell(daemon, hashes->pdata[i]);
 }
 
 static void no_longer_owed(HdDaemon *daemon, const char *hash)
 {
-    for (guint i = daemon->owed->len; i-- > 0;)
-        if (g_str_equal(daemon->owed->pdata[i], hash))
-            g_ptr_array_remove_index(daemon->owed, i);
+    for (guint i = daemon->own.definitions->owed->len; i-- > 0;)
+        if (g_str_equal(daemon->own.definitions->owed->pdata[i], hash))
+            g_ptr_array_remove_index(daemon->own.definitions->owed, i);
 }
 
 gboolean hd_definitions_learn(HdDaemon *daemon, const char *hash, GBytes *xml, GError **error)
@@ -95,7 +114,7 @@ gboolean hd_definitions_learn(HdDaemon *daemon, const char *hash, GBytes *xml, G
     if (!io_definition_store_put(daemon->store, text, len, hash, NULL, error))
         return FALSE;
     if (!ha_view_needs(ha_core_view(daemon->core), hash))
-        hd_definitions_tell(daemon, hash);
+        tell_core(daemon, hash);
     return TRUE;
 }
 
@@ -113,9 +132,37 @@ gboolean hd_definitions_learn_all(HdDaemon *daemon, const GPtrArray *definitions
     for (guint i = 0; i < definitions->len; i++) {
         const WireDefinition *definition = definitions->pdata[i];
         if (!ha_view_needs(ha_core_view(daemon->core), definition->hash))
-            hd_definitions_tell(daemon, definition->hash);
+            tell_core(daemon, definition->hash);
     }
     return TRUE;
+}
+
+static void take_definition(HdDaemon *daemon, guint32 from, WireCast *cast)
+{
+    g_autoptr(GError) error = NULL;
+    if (!hd_definitions_learn(daemon, cast->definition.hash, cast->definition.xml, &error))
+        g_warning("cannot store definition %s: %s", cast->definition.hash, error->message);
+}
+
+static void take_definitions(HdDaemon *daemon, guint32 from, WireCast *cast)
+{
+    g_autoptr(GError) error = NULL;
+    const WireDefinition *last = cast->definitions->pdata[cast->definitions->len - 1];
+    if (!hd_definitions_learn_all(daemon, cast->definitions, &error))
+        g_warning("cannot store a batch of %u definitions: %s", cast->definitions->len, error->message);
+    if (from == daemon->self_id)
+        hd_stored(daemon, last->hash);
+}
+
+static void on_marked(const GError *error, gpointer data)
+{
+    if (error)
+        g_warning("%s; the definition that the VM was started with is unknown until its next start", error->message);
+}
+
+void hd_mark(HdDaemon *daemon, const char *vm, const char *hash)
+{
+    io_libvirt_mark(daemon->libvirt, vm, hash, on_marked, NULL);
 }
 
 /* ---- what this host lacks ---- */
@@ -147,7 +194,8 @@ static void set_storage_keys(HdDaemon *daemon)
         io_storage_set_keys(daemon->storage, keys);
 }
 
-void hd_definitions_check(HdDaemon *daemon)
+/* Also sets which storage is probed. */
+static void ask_for_missing(HdDaemon *daemon)
 {
     g_autoptr(GPtrArray) referred = ha_keep_list(ha_core_view(daemon->core));
     g_autoptr(GPtrArray) wanted = g_ptr_array_new();
@@ -155,21 +203,17 @@ void hd_definitions_check(HdDaemon *daemon)
         if (!has(daemon, referred->pdata[i]))
             g_ptr_array_add(wanted, referred->pdata[i]);
     set_storage_keys(daemon);
-    if (wanted->len && hd_now_ms() - daemon->wanted_ms >= WANT_AGAIN_MS) {
-        daemon->wanted_ms = hd_now_ms();
+    if (wanted->len && hd_is_due(&daemon->own.definitions->want_ms, WANT_AGAIN_MS))
         hd_cast(daemon, wire_cast_definition_wanted(wanted));
-    }
 }
 
-guint hd_definitions_missing(const HdDaemon *daemon)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     const HaView *view = ha_core_view(daemon->core);
-    guint missing = 0;
     for (guint i = 0; view->config && i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        missing += vm->definition && !ha_view_needs(view, vm->definition);
+        report->definitions_missing += vm->definition && !ha_view_needs(view, vm->definition);
     }
-    return missing;
 }
 
 /* ---- what this host keeps ---- */
@@ -211,12 +255,12 @@ static void keep_or_not(HdDaemon *daemon, const char *hash, gboolean referred, g
     }
 }
 
-void hd_definitions_sweep(HdDaemon *daemon)
+static void sweep(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
-    if (hd_now_ms() - daemon->swept_ms < SWEEP_MS)
+    if (hd_now_ms() - daemon->own.definitions->swept_ms < SWEEP_MS)
         return;
-    daemon->swept_ms = hd_now_ms();
+    daemon->own.definitions->swept_ms = hd_now_ms();
     gboolean certain = ha_keep_certain(view);
     g_autoptr(GPtrArray) stored = io_definition_store_list(daemon->store);
     g_autoptr(GPtrArray) referred = ha_keep_list(view);
@@ -243,32 +287,72 @@ static void send_definition(HdDaemon *daemon, const char *hash)
 static gboolean on_turn(gpointer data)
 {
     HdDaemon *daemon = data;
-    daemon->owed_source = 0;
-    for (guint i = 0; i < PER_TURN && daemon->owed->len; i++) {
-        g_autofree char *hash = g_ptr_array_steal_index(daemon->owed, 0);
+    daemon->own.definitions->owed_source = 0;
+    for (guint i = 0; i < PER_TURN && daemon->own.definitions->owed->len; i++) {
+        g_autofree char *hash = g_ptr_array_steal_index(daemon->own.definitions->owed, 0);
         send_definition(daemon, hash);
     }
-    if (daemon->owed->len)
-        daemon->owed_source = g_timeout_add(NEXT_TURN_MS, on_turn, daemon);
+    if (daemon->own.definitions->owed->len)
+        daemon->own.definitions->owed_source = g_timeout_add(NEXT_TURN_MS, on_turn, daemon);
     return G_SOURCE_REMOVE;
 }
 
-static guint rank(const HdDaemon *daemon)
+static void take_wanted(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
-    guint lower = 0;
-    for (guint i = 0; i < daemon->member_ids->len; i++)
-        lower += g_array_index(daemon->member_ids, guint32, i) < daemon->self_id;
-    return lower;
+    if (from == daemon->self_id)
+        return;
+    for (guint i = 0; i < cast->wanted->len; i++) {
+        const char *hash = cast->wanted->pdata[i];
+        if (io_definition_store_has(daemon->store, hash) &&
+            !g_ptr_array_find_with_equal_func(daemon->own.definitions->owed, hash, g_str_equal, NULL))
+            g_ptr_array_add(daemon->own.definitions->owed, g_strdup(hash));
+    }
+    if (daemon->own.definitions->owed->len && !daemon->own.definitions->owed_source)
+        daemon->own.definitions->owed_source = g_timeout_add(TURN_MS * hd_rank(daemon), on_turn, daemon);
 }
 
-void hd_definitions_owe(HdDaemon *daemon, const GPtrArray *hashes)
+static void tick(HdDaemon *daemon)
 {
-    for (guint i = 0; i < hashes->len; i++) {
-        const char *hash = hashes->pdata[i];
-        if (io_definition_store_has(daemon->store, hash) &&
-            !g_ptr_array_find_with_equal_func(daemon->owed, hash, g_str_equal, NULL))
-            g_ptr_array_add(daemon->owed, g_strdup(hash));
-    }
-    if (daemon->owed->len && !daemon->owed_source)
-        daemon->owed_source = g_timeout_add(TURN_MS * rank(daemon), on_turn, daemon);
+    ask_for_missing(daemon); /* whoever had what is missing may only now be back */
+    follow_mounts(daemon);
+    sweep(daemon);
 }
+
+static gboolean open_store(HdDaemon *daemon, GError **error)
+{
+    daemon->store = io_definition_store_new(ST_DEFINITIONS, error);
+    return daemon->store != NULL;
+}
+
+static void start(HdDaemon *daemon)
+{
+    HdDefinitions *own = daemon->own.definitions;
+    own->owed = g_ptr_array_new_with_free_func(g_free);
+    own->mounts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+    own->images = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
+    g_autoptr(GPtrArray) hashes = io_definition_store_list(daemon->store);
+    has_new_mount(daemon);
+    for (guint i = 0; i < hashes->len; i++)
+        tell_core(daemon, hashes->pdata[i]);
+}
+
+static void stop(HdDaemon *daemon)
+{
+    HdDefinitions *own = daemon->own.definitions;
+    g_clear_handle_id(&own->owed_source, g_source_remove);
+    g_ptr_array_unref(own->owed);
+    g_hash_table_unref(own->mounts);
+    g_hash_table_unref(own->images);
+    io_definition_store_free(daemon->store);
+}
+
+const HdPart hd_part_definitions = {
+    .size = sizeof(HdDefinitions),
+    .open = open_store,
+    .start = start,
+    .stop = stop,
+    .tick = tick,
+    .fill_report = fill_report,
+    .config_changed = ask_for_missing,
+    .casts = {{WIRE_CAST_DEFINITION, take_definition}, {WIRE_CAST_DEFINITIONS, take_definitions}, {WIRE_CAST_DEFINITION_WANTED, take_wanted}},
+};

@@ -2,7 +2,7 @@
 /* Copies of disks (agent/disk): hactl's orders reach the host that they are for, and every job has somebody who does
  * it. The work itself is that of `hactl __disk`, outside hactld's service: it outlives hactld, and writes where hactld
  * may not. */
-#include "agent/daemon/hd_daemon.h"
+#include "agent/daemon/hd_pending.h"
 
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/disk/dk_job.h"
@@ -14,7 +14,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#define BEGIN_MS 40000u /* below HD_REQUEST_MS */
+#define DISK_FACT "disk-copies" /* this hactld takes orders about them */
+#define BEGIN_MS 40000u         /* below HD_REQUEST_MS */
 #define LOOK_MS 5000u
 #define START_MS 20000u
 
@@ -58,7 +59,7 @@ static gboolean is_ours(const HdDaemon *daemon, const DkJob *job)
            (where.state == HA_VM_RUNNING && g_strcmp0(where.node, daemon->self) == 0);
 }
 
-void hd_disk_look(HdDaemon *daemon)
+static void start_jobs(HdDaemon *daemon)
 {
     if (!daemon->quorate || !ha_core_view(daemon->core)->config)
         return;
@@ -84,7 +85,7 @@ static void on_handed_back(const IoToolResult *result, gpointer data)
     else
         answer(order->daemon, order->request_id, HA_ANSWER_OK, result->out, *said ? said : NULL);
     hd_report_soon(order->daemon);
-    hd_disk_look(order->daemon);
+    start_jobs(order->daemon);
 }
 
 static void hand_on(HdDaemon *daemon, const WireDiskOrder *wanted)
@@ -203,8 +204,9 @@ static void tell_state(HdDaemon *daemon, const WireDiskOrder *order)
     answer(daemon, order->request_id, HA_ANSWER_OK, text ? text : "", NULL);
 }
 
-void hd_disk_take(HdDaemon *daemon, const WireDiskOrder *order)
+static void take_order(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
+    const WireDiskOrder *order = cast->disk_order;
     guint n = g_strv_length(order->words);
     const char *act = order->words[0];
     if (order->node && !g_str_equal(order->node, daemon->self))
@@ -228,7 +230,7 @@ void hd_disk_take(HdDaemon *daemon, const WireDiskOrder *order)
 
 /* ---- who asks ---- */
 
-void hd_disk_fill(HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     g_autoptr(GPtrArray) jobs = dk_job_list(ST_DISK_JOBS);
     for (guint i = 0; i < jobs->len; i++) {
@@ -239,7 +241,7 @@ void hd_disk_fill(HaReport *report)
         if (g_strcmp0(ended, job->id) != 0)
             g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_BUSY_OFF, job->vm, job->disk, 0));
     }
-    g_ptr_array_add(report->facts, ha_fact_new(HD_DISK_FACT, "", NULL, 1));
+    g_ptr_array_add(report->facts, ha_fact_new(DISK_FACT, "", NULL, 1));
 }
 
 static void answer_list(IoControlClient *client, const char *after)
@@ -255,14 +257,16 @@ static void answer_list(IoControlClient *client, const char *after)
     hd_answer_now(client, HA_ANSWER_OK, text ? text : "");
 }
 
-void hd_disk_call(HdDaemon *daemon, IoControlClient *client, const WireDiskOrder *order)
+/* hactl has an order for one host, whose answer it gets, or for all. */
+static void call_disk(HdDaemon *daemon, IoControlClient *client, WireCall *call)
 {
+    const WireDiskOrder *order = call->disk_order;
     if (g_str_equal(order->words[0], "next")) {
         answer_list(client, order->words[1] ? order->words[1] : "");
         return;
     }
     const HaReport *report = order->node ? ha_view_report(ha_core_view(daemon->core), order->node) : NULL;
-    if (order->node && (!report || !ha_facts_find(report->facts, HD_DISK_FACT, ""))) {
+    if (order->node && (!report || !ha_facts_find(report->facts, DISK_FACT, ""))) {
         hd_answer_now(client, HA_ANSWER_REFUSED,
             report ? "hactl on that host is too old to copy disks; upgrade hactl on every host"
                    : "no host of that name is reporting; run 'hactl node list' to see the hosts");
@@ -276,3 +280,10 @@ void hd_disk_call(HdDaemon *daemon, IoControlClient *client, const WireDiskOrder
         hd_answer_now(client, HA_ANSWER_OK, "sent to every host");
     hd_cast(daemon, wire_cast_disk_order(sent));
 }
+
+const HdPart hd_part_disk = {
+    .tick = start_jobs,
+    .fill_report = fill_report,
+    .casts = {{WIRE_CAST_DISK_ORDER, take_order}},
+    .calls = {{HACTL__CALL_KIND__CALL_DISK, call_disk}},
+};

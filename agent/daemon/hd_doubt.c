@@ -48,7 +48,7 @@ static void look_at(HdDaemon *daemon, const HaConfigVm *vm)
 }
 
 /* To the leader it still migrates: nothing of it is to be cleaned up, or begun. */
-void hd_doubt_fill(HdDaemon *daemon, HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     for (guint i = report->ends->len; i-- > 0;)
         if (io_doubt_was(daemon->doubt, ((const HaReportEnd *)report->ends->pdata[i])->name))
@@ -64,10 +64,22 @@ void hd_doubt_fill(HdDaemon *daemon, HaReport *report)
     }
 }
 
-void hd_doubt_look(HdDaemon *daemon)
+static void tick(HdDaemon *daemon)
 {
     const HaConfig *config = ha_core_view(daemon->core)->config;
 
     for (guint i = 0; config && i < config->vms->len; i++)
         look_at(daemon, config->vms->pdata[i]);
 }
+
+static void start(HdDaemon *daemon)
+{
+    daemon->doubt = io_doubt_new(ST_RUN, IO_AGENT_PATH);
+}
+
+static void stop(HdDaemon *daemon)
+{
+    io_doubt_free(daemon->doubt);
+}
+
+const HdPart hd_part_doubt = {.start = start, .stop = stop, .tick = tick, .fill_report = fill_report};

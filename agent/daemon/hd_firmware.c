@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* UEFI variables and a TPM's content travel by the group, as definitions do: the host that runs the VM multicasts them
  * when they change, and who joins says what it has, and is told what is newer. So do the checkpoints of backups. */
-#include "agent/daemon/hd_daemon.h"
+#include "agent/daemon/hd_pending.h"
 
 #include "agent/core/ha_keep.h"
 #include "agent/io/libvirt/io_checkpoints.h"
@@ -28,7 +28,7 @@ typedef struct {
     gboolean ran_here;
 } Entry;
 
-struct HdFirmware {
+typedef struct HdFirmware {
     GHashTable *entries; /* uuid -> Entry */
     GPtrArray *owed;     /* char*: uuids of which a peer has an older one */
     guint owed_source;
@@ -37,7 +37,7 @@ struct HdFirmware {
     GHashTable *heard; /* node ids that have said theirs since somebody came */
     gboolean current;  /* this host has the newest that its partition has */
     gint64 swept_ms;
-};
+} HdFirmware;
 
 static void entry_free(gpointer data)
 {
@@ -64,9 +64,9 @@ static void remember(Entry *entry, const HaFirmware *firmware)
     entry->known = ha_firmware_new(firmware->uuid, firmware->version, firmware->node, firmware->hash, NULL);
 }
 
-HdFirmware *hd_firmware_new(void)
+static void start(HdDaemon *daemon)
 {
-    HdFirmware *firmware = g_new0(HdFirmware, 1);
+    HdFirmware *firmware = daemon->own.firmware;
     g_autoptr(GPtrArray) uuids = io_firmware_list(ST_FIRMWARE);
     firmware->entries = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, entry_free);
     firmware->owed = g_ptr_array_new_with_free_func(g_free);
@@ -80,18 +80,15 @@ HdFirmware *hd_firmware_new(void)
         else if (error)
             g_warning("%s; it will be fetched from the other hosts again", error->message);
     }
-    return firmware;
 }
 
-void hd_firmware_free(HdFirmware *firmware)
+static void stop(HdDaemon *daemon)
 {
-    if (!firmware)
-        return;
+    HdFirmware *firmware = daemon->own.firmware;
     g_clear_handle_id(&firmware->owed_source, g_source_remove);
     g_hash_table_unref(firmware->entries);
     g_ptr_array_unref(firmware->owed);
     g_hash_table_unref(firmware->heard);
-    g_free(firmware);
 }
 
 static const HaNeeds *needs_of(const HaView *view, const HaConfigVm *vm)
@@ -152,7 +149,7 @@ static gboolean have_settled(Entry *entry, const HaFirmwareLook *look)
 /* Returns: whether files were read. */
 static gboolean look_at(HdDaemon *daemon, const HaConfigVm *vm, const HaNeeds *needs)
 {
-    Entry *entry = entry_of(daemon->firmware, needs->uuid);
+    Entry *entry = entry_of(daemon->own.firmware, needs->uuid);
     HaFirmwareLook look = look_of(daemon, entry, vm);
     if (!ha_firmware_speaks(entry->known, &look))
         return FALSE;
@@ -179,7 +176,7 @@ static void tell_lost(HdDaemon *daemon, const char *vm, guint n)
     request->why = g_strdup_printf("%u backup checkpoint%s dropped, because the bitmaps in its disks are missing or "
                                    "inconsistent, as after a crash; its next backup must be a full one",
         n, n == 1 ? " was" : "s were");
-    hd_ask(daemon, request, NULL);
+    hd_ask_leader(daemon, NULL, request, NULL);
     ha_request_free(request);
 }
 
@@ -189,7 +186,7 @@ static gboolean look_at_checkpoints(HdDaemon *daemon, const HaReportVm *vm)
     const IoCheckpoints at = io_checkpoints_of(vm->name, ST_RUN);
     g_autofree char *key = io_checkpoints_key(vm->uuid), *stamp = io_checkpoints_stamp(&at);
     g_autoptr(GError) error = NULL;
-    Entry *entry = entry_of(daemon->firmware, key);
+    Entry *entry = entry_of(daemon->own.firmware, key);
     HaFirmwareLook look = {
         .self = daemon->self, .hash = entry->hash, .now_ms = g_get_real_time() / 1000, .runs_here = TRUE};
     guint lost = entry->known && ha_core_leader(daemon->core) ? io_checkpoints_take_lost(&at) : 0;
@@ -236,7 +233,7 @@ static void say_hello(HdDaemon *daemon)
     g_autoptr(GPtrArray) keys = keys_of(ha_core_view(daemon->core));
     g_autoptr(GPtrArray) have = g_ptr_array_new_with_free_func((GDestroyNotify)ha_firmware_free);
     for (guint i = 0; i < keys->len; i++) {
-        const HaFirmware *known = entry_of(daemon->firmware, keys->pdata[i])->known;
+        const HaFirmware *known = entry_of(daemon->own.firmware, keys->pdata[i])->known;
         g_ptr_array_add(have, ha_firmware_new(keys->pdata[i], known ? known->version : 0, known ? known->node : NULL,
                                   known ? known->hash : NULL, NULL));
         if (have->len == WIRE_FIRMWARES_MAX) {
@@ -248,9 +245,9 @@ static void say_hello(HdDaemon *daemon)
         hd_cast(daemon, wire_cast_firmwares(have));
 }
 
-void hd_firmware_hello(HdDaemon *daemon)
+static void host_joined(HdDaemon *daemon)
 {
-    HdFirmware *firmware = daemon->firmware;
+    HdFirmware *firmware = daemon->own.firmware;
     GHashTableIter iter;
     gpointer entry;
     firmware->hello = TRUE; /* said when the configuration is known */
@@ -265,7 +262,7 @@ static gboolean all_have_spoken(const HdDaemon *daemon)
 {
     for (guint i = 0; i < daemon->member_ids->len; i++) {
         guint32 id = g_array_index(daemon->member_ids, guint32, i);
-        if (id != daemon->self_id && !g_hash_table_contains(daemon->firmware->heard, GUINT_TO_POINTER(id)))
+        if (id != daemon->self_id && !g_hash_table_contains(daemon->own.firmware->heard, GUINT_TO_POINTER(id)))
             return FALSE;
     }
     return TRUE;
@@ -287,7 +284,7 @@ static gboolean nothing_is_awaited(const HdFirmware *firmware)
 /* A host that was away may have older copies than the others. Until it has theirs it tells nothing, and VMs wait. */
 static gboolean is_current(HdDaemon *daemon)
 {
-    HdFirmware *firmware = daemon->firmware;
+    HdFirmware *firmware = daemon->own.firmware;
     firmware->current = firmware->current || hd_now_ms() - firmware->hello_ms >= PATIENCE_MS ||
                         (all_have_spoken(daemon) && nothing_is_awaited(firmware));
     io_firmware_vouch(ST_FIRMWARE_CURRENT, firmware->current);
@@ -299,7 +296,7 @@ static gboolean is_current(HdDaemon *daemon)
 static gboolean on_turn(gpointer data)
 {
     HdDaemon *daemon = data;
-    HdFirmware *firmware = daemon->firmware;
+    HdFirmware *firmware = daemon->own.firmware;
     firmware->owed_source = 0;
     for (guint i = 0; i < PER_TURN && firmware->owed->len; i++) {
         g_autoptr(GError) error = NULL;
@@ -319,14 +316,11 @@ static gboolean on_turn(gpointer data)
 
 static void owe(HdDaemon *daemon, const char *uuid)
 {
-    HdFirmware *firmware = daemon->firmware;
-    guint lower = 0;
+    HdFirmware *firmware = daemon->own.firmware;
     if (!g_ptr_array_find_with_equal_func(firmware->owed, uuid, g_str_equal, NULL))
         g_ptr_array_add(firmware->owed, g_strdup(uuid));
-    for (guint i = 0; i < daemon->member_ids->len; i++)
-        lower += g_array_index(daemon->member_ids, guint32, i) < daemon->self_id;
     if (!firmware->owed_source)
-        firmware->owed_source = g_timeout_add(TURN_MS * lower, on_turn, daemon);
+        firmware->owed_source = g_timeout_add(TURN_MS * hd_rank(daemon), on_turn, daemon);
 }
 
 static void no_longer_owed(HdFirmware *firmware, const char *uuid)
@@ -336,19 +330,19 @@ static void no_longer_owed(HdFirmware *firmware, const char *uuid)
         g_ptr_array_remove_index(firmware->owed, at);
 }
 
-void hd_firmware_take(HdDaemon *daemon, guint32 from, const GPtrArray *firmwares)
+static void take_firmwares(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
-    for (guint i = 0; i < firmwares->len; i++) {
-        const HaFirmware *one = firmwares->pdata[i];
-        Entry *entry = entry_of(daemon->firmware, one->uuid);
+    for (guint i = 0; i < cast->firmwares->len; i++) {
+        const HaFirmware *one = cast->firmwares->pdata[i];
+        Entry *entry = entry_of(daemon->own.firmware, one->uuid);
         g_autoptr(GError) error = NULL;
         if (entry->known && ha_firmware_is_newer(entry->known, one))
             owe(daemon, one->uuid);
         else if (one->content)
-            no_longer_owed(daemon->firmware, one->uuid);
+            no_longer_owed(daemon->own.firmware, one->uuid);
         if (!one->content) {
             entry->awaited = MAX(entry->awaited, one->version);
-            g_hash_table_add(daemon->firmware->heard, GUINT_TO_POINTER(from));
+            g_hash_table_add(daemon->own.firmware->heard, GUINT_TO_POINTER(from));
         }
         if (!one->content || !ha_firmware_is_newer(one, entry->known))
             continue;
@@ -372,7 +366,7 @@ static void keep_or_not(HdDaemon *daemon, const char *uuid, gboolean referred, g
         break;
     case HA_KEEP_REMOVE:
         if (io_firmware_remove(ST_FIRMWARE, uuid, &error))
-            g_hash_table_remove(daemon->firmware->entries, uuid);
+            g_hash_table_remove(daemon->own.firmware->entries, uuid);
         break;
     }
     if (error)
@@ -382,9 +376,9 @@ static void keep_or_not(HdDaemon *daemon, const char *uuid, gboolean referred, g
 static void sweep(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
-    if (hd_now_ms() - daemon->firmware->swept_ms < SWEEP_MS)
+    if (hd_now_ms() - daemon->own.firmware->swept_ms < SWEEP_MS)
         return;
-    daemon->firmware->swept_ms = hd_now_ms();
+    daemon->own.firmware->swept_ms = hd_now_ms();
     g_autoptr(GPtrArray) uuids = io_firmware_list(ST_FIRMWARE), keys = keys_of(view);
     g_autoptr(GHashTable) referred = g_hash_table_new(g_str_hash, g_str_equal);
     for (guint i = 0; i < keys->len; i++)
@@ -394,15 +388,15 @@ static void sweep(HdDaemon *daemon)
         keep_or_not(daemon, uuids->pdata[i], g_hash_table_contains(referred, uuids->pdata[i]), certain);
 }
 
-void hd_firmware_look(HdDaemon *daemon)
+static void tick(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
     if (!view->config || !daemon->quorate)
         return;
-    if (daemon->firmware->hello) {
+    if (daemon->own.firmware->hello) {
         say_hello(daemon);
-        daemon->firmware->hello = FALSE;
-        daemon->firmware->hello_ms = hd_now_ms();
+        daemon->own.firmware->hello = FALSE;
+        daemon->own.firmware->hello_ms = hd_now_ms();
     }
     if (!is_current(daemon))
         return;
@@ -419,3 +413,13 @@ void hd_firmware_look(HdDaemon *daemon)
     }
     sweep(daemon);
 }
+
+const HdPart hd_part_firmware = {
+    .size = sizeof(HdFirmware),
+    .start = start,
+    .stop = stop,
+    .tick = tick,
+    .change_reported = tick, /* a stop waits until the others have what the guest wrote last */
+    .host_joined = host_joined,
+    .casts = {{WIRE_CAST_FIRMWARES, take_firmwares}},
+};

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A snapshot, a block copy or a commit changes a running VM's disks behind the cluster's back. The definition follows
  * while the host lives: a start elsewhere after its death would boot the old image, and ruin the new one. */
-#include "agent/daemon/hd_daemon.h"
+#include "agent/daemon/hd_autostart.h"
+#include "agent/daemon/hd_definitions.h"
 
 #include "agent/core/ground/ha_ground_stale.h"
 #include "agent/core/requests/ha_define.h"
@@ -22,6 +23,13 @@ typedef struct {
     gboolean seen; /* in the current pass */
 } Stale;
 
+typedef struct HdFollow {
+    GHashTable *stale;   /* VM -> Stale */
+    GHashTable *differs; /* VM -> what was changed in it past the cluster */
+    GHashTable *disks;   /* domain -> GPtrArray of char*: HaReportVm.disks */
+    gint64 next_ms;
+} HdFollow;
+
 static void stale_free(gpointer data)
 {
     Stale *stale = data;
@@ -32,10 +40,10 @@ static void stale_free(gpointer data)
 
 static Stale *stale_of(const HdDaemon *daemon, const char *vm)
 {
-    return daemon->stale ? g_hash_table_lookup(daemon->stale, vm) : NULL;
+    return g_hash_table_lookup(daemon->own.follow->stale, vm);
 }
 
-void hd_follow_refused(HdDaemon *daemon, const char *vm, const char *why)
+static void note_refusal(HdDaemon *daemon, const char *vm, const char *why)
 {
     Stale *stale = stale_of(daemon, vm);
     if (!stale || !why || g_strcmp0(stale->why, why) == 0)
@@ -48,12 +56,10 @@ void hd_follow_refused(HdDaemon *daemon, const char *vm, const char *why)
 static void note_stale(HdDaemon *daemon, const char *vm, const char *disks)
 {
     Stale *stale = stale_of(daemon, vm);
-    if (!daemon->stale)
-        daemon->stale = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, stale_free);
     if (!stale) {
         stale = g_new0(Stale, 1);
         stale->since_ms = hd_now_ms();
-        g_hash_table_insert(daemon->stale, g_strdup(vm), stale);
+        g_hash_table_insert(daemon->own.follow->stale, g_strdup(vm), stale);
     }
     if (g_strcmp0(stale->disks, disks) != 0)
         g_message("the disks of the running VM %s have changed: %s", vm, disks);
@@ -94,7 +100,7 @@ static char *keep(HdDaemon *daemon, const char *vm, const char *xml)
     if (!hd_definitions_learn(daemon, hash, bytes, &error)) {
         if (!stale_of(daemon, vm))
             g_warning("the definition with the current disks of %s cannot be stored: %s", vm, error->message);
-        hd_follow_refused(daemon, vm, error->message);
+        note_refusal(daemon, vm, error->message);
         return NULL;
     }
     hd_cast(daemon, wire_cast_definition(hash, bytes));
@@ -113,6 +119,13 @@ static char *asker(const char *words)
 }
 
 /* When it is taken, the running domain is marked with what it now runs by. */
+static gboolean on_defined(HdDaemon *daemon, const HdPending *pending, const WireAnswer *answer)
+{
+    if (answer->answer != HA_ANSWER_OK)
+        note_refusal(daemon, pending->taken, answer->text);
+    return hd_take_over(daemon, pending, answer);
+}
+
 static void define(HdDaemon *daemon, const HaConfigVm *vm, const char *hash, const char *running, const char *by)
 {
     HaRequest *request = ha_request_new(HA_REQUEST_VM_DEFINE, 0);
@@ -120,7 +133,8 @@ static void define(HdDaemon *daemon, const HaConfigVm *vm, const char *hash, con
     request->expected = g_strdup(vm->definition);
     request->by = g_strdup(by);
     request->allow_local = TRUE; /* it runs on that disk already */
-    HdPending *pending = hd_ask(daemon, request, hash);
+    HdPending *pending = hd_ask_leader(daemon, NULL, request, hash);
+    pending->intercept = on_defined;
     pending->taken = g_strdup(vm->name);
     pending->hash = g_strdup(running);
     ha_request_free(request);
@@ -146,7 +160,7 @@ static void adopt(HdDaemon *daemon, const HaConfigVm *vm, const char *live)
     g_autofree char *disks = NULL, *other = followed(daemon, vm->definition, vm->definition, live, &disks);
     if (other) {
         note_stale(daemon, vm->name, disks);
-        hd_follow_refused(daemon, vm->name, "hactl does not know which definition the VM was started with");
+        note_refusal(daemon, vm->name, "hactl does not know which definition the VM was started with");
     } else if (ha_core_move(daemon->core, vm->name).state == HA_MOVE_NONE) {
         hd_mark(daemon, vm->name, vm->definition);
     }
@@ -173,7 +187,7 @@ static gboolean catch_up(HdDaemon *daemon, const HaConfigVm *vm, const char *sta
         return FALSE;
     const char *why = obstacle(daemon, vm, next);
     note_stale(daemon, vm->name, !next && conflicts ? conflicts : changed);
-    hd_follow_refused(daemon, vm->name, why);
+    note_refusal(daemon, vm->name, why);
     /* With a new mark, a disk that cannot follow would look like an edit for the next start, and no longer be reported.
      */
     g_autofree char *mark = why ? NULL : conflicts ? g_strdup(started) : keep(daemon, vm->name, present);
@@ -220,7 +234,7 @@ static void note_difference(HdDaemon *daemon, const char *live)
     g_autofree char *started = next ? io_definition_store_get(daemon->store, started_hash, NULL, NULL) : NULL;
     char *words = started ? io_definition_differ(next, started, live) : NULL;
     if (words)
-        g_hash_table_replace(daemon->differs, g_steal_pointer(&name), words);
+        g_hash_table_replace(daemon->own.follow->differs, g_steal_pointer(&name), words);
 }
 
 /* The disk of another VM may be among them. */
@@ -229,7 +243,7 @@ static void note_disks(HdDaemon *daemon, const char *live)
     g_autoptr(GPtrArray) disks = g_ptr_array_new_with_free_func(g_free);
     g_autofree char *name = io_definition_disks_of(live, disks);
     if (name && disks->len)
-        g_hash_table_replace(daemon->disks, g_steal_pointer(&name), g_steal_pointer(&disks));
+        g_hash_table_replace(daemon->own.follow->disks, g_steal_pointer(&name), g_steal_pointer(&disks));
 }
 
 /* Was the cluster given another definition since the VM was started? Then somebody has seen to it. */
@@ -249,16 +263,16 @@ static void fill_stale(const HdDaemon *daemon, const char *vm, HaReport *report)
     g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_STALE, vm, text, 0));
 }
 
-void hd_follow_fill(const HdDaemon *daemon, HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     const HaConfig *config = ha_core_view(daemon->core)->config;
     for (guint i = 0; i < report->vms->len; i++) {
         HaReportVm *vm = report->vms->pdata[i];
         fill_stale(daemon, vm->name, report);
-        const GPtrArray *disks = g_hash_table_lookup(daemon->disks, vm->name);
+        const GPtrArray *disks = g_hash_table_lookup(daemon->own.follow->disks, vm->name);
         for (guint j = 0; disks && j < disks->len; j++)
             g_ptr_array_add(vm->disks, g_strdup(disks->pdata[j]));
-        const char *words = g_hash_table_lookup(daemon->differs, vm->name);
+        const char *words = g_hash_table_lookup(daemon->own.follow->differs, vm->name);
         if (vm->differs && is_edited(config, vm))
             g_clear_pointer(&vm->differs, g_free);
         char *both = words && vm->differs ? g_strdup_printf("%s; %s", words, vm->differs) : g_strdup(words);
@@ -276,8 +290,8 @@ static void on_changed(const char *domains, const GError *error, gpointer data)
         return;
     g_auto(GStrv) lives = g_strsplit(domains, IO_LIBVIRT_XML_END, -1);
     gboolean configured = ha_core_view(daemon->core)->config != NULL;
-    g_hash_table_remove_all(daemon->differs);
-    g_hash_table_remove_all(daemon->disks);
+    g_hash_table_remove_all(daemon->own.follow->differs);
+    g_hash_table_remove_all(daemon->own.follow->disks);
     for (guint i = 0; lives[i]; i++)
         if (*lives[i]) {
             note_difference(daemon, lives[i]);
@@ -285,14 +299,30 @@ static void on_changed(const char *domains, const GError *error, gpointer data)
             if (configured)
                 follow(daemon, lives[i]);
         }
-    if (configured && daemon->stale)
-        g_hash_table_foreach_remove(daemon->stale, is_over, NULL);
+    if (configured)
+        g_hash_table_foreach_remove(daemon->own.follow->stale, is_over, NULL);
 }
 
-void hd_follow_disks(HdDaemon *daemon)
+static void tick(HdDaemon *daemon)
 {
-    if (!daemon->quorate || (daemon->followed_ms && hd_now_ms() - daemon->followed_ms < FOLLOW_MS))
-        return;
-    daemon->followed_ms = hd_now_ms();
-    io_libvirt_changed_disks(daemon->libvirt, ST_DEFINITIONS, on_changed, daemon);
+    if (daemon->quorate && hd_is_due(&daemon->own.follow->next_ms, FOLLOW_MS))
+        io_libvirt_changed_disks(daemon->libvirt, ST_DEFINITIONS, on_changed, daemon);
 }
+
+static void start(HdDaemon *daemon)
+{
+    HdFollow *own = daemon->own.follow;
+    own->stale = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, stale_free);
+    own->differs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    own->disks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
+}
+
+static void stop(HdDaemon *daemon)
+{
+    g_hash_table_unref(daemon->own.follow->stale);
+    g_hash_table_unref(daemon->own.follow->differs);
+    g_hash_table_unref(daemon->own.follow->disks);
+}
+
+const HdPart hd_part_follow = {
+    .size = sizeof(HdFollow), .start = start, .stop = stop, .tick = tick, .fill_report = fill_report};

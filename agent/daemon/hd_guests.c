@@ -7,8 +7,8 @@
 #include "agent/core/model/ha_guest_watch.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/base/io_tool.h"
-#include "agent/io/libvirt/io_doubt.h"
 
+#define PROGRAM "/usr/lib/hactl/hactl-guest"
 #define ASK_MS 30000u
 #define KEEP_MS 60000u
 #define DUMP_MS 600000u /* a guest's memory */
@@ -20,13 +20,13 @@ typedef struct {
     char *kept;        /* nullable: what came of it */
 } Patient;
 
-struct HdGuests {
+typedef struct HdGuests {
     HdDaemon *daemon;
     GPtrArray *patients; /* Patient*, in no order: a host has hundreds at most */
     IoTool *ask, *keep;  /* nullable: under way */
     char *kept_vm;       /* whose reason is looked for */
-    gint64 wards_ms;     /* the file was last written */
-};
+    gint64 wards_ms;     /* not before: writing the file `panics` again */
+} HdGuests;
 
 static void patient_free(gpointer data)
 {
@@ -36,25 +36,22 @@ static void patient_free(gpointer data)
     g_free(patient);
 }
 
-HdGuests *hd_guests_new(HdDaemon *daemon)
+static void start(HdDaemon *daemon)
 {
-    HdGuests *guests = g_new0(HdGuests, 1);
+    HdGuests *guests = daemon->own.guests;
     guests->daemon = daemon;
     guests->patients = g_ptr_array_new_with_free_func(patient_free);
-    return guests;
 }
 
-void hd_guests_free(HdGuests *guests)
+static void stop(HdDaemon *daemon)
 {
-    if (!guests)
-        return;
+    HdGuests *guests = daemon->own.guests;
     if (guests->ask)
         io_tool_cancel(guests->ask);
     if (guests->keep)
         io_tool_cancel(guests->keep);
     g_ptr_array_unref(guests->patients);
     g_free(guests->kept_vm);
-    g_free(guests);
 }
 
 static Patient *find(const HdGuests *guests, const char *vm)
@@ -189,7 +186,7 @@ static void keep_reason(HdGuests *guests, Patient *patient)
 {
     const HaGroup *group = group_of(guests, patient->guest->name);
     gboolean dump = ha_guest_watch_dumps(group);
-    const char *const argv[] = {HD_GUESTS_PROGRAM, "keep", ST_GUESTS, patient->guest->name, dump ? "dump" : NULL, NULL};
+    const char *const argv[] = {PROGRAM, "keep", ST_GUESTS, patient->guest->name, dump ? "dump" : NULL, NULL};
     patient->asked = TRUE;
     g_free(guests->kept_vm);
     guests->kept_vm = g_strdup(patient->guest->name);
@@ -201,17 +198,16 @@ static void keep_reason(HdGuests *guests, Patient *patient)
 static void write_wards(HdGuests *guests, const HaReport *report)
 {
     g_autoptr(GError) error = NULL;
-    gint64 now_ms = hd_now_ms();
-    if (guests->wards_ms && now_ms - guests->wards_ms < HA_WARDS_EVERY_MS)
+    if (!hd_is_due(&guests->wards_ms, HA_WARDS_EVERY_MS))
         return;
-    guests->wards_ms = now_ms;
-    g_autofree char *text = ha_guest_watch_wards(config_of(guests), report, now_ms);
+    g_autofree char *text = ha_guest_watch_wards(config_of(guests), report, hd_now_ms());
     if (!st_file_write(ST_PANICS, text, &error))
         g_warning("cannot tell the resource agent which VMs' kernel panics hactl handles: %s", error->message);
 }
 
-void hd_guests_look(HdGuests *guests)
+static void tick(HdDaemon *daemon)
 {
+    HdGuests *guests = daemon->own.guests;
     const HaView *view = ha_core_view(guests->daemon->core);
     const HaReport *report = view->config ? ha_view_report(view, view->self) : NULL;
     if (!report)
@@ -227,20 +223,21 @@ void hd_guests_look(HdGuests *guests)
         return;
     GString *text = questions(guests, report);
     g_autoptr(GBytes) input = g_string_free_to_bytes(text);
-    static const char *const argv[] = {HD_GUESTS_PROGRAM, "ask", NULL};
+    static const char *const argv[] = {PROGRAM, "ask", NULL};
     if (g_bytes_get_size(input))
         guests->ask = io_tool_run(argv, input, ASK_MS, on_asked, guests);
 }
 
-void hd_guests_reset(HdGuests *guests, const char *vm)
+void hd_guests_reset(HdDaemon *daemon, const char *vm)
 {
-    Patient *patient = find(guests, vm);
+    Patient *patient = find(daemon->own.guests, vm);
     if (patient)
         ha_guest_reset(patient->guest, hd_now_ms());
 }
 
-void hd_guests_fill(HdGuests *guests, HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
+    HdGuests *guests = daemon->own.guests;
     for (guint i = 0; i < report->vms->len; i++) {
         HaReportVm *vm = report->vms->pdata[i];
         const Patient *patient = find(guests, vm->name);
@@ -256,3 +253,6 @@ void hd_guests_fill(HdGuests *guests, HaReport *report)
         vm->guest_why = ha_guest_why(guest);
     }
 }
+
+const HdPart hd_part_guests = {
+    .size = sizeof(HdGuests), .start = start, .stop = stop, .tick = tick, .fill_report = fill_report};

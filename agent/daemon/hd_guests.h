@@ -10,18 +10,7 @@
 
 #include "agent/daemon/hd_daemon.h"
 
-#define HD_GUESTS_PROGRAM "/usr/lib/hactl/hactl-guest"
-
-typedef struct HdGuests HdGuests;
-
-HdGuests *hd_guests_new(HdDaemon *daemon);
-void hd_guests_free(HdGuests *guests);
-
-/** hd_guests_look - every 2 s: ask those whose turn it is. */
-void hd_guests_look(HdGuests *guests);
 /** hd_guests_reset - the guest of @vm boots anew. */
-void hd_guests_reset(HdGuests *guests, const char *vm);
-/** hd_guests_fill - how they are, into this host's report, which has its VMs. */
-void hd_guests_fill(HdGuests *guests, HaReport *report);
+void hd_guests_reset(HdDaemon *daemon, const char *vm);
 
 #endif

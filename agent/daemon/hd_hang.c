@@ -1,9 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/daemon/hd_hang.h"
+/*
+ * hd_hang - which VMs of this host hang on a pool that it has lost (ha_hang.h).
+ *
+ * While a pool is lost, each VM with a disk there is looked at once a second (io_stall.h), without libvirt. The result
+ * goes into the host's report, and into a mark for the resource agent. A pool on which a VM of another host hangs is
+ * probed more often: the leader acts only on a recent answer.
+ */
+#include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/base/io_task.h"
 #include "agent/io/storage/io_stall.h"
 #include "agent/migrate/mig_qemu.h"
@@ -16,6 +22,8 @@
 #define EARLY_MS                                                                                                       \
     2000 /* the leader counts the same delay, from a report: the mark must be due before its stop comes                \
           */
+
+typedef struct HdHang HdHang;
 
 /* One look, and what is kept for the next. It belongs to the thread while that runs. */
 typedef struct {
@@ -92,18 +100,11 @@ static gpointer look_work(gpointer data)
 
 /* ---- marks ---- */
 
-static char *mark_path(const char *vm)
-{
-    g_autofree char *id = ha_vm_name_id(vm);
-
-    return g_build_filename(ST_HUNG, id, NULL);
-}
-
 /* A VM may hang on several pools. */
 static void write_mark(const HdHang *hang, const char *vm)
 {
     HaHangMark mark = {.written_ms = g_get_monotonic_time() / 1000, .due_ms = G_MAXINT64};
-    g_autofree char *path = mark_path(vm);
+    g_autofree char *path = st_file_of(ST_HUNG, vm);
     g_autoptr(GError) error = NULL;
 
     for (guint i = 0; i < hang->watches->len; i++) {
@@ -283,27 +284,26 @@ static gboolean on_step(gpointer data)
     return G_SOURCE_CONTINUE;
 }
 
-HdHang *hd_hang_new(HdDaemon *daemon)
+static void start(HdDaemon *daemon)
 {
-    HdHang *hang = g_new0(HdHang, 1);
+    HdHang *hang = daemon->own.hang;
 
     hang->daemon = daemon;
     hang->watches = g_ptr_array_new_with_free_func(watch_free);
     hang->source = g_timeout_add(STEP_MS, on_step, hang);
-    return hang;
 }
 
-void hd_hang_free(HdHang *hang)
+/* The marks stay, and expire. */
+static void stop(HdDaemon *daemon)
 {
-    if (hang == NULL)
-        return;
+    HdHang *hang = daemon->own.hang;
     g_source_remove(hang->source);
     g_ptr_array_unref(hang->watches);
-    g_free(hang);
 }
 
-void hd_hang_fill(const HdHang *hang, HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
+    HdHang *hang = daemon->own.hang;
     for (guint i = 0; i < hang->watches->len; i++) {
         const Watch *watch = hang->watches->pdata[i];
 
@@ -311,3 +311,5 @@ void hd_hang_fill(const HdHang *hang, HaReport *report)
             g_ptr_array_add(report->facts, ha_fact_new(HA_HANG, watch->vm, watch->key, 0));
     }
 }
+
+const HdPart hd_part_hang = {.size = sizeof(HdHang), .start = start, .stop = stop, .fill_report = fill_report};

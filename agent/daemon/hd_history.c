@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/daemon/hd_history.h"
-
+/*
+ * hd_history - events that outlive this daemon, its host, and a power cut of all hosts.
+ *
+ * Each host keeps all events on its own disk (io_history.h). One that was away asks the others for what it missed, and
+ * gets just that. The journal gets each event once in its life.
+ */
 #include "agent/daemon/hd_history_share.h"
 
 #define LOAD_MS 5000u /* so long events wait for what the disk has */
@@ -17,16 +21,17 @@ typedef struct {
     guint deadline;
 } Reading;
 
-struct HdHistory {
+typedef struct HdHistory {
     HdDaemon *daemon;
     IoHistory *io;
-    HaHistory *known;    /* NULL until the disk was read, or given up */
-    GPtrArray *early;    /* HaNote*: heard until then */
-    GPtrArray *recalled; /* nullable: HaNote*: for the core, once it knows the configuration */
-    guint load_source;   /* 0: the disk was read, or given up */
-    GPtrArray *readings; /* Reading* */
+    HaHistory *known;     /* NULL until the disk was read, or given up */
+    GPtrArray *early;     /* HaNote*: heard until then */
+    GPtrArray *recalled;  /* nullable: HaNote*: for the core, once it knows the configuration */
+    guint load_source;    /* 0: the disk was read, or given up */
+    GPtrArray *readings;  /* Reading* */
+    GPtrArray *listeners; /* IoControlClient*: they follow the events */
     HdHistoryShare *share;
-};
+} HdHistory;
 
 static void reading_free(gpointer data)
 {
@@ -52,13 +57,24 @@ static void say(const HdHistory *history, const HaNote *note)
     g_message("earlier event, from %s: %s", when, sentence);
 }
 
+static void tell_listeners(const HdHistory *history, const HaNote *note)
+{
+    if (!history->listeners->len)
+        return;
+    g_autoptr(GPtrArray) one = g_ptr_array_new();
+    g_ptr_array_add(one, (gpointer)note);
+    g_autoptr(GBytes) frame = wire_notes_build(one, 0, FALSE);
+    for (guint i = 0; i < history->listeners->len; i++)
+        io_control_send(history->listeners->pdata[i], frame);
+}
+
 static void take_new(HdHistory *history, const HaNote *note)
 {
     if (!ha_history_add(history->known, note->id, note->time_s))
         return;
     io_history_add(history->io, note);
     say(history, note);
-    hd_listeners_note(history->daemon, note);
+    tell_listeners(history, note);
     for (guint i = 0; i < history->readings->len; i++) {
         const Reading *reading = history->readings->pdata[i];
         if (reading->watch && reading->client)
@@ -66,13 +82,15 @@ static void take_new(HdHistory *history, const HaNote *note)
     }
 }
 
-void hd_history_hear(HdDaemon *daemon, const HaNote *note)
+/* An event was multicast, perhaps not for the first time. */
+static void take_note(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
-    HdHistory *history = daemon->history;
+    HdHistory *history = daemon->own.history;
     if (history->known)
-        take_new(history, note);
+        take_new(history, cast->note);
     else
-        g_ptr_array_add(history->early, ha_note_copy(note));
+        g_ptr_array_add(history->early, ha_note_copy(cast->note));
+    hd_step(daemon, &(HaEvent){.kind = HA_EVENT_NOTE, .note = g_steal_pointer(&cast->note)});
 }
 
 /* ---- what the disk has ---- */
@@ -89,13 +107,24 @@ static void begin(HdHistory *history, HaHistory *known)
     g_ptr_array_set_size(history->early, 0);
 }
 
+static void tick(HdDaemon *daemon)
+{
+    HdHistory *history = daemon->own.history;
+    if (history->recalled && ha_core_view(daemon->core)->config) {
+        ha_core_recall(daemon->core, history->recalled);
+        g_clear_pointer(&history->recalled, g_ptr_array_unref);
+    }
+    if (history->known)
+        hd_history_share_look(history->share, history->known);
+}
+
 static void on_loaded(HaHistory *known, GPtrArray *newest, gpointer data)
 {
     HdHistory *history = data;
     g_clear_handle_id(&history->load_source, g_source_remove);
     begin(history, known);
     history->recalled = newest;
-    hd_history_look(history->daemon);
+    tick(history->daemon);
 }
 
 static void on_told(const char *text, gpointer data)
@@ -115,22 +144,21 @@ static gboolean on_load_overdue(gpointer data)
     return G_SOURCE_REMOVE;
 }
 
-HdHistory *hd_history_new(HdDaemon *daemon, const char *dir)
+static void start(HdDaemon *daemon)
 {
-    HdHistory *history = g_new0(HdHistory, 1);
+    HdHistory *history = daemon->own.history;
     history->daemon = daemon;
     history->early = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     history->readings = g_ptr_array_new_with_free_func(reading_free);
-    history->io = io_history_new(dir, IO_HISTORY_BYTES_MAX, &io_handler, history);
+    history->listeners = g_ptr_array_new();
+    history->io = io_history_new(ST_EVENTS, IO_HISTORY_BYTES_MAX, &io_handler, history);
     history->load_source = g_timeout_add(LOAD_MS, on_load_overdue, history);
     history->share = hd_history_share_new(daemon, history->io);
-    return history;
 }
 
-void hd_history_free(HdHistory *history)
+static void stop(HdDaemon *daemon)
 {
-    if (!history)
-        return;
+    HdHistory *history = daemon->own.history;
     g_clear_handle_id(&history->load_source, g_source_remove);
     hd_history_share_free(history->share);
     io_history_free(history->io);
@@ -138,14 +166,15 @@ void hd_history_free(HdHistory *history)
     g_clear_pointer(&history->recalled, g_ptr_array_unref);
     g_ptr_array_unref(history->early);
     g_ptr_array_unref(history->readings);
-    g_free(history);
+    g_ptr_array_unref(history->listeners);
 }
 
 /* ---- what hosts tell each other ---- */
 
-void hd_history_take(HdDaemon *daemon, guint32 from, WireHistory *told)
+static void take_history(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
-    HdHistory *history = daemon->history;
+    WireHistory *told = g_steal_pointer(&cast->history);
+    HdHistory *history = daemon->own.history;
     guint fresh = 0;
     for (guint i = 0; history->known && i < told->notes->len; i++) {
         const HaNote *note = told->notes->pdata[i];
@@ -157,20 +186,9 @@ void hd_history_take(HdDaemon *daemon, guint32 from, WireHistory *told)
     hd_history_share_take(history->share, from, told, fresh);
 }
 
-void hd_history_hello(HdDaemon *daemon)
+static void host_joined(HdDaemon *daemon)
 {
-    hd_history_share_hello(daemon->history->share);
-}
-
-void hd_history_look(HdDaemon *daemon)
-{
-    HdHistory *history = daemon->history;
-    if (history->recalled && ha_core_view(daemon->core)->config) {
-        ha_core_recall(daemon->core, history->recalled);
-        g_clear_pointer(&history->recalled, g_ptr_array_unref);
-    }
-    if (history->known)
-        hd_history_share_look(history->share, history->known);
+    hd_history_share_hello(daemon->own.history->share);
 }
 
 /* ---- clients ---- */
@@ -209,7 +227,7 @@ static void answer(Reading *reading, const GPtrArray *notes)
     if (!reading->watch)
         io_control_finish(client);
     else
-        g_ptr_array_add(reading->daemon->listeners, client);
+        g_ptr_array_add(reading->daemon->own.history->listeners, client);
 }
 
 static gboolean has(const GPtrArray *notes, const HaNote *note)
@@ -233,7 +251,7 @@ static void on_read(GPtrArray *notes, gpointer data)
     if (reading->client)
         answer(reading, notes);
     g_ptr_array_unref(notes);
-    g_ptr_array_remove(reading->daemon->history->readings, reading);
+    g_ptr_array_remove(reading->daemon->own.history->readings, reading);
 }
 
 /* The disk hangs: the core remembers the newest. */
@@ -251,9 +269,9 @@ static gboolean on_read_overdue(gpointer data)
     return G_SOURCE_REMOVE;
 }
 
-void hd_history_call(HdDaemon *daemon, IoControlClient *client, const WireCall *call)
+static void call_events(HdDaemon *daemon, IoControlClient *client, WireCall *call)
 {
-    HdHistory *history = daemon->history;
+    HdHistory *history = daemon->own.history;
     Reading *reading = g_new0(Reading, 1);
     HaNoteQuery *asked = g_new0(HaNoteQuery, 1);
     *asked = query_copy(&call->query);
@@ -268,11 +286,24 @@ void hd_history_call(HdDaemon *daemon, IoControlClient *client, const WireCall *
         on_read, reading);
 }
 
-void hd_history_gone(HdDaemon *daemon, const IoControlClient *client)
+static void client_gone(HdDaemon *daemon, IoControlClient *client)
 {
-    for (guint i = 0; i < daemon->history->readings->len; i++) {
-        Reading *reading = daemon->history->readings->pdata[i];
+    g_ptr_array_remove_fast(daemon->own.history->listeners, client);
+    for (guint i = 0; i < daemon->own.history->readings->len; i++) {
+        Reading *reading = daemon->own.history->readings->pdata[i];
         if (reading->client == client)
             reading->client = NULL;
     }
 }
+
+const HdPart hd_part_history = {
+    .size = sizeof(HdHistory),
+    .start = start,
+    .stop = stop,
+    .tick = tick,
+    .config_changed = tick,
+    .host_joined = host_joined,
+    .client_gone = client_gone,
+    .casts = {{WIRE_CAST_NOTE, take_note}, {WIRE_CAST_HISTORY, take_history}},
+    .calls = {{HACTL__CALL_KIND__CALL_EVENTS, call_events}},
+};

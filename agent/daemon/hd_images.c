@@ -1,20 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What the cluster's disks are based on by their headers (io_images.h): read when a definition is given, and again now
  * and then, since qemu-img may change it while the VM is down. */
-#include "agent/daemon/hd_daemon.h"
+#include "agent/daemon/hd_images.h"
 
+#include "agent/daemon/hd_definitions.h"
 #include "agent/definition/io_images.h"
 #include "agent/base/io_task.h"
 
-#include <string.h>
-
+#define ASK_MS 15000u
 #define LOOK_MS 120000
 #define AGAIN_MS 600000
-
-typedef struct {
-    GPtrArray *names; /* as io_images_read gives them */
-    gint64 at_ms;
-} Known;
 
 /* One look: for a definition that is to be taken (done is set), or at one that the cluster has. */
 typedef struct {
@@ -24,12 +19,10 @@ typedef struct {
     gpointer data;
 } Look;
 
-static void known_free(gpointer data)
-{
-    Known *known = data;
-    g_ptr_array_unref(known->names);
-    g_free(known);
-}
+struct HdImages {
+    GHashTable *read_ms; /* hash -> gint64: when its headers were last read */
+    Look *look;          /* nullable: the periodic one that is under way */
+};
 
 static void look_free(Look *look)
 {
@@ -37,30 +30,18 @@ static void look_free(Look *look)
     g_free(look);
 }
 
-static gboolean is_same(const GPtrArray *a, const GPtrArray *b)
-{
-    for (guint i = 0; i < MIN(a->len, b->len); i++)
-        if (!g_str_equal(a->pdata[i], b->pdata[i]))
-            return FALSE;
-    return a->len == b->len;
-}
-
 /* @names: (transfer full). */
 static void learn(HdDaemon *daemon, const char *hash, GPtrArray *names)
 {
-    const Known *before = g_hash_table_lookup(daemon->images, hash);
-    gboolean news = before ? !is_same(before->names, names) : names->len > 0;
-    Known *known = g_new0(Known, 1);
-    *known = (Known){names, hd_now_ms()};
-    g_hash_table_replace(daemon->images, g_strdup(hash), known);
-    if (news && ha_view_needs(ha_core_view(daemon->core), hash))
-        hd_definitions_tell(daemon, hash);
+    gint64 now_ms = hd_now_ms();
+    g_hash_table_replace(daemon->own.images->read_ms, g_strdup(hash), g_memdup2(&now_ms, sizeof now_ms));
+    hd_definitions_set_images(daemon, hash, names);
 }
 
 static void finish(Look *look, GPtrArray *names)
 {
     if (!look->done)
-        look->daemon->images_look = NULL;
+        look->daemon->own.images->look = NULL;
     learn(look->daemon, look->hash, names);
     if (look->done)
         look->done(names, look->data);
@@ -84,8 +65,8 @@ static void on_overdue(gpointer data)
 static void on_returned(gpointer data)
 {
     Look *look = data;
-    if (look->daemon->images_look == look)
-        look->daemon->images_look = NULL;
+    if (look->daemon->own.images->look == look)
+        look->daemon->own.images->look = NULL;
     look_free(look);
 }
 
@@ -100,8 +81,8 @@ static Look *begin(HdDaemon *daemon, const char *hash, char *xml, HdImagesDone d
     static const IoTaskHandler handler = {on_read, on_overdue, on_returned};
     Look *look = g_new0(Look, 1);
     *look = (Look){daemon, g_strdup(hash), done, data};
-    if (io_task_run("images", read_images, xml, g_free, (GDestroyNotify)g_ptr_array_unref,
-            done ? HD_IMAGES_MS : LOOK_MS, &handler, look, NULL))
+    if (io_task_run("images", read_images, xml, g_free, (GDestroyNotify)g_ptr_array_unref, done ? ASK_MS : LOOK_MS,
+            &handler, look, NULL))
         return look;
     look_free(look);
     return NULL;
@@ -112,24 +93,17 @@ gboolean hd_images_ask(HdDaemon *daemon, const char *hash, const char *xml, HdIm
     return io_images_asks(xml) && begin(daemon, hash, g_strdup(xml), done, data);
 }
 
-void hd_images_add(const HdDaemon *daemon, HaNeeds *needs)
-{
-    const Known *known = daemon->images ? g_hash_table_lookup(daemon->images, needs->hash) : NULL;
-    for (guint i = 0; known && i < known->names->len; i++)
-        g_ptr_array_add(needs->disks, g_strdup(known->names->pdata[i]));
-}
-
-void hd_images_look(HdDaemon *daemon)
+static void tick(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
-    for (guint i = 0; !daemon->images_look && view->config && i < view->config->vms->len; i++) {
+    for (guint i = 0; !daemon->own.images->look && view->config && i < view->config->vms->len; i++) {
         const char *hash = ((const HaConfigVm *)view->config->vms->pdata[i])->definition;
-        const Known *known = hash ? g_hash_table_lookup(daemon->images, hash) : NULL;
-        if (!hash || (known && hd_now_ms() - known->at_ms < AGAIN_MS))
+        const gint64 *read_ms = hash ? g_hash_table_lookup(daemon->own.images->read_ms, hash) : NULL;
+        if (!hash || (read_ms && hd_now_ms() - *read_ms < AGAIN_MS))
             continue;
         char *xml = io_definition_store_get(daemon->store, hash, NULL, NULL);
         if (xml && io_images_asks(xml)) {
-            daemon->images_look = begin(daemon, hash, xml, NULL, NULL);
+            daemon->own.images->look = begin(daemon, hash, xml, NULL, NULL);
             return;
         }
         if (xml)
@@ -138,7 +112,14 @@ void hd_images_look(HdDaemon *daemon)
     }
 }
 
-void hd_images_init(HdDaemon *daemon)
+static void start(HdDaemon *daemon)
 {
-    daemon->images = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, known_free);
+    daemon->own.images->read_ms = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
 }
+
+static void stop(HdDaemon *daemon)
+{
+    g_hash_table_unref(daemon->own.images->read_ms);
+}
+
+const HdPart hd_part_images = {.size = sizeof(struct HdImages), .start = start, .stop = stop, .tick = tick};

@@ -12,38 +12,33 @@
 #define TAKE_MS 60000u
 #define OUTSIDE "systemd-run", "--quiet", "--collect"
 
-struct HdLayout {
+typedef struct HdLayout {
     IoTool *tool;     /* nullable: it is at work */
-    WireLayout *next; /* nullable: came meanwhile */
+    WireLayout *next; /* nullable: waits for the tool */
     char *failure;    /* nullable: of the last one */
-};
+} HdLayout;
 
-HdLayout *hd_layout_new(void)
+static void stop(HdDaemon *daemon)
 {
-    return g_new0(HdLayout, 1);
-}
-
-void hd_layout_free(HdLayout *layout)
-{
-    if (!layout)
-        return;
+    HdLayout *layout = daemon->own.layout;
     if (layout->tool)
         io_tool_cancel(layout->tool);
     wire_layout_free(layout->next);
     g_free(layout->failure);
-    g_free(layout);
 }
 
-void hd_layout_fill(const HdDaemon *daemon, HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
-    if (daemon->layout->failure)
-        g_ptr_array_add(report->facts, ha_fact_new(HA_LAYOUT, HA_LAYOUT_FAILURE, daemon->layout->failure, 0));
+    if (daemon->own.layout->failure)
+        g_ptr_array_add(report->facts, ha_fact_new(HA_LAYOUT, HA_LAYOUT_FAILURE, daemon->own.layout->failure, 0));
 }
+
+static void begin(HdDaemon *daemon);
 
 static void on_taken(const IoToolResult *result, gpointer data)
 {
     HdDaemon *daemon = data;
-    HdLayout *layout = daemon->layout;
+    HdLayout *layout = daemon->own.layout;
     layout->tool = NULL;
     g_free(layout->failure);
     layout->failure = g_strdup(result->error);
@@ -54,28 +49,30 @@ static void on_taken(const IoToolResult *result, gpointer data)
     io_facts_again(daemon->facts, HA_LAYOUT);
     hd_report_soon(daemon);
     if (layout->next)
-        hd_layout_take(daemon, g_steal_pointer(&layout->next));
+        begin(daemon);
 }
 
-static void begin(HdDaemon *daemon, const WireLayout *wanted)
+static void begin(HdDaemon *daemon)
 {
     static const char *const write[] = {OUTSIDE, "--wait", "--pipe", "--unit=hactl-layout", "hactl", "__layout", NULL};
     static const char *const leave[] = {OUTSIDE, "--unit=hactl-leave", "hactl", "__leave", NULL};
+    WireLayout *wanted = g_steal_pointer(&daemon->own.layout->next);
     gboolean leaves = g_strcmp0(wanted->leaves, daemon->self) == 0;
     const char *const *argv = leaves ? leave : write;
     g_autoptr(GBytes) input = leaves ? NULL : g_bytes_new(wanted->conf, strlen(wanted->conf));
     const char *const plain[] = {"hactl", leaves ? "__leave" : "__layout", NULL};
-    daemon->layout->tool = io_tool_run(su_service_has_systemd() ? argv : plain, input, TAKE_MS, on_taken, daemon);
-}
-
-void hd_layout_take(HdDaemon *daemon, WireLayout *wanted)
-{
-    HdLayout *layout = daemon->layout;
-    if (layout->tool) {
-        wire_layout_free(layout->next);
-        layout->next = wanted;
-        return;
-    }
-    begin(daemon, wanted);
+    daemon->own.layout->tool = io_tool_run(su_service_has_systemd() ? argv : plain, input, TAKE_MS, on_taken, daemon);
     wire_layout_free(wanted);
 }
+
+static void take_layout(HdDaemon *daemon, guint32 from, WireCast *cast)
+{
+    HdLayout *layout = daemon->own.layout;
+    wire_layout_free(layout->next);
+    layout->next = g_steal_pointer(&cast->layout);
+    if (!layout->tool)
+        begin(daemon);
+}
+
+const HdPart hd_part_layout = {
+    .size = sizeof(HdLayout), .stop = stop, .fill_report = fill_report, .casts = {{WIRE_CAST_LAYOUT, take_layout}}};

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/daemon/hd_locks.h"
+/* hd_locks - keep testing the image locks of the VMs that this host refused to start because of one (ha_lock.h). */
+#include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_lock_wait.h"
@@ -8,6 +9,8 @@
 
 #define PERIOD_MS 1000
 #define TESTS_MAX 16u /* at once; each has a process */
+
+typedef struct HdLocks HdLocks;
 
 typedef struct {
     char *vm; /* first: sorted by it */
@@ -117,27 +120,25 @@ static gboolean on_period(gpointer data)
     return G_SOURCE_CONTINUE;
 }
 
-HdLocks *hd_locks_new(HdDaemon *daemon)
+static void start(HdDaemon *daemon)
 {
-    HdLocks *locks = g_new0(HdLocks, 1);
+    HdLocks *locks = daemon->own.locks;
     locks->daemon = daemon;
     locks->watches = g_ptr_array_new_with_free_func(watch_free);
     locks->source = g_timeout_add(PERIOD_MS, on_period, locks);
-    return locks;
 }
 
-void hd_locks_free(HdLocks *locks)
+static void stop(HdDaemon *daemon)
 {
-    if (!locks)
-        return;
+    HdLocks *locks = daemon->own.locks;
     io_firmware_vouch(ST_LOCKS_WATCHED, FALSE);
     g_source_remove(locks->source);
     g_ptr_array_unref(locks->watches);
-    g_free(locks);
 }
 
-void hd_locks_fill(const HdLocks *locks, HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
+    HdLocks *locks = daemon->own.locks;
     g_ptr_array_add(report->facts, ha_fact_new(HA_LOCK_FACT, "", NULL, HA_LOCK_FREE));
     for (guint i = 0; i < locks->watches->len; i++) {
         const Watch *watch = locks->watches->pdata[i];
@@ -145,3 +146,5 @@ void hd_locks_fill(const HdLocks *locks, HaReport *report)
             g_ptr_array_add(report->facts, ha_fact_new(HA_LOCK_FACT, watch->vm, watch->path, watch->state));
     }
 }
+
+const HdPart hd_part_locks = {.size = sizeof(HdLocks), .start = start, .stop = stop, .fill_report = fill_report};

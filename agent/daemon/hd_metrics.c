@@ -5,6 +5,17 @@
 #include "agent/core/ha_fence.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_alerts_kept.h"
+#include "agent/daemon/hd_daemon.h"
+
+#include <errno.h>
+#include <glib/gstdio.h>
+
+#define WRITE_MS 15000
+
+struct HdMetrics {
+    HdCounts counts;
+    gint64 next_ms;
+};
 
 void hd_metrics_count(HdCounts *counts, const HaNote *note)
 {
@@ -156,3 +167,31 @@ char *hd_metrics_text(const HaCore *core, const HdCounts *counts)
     }
     return g_string_free(out, FALSE);
 }
+
+static void event_raised(HdDaemon *daemon, const HaNote *note)
+{
+    hd_metrics_count(&daemon->own.metrics->counts, note);
+}
+
+static void tick(HdDaemon *daemon)
+{
+    const char *path = daemon->settings.metrics_path;
+    if (!*path || !hd_is_due(&daemon->own.metrics->next_ms, WRITE_MS))
+        return;
+    g_autofree char *text = hd_metrics_text(daemon->core, &daemon->own.metrics->counts);
+    g_autoptr(GError) error = NULL;
+    if (!g_file_set_contents_full(path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0644, &error))
+        g_warning("[metrics] textfile: %s", error->message);
+}
+
+static void stop(HdDaemon *daemon)
+{
+    const char *path = daemon->settings.metrics_path;
+    if (*path && g_unlink(path) < 0 && errno != ENOENT)
+        g_warning("[metrics] textfile: cannot remove %s: %s; remove it by hand, or its outdated values will still be "
+                  "exported",
+            path, g_strerror(errno));
+}
+
+const HdPart hd_part_metrics = {
+    .size = sizeof(struct HdMetrics), .stop = stop, .tick = tick, .event_raised = event_raised};

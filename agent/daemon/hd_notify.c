@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/daemon/hd_notify.h"
-
+/* The admin's notifiers (io_messenger.h): they get the events that this host raises, and can be tested. */
+#include "agent/daemon/hd_pending.h"
+#include "agent/io/corosync/io_messenger.h"
+#include "agent/io/io_notifier.h"
 #include "agent/io/io_note_json.h"
 
 #define ERROR_BYTES_MAX 220 /* of each program: the answers of all are one text */
@@ -9,6 +11,17 @@ typedef struct {
     HdDaemon *daemon;
     guint64 request_id;
 } Trial;
+
+struct HdNotify {
+    IoMessenger *messenger;
+};
+
+static void event_raised(HdDaemon *daemon, const HaNote *note)
+{
+    g_autofree char *sentence = ha_note_sentence(note);
+    g_autofree char *json = io_note_json(note);
+    io_messenger_tell(daemon->own.notify->messenger, ha_note_weight(note), sentence, json);
+}
 
 static char *short_line(const char *text)
 {
@@ -32,11 +45,14 @@ static void on_tried(const GPtrArray *answers, gpointer data)
 }
 
 /* As bad as events get: whoever passes only those on is tried too. */
-void hd_notify_test(HdDaemon *daemon, guint64 request_id, const char *by)
+static void take_test(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
+    const char *by = cast->test.by;
+    if (!g_str_equal(cast->test.node, daemon->self))
+        return;
     Trial *trial = g_new0(Trial, 1);
     HaNote *note = ha_note_new(HA_NOTE_ALARM);
-    *trial = (Trial){daemon, request_id};
+    *trial = (Trial){daemon, cast->test.request_id};
     note->time_s = hd_agreed_s(daemon, hd_now_s());
     note->node = g_strdup(daemon->self);
     note->text = g_strdup_printf(
@@ -44,7 +60,7 @@ void hd_notify_test(HdDaemon *daemon, guint64 request_id, const char *by)
     g_autofree char *sentence = ha_note_sentence(note);
     g_autofree char *json = io_note_json(note);
     ha_note_free(note);
-    io_messenger_try(daemon->messenger, sentence, json, on_tried, trial);
+    io_messenger_try(daemon->own.notify->messenger, sentence, json, on_tried, trial);
 }
 
 static gboolean can_answer(const HdDaemon *daemon, const char *node, const char **ret_why)
@@ -58,7 +74,7 @@ static gboolean can_answer(const HdDaemon *daemon, const char *node, const char 
     return report && report->history;
 }
 
-void hd_notify_call(HdDaemon *daemon, IoControlClient *client, const WireCall *call)
+static void call_test(HdDaemon *daemon, IoControlClient *client, WireCall *call)
 {
     const char *node = call->node ? call->node : daemon->self, *why = NULL;
     if (!can_answer(daemon, node, &why)) {
@@ -69,3 +85,22 @@ void hd_notify_call(HdDaemon *daemon, IoControlClient *client, const WireCall *c
     hd_wait(daemon, client, id);
     hd_cast(daemon, wire_cast_notify_test(id, node, call->by));
 }
+
+static void start(HdDaemon *daemon)
+{
+    daemon->own.notify->messenger = io_messenger_new(IO_NOTIFIER_DIR, 1);
+}
+
+static void stop(HdDaemon *daemon)
+{
+    io_messenger_free(daemon->own.notify->messenger);
+}
+
+const HdPart hd_part_notify = {
+    .size = sizeof(struct HdNotify),
+    .start = start,
+    .stop = stop,
+    .event_raised = event_raised,
+    .casts = {{WIRE_CAST_NOTIFY_TEST, take_test}},
+    .calls = {{HACTL__CALL_KIND__CALL_NOTIFY_TEST, call_test}},
+};

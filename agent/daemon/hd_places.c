@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What libvirt's hook knows of the cluster (agent/hook), and libvirt's autostart: both keep a second copy from being
- * started past the cluster. */
+/* What libvirt's hook knows of the cluster (agent/hook), so that it can refuse to start a second copy of a VM. */
 #include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/ground/ha_ground_disk_used.h"
 #include "agent/state/hk_places.h"
 
-#define AUTOSTART_MS 10000
+struct HdPlaces {
+    char *text;    /* of st_file_update() */
+    gboolean used; /* some host writes to a VM's disk, as the file says */
+};
 
 static void add_disks(const HkPlace *place, const GPtrArray *disks)
 {
@@ -41,7 +43,7 @@ static void add_place(const HdDaemon *daemon, HkPlaces *places, const HaConfigVm
     place->used = any_used ? ha_ground_used(view, vm->name) : NULL;
 }
 
-void hd_places_write(HdDaemon *daemon)
+static void write_places(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
     g_autoptr(GError) error = NULL;
@@ -50,125 +52,26 @@ void hd_places_write(HdDaemon *daemon)
     g_autofree char *boot = hk_places_boot();
     g_autoptr(HkPlaces) places = hk_places_new(boot, daemon->self);
     gboolean any_used = ha_ground_used_any(view);
-    daemon->places_used = any_used;
+    daemon->own.places->used = any_used;
     for (guint i = 0; i < view->config->vms->len; i++)
         add_place(daemon, places, view->config->vms->pdata[i], any_used);
     g_autofree char *text = hk_places_format(places);
-    if (!st_file_update(ST_PLACES, &daemon->places, text, &error))
+    if (!st_file_update(ST_PLACES, &daemon->own.places->text, text, &error))
         g_warning("cannot tell the libvirt hook where the VMs are running: %s", error->message);
 }
 
-void hd_places_heard(HdDaemon *daemon)
+/* That a host writes to a VM's disk must not wait for the next tick. */
+static void take_report(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
     const HaView *view = ha_core_view(daemon->core);
-    if (view->config && ha_ground_used_any(view) != daemon->places_used)
-        hd_places_write(daemon);
+    if (view->config && ha_ground_used_any(view) != daemon->own.places->used)
+        write_places(daemon);
 }
 
-/* ---- libvirt's autostart ---- */
-
-static void tell_leader(HdDaemon *daemon, const char *vm)
+static void stop(HdDaemon *daemon)
 {
-    if (!ha_core_leader(daemon->core))
-        return;
-    HaRequest *request = ha_request_new(HA_REQUEST_AUTOSTART, 0);
-    request->vm = g_strdup(vm);
-    request->node = g_strdup(daemon->self);
-    hd_ask(daemon, request, NULL);
-    ha_request_free(request);
+    g_free(daemon->own.places->text);
 }
 
-static void on_taken(const char *names, const GError *error, gpointer data)
-{
-    HdDaemon *daemon = data;
-    if (error && !daemon->autostart_failed) /* once, not every ten seconds */
-        g_warning("cannot check libvirt's autostart setting of the cluster's VMs: %s", error->message);
-    daemon->autostart_failed = error != NULL;
-    if (error)
-        return;
-    g_auto(GStrv) vms = g_strsplit(names, "\n", -1);
-    for (guint i = 0; vms[i] && *vms[i]; i++) {
-        g_message("disabled libvirt's autostart for %s, which would have started the VM when this host boots", vms[i]);
-        tell_leader(daemon, vms[i]);
-    }
-}
-
-/* ---- memory that libvirt has saved ---- */
-
-static void on_forgotten(const char *names, const GError *error, gpointer data)
-{
-    g_auto(GStrv) vms = g_strsplit(error ? "" : names, "\n", -1); /* the next look is soon */
-    for (guint i = 0; vms[i] && *vms[i]; i++)
-        g_message("discarded the saved memory of %s on this host: the VM is running again, and its disks have changed",
-            vms[i]);
-}
-
-/* One that was saved here and runs here again was started with that memory, or without it by the agent, which throws it
- * away at once. */
-static void forget_saved(HdDaemon *daemon)
-{
-    const HaView *view = ha_core_view(daemon->core);
-    g_autoptr(GString) uuids = g_string_new(NULL);
-    for (guint i = 0; i < view->config->vms->len; i++) {
-        HaWhere where = ha_view_where(view, ((const HaConfigVm *)view->config->vms->pdata[i])->name);
-        if (where.state == HA_VM_RUNNING && where.report && !g_str_equal(where.node, daemon->self))
-            g_string_append_printf(uuids, "%s ", where.report->uuid);
-    }
-    if (uuids->len)
-        io_libvirt_forget_saved(daemon->libvirt, uuids->str, on_forgotten, daemon);
-}
-
-void hd_places_autostart(HdDaemon *daemon)
-{
-    const HaView *view = ha_core_view(daemon->core);
-    if (!view->config || view->config->vms->len == 0 ||
-        (daemon->autostart_ms && hd_now_ms() - daemon->autostart_ms < AUTOSTART_MS))
-        return;
-    daemon->autostart_ms = hd_now_ms();
-    g_autoptr(GString) uuids = g_string_new(NULL);
-    for (guint i = 0; i < view->config->vms->len; i++) {
-        const HaConfigVm *vm = view->config->vms->pdata[i];
-        const HaNeeds *needs = vm->definition ? ha_view_needs(view, vm->definition) : NULL;
-        if (needs && needs->uuid)
-            g_string_append_printf(uuids, "%s ", needs->uuid);
-    }
-    io_libvirt_no_autostart(daemon->libvirt, uuids->str, on_taken, daemon);
-    forget_saved(daemon);
-}
-
-/* ---- a VM that is taken over ---- */
-
-/* An answer that waits until libvirt's autostart was taken from the VM: from here on the cluster starts it. */
-typedef struct {
-    HdDaemon *daemon;
-    WireAnswer answer; /* its texts are owned */
-} TakeOver;
-
-static void on_autostart_taken(const char *names, const GError *error, gpointer data)
-{
-    TakeOver *take = data;
-    WireAnswer answer = take->answer;
-    g_autofree char *text = answer.text, *warning = answer.warning, *more = NULL;
-    const char *said =
-        error      ? "could not check libvirt's autostart setting of the VM; hactld will retry shortly"
-        : names[0] ? "libvirt's autostart was enabled for the VM and is now disabled, because the cluster starts the VM"
-                   : NULL;
-    if (said)
-        answer.warning = more = warning ? g_strdup_printf("%s; %s", warning, said) : g_strdup(said);
-    hd_answered(take->daemon, &answer);
-    g_free(take);
-}
-
-void hd_take_over(HdDaemon *daemon, HdPending *pending, const WireAnswer *answer)
-{
-    const HaNeeds *needs = ha_view_needs(ha_core_view(daemon->core), pending->hash);
-    TakeOver *take = g_new0(TakeOver, 1);
-    take->daemon = daemon;
-    take->answer = *answer;
-    take->answer.text = g_strdup(answer->text);
-    take->answer.warning = g_strdup(answer->warning);
-    hd_mark(daemon, pending->taken, pending->hash);
-    g_clear_pointer(&pending->taken, g_free);
-    g_ptr_array_add(daemon->pending, pending);
-    io_libvirt_no_autostart(daemon->libvirt, needs ? needs->uuid : "", on_autostart_taken, take);
-}
+const HdPart hd_part_places = {
+    .size = sizeof(struct HdPlaces), .stop = stop, .tick = write_places, .casts = {{WIRE_CAST_REPORT, take_report}}};

@@ -30,11 +30,11 @@ typedef struct {
     gint64 next_ms;
 } Announced;
 
-struct HdReach {
+typedef struct HdReach {
     HdDaemon *daemon;
     GPtrArray *left;      /* Left*, ascending vm */
     GPtrArray *announced; /* Announced*, ascending vm */
-};
+} HdReach;
 
 static void left_free(gpointer data)
 {
@@ -53,20 +53,19 @@ static void announced_free(gpointer data)
     g_free(announced);
 }
 
-HdReach *hd_reach_new(HdDaemon *daemon)
+static void start(HdDaemon *daemon)
 {
-    HdReach *reach = g_new0(HdReach, 1);
+    HdReach *reach = daemon->own.reach;
     reach->daemon = daemon;
     reach->left = g_ptr_array_new_with_free_func(left_free);
     reach->announced = g_ptr_array_new_with_free_func(announced_free);
-    return reach;
 }
 
-void hd_reach_free(HdReach *reach)
+static void stop(HdDaemon *daemon)
 {
+    HdReach *reach = daemon->own.reach;
     g_ptr_array_unref(reach->left);
     g_ptr_array_unref(reach->announced);
-    g_free(reach);
 }
 
 /* ---- the host that it left ---- */
@@ -80,10 +79,10 @@ static GPtrArray *copy_of(const GPtrArray *strings, const HaNetworks *networks)
     return copy;
 }
 
-void hd_reach_left(HdReach *reach, const char *vm)
+void hd_reach_left(HdDaemon *daemon, const char *vm, const IoProgressLine *line)
 {
+    HdReach *reach = daemon->own.reach;
     const HaView *view = ha_core_view(reach->daemon->core);
-    const IoProgressLine *line = io_progress_last(reach->daemon->progress, vm);
     const HaConfigVm *known = view->config ? ha_config_find_vm(view->config, vm) : NULL;
     const HaNeeds *needs = known && known->definition ? ha_view_needs(view, known->definition) : NULL;
     const Left *before = ha_sorted_find(reach->left, vm);
@@ -128,8 +127,9 @@ static void look_here(HdReach *reach)
     }
 }
 
-void hd_reach_fill(const HdReach *reach, HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
+    HdReach *reach = daemon->own.reach;
     for (guint i = 0; i < reach->left->len; i++) {
         const Left *left = reach->left->pdata[i];
         if (left->unheard)
@@ -192,8 +192,11 @@ static void look_elsewhere(HdReach *reach)
     }
 }
 
-void hd_reach_look(HdReach *reach)
+static void tick(HdDaemon *daemon)
 {
-    look_here(reach);
-    look_elsewhere(reach);
+    look_here(daemon->own.reach);
+    look_elsewhere(daemon->own.reach);
 }
+
+const HdPart hd_part_reach = {
+    .size = sizeof(HdReach), .start = start, .stop = stop, .tick = tick, .fill_report = fill_report};

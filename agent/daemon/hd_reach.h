@@ -10,17 +10,9 @@
 #define HD_REACH_H
 
 #include "agent/daemon/hd_daemon.h"
+#include "agent/io/libvirt/io_progress.h"
 
-typedef struct HdReach HdReach;
-
-HdReach *hd_reach_new(HdDaemon *daemon);
-void hd_reach_free(HdReach *reach);
-
-/** hd_reach_left - the agent has told something of @vm's migration; perhaps that it has arrived elsewhere. */
-void hd_reach_left(HdReach *reach, const char *vm);
-/** hd_reach_look - every 2 s: at the bridges, and at what others say of VMs that are here. */
-void hd_reach_look(HdReach *reach);
-/** hd_reach_fill - facts, into this host's report. */
-void hd_reach_fill(const HdReach *reach, HaReport *report);
+/** hd_reach_left - @line: nullable; what the agent last said of @vm's migration, perhaps that it has completed. */
+void hd_reach_left(HdDaemon *daemon, const char *vm, const IoProgressLine *line);
 
 #endif

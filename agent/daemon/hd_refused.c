@@ -4,7 +4,11 @@
 #include "agent/core/model/ha_refusal.h"
 #include "agent/core/plan/ha_plan.h"
 #include "agent/daemon/hd_daemon.h"
-#include "agent/io/libvirt/io_doubt.h"
+
+struct HdRefused {
+    char *text;     /* nullable: the last list */
+    gint64 next_ms; /* not before: the next one */
+};
 
 static void look_at(const HdDaemon *daemon, const char *vm, GString *text)
 {
@@ -24,23 +28,24 @@ static void look_at(const HdDaemon *daemon, const char *vm, GString *text)
 /* Does the list refuse a move that the leader has just planned? Its cause may have gone since the list was written. */
 static gboolean refuses_pinned(const HdDaemon *daemon, const HaConfig *config)
 {
-    for (guint i = 0; daemon->refused && i < config->vms->len; i++) {
+    for (guint i = 0; daemon->own.refused->text && i < config->vms->len; i++) {
         const HaConfigVm *vm = config->vms->pdata[i];
-        g_autofree char *why = vm->pin ? ha_refusal_find(daemon->refused, hd_now_ms(), vm->name, vm->pin) : NULL;
+        g_autofree char *why =
+            vm->pin ? ha_refusal_find(daemon->own.refused->text, hd_now_ms(), vm->name, vm->pin) : NULL;
         if (why)
             return TRUE;
     }
     return FALSE;
 }
 
-void hd_refused_write(HdDaemon *daemon)
+static void write_list(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
     const HaReport *own = ha_view_report(view, daemon->self);
     g_autoptr(GError) error = NULL;
-    if (!view->config || !own || (hd_now_ms() < daemon->refused_ms && !refuses_pinned(daemon, view->config)))
+    if (!view->config || !own || (hd_now_ms() < daemon->own.refused->next_ms && !refuses_pinned(daemon, view->config)))
         return;
-    daemon->refused_ms = hd_now_ms() + HA_REFUSAL_EVERY_MS;
+    daemon->own.refused->next_ms = hd_now_ms() + HA_REFUSAL_EVERY_MS;
     g_autoptr(GString) text = ha_refusal_new(hd_now_ms());
     for (guint i = 0; i < own->vms->len; i++) {
         const char *vm = ((const HaReportVm *)own->vms->pdata[i])->name;
@@ -49,6 +54,14 @@ void hd_refused_write(HdDaemon *daemon)
     }
     if (!st_file_write(ST_REFUSED, text->str, &error))
         g_warning("cannot tell the resource agent which migrations would fail: %s", error->message);
-    g_free(daemon->refused);
-    daemon->refused = g_strdup(text->str);
+    g_free(daemon->own.refused->text);
+    daemon->own.refused->text = g_strdup(text->str);
 }
+
+static void stop(HdDaemon *daemon)
+{
+    g_free(daemon->own.refused->text);
+}
+
+const HdPart hd_part_refused = {
+    .size = sizeof(struct HdRefused), .stop = stop, .tick = write_list, .config_changed = write_list};

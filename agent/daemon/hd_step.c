@@ -1,20 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/daemon/hd_daemon.h"
 
-gint64 hd_now_ms(void)
-{
-    return g_get_monotonic_time() / 1000;
-}
+struct HdStep {
+    guint deadline_source;
+    guint64 raised_id; /* of the newest event that this host raised */
+};
 
-gint64 hd_now_s(void)
+/* @term: this leader's. The events of earlier leaders, which it repeats for newcomers, are not raised again. */
+static void raise_event(HdDaemon *daemon, const HaNote *note, guint64 term)
 {
-    return g_get_real_time() / G_USEC_PER_SEC;
-}
-
-gint64 hd_agreed_s(const HdDaemon *daemon, gint64 own_s)
-{
-    const HaView *view = ha_core_view(daemon->core);
-    return own_s + (view->now_unix_ms - view->own_unix_ms) / 1000;
+    if (note->id <= daemon->own.step->raised_id || note->id >> 32 != term)
+        return;
+    daemon->own.step->raised_id = note->id;
+    HD_PARTS_CALL(daemon, event_raised, note);
 }
 
 static GBytes *answer_of(const HdDaemon *daemon, const HaEffect *effect)
@@ -57,7 +55,7 @@ static void carry_out(HdDaemon *daemon, HaEffect *effect)
         break;
     case HA_EFFECT_NOTE:
         hd_cast(daemon, wire_cast_note(effect->note));
-        hd_tell(daemon, effect->note, effect->term);
+        raise_event(daemon, effect->note, effect->term);
         break;
     case HA_EFFECT_ANSWER:
         hd_cast(daemon, answer_of(daemon, effect));
@@ -77,7 +75,7 @@ static void carry_out(HdDaemon *daemon, HaEffect *effect)
 static gboolean on_deadline(gpointer data)
 {
     HdDaemon *daemon = data;
-    daemon->deadline_source = 0;
+    daemon->own.step->deadline_source = 0;
     hd_step(daemon, &(HaEvent){.kind = HA_EVENT_TICK});
     return G_SOURCE_REMOVE;
 }
@@ -85,9 +83,9 @@ static gboolean on_deadline(gpointer data)
 static void arm_deadline(HdDaemon *daemon)
 {
     gint64 deadline = ha_core_next_deadline(daemon->core);
-    g_clear_handle_id(&daemon->deadline_source, g_source_remove);
+    g_clear_handle_id(&daemon->own.step->deadline_source, g_source_remove);
     if (deadline != G_MAXINT64)
-        daemon->deadline_source = g_timeout_add((guint)CLAMP(deadline - hd_now_ms(), 1, 3600000), on_deadline, daemon);
+        daemon->own.step->deadline_source = g_timeout_add((guint)CLAMP(deadline - hd_now_ms(), 1, 3600000), on_deadline, daemon);
 }
 
 void hd_step(HdDaemon *daemon, const HaEvent *event)
@@ -105,6 +103,18 @@ void hd_step(HdDaemon *daemon, const HaEvent *event)
     for (guint i = 0; i < effects->len; i++)
         carry_out(daemon, effects->pdata[i]); /* no adapter calls back from within a call */
     arm_deadline(daemon);
-    hd_pending_expire(daemon);
-    hd_viewers_changed(daemon);
+    HD_PARTS_CALL(daemon, stepped);
 }
+
+static void start(HdDaemon *daemon)
+{
+    daemon->core = ha_core_new(&daemon->settings.core, daemon->self, daemon->self_id);
+}
+
+static void stop(HdDaemon *daemon)
+{
+    g_clear_handle_id(&daemon->own.step->deadline_source, g_source_remove);
+    ha_core_free(daemon->core);
+}
+
+const HdPart hd_part_step = {.size = sizeof(struct HdStep), .start = start, .stop = stop};

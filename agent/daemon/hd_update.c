@@ -3,18 +3,15 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_option.h"
 #include "agent/core/rules/ha_update_run.h"
 #include "agent/io/host/io_update.h"
-#include "agent/io/host/io_zone.h"
 
 #define SAME_BOOT_S 5
-#define ZONE_AGAIN_S 86400 /* zoneinfo is updated too */
 
-void hd_update_take(HdDaemon *daemon, const WireUpdateOrder *sent)
+static void take_order(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
-    const HaUpdateOrder *order = &sent->order;
-    if (strcmp(sent->node, daemon->self) != 0)
+    const HaUpdateOrder *order = &cast->update_order->order;
+    if (strcmp(cast->update_order->node, daemon->self) != 0)
         return;
     if (order->reboot) {
         if (ABS(order->booted_s - daemon->booted_s) > SAME_BOOT_S)
@@ -31,21 +28,8 @@ void hd_update_take(HdDaemon *daemon, const WireUpdateOrder *sent)
     hd_report_soon(daemon);
 }
 
-void hd_update_zone(HdDaemon *daemon, HaConfig *config)
-{
-    HaWindow window = ha_option_window(config);
-    gint64 now_s = hd_now_s();
-    if (!*window.zone_name)
-        return;
-    if (strcmp(daemon->zone.name, window.zone_name) != 0 || now_s - daemon->zone_s >= ZONE_AGAIN_S) {
-        daemon->zone = io_zone_read(window.zone_name, now_s);
-        daemon->zone_s = now_s;
-    }
-    config->zone = daemon->zone;
-}
-
 /* While the leader waits for it; later it would only make reports long. */
-void hd_update_fill(const HdDaemon *daemon, HaReport *report)
+static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     const HaConfig *config = ha_core_view(daemon->core)->config;
     g_autoptr(HaUpdate) update = config ? ha_update_run_of(config) : NULL;
@@ -55,3 +39,5 @@ void hd_update_fill(const HdDaemon *daemon, HaReport *report)
     if (mine && update->step == HA_UPDATE_BACK && io_storage_looked(daemon->storage) && io_facts_looked(daemon->facts))
         ha_update_said_looked_fill(report);
 }
+
+const HdPart hd_part_update = {.fill_report = fill_report, .casts = {{WIRE_CAST_UPDATE_ORDER, take_order}}};

@@ -2,6 +2,7 @@
 #include "agent/disk/dk_job.h"
 
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/state/st_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -174,13 +175,6 @@ DkJob *dk_job_parse(const char *text, GError **error)
 
 /* ---- files ---- */
 
-static char *path_of(const char *dir, const char *vm)
-{
-    g_autofree char *id = ha_vm_name_id(vm);
-
-    return g_build_filename(dir, id, NULL);
-}
-
 static DkJob *read_path(const char *path, GError **error)
 {
     g_autoptr(GError) why = NULL;
@@ -194,14 +188,14 @@ static DkJob *read_path(const char *path, GError **error)
 
 DkJob *dk_job_read(const char *dir, const char *vm, GError **error)
 {
-    g_autofree char *path = path_of(dir, vm);
+    g_autofree char *path = st_file_of(dir, vm);
 
     return read_path(path, error);
 }
 
 gboolean dk_job_write(const char *dir, const DkJob *job, GError **error)
 {
-    g_autofree char *path = path_of(dir, job->vm), *text = dk_job_format(job);
+    g_autofree char *path = st_file_of(dir, job->vm), *text = dk_job_format(job);
 
     if (g_mkdir_with_parents(dir, 0700) != 0) {
         g_set_error(error, DK_JOB_ERROR, 0, "cannot create %s: %s", dir, g_strerror(errno));
@@ -213,7 +207,7 @@ gboolean dk_job_write(const char *dir, const DkJob *job, GError **error)
 
 void dk_job_remove(const char *dir, const char *vm, const char *id)
 {
-    g_autofree char *path = path_of(dir, vm);
+    g_autofree char *path = st_file_of(dir, vm);
     g_autoptr(DkJob) job = read_path(path, NULL);
 
     if (job && strcmp(job->id, id) == 0)
@@ -237,7 +231,7 @@ GPtrArray *dk_job_list(const char *dir)
 
 char *dk_job_run_path(const char *run_dir, const char *vm, const char *kind)
 {
-    g_autofree char *path = path_of(run_dir, vm);
+    g_autofree char *path = st_file_of(run_dir, vm);
 
     return g_strconcat(path, ".", kind, NULL);
 }

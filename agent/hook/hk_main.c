@@ -30,9 +30,7 @@ static const char *path_of(const char *variable, const char *usual)
 
 static char *ticket_of(const char *vm)
 {
-    g_autofree char *id = ha_vm_name_check(vm) ? ha_vm_name_id(vm) : NULL;
-
-    return id ? g_build_filename(path_of("HACTL_START_DIR", ST_TICKETS), id, NULL) : NULL;
+    return ha_vm_name_check(vm) ? st_file_of(path_of("HACTL_START_DIR", ST_TICKETS), vm) : NULL;
 }
 
 /* @keep: the start itself comes after this, and takes it. */

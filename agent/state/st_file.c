@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/state/st_file.h"
 
+#include "agent/core/model/ha_vm_name.h"
+
 #include <string.h>
 
 #define ROW(path, directory, name, ...) const char path[] = directory "/" name;
@@ -11,6 +13,12 @@ char *st_file_below(const char *run_dir, const char *path)
 {
     g_assert(g_str_has_prefix(path, ST_RUN));
     return g_strconcat(run_dir, path + strlen(ST_RUN), NULL);
+}
+
+char *st_file_of(const char *directory, const char *vm)
+{
+    g_autofree char *id = ha_vm_name_id(vm);
+    return g_build_filename(directory, id, NULL);
 }
 
 char *st_file_read(const char *path)

@@ -16,6 +16,9 @@
 /** st_file_below - Returns: (transfer full) @path, a row that begins with ST_RUN, with @run_dir in place of that. */
 char *st_file_below(const char *run_dir, const char *path);
 
+/** st_file_of - Returns: (transfer full) the file of @vm in @directory. It is named by the VM's id (ha_vm_name.h). */
+char *st_file_of(const char *directory, const char *vm);
+
 /** st_file_read - Returns: (transfer full) the file's text; NULL if it cannot be read. */
 char *st_file_read(const char *path);
 

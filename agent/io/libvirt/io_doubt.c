@@ -51,9 +51,9 @@ void io_doubt_free(IoDoubt *doubt)
 
 static char *file_of(const IoDoubt *doubt, const char *directory, const char *vm)
 {
-    g_autofree char *dir = st_file_below(doubt->run_dir, directory), *id = ha_vm_name_id(vm);
+    g_autofree char *dir = st_file_below(doubt->run_dir, directory);
 
-    return g_build_filename(dir, id, NULL);
+    return st_file_of(dir, vm);
 }
 
 /* Whoever migrates or settles a VM has its file locked. */

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The adapters that watch this host: its load, libvirt, migrations, storage and configuration. */
+#include "agent/core/rules/ha_all_off.h"
+#include "agent/daemon/hd_guests.h"
+#include "agent/daemon/hd_reach.h"
+#include "agent/io/host/io_host.h"
+#include "agent/io/host/io_leave.h"
+
+#define FACTS_OVERDUE_MS 30000u
+
+struct HdHost {
+    IoHost *io;
+    IoProgress *progress;
+    guint64 ipc_buffer_bytes; /* PCMK_ipc_buffer, as it was when hactld began; 0: the default */
+};
+
+static void on_libvirt_changed(gpointer data)
+{
+    hd_part_doubt.tick(data); /* every moment counts */
+    hd_report_soon(data);
+}
+
+static void on_guest_reset(const char *vm, gpointer data)
+{
+    hd_guests_reset(data, vm);
+}
+
+static void on_storage_changed(const char *key, gboolean ok, gpointer data)
+{
+    g_message("storage %s is %s from this host", key, ok ? "reachable" : "unreachable");
+    hd_report_soon(data);
+}
+
+static void on_progress(const char *vm, gpointer data)
+{
+    HdDaemon *daemon = data;
+    io_libvirt_look(daemon->libvirt, vm);
+    hd_reach_left(daemon, vm, io_progress_last(daemon->own.host->progress, vm));
+    hd_report_soon(daemon);
+}
+
+static void fill_report(HdDaemon *daemon, HaReport *report)
+{
+    struct HdHost *host = daemon->own.host;
+    g_autoptr(GError) error = NULL;
+    gint64 leaving_s = io_leave_since(ST_LEAVING);
+    report->leaving_s = leaving_s ? leaving_s + daemon->settings.handover_s : 0;
+    report->ipc_buffer_bytes = host->ipc_buffer_bytes;
+    io_host_set_reserve(host->io, daemon->settings.reserve_bytes);
+    if (!io_host_fill(host->io, report, &error))
+        g_warning("%s", error->message);
+    io_libvirt_fill(daemon->libvirt, report);
+    io_progress_fill(host->progress, report);
+    io_storage_fill(daemon->storage, report);
+    io_facts_fill(daemon->facts, report);
+    if (daemon->booted_s)
+        g_ptr_array_add(report->facts, ha_fact_new(HA_BOOTED, "", NULL, daemon->booted_s));
+}
+
+static gboolean listen_for_progress(HdDaemon *daemon, GError **error)
+{
+    static const IoProgressHandler handler = {.changed = on_progress};
+    daemon->own.host->progress = io_progress_new(ST_PROGRESS_SOCKET, &handler, daemon, error);
+    return daemon->own.host->progress != NULL;
+}
+
+static void start(HdDaemon *daemon)
+{
+    static const IoLibvirtHandler libvirt_handler = {.changed = on_libvirt_changed, .reset = on_guest_reset};
+    static const IoStorageHandler storage_handler = {.changed = on_storage_changed};
+    struct HdHost *host = daemon->own.host;
+    IoLibvirtOptions options;
+    io_libvirt_options_init(&options);
+    daemon->libvirt = io_libvirt_new(&options, &libvirt_handler, daemon);
+    host->io = io_host_new("", daemon->settings.reserve_bytes);
+    host->ipc_buffer_bytes = io_host_ipc_buffer("");
+    guint n_looks = 0;
+    const IoFactsLook *looks = io_facts_looks(&n_looks);
+    daemon->facts = io_facts_new(looks, n_looks, FACTS_OVERDUE_MS, hd_report_soon, daemon);
+    daemon->storage = io_storage_new(IO_STORAGE_PERIOD_MS, &storage_handler, daemon);
+}
+
+static void stop(HdDaemon *daemon)
+{
+    io_progress_free(daemon->own.host->progress);
+    io_storage_free(daemon->storage);
+    io_host_free(daemon->own.host->io);
+    io_facts_free(daemon->facts);
+    io_libvirt_free(daemon->libvirt);
+}
+
+const HdPart hd_part_host = {.size = sizeof(struct HdHost),
+    .open = listen_for_progress,
+    .start = start,
+    .stop = stop,
+    .fill_report = fill_report};
