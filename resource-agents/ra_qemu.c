@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_qemu.h"
 
-#include "agent/core/model/ha_vm_name.h"
 #include "resource-agents/ra_proc.h"
 #include "agent/state/st_file.h"
 

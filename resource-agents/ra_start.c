@@ -6,6 +6,7 @@
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_patient.h"
 #include "agent/migrate/mig_error.h"
+#include "agent/state/hk_ticket.h"
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_checkpoints.h"
 #include "resource-agents/ra_cause.h"
@@ -20,7 +21,6 @@
 #include "resource-agents/ra_off.h"
 #include "resource-agents/ra_owner.h"
 #include "resource-agents/ra_peers.h"
-#include "resource-agents/ra_permit.h"
 #include "resource-agents/ra_pool.h"
 #include "resource-agents/ra_ready.h"
 #include "resource-agents/ra_room.h"
@@ -140,7 +140,8 @@ static gboolean ask_libvirt(const RaEnv *env, MigHost *host, const char *xml, GE
 
     if (owned == NULL || !ra_firmware_restore(env, xml, error))
         return FALSE;
-    ra_permit(env);
+    g_autofree char *tickets = ra_env_path(env, ST_TICKETS);
+    hk_ticket_give(tickets, env->vm);
     return mig_host_create(host, owned, ra_env_answer_ms(env), error);
 }
 

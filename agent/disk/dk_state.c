@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_state.h"
+#include "agent/state/st_file.h"
 
 #include <string.h>
 
@@ -86,7 +87,6 @@ void dk_state_write(const char *run_dir, const char *vm, const DkState *state)
 char *dk_state_read(const char *run_dir, const char *vm)
 {
     g_autofree char *path = dk_job_run_path(run_dir, vm, "state");
-    char *text = NULL;
 
-    return g_file_get_contents(path, &text, NULL, NULL) ? text : NULL;
+    return st_file_read(path);
 }

@@ -10,7 +10,6 @@
 #include "agent/base/io_age.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glib/gstdio.h>
 #include <stdio.h>
 #include <string.h>
@@ -28,15 +27,10 @@ static const char *path_of(const char *variable, const char *usual)
     return path && *path ? path : usual;
 }
 
-static char *ticket_of(const char *vm)
-{
-    return ha_vm_name_check(vm) ? st_file_of(path_of("HACTL_START_DIR", ST_TICKETS), vm) : NULL;
-}
-
 /* @keep: the start itself comes after this, and takes it. */
 static gboolean take_ticket(const char *vm, gboolean keep)
 {
-    g_autofree char *path = ticket_of(vm);
+    g_autofree char *path = ha_vm_name_check(vm) ? st_file_of(path_of("HACTL_START_DIR", ST_TICKETS), vm) : NULL;
     gint64 age_s;
 
     if (path == NULL || !io_age_s(path, &age_s))
@@ -44,20 +38,6 @@ static gboolean take_ticket(const char *vm, gboolean keep)
     if (!keep)
         (void)g_unlink(path);
     return age_s <= HK_TICKET_S;
-}
-
-/* libvirt itself sees to it that a VM that migrates runs once. */
-static void give_ticket(const char *vm)
-{
-    g_autofree char *path = ticket_of(vm);
-    g_autofree char *dir = path ? g_path_get_dirname(path) : NULL;
-
-    if (path == NULL || g_mkdir_with_parents(dir, 0700) < 0)
-        return;
-    (void)g_unlink(path);
-    int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
-    if (fd >= 0)
-        close(fd);
 }
 
 static char *read_input(void)
@@ -109,8 +89,8 @@ int main(int argc, char **argv)
     g_autofree char *xml = read_input(); /* always: libvirt waits until it has written it */
     if (argc < 4 || strcmp(argv[3], "begin") != 0)
         return 0;
-    if (strcmp(argv[2], "migrate") == 0)
-        give_ticket(argv[1]);
+    if (strcmp(argv[2], "migrate") == 0 && ha_vm_name_check(argv[1])) /* libvirt itself sees to it that it runs once */
+        hk_ticket_give(path_of("HACTL_START_DIR", ST_TICKETS), argv[1]);
     gboolean restore = strcmp(argv[2], "restore") == 0;
     if ((!restore && strcmp(argv[2], "prepare") != 0) || take_ticket(argv[1], restore))
         return 0;

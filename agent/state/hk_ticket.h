@@ -11,4 +11,7 @@
 
 #define HK_TICKET_S 120 /* it counts for so long */
 
+/** hk_ticket_give - @directory: normally ST_TICKETS. If that fails, the hook judges the start by itself. */
+void hk_ticket_give(const char *directory, const char *vm);
+
 #endif

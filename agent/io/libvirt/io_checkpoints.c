@@ -5,6 +5,7 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/base/io_xml.h"
 #include "agent/io/libvirt/io_firmware.h"
+#include "agent/state/st_file.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
@@ -34,23 +35,16 @@ static char *run_path(const IoCheckpoints *at, const char *kind)
     return g_strdup_printf("%s/%s.%s", at->run_dir, id, kind);
 }
 
-static char *content_of(const char *path)
-{
-    char *text = NULL;
-
-    return g_file_get_contents(path, &text, NULL, NULL) ? text : NULL;
-}
-
 static char *pid_of(const IoCheckpoints *at)
 {
     g_autofree char *path = g_strdup_printf("%s/%s.pid", at->qemu_dir, at->vm);
 
-    return content_of(path);
+    return st_file_read(path);
 }
 
 gboolean io_checkpoints_are_restored(const IoCheckpoints *at)
 {
-    g_autofree char *path = run_path(at, "checkpoints"), *noted = content_of(path), *pid = noted ? pid_of(at) : NULL;
+    g_autofree char *path = run_path(at, "checkpoints"), *noted = st_file_read(path), *pid = noted ? pid_of(at) : NULL;
 
     return pid && strcmp(pid, noted) == 0;
 }
@@ -71,7 +65,7 @@ gboolean io_checkpoints_put_lost(const IoCheckpoints *at, guint n, GError **erro
 
 guint io_checkpoints_take_lost(const IoCheckpoints *at)
 {
-    g_autofree char *path = run_path(at, "checkpoints-lost"), *text = content_of(path);
+    g_autofree char *path = run_path(at, "checkpoints-lost"), *text = st_file_read(path);
 
     return text && g_unlink(path) == 0 ? (guint)g_ascii_strtoull(text, NULL, 10) : 0;
 }
@@ -107,7 +101,7 @@ char *io_checkpoints_stamp(const IoCheckpoints *at)
 /* The domain's XML is most of the file, may hold passwords, and is not needed to define the checkpoint again. */
 static char *read_one(const char *path)
 {
-    g_autofree char *text = content_of(path);
+    g_autofree char *text = st_file_read(path);
     g_autoptr(xmlDoc) doc = text ? io_xml_parse(text, -1, NULL) : NULL;
     xmlNode *root = doc ? io_xml_root(doc) : NULL, *domain = io_xml_child(root, "domain");
 

@@ -9,6 +9,7 @@
 #include "agent/definition/io_definition_store.h"
 #include "agent/io/libvirt/io_libvirt_private.h"
 #include "agent/io/libvirt/io_machine.h"
+#include "agent/state/st_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -545,10 +546,8 @@ void io_libvirt_check_cpu(IoLibvirt *io, const char *text, IoLibvirtDone done, g
 
 static char *mark_path(const IoLibvirt *io, const char *vm, GError **error)
 {
-    g_autofree char *id = ha_vm_name_check(vm) ? ha_vm_name_id(vm) : NULL;
-
-    if (id)
-        return g_build_filename(io->cancel_dir, id, NULL);
+    if (ha_vm_name_check(vm))
+        return st_file_of(io->cancel_dir, vm);
     g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT, "\"%.64s\" is not a valid VM name", vm);
     return NULL;
 }

@@ -2,6 +2,7 @@
 #include "agent/io/libvirt/io_off.h"
 
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/state/st_file.h"
 
 #include <errno.h>
 #include <gio/gio.h>
@@ -54,7 +55,7 @@ gboolean io_off_ask(IoOff *off, const char *vm, const char *definition, gint64 l
         g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT, "\"%.64s\" is not a valid VM name", vm);
         return FALSE;
     }
-    g_autofree char *id = ha_vm_name_id(vm), *path = g_build_filename(off->dir, id, NULL);
+    g_autofree char *path = st_file_of(off->dir, vm);
     if (left_ms < 0)
         return remove_mark(path, error);
     left_ms = MIN(left_ms, LEFT_MAX_MS);

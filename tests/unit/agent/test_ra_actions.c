@@ -257,7 +257,7 @@ static void migrate_to_refuses(void **state)
 static void migrate_to_obeys_hactld(void **state)
 {
     g_auto(RaEnv) env = env_for(*state, "test:///default", "test", NULL);
-    g_autofree char *path = g_build_filename(env.run_dir, HA_REFUSAL_FILE, NULL);
+    g_autofree char *path = g_build_filename(env.run_dir, "refused", NULL);
     g_autoptr(GString) text = ha_refusal_new(g_get_monotonic_time() / 1000);
 
     ha_refusal_add(text, "test", "nowhere", "its bridge is missing there");

@@ -112,7 +112,7 @@ static void a_name_may_be_another_than_the_resource(void **state)
         if (rows[i].name)
             g_setenv("OCF_RESKEY_name", rows[i].name, TRUE);
         assert_true(ra_env_read(&env, 0, NULL));
-        g_autofree char *file = ra_env_file(&env, "off");
+        g_autofree char *file = ra_env_file(&env, ST_OFF);
         assert_string_equal(env.resource, rows[i].resource);
         assert_string_equal(env.vm, rows[i].vm);
         assert_string_equal(file, rows[i].file);

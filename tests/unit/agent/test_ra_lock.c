@@ -200,7 +200,7 @@ static gpointer keep_watching(gpointer data)
 
 static void run_hactld(const World *world)
 {
-    char *path = g_build_filename(world->dir, HA_LOCK_WATCHED, NULL);
+    char *path = g_build_filename(world->dir, "locks-watched", NULL);
 
     assert_true(g_file_set_contents(path, "", 0, NULL));
     g_thread_unref(g_thread_new("hactld", keep_watching, path));
@@ -257,7 +257,7 @@ static void without_hactld_the_agent_waits(void **state)
 {
     const World *world = *state;
     g_autofree char *image = make_image(world, "web1.qcow2", NULL);
-    g_autofree char *left = g_build_filename(world->dir, HA_LOCK_WATCHED, NULL);
+    g_autofree char *left = g_build_filename(world->dir, "locks-watched", NULL);
     g_auto(RaEnv) env = env_on(world, image, 120);
     const struct timespec then[] = {{.tv_sec = time(NULL) - 5}, {.tv_sec = time(NULL) - 5}};
 

@@ -57,7 +57,7 @@ static void start_needs_memory(void **state)
 static void remember(const World *world, const char *key, const HaDevice *right)
 {
     g_autofree char *dir = g_build_filename(world->dir, "definitions", NULL);
-    g_autofree char *path = g_build_filename(world->dir, HA_POOL_KNOWN_FILE, NULL);
+    g_autofree char *path = g_build_filename(world->dir, "pools", NULL);
     g_autoptr(GString) text = g_string_new(NULL);
 
     ha_device_remember(text, key, &(HaDevice){0}, FALSE, right);
@@ -125,7 +125,7 @@ static void assert_text(const char *path, const char *want)
 
 static void vouch(const World *world)
 {
-    g_autofree char *path = g_build_filename(world->dir, IO_FIRMWARE_VOUCH, NULL);
+    g_autofree char *path = g_build_filename(world->dir, "firmware-current", NULL);
 
     io_firmware_vouch(path, TRUE);
 }

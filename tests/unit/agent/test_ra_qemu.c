@@ -116,7 +116,7 @@ static void mark_hung(const World *world, gint64 age_ms, gint64 due_in_ms, gbool
 {
     gint64 now_ms = g_get_monotonic_time() / 1000;
     HaHangMark mark = {now_ms - age_ms, now_ms + due_in_ms, outlives_qemu};
-    g_autofree char *dir = g_build_filename(world->dir, HA_HANG_MARK_DIR, NULL);
+    g_autofree char *dir = g_build_filename(world->dir, "hung", NULL);
     g_autofree char *path = g_build_filename(dir, "web1", NULL), *text = ha_hang_mark_format(&mark);
 
     assert_int_equal(g_mkdir_with_parents(dir, 0700), 0);

@@ -46,23 +46,27 @@ static void put(const char *path, const char *text)
     assert_true(g_file_set_contents(path, text, -1, NULL));
 }
 
-/* A file that can't be understood keeps hactld from nothing, and a change has another stamp. */
+/* A file that can't be understood keeps hactld from nothing, and a change is noticed. */
 static void whatever_is_written_hactld_runs(void **state)
 {
-    HdConf conf;
     g_autofree char *dir = g_dir_make_tmp("hd_settings.XXXXXX", NULL);
     g_autofree char *path = g_build_filename(dir, "hactl.conf", NULL);
 
     (void)state;
     put(path, "[drain]\nmoves_per_node=4 \n[sensors]\nkmsg=perhaps\nx\n");
-    HdSettings settings = hd_conf_open(&conf, path);
+    HdDaemon daemon = {.conf_path = path, .own.conf = g_malloc0(hd_part_conf.size)};
+    hd_part_conf.start(&daemon);
+    HdSettings settings = daemon.settings;
     assert_int_equal(settings.core.moves_per_node, 4);
     assert_false(settings.sensors_off[SN_KMSG]);
-    assert_int_equal(ha_conf_problems(conf.read)->len, 2);
+    assert_int_equal(ha_conf_problems(daemon.conf)->len, 2);
     put(path, "[drain]\nmoves_per_node=5 \n");
-    g_autofree char *stamp = io_conf_stamp(path);
-    assert_string_not_equal(stamp, conf.stamp);
-    hd_conf_clear(&conf);
+    daemon.core = ha_core_new(&settings.core, "node1", 1);
+    hd_part_conf.tick(&daemon);
+    assert_int_equal(daemon.settings.core.moves_per_node, 5);
+    ha_core_free(daemon.core);
+    hd_part_conf.stop(&daemon);
+    g_free(daemon.own.conf);
     g_remove(path);
     assert_int_equal(symlink("/nonexistent/hactl.conf", path), 0);
     g_autoptr(HaConf) lost = io_conf_read(path);

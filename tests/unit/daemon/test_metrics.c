@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "agent/daemon/hd_daemon.h"
+#include "agent/daemon/hd_metrics.h"
 #include "tests/unit/core_bench.h"
 
 static void assert_has(const char *text, const char *line)
@@ -97,11 +98,11 @@ static void the_file_ends_with_hactld(void **state)
     assert_true(fd >= 0);
     close(fd);
     HdDaemon *daemon = g_new0(HdDaemon, 1);
-    hd_metrics_end(daemon); /* none is written */
+    hd_part_metrics.stop(daemon); /* none is written */
     g_strlcpy(daemon->settings.metrics_path, path, sizeof daemon->settings.metrics_path);
-    hd_metrics_end(daemon);
+    hd_part_metrics.stop(daemon);
     assert_false(g_file_test(path, G_FILE_TEST_EXISTS));
-    hd_metrics_end(daemon);
+    hd_part_metrics.stop(daemon);
     g_free(daemon);
 }
 

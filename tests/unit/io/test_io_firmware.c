@@ -269,7 +269,7 @@ static void what_lay_there_is_kept(void **state)
 static void a_host_vouches_for_a_while(void **state)
 {
     const World *world = *state;
-    g_autofree char *path = g_build_filename(world->dir, IO_FIRMWARE_VOUCH, NULL);
+    g_autofree char *path = g_build_filename(world->dir, "firmware-current", NULL);
     struct utimbuf old = {.actime = 1000000000, .modtime = 1000000000};
 
     assert_false(io_firmware_is_vouched(path));
