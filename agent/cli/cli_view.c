@@ -94,27 +94,16 @@ const Hactl__ViewVm *cli_view_check_vm(const Hactl__View *view, const char *name
     return NULL;
 }
 
-HaNote cli_view_note(const Hactl__Note *message)
+HaNote *cli_view_note(const Hactl__Note *message)
 {
-    return (HaNote){
-        .id = message->id,
-        .kind = (HaNoteKind)message->kind,
-        .time_s = message->time_s,
-        .vm = message->vm,
-        .node = message->node,
-        .from = message->from,
-        .to = message->to,
-        .text = message->text,
-        .value = message->value,
-        .reason = wire_note_reason(message),
-        .at_ms = message->at_ms,
-        .others = message->others,
-    };
+    return wire_record_read(&wire_note, message);
 }
 
-HaTransfer *cli_view_transfer(const Hactl__Note *message)
+char *cli_view_sentence(const Hactl__Note *message)
 {
-    return message->transfer ? wire_record_take(&wire_transfer, message->transfer, NULL) : NULL;
+    g_autoptr(HaNote) note = cli_view_note(message);
+    g_clear_pointer(&note->changes, g_ptr_array_unref); /* without them, a change of group begins with "groups: " */
+    return ha_note_sentence(note);
 }
 
 gint64 cli_view_left_ms(const Hactl__Migration *migration)

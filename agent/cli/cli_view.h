@@ -38,13 +38,11 @@ gboolean cli_view_sound(const Hactl__View *view);
 const Hactl__ViewNode *cli_view_check_node(const Hactl__View *view, const char *name, GError **error);
 const Hactl__ViewVm *cli_view_check_vm(const Hactl__View *view, const char *name, GError **error);
 
-/** cli_view_note - a core note over the message's own strings, without its changes, for ha_note_sentence. Borrowed from
- * @message. */
-HaNote cli_view_note(const Hactl__Note *message);
+/** cli_view_note - the event as a core type. Returns: (transfer full). */
+HaNote *cli_view_note(const Hactl__Note *message);
+/** cli_view_sentence - the event in one line, without its time. Returns: (transfer full). */
+char *cli_view_sentence(const Hactl__Note *message);
 
-/** cli_view_transfer - what the migration took that it tells the end of, which that note does without. Returns: (transfer
- * full), nullable. */
-HaTransfer *cli_view_transfer(const Hactl__Note *message);
 /** cli_view_left_ms - how long a migration goes on, if its guest goes on as it does. @migration: nullable. Returns: -1:
  * that can't be told. */
 gint64 cli_view_left_ms(const Hactl__Migration *migration);

@@ -6,7 +6,6 @@
 
 #include "agent/core/ha_fence.h"
 #include "agent/wire/wire_definition.h"
-#include "agent/wire/wire_fact.h"
 #include "agent/wire/wire_frame.h"
 #include "agent/wire/wire_request.h"
 #include "agent/wire/wire_manifest.h"
@@ -314,7 +313,7 @@ static gboolean view_check(const Hactl__View *view, GError **error)
     return nodes_check(view, error) && vms_check(view, error) && notes_check(view->notes, view->n_notes, error) &&
            wire_record_check_words(&wire_fence_device, view->fences, view->n_fences, error) &&
            wire_record_check_words(&wire_fence_result, view->fence_results, view->n_fence_results, error) &&
-           wire_concern_check(view->concerns, view->n_concerns, error);
+           wire_record_check_words(&wire_concern, view->concerns, view->n_concerns, error);
 }
 
 static gboolean result_check(const Hactl__Result *result, GError **error)

@@ -43,17 +43,12 @@ static gboolean check_note(gconstpointer in, GError **error)
     return wire_text_below("newer_reason", ((const Hactl__Note *)in)->newer_reason, HA_REASONS, error);
 }
 
-HaReason wire_note_reason(const Hactl__Note *message)
-{
-    return (HaReason)(message->has_newer_reason ? message->newer_reason : message->reason);
-}
-
 static void read_note(gconstpointer in, gpointer object)
 {
-    ((HaNote *)object)->reason = wire_note_reason(in);
+    const Hactl__Note *message = in;
+    if (message->has_newer_reason)
+        ((HaNote *)object)->reason = (HaReason)message->newer_reason;
 }
 
 WireType wire_note = {
     "note", &ha_note_record, &hactl__note__descriptor, .put = put_note, .check = check_note, .read = read_note};
-
-WireType wire_transfer = {"transfer", &ha_transfer_record, &hactl__transfer__descriptor};

@@ -7,9 +7,6 @@
 #include "agent/wire/wire_record.h"
 #include "agent/wire/wire_note.h"
 
-extern WireType wire_note, wire_transfer;
-
-/** wire_note_reason - the reason of a checked message, from whichever field has it. */
-HaReason wire_note_reason(const Hactl__Note *message);
+extern WireType wire_note;
 
 #endif

@@ -5,7 +5,21 @@
 #include "agent/wire/wire_text.h"
 #include "agent/wire/wire_control.h"
 #include "agent/wire/wire_note.h"
+#include "agent/core/model/ha_finding.h"
 
+static const HaField concern_fields[] = {
+    {HA_AT(HaFinding, id), HA_FIELD_NAME},
+    {HA_AT(HaFinding, severity), HA_FIELD_WORD, .end = HA_FINDING_SEVERITIES},
+    {HA_AT(HaFinding, title), HA_FIELD_TEXT, HA_FIELD_EXACT},
+    {HA_AT(HaFinding, subject), HA_FIELD_LABEL},
+    {HA_AT(HaFinding, text), HA_FIELD_TEXT},
+    {HA_AT(HaFinding, remedy), HA_FIELD_TEXT},
+    {HA_AT(HaFinding, commands), HA_FIELD_TEXT, .list = HA_FIELD_UNLIMITED},
+    {NULL},
+};
+static const HaRecord concern_record = {concern_fields, sizeof(HaFinding)};
+
+WireType wire_concern = {"view.concerns", &concern_record, &hactl__concern__descriptor};
 WireType wire_fence_device = {"view.fences", &ha_fence_device_record, &hactl__view_fence__descriptor};
 WireType wire_fence_result = {"view.fence_results", &ha_fence_result_record, &hactl__view_fence_result__descriptor};
 

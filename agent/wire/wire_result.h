@@ -7,7 +7,8 @@
 
 #include "agent/wire/wire_record.h"
 
-extern WireType wire_plan, wire_capacity, wire_compat, wire_update_turn, wire_fence_device, wire_fence_result;
+extern WireType wire_plan, wire_capacity, wire_compat, wire_update_turn;
+extern WireType wire_concern, wire_fence_device, wire_fence_result;
 
 /**
  * wire_result_pack - a whole frame.

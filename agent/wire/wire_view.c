@@ -6,6 +6,7 @@
 
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ground/ha_ground_facts.h"
+#include "agent/core/ground/ha_ground.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_beat.h"
@@ -16,7 +17,6 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/wire/wire_alert.h"
-#include "agent/wire/wire_fact.h"
 #include "agent/wire/wire_text.h"
 #include "agent/wire/wire_result.h"
 #include "agent/wire/wire_manifest.h"
@@ -24,6 +24,7 @@
 #include "agent/wire/wire_report.h"
 
 #define WIRE_VIEW_NOTES 8u
+#define WIRE_VIEW_CONCERNS 1024u
 
 typedef struct {
     WireArena *arena;
@@ -479,7 +480,8 @@ GBytes *wire_view_build(const HaCore *core, gint64 now_s, gboolean last)
     put_nodes(&b, &message);
     put_notes(&b, &message);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(b.view);
-    message.concerns = wire_concern_put(arena, concerns, &message.n_concerns);
+    message.n_concerns = MIN(concerns->len, WIRE_VIEW_CONCERNS);
+    message.concerns = wire_record_put_all(arena, &wire_concern, concerns->pdata, message.n_concerns);
     g_autofree char *sentence = ha_core_capacity(core) != NULL ? ha_capacity_sentence(ha_core_capacity(core)) : NULL;
     g_autofree char *capacity = sentence != NULL ? ha_fence_qualify(b.view->config, sentence) : NULL;
     put_capacity(&b, &message, capacity);

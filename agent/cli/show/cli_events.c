@@ -79,13 +79,9 @@ GPtrArray *cli_events_names(const CliOptions *options, GError **error)
 
 gboolean cli_events_is_about(const Hactl__Note *message, const GPtrArray *names)
 {
-    HaNote note = cli_view_note(message);
-    g_autoptr(GPtrArray) changes = g_ptr_array_new();
-    for (gsize i = 0; i < message->n_changes; i++)
-        g_ptr_array_add(changes, message->changes[i]);
-    note.changes = changes;
+    g_autoptr(HaNote) note = cli_view_note(message);
     for (guint i = 0; i < names->len; i++)
-        if (ha_note_is_about(&note, names->pdata[i]))
+        if (ha_note_is_about(note, names->pdata[i]))
             return TRUE;
     return !names->len;
 }

@@ -12,8 +12,8 @@ HaFailovers *cli_failover_fold(Hactl__Note *const *notes, gsize n)
     HaFailovers *failovers = ha_failovers_new();
     ha_failovers_keep(failovers, HA_EVENTS_TOLD_MAX);
     for (gsize i = 0; i < n; i++) {
-        HaNote note = cli_view_note(notes[i]);
-        ha_failovers_learn(failovers, &note);
+        g_autoptr(HaNote) note = cli_view_note(notes[i]);
+        ha_failovers_learn(failovers, note);
     }
     return failovers;
 }

@@ -13,7 +13,6 @@
 #include "agent/core/rules/ha_update_run.h"
 #include "agent/io/io_note_json.h"
 #include "agent/io/io_record_json.h"
-#include "agent/wire/wire_note.h"
 #include "agent/wire/wire_report.h"
 
 #include <stdio.h>
@@ -207,10 +206,8 @@ void cli_json_vms(JsonBuilder *json, const Hactl__View *view)
 
 void cli_json_note(JsonBuilder *json, const Hactl__Note *message)
 {
-    g_autoptr(HaNote) note = wire_record_read(&wire_note, message);
-    HaNote shown = cli_view_note(message); /* the sentence is the one that is printed without --json */
-    shown.transfer = note->transfer;
-    g_autofree char *sentence = ha_note_sentence(&shown);
+    g_autoptr(HaNote) note = cli_view_note(message);
+    g_autofree char *sentence = cli_view_sentence(message);
     io_note_json_add(json, note, message->has_reason && note->vm, sentence);
 }
 

@@ -209,15 +209,13 @@ static void show_shutdowns(const CliStyle *style, const Hactl__View *view, GStri
 /* @indent: blanks in front of it, which are there. */
 static void show_note_at(const CliStyle *style, const Hactl__Note *message, gint64 now_s, guint indent, GString *out)
 {
-    HaNote note = cli_view_note(message);
-    g_autoptr(HaTransfer) transfer = note.transfer = cli_view_transfer(message);
-    g_autofree char *sentence = ha_note_sentence(&note);
-    g_autofree char *clock = cli_format_clock(note.time_s, now_s);
+    g_autofree char *sentence = cli_view_sentence(message);
+    g_autofree char *clock = cli_format_clock(message->time_s, now_s);
     g_autofree char *clean = cli_show_wrap(style, sentence, indent + (guint)strlen(clock) + 2);
-    gboolean bad = note.kind == HA_NOTE_ALARM || note.kind == HA_NOTE_MOVE_LOST ||
-                   note.kind == HA_NOTE_FAILOVER_BEGUN || note.kind == HA_NOTE_VM_UNPLACED ||
-                   note.kind == HA_NOTE_FAILOVER_PARTIAL;
-    gboolean warn = note.kind == HA_NOTE_MOVE_FAILED || note.kind == HA_NOTE_DRAIN_PARTIAL;
+    gboolean bad = message->kind == HA_NOTE_ALARM || message->kind == HA_NOTE_MOVE_LOST ||
+                   message->kind == HA_NOTE_FAILOVER_BEGUN || message->kind == HA_NOTE_VM_UNPLACED ||
+                   message->kind == HA_NOTE_FAILOVER_PARTIAL;
+    gboolean warn = message->kind == HA_NOTE_MOVE_FAILED || message->kind == HA_NOTE_DRAIN_PARTIAL;
     cli_style_append(style, out, CLI_DIM, "%s", clock);
     g_string_append(out, "  ");
     cli_style_append(style, out, bad ? CLI_BAD : warn ? CLI_WARN : CLI_PLAIN, "%s", clean);

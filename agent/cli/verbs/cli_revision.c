@@ -31,8 +31,7 @@ static gboolean changes(const Hactl__Note *note, const char *subject)
 
 static char *describe(const char *subject, const Hactl__Note *message)
 {
-    HaNote note = cli_view_note(message);
-    g_autofree char *sentence = ha_note_sentence(&note), *clock = cli_format_clock(note.time_s, 0);
+    g_autofree char *sentence = cli_view_sentence(message), *clock = cli_format_clock(message->time_s, 0);
     g_autofree char *text = g_strdup_printf("%s: %s  %s", subject, clock, sentence);
     return cli_format_clean(text);
 }

@@ -13,7 +13,7 @@
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_block_words.h"
-#include "agent/wire/wire_fact.h"
+#include "agent/wire/wire_result.h"
 #include "tests/unit/cli/cli_command.h"
 #include "tests/unit/cli/cli_fixture.h"
 
@@ -172,8 +172,8 @@ static void hactld_passes_commands_on(void **state)
     ha_finding_add(sent, "mtu", HA_FINDING_WARNING, "node1", ha_remedy("run `ip link` on {}"), "too small");
     ha_finding_add(sent, "newer", HA_FINDING_NOTE, "node1", ha_remedy_received("then: hactl arm"), "?")->title = "new";
     g_autoptr(WireArena) arena = wire_arena_new();
-    gsize n = 0;
-    Hactl__Concern **concerns = wire_concern_put(arena, sent, &n);
+    gsize n = sent->len;
+    Hactl__Concern **concerns = wire_record_put_all(arena, &wire_concern, sent->pdata, n);
     for (gsize i = 0; i < n; i++)
         cli_view_concern(concerns[i], received);
     const HaFinding *marked = received->pdata[0], *plain = received->pdata[1];

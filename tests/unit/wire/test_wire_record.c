@@ -90,7 +90,7 @@ static void rows_and_fields_match(void **state)
 {
     const WireType *decoded[] = {&wire_report, &wire_migration, &wire_note, &wire_request, NULL};
     const WireType *results[] = {&wire_plan, &wire_capacity, &wire_compat, &wire_apply, &wire_update_turn,
-        &wire_fence_device, &wire_fence_result, NULL};
+        &wire_concern, &wire_fence_device, &wire_fence_result, NULL};
     for (const WireType **type = decoded; *type; type++)
         assert_record((*type)->record, (*type)->message, TRUE);
     for (const WireType **type = results; *type; type++)

@@ -26,6 +26,8 @@ typedef struct {
     const char *nullable[3]; /* other keys that can be null */
 } Place;
 
+static const WireType wire_transfer = {NULL, &ha_transfer_record, &hactl__transfer__descriptor};
+
 static const Place places[] = {
     {"event.json", {NULL}, &wire_note, .nullable = {"reason", "value"}},
     {"group.json", {NULL}, &wire_group},
