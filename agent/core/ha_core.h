@@ -49,7 +49,8 @@ typedef enum {
     HA_DRAIN_STATES
 } HaDrainState;
 
-const char *ha_drain_state_word(HaDrainState state);
+const char *ha_drain_state_word(HaDrainState state); /* for JSON */
+const char *ha_drain_state_text(HaDrainState state); /* for people */
 
 /* ---- events ---- */
 

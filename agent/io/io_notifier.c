@@ -124,8 +124,12 @@ GPtrArray *io_notifier_faults(const char *dir)
 {
     GPtrArray *faults = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GPtrArray) paths = files_of(dir);
-    for (guint i = 0; i < paths->len; i++) {
-        g_autofree char *fault = io_notifier_fault(paths->pdata[i]), *name = g_path_get_basename(paths->pdata[i]);
+    for (guint i = 0, programs = 0; i < paths->len; i++) {
+        g_autofree char *name = g_path_get_basename(paths->pdata[i]);
+        g_autofree char *fault =
+            is_program(paths->pdata[i]) && ++programs > IO_NOTIFIERS_MAX
+                ? g_strdup_printf("only the first %u programs are run; merge or remove some", IO_NOTIFIERS_MAX)
+                : io_notifier_fault(paths->pdata[i]);
         if (fault)
             g_ptr_array_add(faults, g_strdup_printf("%s: %s", name, fault));
     }

@@ -38,8 +38,6 @@ void cli_show_field_at(const CliStyle *style, GString *out, guint column, const 
 char *cli_show_wrap(const CliStyle *style, const char *text, guint indent);
 /** cli_show_node_words - "online, standby, drained"; Returns: (transfer full). */
 char *cli_show_node_words(const Hactl__ViewNode *node);
-/** cli_show_drain_state - the state of a node's drain for people. Returns: static. */
-const char *cli_show_drain_state(const Hactl__ViewNode *node);
 /** cli_show_vm_colour - how bad is a VM's state? */
 CliColour cli_show_vm_colour(const Hactl__ViewVm *vm);
 /** cli_show_move_words - "drain to node1 (in progress, 63 %)"; Returns: (transfer full), NULL without a move. */

@@ -6,34 +6,10 @@
 #include "agent/cli/cli_view.h"
 #include "agent/core/model/ha_needs.h"
 
-static const char *drain_words(HaDrainState drain)
-{
-    switch (drain) {
-    case HA_DRAIN_NONE:
-        return NULL;
-    case HA_DRAIN_MOVING:
-    case HA_DRAIN_SETTLING:
-        return "draining";
-    case HA_DRAIN_PARTIAL:
-        return "partially drained";
-    case HA_DRAIN_DONE:
-        return "drained";
-    case HA_DRAIN_RETURNING:
-        return "VMs returning";
-    case HA_DRAIN_STATES:
-        break;
-    }
-    g_return_val_if_reached(NULL);
-}
-
-const char *cli_show_drain_state(const Hactl__ViewNode *node)
-{
-    return node->drain == HA_DRAIN_SETTLING ? "entering standby" : drain_words((HaDrainState)node->drain);
-}
-
 char *cli_show_node_words(const Hactl__ViewNode *node)
 {
-    const char *drain = drain_words((HaDrainState)node->drain);
+    HaDrainState state = node->drain == HA_DRAIN_SETTLING ? HA_DRAIN_MOVING : (HaDrainState)node->drain;
+    const char *drain = state == HA_DRAIN_NONE ? NULL : ha_drain_state_text(state);
     const char *seen = node->beat_place ? ha_beat_word(cli_view_beat(node).sign) : NULL;
     return g_strconcat(ha_node_state_word((HaNodeState)node->state), seen ? ", " : "", seen ? seen : "",
         node->standby ? ", standby" : "", node->maintenance ? ", maintenance" : "", drain ? ", " : NULL, drain, NULL);
@@ -197,7 +173,7 @@ void cli_show_node(const CliStyle *style, const Hactl__View *view, const Hactl__
     if (node->drain != HA_DRAIN_NONE) {
         g_autofree char *since = cli_format_clock(node->drain_since_s, view->time_s);
         take_field(style, out, "Drain",
-            g_strdup_printf("%s, requested by %s at %s", cli_show_drain_state(node),
+            g_strdup_printf("%s, requested by %s at %s", ha_drain_state_text((HaDrainState)node->drain),
                 node->drain_by ? node->drain_by : "an administrator", since));
         cli_show_field(style, out, "Reason", node->drain_why);
     }

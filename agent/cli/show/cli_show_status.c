@@ -163,7 +163,7 @@ static void show_drains(const CliStyle *style, const Hactl__View *view, GString 
             continue;
         }
         g_autofree char *line = g_strdup_printf("%s: %s, %u VM%s on the host, requested by %s %s ago", node->node,
-            cli_show_drain_state(node), node->n_vms, node->n_vms == 1 ? "" : "s",
+            ha_drain_state_text((HaDrainState)node->drain), node->n_vms, node->n_vms == 1 ? "" : "s",
             node->drain_by ? node->drain_by : "an administrator", age);
         g_autofree char *wrapped = cli_show_wrap(style, line, 2);
         g_string_append_printf(out, "  %s\n", wrapped);

@@ -277,7 +277,7 @@ static void say_wish(const HaCore *core, const HaConfigNode *node, GPtrArray *li
             node->node);
     else if (ha_node_wish(node)->kind != HA_WISH_NONE)
         say(lines, "drain state: %s, requested by %s; run 'hactl undrain %s' to put the host back into service",
-            ha_drain_state_word(ha_core_drain(core, node->node)),
+            ha_drain_state_text(ha_core_drain(core, node->node)),
             ha_node_wish(node)->by ? ha_node_wish(node)->by : "an admin", node->node);
     else if (node->standby)
         say(lines, "the host is in standby and accepts no VMs; run 'hactl undrain %s' to put it back into service", node->node);

@@ -41,6 +41,13 @@ const char *ha_drain_state_word(HaDrainState state)
     return words[state];
 }
 
+const char *ha_drain_state_text(HaDrainState state)
+{
+    static const char *const texts[HA_DRAIN_STATES] = {
+        [HA_DRAIN_PARTIAL] = "partially drained", [HA_DRAIN_SETTLING] = "entering standby", [HA_DRAIN_RETURNING] = "VMs returning"};
+    return texts[state] ? texts[state] : ha_drain_state_word(state);
+}
+
 /* ---- what a VM's attempts say ---- */
 
 typedef enum { TRY_NOW, TRY_LATER, TRY_NEVER } Try;

@@ -117,7 +117,7 @@ static CliFixture *draining_cluster(void)
     note->from = (char *)"node3";
     note->to = (char *)"node1";
     note->reason = HA_REASON_DRAIN;
-    note->text = (char *)"least full";
+    note->text = (char *)"the least full suitable host";
     return f;
 }
 
@@ -250,12 +250,12 @@ static void two_storages_under_one_name(void **state)
 static CliFixture *plan_fixture(void)
 {
     CliFixture *f = cli_fixture_new();
-    cli_fixture_move(f, "vm5", "node3", "node1")->detail = (char *)"least full: 25 % afterwards";
-    cli_fixture_move(f, "vm6", "node3", "node2")->detail = (char *)"least full: 25 % afterwards";
+    cli_fixture_move(f, "vm5", "node3", "node1")->detail = (char *)"the least full suitable host";
+    cli_fixture_move(f, "vm6", "node3", "node2")->detail = (char *)"the least full suitable host";
     Hactl__PlanMove *blocked = cli_fixture_move(f, "vm7", "node3", NULL);
     blocked->detail = (char *)"no other host can run the VM";
     blocked->remedy = (char *)"fix the listed cause on one of the hosts, or shut the VM down";
-    cli_fixture_candidate(f, blocked, "node1", HA_BLOCK_NODE_MEMORY, "needs 9216 MiB, 4096 MiB free");
+    cli_fixture_candidate(f, blocked, "node1", HA_BLOCK_NODE_MEMORY, "needs 9216 MiB, 4096 of 8192 MiB free");
     cli_fixture_candidate(f, blocked, "node2", HA_BLOCK_NODE_BRIDGE, "br7");
     cli_fixture_candidate(f, blocked, "node3", HA_BLOCK_NODE_SELF, NULL);
     return f;

@@ -189,6 +189,18 @@ static void programs_that_cannot_work_are_named(void **state)
     assert_non_null(strstr(faults->pdata[4], "windows: it has Windows line endings"));
 }
 
+static void programs_past_the_limit_are_named(void **state)
+{
+    (void)state;
+    for (guint i = 0; i <= IO_NOTIFIERS_MAX; i++) {
+        g_autofree char *name = g_strdup_printf("n%02u", i);
+        install(name, "#!/bin/sh\n");
+    }
+    g_autoptr(GPtrArray) faults = io_notifier_faults(dir);
+    assert_int_equal(faults->len, 1);
+    assert_string_equal(faults->pdata[0], "n16: only the first 16 programs are run; merge or remove some");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -197,6 +209,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(one_that_hangs_harms_nothing, set_up, tear_down),
         cmocka_unit_test_setup_teardown(the_worst_is_the_subject, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_trial_tells_what_each_program_answers, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(programs_past_the_limit_are_named, set_up, tear_down),
         cmocka_unit_test_setup_teardown(programs_that_cannot_work_are_named, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
