@@ -72,7 +72,7 @@ test("an admin of no group turns on administrative access, and the open page not
 });
 
 test("a VM's name is text", async () => {
-    situation("calm");
+    situation("drained");
     const page = await login(browser, "vera");
     page.on("dialog", () => assert.fail("the name ran"));
     await open(page);
