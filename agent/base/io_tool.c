@@ -213,7 +213,8 @@ static const char *remedy_for(const char *name, const GError *error)
                : "; install the package that provides it";
 }
 
-/* A tool may end before it has read all of its input. (GLib gives the child the default again.) */
+/* A tool may end before it has read all of its input, and a command that changes the host must not die half-way when
+ * its own output is closed. (GLib gives the child the default again.) */
 static void ignore_broken_pipes(void)
 {
     struct sigaction action;
@@ -232,8 +233,7 @@ static void spawn(IoTool *tool, const char *const *argv)
         env = g_environ_setenv(env, pair[0], pair[1], TRUE);
     }
     tool->name = g_strdup(*argv);
-    if (tool->input)
-        ignore_broken_pipes();
+    ignore_broken_pipes();
     if (tool->may_abandon && is_stuck(tool->command))
         stop(tool, IO_TOOL_TIMED_OUT, "timed out earlier, and is still stuck in the kernel");
     else if (!g_spawn_async_with_pipes(NULL, (char **)argv, env, flags, NULL, NULL, &tool->pid,

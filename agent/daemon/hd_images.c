@@ -22,6 +22,7 @@ typedef struct {
 struct HdImages {
     GHashTable *read_ms; /* hash -> gint64: when its headers were last read */
     Look *look;          /* nullable: the periodic one that is under way */
+    gint64 resume_ms;    /* periodic reads pause after a timeout, since each can leave a stuck process */
 };
 
 static void look_free(Look *look)
@@ -30,12 +31,15 @@ static void look_free(Look *look)
     g_free(look);
 }
 
-/* @names: (transfer full). */
+/* @names: (transfer full); NULL after a timeout, which keeps the images that are known. */
 static void learn(HdDaemon *daemon, const char *hash, GPtrArray *names)
 {
     gint64 now_ms = hd_now_ms();
     g_hash_table_replace(daemon->own.images->read_ms, g_strdup(hash), g_memdup2(&now_ms, sizeof now_ms));
-    hd_definitions_set_images(daemon, hash, names);
+    if (names)
+        hd_definitions_set_images(daemon, hash, names);
+    else
+        daemon->own.images->resume_ms = now_ms + LOOK_MS;
 }
 
 static void finish(Look *look, GPtrArray *names)
@@ -96,6 +100,8 @@ gboolean hd_images_ask(HdDaemon *daemon, const char *hash, const char *xml, HdIm
 static void tick(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
+    if (hd_now_ms() < daemon->own.images->resume_ms)
+        return;
     for (guint i = 0; !daemon->own.images->look && view->config && i < view->config->vms->len; i++) {
         const char *hash = ((const HaConfigVm *)view->config->vms->pdata[i])->definition;
         const gint64 *read_ms = hash ? g_hash_table_lookup(daemon->own.images->read_ms, hash) : NULL;

@@ -78,8 +78,8 @@ static char *actual(char *image)
     return path;
 }
 
-/* @prefix: nullable. @ret_denied: it failed for lack of permission. Returns: (transfer full) NULL on failure. */
-static char *run_info(const IoUserPrefix *prefix, const char *how, const char *image, gboolean *ret_denied)
+/* @prefix: nullable. */
+static IoRun *run_info(const IoUserPrefix *prefix, const char *how, const char *image)
 {
     g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
 
@@ -87,39 +87,26 @@ static char *run_info(const IoUserPrefix *prefix, const char *how, const char *i
         g_strv_builder_addv(builder, (const char **)prefix->words);
     g_strv_builder_add_many(builder, "qemu-img", "info", "-U", how, image, NULL);
     g_auto(GStrv) argv = g_strv_builder_end(builder);
-    g_autoptr(IoRun) run = io_run((const char *const *)argv, NULL, INFO_MS);
-    *ret_denied = run->error && strstr(run->err, "Permission denied");
-    return run->error ? NULL : g_steal_pointer(&run->out);
+    return io_run((const char *const *)argv, NULL, INFO_MS);
 }
 
 /* An NFS client that reads a file gets a delegation for it, unless it uses O_DIRECT. If this host then failed, the VM
  * could not start on any host until the lease had ended, although it never ran here. */
-static char *info_of(const char *name, const char *format)
+static IoRun *info_of(const char *name, const char *format)
 {
     g_autofree char *type = *name == '/' ? io_mount_shared_type(name) : NULL;
-    gboolean direct = type && (g_str_has_prefix(type, "nfs") || g_str_equal(type, "autofs")), denied = FALSE;
+    gboolean direct = type && (g_str_has_prefix(type, "nfs") || g_str_equal(type, "autofs"));
     g_autofree char *image = direct ? io_images_direct(name, format) : address_of(name);
     g_autofree char *how = direct ? g_strdup("--image-opts") : g_strconcat("-f", format, NULL);
-    char *out = run_info(NULL, how, image, &denied);
+    IoRun *run = run_info(NULL, how, image);
     IoUserPrefix prefix;
     IoUser qemu;
 
-    if (!denied || !io_user_qemu(&qemu))
-        return out;
+    if (!run->error || !strstr(run->err, "Permission denied") || !io_user_qemu(&qemu))
+        return run;
+    io_run_free(run);
     io_user_prefix(&qemu, &prefix); /* with root_squash only QEMU's user can read the image */
-    return run_info(&prefix, how, image, &denied);
-}
-
-/* Returns: (transfer full) the image that @name's header names; NULL: none, or it can't be read. */
-static char *backing_of(const char *name, const char *format, char **ret_format)
-{
-    g_autofree char *out = info_of(name, format);
-
-    if (out == NULL)
-        return NULL;
-    *ret_format = value_of(out, "\nbacking file format: ");
-    g_autofree char *image = actual(value_of(out, "\nbacking file: "));
-    return image ? io_images_name(image) : NULL;
+    return run_info(&prefix, how, image);
 }
 
 static gboolean has_header(const char *format)
@@ -127,20 +114,25 @@ static gboolean has_header(const char *format)
     return format && strcmp(format, "raw") != 0;
 }
 
-static void add_chain(GPtrArray *names, const char *disk, const char *disk_format)
+/* A header that cannot be read ends the chain. Returns: FALSE after a timeout. */
+static gboolean add_chain(GPtrArray *names, const char *disk, const char *disk_format)
 {
     g_autofree char *at = g_strdup(disk), *format = g_strdup(disk_format);
 
     for (guint i = 0; i < CHAIN_MAX && at && has_header(format); i++) {
-        char *next_format = NULL, *next = backing_of(at, format, &next_format);
+        g_autoptr(IoRun) info = info_of(at, format);
 
-        if (next)
-            g_ptr_array_add(names, g_strconcat(HA_DISK_READ, next, NULL));
+        if (info->error)
+            return info->outcome != IO_TOOL_TIMED_OUT;
+        g_autofree char *image = actual(value_of(info->out, "\nbacking file: "));
         g_free(at);
         g_free(format);
-        at = next;
-        format = next_format;
+        at = image ? io_images_name(image) : NULL;
+        format = value_of(info->out, "\nbacking file format: ");
+        if (at)
+            g_ptr_array_add(names, g_strconcat(HA_DISK_READ, at, NULL));
     }
+    return TRUE;
 }
 
 /* ---- definitions ---- */
@@ -156,19 +148,20 @@ static char *format_of(const xmlNode *disk)
                : NULL;
 }
 
+/* Returns: without @names, whether there is a header to read; with them, whether all were read in time. */
 static gboolean read_all(const char *xml, GPtrArray *names)
 {
     g_autoptr(xmlDoc) doc = io_definition_document(xml, strlen(xml), NULL);
     const xmlNode *devices = doc ? io_xml_child(xmlDocGetRootElement(doc), "devices") : NULL;
-    gboolean any = FALSE;
 
     for (const xmlNode *node = devices ? devices->children : NULL; node; node = node->next) {
         g_autofree char *format = format_of(node), *disk = format ? io_definition_disk_name(node) : NULL;
-        any = any || disk;
-        if (disk && names)
-            add_chain(names, disk, format);
+        if (disk && !names)
+            return TRUE;
+        if (disk && !add_chain(names, disk, format))
+            return FALSE;
     }
-    return any;
+    return names != NULL;
 }
 
 gboolean io_images_asks(const char *xml)
@@ -178,8 +171,7 @@ gboolean io_images_asks(const char *xml)
 
 GPtrArray *io_images_read(const char *xml)
 {
-    GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
 
-    read_all(xml, names);
-    return names;
+    return read_all(xml, names) ? g_steal_pointer(&names) : NULL;
 }

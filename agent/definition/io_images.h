@@ -12,7 +12,8 @@
 gboolean io_images_asks(const char *xml);
 
 /** io_images_read - blocks, at most some seconds for each image. An image that can't be read now has none to tell.
- * Returns: (transfer full) char*, as ha_disk.h spells them, HA_DISK_READ in front. */
+ * Returns: (transfer full) char*, as ha_disk.h spells them, HA_DISK_READ in front; NULL if the storage did not respond.
+ */
 GPtrArray *io_images_read(const char *xml);
 
 /** io_images_name - @image: as qemu-img writes it: a path, "nbd://...", "rbd:pool/name:...". Returns: (transfer full)

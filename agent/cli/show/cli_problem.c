@@ -81,8 +81,8 @@ static void check_cluster(const Hactl__View *view, GPtrArray *problems)
             "there is no leader, so hactl cannot migrate VMs at the moment");
     if (view->capacity_down > 0)
         ha_finding_add(problems, "capacity", HA_FINDING_WARNING, "capacity",
-            ha_remedy("%s; run `hactl capacity` to see the effect of each host's failure",
-                view->capacity_kept ? view->capacity_kept : "add memory or a host, or stop VMs"),
+            ha_remedy_join(view->capacity_kept ? ha_remedy_received(view->capacity_kept) : ha_remedy("add memory or a host, or stop VMs"),
+                ha_remedy("; run `hactl capacity` to see the effect of each host's failure")),
             "%s", view->capacity ? view->capacity : "not enough capacity");
 }
 

@@ -9,8 +9,9 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
     g_autoptr(GPtrArray) problems = ha_option_problems(view->config);
     for (guint i = 0; i < problems->len; i++) {
         const HaOptionProblem *problem = problems->pdata[i];
-        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, "cluster", ha_remedy_received(problem->fix),
-            "%s=\"%s\": %s", problem->name, problem->value, problem->text);
+        /* Without hactld, which leaves the view without reports, the released JSON has the property as the subject. */
+        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, view->reports ? "cluster" : problem->name,
+            ha_remedy_received(problem->fix), "%s=\"%s\": %s", problem->name, problem->value, problem->text);
     }
 }
 

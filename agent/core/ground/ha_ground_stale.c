@@ -16,7 +16,7 @@ static void judge_fact(
     /* During a migration both hosts report it. */
     if (!ha_config_find_vm(view->config, fact->subject) || ha_ground_stale_fact(view, fact->subject) != fact)
         return;
-    HaRemedy remedy = ha_remedy("do not stop the VM; fix the cause (hactld keeps retrying), or run 'hactl vm edit {}' "
+    HaRemedy remedy = ha_remedy("do not stop the VM; fix the cause (hactld keeps retrying), or run `hactl vm edit {}` "
                                 "to put the current images into the definition");
     ha_finding_add(concerns, self->id, HA_FINDING_ERROR, fact->subject, remedy,
         "its definition could not be updated, so its next start would not use the images that it writes to now: %s",

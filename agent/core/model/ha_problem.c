@@ -59,7 +59,7 @@ static const HaProblem hosts[] = {
     {"handover", STATUS | CHECK, 30, "a reboot would kill VMs",
         "A systemd unit that migrates the VMs away at shutdown is inactive, so systemd would kill them. Run 'systemctl "
         "enable --now hactl-handover.service' on the host."},
-    {"clock", STATUS | CHECK, 2, "the hosts' clocks differ",
+    {"clock", STATUS | CHECK, 2, "a clock is wrong",
         "A wrong clock makes logs hard to compare and can make certificates appear invalid. 'hactl check' warns above "
         "2 s and 'hactl status' from 30 s; a day is an error. Run chrony or systemd-timesyncd on every host."},
     {"host-copied", STATUS | CHECK, 60, "two hosts have the same identity",

@@ -92,7 +92,7 @@ static const struct {
     [HA_BLOCK_NODE_RULE] = {"rule", "a hard rule of the VM's group excludes the host",
         "change the rule with 'hactl group set GROUP KEY=VALUE'"},
     [HA_BLOCK_EVACUATION] = {"evacuation", "the VM's group has evacuation=never",
-        "migrate the VM with 'hactl migrate NAME', shut it down, or change the setting with 'hactl group set GROUP evacuation=VALUE'"},
+        "migrate the VM with 'hactl migrate VM', shut it down, or change the setting with 'hactl group set GROUP evacuation=VALUE'"},
     [HA_BLOCK_TOGETHER] = {"together", "the VM's group must stay together, and not all of its VMs can migrate",
         "fix what blocks the other VM, or make the affinity rule soft with 'hactl group set GROUP KEY=VALUE'"},
     [HA_BLOCK_RECOVERY] = {"recovery", "the VMs of a lost host are being recovered first",

@@ -3,6 +3,7 @@
 #include "agent/definition/io_images.h"
 
 #include <glib/gstdio.h>
+#include <sys/stat.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -63,6 +64,22 @@ static void a_header_tells_its_whole_chain(void **state)
     remove_tree(dir);
 }
 
+static void storage_that_hangs_gives_no_chain(void **state)
+{
+    g_autofree char *tool = g_find_program_in_path("qemu-img"), *dir = g_dir_make_tmp("hactl-images-XXXXXX", NULL);
+    g_autofree char *path = g_build_filename(dir, "top.qcow2", NULL);
+    g_autofree char *xml = g_strdup_printf(
+        "<domain><devices><disk type='file'><driver type='qcow2'/><source file='%s'/></disk></devices></domain>", path);
+
+    if (tool == NULL)
+        skip();
+    g_autoptr(GPtrArray) missing = io_images_read(xml);
+    assert_int_equal(missing->len, 0);
+    assert_int_equal(mkfifo(path, 0600), 0); /* opening it blocks */
+    assert_null(io_images_read(xml));
+    remove_tree(dir);
+}
+
 static void images_on_nfs_are_opened_directly(void **state)
 {
     g_autofree char *options = io_images_direct("/srv/vms/a,b.qcow2", "qcow2");
@@ -83,6 +100,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(names_are_those_of_definitions),
         cmocka_unit_test(a_header_tells_its_whole_chain),
+        cmocka_unit_test(storage_that_hangs_gives_no_chain),
         cmocka_unit_test(images_on_nfs_are_opened_directly),
         cmocka_unit_test(a_chain_that_is_given_is_not_looked_for),
     };
