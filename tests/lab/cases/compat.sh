@@ -98,14 +98,14 @@ until_true 60 "node2 counts again" says vm1 0 "can migrate live to node2"
 until_true 60 "the agent knows the name" on node1 grep -q br-lan /var/lib/hactl/networks
 mark_ticks
 expect 0 hactl migrate vm1 --to node2
-on node2 virsh dumpxml vm1 | grep -q "bridge='br-lan'" || fail "vm1 is not on br-lan: $(on node2 virsh domiflist vm1)"
+grep -q "bridge='br-lan'" <<<"$(on node2 virsh dumpxml vm1)" || fail "vm1 is not on br-lan: $(on node2 virsh domiflist vm1)"
 expect 0 hactl vm restart vm1 # it stays where it is
 lab wait guest vm1
 node=$(vm_node vm1)
-on "$node" virsh dumpxml vm1 | grep -q "bridge='$([[ $node == node2 ]] && echo br-lan || echo br-guest)'" || fail "vm1 started on another bridge on $node"
+grep -q "bridge='$([[ $node == node2 ]] && echo br-lan || echo br-guest)'" <<<"$(on "$node" virsh dumpxml vm1)" || fail "vm1 started on another bridge on $node"
 [[ $node == node2 ]] || expect 0 hactl migrate vm1 --to node2
 expect 0 hactl migrate vm1 --to node1
-on node1 virsh dumpxml vm1 | grep -q "bridge='br-guest'" || fail "vm1 came home with node2's name"
+grep -q "bridge='br-guest'" <<<"$(on node1 virsh dumpxml vm1)" || fail "vm1 came home with node2's name"
 lab wait guest vm1
 rename br-lan br-guest
 on node1 crm_attribute --name hactl-networks-node2 --delete >/dev/null
