@@ -129,11 +129,12 @@ static gboolean is_told(const End *mark, const HaReportEnd *end)
     return end->time_s <= mark->ended_s && mark->ended_s - end->time_s < TOLD_S;
 }
 
-/* It has panicked, and stands there as it was (on_crash=preserve): ha_guest_ill.h has that. */
-static gboolean is_preserved(const HaView *view, const HaConfigVm *vm)
+/* A panicked guest that libvirt preserves (on_crash=preserve) is left to ha_guest_ill.h. */
+static gboolean is_watched_panic(const HaView *view, const HaConfigVm *vm, const HaReportEnd *end, HaVmState state)
 {
     const HaGroup *group = ha_config_group_of(view->config, vm);
-    return group && ha_strings_find(group->health, "panic") && ha_view_where(view, vm->name).state == HA_VM_CRASHED;
+    return end->how == HA_END_CRASHED && group && ha_strings_find(group->health, "panic") &&
+           ha_view_where(view, vm->name).state == state;
 }
 
 static void take(HaCore *core, GPtrArray *effects, const char *node, const HaReportEnd *end)
@@ -142,8 +143,10 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
     End *mark = vm ? ha_recall_of(core->recall, &ENDS, vm->name) : NULL;
     if (!mark || is_told(mark, end) || is_hearsay(core, end))
         return;
+    if (is_watched_panic(core->view, vm, end, HA_VM_RUNNING)) /* the VM's new state follows in a later report */
+        return;
     mark->ended_s = end->time_s;
-    if (end->how == HA_END_CRASHED && is_preserved(core->view, vm))
+    if (is_watched_panic(core->view, vm, end, HA_VM_CRASHED))
         return;
     if (!by_itself(vm, node)) {
         const char *stopped = effects ? stopped_text(core, vm, node, end->how) : NULL;

@@ -84,6 +84,28 @@ static void a_panic_that_is_preserved_is_no_end(void **state)
     bench_free(&bench);
 }
 
+static void a_panic_is_judged_when_the_state_has_followed(void **state)
+{
+    static const HaVmState outcomes[] = {HA_VM_CRASHED, HA_VM_ABSENT};
+    for (guint i = 0; i < G_N_ELEMENTS(outcomes); i++) {
+        Bench bench = bench_with(HA_SHUTDOWN_RESTART);
+        HaGroup *group = ha_sorted_find(bench.world->config->groups, "web");
+        g_ptr_array_add(group->health, g_strdup("panic"));
+        give_config(&bench);
+        for (guint later = 0; later < 2; later++) {
+            HaReport *report = ha_report_new("node1", 1);
+            report->libvirt = HA_LIBVIRT_OK;
+            HaReportVm *vm = ha_report_vm_new("vm1");
+            vm->state = later ? outcomes[i] : HA_VM_RUNNING;
+            g_ptr_array_add(report->vms, vm);
+            g_ptr_array_add(report->ends, ha_report_end_new("vm1", HA_END_CRASHED, 1000));
+            step(&bench, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
+            assert_true(tells_crash(&bench) == (later && outcomes[i] == HA_VM_ABSENT));
+        }
+        bench_free(&bench);
+    }
+}
+
 static void a_shutdown_from_inside_is_the_groups_choice(void **state)
 {
     Bench bench = bench_with(HA_SHUTDOWN_RESTART);
@@ -209,6 +231,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_crash_is_told_once_and_counted),
         cmocka_unit_test(a_panic_that_is_preserved_is_no_end),
+        cmocka_unit_test(a_panic_is_judged_when_the_state_has_followed),
         cmocka_unit_test(a_shutdown_from_inside_is_the_groups_choice),
         cmocka_unit_test(what_is_still_there_is_waited_for),
         cmocka_unit_test(who_starts_it_again_is_obeyed),
