@@ -236,7 +236,7 @@ const CliVerb cmd_verb_alert_raise = {
     .options =
         (const CliOption[]){
             {"severity", CLI_VALUE_TEXT, CLI_AT(severity), "SEVERITY",
-                "critical: migrate away the VMs of groups with alert=evacuate; warning: place no new VMs on the "
+                "critical: migrate away the VMs of groups with alert=evacuate; warning: avoid placing VMs on the "
                 "host; info: only report it"},
             {"component", CLI_VALUE_TEXT, CLI_AT(component), "PART",
                 "The affected part, such as \"memory DIMM 8\" or \"fan 2\" (default: hardware)"},

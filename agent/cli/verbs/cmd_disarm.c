@@ -58,7 +58,8 @@ const CliVerb cmd_verb_disarm = {
     .about = "While the cluster is disarmed, no host is fenced and no VM is started, stopped, migrated or "
              "recovered, so the hosts may lose contact with each other. If a host fails meanwhile, an event "
              "reports it, and its VMs are recovered when the cluster is armed again. That happens when the time is "
-             "over, or with 'hactl arm'. Running the command again restarts the timer.",
+             "over, or with 'hactl arm'. Running the command again restarts the timer, but needs quorum, so allow "
+             "enough time from the start.",
     .options =
         (const CliOption[]){
             {"for", CLI_VALUE_DURATION, CLI_AT(for_s), "DURATION", "How long, from 1m to 24h"},

@@ -346,7 +346,7 @@ static const HaProblem migration[] = {
         "/etc/libvirt/libvirtd.conf on one of them, and restart libvirtd."},
     {"postcopy", CHECK, 60, "a host does not support post-copy",
         "QEMU on the host may not use userfaultfd, so a migration that needs post-copy to finish is aborted instead. "
-        "Set vm.unprivileged_userfaultfd to 1 with sysctl."},
+        "Set vm.unprivileged_userfaultfd to 1 with sysctl, and in a file in /etc/sysctl.d."},
     {"transport", CHECK, 60, "a migration transport is not available on every host",
         "A migration policy asks for RDMA or zstd, but a host has no RDMA adapter, or a libvirt older than 9.4. Its "
         "migrations use another transport. Accept that, or change the policy."},
