@@ -93,6 +93,11 @@ on "$ADMIN" crm_attribute --name hactl-migration-long --delete
 
 # The transfer is broken off in post-copy, when half of the guest is on either host. QEMU 7.2 takes it up again only if its own main thread does not wait
 # for the guest's memory: a busy guest stands still, and hactl says how to start it anew.
+hactl check --json >"$WORK/check" || true # its findings make it fail
+if jq -e 'any(.findings[]; .id == "postcopy")' "$WORK/check" >/dev/null; then
+    echo "SKIPPED: post-copy; the hosts share this machine's kernel, which needs vm.unprivileged_userfaultfd=1"
+    exit 77
+fi
 VM=busy
 for host in $(hosts); do lab shape "$host" cluster 40mbit; done
 FROM=$(vm_node "$VM")

@@ -26,7 +26,7 @@ failover_is_over() { hactl events | grep -q "failover of $1 completed"; }
 lose() { # HOST
     all_on "$1" || fail "the VMs do not run on $1, as the page says"
     lab watch start
-    lab power off "$1"
+    lab power off "$1" --hold # a lab host boots in a second, and could be back before its fencing is confirmed
     until_true 240 "the failover is over" failover_is_over "$1"
 }
 
