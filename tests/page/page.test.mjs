@@ -89,7 +89,7 @@ test("a host is drained, and its progress is seen", async () => {
     await page.getByRole("button", { name: /^(Migrate|Drain) / }).click();
     await until("hactl is called", () => typed().includes("otto\tdrain node3 --wait=no"));
     situation("draining");
-    await page.getByText(/node3 is being drained/).waitFor();
+    await page.getByRole("heading", { name: /node3 is being drained/ }).waitFor();
     situation("drained");
     await page.getByRole("button", { name: /^Undrain and migrate / }).click();
     await until("hactl is called", () => typed().includes("otto\tundrain node3 --return --wait=no"));
