@@ -22,12 +22,14 @@ run_on() { # HOST COMMAND
 }
 
 none_on() { all_run >/dev/null && [[ -z $(vms_on "$1") ]]; }
-failover_is_over() { hactl events | grep -q "failover of $1 completed"; }
+has_event() { [[ $(hactl events) == *"$1"* ]]; }
 lose() { # HOST
     all_on "$1" || fail "the VMs do not run on $1, as the page says"
     lab watch start
     lab power off "$1" --hold # a lab host boots in a second, and could be back before its fencing is confirmed
-    until_true 240 "the failover is over" failover_is_over "$1"
+    until_true 120 "$1 is fenced" has_event "$1 was fenced"
+    lab power on "$1"
+    for vm in "${VMS[@]}"; do until_true 240 "$vm is recovered" has_event "$vm from $1 was recovered"; done
 }
 
 lab down >/dev/null
