@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { axe, begin, login, open, ORIGIN, PATIENCE, silent, situation } from "./browser.mjs";
 
-const VIEWS = ["", "drain/node3", "host/node1", "vm/db1", "migrate/db1", "balance", "lose", "lose/node3", "events", "failover/1.43", "groups"];
+const VIEWS = ["", "drain/node3", "host/node1", "vm/db1", "migrate/db1", "balance", "lose", "lose/node3", "events", "failover/1.40", "groups"];
 const typed = () => readFileSync("/srv/hactl-page/typed", "utf8").trim().split("\n");
 const text = page => page.locator("body").innerText();
 let browser;
