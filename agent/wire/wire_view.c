@@ -275,6 +275,7 @@ static void put_config_node(Builder *b, const HaConfigNode *node, Hactl__ViewNod
     WIRE_SET(message, maintenance, node->maintenance);
     WIRE_SET(message, is_dc, node->is_dc);
     WIRE_SET(message, heard, node->heard);
+    message->site = node->site != NULL ? wire_arena_prose(b->arena, node->site) : NULL;
     put_wish(ha_node_wish(node), wire_arena_prose(b->arena, ha_node_wish(node)->why), message);
 }
 

@@ -19,6 +19,7 @@ void ha_config_node_free(HaConfigNode *node)
     if (!node)
         return;
     g_free(node->node);
+    g_free(node->site);
     ha_wish_clear(&node->wish);
     g_ptr_array_unref(node->alerts);
     g_free(node);

@@ -80,6 +80,7 @@ typedef struct {
     HaHealthGrade grade; /* what they make of it now (ha_evacuate.h) */
     gboolean is_dc;
     gboolean heard; /* a member of corosync's membership, as Pacemaker has it */
+    char *site;     /* nullable: node attribute hactl-site, in lower case (ha_site.h) */
 } HaConfigNode;
 
 /* Meta hactl-off: a VM's guest is asked to shut down; Pacemaker is told later (ha_guest_off.h). */

@@ -6,6 +6,7 @@
 
 #include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_option.h"
+#include "agent/core/model/ha_site.h"
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_disarm.h"
 #include "agent/io/cib/io_cib_fence.h"
@@ -230,6 +231,7 @@ static void decode_node(const Decoder *decoder, const xmlNode *xml)
     node->health = io_xml_score(io_cib_rule_attribute(xml, state, "#health-hactl"));
     node->mem_mib = utilization(xml, NULL, "memory");
     node->is_dc = io_xml_attr_is(decoder->cib, "dc-uuid", id);
+    node->site = ha_site_read(io_cib_rule_attribute(xml, state, HA_SITE_ATTRIBUTE));
     node->heard = membership_read(state).member;
     ha_wish_parse(io_cib_rule_attribute(xml, state, "hactl-drain"), &node->wish);
     g_ptr_array_unref(node->alerts);
