@@ -131,6 +131,7 @@ SuCluster *su_cluster_new(const char *name, char *const *nodes, GError **error)
 {
     g_autoptr(SuCluster) cluster = g_new0(SuCluster, 1);
     cluster->name = g_strdup(name);
+    cluster->token_ms = HA_RECOMMENDED_TOKEN_MS;
     cluster->nodes = g_ptr_array_new_with_free_func((GDestroyNotify)su_node_free);
     if (!check_name(name, error))
         return NULL;
@@ -175,6 +176,23 @@ const SuNode *su_cluster_find(const SuCluster *cluster, const char *node)
     return NULL;
 }
 
+gboolean su_cluster_parse_token(const char *text, guint *ret_ms, GError **error)
+{
+    char *end = NULL;
+    gdouble number = g_ascii_strtod(text, &end);
+    gboolean plain = end == text + strspn(text, "0123456789."); /* no sign, exponent or "inf" */
+    const char *unit = end + strspn(end, " ");
+    gdouble ms = strcmp(unit, "s") == 0 ? number * 1000 : !*unit || strcmp(unit, "ms") == 0 ? number : 0;
+    if (!plain || ms < SU_TOKEN_MIN_MS || ms > SU_TOKEN_MAX_MS) {
+        g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
+            "--token: \"%s\" is not a time between %u s and %u s; use a value such as 3s or 1500ms", text,
+            SU_TOKEN_MIN_MS / 1000, SU_TOKEN_MAX_MS / 1000);
+        return FALSE;
+    }
+    *ret_ms = (guint)(ms + 0.5);
+    return TRUE;
+}
+
 /* ---- corosync.conf ---- */
 
 static void append_node(GString *text, const SuNode *node, guint id)
@@ -193,10 +211,9 @@ char *su_cluster_conf(const SuCluster *cluster)
         "totem {\n    version: 2\n    config_version: 1\n    cluster_name: %s\n    transport: knet\n    crypto_cipher: aes256\n    "
         "crypto_hash: sha256\n"
         "    token: %u\n    token_coefficient: %u\n}\n",
-        cluster->name, HA_RECOMMENDED_TOKEN_MS, HA_RECOMMENDED_TOKEN_COEFFICIENT_MS);
-    g_string_append(text,
-        "logging {\n    to_logfile: yes\n    logfile: /var/log/corosync/corosync.log\n    to_syslog: yes\n"
-        "    timestamp: on\n}\n");
+        cluster->name, cluster->token_ms, HA_RECOMMENDED_TOKEN_COEFFICIENT_MS);
+    /* No log file: each distribution has another directory for it, and corosync does not start if that is missing. */
+    g_string_append(text, "logging {\n    to_logfile: no\n    to_syslog: yes\n}\n");
     g_string_append_printf(text, "quorum {\n    provider: corosync_votequorum\n%s}\nnodelist {\n",
         cluster->nodes->len == 2 ? "    two_node: 1\n" : "");
     for (guint i = 0; i < cluster->nodes->len; i++)

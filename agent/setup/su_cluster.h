@@ -9,6 +9,8 @@
 
 #define SU_LINKS_MAX 8u  /* corosync's */
 #define SU_NODES_MAX 32u /* full members; more than that is not planned for (docs/failover.md) */
+#define SU_TOKEN_MIN_MS 1000u /* below it, busy hosts are fenced */
+#define SU_TOKEN_MAX_MS 60000u
 
 typedef enum {
     SU_ERROR_CONTENT, /* what was given can't be a cluster, a node or an invitation */
@@ -27,6 +29,7 @@ typedef struct {
 typedef struct {
     char *name;
     GPtrArray *nodes; /* SuNode*, in the order given: node ids count from 1 */
+    guint token_ms;   /* corosync's token timeout; su_cluster_new sets the recommended one */
 } SuCluster;
 
 void su_cluster_free(SuCluster *cluster);
@@ -55,6 +58,12 @@ gboolean su_cluster_check_node(const SuCluster *cluster, const SuNode *node, GEr
 
 /** su_cluster_find - Returns: borrowed, NULL when the cluster has no such node. */
 const SuNode *su_cluster_find(const SuCluster *cluster, const char *node);
+
+/**
+ * su_cluster_parse_token - read a token timeout: "3s", "1.5s", "1500ms", or milliseconds without a unit, as in
+ * corosync.conf. Returns: FALSE with SU_ERROR_CONTENT unless it is from SU_TOKEN_MIN_MS to SU_TOKEN_MAX_MS.
+ */
+gboolean su_cluster_parse_token(const char *text, guint *ret_ms, GError **error);
 
 /** su_cluster_conf - corosync.conf. Returns: (transfer full) text. */
 char *su_cluster_conf(const SuCluster *cluster);

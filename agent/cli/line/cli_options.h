@@ -75,6 +75,7 @@ typedef struct {
     char *to_uri, *from_uri;       /* of libvirt on hosts outside the cluster */
     char *policy, *transport;      /* nullable */
     char *name, *group;            /* nullable */
+    char *token;                   /* nullable */
     char *agent;                   /* nullable */
     char **hosts;                  /* nullable, NULL-terminated */
     gboolean yes, force, force_with_vms, strict;

@@ -113,7 +113,7 @@ static gboolean make(const CliRun *run, GError **error)
     const char *name = run->options.name ? run->options.name : NAME_DEFAULT;
     g_autofree char *host = su_host_name();
     g_autoptr(SuCluster) cluster = su_cluster_new(name, run->options.args, error);
-    if (!cluster)
+    if (!cluster || (run->options.token && !su_cluster_parse_token(run->options.token, &cluster->token_ms, error)))
         return FALSE;
     const SuNode *own = su_cluster_find(cluster, host);
     if (!own) {
@@ -188,6 +188,9 @@ const CliVerb cmd_verb_init = {
     .options =
         (const CliOption[]){
             {"name", CLI_VALUE_TEXT, CLI_AT(name), "NAME", "The name of the cluster (default: hactl)"},
+            {"token", CLI_VALUE_TEXT, CLI_AT(token), "TIME",
+                "corosync's token timeout, from 1s to 60s (default: 1500ms). A host that is silent for 2.2 times as "
+                "long is fenced"},
             CLI_DRY_RUN("Run the checks and print the configuration, but change nothing"),
             CLI_TIMEOUT("Stop waiting after this time"),
             {0},

@@ -43,6 +43,39 @@ static void test_two_nodes_two_links(void **state)
     assert_non_null(strstr(conf, "ring1_addr: 10.1.0.2"));
 }
 
+static void test_token(void **state)
+{
+    static const struct {
+        const char *text;
+        guint ms; /* 0: refused */
+    } cases[] = {{"20s", 20000}, {"1.5s", 1500}, {"1.1 s", 1100}, {"1500ms", 1500}, {"3000", 3000}, {"1s", 1000},
+        {"60s", 60000}, {"61s", 0}, {"999ms", 0}, {"20", 0}, {"", 0}, {"s", 0}, {"-3s", 0}, {"1e3", 0}, {"nan", 0},
+        {"1m", 0}, {"0x1000", 0}, {"1.2.3s", 0}, {"3s\n", 0}};
+    for (guint i = 0; i < G_N_ELEMENTS(cases); i++) {
+        g_autoptr(GError) error = NULL;
+        guint ms = 0;
+        assert_int_equal(su_cluster_parse_token(cases[i].text, &ms, &error), cases[i].ms != 0);
+        assert_int_equal(ms, cases[i].ms);
+        assert_int_equal(error == NULL, cases[i].ms != 0);
+    }
+    g_autoptr(SuCluster) cluster = su_cluster_new("c", N("a=10.0.0.1", "b=10.0.0.2"), NULL);
+    g_autofree char *usual = su_cluster_conf(cluster);
+    cluster->token_ms = 20000;
+    g_autofree char *slow = su_cluster_conf(cluster);
+    assert_non_null(strstr(usual, "    token: 1500\n"));
+    assert_non_null(strstr(slow, "    token: 20000\n"));
+    assert_null(strstr(slow, "consensus")); /* corosync derives it */
+}
+
+/* Debian has /var/log/corosync, others have /var/log/cluster, and one file is for all hosts. */
+static void test_needs_no_log_directory(void **state)
+{
+    g_autoptr(SuCluster) cluster = su_cluster_new("c", N("a=10.0.0.1", "b=10.0.0.2"), NULL);
+    g_autofree char *conf = su_cluster_conf(cluster);
+    assert_null(strstr(conf, "/var/log"));
+    assert_non_null(strstr(conf, "to_logfile: no\n    to_syslog: yes\n"));
+}
+
 static void test_names_stand_for_addresses(void **state)
 {
     g_autoptr(SuCluster) cluster = su_cluster_new("c", N("alpha", "beta"), NULL);
@@ -121,6 +154,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_conf),
         cmocka_unit_test(test_two_nodes_two_links),
+        cmocka_unit_test(test_token),
+        cmocka_unit_test(test_needs_no_log_directory),
         cmocka_unit_test(test_names_stand_for_addresses),
         cmocka_unit_test(test_refusals),
         cmocka_unit_test(test_judge),
