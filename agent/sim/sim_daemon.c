@@ -366,6 +366,8 @@ static void take_message(Sim *sim, SimDaemon *daemon, guint from, GBytes *bytes)
     case WIRE_CAST_DISK_ORDER:
     case WIRE_CAST_RESUME:
     case WIRE_CAST_NOTIFY_TEST:
+    case WIRE_CAST_TASK:
+    case WIRE_CAST_TASK_RESULT:
         break;
     case WIRE_CAST_UPDATE_ORDER:
         sim_update_take(sim, daemon->node, cast.update_order);

@@ -56,6 +56,8 @@ static Row row_of(const WireCall *call)
         return ADMIN("export");
     case HACTL__CALL_KIND__CALL_LAYOUT:
         return ADMIN("node add");
+    case HACTL__CALL_KIND__CALL_TASK:
+        return ADMIN("setup step");
     case HACTL__CALL_KIND__CALL_DISK:
         return row_of_disk_order(call->disk_order);
     case HACTL__CALL_KIND__CALL_NOTIFY_TEST:
@@ -75,8 +77,9 @@ char *wire_access_what(const WireCall *call)
 {
     const HaRequest *request = call->request;
     GString *text = g_string_new(row_of(call).word);
-    const char *names[] = {
-        request ? request->vm : call->vm, request ? request->node : call->node, request ? request->group_name : NULL};
+    const char *names[] = {request ? request->vm : call->vm, request ? request->node : call->node,
+        request ? request->group_name : NULL, call->task ? call->task->name : NULL,
+        call->task ? call->task->node : NULL};
 
     for (guint i = 0; i < G_N_ELEMENTS(names); i++)
         if (names[i])

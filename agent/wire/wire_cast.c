@@ -86,6 +86,7 @@ void wire_cast_clear(WireCast *cast)
     ha_record_clear(&test_record, &cast->test);
     g_clear_pointer(&cast->disk_order, wire_disk_order_free);
     ha_record_free(&update_record, g_steal_pointer(&cast->update_order));
+    g_clear_pointer(&cast->task, wire_task_free);
 }
 
 /* ---- encoders ---- */
@@ -225,6 +226,13 @@ GBytes *wire_cast_layout(const WireLayout *layout)
     return pack_bounded(HACTL__CAST__BODY_LAYOUT, &message);
 }
 
+GBytes *wire_cast_task(WireCastKind kind, const WireTask *task)
+{
+    Hactl__Task message;
+    wire_task_put(task, &message);
+    return pack_bounded(kind == WIRE_CAST_TASK ? HACTL__CAST__BODY_TASK : HACTL__CAST__BODY_TASK_RESULT, &message);
+}
+
 /* ---- decoders ---- */
 
 static gboolean take_request(const Hactl__Request *message, WireCast *cast, GError **error)
@@ -331,6 +339,11 @@ static gboolean take_body(const Hactl__Cast *message, WireCast *cast, GError **e
         cast->kind = WIRE_CAST_UPDATE_ORDER;
         cast->update_order = wire_record_take(&wire_update, message->update_order, error);
         return cast->update_order != NULL;
+    case HACTL__CAST__BODY_TASK:
+    case HACTL__CAST__BODY_TASK_RESULT:
+        cast->kind = message->body_case == HACTL__CAST__BODY_TASK ? WIRE_CAST_TASK : WIRE_CAST_TASK_RESULT;
+        cast->task = wire_task_take(message->task, error);
+        return cast->task != NULL;
     case HACTL__CAST__BODY__NOT_SET:
     case _HACTL__CAST__BODY__CASE_IS_INT_SIZE:
         break;

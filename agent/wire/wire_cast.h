@@ -15,6 +15,7 @@
 #include "agent/wire/wire_firmware.h"
 #include "agent/wire/wire_layout.h"
 #include "agent/wire/wire_history.h"
+#include "agent/wire/wire_task.h"
 #include "agent/wire/wire_text.h"
 #include "agent/wire/wire_update.h"
 
@@ -37,6 +38,8 @@ typedef enum {
     WIRE_CAST_DISK_ORDER,        /* disk_order */
     WIRE_CAST_RESUME,            /* resume */
     WIRE_CAST_UPDATE_ORDER,      /* update_order */
+    WIRE_CAST_TASK,              /* task */
+    WIRE_CAST_TASK_RESULT,       /* task */
 } WireCastKind;
 
 typedef struct {
@@ -83,6 +86,7 @@ typedef struct {
     WireHistory *history;
     WireDiskOrder *disk_order;
     WireUpdateOrder *update_order;
+    WireTask *task;
 } WireCast;
 
 void wire_cast_clear(WireCast *cast);
@@ -114,6 +118,8 @@ GBytes *wire_cast_notify_test(guint64 request_id, const char *node, const char *
 /** wire_cast_firmwares - @firmwares: HaFirmware*, 1..WIRE_FIRMWARES_MAX, of those with content only one. */
 GBytes *wire_cast_firmwares(const GPtrArray *firmwares);
 GBytes *wire_cast_update(const char *node, const HaUpdateOrder *order);
+/** wire_cast_task - @kind: WIRE_CAST_TASK or WIRE_CAST_TASK_RESULT. */
+GBytes *wire_cast_task(WireCastKind kind, const WireTask *task);
 GBytes *wire_cast_layout(const WireLayout *layout);
 GBytes *wire_cast_disk_order(const WireDiskOrder *order);
 

@@ -26,6 +26,7 @@ void wire_call_clear(WireCall *call)
     g_clear_pointer(&call->definitions, g_ptr_array_unref);
     g_clear_pointer(&call->layout, wire_layout_free);
     g_clear_pointer(&call->disk_order, wire_disk_order_free);
+    g_clear_pointer(&call->task, wire_task_free);
     ha_note_query_clear(&call->query);
 }
 
@@ -206,6 +207,15 @@ static gboolean take_disk_order(const Hactl__Call *message, WireCall *call, GErr
     return !wanted || call->disk_order;
 }
 
+static gboolean take_task(const Hactl__Call *message, WireCall *call, GError **error)
+{
+    gboolean wanted = message->kind == HACTL__CALL_KIND__CALL_TASK;
+    if (wanted != (message->task != NULL))
+        return mismatch(error, "call.task is required in a task call, and not allowed in any other");
+    call->task = wanted ? wire_task_take(message->task, error) : NULL;
+    return !wanted || call->task;
+}
+
 static gboolean kind_check(const Hactl__Call *message, GError **error)
 {
     /* protobuf-c passes on any number that it reads for an enumeration. */
@@ -230,7 +240,7 @@ static gboolean take_call(const Hactl__Call *message, WireCall *call, GError **e
     return take_xml(message, call, error) && take_vm(message, call, error) &&
            take_definitions(message, call, error) && take_lose(message, call, error) &&
            take_layout(message, call, error) && take_disk_order(message, call, error) &&
-           take_query(message, &call->query, error);
+           take_task(message, call, error) && take_query(message, &call->query, error);
 }
 
 gboolean wire_call_decode(const guint8 *data, gsize len, WireCall *ret_call, GError **error)

@@ -39,6 +39,7 @@
 #include "agent/wire/wire_disk.h"
 #include "agent/wire/wire_error.h"
 #include "agent/wire/wire_layout.h"
+#include "agent/wire/wire_task.h"
 #include "proto/hactl.pb-c.h"
 
 /* A Call as hactld sees it, checked: what its kind needs is there, and nothing else. */
@@ -61,6 +62,7 @@ typedef struct {
     WireLayout *layout;     /* LAYOUT */
     HaNoteQuery query;      /* EVENTS */
     WireDiskOrder *disk_order; /* DISK: request_id 0 */
+    WireTask *task;            /* TASK */
 } WireCall;
 
 void wire_call_clear(WireCall *call);

@@ -17,6 +17,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/wire/wire_alert.h"
+#include "agent/wire/wire_task.h"
 #include "agent/wire/wire_text.h"
 #include "agent/wire/wire_result.h"
 #include "agent/wire/wire_manifest.h"
@@ -324,6 +325,7 @@ static void put_node_report(Builder *b, const char *name, Hactl__ViewNode *messa
     if (fresh == NULL)
         return;
     put_layout(b, fresh, message);
+    WIRE_SET(message, runs_tasks, ha_facts_find(fresh->facts, WIRE_TASK_FACT, "") != NULL);
     const HaFact *uuid = ha_facts_find(fresh->facts, HA_GROUND_UUID, "");
     message->host_uuid = uuid ? wire_arena_prose(b->arena, uuid->text) : NULL;
     if (!message->has_node_id)

@@ -41,6 +41,9 @@ static GBytes *encode(const WireCast *cast)
         return wire_cast_disk_order(cast->disk_order);
     case WIRE_CAST_UPDATE_ORDER:
         return wire_cast_update(cast->update_order->node, &cast->update_order->order);
+    case WIRE_CAST_TASK:
+    case WIRE_CAST_TASK_RESULT:
+        return wire_cast_task(cast->kind, cast->task);
     case WIRE_CAST_RESUME:
         return wire_cast_resume(cast->resume.request_id, cast->resume.vm, cast->resume.node);
     case WIRE_CAST_NOTIFY_TEST:

@@ -430,6 +430,28 @@ static void an_update_arrives(void **state G_GNUC_UNUSED)
     ha_request_free(sent);
 }
 
+static void a_task_and_its_result_arrive(void **state G_GNUC_UNUSED)
+{
+    g_autofree char *large = g_strnfill(WIRE_TASK_BYTES_MAX, 'x');
+    WireTask task = {.id = 9, .node = (char *)"node2", .name = (char *)"version", .text = large, .timeout_s = 30};
+    g_autoptr(GBytes) asked = wire_cast_task(WIRE_CAST_TASK, &task);
+    g_auto(WireCast) order = decode_ok(asked);
+    assert_int_equal(order.kind, WIRE_CAST_TASK);
+    assert_string_equal(order.task->node, "node2");
+    assert_string_equal(order.task->name, "version");
+    assert_string_equal(order.task->text, large);
+    assert_int_equal(order.task->timeout_s, 30);
+
+    task.text = (char *)"";
+    task.exit_code = 5;
+    g_autoptr(GBytes) answered = wire_cast_task(WIRE_CAST_TASK_RESULT, &task);
+    g_auto(WireCast) result = decode_ok(answered);
+    assert_int_equal(result.kind, WIRE_CAST_TASK_RESULT);
+    assert_int_equal(result.task->id, 9);
+    assert_int_equal(result.task->exit_code, 5);
+    assert_null(result.task->text);
+}
+
 static void members_can_be_taken_over(void **state)
 {
     g_autoptr(HaReport) sent = sample_report();
@@ -465,6 +487,7 @@ int main(void)
         cmocka_unit_test(a_cancel_arrives),
         cmocka_unit_test(a_shutdown_arrives),
         cmocka_unit_test(an_update_arrives),
+        cmocka_unit_test(a_task_and_its_result_arrive),
         cmocka_unit_test(members_can_be_taken_over),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

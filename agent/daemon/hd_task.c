@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* Steps of setup commands that another host has to run (agent/cli/cli_remote.h). `hactl __task` does the work outside
+ * hactld's service, which may not write below /etc. Input and output can hold keys, so they are never logged. */
+#include "agent/daemon/hd_pending.h"
+
+#include "agent/base/io_tool.h"
+#include "agent/setup/su_service.h"
+
+#include <string.h>
+
+#define EXIT_FAILED 1
+#define ERROR_PREFIX "hactl: "
+
+typedef struct {
+    guint64 id;
+    IoControlClient *client;
+} Waiting;
+
+/* The client decides how long it waits. Unlike a request, a task does not depend on the leader. */
+struct HdTasks {
+    GArray *waiting; /* Waiting */
+};
+
+typedef struct {
+    HdDaemon *daemon;
+    WireTask *task;
+} Running;
+
+static char *error_of(const IoToolResult *result)
+{
+    const char *own = g_strrstr(result->err, ERROR_PREFIX);
+    gboolean explained = own && result->outcome == IO_TOOL_EXITED;
+    return wire_text_repair_prose(explained ? own + strlen(ERROR_PREFIX) : result->error);
+}
+
+static void on_done(const IoToolResult *result, gpointer data)
+{
+    g_autofree Running *running = data;
+    g_autoptr(WireTask) task = running->task;
+    g_free(task->text);
+    task->exit_code = EXIT_FAILED;
+    if (result->error) {
+        task->exit_code = result->outcome == IO_TOOL_EXITED ? (guint32)result->exit_code : EXIT_FAILED;
+        task->text = g_strchomp(error_of(result));
+    } else if (strlen(result->out) > WIRE_TASK_BYTES_MAX || !g_utf8_validate(result->out, -1, NULL)) {
+        task->text = g_strdup("the output of this step is too large, or is not text");
+    } else {
+        task->exit_code = 0;
+        task->text = g_strdup(result->out);
+    }
+    hd_cast(running->daemon, wire_cast_task(WIRE_CAST_TASK_RESULT, task));
+}
+
+static void take_task(HdDaemon *daemon, guint32 from, WireCast *cast)
+{
+    const WireTask *task = cast->task;
+    if (!g_str_equal(task->node, daemon->self))
+        return;
+    guint timeout_s = MAX(task->timeout_s, 1);
+    g_autofree char *limit = g_strdup_printf("--property=RuntimeMaxSec=%u", timeout_s);
+    const char *const outside[] = {
+        "systemd-run", "--quiet", "--collect", "--wait", "--pipe", limit, "hactl", "__task", "--", task->name, NULL};
+    const char *const plain[] = {"hactl", "__task", "--", task->name, NULL};
+    g_autoptr(GBytes) input = task->text ? g_bytes_new(task->text, strlen(task->text)) : NULL;
+    Running *running = g_new0(Running, 1);
+    *running = (Running){daemon, g_steal_pointer(&cast->task)};
+    io_tool_run(su_service_has_systemd() ? outside : plain, input, timeout_s * 1000, on_done, running);
+}
+
+static void take_result(HdDaemon *daemon, guint32 from, WireCast *cast)
+{
+    GArray *waiting = daemon->own.task->waiting;
+    for (guint i = 0; i < waiting->len; i++) {
+        const Waiting one = g_array_index(waiting, Waiting, i);
+        if (one.id != cast->task->id)
+            continue;
+        g_array_remove_index(waiting, i);
+        hd_send_last(one.client, wire_task_result_build(cast->task));
+        return;
+    }
+}
+
+static void call_task(HdDaemon *daemon, IoControlClient *client, WireCall *call)
+{
+    const HaReport *report = ha_view_report(ha_core_view(daemon->core), call->task->node);
+    if (!report || !ha_facts_find(report->facts, WIRE_TASK_FACT, "")) {
+        g_autofree char *why =
+            report ? g_strdup_printf("hactl on %s is too old for this command; upgrade that host first", report->node)
+                   : g_strdup_printf(
+                         "hactld on %s is not responding; run 'systemctl start hactld' on that host", call->task->node);
+        hd_answer_now(client, HA_ANSWER_REFUSED, why);
+        return;
+    }
+    Waiting one = {hd_new_id(), client};
+    call->task->id = one.id;
+    g_array_append_val(daemon->own.task->waiting, one);
+    hd_cast(daemon, wire_cast_task(WIRE_CAST_TASK, call->task));
+}
+
+static void client_gone(HdDaemon *daemon, IoControlClient *client)
+{
+    GArray *waiting = daemon->own.task->waiting;
+    for (guint i = waiting->len; i-- > 0;)
+        if (g_array_index(waiting, Waiting, i).client == client)
+            g_array_remove_index(waiting, i);
+}
+
+static void fill_report(HdDaemon *daemon, HaReport *report)
+{
+    g_ptr_array_add(report->facts, ha_fact_new(WIRE_TASK_FACT, "", NULL, 1));
+}
+
+static void start(HdDaemon *daemon)
+{
+    daemon->own.task->waiting = g_array_new(FALSE, FALSE, sizeof(Waiting));
+}
+
+static void stop(HdDaemon *daemon)
+{
+    g_array_unref(daemon->own.task->waiting);
+}
+
+const HdPart hd_part_task = {
+    .size = sizeof(struct HdTasks),
+    .start = start,
+    .stop = stop,
+    .fill_report = fill_report,
+    .client_gone = client_gone,
+    .casts = {{WIRE_CAST_TASK, take_task}, {WIRE_CAST_TASK_RESULT, take_result}},
+    .calls = {{HACTL__CALL_KIND__CALL_TASK, call_task}},
+};
