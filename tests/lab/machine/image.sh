@@ -5,7 +5,8 @@
 
 IMAGE_BASE='linux-image-amd64 dbus libpam-systemd openssh-server sudo nfs-common bridge-utils zstd'
 IMAGE_HOST='open-iscsi multipath-tools jq strace'
-IMAGE_STORAGE='nfs-kernel-server tgt'
+IMAGE_STORAGE='nfs-kernel-server tgt corosync-qnetd'
+IMAGE_MIRROR='sbd corosync-qdevice' # not installed, but apt finds them in a host
 
 # What hactl's package depends on and recommends, with its libraries: installing it in a machine then needs no mirror.
 image_needs() {
@@ -16,7 +17,7 @@ image_needs() {
 
 image_dir() { # print the directory with host.raw, storage.raw, vmlinuz, initrd.img and key; made if it is not there
     local trees images
-    trees=$LAB_CACHE/machine-trees-$({ echo "$IMAGE_BASE $IMAGE_HOST $IMAGE_STORAGE" && image_needs &&
+    trees=$LAB_CACHE/machine-trees-$({ echo "$IMAGE_BASE $IMAGE_HOST $IMAGE_STORAGE $IMAGE_MIRROR" && image_needs &&
         declare -f image_install image_chroot; } | sha256sum | cut -c1-12)
     images=$trees/images-$({ declare -f image_pack && cat "$LAB_HOME/machine/first-boot"; } | sha256sum | cut -c1-12)
     [[ -d $images ]] || LAB_PREFIX=machines image_locked "$trees" "$images" >&2
@@ -28,7 +29,7 @@ image_locked() { # a lock of its own: the fast labs must not wait for these minu
     (
         flock 9
         [[ -d $1 ]] || image_step "$1" image_install 'installs Debian 12 for the machines, once (about 7 minutes' \
-            "$(image_needs)" "$IMAGE_BASE" "$IMAGE_HOST" "$IMAGE_STORAGE"
+            "$(image_needs)" "$IMAGE_BASE" "$IMAGE_HOST" "$IMAGE_STORAGE" "$IMAGE_MIRROR"
         [[ -d $2 ]] || image_step "$2" image_pack "makes the machines' disk images, once (a minute" "$1" "$LAB_HOME/machine/first-boot"
     ) 9>"$LAB_CACHE/machine.lock" || exit
 }
@@ -56,7 +57,7 @@ image_chroot() { # ROOT COMMAND...
 }
 
 image_install() {
-    local host=$1/host storage=$1/storage needs=$2 base=$3 for_host=$4 for_storage=$5 sources
+    local host=$1/host storage=$1/storage needs=$2 base=$3 for_host=$4 for_storage=$5 for_mirror=$6 sources
     # shellcheck disable=SC2016
     sources=$(apt-get indextargets --format 'deb $(SITE) $(RELEASE) main' 'Created-By: Packages' 'Origin: Debian' | sort -u |
         sed 's/ trixie/ bookworm/')
@@ -79,6 +80,11 @@ image_install() {
     # shellcheck disable=SC2086
     image_chroot "$host" apt-get install -y --no-install-recommends $for_host
     image_chroot "$host" apt-get clean
+    # shellcheck disable=SC2086
+    image_chroot "$host" apt-get install -y --no-install-recommends --download-only $for_mirror
+    mkdir "$host/srv/mirror"
+    mv "$host"/var/cache/apt/archives/*.deb "$host/srv/mirror/"
+    (cd "$host/srv/mirror" && dpkg-scanpackages . >Packages)
 }
 
 # Every setting made here is listed in README.md, "How a machine differs from a stock installation".
@@ -104,6 +110,7 @@ image_pack() {
         systemctl --root="$root" mask apt-daily.timer apt-daily-upgrade.timer man-db.timer e2scrub_all.timer fstrim.timer
         if [[ $name == host ]]; then
             printf 'Optimize=%s\n' no-expr-simplify compress-fast no-minimize no-diff-encode >>"$root/etc/apparmor/parser.conf"
+            echo 'deb [trusted=yes] file:/srv/mirror ./' >"$root/etc/apt/sources.list"
         else
             mkdir -p "$root"/srv/{vms,squash,luns}
             chown 64055:64055 "$root/srv/squash" # libvirt-qemu, the same on every Debian host
