@@ -6,11 +6,8 @@ BMC_USER=lab
 BMC_PASSWORD=fencing
 
 bmc_address() { printf '10.73.0.%d\n' $((200 + $(node_number "$1"))); }
-bmc_tool() {
-    local host=$1
-    shift
-    ns_run storage ipmitool -I lanplus -C 3 -H "$(bmc_address "$host")" -U "$BMC_USER" -P "$BMC_PASSWORD" -L ADMINISTRATOR "$@"
-}
+ipmi_tool() { ns_run storage ipmitool -I lanplus -C 3 -H "$1" -U "$BMC_USER" -P "$BMC_PASSWORD" -L ADMINISTRATOR "${@:2}"; }
+bmc_tool() { ipmi_tool "$(bmc_address "$1")" "${@:2}"; }
 bmc_answers() { bmc_tool "$1" -N 1 -R 1 chassis power status >/dev/null 2>&1; }
 
 bmc_up() {
@@ -35,24 +32,26 @@ bmc_up() {
 
 bmc_system_interface() { :; } # only a whole machine has one (machine/host.sh)
 
-bmc_lan_conf() {
+bmc_lan_conf() { ipmi_lan_conf "$1" "$(bmc_address "$1")" "$(node_number "$1")" "bmc-power $1" "$(bmc_system_interface "$1")"; }
+
+ipmi_lan_conf() { # NAME ADDRESS NUMBER LAB-COMMAND [MORE]
     cat <<EOF
 name "$1"
 set_working_mc 0x20
   startlan 1
-    addr $(bmc_address "$1") 623
+    addr $2 623
     priv_limit admin
     allowed_auths_callback none md2 md5 straight
     allowed_auths_user none md2 md5 straight
     allowed_auths_operator none md2 md5 straight
     allowed_auths_admin none md2 md5 straight
-    guid a123456789abcdefa12345678$(printf '%07x' "$(node_number "$1")")
+    guid a123456789abcdefa12345678$(printf '%07x' "$3")
   endlan
-  chassis_control "$LAB_HOME/lab --prefix $LAB_PREFIX bmc-power $1"
-$(bmc_system_interface "$1")
+  chassis_control "$LAB_HOME/lab --prefix $LAB_PREFIX $4"
+${5-}
   user 1 false "" "none" user 10 none md2 md5 straight
   user 2 true "$BMC_USER" "$BMC_PASSWORD" admin 10 none md2 md5 straight
-console 127.0.0.1 $((9000 + $(node_number "$1")))
+console 127.0.0.1 $((9000 + $3))
 EOF
 }
 
@@ -119,28 +118,29 @@ EOF
 }
 
 # What ipmi_sim calls: get power | set power 0|1 | set reset 1 | ...; prints NAME:VALUE for a get.
-bmc_power() {
-    local host=$1 action=$2 value
-    shift 2
+bmc_power() { ipmi_power bmc "$@"; }
+ipmi_power() { # bmc|outlet HOST ...
+    local device=$1 host=$2 action=$3 value
+    shift 3
     lab_load
     while (($#)); do
         case $action.$1 in
             get.power)
-                value=$(bmc_power_get "$host")
-                power_note "$host" bmc get "$value"
+                value=$("${device}_power_get" "$host")
+                power_note "$host" "$device" get "$value"
                 echo "power:$value"
                 shift
                 ;;
             get.boot) echo boot:default && shift ;;
             set.power)
-                bmc_power_set "$host" "$2"
-                power_note "$host" bmc set "$2" # when it is done
+                "${device}_power_set" "$host" "$2"
+                power_note "$host" "$device" set "$2" # when it is done
                 shift 2
                 ;;
             set.reset)
-                bmc_power_set "$host" 0
-                power_note "$host" bmc set 0
-                bmc_power_set "$host" 1
+                "${device}_power_set" "$host" 0
+                power_note "$host" "$device" set 0
+                "${device}_power_set" "$host" 1
                 shift 2
                 ;;
             set.*) shift 2 ;;
@@ -160,6 +160,7 @@ bmc_power_get() {
 }
 
 bmc_power_set() {
+    supply_is_live "$1" || return 0
     if [[ -e $LAB_DIR/run/$1.hold ]]; then
         echo "$2" >"$LAB_DIR/run/$1.hold"
     elif (($2)); then
@@ -173,6 +174,7 @@ bmc_verb() {
     local host=${1-}
     lab_load
     need_node "$host"
+    [[ $host != witness ]] || die "bmc: the witness has no BMC"
     shift
     case ${1-} in
         fan) bmc_fan "$host" "${2-}" ;;

@@ -26,6 +26,7 @@ seed_write() {
         printf 'disable corosync.service\ndisable pacemaker.service\n' >>"$LAB_DIR/seed/units"
     fi
     for host in $(lab_nodes); do seed_node "$host"; done
+    ((!LAB_WITNESS)) || witness_seed
 }
 
 # What `hactl init` and `join` would write, and an admin's fencing: so a lab is there in seconds.
@@ -86,7 +87,9 @@ seed_hosts() {
     for n in $(seq 1 "$LAB_HOSTS"); do
         printf '10.71.0.%d node%d\n10.73.0.%d node%d-storage\n10.73.0.%d bmc-node%d\n' \
             "$n" "$n" "$n" "$n" $((200 + n)) "$n"
+        echo "$(outlet_address "node$n") outlet-node$n"
     done
+    ((!LAB_WITNESS)) || printf '10.71.0.9 witness-cluster\n10.73.0.9 witness\n'
     echo '10.73.0.100 storage'
 }
 
@@ -164,11 +167,9 @@ cluster_xml() {
     echo '</cluster_property_set></crm_config>'
     ((LAB_STOCK)) || cluster_defaults
     echo '<resources>'
-    for host in $(lab_nodes); do fence_primitive "$host"; done
+    for host in $(lab_nodes); do fence_parameters "$host" "$(bmc_address "$host")" | fence_primitive "fence-$host"; done
     echo '</resources><constraints>'
-    for host in $(lab_nodes); do
-        printf '<rsc_location id="fence-%s-elsewhere" rsc="fence-%s" node="%s" score="-INFINITY"/>' "$host" "$host" "$host"
-    done
+    for host in $(lab_nodes); do fence_elsewhere "fence-$host" "$host"; done
     echo '</constraints></configuration>'
 }
 
@@ -188,9 +189,9 @@ cluster_defaults() {
 }
 
 # The cipher suite is explicit: left to itself, ipmitool probes for it and every call waits 10 s.
-fence_parameters() {
+fence_parameters() { # HOST ADDRESS
     cat <<EOF
-ip $(bmc_address "$1")
+ip $2
 username $BMC_USER
 password $BMC_PASSWORD
 lanplus 1
@@ -201,13 +202,15 @@ EOF
     ((LAB_HOSTS > 2)) || [[ $1 != node1 ]] || echo 'pcmk_delay_base 5s' # of two hosts that fence each other, node1 wins
 }
 
-fence_primitive() {
-    local id=fence-$1 name value
+fence_elsewhere() { printf '<rsc_location id="%s-elsewhere" rsc="%s" node="%s" score="-INFINITY"/>' "$1" "$1" "$2"; } # ID HOST
+
+fence_primitive() { # ID [NVPAIR]: the parameters come from the input
+    local id=$1 name value
     printf '<primitive id="%s" class="stonith" type="fence_ipmilan"><instance_attributes id="%s-parameters">' "$id" "$id"
     while read -r name value; do
         printf '<nvpair id="%s-%s" name="%s" value="%s"/>' "$id" "$name" "$name" "$value"
-    done < <(fence_parameters "$1")
-    printf '</instance_attributes><operations><op id="%s-monitor" name="monitor" interval="120s" timeout="60s"/></operations>' "$id"
+    done
+    printf '%s</instance_attributes><operations><op id="%s-monitor" name="monitor" interval="120s" timeout="60s"/></operations>' "${2-}" "$id"
     echo '</primitive>'
 }
 

@@ -19,10 +19,15 @@ host_power() {
     case $action in
         on)
             rm -f "$LAB_DIR/run/$host.hold"
+            supply_restore "$host"
             host_power_on "$host"
             ;;
         off)
-            [[ ${3-} != --hold ]] || echo 0 >"$LAB_DIR/run/$host.hold"
+            case ${3-} in
+                --hold) echo 0 >"$LAB_DIR/run/$host.hold" ;;
+                --cord) supply_pull_cord "$host" ;;
+                ?*) die "power off: unknown option '$3'" ;;
+            esac
             host_power_off "$host"
             ;;
         *) die "power: on or off, not '$action'" ;;
@@ -50,7 +55,7 @@ host_power_on_locked() {
     power_note "$1" on
 }
 
-# The history of power, for the watcher: "MS HOST off|on", and what the BMC did or answered: "MS HOST bmc set|get 0|1".
+# The history of power, for the watcher: "MS HOST off|on", and what its BMC or outlet did or answered: "MS HOST bmc|outlet set|get 0|1".
 power_note() { printf '%s %s\n' "$(mono_ms)" "$*" >>"$LAB_DIR/log/power"; }
 
 cpu_program() { lab_program ha-cpu "$LAB_HOME"/cpu/{main.c,ha_cpu.c,ha_cpu.h}; }

@@ -12,7 +12,7 @@ need_tools() {
 life_up() { with_lock life life_up_locked "$@"; }
 
 life_up_locked() {
-    local hosts=3 release=bookworm stock=0 cluster=1 plain=0 packages=() also=() wanted one
+    local hosts=3 release=bookworm stock=0 cluster=1 plain=0 witness=0 packages=() also=() wanted one
     while (($#)); do
         case $1 in
             --hosts) hosts=${2-} && shift ;;
@@ -25,6 +25,7 @@ life_up_locked() {
                 [[ ${2-} ]] || die "up: --also needs a package, by name or as a file"
                 also+=("$2") && shift
                 ;;
+            --witness) witness=1 also+=(corosync-qdevice) ;;
             --stock) stock=1 ;;
             --no-cluster) cluster=0 ;;
             --plain) cluster=0 plain=1 ;;
@@ -34,9 +35,10 @@ life_up_locked() {
     done
     [[ $hosts =~ ^[2-5]$ ]] || die "up: --hosts is 2 to 5, not '$hosts'"
     for one in ${release//,/ }; do need_release "$one"; done
+    ((!witness)) || [[ ${packages[*]} ]] || die "up: --witness needs --package"
     need_tools
     wanted=$(printf 'LAB_HOSTS=%q LAB_STOCK=%q LAB_CLUSTER=%q LAB_PLAIN=%q LAB_RELEASE=%q' "$hosts" "$stock" "$cluster" "$plain" "$release")
-    wanted+=" LAB_PACKAGES=(${packages[*]@Q}) LAB_ALSO=(${also[*]@Q})"
+    wanted+=" LAB_WITNESS=$witness LAB_PACKAGES=(${packages[*]@Q}) LAB_ALSO=(${also[*]@Q})"
     if life_complete; then
         [[ $(<"$LAB_DIR/config") == "$wanted" ]] || die "lab '$LAB_PREFIX' is up with other options: $(<"$LAB_DIR/config")"
     else
@@ -53,6 +55,7 @@ life_up_locked() {
         done
     fi
     lab_load
+    ((!witness)) || [[ -d $LAB_DISK/package-witness ]] || witness_layer
     life_start
     touch "$LAB_DIR/ready"
 }
@@ -69,12 +72,14 @@ life_start() {
         nas_up
         seed_write
         bmc_up
+        outlet_up
     fi
     ticks_start
-    for host in $(lab_nodes); do host_power_on "$host"; done
+    for host in $(lab_machines); do supply_restore "$host" && host_power_on "$host"; done
     for host in $(lab_nodes); do
         wait_until 120 nas_mounted "$host" 2>/dev/null || die "$host does not mount the file server's exports: see 'lab log $host boot'"
     done
+    ((!LAB_WITNESS)) || wait_until 120 witness_ready 2>/dev/null || die "the witness does not start its services: see 'lab log witness boot'"
     ((LAB_CLUSTER)) || return 0
     wait_until 300 cluster_online || die "the hosts do not form a cluster: see 'lab log node1 pacemaker' and corosync"
     [[ -e $LAB_DIR/ready ]] || cluster_configure
@@ -93,7 +98,7 @@ life_clear() {
     local ns
     ns_remove storage
     ns_remove recorder
-    for ns in node{1..5}; do
+    for ns in node{1..5} witness; do
         [[ ! -e $(ns_path "$ns") ]] || host_power_off "$ns"
     done
     ns_remove switch
@@ -109,7 +114,7 @@ life_status() {
     [[ -e $LAB_DIR/ready ]] || echo "not complete: run 'lab up' again"
     [[ $(lab_slowness) == 1 ]] || echo "this machine was $(lab_slowness) times slower than at rest: the token is $(token_ms) ms"
     printf '%-8s %-6s %-8s %s\n' HOST POWER INIT 'SERVICES (stopped)'
-    for host in $(lab_nodes); do
+    for host in $(lab_machines); do
         if pid=$(host_init_pid "$host"); then
             printf '%-8s %-6s %-8s %s\n' "$host" on "$pid" "$(host_services "$host" | xargs)"
         else

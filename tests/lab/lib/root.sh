@@ -77,11 +77,13 @@ root_fill() {
 }
 
 # The layer that hactl's package makes over a root: installed as a user does it. Of several packages the first that fits the release.
-package_layer() {
-    local release=$1 layer=$LAB_DISK/package-$1 log=$LAB_DIR/log/package-$1
+package_layer() { layer_make "$1" "$1" "${LAB_ALSO[*]}" "${LAB_PACKAGES[@]}"; }
+
+layer_make() { # NAME RELEASE ALSO PACKAGE...: a package is a file, or a name
+    local release=$2 layer=$LAB_DISK/package-$1 log=$LAB_DIR/log/package-$1
     mkdir -p "$layer"/{upper,work,root}
-    LAB_ALSO="${LAB_ALSO[*]}" unshare --mount --propagation private bash -euc "$(declare -f package_install); package_install \"\$@\"" - \
-        "$(root_of "$release")" "$layer" "${LAB_PACKAGES[@]}" >"$log" 2>&1 || die "no package installs on $release: $(tail -n 5 "$log")"
+    LAB_ALSO=$3 unshare --mount --propagation private bash -euc "$(declare -f package_install); package_install \"\$@\"" - \
+        "$(root_of "$release")" "$layer" "${@:4}" >"$log" 2>&1 || die "no package installs on $release: $(tail -n 5 "$log")"
 }
 
 package_install() {
@@ -94,9 +96,9 @@ package_install() {
         also+=("$one")
     done
     for package in "$@"; do
-        cp "$package" "$layer/root/tmp/hactl.deb"
-        if DEBIAN_FRONTEND=noninteractive chroot "$layer/root" apt-get install -y --no-install-recommends /tmp/hactl.deb "${also[@]}"; then
-            rm "$layer/root/tmp"/*.deb
+        [[ $package != */* ]] || { cp "$package" "$layer/root/tmp/hactl.deb" && package=/tmp/hactl.deb; }
+        if DEBIAN_FRONTEND=noninteractive chroot "$layer/root" apt-get install -y --no-install-recommends "$package" "${also[@]}"; then
+            rm -f "$layer/root/tmp"/*.deb
             return 0
         fi
     done
@@ -152,8 +154,10 @@ root_check() {
 }
 
 host_lower() {
-    local release
+    local release layer
     release=$(release_of "$1")
-    if [[ -d $LAB_DISK/package-$release ]]; then printf '%s:' "$LAB_DISK/package-$release/upper"; fi
+    layer=$LAB_DISK/package-$release
+    [[ $1 != witness ]] || layer=$LAB_DISK/package-witness
+    if [[ -d $layer ]]; then printf '%s:' "$layer/upper"; fi
     root_of "$release"
 }

@@ -18,6 +18,7 @@ storage_up() {
         ip -n "$(ns_name storage)" addr add 10.73.0.100/24 dev storage0
         for i in $(seq 1 "$LAB_HOSTS"); do
             ip -n "$(ns_name storage)" addr add "10.73.0.$((200 + i))/24" dev storage0
+            ip -n "$(ns_name storage)" addr add "$(outlet_address "node$i")/24" dev storage0
         done
     fi
     mkdir -p "$LAB_DISK/luns"

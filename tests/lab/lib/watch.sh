@@ -25,7 +25,7 @@ watch_start() {
     wait_until 10 watch_answers || die "the watcher does not start: see $LAB_DIR/log/watch"
 }
 
-# A VM whose host lost its power may be started elsewhere only after the host's BMC has told, or made, that it is off, or when
+# A VM whose host lost its power may be started elsewhere only after the host's BMC or outlet has told, or made, that it is off, or when
 # the host has been switched on again: it may have joined before anybody had to fence it, which is not seen from here. Another
 # host's word for it is not enough, and neither is that the host really was off.
 # shellcheck disable=SC2016
@@ -36,7 +36,7 @@ WATCH_JUDGE='
         | range(1; $of | length) | $of[. - 1] as $old | $of[.] as $new
         | select(($new.incoming | not) and $new.host != $old.host and $old.died_ms != null)
         | first($power[] | select(.host == $old.host and .what == "off" and .ms >= $old.born_ms and .ms <= $old.died_ms + 50)) as $off
-        | select(any($power[]; .host == $old.host and (.what | test("^(on|bmc (set|get) 0)$")) and .ms >= $off.ms and .ms <= $new.born_ms) | not)
+        | select(any($power[]; .host == $old.host and (.what | test("^(on|(bmc|outlet) (set|get) 0)$")) and .ms >= $off.ms and .ms <= $new.born_ms) | not)
         | {vm: $new.vm, host: $new.host, lost: $old.host, at_ms: $new.born_ms}]
     | .ok = (.doubles == [] and .unfenced == [] and (.full | not))'
 
@@ -49,7 +49,7 @@ watch_report() {
         jq -r '"VM HOST PID HOW BORN_MS DIED_MS", (.qemus[] | "\(.vm) \(.host) \(.pid) \(if .incoming then "incoming" else "start" end) \(.born_ms) \(.died_ms // "-")")' \
             <<<"$judged" | column -t
         jq -r '(.doubles[] | "TWO COPIES of \(.vm) on \(.hosts | join(" and ")) at \(.at_ms) ms"),
-            (.unfenced[] | "\(.vm) was started on \(.host) at \(.at_ms) ms, before the BMC of \(.lost) said that it is off"),
+            (.unfenced[] | "\(.vm) was started on \(.host) at \(.at_ms) ms, before the BMC or the outlet of \(.lost) said that it is off"),
             (if .full then "more QEMUs than could be noted" else empty end),
             (if .ok then "no VM ran twice; no start before its fencing" else empty end)' <<<"$judged"
     fi

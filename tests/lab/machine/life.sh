@@ -18,7 +18,7 @@ machine_main() {
         wait) machine_wait "$@" ;;
         service) die "service: not available on whole machines. Use 'lab exec HOST systemctl ...'." ;;
         watch) die "watch: not available on whole machines, whose processes can't be seen from outside. 'lab ticks report' shows two copies of a guest." ;;
-        freeze | thaw | clock | shape | nas) die "$verb: not available on whole machines. Use a lab that was started without --machines." ;;
+        freeze | thaw | clock | shape | nas | outlets) die "$verb: not available on whole machines. Use a lab that was started without --machines." ;;
         *) die "unknown verb '$verb' for a lab of whole machines; try 'lab help'" ;;
     esac
 }
