@@ -9,6 +9,7 @@
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_clock.h"
 #include "agent/sim/sim_daemon.h"
+#include "agent/sim/sim_group.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_law.h"
 #include "agent/sim/sim_plant.h"
@@ -112,8 +113,17 @@ static void check_bounds(Sim *sim, guint node)
             sim_node_name(sim, node), core->waiting->len, ha_core_notes(core)->len);
 }
 
+static void check_sides(Sim *sim)
+{
+    guint quorum = sim_group_quorum(sim);
+    for (guint i = 0; i < sim->n_nodes; i++)
+        if (sim->nodes[i].powered && sim_group_quorate(sim, i) && sim->nodes[i].members != quorum)
+            sim_fail(sim, SIM_BOTH_SIDES, "two partitions have quorum: %#x and %#x", quorum, sim->nodes[i].members);
+}
+
 void sim_check_step(Sim *sim)
 {
+    check_sides(sim);
     for (guint i = 0; i < sim->n_vms; i++)
         check_copies(sim, i);
     for (guint i = 0; i < sim->n_nodes; i++)

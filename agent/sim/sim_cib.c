@@ -33,6 +33,7 @@ static HaConfigNode *node_picture(const Sim *sim, guint index, gboolean quorate,
     picture->standby = node->standby;
     picture->is_dc = sim->dc == index;
     picture->health = node->health;
+    picture->site = g_strdup(node->site);
     ha_wish_parse(node->wish, &picture->wish);
     g_ptr_array_unref(picture->alerts);
     picture->alerts = ha_alerts_parse(node->alerts);

@@ -13,7 +13,7 @@
 typedef struct {
     gint64 from, seeds;
     int hosts;
-    gboolean verbose, keep_going, plain, uncounted;
+    gboolean verbose, keep_going, plain, uncounted, sites;
     char *plant, *list;
     /* what --plant means */
     SimPlant planted;
@@ -41,6 +41,7 @@ static SimClass run_one(const Options *options, guint64 seed)
         .plant = options->planted,
         .plain = options->plain,
         .uncounted = options->uncounted,
+        .sites = options->sites,
         .verbose = options->verbose,
     };
     g_autoptr(Sim) sim = sim_seed_run(seed, &how);
@@ -150,24 +151,27 @@ static char *description(void)
         "  18  a drain did not follow its plan\n"
         "  19  a host was put in standby or updated while it ran VMs\n"
         "  21  an action or a verdict had no valid reason\n"
-        "  22  a VM was not recovered while hactld was down\n"
+        "  22  a VM was not recovered while hactld was down, or after a site failed\n"
         "  23  a migration or a plan broke a hard rule\n"
         "  24  VMs started in the wrong order\n"
-        "  25  hactl acted at the wrong time, or balanced against a group's policy",
+        "  25  hactl acted at the wrong time, or balanced against a group's policy\n"
+        "  26  two partitions had quorum at once",
         words);
 }
 
 int sim_cmd_search(int argc, char **argv)
 {
-    Options options = {.from = 1, .seeds = 1000, .hosts = 5};
+    Options options = {.from = 1, .seeds = 1000, .hosts = G_MININT};
     const GOptionEntry entries[] = {
         {"seeds", 'n', 0, G_OPTION_ARG_INT64, &options.seeds, "Number of seeds to run (default 1000)", "N"},
         {"from", 'f', 0, G_OPTION_ARG_INT64, &options.from, "First seed (default 1)", "SEED"},
-        {"hosts", 0, 0, G_OPTION_ARG_INT, &options.hosts, "Hosts in each cluster, 3 to 8 (default 5)", "N"},
+        {"hosts", 0, 0, G_OPTION_ARG_INT, &options.hosts, "Hosts in each cluster, 3 to 8 (default 5, or 4 with --sites)", "N"},
         {"plant", 0, 0, G_OPTION_ARG_STRING, &options.plant, "Inject a known bug, and succeed if the search finds it", "BUG"},
         {"plain", 0, 0, G_OPTION_ARG_NONE, &options.plain, "Simulate clusters without groups", NULL},
         {"uncounted", 0, 0, G_OPTION_ARG_NONE, &options.uncounted,
             "Let Pacemaker ignore memory when it places VMs (placement-strategy=default)", NULL},
+        {"sites", 0, 0, G_OPTION_ARG_NONE, &options.sites,
+            "Simulate two sites and a quorum server, and let a site lose its power or its link", NULL},
         {"list", 0, 0, G_OPTION_ARG_FILENAME, &options.list,
             "Run the seeds in FILE, one \"SEED HOSTS [plain|uncounted]\" per line", "FILE"},
         {"keep-going", 'k', 0, G_OPTION_ARG_NONE, &options.keep_going,
@@ -178,6 +182,12 @@ int sim_cmd_search(int argc, char **argv)
     g_autofree char *text = description();
     if (!sim_cmd_parse(&argc, &argv, entries, "- simulate random clusters until a check fails", text))
         return EX_USAGE;
+    if (options.hosts == G_MININT)
+        options.hosts = options.sites ? 4 : 5;
+    if (options.sites && options.hosts % 2) {
+        fprintf(stderr, "hactl-sim: search: --sites simulates two sites of equal size; use --hosts 4, 6 or 8\n");
+        return EX_USAGE;
+    }
     if (options.hosts < (int)SIM_HOSTS_MIN || options.hosts > (int)SIM_HOSTS_MAX || options.seeds < 1 || argc > 1) {
         fprintf(stderr, "hactl-sim: search: --seeds must be at least 1, --hosts must be %u to %u, and only options are accepted\n",
             SIM_HOSTS_MIN, SIM_HOSTS_MAX);

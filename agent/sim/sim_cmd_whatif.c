@@ -160,7 +160,7 @@ int sim_cmd_whatif(int argc, char **argv)
     g_autofree char *help = g_strconcat("Commands (quote each as one argument):\n", verbs,
         "\nExamples:\n  hactl status --json | hactl-sim whatif --from - 'power off node3'\n"
         "  hactl-sim whatif --from status.json 'drain node3'\n\n"
-        "Exit status: 0 if every VM that should run is running, 1 if not, 10 to 25 if a check failed",
+        "Exit status: 0 if every VM that should run is running, 1 if not, 10 to 26 if a check failed",
         NULL);
     if (!sim_cmd_parse(&argc, &argv, entries, "COMMAND... - predict the effect of a failure or a command on a real cluster", help))
         return EX_USAGE;

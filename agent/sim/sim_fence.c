@@ -6,6 +6,8 @@
 #include "agent/sim/sim_group.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_pacemaker.h"
+#include "agent/sim/sim_site.h"
+#include "agent/sim/sim_watchdog.h"
 
 #define HELD_UP_MS 100 /* an action of the last transition runs: looked at again */
 
@@ -43,12 +45,38 @@ static void on_reboot(Sim *sim, SimEvent *event)
     sim_power_on(sim, event->node);
 }
 
-static void fenced(Sim *sim, guint index)
+static void assume_off(Sim *sim, guint index)
 {
-    sim_power_off(sim, index);
     sim->nodes[index].state = HA_NODE_OFFLINE;
     sim_fence_forget(sim, index);
     sim_pacemaker_look_again(sim);
+}
+
+static void fenced(Sim *sim, guint index)
+{
+    sim_power_off(sim, index);
+    assume_off(sim, index);
+}
+
+static void on_fenced(Sim *sim, SimEvent *event);
+
+static void try_later(Sim *sim, guint index, gint64 delay_ms)
+{
+    sim->nodes[index].fencing = TRUE;
+    sim_at(sim, delay_ms, on_fenced)->node = index;
+}
+
+/* Nothing switches the host off here: if it has not reset itself in time, its VMs run twice. */
+static void await_watchdog(Sim *sim, guint index)
+{
+    SimNode *node = &sim->nodes[index];
+    if (sim->now_ms < node->watchdog.assumed_ms) {
+        try_later(sim, index, node->watchdog.assumed_ms - sim->now_ms);
+        return;
+    }
+    sim_tell(sim, "%s is fenced: its watchdog has had time to reset it", node->name);
+    node->watchdog.assumed_ms = 0;
+    assume_off(sim, index);
 }
 
 static void on_fenced(Sim *sim, SimEvent *event)
@@ -61,10 +89,17 @@ static void on_fenced(Sim *sim, SimEvent *event)
     node->fencing = FALSE;
     if (node->state != HA_NODE_UNCLEAN || !sim_group_quorum(sim) || sim_disarm_holds(sim))
         return;
-    if (sim_chance(sim, sim->fence_fail_permille)) {
-        sim_tell(sim, "the fence device of %s does not answer", node->name);
-        node->fencing = TRUE;
-        sim_at(sim, sim_draw(sim, 5000, 30000), on_fenced)->node = event->node;
+    if (node->watchdog.assumed_ms) {
+        await_watchdog(sim, event->node);
+        return;
+    }
+    if (!sim_site_device_responds(sim, event->node) || sim_chance(sim, sim->fence_fail_permille)) {
+        if (sim_site_has_device(sim))
+            sim_tell(sim, "the fence device of %s does not answer", node->name);
+        if (sim_watchdog_fence(sim, event->node))
+            await_watchdog(sim, event->node);
+        else
+            try_later(sim, event->node, sim_draw(sim, 5000, 30000));
         return;
     }
     sim_tell(sim, "%s is fenced", node->name);
@@ -132,6 +167,7 @@ static void take_back(Sim *sim, guint index)
             place->active = sim_host_has(sim, index, i);
     }
     sim->nodes[index].state = HA_NODE_ONLINE;
+    sim->nodes[index].watchdog.assumed_ms = 0;
 }
 
 static void judge_node(Sim *sim, guint index, guint quorum)

@@ -4,6 +4,7 @@
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_fence.h"
 #include "agent/sim/sim_net.h"
+#include "agent/sim/sim_vote.h"
 
 SimCast *sim_cast_copy(const SimCast *cast)
 {
@@ -22,7 +23,7 @@ void sim_cast_free(SimCast *cast)
 
 gboolean sim_group_quorate(const Sim *sim, guint node)
 {
-    return (guint)__builtin_popcount(sim->nodes[node].members) * 2 > sim->n_nodes;
+    return (guint)__builtin_popcount(sim->nodes[node].members) * 2 > sim->n_nodes || sim->nodes[node].voted;
 }
 
 guint sim_group_quorum(const Sim *sim)
@@ -138,6 +139,7 @@ static void on_ring(Sim *sim, SimEvent *event)
         return;
     sim->ring_forming = FALSE;
     form_rings(sim);
+    sim_vote_cast(sim);
     sim_trace(sim, "ring %" G_GUINT64_FORMAT ": quorate partition %#x", sim->ring, sim_group_quorum(sim));
     tell_members(sim);
     sim_fence_members(sim);
@@ -150,5 +152,5 @@ static void on_ring(Sim *sim, SimEvent *event)
 void sim_group_disturb(Sim *sim)
 {
     sim->ring_forming = TRUE;
-    sim_at(sim, sim_draw(sim, 800, 2500), on_ring)->number = ++sim->ring;
+    sim_at(sim, sim_draw(sim, 800, sim->third_vote ? 2500 + SIM_VOTE_DECIDES_MS : 2500), on_ring)->number = ++sim->ring;
 }

@@ -12,8 +12,11 @@ static guint bit(guint node)
 
 void sim_net_whole(Sim *sim)
 {
-    for (guint i = 0; i < sim->n_nodes; i++)
+    for (guint i = 0; i < sim->n_nodes; i++) {
         sim->nodes[i].hears = ~0u;
+        sim->nodes[i].alone = FALSE;
+        sim->nodes[i].cut = SIM_CUT_NONE;
+    }
 }
 
 void sim_net_cut(Sim *sim, guint node)
@@ -22,6 +25,7 @@ void sim_net_cut(Sim *sim, guint node)
     for (guint i = 0; i < sim->n_nodes; i++)
         sim->nodes[i].hears &= ~bit(node);
     sim->nodes[node].hears = bit(node);
+    sim->nodes[node].alone = TRUE;
     sim_group_disturb(sim);
 }
 
@@ -35,6 +39,11 @@ void sim_net_deafen(Sim *sim, guint from, guint to)
 void sim_net_split(Sim *sim, guint side)
 {
     sim_tell(sim, "the network splits: %#x on one side", side);
+    sim_net_separate(sim, side);
+}
+
+void sim_net_separate(Sim *sim, guint side)
+{
     for (guint i = 0; i < sim->n_nodes; i++)
         sim->nodes[i].hears &= side & bit(i) ? side : ~side;
     sim_group_disturb(sim);

@@ -19,6 +19,8 @@ void sim_net_cut(Sim *sim, guint node);
 void sim_net_deafen(Sim *sim, guint from, guint to);
 /** sim_net_split - the nodes of the bit mask @side and the others no longer hear each other. */
 void sim_net_split(Sim *sim, guint side);
+/** sim_net_separate - the same, without a word about it. */
+void sim_net_separate(Sim *sim, guint side);
 /** sim_net_heal - every cut ends. */
 void sim_net_heal(Sim *sim);
 /** sim_net_is_whole - is there no cut between nodes that have power? */

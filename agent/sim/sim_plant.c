@@ -46,6 +46,10 @@ static const struct {
     [SIM_PLANT_RASH] = {"rash", SIM_UNTIMELY},
     [SIM_PLANT_GHOST] = {"ghost", SIM_UNEXPLAINED},
     [SIM_PLANT_HASTY] = {"hasty", SIM_STANDBY_OCCUPIED},
+    [SIM_PLANT_TWO_VOTES] = {"two-votes", SIM_BOTH_SIDES},
+    [SIM_PLANT_SHORT_WAIT] = {"short-wait", SIM_TWO_COPIES},
+    [SIM_PLANT_NO_PILL] = {"no-pill", SIM_TWO_COPIES},
+    [SIM_PLANT_ONE_LEVEL] = {"one-level", SIM_UNPROTECTED},
 };
 
 SimPlant sim_plant_find(const char *word, SimClass *ret_class)

@@ -17,6 +17,7 @@
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_plant.h"
 #include "agent/sim/sim_rest.h"
+#include "agent/sim/sim_site_seed.h"
 
 #define FAULTS_END_MS 150000
 #define PATIENCE_MS 1200000
@@ -300,10 +301,26 @@ static void run_orphaned(Sim *sim)
         heal_and_settle(sim);
 }
 
+/* ---- two sites ---- */
+
+static Sim *run_sites(guint64 seed, const SimSeedOptions *options)
+{
+    Sim *sim = draw_cluster(seed, options);
+    sim_site_seed_draw(sim);
+    sim_start(sim);
+    sim_plant_start(sim);
+    plan_requests(sim);
+    sim_site_seed_play(sim, FAULTS_END_MS);
+    heal_and_settle(sim);
+    return sim;
+}
+
 /* ---- a seed ---- */
 
 Sim *sim_seed_run(guint64 seed, const SimSeedOptions *options)
 {
+    if (options->sites)
+        return run_sites(seed, options);
     Sim *sim = draw_cluster(seed, options);
     sim->no_reasons = sim_chance(sim, 500);
     guint kind = (guint)sim_draw(sim, 0, 999);

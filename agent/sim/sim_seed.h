@@ -18,6 +18,7 @@ typedef struct {
     SimPlant plant;
     gboolean plain; /* without groups: what the seed was before there were any */
     gboolean uncounted; /* as Sim has it */
+    gboolean sites;     /* two sites of equal size and a third vote: sim_site_seed.h */
     gboolean verbose;
 } SimSeedOptions;
 

@@ -18,91 +18,11 @@
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_rest.h"
 #include "agent/sim/sim_rules.h"
+#include "agent/sim/sim_verbs_private.h"
 
 #define SETTLE_MS 600000
 #define START_MS 20000
 #define HACTLD_RESTART_MS 5000 /* systemd's RestartSec */
-
-/* ---- words ---- */
-
-static const char *word(const SimVerbs *verbs, guint index)
-{
-    return index < g_strv_length(verbs->words) ? verbs->words[index] : "";
-}
-
-static gboolean is(const SimVerbs *verbs, guint index, const char *text)
-{
-    return strcmp(word(verbs, index), text) == 0;
-}
-
-static gboolean read_node(const SimVerbs *verbs, guint index, guint *ret_node)
-{
-    guint node = is(verbs, index, "leader") ? sim_daemon_leader(verbs->sim)
-                 : is(verbs, index, "dc")   ? verbs->sim->dc
-                                            : sim_find_node(verbs->sim, word(verbs, index));
-    if (node == SIM_NOBODY)
-        return FALSE;
-    *ret_node = node;
-    return TRUE;
-}
-
-/* ---- arguments: what the table's usage says ---- */
-
-typedef struct {
-    guint nodes[2], n_nodes;
-    guint vm;
-    gboolean on; /* the first of two words */
-    gint64 number;
-} Args;
-
-static const struct {
-    const char *word;
-    gint64 low, high;
-} numbers[] = {
-    {"N", 0, 1000},
-    {"MIB", 1, G_MAXINT32},
-    {"POOL", 1, SIM_POOLS},
-    {"SECONDS", -100000, 100000},
-    {"PERMILLE", 0, 1000},
-};
-
-static gboolean read_number(const SimVerbs *verbs, guint index, const char *kind, Args *args)
-{
-    for (gsize i = 0; i < G_N_ELEMENTS(numbers); i++)
-        if (strcmp(kind, numbers[i].word) == 0)
-            return g_ascii_string_to_signed(
-                word(verbs, index), 10, numbers[i].low, numbers[i].high, &args->number, NULL);
-    return TRUE; /* a word that the verb reads itself */
-}
-
-static gboolean read_switch(const SimVerbs *verbs, guint index, const char *kind, Args *args)
-{
-    g_auto(GStrv) two = g_strsplit(kind, "|", 2);
-    args->on = is(verbs, index, two[0]);
-    return args->on || is(verbs, index, two[1]);
-}
-
-static gboolean read_argument(SimVerbs *verbs, guint index, const char *kind, Args *args)
-{
-    if (strcmp(kind, "NODE") == 0)
-        return read_node(verbs, index, &args->nodes[args->n_nodes++]);
-    if (strcmp(kind, "VM") == 0)
-        return (args->vm = sim_find_vm(verbs->sim, word(verbs, index))) != SIM_NOBODY;
-    if (g_ascii_islower(*kind) && strchr(kind, '|'))
-        return read_switch(verbs, index, kind, args);
-    return read_number(verbs, index, kind, args);
-}
-
-/* @usage: "NODE on|off [...]"; what is in brackets the verb reads itself. */
-static gboolean read_arguments(SimVerbs *verbs, const char *usage, Args *args)
-{
-    g_auto(GStrv) kinds = g_strsplit(usage, " ", -1);
-    *args = (Args){.nodes = {SIM_NOBODY, SIM_NOBODY}, .vm = SIM_NOBODY};
-    for (guint i = 0; kinds[i] && *kinds[i] && *kinds[i] != '['; i++)
-        if (!read_argument(verbs, i + 1, kinds[i], args))
-            return FALSE;
-    return TRUE;
-}
 
 /* ---- the cluster, before "start" ---- */
 
@@ -521,6 +441,9 @@ static const struct {
     {"vm", "NAME NODE MIB [local-disk|host-device]", "add a VM that runs on NODE", do_vm},
     {"group", "NAME [KEY=VALUE...]", "create or change a group, with the keys of a manifest", do_group},
     {"join", "VM NAME", "put the VM into the group NAME", do_join},
+    {"site", "NAME [NODE...]", "put these hosts into the site NAME", sim_verbs_site},
+    {"third-vote", "on|off [SITE]", "run or stop a quorum server, in SITE or else in a separate location", sim_verbs_third_vote},
+    {"fencing", "[METHOD...]", "set how hosts are fenced: bmc (default), outlet, site-outlet, watchdog, sbd-disk", sim_verbs_fencing},
     {"start", "", "power on all hosts, and let 20 s pass", do_start},
     {"drain", "NODE [restart|copy]", "like 'hactl drain'", do_drain},
     {"undrain", "NODE [return]", "like 'hactl undrain'", do_undrain},
@@ -536,6 +459,9 @@ static const struct {
     {"updates", "NODE fail|work [keep]", "make package updates fail or work; keep: hold a package back", do_updates},
     {"confirm", "NODE", "like 'hactl fence confirm'", do_confirm},
     {"power", "on|off NODE [for-good]", "switch a host's power; for-good: it does not boot after fencing", do_power},
+    {"cord", "out|in NODE", "take the power from a host and its BMC, or restore it", sim_verbs_cord},
+    {"site-power", "on|off SITE", "switch the power of a whole site, with its BMCs", sim_verbs_site_power},
+    {"site-cut", "SITE [fencing|all]", "cut the cluster's link to a site; fencing: also to its fence devices; all: isolate it", sim_verbs_site_cut},
     {"crash", "VM", "crash the VM", do_crash},
     {"guest", "VM hangs|mute", "the guest stops responding (hangs) or never responds (mute)", do_guest},
     {"kill", "[NODE|all]", "kill hactld, which restarts after 5 s; all: on every host, until revive", do_kill},
@@ -582,7 +508,7 @@ char *sim_verbs_why(const char *line)
     g_auto(GStrv) words = g_strsplit(line, " ", -1);
     for (gsize i = 0; words[0] && i < G_N_ELEMENTS(table); i++)
         if (strcmp(words[0], table[i].word) == 0)
-            return g_strdup_printf("\"%s\" does not match \"%s %s\", names an unknown host, VM or group, or is not possible at this point", line, table[i].word,
+            return g_strdup_printf("\"%s\" does not match \"%s %s\", names an unknown host, site, VM or group, or is not possible at this point", line, table[i].word,
                 table[i].arguments);
     return g_strdup_printf("\"%s\" is not a command", line);
 }

@@ -12,6 +12,7 @@
 #include "agent/sim/sim_net.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_rules.h"
+#include "agent/sim/sim_vote.h"
 
 /* ---- the heap ---- */
 
@@ -176,7 +177,8 @@ Sim *sim_new(guint64 seed, guint n_nodes)
     sim->story = g_ptr_array_new_with_free_func(g_free);
     sim->ring_queue = g_ptr_array_new_with_free_func((GDestroyNotify)sim_cast_free);
     sim->check = sim_check_new();
-    sim->dc = SIM_NOBODY;
+    sim->dc = sim->vote_near = SIM_NOBODY;
+    sim->fence_methods = SIM_FENCE_BMC;
     sim->n_nodes = n_nodes;
     for (guint i = 0; i < n_nodes; i++) {
         sim->nodes[i].name = g_strdup_printf("node%u", i + 1);
@@ -211,6 +213,7 @@ void sim_free(Sim *sim)
     for (guint i = 0; i < sim->n_nodes; i++) {
         sim_daemon_free(sim->daemons[i]);
         g_free(sim->nodes[i].name);
+        g_free(sim->nodes[i].site);
         g_free(sim->nodes[i].wish);
         g_free(sim->nodes[i].alerts);
     }
@@ -268,6 +271,7 @@ void sim_start_led_by(Sim *sim, guint leader)
         members |= sim->nodes[i].away ? 0 : 1u << i;
     for (guint i = 0; i < sim->n_nodes; i++)
         start_host(sim, i, members);
+    sim_vote_cast(sim);
     if (sim->dc == SIM_NOBODY || sim->nodes[sim->dc].away)
         sim->dc = members ? (guint)__builtin_ctz(members) : SIM_NOBODY;
     sim->epoch = 1;
@@ -299,8 +303,10 @@ void sim_power_off(Sim *sim, guint node)
 void sim_power_on(Sim *sim, guint node)
 {
     SimNode *host = &sim->nodes[node];
-    if (host->powered)
+    if (host->powered || host->unplugged)
         return;
+    host->voted = FALSE;
+    host->watchdog = (SimWatchdog){0};
     if (host->state != HA_NODE_OFFLINE) {
         sim_fence_forget(sim, node); /* whoever boots is known to be empty */
         sim->dirty = TRUE;           /* what was decided before begins no more */

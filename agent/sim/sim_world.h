@@ -16,6 +16,7 @@
  *   sim_alert      hosts whose hardware warns
  *   sim_pool       storage that hosts lose
  *   sim_disarm     a cluster that is disarmed     sim_guest  guests that hang
+ *   sim_site       sites that lose their power or their link; sim_vote: the third vote; sim_watchdog: hosts that reset themselves
  *   sim_faults     what can go wrong       sim_seed   a seed's cluster, its faults and its admins
  *   sim_groups     a seed's groups, and what its admins ask of them
  *   sim_script     scenarios as text       sim_import a live cluster's export as a simulated one
@@ -68,6 +69,7 @@ typedef enum {
     SIM_RULE_BROKEN = 23, /* a move of hactl's breaks a hard rule */
     SIM_UNTIMELY = 25,    /* balanced while something more important goes on, or against a group's policy */
     SIM_ORDER = 24,       /* a VM starts before those its group waits for, or before one of an earlier tier */
+    SIM_BOTH_SIDES = 26,  /* two partitions have quorum */
 } SimClass;
 
 /* Bugs planted between the core and the fakes, to prove that the checkers check. */
@@ -101,6 +103,10 @@ typedef enum {
     SIM_PLANT_RASH,        /* the core does not see that the cluster is disarmed */
     SIM_PLANT_GHOST,       /* a host takes each heartbeat that it reads for a new one */
     SIM_PLANT_HASTY,       /* has hosts updated that are not empty yet */
+    SIM_PLANT_TWO_VOTES,   /* the quorum server votes for both halves */
+    SIM_PLANT_SHORT_WAIT,  /* Pacemaker does not wait long enough for a watchdog */
+    SIM_PLANT_NO_PILL,     /* it waits for the watchdog of a host that still reads its sbd disk, and writes nothing there */
+    SIM_PLANT_ONE_LEVEL,   /* it tries nothing else after a BMC that does not respond */
     SIM_PLANTS
 } SimPlant;
 
@@ -147,6 +153,31 @@ typedef enum {
     SIM_JOB_HANGS, /* no data moves any more: the agent ends it, or nobody does */
     SIM_JOB_LATE,
 } SimJobFate;
+
+/* How hosts are fenced: a set. Devices are tried before sbd. */
+typedef enum {
+    SIM_FENCE_BMC = 1 << 0,         /* it loses power with its host */
+    SIM_FENCE_OUTLET = 1 << 1,      /* a switched outlet whose controller always has power */
+    SIM_FENCE_SITE_OUTLET = 1 << 2, /* one that loses power with the host's site */
+    SIM_FENCE_WATCHDOG = 1 << 3,    /* sbd without a disk */
+    SIM_FENCE_SBD_DISK = 1 << 4,    /* sbd with a disk that is in none of the sites */
+} SimFenceMethod;
+
+/* What is lost with the link to a site. Each includes those before it. */
+typedef enum {
+    SIM_CUT_NONE,
+    SIM_CUT_CLUSTER, /* corosync and migrations between its hosts and the others */
+    SIM_CUT_FENCING, /* neither side reaches the other's fence devices */
+    SIM_CUT_ALL,     /* its hosts reach nothing outside: neither the quorum server nor the sbd disk */
+} SimCut;
+
+/* A host's sbd: sim_watchdog.c */
+typedef struct {
+    gboolean armed;    /* it has had quorum since it booted */
+    gboolean poisoned; /* its slot on the sbd disk tells it to reset */
+    gint64 starved_ms; /* sbd has not fed the watchdog since then; 0 it does */
+    gint64 assumed_ms; /* from then on the others assume that it has reset; 0 they do not wait for that */
+} SimWatchdog;
 
 typedef struct {
     gint64 boot_ms; /* monotonic, when the simulation begins */
@@ -229,6 +260,14 @@ typedef struct {
     guint members;       /* bit mask: corosync's membership as this node knows it */
     gboolean fencing;    /* a fence action against it is under way */
     gboolean stays_off;  /* fencing switches it off for good */
+    /* its site, and its power: sim_site.c */
+    char *site;         /* nullable: hactl-site */
+    gboolean unplugged; /* neither it nor its BMC has power */
+    gboolean dark;      /* nor has anything else in its site */
+    gboolean alone;     /* it is cut off from the quorum server too */
+    gboolean voted;     /* the quorum server's vote counts for its partition */
+    SimCut cut;         /* of its site */
+    SimWatchdog watchdog;
     /* being shut down in order: sim_leave.c */
     gint64 leaving_s; /* until then it waits for its VMs, its own Unix time; 0 it is not */
     gint64 hopeless_since_ms;
@@ -268,6 +307,11 @@ struct Sim {
     gboolean ring_forming; /* a member is out of reach, or came within: messages wait */
     GPtrArray *ring_queue; /* SimCast* */
     guint64 told_daemon[SIM_NODES_MAX]; /* its generation when the members were last told; 0 it was none */
+    gboolean third_vote; /* a quorum server runs: sim_vote.c */
+    guint vote_near;     /* a host in whose site it is; SIM_NOBODY in none */
+    guint last_quorum;   /* bit mask: the last partition that had quorum */
+    guint fence_methods; /* SimFenceMethod */
+    gboolean watchdogs;  /* they are ticking */
     /* the CIB of the quorate partition */
     guint64 epoch, updates, term;
     char *term_owner;
