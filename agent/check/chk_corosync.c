@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "agent/check/chk_report.h"
+#include "agent/core/model/ha_links.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_sorted.h"
 
@@ -112,11 +113,11 @@ static void token(const ChkFacts *facts, ChkReport *report)
     guint64 token = chk_item_number(facts->cmap, "runtime.config.totem.token");
     if (token > 3 * HA_RECOMMENDED_TOKEN_MS)
         chk_find(report, "cluster",
-            ha_remedy("set token: " G_STRINGIFY(HA_RECOMMENDED_TOKEN_MS) " and token_coefficient: 0 in " CONF),
+            ha_remedy("run `hactl init --token %ums`", HA_RECOMMENDED_TOKEN_MS),
             "a host failure is detected only after %" G_GUINT64_FORMAT " ms (token), which delays the recovery of its VMs",
             token);
     else if (token > 0 && token < 1000)
-        chk_find(report, "cluster", ha_remedy("set a token of 1000 ms or more in " CONF),
+        chk_find(report, "cluster", ha_remedy("run `hactl init --token %ums`", HA_RECOMMENDED_TOKEN_MS),
             "with a token of %" G_GUINT64_FORMAT " ms, a busy host can easily be mistaken for a failed one and fenced", token);
 }
 
@@ -138,13 +139,22 @@ static void coefficient(const ChkFacts *facts, ChkReport *report)
             "with %u hosts, the token timeout grows by %s ms for each host beyond two", node_count(facts), set ? set : "650");
 }
 
+/* hactld has compared what all hosts see, but only after some seconds. From here alone, the faulty end is unknown. */
 static void links(const ChkFacts *facts, ChkReport *report)
 {
-    for (guint i = 0; i < facts->links->len; i++) {
+    gboolean compared = FALSE;
+    for (guint i = 0; i < facts->concerns->len; i++) {
+        const HaFinding *concern = facts->concerns->pdata[i];
+        if (strcmp(concern->id, HA_LINKS) != 0)
+            continue;
+        chk_find(report, concern->subject, ha_remedy_received(concern->remedy), "%s", concern->text);
+        compared = TRUE;
+    }
+    for (guint i = 0; !compared && i < facts->links->len; i++) {
         const ChkProbe *link = facts->links->pdata[i];
         if (link->answer == CHK_BAD)
             chk_find(report, link->name, ha_remedy("repair the network between the two hosts, and check it with `corosync-cfgtool -s`"),
-                "this link is down");
+                "this link to %s is down, and the fault may be at either end", facts->node);
     }
 }
 

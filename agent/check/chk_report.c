@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/check/chk_report.h"
 
+#include "agent/core/model/ha_links.h"
+
 /* The health checks: hactld's findings, or without hactld those that this host can make alone. */
 static void take_concerns(const ChkFacts *facts, guint areas, GPtrArray *findings)
 {
@@ -12,6 +14,8 @@ static void take_concerns(const ChkFacts *facts, guint areas, GPtrArray *finding
         gboolean fencing = g_str_has_prefix(concern->id, "fence-") && areas & CHK_FENCING;
         if (fencing && g_str_equal(concern->subject, facts->node))
             continue; /* this host has just been asked: fence-silent */
+        if (g_str_equal(concern->id, HA_LINKS) && areas & CHK_COROSYNC)
+            continue; /* corosync's checks have taken it */
         if (fencing || areas & CHK_HACTL)
             ha_finding_add(findings, concern->id, concern->severity, concern->subject, ha_remedy_received(concern->remedy), "%s",
                 concern->text)->title = concern->title;

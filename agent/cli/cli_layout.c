@@ -5,13 +5,16 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
+#include "agent/cli/cli_remote.h"
 #include "agent/core/model/ha_layout.h"
+#include "agent/setup/su_corosync.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_layout.h"
 
 #include <stdio.h>
 #include <string.h>
 
+#define TEST_S 90 /* a name server may be slow */
 #define TAKE_S 30
 #define LEAVE_S 180 /* Pacemaker ends what runs there */
 #define READ_S 30
@@ -180,10 +183,32 @@ static gboolean reload(const Change *change, GError **error)
     return !failed;
 }
 
+/* Names are resolved, and log files opened, by each host for itself. */
+gboolean cli_layout_test(const char *title, const char *conf, const char *leaves, GError **error)
+{
+    if (!su_corosync_test(conf, FALSE, error)) {
+        g_prefix_error(error, "%s: ", title);
+        return FALSE;
+    }
+    g_autoptr(WireResult) result = cli_client_view(title, error);
+    for (gsize i = 0; result && i < result->view->n_nodes; i++) {
+        const Hactl__ViewNode *node = result->view->nodes[i];
+        if (!node->heard || g_strcmp0(node->node, result->view->self) == 0 || g_strcmp0(node->node, leaves) == 0)
+            continue;
+        if (!node->runs_tasks)
+            printf("warning: %s runs an older hactl, so the new corosync.conf is not tested there\n", node->node);
+        else if (!cli_remote_run(title, node->node, "corosync-test", conf, TEST_S, NULL, error))
+            return FALSE;
+    }
+    return result != NULL;
+}
+
 gboolean cli_layout_spread(const char *title, const char *conf, const char *leaves, GError **error)
 {
     g_autofree char *digest = su_layout_digest(conf);
     Change change = {.title = title, .digest = digest, .leaves = leaves, .version = su_layout_version(conf)};
+    if (!cli_layout_test(title, conf, leaves, error))
+        return FALSE;
     if (!send(&change, conf, NULL, error) || !await(&change, TAKEN, TAKE_S, error))
         return FALSE;
     printf("wrote " SU_CONF_PATH " on all online hosts\n");

@@ -26,8 +26,12 @@ char *cli_layout_off(const Hactl__View *view, const char *but);
  */
 char *cli_layout_behind(const Hactl__View *view, const char *digest, guint64 runs, const char *but);
 
+/** cli_layout_test - would corosync start with @conf on every host that runs? @leaves: nullable; it is not asked. */
+gboolean cli_layout_test(const char *title, const char *conf, const char *leaves, GError **error);
+
 /**
- * cli_layout_spread - @conf: as agent/setup/su_layout.h makes it. @leaves: nullable; the host that is no longer in it,
+ * cli_layout_spread - begins with cli_layout_test.
+ * @conf: as agent/setup/su_layout.h makes it. @leaves: nullable; the host that is no longer in it,
  * and runs: it ends its part of the cluster in good order first.
  */
 gboolean cli_layout_spread(const char *title, const char *conf, const char *leaves, GError **error);

@@ -70,6 +70,14 @@ SuNode *su_node_new(const char *text, GError **error)
     return g_steal_pointer(&node);
 }
 
+char *su_node_addresses(const SuNode *node)
+{
+    GString *text = g_string_new(NULL);
+    for (guint i = 0; i < node->addresses->len; i++)
+        g_string_append_printf(text, "%s%s", i ? "," : "", (const char *)node->addresses->pdata[i]);
+    return g_string_free(text, FALSE);
+}
+
 gboolean su_cluster_check_node(const SuCluster *cluster, const SuNode *node, GError **error)
 {
     for (guint i = 0; i < cluster->nodes->len; i++) {

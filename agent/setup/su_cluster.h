@@ -53,6 +53,9 @@ SuNode *su_node_new(const char *text, GError **error);
 void su_node_free(SuNode *node);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(SuNode, su_node_free)
 
+/** su_node_addresses - "10.0.0.1,10.1.0.1". Returns: (transfer full). */
+char *su_node_addresses(const SuNode *node);
+
 /** su_cluster_check_node - may @node be one of @cluster's? Its name and addresses are to be new, and one a link. */
 gboolean su_cluster_check_node(const SuCluster *cluster, const SuNode *node, GError **error);
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_recommended.h"
 #include "agent/setup/su_lines.h"
 #include "agent/setup/su_members.h"
 
@@ -12,7 +13,10 @@
 
 typedef struct {
     guint open, close;
+    guint name_line, id_line, link_lines[SU_LINKS_MAX];
+    guint links; /* a bit for each link number */
     guint32 id;
+    guint votes;
     char *name;
 } Block;
 
@@ -21,9 +25,11 @@ typedef struct {
     GStrv lines;
     GArray *nodes; /* Block */
     guint nodelist_close, totem_open, version_line, quorum_open, two_node, expected, device_open, device_close,
-        device_votes;
+        device_votes, token, coefficient, consensus;
     guint64 version, expected_votes;
+    guint token_ms, votes_of_device;
     gboolean ties; /* auto_tie_breaker is on */
+    gboolean pair; /* two_node is on */
     char *model, *algorithm;
 } Layout;
 
@@ -48,7 +54,7 @@ static void see_edge(Layout *layout, const SuLine *line)
     gboolean open = line->kind == SU_LINE_OPEN;
     if (strcmp(line->section, "nodelist.node") == 0) {
         if (open)
-            g_array_append_val(layout->nodes, ((Block){.open = line->number, .close = NONE}));
+            g_array_append_val(layout->nodes, ((Block){.open = line->number, .close = NONE, .votes = 1}));
         else if (layout->nodes->len)
             g_array_index(layout->nodes, Block, layout->nodes->len - 1).close = line->number;
     } else if (strcmp(line->section, "nodelist") == 0 && !open)
@@ -69,9 +75,10 @@ static void keep(char **text, const char *value)
 
 static void see_quorum(Layout *layout, const SuLine *line)
 {
-    if (strcmp(line->key, "two_node") == 0)
+    if (strcmp(line->key, "two_node") == 0) {
         layout->two_node = line->number;
-    else if (strcmp(line->key, "auto_tie_breaker") == 0)
+        layout->pair = strcmp(line->value, "0") != 0;
+    } else if (strcmp(line->key, "auto_tie_breaker") == 0)
         layout->ties = strcmp(line->value, "0") != 0;
     else if (strcmp(line->key, "expected_votes") == 0) {
         layout->expected = line->number;
@@ -79,24 +86,56 @@ static void see_quorum(Layout *layout, const SuLine *line)
     }
 }
 
+static guint number_of(const SuLine *line)
+{
+    return (guint)g_ascii_strtoull(line->value, NULL, 10);
+}
+
+static void see_node(Block *node, const SuLine *line)
+{
+    if (strcmp(line->key, "name") == 0) {
+        keep(&node->name, line->value);
+        node->name_line = line->number;
+    } else if (strcmp(line->key, "nodeid") == 0) {
+        node->id = number_of(line);
+        node->id_line = line->number;
+    } else if (strcmp(line->key, "quorum_votes") == 0)
+        node->votes = number_of(line);
+    else if (g_pattern_match_simple("ring?_addr", line->key) && (guint)(line->key[4] - '0') < SU_LINKS_MAX) {
+        node->links |= 1u << (line->key[4] - '0');
+        node->link_lines[line->key[4] - '0'] = line->number;
+    }
+}
+
+static void see_totem(Layout *layout, const SuLine *line)
+{
+    if (strcmp(line->key, "config_version") == 0) {
+        layout->version_line = line->number;
+        layout->version = g_ascii_strtoull(line->value, NULL, 10);
+    } else if (strcmp(line->key, "token") == 0) {
+        layout->token = line->number;
+        layout->token_ms = number_of(line);
+    } else if (strcmp(line->key, "token_coefficient") == 0)
+        layout->coefficient = line->number;
+    else if (strcmp(line->key, "consensus") == 0)
+        layout->consensus = line->number;
+}
+
 static void see_item(Layout *layout, const SuLine *line)
 {
     Block *node = layout->nodes->len ? &g_array_index(layout->nodes, Block, layout->nodes->len - 1) : NULL;
-    if (strcmp(line->section, "nodelist.node") == 0 && node) {
-        if (strcmp(line->key, "name") == 0)
-            keep(&node->name, line->value);
-        else if (strcmp(line->key, "nodeid") == 0)
-            node->id = (guint32)g_ascii_strtoull(line->value, NULL, 10);
-    } else if (strcmp(line->section, "totem") == 0 && strcmp(line->key, "config_version") == 0) {
-        layout->version_line = line->number;
-        layout->version = g_ascii_strtoull(line->value, NULL, 10);
-    } else if (strcmp(line->section, "quorum") == 0)
+    if (strcmp(line->section, "nodelist.node") == 0 && node)
+        see_node(node, line);
+    else if (strcmp(line->section, "totem") == 0)
+        see_totem(layout, line);
+    else if (strcmp(line->section, "quorum") == 0)
         see_quorum(layout, line);
     else if (strcmp(line->section, "quorum.device") == 0 && strcmp(line->key, "model") == 0)
         keep(&layout->model, line->value);
-    else if (strcmp(line->section, "quorum.device") == 0 && strcmp(line->key, "votes") == 0)
+    else if (strcmp(line->section, "quorum.device") == 0 && strcmp(line->key, "votes") == 0) {
         layout->device_votes = line->number;
-    else if (strcmp(line->section, "quorum.device.net") == 0 && strcmp(line->key, "algorithm") == 0)
+        layout->votes_of_device = number_of(line);
+    } else if (strcmp(line->section, "quorum.device.net") == 0 && strcmp(line->key, "algorithm") == 0)
         keep(&layout->algorithm, line->value);
 }
 
@@ -120,7 +159,10 @@ static Layout read_layout(const char *conf)
         .expected = NONE,
         .device_open = NONE,
         .device_close = NONE,
-        .device_votes = NONE};
+        .device_votes = NONE,
+        .token = NONE,
+        .coefficient = NONE,
+        .consensus = NONE};
     g_array_set_clear_func(layout.nodes, block_clear);
     su_lines_each(conf, see, &layout);
     return layout;
@@ -160,6 +202,13 @@ static void drop(Layout *layout, guint first, guint last)
 static void put_below(Layout *layout, guint line, const char *text)
 {
     set(layout, line, g_strdup_printf("%s\n%s", layout->lines[line], text));
+}
+
+/* The key and its indentation stay. */
+static void set_value(Layout *layout, guint line, const char *value)
+{
+    const char *old = layout->lines[line];
+    set(layout, line, g_strdup_printf("%.*s: %s", (int)strcspn(old, ":"), old, value));
 }
 
 static void raise_version(Layout *layout)
@@ -228,18 +277,25 @@ static guint32 new_id(const Layout *layout)
     return free;
 }
 
-static char *node_text(const SuNode *node, guint32 id)
+static guint links_of(const Layout *layout)
+{
+    return layout->nodes->len ? g_array_index(layout->nodes, Block, 0).links : 0;
+}
+
+/* The addresses go to the cluster's link numbers, in ascending order: a cluster may have links 0 and 2. */
+static char *node_text(const SuNode *node, guint32 id, guint links)
 {
     GString *text = g_string_new("    node {\n");
-    for (guint i = 0; i < node->addresses->len; i++)
-        g_string_append_printf(text, "        ring%u_addr: %s\n", i, (char *)node->addresses->pdata[i]);
+    for (guint link = 0, i = 0; link < SU_LINKS_MAX && i < node->addresses->len; link++)
+        if (!links || links & (1u << link))
+            g_string_append_printf(text, "        ring%u_addr: %s\n", link, (char *)node->addresses->pdata[i++]);
     g_string_append_printf(text, "        name: %s\n        nodeid: %u\n    }", node->name, id);
     return g_string_free(text, FALSE);
 }
 
 static void insert(Layout *layout, const SuNode *node, guint32 id)
 {
-    g_autofree char *text = node_text(node, id);
+    g_autofree char *text = node_text(node, id, links_of(layout));
     set(layout, layout->nodelist_close, g_strdup_printf("%s\n%s", text, layout->lines[layout->nodelist_close]));
 }
 
@@ -281,8 +337,9 @@ char *su_layout_remove(const char *conf, const char *name, GError **error)
         return NULL;
     if (before <= 2) {
         g_set_error(error, SU_ERROR, SU_ERROR_CONTENT,
-            "a cluster needs at least two hosts, so that one can take over the other's VMs; first add a host with "
-            "'hactl node add NODE=ADDRESS'");
+            "a cluster needs at least two hosts, so that one can take over the other's VMs; to put another host in "
+            "its place, run 'hactl node replace %s NODE=ADDRESS'",
+            name);
         return NULL;
     }
     const Block *node = &g_array_index(layout.nodes, Block, find(&layout, name));
@@ -298,23 +355,111 @@ static gboolean check_free(const char *without, const SuNode *node, GError **err
     return su_cluster_check_node(others, node, error);
 }
 
-char *su_layout_move(const char *conf, const SuNode *node, char **ret_between, GError **error)
+/* Returns: whether an address has changed. */
+static gboolean rewrite(Layout *layout, const Block *old, const SuNode *node, guint32 id)
+{
+    g_autofree char *number = g_strdup_printf("%u", id);
+    gboolean moved = FALSE;
+    set_value(layout, old->name_line, node->name);
+    set_value(layout, old->id_line, number);
+    for (guint link = 0, i = 0; link < SU_LINKS_MAX && i < node->addresses->len; link++) {
+        if (!(old->links & (1u << link)))
+            continue;
+        g_autofree char *before = g_strstrip(g_strdup(strchr(layout->lines[old->link_lines[link]], ':') + 1));
+        moved |= strcmp(before, node->addresses->pdata[i]) != 0;
+        set_value(layout, old->link_lines[link], node->addresses->pdata[i++]);
+    }
+    return moved;
+}
+
+/* The votes stay as they are: the list is shorter only for a moment. */
+static char *without(const char *conf, const char *name)
 {
     g_auto(Layout) layout = read_layout(conf);
-    if (!check_there(&layout, conf, node->name, error))
-        return NULL;
-    const Block *old = &g_array_index(layout.nodes, Block, find(&layout, node->name));
-    guint32 id = old->id;
-    drop(&layout, old->open, old->close);
+    const Block *node = &g_array_index(layout.nodes, Block, find(&layout, name));
+    drop(&layout, node->open, node->close);
     raise_version(&layout);
-    g_autofree char *between = text_of(&layout);
+    return text_of(&layout);
+}
+
+gboolean su_layout_keeps_id(const char *conf, const char *name, const SuNode *node)
+{
+    g_autofree char *device = su_layout_device(conf);
+    return strcmp(name, node->name) == 0 || g_strcmp0(device, DISK_MODEL) == 0;
+}
+
+char *su_layout_replace(const char *conf, const char *name, const SuNode *node, char **ret_between, GError **error)
+{
+    g_auto(Layout) layout = read_layout(conf);
+    if (!check_there(&layout, conf, name, error))
+        return NULL;
+    g_autofree char *between = without(conf, name);
     if (!check_free(between, node, error))
         return NULL;
-    g_auto(Layout) next = read_layout(between);
-    insert(&next, node, id);
-    raise_version(&next);
-    *ret_between = g_steal_pointer(&between);
-    return text_of(&next);
+    const Block *old = &g_array_index(layout.nodes, Block, find(&layout, name));
+    guint32 id = su_layout_keeps_id(conf, name, node) ? old->id : new_id(&layout);
+    gboolean twice = rewrite(&layout, old, node, id) && id == old->id;
+    layout.version += twice ? 1 : 0;
+    raise_version(&layout);
+    *ret_between = twice ? g_steal_pointer(&between) : NULL;
+    return text_of(&layout);
+}
+
+static void set_totem(Layout *layout, guint line, const char *key, guint value)
+{
+    g_autofree char *text = g_strdup_printf("    %s: %u", key, value);
+    if (line != NONE)
+        set(layout, line, g_steal_pointer(&text));
+    else
+        put_below(layout, layout->totem_open, text);
+}
+
+char *su_layout_set_token(const char *conf, guint token_ms, GError **error)
+{
+    g_auto(Layout) layout = read_layout(conf);
+    if (!check_form(&layout, error))
+        return NULL;
+    set_totem(&layout, layout.token, "token", token_ms);
+    set_totem(&layout, layout.coefficient, "token_coefficient", HA_RECOMMENDED_TOKEN_COEFFICIENT_MS);
+    if (layout.consensus != NONE)
+        drop(&layout, layout.consensus, layout.consensus);
+    g_autofree char *changed = text_of(&layout);
+    if (strcmp(changed, conf) != 0)
+        raise_version(&layout);
+    return text_of(&layout);
+}
+
+/* ---- votes ---- */
+
+/* exec/votequorum.c: votequorum_readconfig() and calculate_quorum(). */
+static SuVotes count(const Layout *layout, const char *const *present, gboolean device_votes)
+{
+    guint device = 0;
+    if (layout->model)
+        device = layout->device_votes != NONE ? layout->votes_of_device : MAX(layout->nodes->len, 1) - 1;
+    SuVotes votes = {.present = device_votes ? device : 0, .expected = device};
+    for (guint i = 0; i < layout->nodes->len; i++) {
+        const Block *node = &g_array_index(layout->nodes, Block, i);
+        votes.expected += node->votes;
+        votes.present += node->name && g_strv_contains(present, node->name) ? node->votes : 0;
+    }
+    if (layout->expected_votes)
+        votes.expected = MAX((guint)layout->expected_votes, votes.present);
+    votes.needed = layout->pair && !layout->model && !layout->ties ? 1 : votes.expected / 2 + 1;
+    return votes;
+}
+
+SuVotes su_layout_votes(const char *conf, const char *wanted, const char *const *present, gboolean device_votes)
+{
+    g_auto(Layout) old = read_layout(conf), next = read_layout(wanted);
+    SuVotes after = count(&next, present, device_votes);
+    SuVotes meanwhile = count(&old, present, FALSE); /* a disk's daemon stops before corosync reloads */
+    if (after.present >= after.needed && g_strcmp0(old.model, DISK_MODEL) == 0 && !next.model &&
+        meanwhile.present < meanwhile.needed)
+        return meanwhile;
+    if (next.ties && after.expected == meanwhile.expected && 2 * after.present == after.expected)
+        after.needed = after.present; /* this half has won the tie, and nothing changes for it */
+    return after;
 }
 
 /* ---- questions ---- */
@@ -323,6 +468,25 @@ guint64 su_layout_version(const char *conf)
 {
     g_auto(Layout) layout = read_layout(conf);
     return layout.version;
+}
+
+guint su_layout_token(const char *conf)
+{
+    g_auto(Layout) layout = read_layout(conf);
+    return layout.token_ms;
+}
+
+guint su_layout_links(const char *conf)
+{
+    g_auto(Layout) layout = read_layout(conf);
+    return links_of(&layout);
+}
+
+guint32 su_layout_id(const char *conf, const char *name)
+{
+    g_auto(Layout) layout = read_layout(conf);
+    guint at = find(&layout, name);
+    return at == NONE ? 0 : g_array_index(layout.nodes, Block, at).id;
 }
 
 char *su_layout_device(const char *conf)

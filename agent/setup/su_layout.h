@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_layout - a host more, a host less, or another address in a corosync.conf that is in use. Pure.
+ * su_layout - a host more, a host less, or another host, address or token in a corosync.conf that is in use. Pure.
  *
  * Everything else stays as it is, comments too. What depends on the number of hosts follows it: two_node, the expected
  * votes, and the votes of a quorum device; a quorum disk goes where it would decide nothing. config_version rises each
@@ -18,11 +18,40 @@ char *su_layout_add(const char *conf, const SuNode *node, guint32 id, GError **e
 char *su_layout_remove(const char *conf, const char *node, GError **error);
 
 /**
- * su_layout_move - give @node its new addresses. corosync takes no new address for a host that is in its list:
- * @ret_between has to be in force first, without that host.
- * @ret_between: (transfer full) text. Returns: as above.
+ * su_layout_replace - put @node in the place of the host @name, which may have the same name or addresses. The number
+ * of votes does not change.
+ * @ret_between: (transfer full) text without that host, which has to be in force first, because corosync takes no new
+ * address for a node ID that is in its list; NULL if one step is enough. Returns: as above.
  */
-char *su_layout_move(const char *conf, const SuNode *node, char **ret_between, GError **error);
+char *su_layout_replace(const char *conf, const char *name, const SuNode *node, char **ret_between, GError **error);
+
+/** su_layout_keeps_id - does @node inherit the node ID of @name? It does if it has the same name, and where there is a
+ * quorum disk: a running hactl-qdiskd watches only the IDs that it has started with. */
+gboolean su_layout_keeps_id(const char *conf, const char *name, const SuNode *node);
+
+/** su_layout_set_token - set the token timeout, the same for any number of hosts, and let corosync derive consensus
+ * from it. Returns: as above; the same text if there is nothing to change. */
+char *su_layout_set_token(const char *conf, guint token_ms, GError **error);
+
+typedef struct {
+    guint present, needed, expected; /* quorate if present >= needed */
+} SuVotes;
+
+/**
+ * su_layout_votes - the votes of a quorate partition once @wanted has replaced @conf or, if it would lack quorum on the
+ * way there, at that moment.
+ * @present: NULL-terminated: its hosts. @device_votes: the quorum device votes for it now.
+ */
+SuVotes su_layout_votes(const char *conf, const char *wanted, const char *const *present, gboolean device_votes);
+
+/** su_layout_token - totem.token in milliseconds; 0: not set. */
+guint su_layout_token(const char *conf);
+
+/** su_layout_links - the cluster's link numbers, a bit for each. */
+guint su_layout_links(const char *conf);
+
+/** su_layout_id - the node ID of the host @name; 0: it is not listed. */
+guint32 su_layout_id(const char *conf, const char *name);
 
 /** su_layout_version - config_version; 0: the file has none, and a host that comes back with it is not refused. */
 guint64 su_layout_version(const char *conf);

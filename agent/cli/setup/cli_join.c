@@ -6,6 +6,7 @@
 #include "agent/cli/setup/cli_takeover.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/io/host/io_host.h"
+#include "agent/setup/su_corosync.h"
 
 #include <stdio.h>
 
@@ -60,8 +61,8 @@ static gboolean check_invited(const SuInvitation *invitation, GError **error)
         return cli_setup_check_taken(invitation->conf, TRUE, error) && check_own_address(invitation->conf, own, error);
     g_set_error(error, SU_ERROR, SU_ERROR_HOST,
         "this host's name, %s (from 'uname -n'), is not in the cluster's nodelist; run 'hactl node add %s=ADDRESS' on "
-        "a cluster member, then join again",
-        own, own);
+        "a cluster member (or 'hactl node replace OLD %s=ADDRESS' if this host replaces a failed one), then join again",
+        own, own, own);
     return FALSE;
 }
 
@@ -83,8 +84,8 @@ gboolean cli_join_take(
     guint64 buffer = MAX(invitation->ipc_buffer_bytes, ha_recommended_ipc_buffer(0));
     SuTakeover takeover;
 
-    return check_invited(invitation, error) && cli_takeover_judge(invitation->conf, &takeover, error) &&
-           cli_takeover_clear(takeover, error) && (!before || before(data, error)) &&
-           cli_setup_files(invitation->conf, invitation->key, buffer, error) && take_certificates(invitation, error) &&
-           cli_takeover_start(invitation->conf, ret_started, error);
+    return check_invited(invitation, error) && su_corosync_test(invitation->conf, TRUE, error) &&
+           cli_takeover_judge(invitation->conf, &takeover, error) && cli_takeover_clear(takeover, error) &&
+           (!before || before(data, error)) && cli_setup_files(invitation->conf, invitation->key, buffer, error) &&
+           take_certificates(invitation, error) && cli_takeover_start(invitation->conf, ret_started, error);
 }

@@ -10,16 +10,19 @@
 #include "agent/cli/cli_view.h"
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/core/model/ha_recommended.h"
+#include "agent/core/model/ha_site.h"
 #include "agent/base/io_run.h"
 #include "agent/setup/su_layout.h"
 #include "agent/setup/su_members.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define TOOL_MS 30000u
 #define TIMES 60u
 #define AGAIN_MS 250
+#define EXIT_EXISTS 108 /* Pacemaker's CRM_EX_EXISTS */
 
 static gboolean has(char *const *names, gsize n, const char *node)
 {
@@ -71,17 +74,26 @@ static gboolean in_group(const Hactl__Group *group, const char *node)
     return has(group->only_on, group->n_only_on, node) || has(group->prefer, group->n_prefer, node);
 }
 
-/* Returns: the number of names that are left. */
-static gsize without(char **names, gsize n, const char *node)
+/* @successor: nullable; takes the place of @node. Returns: the number of names that are left. */
+static gsize without(char **names, gsize n, const char *node, const char *successor)
 {
+    gboolean follows = successor && !has(names, n, successor);
     gsize kept = 0;
     for (gsize i = 0; i < n; i++)
         if (!g_str_equal(names[i], node))
             names[kept++] = names[i];
+        else if (follows)
+            names[kept++] = (char *)successor;
     return kept;
 }
 
-static gboolean leave_group(const Hactl__Group *group, const char *node, const char *title, GError **error)
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+static gboolean leave_group(
+    const Hactl__Group *group, const char *node, const char *successor, const char *title, GError **error)
 {
     if (!in_group(group, node))
         return TRUE;
@@ -91,20 +103,26 @@ static gboolean leave_group(const Hactl__Group *group, const char *node, const c
     g_autofree char **prefer = g_memdup2(group->prefer, group->n_prefer * sizeof(char *));
     changed.only_on = only_on;
     changed.prefer = prefer;
-    changed.n_only_on = without(only_on, group->n_only_on, node);
-    changed.n_prefer = without(prefer, group->n_prefer, node);
+    changed.n_only_on = without(only_on, group->n_only_on, node, successor);
+    changed.n_prefer = without(prefer, group->n_prefer, node, successor);
+    if (only_on)
+        qsort(only_on, changed.n_only_on, sizeof *only_on, by_name);
     request.kind = HA_REQUEST_GROUP_SET;
     request.group = &changed;
     if (!cli_client_request(&request, NULL, title, error))
         return FALSE;
-    printf("group %s: removed %s from its rules\n", group->name, node);
+    if (successor)
+        printf("group %s: replaced %s with %s in its rules\n", group->name, node, successor);
+    else
+        printf("group %s: removed %s from its rules\n", group->name, node);
     return TRUE;
 }
 
-static gboolean leave_groups(const Hactl__View *view, const char *node, const char *title, GError **error)
+static gboolean leave_groups(
+    const Hactl__View *view, const char *node, const char *successor, const char *title, GError **error)
 {
     for (gsize i = 0; i < view->n_groups; i++)
-        if (!leave_group(view->groups[i], node, title, error))
+        if (!leave_group(view->groups[i], node, successor, title, error))
             return FALSE;
     return TRUE;
 }
@@ -136,13 +154,14 @@ gboolean cli_node_is_remembered(const char *name)
 }
 
 /* One of its daemons may learn only afterwards that the host has left, and then remembers it. And the controller never
- * reads the request when crm_node has hung up before: so that one takes its time, and is asked again. */
-static gboolean forget_node(const char *node, const char *title, GError **error)
+ * reads the request when crm_node has hung up before: so that one takes its time, and is asked again.
+ * @configured: the CIB has the host, which the controller does not list if it has never joined. */
+static gboolean forget_node(const char *node, gboolean configured, const char *title, GError **error)
 {
     const char *const remove[] = {"nice", "-n", "19", "crm_node", "--force", "--remove", node, NULL};
     for (guint i = 0; i < TIMES; i++) {
         g_autoptr(IoRun) known = list_nodes();
-        if (!known->error && !is_listed(known->out, node)) {
+        if ((i > 0 || !configured) && !known->error && !is_listed(known->out, node)) {
             printf("removed %s from Pacemaker\n", node);
             return TRUE;
         }
@@ -167,8 +186,83 @@ gboolean cli_node_forget(const Hactl__View *view, const char *name, const char *
 {
     g_autoptr(CliBusy) busy = cli_busy_new(title, 0);
     cli_busy_with(busy, "Pacemaker to apply the change");
-    return leave_groups(view, name, title, error) && remove_devices(view, name, title, error) &&
-           forget_node(name, title, error);
+    return leave_groups(view, name, NULL, title, error) && remove_devices(view, name, title, error) &&
+           forget_node(name, cli_view_node(view, name) != NULL, title, error);
+}
+
+/* What exists already stays: the host may just have joined. */
+static gboolean configure(const char *const *argv, const char *name, const char *title, GError **error)
+{
+    g_autoptr(IoRun) run = io_run(argv, NULL, TOOL_MS);
+    if (!run->error || (run->outcome == IO_TOOL_EXITED && run->exit_code == EXIT_EXISTS))
+        return TRUE;
+    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
+        "%s: %s was added to corosync, but cannot be configured in Pacemaker: %s; run this command again", title, name,
+        run->error);
+    return FALSE;
+}
+
+/* The state comes first, so that the scheduler never sees the node without it. */
+gboolean cli_node_introduce(const char *name, guint32 id, const char *title, GError **error)
+{
+    g_autofree char *node = g_markup_printf_escaped("<node id='%u' uname='%s'/>", id, name);
+    g_autofree char *state = g_markup_printf_escaped(
+        "<node_state id='%u' uname='%s' in_ccm='false' crmd='offline' join='down' expected='down'/>", id, name);
+    const char *const add_state[] = {"cibadmin", "--create", "--scope", "status", "--xml-text", state, NULL};
+    const char *const add_node[] = {"cibadmin", "--create", "--scope", "nodes", "--xml-text", node, NULL};
+    return configure(add_state, name, title, error) && configure(add_node, name, title, error);
+}
+
+/* A group may name only hosts that the leader knows. */
+static gboolean await_node(const char *name, const char *title, GError **error)
+{
+    for (guint i = 0; i < TIMES; i++) {
+        cli_interrupt_pause(cli_interrupt_now_ms() + AGAIN_MS);
+        g_autoptr(WireResult) result = cli_client_view(title, NULL);
+        if (result && cli_view_node(result->view, name))
+            return TRUE;
+    }
+    g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
+        "%s: %s was added to corosync, but 'hactl node list' does not show it yet; run this command again", title,
+        name);
+    return FALSE;
+}
+
+static gboolean inherit(
+    const Hactl__View *view, const char *old, const char *name, guint32 id, const char *title, GError **error)
+{
+    const Hactl__ViewNode *before = cli_view_node(view, old), *known = cli_view_node(view, name);
+    const char *site = before && !(known && known->site) ? before->site : NULL;
+    const char *const set_site[] = {
+        "crm_attribute", "--type", "nodes", "--node", name, "--name", HA_SITE_ATTRIBUTE, "--update", site, NULL};
+    if ((!known && !cli_node_introduce(name, id, title, error)) || (site && !configure(set_site, name, title, error)))
+        return FALSE;
+    if (site)
+        printf("%s is in site %s\n", name, site);
+    return await_node(name, title, error) && leave_groups(view, old, name, title, error);
+}
+
+/* The old host goes last, so that a second attempt still finds what is to be inherited. Only a node ID that is used
+ * again has to be freed first. */
+gboolean cli_node_succeed(
+    const Hactl__View *view, const char *old, const char *name, guint32 id, const char *title, GError **error)
+{
+    const Hactl__ViewNode *before = cli_view_node(view, old);
+    g_autoptr(CliBusy) busy = cli_busy_new(title, 0);
+    cli_busy_with(busy, "Pacemaker to apply the change");
+    if (!remove_devices(view, old, title, error))
+        return FALSE;
+    if (before && before->node_id == id)
+        return forget_node(old, TRUE, title, error) && inherit(view, old, name, id, title, error);
+    return inherit(view, old, name, id, title, error) && forget_node(old, before != NULL, title, error);
+}
+
+gboolean cli_node_is_in_groups(const Hactl__View *view, const char *name)
+{
+    for (gsize i = 0; i < view->n_groups; i++)
+        if (in_group(view->groups[i], name))
+            return TRUE;
+    return FALSE;
 }
 
 void cli_node_end_disk(const char *before, const char *after)
@@ -187,7 +281,7 @@ void cli_node_end_disk(const char *before, const char *after)
 
 /* ---- what is said ---- */
 
-void cli_node_say_removal(const Hactl__View *view, const char *name)
+void cli_node_say_removal(const Hactl__View *view, const char *name, const char *successor)
 {
     const Hactl__ViewNode *node = cli_view_node(view, name);
     if (node && node->heard)
@@ -197,7 +291,10 @@ void cli_node_say_removal(const Hactl__View *view, const char *name)
             printf("fence device %s would be removed\n", view->fences[i]->name + strlen(HA_FENCE_PREFIX));
     for (gsize i = 0; i < view->n_groups; i++)
         if (in_group(view->groups[i], name))
-            printf("group %s: %s would be removed from its rules\n", view->groups[i]->name, name);
+            printf("group %s: %s would be %s its rules\n", view->groups[i]->name, name,
+                successor ? "replaced in" : "removed from");
+    if (successor && node && node->site)
+        printf("%s would be in site %s\n", successor, node->site);
     printf("%s would be removed from Pacemaker\n", name);
 }
 
@@ -210,16 +307,11 @@ void cli_node_say_off(const Hactl__View *view, const char *but, const char *host
             off, host);
 }
 
-void cli_node_say_pending(const Hactl__View *view, const char *conf, const char *node)
+void cli_node_say_pending(SuVotes votes, const char *node)
 {
-    g_autoptr(SuMembers) members = su_members_of_conf(conf);
-    g_autofree char *device = su_layout_device(conf);
-    guint heard = 0;
-    for (gsize i = 0; i < view->n_nodes; i++)
-        heard += view->nodes[i]->heard;
-    if (!device && heard == members->nodes->len / 2 + 1)
+    if (votes.present == votes.needed)
         printf("\nJoin soon: until %s has joined, it counts as offline, and the cluster loses quorum if another host "
-               "fails\n",
+               "fails (hosts with watchdog fencing then reset themselves)\n",
             node);
 }
 

@@ -4,6 +4,7 @@
 #ifndef CLI_NODE_END_H
 #define CLI_NODE_END_H
 
+#include "agent/setup/su_layout.h"
 #include "proto/hactl.pb-c.h"
 
 #include <glib.h>
@@ -14,6 +15,21 @@
  */
 gboolean cli_node_forget(const Hactl__View *view, const char *name, const char *title, GError **error);
 
+/**
+ * cli_node_introduce - enter a new host in Pacemaker as offline. Otherwise Pacemaker finds it in corosync's list at its
+ * next election, and recovers no VM until it has fenced a host that it has never seen.
+ * Only for a host that the CIB does not have, which therefore runs none of the cluster's VMs.
+ */
+gboolean cli_node_introduce(const char *name, guint32 id, const char *title, GError **error);
+
+/** cli_node_succeed - cli_node_forget @old, but hand its site and its place in groups to the host @name, whose node ID
+ * is @id. */
+gboolean cli_node_succeed(
+    const Hactl__View *view, const char *old, const char *name, guint32 id, const char *title, GError **error);
+
+/** cli_node_is_in_groups - does a group's rule name it? */
+gboolean cli_node_is_in_groups(const Hactl__View *view, const char *name);
+
 /** cli_node_is_remembered - does Pacemaker still list it? It may when corosync and the configuration no longer do. */
 gboolean cli_node_is_remembered(const char *name);
 
@@ -21,15 +37,15 @@ gboolean cli_node_is_remembered(const char *name);
  * makes needless, is set again. */
 void cli_node_end_disk(const char *before, const char *after);
 
-/** cli_node_say_removal - what cli_node_forget would do. */
-void cli_node_say_removal(const Hactl__View *view, const char *name);
+/** cli_node_say_removal - what cli_node_forget would do, or with a @successor cli_node_succeed. */
+void cli_node_say_removal(const Hactl__View *view, const char *name, const char *successor);
 
 /** cli_node_say_off - name the hosts that did not get the new file. @but: nullable; one that does not need it. @host:
  * this one. */
 void cli_node_say_off(const Hactl__View *view, const char *but, const char *host);
 
 /** cli_node_say_pending - what @node costs the cluster while it is in the list and not there. */
-void cli_node_say_pending(const Hactl__View *view, const char *conf, const char *node);
+void cli_node_say_pending(SuVotes votes, const char *node);
 
 /** cli_node_say_votes - what the new number of hosts asks for. @conf: as it is now. */
 void cli_node_say_votes(const char *conf);

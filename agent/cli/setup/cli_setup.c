@@ -16,6 +16,7 @@
 #include "agent/setup/su_members.h"
 
 #define POLL_MS 500
+#define CONNECT_MS 15000
 
 gboolean cli_setup_root(const char *verb, GError **error)
 {
@@ -84,24 +85,26 @@ gboolean cli_setup_files(const char *conf, GBytes *key, guint64 ipc_buffer_bytes
     return TRUE;
 }
 
-/* Says which hosts quorum is waiting for. */
-static char *hosts_missing(const Hactl__View *view)
+/* Says which hosts quorum is waiting for. @advise: and what to do about it. */
+static char *hosts_missing(const Hactl__View *view, gboolean advise)
 {
     g_autoptr(HaFinding) begin = cli_begin_of_view(view);
     const char *count = begin ? strchr(begin->text, ':') : NULL;
+    if (!advise)
+        return g_strdup("this host to connect to the other hosts");
     return count ? g_strdup_printf("quorum%s; %s", count, begin->remedy)
                  : g_strdup("quorum: more of the cluster's hosts must be online and have joined");
 }
 
 /* Returns: (transfer full) what is waited for; NULL when nothing is. */
-static char *missing(const char *verb)
+static char *missing(const char *verb, gboolean advise)
 {
     g_autoptr(GError) error = NULL;
     g_autoptr(WireResult) result = cli_client_view(verb, &error);
     if (!result)
         return g_strdup("hactld to respond on this host (see 'systemctl status hactld')");
     if (!result->view->quorate)
-        return hosts_missing(result->view);
+        return hosts_missing(result->view, advise);
     if (!result->view->pacemaker)
         return g_strdup("Pacemaker to start");
     return result->view->leader ? NULL : g_strdup("the hactl daemons to elect a leader");
@@ -110,9 +113,11 @@ static char *missing(const char *verb)
 gboolean cli_setup_wait(const char *verb, gint64 timeout_s, GError **error)
 {
     gint64 until_ms = cli_interrupt_now_ms() + timeout_s * 1000;
+    /* A host that joins a running cluster sees only itself at first, and nobody has to do anything about that. */
+    gint64 advise_ms = g_str_equal(verb, "join") ? cli_interrupt_now_ms() + MIN(CONNECT_MS, timeout_s * 500) : 0;
     g_autofree char *what = NULL;
     g_autoptr(CliBusy) busy = cli_busy_new(verb, timeout_s);
-    while ((what = missing(verb)) != NULL) {
+    while ((what = missing(verb, cli_interrupt_now_ms() >= advise_ms)) != NULL) {
         if (g_str_has_prefix(what, "quorum")) /* other hosts have to come: somebody has to do it */
             cli_busy_soon(busy);
         cli_busy_with(busy, what);

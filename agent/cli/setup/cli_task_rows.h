@@ -8,3 +8,4 @@
  * of different versions call each other, so a released task keeps its name, its input and its output.
  */
 ROW("version", cli_task_version)
+ROW("corosync-test", cli_task_corosync_test)

@@ -6,7 +6,10 @@
 #include "agent/cli/setup/cli_pki.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/setup/cli_takeover.h"
+#include "agent/cli/setup/cli_token.h"
 #include "agent/core/model/ha_recommended.h"
+#include "agent/setup/su_corosync.h"
+#include "agent/setup/su_layout.h"
 
 #include <stdio.h>
 
@@ -108,6 +111,17 @@ static char *conf_of(const SuCluster *cluster)
                                                                                : g_steal_pointer(&wanted);
 }
 
+static gboolean check_token(const CliRun *run, const SuCluster *cluster, const char *conf, GError **error)
+{
+    if (!run->options.token || su_layout_token(conf) == cluster->token_ms)
+        return TRUE;
+    g_set_error(error, SU_ERROR, SU_ERROR_TAKEN,
+        "this cluster already exists, with another token timeout; to change it, run 'hactl init --token %ums' without a "
+        "list of hosts once the cluster has quorum",
+        cluster->token_ms);
+    return FALSE;
+}
+
 static gboolean make(const CliRun *run, GError **error)
 {
     const char *name = run->options.name ? run->options.name : NAME_DEFAULT;
@@ -124,8 +138,9 @@ static gboolean make(const CliRun *run, GError **error)
     }
     g_autofree char *conf = conf_of(cluster);
     SuTakeover takeover;
-    if (!cli_setup_check_taken(conf, FALSE, error) || !cli_takeover_judge(conf, &takeover, error) ||
-        !check_network(cluster, own, error))
+    if (!cli_setup_check_taken(conf, FALSE, error) || !check_token(run, cluster, conf, error) ||
+        !cli_takeover_judge(conf, &takeover, error) || !check_network(cluster, own, error) ||
+        !su_corosync_test(conf, TRUE, error))
         return FALSE;
     if (run->options.dry_run) {
         printf("\n%s would contain:\n\n%s", SU_CONF_PATH, conf);
@@ -152,15 +167,21 @@ static gboolean make(const CliRun *run, GError **error)
 
 static gboolean tune(const CliRun *run, GError **error)
 {
+    guint token_ms = 0;
+    if (run->options.token && !su_cluster_parse_token(run->options.token, &token_ms, error))
+        return FALSE;
+    if (run->options.dry_run && token_ms)
+        return cli_token_set(token_ms, TRUE, error);
     if (run->options.dry_run) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "init: --dry-run applies only to creating a cluster; run 'hactl check' to see which settings the existing "
-            "cluster lacks");
+            "init: --dry-run applies only to creating a cluster and to --token; run 'hactl check' to see which settings "
+            "the existing cluster lacks");
         return FALSE;
     }
     cli_interrupt_catch();
     gint64 timeout_s = run->options.timeout_s > 0 ? run->options.timeout_s : WAIT_DEFAULT_S;
-    return cli_setup_wait("init", timeout_s, error) && cli_setup_tune("init", error);
+    return cli_setup_wait("init", timeout_s, error) && (!token_ms || cli_token_set(token_ms, FALSE, error)) &&
+           cli_setup_tune("init", error);
 }
 
 static CliExit cmd_init(CliRun *run, GError **error)
@@ -184,7 +205,8 @@ const CliVerb cmd_verb_init = {
              "A host that already belongs to a cluster is left alone, except for the empty one-host cluster that "
              "the distribution's packages start.\n"
              "Without arguments, it sets those of the recommended Pacemaker properties that are not set yet. Use "
-             "that to adopt an existing Pacemaker cluster.",
+             "that to adopt an existing Pacemaker cluster. With --token it also changes the token timeout on all of "
+             "that cluster's hosts, while VMs keep running.",
     .options =
         (const CliOption[]){
             {"name", CLI_VALUE_TEXT, CLI_AT(name), "NAME", "The name of the cluster (default: hactl)"},
@@ -197,6 +219,7 @@ const CliVerb cmd_verb_init = {
         },
     .examples = "hactl init --name prod node1=10.0.0.1 node2=10.0.0.2 node3=10.0.0.3\n"
                 "hactl init node1=10.0.0.1,10.1.0.1 node2=10.0.0.2,10.1.0.2   # two links\n"
-                "hactl init        # adopt an existing cluster\n",
+                "hactl init        # adopt an existing cluster\n"
+                "hactl init --token 3s   # tolerate longer network interruptions\n",
     .run = cmd_init,
 };

@@ -3,6 +3,8 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/setup/cli_setup.h"
+#include "agent/cli/setup/cli_task.h"
+#include "agent/setup/su_corosync.h"
 #include "agent/setup/su_layout.h"
 #include "agent/setup/su_members.h"
 #include "agent/setup/su_service.h"
@@ -55,11 +57,16 @@ static gboolean take(const char *conf, GError **error)
     g_autofree char *has = su_layout_digest(old), *wanted = su_layout_digest(conf);
     if (strcmp(has, wanted) == 0)
         return TRUE;
-    if (!check(old, conf, error) || !end_disk(old, conf, error) ||
+    if (!check(old, conf, error) || !su_corosync_test(conf, FALSE, error) || !end_disk(old, conf, error) ||
         !su_host_write(SU_CONF_PATH, conf, strlen(conf), 0644, error))
         return FALSE;
     printf("corosync.conf: version %" G_GUINT64_FORMAT " applied\n", su_layout_version(conf));
     return TRUE;
+}
+
+gboolean cli_task_corosync_test(const char *input, GString *output G_GNUC_UNUSED, GError **error)
+{
+    return su_corosync_test(input, FALSE, error);
 }
 
 static CliExit cmd_layout(CliRun *run G_GNUC_UNUSED, GError **error)

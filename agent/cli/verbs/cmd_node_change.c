@@ -2,88 +2,24 @@
 /* node add, remove, address: corosync.conf on every host, and what else depends on who is a host. */
 #include "agent/cli/verbs/cmd.h"
 
-#include "agent/cli/cli_client.h"
-#include "agent/cli/verbs/cli_definition.h"
 #include "agent/cli/cli_layout.h"
+#include "agent/cli/setup/cli_change.h"
 #include "agent/cli/setup/cli_node_end.h"
 #include "agent/cli/setup/cli_node_guard.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/cli_view.h"
 #include "agent/setup/su_layout.h"
-#include "agent/setup/su_members.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* ---- what all three begin with ---- */
-
-static char *read_conf(GError **error)
-{
-    char *conf = su_host_read(SU_CONF_PATH, error);
-    if (!conf && !*error)
-        g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-            SU_CONF_PATH
-            " does not exist; run this command on a cluster member, or create a cluster with 'hactl init'");
-    return conf;
-}
-
-/* Returns: (transfer full); NULL with the reason why no host can be changed from here now. */
-static WireResult *look(const char *title, GError **error)
-{
-    g_autoptr(WireResult) result = cli_client_view(title, error);
-    if (!result)
-        return NULL;
-    g_autofree char *unable = cli_layout_unable(result->view);
-    if (!result->view->quorate)
-        g_set_error(error, CLI_ERROR, CLI_EXIT_NOT_QUORATE,
-            "%s: this part of the cluster is not quorate; bring the other hosts back first", title);
-    else if (unable)
-        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s", title, unable);
-    else
-        return g_steal_pointer(&result);
-    return NULL;
-}
-
-static gboolean show_change(const char *old, const char *new, GError **error)
-{
-    g_autoptr(GBytes) before = g_bytes_new(old, strlen(old)), after = g_bytes_new(new, strlen(new));
-    g_autofree char *diff = cli_definition_diff(
-        before, SU_CONF_PATH " (current)", after, SU_CONF_PATH " (proposed, for every host)", error);
-    if (diff)
-        fputs(diff, stdout);
-    return diff != NULL;
-}
-
 /* ---- add ---- */
 
-/* Half of an earlier attempt: the same file once more. Returns: FALSE when it is another host, or not there. */
-static gboolean is_written(const char *conf, const SuNode *node)
+static gboolean check_new(const CliChange *change, const SuNode *node, GError **error)
 {
-    g_autoptr(SuMembers) members = su_members_of_conf(conf);
-    const SuMember *there = su_members_find(members, node->name);
-    g_ptr_array_add(node->addresses, NULL);
-    g_autofree char *addresses = g_strjoinv(",", (char **)node->addresses->pdata);
-    g_ptr_array_remove_index(node->addresses, node->addresses->len - 1);
-    return there && strcmp(there->addresses, addresses) == 0;
-}
-
-/* A host that comes back with its old list would not hear the new one; corosync refuses it only by config_version. */
-static gboolean check_absent(const Hactl__View *view, const char *conf, const char *title, GError **error)
-{
-    g_autofree char *off = cli_layout_off(view, NULL);
-    if (!off || su_layout_version(conf) > 0)
-        return TRUE;
-    g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-        "%s: cannot update the corosync configuration on offline hosts (%s); power them on, or remove them with 'hactl "
-        "node remove NODE'",
-        title, off);
-    return FALSE;
-}
-
-static gboolean check_new(const Hactl__View *view, const char *conf, const SuNode *node, GError **error)
-{
-    const Hactl__ViewNode *known = cli_view_node(view, node->name);
-    if (!su_cluster_conf_has_node(conf, node->name) || (is_written(conf, node) && !(known && known->heard)))
+    const Hactl__ViewNode *known = cli_view_node(change->view, node->name);
+    if (!su_cluster_conf_has_node(change->conf, node->name) ||
+        (cli_change_is_written(change, node) && !(known && known->heard)))
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
         "node add %s: the host is already in the cluster (see 'hactl node list'); to change its address, run 'hactl "
@@ -92,30 +28,46 @@ static gboolean check_new(const Hactl__View *view, const char *conf, const SuNod
     return FALSE;
 }
 
+/* corosync expects the new host's vote from the moment that it loads the list. */
+static gboolean check_votes(const CliChange *change, const char *wanted, const SuNode *node, GError **error)
+{
+    g_auto(GStrv) absent = cli_change_absent(change, node->name);
+    g_autofree char *addresses = su_node_addresses(node);
+    g_autofree char *remedy = g_strdup_printf("bring the missing hosts into the cluster first or, if the new host is "
+                                              "to take the place of one, run 'hactl node "
+                                              "replace %s %s=%s'",
+        g_strv_length(absent) == 1 ? absent[0] : "OLD", node->name, addresses);
+    return cli_change_check_votes(change, wanted, node->name, remedy, error);
+}
+
 static gboolean add(const CliRun *run, const char *title, const SuNode *node, GError **error)
 {
-    g_autofree char *conf = read_conf(error), *host = su_host_name();
-    g_autoptr(WireResult) result = conf ? look(title, error) : NULL;
-    if (!result || !check_new(result->view, conf, node, error) || !check_absent(result->view, conf, title, error))
+    g_autoptr(CliChange) change = cli_change_new(title, error);
+    if (!change || !check_new(change, node, error) || !cli_change_check_absent(change, NULL, error))
         return FALSE;
-    const Hactl__ViewNode *known = cli_view_node(result->view, node->name); /* of the same name: it keeps its number */
-    g_autofree char *wanted =
-        is_written(conf, node) ? g_strdup(conf) : su_layout_add(conf, node, known ? known->node_id : 0, error);
-    if (!wanted)
+    const char *conf = change->conf, *host = change->host;
+    const Hactl__ViewNode *known = cli_view_node(change->view, node->name); /* of the same name: it keeps its number */
+    g_autofree char *wanted = cli_change_is_written(change, node)
+                                  ? g_strdup(conf)
+                                  : su_layout_add(conf, node, known ? known->node_id : 0, error);
+    if (!wanted || !check_votes(change, wanted, node, error))
         return FALSE;
     if (run->options.dry_run)
-        return show_change(conf, wanted, error);
+        return cli_change_show(change, wanted, NULL, error);
     if (!cli_layout_spread(title, wanted, NULL, error))
         return FALSE;
     cli_node_end_disk(conf, wanted);
-    cli_node_say_off(result->view, NULL, host);
+    if (!known && change->view->pacemaker &&
+        !cli_node_introduce(node->name, su_layout_id(wanted, node->name), title, error))
+        return FALSE;
+    cli_node_say_off(change->view, node->name, host);
     printf("\nNext, install hactl on %s and run one of these commands there:\n"
            "    hactl join %s              # fetches the invitation over ssh\n"
            "    ssh root@%s hactl invite | hactl join -\n"
            "Then, on any host, add its fence device:\n"
            "    hactl fence add ...           # see 'hactl help fence add'\n",
         node->name, host, host);
-    cli_node_say_pending(result->view, wanted, node->name);
+    cli_node_say_pending(cli_change_votes(change, wanted, NULL), node->name);
     cli_node_say_votes(wanted);
     return TRUE;
 }
@@ -138,29 +90,37 @@ static gboolean remove_from_corosync(
     return (strcmp(conf, wanted) == 0 && !runs) || cli_layout_spread(title, wanted, runs ? node->node : NULL, error);
 }
 
+static gboolean check_removal(
+    const CliRun *run, const CliChange *change, const char *wanted, const char *name, GError **error)
+{
+    static const char remedy[] = "bring more hosts online first, or add --force to accept that";
+    return cli_change_check_fenced(change, name, error) &&
+           (run->options.force || cli_change_check_votes(change, wanted, name, remedy, error));
+}
+
 static gboolean remove_node(const CliRun *run, const char *title, const char *name, GError **error)
 {
-    g_autofree char *conf = read_conf(error), *host = su_host_name();
-    g_autoptr(WireResult) result = conf ? look(title, error) : NULL;
-    if (!result)
+    g_autoptr(CliChange) change = cli_change_new(title, error);
+    if (!change)
         return FALSE;
+    const char *conf = change->conf, *host = change->host;
     g_autofree char *device = su_layout_device(conf);
-    const Hactl__ViewNode *node = cli_view_node(result->view, name);
+    const Hactl__ViewNode *node = cli_view_node(change->view, name);
     gboolean listed = su_cluster_conf_has_node(conf, name);
-    if (node && !cli_node_remove_check(result->view, node, device != NULL, error)) {
+    if (node && !cli_node_remove_check(change->view, node, device != NULL, error)) {
         g_prefix_error(error, "%s: ", title);
         return FALSE;
     }
     gboolean half = !listed && (node || cli_node_is_remembered(name)); /* an earlier attempt did not get to its end */
     g_autofree char *wanted = half ? g_strdup(conf) : su_layout_remove(conf, name, error);
-    if (!wanted)
+    if (!wanted || !check_removal(run, change, wanted, name, error))
         return FALSE;
     if (run->options.dry_run) {
-        cli_node_say_removal(result->view, name);
-        return show_change(conf, wanted, error);
+        cli_node_say_removal(change->view, name, NULL);
+        return cli_change_show(change, wanted, name, error);
     }
     gboolean ran = node && node->heard;
-    if (!remove_from_corosync(title, conf, wanted, node, error) || !cli_node_forget(result->view, name, title, error))
+    if (!remove_from_corosync(title, conf, wanted, node, error) || !cli_node_forget(change->view, name, title, error))
         return FALSE;
     cli_node_end_disk(conf, wanted);
     printf("%s was removed from the cluster\n", name);
@@ -169,7 +129,7 @@ static gboolean remove_node(const CliRun *run, const char *title, const char *na
                "corosync' and 'mv %s /root/' on it\n",
             listed ? "the host was off: if it is powered on again," : "if the host was off and is powered on again,",
             SU_CONF_PATH);
-    cli_node_say_off(result->view, name, host);
+    cli_node_say_off(change->view, name, host);
     cli_node_say_votes(wanted);
     return TRUE;
 }
@@ -185,35 +145,25 @@ static CliExit cmd_node_remove(CliRun *run, GError **error)
 
 /* ---- address ---- */
 
-/* @ret_between: (transfer full), NULL when the host is out of the list already. */
-static char *readdress(
-    const char *conf, const SuNode *node, const Hactl__ViewNode *known, char **ret_between, GError **error)
-{
-    if (is_written(conf, node))
-        return g_strdup(conf);
-    if (!su_cluster_conf_has_node(conf, node->name)) /* an earlier attempt has taken it out */
-        return su_layout_add(conf, node, known->node_id, error);
-    return su_layout_move(conf, node, ret_between, error);
-}
-
 static gboolean move(const CliRun *run, const char *title, const SuNode *node, GError **error)
 {
-    g_autofree char *conf = read_conf(error), *host = su_host_name(), *between = NULL;
-    g_autoptr(WireResult) result = conf ? look(title, error) : NULL;
-    const Hactl__ViewNode *known = result ? cli_view_check_node(result->view, node->name, error) : NULL;
-    if (!known || !cli_node_address_check(result->view, known, error)) {
+    g_autoptr(CliChange) change = cli_change_new(title, error);
+    if (!change)
+        return FALSE;
+    const Hactl__ViewNode *known = cli_view_check_node(change->view, node->name, error);
+    if (!known || !cli_node_address_check(change->view, known, error)) {
         g_prefix_error(error, "%s: ", title);
         return FALSE;
     }
-    g_autofree char *wanted = readdress(conf, node, known, &between, error);
-    if (!wanted)
+    g_autofree char *between = NULL, *wanted = cli_change_replaced(change, node->name, node, &between, error);
+    if (!wanted || !cli_change_check_votes(change, wanted, node->name, NULL, error))
         return FALSE;
     if (run->options.dry_run)
-        return show_change(conf, wanted, error);
-    if ((between && !cli_layout_spread(title, between, NULL, error)) || !cli_layout_spread(title, wanted, NULL, error))
+        return cli_change_show(change, wanted, NULL, error);
+    if (!cli_change_spread(change, between, wanted, error))
         return FALSE;
     printf("\nNext, configure %s with its new address (%s), and run this command there:\n    hactl join %s\n",
-        node->name, (char *)node->addresses->pdata[0], host);
+        node->name, (char *)node->addresses->pdata[0], change->host);
     return TRUE;
 }
 
@@ -239,7 +189,9 @@ const CliVerb cmd_verb_node_add = {
     .args_max = 1,
     .summary = "Add a host to the cluster's configuration, so that it can join",
     .about = "Adds the host to corosync.conf on every host, with one address for each link, and prints the command "
-             "to run on the new host. If the command fails halfway, run it again to finish.",
+             "to run on the new host. It refuses if the hosts that are online would have no quorum among the larger "
+             "number: use 'hactl node replace' for a host that has failed. If the command fails halfway, run it again "
+             "to finish.",
     .options =
         (const CliOption[]){
             CLI_DRY_RUN("Show what would change, and change nothing"),
@@ -262,6 +214,7 @@ const CliVerb cmd_verb_node_remove = {
     .options =
         (const CliOption[]){
             CLI_DRY_RUN("Show what would change, and change nothing"),
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Remove an offline host even if the cluster loses quorum"},
             {0},
         },
     .examples = "hactl drain node3 && hactl node remove node3\nhactl node remove node3 --dry-run\n",

@@ -423,9 +423,10 @@ static const HaProblem corosync[] = {
     {"corosync-path", CHECK, 0, "large packets are dropped",
         "Packets as large as the interface's MTU do not reach another host, so corosync can stall and migrations hang. "
         "Raise the MTU on the switch, or lower it on the hosts."},
-    {"corosync-link-down", CHECK, 0, "a link is down",
-        "One of corosync's links to another host is down. If the last one fails, a host is fenced. Repair the network, "
-        "and check it with 'corosync-cfgtool -s'."},
+    {"corosync-link-down", STATUS | CHECK, 5, "a link is down",
+        "One of corosync's links between hosts is down, or keeps going down. If the last one fails, a host is fenced. "
+        "Repair the network, and check it with 'corosync-cfgtool -s'. The problem disappears once the link has been up "
+        "for 30 s."},
     {"corosync-one-link", CHECK, 0, "corosync has no redundant link",
         "If corosync's only network fails, no VM is recovered, or one of two hosts is fenced. Add ring1_addr, through "
         "another switch, to each host in corosync.conf."},
@@ -460,8 +461,8 @@ static const HaProblem corosync[] = {
         "Only the knet transport has encryption and redundant links. Set transport: knet in corosync.conf while the "
         "cluster is stopped on all hosts."},
     {"corosync-token", CHECK, 0, "the token timeout is unsuitable",
-        "A long token timeout delays every failover, and one below 1000 ms gets busy hosts fenced. Set token in "
-        "corosync.conf on every host."},
+        "A long token timeout delays every failover, and one below 1000 ms gets busy hosts fenced. Change it on "
+        "all hosts with 'hactl init --token TIME'."},
     {"corosync-consensus", CHECK, 0, "the consensus timeout is too long",
         "consensus is more than twice the token timeout, which delays every failover. Remove it from corosync.conf: "
         "the default is 1.2 times the token."},

@@ -5,6 +5,8 @@
 #include "agent/io/host/io_host_uuid.h"
 #include "agent/io/host/io_facts_certificates.h"
 #include "agent/io/host/io_layout.h"
+#include "agent/core/model/ha_links.h"
+#include "agent/io/corosync/io_links.h"
 #include "agent/io/corosync/io_votes.h"
 #include "agent/io/storage/io_look_fence.h"
 #include "agent/io/host/io_disk_gone.h"
@@ -43,6 +45,7 @@ static const IoFactsLook looks[] = {
     {"nfs-mount", 30, io_nfs_look},
     {"fence-login", 60, io_look_fence},
     {"corosync-conf", 2, io_layout_look},
+    {"corosync-links", HA_LINKS_EVERY_S, io_links_look},
     {"votes", 5, io_votes_look},
 };
 

@@ -392,6 +392,19 @@ static void a_sound_cluster_has_no_findings(void **state)
     assert_int_equal(findings->len, 0);
 }
 
+/* This host's own interface is dead: from here, the links to both other hosts look broken. */
+static void a_dead_link_is_reported_once(void **state)
+{
+    g_autoptr(ChkFacts) facts = sound();
+    chk_probe_put(facts->links, "node2, link 1", CHK_BAD, NULL);
+    chk_probe_put(facts->links, "node3, link 1", CHK_BAD, NULL);
+    ha_finding_add(facts->concerns, "corosync-link-down", HA_FINDING_WARNING, "node1", ha_remedy("repair it"), "down");
+    g_autoptr(GPtrArray) findings = chk_examine(facts, CHK_ALL);
+    assert_int_equal(findings->len, 1);
+    assert_string_equal(find(findings, "corosync-link-down")->subject, "node1");
+    assert_int_equal(find(findings, "corosync-link-down")->severity, HA_FINDING_ERROR);
+}
+
 static void each_fault_is_found(void **state)
 {
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -468,6 +481,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_sound_cluster_has_no_findings),
+        cmocka_unit_test(a_dead_link_is_reported_once),
         cmocka_unit_test(each_fault_is_found),
         cmocka_unit_test(most_faults_are_found_alone),
         cmocka_unit_test(every_check_is_tried),

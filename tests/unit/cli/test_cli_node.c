@@ -13,6 +13,7 @@
 #include "agent/cli/cli_layout.h"
 #include "agent/cli/setup/cli_node_guard.h"
 #include "agent/cli/setup/cli_pki.h"
+#include "agent/core/model/ha_beat.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_layout.h"
 #include "agent/core/model/ha_types.h"
@@ -155,6 +156,54 @@ static void a_host_that_runs_keeps_its_address(void **state)
     assert_true(cli_node_address_check(&f.view, &f.nodes[2], NULL));
 }
 
+static void not_replaced(Fixture *f, guint node, const char *says)
+{
+    g_autoptr(GError) error = NULL;
+    assert_false(cli_node_replace_check(&f->view, &f->nodes[node], &error));
+    if (!strstr(error->message, says))
+        fail_msg("'%s' does not say '%s'", error->message, says);
+}
+
+static void only_a_host_that_is_off_is_replaced(void **state)
+{
+    Fixture f;
+    begin(&f);
+    not_replaced(&f, 0, "local host");
+    not_replaced(&f, 2, "hactl drain node3");
+    f.nodes[2].heard = f.nodes[2].agent = FALSE; /* Pacemaker has not noticed yet */
+    not_replaced(&f, 2, "has not been fenced");
+    refused(&f, "has not been fenced");
+    f.nodes[2].state = HA_NODE_UNCLEAN;
+    not_replaced(&f, 2, "hactl fence confirm node3");
+    f.nodes[2].state = HA_NODE_OFFLINE;
+    assert_true(cli_node_replace_check(&f.view, &f.nodes[2], NULL));
+    f.nodes[2].beat = HA_BEAT_ISOLATED; /* as in a cluster without fencing */
+    f.nodes[2].beat_place = (char *)"/srv/vms";
+    not_replaced(&f, 2, "heartbeats");
+}
+
+static void a_host_that_pacemaker_has_never_seen_is_not_forgotten(void **state)
+{
+    static const char status[] = "<pacemaker-result><nodes><node name='node2' online='false' unclean='false'/>"
+                                 "<node name='node3' online='false' unclean='true'/></nodes></pacemaker-result>";
+    g_autoptr(GError) unseen = NULL, silent = NULL;
+    assert_true(cli_node_fenced_check(status, "node2", NULL));
+    assert_true(cli_node_fenced_check(status, "node4", NULL));
+    assert_false(cli_node_fenced_check(status, "node3", &unseen));
+    assert_non_null(strstr(unseen->message, "'stonith_admin --confirm node3'"));
+    assert_false(cli_node_fenced_check("", "node2", &silent));
+    assert_non_null(strstr(silent->message, "cannot tell"));
+}
+
+static void a_change_that_costs_the_quorum_is_refused(void **state)
+{
+    g_autoptr(GError) error = NULL;
+    assert_true(cli_node_votes_check((SuVotes){.present = 3, .needed = 3, .expected = 4}, "", "wait", NULL));
+    assert_false(cli_node_votes_check((SuVotes){.present = 2, .needed = 3, .expected = 4}, "node3", "wait", &error));
+    assert_true(g_error_matches(error, CLI_ERROR, CLI_EXIT_REFUSED));
+    assert_non_null(strstr(error->message, "2 of 4 votes and need 3 (offline or not joined yet: node3)"));
+}
+
 /* Before there is a cluster, and until it has had a quorum, one thing is to be done. */
 static void a_newcomer_is_told_the_next_step(void **state)
 {
@@ -202,6 +251,9 @@ int main(void)
         cmocka_unit_test(a_host_leaves_when_nothing_is_lost),
         cmocka_unit_test(a_group_keeps_a_place),
         cmocka_unit_test(a_host_that_runs_keeps_its_address),
+        cmocka_unit_test(only_a_host_that_is_off_is_replaced),
+        cmocka_unit_test(a_host_that_pacemaker_has_never_seen_is_not_forgotten),
+        cmocka_unit_test(a_change_that_costs_the_quorum_is_refused),
         cmocka_unit_test(a_newcomer_is_told_the_next_step),
         cmocka_unit_test(a_wait_says_for_what_and_how_long),
         cmocka_unit_test(a_slow_test_migration_is_not_blamed_on_certificates),
