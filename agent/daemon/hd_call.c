@@ -5,6 +5,7 @@
 #include "agent/daemon/hd_pending.h"
 #include "agent/daemon/hd_pools.h"
 
+#include "agent/core/model/ha_site.h"
 #include "agent/core/entry/ha_explain.h"
 #include "agent/core/entry/ha_explain_move.h"
 #include "agent/core/model/ha_policy.h"
@@ -283,8 +284,15 @@ static void call_capacity(HdDaemon *daemon, IoControlClient *client, WireCall *c
         hd_answer_now(client, HA_ANSWER_UNKNOWN, "no such host; run 'hactl node list' to see the hosts");
         return;
     }
+    g_autoptr(GPtrArray) hosts = call->site ? ha_site_nodes(view->config, call->site) : NULL;
+    if (hosts && !hosts->len) {
+        hd_answer_now(client, HA_ANSWER_UNKNOWN, "no such site; run 'hactl node list' to see the hosts and their sites");
+        return;
+    }
     guint lose = call->lose ? call->lose : MAX(ha_spare_hosts(view->config), 1);
-    g_autoptr(HaCapacity) capacity = call->node ? ha_capacity_check_node(view, call->node) : ha_capacity_check(view, lose);
+    g_autoptr(HaCapacity) capacity = call->site   ? ha_capacity_check_site(view, call->site)
+                                     : call->node ? ha_capacity_check_node(view, call->node)
+                                                  : ha_capacity_check(view, lose);
     hd_send_last(client, wire_capacity_build(capacity, ha_core_view(daemon->core)->config));
 }
 

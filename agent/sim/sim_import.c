@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_field.h"
+#include "agent/core/model/ha_site.h"
 #include "agent/sim/sim_rules.h"
 
 /* ---- members that may be missing, null, or of another kind ---- */
@@ -60,6 +61,7 @@ static void take_node(Sim *sim, guint index, JsonObject *from)
     g_free(node->name);
     node->name = g_strdup(text(from, "name"));
     node->away = g_strcmp0(text(from, "state"), ha_node_state_word(HA_NODE_ONLINE)) != 0;
+    node->site = ha_site_read(text(from, "site"));
     node->standby = truth(from, "standby");
     node->mem_mib = (guint64)MAX(number(from, "mem_capacity_mib", 0), 0);
     node->cores = (guint)CLAMP(number(from, "cores", 8), 1, 4096);
@@ -185,6 +187,9 @@ static Sim *take_cluster(JsonObject *root, guint64 seed, guint *ret_leader, GErr
     sim->dc = dc ? sim_find_node(sim, dc) : SIM_NOBODY;
     sim->migration_limit = (guint32)CLAMP(number(root, "moves_per_node_max", 0), 0, 1000);
     sim->moves_per_cluster = (guint32)CLAMP(number(root, "moves_per_cluster_max", 0), 0, 1000);
+    sim->uncounted = !truth(root, "placement_by_utilization");
+    /* In corosync's two-node mode, the race to fence leaves one host, as a third vote does. */
+    sim->third_vote = number(root, "votes_device", 0) > 0 || (n == 2 && number(root, "votes_needed", 0) == 1);
     *ret_leader = leader ? sim_find_node(sim, leader) : SIM_NOBODY;
     return g_steal_pointer(&sim);
 }

@@ -2,8 +2,9 @@
 /*
  * sim_import - a live cluster's own account of itself (`hactl status --json`) as a simulated cluster.
  *
- * Taken over: nodes with state, standby, drain, memory and cores; VMs with place, size, home and whether they are
- * wanted; the DC, the leader, the limits. A VM that hactl does not manage takes its memory from its host for good. Not
+ * Taken over: nodes with state, site, standby, drain, memory and cores; VMs with place, size, home and whether they are
+ * wanted; the DC, the leader, the limits, the placement strategy, a third vote, how hosts without power are fenced.
+ * A VM that hactl does not manage takes its memory from its host for good. Not
  * in the account, and so not simulated: what a VM needs besides memory (disks, bridges, devices), and constraints that
  * an admin wrote by hand.
  */

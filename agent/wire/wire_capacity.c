@@ -37,6 +37,7 @@ static const HaField capacity_fields[] = {
     {HA_AT(HaCapacity, n_bad), HA_FIELD_NUMBER},
     {HA_AT(HaCapacity, exhaustive), HA_FIELD_YES_NO},
     {HA_AT(HaCapacity, losses), HA_FIELD_RECORD, .list = HA_CAPACITY_LISTED, .record = &loss_record},
+    {HA_AT(HaCapacity, site), HA_FIELD_TEXT, HA_FIELD_OPTIONAL},
     {NULL},
 };
 static const HaRecord capacity_record = {capacity_fields, sizeof(HaCapacity)};

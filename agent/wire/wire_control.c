@@ -20,6 +20,7 @@ void wire_call_clear(WireCall *call)
     g_clear_pointer(&call->xml, g_bytes_unref);
     g_clear_pointer(&call->vm, g_free);
     g_clear_pointer(&call->node, g_free);
+    g_clear_pointer(&call->site, g_free);
     g_clear_pointer(&call->by, g_free);
     g_clear_pointer(&call->policy, g_free);
     g_clear_pointer(&call->transport, g_free);
@@ -156,6 +157,18 @@ static gboolean take_definitions(const Hactl__Call *message, WireCall *call, GEr
     return call->definitions != NULL;
 }
 
+static gboolean take_site(const Hactl__Call *message, WireCall *call, GError **error)
+{
+    if (message->site == NULL)
+        return TRUE;
+    if (message->kind != HACTL__CALL_KIND__CALL_CAPACITY || message->node != NULL || message->has_lose)
+        return mismatch(error, "call.site is allowed only in a capacity call without call.node and call.lose");
+    if (!wire_text_label("call.site", message->site, WIRE_LABEL_MAX, error))
+        return FALSE;
+    call->site = g_strdup(message->site);
+    return TRUE;
+}
+
 static gboolean take_lose(const Hactl__Call *message, WireCall *call, GError **error)
 {
     if (message->kind != HACTL__CALL_KIND__CALL_CAPACITY)
@@ -238,7 +251,7 @@ static gboolean take_call(const Hactl__Call *message, WireCall *call, GError **e
     if (has_request && !take_request(message, call, error))
         return FALSE;
     return take_xml(message, call, error) && take_vm(message, call, error) &&
-           take_definitions(message, call, error) && take_lose(message, call, error) &&
+           take_definitions(message, call, error) && take_lose(message, call, error) && take_site(message, call, error) &&
            take_layout(message, call, error) && take_disk_order(message, call, error) &&
            take_task(message, call, error) && take_query(message, &call->query, error);
 }

@@ -59,6 +59,7 @@ typedef struct {
     GPtrArray *definitions; /* STORE: WireDefinition* */
     gboolean keep;          /* STORE */
     guint lose;             /* CAPACITY: 0 for the cluster's own */
+    char *site;             /* CAPACITY: nullable; not with node or lose */
     WireLayout *layout;     /* LAYOUT */
     HaNoteQuery query;      /* EVENTS */
     WireDiskOrder *disk_order; /* DISK: request_id 0 */

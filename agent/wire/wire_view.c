@@ -13,6 +13,8 @@
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_halt.h"
 #include "agent/core/model/ha_layout.h"
+#include "agent/core/model/ha_option.h"
+#include "agent/core/model/ha_votes.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
@@ -427,8 +429,14 @@ static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
     WIRE_SET(message, pacemaker, config != NULL);
     WIRE_SET(message, moves_per_node, limits.moves_per_node);
     WIRE_SET(message, moves_per_cluster, limits.moves_per_cluster);
+    HaVotes votes;
+    if (ha_votes_of(b->view, b->view->self, &votes)) {
+        WIRE_SET(message, votes_needed, votes.needed);
+        WIRE_SET(message, votes_device, votes.device);
+    }
     if (config == NULL)
         return;
+    WIRE_SET(message, counts_memory, ha_option_of(config, HA_OPTION_PLACEMENT_STRATEGY) != 0);
     WIRE_SET(message, term, config->term);
     WIRE_SET(message, fencing, config->fencing);
     WIRE_SET(message, maintenance, config->maintenance);

@@ -80,6 +80,7 @@ typedef struct {
     char **hosts;                  /* nullable, NULL-terminated */
     gboolean yes, force, force_with_vms, strict;
     char *node, *vm; /* nullable */
+    char *site;      /* nullable */
     gboolean overwrite;
     gboolean changes, brief;
     gboolean prune, stop, moves, plan_off, pending;

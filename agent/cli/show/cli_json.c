@@ -55,6 +55,9 @@ static void add_cluster(JsonBuilder *json, const Hactl__View *view)
     cli_json_known(json, "time_s", view->has_time_s, view->time_s);
     cli_json_text(json, "capacity", view->capacity);
     cli_json_known(json, "capacity_down", view->has_capacity_down, view->capacity_down);
+    cli_json_known(json, "votes_needed", view->has_votes_needed, view->votes_needed);
+    cli_json_known(json, "votes_device", view->has_votes_device, view->votes_device);
+    cli_json_bool(json, "placement_by_utilization", view->counts_memory);
 }
 
 static void add_names(JsonBuilder *json, const char *name, char *const *names, gsize n)

@@ -6,6 +6,7 @@
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
+#include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_capacity.h"
 
 #include <stdio.h>
@@ -49,6 +50,7 @@ static void print_json(const Hactl__Capacity *capacity)
     g_autoptr(JsonBuilder) json = json_builder_new();
     json_builder_begin_object(json);
     cli_json_int(json, "lose", capacity->lose);
+    cli_json_text(json, "site", capacity->site);
     cli_json_bool(json, "survives", capacity->n_bad == 0 && capacity->n_sets > 0);
     cli_json_text(json, "text", capacity->text);
     cli_json_int(json, "sets_tried", capacity->n_sets);
@@ -90,7 +92,7 @@ static void add_rows(CliTable *table, const Hactl__Loss *loss)
     }
 }
 
-/* Of one host that was asked for: who would go where. */
+/* Of one host or site that was asked for: who would go where. */
 static void print_places(const CliRun *run, const Hactl__Loss *loss)
 {
     g_autoptr(GString) out = g_string_new("\n");
@@ -141,10 +143,18 @@ static CliExit cmd_capacity(CliRun *run, GError **error)
             "capacity: --node assumes that only that host fails, and cannot be combined with --lose; omit one of them");
         return CLI_EXIT_USAGE;
     }
+    g_autofree char *site = ha_site_read(run->options.site);
+    call.site = site;
+    if (call.site && (call.node || call.has_lose)) {
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
+            "capacity: --site assumes that exactly the hosts of that site fail, and cannot be combined with --%s; omit one of them",
+            call.node ? "node" : "lose");
+        return CLI_EXIT_USAGE;
+    }
     g_autoptr(WireResult) result = cli_client_call(&call, "capacity", CLI_CALL_TIMEOUT_MS, error);
     if (!result)
         return CLI_EXIT_FAILED;
-    if (!result->capacity) {
+    if (!result->capacity || g_strcmp0(result->capacity->site, site) != 0) {
         cli_client_set_mismatch("capacity", error);
         return CLI_EXIT_FAILED;
     }
@@ -165,6 +175,8 @@ const CliVerb cmd_verb_capacity = {
              "cluster should survive. A VM that is listed might still fit if other VMs were moved.\n"
              "The exit status is 3 if a VM would not fit. A VM with a local disk is listed too, since it stays off "
              "until its host is back, but does not affect the exit status.\n"
+             "With --site, only capacity is calculated. 'hactl check' shows whether the remaining hosts would also "
+             "keep quorum and could fence the site.\n"
              "The leader repeats this calculation continuously, and reports a change as an event and in 'hactl "
              "status'.",
     .options =
@@ -172,6 +184,8 @@ const CliVerb cmd_verb_capacity = {
             {"lose", CLI_VALUE_COUNT, CLI_AT(lose), "K",
                 "Assume that K hosts fail at once, 1 to 3 (default: hactl-spare-hosts)", .max = HA_CAPACITY_LOSE_MAX},
             {"node", CLI_VALUE_NAME, CLI_AT(node), "NODE", "Show where the VMs of this host would be restarted"},
+            {"site", CLI_VALUE_NAME, CLI_AT(site), "SITE",
+                "Assume that all hosts of this site fail, and show where their VMs would be restarted"},
             CLI_NO_HEADINGS,
             CLI_JSON,
             {0},
@@ -179,6 +193,7 @@ const CliVerb cmd_verb_capacity = {
     .examples = "hactl capacity\n"
                 "hactl capacity --lose 2       # which pairs of hosts must not fail together?\n"
                 "hactl capacity --node node3\n"
+                "hactl capacity --site east\n"
                 "hactl capacity --json\n",
     .run = cmd_capacity,
 };

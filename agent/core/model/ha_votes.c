@@ -21,8 +21,7 @@ static guint number(const HaReport *report, const char *subject)
     return fact ? (guint)CLAMP(fact->value, 0, G_MAXINT16) : 0;
 }
 
-/* Returns: FALSE: it does not tell. */
-static gboolean votes_of(const HaView *view, const char *node, HaVotes *ret_votes)
+gboolean ha_votes_of(const HaView *view, const char *node, HaVotes *ret_votes)
 {
     const HaReport *report = ha_view_report(view, node);
     *ret_votes = report ? (HaVotes){number(report, OWN), number(report, DEVICE), number(report, NEEDED)} : (HaVotes){0};
@@ -46,7 +45,7 @@ gboolean ha_votes_spare(const HaView *view, const char *node)
         if (other->state != HA_NODE_ONLINE || strcmp(other->node, node) == 0)
             continue;
         others++;
-        if (votes_of(view, other->node, &votes)) {
+        if (ha_votes_of(view, other->node, &votes)) {
             told = TRUE;
             total += votes.own;
             wanted = MAX(wanted, votes.needed - MIN(votes.device, votes.needed));

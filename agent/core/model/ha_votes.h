@@ -17,6 +17,9 @@ typedef struct {
 /** ha_votes_fill - @facts: HaFact*, is added to. */
 void ha_votes_fill(const HaVotes *votes, GPtrArray *facts);
 
+/** ha_votes_of - what @node last reported. Returns: FALSE, and zeros, if it does not tell. */
+gboolean ha_votes_of(const HaView *view, const char *node, HaVotes *ret_votes);
+
 /** ha_votes_spare - would the cluster keep its quorum without @node? Hosts that are online count. Where none of them
  * tells its votes each has one, and half of them are not enough, but for one of two. @view: with a config. */
 gboolean ha_votes_spare(const HaView *view, const char *node);

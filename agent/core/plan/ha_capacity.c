@@ -7,6 +7,7 @@
 #include "agent/core/plan/ha_plan.h"
 #include "agent/core/plan/ha_seats.h"
 #include "agent/core/model/ha_rules.h"
+#include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_sorted.h"
 
 #define NOWHERE G_MAXUINT
@@ -430,7 +431,7 @@ static void take_loss(Model *model, HaCapacity *capacity)
     HaCapacityLoss *loss = lose(model);
     capacity->n_sets++;
     capacity->n_bad += loss->n_short > 0;
-    if (capacity->lose > 1 && !loss->n_short) {
+    if (capacity->lose > 1 && !loss->n_short && !model->tells) {
         loss_free(loss);
         return;
     }
@@ -495,12 +496,12 @@ static HaCapacity *capacity_new(guint lose)
     return capacity;
 }
 
-/* @host: NOWHERE: of any. */
-static void note_tied(const Model *model, guint host, GPtrArray *tied)
+/* Of the hosts that are asked for, or else of any. */
+static void note_tied(const Model *model, GPtrArray *tied)
 {
     for (guint i = 0; i < model->guests->len; i++) {
         const Guest *guest = guest_at(model, i);
-        if (guest->tied && (host == NOWHERE || guest->at == host))
+        if (guest->tied && (!model->tells || model->lost[guest->at]))
             g_ptr_array_add(tied, g_strdup(guest->vm->name));
     }
     ha_strings_sort(tied);
@@ -514,24 +515,41 @@ HaCapacity *ha_capacity_check(const HaView *view, guint lose)
     g_autoptr(GArray) hosts = hosts_to_lose(&model, capacity);
     Taker taker = {&model, capacity};
     ha_loss_each(hosts, lose, take_set, &taker);
-    note_tied(&model, NOWHERE, capacity->tied);
+    note_tied(&model, capacity->tied);
     if (lose > 1)
         g_ptr_array_sort(capacity->losses, worse_first);
     model_clear(&model);
     return capacity;
 }
 
-HaCapacity *ha_capacity_check_node(const HaView *view, const char *node)
+static HaCapacity *check_hosts(const HaView *view, const char *const *nodes, guint n)
 {
-    HaCapacity *capacity = capacity_new(1);
+    HaCapacity *capacity = capacity_new(n);
     capacity->exhaustive = TRUE;
     Model model = model_new(view);
-    guint index = node_index(view->config, node);
-    g_assert(index != NOWHERE);
-    model.tells = model.lost[index] = TRUE;
+    model.tells = TRUE;
+    for (guint i = 0; i < n; i++) {
+        guint index = node_index(view->config, nodes[i]);
+        g_assert(index != NOWHERE);
+        model.lost[index] = TRUE;
+    }
     take_loss(&model, capacity);
-    note_tied(&model, index, capacity->tied);
+    note_tied(&model, capacity->tied);
     model_clear(&model);
+    return capacity;
+}
+
+HaCapacity *ha_capacity_check_node(const HaView *view, const char *node)
+{
+    return check_hosts(view, &node, 1);
+}
+
+HaCapacity *ha_capacity_check_site(const HaView *view, const char *site)
+{
+    g_autoptr(GPtrArray) nodes = ha_site_nodes(view->config, site);
+    g_assert(nodes->len > 0);
+    HaCapacity *capacity = check_hosts(view, (const char *const *)nodes->pdata, nodes->len);
+    capacity->site = g_strdup(site);
     return capacity;
 }
 
@@ -541,5 +559,6 @@ void ha_capacity_free(HaCapacity *capacity)
         return;
     g_ptr_array_unref(capacity->losses);
     g_ptr_array_unref(capacity->tied);
+    g_free(capacity->site);
     g_free(capacity);
 }

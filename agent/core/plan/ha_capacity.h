@@ -40,7 +40,7 @@ typedef struct {
     guint64 mem_mib;    /* theirs together */
     GPtrArray *down;    /* HaCapacityVm*, ascending name: no place, or tied */
     guint n_short;      /* of them: those without a place */
-    GPtrArray *placed;  /* HaCapacityPlace*, ascending name: the others; only of ha_capacity_check_node */
+    GPtrArray *placed;  /* HaCapacityPlace*, ascending name: the others; only of one host or site that is asked for */
     gboolean could_fit; /* there are VMs without a place, and memory enough in all */
 } HaCapacityLoss;
 
@@ -50,6 +50,7 @@ typedef struct {
     gboolean exhaustive; /* every set was tried */
     GPtrArray *tied;     /* char*, ascending: VMs that are down as long as the host is that alone has their disk */
     GPtrArray *losses;   /* HaCapacityLoss*: for one host all, by name; else the bad ones, the worst first */
+    char *site;          /* nullable: its hosts are the one set that was tried */
 } HaCapacity;
 
 /** ha_capacity_check - @lose: 1..HA_CAPACITY_LOSE_MAX. @view: has a config. Returns: (transfer full). */
@@ -57,6 +58,8 @@ HaCapacity *ha_capacity_check(const HaView *view, guint lose);
 /** ha_capacity_check_node - the loss of this host alone, and where its VMs would go. @node: of the view's config.
  * Pacemaker places them itself: this is one way in which they fit. Returns: (transfer full). */
 HaCapacity *ha_capacity_check_node(const HaView *view, const char *node);
+/** ha_capacity_check_site - the same for all hosts of @site at once. @site: has hosts in the view's config. */
+HaCapacity *ha_capacity_check_site(const HaView *view, const char *site);
 void ha_capacity_free(HaCapacity *capacity);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(HaCapacity, ha_capacity_free)
 

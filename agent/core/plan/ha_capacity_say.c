@@ -48,7 +48,9 @@ static void add_worst(GString *text, const HaCapacity *capacity, const HaCapacit
             g_ptr_array_add(names, vm->vm);
     }
     g_string_append(text, "a failure of ");
-    for (guint i = 0; i < worst->hosts->len; i++)
+    if (capacity->site)
+        g_string_append_printf(text, "site %s", capacity->site);
+    for (guint i = 0; !capacity->site && i < worst->hosts->len; i++)
         g_string_append_printf(text, "%s%s", i ? " and " : "", (const char *)worst->hosts->pdata[i]);
     g_string_append_printf(
         text, " would leave %u of %u VMs with no host to restart on: ", worst->n_short, worst->n_vms);
@@ -77,6 +79,9 @@ char *ha_capacity_sentence(const HaCapacity *capacity)
             text, "the cluster has fewer than %u host%s online", capacity->lose, capacity->lose == 1 ? "" : "s");
     } else if (worst) {
         add_worst(text, capacity, worst);
+    } else if (capacity->site) {
+        g_string_append_printf(text, "the other hosts have capacity for all VMs if site %s fails", capacity->site);
+        add_tied(text, capacity->tied);
     } else {
         g_string_append_printf(text, "all VMs can be restarted if any %u host%s%s", capacity->lose,
             capacity->lose == 1 ? " fails" : "s fail",

@@ -105,6 +105,7 @@ static void serve_capacity(Film *film, int fd, const WireCall *call)
     g_ptr_array_add(loss.down, &vm);
     g_ptr_array_add(capacity.losses, &loss);
     film->lose = call->lose;
+    capacity.site = g_strcmp0(call->site, "old") == 0 ? NULL : call->site; /* as an older hactld, which ignores it */
     g_autoptr(GBytes) frame = wire_capacity_build(&capacity, NULL);
     send_frame(fd, frame);
     g_ptr_array_unref(loss.hosts);

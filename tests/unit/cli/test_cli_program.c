@@ -242,6 +242,14 @@ static void capacity_names_who_would_be_down(void **state)
     g_autofree char *wrong = cli_schema_check("capacity.json", json.out);
     if (wrong)
         fail_msg("capacity.json: %s", wrong);
+    g_auto(Run) site = HACTL(server, "capacity", "--site=East", "--json");
+    assert_int_equal(site.exit, CLI_EXIT_PARTIAL);
+    assert_non_null(strstr(site.out, "a failure of site east would leave"));
+    assert_null(cli_schema_check("capacity.json", site.out));
+    g_auto(Run) old = HACTL(server, "capacity", "--site=old");
+    run_assert_error(&old, CLI_EXIT_FAILED, "same version");
+    g_auto(Run) both = HACTL(server, "capacity", "--site=east", "--lose=2");
+    run_assert_error(&both, CLI_EXIT_USAGE, "cannot be combined with --lose");
     g_auto(Run) many = HACTL(server, "capacity", "--lose=4");
     run_assert_error(&many, CLI_EXIT_USAGE, "--lose 4");
     g_auto(Run) none = HACTL(server, "capacity", "--lose=0");

@@ -204,6 +204,10 @@ CASE(drain_with_xml, add(p, (const guint8 *)"<a/>", 4); p->request.kind = HA_REQ
      p->request.node = (char *)"n")
 CASE(lose_for_a_view, ask(p, HACTL__CALL_KIND__CALL_VIEW, HA_REQUEST_DRAIN); p->call.request = NULL;
      p->call.has_lose = TRUE)
+CASE(site_for_a_view, ask(p, HACTL__CALL_KIND__CALL_VIEW, HA_REQUEST_DRAIN); p->call.request = NULL;
+     p->call.site = (char *)"east")
+CASE(site_and_lose, ask(p, HACTL__CALL_KIND__CALL_CAPACITY, HA_REQUEST_DRAIN); p->call.request = NULL;
+     p->call.site = (char *)"east"; p->call.has_lose = TRUE; p->call.lose = 1)
 CASE(lose_too_many, ask(p, HACTL__CALL_KIND__CALL_CAPACITY, HA_REQUEST_DRAIN); p->call.request = NULL;
      p->call.has_lose = TRUE; p->call.lose = 4)
 CASE(definition_no_vm, ask(p, HACTL__CALL_KIND__CALL_DEFINITION, HA_REQUEST_DRAIN); p->call.request = NULL)
@@ -244,6 +248,8 @@ static const struct {
     {add_hash, WIRE_ERROR_MISMATCH, "hactld computes it"},
     {drain_with_xml, WIRE_ERROR_MISMATCH, "call.xml is allowed only"},
     {lose_for_a_view, WIRE_ERROR_MISMATCH, "only in a capacity call"},
+    {site_for_a_view, WIRE_ERROR_MISMATCH, "call.site"},
+    {site_and_lose, WIRE_ERROR_MISMATCH, "call.site"},
     {lose_too_many, WIRE_ERROR_RANGE, "call.lose"},
     {definition_no_vm, WIRE_ERROR_MISMATCH, "call.vm is required"},
     {definition_empty_vm, WIRE_ERROR_TEXT, "call.vm has 0 bytes"},

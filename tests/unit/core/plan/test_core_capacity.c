@@ -79,6 +79,34 @@ static void a_lost_hosts_vms_have_places(void **state)
     ha_view_free(view);
 }
 
+/* Six hosts of 16 GiB with a VM of 6 GiB each: four of them in one site, more than --lose allows. */
+static void a_site_is_lost_as_a_whole(void **state)
+{
+    HaView *view = fixture_new(6);
+    for (guint i = 0; i < 6; i++) {
+        HaConfigNode *node = view->config->nodes->pdata[i];
+        g_autofree char *vm = g_strdup_printf("vm%u", i + 1);
+        node->site = g_strdup(i < 4 ? "east" : "west");
+        fixture_add(view, vm, node->node, 6144);
+    }
+    g_autoptr(HaCapacity) west = ha_capacity_check_site(view, "west");
+    g_autofree char *fits = ha_capacity_sentence(west);
+    assert_string_equal(fits, "the other hosts have capacity for all VMs if site west fails");
+    const HaCapacityLoss *loss = loss_of(west, "node5");
+    assert_int_equal(loss->hosts->len, 2);
+    assert_int_equal(loss->placed->len, 2);
+    for (guint i = 0; i < loss->placed->len; i++)
+        assert_true(strcmp(((const HaCapacityPlace *)loss->placed->pdata[i])->node, "node5") < 0);
+
+    g_autoptr(HaCapacity) east = ha_capacity_check_site(view, "east");
+    g_autofree char *lacks = ha_capacity_sentence(east);
+    assert_int_equal(east->lose, 4);
+    assert_int_equal(east->n_bad, 1);
+    assert_int_equal(loss_of(east, "node1")->placed->len, 2);
+    assert_non_null(strstr(lacks, "a failure of site east would leave 2 of 4 VMs with no host to restart on: vm3, vm4"));
+    ha_view_free(view);
+}
+
 static void two_at_once_are_too_many(void **state)
 {
     HaView *view = half_full();
@@ -473,6 +501,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_half_full_cluster_survives),
         cmocka_unit_test(a_lost_hosts_vms_have_places),
+        cmocka_unit_test(a_site_is_lost_as_a_whole),
         cmocka_unit_test(two_at_once_are_too_many),
         cmocka_unit_test(what_hactl_does_not_manage_takes_memory_too),
         cmocka_unit_test(hard_limits_count),
