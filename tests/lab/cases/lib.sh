@@ -147,6 +147,8 @@ assert_no_restart() {
 assert_once() {
     lab watch report --json >"$WORK/watch" || broken "the watcher objects: $(jq -c '{doubles, unfenced, full}' "$WORK/watch")"
 }
+# fenced_by_outlet HOST: since it last lost its power.
+fenced_by_outlet() { awk -v host="$1" '$2 == host { if ($3 == "off") off = 0; if (/outlet set 0/) off = 1 } END { exit !off }' "${WHOLE%/*}/log/power"; }
 # births VM: how many QEMUs of it were started (not: arrived) since mark_ticks.
 births() { jq --arg vm "$1" --argjson since "$SINCE" '[.qemus[] | select(.vm == $vm and (.incoming | not) and .born_ms >= $since)] | length' "$WORK/watch"; }
 assert_clean() {

@@ -27,7 +27,7 @@ work() {
 # ---- what goes wrong ----
 
 STORAGE_FAILURES=(cut_storage reset_storage hang_storage hang_storage stale_locks stale_locks)
-FAILURES=(power freeze_hactld freeze_libvirtd freeze_corosync kill_hactld kill_libvirtd kill_pacemaker cut_cluster cut_all full_disk
+FAILURES=(power cord freeze_hactld freeze_libvirtd freeze_corosync kill_hactld kill_libvirtd kill_pacemaker cut_cluster cut_all full_disk
     ban prefer virsh_shutdown virsh_destroy virsh_migrate standby maintenance "${STORAGE_FAILURES[@]}")
 # What does not fail, and hurts all the same (also lib/wear.sh). A campaign with --failures leaves it out.
 WEAR=(switch_over backup managedsave restart_network rename_card upgrade_libvirt upgrade_hactl)
@@ -39,9 +39,23 @@ fault() {
     pick vm "${VMS[@]}"
     ADMIN=$(other_than "$host")
     "fault_$what" "$host" "$vm"
+    BROKEN_BEFORE=yes
 }
 
 fault_power() { act "$1 loses its power" lab power off "$1"; }
+# The BMC is dead too, so only the outlet can fence the host. After another fault there may be nobody left to do that.
+fault_cord() {
+    act "the hosts get their outlets as a second fencing level" lab outlets add
+    CORD_PULLED=yes
+    act "the cord of $1 is pulled" lab power off "$1" --cord
+    [[ ${BROKEN_BEFORE-} ]] || until_true 120 "$1 is fenced by its outlet" fenced_by_outlet "$1"
+    wait_drawn 150 50
+}
+mend_cords() {
+    [[ ${CORD_PULLED-} ]] || return 0
+    expect 0 lab outlets remove
+    for host in $(hosts); do expect 0 on "$ADMIN" crm_resource --cleanup -r "fence-$host"; done # its monitor failed meanwhile
+}
 freeze() { # HOST SERVICE TENTHS
     act "$2 of $1 stands still" on "$1" systemctl kill --kill-who=main --signal=STOP "$2"
     wait_drawn "$3"
@@ -176,5 +190,6 @@ mend() {
         for service in corosync pacemaker libvirtd hactld; do lab service "$host" start "$service" >/dev/null 2>&1 || true; done
     done
     until_true 240 "every hactld reports and one leads" ready_or_started
+    mend_cords
     for vm in "${VMS[@]}"; do on "$ADMIN" crm_resource --clear -r "$vm" >/dev/null 2>&1 || true; done
 }
