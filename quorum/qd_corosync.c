@@ -26,6 +26,7 @@ void qd_conf_free(QdConf *conf)
         return;
     g_free(conf->cluster);
     g_free(conf->disk);
+    g_free(conf->server);
     g_free(conf);
 }
 
@@ -90,6 +91,7 @@ static gboolean read_conf(QdConf *conf, cmap_handle_t map, GError **error)
         conf->cluster = g_strdup("");
     conf->node_id = get_number(map, "runtime.votequorum.this_node_id", 0);
     conf->disk = g_strcmp0(model, QD_MODEL) == 0 ? get_text(map, "quorum.device.disk") : NULL;
+    conf->server = g_strcmp0(model, "net") == 0 ? get_text(map, "quorum.device.net.host") : NULL;
     conf->timeout_ms = get_number(map, "quorum.device.timeout", 10000);
     conf->sync_timeout_ms = get_number(map, "quorum.device.sync_timeout", 30000);
     conf->detect_ms =

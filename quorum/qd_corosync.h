@@ -15,6 +15,7 @@ typedef struct {
     QdNodes nodes;
     char names[QD_NODES_MAX][QD_NAME_MAX + 1];      /* [id - 1]; "?" without one */
     char *disk;                                     /* nullable: no quorum disk is configured */
+    char *server;                                   /* nullable: no qnetd server is */
     guint32 timeout_ms, sync_timeout_ms, detect_ms; /* detect: token + consensus */
     gboolean waits_for_all; /* wait_for_all, set by hand: it holds until corosync's next start */
 } QdConf;

@@ -216,7 +216,7 @@ static void even(const ChkFacts *facts, ChkReport *report)
 {
     guint n = node_count(facts);
     if (n >= 4 && n % 2 == 0 && !chk_item_get(facts->cmap, "quorum.device.model"))
-        chk_find(report, "cluster", ha_remedy("add a quorum device (corosync-qnetd at a third site) or another host"),
+        chk_find(report, "cluster", ha_remedy("add another host, or a quorum server at a third site with `hactl quorum server add ADDRESS`"),
             "there are %u hosts and no quorum device: if the cluster splits into equal halves, neither half recovers VMs", n);
 }
 

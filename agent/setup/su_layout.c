@@ -6,6 +6,7 @@
 #include "agent/core/model/ha_recommended.h"
 #include "agent/setup/su_lines.h"
 #include "agent/setup/su_members.h"
+#include "agent/setup/su_server.h"
 
 #define DISK_MODEL "hactl" /* quorum/qd_corosync.h */
 #define NONE G_MAXUINT     /* no such line */
@@ -30,7 +31,7 @@ typedef struct {
     guint token_ms, votes_of_device;
     gboolean ties; /* auto_tie_breaker is on */
     gboolean pair; /* two_node is on */
-    char *model, *algorithm;
+    char *model, *algorithm, *server;
 } Layout;
 
 static void block_clear(gpointer data)
@@ -44,6 +45,7 @@ static void layout_clear(Layout *layout)
     g_array_unref(layout->nodes);
     g_free(layout->model);
     g_free(layout->algorithm);
+    g_free(layout->server);
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Layout, layout_clear)
 
@@ -137,6 +139,8 @@ static void see_item(Layout *layout, const SuLine *line)
         layout->votes_of_device = number_of(line);
     } else if (strcmp(line->section, "quorum.device.net") == 0 && strcmp(line->key, "algorithm") == 0)
         keep(&layout->algorithm, line->value);
+    else if (strcmp(line->section, "quorum.device.net") == 0 && strcmp(line->key, "host") == 0)
+        keep(&layout->server, line->value);
 }
 
 static void see(const SuLine *line, gpointer data)
@@ -220,14 +224,27 @@ static void raise_version(Layout *layout)
         put_below(layout, layout->totem_open, text);
 }
 
-/* A disk decides between two halves, and an odd number has none; qnetd's "last man standing" has a vote less than there
- * are hosts. */
+static void drop_device(Layout *layout)
+{
+    if (layout->device_close != NONE)
+        drop(layout, layout->device_open, layout->device_close);
+    g_clear_pointer(&layout->model, g_free);
+}
+
+static gboolean has_server(const Layout *layout)
+{
+    return g_strcmp0(layout->model, SU_SERVER_MODEL) == 0;
+}
+
+/* A disk and qnetd's default algorithm decide between two halves, and an odd number has none; qnetd's "last man
+ * standing" has a vote less than there are hosts. */
 static void follow_device(Layout *layout, guint nodes)
 {
-    if (g_strcmp0(layout->model, DISK_MODEL) == 0 && nodes % 2 == 1 && layout->device_close != NONE) {
-        drop(layout, layout->device_open, layout->device_close);
-        g_clear_pointer(&layout->model, g_free);
-    } else if (g_strcmp0(layout->algorithm, "lms") == 0 && layout->device_votes != NONE)
+    gboolean halves = g_strcmp0(layout->model, DISK_MODEL) == 0 ||
+                      (has_server(layout) && (!layout->algorithm || strcmp(layout->algorithm, "ffsplit") == 0));
+    if (halves && nodes % 2 == 1)
+        drop_device(layout);
+    else if (g_strcmp0(layout->algorithm, "lms") == 0 && layout->model && layout->device_votes != NONE)
         set(layout, layout->device_votes, g_strdup_printf("        votes: %u", nodes - 1));
 }
 
@@ -462,7 +479,34 @@ SuVotes su_layout_votes(const char *conf, const char *wanted, const char *const 
     return after;
 }
 
+char *su_layout_remove_device(const char *conf, GError **error)
+{
+    g_auto(Layout) layout = read_layout(conf);
+    if (!check_form(&layout, error))
+        return NULL;
+    drop_device(&layout);
+    layout.expected_votes = layout.nodes->len;
+    follow(&layout, layout.nodes->len, layout.nodes->len);
+    raise_version(&layout);
+    return text_of(&layout);
+}
+
+char *su_layout_next_version(const char *conf, GError **error)
+{
+    g_auto(Layout) layout = read_layout(conf);
+    if (!check_form(&layout, error))
+        return NULL;
+    raise_version(&layout);
+    return text_of(&layout);
+}
+
 /* ---- questions ---- */
+
+char *su_layout_server(const char *conf)
+{
+    g_auto(Layout) layout = read_layout(conf);
+    return has_server(&layout) ? g_steal_pointer(&layout.server) : NULL;
+}
 
 guint64 su_layout_version(const char *conf)
 {

@@ -3,8 +3,8 @@
  * su_layout - a host more, a host less, or another host, address or token in a corosync.conf that is in use. Pure.
  *
  * Everything else stays as it is, comments too. What depends on the number of hosts follows it: two_node, the expected
- * votes, and the votes of a quorum device; a quorum disk goes where it would decide nothing. config_version rises each
- * time: by it corosync refuses a host that comes back with an older file.
+ * votes, and the votes of a quorum device; a quorum disk or server goes where it would decide nothing. config_version
+ * rises each time: by it corosync refuses a host that comes back with an older file.
  */
 #ifndef SU_LAYOUT_H
 #define SU_LAYOUT_H
@@ -52,6 +52,15 @@ guint su_layout_links(const char *conf);
 
 /** su_layout_id - the node ID of the host @name; 0: it is not listed. */
 guint32 su_layout_id(const char *conf, const char *name);
+
+/** su_layout_remove_device - without its quorum device; two hosts get two_node back. Returns: as above. */
+char *su_layout_remove_device(const char *conf, GError **error);
+
+/** su_layout_next_version - only config_version is raised. Returns: as above. */
+char *su_layout_next_version(const char *conf, GError **error);
+
+/** su_layout_server - the address of its quorum server. Returns: (transfer full); NULL: it has none. */
+char *su_layout_server(const char *conf);
 
 /** su_layout_version - config_version; 0: the file has none, and a host that comes back with it is not refused. */
 guint64 su_layout_version(const char *conf);

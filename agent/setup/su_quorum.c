@@ -27,16 +27,17 @@ static gboolean excludes_device(const char *line)
     return FALSE;
 }
 
-static void append_device(GString *out, const SuQuorumDisk *disk)
+char *su_quorum_conf(const char *conf, const SuQuorumDisk *disk, GError **error)
 {
-    g_string_append_printf(out,
+    g_autofree char *section = g_strdup_printf(
         "    device {\n        model: %s\n        votes: 1\n        timeout: %u\n        sync_timeout: %u\n        "
         "disk: "
         "%s\n    }\n",
         disk->model, disk->timeout_ms, disk->sync_timeout_ms, disk->disk);
+    return su_quorum_with_device(conf, section, error);
 }
 
-char *su_quorum_conf(const char *conf, const SuQuorumDisk *disk, GError **error)
+char *su_quorum_with_device(const char *conf, const char *section, GError **error)
 {
     g_autoptr(GString) out = g_string_new(NULL);
     g_auto(GStrv) lines = g_strsplit(conf, "\n", -1);
@@ -53,7 +54,7 @@ char *su_quorum_conf(const char *conf, const SuQuorumDisk *disk, GError **error)
             in_quorum = TRUE;
         if (close && depth == 1 && in_quorum) {
             if (!found)
-                append_device(out, disk);
+                g_string_append(out, section);
             found = TRUE;
             in_quorum = FALSE;
         }

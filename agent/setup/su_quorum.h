@@ -33,4 +33,7 @@ void su_quorum_times(guint detect_ms, SuQuorumDisk *ret_disk);
  */
 char *su_quorum_conf(const char *conf, const SuQuorumDisk *disk, GError **error);
 
+/** su_quorum_with_device - the same for any device. @section: whole lines, which go to the end of "quorum". */
+char *su_quorum_with_device(const char *conf, const char *section, GError **error);
+
 #endif

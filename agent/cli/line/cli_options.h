@@ -81,7 +81,7 @@ typedef struct {
     gboolean yes, force, force_with_vms, strict;
     char *node, *vm; /* nullable */
     char *site;      /* nullable */
-    gboolean overwrite;
+    gboolean script, overwrite;
     gboolean changes, brief;
     gboolean prune, stop, moves, plan_off, pending;
     char *reason; /* nullable */

@@ -8,6 +8,7 @@
 #include "agent/cli/cli_layout.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/cli_view.h"
+#include "agent/cli/setup/cli_server.h"
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_site.h"
@@ -269,9 +270,16 @@ void cli_node_end_disk(const char *before, const char *after)
 {
     static const char *const argv[] = {"crm_attribute", "--name", HA_FENCING_DELAY, "--update", "15s", NULL};
     g_autofree char *old = su_layout_device(before), *new = su_layout_device(after);
-    if (g_strcmp0(old, "hactl") != 0 || new)
+    g_autofree char *server = su_layout_server(before);
+    g_autoptr(GError) failed = NULL;
+    if (!old || new)
         return;
-    printf("the quorum disk no longer votes: an odd number of hosts needs no tie-breaker\n");
+    printf("the quorum %s no longer votes: an odd number of hosts needs no tie-breaker\n", server ? "server" : "disk");
+    if (server && !cli_server_retire("stop corosync-qdevice", &failed))
+        printf(
+            "warning: corosync-qdevice is still enabled (%s); run 'systemctl disable --now corosync-qdevice' on every "
+            "host\n",
+            failed->message);
     g_autoptr(IoRun) run = io_run(argv, NULL, TOOL_MS);
     if (run->error)
         printf("warning: Pacemaker is not responding (%s); when it is back, run 'crm_attribute --name " HA_FENCING_DELAY
@@ -320,9 +328,11 @@ void cli_node_say_votes(const char *conf)
     g_autoptr(SuMembers) members = su_members_of_conf(conf);
     g_autofree char *device = su_layout_device(conf);
     if (g_strcmp0(device, "net") == 0)
-        printf("\nThis cluster uses a qnetd server: each new host needs corosync-qdevice and its certificate\n");
+        printf("\nThis cluster uses a qnetd server: install corosync-qdevice on each new host before it joins\n");
     else if (!device && members->nodes->len % 2 == 0)
         printf("\n%u hosts can split into two equal halves. To add a quorum disk on shared storage as a tie-breaker, "
-               "run this on every host:\n    hactl quorum disk init DEVICE\n",
+               "run this on every host:\n    hactl quorum disk init DEVICE\n"
+               "Or, to use a machine outside the cluster, run this once all hosts are online:\n"
+               "    hactl quorum server add ADDRESS\n",
             members->nodes->len);
 }

@@ -9,3 +9,9 @@
  */
 ROW("version", cli_task_version)
 ROW("corosync-test", cli_task_corosync_test)
+ROW("qdevice-inspect", cli_task_qdevice_inspect)
+ROW("qdevice-reach", cli_task_qdevice_reach)
+ROW("qdevice-import", cli_task_qdevice_import)
+ROW("qdevice-export", cli_task_qdevice_export)
+ROW("qdevice-start", cli_task_qdevice_start)
+ROW("qdevice-remove", cli_task_qdevice_remove)

@@ -6,6 +6,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/setup/cli_join.h"
 #include "agent/cli/setup/cli_pki.h"
+#include "agent/cli/setup/cli_server.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/core/model/ha_types.h"
 
@@ -93,6 +94,7 @@ static gboolean join(const CliRun *run, const char *host, GError **error)
     cli_interrupt_catch();
     gint64 timeout_s = run->options.timeout_s > 0 ? run->options.timeout_s : CLI_JOIN_WAIT_S;
     return cli_setup_wait("join", timeout_s, error) && cli_setup_tune("join", error) &&
+           cli_server_join(invitation->conf, error) &&
            cli_pki_try(invitation->conf, error);
 }
 

@@ -2,6 +2,7 @@
 /* __layout and __leave: what hactld has done on its host when a host comes or goes. Not for admins. */
 #include "agent/cli/verbs/cmd.h"
 
+#include "agent/cli/setup/cli_server.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/setup/cli_task.h"
 #include "agent/setup/su_corosync.h"
@@ -85,7 +86,7 @@ static gboolean leave(GError **error)
 {
     static const char *const units[] = {"hactld.service", "pacemaker.service", DISK_UNIT, "corosync.service", NULL};
     g_autofree char *kept = NULL;
-    if (!su_service_stop(units, error))
+    if (!su_service_stop(units, error) || !cli_server_leave(error))
         return FALSE;
     for (guint i = 0; units[i]; i++) {
         const char *const argv[] = {"systemctl", "disable", "--quiet", units[i], NULL};

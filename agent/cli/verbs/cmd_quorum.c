@@ -6,6 +6,7 @@
 #include "agent/cli/setup/cli_quorum.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/show/cli_table.h"
+#include "agent/io/corosync/io_cmap.h"
 
 #include <stdio.h>
 
@@ -17,6 +18,8 @@ typedef struct {
     QdSight slots[QD_NODES_MAX];
     QdNodes writing;  /* their slots changed while this program looked */
     char *disk_error; /* nullable */
+    QdNodes served;   /* members that have the quorum server's vote */
+    QdNodes absent;   /* with a server: hosts that are not members */
 } Picture;
 
 static void picture_clear(Picture *picture)
@@ -41,6 +44,21 @@ static gboolean look_at_disk(Picture *picture, GError **error)
     return TRUE;
 }
 
+/* corosync keeps the last flags of a host that has left, and knows nothing of one that it has never seen. */
+static gboolean look_at_server(Picture *picture, GError **error)
+{
+    g_autoptr(IoCmap) cmap = io_cmap_read(error);
+    for (guint i = 0; cmap && i < cmap->nodes->len; i++) {
+        const IoCmapNode *node = cmap->nodes->pdata[i];
+        QdCount count = {0};
+        if (node->member && !qd_corosync_count(node->node_id, &count, error))
+            return FALSE;
+        picture->absent |= node->member ? 0 : QD_NODE(node->node_id);
+        picture->served |= count.cast ? QD_NODE(node->node_id) : 0;
+    }
+    return cmap != NULL;
+}
+
 static gboolean look(Picture *picture, GError **error)
 {
     g_autoptr(GError) failed = NULL;
@@ -49,7 +67,7 @@ static gboolean look(Picture *picture, GError **error)
         return FALSE;
     if (picture->conf->disk && !look_at_disk(picture, &failed))
         picture->disk_error = g_strdup(failed->message);
-    return TRUE;
+    return !picture->conf->server || look_at_server(picture, error);
 }
 
 /* ---- status ---- */
@@ -98,6 +116,25 @@ static void append_nodes(const CliRun *run, const Picture *picture, GString *out
     cli_table_append(table, out, 0);
 }
 
+static void append_server(const CliRun *run, const Picture *picture, GString *out)
+{
+    g_autoptr(CliTable) table = cli_table_new(&run->style);
+    g_string_append_printf(out, "quorum server: %s, its vote %s for this host\n", picture->conf->server,
+        picture->count.cast ? "counts" : "does not count");
+    cli_table_column(table, "NODE", CLI_COLUMN_LEFT);
+    cli_table_column(table, "SERVER", CLI_COLUMN_LEFT);
+    for (guint id = 1; id <= QD_NODES_MAX; id++) {
+        if (!(picture->conf->nodes & QD_NODE(id)))
+            continue;
+        gboolean served = (picture->served & QD_NODE(id)) != 0;
+        const char *otherwise = picture->absent & QD_NODE(id) ? "host is offline" : "not voting";
+        cli_table_row(table);
+        cli_table_cell(table, CLI_PLAIN, picture->conf->names[id - 1]);
+        cli_table_cell(table, served ? CLI_GOOD : CLI_WARN, served ? "voting" : otherwise);
+    }
+    cli_table_append(table, out, 0);
+}
+
 static void print_json(const Picture *picture)
 {
     const QdCount *count = &picture->count;
@@ -110,7 +147,9 @@ static void print_json(const Picture *picture)
     cli_json_int(json, "needed_votes", count->needed);
     cli_json_text(json, "disk", picture->conf->disk);
     cli_json_text(json, "disk_error", picture->disk_error);
-    cli_json_bool(json, "disk_votes", count->cast);
+    cli_json_bool(json, "disk_votes", count->cast && !picture->conf->server);
+    cli_json_text(json, "server", picture->conf->server);
+    cli_json_bool(json, "server_votes", count->cast && picture->conf->server);
     json_builder_set_member_name(json, "nodes");
     json_builder_begin_array(json);
     for (guint i = 0; i < QD_NODES_MAX; i++) {
@@ -120,6 +159,7 @@ static void print_json(const Picture *picture)
         cli_json_text(json, "node", picture->conf->names[i]);
         cli_json_int(json, "node_id", i + 1);
         cli_json_text(json, "disk_state", readable ? vote_of(picture, i) : NULL);
+        cli_json_bool(json, "server_votes", (picture->served & QD_NODE(i + 1)) != 0);
         json_builder_end_object(json);
     }
     json_builder_end_array(json);
@@ -143,8 +183,11 @@ static CliExit cmd_quorum_status(CliRun *run, GError **error)
     cli_style_append(
         &run->style, out, count->quorate ? CLI_GOOD : CLI_BAD, "%s", count->quorate ? "quorate" : "not quorate");
     g_string_append_printf(out, ": %u of %u votes, %u needed\n", count->votes, count->expected, count->needed);
-    if (!picture.conf->disk)
-        g_string_append(out, "quorum disk: none; run 'hactl quorum disk init DEVICE' to create one\n");
+    if (picture.conf->server)
+        append_server(run, &picture, out);
+    else if (!picture.conf->disk)
+        g_string_append(out, "quorum disk: none; run 'hactl quorum disk init DEVICE' to create one\n"
+                             "quorum server: none; run 'hactl quorum server add ADDRESS' to use one instead\n");
     else if (picture.disk_error)
         g_string_append_printf(out, "quorum disk: %s\n", picture.disk_error);
     else
@@ -179,13 +222,42 @@ static guint judge_nodes(const Picture *picture)
     return found;
 }
 
+static guint judge_waiting(const QdConf *conf)
+{
+    return conf->waits_for_all
+               ? complain("corosync is running with wait_for_all: a half of the cluster that briefly loses quorum does "
+                          "not regain it until the other half returns; " SU_QUORUM_WAIT_FIX)
+               : 0;
+}
+
+static guint judge_server(const Picture *picture)
+{
+    const QdConf *conf = picture->conf;
+    guint found = judge_waiting(conf);
+    for (guint id = 1; id <= QD_NODES_MAX; id++) {
+        if (!(conf->nodes & ~picture->served & QD_NODE(id)))
+            continue;
+        g_autofree char *what =
+            picture->absent & QD_NODE(id)
+                ? g_strdup_printf("%s is offline or cut off from this host; see 'hactl status'", conf->names[id - 1])
+                : g_strdup_printf("the quorum server %s is not voting for %s; check 'systemctl status corosync-qnetd' "
+                                  "on the server, and 'systemctl status corosync-qdevice' on that host",
+                      conf->server, conf->names[id - 1]);
+        found += complain(what);
+    }
+    return found;
+}
+
 static guint judge(const Picture *picture)
 {
     const QdConf *conf = picture->conf;
     guint found = 0;
+    if (conf->server)
+        return judge_server(picture);
     if (!conf->disk)
         return complain(
-            "no quorum disk is configured in corosync.conf; run 'hactl quorum disk init DEVICE' on every host");
+            "no quorum disk is configured in corosync.conf, and no quorum server; run 'hactl quorum disk init "
+            "DEVICE' on every host, or 'hactl quorum server add ADDRESS' on one");
     if (picture->disk_error)
         return complain(picture->disk_error);
     if (!picture->count.alive)
@@ -200,9 +272,7 @@ static guint judge(const Picture *picture)
                 conf->timeout_ms, disk.timeout_ms, conf->disk);
         found += complain(what);
     }
-    if (conf->waits_for_all)
-        found += complain("corosync is running with wait_for_all: a half of the cluster that briefly loses quorum does "
-                          "not regain it until the other half returns; " SU_QUORUM_WAIT_FIX);
+    found += judge_waiting(conf);
     return found + judge_nodes(picture);
 }
 
@@ -215,7 +285,10 @@ static CliExit cmd_quorum_check(CliRun *run, GError **error)
         return cli_quorum_exit("quorum check", error);
     if (judge(&picture) > 0)
         return CLI_EXIT_WARNINGS;
-    printf("the quorum disk is working: every host is writing to it, and corosync receives its vote\n");
+    if (picture.conf->server)
+        printf("the quorum server is working: %s votes for every host\n", picture.conf->server);
+    else
+        printf("the quorum disk is working: every host is writing to it, and corosync receives its vote\n");
     return CLI_EXIT_DONE;
 }
 
@@ -223,7 +296,7 @@ const CliVerb cmd_verb_quorum_status = {
     .subject = CLI_SUBJECT_SETUP,
     .name = "quorum status",
     .arguments = "",
-    .summary = "Show corosync's votes, and each host's entry on the quorum disk",
+    .summary = "Show corosync's votes, and the state of the quorum server or disk",
     .options =
         (const CliOption[]){
             CLI_NO_HEADINGS,
@@ -238,7 +311,7 @@ const CliVerb cmd_verb_quorum_check = {
     .subject = CLI_SUBJECT_SETUP,
     .name = "quorum check",
     .arguments = "",
-    .summary = "Check the quorum disk on every host",
+    .summary = "Check the quorum server or disk on every host",
     .about = "The exit status is 11 if there is a problem.",
     .examples = "hactl quorum check\n",
     .run = cmd_quorum_check,

@@ -46,6 +46,13 @@ CliExit cli_quorum_exit(const char *verb, GError **error)
 static gboolean check_cluster(const QdConf *conf, GError **error)
 {
     guint nodes = (guint)__builtin_popcount(conf->nodes);
+    if (conf->server) {
+        g_set_error(error, QD_ERROR, QD_ERROR_CONF,
+            "the cluster uses the quorum server %s, and corosync accepts only one quorum device; run 'hactl quorum "
+            "server remove' first",
+            conf->server);
+        return FALSE;
+    }
     if (nodes % 2 == 0)
         return TRUE;
     g_set_error(error, QD_ERROR, QD_ERROR_CONF,

@@ -414,6 +414,10 @@ static const HaProblem corosync[] = {
     {"corosync-conf", STATUS | CHECK, 2, "corosync.conf differs between hosts",
         "The host's file lists other hosts, addresses or votes than the newest copy, so it cannot join after its next "
         "restart. Run 'hactl join HOST' on it, or copy the file."},
+    {"quorum-server", STATUS | CHECK, 5, "the quorum server is not voting",
+        "The qnetd server is down or unreachable, or corosync-qdevice is not running on a host. Nothing happens while "
+        "all hosts are up, but if half of them fail, the others lose quorum. Run 'hactl quorum status' to see which "
+        "hosts have the vote."},
     {"corosync-unlike-conf", CHECK, 0, "corosync.conf is not in effect",
         "The running corosync differs from its file, so this host may form a cluster of its own and start VMs twice. "
         "After adding or removing a host, run 'corosync-cfgtool -R'. Other changes need a restart."},

@@ -8,6 +8,10 @@
 
 #include "agent/core/model/ha_view.h"
 
+/* A host reports this fact while a configured quorum server does not vote for it. Its text is the server's address, and
+ * its value is 1 if corosync-qdevice is running. */
+#define HA_VOTES_SERVER "quorum-server"
+
 typedef struct {
     guint own;
     guint device; /* of the quorum device, while it gives them to this host; 0 */

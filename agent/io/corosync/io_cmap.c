@@ -184,14 +184,24 @@ gboolean io_cmap_quorum_device(void)
     return model != NULL;
 }
 
-char *io_cmap_quorum_disk(void)
+static char *device_setting(const char *of_model, const char *key)
 {
     cmap_handle_t handle;
 
     if (cmap_initialize(&handle) != CS_OK)
         return NULL;
     g_autofree char *model = get_text(handle, "quorum.device.model");
-    char *disk = g_strcmp0(model, "hactl") == 0 ? get_text(handle, "quorum.device.disk") : NULL;
+    char *value = g_strcmp0(model, of_model) == 0 ? get_text(handle, key) : NULL;
     cmap_finalize(handle);
-    return disk;
+    return value;
+}
+
+char *io_cmap_quorum_disk(void)
+{
+    return device_setting("hactl", "quorum.device.disk");
+}
+
+char *io_cmap_quorum_server(void)
+{
+    return device_setting("net", "quorum.device.net.host");
 }

@@ -45,5 +45,7 @@ gboolean io_cmap_quorum_device(void);
 /** io_cmap_quorum_disk - the disk that hactl-qdiskd votes by. Returns: (transfer full); NULL: there is none, or
  * corosync is away. */
 char *io_cmap_quorum_disk(void);
+/** io_cmap_quorum_server - the address of the qnetd server. Returns: likewise. */
+char *io_cmap_quorum_server(void);
 
 #endif

@@ -8,4 +8,7 @@
 /** io_votes_look - @facts: HaFact*, is added to; nothing while corosync is away. Blocks. */
 void io_votes_look(GPtrArray *facts);
 
+/** io_votes_look_server - likewise, the fact HA_VOTES_SERVER. */
+void io_votes_look_server(GPtrArray *facts);
+
 #endif

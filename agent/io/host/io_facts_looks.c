@@ -47,6 +47,7 @@ static const IoFactsLook looks[] = {
     {"corosync-conf", 2, io_layout_look},
     {"corosync-links", HA_LINKS_EVERY_S, io_links_look},
     {"votes", 5, io_votes_look},
+    {"quorum-server", 5, io_votes_look_server},
 };
 
 const IoFactsLook *io_facts_looks(guint *ret_n)

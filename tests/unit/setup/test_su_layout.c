@@ -216,8 +216,9 @@ static void votes_are_counted_under_the_new_list(void **state)
         {2, 1, DISK, TRUE, '+', {1, 2, 3}}, /* the disk goes */
         {4, 2, DISK, TRUE, '=', {3, 3, 5}},
         {4, 2, DISK, TRUE, '-', {2, 3, 5}}, /* the disk stops while four hosts are expected */
-        {4, 3, DISK, TRUE, '-', {3, 2, 3}}, {2, 1, SPLIT, TRUE, '+', {2, 3, 4}}, {2, 2, SPLIT, TRUE, '+', {3, 3, 4}},
-        {2, 2, SPLIT, FALSE, '+', {2, 3, 4}}, /* the server is down */
+        {4, 3, DISK, TRUE, '-', {3, 2, 3}}, {2, 1, SPLIT, TRUE, '+', {1, 2, 3}}, {2, 2, SPLIT, TRUE, '+', {2, 2, 3}},
+        {2, 1, SPLIT, TRUE, '=', {2, 2, 3}}, {2, 1, SPLIT, FALSE, '=', {1, 2, 3}}, /* the server is down */
+        {4, 2, SPLIT, TRUE, '-', {2, 2, 3}}, /* the server votes until corosync reloads */
         {2, 1, LAST, TRUE, '+', {3, 3, 5}}, {2, 1, "auto_tie_breaker: 1", FALSE, '=', {1, 1, 2}},
         {3, 2, "auto_tie_breaker: 1", FALSE, '+', {2, 3, 4}},
         {5, 1, "", FALSE, '=', {1, 3, 5}}, /* a reload undoes 'corosync-quorumtool -e 1' */
