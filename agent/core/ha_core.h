@@ -108,6 +108,9 @@ typedef enum {
     HA_REQUEST_UPDATE_STOP,   /* by: after the host that is worked on */
     HA_REQUEST_DISARM,        /* deadline_s: for so many seconds; why, by (ha_disarm_request.h) */
     HA_REQUEST_ARM,           /* force: also while a host that may live would be fenced; by */
+    HA_REQUEST_SHUTDOWN,        /* deadline_s: within so many seconds; why, by (ha_shutdown_request.h) */
+    HA_REQUEST_SHUTDOWN_CANCEL, /* by */
+    HA_REQUEST_SHUTDOWN_RESUME, /* by: stop waiting for hosts or storage */
     HA_REQUESTS
 } HaRequestKind;
 

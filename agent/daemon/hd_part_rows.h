@@ -37,6 +37,7 @@ ROW(disk, HdNoState)
 ROW(locks, HdLocks)
 ROW(update, HdNoState)
 ROW(hang, HdHang)
+ROW(shutdown, HdShutdown)
 ROW(notify, HdNotify)
 ROW(metrics, HdMetrics)
 ROW(history, HdHistory) /* its stop can wait for the disk */

@@ -17,6 +17,8 @@
 #include "agent/sim/sim_plant.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_schedule.h"
+#include "agent/sim/sim_shutdown.h"
+#include "agent/core/model/ha_shutdown.h"
 
 #define RECORDED_MS 40 /* from the DC's decision until the pending action stands in the CIB */
 
@@ -53,6 +55,7 @@ static HaConfigVm *vm_picture(const Sim *sim, const SimVm *vm)
     picture->managed = TRUE;
     picture->home = vm->home == SIM_NOBODY ? NULL : g_strdup(sim_node_name(sim, vm->home));
     picture->parked = vm->parked == SIM_NOBODY    ? NULL
+                      : vm->parked == SIM_SHUTDOWN ? g_strdup(HA_SHUTDOWN_PARKED)
                       : vm->parked == SIM_RESTART ? g_strdup(HA_PARK_RESTART)
                                                   : g_strdup(sim_node_name(sim, vm->parked));
     picture->unwell = g_strdup(vm->unwell);
@@ -124,6 +127,7 @@ HaConfig *sim_cib_picture(const Sim *sim, guint node)
         ha_config_add_setting(config->properties, HA_UPDATE_PROPERTY, sim->update);
     for (guint i = 0; i < sim->groups->len; i++)
         g_ptr_array_add(config->groups, group_picture(sim, sim->groups->pdata[i]));
+    sim_shutdown_picture(sim, config);
     ha_config_sort(config);
     return config;
 }
@@ -196,6 +200,10 @@ static void set_role(Sim *sim, const HaChange *change, gboolean running, guint p
 /* With a drain that may, or by an admin who wants it restarted. */
 static void park(Sim *sim, const HaChange *change)
 {
+    if (strcmp(change->node, HA_SHUTDOWN_PARKED) == 0) {
+        set_role(sim, change, FALSE, SIM_SHUTDOWN);
+        return;
+    }
     gboolean restart = strcmp(change->node, HA_PARK_RESTART) == 0;
     guint node = restart ? SIM_RESTART : sim_find_node(sim, change->node);
     if (!restart)
@@ -251,7 +259,8 @@ static void apply(Sim *sim, const HaChange *change)
         park(sim, change);
         break;
     case HA_CHANGE_UNPARK:
-        if (sim->vms[sim_find_vm(sim, change->vm)].parked != SIM_RESTART)
+        if (sim->vms[sim_find_vm(sim, change->vm)].parked != SIM_RESTART &&
+            sim->vms[sim_find_vm(sim, change->vm)].parked != SIM_SHUTDOWN)
             sim_law_unpark(sim, sim_find_vm(sim, change->vm));
         set_role(sim, change, TRUE, SIM_NOBODY);
         break;
@@ -282,6 +291,8 @@ static void apply(Sim *sim, const HaChange *change)
         break;
     case HA_CHANGE_PROPERTY_SET:
     case HA_CHANGE_PROPERTY_DROP:
+        if (sim_shutdown_set(sim, change))
+            break;
         g_assert(strcmp(change->name, HA_UPDATE_PROPERTY) == 0); /* no admin of the simulator asks for others */
         g_free(sim->update);
         sim->update = g_strdup(change->value);

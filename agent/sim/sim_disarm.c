@@ -20,6 +20,8 @@ static guint judge(const Sim *sim)
 gboolean sim_disarm_holds(const Sim *sim)
 {
     HaDisarm disarm;
+    if (sim->maintenance) /* it is the same to Pacemaker */
+        return TRUE;
     if (!sim->disarm)
         return FALSE;
     ha_disarm_parse(sim->disarm, &disarm);
@@ -53,7 +55,7 @@ static gboolean is_act(HaChangeKind kind)
 
 void sim_disarm_check(Sim *sim, const GPtrArray *changes)
 {
-    for (guint i = 0; sim_disarm_holds(sim) && i < changes->len; i++) {
+    for (guint i = 0; sim_disarm_holds(sim) && !sim->shutdown && i < changes->len; i++) {
         const HaChange *change = changes->pdata[i];
         if (is_act(change->kind))
             sim_fail(sim, SIM_UNTIMELY, "hactl changes %s while the cluster is disarmed (change %d)",

@@ -11,6 +11,7 @@
 #include "agent/sim/sim_guest.h"
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_update.h"
+#include "agent/sim/sim_shutdown.h"
 
 #define MIB_PER_S 400
 #define FAILURE_TOLD_MS 30000
@@ -435,6 +436,7 @@ HaReport *sim_host_report(const Sim *sim, guint node, guint64 seq)
     sim_lock_report(sim, node, report);
     sim_beat_report(sim, node, report);
     sim_update_report(sim, node, report);
+    sim_shutdown_report(sim, node, report);
     ha_report_sort(report);
     return report;
 }

@@ -20,6 +20,8 @@ static char *vm_unsettled(const Sim *sim, guint index, guint chosen, SimClass *r
     *ret_class = SIM_LEFTOVER;
     if (vm->pin != SIM_NOBODY)
         return g_strdup_printf("%s is still pinned to %s", vm->name, sim_node_name(sim, vm->pin));
+    if (vm->parked == SIM_SHUTDOWN)
+        return g_strdup_printf("%s is not started again after the shutdown", vm->name);
     if (vm->parked == SIM_RESTART)
         return g_strdup_printf("%s was stopped to be restarted, and is not started again", vm->name);
     if (vm->parked != SIM_NOBODY &&

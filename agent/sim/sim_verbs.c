@@ -19,6 +19,7 @@
 #include "agent/sim/sim_rest.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_verbs_private.h"
+#include "agent/sim/sim_shutdown.h"
 
 #define SETTLE_MS 600000
 #define START_MS 20000
@@ -140,6 +141,12 @@ static gboolean do_arm(SimVerbs *verbs, const Args *args)
     (void)args;
     sim_disarm_ask(verbs->sim, 0, 0);
     return TRUE;
+}
+
+static gboolean do_shutdown(SimVerbs *verbs, const Args *args G_GNUC_UNUSED)
+{
+    HaRequest *request = sim_shutdown_request(word(verbs, 1));
+    return request && send(verbs, request);
 }
 
 static gboolean do_standby(SimVerbs *verbs, const Args *args)
@@ -453,6 +460,7 @@ static const struct {
     {"run", "VM", "like 'hactl vm start'", do_run},
     {"disarm", "SECONDS", "like 'hactl disarm --for SECONDS' on the first host", do_disarm},
     {"arm", "", "like 'hactl arm --force' on the first host", do_arm},
+    {"shutdown", "[SECONDS|cancel|resume]", "like 'hactl shutdown'", do_shutdown},
     {"standby", "NODE on|off", "set or clear standby outside hactl, as with crm_standby", do_standby},
     {"reboot", "NODE", "reboot a host cleanly without a drain: its VMs migrate first", do_reboot},
     {"update", "[stop|NODE...]", "like 'hactl update'", do_update},

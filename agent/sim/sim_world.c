@@ -226,6 +226,7 @@ void sim_free(Sim *sim)
     sim_rules_clear(sim);
     g_rand_free(sim->rand);
     g_free(sim->disarm);
+    g_free(sim->shutdown);
     g_free(sim->term_owner);
     g_free(sim->update);
     g_free(sim->failure);

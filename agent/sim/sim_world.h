@@ -34,6 +34,7 @@
 #define SIM_POOLS 2u
 #define SIM_NOBODY G_MAXUINT
 #define SIM_RESTART (G_MAXUINT - 1) /* in place of the node that a VM is parked for: HA_PARK_RESTART */
+#define SIM_SHUTDOWN (G_MAXUINT - 2) /* the same: HA_SHUTDOWN_PARKED */
 #define SIM_TRACE_KEPT 120u
 
 typedef struct Sim Sim;
@@ -320,6 +321,8 @@ struct Sim {
     guint32 migration_limit, moves_per_cluster;
     char *update;              /* the property HA_UPDATE_PROPERTY, nullable */
     char *disarm;              /* nullable: hactl-disarm (sim_disarm.c) */
+    char *shutdown;            /* nullable: the property HA_SHUTDOWN_PROPERTY (sim_shutdown.c) */
+    gboolean maintenance, startup_unfenced; /* the properties maintenance-mode and startup-fencing=false */
     const char *balance_level; /* the property, nullable; static */
     gboolean uncounted;        /* placement-strategy=default: the hosts alone see to their memory; else: utilization */
     gboolean dirty, pass_planned;        /* Pacemaker has to look again; will */

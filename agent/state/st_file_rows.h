@@ -33,6 +33,7 @@ ROW(ST_LOCKS_WATCHED, ST_RUN, "locks-watched", "hactld", "agent", "expires unles
 ROW(ST_CANCEL, ST_RUN, "cancel", "hactld", "agent", "one migration")
 ROW(ST_OFF, ST_RUN, "off", "hactld, hactl", "agent", "one guest shutdown")
 ROW(ST_LEAVING, ST_RUN, "leaving", "hactl", "hactld, agent", "until the reboot")
+ROW(ST_POWER_OFF, ST_RUN, "power-off", "hactl, hactld", "hactl, hactld", "until the reboot")
 ROW(ST_DISK_RUNS, ST_RUN, "disks", "hactl, hactld", "hactl, hactld", "until the reboot")
 ROW(ST_TICKETS, ST_RUN, "start", "agent, hook, admins", "hook", "one start")
 ROW(ST_MOVES, ST_RUN, "moves", "agent, hactld", "agent, hactld", "until the outcome is known")

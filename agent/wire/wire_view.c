@@ -25,6 +25,7 @@
 #include "agent/wire/wire_manifest.h"
 #include "agent/wire/wire_note.h"
 #include "agent/wire/wire_report.h"
+#include "agent/core/rules/ha_shutdown_run.h"
 
 #define WIRE_VIEW_NOTES 8u
 #define WIRE_VIEW_CONCERNS 1024u
@@ -123,6 +124,8 @@ static void put_config_vm(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *messa
     message->home = vm->home;
     if (ha_park_restarts(vm))
         WIRE_SET(message, restarting, TRUE);
+    else if (ha_shutdown_parked(vm))
+        WIRE_SET(message, shutdown, TRUE);
     else
         message->parked = vm->parked != NULL ? vm->parked : vm->off.with;
     if (vm->off.since_s) {
@@ -328,6 +331,9 @@ static void put_node_report(Builder *b, const char *name, Hactl__ViewNode *messa
         return;
     put_layout(b, fresh, message);
     WIRE_SET(message, runs_tasks, ha_facts_find(fresh->facts, WIRE_TASK_FACT, "") != NULL);
+    const HaFact *shutdown = ha_facts_find(fresh->facts, HA_SHUTDOWN_FACT, "");
+    WIRE_SET(message, shuts_down, shutdown != NULL);
+    WIRE_SET(message, shuts_down_alone, shutdown && shutdown->value);
     const HaFact *uuid = ha_facts_find(fresh->facts, HA_GROUND_UUID, "");
     message->host_uuid = uuid ? wire_arena_prose(b->arena, uuid->text) : NULL;
     if (!message->has_node_id)
@@ -444,6 +450,9 @@ static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
     put_halt(config, message);
     message->update = (char *)ha_config_find_setting(config->properties, HA_UPDATE_PROPERTY);
     put_disarm(b, config, message);
+    g_autofree char *shutdown = ha_shutdown_run_sentence(b->view);
+    message->shutdown = (char *)ha_config_find_setting(config->properties, HA_SHUTDOWN_PROPERTY);
+    message->shutdown_text = shutdown ? wire_arena_prose(b->arena, shutdown) : NULL;
     message->n_fences = config->fences->len;
     message->fences = wire_record_put_all(b->arena, &wire_fence_device, config->fences->pdata, message->n_fences);
     message->n_fence_results = config->fence_results->len;

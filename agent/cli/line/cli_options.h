@@ -92,6 +92,8 @@ typedef struct {
     char *severity, *component, *source, *text; /* nullable */
     char *host_list, *reboot, *command;         /* nullable */
     gboolean through_fencing, in_window;
+    gint64 within_s; /* a duration; 0: not given */
+    gboolean cancel, resume;
     char **args;                                /* NULL-terminated */
     guint n_args;
     const CliOption *rows; /* nullable: the table that it was read with */

@@ -14,6 +14,7 @@
 #include "agent/io/io_note_json.h"
 #include "agent/io/io_record_json.h"
 #include "agent/wire/wire_report.h"
+#include "agent/core/model/ha_shutdown.h"
 
 #include <stdio.h>
 
@@ -50,6 +51,8 @@ static void add_cluster(JsonBuilder *json, const Hactl__View *view)
     g_autofree char *updating = update ? ha_update_run_sentence(update) : NULL;
     cli_json_text(json, "update", updating);
     add_disarm(json, view->disarm);
+    g_autoptr(HaShutdown) shutdown = ha_shutdown_parse(view->shutdown);
+    cli_json_text(json, "shutdown", shutdown ? ha_shutdown_phase_word(shutdown->phase) : NULL);
     cli_json_int(json, "moves_per_node_max", view->moves_per_node);
     cli_json_int(json, "moves_per_cluster_max", view->moves_per_cluster);
     cli_json_known(json, "time_s", view->has_time_s, view->time_s);

@@ -51,18 +51,33 @@ static void add_disarmed(const Hactl__Disarm *disarm, gint64 now_s, GPtrArray *p
         disarm->by ? disarm->by : "an admin", until, disarm->why ? ", " : "", disarm->why ? disarm->why : "");
 }
 
+static void add_shutdown(const Hactl__View *view, GPtrArray *problems)
+{
+    g_autofree char *what = NULL;
+    const char *remedy = ha_remedy_split(view->shutdown_text, HA_SPLIT_FIRST, &what);
+    if (view->shutdown_text)
+        ha_finding_add(problems, "shutdown", HA_FINDING_ERROR, "cluster",
+            *remedy ? ha_remedy_received(remedy) : ha_remedy("run `hactl events --follow` to see the progress"), "%s", what);
+    for (gsize i = 0; i < view->n_nodes; i++)
+        if (view->nodes[i]->shuts_down_alone)
+            ha_finding_add(problems, "shutdown", HA_FINDING_ERROR, view->nodes[i]->node,
+                ha_remedy("to keep it running, run `hactl shutdown --cancel` on that host"),
+                "the host is stopping its VMs and powering off, without the other hosts");
+}
+
 /* Whatever is wanted of a VM: Pacemaker does nothing. */
 static void check_halt(const Hactl__View *view, GPtrArray *problems)
 {
     if (view->disarm)
         add_disarmed(view->disarm, view->time_s, problems);
-    else if (view->halt)
+    else if (view->halt && !view->shutdown_text)
         ha_finding_add(problems, "halted", view->maintenance ? HA_FINDING_WARNING : HA_FINDING_ERROR, "cluster",
             ha_remedy_received(view->halt_remedy), "%s", view->halt);
 }
 
 static void check_cluster(const Hactl__View *view, GPtrArray *problems)
 {
+    add_shutdown(view, problems);
     if (!view->quorate)
         ha_finding_add(problems, "no-quorum", HA_FINDING_ERROR, "cluster",
             ha_remedy("bring the other hosts back or repair the network between them (see `corosync-quorumtool -s`)"),

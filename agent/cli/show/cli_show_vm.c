@@ -43,6 +43,8 @@ static char *off_words(const Hactl__ViewVm *vm)
 
 char *cli_show_move_words(const Hactl__ViewVm *vm)
 {
+    if (vm->shutdown)
+        return g_strdup(vm->node ? "stops with the cluster" : "starts again with the cluster");
     if (vm->off_since_s && !vm->parked)
         return off_words(vm);
     if (vm->parked)
@@ -111,7 +113,7 @@ static void take_field(const CliStyle *style, GString *out, const char *name, ch
 static void show_move(const CliStyle *style, const Hactl__ViewVm *vm, GString *out)
 {
     if (!vm->parked)
-        take_field(style, out, "Migration", cli_show_move_words(vm));
+        take_field(style, out, vm->shutdown ? "Shutdown" : "Migration", cli_show_move_words(vm));
     if (vm->attempts > 0)
         take_field(style, out, "Attempts", g_strdup_printf("%u failed", vm->attempts));
     cli_show_field(style, out, "Last error", vm->last_error);

@@ -12,6 +12,7 @@
 #include "agent/io/host/io_leave.h"
 #include "agent/io/libvirt/io_off.h"
 #include "agent/state/st_file.h"
+#include "agent/io/host/io_power.h"
 
 #define LOOK_MS 1000u
 #define SAY_MS 10000
@@ -124,10 +125,25 @@ static CliExit shut_down_here(const Hactl__View *view)
     return CLI_EXIT_DONE;
 }
 
+/* During `hactl shutdown` hactld stops the guests in their order, and nothing may be migrated. */
+static gboolean wait_for_shutdown(void)
+{
+    HaPowerOff state = io_power_read();
+    while (state.end_ms && !state.going && g_get_monotonic_time() / 1000 < state.end_ms) {
+        g_usleep(LOOK_MS * 1000);
+        state = io_power_read();
+    }
+    return state.end_ms != 0;
+}
+
 static CliExit cmd_handover(CliRun *run, GError **error)
 {
     guint vms = 0;
     (void)run;
+    if (wait_for_shutdown()) {
+        printf("handover: nothing to migrate, since 'hactl shutdown' has stopped this host's VMs\n");
+        return CLI_EXIT_DONE;
+    }
     if (!io_leave_begin(ST_LEAVING, error)) {
         g_prefix_error(error, "handover: cannot notify the cluster (start hactld, or continue without a handover): ");
         return CLI_EXIT_FAILED;

@@ -19,6 +19,7 @@
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_park.h"
+#include "agent/core/rules/ha_shutdown_run.h"
 
 #define PERCENT "%u.%u %%"
 #define PERCENT_OF(permille) (guint)(permille) / 10, (guint)(permille) % 10
@@ -42,6 +43,7 @@ static void say_where(const HaCore *core, const HaConfigVm *vm, GPtrArray *lines
     if (!where.node) {
         say(lines, "%s is %s: %s", vm->name, ha_vm_state_word(where.state),
             ha_park_restarts(vm)          ? "the VM is being restarted"
+            : ha_shutdown_parked(vm)      ? "the VM was stopped by 'hactl shutdown', and will start again by itself"
             : vm->parked                  ? "the VM was shut down by the drain of its host"
             : !vm->wanted_running         ? "the VM is configured to be stopped; run 'hactl vm start' to start it"
             : where.state == HA_VM_ABSENT ? "the VM should be running, but Pacemaker has not started it"
@@ -208,10 +210,18 @@ static void say_disarmed(const HaConfig *config, GPtrArray *lines)
         "until that time is over or you run 'hactl arm')", said);
 }
 
+static void say_shutdown(const HaView *view, GPtrArray *lines)
+{
+    g_autofree char *sentence = ha_shutdown_run_sentence(view);
+    if (sentence)
+        say(lines, "%s", sentence);
+}
+
 static void explain_vm(HaCore *core, const HaConfigVm *vm, GPtrArray *lines)
 {
     say_where(core, vm, lines);
     say_disarmed(core->view->config, lines);
+    say_shutdown(core->view, lines);
     say_waiting(core, vm, lines);
     say_unmet(core->view, vm, lines);
     say_bars(core->view, vm, lines);
@@ -349,6 +359,7 @@ static void explain_node(const HaCore *core, const HaConfigNode *node, GPtrArray
         : report->libvirt != HA_LIBVIRT_OK ? "; its libvirt is unreachable"
                                            : "");
     say_disarmed(core->view->config, lines);
+    say_shutdown(core->view, lines);
     HaBeatVerdict verdict = ha_beat_judge(core->view, node->node);
     g_autofree char *heartbeat = ha_beat_sentence(&verdict);
     if (heartbeat)

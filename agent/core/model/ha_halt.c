@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_halt.h"
 
+#include "agent/core/model/ha_shutdown.h"
+
 static HaHalt halt_with(const HaConfig *config, guint n_devices)
 {
+    if (ha_shutdown_holds(config))
+        return HA_HALT_SHUTDOWN;
     if (config->disarmed)
         return HA_HALT_DISARMED;
     if (config->maintenance)
@@ -44,6 +48,10 @@ const char *ha_halt_text(HaHalt halt, const char **ret_remedy)
     case HA_HALT_STOP_ALL:
         text = "stop-all-resources is set: Pacemaker stops every VM and starts none";
         remedy = "unset the property with 'crm_attribute --name stop-all-resources --delete'";
+        break;
+    case HA_HALT_SHUTDOWN:
+        text = "'hactl shutdown' is in progress: no host is fenced, and no VM is started, migrated or recovered";
+        remedy = "run 'hactl status' to see how far it is";
         break;
     case HA_HALT_NONE:
         g_assert_not_reached();

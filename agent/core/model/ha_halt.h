@@ -13,6 +13,7 @@ typedef enum {
     HA_HALT_NO_DEVICE,   /* stonith-enabled, and no fence device at all, nor a watchdog */
     HA_HALT_MAINTENANCE, /* maintenance-mode */
     HA_HALT_STOP_ALL,    /* stop-all-resources */
+    HA_HALT_SHUTDOWN,    /* `hactl shutdown` */
 } HaHalt;
 
 /**

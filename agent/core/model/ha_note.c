@@ -119,6 +119,7 @@ static const char *const words[HA_NOTES] = {
     [HA_NOTE_DISARMED] = "disarmed",
     [HA_NOTE_ARMED] = "armed",
     [HA_NOTE_GUEST] = "guest",
+    [HA_NOTE_SHUTDOWN] = "cluster-shutdown",
 };
 
 const char *ha_note_word(HaNoteKind kind)
@@ -148,6 +149,7 @@ guint ha_note_weight(const HaNote *note)
     case HA_NOTE_VM_UNPLACED:
     case HA_NOTE_DISARMED:
         return 3;
+    case HA_NOTE_SHUTDOWN:
     case HA_NOTE_EVACUATION_BEGUN:
     case HA_NOTE_EVACUATION_PARTIAL:
     case HA_NOTE_EVACUATION_HELD:
@@ -322,6 +324,8 @@ char *ha_note_sentence(const HaNote *note)
         return g_strdup_printf("the guest of %s on %s %s", vm, node, text);
     case HA_NOTE_DISARMED:
         return g_strdup_printf("the cluster was disarmed %s (no VM is protected)", text);
+    case HA_NOTE_SHUTDOWN:
+        return g_strdup_printf("cluster shutdown: %s", text);
     case HA_NOTE_ARMED:
         return g_strdup_printf("the cluster was armed again%s %s", g_str_has_prefix(text, "by ") ? "" : ":", text);
     case HA_NOTES:

@@ -63,6 +63,7 @@ typedef enum {
     HA_NOTE_DISARMED,           /* text = by whom, for how long, why (ha_disarmed.h) */
     HA_NOTE_ARMED,              /* text = by whom, or that its time was over */
     HA_NOTE_GUEST,              /* vm, node; text: how its guest is; value: HaGuestState (ha_guest_ill.h) */
+    HA_NOTE_SHUTDOWN,           /* vm, nullable; text: how far `hactl shutdown` is (ha_shutdown_run.h) */
     HA_NOTES
 } HaNoteKind;
 

@@ -11,6 +11,7 @@
 #include "agent/core/model/ha_typed.h"
 #include "agent/core/model/ha_update.h"
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/core/model/ha_shutdown.h"
 
 #define SPARE_HOSTS_MAX 3u          /* HA_CAPACITY_LOSE_MAX */
 #define HEARTBEATS_MAX 2u           /* HA_BEAT_PLACES_MAX */
@@ -325,8 +326,9 @@ static void look_at_row(GPtrArray *problems, const HaConfigSetting *setting, HaO
 static gboolean is_known(const char *name)
 {
     return strcmp(name, "hactl-term") == 0 || strcmp(name, "hactl-disarm") == 0 ||
-           strcmp(name, HA_UPDATE_PROPERTY) == 0 || g_str_has_prefix(name, HA_POLICY_PROPERTY) ||
-           g_str_has_prefix(name, HA_GRADING_PROPERTY) || g_str_has_prefix(name, HA_NETWORKS_PROPERTY);
+           strcmp(name, HA_SHUTDOWN_PROPERTY) == 0 || strcmp(name, HA_UPDATE_PROPERTY) == 0 ||
+           g_str_has_prefix(name, HA_POLICY_PROPERTY) || g_str_has_prefix(name, HA_GRADING_PROPERTY) ||
+           g_str_has_prefix(name, HA_NETWORKS_PROPERTY);
 }
 
 static void look_at_stranger(GPtrArray *problems, const HaConfigSetting *setting)

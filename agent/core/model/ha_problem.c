@@ -18,6 +18,10 @@ static const HaProblem cluster[] = {
     {"no-leader", STATUS, 0, "there is no leader",
         "No hactld is making decisions for the cluster, so drains and migrations wait. Pacemaker still recovers VMs. "
         "If this lasts more than a few seconds, read 'journalctl -u hactld'."},
+    {"shutdown", STATUS, 0, "the cluster is shutting down, or starting again",
+        "'hactl shutdown' is stopping the VMs and the hosts, or power is back and the VMs have not all been started "
+        "yet. The message says what the cluster is waiting for. 'hactl shutdown --cancel' ends a shutdown, and "
+        "'hactl shutdown --resume' ends the wait for a host or for storage."},
     {"disarmed", STATUS, 0, "the cluster is disarmed",
         "An admin has suspended fencing and recovery, so the VMs of a host that fails now stay down. Run 'hactl arm' "
         "when the work is done."},

@@ -27,6 +27,8 @@
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/requests/ha_spare_check.h"
 #include "agent/core/rules/ha_alerts_kept.h"
+#include "agent/core/model/ha_shutdown.h"
+#include "agent/core/requests/ha_shutdown_request.h"
 
 static const char *by_of(const HaRequest *request)
 {
@@ -435,6 +437,9 @@ static const HaRequestRow rows[HA_REQUESTS] = {
     [HA_REQUEST_UPDATE_STOP] = {"update stop", HA_ACCESS_OPERATOR, .while_disarmed = TRUE, .run = ha_update_request_do},
     [HA_REQUEST_DISARM] = {"disarm", HA_ACCESS_ADMIN, {"deadline_s"}, .while_disarmed = TRUE, .run = ha_disarm_request_do},
     [HA_REQUEST_ARM] = {"arm", HA_ACCESS_ADMIN, .while_disarmed = TRUE, .run = ha_disarm_request_do},
+    [HA_REQUEST_SHUTDOWN] = {"shutdown", HA_ACCESS_ADMIN, {"deadline_s"}, .while_disarmed = TRUE, .run = ha_shutdown_request_begin},
+    [HA_REQUEST_SHUTDOWN_CANCEL] = {"shutdown --cancel", HA_ACCESS_ADMIN, .while_disarmed = TRUE, .run = ha_shutdown_request_cancel},
+    [HA_REQUEST_SHUTDOWN_RESUME] = {"shutdown --resume", HA_ACCESS_ADMIN, .while_disarmed = TRUE, .run = ha_shutdown_request_resume},
 };
 
 const HaRequestRow *ha_request_row(HaRequestKind kind)
@@ -448,7 +453,9 @@ void ha_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects)
     const HaRequestRow *row = ha_request_row(request->kind);
     const HaConfig *config = core->view->config;
     const HaConfigVm *vm = row->run_vm ? ha_config_find_vm(config, request->vm) : NULL;
-    if (config->disarmed && !row->while_disarmed)
+    if (!row->while_disarmed && ha_shutdown_holds(config))
+        ha_shutdown_request_refuse(core, request, effects);
+    else if (config->disarmed && !row->while_disarmed)
         ha_disarm_request_refuse(core, request, effects);
     else if (row->run)
         row->run(core, request, effects);

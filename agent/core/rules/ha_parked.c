@@ -5,6 +5,7 @@
 
 #include "agent/core/rules/ha_restart.h"
 #include "agent/core/plan/ha_park.h"
+#include "agent/core/model/ha_shutdown.h"
 
 /* Its node is drained no longer; or somebody has started it by other means than hactl's, and the mark alone is left. */
 static gboolean is_over(const HaView *view, const HaConfigVm *vm)
@@ -40,7 +41,7 @@ static void ha_parked_start(HaCore *core, GPtrArray *effects)
     g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     for (guint i = 0; i < config->vms->len; i++) {
         const HaConfigVm *vm = config->vms->pdata[i];
-        if (!vm->parked || !is_over(core->view, vm))
+        if (!vm->parked || ha_shutdown_parked(vm) || !is_over(core->view, vm))
             continue;
         g_ptr_array_add(changes, ha_change_new(HA_CHANGE_UNPARK, vm->name, NULL, NULL));
         if (!vm->wanted_running)
@@ -66,7 +67,7 @@ HaNote *ha_parked_note(HaNoteKind kind, const char *vm, const char *node)
 static gboolean wants(const HaCore *core, const HaConfigVm *vm)
 {
     const HaConfigNode *with = vm->parked ? ha_config_find_node(core->view->config, vm->parked) : NULL;
-    return vm->parked && (!with || ha_node_wish(with)->kind != HA_WISH_DRAIN);
+    return vm->parked && !ha_shutdown_parked(vm) && (!with || ha_node_wish(with)->kind != HA_WISH_DRAIN);
 }
 
 const HaRule ha_rule_parked = {.act = ha_parked_start, .wants = wants};

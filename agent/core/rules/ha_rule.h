@@ -30,7 +30,8 @@ typedef struct {
     void (*act)(HaCore *core, GPtrArray *effects);
     /** wants - nullable; would it do something for @vm, could it act? For `hactl explain`. */
     gboolean (*wants)(const HaCore *core, const HaConfigVm *vm);
-    gboolean acts_disarmed; /* all others wait while the cluster is disarmed */
+    gboolean acts_disarmed;    /* all others wait while the cluster is disarmed */
+    gboolean acts_in_shutdown; /* all others wait while `hactl shutdown` holds the cluster (ha_shutdown_holds) */
 } HaRule;
 
 #endif

@@ -5,6 +5,7 @@
  */
 #define AT_REST (HA_WHEN_CAN_WRITE | HA_WHEN_NO_HOST_LOST | HA_WHEN_NOTHING_MOVES)
 
+ROW(shutdown, HA_WHEN_CAN_WRITE)
 ROW(disarmed, HA_WHEN_CAN_WRITE)
 ROW(host_leaves, 0)
 ROW(evacuate, 0)

@@ -3,6 +3,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_shutdown.h"
 #include "agent/core/rules/ha_recovery_first.h"
 
 #define ROW(name, when) extern const HaRule ha_rule_##name;
@@ -94,9 +95,10 @@ static guint unmet(HaCore *core, guint when)
 void ha_rulebook_act(HaCore *core, GPtrArray *effects)
 {
     survey(core);
-    gboolean disarmed = core->view->config->disarmed;
+    gboolean disarmed = core->view->config->disarmed, shutdown = ha_shutdown_holds(core->view->config);
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++)
-        if (rows[i].rule->act && (!disarmed || rows[i].rule->acts_disarmed) && !unmet(core, rows[i].when))
+        if (rows[i].rule->act && (!disarmed || rows[i].rule->acts_disarmed) &&
+            (!shutdown || rows[i].rule->acts_in_shutdown) && !unmet(core, rows[i].when))
             rows[i].rule->act(core, effects);
 }
 

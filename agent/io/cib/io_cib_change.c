@@ -337,10 +337,11 @@ static void property_set(const IoCibBuild *build, const HaChange *change)
         "cib-bootstrap-options", id, change->name, change->value);
 }
 
+/* Not from a set with a rule, such as that of `hactl disarm`. */
 static void property_drop(const IoCibBuild *build, const HaChange *change)
 {
     g_autofree char *name = io_xml_quote(change->name);
-    io_cib_build_remove(build, "crm_config/cluster_property_set/nvpair[@name=%s]", name);
+    io_cib_build_remove(build, "crm_config/cluster_property_set[not(rule)]/nvpair[@name=%s]", name);
 }
 
 static void default_set(const IoCibBuild *build, const HaChange *change)

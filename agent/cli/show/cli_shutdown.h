@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* cli_shutdown - the plan of `hactl shutdown`, as a view shows it. Pure. */
+#ifndef CLI_SHUTDOWN_H
+#define CLI_SHUTDOWN_H
+
+#include <json-glib/json-glib.h>
+
+#include "agent/cli/cli_style.h"
+#include "agent/core/model/ha_shutdown.h"
+#include "proto/hactl.pb-c.h"
+
+typedef struct {
+    gint64 within_s;
+    GPtrArray *groups; /* HaGroup* */
+    HaShutdownPlan *plan;
+    const GPtrArray *steps; /* HaShutdownStep*, of @plan */
+    GPtrArray *hosts;       /* const char*: those that power off */
+    GPtrArray *warnings;    /* char*: "WHAT; REMEDY" */
+} CliShutdown;
+
+/** cli_shutdown_new - @view: nullable; must outlive the result. Returns: (transfer full). */
+CliShutdown *cli_shutdown_new(const Hactl__View *view, gint64 within_s);
+void cli_shutdown_free(CliShutdown *shutdown);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(CliShutdown, cli_shutdown_free)
+
+/** cli_shutdown_check - can the whole cluster be shut down? Returns: FALSE, and an error without a subject. */
+gboolean cli_shutdown_check(const Hactl__View *view, GError **error);
+
+void cli_shutdown_show(const CliStyle *style, const CliShutdown *shutdown, GString *out);
+/** cli_shutdown_json - the members within_s, steps, hosts and warnings. @shutdown: nullable. */
+void cli_shutdown_json(JsonBuilder *json, const CliShutdown *shutdown);
+
+#endif
