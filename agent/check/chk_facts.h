@@ -11,6 +11,7 @@
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_conf.h"
 #include "agent/core/model/ha_config.h"
+#include "agent/core/model/ha_power.h"
 
 /* A name and what was found under it. */
 typedef struct {
@@ -48,6 +49,7 @@ typedef struct {
     gint64 skew_s;            /* its clock less this host's */
     guint64 ipc_buffer_bytes; /* 0: Pacemaker's default */
     guint missing;            /* definitions that it lacks */
+    HaPower power;
 } ChkHost;
 
 /* A VM's definition. */

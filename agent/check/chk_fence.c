@@ -138,6 +138,20 @@ static void tested(const ChkFacts *facts, ChkReport *report)
     }
 }
 
+static void power_loss(const ChkFacts *facts, ChkReport *report)
+{
+    g_autoptr(GPtrArray) groups = ha_power_groups_new();
+    for (guint i = 0; i < facts->hosts->len; i++) {
+        const ChkHost *host = facts->hosts->pdata[i];
+        ha_power_groups_add(groups, host->name, host->power);
+    }
+    for (guint i = 0; i < groups->len; i++) {
+        const HaPowerGroup *group = groups->pdata[i];
+        g_autofree char *text = ha_power_text(group->power);
+        chk_find(report, "cluster", ha_power_remedy(group->power.way), "%s: %s", group->hosts->str, text);
+    }
+}
+
 const ChkCheck chk_fence_checks[] = {
     {"fence-gap", HA_FINDING_ERROR, gap},
     {"fence-no-device", HA_FINDING_ERROR, no_target},
@@ -149,6 +163,7 @@ const ChkCheck chk_fence_checks[] = {
     {"fence-delay", HA_FINDING_WARNING, delayed},
     {"fence-allowed", HA_FINDING_WARNING, allowed},
     {"fence-password", HA_FINDING_NOTE, in_cib},
+    {"power-loss", HA_FINDING_NOTE, power_loss},
     {"fence-tested", HA_FINDING_NOTE, tested},
     {0},
 };

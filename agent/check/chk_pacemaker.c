@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "agent/check/chk_report.h"
+#include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_sorted.h"
 
@@ -34,8 +35,9 @@ static void quorum_ignored(const ChkFacts *facts, ChkReport *report)
             "no-quorum-policy=suicide: a host that loses quorum even briefly resets itself, killing all its VMs");
     else if (is(policy, "freeze") && !facts->config->stonith_enabled)
         chk_find(report, "cluster",
-            ha_remedy("enable fencing with `crm_attribute --name stonith-enabled --update true`; until then, run `crm_attribute --name "
-                      "no-quorum-policy --update stop`"),
+            ha_remedy("enable fencing with `crm_attribute --name %s --update true`; until then, run `crm_attribute --name "
+                      "no-quorum-policy --update stop`",
+                ha_fence_switch(facts->config->fencing_renamed)),
             "no-quorum-policy=freeze without fencing: a host that is cut off keeps its VMs running, and the others "
             "start "
             "them a second time");

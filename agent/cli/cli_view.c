@@ -130,6 +130,8 @@ HaRemedy cli_view_fence_remedy(const Hactl__View *view, const Hactl__ViewNode *n
 {
     HaFenceGap gap = (HaFenceGap)node->fence_gap;
     HaFenceState state = gap == HA_FENCE_GAP_DISABLED ? HA_FENCE_DISABLED : HA_FENCE_FAILED;
+    if (gap == HA_FENCE_GAP_OFF)
+        return ha_fence_gap_remedy(gap, node->node, ha_fence_switch(view->fencing_renamed));
     for (gsize i = 0; i < view->n_fences; i++) {
         const Hactl__ViewFence *fence = view->fences[i];
         for (gsize j = 0; fence->state == state && j < fence->n_hosts; j++)

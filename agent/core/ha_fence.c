@@ -2,6 +2,7 @@
 #include "agent/core/ha_fence.h"
 
 #include "agent/core/model/ha_beat.h"
+#include "agent/core/model/ha_sbd.h"
 #include "agent/core/model/ha_sorted.h"
 
 const char *ha_fence_gap_word(HaFenceGap gap)
@@ -33,12 +34,17 @@ const char *ha_fence_gap_text(HaFenceGap gap)
     return texts[gap];
 }
 
+const char *ha_fence_switch(gboolean renamed)
+{
+    return renamed ? "fencing-enabled" : "stonith-enabled";
+}
+
 HaRemedy ha_fence_gap_remedy(HaFenceGap gap, const char *node, const char *device)
 {
-    device = device ? device : "DEVICE";
+    device = device ? device : gap == HA_FENCE_GAP_OFF ? ha_fence_switch(FALSE) : "DEVICE";
     switch (gap) {
     case HA_FENCE_GAP_OFF:
-        return ha_remedy("add a fence device for every host, then run `crm_attribute --name stonith-enabled --update true`");
+        return ha_remedy("add a fence device for every host, then run `crm_attribute --name %s --update true`", device);
     case HA_FENCE_GAP_NO_DEVICE:
         return ha_remedy("add a fence device for every host with `hactl fence add NAME --agent=AGENT --host=%s`", node);
     case HA_FENCE_GAP_UNCOVERED:
@@ -115,6 +121,8 @@ static HaFenceGap gap_of_level(const HaConfig *config, const HaFenceLevel *level
 {
     HaFenceGap worst = level->devices->len ? HA_FENCE_GAP_NONE : HA_FENCE_GAP_UNCOVERED;
     for (guint i = 0; i < level->devices->len; i++) {
+        if (config->fence_watchdog && g_str_equal(level->devices->pdata[i], HA_SBD_WATCHDOG_ID))
+            continue;
         HaFenceGap gap = gap_with(config, ha_fence_find(config, level->devices->pdata[i]), level->node, without);
         if (gap != HA_FENCE_GAP_NONE)
             worst = worst == HA_FENCE_GAP_NONE ? gap : MIN(worst, gap);
@@ -129,9 +137,7 @@ static HaFenceGap gap_of(const HaConfig *config, const char *node, const HaFence
     gboolean levels = FALSE;
     if (!config->stonith_enabled)
         return HA_FENCE_GAP_OFF;
-    if (config->fence_watchdog)
-        return HA_FENCE_GAP_NONE; /* the node resets itself, whoever is lost */
-    if (config->fences->len == 0)
+    if (config->fences->len == 0 && !config->fence_watchdog)
         return HA_FENCE_GAP_NO_DEVICE;
     for (guint i = 0; i < config->fence_levels->len; i++) {
         const HaFenceLevel *level = config->fence_levels->pdata[i];
@@ -140,6 +146,8 @@ static HaFenceGap gap_of(const HaConfig *config, const char *node, const HaFence
         levels = TRUE;
         best = better(best, gap_of_level(config, level, without));
     }
+    if (!levels && config->fence_watchdog)
+        return HA_FENCE_GAP_NONE; /* whether that is safe, and enough after a power loss, is ha_power's question */
     for (guint i = 0; !levels && i < config->fences->len; i++)
         best = better(best, gap_with(config, config->fences->pdata[i], node, without));
     return best;
@@ -172,6 +180,8 @@ HaFenceGap ha_fence_gap_of(const HaConfig *config, const char *node)
 HaRemedy ha_fence_remedy(const HaConfig *config, const char *node)
 {
     HaFenceGap gap = ha_fence_gap_of(config, node);
+    if (gap == HA_FENCE_GAP_OFF)
+        return ha_fence_gap_remedy(gap, node, ha_fence_switch(config->fencing_renamed));
     for (guint i = 0; i < config->fences->len; i++)
         if (gap_with(config, config->fences->pdata[i], node, NULL) == gap)
             return ha_fence_gap_remedy(gap, node, ((const HaFenceDevice *)config->fences->pdata[i])->name);

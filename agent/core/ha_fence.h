@@ -26,7 +26,10 @@ typedef enum {
 const char *ha_fence_gap_word(HaFenceGap gap);
 /** ha_fence_gap_text - one sentence: what is missing. Static. @gap: not NONE. */
 const char *ha_fence_gap_text(HaFenceGap gap);
-/** ha_fence_gap_remedy - how to close it. @device: nullable; the one that is disabled or has failed. */
+/** ha_fence_switch - the property that turns fencing on. @renamed: HaConfig's fencing_renamed. Static. */
+const char *ha_fence_switch(gboolean renamed);
+/** ha_fence_gap_remedy - how to close it. @device: nullable; the one that is disabled or has failed, or for
+ * HA_FENCE_GAP_OFF the property. */
 HaRemedy ha_fence_gap_remedy(HaFenceGap gap, const char *node, const char *device);
 /** ha_fence_remedy - the same for the gap of @node, which must have one. */
 HaRemedy ha_fence_remedy(const HaConfig *config, const char *node);

@@ -14,6 +14,7 @@ void su_invitation_free(SuInvitation *invitation)
     g_free(invitation->conf);
     g_bytes_unref(invitation->key);
     g_free(invitation->pki);
+    g_free(invitation->sbd);
     g_free(invitation);
 }
 
@@ -39,6 +40,15 @@ static void put_more(GKeyFile *file, const SuInvitation *invitation, const char 
     g_key_file_set_string(file, GROUP, "sum-more", more);
 }
 
+/* Last, where older programs pass over it. */
+static void put_sbd(GKeyFile *file, const char *sbd, const char *sum)
+{
+    g_autofree char *text = g_base64_encode((const guchar *)sbd, strlen(sbd));
+    g_autofree char *own = sum_of_more(sum, 0, text);
+    g_key_file_set_string(file, GROUP, "sbd", text);
+    g_key_file_set_string(file, GROUP, "sum-sbd", own);
+}
+
 char *su_invitation_format(const SuInvitation *invitation)
 {
     gsize len;
@@ -53,6 +63,8 @@ char *su_invitation_format(const SuInvitation *invitation)
     g_key_file_set_int64(file, GROUP, "made", invitation->made_s);
     g_key_file_set_string(file, GROUP, "sum", sum);
     put_more(file, invitation, sum);
+    if (invitation->sbd)
+        put_sbd(file, invitation->sbd, sum);
     return g_key_file_to_data(file, NULL, NULL);
 }
 
@@ -109,6 +121,22 @@ static gboolean take_more(GKeyFile *file, SuInvitation *invitation, GError **err
     return TRUE;
 }
 
+static gboolean take_sbd(GKeyFile *file, SuInvitation *invitation, GError **error)
+{
+    g_autofree char *sum = g_key_file_get_string(file, GROUP, "sum", NULL);
+    g_autofree char *own = g_key_file_get_string(file, GROUP, "sum-sbd", NULL);
+    g_autofree char *text = g_key_file_get_string(file, GROUP, "sbd", NULL);
+    if (!own && !text)
+        return TRUE;
+    g_autofree char *right = sum_of_more(sum, 0, text ? text : "");
+    if (!text || g_strcmp0(own, right) != 0)
+        return refuse(error, "the checksum does not match, so it was damaged or modified in transit");
+    gsize len;
+    g_autofree guchar *sbd = g_base64_decode(text, &len);
+    invitation->sbd = g_strndup((const char *)sbd, len);
+    return TRUE;
+}
+
 static gboolean is_base64(const char *line)
 {
     return *line && strspn(line, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/=") == strlen(line);
@@ -118,8 +146,8 @@ static gboolean is_base64(const char *line)
  * whether what is left is whole. Returns: (transfer full); NULL when there is no invitation in @text. */
 static char *without_greeting(const char *text, gsize len)
 {
-    static const char *const keys[] = {"conf=", "key=", "pki=", "made=", "sum=", "ipc-buffer=", "sum-more=", NULL};
-    const guint broken = 3; /* so many of them may go on in the next line */
+    static const char *const keys[] = {"conf=", "key=", "pki=", "sbd=", "made=", "sum=", "ipc-buffer=", "sum-more=", "sum-sbd=", NULL};
+    const guint broken = 4; /* so many of them may go on in the next line */
     gsize decoded_len;
     g_autofree char *decoded = ha_decode(text, len, &decoded_len);
     const char *begin = strstr(decoded, "[" GROUP "]");
@@ -164,5 +192,5 @@ SuInvitation *su_invitation_parse(const char *text, gsize len, GError **error)
     invitation->conf = g_steal_pointer(&conf_text);
     invitation->key = g_bytes_new_take(g_steal_pointer(&key), key_len);
     invitation->made_s = made_s;
-    return take_more(file, invitation, error) ? g_steal_pointer(&invitation) : NULL;
+    return take_more(file, invitation, error) && take_sbd(file, invitation, error) ? g_steal_pointer(&invitation) : NULL;
 }

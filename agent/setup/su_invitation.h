@@ -21,6 +21,7 @@ typedef struct {
     gint64 made_s;            /* Unix time of the host that made it */
     guint64 ipc_buffer_bytes; /* PCMK_ipc_buffer there; 0: not set, or not said */
     char *pki;                /* nullable: the cluster's certificate authorities (su_pki.h); hactl 0.1.0 sent none */
+    char *sbd;                /* nullable: the settings of watchdog fencing (su_sbd.h), if the cluster uses it */
 } SuInvitation;
 
 void su_invitation_free(SuInvitation *invitation);

@@ -15,6 +15,7 @@
 #include "agent/core/model/ha_layout.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_votes.h"
+#include "agent/core/model/ha_power.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
@@ -285,12 +286,11 @@ static void put_config_node(Builder *b, const HaConfigNode *node, Hactl__ViewNod
     put_wish(ha_node_wish(node), wire_arena_prose(b->arena, ha_node_wish(node)->why), message);
 }
 
-static void put_layout(Builder *b, const HaReport *report, Hactl__ViewNode *message)
+static Hactl__Fact **put_facts(Builder *b, const HaReport *report, const char *id, gsize *ret_n)
 {
     guint first = 0;
-    message->n_layout = ha_facts_of(report->facts, HA_LAYOUT, &first);
-    if (message->n_layout)
-        message->layout = wire_record_put_all(b->arena, &wire_fact, report->facts->pdata + first, message->n_layout);
+    *ret_n = ha_facts_of(report->facts, id, &first);
+    return *ret_n ? wire_record_put_all(b->arena, &wire_fact, report->facts->pdata + first, *ret_n) : NULL;
 }
 
 /* "web1, web2 and 3 more". Returns: (transfer full) nullable. */
@@ -329,7 +329,8 @@ static void put_node_report(Builder *b, const char *name, Hactl__ViewNode *messa
         WIRE_SET(message, clock_skew_s, last->skew_s);
     if (fresh == NULL)
         return;
-    put_layout(b, fresh, message);
+    message->layout = put_facts(b, fresh, HA_LAYOUT, &message->n_layout);
+    message->sbd = put_facts(b, fresh, HA_SBD_FACT, &message->n_sbd);
     WIRE_SET(message, runs_tasks, ha_facts_find(fresh->facts, WIRE_TASK_FACT, "") != NULL);
     const HaFact *shutdown = ha_facts_find(fresh->facts, HA_SHUTDOWN_FACT, "");
     WIRE_SET(message, shuts_down, shutdown != NULL);
@@ -374,6 +375,9 @@ static void put_node(Builder *b, guint at, Hactl__ViewNode *message)
     if (known != NULL) {
         put_config_node(b, known, message);
         WIRE_SET(message, fence_gap, ha_fence_gap_of(b->view->config, name));
+        HaPower power = ha_power_recovery(b->view, name);
+        WIRE_SET(message, power, power.way);
+        WIRE_SET(message, power_s, power.recovery_s);
         wire_alert_put_node(b->arena, b->core, known, message);
     }
     put_member(b, name, message);
@@ -447,6 +451,7 @@ static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
     WIRE_SET(message, fencing, config->fencing);
     WIRE_SET(message, maintenance, config->maintenance);
     WIRE_SET(message, allow_unfenced, config->allow_unfenced);
+    WIRE_SET(message, fencing_renamed, config->fencing_renamed);
     put_halt(config, message);
     message->update = (char *)ha_config_find_setting(config->properties, HA_UPDATE_PROPERTY);
     put_disarm(b, config, message);

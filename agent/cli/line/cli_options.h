@@ -78,6 +78,9 @@ typedef struct {
     char *token;                   /* nullable */
     char *agent;                   /* nullable */
     char **hosts;                  /* nullable, NULL-terminated */
+    char *disk;                    /* nullable */
+    gint64 watchdog_timeout_s, bmc_timeout_s; /* durations; 0: not given */
+    gboolean watchdog;
     gboolean yes, force, force_with_vms, strict;
     char *node, *vm; /* nullable */
     char *site;      /* nullable */

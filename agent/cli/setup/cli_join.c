@@ -4,6 +4,7 @@
 #include "agent/cli/setup/cli_pki.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/setup/cli_takeover.h"
+#include "agent/cli/setup/cli_watchdog_host.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/io/host/io_host.h"
 #include "agent/setup/su_corosync.h"
@@ -24,11 +25,13 @@ char *cli_join_invitation(GError **error)
     if (!key || *error)
         return NULL;
     g_autofree char *authorities = pki ? su_pki_format(pki) : NULL;
+    g_autofree char *sbd = cli_watchdog_host_settings();
     SuInvitation invitation = {.conf = conf,
         .key = key,
         .made_s = g_get_real_time() / G_USEC_PER_SEC,
         .ipc_buffer_bytes = io_host_ipc_buffer(""),
-        .pki = authorities};
+        .pki = authorities,
+        .sbd = sbd};
     return su_invitation_format(&invitation);
 }
 
@@ -87,5 +90,6 @@ gboolean cli_join_take(
     return check_invited(invitation, error) && su_corosync_test(invitation->conf, TRUE, error) &&
            cli_takeover_judge(invitation->conf, &takeover, error) && cli_takeover_clear(takeover, error) &&
            (!before || before(data, error)) && cli_setup_files(invitation->conf, invitation->key, buffer, error) &&
-           take_certificates(invitation, error) && cli_takeover_start(invitation->conf, ret_started, error);
+           take_certificates(invitation, error) && cli_watchdog_host_join(invitation->sbd, error) &&
+           cli_takeover_start(invitation->conf, ret_started, error);
 }

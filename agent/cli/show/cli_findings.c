@@ -7,6 +7,7 @@
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_json.h"
+#include "agent/cli/show/cli_power.h"
 
 /* ---- what hactld knows of the hosts ---- */
 
@@ -16,6 +17,7 @@ static void take_node(const Hactl__ViewNode *node, ChkFacts *facts)
     host->online = node->state == HA_NODE_ONLINE;
     host->reports = node->agent && node->report;
     host->skew_s = node->clock_skew_s;
+    host->power = cli_power_of(node);
     if (!host->reports)
         return;
     host->version = g_strdup(node->report->version);

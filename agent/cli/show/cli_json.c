@@ -8,6 +8,7 @@
 #include "agent/cli/show/cli_remedy.h"
 #include "agent/cli/cli_screen.h"
 #include "agent/cli/cli_view.h"
+#include "agent/cli/show/cli_power.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_layout.h"
 #include "agent/core/rules/ha_update_run.h"
@@ -114,6 +115,7 @@ void cli_json_node(JsonBuilder *json, const Hactl__ViewNode *node)
     cli_json_text(json, "heartbeat_place", node->beat_place);
     cli_json_known(json, "heartbeat_age_ms", node->beat_place != NULL, node->beat_since_ms);
     cli_json_text(json, "fence_gap", ha_fence_gap_word((HaFenceGap)node->fence_gap));
+    cli_power_json(json, node);
     cli_json_text(json, "drain", ha_drain_state_word((HaDrainState)node->drain));
     cli_json_text(json, "drain_by", node->drain_by);
     cli_json_text(json, "drain_reason", node->drain_why);

@@ -4,6 +4,7 @@
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_findings.h"
 #include "agent/cli/show/cli_moves.h"
+#include "agent/cli/show/cli_power.h"
 #include "agent/cli/show/cli_problem.h"
 #include "agent/cli/cli_view.h"
 #include "agent/core/model/ha_hang.h"
@@ -248,6 +249,7 @@ void cli_show_status(const CliStyle *style, const Hactl__View *view, GString *ou
         cli_show_node_table(style, view, 2, out);
     }
     show_vm_counts(style, view, out);
+    cli_power_show(style, view, out);
     show_moves(style, view, out);
     show_update(style, view, out);
     show_drains(style, view, out);

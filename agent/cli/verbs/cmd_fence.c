@@ -4,8 +4,10 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/setup/cli_fence_end.h"
+#include "agent/cli/setup/cli_watchdog_cib.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
+#include "agent/cli/show/cli_power.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/ha_fence.h"
 #include "agent/io/cib/io_fence_history.h"
@@ -132,6 +134,7 @@ static void add_host(JsonBuilder *json, const Hactl__ViewNode *node, const GPtrA
     json_builder_begin_object(json);
     cli_json_text(json, "node", node->node);
     cli_json_text(json, "fence_gap", ha_fence_gap_word((HaFenceGap)node->fence_gap));
+    cli_power_json(json, node);
     cli_json_text(json, "last_action", event ? event->action : NULL);
     cli_json_text(json, "last_status", event ? event->status : NULL);
     cli_json_text(json, "last_reason", event ? event->reason : NULL);
@@ -170,6 +173,10 @@ static CliExit cmd_fence_list(CliRun *run, GError **error)
     g_autoptr(GString) out = g_string_new(NULL);
     show_devices(&run->style, result->view, out);
     show_hosts(&run->style, result->view, history, out);
+    if (!run->options.no_headings) {
+        g_string_append_c(out, '\n');
+        cli_power_show(&run->style, result->view, out);
+    }
     fputs(out->str, stdout);
     return CLI_EXIT_DONE;
 }
@@ -188,6 +195,7 @@ static CliExit cmd_fence_remove(CliRun *run, GError **error)
     request.has_force = request.force = run->options.force;
     if (!cli_client_request(&request, NULL, title, error))
         return CLI_EXIT_FAILED;
+    cli_watchdog_cib_follow(title);
     g_autofree char *text = g_strdup_printf("fence device %s removed", device.name);
     cli_fence_print_end(run, device.name, text);
     return CLI_EXIT_DONE;

@@ -6,6 +6,7 @@
 #include "agent/cli/setup/cli_fence_end.h"
 #include "agent/cli/setup/cli_fence_secret.h"
 #include "agent/cli/setup/cli_fence_wait.h"
+#include "agent/cli/setup/cli_watchdog_cib.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/wire/wire_request.h"
 
@@ -79,6 +80,7 @@ static CliExit cmd_fence_add(CliRun *run, GError **error)
     if (!known || !ask(spec, title, error))
         return CLI_EXIT_FAILED;
     fputs(notes->str, stderr);
+    cli_watchdog_cib_follow(title);
     g_autofree char *text = NULL;
     cli_interrupt_catch();
     if (options->wait &&

@@ -11,7 +11,9 @@
 #include "agent/cli/setup/cli_fence_guard.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
+#include "agent/cli/cli_remote.h"
 #include "agent/cli/cli_view.h"
+#include "agent/cli/show/cli_power.h"
 #include "agent/base/io_run.h"
 
 #include <stdio.h>
@@ -89,32 +91,83 @@ static gboolean wait_back(const char *node, guint64 joined, gint64 timeout_s, co
     return FALSE;
 }
 
+/* hactld reports every 2 s, so a host whose reports have stopped for this long is gone. */
+#define SILENT_MS 10000
+#define RESET_GRACE_S 15
+
+static gboolean check_sbd(const char *node, const char *title, guint32 *ret_timeout_s, GError **error)
+{
+    g_autoptr(WireResult) result = cli_client_view(title, error);
+    const Hactl__ViewNode *known = result ? cli_view_node(result->view, node) : NULL;
+    HaSbd sbd = {0};
+    if (known && cli_power_sbd(known, &sbd) && sbd.watchdog)
+        *ret_timeout_s = sbd.timeout_s;
+    else if (result)
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
+            "%s: sbd is not running with a watchdog on that host; run 'hactl fence watchdog enable' first", title);
+    return sbd.watchdog != NULL;
+}
+
+/* sbd stops feeding the watchdog, while everything else on the host goes on: only the watchdog can end it. */
+static gboolean starve(const char *node, guint32 timeout_s, const char *title, GError **error)
+{
+    if (!cli_remote_run(title, node, "watchdog-test", NULL, FENCE_S, NULL, error))
+        return FALSE;
+    gint64 limit_ms = cli_interrupt_now_ms() + (gint64)(timeout_s + RESET_GRACE_S) * 1000;
+    while (cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS)) {
+        g_autoptr(WireResult) result = cli_client_view(title, NULL);
+        const Hactl__ViewNode *known = result ? cli_view_node(result->view, node) : NULL;
+        if (known && result->view->pacemaker && !known->heard)
+            return TRUE;
+        gint64 age_ms = known && known->has_report_age_ms ? known->report_age_ms : SILENT_MS;
+        if (age_ms < SILENT_MS && cli_interrupt_now_ms() - age_ms > limit_ms) {
+            g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
+                "%s: the watchdog did not reset the host within %u s, so its VMs could run twice after a real failure; "
+                "keep the host drained until its watchdog works, or run 'hactl fence watchdog disable'",
+                title, timeout_s + RESET_GRACE_S);
+            return FALSE;
+        }
+        if (cli_interrupt_now_ms() > limit_ms + (gint64)BACK_DEFAULT_S * 1000)
+            break;
+    }
+    g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
+        "%s: stopped waiting for the watchdog; run 'hactl status' to see whether the host was reset", title);
+    return FALSE;
+}
+
 static CliExit cmd_fence_test(CliRun *run, GError **error)
 {
     const char *node = run->options.args[0];
     g_autofree char *title = g_strdup_printf("fence test %s", node);
-    g_autofree char *stake = g_strdup_printf(
-        "%s will be power-cycled by its fence device, without a clean shutdown, as if it had failed.\n", node);
+    gboolean watchdog = run->options.watchdog;
+    const char *done = watchdog ? "reset by its watchdog and declared lost" : "fenced";
+    g_autofree char *stake = g_strdup_printf("%s will be %s, without a clean shutdown, as if it had failed.\n", node,
+        watchdog ? "reset by its watchdog" : "power-cycled by its fence device");
     guint64 joined = 0;
-    if (!check(run, node, title, &joined, error) || (!run->options.yes && !cli_ask_name(title, stake, node, error)))
+    guint32 watchdog_s = 0;
+    if (!check(run, node, title, &joined, error) || (watchdog && !check_sbd(node, title, &watchdog_s, error)) ||
+        (!run->options.yes && !cli_ask_name(title, stake, node, error)))
         return CLI_EXIT_REFUSED;
-    fprintf(stderr, "%s is being fenced, which may take up to %d s\n", node, FENCE_S);
+    if (watchdog)
+        fprintf(stderr, "sbd on %s is being stopped, so its watchdog should reset the host in %u s\n", node, watchdog_s);
+    else
+        fprintf(stderr, "%s is being fenced, which may take up to %d s\n", node, FENCE_S);
     cli_interrupt_catch();
     note(node, title);
     gint64 begun_ms = cli_interrupt_now_ms();
-    if (!fence(node, title, error))
+    if (watchdog ? !starve(node, watchdog_s, title, error) : !fence(node, title, error))
         return CLI_EXIT_FAILED;
     g_autofree char *took = cli_format_duration(cli_interrupt_now_ms() - begun_ms);
     gint64 timeout_s = run->options.timeout_s > 0 ? run->options.timeout_s : BACK_DEFAULT_S;
     if (run->options.wait)
-        fprintf(stderr, "%s was fenced in %s; waiting up to %d s for it to boot (press Ctrl-C to stop waiting)\n", node,
-            took, (int)timeout_s);
+        fprintf(stderr, "%s was %s in %s; waiting up to %d s for it to boot (press Ctrl-C to stop waiting)\n", node,
+            done, took, (int)timeout_s);
     if (run->options.wait && !wait_back(node, joined, timeout_s, title, error))
         return CLI_EXIT_FAILED;
     g_autofree char *whole = cli_format_duration(cli_interrupt_now_ms() - begun_ms);
     g_autofree char *text = run->options.wait
-                                ? g_strdup_printf("%s was fenced in %s and is back after %s", node, took, whole)
-                                : g_strdup_printf("%s was fenced in %s", node, took);
+                                ? g_strdup_printf("%s was %s in %s and is back after %s", node, done, took, whole)
+                                : g_strdup_printf("%s was %s in %s", node, done, took);
     cli_fence_print_end(run, node, text);
     return CLI_EXIT_DONE;
 }
@@ -133,11 +186,14 @@ const CliVerb cmd_verb_fence_test = {
             {"yes", CLI_VALUE_FLAG, CLI_AT(yes), NULL, "Do not ask you to confirm by typing the host's name"},
             {"force-with-vms", CLI_VALUE_FLAG, CLI_AT(force_with_vms), NULL,
                 "Fence the host even if it is not drained; its VMs are killed and restarted elsewhere"},
+            {"watchdog", CLI_VALUE_FLAG, CLI_AT(watchdog), NULL,
+                "Test the host's watchdog instead: stop sbd there, and expect the watchdog to reset the host"},
             CLI_WAIT,
             CLI_TIMEOUT("Stop waiting for the host after this time"),
             CLI_JSON,
             {0},
         },
-    .examples = "hactl drain node3 && hactl fence test node3\n",
+    .examples = "hactl drain node3 && hactl fence test node3\n"
+                "hactl fence test node3 --watchdog\n",
     .run = cmd_fence_test,
 };

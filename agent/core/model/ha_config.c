@@ -120,6 +120,7 @@ HaConfig *ha_config_new(void)
     config->fences = g_ptr_array_new_with_free_func((GDestroyNotify)ha_fence_device_free);
     config->fence_levels = g_ptr_array_new_with_free_func((GDestroyNotify)ha_fence_level_free);
     config->fence_results = g_ptr_array_new_with_free_func((GDestroyNotify)ha_fence_result_free);
+    config->fencing_timeout_s = HA_FENCE_TIMEOUT_S;
     return config;
 }
 

@@ -165,6 +165,10 @@ typedef struct {
     gboolean stonith_enabled;  /* stonith-enabled is not false */
     gboolean fence_watchdog;   /* nodes reset themselves: have-watchdog and stonith-watchdog-timeout */
     gboolean has_watchdog;     /* have-watchdog alone: Pacemaker takes it for a fence device (ha_halt.h) */
+    gint32 watchdog_wait_s;    /* stonith-watchdog-timeout; 0: not set; negative: twice SBD_WATCHDOG_TIMEOUT */
+    guint32 fencing_timeout_s; /* stonith-timeout */
+    guint32 priority_delay_s;  /* priority-fencing-delay */
+    gboolean fencing_renamed;  /* fencing-enabled is set, and outranks stonith-enabled (Pacemaker 3.0.2) */
     gboolean stop_all;         /* stop-all-resources */
     gboolean allow_unfenced;   /* property hactl-allow-unfenced: automatic features run where fencing is missing */
     GPtrArray *fences;         /* HaFenceDevice*, ascending name */

@@ -8,6 +8,7 @@
 #include "agent/core/model/ha_field.h"
 
 #define HA_FENCE_PREFIX "hactl-fence-" /* ids of the devices that hactl made */
+#define HA_FENCE_TIMEOUT_S 60          /* Pacemaker's default for a fencing action */
 #define HA_FENCE_PARAMETERS_MAX 64u
 #define HA_FENCE_VALUE_MAX 1024u /* bytes of a parameter's value */
 
@@ -45,6 +46,8 @@ typedef struct {
     char *reason;          /* nullable: of the failure */
     gint64 since_s;        /* Unix time of its newest result; 0 unknown */
     HaFenceAccess *access; /* nullable: it is neither IPMI over LAN nor Redfish */
+    guint32 timeout_s;     /* pcmk_reboot_timeout; 0: the cluster's stonith-timeout. Not on the wire */
+    guint32 delay_s;       /* the longest that pcmk_delay_base and pcmk_delay_max make it wait. Not on the wire */
 } HaFenceDevice;
 
 typedef enum {

@@ -405,6 +405,14 @@ static const HaProblem fencing[] = {
     {"fence-allowed", CHECK, 0, "hosts without fencing are allowed",
         "With hactl-allow-unfenced, balancing and evacuation may place VMs on hosts from which they cannot be "
         "recovered. Delete the property once every host can be fenced."},
+    {"watchdog", STATUS | CHECK, 10, "watchdog fencing is misconfigured",
+        "A host's sbd does not match what Pacemaker assumes about it. An error means that VMs can run twice, or that a "
+        "healthy host can reset itself. 'hactl fence watchdog enable' corrects the settings on all hosts, and 'hactl "
+        "fence watchdog disable' turns sbd off."},
+    {"power-loss", CHECK, 0, "what follows a host's power loss",
+        "Says whether each host's VMs would be restarted without an administrator, and how soon at the latest, "
+        "computed from the cluster's timeouts. A BMC loses its power with its host, so this needs watchdog fencing or "
+        "a device with power of its own, such as a switched PDU. Run 'hactl fence watchdog enable --dry-run'."},
     {"fence-tested", CHECK, 0, "fencing is not tested",
         "The host has not been fenced since the cluster started, or for 180 days, so a fault in its fencing could go "
         "unnoticed. Drain the host, then run 'hactl fence test HOST'."},

@@ -133,6 +133,9 @@ static void decode_properties(const Decoder *decoder)
     config->stop_all = io_xml_true(property(decoder, "stop-all-resources"));
     decode_term(decoder);
     decode_settings(decoder->properties, "cluster_property_set", config->properties, property, decoder);
+    config->fencing_renamed = !g_str_equal(io_xml_property_name(decoder->properties, "stonith-enabled"), "stonith-enabled");
+    if (config->fencing_renamed && !io_xml_value(decoder->properties, "cluster_property_set", "stonith-enabled"))
+        ha_config_add_setting(config->properties, "stonith-enabled", property(decoder, "stonith-enabled"));
     decode_settings(io_xml_path(decoder->cib, "configuration", "rsc_defaults", NULL), "meta_attributes",
         config->defaults, resource_default, decoder);
 }

@@ -9,6 +9,7 @@
 #include "agent/io/cib/io_cib_xml.h"
 
 #define OP_CANCELLED 1 /* Pacemaker's op-status */
+#define TIME_MAX_S 86400
 
 typedef struct {
     const xmlNode *cib, *resources;
@@ -123,6 +124,24 @@ static void decode_access(const Decoder *decoder, const xmlNode *primitive, HaFe
     device->access->system = first_of(decoder, primitive, system);
 }
 
+static guint32 seconds(const char *text)
+{
+    return (guint32)CLAMP(io_xml_seconds(text), 0, TIME_MAX_S);
+}
+
+/* pcmk_delay_base is one time, or one for each host: "node1:5s;node2:0". */
+static void decode_times(const Decoder *decoder, const xmlNode *primitive, HaFenceDevice *device)
+{
+    const char *base = setting(decoder, primitive, "instance_attributes", "pcmk_delay_base");
+    g_auto(GStrv) words = g_strsplit_set(base ? base : "", "; \t", -1);
+    device->timeout_s = seconds(setting(decoder, primitive, "instance_attributes", "pcmk_reboot_timeout"));
+    device->delay_s = seconds(setting(decoder, primitive, "instance_attributes", "pcmk_delay_max"));
+    for (guint i = 0; words[i]; i++) {
+        const char *colon = strchr(words[i], ':');
+        device->delay_s = MAX(device->delay_s, seconds(colon ? colon + 1 : words[i]));
+    }
+}
+
 static void decode_bans(const Decoder *decoder, HaFenceDevice *device)
 {
     const xmlNode *constraints = io_xml_path(decoder->cib, "configuration", "constraints", NULL);
@@ -220,6 +239,7 @@ static void decode_device(const Decoder *decoder, const xmlNode *primitive)
     HaFenceDevice *device = ha_fence_device_new(id);
     device->agent = g_strdup(io_xml_attr(agent, "type"));
     decode_hosts(decoder, primitive, device);
+    decode_times(decoder, primitive, device);
     decode_bans(decoder, device);
     decode_access(decoder, primitive, device);
     decode_state(decoder, primitive, device);
@@ -277,14 +297,6 @@ static void decode_topology(const Decoder *decoder)
     }
 }
 
-/* A positive time, or any negative one (Pacemaker computes it then), switches self-fencing on. */
-static gboolean watchdog(const xmlNode *properties)
-{
-    const char *timeout = io_xml_property(properties, "stonith-watchdog-timeout");
-    gint64 value = timeout ? g_ascii_strtoll(timeout, NULL, 10) : 0;
-    return value != 0 && io_xml_true(io_xml_property(properties, "have-watchdog"));
-}
-
 void io_cib_fence_decode(const xmlNode *cib, HaConfig *config)
 {
     const xmlNode *properties = io_xml_path(cib, "configuration", "crm_config", NULL);
@@ -292,10 +304,15 @@ void io_cib_fence_decode(const xmlNode *cib, HaConfig *config)
     ha_sorted_sort(config->nodes);
     decode_devices(&decoder, decoder.resources);
     decode_topology(&decoder);
-    config->fence_watchdog = watchdog(properties);
+    const char *timeout = io_xml_property(properties, "stonith-timeout");
+    gint64 wait_s = io_xml_seconds(io_xml_property(properties, "stonith-watchdog-timeout"));
+    config->watchdog_wait_s = (gint32)CLAMP(wait_s, -TIME_MAX_S, TIME_MAX_S);
+    config->fencing_timeout_s = timeout ? seconds(timeout) : HA_FENCE_TIMEOUT_S;
+    config->priority_delay_s = seconds(io_xml_property(properties, "priority-fencing-delay"));
     config->allow_unfenced = 
         ha_option_read(HA_OPTION_ALLOW_UNFENCED, io_xml_property(properties, "hactl-allow-unfenced")) != 0;
     config->has_watchdog = io_xml_true(io_xml_property(properties, "have-watchdog"));
+    config->fence_watchdog = config->has_watchdog && config->watchdog_wait_s != 0;
     config->fencing = config->stonith_enabled && (config->fences->len > 0 || config->fence_watchdog);
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_cib_xml.h"
 
+#include <stdio.h>
 #include <string.h>
 
 GHashTable *io_xml_index(const xmlNode *node)
@@ -33,6 +34,20 @@ gint io_xml_score(const char *text)
     return (gint)(*text == '-' ? -size : size);
 }
 
+gint64 io_xml_seconds(const char *text)
+{
+    char *unit = NULL;
+    gint64 number = text ? CLAMP(g_ascii_strtoll(text, &unit, 10), -G_MAXINT32, G_MAXINT32) : 0;
+    if (!unit)
+        return 0;
+    unit += strspn(unit, ".0123456789 ");
+    if (g_ascii_strncasecmp(unit, "ms", 2) == 0)
+        return number / 1000;
+    if (g_ascii_strncasecmp(unit, "us", 2) == 0)
+        return number / G_USEC_PER_SEC;
+    return number * (g_ascii_tolower(*unit) == 'h' ? 3600 : g_ascii_tolower(*unit) == 'm' ? 60 : 1);
+}
+
 void io_xml_value_from(const xmlNode *owner, const char *set_tag, const char *name, IoXmlValue *best)
 {
     for (xmlNode *set = io_xml_child(owner, set_tag); set; set = io_xml_next(set, set_tag)) {
@@ -53,11 +68,38 @@ const char *io_xml_value(const xmlNode *owner, const char *set_tag, const char *
 }
 
 /* Pacemaker takes the set "cib-bootstrap-options" before all others, whatever their scores. */
-const char *io_xml_property(const xmlNode *crm_config, const char *name)
+static const char *property(const xmlNode *crm_config, const char *name)
 {
     const xmlNode *first = io_xml_find(crm_config, "cluster_property_set", "id", "cib-bootstrap-options");
     const char *value = io_xml_attr(io_xml_find(first, "nvpair", "name", name), "value");
     return value ? value : io_xml_value(crm_config, "cluster_property_set", name);
+}
+
+/* dc-version is like "3.0.2-d1a2b3c". */
+static gboolean knows_new_names(const xmlNode *crm_config)
+{
+    const char *version = property(crm_config, "dc-version");
+    guint major = 0, minor = 0, patch = 0;
+    return version && sscanf(version, "%u.%u.%u", &major, &minor, &patch) == 3 &&
+           (major > 3 || (major == 3 && (minor > 0 || patch >= 2)));
+}
+
+const char *io_xml_property_name(const xmlNode *crm_config, const char *name)
+{
+    static const char *const names[][2] = {
+        {"stonith-enabled", "fencing-enabled"},
+        {"stonith-timeout", "fencing-timeout"},
+        {"stonith-watchdog-timeout", "fencing-watchdog-timeout"},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(names); i++)
+        if (g_str_equal(name, names[i][0]) && property(crm_config, names[i][1]) && knows_new_names(crm_config))
+            return names[i][1];
+    return name;
+}
+
+const char *io_xml_property(const xmlNode *crm_config, const char *name)
+{
+    return property(crm_config, io_xml_property_name(crm_config, name));
 }
 
 /* The element of @into that @child is merged with. */

@@ -37,7 +37,13 @@ void io_xml_value_from(const xmlNode *owner, const char *set_tag, const char *na
 /** io_xml_value - the same for a single owner. Returns: NULL when not set. */
 const char *io_xml_value(const xmlNode *owner, const char *set_tag, const char *name);
 
-/** io_xml_property - a cluster property. @crm_config: nullable. Returns: NULL when not set. */
+/** io_xml_seconds - one of Pacemaker's times, such as "20", "20s", "2min" or "1500ms". @text: nullable, 0. */
+gint64 io_xml_seconds(const char *text);
+
+/** io_xml_property_name - the name by which a property counts: Pacemaker 3.0.2 has new names for those that begin with
+ * "stonith-", which outrank the old ones. Returns: @name, or the new name if that is set and known to the DC. */
+const char *io_xml_property_name(const xmlNode *crm_config, const char *name);
+/** io_xml_property - a cluster property, by that name. @crm_config: nullable. Returns: NULL when not set. */
 const char *io_xml_property(const xmlNode *crm_config, const char *name);
 
 /**

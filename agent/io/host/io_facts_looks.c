@@ -19,6 +19,7 @@
 #include "agent/io/host/io_postcopy.h"
 #include "agent/io/host/io_rdma.h"
 #include "agent/io/host/io_route.h"
+#include "agent/io/host/io_sbd.h"
 #include "agent/io/host/io_tap.h"
 #include "agent/io/host/io_uplink.h"
 #include "agent/io/host/io_units.h"
@@ -46,6 +47,7 @@ static const IoFactsLook looks[] = {
     {"fence-login", 60, io_look_fence},
     {"corosync-conf", 2, io_layout_look},
     {"corosync-links", HA_LINKS_EVERY_S, io_links_look},
+    {"sbd", 10, io_sbd_look},
     {"votes", 5, io_votes_look},
     {"quorum-server", 5, io_votes_look_server},
 };

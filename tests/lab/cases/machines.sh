@@ -10,7 +10,7 @@ HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
 HOSTS=2
-TOKEN_MS=20000 # an emulated host stalls for seconds
+TOKEN_MS=${HACTL_LAB_TOKEN_MS:-20000} # an emulated host stalls for seconds
 FILL_MIB=16
 declare -A DISK=([nfs1]=nas [nfs2]=nas [lun1]=iscsi [squash1]=squash) BOOTS=()
 
@@ -146,8 +146,8 @@ part_cluster() {
         { echo '[sensors]' && printf '%s=no\n' edac hwmon smartctl ipmi-sel ipmi-sensors redfish; } |
             on "$host" sh -c 'mkdir -p /etc/hactl && cat >>/etc/hactl/hactl.conf'
     done
-    expect 0 hactl init --name prod node1=10.71.0.1 node2=10.71.0.2
-    on node1 sed -i -E "s/^(\s*)token: .*/\1token: $TOKEN_MS\n\1seqno_unchanged_const: 2/" /etc/corosync/corosync.conf
+    expect 0 hactl init --name prod --token "${TOKEN_MS}ms" node1=10.71.0.1 node2=10.71.0.2
+    on node1 sed -i -E 's/^(\s*)token: .*/&\n\1seqno_unchanged_const: 2/' /etc/corosync/corosync.conf
     expect 0 on node1 corosync-cfgtool -R
     expect 0 on node2 hactl join node1
     expect_out "migrated to node1 and back, encrypted"

@@ -40,6 +40,8 @@ host_power_on_locked() {
     fi
     spawn "$LAB_DIR/log/$name" nice -n "$LAB_NICE" nsenter --net="$(ns_path switch)" -- qemu-system-x86_64 "${args[@]}"
     wait_until 60 host_running "$name" || die "$name does not start: see $LAB_DIR/log/$name"
+    # Where the kernel schedules by session, a process's own nice value counts only within its session.
+    ((LAB_NICE == 0)) || [[ ! -e /proc/self/autogroup ]] || echo "$LAB_NICE" >"/proc/$(<"$LAB_DIR/run/$name.pid")/autogroup"
     power_note "$name" on
 }
 

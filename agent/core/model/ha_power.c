@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/model/ha_power.h"
+
+#include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_votes.h"
+
+#define PACEMAKER_S 2u /* to elect a DC and to schedule, before the fencing and after it */
+#define LEVEL_MAX 9u
+
+/* ---- devices ---- */
+
+gboolean ha_power_is_bmc(const HaFenceDevice *device)
+{
+    static const char *const prefixes[] = {"fence_ipmi", "fence_ilo", "fence_idrac", "fence_drac", "fence_imm",
+        "fence_redfish", "fence_irmc", "fence_rsa", "fence_rsb", "fence_amt", "fence_alom", "fence_kdump"};
+    for (guint i = 0; device->agent && i < G_N_ELEMENTS(prefixes); i++)
+        if (g_str_has_prefix(device->agent, prefixes[i]))
+            return TRUE;
+    return FALSE;
+}
+
+static gboolean is_disk(const HaFenceDevice *device)
+{
+    return g_strcmp0(device->agent, HA_SBD_AGENT) == 0 || g_strcmp0(device->agent, "external/sbd") == 0;
+}
+
+gboolean ha_power_is_sbd(const HaFenceDevice *device)
+{
+    return is_disk(device) || g_strcmp0(device->agent, "fence_watchdog") == 0;
+}
+
+static gboolean names(const HaFenceDevice *device, const char *node)
+{
+    return device->asks || ha_strings_find(device->hosts, node);
+}
+
+static gboolean works(const HaFenceDevice *device, const char *node)
+{
+    return device && names(device, node) && device->state != HA_FENCE_DISABLED && device->state != HA_FENCE_FAILED;
+}
+
+GPtrArray *ha_power_devices(const HaConfig *config, const char *node)
+{
+    GPtrArray *devices = g_ptr_array_new();
+    for (guint i = 0, bmcs = 0; i < config->fences->len; i++) {
+        HaFenceDevice *device = config->fences->pdata[i];
+        if (names(device, node) && !ha_power_is_sbd(device))
+            g_ptr_array_insert(devices, ha_power_is_bmc(device) ? (gint)bmcs++ : -1, device);
+    }
+    return devices;
+}
+
+static const HaFenceDevice *disk_of(const HaConfig *config, const char *node)
+{
+    for (guint i = 0; i < config->fences->len; i++) {
+        const HaFenceDevice *device = config->fences->pdata[i];
+        if (is_disk(device) && names(device, node) && device->state != HA_FENCE_DISABLED)
+            return device;
+    }
+    return NULL;
+}
+
+/* A resource named "watchdog" limits the wait to the hosts that it lists. */
+static gboolean waits_for(const HaConfig *config, const char *node)
+{
+    const HaFenceDevice *limit = ha_sorted_find(config->fences, HA_SBD_WATCHDOG_ID);
+    return config->watchdog_wait_s != 0 && (!limit || names(limit, node));
+}
+
+/* ---- faults ---- */
+
+static guint32 wait_of(const HaConfig *config, const HaSbd *sbd)
+{
+    return config->watchdog_wait_s > 0 ? (guint32)config->watchdog_wait_s : 2 * sbd->timeout_s;
+}
+
+static HaPowerFault fault_of_running(const HaConfig *config, gboolean waits, gboolean writes, const HaSbd *sbd)
+{
+    if ((waits || writes) && !sbd->watchdog)
+        return HA_POWER_FAULT_NO_WATCHDOG;
+    if (waits && sbd->disk)
+        return HA_POWER_FAULT_DISK_AND_WAIT;
+    if (writes && !sbd->disk)
+        return HA_POWER_FAULT_NO_DISK;
+    if (!sbd->disk && sbd->ring.two_node)
+        return HA_POWER_FAULT_TWO_NODE;
+    if (!sbd->disk && sbd->ring.sync_ms / 1000 > sbd->timeout_s)
+        return HA_POWER_FAULT_DISTRUSTED;
+    if (waits && wait_of(config, sbd) <= ha_sbd_reset_s(&sbd->ring, sbd->timeout_s))
+        return HA_POWER_FAULT_SHORT_WAIT;
+    if (!waits && !writes)
+        return HA_POWER_FAULT_UNUSED;
+    if (!sbd->enabled)
+        return HA_POWER_FAULT_NOT_ENABLED;
+    return waits && config->watchdog_wait_s < 0 ? HA_POWER_FAULT_AUTOMATIC_WAIT : HA_POWER_FAULT_NONE;
+}
+
+HaPowerFault ha_power_fault(const HaConfig *config, const char *node, const HaSbd *sbd)
+{
+    gboolean waits = waits_for(config, node), writes = disk_of(config, node) != NULL;
+    if (sbd->runs)
+        return fault_of_running(config, waits, writes, sbd);
+    if (waits || writes)
+        return HA_POWER_FAULT_NOT_RUNNING;
+    return sbd->enabled ? HA_POWER_FAULT_STARTS_UNASKED : HA_POWER_FAULT_NONE;
+}
+
+/* ---- what Pacemaker would try, and for how long ---- */
+
+typedef struct {
+    const HaConfig *config;
+    const char *node;
+    guint32 wait_s, msgwait_s; /* of the watchdog, and of the disk */
+    guint32 spent_s;           /* on the devices so far */
+    gboolean any;              /* there was a device at all */
+} Attempt;
+
+static guint32 timeout_of(const Attempt *attempt, const HaFenceDevice *device)
+{
+    return device->timeout_s ? device->timeout_s : attempt->config->fencing_timeout_s;
+}
+
+/* Returns: how @id fences the host; HA_POWER_ONLY_BMC if it fails, and Pacemaker goes on. */
+static HaPowerWay try_device(Attempt *attempt, const char *id)
+{
+    const HaFenceDevice *device = ha_sorted_find(attempt->config->fences, id);
+    if (g_str_equal(id, HA_SBD_WATCHDOG_ID) && waits_for(attempt->config, attempt->node)) {
+        attempt->spent_s += attempt->wait_s;
+        return attempt->config->fencing_timeout_s * 6 / 5 > attempt->wait_s ? HA_POWER_BY_WATCHDOG : HA_POWER_TIMEOUT;
+    }
+    if (!device || !names(device, attempt->node) || device->state == HA_FENCE_DISABLED)
+        return HA_POWER_ONLY_BMC;
+    attempt->any |= ha_power_is_bmc(device);
+    attempt->spent_s += device->delay_s;
+    if (is_disk(device) && works(device, attempt->node)) {
+        attempt->spent_s += attempt->msgwait_s;
+        return timeout_of(attempt, device) > attempt->msgwait_s ? HA_POWER_BY_DISK : HA_POWER_TIMEOUT;
+    }
+    if (works(device, attempt->node) && !ha_power_is_bmc(device) && !ha_power_is_sbd(device))
+        return HA_POWER_BY_DEVICE;
+    attempt->spent_s += timeout_of(attempt, device);
+    return HA_POWER_ONLY_BMC;
+}
+
+/* All devices of a level have to succeed. */
+static HaPowerWay try_level(Attempt *attempt, const HaFenceLevel *level)
+{
+    HaPowerWay way = HA_POWER_ONLY_BMC;
+    for (guint i = 0; i < level->devices->len; i++) {
+        way = try_device(attempt, level->devices->pdata[i]);
+        if (!ha_power_recovers(way))
+            break;
+    }
+    return way;
+}
+
+/* Returns: HA_POWER_UNKNOWN if the host has no levels. */
+static HaPowerWay try_levels(Attempt *attempt)
+{
+    const GPtrArray *levels = attempt->config->fence_levels;
+    HaPowerWay way = HA_POWER_UNKNOWN;
+    for (guint index = 1; index <= LEVEL_MAX; index++) {
+        for (guint i = 0; i < levels->len; i++) {
+            const HaFenceLevel *level = levels->pdata[i];
+            if (level->index != index || !g_str_equal(level->node, attempt->node))
+                continue;
+            way = try_level(attempt, level);
+            if (way != HA_POWER_ONLY_BMC)
+                return way;
+        }
+    }
+    return way;
+}
+
+/* Pacemaker takes the devices in an order of its own, so the worst one counts. It waits for the watchdog only if no
+ * device names the host. */
+static HaPowerWay try_without_levels(Attempt *attempt)
+{
+    g_autoptr(GPtrArray) devices = ha_power_devices(attempt->config, attempt->node);
+    const HaFenceDevice *disk = disk_of(attempt->config, attempt->node);
+    if (disk)
+        g_ptr_array_add(devices, (gpointer)disk);
+    if (devices->len == 0)
+        return try_device(attempt, HA_SBD_WATCHDOG_ID);
+    HaPowerWay way = HA_POWER_ONLY_BMC;
+    for (guint i = 0; i < devices->len && way == HA_POWER_ONLY_BMC; i++)
+        way = try_device(attempt, ((const HaFenceDevice *)devices->pdata[i])->name);
+    return way;
+}
+
+static HaPowerWay try_all(Attempt *attempt)
+{
+    const HaConfig *config = attempt->config;
+    if (!config->stonith_enabled)
+        return HA_POWER_NO_DEVICE;
+    HaPowerWay way = try_levels(attempt);
+    if (way == HA_POWER_UNKNOWN)
+        way = try_without_levels(attempt);
+    if (way != HA_POWER_ONLY_BMC)
+        return way;
+    if (waits_for(config, attempt->node) || works(disk_of(config, attempt->node), attempt->node))
+        return HA_POWER_NO_LEVELS;
+    return attempt->any ? HA_POWER_ONLY_BMC : HA_POWER_NO_DEVICE;
+}
+
+gboolean ha_power_self_fences(const HaConfig *config, const char *node)
+{
+    Attempt attempt = {.config = config, .node = node, .wait_s = (guint32)MAX(config->watchdog_wait_s, 0)};
+    if (waits_for(config, node) && (!config->has_watchdog || disk_of(config, node)))
+        return FALSE;
+    HaPowerWay way = try_all(&attempt);
+    return way == HA_POWER_BY_WATCHDOG || way == HA_POWER_BY_DISK;
+}
+
+guint32 ha_power_estimate(const HaRing *ring, guint32 fencing_s)
+{
+    return (ha_sbd_detect_ms(ring) + 999) / 1000 + PACEMAKER_S + fencing_s;
+}
+
+HaPower ha_power_recovery(const HaView *view, const char *node)
+{
+    const HaConfig *config = view->config;
+    const HaConfigNode *known = ha_config_find_node(config, node);
+    const HaViewReport *last = ha_view_last_report(view, node);
+    HaSbd sbd = {0};
+    gboolean told = last && ha_sbd_read(last->report->facts, &sbd);
+    HaPowerFault fault = told ? ha_power_fault(config, node, &sbd) : HA_POWER_FAULT_NONE;
+    if (fault != HA_POWER_FAULT_NONE && fault <= HA_POWER_FAULT_UNSAFE_LAST)
+        return (HaPower){HA_POWER_UNSAFE, 0};
+    Attempt attempt = {config, node, wait_of(config, &sbd), ha_sbd_times(&sbd.ring, TRUE, sbd.timeout_s).wait_s};
+    HaPowerWay way = try_all(&attempt);
+    if (!ha_power_recovers(way))
+        return (HaPower){way, 0};
+    if (known && known->state == HA_NODE_ONLINE && !ha_votes_spare(view, node))
+        return (HaPower){HA_POWER_NO_QUORUM, 0};
+    if (!told)
+        return (HaPower){way == HA_POWER_BY_DEVICE ? way : HA_POWER_UNKNOWN, 0};
+    /* Pacemaker applies priority-fencing-delay only if the hosts that are left are no majority. */
+    guint32 delay_s = config->nodes->len == 2 ? config->priority_delay_s : 0;
+    return (HaPower){way, ha_power_estimate(&sbd.ring, attempt.spent_s + delay_s)};
+}
+
+/* ---- words ---- */
+
+gboolean ha_power_recovers(HaPowerWay way)
+{
+    return way == HA_POWER_BY_DEVICE || way == HA_POWER_BY_WATCHDOG || way == HA_POWER_BY_DISK;
+}
+
+static const struct {
+    const char *word, *text;
+} ways[HA_POWER_WAYS] = {
+    [HA_POWER_UNKNOWN] = {"unknown", NULL},
+    [HA_POWER_BY_DEVICE] = {"device", "plus the fence device's response time, if that device has power of its own"},
+    [HA_POWER_BY_WATCHDOG] = {"watchdog", "watchdog"},
+    [HA_POWER_BY_DISK] = {"disk", "watchdog with a disk"},
+    [HA_POWER_ONLY_BMC] = {"only-bmc", "a BMC loses its power together with its host"},
+    [HA_POWER_NO_DEVICE] = {"no-device", "there is no working fence device"},
+    [HA_POWER_NO_LEVELS] = {"no-levels", "no fencing level falls back to the watchdog"},
+    [HA_POWER_TIMEOUT] = {"timeout", "Pacemaker's fencing timeout is shorter than the wait for the watchdog"},
+    [HA_POWER_NO_QUORUM] = {"no-quorum", "the remaining hosts would have no quorum"},
+    [HA_POWER_UNSAFE] = {"unsafe", "watchdog fencing is misconfigured"},
+};
+
+const char *ha_power_word(HaPowerWay way)
+{
+    g_assert(way < HA_POWER_WAYS);
+    return ways[way].word;
+}
+
+char *ha_power_text(HaPower power)
+{
+    g_assert(power.way > HA_POWER_UNKNOWN && power.way < HA_POWER_WAYS);
+    const char *text = ways[power.way].text;
+    if (power.way == HA_POWER_UNSAFE)
+        return g_strdup_printf("VMs are not recovered safely: %s", text);
+    if (!ha_power_recovers(power.way))
+        return g_strdup_printf("VMs wait for an administrator: %s", text);
+    if (!power.recovery_s)
+        return g_strdup("VMs restart elsewhere, if the fence device has power of its own");
+    return g_strdup_printf("VMs restart elsewhere within %u s (%s)", power.recovery_s, text);
+}
+
+HaRemedy ha_power_remedy(HaPowerWay way)
+{
+    if (ha_power_recovers(way))
+        return ha_remedy("nothing to do (VMs on NFS also wait for the lost host's image locks)");
+    if (way == HA_POWER_NO_QUORUM)
+        return ha_remedy("bring the other hosts back, or add a third vote with `hactl quorum server add ADDRESS`");
+    return ha_remedy("run `hactl fence watchdog enable --dry-run` to see what watchdog fencing needs");
+}
+
+static void group_free(gpointer data)
+{
+    HaPowerGroup *group = data;
+    g_string_free(group->hosts, TRUE);
+    g_free(group);
+}
+
+GPtrArray *ha_power_groups_new(void)
+{
+    return g_ptr_array_new_with_free_func(group_free);
+}
+
+void ha_power_groups_add(GPtrArray *groups, const char *node, HaPower power)
+{
+    if (power.way == HA_POWER_UNKNOWN)
+        return;
+    for (guint i = 0; i < groups->len; i++) {
+        HaPowerGroup *group = groups->pdata[i];
+        if (group->power.way == power.way && group->power.recovery_s == power.recovery_s) {
+            g_string_append_printf(group->hosts, ", %s", node);
+            return;
+        }
+    }
+    HaPowerGroup *group = g_new0(HaPowerGroup, 1);
+    *group = (HaPowerGroup){power, g_string_new(node)};
+    g_ptr_array_add(groups, group);
+}

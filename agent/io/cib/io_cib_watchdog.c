@@ -1,0 +1,285 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/io/cib/io_cib_watchdog.h"
+
+#include "agent/core/model/ha_power.h"
+#include "agent/io/cib/io_cib_decode.h"
+#include "agent/io/cib/io_cib_fence.h"
+#include "agent/io/cib/io_cib_xml.h"
+
+#include <gio/gio.h>
+
+#define OWN "hactl-watchdog-"
+#define WAIT_ID OWN "wait"
+#define BMC_ID OWN "bmc-"
+#define LEVEL_MAX 9
+#define TIE_DELAY "5s" /* longer than sbd needs to read a message */
+
+/* ---- elements ---- */
+
+typedef gboolean (*Matches)(const xmlNode *node, const char *text);
+
+/* Returns: the element after @node in document order; NULL at the end of @root. */
+static xmlNode *next_in(const xmlNode *root, const xmlNode *node, gboolean descend)
+{
+    xmlNode *next = descend ? io_xml_child(node, NULL) : NULL;
+    for (; !next && node != root; node = node->parent)
+        next = io_xml_next(node, NULL);
+    return next;
+}
+
+static xmlNode *find(const xmlNode *cib, Matches matches, const char *text)
+{
+    const xmlNode *root = io_xml_child(cib, "configuration");
+    xmlNode *node = io_xml_child(root, NULL);
+    while (node && !matches(node, text))
+        node = next_in(root, node, TRUE);
+    return node;
+}
+
+static void remove_all(xmlNode *cib, Matches matches, const char *text)
+{
+    const xmlNode *root = io_xml_child(cib, "configuration");
+    for (xmlNode *node = io_xml_child(root, NULL); node;) {
+        xmlNode *gone = matches(node, text) ? node : NULL;
+        node = next_in(root, node, !gone);
+        xmlUnlinkNode(gone);
+        xmlFreeNode(gone);
+    }
+}
+
+static gboolean has_id(const xmlNode *node, const char *id)
+{
+    return io_xml_attr_is(node, "id", id);
+}
+
+static gboolean has_prefix(const xmlNode *node, const char *prefix)
+{
+    const char *id = io_xml_attr(node, "id");
+    return id && g_str_has_prefix(id, prefix);
+}
+
+static gboolean is_property(const xmlNode *node, const char *name)
+{
+    return io_xml_is(node->parent, "cluster_property_set") && io_xml_attr_is(node, "name", name);
+}
+
+static xmlNode *add(xmlNode *parent, const char *tag, const char *id)
+{
+    xmlNode *node = xmlNewChild(parent, NULL, BAD_CAST tag, NULL);
+    if (id)
+        xmlSetProp(node, BAD_CAST "id", BAD_CAST id);
+    return node;
+}
+
+static void set_seconds(xmlNode *nvpair, const char *name, guint32 seconds)
+{
+    g_autofree char *value = g_strdup_printf("%us", seconds);
+    xmlSetProp(nvpair, BAD_CAST "name", BAD_CAST name);
+    xmlSetProp(nvpair, BAD_CAST "value", BAD_CAST value);
+}
+
+/* ---- properties and the disk's device ---- */
+
+static void set_property(xmlNode *cib, const char *id, const char *old_name, guint32 seconds)
+{
+    xmlNode *properties = io_xml_path(cib, "configuration", "crm_config", NULL);
+    const char *name = io_xml_property_name(properties, old_name);
+    g_autofree char *kept = g_strdup(name);
+    xmlNode *set = io_xml_find(properties, "cluster_property_set", "id", "cib-bootstrap-options");
+    if (!set)
+        set = add(properties, "cluster_property_set", "cib-bootstrap-options");
+    xmlNode *nvpair = io_xml_find(set, "nvpair", "name", kept);
+    set_seconds(nvpair ? nvpair : add(set, "nvpair", id), kept, seconds);
+}
+
+static void clear_wait(xmlNode *cib)
+{
+    remove_all(cib, is_property, "stonith-watchdog-timeout");
+    remove_all(cib, is_property, "fencing-watchdog-timeout");
+}
+
+/* Without a list of hosts, the device fences those that have a slot on the disk. A host gets one when its sbd starts.
+ */
+static void write_device(xmlNode *cib, const IoCibWatchdog *wanted)
+{
+    g_autoptr(HaFenceSpec) spec = ha_fence_spec_new("sbd", HA_SBD_AGENT);
+    g_autofree char *disks = g_strdelimit(g_strdup(wanted->disk), ";", ',');
+    g_autofree char *timeout = g_strdup_printf("%u", wanted->times.fencing_s);
+    g_autofree char *delay = wanted->delayed ? g_strconcat(wanted->delayed, ":" TIE_DELAY, NULL) : NULL;
+    ha_fence_spec_put(spec, "devices", disks);
+    ha_fence_spec_put(spec, "power_timeout", timeout);
+    ha_fence_spec_put(spec, "pcmk_reboot_timeout", timeout);
+    ha_fence_spec_put(spec, "pcmk_off_timeout", timeout);
+    if (delay)
+        ha_fence_spec_put(spec, "pcmk_delay_base", delay);
+    io_cib_fence_write(io_xml_child(cib, "configuration"), spec);
+}
+
+/* ---- levels ---- */
+
+static void limit_bmc(xmlNode *cib, const char *device, guint32 timeout_s)
+{
+    static const char *const actions[] = {"reboot", "off"};
+    xmlNode *primitive = find(cib, has_id, device);
+    xmlNode *set = io_xml_child(primitive, "instance_attributes");
+    for (guint i = 0; set && i < G_N_ELEMENTS(actions); i++) {
+        g_autofree char *name = g_strdup_printf("pcmk_%s_timeout", actions[i]);
+        g_autofree char *id = g_strdup_printf(BMC_ID "%s-%s", actions[i], device);
+        xmlNode *own = io_xml_find(set, "nvpair", "id", id);
+        if (own || !io_xml_value(primitive, "instance_attributes", name))
+            set_seconds(own ? own : add(set, "nvpair", id), name, timeout_s);
+    }
+}
+
+static xmlNode *add_level(xmlNode *topology, gint64 index, const char *devices, const char *name)
+{
+    g_autofree char *id = g_strdup_printf(OWN "level-%s-%d", name, (int)index);
+    g_autofree char *number = g_strdup_printf("%d", (int)index);
+    g_strcanon(id, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_-.", '_');
+    xmlNode *level = add(topology, "fencing-level", id);
+    xmlSetProp(level, BAD_CAST "index", BAD_CAST number);
+    xmlSetProp(level, BAD_CAST "devices", BAD_CAST devices);
+    return level;
+}
+
+static const char *const target_keys[] = {"target", "target-pattern", "target-attribute", "target-value"};
+
+static gboolean same_target(const xmlNode *a, const xmlNode *b)
+{
+    for (guint i = 0; i < G_N_ELEMENTS(target_keys); i++)
+        if (g_strcmp0(io_xml_attr(a, target_keys[i]), io_xml_attr(b, target_keys[i])) != 0)
+            return FALSE;
+    return TRUE;
+}
+
+/* Is @level the last of its target, none of whose levels consists of @last? */
+static gboolean lacks_last(const xmlNode *level, const char *last)
+{
+    for (const xmlNode *other = io_xml_child(level->parent, NULL); other; other = io_xml_next(other, NULL)) {
+        gboolean later = io_xml_attr_int(other, "index", 0) > io_xml_attr_int(level, "index", 0);
+        if (same_target(level, other) && (later || io_xml_attr_is(other, "devices", last)))
+            return FALSE;
+    }
+    return TRUE;
+}
+
+static gboolean no_free_level(const char *target, const char *last, GError **error)
+{
+    g_set_error(error, G_IO_ERROR, G_IO_ERROR_NO_SPACE,
+        "%s has no free fencing level for %s, because Pacemaker allows only %d; remove one of its levels or devices",
+        target, last, LEVEL_MAX);
+    return FALSE;
+}
+
+/* With the same kind of target: Pacemaker ignores the levels of a pattern for a host that has levels of its own. */
+static gboolean extend_admins(xmlNode *topology, const char *last, GError **error)
+{
+    for (const xmlNode *level = io_xml_child(topology, NULL); level; level = io_xml_next(level, NULL)) {
+        gint64 index = io_xml_attr_int(level, "index", 0) + 1;
+        if (!lacks_last(level, last))
+            continue;
+        if (index > LEVEL_MAX)
+            return no_free_level(io_xml_attr(level, "id"), last, error);
+        xmlNode *own = add_level(topology, index, last, io_xml_attr(level, "id"));
+        for (guint i = 0; i < G_N_ELEMENTS(target_keys); i++)
+            if (io_xml_attr(level, target_keys[i]))
+                xmlSetProp(own, BAD_CAST target_keys[i], BAD_CAST io_xml_attr(level, target_keys[i]));
+    }
+    return TRUE;
+}
+
+static gboolean has_levels(const HaConfig *config, const char *node)
+{
+    for (guint i = 0; i < config->fence_levels->len; i++)
+        if (g_str_equal(((const HaFenceLevel *)config->fence_levels->pdata[i])->node, node))
+            return TRUE;
+    return FALSE;
+}
+
+/* Each device has a level to itself, because any one of them was enough before. */
+static gboolean write_host(
+    xmlNode *topology, const HaConfig *config, const char *node, const char *last, GError **error)
+{
+    g_autoptr(GPtrArray) devices = ha_power_devices(config, node);
+    if (devices->len >= LEVEL_MAX)
+        return no_free_level(node, last, error);
+    for (guint i = 0; devices->len && i <= devices->len; i++) {
+        const char *id = i < devices->len ? ((const HaFenceDevice *)devices->pdata[i])->name : last;
+        xmlSetProp(add_level(topology, i + 1, id, node), BAD_CAST "target", BAD_CAST node);
+    }
+    return TRUE;
+}
+
+static void drop_empty_topology(xmlNode *cib)
+{
+    xmlNode *topology = io_xml_path(cib, "configuration", "fencing-topology", NULL);
+    if (topology && !io_xml_child(topology, NULL)) {
+        xmlUnlinkNode(topology);
+        xmlFreeNode(topology);
+    }
+}
+
+static gboolean write_levels(xmlNode *cib, const char *last, guint32 bmc_timeout_s, GError **error)
+{
+    xmlNode *configuration = io_xml_child(cib, "configuration");
+    remove_all(cib, has_prefix, OWN "level-");
+    g_autoptr(HaConfig) config = io_cib_decode(cib, error);
+    if (!config)
+        return FALSE;
+    xmlNode *topology = io_xml_child(configuration, "fencing-topology");
+    if (!topology)
+        topology = add(configuration, "fencing-topology", NULL);
+    if (!extend_admins(topology, last, error))
+        return FALSE;
+    for (guint i = 0; i < config->nodes->len; i++) {
+        const char *node = ((const HaConfigNode *)config->nodes->pdata[i])->node;
+        if (!has_levels(config, node) && !write_host(topology, config, node, last, error))
+            return FALSE;
+    }
+    drop_empty_topology(cib);
+    if (!bmc_timeout_s)
+        bmc_timeout_s = io_cib_watchdog_bmc_timeout(cib);
+    for (guint i = 0; i < config->fences->len; i++) {
+        const HaFenceDevice *device = config->fences->pdata[i];
+        if (ha_power_is_bmc(device))
+            limit_bmc(cib, device->name, bmc_timeout_s ? bmc_timeout_s : HA_SBD_BMC_TIMEOUT_S);
+    }
+    return TRUE;
+}
+
+/* ---- all of it ---- */
+
+guint32 io_cib_watchdog_bmc_timeout(const xmlNode *cib)
+{
+    return (guint32)MAX(io_xml_seconds(io_xml_attr(find(cib, has_prefix, BMC_ID), "value")), 0);
+}
+
+gboolean io_cib_watchdog_set(xmlNode *cib, const IoCibWatchdog *wanted, GError **error)
+{
+    const xmlNode *properties = io_xml_path(cib, "configuration", "crm_config", NULL);
+    const char *timeout = io_xml_property(properties, "stonith-timeout");
+    if ((timeout ? io_xml_seconds(timeout) : HA_FENCE_TIMEOUT_S) < (gint64)wanted->times.fencing_s)
+        set_property(cib, OWN "fencing-timeout", "stonith-timeout", wanted->times.fencing_s);
+    clear_wait(cib);
+    remove_all(cib, has_id, IO_CIB_WATCHDOG_DEVICE);
+    if (wanted->disk)
+        write_device(cib, wanted);
+    else
+        set_property(cib, WAIT_ID, "stonith-watchdog-timeout", wanted->times.wait_s);
+    return write_levels(cib, wanted->disk ? IO_CIB_WATCHDOG_DEVICE : HA_SBD_WATCHDOG_ID, wanted->bmc_timeout_s, error);
+}
+
+gboolean io_cib_watchdog_follow(xmlNode *cib, GError **error)
+{
+    if (io_xml_attr_is(find(cib, has_id, IO_CIB_WATCHDOG_DEVICE), "type", HA_SBD_AGENT))
+        return write_levels(cib, IO_CIB_WATCHDOG_DEVICE, 0, error);
+    return !find(cib, has_id, WAIT_ID) || write_levels(cib, HA_SBD_WATCHDOG_ID, 0, error);
+}
+
+void io_cib_watchdog_clear(xmlNode *cib)
+{
+    clear_wait(cib);
+    remove_all(cib, has_id, IO_CIB_WATCHDOG_DEVICE);
+    remove_all(cib, has_prefix, OWN);
+    drop_empty_topology(cib);
+}

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* io_sbd - this host's sbd and corosync's timeouts, as the facts of ha_sbd.h. */
+#ifndef IO_SBD_H
+#define IO_SBD_H
+
+#include <glib.h>
+
+/** io_sbd_look - for io_facts_looks.c. */
+void io_sbd_look(GPtrArray *facts);
+
+#endif
