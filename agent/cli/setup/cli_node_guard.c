@@ -4,6 +4,7 @@
 #include "agent/base/io_xml.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_view.h"
+#include "agent/cli/show/cli_power.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_types.h"
 
@@ -53,6 +54,15 @@ static gboolean is_lost(const Hactl__ViewNode *node)
     return node->state == HA_NODE_UNCLEAN || (!node->heard && node->state != HA_NODE_OFFLINE);
 }
 
+static gboolean has_sbd_without_disk(const Hactl__View *view)
+{
+    HaSbd sbd;
+    for (gsize i = 0; i < view->n_nodes; i++)
+        if (cli_power_sbd(view->nodes[i], &sbd) && sbd.runs && !sbd.disk)
+            return TRUE;
+    return FALSE;
+}
+
 static char *removal_blocker(const Hactl__View *view, const Hactl__ViewNode *node, gboolean device)
 {
     const char *group = cli_node_only_group(view, node->node);
@@ -67,6 +77,10 @@ static char *removal_blocker(const Hactl__View *view, const Hactl__ViewNode *nod
         return g_strdup_printf(
             "the VMs of group %s may run only on that host; allow other hosts with 'hactl group set %s only_on=...'",
             group, group);
+    if (view->n_nodes == 3 && has_sbd_without_disk(view))
+        return g_strdup("two hosts would be left with watchdog fencing and no disk, where the survivor of a failure "
+                        "resets itself; use 'hactl node replace' if another host takes its place, or first run "
+                        "'hactl fence watchdog disable'");
     if (node->heard && !quorate_without(view, device))
         return g_strdup("too many other hosts are offline, so the cluster would lose quorum; start those hosts, or "
                         "remove one of them first");

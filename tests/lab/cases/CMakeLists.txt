@@ -60,7 +60,7 @@ add_test(NAME lab.machines_up COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/machines.sh up
 set_tests_properties(lab.machines_up PROPERTIES FIXTURES_SETUP machines)
 add_test(NAME lab.machines_down COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/../lab down)
 set_tests_properties(lab.machines_down PROPERTIES FIXTURES_CLEANUP machines)
-set(machine_parts drain overlap reboot power cut squash)
+set(machine_parts drain overlap reboot power cut squash watchdog)
 foreach(part ${machine_parts})
     add_test(NAME lab.machines_${part} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/machines.sh ${part})
     set_tests_properties(lab.machines_${part} PROPERTIES FIXTURES_REQUIRED machines)
@@ -69,3 +69,4 @@ foreach(part up down ${machine_parts})
     set_tests_properties(lab.machines_${part} PROPERTIES LABELS "long;machines" RUN_SERIAL TRUE TIMEOUT 3600
         ENVIRONMENT "HACTL_LAB_PREFIX=machines;HACTL_BUILD=${PROJECT_BINARY_DIR}")
 endforeach()
+set_tests_properties(lab.machines_watchdog PROPERTIES TIMEOUT 10800)

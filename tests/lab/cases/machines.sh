@@ -5,7 +5,9 @@
 #   machines.sh              all parts, then the machines are taken down (more than an hour)
 #   machines.sh PART...      `up` and `cluster` first; the others in any order, on the machines that these two leave running
 #
-# parts: up cluster drain overlap reboot power cut squash
+#   machines.sh up cluster watchdog      the parts of watchdog fencing, which have an order and remove the BMCs' fence devices
+#
+# parts: up cluster drain overlap reboot power cut squash watchdog
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
@@ -139,8 +141,17 @@ part_up() {
     done
 }
 
+add_bmcs() {
+    local n
+    for n in 1 2; do
+        expect 0 hactl fence add "n$n" --agent=fence_ipmilan --host="node$n" ip="10.70.0.20$n" username=lab lanplus=1 cipher=3 \
+            password="@/etc/hactl/fence/n$n" --timeout 10m
+        expect 0 on node1 cibadmin --modify --xml-text "<op id='hactl-fence-n$n-monitor' interval='3600s'/>"
+    done
+}
+
 part_cluster() {
-    local host n status=0
+    local host status=0
     # Sensors and fence monitors would take a third of an emulated host.
     for host in $(hosts); do
         { echo '[sensors]' && printf '%s=no\n' edac hwmon smartctl ipmi-sel ipmi-sensors redfish; } |
@@ -155,11 +166,7 @@ part_cluster() {
     for host in $(hosts); do
         on "$host" sh -c 'umask 077 && mkdir -p /etc/hactl/fence && echo fencing | tee /etc/hactl/fence/n1 >/etc/hactl/fence/n2'
     done
-    for n in 1 2; do
-        expect 0 hactl fence add "n$n" --agent=fence_ipmilan --host="node$n" ip="10.70.0.20$n" username=lab lanplus=1 cipher=3 \
-            password="@/etc/hactl/fence/n$n"
-        expect 0 on node1 cibadmin --modify --xml-text "<op id='hactl-fence-n$n-monitor' interval='3600s'/>"
-    done
+    add_bmcs
     hactl check || status=$?
     ((status == 0 || status == 11)) || fail "hactl check ended with $status" # 11: warnings, such as the long token
 }
@@ -308,8 +315,10 @@ part_squash() {
     assert_intact 0
 }
 
+source "$CASES/machines_watchdog_lib.sh"
+
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap reboot power cut squash)
+(($#)) || parts=(up cluster drain overlap reboot power cut squash watchdog)
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done
 for part in "${parts[@]}"; do
     begun=$SECONDS

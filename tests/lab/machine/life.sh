@@ -82,7 +82,8 @@ machine_prepare() {
     machine_await "$1" 900
     host_run "$1" sh -ec 'mkdir /srv/vms /srv/squash
         printf "storage:%s %s nfs defaults 0 0\n" /srv/vms /srv/vms /srv/squash /srv/squash >>/etc/fstab
-        mount -a 2>&1' >>"$LAB_DIR/log/$1" </dev/null || die "$1 can't mount the NFS exports: see $LAB_DIR/log/$1"
+        mount -a 2>&1
+        apt-get -qq update 2>&1' >>"$LAB_DIR/log/$1" </dev/null || die "$1 can't mount the NFS exports: see $LAB_DIR/log/$1"
     [[ $LAB_PACKAGE ]] || return 0
     host_run "$1" sh -c 'cat >/tmp/hactl.deb && cd /tmp && DEBIAN_FRONTEND=noninteractive apt install -y ./hactl.deb </dev/null' \
         <"$LAB_PACKAGE" >>"$LAB_DIR/log/$1" 2>&1 || die "the package does not install on $1: $(tail -n 5 "$LAB_DIR/log/$1")"

@@ -1,0 +1,127 @@
+# shellcheck shell=bash
+# Parts of machines.sh: watchdog fencing with the real sbd and QEMU's emulated i6300esb. sbd runs only inside the machines.
+# shellcheck disable=SC2034
+
+SBD_DISK=/dev/disk/by-id/dm-uuid-mpath-360000000000000000e00000000010002
+SLOWNESS_S=30 # what an emulated host may need beyond the computed time, for Pacemaker and the fence agents
+
+power_loss() { hactl node list --json | jq -er --arg node "$1" ".nodes[] | select(.name == \$node) | .$2"; }
+all_fenced_by() { hactl node list --json | jq -e --arg way "$1" 'all(.nodes[]; .power_loss == $way)'; }
+no_watchdog_problem() { hactl status --json | jq -e 'all(.problems[]; .id != "watchdog")'; }
+
+watchdog_command() { # WAY ARGUMENT...: no VM is interrupted, no host is reset, and the VM is back on its host
+    local boots
+    boots=$(for host in $(hosts); do boot_id "$host"; done)
+    expect 0 hactl fence watchdog "${@:2}"
+    sed 's/^/   | /' "$WORK/out"
+    [[ $(for host in $(hosts); do boot_id "$host"; done) == "$boots" ]] || fail "a host was reset"
+    until_true 120 "hactl says that a power loss means: $1" all_fenced_by "$1"
+    until_true 120 "sbd matches the CIB" no_watchdog_problem
+    until_true 120 "both hosts are in service" in_service
+    all_on "$FROM" || fail "the VM has not returned to $FROM"
+    assert_intact 0
+}
+
+# lose HOW COMMAND...: the VM's host fails, and nobody types anything until the VM runs on the other one.
+lose() {
+    local how=$1 computed_s failed_ms fenced_s last_s way
+    computed_s=$(power_loss "$FROM" power_loss_recovery_s) way=$(power_loss "$FROM" power_loss)
+    failed_ms=$(on "$TO" date +%s%3N) SINCE=$(lab ticks now)
+    "${@:2}"
+    until_true 900 "lun1 has been restarted" restarted lun1
+    until_true 300 "lun1 runs on $TO" all_on "$TO"
+    fenced_s=$(hactl failover list --json | jq -er --argjson at "$failed_ms" '(.failovers[-1].fenced_ms - $at) / 1000 | round') ||
+        fail "the failover does not say when $FROM was fenced"
+    last_s=$(guest_json lun1 "(.gaps | max_by(.length_ms).at_ms - $SINCE) / 1000 | round")
+    say "$how ($way): the old copy ended after $last_s s, $FROM counted as fenced after $fenced_s s" \
+        "(computed: at most $computed_s s), the guest ran again after $(restarted_after_s lun1 "$SINCE") s"
+    ((last_s < fenced_s)) || broken "$FROM counted as fenced while its VM was still running"
+    ((fenced_s <= computed_s + SLOWNESS_S)) || fail "fencing took much longer than hactl had computed"
+    mend
+    assert_intact 1
+}
+
+pull_cord() {
+    begin lun1
+    lose "cord pulled" lab power off "$FROM" --cord
+}
+
+# The worst kind of freeze: the cluster's daemons and sbd stand still, and the VM goes on writing.
+# shellcheck disable=SC2016
+freeze_host() {
+    begin lun1
+    lose "host frozen" on "$FROM" sh -c 'kill -STOP $(pidof sbd corosync pacemakerd hactld)'
+}
+
+# In a tie the quorum server votes for the host with the lower node ID.
+cut_host() {
+    begin lun1
+    [[ $FROM == node2 ]] || { expect 0 hactl migrate lun1 --to node2 && begin lun1; }
+    lose "host cut off" lab cut "$FROM" cluster
+}
+
+part_watchdog_on() {
+    begin lun1
+    if ! hactl quorum status --json | grep -q 10.73.0.100; then
+        all_fenced_by only-bmc >/dev/null || fail "a BMC alone must not count as surviving a power loss"
+        expect 5 hactl fence watchdog enable
+        expect_err 'hactl quorum server add'
+        expect 0 hactl quorum server add 10.73.0.100
+    fi
+    expect 5 hactl fence watchdog enable
+    expect_err 'only one link'
+    watchdog_command watchdog enable --force
+    expect 5 hactl disarm --for 5m
+}
+
+part_watchdog_cord_bmc() { pull_cord; }
+
+# From here on only the watchdog can fence.
+part_watchdog_alone() {
+    expect 0 hactl fence remove n1
+    expect 0 hactl fence remove n2
+    until_true 120 "the watchdog alone covers both hosts" all_fenced_by watchdog
+}
+
+part_watchdog_cord() { pull_cord; }
+part_watchdog_freeze() { freeze_host; }
+part_watchdog_cut() { cut_host; }
+
+part_watchdog_test() {
+    local boot
+    begin lun1
+    ADMIN=$FROM boot=$(boot_id "$TO")
+    expect 0 hactl drain "$TO"
+    expect 0 hactl fence test "$TO" --watchdog --yes --timeout 20m
+    say "$(<"$WORK/out")"
+    has_rebooted "$TO" "$boot" || fail "$TO was not reset"
+    expect 0 hactl undrain "$TO"
+    assert_intact 0
+}
+
+part_watchdog_disk() {
+    begin lun1
+    expect 5 hactl fence watchdog enable --disk "${SBD_DISK%2}1"
+    expect_err "is a VM's disk"
+    watchdog_command disk enable --disk "$SBD_DISK"
+    expect 105 on "$ADMIN" crm_attribute --name stonith-watchdog-timeout --query
+    expect 0 hactl fence watchdog enable --dry-run
+    [[ $(grep -c 'no change' "$WORK/out") == 2 ]] || fail "a second run would restart hosts: $(<"$WORK/out")"
+}
+
+part_watchdog_off() {
+    begin lun1
+    expect 5 hactl fence watchdog disable
+    expect_err 'no other fence device'
+    add_bmcs
+    watchdog_command only-bmc disable
+    for host in $(hosts); do expect 1 on "$host" pidof sbd; done
+}
+
+part_watchdog() {
+    local step
+    for step in on cord_bmc alone freeze cut cord test disk cut cord freeze off; do
+        say "watchdog_$step"
+        "part_watchdog_$step"
+    done
+}
