@@ -66,6 +66,7 @@ part_watchdog_on() {
         all_fenced_by only-bmc >/dev/null || fail "a BMC alone must not count as surviving a power loss"
         expect 5 hactl fence watchdog enable
         expect_err 'hactl quorum server add'
+        for host in $(hosts); do expect 0 on "$host" apt-get -qq install -y corosync-qdevice; done
         expect 0 hactl quorum server add 10.73.0.100
     fi
     expect 5 hactl fence watchdog enable

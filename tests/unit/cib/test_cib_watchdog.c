@@ -12,14 +12,15 @@
 #include <string.h>
 
 #define PAIR(name, value) "<nvpair id='p-" name "' name='" name "' value='" value "'/>"
-#define DEVICE(id, agent, host, more) \
-    "<primitive id='" id "' class='stonith' type='" agent "'><instance_attributes id='" id "-i'><nvpair id='" id \
+#define DEVICE(id, agent, host, more)                                                                                  \
+    "<primitive id='" id "' class='stonith' type='" agent "'><instance_attributes id='" id "-i'><nvpair id='" id       \
     "-h' name='pcmk_host_list' value='" host "'/>" more "</instance_attributes></primitive>"
 #define BMC(id, host) DEVICE(id, "fence_ipmilan", host, "")
 #define PDU DEVICE("pdu", "fence_apc", "node1,node2", "")
 #define SBD(more) DEVICE("disk", "fence_sbd", "node1,node2,node3", more)
 #define LEVELS(levels) "<fencing-topology>" levels "</fencing-topology>"
-#define LEVEL(id, target, index, devices) "<fencing-level id='" id "' " target " index='" index "' devices='" devices "'/>"
+#define LEVEL(id, target, index, devices)                                                                              \
+    "<fencing-level id='" id "' " target " index='" index "' devices='" devices "'/>"
 #define WAIT(value) PAIR("have-watchdog", "true") PAIR("stonith-watchdog-timeout", value)
 #define DISK "/dev/disk/by-id/wwn-1"
 
@@ -82,7 +83,7 @@ static void assert_valid(xmlDoc *cib)
 {
     g_autofree char *text = io_xml_dump(io_xml_root(cib));
     g_autoptr(IoRun) run = io_run((const char *const[]){"crm_verify", "-V", "--xml-pipe", NULL}, text, IO_RUN_QUICK_MS);
-    if (run->error)
+    if (run->outcome != IO_TOOL_EXITED || run->exit_code > 1) /* 1 is for warnings: no host is online */
         fail_msg("%s%s", run->err, text);
 }
 
@@ -255,9 +256,10 @@ static void the_new_property_names_count_from_3_0_2(void **state G_GNUC_UNUSED)
         gboolean known;
     } rows[] = {{"2.1.5-a3f4", FALSE}, {"3.0.1-1", FALSE}, {"3.0.2-x", TRUE}, {"3.1.0", TRUE}, {"4.0.0", TRUE}};
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
-        g_autofree char *properties = g_strdup_printf(PAIR("dc-version", "%s") PAIR("stonith-enabled", "true")
-                PAIR("fencing-enabled", "false") PAIR("have-watchdog", "true") PAIR("fencing-watchdog-timeout", "1min"),
-            rows[i].version);
+        g_autofree char *properties =
+            g_strdup_printf(PAIR("dc-version", "%s") PAIR("stonith-enabled", "true") PAIR("fencing-enabled", "false")
+                                PAIR("have-watchdog", "true") PAIR("fencing-watchdog-timeout", "1min"),
+                rows[i].version);
         g_autoptr(xmlDoc) cib = cib_of(properties, PDU, "");
         g_autoptr(HaConfig) config = io_cib_decode(io_xml_root(cib), NULL);
         assert_int_equal(config->stonith_enabled, !rows[i].known);

@@ -16,7 +16,8 @@
 #define FRESH "settings=5 0 -\n"
 #define RUNS(settings) "settings=" settings "\ninstalled=true\nruns=true\ncurrent=true\n"
 #define BLANK "disk=2\n"
-#define HEADER(uuid, slots) "installed=true\ndisk=3\ndisk-text=" uuid "\ndisk-timeout=30\ndisk-wait=60\nslots=" slots "\n"
+#define HEADER(uuid, slots)                                                                                            \
+    "installed=true\ndisk=3\ndisk-text=" uuid "\ndisk-timeout=30\ndisk-wait=60\nslots=" slots "\n"
 
 typedef struct {
     const char *hosts[4]; /* what each answers */
@@ -87,8 +88,8 @@ static void plans_and_refusals(void **state G_GNUC_UNUSED)
     }
 }
 
-#define CIB(properties) \
-    "<cib><configuration><crm_config><cluster_property_set id='s'>" properties \
+#define CIB(properties)                                                                                                \
+    "<cib><configuration><crm_config><cluster_property_set id='s'>" properties                                         \
     "</cluster_property_set></crm_config><nodes/><resources/></configuration></cib>"
 #define HAS(value) "<nvpair id='h' name='have-watchdog' value='" value "'/>"
 
