@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_sbd.h"
 #include "agent/setup/su_host.h"
 
+#include <errno.h>
 #include <glib/gstdio.h>
 #include <string.h>
 
@@ -13,6 +14,7 @@
 #define DELAY_MAX_S 3600u
 #define DROP_IN_DIR "/etc/systemd/system/sbd.service.d"
 #define DROP_IN DROP_IN_DIR "/hactl.conf"
+#define REQUIRED_BY(unit) "/etc/systemd/system/" unit ".service.requires/" SU_SBD_UNIT
 #define TIMEOUT_ACTION "noflush,reboot" /* a flush can hang on lost storage */
 /* After a power failure the storage may need much longer than the 120 s that sbd waits for its disk by default. */
 #define OPTIONS "\"-s 86400\""
@@ -187,8 +189,7 @@ SuSbd *su_sbd_read(const char *root)
     g_autofree char *timeout = variable(conf, "SBD_WATCHDOG_TIMEOUT"), *delay = variable(conf, "SBD_DELAY_START");
     g_autofree char *action = variable(conf, "SBD_TIMEOUT_ACTION");
     sbd->installed = exists(root, "/usr/sbin/sbd", G_FILE_TEST_EXISTS);
-    sbd->enabled = sbd->installed &&
-                   exists(root, "/etc/systemd/system/corosync.service.requires/" SU_SBD_UNIT, G_FILE_TEST_IS_SYMLINK);
+    sbd->enabled = exists(root, REQUIRED_BY("corosync"), G_FILE_TEST_IS_SYMLINK);
     sbd->settings =
         (SuSbdSettings){number_of(timeout, DEFAULT_TIMEOUT_S), number_of(delay, 0), variable(conf, "SBD_DEVICE")};
     sbd->device = variable(conf, "SBD_WATCHDOG_DEV");
@@ -245,6 +246,20 @@ gboolean su_sbd_configure(
     return write_drop_in(root, softdog, error);
 }
 
+/* Not by systemctl: the links outlive a package that was removed, and then keep corosync from starting. */
+gboolean su_sbd_disable(const char *root, GError **error)
+{
+    static const char *const links[] = {REQUIRED_BY("corosync"), REQUIRED_BY("pacemaker"), REQUIRED_BY("dlm")};
+    for (guint i = 0; i < G_N_ELEMENTS(links); i++) {
+        g_autofree char *path = g_strconcat(root, links[i], NULL);
+        if (g_unlink(path) != 0 && errno != ENOENT) {
+            g_set_error(error, SU_ERROR, SU_ERROR_HOST, "cannot remove %s: %s", path, g_strerror(errno));
+            return FALSE;
+        }
+    }
+    return TRUE;
+}
+
 /* ---- watchdog devices ---- */
 
 void su_watchdog_free(SuWatchdog *watchdog)
@@ -293,5 +308,8 @@ SuWatchdog *su_sbd_watchdog(const char *root)
         su_watchdog_free(best);
         best = g_steal_pointer(&watchdog);
     }
+    g_autofree char *first = attribute(root, WATCHDOG_PATH "0", "identity");
+    if (best)
+        best->behind_softdog = g_strcmp0(first, HA_SBD_SOFTDOG) == 0 && !g_str_equal(best->identity, HA_SBD_SOFTDOG);
     return best ? best : watchdog_at(root, WATCHDOG_PATH);
 }

@@ -45,9 +45,10 @@ void su_sbd_free(SuSbd *sbd);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(SuSbd, su_sbd_free)
 
 typedef struct {
-    char *path;     /* "/dev/watchdog0" */
-    char *identity; /* the driver's name for it */
-    char *holder;   /* nullable: a program other than sbd that has it open */
+    char *path;              /* "/dev/watchdog0" */
+    char *identity;          /* the driver's name for it */
+    char *holder;            /* nullable: a program other than sbd that has it open */
+    gboolean behind_softdog; /* it was loaded after softdog, so its path changes at the next boot */
 } SuWatchdog;
 
 /** su_sbd_watchdog - the best one: hardware before softdog, and a free one before one that is held.
@@ -60,6 +61,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(SuWatchdog, su_watchdog_free)
  */
 gboolean su_sbd_configure(
     const char *root, const SuSbdSettings *settings, const char *device, gboolean softdog, GError **error);
+
+/** su_sbd_disable - sbd no longer starts with corosync. systemd has to reload afterward. */
+gboolean su_sbd_disable(const char *root, GError **error);
 
 /** su_sbd_processes - Returns: (transfer full) gint: the process IDs of sbd and of its watchers. */
 GArray *su_sbd_processes(const char *root);

@@ -207,8 +207,7 @@ char *cli_archive_configuration(const char *saved, const char *current, gboolean
         if (value)
             set_values(io_xml_child(old, "crm_config"), "cluster_property_set", kept[i], value);
     }
-    if (!io_xml_true(io_xml_property(io_xml_child(now, "crm_config"), "have-watchdog")))
-        io_cib_watchdog_clear(io_xml_root(old_doc)); /* Pacemaker would exit, or rely on an sbd that is not there */
+    io_cib_watchdog_clear(io_xml_root(old_doc)); /* Pacemaker would exit, or rely on an sbd that is not there */
     for (xmlNode *vm = io_xml_path(old, "resources", "primitive", NULL); stopped && vm;
          vm = io_xml_next(vm, "primitive"))
         if (io_xml_value(vm, "instance_attributes", "definition"))

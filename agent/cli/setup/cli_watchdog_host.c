@@ -57,6 +57,10 @@ static gboolean choose(Choice *ret_choice, GError **error)
                 : "stop and disable that program");
         return FALSE;
     }
+    if (found && found->behind_softdog)
+        return refuse(error,
+            "the hardware watchdog was loaded after softdog, so its device name would change at the next "
+            "boot; make sure that its driver is loaded at boot, and reboot the host first");
     if (!found && !RUN(NULL, "modprobe", "--dry-run", "softdog"))
         return refuse(error,
             "the host has no watchdog, and its kernel has no softdog module; enable the watchdog in the "
@@ -210,7 +214,7 @@ void cli_watchdog_host_free(CliWatchdogHost *host)
 static gboolean disable(GError **error)
 {
     g_autoptr(SuSbd) sbd = su_sbd_read("");
-    return !sbd->installed || RUN(error, "systemctl", "disable", "--quiet", SU_SBD_UNIT);
+    return !sbd->enabled || (su_sbd_disable("", error) && RUN(error, "systemctl", "daemon-reload"));
 }
 
 static gboolean install_package(const char *name, GError **error)
@@ -353,6 +357,20 @@ gboolean cli_watchdog_host_join(const char *text, GError **error)
         return TRUE;
     }
     g_prefix_error(error, "the cluster uses watchdog fencing, which this host cannot provide: ");
+    return FALSE;
+}
+
+gboolean cli_watchdog_host_fits(guint32 sync_ms, GError **error)
+{
+    g_autoptr(SuSbd) sbd = su_sbd_read("");
+    guint32 least_s = ha_sbd_timeout_min(&(HaRing){.sync_ms = sync_ms}) + 1; /* the wait is at least twice as long */
+    if (!sbd->pid || sbd->timeout_s >= least_s)
+        return TRUE;
+    g_set_error(error, SU_ERROR, SU_ERROR_HOST,
+        "the watchdog timeout of %u s is too short for a quorum device that may need %u ms to decide, so hosts could "
+        "reset "
+        "themselves, or be assumed off too early; first run 'hactl fence watchdog enable --watchdog-timeout %us'",
+        sbd->timeout_s, sync_ms, least_s);
     return FALSE;
 }
 

@@ -42,6 +42,9 @@ char *cli_watchdog_host_settings(void);
  */
 gboolean cli_watchdog_host_join(const char *settings, GError **error);
 
+/** cli_watchdog_host_fits - refuse a quorum device with this sync_timeout if this host's sbd would not suit it. */
+gboolean cli_watchdog_host_fits(guint32 sync_ms, GError **error);
+
 /** cli_watchdog_host_leave - disable sbd, after corosync has stopped for good. */
 gboolean cli_watchdog_host_leave(GError **error);
 

@@ -8,6 +8,8 @@
 
 #include <string.h>
 
+#define BEFORE_WAIT_MAX_S 600u
+
 G_GNUC_PRINTF(2, 3) static gboolean refuse(GError **error, const char *format, ...)
 {
     va_list args;
@@ -42,8 +44,23 @@ gboolean cli_watchdog_check_devices(const HaConfig *config, GError **error)
     return TRUE;
 }
 
+gboolean cli_watchdog_check_restarts(const GPtrArray *hosts, const HaRing *ring, GError **error)
+{
+    for (guint i = 0; ring->two_node && i < hosts->len; i++) {
+        const CliWatchdogHost *host = hosts->pdata[i];
+        if (host->runs && !host->settings.disk)
+            return refuse(error,
+                "sbd on %s has neither a disk nor a third vote, and would reset that host as soon as the other one "
+                "restarts corosync; follow \"Two hosts without a disk\" in " HACTL_DOC_DIR "/watchdog.md",
+                host->node);
+    }
+    return TRUE;
+}
+
 static gboolean check_hosts(const CliWatchdogInput *input, GError **error)
 {
+    if (!cli_watchdog_check_restarts(input->hosts, &input->ring, error))
+        return FALSE;
     for (guint i = 0; i < input->hosts->len; i++)
         if (host_at(input, i)->obstacle)
             return refuse(error, "%s: %s", host_at(input, i)->node, host_at(input, i)->obstacle);
@@ -131,6 +148,22 @@ static guint32 timeout_of(const CliWatchdogInput *input)
     return ha_sbd_timeout_recommended(&input->ring, input->disk != NULL);
 }
 
+/* The longest that any host's other devices take before the wait begins. */
+static guint32 before_wait_s(const CliWatchdogInput *input)
+{
+    guint32 longest_s = 0;
+    for (guint i = 0; i < input->hosts->len; i++) {
+        g_autoptr(GPtrArray) devices = ha_power_devices(input->config, host_at(input, i)->node);
+        guint32 sum_s = 0;
+        for (guint j = 0; j < devices->len; j++) {
+            const HaFenceDevice *device = devices->pdata[j];
+            sum_s += device->delay_s + MAX(device->timeout_s, input->bmc_timeout_s);
+        }
+        longest_s = MAX(longest_s, sum_s);
+    }
+    return MIN(longest_s, BEFORE_WAIT_MAX_S) + (input->ring.two_node ? input->config->priority_delay_s : 0);
+}
+
 gboolean cli_watchdog_plan(const CliWatchdogInput *input, CliWatchdogPlan *ret_plan, GError **error)
 {
     const CliWatchdogHost *first = host_at(input, 0);
@@ -147,6 +180,7 @@ gboolean cli_watchdog_plan(const CliWatchdogInput *input, CliWatchdogPlan *ret_p
         return refuse(error, "a watchdog timeout of %u s does not suit corosync's timeouts; choose %u s to %u s",
             timeout_s, least, HA_SBD_TIMEOUT_MAX_S);
     HaSbdTimes times = ha_sbd_times(&input->ring, input->disk != NULL, timeout_s);
+    times.delay_s += before_wait_s(input);
     gboolean formats = input->disk && (first->disk_timeout_s != timeout_s || first->disk_wait_s != times.wait_s);
     if (formats && disk_in_use(input))
         return refuse(error,
@@ -202,9 +236,6 @@ static void show_costs(const CliWatchdogInput *input, const CliWatchdogPlan *pla
 
 void cli_watchdog_plan_show(const CliWatchdogInput *input, const CliWatchdogPlan *plan, guint width, GString *out)
 {
-    gboolean bmc = FALSE;
-    for (guint i = 0; i < input->config->fences->len; i++)
-        bmc |= ha_power_is_bmc(input->config->fences->pdata[i]);
     g_string_append_printf(out, "Plan: watchdog fencing %s%s\n", input->disk ? "with the disk " : "without a disk",
         input->disk ? input->disk : "");
     for (guint i = 0; i < input->hosts->len; i++) {
@@ -216,7 +247,10 @@ void cli_watchdog_plan_show(const CliWatchdogInput *input, const CliWatchdogPlan
         item(out, width, "Write an sbd header to the disk.");
     item(out, width, "The watchdog timeout is %u s, and the other hosts wait %u s for a lost host to reset.",
         plan->times.timeout_s, plan->times.wait_s);
-    if (bmc)
-        item(out, width, "A host's BMC is tried first, for up to %u s.", input->bmc_timeout_s);
+    if (before_wait_s(input) >= input->bmc_timeout_s)
+        item(out, width, "A host's BMC and other fence devices are tried first, for up to %u s each.",
+            input->bmc_timeout_s);
+    if (!input->config->stonith_enabled)
+        item(out, width, "Fencing, which is disabled now, is enabled in the last step.");
     show_costs(input, plan, width, out);
 }

@@ -34,6 +34,9 @@ gboolean cli_watchdog_plan_restarts(const CliWatchdogPlan *plan, const CliWatchd
 /** cli_watchdog_plan_show - the hosts, the times, and what the variant costs. @width: 0 for no wrapping. */
 void cli_watchdog_plan_show(const CliWatchdogInput *input, const CliWatchdogPlan *plan, guint width, GString *out);
 
+/** cli_watchdog_check_restarts - refuse if one host would reset itself when another restarts corosync. */
+gboolean cli_watchdog_check_restarts(const GPtrArray *hosts, const HaRing *ring, GError **error);
+
 /** cli_watchdog_check_devices - refuse if an sbd device is not the one that this command manages. */
 gboolean cli_watchdog_check_devices(const HaConfig *config, GError **error);
 

@@ -102,6 +102,8 @@ static gboolean restore_host(const char *path, GError **error)
     g_autofree char *text = cli_archive_read(path, "invitation", error);
     g_autoptr(SuInvitation) invitation = text ? su_invitation_parse(text, strlen(text), error) : NULL;
     gboolean started = FALSE;
+    if (invitation) /* sbd's disk may be gone with the old cluster, and the restored CIB does not rely on sbd */
+        g_clear_pointer(&invitation->sbd, g_free);
     if (!invitation || !is_new_host(error) || !cli_join_take(invitation, put_files, path, &started, error))
         return FALSE;
     printf("\nRun the same command on every other host. Then, on any one of them:\n    hactl restore cluster FILE\n");

@@ -15,6 +15,7 @@
 #include "agent/cli/setup/cli_watchdog_cib.h"
 #include "agent/cli/setup/cli_watchdog_plan.h"
 #include "agent/cli/show/cli_power.h"
+#include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/setup/su_members.h"
 
@@ -387,8 +388,12 @@ static CliExit cmd_enable(CliRun *run, GError **error)
 
 static gboolean check_disable(const Job *job, GError **error)
 {
-    if (!cli_watchdog_check_devices(job->config, error))
+    CliWatchdogInput input = {0};
+    if (!read_ring(job, &input, error))
+        return FALSE;
+    if (!cli_watchdog_check_devices(job->config, error) || !cli_watchdog_check_restarts(job->hosts, &input.ring, error))
         return fail(job, error);
+    gboolean last = job->config->fences->len == (ha_sorted_find(job->config->fences, IO_CIB_WATCHDOG_DEVICE) != NULL);
     for (guint i = 0; i < job->hosts->len; i++) {
         const CliWatchdogHost *host = job->hosts->pdata[i];
         g_autoptr(GPtrArray) devices = ha_power_devices(job->config, host->node);
@@ -397,6 +402,11 @@ static gboolean check_disable(const Job *job, GError **error)
                 g_strdup_printf("%s has no other fence device, so its VMs could not be recovered; add one with 'hactl "
                                 "fence add' first, or use --force",
                     host->node),
+                error);
+        if (host->runs && last && cli_view_node(job->result->view, host->node)->n_vms > 0)
+            return refuse(job,
+                g_strdup("without any fence device Pacemaker migrates no VM, so the hosts could not be drained; add a "
+                         "device with 'hactl fence add', or stop all VMs first"),
                 error);
         if (host->runs && !check_drain(job, host->node, error))
             return FALSE;
@@ -462,7 +472,7 @@ const CliVerb cmd_verb_fence_watchdog_enable = {
             {"watchdog-timeout", CLI_VALUE_DURATION, CLI_AT(watchdog_timeout_s), "DURATION",
                 "The watchdog's timeout (default: 10s, or 30s with a disk; more if corosync's timeouts need it)"},
             {"bmc-timeout", CLI_VALUE_DURATION, CLI_AT(bmc_timeout_s), "DURATION",
-                "How long to try a BMC before falling back to the watchdog (default: 20s)"},
+                "How long to try a BMC or another fence device before falling back to the watchdog (default: 20s)"},
             {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Accept a single corosync link without a disk"},
             CLI_DRY_RUN("Show each host's watchdog, the timeouts and what they cost; change nothing"),
             {0},

@@ -5,6 +5,7 @@
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/setup/cli_quorum.h"
 #include "agent/cli/setup/cli_setup.h"
+#include "agent/cli/setup/cli_watchdog_host.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/definition/io_device.h"
 #include "agent/setup/su_corosync.h"
@@ -117,6 +118,8 @@ static gboolean write_conf(const QdConf *conf, const char *path, GError **error)
     static const char *const reload[] = {"corosync-cfgtool", "-R", NULL};
     SuQuorumDisk disk = {.model = QD_MODEL, .disk = path};
     su_quorum_times(conf->detect_ms, &disk);
+    if (!cli_watchdog_host_fits(disk.sync_timeout_ms, error))
+        return FALSE;
     g_autofree char *old = su_host_read(SU_CONF_PATH, error);
     if (!old) {
         if (error && !*error)

@@ -15,6 +15,7 @@
 #include "agent/cli/setup/cli_quorum.h"
 #include "agent/cli/setup/cli_server.h"
 #include "agent/cli/setup/cli_setup.h"
+#include "agent/cli/setup/cli_watchdog_host.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/setup/su_layout.h"
 #include "agent/setup/su_server.h"
@@ -220,6 +221,8 @@ static gboolean add(const CliRun *run, const char *address, GError **error)
         fputs(script, stdout);
         return TRUE;
     }
+    if (!cli_watchdog_host_fits(plan.times.sync_timeout_ms, error))
+        return FALSE;
     g_autofree char *watchdog = check_hosts(&cluster, error) ? read_property("have-watchdog", error) : NULL;
     plan.watchdog = g_strcmp0(watchdog, "true") == 0;
     g_autofree char *reply = watchdog ? examine(run, &cluster, &plan, error) : NULL;

@@ -51,8 +51,8 @@ static char *text_of(HaPowerFault fault, const HaConfig *config, const HaSbd *sb
 static HaRemedy remedy_of(HaPowerFault fault)
 {
     if (fault == HA_POWER_FAULT_TWO_NODE)
-        return ha_remedy("add a third vote with `hactl quorum server add ADDRESS`, or a disk with `hactl fence "
-                         "watchdog enable --disk DEVICE`");
+        return ha_remedy(
+            "keep both hosts running, and follow \"Two hosts without a disk\" in watchdog.md of the manual");
     if (fault == HA_POWER_FAULT_UNUSED || fault == HA_POWER_FAULT_STARTS_UNASKED)
         return ha_remedy("complete the setup with " ENABLE ", or turn sbd off with " DISABLE);
     return ha_remedy("run " ENABLE ", which corrects the settings on all hosts");

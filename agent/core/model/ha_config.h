@@ -168,6 +168,7 @@ typedef struct {
     gint32 watchdog_wait_s;    /* stonith-watchdog-timeout; 0: not set; negative: twice SBD_WATCHDOG_TIMEOUT */
     guint32 fencing_timeout_s; /* stonith-timeout */
     guint32 priority_delay_s;  /* priority-fencing-delay */
+    gboolean times_watchdog;   /* Pacemaker adds the watchdog's wait to a fencing's timeout (2.1.8) */
     gboolean fencing_renamed;  /* fencing-enabled is set, and outranks stonith-enabled (Pacemaker 3.0.2) */
     gboolean stop_all;         /* stop-all-resources */
     gboolean allow_unfenced;   /* property hactl-allow-unfenced: automatic features run where fencing is missing */

@@ -50,6 +50,16 @@ GPtrArray *ha_power_devices(const HaConfig *config, const char *node)
     return devices;
 }
 
+static guint32 timeout_of(const HaConfig *config, const HaFenceDevice *device)
+{
+    return device->timeout_s ? device->timeout_s : config->fencing_timeout_s;
+}
+
+guint32 ha_power_device_s(const HaConfig *config, const HaFenceDevice *device)
+{
+    return device->delay_s + timeout_of(config, device);
+}
+
 static const HaFenceDevice *disk_of(const HaConfig *config, const char *node)
 {
     for (guint i = 0; i < config->fences->len; i++) {
@@ -113,32 +123,53 @@ typedef struct {
     guint32 wait_s, msgwait_s; /* of the watchdog, and of the disk */
     guint32 spent_s;           /* on the devices so far */
     gboolean any;              /* there was a device at all */
+    gboolean last;             /* no level follows: Pacemaker skips the watchdog in any other */
 } Attempt;
 
-static guint32 timeout_of(const Attempt *attempt, const HaFenceDevice *device)
+/* Before 2.1.8 Pacemaker adds up the devices of the levels only, and a lost host's watchdog is none of them.
+ * Source: get_op_total_timeout(). */
+static guint32 allowed_s(const Attempt *attempt)
 {
-    return device->timeout_s ? device->timeout_s : attempt->config->fencing_timeout_s;
+    const HaConfig *config = attempt->config;
+    guint32 sum_s = 0;
+    for (guint i = 0; i < config->fence_levels->len; i++) {
+        const HaFenceLevel *level = config->fence_levels->pdata[i];
+        for (guint j = 0; g_str_equal(level->node, attempt->node) && j < level->devices->len; j++) {
+            const HaFenceDevice *device = ha_sorted_find(config->fences, level->devices->pdata[j]);
+            if (device && !ha_power_is_sbd(device) && device->state != HA_FENCE_DISABLED)
+                sum_s += ha_power_device_s(config, device);
+        }
+    }
+    if (config->times_watchdog)
+        sum_s += attempt->wait_s;
+    return (sum_s ? sum_s : config->fencing_timeout_s) * 6 / 5;
+}
+
+/* The watchdog's turn has to come while the query for devices is still open. */
+static HaPowerWay try_watchdog(Attempt *attempt)
+{
+    gboolean reached = attempt->spent_s < attempt->config->fencing_timeout_s * 6 / 5;
+    attempt->spent_s += attempt->wait_s;
+    return reached && attempt->spent_s < allowed_s(attempt) ? HA_POWER_BY_WATCHDOG : HA_POWER_TIMEOUT;
 }
 
 /* Returns: how @id fences the host; HA_POWER_ONLY_BMC if it fails, and Pacemaker goes on. */
 static HaPowerWay try_device(Attempt *attempt, const char *id)
 {
     const HaFenceDevice *device = ha_sorted_find(attempt->config->fences, id);
-    if (g_str_equal(id, HA_SBD_WATCHDOG_ID) && waits_for(attempt->config, attempt->node)) {
-        attempt->spent_s += attempt->wait_s;
-        return attempt->config->fencing_timeout_s * 6 / 5 > attempt->wait_s ? HA_POWER_BY_WATCHDOG : HA_POWER_TIMEOUT;
-    }
+    if (g_str_equal(id, HA_SBD_WATCHDOG_ID))
+        return attempt->last && waits_for(attempt->config, attempt->node) ? try_watchdog(attempt) : HA_POWER_ONLY_BMC;
     if (!device || !names(device, attempt->node) || device->state == HA_FENCE_DISABLED)
         return HA_POWER_ONLY_BMC;
     attempt->any |= ha_power_is_bmc(device);
     attempt->spent_s += device->delay_s;
     if (is_disk(device) && works(device, attempt->node)) {
         attempt->spent_s += attempt->msgwait_s;
-        return timeout_of(attempt, device) > attempt->msgwait_s ? HA_POWER_BY_DISK : HA_POWER_TIMEOUT;
+        return timeout_of(attempt->config, device) > attempt->msgwait_s ? HA_POWER_BY_DISK : HA_POWER_TIMEOUT;
     }
     if (works(device, attempt->node) && !ha_power_is_bmc(device) && !ha_power_is_sbd(device))
         return HA_POWER_BY_DEVICE;
-    attempt->spent_s += timeout_of(attempt, device);
+    attempt->spent_s += timeout_of(attempt->config, device);
     return HA_POWER_ONLY_BMC;
 }
 
@@ -159,11 +190,17 @@ static HaPowerWay try_levels(Attempt *attempt)
 {
     const GPtrArray *levels = attempt->config->fence_levels;
     HaPowerWay way = HA_POWER_UNKNOWN;
+    guint last = 0;
+    for (guint i = 0; i < levels->len; i++) {
+        const HaFenceLevel *level = levels->pdata[i];
+        last = g_str_equal(level->node, attempt->node) ? MAX(last, level->index) : last;
+    }
     for (guint index = 1; index <= LEVEL_MAX; index++) {
         for (guint i = 0; i < levels->len; i++) {
             const HaFenceLevel *level = levels->pdata[i];
             if (level->index != index || !g_str_equal(level->node, attempt->node))
                 continue;
+            attempt->last = index == last;
             way = try_level(attempt, level);
             if (way != HA_POWER_ONLY_BMC)
                 return way;
@@ -180,6 +217,7 @@ static HaPowerWay try_without_levels(Attempt *attempt)
     const HaFenceDevice *disk = disk_of(attempt->config, attempt->node);
     if (disk)
         g_ptr_array_add(devices, (gpointer)disk);
+    attempt->last = TRUE;
     if (devices->len == 0)
         return try_device(attempt, HA_SBD_WATCHDOG_ID);
     HaPowerWay way = HA_POWER_ONLY_BMC;
@@ -212,11 +250,6 @@ gboolean ha_power_self_fences(const HaConfig *config, const char *node)
     return way == HA_POWER_BY_WATCHDOG || way == HA_POWER_BY_DISK;
 }
 
-guint32 ha_power_estimate(const HaRing *ring, guint32 fencing_s)
-{
-    return (ha_sbd_detect_ms(ring) + 999) / 1000 + PACEMAKER_S + fencing_s;
-}
-
 HaPower ha_power_recovery(const HaView *view, const char *node)
 {
     const HaConfig *config = view->config;
@@ -237,7 +270,7 @@ HaPower ha_power_recovery(const HaView *view, const char *node)
         return (HaPower){way == HA_POWER_BY_DEVICE ? way : HA_POWER_UNKNOWN, 0};
     /* Pacemaker applies priority-fencing-delay only if the hosts that are left are no majority. */
     guint32 delay_s = config->nodes->len == 2 ? config->priority_delay_s : 0;
-    return (HaPower){way, ha_power_estimate(&sbd.ring, attempt.spent_s + delay_s)};
+    return (HaPower){way, (ha_sbd_detect_ms(&sbd.ring) + 999) / 1000 + PACEMAKER_S + attempt.spent_s + delay_s};
 }
 
 /* ---- words ---- */

@@ -47,8 +47,8 @@ gboolean ha_power_is_sbd(const HaFenceDevice *device);
  * Returns: (transfer container) HaFenceDevice*. */
 GPtrArray *ha_power_devices(const HaConfig *config, const char *node);
 
-/** ha_power_estimate - the recovery time when fencing takes @fencing_s. */
-guint32 ha_power_estimate(const HaRing *ring, guint32 fencing_s);
+/** ha_power_device_s - how long Pacemaker spends on @device if that does not answer. */
+guint32 ha_power_device_s(const HaConfig *config, const HaFenceDevice *device);
 
 /* What is wrong with a host's sbd. The first ones let VMs run twice, or reset healthy hosts. */
 typedef enum {

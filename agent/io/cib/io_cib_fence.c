@@ -278,7 +278,8 @@ static void add_devices(const char *list, GPtrArray *devices)
 {
     g_auto(GStrv) names = g_strsplit_set(list ? list : "", ", ", -1);
     for (guint i = 0; names[i]; i++)
-        add_name(devices, names[i]);
+        if (*names[i]) /* Pacemaker counts a name as often as it is given */
+            g_ptr_array_add(devices, g_strdup(names[i]));
 }
 
 static void decode_topology(const Decoder *decoder)
@@ -308,6 +309,7 @@ void io_cib_fence_decode(const xmlNode *cib, HaConfig *config)
     gint64 wait_s = io_xml_seconds(io_xml_property(properties, "stonith-watchdog-timeout"));
     config->watchdog_wait_s = (gint32)CLAMP(wait_s, -TIME_MAX_S, TIME_MAX_S);
     config->fencing_timeout_s = timeout ? seconds(timeout) : HA_FENCE_TIMEOUT_S;
+    config->times_watchdog = io_xml_dc_is_at_least(properties, 2, 1, 8);
     config->priority_delay_s = seconds(io_xml_property(properties, "priority-fencing-delay"));
     config->allow_unfenced = 
         ha_option_read(HA_OPTION_ALLOW_UNFENCED, io_xml_property(properties, "hactl-allow-unfenced")) != 0;

@@ -2,6 +2,7 @@
 #include "agent/io/cib/io_cib_watchdog.h"
 
 #include "agent/core/model/ha_power.h"
+#include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_fence.h"
 #include "agent/io/cib/io_cib_xml.h"
@@ -12,6 +13,7 @@
 #define WAIT_ID OWN "wait"
 #define BMC_ID OWN "bmc-"
 #define LEVEL_MAX 9
+#define PADDING_MARGIN_S 5u
 #define TIE_DELAY "5s" /* longer than sbd needs to read a message */
 
 /* ---- elements ---- */
@@ -92,6 +94,22 @@ static void set_property(xmlNode *cib, const char *id, const char *old_name, gui
     set_seconds(nvpair ? nvpair : add(set, "nvpair", id), kept, seconds);
 }
 
+static void raise_fencing_timeout(xmlNode *cib, guint32 seconds)
+{
+    const char *timeout = io_xml_property(io_xml_path(cib, "configuration", "crm_config", NULL), "stonith-timeout");
+    if ((timeout ? io_xml_seconds(timeout) : HA_FENCE_TIMEOUT_S) < (gint64)seconds)
+        set_property(cib, OWN "fencing-timeout", "stonith-timeout", seconds);
+}
+
+/* Hosts without a BMC could run VMs only with fencing off. */
+static void switch_fencing_on(xmlNode *cib)
+{
+    const xmlNode *properties = io_xml_path(cib, "configuration", "crm_config", NULL);
+    xmlNode *nvpair = find(cib, is_property, io_xml_property_name(properties, "stonith-enabled"));
+    if (nvpair && !io_xml_true(io_xml_attr(nvpair, "value")))
+        xmlSetProp(nvpair, BAD_CAST "value", BAD_CAST "true");
+}
+
 static void clear_wait(xmlNode *cib)
 {
     remove_all(cib, is_property, "stonith-watchdog-timeout");
@@ -117,18 +135,31 @@ static void write_device(xmlNode *cib, const IoCibWatchdog *wanted)
 
 /* ---- levels ---- */
 
-static void limit_bmc(xmlNode *cib, const char *device, guint32 timeout_s)
+static void limit_device(xmlNode *primitive, guint32 timeout_s)
 {
     static const char *const actions[] = {"reboot", "off"};
-    xmlNode *primitive = find(cib, has_id, device);
     xmlNode *set = io_xml_child(primitive, "instance_attributes");
     for (guint i = 0; set && i < G_N_ELEMENTS(actions); i++) {
         g_autofree char *name = g_strdup_printf("pcmk_%s_timeout", actions[i]);
-        g_autofree char *id = g_strdup_printf(BMC_ID "%s-%s", actions[i], device);
+        g_autofree char *id = g_strdup_printf(BMC_ID "%s-%s", actions[i], io_xml_attr(primitive, "id"));
         xmlNode *own = io_xml_find(set, "nvpair", "id", id);
         if (own || !io_xml_value(primitive, "instance_attributes", name))
             set_seconds(own ? own : add(set, "nvpair", id), name, timeout_s);
     }
+}
+
+/* A PDU is as silent as a BMC when the whole rack is dark. */
+static gboolean limit_devices(xmlNode *cib, guint32 timeout_s, GError **error)
+{
+    g_autoptr(HaConfig) config = io_cib_decode(cib, error);
+    if (!timeout_s)
+        timeout_s = io_cib_watchdog_bmc_timeout(cib);
+    for (guint i = 0; config && i < config->fences->len; i++) {
+        const HaFenceDevice *device = config->fences->pdata[i];
+        if (!ha_power_is_sbd(device))
+            limit_device(find(cib, has_id, device->name), timeout_s ? timeout_s : HA_SBD_BMC_TIMEOUT_S);
+    }
+    return config != NULL;
 }
 
 static xmlNode *add_level(xmlNode *topology, gint64 index, const char *devices, const char *name)
@@ -152,40 +183,82 @@ static gboolean same_target(const xmlNode *a, const xmlNode *b)
     return TRUE;
 }
 
-/* Is @level the last of its target, none of whose levels consists of @last? */
-static gboolean lacks_last(const xmlNode *level, const char *last)
+static gboolean is_last(const xmlNode *level)
 {
-    for (const xmlNode *other = io_xml_child(level->parent, NULL); other; other = io_xml_next(other, NULL)) {
-        gboolean later = io_xml_attr_int(other, "index", 0) > io_xml_attr_int(level, "index", 0);
-        if (same_target(level, other) && (later || io_xml_attr_is(other, "devices", last)))
+    for (const xmlNode *other = io_xml_child(level->parent, NULL); other; other = io_xml_next(other, NULL))
+        if (same_target(level, other) && io_xml_attr_int(other, "index", 0) > io_xml_attr_int(level, "index", 0))
             return FALSE;
-    }
     return TRUE;
 }
 
-static gboolean no_free_level(const char *target, const char *last, GError **error)
+/* The devices of all levels that have the target of @level. Returns: (transfer container) HaFenceDevice*. */
+static GPtrArray *devices_of(const xmlNode *level, const HaConfig *config)
+{
+    GPtrArray *devices = g_ptr_array_new();
+    for (const xmlNode *other = io_xml_child(level->parent, NULL); other; other = io_xml_next(other, NULL)) {
+        const char *list = same_target(level, other) ? io_xml_attr(other, "devices") : NULL;
+        g_auto(GStrv) names = g_strsplit_set(list ? list : "", ", ", -1);
+        for (guint i = 0; names[i]; i++)
+            if (ha_sorted_find(config->fences, names[i]))
+                g_ptr_array_add(devices, (gpointer)ha_sorted_find(config->fences, names[i]));
+    }
+    return devices;
+}
+
+/* Pacemaker before 2.1.8 allows a fencing 1.2 times the timeouts of the levels' devices, and nothing for the watchdog's
+ * wait, so it would give up after a silent BMC. A level that begins with a device that does not exist is skipped at
+ * once, but the devices behind that one are counted. Returns: (transfer full) such a level's devices; NULL. */
+static char *padding_of(const GPtrArray *devices, const HaConfig *config)
+{
+    guint32 least_s = G_MAXUINT32; /* the others may be disabled */
+    for (guint i = 0; i < devices->len; i++)
+        least_s = MIN(least_s, MAX(ha_power_device_s(config, devices->pdata[i]), 1));
+    if (devices->len == 0)
+        return NULL;
+    GString *list = g_string_new(IO_CIB_WATCHDOG_SKIP);
+    for (guint32 added_s = 0; added_s * 6 / 5 + least_s / 5 < (guint32)config->watchdog_wait_s + PADDING_MARGIN_S;
+         added_s += least_s)
+        for (guint i = 0; i < devices->len; i++)
+            g_string_append_printf(list, ",%s", ((const HaFenceDevice *)devices->pdata[i])->name);
+    return g_string_free(list, FALSE);
+}
+
+static gboolean no_free_level(const char *target, GError **error)
 {
     g_set_error(error, G_IO_ERROR, G_IO_ERROR_NO_SPACE,
-        "%s has no free fencing level for %s, because Pacemaker allows only %d; remove one of its levels or devices",
-        target, last, LEVEL_MAX);
+        "%s has no free fencing level for the watchdog, because Pacemaker allows only %d; remove one of its levels or "
+        "devices",
+        target, LEVEL_MAX);
     return FALSE;
 }
 
 /* With the same kind of target: Pacemaker ignores the levels of a pattern for a host that has levels of its own. */
-static gboolean extend_admins(xmlNode *topology, const char *last, GError **error)
+static gboolean append_level(const xmlNode *level, gint64 step, const char *devices, GError **error)
 {
-    for (const xmlNode *level = io_xml_child(topology, NULL); level; level = io_xml_next(level, NULL)) {
-        gint64 index = io_xml_attr_int(level, "index", 0) + 1;
-        if (!lacks_last(level, last))
-            continue;
-        if (index > LEVEL_MAX)
-            return no_free_level(io_xml_attr(level, "id"), last, error);
-        xmlNode *own = add_level(topology, index, last, io_xml_attr(level, "id"));
-        for (guint i = 0; i < G_N_ELEMENTS(target_keys); i++)
-            if (io_xml_attr(level, target_keys[i]))
-                xmlSetProp(own, BAD_CAST target_keys[i], BAD_CAST io_xml_attr(level, target_keys[i]));
-    }
+    const char *target = io_xml_attr(level, "target"), *name = target ? target : io_xml_attr(level, "id");
+    gint64 index = io_xml_attr_int(level, "index", 0) + step;
+    if (index > LEVEL_MAX)
+        return no_free_level(name, error);
+    xmlNode *own = add_level(level->parent, index, devices, name);
+    for (guint i = 0; i < G_N_ELEMENTS(target_keys); i++)
+        if (io_xml_attr(level, target_keys[i]))
+            xmlSetProp(own, BAD_CAST target_keys[i], BAD_CAST io_xml_attr(level, target_keys[i]));
     return TRUE;
+}
+
+/* Pacemaker waits for the watchdog only if that is the last level, and only if it gets there within stonith-timeout. */
+static gboolean end_levels(xmlNode *cib, const xmlNode *level, const HaConfig *config, const char *last, GError **error)
+{
+    g_autoptr(GPtrArray) devices = devices_of(level, config);
+    if (!g_str_equal(last, HA_SBD_WATCHDOG_ID))
+        return g_ptr_array_find(devices, ha_sorted_find(config->fences, last), NULL) ||
+               append_level(level, 1, last, error);
+    g_autofree char *padding = padding_of(devices, config);
+    guint32 sum_s = 0;
+    for (guint i = 0; i < devices->len; i++)
+        sum_s += ha_power_device_s(config, devices->pdata[i]);
+    raise_fencing_timeout(cib, sum_s);
+    return (!padding || append_level(level, 1, padding, error)) && append_level(level, padding ? 2 : 1, last, error);
 }
 
 static gboolean has_levels(const HaConfig *config, const char *node)
@@ -197,17 +270,13 @@ static gboolean has_levels(const HaConfig *config, const char *node)
 }
 
 /* Each device has a level to itself, because any one of them was enough before. */
-static gboolean write_host(
-    xmlNode *topology, const HaConfig *config, const char *node, const char *last, GError **error)
+static void write_host(xmlNode *topology, const HaConfig *config, const char *node)
 {
     g_autoptr(GPtrArray) devices = ha_power_devices(config, node);
-    if (devices->len >= LEVEL_MAX)
-        return no_free_level(node, last, error);
-    for (guint i = 0; devices->len && i <= devices->len; i++) {
-        const char *id = i < devices->len ? ((const HaFenceDevice *)devices->pdata[i])->name : last;
-        xmlSetProp(add_level(topology, i + 1, id, node), BAD_CAST "target", BAD_CAST node);
+    for (guint i = 0; i < devices->len; i++) {
+        const HaFenceDevice *device = devices->pdata[i];
+        xmlSetProp(add_level(topology, i + 1, device->name, node), BAD_CAST "target", BAD_CAST node);
     }
-    return TRUE;
 }
 
 static void drop_empty_topology(xmlNode *cib)
@@ -223,27 +292,25 @@ static gboolean write_levels(xmlNode *cib, const char *last, guint32 bmc_timeout
 {
     xmlNode *configuration = io_xml_child(cib, "configuration");
     remove_all(cib, has_prefix, OWN "level-");
-    g_autoptr(HaConfig) config = io_cib_decode(cib, error);
+    g_autoptr(HaConfig) config = limit_devices(cib, bmc_timeout_s, error) ? io_cib_decode(cib, error) : NULL;
     if (!config)
         return FALSE;
     xmlNode *topology = io_xml_child(configuration, "fencing-topology");
     if (!topology)
         topology = add(configuration, "fencing-topology", NULL);
-    if (!extend_admins(topology, last, error))
-        return FALSE;
     for (guint i = 0; i < config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)config->nodes->pdata[i])->node;
-        if (!has_levels(config, node) && !write_host(topology, config, node, last, error))
+        if (!has_levels(config, node))
+            write_host(topology, config, node);
+    }
+    g_autoptr(GPtrArray) ends = g_ptr_array_new();
+    for (xmlNode *level = io_xml_child(topology, NULL); level; level = io_xml_next(level, NULL))
+        if (is_last(level))
+            g_ptr_array_add(ends, level);
+    for (guint i = 0; i < ends->len; i++)
+        if (!end_levels(cib, ends->pdata[i], config, last, error))
             return FALSE;
-    }
     drop_empty_topology(cib);
-    if (!bmc_timeout_s)
-        bmc_timeout_s = io_cib_watchdog_bmc_timeout(cib);
-    for (guint i = 0; i < config->fences->len; i++) {
-        const HaFenceDevice *device = config->fences->pdata[i];
-        if (ha_power_is_bmc(device))
-            limit_bmc(cib, device->name, bmc_timeout_s ? bmc_timeout_s : HA_SBD_BMC_TIMEOUT_S);
-    }
     return TRUE;
 }
 
@@ -256,10 +323,8 @@ guint32 io_cib_watchdog_bmc_timeout(const xmlNode *cib)
 
 gboolean io_cib_watchdog_set(xmlNode *cib, const IoCibWatchdog *wanted, GError **error)
 {
-    const xmlNode *properties = io_xml_path(cib, "configuration", "crm_config", NULL);
-    const char *timeout = io_xml_property(properties, "stonith-timeout");
-    if ((timeout ? io_xml_seconds(timeout) : HA_FENCE_TIMEOUT_S) < (gint64)wanted->times.fencing_s)
-        set_property(cib, OWN "fencing-timeout", "stonith-timeout", wanted->times.fencing_s);
+    switch_fencing_on(cib);
+    raise_fencing_timeout(cib, wanted->times.fencing_s);
     clear_wait(cib);
     remove_all(cib, has_id, IO_CIB_WATCHDOG_DEVICE);
     if (wanted->disk)

@@ -4,7 +4,8 @@
  *
  *   without a disk   the property stonith-watchdog-timeout
  *   with a disk      the device hactl-fence-sbd. Never both: see HA_POWER_FAULT_DISK_AND_WAIT
- *   either way       fencing levels that end with the watchdog, a short timeout for each BMC, and stonith-timeout
+ *   either way       fencing levels that end with the watchdog, a short timeout for each device before it, and
+ * stonith-timeout
  *
  * All ids but the device's begin with "hactl-watchdog-". An admin's own levels and BMC timeouts are kept.
  */
@@ -17,6 +18,7 @@
 #include <libxml/tree.h>
 
 #define IO_CIB_WATCHDOG_DEVICE HA_FENCE_PREFIX "sbd"
+#define IO_CIB_WATCHDOG_SKIP "hactl-skip-this-level" /* no such device exists */
 
 typedef struct {
     HaSbdTimes times;

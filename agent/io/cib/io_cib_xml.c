@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_cib_xml.h"
 
-#include <stdio.h>
 #include <string.h>
 
 GHashTable *io_xml_index(const xmlNode *node)
@@ -76,12 +75,17 @@ static const char *property(const xmlNode *crm_config, const char *name)
 }
 
 /* dc-version is like "3.0.2-d1a2b3c". */
-static gboolean knows_new_names(const xmlNode *crm_config)
+gboolean io_xml_dc_is_at_least(const xmlNode *crm_config, guint major, guint minor, guint patch)
 {
     const char *version = property(crm_config, "dc-version");
-    guint major = 0, minor = 0, patch = 0;
-    return version && sscanf(version, "%u.%u.%u", &major, &minor, &patch) == 3 &&
-           (major > 3 || (major == 3 && (minor > 0 || patch >= 2)));
+    const guint wanted[] = {major, minor, patch};
+    g_auto(GStrv) parts = g_strsplit(version ? version : "", ".", G_N_ELEMENTS(wanted));
+    for (guint i = 0; parts[i]; i++) {
+        guint64 number = g_ascii_strtoull(parts[i], NULL, 10);
+        if (number != wanted[i] || i + 1 == G_N_ELEMENTS(wanted))
+            return number >= wanted[i];
+    }
+    return FALSE;
 }
 
 const char *io_xml_property_name(const xmlNode *crm_config, const char *name)
@@ -92,7 +96,7 @@ const char *io_xml_property_name(const xmlNode *crm_config, const char *name)
         {"stonith-watchdog-timeout", "fencing-watchdog-timeout"},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(names); i++)
-        if (g_str_equal(name, names[i][0]) && property(crm_config, names[i][1]) && knows_new_names(crm_config))
+        if (g_str_equal(name, names[i][0]) && property(crm_config, names[i][1]) && io_xml_dc_is_at_least(crm_config, 3, 0, 2))
             return names[i][1];
     return name;
 }

@@ -40,6 +40,9 @@ const char *io_xml_value(const xmlNode *owner, const char *set_tag, const char *
 /** io_xml_seconds - one of Pacemaker's times, such as "20", "20s", "2min" or "1500ms". @text: nullable, 0. */
 gint64 io_xml_seconds(const char *text);
 
+/** io_xml_dc_is_at_least - does the DC run this version of Pacemaker, or a later one? */
+gboolean io_xml_dc_is_at_least(const xmlNode *crm_config, guint major, guint minor, guint patch);
+
 /** io_xml_property_name - the name by which a property counts: Pacemaker 3.0.2 has new names for those that begin with
  * "stonith-", which outrank the old ones. Returns: @name, or the new name if that is set and known to the DC. */
 const char *io_xml_property_name(const xmlNode *crm_config, const char *name);

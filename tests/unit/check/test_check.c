@@ -257,6 +257,7 @@ SPOIL(own_disk_full, f->hactld = FALSE; set_text(&f->full, "/var/log is full"))
 SPOIL(property_unread, f->hactld = FALSE; ha_config_add_setting(f->config->properties, "hactl-balance-quiet", "at night"))
 SPOIL(conf_unread, f->hactld = FALSE; f->conf = ha_conf_parse("[drain]\nmoves_per_nodes=4\n", 26); ha_conf_facts(f->conf, HA_CONF_PATH, f->own))
 SPOIL(hactld_away, f->hactld = FALSE; set_text(&f->hactld_error, "no socket"))
+SPOIL(only_bmc, host(f)->power.way = HA_POWER_ONLY_BMC)
 SPOIL(host_silent, host(f)->reports = FALSE)
 SPOIL(clock_ahead, host(f)->skew_s = 10)
 SPOIL(clock_behind, host(f)->skew_s = -10)
@@ -329,6 +330,7 @@ static const struct {
     {reader, "fence-reader", HA_FINDING_ERROR},
     {delayed, "fence-delay", HA_FINDING_WARNING},
     {allowed, "fence-allowed", HA_FINDING_WARNING},
+    {only_bmc, "power-loss", HA_FINDING_NOTE},
     {never_tested, "fence-tested", HA_FINDING_NOTE},
     {tested_long_ago, "fence-tested", HA_FINDING_NOTE},
     {libvirt_away, "libvirt-away", HA_FINDING_ERROR},

@@ -22,6 +22,9 @@
 #define LEVEL(id, target, index, devices)                                                                              \
     "<fencing-level id='" id "' " target " index='" index "' devices='" devices "'/>"
 #define WAIT(value) PAIR("have-watchdog", "true") PAIR("stonith-watchdog-timeout", value)
+#define ONLINE(n)                                                                                                      \
+    "<node_state id='" n "' uname='node" n "' in_ccm='true' crmd='online' join='member' expected='member'/>"
+#define SKIP IO_CIB_WATCHDOG_SKIP
 #define DISK "/dev/disk/by-id/wwn-1"
 
 static const HaRing recommended = {.token_ms = 1500, .consensus_ms = 1800};
@@ -32,7 +35,8 @@ static xmlDoc *cib_of(const char *properties, const char *resources, const char 
         "<cib validate-with='pacemaker-3.8' have-quorum='1' epoch='1' admin_epoch='0' num_updates='0'><configuration>"
         "<crm_config><cluster_property_set id='cib-bootstrap-options'>%s</cluster_property_set></crm_config><nodes>"
         "<node id='1' uname='node1'/><node id='2' uname='node2'/><node id='3' uname='node3'/></nodes>"
-        "<resources>%s</resources><constraints/>%s</configuration><status/></cib>",
+        "<resources>%s</resources><constraints/>%s</configuration><status>" ONLINE("1") ONLINE("2")
+            ONLINE("3") "</status></cib>",
         properties, resources, rest);
     xmlDoc *doc = io_xml_parse_whole(text);
     assert_non_null(doc);
@@ -44,8 +48,7 @@ static HaView *view_of(xmlDoc *cib, const HaSbd *sbd)
     HaView *view = fixture_new(3);
     HaConfig *config = io_cib_decode(io_xml_root(cib), NULL);
     for (guint i = 0; i < config->nodes->len; i++) {
-        HaConfigNode *node = config->nodes->pdata[i];
-        node->state = HA_NODE_ONLINE;
+        const HaConfigNode *node = config->nodes->pdata[i];
         ha_sbd_fill(sbd, fixture_report(view, node->node)->facts);
         ha_facts_sort(fixture_report(view, node->node)->facts);
     }
@@ -83,7 +86,7 @@ static void assert_valid(xmlDoc *cib)
 {
     g_autofree char *text = io_xml_dump(io_xml_root(cib));
     g_autoptr(IoRun) run = io_run((const char *const[]){"crm_verify", "-V", "--xml-pipe", NULL}, text, IO_RUN_QUICK_MS);
-    if (run->outcome != IO_TOOL_EXITED || run->exit_code > 1) /* 1 is for warnings: no host is online */
+    if (run->error)
         fail_msg("%s%s", run->err, text);
 }
 
@@ -121,10 +124,11 @@ static void without_a_disk_recovery_takes_26_s(void **state G_GNUC_UNUSED)
     enable(cib, NULL);
     assert_string_equal(property(cib, "stonith-watchdog-timeout"), "20s");
     assert_null(property(cib, "stonith-timeout"));
-    assert_levels(cib, "node1", "1:b1 2:pdu 3:watchdog");
+    assert_levels(cib, "node1", "1:b1 2:pdu 3:" SKIP " 3:b1 3:pdu 4:watchdog");
     assert_levels(cib, "node3", "");
     assert_power(cib, running(10, NULL), "node3", "watchdog", 26);
-    assert_power(cib, running(10, NULL), "node1", "device", 26);
+    assert_power(cib, running(10, NULL), "node1", "device", 26); /* the BMC's 20 s */
+    ;
 }
 
 static void a_bmc_is_tried_first(void **state G_GNUC_UNUSED)
@@ -133,7 +137,7 @@ static void a_bmc_is_tried_first(void **state G_GNUC_UNUSED)
         BMC("b1", "node1") DEVICE("b2", "fence_redfish", "node2", PAIR("pcmk_reboot_timeout", "1min")), "");
     assert_power(cib, (HaSbd){recommended}, "node1", "only-bmc", 0);
     enable(cib, NULL);
-    assert_levels(cib, "node1", "1:b1 2:watchdog");
+    assert_levels(cib, "node1", "1:b1 2:" SKIP " 2:b1 3:watchdog");
     assert_power(cib, running(10, NULL), "node1", "watchdog", 46);
     assert_power(cib, running(10, NULL), "node2", "watchdog", 86); /* the admin's own timeout stays */
     assert_int_equal(io_cib_watchdog_bmc_timeout(io_xml_root(cib)), 20);
@@ -179,7 +183,7 @@ static void levels_follow_a_removed_device(void **state G_GNUC_UNUSED)
     xmlUnlinkNode(bmc);
     xmlFreeNode(bmc);
     assert_true(io_cib_watchdog_follow(io_xml_root(cib), NULL));
-    assert_levels(cib, "node1", "1:pdu 2:watchdog");
+    assert_levels(cib, "node1", "1:pdu 2:" SKIP " 2:pdu 3:watchdog");
 }
 
 static void an_admins_levels_are_extended(void **state G_GNUC_UNUSED)
@@ -187,8 +191,8 @@ static void an_admins_levels_are_extended(void **state G_GNUC_UNUSED)
     g_autoptr(xmlDoc) cib = cib_of(PAIR("have-watchdog", "true"), BMC("b1", "node1") PDU,
         LEVELS(LEVEL("a", "target='node1'", "3", "b1,pdu") LEVEL("b", "target-pattern='node[23]'", "1", "pdu")));
     enable(cib, NULL);
-    assert_levels(cib, "node1", "3:b1 3:pdu 4:watchdog");
-    assert_levels(cib, "node3", "1:pdu 2:watchdog");
+    assert_levels(cib, "node1", "3:b1 3:pdu 4:" SKIP " 4:b1 4:pdu 5:watchdog");
+    assert_levels(cib, "node3", "1:pdu 2:" SKIP " 2:pdu 3:watchdog");
     g_autofree char *text = io_xml_dump(io_xml_root(cib));
     assert_null(strstr(text, "target=\"node3\"")); /* it would hide the pattern's levels */
 
@@ -210,6 +214,28 @@ static void two_properties_are_not_enough(void **state G_GNUC_UNUSED)
     g_autoptr(xmlDoc) disk = cib_of("", SBD(""), "");
     assert_power(disk, running(30, DISK), "node1", "timeout", 0);
     assert_power(plain, (HaSbd){0}, "node2", "unknown", 0); /* an older version */
+}
+
+/* The levels that one would write by hand: Pacemaker 2.1.5 gives up after 24 s, in the middle of the wait. */
+static void old_pacemakers_need_the_padding(void **state G_GNUC_UNUSED)
+{
+#define QUICK DEVICE("b1", "fence_ipmilan", "node1", PAIR("pcmk_reboot_timeout", "20s"))
+#define PLAIN LEVELS(LEVEL("a", "target='node1'", "1", "b1") LEVEL("b", "target='node1'", "2", "watchdog"))
+    g_autoptr(xmlDoc) old = cib_of(WAIT("20s") PAIR("dc-version", "2.1.5-a3f44794f94"), QUICK, PLAIN);
+    g_autoptr(xmlDoc) fixed = cib_of(WAIT("20s") PAIR("dc-version", "3.0.0-1"), QUICK, PLAIN);
+    assert_power(old, running(10, NULL), "node1", "timeout", 0);
+    assert_power(fixed, running(10, NULL), "node1", "watchdog", 46);
+    enable(old, NULL);
+    assert_power(old, running(10, NULL), "node1", "watchdog", 46);
+
+    for (guint32 bmc_s = 1; bmc_s <= 200; bmc_s += 7) {
+        for (guint32 timeout_s = 10; timeout_s <= HA_SBD_TIMEOUT_MAX_S; timeout_s += 22) {
+            g_autoptr(xmlDoc) cib = cib_of(PAIR("stonith-enabled", "false"), BMC("b1", "node1") BMC("b2", "node1"), "");
+            const IoCibWatchdog wanted = {ha_sbd_times(&recommended, FALSE, timeout_s), .bmc_timeout_s = bmc_s};
+            assert_true(io_cib_watchdog_set(io_xml_root(cib), &wanted, NULL));
+            assert_power(cib, running(timeout_s, NULL), "node1", "watchdog", 6 + 2 * bmc_s + 2 * timeout_s);
+        }
+    }
 }
 
 static void unsafe_setups_are_errors(void **state G_GNUC_UNUSED)
@@ -281,6 +307,7 @@ int main(void)
         cmocka_unit_test(levels_follow_a_removed_device),
         cmocka_unit_test(an_admins_levels_are_extended),
         cmocka_unit_test(two_properties_are_not_enough),
+        cmocka_unit_test(old_pacemakers_need_the_padding),
         cmocka_unit_test(unsafe_setups_are_errors),
         cmocka_unit_test(the_new_property_names_count_from_3_0_2),
     };

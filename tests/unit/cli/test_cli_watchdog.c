@@ -67,6 +67,7 @@ static void plans_and_refusals(void **state G_GNUC_UNUSED)
         {{{FRESH, FRESH "obstacle=it is held; stop it\n", FRESH}, .links = 2}, "refused: node2: it is held; stop it"},
         {{{RUNS("15 35 -"), RUNS("15 35 -"), FRESH}, .links = 2}, "node2: /dev/watchdog0 (iTCO_wdt); no change"},
         {{{RUNS("15 35 -"), RUNS("15 35 -"), FRESH}, .links = 2}, "timeout is 15 s"},
+        {{{RUNS("5 0 -") BLANK, FRESH BLANK}, DISK, 1}, "refused: sbd on node1 has neither a disk nor a third vote"},
         {{{FRESH BLANK, FRESH BLANK}, DISK, 1}, "Write an sbd header"},
         {{{FRESH BLANK, FRESH BLANK}, DISK, 1}, "timeout is 30 s, and the other hosts wait 60 s"},
         {{{FRESH "disk=4\n", FRESH "disk=4\n"}, DISK, 1, .force = TRUE}, "refused: " DISK " is not empty"},
@@ -98,9 +99,7 @@ static void a_restore_relies_on_no_missing_sbd(void **state G_GNUC_UNUSED)
 {
     const char *saved = CIB(HAS("true") "<nvpair id='w' name='stonith-watchdog-timeout' value='20s'/>");
     g_autofree char *without = cli_archive_configuration(saved, CIB(HAS("false")), FALSE, NULL);
-    g_autofree char *with = cli_archive_configuration(saved, CIB(HAS("true")), FALSE, NULL);
     assert_null(strstr(without, "stonith-watchdog-timeout"));
-    assert_non_null(strstr(with, "stonith-watchdog-timeout"));
 }
 
 int main(void)

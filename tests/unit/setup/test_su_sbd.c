@@ -72,6 +72,17 @@ static void an_admins_file_is_read_and_kept(void **state)
     assert_non_null(strstr(text, "\nSBD_MOVE_TO_ROOT_CGROUP=auto\n"));
 }
 
+static void a_removed_package_can_be_disabled(void **state)
+{
+    const char *root = *state;
+    put_link(root, "/etc/systemd/system/corosync.service.requires/sbd.service", "/nowhere/sbd.service");
+    g_autoptr(SuSbd) before = su_sbd_read(root);
+    assert_true(before->enabled && !before->installed);
+    assert_true(su_sbd_disable(root, NULL));
+    g_autoptr(SuSbd) after = su_sbd_read(root);
+    assert_false(after->enabled);
+}
+
 static void a_running_sbd_tells_its_watchdog(void **state)
 {
     const char *root = *state;
@@ -116,6 +127,8 @@ static void hardware_comes_before_softdog(void **state)
     put(root, "/proc/9/comm", "sbd\n");
     put_link(root, "/proc/9/fd/3", "/dev/watchdog1");
     assert_watchdog(root, "/dev/watchdog1", NULL);
+    g_autoptr(SuWatchdog) late = su_sbd_watchdog(root);
+    assert_true(late->behind_softdog);
     put(root, "/proc/9/comm", "systemd\n");
     assert_watchdog(root, "/dev/watchdog1", "systemd");
 }
@@ -147,6 +160,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(an_admins_file_is_read_and_kept, make_root, remove_root),
+        cmocka_unit_test_setup_teardown(a_removed_package_can_be_disabled, make_root, remove_root),
         cmocka_unit_test_setup_teardown(a_running_sbd_tells_its_watchdog, make_root, remove_root),
         cmocka_unit_test_setup_teardown(hardware_comes_before_softdog, make_root, remove_root),
         cmocka_unit_test(an_invitation_carries_the_settings),
