@@ -10,6 +10,7 @@
 #include "agent/setup/su_corosync.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_layout.h"
+#include "agent/setup/su_rekey_step.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -207,6 +208,10 @@ gboolean cli_layout_spread(const char *title, const char *conf, const char *leav
 {
     g_autofree char *digest = su_layout_digest(conf);
     Change change = {.title = title, .digest = digest, .leaves = leaves, .version = su_layout_version(conf)};
+    if (!su_rekey_step_allows_reload("", error)) {
+        g_prefix_error(error, "%s: ", title);
+        return FALSE;
+    }
     if (!cli_layout_test(title, conf, leaves, error))
         return FALSE;
     if (!send(&change, conf, NULL, error) || !await(&change, TAKEN, TAKE_S, error))

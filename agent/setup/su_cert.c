@@ -297,3 +297,27 @@ gint64 su_cert_end_s(const char *cert)
     g_auto(Pair) one = {.cert = read_cert(cert)};
     return one.cert ? (gint64)gnutls_x509_crt_get_expiration_time(one.cert) : 0;
 }
+
+char *su_cert_issuer(const char *cert)
+{
+    g_auto(Pair) one = {.cert = read_cert(cert)};
+    char name[VALUE_BYTES];
+    size_t len = sizeof name;
+    if (!one.cert)
+        return NULL;
+    if (gnutls_x509_crt_get_issuer_dn_by_oid(one.cert, GNUTLS_OID_X520_COMMON_NAME, 0, 0, name, &len) < 0)
+        len = 0;
+    return g_strndup(name, len);
+}
+
+GStrv su_cert_split(const char *text)
+{
+    static const char first[] = "-----BEGIN CERTIFICATE-----", last[] = "-----END CERTIFICATE-----";
+    g_autoptr(GStrvBuilder) certs = g_strv_builder_new();
+    const char *from, *to = text ? text : "";
+    while ((from = strstr(to, first)) && (to = strstr(from, last))) {
+        g_autofree char *cert = g_strdup_printf("%.*s%s\n", (int)(to - from), from, last);
+        g_strv_builder_add(certs, cert);
+    }
+    return g_strv_builder_end(certs);
+}

@@ -51,6 +51,13 @@ gboolean su_cert_lasts(const char *cert);
 /** su_cert_names - does it name this host name or address? @cert: nullable. */
 gboolean su_cert_names(const char *cert, const char *name);
 
+/** su_cert_issuer - the common name of the authority that signed it. @cert: nullable.
+ * Returns: (transfer full); NULL if it is not a certificate. */
+char *su_cert_issuer(const char *cert);
+
+/** su_cert_split - the certificates in a PEM file. @text: nullable. Returns: (transfer full) each as PEM. */
+GStrv su_cert_split(const char *text);
+
 /** su_cert_end_s - when does it expire? Unix time; 0 when it is no certificate. */
 gint64 su_cert_end_s(const char *cert);
 

@@ -43,7 +43,7 @@ char *su_host_read(const char *path, GError **error)
     return strlen(data) == len ? g_steal_pointer(&data) : NULL;
 }
 
-static GBytes *new_key(GError **error)
+GBytes *su_host_key_new(GError **error)
 {
     guint8 key[KEY_BYTES];
     if (getrandom(key, sizeof key, 0) == (gssize)sizeof key)
@@ -61,7 +61,7 @@ GBytes *su_host_key(gboolean create, GError **error)
     if (read_all(SU_KEY_PATH, &data, &len, &failed))
         return g_bytes_new_take(data, len);
     if (!failed && create)
-        return new_key(error);
+        return su_host_key_new(error);
     if (failed)
         g_propagate_error(error, g_steal_pointer(&failed));
     else

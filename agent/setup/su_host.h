@@ -26,6 +26,9 @@ char *su_host_read(const char *path, GError **error);
  * @error. */
 GBytes *su_host_key(gboolean create, GError **error);
 
+/** su_host_key_new - a random key for corosync. Returns: (transfer full), NULL with @error. */
+GBytes *su_host_key_new(GError **error);
+
 /** su_host_write - @mode: as of chmod. Nothing is done when the file is so already. Returns: FALSE with @error. */
 gboolean su_host_write(const char *path, const void *data, gsize len, mode_t mode, GError **error);
 

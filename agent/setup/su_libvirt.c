@@ -129,3 +129,25 @@ gboolean su_libvirt_close(GError **error)
     g_autofree char *tls = g_strconcat(who_listens(is_parted()), "-tls.socket", NULL);
     return !su_service_is("active", tls) || SYSTEMCTL(error, "stop", tls);
 }
+
+gboolean su_libvirt_refresh(GError **error)
+{
+    const char *daemon = who_listens(is_parted());
+    g_autofree char *tls = g_strconcat(daemon, "-tls.socket", NULL);
+    /* Without the socket the daemon may listen by itself (--listen). If it does not, the reload fails, harmlessly. */
+    if (reload(daemon) || (!su_service_is("enabled", tls) && !su_service_is("active", tls)))
+        return TRUE;
+    return su_libvirt_open(error);
+}
+
+gboolean su_libvirt_disable(GError **error)
+{
+    g_autofree char *tls = g_strconcat(who_listens(is_parted()), "-tls.socket", NULL);
+    return SYSTEMCTL(error, "disable", "--now", "--quiet", tls);
+}
+
+gboolean su_libvirt_restart(GError **error)
+{
+    g_autofree char *service = g_strconcat(who_listens(is_parted()), ".service", NULL);
+    return await_rest(error) && SYSTEMCTL(error, "try-restart", service);
+}

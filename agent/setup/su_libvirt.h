@@ -29,4 +29,14 @@ gboolean su_libvirt_reload(void);
  * Blocks. */
 gboolean su_libvirt_close(GError **error);
 
+/** su_libvirt_refresh - have the daemon use the certificates that are on disk now. If it cannot reload them, it is
+ * restarted as by su_libvirt_open. Blocks. */
+gboolean su_libvirt_refresh(GError **error);
+
+/** su_libvirt_disable - disable and stop the TLS socket. A running daemon holds it open until su_libvirt_restart. */
+gboolean su_libvirt_disable(GError **error);
+
+/** su_libvirt_restart - restart the daemon that listens, if it runs. No VM is stopped. Blocks. */
+gboolean su_libvirt_restart(GError **error);
+
 #endif

@@ -1,26 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/setup/su_pki.h"
 
-#include <errno.h>
-#include <glib/gstdio.h>
 #include <grp.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "agent/migrate/mig_address.h"
 #include "agent/setup/su_host.h"
+#include "agent/setup/su_pki_file.h"
 
 #define CERT_BEGIN "-----BEGIN CERTIFICATE-----"
 #define KEY_BEGIN "-----BEGIN PRIVATE KEY-----"
-#define LIBVIRT_CA "/etc/pki/CA/cacert.pem"
-#define SERVER_CERT "/etc/pki/libvirt/servercert.pem"
-#define SERVER_KEY "/etc/pki/libvirt/private/serverkey.pem"
-#define CLIENT_CERT "/etc/pki/libvirt/clientcert.pem"
-#define CLIENT_KEY "/etc/pki/libvirt/private/clientkey.pem"
-#define MEMORY_SERVER_CERT MIG_MEMORY_DIR "/server-cert.pem"
-#define MEMORY_SERVER_KEY MIG_MEMORY_DIR "/server-key.pem"
-#define MEMORY_CLIENT_CERT MIG_MEMORY_DIR "/client-cert.pem"
-#define MEMORY_CLIENT_KEY MIG_MEMORY_DIR "/client-key.pem"
+#define LIBVIRT_NAME "hactl libvirt "
+#define QEMU_LINES                                                                                                     \
+    "\n# Added by hactl: encrypt guest memory during migration, and accept it only from cluster hosts.\n"              \
+    "migrate_tls_x509_cert_dir = \"" MIG_MEMORY_DIR "\"\nmigrate_tls_x509_verify = 1\n"
 
 void su_pki_free(SuPki *pki)
 {
@@ -33,8 +25,9 @@ void su_pki_free(SuPki *pki)
 
 SuPki *su_pki_new(const char *cluster, GError **error)
 {
-    g_autofree char *libvirt = g_strdup_printf("hactl libvirt %.40s", cluster);
-    g_autofree char *memory = g_strdup_printf("hactl memory %.40s", cluster);
+    guint32 mark = g_random_int(); /* TLS finds an authority by its name, so a successor needs another one */
+    g_autofree char *libvirt = g_strdup_printf(LIBVIRT_NAME "%.40s %08x", cluster, mark);
+    g_autofree char *memory = g_strdup_printf("hactl memory %.40s %08x", cluster, mark);
     g_autoptr(SuPki) pki = g_new0(SuPki, 1);
     pki->libvirt = su_cert_authority(libvirt, error);
     pki->memory = pki->libvirt ? su_cert_authority(memory, error) : NULL;
@@ -84,35 +77,71 @@ SuPki *su_pki_load(const char *root, GError **error)
     return text ? su_pki_parse(text, error) : NULL;
 }
 
-gboolean su_pki_foreign(const char *root, const SuPki *pki)
+static char *read_file(const char *root, const char *path)
 {
-    g_autofree char *path = g_strconcat(root, LIBVIRT_CA, NULL);
-    g_autofree char *there = NULL;
-    return g_file_get_contents(path, &there, NULL, NULL) && !su_cert_is_of(there, pki->libvirt->key);
+    return su_pki_file_read(root, path, NULL);
 }
 
-static gboolean is_so(const char *path, const char *text)
-{
-    g_autofree char *there = NULL;
-    return g_file_get_contents(path, &there, NULL, NULL) && strcmp(there, text) == 0;
-}
-
-/* A key is never readable by others, not even for a moment, and no old one is kept. A certificate always is readable.
- */
 static gboolean put(const char *root, const char *path, const char *text, int mode, gid_t group, GError **error)
 {
-    int flags = G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE;
-    g_autofree char *whole = g_strconcat(root, path, NULL);
-    g_autofree char *dir = g_path_get_dirname(whole);
-    g_autoptr(GError) failed = NULL;
-    if (g_mkdir_with_parents(dir, 0755) == 0 &&
-        (is_so(whole, text) || g_file_set_contents_full(whole, text, -1, (GFileSetContentsFlags)flags,
-                                   mode == 0644 ? mode : 0600, &failed)) &&
-        (group == 0 || chown(whole, (uid_t)-1, group) == 0) && g_chmod(whole, (mode_t)mode) == 0)
-        return TRUE;
-    g_set_error(error, SU_ERROR, SU_ERROR_HOST, "cannot write %s: %s; run this command as root", whole,
-        failed ? failed->message : g_strerror(errno));
+    return su_pki_file_write(root, path, text, -1, mode, group, error);
+}
+
+gboolean su_pki_replacing(const char *root)
+{
+    return su_pki_file_exists(root, SU_PKI_REPLACEMENT);
+}
+
+gboolean su_pki_is_hactls(const char *cert)
+{
+    g_autofree char *issuer = su_cert_issuer(cert);
+    return issuer && g_str_has_prefix(issuer, LIBVIRT_NAME);
+}
+
+gboolean su_pki_is_own_authority(const char *root, const char *cert)
+{
+    g_autoptr(SuPki) pki = su_pki_load(root, NULL);
+    return pki && !su_pki_replacing(root) ? su_cert_is_of(cert, pki->libvirt->key) : su_pki_is_hactls(cert);
+}
+
+SuPkiOwner su_pki_owner(const char *root)
+{
+    g_autofree char *text = read_file(root, SU_PKI_LIBVIRT_CA);
+    g_auto(GStrv) certs = su_cert_split(text);
+    guint own = 0;
+    if (!text)
+        return su_pki_file_exists(root, SU_PKI_PATH) || su_pki_file_exists(root, SU_PKI_MEMORY_CLIENT_CERT)
+                   ? SU_PKI_OWNER_HACTL
+                   : SU_PKI_OWNER_NOBODY;
+    for (guint i = 0; certs[i]; i++)
+        own += su_pki_is_own_authority(root, certs[i]) ? 1 : 0;
+    if (own == 0)
+        return SU_PKI_OWNER_ADMIN;
+    return own == g_strv_length(certs) ? SU_PKI_OWNER_HACTL : SU_PKI_OWNER_BOTH;
+}
+
+gboolean su_pki_foreign(const char *root, const SuPki *pki)
+{
+    g_autofree char *there = read_file(root, SU_PKI_LIBVIRT_CA);
+    if (su_pki_replacing(root) && su_pki_owner(root) == SU_PKI_OWNER_HACTL)
+        return FALSE;
+    return there && !su_cert_is_of(there, pki->libvirt->key);
+}
+
+/* During a replacement the file lists further authorities, which the other hosts' certificates may need. */
+static gboolean is_among_several(const char *root, const char *path, const SuCert *authority)
+{
+    g_autofree char *text = su_pki_replacing(root) ? read_file(root, path) : NULL;
+    g_auto(GStrv) certs = su_cert_split(text);
+    for (guint i = 0; certs[i]; i++)
+        if (certs[1] && su_cert_is_of(certs[i], authority->key))
+            return TRUE;
     return FALSE;
+}
+
+static gboolean put_authority(const char *root, const char *path, const SuCert *authority, GError **error)
+{
+    return is_among_several(root, path, authority) || put(root, path, authority->cert, 0644, 0, error);
 }
 
 /* Whom QEMU runs as: Debian's, then Fedora's name. */
@@ -127,29 +156,25 @@ static gid_t qemu_group(void)
     return 0;
 }
 
+/* A new key is followed at once by its certificate: a migration that starts in between fails. */
 static gboolean put_libvirt(const char *root, const SuPki *pki, const SuCert *own, GError **error)
 {
-    return put(root, SERVER_KEY, own->key, 0600, 0, error) && put(root, CLIENT_KEY, own->key, 0600, 0, error) &&
-           put(root, SERVER_CERT, own->cert, 0644, 0, error) && put(root, CLIENT_CERT, own->cert, 0644, 0, error) &&
-           put(root, LIBVIRT_CA, pki->libvirt->cert, 0644, 0, error);
+    return put(root, SU_PKI_SERVER_KEY, own->key, 0600, 0, error) &&
+           put(root, SU_PKI_SERVER_CERT, own->cert, 0644, 0, error) &&
+           put(root, SU_PKI_CLIENT_KEY, own->key, 0600, 0, error) &&
+           put(root, SU_PKI_CLIENT_CERT, own->cert, 0644, 0, error) &&
+           put_authority(root, SU_PKI_LIBVIRT_CA, pki->libvirt, error);
 }
 
 /* client-cert.pem is last: with it hactl takes the host for ready (mig_address.h). */
 static gboolean put_memory(const char *root, const SuPki *pki, const SuCert *own, GError **error)
 {
     gid_t group = *root ? 0 : qemu_group();
-    return put(root, MIG_MEMORY_DIR "/ca-cert.pem", pki->memory->cert, 0644, 0, error) &&
-           put(root, MEMORY_SERVER_KEY, own->key, 0640, group, error) &&
-           put(root, MEMORY_CLIENT_KEY, own->key, 0640, group, error) &&
-           put(root, MEMORY_SERVER_CERT, own->cert, 0644, 0, error) &&
-           put(root, MEMORY_CLIENT_CERT, own->cert, 0644, 0, error);
-}
-
-static char *read_file(const char *root, const char *path)
-{
-    g_autofree char *whole = g_strconcat(root, path, NULL);
-    char *text = NULL;
-    return g_file_get_contents(whole, &text, NULL, NULL) ? text : NULL;
+    return put_authority(root, SU_PKI_MEMORY_CA, pki->memory, error) &&
+           put(root, SU_PKI_MEMORY_SERVER_KEY, own->key, 0640, group, error) &&
+           put(root, SU_PKI_MEMORY_SERVER_CERT, own->cert, 0644, 0, error) &&
+           put(root, SU_PKI_MEMORY_CLIENT_KEY, own->key, 0640, group, error) &&
+           put(root, SU_PKI_MEMORY_CLIENT_CERT, own->cert, 0644, 0, error);
 }
 
 /* ---- what is due ---- */
@@ -168,23 +193,23 @@ static gboolean is_well(
 static gboolean is_authority_well(const char *root, const char *path, const SuCert *authority)
 {
     g_autofree char *cert = read_file(root, path);
-    return su_cert_is_of(cert, authority->key) && su_cert_lasts(cert);
+    return (su_cert_is_of(cert, authority->key) && su_cert_lasts(cert)) || is_among_several(root, path, authority);
 }
 
 static gboolean all_well(const char *root, const SuPki *pki, const char *const *names)
 {
-    return is_authority_well(root, LIBVIRT_CA, pki->libvirt) &&
-           is_authority_well(root, MIG_MEMORY_DIR "/ca-cert.pem", pki->memory) &&
-           is_well(root, SERVER_CERT, SERVER_KEY, pki->libvirt, names) &&
-           is_well(root, CLIENT_CERT, CLIENT_KEY, pki->libvirt, names) &&
-           is_well(root, MEMORY_SERVER_CERT, MEMORY_SERVER_KEY, pki->memory, names) &&
-           is_well(root, MEMORY_CLIENT_CERT, MEMORY_CLIENT_KEY, pki->memory, names);
+    return is_authority_well(root, SU_PKI_LIBVIRT_CA, pki->libvirt) &&
+           is_authority_well(root, SU_PKI_MEMORY_CA, pki->memory) &&
+           is_well(root, SU_PKI_SERVER_CERT, SU_PKI_SERVER_KEY, pki->libvirt, names) &&
+           is_well(root, SU_PKI_CLIENT_CERT, SU_PKI_CLIENT_KEY, pki->libvirt, names) &&
+           is_well(root, SU_PKI_MEMORY_SERVER_CERT, SU_PKI_MEMORY_SERVER_KEY, pki->memory, names) &&
+           is_well(root, SU_PKI_MEMORY_CLIENT_CERT, SU_PKI_MEMORY_CLIENT_KEY, pki->memory, names);
 }
 
 SuPkiState su_pki_state(const char *root, const char *const *names)
 {
     g_autoptr(SuPki) pki = su_pki_load(root, NULL);
-    g_autofree char *memory = read_file(root, MEMORY_CLIENT_CERT);
+    g_autofree char *memory = read_file(root, SU_PKI_MEMORY_CLIENT_CERT);
     if (!pki)
         return memory ? SU_PKI_KEYLESS : SU_PKI_NONE;
     if (su_pki_foreign(root, pki))
@@ -239,15 +264,16 @@ gboolean su_pki_install(
     *ret_made = how == SU_PKI_NEW_KEYS || !all_well(root, settled, names);
     if (!*ret_made)
         return TRUE;
-    g_autoptr(SuCert) libvirt = issue(root, settled->libvirt, SERVER_KEY, names, how, error);
-    g_autoptr(SuCert) memory = libvirt ? issue(root, settled->memory, MEMORY_SERVER_KEY, names, how, error) : NULL;
+    g_autoptr(SuCert) libvirt = issue(root, settled->libvirt, SU_PKI_SERVER_KEY, names, how, error);
+    g_autoptr(SuCert) memory =
+        libvirt ? issue(root, settled->memory, SU_PKI_MEMORY_SERVER_KEY, names, how, error) : NULL;
     return memory && put_libvirt(root, settled, libvirt, error) && put_memory(root, settled, memory, error);
 }
 
 gint64 su_pki_end_s(const char *root)
 {
-    g_autofree char *libvirt = read_file(root, CLIENT_CERT);
-    g_autofree char *memory = read_file(root, MEMORY_CLIENT_CERT);
+    g_autofree char *libvirt = read_file(root, SU_PKI_CLIENT_CERT);
+    g_autofree char *memory = read_file(root, SU_PKI_MEMORY_CLIENT_CERT);
     return memory ? MIN(su_cert_end_s(libvirt), su_cert_end_s(memory)) : 0;
 }
 
@@ -257,8 +283,14 @@ char *su_pki_qemu_conf(const char *text)
     for (guint i = 0; lines[i]; i++)
         if (g_str_has_prefix(g_strstrip(lines[i]), "migrate_tls_x509_cert_dir"))
             return NULL;
-    return g_strconcat(text, *text && !g_str_has_suffix(text, "\n") ? "\n" : "",
-        "\n# Added by hactl: encrypt guest memory during migration, and accept it only from cluster hosts.\n"
-        "migrate_tls_x509_cert_dir = \"" MIG_MEMORY_DIR "\"\nmigrate_tls_x509_verify = 1\n",
-        NULL);
+    return g_strconcat(text, *text && !g_str_has_suffix(text, "\n") ? "\n" : "", QEMU_LINES, NULL);
+}
+
+/* Earlier versions wrote another comment above the same two settings. */
+char *su_pki_qemu_conf_without(const char *text)
+{
+    g_autoptr(GRegex) added = g_regex_new("(\\n#[^\\n]*hactl[^\\n]*\\n)?^migrate_tls_x509_cert_dir = \"" MIG_MEMORY_DIR
+                                          "\"\\n(migrate_tls_x509_verify = 1\\n)?",
+        G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
+    return g_regex_match(added, text, 0, NULL) ? g_regex_replace_literal(added, text, -1, 0, "", 0, NULL) : NULL;
 }

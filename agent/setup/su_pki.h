@@ -35,6 +35,25 @@ SuPki *su_pki_load(const char *root, GError **error);
 /** su_pki_foreign - has libvirt here a certificate authority that is not @pki's? It is its admin's, and stays. */
 gboolean su_pki_foreign(const char *root, const SuPki *pki);
 
+/** su_pki_replacing - has `hactl pki replace` begun on this host, and not ended? */
+gboolean su_pki_replacing(const char *root);
+
+/** su_pki_is_hactls - was @cert signed by the libvirt authority of any hactl cluster, judging by its name? Nullable. */
+gboolean su_pki_is_hactls(const char *cert);
+
+/** su_pki_is_own_authority - is @cert this cluster's libvirt authority, or one of them during a replacement? */
+gboolean su_pki_is_own_authority(const char *root, const char *cert);
+
+/* Whose authorities libvirt trusts on this host. The numbers are sent to other hosts (su_rekey_step.h). */
+typedef enum {
+    SU_PKI_OWNER_NOBODY, /* there are no certificates */
+    SU_PKI_OWNER_HACTL,
+    SU_PKI_OWNER_ADMIN,
+    SU_PKI_OWNER_BOTH, /* the admin has added an authority to hactl's file */
+} SuPkiOwner;
+
+SuPkiOwner su_pki_owner(const char *root);
+
 /* What is to be done with this host's certificates. */
 typedef enum {
     SU_PKI_NONE,    /* it has none of hactl's */
@@ -62,6 +81,10 @@ gboolean su_pki_install(
 /** su_pki_qemu_conf - qemu.conf with the migration's certificates named. Returns: (transfer full); NULL when they are
  * named already, rightly or by an admin's choice. Pure. */
 char *su_pki_qemu_conf(const char *text);
+
+/** su_pki_qemu_conf_without - undo su_pki_qemu_conf. Returns: (transfer full); NULL if there is nothing to undo. Pure.
+ */
+char *su_pki_qemu_conf_without(const char *text);
 
 /** su_pki_end_s - when the first of this host's certificates expires, Unix time; 0 when it has none of hactl's. */
 gint64 su_pki_end_s(const char *root);

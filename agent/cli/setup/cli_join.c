@@ -8,8 +8,11 @@
 #include "agent/core/model/ha_recommended.h"
 #include "agent/io/host/io_host.h"
 #include "agent/setup/su_corosync.h"
+#include "agent/setup/su_forget.h"
+#include "agent/setup/su_rekey_step.h"
 
 #include <stdio.h>
+#include <string.h>
 
 char *cli_join_invitation(GError **error)
 {
@@ -78,7 +81,42 @@ static gboolean take_certificates(const SuInvitation *invitation, GError **error
         return TRUE;
     }
     g_autoptr(SuPki) pki = su_pki_parse(invitation->pki, error);
-    return pki && cli_pki_install(pki, invitation->conf, SU_PKI_IF_DUE, error);
+    return pki && su_forget_other_than("", pki, error) && cli_pki_install(pki, invitation->conf, SU_PKI_IF_DUE, error);
+}
+
+typedef enum { COROSYNC_STOPPED, COROSYNC_INQUORATE, COROSYNC_QUORATE } Corosync;
+
+static Corosync corosync_state(void)
+{
+    g_autoptr(IoRun) run = io_run((const char *const[]){"corosync-quorumtool", "-s", NULL}, NULL, IO_RUN_QUICK_MS);
+    if (!run->out || !strstr(run->out, "Quorate:"))
+        return COROSYNC_STOPPED;
+    return g_regex_match_simple("Quorate: +Yes", run->out, 0, 0) ? COROSYNC_QUORATE : COROSYNC_INQUORATE;
+}
+
+/* An invitation from before `hactl pki replace` would lock a working member out, and bring the old authorities back. */
+static gboolean check_key(const SuInvitation *invitation, Corosync corosync, GError **error)
+{
+    g_autoptr(GBytes) own = su_host_key(FALSE, NULL);
+    g_autofree char *path = NULL;
+    if (corosync != COROSYNC_QUORATE || !own || g_bytes_equal(own, invitation->key) ||
+        su_rekey_key_of(invitation->conf, &path) != SU_REKEY_KEY_FILE || strcmp(path, SU_KEY_PATH) != 0)
+        return TRUE;
+    g_set_error(error, SU_ERROR, SU_ERROR_HOST,
+        "this host is a member of a running cluster, and the invitation has a different corosync key, perhaps an "
+        "outdated one; use a new invitation or, if " SU_KEY_PATH " on this host is damaged, delete that file first");
+    return FALSE;
+}
+
+/* A host that was off while the key was replaced runs corosync with the old key, and hears nobody. */
+static gboolean load_key(Corosync corosync, GError **error)
+{
+    static const char *const argv[] = {"corosync-cfgtool", "-R", NULL};
+    if (corosync != COROSYNC_INQUORATE || su_host_run(argv, IO_RUN_QUICK_MS, NULL, error))
+        return TRUE;
+    g_prefix_error(error, "corosync did not load the cluster's key and configuration (run 'systemctl stop hactld "
+                          "pacemaker corosync', then join again): ");
+    return FALSE;
 }
 
 gboolean cli_join_take(
@@ -87,9 +125,12 @@ gboolean cli_join_take(
     guint64 buffer = MAX(invitation->ipc_buffer_bytes, ha_recommended_ipc_buffer(0));
     SuTakeover takeover;
 
-    return check_invited(invitation, error) && su_corosync_test(invitation->conf, TRUE, error) &&
-           cli_takeover_judge(invitation->conf, &takeover, error) && cli_takeover_clear(takeover, error) &&
+    if (!check_invited(invitation, error) || !su_corosync_test(invitation->conf, TRUE, error) ||
+        !cli_takeover_judge(invitation->conf, &takeover, error))
+        return FALSE;
+    Corosync corosync = takeover == SU_TAKEOVER_NONE ? corosync_state() : COROSYNC_STOPPED;
+    return check_key(invitation, corosync, error) && cli_takeover_clear(takeover, error) &&
            (!before || before(data, error)) && cli_setup_files(invitation->conf, invitation->key, buffer, error) &&
-           take_certificates(invitation, error) && cli_watchdog_host_join(invitation->sbd, error) &&
-           cli_takeover_start(invitation->conf, ret_started, error);
+           take_certificates(invitation, error) && load_key(corosync, error) &&
+           cli_watchdog_host_join(invitation->sbd, error) && cli_takeover_start(invitation->conf, ret_started, error);
 }

@@ -293,7 +293,9 @@ void cli_node_say_removal(const Hactl__View *view, const char *name, const char 
 {
     const Hactl__ViewNode *node = cli_view_node(view, name);
     if (node && node->heard)
-        printf("%s would stop its cluster services: hactld, Pacemaker and corosync\n", name);
+        printf("%s would stop its cluster services: hactld, Pacemaker and corosync, and delete the cluster's keys and "
+               "fence passwords\n",
+            name);
     for (gsize i = 0; i < view->n_fences; i++)
         if (is_of(view->fences[i], name))
             printf("fence device %s would be removed\n", view->fences[i]->name + strlen(HA_FENCE_PREFIX));

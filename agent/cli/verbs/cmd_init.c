@@ -9,7 +9,9 @@
 #include "agent/cli/setup/cli_token.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/setup/su_corosync.h"
+#include "agent/setup/su_forget.h"
 #include "agent/setup/su_layout.h"
+#include "agent/setup/su_pki_file.h"
 
 #include <stdio.h>
 
@@ -122,6 +124,15 @@ static gboolean check_token(const CliRun *run, const SuCluster *cluster, const c
     return FALSE;
 }
 
+/* A new cluster must not inherit the keys of one that this host was in, whose other hosts know them. */
+static gboolean forget_earlier_cluster(const char *conf, GError **error)
+{
+    g_autofree char *there = su_host_read(SU_CONF_PATH, NULL);
+    if (su_cluster_judge_conf(there, conf, NULL) == SU_CONF_SAME || !su_pki_file_exists("", SU_PKI_PATH))
+        return TRUE;
+    return su_pki_file_delete("", SU_KEY_PATH, error) && su_forget_certificates("", error);
+}
+
 static gboolean make(const CliRun *run, GError **error)
 {
     const char *name = run->options.name ? run->options.name : NAME_DEFAULT;
@@ -146,7 +157,7 @@ static gboolean make(const CliRun *run, GError **error)
         printf("\n%s would contain:\n\n%s", SU_CONF_PATH, conf);
         return TRUE;
     }
-    g_autoptr(GBytes) key = su_host_key(TRUE, error);
+    g_autoptr(GBytes) key = forget_earlier_cluster(conf, error) ? su_host_key(TRUE, error) : NULL;
     gboolean started;
     if (!key || !cli_takeover_clear(takeover, error) ||
         !cli_setup_files(conf, key, ha_recommended_ipc_buffer(0), error) ||

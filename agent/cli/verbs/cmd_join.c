@@ -19,6 +19,12 @@ static CliExit cmd_invite(CliRun *run, GError **error)
 {
     if (!cli_setup_root("invite", error))
         return CLI_EXIT_PERMISSION;
+    if (su_pki_replacing("")) {
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
+            "invite: the cluster's keys are being replaced; wait until that has ended or, if it was interrupted, run "
+            "'hactl pki replace' again");
+        return CLI_EXIT_REFUSED;
+    }
     g_autofree char *text = cli_join_invitation(error);
     if (!text)
         return cli_setup_exit(error);

@@ -2,7 +2,7 @@
 /* __layout and __leave: what hactld has done on its host when a host comes or goes. Not for admins. */
 #include "agent/cli/verbs/cmd.h"
 
-#include "agent/cli/setup/cli_server.h"
+#include "agent/cli/setup/cli_leave.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/setup/cli_task.h"
 #include "agent/setup/su_corosync.h"
@@ -10,12 +10,10 @@
 #include "agent/setup/su_members.h"
 #include "agent/setup/su_service.h"
 
-#include <glib/gstdio.h>
 #include <stdio.h>
 #include <string.h>
 
 #define CONF_BYTES_MAX (256u * 1024u)
-#define LEFT SU_CONF_PATH ".left"
 #define DISK_UNIT "hactl-qdiskd.service"
 
 static gboolean refuse(const char *why, GError **error)
@@ -81,30 +79,11 @@ static CliExit cmd_layout(CliRun *run G_GNUC_UNUSED, GError **error)
     return !*error && take(conf, error) ? CLI_EXIT_DONE : cli_setup_exit(error);
 }
 
-/* As a host that was never in a cluster: it can join again, or another one. */
-static gboolean leave(GError **error)
-{
-    static const char *const units[] = {"hactld.service", "pacemaker.service", DISK_UNIT, "corosync.service", NULL};
-    g_autofree char *kept = NULL;
-    if (!su_service_stop(units, error) || !cli_server_leave(error))
-        return FALSE;
-    for (guint i = 0; units[i]; i++) {
-        const char *const argv[] = {"systemctl", "disable", "--quiet", units[i], NULL};
-        su_host_run(argv, IO_RUN_NO_TIMEOUT, NULL, NULL); /* one that is not installed is not enabled */
-    }
-    if (!su_host_put_aside(SU_CIB_DIR, &kept, error))
-        return FALSE;
-    if (g_rename(SU_CONF_PATH, LEFT) != 0 || g_unlink(SU_KEY_PATH) != 0)
-        return refuse("the current file could not be renamed, or the cluster key could not be removed", error);
-    printf("this host has left its cluster; its corosync.conf is kept as " LEFT "\n");
-    return TRUE;
-}
-
 static CliExit cmd_leave(CliRun *run G_GNUC_UNUSED, GError **error)
 {
     if (!cli_setup_root("__leave", error))
         return CLI_EXIT_PERMISSION;
-    return leave(error) ? CLI_EXIT_DONE : cli_setup_exit(error);
+    return cli_leave(error) ? CLI_EXIT_DONE : cli_setup_exit(error);
 }
 
 const CliVerb cmd_verb_internal_layout = {

@@ -6,6 +6,7 @@
 #include "agent/cli/setup/cli_change.h"
 #include "agent/cli/setup/cli_node_end.h"
 #include "agent/cli/setup/cli_node_guard.h"
+#include "agent/cli/setup/cli_rekey.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/cli_view.h"
 #include "agent/setup/su_layout.h"
@@ -131,6 +132,7 @@ static gboolean remove_node(const CliRun *run, const char *title, const char *na
             SU_CONF_PATH);
     cli_node_say_off(change->view, name, host);
     cli_node_say_votes(wanted);
+    cli_rekey_say_removed(name, ran, NULL);
     return TRUE;
 }
 
@@ -208,7 +210,8 @@ const CliVerb cmd_verb_node_remove = {
     .args_min = 1,
     .args_max = 1,
     .summary = "Remove an empty or dead host from the cluster",
-    .about = "The host must run no VM, or be known to be off. If it is running, its cluster services are stopped. "
+    .about = "The host must run no VM, or be known to be off. If it is running, its cluster services are stopped, and "
+             "it deletes the cluster's keys and fence passwords. "
              "It is removed from corosync.conf on every host, from Pacemaker and from group rules, together with "
              "its fence device. If the command fails halfway, run it again to finish.",
     .options =

@@ -7,6 +7,7 @@
 #include "agent/cli/setup/cli_change.h"
 #include "agent/cli/setup/cli_node_end.h"
 #include "agent/cli/setup/cli_node_guard.h"
+#include "agent/cli/setup/cli_rekey.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/core/ha_core.h"
 #include "agent/io/corosync/io_cmap.h"
@@ -121,6 +122,7 @@ static gboolean replace(const CliRun *run, const char *title, const char *old, G
     if (changed)
         cli_node_say_off(change->view, old, change->host);
     say_next(change, old, node->name);
+    cli_rekey_say_removed(old, FALSE, node->name);
     return TRUE;
 }
 

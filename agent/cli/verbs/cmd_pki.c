@@ -120,6 +120,9 @@ static CliExit cmd_pki_show(CliRun *run, GError **error G_GNUC_UNUSED)
         return CLI_EXIT_DONE;
     }
     printf("%s\n", own_text(su_pki_state("", (const char *const *)own->names), trusts->len > 0));
+    if (su_pki_replacing(""))
+        printf("the cluster's keys are being replaced, and the old ones may still work; if the command was "
+               "interrupted, run 'hactl pki replace' again\n");
     for (guint i = 0; i < trusts->len; i++) {
         const SuTrust *trust = trusts->pdata[i];
         g_autofree char *end = end_of(trust->end_s);
@@ -147,7 +150,8 @@ const CliVerb cmd_verb_pki_renew = {
     .name = "pki renew",
     .arguments = "",
     .summary = "Replace this host's keys and certificates",
-    .about = "Afterwards it migrates a small test VM to each other host and back.",
+    .about = "Afterwards it migrates a small test VM to each other host and back. The old certificates remain valid; "
+             "to change that, use 'hactl pki replace'.",
     .examples = "hactl pki renew\n",
     .run = cmd_pki_renew,
 };

@@ -8,6 +8,7 @@
 #include "agent/setup/su_libvirt.h"
 #include "agent/setup/su_own.h"
 #include "agent/setup/su_pki.h"
+#include "agent/setup/su_pki_file.h"
 #include "agent/setup/su_service.h"
 #include "agent/setup/su_trust.h"
 
@@ -20,6 +21,7 @@ static GPtrArray *look(const SuOwn *own)
 
 static gboolean renew(const SuOwn *own, GError **error)
 {
+    g_auto(SuPkiLock) lock = su_pki_file_lock("");
     g_autoptr(SuPki) pki = su_pki_load("", error);
     gboolean made = FALSE;
     if (!pki || !su_pki_install("", pki, (const char *const *)own->names, SU_PKI_IF_DUE, &made, error))

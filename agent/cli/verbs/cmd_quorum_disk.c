@@ -9,6 +9,7 @@
 #include "agent/core/model/ha_recommended.h"
 #include "agent/definition/io_device.h"
 #include "agent/setup/su_corosync.h"
+#include "agent/setup/su_rekey_step.h"
 #include "agent/setup/su_service.h"
 
 #include <errno.h>
@@ -128,7 +129,7 @@ static gboolean write_conf(const QdConf *conf, const char *path, GError **error)
         return FALSE;
     }
     g_autofree char *text = su_quorum_conf(old, &disk, error);
-    if (!text || !su_corosync_write(text, error))
+    if (!text || !su_rekey_step_allows_reload("", error) || !su_corosync_write(text, error))
         return FALSE;
     if (!su_host_run(reload, IO_RUN_QUICK_MS, NULL, error))
         return FALSE;

@@ -99,6 +99,7 @@ ROW(pki_init)
 ROW(pki_keep)
 ROW(pki_ready)
 ROW(pki_renew)
+ROW(pki_replace)
 ROW(pki_show)
 ROW(help)
 /* Run by hactld and by the shell completion; not in the help. */
