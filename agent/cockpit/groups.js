@@ -16,9 +16,11 @@ function rules(group) {
     const ready = { started: _("the VMs are running"), agent: _("the guest agents respond"), tcp: _("port $0 responds", String(group.ready_port)) };
     return [
         group.affinity === "together" && _("affinity: on the same host ($0)", firmly(group.affinity_strength)),
-        group.affinity === "apart" && _("anti-affinity: on different hosts ($0)", firmly(group.affinity_strength)),
+        group.affinity === "apart" && group.apart_by !== "site" && _("anti-affinity: on different hosts ($0)", firmly(group.affinity_strength)),
+        group.affinity === "apart" && group.apart_by === "site" && _("anti-affinity: in different sites ($0)", firmly(group.affinity_strength)),
         group.only_on.length > 0 && _("only on $0 ($1)", list(group.only_on), firmly(group.only_on_strength)),
         group.prefer.length > 0 && _("prefer $0", list(group.prefer)),
+        group.prefer_site && group.prefer_site.length > 0 && _("prefer site $0", list(group.prefer_site)),
         group.after.length > 0 && _("started after $0", list(group.after)),
         group.ready !== "started" && _("dependent groups wait until $0", ready[group.ready]),
         group.evacuation === "never" && _("never migrated by a drain"),

@@ -77,7 +77,7 @@ typedef enum {
 
 typedef enum {
     HA_REQUEST_DRAIN,         /* node, nodes, restart, vms, copies, deadline_s, why, by */
-    HA_REQUEST_UNDRAIN,       /* node, returning, by */
+    HA_REQUEST_UNDRAIN,       /* node, nodes, returning, by */
     HA_REQUEST_MIGRATE,       /* vm, node (nullable), policy, transport, copies, by */
     HA_REQUEST_VM_ADD,        /* needs (its XML was stored everywhere before), running, allow_local, group_name */
     HA_REQUEST_VM_REMOVE,     /* vm */
@@ -92,7 +92,7 @@ typedef enum {
     HA_REQUEST_GROUP_DELETE,  /* group_name, by */
     HA_REQUEST_GROUP_VMS,     /* group_name: where vms go; from_group (nullable): where they must be; by */
     HA_REQUEST_BALANCE,       /* by: level the load now */
-    HA_REQUEST_APPLY,         /* manifest, prune, stop, allow_local (ha_apply.h) */
+    HA_REQUEST_APPLY,         /* manifest, prune, stop, allow_local (ha_apply.h); node: only from `hactl node set` */
     HA_REQUEST_AUTOSTART,     /* vm, node: that host's hactld took libvirt's autostart away; an event tells it */
     HA_REQUEST_ALERT_RAISE,   /* node, alert, by */
     HA_REQUEST_ALERT_CLEAR,   /* node, alert: its component alone, NULL: all; by */
@@ -118,7 +118,7 @@ typedef struct {
     guint64 id; /* unique in the cluster */
     HaRequestKind kind;
     char *node, *vm, *by; /* nullable */
-    GPtrArray *nodes;     /* nullable: char*: DRAIN: to be emptied at once with @node */
+    GPtrArray *nodes;     /* nullable: char*: DRAIN, UNDRAIN: at once with @node */
     char *why;            /* nullable: DRAIN: a note for other admins */
     char *policy, *transport; /* nullable: MIGRATE: instead of what the VM's group says */
     HaNeeds *needs;       /* nullable */
@@ -147,7 +147,7 @@ extern const HaRecord ha_request_record;
 
 HaRequest *ha_request_new(HaRequestKind kind, guint64 id);
 void ha_request_free(HaRequest *request);
-/** ha_request_drained - which nodes a DRAIN is for, each once. Returns: (transfer full) char*, borrowed. */
+/** ha_request_drained - which nodes a DRAIN or an UNDRAIN is for, each once. Returns: (transfer full) char*, borrowed. */
 GPtrArray *ha_request_drained(const HaRequest *request);
 /** ha_request_permit - what a DRAIN permits. Its members are borrowed. */
 HaPermit ha_request_permit(const HaRequest *request);
@@ -309,6 +309,8 @@ HaPlan *ha_core_plan_asked(const HaCore *core, const char *node, const HaPermit 
 /** ha_core_plan_drains - the same for several at once. @nodes: char*, known to the CIB. */
 HaPlan *ha_core_plan_drains(const HaCore *core, const GPtrArray *nodes, const HaPermit *permit);
 HaPlan *ha_core_plan_return(const HaCore *core, const char *node);
+/** ha_core_plan_returns - the same for several at once. @nodes: char*, at least one. */
+HaPlan *ha_core_plan_returns(const HaCore *core, const GPtrArray *nodes);
 /** @copies: disks that one host alone has may go along. @instead: nullable: ha_policy_override's text. */
 HaPlan *ha_core_plan_migrate(
     const HaCore *core, const char *vm, const char *to, gboolean copies, const char *instead);

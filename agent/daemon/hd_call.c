@@ -26,6 +26,12 @@ static HaPlan *plan_drain(HdDaemon *daemon, const HaRequest *request)
     return ha_core_plan_drains(daemon->core, nodes, &permit);
 }
 
+static HaPlan *plan_undrain(HdDaemon *daemon, const HaRequest *request)
+{
+    g_autoptr(GPtrArray) nodes = ha_request_drained(request);
+    return request->returning ? ha_core_plan_returns(daemon->core, nodes) : ha_plan_new(nodes->len == 1 ? request->node : NULL);
+}
+
 static HaPlan *plan_migrate(HdDaemon *daemon, const HaRequest *request)
 {
     g_autofree char *why = NULL; /* there is none: names_known */
@@ -40,7 +46,7 @@ static HaPlan *plan_of(HdDaemon *daemon, const HaRequest *request)
     case HA_REQUEST_DRAIN:
         return plan_drain(daemon, request);
     case HA_REQUEST_UNDRAIN:
-        return request->returning ? ha_core_plan_return(daemon->core, request->node) : ha_plan_new(request->node);
+        return plan_undrain(daemon, request);
     case HA_REQUEST_MIGRATE:
         return plan_migrate(daemon, request);
     case HA_REQUEST_BALANCE:

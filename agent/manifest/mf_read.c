@@ -11,6 +11,7 @@
 #include "agent/manifest/mf_check.h"
 #include "agent/manifest/mf_document.h"
 #include "agent/core/model/ha_field.h"
+#include "agent/core/model/ha_site_name.h"
 
 typedef struct {
     MfText *text;
@@ -135,9 +136,14 @@ static void take_word(Reader *reader, const char *what, const MfNode *value, con
 static const char *name(Reader *reader, const char *what, const MfNode *value, gboolean (*check)(const char *name))
 {
     const char *text = scalar(reader, what, value, "a name");
+    if (text && check == ha_site_name_valid) /* the case of a site's name does not matter */
+        for (char *letter = value->text; *letter; letter++)
+            *letter = g_ascii_tolower(*letter);
     if (!text || check(text))
         return text;
-    if (check == ha_probe_check)
+    if (check == ha_site_name_valid)
+        WRONG(reader, value, "%s is \"%s\", which is not a valid site name; use " HA_SITE_NAME_FORM, what, text);
+    else if (check == ha_probe_check)
         WRONG(reader, value, "%s is \"%s\"; expected agent, panic, tcp:PORT or http:PORT/PATH", what, text);
     else
         WRONG(reader, value,
@@ -448,6 +454,29 @@ static void take_networks(Reader *reader, const char *section, const MfNode *key
     take_map(reader, what, value, take_network, networks);
 }
 
+/* ---- hosts ---- */
+
+static void take_host_entry(Reader *reader, const char *what, const MfNode *key, const MfNode *value, gpointer data)
+{
+    static const char *const known[] = {"site", NULL};
+    HaManifestHost *host = data;
+    g_autofree char *where = g_strdup_printf("%s: %s", what, key->text);
+    if (!g_strv_contains(known, key->text))
+        wrong_key(reader, what, key, known);
+    else if (!mf_node_is_null(value) && (value->kind != MF_SCALAR || *value->text))
+        set_text(&host->site, name(reader, where, value, ha_site_name_valid));
+}
+
+static void take_host(Reader *reader, const char *section, const MfNode *key, const MfNode *value, gpointer data)
+{
+    HaManifest *manifest = reader->text->manifest;
+    g_autofree char *what = g_strconcat("host ", key->text, NULL);
+    if (!ha_node_name_check(key->text))
+        WRONG(reader, key, "%s: \"%s\" is not a valid host name; run 'hactl node list' to see the names", section, key->text);
+    else if (note_place(reader, section, key, manifest->hosts->len, HA_NODES_MAX))
+        take_map(reader, what, value, take_host_entry, ha_manifest_add_host(manifest, key->text, NULL));
+}
+
 /* ---- the file ---- */
 
 static void take_revision(Reader *reader, const MfNode *value)
@@ -461,7 +490,7 @@ static void take_revision(Reader *reader, const MfNode *value)
 
 static void take_section(Reader *reader, const char *what, const MfNode *key, const MfNode *value, gpointer data)
 {
-    static const char *const known[] = {"version", "migration_policies", "groups", "health", "networks", "vms", NULL};
+    static const char *const known[] = {"version", "migration_policies", "groups", "health", "networks", "hosts", "vms", NULL};
     guint32 *version = data;
     add_place(reader, g_strdup(key->text), key);
     if (strcmp(key->text, "version") == 0)
@@ -476,6 +505,8 @@ static void take_section(Reader *reader, const char *what, const MfNode *key, co
         take_map(reader, key->text, value, take_grading, NULL);
     else if (strcmp(key->text, "networks") == 0)
         take_map(reader, key->text, value, take_networks, NULL);
+    else if (strcmp(key->text, "hosts") == 0)
+        take_map(reader, key->text, value, take_host, NULL);
     else if (strcmp(key->text, "vms") == 0)
         take_map(reader, key->text, value, take_vm, NULL);
     else

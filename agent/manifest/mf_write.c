@@ -145,6 +145,21 @@ static void put_networks(Writer *writer, const GPtrArray *all)
     end_map(writer);
 }
 
+static void put_hosts(Writer *writer, const GPtrArray *hosts)
+{
+    put_text(writer, "hosts");
+    begin_map(writer);
+    for (guint i = 0; i < hosts->len; i++) {
+        const HaManifestHost *host = hosts->pdata[i];
+        put_text(writer, host->name);
+        begin_map(writer);
+        if (host->site)
+            put_pair(writer, "site", host->site);
+        end_map(writer);
+    }
+    end_map(writer);
+}
+
 static void put_vm(Writer *writer, const HaManifestVm *vm, const char *dir)
 {
     g_autofree char *file = g_strconcat(vm->name, ".xml", NULL);
@@ -192,6 +207,8 @@ char *mf_write(const HaManifest *manifest, const char *dir)
         put_health(&writer, manifest->health);
     if (manifest->networks->len)
         put_networks(&writer, manifest->networks);
+    if (manifest->hosts->len)
+        put_hosts(&writer, manifest->hosts);
     if (manifest->vms->len)
         put_vms(&writer, manifest->vms, dir);
     end_map(&writer);

@@ -126,6 +126,16 @@ static guint companions(const Sim *sim, guint node, gint64 now_s)
     return n;
 }
 
+/* Is another host of its site failing too, and does the VM leave that site? */
+static gboolean leaves_site(const Sim *sim, guint node, guint to)
+{
+    const char *site = sim->nodes[node].site;
+    guint n = 0;
+    for (guint i = 0; site && i < sim->n_nodes; i++)
+        n += g_strcmp0(sim->nodes[i].site, site) == 0 && sim->nodes[i].ailed == HA_GRADE_FAILING;
+    return n > 1 && g_strcmp0(sim->nodes[to].site, site) != 0;
+}
+
 static gboolean is_for_hardware(const HaChange *change)
 {
     HaConfigVm parsed = {0};
@@ -166,7 +176,8 @@ void sim_alert_pins(Sim *sim, guint writer, const GPtrArray *changes)
         if (host->ailed != HA_GRADE_FAILING)
             sim_fail(sim, SIM_UNEXPLAINED, "%s leaves %s for its hardware, which was never worse than %s", vm->name,
                 host->name, ha_health_grade_name(host->ailed));
-        if (!host->acked && companions(sim, node, now_s) > most)
+        if (!host->acked && companions(sim, node, now_s) > most &&
+            !leaves_site(sim, node, sim_find_node(sim, change->node)))
             sim_fail(sim, SIM_OVER_LIMIT, "%s leaves %s for its hardware, and several hosts warned at once", vm->name,
                 host->name);
     }

@@ -304,6 +304,7 @@ static void apply(Sim *sim, const HaChange *change)
     case HA_CHANGE_FENCE_ADD:
     case HA_CHANGE_FENCE_REMOVE:
     case HA_CHANGE_POLICY_COPY:
+    case HA_CHANGE_SITE_SET:
     case HA_CHANGES:
         g_assert_not_reached(); /* no admin of the simulator asks for it */
     }

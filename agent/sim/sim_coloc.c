@@ -47,6 +47,7 @@ static void put_group(SimColoc *coloc, const SimGroup *group)
         if (coloc->sim->vms[i].group != group)
             continue;
         guint first = group->pair > 0 && before->len ? before->len - 1 : 0;
+        first = group->block ? before->len - before->len % group->block : first;
         for (guint j = first; j < before->len; j++)
             put(coloc, i, g_array_index(before, guint, j));
         g_array_append_val(before, i);
@@ -89,6 +90,23 @@ const GArray *sim_coloc_with(const SimColoc *coloc, guint vm)
 
 /* ---- once the other is assigned ---- */
 
+/* The score of the colocations in which @dependent is with another VM. */
+static gint pair_of(const SimColoc *coloc, guint dependent)
+{
+    const SimGroup *group = coloc->sim->vms[dependent].group;
+    gint pair = group->pair;
+    for (guint i = dependent + 1; group->step && i < coloc->sim->n_vms; i++)
+        pair += coloc->sim->vms[i].group == group ? group->step : 0;
+    return pair;
+}
+
+/* Are two nodes one place for the colocations of @vm? */
+static gboolean is_one_place(const SimColoc *coloc, guint vm, guint a, guint b)
+{
+    const Sim *sim = coloc->sim;
+    return sim->vms[vm].group->block ? g_strcmp0(sim->nodes[a].site, sim->nodes[b].site) == 0 : a == b;
+}
+
 static gboolean any_available(const SimColoc *coloc, const gint *scores)
 {
     for (guint i = 0; i < coloc->sim->n_nodes; i++)
@@ -100,7 +118,7 @@ static gboolean any_available(const SimColoc *coloc, const gint *scores)
 /* One that leaves no node at all is passed over, unless it is absolute. */
 void sim_coloc_follow(const SimColoc *coloc, SimScores *scores, guint vm, guint node)
 {
-    gint pair = coloc->sim->vms[vm].group->pair;
+    gint pair = pair_of(coloc, vm);
     SimScores work;
     if (node == SIM_NOBODY && pair < 0)
         return;
@@ -108,7 +126,7 @@ void sim_coloc_follow(const SimColoc *coloc, SimScores *scores, guint vm, guint 
     for (guint i = 0; i < coloc->sim->n_nodes; i++) {
         if (node == SIM_NOBODY)
             work[i] = sim_coloc_add(-pair, work[i]);
-        else if (i == node)
+        else if (is_one_place(coloc, vm, i, node))
             work[i] = sim_coloc_add(pair, work[i]);
     }
     if (ABS(pair) >= SIM_INFINITY || any_available(coloc, work))
@@ -118,9 +136,12 @@ void sim_coloc_follow(const SimColoc *coloc, SimScores *scores, guint vm, guint 
 /* ---- before ---- */
 
 /* A wish of @other's for a node, as far as the rule lets it count. */
-static gint share(const SimColoc *coloc, const gint *scores, guint node, gfloat factor)
+static gint share(const SimColoc *coloc, guint other, const gint *scores, guint node, gfloat factor)
 {
-    gint score = coloc->eligible & (1u << node) ? scores[node] : -SIM_INFINITY;
+    gint score = -SIM_INFINITY;
+    for (guint i = 0; i < coloc->sim->n_nodes; i++)
+        if ((coloc->eligible & (1u << i)) && is_one_place(coloc, other, i, node))
+            score = MAX(score, scores[i]);
     if (factor < 0 && score < 0) /* dislike of what the other dislikes is no liking */
         return 0;
     gfloat part = factor * (gfloat)score;
@@ -144,6 +165,12 @@ static gboolean asks(const Chain *chain, guint vm)
     return chain->next == coloc->with || !self->group->aloof || sim_schedule_active_on(coloc->sim, self) == SIM_NOBODY;
 }
 
+/* How much of the wishes of @other, the next in the chain, counts for @vm. */
+static gfloat factor_of(const Chain *chain, guint vm, guint other)
+{
+    return (gfloat)pair_of(chain->coloc, chain->next == chain->coloc->with ? vm : other) / (gfloat)SIM_INFINITY;
+}
+
 /* @work: the scores so far; @other's wishes are added, and those of the VMs further on in the chain. */
 static void add_wishes(const Chain *chain, guint other, gfloat factor, gint *work)
 {
@@ -153,12 +180,13 @@ static void add_wishes(const Chain *chain, guint other, gfloat factor, gint *wor
         return;
     coloc->merging[other] = TRUE;
     for (guint i = 0; i < coloc->sim->n_nodes; i++)
-        sum[i] = sim_coloc_add(share(coloc, chain->scores[other], i, factor), work[i]);
+        sum[i] = sim_coloc_add(share(coloc, other, chain->scores[other], i, factor), work[i]);
     if (any_available(coloc, sum)) {
         const GArray *further = chain->next->pdata[other];
-        gfloat step = (factor < 0 ? -1.0f : 1.0f) * (gfloat)coloc->sim->vms[other].group->pair / (gfloat)SIM_INFINITY;
-        for (guint i = 0; asks(chain, other) && i < further->len; i++)
-            add_wishes(chain, g_array_index(further, guint, i), step, sum);
+        for (guint i = 0; asks(chain, other) && i < further->len; i++) {
+            guint next = g_array_index(further, guint, i);
+            add_wishes(chain, next, (factor < 0 ? -1.0f : 1.0f) * factor_of(chain, other, next), sum);
+        }
         memcpy(work, sum, coloc->sim->n_nodes * sizeof *work);
     }
     coloc->merging[other] = FALSE;
@@ -167,9 +195,8 @@ static void add_wishes(const Chain *chain, guint other, gfloat factor, gint *wor
 static void add_all(const Chain *chain, guint vm, gint *work)
 {
     const GArray *others = chain->next->pdata[vm];
-    gfloat factor = (gfloat)chain->coloc->sim->vms[vm].group->pair / (gfloat)SIM_INFINITY;
     for (guint i = 0; asks(chain, vm) && i < others->len; i++)
-        add_wishes(chain, g_array_index(others, guint, i), factor, work);
+        add_wishes(chain, g_array_index(others, guint, i), factor_of(chain, vm, g_array_index(others, guint, i)), work);
 }
 
 void sim_coloc_foresee(const SimColoc *coloc, const SimScores *scores, guint vm, gint *ret_scores)

@@ -50,6 +50,12 @@ static void check_kin(Sim *sim, const SimVm *vm, const SimVm *other, guint to)
     if (is_hard(policy, HA_AFFINITY_APART) && at == to)
         sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, where %s of %s is, which is hard apart", vm->name,
             sim_node_name(sim, to), other->name, policy->name);
+    guint from = sim_schedule_active_on(sim, vm);
+    gboolean enters = from != SIM_NOBODY && g_strcmp0(sim->nodes[from].site, sim->nodes[to].site) != 0;
+    if (is_hard(policy, HA_AFFINITY_APART) && policy->apart_by == HA_APART_BY_SITE && enters &&
+        g_strcmp0(sim->nodes[at].site, sim->nodes[to].site) == 0)
+        sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, in the site of %s of %s, which is hard apart by site", vm->name,
+            sim_node_name(sim, to), other->name, policy->name);
     if (is_hard(policy, HA_AFFINITY_TOGETHER) && at != to)
         sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s without %s of %s, which is hard together", vm->name,
             sim_node_name(sim, to), other->name, policy->name);

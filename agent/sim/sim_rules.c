@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_rules.h"
 
+#include "agent/core/model/ha_site_rules.h"
+
 #define TIER_STEP 10u
 #define INFLUENCE_VMS_MAX 6
 #define HEAVY 100 /* of the planted bug */
@@ -46,6 +48,16 @@ static void write_apart(const Sim *sim, SimGroup *group, gint n_vms, gint factor
     }
 }
 
+static void write_apart_by_site(SimGroup *group, gint n_vms)
+{
+    HaSiteScores scores = ha_site_rules_scores(group->policy, (guint)n_vms);
+    group->block = scores.block;
+    group->pair = -scores.pair;
+    group->floor = scores.floor;
+    group->step = -scores.step;
+    group->aloof = TRUE;
+}
+
 static gboolean policy_is_apart(const SimGroup *group)
 {
     return group->policy->affinity == HA_AFFINITY_APART;
@@ -54,13 +66,16 @@ static gboolean policy_is_apart(const SimGroup *group)
 static void write_affinity(const Sim *sim, SimGroup *group, gint n_vms, gint factor)
 {
     gboolean soft = group->policy->affinity_strength == HA_RULE_SOFT;
-    group->pair = group->floor = 0;
+    group->pair = group->step = group->floor = 0;
+    group->block = 0;
     group->aloof = policy_is_apart(group) ? n_vms > INFLUENCE_VMS_MAX : soft;
     if (n_vms < 2)
         return;
     if (group->policy->affinity == HA_AFFINITY_TOGETHER)
         group->pair =
             group->policy->affinity_strength == HA_RULE_HARD ? HA_SCORE_TOGETHER_HARD : HA_SCORE_AFFINITY * factor;
+    else if (ha_group_apart_by_site(group->policy))
+        write_apart_by_site(group, n_vms);
     else if (policy_is_apart(group))
         write_apart(sim, group, n_vms, factor);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_schedule.h"
 
+#include "agent/core/model/ha_sorted.h"
 #include "agent/sim/sim_coloc.h"
 #include "agent/sim/sim_rules.h"
 
@@ -75,9 +76,11 @@ static guint current_node(const Sim *sim, const SimVm *vm)
 }
 
 /* A rule that names a node which is not there bars it: Pacemaker adds to that node's own score. */
-static gint rule_score(const SimGroup *group, guint node, gboolean online)
+static gint rule_score(const SimGroup *group, guint node, const SimNode *host)
 {
+    gboolean online = host->state == HA_NODE_ONLINE;
     gboolean only_on = group->only_on & (1u << node), prefer = group->prefer & (1u << node);
+    prefer |= host->site && ha_strings_find(group->policy->prefer_site, host->site);
     gboolean ban = group->only_on_score == NEVER;
     if ((group->only_on && ban && !only_on) || (!online && ((only_on && !ban) || prefer)))
         return NEVER;
@@ -87,7 +90,7 @@ static gint rule_score(const SimGroup *group, guint node, gboolean online)
 static gint score(const Pass *pass, guint index, guint node)
 {
     const SimVm *vm = &pass->sim->vms[index];
-    gint sum = rule_score(vm->group, node, pass->sim->nodes[node].state == HA_NODE_ONLINE);
+    gint sum = rule_score(vm->group, node, &pass->sim->nodes[node]);
     if (sum == NEVER || (!pass->without_bars && sim_schedule_barred(pass->sim, vm, node)))
         return NEVER;
     gboolean pinned = vm->pin == node && !(pass->unpinned && pass->unpinned[index]);

@@ -107,6 +107,28 @@ static gboolean do_undrain(SimVerbs *verbs, const Args *args)
     return ask(verbs, HA_REQUEST_UNDRAIN, args);
 }
 
+static gboolean ask_for_site(SimVerbs *verbs, HaRequestKind kind, const Args *args)
+{
+    HaRequest *request = ha_request_new(kind, 0);
+    request->returning = is(verbs, 2, "return");
+    request->nodes = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < verbs->sim->n_nodes; i++)
+        if (g_strcmp0(verbs->sim->nodes[i].site, args->site) == 0)
+            g_ptr_array_add(request->nodes, g_strdup(sim_node_name(verbs->sim, i)));
+    request->node = g_ptr_array_steal_index(request->nodes, 0);
+    return send(verbs, request);
+}
+
+static gboolean do_drain_site(SimVerbs *verbs, const Args *args)
+{
+    return ask_for_site(verbs, HA_REQUEST_DRAIN, args);
+}
+
+static gboolean do_undrain_site(SimVerbs *verbs, const Args *args)
+{
+    return ask_for_site(verbs, HA_REQUEST_UNDRAIN, args);
+}
+
 static gboolean do_migrate(SimVerbs *verbs, const Args *args)
 {
     Args with_node = *args;
@@ -454,6 +476,8 @@ static const struct {
     {"start", "", "power on all hosts, and let 20 s pass", do_start},
     {"drain", "NODE [restart|copy]", "like 'hactl drain'", do_drain},
     {"undrain", "NODE [return]", "like 'hactl undrain'", do_undrain},
+    {"drain-site", "SITE", "like 'hactl drain --site'", do_drain_site},
+    {"undrain-site", "SITE [return]", "like 'hactl undrain --site'", do_undrain_site},
     {"migrate", "VM [NODE]", "like 'hactl migrate'", do_migrate},
     {"stop", "VM", "like 'hactl vm stop'", do_stop},
     {"restart", "VM", "like 'hactl vm restart'", do_restart},

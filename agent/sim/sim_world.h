@@ -132,6 +132,8 @@ typedef struct {
     guint only_on, prefer;            /* bit masks of nodes; 0: any, none */
     gint only_on_score, prefer_score; /* only_on's -INFINITY is on all others */
     gint pair;                        /* the colocation of two of its VMs; 0 none */
+    guint block;                      /* not 0: pair holds by site, within blocks of so many VMs */
+    gint step;                        /* added to pair for each VM of the group after the dependent one */
     gboolean aloof;                   /* who runs does not ask those that are placed after it ("influence") */
     gint floor;                       /* on every node */
     gboolean ordered;                 /* after its policy's `after` */

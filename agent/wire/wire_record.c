@@ -160,6 +160,7 @@ static gboolean check_string(const HaField *row, const char *text, GError **erro
         [HA_FIELD_NAME] = "a valid name (a letter, then letters, digits, \"_\", \".\" and \"-\")",
         [HA_FIELD_VM] = "a valid VM name",
         [HA_FIELD_PROBE] = "agent, panic, tcp:PORT or http:PORT/PATH",
+        [HA_FIELD_SITE] = "a valid site name",
     };
     if (row->type == HA_FIELD_TEXT)
         return wire_text_prose("", text, error);

@@ -82,6 +82,7 @@ static inline HaConfigNode *copy_node(const HaConfigNode *node)
     HaConfigNode *copy = ha_config_node_new(node->node);
     copy->state = node->state;
     copy->standby = node->standby;
+    copy->site = g_strdup(node->site);
     copy->wish = node->wish;
     copy->wish.by = g_strdup(node->wish.by);
     copy->wish.why = g_strdup(node->wish.why);

@@ -46,6 +46,16 @@ static inline HaConfigNode *fixture_node(HaView *view, const char *name)
     return node;
 }
 
+/* @sites: a letter for each node, in order, which is its site's name; "-" for none. */
+static inline void fixture_sites(HaView *view, const char *sites)
+{
+    for (guint i = 0; sites[i]; i++) {
+        HaConfigNode *node = view->config->nodes->pdata[i];
+        g_free(node->site);
+        node->site = sites[i] == '-' ? NULL : g_strndup(sites + i, 1);
+    }
+}
+
 static inline HaReport *fixture_report(HaView *view, const char *name)
 {
     const HaViewReport *slot = ha_view_last_report(view, name);

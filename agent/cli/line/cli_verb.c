@@ -175,6 +175,12 @@ static char *fill_surplus(const CliVerb *verb, const CliOptions *options)
 static gboolean check_arguments(const CliVerb *verb, const CliOptions *options, GError **error)
 {
     guint more = options->from_uri ? 1 : 0; /* whom it is about */
+    if (verb->site_for_nodes && options->site && !options->help) {
+        if (options->n_args > 0)
+            g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
+                "%s: --site cannot be combined with host names; give either the site or the hosts", verb->name);
+        return options->n_args == 0;
+    }
     if (options->help || (options->n_args >= verb->args_min + more && options->n_args - more <= verb->args_max))
         return TRUE;
     gboolean few = options->n_args < verb->args_min + more;
@@ -228,6 +234,8 @@ CliExit cli_verb_run(const CliVerb *const *all, const CliVerb *verb, char *const
     cli_style_detect(STDOUT_FILENO, &run.style);
     run.style.no_headings = options.no_headings;
     CliExit exit = run_parsed(&run, &error);
+    if (verb->site_for_nodes)
+        options.args = run.options.args; /* the command has replaced them with the site's hosts */
     if (!error && (fflush(stdout) != 0 || ferror(stdout)))
         g_set_error(&error, CLI_ERROR, CLI_EXIT_FAILED,
             "%s: cannot write to standard output: %s; check for a full disk or a closed pipe", verb->name,

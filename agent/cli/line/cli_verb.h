@@ -49,6 +49,7 @@ struct CliVerb {
     const char *not_with; /* nullable: an option that the shorter verb has: with it the last word is that one's
                              argument: "migrate list --to node2" moves the VM list */
     const char *surplus;  /* nullable: what one argument too many means; {0} and {1} are the words typed */
+    gboolean site_for_nodes; /* --site stands for the hosts that the arguments would name */
     CliVerbFunc run;
 };
 

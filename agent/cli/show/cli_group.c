@@ -11,6 +11,7 @@
 #include "agent/core/model/ha_probe.h"
 #include "agent/core/model/ha_nearest.h"
 #include "agent/core/model/ha_field.h"
+#include "agent/core/model/ha_site_name.h"
 #include "agent/wire/wire_manifest.h"
 #include "agent/io/io_record_json.h"
 
@@ -70,7 +71,8 @@ static gboolean set_name(HaGroup *group, const HaField *field, const char *value
 static gboolean set_list(HaGroup *group, const HaField *field, const char *value, GError **error)
 {
     GPtrArray *list = *HA_FIELD_AT(GPtrArray *, group, field);
-    g_auto(GStrv) words = g_strsplit(value, ",", -1);
+    g_autofree char *text = field->type == HA_FIELD_SITE ? g_ascii_strdown(value, -1) : g_strdup(value);
+    g_auto(GStrv) words = g_strsplit(text, ",", -1);
     g_ptr_array_set_size(list, 0);
     for (char **word = words; *value && *word; word++) {
         gboolean good = ha_field_check(field)(*word);
@@ -78,6 +80,8 @@ static gboolean set_list(HaGroup *group, const HaField *field, const char *value
             return REFUSE(error,
                 "%s: \"%s\" is not a valid probe; use agent, panic, tcp:PORT or http:PORT/PATH, separated by commas",
                 field->key, *word);
+        if (!good && field->type == HA_FIELD_SITE)
+            return REFUSE(error, "%s: \"%s\" is not a valid site name; use " HA_SITE_NAME_FORM, field->key, *word);
         if (!good)
             return REFUSE(
                 error, "%s: \"%s\" is not a valid name; separate names with commas, without spaces", field->key, *word);
@@ -126,6 +130,8 @@ gboolean cli_group_settings(HaGroup *group, char *const *words, GError **error)
         return REFUSE(error, "ready_port=%u requires ready=tcp; add ready=tcp", group->ready_port);
     if (group->ready != HA_READY_TCP)
         group->ready_port = 0;
+    if (group->affinity != HA_AFFINITY_APART && !g_hash_table_contains(seen, "apart_by"))
+        group->apart_by = HA_APART_BY_HOST;
     ha_group_sort(group);
     return TRUE;
 }
@@ -176,11 +182,13 @@ static char *rules_text(const HaGroup *group)
 {
     GString *text = g_string_new(NULL);
     if (group->affinity != HA_AFFINITY_NONE)
-        add_rule(text, group->affinity_strength, ha_affinity_word(group->affinity), NULL);
+        add_rule(text, group->affinity_strength, ha_group_apart_by_site(group) ? "apart by site" : ha_affinity_word(group->affinity), NULL);
     if (group->only_on->len)
         add_rule(text, group->only_on_strength, "only-on", group->only_on);
     if (group->prefer->len)
         add_rule(text, group->prefer_strength, "prefer", group->prefer);
+    if (group->prefer_site->len)
+        add_rule(text, group->prefer_strength, "prefer site", group->prefer_site);
     if (group->after->len)
         add_rule(text, HA_RULE_SOFT, "after", group->after);
     return g_string_free(text, FALSE);

@@ -105,6 +105,7 @@ void cli_json_node(JsonBuilder *json, const Hactl__ViewNode *node)
     cli_json_text(json, "name", node->node);
     cli_json_int(json, "node_id", node->node_id);
     cli_json_text(json, "address", address_of(node));
+    cli_json_text(json, "site", node->site);
     cli_json_text(json, "state", ha_node_state_word((HaNodeState)node->state));
     cli_json_bool(json, "standby", node->standby);
     cli_json_bool(json, "maintenance", node->maintenance);

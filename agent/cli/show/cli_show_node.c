@@ -65,10 +65,20 @@ static char *agent_words(const Hactl__ViewNode *node)
     return g_strdup_printf(node->agent ? "%s ago" : "none for %s", age);
 }
 
-static void add_row(const Hactl__ViewNode *node, CliTable *table)
+static gboolean has_sites(const Hactl__View *view)
+{
+    for (gsize i = 0; i < view->n_nodes; i++)
+        if (view->nodes[i]->site)
+            return TRUE;
+    return FALSE;
+}
+
+static void add_row(const Hactl__ViewNode *node, gboolean sites, CliTable *table)
 {
     cli_table_row(table);
     cli_table_cell(table, CLI_PLAIN, node->node);
+    if (sites)
+        cli_table_cell(table, CLI_PLAIN, node->site);
     cli_table_take(table, node_colour(node), cli_show_node_words(node));
     cli_table_cell(table, CLI_PLAIN, role_words(node));
     cli_table_take(table, CLI_PLAIN, g_strdup_printf("%u", node->n_vms));
@@ -81,7 +91,10 @@ static void add_row(const Hactl__ViewNode *node, CliTable *table)
 void cli_show_node_table(const CliStyle *style, const Hactl__View *view, guint indent, GString *out)
 {
     g_autoptr(CliTable) table = cli_table_new(style);
+    gboolean sites = has_sites(view);
     cli_table_column(table, "NODE", CLI_COLUMN_LEFT);
+    if (sites)
+        cli_table_column(table, "SITE", CLI_COLUMN_LEFT);
     cli_table_column(table, "STATE", CLI_COLUMN_WRAP);
     cli_table_column(table, "ROLE", CLI_COLUMN_LEFT);
     cli_table_column(table, "VMS", CLI_COLUMN_RIGHT);
@@ -90,7 +103,7 @@ void cli_show_node_table(const CliStyle *style, const Hactl__View *view, guint i
     cli_table_column(table, "PRESSURE", CLI_COLUMN_LEFT);
     cli_table_column(table, "LAST REPORT", CLI_COLUMN_LEFT);
     for (gsize i = 0; i < view->n_nodes; i++)
-        add_row(view->nodes[i], table);
+        add_row(view->nodes[i], sites, table);
     cli_table_append(table, out, indent);
 }
 
@@ -168,6 +181,8 @@ static void show_vms_of(const CliStyle *style, const Hactl__View *view, const ch
 void cli_show_node(const CliStyle *style, const Hactl__View *view, const Hactl__ViewNode *node, GString *out)
 {
     take_field(style, out, "Node", g_strdup_printf("%s (ID %u)", node->node, node->node_id));
+    if (node->site)
+        cli_show_field(style, out, "Site", node->site);
     take_field(style, out, "State", cli_show_node_words(node));
     cli_show_field(style, out, "Role", role_words(node));
     if (node->drain != HA_DRAIN_NONE) {

@@ -110,7 +110,7 @@ const CliVerb cmd_verb_apply = {
             {"file", CLI_VALUE_PATH, CLI_AT(file), "FILE", "The manifest; - is standard input", .letter = 'f'},
             CLI_DRY_RUN("Show what would change, and change nothing"),
             {"prune", CLI_VALUE_FLAG, CLI_AT(prune), NULL,
-                "Remove empty groups, unused migration policies and stopped VMs that the manifest does not name"},
+                "Remove empty groups, unused migration policies and stopped VMs that the manifest does not name, and the sites of hosts that it does not name"},
             {"stop", CLI_VALUE_FLAG, CLI_AT(stop), NULL,
                 "Allow shutting down running VMs that the manifest lists as stopped"},
             {"overwrite", CLI_VALUE_FLAG, CLI_AT(overwrite), NULL,

@@ -144,6 +144,10 @@ static CliExit cmd_capacity(CliRun *run, GError **error)
         return CLI_EXIT_USAGE;
     }
     g_autofree char *site = ha_site_read(run->options.site);
+    if (run->options.site && !ha_site_name_valid(site)) {
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "capacity: --site \"%s\": invalid name; use " HA_SITE_NAME_FORM, run->options.site);
+        return CLI_EXIT_USAGE;
+    }
     call.site = site;
     if (call.site && (call.node || call.has_lose)) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
@@ -184,7 +188,7 @@ const CliVerb cmd_verb_capacity = {
             {"lose", CLI_VALUE_COUNT, CLI_AT(lose), "K",
                 "Assume that K hosts fail at once, 1 to 3 (default: hactl-spare-hosts)", .max = HA_CAPACITY_LOSE_MAX},
             {"node", CLI_VALUE_NAME, CLI_AT(node), "NODE", "Show where the VMs of this host would be restarted"},
-            {"site", CLI_VALUE_NAME, CLI_AT(site), "SITE",
+            {"site", CLI_VALUE_TEXT, CLI_AT(site), "SITE",
                 "Assume that all hosts of this site fail, and show where their VMs would be restarted"},
             CLI_NO_HEADINGS,
             CLI_JSON,

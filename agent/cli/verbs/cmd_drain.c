@@ -2,10 +2,11 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/cli/verbs/cli_follow.h"
+#include "agent/cli/verbs/cli_hosts.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/verbs/cli_plan.h"
+#include "agent/cli/verbs/cli_site.h"
 #include "agent/cli/cli_view.h"
 #include "agent/wire/wire_text.h"
 #include "agent/core/model/ha_types.h"
@@ -77,73 +78,6 @@ static gboolean is_rejoin(const CliRun *run, const Hactl__View *view)
            run->options.deadline_s == 0 && !run->options.reason;
 }
 
-/* Which VMs have left already; without the events the display merely counts fewer. */
-static void learn_past(CliJob *job, gint64 since_s)
-{
-    Hactl__Call call = HACTL__CALL__INIT;
-    call.kind = HACTL__CALL_KIND__CALL_EVENTS;
-    g_autoptr(GError) ignored = NULL;
-    g_autoptr(WireResult) result = cli_client_call(&call, "events", CLI_CALL_TIMEOUT_MS, &ignored);
-    if (result)
-        cli_job_rejoin(job, result->notes, result->n_notes, since_s);
-    else
-        g_debug("cannot read the earlier events of the drain: %s", ignored->message);
-}
-
-static gboolean is_on(const Hactl__View *view, const char *vm, const char *node)
-{
-    const Hactl__ViewVm *known = cli_view_vm(view, vm);
-    return known && g_strcmp0(known->node, node) == 0;
-}
-
-/* What @plan, of several nodes, has for @node. */
-static CliJob *job_of(const Hactl__Plan *plan, const Hactl__View *view, const char *node)
-{
-    g_autoptr(GPtrArray) moves = g_ptr_array_new(), stops = g_ptr_array_new();
-    for (gsize i = 0; i < plan->n_moves; i++)
-        if (g_strcmp0(plan->moves[i]->from, node) == 0)
-            g_ptr_array_add(moves, plan->moves[i]);
-    for (gsize i = 0; i < plan->n_stops; i++)
-        if (is_on(view, plan->stops[i], node))
-            g_ptr_array_add(stops, plan->stops[i]);
-    Hactl__Plan part = *plan;
-    part.moves = (Hactl__PlanMove **)moves->pdata;
-    part.n_moves = moves->len;
-    part.stops = (char **)stops->pdata;
-    part.n_stops = stops->len;
-    return cli_job_new(CLI_JOB_DRAIN, node, NULL, &part, cli_interrupt_now_ms());
-}
-
-/* One after the other, while the cluster works on all of them. @plan: nullable: they were begun before. The first
- * that does not end well gives the exit code; those before the last print their errors themselves. */
-static CliExit follow_all(CliRun *run, const Hactl__Plan *plan, const Hactl__View *view, GError **error)
-{
-    CliExit exit = CLI_EXIT_DONE;
-    gint64 end_ms = cli_interrupt_now_ms() + run->options.timeout_s * 1000;
-    for (guint i = 0; i < run->options.n_args; i++) {
-        const char *name = run->options.args[i];
-        const Hactl__ViewNode *node = cli_view_node(view, name);
-        g_autoptr(CliJob) job = plan && run->options.n_args > 1
-                                    ? job_of(plan, view, name)
-                                    : cli_job_new(CLI_JOB_DRAIN, name, NULL, plan, cli_interrupt_now_ms());
-        if (i > 0 || !plan)
-            learn_past(job, plan ? view->time_s : node->drain_since_s);
-        if (run->options.timeout_s > 0)
-            run->options.timeout_s = MAX((end_ms - cli_interrupt_now_ms()) / 1000, 1);
-        g_autoptr(GError) wrong = NULL;
-        CliExit own = cli_follow(run, job, &wrong);
-        exit = exit == CLI_EXIT_DONE ? own : exit;
-        gboolean last = i + 1 == run->options.n_args || own == CLI_EXIT_INTERRUPTED || own == CLI_EXIT_TIMEOUT;
-        if (wrong && !last)
-            cli_error_print(wrong);
-        else if (wrong)
-            g_propagate_error(error, g_steal_pointer(&wrong));
-        if (last)
-            break;
-    }
-    return exit;
-}
-
 static CliExit rejoin(CliRun *run, const Hactl__View *view, GError **error)
 {
     for (guint i = 0; i < run->options.n_args; i++) {
@@ -152,19 +86,7 @@ static CliExit rejoin(CliRun *run, const Hactl__View *view, GError **error)
             node->node, node->drain_by ? node->drain_by : "an administrator", node->drain_why ? ", " : "",
             node->drain_why ? node->drain_why : "");
     }
-    return run->options.wait ? follow_all(run, NULL, view, error) : CLI_EXIT_DONE;
-}
-
-static void print_begun(const CliRun *run, const Hactl__Plan *plan, const Hactl__View *view)
-{
-    for (guint i = 0; i < run->options.n_args; i++) {
-        if (!run->options.json || run->options.n_args == 1) {
-            cli_plan_print_begun(run, "drain", run->options.args[i], plan);
-            continue;
-        }
-        g_autoptr(CliJob) job = job_of(plan, view, run->options.args[i]);
-        cli_plan_print_job(job);
-    }
+    return run->options.wait ? cli_hosts_follow(run, CLI_JOB_DRAIN, NULL, view, error) : CLI_EXIT_DONE;
 }
 
 static CliExit begin(CliRun *run, const char *title, const Hactl__View *view, GError **error)
@@ -186,16 +108,16 @@ static CliExit begin(CliRun *run, const char *title, const Hactl__View *view, GE
     if (!cli_client_request(&request, NULL, title, error))
         return CLI_EXIT_FAILED;
     if (run->options.wait)
-        return follow_all(run, plan->plan, view, error);
-    print_begun(run, plan->plan, view);
+        return cli_hosts_follow(run, CLI_JOB_DRAIN, plan->plan, view, error);
+    cli_hosts_print_begun(run, CLI_JOB_DRAIN, plan->plan, view);
     return CLI_EXIT_DONE;
 }
 
 static CliExit cmd_drain(CliRun *run, GError **error)
 {
-    g_autofree char *names = g_strjoinv(" ", run->options.args), *title = g_strdup_printf("drain %s", names);
+    g_autofree char *title = cli_site_title(run);
     g_autoptr(WireResult) result = cli_client_view(title, error);
-    if (!result)
+    if (!result || !cli_site_expand(run, result->view, error))
         return CLI_EXIT_FAILED;
     for (guint i = 0; i < run->options.n_args; i++) {
         if (cli_view_check_node(result->view, run->options.args[i], error))
@@ -221,12 +143,13 @@ const CliVerb cmd_verb_drain = {
              "with the reason and a remedy; the exit status is then 3. VMs of groups with evacuation=stop are shut "
              "down last, and stay off until 'hactl undrain'. The host stays in standby across reboots.\n"
              "Several hosts are drained together by one plan, which does not begin unless their VMs fit on the "
-             "remaining hosts.\n"
+             "remaining hosts. --site, instead of host names, does so for all hosts of a site.\n"
              "After Ctrl-C the drain continues. Run the same command to follow it again, or 'hactl undrain NODE' "
              "to cancel it.",
     .options =
         (const CliOption[]){
             CLI_DRY_RUN("Show each VM's target, size and estimated time, and what blocks the drain; change nothing"),
+            {"site", CLI_VALUE_TEXT, CLI_AT(site), "SITE", "Drain all hosts of this site: the VMs migrate to other sites"},
             {"restart", CLI_VALUE_RESTART, CLI_AT(restart), NULL,
                 "Stop the VMs that cannot migrate live, and start them elsewhere. --restart=VM,VM allows that for "
                 "these VMs only"},
@@ -246,6 +169,8 @@ const CliVerb cmd_verb_drain = {
                 "hactl drain node3 --restart=db1,db2\n"
                 "hactl drain node3 --deadline 30m --wait=no\n"
                 "hactl drain node3 --reason 'RAM, ticket 4711'\n"
-                "hactl drain node1 node2\n",
+                "hactl drain node1 node2\n"
+                "hactl drain --site rack-a\n",
+    .site_for_nodes = TRUE,
     .run = cmd_drain,
 };

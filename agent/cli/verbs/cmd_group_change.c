@@ -5,6 +5,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_json.h"
+#include "agent/cli/verbs/cli_site.h"
 #include "agent/wire/wire_manifest.h"
 
 #include <stdio.h>
@@ -37,6 +38,11 @@ static CliExit ask(const CliRun *run, Hactl__Request *request, const char *done,
 
 static CliExit send_policy(const CliRun *run, const HaGroup *group, gboolean creating, GError **error)
 {
+    if (ha_group_names_sites(group)) {
+        g_autoptr(WireResult) result = cli_client_view(run->verb->name, error);
+        if (!result || !cli_site_supported(result->view, run->verb->name, error))
+            return CLI_EXIT_FAILED;
+    }
     g_autoptr(WireArena) arena = wire_arena_new();
     Hactl__Request request = HACTL__REQUEST__INIT;
     Hactl__Group message = HACTL__GROUP__INIT;
@@ -106,8 +112,9 @@ static CliExit cmd_group_remove(CliRun *run, GError **error)
     "               on_shutdown=restart|stay-off\n"                                                                    \
     "               on_storage_loss=restart|wait|fence storage_loss_delay_s=N\n"                                       \
     "  Placement    affinity=none|together|apart affinity_strength=soft|hard\n"                                        \
+    "               apart_by=host|site\n"                                                                              \
     "               only_on=NODE,... only_on_strength=soft|hard\n"                                                     \
-    "               prefer=NODE,... prefer_strength=soft|hard\n"                                                       \
+    "               prefer=NODE,... prefer_site=SITE,... prefer_strength=soft|hard\n"                                  \
     "  Start order  after=GROUP,... ready=started|agent|tcp ready_port=N\n"                                            \
     "               ready_delay_s=N\n"                                                                                 \
     "  Migration    evacuation=live|live-or-restart|never|stop migration=POLICY\n"                                     \

@@ -7,6 +7,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/plan/ha_suppose.h"
 
 #define BANDWIDTH_DEFAULT (100ull << 20) /* bytes/s, until one was measured */
@@ -105,6 +106,21 @@ HaPlan *ha_core_plan_return(const HaCore *core, const char *node)
 {
     HaLimits limits = ha_core_limits(core);
     return ha_plan_return(core->view, &limits, node, ha_memory_tried(core->memory));
+}
+
+HaPlan *ha_core_plan_returns(const HaCore *core, const GPtrArray *nodes)
+{
+    if (nodes->len == 1)
+        return ha_core_plan_return(core, nodes->pdata[0]);
+    HaLimits limits = ha_core_limits(core);
+    HaPlan *all = ha_plan_new(NULL);
+    for (guint i = 0; i < nodes->len; i++) {
+        g_autoptr(HaPlan) plan = ha_core_plan_return(core, nodes->pdata[i]);
+        while (plan->moves->len)
+            g_ptr_array_add(all->moves, g_ptr_array_steal_index(plan->moves, 0));
+    }
+    ha_plan_waves(all, core->view, &limits);
+    return all;
 }
 
 /* Where it is now says nothing of where it will be. */

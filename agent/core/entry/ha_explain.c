@@ -150,10 +150,11 @@ static void say_policy(const HaConfig *config, const HaConfigVm *vm, GPtrArray *
 {
     const HaGroup *group = ha_config_group_of(config, vm);
     if (group)
-        say(lines, "group %s: tier %u, evacuation %s, balance %s%s%s", group->name, group->tier,
+        say(lines, "group %s: tier %u, evacuation %s, balance %s%s%s%s", group->name, group->tier,
             ha_evacuation_word(group->evacuation), ha_balance_word(group->balance),
             group->affinity == HA_AFFINITY_NONE ? "" : ", affinity ",
-            group->affinity == HA_AFFINITY_NONE ? "" : ha_affinity_word(group->affinity));
+            group->affinity == HA_AFFINITY_NONE ? "" : ha_affinity_word(group->affinity),
+            ha_group_apart_by_site(group) ? " by site" : "");
 }
 
 static char *candidate_text(const HaCandidate *candidate)

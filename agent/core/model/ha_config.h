@@ -49,6 +49,7 @@ typedef struct {
     char *why;         /* nullable: an admin's note for the others; any text without control characters */
     gboolean leaving;  /* no admin's: the host is being shut down (ha_host_leaves.h). It is never written to the CIB */
     gboolean hardware; /* nor this one: the host's hardware is failing (ha_evacuate.h) */
+    gboolean site;     /* of hardware: its whole site is being left (ha_site_leave.h) */
     gboolean stays;    /* HA_WISH_NONE: its last drain was ended without a return: who left it is at home where it is, until
                           an admin asks for the return after all */
     HaHold hold;       /* of hardware */
@@ -279,6 +280,7 @@ typedef enum {
     HA_CHANGE_DISARM_CLEAR, /* no longer */
     HA_CHANGE_ALERTS_SET, /* node, value = ha_alerts_format(), nullable; repels: and #health-hactl = HA_SCORE_REPEL */
     HA_CHANGE_DISK_HOST_SET, /* vm, value = hactl-disk-host; NULL removes it */
+    HA_CHANGE_SITE_SET,      /* node, value = its site; NULL removes it */
     HA_CHANGES
 } HaChangeKind;
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_probe.h"
+#include "agent/core/model/ha_site_name.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_types.h"
 #include "agent/core/model/ha_vm_name.h"
@@ -65,6 +66,7 @@ HaFieldCheck ha_field_check(const HaField *field)
         [HA_FIELD_VM] = ha_vm_name_check,
         [HA_FIELD_HASH] = ha_hash_check,
         [HA_FIELD_PROBE] = ha_probe_check,
+        [HA_FIELD_SITE] = ha_site_name_valid,
     };
     return checks[field->type];
 }

@@ -28,6 +28,7 @@ typedef enum {
     HA_FIELD_VM,    /* ha_vm_name_check */
     HA_FIELD_HASH,  /* ha_hash_check */
     HA_FIELD_PROBE, /* ha_probe_check */
+    HA_FIELD_SITE,  /* ha_site_name_valid */
 } HaFieldType;
 
 typedef enum {
@@ -94,7 +95,7 @@ gboolean ha_field_known(const HaField *field, gconstpointer object);
 void ha_field_add(const HaField *field, gpointer object, gpointer element);
 
 typedef gboolean (*HaFieldCheck)(const char *text);
-/** ha_field_check - Returns: the function that checks a NODE, NAME, VM, HASH or PROBE; NULL for other types. */
+/** ha_field_check - Returns: the function that checks a NODE, NAME, VM, HASH, PROBE or SITE; NULL for other types. */
 HaFieldCheck ha_field_check(const HaField *field);
 /** ha_field_set_word - Returns: FALSE, and changes nothing, if @word (nullable) is not one of the field's. */
 gboolean ha_field_set_word(const HaField *field, gpointer object, const char *word);

@@ -20,12 +20,15 @@ static const HaField group_fields[] = {
         .doc = "affinity or anti-affinity among the VMs"},
     {HA_AT(HaGroup, affinity_strength), HA_FIELD_WORD, .end = HA_RULE_STRENGTHS, .word = ha_rule_strength_word,
         .doc = "how strictly affinity applies"},
+    {HA_AT(HaGroup, apart_by), HA_FIELD_WORD, .end = HA_APART_BYS, .word = ha_apart_by_word,
+        .doc = "whether anti-affinity means different hosts or different sites"},
     {HA_AT(HaGroup, only_on), HA_FIELD_NODE, HA_FIELD_EXACT, .list = HA_NODES_MAX, .doc = "allowed hosts"},
     {HA_AT(HaGroup, only_on_strength), HA_FIELD_WORD, .end = HA_RULE_STRENGTHS, .word = ha_rule_strength_word,
         .doc = "how strictly only_on applies"},
     {HA_AT(HaGroup, prefer), HA_FIELD_NODE, HA_FIELD_EXACT, .list = HA_NODES_MAX, .doc = "preferred hosts"},
+    {HA_AT(HaGroup, prefer_site), HA_FIELD_SITE, HA_FIELD_EXACT, .list = HA_NODES_MAX, .doc = "preferred sites"},
     {HA_AT(HaGroup, prefer_strength), HA_FIELD_WORD, .end = HA_RULE_STRENGTHS, .word = ha_rule_strength_word,
-        .doc = "how strictly prefer applies"},
+        .doc = "how strictly prefer and prefer_site apply"},
     {HA_AT(HaGroup, after), HA_FIELD_NAME, HA_FIELD_EXACT, .list = HA_GROUP_AFTER_MAX,
         .doc = "groups that start first"},
     {HA_AT(HaGroup, ready), HA_FIELD_WORD, .end = HA_READIES, .word = ha_ready_word,
@@ -104,6 +107,7 @@ void ha_group_sort(HaGroup *group)
 {
     strings_unique(group->only_on);
     strings_unique(group->prefer);
+    strings_unique(group->prefer_site);
     strings_unique(group->after);
     strings_unique(group->health);
 }
@@ -129,6 +133,16 @@ gboolean ha_group_health_equal(const HaGroup *a, const HaGroup *b)
 gboolean ha_group_equal(const HaGroup *a, const HaGroup *b)
 {
     return ha_record_equal(&ha_group_record, a, b);
+}
+
+gboolean ha_group_apart_by_site(const HaGroup *group)
+{
+    return group && group->affinity == HA_AFFINITY_APART && group->apart_by == HA_APART_BY_SITE;
+}
+
+gboolean ha_group_names_sites(const HaGroup *group)
+{
+    return group->apart_by == HA_APART_BY_SITE || group->prefer_site->len > 0;
 }
 
 /* ---- words ---- */
@@ -163,6 +177,7 @@ static gboolean parse_word(const char *const *words, guint n, const char *word, 
 WORDS(HaRuleStrength, rule_strength, HA_RULE_STRENGTHS, "soft", "hard")
 WORDS(HaEvacuation, evacuation, HA_EVACUATIONS, "live", "live-or-restart", "never", "stop")
 WORDS(HaAffinity, affinity, HA_AFFINITIES, "none", "together", "apart")
+WORDS(HaApartBy, apart_by, HA_APART_BYS, "host", "site")
 WORDS(HaBalance, balance, HA_BALANCES, "auto", "suggest", "never")
 WORDS(HaAlertPolicy, alert_policy, HA_ALERTS, "evacuate", "report")
 WORDS(HaOnShutdown, on_shutdown, HA_ON_SHUTDOWNS, "restart", "stay-off")

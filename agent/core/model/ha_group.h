@@ -45,6 +45,9 @@ typedef enum {
     HA_AFFINITIES
 } HaAffinity;
 
+/* What an anti-affinity keeps the VMs apart by. */
+typedef enum { HA_APART_BY_HOST, HA_APART_BY_SITE, HA_APART_BYS } HaApartBy;
+
 typedef enum {
     HA_BALANCE_AUTO,    /* moved for balance */
     HA_BALANCE_SUGGEST, /* named in suggestions, moved by the admin */
@@ -119,9 +122,11 @@ typedef struct {
     HaEvacuation evacuation;
     HaAffinity affinity;
     HaRuleStrength affinity_strength;
+    HaApartBy apart_by;
     GPtrArray *only_on; /* char*, ascending: nodes; empty: any */
     HaRuleStrength only_on_strength;
     GPtrArray *prefer;              /* char*, ascending: nodes */
+    GPtrArray *prefer_site;         /* char*, ascending: sites whose hosts are preferred as well */
     HaRuleStrength prefer_strength; /* hard: whatever the load says, while one of them can take it */
     GPtrArray *after;               /* char*, ascending: groups that have to be ready first */
     HaReady ready;
@@ -160,6 +165,11 @@ gboolean ha_group_equal(const HaGroup *a, const HaGroup *b);
 /** ha_group_health_equal - are their guests looked at the same way? */
 gboolean ha_group_health_equal(const HaGroup *a, const HaGroup *b);
 
+/** ha_group_apart_by_site - are its VMs to run in different sites? @group: nullable. */
+gboolean ha_group_apart_by_site(const HaGroup *group);
+/** ha_group_names_sites - has it a setting that only a hactl with sites understands? */
+gboolean ha_group_names_sites(const HaGroup *group);
+
 /* Each enumeration's words, in the CIB, in YAML and on the command line. _parse: outputs untouched and FALSE for an
  * unknown word. */
 const char *ha_rule_strength_word(HaRuleStrength strength);
@@ -168,6 +178,8 @@ const char *ha_evacuation_word(HaEvacuation evacuation);
 gboolean ha_evacuation_parse(const char *word, HaEvacuation *ret_evacuation);
 const char *ha_affinity_word(HaAffinity affinity);
 gboolean ha_affinity_parse(const char *word, HaAffinity *ret_affinity);
+const char *ha_apart_by_word(HaApartBy by);
+gboolean ha_apart_by_parse(const char *word, HaApartBy *ret_by);
 const char *ha_balance_word(HaBalance balance);
 gboolean ha_balance_parse(const char *word, HaBalance *ret_balance);
 const char *ha_alert_policy_word(HaAlertPolicy alert);

@@ -26,7 +26,7 @@ GPtrArray *ha_group_members(const HaView *view)
 
 gboolean ha_group_forbids(const HaView *view, const HaConfigVm *vm, const char *node)
 {
-    g_autoptr(HaRules) rules = ha_rules_new(view->config->groups);
+    g_autoptr(HaRules) rules = ha_rules_of(view->config);
     g_autoptr(GPtrArray) members = ha_group_members(view);
     for (guint i = 0; i < members->len; i++) {
         const HaRulesMember *member = members->pdata[i];

@@ -14,6 +14,20 @@ static const HaField vm_fields[] = {
 };
 static const HaRecord vm_record = {vm_fields, sizeof(HaManifestVm), (GDestroyNotify)ha_manifest_vm_free};
 
+static void host_free(HaManifestHost *host)
+{
+    g_free(host->name);
+    g_free(host->site);
+    g_free(host);
+}
+
+static const HaField host_fields[] = {
+    {HA_AT(HaManifestHost, name), HA_FIELD_NODE},
+    {HA_AT(HaManifestHost, site), HA_FIELD_SITE},
+    {NULL},
+};
+static const HaRecord host_record = {host_fields, sizeof(HaManifestHost), (GDestroyNotify)host_free};
+
 static const HaField manifest_fields[] = {
     {HA_AT(HaManifest, policies), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_POLICIES_MAX,
         .record = &ha_policy_record},
@@ -24,6 +38,8 @@ static const HaField manifest_fields[] = {
     {HA_AT(HaManifest, health), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_GRADINGS_MAX,
         .record = &ha_grading_record},
     {HA_AT(HaManifest, networks), HA_FIELD_RECORD, HA_FIELD_EXACT, .list = HA_NODES_MAX, .record = &ha_networks_record},
+    {HA_AT(HaManifest, hosts), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_NODES_MAX,
+        .record = &host_record},
     {HA_AT(HaManifest, revision), HA_FIELD_LABEL},
     {NULL},
 };
@@ -52,6 +68,15 @@ void ha_manifest_vm_free(HaManifestVm *vm)
     ha_record_free(&vm_record, vm);
 }
 
+HaManifestHost *ha_manifest_add_host(HaManifest *manifest, const char *name, const char *site)
+{
+    HaManifestHost *host = g_new0(HaManifestHost, 1);
+    host->name = g_strdup(name);
+    host->site = g_strdup(site);
+    g_ptr_array_add(manifest->hosts, host);
+    return host;
+}
+
 void ha_manifest_sort(HaManifest *manifest)
 {
     ha_sorted_sort(manifest->policies);
@@ -59,12 +84,18 @@ void ha_manifest_sort(HaManifest *manifest)
     ha_sorted_sort(manifest->vms);
     ha_sorted_sort(manifest->health);
     ha_sorted_sort(manifest->networks);
+    ha_sorted_sort(manifest->hosts);
 }
 
 static gboolean vm_equal(const HaManifestVm *a, const HaManifestVm *b)
 {
     return strcmp(a->name, b->name) == 0 && strcmp(a->group, b->group) == 0 && g_strcmp0(a->hash, b->hash) == 0 &&
            a->role == b->role;
+}
+
+static gboolean host_equal(const HaManifestHost *a, const HaManifestHost *b)
+{
+    return strcmp(a->name, b->name) == 0 && g_strcmp0(a->site, b->site) == 0;
 }
 
 static gboolean arrays_equal(const GPtrArray *a, const GPtrArray *b, GEqualFunc equal)
@@ -80,6 +111,7 @@ gboolean ha_manifest_equal(const HaManifest *a, const HaManifest *b)
     return arrays_equal(a->policies, b->policies, (GEqualFunc)ha_policy_equal) &&
            arrays_equal(a->groups, b->groups, (GEqualFunc)ha_group_equal) &&
            arrays_equal(a->vms, b->vms, (GEqualFunc)vm_equal) &&
+           arrays_equal(a->hosts, b->hosts, (GEqualFunc)host_equal) &&
            arrays_equal(a->health, b->health, (GEqualFunc)ha_grading_equal) &&
            arrays_equal(a->networks, b->networks, (GEqualFunc)ha_networks_equal);
 }

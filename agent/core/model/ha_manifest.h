@@ -30,11 +30,17 @@ typedef struct {
 } HaManifestVm;
 
 typedef struct {
+    char *name; /* first: sorted by it */
+    char *site; /* nullable: it has none */
+} HaManifestHost;
+
+typedef struct {
     GPtrArray *policies; /* HaPolicy*, ascending name */
     GPtrArray *groups;   /* HaGroup*, ascending name */
     GPtrArray *vms;      /* HaManifestVm*, ascending name */
     GPtrArray *health;   /* HaGrading*, ascending name */
     GPtrArray *networks; /* HaNetworks*, ascending node */
+    GPtrArray *hosts;    /* HaManifestHost*, ascending name */
     char *revision;      /* nullable: the newest change that it was exported with: an event's id */
 } HaManifest;
 
@@ -46,6 +52,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(HaManifest, ha_manifest_free)
 
 HaManifestVm *ha_manifest_vm_new(const char *name);
 void ha_manifest_vm_free(HaManifestVm *vm);
+
+/** ha_manifest_add_host - append; both copied. @site: nullable. Returns: borrowed. */
+HaManifestHost *ha_manifest_add_host(HaManifest *manifest, const char *name, const char *site);
 
 /** ha_manifest_sort - put every array in its order. Whoever fills a manifest calls it once. */
 void ha_manifest_sort(HaManifest *manifest);

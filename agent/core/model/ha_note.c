@@ -284,6 +284,8 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_FAILOVER_VOID:
         return g_strdup_printf("%s rejoined the cluster without being fenced", node);
     case HA_NOTE_APPLIED:
+        if (note->node) /* by `hactl node set` */
+            return g_strdup_printf("host settings were changed, requested by %s", text);
         return g_strdup_printf("a manifest was applied, %" G_GUINT64_FORMAT " change%s, requested by %s", note->value,
             note->value == 1 ? "" : "s", text);
     case HA_NOTE_CAPACITY:
@@ -300,7 +302,8 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_GRADE:
         return g_strdup_printf("hardware of %s: %s", node, text);
     case HA_NOTE_EVACUATION_BEGUN:
-        return g_strdup_printf("the hardware of %s is failing: its VMs are being evacuated", node);
+        return g_strdup_printf("the hardware of %s is failing: its VMs are being evacuated%s%s", node, note->text ? " " : "",
+            note->text ? note->text : "");
     case HA_NOTE_EVACUATION_DONE:
         return g_strdup_printf("evacuation of %s completed: its hardware is failing", node);
     case HA_NOTE_EVACUATION_PARTIAL:

@@ -6,7 +6,7 @@
 #ifndef HA_RULES_H
 #define HA_RULES_H
 
-#include "agent/core/model/ha_group.h"
+#include "agent/core/model/ha_config.h"
 
 typedef enum {
     HA_RULES_UNKNOWN,       /* a rule names a node or group that does not exist */
@@ -58,6 +58,8 @@ typedef struct HaRules HaRules;
 
 /** ha_rules_new - @groups: borrowed, ascending; must outlive the result. No VM is anywhere yet. */
 HaRules *ha_rules_new(const GPtrArray *groups);
+/** ha_rules_of - the same for the groups of @config (borrowed), with its hosts' sites. */
+HaRules *ha_rules_of(const HaConfig *config);
 void ha_rules_free(HaRules *rules);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(HaRules, ha_rules_free)
 
@@ -76,6 +78,7 @@ gboolean ha_rules_forbid(const HaRules *rules, const char *vm, const char *group
 /* What soft rules think of a node; less is better. */
 typedef struct {
     guint hard; /* hard prefer: outranks every load */
+    guint site; /* soft rules about sites: outrank every load, and the wish to stay in a site */
     guint soft; /* in the scores' unit (ha_types.h): 100 is weighed as a tenth of the node's memory */
 } HaRulesCost;
 
@@ -88,5 +91,8 @@ gboolean ha_rules_bound(const HaGroup *group);
 
 /** ha_rules_wants - does its only_on, hard or soft, leave @node to its VMs? */
 gboolean ha_rules_wants(const HaGroup *group, const char *node);
+
+/** ha_rules_prefers - do its prefer and prefer_site name @node, or nothing at all? @config: nullable, no sites. */
+gboolean ha_rules_prefers(const HaConfig *config, const HaGroup *group, const char *node);
 
 #endif

@@ -4,12 +4,14 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_sorted.h"
 
 typedef struct {
     char *vm;
     char *node;
     char *leaves; /* nullable: it is there still, and may stay */
+    char *origin; /* nullable: where it was put first */
 } Spot;
 
 /* Where the VMs of one group are; only groups that have an affinity are kept. */
@@ -20,6 +22,7 @@ typedef struct {
 
 struct HaRules {
     const GPtrArray *groups; /* borrowed */
+    const HaConfig *config;  /* borrowed, nullable: no host has a site */
     GPtrArray *lots;         /* Lot*, ascending name */
 };
 
@@ -28,6 +31,7 @@ static void spot_free(Spot *spot)
     g_free(spot->vm);
     g_free(spot->node);
     g_free(spot->leaves);
+    g_free(spot->origin);
     g_free(spot);
 }
 
@@ -43,6 +47,13 @@ HaRules *ha_rules_new(const GPtrArray *groups)
     HaRules *rules = g_new0(HaRules, 1);
     rules->groups = groups;
     rules->lots = g_ptr_array_new_with_free_func((GDestroyNotify)lot_free);
+    return rules;
+}
+
+HaRules *ha_rules_of(const HaConfig *config)
+{
+    HaRules *rules = ha_rules_new(config->groups);
+    rules->config = config;
     return rules;
 }
 
@@ -76,10 +87,13 @@ void ha_rules_put(HaRules *rules, const char *vm, const char *group, const char 
     const HaGroup *policy = group_of(rules, group);
     if (!policy || policy->affinity == HA_AFFINITY_NONE)
         return;
+    GPtrArray *spots = lot_of(rules, group)->spots;
+    const Spot *before = ha_sorted_find(spots, vm);
     Spot *spot = g_new0(Spot, 1);
     spot->vm = g_strdup(vm);
     spot->node = g_strdup(node);
-    ha_sorted_put(lot_of(rules, group)->spots, spot);
+    spot->origin = g_strdup(before ? before->origin : node);
+    ha_sorted_put(spots, spot);
 }
 
 void ha_rules_leaving(HaRules *rules, const char *vm, const char *group, const char *node)
@@ -127,6 +141,38 @@ static guint n_neighbours(const HaRules *rules, const char *vm, const char *grou
     return n;
 }
 
+static gboolean in_site_of(const HaRules *rules, const char *at, const char *node)
+{
+    return at && ha_site_same(rules->config, at, node);
+}
+
+/* How many other VMs of the group are in the site of @node. @ret_first: nullable; set if there is one. */
+static guint n_in_site(const HaRules *rules, const char *vm, const char *group, const char *node, const Spot **ret_first)
+{
+    guint n = 0;
+    const Lot *lot = ha_sorted_find(rules->lots, group);
+    for (guint i = 0; lot && i < lot->spots->len; i++) {
+        const Spot *spot = lot->spots->pdata[i];
+        if (strcmp(spot->vm, vm) == 0 || !(in_site_of(rules, spot->node, node) || in_site_of(rules, spot->leaves, node)))
+            continue;
+        if (n++ == 0 && ret_first)
+            *ret_first = spot;
+    }
+    return n;
+}
+
+/* VMs share a site after another site was lost. They may still change hosts there, which makes nothing worse.
+ * Returns: (transfer full) the rule, NULL when it does not forbid @node. */
+static char *site_taken(const HaRules *rules, const char *vm, const char *group, const char *node)
+{
+    const Lot *lot = ha_sorted_find(rules->lots, group);
+    const Spot *own = lot ? ha_sorted_find(lot->spots, vm) : NULL, *other = NULL;
+    if ((own && in_site_of(rules, own->origin, node)) || !n_in_site(rules, vm, group, node, &other))
+        return NULL;
+    g_autofree char *site = ha_site_text(ha_site_of(rules->config, node));
+    return g_strdup_printf("apart from %s, which is in %s", other->vm, site);
+}
+
 static char *only_on_text(const HaGroup *group)
 {
     GString *text = g_string_new("only on ");
@@ -145,7 +191,7 @@ static char *forbidding(const HaRules *rules, const char *vm, const HaGroup *gro
     gboolean apart = group->affinity == HA_AFFINITY_APART;
     const Spot *other = apart ? occupant(rules, vm, group->name, node) : neighbour(rules, vm, group->name, node, FALSE);
     if (!other)
-        return NULL;
+        return ha_group_apart_by_site(group) ? site_taken(rules, vm, group->name, node) : NULL;
     return apart ? g_strdup_printf("apart from %s", other->vm)
                  : g_strdup_printf("together with %s on %s", other->vm, other->node);
 }
@@ -167,11 +213,15 @@ HaRulesCost ha_rules_cost(const HaRules *rules, const char *vm, const char *grou
         return cost;
     if (!ha_rules_wants(policy, node))
         cost.soft += HA_SCORE_ONLY_ON;
-    gboolean disliked = policy->prefer->len && !ha_strings_find(policy->prefer, node);
+    gboolean disliked = !ha_rules_prefers(rules->config, policy, node);
     if (disliked && policy->prefer_strength == HA_RULE_HARD)
         cost.hard += HA_SCORE_PREFER_HARD;
+    else if (disliked && policy->prefer_site->len)
+        cost.site += HA_SCORE_PREFER;
     else if (disliked)
         cost.soft += HA_SCORE_PREFER;
+    if (ha_group_apart_by_site(policy))
+        cost.site += HA_SCORE_AFFINITY * n_in_site(rules, vm, group, node, NULL);
     if (policy->affinity == HA_AFFINITY_APART)
         cost.soft += HA_SCORE_AFFINITY * n_neighbours(rules, vm, group, node);
     if (policy->affinity == HA_AFFINITY_TOGETHER && neighbour(rules, vm, group, node, FALSE) &&
@@ -190,4 +240,12 @@ gboolean ha_rules_bound(const HaGroup *group)
 gboolean ha_rules_wants(const HaGroup *group, const char *node)
 {
     return !group || !group->only_on->len || ha_strings_find(group->only_on, node);
+}
+
+gboolean ha_rules_prefers(const HaConfig *config, const HaGroup *group, const char *node)
+{
+    if (!group || (!group->prefer->len && !group->prefer_site->len))
+        return TRUE;
+    const char *site = ha_site_of(config, node);
+    return ha_strings_find(group->prefer, node) || (site && ha_strings_find(group->prefer_site, site));
 }

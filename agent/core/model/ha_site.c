@@ -3,15 +3,11 @@
 
 #include <string.h>
 
+#define FIRST_MINOR 10u /* sites came with version 0.10 */
+
 char *ha_site_read(const char *text)
 {
     return text && *text ? g_ascii_strdown(text, -1) : NULL;
-}
-
-gboolean ha_site_name_valid(const char *site)
-{
-    return site && g_ascii_isalnum(*site) && strlen(site) <= HA_SITE_NAME_MAX &&
-           site[strspn(site, "abcdefghijklmnopqrstuvwxyz0123456789-_.")] == '\0';
 }
 
 const char *ha_site_of(const HaConfig *config, const char *node)
@@ -58,4 +54,16 @@ GPtrArray *ha_site_nodes(const HaConfig *config, const char *site)
             g_ptr_array_add(nodes, node->node);
     }
     return nodes;
+}
+
+char *ha_site_text(const char *site)
+{
+    return site ? g_strconcat("site ", site, NULL) : g_strdup("the unnamed site");
+}
+
+char *ha_site_too_old(const char *node, const char *version)
+{
+    if (!version || !g_str_has_prefix(version, "0.") || g_ascii_strtoull(version + 2, NULL, 10) >= FIRST_MINOR)
+        return NULL;
+    return g_strdup_printf("%s runs hactl %s, which does not support sites; upgrade that host first", node, version);
 }

@@ -10,15 +10,12 @@
 #define HA_SITE_H
 
 #include "agent/core/model/ha_config.h"
+#include "agent/core/model/ha_site_name.h"
 
 #define HA_SITE_ATTRIBUTE "hactl-site"
-#define HA_SITE_NAME_MAX 63u
 
 /** ha_site_read - the site that @text names. @text: nullable. Returns: (transfer full) lower case; NULL if empty. */
 char *ha_site_read(const char *text);
-
-/** ha_site_name_valid - 1 to HA_SITE_NAME_MAX of a-z, 0-9, '-', '_' and '.', beginning with a letter or a digit? */
-gboolean ha_site_name_valid(const char *site);
 
 /** ha_site_of - Returns: borrowed; NULL if @node has no site or is unknown, or if @config is NULL. */
 const char *ha_site_of(const HaConfig *config, const char *node);
@@ -38,5 +35,11 @@ GPtrArray *ha_sites(const HaConfig *config);
  * Returns: (transfer container) char*, ascending, borrowed from @config; empty if there is no such site.
  */
 GPtrArray *ha_site_nodes(const HaConfig *config, const char *site);
+
+/** ha_site_text - "site rack-a", or "the unnamed site" for NULL. Returns: (transfer full). */
+char *ha_site_text(const char *site);
+
+/** ha_site_too_old - @version: of hactld on @node; nullable. Returns: (transfer full) a refusal; NULL if it will do. */
+char *ha_site_too_old(const char *node, const char *version);
 
 #endif

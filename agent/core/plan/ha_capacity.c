@@ -95,7 +95,7 @@ static Model model_new(const HaView *view)
 {
     const HaConfig *config = view->config;
     Model model = {
-        .view = view, .n_nodes = config->nodes->len, .rules = ha_rules_new(config->groups), .seats = ha_seats_new()};
+        .view = view, .n_nodes = config->nodes->len, .rules = ha_rules_of(config), .seats = ha_seats_new()};
     model.nodes = g_new0(Node, model.n_nodes);
     model.lost = g_new0(gboolean, model.n_nodes);
     model.free_mib = g_new0(guint64, model.n_nodes);

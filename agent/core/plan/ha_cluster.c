@@ -7,6 +7,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/model/ha_load.h"
 #include "agent/core/model/ha_rules.h"
+#include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_sorted.h"
 
 #define LOAD_BITS 4u /* of a load that count: a plan made a moment later is the same plan */
@@ -129,7 +130,16 @@ static void add_bars(GString *text, const HaView *view, const HaConfigVm *vm)
     g_string_append_c(text, '\t');
 }
 
-static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *needs)
+/* Level load is not worth a VM's leaving the site that its group wants it in. */
+static gboolean keeps_site(const HaConfig *config, const HaGroup *group, const char *here, const char *there)
+{
+    if (!group || !ha_group_names_sites(group) || ha_site_same(config, here, there))
+        return TRUE;
+    return !ha_group_apart_by_site(group) && (ha_rules_prefers(config, group, there) || !ha_rules_prefers(config, group, here));
+}
+
+/* @confined: only the hosts of its site. */
+static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *needs, gboolean confined)
 {
     const HaView *view = builder->cluster->view;
     const HaGroup *group = ha_config_group_of(view->config, vm);
@@ -143,6 +153,9 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
     const char *here = ha_view_where(view, vm->name).node;
     g_string_append_printf(
         key, "%s\t%s", cpu ? cpu : "", ha_ground_move_key(here ? ha_view_report(view, here) : NULL));
+    const char *site = ha_site_of(view->config, here);
+    if (builder->cluster->sets)
+        g_string_append_printf(key, "\t%s\t%d%d", site ? site : "", confined, ha_rules_prefers(view->config, group, here));
     guint known = GPOINTER_TO_UINT(g_hash_table_lookup(builder->sets, key->str));
     if (known)
         return known - 1;
@@ -150,6 +163,7 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
     for (guint32 node = 0; node < view->config->nodes->len; node++) {
         const char *name = ha_cluster_node(builder->cluster, node);
         if (ha_rules_wants(group, name) && /* a soft wish for certain nodes is kept too: no plan of ours breaks it */
+            (confined ? ha_site_same(view->config, here, name) : keeps_site(view->config, group, here, name)) &&
             ha_place_allows(view, vm->name, name))
             ha_problem_allow(builder->cluster->problem, set, node);
     }
@@ -196,7 +210,12 @@ static void add_vm(Builder *builder, const HaConfigVm *known)
     vm->apart = apart_for(builder, known);
     vm->fixed = known->pin || !needs || (is_forecast(builder) && vm->variance <= 0) ||
                 ha_plan_movable(view, known->name, NULL) != HA_BLOCK_NONE || held_together(view, known);
-    vm->nodes = vm->fixed ? HA_SOLVE_NONE : set_for(builder, known, needs);
+    vm->nodes = vm->fixed ? HA_SOLVE_NONE : set_for(builder, known, needs, FALSE);
+    if (cluster->sets) {
+        guint32 *sets = &cluster->sets[2 * (gsize)cluster->vms->len];
+        sets[0] = vm->nodes;
+        sets[1] = vm->fixed ? HA_SOLVE_NONE : set_for(builder, known, needs, TRUE);
+    }
     g_ptr_array_add(cluster->vms, (gpointer)known);
 }
 
@@ -241,6 +260,7 @@ HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterL
     cluster->view = view;
     cluster->vms = g_ptr_array_new();
     cluster->problem = ha_problem_new(config->nodes->len, config->vms->len);
+    cluster->sets = ha_sites_used(config) ? g_new0(guint32, 2 * (gsize)config->vms->len + 1) : NULL;
     if (is_forecast(&builder))
         learn_common(&builder);
     for (guint32 node = 0; node < config->nodes->len; node++)
@@ -266,7 +286,15 @@ void ha_cluster_free(HaCluster *cluster)
         return;
     ha_problem_free(cluster->problem);
     g_ptr_array_unref(cluster->vms);
+    g_free(cluster->sets);
     g_free(cluster);
+}
+
+gboolean ha_cluster_confine(HaCluster *cluster, gboolean confined)
+{
+    for (gsize vm = 0; cluster->sets && vm < cluster->vms->len; vm++)
+        cluster->problem->vms[vm].nodes = cluster->sets[2 * vm + (confined ? 1 : 0)];
+    return cluster->sets != NULL;
 }
 
 const char *ha_cluster_node(const HaCluster *cluster, guint32 node)

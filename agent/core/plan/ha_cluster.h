@@ -24,6 +24,7 @@ typedef struct {
     const HaView *view; /* borrowed, with a config */
     HaProblem *problem; /* node numbers: view->config->nodes */
     GPtrArray *vms;     /* const HaConfigVm*, borrowed: a problem's VM each, ascending name */
+    guint32 *sets;      /* [2 * vm]: its set of nodes, then that set within its site; NULL without sites */
     guint n_no_day;     /* AHEAD: VMs that are known for less than a day: they count with the next five minutes */
 } HaCluster;
 
@@ -36,6 +37,10 @@ typedef struct {
 HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterLoad load);
 void ha_cluster_free(HaCluster *cluster);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(HaCluster, ha_cluster_free)
+
+/** ha_cluster_confine - may each VM go only to the hosts of its site? At first only VMs are confined whose
+ * group keeps them there. Returns: FALSE if no host has a site, so that this makes no difference. */
+gboolean ha_cluster_confine(HaCluster *cluster, gboolean confined);
 
 /** ha_cluster_node, ha_cluster_vm - names. Borrowed. */
 const char *ha_cluster_node(const HaCluster *cluster, guint32 node);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_versions.h"
 #include "agent/core/plan/ha_promises_private.h"
 
@@ -24,6 +25,7 @@ typedef struct {
     gboolean degraded; /* its hardware: for VMs that nothing else can take */
     gboolean older;    /* its QEMU, than that where the VM runs: the move may fail */
     HaRulesCost cost;
+    gboolean crosses;     /* the VM would leave its site */
     guint64 mem_permille; /* full, after the move */
     guint64 cpu_permille; /* busy, after the move; 0 where nothing was measured */
     guint64 vcpu_permille;
@@ -64,7 +66,9 @@ static Rank rank_of(const Asker *asker, const char *node)
     rank_cpu(asker, node, promise, &rank);
     if (asker->promises->rules)
         rank.cost = ha_rules_cost(asker->promises->rules, asker->vm, asker->group, node);
-    rank.older = has_older_qemu(asker->view, asker->subject.where.node, node);
+    const char *from = asker->subject.where.node;
+    rank.older = has_older_qemu(asker->view, from, node);
+    rank.crosses = from && !ha_site_same(asker->view->config, from, node);
     rank.degraded = ha_config_find_node(asker->view->config, node)->grade >= HA_GRADE_DEGRADED;
     return rank;
 }
@@ -84,6 +88,10 @@ static gboolean rank_better(Rank a, Rank b)
         return b.older;
     if (a.cost.hard != b.cost.hard)
         return a.cost.hard < b.cost.hard;
+    if (a.cost.site != b.cost.site)
+        return a.cost.site < b.cost.site;
+    if (a.crosses != b.crosses)
+        return b.crosses;
     if (crowded_a != crowded_b)
         return crowded_b;
     return loaded(a) != loaded(b) ? loaded(a) < loaded(b) : a.vcpu_permille < b.vcpu_permille;
@@ -132,7 +140,7 @@ static guint first_surviving(const GArray *fits, guint n, const Asker *asker)
     return i;
 }
 
-/* The loss of as many hosts as can be kept survivable; no hard preference of a group is given up for that. What can't
+/* The loss of as many hosts as can be kept survivable; no hard preference of a group, and no choice of a site, is given up for that. What can't
  * be kept is not asked for again: each VM that comes leaves less room. */
 static guint prefer_surviving(const GArray *fits, const Asker *asker)
 {
@@ -141,6 +149,8 @@ static guint prefer_surviving(const GArray *fits, const Asker *asker)
     guint n = 1;
     while (n < fits->len && g_array_index(fits, Fit, n).rank.cost.hard == best->cost.hard &&
            g_array_index(fits, Fit, n).rank.degraded == best->degraded &&
+           g_array_index(fits, Fit, n).rank.cost.site == best->cost.site &&
+           g_array_index(fits, Fit, n).rank.crosses == best->crosses &&
            g_array_index(fits, Fit, n).rank.older == best->older)
         n++;
     gboolean was_there = ha_survive_take(promises->survive, asker->subject.where.node, asker->subject.mem_mib);
@@ -170,7 +180,7 @@ static char *fit_text(const Asker *asker, const Rank *rank)
                                       : "";
     return g_strdup_printf("memory %" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT " %% full%s after migration%s%s",
         rank->mem_permille / 10, rank->mem_permille % 10, cpu, flaw,
-        rank->cost.soft || rank->cost.hard ? ", violates a preference of the VM's group" : "");
+        rank->cost.soft || rank->cost.site || rank->cost.hard ? ", violates a preference of the VM's group" : "");
 }
 
 static HaCandidate *ask(const Asker *asker, const char *node, const GPtrArray *tried, GArray *fits)

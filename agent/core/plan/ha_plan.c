@@ -11,6 +11,7 @@
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_policy.h"
+#include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_sorted.h"
 
 /* ---- can it be moved at all ---- */
@@ -140,6 +141,22 @@ static const char *aim_of(const Builder *builder, const HaPlanMove *move, const 
     return picked;
 }
 
+/* Why @node was chosen, where sites had a say. Returns: static; NULL where the load alone decided. */
+static const char *site_reason(const HaConfig *config, const HaPlanMove *move, const char *node)
+{
+    gboolean at_home = FALSE, elsewhere = FALSE;
+    for (guint i = 0; *move->from && i < move->candidates->len; i++) {
+        const HaCandidate *candidate = move->candidates->pdata[i];
+        if (candidate->block == HA_BLOCK_NONE)
+            *(ha_site_same(config, move->from, candidate->node) ? &at_home : &elsewhere) = TRUE;
+    }
+    if (!elsewhere)
+        return NULL;
+    if (ha_site_same(config, move->from, node))
+        return "the best host in the same site";
+    return at_home ? "more suitable than the hosts in the same site" : "no host in the same site can take the VM";
+}
+
 static gint64 load_of(const Builder *builder, const HaPlanMove *move)
 {
     return ha_load_counted(ha_load_get(builder->view->load, move->vm, builder->view->now_ms));
@@ -167,7 +184,8 @@ static void place_move(const Builder *builder, HaPlanMove *move, HaPromises *pro
         }
         const char *picked = node;
         node = aim_of(builder, move, picked);
-        move->detail = ha_candidates_choice(move->candidates, node, strcmp(node, picked) != 0 ? builder->aimed : NULL);
+        move->detail = ha_candidates_choice(
+            move->candidates, node, strcmp(node, picked) != 0 ? builder->aimed : site_reason(builder->view->config, move, node));
     }
     move->to = g_strdup(node);
     ha_plan_foresee(builder->view, builder->limits, move);

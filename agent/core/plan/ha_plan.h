@@ -99,7 +99,8 @@ HaBlock ha_place_check_live(const HaView *view, const char *vm, const char *node
 
 /**
  * ha_place_pick - the node that should run a VM: of those that can, those whose hardware is not degraded; of these
- * those that a hard preference names; of these those that keep the loss of the most hosts survivable
+ * those that a hard preference names; of these those in the site that its group's soft rules ask for, and then
+ * those in the site where it runs; of these those that keep the loss of the most hosts survivable
  * (ha_promises_spare); then those that would not be crowded (CPU above 90 %); then the one that is least loaded
  * afterwards: memory full, plus CPU busy in steps of a tenth, plus soft rules against it (ha_rules_cost). CPU is what
  * its VMs took over five minutes, their peaks included (ha_busy.h), in coarse steps, so that a plan made a moment later
@@ -170,7 +171,8 @@ guint64 ha_plan_bandwidth(const HaView *view, const HaLimits *limits, const char
 double ha_plan_passes(
     const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 mem_mib, guint64 bandwidth);
 
-/** ha_plan_foresee - put that into @move, which has its target. */
+/** ha_plan_foresee - put that into @move, which has its target and its detail. For a move between sites the detail is
+ * extended by the sites and the bandwidth that the estimate assumes. */
 void ha_plan_foresee(const HaView *view, const HaLimits *limits, HaPlanMove *move);
 
 /** ha_plan_overrun - Pacemaker ends a move that takes too long: one with disks is better not begun then.

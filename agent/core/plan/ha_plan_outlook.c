@@ -5,6 +5,7 @@
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/model/ha_note.h"
 #include "agent/core/model/ha_policy.h"
+#include "agent/core/model/ha_site.h"
 
 #define LEARNED_FROM 5u
 #define LATELY_S 3600
@@ -38,11 +39,18 @@ static gboolean is_between(const HaNote *note, const char *a, const char *b)
            (g_strcmp0(note->from, b) == 0 && g_strcmp0(note->to, a) == 0);
 }
 
+static gboolean is_between_sites(const HaConfig *config, const HaNote *note, const char *a, const char *b)
+{
+    return (ha_site_same(config, note->from, a) && ha_site_same(config, note->to, b)) ||
+           (ha_site_same(config, note->from, b) && ha_site_same(config, note->to, a));
+}
+
 /* What the last moves tell of the next. */
 typedef struct {
     guint32 prepare_ms; /* beside the transfer */
     guint64 bandwidth;  /* 0: not measured */
-    guint n;            /* moves between the two hosts */
+    guint n;            /* moves between the two hosts, or between their sites */
+    gboolean measured;  /* the bandwidth is that of those moves */
 } Learned;
 
 /* Where nobody measured the transfer it is reckoned. */
@@ -88,14 +96,15 @@ static gboolean is_landed(const HaNote *note)
     return note->kind == HA_NOTE_MOVE_LANDED && note->value && note->vm;
 }
 
-/* A way is as fast as the slower of its ends has been with others. */
+/* A way is as fast as the slower of its ends has been with others. The link between two sites says nothing of that. */
 static void guess(const HaView *view, const HaLimits *limits, const char *from, const char *to, Learned *learned)
 {
     guint64 best_from = 0, best_to = 0;
     Few rests = {0};
     for (guint i = limits->notes ? limits->notes->len : 0; i-- > 0;) {
         const HaNote *note = limits->notes->pdata[i];
-        if (!is_landed(note) || !note->transfer || !note->transfer->took_ms)
+        if (!is_landed(note) || !note->transfer || !note->transfer->took_ms ||
+            !ha_site_same(view->config, note->from, note->to))
             continue;
         guint64 bandwidth = note->transfer->bandwidth_bytes_per_s;
         if (g_strcmp0(note->from, from) == 0 || g_strcmp0(note->to, from) == 0)
@@ -108,13 +117,15 @@ static void guess(const HaView *view, const HaLimits *limits, const char *from, 
     learned->bandwidth = best_from && best_to ? MIN(best_from, best_to) : MAX(best_from, best_to);
 }
 
-static Learned learn(const HaView *view, const HaLimits *limits, const char *from, const char *to)
+/* @by_site: from the moves between any hosts of the two sites. */
+static Learned recall(const HaView *view, const HaLimits *limits, const char *from, const char *to, gboolean by_site)
 {
     Learned learned = {0};
     Few rests = {0}, speeds = {0}; /* what is missing to the highest number */
     for (guint i = limits->notes ? limits->notes->len : 0; i-- > 0 && rests.n < LEARNED_FROM;) {
         const HaNote *note = limits->notes->pdata[i];
-        if (!is_landed(note) || !is_between(note, from, to))
+        if (!is_landed(note) ||
+            !(by_site ? is_between_sites(view->config, note, from, to) : is_between(note, from, to)))
             continue;
         keep(&rests, rest_ms(view, note, limits->bandwidth_bytes_per_s));
         if (note->transfer && note->transfer->bandwidth_bytes_per_s)
@@ -123,6 +134,15 @@ static Learned learn(const HaView *view, const HaLimits *limits, const char *fro
     learned.n = rests.n;
     learned.prepare_ms = (guint32)MIN(quick(&rests), G_MAXUINT32);
     learned.bandwidth = speeds.n ? G_MAXUINT64 - quick(&speeds) : 0;
+    learned.measured = speeds.n > 0;
+    return learned;
+}
+
+static Learned learn(const HaView *view, const HaLimits *limits, const char *from, const char *to)
+{
+    Learned learned = recall(view, limits, from, to, FALSE);
+    if (!learned.measured && !ha_site_same(view->config, from, to))
+        learned = recall(view, limits, from, to, TRUE);
     if (!learned.n)
         guess(view, limits, from, to, &learned);
     learned.prepare_ms = MAX(learned.prepare_ms, limits->overhead_ms);
@@ -172,8 +192,22 @@ double ha_plan_passes(
     return ha_outlook_passes(&facts);
 }
 
+static void say_crossing(const HaView *view, const HaLimits *limits, HaPlanMove *move)
+{
+    Learned learned = learn(view, limits, move->from, move->to);
+    g_autofree char *from = ha_site_text(ha_site_of(view->config, move->from));
+    g_autofree char *to = ha_site_text(ha_site_of(view->config, move->to)), *detail = move->detail;
+    g_autofree char *speed = learned.measured
+                                 ? g_strdup_printf("at the measured %.1f MiB/s", (double)learned.bandwidth / HA_MIB)
+                                 : g_strdup("at a bandwidth that has not been measured yet");
+    move->detail = g_strdup_printf("%s, from %s to %s%s%s", detail, from, to, move->mode == HA_MOVE_LIVE ? " " : "",
+        move->mode == HA_MOVE_LIVE ? speed : "");
+}
+
 void ha_plan_foresee(const HaView *view, const HaLimits *limits, HaPlanMove *move)
 {
+    if (*move->from && !ha_site_same(view->config, move->from, move->to))
+        say_crossing(view, limits, move);
     move->outlook = ha_plan_outlook(view, limits, move->vm, move->from, move->to, move->mem_mib);
     move->estimate_ms = move->outlook.likely_ms;
 }

@@ -19,6 +19,18 @@ static void prepare(HaCluster *cluster, guint32 node)
     cluster->problem->nodes[node].takes = FALSE;
 }
 
+/* Without a migration between sites, if that can be done. */
+static HaSolution *solve(HaCluster *cluster)
+{
+    if (ha_cluster_confine(cluster, TRUE)) {
+        g_autoptr(HaSolution) inside = ha_solve_level(cluster->problem, 0, EFFORT);
+        if (inside->reached)
+            return g_steal_pointer(&inside);
+        ha_cluster_confine(cluster, FALSE);
+    }
+    return ha_solve_level(cluster->problem, 0, EFFORT);
+}
+
 static HaPlanMove *helper(const HaCluster *cluster, const HaLimits *limits, const HaSolveMove *move, guint32 leaving)
 {
     const HaSolveVm *vm = &cluster->problem->vms[move->vm];
@@ -26,9 +38,9 @@ static HaPlanMove *helper(const HaCluster *cluster, const HaLimits *limits, cons
     made->to = g_strdup(ha_cluster_node(cluster, move->to));
     made->reason = HA_REASON_BALANCE;
     made->mem_mib = vm->mem_mib;
-    ha_plan_foresee(cluster->view, limits, made);
     made->detail = g_strdup_printf("frees %" G_GUINT64_FORMAT " MiB on %s for the VMs being drained from %s", vm->mem_mib,
         made->from, ha_cluster_node(cluster, leaving));
+    ha_plan_foresee(cluster->view, limits, made);
     return made;
 }
 
@@ -39,7 +51,7 @@ GPtrArray *ha_plan_room(const HaView *view, const HaLimits *limits, const char *
     if (leaving == HA_SOLVE_NONE)
         return NULL;
     prepare(cluster, leaving);
-    g_autoptr(HaSolution) solution = ha_solve_level(cluster->problem, 0, EFFORT);
+    g_autoptr(HaSolution) solution = solve(cluster);
     if (!solution->reached)
         return NULL;
     GPtrArray *room = g_ptr_array_new_with_free_func((GDestroyNotify)ha_plan_move_free);

@@ -180,7 +180,7 @@ static const char *expected_on(const HaView *view, const HaConfigVm *vm, HaWhere
 void ha_promises_obey(HaPromises *promises, const HaView *view)
 {
     promises->view = view;
-    promises->rules = view->config ? ha_rules_new(view->config->groups) : NULL;
+    promises->rules = view->config ? ha_rules_of(view->config) : NULL;
     promises->seats = ha_seats_new();
     for (guint i = 0; view->config && i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];

@@ -158,6 +158,11 @@ void ha_suppose_off(HaSuppose *suppose, const char *name)
     own_node(suppose, name)->state = HA_NODE_OFFLINE;
 }
 
+void ha_suppose_site(HaSuppose *suppose, const char *name, const char *site)
+{
+    own_node(suppose, name)->site = (char *)site;
+}
+
 void ha_suppose_close(HaSuppose *suppose, const char *name)
 {
     HaConfigNode *node = own_node(suppose, name);

@@ -40,6 +40,8 @@ void ha_suppose_drain(HaSuppose *suppose, const char *node);
 void ha_suppose_close(HaSuppose *suppose, const char *node);
 /** ha_suppose_fail - the hardware of @node, which exists, is failing. */
 void ha_suppose_fail(HaSuppose *suppose, const char *node);
+/** ha_suppose_site - @node, which exists, is in @site (borrowed, nullable). */
+void ha_suppose_site(HaSuppose *suppose, const char *node, const char *site);
 /** ha_suppose_off - @node, which exists, is switched off. */
 void ha_suppose_off(HaSuppose *suppose, const char *node);
 

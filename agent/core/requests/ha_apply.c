@@ -6,6 +6,7 @@
 #include "agent/core/requests/ha_apply_pass.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_field.h"
+#include "agent/core/model/ha_site_name.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_park.h"
 
@@ -236,6 +237,7 @@ HaApply *ha_apply_plan(const HaView *view, const HaManifest *manifest, HaApplyFl
     compare_policies(&pass);
     compare_health(&pass);
     compare_networks(&pass);
+    ha_apply_hosts(&pass);
     compare_groups(&pass);
     ha_apply_vms(&pass);
     g_autoptr(GPtrArray) used = ha_apply_groups_used(&pass);
@@ -261,6 +263,11 @@ HaManifest *ha_apply_export(const HaConfig *config)
     manifest->health = ha_gradings_read(config);
     g_ptr_array_unref(manifest->networks);
     manifest->networks = ha_networks_read(config);
+    for (guint i = 0; i < config->nodes->len; i++) {
+        const HaConfigNode *node = config->nodes->pdata[i];
+        if (ha_site_name_valid(node->site)) /* crm_attribute accepts names that a manifest does not */
+            ha_manifest_add_host(manifest, node->node, node->site);
+    }
     for (guint i = 0; i < config->groups->len; i++)
         g_ptr_array_add(manifest->groups, ha_group_copy(config->groups->pdata[i]));
     for (guint i = 0; i < config->vms->len; i++) {

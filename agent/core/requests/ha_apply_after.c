@@ -141,18 +141,6 @@ static GPtrArray *members_after(const HaApplyPass *pass)
     return members;
 }
 
-/* Does it get another policy, or VMs that were elsewhere? */
-static gboolean is_touched(const HaApplyPass *pass, const char *group)
-{
-    for (guint i = 0; i < pass->apply->changes->len; i++) {
-        const HaChange *change = pass->apply->changes->pdata[i];
-        if ((change->kind == HA_CHANGE_GROUP_SET && strcmp(change->policy->name, group) == 0) ||
-            (change->kind == HA_CHANGE_VM_GROUP_SET && strcmp(change->group, group) == 0))
-            return TRUE;
-    }
-    return FALSE;
-}
-
 /* Of the groups, VMs and nodes together; and what runs lies already as the new rules ask. */
 static void check_rules(HaApplyPass *pass, const GPtrArray *groups)
 {
@@ -165,9 +153,10 @@ static void check_rules(HaApplyPass *pass, const GPtrArray *groups)
     for (guint i = 0; i < groups->len; i++) {
         const HaGroup *group = groups->pdata[i];
         g_autoptr(GError) broken = NULL;
-        if (is_touched(pass, group->name) && !ha_rules_check_running(group, members, &broken))
+        if (ha_apply_touches(pass, group->name) && !ha_rules_check_running(group, members, &broken))
             ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_GROUPS, group->name, g_strdup(broken->message));
     }
+    ha_apply_check_sites(pass, groups, members);
 }
 
 void ha_apply_check_after(HaApplyPass *pass, const GPtrArray *groups)

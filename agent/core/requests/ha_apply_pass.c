@@ -32,3 +32,14 @@ gboolean ha_apply_is_removed(const HaApplyPass *pass, HaChangeKind kind, const c
     }
     return FALSE;
 }
+
+gboolean ha_apply_touches(const HaApplyPass *pass, const char *group)
+{
+    for (guint i = 0; i < pass->apply->changes->len; i++) {
+        const HaChange *change = pass->apply->changes->pdata[i];
+        if ((change->kind == HA_CHANGE_GROUP_SET && strcmp(change->policy->name, group) == 0) ||
+            (change->kind == HA_CHANGE_VM_GROUP_SET && strcmp(change->group, group) == 0))
+            return TRUE;
+    }
+    return FALSE;
+}

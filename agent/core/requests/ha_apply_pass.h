@@ -27,6 +27,14 @@ void ha_apply_set(HaApplyPass *pass, HaChange *change);
 /** ha_apply_is_removed - does the VM, or the group, go? @kind: HA_CHANGE_VM_REMOVE, HA_CHANGE_GROUP_DELETE. */
 gboolean ha_apply_is_removed(const HaApplyPass *pass, HaChangeKind kind, const char *name);
 
+/** ha_apply_touches - does @group get another policy, or VMs that were elsewhere? */
+gboolean ha_apply_touches(const HaApplyPass *pass, const char *group);
+
+/** ha_apply_hosts - set the sites of the hosts that the manifest names; leave or clear those of the others. */
+void ha_apply_hosts(HaApplyPass *pass);
+/** ha_apply_check_sites - refuse what breaks a rule about sites. @groups, @members: as they will be. */
+void ha_apply_check_sites(HaApplyPass *pass, const GPtrArray *groups, const GPtrArray *members);
+
 /** ha_apply_vms - add and change the VMs that the manifest names; leave or remove the others. */
 void ha_apply_vms(HaApplyPass *pass);
 

@@ -3,6 +3,7 @@
 
 #include "agent/core/rules/ha_drain_targets.h"
 #include "agent/core/ha_core_private.h"
+#include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_suppose.h"
 
 /* ---- the plan ---- */
@@ -57,6 +58,17 @@ static const char *unknown_of(const HaCore *core, const GPtrArray *nodes)
     return NULL;
 }
 
+/* Returns: borrowed; NULL unless @nodes are exactly the hosts of one site. */
+static const char *whole_site(const HaConfig *config, const GPtrArray *nodes)
+{
+    const char *site = ha_site_of(config, nodes->pdata[0]);
+    g_autoptr(GPtrArray) hosts = ha_site_nodes(config, site);
+    for (guint i = 1; i < nodes->len; i++)
+        if (!ha_site_same(config, nodes->pdata[0], nodes->pdata[i]))
+            return NULL;
+    return hosts->len == nodes->len ? site : NULL;
+}
+
 /* One after the other the drains could end, each with the room that the last one left free again. */
 static gboolean finds_room(HaCore *core, const HaRequest *request, const GPtrArray *nodes, GPtrArray *effects)
 {
@@ -69,10 +81,18 @@ static gboolean finds_room(HaCore *core, const HaRequest *request, const GPtrArr
         const HaPlanMove *move = plan->moves->pdata[i];
         if (move->block != HA_BLOCK_NO_TARGET)
             continue;
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "cannot drain these hosts together, because %s on %s would have no target host: %s; drain them one at a "
-            "time, starting with 'hactl drain %s' (no drain was started)",
-            move->vm, move->from, move->detail, move->from);
+        const char *site = whole_site(core->view->config, nodes);
+        if (site)
+            ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+                "cannot drain site %s, because %s on %s would have no target host: %s; stop the VM, free memory in "
+                "another site, or make its group's rule soft (no drain was started)",
+                site, move->vm, move->from, move->detail);
+        else
+            ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+                "cannot drain these hosts together, because %s on %s would have no target host: %s; drain them one at "
+                "a "
+                "time, starting with 'hactl drain %s' (no drain was started)",
+                move->vm, move->from, move->detail, move->from);
         return FALSE;
     }
     for (guint i = 0; i < nodes->len; i++)

@@ -8,6 +8,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_field.h"
 #include "agent/core/model/ha_policy.h"
+#include "agent/core/model/ha_site_rules.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/requests/ha_spare_check.h"
@@ -54,7 +55,8 @@ static gboolean sound(const Task *task, const char *group)
     g_autoptr(GPtrArray) nodes = ha_group_nodes(task->core->view->config);
     const HaGroup *policy = ha_sorted_find(task->groups, group);
     if (ha_rules_check(task->groups, task->members, nodes, &error) &&
-        (!policy || ha_rules_check_running(policy, task->members, &error)))
+        (!policy || (ha_rules_check_running(policy, task->members, &error) &&
+                        ha_site_rules_check(task->core->view->config, policy, task->members, &error))))
         return TRUE;
     answer(task, HA_ANSWER_REFUSED, error->message);
     return FALSE;

@@ -42,10 +42,10 @@ static GPtrArray *note_list(HaNote *note)
     return notes;
 }
 
-static HaNote *node_note(HaNoteKind kind, const HaRequest *request)
+static HaNote *node_note(HaNoteKind kind, const char *node, const HaRequest *request)
 {
     HaNote *note = ha_note_new(kind);
-    note->node = g_strdup(request->node);
+    note->node = g_strdup(node);
     note->text = g_strdup(by_of(request));
     return note;
 }
@@ -116,50 +116,62 @@ static gboolean takes_back(HaCore *core, const HaRequest *request, const HaConfi
     return FALSE;
 }
 
-static void undrain(HaCore *core, const HaRequest *request, const HaConfigNode *node, GPtrArray *effects)
+static gboolean may_undrain(HaCore *core, const HaRequest *request, const char *name, GPtrArray *effects)
 {
-    const HaConfig *config = core->view->config;
-    gboolean homes = has_homes(config, request->node),
-             settled = !homes || (ha_node_wish(node)->stays && !request->returning);
+    const HaConfigNode *node = ha_config_find_node(core->view->config, name);
+    if (!node) {
+        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no host named %s; run 'hactl node list' to see the hosts", name);
+        return FALSE;
+    }
     if (ha_node_wish(node)->hardware && !node->standby) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "%s is out of service because its hardware is failing, not because of a drain; run 'hactl alert list %s' "
             "to see the alerts, then 'hactl alert clear' or 'hactl alert mute' to end them",
-            request->node, request->node);
-        return;
+            name, name);
+        return FALSE;
     }
-    if (ha_node_wish(node)->kind == HA_WISH_NONE && !node->standby && settled) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s is already in service", request->node);
-        return;
-    }
-    if (!takes_back(core, request, node, effects))
-        return;
+    return takes_back(core, request, node, effects);
+}
+
+/* Returns: (transfer full) what becomes of @node. */
+static char *undrain(const HaCore *core, const HaRequest *request, const HaConfigNode *node, GPtrArray *changes, GPtrArray *notes)
+{
+    const HaConfig *config = core->view->config;
+    gboolean homes = has_homes(config, node->node), settled = !homes || (ha_node_wish(node)->stays && !request->returning);
+    if (ha_node_wish(node)->kind == HA_WISH_NONE && !node->standby && settled)
+        return g_strdup_printf("%s is already in service", node->node);
     gboolean returning = request->returning && homes;
-    GPtrArray *changes = ha_change_list_new();
-    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_STANDBY_CLEAR, NULL, request->node, NULL));
-    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_CLEAR, NULL, request->node, NULL));
+    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_STANDBY_CLEAR, NULL, node->node, NULL));
+    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_CLEAR, NULL, node->node, NULL));
     if (returning) {
         HaWish wish = {.kind = HA_WISH_RETURN, .since_s = core->view->now_s, .by = (char *)by_of(request)};
         g_autofree char *text = ha_wish_format(&wish);
-        g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_SET, NULL, request->node, text));
+        g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_SET, NULL, node->node, text));
     } else if (homes) {
         g_autofree char *text = ha_wish_stay(core->view->now_s, by_of(request));
-        g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_SET, NULL, request->node, text));
+        g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_SET, NULL, node->node, text));
     }
-    g_autofree char *parked = parked_text(config, request->node);
-    ha_write(core, effects, changes, FALSE,
-        note_list(node_note(returning ? HA_NOTE_RETURN_BEGUN : HA_NOTE_DRAIN_CANCELLED, request)), request->id,
-        g_strdup_printf("%s is in service%s%s", request->node, returning ? ", and its VMs are returning" : "", parked));
+    g_ptr_array_add(notes, node_note(returning ? HA_NOTE_RETURN_BEGUN : HA_NOTE_DRAIN_CANCELLED, node->node, request));
+    g_autofree char *parked = parked_text(config, node->node);
+    return g_strdup_printf("%s is in service%s%s", node->node, returning ? ", and its VMs are returning" : "", parked);
 }
 
+/* All in one write: a host that is still being drained would send its VMs to one that is back in service. */
 static void do_undrain(HaCore *core, const HaRequest *request, GPtrArray *effects)
 {
-    const HaConfigNode *node = ha_config_find_node(core->view->config, request->node);
-    if (node)
-        undrain(core, request, node, effects);
+    g_autoptr(GPtrArray) nodes = ha_request_drained(request), changes = ha_change_list_new();
+    g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
+    g_autoptr(GString) answer = g_string_new(NULL);
+    for (guint i = 0; i < nodes->len; i++) {
+        if (!may_undrain(core, request, nodes->pdata[i], effects))
+            return;
+        g_autofree char *text = undrain(core, request, ha_config_find_node(core->view->config, nodes->pdata[i]), changes, notes);
+        g_string_append_printf(answer, "%s%s", i ? ", " : "", text);
+    }
+    if (changes->len)
+        ha_write(core, effects, g_steal_pointer(&changes), FALSE, g_steal_pointer(&notes), request->id, g_strdup(answer->str));
     else
-        ha_answer(
-            core, effects, request->id, HA_ANSWER_UNKNOWN, "no host named %s; run 'hactl node list' to see the hosts", request->node);
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s", answer->str);
 }
 
 /* ---- one VM ---- */
@@ -369,6 +381,7 @@ static HaNote *applied_note(const HaApply *apply, const HaRequest *request)
                     line->kind == HA_APPLY_CHANGE || !*line->text ? "" : ", ", line->text));
     }
     g_autofree char *line = note->changes ? ha_note_join(note->changes) : NULL;
+    note->node = g_strdup(request->node);
     note->value = apply->changes->len;
     note->text = line ? g_strdup_printf("%s: %s", by_of(request), line) : g_strdup(by_of(request));
     note->revision = g_strdup(request->manifest->revision);
@@ -382,7 +395,8 @@ static void do_apply(HaCore *core, const HaRequest *request, GPtrArray *effects)
     guint n = apply->changes->len;
     if (apply->n_refusals) {
         const HaApplyLine *line = first_refusal(apply);
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s: %s", line->subject, line->text);
+        gboolean repeats = request->node && g_str_has_prefix(line->text, "group "); /* `hactl node set` has no sections */
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s%s%s", repeats ? "" : line->subject, repeats ? "" : ": ", line->text);
     } else if (n == 0) {
         try_again(core, apply, effects);
         ha_answer(core, effects, request->id, HA_ANSWER_OK,

@@ -120,7 +120,7 @@ static HaBalanceDecision decide_once(
 
 /* A VM whose move would cost the room for a lost host's VMs stays, and it is decided anew: level load is not worth
  * that. */
-static HaBalanceDecision decide(
+static HaBalanceDecision decide_sparing(
     const HaCore *core, HaCluster *cluster, HaBalanceBy by, guint level, HaBalanceState *state)
 {
     const HaBalanceState before = *state;
@@ -139,6 +139,21 @@ static HaBalanceDecision decide(
         decision = decide_once(core, cluster, by, level, state);
     }
     return decision;
+}
+
+/* VMs change sites only where no migration inside a site helps. */
+static HaBalanceDecision decide(
+    const HaCore *core, HaCluster *cluster, HaBalanceBy by, guint level, HaBalanceState *state)
+{
+    const HaBalanceState before = *state;
+    gboolean has_sites = ha_cluster_confine(cluster, TRUE);
+    HaBalanceDecision decision = decide_sparing(core, cluster, by, level, state);
+    if (!has_sites || (decision.verdict != HA_BALANCE_NO_WAY && decision.verdict != HA_BALANCE_NOT_WORTH))
+        return decision;
+    ha_balance_decision_clear(&decision);
+    *state = before;
+    ha_cluster_confine(cluster, FALSE);
+    return decide_sparing(core, cluster, by, level, state);
 }
 
 static guint level_for_admin(const HaCore *core)

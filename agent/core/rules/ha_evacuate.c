@@ -9,8 +9,10 @@
 #include "agent/core/model/ha_clock.h"
 #include "agent/core/model/ha_grading.h"
 #include "agent/core/model/ha_option.h"
+#include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_suppose.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/rules/ha_site_leave.h"
 
 typedef struct {
     char *node;
@@ -148,7 +150,7 @@ static guint companions(const GArray *failing, const Failing *one)
 static HaHold hold_of(const HaCore *core, const GArray *failing, const Failing *one, guint *turns)
 {
     const HaView *view = core->view;
-    if (!one->acked && companions(failing, one) > ha_evacuate_at_once(view->config))
+    if (!one->acked && !one->node->imposed.site && companions(failing, one) > ha_evacuate_at_once(view->config))
         return HA_HOLD_COMMON;
     if (!ha_fence_permits(view->config, NULL))
         return HA_HOLD_FENCING;
@@ -171,9 +173,15 @@ gboolean ha_evacuate_holds_back(const HaView *view, const HaConfigVm *vm)
 
 char *ha_evacuate_hold_text(const HaCore *core, const char *node, HaHold hold)
 {
+    const char *site = ha_site_of(core->view->config, node);
     char *why = NULL;
     switch (hold) {
     case HA_HOLD_COMMON:
+        if (ha_site_leave_warns(core->view, site))
+            return g_strdup_printf(
+                "all hosts of site %s raised hardware alerts, but the healthy hosts of other sites do not have enough "
+                "memory for their VMs; stop VMs, or run 'hactl alert ack %s' to evacuate as many as fit",
+                site, node);
         return g_strdup_printf(
             "several hosts raised hardware alerts within %d minutes, which suggests a common cause (power, cooling, a "
             "switch, monitoring); investigate, then run 'hactl alert ack %s' to allow the evacuation",
@@ -232,7 +240,11 @@ static void watch_wish(HaCore *core, const HaConfigNode *node, Hardware *mark, G
     gboolean news = ha_node_wish(node)->hardware && (!mark->failing || mark->hold != hold);
     if (news && effects && ha_evacuate_has_work(core, node)) {
         if (hold == HA_HOLD_NONE)
-            say(core, effects, HA_NOTE_EVACUATION_BEGUN, node->node, NULL);
+            say(core, effects, HA_NOTE_EVACUATION_BEGUN, node->node,
+                node->imposed.site
+                    ? g_strdup_printf(
+                          "to another site, because all hosts of site %s raised hardware alerts", node->site)
+                    : NULL);
         else
             say(core, effects, HA_NOTE_EVACUATION_HELD, node->node, ha_evacuate_hold_text(core, node->node, hold));
     }
@@ -287,6 +299,36 @@ static void grade_node(HaCore *core, HaConfigNode *node, const GPtrArray *gradin
     g_array_append_val(failing, one);
 }
 
+/* A host that is only degraded fails with its site. It takes a turn like the others, but is nobody's companion. */
+static void fail_with_site(HaConfigNode *node, gint64 since_s, GArray *failing)
+{
+    Failing one = {.node = node, .since_s = since_s, .acked = TRUE};
+    node->grade = HA_GRADE_FAILING;
+    impose(&one);
+    for (guint i = 0; i < failing->len; i++)
+        if (g_array_index(failing, Failing, i).node == node)
+            return;
+    g_array_append_val(failing, one);
+}
+
+static void leave_site(HaCore *core, const char *site, GArray *failing)
+{
+    const HaView *view = core->view;
+    if (!ha_site_leave_warns(view, site))
+        return;
+    HaLimits limits = ha_core_limits(core);
+    if (!ha_site_leave_has_room(view, &limits, site))
+        return;
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        HaConfigNode *node = view->config->nodes->pdata[i];
+        gint64 since_s = g_strcmp0(node->site, site) == 0 ? ha_site_leave_since_s(view, node) : 0;
+        if (since_s && node->grade != HA_GRADE_FAILING)
+            fail_with_site(node, since_s, failing);
+        if (since_s && node->imposed.hardware)
+            node->imposed.site = TRUE;
+    }
+}
+
 /* Every node's grade, and the wishes that follow. @effects: nullable, the leader also speaks. */
 static void ha_evacuate_watch(HaCore *core, GPtrArray *effects)
 {
@@ -299,6 +341,9 @@ static void ha_evacuate_watch(HaCore *core, GPtrArray *effects)
     g_autoptr(GArray) failing = g_array_new(FALSE, FALSE, sizeof(Failing));
     for (guint i = 0; i < config->nodes->len; i++)
         grade_node(core, config->nodes->pdata[i], gradings, decay_s, failing);
+    g_autoptr(GPtrArray) sites = ha_sites(config);
+    for (guint i = 0; i < sites->len; i++)
+        leave_site(core, sites->pdata[i], failing);
     g_array_sort(failing, by_since);
     for (guint i = 0; i < failing->len; i++) {
         Failing *one = &g_array_index(failing, Failing, i);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_disk_host.h"
+#include "agent/core/model/ha_site.h"
 #include "agent/io/cib/io_cib_fence.h"
 #include "agent/io/cib/io_cib_build.h"
 #include "agent/io/cib/io_cib_change_group.h"
@@ -222,6 +223,14 @@ static gboolean alerts_set(const IoCibBuild *build, const HaChange *change, GErr
     return TRUE;
 }
 
+static gboolean site_set(const IoCibBuild *build, const HaChange *change, GError **error)
+{
+    g_autofree char *id = g_strconcat("hactl-site-", change->node, NULL);
+    if (!change->value)
+        remove_node_attribute(build, change->node, HA_SITE_ATTRIBUTE);
+    return !change->value || set_node_attribute(build, change->node, id, HA_SITE_ATTRIBUTE, change->value, error);
+}
+
 static gboolean standby_set(const IoCibBuild *build, const HaChange *change, GError **error)
 {
     return set_node_attribute(build, change->node, NULL, "standby", "on", error);
@@ -400,6 +409,8 @@ static gboolean add_change(const IoCibBuild *build, const HaChange *change, GErr
         return wish_clear(build, change, error);
     case HA_CHANGE_ALERTS_SET:
         return alerts_set(build, change, error);
+    case HA_CHANGE_SITE_SET:
+        return site_set(build, change, error);
     case HA_CHANGE_STANDBY_SET:
         return standby_set(build, change, error);
     case HA_CHANGE_STANDBY_CLEAR:

@@ -272,7 +272,7 @@ gboolean io_cib_change_group_follow(const IoCibBuild *build, const GPtrArray *ch
     gboolean ok = !concerned || count_members(&outcome, counts, error);
     if (concerned && ok) {
         io_cib_tag_put(build, outcome.members, outcome.groups);
-        io_cib_rules_put(build, counts);
+        io_cib_rules_put(build, counts, outcome.members);
         put_copies(build, changes, &outcome);
     }
     g_ptr_array_unref(outcome.groups);

@@ -55,7 +55,8 @@ char *io_cib_change_list_at_rest(const GPtrArray *changes, const char *condition
 
 static gboolean concerns_groups(HaChangeKind kind)
 {
-    return kind == HA_CHANGE_GROUP_SET || kind == HA_CHANGE_VM_GROUP_SET || kind == HA_CHANGE_POLICY_COPY;
+    return kind == HA_CHANGE_GROUP_SET || kind == HA_CHANGE_VM_GROUP_SET || kind == HA_CHANGE_POLICY_COPY ||
+           kind == HA_CHANGE_SITE_SET; /* their rules may name sites */
 }
 
 static gboolean has_utilization(const xmlNode *vm, const char *name, guint64 value)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_probe.h"
+#include "agent/core/model/ha_site_name.h"
 #include "agent/io/cib/io_cib_build.h"
 #include "agent/io/cib/io_cib_xml.h"
 
@@ -90,6 +91,15 @@ static void read_affinity(const xmlNode *template, HaGroup *group)
         ha_affinity_parse(words[1], &group->affinity);
 }
 
+static void read_sites(const xmlNode *template, HaGroup *group)
+{
+    g_auto(GStrv) words = meta_words(template, "hactl-prefer-site");
+    for (char **word = words; *word; word++)
+        if (ha_site_name_valid(*word) && group->prefer_site->len < HA_NODES_MAX)
+            g_ptr_array_add(group->prefer_site, g_strdup(*word));
+    ha_apart_by_parse(meta(template, "hactl-apart-by"), &group->apart_by);
+}
+
 static void read_after(const xmlNode *template, HaGroup *group)
 {
     g_auto(GStrv) words = meta_words(template, "hactl-after");
@@ -151,6 +161,7 @@ HaGroup *io_cib_group_read(const xmlNode *template)
     read_affinity(template, group);
     read_nodes(template, "hactl-only-on", &group->only_on_strength, group->only_on);
     read_nodes(template, "hactl-prefer", &group->prefer_strength, group->prefer);
+    read_sites(template, group);
     read_after(template, group);
     read_ready(template, group);
     read_health(template, group);
@@ -238,6 +249,15 @@ static void put_health(const Writer *to, const HaGroup *group)
     put(to, "hactl-on-unhealthy", ha_on_unhealthy_word(group->on_unhealthy));
 }
 
+/* Likewise a group that has never had a rule about sites. */
+static void put_sites(const Writer *to, const HaGroup *group)
+{
+    if (!ha_group_names_sites(group) && !meta(to->existing, "hactl-apart-by"))
+        return;
+    put(to, "hactl-apart-by", ha_apart_by_word(group->apart_by));
+    put_words(to, "hactl-prefer-site", "", group->prefer_site);
+}
+
 static void put_policy(const Writer *to, const HaGroup *group)
 {
     g_autofree char *affinity =
@@ -264,6 +284,7 @@ static void put_policy(const Writer *to, const HaGroup *group)
         put_number(to, "hactl-storage-loss-delay", group->storage_loss_delay_s);
     put_number(to, "hactl-shutdown", group->shutdown_s);
     put_health(to, group);
+    put_sites(to, group);
 }
 
 static xmlNode *put_operation(

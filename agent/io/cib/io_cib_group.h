@@ -10,6 +10,8 @@
  *   hactl-evacuation, hactl-alert, hactl-balance, hactl-migration    a word
  *   hactl-affinity        "soft|hard none|together|apart"
  *   hactl-only-on, hactl-prefer    "soft|hard NODE NODE ..."
+ *   hactl-apart-by        "host|site"
+ *   hactl-prefer-site     "SITE SITE ...", "-" for none
  *   hactl-after           "GROUP GROUP ...", "-" for none
  *   hactl-ready           "started|agent|tcp [port=N] [delay=S]"; also on the start operation, which hands it to the
  *                         agent without being a parameter, so that its change restarts nothing

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_site.h"
+#include "agent/core/model/ha_site_rules.h"
 #include "agent/io/cib/io_cib_tag.h"
 #include "agent/io/cib/io_cib_xml.h"
 
@@ -13,6 +15,7 @@
 typedef struct {
     xmlDoc *doc;
     xmlNode *root;
+    const GPtrArray *members; /* IoCibMember*, ascending vm */
 } Wanted;
 
 /* ---- elements ---- */
@@ -45,8 +48,9 @@ static void put_resource_set(xmlNode *parent, const char *kind, guint i, const c
     io_cib_build_child(set, "resource_ref", tag);
 }
 
-/* A score on some nodes. @operation "eq": on each of them; "ne": on all but them; "defined": on every node. */
-static void put_location(const Wanted *wanted, const char *kind, const char *group, gint score, const char *operation,
+/* A score on some nodes. @operation "eq": on each of them; "ne": on all but them; "defined": on every node.
+ * Returns: the rule. */
+static xmlNode *put_location(const Wanted *wanted, const char *kind, const char *group, gint score, const char *operation,
     const GPtrArray *nodes)
 {
     g_autofree char *tag = io_cib_tag_id(group);
@@ -62,9 +66,24 @@ static void put_location(const Wanted *wanted, const char *kind, const char *gro
         if (nodes)
             io_cib_build_prop(expression, "value", nodes->pdata[i]);
     }
+    return rule;
 }
 
 /* ---- one group's rules ---- */
+
+/* Hosts and sites share one rule, so that a host that both name counts once and stays below the stickiness. */
+static void put_prefer(const Wanted *wanted, const HaGroup *group)
+{
+    xmlNode *rule = put_location(wanted, "prefer", group->name,
+        group->prefer_strength == HA_RULE_HARD ? HA_SCORE_PREFER_HARD : HA_SCORE_PREFER, "eq", group->prefer);
+    for (guint i = 0; i < group->prefer_site->len; i++) {
+        xmlNode *expression = part(rule, "expression", "prefer", group->prefer->len + i + 1, group->name);
+        io_cib_build_prop(expression, "attribute", HA_SITE_ATTRIBUTE);
+        io_cib_build_prop(expression, "operation", "eq");
+        io_cib_build_prop(expression, "value", group->prefer_site->pdata[i]);
+        io_cib_build_prop(expression, "type", "string"); /* sites "1" and "01" differ */
+    }
+}
 
 static void put_nodes(const Wanted *wanted, const HaGroup *group)
 {
@@ -72,9 +91,8 @@ static void put_nodes(const Wanted *wanted, const HaGroup *group)
         put_location(wanted, "only", group->name, -IO_CIB_INFINITY, "ne", group->only_on);
     else if (group->only_on->len)
         put_location(wanted, "only", group->name, HA_SCORE_ONLY_ON, "eq", group->only_on);
-    if (group->prefer->len)
-        put_location(wanted, "prefer", group->name,
-            group->prefer_strength == HA_RULE_HARD ? HA_SCORE_PREFER_HARD : HA_SCORE_PREFER, "eq", group->prefer);
+    if (group->prefer->len || group->prefer_site->len)
+        put_prefer(wanted, group);
 }
 
 static xmlNode *put_colocation(const Wanted *wanted, const char *kind, const HaGroup *group, gint score)
@@ -123,6 +141,33 @@ static void put_apart_by_strength(const Wanted *wanted, const HaGroup *group, gu
         put_apart(wanted, group, n_vms, HA_SCORE_AFFINITY / (gint)n_vms, HA_SCORE_AFFINITY);
 }
 
+static void put_site_pair(const Wanted *wanted, const HaGroup *group, const GPtrArray *vms, guint i, guint with, HaSiteScores scores)
+{
+    g_autofree char *kind = g_strdup_printf("site.%u.%u", i, with);
+    xmlNode *colocation = constraint(wanted, "rsc_colocation", kind, group->name);
+    set_score(colocation, -scores.pair - scores.step * (gint)(vms->len - 1 - i));
+    io_cib_build_prop(colocation, "rsc", vms->pdata[i]);
+    io_cib_build_prop(colocation, "with-rsc", vms->pdata[with]);
+    io_cib_build_prop(colocation, "node-attribute", HA_SITE_ATTRIBUTE);
+    mute(colocation); /* a running VM in between would cancel what a lost one learns of the others */
+}
+
+/* Pacemaker ignores node-attribute in a constraint that has a set or a tag, so each pair needs its own. */
+static void put_apart_by_site(const Wanted *wanted, const HaGroup *group)
+{
+    g_autoptr(GPtrArray) vms = g_ptr_array_new();
+    for (guint i = 0; i < wanted->members->len; i++) {
+        const IoCibMember *member = wanted->members->pdata[i];
+        if (strcmp(member->group, group->name) == 0)
+            g_ptr_array_add(vms, member->vm);
+    }
+    HaSiteScores scores = ha_site_rules_scores(group, vms->len);
+    for (guint i = 1; i < vms->len; i++)
+        for (guint with = i - i % scores.block; with < i; with++)
+            put_site_pair(wanted, group, vms, i, with, scores);
+    put_location(wanted, "floor", group->name, scores.floor, "defined", NULL);
+}
+
 /*
  * Hard: INFINITY would stop them all when one is stopped; and each that is barred from a node by its failures takes
  * this score off it for the others too, so that with a large one a single crash stops those that run there and have no
@@ -150,7 +195,10 @@ static void put_affinity(const Wanted *wanted, const HaGroup *group, guint n_vms
         put_together(wanted, group);
         break;
     case HA_AFFINITY_APART:
-        put_apart_by_strength(wanted, group, n_vms);
+        if (group->apart_by == HA_APART_BY_SITE)
+            put_apart_by_site(wanted, group);
+        else
+            put_apart_by_strength(wanted, group, n_vms);
         break;
     }
 }
@@ -177,9 +225,9 @@ static gboolean has_vms(const GArray *groups, const char *name)
     return FALSE;
 }
 
-static Wanted wanted_new(const GArray *groups)
+static Wanted wanted_new(const GArray *groups, const GPtrArray *members)
 {
-    Wanted wanted = {.doc = xmlNewDoc(BAD_CAST "1.0"), .root = xmlNewNode(NULL, BAD_CAST "constraints")};
+    Wanted wanted = {.doc = xmlNewDoc(BAD_CAST "1.0"), .root = xmlNewNode(NULL, BAD_CAST "constraints"), .members = members};
     xmlDocSetRootElement(wanted.doc, wanted.root);
     for (guint i = 0; i < groups->len; i++) {
         const IoCibRulesGroup *one = &g_array_index(groups, IoCibRulesGroup, i);
@@ -248,10 +296,10 @@ static void remove_stale(const IoCibBuild *build, const xmlNode *existing, const
     }
 }
 
-void io_cib_rules_put(const IoCibBuild *build, const GArray *groups)
+void io_cib_rules_put(const IoCibBuild *build, const GArray *groups, const GPtrArray *members)
 {
     const xmlNode *existing = io_xml_path(build->cib, "configuration", "constraints", NULL);
-    Wanted wanted = wanted_new(groups);
+    Wanted wanted = wanted_new(groups, members);
     remove_stale(build, existing, &wanted);
     for (const xmlNode *want = io_xml_child(wanted.root, NULL); want; want = io_xml_next(want, NULL)) {
         const xmlNode *now = by_id(existing, io_xml_attr(want, "id"));

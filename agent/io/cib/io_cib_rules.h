@@ -4,6 +4,7 @@
  *
  * A few for each group, however many VMs it has: a constraint names the group's tag, which stands for all its VMs. They
  * are a function of the policies and of how many VMs a group has: one without VMs has no tag (io_cib_tag.h).
+ * Only anti-affinity by site names the VMs themselves, pair by pair.
  * Forms and scores were tried with crm_simulate (docs/groups.md, tests/unit/cib/test_cib_rules.c).
  */
 #ifndef IO_CIB_RULES_H
@@ -20,7 +21,8 @@ typedef struct {
  * io_cib_rules_put - bring the constraints to what @groups ask for: those missing or changed are made, others that
  * begin with hactl-rule- go, those that are right are left alone.
  * @groups: IoCibRulesGroup, every group there will be.
+ * @members: IoCibMember*, ascending vm: every VM there will be.
  */
-void io_cib_rules_put(const IoCibBuild *build, const GArray *groups);
+void io_cib_rules_put(const IoCibBuild *build, const GArray *groups, const GPtrArray *members);
 
 #endif

@@ -70,8 +70,8 @@ static gboolean default_is_named(const IoCibBuild *build, const GPtrArray *group
     g_autofree char *by_template = io_cib_foreign_constraints(build->cib, template);
     for (guint i = 0; i < groups->len; i++) {
         const HaGroup *group = groups->pdata[i];
-        gboolean rules =
-            group->affinity != HA_AFFINITY_NONE || group->only_on->len || group->prefer->len || group->after->len;
+        gboolean rules = group->affinity != HA_AFFINITY_NONE || group->only_on->len || group->prefer->len ||
+                         group->prefer_site->len || group->after->len;
         if (ha_strings_find(group->after, HA_GROUP_DEFAULT) || (rules && strcmp(group->name, HA_GROUP_DEFAULT) == 0))
             return TRUE;
     }

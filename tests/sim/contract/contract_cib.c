@@ -25,6 +25,8 @@ static void add_node(GString *xml, const Sim *sim, guint index)
         xml, "<node id='%u' uname='%s'><instance_attributes id='n%u'>", index + 1, node->name, index);
     if (node->standby)
         g_string_append_printf(xml, "<nvpair id='n%u-s' name='standby' value='on'/>", index);
+    if (node->site)
+        g_string_append_printf(xml, "<nvpair id='n%u-t' name='hactl-site' value='%s'/>", index, node->site);
     if (node->health || (node->wish && g_str_has_prefix(node->wish, "drain")))
         g_string_append_printf(xml, "<nvpair id='n%u-h' name='#health-hactl' value='%d'/>", index, HA_SCORE_REPEL);
     g_string_append_printf(xml,

@@ -568,12 +568,43 @@ static void drawn(void **state)
     assert_true(differences <= allowed);
 }
 
+static void draw_sites(Sim *sim)
+{
+    static const char *const sites[] = {NULL, "a", "a", "b", "b", "c"};
+    for (guint i = 0; i < sim->n_nodes; i++)
+        sim->nodes[i].site = g_strdup(sites[sim_draw(sim, 0, G_N_ELEMENTS(sites) - 1)]);
+    for (guint i = 1; i < sim->groups->len; i++) {
+        g_autoptr(HaGroup) policy = ha_group_copy(((const SimGroup *)sim->groups->pdata[i])->policy);
+        if (sim_chance(sim, 700)) {
+            policy->affinity = HA_AFFINITY_APART;
+            policy->apart_by = HA_APART_BY_SITE;
+        }
+        if (sim_chance(sim, 400))
+            g_ptr_array_add(policy->prefer_site, g_strdup("b"));
+        sim_rules_set(sim, policy);
+    }
+}
+
+static void drawn_with_sites(void **state)
+{
+    guint differences = 0, allowed = lab_pacemaker() >= 3 ? DRAWN / 20 : 0;
+    for (guint64 seed = DRAWN + 1; seed <= DRAWN + DRAWN / 2; seed++) {
+        g_autoptr(Sim) sim = draw(seed);
+        g_autofree char *what = g_strdup_printf("seed %" G_GUINT64_FORMAT ", with sites", seed);
+        draw_sites(sim);
+        sim->uncounted = seed % 3 != 0;
+        differences += compare(sim, what);
+    }
+    assert_true(differences <= allowed);
+}
+
 int main(void)
 {
     crm_xml_init();
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(named),
         cmocka_unit_test(drawn),
+        cmocka_unit_test(drawn_with_sites),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

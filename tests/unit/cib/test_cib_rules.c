@@ -68,7 +68,11 @@ static void there_and_back(void **state)
 {
     Lab *lab = *state;
     g_autoptr(HaGroup) full = everything("web"), plain = ha_group_new("db"), again = group_new("web", "node3", "", "");
-    const HaGroup *table[] = {full, plain, again, full};
+    g_autoptr(HaGroup) with_sites = everything("web");
+    with_sites->apart_by = HA_APART_BY_SITE;
+    g_ptr_array_add(with_sites->prefer_site, g_strdup("1st-floor"));
+    g_ptr_array_add(with_sites->prefer_site, g_strdup("west"));
+    const HaGroup *table[] = {full, plain, with_sites, again, full};
     for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
         g_autoptr(HaConfig) config = apply(lab, ha_change_group_set(table[i]));
         const HaGroup *back = ha_config_find_group(config, table[i]->name);
@@ -193,6 +197,16 @@ static void impossible_lists_are_refused(void **state)
     }
 }
 
+static void a_site_is_written_and_removed(void **state)
+{
+    static const char *const rows[][2] = {{"east", "east"}, {"West", "west"}, {NULL, "none"}};
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(HaConfig) config = apply(*state, ha_change_new(HA_CHANGE_SITE_SET, NULL, "node1", rows[i][0]));
+        const char *site = ha_config_find_node(config, "node1")->site;
+        assert_string_equal(site ? site : "none", rows[i][1]);
+    }
+}
+
 #define CASE(test) cmocka_unit_test_setup_teardown(test, lab_setup, lab_teardown)
 
 int main(void)
@@ -205,6 +219,7 @@ int main(void)
         CASE(a_changed_rule_replaces_its_constraint),
         CASE(what_is_right_is_left_alone),
         CASE(one_list_makes_group_and_vms),
+        CASE(a_site_is_written_and_removed),
         CASE(impossible_lists_are_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -325,6 +325,104 @@ static void an_order_costs_no_running_vm(void **state)
     expect(cluster(2, "db1=- web1=-", 0, groups), "Start db1 ( node1 )\nStart web1 ( node2 )\n");
 }
 
+/* ---- sites ---- */
+
+static void add_property(GPtrArray *changes, const char *name, const char *value)
+{
+    HaChange *change = ha_change_new(HA_CHANGE_PROPERTY_SET, NULL, NULL, value);
+    change->name = g_strdup(name);
+    g_ptr_array_add(changes, change);
+}
+
+/* @sites: a letter for each node, "-" for none. The cluster has the recommended health scores. */
+static Lab *in_sites(const char *sites, const char *line, guint gone, GPtrArray *groups)
+{
+    Lab *lab = cluster((guint)strlen(sites), line, gone, groups);
+    g_autoptr(GPtrArray) changes = ha_change_list_new();
+    add_property(changes, "node-health-strategy", "progressive");
+    add_property(changes, "node-health-base", "10000");
+    for (guint i = 0; sites[i]; i++) {
+        g_autofree char *node = g_strdup_printf("node%u", i + 1), *site = g_strndup(sites + i, 1);
+        g_ptr_array_add(changes, ha_change_new(HA_CHANGE_SITE_SET, NULL, node, sites[i] == '-' ? NULL : site));
+    }
+    g_autoptr(IoCibWrite) write = prepare(lab, 4, changes);
+    assert_int_equal(carry_out(lab, write), pcmk_ok);
+    return lab;
+}
+
+static GPtrArray *apart_by_site(HaRuleStrength strength)
+{
+    GPtrArray *groups = groups_new();
+    affinity(groups, HA_AFFINITY_APART, strength);
+    web(groups)->apart_by = HA_APART_BY_SITE;
+    return groups;
+}
+
+/* Whichever of the pair is lost, and although node4, the only other host of its site, has more VMs than node2. */
+static void apart_by_site_recovers_in_another_site_than_the_other_vm(void **state)
+{
+    for (HaRuleStrength strength = HA_RULE_SOFT; strength <= HA_RULE_HARD; strength++) {
+        g_autoptr(GPtrArray) groups = apart_by_site(strength);
+        db(groups)->tier = 1;
+        expect(in_sites("abba", "web1=- web2=node3 db1=node4", GONE, groups), "Start web1 ( node4 )\n");
+        expect(in_sites("abba", "web1=node3 web2=- db1=node4", GONE, groups), "Start web2 ( node4 )\n");
+        expect(in_sites("-bb-", "web1=- web2=node3 db1=node4", GONE, groups), "Start web1 ( node4 )\n");
+        expect(in_sites("abcca", "web1=- web2=node2 web3=node3 db1=node5", GONE, groups), "Start web1 ( node5 )\n");
+        expect(in_sites("aabb", "web1=- web2=-", 0, groups), "Start web1 ( node1 )\nStart web2 ( node3 )\n");
+    }
+}
+
+static void apart_by_site_survives_the_loss_of_a_site(void **state)
+{
+    for (HaRuleStrength strength = HA_RULE_SOFT; strength <= HA_RULE_HARD; strength++) {
+        g_autoptr(GPtrArray) groups = apart_by_site(strength);
+        expect(in_sites("abb", "web1=- web2=node3", GONE, groups), "Start web1 ( node2 )\n");
+        expect(in_sites("abb", "web1=node2 web2=-", GONE, groups), "Start web2 ( node3 )\n");
+        g_autofree char *three = judge(in_sites("abc", "web1=- web2=node2 web3=node3", GONE, groups));
+        assert_true(g_regex_match_simple("^Start web1 [^\n]*\n$", three, 0, 0)); /* and no other VM moves */
+        expect(in_sites("abb", "web1=node2 web2=node3", GONE, groups), "");
+        expect(in_sites("abb", "web1=node2 web2=node3", 0, groups), /* the site is back */
+            strength == HA_RULE_HARD ? "Migrate web2 ( node3 -> node1 )\n" : "");
+    }
+}
+
+static void soft_rules_about_sites_move_nothing(void **state)
+{
+    g_autoptr(GPtrArray) groups = apart_by_site(HA_RULE_SOFT);
+    g_autoptr(GString) vms = g_string_new("web1=node1");
+    for (guint i = 2; i <= 40; i++)
+        g_string_append_printf(vms, " web%u=node1", i);
+    g_ptr_array_add(web(groups)->only_on, g_strdup("node2"));
+    g_ptr_array_add(web(groups)->prefer, g_strdup("node2"));
+    g_ptr_array_add(web(groups)->prefer_site, g_strdup("b"));
+    web(groups)->prefer_strength = HA_RULE_HARD;
+    Lab *lab = in_sites("ab", vms->str, 0, groups);
+    g_autoptr(GPtrArray) changes = ha_change_list_new();
+    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_SET, NULL, "node1", "drain since=1 by=root"));
+    g_autoptr(IoCibWrite) write = prepare(lab, 4, changes);
+    assert_int_equal(carry_out(lab, write), pcmk_ok);
+    expect(lab, "");
+}
+
+static void a_preferred_site_is_chosen_and_yields(void **state)
+{
+    g_autoptr(GPtrArray) groups = groups_new();
+    g_ptr_array_add(web(groups)->prefer_site, g_strdup("b"));
+    expect(in_sites("a-b", "web1=-", 0, groups), "Start web1 ( node3 )\n");
+    expect(in_sites("a-b", "web1=-", 3, groups), "Start web1 ( node1 )\n");
+}
+
+/* A constraint that names a VM which is gone would make the configuration invalid. */
+static void the_pairs_follow_the_members(void **state)
+{
+    g_autoptr(GPtrArray) groups = apart_by_site(HA_RULE_HARD), changes = ha_change_list_new();
+    Lab *lab = in_sites("aab", "web1=- web2=node1 web3=-", 0, groups);
+    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_VM_REMOVE, "web1", NULL, NULL));
+    g_autoptr(IoCibWrite) write = prepare(lab, 4, changes);
+    assert_int_equal(carry_out(lab, write), pcmk_ok);
+    expect(lab, "Start web3 ( node3 )\n");
+}
+
 int main(void)
 {
     crm_xml_init();
@@ -339,6 +437,11 @@ int main(void)
         cmocka_unit_test(hard_together_moves_as_one_and_stops_alone),
         cmocka_unit_test(affinity_costs_no_running_vm_unless_memory_is_counted),
         cmocka_unit_test(an_order_costs_no_running_vm),
+        cmocka_unit_test(apart_by_site_recovers_in_another_site_than_the_other_vm),
+        cmocka_unit_test(apart_by_site_survives_the_loss_of_a_site),
+        cmocka_unit_test(soft_rules_about_sites_move_nothing),
+        cmocka_unit_test(a_preferred_site_is_chosen_and_yields),
+        cmocka_unit_test(the_pairs_follow_the_members),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

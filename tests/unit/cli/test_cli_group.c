@@ -27,7 +27,7 @@ static gboolean apply(HaGroup *group, const char *words, GError **error)
     "only_on_strength=hard prefer=node1 prefer_strength=hard after=db,cache ready=tcp ready_port=80 ready_delay_s=3 "  \
     "migration=slow alert=report balance=suggest on_shutdown=stay-off on_storage_loss=fence storage_loss_delay_s=45 shutdown_s=1800 "                  \
     "health=tcp:80,agent health_delay_s=0 health_every_s=30 health_misses=2 on_unhealthy=restart health_restarts=1 "   \
-    "health_window_s=600 health_dump=yes"
+    "health_window_s=600 health_dump=yes apart_by=site prefer_site=West,east"
 
 static void every_setting_is_taken(void **state)
 {
@@ -49,7 +49,9 @@ static void every_setting_is_taken(void **state)
     assert_int_equal(group->on_storage_loss, HA_STORAGE_FENCE);
     assert_string_equal(group->health->pdata[0], "agent");
     assert_int_equal(group->on_unhealthy, HA_UNHEALTHY_RESTART);
-    assert_true(apply(group, "only_on= ready=started", NULL));
+    assert_string_equal(group->prefer_site->pdata[1], "west");
+    assert_true(apply(group, "only_on= ready=started affinity=none", NULL));
+    assert_int_equal(group->apart_by, HA_APART_BY_HOST);
     assert_int_equal(group->only_on->len, 0);
     assert_int_equal(group->ready_port, 0);
     assert_int_equal(group->prefer->len, 1); /* what is not named stays */
@@ -73,6 +75,8 @@ static void bad_settings_are_refused(void **state)
         {"affinity=close", "use one of none, together, apart"},
         {"only_on=node1,", "not a valid name"},
         {"only_on=node1,node1", "listed twice"},
+        {"prefer_site=a/b", "not a valid site name"},
+        {"prefer_site=a,A", "listed twice"},
         {"after=1st", "not a valid name"},
         {"migration=a/b", "invalid name"},
         {"ready=tcp", "requires a port"},
@@ -112,7 +116,7 @@ static void a_group_is_shown_with_its_vms(void **state)
     g_autoptr(GString) list = g_string_new(NULL), one = g_string_new(NULL);
     CliStyle style = {.width = 200};
     cli_group_show_list(&style, &view, list);
-    assert_non_null(strstr(list->str, "hard apart; hard only-on node1, node2; hard prefer node1; after cache, db"));
+    assert_non_null(strstr(list->str, "hard apart by site; hard only-on node1, node2; hard prefer node1; hard prefer site east, west; after cache, db"));
     g_autoptr(HaGroup) found = cli_group_find(&view, "web", NULL);
     assert_true(ha_group_equal(found, web));
     cli_group_show(&style, &view, found, one);

@@ -22,6 +22,8 @@ static HaGroup *sample(void)
     g_ptr_array_add(group->only_on, g_strdup("node2"));
     group->only_on_strength = HA_RULE_HARD;
     g_ptr_array_add(group->prefer, g_strdup("node2"));
+    group->apart_by = HA_APART_BY_SITE;
+    g_ptr_array_add(group->prefer_site, g_strdup("1st-floor"));
     group->prefer_strength = HA_RULE_HARD;
     g_ptr_array_add(group->after, g_strdup("db"));
     group->ready = HA_READY_TCP;

@@ -102,6 +102,22 @@ static void while_a_node_is_lost_an_admin_is_refused(void **state)
     bench_free(&bench);
 }
 
+/* node2 would be as good as node3, and comes first by its name. */
+static void it_leaves_a_site_only_if_nothing_helps_inside(void **state)
+{
+    Bench bench = lopsided();
+    fixture_sites(bench.world, "aba");
+    give_config(&bench);
+    g_autoptr(HaPlan) inside = ha_core_plan_balance(bench.core);
+    assert_string_equal(((const HaPlanMove *)inside->moves->pdata[0])->to, "node3");
+    fixture_sites(bench.world, "abb");
+    give_config(&bench);
+    g_autoptr(HaPlan) across = ha_core_plan_balance(bench.core);
+    assert_int_equal(across->moves->len, 1);
+    assert_non_null(strstr(((const HaPlanMove *)across->moves->pdata[0])->detail, "from site a to site b"));
+    bench_free(&bench);
+}
+
 static void what_was_planned_is_what_is_done(void **state)
 {
     Bench bench = lopsided();
@@ -319,6 +335,7 @@ int main(void)
         cmocka_unit_test(without_fencing_or_when_off_it_does_nothing),
         cmocka_unit_test(during_a_drain_it_waits),
         cmocka_unit_test(while_a_node_is_lost_an_admin_is_refused),
+        cmocka_unit_test(it_leaves_a_site_only_if_nothing_helps_inside),
         cmocka_unit_test(what_was_planned_is_what_is_done),
         cmocka_unit_test(level_load_is_answered_with_its_numbers),
         cmocka_unit_test(everything_can_be_explained),

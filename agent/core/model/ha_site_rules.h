@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* ha_site_rules - a group's rules about sites: whether they are met, and their scores in Pacemaker. Pure. */
+#ifndef HA_SITE_RULES_H
+#define HA_SITE_RULES_H
+
+#include "agent/core/model/ha_rules.h"
+
+/**
+ * ha_site_rules_check - check @group's apart_by and prefer_site.
+ * @config: only its hosts and their sites are read.
+ * @members: HaRulesMember*, every VM with its host.
+ *
+ * Refused, with HA_RULES_ERROR: a preferred site without hosts, or one that a hard only_on excludes; one preferred site
+ * for VMs that are apart by site; a hard rule for more VMs than there are sites, or one that running VMs break, because
+ * Pacemaker would migrate them at once.
+ */
+gboolean ha_site_rules_check(const HaConfig *config, const HaGroup *group, const GPtrArray *members, GError **error);
+
+/* What Pacemaker is told of a group that is apart by site. */
+typedef struct {
+    guint block; /* the VMs, by name, form blocks of this size; only those of one block avoid each other */
+    gint pair;   /* what a VM loses in a site for each earlier VM of its block that is there */
+    gint step;   /* and that much more for each VM that comes after it in the group */
+    gint floor;  /* what every host gains, since Pacemaker starts nothing on one with a negative score */
+} HaSiteScores;
+
+/** ha_site_rules_scores - @n_vms: at least 2. */
+HaSiteScores ha_site_rules_scores(const HaGroup *group, guint n_vms);
+
+#endif
