@@ -58,6 +58,21 @@ static void leave_guests_on(HdDaemon *daemon)
     g_hash_table_remove_all(daemon->own.shutdown->asked);
 }
 
+/* Pacemaker still monitors the VMs of a host that shuts down alone, and restarts those that are off without a mark. */
+static void keep_guests_off(HdDaemon *daemon)
+{
+    struct HdShutdown *own = daemon->own.shutdown;
+    const HaReport *report = ha_shutdown_own_report(ha_core_view(daemon->core));
+    GHashTableIter iter;
+    gpointer vm = NULL;
+    g_hash_table_iter_init(&iter, own->asked);
+    while (report && report->libvirt == HA_LIBVIRT_OK && g_hash_table_iter_next(&iter, &vm, NULL)) {
+        g_autoptr(GError) error = NULL;
+        if (!ha_report_find_vm(report, vm) && !io_off_ask(own->off, vm, NULL, 0, &error))
+            g_warning("cannot keep %s off: %s", (const char *)vm, error->message);
+    }
+}
+
 static void on_powering_off(const IoToolResult *result, gpointer data)
 {
     struct HdShutdown *own = data;
@@ -108,6 +123,8 @@ static void act(HdDaemon *daemon)
         const HaPowerOffOrder *order = &g_array_index(orders, HaPowerOffOrder, i);
         mark_guest(daemon, order->vm, order->left_ms);
     }
+    if (!own->state.until_s)
+        keep_guests_off(daemon);
     if (own->state.going && !own->powering_off)
         power_off(own);
 }

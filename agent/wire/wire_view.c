@@ -455,7 +455,7 @@ static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
     put_halt(config, message);
     message->update = (char *)ha_config_find_setting(config->properties, HA_UPDATE_PROPERTY);
     put_disarm(b, config, message);
-    g_autofree char *shutdown = ha_shutdown_run_sentence(b->view);
+    const char *shutdown = wire_arena_keep(b->arena, ha_shutdown_run_sentence(b->view));
     message->shutdown = (char *)ha_config_find_setting(config->properties, HA_SHUTDOWN_PROPERTY);
     message->shutdown_text = shutdown ? wire_arena_prose(b->arena, shutdown) : NULL;
     message->n_fences = config->fences->len;

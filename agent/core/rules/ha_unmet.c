@@ -9,6 +9,7 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_plan.h"
+#include "agent/core/model/ha_shutdown.h"
 
 void ha_unmet_clear(HaUnmet *unmet)
 {
@@ -242,7 +243,7 @@ HaUnmet ha_unmet_of(const HaView *view, const HaConfigVm *vm)
 {
     HaWhere where = ha_view_where(view, vm->name);
     gboolean runs = where.node != NULL;
-    if (runs == vm->wanted_running || vm->off.since_s)
+    if (runs == vm->wanted_running || vm->off.since_s || ha_shutdown_parked(vm))
         return (HaUnmet){0};
     HaUnmet halted = ha_unmet_halted(view, vm);
     if (halted.why)

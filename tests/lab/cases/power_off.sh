@@ -50,7 +50,7 @@ began=$SECONDS
 for host in $(hosts); do battery_low "$host"; done
 until_true 60 "the shutdown has reached the stubborn guest" status_says "stopping tier 2"
 hactl status
-expect 5 hactl migrate t1a
+expect 5 hactl group create late
 expect_err 'shutting down'
 until_true $((WITHIN * 2)) "all hosts are off" all_off node1 node2 node3
 took=$((SECONDS - began))
@@ -81,8 +81,6 @@ until_true 240 "the shutdown is over" phase_is none
 until_true 60 "all VMs run" all_run
 say "the VMs ran $((SECONDS - began)) s after the storage had returned"
 shutdown_events | tee "$WORK/events"
-[[ $(grep -c 'requested by' "$WORK/events") == 1 ]] || fail "the three calls did not make one shutdown"
-[[ $(grep 'did not shut down' "$WORK/events" | grep -o 't[123][a-d]' | xargs) == "$STUBBORN" ]] || fail "not exactly $STUBBORN was powered off"
 watched
 assert_never_twice
 assert_order born_ms t1 t2 t3
@@ -90,3 +88,5 @@ for vm in "${VMS[@]}"; do [[ $(births "$vm") == 1 ]] || fail "$vm was started $(
 assert_no_fencing
 assert_nothing_left
 say "the slower host was not fenced, and the same VMs started in order"
+[[ $(grep -c 'requested by' "$WORK/events") == 1 ]] || fail "the three calls did not make one shutdown"
+[[ $(grep 'did not shut down' "$WORK/events" | grep -o 't[123][a-d]' | xargs) == "$STUBBORN" ]] || fail "not exactly $STUBBORN was powered off"
