@@ -115,6 +115,9 @@ typedef struct {
     gboolean hactld;    /* it answers */
     GPtrArray *hosts;   /* ChkHost*, ascending name */
     GPtrArray *concerns; /* HaFinding*: what hactld makes of what the hosts stand on */
+
+    ChkAnswer device_vote;    /* does a quorum device vote for this host now? */
+    GPtrArray *site_capacity; /* ChkProbe*, ascending site: do the other hosts have capacity for its VMs? */
 } ChkFacts;
 
 /** chk_facts_new - @uname: this host's; its name in the cluster too, until corosync's map says another. */

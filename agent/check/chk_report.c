@@ -28,7 +28,7 @@ GPtrArray *chk_examine(const ChkFacts *facts, guint areas)
         ChkArea area;
         const ChkCheck *checks;
     } tables[] = {{CHK_COROSYNC, chk_corosync_checks}, {CHK_PACEMAKER, chk_pacemaker_checks}, {CHK_FENCING, chk_fence_checks},
-        {CHK_LIBVIRT, chk_libvirt_checks}, {CHK_HACTL, chk_hactl_checks}};
+        {CHK_LIBVIRT, chk_libvirt_checks}, {CHK_HACTL, chk_hactl_checks}, {CHK_SITES, chk_site_checks}};
     ChkReport report = {.findings = ha_findings_new()};
     if (facts->begin) { /* all else would be said of a cluster that does not exist yet */
         ha_finding_add(report.findings, "no-cluster", HA_FINDING_ERROR, facts->node, ha_remedy_received(facts->begin->remedy), "%s",

@@ -15,7 +15,8 @@ typedef enum {
     CHK_FENCING = 1 << 2,
     CHK_LIBVIRT = 1 << 3,
     CHK_HACTL = 1 << 4,
-    CHK_ALL = (1 << 5) - 1
+    CHK_SITES = 1 << 5,
+    CHK_ALL = (1 << 6) - 1
 } ChkArea;
 
 /* The findings so far, and the check that speaks. */
@@ -32,7 +33,7 @@ typedef struct ChkCheck {
 
 /* The checks of each area. The tables end with {0}. */
 extern const ChkCheck chk_corosync_checks[], chk_pacemaker_checks[], chk_fence_checks[], chk_libvirt_checks[],
-    chk_hactl_checks[];
+    chk_hactl_checks[], chk_site_checks[];
 
 /** chk_find - for a check: ha_finding_add with its id and severity. */
 #define chk_find(report, ...) ha_finding_add((report)->findings, (report)->check->id, (report)->check->severity, __VA_ARGS__)

@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "agent/core/model/ha_field.h"
+#include "agent/core/model/ha_power.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/sim/sim_rules.h"
+#include "agent/sim/sim_watchdog.h"
 
 /* ---- members that may be missing, null, or of another kind ---- */
 
@@ -80,6 +82,26 @@ static gboolean take_nodes(Sim *sim, JsonArray *nodes, GError **error)
         take_node(sim, i, from);
     }
     return TRUE;
+}
+
+/* Returns: what fences the host after a power loss, as a SimFenceMethod; 0 if nothing does, or if that is not known. */
+static guint fenced_by(JsonObject *host)
+{
+    const char *way = text(host, "power_loss");
+    return g_strcmp0(way, ha_power_word(HA_POWER_BY_DEVICE)) == 0     ? SIM_FENCE_OUTLET
+           : g_strcmp0(way, ha_power_word(HA_POWER_BY_WATCHDOG)) == 0 ? SIM_FENCE_WATCHDOG
+           : g_strcmp0(way, ha_power_word(HA_POWER_BY_DISK)) == 0     ? SIM_FENCE_SBD_DISK
+                                                                      : 0;
+}
+
+static void take_fencing(Sim *sim, JsonArray *nodes)
+{
+    guint methods = SIM_FENCE_BMC;
+    for (guint i = 0; i < sim->n_nodes; i++)
+        methods |= fenced_by(json_array_get_object_element(nodes, i));
+    sim_watchdog_set_fencing(sim, methods);
+    for (guint i = 0; i < sim->n_nodes; i++)
+        sim->nodes[i].bmc_only = !fenced_by(json_array_get_object_element(nodes, i));
 }
 
 /* ---- groups ---- */
@@ -183,6 +205,7 @@ static Sim *take_cluster(JsonObject *root, guint64 seed, guint *ret_leader, GErr
     if (!take_nodes(sim, nodes, error) || !take_groups(sim, list(root, "groups"), error) ||
         !take_vms(sim, list(root, "vms"), error))
         return NULL;
+    take_fencing(sim, nodes);
     const char *dc = text(root, "dc"), *leader = text(root, "leader");
     sim->dc = dc ? sim_find_node(sim, dc) : SIM_NOBODY;
     sim->migration_limit = (guint32)CLAMP(number(root, "moves_per_node_max", 0), 0, 1000);

@@ -69,7 +69,7 @@ gboolean sim_site_device_responds(const Sim *sim, guint node)
 {
     const SimNode *host = &sim->nodes[node];
     guint powered = host->unplugged ? 0 : SIM_FENCE_BMC;
-    if (sim->plant != SIM_PLANT_ONE_LEVEL)
+    if (!host->bmc_only)
         powered |= SIM_FENCE_OUTLET | (host->dark ? 0 : SIM_FENCE_SITE_OUTLET);
     guint quorum = sim_group_quorum(sim);
     for (guint i = 0; (sim->fence_methods & powered) && i < sim->n_nodes; i++)

@@ -72,6 +72,8 @@ static void on_tick(Sim *sim, SimEvent *event G_GNUC_UNUSED)
 void sim_watchdog_set_fencing(Sim *sim, guint methods)
 {
     sim->fence_methods = methods;
+    for (guint i = 0; i < sim->n_nodes; i++)
+        sim->nodes[i].bmc_only = sim->plant == SIM_PLANT_ONE_LEVEL;
     if (!has_sbd(sim) || sim->watchdogs)
         return;
     sim->watchdogs = TRUE;
@@ -84,7 +86,7 @@ gboolean sim_watchdog_fence(Sim *sim, guint node)
 {
     SimWatchdog *watchdog = &sim->nodes[node].watchdog;
     guint fencer = (guint)__builtin_ctz(sim_group_quorum(sim));
-    if (!has_sbd(sim) || (has_disk(sim) && !reaches_disk(sim, fencer)) || sim->plant == SIM_PLANT_ONE_LEVEL)
+    if (!has_sbd(sim) || (has_disk(sim) && !reaches_disk(sim, fencer)) || sim->nodes[node].bmc_only)
         return FALSE;
     gint64 wait_ms = sim->plant == SIM_PLANT_SHORT_WAIT ? timeout_ms(sim) / 2 : 2 * timeout_ms(sim);
     watchdog->poisoned = has_disk(sim) && sim->plant != SIM_PLANT_NO_PILL;

@@ -267,6 +267,7 @@ typedef struct {
     char *site;         /* nullable: hactl-site */
     gboolean unplugged; /* neither it nor its BMC has power */
     gboolean dark;      /* nor has anything else in its site */
+    gboolean bmc_only;  /* whatever the others have, neither an outlet nor sbd fences it */
     gboolean alone;     /* it is cut off from the quorum server too */
     gboolean voted;     /* the quorum server's vote counts for its partition */
     SimCut cut;         /* of its site */

@@ -8,6 +8,7 @@
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_power.h"
+#include "agent/core/model/ha_site.h"
 
 /* ---- what hactld knows of the hosts ---- */
 
@@ -39,6 +40,23 @@ static void collect_hosts(ChkFacts *facts)
         take_node(result->view->nodes[i], facts);
     for (gsize i = 0; result && i < result->view->n_concerns; i++)
         cli_view_concern(result->view->concerns[i], facts->concerns);
+    if (result && result->view->has_votes_device)
+        facts->device_vote = result->view->votes_device ? CHK_GOOD : CHK_BAD;
+}
+
+static void collect_capacity(ChkFacts *facts, char *site)
+{
+    g_autoptr(GError) error = NULL;
+    Hactl__Call call = HACTL__CALL__INIT;
+    call.kind = HACTL__CALL_KIND__CALL_CAPACITY;
+    call.site = site;
+    g_autoptr(WireResult) result = cli_client_call(&call, "capacity", CLI_CALL_TIMEOUT_MS, &error);
+    if (result && (!result->capacity || !result->capacity->site))
+        cli_client_set_mismatch("capacity", &error);
+    if (error)
+        chk_probe_put(facts->site_capacity, site, CHK_UNKNOWN, error->message);
+    else
+        chk_probe_put(facts->site_capacity, site, result->capacity->n_bad ? CHK_BAD : CHK_GOOD, result->capacity->text);
 }
 
 ChkFacts *cli_findings_collect(guint areas)
@@ -47,6 +65,9 @@ ChkFacts *cli_findings_collect(guint areas)
     collect_hosts(facts);
     if (!facts->begin)
         chk_collect(facts, areas);
+    g_autoptr(GPtrArray) sites = areas & CHK_SITES && facts->hactld && facts->config ? ha_sites(facts->config) : NULL;
+    for (guint i = 0; sites && i < sites->len; i++)
+        collect_capacity(facts, sites->pdata[i]);
     return facts;
 }
 

@@ -543,6 +543,22 @@ static const HaProblem pacemaker[] = {
     {0},
 };
 
+static const HaProblem sites[] = {
+    {"site-failure-quorum", CHECK, 0, "a site's failure would cost the quorum",
+        "The hosts outside the site have too few votes, so they would recover nothing. Two equal sites need a third "
+        "vote in a third location. No vote makes up for a site that has more than half of the hosts."},
+    {"site-failure-fencing", CHECK, 0, "a site without power could not be fenced",
+        "The BMCs of a site lose power with their hosts, so its VMs would wait for 'hactl fence confirm HOST'. Set up "
+        "watchdog fencing, or a second fence device that does not depend on the site's power."},
+    {"site-failure-capacity", CHECK, 0, "a site's VMs may not fit elsewhere",
+        "The other hosts lack memory for some VMs of the site, or may not run them. 'hactl capacity --site SITE' "
+        "names these VMs."},
+    {"site-failure", CHECK, 0, "if a site loses power",
+        "This note says which of quorum, fencing and capacity would remain. hactl cannot see where storage, fence "
+        "devices and the third vote get their power and network, so check those that the note lists."},
+    {0},
+};
+
 static const HaProblemChapter chapters[] = {
     {"The cluster", "admin-guide.md", cluster},
     {"Hosts", "health.md", hosts},
@@ -553,6 +569,7 @@ static const HaProblemChapter chapters[] = {
     {"VM networks", "migration.md", networks},
     {"Live migration", "migration.md", migration},
     {"Fencing", "failover.md", fencing},
+    {"Sites", "sites.md", sites},
     {"corosync", "failover.md", corosync},
     {"Pacemaker", "failover.md", pacemaker},
     {0},

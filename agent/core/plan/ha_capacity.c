@@ -91,11 +91,12 @@ static void add_guest(Model *model, const HaConfigVm *vm)
         g_array_append_val(model->guests, guest);
 }
 
-static Model model_new(const HaView *view)
+/* @rules: (transfer full), empty. */
+static Model model_new(const HaView *view, HaRules *rules)
 {
     const HaConfig *config = view->config;
     Model model = {
-        .view = view, .n_nodes = config->nodes->len, .rules = ha_rules_of(config), .seats = ha_seats_new()};
+        .view = view, .n_nodes = config->nodes->len, .rules = rules, .seats = ha_seats_new()};
     model.nodes = g_new0(Node, model.n_nodes);
     model.lost = g_new0(gboolean, model.n_nodes);
     model.free_mib = g_new0(guint64, model.n_nodes);
@@ -511,7 +512,7 @@ HaCapacity *ha_capacity_check(const HaView *view, guint lose)
 {
     g_assert(lose >= 1 && lose <= HA_CAPACITY_LOSE_MAX && view->config);
     HaCapacity *capacity = capacity_new(lose);
-    Model model = model_new(view);
+    Model model = model_new(view, ha_rules_of(view->config));
     g_autoptr(GArray) hosts = hosts_to_lose(&model, capacity);
     Taker taker = {&model, capacity};
     ha_loss_each(hosts, lose, take_set, &taker);
@@ -522,11 +523,11 @@ HaCapacity *ha_capacity_check(const HaView *view, guint lose)
     return capacity;
 }
 
-static HaCapacity *check_hosts(const HaView *view, const char *const *nodes, guint n)
+static HaCapacity *check_hosts(const HaView *view, HaRules *rules, const char *const *nodes, guint n)
 {
     HaCapacity *capacity = capacity_new(n);
     capacity->exhaustive = TRUE;
-    Model model = model_new(view);
+    Model model = model_new(view, rules);
     model.tells = TRUE;
     for (guint i = 0; i < n; i++) {
         guint index = node_index(view->config, nodes[i]);
@@ -541,14 +542,16 @@ static HaCapacity *check_hosts(const HaView *view, const char *const *nodes, gui
 
 HaCapacity *ha_capacity_check_node(const HaView *view, const char *node)
 {
-    return check_hosts(view, &node, 1);
+    return check_hosts(view, ha_rules_of(view->config), &node, 1);
 }
 
 HaCapacity *ha_capacity_check_site(const HaView *view, const char *site)
 {
     g_autoptr(GPtrArray) nodes = ha_site_nodes(view->config, site);
     g_assert(nodes->len > 0);
-    HaCapacity *capacity = check_hosts(view, (const char *const *)nodes->pdata, nodes->len);
+    /* Rules that know no sites: Pacemaker recovers VMs that are kept apart by site in one site if it has to. */
+    HaRules *rules = ha_rules_new(view->config->groups);
+    HaCapacity *capacity = check_hosts(view, rules, (const char *const *)nodes->pdata, nodes->len);
     capacity->site = g_strdup(site);
     return capacity;
 }

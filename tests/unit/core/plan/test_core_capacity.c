@@ -107,6 +107,31 @@ static void a_site_is_lost_as_a_whole(void **state)
     ha_view_free(view);
 }
 
+static void a_rule_about_sites_gives_way_to_a_sites_failure(void **state)
+{
+    HaView *view = fixture_new(4);
+    for (guint i = 0; i < 4; i++)
+        ((HaConfigNode *)view->config->nodes->pdata[i])->site = g_strdup(i < 2 ? "east" : "west");
+    HaGroup *group = ha_group_new("db");
+    group->affinity = HA_AFFINITY_APART;
+    group->affinity_strength = HA_RULE_HARD;
+    assert_true(ha_apart_by_parse("site", &group->apart_by));
+    g_ptr_array_add(view->config->groups, group);
+    fixture_add(view, "db1", "node1", 1024);
+    fixture_add(view, "db2", "node3", 1024);
+    for (guint i = 0; i < 2; i++) {
+        HaConfigVm *vm = view->config->vms->pdata[i];
+        g_free(vm->group);
+        vm->group = g_strdup("db");
+    }
+    ha_config_sort(view->config);
+    g_autoptr(HaCapacity) hosts = ha_capacity_check(view, 2), site = ha_capacity_check_site(view, "east");
+    assert_true(is_down(loss_of(hosts, "node1"), "db1"));
+    assert_int_equal(site->n_bad, 0);
+    assert_string_equal(((const HaCapacityPlace *)loss_of(site, "node1")->placed->pdata[0])->node, "node4");
+    ha_view_free(view);
+}
+
 static void two_at_once_are_too_many(void **state)
 {
     HaView *view = half_full();
@@ -502,6 +527,7 @@ int main(void)
         cmocka_unit_test(a_half_full_cluster_survives),
         cmocka_unit_test(a_lost_hosts_vms_have_places),
         cmocka_unit_test(a_site_is_lost_as_a_whole),
+        cmocka_unit_test(a_rule_about_sites_gives_way_to_a_sites_failure),
         cmocka_unit_test(two_at_once_are_too_many),
         cmocka_unit_test(what_hactl_does_not_manage_takes_memory_too),
         cmocka_unit_test(hard_limits_count),
