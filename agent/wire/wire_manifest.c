@@ -4,6 +4,13 @@
 #include "agent/wire/wire_result.h"
 #include "agent/wire/wire_text.h"
 
+/* A group without sites has the bytes that earlier versions send. HA_FIELD_OPTIONAL would print "host" as null in JSON. */
+static void put_group(WireArena *arena, gconstpointer object, gpointer out)
+{
+    Hactl__Group *message = out;
+    message->has_apart_by = message->apart_by != HA_APART_BY_HOST;
+}
+
 static gboolean check_group(gconstpointer in, GError **error)
 {
     const Hactl__Group *message = in;
@@ -17,7 +24,7 @@ static void read_group(gconstpointer in, gpointer object)
     ha_group_sort(group);
 }
 
-WireType wire_group = {"group", &ha_group_record, &hactl__group__descriptor, .check = check_group, .read = read_group};
+WireType wire_group = {"group", &ha_group_record, &hactl__group__descriptor, .put = put_group, .check = check_group, .read = read_group};
 
 static gboolean check_networks(gconstpointer in, GError **error)
 {
