@@ -105,8 +105,10 @@ HaShutdown *ha_shutdown_of(const HaConfig *config)
 
 gboolean ha_shutdown_holds(const HaConfig *config)
 {
-    g_autoptr(HaShutdown) shutdown = ha_shutdown_of(config);
-    return shutdown && shutdown->phase != HA_SHUTDOWN_STARTING;
+    HaShutdown *shutdown = ha_shutdown_of(config);
+    gboolean holds = shutdown && shutdown->phase != HA_SHUTDOWN_STARTING;
+    ha_shutdown_free(shutdown);
+    return holds;
 }
 
 gboolean ha_shutdown_parked(const HaConfigVm *vm)

@@ -145,7 +145,7 @@ static HaPowerOn *next_new(void)
 HaPowerOn *ha_power_on_next(const HaView *view, gboolean impatient)
 {
     g_autoptr(HaShutdownPlan) plan = ha_shutdown_plan_of(view);
-    g_autoptr(HaPowerOn) next = next_new(), passed = next_new();
+    HaPowerOn *next = next_new(), *passed = next_new();
     const GPtrArray *steps = ha_shutdown_plan_steps(plan, 0);
     wait_for_cluster(next, view->config);
     for (guint i = steps->len; i-- > 0;) {
@@ -157,12 +157,14 @@ HaPowerOn *ha_power_on_next(const HaView *view, gboolean impatient)
         }
         next->tier = step->tier;
         if (next->vms->len)
-            return g_steal_pointer(&next);
+            break;
         for (guint j = 0; j < step->vms->len; j++) {
             const HaConfigVm *vm = ha_config_find_vm(view->config, step->vms->pdata[j]);
             if (vm)
                 wait_for_earlier(next, vm);
         }
     }
-    return g_steal_pointer(&passed);
+    gboolean found = next->vms->len > 0;
+    ha_power_on_free(found ? passed : next);
+    return found ? next : passed;
 }
