@@ -22,7 +22,7 @@ struct HdShutdown {
     IoOff *off;
     IoAgents *stops;
     gboolean powering_off; /* the command runs, or has succeeded */
-    gint64 remount_ms;
+    gint64 started_ms, remount_ms;
 };
 
 /* ---- going down ---- */
@@ -113,6 +113,9 @@ static void follow(HdDaemon *daemon)
 static void act(HdDaemon *daemon)
 {
     struct HdShutdown *own = daemon->own.shutdown;
+    gint64 up_ms = g_get_monotonic_time() / 1000 - own->started_ms;
+    if (ha_power_off_awaits_cib(&own->state, ha_core_view(daemon->core), up_ms))
+        return;
     follow(daemon);
     if (!own->state.end_ms) {
         leave_guests_on(daemon);
@@ -183,6 +186,7 @@ static void start(HdDaemon *daemon)
     g_autofree char *boot = hk_places_boot();
     own->boot = g_strndup(boot, BOOT_CHARS);
     own->state = io_power_read();
+    own->started_ms = g_get_monotonic_time() / 1000;
     own->asked = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     own->off = io_off_new(ST_OFF, IO_AGENT_PATH);
     own->stops = io_agents_new(IO_AGENT_PATH, IO_OFF_AGENTS_MAX, on_stopped);

@@ -2,6 +2,7 @@
 #include "agent/cli/setup/cli_archive.h"
 
 #include "agent/cli/cli_error.h"
+#include "agent/core/model/ha_shutdown.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_watchdog.h"
 #include "agent/io/cib/io_cib_xml.h"
@@ -175,6 +176,34 @@ static void set_values(xmlNode *parent, const char *set, const char *name, const
                 xmlSetProp(pair, BAD_CAST "value", BAD_CAST value);
 }
 
+static void drop_values(xmlNode *parent, const char *set, const char *name)
+{
+    for (xmlNode *one = io_xml_child(parent, set); one; one = io_xml_next(one, set))
+        for (xmlNode *pair; (pair = io_xml_find(one, "nvpair", "name", name));) {
+            xmlUnlinkNode(pair);
+            xmlFreeNode(pair);
+        }
+}
+
+/* The backup was taken during 'hactl shutdown'. The leader starts the parked VMs in order without the record too. */
+static void drop_shutdown(xmlNode *properties)
+{
+    g_autoptr(HaShutdown) shutdown = ha_shutdown_parse(io_xml_property(properties, HA_SHUTDOWN_PROPERTY));
+    if (shutdown && shutdown->maintenance)
+        drop_values(properties, "cluster_property_set", "maintenance-mode");
+    if (shutdown && shutdown->unfenced)
+        drop_values(properties, "cluster_property_set", "startup-fencing");
+    drop_values(properties, "cluster_property_set", HA_SHUTDOWN_PROPERTY);
+}
+
+/* As 'hactl vm stop' leaves it: either mark would have the leader start the VM again. */
+static void leave_stopped(xmlNode *vm)
+{
+    set_values(vm, "meta_attributes", "target-role", "Stopped");
+    drop_values(vm, "meta_attributes", "hactl-parked");
+    drop_values(vm, "meta_attributes", "hactl-off");
+}
+
 static char *refuse(char *why, GError **error)
 {
     g_set_error_literal(error, CLI_ERROR, CLI_EXIT_REFUSED, why);
@@ -208,9 +237,10 @@ char *cli_archive_configuration(const char *saved, const char *current, gboolean
             set_values(io_xml_child(old, "crm_config"), "cluster_property_set", kept[i], value);
     }
     io_cib_watchdog_clear(io_xml_root(old_doc)); /* Pacemaker would exit, or rely on an sbd that is not there */
+    drop_shutdown(io_xml_child(old, "crm_config"));
     for (xmlNode *vm = io_xml_path(old, "resources", "primitive", NULL); stopped && vm;
          vm = io_xml_next(vm, "primitive"))
         if (io_xml_value(vm, "instance_attributes", "definition"))
-            set_values(vm, "meta_attributes", "target-role", "Stopped");
+            leave_stopped(vm);
     return io_xml_dump(old);
 }

@@ -4,24 +4,46 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
+#include "agent/cli/show/cli_power.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/ground/ha_ground_facts.h"
+#include "agent/core/requests/ha_shutdown_request.h"
 #include "agent/wire/wire_manifest.h"
 
 #define SHORT_STEP_S 20
 
+static gboolean resets_without_quorum(const Hactl__View *view)
+{
+    for (gsize i = 0; i < view->n_nodes; i++) {
+        HaSbd sbd;
+        if (cli_power_sbd(view->nodes[i], &sbd) && sbd.runs && !sbd.disk)
+            return TRUE;
+    }
+    return FALSE;
+}
+
 static void look_at_hosts(CliShutdown *shutdown, const Hactl__View *view)
 {
+    gboolean resets = resets_without_quorum(view);
     for (gsize i = 0; i < view->n_nodes; i++) {
         const Hactl__ViewNode *node = view->nodes[i];
         if (node->shuts_down)
             g_ptr_array_add(shutdown->hosts, node->node);
         else if (!node->agent && node->state != HA_NODE_OFFLINE)
             g_ptr_array_add(shutdown->warnings,
-                g_strdup_printf("%s does not report, so it will not stop its VMs or power off; start hactld there, or "
-                                "shut that host down yourself",
+                g_strdup_printf("%s does not report, so it will not stop its VMs or power off%s; start hactld there, "
+                                "or shut that host down yourself",
+                    node->node, resets ? ", and sbd will reset it when the other hosts are off" : ""));
+        else if (!node->agent) /* its version is not known: upgrading this host has restarted hactld */
+            g_ptr_array_add(shutdown->warnings,
+                g_strdup_printf("%s is offline, and with a hactl older than 0.10.0 it could disturb the next start; in "
+                                "that case, power it on only after the VMs have started",
                     node->node));
     }
+    if (resets)
+        g_ptr_array_add(shutdown->warnings,
+            g_strdup("sbd has no disk, so a host that loses quorum during the shutdown resets with its VMs; keep the "
+                     "switches, and any quorum server, powered until the hosts are off"));
     for (gsize i = 0; i < view->n_concerns; i++) {
         const Hactl__Concern *concern = view->concerns[i];
         if (g_strcmp0(concern->id, HA_NEXT_BOOT) == 0)
@@ -103,6 +125,20 @@ gboolean cli_shutdown_check(const Hactl__View *view, GError **error)
         return FALSE;
     }
     return TRUE;
+}
+
+gboolean cli_shutdown_check_answer(const Hactl__View *view, const char *boot, const char *answer, GError **error)
+{
+    g_autoptr(HaShutdown) shutdown = ha_shutdown_parse(view->shutdown);
+    if (!shutdown || shutdown->phase != HA_SHUTDOWN_OFF || !view->self || g_strcmp0(answer, HA_SHUTDOWN_ALREADY) != 0)
+        return TRUE;
+    const char *recorded = ha_shutdown_boot(shutdown, view->self);
+    if (recorded && g_str_has_prefix(boot, recorded))
+        return TRUE;
+    g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
+        "the other hosts are already powering off, and this host joined too late to take part; add --force to shut "
+        "down this host alone");
+    return FALSE;
 }
 
 static char *all_names(const GPtrArray *names)

@@ -26,6 +26,10 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(CliShutdown, cli_shutdown_free)
 /** cli_shutdown_check - can the whole cluster be shut down? Returns: FALSE, and an error without a subject. */
 gboolean cli_shutdown_check(const Hactl__View *view, GError **error);
 
+/** cli_shutdown_check_answer - will this host power off? Not if it came after the hosts began to.
+ * @view: from before the request. @boot: this host's boot ID. Returns: FALSE, and an error without a subject. */
+gboolean cli_shutdown_check_answer(const Hactl__View *view, const char *boot, const char *answer, GError **error);
+
 void cli_shutdown_show(const CliStyle *style, const CliShutdown *shutdown, GString *out);
 /** cli_shutdown_json - the members within_s, steps, hosts and warnings. @shutdown: nullable. */
 void cli_shutdown_json(JsonBuilder *json, const CliShutdown *shutdown);

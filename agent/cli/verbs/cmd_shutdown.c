@@ -14,6 +14,7 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_shutdown.h"
 #include "agent/cli/verbs/cli_alone.h"
+#include "agent/state/hk_places.h"
 #include "agent/wire/wire_text.h"
 
 #define TITLE "shutdown"
@@ -91,7 +92,14 @@ static char *ask_once(const CliRun *run, gint64 within_s, GError **error)
     g_autoptr(WireResult) result = cli_client_call(&call, TITLE, run->options.force ? ANSWER_MS : TRY_LONG_MS, error);
     if (result && !result->answer)
         cli_client_set_mismatch(TITLE, error);
-    return result && result->answer ? g_strdup(result->answer->text ? result->answer->text : "") : NULL;
+    if (!result || !result->answer)
+        return NULL;
+    g_autofree char *boot = hk_places_boot();
+    if (!cli_shutdown_check_answer(seen->view, boot, result->answer->text, error)) {
+        g_prefix_error(error, TITLE ": ");
+        return NULL;
+    }
+    return g_strdup(result->answer->text ? result->answer->text : "");
 }
 
 static gint64 left_s(gint64 end_ms)

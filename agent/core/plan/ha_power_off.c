@@ -20,6 +20,31 @@ char *ha_power_off_format(const HaPowerOff *state)
         state->within_s, state->until_s, state->going ? 1 : 0);
 }
 
+void ha_power_off_expire(HaPowerOff *state, gint64 now_ms)
+{
+    if (state->until_s && !state->going && now_ms >= state->end_ms)
+        *state = (HaPowerOff){0};
+}
+
+gboolean ha_power_off_awaits_cib(const HaPowerOff *state, const HaView *view, gint64 up_ms)
+{
+    return state->until_s && !state->going && !view->config && up_ms < HA_POWER_OFF_CIB_MS;
+}
+
+/* Without a majority, the writer's clock is taken to be the one by which the record is newest. */
+gint64 ha_power_off_end_ms(const HaView *view, const HaShutdown *shutdown)
+{
+    gint64 gone_s = view->now_s - shutdown->since_s, ahead_s = 0;
+    guint n = ha_clock_agreed(view) ? 0 : view->members->len;
+    for (guint i = 0; i < n; i++) {
+        const char *node = ((const HaMember *)view->members->pdata[i])->node;
+        gint64 skew_s = node ? ha_clock_skew_s(view, node) : 0;
+        if (ABS(gone_s + skew_s) < ABS(gone_s + ahead_s))
+            ahead_s = skew_s;
+    }
+    return ha_clock_end_ms(view, shutdown->since_s - ahead_s, shutdown->until_s - ahead_s);
+}
+
 static void end_by(HaPowerOff *state, gint64 end_ms, gint64 within_s)
 {
     if (state->going || (state->end_ms && state->end_ms <= end_ms))
@@ -45,7 +70,7 @@ void ha_power_off_follow(HaPowerOff *state, const HaView *view, const char *boot
     if (!mine || state->until_s == shutdown->until_s)
         return;
     state->until_s = shutdown->until_s;
-    end_by(state, ha_clock_end_ms(view, shutdown->since_s, shutdown->until_s), shutdown->until_s - shutdown->since_s);
+    end_by(state, ha_power_off_end_ms(view, shutdown), shutdown->until_s - shutdown->since_s);
 }
 
 const char *ha_power_off_running_on(const HaView *view, const char *vm)

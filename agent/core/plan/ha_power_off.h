@@ -13,8 +13,9 @@
 
 #define HA_POWER_OFF_STEP_GRACE_MS 5000 /* the next step waits this long for guests that are being powered off */
 #define HA_POWER_OFF_HOST_GRACE_MS                                                                                     \
-    10000 /* a host waits this long after the guests' end for them, and for the leader                                 \
-           */
+    10000                         /* a host waits this long after the guests' end for them, and for the leader         \
+                                   */
+#define HA_POWER_OFF_CIB_MS 10000 /* a hactld that has just started waits this long for the CIB */
 
 typedef struct {
     gint64 end_ms;   /* monotonic: the deadline; 0: this host is not shutting down */
@@ -26,6 +27,16 @@ typedef struct {
 /** ha_power_off_parse, ha_power_off_format - the file ST_POWER_OFF. @text: nullable. */
 HaPowerOff ha_power_off_parse(const char *text);
 char *ha_power_off_format(const HaPowerOff *state);
+
+/** ha_power_off_expire - forget a cluster's shutdown whose deadline has passed without this host acting on it. It may
+ * have been canceled while hactld was not running, and otherwise the CIB still has it. @now_ms: monotonic. */
+void ha_power_off_expire(HaPowerOff *state, gint64 now_ms);
+
+/** ha_power_off_awaits_cib - must a hactld that started @up_ms ago and found @state wait before it acts on that? */
+gboolean ha_power_off_awaits_cib(const HaPowerOff *state, const HaView *view, gint64 up_ms);
+
+/** ha_power_off_end_ms - ha_clock_end_ms() of @shutdown, also where the hosts' clocks have no majority. */
+gint64 ha_power_off_end_ms(const HaView *view, const HaShutdown *shutdown);
 
 /** ha_power_off_alone - begin without the cluster, unless an earlier deadline holds. @now_ms: monotonic. */
 void ha_power_off_alone(HaPowerOff *state, gint64 now_ms, gint64 within_s);

@@ -130,8 +130,10 @@ static void take_parked(HaPowerOn *next, const HaView *view, const HaConfigVm *v
         return;
     }
     wait_for(next, storage, why);
-    if (vm->managed && (is_active(vm) || ha_config_vm_acts(vm))) /* after a cancellation */
-        wait_for(next, HA_POWER_ON_BUSY, g_strdup_printf("waiting for Pacemaker to record that %s is off", vm->name));
+    /* After a cancellation. Pacemaker may never record it, as on a host in maintenance. */
+    if (vm->managed && (is_active(vm) || ha_config_vm_acts(vm)))
+        wait_for(next, ha_config_vm_acts(vm) ? HA_POWER_ON_BUSY : HA_POWER_ON_IDLE,
+            g_strdup_printf("waiting for Pacemaker to record that %s is off", vm->name));
     g_ptr_array_add(next->vms, vm->name);
 }
 

@@ -13,7 +13,7 @@
 typedef enum {
     HA_POWER_ON_READY,
     HA_POWER_ON_UNEVEN,  /* some hosts do not reach the storage yet */
-    HA_POWER_ON_IDLE,    /* a VM of an earlier step does not run, and Pacemaker does nothing about it */
+    HA_POWER_ON_IDLE,    /* a VM is yet to be started or recorded as off, and Pacemaker does nothing about it */
     HA_POWER_ON_BUSY,    /* Pacemaker has to fence a host, or to finish a start or a stop */
     HA_POWER_ON_STORAGE, /* no host reaches the storage */
 } HaPowerOnWait;

@@ -82,7 +82,7 @@ void ha_shutdown_request_begin(HaCore *core, const HaRequest *request, GPtrArray
             "the time must be between 1 minute and 24 hours; for example, run 'hactl shutdown --within 5m'");
     else if (is_under_way(view, before) && (before->phase == HA_SHUTDOWN_OFF ||
                                                view->now_s + request->deadline_s > before->until_s - SAME_DEADLINE_S))
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "the cluster is already shutting down");
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, HA_SHUTDOWN_ALREADY);
     else if (older)
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "%s runs an older version of hactl, which cannot take part; upgrade hactl on %s", older, older);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_clock.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/plan/ha_power_off.h"
 #include "agent/core/plan/ha_power_on.h"
@@ -339,8 +338,8 @@ static Seen *see(HaCore *core, const HaShutdown *shutdown)
     Seen *seen = ha_recall_own(core->recall, &SEEN);
     gint64 within_s = shutdown->until_s - shutdown->since_s;
     if (seen->until_s != shutdown->until_s)
-        seen->guests_end_ms = ha_clock_end_ms(core->view, shutdown->since_s, shutdown->until_s) -
-                              (within_s - ha_shutdown_guests_s(within_s)) * 1000;
+        seen->guests_end_ms =
+            ha_power_off_end_ms(core->view, shutdown) - (within_s - ha_shutdown_guests_s(within_s)) * 1000;
     if (seen->until_s != shutdown->until_s || seen->phase != shutdown->phase) {
         seen->phase_ms = core->view->now_ms;
         seen->wait = HA_POWER_ON_READY;

@@ -7,11 +7,14 @@
 #include "agent/state/st_file.h"
 
 #define PROGRAM "/usr/lib/hactl/host-off"
+#define SBD_PID "/run/sbd.pid"
 
 HaPowerOff io_power_read(void)
 {
     g_autofree char *text = st_file_read(ST_POWER_OFF);
-    return ha_power_off_parse(text);
+    HaPowerOff state = ha_power_off_parse(text);
+    ha_power_off_expire(&state, g_get_monotonic_time() / 1000);
+    return state;
 }
 
 gboolean io_power_write(const HaPowerOff *state, GError **error)
@@ -29,9 +32,11 @@ GStrv io_power_off_command(const HaPowerOff *state)
     g_autofree char *seconds = g_strdup_printf("%" G_GINT64_FORMAT, left_s);
     g_strv_builder_add_many(argv, "systemd-run", "--quiet", "--collect", "--unit=hactl-host-off",
         "--description=hactl: power-off of this host", "--property=DefaultDependencies=no", NULL);
-    if (state->until_s) /* a corosync that only Pacemaker pulled in must not stop with it */
+    /* With sbd, a host that leaves early could cost the others their quorum, and reset them. */
+    gboolean together = state->until_s || g_file_test(SBD_PID, G_FILE_TEST_EXISTS);
+    if (together) /* a corosync that only Pacemaker pulled in must not stop with it */
         g_strv_builder_add(argv, "--property=Wants=corosync.service");
-    g_strv_builder_add_many(argv, PROGRAM, seconds, state->until_s ? "together" : "alone", NULL);
+    g_strv_builder_add_many(argv, PROGRAM, seconds, together ? "together" : "alone", NULL);
     return g_strv_builder_end(argv);
 }
 

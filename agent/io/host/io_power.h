@@ -5,7 +5,8 @@
 
 #include "agent/core/plan/ha_power_off.h"
 
-/** io_power_read, io_power_write - ST_POWER_OFF. A missing file means that the host is not shutting down. */
+/** io_power_read, io_power_write - ST_POWER_OFF. A missing or expired file means that the host is not shutting
+ * down. */
 HaPowerOff io_power_read(void);
 gboolean io_power_write(const HaPowerOff *state, GError **error);
 

@@ -3,9 +3,12 @@
 #include <string.h>
 
 #include "agent/cli/cli_error.h"
+#include "agent/cli/setup/cli_archive.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_problem.h"
 #include "agent/cli/show/cli_shutdown.h"
+#include "agent/core/model/ha_sbd.h"
+#include "agent/core/requests/ha_shutdown_request.h"
 #include "agent/wire/wire_control.h"
 #include "agent/wire/wire_frame.h"
 #include "tests/unit/cli/cli_schema.h"
@@ -81,12 +84,95 @@ static void an_older_host_is_named_before_anything_is_asked(void **state G_GNUC_
     assert_true(g_str_has_prefix(error->message, "node3 runs an older version"));
 }
 
+static void a_host_that_joined_too_late_is_told(void **state G_GNUC_UNUSED)
+{
+    Hactl__View view = HACTL__VIEW__INIT;
+    view.self = (char *)"node1";
+    view.shutdown = (char *)"powering-off since=1 until=301 host=node1:0123abcd host=node2:-";
+    assert_true(cli_shutdown_check_answer(&view, "0123abcd-77", HA_SHUTDOWN_ALREADY, NULL));
+    assert_true(cli_shutdown_check_answer(&view, "ffffffff-77", "the cluster is shutting down", NULL)); /* anew */
+    g_autoptr(GError) error = NULL;
+    assert_false(cli_shutdown_check_answer(&view, "ffffffff-77", HA_SHUTDOWN_ALREADY, &error));
+    assert_int_equal(cli_error_exit(error), CLI_EXIT_REFUSED);
+    view.self = (char *)"node3";
+    assert_false(cli_shutdown_check_answer(&view, "ffffffff-77", HA_SHUTDOWN_ALREADY, NULL));
+    view.shutdown = (char *)"stopping since=1 until=301 host=node1:0123abcd"; /* the leader still adds hosts */
+    assert_true(cli_shutdown_check_answer(&view, "ffffffff-77", HA_SHUTDOWN_ALREADY, NULL));
+}
+
+/* node1 runs sbd, node2 has no hactld, node3 is offline. Returns: (transfer full) the warnings, one on each line. */
+static char *warnings_with_sbd(const char *disk)
+{
+    g_autoptr(GPtrArray) facts = g_ptr_array_new_with_free_func((GDestroyNotify)ha_fact_free);
+    ha_sbd_fill(&(HaSbd){.ring.token_ms = 3000, .runs = TRUE, .timeout_s = 10, .disk = disk}, facts);
+    ha_facts_sort(facts);
+    g_autofree Hactl__Fact *sent = g_new(Hactl__Fact, facts->len);
+    g_autoptr(GPtrArray) list = g_ptr_array_new();
+    for (guint i = 0; i < facts->len; i++) {
+        const HaFact *fact = facts->pdata[i];
+        hactl__fact__init(&sent[i]);
+        sent[i].id = fact->id;
+        sent[i].subject = fact->subject;
+        sent[i].text = fact->text;
+        sent[i].value = fact->value;
+        g_ptr_array_add(list, &sent[i]);
+    }
+    Hactl__ViewNode one = {.node = (char *)"node1", .state = HA_NODE_ONLINE, .agent = TRUE, .shuts_down = TRUE};
+    Hactl__ViewNode two = {.node = (char *)"node2", .state = HA_NODE_ONLINE};
+    Hactl__ViewNode three = {.node = (char *)"node3", .state = HA_NODE_OFFLINE};
+    one.n_sbd = list->len;
+    one.sbd = (Hactl__Fact **)list->pdata;
+    Hactl__View view = {.n_nodes = 3, .nodes = (Hactl__ViewNode *[]){&one, &two, &three}};
+    g_autoptr(CliShutdown) plan = cli_shutdown_new(&view, 300);
+    g_ptr_array_add(plan->warnings, NULL);
+    return g_strjoinv("\n", (char **)plan->warnings->pdata);
+}
+
+static void resets_and_offline_hosts_are_warned_about(void **state G_GNUC_UNUSED)
+{
+    g_autofree char *diskless = warnings_with_sbd(NULL), *with_disk = warnings_with_sbd("/dev/sdz");
+    assert_non_null(strstr(diskless, "sbd will reset it"));
+    assert_non_null(strstr(diskless, "keep the switches"));
+    assert_null(strstr(with_disk, "sbd"));
+    assert_non_null(strstr(with_disk, "node3 is offline"));
+}
+
+#define PAIR(name, value) "<nvpair id='" name "' name='" name "' value='" value "'/>"
+#define CIB(properties, resources)                                                                                     \
+    "<cib><configuration><crm_config><cluster_property_set id='s'>" properties                                         \
+    "</cluster_property_set></crm_config><nodes/><resources>" resources "</resources></configuration></cib>"
+#define PARKED_VM                                                                                                      \
+    "<primitive id='vm1'><instance_attributes id='i'>" PAIR(                                                           \
+        "definition", "ab") "</instance_attributes><meta_attributes id='m'>" PAIR("target-role", "Stopped")            \
+        PAIR("hactl-parked", ":shutdown") "</meta_attributes></primitive>"
+#define SUSPENDED PAIR("maintenance-mode", "true") PAIR("startup-fencing", "false")
+
+static void a_restore_brings_back_no_shutdown(void **state G_GNUC_UNUSED)
+{
+    const char *saved = CIB(PAIR("hactl-shutdown", "waiting maintenance unfenced") SUSPENDED, PARKED_VM);
+    g_autofree char *started = cli_archive_configuration(saved, CIB("", ""), FALSE, NULL);
+    assert_null(strstr(started, "hactl-shutdown"));
+    assert_null(strstr(started, "maintenance-mode"));
+    assert_null(strstr(started, "startup-fencing"));
+    assert_non_null(strstr(started, "hactl-parked"));
+    g_autofree char *stopped = cli_archive_configuration(saved, CIB("", ""), TRUE, NULL);
+    assert_null(strstr(stopped, "hactl-parked"));
+
+    saved = CIB(PAIR("hactl-shutdown", "stopping") SUSPENDED, ""); /* the admin had set both */
+    g_autofree char *admins = cli_archive_configuration(saved, CIB("", ""), FALSE, NULL);
+    assert_non_null(strstr(admins, "maintenance-mode"));
+    assert_non_null(strstr(admins, "startup-fencing"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(status_says_how_far_it_is_and_blames_no_vm),
         cmocka_unit_test(the_plan_obeys_its_schema),
         cmocka_unit_test(an_older_host_is_named_before_anything_is_asked),
+        cmocka_unit_test(a_host_that_joined_too_late_is_told),
+        cmocka_unit_test(resets_and_offline_hosts_are_warned_about),
+        cmocka_unit_test(a_restore_brings_back_no_shutdown),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "agent/core/plan/ha_power_off.h"
+#include "agent/core/plan/ha_power_on.h"
 #include "tests/unit/core_bench.h"
 
 static void the_record_is_read_back(void **state G_GNUC_UNUSED)
@@ -168,6 +169,62 @@ static void a_host_alone_keeps_its_deadline(void **state G_GNUC_UNUSED)
     bench_free(&bench);
 }
 
+static void a_restarted_hactld_distrusts_its_file(void **state G_GNUC_UNUSED)
+{
+    Bench bench = bench_new();
+    const HaView *view = ha_core_view(bench.core);
+    const HaPowerOff found = {.end_ms = 5000, .within_s = 300, .until_s = 400}, alone = {.end_ms = 5000};
+    assert_true(ha_power_off_awaits_cib(&found, view, 0));
+    assert_false(ha_power_off_awaits_cib(&found, view, HA_POWER_OFF_CIB_MS));
+    assert_false(ha_power_off_awaits_cib(&alone, view, 0));
+    give_config(&bench);
+    assert_false(ha_power_off_awaits_cib(&found, view, 0));
+
+    HaPowerOff host = found;
+    ha_power_off_expire(&host, 4999);
+    assert_int_equal(host.end_ms, 5000);
+    ha_power_off_expire(&host, 5000);
+    assert_int_equal(host.end_ms, 0);
+    host = found;
+    host.going = TRUE;
+    ha_power_off_expire(&host, 5000);
+    assert_true(host.going);
+    bench_free(&bench);
+}
+
+static void two_hosts_with_different_clocks_get_the_whole_time(void **state G_GNUC_UNUSED)
+{
+    const gint64 apart_s[] = {-240, 240};
+    for (guint i = 0; i < G_N_ELEMENTS(apart_s); i++) {
+        Bench bench = bench_of(3);
+        bench.now_ms += 1000000;
+        gint64 now_s = bench.now_ms / 1000;
+        give_members(&bench, 2, TRUE);
+        fixture_report(bench.world, "node2")->time_s = now_s + apart_s[i];
+        give_report(&bench, "node2");
+        const HaShutdown theirs = {.since_s = now_s + apart_s[i], .until_s = now_s + apart_s[i] + 300};
+        const HaShutdown ours = {.since_s = now_s, .until_s = now_s + 300};
+        assert_int_equal(ha_power_off_end_ms(ha_core_view(bench.core), &theirs), bench.now_ms + 300000);
+        assert_int_equal(ha_power_off_end_ms(ha_core_view(bench.core), &ours), bench.now_ms + 300000);
+        bench_free(&bench);
+    }
+}
+
+static void a_stop_that_is_never_recorded_does_not_block_the_start(void **state G_GNUC_UNUSED)
+{
+    Bench bench = bench_of(3);
+    HaConfigVm *vm = bench.world->config->vms->pdata[0];
+    vm->parked = g_strdup(HA_SHUTDOWN_PARKED);
+    vm->wanted_running = FALSE;
+    bench.world->config->stonith_enabled = bench.world->config->fence_watchdog = TRUE;
+    g_autoptr(HaPowerOn) idle = ha_power_on_next(bench.world, FALSE);
+    assert_int_equal(idle->wait, HA_POWER_ON_IDLE);
+    ((HaConfigPlace *)vm->places->pdata[0])->pending = HA_OP_STOP;
+    g_autoptr(HaPowerOn) busy = ha_power_on_next(bench.world, FALSE);
+    assert_int_equal(busy->wait, HA_POWER_ON_BUSY);
+    bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -179,6 +236,9 @@ int main(void)
         cmocka_unit_test(it_cannot_be_canceled_once_hosts_power_off),
         cmocka_unit_test(a_host_that_has_booted_since_does_not_power_off_again),
         cmocka_unit_test(a_host_alone_keeps_its_deadline),
+        cmocka_unit_test(a_restarted_hactld_distrusts_its_file),
+        cmocka_unit_test(two_hosts_with_different_clocks_get_the_whole_time),
+        cmocka_unit_test(a_stop_that_is_never_recorded_does_not_block_the_start),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
