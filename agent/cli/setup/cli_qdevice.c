@@ -11,12 +11,12 @@
 #include "agent/setup/su_service.h"
 
 #define UNIT "corosync-qdevice.service"
-#define DROP_IN_DIR "/etc/systemd/system/" UNIT ".d"
-#define DROP_IN DROP_IN_DIR "/hactl.conf"
+#define DROP_IN_DIR "/etc/systemd/system/corosync-qdevice.service.d"
+#define DROP_IN (DROP_IN_DIR "/hactl.conf")
 #define CERTUTIL "corosync-qdevice-net-certutil"
 #define DB "/etc/corosync/qdevice/net/nssdb"
 #define CA_FILE "/etc/corosync/qdevice/net/hactl-ca.crt" /* both exist only during an import or export */
-#define KEY_FILE DB "/hactl.p12"
+#define KEY_FILE (DB "/hactl.p12")
 #define CONNECT_S 10
 #define RUN(ret_out, error, ...) su_host_run((const char *const[]){__VA_ARGS__, NULL}, IO_RUN_QUICK_MS, ret_out, error)
 
@@ -123,6 +123,12 @@ gboolean cli_task_qdevice_export(const char *input G_GNUC_UNUSED, GString *outpu
 
 /* ---- the service ---- */
 
+/* It fails until systemd gives up when its section leaves corosync.conf, and could then not be started for a while. */
+static gboolean forget_failure(GError **error)
+{
+    return !su_service_is("failed", UNIT) || RUN(NULL, error, "systemctl", "reset-failed", UNIT);
+}
+
 /* It is restarted, because it reads its certificate and most of its settings only once. */
 gboolean cli_task_qdevice_start(const char *input G_GNUC_UNUSED, GString *output G_GNUC_UNUSED, GError **error)
 {
@@ -137,17 +143,15 @@ gboolean cli_task_qdevice_start(const char *input G_GNUC_UNUSED, GString *output
         return FALSE;
     /* The package's unit would not come back after 'systemctl stop corosync' and 'systemctl start corosync'. */
     return RUN(NULL, error, "systemctl", "add-wants", "--quiet", "--no-reload", "corosync.service", UNIT) &&
-           RUN(NULL, error, "systemctl", "daemon-reload") && RUN(NULL, error, "systemctl", "restart", UNIT);
+           RUN(NULL, error, "systemctl", "daemon-reload") && forget_failure(error) &&
+           RUN(NULL, error, "systemctl", "restart", UNIT);
 }
 
 gboolean cli_task_qdevice_remove(const char *input G_GNUC_UNUSED, GString *output G_GNUC_UNUSED, GError **error)
 {
     if (is_installed() && !RUN(NULL, error, "systemctl", "disable", "--now", "--quiet", UNIT))
         return FALSE;
-    /* It exits with an error when its section leaves corosync.conf. */
-    if (su_service_is("failed", UNIT) && !RUN(NULL, error, "systemctl", "reset-failed", UNIT))
-        return FALSE;
-    if (!RUN(NULL, error, "rm", "-rf", DB, DROP_IN))
+    if (!forget_failure(error) || !RUN(NULL, error, "rm", "-rf", DB, DROP_IN))
         return FALSE;
     g_rmdir(DROP_IN_DIR); /* unless the admin has files there */
     return RUN(NULL, error, "systemctl", "daemon-reload");

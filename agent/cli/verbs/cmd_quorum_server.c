@@ -102,6 +102,7 @@ static gboolean set_fencing_delay(const char *value, const char *why, GError **e
 /* A CLI_ERROR already begins with the title. */
 static CliExit exit_of(const char *title, GError **error)
 {
+    g_assert(*error);
     return (*error)->domain == CLI_ERROR ? cli_error_exit(*error) : cli_quorum_exit(title, error);
 }
 

@@ -128,7 +128,7 @@ done
 say "removed without the server"
 
 lab power on witness
-until_true 120 "the witness is up" on node1 ssh witness corosync-qnetd-tool -s
+for host in $(hosts); do until_true 120 "$host reaches the witness" on "$host" ssh witness corosync-qnetd-tool -s; done
 expect 0 hactl quorum server add witness
 lab power off node2 --hold
 until_true 120 "node2 is fenced" offline node2
