@@ -230,7 +230,7 @@ static gboolean judge_sbd(const SuServerPlan *plan, const char *node, const char
     g_set_error(error, SU_ERROR, SU_ERROR_HOST,
         "sbd on %s has a watchdog timeout of %" G_GUINT64_FORMAT " s, too short for a quorum server that may take %u "
         "ms to decide: hosts would reset themselves, or be assumed off too early; raise SBD_WATCHDOG_TIMEOUT to at "
-        "least %u s, or turn watchdog fencing off until the server is added",
+        "least %u s, or run 'hactl fence watchdog disable' and enable it again after adding the server",
         node, has_s, plan->times.sync_timeout_ms, needs_s);
     return FALSE;
 }

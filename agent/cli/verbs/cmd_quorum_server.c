@@ -266,7 +266,8 @@ static gboolean check_watchdog(const Cluster *cluster, GError **error)
         if (g_ascii_strtoll(value, NULL, 10) != 0) {
             g_set_error(error, SU_ERROR, SU_ERROR_HOST,
                 "the cluster uses watchdog fencing without a disk (%s=%s), so without the server's vote the surviving "
-                "host would reset itself when the other fails; turn watchdog fencing off first, or switch to another "
+                "host would reset itself when the other fails; run 'hactl fence watchdog disable' first, or switch to "
+                "another "
                 "server with 'hactl quorum server add ADDRESS'",
                 names[i], value);
             return FALSE;
