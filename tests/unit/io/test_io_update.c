@@ -216,6 +216,52 @@ static void odd_files(void **state G_GNUC_UNUSED)
     assert_true(g_utf8_validate(said->changes->pdata[1], -1, NULL));
 }
 
+static void os_release_chooses_the_package_manager(void **state)
+{
+    static const struct {
+        const char *release, *used;
+    } rows[] = {
+        {"ID=\"opensuse-leap\"\nID_LIKE=\"suse opensuse\"\n", "zypper"},
+        {"VERSION_ID=9\nID=\"rocky\"\nID_LIKE=\"rhel centos fedora\"\n", "dnf"},
+        {"ID=debian\n", "apt-get"},
+        {"ID=other\n", "apt-get"},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        World world = {.dir = g_strdup_printf("%s/%zu", ((const World *)*state)->dir, i)};
+        g_autofree char *dir = world.dir, *etc = g_build_filename(dir, "etc", NULL);
+        assert_int_equal(g_mkdir_with_parents(etc, 0700), 0);
+        put(&world, "etc/os-release", rows[i].release);
+        g_autofree char *path = path_with(&world, "apt-get", "echo used apt-get; exit 1");
+        add_program(path, "dnf", "echo used dnf; exit 1");
+        add_program(path, "zypper", "echo used zypper; exit 1");
+        update_host(&world, "7", "", path);
+        g_autoptr(HaUpdateSaid) said = io_update_read(world.dir);
+        g_autofree char *wanted = g_strconcat("used ", rows[i].used, NULL);
+        if (!strstr(said->why, wanted))
+            fail_msg("row %zu: %s", i, said->why);
+    }
+}
+
+/* The file "held" has a line for each time that the lock is still held. */
+static void the_lock_of_apts_lists_is_waited_for(void **state)
+{
+    static const char apt_get[] = "[ -s \"$HACTL_UPDATE_DIR/held\" ] || exit 0; sed -i 1d \"$HACTL_UPDATE_DIR/held\"\n"
+                                  "echo 'E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7' >&2\n"
+                                  "echo 'E: Unable to lock directory /var/lib/apt/lists/' >&2; exit 100";
+    const World *world = *state;
+    g_autofree char *path = path_with(world, "apt-get", apt_get), *for_ever = g_strnfill(100, '\n');
+    add_program(path, "sleep", "exit 0");
+    put(world, "held", "\n\n\n");
+    update_host(world, "7", "", path);
+    g_autoptr(HaUpdateSaid) done = io_update_read(world->dir);
+    assert_int_equal(done->state, HA_UPDATE_SAID_DONE);
+    put(world, "held", for_ever);
+    update_host(world, "8", "", path);
+    g_autoptr(HaUpdateSaid) failed = io_update_read(world->dir);
+    assert_int_equal(failed->state, HA_UPDATE_SAID_FAILED);
+    assert_non_null(strstr(failed->why, "status 100"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -226,6 +272,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(other_package_managers, set_up, tear_down),
         cmocka_unit_test_setup_teardown(packages_that_were_left_out, set_up, tear_down),
         cmocka_unit_test(odd_files),
+        cmocka_unit_test_setup_teardown(os_release_chooses_the_package_manager, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(the_lock_of_apts_lists_is_waited_for, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
