@@ -11,6 +11,7 @@
 #include "agent/io/io_conf.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/io/storage/io_fence_login.h"
+#include "agent/io/storage/io_rejected.h"
 #include "agent/io/host/io_facts_certificates.h"
 #include "agent/io/host/io_host.h"
 #include "agent/io/io_notifier.h"
@@ -180,6 +181,8 @@ static void take_login(ChkFacts *facts, const HaFenceDevice *device, IoRun *run)
                            : run->outcome == IO_TOOL_TIMED_OUT ? g_strdup(run->error)
                                                                : io_fence_login_reason(run->err ? run->err : "");
     chk_probe_put(facts->fence_devices, device->name, run->error ? CHK_BAD : CHK_GOOD, why);
+    if (!run->error) /* the account was repaired on the device itself, which hactld cannot notice */
+        io_rejected_clear(ST_LOGINS, device->name);
 }
 
 static void ask_devices(ChkFacts *facts)

@@ -134,7 +134,11 @@ HaRemedy cli_view_fence_remedy(const Hactl__View *view, const Hactl__ViewNode *n
         return ha_fence_gap_remedy(gap, node->node, ha_fence_switch(view->fencing_renamed));
     for (gsize i = 0; i < view->n_fences; i++) {
         const Hactl__ViewFence *fence = view->fences[i];
-        for (gsize j = 0; fence->state == state && j < fence->n_hosts; j++)
+        gboolean meant = gap == HA_FENCE_GAP_INEFFECTIVE ? ha_fence_agent_needs_keys(fence->agent) && fence->state != HA_FENCE_DISABLED
+                                                         : fence->state == state;
+        if (meant && fence->asks && gap == HA_FENCE_GAP_INEFFECTIVE)
+            return ha_fence_gap_remedy(gap, node->node, fence->name);
+        for (gsize j = 0; meant && j < fence->n_hosts; j++)
             if (g_str_equal(fence->hosts[j], node->node))
                 return ha_fence_gap_remedy(gap, node->node, fence->name);
     }

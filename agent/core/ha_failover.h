@@ -22,7 +22,7 @@ typedef enum {
     HA_FAILOVER_RECOVERING, /* it is off for certain, and its VMs are being started elsewhere */
     HA_FAILOVER_DONE,       /* every VM that was wanted runs again */
     HA_FAILOVER_PARTIAL,    /* some VM found no place, or did not start; each is named with the reason */
-    HA_FAILOVER_VOID,       /* the host came back without being fenced */
+    HA_FAILOVER_VOID,       /* the host came back without being fenced or rebooting */
     HA_FAILOVER_STATES
 } HaFailoverState;
 
@@ -52,6 +52,9 @@ typedef struct {
     gboolean fenced_told; /* the fencing was said */
     gboolean lives;       /* it was seen to write to storage */
     gboolean lives_told;
+    gboolean rebooted;       /* the host is back, and has booted since it was lost */
+    gint64 booted_s;         /* when it had booted before it was lost, by its own clock; 0 unknown */
+    gint64 online_since_ms;  /* monotonic: it is online again, and has not reported yet; 0 not */
     gint64 unclean_since_ms; /* monotonic; 0 not */
     gint64 offline_ms;       /* when Pacemaker was first seen to have it offline: corosync may learn it later; 0 not */
     gint64 quiet_since_ms;   /* monotonic: nothing is being started, since; 0 not */

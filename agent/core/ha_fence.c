@@ -15,6 +15,7 @@ const char *ha_fence_gap_word(HaFenceGap gap)
         [HA_FENCE_GAP_SELF] = "self-only",
         [HA_FENCE_GAP_DISABLED] = "disabled",
         [HA_FENCE_GAP_FAILED] = "failed",
+        [HA_FENCE_GAP_INEFFECTIVE] = "ineffective",
     };
     g_assert(gap < HA_FENCE_GAPS);
     return words[gap];
@@ -29,6 +30,7 @@ const char *ha_fence_gap_text(HaFenceGap gap)
         [HA_FENCE_GAP_SELF] = "only the host itself is allowed to use its fence device",
         [HA_FENCE_GAP_DISABLED] = "the host's fence device is disabled (target-role=Stopped)",
         [HA_FENCE_GAP_FAILED] = "the host's fence device is not responding",
+        [HA_FENCE_GAP_INEFFECTIVE] = "a fence_scsi or fence_mpath device without unfencing would report success and fence nothing",
     };
     g_assert(gap > HA_FENCE_GAP_NONE && gap < HA_FENCE_GAPS);
     return texts[gap];
@@ -56,6 +58,11 @@ HaRemedy ha_fence_gap_remedy(HaFenceGap gap, const char *node, const char *devic
         return ha_remedy("enable the device with `crm_resource --resource %s --meta --delete-parameter target-role`", device);
     case HA_FENCE_GAP_FAILED:
         return ha_remedy("find the cause with `hactl fence check`, repair the device, then run `crm_resource --cleanup -r %s`", device);
+    case HA_FENCE_GAP_INEFFECTIVE:
+        if (g_str_has_prefix(device, HA_FENCE_PREFIX))
+            return ha_remedy("add a device that cuts the host's power if there is none, then run `hactl fence remove %s`", device);
+        return ha_remedy("add a device that cuts the host's power if there is none, then run `crm_resource --resource %s --meta "
+                         "--set-parameter target-role --parameter-value Stopped`", device);
     case HA_FENCE_GAP_NONE:
     case HA_FENCE_GAPS:
         break;
@@ -76,6 +83,14 @@ const HaFenceAccess *ha_fence_bmc_of(const HaConfig *config, const char *node)
 const HaFenceDevice *ha_fence_find(const HaConfig *config, const char *name)
 {
     return ha_sorted_find(config->fences, name);
+}
+
+char *ha_fence_unfencing_refusal(const char *agent)
+{
+    return g_strdup_printf("%s needs unfencing, which is not safe for VMs: it leaves a fenced host and its VMs running, and "
+                           "Pacemaker restarts every VM when such a device is added; use a device that cuts the host's "
+                           "power (a BMC or a switched PDU), or sbd",
+        agent);
 }
 
 /* ---- who covers whom ---- */
@@ -105,6 +120,8 @@ static HaFenceGap gap_with(
         return HA_FENCE_GAP_SELF;
     if (device->state == HA_FENCE_DISABLED)
         return HA_FENCE_GAP_DISABLED;
+    if (ha_fence_agent_needs_keys(device->agent) && !config->unfencing)
+        return HA_FENCE_GAP_INEFFECTIVE;
     return device->state == HA_FENCE_FAILED ? HA_FENCE_GAP_FAILED : HA_FENCE_GAP_NONE;
 }
 
@@ -130,6 +147,24 @@ static HaFenceGap gap_of_level(const HaConfig *config, const HaFenceLevel *level
     return worst;
 }
 
+/* Pacemaker stops at the first device or level that reports success, so a working one next to it does not help. */
+static gboolean may_succeed_falsely(const HaConfig *config, const char *node, const HaFenceDevice *without)
+{
+    gboolean levels = FALSE;
+    for (guint i = 0; i < config->fence_levels->len; i++) {
+        const HaFenceLevel *level = config->fence_levels->pdata[i];
+        if (g_strcmp0(level->node, node) != 0)
+            continue;
+        levels = TRUE;
+        if (gap_of_level(config, level, without) == HA_FENCE_GAP_INEFFECTIVE)
+            return TRUE;
+    }
+    for (guint i = 0; !levels && i < config->fences->len; i++)
+        if (gap_with(config, config->fences->pdata[i], node, without) == HA_FENCE_GAP_INEFFECTIVE)
+            return TRUE;
+    return FALSE;
+}
+
 /* @without: nullable, a device to leave out. */
 static HaFenceGap gap_of(const HaConfig *config, const char *node, const HaFenceDevice *without)
 {
@@ -137,6 +172,8 @@ static HaFenceGap gap_of(const HaConfig *config, const char *node, const HaFence
     gboolean levels = FALSE;
     if (!config->stonith_enabled)
         return HA_FENCE_GAP_OFF;
+    if (may_succeed_falsely(config, node, without))
+        return HA_FENCE_GAP_INEFFECTIVE;
     if (config->fences->len == 0 && !config->fence_watchdog)
         return HA_FENCE_GAP_NO_DEVICE;
     for (guint i = 0; i < config->fence_levels->len; i++) {
@@ -157,6 +194,7 @@ const char *ha_fence_gap_cost(HaFenceGap gap)
 {
     switch (gap) {
     case HA_FENCE_GAP_OFF:
+    case HA_FENCE_GAP_INEFFECTIVE:
         return "the VMs of a lost host are restarted elsewhere while they may still be running, which corrupts their disks";
     case HA_FENCE_GAP_NO_DEVICE:
         return "Pacemaker does not start, stop, migrate or recover any VM";
@@ -216,7 +254,7 @@ char *ha_fence_qualify(const HaConfig *config, const char *capacity)
 {
     const char *node = NULL;
     HaFenceGap gap = ha_fence_gap(config, &node);
-    if (gap == HA_FENCE_GAP_NONE || gap == HA_FENCE_GAP_OFF)
+    if (gap == HA_FENCE_GAP_NONE || gap == HA_FENCE_GAP_OFF || gap == HA_FENCE_GAP_INEFFECTIVE)
         return g_strdup(capacity);
     if (gap == HA_FENCE_GAP_NO_DEVICE)
         return g_strdup_printf("no VM can be recovered: %s; with a fence device: %s", ha_fence_gap_text(gap), capacity);

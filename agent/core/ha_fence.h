@@ -20,6 +20,7 @@ typedef enum {
     HA_FENCE_GAP_SELF,      /* only the node itself may use the devices that name it */
     HA_FENCE_GAP_DISABLED,
     HA_FENCE_GAP_FAILED,
+    HA_FENCE_GAP_INEFFECTIVE, /* Pacemaker may use a device that reports success and fences nothing */
     HA_FENCE_GAPS
 } HaFenceGap;
 
@@ -36,6 +37,9 @@ HaRemedy ha_fence_remedy(const HaConfig *config, const char *node);
 
 /** ha_fence_gap_cost - what comes of it, in a clause about the node. Static. */
 const char *ha_fence_gap_cost(HaFenceGap gap);
+
+/** ha_fence_unfencing_refusal - why hactl adds no device of @agent, which needs unfencing. Returns: (transfer full). */
+char *ha_fence_unfencing_refusal(const char *agent);
 
 /** ha_fence_gap_of - why @node can't be fenced, the gap closest to being closed. O(devices). */
 HaFenceGap ha_fence_gap_of(const HaConfig *config, const char *node);

@@ -22,7 +22,7 @@ static void set_bmc(HdDaemon *daemon)
 static void start(HdDaemon *daemon)
 {
     struct HdSensors *sensors = daemon->own.sensors;
-    sensors->options = (SnOptions){.root = "", .state_dir = ST_SENSORS};
+    sensors->options = (SnOptions){.root = "", .state_dir = ST_SENSORS, .rejected_dir = ST_LOGINS};
     memcpy(sensors->options.off, daemon->settings.sensors_off, sizeof sensors->options.off);
     if (g_mkdir_with_parents(ST_SENSORS, 0700) != 0)
         g_warning("cannot create %s: %s", ST_SENSORS, g_strerror(errno));

@@ -5,7 +5,7 @@
 
 #include "agent/health/hr_json.h"
 #include "agent/health/hr_read.h"
-#include "agent/sensor/sn_sensor.h"
+#include "agent/sensor/sn_login.h"
 
 #define REQUEST_MS 25000
 #define REQUESTS_MAX 200u /* a look */
@@ -139,6 +139,10 @@ static gboolean take_answer(SnSensor *sensor, const IoToolResult *result, char *
         *ret_reason = answer_reason(access, uri, status);
     else if (!take(own, text))
         *ret_reason = g_strdup_printf("%s did not return valid JSON for %s", access->address, uri);
+    if (status == 401 && !own->next) { /* later in a look, the same login has just been accepted */
+        g_autofree char *cause = *ret_reason;
+        *ret_reason = sn_login_rejected(sensor, cause);
+    }
     return own->next && status != 401 && status != 429;
 }
 
@@ -201,6 +205,8 @@ static void look(SnSensor *sensor)
         sn_sensor_none(sensor);
         return;
     }
+    if (sn_login_begin(sensor) == SN_LOGIN_BARRED)
+        return;
     Own *own = sensor->own;
     if (!own) {
         own = sensor->own = g_new0(Own, 1);

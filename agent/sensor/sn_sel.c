@@ -171,9 +171,14 @@ static void on_line(GObject *source, GAsyncResult *result, gpointer data)
         give_up(sensor, own->answer->len ? own->answer->str : "ipmitool exited unexpectedly");
         return;
     }
-    if (!take_line(own, line)) {
-        give_up(sensor, line);
+    g_autofree char *rejected = strchr(line, '|') ? NULL : sn_bmc_rejected(sensor, line);
+    if (rejected || !take_line(own, line)) {
+        give_up(sensor, rejected ? rejected : line);
         return;
+    }
+    if (strcmp(line, SN_BMC_LOGGED_IN) == 0) { /* the session that answers begins only now */
+        g_clear_handle_id(&own->timer, g_source_remove);
+        own->timer = g_timeout_add(ANSWER_MS, on_timeout, sensor);
     }
     read_line(sensor);
     if (g_str_has_prefix(line, "Supported Cmds"))
@@ -202,10 +207,8 @@ static gboolean begin(SnSensor *sensor)
     Own *own = sensor->own;
     g_auto(SnBmc) bmc = {0};
     g_autoptr(GError) error = NULL;
-    if (!sn_bmc_command(sensor, FALSE, &bmc)) {
-        sn_sensor_none(sensor);
+    if (!sn_bmc_command(sensor, FALSE, &bmc))
         return FALSE;
-    }
     sn_bmc_add(&bmc, words);
     own->process = launch(&bmc, &error);
     if (!own->process) {

@@ -24,6 +24,8 @@ typedef struct {
 struct SnSensor {
     const SnClass *class;
     const char *root, *state_dir;       /* borrowed */
+    const char *rejected_dir;           /* borrowed */
+    char *login_stamp;                  /* sn_login.c's; nullable */
     const HaFenceAccess *const *access; /* borrowed: *access may change, and be NULL */
     const guint *access_changes;        /* borrowed: how often it has */
     gpointer own;                       /* the class's */

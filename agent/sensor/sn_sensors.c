@@ -18,7 +18,7 @@ static const SnClass *const classes[SN_KINDS] = {
 };
 
 struct SnSensors {
-    char *root, *state_dir;
+    char *root, *state_dir, *rejected_dir;
     const HaFenceAccess *access; /* owned */
     guint access_changes;
     SnSensor sensors[SN_KINDS];
@@ -203,6 +203,7 @@ SnSensors *sn_sensors_new(const SnOptions *options, void (*changed)(gpointer dat
     SnSensors *sensors = g_new0(SnSensors, 1);
     sensors->root = g_strdup(options->root);
     sensors->state_dir = g_strdup(options->state_dir);
+    sensors->rejected_dir = g_strdup(options->rejected_dir);
     sensors->quicker = MAX(options->quicker, 1);
     sensors->changed = changed;
     sensors->data = data;
@@ -211,6 +212,7 @@ SnSensors *sn_sensors_new(const SnOptions *options, void (*changed)(gpointer dat
         *sensor = (SnSensor){.class = classes[i],
             .root = sensors->root,
             .state_dir = sensors->state_dir,
+            .rejected_dir = sensors->rejected_dir,
             .access = &sensors->access,
             .access_changes = &sensors->access_changes,
             .owner = sensors,
@@ -238,10 +240,12 @@ void sn_sensors_free(SnSensors *sensors)
         g_ptr_array_unref(sensor->last);
         g_ptr_array_unref(sensor->well);
         g_free(sensor->reason);
+        g_free(sensor->login_stamp);
     }
     ha_fence_access_free((HaFenceAccess *)sensors->access);
     g_free(sensors->root);
     g_free(sensors->state_dir);
+    g_free(sensors->rejected_dir);
     g_free(sensors);
 }
 

@@ -27,8 +27,9 @@ typedef enum {
 const char *sn_kind_name(SnKind kind);
 
 typedef struct {
-    const char *root;      /* "" for the real /sys, /proc and /dev; a directory in tests */
-    const char *state_dir; /* where the place in the BMC's event log is kept */
+    const char *root;         /* "" for the real /sys, /proc and /dev; a directory in tests */
+    const char *state_dir;    /* where the place in the BMC's event log is kept */
+    const char *rejected_dir; /* where a rejected login to the BMC is recorded (io_rejected.h) */
     gboolean off[SN_KINDS];
     guint quicker; /* tests: looks come so many times as often; 0: as they should */
 } SnOptions;

@@ -114,6 +114,7 @@ HaConfig *sim_cib_picture(const Sim *sim, guint node)
     config->moves_per_node = sim->migration_limit;
     config->moves_per_cluster = sim->moves_per_cluster;
     config->fencing = config->stonith_enabled = TRUE;
+    config->has_watchdog = (sim->fence_methods & (SIM_FENCE_WATCHDOG | SIM_FENCE_SBD_DISK)) != 0;
     g_ptr_array_add(config->fences, fence_picture());
     if (sim->plant != SIM_PLANT_RASH)
         ha_disarm_parse(sim->disarm, &config->disarm);

@@ -9,6 +9,7 @@
 #include "agent/sim/sim_site.h"
 #include "agent/sim/sim_watchdog.h"
 
+#define EARLY_MS 10000
 #define HELD_UP_MS 100 /* an action of the last transition runs: looked at again */
 
 /* It arrived where an admin's standby came meanwhile: its agent said that it had not (ra_aim.h), and hactl has not made
@@ -114,6 +115,27 @@ void sim_fence_confirm(Sim *sim, guint node)
         return;
     sim_tell(sim, "an admin confirms that %s is off", sim->nodes[node].name);
     fenced(sim, node);
+}
+
+static void on_waited(Sim *sim, SimEvent *event)
+{
+    if (sim->nodes[event->node].state == HA_NODE_UNCLEAN) {
+        sim_tell(sim, "Pacemaker stops waiting for the fencing of %s", sim_node_name(sim, event->node));
+        assume_off(sim, event->node);
+    }
+    sim_fence_members(sim);
+}
+
+gboolean sim_fence_boot_early(Sim *sim, guint node)
+{
+    SimNode *host = &sim->nodes[node];
+    if (host->powered || host->unplugged || host->state != HA_NODE_UNCLEAN)
+        return FALSE;
+    host->state = HA_NODE_OFFLINE; /* so that Pacemaker keeps its history */
+    sim_power_on(sim, node);
+    host->state = HA_NODE_UNCLEAN;
+    sim_at(sim, EARLY_MS, on_waited)->node = node;
+    return TRUE;
 }
 
 typedef struct {

@@ -13,6 +13,9 @@ void sim_fence_forget(Sim *sim, guint node);
 void sim_fence_lose_dc(Sim *sim);
 /** sim_fence_confirm - an admin vouches that @node is off. */
 void sim_fence_confirm(Sim *sim, guint node);
+/** sim_fence_boot_early - a lost host boots and its hactld joins, while Pacemaker waits 10 s longer for its fencing.
+ * Returns: FALSE unless @node is off and not fenced yet. */
+gboolean sim_fence_boot_early(Sim *sim, guint node);
 /** sim_fence_ask - the core of @asker wants @node fenced. */
 void sim_fence_ask(Sim *sim, guint asker, guint node, guint64 effect_id);
 

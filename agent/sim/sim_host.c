@@ -2,6 +2,7 @@
 #include "agent/sim/sim_beat.h"
 #include "agent/sim/sim_host.h"
 
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/sim/sim_alert.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_law.h"
@@ -437,6 +438,7 @@ HaReport *sim_host_report(const Sim *sim, guint node, guint64 seq)
     sim_beat_report(sim, node, report);
     sim_update_report(sim, node, report);
     sim_shutdown_report(sim, node, report);
+    g_ptr_array_add(report->facts, ha_fact_new(HA_DLM, "", NULL, 0));
     ha_report_sort(report);
     return report;
 }

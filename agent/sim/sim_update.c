@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_replicas.h"
 #include "agent/core/model/ha_update.h"
 #include "agent/core/model/ha_update_said.h"
 #include "agent/core/rules/ha_all_off.h"
@@ -25,6 +26,31 @@ static gboolean is_empty(const Sim *sim, guint node)
         if (sim_host_has(sim, node, i))
             return FALSE;
     return TRUE;
+}
+
+/* Returns: another host whose replicas are missing or out of date; SIM_NOBODY: the storage can spare @node. */
+static guint stale_replica(const Sim *sim, guint node)
+{
+    for (guint i = 0; sim->resync_ms && i < sim->n_nodes; i++) {
+        const SimNode *other = &sim->nodes[i];
+        if (i != node && (!other->powered || (other->booted_ms && sim->now_ms - other->booted_ms < sim->resync_ms)))
+            return i;
+    }
+    return SIM_NOBODY;
+}
+
+/* Without replicas a host reports as an older version does. */
+static void report_replicas(const Sim *sim, guint node, HaReport *report)
+{
+    if (!sim->resync_ms)
+        return;
+    g_autoptr(HaUpdate) update = ha_update_parse(sim->update);
+    guint stale = stale_replica(sim, node);
+    g_autofree char *why =
+        stale == SIM_NOBODY ? NULL : g_strdup_printf("the replicas on %s are out of date", sim_node_name(sim, stale));
+    HaReplicas replicas = {
+        .present = TRUE, .why = why, .reboot = ha_replicas_reboot(update, sim->nodes[node].name, booted_s(sim, node))};
+    ha_replicas_fill(&replicas, report);
 }
 
 static void on_ended(Sim *sim, SimEvent *event)
@@ -56,6 +82,8 @@ void sim_update_take(Sim *sim, guint index, const WireUpdateOrder *sent)
 void sim_update_report(const Sim *sim, guint index, HaReport *report)
 {
     const SimNode *node = &sim->nodes[index];
+    g_ptr_array_add(report->facts, ha_fact_new(HA_BOOTED, "", NULL, booted_s(sim, index)));
+    report_replicas(sim, index, report);
     if (!sim->update) {
         ha_update_said_fill(NULL, report);
         return;
@@ -77,7 +105,6 @@ void sim_update_report(const Sim *sim, guint index, HaReport *report)
     ha_update_said_fill(said, report);
     if (sim->now_ms - sim_daemon_started_ms(sim, index) >= LOOKED_MS)
         ha_update_said_looked_fill(report);
-    g_ptr_array_add(report->facts, ha_fact_new(HA_BOOTED, "", NULL, booted_s(sim, index)));
 }
 
 char *sim_update_unsettled(const Sim *sim)

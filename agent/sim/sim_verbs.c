@@ -205,6 +205,12 @@ static gboolean do_updates(SimVerbs *verbs, const Args *args)
     return TRUE;
 }
 
+static gboolean do_replicas(SimVerbs *verbs, const Args *args)
+{
+    verbs->sim->resync_ms = args->number * 1000;
+    return TRUE;
+}
+
 static gboolean do_confirm(SimVerbs *verbs, const Args *args)
 {
     sim_fence_confirm(verbs->sim, args->nodes[0]);
@@ -288,6 +294,8 @@ static gboolean do_power(SimVerbs *verbs, const Args *args)
 {
     if (is(verbs, 3, "for-good"))
         verbs->sim->nodes[args->nodes[0]].stays_off = TRUE;
+    if (args->on && is(verbs, 3, "early"))
+        return sim_fence_boot_early(verbs->sim, args->nodes[0]);
     if (args->on)
         sim_power_on(verbs->sim, args->nodes[0]);
     else
@@ -489,8 +497,9 @@ static const struct {
     {"reboot", "NODE", "reboot a host cleanly without a drain: its VMs migrate first", do_reboot},
     {"update", "[stop|NODE...]", "like 'hactl update'", do_update},
     {"updates", "NODE fail|work [keep]", "make package updates fail or work; keep: hold a package back", do_updates},
+    {"replicas", "N", "the hosts hold replicated storage, which needs N seconds to catch up after a boot", do_replicas},
     {"confirm", "NODE", "like 'hactl fence confirm'", do_confirm},
-    {"power", "on|off NODE [for-good]", "switch a host's power; for-good: it does not boot after fencing", do_power},
+    {"power", "on|off NODE [for-good|early]", "switch a host's power; for-good: it does not boot after fencing; early: it boots before that", do_power},
     {"cord", "out|in NODE", "take the power from a host and its BMC, or restore it", sim_verbs_cord},
     {"site-power", "on|off SITE", "switch the power of a whole site, with its BMCs", sim_verbs_site_power},
     {"site-cut", "SITE [fencing|all]", "cut the cluster's link to a site; fencing: also to its fence devices; all: isolate it", sim_verbs_site_cut},

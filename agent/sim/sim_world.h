@@ -314,6 +314,7 @@ struct Sim {
     gboolean third_vote; /* a quorum server runs: sim_vote.c */
     guint vote_near;     /* a host in whose site it is; SIM_NOBODY in none */
     guint last_quorum;   /* bit mask: the last partition that had quorum */
+    gint64 resync_ms;    /* the hosts hold replicas, which take so long to catch up after a boot; 0: they hold none */
     guint fence_methods; /* SimFenceMethod */
     gboolean watchdogs;  /* they are ticking */
     /* the CIB of the quorate partition */

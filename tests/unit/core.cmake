@@ -61,6 +61,7 @@ ha_unit_test(core_move_pairs ha_core)
 ha_unit_test(core_update ha_core)
 ha_unit_test(core_update_plan ha_core)
 ha_unit_test(core_update_run ha_core)
+ha_unit_test(core_replicas ha_core)
 add_test(NAME unit.core-purity
     COMMAND ${CMAKE_COMMAND} -DNM=${CMAKE_NM} -DARCHIVE=$<TARGET_FILE:ha_core> -DALLOWED=${CMAKE_CURRENT_LIST_DIR}/purity/allowed.txt
         -P ${CMAKE_CURRENT_LIST_DIR}/purity/check.cmake)

@@ -43,7 +43,7 @@ static inline SensorBench sensor_bench_new(void)
 
 static inline void watch(SensorBench *bench, SnKind kind)
 {
-    SnOptions options = {.root = bench->root, .state_dir = bench->root, .quicker = 50};
+    SnOptions options = {.root = bench->root, .state_dir = bench->root, .rejected_dir = bench->root, .quicker = 50};
     for (SnKind other = 0; other < SN_KINDS; other++)
         options.off[other] = other != kind;
     bench->sensors = sn_sensors_new(&options, ignore_change, NULL);
@@ -92,6 +92,13 @@ static inline void await(const SensorBench *bench, const char *wanted)
         words = words_of(bench);
     }
     g_source_remove(tick);
+}
+
+/* The test's tool writes a byte to "logins" for each failed login. */
+static inline gsize failed_logins(const SensorBench *bench)
+{
+    g_autofree char *path = g_strconcat(bench->root, "/logins", NULL), *text = NULL;
+    return g_file_get_contents(path, &text, NULL, NULL) ? strlen(text) : 0;
 }
 
 static inline void sensor_bench_free(SensorBench *bench)

@@ -2,6 +2,7 @@
 #include "agent/cli/setup/cli_fence_agent.h"
 
 #include "agent/cli/cli_error.h"
+#include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_nearest.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_xml.h"
@@ -50,6 +51,8 @@ CliFenceAgent *cli_fence_agent_parse(const char *name, const char *xml, GError *
         for (; parameter; parameter = io_xml_next(parameter, "parameter"))
             take_parameter(parameter, agent);
         agent->lists = io_xml_find(io_xml_child(root, "actions"), "action", "name", "list") != NULL;
+        const xmlNode *on = io_xml_find(io_xml_child(root, "actions"), "action", "name", "on");
+        agent->unfences = on && (io_xml_true(io_xml_attr(on, "automatic")) || io_xml_true(io_xml_attr(on, "required")));
     } else {
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
             "cannot read the metadata of fence agent %s; check the output of 'stonith_admin --metadata --agent %s'", name, name);
@@ -102,7 +105,7 @@ static gboolean has(const HaFenceSpec *spec, const char *name)
 static gboolean is_pacemakers(const char *name)
 {
     static const char *const names[] = {"pcmk_host_argument", "pcmk_host_map", "pcmk_host_check", "pcmk_delay_max",
-        "pcmk_delay_base", "pcmk_action_limit", "priority", "stonith-timeout", "provides"};
+        "pcmk_delay_base", "pcmk_action_limit", "priority", "stonith-timeout"};
     static const char *const actions[] = {"reboot", "off", "on", "list", "monitor", "status"};
     static const char *const suffixes[] = {"action", "timeout", "retries"};
     for (guint i = 0; i < G_N_ELEMENTS(names); i++)
@@ -166,6 +169,11 @@ static gboolean check_required(const CliFenceAgent *agent, const HaFenceSpec *sp
 
 gboolean cli_fence_agent_check(const CliFenceAgent *agent, const HaFenceSpec *spec, GError **error)
 {
+    if (agent->unfences || has(spec, "provides")) {
+        g_autofree char *why = ha_fence_unfencing_refusal(agent->unfences ? spec->agent : "a device with provides=");
+        g_set_error_literal(error, CLI_ERROR, CLI_EXIT_REFUSED, why);
+        return FALSE;
+    }
     for (guint i = 0; i < spec->parameters->len; i++)
         if (!check_known(agent, spec, ((HaFenceParameter *)spec->parameters->pdata[i])->name, error))
             return FALSE;

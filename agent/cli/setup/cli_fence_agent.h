@@ -16,6 +16,7 @@ typedef struct {
 typedef struct {
     GPtrArray *parameters; /* CliFenceParameter*, ascending name */
     gboolean lists;        /* it can say whom it fences */
+    gboolean unfences;     /* its action "on" is automatic: it cuts a host off, and has to let it in again */
 } CliFenceAgent;
 
 /** cli_fence_agent_load - ask Pacemaker for @agent's metadata. Returns: (transfer full); NULL with the exit code's
@@ -34,7 +35,7 @@ gboolean cli_fence_secret(const char *name);
 
 /**
  * cli_fence_agent_check - unknown parameters (with the nearest name), missing ones, and a device that fences nobody.
- * Returns: FALSE with CLI_EXIT_USAGE.
+ * Returns: FALSE with CLI_EXIT_USAGE; with CLI_EXIT_REFUSED for a device that needs unfencing.
  */
 gboolean cli_fence_agent_check(const CliFenceAgent *agent, const HaFenceSpec *spec, GError **error);
 

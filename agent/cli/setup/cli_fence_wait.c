@@ -6,6 +6,7 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
+#include "agent/core/ha_core.h"
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/io/storage/io_fence_login.h"
 #include "agent/base/io_run.h"
@@ -69,21 +70,43 @@ static char *own_words(const char *id)
     g_autoptr(IoRun) run = io_run(argv, NULL, REFRESH_MS);
     g_autoptr(GPtrArray) devices = io_fence_login_read(run->error ? "" : run->out);
     gint64 took_ms = 0;
+    gboolean refused = FALSE;
     for (guint i = 0; i < devices->len; i++)
         if (strcmp(((const IoFenceLogin *)devices->pdata[i])->id, id) == 0)
-            return io_fence_login_try(devices->pdata[i], &took_ms);
+            return io_fence_login_try(devices->pdata[i], &took_ms, &refused);
     return NULL;
 }
 
-static void set_silent(const char *name, const Hactl__ViewFenceResult *result, const char *title, GError **error)
+static gboolean remove_device(const char *name, const char *title, GError **error)
+{
+    Hactl__Request request = HACTL__REQUEST__INIT;
+    Hactl__FenceDevice device = HACTL__FENCE_DEVICE__INIT;
+    device.name = (char *)name;
+    request.kind = HA_REQUEST_FENCE_REMOVE;
+    request.fence = &device;
+    request.has_force = request.force = TRUE;
+    return cli_client_request(&request, NULL, title, error);
+}
+
+/* Pacemaker would fence with the device although its start has failed, and would keep logging in to it. */
+static void give_up(const char *name, const Hactl__ViewFenceResult *result, const char *title, GError **error)
 {
     gboolean given = result->reason && *result->reason;
     g_autofree char *said = given ? g_strdup(result->reason) : own_words(result->device);
+    const char *why = said ? said : "the fence agent gave no reason (check its password file and network on that host)";
+    g_autoptr(GError) kept = NULL;
+    if (remove_device(name, title, &kept)) {
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
+            "%s: the device does not respond to %s, and was removed again: %s; correct the address, user or password "
+            "and repeat the command, or add --wait=no to keep the device untested",
+            title, result->node, why);
+        return;
+    }
+    cli_error_print(kept);
     g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
         "%s: the device was added, but does not respond to %s: %s; run 'hactl fence remove %s --force', then add it "
         "again with the correct address, user and password",
-        title, result->node,
-        said ? said : "the fence agent gave no reason (run 'hactl fence check' on that host for details)", name);
+        title, result->node, why, name);
 }
 
 static char *answer_text(const char *name, const Hactl__ViewFenceResult *result)
@@ -113,7 +136,7 @@ gboolean cli_fence_wait(
         silent_ms = answer != CLI_FENCE_SILENT ? 0 : silent_ms ? silent_ms : now_ms;
         if (silent_ms && now_ms - silent_ms >= SILENT_MS) {
             cli_busy_with(busy, "the fence agent to report the error on this host");
-            set_silent(name, said, title, error);
+            give_up(name, said, title, error);
             return FALSE;
         }
     } while (cli_interrupt_now_ms() < end_ms && cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS));

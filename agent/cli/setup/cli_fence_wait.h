@@ -24,7 +24,7 @@ CliFenceAnswer cli_fence_answer(
     const Hactl__View *view, const char *name, const GPtrArray *known, const Hactl__ViewFenceResult **ret_result);
 
 /**
- * cli_fence_wait - until it answers.
+ * cli_fence_wait - until it answers. A device that fails is removed again.
  * @known: before it was added. @ret_text: (transfer full) how it answers.
  * Returns: FALSE with CLI_EXIT_FAILED, CLI_EXIT_TIMEOUT or CLI_EXIT_INTERRUPTED.
  */

@@ -47,7 +47,7 @@ static void add_disarmed(const Hactl__Disarm *disarm, gint64 now_s, GPtrArray *p
     g_autofree char *until = cli_format_clock(disarm->until_s, now_s);
     ha_finding_add(problems, "disarmed", HA_FINDING_ERROR, "cluster",
         ha_remedy("run `hactl arm` when the work is done, or `hactl disarm --for 30m` for more time"),
-        "disarmed by %s until %s%s%s: no host is fenced, and no VM is started, stopped, migrated or recovered",
+        "disarmed by %s until %s%s%s: Pacemaker fences no host, and no VM is started, stopped, migrated or recovered",
         disarm->by ? disarm->by : "an admin", until, disarm->why ? ", " : "", disarm->why ? disarm->why : "");
 }
 

@@ -28,11 +28,12 @@ static CliExit cmd_disarm(CliRun *run, GError **error)
     request.has_deadline_s = TRUE;
     request.deadline_s = run->options.for_s;
     request.why = why;
+    request.has_force = request.force = run->options.force;
     if (!cli_client_request(&request, NULL, "disarm", error))
         return CLI_EXIT_FAILED;
     gint64 now_s = g_get_real_time() / G_USEC_PER_SEC;
     g_autofree char *until = cli_format_clock(now_s + run->options.for_s, now_s);
-    printf("disarmed until %s: no host is fenced, and no VM is started, stopped, migrated or recovered\n"
+    printf("disarmed until %s: Pacemaker fences no host, and no VM is started, stopped, migrated or recovered\n"
            "when the work is done, run 'hactl arm'\n",
         until);
     return CLI_EXIT_DONE;
@@ -55,16 +56,20 @@ const CliVerb cmd_verb_disarm = {
     .name = "disarm",
     .arguments = "--for DURATION",
     .summary = "Suspend fencing and recovery for a while, for network maintenance",
-    .about = "While the cluster is disarmed, no host is fenced and no VM is started, stopped, migrated or "
+    .about = "While the cluster is disarmed, Pacemaker fences no host and no VM is started, stopped, migrated or "
              "recovered, so the hosts may lose contact with each other. If a host fails meanwhile, an event "
              "reports it, and its VMs are recovered when the cluster is armed again. That happens when the time is "
              "over, or with 'hactl arm'. Running the command again restarts the timer, but needs quorum, so allow "
-             "enough time from the start.",
+             "enough time from the start.\n"
+             "Disarming stops neither DLM (GFS2, lvmlockd) nor sbd from fencing. The command is refused if a host has "
+             "a DLM lockspace or stonith-watchdog-timeout is set, and with any other use of sbd it needs --force.",
     .options =
         (const CliOption[]){
             {"for", CLI_VALUE_DURATION, CLI_AT(for_s), "DURATION", "How long, from 1m to 24h"},
             {"reason", CLI_VALUE_TEXT, CLI_AT(reason), "TEXT",
                 "A note for other admins, shown while the cluster is disarmed"},
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL,
+                "Disarm although sbd still resets a host that is cut off from both the other hosts and its SBD disk"},
             {0},
         },
     .examples = "hactl disarm --for 45m --reason 'new switch, ticket 4711'\n",

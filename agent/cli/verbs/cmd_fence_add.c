@@ -99,7 +99,8 @@ const CliVerb cmd_verb_fence_add = {
     .args_max = G_MAXUINT,
     .summary = "Add a fence device, and check that it responds",
     .about = "The parameters are those of the fence agent: see 'stonith_admin --metadata --agent AGENT'. A device "
-             "for a single host is never run on that host.\n"
+             "for a single host is never run on that host. A device that does not respond is removed again. Agents "
+             "that need unfencing, such as fence_scsi and fence_mpath, are refused.\n"
              "Give a password as password=@FILE, a file that exists on every host and that only root can read. It "
              "then stays out of the cluster configuration if the agent supports a password script. password=- "
              "reads it from standard input.\n"

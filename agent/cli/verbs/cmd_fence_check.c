@@ -8,6 +8,8 @@
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_sorted.h"
+#include "agent/io/storage/io_rejected.h"
+#include "agent/state/st_file.h"
 
 #include <stdio.h>
 #include <unistd.h>
@@ -91,6 +93,7 @@ static CliExit cmd_fence_check(CliRun *run, GError **error)
             "fence check: querying the fence devices requires root privileges; run 'sudo hactl fence check'");
         return CLI_EXIT_PERMISSION;
     }
+    io_rejected_clear(ST_LOGINS, IO_REJECTED_OWN_BMC); /* this command does not log in to the host's own BMC */
     g_autoptr(ChkFacts) facts = cli_findings_collect(CHK_FENCING);
     if (!facts->config) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_NO_PACEMAKER,
@@ -118,8 +121,8 @@ const CliVerb cmd_verb_fence_check = {
     .summary = "Check from this host that every host can be fenced",
     .about = "Asks each device that this host may use which hosts it can fence, checks that it responds, and "
              "checks who can read its password file. It also names other hosts that cannot log in to a device. Run "
-             "it once on every host, since password files can only be checked locally. The exit status is as for "
-             "'hactl check'.",
+             "it once on every host, since password files can only be checked locally. If a BMC has rejected "
+             "this host's login, hactld tries again after this command. The exit status is as for 'hactl check'.",
     .options =
         (const CliOption[]){
             CLI_NO_HEADINGS,

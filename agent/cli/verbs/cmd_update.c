@@ -424,7 +424,8 @@ const CliVerb cmd_verb_update = {
             {"reboot", CLI_VALUE_TEXT, CLI_AT(reboot), "always|if-needed|never",
                 "When to reboot a host (default: if-needed, when its system asks for it)"},
             {"command", CLI_VALUE_TEXT, CLI_AT(command), "COMMAND",
-                "Run this command as root on each host (default: the update command of apt, dnf or zypper)"},
+                "Run this command as root on each host (default: the update command of apt, dnf or zypper). Viewers "
+                "can read it in the events, so do not put a password into it"},
             {"through-fencing", CLI_VALUE_FLAG, CLI_AT(through_fencing), NULL,
                 "When a drained host has to reboot, do it with its fence device, which tests the device. Add "
                 "--reboot=always to test all. The cluster property hactl-update-fencing does the same"},

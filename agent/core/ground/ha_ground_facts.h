@@ -35,4 +35,7 @@
 #define HA_REACH "vm-unheard"
 #define HA_REACH_PATIENCE_S 15 /* by then the VM has been announced again, twice */
 
+/* Subject: a DLM lockspace of the host; "": the host has looked for them. Older versions do not report it. */
+#define HA_DLM "dlm"
+
 #endif

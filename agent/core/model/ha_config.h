@@ -173,6 +173,7 @@ typedef struct {
     gboolean fencing_renamed;  /* fencing-enabled is set, and outranks stonith-enabled (Pacemaker 3.0.2) */
     gboolean stop_all;         /* stop-all-resources */
     gboolean allow_unfenced;   /* property hactl-allow-unfenced: automatic features run where fencing is missing */
+    gboolean unfencing;        /* a meta attribute provides or requires is "unfencing" */
     GPtrArray *fences;         /* HaFenceDevice*, ascending name */
     GPtrArray *fence_levels;   /* HaFenceLevel*: of nodes with a fencing topology */
     GPtrArray *fence_results;  /* HaFenceResult*: what is on record */

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_disarm - `hactl disarm`: for a time no host is fenced, and no VM is started, stopped or moved.
+ * ha_disarm - `hactl disarm`: for a time Pacemaker fences no host, and no VM is started, stopped or moved.
  *
  * It is a set of cluster properties with maintenance-mode=true and a rule that ends by the clock (io_cib_disarm.h). So
  * Pacemaker itself ends it, without quorum and without hactl, and what an admin has written of maintenance-mode stays.
  * Pacemaker fences nobody while it manages no resource (needs_fencing() in pcmk_sched_allocate.c, 2.1.5 and 3.0).
+ * DLM and sbd do not go by that: ha_disarm_request.c refuses or warns where they are in use.
  */
 #ifndef HA_DISARM_H
 #define HA_DISARM_H

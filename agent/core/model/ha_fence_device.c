@@ -155,6 +155,11 @@ void ha_fence_spec_free(HaFenceSpec *spec)
     ha_record_free(&ha_fence_spec_record, spec);
 }
 
+gboolean ha_fence_agent_needs_keys(const char *agent)
+{
+    return g_strcmp0(agent, "fence_scsi") == 0 || g_strcmp0(agent, "fence_mpath") == 0;
+}
+
 const char *ha_fence_state_word(HaFenceState state)
 {
     static const char *const words[HA_FENCE_STATES] = {

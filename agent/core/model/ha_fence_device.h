@@ -107,6 +107,10 @@ HaFenceSpec *ha_fence_spec_copy(const HaFenceSpec *spec);
 void ha_fence_spec_free(HaFenceSpec *spec);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(HaFenceSpec, ha_fence_spec_free)
 
+/** ha_fence_agent_needs_keys - does @agent (nullable) fence by removing a key that only unfencing registers? It takes a
+ * missing key for a host that is fenced already. */
+gboolean ha_fence_agent_needs_keys(const char *agent);
+
 const char *ha_fence_state_word(HaFenceState state);
 
 #endif

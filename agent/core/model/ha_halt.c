@@ -38,7 +38,8 @@ const char *ha_halt_text(HaHalt halt, const char **ret_remedy)
         text = ha_block_text(HA_BLOCK_NO_DEVICE, &remedy);
         break;
     case HA_HALT_DISARMED:
-        text = "the cluster is disarmed: no host is fenced, and no VM is started, stopped, migrated or recovered";
+        text =
+            "the cluster is disarmed: Pacemaker fences no host, and no VM is started, stopped, migrated or recovered";
         remedy = "run 'hactl arm' when the maintenance work is done";
         break;
     case HA_HALT_MAINTENANCE:

@@ -161,6 +161,8 @@ static HaPowerWay try_device(Attempt *attempt, const char *id)
         return attempt->last && waits_for(attempt->config, attempt->node) ? try_watchdog(attempt) : HA_POWER_ONLY_BMC;
     if (!device || !names(device, attempt->node) || device->state == HA_FENCE_DISABLED)
         return HA_POWER_ONLY_BMC;
+    if (ha_fence_agent_needs_keys(device->agent) && !attempt->config->unfencing)
+        return HA_POWER_UNSAFE;
     attempt->any |= ha_power_is_bmc(device);
     attempt->spent_s += device->delay_s;
     if (is_disk(device) && works(device, attempt->node)) {
@@ -292,7 +294,7 @@ static const struct {
     [HA_POWER_NO_LEVELS] = {"no-levels", "no fencing level falls back to the watchdog"},
     [HA_POWER_TIMEOUT] = {"timeout", "Pacemaker's fencing timeout is shorter than the wait for the watchdog"},
     [HA_POWER_NO_QUORUM] = {"no-quorum", "the remaining hosts would have no quorum"},
-    [HA_POWER_UNSAFE] = {"unsafe", "watchdog fencing is misconfigured"},
+    [HA_POWER_UNSAFE] = {"unsafe", "fencing is misconfigured"},
 };
 
 const char *ha_power_word(HaPowerWay way)

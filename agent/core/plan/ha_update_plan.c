@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_replicas.h"
 #include "agent/core/model/ha_update_said.h"
 #include "agent/core/model/ha_votes.h"
 #include "agent/core/plan/ha_spare.h"
@@ -171,6 +172,10 @@ static HaUpdateTurn *turn_of(const HaUpdateSight *sight, const char *name)
     g_autoptr(HaPlan) plan = ha_plan_drain(ha_suppose_view(suppose), sight->limits, name, FALSE, sight->tried);
     if (!turn->why)
         turn->why = plan_blocker(plan);
+    if (!turn->why) {
+        turn->why = ha_replicas_objection(sight->view, name);
+        turn->waits = turn->why != NULL;
+    }
     if (!turn->why)
         turn->costs = costs_of(sight, suppose, plan);
     turn->took_s = takes_s(sight->limits, name, plan);

@@ -26,8 +26,9 @@ typedef struct {
 /* One host's turn. */
 typedef struct {
     char *node;
-    char *why;   /* nullable: why it can't go now, and what to do */
-    char *costs; /* nullable: what to know before */
+    char *why;      /* nullable: why it can't go now, and what to do */
+    char *costs;    /* nullable: what to know before */
+    gboolean waits; /* only the storage stands in its way (ha_replicas.h), which passes by itself; not on the wire */
     gboolean leads;
     guint n_vms;
     guint64 mem_mib; /* of its VMs */

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_beat.h"
@@ -36,11 +37,64 @@ static const char *self_fencing(const HaConfig *config)
     const char *policy = ha_config_find_setting(config->properties, ha_option_name(HA_OPTION_NO_QUORUM_POLICY));
     if (config->fence_watchdog)
         return "sbd resets a host that is cut off (stonith-watchdog-timeout), even while the cluster is disarmed; "
-               "replace one network link at a time, or stop the cluster on all hosts first";
+               "replace one network link at a time, or run 'hactl fence watchdog disable' first";
     if (policy && (g_ascii_strcasecmp(policy, "suicide") == 0 || g_ascii_strcasecmp(policy, "fence") == 0))
         return "hosts that lose quorum reset themselves (no-quorum-policy); run 'crm_attribute --name no-quorum-policy "
                "--update freeze' first";
     return NULL;
+}
+
+/* sbd does not read maintenance-mode. Returns: static; NULL: no host runs sbd. */
+static const char *sbd_resets(const HaConfig *config)
+{
+    if (!config->has_watchdog)
+        return NULL;
+    for (guint i = 0; i < config->fences->len; i++) {
+        const char *agent = ((const HaFenceDevice *)config->fences->pdata[i])->agent;
+        if (g_strcmp0(agent, "fence_sbd") == 0 || g_strcmp0(agent, "external/sbd") == 0)
+            return "even while the cluster is disarmed, sbd resets a host that is cut off from both the other hosts "
+                   "and "
+                   "its SBD disk, or that hangs";
+    }
+    return "even while the cluster is disarmed, sbd resets a host that hangs, or that loses quorum and has no SBD disk "
+           "that it can read";
+}
+
+/* dlm_controld asks Pacemaker's fencer directly, which does not know maintenance mode. Returns: (transfer full),
+ * nullable. */
+static char *dlm_refusal(const HaView *view)
+{
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const HaViewReport *last =
+            ha_view_last_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        guint first = 0, n = last ? ha_facts_of(last->report->facts, HA_DLM, &first) : 0;
+        if (n > 1) /* the first has no subject */
+            return g_strdup_printf(
+                "%s has the DLM lockspace %s (GFS2 or lvmlockd), and DLM fences a host that is cut off even while the "
+                "cluster is disarmed; replace one network link at a time, or stop everything that uses DLM first",
+                last->report->node, ((const HaFact *)last->report->facts->pdata[first + 1])->subject);
+    }
+    return NULL;
+}
+
+/* What may still fence a host. Returns: (transfer full), nullable. */
+static char *disarm_warning(const HaView *view)
+{
+    g_autoptr(GPtrArray) silent = g_ptr_array_new();
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const HaConfigNode *node = view->config->nodes->pdata[i];
+        const HaReport *report = ha_view_report(view, node->node);
+        if (node->state == HA_NODE_ONLINE && !(report && ha_facts_find(report->facts, HA_DLM, "")))
+            g_ptr_array_add(silent, node->node);
+    }
+    const char *sbd = sbd_resets(view->config);
+    if (!silent->len)
+        return g_strdup(sbd);
+    g_autofree char *names = ha_note_join(silent);
+    return g_strdup_printf(
+        "%s%shactld on %s is too old or not running, so it is unknown whether GFS2 or lvmlockd is in "
+        "use there, whose DLM would still fence hosts",
+        sbd ? sbd : "", sbd ? ", and " : "", names);
 }
 
 static void write_one(
@@ -57,10 +111,16 @@ static void do_disarm(HaCore *core, const HaRequest *request, GPtrArray *effects
     const HaConfig *config = core->view->config;
     g_autofree char *busy = config->disarmed ? NULL : under_way(core->view);
     const char *resets = self_fencing(config);
+    /* To refuse more time would only add Pacemaker's fencing to theirs. */
+    g_autofree char *dlm = config->disarmed ? NULL : dlm_refusal(core->view);
+    const char *sbd = config->disarmed || request->force ? NULL : sbd_resets(config);
     if (request->deadline_s < HA_DISARM_MIN_S || request->deadline_s > HA_DISARM_MAX_S) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "the duration must be between 1 minute and 24 hours");
-    } else if (resets) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", resets);
+    } else if (resets || dlm) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", resets ? resets : dlm);
+    } else if (sbd) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+            "%s; add --force if your work cannot cause that, or run 'hactl fence watchdog disable' first", sbd);
     } else if (busy) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "%s, and disarming would interrupt that; try again when 'hactl status' shows that it has finished", busy);
@@ -72,6 +132,7 @@ static void do_disarm(HaCore *core, const HaRequest *request, GPtrArray *effects
         g_autofree char *text = ha_disarm_format(&disarm);
         HaNote *note = ha_note_new(HA_NOTE_DISARMED);
         note->text = ha_disarmed_said(&disarm);
+        ha_write_warn(core, disarm_warning(core->view));
         write_one(core, request, ha_change_new(HA_CHANGE_DISARM_SET, NULL, NULL, text), note,
             g_strdup("the cluster is disarmed"), effects);
     }

@@ -3,6 +3,7 @@
 
 #include "agent/core/rules/ha_drain_targets.h"
 #include "agent/core/ha_core_private.h"
+#include "agent/core/model/ha_replicas.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_suppose.h"
 
@@ -26,10 +27,14 @@ static HaPlan *plan_of(const HaCore *core, const HaSuppose *suppose, const GPtrA
 
 HaPlan *ha_core_plan_drains(const HaCore *core, const GPtrArray *nodes, const HaPermit *permit)
 {
-    if (nodes->len == 1)
-        return ha_core_plan_asked(core, nodes->pdata[0], permit);
-    g_autoptr(HaSuppose) suppose = suppose_drained(core, nodes);
-    return plan_of(core, suppose, nodes, permit);
+    g_autoptr(HaSuppose) suppose = nodes->len > 1 ? suppose_drained(core, nodes) : NULL;
+    HaPlan *plan = suppose ? plan_of(core, suppose, nodes, permit) : ha_core_plan_asked(core, nodes->pdata[0], permit);
+    g_autofree char *advice = ha_replicas_advice(core->view, nodes);
+    if (advice) {
+        g_autofree char *before = plan->why;
+        plan->why = g_strconcat(advice, before ? " " : NULL, before, NULL);
+    }
+    return plan;
 }
 
 HaPermit ha_request_permit(const HaRequest *request)

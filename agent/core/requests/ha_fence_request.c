@@ -71,6 +71,9 @@ static void do_add(HaCore *core, const HaRequest *request, GPtrArray *effects)
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "fence device %s already exists; run 'hactl fence remove %s' first, or choose another name",
             spec->name, spec->name);
+    } else if (ha_fence_agent_needs_keys(spec->agent)) { /* an older hactl on another host does not refuse it */
+        g_autofree char *why = ha_fence_unfencing_refusal(spec->agent);
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", why);
     } else if (stranger) {
         ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no host named %s; run 'hactl node list' to see the hosts", stranger);
     } else {

@@ -57,9 +57,11 @@ static char *refusal(const HaCore *core, const HaUpdate *wanted, const GPtrArray
     if (lacks)
         return lacks;
     g_autoptr(GPtrArray) turns = ha_core_plan_update(core, hosts);
-    for (guint i = 0; i < turns->len; i++)
-        if (!((const HaUpdateTurn *)turns->pdata[i])->why)
+    for (guint i = 0; i < turns->len; i++) {
+        const HaUpdateTurn *turn = turns->pdata[i];
+        if (!turn->why || turn->waits)
             return NULL;
+    }
     const HaUpdateTurn *first = turns->pdata[0];
     return g_strdup_printf(
         "the update was not started, because no host can be updated now; %s: %s", first->node, first->why);

@@ -70,9 +70,9 @@ static void tell_lost(HaCore *core, const HaFailover *failover, GPtrArray *effec
         n ? g_strdup_printf(", and its %u VM%s will not be recovered,", n, n == 1 ? "" : "s") : g_strdup("");
     HaNote *note = ha_note_new(HA_NOTE_ALARM);
     note->node = g_strdup(failover->node);
-    note->text =
-        g_strdup_printf("%s is lost while the cluster is disarmed: it will not be fenced%s until you run 'hactl arm'",
-            failover->node, vms);
+    note->text = g_strdup_printf(
+        "%s is lost while the cluster is disarmed: Pacemaker will not fence it%s until you run 'hactl arm'",
+        failover->node, vms);
     ha_speak(core, effects, note);
 }
 

@@ -3,11 +3,14 @@
  * What a core sees of a host's loss. Three signs come in any order: corosync's group is without the host, Pacemaker has
  * it unclean, Pacemaker has it offline (fenced, or an admin confirmed that it is off; then its history is gone, so that
  * its VMs must have been noted before). A host without its hactld, or one that was shut down in order, is no loss.
+ * A host that its watchdog has reset can be back in the group before Pacemaker has it offline: its boot time tells that
+ * from a cut that has healed.
  */
 #include "agent/core/ha_core_private.h"
 
 #include <string.h>
 
+#include "agent/core/rules/ha_all_off.h"
 #include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_beat.h"
 #include "agent/core/model/ha_sorted.h"
@@ -16,6 +19,8 @@
 
 #define OLD_SUSPICION_MS 60000    /* its hactld had been away for long: that was not when the host was lost */
 #define UNPLACED_PATIENCE_MS 8000 /* nothing has been started for so long, and the VM does not run */
+#define FIRST_REPORT_MS 15000     /* hactld starts after Pacemaker */
+#define SAME_BOOT_S 5             /* a boot time is calculated back from now, and clocks are set */
 #define NAMES_BYTES_MAX 3000u
 #define VMS_IN_SUMMARY 8u
 
@@ -72,6 +77,13 @@ static gint64 unix_ms(const HaView *view, gint64 at_ms)
     return view->now_unix_ms - (view->now_ms - at_ms);
 }
 
+/* @report: nullable. Returns: 0: it does not tell. */
+static gint64 booted_s(const HaReport *report)
+{
+    const HaFact *booted = report ? ha_facts_find(report->facts, HA_BOOTED, "") : NULL;
+    return booted ? booted->value : 0;
+}
+
 void ha_host_lost_members(HaCore *core, const GPtrArray *members)
 {
     const HaView *view = core->view;
@@ -80,8 +92,10 @@ void ha_host_lost_members(HaCore *core, const GPtrArray *members)
         const HaViewReport *last = ha_view_last_report(view, node->node);
         if (!last || has_member(members, last->report->node_id) || ha_failovers_open(core->failovers, node->node))
             continue;
-        note_vms(
-            view, ha_failovers_suspect(core->failovers, node->node, unix_ms(view, last->at_ms), view->now_unix_ms));
+        HaFailover *failover =
+            ha_failovers_suspect(core->failovers, node->node, unix_ms(view, last->at_ms), view->now_unix_ms);
+        failover->booted_s = booted_s(last->report);
+        note_vms(view, failover);
     }
 }
 
@@ -131,6 +145,16 @@ static gboolean is_off(const HaView *view, const HaConfigNode *node)
     return node->state == HA_NODE_OFFLINE && !has_member(view->members, node->node_id);
 }
 
+/* A core that has only heard of the loss from another goes by the clocks. */
+static gboolean has_rebooted(const HaView *view, const HaFailover *failover)
+{
+    gint64 now_booted_s = booted_s(ha_view_report(view, failover->node));
+    if (!now_booted_s)
+        return FALSE;
+    return failover->booted_s ? ABS(now_booted_s - failover->booted_s) > SAME_BOOT_S
+                              : now_booted_s * 1000 > failover->heard_ms;
+}
+
 static void confirm(HaCore *core, const HaConfigNode *node, HaFailover *failover)
 {
     const HaView *view = core->view;
@@ -146,11 +170,14 @@ static void confirm(HaCore *core, const HaConfigNode *node, HaFailover *failover
 /* ---- what becomes of the VMs ---- */
 
 /* The host has booted since it was fenced, and runs it again: those that waited for others may go there. */
-static gboolean is_back(const HaConfig *config, const HaFailover *failover, const HaConfigVm *vm)
+static gboolean is_back(const HaConfig *config, const HaFailover *failover, const HaConfigVm *vm, const HaWhere *where)
 {
+    if (failover->rebooted && where->state != HA_VM_RUNNING)
+        return FALSE; /* Pacemaker's history of the host may still be that of before the boot */
     const HaConfigNode *node = ha_config_find_node(config, failover->node);
     const HaConfigPlace *place = place_at(vm, failover->node);
-    return failover->fenced_ms && node && node->state == HA_NODE_ONLINE && place && place->active;
+    return (failover->fenced_ms || failover->rebooted) && node && node->state == HA_NODE_ONLINE && place &&
+           place->active;
 }
 
 /* Pacemaker counts a VM as active after a failed start or probe, until it has stopped it. */
@@ -177,7 +204,7 @@ static void observe_vm(const HaView *view, const HaFailover *failover, HaFailove
     gboolean seen =
         where.state == HA_VM_RUNNING && strcmp(where.node, failover->node) != 0 && !is_being_stopped(vm, where.node);
     const char *to = seen ? where.node : active_elsewhere(vm, failover->node);
-    if (!to && is_back(view->config, failover, vm))
+    if (!to && is_back(view->config, failover, vm, &where))
         to = failover->node;
     if (!to || is_being_stopped(vm, to) || (!seen && has_failed_at(vm, to)))
         return;
@@ -315,6 +342,8 @@ static char *timeline(const HaFailover *failover, const Tally *sum)
     g_string_append_printf(text, "declared lost after %.1f s, ", seconds(failover, failover->declared_ms));
     if (failover->fenced_ms)
         g_string_append_printf(text, "fenced after %.1f s, ", seconds(failover, failover->fenced_ms));
+    else if (failover->rebooted)
+        g_string_append(text, "the host rebooted, ");
     if (failover->vms->len)
         g_string_append_printf(text, "%u VM%s recovered", sum->recovered, sum->recovered == 1 ? "" : "s");
     else
@@ -377,17 +406,21 @@ static void observe(HaCore *core, const HaConfigNode *node, HaFailover *failover
         failover->offline_ms = 0;
     else if (!failover->offline_ms)
         failover->offline_ms = view->now_unix_ms;
-    if (!failover->fenced_ms) {
+    if (failover->confirmed && !failover->fenced_ms && has_rebooted(view, failover))
+        failover->rebooted = TRUE;
+    if (!failover->fenced_ms && !failover->rebooted) {
         note_vms(view, failover);
         observe_heartbeat(view, failover);
     }
     confirm(core, node, failover);
     if (!failover->confirmed)
         return;
-    gboolean off = is_off(view, node);
-    if (off && view->config->fencing && !failover->fenced_ms)
-        failover->fenced_ms = failover->offline_ms;
-    if (off || node->state == HA_NODE_ONLINE)
+    gboolean off = is_off(view, node), empty = failover->rebooted && node->state != HA_NODE_UNCLEAN;
+    /* With sbd a reset is the fencing. Without it, the fence device may have failed and the power come back. */
+    gboolean reset = empty && view->config->has_watchdog && !view->config->disarmed;
+    if ((off || reset) && view->config->fencing && !failover->fenced_ms)
+        failover->fenced_ms = failover->offline_ms ? failover->offline_ms : view->now_unix_ms;
+    if (off || empty || node->state == HA_NODE_ONLINE)
         failover->state = HA_FAILOVER_RECOVERING;
     for (guint i = 0; i < failover->vms->len; i++)
         observe_vm(view, failover, failover->vms->pdata[i]);
@@ -395,16 +428,32 @@ static void observe(HaCore *core, const HaConfigNode *node, HaFailover *failover
         observe_unplaced(core, failover);
 }
 
+/* Only the host's first report tells whether it has rebooted. */
+static gboolean awaits_report(HaCore *core, HaFailover *failover)
+{
+    const HaView *view = core->view;
+    if (!failover->booted_s || ha_view_report(view, failover->node))
+        return FALSE;
+    if (!failover->online_since_ms)
+        failover->online_since_ms = view->now_ms;
+    if (view->now_ms - failover->online_since_ms >= FIRST_REPORT_MS)
+        return FALSE;
+    ha_wake_at(core, failover->online_since_ms + FIRST_REPORT_MS);
+    return TRUE;
+}
+
 static void speak(HaCore *core, const HaConfigNode *node, HaFailover *failover, GPtrArray *effects)
 {
-    gboolean back = node->state == HA_NODE_ONLINE && core->view->config->fencing && !failover->fenced_ms;
+    gboolean back =
+        node->state == HA_NODE_ONLINE && core->view->config->fencing && !failover->fenced_ms && !failover->rebooted;
     if (!failover->id)
         say_begun(core, failover, effects);
     say_lives(core, failover, effects);
     if (failover->fenced_ms && !failover->fenced_told)
         say_fenced(core, failover, effects);
     if (back) {
-        ha_speak(core, effects, note_of(HA_NOTE_FAILOVER_VOID, failover, core->view->now_unix_ms));
+        if (!awaits_report(core, failover))
+            ha_speak(core, effects, note_of(HA_NOTE_FAILOVER_VOID, failover, core->view->now_unix_ms));
         return;
     }
     say_vms(core, failover, effects);

@@ -94,9 +94,16 @@ void ha_update_next(HaUpdatePass *pass)
         const HaUpdateTurn *turn = turns->pdata[i];
         if (turn->why)
             continue;
-        pass->mark->blocked_since_ms = 0;
+        pass->mark->blocked_since_ms = pass->mark->storage_since_ms = 0;
         if (fits_window(pass, turn))
             begin_host(pass, turn);
+        return;
+    }
+    for (guint i = 0; i < turns->len; i++) {
+        const HaUpdateTurn *turn = turns->pdata[i];
+        if (!turn->waits)
+            continue;
+        ha_update_pass_await_storage(pass, g_strdup_printf("%s is waiting, because %s", turn->node, turn->why));
         return;
     }
     const HaUpdateTurn *first = turns->pdata[0];

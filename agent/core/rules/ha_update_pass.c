@@ -53,6 +53,20 @@ void ha_update_pass_blocked(const HaUpdatePass *pass, char *text)
         ha_update_pass_wait(pass, text);
 }
 
+void ha_update_pass_await_storage(const HaUpdatePass *pass, char *text)
+{
+    gint64 now_ms = pass->core->view->now_ms;
+    pass->mark->blocked_since_ms = 0;
+    if (!pass->mark->storage_since_ms)
+        pass->mark->storage_since_ms = now_ms;
+    if (now_ms - pass->mark->storage_since_ms < HA_UPDATE_STORAGE_MS) {
+        ha_update_pass_wait(pass, text);
+        return;
+    }
+    g_autofree char *why = text;
+    ha_update_pass_halt(pass, g_strconcat(why, ", then run 'hactl update'", NULL));
+}
+
 static HaNote *end_note(const HaUpdate *update)
 {
     g_autofree char *left = ha_update_run_names(update->left);

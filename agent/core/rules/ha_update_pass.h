@@ -8,13 +8,15 @@
 #include "agent/core/rules/ha_update_run.h"
 
 #define HA_UPDATE_LOOK_MS 5000
-#define HA_UPDATE_BLOCKED_MS 600000 /* nothing can go on for so long: it stands still */
+#define HA_UPDATE_BLOCKED_MS 600000  /* nothing can go on for so long: it stands still */
+#define HA_UPDATE_STORAGE_MS 7200000 /* the same while the storage recovers */
 
 /* What this leader remembers; the next one does without. */
 typedef struct {
     char *name;
     gint64 looked_ms;        /* for the next host; 0 never */
     gint64 blocked_since_ms; /* 0 not */
+    gint64 storage_since_ms; /* the storage cannot spare the host; 0 it can */
     char *said;              /* nullable: what it waits for, as it was told last */
     gint64 ordered_ms;       /* the host was last told; 0 not in this step */
     guint fenced;            /* how often its device was told */
@@ -41,6 +43,8 @@ void ha_update_pass_halt(const HaUpdatePass *pass, char *why);
 void ha_update_pass_wait(const HaUpdatePass *pass, char *text);
 /** ha_update_pass_blocked - the same, and the run stands still when that lasts. @text: (transfer full). */
 void ha_update_pass_blocked(const HaUpdatePass *pass, char *text);
+/** ha_update_pass_await_storage - the same for the storage, which gets longer. @text: (transfer full). */
+void ha_update_pass_await_storage(const HaUpdatePass *pass, char *text);
 /** ha_update_pass_lasts_s - how long the step has lasted. */
 gint64 ha_update_pass_lasts_s(const HaUpdatePass *pass);
 /** ha_update_pass_go_on - no host is worked on: save that, or the end. @note: (transfer full), nullable. */

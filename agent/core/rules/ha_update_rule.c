@@ -17,6 +17,7 @@ static HaUpdateProgress *progress_of(HaCore *core, const HaUpdate *update)
     HaUpdateProgress *mark = ha_recall_own(core->recall, &PROGRESS);
     if (mark->step_s != update->since_s) {
         mark->ordered_ms = mark->sound_since_ms = mark->silent_since_ms = mark->blocked_since_ms = 0;
+        mark->storage_since_ms = 0;
         mark->fenced = 0;
         g_clear_pointer(&mark->said, g_free);
     }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/ha_core_private.h"
+#include "agent/core/model/ha_replicas.h"
 #include "agent/core/model/ha_update_said.h"
 #include "agent/core/model/ha_votes.h"
 #include "agent/core/rules/ha_all_off.h"
@@ -14,6 +15,7 @@
 #define BACK_S 300            /* from then on, until it is as it was */
 #define BACK_TOLD_S 30        /* before that, what is missing is no news */
 #define SOUND_MS 6000         /* nothing missing for so long: a host that does not say so has looked at its storage */
+#define ANSWER_S 120          /* the host asks its storage; that takes less, even if every query times out */
 #define REBOOT_AGAIN_MS 60000 /* an order that got lost */
 #define FENCE_AGAIN_MS 180000
 #define FENCED_MAX 2u /* then its fence device does not do it */
@@ -183,12 +185,24 @@ static void fence(const HaUpdatePass *pass)
     ha_tool_run(core, pass->effects, HA_EFFECT_FENCE, NULL, node);
 }
 
+/* @why: (transfer full); NULL: the host's answer is under way. */
+static void await_storage(const HaUpdatePass *pass, char *why)
+{
+    g_autofree char *text = why;
+    if (text)
+        ha_update_pass_await_storage(pass, g_strconcat("the reboot is waiting, because ", text, NULL));
+    else if (ha_update_pass_lasts_s(pass) >= ANSWER_S)
+        ha_update_pass_blocked(pass, g_strdup("the reboot is waiting, because the host has not reported whether the "
+                                              "storage can spare it; check hactld on the host"));
+}
+
 static void order_reboot(HaUpdatePass *pass)
 {
     HaCore *core = pass->core;
     const char *node = pass->update->node;
     HaDrainState drain = ha_core_drain(core, node);
     const char *vm = vm_there(pass);
+    char *why = NULL;
     if (drain == HA_DRAIN_NONE || drain == HA_DRAIN_RETURNING) {
         ha_update_pass_halt(pass, g_strdup(TAKEN_BACK));
     } else if (vm || drain != HA_DRAIN_DONE) {
@@ -197,6 +211,8 @@ static void order_reboot(HaUpdatePass *pass)
     } else if (!ha_votes_spare(core->view, node)) {
         ha_update_pass_wait(
             pass, g_strdup("the reboot is waiting, because the cluster would lose quorum without this host"));
+    } else if (!ha_replicas_permit_reboot(core->view, pass->update, &why)) {
+        await_storage(pass, why);
     } else if (pass->update->fencing) {
         fence(pass);
     } else if (is_due(pass, REBOOT_AGAIN_MS)) {

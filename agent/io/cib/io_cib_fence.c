@@ -298,6 +298,19 @@ static void decode_topology(const Decoder *decoder)
     }
 }
 
+/* Pacemaker unfences if any meta attribute says so, whichever resource has it (XPATH_ENABLE_UNFENCING in unpack.c). */
+static gboolean enables_unfencing(const xmlNode *parent)
+{
+    for (const xmlNode *child = io_xml_child(parent, NULL); child; child = io_xml_next(child, NULL)) {
+        gboolean named = io_xml_attr_is(child, "name", "provides") || io_xml_attr_is(child, "name", "requires");
+        if (named && io_xml_attr_is(child, "value", "unfencing") && strcmp((const char *)parent->name, "meta_attributes") == 0)
+            return TRUE;
+        if (enables_unfencing(child))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 void io_cib_fence_decode(const xmlNode *cib, HaConfig *config)
 {
     const xmlNode *properties = io_xml_path(cib, "configuration", "crm_config", NULL);
@@ -305,6 +318,7 @@ void io_cib_fence_decode(const xmlNode *cib, HaConfig *config)
     ha_sorted_sort(config->nodes);
     decode_devices(&decoder, decoder.resources);
     decode_topology(&decoder);
+    config->unfencing = enables_unfencing(decoder.resources) || enables_unfencing(io_xml_path(cib, "configuration", "rsc_defaults", NULL));
     const char *timeout = io_xml_property(properties, "stonith-timeout");
     gint64 wait_s = io_xml_seconds(io_xml_property(properties, "stonith-watchdog-timeout"));
     config->watchdog_wait_s = (gint32)CLAMP(wait_s, -TIME_MAX_S, TIME_MAX_S);

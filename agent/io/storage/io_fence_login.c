@@ -2,16 +2,17 @@
 #include "agent/io/storage/io_fence_login.h"
 
 #include <string.h>
-#include <sys/stat.h>
 
 #include "agent/base/io_run.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_xml.h"
+#include "agent/io/storage/io_rejected.h"
 
 #define AGENTS_DIR "/usr/sbin/"
 #define SECRETS_DIR "/var/lib/pacemaker/lrm/secrets/" /* where cibsecret keeps them */
 #define SECRET "lrm://"
 #define REASON_BYTES_MAX 300u
+#define BUSY_MS 1000                            /* a failure that comes sooner may be a BMC without a free session */
 #define RUN_MS ((IO_FENCE_LOGIN_S + 5) * 1000u) /* after timeout(1) has had its turn */
 
 /* ---- what the CIB says ---- */
@@ -156,7 +157,15 @@ char *io_fence_login_reason(const char *err)
 {
     g_auto(GStrv) lines = g_strsplit(err, "\n", -1);
     GString *text = g_string_new(NULL);
+    gboolean verbose = FALSE; /* within a message that the agent logs only when it is verbose */
     for (guint i = 0; lines[i]; i++) {
+        if (strstr(lines[i], " INFO: ") || strstr(lines[i], " DEBUG: "))
+            verbose = TRUE;
+        else if (strstr(lines[i], " ERROR: ") || strstr(lines[i], " WARNING: ") ||
+                 g_str_has_prefix(lines[i], "Traceback"))
+            verbose = FALSE;
+        if (verbose)
+            continue;
         if (strstr(lines[i], "Warning: ")) { /* Python's own, and the line of code that it shows */
             i += lines[i + 1] && g_str_has_prefix(lines[i + 1], "  ");
             continue;
@@ -173,72 +182,92 @@ char *io_fence_login_reason(const char *err)
 
 /* ---- when to look again ---- */
 
-static void add_file(GChecksum *sum, const char *path)
-{
-    struct stat status = {0};
-    int there = stat(path, &status);
-    g_autofree char *text = g_strdup_printf("%s %d %" G_GINT64_FORMAT " %" G_GINT64_FORMAT ".%ld %o;", path, there,
-        (gint64)status.st_size, (gint64)status.st_mtim.tv_sec, status.st_mtim.tv_nsec, status.st_mode);
-    g_checksum_update(sum, (const guchar *)text, -1);
-}
-
 char *io_fence_login_stamp(const IoFenceLogin *device)
 {
     g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
     g_autofree char *input = io_fence_login_input(device), *agent = g_strconcat(AGENTS_DIR, device->agent, NULL);
     g_checksum_update(sum, (const guchar *)input, -1);
-    add_file(sum, agent);
-    for (guint i = 0; i < device->parameters->len; i++) {
-        g_auto(GStrv) words = NULL;
-        g_shell_parse_argv(((const HaFenceParameter *)device->parameters->pdata[i])->value, NULL, &words, NULL);
-        for (char **word = words; word && *word; word++)
-            if (g_path_is_absolute(*word))
-                add_file(sum, *word);
-    }
+    io_rejected_stamp_files(sum, agent);
+    for (guint i = 0; i < device->parameters->len; i++)
+        io_rejected_stamp_files(sum, ((const HaFenceParameter *)device->parameters->pdata[i])->value);
     return g_strdup(g_checksum_get_string(sum));
 }
 
 /* ---- here and now ---- */
 
-/* ipmitool's words, src/plugins/lanplus/lanplus.c. */
+/* ipmitool's words (src/plugins/lanplus/lanplus.c, src/plugins/lan/lan.c), and urllib3's log of a request. */
 const char *io_fence_login_cause(const char *err)
 {
-    if (strstr(err, "indicates an error : unauthorized name"))
+    if (strstr(err, "indicates an error : unauthorized name") || strstr(err, "Invalid user name"))
         return "the device has no user with this name (parameter username)";
     if (strstr(err, "RAKP 2 HMAC is invalid"))
         return "the device rejected the password";
+    if (strstr(err, "Activate Session command failed")) /* IPMI 1.5: it answered the step before, and is silent now */
+        return "the device did not accept the password";
+    if (strstr(err, "HTTP/1.1\" 401 "))
+        return "the device rejected the user name or password";
     return NULL;
 }
 
-/* fence_ipmilan, by any of its names, says the same of everything; only when it is verbose it passes ipmitool's words
- * on. Returns: static; NULL. */
-static const char *cause_of(const IoFenceLogin *device, const char *const *argv, const char *input)
+/* These say the same of every failure, and show a rejected login only when they are verbose. */
+static gboolean tells_when_verbose(const IoFenceLogin *device)
 {
     static const char *const agents[] = {"fence_ipmilan", "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5",
-        "fence_imm", "fence_ipmilanplus", NULL};
-    if (!g_strv_contains(agents, device->agent))
-        return NULL;
-    g_autofree char *verbose = g_strconcat(input, "verbose=1\nverbose_level=2\n", NULL);
-    g_autoptr(IoRun) run = io_run(argv, verbose, RUN_MS);
-    return run->error ? io_fence_login_cause(run->err) : NULL;
+        "fence_imm", "fence_ipmilanplus", "fence_redfish", NULL};
+    return g_strv_contains(agents, device->agent);
 }
 
-char *io_fence_login_try(const IoFenceLogin *device, gint64 *ret_took_ms)
+static IoRun *run_agent(const char *const *argv, const char *input, gboolean verbose, gint64 *ret_took_ms)
+{
+    g_autofree char *all = g_strconcat(input, verbose ? "verbose=1\nverbose_level=2\n" : "", NULL);
+    gint64 begun_us = g_get_monotonic_time();
+    IoRun *run = io_run(argv, all, RUN_MS);
+    *ret_took_ms = (g_get_monotonic_time() - begun_us) / 1000;
+    return run;
+}
+
+char *io_fence_login_try(const IoFenceLogin *device, gint64 *ret_took_ms, gboolean *ret_rejected)
 {
     g_autofree char *path = NULL, *input = io_fence_login_input(device);
     g_autofree const char **argv = io_fence_login_argv(device, &path);
-    gint64 begun_us = g_get_monotonic_time();
     *ret_took_ms = 0;
+    *ret_rejected = FALSE;
     if (!argv)
         return g_strdup_printf(
             "the fence agent %s is not installed on that host", device->agent ? device->agent : "(none)");
-    g_autoptr(IoRun) run = io_run(argv, input, RUN_MS);
-    *ret_took_ms = (g_get_monotonic_time() - begun_us) / 1000;
+    /* A verbose agent hides the password from the system log, but not this key: it is verbose only after a failure. */
+    gboolean tells = tells_when_verbose(device), has_key = ha_sorted_find(device->parameters, "hexadecimal_kg") != NULL;
+    g_autoptr(IoRun) run = run_agent(argv, input, tells && !has_key, ret_took_ms);
+    if (run->error && tells && has_key && *ret_took_ms < IO_FENCE_LOGIN_S * 1000) {
+        io_run_free(run);
+        run = run_agent(argv, input, TRUE, ret_took_ms);
+    }
     if (!run->error)
         return NULL;
     if (run->outcome == IO_TOOL_TIMED_OUT || *ret_took_ms >= IO_FENCE_LOGIN_S * 1000)
         return g_strdup_printf("no response within %d s", IO_FENCE_LOGIN_S);
-    const char *cause = cause_of(device, argv, input);
-    return cause ? g_strdup(cause)
-                 : io_fence_login_reason(run->outcome == IO_TOOL_EXITED || *run->err ? run->err : run->error);
+    const char *cause = io_fence_login_cause(run->err);
+    g_autofree char *said = io_fence_login_reason(run->outcome == IO_TOOL_EXITED || *run->err ? run->err : run->error);
+    *ret_rejected = cause != NULL;
+    /* Without its password file the agent logs in with an empty password. */
+    return cause && !strstr(said, "No such file") ? g_strdup(cause) : g_steal_pointer(&said);
+}
+
+char *io_fence_login_poll(const IoFenceLogin *device, const char *rejected_dir, gint64 *ret_took_ms)
+{
+    g_autofree char *stamp = io_fence_login_stamp(device);
+    g_autofree char *reason = io_rejected_get(rejected_dir, device->id, stamp);
+    gboolean rejected = FALSE;
+    *ret_took_ms = 0;
+    if (reason)
+        return g_steal_pointer(&reason);
+    reason = io_fence_login_try(device, ret_took_ms, &rejected);
+    if (reason && !rejected && *ret_took_ms < BUSY_MS) {
+        g_free(reason);
+        reason = io_fence_login_try(device, ret_took_ms, &rejected);
+    }
+    if (!rejected)
+        return g_steal_pointer(&reason);
+    *ret_took_ms = 0;
+    return io_rejected_put(rejected_dir, device->id, stamp, reason);
 }

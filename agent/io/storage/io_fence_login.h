@@ -45,8 +45,12 @@ char *io_fence_login_stamp(const IoFenceLogin *device);
  * password. @err: of an agent that was told to be verbose. Returns: static; NULL: nothing of the kind. */
 const char *io_fence_login_cause(const char *err);
 
-/** io_fence_login_try - blocks, for any thread. @ret_took_ms: how long it took. Returns: (transfer full) why it does
- * not answer; NULL: it does. */
-char *io_fence_login_try(const IoFenceLogin *device, gint64 *ret_took_ms);
+/** io_fence_login_try - blocks, for any thread. @ret_took_ms: how long it took. @ret_rejected: the device has rejected
+ * the user or the password, which only the agents for IPMI and Redfish tell. Returns: (transfer full) why it does not
+ * answer; NULL: it does. */
+char *io_fence_login_try(const IoFenceLogin *device, gint64 *ret_took_ms, gboolean *ret_rejected);
+
+/** io_fence_login_poll - the same for a periodic caller: a rejected login is not repeated (io_rejected.h). */
+char *io_fence_login_poll(const IoFenceLogin *device, const char *rejected_dir, gint64 *ret_took_ms);
 
 #endif

@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/storage/io_fence_login.h"
+#include "agent/state/st_file.h"
 
 #define AGAIN_US (15 * 60 * G_USEC_PER_SEC)
 #define BUSY_US (8 * G_USEC_PER_SEC) /* no login begins after so long: the rest has its turn at the next look */
@@ -46,11 +47,7 @@ static gboolean is_ours(const IoFenceLogin *device, const char *node)
 static void try_it(const IoFenceLogin *device, char *stamp, Known *known)
 {
     g_free(known->reason);
-    known->reason = io_fence_login_try(device, &known->took_ms);
-    if (known->reason && known->took_ms < 1000) { /* a BMC has few sessions, and another host may have had the last */
-        g_free(known->reason);
-        known->reason = io_fence_login_try(device, &known->took_ms);
-    }
+    known->reason = io_fence_login_poll(device, ST_LOGINS, &known->took_ms);
     known->tried_us = g_get_monotonic_time();
     g_free(known->stamp);
     known->stamp = stamp;

@@ -344,6 +344,43 @@ static void a_name_in_use_is_refused(void **state)
     xmlFreeDoc(doc);
 }
 
+#define SCSI(sets)                                                                                                     \
+    "<primitive id='hactl-fence-san' class='stonith' type='fence_scsi'>" sets "</primitive>"                           \
+    "<primitive id='bmc' class='stonith' type='fence_ipmilan'/>"
+#define SET(kind, name, value) "<" kind "_attributes id='s'><nvpair id='n' name='" name "' value='" value "'/></" kind "_attributes>"
+#define LEVELS(first, second)                                                                                          \
+    "<fencing-topology><fencing-level id='1' target='node1' index='1' devices='" first "'/>"                           \
+    "<fencing-level id='2' target='node1' index='2' devices='" second "'/></fencing-topology>"
+
+/* fence_scsi takes a key that was never registered for a host that is fenced, and a working BMC next to it is no help. */
+static void a_device_without_its_unfencing_covers_nobody(void **state)
+{
+    static const struct {
+        const char *resources, *rest;
+        HaFenceGap gap;
+    } rows[] = {
+        {SCSI(""), "", HA_FENCE_GAP_INEFFECTIVE},
+        {SCSI(SET("instance", "provides", "unfencing")), "", HA_FENCE_GAP_INEFFECTIVE},
+        {SCSI(SET("meta", "provides", "unfencing")), "", HA_FENCE_GAP_NONE},
+        {SCSI(""), "<rsc_defaults>" SET("meta", "requires", "unfencing") "</rsc_defaults>", HA_FENCE_GAP_NONE},
+        {SCSI(SET("meta", "target-role", "Stopped")), "", HA_FENCE_GAP_NONE},
+        {SCSI(SET("instance", "pcmk_host_list", "node2")), "", HA_FENCE_GAP_NONE},
+        {SCSI(""), LEVELS("bmc", "hactl-fence-san"), HA_FENCE_GAP_INEFFECTIVE},
+        {SCSI(""), LEVELS("bmc", "bmc"), HA_FENCE_GAP_NONE},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(HaConfig) config = decode("", rows[i].resources, rows[i].rest, "");
+        g_autofree char *why = NULL;
+        if (ha_fence_gap_of(config, "node1") != rows[i].gap)
+            fail_msg("row %zu: %s", i, ha_fence_gap_word(ha_fence_gap_of(config, "node1")));
+        if (rows[i].gap == HA_FENCE_GAP_NONE)
+            continue;
+        assert_false(ha_fence_permits(config, &why));
+        assert_non_null(strstr(why, "'hactl fence remove hactl-fence-san'"));
+        assert_null(ha_fence_needed_by(config, ha_fence_find(config, "hactl-fence-san"))); /* so that needs no --force */
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -356,6 +393,7 @@ int main(void)
         cmocka_unit_test(a_shared_device_bans_nobody),
         cmocka_unit_test(a_name_in_use_is_refused),
         cmocka_unit_test(a_start_has_as_much_time_as_a_monitor),
+        cmocka_unit_test(a_device_without_its_unfencing_covers_nobody),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

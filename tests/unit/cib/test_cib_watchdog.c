@@ -296,6 +296,13 @@ static void the_new_property_names_count_from_3_0_2(void **state G_GNUC_UNUSED)
     }
 }
 
+static void a_device_that_fences_nothing_is_no_recovery(void **state G_GNUC_UNUSED)
+{
+    xmlDoc *cib = cib_of("", DEVICE("san", "fence_scsi", "node1", ""), "");
+    assert_power(cib, (HaSbd){.ring = recommended}, "node1", "unsafe", 0);
+    xmlFreeDoc(cib);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -310,6 +317,7 @@ int main(void)
         cmocka_unit_test(old_pacemakers_need_the_padding),
         cmocka_unit_test(unsafe_setups_are_errors),
         cmocka_unit_test(the_new_property_names_count_from_3_0_2),
+        cmocka_unit_test(a_device_that_fences_nothing_is_no_recovery),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -385,6 +385,9 @@ static void a_device_is_added(void **state)
     g_auto(Run) failed = HACTL(server, "fence", "add", "n2", "--agent=fence_x", "--host=node2", "ip=10.0.0.1");
     assert_int_equal(failed.exit, CLI_EXIT_FAILED);
     assert_non_null(strstr(failed.err, "password refused"));
+    assert_non_null(strstr(failed.err, "was removed again"));
+    assert_int_equal(film.request->kind, HA_REQUEST_FENCE_REMOVE);
+    assert_string_equal(film.request->fence->name, "n2");
     g_auto(Run) invalid = HACTL(server, "fence", "add", "n2", "--agent=fence_x", "--host=node2", "ip=1");
     assert_int_equal(invalid.exit, CLI_EXIT_REFUSED);
     assert_non_null(strstr(invalid.err, "bad ip"));
@@ -473,6 +476,29 @@ static void the_doctor_without_a_cluster(void **state)
     run_assert_error(&fence, CLI_EXIT_NO_PACEMAKER, "Pacemaker");
 }
 
+static void a_device_that_needs_unfencing_is_refused(void **state)
+{
+    static const struct {
+        const char *on, *parameter;
+        gboolean accepted;
+    } rows[] = {
+        {"automatic='0'", "pcmk_delay_base", TRUE},
+        {"on_target='1' automatic='1'", "pcmk_delay_base", FALSE},
+        {"automatic='0'", "provides", FALSE},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *xml =
+            g_strdup_printf("<resource-agent><actions><action name='on' %s/></actions></resource-agent>", rows[i].on);
+        g_autoptr(CliFenceAgent) known = cli_fence_agent_parse("fence_x", xml, NULL);
+        g_autoptr(HaFenceSpec) spec = ha_fence_spec_new("x", "fence_x");
+        g_autoptr(GError) error = NULL;
+        g_ptr_array_add(spec->hosts, g_strdup("node1"));
+        ha_fence_spec_put(spec, rows[i].parameter, "unfencing");
+        assert_int_equal(cli_fence_agent_check(known, spec, &error), rows[i].accepted);
+        assert_true(!error || (error->code == CLI_EXIT_REFUSED && strstr(error->message, "needs unfencing")));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -486,6 +512,7 @@ int main(void)
         cmocka_unit_test(only_the_lost_are_confirmed),
         cmocka_unit_test(a_test_asks_pacemaker),
         cmocka_unit_test(the_doctor_without_a_cluster),
+        cmocka_unit_test(a_device_that_needs_unfencing_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

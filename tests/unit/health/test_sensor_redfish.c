@@ -6,7 +6,7 @@
 static const char curl[] =
     "#!/bin/sh\n"
     "read -r user\n"
-    "[ \"$user\" = 'user = \"admin:ge\\\"heim\"' ] || { printf '\\n401'; exit; }\n"
+    "[ \"$user\" = 'user = \"admin:ge\\\"heim\"' ] || { printf x >>\"$BENCH/logins\"; printf '\\n401'; exit; }\n"
     "[ -e \"$BENCH/untrusted\" ] && { echo 'curl: (60) SSL certificate problem' >&2; exit 60; }\n"
     "while [ \"$1\" != --url ]; do shift; done\n"
     "echo \"$2\" >>\"$BENCH/asked\"\n"
@@ -192,6 +192,25 @@ static void a_host_that_is_fenced_by_ipmi_has_none(void **state)
     sensor_bench_free(&bench);
 }
 
+static void a_rejected_login_is_not_repeated(void **state)
+{
+    (void)state;
+    SensorBench bench = redfish_bench();
+    HaFenceAccess wrong = bmc;
+    wrong.password = (char *)"x";
+    for (guint starts = 0; starts < 2; starts++) {
+        sn_sensors_free(bench.sensors);
+        watch(&bench, SN_REDFISH);
+        sn_sensors_set_bmc(bench.sensors, &wrong);
+        await(&bench, "redfish broken");
+        await_reason(&bench, "'hactl fence check'");
+        assert_int_equal(failed_logins(&bench), 1);
+    }
+    sn_sensors_set_bmc(bench.sensors, &bmc);
+    await(&bench, "redfish ok");
+    sensor_bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -202,6 +221,7 @@ int main(void)
         cmocka_unit_test(a_list_of_several_pages_is_read_whole),
         cmocka_unit_test(an_untrusted_certificate_names_the_setting),
         cmocka_unit_test(a_host_that_is_fenced_by_ipmi_has_none),
+        cmocka_unit_test(a_rejected_login_is_not_repeated),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

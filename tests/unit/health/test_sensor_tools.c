@@ -7,8 +7,12 @@
  * whether it hangs. */
 static const char ipmitool[] =
     "#!/bin/sh\n"
-    "[ \"$IPMITOOL_PASSWORD\" = fencing ] || { echo 'Error: Unable to establish IPMI v2 / "
-    "RMCP+ session' >&2; exit 1; }\n"
+    "[ \"$IPMITOOL_PASSWORD\" = fencing ] && [ ! -e \"$BENCH/unreachable\" ] || {\n"
+    "    printf x >>\"$BENCH/logins\"\n"
+    "    [ \"$1\" != -v ] || [ -e \"$BENCH/unreachable\" ] || echo '> RAKP 2 HMAC is invalid' >&2\n"
+    "    echo 'Error: Unable to establish IPMI v2 / RMCP+ session' >&2; exit 1\n"
+    "}\n"
+    "[ \"$1\" != -v ] || exit 0\n"
     "answer() {\n"
     "    while [ -e \"$BENCH/hang\" ]; do sleep 0.1; done\n"
     "    case \"$*\" in\n"
@@ -75,7 +79,7 @@ static void a_record_is_over_when_its_sensor_is_well(void **state)
         "   2 | 12/18/2026 | 16:00:00 | Power Supply PS1 | Power Supply AC lost | Asserted\n"
         "   3 | 12/18/2026 | 16:00:00 | Power Supply PS2 | Failure detected | Asserted\n";
     SensorBench bench = tools_bench();
-    SnOptions options = {.root = bench.root, .state_dir = bench.root, .quicker = 50};
+    SnOptions options = {.root = bench.root, .state_dir = bench.root, .rejected_dir = bench.root, .quicker = 50};
     for (SnKind kind = 0; kind < SN_KINDS; kind++)
         options.off[kind] = kind != SN_IPMI_SEL && kind != SN_IPMI_SENSORS;
     put(&bench, "/event-log", "");
@@ -104,7 +108,7 @@ static void a_bmc_that_refuses_or_hangs_changes_no_grade(void **state)
     sn_sensors_set_bmc(bench.sensors, &wrong);
     await(&bench, "ipmi-sel broken");
     g_autoptr(HaReport) report = report_of(&bench);
-    assert_non_null(strstr(((const HaReportSensor *)report->sensors->pdata[0])->reason, "Unable to establish"));
+    assert_non_null(strstr(((const HaReportSensor *)report->sensors->pdata[0])->reason, "rejected the password"));
     sn_sensors_free(bench.sensors);
 
     put(&bench, "/sel", boot);
@@ -320,6 +324,36 @@ static void a_log_that_cannot_be_understood_stays_broken(void **state)
     sensor_bench_free(&bench);
 }
 
+static void a_rejected_login_is_tried_once_by_all_sensors(void **state)
+{
+    (void)state;
+    SensorBench bench = tools_bench();
+    g_autofree char *script = g_strdup_printf("cat %s/secret", bench.root);
+    HaFenceAccess access = {.address = lan.address, .user = lan.user, .script = script};
+    put(&bench, "/secret", "guess\n");
+    put(&bench, "/sdr", "Fan 1            | 01h | ok  |  29.1 | 4000 RPM\n");
+    watch(&bench, SN_IPMI_SEL);
+    sn_sensors_set_bmc(bench.sensors, &access);
+    await(&bench, "ipmi-sel broken");
+    sn_sensors_free(bench.sensors); /* hactld is restarted */
+    watch(&bench, SN_IPMI_SENSORS);
+    sn_sensors_set_bmc(bench.sensors, &access);
+    await(&bench, "ipmi-sensors broken");
+    assert_int_equal(failed_logins(&bench), 1);
+    put(&bench, "/secret", "fencing\n");
+    await(&bench, "ipmi-sensors ok");
+    put(&bench, "/unreachable", "");
+    await(&bench, "ipmi-sensors broken");
+    g_autofree char *unreachable = g_strconcat(bench.root, "/unreachable", NULL);
+    for (gint64 end_us = g_get_monotonic_time() + PATIENCE_S * G_USEC_PER_SEC; failed_logins(&bench) < 4;) {
+        assert_true(g_get_monotonic_time() < end_us);
+        g_main_context_iteration(NULL, TRUE);
+    }
+    assert_int_equal(g_unlink(unreachable), 0);
+    await(&bench, "ipmi-sensors ok");
+    sensor_bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -335,6 +369,7 @@ int main(void)
         cmocka_unit_test(a_bmc_that_reads_nothing_ends_no_alert),
         cmocka_unit_test(a_disk_that_sleeps_says_what_it_said),
         cmocka_unit_test(sata_disks_and_those_behind_a_controller_are_read),
+        cmocka_unit_test(a_rejected_login_is_tried_once_by_all_sensors),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -13,6 +13,8 @@
 #include <unistd.h>
 
 #include "agent/io/storage/io_fence_login.h"
+#include "agent/io/storage/io_rejected.h"
+#include "tests/unit/tree.h"
 
 #define DEVICE(id, more)                                                                                               \
     "<primitive id='" id "' class='stonith' type='fence_ipmilan'><instance_attributes id='" id "-a'>"                  \
@@ -60,6 +62,8 @@ static void a_wrong_user_and_a_wrong_password_are_told_apart(void **state)
     assert_non_null(strstr(io_fence_login_cause(user), "no user with this name"));
     assert_non_null(strstr(io_fence_login_cause(password), "password"));
     assert_null(io_fence_login_cause(failed));
+    assert_non_null(io_fence_login_cause("DEBUG: https://bmc:443 \"GET /redfish/v1 HTTP/1.1\" 401 2\n"));
+    assert_null(io_fence_login_cause("DEBUG: https://bmc:443 \"GET /redfish/v1 HTTP/1.1\" 503 401\n"));
 }
 
 static void a_changed_file_is_noticed(void **state)
@@ -79,8 +83,65 @@ static void a_changed_file_is_noticed(void **state)
     assert_string_not_equal(before, after);
     g_unlink(path);
     gint64 took_ms = 0;
-    g_autofree char *why = io_fence_login_try(devices->pdata[0], &took_ms);
+    gboolean rejected = FALSE;
+    g_autofree char *why = io_fence_login_try(devices->pdata[0], &took_ms, &rejected);
     assert_string_equal(why, "the fence agent fence_x is not installed on that host");
+}
+
+/* It answers as ipmitool 1.8.19 does, and counts its calls. */
+static const char ipmitool[] = "#!/bin/sh\n"
+                               "dir=$(dirname \"$0\"); printf x >>\"$dir/calls\"\n"
+                               "[ -e \"$dir/unreachable\" ] || case \"$*\" in\n"
+                               "*\"-P $(cat \"$dir/accepted\") \"*) echo 'Chassis Power is on'; exit ;;\n"
+                               "*' -v') echo '> RAKP 2 HMAC is invalid' >&2 ;;\n"
+                               "esac\n"
+                               "echo 'Error: Unable to establish IPMI v2 / RMCP+ session' >&2; exit 1\n";
+
+static void put(const char *dir, const char *name, const char *text)
+{
+    g_autofree char *path = g_build_filename(dir, name, NULL);
+    assert_true(g_file_set_contents_full(path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0700, NULL));
+}
+
+/* @says: NULL: the login works. Returns: how often the BMC was asked. */
+static gsize poll_once(const IoFenceLogin *device, const char *dir, const char *says)
+{
+    g_autofree char *path = g_build_filename(dir, "calls", NULL), *calls = NULL;
+    gint64 took_ms = 0;
+    put(dir, "calls", "");
+    g_autofree char *why = io_fence_login_poll(device, dir, &took_ms);
+    if (says ? !why || !g_str_has_prefix(why, says) : why != NULL)
+        fail_msg("%s", why ? why : "the login works");
+    assert_true(g_file_get_contents(path, &calls, NULL, NULL));
+    return strlen(calls);
+}
+
+static void a_rejected_login_is_not_repeated(void **state)
+{
+    if (!g_file_test("/usr/sbin/fence_ipmilan", G_FILE_TEST_IS_EXECUTABLE))
+        skip();
+    g_autofree char *dir = g_dir_make_tmp("hactl-login-XXXXXX", NULL);
+    g_autofree char *xml = g_strdup_printf(
+        "<primitive id='f' class='stonith' type='fence_ipmilan'><instance_attributes id='a'>"
+        "<nvpair id='1' name='ip' value='127.0.0.1'/><nvpair id='2' name='ipmitool_path' value='%s/ipmitool'/>"
+        "<nvpair id='3' name='password_script' value='cat %s/password'/></instance_attributes></primitive>",
+        dir, dir);
+    g_autoptr(GPtrArray) devices = io_fence_login_read(xml);
+    const IoFenceLogin *device = devices->pdata[0];
+    put(dir, "ipmitool", ipmitool);
+    put(dir, "accepted", "right");
+    assert_int_equal(poll_once(device, dir, "cat: "), 1); /* the file is missing */
+    assert_int_equal(poll_once(device, dir, "cat: "), 0);
+    put(dir, "password", "wrong");
+    assert_int_equal(poll_once(device, dir, "the device rejected the password"), 1);
+    assert_int_equal(poll_once(device, dir, "the device rejected the password"), 0);
+    put(dir, "accepted", "wrong");
+    io_rejected_clear(dir, "f");
+    assert_int_equal(poll_once(device, dir, NULL), 1);
+    put(dir, "unreachable", "");
+    for (guint i = 0; i < 2; i++)
+        assert_in_range(poll_once(device, dir, "Unable to obtain correct plug status"), 1, 2);
+    remove_tree(dir);
 }
 
 int main(void)
@@ -90,6 +151,7 @@ int main(void)
         cmocka_unit_test(the_agents_own_words_are_kept),
         cmocka_unit_test(a_wrong_user_and_a_wrong_password_are_told_apart),
         cmocka_unit_test(a_changed_file_is_noticed),
+        cmocka_unit_test(a_rejected_login_is_not_repeated),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

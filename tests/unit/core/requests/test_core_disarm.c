@@ -2,17 +2,24 @@
 /* `hactl disarm` and `hactl arm`: what is written, what is refused, and who acts meanwhile. */
 #include <string.h>
 
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_disarm.h"
 #include "tests/unit/core_bench.h"
 
-static const HaEffect *disarm(Bench *bench, gint64 for_s)
+static const HaEffect *disarm_with(Bench *bench, gint64 for_s, gboolean force)
 {
     HaRequest *request = ha_request_new(HA_REQUEST_DISARM, 7);
     request->by = g_strdup("root@node1");
     request->why = g_strdup("new switch, 4711");
     request->deadline_s = for_s;
+    request->force = force;
     step(bench, (HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
     return effect(bench, HA_EFFECT_CHANGE);
+}
+
+static const HaEffect *disarm(Bench *bench, gint64 for_s)
+{
+    return disarm_with(bench, for_s, FALSE);
 }
 
 static void arm(Bench *bench, gboolean force)
@@ -106,6 +113,72 @@ static void a_silent_host_takes_force(void **state G_GNUC_UNUSED)
     bench_free(&bench);
 }
 
+/* @lockspace: "" for a host that has none. */
+static void report_dlm(const Bench *bench, const char *node, const char *lockspace)
+{
+    HaReport *report = (HaReport *)ha_view_report(bench->core->view, node);
+    g_ptr_array_add(report->facts, ha_fact_new(HA_DLM, "", NULL, 0));
+    g_ptr_array_add(report->facts, ha_fact_new(HA_DLM, lockspace, NULL, 0));
+    ha_report_sort(report);
+}
+
+static void expect_refusal(Bench *bench, gboolean force, const char *says)
+{
+    assert_null(disarm_with(bench, 600, force));
+    const HaEffect *answer = effect(bench, HA_EFFECT_ANSWER);
+    assert_int_equal(answer->answer, HA_ANSWER_REFUSED);
+    if (!strstr(answer->text, says))
+        fail_msg("%s", answer->text);
+}
+
+/* Returns: borrowed, nullable. */
+static const char *warning_of(Bench *bench, gboolean force)
+{
+    const HaEffect *write = disarm_with(bench, 600, force);
+    assert_non_null(write);
+    give_done(bench, write->id, HA_DONE_OK);
+    assert_int_equal(effect(bench, HA_EFFECT_ANSWER)->answer, HA_ANSWER_OK);
+    return effect(bench, HA_EFFECT_ANSWER)->warning;
+}
+
+static void a_dlm_lockspace_refuses_it_even_with_force(void **state G_GNUC_UNUSED)
+{
+    Bench bench = bench_leading();
+    report_dlm(&bench, "node2", "vmstore");
+    expect_refusal(&bench, TRUE, "node2 has the DLM lockspace vmstore");
+    bench_free(&bench);
+}
+
+static void a_host_that_does_not_report_dlm_is_named(void **state G_GNUC_UNUSED)
+{
+    for (guint all = 0; all <= 1; all++) {
+        Bench bench = bench_leading();
+        report_dlm(&bench, "node1", "");
+        report_dlm(&bench, "node2", "");
+        if (all)
+            report_dlm(&bench, "node3", "");
+        const char *warning = warning_of(&bench, FALSE);
+        assert_true(all ? !warning : g_str_has_prefix(warning, "hactld on node3 is too old"));
+        bench_free(&bench);
+    }
+}
+
+static void sbd_takes_force_or_refuses_it(void **state G_GNUC_UNUSED)
+{
+    Bench bench = bench_leading();
+    HaConfig *config = bench.core->view->config;
+    config->has_watchdog = config->fence_watchdog = TRUE;
+    expect_refusal(&bench, TRUE, "'hactl fence watchdog disable'");
+    config->fence_watchdog = FALSE;
+    expect_refusal(&bench, FALSE, "loses quorum and has no SBD disk");
+    HaFenceDevice *disk = ha_fence_device_new("sbd");
+    disk->agent = g_strdup("fence_sbd");
+    g_ptr_array_add(config->fences, disk);
+    expect_refusal(&bench, FALSE, "both the other hosts and its SBD disk, or that hangs; add --force");
+    assert_non_null(strstr(warning_of(&bench, TRUE), "both the other hosts and its SBD disk"));
+    bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -114,6 +187,9 @@ int main(void)
         cmocka_unit_test(not_while_a_vm_moves),
         cmocka_unit_test(pacemakers_work_is_refused_meanwhile),
         cmocka_unit_test(a_silent_host_takes_force),
+        cmocka_unit_test(a_dlm_lockspace_refuses_it_even_with_force),
+        cmocka_unit_test(a_host_that_does_not_report_dlm_is_named),
+        cmocka_unit_test(sbd_takes_force_or_refuses_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

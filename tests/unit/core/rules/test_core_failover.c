@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Hosts that are lost, as a dialogue: what a core sees, and what its leader says of it. */
 #include "agent/core/ha_core_private.h"
+#include "agent/core/rules/ha_all_off.h"
 #include "tests/unit/core_fixture.h"
 
 /* Three cores would see the same: this one is node1, which leads when @term stands in the CIB. node3 runs vm1, vm2. */
@@ -579,6 +580,41 @@ static void a_failed_start_on_the_host_that_is_back_is_no_recovery(void **state)
     scene_free(&scene);
 }
 
+static void node3_reports_boot(Scene *scene, gint64 booted_s)
+{
+    HaReport *report = ha_report_new("node3", 3);
+    report->libvirt = HA_LIBVIRT_OK;
+    g_ptr_array_add(report->facts, ha_fact_new(HA_BOOTED, "", NULL, booted_s));
+    step(scene, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
+}
+
+/* Pacemaker has it online before its hactld has reported, and its clock may be behind after the boot. */
+static void a_host_that_has_rebooted_did_not_just_return(void **state)
+{
+    for (guint rebooted = 0; rebooted <= 1; rebooted++) {
+        Scene scene = scene_new();
+        node3_reports_boot(&scene, 500);
+        scene.now_ms = 101500;
+        members(&scene, 0x6);
+        node_is(&scene, "node3", HA_NODE_UNCLEAN);
+        look(&scene, TRUE);
+        scene.now_ms = 120000;
+        node_is(&scene, "node3", HA_NODE_ONLINE);
+        look(&scene, TRUE);
+        assert_null(said(&scene, HA_NOTE_FAILOVER_VOID, NULL));
+        members(&scene, 0xe);
+        node3_reports_boot(&scene, rebooted ? 700 : 501);
+        assert_int_equal(said(&scene, HA_NOTE_FAILOVER_VOID, NULL) == NULL, rebooted);
+        assert_null(said(&scene, HA_NOTE_VM_RECOVERED, NULL)); /* by Pacemaker's old history of node3 */
+        place_is(&scene, "vm1", "node1", TRUE);
+        place_is(&scene, "vm2", "node2", TRUE);
+        look(&scene, TRUE);
+        assert_int_equal(newest(&scene)->state, rebooted ? HA_FAILOVER_DONE : HA_FAILOVER_VOID);
+        assert_null(said(&scene, HA_NOTE_NODE_FENCED, NULL));
+        scene_free(&scene);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -603,6 +639,7 @@ int main(void)
         cmocka_unit_test(notes_alone_make_the_same_record),
         cmocka_unit_test(records_are_bounded_and_nonsense_is_passed_over),
         cmocka_unit_test(a_failed_start_on_the_host_that_is_back_is_no_recovery),
+        cmocka_unit_test(a_host_that_has_rebooted_did_not_just_return),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
