@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_site_seed.h"
 
+#include "agent/core/model/ha_rules.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_faults.h"
 #include "agent/sim/sim_group.h"
@@ -21,6 +22,19 @@ typedef struct {
     SimCut cut; /* SIM_CUT_NONE: it loses power */
 } Failure;
 
+/* Pacemaker never stops trying to reunite a hard affinity group on a host that is too small for it (docs/groups.md),
+ * so such a cluster would not come to rest. */
+static void fit_hard_groups(Sim *sim)
+{
+    for (guint i = 0; i < sim->n_vms; i++) {
+        guint64 together_mib = 0;
+        for (guint j = 0; ha_rules_bound(sim->vms[i].group->policy) && j < sim->n_vms; j++)
+            together_mib += sim->vms[j].group == sim->vms[i].group ? sim->vms[j].mem_mib : 0;
+        for (guint node = 0; node < sim->n_nodes; node++)
+            sim->nodes[node].mem_mib = MAX(sim->nodes[node].mem_mib, together_mib);
+    }
+}
+
 void sim_site_seed_draw(Sim *sim)
 {
     static const guint fencing[] = {SIM_FENCE_BMC, SIM_FENCE_BMC | SIM_FENCE_SITE_OUTLET,
@@ -29,6 +43,7 @@ void sim_site_seed_draw(Sim *sim)
     gboolean alternate = sim_chance(sim, 500);
     for (guint i = 0; i < sim->n_nodes; i++)
         sim_site_set(sim, i, sites[alternate ? i % 2 : 2 * i / sim->n_nodes]);
+    fit_hard_groups(sim);
     sim->third_vote = TRUE;
     sim->vote_near = sim_chance(sim, 100) ? (guint)sim_draw(sim, 0, sim->n_nodes - 1) : SIM_NOBODY;
     sim_watchdog_set_fencing(sim, fencing[sim_draw(sim, 0, G_N_ELEMENTS(fencing) - 1)]);
