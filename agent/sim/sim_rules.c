@@ -55,7 +55,7 @@ static void write_apart_by_site(SimGroup *group, gint n_vms)
     group->pair = -scores.pair;
     group->floor = scores.floor;
     group->step = -scores.step;
-    group->aloof = TRUE;
+    group->aloof = !scores.influence;
 }
 
 static gboolean policy_is_apart(const SimGroup *group)

@@ -546,6 +546,9 @@ static const HaProblem pacemaker[] = {
 };
 
 static const HaProblem sites[] = {
+    {"site-version", STATUS | CHECK, 2, "a host is too old for site rules",
+        "A group uses apart_by=site or prefer_site, but the host last ran an hactld older than 0.10. As the leader it "
+        "drops these rules from Pacemaker when a VM or a group changes. Upgrade hactl on that host."},
     {"site-failure-quorum", CHECK, 0, "a site's failure would cost the quorum",
         "The hosts outside the site have too few votes, so they would recover nothing. Two equal sites need a third "
         "vote in a third location. No vote makes up for a site that has more than half of the hosts."},

@@ -12,6 +12,8 @@
 #define HEALTH_BASE 10000  /* node-health-base, as ha_recommended.c sets it */
 #define BELOW_RUNNING 400  /* above all preferences together, below the stickiness on a host that is being drained */
 #define ROUNDING 1500000   /* 1.5 times Pacemaker's INFINITY */
+#define TWO_PAIR 900000    /* of a hard rule for two VMs: 0.9 times INFINITY */
+#define TWO_FLOOR 920000   /* above TWO_PAIR, and below INFINITY with every other score added */
 
 static gboolean site_allowed(const HaConfig *config, const HaGroup *group, const char *site)
 {
@@ -55,6 +57,12 @@ static guint n_sites_allowed(const HaConfig *config, const HaGroup *group)
     return n;
 }
 
+static gboolean has_preference(const HaGroup *group)
+{
+    return group->prefer->len || group->prefer_site->len ||
+           (group->only_on->len && group->only_on_strength != HA_RULE_HARD);
+}
+
 /* @own: HaRulesMember*, the VMs of @group. */
 static gboolean check_apart(const HaConfig *config, const HaGroup *group, const GPtrArray *own, GError **error)
 {
@@ -64,6 +72,11 @@ static gboolean check_apart(const HaConfig *config, const HaGroup *group, const 
             "group %s: 'hard apart by site' cannot be met for its %u VMs in %u site%s; make the rule soft, or assign "
             "hosts to more sites with 'hactl node set NODE --site SITE'",
             group->name, own->len, n_sites, n_sites == 1 ? "" : "s");
+    if (own->len > 2 && has_preference(group))
+        return REFUSE(error, HA_RULES_CONTRADICTION,
+            "group %s: 'hard apart by site' for more than two VMs cannot be combined with prefer, prefer_site or a "
+            "soft only_on, because a failover would migrate running VMs; remove that setting, or make the rule soft",
+            group->name);
     for (guint i = 0; i < own->len; i++) {
         const HaRulesMember *a = own->pdata[i];
         for (guint j = i + 1; a->node && j < own->len; j++) {
@@ -97,11 +110,20 @@ gboolean ha_site_rules_check(const HaConfig *config, const HaGroup *group, const
     return check_apart(config, group, own, error);
 }
 
+char *ha_site_rules_too_old(const HaView *view, const char *node)
+{
+    const HaViewReport *last = ha_view_last_report(view, node);
+    last = last ? last : ha_view_parting(view, node);
+    return last ? ha_site_too_old(node, last->report->version) : NULL;
+}
+
 /*
  * Pacemaker places the first VM of a pair first, even if that one was lost and the other is running. All it knows of
- * the other VM then is that VM's own score in each site, times pair / INFINITY, rounded to an integer. The hard score
- * is large enough for the stickiness to show in that. A soft one is not, so its floor is chosen to put the rounding
- * step between the site where the other VM runs (2 points) and the rest (1 point).
+ * the other VM then is that VM's own score in each site, times pair / INFINITY, rounded to an integer. For two VMs
+ * the hard score passes on 900 of the stickiness, and cancels most of the preferences and health scores, which both VMs
+ * share. With more VMs the floor would exceed INFINITY, so only a few points are passed on. A soft score is too small
+ * even for that, so its floor is chosen to put the rounding step between the site where the other VM runs (2 points)
+ * and the rest (1 point).
  *
  * A lost VM that finds no free site should join the last VM of the group, because any earlier one would then leave
  * for the site of a later one. So the hard score falls from VM to VM.
@@ -109,8 +131,10 @@ gboolean ha_site_rules_check(const HaConfig *config, const HaGroup *group, const
 HaSiteScores ha_site_rules_scores(const HaGroup *group, guint n_vms)
 {
     gint n = (gint)n_vms, step = n_vms <= GRADED_VMS_MAX ? HA_SCORE_STICKINESS : 0;
+    if (group->affinity_strength == HA_RULE_HARD && n == 2)
+        return (HaSiteScores){n_vms, TWO_PAIR, 0, TWO_FLOOR, TRUE};
     if (group->affinity_strength == HA_RULE_HARD)
-        return (HaSiteScores){n_vms, HA_SCORE_APART_HARD, step, (HA_SCORE_APART_HARD + step * (n - 2)) * n};
+        return (HaSiteScores){n_vms, HA_SCORE_APART_HARD, step, (HA_SCORE_APART_HARD + step * (n - 2)) * n, FALSE};
     gint pair = HA_SCORE_AFFINITY / MIN(n, (gint)SOFT_BLOCK);
-    return (HaSiteScores){SOFT_BLOCK, pair, 0, ROUNDING / pair - HEALTH_BASE - BELOW_RUNNING};
+    return (HaSiteScores){SOFT_BLOCK, pair, 0, ROUNDING / pair - HEALTH_BASE - BELOW_RUNNING, n == 2};
 }

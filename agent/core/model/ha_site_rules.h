@@ -4,6 +4,7 @@
 #define HA_SITE_RULES_H
 
 #include "agent/core/model/ha_rules.h"
+#include "agent/core/model/ha_view.h"
 
 /**
  * ha_site_rules_check - check @group's apart_by and prefer_site.
@@ -12,9 +13,12 @@
  *
  * Refused, with HA_RULES_ERROR: a preferred site without hosts, or one that a hard only_on excludes; one preferred site
  * for VMs that are apart by site; a hard rule for more VMs than there are sites, or one that running VMs break, because
- * Pacemaker would migrate them at once.
+ * Pacemaker would migrate them at once; a hard rule for more than two VMs together with a preference.
  */
 gboolean ha_site_rules_check(const HaConfig *config, const HaGroup *group, const GPtrArray *members, GError **error);
+
+/** ha_site_rules_too_old - ha_site_too_old for the version that @node last reported, even if it has left since. */
+char *ha_site_rules_too_old(const HaView *view, const char *node);
 
 /* What Pacemaker is told of a group that is apart by site. */
 typedef struct {
@@ -22,6 +26,9 @@ typedef struct {
     gint pair;   /* what a VM loses in a site for each earlier VM of its block that is there */
     gint step;   /* and that much more for each VM that comes after it in the group */
     gint floor;  /* what every host gains, since Pacemaker starts nothing on one with a negative score */
+    /* Whether an active VM considers the later ones. A lost VM counts as active until its host is fenced, and its
+     * recovery is planned before that. With more than two, a running VM in between would cancel what it learns. */
+    gboolean influence;
 } HaSiteScores;
 
 /** ha_site_rules_scores - @n_vms: at least 2. */

@@ -45,7 +45,7 @@ static gboolean is_about_sites(const HaChange *change)
            (change->kind == HA_CHANGE_GROUP_SET && ha_group_names_sites(change->policy));
 }
 
-/* An older leader would drop the sites from the request, and report success. */
+/* An older leader would drop the sites from the request, and report success. A host that is off may lead later. */
 static void check_versions(HaApplyPass *pass)
 {
     gboolean concerned = FALSE;
@@ -53,8 +53,7 @@ static void check_versions(HaApplyPass *pass)
         concerned |= is_about_sites(pass->apply->changes->pdata[i]);
     for (guint i = 0; concerned && i < pass->config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)pass->config->nodes->pdata[i])->node;
-        const HaReport *report = ha_view_report(pass->view, node);
-        char *why = report ? ha_site_too_old(node, report->version) : NULL;
+        char *why = ha_site_rules_too_old(pass->view, node);
         if (why)
             ha_apply_say(pass, HA_APPLY_REFUSE, HOSTS, node, why);
     }

@@ -86,6 +86,21 @@ static gboolean has_policy(const Task *task, const HaGroup *now, const HaGroup *
     return why == NULL;
 }
 
+/* A group that has a site rule already can still be changed. */
+static gboolean hosts_know_sites(const Task *task, const HaGroup *now, const HaGroup *wanted)
+{
+    const HaView *view = task->core->view;
+    gboolean gains = ha_group_names_sites(wanted) && !(now && ha_group_names_sites(now));
+    for (guint i = 0; gains && i < view->config->nodes->len; i++) {
+        g_autofree char *why = ha_site_rules_too_old(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        if (why) {
+            answer(task, HA_ANSWER_REFUSED, why);
+            return FALSE;
+        }
+    }
+    return TRUE;
+}
+
 /* @text: (transfer full) the answer. @note: (transfer full) its text is what happened, without who asked. */
 static void write_it(const Task *task, GPtrArray *changes, char *text, HaNote *note)
 {
@@ -127,7 +142,7 @@ static void do_set(const Task *task)
         ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_OK, "group %s already has these settings", wanted->name);
     else if (!now && task->groups->len >= HA_GROUPS_MAX)
         answer(task, HA_ANSWER_REFUSED, "the maximum number of groups has been reached; delete a group first");
-    else if (has_policy(task, now, wanted)) {
+    else if (has_policy(task, now, wanted) && hosts_know_sites(task, now, wanted)) {
         gboolean fresh = now == NULL;
         HaNote *note = set_note(now, wanted);
         ha_sorted_put(task->groups, ha_group_copy(wanted));

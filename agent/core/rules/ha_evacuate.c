@@ -317,7 +317,7 @@ static void leave_site(HaCore *core, const char *site, GArray *failing)
     if (!ha_site_leave_warns(view, site))
         return;
     HaLimits limits = ha_core_limits(core);
-    if (!ha_site_leave_has_room(view, &limits, site))
+    if (!ha_site_leave_has_room(view, &limits))
         return;
     for (guint i = 0; i < view->config->nodes->len; i++) {
         HaConfigNode *node = view->config->nodes->pdata[i];

@@ -3,7 +3,6 @@
 
 #include "agent/core/model/ha_grading.h"
 #include "agent/core/model/ha_option.h"
-#include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_suppose.h"
 
 #define WARNING_HOSTS_MIN 2u /* one host's warning says nothing about its site */
@@ -61,20 +60,23 @@ static gboolean lacks_memory(const HaPlanMove *move)
     return FALSE;
 }
 
-gboolean ha_site_leave_has_room(const HaView *view, const HaLimits *limits, const char *site)
+gboolean ha_site_leave_has_room(const HaView *view, const HaLimits *limits)
 {
+    g_autoptr(GPtrArray) nodes = g_ptr_array_new();
     g_autoptr(HaSuppose) suppose = ha_suppose_new(view);
     gboolean has_target = FALSE;
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const HaConfigNode *node = view->config->nodes->pdata[i];
-        if (g_strcmp0(node->site, site) == 0 || node->grade >= HA_GRADE_DEGRADED)
+        gboolean leaves = ha_site_leave_warns(view, node->site);
+        if (leaves)
+            g_ptr_array_add(nodes, node->node);
+        if (leaves || node->grade >= HA_GRADE_DEGRADED)
             ha_suppose_fail(suppose, node->node);
         else
             has_target |= ha_place_in_service(view, node);
     }
-    if (!has_target)
-        return FALSE;
-    g_autoptr(GPtrArray) nodes = ha_site_nodes(view->config, site);
+    if (!has_target || nodes->len == 0)
+        return has_target;
     g_autoptr(HaPlan) plan = ha_plan_drain_all(ha_suppose_view(suppose), limits, nodes, NULL, NULL);
     for (guint i = 0; i < plan->moves->len; i++)
         if (lacks_memory(plan->moves->pdata[i]))

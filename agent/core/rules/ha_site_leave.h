@@ -20,7 +20,7 @@ gint64 ha_site_leave_since_s(const HaView *view, const HaConfigNode *node);
  */
 gboolean ha_site_leave_warns(const HaView *view, const char *site);
 
-/** ha_site_leave_has_room - do the healthy hosts of the other sites have the memory for the VMs that would leave? */
-gboolean ha_site_leave_has_room(const HaView *view, const HaLimits *limits, const char *site);
+/** ha_site_leave_has_room - do the other sites' healthy hosts have the memory for the VMs of all sites that warn? */
+gboolean ha_site_leave_has_room(const HaView *view, const HaLimits *limits);
 
 #endif

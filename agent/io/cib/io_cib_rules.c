@@ -149,7 +149,8 @@ static void put_site_pair(const Wanted *wanted, const HaGroup *group, const GPtr
     io_cib_build_prop(colocation, "rsc", vms->pdata[i]);
     io_cib_build_prop(colocation, "with-rsc", vms->pdata[with]);
     io_cib_build_prop(colocation, "node-attribute", HA_SITE_ATTRIBUTE);
-    mute(colocation); /* a running VM in between would cancel what a lost one learns of the others */
+    if (!scores.influence)
+        mute(colocation);
 }
 
 /* Pacemaker ignores node-attribute in a constraint that has a set or a tag, so each pair needs its own. */

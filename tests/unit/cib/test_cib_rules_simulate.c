@@ -386,6 +386,73 @@ static void apart_by_site_survives_the_loss_of_a_site(void **state)
     }
 }
 
+static Lab *changed(Lab *lab, HaChange *change)
+{
+    g_autoptr(GPtrArray) changes = ha_change_list_new();
+    g_ptr_array_add(changes, change);
+    g_autoptr(IoCibWrite) write = prepare(lab, 4, changes);
+    assert_int_equal(carry_out(lab, write), pcmk_ok);
+    return lab;
+}
+
+/* A drain gives the host the same score as hardware alerts do. */
+static Lab *repelling(Lab *lab, const char *node)
+{
+    return changed(lab, ha_change_new(HA_CHANGE_WISH_SET, NULL, node, "drain since=1 by=root"));
+}
+
+/* With fencing, Pacemaker plans the recovery while the VM still counts as active on the lost node1. */
+static void expect_failover(Lab *lab, const char *node)
+{
+    g_autofree char *want = g_strdup_printf("Move web1 ( node1 -> %s )\n", node);
+    HaChange *fencing = ha_change_new(HA_CHANGE_PROPERTY_SET, NULL, NULL, "true");
+    fencing->name = g_strdup("stonith-enabled");
+    xmlDoc *device = xmlReadDoc(BAD_CAST "<primitive id='bmc' class='stonith' type='fence_dummy'/>", NULL, NULL, 0);
+    assert_int_equal(lab->cib->cmds->create(lab->cib, "resources", xmlDocGetRootElement(device), cib_sync_call), pcmk_ok);
+    xmlFreeDoc(device);
+    g_autofree char *got = judge(changed(lab, fencing));
+    if (!strstr(got, want) || strstr(got, "web2"))
+        fail_msg("%s", got);
+}
+
+static void a_pair_is_recovered_apart_before_the_host_is_fenced(void **state)
+{
+    for (HaRuleStrength strength = HA_RULE_SOFT; strength <= HA_RULE_HARD; strength++) {
+        g_autoptr(GPtrArray) groups = apart_by_site(strength);
+        expect_failover(in_sites("abba", "web1=node1 web2=node3", GONE, groups), "node4");
+    }
+}
+
+static void a_hard_pair_outweighs_health_and_preferences(void **state)
+{
+    g_autoptr(GPtrArray) groups = apart_by_site(HA_RULE_HARD);
+    const char *lost = "web1=node1 web2=node3";
+    expect(repelling(in_sites("aabb", lost, GONE, groups), "node2"), "Start web1 ( node2 )\n");
+    expect_failover(repelling(in_sites("aabb", lost, GONE, groups), "node2"), "node2");
+    g_ptr_array_add(web(groups)->prefer, g_strdup("node4"));
+    g_ptr_array_add(web(groups)->only_on, g_strdup("node4"));
+    web(groups)->prefer_strength = HA_RULE_HARD;
+    expect(in_sites("aabb", lost, GONE, groups), "Start web1 ( node2 )\n");
+    expect_failover(repelling(repelling(in_sites("aabb", lost, GONE, groups), "node2"), "node3"), "node2");
+    expect(repelling(in_sites("aabc", lost, 0, groups), "node1"), ""); /* and nothing moves without a failure */
+}
+
+/* The limits that docs/sites.md names. */
+static void a_hard_rule_ignores_health_and_follows_bans(void **state)
+{
+    for (HaRuleStrength strength = HA_RULE_SOFT; strength <= HA_RULE_HARD; strength++) {
+        g_autoptr(GPtrArray) groups = apart_by_site(strength);
+        gboolean hard = strength == HA_RULE_HARD;
+        expect(repelling(in_sites("abb", "web1=node2 web2=node3", 0, groups), "node1"),
+            hard ? "Migrate web2 ( node3 -> node1 )\n" : "");
+        Lab *lab = in_sites("abc", "web1=node1 web2=node2", 0, groups);
+        xmlDoc *ban = xmlReadDoc(BAD_CAST "<rsc_location id='ban' rsc='web2' node='node3' score='-INFINITY'/>", NULL, NULL, 0);
+        assert_int_equal(lab->cib->cmds->create(lab->cib, "constraints", xmlDocGetRootElement(ban), cib_sync_call), pcmk_ok);
+        xmlFreeDoc(ban);
+        expect(lab, hard ? "Migrate web1 ( node1 -> node3 )\n" : "");
+    }
+}
+
 static void soft_rules_about_sites_move_nothing(void **state)
 {
     g_autoptr(GPtrArray) groups = apart_by_site(HA_RULE_SOFT);
@@ -439,6 +506,9 @@ int main(void)
         cmocka_unit_test(an_order_costs_no_running_vm),
         cmocka_unit_test(apart_by_site_recovers_in_another_site_than_the_other_vm),
         cmocka_unit_test(apart_by_site_survives_the_loss_of_a_site),
+        cmocka_unit_test(a_pair_is_recovered_apart_before_the_host_is_fenced),
+        cmocka_unit_test(a_hard_pair_outweighs_health_and_preferences),
+        cmocka_unit_test(a_hard_rule_ignores_health_and_follows_bans),
         cmocka_unit_test(soft_rules_about_sites_move_nothing),
         cmocka_unit_test(a_preferred_site_is_chosen_and_yields),
         cmocka_unit_test(the_pairs_follow_the_members),

@@ -2,6 +2,7 @@
 /* What admins ask about sites: manifests, groups, and the drain and undrain of a site. */
 #include <string.h>
 
+#include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/requests/ha_apply.h"
 #include "agent/manifest/mf_read.h"
@@ -121,6 +122,46 @@ static void an_old_host_is_named(void **state)
     ha_view_free(view);
 }
 
+static guint n_too_old(const HaView *view)
+{
+    g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
+    guint n = 0;
+    for (guint i = 0; i < concerns->len; i++)
+        n += g_str_equal(((const HaFinding *)concerns->pdata[i])->id, "site-version") ? 1 : 0;
+    return n;
+}
+
+static void an_old_host_counts_while_it_is_silent_or_off(void **state)
+{
+    HaView *view = cluster();
+    assert_int_equal(n_too_old(view), 0);
+    fixture_report(view, "node2")->version = g_strdup("0.9.0");
+    assert_int_equal(n_too_old(view), 1);
+    view->now_ms += 2 * HA_REPORT_STALE_MS;
+    expect(view, "groups: {other: {prefer_site: a}}", FALSE, "node2 runs hactl 0.9.0");
+    g_ptr_array_remove_index(view->members, 1);
+    ha_view_drop_absent(view);
+    expect(view, "groups: {other: {prefer_site: a}}", FALSE, "node2 runs hactl 0.9.0");
+    assert_int_equal(n_too_old(view), 1);
+    g_ptr_array_set_size(view->config->groups, 0);
+    assert_int_equal(n_too_old(view), 0);
+    ha_view_free(view);
+}
+
+static void only_a_hard_pair_may_have_preferences(void **state)
+{
+    static const char *const settings[] = {"prefer: node1", "prefer_site: [a, c]", "only_on: node1"};
+    HaView *view = cluster();
+    fixture_sites(view, "acb");
+    for (gsize i = 0; i < G_N_ELEMENTS(settings); i++) {
+        g_autofree char *two = g_strdup_printf("groups: {db: " HARD ", %s}}", settings[i]);
+        g_autofree char *three = g_strconcat(two, "\nvms: {web1: {group: db}}", NULL);
+        expect(view, two, FALSE, "1 changes");
+        expect(view, three, FALSE, "for more than two VMs cannot be combined with prefer");
+    }
+    ha_view_free(view);
+}
+
 static void assert_refused(const Bench *bench, const char *part)
 {
     const HaEffect *answer = effect(bench, HA_EFFECT_ANSWER);
@@ -128,6 +169,21 @@ static void assert_refused(const Bench *bench, const char *part)
     if (!strstr(answer->text, part))
         fail_msg("%s", answer->text);
     assert_null(effect(bench, HA_EFFECT_CHANGE));
+}
+
+static void a_group_gets_no_site_rule_while_an_old_host_is_off(void **state)
+{
+    Bench bench = bench_leading();
+    fixture_sites(bench.world, "aab");
+    ha_sorted_put(bench.world->config->groups, ha_group_new("db"));
+    give_config(&bench);
+    fixture_report(bench.core->view, "node3")->version = g_strdup("0.9.0");
+    give_members(&bench, 2, TRUE);
+    HaRequest *request = ha_request_new(HA_REQUEST_GROUP_SET, 7);
+    request->group = hard_apart("db");
+    step(&bench, (HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
+    assert_refused(&bench, "node3 runs hactl 0.9.0");
+    bench_free(&bench);
 }
 
 static void a_hard_rule_that_running_vms_break_is_refused(void **state)
@@ -185,6 +241,9 @@ int main(void)
         cmocka_unit_test(an_export_changes_nothing),
         cmocka_unit_test(a_rule_that_a_failover_broke_blocks_no_other_change),
         cmocka_unit_test(an_old_host_is_named),
+        cmocka_unit_test(an_old_host_counts_while_it_is_silent_or_off),
+        cmocka_unit_test(a_group_gets_no_site_rule_while_an_old_host_is_off),
+        cmocka_unit_test(only_a_hard_pair_may_have_preferences),
         cmocka_unit_test(a_hard_rule_that_running_vms_break_is_refused),
         cmocka_unit_test(a_site_is_not_drained_without_room_elsewhere),
         cmocka_unit_test(a_site_is_undrained_in_one_write),

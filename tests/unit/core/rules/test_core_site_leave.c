@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_evacuate.h"
+#include "agent/core/rules/ha_site_leave.h"
 #include "tests/unit/core_bench.h"
 
 #define MEMORY "memory DIMM 8"
@@ -116,12 +117,39 @@ static void without_room_an_admin_decides(void **state)
     bench_free(&bench);
 }
 
+static void lose_a_feed(Bench *bench, const char *node)
+{
+    warn(bench, node, POWER);
+    fixture_node(bench->world, node)->grade = HA_GRADE_DEGRADED;
+}
+
+/* node5 has the memory for either VM. */
+static void two_sites_are_not_promised_the_same_memory(void **state)
+{
+    Bench leader = bench_leading(), bench = {.world = fixture_new(5), .now_ms = FIXTURE_NOW_MS};
+    HaLimits limits = ha_core_limits(leader.core);
+    fixture_sites(bench.world, "aabbc");
+    fixture_add(bench.world, "vm1", "node1", 10000);
+    fixture_add(bench.world, "vm2", "node3", 10000);
+    lose_a_feed(&bench, "node1");
+    lose_a_feed(&bench, "node2");
+    lose_a_feed(&bench, "node3");
+    fixture_node(bench.world, "node4")->grade = HA_GRADE_DEGRADED;
+    assert_true(ha_site_leave_has_room(bench.world, &limits));
+    lose_a_feed(&bench, "node4");
+    assert_true(ha_site_leave_warns(bench.world, "b"));
+    assert_false(ha_site_leave_has_room(bench.world, &limits));
+    ha_view_free(bench.world);
+    bench_free(&leader);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_a_whole_site_is_left),
         cmocka_unit_test(its_hosts_still_take_turns),
         cmocka_unit_test(without_room_an_admin_decides),
+        cmocka_unit_test(two_sites_are_not_promised_the_same_memory),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
