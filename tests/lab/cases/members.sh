@@ -59,6 +59,7 @@ lab wait guest web1
 [[ $(vm_node web1) == node1 ]] || expect 0 hactl migrate web1 --to node1
 on node1 crm_attribute --node node3 --name hactl-site --update west
 mark_ticks
+on node1 journalctl -u corosync --no-pager | grep 'will provide service' >/dev/null || fail "corosync does not log its quorum to the journal"
 losses=$(quorum_losses)
 say "a cluster with two links runs without /var/log/corosync"
 
@@ -85,8 +86,10 @@ until_true 60 "node3 counts as off" is node3 offline
 link_problems_are '[]' || fail "a host that is off is reported as a dead link: $(link_problems)"
 expect 0 hactl node replace node3 "$(links 4)" --dry-run
 expect_out "+        name: node4"
+on node1 sh -c 'mkdir /root/broken && ln -s /bin/false /root/broken/cibadmin'
+expect 1 on node1 env PATH=/root/broken:/usr/sbin:/usr/bin hactl node replace node3 "$(links 4)"
+expect_err "run this command again"
 expect 0 hactl node replace node3 "$(links 4)"
-cat "$WORK/out"
 until_true 30 "node4 is listed instead of node3" hosts_are node1 node2 node4
 [[ $(on node1 crm_attribute --node node4 --name hactl-site --query --quiet) == west ]] || fail "node4 has not inherited the site"
 expect 0 hactl group show web
@@ -99,6 +102,10 @@ say "one of three hosts was replaced"
 expect 0 hactl node add node5=10.71.0.5,10.73.0.5
 expect 0 hactl node add node6=10.71.0.6,10.73.0.6
 refused "3 of 6 votes and need 4" node add node7=10.71.0.7,10.73.0.7
+on node1 cibadmin --delete --scope status --xml-text '<node_state id="6"/>' # as after a start of the whole cluster without it
+refused "stonith_admin --confirm node6" node remove node6
+expect 0 on node1 stonith_admin --confirm node6
+until_true 30 "Pacemaker takes node6 for off" hactl node remove node6 --dry-run
 for host in node6 node5 node4; do expect 0 hactl node remove $host; done
 until_true 30 "two hosts are left" hosts_are node1 node2
 lose node2
