@@ -6,6 +6,8 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_layout.h"
+#include "agent/cli/cli_remote.h"
+#include "agent/cli/setup/cli_task.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/setup/cli_server.h"
@@ -154,6 +156,32 @@ gboolean cli_node_is_remembered(const char *name)
     return !known->error && is_listed(known->out, name);
 }
 
+gboolean cli_task_pacemaker_nodes(const char *input G_GNUC_UNUSED, GString *output, GError **error)
+{
+    g_autoptr(IoRun) known = list_nodes();
+    if (known->error)
+        g_set_error_literal(error, CLI_ERROR, CLI_EXIT_FAILED, known->error);
+    else
+        g_string_append(output, known->out);
+    return !known->error;
+}
+
+/* Of a host that has never joined only the DC may know, and would write it into the CIB again. A list that cannot be
+ * read proves nothing. */
+static gboolean is_forgotten(const char *node, const char *title)
+{
+    g_autoptr(IoRun) known = list_nodes();
+    if (known->error || is_listed(known->out, node))
+        return FALSE;
+    g_autoptr(WireResult) result = cli_client_view(title, NULL);
+    const char *name = result ? cli_view_dc(result->view) : NULL;
+    const Hactl__ViewNode *dc = name ? cli_view_node(result->view, name) : NULL;
+    g_autofree char *list = NULL;
+    if (!dc || !dc->runs_tasks || g_strcmp0(name, result->view->self) == 0)
+        return TRUE;
+    return cli_remote_run(title, name, "pacemaker-nodes", NULL, TOOL_MS / 1000, &list, NULL) && !is_listed(list, node);
+}
+
 /* One of its daemons may learn only afterwards that the host has left, and then remembers it. And the controller never
  * reads the request when crm_node has hung up before: so that one takes its time, and is asked again.
  * @configured: the CIB has the host, which the controller does not list if it has never joined. */
@@ -161,8 +189,7 @@ static gboolean forget_node(const char *node, gboolean configured, const char *t
 {
     const char *const remove[] = {"nice", "-n", "19", "crm_node", "--force", "--remove", node, NULL};
     for (guint i = 0; i < TIMES; i++) {
-        g_autoptr(IoRun) known = list_nodes();
-        if ((i > 0 || !configured) && !known->error && !is_listed(known->out, node)) {
+        if ((i > 0 || !configured) && is_forgotten(node, title)) {
             printf("removed %s from Pacemaker\n", node);
             return TRUE;
         }

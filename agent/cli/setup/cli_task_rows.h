@@ -9,6 +9,7 @@
  */
 ROW("version", cli_task_version)
 ROW("corosync-test", cli_task_corosync_test)
+ROW("pacemaker-nodes", cli_task_pacemaker_nodes)
 ROW("qdevice-inspect", cli_task_qdevice_inspect)
 ROW("qdevice-reach", cli_task_qdevice_reach)
 ROW("qdevice-import", cli_task_qdevice_import)
