@@ -15,6 +15,7 @@
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/base/io_run.h"
+#include "agent/io/cib/io_controller.h"
 #include "agent/setup/su_layout.h"
 #include "agent/setup/su_members.h"
 
@@ -182,23 +183,22 @@ static gboolean is_forgotten(const char *node, const char *title)
     return cli_remote_run(title, name, "pacemaker-nodes", NULL, TOOL_MS / 1000, &list, NULL) && !is_listed(list, node);
 }
 
-/* One of its daemons may learn only afterwards that the host has left, and then remembers it. And the controller never
- * reads the request when crm_node has hung up before: so that one takes its time, and is asked again.
+/* One of its daemons may learn only afterwards that the host has left, and then remembers it: so it is asked again.
  * @configured: the CIB has the host, which the controller does not list if it has never joined. */
 static gboolean forget_node(const char *node, gboolean configured, const char *title, GError **error)
 {
-    const char *const remove[] = {"nice", "-n", "19", "crm_node", "--force", "--remove", node, NULL};
+    const char *const remove[] = {"crm_node", "--force", "--remove", node, NULL};
     for (guint i = 0; i < TIMES; i++) {
         if ((i > 0 || !configured) && is_forgotten(node, title)) {
             printf("removed %s from Pacemaker\n", node);
             return TRUE;
         }
-        g_autoptr(IoRun) run = io_run(remove, NULL, TOOL_MS);
-        if (run->error) {
+        g_autoptr(GError) failed = NULL;
+        if (!io_controller_purge(node, &failed) || !su_host_run(remove, TOOL_MS, NULL, &failed)) {
             g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
                 "%s: the host was removed from corosync, but cannot be removed from Pacemaker: %s; run this command "
                 "again",
-                title, run->error);
+                title, failed->message);
             return FALSE;
         }
         cli_interrupt_pause(cli_interrupt_now_ms() + AGAIN_MS);

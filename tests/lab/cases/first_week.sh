@@ -67,15 +67,13 @@ say "a fourth host came by two commands"
 [[ $(vm_node web1) == node3 ]] || expect 0 hactl migrate web1 --to node3
 refused "hactl drain node3" node remove node3
 expect 0 hactl drain node3
-# One that does as crm_node does when Pacemaker's controller misses its request: the configuration forgets the host, the controller does not.
+# A removal that gets only halfway: corosync forgets the host, Pacemaker does not.
 on node1 sh -c 'mkdir /root/deaf; cat >/root/deaf/crm_node; chmod +x /root/deaf/crm_node' <<'EOF'
 #!/bin/sh
-[ "$2" = --remove ] || exec /usr/sbin/crm_node "$@"
-cibadmin --delete --scope nodes --xml-text "<node uname='$3'/>"
-cibadmin --delete --scope status --xml-text "<node_state uname='$3'/>"
+[ "$2" != --remove ] && exec /usr/sbin/crm_node "$@"
 EOF
 # shellcheck disable=SC2016
-expect 10 on node1 sh -c 'PATH=/root/deaf:$PATH hactl node remove node3'
+expect 1 on node1 sh -c 'PATH=/root/deaf:$PATH hactl node remove node3'
 expect_err "run this command again"
 expect 0 hactl node remove node3
 expect_out "removed node3 from Pacemaker"

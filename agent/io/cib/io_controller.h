@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* io_controller - requests to Pacemaker's controller that its command-line tools do not deliver reliably. */
+#ifndef IO_CONTROLLER_H
+#define IO_CONTROLLER_H
+
+#include <glib.h>
+
+/**
+ * io_controller_purge - have the controllers of all hosts forget @node, which is no member. Blocks.
+ *
+ * `crm_node --remove` hangs up right after this request, and a busy controller then drops it unread.
+ */
+gboolean io_controller_purge(const char *node, GError **error);
+
+#endif
