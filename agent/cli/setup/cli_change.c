@@ -2,11 +2,11 @@
 #include "agent/cli/setup/cli_change.h"
 
 #include "agent/cli/cli_client.h"
+#include "agent/cli/cli_diff.h"
 #include "agent/cli/cli_layout.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/setup/cli_node_guard.h"
 #include "agent/cli/setup/cli_setup.h"
-#include "agent/cli/verbs/cli_definition.h"
 #include "agent/io/corosync/io_cmap.h"
 #include "agent/setup/su_members.h"
 #include "quorum/qd_corosync.h"
@@ -152,8 +152,8 @@ gboolean cli_change_show(const CliChange *change, const char *wanted, const char
         return FALSE;
     g_autoptr(GBytes) before = g_bytes_new(change->conf, strlen(change->conf));
     g_autoptr(GBytes) after = g_bytes_new(wanted, strlen(wanted));
-    g_autofree char *diff = cli_definition_diff(
-        before, SU_CONF_PATH " (current)", after, SU_CONF_PATH " (proposed, for every host)", error);
+    g_autofree char *diff =
+        cli_diff(before, SU_CONF_PATH " (current)", after, SU_CONF_PATH " (proposed, for every host)", error);
     if (diff)
         fputs(diff, stdout);
     return diff != NULL;

@@ -10,7 +10,6 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <unistd.h>
 
 /* ---- files ---- */
@@ -89,39 +88,6 @@ gboolean cli_definition_change(
     request.has_allow_local = TRUE;
     request.allow_local = allow_local;
     return cli_client_request(&request, xml, title, error);
-}
-
-/* ---- diff ---- */
-
-/* In memory, since definitions may hold secrets. Returns: -1 with @error. */
-static int hold(GBytes *bytes, GError **error)
-{
-    gsize len = 0;
-    const char *data = g_bytes_get_data(bytes, &len);
-    int fd = memfd_create("hactl-definition", MFD_CLOEXEC);
-    if (fd >= 0 && write(fd, data, len) == (gssize)len && lseek(fd, 0, SEEK_SET) == 0)
-        return fd;
-    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot allocate memory for a definition: %s; check the host's free memory",
-        g_strerror(errno));
-    if (fd >= 0)
-        close(fd);
-    return -1;
-}
-
-char *cli_definition_diff(GBytes *old, const char *old_label, GBytes *new, const char *new_label, GError **error)
-{
-    int old_fd = hold(old, error);
-    if (old_fd < 0)
-        return NULL;
-    g_autofree char *old_path = g_strdup_printf("/proc/%d/fd/%d", (int)getpid(), old_fd);
-    g_autofree char *new_text = g_strndup(g_bytes_get_data(new, NULL), g_bytes_get_size(new));
-    const char *argv[] = {"diff", "--unified", "--label", old_label, "--label", new_label, old_path, "-", NULL};
-    g_autoptr(IoRun) diff = io_run(argv, new_text, IO_RUN_QUICK_MS);
-    close(old_fd);
-    if (diff->outcome == IO_TOOL_EXITED && diff->exit_code <= 1)
-        return g_steal_pointer(&diff->out);
-    g_set_error_literal(error, CLI_ERROR, CLI_EXIT_FAILED, diff->error);
-    return NULL;
 }
 
 /* ---- the end ---- */

@@ -28,12 +28,6 @@ GBytes *cli_definition_fetch(
 gboolean cli_definition_change(
     const char *vm, const char *expected, GBytes *xml, gboolean allow_local, const char *title, GError **error);
 
-/**
- * cli_definition_diff - what differs, as a unified diff (diff(1)).
- * Returns: (transfer full) "" when nothing does; NULL when diff can't be run.
- */
-char *cli_definition_diff(GBytes *old, const char *old_label, GBytes *new, const char *new_label, GError **error);
-
 /** cli_definition_changed_text - what a change means, and what brings it about. Returns: (transfer full). */
 char *cli_definition_changed_text(const char *vm);
 

@@ -2,6 +2,7 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
+#include "agent/cli/cli_diff.h"
 #include "agent/cli/verbs/cli_definition.h"
 #include "agent/cli/cli_domain.h"
 #include "agent/cli/show/cli_json.h"
@@ -33,7 +34,7 @@ static char *compare(const Hactl__ViewVm *vm, const char *title, GError **error)
     g_autofree char *new = label(vm->name, "definition for the next start", wanted_hash);
     g_autoptr(GBytes) running_text = cli_domain_plain(running);
     g_autoptr(GBytes) wanted_text = cli_domain_plain(wanted);
-    return cli_definition_diff(running_text, old, wanted_text, new, error);
+    return cli_diff(running_text, old, wanted_text, new, error);
 }
 
 static void print_json(const Hactl__ViewVm *vm, const char *diff)
