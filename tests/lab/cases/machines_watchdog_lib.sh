@@ -121,7 +121,7 @@ part_watchdog_off() {
 
 part_watchdog() {
     local step
-    for step in on cord_bmc alone freeze cut cord test disk cut cord freeze off; do
+    for step in on cord_bmc alone cut freeze disk cut cord freeze test off; do
         say "watchdog_$step"
         "part_watchdog_$step"
     done
