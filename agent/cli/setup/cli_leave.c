@@ -2,6 +2,7 @@
 #include "agent/cli/setup/cli_leave.h"
 
 #include "agent/cli/setup/cli_server.h"
+#include "agent/cli/setup/cli_watchdog_host.h"
 #include "agent/setup/su_forget.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_libvirt.h"
@@ -61,6 +62,7 @@ gboolean cli_leave(GError **error)
     gboolean stopped = end_services(membership, ok ? error : NULL);
     ok &= stopped;
     ok &= stopped && cli_server_leave(ok ? error : NULL);
+    ok &= stopped && cli_watchdog_host_leave(ok ? error : NULL);
     ok &= stopped && put_conf_aside(ok ? error : NULL);
     ok &= !tls || su_libvirt_restart(ok ? error : NULL);
     if (ok)

@@ -11,6 +11,7 @@
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/setup/cli_server.h"
+#include "agent/cli/setup/cli_watchdog_cib.h"
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_site.h"
@@ -214,8 +215,11 @@ gboolean cli_node_forget(const Hactl__View *view, const char *name, const char *
 {
     g_autoptr(CliBusy) busy = cli_busy_new(title, 0);
     cli_busy_with(busy, "Pacemaker to apply the change");
-    return leave_groups(view, name, NULL, title, error) && remove_devices(view, name, title, error) &&
-           forget_node(name, cli_view_node(view, name) != NULL, title, error);
+    if (!leave_groups(view, name, NULL, title, error) || !remove_devices(view, name, title, error) ||
+        !forget_node(name, cli_view_node(view, name) != NULL, title, error))
+        return FALSE;
+    cli_watchdog_cib_follow(title);
+    return TRUE;
 }
 
 /* What exists already stays: the host may just have joined. */

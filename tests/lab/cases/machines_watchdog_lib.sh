@@ -110,6 +110,18 @@ part_watchdog_disk() {
     [[ $(grep -c 'no change' "$WORK/out") == 2 ]] || fail "a second run would restart hosts: $(<"$WORK/out")"
 }
 
+# A host whose sbd is still armed when the other one leaves would reset instead of powering off.
+is_off() { lab status | grep -q "^$1 *off"; }
+part_watchdog_shutdown() {
+    local host
+    begin lun1
+    expect 0 hactl shutdown --within 8m --yes --wait=no
+    for host in $(hosts); do until_true 600 "$host has powered off" is_off "$host"; done
+    say "both hosts were off after $(seconds_since "$SINCE") s"
+    mend
+    assert_intact 1
+}
+
 part_watchdog_off() {
     begin lun1
     expect 5 hactl fence watchdog disable
@@ -121,7 +133,7 @@ part_watchdog_off() {
 
 part_watchdog() {
     local step
-    for step in on cord_bmc alone cut freeze disk cut cord freeze test off; do
+    for step in on cord_bmc alone cut freeze shutdown disk cut cord freeze test off; do
         say "watchdog_$step"
         "part_watchdog_$step"
     done
