@@ -242,7 +242,10 @@ gboolean cli_node_introduce(const char *name, guint32 id, const char *title, GEr
         "<node_state id='%u' uname='%s' in_ccm='false' crmd='offline' join='down' expected='down'/>", id, name);
     const char *const add_state[] = {"cibadmin", "--create", "--scope", "status", "--xml-text", state, NULL};
     const char *const add_node[] = {"cibadmin", "--create", "--scope", "nodes", "--xml-text", node, NULL};
-    return configure(add_state, name, title, error) && configure(add_node, name, title, error);
+    if (!configure(add_state, name, title, error) || !configure(add_node, name, title, error))
+        return FALSE;
+    cli_watchdog_cib_follow(title);
+    return TRUE;
 }
 
 /* A group may name only hosts that the leader knows. */

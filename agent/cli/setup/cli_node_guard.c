@@ -54,13 +54,12 @@ static gboolean is_lost(const Hactl__ViewNode *node)
     return node->state == HA_NODE_UNCLEAN || (!node->heard && node->state != HA_NODE_OFFLINE);
 }
 
-static gboolean has_sbd_without_disk(const Hactl__View *view)
+static char *beating_text(void)
 {
-    HaSbd sbd;
-    for (gsize i = 0; i < view->n_nodes; i++)
-        if (cli_power_sbd(view->nodes[i], &sbd) && sbd.runs && !sbd.disk)
-            return TRUE;
-    return FALSE;
+    return g_strdup_printf(
+        "the host is still writing heartbeats to shared storage, so its VMs may be running; power it "
+        "off, then run this command again after %d s",
+        HA_BEAT_STALE_MS / 1000);
 }
 
 static char *removal_blocker(const Hactl__View *view, const Hactl__ViewNode *node, gboolean device)
@@ -70,6 +69,8 @@ static char *removal_blocker(const Hactl__View *view, const Hactl__ViewNode *nod
         return g_strdup("it is the local host; run this command on another host");
     if (is_lost(node))
         return lost_text(node);
+    if (!node->heard && ha_beat_lives(cli_view_beat(node).sign))
+        return beating_text();
     if (node->n_vms > 0)
         return g_strdup_printf("%u VM%s running on the host; run 'hactl drain %s' first", node->n_vms,
             node->n_vms == 1 ? " is" : "s are", node->node);
@@ -77,7 +78,7 @@ static char *removal_blocker(const Hactl__View *view, const Hactl__ViewNode *nod
         return g_strdup_printf(
             "the VMs of group %s may run only on that host; allow other hosts with 'hactl group set %s only_on=...'",
             group, group);
-    if (view->n_nodes == 3 && has_sbd_without_disk(view))
+    if (view->n_nodes == 3 && cli_power_any_without_disk(view))
         return g_strdup("two hosts would be left with watchdog fencing and no disk, where the survivor of a failure "
                         "resets itself; use 'hactl node replace' if another host takes its place, or first run "
                         "'hactl fence watchdog disable'");
@@ -117,10 +118,7 @@ gboolean cli_node_replace_check(const Hactl__View *view, const Hactl__ViewNode *
         why = g_strdup_printf(
             "the host is running; run 'hactl drain %s', shut the host down, then run this command again", node->node);
     else if (ha_beat_lives(cli_view_beat(node).sign))
-        why =
-            g_strdup_printf("the host is still writing heartbeats to shared storage, so its VMs may be running; power "
-                            "it off, then run this command again after %d s",
-                HA_BEAT_STALE_MS / 1000);
+        why = beating_text();
     return refuse(node, "be replaced", why, error);
 }
 

@@ -151,7 +151,9 @@ gboolean cli_task_qdevice_remove(const char *input G_GNUC_UNUSED, GString *outpu
 {
     if (is_installed() && !RUN(NULL, error, "systemctl", "disable", "--now", "--quiet", UNIT))
         return FALSE;
-    if (!forget_failure(error) || !RUN(NULL, error, "rm", "-rf", DB, DROP_IN))
+    /* A database that an admin has made by hand is kept. */
+    if (!forget_failure(error) ||
+        (g_file_test(DROP_IN, G_FILE_TEST_EXISTS) && !RUN(NULL, error, "rm", "-rf", DB, DROP_IN)))
         return FALSE;
     g_rmdir(DROP_IN_DIR); /* unless the admin has files there */
     return RUN(NULL, error, "systemctl", "daemon-reload");

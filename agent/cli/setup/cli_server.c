@@ -77,6 +77,6 @@ gboolean cli_server_retire(const char *title, GError **error)
             return FALSE;
     }
     if (result)
-        printf("stopped corosync-qdevice and deleted its certificate on all online hosts\n");
+        printf("stopped corosync-qdevice on all online hosts, and deleted the certificates that hactl had installed\n");
     return result != NULL;
 }

@@ -3,7 +3,7 @@
 
 #include "agent/cli/cli_error.h"
 #include "agent/cli/setup/cli_task.h"
-#include "agent/core/model/ha_sbd.h"
+#include "agent/io/host/io_sbd.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_service.h"
 
@@ -364,7 +364,7 @@ gboolean cli_watchdog_host_fits(guint32 sync_ms, GError **error)
 {
     g_autoptr(SuSbd) sbd = su_sbd_read("");
     guint32 least_s = ha_sbd_timeout_min(&(HaRing){.sync_ms = sync_ms}) + 1; /* the wait is at least twice as long */
-    if (!sbd->pid || sbd->timeout_s >= least_s)
+    if (!sbd->pid || sbd->timeout_s >= least_s || sync_ms <= io_sbd_ring().sync_ms)
         return TRUE;
     g_set_error(error, SU_ERROR, SU_ERROR_HOST,
         "the watchdog timeout of %u s is too short for a quorum device that may need %u ms to decide, so hosts could "

@@ -24,6 +24,15 @@ gboolean cli_power_sbd(const Hactl__ViewNode *node, HaSbd *ret_sbd)
     return ha_sbd_read(list, ret_sbd);
 }
 
+gboolean cli_power_any_without_disk(const Hactl__View *view)
+{
+    HaSbd sbd;
+    for (gsize i = 0; i < view->n_nodes; i++)
+        if (cli_power_sbd(view->nodes[i], &sbd) && sbd.runs && !sbd.disk)
+            return TRUE;
+    return FALSE;
+}
+
 void cli_power_show(const CliStyle *style, const Hactl__View *view, GString *out)
 {
     g_autoptr(GPtrArray) groups = ha_power_groups_new();

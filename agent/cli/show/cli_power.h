@@ -14,6 +14,9 @@ HaPower cli_power_of(const Hactl__ViewNode *node);
 /** cli_power_sbd - Returns: FALSE if the host does not report on its sbd. @ret_sbd: borrows from @node. */
 gboolean cli_power_sbd(const Hactl__ViewNode *node, HaSbd *ret_sbd);
 
+/** cli_power_any_without_disk - does sbd run without a disk on any host, which then resets itself without quorum? */
+gboolean cli_power_any_without_disk(const Hactl__View *view);
+
 /** cli_power_show - "Power loss  any host: ...", or a line for each group of hosts; nothing if it is not known. */
 void cli_power_show(const CliStyle *style, const Hactl__View *view, GString *out);
 

@@ -59,6 +59,9 @@ static char *cluster_obstacle(const Hactl__View *view)
             return g_strdup_printf("%s is %s, and every host has to take part; bring it back, or remove it with "
                                    "'hactl node remove %s'",
                 view->nodes[i]->node, ha_node_state_word((HaNodeState)view->nodes[i]->state), view->nodes[i]->node);
+    if (view->n_nodes - 1 + view->votes_device < view->votes_needed)
+        return g_strdup("the cluster would lose quorum while a host restarts; repair the quorum device first (see "
+                        "'hactl quorum status')");
     if (view->disarm)
         return g_strdup("the cluster is disarmed; run 'hactl arm' first");
     if (view->maintenance)

@@ -134,6 +134,8 @@ static gboolean replace(const CliRun *run, const char *conf, const Hactl__View *
            "host.\n"
            "  - Remove that host's ssh keys from authorized_keys, and its access to the shared storage.\n"
            "  - Change the libvirt secrets, the alert token and the webhook URL, if you use them.\n"
+           "  - With a quorum server, recreate its certificate database (see corosync-qnetd-certutil(8)), then run "
+           "'hactl quorum server add ADDRESS' again.\n"
            "Earlier backups and invitations contain the old keys. Delete them, and run 'hactl backup FILE' again.\n\n");
     return !su_rekey_covers_all(rekey) || cli_pki_try(conf, error);
 }

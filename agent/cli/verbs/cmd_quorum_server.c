@@ -16,6 +16,7 @@
 #include "agent/cli/setup/cli_server.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/setup/cli_watchdog_host.h"
+#include "agent/cli/show/cli_power.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/setup/su_layout.h"
 #include "agent/setup/su_server.h"
@@ -258,22 +259,13 @@ static CliExit cmd_quorum_server_add(CliRun *run, GError **error)
 /* With two_node and no disk, sbd resets a host as soon as it is alone. */
 static gboolean check_watchdog(const Cluster *cluster, GError **error)
 {
-    static const char *const names[] = {"fencing-watchdog-timeout", "stonith-watchdog-timeout"};
-    for (guint i = 0; i < G_N_ELEMENTS(names) && __builtin_popcount(cluster->running->nodes) == 2; i++) {
-        g_autofree char *value = read_property(names[i], error);
-        if (!value)
-            return FALSE;
-        if (g_ascii_strtoll(value, NULL, 10) != 0) {
-            g_set_error(error, SU_ERROR, SU_ERROR_HOST,
-                "the cluster uses watchdog fencing without a disk (%s=%s), so without the server's vote the surviving "
-                "host would reset itself when the other fails; run 'hactl fence watchdog disable' first, or switch to "
-                "another "
-                "server with 'hactl quorum server add ADDRESS'",
-                names[i], value);
-            return FALSE;
-        }
-    }
-    return TRUE;
+    if (__builtin_popcount(cluster->running->nodes) != 2 || !cli_power_any_without_disk(cluster->change->view))
+        return TRUE;
+    g_set_error(error, SU_ERROR, SU_ERROR_HOST,
+        "the cluster uses watchdog fencing without a disk, so without the server's vote the surviving host would reset "
+        "itself when the other fails; run 'hactl fence watchdog disable' first, or switch to another server with "
+        "'hactl quorum server add ADDRESS'");
+    return FALSE;
 }
 
 /* An interrupted removal may have left nothing but a host's service. */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_sbd.h"
 
-#include "agent/core/model/ha_sbd.h"
 #include "agent/setup/su_sbd.h"
 
 #include <corosync/cmap.h>
@@ -14,7 +13,7 @@ static guint32 number(cmap_handle_t handle, const char *key, guint32 fallback)
     return cmap_get_uint32(handle, key, &value) == CS_OK ? value : fallback;
 }
 
-static HaRing read_ring(void)
+HaRing io_sbd_ring(void)
 {
     HaRing ring = {0};
     cmap_handle_t handle = 0;
@@ -36,7 +35,7 @@ void io_sbd_look(GPtrArray *facts)
 {
     g_autoptr(SuSbd) own = su_sbd_read("");
     const HaSbd sbd = {
-        .ring = read_ring(),
+        .ring = io_sbd_ring(),
         .enabled = own->enabled,
         .runs = own->pid != 0,
         .timeout_s = own->timeout_s,

@@ -3,7 +3,10 @@
 #ifndef IO_SBD_H
 #define IO_SBD_H
 
-#include <glib.h>
+#include "agent/core/model/ha_sbd.h"
+
+/** io_sbd_ring - ask corosync. Returns: all zeros if it is not running. */
+HaRing io_sbd_ring(void);
 
 /** io_sbd_look - for io_facts_looks.c. */
 void io_sbd_look(GPtrArray *facts);
