@@ -76,7 +76,7 @@ void cli_verb_help(const CliVerb *verb, GString *out)
     append_examples(verb->examples, out);
 }
 
-#define NAME_COLUMNS 22u /* "import-virtualdomain" and a gap */
+#define NAME_COLUMNS 24u /* "fence watchdog disable" and a gap */
 
 /* A name that is too long for its column has a line of its own. */
 static void append_verb(const char *name, const CliVerb *verb, GString *out)

@@ -314,7 +314,7 @@ static void the_help_has_one_column(void **state)
     const CliVerb *const *verbs = cli_verbs();
     for (guint i = 0; verbs[i]; i++) {
         g_autofree char *row =
-            g_strdup_printf("\n  %-22s%.12s", verbs[i]->name, verbs[i]->summary ? verbs[i]->summary : "");
+            g_strdup_printf("\n  %-24s%.12s", verbs[i]->name, verbs[i]->summary ? verbs[i]->summary : "");
         const char *found = strstr(page->str, row);
         if (verbs[i]->summary && (!found || strstr(found + 1, row)))
             fail_msg("hactl help does not have \"%s\" once", row + 1);
