@@ -80,11 +80,12 @@ static CliExit cmd_fence_add(CliRun *run, GError **error)
     if (!known || !ask(spec, title, error))
         return CLI_EXIT_FAILED;
     fputs(notes->str, stderr);
-    cli_watchdog_cib_follow(title);
     g_autofree char *text = NULL;
     cli_interrupt_catch();
-    if (options->wait &&
-        !cli_fence_wait(name, known, options->timeout_s > 0 ? options->timeout_s : WAIT_DEFAULT_S, title, &text, error))
+    gint64 timeout_s = options->timeout_s > 0 ? options->timeout_s : WAIT_DEFAULT_S;
+    gboolean answers = !options->wait || cli_fence_wait(name, known, timeout_s, title, &text, error);
+    cli_watchdog_cib_follow(title); /* a device that has not been tried yet is still there */
+    if (!answers)
         return CLI_EXIT_FAILED;
     g_autofree char *added = g_strdup_printf("fence device %s added", name);
     cli_fence_print_end(run, name, text ? text : added);
