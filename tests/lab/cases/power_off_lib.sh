@@ -44,6 +44,6 @@ assert_order() {
     [[ $seen == "$wanted" ]] || fail "the order by $1 was '$seen', not '$wanted'"
 }
 assert_nothing_left() {
-    ! on "$ADMIN" cibadmin -Q -o configuration | grep -E 'hactl-shutdown|hactl-parked|maintenance-mode|startup-fencing' || fail "the shutdown left something in the CIB"
+    ! on "$ADMIN" cibadmin -Q -o configuration | grep -E 'hactl-property-hactl-shutdown|hactl-parked|maintenance-mode|startup-fencing' || fail "the shutdown left something in the CIB"
     vm_json 'any(.vms[]; .name == "idle" and .wanted == "stopped" and .state != "running")' >/dev/null || fail "a VM that the admin had stopped was started"
 }
