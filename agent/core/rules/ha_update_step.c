@@ -225,8 +225,10 @@ static gboolean boots_too_long(const HaUpdatePass *pass, gboolean there)
 {
     HaUpdateProgress *mark = pass->mark;
     gint64 now_ms = pass->core->view->now_ms;
-    if (there && !mark->ordered_ms)
+    if (there && !mark->ordered_ms) {
+        mark->silent_since_ms = 0; /* a gap in its reports during a long wait was no boot */
         return FALSE;
+    }
     if (!mark->silent_since_ms)
         mark->silent_since_ms = now_ms;
     return now_ms - mark->silent_since_ms >= BOOT_S * 1000;

@@ -13,6 +13,7 @@
 typedef struct {
     const char *resource, *peer; /* nullable */
     gboolean has_role;           /* the resource has, as every real one does */
+    gboolean has_peer, has_copy; /* the resource has a peer, and one whose disk is UpToDate */
     gboolean has_disk;           /* the peer has told the state of one */
     gboolean diskless;           /* the peer's last volume is, and it is not yet known to be a client by design */
 } Reader;
@@ -28,13 +29,17 @@ static char *end_peer(Reader *reader)
     char *why = NULL;
     if (reader->peer && (reader->diskless || !reader->has_disk))
         why = disk_objection(reader, reader->diskless ? "Diskless" : "unknown");
-    *reader = (Reader){.resource = reader->resource, .has_role = reader->has_role};
+    reader->has_peer |= reader->peer != NULL;
+    reader->peer = NULL;
+    reader->has_disk = reader->diskless = FALSE;
     return why;
 }
 
 static char *end_resource(Reader *reader)
 {
     char *why = reader->resource && !reader->has_role ? g_strdup(UNKNOWN_FORMAT) : end_peer(reader);
+    if (!why && reader->has_peer && !reader->has_copy)
+        why = g_strdup_printf("this host has the only disk of DRBD resource %s", reader->resource);
     *reader = (Reader){0};
     return why;
 }
@@ -53,6 +58,7 @@ static char *take_state(Reader *reader, const char *key, const char *value)
     if (reader->diskless)
         return disk_objection(reader, "Diskless");
     reader->has_disk = TRUE;
+    reader->has_copy |= strcmp(value, "UpToDate") == 0;
     reader->diskless = strcmp(value, "Diskless") == 0;
     return reader->diskless || strcmp(value, "UpToDate") == 0 ? NULL : disk_objection(reader, value);
 }

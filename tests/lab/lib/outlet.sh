@@ -74,7 +74,7 @@ outlet_cib() { # on the first host that runs
     die "outlets: all hosts are off"
 }
 
-# Without levels, a BMC that does not answer uses up the time of the whole fencing, and the outlet is never tried.
+# Without levels, Pacemaker chooses the order, and may spend its whole timeout on a BMC that does not answer.
 outlet_xml() {
     local host
     echo '<configuration><resources>'

@@ -181,6 +181,7 @@ static void drbds_peers_must_be_up_to_date(void **state)
         {R0 PEER("b", "Connected") VOLUME("UpToDate") PEER("c", "Connected") VOLUME("Diskless\n      peer-client:yes"),
             NULL},
         {R0, NULL},
+        {R0 PEER("c", "Connected") VOLUME("Diskless peer-client:yes"), "the only disk of DRBD resource r0"},
         {R0 PEER("b", "Connected") VOLUME("UpToDate") VOLUME("Inconsistent"), "r0 on b is Inconsistent"},
         {R0 PEER("b", "Connected") VOLUME("Diskless peer-client:no") R0, "r0 on b is Diskless"},
         {R0 PEER("b", "Connected") VOLUME("Diskless") VOLUME("UpToDate"), "r0 on b is Diskless"},
