@@ -129,8 +129,7 @@ gboolean cli_node_fenced_check(const char *status, const char *node, GError **er
     if (!nodes) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
             "cannot tell whether %s has been fenced, because Pacemaker lists no hosts; check 'crm_mon -1', then run "
-            "this "
-            "command again",
+            "this command again",
             node);
         return FALSE;
     }
@@ -138,8 +137,7 @@ gboolean cli_node_fenced_check(const char *status, const char *node, GError **er
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
         "Pacemaker has not seen or fenced %s since the cluster started, so its VMs may still be running; if you are "
-        "sure "
-        "that the host is powered off, run 'stonith_admin --confirm %s', then run this command again",
+        "sure that the host is powered off, run 'stonith_admin --confirm %s', then run this command again",
         node, node);
     return FALSE;
 }
@@ -150,8 +148,7 @@ gboolean cli_node_votes_check(SuVotes votes, const char *absent, const char *rem
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
         "the cluster would lose quorum: it would have %u of %u votes and need %u (offline or not joined yet: %s), so "
-        "no "
-        "VM could be recovered, and hosts with watchdog fencing would reset themselves; %s",
+        "no VM could be recovered, and hosts with watchdog fencing would reset themselves; %s",
         votes.present, votes.expected, votes.needed, *absent ? absent : "none", remedy);
     return FALSE;
 }

@@ -368,8 +368,7 @@ gboolean cli_watchdog_host_fits(guint32 sync_ms, GError **error)
         return TRUE;
     g_set_error(error, SU_ERROR, SU_ERROR_HOST,
         "the watchdog timeout of %u s is too short for a quorum device that may need %u ms to decide, so hosts could "
-        "reset "
-        "themselves, or be assumed off too early; first run 'hactl fence watchdog enable --watchdog-timeout %us'",
+        "reset themselves, or be assumed off too early; first run 'hactl fence watchdog enable --watchdog-timeout %us'",
         sbd->timeout_s, sync_ms, least_s);
     return FALSE;
 }

@@ -371,8 +371,7 @@ static const HaProblem fencing[] = {
     {"fence-gap", CHECK, 0, "a host cannot be fenced",
         "Fencing is disabled, or no working device covers the host, so its VMs cannot be recovered safely. Add a "
         "device with 'hactl fence add', or enable or repair the existing one. Remove a fence_scsi or fence_mpath "
-        "device "
-        "that has no unfencing: it reports success without fencing."},
+        "device that has no unfencing: it reports success without fencing."},
     {"fence-no-device", CHECK, 0, "a host cannot be fenced",
         "The configuration appears to cover the host, but Pacemaker finds no device that can fence it, so its VMs "
         "would not be recovered. Compare 'stonith_admin --list HOST' with 'hactl fence list'."},

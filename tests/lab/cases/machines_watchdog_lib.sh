@@ -110,8 +110,23 @@ part_watchdog_disk() {
     [[ $(grep -c 'no change' "$WORK/out") == 2 ]] || fail "a second run would restart hosts: $(<"$WORK/out")"
 }
 
+# As a host that was reinstalled: Pacemaker relies on its sbd from the moment it joins.
+part_watchdog_join() {
+    begin lun1
+    ADMIN=$FROM
+    expect 0 hactl drain "$TO"
+    expect 0 on "$TO" sh -c 'systemctl stop pacemaker && systemctl stop corosync && apt-get -qq purge -y sbd && rm -r /etc/systemd/system/sbd.service.d'
+    expect 0 on "$TO" hactl join "$FROM" --wait=no
+    expect_out 'enabled: sbd'
+    until_true 600 "$TO is back" hactl_ready
+    until_true 120 "$TO can be fenced through the disk" all_fenced_by disk
+    until_true 120 "sbd matches the CIB" no_watchdog_problem
+    expect 0 hactl undrain "$TO"
+    assert_intact 0
+}
+
 # A host whose sbd is still armed when the other one leaves would reset instead of powering off.
-is_off() { lab status | grep -q "^$1 *off"; }
+is_off() { [[ $(lab status | awk -v host="$1" '$1 == host { print $2 }') == off ]]; }
 part_watchdog_shutdown() {
     local host
     begin lun1
@@ -133,7 +148,7 @@ part_watchdog_off() {
 
 part_watchdog() {
     local step
-    for step in on cord_bmc alone cut freeze shutdown disk cut cord freeze test off; do
+    for step in on cord_bmc alone cut freeze disk cut cord freeze test join shutdown off; do
         say "watchdog_$step"
         "part_watchdog_$step"
     done
