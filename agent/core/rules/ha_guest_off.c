@@ -54,13 +54,14 @@ HaChange *ha_guest_off_change(const HaView *view, const char *vm, const char *by
     return ha_change_new(HA_CHANGE_OFF_SET, vm, NULL, text);
 }
 
-/* A guest that has obeyed runs nowhere; its mark lies on the host where Pacemaker still has it. */
+/* A guest that has obeyed runs nowhere; its mark lies on the host where Pacemaker still has it, or where its
+ * start still waits for the guest to be ready. */
 static const char *where_asked(const HaView *view, const HaConfigVm *vm)
 {
     const char *node = ha_view_where(view, vm->name).node;
     for (guint i = 0; !node && i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
-        node = place->active ? place->node : NULL;
+        node = place->active || place->pending == HA_OP_START ? place->node : NULL;
     }
     return node;
 }
@@ -139,17 +140,19 @@ static HaNote *late_note(const HaConfigVm *vm)
 
 /* ---- it starts elsewhere ---- */
 
-/* Returns: borrowed: where it was to start, or, when that node takes nobody any more, another. */
+/* Returns: borrowed: where it was to start, or, when that node takes nobody any more, another; NULL when a hard
+ * rule has come to exclude it and there is no other. */
 static const char *target_of(const HaView *view, const HaConfigVm *vm)
 {
     const HaConfigNode *to = ha_config_find_node(view->config, vm->off.to);
-    if (to && to->state == HA_NODE_ONLINE && !to->standby && ha_node_wish(to)->kind != HA_WISH_DRAIN)
-        return vm->off.to;
     g_autoptr(HaPromises) promises = ha_promises_new();
     ha_promises_obey(promises, view);
     ha_promises_start(promises, TRUE);
+    gboolean excluded = ha_place_check_home(view, vm->name, vm->off.to, promises, NULL) == HA_BLOCK_NODE_RULE;
+    if (!excluded && to && to->state == HA_NODE_ONLINE && !to->standby && ha_node_wish(to)->kind != HA_WISH_DRAIN)
+        return vm->off.to;
     const char *other = ha_place_pick(view, vm->name, promises, NULL, NULL);
-    return other ? other : vm->off.to; /* Pacemaker starts it where it can */
+    return other || excluded ? other : vm->off.to; /* Pacemaker starts it where it can */
 }
 
 HaNote *ha_guest_off_note(const HaConfigVm *vm, HaNoteKind kind, const char *to, const char *text)
@@ -163,9 +166,18 @@ HaNote *ha_guest_off_note(const HaConfigVm *vm, HaNoteKind kind, const char *to,
     return note;
 }
 
-static void start_elsewhere(HaCore *core, const HaConfigVm *vm, GPtrArray *changes, GPtrArray *notes)
+/* A pin against a hard rule could make Pacemaker stop the VM that runs on the target. Without the mark, Pacemaker starts
+ * a guest that is off again. */
+static void stay(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, GPtrArray *changes, GPtrArray *notes)
 {
-    const char *to = target_of(core->view, vm);
+    ha_guest_off_tell(core, effects, vm, -1);
+    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_OFF_CLEAR, vm->name, NULL, NULL));
+    g_ptr_array_add(notes, ha_guest_off_note(vm, HA_NOTE_MOVE_CANCELLED, vm->off.to,
+                               "a hard rule now excludes the target host, and no other host can run the VM"));
+}
+
+static void start_elsewhere(HaCore *core, const HaConfigVm *vm, const char *to, GPtrArray *changes, GPtrArray *notes)
+{
     if (strcmp(to, vm->off.to) != 0) {
         g_ptr_array_add(
             notes, ha_guest_off_note(vm, HA_NOTE_MOVE_CANCELLED, vm->off.to, "the target host no longer accepts VMs"));
@@ -234,10 +246,15 @@ static void look_at(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, GPtr
     } else if (!off && !in_vain && is_heard(core->view, where.node)) {
         ask(core, effects, vm);
     } else if ((off || in_vain || !may_answer(core, vm)) && !waits(core, vm, where)) {
+        const char *to = vm->off.to ? target_of(core->view, vm) : NULL;
+        if (vm->off.to && !to) {
+            stay(core, effects, vm, changes, notes);
+            return;
+        }
         if (!off && late)
             g_ptr_array_add(notes, late_note(vm));
-        if (vm->off.to)
-            start_elsewhere(core, vm, changes, notes);
+        if (to)
+            start_elsewhere(core, vm, to, changes, notes);
         else
             g_ptr_array_add(changes, vm->off.with ? ha_change_new(HA_CHANGE_PARK, vm->name, vm->off.with, NULL)
                                                   : ha_change_new(HA_CHANGE_ROLE_SET, vm->name, NULL, NULL));

@@ -2,6 +2,7 @@
 /* A stop: the guest first, then Pacemaker (agent/core/rules/ha_guest_off.h). vm1 runs on node1. */
 #include <string.h>
 
+#include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "tests/unit/core_bench.h"
 
@@ -80,6 +81,27 @@ static void a_start_after_the_guest_went_off(void **state)
     bench_free(&bench);
 }
 
+/* Pacemaker's start still waits for the guest to be ready, so the VM is not active anywhere yet. */
+static void a_start_reaches_a_host_whose_start_is_pending(void **state)
+{
+    Bench bench = bench_asked();
+    HaConfigPlace *place = fixture_place(bench.world, "vm1", "node1");
+    place->active = FALSE;
+    place->pending = HA_OP_START;
+    HaConfigVm *vm = fixture_vm(bench.world, "vm1");
+    ha_off_clear(&vm->off);
+    vm->off = (HaOff){0};
+    vm->wanted_running = FALSE;
+    give_config(&bench);
+    fixture_silent(bench.world, "node1", "vm1");
+    give_report(&bench, "node1");
+    ask(&bench, HA_REQUEST_VM_START, NULL, "vm1");
+    assert_non_null(effect(&bench, HA_EFFECT_OFF));
+    assert_int_equal(effect(&bench, HA_EFFECT_OFF)->left_ms, -1);
+    assert_string_equal(effect(&bench, HA_EFFECT_OFF)->node, "node1");
+    bench_free(&bench);
+}
+
 static void force_asks_no_guest(void **state)
 {
     Bench bench = bench_leading();
@@ -152,6 +174,43 @@ static void another_node_is_chosen_when_the_first_is_gone(void **state)
     bench_free(&bench);
 }
 
+/* While vm1 shuts down, a VM that is hard apart from it comes to node2. */
+static void lose_target_to_a_rule(Bench *bench)
+{
+    HaGroup *apart = ha_group_new("apart");
+    apart->affinity = HA_AFFINITY_APART;
+    apart->affinity_strength = HA_RULE_HARD;
+    ha_sorted_put(bench->world->config->groups, apart);
+    HaConfigVm *vm1 = fixture_vm(bench->world, "vm1"), *vm9 = fixture_add(bench->world, "vm9", "node2", 512);
+    g_free(vm1->group);
+    vm1->group = g_strdup("apart");
+    vm9->group = g_strdup("apart");
+    give_config(bench);
+    give_report(bench, "node2");
+    fixture_silent(bench->world, "node1", "vm1");
+    give_report(bench, "node1");
+}
+
+static void another_node_is_chosen_when_a_rule_excludes_the_first(void **state)
+{
+    Bench bench = bench_leaving();
+    lose_target_to_a_rule(&bench);
+    assert_string_equal(change(&bench, HA_CHANGE_PIN_SET)->node, "node3");
+    bench_free(&bench);
+}
+
+static void it_is_not_pinned_against_a_rule(void **state)
+{
+    Bench bench = bench_leaving();
+    fixture_node(bench.world, "node3")->standby = TRUE;
+    lose_target_to_a_rule(&bench);
+    assert_int_equal(only_change(&bench)->kind, HA_CHANGE_OFF_CLEAR);
+    assert_int_equal(effect(&bench, HA_EFFECT_OFF)->left_ms, -1);
+    give_done(&bench, effect(&bench, HA_EFFECT_CHANGE)->id, HA_DONE_OK);
+    assert_int_equal(notes_of(&bench, HA_NOTE_MOVE_CANCELLED), 1);
+    bench_free(&bench);
+}
+
 static void it_stays_when_the_drain_ends(void **state)
 {
     Bench bench = bench_leaving();
@@ -184,9 +243,12 @@ int main(void)
         cmocka_unit_test(a_lost_host_is_not_waited_for),
         cmocka_unit_test(a_start_takes_it_back),
         cmocka_unit_test(a_start_after_the_guest_went_off),
+        cmocka_unit_test(a_start_reaches_a_host_whose_start_is_pending),
         cmocka_unit_test(force_asks_no_guest),
         cmocka_unit_test(it_is_pinned_when_its_guest_is_off),
         cmocka_unit_test(another_node_is_chosen_when_the_first_is_gone),
+        cmocka_unit_test(another_node_is_chosen_when_a_rule_excludes_the_first),
+        cmocka_unit_test(it_is_not_pinned_against_a_rule),
         cmocka_unit_test(it_stays_when_the_drain_ends),
         cmocka_unit_test(a_silent_hactld_is_waited_for),
     };
