@@ -47,6 +47,8 @@ static void check_kin(Sim *sim, const SimVm *vm, const SimVm *other, guint to)
     guint at = heading(sim, other);
     if (other == vm || other->group != vm->group || at == SIM_NOBODY)
         return;
+    if (other->pin == SIM_NOBODY && other->migration_ms > vm->pin_decided_ms)
+        return; /* Pacemaker moved it by itself while the write was on its way */
     if (is_hard(policy, HA_AFFINITY_APART) && at == to)
         sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, where %s of %s is, which is hard apart", vm->name,
             sim_node_name(sim, to), other->name, policy->name);
@@ -147,6 +149,7 @@ void sim_law_effect(Sim *sim, guint node, const HaEffect *effect)
         HaConfigVm parsed = {0};
         if (change->kind != HA_CHANGE_PIN_SET)
             continue;
+        sim->vms[sim_find_vm(sim, change->vm)].pin_decided_ms = sim->now_ms;
         ha_move_note_parse(change->value, &parsed);
         if (parsed.pin_reason == HA_REASON_BALANCE)
             check_balance(sim, node, &sim->vms[sim_find_vm(sim, change->vm)]);

@@ -119,6 +119,7 @@ static void begin_migrate(Sim *sim, guint index, guint from, guint to)
 {
     SimVm *vm = &sim->vms[index];
     sim_law_migrate(sim, index, from, to);
+    vm->migration_ms = sim->now_ms;
     vm->places[from].pending = HA_OP_MIGRATE_TO;
     begin(sim, index, SIM_ACT_MIGRATE_TO, from, to);
     sim_trace(sim, "Pacemaker: migrate_to %s %s -> %s", vm->name, sim_node_name(sim, from), sim_node_name(sim, to));

@@ -20,6 +20,8 @@
 #include "agent/sim/sim_site_seed.h"
 
 #define FAULTS_END_MS 150000
+#define HEAL_ROUNDS 8
+#define HEAL_ROUNDS_MAX 40
 #define PATIENCE_MS 1200000
 #define UPDATE_PATIENCE_MS 7200000 /* each host may come back late */
 #define NOTICED_MS 15000 /* a dead host is lost, fenced, and its VMs are being started */
@@ -133,10 +135,21 @@ static gboolean updates(guint64 seed)
     return seed % 29 == 16;
 }
 
+static gboolean is_off_and_being_fenced(const Sim *sim)
+{
+    for (guint i = 0; i < sim->n_nodes; i++)
+        if (!sim->nodes[i].powered && sim->nodes[i].fencing)
+            return TRUE;
+    return FALSE;
+}
+
+/* A host is switched on only after its fencing, which can take minutes with a watchdog. */
 static void heal_and_settle(Sim *sim)
 {
-    for (guint i = 0; i < 8 && !sim->failed; i++) { /* what was fenced boots later */
+    gboolean left_off = FALSE;
+    for (guint i = 0; (i < HEAL_ROUNDS || (left_off && i < HEAL_ROUNDS_MAX)) && !sim->failed; i++) {
         sim_faults_end(sim);
+        left_off = is_off_and_being_fenced(sim);
         sim_run_until(sim, sim->now_ms + 8000);
     }
     if (!sim->failed)

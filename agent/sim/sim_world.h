@@ -212,6 +212,8 @@ typedef struct {
     guint act_from, act_to;
     guint64 act_number;
     gint64 act_since_ms;
+    gint64 migration_ms;   /* when Pacemaker last began to migrate it */
+    gint64 pin_decided_ms; /* when a leader last decided to pin it; the write may take seconds */
     gboolean partial;  /* migrate_to succeeded from act_from to act_to, migrate_from is missing */
     gboolean todo;     /* the transition has an action for it that has not begun */
     gboolean readying; /* it runs, and its start waits for the guest to be ready */

@@ -29,7 +29,9 @@ endforeach()
 # Four hosts in two sites, with a third vote.
 add_test(NAME sim.search-sites COMMAND hactl-sim search --sites --seeds 200)
 add_test(NAME sim.search-sites-uncounted COMMAND hactl-sim search --sites --from 201 --seeds 200 --uncounted)
-list(APPEND HA_SIM_TESTS sim.search-sites sim.search-sites-uncounted)
+add_test(NAME sim.regressions-sites
+    COMMAND hactl-sim search --sites --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions-sites.txt)
+list(APPEND HA_SIM_TESTS sim.search-sites sim.search-sites-uncounted sim.regressions-sites)
 foreach(bug two-votes short-wait no-pill one-level)
     add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --sites --seeds 5000 --plant ${bug})
     list(APPEND HA_SIM_TESTS sim.plant-${bug})
