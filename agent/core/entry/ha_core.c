@@ -311,6 +311,33 @@ static gboolean tells_newcomers(const HaCore *core)
     return g_strcmp0(leader ? leader : ha_leader_oldest(core->view), core->view->self) == 0;
 }
 
+/* A host may become the leader just after it joined, when the leader that was to tell it the notes is lost. It waits
+ * for them before it takes a term (ha_term.c). If it reports meanwhile that it lacks some, the first member that has
+ * them repeats them. @reporter: nullable; whose report has just come. */
+static gboolean tells_new_leader(const HaCore *core, const char *reporter)
+{
+    const HaView *view = core->view;
+    if (!reporter || view->now_ms - core->members_since_ms >= HA_LEADER_PATIENCE_MS ||
+        g_strcmp0(reporter, ha_core_leader(core)) != 0 || ha_core_is_leader(core))
+        return FALSE;
+    if (view->config && g_strcmp0(view->config->term_owner, reporter) == 0)
+        return FALSE; /* its own notes have overtaken its report */
+    guint64 newest = ha_memory_newest(core->memory);
+    const HaViewReport *of_leader = ha_view_last_report(view, reporter);
+    guint64 known = of_leader ? of_leader->report->newest_note : 0;
+    if (!known || known >= newest)
+        return FALSE; /* 0: it knows of no move to end a second time, or is too old to say */
+    for (guint i = 0; i < view->members->len; i++) {
+        const char *node = ((const HaMember *)view->members->pdata[i])->node;
+        const HaViewReport *last = node ? ha_view_last_report(view, node) : NULL;
+        if (g_strcmp0(node, view->self) == 0)
+            return TRUE;
+        if (last && last->report->newest_note >= newest)
+            return FALSE;
+    }
+    return FALSE;
+}
+
 static void remember_leader(HaCore *core)
 {
     char *leader = g_strdup(ha_core_leader(core));
@@ -326,11 +353,12 @@ void ha_core_step(HaCore *core, HaEvent *event, GPtrArray *effects)
     core->view->now_unix_ms = ha_clock_now(core->view, core->view->own_unix_ms);
     core->view->now_s = core->view->now_unix_ms / 1000;
     core->next_deadline_ms = G_MAXINT64;
+    g_autofree char *reporter = event->kind == HA_EVENT_REPORT ? g_strdup(event->report->node) : NULL;
     apply_event(core, event, effects);
     gboolean leads = ha_term_lead(core, effects);
     ha_rulebook_wish(core, leads ? effects : NULL);
-    if (event->kind == HA_EVENT_MEMBERS && newcomers(core->view) &&
-        tells_newcomers(core)) /* with a term or not: it is no write */
+    if ((event->kind == HA_EVENT_MEMBERS && newcomers(core->view) && tells_newcomers(core)) ||
+        tells_new_leader(core, reporter)) /* with a term or not: it is no write */
         ha_term_repeat_notes(core, effects);
     if (leads) {
         ha_say_unsaid(core, effects);

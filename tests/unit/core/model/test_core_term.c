@@ -278,6 +278,28 @@ static void a_newcomer_hears_what_was_said_though_the_leader_is_lost(void **stat
     bench_free(&bench);
 }
 
+/* node3 has joined, and node2 is lost before it has told it anything. node3 is the oldest, so it leads. */
+static void a_new_leader_hears_what_it_has_missed(void **state)
+{
+    (void)state;
+    for (guint64 known = 2; known <= 3; known++) {
+        Bench bench = bench_new();
+        HaNote *note = ha_note_new(HA_NOTE_DRAIN_BEGUN);
+        note->id = 3;
+        give_two(&bench, member(1, TRUE, 3), member(2, TRUE, 1), TRUE);
+        step(&bench, (HaEvent){.kind = HA_EVENT_NOTE, .note = note});
+        fixture_report(bench.world, "node3")->newest_note = known;
+        give_two(&bench, member(1, TRUE, 3), member(3, TRUE, 2), TRUE);
+        assert_string_equal(ha_core_leader(bench.core), "node3");
+        give_report(&bench, "node3");
+        assert_int_equal(notes_of(&bench, HA_NOTE_DRAIN_BEGUN), known < 3 ? 1 : 0);
+        bench.now_ms += HA_LEADER_PATIENCE_MS; /* it waits no longer */
+        give_report(&bench, "node3");
+        assert_int_equal(notes_of(&bench, HA_NOTE_DRAIN_BEGUN), 0);
+        bench_free(&bench);
+    }
+}
+
 /* It comes from a side without quorum, and is the oldest. The others' leader does what is asked until they have heard
  * it: a request between their reports and its own has one answer. */
 static void who_joins_others_leads_when_they_have_heard_it(void **state)
@@ -334,6 +356,7 @@ int main(void)
         cmocka_unit_test(a_pin_that_is_revoked_takes_the_cancel_mark_along),
         cmocka_unit_test(a_newcomer_hears_what_was_said_even_before_the_term),
         cmocka_unit_test(a_newcomer_hears_what_was_said_though_the_leader_is_lost),
+        cmocka_unit_test(a_new_leader_hears_what_it_has_missed),
         cmocka_unit_test(who_joins_others_leads_when_they_have_heard_it),
         cmocka_unit_test(a_guest_that_is_asked_to_go_off_for_a_move_tells_of_it),
     };
