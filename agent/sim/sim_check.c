@@ -157,14 +157,38 @@ static void open_move(Sim *sim, guint node, const HaNote *note)
     sim->check->heard[vm] = 1u << node;
 }
 
-/* A failure without a beginning is somebody else's migration. */
-static void close_move(Sim *sim, const HaNote *note)
+static gboolean knows_note(const Sim *sim, guint node, guint64 id)
 {
-    gboolean *open = &sim->check->open[sim_find_vm(sim, note->vm)];
-    if (!*open && note->kind != HA_NOTE_MOVE_FAILED)
+    const GPtrArray *known = sim_daemon_running(sim, node) ? ha_core_notes(sim_daemon_core(sim, node)) : NULL;
+    for (guint i = 0; known && i < known->len; i++)
+        if (((const HaNote *)known->pdata[i])->id == id)
+            return TRUE;
+    return FALSE;
+}
+
+/* A third vote can pass the quorum from one half of the hosts to the other. If no host of that half has the end of a
+ * move, its leader cannot know that the end was said. */
+static gboolean ended_in_other_half(const Sim *sim, guint leader, guint vm)
+{
+    guint half = sim_group_quorum(sim) | 1U << leader;
+    if (!sim->third_vote || !sim->check->closed_by[vm])
+        return FALSE;
+    for (guint i = 0; i < sim->n_nodes; i++)
+        if ((half & (1U << i)) && knows_note(sim, i, sim->check->closed_by[vm]))
+            return FALSE;
+    return TRUE;
+}
+
+/* A failure without a beginning is somebody else's migration. */
+static void close_move(Sim *sim, guint node, const HaNote *note)
+{
+    guint vm = sim_find_vm(sim, note->vm);
+    gboolean *open = &sim->check->open[vm];
+    if (!*open && note->kind != HA_NOTE_MOVE_FAILED && !ended_in_other_half(sim, node, vm))
         sim_fail(sim, SIM_NOTES, "a move of %s ends (%s) and none was said to have begun", note->vm,
             ha_note_word(note->kind));
     *open = FALSE;
+    sim->check->closed_by[vm] = note->id;
 }
 
 /* Each leader numbers its notes from 1, below its term. */
@@ -205,7 +229,7 @@ void sim_check_note(Sim *sim, guint node, guint hearer, const HaNote *note)
     case HA_NOTE_MOVE_FAILED:
     case HA_NOTE_MOVE_LOST:
     case HA_NOTE_MOVE_CANCELLED:
-        close_move(sim, note);
+        close_move(sim, node, note);
         break;
     case HA_NOTE_DRAIN_PARTIAL:
     case HA_NOTE_EVACUATION_PARTIAL: {

@@ -16,6 +16,7 @@ struct SimCheck {
     gint64 opened_ms[SIM_VMS_MAX];
     guint64 opened_by[SIM_VMS_MAX]; /* the note's id */
     guint heard[SIM_VMS_MAX];       /* bit mask: who heard it */
+    guint64 closed_by[SIM_VMS_MAX]; /* the id of the last note that ended a move; 0 none */
     char *partial[SIM_NODES_MAX];   /* the last DRAIN_PARTIAL's text */
     HaPlan *plan;                   /* nullable */
     guint32 wave;
