@@ -166,8 +166,8 @@ HaNote *ha_guest_off_note(const HaConfigVm *vm, HaNoteKind kind, const char *to,
     return note;
 }
 
-/* A pin against a hard rule could make Pacemaker stop the VM that runs on the target. Without the mark, Pacemaker starts
- * a guest that is off again. */
+/* A pin against a hard rule could make Pacemaker stop the VM that runs on the target. Without the mark, Pacemaker
+ * starts a guest that is off again. */
 static void stay(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, GPtrArray *changes, GPtrArray *notes)
 {
     ha_guest_off_tell(core, effects, vm, -1);
