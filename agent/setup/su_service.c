@@ -21,11 +21,19 @@ gboolean su_service_is(const char *what, const char *unit)
     return su_host_run(argv, IO_RUN_QUICK_MS, NULL, NULL);
 }
 
+/* Also one that is not active yet: shortly after a boot its start may be under way, or still queued. */
+static gboolean can_stop(const char *unit)
+{
+    const char *argv[] = {"systemctl", "show", "--value", "--property=LoadState", unit, NULL};
+    g_autofree char *state = io_run_output(argv, NULL, IO_RUN_QUICK_MS, NULL);
+    return g_strcmp0(state, "loaded\n") == 0 || su_service_is("active", unit);
+}
+
 gboolean su_service_stop(const char *const *units, GError **error)
 {
     for (guint i = 0; units[i]; i++) {
         const char *argv[] = {"systemctl", "stop", units[i], NULL};
-        if (su_service_is("active", units[i]) && !su_host_run(argv, IO_RUN_NO_TIMEOUT, NULL, error))
+        if (can_stop(units[i]) && !su_host_run(argv, IO_RUN_NO_TIMEOUT, NULL, error))
             return FALSE;
     }
     return TRUE;
