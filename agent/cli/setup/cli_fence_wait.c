@@ -6,7 +6,7 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/core/ha_core.h"
+#include "agent/cli/setup/cli_fence_remove.h"
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/io/storage/io_fence_login.h"
 #include "agent/base/io_run.h"
@@ -77,17 +77,6 @@ static char *own_words(const char *id)
     return NULL;
 }
 
-static gboolean remove_device(const char *name, const char *title, GError **error)
-{
-    Hactl__Request request = HACTL__REQUEST__INIT;
-    Hactl__FenceDevice device = HACTL__FENCE_DEVICE__INIT;
-    device.name = (char *)name;
-    request.kind = HA_REQUEST_FENCE_REMOVE;
-    request.fence = &device;
-    request.has_force = request.force = TRUE;
-    return cli_client_request(&request, NULL, title, error);
-}
-
 /* Pacemaker would fence with the device although its start has failed, and would keep logging in to it. */
 static void give_up(const char *name, const Hactl__ViewFenceResult *result, const char *title, GError **error)
 {
@@ -95,7 +84,7 @@ static void give_up(const char *name, const Hactl__ViewFenceResult *result, cons
     g_autofree char *said = given ? g_strdup(result->reason) : own_words(result->device);
     const char *why = said ? said : "the fence agent gave no reason (check its password file and network on that host)";
     g_autoptr(GError) kept = NULL;
-    if (remove_device(name, title, &kept)) {
+    if (cli_fence_remove(name, TRUE, title, &kept)) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
             "%s: the device does not respond to %s, and was removed again: %s; correct the address, user or password "
             "and repeat the command, or add --wait=no to keep the device untested",

@@ -8,6 +8,7 @@
 #include "agent/cli/cli_layout.h"
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/setup/cli_task.h"
+#include "agent/cli/setup/cli_fence_remove.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/setup/cli_server.h"
@@ -48,13 +49,7 @@ static gboolean is_of(const Hactl__ViewFence *fence, const char *node)
 static gboolean remove_device(const Hactl__ViewFence *fence, const char *title, GError **error)
 {
     const char *name = fence->name + strlen(HA_FENCE_PREFIX);
-    Hactl__Request request = HACTL__REQUEST__INIT;
-    Hactl__FenceDevice device = HACTL__FENCE_DEVICE__INIT;
-    device.name = (char *)name;
-    request.kind = HA_REQUEST_FENCE_REMOVE;
-    request.fence = &device;
-    request.has_force = request.force = TRUE;
-    if (!cli_client_request(&request, NULL, title, error))
+    if (!cli_fence_remove(name, TRUE, title, error))
         return FALSE;
     printf("fence device %s removed\n", name);
     return TRUE;

@@ -7,7 +7,6 @@
  * in cli_task.h. @input is "" if there is none. The caller gets @output, after whatever the function has printed. Hosts
  * of different versions call each other, so a released task keeps its name, its input and its output.
  */
-ROW("version", cli_task_version)
 ROW("corosync-test", cli_task_corosync_test)
 ROW("pacemaker-nodes", cli_task_pacemaker_nodes)
 ROW("qdevice-inspect", cli_task_qdevice_inspect)

@@ -4,6 +4,7 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/setup/cli_fence_end.h"
+#include "agent/cli/setup/cli_fence_remove.h"
 #include "agent/cli/setup/cli_watchdog_cib.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
@@ -187,17 +188,12 @@ static CliExit cmd_fence_remove(CliRun *run, GError **error)
 {
     const char *name = run->options.args[0];
     g_autofree char *title = g_strdup_printf("fence remove %s", name);
-    Hactl__Request request = HACTL__REQUEST__INIT;
-    Hactl__FenceDevice device = HACTL__FENCE_DEVICE__INIT;
-    device.name = (char *)(g_str_has_prefix(name, HA_FENCE_PREFIX) ? name + strlen(HA_FENCE_PREFIX) : name);
-    request.kind = HA_REQUEST_FENCE_REMOVE;
-    request.fence = &device;
-    request.has_force = request.force = run->options.force;
-    if (!cli_client_request(&request, NULL, title, error))
+    const char *device = g_str_has_prefix(name, HA_FENCE_PREFIX) ? name + strlen(HA_FENCE_PREFIX) : name;
+    if (!cli_fence_remove(device, run->options.force, title, error))
         return CLI_EXIT_FAILED;
     cli_watchdog_cib_follow(title);
-    g_autofree char *text = g_strdup_printf("fence device %s removed", device.name);
-    cli_fence_print_end(run, device.name, text);
+    g_autofree char *text = g_strdup_printf("fence device %s removed", device);
+    cli_fence_print_end(run, device, text);
     return CLI_EXIT_DONE;
 }
 

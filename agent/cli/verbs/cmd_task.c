@@ -17,12 +17,6 @@ static const struct {
 #undef ROW
 };
 
-gboolean cli_task_version(const char *input, GString *output, GError **error)
-{
-    g_string_append(output, HACTL_VERSION "\n");
-    return TRUE;
-}
-
 static CliExit cmd_task(CliRun *run, GError **error)
 {
     g_autofree char *input = g_malloc0(WIRE_TASK_BYTES_MAX + 1);

@@ -7,7 +7,7 @@
  *   either way       fencing levels that end with the watchdog, a short timeout for each device before it, and
  * stonith-timeout
  *
- * All ids but the device's begin with "hactl-watchdog-". An admin's own levels and BMC timeouts are kept.
+ * All ids but the device's begin with "hactl-watchdog-". An admin's own levels and timeouts are kept.
  */
 #ifndef IO_CIB_WATCHDOG_H
 #define IO_CIB_WATCHDOG_H
