@@ -10,12 +10,13 @@
  * hangs.
  *
  * hactl.records=N appends numbered records to each virtio disk, with a request at every Nth tick (write_records).
- * hactl.fill=MIB fills that much memory and keeps changing a part of it, so that a migration has something to copy. For
- * nested guests, where every exit is expensive, hactl.slow=1 ticks every 220 ms.
+ * hactl.fill=MIB fills that much memory before the first tick and keeps changing a part of it, so that a migration has
+ * something to copy. For nested guests, where every exit is expensive, hactl.slow=1 ticks every 220 ms.
  *
  * Freestanding, 32 bit: gcc -m32 -ffreestanding -nostdlib, linked at 1 MiB. The registers: OSDev's and the RTL8139C
  * datasheet's names.
  */
+#include "tests/lab/guest/ha_tiny_fill.h"
 #include "tests/lab/ticks/ha_tick.h"
 
 #include <stdbool.h>
@@ -30,8 +31,7 @@
 #define SLOW_BEAT_MS 55U
 #define SLOW_BEATS_PER_TICK 4U
 #define PAGE_BYTES 4096U
-#define PAGES_PER_MIB 256U
-#define FILL_FROM 0x400000U
+#define KIB_PER_MIB 1024U
 #define DIRTY_PAGES 16U
 
 #define PIC_1 0x20U
@@ -546,10 +546,10 @@ static void write_records(void)
     }
 }
 
-/* One byte is enough: QEMU sends a page whole unless all of it is zero. */
+/* One byte is enough: QEMU sends the whole page again. */
 static void touch_pages(uint32_t pages)
 {
-    volatile uint8_t *memory = (volatile uint8_t *)FILL_FROM;
+    volatile uint8_t *memory = (volatile uint8_t *)HA_TINY_FILL_FROM;
 
     for (uint32_t page = 0; page < pages; page++) {
         memory[page * PAGE_BYTES] = (uint8_t)(beats | 1U);
@@ -578,7 +578,7 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
     bool slow = read_number(option(line, "hactl.slow=")) != 0;
     uint32_t record_pace = read_number(option(line, "hactl.records="));
     bool records = ticks && record_pace != 0;
-    uint32_t filled_pages = read_number(option(line, "hactl.fill=")) * PAGES_PER_MIB;
+    uint32_t fill_mib = read_number(option(line, "hactl.fill="));
     uint32_t beats_per_tick = slow ? SLOW_BEATS_PER_TICK : 1U;
     uint32_t patience;
     uint32_t looked_at = 0;
@@ -588,7 +588,7 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
     patience = read_number(off) * (MS_PER_S / beat_ms);
     say(ticks ? "tiny guest ticks\n" : "tiny guest without a network card: silent\n");
     open_channel();
-    touch_pages(filled_pages);
+    ha_tiny_fill(fill_mib, 1U + info->memory_upper / KIB_PER_MIB);
     out16(PM_ENABLE, off ? PM_POWER_BUTTON : 0);
     start_timer(ticks && !slow ? TIMER_HZ * HA_TICK_INTERVAL_MS / MS_PER_S : 0);
     records = records && open_disks();
@@ -604,7 +604,7 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
         if (records && (uint32_t)sequence % record_pace == 0) {
             write_records();
         }
-        touch_pages(filled_pages ? DIRTY_PAGES : 0);
+        touch_pages(fill_mib ? DIRTY_PAGES : 0);
         if (ticks) {
             send(port, sequence++);
         }

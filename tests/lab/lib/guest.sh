@@ -48,7 +48,7 @@ guest_make() {
     guest_copy_modules "${kernel#*vmlinuz-}" "$work/root/modules"
     cp "$kernel" "$work/vmlinuz"
     lab_cc -m32 -ffreestanding -fno-pic -fno-stack-protector -fcf-protection=none -mgeneral-regs-only -nostdlib -static -no-pie -fuse-ld=bfd \
-        -Wl,-Ttext-segment=0x100000,--build-id=none -o "$work/tiny" "$LAB_HOME/guest/ha_tiny.c" || die "the tiny guest can't be compiled"
+        -Wl,-Ttext-segment=0x100000,--build-id=none -o "$work/tiny" "$LAB_HOME"/guest/ha_tiny*.c || die "the tiny guest can't be compiled"
     (cd "$work/root" && find . | cpio --quiet -o -H newc | gzip -1) >"$work/initrd"
     rm -rf "$work/root" "$dir"
     chmod 755 "$work"
@@ -66,7 +66,7 @@ guest_copy_modules() { # in the order in which they must be loaded
 }
 
 guest_xml() {
-    local name=${1-} kind=linux memory='' cpus=1 bridge=br-guest dirty=0 busy=0 writes=0 disk=nbd lease=no off='' agent=no panic=no number
+    local name=${1-} kind=linux memory='' fill=0 cpus=1 bridge=br-guest dirty=0 busy=0 writes=0 disk=nbd lease=no off='' agent=no panic=no number
     lab_load
     [[ $name =~ ^[a-zA-Z0-9][a-zA-Z0-9_.-]{0,38}$ ]] || die "guest xml: '$name' is no name for a guest"
     shift
@@ -74,6 +74,7 @@ guest_xml() {
         case $1 in
             --kind) kind=${2:?} ;;
             --memory) memory=${2:?} ;;
+            --fill) fill=${2:?} ;;
             --cpus) cpus=${2:?} ;;
             --bridge) bridge=${2:?} ;;
             --dirty) dirty=${2:?} ;;
@@ -88,11 +89,14 @@ guest_xml() {
         esac
         shift 2
     done
+    [[ $fill =~ ^(0|[1-9][0-9]*)$ ]] || die "guest xml: --fill takes a number of MiB"
     case $kind in
         linux) : "${memory:=96}" ;;
-        tiny) : "${memory:=4}" ;;
+        tiny) : "${memory:=$((fill ? fill + 8 : 4))}" ;;
         *) die "guest xml: --kind is linux or tiny" ;;
     esac
+    [[ $fill == 0 || $kind == tiny ]] || die "guest xml: --fill needs --kind tiny"
+    ((fill == 0 || fill + 8 <= memory)) || die "guest xml: --memory must be at least 8 MiB more than --fill"
     number=$(guest_number "$name")
     guest_domain
 }
@@ -106,7 +110,7 @@ guest_domain() { # uses the variables of guest_xml
     who="hactl.name=$name hactl.address=$address hactl.recorder=$RECORDER_ADDRESS"
     boot="<kernel>$dir/vmlinuz</kernel><initrd>$dir/initrd</initrd>
     <cmdline>console=ttyS0 quiet panic=1 tsc=unstable mitigations=off cryptomgr.notests=1 $who hactl.disk=$device hactl.dirty=$dirty hactl.busy=$busy hactl.writes=$writes</cmdline>"
-    [[ $kind == linux ]] || card=rtl8139 cache=8 boot="<kernel>$dir/tiny</kernel><cmdline>$who${off:+ hactl.off=$off}</cmdline>"
+    [[ $kind == linux ]] || card=rtl8139 cache=8 boot="<kernel>$dir/tiny</kernel><cmdline>$who hactl.fill=$fill${off:+ hactl.off=$off}</cmdline>"
     cat <<EOF
 <domain type='qemu'>
   <name>$name</name>
