@@ -66,7 +66,7 @@ const char ra_meta_xml[] =
     "<action name=\"start\" timeout=\"90s\"/>\n"
     "<action name=\"stop\" timeout=\"180s\"/>\n"
     "<action name=\"monitor\" timeout=\"30s\" interval=\"10s\" depth=\"0\"/>\n"
-    "<action name=\"migrate_to\" timeout=\"1800s\"/>\n"
+    "<action name=\"migrate_to\" timeout=\"86400s\"/>\n"
     "<action name=\"migrate_from\" timeout=\"60s\"/>\n"
     "<action name=\"reload-agent\" timeout=\"20s\"/>\n"
     "<action name=\"validate-all\" timeout=\"20s\"/>\n"

@@ -314,15 +314,26 @@ static void put_start(const Writer *to, const HaGroup *group)
     io_cib_build_nvpair(io_cib_build_child(op, "meta_attributes", set_id), id, "hactl-ready", ready);
 }
 
+/* The agent keeps a deadline of its own (mig_policy.h). Those of earlier versions misread more than a day. */
+#define MIGRATE_TIMEOUT "86400s"
+
+static gboolean has_old_migrate_timeout(const xmlNode *template)
+{
+    return io_xml_attr_is(io_xml_find(io_xml_child(template, "operations"), "op", "name", "migrate_to"), "timeout", "1800s");
+}
+
 gboolean io_cib_group_complete(const xmlNode *template)
 {
-    return meta(template, "multiple-active") != NULL;
+    return meta(template, "multiple-active") != NULL && !has_old_migrate_timeout(template);
 }
 
 void io_cib_group_supply(const xmlNode *existing, xmlNode *template)
 {
     Writer to = {existing, template, io_cib_group_name(io_xml_attr(existing, "id"))};
-    put_activity(&to);
+    if (!meta(existing, "multiple-active"))
+        put_activity(&to);
+    if (has_old_migrate_timeout(existing))
+        put_operation(&to, "migrate_to", "0s", MIGRATE_TIMEOUT, NULL);
 }
 
 void io_cib_group_write(const xmlNode *existing, xmlNode *template, const HaGroup *group)
@@ -337,7 +348,7 @@ void io_cib_group_write(const xmlNode *existing, xmlNode *template, const HaGrou
     put_operation(&to, "stop", "0s", stop, NULL);
     put_operation(&to, "monitor", "10s", "30s", NULL);
     /* Anything but "block" reboots the guest when a migration fails. */
-    put_operation(&to, "migrate_to", "0s", "1800s", "block");
+    put_operation(&to, "migrate_to", "0s", MIGRATE_TIMEOUT, "block");
     put_operation(&to, "migrate_from", "0s", "120s", NULL);
     put_operation(&to, "reload-agent", "0s", "20s", NULL);
 }

@@ -43,7 +43,7 @@ HaGroup *io_cib_group_read(const xmlNode *template);
  */
 void io_cib_group_write(const xmlNode *existing, xmlNode *template, const HaGroup *group);
 
-/** io_cib_group_complete - does @template have what the first releases did not write (multiple-active)? */
+/** io_cib_group_complete - does @template have what earlier releases did not write (multiple-active, a day for migrate_to)? */
 gboolean io_cib_group_complete(const xmlNode *template);
 /** io_cib_group_supply - add that to @template, an element of a modification. @existing: as in the CIB now. */
 void io_cib_group_supply(const xmlNode *existing, xmlNode *template);

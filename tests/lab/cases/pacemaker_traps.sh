@@ -168,7 +168,7 @@ trap_timeout() {
     failed() { on "$ADMIN" crm_mon -1rf | grep -q 'migrate_to' || [[ $(restarts "$1") != 0 ]]; }
     until_true 90 "the time is over" failed "$1"
     verdict "$1" "the operation's timeout reached"
-    [[ $1 == naive ]] || on "$ADMIN" cibadmin --modify --xml-text '<op id="hactl-vm-op.migrate_to.vm1" timeout="1800s"/>' --scope resources
+    [[ $1 == naive ]] || on "$ADMIN" cibadmin --modify --xml-text '<op id="hactl-vm-op.migrate_to.vm1" timeout="86400s"/>' --scope resources
 }
 
 begin

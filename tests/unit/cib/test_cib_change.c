@@ -202,7 +202,7 @@ static void test_vm_add(void **state)
     assert_true(vm3->live);
     assert_true(vm3->managed);
     assert_present(
-        lab, "//template[@id='hactl-group-gold']//op[@name='migrate_to' and @on-fail='block' and @timeout='1800s']");
+        lab, "//template[@id='hactl-group-gold']//op[@name='migrate_to' and @on-fail='block' and @timeout='86400s']");
     assert_present(lab, "//template[@id='hactl-group-gold']//nvpair[@name='resource-stickiness' and @value='1000']");
     /* The second VM of a group leaves its template as it is, whatever became of it. */
     g_autoptr(HaConfig) second = apply(lab, add_vm("vm4", "default", FALSE));

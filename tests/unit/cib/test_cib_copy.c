@@ -93,6 +93,15 @@ static char *graph(const Lab *lab)
     return text;
 }
 
+/* @text: (transfer full) a graph. Returns: (transfer full) the same, with today's timeout for migrate_to. */
+static char *with_a_day(char *text)
+{
+    GString *graph = g_string_new(text);
+    g_free(text);
+    assert_true(g_string_replace(graph, "CRM_meta_timeout=\"1800000\"", "CRM_meta_timeout=\"86400000\"", 0) > 0);
+    return g_string_free(graph, FALSE);
+}
+
 static const char *const vms[] = {"db1", "db2", "idle", "plain", "tuned", "web1", "web2", "web3"};
 
 /* The meta attributes that hold for each VM, as crm_resource has them. */
@@ -123,6 +132,7 @@ static void the_effect_is_the_same(void **state)
             fail_msg("no %s in the transition", in_graph[i]);
     assert_non_null(strstr(values_before, "tuned priority 77\n"));
     assert_non_null(strstr(values_before, "db1 migration-threshold 1\n"));
+    graph_before = with_a_day(graph_before);
     ha_config_free(apply(lab, copy()));
     g_autofree char *graph_between = graph(lab);
     assert_string_equal(graph_between, graph_before);
@@ -276,6 +286,30 @@ static void what_earlier_groups_lack_is_supplied_in_one_write(void **state)
     assert_string_equal(graph_after, graph_before);
 }
 
+/* Running VMs have operations on record, which Pacemaker compares with the configuration. */
+static void the_old_migration_timeout_is_raised_and_restarts_nothing(void **state)
+{
+    Lab *lab = *state;
+    convert(lab);
+    xmlNode *cib = query(lab);
+    xmlChar *xml = NULL;
+    xmlDocDumpMemory(cib->doc, &xml, NULL);
+    xmlFreeDoc(cib->doc);
+    g_autoptr(GString) earlier = g_string_new((const char *)xml);
+    xmlFree(xml);
+    assert_true(g_string_replace(earlier, "timeout=\"86400s\"", "timeout=\"1800s\"", 0) > 0);
+    lab_teardown(state);
+    lab = *state = lab_new(earlier->str);
+    g_autoptr(HaConfig) before = decode(lab);
+    g_autofree char *graph_before = with_a_day(graph(lab));
+    assert_true(before->by_template);
+    g_autoptr(HaConfig) after = apply(lab, copy());
+    assert_false(after->by_template);
+    assert_absent(lab, "//op[@timeout='1800s']");
+    g_autofree char *graph_after = graph(lab);
+    assert_string_equal(graph_after, graph_before);
+}
+
 /* ---- the form of today ---- */
 
 /* One write, and in it nothing but what differs. */
@@ -365,7 +399,7 @@ static void other_changes_leave_the_copy_alone(void **state)
     ha_config_free(apply(lab, policy("db", 2, "slow")));
     assert_present(lab, "//op[@id='hactl-vm-op.migrate_to.web1' and @timeout='12s' and @on-fail='block']");
     ha_config_free(apply(lab, policy("web", 5, "default")));
-    assert_present(lab, "//op[@id='hactl-vm-op.migrate_to.web1' and @timeout='1800s']");
+    assert_present(lab, "//op[@id='hactl-vm-op.migrate_to.web1' and @timeout='86400s']");
 }
 
 static void who_goes_leaves_the_tag(void **state)
@@ -396,6 +430,7 @@ int main(void)
         OLD(the_preview_is_what_is_written),
         cmocka_unit_test_setup_teardown(a_template_that_is_named_stays, lab_setup, lab_teardown),
         OLD(what_earlier_groups_lack_is_supplied_in_one_write),
+        OLD(the_old_migration_timeout_is_raised_and_restarts_nothing),
         OLD(a_ban_of_the_tag_is_read),
         OLD(who_leaves_default_does_so_in_one_operation),
         OLD(default_has_a_tag_while_a_rule_names_it),
