@@ -89,7 +89,7 @@ seed_hosts() {
             "$n" "$n" "$n" "$n" $((200 + n)) "$n"
         echo "$(outlet_address "node$n") outlet-node$n"
     done
-    ((!LAB_WITNESS)) || printf '10.71.0.9 witness-cluster\n10.73.0.9 witness\n'
+    ((!LAB_WITNESS)) || printf '10.71.0.%d witness-cluster\n10.73.0.%d witness\n' "$WITNESS_NUMBER" "$WITNESS_NUMBER"
     echo '10.73.0.100 storage'
 }
 

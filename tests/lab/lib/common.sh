@@ -22,15 +22,18 @@ lab_load() {
     source "$LAB_DIR/config"
 }
 
+LAB_HOSTS_MAX=16
+WITNESS_NUMBER=99
+
 lab_nodes() { seq -f 'node%g' 1 "$LAB_HOSTS"; }
 
 lab_machines() { lab_nodes && if ((${LAB_WITNESS-0})); then echo witness; fi; }
 
-node_number() { if [[ $1 == witness ]]; then echo 9; else printf '%s\n' "${1#node}"; fi; }
+node_number() { if [[ $1 == witness ]]; then echo "$WITNESS_NUMBER"; else printf '%s\n' "${1#node}"; fi; }
 
 need_node() {
     [[ ${1-} != witness || ${LAB_WITNESS-0} == 0 ]] || return 0
-    if [[ ! ${1-} =~ ^node[1-9]$ ]] || ((${1#node} > LAB_HOSTS)); then
+    if [[ ! ${1-} =~ ^node[1-9][0-9]?$ ]] || ((${1#node} > LAB_HOSTS)); then
         die "unknown host '${1-}': this lab has node1 to node$LAB_HOSTS"
     fi
 }

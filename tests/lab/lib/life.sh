@@ -9,6 +9,18 @@ need_tools() {
     ((${#missing[@]} == 0)) || die "not installed: ${missing[*]} (packaging/install-deps installs what the lab needs)"
 }
 
+# A larger lab boots this many hosts at a time: Pacemaker kills its own daemons when they get too little CPU time.
+BOOTS_AT_ONCE=5
+HOST_MEMORY_MIB=450 # without guests
+
+need_memory() { # HOSTS
+    local available_mib
+    (($1 > BOOTS_AT_ONCE)) || return 0
+    available_mib=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)
+    ((available_mib >= $1 * HOST_MEMORY_MIB)) ||
+        die "up: $1 hosts need $(($1 * HOST_MEMORY_MIB)) MiB of memory, but $available_mib MiB are available; use fewer hosts"
+}
+
 life_up() { with_lock life life_up_locked "$@"; }
 
 life_up_locked() {
@@ -33,7 +45,9 @@ life_up_locked() {
         esac
         shift
     done
-    [[ $hosts =~ ^[2-5]$ ]] || die "up: --hosts is 2 to 5, not '$hosts'"
+    if [[ ! $hosts =~ ^[1-9][0-9]?$ ]] || ((hosts < 2 || hosts > LAB_HOSTS_MAX)); then
+        die "up: --hosts is 2 to $LAB_HOSTS_MAX, not '$hosts'"
+    fi
     for one in ${release//,/ }; do need_release "$one"; done
     ((!witness)) || [[ ${packages[*]} ]] || die "up: --witness needs --package"
     need_tools
@@ -43,6 +57,7 @@ life_up_locked() {
         [[ $(<"$LAB_DIR/config") == "$wanted" ]] || die "lab '$LAB_PREFIX' is up with other options: $(<"$LAB_DIR/config")"
     else
         life_clear # whatever a killed run left
+        need_memory "$hosts"
         mkdir -p "$LAB_DIR"/{run,log,net,root,seed,guests,bmc} "$LAB_DISK" "$LAB_CACHE"
         printf '%s\n' "$wanted" >"$LAB_DIR/config"
         machine_slowness >"$LAB_DIR/slowness"
@@ -64,8 +79,16 @@ life_complete() { # up went through, and the machine was not restarted since
     [[ -e $LAB_DIR/ready ]] && ns_ok switch && ns_ok storage && mountpoint -q "$LAB_DISK"
 }
 
-life_start() {
+life_boot() { # HOST...
     local host
+    for host in "$@"; do supply_restore "$host" && host_power_on "$host"; done
+    for host in "$@"; do
+        wait_until 120 nas_mounted "$host" 2>/dev/null || die "$host does not mount the file server's exports: see 'lab log $host boot'"
+    done
+}
+
+life_start() {
+    local hosts first
     if [[ ! -e $LAB_DIR/ready ]]; then
         net_switch_up
         storage_up
@@ -75,10 +98,9 @@ life_start() {
         outlet_up
     fi
     ticks_start
-    for host in $(lab_machines); do supply_restore "$host" && host_power_on "$host"; done
-    for host in $(lab_nodes); do
-        wait_until 120 nas_mounted "$host" 2>/dev/null || die "$host does not mount the file server's exports: see 'lab log $host boot'"
-    done
+    if ((LAB_WITNESS)); then supply_restore witness && host_power_on witness; fi
+    mapfile -t hosts < <(lab_nodes)
+    for ((first = 0; first < LAB_HOSTS; first += BOOTS_AT_ONCE)); do life_boot "${hosts[@]:first:BOOTS_AT_ONCE}"; done
     ((!LAB_WITNESS)) || wait_until 120 witness_ready 2>/dev/null || die "the witness does not start its services: see 'lab log witness boot'"
     ((LAB_CLUSTER)) || return 0
     wait_until 300 cluster_online || die "the hosts do not form a cluster: see 'lab log node1 pacemaker' and corosync"
@@ -98,7 +120,7 @@ life_clear() {
     local ns
     ns_remove storage
     ns_remove recorder
-    for ns in node{1..5} witness; do
+    for ns in $(seq -f 'node%g' "$LAB_HOSTS_MAX") witness; do
         [[ ! -e $(ns_path "$ns") ]] || host_power_off "$ns"
     done
     ns_remove switch

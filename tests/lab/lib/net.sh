@@ -4,8 +4,8 @@
 # Addresses (every lab has the same ones, since no lab sees another):
 #   cluster 10.71.0.N/24     nodeN
 #   guest   10.72.0.0/16     10.72.0.1 the recorder, 10.72.1.1 and up the guests
-#   storage 10.73.0.N/24     nodeN-storage; .100 storage; .200+N bmc-nodeN; .210+N outlet-nodeN
-#   The witness has the number 9.
+#   storage 10.73.0.N/24     nodeN-storage; .100 storage; .200+N bmc-nodeN; .220+N outlet-nodeN
+#   The witness has the number 99.
 # A cut is a name in a set of the switch's nftables, so that it outlives the power cycles of a host.
 
 NETWORKS=(cluster guest storage)

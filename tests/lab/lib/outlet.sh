@@ -4,7 +4,7 @@
 # The BMC draws its power from the host, so it is silent while the cord is pulled or the outlet is off. The outlet has power
 # of its own. It is a second ipmi_sim, which fence_ipmilan switches, and it reports its own state, not the host's.
 
-outlet_address() { printf '10.73.0.%d\n' $((210 + $(node_number "$1"))); }
+outlet_address() { printf '10.73.0.%d\n' $((220 + $(node_number "$1"))); }
 outlet_is_on() { [[ ! -e $LAB_DIR/run/$1.outlet-off ]]; }
 outlet_answers() { ipmi_tool "$(outlet_address "$1")" -N 1 -R 1 mc info >/dev/null 2>&1; }
 
@@ -13,7 +13,7 @@ outlet_up() {
     for host in $(lab_nodes); do
         dir=$LAB_DIR/bmc/outlet-$host
         mkdir -p "$dir/state"
-        ipmi_lan_conf "outlet-$host" "$(outlet_address "$host")" $((10 + $(node_number "$host"))) "outlet-power $host" >"$dir/lan.conf"
+        ipmi_lan_conf "outlet-$host" "$(outlet_address "$host")" $((20 + $(node_number "$host"))) "outlet-power $host" >"$dir/lan.conf"
         printf 'mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\nmc_enable 0x20\n' >"$dir/commands"
         spawn "$LAB_DIR/log/outlet-$host" nsenter --net="$(ns_path storage)" -- \
             ipmi_sim -n -c "$dir/lan.conf" -f "$dir/commands" -s "$dir/state"
