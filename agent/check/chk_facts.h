@@ -49,6 +49,7 @@ typedef struct {
     gint64 skew_s;            /* its clock less this host's */
     guint64 ipc_buffer_bytes; /* 0: Pacemaker's default */
     guint missing;            /* definitions that it lacks */
+    guint pools;              /* that it monitors */
     HaPower power;
 } ChkHost;
 

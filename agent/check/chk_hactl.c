@@ -4,6 +4,7 @@
 
 #include "agent/check/chk_report.h"
 #include "agent/core/model/ha_clock.h"
+#include "agent/core/model/ha_size.h"
 
 #define SKEW_MAX_S 2 /* a report's own second, and another on its way */
 
@@ -69,6 +70,23 @@ static void definitions(const ChkFacts *facts, ChkReport *report)
     }
 }
 
+static void oversize(const ChkFacts *facts, ChkReport *report)
+{
+    const HaConfig *config = facts->config;
+    guint pools = 0;
+    for (guint i = 0; i < facts->hosts->len; i++)
+        pools = MAX(pools, ((const ChkHost *)facts->hosts->pdata[i])->pools);
+    if (config && config->nodes->len > HA_SIZE_HOSTS)
+        chk_find(report, "hosts", ha_remedy("move hosts and their VMs to a second cluster (see `hactl help node remove`)"),
+            "the cluster has %u hosts, but hactl supports %u", config->nodes->len, HA_SIZE_HOSTS);
+    if (config && config->vms->len > HA_SIZE_VMS)
+        chk_find(report, "VMs", ha_remedy("remove unused VMs, or move VMs to a second cluster (see `hactl help migrate`)"),
+            "the cluster has %u VMs, but hactl supports %u", config->vms->len, HA_SIZE_VMS);
+    if (pools > HA_SIZE_POOLS)
+        chk_find(report, "pools", ha_remedy("put the images of several VMs into one directory with `hactl storage move VM --to STORAGE`"),
+            "the cluster's VMs use %u pools, but hactl supports %u", pools, HA_SIZE_POOLS);
+}
+
 /* @fault: "mail: /usr/sbin/sendmail is missing, which it needs; install ..." */
 static HaRemedy repair(const char *fault, char **ret_what)
 {
@@ -100,6 +118,7 @@ const ChkCheck chk_hactl_checks[] = {
     {"notify", HA_FINDING_WARNING, notifiers},
     {"migrate-hook", HA_FINDING_WARNING, hooks},
     {"definitions-missing", HA_FINDING_WARNING, definitions},
+    {"oversize", HA_FINDING_WARNING, oversize},
     {"clock", HA_FINDING_WARNING, clocks},
     {"version", HA_FINDING_WARNING, versions},
     {0},

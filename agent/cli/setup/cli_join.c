@@ -6,6 +6,7 @@
 #include "agent/cli/setup/cli_takeover.h"
 #include "agent/cli/setup/cli_watchdog_host.h"
 #include "agent/core/model/ha_recommended.h"
+#include "agent/core/model/ha_size.h"
 #include "agent/io/host/io_host.h"
 #include "agent/setup/su_corosync.h"
 #include "agent/setup/su_forget.h"
@@ -60,11 +61,27 @@ static gboolean check_own_address(const char *conf, const char *own, GError **er
     return TRUE;
 }
 
+/* A host that is listed may join at any size: corosync counts on its vote already. */
+static gboolean check_size(const char *conf, const char *own, GError **error)
+{
+    g_autoptr(SuCluster) cluster = su_cluster_of_conf(conf);
+    if (cluster->nodes->len < HA_SIZE_HOSTS)
+        return TRUE;
+    g_set_error(error, SU_ERROR, SU_ERROR_HOST,
+        "this host's name, %s (from 'uname -n'), is not in the cluster's nodelist, which already has %u hosts (hactl "
+        "supports %u); on a cluster member, run 'hactl node replace OLD %s=ADDRESS' if this host replaces a failed "
+        "one, or accept an untested size with 'hactl node add %s=ADDRESS --force', then join again",
+        own, cluster->nodes->len, HA_SIZE_HOSTS, own, own);
+    return FALSE;
+}
+
 static gboolean check_invited(const SuInvitation *invitation, GError **error)
 {
     g_autofree char *own = su_host_name();
     if (su_cluster_conf_has_node(invitation->conf, own))
         return cli_setup_check_taken(invitation->conf, TRUE, error) && check_own_address(invitation->conf, own, error);
+    if (!check_size(invitation->conf, own, error))
+        return FALSE;
     g_set_error(error, SU_ERROR, SU_ERROR_HOST,
         "this host's name, %s (from 'uname -n'), is not in the cluster's nodelist; run 'hactl node add %s=ADDRESS' on "
         "a cluster member (or 'hactl node replace OLD %s=ADDRESS' if this host replaces a failed one), then join again",

@@ -24,6 +24,8 @@ static void take_node(const Hactl__ViewNode *node, ChkFacts *facts)
     host->version = g_strdup(node->report->version);
     host->ipc_buffer_bytes = node->report->ipc_buffer_bytes;
     host->missing = node->report->definitions_missing;
+    for (gsize i = 0; i < node->report->n_storage; i++)
+        host->pools += !ha_needs_is_hosts(node->report->storage[i]->key);
 }
 
 static void collect_hosts(ChkFacts *facts)

@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/verbs/cli_take.h"
 
+#include "agent/base/io_run.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/verbs/cli_verdict.h"
 #include "agent/cli/cli_view.h"
+#include "agent/core/model/ha_option.h"
+#include "agent/core/model/ha_size.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/io/io_conf.h"
 #include "agent/migrate/mig_address.h"
@@ -46,6 +49,20 @@ static const char *twin_of(const Hactl__View *view, const char *uuid)
     return NULL;
 }
 
+/* Returns: (transfer full) nullable. */
+static char *size_refusal(const Hactl__View *view)
+{
+    const char *argv[] = {
+        "crm_attribute", "--query", "--quiet", "--name", ha_option_name(HA_OPTION_ALLOW_OVERSIZE), NULL};
+    guint vms = 0;
+
+    for (size_t i = 0; i < view->n_vms; i++)
+        vms += view->vms[i]->managed != 0;
+    g_autofree char *value = vms >= HA_SIZE_VMS ? io_run_output(argv, NULL, IO_RUN_QUICK_MS, NULL) : NULL;
+    return ha_size_refusal_of_count(
+        vms, vms + 1, ha_option_read(HA_OPTION_ALLOW_OVERSIZE, value ? g_strchomp(value) : NULL) != 0);
+}
+
 /* What the cluster would refuse afterwards is refused before. */
 static gboolean is_wanted(const CliRun *run, const char *vm, GError **error)
 {
@@ -76,6 +93,9 @@ static gboolean is_wanted(const CliRun *run, const char *vm, GError **error)
         return refuse(error,
             g_strdup_printf("the cluster's VM %s has the same UUID %s, so libvirt would treat the two as the same VM",
                 twin, look.uuid));
+    char *too_many = size_refusal(result->view);
+    if (too_many)
+        return refuse(error, too_many);
     const HaFinding *worst = verdict->findings->len ? verdict->findings->pdata[0] : NULL;
     return !worst || worst->severity != HA_FINDING_ERROR ||
            refuse(error, g_strdup_printf("%s; %s", worst->text, worst->remedy));

@@ -84,6 +84,7 @@ static gboolean add(const CliRun *run, const CliImport *import, const char *titl
     request.has_running = request.has_allow_local = TRUE;
     request.running = import->wanted;
     request.allow_local = run->options.allow_local;
+    request.has_force = request.force = TRUE; /* no size limit: Pacemaker had this VM, and its old resource is gone */
     return cli_client_request(&request, import->xml, title, error);
 }
 

@@ -8,6 +8,7 @@
 #include "agent/cli/setup/cli_takeover.h"
 #include "agent/cli/setup/cli_token.h"
 #include "agent/core/model/ha_recommended.h"
+#include "agent/core/model/ha_size.h"
 #include "agent/setup/su_corosync.h"
 #include "agent/setup/su_forget.h"
 #include "agent/setup/su_layout.h"
@@ -124,6 +125,17 @@ static gboolean check_token(const CliRun *run, const SuCluster *cluster, const c
     return FALSE;
 }
 
+/* The command that made a larger cluster can be repeated. */
+static gboolean check_size(const CliRun *run, const SuCluster *cluster, const char *conf, GError **error)
+{
+    g_autofree char *there = su_host_read(SU_CONF_PATH, NULL);
+    guint before = su_cluster_judge_conf(there, conf, NULL) == SU_CONF_SAME ? cluster->nodes->len : 0;
+    g_autofree char *refusal = ha_size_refusal_of_hosts(before, cluster->nodes->len, run->options.force);
+    if (refusal)
+        g_set_error_literal(error, SU_ERROR, SU_ERROR_CONTENT, refusal);
+    return !refusal;
+}
+
 /* A new cluster must not inherit the keys of one that this host was in, whose other hosts know them. */
 static gboolean forget_earlier_cluster(const char *conf, GError **error)
 {
@@ -150,8 +162,8 @@ static gboolean make(const CliRun *run, GError **error)
     g_autofree char *conf = conf_of(cluster);
     SuTakeover takeover;
     if (!cli_setup_check_taken(conf, FALSE, error) || !check_token(run, cluster, conf, error) ||
-        !cli_takeover_judge(conf, &takeover, error) || !check_network(cluster, own, error) ||
-        !su_corosync_test(conf, TRUE, error))
+        !check_size(run, cluster, conf, error) || !cli_takeover_judge(conf, &takeover, error) ||
+        !check_network(cluster, own, error) || !su_corosync_test(conf, TRUE, error))
         return FALSE;
     if (run->options.dry_run) {
         printf("\n%s would contain:\n\n%s", SU_CONF_PATH, conf);
@@ -224,6 +236,7 @@ const CliVerb cmd_verb_init = {
             {"token", CLI_VALUE_TEXT, CLI_AT(token), "TIME",
                 "corosync's token timeout, from 1s to 60s (default: 1500ms). A host that is silent for 2.2 times as "
                 "long is fenced"},
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Accept more hosts than the supported 16, up to 32"},
             CLI_DRY_RUN("Run the checks and print the configuration, but change nothing"),
             CLI_TIMEOUT("Stop waiting after this time"),
             {0},

@@ -9,6 +9,7 @@
 #include "agent/cli/setup/cli_rekey.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/cli/cli_view.h"
+#include "agent/core/model/ha_size.h"
 #include "agent/setup/su_layout.h"
 
 #include <stdio.h>
@@ -41,6 +42,15 @@ static gboolean check_votes(const CliChange *change, const char *wanted, const S
     return cli_change_check_votes(change, wanted, node->name, remedy, error);
 }
 
+static gboolean check_size(const CliRun *run, const char *title, const char *conf, const char *wanted, GError **error)
+{
+    g_autoptr(SuCluster) before = su_cluster_of_conf(conf), after = su_cluster_of_conf(wanted);
+    g_autofree char *refusal = ha_size_refusal_of_hosts(before->nodes->len, after->nodes->len, run->options.force);
+    if (refusal)
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s", title, refusal);
+    return !refusal;
+}
+
 static gboolean add(const CliRun *run, const char *title, const SuNode *node, GError **error)
 {
     g_autoptr(CliChange) change = cli_change_new(title, error);
@@ -51,7 +61,7 @@ static gboolean add(const CliRun *run, const char *title, const SuNode *node, GE
     g_autofree char *wanted = cli_change_is_written(change, node)
                                   ? g_strdup(conf)
                                   : su_layout_add(conf, node, known ? known->node_id : 0, error);
-    if (!wanted || !check_votes(change, wanted, node, error))
+    if (!wanted || !check_size(run, title, conf, wanted, error) || !check_votes(change, wanted, node, error))
         return FALSE;
     if (run->options.dry_run)
         return cli_change_show(change, wanted, NULL, error);
@@ -197,6 +207,7 @@ const CliVerb cmd_verb_node_add = {
     .options =
         (const CliOption[]){
             CLI_DRY_RUN("Show what would change, and change nothing"),
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Accept more hosts than the supported 16, up to 32"},
             {0},
         },
     .examples = "hactl node add node4=10.0.0.4\nhactl node add node4=10.0.0.4,10.1.0.4 --dry-run\n",

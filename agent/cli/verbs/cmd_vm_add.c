@@ -75,6 +75,7 @@ static gboolean add(const CliOptions *options, GBytes *xml, const char *title, G
     request.allow_local = options->allow_local;
     request.group_name = options->group;
     request.has_strict = request.strict = options->strict;
+    request.has_force = request.force = options->from_uri != NULL; /* no size limit once it has migrated here */
     return cli_client_request(&request, xml, title, error);
 }
 

@@ -203,6 +203,8 @@ static const Row rows[HA_OPTIONS] = {
         "hosts reboot normally after an update, without being fenced", "true", "true or false"},
     [HA_OPTION_CHECK_STORAGE] = {"hactl-update-check-storage", read_yes, 1, 1,
         "an update waits until Ceph and DRBD can spare a host", "false", "true or false"},
+    [HA_OPTION_ALLOW_OVERSIZE] = {"hactl-allow-oversize", read_yes, 0, 0,
+        "the cluster cannot grow beyond the supported numbers of VMs and pools", "false", "true or false"},
     [HA_OPTION_MIGRATION_LIMIT] = {"migration-limit", read_limit, 0, 0, "the limit in hactl.conf applies", "2",
         "a number, or -1 for no limit"},
     [HA_OPTION_STONITH_ENABLED] = {"stonith-enabled", read_pacemakers_yes, 1, 1, "Pacemaker treats it as true", "true",

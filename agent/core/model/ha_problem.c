@@ -31,6 +31,10 @@ static const HaProblem cluster[] = {
     {"capacity", STATUS, 0, "a host failure would leave VMs down",
         "If a host failed, the others could not run all of its VMs. 'hactl capacity' shows which VMs and why. Add "
         "memory or a host, stop VMs, or relax the rules that restrict them."},
+    {"oversize", CHECK, 0, "the cluster is larger than supported",
+        "The cluster has more hosts, VMs or pools than hactl was measured with. It keeps working, but failovers and "
+        "drains take longer, and hactl refuses to enlarge it unless you override the limit. Move VMs to a second "
+        "cluster, or put the images of several VMs into one directory."},
     {"property-unread", STATUS | CHECK, 2, "a cluster property has an invalid value",
         "A cluster property that hactl reads has a value that cannot be parsed, so a fallback value applies. Correct "
         "it with crm_attribute."},

@@ -164,4 +164,5 @@ void ha_apply_check_after(HaApplyPass *pass, const GPtrArray *groups)
     check_rules(pass, groups);
     check_disks(pass);
     check_uuids(pass);
+    ha_apply_check_size(pass);
 }

@@ -46,5 +46,7 @@ GPtrArray *ha_apply_groups_used(const HaApplyPass *pass);
 /** ha_apply_check_after - refuse what the cluster could not be as a whole: its rules, disks, uuids. @groups: as
  * ha_apply_groups_after has them. */
 void ha_apply_check_after(HaApplyPass *pass, const GPtrArray *groups);
+/** ha_apply_check_size - refuse growth beyond the supported numbers of VMs and pools. */
+void ha_apply_check_size(HaApplyPass *pass);
 
 #endif

@@ -8,6 +8,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_mac.h"
+#include "agent/core/model/ha_size.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_startable.h"
@@ -189,6 +190,13 @@ static char *nowhere_warning(const HaView *view, const HaConfigVm *vm, const HaN
                    : NULL;
 }
 
+/* Disks that a running VM writes to already must be recorded at any size, or its next start would use stale ones. */
+static char *size_refusal(const HaView *view, const HaRequest *request)
+{
+    gboolean follows_disks = request->by && g_str_has_prefix(request->by, HA_DEFINE_BY_DISKS);
+    return follows_disks ? NULL : ha_size_refusal_of_vm(view, request->needs);
+}
+
 void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
 {
     const HaView *view = core->view;
@@ -206,7 +214,8 @@ void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
             "%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name, ha_move_state_text(state),
             typed);
     } else if ((refusal = ha_define_refusal(view, vm, request->needs, request->allow_local)) ||
-               (refusal = ha_disk_refusal(view, vm->name, request->needs, needs_of(view, vm)))) {
+               (refusal = ha_disk_refusal(view, vm->name, request->needs, needs_of(view, vm))) ||
+               (refusal = size_refusal(view, request))) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", refusal);
     } else {
         /* A VM that is down has nothing to lose: the start that a simulation would object to is its own. */

@@ -5,6 +5,7 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/ground/ha_ground_nvram.h"
+#include "agent/core/model/ha_size.h"
 #include "agent/core/model/ha_vm_name.h"
 
 #include "agent/core/rules/ha_start_again.h"
@@ -253,6 +254,7 @@ static void do_add(HaCore *core, const HaRequest *request, GPtrArray *effects)
     const char *group = request->group_name ? request->group_name : HA_GROUP_DEFAULT;
     g_autofree char *disk_refusal = ha_disk_refusal(core->view, needs->name, needs, NULL);
     g_autofree char *name_refusal = ha_define_name_refusal(core->view, needs);
+    g_autofree char *size_refusal = request->force ? NULL : ha_size_refusal_of_vm(core->view, needs);
     if (ha_config_find_vm(core->view->config, needs->name)) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "VM %s already exists; change it with 'hactl vm edit' or 'hactl apply', or give the new VM a different name",
@@ -267,6 +269,8 @@ static void do_add(HaCore *core, const HaRequest *request, GPtrArray *effects)
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", disk_refusal);
     } else if (name_refusal) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s %s", needs->name, name_refusal);
+    } else if (size_refusal) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", size_refusal);
     } else if ((!request->group_name || ha_group_admits(core, request, needs->name, group, effects)) &&
                (!request->running || ha_spare_check_start(core, request, needs->name, group, effects))) {
         GPtrArray *changes = ha_change_list_new();

@@ -11,6 +11,7 @@
 #include "agent/check/chk_report.h"
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_size.h"
 #include "tests/unit/cli/cli_command.h"
 
 /* ---- a sound cluster of three ---- */
@@ -265,6 +266,17 @@ SPOIL(no_sendmail, g_ptr_array_add(f->notifiers, g_strdup("mail: sendmail is mis
 SPOIL(hook_of_windows, g_ptr_array_add(f->hooks, g_strdup("10-dns: its lines end as Windows writes them; sed")))
 SPOIL(version, set_text(&host(f)->version, "1.1"))
 SPOIL(missing, host(f)->missing = 2)
+SPOIL(many_pools, host(f)->pools = HA_SIZE_POOLS + 1)
+
+static void many_vms(ChkFacts *f)
+{
+    while (f->config->vms->len <= HA_SIZE_VMS) {
+        g_autofree char *name = g_strdup_printf("zz%05u", f->config->vms->len);
+        HaConfigVm *vm = ha_config_vm_new(name);
+        vm->managed = TRUE;
+        g_ptr_array_add(f->config->vms, vm);
+    }
+}
 
 static const struct {
     void (*spoil)(ChkFacts *f);
@@ -357,6 +369,8 @@ static const struct {
     {clock_ahead, "clock", HA_FINDING_WARNING},
     {clock_behind, "clock", HA_FINDING_WARNING},
     {version, "version", HA_FINDING_WARNING},
+    {many_pools, "oversize", HA_FINDING_WARNING},
+    {many_vms, "oversize", HA_FINDING_WARNING},
     {missing, "definitions-missing", HA_FINDING_WARNING},
 };
 

@@ -132,6 +132,8 @@ static void from_the_file_to_the_cib(void **state)
     assert_true(g_file_set_contents(path, yaml, -1, NULL));
     HaView *view = ha_view_new("node1", 1);
     ha_view_put_config(view, decode(lab));
+    ha_config_add_setting(view->config->properties, "hactl-allow-oversize", "true");
+    ha_config_sort(view->config);
     guint old = view->config->vms->len;
     printf("    %u VMs in %u groups, a file of %.1f MiB\n", n_vms, GROUPS, (double)strlen(yaml) / 1048576.0);
     begin();
