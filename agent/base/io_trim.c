@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <unistd.h>
 
 /* A mapping of /proc/self/smaps. */
 typedef struct {
@@ -53,4 +54,22 @@ gsize io_trim_text(void)
         fclose(smaps);
     malloc_trim(0);
     return dropped;
+}
+
+/* Returns: 0 if the kernel does not say. */
+static gsize resident_bytes(void)
+{
+    g_autofree char *text = NULL;
+    const char *second = g_file_get_contents("/proc/self/statm", &text, NULL, NULL) ? strchr(text, ' ') : NULL;
+    return second ? g_ascii_strtoull(second, NULL, 10) * (gsize)sysconf(_SC_PAGESIZE) : 0;
+}
+
+gboolean io_trim_heap(gsize *resident)
+{
+    gsize now = resident_bytes();
+    gboolean grown = now >= *resident + IO_TRIM_GROWTH_BYTES;
+    if (grown)
+        malloc_trim(0);
+    *resident = grown ? resident_bytes() : MIN(now, *resident);
+    return grown;
 }

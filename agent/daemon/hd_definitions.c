@@ -20,6 +20,7 @@ typedef struct HdDefinitions {
     GPtrArray *owed; /* char*: hashes that a peer lacks and this host will send unless another is quicker */
     guint owed_source;
     gint64 want_ms;     /* not before: asking for missing definitions */
+    guint64 epoch;      /* of the configuration that was last looked at */
     gint64 swept_ms;    /* the store was last swept; 0 never */
     GHashTable *mounts; /* the mount points of shared filesystems that were ever seen */
     GHashTable *images; /* hash -> GPtrArray of char*: what its disks are based on by their headers */
@@ -207,6 +208,14 @@ static void ask_for_missing(HdDaemon *daemon)
         hd_cast(daemon, wire_cast_definition_wanted(wanted));
 }
 
+/* The result of an action changes no definition, and there are thousands of those. */
+static void config_changed(HdDaemon *daemon)
+{
+    if (daemon->own.definitions->epoch != hd_epoch(daemon))
+        ask_for_missing(daemon);
+    daemon->own.definitions->epoch = hd_epoch(daemon);
+}
+
 static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     const HaView *view = ha_core_view(daemon->core);
@@ -353,6 +362,6 @@ const HdPart hd_part_definitions = {
     .stop = stop,
     .tick = tick,
     .fill_report = fill_report,
-    .config_changed = ask_for_missing,
+    .config_changed = config_changed,
     .casts = {{WIRE_CAST_DEFINITION, take_definition}, {WIRE_CAST_DEFINITIONS, take_definitions}, {WIRE_CAST_DEFINITION_WANTED, take_wanted}},
 };

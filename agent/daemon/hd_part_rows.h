@@ -41,4 +41,5 @@ ROW(hang, HdHang)
 ROW(shutdown, HdShutdown)
 ROW(notify, HdNotify)
 ROW(metrics, HdMetrics)
+ROW(trim, HdTrim)
 ROW(history, HdHistory) /* its stop can wait for the disk */

@@ -8,7 +8,7 @@
 #include <errno.h>
 
 #include "agent/io/cib/io_cib_decode.h"
-#include "agent/io/cib/io_cib_patch.h"
+#include "agent/io/cib/io_cib_follow.h"
 #include "agent/io/cib/io_cib_xml.h"
 
 #define RECONNECT_S 1
@@ -134,10 +134,12 @@ static void decode_soon(IoCib *cib)
         cib->decode_timer = g_timeout_add(delay_ms, on_decode, cib);
 }
 
-static void set_doc(IoCib *cib, xmlDoc *doc)
+/* @xml: nullable, copied. */
+static void set_doc(IoCib *cib, const xmlNode *xml)
 {
-    xmlFreeDoc(cib->doc);
-    cib->doc = doc;
+    io_cib_tree_free(cib->tree);
+    cib->tree = xml ? io_cib_tree_new(xml) : NULL;
+    cib->doc = xml ? io_cib_tree_doc(cib->tree) : NULL;
 }
 
 static gboolean on_lost(gpointer data);
@@ -159,7 +161,7 @@ static void on_query_answer(xmlNode *message, int call_id, int rc, xmlNode *outp
         lose(cib);
         return;
     }
-    set_doc(cib, copy_xml(output)->doc); // libcib frees what it hands to a callback
+    set_doc(cib, output);
     io_cib_request_wake(cib);
     decode_soon(cib);
 }
@@ -198,7 +200,10 @@ static void on_diff(const char *event, xmlNode *message)
     xmlNode *patch = io_xml_child(io_xml_child(message, CIB_UPDATE_RESULT), NULL);
     if (!patch)
         return;
-    if (!io_cib_patch_follow(xmlDocGetRootElement(cib->doc), patch)) {
+    const char *misfit = io_cib_follow(cib->tree, patch);
+    if (misfit) {
+        g_debug("reading the whole CIB again: %s", misfit);
+        g_clear_handle_id(&cib->decode_timer, g_source_remove); /* the copy may be patched in part */
         query(cib);
         return;
     }

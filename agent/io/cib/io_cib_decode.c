@@ -17,6 +17,7 @@
 #include "agent/io/cib/io_cib_name.h"
 #include "agent/io/cib/io_cib_rule.h"
 #include "agent/io/cib/io_cib_tag.h"
+#include "agent/io/cib/io_cib_text.h"
 #include "agent/io/cib/io_cib_xml.h"
 
 /* A VM while it is being put together. */
@@ -369,11 +370,16 @@ static void decode_constraints(const Decoder *decoder)
 static void decode_history(const Decoder *decoder, const xmlNode *state, const char *node)
 {
     const xmlNode *resources = io_xml_path(state, "lrm", "lrm_resources", NULL);
-    const xmlNode *resource = io_xml_child(resources, "lrm_resource");
-    for (; resource; resource = io_xml_next(resource, "lrm_resource")) {
-        const char *id = io_xml_attr(resource, "id");
+    for (const xmlNode *resource = resources ? resources->children : NULL; resource; resource = resource->next) {
+        char idle_id[IO_CIB_TEXT_ID_BYTES];
+        gboolean idle = io_cib_text_idle_id(resource, idle_id);
+        const char *id = idle ? idle_id : io_xml_is(resource, "lrm_resource") ? io_xml_attr(resource, "id") : NULL;
         Entry *entry = id ? g_hash_table_lookup(decoder->entries, id) : NULL;
         IoCibHistory history;
+        if (entry && idle) {
+            g_ptr_array_add(entry->vm->places, ha_config_place_new(node));
+            continue;
+        }
         if (!entry || !io_cib_history_read(resource, node, &history))
             continue;
         g_array_append_val(entry->histories, history);

@@ -37,21 +37,4 @@ typedef enum {
 /** io_cib_patch_judge - what became of it. */
 IoCibPatchOutcome io_cib_patch_judge(const IoToolResult *result);
 
-/**
- * io_cib_patch_is_long - is it quicker to read the CIB anew than to apply @patch to a copy of it?
- * @patch: the <diff> of a notification.
- *
- * Pacemaker up to 3.0 seeks the place of each new element by counting, for each of its siblings, those before it: with
- * 1,000 new VMs a second of CPU time, with 2,000 eight.
- */
-gboolean io_cib_patch_is_long(const xmlNode *patch);
-
-/**
- * io_cib_patch_follow - apply a notification's @patch to our copy of the CIB.
- *
- * Returns: FALSE if the CIB has to be read again. That includes a patch that libcib calls old: when a host joins, the
- * DC may replace the whole CIB without changing its version, and later patches would apply to the outdated copy.
- */
-gboolean io_cib_patch_follow(xmlNode *cib, xmlNode *patch);
-
 #endif

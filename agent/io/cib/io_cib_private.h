@@ -5,6 +5,7 @@
 
 #include "agent/io/cib/io_cib.h"
 #include "agent/io/cib/io_cib_change.h"
+#include "agent/io/cib/io_cib_tree.h"
 #include "agent/io/cib/io_simulate.h"
 #include "agent/base/io_tool.h"
 
@@ -19,7 +20,8 @@ struct IoCib {
     gboolean inquorate; /* by corosync's word */
     gboolean told;      /* a configuration was handed on, and not yet withdrawn */
     gboolean querying;  /* a full query is under way: patches older than its answer are passed over */
-    xmlDoc *doc;        /* the cached CIB; NULL until the first answer */
+    IoCibTree *tree;    /* the cached CIB; NULL until the first answer */
+    xmlDoc *doc;        /* its document: read-only, and without elements for idle histories (io_cib_text.h) */
     guint decode_ms;    /* what the last picture took, with those whom it was told */
     guint reconnect_timer, decode_timer, lost; /* sources */
     GPtrArray *requests;                       /* IoCibRequest*, owned */

@@ -285,50 +285,6 @@ static void the_answers_are_told_apart(void **state)
         assert_int_equal(io_cib_patch_judge(&table[i].result), table[i].outcome);
 }
 
-static void many_new_elements_are_read_anew(void **state)
-{
-    xmlNode *patch = xmlNewNode(NULL, BAD_CAST "diff");
-    xmlDoc *doc = xmlNewDoc(BAD_CAST "1.0");
-    xmlDocSetRootElement(doc, patch);
-    for (guint i = 0; i < 1000; i++) /* results of actions, however many */
-        xmlSetProp(xmlNewChild(patch, NULL, BAD_CAST "change", NULL), BAD_CAST "operation", BAD_CAST "modify");
-    assert_false(io_cib_patch_is_long(patch));
-    for (guint i = 0; i < 64; i++)
-        xmlSetProp(xmlNewChild(patch, NULL, BAD_CAST "change", NULL), BAD_CAST "operation", BAD_CAST "create");
-    assert_false(io_cib_patch_is_long(patch));
-    xmlSetProp(xmlNewChild(patch, NULL, BAD_CAST "change", NULL), BAD_CAST "operation", BAD_CAST "create");
-    assert_true(io_cib_patch_is_long(patch));
-    xmlFreeDoc(doc);
-}
-
-static gboolean follows(guint from, guint to, gboolean *ret_deleted)
-{
-    g_autofree char *text = g_strdup_printf("<diff format='2'><version><source admin_epoch='0' epoch='35' "
-                                            "num_updates='%u'/><target admin_epoch='0' epoch='35' num_updates='%u'/>"
-                                            "</version><change operation='delete' path='/cib/status/node_state'/></diff>",
-        from, to);
-    xmlDoc *cib = xmlReadDoc(
-        BAD_CAST "<cib admin_epoch='0' epoch='35' num_updates='4'><status><node_state/></status></cib>", NULL, NULL, 0);
-    xmlDoc *patch = xmlReadDoc(BAD_CAST text, NULL, NULL, 0);
-    xmlNode *copy = copy_xml(xmlDocGetRootElement(cib)); /* as hactld has it: with libcib's private data */
-    gboolean followed = io_cib_patch_follow(copy, xmlDocGetRootElement(patch));
-    *ret_deleted = copy->children->children == NULL;
-    xmlFreeDoc(copy->doc);
-    xmlFreeDoc(patch);
-    xmlFreeDoc(cib);
-    return followed;
-}
-
-static void a_patch_that_is_not_the_next_one_has_the_cib_read_again(void **state)
-{
-    gboolean deleted = FALSE;
-    assert_true(follows(4, 5, &deleted));
-    assert_true(deleted);
-    assert_false(follows(4, 4, &deleted)); /* the replacement when a host joins */
-    assert_false(follows(3, 4, &deleted));
-    assert_false(follows(5, 6, &deleted));
-}
-
 #define GROUPED(test) cmocka_unit_test_setup_teardown(test, groups_setup, lab_teardown)
 
 int main(void)
@@ -343,8 +299,6 @@ int main(void)
         GROUPED(what_changes_nothing_gives_no_patch),
         GROUPED(a_pin_is_set_by_operations),
         cmocka_unit_test(the_answers_are_told_apart),
-        cmocka_unit_test(a_patch_that_is_not_the_next_one_has_the_cib_read_again),
-        cmocka_unit_test(many_new_elements_are_read_anew),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

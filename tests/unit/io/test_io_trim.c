@@ -63,11 +63,26 @@ static void test_keeps_changes(void **state)
     fclose(file);
 }
 
+static void test_heap_is_trimmed_only_after_growth(void **state)
+{
+    gsize resident = 0;
+    io_trim_heap(&resident);
+    assert_false(io_trim_heap(&resident));
+    gsize before = resident, bytes = 4 * IO_TRIM_GROWTH_BYTES;
+    char *map = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0);
+    assert_true(map != MAP_FAILED);
+    assert_true(io_trim_heap(&resident));
+    assert_true(resident > before);
+    assert_false(io_trim_heap(&resident));
+    assert_int_equal(munmap(map, bytes), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_goes_on),
         cmocka_unit_test(test_keeps_changes),
+        cmocka_unit_test(test_heap_is_trimmed_only_after_growth),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
