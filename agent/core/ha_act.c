@@ -12,6 +12,7 @@
 typedef struct {
     char *name;
     gint64 pinned_ms; /* first seen pinned; 0 not pinned */
+    gint64 landed_ms; /* first seen landed, which may be long before its wave ends; 0 not */
 } Pinned;
 static const HaRecallKind PINNED = {HA_RECALL_VMS, sizeof(Pinned), NULL};
 
@@ -85,13 +86,17 @@ void ha_move_watch(HaCore *core, const HaConfigVm *vm)
         mark->pinned_ms = 0;
     else if (!mark->pinned_ms)
         mark->pinned_ms = core->view->now_ms;
+    if (!vm->pin || ha_move_state(core->view, vm) != HA_MOVE_LANDED)
+        mark->landed_ms = 0;
+    else if (!mark->landed_ms)
+        mark->landed_ms = core->view->now_ms;
 }
 
 static guint64 watched_ms(const HaCore *core, const HaConfigVm *vm)
 {
     const Pinned *mark = ha_recall_of(core->recall, &PINNED, vm->name);
     if (mark->pinned_ms)
-        return (guint64)(core->view->now_ms - mark->pinned_ms);
+        return (guint64)((mark->landed_ms ? mark->landed_ms : core->view->now_ms) - mark->pinned_ms);
     return vm->pin ? (guint64)MAX(core->view->now_s - vm->pin_since_s, 0) * 1000 : 0;
 }
 

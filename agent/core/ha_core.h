@@ -238,6 +238,7 @@ typedef struct {
     guint32 attempts;          /* default 3 */
     guint32 retry_delay_ms;    /* default 10000, doubled each time */
     guint32 cap_mibps;         /* of a migration; 0: no limit */
+    guint32 host_mibps;        /* of a host's outgoing migrations together; 0: not set */
     guint32 pause_ms;          /* that a migration may cost; 0: the default */
 } HaSettings;
 

@@ -13,6 +13,7 @@ HdSettings hd_settings_of(const HaConf *conf)
                 .attempts = (guint32)ha_conf_number(conf, HA_CONF_ATTEMPTS),
                 .retry_delay_ms = (guint32)ha_conf_number(conf, HA_CONF_RETRY_DELAY_MS),
                 .cap_mibps = (guint32)ha_conf_number(conf, HA_CONF_BANDWIDTH_MIBPS),
+                .host_mibps = (guint32)ha_conf_number(conf, HA_CONF_HOST_MIBPS),
                 .pause_ms = (guint32)ha_conf_number(conf, HA_CONF_DOWNTIME_MS),
             },
         .handover_s = (guint32)ha_conf_number(conf, HA_CONF_HANDOVER_S),

@@ -58,6 +58,7 @@ HaLimits ha_core_limits(const HaCore *core)
         .bandwidth_bytes_per_s = bandwidth ? bandwidth : BANDWIDTH_DEFAULT,
         .overhead_ms = OVERHEAD_DEFAULT_MS,
         .cap_mibps = core->settings.cap_mibps,
+        .host_mibps = core->settings.host_mibps,
         .pause_ms = core->settings.pause_ms,
         .notes = ha_memory_notes(core->memory),
     };

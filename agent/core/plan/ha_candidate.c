@@ -37,18 +37,22 @@ char *ha_candidates_refused(const GPtrArray *candidates)
 char *ha_candidates_choice(const GPtrArray *candidates, const char *chosen, const char *aimed)
 {
     guint fit = 0, others_spend = 0;
-    gboolean measured = FALSE;
+    gboolean measured = FALSE, spreads = FALSE;
     const char *detail = "";
     for (guint i = 0; i < candidates->len; i++) {
         const HaCandidate *candidate = candidates->pdata[i];
         fit += candidate->block == HA_BLOCK_NONE;
         others_spend = MAX(others_spend, candidate->spends);
         measured |= candidate->measured;
-        if (strcmp(candidate->node, chosen) == 0)
+        if (strcmp(candidate->node, chosen) == 0) {
             detail = candidate->detail;
+            spreads = candidate->spreads;
+        }
     }
     if (fit == 1 || aimed)
         return g_strdup_printf("%s, %s", fit == 1 ? "the only suitable host" : aimed, detail);
+    if (spreads)
+        return g_strdup_printf("spreads the migrations over similarly loaded hosts, %s", detail);
     const char *least = measured ? "the least loaded" : "the least full";
     if (!others_spend)
         return g_strdup_printf("%s suitable host, %s", least, detail);

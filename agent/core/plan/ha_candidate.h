@@ -11,6 +11,7 @@ typedef struct {
     char *detail;      /* nullable: the number or name that decided, e.g. "needs 512 MiB, 80 MiB free" */
     guint spends;      /* it can, but then the loss of some so many hosts would leave a VM without memory; else 0 */
     gboolean measured; /* it can, and CPU counted too */
+    gboolean spreads;  /* it ranks before a slightly less loaded one, to which the drain sends more */
 } HaCandidate;
 
 HaCandidate *ha_candidate_new(const char *node, HaBlock block, const char *detail);

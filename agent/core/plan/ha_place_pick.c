@@ -9,6 +9,7 @@
 
 #define CROWDED_PERMILLE 900u /* of a node's cores: it has no CPU to spare */
 #define STEP_PERMILLE 100u    /* CPU counts in such steps: what is measured is never twice the same */
+#define SIMILAR_PERMILLE 50u  /* so much more load is accepted for the use of another target's link */
 
 /* One VM asks. */
 typedef struct {
@@ -29,6 +30,7 @@ typedef struct {
     guint64 mem_permille; /* full, after the move */
     guint64 cpu_permille; /* busy, after the move; 0 where nothing was measured */
     guint64 vcpu_permille;
+    guint64 receives_mib; /* from earlier moves of the plan */
 } Rank;
 
 /* ---- the ranking ---- */
@@ -63,6 +65,7 @@ static Rank rank_of(const Asker *asker, const char *node)
     if (promise)
         used = (guint64)MAX((gint64)used + promise->rank_mib, 0);
     Rank rank = {.mem_permille = capacity ? used * 1000 / capacity : 1000};
+    rank.receives_mib = promise ? promise->receives_mib : 0;
     rank_cpu(asker, node, promise, &rank);
     if (asker->promises->rules)
         rank.cost = ha_rules_cost(asker->promises->rules, asker->vm, asker->group, node);
@@ -112,6 +115,36 @@ static gint by_rank(gconstpointer a, gconstpointer b)
     return rank_better(y->rank, x->rank) ? 1 : strcmp(x->node, y->node);
 }
 
+/* Nothing but the load tells them apart. */
+static gboolean same_class(Rank a, Rank b)
+{
+    return a.degraded == b.degraded && a.older == b.older && a.cost.hard == b.cost.hard && a.cost.site == b.cost.site &&
+           a.crosses == b.crosses;
+}
+
+/* ---- the targets' links ---- */
+
+static gboolean is_similar(Rank best, Rank other)
+{
+    return same_class(best, other) && other.cost.soft <= best.cost.soft &&
+           (other.cpu_permille > CROWDED_PERMILLE) == (best.cpu_permille > CROWDED_PERMILLE) &&
+           loaded(other) <= loaded(best) + SIMILAR_PERMILLE;
+}
+
+/* Of the nodes that are about as good as the best, the one that receives least goes to the front. */
+static void spread(GArray *fits)
+{
+    Fit *all = &g_array_index(fits, Fit, 0);
+    guint least = 0;
+    for (guint i = 1; i < fits->len; i++)
+        if (is_similar(all[0].rank, all[i].rank) && all[i].rank.receives_mib < all[least].rank.receives_mib)
+            least = i;
+    Fit front = all[least];
+    front.candidate->spreads = loaded(front.rank) > loaded(all[0].rank);
+    memmove(all + 1, all, least * sizeof *all);
+    all[0] = front;
+}
+
 /* ---- spare hosts ---- */
 
 static void say_spends(HaCandidate *candidate, guint lose)
@@ -147,11 +180,7 @@ static guint prefer_surviving(const GArray *fits, const Asker *asker)
     HaPromises *promises = asker->promises;
     const Rank *best = &g_array_index(fits, Fit, 0).rank;
     guint n = 1;
-    while (n < fits->len && g_array_index(fits, Fit, n).rank.cost.hard == best->cost.hard &&
-           g_array_index(fits, Fit, n).rank.degraded == best->degraded &&
-           g_array_index(fits, Fit, n).rank.cost.site == best->cost.site &&
-           g_array_index(fits, Fit, n).rank.crosses == best->crosses &&
-           g_array_index(fits, Fit, n).rank.older == best->older)
+    while (n < fits->len && same_class(*best, g_array_index(fits, Fit, n).rank))
         n++;
     gboolean was_there = ha_survive_take(promises->survive, asker->subject.where.node, asker->subject.mem_mib);
     guint chosen = first_surviving(fits, n, asker);
@@ -204,6 +233,8 @@ static const char *pick(Asker *asker, const GPtrArray *tried, GPtrArray *candida
     for (guint i = 0; i < config->nodes->len; i++)
         g_ptr_array_add(candidates, ask(asker, ((const HaConfigNode *)config->nodes->pdata[i])->node, tried, fits));
     g_array_sort(fits, by_rank);
+    if (fits->len && asker->promises->closed && !asker->promises->started)
+        spread(fits);
     guint chosen = fits->len && asker->promises->survive ? prefer_surviving(fits, asker) : 0;
     return fits->len ? g_array_index(fits, Fit, chosen).node : NULL;
 }

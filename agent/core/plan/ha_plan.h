@@ -49,6 +49,7 @@ typedef struct {
     guint64 bandwidth_bytes_per_s; /* measured, for estimates */
     guint32 overhead_ms;           /* a move's fixed cost, for estimates */
     guint32 cap_mibps;             /* hactl.conf's limit for each move; 0: none */
+    guint32 host_mibps;            /* the same for all moves that leave a host; 0: none */
     guint32 pause_ms;              /* hactl.conf's permitted pause; 0: HA_OUTLOOK_PAUSE_MS */
     const GPtrArray *notes;        /* nullable, borrowed: HaNote*: what moves before took */
     gboolean copies;               /* VMs may take along the disks that one host alone has */
@@ -105,6 +106,7 @@ HaBlock ha_place_check_live(const HaView *view, const char *vm, const char *node
  * afterwards: memory full, plus CPU busy in steps of a tenth, plus soft rules against it (ha_rules_cost). CPU is what
  * its VMs took over five minutes, their peaks included (ha_busy.h), in coarse steps, so that a plan made a moment later
  * is the same plan; while nothing was measured it does not count. Then the fewest vcpus per core, then the lowest name.
+ * In a drain (ha_promises_close), a live move takes a node that is up to 5 % more loaded if the plan sends less to it.
  * @ret_candidates: nullable; (transfer full) HaCandidate* of every node, ascending.
  * Returns: borrowed from the view's config; NULL when none can.
  */

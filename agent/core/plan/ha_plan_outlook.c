@@ -6,6 +6,7 @@
 #include "agent/core/model/ha_note.h"
 #include "agent/core/model/ha_policy.h"
 #include "agent/core/model/ha_site.h"
+#include "agent/core/plan/ha_plan_company.h"
 
 #define LEARNED_FROM 5u
 #define LATELY_S 3600
@@ -106,12 +107,13 @@ static void guess(const HaView *view, const HaLimits *limits, const char *from, 
         if (!is_landed(note) || !note->transfer || !note->transfer->took_ms ||
             !ha_site_same(view->config, note->from, note->to))
             continue;
-        guint64 bandwidth = note->transfer->bandwidth_bytes_per_s;
+        HaPlanAlone alone = ha_plan_company_alone(limits, i);
+        guint64 bandwidth = alone.bandwidth_bytes_per_s;
         if (g_strcmp0(note->from, from) == 0 || g_strcmp0(note->to, from) == 0)
             best_from = MAX(best_from, bandwidth);
         if (g_strcmp0(note->from, to) == 0 || g_strcmp0(note->to, to) == 0)
             best_to = MAX(best_to, bandwidth);
-        keep(&rests, rest_ms(view, note, limits->bandwidth_bytes_per_s));
+        keep(&rests, MIN(rest_ms(view, note, limits->bandwidth_bytes_per_s), alone.rest_max_ms));
     }
     learned->prepare_ms = (guint32)MIN(quick(&rests), G_MAXUINT32);
     learned->bandwidth = best_from && best_to ? MIN(best_from, best_to) : MAX(best_from, best_to);
@@ -127,9 +129,10 @@ static Learned recall(const HaView *view, const HaLimits *limits, const char *fr
         if (!is_landed(note) ||
             !(by_site ? is_between_sites(view->config, note, from, to) : is_between(note, from, to)))
             continue;
-        keep(&rests, rest_ms(view, note, limits->bandwidth_bytes_per_s));
-        if (note->transfer && note->transfer->bandwidth_bytes_per_s)
-            keep(&speeds, G_MAXUINT64 - note->transfer->bandwidth_bytes_per_s);
+        HaPlanAlone alone = ha_plan_company_alone(limits, i);
+        keep(&rests, MIN(rest_ms(view, note, limits->bandwidth_bytes_per_s), alone.rest_max_ms));
+        if (alone.bandwidth_bytes_per_s)
+            keep(&speeds, G_MAXUINT64 - alone.bandwidth_bytes_per_s);
     }
     learned.n = rests.n;
     learned.prepare_ms = (guint32)MIN(quick(&rests), G_MAXUINT32);
@@ -157,7 +160,8 @@ static HaOutlookFacts facts_of(
     guint32 pause_ms = policy && policy->downtime_ms ? policy->downtime_ms : limits->pause_ms;
     return (HaOutlookFacts){
         .used_bytes = touched_bytes(report, mem_mib),
-        .bandwidth_bytes_per_s = capped(bandwidth ? bandwidth : limits->bandwidth_bytes_per_s, cap_mibps),
+        .bandwidth_bytes_per_s =
+            capped(capped(bandwidth ? bandwidth : limits->bandwidth_bytes_per_s, cap_mibps), limits->host_mibps),
         .written_known = report && report->written_known,
         .written_bytes_per_s = report ? report->written_bytes_per_s : 0,
         .pause_ms = pause_ms ? pause_ms : HA_OUTLOOK_PAUSE_MS,

@@ -44,7 +44,9 @@ typedef struct {
     guint32 wave;
     guint in_wave;
     guint64 smallest_mib;
-    HaMoveMode mode; /* of those in the wave */
+    HaMoveMode mode;   /* of those in the wave */
+    guint64 wave_ms;   /* likewise: the sum of their busy_ms */
+    gboolean may_mix;  /* VMs of unlike size, in a short wave */
 } Filler;
 
 static HaPlanMove *at(const Filler *filler, guint index)
@@ -57,6 +59,24 @@ static gboolean in_group(const Filler *filler, guint index, const HaGroup *group
     return ha_plan_bound(filler->view, at(filler, index)->vm) == group;
 }
 
+static guint32 transfer_ms(const HaPlanMove *move)
+{
+    return move->estimate_ms - MIN(move->outlook.prepare_ms, move->estimate_ms);
+}
+
+/* For how long the move may keep others of its wave waiting. */
+static guint64 busy_ms(const HaPlanMove *move)
+{
+    return move->mode == HA_MOVE_RESTART || move->outlook.may_not_end ? G_MAXUINT32 : transfer_ms(move);
+}
+
+/* Pacemaker chooses the order within a wave. Where the time may run out, the small VMs must not wait for a big one. */
+static gboolean time_may_run_out(const HaPlan *plan, const HaView *view)
+{
+    const HaConfigNode *node = plan->node && view->config ? ha_config_find_node(view->config, plan->node) : NULL;
+    return node && (ha_node_wish(node)->hardware || ha_node_wish(node)->leaving || ha_node_wish(node)->deadline_s);
+}
+
 static void put(Filler *filler, HaPlanMove *move)
 {
     const HaLimits *limits = filler->limits;
@@ -65,17 +85,21 @@ static void put(Filler *filler, HaPlanMove *move)
     move->wave = filler->wave;
     if (filler->in_wave % MAX(limits->moves_per_node, 1) == 1 || limits->moves_per_node == 1)
         filler->plan->estimate_ms += prepare_ms;
-    filler->plan->estimate_ms += move->estimate_ms - MIN(prepare_ms, move->estimate_ms);
+    filler->plan->estimate_ms += transfer_ms(move);
+    filler->wave_ms += busy_ms(move);
 }
 
 /* A new transition does not begin while an action of the last one is in flight: a small VM in a wave with a big one
- * could hold up the next wave. */
+ * could be held up for long. @move: the largest of @n. */
 static void make_room(Filler *filler, guint n, const HaPlanMove *move)
 {
-    if (filler->wave && filler->in_wave + n <= filler->limits->moves_per_wave &&
-        move->mem_mib <= 2 * MAX(filler->smallest_mib, 1) && move->mode == filler->mode)
+    gboolean alike = move->mem_mib <= 2 * MAX(filler->smallest_mib, 1);
+    gboolean stays_short = filler->may_mix && filler->wave_ms + n * busy_ms(move) <= HA_PLAN_WAVE_SHORT_MS;
+    if (filler->wave && filler->in_wave + n <= filler->limits->moves_per_wave && (alike || stays_short) &&
+        move->mode == filler->mode)
         return;
     filler->wave++;
+    filler->wave_ms = 0;
     filler->in_wave = 0;
     filler->smallest_mib = move->mem_mib;
     filler->mode = move->mode;
@@ -98,7 +122,7 @@ static void put_group(Filler *filler, guint last, const HaGroup *group)
 
 void ha_plan_waves(HaPlan *plan, const HaView *view, const HaLimits *limits)
 {
-    Filler filler = {.plan = plan, .view = view, .limits = limits};
+    Filler filler = {.plan = plan, .view = view, .limits = limits, .may_mix = !time_may_run_out(plan, view)};
     g_ptr_array_sort(plan->moves, by_execution);
     plan->estimate_ms = 0;
     while (filler.n < plan->moves->len && at(&filler, filler.n)->block == HA_BLOCK_NONE)

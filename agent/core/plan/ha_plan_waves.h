@@ -5,11 +5,15 @@
 
 #include "agent/core/plan/ha_plan.h"
 
+/* The links are idle for about two seconds between waves, which is little beside a wave of this length. */
+#define HA_PLAN_WAVE_SHORT_MS 60000u
+
 /**
  * ha_plan_waves - sort @plan's moves, number their waves from 1, and reckon the time they take.
  *
- * Small VMs first, a wave's VMs of like size, at most limits->moves_per_wave of them; blocked ones come last and are
- * counted. A group that is hard together is in one wave, the one of its largest VM; if it is more than a wave holds, it
+ * Small VMs first, at most limits->moves_per_wave in a wave: of like size, or of any size as long as their transfers take
+ * at most HA_PLAN_WAVE_SHORT_MS together. Blocked ones come last and are counted.
+ * A group that is hard together is in one wave, the one of its largest VM; if it is more than a wave holds, it
  * has one to itself: Pacemaker moves it as one, whatever is asked.
  */
 void ha_plan_waves(HaPlan *plan, const HaView *view, const HaLimits *limits);

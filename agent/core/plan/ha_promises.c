@@ -63,6 +63,7 @@ void ha_promises_add(HaPromises *promises, const char *node, guint64 mem_mib)
     HaPromise *promise = promise_of(promises, node);
     promise->mem_mib += (gint64)mem_mib;
     promise->rank_mib += (gint64)mem_mib;
+    promise->receives_mib += mem_mib;
     survive_put(promises, node, mem_mib);
 }
 
@@ -84,7 +85,9 @@ void ha_promises_overlook(HaPromises *promises, const char *node, guint64 mem_mi
 
 void ha_promises_count(HaPromises *promises, const char *node, guint64 mem_mib)
 {
-    promise_of(promises, node)->rank_mib += (gint64)mem_mib;
+    HaPromise *promise = promise_of(promises, node);
+    promise->rank_mib += (gint64)mem_mib;
+    promise->receives_mib += mem_mib;
     survive_put(promises, node, mem_mib);
 }
 

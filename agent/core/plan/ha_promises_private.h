@@ -13,6 +13,7 @@ typedef struct {
     char *node;
     gint64 mem_mib;                         /* below 0: room that earlier moves of the plan make */
     gint64 rank_mib, rank_vcpus, rank_load; /* on top of what is used, for the ranking alone */
+    guint64 receives_mib;                   /* over its link, in this plan */
     gboolean asked;                         /* the view, for these two */
     guint64 capacity_mib, used_mib;
 } HaPromise;
