@@ -76,11 +76,12 @@ static bool boot_is_newest(const struct ha_ticks_guest *guest, uint64_t id)
 
 static void note_gap(struct ha_ticks_guest *guest, double at_ms)
 {
-    double length_ms = at_ms - guest->last_ms;
+    struct ha_ticks_gap gap = {.at_ms = guest->last_ms, .length_ms = at_ms - guest->last_ms};
 
-    if (length_ms > HA_TICKS_GAP_MIN_MS) {
-        guest->gaps[guest->gaps_total++ % HA_TICKS_GAPS_MAX] =
-            (struct ha_ticks_gap){.at_ms = guest->last_ms, .length_ms = length_ms};
+    if (gap.length_ms > HA_TICKS_GAP_MIN_MS) {
+        guest->gaps[guest->gaps_total++ % HA_TICKS_GAPS_MAX] = gap;
+    } else if (gap.length_ms >= HA_TICKS_SHORT_GAP_MIN_MS) {
+        guest->short_gaps[guest->short_gaps_total++ % HA_TICKS_GAPS_MAX] = gap;
     }
 }
 
@@ -142,18 +143,25 @@ static bool gap_counts(const struct ha_ticks_gap *gap, double since_ms)
     return gap->at_ms + gap->length_ms > since_ms;
 }
 
-double ha_ticks_worst_gap_ms(const struct ha_ticks_guest *guest, double since_ms)
+static double worst_of(const struct ha_ticks_gap *ring, size_t total, double since_ms)
 {
     double worst_ms = 0;
 
-    for (size_t i = ring_first(guest->gaps_total, HA_TICKS_GAPS_MAX); i < guest->gaps_total; i++) {
-        const struct ha_ticks_gap *gap = &guest->gaps[i % HA_TICKS_GAPS_MAX];
+    for (size_t i = ring_first(total, HA_TICKS_GAPS_MAX); i < total; i++) {
+        const struct ha_ticks_gap *gap = &ring[i % HA_TICKS_GAPS_MAX];
 
         if (gap_counts(gap, since_ms) && gap->length_ms > worst_ms) {
             worst_ms = gap->length_ms;
         }
     }
     return worst_ms;
+}
+
+double ha_ticks_worst_gap_ms(const struct ha_ticks_guest *guest, double since_ms)
+{
+    double worst_ms = worst_of(guest->gaps, guest->gaps_total, since_ms);
+
+    return worst_ms > 0 ? worst_ms : worst_of(guest->short_gaps, guest->short_gaps_total, since_ms);
 }
 
 static void print_gaps(const struct ha_ticks_guest *guest, double since_ms, FILE *to)

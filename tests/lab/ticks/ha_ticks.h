@@ -15,6 +15,8 @@
 #define HA_TICKS_GAPS_MAX 4096U
 #define HA_TICKS_NAME_SIZE 40U
 #define HA_TICKS_GAP_MIN_MS 50.0
+/* Shorter gaps count from here. A busy machine causes many, so they are kept apart, and push no long gap out. */
+#define HA_TICKS_SHORT_GAP_MIN_MS 20.0
 /* Fewer repeated numbers than this may be a datagram that was sent again while its sender was moved. */
 #define HA_TICKS_REPEATS_OF_A_DOUBLE 3U
 
@@ -47,6 +49,8 @@ struct ha_ticks_guest {
     struct ha_ticks_boot boots[HA_TICKS_BOOTS_MAX]; /* a ring: the newest is [(boots_total - 1) % MAX] */
     size_t gaps_total;                              /* may exceed HA_TICKS_GAPS_MAX likewise */
     struct ha_ticks_gap gaps[HA_TICKS_GAPS_MAX];
+    size_t short_gaps_total; /* likewise */
+    struct ha_ticks_gap short_gaps[HA_TICKS_GAPS_MAX];
 };
 
 struct ha_ticks {
@@ -71,7 +75,7 @@ void ha_ticks_note_record(struct ha_ticks *ticks, const char *name, uint64_t boo
  */
 bool ha_ticks_overlap(const struct ha_ticks_guest *guest);
 
-/* The longest interruption that ended after @since_ms, 0 if there was none. */
+/* The longest gap, short ones included, that ended after @since_ms, 0 if there was none. */
 double ha_ticks_worst_gap_ms(const struct ha_ticks_guest *guest, double since_ms);
 
 /* Reports of all guests; gaps that ended before @since_ms are left out. */

@@ -41,6 +41,25 @@ static void test_gap_of_more_than_50_ms_is_an_interruption(void **state)
     ha_ticks_deinit(&ticks);
 }
 
+static void test_short_gaps_count_from_20_ms_and_push_no_long_one_out(void **state)
+{
+    struct ha_ticks ticks = {0};
+    double at_ms = 1319;
+
+    note(&ticks, "vm1", (struct beat){BOOT_A, 1, 1000});
+    note(&ticks, "vm1", (struct beat){BOOT_A, 2, 1300});
+    note(&ticks, "vm1", (struct beat){BOOT_A, 3, at_ms});
+    assert_float_equal(ha_ticks_worst_gap_ms(ticks.guests[0], 1300), 0, 0.01);
+    for (uint64_t i = 0; i < HA_TICKS_GAPS_MAX + 10; i++) {
+        at_ms += 20;
+        note(&ticks, "vm1", (struct beat){BOOT_A, 4 + i, at_ms});
+    }
+    assert_float_equal(ha_ticks_worst_gap_ms(ticks.guests[0], 1300), 20, 0.01);
+    assert_float_equal(ha_ticks_worst_gap_ms(ticks.guests[0], 0), 300, 0.01);
+    assert_int_equal(ticks.guests[0]->gaps_total, 1);
+    ha_ticks_deinit(&ticks);
+}
+
 static void test_new_boot_is_a_restart_and_no_overlap(void **state)
 {
     struct ha_ticks ticks = {0};
@@ -155,6 +174,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_gap_of_more_than_50_ms_is_an_interruption),
+        cmocka_unit_test(test_short_gaps_count_from_20_ms_and_push_no_long_one_out),
         cmocka_unit_test(test_new_boot_is_a_restart_and_no_overlap),
         cmocka_unit_test(test_old_boot_that_ticks_on_is_a_second_copy),
         cmocka_unit_test(test_same_numbers_twice_are_a_second_copy),
