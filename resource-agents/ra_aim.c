@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_aim.h"
 
+#include "agent/base/io_xml.h"
 #include "agent/core/model/ha_carry.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_host_leaves.h"
@@ -124,13 +125,33 @@ void ra_aim_parse(xmlDoc *cib, const char *vm, const char *target, RaAim *ret_ai
     ret_aim->against = g_string_free(against, against->len == 0);
 }
 
+#define LOCATIONS "/cib/configuration/constraints/rsc_location"
+#define FOREIGN LOCATIONS "[not(starts-with(@id, 'hactl-'))]"
+
+/* All that ra_aim_parse looks at. A tag can list every VM: it is read only if an admin's constraint names it. */
+static char *excerpt_path(const char *vm, const char *target)
+{
+    g_autofree char *primitive = ra_cib_primitive_path(vm);
+    g_autofree char *tags = g_strdup_printf("/cib/configuration/tags/tag[obj_ref/@id='%s']", vm);
+
+    return g_strdup_printf("/cib/configuration/nodes/node[@uname='%s'] | "
+                           "/cib/status/node_state[@uname='%s']/transient_attributes | %s | %s[@id=" FOREIGN
+                           "/@rsc] | " LOCATIONS "[@id='hactl-pin-%s'] | " FOREIGN
+                           "[@rsc='%s' or @rsc=%s/@id or @rsc=%s/@template]",
+        target, target, primitive, tags, vm, vm, tags, primitive);
+}
+
 static gpointer read_aim(gpointer data)
 {
     RaAimQuestion *question = data;
-    xmlDoc *cib = ra_cib_read(NULL, question->timeout_ms);
+    g_autofree char *path = excerpt_path(question->vm, question->target);
+    xmlDoc *cib = ra_cib_read(path, question->timeout_ms);
 
     if (cib == NULL)
         return NULL;
+    xmlNode *state = io_xml_path(io_xml_root(cib), "status", "node_state", NULL);
+    if (state)
+        xmlSetProp(state, BAD_CAST "uname", BAD_CAST question->target);
     ra_aim_parse(cib, question->vm, question->target, &question->aim);
     question->known = TRUE;
     xmlFreeDoc(cib);

@@ -9,7 +9,7 @@
 
 #define TIMED_OUT 124 /* cibadmin's exit code */
 
-/* @how, @what: --scope or --xpath and its value; or NULL twice. @ret_late: nullable. */
+/* @how, @what: --scope or --xpath and its value. @ret_late: nullable. */
 static xmlDoc *query(const char *how, const char *what, gint64 timeout_ms, gboolean *ret_late)
 {
     const char *argv[] = {"cibadmin", "--query", "--local", how, what, NULL};
@@ -20,14 +20,84 @@ static xmlDoc *query(const char *how, const char *what, gint64 timeout_ms, gbool
     return run->error ? NULL : io_xml_parse_whole(run->out);
 }
 
-xmlDoc *ra_cib_read(const char *scope, gint64 timeout_ms)
+/* The answer has copies of the elements without their parents. */
+static const struct {
+    const char *element, *parents;
+} homes[] = {
+    {"crm_config", "configuration"},
+    {"node", "configuration/nodes"},
+    {"primitive", "configuration/resources"},
+    {"rsc_location", "configuration/constraints"},
+    {"tag", "configuration/tags"},
+    {"node_state", "status"},
+    {"transient_attributes", "status/node_state"},
+    {"lrm_resource", "status/node_state/lrm/lrm_resources"},
+};
+
+static void put_home(xmlDoc *cib, xmlNode *element)
 {
-    return query(scope ? "--scope" : NULL, scope, timeout_ms, NULL);
+    for (gsize i = 0; i < G_N_ELEMENTS(homes); i++) {
+        if (!io_xml_is(element, homes[i].element))
+            continue;
+        g_auto(GStrv) names = g_strsplit(homes[i].parents, "/", -1);
+        xmlNode *parent = xmlDocGetRootElement(cib);
+        for (char **name = names; *name; name++) {
+            xmlNode *child = io_xml_child(parent, *name);
+            parent = child ? child : xmlNewChild(parent, NULL, BAD_CAST * name, NULL);
+        }
+        xmlAddChild(parent, xmlDocCopyNode(element, cib, 1));
+    }
+}
+
+xmlDoc *ra_cib_read(const char *path, gint64 timeout_ms)
+{
+    /* With a part that every CIB has, so that an error never means "none of these". */
+    g_autofree char *wanted = g_strconcat("/cib/configuration/crm_config | ", path, NULL);
+    g_autoptr(xmlDoc) found = query("--xpath", wanted, timeout_ms, NULL);
+    xmlNode *root = io_xml_root(found);
+
+    if (root == NULL)
+        return NULL;
+    xmlDoc *cib = xmlNewDoc(BAD_CAST "1.0");
+    xmlDocSetRootElement(cib, xmlNewNode(NULL, BAD_CAST "cib"));
+    xmlNode *element = io_xml_is(root, "xpath-query") ? io_xml_child(root, NULL) : root;
+    for (; element; element = io_xml_next(element, NULL))
+        put_home(cib, element);
+    return cib;
+}
+
+xmlDoc *ra_cib_read_nodes(gint64 timeout_ms)
+{
+    return query("--scope", "nodes", timeout_ms, NULL);
+}
+
+xmlDoc *ra_cib_read_fenced(gint64 timeout_ms)
+{
+    return ra_cib_read("/cib/status/node_state[not(lrm)]", timeout_ms);
+}
+
+xmlDoc *ra_cib_read_history(const char *vm, gint64 timeout_ms)
+{
+    g_autofree char *id = io_xml_quote(vm);
+    g_autofree char *path = g_strdup_printf("/cib/status/node_state/lrm/lrm_resources/lrm_resource[@id=%s]", id);
+
+    return ra_cib_read(path, timeout_ms);
+}
+
+/* "//primitive" would have the CIB manager walk through all of every VM, and through the status section. */
+char *ra_cib_primitive_path(const char *resource)
+{
+    g_autofree char *id = io_xml_quote(resource);
+
+    return g_strdup_printf("(/cib/configuration/resources/primitive[@id=%s] | "
+                           "/cib/configuration/resources/*[not(self::primitive)]//primitive[@id=%s])",
+        id, id);
 }
 
 char *ra_cib_meta(const char *resource, const char *name, gint64 timeout_ms, gboolean *ret_late)
 {
-    g_autofree char *path = g_strdup_printf("//primitive[@id='%s']/meta_attributes/nvpair[@name='%s']", resource, name);
+    g_autofree char *primitive = ra_cib_primitive_path(resource);
+    g_autofree char *path = g_strdup_printf("%s/meta_attributes/nvpair[@name='%s']", primitive, name);
     xmlDoc *found = query("--xpath", path, timeout_ms, ret_late);
     char *value = found ? g_strdup(io_xml_attr(xmlDocGetRootElement(found), "value")) : NULL;
 

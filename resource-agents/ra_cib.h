@@ -1,16 +1,27 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_cib - the CIB, read by an action. An action never writes it. */
+/* ra_cib - the CIB, read by an action. An action never writes it, and never reads all of it: with a thousand VMs that
+ * takes Pacemaker's CIB manager most of a second. */
 #pragma once
 
 #include <glib.h>
 #include <libxml/tree.h>
 
 /**
- * ra_cib_read - the local CIB (`cibadmin --query --local`), asked for at most @timeout_ms.
- * @scope: a section of the configuration, whose element is the root then; NULL: all of it.
- * Returns: a document, free with xmlFreeDoc; NULL when it can't be had.
+ * ra_cib_read - an excerpt of the local CIB (`cibadmin --query --local`), asked for at most @timeout_ms.
+ * @path: an XPath of node, primitive, rsc_location, tag, node_state, transient_attributes or lrm_resource elements.
+ * Returns: a <cib> with them in their sections, and with the cluster properties; the last two kinds are below a
+ * node_state without attributes. Free with xmlFreeDoc; NULL when it can't be had.
  */
-xmlDoc *ra_cib_read(const char *scope, gint64 timeout_ms);
+xmlDoc *ra_cib_read(const char *path, gint64 timeout_ms);
+
+/** ra_cib_read_history, _fenced, _nodes - as above: what ra_cib_has_migration needs for @vm; what ra_cib_may_live and
+ * ra_cib_is_fenced need; what ra_cib_node_memory needs. */
+xmlDoc *ra_cib_read_history(const char *vm, gint64 timeout_ms);
+xmlDoc *ra_cib_read_fenced(gint64 timeout_ms);
+xmlDoc *ra_cib_read_nodes(gint64 timeout_ms);
+
+/** ra_cib_primitive_path - Returns: (transfer full) the XPath of that resource, in parentheses. */
+char *ra_cib_primitive_path(const char *resource);
 
 /**
  * ra_cib_has_migration - does Pacemaker's history hold a migration of @vm, begun or ended, from or to @node?
@@ -22,7 +33,7 @@ gboolean ra_cib_has_migration(xmlDoc *cib, const char *vm, const char *node);
  * ra_cib_may_live - on a side without quorum: may the lost @node still run its VMs? Not where no-quorum-policy=ignore
  * has Pacemaker fence there too, nor where its fencing is on record: Pacemaker then expects it down, and has deleted
  * its history. That of a host which shut down, or of one that another DC lost, is still there.
- * @cib: all of it; NULL, when it can't be had, is no proof. @node: as above; others count as TRUE.
+ * @cib: NULL, when it can't be had, is no proof. @node: as above; others count as TRUE.
  */
 gboolean ra_cib_may_live(xmlDoc *cib, const char *node);
 
@@ -37,6 +48,6 @@ char *ra_cib_meta(const char *resource, const char *name, gint64 timeout_ms, gbo
  * Returns: (transfer full); NULL: nowhere, or the CIB can't be had. */
 char *ra_cib_away(const char *resource, gint64 timeout_ms);
 
-/** ra_cib_node_memory - the utilization `memory` that an admin gave @node, in MiB; 0 for none. @nodes: of that scope.
+/** ra_cib_node_memory - the utilization `memory` that an admin gave @node, in MiB; 0 for none. @nodes: that section.
  */
 guint64 ra_cib_node_memory(xmlDoc *nodes, const char *node);

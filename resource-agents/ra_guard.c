@@ -206,7 +206,7 @@ static void ask_all(const Wanted *wanted, gint64 since_us, GPtrArray *peers, gin
 /* Where the history can't be read, it may hold anything. Returns: whether it was read. */
 static gboolean read_record(const RaEnv *env, GPtrArray *peers)
 {
-    xmlDoc *cib = ra_cib_read(NULL, ra_env_patience_ms(env));
+    xmlDoc *cib = ra_cib_read_history(env->resource, ra_env_patience_ms(env));
 
     for (guint i = 0; i < peers->len; i++) {
         RaGuardPeer *peer = g_ptr_array_index(peers, i);

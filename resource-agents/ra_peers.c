@@ -75,7 +75,7 @@ GPtrArray *ra_peers_read(const RaEnv *env, GError **error)
     if (cmap == NULL)
         return NULL;
     gboolean quorate = is_quorate();
-    xmlDoc *cib = quorate ? NULL : ra_cib_read(NULL, CIB_MS);
+    xmlDoc *cib = quorate ? NULL : ra_cib_read_fenced(CIB_MS);
     for (guint i = 0; i < cmap->nodes->len; i++) {
         const IoCmapNode *node = g_ptr_array_index(cmap->nodes, i);
 

@@ -78,7 +78,7 @@ static GPtrArray *running(const RaEnv *env, MigHost *host, GError **error)
 /* An admin's own word for the node, which hactl's planner takes as well. */
 static guint64 permitted_mib(const RaEnv *env)
 {
-    xmlDoc *nodes = env->node ? ra_cib_read("nodes", ra_env_patience_ms(env)) : NULL;
+    xmlDoc *nodes = env->node ? ra_cib_read_nodes(ra_env_patience_ms(env)) : NULL;
     guint64 mib = nodes ? ra_cib_node_memory(nodes, env->node) : 0;
 
     if (nodes)

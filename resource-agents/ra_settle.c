@@ -108,7 +108,7 @@ typedef struct {
 
 gboolean ra_settle_is_fenced(const char *node)
 {
-    xmlDoc *cib = ra_cib_read(NULL, CIB_MS);
+    xmlDoc *cib = ra_cib_read_fenced(CIB_MS);
     gboolean fenced = cib && ra_cib_is_fenced(cib, node);
 
     if (cib)

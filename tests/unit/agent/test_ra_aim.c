@@ -137,6 +137,34 @@ static void what_rules_the_target_out(void **state)
     }
 }
 
+/* What cibadmin is asked for is all that the whole CIB says about it. */
+static void the_excerpt_says_the_same(void **state)
+{
+    static const struct {
+        const char *vm, *target, *pin, *against;
+        gboolean standby;
+    } rows[] = {
+        {"vm1", "node2", "node2", "by-tag by-template by-name fan ", FALSE},
+        {"vm2", "node2", NULL, "by-tag fan ", FALSE},
+        {"vm3", "node2", NULL, "fan ", FALSE},
+        {"vm1", "node1", "node2", NULL, TRUE},
+        {"vm1", "node3", "node2", NULL, TRUE},
+        {"vm9", "node9", NULL, NULL, FALSE},
+    };
+
+    g_setenv("CIB_file", HA_SOURCE_DIR "/tests/unit/agent/cib.xml", TRUE);
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_auto(RaAimQuestion) question = {0};
+
+        ra_aim_ask(&question, rows[i].vm, rows[i].target, 60000);
+        const RaAim *aim = ra_aim_answer(&question);
+        if (!question.known || g_strcmp0(aim->pin, rows[i].pin) != 0 || aim->standby != rows[i].standby ||
+            g_strcmp0(aim->against, rows[i].against) != 0 || !aim->move != !aim->pin)
+            fail_msg("row %zu: %s", i, aim->against ? aim->against : "(none)");
+    }
+    g_unsetenv("CIB_file");
+}
+
 static void names_with_quotes_are_not_asked_for(void **state)
 {
     g_auto(RaAimQuestion) vm = {0}, node = {0};
@@ -156,6 +184,7 @@ int main(void)
         cmocka_unit_test(what_outranks_the_group_is_there),
         cmocka_unit_test(changes),
         cmocka_unit_test(what_rules_the_target_out),
+        cmocka_unit_test(the_excerpt_says_the_same),
         cmocka_unit_test(names_with_quotes_are_not_asked_for),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_cib.h"
 
+#include "agent/base/io_xml.h"
+
 #include <libxml/parser.h>
 #include <string.h>
 
@@ -88,11 +90,34 @@ static void memory_by_an_admins_word(void **state G_GNUC_UNUSED)
     xmlFreeDoc(cib);
 }
 
+static void cibadmin_is_asked_for_excerpts(void **state G_GNUC_UNUSED)
+{
+    g_setenv("CIB_file", HA_SOURCE_DIR "/tests/unit/agent/cib.xml", TRUE);
+    g_autoptr(xmlDoc) moved = ra_cib_read_history("vm1", 60000), never = ra_cib_read_history("vm9", 60000);
+    g_autoptr(xmlDoc) fenced = ra_cib_read_fenced(60000);
+    g_autofree char *away = ra_cib_away("vm3", 60000), *here = ra_cib_away("vm1", 60000);
+
+    assert_true(moved && never && fenced);
+    assert_true(ra_cib_has_migration(moved, "vm1", "node2"));
+    assert_false(ra_cib_has_migration(moved, "vm1", "node3"));
+    assert_false(ra_cib_has_migration(moved, "vm2", "node3")); /* it is in the CIB, and was not read */
+    assert_false(ra_cib_has_migration(never, "vm9", "node2"));
+    assert_false(ra_cib_may_live(fenced, "node4"));
+    assert_true(ra_cib_may_live(fenced, "node1"));
+    assert_true(ra_cib_may_live(fenced, "node3"));
+    assert_string_equal(away, "qemu+tls://elsewhere/system");
+    assert_null(here);
+
+    g_setenv("CIB_file", HA_SOURCE_DIR "/tests/unit/agent/missing.xml", TRUE);
+    assert_null(ra_cib_read_history("vm1", 60000));
+    g_unsetenv("CIB_file");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(migrations_on_record),
         cmocka_unit_test(lost_hosts_without_quorum), cmocka_unit_test(a_cluster_that_ignores_quorum),
-        cmocka_unit_test(memory_by_an_admins_word)};
+        cmocka_unit_test(memory_by_an_admins_word), cmocka_unit_test(cibadmin_is_asked_for_excerpts)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
