@@ -10,6 +10,7 @@ typedef struct {
     guint source;     /* 0: it runs */
     GPtrArray *found; /* HaFact*: by the last one that came back, or that it hangs */
     gboolean looked;  /* one has come back, or hangs */
+    guint early_ms;   /* its next wait is shorter by so much */
 } Look;
 
 struct IoFacts {
@@ -48,10 +49,13 @@ static void know(Look *look, GPtrArray *found)
 
 static gboolean begin(gpointer data);
 
+/* Each look keeps to a moment of its own within the second. A dozen of them connect to corosync, which serves them with
+ * real-time priority: all at once, they would keep guests from a CPU for 50 ms. */
 static void wait_for_next(Look *look)
 {
     look->task = NULL;
-    look->source = g_timeout_add_seconds(look->look->every_s, begin, look);
+    look->source = g_timeout_add(look->look->every_s * 1000 - look->early_ms, begin, look);
+    look->early_ms = 0;
 }
 
 static void on_done(gpointer result, gpointer data)
@@ -105,7 +109,7 @@ IoFacts *io_facts_new(
     IoFacts *facts = g_new0(IoFacts, 1);
     *facts = (IoFacts){.looks = g_new0(Look, n), .n = n, .overdue_ms = overdue_ms, .changed = changed, .data = data};
     for (guint i = 0; i < n; i++) {
-        facts->looks[i] = (Look){.facts = facts, .look = &looks[i], .found = ha_facts_new()};
+        facts->looks[i] = (Look){.facts = facts, .look = &looks[i], .found = ha_facts_new(), .early_ms = i * 1000 / n};
         begin(&facts->looks[i]);
     }
     return facts;

@@ -12,7 +12,7 @@
 
 typedef struct {
     const char *name; /* static, at most 15 bytes: of its thread */
-    guint every_s;
+    guint every_s;    /* above 0 */
     void (*look)(GPtrArray *facts); /* in the thread: adds HaFact*, as many as there are now */
 } IoFactsLook;
 
