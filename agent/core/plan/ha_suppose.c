@@ -13,6 +13,7 @@ struct HaSuppose {
     GPtrArray *needs;  /* HaNeeds*: the view's, and what was added */
     GPtrArray *copies; /* HaConfigVm*, HaConfigNode*, HaNeeds*: shallow */
     GPtrArray *keys;   /* GPtrArray*: of needs that we copied */
+    GArray *wishes;    /* HaWish: what the nodes' copies point into */
     GPtrArray *added;  /* HaConfigVm*: whole */
 };
 
@@ -36,6 +37,8 @@ HaSuppose *ha_suppose_new(const HaView *view)
     suppose->copies = g_ptr_array_new_with_free_func(g_free);
     suppose->keys = g_ptr_array_new_with_free_func((GDestroyNotify)g_ptr_array_unref);
     suppose->added = g_ptr_array_new_with_free_func((GDestroyNotify)ha_config_vm_free);
+    suppose->wishes = g_array_new(FALSE, FALSE, sizeof(HaWish));
+    g_array_set_clear_func(suppose->wishes, (GDestroyNotify)ha_wish_clear);
     return suppose;
 }
 
@@ -49,6 +52,7 @@ void ha_suppose_free(HaSuppose *suppose)
     g_ptr_array_unref(suppose->copies);
     g_ptr_array_unref(suppose->keys);
     g_ptr_array_unref(suppose->added);
+    g_array_unref(suppose->wishes);
     g_free(suppose);
 }
 
@@ -168,6 +172,13 @@ void ha_suppose_close(HaSuppose *suppose, const char *name)
     HaConfigNode *node = own_node(suppose, name);
     node->wish = (HaWish){.kind = HA_WISH_DRAIN, .since_s = suppose->view.now_s};
     node->imposed = (HaWish){0};
+}
+
+void ha_suppose_wish(HaSuppose *suppose, const char *name, const char *text)
+{
+    HaConfigNode *node = own_node(suppose, name);
+    ha_wish_parse(text, &node->wish);
+    g_array_append_val(suppose->wishes, node->wish);
 }
 
 void ha_suppose_fail(HaSuppose *suppose, const char *name)

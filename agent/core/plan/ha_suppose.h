@@ -38,6 +38,8 @@ void ha_suppose_move(HaSuppose *suppose, const char *vm, const char *node);
 void ha_suppose_drain(HaSuppose *suppose, const char *node);
 /** ha_suppose_close - an admin's drain of @node, which exists, has begun now. */
 void ha_suppose_close(HaSuppose *suppose, const char *node);
+/** ha_suppose_wish - @node, which exists, has the wish @text (ha_wish_parse). */
+void ha_suppose_wish(HaSuppose *suppose, const char *node, const char *text);
 /** ha_suppose_fail - the hardware of @node, which exists, is failing. */
 void ha_suppose_fail(HaSuppose *suppose, const char *node);
 /** ha_suppose_site - @node, which exists, is in @site (borrowed, nullable). */

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/requests/ha_drain_request.h"
 
+#include "agent/core/rules/ha_drain.h"
 #include "agent/core/rules/ha_drain_targets.h"
+#include "agent/core/rules/ha_rulebook.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_replicas.h"
 #include "agent/core/model/ha_site.h"
@@ -201,5 +203,7 @@ void ha_drain_request_do(HaCore *core, const HaRequest *request, GPtrArray *effe
     GPtrArray *changes = ha_change_list_new(), *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     for (guint i = 0; i < nodes->len; i++)
         add_drain(core, request, ha_config_find_node(core->view->config, nodes->pdata[i]), changes, notes);
+    if (ha_rulebook_is_idle(core, &ha_rule_drain))
+        ha_drain_add_first_wave(core, changes, notes, effects);
     ha_write(core, effects, changes, FALSE, notes, request->id, answer_text(nodes));
 }

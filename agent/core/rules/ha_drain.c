@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Wishes on nodes: what each still lacks, and how it ends (docs/internals/states.md, rules R7 and R8). The moves of all of them
  * go into one wave (ha_wave.h). */
-#include "agent/core/ha_core_private.h"
+#include "agent/core/rules/ha_drain.h"
 
 #include <string.h>
 
+#include "agent/core/ha_core_private.h"
+#include "agent/core/plan/ha_suppose.h"
 #include "agent/core/rules/ha_drain_targets.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_stray.h"
@@ -25,28 +27,6 @@ typedef struct {
     gint64 wish_since_s;     /* the wish that this is about */
 } Drain;
 static const HaRecallKind DRAINS = {HA_RECALL_NODES, sizeof(Drain), NULL};
-
-static const char *const words[HA_DRAIN_STATES] = {
-    [HA_DRAIN_NONE] = "none",
-    [HA_DRAIN_MOVING] = "draining",
-    [HA_DRAIN_PARTIAL] = "partial",
-    [HA_DRAIN_SETTLING] = "settling",
-    [HA_DRAIN_DONE] = "drained",
-    [HA_DRAIN_RETURNING] = "returning",
-};
-
-const char *ha_drain_state_word(HaDrainState state)
-{
-    g_assert(state < HA_DRAIN_STATES);
-    return words[state];
-}
-
-const char *ha_drain_state_text(HaDrainState state)
-{
-    static const char *const texts[HA_DRAIN_STATES] = {
-        [HA_DRAIN_PARTIAL] = "partially drained", [HA_DRAIN_SETTLING] = "entering standby", [HA_DRAIN_RETURNING] = "VMs returning"};
-    return texts[state] ? texts[state] : ha_drain_state_word(state);
-}
 
 /* ---- what a VM's attempts say ---- */
 
@@ -374,6 +354,11 @@ static gboolean comes_back_to(const HaView *view, const char *node)
     return FALSE;
 }
 
+static gboolean standby_waits(const HaView *view, const char *node)
+{
+    return ha_view_recovering(view) || comes_back_to(view, node);
+}
+
 static void end_drain(HaCore *core, const HaConfigNode *node, const Wish *wish, Drain *mark, GPtrArray *effects)
 {
     if (wish->stays->len) {
@@ -385,8 +370,7 @@ static void end_drain(HaCore *core, const HaConfigNode *node, const Wish *wish, 
         mark->partial_since_ms = 0;
         return;
     }
-    if (!node->standby && (ha_view_recovering(core->view) || comes_back_to(core->view, node->node)) &&
-        !held_for(core, mark, HA_RECOVERY_PATIENCE_MS))
+    if (!node->standby && standby_waits(core->view, node->node) && !held_for(core, mark, HA_RECOVERY_PATIENCE_MS))
         return;
     mark->partial_since_ms = 0;
     gboolean done = !pins_left(core, node->node);
@@ -496,6 +480,58 @@ static void ha_drain_reconcile(HaCore *core, GPtrArray *effects)
     ha_wave_write(core, &wave, effects);
 }
 
+/* ---- steps that share a write ---- */
+
+void ha_drain_add_first_wave(HaCore *core, GPtrArray *changes, GPtrArray *notes, GPtrArray *effects)
+{
+    HaView *real = core->view;
+    g_autoptr(HaSuppose) suppose = ha_suppose_new(real);
+    if (g_hash_table_size(ha_memory_tried(core->memory))) /* the drain's first event makes the leader forget them */
+        return;
+    for (guint i = 0; i < changes->len; i++) {
+        const HaChange *change = changes->pdata[i];
+        if (ha_node_wish(ha_config_find_node(real->config, change->node))->kind != HA_WISH_NONE)
+            return;
+        ha_suppose_wish(suppose, change->node, change->value);
+    }
+    HaView supposed = *ha_suppose_view(suppose);
+    HaWave wave;
+    core->view = &supposed;
+    ha_wave_init(core, &wave);
+    for (guint i = 0; i < supposed.config->nodes->len; i++) {
+        const HaConfigNode *node = supposed.config->nodes->pdata[i];
+        if (node == real->config->nodes->pdata[i])
+            continue;
+        Wish wish = read_wish(core, node);
+        ha_drain_targets_keep(core, node, wish.plan);
+        ha_wave_fill(core, &wave, node, wish.ready);
+        wish_clear(&wish);
+    }
+    core->view = real;
+    ha_wave_hand_over(core, &wave, changes, notes, effects);
+}
+
+static gboolean lacks_only_standby(const HaCore *core, const HaConfigNode *node)
+{
+    const HaWish *asked = ha_node_wish(node);
+    if (asked->kind != HA_WISH_DRAIN || asked->hold != HA_HOLD_NONE || asked->leaving || asked->hardware ||
+        node->standby || !nothing_active(core, node->node) || standby_waits(core->view, node->node))
+        return FALSE;
+    Wish wish = read_wish(core, node);
+    gboolean empty = wish.plan->moves->len + wish.plan->stops->len == 0 && !wish.under_way;
+    wish_clear(&wish);
+    return empty;
+}
+
+void ha_drain_add_standby(const HaCore *core, GPtrArray *changes)
+{
+    for (guint i = 0; i < core->view->config->nodes->len && !ha_recovery_first_of(core, NULL); i++) {
+        const HaConfigNode *node = core->view->config->nodes->pdata[i];
+        if (lacks_only_standby(core, node))
+            g_ptr_array_add(changes, ha_change_new(HA_CHANGE_STANDBY_SET, NULL, node->node, NULL));
+    }
+}
+
 /* ---- what displays ask ---- */
 
 HaDrainState ha_core_drain(const HaCore *core, const char *node)
@@ -521,57 +557,6 @@ HaDrainState ha_core_drain(const HaCore *core, const char *node)
     if (!empty)
         return idle && last_said(core, node, HA_NOTE_DRAIN_PARTIAL) ? HA_DRAIN_PARTIAL : HA_DRAIN_MOVING;
     return known->standby && nothing_active(core, node) && !pins_left(core, node) ? HA_DRAIN_DONE : HA_DRAIN_SETTLING;
-}
-
-/* What keeps an unpinned VM of a node that is to be emptied. */
-static HaBlock queued_block(const HaCore *core, const char *vm, const HaAttempts *attempts)
-{
-    if (attempts && attempts->attempts >= core->settings.attempts)
-        return HA_BLOCK_FAILED;
-    if (ha_recovery_first_of(core, NULL))
-        return HA_BLOCK_RECOVERY;
-    const HaConfigVm *known = ha_config_find_vm(core->view->config, vm);
-    const char *here = known ? ha_move_source(core->view, known) : NULL;
-    const HaConfigNode *node = here ? ha_config_find_node(core->view->config, here) : NULL;
-    HaBlock block = ha_plan_movable_with(core->view, vm, node && ha_node_wish(node)->copies, NULL);
-    if (known && ha_park_stops(core->view, known, here))
-        return ha_park_due(known, here) && last_said(core, here, HA_NOTE_DRAIN_PARTIAL) ? HA_BLOCK_LAST : HA_BLOCK_NONE;
-    const HaGroup *group = known ? ha_config_find_group(core->view->config, known->group) : NULL;
-    if (block != HA_BLOCK_NONE)
-        return block;
-    if (group && group->evacuation == HA_EVACUATE_NEVER)
-        return HA_BLOCK_EVACUATION;
-    g_autoptr(HaPromises) none = ha_promises_new();
-    ha_promises_obey(none, core->view); /* the hard rules of its group */
-    return ha_place_any(core->view, vm, none) ? HA_BLOCK_NONE : HA_BLOCK_NO_TARGET;
-}
-
-HaMoveStatus ha_core_move(const HaCore *core, const char *vm)
-{
-    const HaView *view = core->view;
-    const HaConfigVm *known = ha_config_find_vm(view->config, vm);
-    HaMoveStatus status = {0};
-    if (!known)
-        return status;
-    const HaAttempts *attempts = ha_memory_attempts(core->memory, vm);
-    status.state = ha_move_state(view, known);
-    status.from = ha_move_source(view, known);
-    status.to = ha_config_vm_to(known);
-    status.reason = known->pin_reason;
-    status.mode = known->off.to ? HA_MOVE_RESTART : known->pin_mode;
-    status.attempts = attempts ? attempts->attempts : 0;
-    gboolean fresh = status.state == HA_MOVE_BLOCKED; /* not counted yet: what is remembered is an earlier one's */
-    status.last_error = fresh ? ha_move_error(view, known) : attempts ? attempts->last_error : NULL;
-    status.retry_in_ms = attempts ? MAX(attempts->retry_at_ms - view->now_ms, 0) : 0;
-
-    const HaConfigNode *node = status.from ? ha_config_find_node(view->config, status.from) : NULL;
-    if (status.state == HA_MOVE_NONE && node && ha_node_wish(node)->kind == HA_WISH_DRAIN &&
-        ha_node_wish(node)->hold == HA_HOLD_NONE && ha_plan_leaves(view, known, node)) {
-        status.state = HA_MOVE_QUEUED;
-        status.reason = HA_REASON_DRAIN;
-        status.block = queued_block(core, vm, attempts);
-    }
-    return status;
 }
 
 static gboolean wants(const HaCore *core, const HaConfigVm *vm)

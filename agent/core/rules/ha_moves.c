@@ -9,6 +9,7 @@
 
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_local.h"
+#include "agent/core/rules/ha_drain.h"
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/model/ha_group_members.h"
@@ -601,8 +602,10 @@ static void write_revoked(HaCore *core, GPtrArray *effects)
 static void write_landed(HaCore *core, GPtrArray *effects)
 {
     Due *due = ha_recall_own(core->recall, &DUE);
-    if (due->landed->len)
-        write_list(core, effects, &due->landed, &due->landed_notes, TRUE);
+    if (!due->landed->len)
+        return;
+    ha_drain_add_standby(core, due->landed);
+    write_list(core, effects, &due->landed, &due->landed_notes, TRUE);
 }
 
 const HaRule ha_rule_moves = {.act = look};

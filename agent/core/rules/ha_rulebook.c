@@ -22,6 +22,17 @@ const HaRuleRow *ha_rulebook_rows(guint *ret_n)
     return rows;
 }
 
+typedef struct {
+    char *name;
+    gboolean wrote_nothing; /* in the last step every rule had its turn, and a write was possible throughout */
+} Turn;
+static const HaRecallKind TURN = {HA_RECALL_CLUSTER, sizeof(Turn), NULL};
+
+static Turn *last_turn(HaCore *core)
+{
+    return ha_recall_own(core->recall, &TURN);
+}
+
 /* ---- each step ---- */
 
 void ha_rulebook_wish(HaCore *core, GPtrArray *effects)
@@ -33,6 +44,7 @@ void ha_rulebook_wish(HaCore *core, GPtrArray *effects)
 
 void ha_rulebook_observe(HaCore *core, GPtrArray *effects)
 {
+    last_turn(core)->wrote_nothing = FALSE;
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++)
         if (rows[i].rule->observe)
             rows[i].rule->observe(core, effects);
@@ -92,14 +104,29 @@ static guint unmet(HaCore *core, guint when)
     return 0;
 }
 
+static gboolean may_act(HaCore *core, const HaRuleRow *row)
+{
+    const HaConfig *config = core->view->config;
+    return row->rule->act && (!config->disarmed || row->rule->acts_disarmed) &&
+           (!ha_shutdown_holds(config) || row->rule->acts_in_shutdown) && !unmet(core, row->when);
+}
+
 void ha_rulebook_act(HaCore *core, GPtrArray *effects)
 {
     survey(core);
-    gboolean disarmed = core->view->config->disarmed, shutdown = ha_shutdown_holds(core->view->config);
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++)
-        if (rows[i].rule->act && (!disarmed || rows[i].rule->acts_disarmed) &&
-            (!shutdown || rows[i].rule->acts_in_shutdown) && !unmet(core, rows[i].when))
+        if (may_act(core, &rows[i]))
             rows[i].rule->act(core, effects);
+    last_turn(core)->wrote_nothing = ha_write_ready(core);
+}
+
+gboolean ha_rulebook_is_idle(HaCore *core, const HaRule *rule)
+{
+    survey(core);
+    for (guint i = 0; i < G_N_ELEMENTS(rows); i++)
+        if (rows[i].rule == rule)
+            return last_turn(core)->wrote_nothing && may_act(core, &rows[i]);
+    g_assert_not_reached();
 }
 
 /* ---- who waits ---- */

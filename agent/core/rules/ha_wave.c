@@ -182,19 +182,29 @@ void ha_wave_park(const HaCore *core, HaWave *wave, const HaConfigNode *node, co
     }
 }
 
-void ha_wave_write(HaCore *core, HaWave *wave, GPtrArray *effects)
+void ha_wave_hand_over(HaCore *core, HaWave *wave, GPtrArray *changes, GPtrArray *notes, GPtrArray *effects)
 {
-    gboolean ready = (wave->changes->len || wave->park->len) && ha_write_ready(core);
-    for (guint i = 0; ready && i < wave->notes->len; i++) {
+    for (guint i = 0; i < wave->notes->len; i++) {
         const HaNote *begun = wave->notes->pdata[i];
         ha_uncancel(core, effects, begun->vm, begun->from);
     }
-    g_ptr_array_extend_and_steal(wave->changes, wave->park);
-    g_ptr_array_extend_and_steal(wave->notes, wave->park_notes);
-    if (ready) {
-        ha_write(core, effects, wave->changes, FALSE, wave->notes, 0, NULL);
+    g_ptr_array_extend_and_steal(changes, wave->changes);
+    g_ptr_array_extend_and_steal(changes, wave->park);
+    g_ptr_array_extend_and_steal(notes, wave->notes);
+    g_ptr_array_extend_and_steal(notes, wave->park_notes);
+}
+
+void ha_wave_write(HaCore *core, HaWave *wave, GPtrArray *effects)
+{
+    if ((wave->changes->len || wave->park->len) && ha_write_ready(core)) {
+        GPtrArray *changes = ha_change_list_new();
+        GPtrArray *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
+        ha_wave_hand_over(core, wave, changes, notes, effects);
+        ha_write(core, effects, changes, FALSE, notes, 0, NULL);
         return;
     }
+    g_ptr_array_unref(wave->park);
+    g_ptr_array_unref(wave->park_notes);
     g_ptr_array_unref(wave->changes);
     g_ptr_array_unref(wave->notes);
 }

@@ -39,6 +39,7 @@ typedef struct {
     char *modify_path; /* nullable: XPath of <configuration>; modify with cib_xpath */
     gboolean replaces; /* modify_path is that of <resources>: replace with cib_xpath */
     gboolean at_once;  /* what goes and what is set belong together: io_cib_patch.h */
+    gboolean unpins;   /* it removes pins and homes, and sets nothing but the standby of empty hosts */
     xmlDoc *doc;       /* its root is the <configuration> to merge, or the <resources> to put in place; owned */
     GPtrArray
         *undisturbed; /* char*: VMs whose pins or definitions change, and every VM when a size or a group does */
@@ -79,5 +80,14 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoCibWrite, io_cib_write_free)
 
 /** io_cib_write_preview - do to @doc, a copy of the CIB, what both operations would do. For the simulation. */
 void io_cib_write_preview(const IoCibWrite *write, xmlDoc *doc);
+
+/**
+ * io_cib_write_rehearsal - the CIB that the scheduler is asked about before @write is sent.
+ * @cib: borrowed; the cached <cib>.
+ *
+ * For a write that unpins, it is an excerpt (io_cib_excerpt.h), and lacks the standby: that is the second operation, and
+ * no VM may set out for its old host before it. Returns: (transfer full), xmlFreeDoc.
+ */
+xmlDoc *io_cib_write_rehearsal(const IoCibWrite *write, const xmlNode *cib);
 
 #endif

@@ -128,3 +128,13 @@ gboolean io_cib_change_list_at_once(const GPtrArray *changes)
     }
     return groups;
 }
+
+gboolean io_cib_change_list_unpins(const GPtrArray *changes)
+{
+    for (guint i = 0; i < changes->len; i++) {
+        HaChangeKind kind = ((const HaChange *)changes->pdata[i])->kind;
+        if (kind != HA_CHANGE_PIN_CLEAR && kind != HA_CHANGE_HOME_CLEAR && kind != HA_CHANGE_STANDBY_SET)
+            return FALSE;
+    }
+    return io_cib_change_list_has(changes, HA_CHANGE_PIN_CLEAR);
+}

@@ -32,4 +32,7 @@ gboolean io_cib_change_list_at_once(const GPtrArray *changes);
 /** io_cib_change_list_reloads - may Pacemaker find that parameters of a running VM have changed after these changes? */
 gboolean io_cib_change_list_reloads(const GPtrArray *changes);
 
+/** io_cib_change_list_unpins - IoCibWrite's unpins. */
+gboolean io_cib_change_list_unpins(const GPtrArray *changes);
+
 #endif

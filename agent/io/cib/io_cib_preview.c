@@ -3,6 +3,7 @@
 
 #include <libxml/xpath.h>
 
+#include "agent/io/cib/io_cib_excerpt.h"
 #include "agent/io/cib/io_cib_xml.h"
 
 static void remove_all(const char *path, xmlDoc *doc)
@@ -35,4 +36,14 @@ void io_cib_write_preview(const IoCibWrite *write, xmlDoc *doc)
         replace(io_xml_child(configuration, "resources"), xmlDocGetRootElement(write->doc));
     else if (write->modify_path && configuration)
         io_xml_merge(configuration, xmlDocGetRootElement(write->doc));
+}
+
+xmlDoc *io_cib_write_rehearsal(const IoCibWrite *write, const xmlNode *cib)
+{
+    xmlDoc *doc = write->unpins ? io_cib_excerpt(cib, write->undisturbed) : xmlCopyDoc(cib->doc, 1);
+    if (write->unpins)
+        remove_all(write->remove_path, doc);
+    else
+        io_cib_write_preview(write, doc);
+    return doc;
 }

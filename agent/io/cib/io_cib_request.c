@@ -193,9 +193,8 @@ static void on_simulated(HaOutcome outcome, const char *text, gpointer data)
 
 static void simulate(IoCibRequest *request)
 {
-    xmlDoc *preview = xmlCopyDoc(request->cib->doc, 1);
+    xmlDoc *preview = io_cib_write_rehearsal(request->write, xmlDocGetRootElement(request->cib->doc));
     request->check_pins = FALSE;
-    io_cib_write_preview(request->write, preview);
     request->simulation =
         io_simulate_run(preview, request->write->undisturbed, request->timeout_ms, on_simulated, request);
     xmlFreeDoc(preview);

@@ -20,7 +20,7 @@ typedef struct IoSimulation IoSimulation;
 
 /**
  * io_simulate_run - what would Pacemaker do to these VMs?
- * @cib: borrowed for the call; the whole CIB as it would be, a copy: its schema's name may be changed.
+ * @cib: borrowed for the call; the CIB as it would be, a copy: its schema's name may be changed.
  * @vms: char*, copied.
  * @timeout_ms: above 0.
  *

@@ -26,6 +26,17 @@ static HaWish wish_written(const Bench *bench, guint index)
     return wish;
 }
 
+static guint pins_written(const Bench *bench, const char *to)
+{
+    const GPtrArray *changes = effect(bench, HA_EFFECT_CHANGE)->changes;
+    guint n = 0;
+    for (guint i = 0; i < changes->len; i++) {
+        const HaChange *change = changes->pdata[i];
+        n += change->kind == HA_CHANGE_PIN_SET && (!to || strcmp(change->node, to) == 0);
+    }
+    return n;
+}
+
 static const char *const two[] = {"node2", "node1", NULL};
 
 /* Written one by one, the first node's VMs would set out for the second. */
@@ -33,20 +44,64 @@ static void several_are_one_change(void **state)
 {
     Bench bench = bench_leading();
     ask_drain(&bench, NULL, two);
-    assert_int_equal(effect(&bench, HA_EFFECT_CHANGE)->changes->len, 2);
     HaWish first = wish_written(&bench, 0), second = wish_written(&bench, 1);
     assert_int_equal(first.kind, HA_WISH_DRAIN);
     assert_int_equal(second.kind, HA_WISH_DRAIN);
-    fixture_node(bench.world, "node1")->wish = first;
-    fixture_node(bench.world, "node2")->wish = second;
+    assert_int_equal(pins_written(&bench, "node3"), 2);
+    ha_wish_clear(&first);
+    ha_wish_clear(&second);
+    bench_free(&bench);
+}
+
+static void the_first_wave_shares_the_write(void **state)
+{
+    Bench bench = bench_leading();
+    ask_drain(&bench, NULL, NULL);
+    assert_int_equal(pins_written(&bench, NULL), 2);
+    give_done(&bench, effect(&bench, HA_EFFECT_CHANGE)->id, HA_DONE_OK);
+    const HaEffect *first = bench.effects->pdata[0];
+    assert_int_equal(first->note->kind, HA_NOTE_DRAIN_BEGUN);
+    assert_int_equal(((const HaEffect *)bench.effects->pdata[2])->note->kind, HA_NOTE_MOVE_BEGUN);
+    bench_free(&bench);
+}
+
+static void a_move_in_flight(Bench *bench)
+{
+    fixture_vm(bench->world, "vm2")->pin = g_strdup("node2");
+    give_config(bench);
+}
+
+static void a_failed_move(Bench *bench)
+{
+    HaNote *note = ha_note_new(HA_NOTE_MOVE_FAILED);
+    note->id = (bench->world->config->term << 32) + 9;
+    note->vm = g_strdup("vm2");
+    note->to = g_strdup("node2");
+    step(bench, (HaEvent){.kind = HA_EVENT_NOTE, .note = note});
+}
+
+static void the_first_wave_may_have_to_wait(void **state)
+{
+    static void (*const reasons[])(Bench *bench) = {a_move_in_flight, a_failed_move};
+    for (gsize i = 0; i < G_N_ELEMENTS(reasons); i++) {
+        Bench bench = bench_leading();
+        reasons[i](&bench);
+        ask_drain(&bench, NULL, NULL);
+        assert_int_equal(effect(&bench, HA_EFFECT_CHANGE)->changes->len, 1);
+        bench_free(&bench);
+    }
+}
+
+/* The rules have not seen the last write's result yet: what they make of it may be more urgent. */
+static void a_request_that_waited_begins_no_wave(void **state)
+{
+    Bench bench = bench_leading();
+    ask(&bench, HA_REQUEST_DRAIN, "node3", NULL);
     guint64 id = effect(&bench, HA_EFFECT_CHANGE)->id;
+    ask_drain(&bench, NULL, NULL);
     give_config(&bench);
     give_done(&bench, id, HA_DONE_OK);
-    const HaEffect *moves = effect(&bench, HA_EFFECT_CHANGE);
-    assert_non_null(moves);
-    for (guint i = 0; i < moves->changes->len; i++)
-        if (((const HaChange *)moves->changes->pdata[i])->kind == HA_CHANGE_PIN_SET)
-            assert_string_equal(((const HaChange *)moves->changes->pdata[i])->node, "node3");
+    assert_int_equal(effect(&bench, HA_EFFECT_CHANGE)->changes->len, 1);
     bench_free(&bench);
 }
 
@@ -125,6 +180,7 @@ static void the_note_stays_text(void **state)
 static void the_note_can_be_changed(void **state)
 {
     Bench bench = bench_leading();
+    a_failed_move(&bench); /* so the moves have a write of their own */
     ask_drain(&bench, WHY, NULL);
     show_wish(&bench);
     gint64 since_s = fixture_node(bench.world, "node1")->wish.since_s;
@@ -144,6 +200,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(several_are_one_change),
+        cmocka_unit_test(the_first_wave_shares_the_write),
+        cmocka_unit_test(the_first_wave_may_have_to_wait),
+        cmocka_unit_test(a_request_that_waited_begins_no_wave),
         cmocka_unit_test(their_plan_is_one),
         cmocka_unit_test(without_room_nothing_begins),
         cmocka_unit_test(an_unknown_one_is_named),

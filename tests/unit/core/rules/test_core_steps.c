@@ -414,6 +414,28 @@ static void unpin(Bench *bench, const char *vm)
     give_done(bench, id, HA_DONE_OK);
 }
 
+/* The pins of a wave go, and another VM has still to leave. */
+static void no_standby_before_the_last_wave(void **state)
+{
+    Bench bench = bench_leading();
+    fixture_node(bench.world, "node1")->wish = (HaWish){.kind = HA_WISH_DRAIN, .since_s = 1};
+    give_config(&bench);
+    guint64 id = effect(&bench, HA_EFFECT_CHANGE)->id;
+    land(&bench, effect(&bench, HA_EFFECT_CHANGE)->changes);
+    fixture_add(bench.world, "vm3", "node1", 512);
+    for (guint i = 1; i <= 3; i++) {
+        g_autofree char *name = g_strdup_printf("node%u", i);
+        give_report(&bench, name);
+    }
+    give_config(&bench);
+    give_done(&bench, id, HA_DONE_OK);
+    const GPtrArray *changes = effect(&bench, HA_EFFECT_CHANGE)->changes;
+    assert_int_equal(changes->len, 2);
+    for (guint i = 0; i < changes->len; i++)
+        assert_int_equal(((HaChange *)changes->pdata[i])->kind, HA_CHANGE_PIN_CLEAR);
+    bench_free(&bench);
+}
+
 /* The scheduler said that one VM would move without its pin: nobody is told "done" while that pin is there. */
 static void a_drain_is_done_when_its_last_pin_has_gone(void **state)
 {
@@ -433,9 +455,12 @@ static void a_drain_is_done_when_its_last_pin_has_gone(void **state)
     assert_true(clear->check_pins);
     step(
         &bench, (HaEvent){.kind = HA_EVENT_DONE, .effect_id = clear->id, .outcome = HA_DONE_WOULD_MOVE, .text = "vm2"});
-    unpin(&bench, "vm1");
-    id = effect(&bench, HA_EFFECT_CHANGE)->id;
-    assert_int_equal(only_change(&bench)->kind, HA_CHANGE_STANDBY_SET);
+    clear = effect(&bench, HA_EFFECT_CHANGE); /* the standby shares the write */
+    id = clear->id;
+    assert_int_equal(clear->changes->len, 2);
+    assert_string_equal(((HaChange *)clear->changes->pdata[0])->vm, "vm1");
+    assert_int_equal(((HaChange *)clear->changes->pdata[1])->kind, HA_CHANGE_STANDBY_SET);
+    g_clear_pointer(&fixture_vm(bench.world, "vm1")->pin, g_free);
     fixture_node(bench.world, "node1")->standby = TRUE;
     give_config(&bench);
     give_done(&bench, id, HA_DONE_OK);
@@ -578,6 +603,7 @@ int main(void)
         cmocka_unit_test(two_wishes_move_a_vm_once),
         cmocka_unit_test(nothing_new_begins_while_a_move_is_in_flight),
         cmocka_unit_test(a_dead_hosts_vms_hold_up_the_standby),
+        cmocka_unit_test(no_standby_before_the_last_wave),
         cmocka_unit_test(a_drain_is_done_when_its_last_pin_has_gone),
         cmocka_unit_test(a_pin_yields_to_a_hard_rule),
         cmocka_unit_test(a_drain_keeps_the_targets_it_chose),

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What displays show of drains: the words for their states, and where each VM's move stands. */
+#include "agent/core/ha_core_private.h"
+
+#include "agent/core/ha_move.h"
+#include "agent/core/plan/ha_park.h"
+#include "agent/core/plan/ha_plan_waves.h"
+#include "agent/core/rules/ha_recovery_first.h"
+
+static const char *const words[HA_DRAIN_STATES] = {
+    [HA_DRAIN_NONE] = "none",
+    [HA_DRAIN_MOVING] = "draining",
+    [HA_DRAIN_PARTIAL] = "partial",
+    [HA_DRAIN_SETTLING] = "settling",
+    [HA_DRAIN_DONE] = "drained",
+    [HA_DRAIN_RETURNING] = "returning",
+};
+
+const char *ha_drain_state_word(HaDrainState state)
+{
+    g_assert(state < HA_DRAIN_STATES);
+    return words[state];
+}
+
+const char *ha_drain_state_text(HaDrainState state)
+{
+    static const char *const texts[HA_DRAIN_STATES] = {
+        [HA_DRAIN_PARTIAL] = "partially drained", [HA_DRAIN_SETTLING] = "entering standby", [HA_DRAIN_RETURNING] = "VMs returning"};
+    return texts[state] ? texts[state] : ha_drain_state_word(state);
+}
+
+static gboolean is_partial(const HaCore *core, const char *node)
+{
+    const HaNote *note = ha_memory_last_of_node(core->memory, node, HA_NOTE_DRAIN_BEGUN, HA_NOTE_RETURN_DONE);
+    return note && note->kind == HA_NOTE_DRAIN_PARTIAL;
+}
+
+/* What keeps an unpinned VM of a node that is to be emptied. */
+static HaBlock queued_block(const HaCore *core, const char *vm, const HaAttempts *attempts)
+{
+    if (attempts && attempts->attempts >= core->settings.attempts)
+        return HA_BLOCK_FAILED;
+    if (ha_recovery_first_of(core, NULL))
+        return HA_BLOCK_RECOVERY;
+    const HaConfigVm *known = ha_config_find_vm(core->view->config, vm);
+    const char *here = known ? ha_move_source(core->view, known) : NULL;
+    const HaConfigNode *node = here ? ha_config_find_node(core->view->config, here) : NULL;
+    HaBlock block = ha_plan_movable_with(core->view, vm, node && ha_node_wish(node)->copies, NULL);
+    if (known && ha_park_stops(core->view, known, here))
+        return ha_park_due(known, here) && is_partial(core, here) ? HA_BLOCK_LAST : HA_BLOCK_NONE;
+    const HaGroup *group = known ? ha_config_find_group(core->view->config, known->group) : NULL;
+    if (block != HA_BLOCK_NONE)
+        return block;
+    if (group && group->evacuation == HA_EVACUATE_NEVER)
+        return HA_BLOCK_EVACUATION;
+    g_autoptr(HaPromises) none = ha_promises_new();
+    ha_promises_obey(none, core->view); /* the hard rules of its group */
+    return ha_place_any(core->view, vm, none) ? HA_BLOCK_NONE : HA_BLOCK_NO_TARGET;
+}
+
+HaMoveStatus ha_core_move(const HaCore *core, const char *vm)
+{
+    const HaView *view = core->view;
+    const HaConfigVm *known = ha_config_find_vm(view->config, vm);
+    HaMoveStatus status = {0};
+    if (!known)
+        return status;
+    const HaAttempts *attempts = ha_memory_attempts(core->memory, vm);
+    status.state = ha_move_state(view, known);
+    status.from = ha_move_source(view, known);
+    status.to = ha_config_vm_to(known);
+    status.reason = known->pin_reason;
+    status.mode = known->off.to ? HA_MOVE_RESTART : known->pin_mode;
+    status.attempts = attempts ? attempts->attempts : 0;
+    gboolean fresh = status.state == HA_MOVE_BLOCKED; /* not counted yet: what is remembered is an earlier one's */
+    status.last_error = fresh ? ha_move_error(view, known) : attempts ? attempts->last_error : NULL;
+    status.retry_in_ms = attempts ? MAX(attempts->retry_at_ms - view->now_ms, 0) : 0;
+
+    const HaConfigNode *node = status.from ? ha_config_find_node(view->config, status.from) : NULL;
+    if (status.state == HA_MOVE_NONE && node && ha_node_wish(node)->kind == HA_WISH_DRAIN &&
+        ha_node_wish(node)->hold == HA_HOLD_NONE && ha_plan_leaves(view, known, node)) {
+        status.state = HA_MOVE_QUEUED;
+        status.reason = HA_REASON_DRAIN;
+        status.block = queued_block(core, vm, attempts);
+    }
+    return status;
+}
