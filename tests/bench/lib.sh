@@ -58,6 +58,20 @@ all_tick() {
     for vm in "${VMS[@]}"; do lab wait guest "$vm"; done
 }
 
+all_run_on() { hactl vm list --json | jq -e --argjson n "${#VMS[@]}" --arg node "$1" '[.vms[] | select(.node == $node and .state == "running" and .move.state == "none")] | length == $n'; }
+
+# hactl_add HOST: VMS run there. A preference brings them there, as the peer's: a standby of the other hosts would gather the fence devices on HOST too.
+hactl_add() {
+    local vm
+    on node1 cibadmin --create --scope constraints --xml-text "<rsc_location id='bench-start' rsc-pattern='^vm[0-9]' node='$1' score='INFINITY'/>"
+    for vm in "${VMS[@]}"; do
+        bench_xml "$vm" | on node1 sh -c "cat >/tmp/$vm.xml"
+        hactl vm add --xml "/tmp/$vm.xml" --wait=no >/dev/null 2>"$WORK/out" || die "hactl vm add $vm: $(<"$WORK/out")"
+    done
+    until_true 120 "the VMs run on $1" all_run_on "$1"
+    on node1 cibadmin --delete --xml-text '<rsc_location id="bench-start"/>'
+}
+
 # measure NAME COMMAND...: what it takes, in ms, and what the guests saw, go to $WORK/NAME.*
 measure() {
     local name=$1 begun since total
