@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_drain - the first and the last step of a drain, for the writes that they can share. Each write of the configuration
- * costs every host a pass over the whole CIB, and the DC a run of the scheduler.
+ * ha_drain - the first and the last step of a drain, for the writes that they can share. Each write of the
+ * configuration costs every host a pass over the whole CIB, and the DC a run of the scheduler.
  */
 #ifndef HA_DRAIN_H
 #define HA_DRAIN_H
@@ -15,7 +15,8 @@ extern const HaRule ha_rule_drain;
  * ha_drain_add_first_wave - add the moves that the rule would begin as soon as @changes are written.
  * @changes: HaChange*, each a HA_CHANGE_WISH_SET of a drain. @notes: HaNote*, to be spoken with them.
  *
- * Only while the rule may act (ha_rulebook_is_idle). Adds nothing if earlier attempts or wishes have a part in the plan.
+ * Only while the rule may act (ha_rulebook_is_idle). Adds nothing if earlier attempts or wishes have a part in the
+ * plan.
  */
 void ha_drain_add_first_wave(HaCore *core, GPtrArray *changes, GPtrArray *notes, GPtrArray *effects);
 

@@ -24,8 +24,9 @@ const char *ha_drain_state_word(HaDrainState state)
 
 const char *ha_drain_state_text(HaDrainState state)
 {
-    static const char *const texts[HA_DRAIN_STATES] = {
-        [HA_DRAIN_PARTIAL] = "partially drained", [HA_DRAIN_SETTLING] = "entering standby", [HA_DRAIN_RETURNING] = "VMs returning"};
+    static const char *const texts[HA_DRAIN_STATES] = {[HA_DRAIN_PARTIAL] = "partially drained",
+        [HA_DRAIN_SETTLING] = "entering standby",
+        [HA_DRAIN_RETURNING] = "VMs returning"};
     return texts[state] ? texts[state] : ha_drain_state_word(state);
 }
 

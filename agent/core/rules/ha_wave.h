@@ -34,7 +34,8 @@ void ha_wave_fill(const HaCore *core, HaWave *wave, const HaConfigNode *node, co
  * short as can be, and no later wave waits for its guest to shut down. */
 void ha_wave_park(const HaCore *core, HaWave *wave, const HaConfigNode *node, const GPtrArray *due);
 
-/** ha_wave_hand_over - append it to the @changes and @notes of a write that is about to begin. Frees what @wave holds. */
+/** ha_wave_hand_over - append it to the @changes and @notes of a write that is about to begin. Frees what @wave holds.
+ */
 void ha_wave_hand_over(HaCore *core, HaWave *wave, GPtrArray *changes, GPtrArray *notes, GPtrArray *effects);
 
 /** ha_wave_write - write it, if a write is possible and there is something in it. Frees what @wave holds. */

@@ -2,6 +2,7 @@
 #include "agent/io/cib/io_cib_excerpt.h"
 
 #include "agent/io/cib/io_cib_copy.h"
+#include "agent/io/cib/io_cib_text.h"
 #include "agent/io/cib/io_cib_xml.h"
 
 /* A "resource" is a child of <resources>: a group or a clone stays or goes as a whole. Strings are the CIB's own. */
@@ -127,23 +128,31 @@ static void choose(const Cut *cut, const xmlNode *configuration, const GPtrArray
 
 /* ---- the copy ---- */
 
-static gboolean stays(const Cut *cut, const xmlNode *element)
+static gboolean history_stays(const Cut *cut, const char *id)
 {
-    const char *id = io_xml_attr(element, "id");
     const GPtrArray *meaning = id ? g_hash_table_lookup(cut->meanings, id) : NULL;
-    if (io_xml_is(element->parent, "resources") || io_xml_is(element->parent, "constraints"))
-        return g_hash_table_contains(cut->stay, element);
-    if (io_xml_is(element, "tag") || io_xml_is(element, "obj_ref"))
-        return any_stays(cut, meaning);
-    if (io_xml_is(element, "lrm_resource"))
-        return !meaning || any_stays(cut, meaning);
-    return !io_xml_is(element, "acls"); /* they can name what is left out, and the scheduler does not read them */
+    return !meaning || any_stays(cut, meaning);
 }
 
-static xmlNode *copy_of(const Cut *cut, const xmlNode *element, xmlDoc *doc)
+static gboolean stays(const Cut *cut, const xmlNode *node)
 {
-    xmlNode *copy = xmlDocCopyNode((xmlNode *)element, doc, 2);
-    for (const xmlNode *child = io_xml_child(element, NULL); child; child = io_xml_next(child, NULL))
+    char idle[IO_CIB_TEXT_ID_BYTES];
+    if (node->type != XML_ELEMENT_NODE)
+        return io_cib_text_idle_id(node, idle) && history_stays(cut, idle);
+    const char *id = io_xml_attr(node, "id");
+    if (io_xml_is(node->parent, "resources") || io_xml_is(node->parent, "constraints"))
+        return g_hash_table_contains(cut->stay, node);
+    if (io_xml_is(node, "tag") || io_xml_is(node, "obj_ref"))
+        return id && any_stays(cut, g_hash_table_lookup(cut->meanings, id));
+    if (io_xml_is(node, "lrm_resource"))
+        return history_stays(cut, id);
+    return !io_xml_is(node, "acls"); /* they can name what is left out, and the scheduler does not read them */
+}
+
+static xmlNode *copy_of(const Cut *cut, const xmlNode *node, xmlDoc *doc)
+{
+    xmlNode *copy = xmlDocCopyNode((xmlNode *)node, doc, 2);
+    for (const xmlNode *child = node->children; child; child = child->next)
         if (stays(cut, child))
             xmlAddChild(copy, copy_of(cut, child, doc));
     return copy;

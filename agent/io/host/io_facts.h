@@ -11,8 +11,8 @@
 #include "agent/core/model/ha_report.h"
 
 typedef struct {
-    const char *name; /* static, at most 15 bytes: of its thread */
-    guint every_s;    /* above 0 */
+    const char *name;               /* static, at most 15 bytes: of its thread */
+    guint every_s;                  /* above 0 */
     void (*look)(GPtrArray *facts); /* in the thread: adds HaFact*, as many as there are now */
 } IoFactsLook;
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The CIB with which the removal of a pin is rehearsed: what it leaves out, and that the real scheduler says the same of
- * it as of the whole. */
+/* The CIB with which the removal of a pin is rehearsed: what it leaves out, and that the real scheduler says the same
+ * of it as of the whole. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -12,6 +12,7 @@
 
 #include "agent/base/io_run.h"
 #include "agent/io/cib/io_cib_change.h"
+#include "agent/io/cib/io_cib_tree.h"
 #include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
 
@@ -114,11 +115,25 @@ static void test_the_excerpt_says_the_same(void **state)
 
 static void test_without_stickiness_all_vms_count(void **state)
 {
-    g_autoptr(xmlDoc) whole = cluster("<resources><primitive id='vm1'><meta_attributes id='m'><nvpair id='s' "
-                                      "name='resource-stickiness' value='0'/></meta_attributes></primitive></resources>");
+    g_autoptr(xmlDoc) whole =
+        cluster("<resources><primitive id='vm1'><meta_attributes id='m'><nvpair id='s' "
+                "name='resource-stickiness' value='0'/></meta_attributes></primitive></resources>");
     g_autoptr(IoCibWrite) write = unpin(whole, NULL);
     g_autoptr(xmlDoc) excerpt = io_cib_write_rehearsal(write, io_xml_root(whole));
     assert_int_equal(count(excerpt, "//primitive[starts-with(@id, 'vm')]"), 4);
+}
+
+static void test_idle_histories_of_the_cached_cib(void **state)
+{
+    g_autoptr(xmlDoc) whole = cluster("");
+    g_autoptr(IoCibTree) tree = io_cib_tree_new(io_xml_root(whole));
+    g_autoptr(IoCibWrite) write = unpin(whole, NULL);
+    g_autoptr(xmlDoc) excerpt = io_cib_write_rehearsal(write, io_xml_root(io_cib_tree_doc(tree)));
+    g_autofree char *text = io_xml_dump(io_xml_root(excerpt));
+    g_autoptr(xmlDoc) read = io_xml_parse_whole(text);
+    assert_true(count(excerpt, "//lrm_resource[@id='vm1']") < 3);
+    assert_int_equal(count(read, "//lrm_resource[@id='vm1']"), 3);
+    assert_int_equal(count(read, "//lrm_resource[@id='vm2']"), 0);
 }
 
 /* The pin goes first. A VM that set out for the old host then would meet the standby in flight, and be restarted. */
@@ -135,6 +150,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_the_excerpt_says_the_same),
         cmocka_unit_test(test_without_stickiness_all_vms_count),
+        cmocka_unit_test(test_idle_histories_of_the_cached_cib),
         cmocka_unit_test(test_the_standby_is_not_relied_on),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

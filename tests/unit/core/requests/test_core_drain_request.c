@@ -82,7 +82,7 @@ static void a_failed_move(Bench *bench)
 
 static void the_first_wave_may_have_to_wait(void **state)
 {
-    static void (*const reasons[])(Bench *bench) = {a_move_in_flight, a_failed_move};
+    static void (*const reasons[])(Bench * bench) = {a_move_in_flight, a_failed_move};
     for (gsize i = 0; i < G_N_ELEMENTS(reasons); i++) {
         Bench bench = bench_leading();
         reasons[i](&bench);
