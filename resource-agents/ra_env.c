@@ -14,6 +14,7 @@
 
 #define TIMEOUT_DEFAULT_MS 20000 /* Pacemaker's own default for an operation */
 #define PATIENCE_MIN_MS 5000
+#define PATIENCE_MAX_MS 300000 /* migrate_to has a day */
 #define REPORT_MS 3000
 #define TIMEOUT_MAX_MS (24 * 3600 * 1000)
 
@@ -235,7 +236,7 @@ gboolean ra_env_wait(gint64 until_us)
 
 gint ra_env_patience_ms(const RaEnv *env)
 {
-    return MAX(ra_env_left_ms(env->end_us) / 4, PATIENCE_MIN_MS);
+    return CLAMP(ra_env_left_ms(env->end_us) / 4, PATIENCE_MIN_MS, PATIENCE_MAX_MS);
 }
 
 gint ra_env_answer_ms(const RaEnv *env)

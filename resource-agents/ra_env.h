@@ -102,7 +102,7 @@ gint ra_env_left_ms(gint64 end_us);
 gboolean ra_env_wait(gint64 until_us);
 
 /** ra_env_patience_ms - how long one of an action's several questions may take: a quarter of the time that is left, and
- * at least 5 s. */
+ * from 5 s to 5 minutes. */
 gint ra_env_patience_ms(const RaEnv *env);
 
 /** ra_env_answer_ms - how long to wait for an answer that the action can't do without: the time that is left, but for

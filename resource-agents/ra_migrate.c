@@ -7,6 +7,7 @@
 #include "resource-agents/ra_aim.h"
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_checkpoints.h"
+#include "resource-agents/ra_deadline.h"
 #include "resource-agents/ra_hook.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_networks.h"
@@ -70,18 +71,6 @@ static void on_progress(const MigSample *sample, gpointer progress)
     ra_progress_sample(progress, sample, g_get_monotonic_time());
 }
 
-static MigLimits limits_for(const RaEnv *env, guint64 operation_ms)
-{
-    return (MigLimits){
-        .downtime_start_ms = env->downtime_ms,
-        .downtime_max_ms = env->downtime_max_ms,
-        .deadline_ms = env->deadline_ms ? MIN(env->deadline_ms, operation_ms) : operation_ms,
-        .stall_ms = MIG_STALL_MS,
-        .last_pause_ms = ha_ladder_last_pause_ms(env->ladder),
-        .passes = env->ladder->passes,
-    };
-}
-
 static MigWish wish_for(const RaEnv *env)
 {
     MigWish wish;
@@ -115,7 +104,7 @@ static MigRequest request_for(const RaEnv *env, const char *uuid, const char *ta
         .local_uri = env->libvirt_uri,
         .target_uri = target_uri,
         .wish = wish_for(env),
-        .limits = limits_for(env, (guint64)MAX(total_ms - abort_ms, 1)),
+        .limits = ra_deadline_limits(env, (guint64)MAX(total_ms - abort_ms, 1)),
         .end_us = env->end_us - answer_ms * 1000,
         .stop = &stop_asked,
         .progress = on_progress,
@@ -263,6 +252,7 @@ typedef struct {
     MigReport result;
     char *target_uri, *path; /* path nullable: the address for the guest's memory, where it is another */
     char *old_images;        /* nullable */
+    char *cut_deadline;      /* nullable: ra_deadline_cut */
 } RaRun;
 
 static void run_clear(RaRun *run)
@@ -271,6 +261,7 @@ static void run_clear(RaRun *run)
     g_free(run->target_uri);
     g_free(run->path);
     g_free(run->old_images);
+    g_free(run->cut_deadline);
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(RaRun, run_clear)
 
@@ -313,8 +304,10 @@ static void migrate_now(
     request.wish.target_xml = renamed;
     request.wish.settles = env->abroad;
     ra_carry_wish(&carry, &request.wish);
-    request.veto = carry.guard ? mig_room_guard_veto : NULL;
-    request.veto_data = carry.guard;
+    RaDeadlineWatch watch = {.env = env, .other = carry.guard ? mig_room_guard_veto : NULL, .other_data = carry.guard};
+    request.veto = ra_deadline_veto;
+    request.veto_data = &watch;
+    ret_run->cut_deadline = ra_deadline_cut(env);
     /* A guest that has to leave, and may be slowed for it, does not outrun the copy of its disks. */
     request.wish.disks.synchronous = carry.disks && request.wish.throttle && request.limits.last_pause_ms;
 
@@ -345,6 +338,7 @@ static RaExit conclude(const RaEnv *env, const RaRun *run, RaHook *hook, guint h
 
     if (transfer) {
         ra_transfer_remark(transfer, g_strdup(remark));
+        ra_transfer_remark(transfer, g_strdup(run->cut_deadline));
         transfer->old_images = g_strdup(run->old_images);
         transfer->setup_ms = progress->prepared_ms ? progress->prepared_ms : transfer->setup_ms;
     }

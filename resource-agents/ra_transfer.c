@@ -31,12 +31,12 @@ static void take_sample(HaTransfer *transfer, const MigSample *last)
     transfer->bandwidth_bytes_per_s = last->bandwidth_bytes_per_s;
 }
 
-static void take_figures(HaTransfer *transfer, const MigFigures *figures)
+static void take_figures(HaTransfer *transfer, const MigFigures *figures, guint timed_syncs)
 {
     transfer->pause_ms = figures->pause_ms;
     transfer->took_ms = figures->took_ms;
     transfer->setup_ms = figures->setup_ms;
-    transfer->passes = figures->passes;
+    transfer->passes = figures->passes - MIN(timed_syncs, figures->passes);
     transfer->sent_bytes = figures->sent_bytes;
     transfer->memory_bytes = figures->memory_bytes;
     transfer->used_bytes = figures->used_bytes;
@@ -76,7 +76,7 @@ HaTransfer *ra_transfer_measure(
     if (!arrival.seen)
         mig_arrival_look(env->vm, uuid, env->libvirt_uri, target_uri, &arrival);
     if (arrival.figures.took_ms)
-        take_figures(transfer, &arrival.figures);
+        take_figures(transfer, &arrival.figures, result->last.timed_syncs);
     leave_out(transfer, result->last.held_ms);
     transfer->seen = arrival.seen;
     ra_transfer_remark(transfer, g_strdup(arrival.amiss));

@@ -14,8 +14,9 @@ typedef struct {
     MigHost *watching; /* NULL: to be connected anew */
     MigHost *resuming; /* NULL: no call is under way */
     guint64 processed_bytes;
-    gint64 moved_us;
-    guint gone; /* looks in a row in which the target had ended */
+    gint64 flowed_us; /* when data last moved */
+    gint64 moved_us;  /* the same, or when the transfer was broken off */
+    guint gone;       /* looks in a row in which the target had ended */
 } Run;
 
 static MigHost *watching(Run *run)
@@ -45,7 +46,7 @@ static void note_movement(Run *run)
     if (host && mig_host_sample(host, run->mend->vm, &now, CALL_MS, NULL) &&
         now.processed_bytes != run->processed_bytes) {
         run->processed_bytes = now.processed_bytes;
-        run->moved_us = g_get_monotonic_time();
+        run->flowed_us = run->moved_us = g_get_monotonic_time();
     }
 }
 
@@ -90,12 +91,19 @@ static gboolean is_gone(Run *run)
     return run->gone >= GONE_LOOKS;
 }
 
+static gboolean has_time(const Run *run)
+{
+    gint64 now_us = g_get_monotonic_time(), still_us = run->mend->still_ms * (gint64)1000;
+
+    return now_us < run->mend->end_us && (still_us == 0 || now_us - run->flowed_us < still_us);
+}
+
 gboolean mig_mend(const MigMend *mend)
 {
-    Run run = {.mend = mend, .moved_us = g_get_monotonic_time()};
+    Run run = {.mend = mend, .flowed_us = g_get_monotonic_time(), .moved_us = g_get_monotonic_time()};
     gboolean open = is_open(&run);
 
-    while (open && g_get_monotonic_time() < mend->end_us) {
+    while (open && has_time(&run)) {
         gint64 step_us = g_get_monotonic_time();
 
         resume(&run);

@@ -24,7 +24,8 @@ typedef struct {
     /* nullable: where the other half is; MIG_SIDE_ABSENT and MIG_SIDE_LOST are certain, and it has ended */
     MigSide (*ask_target)(gpointer data);
     gpointer data;
+    guint still_ms; /* also give up when no data has moved for so long; 0: never for that */
 } MigMend;
 
-/** mig_mend - Blocks. Returns: FALSE when it still stands open at end_us: call it again. */
+/** mig_mend - Blocks. Returns: FALSE when it still stands open when it gives up: call it again. */
 gboolean mig_mend(const MigMend *mend);

@@ -6,6 +6,9 @@
 #define HOLD_MAX_MS 5000 /* one whose passes don't shrink needs the ladder, not its turn */
 #define BRIEF_PART 4
 #define BRIEF_FIRST_MS 1000
+#define SHORT_PASS_MS 2000 /* eight samples */
+#define TIMED_SYNC_MIN_MS 2500 /* QEMU's timer waits for 5 s, and the sync before may have been seen late */
+#define LAST_STEP_MARGIN_MS 10000 /* to get the turn, measure the link and tell QEMU */
 
 static const MigAction go_on = {.kind = MIG_ACTION_GO_ON};
 
@@ -40,13 +43,18 @@ guint64 mig_policy_patience_ms(const MigPolicy *policy)
                                    : MAX(limits->stall_ms, MIN(MIG_BEGIN_MS, limits->deadline_ms / 2));
 }
 
+static void note_movement(MigPolicy *policy, const MigSample *sample, guint64 elapsed_ms)
+{
+    if (sample->processed_bytes == policy->processed_bytes)
+        return;
+    policy->begun_ms = policy->processed_bytes ? policy->begun_ms : elapsed_ms;
+    policy->processed_bytes = sample->processed_bytes;
+    policy->last_movement_ms = elapsed_ms;
+}
+
 static gboolean stalled(MigPolicy *policy, const MigSample *sample, guint64 elapsed_ms)
 {
-    if (sample->processed_bytes != policy->processed_bytes) {
-        policy->begun_ms = policy->processed_bytes ? policy->begun_ms : elapsed_ms;
-        policy->processed_bytes = sample->processed_bytes;
-        policy->last_movement_ms = elapsed_ms;
-    }
+    note_movement(policy, sample, elapsed_ms);
     return elapsed_ms - policy->last_movement_ms >= mig_policy_patience_ms(policy);
 }
 
@@ -57,13 +65,40 @@ guint64 mig_policy_budget_ms(const MigPolicy *policy, guint64 total_bytes)
     return MAX(MIG_BUDGET_MIN_MS, policy->limits.passes * (total_bytes / (policy->bytes_per_s / 1000 + 1)));
 }
 
+guint64 mig_policy_deadline_ms(const MigPolicy *policy)
+{
+    guint64 needed_ms = policy->disks_ms + MAX(MIG_DEADLINE_MIN_MS, MIG_DEADLINE_PASSES * policy->longest_ms);
+
+    return policy->limits.adapts ? MIN(needed_ms, policy->limits.deadline_ms) : policy->limits.deadline_ms;
+}
+
+static gboolean deadline_nears(const MigPolicy *policy, guint64 elapsed_ms, guint quarters)
+{
+    guint64 deadline_ms = mig_policy_deadline_ms(policy), from_ms = MIN(policy->disks_ms, deadline_ms);
+
+    return elapsed_ms >= from_ms + (deadline_ms - from_ms) / 4 * quarters;
+}
+
 /* Has that many quarters of its time passed? */
 static gboolean has_had(const MigPolicy *policy, const MigSample *sample, guint64 elapsed_ms, guint quarters)
 {
     guint64 budget_ms = mig_policy_budget_ms(policy, sample->total_bytes);
 
-    return elapsed_ms >= policy->limits.deadline_ms / 4 * quarters ||
+    return deadline_nears(policy, elapsed_ms, quarters) ||
            (budget_ms && elapsed_ms - policy->begun_ms >= budget_ms / 4 * quarters);
+}
+
+void mig_policy_abort(MigPolicy *policy, guint64 elapsed_ms)
+{
+    if (policy->aborted_ms == 0)
+        policy->aborted_ms = MAX(elapsed_ms, 1);
+}
+
+gboolean mig_policy_is_stuck(const MigPolicy *policy, guint64 elapsed_ms)
+{
+    if (policy->step == MIG_STEP_POSTCOPY)
+        return elapsed_ms >= policy->last_movement_ms + MIG_STUCK_MS;
+    return policy->aborted_ms && elapsed_ms >= policy->aborted_ms + MIG_STUCK_MS;
 }
 
 /* ---- passes ---- */
@@ -80,24 +115,82 @@ static void note_speed(MigPolicy *policy, const MigSample *sample, guint64 elaps
         policy->bytes_per_s = sample->bandwidth_bytes_per_s;
 }
 
+/* Disks are copied before the first pass. Their copy has time for as long as it gets further. */
+static void note_disks(MigPolicy *policy, const MigSample *sample, guint64 elapsed_ms)
+{
+    if (sample->remaining_bytes > policy->disks_most_bytes)
+        policy->disks_most_bytes = policy->disks_least_bytes = sample->remaining_bytes;
+    if (sample->remaining_bytes < policy->disks_least_bytes) {
+        policy->disks_least_bytes = sample->remaining_bytes;
+        policy->disks_ms = elapsed_ms;
+    }
+}
+
+/* What is left counts, not what went over the link: that is less for empty pages, and with compression. Across a sync
+ * it can only be estimated. */
+static void note_drain(MigPolicy *policy, const MigSample *sample, gboolean synced)
+{
+    guint64 sent_bytes = sample->processed_bytes - MIN(policy->sent_bytes, sample->processed_bytes);
+
+    if (!synced)
+        policy->step_bytes = policy->left_bytes - MIN(sample->remaining_bytes, policy->left_bytes);
+    policy->drained_bytes += synced ? MAX(sent_bytes, policy->step_bytes) : policy->step_bytes;
+    policy->left_bytes = sample->remaining_bytes;
+    policy->sent_bytes = sample->processed_bytes;
+}
+
+/* QEMU itself ends a pass when the rest would fit into the permitted interruption. Its timer spares the first pass. */
+static gboolean is_timed(const MigPolicy *policy, const MigSample *sample, guint64 elapsed_ms)
+{
+    guint64 speed = MAX(MAX(policy->link_bytes_per_s, policy->bytes_per_s), sample->bandwidth_bytes_per_s);
+
+    return policy->iteration > 1 && elapsed_ms - policy->synced_ms >= TIMED_SYNC_MIN_MS &&
+           policy->drained_bytes + speed * policy->downtime_ms / 1000 < policy->pass_bytes;
+}
+
+/* Of a short pass, a varying part is sent before it is first seen. Equal ones would then seem to shrink every other
+ * time, so they are compared with the least of the short ones before. */
+static void begin_pass(MigPolicy *policy, const MigSample *sample, guint64 elapsed_ms)
+{
+    gboolean first = policy->iteration == 0, was_short = !first && elapsed_ms - policy->pass_ms < SHORT_PASS_MS;
+    guint64 before = was_short ? policy->compared_bytes : policy->pass_bytes;
+    gboolean flat = sample->remaining_bytes >= before - before / 8;
+
+    policy->compared_bytes = was_short ? MIN(before, sample->remaining_bytes) : sample->remaining_bytes;
+    policy->flat_passes = !first && flat ? policy->flat_passes + 1 : 0;
+    policy->gains = !flat && sample->remaining_bytes < policy->least_bytes;
+    policy->iteration = sample->iteration - policy->timed_syncs;
+    policy->pass_bytes = sample->remaining_bytes;
+    policy->pass_ms = elapsed_ms;
+    policy->drained_bytes = 0;
+    if (policy->iteration > 1 && policy->second_ms == 0)
+        policy->second_ms = elapsed_ms;
+    if (policy->iteration > 1 && (policy->least_bytes == 0 || sample->remaining_bytes < policy->least_bytes))
+        policy->least_bytes = MAX(sample->remaining_bytes, 1);
+}
+
 /* Samples come slower than passes at the end; a skipped pass only makes the comparison coarser.
  * Returns: a pass has begun. */
 static gboolean note_pass(MigPolicy *policy, const MigSample *sample, guint64 elapsed_ms)
 {
-    if (sample->iteration <= policy->iteration)
+    guint syncs = policy->iteration + policy->timed_syncs;
+
+    if (policy->iteration)
+        policy->longest_ms = MAX(policy->longest_ms, elapsed_ms - policy->pass_ms);
+    else if (sample->iteration == 0)
+        note_disks(policy, sample, elapsed_ms);
+    note_drain(policy, sample, sample->iteration > syncs);
+    if (sample->iteration <= syncs)
         return FALSE;
 
-    gboolean first = policy->iteration == 0;
-    gboolean flat = sample->remaining_bytes >= policy->pass_bytes - policy->pass_bytes / 8;
+    gboolean timed = is_timed(policy, sample, elapsed_ms);
 
-    policy->flat_passes = !first && flat ? policy->flat_passes + 1 : 0;
-    policy->iteration = sample->iteration;
-    policy->pass_bytes = sample->remaining_bytes;
-    if (sample->iteration > 1 && policy->second_ms == 0)
-        policy->second_ms = elapsed_ms;
-    if (sample->iteration > 1 && (policy->least_bytes == 0 || sample->remaining_bytes < policy->least_bytes))
-        policy->least_bytes = MAX(sample->remaining_bytes, 1);
-    return TRUE;
+    policy->synced_ms = elapsed_ms;
+    if (timed)
+        policy->timed_syncs += sample->iteration - syncs;
+    else
+        begin_pass(policy, sample, elapsed_ms);
+    return !timed;
 }
 
 /* How long the guest would stand still if it stopped with so much left: that is sent without a limit. */
@@ -114,7 +207,7 @@ static MigAction hold(const MigPolicy *policy, gboolean late, guint64 elapsed_ms
 {
     gboolean fits = pause_ms(policy, policy->pass_bytes) <= policy->downtime_ms;
 
-    if (policy->iteration < 2 || !(fits || late || elapsed_ms - policy->second_ms >= HOLD_MAX_MS))
+    if (!late && (policy->iteration < 2 || !(fits || elapsed_ms - policy->second_ms >= HOLD_MAX_MS)))
         return go_on;
     return (MigAction){.kind = MIG_ACTION_TAKE_TURN};
 }
@@ -216,12 +309,47 @@ static MigAction last_step(MigPolicy *policy, gboolean fresh, gboolean now)
         limits->last_pause_ms, MIG_STEP_LONGEST);
 }
 
+/* Would the rest no longer be sent by the deadline, if the last step waited? A busy guest has about as much to send at
+ * any time as its pass began with. In the first pass nothing says that the guest is busy: post-copy waits for the last
+ * moment then, and is left out if nobody would be there to see it end. */
+static gboolean is_last_chance(const MigPolicy *policy, const MigSample *sample, guint64 elapsed_ms)
+{
+    const MigLimits *limits = &policy->limits;
+
+    if (!has_last_steps(limits) || !deadline_nears(policy, elapsed_ms, 2) || elapsed_ms <= policy->begun_ms)
+        return FALSE;
+    guint64 deadline_ms = mig_policy_deadline_ms(policy), left_ms = deadline_ms - elapsed_ms;
+    guint64 margin_ms = MIN(LAST_STEP_MARGIN_MS, deadline_ms / 4);
+    guint64 speed = (sample->processed_bytes - policy->crawled_bytes) * 1000 / (elapsed_ms - policy->begun_ms) + 1;
+
+    if (policy->iteration > 1)
+        return left_ms <= policy->pass_bytes * 1000 / speed / 4 * 5 + margin_ms;
+    return limits->postcopy && left_ms <= margin_ms &&
+           elapsed_ms + sample->remaining_bytes * 1000 / speed <= limits->deadline_ms + limits->spare_ms;
+}
+
+/* Throttling has begun to tell, long before the end: the guest need not pay for the passes before that. */
+static gboolean may_relax(const MigPolicy *policy)
+{
+    return policy->gains && policy->step == MIG_STEP_PAUSE && policy->waited_passes == 0 &&
+           pause_ms(policy, policy->pass_bytes) > policy->limits.downtime_max_ms;
+}
+
+static MigAction relax(MigPolicy *policy)
+{
+    policy->downtime_ms = 0;
+    return permit(policy, policy->limits.downtime_start_ms, policy->limits.downtime_max_ms, MIG_STEP_MEMORY);
+}
+
 static MigAction climb(MigPolicy *policy, const MigSample *sample, gboolean fresh, guint64 elapsed_ms)
 {
     const MigLimits *limits = &policy->limits;
-    gboolean late = has_had(policy, sample, elapsed_ms, 3);
+    gboolean now = has_had(policy, sample, elapsed_ms, 4) || is_last_chance(policy, sample, elapsed_ms);
+    gboolean late = now || has_had(policy, sample, elapsed_ms, 3);
     gboolean flat = policy->flat_passes >= FLAT_PASSES_BEFORE_RAISE;
 
+    if (fresh && !late && may_relax(policy))
+        return relax(policy);
     if (policy->downtime_ms < limits->downtime_max_ms && (late || flat)) {
         gboolean hopeless = has_last_steps(limits) && pause_ms(policy, policy->least_bytes) > limits->downtime_max_ms;
         guint next_ms = late || hopeless ? limits->downtime_max_ms : policy->downtime_ms * 2;
@@ -230,16 +358,16 @@ static MigAction climb(MigPolicy *policy, const MigSample *sample, gboolean fres
         policy->flat_passes = hopeless ? FLAT_PASSES_BEFORE_RAISE : 0;
         return raise;
     }
-    if (!has_last_steps(limits) || !(late || flat || policy->waited_passes))
+    if (!has_last_steps(limits) || !(now || flat || (late && policy->flat_passes) || policy->waited_passes))
         return go_on;
-    return last_step(policy, fresh, has_had(policy, sample, elapsed_ms, 4));
+    return last_step(policy, fresh, now);
 }
 
 /* ---- others have the link ---- */
 
 static MigAction overdue(MigPolicy *policy, const MigSample *sample, guint64 elapsed_ms)
 {
-    if (elapsed_ms >= policy->limits.deadline_ms)
+    if (elapsed_ms >= mig_policy_deadline_ms(policy))
         return (MigAction){.kind = MIG_ACTION_ABORT_LATE};
     return sample && stalled(policy, sample, elapsed_ms) ? (MigAction){.kind = MIG_ACTION_ABORT_STALLED} : go_on;
 }
@@ -264,8 +392,11 @@ MigAction mig_policy_step(MigPolicy *policy, const MigSample *sample, guint64 el
 {
     const MigLimits *limits = &policy->limits;
 
-    if (policy->step == MIG_STEP_POSTCOPY)
+    if (policy->step == MIG_STEP_POSTCOPY) {
+        if (sample)
+            note_movement(policy, sample, elapsed_ms);
         return go_on;
+    }
     MigAction end = overdue(policy, sample, elapsed_ms);
     if (sample == NULL || end.kind != MIG_ACTION_GO_ON)
         return end;

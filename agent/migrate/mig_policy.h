@@ -12,6 +12,13 @@
  * left little, since passes of a busy guest differ. Auto-converge (QEMU slows the guest) is on from the start, or never.
  * At the deadline, or when no data has moved for long, the migration is aborted; the guest then goes on where it was.
  *
+ * libvirt's iteration count is the number of times that QEMU has looked for changed pages. With auto-converge, QEMU 10
+ * also looks every five seconds in the middle of a pass. A pass is therefore over only when as much has been sent as was
+ * left at its beginning.
+ *
+ * No fixed time suits both 1 GiB and 1 TiB. Unless an admin has set a deadline, a migration has MIG_DEADLINE_PASSES times
+ * what its longest pass took, and at least MIG_DEADLINE_MIN_MS, counted from the end of the disks' copy.
+ *
  * QEMU uses all of what is permitted: it stops even a guest that writes nothing as soon as the rest fits. So a move may
  * begin with a part of it, and gets the whole with the first pass that does not shrink. A guest for which each
  * pass is a risk is not stopped before the end of its first one, as long as that is shorter than what is permitted.
@@ -40,6 +47,10 @@
 #define MIG_STALL_MS 30000u
 #define MIG_BEGIN_MS 600000u  /* a TiB at 2 GiB/s, and some */
 #define MIG_BUDGET_MIN_MS 60000u
+#define MIG_DEADLINE_MIN_MS 1800000u
+#define MIG_DEADLINE_PASSES 12u
+/* For an abort to take effect, and for data to move in post-copy. Pacemaker begins nothing else meanwhile. */
+#define MIG_STUCK_MS 600000u
 
 typedef enum {
     MIG_ACTION_GO_ON,         /* nothing to do */
@@ -75,7 +86,8 @@ typedef struct {
     guint64 bandwidth_bytes_per_s;
     guint64 downtime_ms; /* expected while it runs */
     guint64 elapsed_ms;  /* of the job, as libvirt counts it */
-    guint iteration;     /* pass over the guest's memory, 1.. */
+    guint iteration;     /* 1..: from libvirt, QEMU's syncs; from the watcher, the pass over the guest's memory */
+    guint timed_syncs;   /* the watcher's: the difference between the two */
     MigStep step;        /* the watcher's, like the rest */
     guint permitted_ms;  /* the interruption that is permitted at this step */
     guint held_ms;       /* for so long it was sent at MIG_CRAWL_MIBPS, and others had the link */
@@ -93,6 +105,8 @@ typedef struct {
     guint downtime_start_ms; /* > 0 */
     guint downtime_max_ms;   /* >= downtime_start_ms */
     guint64 deadline_ms;     /* since the policy began, > 0 */
+    gboolean adapts;         /* that is only the upper bound of a deadline that follows from the passes */
+    guint64 spare_ms;        /* for so long after deadline_ms a post-copy can still be watched */
     guint64 stall_ms;        /* > 0; once data has moved */
     gboolean postcopy;       /* a last step; it was armed at the start */
     guint last_pause_ms;     /* a last step; 0: none */
@@ -112,6 +126,19 @@ typedef struct {
     gboolean one_pass;       /* MIG_DOWNTIME_ONE_PASS is */
     guint iteration;         /* the pass the last sample was in */
     guint64 pass_bytes;      /* what was left when that pass began */
+    guint64 compared_bytes;  /* the same, or the least of the short passes up to it */
+    guint64 pass_ms;         /* when it began */
+    guint64 longest_ms;      /* the longest pass so far, this one included */
+    guint64 drained_bytes;   /* by how much sending has lowered what is left, in this pass */
+    guint64 step_bytes;      /* the same between the last two samples that had no sync between them */
+    guint64 left_bytes;      /* in the last sample */
+    guint64 sent_bytes;      /* likewise */
+    guint timed_syncs;       /* QEMU's syncs that ended no pass */
+    guint64 synced_ms;       /* when the last sync was seen */
+    gboolean gains;          /* this pass began with clearly less than any before */
+    guint64 disks_most_bytes, disks_least_bytes; /* the most that was left of the disks, and the least since */
+    guint64 disks_ms;        /* when their copy last got further */
+    guint64 aborted_ms;      /* 0: no abort was asked for */
     guint64 least_bytes;     /* the least of these since the first pass; 0: none yet */
     guint flat_passes;       /* passes in a row that did not shrink it */
     guint waited_passes;     /* for a good one, since a last step was due */
@@ -172,6 +199,16 @@ guint64 mig_policy_patience_ms(const MigPolicy *policy);
 /** mig_policy_budget_ms - the time that limits.passes come to by what the link has carried; 0: not known, or none.
  * @total_bytes: the guest's memory. */
 guint64 mig_policy_budget_ms(const MigPolicy *policy, guint64 total_bytes);
+
+/** mig_policy_deadline_ms - when it is aborted, by what is known now. Later samples never make that earlier. */
+guint64 mig_policy_deadline_ms(const MigPolicy *policy);
+
+/** mig_policy_abort - an abort is being asked for, for whatever reason. May be told again. */
+void mig_policy_abort(MigPolicy *policy, guint64 elapsed_ms);
+
+/** mig_policy_is_stuck - has an abort had no effect, or a post-copy moved no data, for MIG_STUCK_MS? Watching is of no
+ * use then, and the operation's timeout is too far away to wait for. */
+gboolean mig_policy_is_stuck(const MigPolicy *policy, guint64 elapsed_ms);
 
 /** mig_step_word - "post-copy"; static. These are values of "step" in JSON, and must not change. */
 const char *mig_step_word(MigStep step);

@@ -14,6 +14,7 @@
 
 #define SETTLE_CALL_MS 2000
 #define SETTLE_DOUBT_MS 15000 /* a restart of libvirt; meanwhile Pacemaker begins nothing else */
+#define MEND_STILL_MS (2 * MIG_STUCK_MS) /* the monitor goes on with it, while Pacemaker is free for other work */
 
 char *mig_run_host_uri(const char *host)
 {
@@ -206,6 +207,7 @@ static void mend(const MigRequest *request, const MigWish *wish)
         .target_uri = request->target_uri,
         .wish = wish,
         .end_us = request->end_us,
+        .still_ms = MEND_STILL_MS,
     };
 
     mig_mend(&open);

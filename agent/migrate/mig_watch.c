@@ -273,7 +273,7 @@ static void apply(Run *run, MigAction action)
         switch_to_postcopy(run);
         return;
     case MIG_ACTION_ABORT_LATE:
-        run->aborted = late_text(run->policy.limits.deadline_ms);
+        run->aborted = late_text(mig_policy_deadline_ms(&run->policy));
         return;
     case MIG_ACTION_ABORT_BUDGET:
         run->aborted = late_text(mig_policy_budget_ms(&run->policy, run->last.total_bytes));
@@ -292,6 +292,8 @@ static void report(Run *run, const MigSample *now)
     run->seen_us = g_get_monotonic_time();
     run->last = *now;
     run->last.held_ms = held_ms;
+    run->last.timed_syncs = run->policy.timed_syncs;
+    run->last.iteration = run->policy.timed_syncs ? run->policy.iteration : now->iteration;
     run->last.step = run->crawls && run->ready_us ? MIG_STEP_HOLDING : run->policy.step;
     run->last.permitted_ms = run->policy.downtime_ms;
     run->last.transport = run->plan->transport;
@@ -314,7 +316,7 @@ static void step(Run *run)
         apply(run, decide(run, known ? &now : NULL));
     tell_again(run);
     share_link(run);
-    if (!known || run->policy.step < MIG_STEP_PAUSE || knows_link(run, &now))
+    if (!known || (run->policy.step < MIG_STEP_PAUSE && run->measure_us == 0) || knows_link(run, &now))
         tell_downtime(run);
     if (run->policy.step == MIG_STEP_POSTCOPY)
         return; /* there is no way back */
@@ -323,8 +325,10 @@ static void step(Run *run)
     if (run->aborted == NULL && run->plan->veto)
         run->aborted = run->plan->veto(run->plan->veto_data);
     cut_if_stuck(run);
-    if (run->aborted)
-        abort_job(run);
+    if (run->aborted == NULL)
+        return;
+    mig_policy_abort(&run->policy, elapsed_ms(run));
+    abort_job(run);
 }
 
 /* Somebody else's migration: libvirt answers that none is active, or that the domain has gone. */
@@ -377,7 +381,7 @@ static MigEnd run_until_end(Run *run, GError **error)
 {
     MigHost *migrating = run->plan->migrating;
 
-    while (g_get_monotonic_time() < run->plan->end_us) {
+    while (g_get_monotonic_time() < run->plan->end_us && !mig_policy_is_stuck(&run->policy, elapsed_ms(run))) {
         switch (migrating ? wait_own(run, error) : wait_attached(run)) {
         case MIG_WAIT_DONE:
             return migrating ? MIG_END_SUCCEEDED : MIG_END_OVER;

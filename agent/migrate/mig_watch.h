@@ -53,7 +53,7 @@ typedef enum {
     MIG_END_SUCCEEDED, /* the migrate call said so, or the witness */
     MIG_END_FAILED,    /* the migrate call said so; error set */
     MIG_END_OVER,      /* attached: no outgoing migration is left */
-    MIG_END_LOST       /* still under way, or libvirt is silent, at end_us; error set */
+    MIG_END_LOST       /* still under way, or libvirt is silent, at end_us or when it is stuck (mig_policy.h); error set */
 } MigEnd;
 
 /**

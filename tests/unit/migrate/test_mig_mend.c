@@ -57,6 +57,8 @@ static MigSide ask_target(gpointer data)
     return other_half;
 }
 
+static guint still_ms;
+
 static gboolean mend(gint64 within_ms)
 {
     MigWish wish;
@@ -70,6 +72,7 @@ static gboolean mend(gint64 within_ms)
         .wish = &wish,
         .ask_target = ask_target,
         .end_us = g_get_monotonic_time() + within_ms * 1000,
+        .still_ms = still_ms,
     };
     return mig_mend(&open);
 }
@@ -90,6 +93,14 @@ static void time_over_leaves_both_halves(void **state)
     assert_true(calls > 0);
     assert_int_equal(destroyed, 0);
     assert_int_equal(domain_state, VIR_DOMAIN_PAUSED);
+}
+
+static void one_that_moves_no_data_does_not_take_the_whole_day(void **state)
+{
+    still_ms = 1500;
+    assert_false(mend(86400000));
+    still_ms = 0;
+    assert_int_equal(destroyed, 0);
 }
 
 static void one_that_has_ended_by_itself_is_left_alone(void **state)
@@ -122,6 +133,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(it_is_resumed_until_it_ends, fresh),
         cmocka_unit_test_setup(time_over_leaves_both_halves, fresh),
+        cmocka_unit_test_setup(one_that_moves_no_data_does_not_take_the_whole_day, fresh),
         cmocka_unit_test_setup(one_that_has_ended_by_itself_is_left_alone, fresh),
         cmocka_unit_test_setup(a_half_that_is_left_alone_is_ended, fresh),
     };

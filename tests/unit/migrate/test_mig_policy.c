@@ -395,9 +395,74 @@ static void a_brief_pause_at_first_alone(void **state)
     play(&brief, busy, G_N_ELEMENTS(busy));
 }
 
+/* ---- long ones ---- */
+
+#define MINUTE_MS ((guint64)60000)
+#define DAY_MS (24 * 60 * MINUTE_MS)
+
+static const MigLimits adapting = {
+    .downtime_start_ms = 300, .downtime_max_ms = 4000, .deadline_ms = DAY_MS, .adapts = TRUE, .stall_ms = 30000};
+
+/* A sample each second from @from_ms on, in which @gain less is left. Returns: when it was aborted; 0: it was not. */
+static guint64 copy_disks(MigPolicy *policy, MigSample *sample, guint64 from_ms, guint64 to_ms, guint64 gain)
+{
+    for (guint64 ms = from_ms; ms < to_ms; ms += 1000) {
+        sample->processed_bytes += 100 * MIB;
+        sample->remaining_bytes -= gain;
+        if (mig_policy_step(policy, sample, ms).kind == MIG_ACTION_ABORT_LATE)
+            return ms;
+    }
+    return 0;
+}
+
+static void disks_have_time_while_their_copy_gets_further(void **state)
+{
+    MigPolicy policy;
+    MigSample sample = {.total_bytes = 2ull << 40, .remaining_bytes = 2ull << 40};
+
+    mig_policy_init(&policy, &adapting);
+    assert_int_equal(copy_disks(&policy, &sample, 1000, 300 * MINUTE_MS + 1, 100 * MIB), 0);
+    assert_int_equal(policy.downtime_ms, 300); /* five hours are not late */
+    assert_int_equal(copy_disks(&policy, &sample, 300 * MINUTE_MS + 1000, DAY_MS, 0), 330 * MINUTE_MS);
+}
+
+static void a_silent_libvirt_earns_no_time(void **state)
+{
+    MigPolicy policy;
+    MigSample sample = {.iteration = 1, .remaining_bytes = 1ull << 40, .processed_bytes = 1};
+
+    mig_policy_init(&policy, &adapting);
+    mig_policy_step(&policy, &sample, 250);
+    assert_int_equal(mig_policy_step(&policy, NULL, MIG_DEADLINE_MIN_MS - 1).kind, MIG_ACTION_GO_ON);
+    assert_int_equal(mig_policy_step(&policy, NULL, MIG_DEADLINE_MIN_MS).kind, MIG_ACTION_ABORT_LATE);
+}
+
+static void one_that_is_stuck_is_not_watched_for_a_day(void **state)
+{
+    MigPolicy policy;
+    MigSample sample = {.iteration = 3, .remaining_bytes = 100, .processed_bytes = 10};
+
+    mig_policy_init(&policy, &adapting);
+    assert_false(mig_policy_is_stuck(&policy, DAY_MS));
+    mig_policy_abort(&policy, 5000);
+    mig_policy_abort(&policy, 9000);
+    assert_false(mig_policy_is_stuck(&policy, 4999 + MIG_STUCK_MS));
+    assert_true(mig_policy_is_stuck(&policy, 5000 + MIG_STUCK_MS));
+
+    mig_policy_init(&policy, &adapting);
+    policy.step = MIG_STEP_POSTCOPY;
+    mig_policy_step(&policy, &sample, 60 * MINUTE_MS);
+    mig_policy_step(&policy, &sample, 65 * MINUTE_MS);
+    assert_false(mig_policy_is_stuck(&policy, 60 * MINUTE_MS + MIG_STUCK_MS - 1));
+    assert_true(mig_policy_is_stuck(&policy, 60 * MINUTE_MS + MIG_STUCK_MS));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(disks_have_time_while_their_copy_gets_further),
+        cmocka_unit_test(a_silent_libvirt_earns_no_time),
+        cmocka_unit_test(one_that_is_stuck_is_not_watched_for_a_day),
         cmocka_unit_test(a_brief_pause_does_while_passes_shrink),
         cmocka_unit_test(a_brief_pause_at_first_alone),
         cmocka_unit_test(a_guest_that_never_converges),
