@@ -7,3 +7,5 @@ add_executable(sched-tool sched_tool.c)
 target_link_libraries(sched-tool PRIVATE ha_io)
 add_executable(drain-tool drain_tool.c)
 target_link_libraries(drain-tool PRIVATE ha_core)
+add_executable(qemu-tool qemu_tool.c) # of qemu-model
+target_link_libraries(qemu-tool PRIVATE qemu_model PkgConfig::GIO PkgConfig::JSON)
