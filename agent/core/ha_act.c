@@ -7,7 +7,7 @@
 #include "agent/core/model/ha_note_query.h"
 #include "agent/core/model/ha_sorted.h"
 
-#define PLAUSIBLE_S 1800 /* migrate_to's timeout */
+#define PLAUSIBLE_S 1800 /* for a migration that was not expected to take longer */
 
 typedef struct {
     char *name;
@@ -110,7 +110,8 @@ guint64 ha_move_ms(const HaCore *core, const HaConfigVm *vm)
     gint64 since_s = core->view->now_s - begun->time_s;
     if (transfer && transfer->took_ms)
         return transfer->took_ms;
-    return MAX(watched_ms(core, vm), since_s > 0 && since_s <= PLAUSIBLE_S ? (guint64)since_s * 1000 : 0);
+    gint64 plausible_s = MAX(PLAUSIBLE_S, begun->transfer ? begun->transfer->forecast_high_ms / 1000 : 0);
+    return MAX(watched_ms(core, vm), since_s > 0 && since_s <= plausible_s ? (guint64)since_s * 1000 : 0);
 }
 
 HaEffect *ha_answer(HaCore *core, GPtrArray *effects, guint64 request_id, HaAnswer answer, const char *format, ...)

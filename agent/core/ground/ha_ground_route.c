@@ -17,6 +17,13 @@ const char *ha_ground_route_of(const HaView *view, const char *node)
     return fact ? fact->text : NULL;
 }
 
+guint32 ha_ground_route_mibps(const HaView *view, const char *node, const char *subject)
+{
+    const HaReport *report = ha_view_report(view, node);
+    const HaFact *fact = report ? ha_facts_find(report->facts, HA_GROUND_SPEED, subject) : NULL;
+    return fact ? (guint32)CLAMP(fact->value, 0, G_MAXUINT32) : 0;
+}
+
 static void judge_host(const HaGround *self, const HaView *view, const HaReport *host, GPtrArray *concerns)
 {
     const HaFact *fact = said(host), *any = fact;

@@ -65,7 +65,7 @@ static char *foresee(Looker *looker, const char *vm, const char *here, const cha
     const HaConfigNode *known = ha_config_find_node(looker->view->config, node);
     guint64 mem_mib = ha_view_vm_mem_mib(looker->view, vm);
     HaCompatWay way = {known->node, ha_plan_outlook(looker->view, looker->limits, vm, here, node, mem_mib)};
-    char *overrun = ha_plan_overrun(&way.outlook);
+    char *overrun = ha_plan_overrun(looker->view, looker->limits, vm, here, node, mem_mib);
     if (!overrun)
         g_array_append_val(looker->compat->ways, way);
     return overrun;

@@ -189,7 +189,9 @@ static void place_move(const Builder *builder, HaPlanMove *move, HaPromises *pro
     }
     move->to = g_strdup(node);
     ha_plan_foresee(builder->view, builder->limits, move);
-    char *overrun = ha_plan_overrun(&move->outlook);
+    char *overrun = move->mode == HA_MOVE_LIVE
+                        ? ha_plan_overrun(builder->view, builder->limits, move->vm, move->from, node, move->mem_mib)
+                        : NULL;
     if (overrun) {
         g_clear_pointer(&move->to, g_free);
         set_block(move, HA_BLOCK_NODE_MOVE, NULL, overrun);

@@ -12,8 +12,6 @@
 #include "agent/core/plan/ha_promises.h"
 #include "agent/core/model/ha_view.h"
 
-#define HA_PLAN_COPY_MAX_MS 1800000u /* migrate_to's time, as io_cib_group.c sets it */
-
 /* One VM of a plan. */
 typedef struct {
     char *vm;
@@ -174,11 +172,17 @@ double ha_plan_passes(
     const HaLimits *limits, const HaPolicy *policy, const HaReportVm *report, guint64 mem_mib, guint64 bandwidth);
 
 /** ha_plan_foresee - put that into @move, which has its target and its detail. For a move between sites the detail is
- * extended by the sites and the bandwidth that the estimate assumes. */
+ * extended by the sites and the bandwidth that the estimate assumes, and by a warning if it is likely to miss its
+ * deadline_s. */
 void ha_plan_foresee(const HaView *view, const HaLimits *limits, HaPlanMove *move);
 
-/** ha_plan_overrun - Pacemaker ends a move that takes too long: one with disks is better not begun then.
- * Returns: (transfer full) the detail of a HA_BLOCK_NODE_MOVE; NULL: nothing against it. */
-char *ha_plan_overrun(const HaOutlook *outlook);
+/**
+ * ha_plan_overrun - a live move is better not begun if even the full speed of the link and of its limits cannot send the
+ * memory in use, and the disks, in time: by its policy's deadline_s, within migrate_to's day, or before its host is off.
+ * What earlier moves measured is no reason: they may have been small, or have shared the link.
+ * Returns: (transfer full) the detail of a HA_BLOCK_NODE_MOVE; NULL: nothing against it.
+ */
+char *ha_plan_overrun(
+    const HaView *view, const HaLimits *limits, const char *vm, const char *from, const char *to, guint64 mem_mib);
 
 #endif

@@ -3,6 +3,7 @@
 #include "agent/core/plan/ha_plan.h"
 
 #include "agent/core/ground/ha_ground_local.h"
+#include "agent/core/ground/ha_ground_route.h"
 #include "agent/core/model/ha_note.h"
 #include "agent/core/model/ha_policy.h"
 #include "agent/core/model/ha_site.h"
@@ -10,6 +11,9 @@
 
 #define LEARNED_FROM 5u
 #define LATELY_S 3600
+#define FORCED_OFF_S                                                                                                   \
+    1800 /* Pacemaker waits for a migration after the handover too, until systemd ends the shutdown                    \
+          */
 
 static guint64 capped(guint64 bandwidth, guint32 mibps)
 {
@@ -32,6 +36,12 @@ static guint64 touched_bytes(const HaReportVm *report, guint64 mem_mib)
 {
     guint64 whole = report && report->mem_bytes ? report->mem_bytes : mem_mib << 20;
     return report && report->rss_bytes ? MIN(report->rss_bytes, whole) : whole;
+}
+
+static guint64 used_bytes(const HaView *view, const HaLimits *limits, const char *vm, guint64 mem_mib)
+{
+    guint64 touched = touched_bytes(ha_view_where(view, vm).report, mem_mib), moved = moved_bytes(view, limits, vm);
+    return moved ? MIN(moved, touched) : touched;
 }
 
 static gboolean is_between(const HaNote *note, const char *a, const char *b)
@@ -174,8 +184,7 @@ HaOutlook ha_plan_outlook(
     g_autoptr(HaPolicy) policy = ha_policy_of_vm(view->config, vm, limits->instead);
     Learned learned = learn(view, limits, from, to);
     HaOutlookFacts facts = facts_of(limits, policy, ha_view_where(view, vm).report, mem_mib, learned.bandwidth);
-    guint64 moved = moved_bytes(view, limits, vm);
-    facts.used_bytes = moved ? MIN(moved, facts.used_bytes) : facts.used_bytes;
+    facts.used_bytes = used_bytes(view, limits, vm, mem_mib);
     facts.prepare_ms = learned.prepare_ms;
     facts.disk_bytes = limits->copies ? ha_ground_local_bytes(ha_view_report(view, from), vm) : 0;
     facts.learned = learned.n > 0;
@@ -208,19 +217,85 @@ static void say_crossing(const HaView *view, const HaLimits *limits, HaPlanMove 
         move->mode == HA_MOVE_LIVE ? speed : "");
 }
 
+/* ---- deadlines ---- */
+
+/* Returns: (transfer full). */
+static char *time_text(guint64 s)
+{
+    if (s < 120)
+        return g_strdup_printf("%u s", (guint)s);
+    return s < 7200 ? g_strdup_printf("%u min", (guint)(s / 60)) : g_strdup_printf("%.1f h", (double)s / 3600);
+}
+
+static void say_late(const HaView *view, const HaLimits *limits, HaPlanMove *move)
+{
+    g_autoptr(HaPolicy) policy = ha_policy_of_vm(view->config, move->vm, limits->instead);
+    if (!policy || !policy->deadline_s || move->outlook.likely_ms / 1000 <= policy->deadline_s)
+        return;
+    g_autofree char *detail = move->detail, *deadline = time_text(policy->deadline_s);
+    move->detail = g_strdup_printf("%s, but it may miss its deadline of %s", detail, deadline);
+}
+
 void ha_plan_foresee(const HaView *view, const HaLimits *limits, HaPlanMove *move)
 {
     if (*move->from && !ha_site_same(view->config, move->from, move->to))
         say_crossing(view, limits, move);
     move->outlook = ha_plan_outlook(view, limits, move->vm, move->from, move->to, move->mem_mib);
     move->estimate_ms = move->outlook.likely_ms;
+    if (move->mode == HA_MOVE_LIVE && move->detail)
+        say_late(view, limits, move);
 }
 
-char *ha_plan_overrun(const HaOutlook *outlook)
+/* Returns: bytes a second; G_MAXUINT64: no bound is known. */
+static guint64 top_speed(
+    const HaView *view, const HaLimits *limits, const HaPolicy *policy, const char *from, const char *to)
 {
-    if (outlook->disk_bytes == 0 || outlook->low_ms <= HA_PLAN_COPY_MAX_MS)
+    guint64 speed =
+        capped(G_MAXUINT64, policy && policy->bandwidth_mibps ? policy->bandwidth_mibps : limits->cap_mibps);
+    speed = capped(speed, ha_ground_route_mibps(view, from, HA_GROUND_SPEED_OUT));
+    speed = capped(speed, ha_ground_route_mibps(view, from, HA_GROUND_SPEED_LINK));
+    return capped(speed, ha_ground_route_mibps(view, to, HA_GROUND_SPEED_LINK));
+}
+
+/* The time that a move has. @ret_why: (transfer full) a clause, "; " and the remedy. */
+static guint64 allowed_s(
+    const HaView *view, const HaPolicy *policy, const HaReport *source, gboolean disks, char **ret_why)
+{
+    guint64 set_s =
+        policy && policy->deadline_s ? MIN(policy->deadline_s, HA_POLICY_DEADLINE_MAX_S) : HA_POLICY_DEADLINE_MAX_S;
+    guint64 off_s =
+        source && source->leaving_s ? (guint64)MAX(source->leaving_s - view->now_s, FORCED_OFF_S) : G_MAXUINT64;
+    g_autofree char *time = time_text(MIN(set_s, off_s));
+    if (off_s < set_s)
+        *ret_why = g_strdup_printf("its host is off in %s at the latest; drain the host before you shut it down", time);
+    else if (set_s < HA_POLICY_DEADLINE_MAX_S)
+        *ret_why =
+            g_strdup_printf("the deadline of its migration policy is %s; raise or remove deadline_s in that policy, "
+                            "or allow more bandwidth",
+                time);
+    else
+        *ret_why = g_strdup_printf("a migration is limited to %s; allow more bandwidth, or %s", time,
+            disks ? "run 'hactl storage move' to move the disks to shared storage" : "use a faster network");
+    return MIN(set_s, off_s);
+}
+
+char *ha_plan_overrun(
+    const HaView *view, const HaLimits *limits, const char *vm, const char *from, const char *to, guint64 mem_mib)
+{
+    g_autoptr(HaPolicy) policy = ha_policy_of_vm(view->config, vm, limits->instead);
+    guint64 speed = top_speed(view, limits, policy, from, to);
+    if (speed == G_MAXUINT64)
         return NULL;
-    return g_strdup_printf("copying its disks would take at least %u min, but a migration is limited to %u min; allow "
-                           "more bandwidth, or run 'hactl storage move' to move the disks to shared storage",
-        outlook->low_ms / 60000, HA_PLAN_COPY_MAX_MS / 60000);
+    const HaReport *source = ha_view_report(view, from);
+    guint64 disk_bytes = limits->copies ? ha_ground_local_bytes(source, vm) : 0;
+    /* Nobody knows what compression leaves of the memory. */
+    guint64 mem_bytes = policy && policy->transport == HA_TRANSPORT_ZSTD ? 0 : used_bytes(view, limits, vm, mem_mib);
+    guint64 least_s = (disk_bytes + mem_bytes) / speed;
+    g_autofree char *why = NULL;
+    if (least_s <= allowed_s(view, policy, source, disk_bytes > 0, &why))
+        return NULL;
+    g_autofree char *least = time_text(least_s);
+    return g_strdup_printf("sending %.1f GiB of %s at %u MiB/s takes at least %s, but %s",
+        (double)(disk_bytes + mem_bytes) / (1024.0 * HA_MIB), disk_bytes ? "disks and memory" : "memory",
+        (guint)(speed >> 20), least, why);
 }

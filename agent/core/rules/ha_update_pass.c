@@ -2,6 +2,7 @@
 #include "agent/core/rules/ha_update_pass.h"
 
 #include "agent/core/ha_core_private.h"
+#include "agent/core/ha_move.h"
 
 void ha_update_pass_save(const HaUpdatePass *pass, GPtrArray *changes, HaNote *note, HaNote *other)
 {
@@ -42,10 +43,19 @@ gint64 ha_update_pass_lasts_s(const HaUpdatePass *pass)
     return pass->core->view->now_s - pass->update->since_s;
 }
 
+/* A big guest's migration takes hours, and Pacemaker does nothing else meanwhile. It has a deadline of its own. */
+static gboolean is_migrating(const HaView *view)
+{
+    for (guint i = 0; i < view->config->vms->len; i++)
+        if (ha_move_state(view, view->config->vms->pdata[i]) == HA_MOVE_MOVING)
+            return TRUE;
+    return FALSE;
+}
+
 void ha_update_pass_blocked(const HaUpdatePass *pass, char *text)
 {
     gint64 now_ms = pass->core->view->now_ms;
-    if (!pass->mark->blocked_since_ms)
+    if (!pass->mark->blocked_since_ms || is_migrating(pass->core->view))
         pass->mark->blocked_since_ms = now_ms;
     if (now_ms - pass->mark->blocked_since_ms >= HA_UPDATE_BLOCKED_MS)
         ha_update_pass_halt(pass, text);

@@ -4,7 +4,9 @@
 #include "agent/core/ground/ha_ground_route.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_subnet.h"
+#include "agent/io/corosync/io_cmap.h"
 #include "agent/io/io_conf.h"
+#include "agent/migrate/mig_link.h"
 
 #include <ifaddrs.h>
 #include <net/if.h>
@@ -29,7 +31,8 @@ static char *text_of(const struct ifaddrs *one)
     return getnameinfo(address, len, text, sizeof text, NULL, 0, NI_NUMERICHOST) == 0 ? g_strdup(text) : NULL;
 }
 
-char *io_route_address(const char *subnet)
+/* @ret_card: nullable; (transfer full) the interface that has the address. */
+static char *find_address(const char *subnet, char **ret_card)
 {
     struct ifaddrs *all = NULL;
     char *found = NULL;
@@ -40,17 +43,60 @@ char *io_route_address(const char *subnet)
         g_autofree char *text = text_of(one);
         if (text && ha_subnet_has(subnet, one->ifa_name, text))
             found = g_steal_pointer(&text);
+        if (found && ret_card)
+            *ret_card = g_strdup(one->ifa_name);
     }
     freeifaddrs(all);
     return found;
+}
+
+char *io_route_address(const char *subnet)
+{
+    return find_address(subnet, NULL);
+}
+
+/* Returns: (transfer full) the interface through which the first other host is reached; NULL: it can't be told. */
+static char *cluster_card(void)
+{
+    g_autoptr(IoCmap) cmap = io_cmap_read(NULL);
+
+    for (guint i = 0; cmap && i < cmap->nodes->len; i++) {
+        const IoCmapNode *node = cmap->nodes->pdata[i];
+        if (node->node_id != cmap->self_id && node->address)
+            return mig_link_to(node->address);
+    }
+    return NULL;
+}
+
+static guint64 card_mibps(const char *card)
+{
+    return card ? (guint64)mig_link_mbps(MIG_LINK_NET_DIR, card) * 1000000 / 8 >> 20 : 0;
+}
+
+/* A migration takes the cluster's network where the other host lacks the one for migrations. A URI that the admin set
+ * may lead through any card. @own_card: nullable. Returns: 0: not known. */
+static guint64 link_mibps(const HaConf *conf, const char *own_card)
+{
+    if (ha_conf_text(conf, HA_CONF_MIGRATION_URI) && own_card == NULL)
+        return 0;
+    g_autofree char *card = cluster_card();
+    guint64 cluster = card_mibps(card), own = card_mibps(own_card);
+
+    return own_card && own == 0 ? 0 : MAX(cluster, own);
 }
 
 void io_route_look(GPtrArray *facts)
 {
     g_autoptr(HaConf) conf = io_conf_read(HA_CONF_PATH);
     const char *subnet = ha_conf_text(conf, HA_CONF_MOVES_NETWORK);
-    g_autofree char *address = subnet ? io_route_address(subnet) : NULL;
+    g_autofree char *card = NULL;
+    g_autofree char *address = subnet ? find_address(subnet, &card) : NULL;
+    guint64 link = link_mibps(conf, card), out = ha_conf_number(conf, HA_CONF_HOST_MIBPS);
 
     if (subnet)
         g_ptr_array_add(facts, ha_fact_new(HA_GROUND_ROUTE, subnet, address, 0));
+    if (link)
+        g_ptr_array_add(facts, ha_fact_new(HA_GROUND_SPEED, HA_GROUND_SPEED_LINK, NULL, (gint64)link));
+    if (out)
+        g_ptr_array_add(facts, ha_fact_new(HA_GROUND_SPEED, HA_GROUND_SPEED_OUT, NULL, (gint64)out));
 }

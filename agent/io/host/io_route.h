@@ -5,7 +5,7 @@
 
 #include <glib.h>
 
-/** io_route_look - an IoFactsLook. Adds nothing where no network is named. */
+/** io_route_look - an IoFactsLook. Adds that address where a network is named, and the top speeds that are known. */
 void io_route_look(GPtrArray *facts);
 
 /** io_route_address - the first address that is meant. @subnet: ha_subnet.h. Returns: (transfer full); NULL: none. */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Which VM can go to which host: each cell's words, and what many have in common said once. */
+#include "agent/core/ground/ha_ground_route.h"
 #include "agent/core/model/ha_note.h"
 #include "agent/core/model/ha_refusal.h"
 #include "agent/core/model/ha_sorted.h"
@@ -246,6 +247,63 @@ static void what_was_not_empty_lately_is_sent_again(void **state G_GNUC_UNUSED)
     assert_int_equal(ha_plan_outlook(view, &learned, "web1", "node1", "node2", 1000).likely_ms, 12000);
 }
 
+/* ---- deadlines ---- */
+
+static void say_speed(HaView *view, const char *node, const char *subject, gint64 mibps)
+{
+    g_ptr_array_add(fixture_report(view, node)->facts, ha_fact_new(HA_GROUND_SPEED, subject, NULL, mibps));
+    ha_facts_sort(fixture_report(view, node)->facts);
+}
+
+/* A guest of 256 GiB on node1. */
+static HaView *with_big_guest(void)
+{
+    HaView *view = fixture_new(2);
+    fixture_node(view, "node1")->mem_mib = fixture_node(view, "node2")->mem_mib = 1 << 20;
+    fixture_add(view, "db1", "node1", 256 << 10);
+    return view;
+}
+
+static void expect_drain(const HaView *view, const char *policy, HaBlock block, const char *words)
+{
+    HaLimits asked = limits;
+    asked.instead = policy;
+    g_autoptr(HaPlan) plan = ha_plan_drain(view, &asked, "node1", NULL, NULL);
+    const HaPlanMove *move = plan->moves->pdata[0];
+    g_autofree char *said = g_strdup_printf("%s -> %s", move->detail, move->remedy ? move->remedy : "");
+    assert_int_equal(move->block, block);
+    if (!strstr(said, words))
+        fail_msg("no '%s' in '%s'", words, said);
+}
+
+static void memory_that_cannot_make_its_deadline_is_refused(void **state G_GNUC_UNUSED)
+{
+    g_autoptr(HaView) view = with_big_guest();
+    /* 100 MiB/s are assumed, and nothing says that the link is no faster. */
+    expect_drain(view, "deadline_s=600", HA_BLOCK_NONE, "but it may miss its deadline of 10 min");
+    expect_drain(view, "deadline_s=600 bandwidth_mibps=200", HA_BLOCK_NODE_MOVE, "at 200 MiB/s takes at least 21 min");
+    say_speed(view, "node1", HA_GROUND_SPEED_LINK, 1192);
+    expect_drain(view, "deadline_s=600", HA_BLOCK_NONE, "may miss");
+    say_speed(view, "node2", HA_GROUND_SPEED_LINK, 119);
+    expect_drain(view, "deadline_s=600", HA_BLOCK_NODE_MOVE,
+        "sending 256.0 GiB of memory at 119 MiB/s takes at least 36 min, but the deadline of its migration policy is "
+        "10 min -> raise or remove deadline_s in that policy, or allow more bandwidth");
+    expect_drain(view, "deadline_s=600 transport=zstd", HA_BLOCK_NONE, "may miss");
+    expect_drain(view, "deadline_s=7200", HA_BLOCK_NONE, "after migration -> ");
+    expect_drain(view, NULL, HA_BLOCK_NONE, "after migration -> ");
+    say_speed(view, "node1", HA_GROUND_SPEED_OUT, 2);
+    expect_drain(view, NULL, HA_BLOCK_NODE_MOVE, "at least 36.4 h, but a migration is limited to 24.0 h");
+}
+
+/* It is shut down in time instead of losing its power half-way. */
+static void no_migration_begins_that_its_host_does_not_outlast(void **state G_GNUC_UNUSED)
+{
+    g_autoptr(HaView) view = with_big_guest();
+    fixture_report(view, "node1")->leaving_s = view->now_s + 600;
+    expect_drain(view, "bandwidth_mibps=200", HA_BLOCK_NONE, "after migration -> ");
+    expect_drain(view, "bandwidth_mibps=100", HA_BLOCK_NODE_MOVE, "its host is off in 30 min at the latest");
+}
+
 /* ---- for the resource agent ---- */
 
 static void the_agent_is_told(void **state G_GNUC_UNUSED)
@@ -281,6 +339,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_cell_has_its_words),
         cmocka_unit_test(what_works_is_not_named),
+        cmocka_unit_test(memory_that_cannot_make_its_deadline_is_refused),
+        cmocka_unit_test(no_migration_begins_that_its_host_does_not_outlast),
         cmocka_unit_test(what_is_common_is_said_once),
         cmocka_unit_test(a_move_is_foretold),
         cmocka_unit_test(moves_before_are_learned_from),

@@ -319,6 +319,7 @@ static void a_disk_goes_along(void **state)
 
     there->free_bytes = there->total_bytes = 8000ull << 30;
     ((HaFact *)ha_facts_find(facts, HA_GROUND_LOCAL, "vm1"))->value = 4000 << 10;
+    with_disks.cap_mibps = 10; /* five days */
     plan = ha_plan_migrate(view, &with_disks, "vm1", "node2", NULL);
     move = plan->moves->pdata[0];
     assert_int_equal(move->block, HA_BLOCK_NODE_MOVE);

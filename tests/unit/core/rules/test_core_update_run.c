@@ -180,6 +180,27 @@ static void a_sound_host_is_given_back(void **state G_GNUC_UNUSED)
     }
 }
 
+/* Here the next host is held up by hactlds that take no orders. */
+static void time_spent_on_a_migration_does_not_halt_it(void **state G_GNUC_UNUSED)
+{
+    for (guint migrates = 0; migrates <= 1; migrates++) {
+        Bench bench = bench_leading();
+        bench.fences = TRUE;
+        if (migrates) {
+            fixture_vm(bench.world, "vm1")->pin = g_strdup("node2");
+            fixture_place(bench.world, "vm1", "node1")->pending = HA_OP_MIGRATE_TO;
+        }
+        set_run(&bench, "run id=5 left=node3");
+        for (guint s = 0; s < 1200 && !effect(&bench, HA_EFFECT_CHANGE); s += 5) {
+            bench.now_ms += 5000;
+            give_config(&bench);
+        }
+        g_autoptr(HaUpdate) update = effect(&bench, HA_EFFECT_CHANGE) ? written(&bench) : NULL;
+        assert_int_equal(update && update->halted, !migrates);
+        bench_free(&bench);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -187,6 +208,7 @@ int main(void)
         cmocka_unit_test(one_that_nobody_can_begin_is_refused_at_once),
         cmocka_unit_test(one_that_is_there),
         cmocka_unit_test(stopping),
+        cmocka_unit_test(time_spent_on_a_migration_does_not_halt_it),
         cmocka_unit_test(a_closed_window_is_waited_for),
         cmocka_unit_test(a_sound_host_is_given_back),
         cmocka_unit_test(nothing_is_ordered_of_a_host_in_service),
