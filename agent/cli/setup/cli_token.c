@@ -24,6 +24,18 @@ static gboolean check_dependents(const CliChange *change, GError **error)
     return FALSE;
 }
 
+/* At a reload, corosync (3.1.7 to 3.1.9 at least) derives the timeouts of its links from the token that it had before.
+ * With a shorter token, a host would then be fenced before a failed link was given up for another. */
+static gboolean update_link_timeouts(GError **error)
+{
+    static const char *const argv[] = {"corosync-cfgtool", "-R", NULL};
+    if (su_host_run(argv, IO_RUN_QUICK_MS, NULL, error))
+        return TRUE;
+    g_prefix_error(error, "init: the token was changed, but not the timeouts of corosync's links (run this command "
+                          "again): ");
+    return FALSE;
+}
+
 gboolean cli_token_set(guint token_ms, gboolean dry_run, GError **error)
 {
     g_autoptr(CliChange) change = cli_change_new("init", error);
@@ -37,7 +49,7 @@ gboolean cli_token_set(guint token_ms, gboolean dry_run, GError **error)
         return FALSE;
     if (dry_run)
         return cli_change_show(change, wanted, NULL, error);
-    if (!cli_layout_spread(change->title, wanted, NULL, error))
+    if (!cli_layout_spread(change->title, wanted, NULL, error) || !update_link_timeouts(error))
         return FALSE;
     printf("corosync's token timeout is %u ms\n", token_ms);
     if (changed)

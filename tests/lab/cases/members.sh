@@ -66,6 +66,8 @@ say "a cluster with two links runs without /var/log/corosync"
 lab cut node2 storage
 expect 0 hactl init --token 5s
 [[ $(on node3 corosync-cmapctl -g runtime.config.totem.consensus) == *"= 6000" ]] || fail "consensus has not followed the token"
+link_timeout_is() { [[ $(on node3 corosync-cmapctl -g runtime.config.totem.interface.0.knet_ping_timeout) == *"= $1" ]]; }
+until_true 10 "the timeout of the links has followed the token" link_timeout_is 2500
 refused "different IP families" node add node4=fd00::4,10.73.0.4
 on node1 sh -c 'echo "10.71.0.4 known-here" >>/etc/hosts'
 refused "node2: corosync refuses.*known-here" node add node4=known-here,10.73.0.4
