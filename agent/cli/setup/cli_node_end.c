@@ -243,8 +243,7 @@ gboolean cli_node_introduce(const char *name, guint32 id, const char *title, GEr
     return TRUE;
 }
 
-/* A group may name only hosts that the leader knows. */
-static gboolean await_node(const char *name, const char *title, GError **error)
+gboolean cli_node_await(const char *name, const char *title, GError **error)
 {
     for (guint i = 0; i < TIMES; i++) {
         cli_interrupt_pause(cli_interrupt_now_ms() + AGAIN_MS);
@@ -269,7 +268,7 @@ static gboolean inherit(
         return FALSE;
     if (site)
         printf("%s is in site %s\n", name, site);
-    return await_node(name, title, error) && leave_groups(view, old, name, title, error);
+    return cli_node_await(name, title, error) && leave_groups(view, old, name, title, error);
 }
 
 /* The old host goes last, so that a second attempt still finds what is to be inherited. Only a node ID that is used

@@ -15,6 +15,9 @@
  */
 gboolean cli_node_forget(const Hactl__View *view, const char *name, const char *title, GError **error);
 
+/** cli_node_await - wait until hactld lists a new host: groups and fence devices may name only hosts that it knows. */
+gboolean cli_node_await(const char *name, const char *title, GError **error);
+
 /**
  * cli_node_introduce - enter a new host in Pacemaker as offline. Otherwise Pacemaker finds it in corosync's list at its
  * next election, and recovers no VM until it has fenced a host that it has never seen.

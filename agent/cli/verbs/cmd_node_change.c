@@ -69,7 +69,8 @@ static gboolean add(const CliRun *run, const char *title, const SuNode *node, GE
         return FALSE;
     cli_node_end_disk(conf, wanted);
     if (!known && change->view->pacemaker &&
-        !cli_node_introduce(node->name, su_layout_id(wanted, node->name), title, error))
+        (!cli_node_introduce(node->name, su_layout_id(wanted, node->name), title, error) ||
+            !cli_node_await(node->name, title, error)))
         return FALSE;
     cli_node_say_off(change->view, node->name, host);
     printf("\nNext, install hactl on %s and run one of these commands there:\n"
