@@ -7,9 +7,9 @@
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/storage/io_fence_login.h"
+#include "agent/io/storage/io_fence_round.h"
 #include "agent/state/st_file.h"
 
-#define AGAIN_US (15 * 60 * G_USEC_PER_SEC)
 #define BUSY_US (8 * G_USEC_PER_SEC) /* no login begins after so long: the rest has its turn at the next look */
 
 /* What is known of a device. */
@@ -44,32 +44,46 @@ static gboolean is_ours(const IoFenceLogin *device, const char *node)
            g_str_has_prefix(device->agent, "fence_") && strcmp(device->agent, "fence_watchdog") != 0;
 }
 
-static void try_it(const IoFenceLogin *device, char *stamp, Known *known)
+static void try_it(const IoFenceLogin *device, Known *known)
 {
+    g_free(known->stamp);
+    known->stamp = io_fence_login_stamp(device);
     g_free(known->reason);
     known->reason = io_fence_login_poll(device, ST_LOGINS, &known->took_ms);
     known->tried_us = g_get_monotonic_time();
-    g_free(known->stamp);
-    known->stamp = stamp;
 }
 
-static void look_at(GPtrArray *all, const IoFenceLogin *device, gint64 begun_us)
+static IoFenceTry list(GPtrArray *all, const IoFenceLogin *device, gint64 now_us)
 {
     Known *known = ha_sorted_find(all, device->id);
-    char *stamp = io_fence_login_stamp(device);
-    gint64 now_us = g_get_monotonic_time();
+    g_autofree char *stamp = io_fence_login_stamp(device);
     if (!known) {
         known = g_new0(Known, 1);
         known->id = g_strdup(device->id);
         ha_sorted_put(all, known);
     }
     known->listed = TRUE;
-    gboolean due =
-        !known->stamp || known->reason || strcmp(stamp, known->stamp) != 0 || now_us - known->tried_us > AGAIN_US;
-    if (due && now_us - begun_us < BUSY_US)
-        try_it(device, stamp, known);
-    else
-        g_free(stamp);
+    if (g_strcmp0(stamp, known->stamp) != 0)
+        return (IoFenceTry){.state = IO_FENCE_UNTRIED};
+    return (IoFenceTry){known->reason ? IO_FENCE_FAILED : IO_FENCE_WORKS, (now_us - known->tried_us) / G_USEC_PER_SEC};
+}
+
+static void look_at(GPtrArray *all, const GPtrArray *devices, const char *node)
+{
+    g_autoptr(GPtrArray) ours = g_ptr_array_new();
+    g_autofree IoFenceTry *tries = g_new(IoFenceTry, devices->len);
+    gint64 begun_us = g_get_monotonic_time();
+    for (guint i = 0; i < devices->len; i++) {
+        if (!is_ours(devices->pdata[i], node))
+            continue;
+        tries[ours->len] = list(all, devices->pdata[i], begun_us);
+        g_ptr_array_add(ours, devices->pdata[i]);
+    }
+    g_autoptr(GArray) due = io_fence_round(tries, ours->len, g_str_hash(node));
+    for (guint i = 0; i < due->len && g_get_monotonic_time() - begun_us < BUSY_US; i++) {
+        const IoFenceLogin *device = ours->pdata[g_array_index(due, guint, i)];
+        try_it(device, ha_sorted_find(all, device->id));
+    }
 }
 
 void io_look_fence(GPtrArray *facts)
@@ -86,10 +100,7 @@ void io_look_fence(GPtrArray *facts)
     for (guint i = 0; i < all->len; i++)
         ((Known *)all->pdata[i])->listed = FALSE;
     g_autoptr(GPtrArray) devices = io_fence_login_read(xml);
-    gint64 begun_us = g_get_monotonic_time();
-    for (guint i = 0; i < devices->len; i++)
-        if (is_ours(devices->pdata[i], node))
-            look_at(all, devices->pdata[i], begun_us);
+    look_at(all, devices, node);
     for (guint i = all->len; i-- > 0;) {
         const Known *known = all->pdata[i];
         if (!known->listed)

@@ -10,7 +10,7 @@
 
 /** io_look_fence - a look of io_facts.h: for each such device a fact "fence-login": subject: its id; text: why it does
  * not answer, NULL: it does; value: ms that it took. Logs in when the device, or a file that it names, has changed, and
- * every quarter of an hour; what failed is tried again at each look, except a rejected login (io_rejected.h). */
+ * again as io_fence_round.h says; what failed is tried again at each look, except a rejected login (io_rejected.h). */
 void io_look_fence(GPtrArray *facts);
 
 #endif
