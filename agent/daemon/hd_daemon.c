@@ -9,10 +9,18 @@ static const HdPart *const parts[] = {
 #undef ROW
     NULL};
 
+static gboolean on_tick(gpointer data);
+
+static void await_tick(HdDaemon *daemon)
+{
+    daemon->tick_source = g_timeout_add(hd_tick_delay_ms(g_get_real_time() / 1000), on_tick, daemon);
+}
+
 static gboolean on_tick(gpointer data)
 {
+    await_tick(data);
     HD_PARTS_CALL((HdDaemon *)data, tick);
-    return G_SOURCE_CONTINUE;
+    return G_SOURCE_REMOVE;
 }
 
 HdDaemon *hd_daemon_new(const char *conf_path, const IoCmap *cmap, GError **error)
@@ -35,7 +43,7 @@ HdDaemon *hd_daemon_new(const char *conf_path, const IoCmap *cmap, GError **erro
         if (part->start)
             part->start(daemon);
     }
-    daemon->tick_source = g_timeout_add(HD_TICK_MS, on_tick, daemon);
+    await_tick(daemon);
     hd_report_soon(daemon);
     return daemon;
 }

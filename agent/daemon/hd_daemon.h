@@ -127,6 +127,13 @@ gboolean hd_is_due(gint64 *next_ms, gint64 period_ms);
 /** hd_epoch - of the configuration that this host sees; 0: none. */
 guint64 hd_epoch(const HdDaemon *daemon);
 gboolean hd_is_member(const HdDaemon *daemon, guint32 node_id);
+/**
+ * hd_tick_delay_ms - how long until the next tick: HD_TICK_MS / 2 to HD_TICK_MS.
+ *
+ * Hosts with synchronized clocks tick, and so report, at the same moment. corosync passes its token around the ring 30
+ * times after each message before it rests, and this way it does so once for all reports instead of once for each.
+ */
+guint hd_tick_delay_ms(gint64 now_unix_ms);
 /** hd_rank - Returns: how many members have a lower node id than this host. */
 guint hd_rank(const HdDaemon *daemon);
 

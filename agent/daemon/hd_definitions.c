@@ -6,19 +6,19 @@
 #include "agent/core/ha_keep.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/daemon/hd_pending.h"
+#include "agent/daemon/hd_turn.h"
 #include "agent/definition/io_definition_judge.h"
 #include "agent/definition/io_mount.h"
 #include "agent/definition/io_mount_trust.h"
 
 #define WANT_AGAIN_MS 3000
-#define TURN_MS 200u /* each holder waits its turn, and keeps silent when another was quicker */
 #define PER_TURN 16u
-#define NEXT_TURN_MS 50u
 #define SWEEP_MS 600000
 
 typedef struct HdDefinitions {
     GPtrArray *owed; /* char*: hashes that a peer lacks and this host will send unless another is quicker */
-    guint owed_source;
+    HdTurn turn;
+    GHashTable *asked;  /* char*: the hashes that this host asked for last, and has not received */
     gint64 want_ms;     /* not before: asking for missing definitions */
     guint64 epoch;      /* of the configuration that was last looked at */
     gint64 swept_ms;    /* the store was last swept; 0 never */
@@ -138,9 +138,15 @@ gboolean hd_definitions_learn_all(HdDaemon *daemon, const GPtrArray *definitions
     return TRUE;
 }
 
+/* While the answer to a question is arriving, nobody else begins to give it, and the question is not repeated. */
 static void take_definition(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
+    HdDefinitions *own = daemon->own.definitions;
     g_autoptr(GError) error = NULL;
+    if (from < daemon->self_id && g_ptr_array_find_with_equal_func(own->owed, cast->definition.hash, g_str_equal, NULL))
+        hd_turn_defer(&own->turn, hd_rank(daemon));
+    if (g_hash_table_remove(own->asked, cast->definition.hash))
+        own->want_ms = hd_now_ms() + WANT_AGAIN_MS;
     if (!hd_definitions_learn(daemon, cast->definition.hash, cast->definition.xml, &error))
         g_warning("cannot store definition %s: %s", cast->definition.hash, error->message);
 }
@@ -204,8 +210,12 @@ static void ask_for_missing(HdDaemon *daemon)
         if (!has(daemon, referred->pdata[i]))
             g_ptr_array_add(wanted, referred->pdata[i]);
     set_storage_keys(daemon);
-    if (wanted->len && hd_is_due(&daemon->own.definitions->want_ms, WANT_AGAIN_MS))
-        hd_cast(daemon, wire_cast_definition_wanted(wanted));
+    if (!wanted->len || !hd_is_due(&daemon->own.definitions->want_ms, WANT_AGAIN_MS))
+        return;
+    g_hash_table_remove_all(daemon->own.definitions->asked);
+    for (guint i = 0; i < wanted->len; i++)
+        g_hash_table_add(daemon->own.definitions->asked, g_strdup(wanted->pdata[i]));
+    hd_cast(daemon, wire_cast_definition_wanted(wanted));
 }
 
 /* The result of an action changes no definition, and there are thousands of those. */
@@ -293,17 +303,14 @@ static void send_definition(HdDaemon *daemon, const char *hash)
 }
 
 /* A few at a time: a newcomer may lack a thousand, and reports and answers must get through. */
-static gboolean on_turn(gpointer data)
+static gboolean send_some(gpointer data)
 {
     HdDaemon *daemon = data;
-    daemon->own.definitions->owed_source = 0;
     for (guint i = 0; i < PER_TURN && daemon->own.definitions->owed->len; i++) {
         g_autofree char *hash = g_ptr_array_steal_index(daemon->own.definitions->owed, 0);
         send_definition(daemon, hash);
     }
-    if (daemon->own.definitions->owed->len)
-        daemon->own.definitions->owed_source = g_timeout_add(NEXT_TURN_MS, on_turn, daemon);
-    return G_SOURCE_REMOVE;
+    return daemon->own.definitions->owed->len > 0;
 }
 
 static void take_wanted(HdDaemon *daemon, guint32 from, WireCast *cast)
@@ -316,8 +323,8 @@ static void take_wanted(HdDaemon *daemon, guint32 from, WireCast *cast)
             !g_ptr_array_find_with_equal_func(daemon->own.definitions->owed, hash, g_str_equal, NULL))
             g_ptr_array_add(daemon->own.definitions->owed, g_strdup(hash));
     }
-    if (daemon->own.definitions->owed->len && !daemon->own.definitions->owed_source)
-        daemon->own.definitions->owed_source = g_timeout_add(TURN_MS * hd_rank(daemon), on_turn, daemon);
+    if (daemon->own.definitions->owed->len)
+        hd_turn_await(&daemon->own.definitions->turn, hd_rank(daemon));
 }
 
 static void tick(HdDaemon *daemon)
@@ -337,6 +344,8 @@ static void start(HdDaemon *daemon)
 {
     HdDefinitions *own = daemon->own.definitions;
     own->owed = g_ptr_array_new_with_free_func(g_free);
+    own->turn = (HdTurn){.send_some = send_some, .data = daemon};
+    own->asked = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     own->mounts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
     own->images = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
     g_autoptr(GPtrArray) hashes = io_definition_store_list(daemon->store);
@@ -348,7 +357,8 @@ static void start(HdDaemon *daemon)
 static void stop(HdDaemon *daemon)
 {
     HdDefinitions *own = daemon->own.definitions;
-    g_clear_handle_id(&own->owed_source, g_source_remove);
+    hd_turn_cancel(&own->turn);
+    g_hash_table_unref(own->asked);
     g_ptr_array_unref(own->owed);
     g_hash_table_unref(own->mounts);
     g_hash_table_unref(own->images);

@@ -2,6 +2,7 @@
 /* UEFI variables and a TPM's content travel by the group, as definitions do: the host that runs the VM multicasts them
  * when they change, and who joins says what it has, and is told what is newer. So do the checkpoints of backups. */
 #include "agent/daemon/hd_pending.h"
+#include "agent/daemon/hd_turn.h"
 
 #include "agent/core/ha_keep.h"
 #include "agent/io/libvirt/io_checkpoints.h"
@@ -13,9 +14,7 @@
 #define RESTLESS_MAX 10u  /* looks: after so many it is read all the same; a change meanwhile is noticed */
 #define PATIENCE_MS 10000 /* with hosts that say nothing: an older hactld, or one without such VMs */
 #define READS_MAX 16u     /* a look: each takes some ms, and reports must get through */
-#define TURN_MS 200u      /* each holder waits its turn, and keeps silent when another was quicker */
 #define PER_TURN 4u
-#define NEXT_TURN_MS 50u
 #define SWEEP_MS 600000
 
 /* A VM's, as this host sees it. */
@@ -31,7 +30,7 @@ typedef struct {
 typedef struct HdFirmware {
     GHashTable *entries; /* uuid -> Entry */
     GPtrArray *owed;     /* char*: uuids of which a peer has an older one */
-    guint owed_source;
+    HdTurn turn;
     gboolean hello;    /* is to be said */
     gint64 hello_ms;   /* monotonic: it was */
     GHashTable *heard; /* node ids that have said theirs since somebody came */
@@ -64,11 +63,14 @@ static void remember(Entry *entry, const HaFirmware *firmware)
     entry->known = ha_firmware_new(firmware->uuid, firmware->version, firmware->node, firmware->hash, NULL);
 }
 
+static gboolean send_some(gpointer data);
+
 static void start(HdDaemon *daemon)
 {
     HdFirmware *firmware = daemon->own.firmware;
     g_autoptr(GPtrArray) uuids = io_firmware_list(ST_FIRMWARE);
     firmware->entries = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, entry_free);
+    firmware->turn = (HdTurn){.send_some = send_some, .data = daemon};
     firmware->owed = g_ptr_array_new_with_free_func(g_free);
     firmware->heard = g_hash_table_new(g_direct_hash, g_direct_equal);
     io_firmware_vouch(ST_FIRMWARE_CURRENT, FALSE);
@@ -85,7 +87,7 @@ static void start(HdDaemon *daemon)
 static void stop(HdDaemon *daemon)
 {
     HdFirmware *firmware = daemon->own.firmware;
-    g_clear_handle_id(&firmware->owed_source, g_source_remove);
+    hd_turn_cancel(&firmware->turn);
     g_hash_table_unref(firmware->entries);
     g_ptr_array_unref(firmware->owed);
     g_hash_table_unref(firmware->heard);
@@ -293,11 +295,10 @@ static gboolean is_current(HdDaemon *daemon)
 
 /* ---- what others have ---- */
 
-static gboolean on_turn(gpointer data)
+static gboolean send_some(gpointer data)
 {
     HdDaemon *daemon = data;
     HdFirmware *firmware = daemon->own.firmware;
-    firmware->owed_source = 0;
     for (guint i = 0; i < PER_TURN && firmware->owed->len; i++) {
         g_autoptr(GError) error = NULL;
         g_autofree char *uuid = g_ptr_array_steal_index(firmware->owed, 0);
@@ -309,9 +310,7 @@ static gboolean on_turn(gpointer data)
         if (error)
             g_warning("%s", error->message);
     }
-    if (firmware->owed->len)
-        firmware->owed_source = g_timeout_add(NEXT_TURN_MS, on_turn, daemon);
-    return G_SOURCE_REMOVE;
+    return firmware->owed->len > 0;
 }
 
 static void owe(HdDaemon *daemon, const char *uuid)
@@ -319,15 +318,18 @@ static void owe(HdDaemon *daemon, const char *uuid)
     HdFirmware *firmware = daemon->own.firmware;
     if (!g_ptr_array_find_with_equal_func(firmware->owed, uuid, g_str_equal, NULL))
         g_ptr_array_add(firmware->owed, g_strdup(uuid));
-    if (!firmware->owed_source)
-        firmware->owed_source = g_timeout_add(TURN_MS * hd_rank(daemon), on_turn, daemon);
+    hd_turn_await(&firmware->turn, hd_rank(daemon));
 }
 
-static void no_longer_owed(HdFirmware *firmware, const char *uuid)
+static void no_longer_owed(HdDaemon *daemon, guint32 sender, const char *uuid)
 {
+    HdFirmware *firmware = daemon->own.firmware;
     guint at = 0;
-    if (g_ptr_array_find_with_equal_func(firmware->owed, uuid, g_str_equal, &at))
-        g_ptr_array_remove_index(firmware->owed, at);
+    if (!g_ptr_array_find_with_equal_func(firmware->owed, uuid, g_str_equal, &at))
+        return;
+    g_ptr_array_remove_index(firmware->owed, at);
+    if (sender < daemon->self_id)
+        hd_turn_defer(&firmware->turn, hd_rank(daemon));
 }
 
 static void take_firmwares(HdDaemon *daemon, guint32 from, WireCast *cast)
@@ -339,7 +341,7 @@ static void take_firmwares(HdDaemon *daemon, guint32 from, WireCast *cast)
         if (entry->known && ha_firmware_is_newer(entry->known, one))
             owe(daemon, one->uuid);
         else if (one->content)
-            no_longer_owed(daemon->own.firmware, one->uuid);
+            no_longer_owed(daemon, from, one->uuid);
         if (!one->content) {
             entry->awaited = MAX(entry->awaited, one->version);
             g_hash_table_add(daemon->own.firmware->heard, GUINT_TO_POINTER(from));

@@ -52,6 +52,12 @@ gboolean hd_is_member(const HdDaemon *daemon, guint32 node_id)
     return FALSE;
 }
 
+guint hd_tick_delay_ms(gint64 now_unix_ms)
+{
+    guint left_ms = HD_TICK_MS - (guint)((guint64)now_unix_ms % HD_TICK_MS);
+    return left_ms >= HD_TICK_MS / 2 ? left_ms : (left_ms + HD_TICK_MS) / 2;
+}
+
 guint hd_rank(const HdDaemon *daemon)
 {
     guint lower = 0;

@@ -1,5 +1,6 @@
 # hactld's parts, and the files that it shares with the other programs.
 ha_unit_test(hd_parts ha_daemon)
+ha_unit_test(hd_turn ha_daemon)
 ha_unit_test(st_file ha_state)
 # A path is spelled out only in agent/state/st_file_rows.h.
 add_test(NAME unit.st_file-names
