@@ -10,6 +10,8 @@
 #include "agent/cli/show/cli_power.h"
 #include "agent/core/model/ha_site.h"
 
+#define MERGED_MIN 6u /* so many findings that differ only in their subject are shown as one */
+
 /* ---- what hactld knows of the hosts ---- */
 
 static void take_node(const Hactl__ViewNode *node, ChkFacts *facts)
@@ -94,16 +96,42 @@ static void show_counts(const GPtrArray *findings, GString *out)
         warnings == 1 ? "" : "s", notes, notes == 1 ? "" : "s");
 }
 
+static gboolean is_alike(const HaFinding *first, const HaFinding *other)
+{
+    if (!g_str_equal(first->id, other->id) || first->severity != other->severity || !g_str_equal(first->text, other->text))
+        return FALSE;
+    g_autoptr(GString) remedy = g_string_new(first->remedy);
+    g_string_replace(remedy, first->subject, other->subject, 0);
+    return g_str_equal(first->remedy, other->remedy) || g_str_equal(remedy->str, other->remedy);
+}
+
+/* Returns: how many findings, from @first on, are shown as one. */
+static guint count_merged(const GPtrArray *findings, guint first)
+{
+    guint n = 1;
+    while (first + n < findings->len && is_alike(findings->pdata[first], findings->pdata[first + n]))
+        n++;
+    return n >= MERGED_MIN ? n : 1;
+}
+
 void cli_findings_show(const CliStyle *style, const GPtrArray *findings, GString *out)
 {
-    for (guint i = 0; i < findings->len; i++) {
+    for (guint i = 0, n = 0; i < findings->len; i += n) {
         const HaFinding *finding = findings->pdata[i];
-        g_autofree char *subject = cli_format_clean(finding->subject);
+        g_autoptr(GString) subjects = g_string_new(finding->subject);
+        gboolean likewise = FALSE;
+        n = count_merged(findings, i);
+        for (guint k = i + 1; k < i + n; k++) {
+            const HaFinding *other = findings->pdata[k];
+            g_string_append_printf(subjects, ", %s", other->subject);
+            likewise |= !g_str_equal(finding->remedy, other->remedy);
+        }
+        g_autofree char *subject = cli_format_clean(subjects->str);
         g_autofree char *detail = cli_format_clean(finding->text);
         g_autofree char *fix = cli_format_clean(finding->remedy);
         cli_style_append(style, out, cli_finding_colour(finding->severity), "%-8s", cli_finding_word(finding->severity));
-        g_string_append_printf(
-            out, "%s: %s: %s  [%s]\n        -> %s\n", finding->title, subject, detail, finding->id, fix);
+        g_string_append_printf(out, "%s: %s: %s  [%s]\n        -> %s%s\n", finding->title, subject, detail, finding->id, fix,
+            likewise ? " (likewise for the others)" : "");
     }
     if (findings->len == 0)
         g_string_append(out, "no problems found\n");

@@ -5,27 +5,44 @@
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/model/ha_needs.h"
 #include "agent/core/model/ha_pool_fault.h"
+#include "agent/core/model/ha_sorted.h"
 
 #include <string.h>
 
-static gint compare_names(gconstpointer a, gconstpointer b)
+#define COLUMNS_MAX 8u /* with more hosts, a column for each is wider than a terminal */
+
+/* What the hosts say about one pool. All of it is borrowed from the view. */
+typedef struct {
+    const char *name;                 /* first: sorted by it */
+    const Hactl__ReportStorage *on[]; /* as the view's nodes; NULL while that host has said nothing about it */
+} Pool;
+
+static Pool *pool_new(const Hactl__View *view, const char *name)
 {
-    return strcmp(*(const char *const *)a, *(const char *const *)b);
+    Pool *pool = g_malloc0(sizeof(Pool) + view->n_nodes * sizeof pool->on[0]);
+    pool->name = name;
+    return pool;
 }
 
-/* Returns: (transfer container) what any host was asked about, by name. */
-static GPtrArray *names_of(const Hactl__View *view)
+/* Returns: (transfer full) Pool*: what any host was asked about, by name. */
+static GPtrArray *pools_of(const Hactl__View *view)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
-    GPtrArray *names = g_ptr_array_new();
+    GPtrArray *pools = g_ptr_array_new_with_free_func(g_free);
     for (gsize i = 0; i < view->n_nodes; i++) {
         const Hactl__Report *report = view->nodes[i]->report;
-        for (gsize k = 0; report && k < report->n_storage; k++)
-            if (g_hash_table_add(seen, report->storage[k]->key))
-                g_ptr_array_add(names, report->storage[k]->key);
+        for (gsize k = 0; report && k < report->n_storage; k++) {
+            Pool *pool = g_hash_table_lookup(seen, report->storage[k]->key);
+            if (!pool) {
+                pool = pool_new(view, report->storage[k]->key);
+                g_hash_table_insert(seen, report->storage[k]->key, pool);
+                g_ptr_array_add(pools, pool);
+            }
+            pool->on[i] = report->storage[k];
+        }
     }
-    g_ptr_array_sort(names, compare_names);
-    return names;
+    ha_sorted_sort(pools);
+    return pools;
 }
 
 /* Returns: borrowed, NULL while the node has said nothing about it. */
@@ -35,6 +52,14 @@ static const Hactl__ReportStorage *find(const Hactl__ViewNode *node, const char 
         if (strcmp(node->report->storage[i]->key, name) == 0)
             return node->report->storage[i];
     return NULL;
+}
+
+static Pool *pool_of(const Hactl__View *view, const char *name)
+{
+    Pool *pool = pool_new(view, name);
+    for (gsize i = 0; i < view->n_nodes; i++)
+        pool->on[i] = find(view->nodes[i], name);
+    return pool;
 }
 
 /* ---- one host's word ---- */
@@ -72,11 +97,14 @@ static Grade grade_of(const Hactl__ReportStorage *storage)
 }
 
 /* For people; Grade.word is the JSON's. */
+static const char *state_of(const Hactl__ReportStorage *storage)
+{
+    return storage && !storage->ok && ha_needs_is_hosts(storage->key) ? "missing" : grade_of(storage).word;
+}
+
 static void add_state(CliTable *table, const Hactl__ReportStorage *storage)
 {
-    Grade grade = grade_of(storage);
-    gboolean missing = storage && !storage->ok && ha_needs_is_hosts(storage->key);
-    cli_table_cell(table, grade.colour, missing ? "missing" : grade.word);
+    cli_table_cell(table, grade_of(storage).colour, state_of(storage));
 }
 
 const char *cli_pool_problem(const Hactl__ReportStorage *storage, const char **ret_remedy)
@@ -101,24 +129,24 @@ static gboolean are_same(const Hactl__ReportStorage *a, const Hactl__ReportStora
     return ha_pool_fault_same(&one, &other);
 }
 
-static char *dispute_over(const Hactl__View *view, const char *name)
+static char *dispute_over(const Hactl__View *view, const Pool *pool)
 {
     for (gsize i = 0; i < view->n_nodes; i++)
         for (gsize k = i + 1; k < view->n_nodes; k++) {
-            const Hactl__ReportStorage *one = find(view->nodes[i], name), *other = find(view->nodes[k], name);
+            const Hactl__ReportStorage *one = pool->on[i], *other = pool->on[k];
             if (is_taken_for_right(one) && is_taken_for_right(other) && !are_same(one, other))
                 return g_strdup_printf(
-                    "%s is different storage on %s than on %s, and hactl cannot tell which is the right one", name,
-                    view->nodes[i]->node, view->nodes[k]->node);
+                    "%s is different storage on %s than on %s, and hactl cannot tell which is the right one",
+                    pool->name, view->nodes[i]->node, view->nodes[k]->node);
         }
     return NULL;
 }
 
-static GPtrArray *disputes_over(const Hactl__View *view, const GPtrArray *names)
+static GPtrArray *disputes_over(const Hactl__View *view, const GPtrArray *all)
 {
     GPtrArray *disputes = g_ptr_array_new_with_free_func(g_free);
-    for (guint i = 0; i < names->len; i++) {
-        char *dispute = dispute_over(view, names->pdata[i]);
+    for (guint i = 0; i < all->len; i++) {
+        char *dispute = dispute_over(view, all->pdata[i]);
         if (dispute)
             g_ptr_array_add(disputes, dispute);
     }
@@ -127,8 +155,8 @@ static GPtrArray *disputes_over(const Hactl__View *view, const GPtrArray *names)
 
 GPtrArray *cli_pool_disputes(const Hactl__View *view)
 {
-    g_autoptr(GPtrArray) names = names_of(view);
-    return disputes_over(view, names);
+    g_autoptr(GPtrArray) all = pools_of(view);
+    return disputes_over(view, all);
 }
 
 /* ---- all of them ---- */
@@ -144,19 +172,19 @@ static void append_reason(
     g_string_append_printf(out, ": %s\n", grade->text);
 }
 
-static guint append_reasons(const CliStyle *style, const Hactl__View *view, const GPtrArray *names, GString *out)
+static guint append_reasons(const CliStyle *style, const Hactl__View *view, const GPtrArray *all, GString *out)
 {
     guint n = 0;
-    for (guint i = 0; i < names->len; i++)
+    for (guint i = 0; i < all->len; i++)
         for (gsize k = 0; k < view->n_nodes; k++) {
-            const Hactl__ReportStorage *storage = find(view->nodes[k], names->pdata[i]);
+            const Hactl__ReportStorage *storage = ((const Pool *)all->pdata[i])->on[k];
             Grade grade = grade_of(storage);
             if (!grade.text)
                 continue;
             append_reason(style, view->nodes[k]->node, storage, &grade, out);
             n++;
         }
-    g_autoptr(GPtrArray) disputes = disputes_over(view, names);
+    g_autoptr(GPtrArray) disputes = disputes_over(view, all);
     for (guint i = 0; i < disputes->len; i++) {
         cli_style_append(style, out, CLI_BAD, "%s", (const char *)disputes->pdata[i]);
         g_string_append(out, "; " CLI_POOL_DISPUTE_REMEDY "\n");
@@ -164,43 +192,76 @@ static guint append_reasons(const CliStyle *style, const Hactl__View *view, cons
     return n + disputes->len;
 }
 
-static guint count_pools(const GPtrArray *names)
+static guint count_pools(const GPtrArray *all)
 {
     guint n = 0;
-    for (guint i = 0; i < names->len; i++)
-        n += !ha_needs_is_hosts(names->pdata[i]);
+    for (guint i = 0; i < all->len; i++)
+        n += !ha_needs_is_hosts(((const Pool *)all->pdata[i])->name);
     return n;
 }
 
-/* @pools: the storage among @names; else the rest. */
+/* "14 of 16", and "lost on node3; slow on node7". */
+static void add_summary(CliTable *table, const Hactl__View *view, const Pool *pool)
+{
+    static const char *const states[] = {"lost", "missing", "foreign", "read-only", "full", "slow", NULL};
+    GString *text = g_string_new(NULL);
+    CliColour colour = CLI_GOOD;
+    gsize ok = view->n_nodes;
+    for (guint i = 0; i < G_N_ELEMENTS(states); i++) {
+        gboolean first = TRUE;
+        for (gsize k = 0; k < view->n_nodes; k++) {
+            if (g_strcmp0(state_of(pool->on[k]), states[i]) != 0)
+                continue;
+            colour = text->len ? colour : grade_of(pool->on[k]).colour;
+            if (first)
+                g_string_append_printf(text, "%s%s on ", text->len ? "; " : "", states[i] ? states[i] : "unknown");
+            g_string_append_printf(text, "%s%s", first ? "" : ", ", view->nodes[k]->node);
+            first = FALSE;
+            ok--;
+        }
+    }
+    cli_table_take(table, colour, g_strdup_printf("%zu of %zu", ok, view->n_nodes));
+    cli_table_take(table, colour, g_string_free(text, text->len == 0));
+}
+
+/* @pools: the storage among @all; else the rest. Scripts, which pass --no-headings, always get a column for each host.
+ */
 static void append_table(
-    const CliStyle *style, const Hactl__View *view, const GPtrArray *names, gboolean pools, GString *out)
+    const CliStyle *style, const Hactl__View *view, const GPtrArray *all, gboolean pools, GString *out)
 {
     g_autoptr(CliTable) table = cli_table_new(style);
+    gboolean summary = view->n_nodes > COLUMNS_MAX && !style->no_headings;
     cli_table_column(table, pools ? "POOL" : "RESOURCE", CLI_COLUMN_LEFT);
-    for (gsize k = 0; k < view->n_nodes; k++)
+    for (gsize k = 0; !summary && k < view->n_nodes; k++)
         cli_table_column(table, view->nodes[k]->node, CLI_COLUMN_LEFT);
-    for (guint i = 0; i < names->len; i++) {
-        if (ha_needs_is_hosts(names->pdata[i]) == pools)
+    if (summary) {
+        cli_table_column(table, "OK ON", CLI_COLUMN_RIGHT);
+        cli_table_column(table, "OTHER HOSTS", CLI_COLUMN_WRAP);
+    }
+    for (guint i = 0; i < all->len; i++) {
+        const Pool *pool = all->pdata[i];
+        if (ha_needs_is_hosts(pool->name) == pools)
             continue;
         cli_table_row(table);
-        cli_table_cell(table, CLI_PLAIN, names->pdata[i]);
-        for (gsize k = 0; k < view->n_nodes; k++)
-            add_state(table, find(view->nodes[k], names->pdata[i]));
+        cli_table_cell(table, CLI_PLAIN, pool->name);
+        for (gsize k = 0; !summary && k < view->n_nodes; k++)
+            add_state(table, pool->on[k]);
+        if (summary)
+            add_summary(table, view, pool);
     }
     cli_table_append(table, out, 0);
 }
 
 void cli_pool_show(const CliStyle *style, const Hactl__View *view, GString *out)
 {
-    g_autoptr(GPtrArray) names = names_of(view);
-    guint n_pools = count_pools(names);
-    append_table(style, view, names, TRUE, out);
-    if (n_pools < names->len && !style->no_headings) {
+    g_autoptr(GPtrArray) all = pools_of(view);
+    guint n_pools = count_pools(all);
+    append_table(style, view, all, TRUE, out);
+    if (n_pools < all->len && !style->no_headings) {
         g_string_append_printf(out, "%sOther resources that VMs need on each host:\n", n_pools ? "\n" : "");
-        append_table(style, view, names, FALSE, out);
+        append_table(style, view, all, FALSE, out);
     }
-    append_reasons(style, view, names, out);
+    append_reasons(style, view, all, out);
 }
 
 /* ---- one of them ---- */
@@ -237,7 +298,7 @@ void cli_pool_show_one(const CliStyle *style, const Hactl__View *view, const cha
 {
     static const char *const columns[] = {"NODE", "STATE", "LATENCY", "SIZE", "FREE", "FULL IN"};
     g_autoptr(CliTable) table = cli_table_new(style);
-    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < G_N_ELEMENTS(columns); i++)
         cli_table_column(table, columns[i], i < 2 ? CLI_COLUMN_LEFT : CLI_COLUMN_RIGHT);
     for (gsize k = 0; k < view->n_nodes; k++) {
@@ -248,16 +309,16 @@ void cli_pool_show_one(const CliStyle *style, const Hactl__View *view, const cha
         take_numbers(table, storage);
     }
     cli_table_append(table, out, 0);
-    g_ptr_array_add(names, (gpointer)name);
-    append_reasons(style, view, names, out);
+    g_ptr_array_add(all, pool_of(view, name));
+    append_reasons(style, view, all, out);
 }
 
 /* ---- the check ---- */
 
 guint cli_pool_check(const CliStyle *style, const Hactl__View *view, GString *out)
 {
-    g_autoptr(GPtrArray) names = names_of(view);
-    guint n = append_reasons(style, view, names, out), n_pools = count_pools(names);
+    g_autoptr(GPtrArray) all = pools_of(view);
+    guint n = append_reasons(style, view, all, out), n_pools = count_pools(all);
     if (!n)
         g_string_append_printf(out, "%u pool%s checked, no problems found\n", n_pools, n_pools == 1 ? "" : "s");
     return n;
@@ -274,9 +335,8 @@ static void add_number(JsonBuilder *json, const char *name, gboolean known, gint
         json_builder_add_null_value(json);
 }
 
-static void add_node(JsonBuilder *json, const Hactl__ViewNode *node, const char *name)
+static void add_node(JsonBuilder *json, const Hactl__ViewNode *node, const Hactl__ReportStorage *storage)
 {
-    const Hactl__ReportStorage *storage = find(node, name);
     Grade grade = grade_of(storage);
     gboolean sized = storage && storage->total_bytes;
     json_builder_begin_object(json);
@@ -291,23 +351,29 @@ static void add_node(JsonBuilder *json, const Hactl__ViewNode *node, const char 
     json_builder_end_object(json);
 }
 
-void cli_pool_json_one(JsonBuilder *json, const Hactl__View *view, const char *name)
+static void add_pool(JsonBuilder *json, const Hactl__View *view, const Pool *pool)
 {
     json_builder_begin_object(json);
-    cli_json_text(json, "name", name);
+    cli_json_text(json, "name", pool->name);
     json_builder_set_member_name(json, "nodes");
     json_builder_begin_array(json);
     for (gsize k = 0; k < view->n_nodes; k++)
-        add_node(json, view->nodes[k], name);
+        add_node(json, view->nodes[k], pool->on[k]);
     json_builder_end_array(json);
     json_builder_end_object(json);
 }
 
+void cli_pool_json_one(JsonBuilder *json, const Hactl__View *view, const char *name)
+{
+    g_autofree Pool *pool = pool_of(view, name);
+    add_pool(json, view, pool);
+}
+
 void cli_pool_json(JsonBuilder *json, const Hactl__View *view)
 {
-    g_autoptr(GPtrArray) names = names_of(view);
+    g_autoptr(GPtrArray) all = pools_of(view);
     json_builder_begin_array(json);
-    for (guint i = 0; i < names->len; i++)
-        cli_pool_json_one(json, view, names->pdata[i]);
+    for (guint i = 0; i < all->len; i++)
+        add_pool(json, view, all->pdata[i]);
     json_builder_end_array(json);
 }
