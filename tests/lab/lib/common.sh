@@ -22,7 +22,6 @@ lab_load() {
     source "$LAB_DIR/config"
 }
 
-LAB_HOSTS_MAX=16
 WITNESS_NUMBER=99
 
 lab_nodes() { seq -f 'node%g' 1 "$LAB_HOSTS"; }

@@ -2,6 +2,7 @@
 # The life of a lab: up, down, status, waiting for it.
 
 TOOLS=(debootstrap tgtd nbdkit glusterfsd ipmi_sim ipmitool busybox jq nft tc ss nsenter unshare journalctl gcc cpio)
+LAB_HOSTS_MAX=16
 
 need_tools() {
     local tool missing=()
