@@ -9,25 +9,11 @@
 
 #define WAIT_MS 5000
 
-/* The file has the time at which the last turn ended. */
-static gboolean is_calm(int fd)
-{
-    gint64 ended_us = 0;
-
-    return pread(fd, &ended_us, sizeof ended_us, 0) != sizeof ended_us ||
-           g_get_monotonic_time() - ended_us >= RA_TURN_CALM_MS * (gint64)1000;
-}
-
 static gboolean try_now(RaTurn *turn)
 {
     gboolean held = FALSE;
 
     turn->fd = ra_gate_try(turn->path, &held);
-    if (turn->fd >= 0 && !is_calm(turn->fd)) {
-        close(turn->fd);
-        turn->fd = -1;
-        return FALSE;
-    }
     if (!held)
         g_clear_pointer(&turn->path, g_free);
     return !held;
@@ -66,8 +52,6 @@ void ra_turn_end(gpointer data)
 
     if (turn->fd < 0)
         return;
-    gint64 now_us = g_get_monotonic_time();
-    (void)!pwrite(turn->fd, &now_us, sizeof now_us, 0); /* without it the next one does not wait */
     close(turn->fd);
     turn->fd = -1;
 }

@@ -15,9 +15,6 @@
 
 #include <glib.h>
 
-/* Between two turns: Pacemaker takes its steps for the VM that has left, and starts the next agent. */
-#define RA_TURN_CALM_MS 350
-
 typedef struct {
     char *path;
     int fd;            /* -1: somebody else has it, or nobody can */

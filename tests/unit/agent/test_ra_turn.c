@@ -22,27 +22,6 @@ static int drop_dir(void **state)
     return failed;
 }
 
-static void calm_down(const char *dir)
-{
-    g_autofree char *gate = g_build_filename(dir, ".migrates", NULL);
-    gint64 ended_us = g_get_monotonic_time() - RA_TURN_CALM_MS * (gint64)1000;
-
-    assert_true(g_file_set_contents(gate, (const char *)&ended_us, sizeof ended_us, NULL));
-}
-
-static void the_next_turn_comes_after_a_while(void **state)
-{
-    g_auto(RaTurn) first = {.fd = -1}, second = {.fd = -1};
-
-    ra_turn_begin(&first, *state);
-    ra_turn_begin(&second, *state);
-    gint64 ended_us = g_get_monotonic_time();
-    ra_turn_end(&first);
-    while (!ra_turn_take(&second, TRUE))
-        g_usleep(1000);
-    assert_true(g_get_monotonic_time() - ended_us >= RA_TURN_CALM_MS * (gint64)1000);
-}
-
 static void one_switches_over_at_a_time(void **state)
 {
     RaTurn first, second;
@@ -53,7 +32,6 @@ static void one_switches_over_at_a_time(void **state)
     assert_true(ra_turn_waits(&second));
     assert_false(ra_turn_take(&second, TRUE));
     ra_turn_end(&first);
-    calm_down(*state);
     assert_true(ra_turn_take(&second, TRUE));
     assert_false(ra_turn_waits(&second));
     ra_turn_clear(&first);
@@ -80,7 +58,6 @@ static void a_free_turn_is_taken_before_it_is_needed(void **state)
     ra_turn_begin(&first, *state);
     ra_turn_begin(&second, *state);
     ra_turn_end(&first);
-    calm_down(*state);
     assert_true(ra_turn_take(&second, FALSE));
     ra_turn_begin(&third, *state);
     assert_true(ra_turn_waits(&third));
@@ -102,7 +79,6 @@ int main(void)
         cmocka_unit_test_setup_teardown(one_switches_over_at_a_time, make_dir, drop_dir),
         cmocka_unit_test_setup_teardown(one_that_is_ready_waits_for_five_seconds, make_dir, drop_dir),
         cmocka_unit_test_setup_teardown(a_free_turn_is_taken_before_it_is_needed, make_dir, drop_dir),
-        cmocka_unit_test_setup_teardown(the_next_turn_comes_after_a_while, make_dir, drop_dir),
         cmocka_unit_test(where_no_file_can_be_made_nobody_waits),
     };
 
