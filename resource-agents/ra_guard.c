@@ -16,7 +16,7 @@
 
 /** One question to one host; belongs to its thread, then to the queue. */
 typedef struct {
-    GAsyncQueue *answers;
+    GAsyncQueue *answers; /* NULL: nobody waits for it */
     guint index; /* in the peers */
     char *dir;   /* where answers are shared */
     char *node;
@@ -33,7 +33,7 @@ typedef struct {
 
 static void question_free(Question *question)
 {
-    g_async_queue_unref(question->answers);
+    g_clear_pointer(&question->answers, g_async_queue_unref);
     g_free(question->dir);
     g_free(question->node);
     g_free(question->uri);
@@ -148,6 +148,14 @@ static gpointer ask(gpointer data)
     return NULL;
 }
 
+static gpointer ask_ahead(gpointer data)
+{
+    g_autoptr(Question) question = data;
+
+    answer(question);
+    return NULL;
+}
+
 /* ---- in the agent's ------------------------------------------------------------------------------------------- */
 
 /* What every host is asked. */
@@ -164,7 +172,7 @@ static void begin(const Wanted *wanted, gint64 since_us, GPtrArray *peers, guint
     RaGuardPeer *peer = g_ptr_array_index(peers, index);
     Question *question = g_new0(Question, 1);
 
-    question->answers = g_async_queue_ref(answers);
+    question->answers = answers ? g_async_queue_ref(answers) : NULL;
     question->index = index;
     question->dir = ra_env_path(env, ST_GUARD);
     question->node = g_strdup(peer->node);
@@ -175,7 +183,7 @@ static void begin(const Wanted *wanted, gint64 since_us, GPtrArray *peers, guint
     question->since_us = since_us;
     question->libvirt_ms = wanted->libvirt_ms;
     question->reach_ms = peer->member ? RA_GUARD_MEMBER_MS : RA_GUARD_LOST_MS;
-    g_thread_unref(g_thread_new("guard", ask, question));
+    g_thread_unref(g_thread_new("guard", answers ? ask : ask_ahead, question));
 }
 
 /* Ask those that have not said no. A thread that hangs in a name lookup is left behind: the agent ends by _exit. */
@@ -230,6 +238,16 @@ static char *reason_for(const RaGuardPeer *peer, gboolean record_known)
         return ra_guard_reason(peer);
     return g_strdup_printf("the VM may be running on %s: libvirt is not responding, and cibadmin failed or timed out; start libvirt on %s",
         peer->node, peer->node);
+}
+
+void ra_guard_prepare(const RaEnv *env)
+{
+    g_autoptr(GPtrArray) lost = ra_peers_read_lost(env);
+    g_autoptr(GPtrArray) no_disks = g_ptr_array_new();
+    Wanted wanted = {env, NULL, no_disks, RA_GUARD_LIBVIRT_MS};
+
+    for (guint i = 0; i < lost->len; i++)
+        begin(&wanted, env->begin_us, lost, i, NULL);
 }
 
 void ra_guard_ask(const RaEnv *env, const char *uuid, GPtrArray *peers, gint64 until_us)

@@ -20,6 +20,10 @@
 #define RA_GUARD_PATIENCE_MS 7000 /* for a member's libvirt that may just be restarting */
 #define RA_GUARD_AGE_MS 3000
 
+/** ra_guard_prepare - begin to ask the lost hosts, as another start would. Their RA_GUARD_LOST_MS then pass while this
+ * start makes its other checks, and ra_guard finds the shared answers. Returns at once. */
+void ra_guard_prepare(const RaEnv *env);
+
 /**
  * ra_guard - may it be started here?
  * @uuid: the VM's identity; NULL: the name alone.

@@ -87,17 +87,26 @@ GPtrArray *ra_peers_read(const RaEnv *env, GError **error)
     return g_steal_pointer(&peers);
 }
 
-guint ra_peers_lost(const RaEnv *env)
+GPtrArray *ra_peers_read_lost(const RaEnv *env)
 {
     g_autoptr(IoCmap) cmap = env->peers ? NULL : io_cmap_read(NULL);
-    g_autoptr(GPtrArray) given = g_ptr_array_new_with_free_func(peer_free);
-    guint n = 0;
+    GPtrArray *peers = g_ptr_array_new_with_free_func(peer_free);
 
     if (env->peers)
-        add_given(given, env->peers);
-    for (guint i = 0; i < given->len; i++)
-        n += !((const RaGuardPeer *)given->pdata[i])->member;
-    for (guint i = 0; cmap && i < cmap->nodes->len; i++)
-        n += !((const IoCmapNode *)cmap->nodes->pdata[i])->member;
-    return n;
+        add_given(peers, env->peers);
+    for (guint i = 0; cmap && i < cmap->nodes->len; i++) {
+        const IoCmapNode *node = g_ptr_array_index(cmap->nodes, i);
+        add(peers, node->name, strlen(node->name), node->member, FALSE);
+    }
+    for (guint i = peers->len; i-- > 0;)
+        if (((const RaGuardPeer *)peers->pdata[i])->member)
+            g_ptr_array_remove_index(peers, i);
+    return peers;
+}
+
+guint ra_peers_lost(const RaEnv *env)
+{
+    g_autoptr(GPtrArray) lost = ra_peers_read_lost(env);
+
+    return lost->len;
 }

@@ -11,5 +11,9 @@
  */
 GPtrArray *ra_peers_read(const RaEnv *env, GError **error);
 
+/** ra_peers_read_lost - those that are lost; none when nobody can say. Returns: (transfer full) RaGuardPeer*, silent as
+ * yet; whether they are fenced is not looked at. */
+GPtrArray *ra_peers_read_lost(const RaEnv *env);
+
 /** ra_peers_lost - how many hosts of the cluster are lost; 0 when nobody can say. Cheap: it reads no configuration. */
 guint ra_peers_lost(const RaEnv *env);

@@ -204,9 +204,10 @@ static RaExit create(const RaEnv *env, MigHost *host)
     g_autofree char *xml = NULL;
     g_autoptr(MigDomain) domain = NULL;
     g_autoptr(RaRoomClaim) claim = NULL;
-    RaExit code = refuse_away(env);
     pid_t pid = 0;
 
+    ra_guard_prepare(env);
+    RaExit code = refuse_away(env);
     if (code == RA_OK)
         code = ra_local_definition(env, until_us, &xml, &domain);
     if (code != RA_OK)

@@ -58,8 +58,32 @@ static void a_namesake_on_our_disk_is_a_copy(void **state)
     g_free(dir);
 }
 
+static void a_lost_host_is_asked_ahead(void **state)
+{
+    g_autofree char *dir = g_dir_make_tmp("hactl-guard-XXXXXX", NULL), *why = NULL;
+    g_autofree char *uri = g_strconcat("test://", dir, "/%s.xml", NULL), *xml = domain("web1", OURS, "/srv/web1.img");
+    g_autofree char *host = g_build_filename(dir, "node2.xml", NULL), *node = g_strdup_printf("<node>%s</node>", xml);
+    g_autofree char *shared = g_build_filename(dir, "guard", "node2", NULL);
+    RaEnv env = {.vm = (char *)"web1",
+        .resource = (char *)"web1",
+        .peers = (char *)"node2-",
+        .migration_uri = uri,
+        .run_dir = dir,
+        .begin_us = g_get_monotonic_time()};
+    gint64 until_us = env.begin_us + 60 * G_USEC_PER_SEC;
+
+    assert_true(g_file_set_contents(host, node, -1, NULL));
+    ra_guard_prepare(&env);
+    while (!g_file_test(shared, G_FILE_TEST_EXISTS))
+        assert_true(ra_env_wait(until_us));
+    assert_false(ra_guard(&env, OURS, xml, until_us, &why));
+    assert_non_null(strstr(why, "node2 is considered lost but was not fenced"));
+    remove_tree(dir);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(a_namesake_on_our_disk_is_a_copy)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_namesake_on_our_disk_is_a_copy), cmocka_unit_test(a_lost_host_is_asked_ahead)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
