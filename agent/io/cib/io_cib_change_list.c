@@ -20,14 +20,13 @@ static gboolean is_pin(const HaChange *change)
 /* Pacemaker may have begun to migrate one of these VMs since the cache was read (an admin's standby, another tool's
  * constraint): a pin that is set or cleared then changes the target in flight, and costs a reboot. A pin on that very
  * target keeps it (ha_foreign_move.h). */
-static void add_migration(GString *whole, const HaChange *change)
+static void add_migration(GString *any, const HaChange *change)
 {
     g_autofree char *vm = io_xml_quote(change->vm);
     g_autofree char *target = change->kind == HA_CHANGE_PIN_SET ? io_xml_quote(change->node) : NULL;
-    g_string_append_printf(whole,
-        "[not(status/node_state/lrm/lrm_resources/lrm_resource[@id=%s]/lrm_rsc_op[@operation='migrate_to' and "
-        "@op-status='-1'%s%s%s])]",
-        vm, target ? " and not(@migrate_target=" : "", target ? target : "", target ? ")" : "");
+    g_string_append_printf(any, "%s../@id=%s", any->len ? " or " : "", vm);
+    if (target)
+        g_string_append_printf(any, " and not(@migrate_target=%s)", target);
 }
 
 /* As io_cib_decode.c reads it: since 2.1.7 in_ccm and crmd are times, 0 for away. */
@@ -43,13 +42,20 @@ static void add_away(GString *whole, const char *node)
 char *io_cib_change_list_at_rest(const GPtrArray *changes, const char *condition)
 {
     GString *whole = g_string_new(condition);
+    g_autoptr(GString) any = g_string_new(NULL);
     for (guint i = 0; i < changes->len; i++) {
         const HaChange *change = changes->pdata[i];
         if (is_pin(change))
-            add_migration(whole, change);
+            add_migration(any, change);
         if (change->kind == HA_CHANGE_PIN_CLEAR && change->node)
             add_away(whole, change->node);
     }
+    /* One pass over the history for all VMs: each path of a removal repeats the condition. */
+    if (any->len)
+        g_string_append_printf(whole,
+            "[not(status/node_state/lrm/lrm_resources/lrm_resource/lrm_rsc_op[@op-status='-1']"
+            "[@operation='migrate_to'][%s])]",
+            any->str);
     return g_string_free(whole, FALSE);
 }
 
