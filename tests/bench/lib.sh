@@ -70,6 +70,7 @@ hactl_add() {
     done
     until_true 120 "the VMs run on $1" all_run_on "$1"
     on node1 cibadmin --delete --xml-text '<rsc_location id="bench-start"/>'
+    on node1 crm_resource --wait
 }
 
 # measure NAME COMMAND...: what it takes, in ms, and what the guests saw, go to $WORK/NAME.*
