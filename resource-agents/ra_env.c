@@ -118,8 +118,8 @@ static void read_io_policy(RaEnv *env)
 void ra_env_outrank(RaEnv *env, const char *text)
 {
     /* Its first words have no key; they would be read on as the last value before them. */
-    g_autofree char *both =
-        g_strconcat(variable("OCF_RESKEY_CRM_meta_hactl_migration", ""), " move=", text ? text : "", NULL);
+    const char *of_group = ha_policy_or_default(variable("OCF_RESKEY_CRM_meta_hactl_migration", ""));
+    g_autofree char *both = g_strconcat(of_group, " move=", text ? text : "", NULL);
     g_autoptr(HaPolicy) policy = ha_policy_parse(HA_POLICY_DEFAULT, both);
 
     env->ladder = ha_ladder_of(policy->like);

@@ -171,6 +171,8 @@ static void fill_sample(MigSample *sample, virTypedParameterPtr params, int n)
         .downtime_ms = field(params, n, VIR_DOMAIN_JOB_DOWNTIME),
         .elapsed_ms = field(params, n, VIR_DOMAIN_JOB_TIME_ELAPSED),
         .iteration = (guint)field(params, n, VIR_DOMAIN_JOB_MEMORY_ITERATION),
+        .memory_sent_bytes = field(params, n, VIR_DOMAIN_JOB_MEMORY_PROCESSED),
+        .memory_left_bytes = field(params, n, VIR_DOMAIN_JOB_MEMORY_REMAINING),
     };
 }
 

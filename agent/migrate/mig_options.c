@@ -7,11 +7,16 @@
 
 #define ZSTD_SINCE MIG_VERSION(9, 4)               /* libvirt */
 #define PARALLEL_POSTCOPY_SINCE MIG_VERSION(10, 1) /* QEMU */
+#define PARALLEL_SAFE_SINCE MIG_VERSION(9, 0)      /* QEMU */
+#define STREAM_SAFE_SINCE MIG_VERSION(10, 1)       /* QEMU; see mig_stream.h */
 #define CONNECTIONS_MAX 255u
 
-#define FAST_LINK_MBPS 10000u
 #define SLOW_LINK_MBPS 1000u
-#define PARALLEL_FROM_BYTES (16ull << 30)
+#define CONNECTION_MBPS 5000u /* what one core encrypts and sends */
+#define CONNECTIONS_CHOSEN_MAX 8u
+#define PARALLEL_FROM_MIBPS 100u
+#define PARALLEL_FROM_BYTES (1ull << 30)  /* less is sent in a second or two anyway */
+#define OUTGROWS_FROM_BYTES (16ull << 30) /* a busy guest of this size fills a fragile connection in four passes */
 #define CALM_SHARE 4 /* a guest that changes less than this part of what the link carries comes to an end by itself */
 
 void mig_wish_init(MigWish *wish)
@@ -31,10 +36,38 @@ static gboolean is_parallel(HaTransport transport)
     return transport == HA_TRANSPORT_PARALLEL || transport == HA_TRANSPORT_ZSTD;
 }
 
+static unsigned long older_qemu(const MigWish *wish)
+{
+    return MIN(wish->source.qemu, wish->target.qemu);
+}
+
+/* Before QEMU 9.0 the source's QEMU can crash, and the guest with it, if one connection fails while another is still
+ * being made. That is rare, but speed alone is not worth it. */
+static gboolean parallel_is_safe(const MigWish *wish)
+{
+    return older_qemu(wish) >= PARALLEL_SAFE_SINCE;
+}
+
+/* QEMU exceeds a limit by up to 15 MiB/s with parallel connections, which matters where the limit is low. */
+static gboolean suits_parallel(const MigWish *wish)
+{
+    return parallel_is_safe(wish) && (wish->bandwidth_mibps == 0 || wish->bandwidth_mibps >= PARALLEL_FROM_MIBPS);
+}
+
+static gboolean is_fragile(const MigWish *wish, HaTransport transport)
+{
+    return wish->encrypt && !is_parallel(transport) && older_qemu(wish) < STREAM_SAFE_SINCE;
+}
+
+static gboolean may_outgrow(const MigWish *wish, HaTransport transport)
+{
+    return is_fragile(wish, transport) && (wish->outgrew || wish->mem_bytes >= OUTGROWS_FROM_BYTES);
+}
+
 /* Before QEMU 10.1 the target's QEMU dies at the end of such a switch, and libvirt 9.0 reports success. */
 static gboolean parallel_permits_postcopy(const MigWish *wish)
 {
-    return MIN(wish->source.qemu, wish->target.qemu) >= PARALLEL_POSTCOPY_SINCE;
+    return older_qemu(wish) >= PARALLEL_POSTCOPY_SINCE;
 }
 
 static gboolean both_know_zstd(const MigWish *wish)
@@ -47,17 +80,24 @@ static gboolean suits_zstd(const MigWish *wish)
 {
     guint64 link_bytes_per_s = (guint64)wish->link_mbps * 1000000 / 8;
 
-    return both_know_zstd(wish) && wish->idle_cores >= wish->connections && wish->written_known &&
-           wish->written_bytes_per_s < link_bytes_per_s / CALM_SHARE;
+    return both_know_zstd(wish) && suits_parallel(wish) && wish->idle_cores >= wish->connections &&
+           wish->written_known && wish->written_bytes_per_s < link_bytes_per_s / CALM_SHARE;
+}
+
+gboolean mig_options_is_slow(const MigWish *wish)
+{
+    return wish->link_mbps != 0 && wish->link_mbps <= SLOW_LINK_MBPS;
 }
 
 static HaTransport by_link(const MigWish *wish)
 {
-    if (wish->link_mbps >= FAST_LINK_MBPS && wish->mem_bytes >= PARALLEL_FROM_BYTES &&
+    gboolean slow = mig_options_is_slow(wish);
+
+    if (!slow && wish->mem_bytes >= PARALLEL_FROM_BYTES && suits_parallel(wish) &&
         (!wish->postcopy || parallel_permits_postcopy(wish)))
         return HA_TRANSPORT_PARALLEL;
     /* A guest that may need post-copy is given the one stream on which the switch was tried. */
-    if (wish->link_mbps == 0 || wish->link_mbps > SLOW_LINK_MBPS || wish->postcopy)
+    if (!slow || wish->postcopy)
         return HA_TRANSPORT_PLAIN;
     return suits_zstd(wish) ? HA_TRANSPORT_ZSTD : HA_TRANSPORT_XBZRLE;
 }
@@ -78,16 +118,32 @@ static const char *lack_of(const MigWish *wish, HaTransport transport)
 
 HaTransport mig_options_transport(const MigWish *wish)
 {
-    gboolean gives_way = wish->yields && lack_of(wish, wish->transport);
+    gboolean gives_way = wish->yields && (lack_of(wish, wish->transport) || may_outgrow(wish, wish->transport));
 
-    return wish->transport == HA_TRANSPORT_AUTO || gives_way ? by_link(wish) : wish->transport;
+    if (wish->transport != HA_TRANSPORT_AUTO && !gives_way)
+        return wish->transport;
+    HaTransport fastest = by_link(wish);
+
+    return may_outgrow(wish, fastest) ? HA_TRANSPORT_PARALLEL : fastest;
+}
+
+gboolean mig_options_is_fragile(const MigWish *wish)
+{
+    return is_fragile(wish, mig_options_transport(wish));
+}
+
+guint mig_options_connections(const MigWish *wish)
+{
+    guint useful = parallel_is_safe(wish) ? MIN(wish->link_mbps / CONNECTION_MBPS, wish->idle_cores) : 0;
+
+    return CLAMP(useful, MIG_CONNECTIONS, CONNECTIONS_CHOSEN_MAX);
 }
 
 gboolean mig_options_permit_postcopy(const MigWish *wish)
 {
     HaTransport transport = mig_options_transport(wish);
 
-    if (wish->disks.copy != MIG_COPY_NONE)
+    if (wish->disks.copy != MIG_COPY_NONE || may_outgrow(wish, transport))
         return FALSE;
     return transport != HA_TRANSPORT_RDMA && (!is_parallel(transport) || parallel_permits_postcopy(wish));
 }
@@ -122,6 +178,8 @@ static const char *against_means(const MigWish *wish)
     if (wish->postcopy && wish->disks.copy != MIG_COPY_NONE)
         return "post-copy is unsafe in a storage migration, because the guest would write to the disk copies too "
                "early; allow a longer downtime instead";
+    if (wish->postcopy && may_outgrow(wish, mig_options_transport(wish)))
+        return "encrypted post-copy can crash a VM of this size before QEMU 10.1; allow a longer downtime instead";
     if (wish->postcopy && !mig_options_permit_postcopy(wish))
         return "post-copy crashes the VM with parallel connections before QEMU 10.1, and is not available with RDMA; "
                "use the transport plain or xbzrle";

@@ -17,7 +17,7 @@
 
 #define MIG_VERSION(major, minor) ((major)*1000000ul + (minor)*1000ul) /* as libvirt counts: 9.4.0 is 9004000 */
 
-#define MIG_CONNECTIONS 2u            /* parallel ones; each takes a core */
+#define MIG_CONNECTIONS 2u            /* parallel ones, at least; each takes a core */
 #define MIG_THROTTLE_PERCENT 20u      /* of its time that a guest loses at first, as QEMU has it */
 #define MIG_THROTTLE_MORE_PERCENT 10u /* and more of each time that this was not enough */
 
@@ -77,6 +77,7 @@ typedef struct {
     gboolean written_known;
     guint64 written_bytes_per_s; /* different pages that the guest changes */
     guint idle_cores;            /* of this host */
+    gboolean outgrew;            /* an attempt had more to send than one encrypted connection carries */
 } MigWish;
 
 typedef struct {
@@ -91,11 +92,22 @@ void mig_wish_init(MigWish *wish);
 
 /**
  * mig_options_transport - the transport that @wish comes to: its own, or for HA_TRANSPORT_AUTO the one that suits link
- * and guest. Parallel streams from 10 Gbit/s and 16 GiB up. Up to 1 Gbit/s, and not with post-copy: compressed ones
- * where both hosts know them, this one has cores to spare, and the guest is sure to end; else the changes of pages
- * alone. Else plain. Never RDMA. The same where @wish yields, and the hosts or the guest lack what it names.
+ * and guest. Parallel streams from 1 GiB and QEMU 9.0 up, unless the link is slow or the limit low. Up to 1 Gbit/s, and
+ * not with post-copy: compressed ones where both hosts know them, this one has cores to spare, and the guest is sure to
+ * end; else the changes of pages alone. Else plain. Never RDMA. But parallel streams rather than a fragile one for a
+ * guest that may outgrow it. The same where @wish yields, and the hosts or the guest lack what it names, or may outgrow
+ * it.
  */
 HaTransport mig_options_transport(const MigWish *wish);
+
+/** mig_options_is_slow - is the link known to be so slow that compression pays? */
+gboolean mig_options_is_slow(const MigWish *wish);
+
+/** mig_options_is_fragile - does @wish come to one connection that carries only so much (mig_stream.h)? */
+gboolean mig_options_is_fragile(const MigWish *wish);
+
+/** mig_options_connections - how many parallel connections suit the link and the hosts of @wish. */
+guint mig_options_connections(const MigWish *wish);
 
 /**
  * mig_options_make - refuse, or make the options.

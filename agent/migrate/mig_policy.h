@@ -92,6 +92,7 @@ typedef struct {
     guint permitted_ms;  /* the interruption that is permitted at this step */
     guint held_ms;       /* for so long it was sent at MIG_CRAWL_MIBPS, and others had the link */
     HaTransport transport;
+    guint64 memory_sent_bytes, memory_left_bytes; /* from libvirt: without the disks */
 } MigSample;
 
 /** For how long a part of downtime_start_ms has to do. */

@@ -8,6 +8,7 @@
 #include "agent/migrate/mig_sentry.h"
 #include "agent/migrate/mig_settle.h"
 #include "agent/migrate/mig_side.h"
+#include "agent/migrate/mig_stream.h"
 
 #include <libvirt/libvirt.h>
 #include <string.h>
@@ -119,8 +120,7 @@ static guint idle_cores(void)
     return load < cores ? (guint)(cores - load) : 0;
 }
 
-/* What the options depend on, and only these hosts can say. What can't be found out counts as early, slow and small. */
-static void learn(MigWish *wish, MigHost *local, MigHost *target, const char *vm)
+void mig_run_learn(MigWish *wish, MigHost *local, MigHost *target, const char *vm)
 {
     g_autofree char *host = wish->stream_uri ? mig_run_host_of(wish->stream_uri) : NULL;
     g_autofree char *card = host ? mig_link_to(host) : NULL;
@@ -133,8 +133,10 @@ static void learn(MigWish *wish, MigHost *local, MigHost *target, const char *vm
     wish->mem_bytes = domain ? domain->mem_bytes : 0;
     wish->locks_memory = domain && domain->locks_memory;
     wish->has_rdma = mig_link_has_rdma();
-    wish->written_known = mig_host_written(local, vm, &wish->written_bytes_per_s, MIG_HOST_CALL_MS);
+    wish->written_known = mig_options_is_slow(wish) && /* it is a question to QEMU, and matters only there */
+                          mig_host_written(local, vm, &wish->written_bytes_per_s, MIG_HOST_CALL_MS);
     wish->idle_cores = idle_cores();
+    wish->connections = mig_options_connections(wish);
 }
 
 /* Returns FALSE, with error, when nothing was begun. */
@@ -153,8 +155,8 @@ static gboolean begin(
         wish->bandwidth_mibps = 0;
     else if (request->speed)
         wish->bandwidth_mibps = request->speed(request->speed_data);
-    if (wish->transport != HA_TRANSPORT_PLAIN)
-        learn(wish, local, target, request->vm);
+    if (wish->transport != HA_TRANSPORT_PLAIN || wish->encrypt)
+        mig_run_learn(wish, local, target, request->vm);
     wish->postcopy = wish->postcopy && mig_options_permit_postcopy(wish);
     if (!mig_options_make(wish, &options, error))
         return FALSE;
@@ -236,6 +238,7 @@ static void watch_and_settle(
         .witness = own.witness,
         .cut = own.cut,
         .transport = wish->transport,
+        .fragile = own.migrating && mig_options_is_fragile(wish),
         .take_link = own.migrating ? request->take_link : NULL,
         .take_turn = request->take_turn,
         .end_turn = request->end_turn,
@@ -315,6 +318,7 @@ static void attach(const MigRequest *request, MigReport *report)
     MigWish wish = request->wish;
 
     wish.postcopy = FALSE;
+    wish.transport = wish.transport == HA_TRANSPORT_AUTO ? HA_TRANSPORT_PLAIN : wish.transport;
     watch_and_settle(request, &wish, sentry, (Own){0}, report);
 }
 
@@ -323,6 +327,13 @@ static gboolean lacks_postcopy(const MigWish *wish, const MigReport *report)
 {
     return wish->postcopy && report->outcome == MIG_OUTCOME_ON_SOURCE && report->last.processed_bytes == 0 &&
            report->reason && strstr(report->reason, "ostcopy");
+}
+
+/* Not with disks: their copies on the target are no longer empty. */
+static gboolean needs_parallel(const MigWish *wish, const MigReport *report)
+{
+    return wish->yields && wish->disks.copy == MIG_COPY_NONE && report->outcome == MIG_OUTCOME_ON_SOURCE &&
+           report->reason && g_str_has_prefix(report->reason, MIG_STREAM_SPENT);
 }
 
 static void attempt(const MigRequest *request, MigHost *local, const MigLook *look, MigWish *wish, MigSentry *sentry,
@@ -351,6 +362,7 @@ static void run_from_here(const MigRequest *request, MigHost *local, const MigLo
     g_autofree char *stream_uri = request->stream_host ? mig_run_host_uri(request->stream_host)
                                                        : mig_run_stream_uri(request->target_uri);
     MigWish wish = request->wish;
+    gint64 began_us = g_get_monotonic_time();
 
     wish.stream_uri = stream_uri;
     if (against) {
@@ -358,11 +370,21 @@ static void run_from_here(const MigRequest *request, MigHost *local, const MigLo
         return;
     }
     attempt(request, local, look, &wish, sentry, report);
-    if (!lacks_postcopy(&wish, report))
+    if (lacks_postcopy(&wish, report)) {
+        wish.postcopy = FALSE;
+        wish.transport = request->wish.transport; /* post-copy no longer narrows the choice */
+        mig_report_clear(report);
+        attempt(request, local, look, &wish, sentry, report);
+    }
+    guint64 used_ms = (guint64)(g_get_monotonic_time() - began_us) / 1000;
+    if (!needs_parallel(&wish, report) || used_ms >= request->limits.deadline_ms)
         return;
-    wish.postcopy = FALSE;
+    MigRequest again = *request;
+
+    again.limits.deadline_ms -= used_ms;
+    wish.outgrew = TRUE;
     mig_report_clear(report);
-    attempt(request, local, look, &wish, sentry, report);
+    attempt(&again, local, look, &wish, sentry, report);
 }
 
 void mig_run(const MigRequest *request, MigReport *ret_report)

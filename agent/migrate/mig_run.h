@@ -58,6 +58,12 @@ void mig_run(const MigRequest *request, MigReport *ret_report);
 void mig_report_clear(MigReport *report);
 
 /**
+ * mig_run_learn - ask the hosts what the options depend on. What can't be found out counts as early, slow and small.
+ * @local: where the VM runs. The link and the idle cores are this host's.
+ */
+void mig_run_learn(MigWish *wish, MigHost *local, MigHost *target, const char *vm);
+
+/**
  * mig_run_stream_uri - where the guest's memory is to flow: to the host that the libvirt URI names.
  * @target_uri: e.g. qemu+tcp://node2/system.
  *

@@ -28,6 +28,7 @@ typedef struct {
     GPtrArray *targets;  /* with images */
     MigRoomGuard *guard; /* with images */
     char *xml, *stream_uri;
+    gboolean fragile; /* mig_options_is_fragile */
     gboolean resumed; /* libvirt here was told to resume it, whatever it answered */
 } Take;
 
@@ -105,8 +106,12 @@ static gboolean begin(Take *run, GError **error)
         wish.disks.targets = (const char *const *)run->targets->pdata;
         wish.target_xml = run->xml;
     }
+    wish.yields = TRUE; /* to parallel connections, if the guest may outgrow one */
+    if (wish.encrypt)
+        mig_run_learn(&wish, run->far, run->here, run->take->vm);
     if (!mig_options_make(&wish, &options, error))
         return FALSE;
+    run->fragile = mig_options_is_fragile(&wish);
     mig_host_migrate_begin(run->far, run->take->vm, HERE, &options);
     return TRUE;
 }
@@ -125,6 +130,7 @@ static MigEnd watch(Take *run, char **ret_aborted, GError **error)
             .stall_ms = MIG_STALL_MS},
         .end_us = g_get_monotonic_time() + (gint64)DAY_MS * 1000,
         .stop = take->stop,
+        .fragile = run->fragile,
         .progress = take->progress,
         .progress_data = take->data,
         .veto = run->guard ? mig_room_guard_veto : NULL,

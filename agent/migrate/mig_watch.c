@@ -2,6 +2,7 @@
 #include "agent/migrate/mig_watch.h"
 
 #include "agent/migrate/mig_error.h"
+#include "agent/migrate/mig_stream.h"
 
 #define REOPEN_EVERY_MS 2000
 #define STATS_CALL_MS 2000
@@ -303,6 +304,13 @@ static void report(Run *run, const MigSample *now)
         run->plan->end_turn(run->plan->turn_data);
 }
 
+static gboolean is_spent(const Run *run, const MigSample *now)
+{
+    const MigWatch *plan = run->plan;
+
+    return plan->fragile && run->policy.step != MIG_STEP_POSTCOPY && mig_stream_is_spent(now, plan->limits.postcopy);
+}
+
 static void step(Run *run)
 {
     MigSample now = {0};
@@ -312,6 +320,8 @@ static void step(Run *run)
 
     if (known)
         report(run, &now);
+    if (run->aborted == NULL && known && is_spent(run, &now))
+        run->aborted = g_strdup(MIG_STREAM_SPENT);
     if (run->aborted == NULL)
         apply(run, decide(run, known ? &now : NULL));
     tell_again(run);

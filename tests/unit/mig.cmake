@@ -9,6 +9,8 @@ ha_unit_test(mig_quiet ha_migrate)
 ha_unit_test(mig_busy ha_migrate PkgConfig::LIBVIRT)
 ha_unit_test(mig_witness ha_migrate PkgConfig::GIO PkgConfig::LIBVIRT)
 ha_unit_test(mig_slow ha_migrate PkgConfig::LIBVIRT)
+ha_unit_test(mig_again ha_migrate PkgConfig::LIBVIRT)
+ha_unit_test(mig_stream ha_migrate)
 ha_unit_test(mig_cut ha_migrate)
 ha_unit_test(mig_images ha_migrate ha_definition)
 

@@ -143,13 +143,18 @@ const char *ha_policy_builtin(const char *name)
     return ha_ladder_parse(name, &ladder) ? texts[ladder] : NULL;
 }
 
+const char *ha_policy_or_default(const char *text)
+{
+    return text && *text ? text : "transport=auto";
+}
+
 /* Returns: (transfer full); NULL when there is none. */
 static HaPolicy *find(const HaConfig *config, const char *name)
 {
     g_autofree char *property = g_strconcat(HA_POLICY_PROPERTY, name, NULL);
     const char *text = ha_config_find_setting(config->properties, property);
     text = text ? text : ha_policy_builtin(name);
-    return text || strcmp(name, HA_POLICY_DEFAULT) == 0 ? ha_policy_parse(name, text ? text : "") : NULL;
+    return text || strcmp(name, HA_POLICY_DEFAULT) == 0 ? ha_policy_parse(name, ha_policy_or_default(text)) : NULL;
 }
 
 HaPolicy *ha_policy_of_vm(const HaConfig *config, const char *vm, const char *instead)
@@ -161,7 +166,7 @@ HaPolicy *ha_policy_of_vm(const HaConfig *config, const char *vm, const char *in
     const char *set = ha_config_find_setting(config->properties, property), *text = set ? set : ha_policy_builtin(name);
     if (!text && !(instead && *instead))
         return NULL;
-    g_autofree char *both = g_strdup_printf("%s %s", text ? text : "", instead ? instead : "");
+    g_autofree char *both = g_strdup_printf("%s %s", ha_policy_or_default(text), instead ? instead : "");
     return ha_policy_parse(name, both);
 }
 

@@ -63,6 +63,9 @@ HaPolicy *ha_policy_parse(const char *name, const char *text);
  */
 const char *ha_policy_builtin(const char *name);
 
+/** ha_policy_or_default - @text, or for NULL and "" that of the built-in policy `default`, which is not in the CIB. */
+const char *ha_policy_or_default(const char *text);
+
 /**
  * ha_policy_override - what one move is to do instead of what its group says: a text that outranks the group's when it
  * is read after it.

@@ -284,7 +284,12 @@ static void one_move_s_policy_beats_both(void **state)
     assert_true(env.auto_converge);
     ra_env_outrank(&env, "live drain since=1 by=hactl");
     assert_string_equal(env.ladder->name, "gentle");
+    g_setenv("OCF_RESKEY_CRM_meta_hactl_migration", "bandwidth_mibps=5", TRUE);
+    ra_env_outrank(&env, NULL);
+    assert_int_equal(env.transport, HA_TRANSPORT_PLAIN);
     g_unsetenv("OCF_RESKEY_CRM_meta_hactl_migration");
+    ra_env_outrank(&env, "live drain since=1 by=hactl");
+    assert_int_equal(env.transport, HA_TRANSPORT_AUTO);
 }
 
 static void progress_lines(void **state)

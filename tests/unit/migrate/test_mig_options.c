@@ -281,7 +281,17 @@ static void the_automatic_transport_suits_link_and_guest(void **state)
         {{DEBIAN_13, .link_mbps = 1000, .idle_cores = 8}, HA_TRANSPORT_XBZRLE},
         {{DEBIAN_12, .link_mbps = 2500, .mem_bytes = 64ull << 30}, HA_TRANSPORT_PLAIN},
         {{DEBIAN_12, .link_mbps = 10000, .mem_bytes = 4ull << 30}, HA_TRANSPORT_PLAIN},
-        {{DEBIAN_12, .link_mbps = 10000, .mem_bytes = 16ull << 30}, HA_TRANSPORT_PARALLEL},
+        {{DEBIAN_12, .link_mbps = 10000, .mem_bytes = 16ull << 30}, HA_TRANSPORT_PLAIN},
+        {{DEBIAN_12, .link_mbps = 10000, .mem_bytes = 15ull << 30, .encrypt = TRUE}, HA_TRANSPORT_PLAIN},
+        {{DEBIAN_13, .link_mbps = 10000, .mem_bytes = 1ull << 30, .encrypt = TRUE}, HA_TRANSPORT_PARALLEL},
+        {{DEBIAN_13, .mem_bytes = 4ull << 30, .bandwidth_mibps = 100}, HA_TRANSPORT_PARALLEL},
+        {{DEBIAN_13, .mem_bytes = 4ull << 30, .bandwidth_mibps = 20}, HA_TRANSPORT_PLAIN},
+        {{DEBIAN_13, .link_mbps = 1000, CALM, .bandwidth_mibps = 20}, HA_TRANSPORT_XBZRLE},
+        {{DEBIAN_13, .link_mbps = 0, .mem_bytes = 4ull << 30}, HA_TRANSPORT_PARALLEL},
+        {{DEBIAN_13, .link_mbps = 10000, .mem_bytes = 512 << 20}, HA_TRANSPORT_PLAIN},
+        {{DEBIAN_13, .link_mbps = 10000, .mem_bytes = 4ull << 30, .postcopy = TRUE}, HA_TRANSPORT_PLAIN},
+        {{.source = {9000000, 7002022}, .target = {11003000, 10000013}, .mem_bytes = 4ull << 30}, HA_TRANSPORT_PLAIN},
+        {{.source = {10000000, 8002000}, .target = {10000000, 8002000}, .link_mbps = 1000, CALM}, HA_TRANSPORT_XBZRLE},
         {{DEBIAN_12, .link_mbps = 25000, .mem_bytes = 16ull << 30, .postcopy = TRUE}, HA_TRANSPORT_PLAIN},
         {{QEMU_10_1, .link_mbps = 25000, .mem_bytes = 16ull << 30, .postcopy = TRUE}, HA_TRANSPORT_PARALLEL},
         {{.transport = HA_TRANSPORT_ZSTD, .link_mbps = 100}, HA_TRANSPORT_ZSTD},
@@ -297,6 +307,59 @@ static void the_automatic_transport_suits_link_and_guest(void **state)
         assert_true(mig_options_make(&wish, &options, NULL)); /* it never chooses what it would refuse */
         assert_int_equal(options.transport, rows[i].want);
     }
+}
+
+static void a_guest_that_may_outgrow_one_encrypted_connection_gets_several(void **state)
+{
+#define BIG .encrypt = TRUE, .mem_bytes = 16ull << 30
+    static const struct {
+        MigWish wish;
+        HaTransport want;
+        gboolean fragile, postcopy;
+    } rows[] = {
+        {{DEBIAN_12, BIG, .link_mbps = 10000}, HA_TRANSPORT_PARALLEL, FALSE, FALSE},
+        {{DEBIAN_12, BIG, .link_mbps = 1000}, HA_TRANSPORT_PARALLEL, FALSE, FALSE},
+        {{DEBIAN_13, BIG, .link_mbps = 1000, CALM}, HA_TRANSPORT_ZSTD, FALSE, FALSE},
+        {{DEBIAN_13, BIG, .postcopy = TRUE}, HA_TRANSPORT_PARALLEL, FALSE, FALSE},
+        {{BIG}, HA_TRANSPORT_PARALLEL, FALSE, FALSE},
+        {{DEBIAN_12, BIG, .transport = HA_TRANSPORT_PLAIN, .yields = TRUE}, HA_TRANSPORT_PARALLEL, FALSE, FALSE},
+        {{DEBIAN_12, BIG, .transport = HA_TRANSPORT_XBZRLE, .yields = TRUE}, HA_TRANSPORT_PARALLEL, FALSE, FALSE},
+        {{DEBIAN_12, BIG, .transport = HA_TRANSPORT_PLAIN}, HA_TRANSPORT_PLAIN, TRUE, FALSE},
+        {{QEMU_10_1, BIG, .transport = HA_TRANSPORT_PLAIN, .yields = TRUE}, HA_TRANSPORT_PLAIN, FALSE, TRUE},
+        {{DEBIAN_12, .mem_bytes = 64ull << 30, .postcopy = TRUE}, HA_TRANSPORT_PLAIN, FALSE, TRUE},
+        {{DEBIAN_13, .encrypt = TRUE, .mem_bytes = 8ull << 30, .postcopy = TRUE}, HA_TRANSPORT_PLAIN, TRUE, TRUE},
+        {{DEBIAN_12, .encrypt = TRUE, .outgrew = TRUE, .transport = HA_TRANSPORT_PLAIN, .yields = TRUE},
+            HA_TRANSPORT_PARALLEL, FALSE, FALSE},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_auto(MigOptions) options = {0};
+        MigWish wish = rows[i].wish;
+
+        wish.connections = MIG_CONNECTIONS;
+        assert_int_equal(mig_options_transport(&wish), rows[i].want);
+        assert_int_equal(mig_options_is_fragile(&wish), rows[i].fragile);
+        assert_int_equal(mig_options_permit_postcopy(&wish), rows[i].postcopy);
+        wish.postcopy = TRUE;
+        assert_int_equal(mig_options_make(&wish, &options, NULL), rows[i].postcopy);
+    }
+}
+
+static void connections_follow_the_link_and_the_idle_cores(void **state)
+{
+    static const struct {
+        MigWish wish;
+        guint want;
+    } rows[] = {
+        {{DEBIAN_13, .link_mbps = 0, .idle_cores = 32}, 2},
+        {{DEBIAN_13, .link_mbps = 10000, .idle_cores = 32}, 2},
+        {{DEBIAN_13, .link_mbps = 25000, .idle_cores = 32}, 5},
+        {{DEBIAN_13, .link_mbps = 100000, .idle_cores = 32}, 8},
+        {{DEBIAN_13, .link_mbps = 100000, .idle_cores = 3}, 3},
+        {{DEBIAN_13, .link_mbps = 100000, .idle_cores = 0}, 2},
+        {{DEBIAN_12, .link_mbps = 100000, .idle_cores = 32}, 2},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++)
+        assert_int_equal(mig_options_connections(&rows[i].wish), rows[i].want);
 }
 
 static void postcopy_is_permitted_where_it_would_be_accepted(void **state)
@@ -338,6 +401,8 @@ int main(void)
         cmocka_unit_test(means_of_an_end),
         cmocka_unit_test(disks_and_definitions),
         cmocka_unit_test(the_automatic_transport_suits_link_and_guest),
+        cmocka_unit_test(a_guest_that_may_outgrow_one_encrypted_connection_gets_several),
+        cmocka_unit_test(connections_follow_the_link_and_the_idle_cores),
         cmocka_unit_test(postcopy_is_permitted_where_it_would_be_accepted),
         cmocka_unit_test(across_the_border),
     };

@@ -83,7 +83,7 @@ static void one_move_outranks_its_group(void **state)
     } rows[] = {
         {NULL, NULL, HA_LADDER_GENTLE, HA_TRANSPORT_AUTO, 50},
         {NULL, "xbzrle", HA_LADDER_GENTLE, HA_TRANSPORT_XBZRLE, 50},
-        {"default", NULL, HA_LADDER_DEFAULT, HA_TRANSPORT_PLAIN, 0},
+        {"default", NULL, HA_LADDER_DEFAULT, HA_TRANSPORT_AUTO, 0},
         {"must-finish", NULL, HA_LADDER_MUST_FINISH, HA_TRANSPORT_AUTO, 0},
         {"fast", "zstd", HA_LADDER_FAST, HA_TRANSPORT_ZSTD, 0},
         {"never-throttle", NULL, HA_LADDER_DEFAULT, HA_TRANSPORT_PLAIN, 7}, /* the cluster's own of that name */
