@@ -59,6 +59,8 @@ static HaConfigVm *vm_picture(const Sim *sim, const SimVm *vm)
                       : vm->parked == SIM_RESTART ? g_strdup(HA_PARK_RESTART)
                                                   : g_strdup(sim_node_name(sim, vm->parked));
     picture->unwell = g_strdup(vm->unwell);
+    picture->probe_on = g_strdup(vm->probe_on);
+    picture->probe_also = g_strdup(vm->probe_also);
     ha_off_parse(vm->off, &picture->off);
     if (vm->pin != SIM_NOBODY) {
         ha_move_note_parse(vm->pin_text, picture);
@@ -113,6 +115,7 @@ HaConfig *sim_cib_picture(const Sim *sim, guint node)
     config->term_owner = g_strdup(sim->term_owner);
     config->moves_per_node = sim->migration_limit;
     config->moves_per_cluster = sim->moves_per_cluster;
+    config->probes_limited = sim->probes_limited;
     config->fencing = config->stonith_enabled = TRUE;
     config->has_watchdog = (sim->fence_methods & (SIM_FENCE_WATCHDOG | SIM_FENCE_SBD_DISK)) != 0;
     g_ptr_array_add(config->fences, fence_picture());
@@ -227,6 +230,15 @@ static void set_off(Sim *sim, const HaChange *change)
     vm->excused |= vm->off != NULL;
 }
 
+static void set_probe_hosts(Sim *sim, const HaChange *change)
+{
+    SimVm *vm = &sim->vms[sim_find_vm(sim, change->vm)];
+    g_free(vm->probe_on);
+    g_free(vm->probe_also);
+    vm->probe_on = g_strdup(change->node);
+    vm->probe_also = g_strdup(change->value);
+}
+
 static void apply(Sim *sim, const HaChange *change)
 {
     sim_trace(sim, "CIB: change %d %s %s %s", (int)change->kind, change->vm ? change->vm : "",
@@ -276,6 +288,13 @@ static void apply(Sim *sim, const HaChange *change)
         break;
     }
     case HA_CHANGE_DISK_HOST_SET: /* simulated hosts have no files, and report no images */
+        break;
+    case HA_CHANGE_PROBE_HOSTS_SET:
+        set_probe_hosts(sim, change);
+        break;
+    case HA_CHANGE_PROBES_LIMIT:
+    case HA_CHANGE_PROBES_FREE:
+        sim->probes_limited = change->kind == HA_CHANGE_PROBES_LIMIT;
         break;
     case HA_CHANGE_DISARM_SET:
     case HA_CHANGE_DISARM_CLEAR:

@@ -230,6 +230,7 @@ typedef struct {
     /* its guest */
     HaGuestState guest;    /* WELL, ILL, or SILENT from its start on: sim_guest.c */
     gboolean mute;         /* it has nothing that could answer */
+    char *probe_on, *probe_also; /* nullable: hactl-probe-on, hactl-probe-also */
     char *unwell;          /* nullable: hactl-unwell */
     gboolean stubborn;   /* it ignores the power button */
     gint64 off_until_ms; /* hactld's mark on its host: what it has to shut down; 0 none */
@@ -326,6 +327,7 @@ struct Sim {
     gboolean pools_hang; /* a lost pool gives no errors, like a hard NFS mount */
     guint32 migration_limit, moves_per_cluster;
     char *update;              /* the property HA_UPDATE_PROPERTY, nullable */
+    gboolean probes_limited; /* the constraint hactl-probes exists; the fake Pacemaker probes everywhere regardless */
     char *disarm;              /* nullable: hactl-disarm (sim_disarm.c) */
     char *shutdown;            /* nullable: the property HA_SHUTDOWN_PROPERTY (sim_shutdown.c) */
     gboolean maintenance, startup_unfenced; /* the properties maintenance-mode and startup-fencing=false */

@@ -1,6 +1,8 @@
 # The core: pure decisions.
 ha_unit_test(rulebook ha_core)
 ha_unit_test(core_rules ha_core)
+ha_unit_test(core_discovery ha_core)
+ha_unit_test(core_apply_step ha_core)
 ha_unit_test(core_solve plan_spread)
 ha_unit_test(core_group_request ha_core)
 ha_unit_test(core_plan_groups ha_core)

@@ -125,11 +125,12 @@ WireResult *cli_manifest_plan(const CliRun *run, const MfFile *file, gboolean ke
     return send_missing(run, file, first->apply, keep, error) ? plan(run, file, error) : NULL;
 }
 
-gboolean cli_manifest_apply(const CliRun *run, const MfFile *file, GError **error)
+char *cli_manifest_apply(const CliRun *run, const MfFile *file, GError **error)
 {
     g_autoptr(WireArena) arena = wire_arena_new();
     Hactl__Request request = apply_request(run, wire_record_put(arena, &wire_manifest, file->text->manifest));
-    return cli_client_request(&request, NULL, run->verb->name, error);
+    WIRE_SET(&request, paced, TRUE);
+    return cli_client_ask(&request, NULL, run->verb->name, error);
 }
 
 /* ---- what it says ---- */

@@ -25,8 +25,9 @@ MfFile *cli_manifest_read(const CliRun *run, GError **error);
  */
 WireResult *cli_manifest_plan(const CliRun *run, const MfFile *file, gboolean keep, GError **error);
 
-/** cli_manifest_apply - have the leader do it. Returns: FALSE with an error. */
-gboolean cli_manifest_apply(const CliRun *run, const MfFile *file, GError **error);
+/** cli_manifest_apply - have the leader write the next step (ha_apply_step.h). Returns: (transfer full) its answer;
+ * NULL with an error. */
+char *cli_manifest_apply(const CliRun *run, const MfFile *file, GError **error);
 
 /** cli_manifest_count - lines of one kind. */
 guint cli_manifest_count(const Hactl__Apply *apply, guint kind);

@@ -5,6 +5,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/verbs/cli_manifest.h"
 #include "agent/cli/verbs/cli_revision.h"
+#include "agent/cli/verbs/cli_steps.h"
 #include "agent/cli/verbs/cli_verdict.h"
 #include "agent/core/requests/ha_apply.h"
 
@@ -73,7 +74,7 @@ static CliExit cmd_apply(CliRun *run, GError **error)
     }
     if (changes > 0 && !run->options.overwrite && !cli_revision_check(run, file->text->manifest, result->apply, error))
         return CLI_EXIT_FAILED;
-    if (!run->options.dry_run && changes > 0 && !cli_manifest_apply(run, file, error))
+    if (!run->options.dry_run && changes > 0 && !cli_steps_apply(run, file, result->apply, error))
         return CLI_EXIT_FAILED;
     warn(file, result->apply);
     print_end(run, result->apply, changes);
@@ -100,8 +101,9 @@ const CliVerb cmd_verb_apply = {
     .arguments = "-f FILE",
     .surplus = "hactl apply -f {0}",
     .summary = "Apply a manifest of groups, migration policies, VMs and health rules",
-    .about = "The manifest is applied completely or not at all, and applying it again changes "
-             "nothing. Anything that it does not name is left alone. It can start VMs and "
+    .about = "The whole manifest is checked before anything is written, and applying it again changes "
+             "nothing. A change to hundreds of VMs is written in steps; if it is interrupted, run the command "
+             "again. Anything that it does not name is left alone. It can start VMs and "
              "change their groups and definitions, but it is refused if Pacemaker would have "
              "to move a VM. Errors are reported with line and column. " HACTL_DOC_DIR "/groups.md describes "
              "the format.",

@@ -23,6 +23,7 @@ static const HaField request_fields[] = {
     {HA_AT(HaRequest, running), HA_FIELD_YES_NO},
     {HA_AT(HaRequest, allow_local), HA_FIELD_YES_NO},
     {HA_AT(HaRequest, prune), HA_FIELD_YES_NO},
+    {HA_AT(HaRequest, paced), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaRequest, stop), HA_FIELD_YES_NO},
     {HA_AT(HaRequest, copies), HA_FIELD_YES_NO},
     {HA_AT(HaRequest, force), HA_FIELD_YES_NO},

@@ -39,6 +39,7 @@ void ha_config_place_free(HaConfigPlace *place)
     g_free(place->node);
     g_free(place->exit_reason);
     g_free(place->failure_key);
+    g_free(place->left_for);
     g_free(place->start_refusal);
     g_free(place);
 }
@@ -91,6 +92,8 @@ void ha_config_vm_free(HaConfigVm *vm)
     g_free(vm->home);
     g_free(vm->unwell);
     g_free(vm->disk_host);
+    g_free(vm->probe_on);
+    g_free(vm->probe_also);
     g_free(vm->parked);
     g_free(vm->away);
     ha_off_clear(&vm->off);

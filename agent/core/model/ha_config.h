@@ -106,6 +106,7 @@ typedef struct {
     char *start_refusal;        /* nullable: why its last start there failed; stands after the stop that follows, as
                                    Pacemaker's bar does */
     char *failure_key;          /* nullable: tells the newest failure there from every other */
+    char *left_for;             /* nullable: the target of a successful migrate_to that is still on record there */
     guint32 failures;           /* fail counts: HA_FAILURES_MAX stands for a start that failed */
 } HaConfigPlace;
 
@@ -133,6 +134,8 @@ typedef struct {
     char *unwell;            /* nullable: meta hactl-unwell, when hactl restarted it for its guest (ha_guest_ill.h) */
     char *disk_host;         /* nullable: meta hactl-disk-host (ha_disk_host.h) */
     char *away;              /* nullable: meta hactl-away, the libvirt URI that it was sent to, out of the cluster */
+    char *probe_on;          /* nullable: meta hactl-probe-on (ha_discovery.h) */
+    char *probe_also;        /* nullable: meta hactl-probe-also */
     HaOff off;
     char *pin;           /* nullable: node of rsc_location hactl-pin-NAME */
     HaReason pin_reason; /* meta hactl-move */
@@ -184,6 +187,7 @@ typedef struct {
     GPtrArray *groups;         /* HaGroup*, ascending name; "default" is there even before its first VM */
     HaZone zone;               /* the time zone that hactl-update-window names; whoever reads the CIB adds it */
     gboolean by_template;      /* an earlier hactl wrote it; HA_CHANGE_POLICY_COPY converts it */
+    gboolean probes_limited;   /* the constraint hactl-probes exists (ha_discovery.h) */
 } HaConfig;
 
 HaConfig *ha_config_new(void);
@@ -282,6 +286,9 @@ typedef enum {
     HA_CHANGE_ALERTS_SET, /* node, value = ha_alerts_format(), nullable; repels: and #health-hactl = HA_SCORE_REPEL */
     HA_CHANGE_DISK_HOST_SET, /* vm, value = hactl-disk-host; NULL removes it */
     HA_CHANGE_SITE_SET,      /* node, value = its site; NULL removes it */
+    HA_CHANGE_PROBE_HOSTS_SET, /* vm, node = hactl-probe-on, value = hactl-probe-also or NULL; no node: everywhere */
+    HA_CHANGE_PROBES_LIMIT,    /* the constraint hactl-probes */
+    HA_CHANGE_PROBES_FREE,     /* no longer */
     HA_CHANGES
 } HaChangeKind;
 

@@ -122,6 +122,12 @@ static gboolean read_moves(const char *text, guint64 *value)
     return read_amount(text, HA_TYPED_COUNT, 1, G_MAXUINT32, value);
 }
 
+static gboolean read_probes(const char *text, guint64 *value)
+{
+    static const char *const words[] = {"auto", "all", "limited", NULL};
+    return read_word(text, words, value);
+}
+
 /* ---- as Pacemaker does ---- */
 
 static gboolean read_limit(const char *text, guint64 *value)
@@ -205,6 +211,8 @@ static const Row rows[HA_OPTIONS] = {
         "an update waits until Ceph and DRBD can spare a host", "false", "true or false"},
     [HA_OPTION_ALLOW_OVERSIZE] = {"hactl-allow-oversize", read_yes, 0, 0,
         "the cluster cannot grow beyond the supported numbers of VMs and pools", "false", "true or false"},
+    [HA_OPTION_PROBES] = {"hactl-probes", read_probes, HA_OPTION_PROBES_AUTO, HA_OPTION_PROBES_AUTO,
+        "hactl limits Pacemaker's probes only in a large cluster", "auto", "auto, all or limited"},
     [HA_OPTION_MIGRATION_LIMIT] = {"migration-limit", read_limit, 0, 0, "the limit in hactl.conf applies", "2",
         "a number, or -1 for no limit"},
     [HA_OPTION_STONITH_ENABLED] = {"stonith-enabled", read_pacemakers_yes, 1, 1, "Pacemaker treats it as true", "true",
@@ -221,6 +229,8 @@ static const Row rows[HA_OPTIONS] = {
         "progressive, none, custom, migrate-on-red or only-green"},
     [HA_OPTION_SHUTDOWN_LOCK] = {"shutdown-lock", read_pacemakers_yes, 0, 0, "Pacemaker treats it as false", "false",
         "true or false"},
+    [HA_OPTION_SYMMETRIC_CLUSTER] = {"symmetric-cluster", read_pacemakers_yes, 1, 1, "Pacemaker treats it as true",
+        "true", "true or false"},
 };
 
 const char *ha_option_name(HaOption option)

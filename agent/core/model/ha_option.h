@@ -27,6 +27,7 @@ typedef enum {
     HA_OPTION_UPDATE_FENCING,      /* hactl-update-fencing: 1 or 0 */
     HA_OPTION_CHECK_STORAGE,       /* hactl-update-check-storage: 1 or 0 */
     HA_OPTION_ALLOW_OVERSIZE,      /* hactl-allow-oversize: 1 or 0 */
+    HA_OPTION_PROBES,              /* hactl-probes: one of the three below */
     HA_OPTION_MIGRATION_LIMIT,     /* Pacemaker's, from here on: 0 not set, or no limit */
     HA_OPTION_STONITH_ENABLED,
     HA_OPTION_MAINTENANCE_MODE,
@@ -34,11 +35,14 @@ typedef enum {
     HA_OPTION_PLACEMENT_STRATEGY,
     HA_OPTION_HEALTH_STRATEGY,
     HA_OPTION_SHUTDOWN_LOCK,
+    HA_OPTION_SYMMETRIC_CLUSTER,
     HA_OPTIONS
 } HaOption;
 
 #define HA_OPTION_RETURN_ASK G_MAXUINT64         /* hactl tells how to bring them home */
 #define HA_OPTION_RETURN_NEVER (G_MAXUINT64 - 1) /* and this is silent */
+
+enum { HA_OPTION_PROBES_AUTO, HA_OPTION_PROBES_ALL, HA_OPTION_PROBES_LIMITED };
 
 typedef struct {
     char *name;  /* first: of the property */

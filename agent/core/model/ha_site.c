@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_versions.h"
+
 #define FIRST_MINOR 10u /* sites came with version 0.10 */
 
 char *ha_site_read(const char *text)
@@ -63,7 +65,7 @@ char *ha_site_text(const char *site)
 
 char *ha_site_too_old(const char *node, const char *version)
 {
-    if (!version || !g_str_has_prefix(version, "0.") || g_ascii_strtoull(version + 2, NULL, 10) >= FIRST_MINOR)
+    if (!ha_versions_hactl_before(version, FIRST_MINOR))
         return NULL;
     return g_strdup_printf("%s runs hactl %s, which does not support sites; upgrade that host first", node, version);
 }

@@ -19,3 +19,8 @@ HaVersions ha_versions_parse(const char *hypervisor)
         .libvirt = version_after(hypervisor, "libvirt "),
     };
 }
+
+gboolean ha_versions_hactl_before(const char *version, guint minor)
+{
+    return version && g_str_has_prefix(version, "0.") && g_ascii_strtoull(version + 2, NULL, 10) < minor;
+}

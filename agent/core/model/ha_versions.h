@@ -16,4 +16,7 @@ typedef struct {
 /** ha_versions_parse - @hypervisor: "QEMU 7.2.22, libvirt 9.0.0". */
 HaVersions ha_versions_parse(const char *hypervisor);
 
+/** ha_versions_hactl_before - is @version, of a host's hactld, older than 0.@minor? @version: nullable: unknown. */
+gboolean ha_versions_hactl_before(const char *version, guint minor);
+
 #endif

@@ -247,7 +247,7 @@ static gboolean where_from_reports(const HaView *view, const char *vm, HaWhere *
 }
 
 /* Every node that may hold the VM has answered: only then is "nowhere" an answer. */
-static gboolean everyone_answered(const HaView *view)
+gboolean ha_view_everyone_answered(const HaView *view)
 {
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const HaConfigNode *node = view->config->nodes->pdata[i];
@@ -276,7 +276,7 @@ HaWhere ha_view_where(const HaView *view, const char *vm)
         where.node = node;
         return where;
     }
-    if (everyone_answered(view))
+    if (ha_view_everyone_answered(view))
         where.state = HA_VM_ABSENT;
     return where;
 }

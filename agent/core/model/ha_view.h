@@ -87,6 +87,9 @@ typedef struct {
  */
 HaWhere ha_view_where(const HaView *view, const char *vm);
 
+/** ha_view_everyone_answered - has the libvirt of every host that is not offline just said what it runs? */
+gboolean ha_view_everyone_answered(const HaView *view);
+
 /** ha_view_is_on - is ha_view_where's node @node? Asks no other host when it can't be: for who looks for all VMs of a
  * node. */
 gboolean ha_view_is_on(const HaView *view, const HaConfigVm *vm, const char *node);

@@ -213,7 +213,7 @@ static void check_moves(HaApplyPass *pass)
         if (state != HA_MOVE_NONE)
             ha_apply_refuse_vm(pass, vm->name,
                 g_strdup_printf(
-                    "is being migrated (%s); wait until 'hactl status' shows no migration", ha_move_state_text(state)));
+                    HA_APPLY_MIGRATING " (%s); wait until 'hactl status' shows no migration", ha_move_state_text(state)));
     }
 }
 

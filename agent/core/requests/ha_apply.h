@@ -22,6 +22,8 @@ typedef enum {
     HA_APPLY_KINDS
 } HaApplyKind;
 
+#define HA_APPLY_MIGRATING "is being migrated" /* begins the refusal that ends by itself */
+
 typedef struct {
     HaApplyKind kind;
     char *subject; /* "migration_policies.slow", "groups.db", "vms.web1"; "groups": all of them */
@@ -30,7 +32,7 @@ typedef struct {
 
 typedef struct {
     GPtrArray *lines;   /* HaApplyLine*: policies, groups, VMs; refusals where they belong */
-    GPtrArray *changes; /* HaChange*: one write; empty when there is nothing to do, or a refusal */
+    GPtrArray *changes; /* HaChange*: one write, or see ha_apply_step.h; empty when there is nothing to do, or a refusal */
     GPtrArray *again;   /* char*, ascending: VMs that are to run, and that Pacemaker tries no more since they failed */
     guint n_refusals;
 } HaApply;

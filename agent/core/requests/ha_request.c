@@ -10,6 +10,7 @@
 
 #include "agent/core/rules/ha_start_again.h"
 #include "agent/core/requests/ha_apply.h"
+#include "agent/core/requests/ha_apply_step.h"
 #include "agent/core/requests/ha_cancel.h"
 #include "agent/core/requests/ha_define.h"
 #include "agent/core/requests/ha_disarm_request.h"
@@ -396,6 +397,7 @@ static void do_apply(HaCore *core, const HaRequest *request, GPtrArray *effects)
 {
     HaApplyFlags flags = {.prune = request->prune, .stop = request->stop, .allow_local = request->allow_local};
     g_autoptr(HaApply) apply = ha_apply_plan(core->view, request->manifest, flags);
+    guint left = request->paced && !apply->n_refusals ? ha_apply_step(core->view, request->manifest, apply) : 0;
     guint n = apply->changes->len;
     if (apply->n_refusals) {
         const HaApplyLine *line = first_refusal(apply);
@@ -406,10 +408,11 @@ static void do_apply(HaCore *core, const HaRequest *request, GPtrArray *effects)
         ha_answer(core, effects, request->id, HA_ANSWER_OK,
             apply->again->len ? "failed VMs are being retried" : "nothing to change");
     } else {
-        try_again(core, apply, effects);
+        if (!left)
+            try_again(core, apply, effects);
         HaNote *note = applied_note(apply, request);
         ha_write(core, effects, g_ptr_array_ref(apply->changes), TRUE, note_list(note), request->id,
-            g_strdup_printf("%u change%s written", n, n == 1 ? "" : "s"));
+            ha_apply_step_answer(n, left));
     }
 }
 

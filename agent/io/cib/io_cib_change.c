@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_discovery.h"
 #include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/io/cib/io_cib_fence.h"
@@ -11,7 +12,9 @@
 #include "agent/io/cib/io_cib_change_list.h"
 #include "agent/io/cib/io_cib_change_status.h"
 #include "agent/io/cib/io_cib_copy.h"
+#include "agent/io/cib/io_cib_defaults.h"
 #include "agent/io/cib/io_cib_disarm.h"
+#include "agent/io/cib/io_cib_discovery.h"
 #include "agent/io/cib/io_cib_foreign.h"
 #include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_group.h"
@@ -338,6 +341,21 @@ static gboolean unpark(const IoCibBuild *build, const HaChange *change, GError *
     return set_vm_meta(build, change->vm, "role", "target-role", "Started", error);
 }
 
+/* A removal is an operation more for every host, so the second host is overwritten instead. */
+static gboolean probe_hosts_set(const IoCibBuild *build, const HaChange *change, GError **error)
+{
+    const char *vm = change->vm, *also = change->value ? change->value : HA_DISCOVERY_NOWHERE;
+    if (!change->node) {
+        remove_vm_meta(build, vm, IO_CIB_DISCOVERY_ON);
+        return TRUE;
+    }
+    if (!set_vm_meta(build, vm, "probe-on", IO_CIB_DISCOVERY_ON, change->node, error))
+        return FALSE;
+    if (!change->value && !io_xml_value(io_cib_build_vm(build, vm), "meta_attributes", IO_CIB_DISCOVERY_ALSO))
+        return TRUE;
+    return set_vm_meta(build, vm, "probe-also", IO_CIB_DISCOVERY_ALSO, also, error);
+}
+
 static void property_set(const IoCibBuild *build, const HaChange *change)
 {
     const xmlNode *existing = io_xml_path(build->cib, "configuration", "crm_config", NULL);
@@ -465,8 +483,18 @@ static gboolean add_change(const IoCibBuild *build, const HaChange *change, GErr
     case HA_CHANGE_DISARM_CLEAR:
         io_cib_disarm_clear(build);
         return TRUE;
+    case HA_CHANGE_PROBE_HOSTS_SET:
+        return probe_hosts_set(build, change, error);
+    case HA_CHANGE_PROBES_LIMIT:
+        io_cib_discovery_limit(build);
+        io_cib_defaults_put(build);
+        return TRUE;
+    case HA_CHANGE_PROBES_FREE:
+        io_cib_discovery_free(build);
+        return TRUE;
     case HA_CHANGE_POLICY_COPY:
         io_cib_change_group_supply(build);
+        io_cib_defaults_settle(build);
         return TRUE; /* the rest follows, from all of them */
     case HA_CHANGES:
         break;

@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_change_list.h"
 #include "agent/io/cib/io_cib_copy.h"
+#include "agent/io/cib/io_cib_defaults.h"
 #include "agent/io/cib/io_cib_foreign.h"
 #include "agent/io/cib/io_cib_group.h"
 #include "agent/io/cib/io_cib_policy.h"
@@ -245,6 +246,7 @@ static void put_copies(const IoCibBuild *build, const GPtrArray *changes, const 
     g_autoptr(GHashTable) joining = g_hash_table_new(g_str_hash, g_str_equal);
     g_autoptr(GHashTable) touched = g_hash_table_new(g_str_hash, g_str_equal);
     Copies copies = {build, changes, templates, joining, touched};
+    gboolean converts = io_cib_change_list_has(changes, HA_CHANGE_POLICY_COPY);
     for (guint i = 0; i < changes->len; i++)
         note_change(&copies, changes->pdata[i]);
     for (guint i = 0; i < outcome->groups->len; i++) {
@@ -255,6 +257,7 @@ static void put_copies(const IoCibBuild *build, const GPtrArray *changes, const 
     for (guint i = 0; i < outcome->members->len; i++) {
         const IoCibMember *member = outcome->members->pdata[i];
         gboolean due = g_hash_table_contains(joining, member->vm) || g_hash_table_contains(touched, member->group);
+        due |= converts && io_cib_defaults_lacks(build->cib, io_cib_build_vm(build, member->vm));
         if (due && !by_template(build, member->vm))
             io_cib_copy_put(build, template_after(&copies, member->group), member->vm);
     }

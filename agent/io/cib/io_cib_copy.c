@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/io/cib/io_cib_defaults.h"
 #include "agent/io/cib/io_cib_foreign.h"
 #include "agent/io/cib/io_cib_group.h"
 #include "agent/io/cib/io_cib_xml.h"
@@ -145,6 +146,7 @@ void io_cib_copy_put(const IoCibBuild *build, const xmlNode *template, const cha
 {
     const xmlNode *now = io_cib_build_vm(build, vm);
     xmlNode *want = io_cib_copy_make(template, now, vm, build->write->doc);
+    io_cib_defaults_shorten(build, want, now == NULL);
     if (now)
         remove_stale(build, now, want, vm);
     if (!now || !prune(want, now))

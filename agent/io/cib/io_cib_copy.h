@@ -6,7 +6,8 @@
  * A primitive that names its template would do, but for each of them Pacemaker up to 3.0 searches the whole CIB
  * (docs/internals/measurements.md). The ids of the copy begin with hactl-vm-; its sets have the score -1, so that whatever an
  * administrator sets on the VM itself outranks them, as it outranks a template. An operation that he gave the VM
- * himself is not copied. What begins with hactl- is the group's, not the VM's.
+ * himself is not copied. What begins with hactl- is the group's, not the VM's. In a large cluster the copy leaves out
+ * what most VMs share (io_cib_defaults.h).
  */
 #ifndef IO_CIB_COPY_H
 #define IO_CIB_COPY_H

@@ -8,7 +8,9 @@
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/io/cib/io_cib_copy.h"
+#include "agent/io/cib/io_cib_defaults.h"
 #include "agent/io/cib/io_cib_disarm.h"
+#include "agent/io/cib/io_cib_discovery.h"
 #include "agent/io/cib/io_cib_fence.h"
 #include "agent/io/cib/io_cib_fence_result.h"
 #include "agent/io/cib/io_cib_group.h"
@@ -16,6 +18,7 @@
 #include "agent/io/cib/io_cib_location.h"
 #include "agent/io/cib/io_cib_name.h"
 #include "agent/io/cib/io_cib_rule.h"
+#include "agent/io/cib/io_cib_rules.h"
 #include "agent/io/cib/io_cib_tag.h"
 #include "agent/io/cib/io_cib_text.h"
 #include "agent/io/cib/io_cib_xml.h"
@@ -270,7 +273,8 @@ static const char *vm_meta(const Decoder *decoder, const Entry *entry, const cha
     io_xml_value_from(entry->primitive, "meta_attributes", name, &best);
     if (best.value)
         return best.value;
-    return resource_default(decoder, name);
+    const char *shared = io_cib_defaults_meta(decoder->cib, name);
+    return shared ? shared : resource_default(decoder, name);
 }
 
 static const char *vm_parameter(const Entry *entry, const char *name)
@@ -304,6 +308,8 @@ static void decode_vm_meta(const Decoder *decoder, const Entry *entry)
     vm->unwell = g_strdup(vm_meta(decoder, entry, "hactl-unwell"));
     vm->disk_host = g_strdup(vm_meta(decoder, entry, HA_DISK_HOST_META));
     vm->away = g_strdup(vm_meta(decoder, entry, "hactl-away"));
+    vm->probe_on = g_strdup(vm_meta(decoder, entry, IO_CIB_DISCOVERY_ON));
+    vm->probe_also = g_strdup(vm_meta(decoder, entry, IO_CIB_DISCOVERY_ALSO));
     ha_off_parse(vm_meta(decoder, entry, "hactl-off"), &vm->off);
     const char *note = vm_meta(decoder, entry, "hactl-move");
     if (note)
@@ -486,7 +492,8 @@ HaConfig *io_cib_decode(const xmlNode *cib, GError **error)
     decode_groups(&decoder);
     decode_constraints(&decoder);
     decode_status(&decoder);
-    decoder.config->by_template = io_cib_copy_due(cib);
+    decoder.config->probes_limited = io_cib_discovery_is_limited(cib);
+    decoder.config->by_template = io_cib_copy_due(cib) || io_cib_rules_outdated(cib) || io_cib_defaults_due(cib);
     g_hash_table_unref(decoder.entries);
     g_ptr_array_unref(decoder.order);
     g_hash_table_unref(decoder.tagged);

@@ -30,6 +30,7 @@ typedef struct {
     gint64 interval_ms;
     const char *key;    /* e.g. "vm1_monitor_10000" */
     const char *source; /* of a migration */
+    const char *target;
     const char *exit_reason;
     const char *transition; /* the action's own id */
 } Record;
@@ -79,6 +80,7 @@ static gboolean record_read(const xmlNode *xml, Record *ret_record)
         .interval_ms = io_xml_attr_int(xml, "interval", 0),
         .key = io_xml_attr(xml, "operation_key"),
         .source = io_xml_attr(xml, "migrate_source"),
+        .target = io_xml_attr(xml, "migrate_target"),
         .exit_reason = io_xml_attr(xml, "exit-reason"),
         .transition = io_xml_attr(xml, "transition-key"),
     };
@@ -215,6 +217,8 @@ static void take_finished(IoCibHistory *history, const Record *record, Failures 
 {
     gboolean has_left = record->op == HA_OP_MIGRATE_TO && !record_failed(record);
 
+    if (has_left && !history->place->left_for)
+        history->place->left_for = g_strdup(record->target);
     if (record->interval_ms == 0)
         history->place->pending = has_left ? HA_OP_STOP : HA_OP_NONE;
     history->place->active = active_after(record, history->place->active);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_cib_private.h"
 
+#include "agent/io/cib/io_cib_discovery.h"
 #include "agent/io/cib/io_cib_name.h"
 #include "agent/io/cib/io_cib_patch.h"
 #include "agent/io/cib/io_cib_xml.h"
@@ -265,6 +266,7 @@ void io_cib_cleanup(IoCib *cib, guint64 effect_id, const char *vm, guint32 timeo
     g_autofree char *id = io_cib_name_id(xmlDocGetRootElement(cib->doc), vm);
     const char *argv[] = {"crm_resource", "--cleanup", "--resource", id, NULL};
     request->write = io_cib_write_forget(xmlDocGetRootElement(cib->doc), vm, NULL);
+    io_cib_discovery_widen(xmlDocGetRootElement(cib->doc), id, FALSE, request->write);
     g_ptr_array_add(request->write->tools, g_strdupv((char **)argv));
 }
 
@@ -276,6 +278,7 @@ void io_cib_probe(IoCib *cib, guint64 effect_id, const char *vm, const char *nod
     g_autofree char *id = io_cib_name_id(xmlDocGetRootElement(cib->doc), vm);
     const char *argv[] = {"crm_resource", "--refresh", "--resource", id, node ? "--node" : NULL, node, NULL};
     request->write = io_cib_write_forget(xmlDocGetRootElement(cib->doc), vm, NULL);
+    io_cib_discovery_widen(xmlDocGetRootElement(cib->doc), id, TRUE, request->write);
     g_ptr_array_add(request->write->tools, g_strdupv((char **)argv));
 }
 

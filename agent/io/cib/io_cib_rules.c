@@ -10,6 +10,8 @@
 
 #define PREFIX "hactl-rule-"
 #define INFLUENCE_VMS_MAX 6u /* a group of six costs a pass some milliseconds */
+#define WHOLE_VMS_MAX 10u    /* ten stopped VMs that all avoid each other cost it 60 ms */
+#define BLOCK_VMS_MAX 8u
 
 /* The constraints of all groups, before they are compared with what there is. */
 typedef struct {
@@ -128,17 +130,50 @@ static void put_apart(const Wanted *wanted, const HaGroup *group, guint n_vms, g
     put_location(wanted, "floor", group->name, floor, "defined", NULL);
 }
 
+/* Returns: (transfer container) the ids of @group's VMs, ascending. */
+static GPtrArray *vms_of(const Wanted *wanted, const HaGroup *group)
+{
+    GPtrArray *vms = g_ptr_array_new();
+    for (guint i = 0; i < wanted->members->len; i++) {
+        const IoCibMember *member = wanted->members->pdata[i];
+        if (strcmp(member->group, group->name) == 0)
+            g_ptr_array_add(vms, member->vm);
+    }
+    return vms;
+}
+
+/* influence=false does not count for a VM that is not running, so a cold start of 25 VMs would still take the scheduler
+ * an hour. A large group is therefore cut into blocks of nearly equal size, and each block is spread by itself. */
+static void put_apart_in_blocks(const Wanted *wanted, const HaGroup *group)
+{
+    g_autoptr(GPtrArray) vms = vms_of(wanted, group);
+    guint n_blocks = (vms->len + BLOCK_VMS_MAX - 1) / BLOCK_VMS_MAX;
+    for (guint block = 0; block < n_blocks; block++) {
+        guint first = block * vms->len / n_blocks, end = (block + 1) * vms->len / n_blocks;
+        g_autofree char *kind = g_strdup_printf("block%u", block + 1);
+        xmlNode *colocation = constraint(wanted, "rsc_colocation", kind, group->name);
+        set_score(colocation, -HA_SCORE_AFFINITY / (gint)BLOCK_VMS_MAX);
+        mute(colocation);
+        xmlNode *set = part(colocation, "resource_set", kind, 0, group->name);
+        for (guint i = first; i < end; i++)
+            io_cib_build_child(set, "resource_ref", vms->pdata[i]);
+    }
+    put_location(wanted, "floor", group->name, HA_SCORE_AFFINITY, "defined", NULL);
+}
+
 /*
- * Soft: all VMs together weigh less than the stickiness, however many lie on one node; for very many there is nothing
- * to write but a constraint for each pair, and Pacemaker spreads them anyway. Hard: with -INFINITY Pacemaker places
+ * Soft: all VMs together weigh less than the stickiness, however many lie on one node; very many get no rule, since
+ * Pacemaker spreads them anyway. Hard: with -INFINITY Pacemaker places
  * those it lists first first, and stops a running VM where one of these was lost and no node is free.
  */
 static void put_apart_by_strength(const Wanted *wanted, const HaGroup *group, guint n_vms)
 {
     if (group->affinity_strength == HA_RULE_HARD)
         put_apart(wanted, group, n_vms, HA_SCORE_APART_HARD, HA_SCORE_APART_HARD * (gint)n_vms);
-    else if (n_vms <= HA_SCORE_AFFINITY)
+    else if (n_vms <= WHOLE_VMS_MAX)
         put_apart(wanted, group, n_vms, HA_SCORE_AFFINITY / (gint)n_vms, HA_SCORE_AFFINITY);
+    else if (n_vms <= HA_SCORE_AFFINITY)
+        put_apart_in_blocks(wanted, group);
 }
 
 static void put_site_pair(const Wanted *wanted, const HaGroup *group, const GPtrArray *vms, guint i, guint with, HaSiteScores scores)
@@ -156,12 +191,7 @@ static void put_site_pair(const Wanted *wanted, const HaGroup *group, const GPtr
 /* Pacemaker ignores node-attribute in a constraint that has a set or a tag, so each pair needs its own. */
 static void put_apart_by_site(const Wanted *wanted, const HaGroup *group)
 {
-    g_autoptr(GPtrArray) vms = g_ptr_array_new();
-    for (guint i = 0; i < wanted->members->len; i++) {
-        const IoCibMember *member = wanted->members->pdata[i];
-        if (strcmp(member->group, group->name) == 0)
-            g_ptr_array_add(vms, member->vm);
-    }
+    g_autoptr(GPtrArray) vms = vms_of(wanted, group);
     HaSiteScores scores = ha_site_rules_scores(group, vms->len);
     for (guint i = 1; i < vms->len; i++)
         for (guint with = i - i % scores.block; with < i; with++)
@@ -310,4 +340,17 @@ void io_cib_rules_put(const IoCibBuild *build, const GArray *groups, const GPtrA
         xmlAddChild(section, xmlDocCopyNode((xmlNode *)want, section->doc, 1));
     }
     xmlFreeDoc(wanted.doc);
+}
+
+/* The score of a soft rule for a whole group is HA_SCORE_AFFINITY divided by the number of its VMs. */
+gboolean io_cib_rules_outdated(const xmlNode *cib)
+{
+    const xmlNode *one = io_xml_child(io_xml_path(cib, "configuration", "constraints", NULL), "rsc_colocation");
+    for (; one; one = io_xml_next(one, "rsc_colocation")) {
+        const char *id = io_xml_attr(one, "id");
+        if (id && g_str_has_prefix(id, PREFIX "apart-") &&
+            -io_xml_score(io_xml_attr(one, "score")) < HA_SCORE_AFFINITY / (gint)WHOLE_VMS_MAX)
+            return TRUE;
+    }
+    return FALSE;
 }

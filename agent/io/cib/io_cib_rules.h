@@ -4,7 +4,7 @@
  *
  * A few for each group, however many VMs it has: a constraint names the group's tag, which stands for all its VMs. They
  * are a function of the policies and of how many VMs a group has: one without VMs has no tag (io_cib_tag.h).
- * Only anti-affinity by site names the VMs themselves, pair by pair.
+ * Only anti-affinity by site, and a large group's soft anti-affinity, name the VMs themselves.
  * Forms and scores were tried with crm_simulate (docs/groups.md, tests/unit/cib/test_cib_rules.c).
  */
 #ifndef IO_CIB_RULES_H
@@ -24,5 +24,8 @@ typedef struct {
  * @members: IoCibMember*, ascending vm: every VM there will be.
  */
 void io_cib_rules_put(const IoCibBuild *build, const GArray *groups, const GPtrArray *members);
+
+/** io_cib_rules_outdated - has an earlier hactl written a large group's soft anti-affinity as one constraint? */
+gboolean io_cib_rules_outdated(const xmlNode *cib);
 
 #endif

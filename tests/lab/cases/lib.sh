@@ -114,7 +114,7 @@ all_run() { # every VM that is to run does, and none is on the move
         | length >= $n and all(.[]; .state == "running" and .move.state == "none")'
 }
 all_on() { [[ -z $(comm -23 <(printf '%s\n' "${VMS[@]}" | sort) <(vms_on "$1" | sort)) ]]; }
-constraints_left() { on "$ADMIN" cibadmin -Q -o constraints | grep -c 'id="hactl-' || true; }
+constraints_left() { on "$ADMIN" cibadmin -Q -o constraints | grep -v 'id="hactl-probes' | grep -c 'id="hactl-' || true; }
 no_constraints() { [[ $(constraints_left) == 0 ]]; }
 blocked_left() { on "$ADMIN" crm_mon -1r | grep -cE 'blocked|FAILED' || true; }
 nothing_blocked() { [[ $(blocked_left) == 0 ]]; }

@@ -177,6 +177,7 @@ cluster_xml() {
 # capacity counts as full, and no VM with a size starts.
 cluster_properties() {
     if ((LAB_STOCK)); then echo 'stonith-enabled true'; else recommended PROPERTY; fi
+    [[ -z ${HACTL_LAB_PROBES-} ]] || echo "hactl-probes $HACTL_LAB_PROBES"
 }
 
 cluster_defaults() {

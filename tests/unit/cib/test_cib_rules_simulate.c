@@ -258,6 +258,46 @@ static void a_large_group_apart_is_scheduled(void **state)
     }
 }
 
+/* After a power failure. With one constraint for all of them the scheduler would compute for years. */
+static void a_large_group_apart_is_started_from_cold(void **state)
+{
+    g_autoptr(GPtrArray) groups = groups_new();
+    g_autoptr(GString) vms = g_string_new("web1=-");
+    for (guint i = 2; i <= 48; i++)
+        g_string_append_printf(vms, " web%u=-", i);
+    affinity(groups, HA_AFFINITY_APART, HA_RULE_SOFT);
+    g_autofree char *got = judge(cluster(4, vms->str, 0, groups));
+    for (guint node = 1; node <= 4; node++) {
+        g_autofree char *end = g_strdup_printf("( node%u )\n", node);
+        g_auto(GStrv) parts = g_strsplit(got, end, -1);
+        assert_int_equal(g_strv_length(parts) - 1, 12);
+    }
+}
+
+static void the_rule_of_an_earlier_version_is_cut_into_blocks(void **state)
+{
+    static const char whole[] = "<rsc_colocation id='hactl-rule-apart-web' score='-13' influence='false'>"
+                                "<resource_set id='hactl-rule-apart.0-web'><resource_ref id='hactl-vms-web'/>"
+                                "</resource_set></rsc_colocation>";
+    g_autoptr(GPtrArray) groups = groups_new();
+    g_autoptr(GString) vms = g_string_new("web1=node1");
+    for (guint i = 2; i <= 11; i++)
+        g_string_append_printf(vms, " web%u=node%u", i, i % 2 + 1);
+    affinity(groups, HA_AFFINITY_APART, HA_RULE_SOFT);
+    Lab *lab = cluster(3, vms->str, 0, groups);
+    g_autoptr(xmlDoc) old = xmlReadMemory(whole, sizeof whole - 1, "old", NULL, 0);
+    int flags = cib_sync_call | cib_xpath | cib_multiple;
+    assert_int_equal(lab->cib->cmds->remove(lab->cib, "//rsc_colocation", NULL, flags), pcmk_ok);
+    assert_int_equal(lab->cib->cmds->create(lab->cib, "constraints", xmlDocGetRootElement(old), cib_sync_call), pcmk_ok);
+    g_autoptr(HaConfig) before = decode(lab);
+    assert_true(before->by_template);
+    g_autoptr(HaConfig) after = apply(lab, ha_change_new(HA_CHANGE_POLICY_COPY, NULL, NULL, NULL));
+    assert_false(after->by_template);
+    assert_absent(lab, "//rsc_colocation[@id='hactl-rule-apart-web']");
+    assert_present(lab, "//rsc_colocation[@id='hactl-rule-block2-web']/resource_set[count(resource_ref)=6]");
+    expect(lab, "");
+}
+
 static void hard_together_moves_as_one_and_stops_alone(void **state)
 {
     g_autoptr(GPtrArray) groups = groups_new();
@@ -501,6 +541,8 @@ int main(void)
         cmocka_unit_test(hard_only_on_holds),
         cmocka_unit_test(hard_apart_parts_and_stops_nobody),
         cmocka_unit_test(a_large_group_apart_is_scheduled),
+        cmocka_unit_test(a_large_group_apart_is_started_from_cold),
+        cmocka_unit_test(the_rule_of_an_earlier_version_is_cut_into_blocks),
         cmocka_unit_test(hard_together_moves_as_one_and_stops_alone),
         cmocka_unit_test(affinity_costs_no_running_vm_unless_memory_is_counted),
         cmocka_unit_test(an_order_costs_no_running_vm),

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* cli_steps - apply a manifest step by step (ha_apply_step.h), and wait for Pacemaker after each. */
+#ifndef CLI_STEPS_H
+#define CLI_STEPS_H
+
+#include "agent/cli/verbs/cli_manifest.h"
+
+/**
+ * cli_steps_apply - have the leader write all steps. Most manifests have one.
+ * @shown: the plan that the admin has seen. No later step touches a VM that it does not change.
+ *
+ * Returns: FALSE with an error; CLI_EXIT_PARTIAL or CLI_EXIT_INTERRUPTED once a step has been written.
+ */
+gboolean cli_steps_apply(const CliRun *run, const MfFile *file, const Hactl__Apply *shown, GError **error);
+
+#endif

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* In a large cluster, keep up to date where Pacemaker probes each VM (ha_discovery.h). */
+#include "agent/core/ha_core_private.h"
+#include "agent/core/model/ha_discovery.h"
+#include "agent/core/rules/ha_rule.h"
+
+#define AGAIN_MS 5000 /* what happens meanwhile goes into one write */
+
+typedef struct {
+    char *name;
+    gint64 next_ms; /* not before */
+} Kept;
+static const HaRecallKind KEPT = {HA_RECALL_CLUSTER, sizeof(Kept), NULL};
+static const HaRecallKind FORGOTTEN = {HA_RECALL_VMS, sizeof(Kept), NULL};
+
+/* The history rule deletes a migration's records once, and not at all if the target fails right after it. */
+static void forget_one(HaCore *core, GPtrArray *effects)
+{
+    const HaView *view = core->view;
+    for (guint i = 0; i < view->config->vms->len && !core->tool_effect; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        const char *host = ha_discovery_misleads(view, vm);
+        Kept *tried = host ? ha_recall_of(core->recall, &FORGOTTEN, vm->name) : NULL;
+        if (!tried || view->now_ms < tried->next_ms)
+            continue;
+        tried->next_ms = view->now_ms + AGAIN_MS;
+        ha_tool_run(core, effects, HA_EFFECT_REFRESH, vm->name, host);
+    }
+}
+
+/* A cleanup may just have had a VM probed everywhere. */
+static void keep(HaCore *core, GPtrArray *effects)
+{
+    Kept *kept = ha_recall_own(core->recall, &KEPT);
+    forget_one(core, effects);
+    if (core->tool_effect)
+        return;
+    if (core->view->now_ms < kept->next_ms) {
+        ha_wake_at(core, kept->next_ms);
+        return;
+    }
+    g_autoptr(GPtrArray) changes = ha_change_list_new();
+    ha_discovery_keep(core->view, changes);
+    if (changes->len == 0)
+        return;
+    kept->next_ms = core->view->now_ms + AGAIN_MS;
+    ha_write(core, effects, g_steal_pointer(&changes), FALSE, NULL, 0, NULL);
+}
+
+const HaRule ha_rule_discovery_kept = {.act = keep, .acts_disarmed = TRUE};
