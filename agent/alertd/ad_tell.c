@@ -30,7 +30,7 @@ void ad_teller_free(AdTeller *teller)
 
 static gboolean read_nodes(AdTeller *teller, GError **error)
 {
-    g_autoptr(WireResult) result = cli_client_view("alert", error);
+    g_autoptr(WireResult) result = cli_client_view_now("alert", error);
     if (!result)
         return FALSE;
     g_ptr_array_set_size(teller->nodes, 0);

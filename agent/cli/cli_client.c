@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/cli_client.h"
 
+#include "agent/cli/cli_await.h"
 #include "agent/cli/cli_begin.h"
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_error.h"
@@ -240,7 +241,7 @@ static WireResult *receive_one(CliClient *client, const char *what, gint64 timeo
     g_return_val_if_reached(NULL);
 }
 
-WireResult *cli_client_call(const Hactl__Call *call, const char *what, gint64 timeout_ms, GError **error)
+static WireResult *call_once(const Hactl__Call *call, const char *what, gint64 timeout_ms, GError **error)
 {
     CliClient *client = cli_client_open(call, error);
     if (!client) {
@@ -250,6 +251,32 @@ WireResult *cli_client_call(const Hactl__Call *call, const char *what, gint64 ti
     WireResult *result = receive_one(client, what, timeout_ms, error);
     cli_client_free(client);
     return result;
+}
+
+/* Nothing was done for a call that lacked Pacemaker, so it is repeated. The first refusal may be ahead of the view, or
+ * behind it. */
+WireResult *cli_client_call(const Hactl__Call *call, const char *what, gint64 timeout_ms, GError **error)
+{
+    gint64 until_ms = cli_interrupt_now_ms() + CLI_AWAIT_MS;
+    for (gboolean first = TRUE;; first = FALSE) {
+        g_autoptr(GError) why = NULL, given_up = NULL;
+        WireResult *result = call_once(call, what, timeout_ms, &why);
+        if (result)
+            return result;
+        gboolean waited = FALSE;
+        gboolean may_return = call->kind != HACTL__CALL_KIND__CALL_VIEW &&
+                              g_error_matches(why, CLI_ERROR, CLI_EXIT_NO_PACEMAKER) &&
+                              cli_interrupt_pause(cli_interrupt_now_ms() + CLI_AWAIT_POLL_MS);
+        g_autoptr(WireResult) seen = may_return ? cli_await_view(what, TRUE, until_ms, &waited, &given_up) : NULL;
+        if (waited && !seen) {
+            g_propagate_error(error, g_steal_pointer(&given_up));
+            return NULL;
+        }
+        if (!seen || !seen->view->pacemaker || !(waited || first)) {
+            g_propagate_error(error, g_steal_pointer(&why));
+            return NULL;
+        }
+    }
 }
 
 void cli_client_set_mismatch(const char *what, GError **error)
@@ -269,6 +296,11 @@ static WireResult *expect(WireResult *result, gboolean there, const char *what, 
 }
 
 WireResult *cli_client_view(const char *what, GError **error)
+{
+    return cli_await_view(what, FALSE, cli_interrupt_now_ms() + CLI_AWAIT_MS, NULL, error);
+}
+
+WireResult *cli_client_view_now(const char *what, GError **error)
 {
     Hactl__Call call = HACTL__CALL__INIT;
     call.kind = HACTL__CALL_KIND__CALL_VIEW;

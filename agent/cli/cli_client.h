@@ -39,7 +39,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(CliClient, cli_client_free)
 CliReceive cli_client_receive(CliClient *client, gint64 until_ms, WireResult **ret_result, GError **error);
 
 /**
- * cli_client_call - a call with one result.
+ * cli_client_call - a call with one result. It is repeated once a restarting Pacemaker is back (cli_await.h).
  * @what: what is being done, for errors: "drain node3".
  *
  * Returns: (transfer full); NULL with the exit code's error, also for an answer that is not OK.
@@ -49,8 +49,11 @@ WireResult *cli_client_call(const Hactl__Call *call, const char *what, gint64 ti
 /** cli_client_set_mismatch - hactld answered, and not what was asked for. */
 void cli_client_set_mismatch(const char *what, GError **error);
 
-/** cli_client_view - the whole view, once. Returns: (transfer full) a result that has a view. */
+/** cli_client_view - the whole view, once a restarting Pacemaker is back. Returns: (transfer full) a result that has a
+ * view. */
 WireResult *cli_client_view(const char *what, GError **error);
+/** cli_client_view_now - the same without waiting, for whoever can do with an outdated view. */
+WireResult *cli_client_view_now(const char *what, GError **error);
 
 /** cli_client_plan - what a request would do. @request: id 0. Returns: (transfer full) a result that has a plan. */
 WireResult *cli_client_plan(Hactl__Request *request, const char *what, GError **error);

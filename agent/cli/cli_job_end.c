@@ -162,7 +162,8 @@ void cli_job_update(CliJob *job, const Hactl__View *view, gint64 now_ms)
     if (job->state != CLI_JOB_RUNNING || !job->sound) {
         if (!job->sound && was_sound)
             cli_job_tell(job, CLI_WARN, FALSE,
-                g_strdup("waiting: this host has no quorum or cannot read Pacemaker's configuration"));
+                view->awaited ? g_strdup_printf("waiting for %s", view->awaited)
+                              : g_strdup("waiting: this host has no quorum or cannot read Pacemaker's configuration"));
         return;
     }
     if (job->updated_ms == 0 || now_ms - job->updated_ms > CLI_JOB_GAP_MS) {

@@ -51,7 +51,7 @@ gboolean cli_view_definition_waits(const Hactl__ViewVm *vm)
 
 gboolean cli_view_sound(const Hactl__View *view)
 {
-    return view->quorate && view->pacemaker;
+    return view->quorate && view->pacemaker && !view->awaited;
 }
 
 /* The same words as hactld's own answer. */

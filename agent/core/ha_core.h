@@ -58,7 +58,7 @@ typedef enum {
     HA_EVENT_TICK,
     HA_EVENT_MEMBERS,    /* members, quorate */
     HA_EVENT_REPORT,     /* report */
-    HA_EVENT_CONFIG,     /* config, NULL when Pacemaker is away */
+    HA_EVENT_CONFIG,     /* config, NULL when Pacemaker is away; then also returning */
     HA_EVENT_NEEDS,      /* needs */
     HA_EVENT_REQUEST,    /* request; answered by exactly one HA_EFFECT_ANSWER when this core leads, ignored otherwise */
     HA_EVENT_DONE,       /* effect_id, outcome, text */
@@ -176,6 +176,7 @@ typedef struct {
     gboolean quorate;
     HaReport *report;   /* (transfer full) */
     HaConfig *config;   /* (transfer full) */
+    gboolean returning; /* Pacemaker is running on this host, or starting */
     HaNeeds *needs;     /* (transfer full) */
     HaRequest *request; /* (transfer full) */
     HaNote *note;       /* (transfer full) */

@@ -8,6 +8,7 @@
 #include "agent/core/ha_core.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/ha_failover.h"
+#include "agent/core/ha_gap.h"
 #include "agent/core/ha_memory.h"
 #include "agent/core/ha_recall.h"
 
@@ -33,6 +34,7 @@ struct HaCore {
     HaView *view;
     HaMemory *memory;
     HaFailovers *failovers;
+    HaGap *gap;
     gint64 members_since_ms;
     gint64 joined_ms;   /* somebody joined last, or the quorum came back; 0 never */
     char *incumbent;    /* nullable: who led after the last step */
@@ -169,5 +171,7 @@ void ha_news_watch(HaCore *core, GPtrArray *effects);
 /* ---- ha_host_lost.c: hosts that are lost, and what becomes of their VMs ---- */
 /** ha_host_lost_members - who is missing from @members (HaMember*), before the view takes them over. */
 void ha_host_lost_members(HaCore *core, const GPtrArray *members);
+/** ha_host_lost_catch_up - the view has a current configuration again, after having had none since @since_ms. */
+void ha_host_lost_catch_up(HaCore *core, gint64 since_ms);
 
 #endif

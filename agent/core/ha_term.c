@@ -95,7 +95,7 @@ gboolean ha_term_lead(HaCore *core, GPtrArray *effects)
         step_down(core, effects);
         return FALSE;
     }
-    if (!config || !config->quorate)
+    if (!config || !config->quorate || core->view->awaited)
         return FALSE;
     core->term_seen = MAX(core->term_seen, config->term);
     gboolean ours = config->term == core->my_term && g_strcmp0(config->term_owner, core->view->self) == 0;

@@ -128,7 +128,7 @@ static gboolean names_known(HdDaemon *daemon, IoControlClient *client, const HaR
 
 static gboolean pacemaker_there(HdDaemon *daemon, IoControlClient *client)
 {
-    if (ha_core_view(daemon->core)->config)
+    if (ha_core_view(daemon->core)->config && !ha_core_view(daemon->core)->awaited)
         return TRUE;
     hd_answer_now(client, HA_ANSWER_NO_PACEMAKER,
         "Pacemaker's configuration cannot be read on this host; start Pacemaker here, or use another host");

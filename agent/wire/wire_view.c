@@ -8,6 +8,7 @@
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ha_fence.h"
+#include "agent/core/ha_gap.h"
 #include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_beat.h"
 #include "agent/core/model/ha_disk.h"
@@ -282,6 +283,8 @@ static void put_config_node(Builder *b, const HaConfigNode *node, Hactl__ViewNod
     WIRE_SET(message, maintenance, node->maintenance);
     WIRE_SET(message, is_dc, node->is_dc);
     WIRE_SET(message, heard, node->heard);
+    if (node->unjoined)
+        WIRE_SET(message, unjoined, TRUE);
     message->site = node->site != NULL ? wire_arena_prose(b->arena, node->site) : NULL;
     put_wish(ha_node_wish(node), wire_arena_prose(b->arena, ha_node_wish(node)->why), message);
 }
@@ -329,6 +332,10 @@ static void put_node_report(Builder *b, const char *name, Hactl__ViewNode *messa
         WIRE_SET(message, clock_skew_s, last->skew_s);
     if (fresh == NULL)
         return;
+    if (ha_gap_is_open(fresh))
+        WIRE_SET(message, awaits_pacemaker, TRUE);
+    if (b->view->config == NULL && !ha_gap_is_stopped(fresh)) /* the host's own word is all there is */
+        message->state = HA_NODE_ONLINE;
     message->layout = put_facts(b, fresh, HA_LAYOUT, &message->n_layout);
     message->sbd = put_facts(b, fresh, HA_SBD_FACT, &message->n_sbd);
     WIRE_SET(message, runs_tasks, ha_facts_find(fresh->facts, WIRE_TASK_FACT, "") != NULL);
@@ -437,6 +444,7 @@ static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
     WIRE_SET(message, time_s, now_s);
     WIRE_SET(message, quorate, b->view->quorate);
     WIRE_SET(message, pacemaker, config != NULL);
+    message->awaited = wire_arena_prose(b->arena, b->view->awaited);
     WIRE_SET(message, moves_per_node, limits.moves_per_node);
     WIRE_SET(message, moves_per_cluster, limits.moves_per_cluster);
     HaVotes votes;

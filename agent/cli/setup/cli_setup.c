@@ -100,12 +100,12 @@ static char *hosts_missing(const Hactl__View *view, gboolean advise)
 static char *missing(const char *verb, gboolean advise)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(WireResult) result = cli_client_view(verb, &error);
+    g_autoptr(WireResult) result = cli_client_view_now(verb, &error);
     if (!result)
         return g_strdup("hactld to respond on this host (see 'systemctl status hactld')");
     if (!result->view->quorate)
         return hosts_missing(result->view, advise);
-    if (!result->view->pacemaker)
+    if (!result->view->pacemaker || result->view->awaited)
         return g_strdup("Pacemaker to start");
     return result->view->leader ? NULL : g_strdup("the hactl daemons to elect a leader");
 }

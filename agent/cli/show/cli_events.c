@@ -70,7 +70,7 @@ GPtrArray *cli_events_names(const CliOptions *options, GError **error)
             g_ptr_array_add(words, (gpointer)given[i]);
     if (!words->len)
         return g_steal_pointer(&names);
-    g_autoptr(WireResult) result = cli_client_view("events", error);
+    g_autoptr(WireResult) result = cli_client_view_now("events", error);
     for (guint i = 0; result && i < words->len; i++)
         if (!add(result->view, words->pdata[i], names, error))
             return NULL;

@@ -33,7 +33,7 @@ static void take_node(const Hactl__ViewNode *node, ChkFacts *facts)
 static void collect_hosts(ChkFacts *facts)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(WireResult) result = cli_client_view("check", &error);
+    g_autoptr(WireResult) result = cli_client_view_now("check", &error);
     facts->hactld = result != NULL;
     if (error)
         facts->hactld_error = g_strdup(error->message);

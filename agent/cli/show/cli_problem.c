@@ -82,7 +82,13 @@ static void check_cluster(const Hactl__View *view, GPtrArray *problems)
         ha_finding_add(problems, "no-quorum", HA_FINDING_ERROR, "cluster",
             ha_remedy("bring the other hosts back or repair the network between them (see `corosync-quorumtool -s`)"),
             "this partition of the cluster has no quorum, so it cannot recover or migrate VMs");
-    if (!view->pacemaker) {
+    if (view->awaited) {
+        ha_finding_add(problems, "pacemaker-awaited", HA_FINDING_WARNING, "cluster",
+            ha_remedy("nothing to do yet: if this happens repeatedly, run `journalctl -u pacemaker` to see why"),
+            "waiting for %s: until then hactl migrates no VM, and this status may be outdated", view->awaited);
+        if (!view->pacemaker)
+            return;
+    } else if (!view->pacemaker) {
         ha_finding_add(problems, "no-pacemaker", HA_FINDING_ERROR, "cluster",
             ha_remedy("run `systemctl status pacemaker` to check that Pacemaker is running"),
             "cannot read Pacemaker's configuration on this host");
@@ -223,9 +229,17 @@ static void check_hardware(const Hactl__ViewNode *node, GPtrArray *problems)
 static void check_node(const Hactl__View *view, const Hactl__ViewNode *node, GPtrArray *problems)
 {
     check_hardware(node, problems);
-    if (node->state == HA_NODE_UNCLEAN)
+    if (node->unjoined)
+        ha_finding_add(problems, "pacemaker-unresponsive", HA_FINDING_ERROR, node->node,
+            ha_remedy("run `systemctl status pacemaker` and `journalctl -u pacemaker` on {}"),
+            "Pacemaker is not responding, but the host is still a corosync member%s",
+            node->state == HA_NODE_UNCLEAN && view->fencing && !view->disarm ? ": the cluster will fence it" : "");
+    else if (node->state == HA_NODE_UNCLEAN)
         check_lost(view, node, problems);
-    else if (node->state == HA_NODE_OFFLINE)
+    else if (node->state == HA_NODE_OFFLINE && node->agent)
+        ha_finding_add(problems, "node-offline", HA_FINDING_WARNING, node->node, ha_remedy("run `systemctl start pacemaker` on {}"),
+            "Pacemaker is not running, but the host is a corosync member");
+    else if (node->state == HA_NODE_OFFLINE && view->pacemaker)
         ha_finding_add(problems, "node-offline", HA_FINDING_WARNING, node->node,
             ha_remedy("start the host, and run `systemctl start corosync pacemaker` on {}; if it has never joined the cluster, run "
                       "`hactl join %s` there",

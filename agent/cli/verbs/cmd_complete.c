@@ -31,7 +31,7 @@ static CliExit print_options(const CliVerb *const *all, char *const *words, GErr
 
 static CliExit print_names(gboolean nodes, GError **error)
 {
-    g_autoptr(WireResult) result = cli_client_view("completion", error);
+    g_autoptr(WireResult) result = cli_client_view_now("completion", error);
     if (!result)
         return CLI_EXIT_FAILED;
     const Hactl__View *view = result->view;
@@ -44,7 +44,7 @@ static CliExit print_names(gboolean nodes, GError **error)
 
 static CliExit print_groups(GError **error)
 {
-    g_autoptr(WireResult) result = cli_client_view("completion", error);
+    g_autoptr(WireResult) result = cli_client_view_now("completion", error);
     for (gsize i = 0; result && i < result->view->n_groups; i++)
         printf("%s\n", result->view->groups[i]->name);
     return result ? CLI_EXIT_DONE : CLI_EXIT_FAILED;

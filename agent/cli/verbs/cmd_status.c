@@ -190,7 +190,7 @@ static CliExit cmd_status(CliRun *run, GError **error)
         return show_one(run, error);
     if (run->options.watch)
         return watch(run, error);
-    g_autoptr(WireResult) result = cli_client_view("status", error);
+    g_autoptr(WireResult) result = cli_client_view_now("status", error);
     if (!result)
         return CLI_EXIT_FAILED;
     print_once(run, result->view);

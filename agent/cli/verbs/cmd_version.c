@@ -47,7 +47,7 @@ static void print_text(const Hactl__View *view)
 /* hactl's own version is always told; that of hactld when it can be asked, and why not when it can't. */
 static CliExit cmd_version(CliRun *run, GError **error)
 {
-    g_autoptr(WireResult) result = cli_client_view("version of hactld", error);
+    g_autoptr(WireResult) result = cli_client_view_now("version of hactld", error);
     const Hactl__View *view = result ? result->view : NULL;
     if (run->options.json)
         print_json(view);

@@ -43,6 +43,7 @@ HaCore *ha_core_new(const HaSettings *settings, const char *self, guint32 self_i
     core->view = ha_view_new(self, self_id);
     core->memory = ha_memory_new(settings);
     core->failovers = ha_failovers_new();
+    core->gap = ha_gap_new();
     core->next_effect_id = 1;
     core->waiting = g_ptr_array_new_with_free_func((GDestroyNotify)ha_request_free);
     core->recall = ha_recall_new();
@@ -57,6 +58,7 @@ void ha_core_free(HaCore *core)
     ha_view_free(core->view);
     ha_memory_free(core->memory);
     ha_failovers_free(core->failovers);
+    ha_gap_free(core->gap);
     g_ptr_array_unref(core->waiting);
     ha_recall_free(core->recall);
     g_clear_pointer(&core->write_notes, g_ptr_array_unref);
@@ -151,14 +153,19 @@ static void do_waiting(HaCore *core, GPtrArray *effects)
     }
 }
 
+/* They would be done when nobody expects it any more. The command asks again when Pacemaker is back. */
+static void refuse_waiting(HaCore *core, GPtrArray *effects)
+{
+    for (guint i = 0; i < core->waiting->len; i++)
+        ha_answer(core, effects, ((const HaRequest *)core->waiting->pdata[i])->id, HA_ANSWER_NO_PACEMAKER,
+            "the leader, %s, cannot read the cluster configuration; start Pacemaker there and run the command again",
+            core->view->self);
+    g_ptr_array_set_size(core->waiting, 0);
+}
+
 static void take_request(HaCore *core, HaRequest *request, GPtrArray *effects)
 {
     if (!ha_core_is_leader(core)) {
-        ha_request_free(request);
-    } else if (!core->view->config) { /* it would be done when nobody expects it any more */
-        ha_answer(core, effects, request->id, HA_ANSWER_NO_PACEMAKER,
-            "the leader, %s, cannot read the cluster configuration; start Pacemaker there and run the command again",
-            core->view->self);
         ha_request_free(request);
     } else if (core->waiting->len >= HA_REQUESTS_WAITING_MAX) {
         ha_answer(
@@ -273,9 +280,7 @@ static void apply_event(HaCore *core, HaEvent *event, GPtrArray *effects)
         ha_view_put_report(core->view, g_steal_pointer(&event->report));
         break;
     case HA_EVENT_CONFIG:
-        ha_view_put_config(core->view, g_steal_pointer(&event->config));
-        if (core->view->config)
-            ha_recall_forget(core->recall, core->view->config);
+        ha_gap_put(core->gap, g_steal_pointer(&event->config), event->returning);
         break;
     case HA_EVENT_NEEDS:
         ha_view_put_needs(core->view, g_steal_pointer(&event->needs));
@@ -345,6 +350,21 @@ static void remember_leader(HaCore *core)
     core->incumbent = leader;
 }
 
+static void look_at_gap(HaCore *core, HaEventKind kind, GPtrArray *effects)
+{
+    HaView *view = core->view;
+    gint64 blind_ms = ha_gap_look(core->gap, view);
+    if (!view->config || view->awaited) {
+        refuse_waiting(core, effects);
+        ha_wake_at(core, ha_gap_deadline_ms(core->gap));
+        return;
+    }
+    if (kind == HA_EVENT_CONFIG || blind_ms)
+        ha_recall_forget(core->recall, view->config);
+    if (blind_ms)
+        ha_host_lost_catch_up(core, blind_ms);
+}
+
 void ha_core_step(HaCore *core, HaEvent *event, GPtrArray *effects)
 {
     look_at_pause(core, event->now_ms);
@@ -355,8 +375,14 @@ void ha_core_step(HaCore *core, HaEvent *event, GPtrArray *effects)
     core->next_deadline_ms = G_MAXINT64;
     g_autofree char *reporter = event->kind == HA_EVENT_REPORT ? g_strdup(event->report->node) : NULL;
     apply_event(core, event, effects);
-    gboolean leads = ha_term_lead(core, effects);
-    ha_rulebook_wish(core, leads ? effects : NULL);
+    if (event->kind == HA_EVENT_NEEDS) { /* they come by the thousand, and one pass of the rules does for all */
+        ha_wake_at(core, event->now_ms);
+        return;
+    }
+    look_at_gap(core, event->kind, effects);
+    gboolean leads = ha_term_lead(core, effects), outdated = core->view->config && core->view->awaited;
+    if (!outdated)
+        ha_rulebook_wish(core, leads ? effects : NULL);
     if ((event->kind == HA_EVENT_MEMBERS && newcomers(core->view) && tells_newcomers(core)) ||
         tells_new_leader(core, reporter)) /* with a term or not: it is no write */
         ha_term_repeat_notes(core, effects);
@@ -364,7 +390,8 @@ void ha_core_step(HaCore *core, HaEvent *event, GPtrArray *effects)
         ha_say_unsaid(core, effects);
         do_waiting(core, effects);
     }
-    ha_rulebook_observe(core, leads ? effects : NULL);
+    if (!outdated)
+        ha_rulebook_observe(core, leads ? effects : NULL);
     if (leads)
         ha_rulebook_act(core, effects);
     remember_leader(core);

@@ -497,6 +497,15 @@ static const HaProblem pacemaker[] = {
     {"no-pacemaker", STATUS, 0, "hactld cannot read the CIB",
         "Without Pacemaker's configuration, this host does not know the cluster's VMs and cannot manage them. Run "
         "'systemctl status pacemaker'."},
+    {"pacemaker-awaited", STATUS, 0, "hactld is waiting for Pacemaker",
+        "Pacemaker is starting, or one of its daemons was restarted. VMs keep running. For up to a minute, commands "
+        "wait and 'hactl status' shows the hosts' last known states. If this happens repeatedly, look in 'journalctl "
+        "-u "
+        "pacemaker' for daemons that were killed as unresponsive."},
+    {"pacemaker-unresponsive", STATUS, 0, "Pacemaker is not responding on a host",
+        "The host is still a corosync member, but its Pacemaker has left the cluster without shutting down. Its VMs "
+        "keep running unmonitored until Pacemaker rejoins or the host is fenced. Run 'systemctl status pacemaker' and "
+        "'journalctl -u pacemaker' on the host."},
     {"pacemaker-away", CHECK, 0, "cannot query Pacemaker",
         "Pacemaker on this host is not responding, so its settings, fencing and the VMs could not be checked. Run "
         "'systemctl status pacemaker', and start it."},

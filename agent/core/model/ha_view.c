@@ -61,6 +61,7 @@ void ha_view_free(HaView *view)
     g_ptr_array_unref(view->needs);
     ha_load_free(view->load);
     ha_config_free(view->config);
+    g_free(view->awaited);
     g_free(view);
 }
 

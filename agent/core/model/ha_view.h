@@ -39,6 +39,7 @@ typedef struct {
     HaAccounts *accounts; /* of the VMs in reports */
     GPtrArray *partings; /* the same of nodes that left the group: ha_view_parting() */
     HaConfig *config;    /* nullable: Pacemaker away */
+    char *awaited;       /* nullable: "Pacemaker on ... to ..."; config is then from before that gap (ha_gap.h) */
     GPtrArray *needs;    /* HaNeeds*, ascending hash */
     HaLoad *load;        /* how busy each VM has been, fed by the reports */
 } HaView;

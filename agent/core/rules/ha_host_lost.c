@@ -84,18 +84,35 @@ static gint64 booted_s(const HaReport *report)
     return booted ? booted->value : 0;
 }
 
+/* What the host itself last said counts where Pacemaker has no history of it: that is rebuilt after each election of a
+ * DC. @config: NULL during a gap; ha_host_lost_catch_up() then drops the VMs that are not the cluster's. */
+static void note_reported_vms(const HaConfig *config, const HaReport *report, HaFailover *failover)
+{
+    for (guint i = 0; i < report->vms->len; i++) {
+        const HaReportVm *told = report->vms->pdata[i];
+        const HaConfigVm *vm = ha_config_find_vm(config, told->name);
+        gboolean unrecorded = vm && vm->wanted_running && vm->managed && !place_at(vm, failover->node);
+        if (told->state == HA_VM_RUNNING && (!config || unrecorded))
+            ha_failover_vm(failover, told->name);
+    }
+}
+
 void ha_host_lost_members(HaCore *core, const GPtrArray *members)
 {
     const HaView *view = core->view;
-    for (guint i = 0; view->config && i < view->config->nodes->len; i++) {
-        const HaConfigNode *node = view->config->nodes->pdata[i];
-        const HaViewReport *last = ha_view_last_report(view, node->node);
-        if (!last || has_member(members, last->report->node_id) || ha_failovers_open(core->failovers, node->node))
+    const HaConfig *config = view->awaited ? NULL : view->config;
+    for (guint i = 0; i < view->members->len; i++) {
+        const char *node = ((const HaMember *)view->members->pdata[i])->node;
+        const HaViewReport *last = node ? ha_view_last_report(view, node) : NULL;
+        if (!last || has_member(members, last->report->node_id) || ha_failovers_open(core->failovers, node) ||
+            (config && !ha_config_find_node(config, node)))
             continue;
         HaFailover *failover =
-            ha_failovers_suspect(core->failovers, node->node, unix_ms(view, last->at_ms), view->now_unix_ms);
+            ha_failovers_suspect(core->failovers, node, unix_ms(view, last->at_ms), view->now_unix_ms);
         failover->booted_s = booted_s(last->report);
-        note_vms(view, failover);
+        note_reported_vms(config, last->report, failover);
+        if (config)
+            note_vms(view, failover);
     }
 }
 
@@ -122,11 +139,17 @@ static void drop_moved_away(const HaConfig *config, HaFailover *failover)
     }
 }
 
+/* A status section that was built anew has nothing on a host that is missing. Pacemaker is about to fence it. */
+static gboolean is_unseen(const HaView *view, const HaConfigNode *node)
+{
+    return node->adrift && !node->heard && view->config->fencing && !has_member(view->members, node->node_id);
+}
+
 /* A member whose controller is away may be back in a moment: it is waited for. */
 static gboolean unclean_for_certain(HaCore *core, const HaConfigNode *node, HaFailover *failover)
 {
     const HaView *view = core->view;
-    if (node->state != HA_NODE_UNCLEAN) {
+    if (node->state != HA_NODE_UNCLEAN || node->unjoined) {
         failover->unclean_since_ms = 0;
         return FALSE;
     }
@@ -142,7 +165,7 @@ static gboolean unclean_for_certain(HaCore *core, const HaConfigNode *node, HaFa
  */
 static gboolean is_off(const HaView *view, const HaConfigNode *node)
 {
-    return node->state == HA_NODE_OFFLINE && !has_member(view->members, node->node_id);
+    return node->state == HA_NODE_OFFLINE && !has_member(view->members, node->node_id) && !is_unseen(view, node);
 }
 
 /* A core that has only heard of the loss from another goes by the clocks. */
@@ -158,13 +181,34 @@ static gboolean has_rebooted(const HaView *view, const HaFailover *failover)
 static void confirm(HaCore *core, const HaConfigNode *node, HaFailover *failover)
 {
     const HaView *view = core->view;
-    gboolean gone = is_off(view, node) && any_vm_lost(view->config, failover);
+    gboolean gone = (is_off(view, node) || is_unseen(view, node)) && any_vm_lost(view->config, failover);
     if (failover->confirmed || (!unclean_for_certain(core, node, failover) && !gone))
         return;
     failover->confirmed = TRUE;
     if (view->now_unix_ms - failover->declared_ms > OLD_SUSPICION_MS)
         failover->heard_ms = failover->declared_ms = view->now_unix_ms;
     drop_moved_away(view->config, failover);
+}
+
+/* Pacemaker may have fenced a host and recovered its VMs during a gap, so that it no longer shows any sign of the loss.
+ */
+void ha_host_lost_catch_up(HaCore *core, gint64 since_ms)
+{
+    const HaView *view = core->view;
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const HaConfigNode *node = view->config->nodes->pdata[i];
+        HaFailover *failover = ha_failovers_open(core->failovers, node->node);
+        if (!failover || failover->confirmed || failover->declared_ms < unix_ms(view, since_ms) - HA_STABLE_MS)
+            continue;
+        for (guint j = failover->vms->len; j-- > 0;) {
+            const HaConfigVm *vm = ha_config_find_vm(view->config, ((const HaFailoverVm *)failover->vms->pdata[j])->vm);
+            if (!vm || !vm->wanted_running || !vm->managed)
+                g_ptr_array_remove_index(failover->vms, j);
+        }
+        const HaViewReport *last = ha_view_parting(view, node->node);
+        gboolean went = is_off(view, node) || has_rebooted(view, failover), orderly = last && last->report->leaving_s;
+        failover->confirmed = ha_core_is_leader(core) && went && !orderly && failover->vms->len > 0;
+    }
 }
 
 /* ---- what becomes of the VMs ---- */
@@ -402,7 +446,7 @@ static void observe_heartbeat(const HaView *view, HaFailover *failover)
 static void observe(HaCore *core, const HaConfigNode *node, HaFailover *failover)
 {
     const HaView *view = core->view;
-    if (node->state != HA_NODE_OFFLINE)
+    if (node->state != HA_NODE_OFFLINE || is_unseen(view, node))
         failover->offline_ms = 0;
     else if (!failover->offline_ms)
         failover->offline_ms = view->now_unix_ms;
@@ -465,7 +509,7 @@ static void watch_node(HaCore *core, const HaConfigNode *node, GPtrArray *effect
 {
     const HaView *view = core->view;
     HaFailover *failover = ha_failovers_open(core->failovers, node->node);
-    if (!failover && node->state == HA_NODE_UNCLEAN)
+    if (!failover && node->state == HA_NODE_UNCLEAN && !node->unjoined)
         failover = ha_failovers_suspect(core->failovers, node->node, view->now_unix_ms, view->now_unix_ms);
     if (!failover)
         return;

@@ -29,6 +29,7 @@ typedef struct {
     char *node;
     gboolean seen;
     HaNodeState node_state;
+    gboolean no_pacemaker; /* it is still a member, and node_state is still online */
     HaFenceGap fence_gap;
 } NodeNews;
 static const HaRecallKind NODES = {HA_RECALL_NODES, sizeof(NodeNews), NULL};
@@ -119,11 +120,29 @@ static void watch_fencing(HaCore *core, const HaConfigNode *node, NodeNews *mark
     mark->fence_gap = gap;
 }
 
+/* Returns: TRUE while a host that was online lacks only Pacemaker, which is no reason to call it offline. */
+static gboolean watch_pacemaker(HaCore *core, const HaConfigNode *node, NodeNews *mark, GPtrArray *effects)
+{
+    gboolean stopped = node->state == HA_NODE_OFFLINE && (node->stopping || node->adrift) &&
+                       ha_view_last_report(core->view, node->node);
+    gboolean lacks = mark->seen && mark->node_state == HA_NODE_ONLINE && (node->unjoined || stopped);
+    if (lacks && !mark->no_pacemaker)
+        say(core, effects, HA_NOTE_NODE_STATE, NULL, node->node,
+            g_strdup_printf("Pacemaker %s, but the host is still a corosync member",
+                node->unjoined ? "is not responding" : "was stopped"));
+    else if (mark->no_pacemaker && node->state == HA_NODE_ONLINE)
+        say(core, effects, HA_NOTE_NODE_STATE, NULL, node->node, g_strdup("Pacemaker is running again"));
+    mark->no_pacemaker = lacks;
+    return lacks;
+}
+
 static void watch_node(HaCore *core, const HaConfigNode *node, GPtrArray *effects)
 {
     NodeNews *mark = ha_recall_of(core->recall, &NODES, node->node);
     watch_fencing(core, node, mark, effects);
     ha_pool_news_watch(core, node->node, effects);
+    if (watch_pacemaker(core, node, mark, effects))
+        return;
     if (mark->seen && mark->node_state != node->state)
         say(core, effects, HA_NOTE_NODE_STATE, NULL, node->node,
             g_strdup_printf("%s -> %s", ha_node_state_word(mark->node_state), ha_node_state_word(node->state)));

@@ -25,7 +25,7 @@ static const HaConfigPlace *worn_place(const HaConfigVm *vm)
 {
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
-        if (ha_bar_failure(vm, place->node, NULL) != HA_BLOCK_NONE)
+        if (place->failures && ha_bar_failure(vm, place->node, NULL) != HA_BLOCK_NONE)
             return place;
     }
     return NULL;

@@ -203,6 +203,15 @@ static HaNodeState node_state(const Decoder *decoder, const xmlNode *state)
     return HA_NODE_OFFLINE;
 }
 
+/* The DC deletes a node's history when it joins, and then writes it anew. */
+static gboolean is_adrift(const xmlNode *state, HaNodeState decoded)
+{
+    Membership is = membership_read(state);
+    if (decoded == HA_NODE_ONLINE)
+        return !is.joined && !io_xml_child(state, "lrm");
+    return (is.member || !is.known) && !shutting_down(state);
+}
+
 static const xmlNode *state_of(const Decoder *decoder, const char *id)
 {
     return io_xml_find(io_xml_child(decoder->cib, "status"), "node_state", "id", id);
@@ -240,6 +249,8 @@ static void decode_node(const Decoder *decoder, const xmlNode *xml)
     node->is_dc = io_xml_attr_is(decoder->cib, "dc-uuid", id);
     node->site = ha_site_read(io_cib_rule_attribute(xml, state, HA_SITE_ATTRIBUTE));
     node->heard = membership_read(state).member;
+    node->stopping = shutting_down(state);
+    node->adrift = is_adrift(state, node->state);
     ha_wish_parse(io_cib_rule_attribute(xml, state, "hactl-drain"), &node->wish);
     g_ptr_array_unref(node->alerts);
     node->alerts = ha_alerts_parse(io_cib_rule_attribute(xml, state, "hactl-alerts"));

@@ -172,7 +172,7 @@ lab_up() { lab up --hosts "$HOSTS" --release "${HACTL_LAB_RELEASE:-bookworm}" --
 
 hactl_ready() {
     hactl status --json | jq -e --argjson n "$HOSTS" \
-        '.quorate and .leader != null and ([.nodes[] | select(.state == "online" and .agent)] | length == $n)'
+        '.quorate and .pacemaker and all(.problems[]; .kind != "pacemaker-awaited") and .leader != null and ([.nodes[] | select(.state == "online" and .agent)] | length == $n)'
 }
 
 guest_of() { lab guest xml "$1"; } # a case may have others

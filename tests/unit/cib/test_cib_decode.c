@@ -204,6 +204,34 @@ static void test_node_state(void **state)
     }
 }
 
+static void test_node_adrift(void **state)
+{
+    static const struct {
+        const char *state;
+        gboolean adrift;
+    } table[] = {
+        {"", TRUE}, /* the CIB manager has just started */
+        {"<node_state id='1' in_ccm='true' crmd='offline' join='down' expected='member'/>", TRUE},
+        {"<node_state id='1' in_ccm='true' crmd='online' join='pending'/>", TRUE},
+        {"<node_state id='1' in_ccm='true' crmd='online' join='pending' expected='member'/>", TRUE},
+        {"<node_state id='1' in_ccm='true' crmd='online' join='pending' expected='member'><lrm/></node_state>", FALSE},
+        {"<node_state id='1' in_ccm='true' crmd='online' join='member' expected='member'/>", FALSE},
+        {"<node_state id='1' in_ccm='false' crmd='offline' join='down' expected='member'/>", FALSE},
+        {"<node_state id='1' in_ccm='true' crmd='offline' join='down' expected='down'><transient_attributes>"
+         "<instance_attributes><nvpair name='shutdown' value='1'/></instance_attributes></transient_attributes>"
+         "</node_state>",
+            FALSE},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
+        g_autofree char *text = g_strdup_printf(
+            "<cib><configuration><nodes><node id='1' uname='node1'/></nodes></configuration><status>%s</status></cib>",
+            table[i].state);
+        g_autoptr(HaConfig) config = decode_text(text);
+        if (ha_config_find_node(config, "node1")->adrift != table[i].adrift)
+            fail_msg("%s", table[i].state);
+    }
+}
+
 static void test_node_unknown_to_status(void **state)
 {
     g_autoptr(HaConfig) config = decode_text(
@@ -494,6 +522,7 @@ int main(void)
         cmocka_unit_test(test_failures),
         cmocka_unit_test(test_node_attributes),
         cmocka_unit_test(test_node_state),
+        cmocka_unit_test(test_node_adrift),
         cmocka_unit_test(test_node_unknown_to_status),
         cmocka_unit_test(test_vms),
         cmocka_unit_test(test_locations),

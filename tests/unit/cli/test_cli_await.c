@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What commands do while hactld, or the leader, waits for Pacemaker. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <cmocka.h>
+
+#include <string.h>
+
+#include "agent/cli/cli_error.h"
+#include "tests/unit/cli/cli_film.h"
+
+typedef struct {
+    Film film;
+    gboolean at_leader; /* else on this host */
+    guint views_left;   /* until the gap ends */
+} Gap;
+
+/* The leader's gap begins with the first request. */
+static void play(CliServer *server, int fd, const WireCall *call, gpointer data)
+{
+    Gap *gap = data;
+    Hactl__View *view = &gap->film.cluster->view;
+    gboolean open = gap->views_left > 0, begun = !gap->at_leader || gap->film.n_requests > 0;
+    view->awaited = open && !gap->at_leader ? (char *)"Pacemaker on node2 to join the cluster" : NULL;
+    Hactl__ViewNode *leader = gap->film.cluster->nodes->pdata[0];
+    leader->has_is_leader = leader->is_leader = TRUE;
+    leader->has_awaits_pacemaker = leader->awaits_pacemaker = open && gap->at_leader;
+    gap->film.answer = open ? HA_ANSWER_NO_PACEMAKER : HA_ANSWER_OK;
+    gap->views_left -= open && begun && call->kind == HACTL__CALL_KIND__CALL_VIEW;
+    film_play(server, fd, call, &gap->film);
+}
+
+static void a_command_waits_and_says_for_what(void **state)
+{
+    Gap gap = {.views_left = 8};
+    film_init(&gap.film);
+    CliServer *server = cli_server_new(play, &gap);
+    g_auto(Run) run = HACTL(server, "vm", "list");
+    cli_server_free(server);
+    assert_int_equal(run.exit, CLI_EXIT_DONE);
+    assert_int_equal(gap.views_left, 0);
+    assert_non_null(strstr(run.err, "vm list: waiting for Pacemaker on node2 to join the cluster, for up to"));
+    assert_non_null(strstr(run.out, "vm1"));
+    film_clear(&gap.film);
+}
+
+static void a_request_is_repeated_when_the_leader_has_pacemaker_again(void **state)
+{
+    Gap gap = {.at_leader = TRUE, .views_left = 8};
+    film_init(&gap.film);
+    CliServer *server = cli_server_new(play, &gap);
+    g_auto(Run) run = HACTL(server, "vm", "start", "vm1", "--wait=no");
+    cli_server_free(server);
+    assert_int_equal(run.exit, CLI_EXIT_DONE);
+    assert_int_equal(gap.film.n_requests, 2);
+    assert_non_null(strstr(run.err, "waiting for Pacemaker to respond to the leader, node1"));
+    film_clear(&gap.film);
+}
+
+static void the_status_does_not_wait(void **state)
+{
+    Gap gap = {.views_left = G_MAXUINT};
+    film_init(&gap.film);
+    CliServer *server = cli_server_new(play, &gap);
+    g_auto(Run) run = HACTL(server, "status");
+    cli_server_free(server);
+    assert_non_null(strstr(run.out, "[pacemaker-awaited]"));
+    assert_string_equal(run.err, "");
+    film_clear(&gap.film);
+}
+
+static void a_member_without_pacemaker_is_not_told_to_start_corosync(void **state)
+{
+    g_auto(Film) film;
+    film_init(&film);
+    Hactl__ViewNode *stopped = film.cluster->nodes->pdata[1], *unjoined = film.cluster->nodes->pdata[2];
+    stopped->state = HA_NODE_OFFLINE;
+    unjoined->state = HA_NODE_UNCLEAN;
+    unjoined->has_unjoined = unjoined->unjoined = TRUE;
+    g_autoptr(CliServer) server = cli_server_new(film_play, &film);
+    g_auto(Run) run = HACTL(server, "status");
+    assert_non_null(strstr(run.out, "run 'systemctl start pacemaker' on node2"));
+    assert_non_null(strstr(run.out, "[pacemaker-unresponsive]"));
+    assert_null(strstr(run.out, "start corosync"));
+    assert_null(strstr(run.out, "lost"));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_command_waits_and_says_for_what),
+        cmocka_unit_test(a_request_is_repeated_when_the_leader_has_pacemaker_again),
+        cmocka_unit_test(the_status_does_not_wait),
+        cmocka_unit_test(a_member_without_pacemaker_is_not_told_to_start_corosync),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
