@@ -14,6 +14,7 @@
 #include "resource-agents/ra_owner.h"
 #include "resource-agents/ra_patience.h"
 #include "resource-agents/ra_progress.h"
+#include "resource-agents/ra_rate.h"
 #include "resource-agents/ra_refused.h"
 #include "resource-agents/ra_route.h"
 #include "resource-agents/ra_settle.h"
@@ -285,6 +286,7 @@ static void migrate_now(
     g_autofree char *cancel = ra_env_file(env, ST_CANCEL);
     g_auto(RaTurn) turn = {.fd = -1};
     g_auto(RaRoute) route = {0};
+    g_auto(RaRate) rate = {0};
     g_auto(RaCarry) carry = {0};
 
     if (silent && refused == NULL)
@@ -296,10 +298,13 @@ static void migrate_now(
     request.stop_path = cancel;
     request.stream_host = route.address;
     request.wish.certificate_host = env->encrypt && route.address ? route.host : NULL;
-    request.speed = ra_route_speed;
-    request.speed_data = &route;
+    ra_rate_begin(&rate, env->run_dir, env->bandwidth_mibps, route.host_mibps);
+    request.wish.bandwidth_mibps = ra_rate_alone(&rate);
+    request.speed = ra_rate_speed;
+    request.speed_data = &rate;
     if ((env->copies || ra_aim_carries(aim, env->migrate_target)) && refused == NULL)
         refused = carry_disks(env, uuid, ret_run->target_uri, renamed, &carry);
+    rate.with_disks = carry.disks != NULL;
     request.against = refused;
     request.wish.target_xml = renamed;
     request.wish.settles = env->abroad;
@@ -322,6 +327,7 @@ static void migrate_now(
     request.turn_data = &turn;
     progress->begun_us = g_get_monotonic_time();
     mig_run(&request, &ret_run->result);
+    ra_rate_clear(&rate);
     if (ret_run->result.outcome == MIG_OUTCOME_ON_TARGET && ret_run->result.switched)
         ra_owner_mend_after_end(env);
     ret_run->old_images = ra_carry_end(env, ret_run->result.outcome, ret_run->result.switched);

@@ -27,11 +27,10 @@ static guint64 room_beside_corosync(const RaRoute *route)
 
 void ra_route_find(const RaEnv *env, const char *target_uri, RaRoute *ret_route)
 {
-    RaRoute route = {.own_mibps = env->bandwidth_mibps, .host_mibps = env->host_mibps};
+    RaRoute route = {.host_mibps = env->host_mibps};
 
     route.address = read_address(env);
     route.host = mig_run_host_of(target_uri);
-    route.moves_dir = ra_env_path(env, ST_MOVES);
     if (route.host_mibps == 0 && route.host)
         route.host_mibps = room_beside_corosync(&route);
     *ret_route = route;
@@ -41,25 +40,4 @@ void ra_route_clear(RaRoute *route)
 {
     g_clear_pointer(&route->address, g_free);
     g_clear_pointer(&route->host, g_free);
-    g_clear_pointer(&route->moves_dir, g_free);
-}
-
-guint64 ra_route_share(guint64 own_mibps, guint64 host_mibps, guint moves)
-{
-    guint64 share = host_mibps ? MAX(host_mibps / MAX(moves, 1), 1) : 0;
-
-    return own_mibps && share ? MIN(own_mibps, share) : MAX(own_mibps, share);
-}
-
-guint64 ra_route_speed(gpointer data)
-{
-    const RaRoute *route = data;
-    GDir *moves = route->host_mibps ? g_dir_open(route->moves_dir, 0, NULL) : NULL;
-    guint n = 0;
-
-    while (moves && g_dir_read_name(moves))
-        n++;
-    if (moves)
-        g_dir_close(moves);
-    return ra_route_share(route->own_mibps, route->host_mibps, n);
 }

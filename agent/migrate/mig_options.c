@@ -368,7 +368,7 @@ gboolean mig_options_make(const MigWish *wish, MigOptions *ret_options, GError *
     virInitialize(); /* without it libvirt's own free() of the parameters ends the program */
     MigOptions options = {.flags = flags_of(wish, transport), .transport = transport};
     add_stream_uri(&options, wish->stream_uri);
-    add_speed(&options, VIR_MIGRATE_PARAM_BANDWIDTH, mig_options_call_mibps(wish));
+    add_speed(&options, VIR_MIGRATE_PARAM_BANDWIDTH, wish->limit_apart ? 0 : mig_options_call_mibps(wish));
     add_speed(&options, VIR_MIGRATE_PARAM_BANDWIDTH_POSTCOPY, wish->postcopy_mibps);
     add_transport(&options, wish);
     add_certificate_host(&options, wish);

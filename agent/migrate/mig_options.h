@@ -54,6 +54,7 @@ typedef struct {
     gboolean postcopy;            /* armed: the watcher may switch to it. Never before it was armed */
     guint64 postcopy_mibps;       /* 0: no limit */
     guint64 bandwidth_mibps;      /* 0: no limit; disks included */
+    gboolean limit_apart;         /* that limit only bears on the transport: the caller tells libvirt the present one */
     gboolean encrypt;             /* by QEMU's certificates */
     const char *certificate_host; /* the name in the target's certificate; NULL: the address that is connected to */
     gboolean zero_copy;

@@ -139,6 +139,14 @@ void mig_run_learn(MigWish *wish, MigHost *local, MigHost *target, const char *v
     wish->connections = mig_options_connections(wish);
 }
 
+static guint64 first_mibps(const MigRequest *request)
+{
+    if (request->take_link)
+        return MIG_CRAWL_MIBPS;
+    return request->speed ? request->speed(request->speed_data, &(MigNeed){.wants_mibps = MIG_NEED_LEAST_MIBPS})
+                          : request->wish.bandwidth_mibps;
+}
+
 /* Returns FALSE, with error, when nothing was begun. */
 static gboolean begin(
     const MigRequest *request, MigHost *local, MigHost *target, const MigLook *look, MigWish *wish, GError **error)
@@ -151,24 +159,24 @@ static gboolean begin(
     if ((wish->persistent || wish->settles) &&
         !wish->target_persistent_xml) /* else its next start there has this host's names */
         wish->target_persistent_xml = wish->target_xml;
-    if (request->take_link) /* a limit in the call would outrank what libvirt is told until the target is ready */
-        wish->bandwidth_mibps = 0;
-    else if (request->speed)
-        wish->bandwidth_mibps = request->speed(request->speed_data);
+    guint64 mibps = first_mibps(request);
+    /* A limit in the call would outrank what libvirt is told until the target is ready. */
+    wish->limit_apart = request->speed && wish->disks.copy == MIG_COPY_NONE;
+    wish->bandwidth_mibps = wish->limit_apart ? request->wish.bandwidth_mibps : mibps;
     if (wish->transport != HA_TRANSPORT_PLAIN || wish->encrypt)
         mig_run_learn(wish, local, target, request->vm);
     wish->postcopy = wish->postcopy && mig_options_permit_postcopy(wish);
     if (!mig_options_make(wish, &options, error))
         return FALSE;
     wish->transport = options.transport;
-    if (request->take_link)
-        wish->bandwidth_mibps = MIG_CRAWL_MIBPS;
+    wish->bandwidth_mibps = mibps;
     if (request->stop && g_atomic_int_get(request->stop)) {
         g_set_error(error, MIG_ERROR, MIG_ERROR_ABORTED, "the migration was aborted on request");
         return FALSE;
     }
     /* Else it has the limits that one was left with whose watcher died. */
-    mig_host_set_speed(local, request->vm, wish->bandwidth_mibps, MIG_HOST_CALL_MS, NULL);
+    if (!mig_host_set_speed(local, request->vm, mibps, MIG_HOST_CALL_MS, mibps ? error : NULL) && mibps)
+        return FALSE;
     mig_host_permit_downtime(local, request->vm, mig_policy_first_ms(&request->limits), MIG_HOST_CALL_MS, NULL);
     if (!mig_host_check_answered(local, error) || !mig_host_check_answered(target, error))
         return FALSE;

@@ -29,7 +29,7 @@ typedef struct {
     MigTurnFn take_turn;        /* for limits.in_turn */
     void (*end_turn)(gpointer);                     /* nullable: all of it is sent, or will not be; told twice */
     gpointer turn_data;
-    MigSpeedFn speed; /* outranks wish.bandwidth_mibps; NULL: that alone */
+    MigSpeedFn speed; /* at most wish.bandwidth_mibps; NULL: that alone */
     gpointer speed_data;
     MigProgressFn progress;
     gpointer progress_data;

@@ -8,7 +8,8 @@
 #define STATS_CALL_MS 2000
 #define ABORT_EVERY_MS 1000
 #define CUT_MS 3000
-#define SPEED_EVERY_MS 1000
+#define SPEED_EVERY_MS 50
+#define SPEED_RETRY_MS 1000
 #define WITNESS_MS 10
 #define MEASURE_MS 1000
 #define SHORT_MS 3000 /* who takes longer is looked at less often */
@@ -31,6 +32,8 @@ typedef struct {
     gint64 next_look_us;
     guint64 mibps; /* the limit of its speed that QEMU knows; 0: none; SPEED_UNKNOWN */
     gint64 next_speed_us;
+    MigNeedMeter meter;
+    gboolean sent; /* all of it: what it had of the link is for the others */
     gboolean told_early; /* its limit, before the first byte */
     guint64 link_bytes_per_s; /* what the link carries without a limit; 0: not measured */
     gint64 measure_us;        /* since when it is measured; 0: it is not */
@@ -129,19 +132,45 @@ static gboolean tell_speed(Run *run, guint64 mibps)
     return FALSE;
 }
 
+static MigNeed need_of(const Run *run)
+{
+    if (run->crawls || run->sent)
+        return (MigNeed){.wants_mibps = MIG_CRAWL_MIBPS, .no_more = TRUE};
+    return (MigNeed){
+        /* for_qemu would make a very long interruption of a very low limit */
+        .wants_mibps = run->link_bytes_per_s ? MIG_NEED_ALL : mig_need_wants(&run->meter),
+        .has_mibps = run->mibps == SPEED_UNKNOWN ? 0 : run->mibps,
+    };
+}
+
 /* Others of this host begin and end meanwhile. */
 static void share_link(Run *run)
 {
     gint64 now_us = g_get_monotonic_time();
 
-    if (run->plan->speed == NULL || run->crawls || run->measure_us || now_us < run->next_speed_us)
+    if (run->plan->speed == NULL || run->measure_us || now_us < run->next_speed_us)
         return;
     run->next_speed_us = now_us + SPEED_EVERY_MS * 1000;
-    guint64 mibps = run->plan->speed(run->plan->speed_data);
-    if (mibps == run->mibps || !tell_speed(run, mibps))
+    MigNeed need = need_of(run);
+    guint64 mibps = run->plan->speed(run->plan->speed_data, &need);
+    if (need.no_more || mibps == run->mibps)
         return;
+    if (!tell_speed(run, mibps)) {
+        run->next_speed_us = now_us + SPEED_RETRY_MS * 1000;
+        return;
+    }
     run->mibps = mibps;
     run->told_early = run->last.processed_bytes == 0;
+}
+
+/* Before the next one gets its turn. */
+static void leave_link(Run *run)
+{
+    run->sent = TRUE;
+    MigNeed need = need_of(run);
+
+    if (run->plan->speed)
+        run->plan->speed(run->plan->speed_data, &need);
 }
 
 /* When the target is ready libvirt gives QEMU a limit that it may have read before. */
@@ -199,6 +228,8 @@ static gboolean waits_for_link(Run *run)
     if (!run->plan->take_link(run->plan->turn_data, run->ready_us != 0))
         return now_us < run->next_look_us;
     run->crawls = FALSE;
+    run->next_speed_us = 0;
+    mig_need_measure(&run->meter, run->last.processed_bytes, run->mibps, (guint64)now_us / 1000);
     share_link(run);
     if (run->ready_us == 0)
         return FALSE;
@@ -300,6 +331,11 @@ static void report(Run *run, const MigSample *now)
     run->last.transport = run->plan->transport;
     if (run->plan->progress)
         run->plan->progress(&run->last, run->plan->progress_data);
+    if (!run->crawls)
+        mig_need_measure(&run->meter, now->processed_bytes, run->mibps, (guint64)run->seen_us / 1000);
+    run->sent = FALSE;
+    if (now->processed_bytes && now->remaining_bytes == 0 && !run->policy.holds)
+        leave_link(run);
     if (run->plan->end_turn && now->processed_bytes && now->remaining_bytes == 0)
         run->plan->end_turn(run->plan->turn_data);
 }
@@ -369,13 +405,11 @@ static gint step_ms(const Run *run)
     return keeps_others || mig_policy_is_pressed(policy) ? MIG_WATCH_TURN_MS : MIG_WATCH_STEP_MS;
 }
 
-static MigWait wait_own(const Run *run, GError **error)
+static MigWait wait_for(const MigWatch *plan, gint wait_ms, GError **error)
 {
-    const MigWatch *plan = run->plan;
-
     if (plan->witness == NULL)
-        return mig_host_wait(plan->migrating, step_ms(run), error);
-    for (gint left_ms = step_ms(run); left_ms > 0; left_ms -= WITNESS_MS) {
+        return mig_host_wait(plan->migrating, wait_ms, error);
+    for (gint left_ms = wait_ms; left_ms > 0; left_ms -= WITNESS_MS) {
         gboolean sees = mig_witness_sees(plan->witness);
 
         if (mig_witness_look(plan->witness, WITNESS_MS))
@@ -385,6 +419,19 @@ static MigWait wait_own(const Run *run, GError **error)
             return wait;
     }
     return MIG_WAIT_PENDING;
+}
+
+/* Once QEMU's permitted interruption depends on the limit (for_qemu), both change together, in a step. */
+static MigWait wait_own(Run *run, GError **error)
+{
+    for (gint left_ms = step_ms(run);; left_ms -= SPEED_EVERY_MS) {
+        MigWait wait = wait_for(run->plan, MIN(left_ms, SPEED_EVERY_MS), error);
+
+        if (wait != MIG_WAIT_PENDING || left_ms <= SPEED_EVERY_MS)
+            return wait;
+        if (run->link_bytes_per_s == 0 && run->aborted == NULL)
+            share_link(run);
+    }
 }
 
 static MigEnd run_until_end(Run *run, GError **error)
@@ -435,6 +482,7 @@ MigEnd mig_watch_run(const MigWatch *watch, char **ret_aborted, MigSample *ret_l
     mig_policy_init(&run.policy, &watch->limits);
     MigEnd end = run_until_end(&run, error);
 
+    leave_link(&run);
     if (end != MIG_END_SUCCEEDED && run.policy.step != MIG_STEP_POSTCOPY)
         restore(&run);
     run.last.step = run.policy.step;

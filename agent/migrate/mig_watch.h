@@ -9,6 +9,7 @@
 
 #include "agent/migrate/mig_cut.h"
 #include "agent/migrate/mig_host.h"
+#include "agent/migrate/mig_need.h"
 #include "agent/migrate/mig_sentry.h"
 #include "agent/migrate/mig_witness.h"
 
@@ -19,8 +20,8 @@
 typedef void (*MigProgressFn)(const MigSample *sample, gpointer user_data);
 /* May it go on now? Asked again and again until it may; does not block. @ready: it waits for nothing else. */
 typedef gboolean (*MigTurnFn)(gpointer user_data, gboolean ready);
-/* How much of the link may it take now, in MiB/s? 0: all of it. Asked every second. */
-typedef guint64 (*MigSpeedFn)(gpointer user_data);
+/* How much of the link may it take now, in MiB/s? 0: all of it. Asked many times a second. */
+typedef guint64 (*MigSpeedFn)(gpointer user_data, const MigNeed *need);
 /* Must it be aborted? Asked at every step. Returns: (transfer full) why; NULL: no. */
 typedef char *(*MigVetoFn)(gpointer user_data);
 

@@ -1,5 +1,5 @@
 # The migration engine's pure parts.
-foreach(module check link options policy outcome side domain)
+foreach(module check link need options policy outcome side domain)
     ha_unit_test(mig_${module} ha_migrate PkgConfig::LIBVIRT)
 endforeach()
 ha_unit_test(mig_host ha_migrate)
