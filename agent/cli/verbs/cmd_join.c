@@ -79,6 +79,22 @@ static void compare_clocks(const SuInvitation *invitation, const char *host)
             host, ABS(skew_s));
 }
 
+/* Pacemaker's controller read its options from this host's empty CIB, and does not notice that the cluster's CIB has
+ * replaced it: with the default load-threshold, a busy host would run one action at a time. Any changed property makes
+ * it read them again, and this one is Pacemaker's own for such purposes. */
+static gboolean reread_options(GError **error)
+{
+    g_autofree char *now = g_strdup_printf("%" G_GINT64_FORMAT, g_get_real_time() / G_USEC_PER_SEC);
+    const char *argv[] = {"crm_attribute", "--name", "last-lrm-refresh", "--update", now, NULL};
+    if (su_host_run(argv, IO_RUN_QUICK_MS, NULL, error))
+        return TRUE;
+    g_prefix_error(error,
+        "this host has joined, but its Pacemaker may not use the cluster's settings yet (run 'crm_attribute --name "
+        "last-lrm-refresh --update %s'): ",
+        now);
+    return FALSE;
+}
+
 static gboolean join(const CliRun *run, const char *host, GError **error)
 {
     g_autoptr(GBytes) text = fetch(host, error);
@@ -101,7 +117,7 @@ static gboolean join(const CliRun *run, const char *host, GError **error)
     gint64 timeout_s = run->options.timeout_s > 0 ? run->options.timeout_s : CLI_JOIN_WAIT_S;
     return cli_setup_wait("join", timeout_s, error) && cli_setup_tune("join", error) &&
            cli_server_join(invitation->conf, error) &&
-           cli_pki_try(invitation->conf, error);
+           cli_pki_try(invitation->conf, error) && reread_options(error);
 }
 
 static CliExit cmd_join(CliRun *run, GError **error)

@@ -66,6 +66,7 @@ done
 [[ $(conf node1) == "$(conf node3)" ]] || fail "node3 has another corosync.conf than node1"
 [[ $(on node2 stat -c %a /etc/corosync/authkey) == 400 ]] || fail "others can read the key"
 until_true 120 "three nodes are online and one leads" hactl_ready
+[[ $(property last-lrm-refresh) ]] || fail "nothing made the new hosts' Pacemaker read the cluster's properties"
 say "joined by ssh and by a pipe: one cluster, and guests move between all"
 
 lab shape node1 cluster 50mbit # the capture misses nothing
