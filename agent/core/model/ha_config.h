@@ -191,6 +191,8 @@ typedef struct {
     HaZone zone;               /* the time zone that hactl-update-window names; whoever reads the CIB adds it */
     gboolean by_template;      /* an earlier hactl wrote it; HA_CHANGE_POLICY_COPY converts it */
     gboolean probes_limited;   /* the constraint hactl-probes exists (ha_discovery.h) */
+    gboolean defaults_damaged; /* somebody has changed the defaults that the VMs of such a cluster rely on */
+    gboolean old_schema;       /* validate-with is older than pacemaker-3.4, which those defaults need */
 } HaConfig;
 
 HaConfig *ha_config_new(void);
@@ -290,7 +292,7 @@ typedef enum {
     HA_CHANGE_DISK_HOST_SET, /* vm, value = hactl-disk-host; NULL removes it */
     HA_CHANGE_SITE_SET,      /* node, value = its site; NULL removes it */
     HA_CHANGE_PROBE_HOSTS_SET, /* vm, node = hactl-probe-on, value = hactl-probe-also or NULL; no node: everywhere */
-    HA_CHANGE_PROBES_LIMIT,    /* the constraint hactl-probes */
+    HA_CHANGE_PROBES_LIMIT,    /* the constraint hactl-probes, and the shared defaults */
     HA_CHANGE_PROBES_FREE,     /* no longer */
     HA_CHANGES
 } HaChangeKind;

@@ -34,7 +34,7 @@ gboolean ha_discovery_is_limited(const HaView *view, guint n_added)
     gboolean all = FALSE;
     if (wish == HA_OPTION_PROBES_ALL || (wish == HA_OPTION_PROBES_AUTO && !large && !config->probes_limited))
         return FALSE;
-    return ha_option_of(config, HA_OPTION_SYMMETRIC_CLUSTER) && hosts_are_able(view, &all) &&
+    return !config->old_schema && ha_option_of(config, HA_OPTION_SYMMETRIC_CLUSTER) && hosts_are_able(view, &all) &&
            (all || config->probes_limited);
 }
 

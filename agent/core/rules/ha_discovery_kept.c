@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* In a large cluster, keep up to date where Pacemaker probes each VM (ha_discovery.h). */
+/* In a large cluster, keep up to date where Pacemaker probes each VM (ha_discovery.h), and keep the defaults
+ * that its VMs share. */
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_discovery.h"
 #include "agent/core/rules/ha_rule.h"
@@ -48,3 +49,23 @@ static void keep(HaCore *core, GPtrArray *effects)
 }
 
 const HaRule ha_rule_discovery_kept = {.act = keep, .acts_disarmed = TRUE};
+
+static const HaRecallKind RESTORED = {HA_RECALL_CLUSTER, sizeof(Kept), NULL};
+
+/* Without the defaults every move is a restart, so this waits for nothing and comes before every pin. */
+static void restore_defaults(HaCore *core, GPtrArray *effects)
+{
+    Kept *restored = ha_recall_own(core->recall, &RESTORED);
+    if (!core->view->config->defaults_damaged)
+        return;
+    if (core->view->now_ms < restored->next_ms) {
+        ha_wake_at(core, restored->next_ms);
+        return;
+    }
+    restored->next_ms = core->view->now_ms + AGAIN_MS;
+    GPtrArray *changes = ha_change_list_new();
+    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_PROBES_LIMIT, NULL, NULL, NULL));
+    ha_write(core, effects, changes, FALSE, NULL, 0, NULL);
+}
+
+const HaRule ha_rule_defaults_kept = {.act = restore_defaults, .acts_disarmed = TRUE, .acts_in_shutdown = TRUE};

@@ -7,6 +7,7 @@
 
 ROW(shutdown, HA_WHEN_CAN_WRITE)
 ROW(disarmed, HA_WHEN_CAN_WRITE)
+ROW(defaults_kept, HA_WHEN_CAN_WRITE)
 ROW(host_leaves, 0)
 ROW(evacuate, 0)
 ROW(news, 0)

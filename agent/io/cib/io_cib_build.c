@@ -95,6 +95,18 @@ void io_cib_build_remove(const IoCibBuild *build, const char *format, ...)
     g_ptr_array_add(build->removals, g_strconcat(build->condition, "/configuration/", path, NULL));
 }
 
+void io_cib_build_remove_parts(const IoCibBuild *build, const char *vm, const GPtrArray *parts)
+{
+    g_autoptr(GString) ids = g_string_new(NULL);
+    g_autofree char *primitive = io_xml_quote(vm);
+    for (guint i = 0; i < parts->len; i++) {
+        g_autofree char *id = io_xml_quote(io_xml_attr(parts->pdata[i], "id"));
+        g_string_append_printf(ids, "%s@id=%s", i ? " or " : "", id);
+    }
+    if (parts->len)
+        io_cib_build_remove(build, "resources/primitive[@id=%s]/descendant::*[%s]", primitive, ids->str);
+}
+
 xmlNode *io_cib_build_vm(const IoCibBuild *build, const char *vm)
 {
     return find(build->there, "primitive", vm);

@@ -46,6 +46,9 @@ void io_cib_build_attribute(const xmlNode *existing, xmlNode *owner, const char 
     const char *new_nvpair_id, const char *name, const char *value);
 /** io_cib_build_remove - what is at this path below <configuration> goes, before anything is merged. */
 void io_cib_build_remove(const IoCibBuild *build, const char *format, ...) G_GNUC_PRINTF(2, 3);
+/** io_cib_build_remove_parts - remove @parts of @vm's primitive by one path: libxml2 refuses a union of 5,000. @parts:
+ * xmlNode*, each with an id; may be empty. */
+void io_cib_build_remove_parts(const IoCibBuild *build, const char *vm, const GPtrArray *parts);
 /** io_cib_build_vm, _template - the element as it is in the CIB now, NULL when there is none. By an index too. */
 xmlNode *io_cib_build_vm(const IoCibBuild *build, const char *vm);
 xmlNode *io_cib_build_template(const IoCibBuild *build, const char *group);

@@ -128,17 +128,15 @@ static gboolean prune(xmlNode *want, const xmlNode *now)
 }
 
 /* Of an earlier copy, and not of this one. */
-static void remove_stale(const IoCibBuild *build, const xmlNode *now, const xmlNode *want, const char *vm)
+static void find_stale(const xmlNode *now, const xmlNode *want, GPtrArray *stale)
 {
     for (const xmlNode *child = io_xml_child(now, NULL); child; child = io_xml_next(child, NULL)) {
         const char *id = io_xml_attr(child, "id");
         const xmlNode *wanted = want ? counterpart(want, child) : NULL;
-        if (wanted || !id || !g_str_has_prefix(id, PREFIX)) {
-            remove_stale(build, child, wanted, vm);
-            continue;
-        }
-        g_autofree char *primitive = io_xml_quote(vm), *quoted = io_xml_quote(id);
-        io_cib_build_remove(build, "resources/primitive[@id=%s]//*[@id=%s]", primitive, quoted);
+        if (wanted || !id || !g_str_has_prefix(id, PREFIX))
+            find_stale(child, wanted, stale);
+        else
+            g_ptr_array_add(stale, (xmlNode *)child);
     }
 }
 
@@ -147,8 +145,10 @@ void io_cib_copy_put(const IoCibBuild *build, const xmlNode *template, const cha
     const xmlNode *now = io_cib_build_vm(build, vm);
     xmlNode *want = io_cib_copy_make(template, now, vm, build->write->doc);
     io_cib_defaults_shorten(build, want, now == NULL);
+    g_autoptr(GPtrArray) stale = g_ptr_array_new();
     if (now)
-        remove_stale(build, now, want, vm);
+        find_stale(now, want, stale);
+    io_cib_build_remove_parts(build, vm, stale);
     if (!now || !prune(want, now))
         io_xml_merge(io_cib_build_resource(build, "primitive", vm), want);
     xmlFreeNode(want);

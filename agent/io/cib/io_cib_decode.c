@@ -503,6 +503,8 @@ HaConfig *io_cib_decode(const xmlNode *cib, GError **error)
     decode_groups(&decoder);
     decode_constraints(&decoder);
     decode_status(&decoder);
+    decoder.config->defaults_damaged = io_cib_defaults_damaged(cib);
+    decoder.config->old_schema = !io_cib_defaults_possible(cib);
     decoder.config->probes_limited = io_cib_discovery_is_limited(cib);
     decoder.config->by_template = io_cib_copy_due(cib) || io_cib_rules_outdated(cib) || io_cib_defaults_due(cib);
     g_hash_table_unref(decoder.entries);

@@ -87,6 +87,17 @@ static gboolean are_whole(const xmlNode *configuration)
     return TRUE;
 }
 
+gboolean io_cib_defaults_damaged(const xmlNode *cib)
+{
+    return io_cib_discovery_is_limited(cib) && !are_whole(io_xml_child(cib, "configuration"));
+}
+
+gboolean io_cib_defaults_possible(const xmlNode *cib)
+{
+    const char *schema = io_xml_attr(cib, "validate-with");
+    return !schema || !g_regex_match_simple("^pacemaker-([012]\\.|3\\.[0-3]$)", schema, 0, 0);
+}
+
 /* ---- what a copy need not have ---- */
 
 static gboolean says(const xmlNode *nvpair, const Default *it)
@@ -192,8 +203,6 @@ gboolean io_cib_defaults_due(const xmlNode *cib)
 {
     const xmlNode *configuration = io_xml_child(cib, "configuration");
     gboolean large = io_cib_discovery_is_limited(cib);
-    if (large && !are_whole(configuration))
-        return TRUE;
     const xmlNode *one = io_xml_child(io_xml_child(configuration, "resources"), "primitive");
     for (; one; one = io_xml_next(one, "primitive"))
         if (large ? is_complete(one) : is_short(one))
@@ -201,33 +210,17 @@ gboolean io_cib_defaults_due(const xmlNode *cib)
     return FALSE;
 }
 
-/* One path for each VM: libxml2 limits how many a union may have. */
-static void remove_needless(const IoCibBuild *build, const xmlNode *primitive)
-{
-    g_autoptr(GPtrArray) parts = needless_in(primitive);
-    g_autoptr(GString) ids = g_string_new(NULL);
-    g_autofree char *vm = io_xml_quote(io_xml_attr(primitive, "id"));
-    for (guint i = 0; i < parts->len; i++) {
-        g_autofree char *id = io_xml_quote(io_xml_attr(parts->pdata[i], "id"));
-        g_string_append_printf(ids, "%s@id=%s", i ? " or " : "", id);
-    }
-    io_cib_build_remove(build, "resources/primitive[@id=%s]/descendant::*[%s]", vm, ids->str);
-}
-
 void io_cib_defaults_settle(const IoCibBuild *build)
 {
     const xmlNode *configuration = io_xml_child(build->cib, "configuration");
-    if (!io_cib_discovery_is_limited(build->cib))
+    if (!io_cib_discovery_is_limited(build->cib) || !are_whole(configuration))
         return;
-    if (!are_whole(configuration)) {
-        io_cib_defaults_put(build);
-        return;
-    }
     const xmlNode *one = io_xml_child(io_xml_child(configuration, "resources"), "primitive");
     for (guint n = 0; one && n < BATCH_VMS; one = io_xml_next(one, "primitive")) {
         if (!is_complete(one))
             continue;
-        remove_needless(build, one);
+        g_autoptr(GPtrArray) parts = needless_in(one);
+        io_cib_build_remove_parts(build, io_xml_attr(one, "id"), parts);
         n++;
     }
 }

@@ -31,10 +31,16 @@ void io_cib_defaults_shorten(const IoCibBuild *build, xmlNode *copy, gboolean is
 /** io_cib_defaults_lacks - is @primitive's copy short in a cluster in which it has to be complete? */
 gboolean io_cib_defaults_lacks(const xmlNode *cib, const xmlNode *primitive);
 
-/** io_cib_defaults_due - do the defaults have to be repaired, or any copy shortened or completed? */
+/** io_cib_defaults_damaged - is any of the defaults missing or changed in a large cluster? */
+gboolean io_cib_defaults_damaged(const xmlNode *cib);
+
+/** io_cib_defaults_possible - does the CIB's schema permit their rules? */
+gboolean io_cib_defaults_possible(const xmlNode *cib);
+
+/** io_cib_defaults_due - does any copy have to be shortened or completed? */
 gboolean io_cib_defaults_due(const xmlNode *cib);
 
-/** io_cib_defaults_settle - in a large cluster: repair the defaults, or else shorten the next 250 copies. */
+/** io_cib_defaults_settle - in a large cluster whose defaults are whole, shorten the next 250 copies. */
 void io_cib_defaults_settle(const IoCibBuild *build);
 
 #endif

@@ -39,6 +39,8 @@ settle
 [[ $(records many) == 0 ]] || fail "Pacemaker has $(records many) records of the stopped VMs"
 say "an interrupted apply is completed by the same command, and causes no probe"
 
+expect 0 on node1 cibadmin --delete --xpath "//rsc_defaults/meta_attributes[@id='hactl-shared']"
+until_true 60 "the shared defaults are back" on node1 cibadmin -Q --xpath "//meta_attributes[@id='hactl-shared']"
 expect 0 hactl drain node3
 expect 0 hactl undrain node3
 expect 0 on node1 crm_resource --refresh

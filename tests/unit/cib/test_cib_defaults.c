@@ -133,10 +133,53 @@ static void deleted_defaults_come_back(void **state)
     assert_int_equal(
         lab->cib->cmds->remove(lab->cib, "//meta_attributes[@id='hactl-shared-stop']", NULL, cib_sync_call | cib_xpath),
         pcmk_ok);
-    assert_true(is_due(lab));
-    change(lab, of_kind(HA_CHANGE_POLICY_COPY));
+    g_autoptr(HaConfig) damaged = decode(lab), restored = apply(lab, of_kind(HA_CHANGE_PROBES_LIMIT));
+    assert_true(damaged->defaults_damaged);
+    assert_false(restored->defaults_damaged);
     assert_present(lab, "//meta_attributes[@id='hactl-shared-stop']/nvpair[@value='300s']");
     assert_short(lab);
+}
+
+static void an_old_schema_cannot_have_them(void **state)
+{
+    static const struct {
+        const char *schema;
+        gboolean possible;
+    } rows[] = {{"pacemaker-2.10", FALSE}, {"pacemaker-3.3", FALSE}, {"pacemaker-3.4", TRUE}, {"pacemaker-3.10", TRUE},
+        {"pacemaker-4.0", TRUE}};
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *text = g_strdup_printf("<cib validate-with='%s'><configuration/></cib>", rows[i].schema);
+        g_autoptr(xmlDoc) doc = io_xml_parse_whole(text);
+        g_autoptr(HaConfig) config = io_cib_decode(io_xml_root(doc), NULL);
+        assert_int_equal(config->old_schema, !rows[i].possible);
+    }
+}
+
+/* A path for each part of each copy would be more than libxml2 accepts. */
+static void a_group_of_a_thousand_complete_copies_can_change(void **state)
+{
+    xmlNode *cib = query(*state);
+    g_autoptr(HaGroup) group = ha_group_new("many");
+    g_autoptr(GPtrArray) first = ha_change_list_new(), second = ha_change_list_new();
+    g_ptr_array_add(first, ha_change_group_set(group));
+    for (guint i = 0; i < 1000; i++) {
+        g_autofree char *vm = g_strdup_printf("many%u", i);
+        g_ptr_array_add(first, addition(vm, "many"));
+    }
+    g_ptr_array_add(second, of_kind(HA_CHANGE_PROBES_LIMIT));
+    g_autoptr(GPtrArray) third = ha_change_list_new();
+    group->tier = 1;
+    g_ptr_array_add(third, ha_change_group_set(group));
+    const GPtrArray *const lists[] = {first, second, third};
+    for (gsize i = 0; i < G_N_ELEMENTS(lists); i++) {
+        g_autoptr(IoCibWrite) write = io_cib_write_changes(cib, 4, lists[i], NULL);
+        assert_non_null(write);
+        io_cib_write_preview(write, cib->doc);
+    }
+    g_autoptr(HaConfig) config = io_cib_decode(cib, NULL);
+    assert_int_equal(ha_config_find_vm(config, "many999")->priority, 50);
+    assert_true(ha_config_find_vm(config, "many999")->live);
+    xmlFreeDoc(cib->doc);
 }
 
 int main(void)
@@ -146,6 +189,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(
             copies_are_shortened_after_the_defaults_and_completed_again, lab_setup, lab_teardown),
         cmocka_unit_test_setup_teardown(deleted_defaults_come_back, lab_setup, lab_teardown),
+        cmocka_unit_test(an_old_schema_cannot_have_them),
+        cmocka_unit_test_setup_teardown(a_group_of_a_thousand_complete_copies_can_change, lab_setup, lab_teardown),
     };
     crm_xml_init();
     return cmocka_run_group_tests(tests, NULL, NULL);
