@@ -41,10 +41,9 @@ static const HaGroup *group_after(const Order *order, const char *name)
 /* How many groups have to start before this one, one after the other. The plan has refused circles. */
 static guint depth_of(const Order *order, const HaGroup *group)
 {
-    gpointer known = NULL;
     guint depth = 0;
-    if (g_hash_table_lookup_extended(order->depths, group->name, NULL, &known))
-        return GPOINTER_TO_UINT(known);
+    if (g_hash_table_contains(order->depths, group->name))
+        return GPOINTER_TO_UINT(g_hash_table_lookup(order->depths, group->name));
     g_hash_table_insert(order->depths, group->name, NULL);
     for (guint i = 0; i < group->after->len; i++) {
         const HaGroup *before = group_after(order, group->after->pdata[i]);
@@ -194,7 +193,7 @@ guint ha_apply_step(const HaView *view, const HaManifest *manifest, HaApply *app
 char *ha_apply_step_answer(guint n_written, guint n_left)
 {
     GString *text = g_string_new(NULL);
-    g_string_printf(text, "%u change%s written", n_written, n_written == 1 ? "" : "s");
+    g_string_append_printf(text, "%u change%s written", n_written, n_written == 1 ? "" : "s");
     if (n_left)
         g_string_append_printf(text, LEFT "%u", n_left);
     return g_string_free(text, FALSE);
