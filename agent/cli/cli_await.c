@@ -2,7 +2,6 @@
 #include "agent/cli/cli_await.h"
 
 #include "agent/cli/cli_busy.h"
-#include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
 
@@ -15,11 +14,12 @@ static char *awaited_in(const Hactl__View *view, gboolean leader)
     return g_strdup(view->awaited);
 }
 
-WireResult *cli_await_view(const char *what, gboolean leader, gint64 until_ms, gboolean *ret_waited, GError **error)
+WireResult *cli_await_view(
+    CliViewFetch fetch, const char *what, gboolean leader, gint64 until_ms, gboolean *ret_waited, GError **error)
 {
     g_autoptr(CliBusy) busy = NULL;
     for (;;) {
-        g_autoptr(WireResult) result = cli_client_view_now(what, error);
+        g_autoptr(WireResult) result = fetch(what, error);
         g_autofree char *awaited = result ? awaited_in(result->view, leader) : NULL;
         gint64 now_ms = cli_interrupt_now_ms();
         if (!awaited)

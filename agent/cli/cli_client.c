@@ -267,7 +267,7 @@ WireResult *cli_client_call(const Hactl__Call *call, const char *what, gint64 ti
         gboolean may_return = call->kind != HACTL__CALL_KIND__CALL_VIEW &&
                               g_error_matches(why, CLI_ERROR, CLI_EXIT_NO_PACEMAKER) &&
                               cli_interrupt_pause(cli_interrupt_now_ms() + CLI_AWAIT_POLL_MS);
-        g_autoptr(WireResult) seen = may_return ? cli_await_view(what, TRUE, until_ms, &waited, &given_up) : NULL;
+        g_autoptr(WireResult) seen = may_return ? cli_await_view(cli_client_view_now, what, TRUE, until_ms, &waited, &given_up) : NULL;
         if (waited && !seen) {
             g_propagate_error(error, g_steal_pointer(&given_up));
             return NULL;
@@ -297,7 +297,7 @@ static WireResult *expect(WireResult *result, gboolean there, const char *what, 
 
 WireResult *cli_client_view(const char *what, GError **error)
 {
-    return cli_await_view(what, FALSE, cli_interrupt_now_ms() + CLI_AWAIT_MS, NULL, error);
+    return cli_await_view(cli_client_view_now, what, FALSE, cli_interrupt_now_ms() + CLI_AWAIT_MS, NULL, error);
 }
 
 WireResult *cli_client_view_now(const char *what, GError **error)

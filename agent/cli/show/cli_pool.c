@@ -19,7 +19,7 @@ typedef struct {
 
 static Pool *pool_new(const Hactl__View *view, const char *name)
 {
-    Pool *pool = g_malloc0(sizeof(Pool) + view->n_nodes * sizeof pool->on[0]);
+    Pool *pool = g_malloc0(sizeof(Pool) + view->n_nodes * sizeof(gpointer));
     pool->name = name;
     return pool;
 }

@@ -73,6 +73,7 @@ ADMIN=$(other_than "$from")
 lab power off "$from"
 until_true 180 "tiny1 is recovered" eval '[[ $(restarts tiny1) == 1 ]]'
 until_true 240 "$from is back" hactl_ready
+# shellcheck disable=SC2034 # lib.sh reads it
 ADMIN=node1
 settle
 [[ $(records many) == 0 ]] || fail "the host that joined has probed $(records many) stopped VMs"
