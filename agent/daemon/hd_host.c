@@ -39,6 +39,12 @@ static void on_progress(const char *vm, gpointer data)
     hd_report_soon(daemon);
 }
 
+/* Pacemaker can record the landing sooner than changes are coalesced, and the leader's event would lack the figures. */
+static void on_measured(gpointer daemon)
+{
+    hd_report_now(daemon);
+}
+
 static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     struct HdHost *host = daemon->own.host;
@@ -59,7 +65,7 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
 
 static gboolean listen_for_progress(HdDaemon *daemon, GError **error)
 {
-    static const IoProgressHandler handler = {.changed = on_progress};
+    static const IoProgressHandler handler = {.changed = on_progress, .measured = on_measured};
     daemon->own.host->progress = io_progress_new(ST_PROGRESS_SOCKET, &handler, daemon, error);
     return daemon->own.host->progress != NULL;
 }

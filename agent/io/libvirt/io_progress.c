@@ -267,6 +267,7 @@ static gint64 keep_ms(IoProgressPhase phase)
 static void keep(IoProgress *progress, IoProgressLine *line)
 {
     Entry *entry = g_new0(Entry, 1);
+    gboolean measured = line->phase != IO_PROGRESS_PRECHECK && line->transfer;
 
     if (line->phase == IO_PROGRESS_PRECHECK)
         io_transfers_drop(progress->transfers, line->vm);
@@ -278,6 +279,8 @@ static void keep(IoProgress *progress, IoProgressLine *line)
     if (progress->expire_source == 0)
         progress->expire_source = g_timeout_add(EXPIRE_MS, on_expire, progress);
     progress->handler.changed(entry->line.vm, progress->data);
+    if (measured && progress->handler.measured)
+        progress->handler.measured(progress->data);
 }
 
 static void take(IoProgress *progress, const char *text, gsize len)

@@ -36,6 +36,7 @@ typedef struct IoProgress IoProgress;
 
 typedef struct {
     void (*changed)(const char *vm, gpointer data); /* a line came, or what was kept was dropped; main context */
+    void (*measured)(gpointer data); /* nullable; after `changed`, if the line had a migration's final figures */
 } IoProgressHandler;
 
 /**
