@@ -89,6 +89,10 @@ void io_cib_send_modify(IoCibRequest *request)
     g_autofree char *path = g_steal_pointer(&request->write->modify_path);
     xmlNode *root = xmlDocGetRootElement(request->write->doc);
     int flags = link_flags(request->cib) | cib_xpath;
+    if (io_cib_write_sets_nothing(request->write)) { /* every host would copy and validate the whole CIB for it */
+        on_write_sent(request, link->cmds->query(link, path, NULL, flags | cib_no_children));
+        return;
+    }
     on_write_sent(request, request->write->replaces ? link->cmds->replace(link, path, root, flags)
                                                     : link->cmds->modify(link, path, root, flags));
 }

@@ -117,3 +117,12 @@ xmlNode *io_cib_build_template(const IoCibBuild *build, const char *group)
     g_autofree char *id = io_cib_group_id(group);
     return find(build->there, "template", id);
 }
+
+gboolean io_cib_write_sets_nothing(const IoCibWrite *write)
+{
+    const xmlNode *section = io_xml_child(xmlDocGetRootElement(write->doc), NULL);
+    for (; section; section = io_xml_next(section, NULL))
+        if (io_xml_child(section, NULL))
+            return FALSE;
+    return !write->replaces;
+}

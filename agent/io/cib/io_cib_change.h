@@ -5,8 +5,8 @@
  *
  * Both are addressed by XPath with the leader's term as a predicate on <cib>. Pacemaker applies every change on every
  * node in one order, so that the predicate is a compare-and-swap for the whole cluster: a removal under a lost term
- * finds nothing, the modification answers ENXIO. A modification is always sent, if need be an empty one, since a
- * removal that finds nothing does not say so. A list that sets or clears pins bears one more predicate: none of those
+ * finds nothing, the modification answers ENXIO. A removal that finds nothing does not say so: if there is nothing
+ * to set, a query with the same predicate takes the modification's place. A list that sets or clears pins bears one more predicate: none of those
  * VMs has a migrate_to pending. Where a pin goes because its node is lost, another says that it still is.
  *
  * Two operations can be seen half done. Where that would show (a VM in no group, a group without its rules), the write
@@ -74,6 +74,9 @@ IoCibWrite *io_cib_write_term(const xmlNode *cib, guint64 old_term, const char *
  * contains it. Returns: (transfer full), without a modification; without a removal too when there is nothing to forget.
  */
 IoCibWrite *io_cib_write_forget(const xmlNode *cib, const char *vm, const char **ret_node);
+
+/** io_cib_write_sets_nothing - is its modification empty? */
+gboolean io_cib_write_sets_nothing(const IoCibWrite *write);
 
 void io_cib_write_free(IoCibWrite *write);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoCibWrite, io_cib_write_free)

@@ -212,22 +212,12 @@ static void copy_all(const xmlNode *cib, xmlNode *resources)
     }
 }
 
-/* Sections without anything in them. */
-static gboolean is_empty(const xmlNode *configuration)
-{
-    const xmlNode *section = io_xml_child(configuration, NULL);
-    for (; section; section = io_xml_next(section, NULL))
-        if (io_xml_child(section, NULL))
-            return FALSE;
-    return TRUE;
-}
-
 /* Whatever somebody else has changed since in the configuration would be undone: then the epoch is another. */
 void io_cib_copy_replace(const IoCibBuild *build)
 {
     const xmlNode *cib = build->cib, *resources = io_xml_path(cib, "configuration", "resources", NULL);
     IoCibWrite *write = build->write;
-    if (build->removals->len || !is_empty(xmlDocGetRootElement(write->doc)) || !io_cib_copy_due(cib))
+    if (build->removals->len || !io_cib_write_sets_nothing(write) || !io_cib_copy_due(cib))
         return;
     xmlNode *replacement = xmlDocCopyNode((xmlNode *)resources, write->doc, 1);
     xmlFreeNode(xmlDocSetRootElement(write->doc, replacement));

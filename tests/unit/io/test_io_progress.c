@@ -197,7 +197,7 @@ static gboolean has_changes(void)
 static int setup(void **state)
 {
     Socket *s = g_new0(Socket, 1);
-    IoProgressHandler handler = {on_changed};
+    IoProgressHandler handler = {.changed = on_changed};
 
     n_changed = 0;
     s->dir = g_dir_make_tmp("hactl-progress-XXXXXX", NULL);
@@ -297,7 +297,7 @@ static void test_bounded(void **state)
 static void test_bind(void **state)
 {
     Socket *s = *state;
-    IoProgressHandler handler = {on_changed};
+    IoProgressHandler handler = {.changed = on_changed};
     g_autoptr(GError) error = NULL;
     g_autofree char *name = g_strnfill(200, 'x');
     g_autofree char *deep = g_build_filename(s->dir, name, NULL);
