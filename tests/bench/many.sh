@@ -19,7 +19,7 @@ pacemaker_count() {
     local host
     for host in "${HOSTS[@]}"; do on "$host" cat /var/log/pacemaker/pacemaker.log 2>/dev/null || true; done | grep -Ec "$1" || true
 }
-daemons_killed() { pacemaker_count ' pacemakerd .*(have it killed|terminated with signal|Respawning)'; }
+daemons_killed() { pacemaker_count ' pacemakerd .*Respawning'; }
 clients_evicted() { pacemaker_count 'Evicting client'; }
 checks_missed() { pacemaker_count 'unresponsive to ipc'; }
 

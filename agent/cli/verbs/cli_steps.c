@@ -12,6 +12,7 @@
 #define POLL_MS 500
 #define MIGRATION_POLL_MS 3000
 #define ASK_MS 15000u
+#define FENCER_MS 2000u
 #define IDLE_ANSWERS 2u /* in a row: the first may be older than the step */
 
 /* ---- Pacemaker ---- */
@@ -29,12 +30,21 @@ static char *ask(const char *option, const char *node, const char *attribute)
     return g_strndup(value, strcspn(value, "\""));
 }
 
+/* The fencer falls behind the other daemons, and answers only when it has caught up. pacemakerd kills it if it is
+ * behind for half a minute. */
+static gboolean fencer_keeps_up(void)
+{
+    const char *argv[] = {"stonith_admin", "--list-registered", NULL};
+    g_autofree char *devices = io_run_output(argv, NULL, FENCER_MS, NULL);
+    return devices != NULL;
+}
+
 /* A DC that does not answer is busy, or being elected. */
 static gboolean is_idle(void)
 {
     g_autofree char *dc = ask("--dc_lookup", NULL, "node_name");
     g_autofree char *state = dc && *dc ? ask("--status", dc, "state") : NULL;
-    return g_strcmp0(state, "S_IDLE") == 0;
+    return g_strcmp0(state, "S_IDLE") == 0 && fencer_keeps_up();
 }
 
 /* Returns: FALSE if Ctrl-C came first. */

@@ -8,6 +8,7 @@
 #include "agent/core/requests/ha_apply_pass.h"
 
 #define LEFT "; VMs left: "
+#define FEW_VMS 250u     /* among more, each action takes Pacemaker longer in proportion */
 #define START_ACTIONS 2u /* the start or the reload, and the monitor */
 
 typedef enum { PHASE_REMOVE, PHASE_STOP, PHASE_DEFINE, PHASE_START } Phase;
@@ -115,7 +116,7 @@ static GPtrArray *list_work(const HaView *view, const HaManifest *manifest, cons
     for (guint i = 0; i < changes->len; i++)
         n_added += ((const HaChange *)changes->pdata[i])->kind == HA_CHANGE_VM_ADD;
     gboolean unprobed =
-        ha_view_everyone_answered(view) && ha_discovery_is_limited(view, MIN(n_added, HA_APPLY_STEP_ACTIONS));
+        ha_view_everyone_answered(view) && ha_discovery_is_limited(view, MIN(n_added, HA_APPLY_STEP_VMS));
     Order order = {view->config, manifest, depths, unprobed ? 0 : view->config->nodes->len};
     for (guint i = 0; i < changes->len; i++) {
         const HaChange *change = changes->pdata[i];
@@ -136,16 +137,17 @@ static GPtrArray *list_work(const HaView *view, const HaManifest *manifest, cons
 }
 
 /* Returns: how many of @works it has marked as later. */
-static guint defer(const GPtrArray *works)
+static guint defer(const GPtrArray *works, guint n_vms)
 {
+    guint actions_max = HA_APPLY_STEP_ACTIONS * FEW_VMS / MAX(n_vms, FEW_VMS);
     g_autoptr(GPtrArray) ordered = g_ptr_array_new();
     guint actions = 0, n_later = 0;
     g_ptr_array_extend(ordered, (GPtrArray *)works, NULL, NULL);
     g_ptr_array_sort(ordered, compare_work);
     for (guint i = 0; i < ordered->len; i++) {
         Work *work = ordered->pdata[i];
-        actions += MAX(work->actions, 1);
-        work->later = i > 0 && actions > HA_APPLY_STEP_ACTIONS;
+        actions += work->actions;
+        work->later = i > 0 && (actions > actions_max || i >= HA_APPLY_STEP_VMS);
         n_later += work->later ? 1 : 0;
     }
     return n_later;
@@ -178,7 +180,7 @@ static gboolean line_waits(const GPtrArray *works, const HaApplyLine *line)
 guint ha_apply_step(const HaView *view, const HaManifest *manifest, HaApply *apply)
 {
     g_autoptr(GPtrArray) works = list_work(view, manifest, apply->changes);
-    guint n_later = defer(works);
+    guint n_later = defer(works, view->config->vms->len);
     if (n_later == 0)
         return 0;
     for (guint i = apply->changes->len; i-- > 0;)

@@ -12,7 +12,8 @@
 
 #include "agent/core/requests/ha_apply.h"
 
-#define HA_APPLY_STEP_ACTIONS 200u /* probes, starts, stops and the like that one step may cause */
+#define HA_APPLY_STEP_VMS 200u     /* that one step may change */
+#define HA_APPLY_STEP_ACTIONS 200u /* probes, starts, stops and the like that it may cause; fewer among many VMs */
 
 /**
  * ha_apply_step - cut @apply's changes and lines down to its next step.

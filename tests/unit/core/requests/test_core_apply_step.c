@@ -98,6 +98,19 @@ static void a_step_causes_a_bounded_number_of_actions(void **state)
     }
 }
 
+static void among_many_vms_a_step_starts_fewer(void **state)
+{
+    g_auto(Step) it = {fixture_new(3), ha_manifest_new()};
+    for (guint i = 0; i < 800; i++) {
+        g_autofree char *name = g_strdup_printf("old%04u", i);
+        fixture_add(it.view, name, NULL, 1)->wanted_running = FALSE;
+    }
+    add_group(&it, "web", 3);
+    add_new(&it, "web", 100, HA_ROLE_RUNNING);
+    take(&it, FALSE);
+    assert_int_equal(count(&it, HA_CHANGE_VM_ADD, "web"), 31);
+}
+
 static void a_group_comes_after_those_that_it_waits_for(void **state)
 {
     g_auto(Step) it = {fixture_new(3), ha_manifest_new()};
@@ -117,7 +130,7 @@ static void vms_are_removed_first_and_their_group_last(void **state)
 {
     g_auto(Step) it = {fixture_new(3), ha_manifest_new()};
     ha_sorted_put(it.view->config->groups, ha_group_new("old"));
-    for (guint i = 0; i < HA_APPLY_STEP_ACTIONS + 5; i++) {
+    for (guint i = 0; i < HA_APPLY_STEP_VMS + 5; i++) {
         g_autofree char *name = g_strdup_printf("old%04u", i);
         HaConfigVm *vm = fixture_add(it.view, name, NULL, 1);
         vm->wanted_running = FALSE;
@@ -127,7 +140,7 @@ static void vms_are_removed_first_and_their_group_last(void **state)
     add_group(&it, "app", 3);
     add_new(&it, "app", 1, HA_ROLE_RUNNING);
     take(&it, TRUE);
-    assert_int_equal(count(&it, HA_CHANGE_VM_REMOVE, "old"), HA_APPLY_STEP_ACTIONS);
+    assert_int_equal(count(&it, HA_CHANGE_VM_REMOVE, "old"), HA_APPLY_STEP_VMS);
     assert_int_equal(count(&it, HA_CHANGE_VM_ADD, "app"), 0);
     assert_int_equal(count(&it, HA_CHANGE_GROUP_DELETE, NULL), 0);
     assert_int_equal(it.left, 6);
@@ -146,6 +159,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_step_causes_a_bounded_number_of_actions),
+        cmocka_unit_test(among_many_vms_a_step_starts_fewer),
         cmocka_unit_test(a_group_comes_after_those_that_it_waits_for),
         cmocka_unit_test(vms_are_removed_first_and_their_group_last),
         cmocka_unit_test(the_answer_says_what_is_left),
