@@ -27,6 +27,7 @@ endfunction()
 
 ha_lab_own(init)
 ha_lab_own(first_reboot)
+ha_lab_own(large)
 foreach(name drain reboot failover storage_hangs stale_lock alert double)
     ha_lab_case(${name} lab)
     set_tests_properties(lab.${name} PROPERTIES TIMEOUT 900)
@@ -34,7 +35,7 @@ endforeach()
 # Daemons, hosts and networks die and hang in it, in turn: the cases of single ones are long. Its seed is fixed, so that a second try sees the same rounds.
 ha_lab_campaign(campaign lab --minutes 5 --seed 2911) # the first round pulls a cord
 ha_lab_campaign(campaign_data lab --data --rounds 4 --seed 138) # in 139 and 141 a snapshot follows a storage move
-foreach(name large groups by_hand import apply bad_input)
+foreach(name groups by_hand import apply bad_input)
     ha_lab_case(${name} lab)
     set_tests_properties(lab.${name} PROPERTIES TIMEOUT 900)
 endforeach()

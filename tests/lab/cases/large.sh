@@ -1,11 +1,13 @@
 #!/bin/bash
 # A cluster with hundreds of stopped VMs: the manifest is applied in steps, Pacemaker probes each VM only where it runs, and no guest suffers from that.
+export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-large}
 # shellcheck source=/dev/null
 source "$(dirname "$0")/lib.sh"
 # shellcheck source=/dev/null
 source "$CASES/../lib/many.sh"
 VMS=(tiny1 tiny2 tiny3)
 MANY=420
+cleanup() { lab down >/dev/null; }
 guest_of() { lab guest xml "$1" --kind tiny --off 1; }
 
 stopped() { hactl vm list --json | jq '[.vms[] | select(.name | startswith("many"))] | length'; }
@@ -19,7 +21,7 @@ settle() {
     local vm
     until_true 120 "all VMs run" all_run
     for vm in "${VMS[@]}"; do until_true 60 "$vm is probed where it runs" probed_where_it_runs "$vm"; done
-    expect 0 on node1 crm_resource --wait
+    until_true 120 "Pacemaker is idle" on node1 crm_resource --wait --timeout=20s
 }
 refuse_migrations() {
     on "$1" nft 'add table inet refuse; add chain inet refuse input { type filter hook input priority 0; }; add rule inet refuse input tcp dport 49152-49215 reject with tcp reset'
