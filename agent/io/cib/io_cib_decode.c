@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_site.h"
+#include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_defaults.h"
 #include "agent/io/cib/io_cib_disarm.h"
@@ -266,6 +267,7 @@ static void decode_nodes(const Decoder *decoder)
         if (is_cluster_node(node))
             decode_node(decoder, node);
     }
+    ha_sorted_sort(decoder->config->nodes);
 }
 
 /* ---- VMs ---- */
@@ -460,11 +462,10 @@ static gboolean is_lost(const Decoder *decoder, const HaConfigNode *node, const 
 static void decode_status(const Decoder *decoder)
 {
     const xmlNode *nodes = io_xml_path(decoder->cib, "configuration", "nodes", NULL);
-    guint n = 0; /* decode_nodes() took them in this order */
     for (const xmlNode *xml = io_xml_child(nodes, "node"); xml; xml = io_xml_next(xml, "node")) {
         if (!is_cluster_node(xml))
             continue;
-        HaConfigNode *node = decoder->config->nodes->pdata[n++];
+        HaConfigNode *node = ha_sorted_find(decoder->config->nodes, io_xml_attr(xml, "uname"));
         const xmlNode *state = state_of(decoder, io_xml_attr(xml, "id"));
         if (node->state == HA_NODE_OFFLINE && fencing_enabled(decoder) && is_lost(decoder, node, state))
             node->state = HA_NODE_UNCLEAN;

@@ -513,12 +513,30 @@ static void test_scores(void **state)
         assert_int_equal(io_xml_score(table[i].text), table[i].score);
 }
 
+/* The CIB lists hosts as they joined, and node10 sorts before node2. */
+static void test_history_of_hosts_in_any_order(void **state)
+{
+    g_autoptr(HaConfig) config = decode_text(
+        "<cib><configuration><nodes><node id='2' uname='node2'/><node id='10' uname='node10'/></nodes><resources>"
+        "<primitive id='vm1' class='ocf' provider='hactl' type='vm'/></resources></configuration><status>"
+        "<node_state id='2' uname='node2' in_ccm='true' crmd='online' join='member' expected='member'><lrm>"
+        "<lrm_resources><lrm_resource id='vm1'><lrm_rsc_op id='a' operation='start' call-id='1' rc-code='0' "
+        "op-status='0' interval='0'/></lrm_resource></lrm_resources></lrm></node_state>"
+        "<node_state id='10' uname='node10' in_ccm='true' crmd='online' join='member' expected='member'/>"
+        "</status></cib>");
+    const GPtrArray *places = ha_config_find_vm(config, "vm1")->places;
+    assert_int_equal(places->len, 1);
+    assert_string_equal(((const HaConfigPlace *)places->pdata[0])->node, "node2");
+    assert_true(((const HaConfigPlace *)places->pdata[0])->active);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_properties),
         cmocka_unit_test(test_properties_edited),
         cmocka_unit_test(test_nodes),
+        cmocka_unit_test(test_history_of_hosts_in_any_order),
         cmocka_unit_test(test_failures),
         cmocka_unit_test(test_node_attributes),
         cmocka_unit_test(test_node_state),
