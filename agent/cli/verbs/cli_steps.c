@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "agent/base/io_run.h"
+#include "agent/base/io_xml.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/core/requests/ha_apply_step.h"
 
@@ -18,16 +19,12 @@
 /* ---- Pacemaker ---- */
 
 /* In the XML of crmadmin, whose texts differ between versions. Returns: (transfer full); NULL if it does not say. */
-static char *ask(const char *option, const char *node, const char *attribute)
+static char *ask(const char *option, const char *node, const char *tag, const char *attribute)
 {
     const char *argv[] = {"crmadmin", "--output-as=xml", "--timeout=10000", option, node, NULL};
     g_autofree char *xml = io_run_output(argv, NULL, ASK_MS, NULL);
-    g_autofree char *start = g_strconcat(" ", attribute, "=\"", NULL);
-    const char *value = xml ? strstr(xml, start) : NULL;
-    if (!value)
-        return NULL;
-    value += strlen(start);
-    return g_strndup(value, strcspn(value, "\""));
+    g_autoptr(xmlDoc) doc = xml ? io_xml_parse_whole(xml) : NULL;
+    return g_strdup(io_xml_attr(io_xml_child(io_xml_root(doc), tag), attribute));
 }
 
 /* The fencer falls behind the other daemons, and answers only when it has caught up. pacemakerd kills it if it is
@@ -42,8 +39,8 @@ static gboolean fencer_keeps_up(void)
 /* A DC that does not answer is busy, or being elected. */
 static gboolean is_idle(void)
 {
-    g_autofree char *dc = ask("--dc_lookup", NULL, "node_name");
-    g_autofree char *state = dc && *dc ? ask("--status", dc, "state") : NULL;
+    g_autofree char *dc = ask("--dc_lookup", NULL, "dc", "node_name");
+    g_autofree char *state = dc && *dc ? ask("--status", dc, "crmd", "state") : NULL;
     return g_strcmp0(state, "S_IDLE") == 0 && fencer_keeps_up();
 }
 
