@@ -15,6 +15,7 @@
 #include "agent/io/cib/io_cib_tree.h"
 #include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
+#include "tests/unit/xpath_count.h"
 
 #define VM(id, inside) "<primitive id='" id "' class='ocf' provider='hactl' type='vm'>" inside "</primitive>"
 #define TAG(id, a, b) "<tags><tag id='" id "'><obj_ref id='" a "'/><obj_ref id='" b "'/></tag></tags>"
@@ -38,16 +39,6 @@ static xmlDoc *cluster(const char *more)
     merge(cib, "<resources>" VM("vm3", "<operations id='of-vm3'/>") VM("vm4", "") "</resources>");
     merge(cib, more);
     return cib;
-}
-
-static guint count(xmlDoc *doc, const char *path)
-{
-    xmlXPathContext *context = xmlXPathNewContext(doc);
-    xmlXPathObject *found = xmlXPathEvalExpression(BAD_CAST path, context);
-    guint n = found->nodesetval ? (guint)found->nodesetval->nodeNr : 0;
-    xmlXPathFreeObject(found);
-    xmlXPathFreeContext(context);
-    return n;
 }
 
 /* With the schema's check, which Pacemaker 3 always makes. */

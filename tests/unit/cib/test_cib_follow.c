@@ -7,6 +7,7 @@
 
 #include "agent/io/cib/io_cib_follow.h"
 #include "agent/io/cib/io_cib_text.h"
+#include "tests/unit/xpath_count.h"
 
 #define RECORD(vm, operation, rc, expected)                                                                            \
     "<lrm_resource id='" vm "' class='ocf' provider='hactl' type='vm'><lrm_rsc_op id='" vm                             \
@@ -62,16 +63,6 @@ static void follow(IoCibTree *tree, const xmlDoc *from, const xmlDoc *to)
     const char *misfit = io_cib_follow(tree, io_xml_root(patch));
     if (misfit)
         fail_msg("%s: %s", misfit, io_xml_dump(io_xml_root(patch)));
-}
-
-static guint count(xmlDoc *doc, const char *path)
-{
-    xmlXPathContext *context = xmlXPathNewContext(doc);
-    xmlXPathObject *found = xmlXPathEvalExpression(BAD_CAST path, context);
-    guint n = found->nodesetval ? (guint)found->nodesetval->nodeNr : 0;
-    xmlXPathFreeObject(found);
-    xmlXPathFreeContext(context);
-    return n;
 }
 
 static void assert_same_places(const xmlDoc *ours, const xmlDoc *plain)
