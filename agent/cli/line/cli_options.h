@@ -97,6 +97,14 @@ typedef struct {
     gboolean through_fencing, in_window;
     gint64 within_s; /* a duration; 0: not given */
     gboolean cancel, resume;
+    char *nfs, *mount_options, *mount_path, *lvm, *clone; /* nullable: of a pool */
+    char *pool;                                           /* nullable */
+    char *image, *iso, *cloud_init, *os, *firmware;       /* nullable: of a new VM */
+    char *user, *drivers;                                 /* nullable */
+    char **disks, **networks, **ssh_keys;                 /* nullable, NULL-terminated */
+    char *bus, *model, *mac;                              /* nullable: of a new device */
+    char *format, *output;                                /* nullable */
+    gboolean start, remove_disks, no_freeze;
     char **args;                                /* NULL-terminated */
     guint n_args;
     const CliOption *rows; /* nullable: the table that it was read with */

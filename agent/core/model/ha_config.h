@@ -189,7 +189,7 @@ typedef struct {
     GPtrArray *defaults;       /* HaConfigSetting*, ascending name: rsc_defaults, what bears no rule */
     GPtrArray *groups;         /* HaGroup*, ascending name; "default" is there even before its first VM */
     HaZone zone;               /* the time zone that hactl-update-window names; whoever reads the CIB adds it */
-    gboolean by_template;      /* an earlier hactl wrote it; HA_CHANGE_POLICY_COPY converts it */
+    gboolean by_template;      /* rules or copies of a policy are in an outdated form; HA_CHANGE_POLICY_COPY converts them */
     gboolean probes_limited;   /* the constraint hactl-probes exists (ha_discovery.h) */
     gboolean defaults_damaged; /* somebody has changed the defaults that the VMs of such a cluster rely on */
     gboolean old_schema;       /* validate-with is older than pacemaker-3.4, which those defaults need */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* An admin's wishes: each is checked against the view, written as one change, and answered when the change is in. */
+/* An admin's wishes: each is checked against the view, written to the CIB, and answered when the write is in. */
 #include "agent/core/requests/ha_request.h"
 
 #include "agent/core/ha_core_private.h"
