@@ -54,6 +54,12 @@ int cli_interrupt_fd(void)
     return interrupt_fd;
 }
 
+gboolean cli_interrupt_pending(void)
+{
+    struct pollfd fd = {.fd = interrupt_fd, .events = POLLIN};
+    return poll(&fd, 1, 0) > 0;
+}
+
 gint64 cli_interrupt_now_ms(void)
 {
     return g_get_monotonic_time() / 1000;

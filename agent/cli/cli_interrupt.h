@@ -15,6 +15,9 @@ void cli_interrupt_catch(void);
 /** cli_interrupt_fd - Returns: a descriptor for poll, -1 before cli_interrupt_catch. */
 int cli_interrupt_fd(void);
 
+/** cli_interrupt_pending - has Ctrl-C been pressed since cli_interrupt_catch? */
+gboolean cli_interrupt_pending(void);
+
 /** cli_interrupt_pause - sleep until @until_ms (monotonic). Returns: FALSE when Ctrl-C came first. */
 gboolean cli_interrupt_pause(gint64 until_ms);
 

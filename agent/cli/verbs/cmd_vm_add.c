@@ -4,36 +4,12 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/verbs/cli_cpu.h"
 #include "agent/cli/verbs/cli_definition.h"
-#include "agent/cli/verbs/cli_follow.h"
-#include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/verbs/cli_take.h"
 #include "agent/cli/verbs/cli_verdict.h"
+#include "agent/cli/verbs/cli_vm_add.h"
 #include "agent/cli/cli_view.h"
 #include "agent/core/model/ha_vm_name.h"
-
-#define WAIT_DEFAULT_S 300
-
-/* ---- the verb ---- */
-
-static gboolean runs(const Hactl__View *view, const char *name, char **ret_text)
-{
-    const Hactl__ViewVm *vm = cli_view_vm(view, name);
-    if (!vm || !vm->managed || (vm->state != HA_VM_RUNNING && vm->state != HA_VM_MIGRATING))
-        return FALSE;
-    *ret_text = g_strdup_printf("%s was added and is running on %s", name, vm->node ? vm->node : "an unknown host");
-    return TRUE;
-}
-
-static gboolean is_known(const Hactl__View *view, const char *name, char **ret_text)
-{
-    const Hactl__ViewVm *vm = cli_view_vm(view, name);
-    if (!vm || !vm->managed)
-        return FALSE;
-    g_autofree char *typed = ha_vm_name_typed(name);
-    *ret_text = g_strdup_printf("%s was added and is stopped; run 'hactl vm start %s' to start it", name, typed);
-    return TRUE;
-}
 
 static gboolean check_source(const CliOptions *options, GError **error)
 {
@@ -61,40 +37,6 @@ static gboolean check_source(const CliOptions *options, GError **error)
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s; use either --xml FILE or --from-libvirt NAME",
         options->xml ? "two definitions given" : "no definition given");
     return FALSE;
-}
-
-/* @xml: NULL: hactld takes the definition from its own host's libvirt. */
-static gboolean add(const CliOptions *options, GBytes *xml, const char *title, GError **error)
-{
-    Hactl__Request request = HACTL__REQUEST__INIT;
-    request.kind = HA_REQUEST_VM_ADD;
-    request.vm = options->from_libvirt;
-    request.has_running = TRUE;
-    request.running = !options->stopped;
-    request.has_allow_local = TRUE;
-    request.allow_local = options->allow_local;
-    request.group_name = options->group;
-    request.has_strict = request.strict = options->strict;
-    request.has_force = request.force = options->from_uri != NULL; /* no size limit once it has migrated here */
-    return cli_client_request(&request, xml, title, error);
-}
-
-/* As it is stored now: what libvirt gave, or the file with what hactld wrote into it. */
-static void warn(const char *title, const char *name, gboolean allow_local)
-{
-    g_autoptr(GError) error = NULL;
-    g_autoptr(GBytes) xml = cli_definition_fetch(name, CLI_DEFINITION_WANTED, title, NULL, &error);
-    g_autoptr(IoDefinitionVerdict) verdict = xml ? cli_verdict_of(xml, allow_local) : NULL;
-    if (verdict)
-        cli_verdict_warn(title, verdict);
-    else
-        cli_error_warn(title, error->message);
-}
-
-/* Only to know what to wait for; hactld judges the XML. Returns: (transfer full), NULL when it has no usable name. */
-static char *name_of(const IoDefinitionVerdict *verdict)
-{
-    return ha_vm_name_check(verdict->name) ? g_strdup(verdict->name) : NULL;
 }
 
 /* hactld asks its own host's libvirt alone: another's may have the domain. */
@@ -141,32 +83,18 @@ static CliExit cmd_vm_add(CliRun *run, GError **error)
     cli_interrupt_catch();
     if (!take_in(run, error))
         return cli_error_exit(*error);
-    g_autofree char *name = verdict ? name_of(verdict) : g_strdup(options->from_libvirt);
-    g_autofree char *title = g_strdup_printf("vm add %s", name ? name : options->xml);
-    if (!add(options, xml, title, error)) {
-        if (options->from_uri)
+    const char *name = verdict ? verdict->name : options->from_libvirt;
+    g_autofree char *title = g_strdup_printf("vm add %s", !verdict || ha_vm_name_check(name) ? name : options->xml);
+    g_auto(CliVmAdded) added = {0};
+    if (!cli_vm_add(options, xml, title, &added, error)) {
+        if (added.state != CLI_VM_ADD_YES && options->from_uri)
             g_prefix_error(error, "the VM is now running on this host, but could not be added to the cluster (retry "
                                   "with 'hactl vm add --from-libvirt NAME'): ");
-        else if (options->from_libvirt)
+        else if (added.state != CLI_VM_ADD_YES && options->from_libvirt)
             say_where(options->from_libvirt, error);
         return CLI_EXIT_FAILED;
     }
-    if (options->cpu && !xml && !cli_cpu_change(name, options->cpu, title, error)) {
-        g_prefix_error(error, "the VM was added, but its CPU model was not changed: ");
-        return CLI_EXIT_FAILED;
-    }
-    if (verdict)
-        cli_verdict_warn(title, verdict);
-    else
-        warn(title, name, options->allow_local);
-    g_autofree char *text = NULL, *added = g_strdup_printf("%s: the VM was added", title);
-    gint64 timeout_s = options->timeout_s > 0 ? options->timeout_s : WAIT_DEFAULT_S;
-    if (name && options->wait &&
-        !cli_follow_vm(added, name, NULL, options->stopped ? is_known : runs, timeout_s, &text, error))
-        return CLI_EXIT_FAILED;
-    if (!options->wait && !options->stopped)
-        cli_halt_warn(title);
-    cli_definition_print(run, name, text ? text : "the VM was added");
+    cli_definition_print(run, added.name, added.text);
     return CLI_EXIT_DONE;
 }
 
