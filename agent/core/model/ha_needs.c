@@ -45,6 +45,8 @@ void ha_needs_free(HaNeeds *needs)
     g_free(needs->host_device);
     g_free(needs->nvram);
     g_free(needs->tpm);
+    g_free(needs->snapshots);
+    g_free(needs->snapshot_tops);
     g_free(needs);
 }
 

@@ -29,6 +29,8 @@ typedef struct {
     char *nvram;          /* nullable: the file of its UEFI variables, where hactl carries it (ha_firmware.h) */
     gboolean nvram_named; /* by the definition; else libvirt chooses the file's suffix, by the firmware that it finds */
     char *tpm;           /* nullable: the directory of its TPM's content, likewise */
+    char *snapshots;     /* nullable: a checksum of its record of snapshots; NULL: it has none */
+    char *snapshot_tops; /* nullable: the images that it writes to on top of them, a line for each disk */
 } HaNeeds;
 
 /* Keys of storage that ask for something which each host has of its own, rather than for a way to a storage. */

@@ -189,6 +189,8 @@ HaNeeds *ha_networks_needs(const HaNetworks *networks, const HaNeeds *needs)
     there->nvram = g_strdup(needs->nvram);
     there->nvram_named = needs->nvram_named;
     there->tpm = g_strdup(needs->tpm);
+    there->snapshots = g_strdup(needs->snapshots);
+    there->snapshot_tops = g_strdup(needs->snapshot_tops);
     add_all(there->disks, needs->disks);
     add_all(there->macs, needs->macs);
     add_all(there->ports, needs->ports);
