@@ -7,7 +7,7 @@ add_executable(ha-guest guest/ha_guest.c)
 if(NOT HACTL_SANITIZE AND NOT HACTL_COVERAGE)
     target_link_options(ha-guest PRIVATE -static)
     # A kernel: no operating system, no library, 32 bit. Compiled here for its warnings only, and linked in the lab.
-    add_library(ha-tiny OBJECT guest/ha_tiny.c guest/ha_tiny_fill.c)
+    add_library(ha-tiny OBJECT guest/ha_tiny.c guest/ha_tiny_fill.c guest/ha_tiny_net.c)
     target_compile_options(ha-tiny PRIVATE -m32 -ffreestanding -fno-pic -fno-stack-protector -mgeneral-regs-only)
 endif()
 

@@ -4,7 +4,7 @@
  * ha_guest, and boots in a fraction of a second of CPU time even under emulation. It needs 2 MiB of memory.
  *
  * Its command line is the Linux guest's: hactl.name, hactl.address, hactl.recorder. Its network card is an rtl8139, the
- * one that sends with the fewest registers; without one it is silent, and only halts. It has no ARP:
+ * one that sends with the fewest registers, or else a virtio card; without one it is silent, and only halts. It has no ARP:
  * ticks go to the broadcast MAC address. With hactl.off=S it goes off S seconds after the power button was pressed, and
  * without it never. Where it has a virtio serial port, it opens the first channel and reads nothing: a guest agent that
  * hangs.
@@ -17,6 +17,7 @@
  * datasheet's names.
  */
 #include "tests/lab/guest/ha_tiny_fill.h"
+#include "tests/lab/guest/ha_tiny_net.h"
 #include "tests/lab/ticks/ha_tick.h"
 
 #include <stdbool.h>
@@ -394,7 +395,10 @@ static bool fill_frame(uint16_t port, const char *line)
     for (size_t i = 0; i < HA_TICK_NAME_SIZE - 1 && name[i] && name[i] != ' '; i++) {
         frame.tick.name[i] = name[i];
     }
-    for (unsigned i = 0; i < sizeof frame.from; i++) {
+    if (!port && !ha_tiny_net_open(frame.from)) {
+        return false;
+    }
+    for (unsigned i = 0; port && i < sizeof frame.from; i++) {
         frame.from[i] = in8((uint16_t)(port + RTL_MAC + i));
     }
     for (const uint8_t *at = &frame.version_and_length; at < (const uint8_t *)&frame.source_port; at += 2) {
@@ -411,6 +415,10 @@ static void send(uint16_t port, uint64_t sequence)
 
     frame.tick.sequence = __builtin_bswap64(sequence);
     frame.tick.guest_monotonic_ns = __builtin_bswap64((uint64_t)beats * beat_ms * NS_PER_MS);
+    if (!port) {
+        ha_tiny_net_send(&frame, sizeof frame);
+        return;
+    }
     out32(port + RTL_TSAD0 + descriptor, (uint32_t)(uintptr_t)&frame);
     out32(
         port + RTL_TSD0 + descriptor, sizeof frame); /* the card has read it when this returns: it is an emulated one */
@@ -573,7 +581,7 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
 {
     const char *line = info->flags & MULTIBOOT_HAS_COMMAND_LINE ? info->command_line : NULL;
     uint16_t port = find_card();
-    bool ticks = port != 0 && fill_frame(port, line);
+    bool ticks = fill_frame(port, line);
     const char *off = option(line, "hactl.off=");
     bool slow = read_number(option(line, "hactl.slow=")) != 0;
     uint32_t record_pace = read_number(option(line, "hactl.records="));

@@ -10,7 +10,8 @@ guest_verb() {
     case $verb in
         build) guest_build ;;
         xml) guest_xml "$@" ;;
-        *) die "guest: build or xml NAME" ;;
+        image) guest_image "" "$@" ;;
+        *) die "guest: build, xml NAME or image FILE" ;;
     esac
 }
 
@@ -53,6 +54,32 @@ guest_make() {
     rm -rf "$work/root" "$dir"
     chmod 755 "$work"
     mv "$work" "$dir"
+}
+
+# guest_image WORDS FILE [--name NAME]: a qcow2 image of 16 MiB from which the BIOS boots the tiny guest. WORDS go onto its command line.
+guest_image() {
+    local words=$1 file=${2-} name tiny work from
+    [[ $file && ($# == 2 || ($# == 4 && $3 == --name)) ]] || die "guest image: give FILE, and optionally --name NAME"
+    name=${file##*/}
+    name=${4:-${name%.*}}
+    [[ $name =~ ^[a-zA-Z0-9][a-zA-Z0-9_.-]{0,38}$ ]] || die "guest image: '$name' is not a valid guest name"
+    tiny=$(guest_build)/tiny
+    work=$(mktemp -d)
+    objcopy -O binary "$tiny" "$work/flat"
+    (($(stat -c %s "$work/flat") <= 63 * 512)) || die "guest image: the tiny guest is too large for its boot sector"
+    from=$(objdump -h "$tiny" | awk '$1 == "0" { print $4 }')
+    lab_cc -m32 -nostdlib -static -no-pie -fuse-ld=bfd -o "$work/boot" "$LAB_HOME/guest/ha_tiny_boot.S" \
+        -Wl,-Ttext=0x7c00,--build-id=none,--defsym=GUEST_FROM=0x"$from",--defsym=GUEST_BYTES="$(stat -c %s "$work/flat")" \
+        "-Wl$(nm "$tiny" | awk '$3 == "_start" { printf ",--defsym=GUEST_ENTRY=0x%s", $1 } $3 == "_end" { printf ",--defsym=GUEST_END=0x%s", $1 }')" ||
+        die "the tiny guest's boot sector can't be compiled"
+    objcopy -O binary -j .text "$work/boot" "$work/raw"
+    # The recorder tells guests apart by their names, so all may send from one address.
+    printf 'hactl.name=%s hactl.address=10.72.255.1 hactl.recorder=%s hactl.off=1 %s' "$name" "$RECORDER_ADDRESS" "$words" >>"$work/raw"
+    truncate -s 1024 "$work/raw"
+    cat "$work/flat" >>"$work/raw"
+    truncate -s 16M "$work/raw"
+    qemu-img convert -f raw -O qcow2 "$work/raw" "$file" || die "guest image: $file can't be written"
+    rm -r "$work"
 }
 
 guest_copy_modules() { # in the order in which they must be loaded

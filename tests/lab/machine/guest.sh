@@ -11,7 +11,8 @@ machine_guest() {
         build) guest_build ;;
         xml) machine_guest_xml "$@" ;;
         verify) machine_guest_verify "$@" ;;
-        *) die "guest: build, xml NAME or verify NAME FILE" ;;
+        image) guest_image hactl.slow=1 "$@" ;;
+        *) die "guest: build, xml NAME, image FILE or verify NAME FILE" ;;
     esac
 }
 
