@@ -111,6 +111,9 @@ typedef enum {
     HA_REQUEST_SHUTDOWN,        /* deadline_s: within so many seconds; why, by (ha_shutdown_request.h) */
     HA_REQUEST_SHUTDOWN_CANCEL, /* by */
     HA_REQUEST_SHUTDOWN_RESUME, /* by: stop waiting for hosts or storage */
+    HA_REQUEST_VM_HOLD,         /* vm, node, force, stop (ha_hold_request.h) */
+    HA_REQUEST_VM_CHANGED,      /* vm, why: what a command has changed, by: only recorded as an event */
+    HA_REQUEST_VM_RENAME,       /* vm, needs: its definition with the new name, expected, node: of the hold, by */
     HA_REQUESTS
 } HaRequestKind;
 

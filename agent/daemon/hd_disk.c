@@ -4,6 +4,7 @@
  * may not. */
 #include "agent/daemon/hd_pending.h"
 
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/disk/dk_job.h"
 #include "agent/disk/dk_state.h"
@@ -211,7 +212,12 @@ static void take_order(HdDaemon *daemon, guint32 from, WireCast *cast)
     const char *act = order->words[0];
     if (order->node && !g_str_equal(order->node, daemon->self))
         return;
-    if (g_str_equal(act, "begin") || g_str_equal(act, "plan") || g_str_equal(act, "reach")) {
+    g_autofree char *held = g_str_equal(act, "begin") && n > 1
+                                ? ha_vm_hold_refusal(ha_core_view(daemon->core), order->words[1], NULL)
+                                : NULL;
+    if (held) {
+        answer(daemon, order->request_id, HA_ANSWER_REFUSED, held, NULL);
+    } else if (g_str_equal(act, "begin") || g_str_equal(act, "plan") || g_str_equal(act, "reach")) {
         hand_on(daemon, order);
     } else if (g_str_equal(act, "look") && n == 2) {
         look(daemon, order);

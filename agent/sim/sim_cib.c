@@ -287,6 +287,7 @@ static void apply(Sim *sim, const HaChange *change)
         vm->unwell = g_strdup(change->value);
         break;
     }
+    case HA_CHANGE_VM_RENAME:     /* no simulated admin asks for it */
     case HA_CHANGE_DISK_HOST_SET: /* simulated hosts have no files, and report no images */
         break;
     case HA_CHANGE_PROBE_HOSTS_SET:

@@ -5,6 +5,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_text.h"
 
 #include <errno.h>
@@ -88,6 +89,23 @@ gboolean cli_definition_change(
     request.has_allow_local = TRUE;
     request.allow_local = allow_local;
     return cli_client_request(&request, xml, title, error);
+}
+
+char *cli_definition_store(GBytes *xml, const char *title, GError **error)
+{
+    Hactl__Definition definition = HACTL__DEFINITION__INIT, *list[] = {&definition};
+    Hactl__Call call = HACTL__CALL__INIT;
+    gsize len = 0;
+    const char *text = g_bytes_get_data(xml, &len);
+    g_autofree char *hash = io_definition_hash(text, len);
+    definition.hash = hash;
+    definition.xml = (ProtobufCBinaryData){len, (uint8_t *)text};
+    call.kind = HACTL__CALL_KIND__CALL_STORE;
+    call.has_keep = call.keep = TRUE;
+    call.n_definitions = 1;
+    call.definitions = list;
+    g_autoptr(WireResult) result = cli_client_call(&call, title, CLI_REQUEST_TIMEOUT_MS, error);
+    return result ? g_steal_pointer(&hash) : NULL;
 }
 
 /* ---- the end ---- */

@@ -28,6 +28,10 @@ GBytes *cli_definition_fetch(
 gboolean cli_definition_change(
     const char *vm, const char *expected, GBytes *xml, gboolean allow_local, const char *title, GError **error);
 
+/** cli_definition_store - give every host a copy of @xml, without making it a VM's definition.
+ * Returns: (transfer full) its hash. */
+char *cli_definition_store(GBytes *xml, const char *title, GError **error);
+
 /** cli_definition_changed_text - what a change means, and what brings it about. Returns: (transfer full). */
 char *cli_definition_changed_text(const char *vm);
 

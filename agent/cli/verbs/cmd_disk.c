@@ -2,6 +2,7 @@
 /* __disk: what hactld has done on its host about copies of disks. Not for admins. */
 #include "agent/cli/verbs/cmd.h"
 
+#include "agent/cli/verbs/cli_definition.h"
 #include "agent/cli/verbs/cli_disk.h"
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/disk/dk_begin.h"
@@ -24,17 +25,9 @@ static void on_term(int signal_number)
 /* Every host gets it before anything depends on it. */
 static gboolean publish(const char *xml, GError **error)
 {
-    Hactl__Definition definition = HACTL__DEFINITION__INIT, *list[] = {&definition};
-    Hactl__Call call = HACTL__CALL__INIT;
-    g_autofree char *hash = io_definition_hash(xml, strlen(xml));
-    definition.hash = hash;
-    definition.xml = (ProtobufCBinaryData){strlen(xml), (uint8_t *)xml};
-    call.kind = HACTL__CALL_KIND__CALL_STORE;
-    call.has_keep = call.keep = TRUE;
-    call.n_definitions = 1;
-    call.definitions = list;
-    g_autoptr(WireResult) result = cli_client_call(&call, "storing the new definition", CLI_REQUEST_TIMEOUT_MS, error);
-    return result != NULL;
+    g_autoptr(GBytes) bytes = g_bytes_new(xml, strlen(xml));
+    g_autofree char *hash = cli_definition_store(bytes, "storing the new definition", error);
+    return hash != NULL;
 }
 
 /* Returns: (transfer full); NULL: it was cancelled, which is no event. */

@@ -25,7 +25,7 @@ void ha_settings_init(HaSettings *settings)
 
 gboolean ha_request_has_definition(HaRequestKind kind)
 {
-    return kind == HA_REQUEST_VM_ADD || kind == HA_REQUEST_VM_DEFINE;
+    return kind == HA_REQUEST_VM_ADD || kind == HA_REQUEST_VM_DEFINE || kind == HA_REQUEST_VM_RENAME;
 }
 
 /* ---- life ---- */

@@ -2,6 +2,7 @@
 #include "agent/core/ground/ha_ground_busy.h"
 
 #include "agent/core/ground/ha_ground.h"
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/model/ha_vm_name.h"
 
 char *ha_ground_busy_off(const HaView *view, const char *vm)
@@ -15,7 +16,7 @@ char *ha_ground_busy_off(const HaView *view, const char *vm)
                                    "shows the copy, or cancel it with 'hactl storage cancel %s'",
                 fact->text ? fact->text : "?", vm, report->node, typed);
     }
-    return NULL;
+    return ha_vm_hold_refusal(view, vm, NULL);
 }
 
 static void judge_fact(

@@ -404,6 +404,7 @@ void ha_change_free(HaChange *change)
     g_free(change->value);
     g_free(change->group);
     g_free(change->name);
+    g_free(change->new_name);
     ha_fence_spec_free(change->fence);
     ha_group_free(change->policy);
     g_free(change);

@@ -294,6 +294,7 @@ typedef enum {
     HA_CHANGE_PROBE_HOSTS_SET, /* vm, node = hactl-probe-on, value = hactl-probe-also or NULL; no node: everywhere */
     HA_CHANGE_PROBES_LIMIT,    /* the constraint hactl-probes, and the shared defaults */
     HA_CHANGE_PROBES_FREE,     /* no longer */
+    HA_CHANGE_VM_RENAME,       /* by itself: vm, which is stopped; new_name, value = the hash of its definition with that name */
     HA_CHANGES
 } HaChangeKind;
 
@@ -304,6 +305,7 @@ typedef struct {
     char *value;     /* nullable */
     char *group;     /* nullable */
     char *name;      /* nullable */
+    char *new_name;  /* nullable: VM_RENAME */
     HaGroup *policy; /* nullable: GROUP_SET */
     HaMoveMode mode;
     guint64 mem_mib;

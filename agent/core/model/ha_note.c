@@ -120,6 +120,7 @@ static const char *const words[HA_NOTES] = {
     [HA_NOTE_ARMED] = "armed",
     [HA_NOTE_GUEST] = "guest",
     [HA_NOTE_SHUTDOWN] = "cluster-shutdown",
+    [HA_NOTE_VM_CHANGED] = "vm-changed",
 };
 
 const char *ha_note_word(HaNoteKind kind)
@@ -259,6 +260,8 @@ char *ha_note_sentence(const HaNote *note)
         return g_strdup_printf("cluster settings changed: %s", text);
     case HA_NOTE_VM_DEFINED:
         return g_strdup_printf("VM %s has a new definition: %s", vm, text);
+    case HA_NOTE_VM_CHANGED:
+        return g_strdup_printf("VM %s: %s", vm, text);
     case HA_NOTE_FENCING:
         return g_strdup_printf("fencing%s%s: %s", note->node ? " of " : "", note->node ? node : "", text);
     case HA_NOTE_GROUP:

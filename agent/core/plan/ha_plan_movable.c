@@ -3,6 +3,7 @@
 
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_local.h"
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_carry.h"
 #include "agent/core/model/ha_halt.h"
@@ -83,7 +84,7 @@ static char *busy_with(const HaView *view, const char *vm)
     const char *node = ha_view_where(view, vm).node;
     const HaReport *report = node ? ha_view_report(view, node) : NULL;
     const HaFact *fact = report ? ha_facts_find(report->facts, HA_GROUND_BUSY, vm) : NULL;
-    return fact ? g_strdup(fact->text) : NULL;
+    return fact ? g_strdup(fact->text) : ha_vm_hold_text(view, vm, NULL);
 }
 
 /* What it runs by says what its images are; where that is not known, @next does. Returns: (transfer full), nullable. */

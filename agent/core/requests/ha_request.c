@@ -15,6 +15,9 @@
 #include "agent/core/requests/ha_define.h"
 #include "agent/core/requests/ha_disarm_request.h"
 #include "agent/core/requests/ha_drain_request.h"
+#include "agent/core/requests/ha_hold_request.h"
+#include "agent/core/requests/ha_rename.h"
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_restart.h"
@@ -300,6 +303,11 @@ static void do_remove(HaCore *core, const HaRequest *request, const HaConfigVm *
             where.node ? " on " : "", where.node ? where.node : "", typed);
         return;
     }
+    g_autofree char *held = ha_vm_hold_refusal(core->view, vm->name, request->node);
+    if (held) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", held);
+        return;
+    }
     GPtrArray *changes = ha_change_list_new();
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_VM_REMOVE, vm->name, NULL, NULL));
     HaNote *note = vm_changed(HA_NOTE_VM_REMOVED, vm->name, "removed");
@@ -440,6 +448,10 @@ static const HaRequestRow rows[HA_REQUESTS] = {
     [HA_REQUEST_VM_RESUME] = {"vm resume", HA_ACCESS_OPERATOR, {"vm"}, .while_disarmed = TRUE, .run_vm = ha_resume_do},
     [HA_REQUEST_AUTOSTART] = {"vm autostart", HA_ACCESS_ADMIN, {"vm"}, .while_disarmed = TRUE, .run_vm = do_autostart},
     [HA_REQUEST_DISK_MOVED] = {"storage move", HA_ACCESS_ADMIN, {"vm"}, .while_disarmed = TRUE, .run_vm = do_disk_moved},
+    [HA_REQUEST_VM_HOLD] = {"vm disk add", HA_ACCESS_ADMIN, {"vm", "node"}, .run_vm = ha_hold_request_do},
+    [HA_REQUEST_VM_CHANGED] = {"vm disk grow", HA_ACCESS_ADMIN, {"vm", "why"}, .while_disarmed = TRUE,
+        .run_vm = ha_hold_request_record},
+    [HA_REQUEST_VM_RENAME] = {"vm rename", HA_ACCESS_ADMIN, {"vm", "expected"}, .run_vm = ha_rename_do},
     [HA_REQUEST_TUNE] = {"init", HA_ACCESS_ADMIN, .run = do_tune},
     [HA_REQUEST_APPLY] = {"apply", HA_ACCESS_ADMIN, {"manifest"}, .dry_run = TRUE, .run = do_apply},
     [HA_REQUEST_FENCE_ADD] = {"fence add", HA_ACCESS_ADMIN, {"fence"}, .while_disarmed = TRUE, .run = ha_fence_request_do},

@@ -496,6 +496,9 @@ static gboolean add_change(const IoCibBuild *build, const HaChange *change, GErr
         io_cib_change_group_supply(build);
         io_cib_defaults_settle(build);
         return TRUE; /* the rest follows, from all of them */
+    case HA_CHANGE_VM_RENAME:
+        g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE, "a rename cannot be combined with other changes");
+        return FALSE;
     case HA_CHANGES:
         break;
     }

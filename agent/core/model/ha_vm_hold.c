@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/model/ha_vm_hold.h"
+
+char *ha_vm_hold_text(const HaView *view, const char *vm, const char *except)
+{
+    for (guint i = 0; view->config && i < view->config->nodes->len; i++) {
+        const HaConfigNode *node = view->config->nodes->pdata[i];
+        const HaReport *report = ha_view_report(view, node->node);
+        const HaFact *fact = report ? ha_facts_find(report->facts, HA_VM_HOLD_FACT, vm) : NULL;
+        if (fact && g_strcmp0(node->node, except) != 0)
+            return g_strdup_printf("a command on %s is changing the VM: %s", node->node, fact->text ? fact->text : "?");
+    }
+    return NULL;
+}
+
+char *ha_vm_hold_refusal(const HaView *view, const char *vm, const char *except)
+{
+    g_autofree char *text = ha_vm_hold_text(view, vm, except);
+    return text ? g_strdup_printf("%s; try again when that command has finished", text) : NULL;
+}
