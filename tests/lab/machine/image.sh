@@ -11,7 +11,7 @@ IMAGE_MIRROR='sbd corosync-qdevice' # not installed, but apt finds them in a hos
 # What hactl's package depends on and recommends, with its libraries: installing it in a machine then needs no mirror.
 image_needs() {
     sed -n '/^Package: hactl$/,/^Description/p' "$LAB_HOME/../../debian/control" | tr -d '\n' |
-        sed 's/.*Depends: .{shlibs:Depends}, .{misc:Depends},//; s/Recommends:/,/; s/Description.*//'
+        sed 's/.*Depends: .{shlibs:Depends}, .{misc:Depends},//; s/Recommends:/,/; s/\(Suggests\|Description\):.*//'
     echo ', libjson-glib-1.0-0, libyaml-0-2, libprotobuf-c1, libvotequorum8'
 }
 
