@@ -12,6 +12,7 @@
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_unknown.h"
 #include "agent/core/plan/ha_spare.h"
+#include "agent/core/requests/ha_group_preview.h"
 #include "agent/core/rules/ha_update_run.h"
 #include "agent/definition/io_mount.h"
 #include "agent/wire/wire_definition.h"
@@ -157,6 +158,11 @@ static void call_plan(HdDaemon *daemon, IoControlClient *client, WireCall *call)
     if (call->request->kind == HA_REQUEST_UPDATE) {
         g_autoptr(GPtrArray) turns = ha_update_run_plan(daemon->core, call->request->update);
         hd_send_last(client, wire_update_build(turns));
+        return;
+    }
+    if (ha_group_preview_takes(call->request->kind)) {
+        g_auto(HaGroupPreview) preview = ha_group_preview(daemon->core, call->request);
+        hd_send_last(client, wire_answer_build(0, preview.answer, preview.text, preview.warning));
         return;
     }
     g_autoptr(HaPlan) plan = plan_of(daemon, call->request);

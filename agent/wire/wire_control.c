@@ -48,7 +48,7 @@ static gboolean take_request(const Hactl__Call *message, WireCall *call, GError 
         return FALSE;
     call->request->id = 0;
     return message->kind != HACTL__CALL_KIND__CALL_PLAN || ha_request_row(call->request->kind)->dry_run ||
-           mismatch(error, "call.request.kind: only drain, undrain, migrate, balance, apply, update and alert requests can be planned");
+           mismatch(error, "call.request.kind: only drain, undrain, migrate, balance, apply, group, update and alert requests can be planned");
 }
 
 static gboolean take_xml(const Hactl__Call *message, WireCall *call, GError **error)

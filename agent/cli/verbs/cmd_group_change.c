@@ -4,6 +4,7 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_group.h"
+#include "agent/cli/show/cli_group_plan.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/verbs/cli_site.h"
 #include "agent/wire/wire_manifest.h"
@@ -26,11 +27,50 @@ static CliExit report(const CliRun *run, const char *group, const char *done)
     return CLI_EXIT_DONE;
 }
 
-static CliExit ask(const CliRun *run, Hactl__Request *request, const char *done, GError **error)
+/* --dry-run: this host's hactld makes the leader's checks. */
+static CliExit preview(const CliRun *run, Hactl__Request *request, const HaGroup *wanted, const char *title, GError **error)
+{
+    Hactl__Call call = HACTL__CALL__INIT;
+    call.kind = HACTL__CALL_KIND__CALL_PLAN;
+    call.request = request;
+    g_autoptr(WireResult) checked = cli_client_call(&call, title, CLI_CALL_TIMEOUT_MS, error);
+    if (checked && !checked->answer)
+        cli_client_set_mismatch(title, error);
+    g_autoptr(WireResult) now = checked && checked->answer ? cli_client_view(title, error) : NULL;
+    if (!now)
+        return CLI_EXIT_FAILED;
+    const CliGroupPlan plan = {
+        .verb = run->verb->name,
+        .group = run->options.args[0],
+        .view = now->view,
+        .wanted = wanted,
+        .vms = request->vms,
+        .to = request->group_name,
+        .deletes = request->kind == HA_REQUEST_GROUP_DELETE,
+        .warning = checked->answer->warning,
+    };
+    if (run->options.json) {
+        g_autoptr(JsonBuilder) json = json_builder_new();
+        cli_group_plan_json(&plan, json);
+        cli_json_print(json, TRUE);
+        return CLI_EXIT_DONE;
+    }
+    g_autoptr(GString) out = g_string_new(NULL);
+    cli_group_plan_show(&plan, out);
+    fputs(out->str, stdout);
+    if (plan.warning)
+        cli_error_warn(title, plan.warning);
+    return CLI_EXIT_DONE;
+}
+
+/* @wanted: nullable: the group's new settings. */
+static CliExit ask(const CliRun *run, Hactl__Request *request, const HaGroup *wanted, const char *done, GError **error)
 {
     const char *group = run->options.args[0];
     request->has_strict = request->strict = run->options.strict;
     g_autofree char *title = g_strdup_printf("%s %s", run->verb->name, group);
+    if (run->options.dry_run)
+        return preview(run, request, wanted, title, error);
     if (!cli_client_request(request, NULL, title, error))
         return CLI_EXIT_FAILED;
     return report(run, group, done);
@@ -50,7 +90,7 @@ static CliExit send_policy(const CliRun *run, const HaGroup *group, gboolean cre
     request.kind = HA_REQUEST_GROUP_SET;
     request.group = &message;
     request.has_creating = request.creating = creating;
-    return ask(run, &request, creating ? "created" : "changed", error);
+    return ask(run, &request, group, creating ? "created" : "changed", error);
 }
 
 static CliExit cmd_group_create(CliRun *run, GError **error)
@@ -81,7 +121,7 @@ static CliExit cmd_group_delete(CliRun *run, GError **error)
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_GROUP_DELETE;
     request.group_name = run->options.args[0];
-    return ask(run, &request, "deleted", error);
+    return ask(run, &request, NULL, "deleted", error);
 }
 
 static CliExit move_vms(const CliRun *run, const char *to, const char *from, const char *done, GError **error)
@@ -92,7 +132,7 @@ static CliExit move_vms(const CliRun *run, const char *to, const char *from, con
     request.from_group = (char *)from;
     request.vms = run->options.args + 1;
     request.n_vms = run->options.n_args - 1;
-    return ask(run, &request, done, error);
+    return ask(run, &request, NULL, done, error);
 }
 
 static CliExit cmd_group_add(CliRun *run, GError **error)
@@ -104,6 +144,8 @@ static CliExit cmd_group_remove(CliRun *run, GError **error)
 {
     return move_vms(run, HA_GROUP_DEFAULT, run->options.args[0], "VMs moved to group " HA_GROUP_DEFAULT, error);
 }
+
+#define GROUP_DRY_RUN CLI_DRY_RUN("Check the change and show its effect; change nothing")
 
 #define GROUP_KEYS                                                                                                     \
     "The keys are the same as in a manifest, and " HACTL_DOC_DIR "/groups.md explains them. Lists are "                \
@@ -135,6 +177,7 @@ const CliVerb cmd_verb_group_create = {
     .about = "Keys that you leave out get their defaults.\n" GROUP_KEYS,
     .options =
         (const CliOption[]){
+            GROUP_DRY_RUN,
             CLI_STRICT,
             CLI_JSON,
             {0},
@@ -154,6 +197,7 @@ const CliVerb cmd_verb_group_set = {
     .about = "Keys that you leave out keep their values.\n" GROUP_KEYS,
     .options =
         (const CliOption[]){
+            GROUP_DRY_RUN,
             CLI_STRICT,
             CLI_JSON,
             {0},
@@ -174,6 +218,7 @@ const CliVerb cmd_verb_group_delete = {
     .about = "A group that another group's 'after' names cannot be deleted.",
     .options =
         (const CliOption[]){
+            GROUP_DRY_RUN,
             CLI_JSON,
             {0},
         },
@@ -191,11 +236,13 @@ const CliVerb cmd_verb_group_add = {
     .about = "A VM belongs to exactly one group, so it leaves its previous one.",
     .options =
         (const CliOption[]){
+            GROUP_DRY_RUN,
             CLI_STRICT,
             CLI_JSON,
             {0},
         },
-    .examples = "hactl group add web web1 web2\n",
+    .examples = "hactl group add web web1 web2 --dry-run\n"
+                "hactl group add web web1 web2\n",
     .run = cmd_group_add,
 };
 
@@ -208,6 +255,7 @@ const CliVerb cmd_verb_group_remove = {
     .summary = "Move VMs from a group back to the group 'default'",
     .options =
         (const CliOption[]){
+            GROUP_DRY_RUN,
             CLI_JSON,
             {0},
         },

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_sorted.h"
+#include "agent/core/requests/ha_group_preview.h"
 #include "tests/unit/core_bench.h"
 
 /* vm1 and vm2 run on node1, in group default; group db has no VMs. */
@@ -241,6 +242,37 @@ static void a_new_vm_that_breaks_its_groups_rule_is_refused(void **state)
     bench_free(&bench);
 }
 
+static void assert_preview(const Bench *bench, HaGroup *group, gboolean creating, HaAnswer answer, const char *says)
+{
+    HaRequest *wish = ha_request_new(HA_REQUEST_GROUP_SET, 0);
+    wish->group = group;
+    wish->creating = creating;
+    g_auto(HaGroupPreview) preview = ha_group_preview(bench->core, wish);
+    ha_request_free(wish);
+    assert_int_equal(preview.answer, answer);
+    if (!strstr(preview.text, says))
+        fail_msg("\"%s\" does not say \"%s\"", preview.text, says);
+}
+
+static void a_dry_run_answers_and_leaves_the_core_alone(void **state)
+{
+    Bench bench = bench_groups();
+    assert_preview(&bench, ha_group_new("db"), TRUE, HA_ANSWER_REFUSED, "group db already exists");
+    assert_preview(&bench, ha_group_new("db"), FALSE, HA_ANSWER_OK, "already has these settings");
+    assert_preview(&bench, apart(HA_GROUP_DEFAULT), FALSE, HA_ANSWER_REFUSED, "vm2");
+    assert_preview(&bench, apart("web"), TRUE, HA_ANSWER_OK, "group web created");
+
+    set(&bench, apart("web"), TRUE); /* no write is under way, so this one begins at once */
+    guint64 id = effect(&bench, HA_EFFECT_CHANGE)->id;
+    assert_preview(&bench, ha_group_new("mail"), TRUE, HA_ANSWER_OK, "group mail created");
+    ha_sorted_put(bench.world->config->groups, apart("web"));
+    give_config(&bench);
+    give_done(&bench, id, HA_DONE_OK);
+    assert_string_equal(effect(&bench, HA_EFFECT_ANSWER)->text, "group web created");
+    assert_int_equal(notes_of(&bench, HA_NOTE_GROUP), 1);
+    bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -254,6 +286,7 @@ int main(void)
         cmocka_unit_test(a_new_vm_of_no_group_is_refused),
         cmocka_unit_test(a_new_vm_that_breaks_its_groups_rule_is_refused),
         cmocka_unit_test(a_group_in_use_stays),
+        cmocka_unit_test(a_dry_run_answers_and_leaves_the_core_alone),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

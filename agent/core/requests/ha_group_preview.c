@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/requests/ha_group_preview.h"
+
+#include "agent/core/ha_core_private.h"
+
+void ha_group_preview_clear(HaGroupPreview *preview)
+{
+    g_clear_pointer(&preview->text, g_free);
+    g_clear_pointer(&preview->warning, g_free);
+}
+
+gboolean ha_group_preview_takes(HaRequestKind kind)
+{
+    return kind == HA_REQUEST_GROUP_SET || kind == HA_REQUEST_GROUP_DELETE || kind == HA_REQUEST_GROUP_VMS;
+}
+
+static void effect_free(gpointer effect)
+{
+    ha_effect_free(effect);
+}
+
+/* These requests only read the view, and end in one answer or one write, which is recorded in the struct itself. So the
+ * real code can run on a shallow copy whose effects are dropped, and a dry run cannot differ from the request. */
+HaGroupPreview ha_group_preview(const HaCore *core, const HaRequest *request)
+{
+    g_assert(ha_group_preview_takes(request->kind));
+    g_autoptr(GPtrArray) effects = g_ptr_array_new_with_free_func(effect_free);
+    HaCore copy = *core;
+    copy.write_text = copy.write_warning = NULL;
+    copy.write_notes = NULL;
+    ha_request_do(&copy, request, effects);
+
+    g_assert(effects->len == 1);
+    HaEffect *effect = effects->pdata[0];
+    if (effect->kind == HA_EFFECT_ANSWER)
+        return (HaGroupPreview){effect->answer, g_steal_pointer(&effect->text), copy.write_warning};
+    g_ptr_array_unref(copy.write_notes);
+    return (HaGroupPreview){HA_ANSWER_OK, copy.write_text, copy.write_warning};
+}
