@@ -114,6 +114,8 @@ typedef enum {
     HA_REQUEST_VM_HOLD,         /* vm, node, force, stop (ha_hold_request.h) */
     HA_REQUEST_VM_CHANGED,      /* vm, why: what a command has changed, by: only recorded as an event */
     HA_REQUEST_VM_RENAME,       /* vm, needs: its definition with the new name, expected, node: of the hold, by */
+    HA_REQUEST_POOL_ADD,        /* pool, by (ha_pool_request.h) */
+    HA_REQUEST_POOL_REMOVE,     /* pool: only its name counts; by */
     HA_REQUESTS
 } HaRequestKind;
 
@@ -143,6 +145,7 @@ typedef struct {
     gboolean strict; /* VM_START, VM_ADD, GROUP_SET, GROUP_VMS: refused when it would cost the spare capacity */
     gboolean quorum_device; /* TUNE: the cluster has one */
     HaUpdate *update; /* nullable: UPDATE: what is wanted; left: of which hosts, none: all */
+    HaPoolSpec *pool; /* nullable */
 } HaRequest;
 
 #define HA_REQUEST_IMAGES_MAX 256u

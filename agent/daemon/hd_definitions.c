@@ -197,6 +197,9 @@ static void set_storage_keys(HdDaemon *daemon)
         for (guint j = 0; needs && j < needs->storage->len; j++)
             g_ptr_array_add(keys, ha_networks_key(own, needs->storage->pdata[j]));
     }
+    g_autoptr(GPtrArray) pools = view->config ? ha_pool_specs_read(view->config) : ha_pool_specs_new();
+    for (guint i = 0; i < pools->len; i++)
+        g_ptr_array_add(keys, ha_pool_spec_key(pools->pdata[i]));
     if (view->config)
         io_storage_set_keys(daemon->storage, keys);
 }

@@ -10,6 +10,7 @@ ROW(ST_FIRMWARE, ST_LIB, "firmware", "hactld", "agent, hactl", "a month after th
 ROW(ST_EVENTS, ST_LIB, "events", "hactld", "hactld", "a year")
 ROW(ST_PLACES, ST_LIB, "places", "hactld", "hook, agent, hactl", "until replaced")
 ROW(ST_POOLS, ST_LIB, "pools", "hactld", "agent", "until replaced")
+ROW(ST_NAMED_POOLS, ST_LIB, "named-pools", "hactl", "hactl, hactld", "until the pool is removed")
 ROW(ST_NETWORKS, ST_LIB, "networks", "hactld", "agent", "until replaced")
 ROW(ST_SENSORS, ST_LIB, "sensors", "hactld", "hactld", "until replaced")
 ROW(ST_GUESTS, ST_LIB, "guests", "hactl-guest", "admins", "the newest 3 of each VM")

@@ -333,6 +333,9 @@ static gboolean view_check(const Hactl__View *view, GError **error)
     for (gsize i = 0; i < view->n_groups; i++)
         if (!wire_record_check(&wire_group, view->groups[i], error))
             return FALSE;
+    for (gsize i = 0; i < view->n_pools; i++)
+        if (!wire_record_check(&wire_pool_spec, view->pools[i]->spec, error))
+            return FALSE;
     return nodes_check(view, error) && vms_check(view, error) && notes_check(view->notes, view->n_notes, error) &&
            wire_record_check_words(&wire_fence_device, view->fences, view->n_fences, error) &&
            wire_record_check_words(&wire_fence_result, view->fence_results, view->n_fence_results, error) &&

@@ -40,6 +40,8 @@ static gboolean check_networks(gconstpointer in, GError **error)
 
 static WireType wire_networks = {NULL, &ha_networks_record, &hactl__networks__descriptor, .check = check_networks};
 
+WireType wire_pool_spec = {"pool", &ha_pool_spec_record, &hactl__pool_spec__descriptor};
+
 static void read_manifest(gconstpointer in, gpointer object)
 {
     ha_manifest_sort(object);

@@ -14,6 +14,7 @@
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_halt.h"
 #include "agent/core/model/ha_layout.h"
+#include "agent/core/model/ha_pool_users.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_power.h"
 #include "agent/core/model/ha_sorted.h"
@@ -475,6 +476,24 @@ static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
     message->groups = wire_record_put_all(b->arena, &wire_group, config->groups->pdata, message->n_groups);
 }
 
+/* @pools: HaPoolSpec*, which the message borrows. */
+static void put_pools(const Builder *b, const GPtrArray *pools, Hactl__View *message)
+{
+    Hactl__ViewPool *structs = wire_arena_array(b->arena, pools->len, sizeof *structs);
+    message->n_pools = pools->len;
+    message->pools = wire_arena_pointers(b->arena, pools->len);
+    for (guint i = 0; i < pools->len; i++) {
+        g_autoptr(GPtrArray) users = ha_pool_users(b->view, pools->pdata[i]);
+        Hactl__ViewPool *pool = message->pools[i] = &structs[i];
+        hactl__view_pool__init(pool);
+        pool->spec = wire_record_put(b->arena, &wire_pool_spec, pools->pdata[i]);
+        pool->n_vms = users->len;
+        pool->vms = wire_arena_pointers(b->arena, users->len);
+        for (guint k = 0; k < users->len; k++)
+            pool->vms[k] = users->pdata[k];
+    }
+}
+
 static void put_notes(Builder *b, Hactl__View *message)
 {
     const GPtrArray *notes = ha_core_notes(b->core);
@@ -512,6 +531,8 @@ GBytes *wire_view_build(const HaCore *core, gint64 now_s, gboolean last)
     put_shared_disks(uses, &message);
     put_nodes(&b, &message);
     put_notes(&b, &message);
+    g_autoptr(GPtrArray) pools = b.view->config ? ha_pool_specs_read(b.view->config) : ha_pool_specs_new();
+    put_pools(&b, pools, &message);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(b.view);
     message.n_concerns = MIN(concerns->len, WIRE_VIEW_CONCERNS);
     message.concerns = wire_record_put_all(arena, &wire_concern, concerns->pdata, message.n_concerns);

@@ -97,7 +97,8 @@ typedef struct {
     gboolean through_fencing, in_window;
     gint64 within_s; /* a duration; 0: not given */
     gboolean cancel, resume;
-    char *nfs, *mount_options, *mount_path, *lvm, *clone; /* nullable: of a pool */
+    char *nfs, *dir, *lvm, *clone;                        /* nullable: of a pool */
+    char *mount_options, *mount_path;                     /* nullable */
     char *pool;                                           /* nullable */
     char *image, *iso, *cloud_init, *os, *firmware;       /* nullable: of a new VM */
     char *user, *drivers;                                 /* nullable */

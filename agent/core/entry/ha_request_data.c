@@ -34,6 +34,7 @@ static const HaField request_fields[] = {
     {HA_AT(HaRequest, manifest), HA_FIELD_RECORD, .record = &ha_manifest_record},
     {HA_AT(HaRequest, fence), HA_FIELD_RECORD, .record = &ha_fence_spec_record},
     {HA_AT(HaRequest, alert), HA_FIELD_RECORD, .record = &ha_alert_record},
+    {HA_AT(HaRequest, pool), HA_FIELD_RECORD, .record = &ha_pool_spec_record},
     {NULL},
 };
 const HaRecord ha_request_record = {request_fields, sizeof(HaRequest)};

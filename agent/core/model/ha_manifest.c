@@ -40,6 +40,8 @@ static const HaField manifest_fields[] = {
     {HA_AT(HaManifest, networks), HA_FIELD_RECORD, HA_FIELD_EXACT, .list = HA_NODES_MAX, .record = &ha_networks_record},
     {HA_AT(HaManifest, hosts), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_NODES_MAX,
         .record = &host_record},
+    {HA_AT(HaManifest, pools), HA_FIELD_RECORD, HA_FIELD_EXACT | HA_FIELD_UNIQUE, .list = HA_POOL_SPECS_MAX,
+        .record = &ha_pool_spec_record},
     {HA_AT(HaManifest, revision), HA_FIELD_LABEL},
     {NULL},
 };
@@ -85,6 +87,7 @@ void ha_manifest_sort(HaManifest *manifest)
     ha_sorted_sort(manifest->health);
     ha_sorted_sort(manifest->networks);
     ha_sorted_sort(manifest->hosts);
+    ha_sorted_sort(manifest->pools);
 }
 
 static gboolean vm_equal(const HaManifestVm *a, const HaManifestVm *b)
@@ -96,6 +99,11 @@ static gboolean vm_equal(const HaManifestVm *a, const HaManifestVm *b)
 static gboolean host_equal(const HaManifestHost *a, const HaManifestHost *b)
 {
     return strcmp(a->name, b->name) == 0 && g_strcmp0(a->site, b->site) == 0;
+}
+
+static gboolean pool_equal(const HaPoolSpec *a, const HaPoolSpec *b)
+{
+    return ha_record_equal(&ha_pool_spec_record, a, b);
 }
 
 static gboolean arrays_equal(const GPtrArray *a, const GPtrArray *b, GEqualFunc equal)
@@ -112,6 +120,7 @@ gboolean ha_manifest_equal(const HaManifest *a, const HaManifest *b)
            arrays_equal(a->groups, b->groups, (GEqualFunc)ha_group_equal) &&
            arrays_equal(a->vms, b->vms, (GEqualFunc)vm_equal) &&
            arrays_equal(a->hosts, b->hosts, (GEqualFunc)host_equal) &&
+           arrays_equal(a->pools, b->pools, (GEqualFunc)pool_equal) &&
            arrays_equal(a->health, b->health, (GEqualFunc)ha_grading_equal) &&
            arrays_equal(a->networks, b->networks, (GEqualFunc)ha_networks_equal);
 }

@@ -13,6 +13,7 @@
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_networks.h"
 #include "agent/core/model/ha_policy.h"
+#include "agent/core/model/ha_pool_spec.h"
 #include "agent/core/model/ha_field.h"
 
 typedef enum {
@@ -41,6 +42,7 @@ typedef struct {
     GPtrArray *health;   /* HaGrading*, ascending name */
     GPtrArray *networks; /* HaNetworks*, ascending node */
     GPtrArray *hosts;    /* HaManifestHost*, ascending name */
+    GPtrArray *pools;    /* HaPoolSpec*, ascending name, as ha_pool_spec_typed makes them */
     char *revision;      /* nullable: the newest change that it was exported with: an event's id */
 } HaManifest;
 

@@ -121,6 +121,7 @@ static const char *const words[HA_NOTES] = {
     [HA_NOTE_GUEST] = "guest",
     [HA_NOTE_SHUTDOWN] = "cluster-shutdown",
     [HA_NOTE_VM_CHANGED] = "vm-changed",
+    [HA_NOTE_POOL] = "pool",
 };
 
 const char *ha_note_word(HaNoteKind kind)
@@ -332,6 +333,8 @@ char *ha_note_sentence(const HaNote *note)
         return g_strdup_printf("the cluster was disarmed %s (no VM is protected)", text);
     case HA_NOTE_SHUTDOWN:
         return g_strdup_printf("cluster shutdown: %s", text);
+    case HA_NOTE_POOL:
+        return g_strdup_printf("pool %s", text);
     case HA_NOTE_ARMED:
         return g_strdup_printf("the cluster was armed again%s %s", g_str_has_prefix(text, "by ") ? "" : ":", text);
     case HA_NOTES:

@@ -65,6 +65,7 @@ typedef enum {
     HA_NOTE_GUEST,              /* vm, node; text: how its guest is; value: HaGuestState (ha_guest_ill.h) */
     HA_NOTE_SHUTDOWN,           /* vm, nullable; text: how far `hactl shutdown` is (ha_shutdown_run.h) */
     HA_NOTE_VM_CHANGED,         /* vm; text: what a command has changed (a disk, a snapshot, the name), and who asked */
+    HA_NOTE_POOL,               /* text: which named pool was added or removed, and by whom */
     HA_NOTES
 } HaNoteKind;
 

@@ -8,6 +8,8 @@
 #include "agent/core/model/ha_nearest.h"
 #include "agent/core/model/ha_networks.h"
 #include "agent/core/model/ha_policy.h"
+#include "agent/core/model/ha_pool_spec.h"
+#include "agent/core/model/ha_remedy.h"
 #include "agent/core/model/ha_typed.h"
 #include "agent/core/model/ha_update.h"
 #include "agent/core/model/ha_vm_name.h"
@@ -342,7 +344,7 @@ static gboolean is_known(const char *name)
     return strcmp(name, "hactl-term") == 0 || strcmp(name, "hactl-disarm") == 0 ||
            strcmp(name, HA_SHUTDOWN_PROPERTY) == 0 || strcmp(name, HA_UPDATE_PROPERTY) == 0 ||
            g_str_has_prefix(name, HA_POLICY_PROPERTY) || g_str_has_prefix(name, HA_GRADING_PROPERTY) ||
-           g_str_has_prefix(name, HA_NETWORKS_PROPERTY);
+           g_str_has_prefix(name, HA_NETWORKS_PROPERTY) || g_str_has_prefix(name, HA_POOL_PROPERTY);
 }
 
 static void look_at_stranger(GPtrArray *problems, const HaConfigSetting *setting)
@@ -380,6 +382,20 @@ static void look_at_pairs(GPtrArray *problems, const HaConfigSetting *setting)
             "set the property with 'hactl apply', which validates it ('hactl export' shows the values in effect)"));
 }
 
+static void look_at_pool(GPtrArray *problems, const HaConfigSetting *setting)
+{
+    g_autofree char *fault = NULL, *what = NULL;
+    if (!g_str_has_prefix(setting->name, HA_POOL_PROPERTY))
+        return;
+    g_autoptr(HaPoolSpec) pool = ha_pool_spec_parse(setting->name + strlen(HA_POOL_PROPERTY), setting->value, &fault);
+    if (pool)
+        return;
+    g_autofree char *name = ha_vm_name_typed(setting->name);
+    ha_remedy_split(fault, HA_SPLIT_LAST, &what);
+    complain(problems, setting, g_strdup_printf("%s, so hosts leave this pool as it is", what),
+        g_strdup_printf("correct the property, or delete it with 'crm_attribute --name %s --delete'", name));
+}
+
 static gint by_name(gconstpointer a, gconstpointer b)
 {
     return strcmp((*(HaOptionProblem *const *)a)->name, (*(HaOptionProblem *const *)b)->name);
@@ -398,6 +414,7 @@ GPtrArray *ha_option_problems(const HaConfig *config)
         else
             look_at_stranger(problems, setting);
         look_at_pairs(problems, setting);
+        look_at_pool(problems, setting);
     }
     g_ptr_array_sort(problems, by_name);
     return problems;

@@ -251,6 +251,10 @@ static const HaProblem storage[] = {
     {"storage-warns", STATUS, 0, "a pool is full, slow, read-only or the wrong one",
         "The pool responds, but VMs on it may be paused, slow or unable to start on this host. 'hactl pool list' shows "
         "each host's state. Free some space, or repair the mount."},
+    {"pool-setup", STATUS | CHECK, 10, "a host cannot set up a named pool",
+        "The host cannot mount a pool that was added with 'hactl pool add', sees other storage at its path, or cannot "
+        "remove a pool that the cluster no longer has. Remove the cause that the message names. hactld retries every "
+        "10 s."},
     {"storage-disputed", STATUS, 0, "hosts have different storage under one name",
         "A VM that is recovered on another host would find no disk there, or an old one. Mount the same storage at "
         "that path on all hosts."},

@@ -21,6 +21,7 @@
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_restart.h"
+#include "agent/core/requests/ha_pool_request.h"
 #include "agent/core/requests/ha_resume.h"
 #include "agent/core/requests/ha_role_request.h"
 #include "agent/core/requests/ha_update_request.h"
@@ -473,6 +474,8 @@ static const HaRequestRow rows[HA_REQUESTS] = {
     [HA_REQUEST_SHUTDOWN] = {"shutdown", HA_ACCESS_ADMIN, {"deadline_s"}, .while_disarmed = TRUE, .run = ha_shutdown_request_begin},
     [HA_REQUEST_SHUTDOWN_CANCEL] = {"shutdown --cancel", HA_ACCESS_ADMIN, .while_disarmed = TRUE, .run = ha_shutdown_request_cancel},
     [HA_REQUEST_SHUTDOWN_RESUME] = {"shutdown --resume", HA_ACCESS_ADMIN, .while_disarmed = TRUE, .run = ha_shutdown_request_resume},
+    [HA_REQUEST_POOL_ADD] = {"pool add", HA_ACCESS_ADMIN, {"pool"}, .while_disarmed = TRUE, .run = ha_pool_request_add},
+    [HA_REQUEST_POOL_REMOVE] = {"pool remove", HA_ACCESS_ADMIN, {"pool"}, .while_disarmed = TRUE, .run = ha_pool_request_remove},
 };
 
 const HaRequestRow *ha_request_row(HaRequestKind kind)

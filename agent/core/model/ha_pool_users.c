@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/model/ha_pool_users.h"
+
+#include "agent/core/model/ha_disk.h"
+#include "agent/core/model/ha_vm_name.h"
+
+#include <string.h>
+
+#define NAMED_MAX 5U
+
+gboolean ha_pool_users_has(const HaPoolSpec *pool, const HaNeeds *needs)
+{
+    for (guint i = 0; needs && i < needs->storage->len; i++) {
+        const char *colon = strchr(needs->storage->pdata[i], ':'); /* "file:", "block:" or "local:" */
+        if (colon && ha_pool_spec_holds(pool, colon + 1))
+            return TRUE;
+    }
+    for (guint i = 0; needs && i < needs->disks->len; i++)
+        if (ha_pool_spec_holds(pool, ha_disk_name(needs->disks->pdata[i])))
+            return TRUE;
+    return FALSE;
+}
+
+GPtrArray *ha_pool_users(const HaView *view, const HaPoolSpec *pool)
+{
+    GPtrArray *users = g_ptr_array_new();
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (vm->definition && ha_pool_users_has(pool, ha_view_needs(view, vm->definition)))
+            g_ptr_array_add(users, vm->name);
+    }
+    return users;
+}
+
+char *ha_pool_users_refusal(char *const *vms, guint n)
+{
+    g_autofree char *typed = ha_vm_name_typed(vms[0]);
+    GString *text = g_string_new("the pool is used by ");
+    for (guint i = 0; i < MIN(n, NAMED_MAX); i++)
+        g_string_append_printf(text, "%s%s", i ? ", " : "", vms[i]);
+    if (n > NAMED_MAX)
+        g_string_append_printf(text, " and %u more", n - NAMED_MAX);
+    g_string_append_printf(
+        text, "; move the disks with 'hactl storage move %s --to POOL', or remove the VM%s", typed, n == 1 ? "" : "s");
+    return g_string_free(text, FALSE);
+}
