@@ -100,7 +100,7 @@ static void use_single_quotes(char *text)
     }
 }
 
-static GBytes *text_of(xmlNode *root)
+GBytes *cli_domain_text(xmlNode *root)
 {
     g_autofree char *dump = io_xml_dump(root);
     char *text = g_strconcat(dump, "\n", NULL);
@@ -114,7 +114,7 @@ GBytes *cli_domain_plain(GBytes *xml)
     const char *text = g_bytes_get_data(xml, &len);
     g_autoptr(xmlDoc) doc = io_definition_document(text, len, NULL);
     xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
-    return root ? text_of(root) : g_bytes_ref(xml);
+    return root ? cli_domain_text(root) : g_bytes_ref(xml);
 }
 
 GBytes *cli_domain_resize(GBytes *xml, guint64 mem_mib, guint32 vcpus, GError **error)
@@ -125,7 +125,7 @@ GBytes *cli_domain_resize(GBytes *xml, guint64 mem_mib, guint32 vcpus, GError **
     xmlNode *root = doc ? xmlDocGetRootElement(doc) : NULL;
     if (!root || (mem_mib && !set_memory(root, mem_mib, error)) || (vcpus && !set_vcpus(root, vcpus, error)))
         return NULL;
-    return text_of(root);
+    return cli_domain_text(root);
 }
 
 /* ---- its processor ---- */
@@ -173,5 +173,5 @@ GBytes *cli_domain_set_cpu(GBytes *xml, const char *cpu, const char *virt, GErro
     } else {
         xmlAddChild(root, new);
     }
-    return text_of(root);
+    return cli_domain_text(root);
 }

@@ -6,6 +6,10 @@
 #define CLI_DOMAIN_H
 
 #include <glib.h>
+#include <libxml/tree.h>
+
+/** cli_domain_text - a <domain> as text, with the quotes that libvirt uses. Returns: (transfer full). */
+GBytes *cli_domain_text(xmlNode *root);
 
 /**
  * cli_domain_resize - give a domain another size.

@@ -183,12 +183,12 @@ static gboolean can_ask(HdDaemon *daemon, IoControlClient *client)
 
 static void call_request(HdDaemon *daemon, IoControlClient *client, WireCall *call)
 {
+    if (call->request->kind == HA_REQUEST_VM_HOLD) /* the leader decides by the report, so that goes first */
+        hd_report_now(daemon);
     if (!can_ask(daemon, client) || !names_known(daemon, client, call->request))
         return;
     if (call->request->deadline_s) /* by this host's clock */
         call->request->deadline_s = MAX(hd_agreed_s(daemon, call->request->deadline_s), 1);
-    if (call->request->kind == HA_REQUEST_VM_HOLD) /* the leader decides by the report, so that goes first */
-        hd_report_now(daemon);
     if (!ha_request_has_definition(call->request->kind))
         hd_ask_leader(daemon, client, call->request, NULL);
     else if (call->request->kind == HA_REQUEST_VM_DEFINE)

@@ -54,6 +54,13 @@ char *dk_local_record(const char *self, const char *xml, char **ret_missing)
     return record;
 }
 
+gboolean dk_local_has_moves(const char *vm)
+{
+    g_autoptr(GPtrArray) notes = notes_of(vm);
+
+    return notes->len > 0;
+}
+
 gboolean dk_local_forget_moves(const char *vm, GError **error)
 {
     g_autoptr(GPtrArray) notes = notes_of(vm);

@@ -13,6 +13,9 @@ char *dk_local_against(const char *vm, const char *record, const char *self, con
  * one that is not here. Returns: (transfer full); NULL: it has none, or one is missing. */
 char *dk_local_record(const char *self, const char *xml, char **ret_missing);
 
+/** dk_local_has_moves - does this host have notes of an unfinished move with disks? */
+gboolean dk_local_has_moves(const char *vm);
+
 /** dk_local_forget_moves - remove this host's notes of an unfinished move with disks. */
 gboolean dk_local_forget_moves(const char *vm, GError **error);
 

@@ -13,6 +13,7 @@ foreach(name cli_preview cli_program cli_await cli_define cli_live cli_apply cli
     add_dependencies(test_${name} hactl)
 endforeach()
 ha_unit_test(cli_import ha_cli)
+ha_unit_test(cli_change ha_cli)
 ha_unit_test(cli_cpu ha_cli)
 ha_unit_test(cli_screen ha_cli)
 ha_unit_test(cli_many_hosts ha_cli)

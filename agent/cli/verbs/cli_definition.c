@@ -120,6 +120,11 @@ char *cli_definition_changed_text(const char *vm)
 
 void cli_definition_print(const CliRun *run, const char *vm, const char *text)
 {
+    cli_definition_print_exit(run, vm, text, CLI_EXIT_DONE);
+}
+
+void cli_definition_print_exit(const CliRun *run, const char *vm, const char *text, CliExit exit)
+{
     if (!run->options.json) {
         printf("%s\n", text);
         return;
@@ -131,7 +136,7 @@ void cli_definition_print(const CliRun *run, const char *vm, const char *text)
     json_builder_begin_array(json);
     json_builder_begin_object(json);
     cli_json_text(json, "vm", vm);
-    cli_json_int(json, "exit_code", CLI_EXIT_DONE);
+    cli_json_int(json, "exit_code", exit);
     cli_json_text(json, "text", text);
     json_builder_end_object(json);
     json_builder_end_array(json);

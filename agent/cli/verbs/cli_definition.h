@@ -37,5 +37,6 @@ char *cli_definition_changed_text(const char *vm);
 
 /** cli_definition_print - the end of a verb that changed one VM: a line, or the JSON of vm-change.json. */
 void cli_definition_print(const CliRun *run, const char *vm, const char *text);
+void cli_definition_print_exit(const CliRun *run, const char *vm, const char *text, CliExit exit);
 
 #endif

@@ -55,8 +55,8 @@ char *ha_define_refusal(const HaView *view, const HaConfigVm *vm, const HaNeeds 
     const char *uuid = uuid_of(view, vm), *node = NULL;
     guint64 largest = largest_host(view, &node);
     if (strcmp(needs->name, vm->name) != 0)
-        return g_strdup_printf("the definition is for %s, not %s, and a VM cannot be renamed; keep the name, or add a "
-                               "new VM with 'hactl vm add'",
+        return g_strdup_printf("the definition is for %s, not %s, and a VM cannot be renamed this way; keep the name, "
+                               "and use 'hactl vm rename'",
             needs->name, vm->name);
     if (uuid && g_strcmp0(needs->uuid, uuid) != 0)
         return g_strdup_printf("the definition has UUID %s, but %s has %s, and a VM's UUID cannot be changed; keep the "

@@ -20,6 +20,7 @@
 #include "agent/io/cib/io_cib_group.h"
 #include "agent/io/cib/io_cib_name.h"
 #include "agent/io/cib/io_cib_policy.h"
+#include "agent/io/cib/io_cib_rename.h"
 #include "agent/io/cib/io_cib_xml.h"
 
 G_DEFINE_QUARK(io - cib - change - error - quark, io_cib_change_error)
@@ -497,8 +498,7 @@ static gboolean add_change(const IoCibBuild *build, const HaChange *change, GErr
         io_cib_defaults_settle(build);
         return TRUE; /* the rest follows, from all of them */
     case HA_CHANGE_VM_RENAME:
-        g_set_error(error, IO_CIB_CHANGE_ERROR, IO_CIB_CHANGE_IMPOSSIBLE, "a rename cannot be combined with other changes");
-        return FALSE;
+        return io_cib_rename(build, change, error);
     case HA_CHANGES:
         break;
     }
@@ -559,7 +559,7 @@ IoCibWrite *io_cib_write_changes(const xmlNode *cib, guint64 term, const GPtrArr
     if (io_cib_change_list_has(changes, HA_CHANGE_POLICY_COPY))
         io_cib_copy_replace(&build);
     write->unpins = io_cib_change_list_unpins(changes);
-    write->at_once = build.removals->len > 0 && io_cib_change_list_at_once(changes);
+    write->at_once = write->whole || (build.removals->len > 0 && io_cib_change_list_at_once(changes));
     if (io_cib_change_list_reloads(changes) && io_cib_forget_has_probes(cib))
         g_ptr_array_add(build.removals, g_strconcat(condition, "/" IO_CIB_FORGET_PROBES, NULL));
     if (build.removals->len > 0) {

@@ -39,6 +39,8 @@ typedef struct {
     char *modify_path; /* nullable: XPath of <configuration>; modify with cib_xpath */
     gboolean replaces; /* modify_path is that of <resources>: replace with cib_xpath */
     gboolean at_once;  /* what goes and what is set belong together: io_cib_patch.h */
+    gboolean whole;    /* the two operations will not do instead: it is a patch, or refused */
+    gboolean exact;    /* its patch names the CIB's full version, for a Pacemaker that insists */
     gboolean unpins;   /* it removes pins and homes, and sets nothing but the standby of empty hosts */
     xmlDoc *doc;       /* its root is the <configuration> to merge, or the <resources> to put in place; owned */
     GPtrArray

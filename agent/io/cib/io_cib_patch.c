@@ -139,13 +139,21 @@ static void add_merge(const Patch *patch, const xmlNode *now, const xmlNode *wan
     }
 }
 
-static void add_source(const Patch *patch, const xmlNode *cib)
+static void add_source(const Patch *patch, const xmlNode *cib, gboolean exact)
 {
     static const char *const parts[] = {"admin_epoch", "epoch"};
     xmlNode *version = xmlNewChild(patch->diff, NULL, BAD_CAST "version", NULL);
     xmlNode *source = xmlNewChild(version, NULL, BAD_CAST "source", NULL);
     for (gsize i = 0; i < G_N_ELEMENTS(parts); i++)
         xmlSetProp(source, BAD_CAST parts[i], BAD_CAST io_xml_attr(cib, parts[i]));
+    if (!exact)
+        return;
+    g_autofree char *next = g_strdup_printf("%" G_GINT64_FORMAT, io_xml_attr_int(cib, "epoch", 0) + 1);
+    xmlNode *target = xmlNewChild(version, NULL, BAD_CAST "target", NULL);
+    xmlSetProp(source, BAD_CAST "num_updates", BAD_CAST io_xml_attr(cib, "num_updates"));
+    xmlSetProp(target, BAD_CAST "admin_epoch", BAD_CAST io_xml_attr(cib, "admin_epoch"));
+    xmlSetProp(target, BAD_CAST "epoch", BAD_CAST next);
+    xmlSetProp(target, BAD_CAST "num_updates", BAD_CAST "0");
 }
 
 static GBytes *text_of(xmlDoc *doc)
@@ -165,7 +173,7 @@ GBytes *io_cib_patch_make(const IoCibWrite *write, const xmlNode *cib)
     Patch patch = {.diff = xmlNewNode(NULL, BAD_CAST "diff"), .gone = gone};
     xmlDocSetRootElement(doc, patch.diff);
     xmlSetProp(patch.diff, BAD_CAST "format", BAD_CAST "2");
-    add_source(&patch, cib);
+    add_source(&patch, cib, write->exact);
     if (write->remove_path)
         add_deletions(&patch, write->remove_path, cib);
     add_merge(&patch, io_xml_child(cib, "configuration"), xmlDocGetRootElement(write->doc));

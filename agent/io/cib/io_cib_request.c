@@ -153,10 +153,17 @@ static void on_patched(const IoToolResult *result, gpointer data)
         await_picture(request);
         return;
     case IO_CIB_PATCH_STALE:
-        await_picture(request);
+        if (request->write->whole)
+            io_cib_request_finish(request, HA_DONE_REFUSED, NULL);
+        else
+            await_picture(request);
         return;
     case IO_CIB_PATCH_UNFIT:
-        request->write->at_once = FALSE;
+        if (request->write->exact) {
+            on_tool_failed(request, result);
+            return;
+        }
+        request->write->at_once = request->write->exact = request->write->whole;
         io_cib_request_step(request);
         return;
     case IO_CIB_PATCH_FAILED:
@@ -176,6 +183,8 @@ static void send_patch(IoCibRequest *request)
     request->write->at_once = patch != NULL;
     if (patch)
         request->tool = io_tool_run(io_cib_patch_command, patch, request->timeout_ms, on_patched, request);
+    else if (request->write->whole)
+        io_cib_request_finish(request, HA_DONE_REFUSED, NULL);
     else
         io_cib_request_step(request);
 }

@@ -147,12 +147,13 @@ static gboolean ask_in_bulk(IoLibvirtSession *session, GPtrArray *domains)
 
     if (n < 0)
         return FALSE;
+    gboolean all = session->hub && g_atomic_int_compare_and_exchange(&session->hub->relabeled, TRUE, FALSE);
     if (session->refresh_at >= (guint)n)
         session->refresh_at = 0;
     for (int i = 0; i < n; i++) {
         IoLibvirtDomain *domain = from_record(records[i]);
 
-        fill_facts(session, records[i]->dom, domain, (guint)i == session->refresh_at);
+        fill_facts(session, records[i]->dom, domain, all || (guint)i == session->refresh_at);
         g_ptr_array_add(domains, domain);
     }
     session->refresh_at++;

@@ -19,6 +19,7 @@ typedef struct {
     void (*reset)(gpointer io, const char *vm, gboolean arrived, gint64 at_us); /* its guest was, or it has arrived */
     void (*defined)(gpointer io, const char *vm, gboolean is); /* on the main thread: libvirt was given a new definition
                                                                   of it, or has none any more */
+    gint relabeled; /* atomic: the metadata of a domain has changed, so the cached facts may be outdated */
 } IoLibvirtHub;
 
 IoLibvirtHub *io_libvirt_hub_ref(IoLibvirtHub *hub);

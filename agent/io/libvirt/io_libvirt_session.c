@@ -131,6 +131,12 @@ static void on_job_completed(virConnectPtr conn, virDomainPtr domain, virTypedPa
     post(hub, domain, TRUE);
 }
 
+static void on_metadata(virConnectPtr conn, virDomainPtr domain, int type, const char *uri, void *hub)
+{
+    g_atomic_int_set(&((IoLibvirtHub *)hub)->relabeled, TRUE);
+    post(hub, domain, FALSE);
+}
+
 static void on_close(virConnectPtr conn, int reason, void *hub)
 {
     post(hub, NULL, FALSE);
@@ -148,6 +154,7 @@ static void subscribe(IoLibvirtSession *session)
         {VIR_DOMAIN_EVENT_ID_IO_ERROR, VIR_DOMAIN_EVENT_CALLBACK(on_io_error)},
         {VIR_DOMAIN_EVENT_ID_MIGRATION_ITERATION, VIR_DOMAIN_EVENT_CALLBACK(on_iteration)},
         {VIR_DOMAIN_EVENT_ID_JOB_COMPLETED, VIR_DOMAIN_EVENT_CALLBACK(on_job_completed)},
+        {VIR_DOMAIN_EVENT_ID_METADATA_CHANGE, VIR_DOMAIN_EVENT_CALLBACK(on_metadata)},
     };
 
     /* A driver without some event (the test driver) costs latency, nothing else: the 2 s sample sees everything. */

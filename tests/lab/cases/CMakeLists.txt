@@ -42,7 +42,7 @@ endforeach()
 
 # `tests/run long` runs them, `tests/run` does not, so that it ends in 35 minutes. pacemaker_traps proves that a naive agent falls into them.
 foreach(name found_running ownership quiet_libvirt sites update update_fencing update_storage fence_faults moves switch_over deadlines phases compat policies backup saved disks behind storage_move copy_storage disk_safety daemons leader_lost hactld_killed pacemaker_killed libvirt_killed alert_hold alertd partition outage split heartbeat migration_fails io_error disarm
-             storage_lost storage_hangs_more history network definitions names roles stops restart firmware nothing_fits drain_rejoin fencing shutdown balance capacity contract pacemaker_traps guests guests_spared broken_agent)
+             storage_lost storage_hangs_more history network definitions names change roles stops restart firmware nothing_fits drain_rejoin fencing shutdown balance capacity contract pacemaker_traps guests guests_spared broken_agent)
     ha_lab_case(${name} long)
 endforeach()
 foreach(name tutorial first_week power_off power_off_faults members keys checkpoints restore border two_lost site_fails clocks page capture upgrade upgrade_last releases qdisk qnetd qdisk_random disarm_two storage_kinds)

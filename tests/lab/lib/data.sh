@@ -6,6 +6,8 @@ VMS=()
 VM=data
 STEPS=(edit attach snapshot backup restart move move move_cancelled move_broken drain storage_move storage_move_cancelled storage_move_broken
     storage_move_off failover)
+source "$CASES/../lib/data_change.sh"
+STEPS+=(disk_add disk_grow nic_add rename)
 # shellcheck disable=SC2016
 WITHOUT_LATER=':a; N; $!ba; s|<disk [^<]*<driver [^<]*<source [^<]*/later[^<]*<target [^<]*</disk>||'
 

@@ -285,6 +285,97 @@ static void the_answers_are_told_apart(void **state)
         assert_int_equal(io_cib_patch_judge(&table[i].result), table[i].outcome);
 }
 
+/* ---- a rename ---- */
+
+#define OWN_OBJECTS                                                                                                    \
+    "<configuration><constraints>"                                                                                     \
+    "<rsc_location id='cli-ban-web1-on-node2' rsc='web1' node='node2' score='-INFINITY'/>"                             \
+    "<rsc_colocation id='near-web1' rsc='db2' with-rsc='web1' score='10'/>"                                            \
+    "<rsc_order id='chain'><resource_set id='links'><resource_ref id='web1'/><resource_ref id='plain'/>"               \
+    "</resource_set></rsc_order><rsc_location id='others' rsc-pattern='^db' node='node1' score='5'/>"                  \
+    "</constraints><tags><tag id='mine'><obj_ref id='web1'/></tag></tags></configuration>"
+
+static IoCibWrite *prepare_rename(const Lab *lab, const char *vm, const char *name, GError **error)
+{
+    g_autoptr(GPtrArray) changes = ha_change_list_new();
+    HaChange *change = ha_change_new(HA_CHANGE_VM_RENAME, vm, NULL, HASH);
+    change->new_name = g_strdup(name);
+    g_ptr_array_add(changes, change);
+    xmlNode *cib = query(lab);
+    IoCibWrite *write = io_cib_write_changes(cib, 4, changes, error);
+    xmlFreeDoc(cib->doc);
+    return write;
+}
+
+static void rename_vm(Lab *lab, const char *vm, const char *name)
+{
+    g_autoptr(IoCibWrite) write = prepare_rename(lab, vm, name, NULL);
+    assert_true(write && write->whole && write->at_once);
+    g_autoptr(GBytes) patch = make(lab, write);
+    assert_int_equal(send(lab, patch), IO_CIB_PATCH_DONE);
+    verify(lab);
+}
+
+static void stop_web1_among_own_objects(const Lab *lab)
+{
+    g_autoptr(xmlDoc) own = io_xml_parse(OWN_OBJECTS, -1, NULL);
+    assert_int_equal(lab->cib->cmds->modify(lab->cib, "configuration", io_xml_root(own), cib_sync_call), pcmk_ok);
+    assert_int_equal(
+        lab->cib->cmds->remove(lab->cib, "//lrm_resource[@id='web1']", NULL, cib_sync_call | cib_xpath | cib_multiple),
+        pcmk_ok);
+    ha_config_free(apply(lab, ha_change_new(HA_CHANGE_ROLE_SET, "web1", NULL, NULL)));
+}
+
+static void a_rename_takes_everything_along(void **state)
+{
+    Lab *lab = *state;
+    stop_web1_among_own_objects(lab);
+    ha_config_free(apply(lab, ha_change_new(HA_CHANGE_HOME_SET, "web1", "node3", NULL)));
+    ha_config_free(apply(lab, ha_change_new(HA_CHANGE_WISH_SET, NULL, "node3", "drain since=1 by=a restarts=db2,web1")));
+    gint64 before = epoch(lab);
+    rename_vm(lab, "web1", "Shop 1");
+    assert_int_equal(epoch(lab), before + 1);
+
+    g_autoptr(HaConfig) config = decode(lab);
+    const HaConfigVm *vm = ha_config_find_vm(config, "Shop 1");
+    assert_null(ha_config_find_vm(config, "web1"));
+    assert_string_equal(vm->definition, HASH);
+    assert_string_equal(vm->group, "web");
+    assert_string_equal(vm->home, "node3");
+    assert_false(vm->wanted_running);
+    assert_string_equal(ha_config_find_node(config, "node3")->wish.restarts->pdata[1], "Shop 1");
+    assert_present(lab, "//rsc_location[@id='cli-ban-Shop_x0020_1-on-node2' and @rsc='Shop_x0020_1']");
+    assert_present(lab, "//rsc_colocation[@id='near-web1' and @with-rsc='Shop_x0020_1']");
+    assert_present(lab, "//resource_set[@id='links']/resource_ref[1][@id='Shop_x0020_1']");
+    assert_present(lab, "//tag[@id='mine']/obj_ref[@id='Shop_x0020_1']");
+    assert_absent(lab, "/cib/configuration//*[@id!='near-web1'][@*[contains(., 'web1')]]");
+
+    rename_vm(lab, "Shop 1", "shop");
+    assert_absent(lab, "/cib/configuration//*[@*[contains(., 'Shop')]]");
+    ha_config_free(apply(lab, add("web1", "web")));
+}
+
+static void a_rename_that_would_change_more_is_refused(void **state)
+{
+    static const char *const rows[][3] = {
+        {"web2", "shop", "was started or removed"},
+        {"web1", "plain", "already has a <primitive> with the ID plain"},
+        {"web1", "chain", "already has a <rsc_order>"},
+        {"web1", "db9", "rsc-pattern of the constraint others"},
+    };
+    Lab *lab = *state;
+    stop_web1_among_own_objects(lab);
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(GError) error = NULL;
+        assert_null(prepare_rename(lab, rows[i][0], rows[i][1], &error));
+        if (!strstr(error->message, rows[i][2]))
+            fail_msg("%s", error->message);
+    }
+    g_autoptr(IoCibWrite) write = prepare_rename(lab, "web1", "shop", NULL);
+    ha_config_free(apply(lab, policy("web", 2)));
+    assert_null(make(lab, write));
+}
+
 #define GROUPED(test) cmocka_unit_test_setup_teardown(test, groups_setup, lab_teardown)
 
 int main(void)
@@ -298,6 +389,8 @@ int main(void)
         GROUPED(another_leader_s_term_gives_no_patch),
         GROUPED(what_changes_nothing_gives_no_patch),
         GROUPED(a_pin_is_set_by_operations),
+        GROUPED(a_rename_takes_everything_along),
+        GROUPED(a_rename_that_would_change_more_is_refused),
         cmocka_unit_test(the_answers_are_told_apart),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

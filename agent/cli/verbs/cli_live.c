@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/cli/verbs/cli_live.h"
+
+#include "agent/base/io_xml.h"
+#include "agent/cli/cli_interrupt.h"
+#include "agent/cli/cli_remote.h"
+#include "agent/cli/verbs/cli_definition.h"
+#include "agent/definition/io_definition_follow.h"
+#include "agent/definition/io_definition_store.h"
+#include "agent/state/st_file.h"
+
+#define TASK_S 120U
+
+/* Returns: (transfer full) the task's output. */
+static char *run(const char *title, const char *node, const char *task, const char *const *words, GError **error)
+{
+    g_autoptr(GVariant) list = g_variant_ref_sink(g_variant_new_strv(words, -1));
+    g_autofree char *input = g_variant_print(list, FALSE);
+    char *output = NULL;
+    return cli_remote_run(title, node, task, input, TASK_S, &output, error) ? output : NULL;
+}
+
+void cli_live_free(CliLiveVm *vm)
+{
+    if (!vm)
+        return;
+    cli_vm_hold_free(vm->hold);
+    g_free(vm->uuid);
+    g_free(vm->next);
+    g_free(vm->next_hash);
+    g_free(vm->live);
+    g_free(vm->started);
+    g_free(vm->started_hash);
+    g_free(vm);
+}
+
+static gboolean read_running(CliLiveVm *vm, GError **error)
+{
+    const char *words[] = {vm->uuid, NULL};
+    g_autofree char *name = NULL;
+    vm->live = run(vm->hold->title, vm->hold->node, "vm-describe", words, error);
+    if (!vm->live)
+        return FALSE;
+    vm->started_hash = io_definition_follow_mark(vm->live, &name);
+    if (g_strcmp0(vm->started_hash, vm->next_hash) == 0)
+        vm->started = g_strdup(vm->next);
+    else if (vm->started_hash) /* if it is lost, hactld adopts the VM as one that it did not start */
+        vm->started = io_definition_store_read(ST_DEFINITIONS, vm->started_hash, NULL, NULL);
+    return TRUE;
+}
+
+CliLiveVm *cli_live_open(const char *name, const char *title, GError **error)
+{
+    g_autoptr(CliLiveVm) vm = g_new0(CliLiveVm, 1);
+    cli_interrupt_catch();
+    vm->hold = cli_vm_hold_take(name, title, error);
+    g_autoptr(GBytes) next =
+        vm->hold ? cli_definition_fetch(name, CLI_DEFINITION_WANTED, title, &vm->next_hash, error) : NULL;
+    if (!next)
+        return NULL;
+    vm->next = g_strndup(g_bytes_get_data(next, NULL), g_bytes_get_size(next));
+    g_autoptr(xmlDoc) doc = io_xml_parse(vm->next, -1, NULL);
+    vm->uuid = io_xml_copy_content(io_xml_child(io_xml_root(doc), "uuid"));
+    g_assert(vm->uuid); /* hactld stores no definition without one */
+    return !vm->hold->node || read_running(vm, error) ? g_steal_pointer(&vm) : NULL;
+}
+
+gboolean cli_live_attach(
+    const CliLiveVm *vm, char *const *devices, const char *mark, char **ret_refusal, GError **error)
+{
+    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+    g_strv_builder_add_many(
+        builder, vm->uuid, vm->hold->node, vm->started_hash ? vm->started_hash : "", mark ? mark : "", NULL);
+    g_strv_builder_addv(builder, (const char **)devices);
+    g_auto(GStrv) words = g_strv_builder_end(builder);
+    g_autofree char *output = run(vm->hold->title, vm->hold->node, "vm-attach", (const char *const *)words, error);
+    if (!output)
+        return FALSE;
+    *ret_refusal = *output ? g_steal_pointer(&output) : NULL;
+    return TRUE;
+}
+
+gboolean cli_live_disk_size(const CliLiveVm *vm, const char *disk, guint64 bytes, guint64 *ret_bytes, GError **error)
+{
+    g_autofree char *number = g_strdup_printf("%" G_GUINT64_FORMAT, bytes);
+    const char *words[] = {vm->uuid, disk, number, NULL};
+    g_autofree char *output = run(vm->hold->title, vm->hold->node, "vm-disk-size", words, error);
+    if (output)
+        *ret_bytes = g_ascii_strtoull(output, NULL, 10);
+    return output != NULL;
+}
+
+gboolean cli_live_network(const char *title, const char *node, const char *name, guint *ret_kinds, GError **error)
+{
+    const char *words[] = {node, name, NULL};
+    g_autofree char *output = run(title, node, "vm-network", words, error);
+    if (output)
+        *ret_kinds = (guint)g_ascii_strtoull(output, NULL, 10);
+    return output != NULL;
+}
+
+gboolean cli_live_rename(const CliLiveVm *vm, const char *node, const char *name, gboolean finish, GError **error)
+{
+    const char *words[] = {vm->uuid, vm->hold->vm, name, finish ? "finish" : "check", NULL};
+    g_autofree char *output = run(vm->hold->title, node, "vm-rename", words, error);
+    return output != NULL;
+}
