@@ -45,6 +45,8 @@ expect 0 on node1 cibadmin --delete --xpath "//rsc_defaults/meta_attributes[@id=
 until_true 60 "the shared defaults are back" on node1 cibadmin -Q --xpath "//meta_attributes[@id='hactl-shared']"
 expect 0 hactl drain node3
 expect 0 hactl undrain node3
+# Pacemaker's controller exits if a refresh removes a fence device that it is just starting.
+settle
 expect 0 on node1 crm_resource --refresh
 until_true 60 "Pacemaker has probed again" eval '[[ $(records tiny) -ge 3 ]]'
 settle
