@@ -256,14 +256,9 @@ static void collect_fencing(IoRun *history, ChkFacts *facts)
 
 /* ---- libvirt ---- */
 
-/* As ocf:hactl:vm forms it (ra_env.c). */
 static char *migration_uri(const ChkFacts *facts, const char *node)
 {
-    const char *form = ha_conf_text(facts->conf, HA_CONF_MIGRATION_URI);
-    if (form)
-        return mig_address_uri(form, node);
-    return mig_address_certified() ? mig_address_uri(MIG_URI_TLS, chk_collect_address(facts, node))
-                                   : mig_address_uri(MIG_URI_TCP, node);
+    return mig_address_libvirt(ha_conf_text(facts->conf, HA_CONF_MIGRATION_URI), node, chk_collect_address(facts, node));
 }
 
 static void collect_encryption(ChkFacts *facts)

@@ -18,6 +18,14 @@ char *mig_address_uri(const char *form, const char *host)
         "%.*s%s%s%s%s", (int)(percent - form), form, v6 ? "[" : "", host, v6 ? "]" : "", percent + 2);
 }
 
+char *mig_address_libvirt(const char *form, const char *node, const char *address)
+{
+    if (form)
+        return mig_address_uri(form, node);
+    return mig_address_certified() ? mig_address_uri(MIG_URI_TLS, address ? address : node)
+                                   : mig_address_uri(MIG_URI_TCP, node);
+}
+
 gboolean mig_address_is_tls(const char *uri)
 {
     return g_str_has_prefix(uri, "qemu+tls:") || g_str_has_prefix(uri, "qemu://");

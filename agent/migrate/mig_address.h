@@ -20,5 +20,9 @@ gboolean mig_address_certified(void);
 /** mig_address_uri - @form: with exactly one %s. @host: a name or an address. Returns: (transfer full). */
 char *mig_address_uri(const char *form, const char *host);
 
+/** mig_address_libvirt - the URI of @node's libvirt, as ocf:hactl:vm forms it. @form: nullable: from hactl.conf.
+ * @address: nullable: of its first corosync link. Returns: (transfer full). */
+char *mig_address_libvirt(const char *form, const char *node, const char *address);
+
 /** mig_address_is_tls - does libvirt speak TLS at this URI? */
 gboolean mig_address_is_tls(const char *uri);

@@ -141,6 +141,8 @@ static const struct {
     {OF_VM, "domstate", "hactl vm show VM"},
     {OF_VM, "config", "hactl vm show VM"},
     {OF_VM, "where", "hactl vm show VM"},
+    {OF_VM, "console", "hactl vm console VM"},
+    {OF_VM, "terminal", "hactl vm console VM"},
     {OF_VM, "why", "hactl explain VM"},
     {OF_VM, "locate", "hactl vm show VM"},
     {OF_VM, "failcount", "hactl vm show VM"},
@@ -196,8 +198,6 @@ static const struct {
 static const struct {
     const char *typed, *whose, *command;
 } others[] = {
-    {"console", "libvirt", "virsh console VM"},
-    {"terminal", "libvirt", "virsh console VM"},
     {"ip", "libvirt", "virsh domifaddr VM"},
     {"address", "libvirt", "virsh domifaddr VM"},
     {"screenshot", "libvirt", "virsh screenshot VM"},

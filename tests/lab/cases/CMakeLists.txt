@@ -41,7 +41,7 @@ foreach(name groups by_hand import apply bad_input)
 endforeach()
 
 # `tests/run long` runs them, `tests/run` does not, so that it ends in 35 minutes. pacemaker_traps proves that a naive agent falls into them.
-foreach(name found_running ownership quiet_libvirt sites update update_fencing update_storage fence_faults moves switch_over deadlines phases compat policies backup saved disks behind storage_move copy_storage disk_safety daemons leader_lost hactld_killed pacemaker_killed libvirt_killed alert_hold alertd partition outage split heartbeat migration_fails io_error disarm
+foreach(name console found_running ownership quiet_libvirt sites update update_fencing update_storage fence_faults moves switch_over deadlines phases compat policies backup saved disks behind storage_move copy_storage disk_safety daemons leader_lost hactld_killed pacemaker_killed libvirt_killed alert_hold alertd partition outage split heartbeat migration_fails io_error disarm
              storage_lost storage_hangs_more history network definitions names change roles stops restart firmware nothing_fits drain_rejoin fencing shutdown balance capacity contract pacemaker_traps guests guests_spared broken_agent)
     ha_lab_case(${name} long)
 endforeach()

@@ -189,7 +189,7 @@ static void the_nearest_verb_is_named(void **state)
         {{"node", "drain"}, "hactl drain NODE"}, {{"node", "standby"}, "hactl drain NODE"},
         {{"evacuate"}, "hactl drain NODE"}, {{"standby"}, "hactl drain NODE"}, {{"maintenance"}, "hactl drain NODE"},
         {{"log"}, "hactl events"}, {{"logs"}, "hactl events"}, {{"cluster", "status"}, "hactl status"},
-        {{"console"}, "virsh console VM"}, {{"vm", "reboot"}, "virsh reboot VM"}};
+        {{"console"}, "hactl vm console VM"}, {{"vm", "reboot"}, "virsh reboot VM"}};
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
         guint words = 77;
         g_autoptr(GError) error = NULL;
