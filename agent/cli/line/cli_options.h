@@ -80,7 +80,7 @@ typedef struct {
     char **hosts;                  /* nullable, NULL-terminated */
     char *disk;                    /* nullable */
     gint64 watchdog_timeout_s, bmc_timeout_s; /* durations; 0: not given */
-    gboolean watchdog;
+    gboolean watchdog, ask_password;
     gboolean yes, force, force_with_vms, strict;
     char *node, *vm; /* nullable */
     char *site;      /* nullable */

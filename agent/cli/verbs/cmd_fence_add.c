@@ -4,6 +4,7 @@
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/setup/cli_fence_end.h"
+#include "agent/cli/setup/cli_fence_password.h"
 #include "agent/cli/setup/cli_fence_secret.h"
 #include "agent/cli/setup/cli_fence_wait.h"
 #include "agent/cli/setup/cli_watchdog_cib.h"
@@ -26,7 +27,8 @@ static void add_hosts(HaFenceSpec *spec, char *const *typed)
     }
 }
 
-static HaFenceSpec *read_spec(const CliOptions *options, GString *notes, GError **error)
+/* @password_file: nullable; on every host. */
+static HaFenceSpec *read_spec(const CliOptions *options, const char *password_file, GString *notes, GError **error)
 {
     if (!options->agent) {
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_USAGE,
@@ -44,6 +46,15 @@ static HaFenceSpec *read_spec(const CliOptions *options, GString *notes, GError 
     for (guint i = 1; i < options->n_args; i++)
         if (!cli_fence_parameter_put(agent, options->args[i], options->force, spec, notes, error))
             return NULL;
+    g_autofree char *password = password_file ? g_strconcat("password=@", password_file, NULL) : NULL;
+    gsize noted = notes->len;
+    if (password && !cli_fence_parameter_put(agent, password, FALSE, spec, notes, error))
+        return NULL;
+    if (password && cli_fence_agent_has(agent, "password_script")) {
+        g_string_truncate(notes, noted);
+        g_string_append_printf(notes, "note: every host has the password in %s; copy it to hosts that you add later\n",
+            password_file);
+    }
     if (!cli_fence_agent_check(agent, spec, error) || !cli_fence_agent_validate(spec, error))
         return NULL;
     return g_steal_pointer(&spec);
@@ -65,13 +76,12 @@ static GPtrArray *look_before(const char *name, const char *title, GError **erro
     return result ? cli_fence_known(result->view, name) : NULL;
 }
 
-static CliExit cmd_fence_add(CliRun *run, GError **error)
+static CliExit add(CliRun *run, const char *password_file, const char *title, GError **error)
 {
     const CliOptions *options = &run->options;
     const char *name = options->args[0];
-    g_autofree char *title = g_strdup_printf("fence add %s", name);
     g_autoptr(GString) notes = g_string_new(NULL);
-    g_autoptr(HaFenceSpec) spec = read_spec(options, notes, error);
+    g_autoptr(HaFenceSpec) spec = read_spec(options, password_file, notes, error);
     if (!spec) {
         g_prefix_error(error, "%s: ", title);
         return CLI_EXIT_FAILED;
@@ -92,6 +102,18 @@ static CliExit cmd_fence_add(CliRun *run, GError **error)
     return CLI_EXIT_DONE;
 }
 
+static CliExit cmd_fence_add(CliRun *run, GError **error)
+{
+    const char *name = run->options.args[0];
+    g_autofree char *title = g_strdup_printf("fence add %s", name), *password_file = NULL;
+    if (run->options.ask_password && !(password_file = cli_fence_password_ask(name, title, error)))
+        return CLI_EXIT_FAILED;
+    CliExit exit = add(run, password_file, title, error);
+    if (password_file && exit != CLI_EXIT_DONE && cli_error_exit(*error) != CLI_EXIT_INTERRUPTED)
+        cli_fence_password_forget(name, title);
+    return exit;
+}
+
 const CliVerb cmd_verb_fence_add = {
     .subject = CLI_SUBJECT_FENCING,
     .name = "fence add",
@@ -102,9 +124,9 @@ const CliVerb cmd_verb_fence_add = {
     .about = "The parameters are those of the fence agent: see 'stonith_admin --metadata --agent AGENT'. A device "
              "for a single host is never run on that host. A device that does not respond is removed again. Agents "
              "that need unfencing, such as fence_scsi and fence_mpath, are refused.\n"
-             "Give a password as password=@FILE, a file that exists on every host and that only root can read. It "
-             "then stays out of the cluster configuration if the agent supports a password script. password=- "
-             "reads it from standard input.\n"
+             "Use --ask-password, or give a password as password=@FILE, a file that exists on every host and that only "
+             "root can read. It then stays out of the cluster configuration if the agent supports a password script. "
+             "password=- reads it from standard input into the cluster configuration.\n"
              "Without cipher=, fence_ipmilan is several times slower with many BMCs.",
     .options =
         (const CliOption[]){
@@ -112,6 +134,8 @@ const CliVerb cmd_verb_fence_add = {
                 "The fence agent, such as fence_ipmilan or fence_redfish; 'stonith_admin --list-installed' lists "
                 "them"},
             {"host", CLI_VALUE_TEXTS, CLI_AT(hosts), "NODE", "A host that the device fences; can be repeated"},
+            {"ask-password", CLI_VALUE_FLAG, CLI_AT(ask_password), NULL,
+                "Ask for the password, and store it in " CLI_FENCE_PASSWORD_DIR "/NAME.password on every host"},
             {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Accept a password in clear text on the command line"},
             CLI_WAIT,
             CLI_TIMEOUT("Stop waiting for the device after this time"),
@@ -119,7 +143,7 @@ const CliVerb cmd_verb_fence_add = {
             {0},
         },
     .examples = "hactl fence add n3 --agent=fence_ipmilan --host=node3 ip=10.0.9.3 \\\n"
-                "    username=admin lanplus=1 cipher=3 password=@/etc/hactl/fence/n3\n"
+                "    username=admin lanplus=1 cipher=3 --ask-password\n"
                 "hactl fence add pdu --agent=fence_apc ip=10.0.9.9 username=apc password=- \\\n"
                 "    pcmk_host_map='node1:1;node2:2;node3:3'\n",
     .run = cmd_fence_add,

@@ -36,6 +36,18 @@ expect 0 hactl fence remove spare
 expect 5 hactl fence remove fence-node2
 say "a device added, it answers; removed; another tool's device is not touched"
 
+# The same with a password that hactl stores on every host.
+ask() { hactl fence add spare --agent=fence_ipmilan --host=node2 ip=bmc-node2 username=lab lanplus=1 cipher=3 --ask-password; }
+stored() { for host in $(hosts); do on "$host" stat -c %a /etc/hactl/fence/spare.password 2>/dev/null || true; done | xargs; }
+expect 2 ask </dev/null
+expect 1 ask <<<wrong
+[[ -z $(stored) ]] || fail "the wrong password was left on some hosts"
+expect 0 ask <<<"$PASSWORD"$'\r'
+expect 5 ask <<<other
+[[ $(stored) == '600 600 600' && $(on node3 cat /etc/hactl/fence/spare.password) == "$PASSWORD" ]] || fail "the password is not stored as it was typed"
+expect 0 hactl fence remove spare
+say "--ask-password: a wrong one leaves nothing, the right one is on every host, and is not overwritten"
+
 # The doctor names what is planted.
 on node1 crm_resource --ban --resource vm1 --node node1 >/dev/null
 hactl check --json >"$WORK/out" || true
