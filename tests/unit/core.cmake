@@ -2,6 +2,7 @@
 ha_unit_test(rulebook ha_core)
 ha_unit_test(core_rules ha_core)
 ha_unit_test(core_discovery ha_core)
+ha_unit_test(core_clone ha_core)
 ha_unit_test(core_apply_step ha_core)
 ha_unit_test(core_gap ha_core)
 ha_unit_test(core_solve plan_spread)

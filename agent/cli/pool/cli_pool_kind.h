@@ -40,6 +40,7 @@ typedef struct {
 } CliPoolKind;
 
 extern const CliPoolKind cli_pool_kind_dir, cli_pool_kind_nfs;
+extern const CliPoolKind cli_pool_kind_clone;
 
 /** cli_pool_kind - Returns: static; NULL with CLI_EXIT_REFUSED if this hactl lacks the kind. */
 const CliPoolKind *cli_pool_kind(const HaPoolSpec *pool, GError **error);

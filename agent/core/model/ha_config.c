@@ -123,6 +123,8 @@ HaConfig *ha_config_new(void)
     config->fences = g_ptr_array_new_with_free_func((GDestroyNotify)ha_fence_device_free);
     config->fence_levels = g_ptr_array_new_with_free_func((GDestroyNotify)ha_fence_level_free);
     config->fence_results = g_ptr_array_new_with_free_func((GDestroyNotify)ha_fence_result_free);
+    config->clones = g_ptr_array_new_with_free_func((GDestroyNotify)ha_clone_free);
+    config->clone_orders = g_ptr_array_new_with_free_func((GDestroyNotify)ha_clone_order_free);
     config->fencing_timeout_s = HA_FENCE_TIMEOUT_S;
     return config;
 }
@@ -142,6 +144,8 @@ void ha_config_free(HaConfig *config)
     g_ptr_array_unref(config->fences);
     g_ptr_array_unref(config->fence_levels);
     g_ptr_array_unref(config->fence_results);
+    g_ptr_array_unref(config->clones);
+    g_ptr_array_unref(config->clone_orders);
     g_free(config);
 }
 
@@ -150,6 +154,8 @@ void ha_config_sort(HaConfig *config)
     ha_sorted_sort(config->nodes);
     ha_sorted_sort(config->vms);
     ha_sorted_sort(config->groups);
+    ha_sorted_sort(config->clones);
+    ha_sorted_sort(config->clone_orders);
     ha_sorted_sort(config->properties);
     ha_sorted_sort(config->defaults);
     ha_sorted_sort(config->fences);

@@ -9,6 +9,7 @@
 #define HA_CONFIG_H
 
 #include "agent/core/model/ha_alert.h"
+#include "agent/core/model/ha_clone.h"
 #include "agent/core/model/ha_disarm.h"
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/core/model/ha_group.h"
@@ -188,6 +189,8 @@ typedef struct {
     GPtrArray *properties;     /* HaConfigSetting*, ascending name: crm_config */
     GPtrArray *defaults;       /* HaConfigSetting*, ascending name: rsc_defaults, what bears no rule */
     GPtrArray *groups;         /* HaGroup*, ascending name; "default" is there even before its first VM */
+    GPtrArray *clones;         /* HaClone*, ascending id */
+    GPtrArray *clone_orders;   /* HaCloneOrder*, ascending vm */
     HaZone zone;               /* the time zone that hactl-update-window names; whoever reads the CIB adds it */
     gboolean by_template;      /* rules or copies of a policy are in an outdated form; HA_CHANGE_POLICY_COPY converts them */
     gboolean probes_limited;   /* the constraint hactl-probes exists (ha_discovery.h) */
@@ -291,6 +294,8 @@ typedef enum {
     HA_CHANGE_ALERTS_SET, /* node, value = ha_alerts_format(), nullable; repels: and #health-hactl = HA_SCORE_REPEL */
     HA_CHANGE_DISK_HOST_SET, /* vm, value = hactl-disk-host; NULL removes it */
     HA_CHANGE_SITE_SET,      /* node, value = its site; NULL removes it */
+    HA_CHANGE_CLONE_ORDER_SET,   /* vm, value = a clone's id: the order constraint of ha_clone.h */
+    HA_CHANGE_CLONE_ORDER_CLEAR, /* the same: it is removed */
     HA_CHANGE_PROBE_HOSTS_SET, /* vm, node = hactl-probe-on, value = hactl-probe-also or NULL; no node: everywhere */
     HA_CHANGE_PROBES_LIMIT,    /* the constraint hactl-probes, and the shared defaults */
     HA_CHANGE_PROBES_FREE,     /* no longer */

@@ -273,6 +273,11 @@ static const HaProblem storage[] = {
     {"disk-gone", STATUS | CHECK, 30, "a running VM's disk image is missing",
         "The image was deleted, renamed or replaced while QEMU has it open. What the VM writes is lost when it stops, "
         "and hactl does not move it. Leave the VM running, and restore the image as the message says."},
+    {"clone-order", STATUS | CHECK, 2, "a constraint between a clone and VMs prevents live migration",
+        "A mandatory order from a clone, such as a GFS2 mount, to a VM can turn a migration into a restart. With an "
+        "optional one, the unmount does not wait for the migration, or Pacemaker gets stuck. Use only a mandatory "
+        "'stop the VM, then stop the clone' with symmetrical=false; for a file system, 'hactl pool add NAME --clone "
+        "CLONE' maintains that. Also reported if such a pool's clone is gone."},
     {"nfs-mount", STATUS | CHECK, 30, "an NFS mount delays or endangers recovery",
         "A soft mount can corrupt images, and NFSv3 locks keep a failed host's VMs down until that host has booted "
         "again. Mount with hard and vers=4.2. Notes report locks that are local to a host, and the server's lease, for "

@@ -11,6 +11,7 @@
 #include "agent/io/cib/io_cib_change_group.h"
 #include "agent/io/cib/io_cib_change_list.h"
 #include "agent/io/cib/io_cib_change_status.h"
+#include "agent/io/cib/io_cib_clone.h"
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_defaults.h"
 #include "agent/io/cib/io_cib_disarm.h"
@@ -483,6 +484,12 @@ static gboolean add_change(const IoCibBuild *build, const HaChange *change, GErr
         return TRUE;
     case HA_CHANGE_DISARM_CLEAR:
         io_cib_disarm_clear(build);
+        return TRUE;
+    case HA_CHANGE_CLONE_ORDER_SET:
+        io_cib_clone_order(build, change->vm, change->value);
+        return TRUE;
+    case HA_CHANGE_CLONE_ORDER_CLEAR:
+        io_cib_clone_unorder(build, change->vm, change->value);
         return TRUE;
     case HA_CHANGE_PROBE_HOSTS_SET:
         return probe_hosts_set(build, change, error);

@@ -8,6 +8,7 @@
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_sorted.h"
+#include "agent/io/cib/io_cib_clone.h"
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_defaults.h"
 #include "agent/io/cib/io_cib_disarm.h"
@@ -503,6 +504,7 @@ HaConfig *io_cib_decode(const xmlNode *cib, GError **error)
     decode_vms(&decoder);
     decode_groups(&decoder);
     decode_constraints(&decoder);
+    io_cib_clone_decode(cib, decoder.tagged, decoder.config);
     decode_status(&decoder);
     decoder.config->defaults_damaged = io_cib_defaults_damaged(cib);
     decoder.config->old_schema = !io_cib_defaults_possible(cib);
