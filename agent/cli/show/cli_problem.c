@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/show/cli_problem.h"
 
+#include "agent/cli/pool/cli_pool_find.h"
+#include "agent/core/model/ha_pool_users.h"
 #include <string.h>
 
 #include "agent/core/model/ha_block_words.h"
@@ -150,7 +152,7 @@ static void check_pool(const char *node, const Hactl__ReportStorage *storage, GP
         problem, left ? ", full in " : "", left ? left : "");
 }
 
-static void check_node_reports(const Hactl__ViewNode *node, GPtrArray *problems)
+static void check_node_reports(const Hactl__View *view, const Hactl__ViewNode *node, GPtrArray *problems)
 {
     const Hactl__Report *report = node->report;
     if (node->state == HA_NODE_ONLINE && !node->agent)
@@ -160,8 +162,11 @@ static void check_node_reports(const Hactl__ViewNode *node, GPtrArray *problems)
     else if (report && report->libvirt == HA_LIBVIRT_AWAY)
         ha_finding_add(problems, "no-libvirt", HA_FINDING_WARNING, node->node, ha_remedy("run `systemctl status libvirtd` on {}"),
             "cannot connect to libvirt: %s", report->libvirt_error ? report->libvirt_error : "no reason given");
+    g_autoptr(GPtrArray) unmounted = node->standby ? cli_pool_all(view) : ha_pool_specs_new();
     for (gsize i = 0; report && i < report->n_storage; i++) {
         const Hactl__ReportStorage *storage = report->storage[i];
+        if (ha_pool_users_needs_clone(unmounted, storage->key))
+            continue;
         if (!storage->ok && ha_needs_is_hosts(storage->key))
             check_host(node->node, storage, problems);
         else if (!storage->ok)
@@ -253,7 +258,7 @@ static void check_node(const Hactl__View *view, const Hactl__ViewNode *node, GPt
         ha_finding_add(problems, "drain-partial", HA_FINDING_WARNING, node->node,
             ha_remedy("run `hactl drain {} --dry-run` to see what blocks the drain"), "the drain is partial: %u VM%s cannot be migrated",
             node->n_vms, node->n_vms == 1 ? "" : "s");
-    check_node_reports(node, problems);
+    check_node_reports(view, node, problems);
 }
 
 /* ---- VMs ---- */

@@ -32,6 +32,16 @@ GPtrArray *ha_pool_users(const HaView *view, const HaPoolSpec *pool)
     return users;
 }
 
+gboolean ha_pool_users_needs_clone(const GPtrArray *pools, const char *key)
+{
+    for (guint i = 0; i < pools->len && g_str_has_prefix(key, "file:"); i++) {
+        const HaPoolSpec *pool = pools->pdata[i];
+        if (pool->kind == HA_POOL_KIND_CLONE && ha_pool_spec_holds(pool, key + strlen("file:")))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 char *ha_pool_users_refusal(char *const *vms, guint n)
 {
     g_autofree char *typed = ha_vm_name_typed(vms[0]);

@@ -13,6 +13,10 @@ gboolean ha_pool_users_has(const HaPoolSpec *pool, const HaNeeds *needs);
  * Returns: (transfer container) char*, ascending. */
 GPtrArray *ha_pool_users(const HaView *view, const HaPoolSpec *pool);
 
+/** ha_pool_users_needs_clone - is the storage with this key (HaReportStorage) in one of @pools (HaPoolSpec*) that a
+ * clone mounts? A host in standby then rightly lacks it. */
+gboolean ha_pool_users_needs_clone(const GPtrArray *pools, const char *key);
+
 /** ha_pool_users_refusal - why a pool with @n (> 0) users cannot be removed. Returns: (transfer full) "WHAT; REMEDY".
  */
 char *ha_pool_users_refusal(char *const *vms, guint n);

@@ -2,6 +2,7 @@
 /* Is a host that was updated back in every respect? */
 #include "agent/core/plan/ha_update_plan.h"
 
+#include "agent/core/model/ha_pool_users.h"
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
@@ -19,12 +20,13 @@ static void add(GPtrArray *faults, const char *key, const char *format, ...)
     g_ptr_array_add(faults, g_strdup_printf("%s\t%s", key, text));
 }
 
-static void add_storage(const HaReport *report, GPtrArray *faults)
+/* @unmounted: HaPoolSpec*: those whose clones do not run on the host. */
+static void add_storage(const HaReport *report, const GPtrArray *unmounted, GPtrArray *faults)
 {
     for (guint i = 0; i < report->storage->len; i++) {
         const HaReportStorage *storage = report->storage->pdata[i];
         const char *problem = ha_report_storage_problem(storage);
-        if (problem)
+        if (problem && !ha_pool_users_needs_clone(unmounted, storage->key))
             add(faults, storage->key, "the host cannot access storage %s: %s", storage->key, problem);
     }
 }
@@ -47,7 +49,16 @@ static gboolean is_fault(HaBlock block)
            block == HA_BLOCK_NODE_GROUND || block == HA_BLOCK_NODE_MOVE;
 }
 
-static void add_homes(const HaView *view, const char *node, GPtrArray *faults)
+static gboolean needs_clone(const HaView *view, const HaConfigVm *vm, const GPtrArray *pools)
+{
+    const HaNeeds *needs = vm->definition ? ha_view_needs(view, vm->definition) : NULL;
+    for (guint i = 0; needs && i < needs->storage->len; i++)
+        if (ha_pool_users_needs_clone(pools, needs->storage->pdata[i]))
+            return TRUE;
+    return FALSE;
+}
+
+static void add_homes(const HaView *view, const char *node, const GPtrArray *unmounted, GPtrArray *faults)
 {
     g_autoptr(HaPromises) none = ha_promises_new();
     for (guint i = 0; i < view->config->vms->len; i++) {
@@ -56,7 +67,7 @@ static void add_homes(const HaView *view, const char *node, GPtrArray *faults)
         if (g_strcmp0(vm->home, node) != 0)
             continue;
         HaBlock block = ha_place_check_home(view, vm->name, node, none, &detail);
-        if (is_fault(block))
+        if (is_fault(block) && !(block == HA_BLOCK_NODE_STORAGE && needs_clone(view, vm, unmounted)))
             add(faults, vm->name, "%s cannot return to the host: %s%s%s%s", vm->name, ha_block_text(block, NULL),
                 detail ? " (" : "", detail ? detail : "", detail ? ")" : "");
     }
@@ -80,9 +91,10 @@ GPtrArray *ha_update_faults(const HaView *view, const char *node)
     if (report->definitions_missing)
         add(faults, "definitions", "the host has not yet received %u VM definition%s", report->definitions_missing,
             report->definitions_missing == 1 ? "" : "s");
-    add_storage(report, faults);
+    g_autoptr(GPtrArray) unmounted = known && known->standby ? ha_pool_specs_read(view->config) : ha_pool_specs_new();
+    add_storage(report, unmounted, faults);
     add_concerns(view, node, faults);
-    add_homes(view, node, faults);
+    add_homes(view, node, unmounted, faults);
     return faults;
 }
 

@@ -46,7 +46,8 @@ mark_ticks
 expect 0 hactl drain "$third"
 until_true 120 "$third has unmounted" eval "! mounted $third"
 until_true 120 "Pacemaker is idle" idle
-sleep 25; hactl status; hactl pool list; hactl pool show file:/srv/gfs --json; hactl events -n 8
+until_true 120 "hactl has noticed the missing mount" eval "hactl pool list | grep foreign"
+[[ $(problems) != *storage* ]] || fail "a drained host's missing mount is a problem: $(problems)"
 # One transition, in which the clone starts on one host and stops on another.
 on node1 sh -c "cibadmin -Q >/tmp/old.xml && cp /tmp/old.xml /tmp/new.xml && export CIB_file=/tmp/new.xml &&
     crm_attribute -N $third -n standby -D && crm_attribute -N $third -n hactl-drain -D && crm_attribute -N $from -n standby -v on &&
@@ -66,7 +67,6 @@ for host in $(hosts); do lab power on "$host"; done
 until_true 300 "all hosts are back" hactl_ready
 until_true 300 "all VMs run" eval 'all_run && [[ $(vm_node disk1) ]]'
 assert_once
-hactl events -n 15
 say "after a power cut of all hosts the VM starts once the clone has mounted its pool"
 
 expect 5 hactl pool remove gfs

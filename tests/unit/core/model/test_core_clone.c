@@ -4,6 +4,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_pool_spec.h"
+#include "agent/core/plan/ha_update_plan.h"
 #include "agent/core/rules/ha_clone_kept.h"
 
 /* `in` has a disk on the clone's file system, `out` does not. */
@@ -108,11 +109,26 @@ static void a_pool_without_its_clone_is_named(void **state)
     assert_changes(view, "");
 }
 
+static void an_update_does_not_wait_for_the_mount_of_a_host_in_standby(void **state)
+{
+    g_autoptr(HaView) view = cluster(TRUE);
+    HaReportStorage *storage = g_new0(HaReportStorage, 1);
+    *storage = (HaReportStorage){.key = g_strdup("file:/srv/gfs"), .reason = g_strdup("not mounted")};
+    g_ptr_array_add(fixture_report(view, "node2")->storage, storage);
+    fixture_vm(view, "in")->home = g_strdup("node2");
+    for (gboolean standby = FALSE; standby <= TRUE; standby++) {
+        fixture_node(view, "node2")->standby = standby;
+        g_autoptr(GPtrArray) faults = ha_update_faults(view, "node2");
+        assert_int_equal(faults->len, standby ? 0 : 2);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_the_pools_vms_are_ordered),
         cmocka_unit_test(it_stays_while_a_definition_is_unknown_and_goes_with_the_pool),
+        cmocka_unit_test(an_update_does_not_wait_for_the_mount_of_a_host_in_standby),
         cmocka_unit_test(harmful_forms_are_named_once),
         cmocka_unit_test(a_pool_without_its_clone_is_named),
     };
