@@ -8,14 +8,24 @@
 
 #define LINE_MAX_BYTES 512
 
-gboolean cli_ask_name(const char *what, const char *stake, const char *name, GError **error)
+static gboolean ask(const char *whose, const char *what, const char *stake, const char *name, GError **error)
 {
     char line[LINE_MAX_BYTES] = "";
-    fprintf(stderr, "%sType the host's name to continue: ", stake);
+    fprintf(stderr, "%sType the %s's name to continue: ", stake, whose);
     fflush(stderr);
     if (fgets(line, sizeof line, stdin) && strcmp(g_strstrip(line), name) == 0)
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-        "%s: nothing was done because the host's name was not entered; type %s at the prompt, or use --yes", what, name);
+        "%s: nothing was done because the %s's name was not entered; type %s at the prompt, or use --yes", what, whose, name);
     return FALSE;
+}
+
+gboolean cli_ask_name(const char *what, const char *stake, const char *name, GError **error)
+{
+    return ask("host", what, stake, name, error);
+}
+
+gboolean cli_ask_vm(const char *what, const char *stake, const char *name, GError **error)
+{
+    return ask("VM", what, stake, name, error);
 }

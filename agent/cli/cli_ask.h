@@ -14,4 +14,7 @@
  */
 gboolean cli_ask_name(const char *what, const char *stake, const char *name, GError **error);
 
+/** cli_ask_vm - the same for a VM's name. */
+gboolean cli_ask_vm(const char *what, const char *stake, const char *name, GError **error);
+
 #endif

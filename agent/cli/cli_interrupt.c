@@ -35,6 +35,22 @@ static void keep_last_words(void)
         atexit(restore_terminal);
 }
 
+static void pass_to_main_thread(int number)
+{
+    tgkill(getpid(), getpid(), number);
+}
+
+/* A thread that is already running, such as one of libvirt's, does not get the new mask. The signal would be delivered
+ * to it, and end the program. */
+static void block(const sigset_t *set)
+{
+    const struct sigaction action = {.sa_handler = pass_to_main_thread, .sa_flags = SA_RESTART};
+    sigprocmask(SIG_BLOCK, set, NULL);
+    for (int number = 1; number < SIGRTMIN; number++)
+        if (sigismember(set, number) == 1)
+            sigaction(number, &action, NULL);
+}
+
 void cli_interrupt_catch(void)
 {
     if (interrupt_fd >= 0)
@@ -45,7 +61,7 @@ void cli_interrupt_catch(void)
     interrupt_fd = signalfd(-1, &set, SFD_CLOEXEC | SFD_NONBLOCK);
     if (interrupt_fd < 0) /* out of descriptors: Ctrl-C keeps its usual meaning */
         return;
-    sigprocmask(SIG_BLOCK, &set, NULL);
+    block(&set);
     keep_last_words();
 }
 

@@ -165,7 +165,7 @@ static const struct {
     {OF_VM, "relocate", "hactl migrate VM"},
     {OF_VM, "migrate", "hactl migrate VM"},
     {OF_VM, "ban", "hactl migrate VM"},
-    {OF_VM, "create", "hactl vm add --xml FILE"},
+    {OF_VM, "create", "hactl vm create NAME"},
     {OF_VM, "define", "hactl vm add --xml FILE"},
     {OF_VM, "add", "hactl vm add --from-libvirt NAME"},
     {OF_VM, "import", "hactl vm add --from-libvirt NAME"},

@@ -8,6 +8,7 @@
  * of different versions call each other, so a released task keeps its name, its input and its output.
  */
 ROW("corosync-test", cli_task_corosync_test)
+ROW("disk-users", cli_task_disk_users)
 ROW("pacemaker-nodes", cli_task_pacemaker_nodes)
 ROW("qdevice-inspect", cli_task_qdevice_inspect)
 ROW("qdevice-reach", cli_task_qdevice_reach)

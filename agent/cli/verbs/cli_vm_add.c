@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/verbs/cli_vm_add.h"
 
+#include "agent/base/io_xml.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
@@ -83,6 +84,16 @@ CliVmAddState cli_vm_add_state_after(const GError *error)
     return CLI_VM_ADD_UNKNOWN;
 }
 
+/* A request can be repeated, so a refusal alone does not prove that an earlier attempt had no effect. */
+static gboolean is_listed(GBytes *xml, const char *name, const char *title)
+{
+    g_autoptr(xmlDoc) doc = io_xml_parse(g_bytes_get_data(xml, NULL), (gssize)g_bytes_get_size(xml), NULL);
+    g_autofree char *uuid = io_xml_copy_content(io_xml_child(io_xml_root(doc), "uuid"));
+    g_autoptr(WireResult) result = uuid && name ? cli_client_view_now(title, NULL) : NULL;
+    const Hactl__ViewVm *vm = result ? cli_view_vm(result->view, name) : NULL;
+    return vm && vm->managed && vm->uuid && g_ascii_strcasecmp(vm->uuid, uuid) == 0;
+}
+
 static gboolean await_vm(const CliOptions *options, const char *title, CliVmAdded *added, GError **error)
 {
     g_autofree char *what = g_strdup_printf("%s: the VM was added", title);
@@ -109,6 +120,8 @@ gboolean cli_vm_add(const CliOptions *options, GBytes *xml, const char *title, C
     }
     if (!add(options, xml, title, &why)) {
         added->state = cli_vm_add_state_after(why);
+        if (added->state == CLI_VM_ADD_NO && xml && is_listed(xml, added->name, title))
+            added->state = CLI_VM_ADD_UNKNOWN;
         g_propagate_error(error, g_steal_pointer(&why));
         return FALSE;
     }

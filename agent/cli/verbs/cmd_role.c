@@ -3,6 +3,7 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
+#include "agent/cli/verbs/cli_remove_disks.h"
 #include "agent/cli/verbs/cli_follow.h"
 #include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
@@ -164,7 +165,22 @@ static CliExit cmd_vm_stop(CliRun *run, GError **error)
 
 static CliExit cmd_vm_remove(CliRun *run, GError **error)
 {
-    return for_each(run, HA_REQUEST_VM_REMOVE, is_removed, "removal requested");
+    if (!run->options.remove_disks)
+        return for_each(run, HA_REQUEST_VM_REMOVE, is_removed, "removal requested");
+    if (!run->options.wait) {
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
+            "vm remove: --remove-disks has to wait until the VM is removed; omit --wait=no");
+        return CLI_EXIT_USAGE;
+    }
+    g_autoptr(GPtrArray) outcomes = g_ptr_array_new_with_free_func((GDestroyNotify)outcome_free);
+    for (guint i = 0; i < run->options.n_args; i++) {
+        Outcome *outcome = g_new0(Outcome, 1);
+        outcome->vm = g_strdup(run->options.args[i]);
+        g_ptr_array_add(outcomes, outcome);
+        g_autofree char *title = g_strdup_printf("vm remove %s", outcome->vm);
+        outcome->text = cli_remove_disks(outcome->vm, &run->options, title, &outcome->error);
+    }
+    return conclude(run, outcomes);
 }
 
 const CliVerb cmd_verb_vm_remove = {
@@ -174,16 +190,20 @@ const CliVerb cmd_verb_vm_remove = {
     .args_min = 1,
     .args_max = G_MAXUINT,
     .summary = "Remove stopped VMs from the cluster",
-    .about = "Their disks are not deleted. A VM that one of your own Pacemaker constraints or tags names is "
-             "refused; the error gives the command that removes those.",
+    .about = "Their disks are deleted only with --remove-disks. A VM that one of your own Pacemaker constraints or tags "
+             "names is refused; the error gives the command that removes those.",
     .options =
         (const CliOption[]){
+            {"remove-disks", CLI_VALUE_FLAG, CLI_AT(remove_disks), NULL,
+                "Also delete the volumes that hactl created for the VM, unless something else uses them"},
+            {"yes", CLI_VALUE_FLAG, CLI_AT(yes), NULL, "With --remove-disks: do not ask for confirmation"},
             CLI_WAIT,
             CLI_TIMEOUT("Stop waiting after this time (default: 5m)"),
             CLI_JSON,
             {0},
         },
-    .examples = "hactl vm remove web1\n",
+    .examples = "hactl vm remove web1\n"
+                "hactl vm remove web1 --remove-disks\n",
     .run = cmd_vm_remove,
 };
 

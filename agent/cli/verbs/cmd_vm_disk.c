@@ -7,6 +7,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/pool/cli_volume.h"
+#include "agent/cli/pool/cli_volume_record.h"
 #include "agent/cli/verbs/cli_definition.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_cib.h"
@@ -22,11 +23,19 @@ static CliExit titled(const char *title, GError **error)
 
 static const char *const buses[] = {"virtio", "scsi", "sata", NULL};
 
+static void record_volume(GBytes **definition, const CliVolume *volume)
+{
+    g_autoptr(GBytes) before = *definition;
+    *definition = before ? cli_volume_record_add(before, volume->path) : NULL;
+}
+
 static CliExit add_volume(
     const CliRun *run, const CliLiveVm *vm, const CliVolume *volume, const char *disk, const char *what, GError **error)
 {
     const CliDeviceVm documents = cli_hotplug_documents(vm);
     g_autoptr(CliDevicePlan) plan = cli_device_plan(&documents, disk);
+    record_volume(&plan->next, volume);
+    record_volume(&plan->started, volume);
     switch (cli_hotplug_define(vm, plan, error)) {
     case CLI_HOTPLUG_DEFINED:
         return cli_hotplug_finish(run, vm, plan, what);

@@ -49,6 +49,8 @@ foreach(name clone tutorial first_week power_off power_off_faults members keys c
     ha_lab_own(${name})
     set_tests_properties(lab.${name} PROPERTIES LABELS long TIMEOUT 3600)
 endforeach()
+ha_lab_own(create)
+set_tests_properties(lab.create PROPERTIES LABELS long)
 add_test(NAME lab.upgrade_second COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/upgrade_last.sh 119ca50)
 set_tests_properties(lab.upgrade_second PROPERTIES LABELS long RUN_SERIAL TRUE TIMEOUT 3600 ENVIRONMENT "HACTL_BUILD=${PROJECT_BINARY_DIR}")
 
