@@ -6,6 +6,7 @@
 
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/ground/ha_ground_busy.h"
+#include "agent/daemon/hd_snapshot.h"
 #include "agent/disk/dk_job.h"
 #include "agent/disk/dk_state.h"
 #include "agent/base/io_tool.h"
@@ -271,6 +272,8 @@ static void call_disk(HdDaemon *daemon, IoControlClient *client, WireCall *call)
         answer_list(client, order->words[1] ? order->words[1] : "");
         return;
     }
+    if (hd_snapshot_call(daemon, client, order->words))
+        return;
     const HaReport *report = order->node ? ha_view_report(ha_core_view(daemon->core), order->node) : NULL;
     if (order->node && (!report || !ha_facts_find(report->facts, DISK_FACT, ""))) {
         hd_answer_now(client, HA_ANSWER_REFUSED,

@@ -5,6 +5,7 @@
 #include "agent/daemon/hd_definitions.h"
 
 #include "agent/core/ground/ha_ground_stale.h"
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/requests/ha_define.h"
 #include "agent/definition/io_definition_differ.h"
 #include "agent/definition/io_definition_disk.h"
@@ -166,6 +167,15 @@ static void adopt(HdDaemon *daemon, const HaConfigVm *vm, const char *live)
     }
 }
 
+/* `hactl snapshot` writes the definition and the mark itself. The leader's write could overtake a later one of its. */
+static gboolean is_snapshot_at_work(const HdDaemon *daemon, const HaConfigVm *vm)
+{
+    const HaView *view = ha_core_view(daemon->core);
+    const HaNeeds *needs = ha_view_needs(view, vm->definition);
+    g_autofree char *hold = needs && needs->snapshots ? ha_vm_hold_text(view, vm->name, NULL) : NULL;
+    return hold != NULL;
+}
+
 /* Returns: why the definition cannot be written now; NULL when it can. */
 static const char *obstacle(HdDaemon *daemon, const HaConfigVm *vm, const char *next)
 {
@@ -173,6 +183,8 @@ static const char *obstacle(HdDaemon *daemon, const HaConfigVm *vm, const char *
         return "the VM's definition is missing on its host";
     if (!next)
         return "the definition was edited and names a different image for that disk";
+    if (is_snapshot_at_work(daemon, vm))
+        return "another command is changing the VM";
     return ha_core_move(daemon->core, vm->name).state != HA_MOVE_NONE ? "the VM is being migrated" : NULL;
 }
 
@@ -217,7 +229,7 @@ static void follow(HdDaemon *daemon, const char *live)
     /* The definition was written, and the domain's mark is still the old one: its next change would look like an edit.
      */
     gboolean moves = ha_core_move(daemon->core, name).state != HA_MOVE_NONE;
-    g_autofree char *present_hash = moves ? NULL : keep(daemon, name, present);
+    g_autofree char *present_hash = moves || is_snapshot_at_work(daemon, vm) ? NULL : keep(daemon, name, present);
     if (present_hash)
         hd_mark(daemon, name, present_hash);
 }

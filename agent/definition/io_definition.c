@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/definition/io_definition_device.h"
 #include "agent/definition/io_definition_disk.h"
+#include "agent/definition/io_snapshots.h"
 
 #include <libxml/tree.h>
 #include <string.h>
@@ -225,6 +226,7 @@ HaNeeds *io_definition_parse(const char *xml, gsize len, IoDefinitionShared is_s
         return NULL;
     needs->hash = io_definition_hash(xml, len);
     io_definition_firmware(root, is_shared, needs);
+    io_snapshots_needs(root, needs);
     sort_unique(needs->ports);
     sort_unique(needs->macs);
     sort_unique(needs->mtus);

@@ -4,20 +4,20 @@
 #include "agent/core/model/ha_types.h"
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_device.h"
+#include "agent/definition/io_snapshots.h"
 
 #include <string.h>
 
-static gboolean is_ours(const xmlNode *node)
+static gboolean is_of(const xmlNode *node, const char *uri)
 {
-    return node->type == XML_ELEMENT_NODE && node->ns &&
-           strcmp((const char *)node->ns->href, IO_DEFINITION_MARK_URI) == 0;
+    return node->type == XML_ELEMENT_NODE && node->ns && strcmp((const char *)node->ns->href, uri) == 0;
 }
 
-static void remove_marks(xmlNode *metadata)
+static void remove_all(xmlNode *metadata, const char *uri)
 {
     for (xmlNode *node = metadata->children, *next; node; node = next) {
         next = node->next;
-        if (is_ours(node)) {
+        if (is_of(node, uri)) {
             xmlUnlinkNode(node);
             xmlFreeNode(node);
         }
@@ -40,7 +40,9 @@ char *io_definition_mark(const char *xml, gsize len, const char *hash, GError **
     if (!metadata && hash)
         metadata = xmlNewChild(root, NULL, BAD_CAST "metadata", NULL);
     if (metadata)
-        remove_marks(metadata);
+        remove_all(metadata, IO_DEFINITION_MARK_URI);
+    if (hash) /* a running domain's copy of the record would become outdated */
+        remove_all(metadata, IO_SNAPSHOTS_URI);
     if (hash)
         add_mark(metadata, hash);
     else if (metadata && !xmlFirstElementChild(metadata)) {

@@ -46,7 +46,7 @@ static char *run_with(const char *const *argv, const char *input, GError **error
 
     if (tool->error) {
         gboolean no_match = tool->outcome == IO_TOOL_EXITED && tool->exit_code == NO_SUCH_OBJECT;
-        g_set_error(error, DK_JOB_ERROR, 0, "%s; %s", tool->error,
+        g_set_error(error, DK_JOB_ERROR, no_match ? DK_JOB_ERROR_UNKNOWN : DK_JOB_ERROR_FAILED, "%s; %s", tool->error,
             no_match ? "check whether the VM was started, changed or removed" : "is Pacemaker running here?");
         return NULL;
     }

@@ -9,6 +9,8 @@
 #include "agent/definition/io_definition_store.h"
 #include "agent/base/io_user.h"
 #include "agent/migrate/mig_domain.h"
+#include "agent/core/model/ha_vm_name.h"
+#include "agent/definition/io_snapshots.h"
 
 #include <errno.h>
 #include <string.h>
@@ -82,6 +84,18 @@ static gboolean none_yet(const char *vm, GError **error)
                               error);
 }
 
+static gboolean has_no_snapshots(const char *vm, const char *xml, GError **error)
+{
+    g_autoptr(IoSnapshots) snapshots = io_snapshots_read(xml);
+    g_autofree char *typed = ha_vm_name_typed(vm);
+
+    return snapshots->list->len == 0 ||
+           dk_plan_accept(g_strdup_printf("the VM has snapshots, which would be lost; first delete the snapshots that "
+                                          "'hactl snapshot list %s' shows",
+                              typed),
+               error);
+}
+
 /* By libvirt's word, where it runs. */
 static gboolean look_at_vm(Planner *planner, const char *name, GError **error)
 {
@@ -95,6 +109,8 @@ static gboolean look_at_vm(Planner *planner, const char *name, GError **error)
     plan->xml = io_definition_store_read(ST_DEFINITIONS, next.definition, NULL, error);
     g_autoptr(MigDomain) domain = plan->xml ? mig_domain_parse(plan->xml, strlen(plan->xml), error) : NULL;
     if (domain == NULL)
+        return FALSE;
+    if (!has_no_snapshots(name, plan->xml, error))
         return FALSE;
     plan->uuid = g_strdup(domain->uuid);
     planner->disk_host = g_strdup(next.disk_host);

@@ -37,5 +37,9 @@ gboolean mig_host_call_checkpoint_delete(MigHost *host, MigHostArgs *args, GErro
     virDomainPtr domain = virDomainLookupByName(host->conn, args->vm);
     virDomainCheckpointPtr checkpoint = domain ? virDomainCheckpointLookupByName(domain, args->text, 0) : NULL;
 
-    return conclude(checkpoint && virDomainCheckpointDelete(checkpoint, 0) == 0, domain, checkpoint, error);
+    /* libvirt insists on a bitmap to delete. After a revert to an earlier snapshot there is none. */
+    gboolean ok =
+        checkpoint && (virDomainCheckpointDelete(checkpoint, 0) == 0 ||
+                          virDomainCheckpointDelete(checkpoint, VIR_DOMAIN_CHECKPOINT_DELETE_METADATA_ONLY) == 0);
+    return conclude(ok, domain, checkpoint, error);
 }

@@ -23,6 +23,8 @@ static Row row_of_disk_order(const WireDiskOrder *order)
 
     if (g_str_equal(act, "next") || g_str_equal(act, "state"))
         return (Row){HA_ACCESS_VIEWER, "storage list"};
+    if (g_str_equal(act, "snapshots"))
+        return (Row){HA_ACCESS_VIEWER, "snapshot list"};
     return g_str_equal(act, "cancel") ? OPERATOR("storage cancel") : ADMIN("storage move");
 }
 

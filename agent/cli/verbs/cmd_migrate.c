@@ -8,6 +8,7 @@
 #include "agent/cli/verbs/cli_plan.h"
 #include "agent/core/ha_core.h"
 #include "agent/core/model/ha_block_words.h"
+#include "agent/cli/verbs/cli_snapshot_list.h"
 
 static void set_refused(const char *title, const Hactl__PlanMove *move, GError **error)
 {
@@ -56,6 +57,9 @@ static WireResult *plan_at_rest(Hactl__Request *request, const char *title, GErr
 static CliExit cmd_migrate(CliRun *run, GError **error)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
+    g_autofree char *title = g_strdup_printf("migrate %s", run->options.args[0]);
+    if (run->options.copy_storage && !cli_snapshot_check_none(run->options.args[0], title, error))
+        return CLI_EXIT_REFUSED;
     if (run->options.to_uri)
         return cmd_migrate_out(run, error);
     if (run->options.check_only)
@@ -66,7 +70,6 @@ static CliExit cmd_migrate(CliRun *run, GError **error)
     request.policy = run->options.policy;
     request.transport = run->options.transport;
     request.has_copies = request.copies = run->options.copy_storage;
-    g_autofree char *title = g_strdup_printf("migrate %s", request.vm);
     g_autoptr(WireResult) plan =
         run->options.dry_run ? cli_client_plan(&request, title, error) : plan_at_rest(&request, title, error);
     if (!plan)

@@ -18,6 +18,7 @@
 #include "agent/migrate/mig_host.h"
 #include "agent/migrate/mig_run.h"
 #include "agent/migrate/mig_side.h"
+#include "agent/cli/verbs/cli_snapshot_list.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -263,7 +264,7 @@ static gboolean check(const Send *send, const Hactl__View *view, const Hactl__Vi
             "the VM is unmanaged in Pacemaker; first run 'crm_resource --resource %s --meta --delete-parameter "
             "is-managed'",
             send->id);
-    return is_free_there(send, view, vm->uuid, error);
+    return cli_snapshot_check_none(send->vm, send->title, error) && is_free_there(send, view, vm->uuid, error);
 }
 
 static gboolean is_usable(const CliOptions *options, GError **error)

@@ -12,6 +12,7 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_cib.h"
 #include "agent/disk/dk_local.h"
+#include "agent/disk/dk_snapshot_rule.h"
 
 static CliExit titled(const char *title, GError **error)
 {
@@ -194,6 +195,13 @@ static CliExit cmd_vm_disk_grow(CliRun *run, GError **error)
     g_autoptr(CliLiveVm) vm = cli_live_open(run->options.args[0], title, error);
     if (!vm)
         return CLI_EXIT_FAILED;
+    /* The next start may use an overlay that the running VM does not, and that would keep its size. */
+    g_autoptr(IoSnapshots) snapshots = io_snapshots_read(vm->next);
+    g_autofree char *unfinished = dk_snapshot_check_unfinished(run->options.args[0], snapshots, NULL);
+    if (unfinished) {
+        g_set_error_literal(error, CLI_ERROR, CLI_EXIT_REFUSED, unfinished);
+        return titled(title, error);
+    }
     g_autoptr(GPtrArray) defined = dk_domain_disks(vm->next), open = vm->live ? dk_domain_disks(vm->live) : NULL;
     const DkDisk *running = open ? dk_domain_find(open, target) : NULL;
     const DkDisk *disk = running ? running : dk_domain_find(defined, target);

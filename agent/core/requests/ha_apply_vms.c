@@ -11,6 +11,7 @@
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_unknown.h"
 #include "agent/core/plan/ha_park.h"
+#include "agent/core/requests/ha_snapshots.h"
 
 /* Most often it is the name that is wrong. Returns: (transfer full). */
 static char *without_definition(const HaConfig *config, const char *vm)
@@ -86,6 +87,8 @@ static void change_definition(HaApplyPass *pass, const HaManifestVm *vm, const H
         return;
     const HaNeeds *needs = new_needs(pass, vm);
     char *refusal = needs ? ha_define_refusal(pass->view, old, needs, pass->flags.allow_local) : NULL;
+    if (needs && !refusal)
+        refusal = ha_snapshots_define_refusal(pass->view, old, needs, FALSE);
     if (refusal)
         ha_apply_refuse_vm(pass, vm->name, refusal);
     if (!needs || refusal)
@@ -164,6 +167,11 @@ static void leave_vms(HaApplyPass *pass)
         if (!pass->flags.prune || !stopped) {
             ha_apply_say(pass, HA_APPLY_LEAVE, HA_APPLY_VMS, vm->name,
                 g_strdup(pass->flags.prune ? "not stopped: a running VM is never removed" : "not in the manifest"));
+            continue;
+        }
+        char *kept = ha_snapshots_remove_refusal(pass->view, vm);
+        if (kept) {
+            ha_apply_say(pass, HA_APPLY_LEAVE, HA_APPLY_VMS, vm->name, kept);
             continue;
         }
         ha_apply_say(pass, HA_APPLY_REMOVE, HA_APPLY_VMS, vm->name, g_strdup("not in the manifest"));

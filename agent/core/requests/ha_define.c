@@ -13,6 +13,7 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_startable.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/requests/ha_snapshots.h"
 
 #include <string.h>
 
@@ -190,11 +191,15 @@ static char *nowhere_warning(const HaView *view, const HaConfigVm *vm, const HaN
                    : NULL;
 }
 
+static gboolean follows_disks(const HaRequest *request)
+{
+    return request->by && g_str_has_prefix(request->by, HA_DEFINE_BY_DISKS);
+}
+
 /* Disks that a running VM writes to already must be recorded at any size, or its next start would use stale ones. */
 static char *size_refusal(const HaView *view, const HaRequest *request)
 {
-    gboolean follows_disks = request->by && g_str_has_prefix(request->by, HA_DEFINE_BY_DISKS);
-    return follows_disks ? NULL : ha_size_refusal_of_vm(view, request->needs);
+    return follows_disks(request) ? NULL : ha_size_refusal_of_vm(view, request->needs);
 }
 
 void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
@@ -214,6 +219,7 @@ void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
             "%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name, ha_move_state_text(state),
             typed);
     } else if ((refusal = ha_define_refusal(view, vm, request->needs, request->allow_local)) ||
+               (refusal = ha_snapshots_define_refusal(view, vm, request->needs, follows_disks(request))) ||
                (refusal = ha_disk_refusal(view, vm->name, request->needs, needs_of(view, vm))) ||
                (refusal = size_refusal(view, request))) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", refusal);

@@ -35,6 +35,7 @@
 #include "agent/core/rules/ha_alerts_kept.h"
 #include "agent/core/model/ha_shutdown.h"
 #include "agent/core/requests/ha_shutdown_request.h"
+#include "agent/core/requests/ha_snapshots.h"
 
 static const char *by_of(const HaRequest *request)
 {
@@ -307,6 +308,11 @@ static void do_remove(HaCore *core, const HaRequest *request, const HaConfigVm *
     g_autofree char *held = ha_vm_hold_refusal(core->view, vm->name, request->node);
     if (held) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", held);
+        return;
+    }
+    g_autofree char *snapshots = ha_snapshots_remove_refusal(core->view, vm);
+    if (snapshots) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s %s", vm->name, snapshots);
         return;
     }
     GPtrArray *changes = ha_change_list_new();

@@ -19,6 +19,7 @@ add_writer() { # HOST VM DISK_XML [OPTION...]
 remove_vm() {
     vm_json --arg vm "$1" 'any(.vms[]; .name == $vm and .managed)' >/dev/null || return 0
     expect 0 hactl vm stop "$1" --force
+    forget_snapshots "$1"
     until_true 60 "$1 is removed" hactl vm remove "$1"
 }
 edit_vm() { # VM SED_SCRIPT
@@ -44,23 +45,32 @@ await_writes() { until_true 60 "$1 writes to its disks" wrote_more "$1" "$(ackno
 # On the file server it is read past the page cache, which may be older than the guest's direct writes.
 records_in() {
     local cache=writeback
-    [[ $2 != /srv/vms/* ]] || cache=none
+    [[ $2 != /srv/vms/* && $2 != /srv/squash/* ]] || cache=none
     # shellcheck disable=SC2016
     on "$1" sh -ec 'trap "rm -f /tmp/records" EXIT; qemu-img convert -U -T "$2" -O raw "$1" /tmp/records; head -c 16M /tmp/records | tr -d "\0"' \
         sh "$2" "$cache" | sort
 }
+assert_has_records() { # VM DISK FILE: the image that it runs from has the records in FILE
+    local image missing
+    image=$(image_of "$1" "$2")
+    records_in "$(vm_node "$1")" "$image" >"$WORK/written" || fail "$image can't be read"
+    missing=$(comm -23 "$3" "$WORK/written" | wc -l)
+    ((missing == 0)) || broken "$image on $(vm_node "$1") lacks $missing of $(wc -l <"$3") acknowledged records"
+}
 # assert_records VM DISK...: the images that it runs from have every record that was acknowledged.
 assert_records() {
-    local vm=$1 disk image missing
-    acknowledged "$vm" >"$WORK/acknowledged"
-    [[ -s $WORK/acknowledged ]] || fail "$vm has not acknowledged any write"
-    for disk in "${@:2}"; do
-        image=$(image_of "$vm" "$disk")
-        records_in "$(vm_node "$vm")" "$image" >"$WORK/written" || fail "$image can't be read"
-        missing=$(comm -23 "$WORK/acknowledged" "$WORK/written" | wc -l)
-        ((missing == 0)) || broken "$image on $(vm_node "$vm") lacks $missing of $(wc -l <"$WORK/acknowledged") acknowledged records"
-    done
+    local disk
+    acknowledged "$1" >"$WORK/acknowledged"
+    [[ -s $WORK/acknowledged ]] || fail "$1 has not acknowledged any write"
+    for disk in "${@:2}"; do assert_has_records "$1" "$disk" "$WORK/acknowledged"; done
 }
+
+# stall_write HOST before|after N: see host/stall.
+stall_write() {
+    on "$1" sh -c "rm -rf /run/stall && mkdir /run/stall && echo $2 $3 >/run/stall/at && cat >/tmp/stall && install /tmp/stall /usr/local/sbin/cibadmin && sync /usr/local/sbin/cibadmin" <"$CASES/../host/stall"
+}
+write_is_stalled() { on "$1" test -e /run/stall/reached; }
+end_stall() { on "$1" rm -f /run/stall/at /usr/local/sbin/cibadmin; }
 
 # A decoy is somebody else's file that lies where a careless clean-up would hit it.
 put_decoy() { on "$1" sh -c "echo 'the only copy' >$2 && truncate -s 64M $2"; }

@@ -188,6 +188,12 @@ add_vms() {
     done
 }
 
+snapshots_of() { hactl snapshot list "$1" --json | jq -r ".snapshots[] | select(${2:-true}) | .name"; } # VM [CONDITION]
+forget_snapshots() { # VM. An earlier release has no such command.
+    local name
+    for name in $(snapshots_of "$1" 2>/dev/null); do until_true 60 "$name is forgotten" hactl snapshot delete "$1" "$name" --keep-files; done
+}
+
 # What another case had besides.
 drop_vms() {
     local vm there
@@ -195,6 +201,7 @@ drop_vms() {
     for vm in "${there[@]}"; do
         [[ " ${VMS[*]} " != *" $vm "* ]] || continue
         expect 0 hactl vm stop "$vm"
+        forget_snapshots "$vm"
         expect 0 hactl vm remove "$vm"
     done
 }

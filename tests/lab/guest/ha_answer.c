@@ -4,9 +4,10 @@
  *
  * Usage: ha_answer AGENT_PORT|- ADDRESS
  *
- * It answers QEMU's guest agent protocol (guest-sync, guest-sync-delimited, guest-ping, guest-network-get-interfaces)
- * on a virtio port, and any request on TCP port 80 with "200 OK". A datagram to UDP port 7777 breaks it: "a" the agent,
- * "s" the service, "p" the kernel, which panics. "c" closes the agent's channel and the service, as a shutdown does.
+ * It answers QEMU's guest agent protocol (guest-sync, guest-sync-delimited, guest-ping, guest-network-get-interfaces,
+ * guest-get-time, guest-fsfreeze-freeze and -thaw) on a virtio port, and any request on TCP port 80 with "200 OK". A
+ * datagram to UDP port 7777 breaks it: "a" the agent, "s" the service, "p" the kernel, which panics. "c" closes the
+ * agent's channel and the service, as a shutdown does.
  */
 #include <arpa/inet.h>
 #include <fcntl.h>
@@ -46,6 +47,29 @@ static void answer_sync(int fd, const char *line)
     send_text(fd, reply);
 }
 
+/* Nothing is really frozen. After "lab-fail-freeze" a freeze fails halfway. Returns: whether it was such a command. */
+static int answer_freeze(int fd, const char *line)
+{
+    static const char refusal[] = "{\"error\": {\"class\": \"GenericError\", \"desc\": \"the guest is frozen\"}}\n";
+    static int frozen, fails;
+    int refused = 0;
+
+    if (strstr(line, "guest-fsfreeze-freeze")) {
+        refused = frozen || fails;
+        frozen = 1;
+    } else if (strstr(line, "guest-fsfreeze-thaw")) {
+        frozen = 0;
+    } else if (strstr(line, "lab-fail-freeze")) {
+        fails = 1;
+    } else if (strstr(line, "guest-get-time")) {
+        refused = frozen;
+    } else {
+        return 0;
+    }
+    send_text(fd, refused ? refusal : "{\"return\": 1}\n");
+    return 1;
+}
+
 static void answer_line(int fd, const char *line, const char *address)
 {
     char reply[512];
@@ -61,7 +85,7 @@ static void answer_line(int fd, const char *line, const char *address)
             "\"prefix\": 16}]}]}\n",
             address);
         send_text(fd, reply);
-    } else {
+    } else if (!answer_freeze(fd, line)) {
         send_text(
             fd, "{\"error\": {\"class\": \"CommandNotFound\", \"desc\": \"the lab's guest has no such command\"}}\n");
     }

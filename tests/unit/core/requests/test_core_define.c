@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "agent/core/requests/ha_define.h"
+#include "agent/core/requests/ha_snapshots.h"
 #include "tests/unit/core_bench.h"
 
 #define UUID "11111111-2222-3333-4444-555555555555"
@@ -95,6 +96,31 @@ static void a_machine_that_runs_past_the_cluster_is_taken_over_or_left(void **st
     assert_non_null(strstr(refusal, "on node2, run 'hactl vm add --from-libvirt web1'"));
     assert_null(ha_define_name_refusal(view, same));
     ha_view_free(view);
+}
+
+static void snapshots_are_not_lost(void **state)
+{
+    static const struct {
+        const char *old, *record, *tops;
+        gboolean follows;
+        const char *part; /* NULL: it is accepted */
+    } table[] = {{"r", "r", "t", FALSE, NULL}, {"r", NULL, NULL, FALSE, "does not list"},
+        {"r", "older", "t", TRUE, "does not list"}, {NULL, "older", "t", FALSE, "does not list"},
+        {"r", "r", "other", FALSE, "replaces a disk"}, {"r", "r", "other", TRUE, NULL}};
+    for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
+        HaView *view = fixture_new(2);
+        const HaConfigVm *vm = fixture_add(view, "vm1", "node1", 512);
+        g_autoptr(HaNeeds) needs = new_needs("vm1", UUID, 512, 1);
+        fixture_needs(view, "vm1")->snapshots = g_strdup(table[i].old);
+        fixture_needs(view, "vm1")->snapshot_tops = g_strdup(table[i].old ? "t" : NULL);
+        needs->snapshots = g_strdup(table[i].record);
+        needs->snapshot_tops = g_strdup(table[i].tops);
+        g_autofree char *refusal = ha_snapshots_define_refusal(view, vm, needs, table[i].follows);
+        g_autofree char *kept = ha_snapshots_remove_refusal(view, vm);
+        assert_true(table[i].part ? refusal && strstr(refusal, table[i].part) : !refusal);
+        assert_int_equal(kept != NULL, table[i].old != NULL);
+        ha_view_free(view);
+    }
 }
 
 /* ---- its size until the next start ---- */
@@ -264,6 +290,7 @@ int main(void)
         cmocka_unit_test(a_running_vm_vouches_for_its_uuid),
         cmocka_unit_test(a_name_that_is_no_id_waits_for_every_host),
         cmocka_unit_test(a_machine_that_runs_past_the_cluster_is_taken_over_or_left),
+        cmocka_unit_test(snapshots_are_not_lost),
         cmocka_unit_test(pacemaker_reckons_with_the_larger),
         cmocka_unit_test(a_new_definition_is_simulated_written_and_told),
         cmocka_unit_test(what_no_host_has_is_told),

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * io_snapshots - the record of a VM's snapshots, in the <metadata> of its definition. Pure.
+ *
+ * A snapshot freezes the image of each disk and puts an overlay on top of it. Snapshots form a line:
+ *
+ *     web.qcow2 <- web.snap-1f0c22aa.qcow2 <- web.snap-77b01e3d.qcow2 (the VM writes here)
+ *     image of A   overlay of A, image of B   overlay of B
+ *
+ * The record names the VM's UUID, so a copy of the definition that is used for another VM has no snapshots.
+ */
+#ifndef IO_SNAPSHOTS_H
+#define IO_SNAPSHOTS_H
+
+#include "agent/base/io_xml.h"
+#include "agent/core/model/ha_needs.h"
+
+#define IO_SNAPSHOTS_URI "urn:hactl:snapshots:1"
+
+/* HaFirmware.node after a revert. No host takes that copy for its own, so each replaces its files before a start. */
+#define IO_SNAPSHOTS_FIRMWARE_NODE "hactl.snapshot"
+
+typedef enum {
+    IO_SNAPSHOT_COMPLETE,
+    IO_SNAPSHOT_CREATING, /* the definition names the overlays; the running VM may not use them yet */
+    IO_SNAPSHOT_DELETING, /* the images may hold a part of their overlays */
+    IO_SNAPSHOT_STATES
+} IoSnapshotState;
+
+typedef struct {
+    char *target;  /* vda */
+    char *image;   /* holds the snapshot's content */
+    char *overlay; /* created by hactl */
+} IoSnapshotDisk;
+
+typedef struct {
+    char *name;
+    char *description; /* nullable */
+    gint64 created_s;  /* Unix time */
+    IoSnapshotState state;
+    gboolean running, frozen;
+    GPtrArray *disks;    /* IoSnapshotDisk* */
+    char *firmware_hash; /* nullable: as io_firmware_pack has it */
+    GBytes *firmware;    /* nullable, also with a hash: the content */
+} IoSnapshot;
+
+typedef struct {
+    GPtrArray *list;      /* IoSnapshot*, oldest first */
+    GPtrArray *leftovers; /* char*: overlays that a revert has discarded, and that are still to be deleted */
+} IoSnapshots;
+
+/** io_snapshots_read - @xml: a definition. Returns: (transfer full) never NULL; empty if it has no record. */
+IoSnapshots *io_snapshots_read(const char *xml);
+void io_snapshots_free(IoSnapshots *snapshots);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoSnapshots, io_snapshots_free)
+
+/** io_snapshots_write - the definition @xml with this record. Returns: (transfer full). */
+char *io_snapshots_write(const char *xml, const IoSnapshots *snapshots);
+
+/** io_snapshots_summary - what a viewer may know, for io_snapshots_read: nothing else of the definition, and no
+ * firmware content. Returns: (transfer full). */
+char *io_snapshots_summary(const char *xml);
+
+/** io_snapshots_add - append a snapshot without disks. Returns: borrowed. */
+IoSnapshot *io_snapshots_add(IoSnapshots *snapshots, const char *name);
+/** io_snapshots_find - @ret_index: nullable. Returns: borrowed; NULL if there is none of that name. */
+IoSnapshot *io_snapshots_find(const IoSnapshots *snapshots, const char *name, guint *ret_index);
+
+void io_snapshot_add_disk(IoSnapshot *snapshot, const char *target, const char *image, const char *overlay);
+/** io_snapshot_disk - Returns: borrowed; NULL if the snapshot does not include that disk. */
+IoSnapshotDisk *io_snapshot_disk(const IoSnapshot *snapshot, const char *target);
+const char *io_snapshot_state_word(IoSnapshotState state);
+
+/**
+ * io_snapshots_set_chain - the definition @xml with other images for the disk @target.
+ * @paths: qcow2 files, NULL-terminated; the VM writes to the first. Any others become <backingStore> elements, which
+ * libvirt prefers to the images' headers.
+ * Returns: (transfer full).
+ */
+char *io_snapshots_set_chain(const char *xml, const char *target, const char *const *paths);
+
+/** io_snapshots_needs - set needs->snapshots and needs->snapshot_tops. @root: <domain>. */
+void io_snapshots_needs(const xmlNode *root, HaNeeds *needs);
+
+#endif

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * dk_snapshot - create, revert to and delete a VM's snapshots (io_snapshots.h): on the VM's host, or on any host if
+ * the VM is stopped. The caller holds the VM.
+ *
+ * The process or its host may die at any moment. The definition in the CIB then still leads to every acknowledged
+ * write, and dk_snapshot_delete finishes what was begun. docs/snapshots.md, "If a host fails", gives the reasons.
+ * All errors are of DK_JOB_ERROR; after DK_JOB_ERROR_REFUSED and DK_JOB_ERROR_UNKNOWN nothing has changed.
+ */
+#ifndef DK_SNAPSHOT_H
+#define DK_SNAPSHOT_H
+
+#include "agent/disk/dk_cib.h"
+#include "agent/disk/dk_job.h"
+
+/* The cluster. Each function gets @data. */
+typedef struct {
+    /* The VM's definition in the CIB. @ret_xml: (transfer full). */
+    gboolean (*read)(gpointer data, DkNext *ret_next, char **ret_xml, GError **error);
+    /* Give every host this definition. */
+    gboolean (*publish)(gpointer data, const char *xml, GError **error);
+    /* As dk_cib_define. Only DK_JOB_ERROR_UNKNOWN means that nothing was written. */
+    gboolean (*define)(gpointer data, const DkNext *next, const char *hash, GError **error);
+    /* Is the VM still held, and where it was? */
+    gboolean (*check)(gpointer data, GError **error);
+    /* Make the firmware state of the snapshot @name, in the definition @hash, the VM's current one. */
+    gboolean (*restore_firmware)(gpointer data, const char *hash, const char *name, GError **error);
+    void (*progress)(gpointer data, const char *text);
+    gboolean (*is_shared)(const char *path);
+    const char *places; /* ST_PLACES */
+    gpointer data;
+} DkSnapshotCluster;
+
+typedef struct {
+    const DkSnapshotCluster *cluster;
+    const char *vm, *name;
+    gboolean running; /* the VM is on this host; otherwise it is stopped */
+    GString *remarks; /* gets what the admin should know, a line each */
+} DkSnapshotOrder;
+
+/** dk_snapshot_create - @description: nullable. @freeze: ask the guest's agent. @ret_frozen: it did freeze. */
+gboolean dk_snapshot_create(
+    const DkSnapshotOrder *order, const char *description, gboolean freeze, gboolean *ret_frozen, GError **error);
+
+/** dk_snapshot_delete - merge its overlays into its images. */
+gboolean dk_snapshot_delete(const DkSnapshotOrder *order, GError **error);
+/** dk_snapshot_forget - remove it from the record, and touch no file. */
+gboolean dk_snapshot_forget(const DkSnapshotOrder *order, GError **error);
+
+/** dk_snapshot_may_revert - the checks of dk_snapshot_revert, also for a VM that is still running. */
+gboolean dk_snapshot_may_revert(const DkSnapshotOrder *order, guint later_max, GError **error);
+/** dk_snapshot_revert - put a stopped VM on new overlays. @later_max: how many later snapshots may be deleted. */
+gboolean dk_snapshot_revert(const DkSnapshotOrder *order, guint later_max, GError **error);
+
+#endif

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* dk_snapshot_guest - what libvirt does to a running VM for a snapshot. */
+#ifndef DK_SNAPSHOT_GUEST_H
+#define DK_SNAPSHOT_GUEST_H
+
+#include "agent/disk/dk_snapshot_work.h"
+
+/** dk_guest_check_idle - is libvirt free for it, and would Pacemaker leave the VM alone? */
+gboolean dk_guest_check_idle(DkWork *work, GError **error);
+
+/** dk_guest_switch - put the VM on the overlays of @snapshot, all at once. Sets snapshot->frozen. */
+gboolean dk_guest_switch(DkWork *work, IoSnapshot *snapshot, gboolean freeze, GError **error);
+
+/** dk_guest_is_on - does the VM write to @path, by the last look? */
+gboolean dk_guest_is_on(const DkWork *work, const char *target, const char *path);
+
+/**
+ * dk_guest_merge - commit the overlay of @disk, or wait for a commit that is under way.
+ *
+ * If the VM was writing to that overlay, it is paused on return, and has not yet written to the image: change the
+ * definition, then call dk_guest_resume.
+ */
+gboolean dk_guest_merge(DkWork *work, const IoSnapshotDisk *disk, GError **error);
+
+/** dk_guest_resume - resume the VM if dk_guest_merge paused it, even in an earlier process. */
+gboolean dk_guest_resume(DkWork *work, GError **error);
+
+#endif

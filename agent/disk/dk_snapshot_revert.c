@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* One write of the definition reverts all disks. It also records the discarded overlays, which are deleted afterwards.
+ */
+#include "agent/disk/dk_snapshot_guest.h"
+
+static gboolean check_disk(const DkWork *work, const IoSnapshotDisk *disk, GError **error)
+{
+    g_autoptr(GPtrArray) chain =
+        dk_work_check_defined(work, disk->target, error) ? dk_work_chain(work, disk->target, error) : NULL;
+
+    if (chain == NULL)
+        return FALSE;
+    DkOverlay where = dk_snapshot_overlay(chain, disk);
+    if (where == DK_OVERLAY_TOP || where == DK_OVERLAY_INNER)
+        return TRUE;
+    return dk_plan_accept(g_strdup_printf("%s may no longer hold the snapshot, because the images of disk %s were "
+                                          "changed outside hactl; restore a backup instead",
+                              disk->image, disk->target),
+        error);
+}
+
+/* Returns: borrowed. */
+static IoSnapshot *check(DkWork *work, guint later_max, guint *ret_index, GError **error)
+{
+    IoSnapshot *snapshot = dk_work_find(work, ret_index, error);
+
+    if (!snapshot || !dk_plan_accept(dk_snapshot_check_unfinished(work->order->vm, work->record, NULL), error))
+        return NULL;
+    if (work->record->list->len - *ret_index - 1 > later_max) {
+        dk_plan_accept(g_strdup("the VM got another snapshot in the meantime; run the command again"), error);
+        return NULL;
+    }
+    for (guint i = 0; i < snapshot->disks->len; i++)
+        if (!check_disk(work, snapshot->disks->pdata[i], error))
+            return NULL;
+    g_autoptr(GPtrArray) discarded = dk_snapshot_discarded(work->record, *ret_index);
+    for (guint i = 0; i < discarded->len; i++)
+        if (!dk_work_check_unused(work, discarded->pdata[i], error))
+            return NULL;
+    return snapshot;
+}
+
+gboolean dk_snapshot_may_revert(const DkSnapshotOrder *order, guint later_max, GError **error)
+{
+    g_auto(DkWork) work = {0};
+    guint index = 0;
+
+    return dk_work_open(&work, order, error) && check(&work, later_max, &index, error);
+}
+
+/* An overlay that somebody made with virsh is not ours to delete. */
+static void name_foreign(const DkWork *work, const IoSnapshotDisk *disk, GString *remarks)
+{
+    g_autoptr(GPtrArray) chain = dk_work_chain(work, disk->target, NULL);
+
+    for (gint i = 0; chain && i < dk_chain_index(chain, disk->image); i++) {
+        const char *path = ((const DkLink *)chain->pdata[i])->path;
+        if (!g_ptr_array_find_with_equal_func(work->record->leftovers, path, g_str_equal, NULL))
+            g_string_append_printf(
+                remarks, "%s is no longer used, and was kept because it belongs to no snapshot\n", path);
+    }
+}
+
+/* They get no bitmaps: an incremental backup cannot continue across a revert. @made: char*: gets the overlays. */
+static gboolean add_overlays(DkWork *work, IoSnapshot *snapshot, GPtrArray *made, GError **error)
+{
+    for (guint i = 0; i < snapshot->disks->len; i++) {
+        IoSnapshotDisk *disk = snapshot->disks->pdata[i];
+        char *overlay = dk_chain_add_overlay(disk->image, FALSE, error);
+        if (overlay == NULL)
+            return FALSE;
+        g_ptr_array_add(made, overlay);
+        g_free(disk->overlay);
+        disk->overlay = g_strdup(overlay);
+        dk_work_set_top(work, disk->target, overlay);
+    }
+    return TRUE;
+}
+
+static gboolean define(DkWork *work, IoSnapshot *snapshot, guint index, GError **error)
+{
+    g_autoptr(GPtrArray) made = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GString) foreign = g_string_new(NULL);
+
+    g_ptr_array_extend_and_steal(work->record->leftovers, dk_snapshot_discarded(work->record, index));
+    g_ptr_array_set_size(work->record->list, (gint)index + 1);
+    for (guint i = 0; i < snapshot->disks->len; i++)
+        name_foreign(work, snapshot->disks->pdata[i], foreign);
+    if (!add_overlays(work, snapshot, made, error) || !dk_work_check(work, error) || !dk_work_write(work, error)) {
+        dk_work_discard(work, made);
+        return FALSE;
+    }
+    g_string_append(work->order->remarks, foreign->str);
+    return TRUE;
+}
+
+gboolean dk_snapshot_revert(const DkSnapshotOrder *order, guint later_max, GError **error)
+{
+    const DkSnapshotCluster *cluster = order->cluster;
+    g_auto(DkWork) work = {0};
+    g_autoptr(GError) why = NULL;
+    guint index = 0;
+
+    g_assert(!order->running);
+    IoSnapshot *snapshot = dk_work_open(&work, order, error) ? check(&work, later_max, &index, error) : NULL;
+    if (snapshot == NULL || !define(&work, snapshot, index, error))
+        return FALSE;
+    if ((!snapshot->firmware || cluster->restore_firmware(cluster->data, work.next.definition, order->name, &why)) &&
+        dk_work_sweep(&work, &why) && dk_work_write(&work, &why))
+        return TRUE;
+    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED,
+        "the disks were reverted, but the revert is not complete: %s; before you start the VM, run 'hactl snapshot "
+        "revert %s %s' again",
+        why->message, work.typed, order->name);
+    return FALSE;
+}
