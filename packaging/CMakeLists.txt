@@ -9,6 +9,7 @@ install(FILES systemd/resource-agents-deps.target.d/hactl.conf
 install(FILES systemd/pacemaker.service.d/hactl.conf DESTINATION lib/systemd/system/pacemaker.service.d)
 install(FILES systemd/libvirt-guests.service.d/hactl.conf DESTINATION lib/systemd/system/libvirt-guests.service.d)
 install(FILES systemd/sleep.conf.d/hactl.conf DESTINATION lib/systemd/sleep.conf.d)
+install(FILES udev/57-hactl-lvm.rules DESTINATION lib/udev/rules.d)
 install(PROGRAMS libvirt-guests/virsh DESTINATION lib/hactl/libvirt-guests)
 if(EXISTS /etc/apt) # Debian and its kin: no upgrade restarts the cluster by itself
     install(FILES apt/52hactl DESTINATION /etc/apt/apt.conf.d)

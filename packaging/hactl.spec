@@ -63,6 +63,7 @@ if [ $1 -eq 0 ]; then /usr/lib/hactl/may-remove || exit 1; fi
 %{_sbindir}/hactl-alertd
 %{_sbindir}/hactl-hook
 %config %{_sysconfdir}/libvirt/hooks/qemu.d/hactl
+%config %{_sysconfdir}/libvirt/hooks/qemu.d/hactl-lvm
 %{_prefix}/lib/hactl
 %{_datadir}/hactl
 %{_prefix}/lib/ocf/resource.d/hactl
@@ -78,6 +79,7 @@ if [ $1 -eq 0 ]; then /usr/lib/hactl/may-remove || exit 1; fi
 %{_unitdir}/resource-agents-deps.target.d
 %{_unitdir}/libvirt-guests.service.d
 %{_prefix}/lib/systemd/sleep.conf.d
+%{_prefix}/lib/udev/rules.d/57-hactl-lvm.rules
 %dir %{_sysconfdir}/hactl
 %dir %{_sysconfdir}/hactl/notify.d
 %dir %{_sysconfdir}/hactl/migrate.d

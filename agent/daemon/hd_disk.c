@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/daemon/hd_snapshot.h"
+#include "agent/core/model/ha_lvm.h"
 #include "agent/disk/dk_job.h"
 #include "agent/disk/dk_state.h"
 #include "agent/base/io_tool.h"
@@ -143,7 +144,11 @@ static void look(HdDaemon *daemon, const WireDiskOrder *wanted)
     static const IoLookHandler handler = {on_found, on_overdue, on_returned};
     g_autoptr(GError) error = NULL;
     Order *order = g_new0(Order, 1);
-    *order = (Order){daemon, wanted->request_id, g_strdup(wanted->words[1])};
+    g_autofree char *pool = NULL;
+    /* A volume of an LVM pool is inactive, and a host that has the pool's LUN can activate it. */
+    char *path =
+        ha_lvm_parse(wanted->words[1], &pool, NULL) ? g_build_filename(ST_LVM, pool, NULL) : g_strdup(wanted->words[1]);
+    *order = (Order){daemon, wanted->request_id, path};
     if (!io_look_begin(order->path, LOOK_MS, &handler, order, &error)) {
         answer(daemon, wanted->request_id, HA_ANSWER_FAILED, error->message, NULL);
         g_free(order->path);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_carry.h"
+#include "agent/core/model/ha_lvm.h"
 #include "agent/definition/io_definition_blocker.h"
 
 typedef struct {
@@ -107,7 +108,11 @@ static gboolean read_block(Reader *reader, const xmlNode *source, GError **error
     if (!g_path_is_absolute(path))
         return io_definition_refuse(
             source, error, "the block device \"%.200s\" is not an absolute path; specify the full path", path);
-    add_storage(reader, g_strconcat("block:", path, NULL));
+    g_autofree char *pool = NULL;
+    /* A volume is active only where its VM runs, so hosts probe the pool's LUN instead. */
+    if (ha_lvm_parse(path, &pool, NULL))
+        add_storage(reader, g_strdup(HA_NEEDS_PROGRAM "lvm"));
+    add_storage(reader, pool ? ha_lvm_key(pool) : g_strconcat("block:", path, NULL));
     return TRUE;
 }
 

@@ -7,6 +7,7 @@
 #include "agent/base/io_run.h"
 #include "agent/base/io_user.h"
 #include "agent/io/libvirt/io_secret.h"
+#include "agent/io/storage/io_lvm.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
@@ -66,7 +67,8 @@ static void set_failure(const IoRun *tool, const DkImageAt *at, GError **error)
 static char *run_within(const char *const *words, const DkImageAt *at, guint timeout_ms, GError **error)
 {
     g_auto(GStrv) argv = dk_image_command(words, at->secret, NULL, error);
-    g_autoptr(IoRun) tool = argv ? io_run((const char *const *)argv, NULL, timeout_ms) : NULL;
+    g_autoptr(IoLvmLoan) loan = argv ? io_lvm_borrow("", at->address, error) : NULL;
+    g_autoptr(IoRun) tool = loan ? io_run((const char *const *)argv, NULL, timeout_ms) : NULL;
 
     if (tool && tool->error)
         set_failure(tool, at, error);

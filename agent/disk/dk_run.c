@@ -8,6 +8,7 @@
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/state/st_file.h"
+#include "agent/io/storage/io_lvm.h"
 
 #include <glib/gstdio.h>
 #include <string.h>
@@ -144,6 +145,28 @@ static void forget(const DkRun *run)
     dk_job_remove(ST_DISK_JOBS, run->job->vm, run->job->id);
 }
 
+/* Volumes of LVM pools are active only while they are needed. If this fails, so does the copy, with its own reason. */
+static void activate(const DkJob *job)
+{
+    const char *paths[] = {job->from_address, job->to_address};
+
+    for (gsize i = 0; i < G_N_ELEMENTS(paths); i++) {
+        g_autoptr(GError) error = NULL;
+        if (!io_lvm_activate_path("", paths[i], &error))
+            g_warning("%s", error->message);
+    }
+}
+
+/* The one that a running VM goes on with is open, and stays active until libvirt's hook releases it. */
+static void deactivate(const DkJob *job, gboolean moved)
+{
+    g_autoptr(GError) error = NULL;
+
+    if (!io_lvm_deactivate_path("", moved ? job->from_address : job->to_address, &error))
+        g_warning("%s", error->message);
+    (void)io_lvm_deactivate_path("", moved ? job->to_address : job->from_address, NULL);
+}
+
 gboolean dk_run_end(DkRun *run, gboolean moved)
 {
     GError *error = NULL;
@@ -153,6 +176,7 @@ gboolean dk_run_end(DkRun *run, gboolean moved)
         dk_run_wait(run, error);
         return FALSE;
     }
+    deactivate(run->job, moved);
     g_free(run->state.why);
     run->state.why = moved || cancelled ? NULL : g_strdup(run->why ? run->why : "the VM has stopped");
     say(run, moved ? "storage move completed" : cancelled ? "storage move canceled" : run->state.why);
@@ -341,6 +365,7 @@ gboolean dk_run(const char *vm, const DkRunOutside *outside, GError **error)
     run.job = dk_job_read(ST_DISK_JOBS, vm, &why);
     if (run.job) {
         run.state.id = g_strdup(run.job->id);
+        activate(run.job);
         while (!(run.job->off ? dk_off_step(&run) : live_step(&run)))
             ;
     }

@@ -7,4 +7,4 @@ add_executable(hactl-hook hk_main.c)
 target_link_libraries(hactl-hook PRIVATE ha_hook)
 
 install(TARGETS hactl-hook RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
-install(PROGRAMS qemu.d/hactl DESTINATION /etc/libvirt/hooks/qemu.d)
+install(PROGRAMS qemu.d/hactl qemu.d/hactl-lvm DESTINATION /etc/libvirt/hooks/qemu.d)

@@ -41,6 +41,7 @@ typedef struct {
 
 extern const CliPoolKind cli_pool_kind_dir, cli_pool_kind_nfs;
 extern const CliPoolKind cli_pool_kind_clone;
+extern const CliPoolKind cli_pool_kind_lvm;
 
 /** cli_pool_kind - Returns: static; NULL with CLI_EXIT_REFUSED if this hactl lacks the kind. */
 const CliPoolKind *cli_pool_kind(const HaPoolSpec *pool, GError **error);

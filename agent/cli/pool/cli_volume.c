@@ -13,6 +13,7 @@
 static const CliVolumeBackend *const backends[HA_POOL_KINDS] = {
     [HA_POOL_KIND_DIR] = &cli_volume_dir,
     [HA_POOL_KIND_NFS] = &cli_volume_dir,
+    [HA_POOL_KIND_LVM] = &cli_volume_lvm,
     [HA_POOL_KIND_CLONE] = &cli_volume_dir,
 };
 
@@ -99,33 +100,47 @@ static void order_clear(Order *order)
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Order, order_clear)
 
-static gboolean fill(const CliVolume *volume, const Order *order, GError **error)
+typedef struct {
+    const CliVolume *volume;
+    const Order *order;
+} Filling;
+
+static gboolean fill(const char *path, gpointer data, GError **error)
 {
+    const CliVolume *volume = ((const Filling *)data)->volume;
+    const Order *order = ((const Filling *)data)->order;
     /* With the default cache mode, qemu-img does not wait until the data is on the storage. */
     const char *words[] = {"convert", "-n", "--target-is-zero", "-t", "writeback", "-f", order->format, "-O",
-        volume->format, order->source, volume->path, NULL};
+        volume->format, order->source, path, NULL};
     g_autofree char *out = cli_volume_tool(words, error);
     if (!out)
         g_prefix_error(error, "cannot copy %s to pool %s: ", order->source, volume->pool->name);
     return out != NULL;
 }
 
+static gboolean build(CliVolume *volume, const Order *order, guint64 size_bytes, const char *title, GError **error)
+{
+    const CliVolumeBackend *backend = backends[volume->pool->kind];
+    Filling filling = {volume, order};
+    if (backend->build)
+        return backend->build(
+            volume, order->vm, order->label, size_bytes, order->source ? fill : NULL, &filling, error);
+    if (!backend->make(volume, order->vm, order->label, size_bytes, order->iso, error))
+        return FALSE;
+    if (!order->source || fill(volume->path, &filling, error))
+        return TRUE;
+    cli_volume_discard(volume, title);
+    return FALSE;
+}
+
 static CliVolume *make(const HaPoolSpec *pool, const Order *order, const char *title, GError **error)
 {
-    const CliVolumeBackend *backend = backends[pool->kind];
     g_autoptr(CliVolume) volume = g_new0(CliVolume, 1);
     guint64 size_bytes = (order->size_bytes + SECTOR_BYTES - 1) / SECTOR_BYTES * SECTOR_BYTES;
     volume->pool = ha_pool_spec_copy(pool);
-    if (!check_room(pool, order->held_bytes, size_bytes, error) ||
-        !backend->make(volume, order->vm, order->label, size_bytes, order->iso, error)) {
-        titled(FALSE, title, error);
-        return NULL;
-    }
-    if ((!order->source || fill(volume, order, error)) && (!backend->finish || backend->finish(volume, error)))
-        return g_steal_pointer(&volume);
-    cli_volume_discard(volume, title);
-    titled(FALSE, title, error);
-    return NULL;
+    gboolean made =
+        check_room(pool, order->held_bytes, size_bytes, error) && build(volume, order, size_bytes, title, error);
+    return titled(made, title, error) ? g_steal_pointer(&volume) : NULL;
 }
 
 CliVolume *cli_volume_create(

@@ -5,6 +5,9 @@
 
 #include "agent/cli/pool/cli_volume.h"
 
+/** CliVolumeFill - write the content of a new volume that is at @path for now. */
+typedef gboolean (*CliVolumeFill)(const char *path, gpointer data, GError **error);
+
 typedef struct {
     gboolean thin;
     /** room - also checks that this host has the pool. */
@@ -15,8 +18,9 @@ typedef struct {
      */
     gboolean (*make)(
         CliVolume *volume, const char *vm, const char *label, guint64 size_bytes, gboolean iso, GError **error);
-    /** finish - nullable; this host has written all that it will. */
-    gboolean (*finish)(const CliVolume *volume, GError **error);
+    /** build - in place of `make`, where a volume gets its name only after @fill (nullable). A failure leaves none. */
+    gboolean (*build)(CliVolume *volume, const char *vm, const char *label, guint64 size_bytes, CliVolumeFill fill,
+        gpointer data, GError **error);
     /** grow - as cli_volume_grow. */
     gboolean (*grow)(const HaPoolSpec *pool, const char *path, const char *format, guint64 size_bytes, gboolean running,
         GError **error);
@@ -24,6 +28,6 @@ typedef struct {
     gboolean (*remove)(const HaPoolSpec *pool, const char *path, const char *identity, GError **error);
 } CliVolumeBackend;
 
-extern const CliVolumeBackend cli_volume_dir;
+extern const CliVolumeBackend cli_volume_dir, cli_volume_lvm;
 
 #endif

@@ -2,6 +2,7 @@
 #include "agent/cli/setup/cli_archive.h"
 
 #include "agent/cli/cli_error.h"
+#include "agent/core/model/ha_lvm.h"
 #include "agent/core/model/ha_shutdown.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_watchdog.h"
@@ -196,6 +197,19 @@ static void drop_shutdown(xmlNode *properties)
     drop_values(properties, "cluster_property_set", HA_SHUTDOWN_PROPERTY);
 }
 
+/* The volume groups have gone on since the backup. */
+static void drop_lvm_locks(xmlNode *properties)
+{
+    for (xmlNode *set = io_xml_child(properties, "cluster_property_set"), *next; set; set = next) {
+        const char *id = io_xml_attr(set, "id");
+        next = io_xml_next(set, "cluster_property_set");
+        if (!id || !g_str_has_prefix(id, HA_LVM_PROPERTY))
+            continue;
+        xmlUnlinkNode(set);
+        xmlFreeNode(set);
+    }
+}
+
 /* As 'hactl vm stop' leaves it: either mark would have the leader start the VM again. */
 static void leave_stopped(xmlNode *vm)
 {
@@ -238,6 +252,7 @@ char *cli_archive_configuration(const char *saved, const char *current, gboolean
     }
     io_cib_watchdog_clear(io_xml_root(old_doc)); /* Pacemaker would exit, or rely on an sbd that is not there */
     drop_shutdown(io_xml_child(old, "crm_config"));
+    drop_lvm_locks(io_xml_child(old, "crm_config"));
     for (xmlNode *vm = io_xml_path(old, "resources", "primitive", NULL); stopped && vm;
          vm = io_xml_next(vm, "primitive"))
         if (io_xml_value(vm, "instance_attributes", "definition"))

@@ -9,6 +9,13 @@
  */
 ROW("corosync-test", cli_task_corosync_test)
 ROW("disk-users", cli_task_disk_users)
+ROW("lvm-version", cli_task_lvm_version)
+ROW("lvm-ended", cli_task_lvm_ended)
+ROW("lvm-active", cli_task_lvm_active)
+ROW("lvm-tidy", cli_task_lvm_tidy)
+ROW("lvm-refresh", cli_task_lvm_refresh)
+ROW("lvm-prepare", cli_task_lvm_prepare)
+ROW("lvm-release", cli_task_lvm_release)
 ROW("pacemaker-nodes", cli_task_pacemaker_nodes)
 ROW("qdevice-inspect", cli_task_qdevice_inspect)
 ROW("qdevice-reach", cli_task_qdevice_reach)

@@ -14,6 +14,7 @@
 #include "agent/disk/dk_domain.h"
 #include "agent/disk/dk_host.h"
 #include "agent/disk/dk_local.h"
+#include "agent/io/storage/io_lvm.h"
 #include "agent/state/st_file.h"
 
 #include <libvirt/virterror.h>
@@ -128,6 +129,17 @@ static char *for_this_host(const char *device, const char *node, const char *dom
     return labeled ? labeled : g_strdup(device);
 }
 
+/* libvirt calls no hook for this, so a volume of an LVM pool is activated here. */
+static gboolean attach(virDomainPtr domain, const char *device, GString *why_not)
+{
+    g_autoptr(GError) error = NULL;
+    if (io_lvm_prepare("", device, &error) && virDomainAttachDeviceFlags(domain, device, VIR_DOMAIN_AFFECT_LIVE) == 0)
+        return TRUE;
+    g_string_append(why_not, error ? error->message : virGetLastErrorMessage());
+    (void)io_lvm_release("", device, NULL); /* if it stays active, `hactl volume list` shows that */
+    return FALSE;
+}
+
 /* Input: UUID, this host, the mark that the domain must have, its new mark, the devices. Output: why not. */
 gboolean cli_task_vm_attach(const char *input, GString *output, GError **error)
 {
@@ -142,10 +154,8 @@ gboolean cli_task_vm_attach(const char *input, GString *output, GError **error)
         return fail(error, CLI_EXIT_REFUSED, "the VM was restarted or changed in the meantime");
     for (guint i = 4; words[i]; i++) {
         g_autofree char *device = for_this_host(words[i], words[1], xml);
-        if (virDomainAttachDeviceFlags(domain, device, VIR_DOMAIN_AFFECT_LIVE) < 0) {
-            g_string_append(output, virGetLastErrorMessage());
+        if (!attach(domain, device, output))
             return TRUE;
-        }
     }
     g_autofree char *element = *words[3] ? io_definition_mark_element(words[3]) : NULL;
     if (element && virDomainSetMetadata(domain, VIR_DOMAIN_METADATA_ELEMENT, element, IO_DEFINITION_MARK_PREFIX,

@@ -5,6 +5,7 @@
 
 #include "agent/core/model/ha_alert.h"
 #include "agent/core/model/ha_grading.h"
+#include "agent/core/model/ha_lvm.h"
 #include "agent/core/model/ha_nearest.h"
 #include "agent/core/model/ha_networks.h"
 #include "agent/core/model/ha_policy.h"
@@ -343,8 +344,9 @@ static gboolean is_known(const char *name)
 {
     return strcmp(name, "hactl-term") == 0 || strcmp(name, "hactl-disarm") == 0 ||
            strcmp(name, HA_SHUTDOWN_PROPERTY) == 0 || strcmp(name, HA_UPDATE_PROPERTY) == 0 ||
-           g_str_has_prefix(name, HA_POLICY_PROPERTY) || g_str_has_prefix(name, HA_GRADING_PROPERTY) ||
-           g_str_has_prefix(name, HA_NETWORKS_PROPERTY) || g_str_has_prefix(name, HA_POOL_PROPERTY);
+           g_str_has_prefix(name, HA_LVM_PROPERTY) || g_str_has_prefix(name, HA_POLICY_PROPERTY) ||
+           g_str_has_prefix(name, HA_GRADING_PROPERTY) || g_str_has_prefix(name, HA_NETWORKS_PROPERTY) ||
+           g_str_has_prefix(name, HA_POOL_PROPERTY);
 }
 
 static void look_at_stranger(GPtrArray *problems, const HaConfigSetting *setting)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_pool_spec.h"
 
+#include "agent/core/model/ha_lvm.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_typed.h"
 
@@ -365,8 +366,7 @@ char *ha_pool_spec_describe(const HaPoolSpec *pool)
 
 char *ha_pool_spec_key(const HaPoolSpec *pool)
 {
-    return pool->kind == HA_POOL_KIND_LVM ? g_strconcat("block:", pool->source, NULL)
-                                          : g_strconcat("file:", pool->path, NULL);
+    return pool->kind == HA_POOL_KIND_LVM ? ha_lvm_key(pool->name) : g_strconcat("file:", pool->path, NULL);
 }
 
 gboolean ha_pool_spec_holds(const HaPoolSpec *pool, const char *path)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_stall.h"
 
+#include "agent/io/storage/io_storage_way.h"
 #include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_server.h"
 #include "agent/io/storage/io_tcp.h"
@@ -234,8 +235,10 @@ static gboolean async_is_stalled(IoStall *stall, gint64 now_ms, gboolean probe_h
         stall->quiet_ms = 0;
         return FALSE;
     }
-    if (g_str_has_prefix(stall->key, "block:"))
-        count_device(stall->key + strlen("block:"), &completed);
+    g_auto(IoStorageWay) way = {0};
+    io_storage_way(stall->key, &way);
+    if (way.type == S_IFBLK)
+        count_device(way.path, &completed);
     if (stall->quiet_ms == 0 || completed != stall->completed)
         stall->quiet_ms = now_ms;
     stall->completed = completed;

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_storage_way.h"
 
+#include "agent/core/model/ha_lvm.h"
 #include "agent/core/model/ha_needs.h"
 #include "agent/core/model/ha_server.h"
+#include "agent/state/st_file.h"
 
 #include <string.h>
 #include <sys/stat.h>
@@ -30,6 +32,11 @@ void io_storage_way(const char *key, IoStorageWay *ret_way)
     *ret_way = (IoStorageWay){.kind = IO_STORAGE_NOT_KNOWN};
     if (ha_needs_is_hosts(key)) {
         ret_way->kind = IO_STORAGE_BY_HOST;
+        return;
+    }
+    if (ha_lvm_pool_of_key(key)) {
+        g_autofree char *link = g_build_filename(ST_LVM, ha_lvm_pool_of_key(key), NULL);
+        *ret_way = (IoStorageWay){.kind = IO_STORAGE_BY_PATH, .path = g_intern_string(link), .type = S_IFBLK};
         return;
     }
     for (guint i = 0; i < G_N_ELEMENTS(types); i++) {

@@ -7,14 +7,14 @@
 #
 #   machines.sh up cluster watchdog      the parts of watchdog fencing, which have an order and remove the BMCs' fence devices
 #
-# parts: up cluster drain overlap reboot power cut squash watchdog
+# parts: up cluster drain overlap reboot power cut squash lvm watchdog
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
 HOSTS=2
 TOKEN_MS=${HACTL_LAB_TOKEN_MS:-20000} # an emulated host stalls for seconds
 FILL_MIB=16
-declare -A DISK=([nfs1]=nas [nfs2]=nas [lun1]=iscsi [squash1]=squash) BOOTS=()
+declare -A DISK=([nfs1]=nas [nfs2]=nas [lun1]=iscsi [squash1]=squash [lv1]=nas) BOOTS=()
 
 # A command costs an emulated host about a second, so polling is slow. The limits are several times what was measured.
 until_true() {
@@ -47,6 +47,7 @@ longest_gap_ms() { for vm in "${VMS[@]}"; do guest_json "$vm" '.worst_gap_ms | c
 disk_file() { # VM: its disk on the storage server
     local source
     source=$(on "$(vm_node "$1")" virsh domblklist "$1" | awk '$1 == "vda" { print $2 }')
+    [[ $source != /dev/hactl-pool-* ]] || { lvm_file "${source##*/}" && return; }
     if [[ $source == /dev/* ]]; then echo "/srv/luns/${source: -1}"; else echo "$source"; fi
 }
 
@@ -315,10 +316,11 @@ part_squash() {
     assert_intact 0
 }
 
+source "$CASES/machines_lvm_lib.sh"
 source "$CASES/machines_watchdog_lib.sh"
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap reboot power cut squash watchdog)
+(($#)) || parts=(up cluster drain overlap reboot power cut squash lvm watchdog)
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done
 for part in "${parts[@]}"; do
     begun=$SECONDS
