@@ -4,11 +4,7 @@
 #ifndef CLI_POOL_FIND_H
 #define CLI_POOL_FIND_H
 
-#include "agent/core/model/ha_pool_spec.h"
-#include "proto/hactl.pb-c.h"
-
-/** cli_pool_all - Pure. Returns: (transfer full) HaPoolSpec*, in the order of the view's pools. */
-GPtrArray *cli_pool_all(const Hactl__View *view);
+#include "agent/cli/cli_pool_all.h"
 
 /**
  * cli_pool_find_in - the pool of this name. Pure.

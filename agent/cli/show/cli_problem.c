@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/show/cli_problem.h"
 
-#include "agent/cli/pool/cli_pool_find.h"
+#include "agent/cli/cli_pool_all.h"
 #include "agent/core/model/ha_pool_users.h"
 #include <string.h>
 
