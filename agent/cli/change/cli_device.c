@@ -4,6 +4,7 @@
 #include "agent/cli/change/cli_device_pci.h"
 #include "agent/cli/cli_domain.h"
 #include "agent/cli/cli_error.h"
+#include "agent/definition/io_definition_fill.h"
 
 #include <string.h>
 
@@ -152,6 +153,13 @@ static const char *obstacle(const xmlNode *device, xmlNode *on_pci, const xmlNod
     return cli_device_pci_place(on_pci, next, live) ? NULL : "the running VM has no free PCI slot";
 }
 
+/* As hactld stores a definition. With any other text the running VM's hash would differ from the cluster's. */
+static GBytes *stored_form(xmlNode *domain)
+{
+    g_autoptr(GBytes) text = cli_domain_text(domain);
+    return io_definition_fill(text, NULL, NULL);
+}
+
 CliDevicePlan *cli_device_plan(const CliDeviceVm *vm, const char *device)
 {
     g_autoptr(xmlDoc) next_doc = io_xml_parse(vm->next, -1, NULL), live_doc = io_xml_parse(vm->live, -1, NULL);
@@ -180,11 +188,11 @@ CliDevicePlan *cli_device_plan(const CliDeviceVm *vm, const char *device)
         cli_device_pci_append(next, devices[i]);
         cli_device_pci_append(started, devices[i]);
     }
-    plan->next = cli_domain_text(next);
+    plan->next = stored_form(next);
     plan->waits = g_strdup(waits);
     if (live && !waits) {
         plan->attach = g_strv_builder_end(attach);
-        plan->started = vm->started ? cli_domain_text(started) : NULL;
+        plan->started = vm->started ? stored_form(started) : NULL;
     }
     return plan;
 }

@@ -39,10 +39,10 @@ static gboolean is_used(const xmlNode *domain, guint64 bus, guint64 slot, gint64
 
 static void remove_node(xmlNode *node)
 {
-    xmlNode *indent = node->prev;
-    if (indent && xmlIsBlankNode(indent)) {
-        xmlUnlinkNode(indent);
-        xmlFreeNode(indent);
+    xmlNode *margin = node->prev;
+    if (margin && xmlIsBlankNode(margin)) {
+        xmlUnlinkNode(margin);
+        xmlFreeNode(margin);
     }
     xmlUnlinkNode(node);
     xmlFreeNode(node);
@@ -60,6 +60,21 @@ static xmlNode *append_copy(xmlNode *parent, const xmlNode *node)
     return copy;
 }
 
+/* Lay out the children of @node, and so remove the whitespace that they came with. @margin: what precedes @node. */
+static void indent(xmlNode *node, const char *margin)
+{
+    g_autofree char *inner = g_strconcat(margin, "  ", NULL);
+    for (xmlNode *child = node->children, *next = NULL; child; child = next) {
+        next = child->next;
+        if (xmlIsBlankNode(child))
+            remove_node(child);
+    }
+    for (xmlNode *child = io_xml_child(node, NULL); child; child = io_xml_next(child, NULL))
+        xmlAddPrevSibling(child, xmlNewDocText(node->doc, BAD_CAST inner));
+    if (io_xml_child(node, NULL))
+        xmlAddChild(node, xmlNewDocText(node->doc, BAD_CAST margin));
+}
+
 xmlNode *cli_device_pci_append(xmlNode *domain, const xmlNode *device)
 {
     xmlNode *devices = io_xml_child(domain, "devices");
@@ -67,6 +82,7 @@ xmlNode *cli_device_pci_append(xmlNode *domain, const xmlNode *device)
     xmlNode *alias = io_xml_child(copy, "alias");
     if (io_xml_attr(alias, "name") && !g_str_has_prefix(io_xml_attr(alias, "name"), "ua-"))
         remove_node(alias);
+    indent(copy, "\n    ");
     return copy;
 }
 

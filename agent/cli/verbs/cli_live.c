@@ -49,20 +49,28 @@ static gboolean read_running(CliLiveVm *vm, GError **error)
     return TRUE;
 }
 
-CliLiveVm *cli_live_open(const char *name, const char *title, GError **error)
+static gboolean read_definition(CliLiveVm *vm, GError **error)
 {
-    g_autoptr(CliLiveVm) vm = g_new0(CliLiveVm, 1);
-    cli_interrupt_catch();
-    vm->hold = cli_vm_hold_take(name, title, error);
     g_autoptr(GBytes) next =
-        vm->hold ? cli_definition_fetch(name, CLI_DEFINITION_WANTED, title, &vm->next_hash, error) : NULL;
+        cli_definition_fetch(vm->hold->vm, CLI_DEFINITION_WANTED, vm->hold->title, &vm->next_hash, error);
     if (!next)
-        return NULL;
+        return FALSE;
     vm->next = g_strndup(g_bytes_get_data(next, NULL), g_bytes_get_size(next));
     g_autoptr(xmlDoc) doc = io_xml_parse(vm->next, -1, NULL);
     vm->uuid = io_xml_copy_content(io_xml_child(io_xml_root(doc), "uuid"));
     g_assert(vm->uuid); /* hactld stores no definition without one */
-    return !vm->hold->node || read_running(vm, error) ? g_steal_pointer(&vm) : NULL;
+    return TRUE;
+}
+
+CliLiveVm *cli_live_open(const char *name, const char *title, GError **error)
+{
+    CliLiveVm *vm = g_new0(CliLiveVm, 1);
+    cli_interrupt_catch();
+    vm->hold = cli_vm_hold_take(name, title, error);
+    if (vm->hold && read_definition(vm, error) && (!vm->hold->node || read_running(vm, error)))
+        return vm;
+    cli_live_free(vm);
+    return NULL;
 }
 
 gboolean cli_live_attach(

@@ -117,12 +117,13 @@ CliVmHold *cli_vm_hold_take(const char *vm, const char *title, GError **error)
     g_autoptr(WireResult) result = cli_client_view(title, error);
     if (!result || !cli_view_check_vm(result->view, vm, error))
         return NULL;
-    g_autoptr(CliVmHold) hold = g_new0(CliVmHold, 1);
+    CliVmHold *hold = g_new0(CliVmHold, 1);
     *hold = (CliVmHold){.vm = g_strdup(vm), .title = g_strdup(title), .self = g_strdup(result->view->self), .fd = -1};
-    if (!accept_unless(hold, outdated_host(result->view), error) || !lock(hold, error) ||
-        !ask_leader(hold, FALSE, FALSE, error) || !locate(hold, &hold->node, &hold->paused, error))
-        return NULL;
-    return g_steal_pointer(&hold);
+    if (accept_unless(hold, outdated_host(result->view), error) && lock(hold, error) &&
+        ask_leader(hold, FALSE, FALSE, error) && locate(hold, &hold->node, &hold->paused, error))
+        return hold;
+    cli_vm_hold_free(hold);
+    return NULL;
 }
 
 gboolean cli_vm_hold_check(const CliVmHold *hold, GError **error)

@@ -46,7 +46,7 @@ static CliExit add_volume(
     case CLI_HOTPLUG_UNKNOWN: {
         g_autofree char *typed = ha_vm_name_typed(vm->hold->vm);
         g_autofree char *warning = g_strdup_printf(
-            "%s was kept, because the definition may have it; delete it if 'hactl vm show %s' does not list it",
+            "%s was kept, because the definition may have it; delete it if 'hactl vm devices %s' does not list it",
             volume->path, typed);
         cli_error_warn(vm->hold->title, warning);
         break;
@@ -219,7 +219,7 @@ const CliVerb cmd_verb_vm_disk_grow = {
     .args_max = 3,
     .summary = "Enlarge a disk of a running or stopped VM",
     .about =
-        "DISK is the disk's target, such as vda ('hactl vm show VM' lists them). SIZE is the new size, or +SIZE for "
+        "DISK is the disk's target, such as vda ('hactl vm devices VM' lists them). SIZE is the new size, or +SIZE for "
         "an increase. A disk is never made smaller. Afterwards, enlarge the partition and the file system in the "
         "guest.",
     .options = (const CliOption[]){CLI_JSON, {0}},

@@ -14,6 +14,7 @@ capacity() { virsh_at "$1" domblkinfo "$1" "$2" | awk '$1 == "Capacity:" { print
 assert_size() { [[ $(capacity "$1" "$2") == "$3" ]] || fail "$2 of $1 has $(capacity "$1" "$2") MiB, not $3"; }
 placement() { virsh_at "$1" dumpxml "$1" | grep -E "<(target dev='[vs]d|mac address|address type)" | tr -d ' '; }
 assert_nothing_pending() { hactl vm diff "$1" --json | jq -e '.definition_waits == false and .differs == null' >/dev/null || fail "$(hactl vm diff "$1")"; }
+runs_elsewhere() { vm_json --arg node "$1" 'any(.vms[]; .name == "web" and .state == "running" and .node != $node)'; }
 files() { on "$ADMIN" ls "$POOL"; }
 refused() { # STATUS TEXT WORD...
     expect "$1" hactl "${@:3}"
@@ -63,7 +64,7 @@ bad_input() {
     on node1 ip link add br-lonely type bridge
     refused 5 "node2 has no bridge named br-lonely" vm nic add web br-lonely
     on node1 ip link del br-lonely
-    refused 5 "run 'hactl vm stop web', then 'hactl vm rename web 'shop 1''" vm rename web "$NEW"
+    refused 5 "run 'hactl vm stop web', then 'hactl vm rename web \"shop 1\"'" vm rename web "$NEW"
     [[ $(files) == "$before" ]] || fail "a refused command has left a file: $(files)"
     assert_nothing_pending web
     say "bad input is refused, and changes nothing"
@@ -120,7 +121,7 @@ held_vm() {
     expect 0 hactl drain "$from" --wait=no
     hactl explain web >"$WORK/out"
     expect_out "vm disk add web"
-    rests_on web "$from" || fail "it has moved while it was held"
+    [[ $(vm_node web) == "$from" ]] || fail "it has moved while it was held"
     on "$ADMIN" sh -c 'kill -KILL $(cat /tmp/slow/pid); rm /tmp/stall'
     until_true 120 "the drain goes on after the command was killed" drained "$from"
     expect 0 hactl undrain "$from"
@@ -129,10 +130,12 @@ held_vm() {
     from=$(vm_node web) ADMIN=$(other_than "$from") before=$(files)
     stall_command
     lab power off "$from"
-    until_true 180 "web is recovered while the command holds it" eval "at_rest web && ! rests_on web $from"
+    until_true 180 "web is recovered while the command holds it" runs_elsewhere "$from"
+    await_writes web
     on "$ADMIN" rm /tmp/stall
     until_true 60 "the command ends" on "$ADMIN" test -s /tmp/slow/status
-    expect 0 on "$ADMIN" grep "web was started on .* in the meantime" /tmp/slow/out
+    expect 0 on "$ADMIN" cat /tmp/slow/out
+    expect_out "web was started on .* in the meantime"
     [[ $(files) == "$before" ]] || fail "the command has left its volume: $(files)"
     lab power on "$from"
     until_true 240 "every hactld reports and one leads" hactl_ready
@@ -144,7 +147,7 @@ stopped_vm() {
     expect 0 hactl group create shops
     expect 0 hactl group add shops web
     virsh_at web snapshot-create-as web overlay --disk-only --no-metadata --atomic >/dev/null
-    until_true 60 "the definition follows the snapshot" eval 'hactl vm show web | grep -q system.overlay'
+    until_true 60 "the definition follows the snapshot" eval 'hactl vm devices web | grep -q system.overlay'
     expect 0 hactl vm disk grow web vda 96M
     home=$(vm_node web)
     virsh_at web dumpxml --inactive --migratable web >"$WORK/web.xml"

@@ -14,6 +14,7 @@
 #include "agent/cli/change/cli_grow.h"
 #include "agent/cli/change/cli_rename.h"
 #include "agent/cli/cli_error.h"
+#include "agent/definition/io_definition_fill.h"
 
 #define GIB ((guint64)1 << 30)
 #define DOMAIN(machine, devices)                                                                                       \
@@ -26,7 +27,7 @@
 static const char pc[] = DOMAIN("pc-i440fx-7.2", DISK("vda", "virtio", "") NIC("0A", ""));
 static const char pc_live[] = DOMAIN("pc-i440fx-7.2",
     DISK("vda", "virtio",
-        AT(0, 4)) "<controller type='pci' index='0' model='pci-root'><alias name='pci.0'/></controller>" NIC("0a",
+        AT(0, 4)) "<controller type='pci' index='0' model='pci-root'> <alias name='pci.0'/> </controller>" NIC("0a",
         AT(0, 3)) "<memballoon model='virtio'>" AT(0, 5) "</memballoon>");
 static const char q35[] = DOMAIN("pc-q35-7.2", DISK("vda", "virtio", ""));
 static const char q35_live[] = DOMAIN("pc-q35-7.2",
@@ -63,7 +64,8 @@ static void a_new_interface_shifts_no_other_device(void **state)
     assert_null(plan->waits);
     assert_int_equal(g_strv_length(plan->attach), 1);
     assert_non_null(strstr(plan->attach[0], "slot=\"0x06\""));
-    assert_true(g_bytes_equal(plan->next, plan->started));
+    g_autoptr(GBytes) stored = io_definition_fill(plan->next, NULL, NULL);
+    assert_true(g_bytes_equal(stored, plan->started));
 }
 
 static void a_stopped_vm_gets_only_the_device(void **state)
