@@ -224,9 +224,12 @@ static void ask_for_missing(HdDaemon *daemon)
 /* The result of an action changes no definition, and there are thousands of those. */
 static void config_changed(HdDaemon *daemon)
 {
-    if (daemon->own.definitions->epoch != hd_epoch(daemon))
-        ask_for_missing(daemon);
+    gboolean changed = daemon->own.definitions->epoch != hd_epoch(daemon);
     daemon->own.definitions->epoch = hd_epoch(daemon);
+    if (!changed)
+        return;
+    ask_for_missing(daemon);
+    follow_mounts(daemon); /* `hactl apply` adds VMs directly after the pool that it has mounted for them */
 }
 
 static void fill_report(HdDaemon *daemon, HaReport *report)

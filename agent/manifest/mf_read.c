@@ -477,6 +477,53 @@ static void take_host(Reader *reader, const char *section, const MfNode *key, co
         take_map(reader, what, value, take_host_entry, ha_manifest_add_host(manifest, key->text, NULL));
 }
 
+/* ---- named pools ---- */
+
+typedef struct {
+    HaPoolKind kind;
+    guint n_kinds;
+    const char *where, *path, *options; /* nullable; borrowed from the document */
+} PoolEntry;
+
+static void take_pool_entry(Reader *reader, const char *what, const MfNode *key, const MfNode *value, gpointer data)
+{
+    static const char *const known[] = {"nfs", "lvm", "dir", "clone", "path", "options", NULL};
+    PoolEntry *entry = data;
+    g_autofree char *where = g_strdup_printf("%s: %s", what, key->text);
+    if (ha_pool_kind_find(key->text, &entry->kind)) {
+        entry->n_kinds++;
+        entry->where = scalar(reader, where, value, "the storage, as 'hactl pool add' takes it");
+    } else if (strcmp(key->text, "path") == 0) {
+        entry->path = scalar(reader, where, value, "the mount point");
+    } else if (strcmp(key->text, "options") == 0) {
+        entry->options = scalar(reader, where, value, "mount options, separated by commas");
+    } else {
+        wrong_key(reader, what, key, known);
+    }
+}
+
+static void take_pool(Reader *reader, const char *section, const MfNode *key, const MfNode *value, gpointer data)
+{
+    GPtrArray *pools = reader->text->manifest->pools;
+    g_autofree char *what = g_strconcat("pool ", key->text, NULL), *fault = NULL;
+    guint before = reader->problems->n;
+    PoolEntry entry = {0};
+    if (note_place(reader, section, key, pools->len, HA_POOL_SPECS_MAX))
+        take_map(reader, what, value, take_pool_entry, &entry);
+    if (reader->problems->n != before)
+        return;
+    if (entry.n_kinds != 1) {
+        WRONG(reader, key, "%s has %s; give it exactly one of nfs, lvm, dir and clone", what,
+            entry.n_kinds ? "several kinds of storage" : "no storage");
+        return;
+    }
+    HaPoolSpec *pool = ha_pool_spec_typed(key->text, entry.kind, entry.where, entry.path, entry.options, &fault);
+    if (pool)
+        g_ptr_array_add(pools, pool);
+    else
+        WRONG(reader, key, "%s: %s", what, fault);
+}
+
 /* ---- the file ---- */
 
 static void take_revision(Reader *reader, const MfNode *value)
@@ -490,7 +537,7 @@ static void take_revision(Reader *reader, const MfNode *value)
 
 static void take_section(Reader *reader, const char *what, const MfNode *key, const MfNode *value, gpointer data)
 {
-    static const char *const known[] = {"version", "migration_policies", "groups", "health", "networks", "hosts", "vms", NULL};
+    static const char *const known[] = {"version", "migration_policies", "groups", "health", "networks", "hosts", "pools", "vms", NULL};
     guint32 *version = data;
     add_place(reader, g_strdup(key->text), key);
     if (strcmp(key->text, "version") == 0)
@@ -507,6 +554,8 @@ static void take_section(Reader *reader, const char *what, const MfNode *key, co
         take_map(reader, key->text, value, take_networks, NULL);
     else if (strcmp(key->text, "hosts") == 0)
         take_map(reader, key->text, value, take_host, NULL);
+    else if (strcmp(key->text, "pools") == 0)
+        take_map(reader, key->text, value, take_pool, NULL);
     else if (strcmp(key->text, "vms") == 0)
         take_map(reader, key->text, value, take_vm, NULL);
     else

@@ -160,6 +160,24 @@ static void put_hosts(Writer *writer, const GPtrArray *hosts)
     end_map(writer);
 }
 
+static void put_pools(Writer *writer, const GPtrArray *pools)
+{
+    put_text(writer, "pools");
+    begin_map(writer);
+    for (guint i = 0; i < pools->len; i++) {
+        const HaPoolSpec *pool = pools->pdata[i];
+        put_text(writer, pool->name);
+        begin_map(writer);
+        put_pair(writer, ha_pool_kind_word(pool->kind), pool->source ? pool->source : pool->path);
+        if (pool->source && pool->path)
+            put_pair(writer, "path", pool->path);
+        if (pool->options)
+            put_pair(writer, "options", pool->options);
+        end_map(writer);
+    }
+    end_map(writer);
+}
+
 static void put_vm(Writer *writer, const HaManifestVm *vm, const char *dir)
 {
     g_autofree char *file = g_strconcat(vm->name, ".xml", NULL);
@@ -209,6 +227,8 @@ char *mf_write(const HaManifest *manifest, const char *dir)
         put_networks(&writer, manifest->networks);
     if (manifest->hosts->len)
         put_hosts(&writer, manifest->hosts);
+    if (manifest->pools->len)
+        put_pools(&writer, manifest->pools);
     if (manifest->vms->len)
         put_vms(&writer, manifest->vms, dir);
     end_map(&writer);

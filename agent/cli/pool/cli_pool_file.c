@@ -131,7 +131,9 @@ static gboolean within_time(
     gboolean ok = ended && !work->error;
     if (!ended)
         g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-            "%s has not responded for %d s; check the file server and the network to it", pool->path, HANG_S);
+            "%s has not responded for %d s; check the file server and the network to it, or wait 90 s if the server "
+            "has just started",
+            pool->path, HANG_S);
     else if (!ok)
         g_propagate_error(error, g_steal_pointer(&work->error));
     else if (ret_created)
@@ -174,10 +176,20 @@ static gboolean unmark(Work *work, GError **error)
     return remove_own(work->marker, error);
 }
 
+/* An NFS client remembers for a minute that a name does not exist, unless the directory is opened in between. If that
+ * fails, so does the lookup that follows. */
+static void revalidate(const char *directory)
+{
+    int fd = io_user_open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd >= 0)
+        close(fd);
+}
+
 static gboolean verify(Work *work, GError **error)
 {
     const HaPoolSpec *pool = work->pool;
     struct stat file;
+    revalidate(pool->path);
     if (io_user_stat(work->marker, &file) == 0)
         return TRUE;
     if (errno != ENOENT)
@@ -199,6 +211,7 @@ static gboolean test(Work *work, GError **error)
     IoUser user;
     const IoUser *qemu = find_qemu(&user);
     struct stat file;
+    revalidate(path);
     int failure = stat(work->marker, &file) == 0 ? 0 : errno;
     if (failure == ENOENT)
         return REFUSE(error,

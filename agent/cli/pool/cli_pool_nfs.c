@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #define UNITS "/etc/systemd/system"
+#define BUSY_US 3000000
 #define SYSTEMCTL_MS                                                                                                   \
     (3 * CLI_POOL_UNIT_TIMEOUT_S * 1000) /* the timeout, then SIGTERM and SIGKILL with as much each                    \
                                           */
@@ -198,21 +199,35 @@ static gboolean set_up(const HaPoolSpec *pool, GError **error)
 
 /* ---- tearing down ---- */
 
+static gboolean unmount(const HaPoolSpec *pool)
+{
+    const char *argv[] = {"umount", "--no-canonicalize", pool->path, NULL};
+    g_autofree char *out = io_run_output(argv, NULL, CLI_POOL_UNIT_TIMEOUT_S * 1000, NULL);
+    return out != NULL;
+}
+
+/* Stopping an active unit would also stop the admin's services that use the mount. hactld's own probe or heartbeat may
+ * have the directory open for a moment. */
+static gboolean stop(const HaPoolSpec *pool, const Unit *unit, GError **error)
+{
+    g_autofree char *state = property_of(unit, "ActiveState", error);
+    if (!state || (g_str_equal(state, "activating") && !systemctl("stop", unit->name, error)))
+        return FALSE;
+    gint64 until_us = g_get_monotonic_time() + BUSY_US;
+    while (is_mounted(pool) && !unmount(pool) && g_get_monotonic_time() < until_us)
+        g_usleep(BUSY_US / 4);
+    return !is_mounted(pool) ||
+           REFUSE(error, "cannot unmount %s, which is in use or not responding; run 'fuser -vm %s' to see what uses it",
+               pool->path, pool->path);
+}
+
 /* The unit file goes last: it is the evidence that the mount and its mount point are hactl's. */
 static gboolean tear_down(const HaPoolSpec *pool, GError **error)
 {
     g_auto(Unit) unit = unit_of(pool);
     if (!unit.text)
         return TRUE;
-    g_autoptr(GError) why = NULL;
-    gboolean stopped = systemctl("stop", unit.name, &why);
-    if (is_mounted(pool))
-        return REFUSE(error,
-            "cannot unmount %s, which is in use or not responding; run 'fuser -vm %s' to see what uses it", pool->path,
-            pool->path);
-    if (!stopped)
-        return REFUSE(error, "cannot stop the mount unit of %s: %s", pool->path, why->message);
-    if (!seal_mount_point(pool->path, FALSE, error))
+    if (!stop(pool, &unit, error) || !seal_mount_point(pool->path, FALSE, error))
         return FALSE;
     if (rmdir(pool->path) != 0 && errno != ENOENT && errno != ENOTEMPTY)
         return REFUSE(error, "cannot remove the mount point %s: %s; remove it yourself", pool->path, g_strerror(errno));

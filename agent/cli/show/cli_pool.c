@@ -2,6 +2,7 @@
 #include "agent/cli/show/cli_pool.h"
 
 #include "agent/cli/cli_format.h"
+#include "agent/cli/show/cli_pool_named.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/model/ha_needs.h"
 #include "agent/core/model/ha_pool_fault.h"
@@ -11,7 +12,7 @@
 
 #define COLUMNS_MAX 8u /* with more hosts, a column for each is wider than a terminal */
 
-/* What the hosts say about one pool. All of it is borrowed from the view. */
+/* What the hosts say about one pool. All but the name is borrowed from the view. */
 typedef struct {
     const char *name;                 /* first: sorted by it */
     const Hactl__ReportStorage *on[]; /* as the view's nodes; NULL while that host has said nothing about it */
@@ -19,12 +20,13 @@ typedef struct {
 
 static Pool *pool_new(const Hactl__View *view, const char *name)
 {
-    Pool *pool = g_malloc0(sizeof(Pool) + view->n_nodes * sizeof(gpointer));
-    pool->name = name;
+    gsize size = sizeof(Pool) + view->n_nodes * sizeof(gpointer);
+    Pool *pool = g_malloc0(size + strlen(name) + 1);
+    pool->name = memcpy((char *)pool + size, name, strlen(name));
     return pool;
 }
 
-/* Returns: (transfer full) Pool*: what any host was asked about, by name. */
+/* Returns: (transfer full) Pool*: what any host was asked about, and the named pools; by key. */
 static GPtrArray *pools_of(const Hactl__View *view)
 {
     g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
@@ -40,6 +42,11 @@ static GPtrArray *pools_of(const Hactl__View *view)
             }
             pool->on[i] = report->storage[k];
         }
+    }
+    for (gsize i = 0; i < view->n_pools; i++) {
+        g_autofree char *key = cli_pool_named_key(view->pools[i]);
+        if (!g_hash_table_contains(seen, key))
+            g_ptr_array_add(pools, pool_new(view, key));
     }
     ha_sorted_sort(pools);
     return pools;
@@ -256,12 +263,17 @@ void cli_pool_show(const CliStyle *style, const Hactl__View *view, GString *out)
 {
     g_autoptr(GPtrArray) all = pools_of(view);
     guint n_pools = count_pools(all);
+    if (view->n_pools && !style->no_headings) {
+        cli_pool_named_table(style, view, NULL, out);
+        g_string_append_c(out, '\n');
+    }
     append_table(style, view, all, TRUE, out);
     if (n_pools < all->len && !style->no_headings) {
         g_string_append_printf(out, "%sOther resources that VMs need on each host:\n", n_pools ? "\n" : "");
         append_table(style, view, all, FALSE, out);
     }
     append_reasons(style, view, all, out);
+    cli_pool_named_problems(style, view, out);
 }
 
 /* ---- one of them ---- */
@@ -271,7 +283,7 @@ gboolean cli_pool_is_known(const Hactl__View *view, const char *name)
     for (gsize k = 0; k < view->n_nodes; k++)
         if (find(view->nodes[k], name))
             return TRUE;
-    return FALSE;
+    return cli_pool_named_find(view, name) != NULL;
 }
 
 static char *latency_text(const Hactl__ReportStorage *storage)
@@ -299,6 +311,11 @@ void cli_pool_show_one(const CliStyle *style, const Hactl__View *view, const cha
     static const char *const columns[] = {"NODE", "STATE", "LATENCY", "SIZE", "FREE", "FULL IN"};
     g_autoptr(CliTable) table = cli_table_new(style);
     g_autoptr(GPtrArray) all = g_ptr_array_new_with_free_func(g_free);
+    const Hactl__ViewPool *named = cli_pool_named_find(view, name);
+    if (named && !style->no_headings) {
+        cli_pool_named_table(style, view, named, out);
+        g_string_append_c(out, '\n');
+    }
     for (guint i = 0; i < G_N_ELEMENTS(columns); i++)
         cli_table_column(table, columns[i], i < 2 ? CLI_COLUMN_LEFT : CLI_COLUMN_RIGHT);
     for (gsize k = 0; k < view->n_nodes; k++) {
@@ -319,6 +336,7 @@ guint cli_pool_check(const CliStyle *style, const Hactl__View *view, GString *ou
 {
     g_autoptr(GPtrArray) all = pools_of(view);
     guint n = append_reasons(style, view, all, out), n_pools = count_pools(all);
+    n += cli_pool_named_problems(style, view, out);
     if (!n)
         g_string_append_printf(out, "%u pool%s checked, no problems found\n", n_pools, n_pools == 1 ? "" : "s");
     return n;
@@ -355,6 +373,8 @@ static void add_pool(JsonBuilder *json, const Hactl__View *view, const Pool *poo
 {
     json_builder_begin_object(json);
     cli_json_text(json, "name", pool->name);
+    json_builder_set_member_name(json, "named");
+    cli_pool_named_json(json, view, cli_pool_named_find(view, pool->name));
     json_builder_set_member_name(json, "nodes");
     json_builder_begin_array(json);
     for (gsize k = 0; k < view->n_nodes; k++)

@@ -3,6 +3,7 @@
 
 #include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
+#include "agent/cli/verbs/cli_apply_pools.h"
 #include "agent/cli/verbs/cli_manifest.h"
 #include "agent/cli/verbs/cli_revision.h"
 #include "agent/cli/verbs/cli_steps.h"
@@ -57,6 +58,12 @@ static void print_end(const CliRun *run, const Hactl__Apply *apply, guint change
             starts_vms(apply) ? "; run 'hactl status' to see the VMs start" : "");
 }
 
+static gboolean write_all(const CliRun *run, const MfFile *file, const Hactl__Apply *apply, GError **error)
+{
+    return cli_apply_pools_add(run, file->text->manifest, apply, error) && cli_steps_apply(run, file, apply, error) &&
+           cli_apply_pools_remove(run, apply, error);
+}
+
 static CliExit cmd_apply(CliRun *run, GError **error)
 {
     g_autoptr(MfFile) file = cli_manifest_read(run, error);
@@ -74,7 +81,7 @@ static CliExit cmd_apply(CliRun *run, GError **error)
     }
     if (changes > 0 && !run->options.overwrite && !cli_revision_check(run, file->text->manifest, result->apply, error))
         return CLI_EXIT_FAILED;
-    if (!run->options.dry_run && changes > 0 && !cli_steps_apply(run, file, result->apply, error))
+    if (!run->options.dry_run && changes > 0 && !write_all(run, file, result->apply, error))
         return CLI_EXIT_FAILED;
     warn(file, result->apply);
     print_end(run, result->apply, changes);
@@ -100,7 +107,7 @@ const CliVerb cmd_verb_apply = {
     .name = "apply",
     .arguments = "-f FILE",
     .surplus = "hactl apply -f {0}",
-    .summary = "Apply a manifest of groups, migration policies, VMs and health rules",
+    .summary = "Apply a manifest of groups, migration policies, pools, VMs and health rules",
     .about = "The whole manifest is checked before anything is written, and applying it again changes "
              "nothing. A change to hundreds of VMs is written in steps; if it is interrupted, run the command "
              "again. Anything that it does not name is left alone. It can start VMs and "
@@ -112,7 +119,7 @@ const CliVerb cmd_verb_apply = {
             {"file", CLI_VALUE_PATH, CLI_AT(file), "FILE", "The manifest; - is standard input", .letter = 'f'},
             CLI_DRY_RUN("Show what would change, and change nothing"),
             {"prune", CLI_VALUE_FLAG, CLI_AT(prune), NULL,
-                "Remove empty groups, unused migration policies and stopped VMs that the manifest does not name, and the sites of hosts that it does not name"},
+                "Remove empty groups, unused migration policies and pools, and stopped VMs that the manifest does not name, and the sites of hosts that it does not name"},
             {"stop", CLI_VALUE_FLAG, CLI_AT(stop), NULL,
                 "Allow shutting down running VMs that the manifest lists as stopped"},
             {"overwrite", CLI_VALUE_FLAG, CLI_AT(overwrite), NULL,

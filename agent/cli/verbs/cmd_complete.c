@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hactl __complete verbs|options VERB|nodes|vms|groups|group-keys|problems: words, one a line, for packaging/completion/hactl.
+/* hactl __complete verbs|options VERB|nodes|vms|groups|pools|group-keys|problems: words, one a line, for packaging/completion/hactl.
  */
 #include "agent/cli/verbs/cmd.h"
 
@@ -50,6 +50,14 @@ static CliExit print_groups(GError **error)
     return result ? CLI_EXIT_DONE : CLI_EXIT_FAILED;
 }
 
+static CliExit print_pools(GError **error)
+{
+    g_autoptr(WireResult) result = cli_client_view_now("completion", error);
+    for (gsize i = 0; result && i < result->view->n_pools; i++)
+        printf("%s\n", result->view->pools[i]->spec->name);
+    return result ? CLI_EXIT_DONE : CLI_EXIT_FAILED;
+}
+
 static CliExit print_group_keys(void)
 {
     g_autoptr(GString) out = g_string_new(NULL);
@@ -77,12 +85,14 @@ static CliExit cmd_complete(CliRun *run, GError **error)
         return print_names(g_str_equal(what, "nodes"), error);
     if (g_str_equal(what, "groups"))
         return print_groups(error);
+    if (g_str_equal(what, "pools"))
+        return print_pools(error);
     if (g_str_equal(what, "group-keys"))
         return print_group_keys();
     if (g_str_equal(what, "problems"))
         return print_problems();
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-        "__complete: %s: not one of verbs, options, nodes, vms, groups, group-keys, problems; see packaging/completion/hactl",
+        "__complete: %s: not one of verbs, options, nodes, vms, groups, pools, group-keys, problems; see packaging/completion/hactl",
         what);
     return CLI_EXIT_USAGE;
 }

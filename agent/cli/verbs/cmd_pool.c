@@ -6,6 +6,7 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/show/cli_list.h"
 #include "agent/cli/show/cli_pool.h"
+#include "agent/cli/show/cli_pool_named.h"
 
 #include <stdio.h>
 
@@ -18,13 +19,15 @@ static CliExit cmd_pool_list(CliRun *run, GError **error)
 
 static CliExit cmd_pool_show(CliRun *run, GError **error)
 {
-    const char *name = run->options.args[0];
     g_autoptr(WireResult) result = cli_client_view(run->verb->name, error);
     if (!result)
         return CLI_EXIT_FAILED;
+    const Hactl__ViewPool *named = cli_pool_named_find(result->view, run->options.args[0]);
+    g_autofree char *name = named ? cli_pool_named_key(named) : g_strdup(run->options.args[0]);
     if (!cli_pool_is_known(result->view, name)) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-            "pool show: no VM has a disk on '%s'; run 'hactl pool list' to see all pools", name);
+            "pool show: no pool is named '%s', and no VM has a disk there; run 'hactl pool list' to see all pools",
+            name);
         return CLI_EXIT_UNKNOWN;
     }
     if (run->options.json) {
@@ -57,8 +60,9 @@ const CliVerb cmd_verb_pool_list = {
     .subject = CLI_SUBJECT_HOSTS,
     .name = "pool list",
     .arguments = "",
-    .summary = "List the storage that VMs use, and which hosts reach it",
-    .about = "A pool is a server, directory or device that holds disks of the cluster's VMs. It is not a libvirt "
+    .summary = "List the named pools and the storage that VMs use, and which hosts reach them",
+    .about = "A pool is a server, directory or device that holds disks of the cluster's VMs, or that was added with "
+             "'hactl pool add'. It is not a libvirt "
              "storage pool. Hosts probe each pool every 10 seconds.",
     .options =
         (const CliOption[]){
@@ -85,7 +89,8 @@ const CliVerb cmd_verb_pool_show = {
             CLI_JSON,
             {0},
         },
-    .examples = "hactl pool show file:/srv/vms\n",
+    .examples = "hactl pool show nas\n"
+                "hactl pool show file:/srv/vms\n",
     .run = cmd_pool_show,
 };
 

@@ -7,6 +7,8 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/cli_format.h"
+#include "agent/cli/pool/cli_pool_move.h"
+#include "agent/cli/pool/cli_volume.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_vm_name.h"
@@ -23,6 +25,8 @@ typedef struct {
     CliRun *run;
     const char *vm, *node; /* where the work is done */
     char *title;
+    HaPoolSpec *pool; /* nullable: the named pool that --to names */
+    const char *to;   /* as dk_place_parse takes it */
     DkPlace *place;
     JsonBuilder *json;
 } Move;
@@ -30,6 +34,7 @@ typedef struct {
 static void move_clear(Move *move)
 {
     g_free(move->title);
+    ha_pool_spec_free(move->pool);
     dk_place_free(move->place);
     g_clear_object(&move->json);
 }
@@ -102,7 +107,7 @@ static gboolean check_node(const Move *move, const HaReportStorage *here, const 
     if (!look(move, node, &there, &reason, error))
         return FALSE;
     if (move->place->kind == DK_PLACE_DIRECTORY)
-        why = dk_check_host(move->place->path, here, node, &there, move->run->options.allow_local);
+        why = dk_check_host(move->place->path, here, node, &there, move->run->options.allow_local && !move->pool);
     else if (here->ok) /* else its own host says what is wrong */
         why = dk_check_device(move->place->path, here->reason, node, reason, there.ok ? NULL : reason);
     return !why || refuse(move, why, error);
@@ -210,7 +215,7 @@ static gint64 pause_ms(const DkState *state, gint64 taken_ms)
     return state->kind == DK_STATE_WAITING ? ASK_MS : MIN(dk_state_left_ms(state, taken_ms) / 2 + FIRST_ASK_MS, ASK_MS);
 }
 
-static gboolean follow(const Move *move, const DkJob *job, GError **error)
+static gboolean follow(const Move *move, const DkJob *job, gboolean *ret_unused, GError **error)
 {
     gint64 begun_ms = cli_interrupt_now_ms(), heard_ms = begun_ms;
     guint last = 0;
@@ -221,8 +226,10 @@ static gboolean follow(const Move *move, const DkJob *job, GError **error)
             heard_ms = cli_interrupt_now_ms();
             show_progress(move, job, &state, &last);
         }
-        if (known && dk_state_is_end(state.kind))
+        if (known && dk_state_is_end(state.kind)) {
+            *ret_unused = state.kind != DK_STATE_MOVED && g_strcmp0(state.why, DK_STATE_BOTH_KEPT) != 0;
             return conclude(move, job, &state, error);
+        }
         gint64 now_ms = cli_interrupt_now_ms();
         if (now_ms - heard_ms > SILENT_MS)
             return lost(move, job, error);
@@ -232,7 +239,8 @@ static gboolean follow(const Move *move, const DkJob *job, GError **error)
     }
 }
 
-static gboolean move_disk(const Move *move, const char *disk, GError **error)
+/* @ret_unused: set to TRUE if it is certain that the VM does not use @to, and will not. */
+static gboolean move_disk(const Move *move, const char *disk, const char *to, gboolean *ret_unused, GError **error)
 {
     const CliOptions *options = &move->run->options;
     g_autofree char *by = cli_client_caller();
@@ -240,16 +248,17 @@ static gboolean move_disk(const Move *move, const char *disk, GError **error)
     DkSource source = options->keep_source     ? DK_SOURCE_KEEP
                       : options->remove_source ? DK_SOURCE_REMOVE
                                                : DK_SOURCE_RENAME;
-    const char *words[] = {"begin", move->vm, disk, options->to_storage, move->node, bandwidth,
-        dk_job_source_word(source), options->force ? "force" : "", by, NULL};
+    const char *words[] = {"begin", move->vm, disk, to, move->node, bandwidth, dk_job_source_word(source),
+        options->force ? "force" : "", by, NULL};
     g_autoptr(WireResult) result = cli_disk_order(move->node, words, move->title, error);
     g_autoptr(DkJob) job = result ? dk_job_parse(result->answer->text ? result->answer->text : "", error) : NULL;
+    *ret_unused = !result && cli_error_exit(*error) == CLI_EXIT_REFUSED;
     if (!job)
         return FALSE;
     if (result->answer->warning)
         fprintf(stderr, "%s\n", result->answer->warning);
     if (options->wait)
-        return follow(move, job, error);
+        return follow(move, job, ret_unused, error);
     add_result(move, job, &(DkState){.kind = DK_STATE_COPYING});
     if (!options->json)
         printf("%s is being copied to %s; see 'hactl storage list'\n", job->disk, job->to);
@@ -277,7 +286,7 @@ static GPtrArray *defined_disks(const Move *move, GError **error)
 /* The VM's host checks all of them before the first is copied. A host with an earlier version can't. */
 static GPtrArray *own_disks(const Move *move, GError **error)
 {
-    const char *words[] = {"plan", move->vm, move->run->options.to_storage, move->node, NULL};
+    const char *words[] = {"plan", move->vm, move->to, move->node, NULL};
     g_autoptr(GError) why = NULL;
     g_autoptr(WireResult) result = cli_disk_order(move->node, words, move->title, &why);
     if (!result && strstr(why->message, DK_JOB_UNKNOWN_ORDER))
@@ -293,6 +302,13 @@ static GPtrArray *own_disks(const Move *move, GError **error)
     return names;
 }
 
+static gboolean check_wait(const Move *move, guint n_disks, GError **error)
+{
+    return n_disks == 1 || move->run->options.wait ||
+           refuse(move,
+               "the VM has several disks, which are copied one after another; name one disk, or omit --wait=no", error);
+}
+
 /* One after the other: a job at a time, and each that has moved stays so. */
 static gboolean move_disks(const Move *move, GError **error)
 {
@@ -306,11 +322,40 @@ static gboolean move_disks(const Move *move, GError **error)
         return refuse(move, "the VM has no disk of its own; run 'hactl vm edit VM' to see its definition", error);
     if (names->len > 1 && move->place->kind != DK_PLACE_DIRECTORY)
         return refuse(move, "the VM has several disks, but the target can hold only one; name the disk to move", error);
-    if (names->len > 1 && !move->run->options.wait)
-        return refuse(move,
-            "the VM has several disks, which are copied one after another; name one disk, or omit --wait=no", error);
+    if (!check_wait(move, names->len, error))
+        return FALSE;
+    gboolean unused = FALSE;
     for (guint i = 0; i < names->len; i++)
-        if (!move_disk(move, names->pdata[i], error))
+        if (!move_disk(move, names->pdata[i], move->to, &unused, error))
+            return FALSE;
+    return TRUE;
+}
+
+static gboolean move_to_volume(const Move *move, const CliPoolMoveDisk *disk, GError **error)
+{
+    g_autoptr(CliVolume) volume =
+        cli_volume_create(move->pool, move->vm, disk->target, disk->size_bytes, move->title, error);
+    gboolean unused = FALSE;
+    if (!volume || move_disk(move, disk->target, volume->path, &unused, error))
+        return volume != NULL;
+    g_autofree char *kept =
+        g_strdup_printf("the new volume %s is kept, because the VM may come to use it", volume->path);
+    if (unused)
+        cli_volume_discard(volume, move->title);
+    else
+        cli_error_warn(move->title, kept);
+    return FALSE;
+}
+
+/* `pool add` has compared the hosts' devices, and hactld goes on doing so. */
+static gboolean move_to_volumes(const Move *move, GError **error)
+{
+    g_autoptr(GPtrArray) disks =
+        cli_pool_move_plan(move->pool, move->vm, move->run->options.args[1], move->node, move->title, error);
+    if (!disks || !check_wait(move, disks->len, error))
+        return FALSE;
+    for (guint i = 0; i < disks->len; i++)
+        if (!move_to_volume(move, disks->pdata[i], error))
             return FALSE;
     return TRUE;
 }
@@ -332,8 +377,34 @@ static gboolean do_it(Move *move, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view(move->title, error);
     const Hactl__ViewVm *vm = result ? cli_view_check_vm(result->view, move->vm, error) : NULL;
-    return vm && choose_node(move, result->view, vm, error) && check_hosts(move, result->view, vm, error) &&
-           move_disks(move, error);
+    if (!vm || !choose_node(move, result->view, vm, error))
+        return FALSE;
+    if (move->pool && move->pool->kind == HA_POOL_KIND_LVM)
+        return move_to_volumes(move, error);
+    return check_hosts(move, result->view, vm, error) && move_disks(move, error);
+}
+
+/* No other kind of target has the form of a pool's name. */
+static gboolean find_target(Move *move, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    move->to = move->run->options.to_storage;
+    if (ha_pool_name_valid(move->to)) {
+        g_autoptr(WireResult) result = cli_client_view(move->title, error);
+        if (!result)
+            return FALSE;
+        move->pool = cli_pool_find_in(result->view, move->to, move->title, &why);
+        if (!move->pool && result->view->n_pools) {
+            g_set_error_literal(error, CLI_ERROR, CLI_EXIT_USAGE, why->message);
+            return FALSE;
+        }
+        g_clear_error(&why);
+        move->to = move->pool ? move->pool->path : move->to;
+    }
+    move->place = dk_place_parse(move->to, &why);
+    if (!move->place)
+        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: %s", move->title, why->message);
+    return move->place != NULL;
 }
 
 static CliExit cmd_storage_move(CliRun *run, GError **error)
@@ -342,17 +413,13 @@ static CliExit cmd_storage_move(CliRun *run, GError **error)
     move.title = g_strdup_printf("storage move %s", move.vm);
     if (!run->options.to_storage || (run->options.keep_source && run->options.remove_source)) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: %s", move.title,
-            run->options.to_storage
-                ? "--keep-source cannot be combined with --remove-source; omit one of them"
-                : "the target is missing; give --to STORAGE, for instance a directory that all hosts have");
+            run->options.to_storage ? "--keep-source cannot be combined with --remove-source; omit one of them"
+                                    : "the target is missing; give --to STORAGE, for instance a named pool, or a "
+                                      "directory that all hosts have");
         return CLI_EXIT_USAGE;
     }
-    g_autoptr(GError) why = NULL;
-    move.place = dk_place_parse(run->options.to_storage, &why);
-    if (!move.place) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "%s: %s", move.title, why->message);
-        return CLI_EXIT_USAGE;
-    }
+    if (!find_target(&move, error))
+        return cli_error_exit(*error);
     move.json = json_builder_new();
     json_builder_begin_object(move.json);
     cli_json_text(move.json, "vm", move.vm);
@@ -381,7 +448,8 @@ const CliVerb cmd_verb_storage_move = {
         "DISK is a target name such as vda. Without it, all disks are moved, one after another. A running "
         "guest is paused briefly at the end. No data is lost if the host fails during the move. After Ctrl-C "
         "the copy continues.\n"
-        "STORAGE is a directory that all hosts have, or one of the following, of exactly the disk's size:\n"
+        "STORAGE is the name of a pool, a directory that all hosts have, or one of the following, of exactly the "
+        "disk's size:\n"
         "  /dev/DEVICE\n"
         "  nbd://HOST/NAME\n"
         "  iscsi://HOST/IQN/LUN\n"
@@ -402,7 +470,8 @@ const CliVerb cmd_verb_storage_move = {
             CLI_JSON,
             {0},
         },
-    .examples = "hactl storage move web1 --to /srv/new\n"
+    .examples = "hactl storage move web1 --to nas\n"
+                "hactl storage move web1 --to /srv/new\n"
                 "hactl storage move web1 vda --to /srv/new --bandwidth 100\n"
                 "hactl storage move web1 vda --to iscsi://san1/iqn.2026-01.org.example:web1/1\n",
     .run = cmd_storage_move,

@@ -234,6 +234,7 @@ HaApply *ha_apply_plan(const HaView *view, const HaManifest *manifest, HaApplyFl
     apply->changes = ha_change_list_new();
     apply->again = g_ptr_array_new_with_free_func(g_free);
     HaApplyPass pass = {view, view->config, manifest, flags, policies, late, apply};
+    ha_apply_pools(&pass);
     compare_policies(&pass);
     compare_health(&pass);
     compare_networks(&pass);
@@ -244,6 +245,7 @@ HaApply *ha_apply_plan(const HaView *view, const HaManifest *manifest, HaApplyFl
     leave_groups(&pass, used);
     g_autoptr(GPtrArray) groups = ha_apply_groups_after(&pass);
     leave_policies(&pass, groups);
+    ha_apply_leave_pools(&pass);
     ha_apply_check_after(&pass, groups); /* before what goes is handed over: a removed VM holds no disk */
     move_late(&pass);
     check_moves(&pass);
@@ -263,6 +265,7 @@ HaManifest *ha_apply_export(const HaConfig *config)
     manifest->health = ha_gradings_read(config);
     g_ptr_array_unref(manifest->networks);
     manifest->networks = ha_networks_read(config);
+    ha_apply_export_pools(config, manifest);
     for (guint i = 0; i < config->nodes->len; i++) {
         const HaConfigNode *node = config->nodes->pdata[i];
         if (ha_site_name_valid(node->site)) /* crm_attribute accepts names that a manifest does not */

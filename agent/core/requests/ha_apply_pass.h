@@ -7,6 +7,7 @@
 
 #define HA_APPLY_GROUPS "groups"
 #define HA_APPLY_VMS "vms"
+#define HA_APPLY_POOLS "pools"
 
 typedef struct {
     const HaView *view;
@@ -34,6 +35,15 @@ gboolean ha_apply_touches(const HaApplyPass *pass, const char *group);
 void ha_apply_hosts(HaApplyPass *pass);
 /** ha_apply_check_sites - refuse what breaks a rule about sites. @groups, @members: as they will be. */
 void ha_apply_check_sites(HaApplyPass *pass, const GPtrArray *groups, const GPtrArray *members);
+
+/** ha_apply_pools - the named pools that the manifest adds. ha_apply_leave_pools - after the VMs: the others. */
+void ha_apply_pools(HaApplyPass *pass);
+void ha_apply_leave_pools(HaApplyPass *pass);
+/** ha_apply_adds_pool_of - is @path (nullable) in a pool that the manifest adds? Until that is mounted, it looks local.
+ */
+gboolean ha_apply_adds_pool_of(const HaApplyPass *pass, const char *path);
+/** ha_apply_export_pools - the cluster's pools, as an admin would type them. */
+void ha_apply_export_pools(const HaConfig *config, HaManifest *manifest);
 
 /** ha_apply_vms - add and change the VMs that the manifest names; leave or remove the others. */
 void ha_apply_vms(HaApplyPass *pass);

@@ -44,12 +44,17 @@ static const HaNeeds *new_needs(HaApplyPass *pass, const HaManifestVm *vm)
     return NULL;
 }
 
+static gboolean may_look_local(const HaApplyPass *pass, const HaNeeds *needs)
+{
+    return pass->flags.allow_local || ha_apply_adds_pool_of(pass, needs->local_disk);
+}
+
 static void add_vm(HaApplyPass *pass, const HaManifestVm *vm)
 {
     const HaNeeds *needs = new_needs(pass, vm);
     if (!needs)
         return;
-    if (needs->local_disk && !pass->flags.allow_local) {
+    if (needs->local_disk && !may_look_local(pass, needs)) {
         ha_apply_refuse_vm(pass, vm->name,
             g_strdup_printf(
                 "has a disk that only one host can access: %s; " HA_GROUND_LOCAL_REMEDY, needs->local_disk));
@@ -86,7 +91,7 @@ static void change_definition(HaApplyPass *pass, const HaManifestVm *vm, const H
     if (!vm->hash || g_strcmp0(vm->hash, old->definition) == 0)
         return;
     const HaNeeds *needs = new_needs(pass, vm);
-    char *refusal = needs ? ha_define_refusal(pass->view, old, needs, pass->flags.allow_local) : NULL;
+    char *refusal = needs ? ha_define_refusal(pass->view, old, needs, may_look_local(pass, needs)) : NULL;
     if (needs && !refusal)
         refusal = ha_snapshots_define_refusal(pass->view, old, needs, FALSE);
     if (refusal)

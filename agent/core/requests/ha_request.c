@@ -10,6 +10,7 @@
 
 #include "agent/core/rules/ha_start_again.h"
 #include "agent/core/requests/ha_apply.h"
+#include "agent/core/requests/ha_apply_pass.h"
 #include "agent/core/requests/ha_apply_step.h"
 #include "agent/core/requests/ha_cancel.h"
 #include "agent/core/requests/ha_define.h"
@@ -408,10 +409,29 @@ static HaNote *applied_note(const HaApply *apply, const HaRequest *request)
     return note;
 }
 
+/* The hactl that asks has added the manifest's pools already, and removes the others afterwards. */
+static void drop_pool_lines(HaApply *apply)
+{
+    for (guint i = apply->lines->len; i-- > 0;) {
+        HaApplyLine *line = apply->lines->pdata[i];
+        if (!g_str_has_prefix(line->subject, HA_APPLY_POOLS ".") || line->kind == HA_APPLY_REFUSE)
+            continue;
+        if (line->kind != HA_APPLY_ADD) {
+            g_ptr_array_remove_index(apply->lines, i);
+            continue;
+        }
+        line->kind = HA_APPLY_REFUSE;
+        g_free(line->text);
+        line->text = g_strdup("the pool has not been added; run the same command again");
+        apply->n_refusals++;
+    }
+}
+
 static void do_apply(HaCore *core, const HaRequest *request, GPtrArray *effects)
 {
     HaApplyFlags flags = {.prune = request->prune, .stop = request->stop, .allow_local = request->allow_local};
     g_autoptr(HaApply) apply = ha_apply_plan(core->view, request->manifest, flags);
+    drop_pool_lines(apply);
     guint left = request->paced && !apply->n_refusals ? ha_apply_step(core->view, request->manifest, apply) : 0;
     guint n = apply->changes->len;
     if (apply->n_refusals) {

@@ -1,5 +1,5 @@
 #!/bin/bash
-# A cluster with a UEFI VM, a group and fence devices is rebuilt from its archive on new hosts, by the commands of docs/backup.md.
+# A cluster with a UEFI VM, a group, a pool and fence devices is rebuilt from its archive on new hosts, by the commands of docs/backup.md.
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-check}r
 source "$(dirname "$0")/lib.sh"
 cleanup() { lab down >/dev/null; }
@@ -18,6 +18,7 @@ new_hosts() {
     lab down >/dev/null
     lab up --hosts "$HOSTS" --plain --package "$(package)"
     for host in $(hosts); do tar -C "$WORK" -c firmware | on "$host" tar -C /srv -x; done
+    for host in $(hosts); do on "$host" sh -c 'cat >/sbin/mount.nfs && chmod 755 /sbin/mount.nfs' <"$CASES/../host/mount.nfs"; done
 }
 copy_sum() { on "$1" sh -c 'cat /var/lib/hactl/firmware/* | sha256sum'; }
 copy_differs() { [[ $(copy_sum node1) != "$1" && $(copy_sum node1) == "$(copy_sum node2)" ]]; }
@@ -34,6 +35,7 @@ for n in 1 2; do
     expect 0 hactl fence add "n$n" --agent=fence_ipmilan --host="node$n" ip="10.73.0.20$n" username=lab lanplus=1 cipher=3 password=@/etc/hactl/fence/bmc
 done
 expect 0 hactl group create db tier=1
+expect 0 hactl pool add nas --nfs 10.73.0.100:/vms
 lab guest xml uefi1 --kind tiny --disk none --bridge none | sed -E '
     s|<kernel>.*|<loader readonly="yes" type="pflash">/srv/firmware/code.fd</loader><nvram template="/srv/firmware/vars.fd"/>|' |
     on node1 sh -c 'cat >/tmp/uefi1.xml'
@@ -69,6 +71,10 @@ done
 expect 0 hactl restore cluster /root/prod.tar.gz --stopped
 until_true 60 "the VM is known, and stopped" vm_json 'any(.vms[]; .name == "uefi1" and .wanted == "stopped" and .state == "stopped")'
 until_true 120 "both hosts can be fenced" can_fence
+for host in $(hosts); do until_true 60 "$host has mounted the pool" on "$host" findmnt /srv/hactl/nas; done
+until_true 60 "the new file server's lack of the marker is reported" eval 'hactl status | grep "marker file"'
+expect 0 hactl pool add nas --nfs 10.73.0.100:/vms
+until_true 60 "the pool is usable" hactl pool check
 expect 0 hactl vm start uefi1
 on "$(vm_node uefi1)" grep -q 'its boot entry' "$VARIABLES" || fail "the VM has the factory's UEFI variables"
 expect 0 hactl export --definitions /tmp/xml

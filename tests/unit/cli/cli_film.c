@@ -65,6 +65,7 @@ static void serve_request(Film *film, int fd, const WireCall *call)
     film->request->why = g_strdup(call->request->why);
     film->request->nodes = call->request->nodes ? g_ptr_array_ref(call->request->nodes) : NULL;
     film->request->manifest = ha_record_copy(&ha_manifest_record, call->request->manifest);
+    film->request->pool = ha_pool_spec_copy(call->request->pool);
     film->request->restart = call->request->restart;
     film->request->running = call->request->running;
     film->request->force = call->request->force;
