@@ -20,6 +20,7 @@ install(PROGRAMS notify/mail notify/webhook DESTINATION ${CMAKE_INSTALL_DATADIR}
 install(PROGRAMS nut/shutdown DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl/nut)
 install(FILES prometheus/hactl.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl/prometheus)
 install(FILES grafana/hactl.json DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl/grafana)
+install(DIRECTORY ansible DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl)
 install(DIRECTORY DESTINATION /etc/hactl/notify.d)
 install(DIRECTORY DESTINATION /etc/hactl/migrate.d)
 install(CODE "set(source \"${CMAKE_CURRENT_SOURCE_DIR}/hactl.conf\")")

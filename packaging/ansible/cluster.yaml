@@ -1,0 +1,5 @@
+# An example manifest. /usr/share/doc/hactl/groups.md describes the format.
+version: 1
+groups:
+  web:
+    affinity: apart
