@@ -73,7 +73,7 @@ static const struct {
     {OF_NOTHING, "verify", "hactl check"},
     {OF_NOTHING, "validate", "hactl check"},
     {OF_NOTHING, "test", "hactl check"},
-    {OF_NOTHING, "report", "hactl check"},
+    {OF_NOTHING, "sosreport", "hactl report"},
     {OF_NOTHING, "disks", "hactl pool list"},
     {OF_NOTHING, "df", "hactl pool list"},
     {OF_NOTHING, "plan", "hactl drain NODE --dry-run"},

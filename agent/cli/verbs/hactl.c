@@ -5,6 +5,7 @@
 #include "agent/cli/show/cli_remedy.h"
 #include "agent/cli/cli_screen.h"
 #include "agent/cli/cli_style.h"
+#include "agent/cli/verbs/cli_plugin.h"
 #include "agent/cli/verbs/cli_verbs.h"
 
 #include <stdio.h>
@@ -62,5 +63,7 @@ int main(int argc, char **argv)
     const CliVerb *verb = cli_verb_find(cli_verbs(), argv + 1, &words, &error);
     if (!verb)
         return (int)cli_error_print(error);
+    if (cli_plugin_wanted(verb, argv + 1 + words))
+        return cli_plugin_run(verb, argv + 1 + words);
     return (int)cli_verb_run(cli_verbs(), verb, argv + 1 + words);
 }
