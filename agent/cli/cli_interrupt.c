@@ -65,6 +65,21 @@ void cli_interrupt_catch(void)
     keep_last_words();
 }
 
+void cli_interrupt_catch_all(void)
+{
+    struct sigaction hangup;
+    sigset_t set;
+    cli_interrupt_catch();
+    signal(SIGPIPE, SIG_IGN);
+    sigemptyset(&set);
+    sigaddset(&set, SIGINT);
+    sigaddset(&set, SIGTERM);
+    if (sigaction(SIGHUP, NULL, &hangup) == 0 && hangup.sa_handler != SIG_IGN)
+        sigaddset(&set, SIGHUP);
+    if (interrupt_fd >= 0 && signalfd(interrupt_fd, &set, 0) >= 0)
+        sigprocmask(SIG_BLOCK, &set, NULL);
+}
+
 int cli_interrupt_fd(void)
 {
     return interrupt_fd;

@@ -12,6 +12,10 @@
 /** cli_interrupt_catch - from now on SIGINT makes cli_interrupt_fd readable instead. Idempotent. */
 void cli_interrupt_catch(void);
 
+/** cli_interrupt_catch_all - the same for SIGTERM, and for SIGHUP unless nohup ignores it: for a long command that has
+ * to clean up also when the admin's connection is lost. */
+void cli_interrupt_catch_all(void);
+
 /** cli_interrupt_fd - Returns: a descriptor for poll, -1 before cli_interrupt_catch. */
 int cli_interrupt_fd(void);
 

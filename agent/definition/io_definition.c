@@ -26,7 +26,7 @@ static const char *foreign_text(const char *text, gsize len)
         const char *word, *remedy;
     } rows[] = {{"scsihw:", "it is a Proxmox VE configuration; create libvirt XML for the VM's disks with "
                             "'virt-install --import' or with virt-manager"},
-        {"virtualHW.version", "it is a VMware configuration; convert the VM with 'virt-v2v -i vmx'"}};
+        {"virtualHW.version", "it is a VMware configuration; convert the VM with 'hactl vm import FILE.vmx'"}};
 
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         if (g_strstr_len(text, (gssize)len, rows[i].word))
@@ -51,7 +51,7 @@ static gboolean refuse_root(const xmlNode *root, GError **error)
 
     g_set_error(error, IO_DEFINITION_ERROR, IO_DEFINITION_ERROR_XML,
         "line %ld: the root element is <%s>; a libvirt <domain> is needed%s", xmlGetLineNo(root),
-        (const char *)root->name, ovf ? ": convert the OVF export with 'virt-v2v -i ova'" : "");
+        (const char *)root->name, ovf ? ": convert the OVF export with 'hactl vm import FILE.ovf'" : "");
     return FALSE;
 }
 

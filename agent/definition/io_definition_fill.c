@@ -16,7 +16,7 @@ gboolean io_definition_is_alias(const char *machine)
 /* 52:54:00 is QEMU's own range, where libvirt makes its random ones too. */
 static char *mac_for(const char *uuid, guint place)
 {
-    g_autofree char *seed = g_strdup_printf("%s %u", uuid ? uuid : "", place);
+    g_autofree char *seed = g_strdup_printf("%s %u", uuid, place);
     g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, seed, -1);
 
     return g_strdup_printf("52:54:00:%.2s:%.2s:%.2s", digest, digest + 2, digest + 4);
@@ -44,7 +44,7 @@ static gboolean fill_genid(const xmlNode *root, const char *uuid)
 
     if (genid == NULL || *old)
         return FALSE;
-    g_autofree char *seed = g_strconcat(uuid ? uuid : "", " genid", NULL);
+    g_autofree char *seed = g_strconcat(uuid, " genid", NULL);
     g_autofree char *digest = g_compute_checksum_for_string(G_CHECKSUM_SHA256, seed, -1);
     g_autofree char *id =
         g_strdup_printf("%.8s-%.4s-4%.3s-8%.3s-%.12s", digest, digest + 8, digest + 12, digest + 15, digest + 18);
@@ -67,11 +67,12 @@ static gboolean fill_own(const xmlNode *root)
 {
     const xmlNode *devices = io_xml_child(root, "devices");
     g_autofree char *uuid = io_xml_copy_content(io_xml_child(root, "uuid"));
-    gboolean changed = fill_genid(root, uuid);
+    gboolean identified = uuid && *uuid; /* otherwise all such VMs would get the same values */
+    gboolean changed = identified && fill_genid(root, uuid);
     guint interfaces = 0;
 
     for (xmlNode *node = devices ? devices->children : NULL; node; node = node->next) {
-        if (io_xml_is(node, "interface"))
+        if (identified && io_xml_is(node, "interface"))
             changed |= fill_mac(node, uuid, interfaces++);
         else if (io_xml_is(node, "tpm"))
             changed |= fill_tpm(node);

@@ -426,6 +426,13 @@ static void sum_up(IoDefinitionVerdict *verdict)
     }
 }
 
+void io_definition_verdict_refuse(IoDefinitionVerdict *verdict, const GError *error)
+{
+    g_ptr_array_set_size(verdict->findings, 0);
+    refuse(&(Judge){.verdict = verdict}, error);
+    sum_up(verdict);
+}
+
 IoDefinitionVerdict *io_definition_judge(const char *xml, gsize len, const IoDefinitionHost *host, gboolean allow_local)
 {
     IoDefinitionVerdict *verdict = g_new0(IoDefinitionVerdict, 1);

@@ -46,6 +46,9 @@ IoDefinitionVerdict *io_definition_judge(
 void io_definition_verdict_free(IoDefinitionVerdict *verdict);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoDefinitionVerdict, io_definition_verdict_free)
 
+/** io_definition_verdict_refuse - replace the findings with this reason, "WHAT; REMEDY". */
+void io_definition_verdict_refuse(IoDefinitionVerdict *verdict, const GError *error);
+
 /** io_definition_untrusted - the directory of a disk that libvirt would not move live: shared, and not taken for it.
  * Returns: (transfer none) nullable. */
 const char *io_definition_untrusted(const HaNeeds *needs, const IoDefinitionHost *host);

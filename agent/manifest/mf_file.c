@@ -143,6 +143,23 @@ static void take_definition(MfFile *file, const MfSource *source, const char *di
         put_definition(file, ha_sorted_find(file->text->manifest->vms, source->vm), xml);
 }
 
+gboolean mf_file_adopt(MfFile *file, MfAdopt adopt, MfProblems *problems)
+{
+    guint before = problems->n;
+    for (guint i = 0; i < file->text->sources->len; i++) {
+        const MfSource *source = file->text->sources->pdata[i];
+        HaManifestVm *vm = ha_sorted_find(file->text->manifest->vms, source->vm);
+        const MfDefinition *given = ha_sorted_find(file->definitions, vm->hash);
+        g_autoptr(GError) error = NULL;
+        g_autoptr(GBytes) xml = adopt(given->xml, &error);
+        if (!xml)
+            mf_problems_add(problems, source->mark, "VM %s: %s", source->vm, error->message);
+        else if (!g_bytes_equal(xml, given->xml))
+            put_definition(file, vm, io_definition_fill(xml, NULL, NULL));
+    }
+    return problems->n == before;
+}
+
 void mf_file_machines(MfFile *file, MfMachine find)
 {
     const GPtrArray *vms = file->text->manifest->vms;

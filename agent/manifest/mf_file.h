@@ -31,6 +31,13 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(MfFile, mf_file_free)
  */
 MfFile *mf_file_read(const char *path, MfProblems *problems);
 
+/** MfAdopt - complete a definition that hactld would not accept as it is. Returns: (transfer full); NULL with
+ * "WHY; REMEDY". */
+typedef GBytes *(*MfAdopt)(GBytes *xml, GError **error);
+
+/** mf_file_adopt - pass the definitions that came with the file through @adopt. Returns: FALSE if a problem was added. */
+gboolean mf_file_adopt(MfFile *file, MfAdopt adopt, MfProblems *problems);
+
 /** MfMachine - the full name of the machine type that @vm's definition gives as an alias, or not at all. Returns:
  * (transfer full); NULL: it stays as it is. */
 typedef char *(*MfMachine)(const char *vm, GBytes *xml);

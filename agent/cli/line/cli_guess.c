@@ -173,7 +173,7 @@ static const struct {
     {OF_VM, "create", "hactl vm create NAME"},
     {OF_VM, "define", "hactl vm add --xml FILE"},
     {OF_VM, "add", "hactl vm add --from-libvirt NAME"},
-    {OF_VM, "import", "hactl vm add --from-libvirt NAME"},
+    {OF_VM, "import", "hactl vm import FILE"},
     {OF_VM, "run", "hactl vm start VM"},
     {OF_VM, "boot", "hactl vm start VM"},
     {OF_VM, "kill", "hactl vm stop --force VM"},

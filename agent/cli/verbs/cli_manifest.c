@@ -5,13 +5,14 @@
 #include <string.h>
 
 #include "agent/cli/cli_client.h"
+#include "agent/cli/verbs/cli_adopt.h"
 #include "agent/cli/verbs/cli_definition.h"
+#include "agent/cli/verbs/cli_vm_defaults.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/core/requests/ha_apply.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/definition/io_definition_fill.h"
-#include "agent/io/libvirt/io_libvirt.h"
 #include "agent/io/libvirt/io_machine.h"
 #include "agent/wire/wire_manifest.h"
 
@@ -24,7 +25,12 @@ static char *machine_for(const char *vm, GBytes *xml)
     g_autoptr(GBytes) stored = cli_definition_fetch(vm, CLI_DEFINITION_WANTED, vm, NULL, NULL);
     char *kept = stored ? io_definition_machine_kept(stored, xml) : NULL;
     g_autofree char *text = kept ? NULL : g_strndup(g_bytes_get_data(xml, NULL), g_bytes_get_size(xml));
-    return kept ? kept : io_machine_name(IO_LIBVIRT_URI, text, NULL);
+    return kept ? kept : io_machine_name(cli_vm_libvirt_uri(), text, NULL);
+}
+
+static GBytes *adopt(GBytes *xml, GError **error)
+{
+    return cli_adopt(xml, CLI_ADOPT_CLUSTER, error);
 }
 
 MfFile *cli_manifest_read(const CliRun *run, GError **error)
@@ -36,10 +42,10 @@ MfFile *cli_manifest_read(const CliRun *run, GError **error)
         return NULL;
     }
     g_autoptr(MfProblems) problems = mf_problems_new();
-    MfFile *file = mf_file_read(path, problems);
-    if (file) {
+    g_autoptr(MfFile) file = mf_file_read(path, problems);
+    if (file && mf_file_adopt(file, adopt, problems)) {
         mf_file_machines(file, machine_for);
-        return file;
+        return g_steal_pointer(&file);
     }
     g_autofree char *text = mf_problems_text(problems, mf_file_name(path));
     g_autofree char *clean = cli_format_lines(text);

@@ -2,6 +2,7 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
+#include "agent/cli/verbs/cli_adopt.h"
 #include "agent/cli/verbs/cli_cpu.h"
 #include "agent/cli/verbs/cli_definition.h"
 #include "agent/cli/cli_interrupt.h"
@@ -62,24 +63,39 @@ static gboolean take_in(CliRun *run, GError **error)
     return TRUE;
 }
 
+static CliExit check(const CliRun *run, GBytes *given)
+{
+    g_autoptr(GError) error = NULL;
+    g_autoptr(GBytes) xml = cli_adopt(given, CLI_ADOPT_RANDOM, &error);
+    g_autoptr(IoDefinitionVerdict) verdict = cli_verdict_of(xml ? xml : given, run->options.allow_local);
+    if (error)
+        io_definition_verdict_refuse(verdict, error);
+    return cli_verdict_print(run, verdict);
+}
+
+static GBytes *complete(const CliOptions *options, GBytes *given, GError **error)
+{
+    g_autoptr(GBytes) xml = cli_adopt(given, CLI_ADOPT_LIBVIRT, error);
+    if (!xml)
+        g_prefix_error(error, "vm add %s: ", options->xml);
+    return xml && options->cpu ? cli_cpu_put(xml, options->cpu, "vm add", error) : g_steal_pointer(&xml);
+}
+
 static CliExit cmd_vm_add(CliRun *run, GError **error)
 {
     const CliOptions *options = &run->options;
     const char *path = options->check ? options->check : options->xml;
-    g_autoptr(GBytes) xml = NULL;
-    if (!check_source(options, error) || (path && !(xml = cli_definition_read(path, error)))) {
+    g_autoptr(GBytes) given = NULL;
+    if (!check_source(options, error) || (path && !(given = cli_definition_read(path, error)))) {
         g_prefix_error(error, "vm add: ");
         return CLI_EXIT_FAILED;
     }
-    if (options->cpu && xml) {
-        g_autoptr(GBytes) as_given = g_steal_pointer(&xml);
-        xml = cli_cpu_put(as_given, options->cpu, "vm add", error);
-        if (!xml)
-            return CLI_EXIT_FAILED;
-    }
-    g_autoptr(IoDefinitionVerdict) verdict = xml ? cli_verdict_of(xml, options->allow_local) : NULL;
     if (options->check)
-        return cli_verdict_print(run, verdict);
+        return check(run, given);
+    g_autoptr(GBytes) xml = given ? complete(options, given, error) : NULL;
+    if (given && !xml)
+        return CLI_EXIT_FAILED;
+    g_autoptr(IoDefinitionVerdict) verdict = xml ? cli_verdict_of(xml, options->allow_local) : NULL;
     cli_interrupt_catch();
     if (!take_in(run, error))
         return cli_error_exit(*error);
@@ -106,6 +122,9 @@ const CliVerb cmd_verb_vm_add = {
     .summary = "Put a VM under the cluster's control",
     .about = "Copies the VM's definition to every host, starts the VM and waits until it runs. Give one of --xml, "
              "--from-libvirt and --from-uri.\n"
+             "The output of 'virt-install --print-xml' and of virt-v2v is accepted as it is: a missing UUID or MAC "
+             "address is assigned, volumes of libvirt storage pools are replaced with their paths, and the two "
+             "definitions of an installation are merged.\n"
              "--check reports whether the VM would be accepted, lists its disks, networks and devices, and says "
              "what would prevent live migration. It needs no cluster. Its exit status is 0 if the VM is accepted, "
              "11 if there are warnings, and 5 if it is refused.",

@@ -173,8 +173,9 @@ static const HaProblem definitions[] = {
         "A VM in the cluster has a setting that 'hactl vm add --check FILE' warns about, and that may prevent "
         "migration or recovery. Change it with 'hactl vm edit VM'."},
     {"definition", VM_ADD, 0, "the definition is refused",
-        "The file is not a libvirt domain definition that hactl can use: for example, it has no UUID, or names a disk "
-        "as a volume of a libvirt storage pool. Correct it as the message says."},
+        "The file is not a libvirt domain definition that hactl can use: for example, it has no memory size, or names "
+        "a "
+        "volume that no libvirt storage pool on this host has. Correct it as the message says."},
     {"template", VM_ADD, 0, "the definition is a template",
         "The definition still contains a placeholder, so it is refused. Expand the template, and add the result."},
     {"host-lacks", STATUS | VM_ADD, 0, "a host lacks something that a VM needs",

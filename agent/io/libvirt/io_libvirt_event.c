@@ -4,6 +4,7 @@
 #include <glib-unix.h>
 #include <libvirt/libvirt.h>
 #include <libvirt/virterror.h>
+#include <signal.h>
 
 /* A descriptor or a timeout that libvirt asked for. The table holds one reference, a source that may run it another. */
 typedef struct {
@@ -157,6 +158,19 @@ static void on_error(void *data, virErrorPtr error)
 {
 }
 
+/* A program that blocks these signals later, to read them from a descriptor, would be killed through this thread. */
+static void start_thread(void)
+{
+    sigset_t endings, before;
+    sigemptyset(&endings);
+    sigaddset(&endings, SIGINT);
+    sigaddset(&endings, SIGTERM);
+    sigaddset(&endings, SIGHUP);
+    pthread_sigmask(SIG_BLOCK, &endings, &before);
+    g_thread_unref(g_thread_new("libvirt-events", thread_main, NULL));
+    pthread_sigmask(SIG_SETMASK, &before, NULL);
+}
+
 static gpointer start(gpointer data)
 {
     context = g_main_context_new();
@@ -164,7 +178,7 @@ static gpointer start(gpointer data)
     virInitialize();
     virSetErrorFunc(NULL, on_error);
     virEventRegisterImpl(add_handle, update, drop, add_timeout, update, drop);
-    g_thread_unref(g_thread_new("libvirt-events", thread_main, NULL));
+    start_thread();
     return NULL;
 }
 

@@ -2,12 +2,14 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/io/libvirt/io_cpu.h"
 #include "agent/io/libvirt/io_cpu_common.h"
+#include "agent/definition/io_definition_adopt.h"
 #include "agent/definition/io_definition_differ.h"
 #include "agent/definition/io_definition_fill.h"
 #include "agent/definition/io_definition_follow.h"
 #include "agent/definition/io_definition_mark.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/io/libvirt/io_libvirt_private.h"
+#include "agent/io/libvirt/io_libvirt_volume.h"
 #include "agent/io/libvirt/io_machine.h"
 #include "agent/state/st_file.h"
 
@@ -155,6 +157,22 @@ static gpointer cancel_work(gpointer input)
     return output;
 }
 
+/* A running domain would go on using its pools, and could migrate only to hosts that have defined them too. */
+static char *with_paths(const Input *input, virDomainPtr domain, const char *xml, GError **error)
+{
+    g_autoptr(GBytes) given = g_bytes_new(xml, strlen(xml));
+    if (io_definition_has_volumes(given) && virDomainIsActive(domain) != 0) {
+        g_autofree char *typed = ha_vm_name_typed(input->vm);
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_BUSY,
+            "%s is running with a volume of a libvirt storage pool, which hactl can replace with its path only while "
+            "the domain is shut off; run 'virsh shutdown %s', then add it again",
+            input->vm, typed);
+        return NULL;
+    }
+    g_autoptr(GBytes) resolved = io_libvirt_volumes_resolve(virDomainGetConnect(domain), given, error);
+    return resolved ? io_definition_mark(g_bytes_get_data(resolved, NULL), g_bytes_get_size(resolved), NULL, error) : NULL;
+}
+
 static void dump(const Input *input, virDomainPtr domain, Output *output)
 {
     if (virDomainIsActive(domain) == 0 && virDomainHasManagedSaveImage(domain, 0) == 1) {
@@ -170,7 +188,7 @@ static void dump(const Input *input, virDomainPtr domain, Output *output)
     if (xml == NULL)
         fail(output, input, "reading the definition of");
     else
-        output->xml = io_definition_mark(xml, strlen(xml), NULL, &output->error);
+        output->xml = with_paths(input, domain, xml, &output->error);
     free(xml);
 }
 

@@ -45,7 +45,7 @@ foreach(name console found_running ownership quiet_libvirt sites update update_f
              storage_lost storage_hangs_more history network definitions names change roles stops restart firmware nothing_fits drain_rejoin fencing shutdown balance capacity contract pacemaker_traps guests guests_spared broken_agent)
     ha_lab_case(${name} long)
 endforeach()
-foreach(name ansible report clone tutorial first_week power_off power_off_faults members keys checkpoints restore border two_lost site_fails clocks page capture upgrade upgrade_last releases qdisk qnetd pools qdisk_random disarm_two storage_kinds)
+foreach(name ansible report clone tutorial first_week power_off power_off_faults members keys checkpoints restore border two_lost site_fails clocks page capture upgrade upgrade_last releases qdisk qnetd pools qdisk_random disarm_two import_ova storage_kinds)
     ha_lab_own(${name})
     set_tests_properties(lab.${name} PROPERTIES LABELS long TIMEOUT 3600)
 endforeach()

@@ -19,7 +19,7 @@
 #include <json-glib/json-glib.h>
 #include <string.h>
 
-#define XML "<domain><name>new</name></domain>\n"
+#define XML "<domain><name>new</name><uuid>6695eb01-f6a4-8304-79aa-97f2502e193f</uuid></domain>\n"
 
 /* The hactld that the test plays: a cluster of two nodes, with vm1 running and vm2 stopped. */
 typedef struct {
@@ -281,5 +281,6 @@ int main(void)
         cmocka_unit_test(the_leader_has_the_last_word),
         cmocka_unit_test(the_schema_is_the_reader_s),
     };
+    g_setenv("HACTL_LIBVIRT_URI", "test:///default", TRUE);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

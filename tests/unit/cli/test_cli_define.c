@@ -232,6 +232,7 @@ static void a_refused_edit_is_kept(void **state)
 int main(void)
 {
     g_setenv("LC_ALL", "C", TRUE);
+    g_setenv("HACTL_LIBVIRT_URI", "test:///default", TRUE);
     signal(SIGPIPE, SIG_IGN);
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(definitions_are_read),
