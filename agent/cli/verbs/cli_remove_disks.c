@@ -14,6 +14,7 @@
 #include "agent/cli/verbs/cli_follow.h"
 #include "agent/cli/verbs/cli_vm_hold.h"
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/definition/io_snapshots.h"
 
 #include <string.h>
 
@@ -180,6 +181,18 @@ static gboolean check_stopped(const CliVmHold *hold, GError **error)
     return !hold->node;
 }
 
+/* The leader refuses it too, but only after the question. */
+static gboolean check_no_snapshots(const CliVmHold *hold, GBytes *xml, GError **error)
+{
+    g_autofree char *text = g_strndup(g_bytes_get_data(xml, NULL), g_bytes_get_size(xml));
+    g_autofree char *typed = ha_vm_name_typed(hold->vm);
+    g_autoptr(IoSnapshots) snapshots = io_snapshots_read(text);
+    if (snapshots->list->len)
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
+            "%s: %s has snapshots; first delete those that 'hactl snapshot list %s' shows", hold->title, hold->vm, typed);
+    return snapshots->list->len == 0;
+}
+
 /* The hold does not keep a second admin from editing the definition while the first one reads the question. */
 static gboolean check_unchanged(const CliVmHold *hold, GBytes *xml, GError **error)
 {
@@ -197,7 +210,7 @@ char *cli_remove_disks(const char *vm, const CliOptions *options, const char *ti
     g_autoptr(CliVmHold) hold = cli_vm_hold_take(vm, title, error);
     g_autoptr(WireResult) result = hold && check_stopped(hold, error) ? cli_client_view(title, error) : NULL;
     g_autoptr(GBytes) xml = result ? cli_definition_fetch(vm, CLI_DEFINITION_WANTED, title, NULL, error) : NULL;
-    if (!xml)
+    if (!xml || !check_no_snapshots(hold, xml, error))
         return NULL;
     g_autoptr(GPtrArray) pools = cli_pool_all(result->view);
     g_autoptr(GPtrArray) removals = cli_remove_disks_select(xml, pools);

@@ -90,6 +90,10 @@ expect 5 hactl vm remove web1 --remove-disks --yes
 expect_err "stop it first"
 expect 0 hactl vm stop web1
 expect 0 hactl vm stop 'R&D 1' second --force
+expect 0 hactl snapshot create web1 first
+expect 5 hactl vm remove web1 --remove-disks --yes
+expect_err "has snapshots"
+expect 0 hactl snapshot delete web1 first
 expect 5 hactl vm remove web1 --remove-disks <<<no
 there /srv/squash/web1-vda.qcow2
 expect 0 hactl vm remove web1 --remove-disks <<<web1
