@@ -77,7 +77,7 @@ void cli_interrupt_catch_all(void)
     if (sigaction(SIGHUP, NULL, &hangup) == 0 && hangup.sa_handler != SIG_IGN)
         sigaddset(&set, SIGHUP);
     if (interrupt_fd >= 0 && signalfd(interrupt_fd, &set, 0) >= 0)
-        sigprocmask(SIG_BLOCK, &set, NULL);
+        block(&set);
 }
 
 int cli_interrupt_fd(void)

@@ -189,7 +189,8 @@ static gboolean check_no_snapshots(const CliVmHold *hold, GBytes *xml, GError **
     g_autoptr(IoSnapshots) snapshots = io_snapshots_read(text);
     if (snapshots->list->len)
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-            "%s: %s has snapshots; first delete those that 'hactl snapshot list %s' shows", hold->title, hold->vm, typed);
+            "%s: %s has snapshots; first delete those that 'hactl snapshot list %s' shows", hold->title, hold->vm,
+            typed);
     return snapshots->list->len == 0;
 }
 

@@ -403,7 +403,7 @@ static CliExit cmd_vm_create(CliRun *run, GError **error)
         !cli_vm_add_precheck(creation.name, options->group, creation.title, error) || !find_pool(&creation, error) ||
         !check_room(&creation, error) || !find_networks(&creation, error) || !ask_virt_install(&creation, error))
         return CLI_EXIT_FAILED;
-    cli_interrupt_catch(); /* from here on there are files to remove */
+    cli_interrupt_catch_all(); /* from here on there are files to remove */
     if (!titled(&creation, add_seed(&creation, error) && assign_targets(&creation, error), error))
         return CLI_EXIT_FAILED;
     cli_cpu_warn(creation.cpu, creation.title);

@@ -6,6 +6,7 @@
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/pool/cli_volume.h"
+#include "agent/cli/pool/cli_volume_record.h"
 #include "agent/cli/v2v/cli_v2v_domain.h"
 #include "agent/cli/v2v/cli_v2v_run.h"
 #include "agent/cli/verbs/cli_cpu.h"
@@ -232,6 +233,10 @@ static gboolean add(Import *import, GBytes *converted, GError **error)
     CliOptions options = import->run->options;
     options.stopped = !options.start; /* the original may still be running */
     g_autoptr(GBytes) xml = make_definition(import, converted, error);
+    for (guint i = 0; xml && i < import->volumes->len; i++) {
+        g_autoptr(GBytes) before = xml;
+        xml = cli_volume_record_add(before, ((const CliVolume *)import->volumes->pdata[i])->path);
+    }
     remove_dir(import);
     if (xml && cli_vm_add(&options, xml, import->title, &import->added, error))
         return TRUE;

@@ -50,8 +50,10 @@ refused 4 "nowhere" a "${image[@]}" --group nowhere
 refused 2 "invalid VM name" a/b "${image[@]}"
 expect 0 create a "${image[@]}" --ssh-key /root/key.pub --dry-run
 expect_out "machine='pc-q35-[0-9]"
-# shellcheck disable=SC2016
-expect 130 with_copy_hook 'kill -INT $PPID' a "${image[@]}" --disk 16M --disk 1M --cloud-init /root/good.yaml
+for signal in INT TERM; do
+    expect 130 with_copy_hook "kill -$signal \$PPID" a "${image[@]}" --disk 16M --disk 1M --cloud-init /root/good.yaml
+    expect_err "was not created"
+done
 [[ $(traces) == "$before" ]] || fail "--dry-run or Ctrl-C left something behind: $(traces)"
 
 say "a second admin takes the name during the copy"
