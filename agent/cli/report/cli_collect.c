@@ -366,7 +366,8 @@ static void learn_named_files(Collection *all)
         io_run_wait(run);
         cli_secrets_add(all->secrets, run->out, CLI_SECRETS_BYTES_MIN);
         if (run->outcome != IO_TOOL_EXITED)
-            note(all, all->password_files->pdata[i], "cannot be read, so the logs were not searched for its content");
+            note(all, "the logs were not searched for the secret in this unreadable file",
+                all->password_files->pdata[i]);
     }
 }
 

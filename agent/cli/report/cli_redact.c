@@ -118,8 +118,8 @@ static Verdict judge_domain(const xmlNode *element, const char *attribute)
 {
     if (attribute && names_secret(attribute) && !g_str_equal(attribute, "passwdValidTo"))
         return SECRET;
-    if (is_hactls(element))
-        return KEEP;
+    if (is_hactls(element)) /* the text in a snapshot's record is the VM's UEFI variables and TPM content */
+        return attribute ? KEEP : HIDE;
     if (element->ns || is_within(element, "metadata")) /* QEMU's command line, or another program's data */
         return HIDE;
     if (!attribute)

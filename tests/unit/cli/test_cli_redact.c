@@ -127,7 +127,8 @@ static void a_definition_keeps_only_listed_text(void **state)
     static const char domain[] =
         "<domain xmlns:q='http://libvirt.org/schemas/domain/qemu/1.0'><name>vm1</name><memory>512</memory>"
         "<description>HUSH</description><metadata><a:b xmlns:a='urn:other' c='HUSH'><d e='HUSH'>HUSH</d></a:b>"
-        "<h:mark xmlns:h='urn:hactl:domain:1' sha256='9f86'/></metadata>"
+        "<h:mark xmlns:h='urn:hactl:domain:1' sha256='9f86'/>"
+        "<s:snapshot xmlns:s='urn:hactl:snapshots:1'><s:firmware>HUSH</s:firmware></s:snapshot></metadata>"
         "<sysinfo type='smbios'><system><entry name='serial'>HUSH</entry></system>"
         "<oemStrings><entry>#cloud-config\n  HUSH-in-a-line</entry></oemStrings></sysinfo>"
         "<sysinfo type='fwcfg'><entry name='opt/x'><![CDATA[HUSH]]></entry></sysinfo><os><cmdline>HUSH</cmdline></os>"
