@@ -20,6 +20,7 @@ static const struct {
     {"rhsrvany", "install the package rhsrvany, which Debian 12 lacks: there, install the .deb file of Debian 13"},
     {"firmware for UEFI", "install the package ovmf on every host"},
     {"corrupt OVA", "copy or export the VM again"},
+    {"not found in the OVA", "unpack the OVA into an empty directory with 'tar -xf FILE', and import the .ovf file"},
     {"more than one .ovf", "move the .ovf file, its .mf file and its disks into a directory of their own"},
     {"free space for conversion", "free some space inside the guest, and export the VM again"},
     {"inodes for conversion", "delete some files inside the guest, and export the VM again"},

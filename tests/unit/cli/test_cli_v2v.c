@@ -118,7 +118,7 @@ static void networks_are_mapped(void **state)
     }
 }
 
-/* These need Windows or a full disk, so they are not recorded: the words are those that both releases' programs
+/* Most of these need Windows or a full disk, so they are not recorded: the words are those that both releases' programs
  * contain. */
 static void failures_get_a_remedy(void **state)
 {
@@ -126,6 +126,7 @@ static void failures_get_a_remedy(void **state)
         {"", "unable to mount the disk image for writing. Windows Hibernation or Fast Restart.\\n\\nOriginal error",
             "Fast Restart; start the original VM, turn off Fast Startup"},
         {"", "One of rhsrvany.exe or pvvxsvc.exe is missing", "; install the package rhsrvany"},
+        {"", "OVF references file x which was not found in the OVA archive", "; unpack the OVA"},
         {"nbdcopy: write: No space left on device", "nbdcopy command failed, see earlier error messages",
             "(nbdcopy: write: No space left on device); free some space"},
         {"", "something; new\\u001b[2J", "virt-v2v failed: something, new"},
