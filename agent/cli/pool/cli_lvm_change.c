@@ -211,23 +211,28 @@ static gboolean remove_abandoned(CliLvmChange *change, GError **error)
 
 /* ---- beginning and end ---- */
 
+static gboolean take_stock(CliLvmChange *change, const char *id, GError **error)
+{
+    if (!check_group(change, id, error)) {
+        g_clear_pointer(&change->group, cli_lvm_group_free); /* its version is not the pool's */
+        return FALSE;
+    }
+    cli_lvm_change_warn(change->title, change->group, change->expected);
+    return remove_abandoned(change, error);
+}
+
 CliLvmChange *cli_lvm_change_begin(
     const char *title, const char *pool, const char *device, const char *id, GError **error)
 {
-    g_autoptr(CliLvmChange) change = g_new0(CliLvmChange, 1);
+    CliLvmChange *change = g_new0(CliLvmChange, 1);
     change->title = g_strdup(title);
     change->pool = g_strdup(pool);
     change->device = g_strdup(device);
-    if (!cli_setup_root(title, error) || !lock(change, error) || !cli_lvm_change_read(change, error))
-        return NULL;
-    if (!id)
-        return g_steal_pointer(&change);
-    if (!check_group(change, id, error)) {
-        g_clear_pointer(&change->group, cli_lvm_group_free); /* its version is not the pool's */
-        return NULL;
-    }
-    cli_lvm_change_warn(title, change->group, change->expected);
-    return remove_abandoned(change, error) ? g_steal_pointer(&change) : NULL;
+    if (cli_setup_root(title, error) && lock(change, error) && cli_lvm_change_read(change, error) &&
+        (!id || take_stock(change, id, error)))
+        return change;
+    cli_lvm_change_end(change);
+    return NULL;
 }
 
 static guint64 version_after(CliLvmChange *change)

@@ -79,7 +79,7 @@ static gboolean take_segment(CliLvmGroup *group, char *const *cells)
 
 CliLvmGroup *cli_lvm_group_parse(const char *report, GError **error)
 {
-    g_autoptr(CliLvmGroup) group = g_new0(CliLvmGroup, 1);
+    CliLvmGroup *group = g_new0(CliLvmGroup, 1);
     g_auto(GStrv) lines = g_strsplit(report, "\n", -1);
     group->volumes = g_ptr_array_new_with_free_func(volume_free);
     for (char **line = lines; *line; line++) {
@@ -91,9 +91,10 @@ CliLvmGroup *cli_lvm_group_parse(const char *report, GError **error)
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
             "LVM's report has the unexpected line \"%.200s\"; check the report and log settings in /etc/lvm/lvm.conf",
             *line);
+        cli_lvm_group_free(group);
         return NULL;
     }
-    return g_steal_pointer(&group);
+    return group;
 }
 
 static char *report(const char *pool, const char *device, const char *command, const char *columns, GError **error)

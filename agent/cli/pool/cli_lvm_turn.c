@@ -36,15 +36,14 @@ static gboolean begin(CliLvmTurn *turn, const char *path, GError **error)
 CliLvmTurn *cli_lvm_turn_take(const char *directory, const char *pool, GError **error)
 {
     g_autofree char *path = g_build_filename(directory, pool, NULL);
-    g_autoptr(CliLvmTurn) turn = g_new0(CliLvmTurn, 1);
+    CliLvmTurn *turn = g_new0(CliLvmTurn, 1);
     turn->fd = -1;
     turn->token = g_strdup_printf("%08x%08x", g_random_int(), g_random_int());
     turn->before = g_strdupv((char *[]){"sh", "-c", (char *)JOIN, path, turn->token, NULL});
-    if (g_mkdir_with_parents(directory, 0700) != 0) {
-        fail(path, error);
-        return NULL;
-    }
-    return begin(turn, path, error) ? g_steal_pointer(&turn) : NULL;
+    if ((g_mkdir_with_parents(directory, 0700) == 0 || fail(path, error)) && begin(turn, path, error))
+        return turn;
+    cli_lvm_turn_free(turn);
+    return NULL;
 }
 
 void cli_lvm_turn_free(CliLvmTurn *turn)

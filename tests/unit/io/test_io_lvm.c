@@ -151,7 +151,8 @@ static void a_loan_leaves_a_volume_as_it_was(void **state)
 
 static int run_hook(const char *operation, const char *xml)
 {
-    const char *const argv[] = {HA_SOURCE_DIR "/agent/hook/qemu.d/hactl-lvm", "web1", operation, "begin", "-", NULL};
+    static const char hook[] = HA_SOURCE_DIR "/agent/hook/qemu.d/hactl-lvm";
+    const char *const argv[] = {hook, "web1", operation, "begin", "-", NULL};
     g_autoptr(IoRun) run = io_run(argv, xml, IO_RUN_QUICK_MS);
     assert_string_equal(run->out, "");
     return run->exit_code;
