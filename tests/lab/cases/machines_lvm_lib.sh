@@ -101,7 +101,7 @@ lvm_add_spare() { # NAME: a stopped VM without disks
 lvm_guest_group() {
     expect 0 on "$ADMIN" sh -ec 'xml="<disk><source dev=\"$1\"/></disk>" hook=/etc/libvirt/hooks/qemu.d/hactl-lvm
         echo "$xml" | $hook spare prepare begin -
-        vgcreate --config devices/scan_lvs=1 --devices "$1" --physicalextentsize 1M guest "$1"
+        vgcreate --yes --force --config devices/scan_lvs=1 --devices "$1" --physicalextentsize 1M guest "$1"
         lvcreate --config devices/scan_lvs=1 --devices "$1" --activate n --zero n --extents 1 --name root guest
         echo "$xml" | $hook spare release end -
         echo "$xml" | $hook spare prepare begin -
@@ -110,18 +110,25 @@ lvm_guest_group() {
 }
 
 part_lvm_volumes() {
-    local spare=/dev/$LVM_GROUP/vm-spare-vda
     begin lv1
     [[ $(disk_file lv1) == /dev/* ]] || expect 0 hactl storage move lv1 --to san --remove-source
     expect 0 hactl vm disk grow lv1 vda +4M
     expect 0 hactl migrate lv1 --to "$TO"
     expect 5 hactl volume remove "/dev/$LVM_GROUP/vm-lv1-vda" --yes
     expect_err 'is used by VM lv1'
+    lvm_settle
+}
 
-    expect 0 lvm_add_spare spare
+part_lvm_unused() {
+    local spare=/dev/$LVM_GROUP/vm-spare-vda
+    begin lv1
+    lab guest image "$WORK/spare.qcow2"
+    on "$ADMIN" sh -c 'cat >spare.qcow2' <"$WORK/spare.qcow2"
+    expect 0 hactl vm create spare --image spare.qcow2 --disk 20M --pool san --memory 64M --vcpu 1 --network none --stopped
     expect 5 hactl vm disk add spare 1G --pool san
     expect_err 'not enough'
-    expect 0 hactl vm disk add spare 8M --pool san
+    expect 0 on "$ADMIN" lvchange --activate y --ignoreactivationskip "$spare"
+    expect 0 on "$ADMIN" qemu-img compare spare.qcow2 "$spare"
     lvm_guest_group "$spare"
     expect 0 hactl vm remove spare
     expect 5 on "$FROM" hactl volume remove "$spare" --yes
@@ -240,6 +247,7 @@ part_lvm_power() {
 part_lvm() {
     part_lvm_pool
     part_lvm_volumes
+    part_lvm_unused
     part_lvm_kill
     part_lvm_power
 }
