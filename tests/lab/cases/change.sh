@@ -160,7 +160,7 @@ stopped_vm() {
     expect 0 hactl vm rename web "$NEW"
     ! on "$ADMIN" cibadmin -Q -o configuration | grep '[-."]web"' || fail "the old name is still in the CIB"
     expect 0 hactl vm start "$NEW"
-    rests_on "$NEW" "$home" || fail "the admin's constraint did not follow"
+    rests_on "$NEW" "$home" >/dev/null || fail "the admin's constraint did not follow"
     # shellcheck disable=SC2016
     vm_json --arg vm "$NEW" '[.vms[] | select(.managed) | [.name, .group]] == [[$vm, "shops"]]' >/dev/null || fail "$(hactl vm list)"
     assert_size "$NEW" vda 128
@@ -174,7 +174,34 @@ stopped_vm() {
     expect 0 hactl migrate "$NEW"
     say "a stopped VM with a snapshot grew, got a disk and another name, and kept its group, constraint and data"
     remove_vm "$NEW"
-    on "$home" virsh undefine "$NEW" >/dev/null
+}
+
+# Any firmware in flash memory will do: libvirt keeps a file of variables for it, and hactl replicates that.
+uefi_vm() {
+    local host first variables=/var/lib/libvirt/qemu/nvram/flash_VARS.fd
+    local loader="<loader readonly='yes' type='pflash'>/usr/share/seabios/bios-256k.bin</loader><nvram template='$POOL/variables'/>"
+    on "$ADMIN" truncate -s 128K "$POOL/variables"
+    make_image "$ADMIN" "$POOL/flash" qcow2
+    lab guest xml flash --kind tiny --disk none --off 0 | sed "s|</os>|$loader&|; s|<emulator>.*|&$(disk_xml "$POOL/flash" qcow2 vda)|" |
+        on "$ADMIN" sh -c 'cat >/tmp/flash.xml'
+    expect 0 hactl vm add --xml /tmp/flash.xml
+    first=$(vm_node flash)
+    on "$first" sh -c "echo boot-entry | dd of=$variables conv=notrunc status=none"
+    virsh_at flash checkpoint-create-as flash monday >/dev/null
+    until_true 60 "the checkpoint is replicated" eval "(( \$(on $(other_than "$first") ls /var/lib/hactl/firmware | wc -l) >= 2 ))"
+    expect 0 hactl vm stop flash --force
+    expect 0 hactl vm rename flash flash2
+    expect_out "UEFI variables stay in $variables"
+    expect 0 hactl drain "$first"
+    expect 0 hactl vm start flash2
+    expect 0 hactl undrain "$first"
+    on "$(vm_node flash2)" grep -qa boot-entry "$variables" || fail "the UEFI variables were lost"
+    expect 0 virsh_at flash2 dumpxml flash2
+    expect_out "$variables"
+    until_true 60 "the checkpoint is back" virsh_at flash2 checkpoint-info flash2 monday
+    remove_vm flash2
+    for host in $(hosts); do on "$host" rm -f "$variables"; done
+    say "a renamed VM started on another host with its UEFI variables and its checkpoint"
 }
 
 begin
@@ -185,6 +212,7 @@ pending_change
 q35_vm
 held_vm
 stopped_vm
+uefi_vm
 assert_once
 expect 0 hactl group delete shops
 expect 0 hactl pool remove change
