@@ -101,8 +101,10 @@ static gboolean seal(int fd, gboolean sealed)
     if (sealed && !(flags & FS_IMMUTABLE_FL) && fchmod(fd, 0555) != 0)
         return FALSE;
     int wanted = sealed ? flags | FS_IMMUTABLE_FL : flags & ~FS_IMMUTABLE_FL;
-    return !has_flags || wanted == flags || ioctl(fd, FS_IOC_SETFLAGS, &wanted) == 0 ||
-           (sealed && (errno == EOPNOTSUPP || errno == ENOTTY || errno == EPERM));
+    gboolean set = !has_flags || wanted == flags || ioctl(fd, FS_IOC_SETFLAGS, &wanted) == 0;
+    if (sealed)
+        return set || errno == EOPNOTSUPP || errno == ENOTTY || errno == EPERM;
+    return set && fchmod(fd, 0755) == 0;
 }
 
 static gboolean seal_mount_point(const char *path, gboolean sealed, GError **error)
@@ -229,7 +231,8 @@ static gboolean tear_down(const HaPoolSpec *pool, GError **error)
         return TRUE;
     if (!stop(pool, &unit, error) || !seal_mount_point(pool->path, FALSE, error))
         return FALSE;
-    if (rmdir(pool->path) != 0 && errno != ENOENT && errno != ENOTEMPTY)
+    gboolean own = g_str_has_prefix(pool->path, HA_POOL_MOUNTS "/"); /* any other may have been there before */
+    if (own && rmdir(pool->path) != 0 && errno != ENOENT && errno != ENOTEMPTY)
         return REFUSE(error, "cannot remove the mount point %s: %s; remove it yourself", pool->path, g_strerror(errno));
     if (su_service_is("failed", unit.name) && !systemctl("reset-failed", unit.name, error))
         return FALSE;

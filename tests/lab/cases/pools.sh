@@ -58,6 +58,9 @@ refused 5 "node2: .*nfs-common" nas --nfs $SERVER:/vms
 install_client node2
 install_client node3
 refused 1 "node1: .*access denied by server" denied --nfs $SERVER:/other
+refused 1 "access denied" denied --nfs $SERVER:/other --path /mnt
+[[ $(on node1 stat -c %a /mnt) == 755 ]] || fail "the admin's own directory is gone, or read-only"
+on node1 touch /mnt/file
 refused 5 "node2: .*not the same storage" split --nfs $SERVER:/split
 refused 5 "already a mount point" taken --nfs $SERVER:/vms --path /srv/vms
 refused 5 "not empty" crowded --nfs $SERVER:/vms --path /var/log
