@@ -260,11 +260,13 @@ static char *write_alone(const IoSnapshots *snapshots)
 
 char *io_snapshots_summary(const char *xml)
 {
-    g_autoptr(IoSnapshots) snapshots = io_snapshots_read(xml);
+    IoSnapshots *snapshots = io_snapshots_read(xml);
 
     for (guint i = 0; i < snapshots->list->len; i++)
         g_clear_pointer(&((IoSnapshot *)snapshots->list->pdata[i])->firmware, g_bytes_unref);
-    return write_alone(snapshots);
+    char *summary = write_alone(snapshots);
+    io_snapshots_free(snapshots);
+    return summary;
 }
 
 /* ---- the disks ---- */
@@ -308,14 +310,11 @@ static void describe_top(GString *tops, const char *target, const xmlNode *disk)
     g_string_append_c(tops, '\n');
 }
 
-void io_snapshots_needs(const xmlNode *root, HaNeeds *needs)
+static void describe(const xmlNode *root, const IoSnapshots *snapshots, HaNeeds *needs)
 {
-    g_autoptr(IoSnapshots) snapshots = find_record(root) ? read_record(root) : NULL;
-
-    if (snapshots == NULL || snapshots->list->len == 0)
-        return;
     g_autofree char *record = write_alone(snapshots);
     GString *tops = g_string_new(NULL);
+
     /* No disk can be removed from a VM with snapshots, so the newest includes the disks of all others. */
     const IoSnapshot *newest = snapshots->list->pdata[snapshots->list->len - 1];
     for (guint i = 0; i < newest->disks->len; i++) {
@@ -324,4 +323,13 @@ void io_snapshots_needs(const xmlNode *root, HaNeeds *needs)
     }
     needs->snapshots = g_compute_checksum_for_string(G_CHECKSUM_SHA256, record, -1);
     needs->snapshot_tops = g_string_free(tops, FALSE);
+}
+
+void io_snapshots_needs(const xmlNode *root, HaNeeds *needs)
+{
+    IoSnapshots *snapshots = find_record(root) ? read_record(root) : NULL;
+
+    if (snapshots && snapshots->list->len > 0)
+        describe(root, snapshots, needs);
+    io_snapshots_free(snapshots);
 }

@@ -12,6 +12,7 @@
 
 #include "agent/disk/dk_cib.h"
 #include "agent/disk/dk_job.h"
+#include "agent/state/hk_places.h"
 
 /* The cluster. Each function gets @data. */
 typedef struct {
@@ -27,7 +28,8 @@ typedef struct {
     gboolean (*restore_firmware)(gpointer data, const char *hash, const char *name, GError **error);
     void (*progress)(gpointer data, const char *text);
     gboolean (*is_shared)(const char *path);
-    const char *places; /* ST_PLACES */
+    /* The images that the other VMs use or are based on. Returns: borrowed. */
+    const HkPlaces *(*others)(gpointer data, GError **error);
     gpointer data;
 } DkSnapshotCluster;
 

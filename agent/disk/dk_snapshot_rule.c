@@ -126,6 +126,33 @@ DkOverlay dk_snapshot_overlay(const GPtrArray *chain, const IoSnapshotDisk *disk
     return overlay == 0 ? DK_OVERLAY_TOP : DK_OVERLAY_INNER;
 }
 
+/* @newest: nullable. */
+static char *without_snapshots(const char *xml, const IoSnapshot *newest)
+{
+    static const char *const any[] = {"/", NULL};
+    g_autoptr(IoSnapshots) none = io_snapshots_read("");
+    g_autoptr(GPtrArray) disks = dk_domain_disks(xml);
+    char *bare = io_snapshots_write(xml, none);
+
+    for (guint i = 0; newest && i < disks->len; i++) {
+        const char *target = ((const DkDisk *)disks->pdata[i])->target;
+        if (!io_snapshot_disk(newest, target))
+            continue;
+        g_autofree char *before = bare;
+        bare = io_snapshots_set_chain(before, target, any);
+    }
+    return bare;
+}
+
+gboolean dk_snapshot_same_otherwise(const char *started, const char *next)
+{
+    g_autoptr(IoSnapshots) snapshots = io_snapshots_read(next);
+    const IoSnapshot *newest = snapshots->list->len ? snapshots->list->pdata[snapshots->list->len - 1] : NULL;
+    g_autofree char *a = without_snapshots(started, newest), *b = without_snapshots(next, newest);
+
+    return g_str_equal(a, b);
+}
+
 /* A disk that was added later keeps its overlays: they hold its current content. */
 GPtrArray *dk_snapshot_discarded(const IoSnapshots *snapshots, guint index)
 {

@@ -43,6 +43,10 @@ typedef enum {
 
 DkOverlay dk_snapshot_overlay(const GPtrArray *chain, const IoSnapshotDisk *disk);
 
+/** dk_snapshot_same_otherwise - do the definitions differ only in snapshots: in the record, and in the images of the
+ * disks that @next has snapshots of? Then a VM that was started with @started needs no restart. */
+gboolean dk_snapshot_same_otherwise(const char *started, const char *next);
+
 /** dk_snapshot_discarded - the overlays that a revert to the snapshot at @index discards. Returns: (transfer full)
  * char*. */
 GPtrArray *dk_snapshot_discarded(const IoSnapshots *snapshots, guint index);

@@ -140,7 +140,8 @@ gboolean dk_work_open(DkWork *work, const DkSnapshotOrder *order, GError **error
     if (!dk_work_look(work, error))
         return FALSE;
     g_autofree char *mark = read_mark(work);
-    work->unchanged = g_strcmp0(mark, work->next.definition) == 0;
+    g_autofree char *started = mark ? io_definition_store_read(ST_DEFINITIONS, mark, NULL, NULL) : NULL;
+    work->unchanged = started && dk_snapshot_same_otherwise(started, work->xml);
     return TRUE;
 }
 
@@ -166,12 +167,10 @@ gboolean dk_work_check_defined(const DkWork *work, const char *target, GError **
 
 gboolean dk_work_check_unused(const DkWork *work, const char *path, GError **error)
 {
-    g_autoptr(HkPlaces) places = hk_places_read(work->order->cluster->places);
+    const HkPlaces *places = work->order->cluster->others(work->order->cluster->data, error);
 
     if (places == NULL)
-        return dk_plan_accept(
-            g_strdup("hactld on this host does not yet know which VMs use which disks; try again in a few seconds"),
-            error);
+        return FALSE;
     const char *other = dk_snapshot_user(places, work->needs->uuid, path);
     return other == NULL || dk_plan_accept(g_strdup_printf("the VM %s uses %s or is based on it, so that file must not "
                                                            "change; first give that VM a copy of its own with 'hactl "

@@ -13,7 +13,10 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_store.h"
+#include "agent/definition/io_images.h"
 #include "agent/definition/io_mount.h"
+#include "agent/disk/dk_chain.h"
+#include "agent/disk/dk_domain.h"
 #include "agent/disk/dk_snapshot.h"
 #include "agent/io/libvirt/io_firmware.h"
 #include "agent/state/st_file.h"
@@ -22,13 +25,17 @@
 #include <string.h>
 
 #define POLL_US 100000UL
+#define RETRY_US 500000UL
+#define SETTLE_US ((gint64)10 * G_USEC_PER_SEC) /* Pacemaker ends a start or stop somewhat after the VM shows it */
+#define STOP_US ((gint64)120 * G_USEC_PER_SEC)
 #define FIRMWARE_US ((gint64)30 * G_USEC_PER_SEC)
 
 typedef struct {
     const CliSnapshotOrder *order;
     CliVmHold *hold; /* nullable */
     DkSnapshotOrder work;
-    char *told; /* nullable: the last progress */
+    char *told;       /* nullable: the last progress */
+    HkPlaces *others; /* nullable: read once */
 } Job;
 
 /* ---- the cluster ---- */
@@ -86,6 +93,53 @@ static gboolean restore_firmware(gpointer data G_GNUC_UNUSED, const char *hash, 
     }
     g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "the UEFI variables and TPM state did not reach the hosts");
     return FALSE;
+}
+
+/* Read-only disks count too. Returns: FALSE if its storage does not respond. */
+static gboolean add_images(HkPlaces *places, const char *vm, const char *xml)
+{
+    GPtrArray *names = hk_places_add(places, vm, "", HK_PLACE_UNKNOWN, NULL)->disks, *below = io_images_read(xml);
+    g_autoptr(GPtrArray) disks = dk_domain_disks(xml);
+
+    if (below == NULL)
+        return FALSE;
+    g_ptr_array_extend_and_steal(names, below);
+    for (guint i = 0; i < disks->len; i++) {
+        g_autoptr(GPtrArray) chain = dk_chain_of_xml(xml, ((const DkDisk *)disks->pdata[i])->target);
+        for (guint j = 0; j < chain->len; j++)
+            g_ptr_array_add(names, g_strdup(((const DkLink *)chain->pdata[j])->name));
+    }
+    return TRUE;
+}
+
+/* hactld knows the disks of running domains, but reads the images' headers only now and then: it would miss a clone
+ * that was just added. */
+static const HkPlaces *others(gpointer data, GError **error)
+{
+    Job *job = data;
+
+    if (job->others)
+        return job->others;
+    g_autoptr(WireResult) result = cli_client_view("reading the other VMs' disks", error);
+    g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
+    if (result == NULL)
+        return NULL;
+    if (places == NULL)
+        places = hk_places_new("", "");
+    for (gsize i = 0; i < result->view->n_vms; i++) {
+        const Hactl__ViewVm *vm = result->view->vms[i];
+        if (!vm->definition || g_str_equal(vm->name, job->order->vm))
+            continue;
+        g_autofree char *xml = io_definition_store_read(ST_DEFINITIONS, vm->definition, NULL, NULL);
+        if (xml && add_images(places, vm->name, xml))
+            continue;
+        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED,
+            "cannot tell whether the VM %s is based on these images, because its %s; run 'hactl status' to see why",
+            vm->name, xml ? "storage is not responding" : "definition is missing on this host");
+        return NULL;
+    }
+    job->others = g_steal_pointer(&places);
+    return job->others;
 }
 
 static void progress(gpointer data, const char *text)
@@ -168,6 +222,10 @@ static gboolean stop(Job *job, GError **error)
         return FALSE;
     g_clear_pointer(&job->hold->node, g_free);
     job->work.running = FALSE;
+    /* The stop goes on until the other hosts have the firmware state. If it does not end, the revert says so. */
+    gint64 until_us = g_get_monotonic_time() + STOP_US;
+    while (!cli_vm_hold_check(job->hold, NULL) && g_get_monotonic_time() < until_us)
+        g_usleep(RETRY_US);
     return TRUE;
 }
 
@@ -247,13 +305,30 @@ static CliExit exit_of(const GError *error)
     return g_error_matches(error, DK_JOB_ERROR, DK_JOB_ERROR_UNKNOWN) ? CLI_EXIT_UNKNOWN : cli_error_exit(error);
 }
 
+static CliVmHold *take_hold(const CliSnapshotOrder *order, GError **error)
+{
+    gint64 until_us = g_get_monotonic_time() + SETTLE_US;
+
+    for (;;) {
+        g_autoptr(GError) why = NULL;
+        CliVmHold *hold = cli_vm_hold_take(order->vm, order->title, &why);
+        if (hold)
+            return hold;
+        if (cli_error_exit(why) != CLI_EXIT_REFUSED || g_get_monotonic_time() > until_us) {
+            g_propagate_error(error, g_steal_pointer(&why));
+            return NULL;
+        }
+        g_usleep(RETRY_US);
+    }
+}
+
 /* A failure is an event, since the admin may no longer be waiting. Returns: (transfer full) the result. */
 static char *hold_and_act(Job *job, GError **error)
 {
     const CliSnapshotOrder *order = job->order;
     g_autoptr(GError) why = NULL;
 
-    job->hold = cli_vm_hold_take(order->vm, order->title, error);
+    job->hold = take_hold(order, error);
     char *text = job->hold ? act(job, &why) : NULL;
     g_clear_pointer(&job->hold, cli_vm_hold_free);
     if (why == NULL)
@@ -277,7 +352,7 @@ static CliExit cmd_snapshot_work(CliRun *run, GError **error)
     g_autoptr(GString) remarks = g_string_new(NULL);
     Job job = {.order = &order};
     const DkSnapshotCluster cluster = {
-        read_definition, publish, define, check, restore_firmware, progress, io_mount_is_shared, ST_PLACES, &job};
+        read_definition, publish, define, check, restore_firmware, progress, io_mount_is_shared, others, &job};
     job.work = (DkSnapshotOrder){.cluster = &cluster, .vm = order.vm, .name = order.name, .remarks = remarks};
     g_autofree char *text = hold_and_act(&job, error);
     const CliSnapshotState end = {.over = TRUE,
@@ -287,6 +362,7 @@ static CliExit cmd_snapshot_work(CliRun *run, GError **error)
     cli_snapshot_job_tell(order.id, &end);
     g_printerr("%s", remarks->str); /* for the journal */
     g_free(job.told);
+    g_clear_pointer(&job.others, hk_places_free);
     return end.exit;
 }
 

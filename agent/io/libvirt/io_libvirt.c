@@ -404,8 +404,8 @@ static void on_event(gpointer data, const char *vm, gboolean migrates)
 
     if (vm && migrates)
         g_hash_table_add(io->suspects, g_strdup(vm));
-    const IoLibvirtDomain *domain = vm && migrates ? find(io->domains, vm) : NULL;
-    if (domain && domain->busy) /* a job of its has ended: a drain may wait for that */
+    const IoLibvirtDomain *domain = vm ? find(io->domains, vm) : NULL;
+    if (domain && domain->busy) /* a job of its may have ended: a drain may wait for that */
         io->numbers_due_us = 0;
     sample_soon(io);
 }

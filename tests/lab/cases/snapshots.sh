@@ -17,7 +17,7 @@ tidy() {
     for host in $(hosts); do end_stall "$host"; done
     remove_vm clone
     remove_vm snap
-    as_qemu node1 sh -c "rm -rf $POOL && mkdir $POOL"
+    as_qemu node1 sh -c "mkdir -p $POOL && rm -f $POOL/*"
     lab ticks reset
 }
 locate() { HOME_HOST=$(vm_node snap) ADMIN=$(other_than "$HOME_HOST"); }
@@ -48,7 +48,8 @@ take() { # NAME STAMP
 assert_list() { [[ $(snapshots_of snap | xargs) == "$*" ]] || fail "the snapshots are '$(snapshots_of snap | xargs)', not '$*'"; }
 has_state() { [[ $(snapshots_of snap ".state == \"$2\"") == *"$1"* ]]; }
 is_gone() { [[ -z $(snapshots_of snap ".name == \"$1\"") ]] && on "$HOME_HOST" sh -c '! systemctl list-units --no-legend "hactl-snapshot-*" | grep .'; }
-assert_files() { [[ $(as_qemu "$(vm_node snap)" ls -A "$POOL" | wc -l) == "$1" ]] || fail "not $1 files: $(as_qemu node1 ls -A "$POOL" | xargs)"; }
+files() { as_qemu "$(vm_node snap)" ls -A -I .hactl-heartbeat "$POOL"; }
+assert_files() { [[ $(files | wc -l) == "$1" ]] || fail "not $1 files: $(files | xargs)"; }
 assert_whole() {
     until_true 180 "the VM runs" at_rest snap
     await_writes snap
@@ -168,6 +169,7 @@ part_interrupted() {
     expect 5 hactl vm disk grow snap vda +1M
     expect 0 hactl snapshot delete snap a
     assert_files 2
+    until_true 30 "no restart is pending" none_pending
     say "a creation that was killed before the switch is taken back"
 
     take a 1
@@ -221,7 +223,13 @@ assert_dirty() { # CHECKPOINT MIB: what an incremental backup would copy
     bytes=$(on "$(vm_node snap)" virsh checkpoint-dumpxml snap "$1" --size --no-domain | sed -n "s/.*<disk name='vda'.* size='\([0-9]*\)'.*/\1/p")
     [[ $bytes == $(($2 << 20)) ]] || fail "'$bytes' bytes have changed since checkpoint $1, not $2 MiB"
 }
+# QEMU appends new bitmaps to an image at the end of a migration. GlusterFS, unlike NFS, would hide them from the target
+# for a second, because it caches the file's size.
 part_backups() {
+    local host POOL=/srv/uncached/snap
+    for host in $(hosts); do
+        on "$host" sh -c 'mkdir -p /srv/uncached && mount -t glusterfs -o attribute-timeout=0 /etc/glusterfs/squash.vol /srv/uncached'
+    done
     lab guest xml snap --kind tiny --disk none --off 0 | sed "s|<emulator>.*|&$(disks vda)|" | add_vm snap
     checkpoint first
     expect 0 qemu_io "write 1M 1M"
@@ -252,10 +260,17 @@ part_backups() {
     [[ -z $(checkpoints) ]] || fail "the checkpoints $(checkpoints) have outlived a revert"
     checkpoint first
     say "a revert drops them"
+    remove_vm snap
+    for host in $(hosts); do on "$host" umount --lazy /srv/uncached; done
 }
 
 # SeaBIOS stands in for OVMF, and the test for a guest that writes its variables.
-set_variable() { printf %s "$1" | on "$(vm_node snap)" dd of=$NVRAM conv=notrunc,fsync status=none; }
+# A stop waits for the last change only once the VM's host has shared its files.
+has_shared() { on "$1" sh -c "head -qc 64 /var/lib/hactl/firmware/$(on "$1" virsh domuuid snap)" | tr '\0' ' ' | grep " $1 "; }
+set_variable() {
+    until_true 60 "the VM's host has shared its variables" has_shared "$(vm_node snap)"
+    printf %s "$1" | on "$(vm_node snap)" dd of=$NVRAM conv=notrunc,fsync status=none
+}
 assert_variable() { [[ $(on "$(vm_node snap)" head -c 3 $NVRAM) == "$1" ]] || fail "the UEFI variables are not the $1 ones"; }
 part_firmware() {
     on node1 truncate -s 64K /srv/shared/snap-vars

@@ -19,7 +19,8 @@
 #define UUID "11111111-2222-3333-4444-555555555555"
 
 typedef struct {
-    char *root, *dir, *places;
+    char *root, *dir;
+    HkPlaces *places;
     char *xml, *published;
     guint writes, dies_at; /* the host dies at this write; 0: never */
     gboolean dies_after;   /* that write is still made */
@@ -79,6 +80,11 @@ static gboolean is_shared(const char *path)
     return TRUE;
 }
 
+static const HkPlaces *others(gpointer data, GError **error)
+{
+    return ((const World *)data)->places;
+}
+
 static char *tool(const char *const *argv)
 {
     g_autoptr(IoRun) run = io_run(argv, NULL, IO_RUN_QUICK_MS);
@@ -107,15 +113,13 @@ static void add_disk(World *world, const char *target, const char *format)
 }
 
 /* @base: nullable: another VM is based on it. */
-static void set_places(const World *world, const char *base)
+static void set_places(World *world, const char *base)
 {
-    g_autoptr(HkPlaces) places = hk_places_new("boot", "node1");
-    const HkPlace *clone =
-        hk_places_add(places, "clone", "99999999-2222-3333-4444-555555555555", HK_PLACE_NOWHERE, NULL);
+    g_clear_pointer(&world->places, hk_places_free);
+    world->places = hk_places_new("boot", "node1");
+    const HkPlace *clone = hk_places_add(world->places, "clone", "", HK_PLACE_NOWHERE, NULL);
     if (base)
         g_ptr_array_add(clone->disks, g_strconcat("read:", base, NULL));
-    g_autofree char *text = hk_places_format(places);
-    assert_true(g_file_set_contents_full(world->places, text, -1, G_FILE_SET_CONTENTS_NONE, 0600, NULL));
 }
 
 static int set_up(void **state)
@@ -125,13 +129,12 @@ static int set_up(void **state)
         g_access("/dev/shm", W_OK) == 0 ? "/dev/shm" : g_get_tmp_dir(), "hactl-snapshot-XXXXXX", NULL); /* no fsync */
     world->root = g_strdup(g_mkdtemp_full(pattern, 0755));
     world->dir = g_build_filename(world->root, "a pool, 'x' & <y>", NULL);
-    world->places = g_build_filename(world->root, "places", NULL);
     assert_int_equal(g_mkdir(world->dir, 0755), 0);
     world->xml =
         g_strdup("<domain><name>web</name><uuid>" UUID "</uuid><memory>65536</memory><devices></devices></domain>");
     world->remarks = g_string_new(NULL);
     world->cluster =
-        (DkSnapshotCluster){read_definition, publish, define, check, NULL, progress, is_shared, world->places, world};
+        (DkSnapshotCluster){read_definition, publish, define, check, NULL, progress, is_shared, others, world};
     add_disk(world, "vda", "qcow2");
     set_places(world, NULL);
     return 0;
@@ -143,7 +146,7 @@ static int tear_down(void **state)
     TOOL("rm", "-r", world->root);
     g_free(world->root);
     g_free(world->dir);
-    g_free(world->places);
+    hk_places_free(world->places);
     g_free(world->xml);
     g_free(world->published);
     g_string_free(world->remarks, TRUE);

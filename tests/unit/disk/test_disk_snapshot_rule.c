@@ -99,6 +99,15 @@ static void the_leader_sees_edits_that_would_lose_it(void **state)
     }
 }
 
+static void a_snapshot_needs_no_restart(void **state)
+{
+    g_autofree char *xml = with_snapshot(), *started = replaced(DOMAIN, "/p/top", "/p/a");
+    g_autofree char *edited = replaced(xml, "65536", "99999");
+    assert_true(dk_snapshot_same_otherwise(started, xml));
+    assert_false(dk_snapshot_same_otherwise(started, edited));
+    assert_false(dk_snapshot_same_otherwise(started, DOMAIN));
+}
+
 static void names_and_descriptions(void **state)
 {
     static const char *const bad[] = {"", "-a", "a b", "a/b", "a\n", "\xc3\xa4", "\xff"};
@@ -177,6 +186,7 @@ int main(void)
         cmocka_unit_test(the_record_is_read_back),
         cmocka_unit_test(the_record_goes_no_further_than_it_must),
         cmocka_unit_test(the_leader_sees_edits_that_would_lose_it),
+        cmocka_unit_test(a_snapshot_needs_no_restart),
         cmocka_unit_test(names_and_descriptions),
         cmocka_unit_test(only_shared_qcow2_files),
         cmocka_unit_test(where_the_overlay_is),
