@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Buttons that run hactl, and what came of them: an outcome stays until it is put away. */
+import { outdate } from "./answers.js";
 import { el } from "./dom.js";
 import { access, may, run } from "./program.js";
 import { _ } from "./words.js";
@@ -11,13 +12,13 @@ export const onOutcome = call => { redraw = call; };
 const shellWord = word => /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`;
 export const typed = words => ["hactl", ...words].map(shellWord).join(" ");
 
-/* @then: called when it went well. */
-export function act(words, then) {
+/* @then: called when it went well. @role: the one that the command needs. @failed: called when it did not go well. */
+export function act(words, then, role = "operator", failed) {
     const outcome = { words, state: "runs", text: "" };
     outcomes.unshift(outcome);
     outcomes.length = Math.min(outcomes.length, 5);
     redraw();
-    run(words).then(() => {
+    run(words, role).then(() => {
         outcome.state = "done";
         if (then)
             then();
@@ -25,9 +26,20 @@ export function act(words, then) {
     }, error => {
         outcome.state = "failed";
         outcome.text = error.message.replace(/^hactl: /, "");
+        if (failed)
+            failed();
         redraw();
     });
 }
+
+/* The same, after which the view shows the result. */
+export const change = (words, role) => act(words, () => outdate(0), role);
+
+/* A handler for what interrupts a guest or cannot be undone: it asks first. */
+export const sure = (question, words, role) => () => {
+    if (window.confirm(question))
+        change(words, role);
+};
 
 const putAway = outcome => {
     outcomes.splice(outcomes.indexOf(outcome), 1);

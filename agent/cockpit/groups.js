@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* The groups of VMs, in the order in which they are recovered, each with its rules in words. */
+/* The groups of VMs, in the order in which they are recovered, each with its rules in words; and one group. */
 import { terminal } from "./act.js";
 import { el } from "./dom.js";
 import { look } from "./model.js";
-import { link, vmLink } from "./parts.js";
+import { groupLink, link, vmTable } from "./parts.js";
 import { vmCount } from "./picture.js";
-import { _, count, duration, list } from "./words.js";
+import { may } from "./program.js";
+import { applies, DEFAULTS, sections, valueText, valuesOf } from "./settings.js";
+import { badge, card, dotted, empty, facts, needsAdministrator, table, top } from "./table.js";
+import { _, count, duration, list, number } from "./words.js";
 
+const USUAL_GROUP = "default";
+const SHOWN = 500;
 const firmly = strength => strength === "hard" ? _("hard rule") : _("soft rule");
-
-const USUAL = { restarts: 2, shutdown_s: 280 }; // of a group for which nobody chose (agent/core/model/ha_group.c)
 
 /* What differs from what any VM has. */
 function rules(group) {
@@ -31,25 +34,56 @@ function rules(group) {
         group.balance === "never" && _("never migrated for load balancing"),
         group.balance === "suggest" && _("load balancing only suggests migrations"),
         group.alert === "report" && _("not evacuated from failing hardware"),
-        group.restarts !== USUAL.restarts && count(group.restarts, "$0 restart on the same host before another host is tried", "$0 restarts on the same host before another host is tried"),
-        group.shutdown_s !== USUAL.shutdown_s && _("shutdown timeout $0", duration(group.shutdown_s * 1000)),
+        group.health.length > 0 && _("health probes: $0", group.health.join(", ")),
+        group.migration !== DEFAULTS.migration && _("migration policy $0", group.migration),
+        group.restarts !== Number(DEFAULTS.restarts) && count(group.restarts, "$0 restart on the same host before another host is tried", "$0 restarts on the same host before another host is tried"),
+        group.shutdown_s !== Number(DEFAULTS.shutdown_s) && _("shutdown timeout $0", duration(group.shutdown_s * 1000)),
     ].filter(Boolean);
 }
 
-function card(model, group, open) {
-    const vms = model.vms.filter(vm => vm.group === group.name), bad = vms.filter(vm => look(vm) === "bad").length, own = rules(group);
-    return el("section", { class: `card${open ? " current" : ""}`, "data-key": group.name, id: `group-${group.name}` },
-        el("div", { class: "row" }, el("h2", { class: "grow" }, link(["groups", group.name], group.name)),
-            el("span", { class: "soft" }, `${_("tier $0", String(group.tier))} · ${vmCount(vms.length)}`), bad > 0 && el("b", { class: "alarm" }, count(bad, "$0 needs attention", "$0 need attention"))),
-        el("ul", { class: "rules" }, own.length ? own.map(rule => el("li", {}, rule)) : el("li", {}, _("default settings"))),
-        el("div", { class: "names" }, vms.slice(0, open ? 1000 : 30).map(vm => [vmLink(vm.name), " "]), vms.length > 30 && !open && link(["groups", group.name], _("Show all"))));
+const membersOf = (model, group) => model.vms.filter(vm => vm.group === group.name);
+const readOnly = () => !may("admin") && needsAdministrator(_("Only administrators can change groups."));
+
+function state(vms) {
+    const bad = vms.filter(vm => look(vm) === "bad").length, up = vms.filter(vm => ["runs", "moves"].includes(look(vm))).length;
+    return bad ? badge("bad", count(bad, "$0 needs attention", "$0 need attention")) : vms.length ? badge(up ? "good" : "off", _("$0 of $1 running", number(up), number(vms.length))) : badge("off", _("no VMs"));
+}
+
+function ruleList(group) {
+    const own = rules(group);
+    return own.length ? el("ul", { class: "rules" }, own.map(rule => el("li", {}, rule))) : el("span", { class: "soft" }, _("default settings"));
+}
+
+const actions = ({ name }) => [link(["assign", name], _("Add VMs"), { class: "button small", "aria-label": _("Add VMs to $0", name) }), link(["group-edit", name], _("Edit"), { class: "button small", "aria-label": _("Edit group $0", name) })];
+
+function all(model) {
+    const sorted = model.status.groups.slice().sort((a, b) => a.tier - b.tier || (a.name < b.name ? -1 : 1));
+    return [
+        top(_("Groups"), _("After a host failure, groups are recovered in tier order, tier 1 first."), may("admin") && link(["group-new"], _("Create group"), { class: "button main" })),
+        el("section", { class: "card" }, table([
+            [_("Group"), group => groupLink(group.name)], [_("Tier"), group => String(group.tier), "tight"], [_("VMs"), group => state(membersOf(model, group)), "tight"], [_("Rules"), ruleList], may("admin") && [_("Actions"), actions, "actions"],
+        ], sorted, group => group.name, _("There are no groups yet.")), readOnly()), terminal(["group", "list"]),
+    ];
+}
+
+/* Those that differ from the defaults stand out. */
+function settingCards(group) {
+    const values = valuesOf(group);
+    return el("div", { class: "pair even settings" }, sections().map(([title, some]) =>
+        card(title, facts(some.filter(setting => applies(setting, values)).map(setting => [setting.label, el(values[setting.key] === DEFAULTS[setting.key] ? "span" : "b", {}, valueText(setting, values[setting.key]))])))));
+}
+
+function one(model, group) {
+    const { name } = group, vms = membersOf(model, group), admin = may("admin");
+    const move = vm => link(["assign", USUAL_GROUP, vm.name], _("Change group"), { class: "button small", "aria-label": _("Change group of $0", vm.name) });
+    return [
+        top(_("Group $0", name), dotted([link(["groups"], _("All groups")), _("tier $0", String(group.tier)), vmCount(vms.length)]),
+            admin && link(["group-edit", name], _("Edit"), { class: "button main" }), admin && name !== USUAL_GROUP && link(["group-delete", name], _("Delete"), { class: "button" })),
+        card([_("Virtual machines"), admin && link(["assign", name], _("Add VMs"), { class: "button" })], vms.length ? vmTable(vms, SHOWN, admin && [_("Actions"), move, "actions"]) : empty(_("This group has no VMs.")), readOnly()),
+        settingCards(group), terminal(["group", "show", name]),
+    ];
 }
 
 export function groups({ model, path: [, name] }) {
-    const all = model.status.groups.slice().sort((a, b) => a.tier - b.tier || (a.name < b.name ? -1 : 1)), shown = name ? all.filter(group => group.name === name) : all;
-    return [
-        el("header", { class: "top" }, el("h1", {}, name ? _("Group $0", name) : _("Groups")), el("p", { class: "soft" }, name ? link(["groups"], _("All groups")) : _("After a host failure, groups are recovered in tier order, tier 1 first."))),
-        el("div", { class: "pair" }, shown.map(group => card(model, group, Boolean(name)))), !shown.length && el("p", {}, name ? _("There is no group named $0", name) : _("There are no groups yet.")),
-        terminal(name ? ["group", "show", name] : ["group", "list"]),
-    ];
+    return !name ? all(model) : model.group(name) ? one(model, model.group(name)) : [top(_("There is no group named $0", name), link(["groups"], _("All groups")))];
 }

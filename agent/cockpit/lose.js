@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What if this host is lost? The same picture: who starts elsewhere, and who finds no place. */
+/* What if this host, or this site, is lost? The same picture: who starts elsewhere, and who finds no place. */
 import { terminal } from "./act.js";
 import { load } from "./answers.js";
 import { el } from "./dom.js";
 import { usedOn } from "./model.js";
 import { block, hostLink, link, vmLink } from "./parts.js";
 import { freeText, fullness, hosts, legend, vmCount } from "./picture.js";
+import { top } from "./table.js";
 import { _, count, memory, number } from "./words.js";
 
 const lossOf = (capacity, name) => capacity.losses.find(loss => loss.hosts.length === 1 && loss.hosts[0] === name);
@@ -41,16 +42,27 @@ const each = (model, capacity) => el("section", { class: "card" }, el("div", { c
     legend([["runs", _("restarts on another host")], ["bad", _("cannot restart")], ["empty", _("free memory")]])), hosts(model, node => drawEach(model, capacity, node), () => [capacity]));
 
 export function lose({ model, path: [, name] }) {
-    const words = ["capacity", name ? `--node=${name}` : "--lose=1"], { data: capacity, error } = load(words), top = (title, under) => el("header", { class: "top" }, el("h1", {}, title), el("p", { class: "soft" }, under));
+    const words = ["capacity", name ? `--node=${name}` : "--lose=1"], { data: capacity, error } = load(words);
     if (!capacity)
         return [top(_("What if a host fails?"), error || _("Calculating…"))];
     const loss = name && lossOf(capacity, name);
     if (!loss)
         return [top(_("What if a host fails?"), capacity.text || model.status.capacity), each(model, capacity), terminal(words)];
+    return outcome(model, loss, name, hostLink(name), words);
+}
+
+export function loseSite({ model, path: [, name = ""] }) {
+    const words = ["capacity", `--site=${name}`], { data: capacity, error } = load(words);
+    return capacity && capacity.losses.length ? outcome(model, capacity.losses[0], name, _("assuming that the other hosts keep quorum and can fence the site"), words) :
+        [top(_("What if $0 fails?", name), error || (capacity ? capacity.text : _("Calculating…")))];
+}
+
+/* @name: of the host or the site. @more: ends the line under the title. */
+function outcome(model, loss, name, more, words) {
     const placed = loss.vms - loss.down.length;
     return [
         top(!loss.vms ? _("If $0 fails, no VMs are affected: none are running on it", name) : loss.down.length ? _("If $0 fails, $1 of $2 VMs cannot be restarted", name, number(loss.down.length), number(loss.vms)) : _("If $0 fails, all its VMs can be restarted on other hosts", name),
-            [placed > 0 && count(placed, "$0 VM restarts on another host", "$0 VMs restart on other hosts"), placed > 0 && _("after the host has been fenced"), hostLink(name)].filter(Boolean).flatMap((part, i) => [i ? " · " : "", part])),
+            [placed > 0 && count(placed, "$0 VM restarts on another host", "$0 VMs restart on other hosts"), placed > 0 && _("after the host has been fenced"), more].filter(Boolean).flatMap((part, i) => [i ? " · " : "", part])),
         without(loss),
         el("section", { class: "card" }, el("div", { class: "row" }, el("h2", { class: "grow" }, _("Hosts")), legend([["arrives", _("restarts on this host")], ["ghost", _("restarts on another host")], ["bad", _("cannot restart")], ["runs", _("already on the host")], ["empty", _("free memory")]])),
             hosts(model, node => draw(model, loss, node), () => [loss])),

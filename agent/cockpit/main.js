@@ -1,20 +1,35 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The page: who is there, which view is asked for, and whether the host behind it still answers. */
 import { drawOutcomes, onOutcome } from "./act.js";
-import { forget, onAnswer } from "./answers.js";
+import { forget, onAnswer, outdate } from "./answers.js";
 import { become, el } from "./dom.js";
 import { events, failover } from "./events.js";
+import { fencing } from "./fencing.js";
+import { assign, groupDelete, groupEdit, groupNew } from "./group-change.js";
 import { groups } from "./groups.js";
-import { lose } from "./lose.js";
+import { host, hosts } from "./host.js";
+import { lose, loseSite } from "./lose.js";
 import { cluster, merge } from "./model.js";
 import { overview } from "./overview.js";
 import { balance, drain, migrate, undrain } from "./plan.js";
 import { access, findAccess, onAdministrator, watch } from "./program.js";
-import { host, vm } from "./thing.js";
+import { storage } from "./storage.js";
+import { update, updates } from "./updates.js";
+import { vm, vms } from "./vm.js";
 import { _, number } from "./words.js";
 
 const cockpit = globalThis.cockpit;
-const VIEWS = { "": overview, drain, undrain, migrate, balance, lose, vm, host, events, failover, groups };
+/* Each tab with its views, by the first word of the path. */
+const TABS = {
+    "": { "": overview },
+    vms: { vms, vm, migrate },
+    hosts: { hosts, host, drain, undrain, balance, lose, site: loseSite },
+    groups: { groups, "group-new": groupNew, "group-edit": groupEdit, "group-delete": groupDelete, assign },
+    storage: { storage },
+    fencing: { fencing },
+    updates: { updates, update },
+    events: { events, failover },
+};
 const SILENT_MS = 6000; // a line comes every 2 s
 const HUNG_MS = 15000; // hactld itself has something to say every 10 s
 const DRAW_MS = 250;
@@ -22,6 +37,7 @@ const AGES_S = 10; // how old "3 sec. ago" may be
 const AGAIN_MS = 5000;
 
 let status = null, model = null, heard = performance.now(), trouble = "", filter = {}, waiting = null, arrived = false, drawn_s = 0;
+let draft = {}; // what the user has entered in the view that is shown
 
 /* ---- where we are ---- */
 
@@ -54,7 +70,9 @@ function silence() {
 
 /* ---- drawing ---- */
 
-const tab = (path, text) => el("a", { href: `#/${path}`, "aria-current": (at().path[0] || "") === path && "page" }, text);
+const tabOf = path => Object.keys(TABS).find(name => Object.keys(TABS[name]).includes(path[0])) || "";
+const tabs = () => Object.entries({ "": _("Overview"), vms: _("VMs"), hosts: _("Hosts"), groups: _("Groups"), storage: _("Storage"), fencing: _("Fencing"), updates: _("Updates"), events: _("Events") })
+    .map(([name, text]) => el("a", { href: `#/${name}`, "aria-current": tabOf(at().path) === name && "page" }, text));
 const roles = () => ({ viewer: _("you have read-only access"), operator: _("you are an operator"), admin: _("you are an administrator") });
 
 function shut() {
@@ -69,14 +87,18 @@ function shut() {
 function page() {
     if (access.problem)
         return el("body", {}, shut());
-    const { path, options } = at(), view = VIEWS[path[0] || ""] || overview;
+    const { path, options } = at(), tab = tabOf(path), view = tab ? TABS[tab][path[0]] : overview;
+    if (draft.place !== path.join("/")) {
+        draft.left = true;
+        draft = { place: path.join("/") };
+    }
     const narrow = wanted => {
         filter = wanted;
         draw();
     };
-    return el("body", {}, el("nav", { "aria-label": _("Views") }, tab("", _("Overview")), tab("events", _("Events")), tab("groups", _("Groups")), el("span", { class: "grow" }),
+    return el("body", {}, el("nav", { "aria-label": _("Views") }, tabs(), el("span", { class: "grow" }),
         el("span", { class: "soft" }, [access.user, roles()[access.role]].filter(Boolean).join(": "))),
-    silence(), drawOutcomes(), el("main", { "data-key": `view ${path.slice(0, 2).join("/")}` }, model ? view({ model, path, options, go, filter, narrow }) : el("p", { class: "soft" }, _("Loading…"))));
+    silence(), drawOutcomes(), el("main", { "data-key": `view ${path.slice(0, 2).join("/")}` }, model ? view({ model, path, options, go, filter, narrow, draft, draw }) : el("p", { class: "soft" }, _("Loading…"))));
 }
 
 function drawNow() {
@@ -112,6 +134,8 @@ function told(line, first) {
     trouble = "";
     status = merge(first ? null : status, line);
     model = cluster(status);
+    if (line.events && !first)
+        outdate();
     if (Object.keys(line).some(member => member !== "time_s") || status.time_s - drawn_s >= AGES_S)
         drawSoon();
 }

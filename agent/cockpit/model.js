@@ -56,14 +56,21 @@ export const capacityOf = nodes => sum(nodes, node => node.mem_capacity_mib);
 /* An unmanaged VM takes memory that Pacemaker does not count. */
 export const usedOn = (model, node) => Math.max(node.mem_used_mib || 0, memoryOf(model.on(node.name)));
 
-const isPool = storage => /^file:|:\/\//.test(storage.key); // else it is something of the host's own, such as a bridge
+/* [{ name, nodes }] by name, and last the hosts without a site under the name "". None if no host has a site. */
+export function sitesOf(nodes) {
+    const names = [...new Set(nodes.map(node => node.site).filter(Boolean))].sort();
+    return (names.length ? [...names, ""] : []).map(name => ({ name, nodes: nodes.filter(node => (node.site || "") === name) })).filter(site => site.nodes.length);
+}
+
+/* Besides storage, VMs need things of which each host has its own, such as a file or a machine type (ha_needs.h). */
+export const isPool = key => !/^(local|link|network|address|usb|hugepages|program|machine|processors|numa|secret):/.test(key);
 
 /* One word for a host that is not as usual, and how it is framed: "critical", "warning", "busy" or "". */
 export function condition(node) {
     const drains = { draining: "draining", settling: "draining", partial: "partly drained", drained: "drained", returning: "returning" };
     return node.state === "unclean" ? ["lost", "critical"] : node.state === "offline" ? ["offline", "warning"] :
         drains[node.drain] ? [drains[node.drain], node.drain === "partial" ? "warning" : "busy"] :
-            node.storage.some(storage => !storage.ok) ? [node.storage.some(storage => !storage.ok && isPool(storage)) ? "storage" : "lacks something", "warning"] :
+            node.storage.some(storage => !storage.ok) ? [node.storage.some(storage => !storage.ok && isPool(storage.key)) ? "storage" : "lacks something", "warning"] :
                 node.fence_gap !== "none" ? ["no fencing", "warning"] : node.maintenance ? ["maintenance", "warning"] :
                     node.standby ? ["standby", "busy"] : !node.agent ? ["hactld is silent", "warning"] : ["", ""];
 }
@@ -144,6 +151,10 @@ export function meaning(command) {
         return view("host", name || what);
     if (verb === "capacity")
         return view("lose");
+    if (verb === "fence" && what === "list")
+        return view("fencing");
+    if (verb === "pool" && what === "list")
+        return view("storage");
     if (verb === "vm" && (what === "start" || what === "resume") && name || verb === "alert" && what === "ack")
         return { run: words, role: "operator" };
     return null;

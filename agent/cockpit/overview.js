@@ -2,7 +2,7 @@
 /* The first view: the verdict, what needs a hand, what is under way, every host with its VMs, the latest events. */
 import { el } from "./dom.js";
 import { capacityOf, causes, condition, fitter, isSearch, look, progress, usedOn, withName } from "./model.js";
-import { bar, block, conditionText, eventList, hostLink, link, remedy, vmLink, vmState, vmTable } from "./parts.js";
+import { bar, block, conditionText, eventList, hostLink, link, remedy, search, vmLink, vmTable } from "./parts.js";
 import { freeText, fullness, hosts, legend, vmCount } from "./picture.js";
 import { may } from "./program.js";
 import { _, ago, count, number, percent } from "./words.js";
@@ -68,24 +68,10 @@ function drawHost(model, node, frames, filter, fits) {
     };
 }
 
-function choice(label, value, options, onchange) {
-    return el("select", { "aria-label": label, value, onchange: event => onchange(event.target.value) },
-        el("option", { value: "" }, label), options.map(([key, text]) => el("option", { value: key, selected: key === value }, text)));
-}
-
-function search(model, filter, narrow) {
-    return el("div", { class: "search", role: "search" },
-        el("input", { type: "search", id: "find", value: filter.find || "", placeholder: _("Find a VM, host or group"), "aria-label": _("Find a VM, host or group"),
-            oninput: event => narrow({ ...filter, find: event.target.value }) }),
-        model.status.groups.length > 1 && choice(_("All groups"), filter.group || "", model.status.groups.map(group => [group.name, group.name]), group => narrow({ ...filter, group })),
-        choice(_("All states"), filter.state || "", [["bad", _("needs attention")], ...["running", "migrating", "paused", "stopped", "unknown"].map(state => [state, vmState({ state })])],
-            state => narrow({ ...filter, state })));
-}
-
 function found(model, fits) {
     const vms = model.vms.filter(fits);
     return el("div", { class: "found", role: "status" }, el("h3", {}, vms.length ? count(vms.length, "$0 VM found", "$0 VMs found") : _("No matching VMs")),
-        vms.length > 0 && vmTable(model, vms));
+        vms.length > 0 && vmTable(vms, 50));
 }
 
 function picture(model, cards, filter, narrow) {

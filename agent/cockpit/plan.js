@@ -6,6 +6,7 @@ import { el } from "./dom.js";
 import { condition, progress, usedOn } from "./model.js";
 import { bar, block, conditionText, hostLink, link, remedy, vmLink, vmState } from "./parts.js";
 import { freeText, fullness, hosts, legend, vmCount } from "./picture.js";
+import { card, table, top } from "./table.js";
 import { _, count, duration, memory, number, percent } from "./words.js";
 
 const SHOWN = 12;
@@ -79,12 +80,11 @@ function order({ model, path, options, go }, plan) {
     const moves = goes(plan).sort((a, b) => a.wave - b.wave), starts = begins(moves), from = new Set(moves.map(move => move.from)).size > 1;
     if (!moves.length)
         return null;
-    const heads = [_("VM"), from && _("from"), _("to"), _("size"), _("starts"), _("duration"), _("reason")].filter(Boolean);
-    return el("section", { class: "card" }, el("h2", {}, _("Migration order")), el("div", { class: "wide" }, el("table", {},
-        el("thead", {}, el("tr", {}, heads.map(text => el("th", { scope: "col" }, text)))),
-        el("tbody", {}, moves.slice(0, options.all ? moves.length : SHOWN).map(move => el("tr", { "data-key": move.vm }, el("td", {}, vmLink(move.vm)), from && el("td", {}, hostLink(move.from)), el("td", {}, hostLink(move.to)),
-            el("td", {}, memory(sizeOf(model, move))), el("td", {}, starts.get(move.wave) ? _("after $0", duration(starts.get(move.wave))) : _("immediately")), el("td", {}, range(move) || "–"),
-            el("td", { class: "soft" }, move.mode === "restart" && `${_("shutdown and restart")}; `, move.detail)))))),
+    return card(_("Migration order"), table([
+        [_("VM"), move => vmLink(move.vm), "tight"], from && [_("From"), move => hostLink(move.from), "tight"], [_("To"), move => hostLink(move.to), "tight"], [_("Size"), move => memory(sizeOf(model, move)), "number"],
+        [_("Starts"), move => starts.get(move.wave) ? _("after $0", duration(starts.get(move.wave))) : _("immediately"), "tight"], [_("Duration"), range, "tight"],
+        [_("Reason"), move => el("span", { class: "soft" }, move.mode === "restart" && `${_("shutdown and restart")}; `, move.detail), "long"],
+    ], moves.slice(0, options.all ? moves.length : SHOWN), move => move.vm),
     moves.length > SHOWN && !options.all && el("button", { class: "plain", onclick: () => go(path, { ...options, all: "yes" }, true) }, _("Show all $0", number(moves.length))));
 }
 
@@ -94,18 +94,14 @@ function staying(plan) {
     for (const move of stays(plan))
         cards.set(why(move), [...cards.get(why(move)) || [], move]);
     return cards.size > 0 && el("div", { class: "causes", role: "region", "aria-label": _("VMs that cannot be migrated") }, [...cards.values()].map(([first, ...more]) => el("section", { class: "cause critical", "data-key": first.vm },
-        more.length ? [el("h2", {}, count(more.length + 1, "$0 VM cannot be migrated", "$0 VMs cannot be migrated")), el("div", { class: "names" }, [first, ...more].map(move => [vmLink(move.vm), " "]))] : el("h2", {}, vmLink(first.vm), " ", _("cannot be migrated")),
+        more.length ? [el("h2", {}, count(more.length + 1, "$0 VM cannot be migrated", "$0 VMs cannot be migrated")), el("div", { class: "names" }, [first, ...more].map(move => [vmLink(move.vm), " "]))] : el("h2", { class: "sentence" }, vmLink(first.vm), " ", _("cannot be migrated")),
         el("p", {}, first.detail || first.block), first.remedy && remedy(first.remedy.replace(/, or allow a stop and start with --restart$/, ""), first.commands))));
-}
-
-function head(title, under, ...buttons) {
-    return el("header", { class: "row top" }, el("div", { class: "grow" }, el("h1", {}, title), el("p", { class: "soft" }, under)), el("div", { class: "row buttons" }, buttons));
 }
 
 /* ---- an answer that is not there yet, or a refusal ---- */
 
 function awaited(answer, title) {
-    return [head(title, answer.error ? "" : _("Planning…")), answer.error && el("div", { class: "cause critical", role: "alert" }, remedy(answer.error))];
+    return [top(title, answer.error ? "" : _("Planning…")), answer.error && el("div", { class: "cause critical", role: "alert" }, remedy(answer.error))];
 }
 
 const estimate = plan => plan.estimate_ms ? _("takes about $0", duration(plan.estimate_ms)) : "";
@@ -130,7 +126,7 @@ function planDrain(app, node) {
         return awaited(answer, _("Drain $0", node.name));
     const leave = goes(plan), targets = new Set(leave.map(move => move.to)).size, held = stays(plan).length, moves = leave.some(move => move.mode === "restart") || held > 0;
     return [
-        head(drainTitle(node.name, plan), [leave.length > 0 && _("migration to $0", count(targets, "$0 host", "$0 hosts")), estimate(plan), plan.stops.length && count(plan.stops.length, "$0 VM will be shut down until the undrain", "$0 VMs will be shut down until the undrain"),
+        top(drainTitle(node.name, plan), [leave.length > 0 && _("migration to $0", count(targets, "$0 host", "$0 hosts")), estimate(plan), plan.stops.length && count(plan.stops.length, "$0 VM will be shut down until the undrain", "$0 VMs will be shut down until the undrain"),
             held ? _("$0 is not ready for maintenance while VMs remain on it", node.name) : _("nothing has been done yet")].filter(Boolean).join(" · "),
         button("operator", leave.length && held ? count(leave.length, "Migrate $0 VM", "Migrate $0 VMs") : _("Drain $0", node.name), () => begin([...words, "--wait=no"]), { class: "main" })),
         (moves || restart) && el("label", { class: "choice" }, el("input", { type: "checkbox", checked: restart, onchange: event => go(["drain", node.name], event.target.checked ? { restart: "yes" } : {}) }),
@@ -169,14 +165,14 @@ function travels(vm) {
 function liveOrder(here) {
     const rows = here.slice().sort((a, b) => (b.state === "migrating") - (a.state === "migrating"));
     return rows.length > 0 && el("section", { class: "card" }, el("h2", {}, _("Remaining VMs")), el("div", { class: "wide" }, el("table", {},
-        el("thead", {}, el("tr", {}, [_("VM"), _("to"), _("size"), _("status")].map(text => el("th", { scope: "col" }, text)))), el("tbody", {}, rows.slice(0, 40).map(travels)))));
+        el("thead", {}, el("tr", {}, [_("VM"), _("To"), _("Size"), _("Status")].map(text => el("th", { scope: "col" }, text)))), el("tbody", {}, rows.slice(0, 40).map(travels)))));
 }
 
 function liveDrain({ model }, node) {
     const { left, here, all } = progress(model, node.name), partial = node.drain === "partial", plan = partial ? load(["drain", node.name, "--dry-run"]).data : null;
     const words = ["undrain", node.name];
     return [
-        head(partial ? _("$0 is partly drained: $1 remaining", node.name, vmCount(here.length)) : _("$0 is being drained: $1 of $2 VMs migrated", node.name, number(left.length), number(all)),
+        top(partial ? _("$0 is partly drained: $1 remaining", node.name, vmCount(here.length)) : _("$0 is being drained: $1 of $2 VMs migrated", node.name, number(left.length), number(all)),
             [node.drain_by && _("requested by $0", node.drain_by), node.drain_reason].filter(Boolean).join(" · "),
             button("operator", _("Cancel the drain (VMs stay where they are)"), () => begin([...words, "--wait=no"]))),
         bar(left.length, all, _("VMs migrated")),
@@ -190,7 +186,7 @@ function liveDrain({ model }, node) {
 export function drain(app) {
     const node = app.model.node(app.path[1]);
     if (!node)
-        return [head(_("There is no host named $0", app.path[1] || ""), link([], _("Overview")))];
+        return [top(_("There is no host named $0", app.path[1] || ""), link([], _("Overview")))];
     return ["draining", "settling", "partial"].includes(node.drain) ? liveDrain(app, node) :
         node.drain === "drained" || node.drain === "returning" || node.standby ? undrain(app) : planDrain(app, node);
 }
@@ -205,14 +201,14 @@ export function undrain(app) {
         return drain(app);
     const { left, here, all } = progress(model, node.name);
     if (node.drain === "returning")
-        return [head(_("VMs are migrating back to $0: $1 of $2 completed", node.name, number(here.length), number(all)), ""), bar(here.length, all, _("VMs migrated back")),
+        return [top(_("VMs are migrating back to $0: $1 of $2 completed", node.name, number(here.length), number(all)), ""), bar(here.length, all, _("VMs migrated back")),
             el("section", { class: "card" }, live(model, ""))];
     if (node.drain === "none" && !node.standby)
-        return [head(_("$0 is in service", node.name), _("The host is accepting VMs."), link(["host", node.name], node.name, { class: "button" }))];
+        return [top(_("$0 is in service", node.name), _("The host is accepting VMs."), link(["host", node.name], node.name, { class: "button" }))];
     const words = ["undrain", node.name, "--return"], answer = load([...words, "--dry-run"]), plan = answer.data;
     const alone = () => begin(["undrain", node.name, "--wait=no"]);
     return [
-        head(here.length ? _("$0 is not accepting VMs", node.name) : _("$0 is empty and ready for maintenance", node.name),
+        top(here.length ? _("$0 is not accepting VMs", node.name) : _("$0 is empty and ready for maintenance", node.name),
             [node.drain_by && _("requested by $0", node.drain_by), node.drain_reason, _("the host accepts no VMs until it is undrained")].filter(Boolean).join(" · "),
             left.length > 0 && button("operator", count(left.length, "Undrain and migrate $0 VM back", "Undrain and migrate all $0 VMs back"), () => begin([...words, "--wait=no"]), { class: "main" }),
             button("operator", left.length ? _("Undrain without migrating VMs back") : _("Undrain"), alone, { class: left.length ? "" : "main" })),
@@ -231,16 +227,16 @@ function targets(vm, move, wanted) {
 export function migrate(app) {
     const { model, path: [, name, to], go } = app, vm = model.vm(name);
     if (!vm)
-        return [head(_("There is no VM named $0", name || ""), link([], _("Overview")))];
+        return [top(_("There is no VM named $0", name || ""), link([], _("Overview")))];
     const words = ["migrate", name, ...to ? [`--to=${to}`] : []];
     if (vm.state === "migrating" || vm.move && vm.move.state !== "none")
-        return [head(_("$0 is migrating", name), _("The VM keeps running during the migration.")), el("section", { class: "card" }, el("table", {}, el("tbody", {}, travels(vm))))];
+        return [top(_("$0 is migrating", name), _("The VM keeps running during the migration.")), el("section", { class: "card" }, el("table", {}, el("tbody", {}, travels(vm))))];
     const answer = load([...words, "--dry-run"]), plan = answer.data, move = plan && plan.moves[0];
     if (!move)
         return awaited(answer, _("Migrate $0", name));
     const can = move.block === "none" && move.to;
     return [
-        head(can ? _("Migrate $0 from $1 to $2", name, move.from || "?", move.to) : _("$0 cannot be migrated", name), can ? [_("live migration"), estimate(plan), range(move), move.detail].filter(Boolean).join(" · ") : "",
+        top(can ? _("Migrate $0 from $1 to $2", name, move.from || "?", move.to) : _("$0 cannot be migrated", name), can ? [_("live migration"), estimate(plan), range(move), move.detail].filter(Boolean).join(" · ") : "",
             can && button("operator", _("Migrate"), () => begin([...words, "--wait=no"], () => go(["vm", name])), { class: "main" })),
         staying(plan), stubborn(plan), can && afterwards(model, plan, _("Expected result")), targets(vm, move, to || move.to), terminal(words),
     ];
@@ -255,7 +251,7 @@ export function balance(app) {
         return awaited(answer, _("Balance the load"));
     const moves = goes(plan);
     return [
-        head(moves.length ? count(moves.length, "One migration would balance the load", "$0 migrations would balance the load") : _("No migrations are planned for load balancing"), [plan.why, moves.length > 0 && estimate(plan)].filter(Boolean).join(" · "),
+        top(moves.length ? count(moves.length, "One migration would balance the load", "$0 migrations would balance the load") : _("No migrations are planned for load balancing"), [plan.why, moves.length > 0 && estimate(plan)].filter(Boolean).join(" · "),
             moves.length > 0 && button("operator", count(moves.length, "Migrate $0 VM", "Migrate $0 VMs"), () => begin(["balance"]), { class: "main" })),
         stubborn(plan), afterwards(model, plan, moves.length ? _("Expected result") : _("Current state")), order(app, plan), terminal(["balance"]),
     ];

@@ -9,19 +9,24 @@ const AGAIN_MS = 2000;
 /* What the user may: role is null while it is not known, and where he may nothing. Then problem is "missing" (there is no
  * hactl), "refused" or "down", and why is what hactl said. */
 export const access = { role: null, user: null, problem: null, why: null };
-const asRoot = { look: false, act: false };
+let ownRole = null; // without administrative access
+const asRoot = role => !(RANK[ownRole] >= RANK[role]);
 export const may = role => RANK[access.role] >= RANK[role];
 
 const spawn = (words, root) =>
     cockpit.spawn(["hactl", ...words], { err: "message", superuser: root ? "require" : null, environ: ["LC_ALL=C.UTF-8"] });
 
-/* Do something. Resolves when it is done; rejects with an error whose message is what hactl said. */
-export const run = words => spawn(words, asRoot.act);
+/* A command with names that come from outside: one that begins with "-" must not become an option. */
+export const naming = (words, ...names) => [...words, ...names.some(name => name.startsWith("-")) ? ["--"] : [], ...names];
+
+/* Do something that needs @role. Resolves when it is done; rejects with an error whose message is what hactl said. */
+export const run = (words, role) => spawn(words, asRoot(role));
 
 /* The same of --json. Some exit statuses come with an answer, such as 3: some VMs would find no place. */
-export async function ask(words) {
+export async function ask(words, role) {
     let out = "";
-    const process = spawn([...words, "--json"], asRoot.look);
+    const end = words.includes("--") ? words.indexOf("--") : words.length;
+    const process = spawn([...words.slice(0, end), "--json", ...words.slice(end)], asRoot(role));
     process.stream(data => { out += data; });
     // Cockpit's own promises report what their handlers throw as an error of the page.
     const refusal = await new Promise(resolve => process.then(() => resolve(null), resolve));
@@ -47,9 +52,9 @@ export async function findAccess() {
         access.problem = error.problem === "not-found" ? "missing" : error.exit_status === REFUSED ? "refused" : "down";
         access.why = error.message.replace(/^hactl: /, "");
     }
-    if (own ? RANK[own.role] < RANK.operator : access.problem === "refused")
+    if (own ? RANK[own.role] < RANK.admin : access.problem === "refused")
         root = await introduce(true).catch(() => null); // he has no such access
-    Object.assign(asRoot, { look: !own, act: Boolean(root) });
+    ownRole = own && own.role;
     if (own || root)
         Object.assign(access, { ...root || own, problem: null });
 }
@@ -71,7 +76,7 @@ export function onAdministrator(changed) {
  * broke off; it is begun again by itself. */
 export function watch(told, ended) {
     let pieces = [], first = true;
-    const process = spawn(["status", "--watch", "--changes", "--brief", "--json"], asRoot.look);
+    const process = spawn(["status", "--watch", "--changes", "--brief", "--json"], asRoot("viewer"));
     process.stream(data => {
         if (!data.includes("\n")) { // of thousands of VMs the first line comes in many pieces
             pieces.push(data);

@@ -21,6 +21,10 @@ export function memory(mib) {
     return `${number(value < 10 ? Math.round(value * 10) / 10 : Math.round(value))} ${unit}`;
 }
 
+export const bytes = n => n < 1048576 ? `${number(Math.ceil(n / 1024))} KiB` : memory(n / 1048576);
+
+export const milliseconds = ms => `${number(ms < 10 ? Number(ms.toPrecision(2)) : Math.round(ms))} ms`;
+
 export const percent = share => `${Math.round(share * 100)} %`;
 
 export function duration(ms) {

@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, before, test } from "node:test";
-import { begin, login, open } from "./browser.mjs";
+import { begin, card, faults, login, open, row, until } from "./browser.mjs";
 
 const lab = (...words) => execFileSync(process.env.HACTL_PAGE_LAB, words, { encoding: "utf8" });
-const status = () => JSON.parse(lab("exec", "node2", "hactl", "status", "--json"));
+const hactl = (...words) => JSON.parse(lab("exec", "node2", "hactl", ...words, "--json"));
+const status = () => hactl("status");
 const on = name => status().vms.filter(vm => vm.node === name && vm.state === "running").map(vm => vm.name);
 let browser;
 
@@ -24,7 +25,7 @@ test("a viewer looks, and is offered nothing else", async () => {
 });
 
 test("an operator drains a host, sees it get empty, and brings its VMs home", async () => {
-    const host = status().vms.find(vm => vm.node !== "node1")?.node || "node1", were = on(host);
+    const host = status().vms.find(vm => vm.node && vm.node !== "node1")?.node || "node1", were = on(host);
     const page = await login(browser, "otto");
     await open(page);
     await page.getByRole("link", { name: `Drain ${host}` }).click();
@@ -40,12 +41,88 @@ test("an operator drains a host, sees it get empty, and brings its VMs home", as
     await page.context().close();
 });
 
+test("an administrator creates a group, fills it, is refused a rule, and deletes it", async () => {
+    const page = await login(browser, "anna", { admin: true }), effect = card(page, "Effect"), apply = name => effect.getByRole("button", { name, exact: true });
+    const group = () => status().groups.find(({ name }) => name === "shop"), shows = pattern => until(`the effect is ${pattern}`, async () => pattern.test(await effect.innerText()));
+    await open(page, "group-new");
+    await page.getByLabel("Name").fill("shop");
+    await page.getByLabel("Tier").selectOption("2");
+    await shows(/Tier\s+3 → 2/);
+    assert.equal(group(), undefined);
+    await apply("Create group").click();
+    await page.getByRole("link", { name: "Add VMs" }).click();
+    assert.equal(group().tier, 2);
+    await page.getByLabel("vm1").check();
+    await shows(/vm1\s+default → shop/);
+    await apply("Assign VMs").click();
+    await row(card(page, "Virtual machines"), "vm1").waitFor();
+
+    const here = status().vms.find(vm => vm.name === "vm1").node, hosts = page.getByRole("group", { name: "Allowed hosts" });
+    await page.getByRole("link", { name: "Edit" }).click();
+    await hosts.getByLabel(here === "node1" ? "node2" : "node1").check();
+    await page.getByLabel("Strength of the restriction").selectOption("hard");
+    await shows(/not possible.*vm1/);
+    assert.ok(await apply("Save changes").isDisabled());
+    await hosts.getByLabel(here).check();
+    await shows(/will apply to 1 VM/);
+    assert.deepEqual(group().only_on, []);
+    await apply("Save changes").click();
+    await page.getByRole("link", { name: "Change group of vm1" }).click();
+    assert.deepEqual([group().only_on.length, group().only_on_strength, group().tier], [2, "hard", 2]);
+    await shows(/vm1\s+shop → default/);
+    await apply("Assign VMs").click();
+    await page.getByRole("heading", { name: "Group default" }).waitFor();
+    await open(page, "group-delete/shop");
+    await apply("Delete group").click();
+    await page.getByRole("heading", { name: "Groups" }).waitFor();
+    assert.equal(group(), undefined);
+    await page.context().close();
+});
+
+test("an operator acknowledges an alert, and an administrator clears it and sets a site", async () => {
+    const alerts = () => hactl("alert", "list", "node2").alerts;
+    const page = await login(browser, "otto");
+    await open(page, "host/node2");
+    hactl("alert", "raise", "node2", "--severity=warning", "--component=fan 2", "--text=<b>slow</b>");
+    await row(card(page, "Hardware"), "<b>slow</b>").getByRole("button", { name: "Acknowledge fan 2" }).click();
+    await row(card(page, "Hardware"), /fan 2.*acknowledged/).waitFor();
+    assert.equal(alerts()[0].acknowledged, true);
+    assert.equal(await page.getByRole("button", { name: /^Clear/ }).count(), 0);
+    await page.context().close();
+
+    const admin = await login(browser, "anna", { admin: true });
+    await open(admin, "host/node2");
+    admin.once("dialog", dialog => dialog.accept());
+    await admin.getByRole("button", { name: "Clear fan 2" }).click();
+    await admin.getByText("No hardware alerts.").waitFor();
+    assert.deepEqual(alerts(), []);
+    await open(admin, "hosts");
+    await admin.getByLabel("Site", { exact: true }).fill("east");
+    await admin.getByRole("button", { name: "Set site" }).click();
+    await row(card(admin, "Sites"), /east.*node1/).waitFor();
+    await admin.context().close();
+});
+
+test("every role gets every view without an error or a barrier", async () => {
+    for (const [user, admin] of [["vera", false], ["otto", false], ["anna", true]]) {
+        const page = await login(browser, user, { admin }), found = [];
+        for (const view of ["vms", "hosts", "host/node2", "site/east", "groups", "groups/default", "group-edit/default", "storage", "storage/vms", "fencing", "updates", "vm/vm1", "vm/vm9"]) {
+            await open(page, view);
+            found.push(...await faults(page, view));
+        }
+        assert.deepEqual(found, [], user);
+        await row(card(page, "Snapshots"), /first.*VM was off.*<b>as text<\/b>/).waitFor();
+        await (admin ? row(card(page, "Disks"), /vda.*qcow2.*64 MiB/) : page.getByText("only administrators may read")).waitFor();
+        await page.context().close();
+    }
+});
+
 test("a host that loses its power is seen to be lost, and its VMs to be back", async () => {
     const page = await login(browser, "otto");
     await open(page);
     lab("power", "off", "node3", "--hold");
     await page.getByText(/node3.*(lost|offline)|(lost|offline).*node3/s).first().waitFor();
-    for (const end = Date.now() + 300000; status().vms.some(vm => vm.state !== "running");)
+    for (const end = Date.now() + 300000; status().vms.some(vm => vm.state !== vm.wanted);)
         assert.ok(Date.now() < end, "a VM does not run again");
     await open(page, "events");
     await page.getByText(/node3 (was|is) lost|lost node3|node3.*fenced/).first().waitFor();

@@ -52,6 +52,12 @@ test("a search takes names, hosts, groups and states", () => {
         assert.ok(!model.fitter(wanted)(one), JSON.stringify(wanted));
 });
 
+test("hosts are listed by site", () => {
+    assert.deepEqual(model.sitesOf([node("a"), node("b")]), []);
+    const sites = model.sitesOf([{ name: "a", site: "west" }, { name: "b", site: null }, { name: "c", site: "east" }, { name: "d", site: "west" }]);
+    assert.deepEqual(sites.map(site => [site.name, site.nodes.map(one => one.name).join()]), [["east", "c"], ["west", "a,d"], ["", "b"]]);
+});
+
 test("every word of the page is translated", () => {
     let words;
     runInNewContext(read("po.ja.js"), { cockpit: { locale: data => { words = data; } } });

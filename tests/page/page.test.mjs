@@ -2,30 +2,19 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { axe, begin, login, open, ORIGIN, PATIENCE, silent, situation } from "./browser.mjs";
+import { answered, begin, card, faults, login, open, ORIGIN, row, silent, situation, text, until } from "./browser.mjs";
 
-const VIEWS = ["", "drain/node3", "host/node1", "vm/db1", "migrate/db1", "balance", "lose", "lose/node3", "events", "failover/1.40", "groups"];
+const [{ id: FAILOVER }] = JSON.parse(readFileSync("/srv/hactl-page/recorded/trouble/failover_list_--json", "utf8")).failovers;
+const [{ id: UPDATE }] = JSON.parse(readFileSync("/srv/hactl-page/recorded/trouble/update_list_--json", "utf8")).updates;
+const DAILY = ["vm/db1", "hosts", "host/node2", "groups", "groups/web", "group-new", "group-edit/web", "group-delete/spare", "assign/web/erp-test", "storage", "fencing", "updates"];
+const VIEWS = ["", "vms", "drain/node1", "migrate/db1", "balance", "lose", "lose/node1", "site/rack-b", "events", `failover/${FAILOVER}`, `update/${UPDATE}`, "storage/vms", "storage/nbd%3A%2F%2Fstorage%3A10809", ...DAILY];
+const ODD = "<img src=x onerror=alert(1)>";
 const typed = () => readFileSync("/srv/hactl-page/typed", "utf8").trim().split("\n");
-const text = page => page.locator("body").innerText();
+const called = line => until(`hactl is called: ${line}`, () => typed().includes(line));
 let browser;
 
 before(async () => { browser = await begin(); });
 after(() => browser.close());
-
-async function until(what, condition) {
-    const end = Date.now() + PATIENCE;
-    while (!await condition()) {
-        assert.ok(Date.now() < end, `waited in vain: ${what}`);
-        await new Promise(resolve => setTimeout(resolve, 200));
-    }
-}
-
-// What axe calls serious or critical, each with the element.
-async function barriers(page) {
-    await page.evaluate(readFileSync(axe, "utf8"));
-    const { violations } = await page.evaluate(() => globalThis.axe.run(document, { resultTypes: ["violations"] }));
-    return violations.filter(({ impact }) => ["serious", "critical"].includes(impact)).map(({ id, nodes }) => `${id}: ${nodes.slice(0, 3).map(node => node.html).join(" ")}`);
-}
 
 test("each role is offered what it may do", async () => {
     situation("calm");
@@ -43,17 +32,158 @@ test("each role is offered what it may do", async () => {
 
 test("no view has a barrier, an error or a sideways scroll", async () => {
     situation("trouble");
-    for (const [width, dark] of [[1280, false], [400, true]]) {
-        const page = await login(browser, "otto", { width, dark });
-        for (const view of VIEWS) {
+    for (const [user, options, views] of [["anna", { admin: true }, VIEWS], ["anna", { admin: true, width: 400, dark: true }, VIEWS], ["vera", { language: "ja", width: 920 }, DAILY], ["otto", { dark: true }, ["vm/db1", "host/node2", "updates"]]]) {
+        const page = await login(browser, user, options), found = [];
+        for (const view of views) {
             await open(page, view);
-            await until(`${view} has its answers`, async () => !/…$/m.test(await text(page)));
-            assert.deepEqual(await barriers(page), [], `${view} at ${width}`);
-            assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${view} is wider than ${width} pixels`);
+            found.push(...await faults(page, view));
         }
-        assert.deepEqual(page.problems, []);
+        assert.deepEqual(found, [], `${user} ${JSON.stringify(options)}`);
         await page.context().close();
     }
+});
+
+test("a new cluster's views say what is missing", async () => {
+    situation("empty");
+    const page = await login(browser, "anna", { admin: true });
+    for (const [view, says] of [["vms", /no VMs yet/], ["hosts", /No host is assigned to a site/], ["groups", /Create group/], ["storage", /no pools yet/], ["updates", /No rolling update has been run/]]) {
+        await open(page, view);
+        assert.deepEqual(await faults(page, view), []);
+        assert.match(await text(page), says);
+    }
+    await page.context().close();
+});
+
+test("a group is created, edited, filled and deleted, each after its effect was shown", async () => {
+    situation("calm");
+    const page = await login(browser, "anna", { admin: true }), effect = card(page, "Effect"), apply = name => effect.getByRole("button", { name, exact: true });
+    await open(page, "groups");
+    await page.getByRole("link", { name: "Create group" }).click();
+    await page.getByLabel("Name").fill("-h");
+    assert.ok(await apply("Create group").isDisabled());
+    await page.getByLabel("Name").fill("web");
+    await effect.getByText(/This change is not possible/).waitFor();
+    assert.match(await effect.innerText(), /already exists/);
+    assert.ok(await apply("Create group").isDisabled());
+    await page.getByLabel("Name").fill("shop");
+    await page.getByLabel("Affinity", { exact: true }).selectOption("apart");
+    for (const host of ["node2", "node1"])
+        await page.getByRole("group", { name: "Allowed hosts" }).getByLabel(host).check();
+    await page.getByLabel("Tier").selectOption("2");
+    await until("the effect is shown", async () => /Tier\s+3 → 2/.test(await effect.innerText()));
+    assert.match(await effect.innerText(), /Allowed hosts\s+all hosts → node1, node2/);
+    assert.deepEqual(await faults(page, "group-new"), []);
+    assert.deepEqual(typed().filter(line => /\tgroup /.test(line) && (!line.includes("--dry-run") || line.includes(" -h"))), []);
+    await apply("Create group").click();
+    await called("root\tgroup create shop affinity=apart only_on=node1,node2 tier=2");
+
+    await open(page, "group-edit/web");
+    await page.getByLabel("Tier").selectOption("2");
+    await page.getByText("Failures and shutdown").click();
+    await page.getByLabel("Restarts on the same host").fill("5");
+    await until("the effect is shown", async () => /Restarts on the same host\s+2 → 5/.test(await effect.innerText()));
+    await apply("Save changes").click();
+    await called("root\tgroup set web tier=2 restarts=5");
+
+    await page.getByRole("link", { name: "Add VMs" }).click();
+    await page.getByLabel("erp-test").check();
+    await until("the effect is shown", async () => /erp-test\s+default → web/.test(await effect.innerText()));
+    await apply("Assign VMs").click();
+    await called("root\tgroup add web erp-test");
+
+    await page.getByRole("link", { name: "Delete" }).click();
+    await effect.getByText(/This change is not possible/).waitFor();
+    assert.ok(await apply("Delete group").isDisabled());
+    await open(page, "group-delete/spare");
+    await apply("Delete group").click();
+    await called("root\tgroup delete spare");
+    await page.context().close();
+});
+
+test("a VM's page has its tables", async () => {
+    situation("trouble");
+    const page = await login(browser, "anna", { admin: true });
+    await open(page, "vm/db1");
+    for (const [title, cells] of [["Health", /Guest.*tcp:5432/], ["Disks", /vda.*qcow2.*db1/], ["Network interfaces", /52:54:00/], ["Snapshots", /before-upgrade.*complete.*vda/], ["Migration history", /node\d.*node\d.*manual.*completed/], ["Recent events", /db1/]])
+        await row(card(page, title), cells).first().waitFor();
+    await page.getByText("Why the VM runs here").click();
+    await page.getByText(/^db1 is on node/).waitFor();
+    await page.context().close();
+});
+
+test("viewers and operators get a note where they may not look or act", async () => {
+    situation("trouble");
+    for (const [user, alertButtons] of [["vera", []], ["otto", ["Acknowledge", "Mute"]]]) {
+        const page = await login(browser, user);
+        for (const view of ["vm/db1", "groups", "groups/web", "group-new", "group-edit/web", "group-delete/spare", "assign/web", "hosts", "updates"]) {
+            await open(page, view);
+            await answered(page, view);
+            assert.match(await text(page), /only administrators.*Turn on administrative access/i, `${user} at ${view}`);
+            assert.equal(await page.locator("main :is(form, input, [role=alert], a[href^='#/group-'], a[href^='#/assign'], .main)").count(), 0, `${user} at ${view}`);
+        }
+        await open(page, "host/node2");
+        await row(card(page, "Hardware"), "memory DIMM 8").waitFor();
+        assert.deepEqual(await row(card(page, "Hardware"), "memory DIMM 8").getByRole("button").allInnerTexts(), alertButtons);
+        assert.deepEqual(typed().filter(line => line.startsWith(user) && /\t(vm devices|group) /.test(line)), []);
+        await page.context().close();
+    }
+});
+
+test("an operator with administrative access acknowledges an alert as himself, and clears it as root", async () => {
+    situation("trouble");
+    const page = await login(browser, "olga", { admin: true });
+    await open(page, "host/node2");
+    await card(page, "Hardware").getByText(ODD).waitFor();
+    assert.equal(await page.locator("img").count(), 0);
+    await page.getByRole("button", { name: "Acknowledge memory DIMM 8" }).click();
+    await called("olga\talert ack node2 memory DIMM 8");
+    page.once("dialog", dialog => dialog.dismiss());
+    await page.getByRole("button", { name: "Clear fan 2" }).click();
+    page.once("dialog", dialog => dialog.accept());
+    await page.getByRole("button", { name: "Clear memory DIMM 8" }).click();
+    await called("root\talert clear node2 memory DIMM 8");
+    assert.ok(!typed().includes("root\talert clear node2 fan 2"));
+    await page.context().close();
+});
+
+test("storage, fencing and sites are shown host by host", async () => {
+    situation("trouble");
+    const page = await login(browser, "anna", { admin: true });
+    await open(page, "storage");
+    await row(card(page, "Pools"), /^vms.*shared directory.*GiB/).waitFor();
+    await row(page, /unreachable: node1/).first().getByRole("link").click();
+    await row(page, /node1.*unreachable.*connect/i).waitFor();
+    await open(page, "fencing");
+    await row(card(page, "Hosts"), /node2.*can be fenced/).waitFor();
+    await row(card(page, "Fence devices"), /fence_ipmilan/).first().waitFor();
+    await open(page, "hosts");
+    await row(card(page, "Sites"), /rack-a.*node1, node2/).waitFor();
+    await page.getByLabel("Host", { exact: true }).selectOption("node3");
+    await page.getByLabel("Site", { exact: true }).fill("rack-c");
+    await page.getByRole("button", { name: "Set site" }).click();
+    await called("root\tnode set node3 --site=rack-c");
+    await page.context().close();
+});
+
+test("an update is started, and a halted one is stopped", async () => {
+    situation("calm");
+    const admin = await login(browser, "anna", { admin: true });
+    await open(admin, "updates");
+    await row(card(admin, "Next update"), /node2.*ready/).waitFor();
+    admin.once("dialog", dialog => dialog.accept());
+    await admin.getByRole("button", { name: "Update all hosts" }).click();
+    await called("root\tupdate --wait=no");
+    await admin.context().close();
+
+    situation("halted");
+    const page = await login(browser, "otto");
+    await open(page, "updates");
+    await row(card(page, "Current update"), /node3.*halted/).waitFor();
+    assert.deepEqual(await faults(page, "updates"), []);
+    assert.equal(await page.getByRole("button", { name: "Continue the update" }).count(), 0);
+    await page.getByRole("button", { name: "Stop the update" }).click();
+    await called("otto\tupdate stop");
+    await page.context().close();
 });
 
 test("an admin of no group turns on administrative access, and the open page notices", async () => {
@@ -76,7 +206,7 @@ test("a VM's name is text", async () => {
     const page = await login(browser, "vera");
     page.on("dialog", () => assert.fail("the name ran"));
     await open(page);
-    assert.equal(await page.getByText("<img src=x onerror=alert(1)>").count(), 1);
+    assert.equal(await page.getByText(ODD).count(), 1);
     assert.equal(await page.locator("img").count(), 0);
     await page.context().close();
 });

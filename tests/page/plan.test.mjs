@@ -1,4 +1,4 @@
-// What the page says of a plan's forecast, without a browser: its own modules draw into elements that keep only their text.
+// What the page says of a plan's forecast, and what it makes of a group's form, without a browser: its own modules draw into elements that keep only their text.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -19,9 +19,9 @@ globalThis.document = { createElement: tag => new Node(tag), createElementNS: (s
 globalThis.cockpit = { gettext: text => text, ngettext: (one, many, n) => n === 1 ? one : many, format: (text, ...values) => text.replace(/\$(\d)/g, (all, i) => values[i]) };
 
 // The page's modules have no package.json beside them that would call them modules. hactl's answer is the test's.
-const source = name => name === "answers.js" ? "export const load = () => ({ data: globalThis.answer }), forget = () => {};" : read(`../../agent/cockpit/${name}`);
+const source = name => name === "answers.js" ? "export const load = () => ({ data: globalThis.answer }), forget = () => {}, outdate = () => {};" : read(`../../agent/cockpit/${name}`);
 const address = name => `data:text/javascript;base64,${Buffer.from(source(name).replace(/from "\.\/(.*?)"/g, (all, other) => `from "${address(other)}"`)).toString("base64")}`;
-const [views, { cluster }, { el }] = await Promise.all(["plan.js", "model.js", "dom.js"].map(name => import(address(name))));
+const [views, { cluster }, { el }, form] = await Promise.all(["plan.js", "model.js", "dom.js", "settings.js"].map(name => import(address(name))));
 
 const model = cluster(JSON.parse(recorded("watch").split("\n")[0]));
 
@@ -52,9 +52,24 @@ test("no range is made up", () => {
     const lasts = forecast => {
         const page = draw(...VIEWS[0], forecast);
         assert.doesNotMatch(page.text, /may not converge/);
-        return page.all("td")[page.all("th").findIndex(head => head.text === "duration")].text;
+        return page.all("td")[page.all("th").findIndex(head => head.text === "Duration")].text;
     };
     assert.equal(lasts({ estimate_low_ms: null, estimate_high_ms: null, may_not_converge: null }), "–");
     assert.equal(lasts({ mode: "restart", may_not_converge: true }), "–");
     assert.equal(lasts({ estimate_low_ms: 39900 }), "40 sec");
+});
+
+test("the form has every setting of a group, with hactl's defaults and values", () => {
+    const { name, vms, ...schema } = JSON.parse(read("../../docs/schema/group.json")).properties, usual = model.group("default");
+    assert.deepEqual(form.settings().map(setting => setting.key).sort(), Object.keys(schema).sort());
+    assert.deepEqual(form.DEFAULTS, Object.fromEntries(Object.keys(schema).map(key => [key, String(usual[key])])));
+    for (const { key, choices } of form.settings().filter(setting => schema[setting.key].enum))
+        assert.deepEqual(Object.keys(choices).sort(), schema[key].enum.slice().sort(), key);
+});
+
+test("only settings that were changed and have an effect are sent", () => {
+    const now = { ...form.DEFAULTS, tier: "1", only_on: "node1", ready: "tcp", ready_port: "80" };
+    assert.deepEqual(form.changedWords(now, { tier: "1", restarts: " 2 " }), []);
+    assert.deepEqual(form.changedWords(now, { only_on: "", only_on_strength: "hard", ready: "agent", ready_port: "81" }), ["only_on=", "ready=agent"]);
+    assert.deepEqual(form.changedWords(now, { health: "agent, tcp:22 ", health_misses: "5" }), ["health=agent,tcp:22", "health_misses=5"]);
 });

@@ -30,10 +30,15 @@ HaGroupPreview ha_group_preview(const HaCore *core, const HaRequest *request)
     copy.write_notes = NULL;
     ha_request_do(&copy, request, effects);
 
-    g_assert(effects->len == 1);
-    HaEffect *effect = effects->pdata[0];
-    if (effect->kind == HA_EFFECT_ANSWER)
-        return (HaGroupPreview){effect->answer, g_steal_pointer(&effect->text), copy.write_warning};
-    g_ptr_array_unref(copy.write_notes);
-    return (HaGroupPreview){HA_ANSWER_OK, copy.write_text, copy.write_warning};
+    g_clear_pointer(&copy.write_notes, g_ptr_array_unref);
+    HaGroupPreview preview = {HA_ANSWER_OK, copy.write_text, copy.write_warning};
+    for (guint i = 0; i < effects->len; i++) {
+        HaEffect *effect = effects->pdata[i];
+        if (effect->kind != HA_EFFECT_ANSWER)
+            continue;
+        preview.answer = effect->answer;
+        g_free(preview.text);
+        preview.text = g_steal_pointer(&effect->text);
+    }
+    return preview;
 }

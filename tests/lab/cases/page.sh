@@ -1,21 +1,28 @@
 #!/bin/bash
-# The page in the Cockpit of real hosts, before a cluster that lives: a viewer looks, an operator drains and brings home, a host's power goes, then that of the page's own.
+# The page in the Cockpit of real hosts, before a cluster that lives: a viewer looks, an operator drains and brings home, an administrator changes groups, alerts and sites, a host's power goes, then that of the page's own.
 #   HACTL_LAB_RELEASE=trixie HACTL_PACKAGE=DEB tests/lab/cases/page.sh     the same on Debian 13; `lab package trixie DIR` makes that package
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-check}c
 source "$(dirname "$(readlink -f "$0")")/lib.sh"
+source "$CASES/disks_lib.sh"
 PAGE=$CASES/../../page
 VMS=(vm1 vm2 vm3)
 
 "$PAGE/run" --install
 package=$(package)
 lab down
-lab up --hosts "$HOSTS" --release "${HACTL_LAB_RELEASE:-bookworm}" --package "$package" --also "$(echo "${package%/*}"/hactl-cockpit_*.deb)" --also cockpit-ws --also cockpit-system
+lab up --hosts "$HOSTS" --release "${HACTL_LAB_RELEASE:-bookworm}" --package "$package" --also "$(echo "${package%/*}"/hactl-cockpit_*.deb)" --also cockpit-ws --also cockpit-system --also sudo
 until_true 120 "every hactld reports and one leads" hactl_ready
 add_vms
 until_true 180 "all VMs run" all_run
+# A stopped VM in a named pool, with a snapshot.
+expect 0 hactl pool add vms --dir /srv/vms
+make_image node1 /srv/vms/vm9.qcow2 qcow2
+lab guest xml vm9 --kind tiny --disk none | sed "s|<emulator>.*|&$(disk_xml /srv/vms/vm9.qcow2 qcow2 vda | sed "s|type='qcow2'|& cache='none'|")|" | on node1 sh -c 'cat >/tmp/vm9.xml'
+expect 0 hactl vm add --xml /tmp/vm9.xml --stopped
+expect 0 hactl snapshot create vm9 first --description '<b>as text</b>'
 for host in $(hosts); do
     # shellcheck disable=SC2016
-    on "$host" sh -c 'for user in vera:hactl-view otto:hactl-operate; do
+    on "$host" sh -c 'for user in vera:hactl-view otto:hactl-operate anna:sudo; do
             useradd --create-home --shell /bin/bash --groups "${user#*:}" "${user%:*}" && echo "${user%:*}:${user%:*}-page" | chpasswd
         done
         systemctl enable --now cockpit.socket'
@@ -35,5 +42,5 @@ export HACTL_PAGE_ORIGIN=https://10.73.0.1:9090 HACTL_PAGE_NPM=${HACTL_PAGE_NPM:
 mark_ticks
 lab exec storage node --test "$PAGE/live.test.mjs" || fail "the page does not do what it promises"
 assert_once
-say "roles, a drain with its progress, a lost host and the page's own"
+say "roles, a drain with its progress, groups, alerts, sites, a lost host and the page's own"
 lab down
