@@ -2,6 +2,7 @@
 #include "agent/cli/pool/cli_lvm_volume.h"
 
 #include "agent/cli/cli_busy.h"
+#include "agent/cli/cli_cleanup.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_remote.h"
@@ -72,6 +73,7 @@ static gboolean let_go(Space *space, GError **error)
 /* Unless it was finished, it is removed: now if that is possible, otherwise by a later change. */
 static void space_clear(Space *space)
 {
+    G_GNUC_UNUSED g_auto(CliCleanup) cleanup = cli_cleanup_begin();
     g_autoptr(GError) error = NULL;
     g_autoptr(CliLvmChange) change =
         space->name && let_go(space, &error) ? begin(space->title, space->pool, &error) : NULL;

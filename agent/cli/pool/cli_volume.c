@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/pool/cli_volume.h"
 
+#include "agent/cli/cli_cleanup.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/pool/cli_volume_backend.h"
@@ -76,6 +77,7 @@ gboolean cli_volume_room(const HaPoolSpec *pool, guint64 bytes, const char *titl
 
 void cli_volume_discard(const CliVolume *volume, const char *title)
 {
+    G_GNUC_UNUSED g_auto(CliCleanup) cleanup = cli_cleanup_begin();
     g_autoptr(GError) error = NULL;
     if (!volume || backends[volume->pool->kind]->remove(volume->pool, volume->path, volume->identity, &error))
         return;

@@ -10,6 +10,7 @@
 #include "agent/base/io_run.h"
 #include "agent/base/io_user.h"
 #include "agent/base/io_xml.h"
+#include "agent/cli/cli_cleanup.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/pool/cli_pool_file.h"
@@ -145,6 +146,22 @@ static void a_bare_mount_point_stays_empty(void **state)
     assert_int_equal(count_images(), 0);
 }
 
+/* Removing a logical volume waits for hactld. */
+static void a_cleanup_sets_the_interrupt_aside(void **state)
+{
+    cli_interrupt_catch();
+    assert_int_equal(raise(SIGINT), 0);
+    CliCleanup cleanup = cli_cleanup_begin();
+    assert_false(cli_interrupt_pending());
+    cli_cleanup_end(&cleanup);
+    assert_true(cli_interrupt_pending());
+
+    assert_true(cli_cleanup_begin().interrupted);
+    CliCleanup undisturbed = cli_cleanup_begin();
+    cli_cleanup_end(&undisturbed);
+    assert_false(cli_interrupt_pending());
+}
+
 /* The last test: the signal stays pending. */
 static void an_interrupted_copy_is_removed(void **state)
 {
@@ -163,6 +180,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(an_import_keeps_the_content, set_up, tear_down),
         cmocka_unit_test_setup_teardown(bad_input_leaves_no_file, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_bare_mount_point_stays_empty, set_up, tear_down),
+        cmocka_unit_test(a_cleanup_sets_the_interrupt_aside),
         cmocka_unit_test_setup_teardown(an_interrupted_copy_is_removed, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
