@@ -201,6 +201,10 @@ gboolean io_cib_rename(const IoCibBuild *build, const HaChange *change, GError *
         if (io_xml_attr_is(location, "rsc", change->vm))
             add_derived_ids(&rename, location);
     }
+    const xmlNode *order = io_xml_child(io_xml_child(configuration, "constraints"), "rsc_order");
+    for (; order; order = io_xml_next(order, "rsc_order"))
+        if (io_xml_attr_is(order, "first", change->vm))
+            add_derived_ids(&rename, order);
     if (!check_ids(&rename, configuration, error))
         return FALSE;
 

@@ -332,6 +332,7 @@ static void a_rename_takes_everything_along(void **state)
     stop_web1_among_own_objects(lab);
     ha_config_free(apply(lab, ha_change_new(HA_CHANGE_HOME_SET, "web1", "node3", NULL)));
     ha_config_free(apply(lab, ha_change_new(HA_CHANGE_WISH_SET, NULL, "node3", "drain since=1 by=a restarts=db2,web1")));
+    ha_config_free(apply(lab, ha_change_new(HA_CHANGE_CLONE_ORDER_SET, "web1", NULL, "plain")));
     gint64 before = epoch(lab);
     rename_vm(lab, "web1", "Shop 1");
     assert_int_equal(epoch(lab), before + 1);
@@ -347,6 +348,7 @@ static void a_rename_takes_everything_along(void **state)
     assert_present(lab, "//rsc_location[@id='cli-ban-Shop_x0020_1-on-node2' and @rsc='Shop_x0020_1']");
     assert_present(lab, "//rsc_colocation[@id='near-web1' and @with-rsc='Shop_x0020_1']");
     assert_present(lab, "//resource_set[@id='links']/resource_ref[1][@id='Shop_x0020_1']");
+    assert_present(lab, "//rsc_order[starts-with(@id, 'hactl-clone-') and @first='Shop_x0020_1']");
     assert_present(lab, "//tag[@id='mine']/obj_ref[@id='Shop_x0020_1']");
     assert_absent(lab, "/cib/configuration//*[@id!='near-web1'][@*[contains(., 'web1')]]");
 
