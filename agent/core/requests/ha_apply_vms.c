@@ -10,6 +10,7 @@
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_unknown.h"
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/requests/ha_snapshots.h"
 
@@ -109,6 +110,11 @@ static void change_role(HaApplyPass *pass, const HaManifestVm *vm, const HaConfi
     gboolean running = vm->role == HA_ROLE_RUNNING;
     if (vm->role == HA_ROLE_KEEP || running == ha_park_wanted(old))
         return;
+    char *held = running ? ha_vm_hold_refusal(pass->view, vm->name, NULL) : NULL;
+    if (held) {
+        ha_apply_refuse_vm(pass, vm->name, held);
+        return;
+    }
     if (!running && old->wanted_running && !pass->flags.stop) {
         ha_apply_refuse_vm(pass, vm->name,
             g_strdup_printf("is running, but the manifest lists it as stopped; add --stop to allow the shutdown, or "
@@ -175,6 +181,8 @@ static void leave_vms(HaApplyPass *pass)
             continue;
         }
         char *kept = ha_snapshots_remove_refusal(pass->view, vm);
+        if (!kept)
+            kept = ha_vm_hold_refusal(pass->view, vm->name, NULL);
         if (kept) {
             ha_apply_say(pass, HA_APPLY_LEAVE, HA_APPLY_VMS, vm->name, kept);
             continue;

@@ -5,6 +5,8 @@
 #include <unistd.h>
 
 #include "agent/core/model/ha_vm_hold.h"
+#include "agent/core/requests/ha_apply.h"
+#include "agent/manifest/mf_read.h"
 #include "agent/state/st_file.h"
 #include "agent/state/st_hold.h"
 #include "tests/unit/core_bench.h"
@@ -86,6 +88,30 @@ static void a_held_vm_is_not_started(void **state)
     bench_free(&bench);
 }
 
+static void a_manifest_neither_starts_nor_removes_a_held_vm(void **state)
+{
+    static const struct {
+        const char *yaml;
+        HaApplyKind kind;
+    } rows[] = {{"version: 1\nvms: {vm1: {running: yes}}", HA_APPLY_REFUSE}, {"version: 1\n", HA_APPLY_LEAVE}};
+    g_autoptr(HaView) view = fixture_new(2);
+    fixture_add(view, "vm1", NULL, 512)->wanted_running = FALSE;
+    g_ptr_array_add(view->config->groups, ha_group_new("default"));
+    g_ptr_array_add(fixture_report(view, "node2")->facts, ha_fact_new(HA_VM_HOLD_FACT, "vm1", "snapshot delete", 0));
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(MfProblems) problems = mf_problems_new();
+        g_autoptr(MfText) text = mf_read(rows[i].yaml, strlen(rows[i].yaml), problems);
+        assert_non_null(text);
+        g_autoptr(HaApply) apply = ha_apply_plan(view, text->manifest, (HaApplyFlags){.prune = TRUE});
+        guint n_held = 0;
+        for (guint k = 0; k < apply->lines->len; k++) {
+            const HaApplyLine *line = apply->lines->pdata[k];
+            n_held += line->kind == rows[i].kind && strstr(line->text, "a command on node2");
+        }
+        assert_int_equal(n_held, 1);
+    }
+}
+
 static void the_hold_lasts_as_long_as_its_descriptor(void **state)
 {
     g_autofree char *directory = g_dir_make_tmp("hactl-holds-XXXXXX", NULL), *path = st_file_of(directory, "web 1");
@@ -114,6 +140,7 @@ int main(void)
         cmocka_unit_test(a_held_vm_does_not_migrate_until_the_hold_ends),
         cmocka_unit_test(a_vm_that_pacemaker_is_stopping_is_not_held),
         cmocka_unit_test(a_held_vm_is_not_started),
+        cmocka_unit_test(a_manifest_neither_starts_nor_removes_a_held_vm),
         cmocka_unit_test(the_hold_lasts_as_long_as_its_descriptor),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
