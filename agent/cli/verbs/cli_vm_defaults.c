@@ -97,6 +97,18 @@ static void bypass_host_cache(xmlNode *devices)
             xmlSetProp(ensure_child(disk, "driver"), BAD_CAST "cache", BAD_CAST "none");
 }
 
+/* libvirt would name the file after the VM, and a renamed or removed VM may have left its variables there. */
+static void name_uefi_variables(xmlNode *root)
+{
+    xmlNode *os = io_xml_child(root, "os"), *nvram = io_xml_child(os, "nvram");
+    g_autofree char *usual = io_definition_nvram_path(root), *named = io_xml_copy_content(nvram);
+    g_autofree char *uuid = io_xml_copy_content(io_xml_child(root, "uuid"));
+    if (!usual || !uuid || (named && *named) || io_xml_child(nvram, "source"))
+        return;
+    g_autofree char *path = g_strconcat(IO_DEFINITION_NVRAM_DIR "/", uuid, "_VARS", strrchr(usual, '.'), NULL);
+    xmlNodeAddContent(ensure_child(os, "nvram"), BAD_CAST path);
+}
+
 /* libxml2 indents only a tree that has no whitespace of its own. */
 static GBytes *indented(xmlNode *root)
 {
@@ -128,6 +140,7 @@ static GBytes *complete(GBytes *xml, const char *virt, GError **error)
     add_serial_console(devices);
     add_pcie_ports(root, devices);
     bypass_host_cache(devices);
+    name_uefi_variables(root);
     return indented(root);
 }
 

@@ -53,6 +53,21 @@ static void what_is_there_stays(void **state)
     assert_int_equal(count(large, "//vcpu[.='12'][not(@current)]"), 1);
 }
 
+static void uefi_variables_are_not_named_after_the_vm(void **state)
+{
+    static const char *const rows[][2] = {
+        {"<os/>", "/domain[not(os/nvram)]"},
+        {"<os firmware='efi'/>", "//nvram[.='/var/lib/libvirt/qemu/nvram/1234_VARS.fd']"},
+        {"<os><loader type='pflash'/><nvram template='/t.fd'/></os>", "//nvram[@template][contains(., '/1234_VARS')]"},
+        {"<os firmware='efi'><nvram>/srv/own.fd</nvram></os>", "//nvram[.='/srv/own.fd']"},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *xml = g_strconcat("<domain><name>web1</name><uuid>1234</uuid>", rows[i][0], "</domain>", NULL);
+        g_autoptr(xmlDoc) doc = completed(xml);
+        assert_int_equal(count(doc, rows[i][1]), 1);
+    }
+}
+
 static void networks_are_chosen(void **state)
 {
     static const struct {
@@ -112,6 +127,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_bare_definition_is_completed),
         cmocka_unit_test(what_is_there_stays),
+        cmocka_unit_test(uefi_variables_are_not_named_after_the_vm),
         cmocka_unit_test(networks_are_chosen),
         cmocka_unit_test(only_a_refusal_shows_that_nothing_was_added),
     };
