@@ -11,6 +11,7 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/setup/cli_task.h"
+#include "agent/cli/setup/cli_watchdog_cib.h"
 #include "agent/core/model/ha_types.h"
 
 #define TASK_S 60u
@@ -53,10 +54,16 @@ static gboolean has_device(const Hactl__View *view, const char *name)
 }
 
 /* Returns: (transfer full) "WHY; REMEDY", NULL if nothing is against it. */
-static char *refusal_of(const Hactl__View *view, const char *name)
+static char *refusal_of(const Hactl__View *view, const xmlDoc *cib, const char *name)
 {
+    g_autofree char *configuration = io_xml_dump(io_xml_child(io_xml_root(cib), "configuration"));
+    g_autofree char *path = path_of(name);
     if (has_device(view, name))
         return g_strdup_printf("the fence device exists already; run 'hactl fence remove %s' first", name);
+    if (strstr(configuration, path))
+        return g_strdup_printf(
+            "a fence device already reads %s; choose another name, or replace --ask-password with password=@%s", path,
+            path);
     for (gsize i = 0; i < view->n_nodes; i++)
         if (!view->nodes[i]->heard)
             return g_strdup_printf("%s is not in the cluster now, so it cannot be given the password; let it join "
@@ -89,10 +96,11 @@ char *cli_fence_password_ask(const char *name, const char *title, GError **error
     g_autoptr(WireResult) result = cli_client_view(title, error);
     if (!result)
         return NULL;
-    g_autofree char *refusal = refusal_of(result->view, name);
+    g_autoptr(xmlDoc) cib = cli_watchdog_cib_read(error); /* without Pacemaker the view lists no devices */
+    g_autofree char *refusal = cib ? refusal_of(result->view, cib, name) : NULL;
     if (refusal)
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_REFUSED, refusal);
-    g_autofree char *password = refusal ? NULL : read_password(name, error);
+    g_autofree char *password = !cib || refusal ? NULL : read_password(name, error);
     if (!password) {
         g_prefix_error(error, "%s: ", title);
         return NULL;
@@ -113,8 +121,8 @@ void cli_fence_password_forget(const char *name, const char *title)
     g_autoptr(WireResult) result = cli_client_view(title, NULL);
     if (result && has_device(result->view, name))
         return;
-    gboolean all = result != NULL;
-    for (gsize i = 0; result && i < result->view->n_nodes; i++)
+    gboolean known = result && result->view->pacemaker, all = known;
+    for (gsize i = 0; known && i < result->view->n_nodes; i++)
         all &= cli_remote_run(title, result->view->nodes[i]->node, "fence-password", input, TASK_S, NULL, NULL);
     g_autofree char *warning = g_strdup_printf("%s may be left on some hosts; remove it there", path);
     if (!all)

@@ -106,7 +106,8 @@ static CliExit cmd_fence_add(CliRun *run, GError **error)
 {
     const char *name = run->options.args[0];
     g_autofree char *title = g_strdup_printf("fence add %s", name), *password_file = NULL;
-    if (run->options.ask_password && !(password_file = cli_fence_password_ask(name, title, error)))
+    gboolean asks = run->options.ask_password && run->options.agent; /* else add() refuses at once */
+    if (asks && !(password_file = cli_fence_password_ask(name, title, error)))
         return CLI_EXIT_FAILED;
     CliExit exit = add(run, password_file, title, error);
     if (password_file && exit != CLI_EXIT_DONE && cli_error_exit(*error) != CLI_EXIT_INTERRUPTED)
