@@ -16,8 +16,9 @@ static gboolean is_pool(const GPtrArray *pools, const char *clone)
 
 static HaRemedy remedy_for(const HaCloneOrder *order, const HaClone *clone, gboolean pooled)
 {
-    HaRemedy removal = ha_remedy(
-        "remove the constraint with `cibadmin --delete --xml-text \"<rsc_order id=\\\"%s\\\"/>\"`", order->constraint);
+    HaRemedy removal = ha_remedy("take the VMs out of the constraint, or if it orders nothing else, remove it with "
+                                 "`cibadmin --delete --xml-text \"<rsc_order id=\\\"%s\\\"/>\"`",
+        order->constraint);
     if (pooled)
         return removal;
     if (clone->n_mounts > 0)

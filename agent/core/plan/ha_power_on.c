@@ -5,6 +5,7 @@
 
 #include "agent/core/model/ha_halt.h"
 #include "agent/core/model/ha_note.h"
+#include "agent/core/model/ha_pool_users.h"
 #include "agent/core/model/ha_vm_name.h"
 
 char *ha_power_on_missing(const HaView *view, const HaShutdown *shutdown)
@@ -43,13 +44,16 @@ static void wait_for(HaPowerOn *next, HaPowerOnWait wait, char *why)
 
 /* ---- storage ---- */
 
-/* Returns: (transfer full) the first pool of @needs that the host of @report cannot use; NULL: it can use all. */
-static char *lacks(const HaReport *report, const HaNeeds *needs)
+/* Returns: (transfer full) the first pool of @needs that the host of @report cannot use; NULL: it can use all.
+ * @named: HaPoolSpec*. */
+static char *lacks(const HaReport *report, const HaNeeds *needs, const GPtrArray *named)
 {
     for (guint i = 0; i < needs->storage->len; i++) {
         const char *key = needs->storage->pdata[i];
         const HaReportStorage *pool = ha_report_find_storage(report, key);
         const char *problem = pool ? ha_report_storage_problem(pool) : "not probed yet";
+        if (!problem && !pool->shared && ha_pool_users_needs_clone(named, key)) /* the empty mount point answers */
+            problem = "Pacemaker has not mounted it yet";
         if (problem && !ha_needs_is_hosts(key))
             return g_strdup_printf("%s (%s: %.*s)", key, report->node, (int)strcspn(problem, ";"), problem);
     }
@@ -60,6 +64,7 @@ static char *lacks(const HaReport *report, const HaNeeds *needs)
 static HaPowerOnWait storage_of(const HaView *view, const HaConfigVm *vm, char **ret_why)
 {
     const HaNeeds *needs = vm->definition ? ha_view_needs(view, vm->definition) : NULL;
+    g_autoptr(GPtrArray) named = ha_pool_specs_read(view->config);
     g_autofree char *lacking = NULL;
     guint reaching = 0;
     for (guint i = 0; needs && i < view->config->nodes->len; i++) {
@@ -67,7 +72,7 @@ static HaPowerOnWait storage_of(const HaView *view, const HaConfigVm *vm, char *
         const HaReport *report = ha_view_report(view, node->node);
         if (!report || node->state != HA_NODE_ONLINE || node->standby)
             continue;
-        g_autofree char *here = lacks(report, needs);
+        g_autofree char *here = lacks(report, needs, named);
         reaching += !here;
         if (!lacking)
             lacking = g_steal_pointer(&here);

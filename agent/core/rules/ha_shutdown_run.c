@@ -5,6 +5,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_option.h"
+#include "agent/core/model/ha_pool_users.h"
 #include "agent/core/plan/ha_power_off.h"
 #include "agent/core/plan/ha_power_on.h"
 #include "agent/core/rules/ha_rule.h"
@@ -178,11 +179,12 @@ static void tell_forced(const Pass *pass, const HaReport *report)
     }
 }
 
-static gboolean is_sound(const HaReport *report)
+/* @unmounted: HaPoolSpec*: those whose clones do not run on the host. */
+static gboolean is_sound(const HaReport *report, const GPtrArray *unmounted)
 {
     for (guint i = 0; report && i < report->storage->len; i++) {
         const HaReportStorage *pool = report->storage->pdata[i];
-        if (!pool->ok && !ha_needs_is_hosts(pool->key))
+        if (!pool->ok && !ha_needs_is_hosts(pool->key) && !ha_pool_users_needs_clone(unmounted, pool->key))
             return FALSE;
     }
     return report && report->libvirt == HA_LIBVIRT_OK;
@@ -194,8 +196,9 @@ static gboolean can_end_cleanly(const Pass *pass)
     const HaView *view = pass->view;
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const HaConfigNode *node = view->config->nodes->pdata[i];
+        g_autoptr(GPtrArray) unmounted = node->standby ? ha_pool_specs_read(view->config) : ha_pool_specs_new();
         if (ha_shutdown_boot(pass->shutdown, node->node) &&
-            (node->state != HA_NODE_ONLINE || !is_sound(ha_view_report(view, node->node))))
+            (node->state != HA_NODE_ONLINE || !is_sound(ha_view_report(view, node->node), unmounted)))
             return FALSE;
     }
     return TRUE;

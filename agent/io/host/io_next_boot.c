@@ -106,9 +106,10 @@ static void look_at_units(GPtrArray *facts)
 /* Others than systemd have them mounted at each boot. */
 static gboolean is_cared_for(const char *block, const char *where, const char *cib)
 {
-    g_autofree char *own = g_strdup_printf("value=\"%s\"", where);
+    g_autofree char *own = g_strdup_printf("value=\"%s\"", where), *slashed = g_strdup_printf("value=\"%s/\"", where);
 
-    return is(block, "Type", "zfs") || is(block, "Type", "autofs") || (cib && strstr(cib, own));
+    return is(block, "Type", "zfs") || is(block, "Type", "autofs") ||
+           (cib && (strstr(cib, own) || strstr(cib, slashed)));
 }
 
 /* Returns: what is wrong with it; NULL: systemd mounts it. */

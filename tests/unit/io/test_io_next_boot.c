@@ -60,14 +60,15 @@ static void daemons_that_are_not_enabled(void **state G_GNUC_UNUSED)
 
 static void mounts_that_nobody_wrote_down(void **state G_GNUC_UNUSED)
 {
-    static const char shown[] =
-        MOUNT("/", "ext4", "", "") MOUNT("/srv", "ext4", FSTAB, "local-fs.target") MOUNT("/srv/hand", "nfs4", "", "")
-            MOUNT("/srv/noauto", "nfs4", FSTAB, "") MOUNT("/srv/cluster", "ocfs2", "", "")
-                MOUNT("/auto", "autofs", "", "") MOUNT("/auto/vms", "nfs4", "", "") MOUNT("/tank", "zfs", "", "");
+    static const char shown[] = MOUNT("/", "ext4", "", "") MOUNT("/srv", "ext4", FSTAB, "local-fs.target")
+        MOUNT("/srv/hand", "nfs4", "", "") MOUNT("/srv/noauto", "nfs4", FSTAB, "")
+            MOUNT("/srv/cluster", "ocfs2", "", "") MOUNT("/auto", "autofs", "", "") MOUNT("/auto/vms", "nfs4", "", "")
+                MOUNT("/tank", "zfs", "", "") MOUNT("/srv/gfs", "gfs2", "", "");
     static const char cib[] =
-        "<primitive type=\"Filesystem\"><nvpair name=\"directory\" value=\"/srv/cluster\"/></primitive>";
+        "<primitive type=\"Filesystem\"><nvpair name=\"directory\" value=\"/srv/cluster\"/></primitive>"
+        "<primitive type=\"Filesystem\"><nvpair name=\"directory\" value=\"/srv/gfs/\"/></primitive>";
     static const char *const paths[] = {"/srv/vms", "/var/lib/libvirt/images", "/srv/hand/vms", "/srv/noauto",
-        "/srv/handy", "/srv/cluster/a", "/auto/vms", "/tank/vms"};
+        "/srv/handy", "/srv/cluster/a", "/auto/vms", "/tank/vms", "/srv/gfs"};
     g_autoptr(GPtrArray) list = g_ptr_array_new(), facts = ha_facts_new();
     for (gsize i = 0; i < G_N_ELEMENTS(paths); i++)
         g_ptr_array_add(list, (gpointer)paths[i]);

@@ -4,6 +4,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_pool_spec.h"
+#include "agent/core/plan/ha_power_on.h"
 #include "agent/core/plan/ha_update_plan.h"
 #include "agent/core/rules/ha_clone_kept.h"
 
@@ -123,12 +124,32 @@ static void an_update_does_not_wait_for_the_mount_of_a_host_in_standby(void **st
     }
 }
 
+static void after_a_shutdown_a_vm_waits_for_the_mount(void **state)
+{
+    g_autoptr(HaView) view = cluster(TRUE);
+    fixture_vm(view, "in")->parked = g_strdup(HA_SHUTDOWN_PARKED);
+    fixture_vm(view, "in")->wanted_running = FALSE;
+    for (gboolean mounted = FALSE; mounted <= TRUE; mounted++) {
+        for (guint i = 0; i < view->config->nodes->len; i++) {
+            HaReport *report = fixture_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+            HaReportStorage *storage = g_new0(HaReportStorage, 1);
+            *storage = (HaReportStorage){.key = g_strdup("file:/srv/gfs"), .ok = TRUE, .shared = mounted};
+            g_ptr_array_set_size(report->storage, 0);
+            g_ptr_array_add(report->storage, storage);
+        }
+        g_autoptr(HaPowerOn) next = ha_power_on_next(view, FALSE);
+        assert_int_equal(next->vms->len, 1);
+        assert_int_equal(next->wait == HA_POWER_ON_STORAGE, !mounted);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_the_pools_vms_are_ordered),
         cmocka_unit_test(it_stays_while_a_definition_is_unknown_and_goes_with_the_pool),
         cmocka_unit_test(an_update_does_not_wait_for_the_mount_of_a_host_in_standby),
+        cmocka_unit_test(after_a_shutdown_a_vm_waits_for_the_mount),
         cmocka_unit_test(harmful_forms_are_named_once),
         cmocka_unit_test(a_pool_without_its_clone_is_named),
     };
