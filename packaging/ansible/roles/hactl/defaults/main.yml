@@ -10,7 +10,7 @@ hactl_addresses: []
 hactl_package_file: ""
 
 # Fence devices by name. Each has an agent, and optionally hosts (a list), parameters (a dictionary) and a password.
-# The password is written to /etc/hactl/fence/NAME on every host.
+# The password is written to /etc/hactl/fence/NAME.password on every host, as 'hactl fence add --ask-password' does.
 hactl_fence_devices: {}
 
 # A manifest on the control node. If this is empty, none is applied.

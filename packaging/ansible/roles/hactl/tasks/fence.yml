@@ -18,7 +18,7 @@
           {{ ['hactl', 'fence', 'add', item, '--agent=' ~ hactl_fence_devices[item].agent]
              + ['--host=' ~ hactl_fence_devices[item].hosts | default([]) | join(',')]
              + hactl_fence_devices[item].parameters | default({}) | dictsort | map('join', '=') | list
-             + (['password=@/etc/hactl/fence/' ~ item] if 'password' in hactl_fence_devices[item] else []) }}
+             + (['password=@/etc/hactl/fence/' ~ item ~ '.password'] if 'password' in hactl_fence_devices[item] else []) }}
       delegate_to: "{{ hactl_admin.inventory }}"
       loop: "{{ hactl_fence_missing }}"
       changed_when: true

@@ -24,7 +24,7 @@
 - name: Write the fence passwords
   ansible.builtin.copy:
     content: "{{ hactl_fence_devices[item].password }}\n"
-    dest: /etc/hactl/fence/{{ item }}
+    dest: /etc/hactl/fence/{{ item }}.password
     owner: root
     group: root
     mode: "0600"
