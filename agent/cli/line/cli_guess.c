@@ -49,6 +49,14 @@ static const struct {
     {OF_NOTHING, "snapshot rollback", "hactl snapshot revert VM NAME"},
     {OF_NOTHING, "snapshot restore", "hactl snapshot revert VM NAME"},
     {OF_NOTHING, "snapshot remove", "hactl snapshot delete VM NAME"},
+    {OF_NOTHING, "snapshot rm", "hactl snapshot delete VM NAME"},
+    {OF_NOTHING, "snapshot ls", "hactl snapshot list VM"},
+    {OF_NOTHING, "pool create", "hactl pool add NAME"},
+    {OF_NOTHING, "storage add", "hactl pool add NAME"},
+    {OF_NOTHING, "disk add", "hactl vm disk add VM SIZE"},
+    {OF_NOTHING, "disk grow", "hactl vm disk grow VM DISK SIZE"},
+    {OF_NOTHING, "disk resize", "hactl vm disk grow VM DISK SIZE"},
+    {OF_NOTHING, "nic add", "hactl vm nic add VM NETWORK"},
     {OF_NOTHING, "dump", "hactl export"},
     {OF_NOTHING, "save", "hactl export"},
     {OF_NOTHING, "watch", "hactl status --watch"},
@@ -152,6 +160,10 @@ static const struct {
     {OF_VM, "history", "hactl explain VM"},
     {OF_VM, "start", "hactl vm start VM"},
     {OF_VM, "snapshot", "hactl snapshot create VM"},
+    {OF_VM, "snapshot-create", "hactl snapshot create VM"},
+    {OF_VM, "snapshot-create-as", "hactl snapshot create VM NAME"},
+    {OF_VM, "snapshots", "hactl snapshot list VM"},
+    {OF_VM, "listsnapshot", "hactl snapshot list VM"},
     {OF_VM, "rollback", "hactl snapshot revert VM NAME"},
     {OF_VM, "restart", "hactl vm restart VM"},
     {OF_VM, "resume", "hactl vm resume VM"},
@@ -190,7 +202,15 @@ static const struct {
     {OF_VM, "undefine", "hactl vm remove VM"},
     {OF_VM, "delete", "hactl vm remove VM"},
     {OF_VM, "edit", "hactl vm edit VM"},
-    {OF_VM, "attach-disk", "hactl vm edit VM"},
+    {OF_VM, "attach-disk", "hactl vm disk add VM SIZE"},
+    {OF_VM, "blockresize", "hactl vm disk grow VM DISK SIZE"},
+    {OF_VM, "attach-interface", "hactl vm nic add VM NETWORK"},
+    {OF_VM, "rename", "hactl vm rename VM NEW_NAME"},
+    {OF_VM, "domrename", "hactl vm rename VM NEW_NAME"},
+    {OF_VM, "domblklist", "hactl vm devices VM"},
+    {OF_VM, "domiflist", "hactl vm devices VM"},
+    {OF_VM, "disks", "hactl vm devices VM"},
+    {OF_VM, "importovf", "hactl vm import FILE"},
     {OF_VM, "set", "hactl vm set VM"},
     {OF_VM, "setmem", "hactl vm set VM --memory SIZE"},
     {OF_VM, "mem-set", "hactl vm set VM --memory SIZE"},
@@ -250,7 +270,7 @@ static char *guess_habit(char *const *argv)
     const char *command = habit_of(OF_NOTHING, two), *typed = command || word != argv[0] ? two : argv[0];
     if (!command && !node && !vm)
         command = habit_of(OF_NOTHING, word);
-    if (!command)
+    if (!command && !g_str_equal(argv[0], "snapshot")) /* there it is the second word that is wrong */
         command = habit_of(node ? OF_NODE : OF_VM, word);
     if (command)
         return g_strdup_printf("%s: no such command; did you mean '%s'?", typed, command);
@@ -363,7 +383,8 @@ static guint verb_distance(const CliVerb *verb, const char *one, const char *two
 /* A command that takes something away, or ends it, is named for a slip of one letter only. */
 static gboolean takes_away(const CliVerb *verb)
 {
-    static const char *const words[] = {"remove", "delete", "confirm", "stop", "restart", "fence test", "handover"};
+    static const char *const words[] = {
+        "remove", "delete", "revert", "confirm", "stop", "restart", "fence test", "handover"};
     for (guint i = 0; i < G_N_ELEMENTS(words); i++)
         if (strstr(verb->name, words[i]))
             return TRUE;
@@ -403,6 +424,11 @@ char *cli_guess(const CliVerb *const *all, char *const *argv)
     const char *typed = half && argv[1] ? two : argv[0];
     if (half && !argv[1])
         return g_strdup_printf("%s: incomplete command; use one of %s", typed, relatives);
+    g_autofree char *closer = argv[1] ? family(all, two) : NULL; /* "vm disk" */
+    if (closer && *closer && argv[2])
+        return g_strdup_printf("%s %s: no such command; use one of %s", two, argv[2], closer);
+    if (closer && *closer)
+        return g_strdup_printf("%s: incomplete command; use one of %s", two, closer);
     gboolean swapped = argv[1] && family_of(argv[1]); /* "get vms" is not about a VM of that name */
     char *habit = swapped ? NULL : guess_habit(argv);
     if (habit)

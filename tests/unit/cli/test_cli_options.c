@@ -254,6 +254,10 @@ static void other_tools_verbs_are_answered(void **state)
         {{"property"}, "crm_attribute --name NAME --query"},
         {{"describe", "web1"}, "hactl vm show VM"},
         {{"tasks"}, "hactl status"},
+        {{"attach-disk", "web1"}, "hactl vm disk add VM SIZE"},
+        {{"disk", "resize"}, "hactl vm disk grow VM DISK SIZE"},
+        {{"pool", "create"}, "hactl pool add NAME"},
+        {{"vm", "snapshots"}, "hactl snapshot list VM"},
         {{"quit"}, NULL},
         {{"login"}, NULL},
     };
@@ -282,6 +286,9 @@ static void the_words_are_put_in_order(void **state)
         {{"restart", "vm", "web1"}, "did you mean 'hactl vm restart web1'?"},
         {{"delete", "group", "web"}, "did you mean 'hactl group delete web'?"},
         {{"create", "group", "web"}, "did you mean 'hactl group create web'?"},
+        {{"vm", "disk"}, "incomplete command; use one of 'hactl vm disk add', 'hactl vm disk grow'"},
+        {{"vm", "nic", "remove"}, "no such command; use one of 'hactl vm nic add'"},
+        {{"snapshot", "lst"}, "did you mean 'hactl snapshot list'?"},
         {{"frobnicate", "vm", "web1"}, "run 'hactl help' to list the commands"},
     };
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {

@@ -437,7 +437,9 @@ static void bash_completes(void **state)
         {"hactl vm show vm", "vm1 vm2 vm3 vm4 vm5 vm6"}, {"hactl vm restart vm1", "vm1"},
         {"hactl status node1", "node1"}, {"hactl migrate vm1 --t", "--to= --transport= --to-uri= --timeout="},
         {"hactl migrate vm1 --to node", "node1 node2 node3"}, {"hactl migrate vm1 --to = node2", "node2"},
-        {"hactl drain node1 --dr", "--dry-run"}, {"hactl frob --", ""}};
+        {"hactl drain node1 --dr", "--dry-run"}, {"hactl frob --", ""}, {"hactl vm dis", "disk"},
+        {"hactl vm disk g", "grow"}, {"hactl vm nic add vm1", "vm1"}, {"hactl vm disk add vm1 --b", "--bus="},
+        {"hactl vm console vm2", "vm2"}, {"hactl volume l", "list"}, {"hactl check --format n", "nagios"}};
     g_auto(Film) film;
     film_init(&film);
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
