@@ -331,7 +331,8 @@ static void a_rename_takes_everything_along(void **state)
     Lab *lab = *state;
     stop_web1_among_own_objects(lab);
     ha_config_free(apply(lab, ha_change_new(HA_CHANGE_HOME_SET, "web1", "node3", NULL)));
-    ha_config_free(apply(lab, ha_change_new(HA_CHANGE_WISH_SET, NULL, "node3", "drain since=1 by=a restarts=db2,web1")));
+    ha_config_free(
+        apply(lab, ha_change_new(HA_CHANGE_WISH_SET, NULL, "node3", "drain since=1 by=a restarts=db2,web1")));
     ha_config_free(apply(lab, ha_change_new(HA_CHANGE_CLONE_ORDER_SET, "web1", NULL, "plain")));
     gint64 before = epoch(lab);
     rename_vm(lab, "web1", "Shop 1");
