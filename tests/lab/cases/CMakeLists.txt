@@ -34,7 +34,8 @@ foreach(name drain reboot failover storage_hangs stale_lock alert double)
 endforeach()
 # Daemons, hosts and networks die and hang in it, in turn: the cases of single ones are long. Its seed is fixed, so that a second try sees the same rounds.
 ha_lab_campaign(campaign lab --minutes 5 --seed 2911) # the first round pulls a cord
-ha_lab_campaign(campaign_data lab --data --rounds 4 --seed 138) # in 139 and 141 a snapshot follows a storage move
+# In 57249 a virsh snapshot follows a storage move; 57251 cuts the power at the pivot of a snapshot delete; 57252 reverts to a snapshot.
+ha_lab_campaign(campaign_data lab --data --rounds 4 --seed 57249)
 foreach(name groups by_hand import apply bad_input)
     ha_lab_case(${name} lab)
     set_tests_properties(lab.${name} PROPERTIES TIMEOUT 900)
@@ -53,6 +54,7 @@ ha_lab_own(create)
 set_tests_properties(lab.create PROPERTIES LABELS long)
 add_test(NAME lab.upgrade_second COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/upgrade_last.sh 119ca50)
 set_tests_properties(lab.upgrade_second PROPERTIES LABELS long RUN_SERIAL TRUE TIMEOUT 3600 ENVIRONMENT "HACTL_BUILD=${PROJECT_BINARY_DIR}")
+ha_lab_case(snapshots long)
 
 ha_lab_campaign(campaign_300 long --rounds 300)
 ha_lab_campaign(campaign_data_200 long --data --rounds 200 --seed 100)

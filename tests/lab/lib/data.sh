@@ -8,6 +8,8 @@ STEPS=(edit attach snapshot backup restart move move move_cancelled move_broken 
     storage_move_off failover)
 source "$CASES/../lib/data_change.sh"
 STEPS+=(disk_add disk_grow nic_add rename)
+source "$CASES/../lib/data_snapshot.sh"
+STEPS+=(snapshot_create snapshot_delete snapshot_revert snapshot_create_cut snapshot_delete_cut)
 # shellcheck disable=SC2016
 WITHOUT_LATER=':a; N; $!ba; s|<disk [^<]*<driver [^<]*<source [^<]*/later[^<]*<target [^<]*</disk>||'
 
