@@ -74,4 +74,7 @@ foreach(part up down ${machine_parts})
     set_tests_properties(lab.machines_${part} PROPERTIES LABELS "long;machines" RUN_SERIAL TRUE TIMEOUT 3600
         ENVIRONMENT "HACTL_LAB_PREFIX=machines;HACTL_BUILD=${PROJECT_BINARY_DIR}")
 endforeach()
+add_test(NAME lab.machines_tutorial COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tutorial.sh --machines)
+set_tests_properties(lab.machines_tutorial PROPERTIES LABELS "long;machines" RUN_SERIAL TRUE TIMEOUT 3600 DEPENDS lab.machines_down
+    ENVIRONMENT "HACTL_BUILD=${PROJECT_BINARY_DIR}")
 set_tests_properties(lab.machines_watchdog PROPERTIES TIMEOUT 10800)

@@ -1,52 +1,96 @@
 #!/bin/bash
 # Runs the commands of docs/tutorial.md on hosts as the packages leave them, and prints a transcript.
 #
-# A command is an indented line with the prompt nodeN# or all#. The lab has installed hactl and mounted /srv/vms already, so those
-# commands are skipped. Comments steer the case: "lab: allow N" lets the next command exit with N, and "lab: lose HOST" cuts its power.
+#   tutorial.sh              three lab hosts; GlusterFS stands in for NFS
+#   tutorial.sh --machines   two whole machines with KVM and NFS, without the commands for node3; they stay up if HACTL_LAB_KEEP is set
+#
+# A command is an indented line with the prompt nodeN#. Comments steer the case: "lab: allow N" lets the next command exit with N,
+# and "lab: count" checks how many have run. If the VM does not start on node1, its host and node1 change places, as the page says.
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-tutorial}
 source "$(dirname "$0")/lib.sh"
-cleanup() { lab down >/dev/null; }
+cleanup() { [[ ${HACTL_LAB_KEEP-} ]] || lab down >/dev/null; }
 
 PAGE=$CASES/../../../docs/tutorial.md
 # shellcheck disable=SC2034 # all_run counts them
-VMS=(web1 web2)
-FOR_THE_LAB='s/10\.0\.0\./10.71.0./g; s/10\.0\.9\./10.73.0.20/g; s/username=admin/username=lab/; s/BMC-PASSWORD/fencing/; s/type=.kvm./type="qemu"/'
-allowed=0 commands=0
+VMS=(web1)
+FOR_THE_LAB='s/10\.0\.0\./10.71.0./g; s/username=admin/username=lab/; s/--memory 2G/--memory 128M --vcpu 1/; s/br0/br-guest/'
+allowed=0 commands=0 machines='' home=node1 patience=1
 
-run_on() { # HOST COMMAND
-    local status=0
-    echo "$1# $2"
-    on "$1" sh -c "$2" </dev/null 2>&1 || status=$?
-    ((status == 0 || status == allowed)) || fail "it ended with $status"
-    allowed=0 commands=$((commands + 1))
+up_lab() {
+    FOR_THE_LAB+='; s/10\.0\.9\./10.73.0.20/g; s,storage:/srv/vms,storage:/vms,'
+    lab up --hosts 3 --plain --package "$(package)" --also virtinst --also cloud-image-utils
+    for host in $(hosts); do on "$host" sh -c 'cat >/sbin/mount.nfs && chmod 755 /sbin/mount.nfs' <"$CASES/../host/mount.nfs"; done
 }
 
-none_on() { all_run >/dev/null && [[ -z $(vms_on "$1") ]]; }
+# An emulated host needs a long token and has no time for sensors (README.md of the lab).
+up_machines() {
+    HOSTS=2 machines=yes patience=8
+    FOR_THE_LAB+='; s/10\.0\.9\./10.70.0.20/g; s/ node3=[0-9.]*/ --token 20000ms/; /node3# \|--host=node3/d; s/--ask-password/& --timeout 10m/'
+    lab up --machines --package "$(package)"
+    for host in $(hosts); do
+        on "$host" sh -c 'umount /srv/vms /srv/squash && sed -i /^storage:/d /etc/fstab && mkdir -p /etc/hactl'
+        { echo '[sensors]' && printf '%s=no\n' edac hwmon smartctl ipmi-sel ipmi-sensors redfish; } | on "$host" sh -c 'cat >>/etc/hactl/hactl.conf'
+    done
+}
+
 has_event() { [[ $(hactl events) == *"$1"* ]]; }
-lose() { # HOST
-    all_on "$1" || fail "the VMs do not run on $1, as the page says"
-    lab watch start
+boots() { lab ticks report --json | jq '[.guests[] | select(.name == "web1") | .boots] | add // 0'; }
+has_booted() { [[ $(boots) == "$1" ]]; }
+wait_for() { # SECONDS WHAT COMMAND...: a command costs an emulated host about a second
+    local end=$((SECONDS + $1 * patience))
+    until "${@:3}" >/dev/null 2>&1; do
+        ((SECONDS < end)) || fail "waited in vain: $2"
+        sleep "$patience"
+    done
+}
+
+cut_power() { # HOST
+    ADMIN=$(other_than "$1")
+    [[ $(vm_node web1) == "$1" ]] || fail "web1 does not run on $1, as the page says"
+    has_booted 1 || fail "web1 has booted $(boots) times before the power cut"
+    [[ $machines ]] || lab watch start
     lab power off "$1" --hold # a lab host boots in a second, and could be back before its fencing is confirmed
-    until_true 120 "$1 is fenced" has_event "$1 was fenced"
+    wait_for 120 "$1 is fenced" has_event "$1 was fenced"
     lab power on "$1"
-    for vm in "${VMS[@]}"; do until_true 240 "$vm is recovered" has_event "$vm from $1 was recovered"; done
+    wait_for 240 "web1 is recovered" has_event "web1 from $1 was recovered"
+    wait_for 60 "the guest runs again" has_booted 2
+}
+
+run_on() { # HOST COMMAND
+    local status=0 began=$SECONDS
+    echo "$1# $2"
+    commands=$((commands + 1))
+    [[ $2 != 'ipmitool chassis power off' ]] || { cut_power "$1" && return; }
+    on "$1" bash -c "$2" <<<fencing 2>&1 || status=$?
+    ((status == 0 || status == allowed)) || fail "it ended with $status"
+    say "($((SECONDS - began)) s)"
+    allowed=0
+    [[ $2 == 'hactl vm create '* ]] || return 0
+    home=$(vm_node web1)
+    wait_for 60 "the guest runs" has_booted 1
 }
 
 lab down >/dev/null
-lab up --hosts 3 --plain --package "$(package)"
-# shellcheck disable=SC2016
-sed -n '/^```xml/,/^```$/{/^```/d; p}' "$PAGE" | sed "$FOR_THE_LAB" | on node1 sh -c 'cat >web1.xml'
+if [[ ${1-} == --machines ]]; then up_machines; else up_lab; fi
+lab guest image "$WORK/web1.qcow2"
+on node1 sh -c 'cat >debian.qcow2 && ssh-keygen -y -f ~/.ssh/id_ed25519 >~/.ssh/id_ed25519.pub' <"$WORK/web1.qcow2"
 mapfile -t lines < <(sed -e ':a' -e '/\\$/{N; s/\\\n *//; ba}' "$PAGE" | sed "$FOR_THE_LAB")
 for line in "${lines[@]}"; do
+    line=${line//node1/$'\1'} && line=${line//$home/node1} && line=${line//$'\1'/$home}
     case $line in
-        '    all# '*apt\ * | '    all# '*/etc/fstab | '    all# '*mount\ *) ;;
-        '    all# '*) for host in $(hosts); do run_on "$host" "${line#*# }"; done ;;
         '    node'[1-3]'# '*) run_on "${line:4:5}" "${line#*# }" ;;
         '<!-- lab: allow '*) read -r _ _ _ allowed _ <<<"$line" ;;
-        '<!-- lab: lose '*) read -r _ _ _ host _ <<<"$line" && lose "$host" ;;
+        '<!-- lab: count '*) ((commands == 6 + 2 * HOSTS)) || fail "the page needs $commands commands" ;;
     esac
 done
-((commands >= 20)) || fail "only $commands commands were found in the page"
-until_true 240 "node3 has rejoined" hactl_ready
-none_on node3 || fail "the VMs do not run on the other hosts"
-assert_once
+wait_for 240 "$home has rejoined" hactl_ready
+wait_for 120 "$home has mounted the pool again" on "$home" mountpoint /srv/hactl/nas
+all_run >/dev/null && [[ $(vm_node web1) != "$home" ]] || fail "web1 does not run on another host"
+[[ $(lab ticks report --json | jq 'any(.guests[]; .overlap)') == false ]] || broken "two copies of web1 ticked at once"
+if [[ $machines ]]; then
+    expect 0 on "$(vm_node web1)" sh -c 'findmnt -n -o FSTYPE,OPTIONS /srv/hactl/nas; virsh dumpxml web1'
+    expect_out '^nfs4 .*hard'
+    expect_out "<domain type='kvm'"
+else
+    assert_once
+fi
