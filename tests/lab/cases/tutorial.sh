@@ -13,7 +13,7 @@ cleanup() { [[ ${HACTL_LAB_KEEP-} ]] || lab down >/dev/null; }
 PAGE=$CASES/../../../docs/tutorial.md
 # shellcheck disable=SC2034 # all_run counts them
 VMS=(web1)
-FOR_THE_LAB='s/10\.0\.0\./10.71.0./g; s/username=admin/username=lab/; s/--memory 2G/--memory 128M --vcpu 1/; s/br0/br-guest/'
+FOR_THE_LAB='s/10\.0\.0\./10.71.0./g; s/username=admin/username=lab/; s/20G --memory 2G/1G --memory 128M --vcpu 1/; s/br0/br-guest/'
 allowed=0 commands=0 machines='' home=node1 patience=1
 
 up_lab() {
