@@ -114,7 +114,7 @@ static void show_vm_counts(const CliStyle *style, const Hactl__View *view, GStri
     if (hung > 0)
         g_string_append_printf(out, "%s%u hung on storage", shown++ > 0 ? ", " : "", hung);
     if (shown == 0)
-        g_string_append(out, view->pacemaker ? "none; run 'hactl vm add --xml FILE' to add one" : "unknown");
+        g_string_append(out, view->pacemaker ? "none; see 'hactl help vm create' and 'hactl help vm add'" : "unknown");
     g_string_append_c(out, '\n');
     if (view->capacity && shown > 0) {
         g_autofree char *text = cli_show_wrap(style, view->capacity, 10);

@@ -241,7 +241,7 @@ static const HaProblem definitions[] = {
         "elsewhere. Listen on 127.0.0.1, or on 0.0.0.0 behind a firewall."},
     {"listen-port", VM_ADD, 0, "a device listens on a fixed port",
         "The VM cannot run on a host where another VM uses that port. Give each VM in the cluster its own port, or use "
-        "a pty and 'virsh console'."},
+        "a pty and 'hactl vm console VM'."},
     {0},
 };
 
