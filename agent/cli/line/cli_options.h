@@ -61,15 +61,16 @@ typedef struct {
     gboolean wait; /* default TRUE */
     gint lines;    /* 1..HA_EVENTS_TOLD_MAX; default 40 */
     gboolean lines_given;
-    gint64 since_s, until_s;       /* Unix; 0: not given */
+    gboolean start, remove_disks, no_freeze;
+    gboolean check_only;
+    guint32 vcpus;                 /* 0: not given */
     guint32 lose;                  /* 1..HA_CAPACITY_LOSE_MAX; 0: not given */
+    gint64 since_s, until_s;       /* Unix; 0: not given */
     gint64 deadline_s;             /* a duration; 0: none */
     gint64 for_s;                  /* a duration; 0: not given */
     gint64 timeout_s;              /* a duration; 0: the verb's default */
     guint64 mem_mib;               /* 0: not given */
-    guint32 vcpus;                 /* 0: not given */
     char *xml, *from_libvirt, *to; /* nullable */
-    gboolean check_only;
     char *cpu;                     /* nullable */
     char *check;                   /* nullable */
     char *to_uri, *from_uri;       /* of libvirt on hosts outside the cluster */
@@ -105,7 +106,6 @@ typedef struct {
     char **disks, **networks, **ssh_keys;                 /* nullable, NULL-terminated */
     char *bus, *model, *mac;                              /* nullable: of a new device */
     char *format, *output;                                /* nullable */
-    gboolean start, remove_disks, no_freeze;
     char **args;                                /* NULL-terminated */
     guint n_args;
     const CliOption *rows; /* nullable: the table that it was read with */
