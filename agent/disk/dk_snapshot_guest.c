@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_snapshot_guest.h"
 
+#include "agent/disk/dk_apparmor.h"
 #include "agent/state/st_file.h"
 
 #include <glib/gstdio.h>
@@ -200,7 +201,8 @@ static gboolean is_our_mirror(const DkWork *work, const IoSnapshotDisk *disk)
            dk_chain_index(chain, file) == 1;
 }
 
-static gboolean begin_commit(virDomainPtr domain, const GPtrArray *chain, Merge *merge, GError **error)
+static gboolean begin_commit(
+    const DkWork *work, virDomainPtr domain, const GPtrArray *chain, Merge *merge, GError **error)
 {
     gint at = dk_chain_index(chain, merge->disk->overlay);
     const DkLink *top = chain->pdata[at], *base = chain->pdata[at + 1];
@@ -211,6 +213,10 @@ static gboolean begin_commit(virDomainPtr domain, const GPtrArray *chain, Merge 
             merge->disk->target);
         return FALSE;
     }
+    const DkLink *parent = at ? chain->pdata[at - 1] : NULL; /* its header is rewritten */
+    if (!dk_apparmor_undeny(DK_APPARMOR_DIR, work->needs->uuid, base->path, error) ||
+        (parent && !dk_apparmor_undeny(DK_APPARMOR_DIR, work->needs->uuid, parent->path, error)))
+        return FALSE;
     merge->begun = TRUE;
     return virDomainBlockCommit(domain, merge->disk->target, base->path, at ? top->path : NULL, 0,
                at ? 0 : VIR_DOMAIN_BLOCK_COMMIT_ACTIVE) == 0 ||
@@ -268,7 +274,7 @@ static gboolean merge_step(DkWork *work, Merge *merge, gboolean *ret_over, GErro
     if (*ret_over || jobs < 0)
         return TRUE;
     if (jobs == 0)
-        return begin_commit(domain, chain, merge, error);
+        return begin_commit(work, domain, chain, merge, error);
     merge->begun = TRUE;
     if (dk_domain_find(disks, target)->mirror == DK_MIRROR_READY && job.end - job.cur <= BACKLOG_BYTES)
         return pivot(work, domain, merge, error);
