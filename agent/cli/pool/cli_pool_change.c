@@ -7,8 +7,11 @@
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/pool/cli_pool_find.h"
 #include "agent/cli/pool/cli_pool_kind.h"
+#include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_pool_users.h"
 #include "agent/core/model/ha_sorted.h"
+#include "agent/disk/dk_job.h"
+#include "agent/state/st_file.h"
 #include "agent/wire/wire_manifest.h"
 
 static gboolean refuse(const CliPoolJob *job, CliExit exit, const char *why, GError **error)
@@ -138,6 +141,21 @@ gboolean cli_pool_change_add(HaPoolSpec *pool, const CliPoolJob *job, gboolean *
 
 /* ---- removing ---- */
 
+/* Every host has the records of the storage moves. */
+static gboolean check_no_move(const HaPoolSpec *pool, const CliPoolJob *job, GError **error)
+{
+    g_autoptr(GPtrArray) moves = dk_job_list(ST_DISK_JOBS);
+    for (guint i = 0; i < moves->len; i++) {
+        const DkJob *move = moves->pdata[i];
+        if (!ha_pool_spec_holds(pool, move->to_path ? move->to_path : ha_disk_name(move->to)))
+            continue;
+        g_autofree char *why = g_strdup_printf(
+            "a disk of %s is being moved to the pool; run 'hactl storage list' to see the progress", move->vm);
+        return refuse(job, CLI_EXIT_REFUSED, why, error);
+    }
+    return TRUE;
+}
+
 static gboolean check_unused(const HaPoolSpec *pool, const CliPoolJob *job, GError **error)
 {
     for (gsize i = 0; i < job->view->n_pools; i++) {
@@ -174,7 +192,8 @@ static gboolean tear_down(const CliPoolKind *kind, const HaPoolSpec *pool, const
 gboolean cli_pool_change_remove(const HaPoolSpec *pool, const CliPoolJob *job, GError **error)
 {
     const CliPoolKind *kind = kind_of(pool, job, error);
-    if (!kind || !cli_pool_change_check(job, FALSE, error) || !check_unused(pool, job, error))
+    if (!kind || !cli_pool_change_check(job, FALSE, error) || !check_unused(pool, job, error) ||
+        !check_no_move(pool, job, error))
         return FALSE;
     return job->dry_run ||
            (send_request(HA_REQUEST_POOL_REMOVE, pool, job, error) && tear_down(kind, pool, job, error));

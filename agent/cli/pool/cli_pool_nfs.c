@@ -149,6 +149,10 @@ static gboolean check_unclaimed(const HaPoolSpec *pool, const Unit *unit, GError
 static gboolean inspect(const HaPoolSpec *pool, GError **error)
 {
     g_auto(Unit) unit = unit_of(pool);
+    g_autofree char *what = g_strdup_printf("\nWhat=%s\n", pool->source);
+    if (unit.text && !strstr(unit.text, what) && is_mounted(pool))
+        return REFUSE(error, "another export of an earlier pool is still mounted at %s; run 'umount %s' on that host",
+            pool->path, pool->path);
     return check_tools(error) && (unit.text || check_unclaimed(pool, &unit, error));
 }
 

@@ -381,6 +381,8 @@ static gboolean do_it(Move *move, GError **error)
         return FALSE;
     if (move->pool && move->pool->kind == HA_POOL_KIND_LVM)
         return move_to_volumes(move, error);
+    if (move->pool && !cli_volume_room(move->pool, 0, move->title, error)) /* it looks for the pool's marker */
+        return FALSE;
     return check_hosts(move, result->view, vm, error) && move_disks(move, error);
 }
 

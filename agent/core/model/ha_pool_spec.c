@@ -121,6 +121,8 @@ static char *mount_point_fault(const char *path)
         "/bin", "/boot", "/dev", "/etc", "/lib", "/lib64", "/proc", "/root", "/run", "/sbin", "/sys", "/tmp", "/usr"};
     if (!is_plain_path(path) || !consists_of(path, ALNUM "/._-", MOUNT_POINT_MAX))
         return invalid("mount point", path, "use an absolute path of up to 60 letters, digits and /._-");
+    if (is_below("/home", path))
+        return g_strdup("hactld cannot write below /home; choose a mount point below /srv");
     for (guint i = 0; i < G_N_ELEMENTS(system); i++)
         if (is_below(system[i], path))
             return g_strdup_printf("%s belongs to the operating system; choose a mount point below /srv", system[i]);

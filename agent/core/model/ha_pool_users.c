@@ -21,12 +21,18 @@ gboolean ha_pool_users_has(const HaPoolSpec *pool, const HaNeeds *needs)
     return FALSE;
 }
 
+static gboolean is_used_by(const HaView *view, const HaPoolSpec *pool, const char *definition)
+{
+    return definition && ha_pool_users_has(pool, ha_view_needs(view, definition));
+}
+
 GPtrArray *ha_pool_users(const HaView *view, const HaPoolSpec *pool)
 {
     GPtrArray *users = g_ptr_array_new();
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        if (vm->definition && ha_pool_users_has(pool, ha_view_needs(view, vm->definition)))
+        const HaReportVm *running = ha_view_where(view, vm->name).report;
+        if (is_used_by(view, pool, vm->definition) || (running && is_used_by(view, pool, running->definition)))
             g_ptr_array_add(users, vm->name);
     }
     return users;

@@ -62,7 +62,9 @@ void ha_apply_leave_pools(HaApplyPass *pass)
         if (ha_sorted_find(pass->manifest->pools, pool->name))
             continue;
         gboolean used = will_be_used(pass, pool);
-        ha_apply_say(pass, pass->flags.prune && !used ? HA_APPLY_REMOVE : HA_APPLY_LEAVE, HA_APPLY_POOLS, pool->name,
+        /* A manifest without pools may be from before there were any. */
+        gboolean prunes = pass->flags.prune && pass->manifest->pools->len > 0;
+        ha_apply_say(pass, prunes && !used ? HA_APPLY_REMOVE : HA_APPLY_LEAVE, HA_APPLY_POOLS, pool->name,
             g_strdup(used ? "in use" : "not in the manifest"));
     }
 }

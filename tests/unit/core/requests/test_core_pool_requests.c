@@ -125,8 +125,10 @@ static void a_manifest_lists_what_becomes_of_pools(void **state)
         const char *pattern;
     } rows[] = {
         {"", FALSE, "leave pools.idle: not in the manifest\nleave pools.nas: in use\n"},
-        {"vms: {vm1: {}}", TRUE, "remove pools.idle: not in the manifest\nleave pools.nas: in use\n"},
-        {"", TRUE, "remove pools.idle: *\nremove pools.nas: *"},
+        {"pools: {a: {dir: /a}}\nvms: {vm1: {}}", TRUE,
+            "add*remove pools.idle: not in the manifest\nleave pools.nas: in use\n"},
+        {"pools: {a: {dir: /a}}", TRUE, "add*remove pools.idle: *\nremove pools.nas: *"},
+        {"", TRUE, "leave pools.idle: *\nleave pools.nas: *"},
         {"pools: {more: {nfs: 'nas2:/x'}}\nvms: {new: {sha256: " NEW_HASH "}}", FALSE,
             "add pools.more: nfs nas2:/x at /srv/hactl/more\nleave*"},
         {"vms: {new: {sha256: " NEW_HASH "}}", FALSE, "refuse vms.new: has a disk that only one host*"},
