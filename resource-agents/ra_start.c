@@ -5,6 +5,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_patient.h"
+#include "agent/definition/io_overlay.h"
 #include "agent/migrate/mig_error.h"
 #include "agent/state/hk_ticket.h"
 #include "resource-agents/ra_carry.h"
@@ -97,6 +98,15 @@ static gboolean nothing_is_asked(const char *path G_GNUC_UNUSED)
     return TRUE;
 }
 
+/* Pacemaker keeps 128 bytes of an exit reason; docs/snapshots.md has the remedy. */
+static char *check_overlays(const char *xml)
+{
+    g_autofree char *overlay = io_overlay_unknown(xml), *name = overlay ? g_path_get_basename(overlay) : NULL;
+
+    return name ? g_strdup_printf("the definition is older than a snapshot (see snapshots.md): newer data is in %s", name)
+                : NULL;
+}
+
 /* A definition whose size can't be read is libvirt's to refuse; so is one of huge pages where they don't suffice: it
  * takes nothing of the memory that ordinary VMs share. */
 static RaExit claim_room(const RaEnv *env, MigHost *host, const char *xml, RaRoomClaim **ret_claim)
@@ -107,6 +117,8 @@ static RaExit claim_room(const RaEnv *env, MigHost *host, const char *xml, RaRoo
         why = ra_carry_check(env, xml);
     if (needs && why == NULL)
         why = ra_disk_check(env, xml);
+    if (needs && why == NULL)
+        why = check_overlays(xml);
     guint64 mem_mib = needs && !needs->huge_pages ? needs->mem_mib : 0;
     RaExit code = why ? RA_ERR_INSTALLED : ra_room_claim(env, host, mem_mib, ret_claim, &why);
 

@@ -8,15 +8,13 @@
 #include "agent/definition/io_definition_disk.h"
 #include "agent/definition/io_images.h"
 #include "agent/disk/dk_file.h"
+#include "agent/definition/io_overlay.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <json-glib/json-glib.h>
 #include <string.h>
 #include <unistd.h>
-
-#define OVERLAY_PATTERN "\\.snap-[0-9a-f]{8}\\.qcow2$"
-#define STEM_BYTES_MAX 180U /* leaves room for the suffix, and for the names that dk_file.c derives */
 
 static void bitmap_free(gpointer data)
 {
@@ -187,24 +185,6 @@ gboolean dk_chain_sync(const char *path, GError **error)
 
 /* ---- overlays ---- */
 
-gboolean dk_chain_is_overlay(const char *path)
-{
-    return g_regex_match_simple(OVERLAY_PATTERN, path, G_REGEX_DOLLAR_ENDONLY | G_REGEX_RAW, 0);
-}
-
-char *dk_chain_overlay_name(const char *image, guint32 id)
-{
-    g_autofree char *stem = g_path_get_basename(image);
-
-    if (dk_chain_is_overlay(stem))
-        *g_strrstr(stem, ".snap-") = '\0';
-    else if (g_str_has_suffix(stem, ".qcow2"))
-        *strrchr(stem, '.') = '\0';
-    if (strlen(stem) > STEM_BYTES_MAX)
-        *g_utf8_prev_char(stem + STEM_BYTES_MAX + 1) = '\0';
-    return g_strdup_printf("%s.snap-%08x.qcow2", stem, id);
-}
-
 static const DkBitmap *find_bitmap(const DkLink *link, const char *name)
 {
     for (guint i = 0; i < link->bitmaps->len; i++)
@@ -253,7 +233,7 @@ static gboolean format_overlay(const char *image, const IoImage *like, const cha
 
 char *dk_chain_add_overlay(const char *image, gboolean bitmaps, GError **error)
 {
-    g_autofree char *dir = g_path_get_dirname(image), *name = dk_chain_overlay_name(image, g_random_int());
+    g_autofree char *dir = g_path_get_dirname(image), *name = io_overlay_name(image, g_random_int());
     g_auto(IoImage) like = {0};
     g_autoptr(GError) undone = NULL;
 

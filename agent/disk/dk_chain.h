@@ -28,11 +28,6 @@ GPtrArray *dk_chain_read(const char *path, GError **error);
 /** dk_chain_index - Returns: the position of the file @path, 0 for the top; -1 if it is not in @chain. */
 gint dk_chain_index(const GPtrArray *chain, const char *path);
 
-/** dk_chain_overlay_name - the file name of a new overlay for @image. Pure. Returns: (transfer full). */
-char *dk_chain_overlay_name(const char *image, guint32 id);
-/** dk_chain_is_overlay - does @path have such a name? Pure. */
-gboolean dk_chain_is_overlay(const char *path);
-
 /**
  * dk_chain_add_overlay - create an empty overlay beside @image, with its size, layout and owner.
  * @bitmaps: continue the image's dirty bitmaps, as libvirt does for a running VM.

@@ -137,7 +137,8 @@ gboolean dk_cib_define(const char *vm, const DkNext *next, const char *hash, GEr
     const char *argv[] = {"cibadmin", "--modify", "--sync-call", "--xpath", path, "--xml-text", nvpair, NULL};
     g_autofree char *out = run(argv, error);
 
-    return out != NULL;
+    /* If this host has just been cut off, the write succeeds for it alone, once corosync has noticed that. */
+    return out != NULL && is_quorate(error);
 }
 
 gboolean dk_cib_set_disk_host(const char *vm, const char *record, GError **error)

@@ -7,6 +7,7 @@
 #include "agent/definition/io_definition_follow.h"
 #include "agent/definition/io_definition_mark.h"
 #include "agent/definition/io_definition_store.h"
+#include "agent/definition/io_overlay.h"
 
 #include <errno.h>
 #include <libvirt/virterror.h>
@@ -353,7 +354,7 @@ static gboolean sweep_file(const DkWork *work, const GPtrArray *in_use, const ch
     GString *remarks = work->order->remarks;
     g_autoptr(GError) used = NULL;
 
-    if (!dk_chain_is_overlay(path))
+    if (!io_overlay_is(path))
         g_string_append_printf(remarks, "%s was kept, because hactl did not create it\n", path);
     else if (dk_chain_index(in_use, path) >= 0)
         g_string_append_printf(remarks, "%s was kept, because the VM still uses it\n", path);

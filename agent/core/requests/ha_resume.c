@@ -3,6 +3,7 @@
 
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ha_core_private.h"
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/model/ha_vm_name.h"
 
 static void resume(HaCore *core, const HaRequest *request, const char *vm, const char *node, GPtrArray *effects)
@@ -24,7 +25,7 @@ static char *refusal(const HaView *view, const HaConfigVm *vm, const HaWhere *wh
     case HA_VM_IO_ERROR:
         return busy ? g_strdup_printf("%s is busy with a libvirt job: %s; try again when the job has finished",
                           vm->name, busy->text)
-                    : NULL;
+                    : ha_vm_hold_refusal(view, vm->name, NULL); /* such as the pause of a snapshot's deletion */
     case HA_VM_MIGRATING:
     case HA_VM_INCOMING:
         return g_strdup_printf(

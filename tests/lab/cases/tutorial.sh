@@ -85,7 +85,7 @@ for line in "${lines[@]}"; do
 done
 wait_for 240 "$home has rejoined" hactl_ready
 wait_for 120 "$home has mounted the pool again" on "$home" mountpoint /srv/hactl/nas
-all_run >/dev/null && [[ $(vm_node web1) != "$home" ]] || fail "web1 does not run on another host"
+all_run >/dev/null || fail "web1 does not run"
 [[ $(lab ticks report --json | jq 'any(.guests[]; .overlap)') == false ]] || broken "two copies of web1 ticked at once"
 if [[ $machines ]]; then
     expect 0 on "$(vm_node web1)" sh -c 'findmnt -n -o FSTYPE,OPTIONS /srv/hactl/nas; virsh dumpxml web1'

@@ -10,6 +10,7 @@
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_mark.h"
 #include "agent/disk/dk_snapshot_rule.h"
+#include "agent/definition/io_overlay.h"
 
 #include <string.h>
 
@@ -116,9 +117,9 @@ static void names_and_descriptions(void **state)
     assert_refusal(dk_snapshot_check_text("2026-12_v1.2", DESCRIPTION), NULL);
     assert_refusal(dk_snapshot_check_text("a", "two\nlines"), "description");
     assert_refusal(dk_snapshot_check_text("a", "\xef\xbf\xbf"), "description");
-    g_autofree char *first = dk_chain_overlay_name("/p/web.qcow2", 1), *second = dk_chain_overlay_name(first, 0xab);
+    g_autofree char *first = io_overlay_name("/p/web.qcow2", 1), *second = io_overlay_name(first, 0xab);
     assert_string_equal(second, "web.snap-000000ab.qcow2");
-    assert_false(dk_chain_is_overlay("/p/web.qcow2"));
+    assert_false(io_overlay_is("/p/web.qcow2"));
 }
 
 static void only_shared_qcow2_files(void **state)

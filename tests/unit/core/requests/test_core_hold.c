@@ -77,6 +77,17 @@ static void a_vm_that_pacemaker_is_stopping_is_not_held(void **state)
     bench_free(&bench);
 }
 
+static void a_held_vm_is_not_resumed(void **state)
+{
+    Bench bench = bench_leading();
+    fixture_says(bench.world, "node1", "vm1", HA_VM_PAUSED, 512);
+    give_report(&bench, "node1");
+    report_hold(&bench, "node2", TRUE);
+    ask(&bench, HA_REQUEST_VM_RESUME, NULL, "vm1");
+    assert_answer(&bench, HA_ANSWER_REFUSED, "try again when that command has finished");
+    bench_free(&bench);
+}
+
 static void a_held_vm_is_not_started(void **state)
 {
     Bench bench = bench_leading();
@@ -141,6 +152,7 @@ int main(void)
         cmocka_unit_test(a_vm_that_pacemaker_is_stopping_is_not_held),
         cmocka_unit_test(a_held_vm_is_not_started),
         cmocka_unit_test(a_manifest_neither_starts_nor_removes_a_held_vm),
+        cmocka_unit_test(a_held_vm_is_not_resumed),
         cmocka_unit_test(the_hold_lasts_as_long_as_its_descriptor),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
