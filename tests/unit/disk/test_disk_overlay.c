@@ -63,7 +63,7 @@ static void a_definition_from_before_a_snapshot_is_found_out(void **state)
     shell(directory,
         "qemu-img create -q -f qcow2 vm.qcow2 1G; qemu-img create -q -f qcow2 -F qcow2 -b \"$0/vm.qcow2\" " FIRST);
     assert_null(unknown(directory, "vm.qcow2", ""));
-    shell(directory, "head -c 2M /dev/urandom >data; qemu-img convert -n -f raw data " FIRST "\n"
+    shell(directory, "head -c 2M /dev/urandom >data; qemu-img convert -n -f raw -O qcow2 data " FIRST "\n"
                      "qemu-img create -q -f qcow2 -F qcow2 -b \"$0/" FIRST "\" " SECOND);
     g_autofree char *found = unknown(directory, "vm.qcow2", "");
     assert_string_equal(found, FIRST);
