@@ -84,6 +84,14 @@ static gboolean measure(CliV2vDisk *disk, const char *address, gboolean exported
     if (exported && refers_to_other_files(info))
         return refuse(error, "the disk %s refers to other files; export the VM again, without snapshots", disk->file);
     const char *format = json_object_get_string_member_with_default(info, "format", "raw");
+    /* A guest can write any header into its raw disk, and name a file of this host in it. */
+    if (refers_to_other_files(info) &&
+        !(g_str_equal(format, "vmdk") &&
+            g_regex_match_simple("(?<!-flat)\\.vmdk$", disk->file, G_REGEX_RAW | G_REGEX_CASELESS, 0)))
+        return refuse(error,
+            "the disk %s refers to other files, whose content would be copied into the VM; if you trust it, merge them "
+            "with 'qemu-img convert -O qcow2' first",
+            disk->file);
     if (g_str_equal(format, "raw") && g_regex_match_simple("((?<!-flat)\\.vmdk|\\.vhdx|\\.vdi|\\.qcow2)$", disk->file,
                                           G_REGEX_RAW | G_REGEX_CASELESS, 0))
         return refuse(error, "the disk %s is damaged: it has no valid header; copy or export it again", disk->file);

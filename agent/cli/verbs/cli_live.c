@@ -65,7 +65,7 @@ static gboolean read_definition(CliLiveVm *vm, GError **error)
 CliLiveVm *cli_live_open(const char *name, const char *title, GError **error)
 {
     CliLiveVm *vm = g_new0(CliLiveVm, 1);
-    cli_interrupt_catch();
+    cli_interrupt_catch_all();
     vm->hold = cli_vm_hold_take(name, title, error);
     if (vm->hold && read_definition(vm, error) && (!vm->hold->node || read_running(vm, error)))
         return vm;

@@ -200,6 +200,10 @@ static void the_other_sources_are_imported(void **state)
     g_autofree char *of_disk = sent(world);
     assert_holds(of_disk, "<graphics type='vnc'");
     sh("qemu-img compare 1.raw pool/DC1-vda.qcow2; grep -q -- '-i disk -if vhdx /' log");
+
+    sh("qemu-img create -q -f qcow2 -F raw -b \"$PWD/1.raw\" crafted.raw");
+    g_auto(Run) crafted = IMPORT(world, "crafted.raw", "--network", "br0");
+    assert_holds(crafted.err, "refers to other files");
 }
 
 static void a_dry_run_changes_nothing(void **state)

@@ -8,6 +8,13 @@
 - name: Install the package
   when: not hactl_program.stat.exists and not hactl_dry_run
   block:
+    # A mirror that is out of reach is no error yet: the lists that the host has may do.
+    - name: Update the package lists
+      ansible.builtin.command:
+        argv: [apt-get, update]
+      changed_when: false
+      failed_when: false
+
     - name: Install the package from the repositories
       ansible.builtin.package:
         name: hactl
