@@ -142,24 +142,24 @@ part_lvm_unused() {
 
 # ---- faults ----
 
-# lvm_work HOST SEED [lv1]: changes the pool while $WORK/go exists. A command may fail, since hosts do.
+# lvm_work HOST SEED [lv1]: changes the pool while $WORK/go-HOST exists. A command may fail, since hosts do.
 lvm_work() {
     local ADMIN=$1 name=on-$1 size
     RANDOM=$2
     run() {
         local status=0
-        [[ -e $WORK/go ]] || return 0
+        [[ -e $WORK/go-$ADMIN ]] || return 0
         hactl "$@" </dev/null || status=$?
         printf '%(%T)T status %s: hactl %s\n' -1 "$status" "$*"
         ((status == 0)) || sleep 5
     }
-    while [[ -e $WORK/go ]]; do
+    while [[ -e $WORK/go-$ADMIN ]]; do
         size=$((2 + RANDOM % 14))
         if [[ ${3-} ]]; then
             run vm disk grow "$3" vda "+$((1 + RANDOM % 3))M"
             run migrate "$3"
         fi
-        [[ ! -e $WORK/go ]] || lvm_add_spare "$name" || true
+        [[ ! -e $WORK/go-$ADMIN ]] || lvm_add_spare "$name" || true
         run vm disk add "$name" "${size}M" --pool san
         run vm disk grow "$name" vda "+$((1 + RANDOM % 8))M"
         run vm remove "$name" --remove-disks --yes
@@ -197,7 +197,7 @@ part_lvm_kill() {
     expect 0 on "$FROM" sh -c 'hactl vm disk add spare 8M --pool san & until ls /dev/hactl-pool-san/hactl-unfinished-*; do
         kill -0 $! || exit; sleep 0.1; done 2>/dev/null; kill -KILL $!'
     lvm_is_held_by "$TO" "$FROM" || fail "the killed command does not hold the lock: $(lvm_mark "$TO")"
-    expect 0 hactl vm disk add spare 8M --pool san
+    until_true 120 "$TO has added a disk" hactl vm disk add spare 8M --pool san # the VM's hold ends with the next report
     expect 0 lvm_volumes 'all(.volumes[]; .path | test("unfinished") | not)'
     expect 0 hactl vm remove spare --remove-disks --yes
     lvm_settle
@@ -207,9 +207,9 @@ lvm_round() {
     local victim=node$((1 + RANDOM % 2)) mover=node$((1 + RANDOM % 2)) aimed=$((RANDOM % 3)) delay=$((20 + RANDOM % 60)) host pids=() seed
     ADMIN=$(other_than "$victim")
     rm -f "$WORK"/work-*
-    touch "$WORK/go"
     for host in $(hosts); do
         seed=$RANDOM
+        touch "$WORK/go-$host"
         lvm_work "$host" "$seed" "$([[ $host != "$mover" ]] || echo lv1)" &
         pids+=($!)
     done
@@ -217,9 +217,10 @@ lvm_round() {
     ((aimed == 0)) || { lvm_await_mark "$ADMIN" "$victim" && sleep $((delay % 5)); }
     SINCE=$(lab ticks now)
     lab power off "$victim"
-    say "$victim lost power; the lock was '$(lvm_mark "$ADMIN")'"
+    rm "$WORK/go-$victim"
+    say "$victim lost power; the lock was '$(lvm_mark "$ADMIN")', and lv1 was $(vm_json -r '.vms[] | select(.name == "lv1") | "\(.state) on \(.node)"')"
     until_true 600 "$ADMIN has changed the pool after the fencing" lvm_changed_since "$victim" "$(wc -l <"$WORK/work-$ADMIN")"
-    rm "$WORK/go"
+    rm "$WORK/go-$ADMIN"
     wait "${pids[@]}"
     grep -H ' status ' "$WORK"/work-* | sed 's/.*work-/   /'
     ! grep 'changed outside hactl' "$WORK"/work-* || broken "the volume group was changed without the lock"
