@@ -116,6 +116,7 @@ typedef enum {
     HA_REQUEST_VM_RENAME,       /* vm, needs: its definition with the new name, expected, node: of the hold, by */
     HA_REQUEST_POOL_ADD,        /* pool, by (ha_pool_request.h) */
     HA_REQUEST_POOL_REMOVE,     /* pool: only its name counts; by */
+    HA_REQUEST_POOL_CHANGED,    /* pool, why: what a command has changed, by: only recorded as an event */
     HA_REQUESTS
 } HaRequestKind;
 

@@ -14,6 +14,7 @@
 #include "agent/cli/verbs/cli_definition.h"
 #include "agent/cli/verbs/cli_disk_users.h"
 #include "agent/core/model/ha_lvm.h"
+#include "agent/wire/wire_manifest.h"
 
 #include <stdio.h>
 
@@ -173,6 +174,19 @@ static gboolean check_exists(const HaPoolSpec *pool, const char *name, const cha
     return group && cli_lvm_group_find(group, name);
 }
 
+static void record(const HaPoolSpec *pool, const char *name, const char *title)
+{
+    g_autoptr(WireArena) arena = wire_arena_new();
+    g_autoptr(GError) error = NULL;
+    g_autofree char *text = g_strdup_printf("the volume %s was removed", name);
+    Hactl__Request request = HACTL__REQUEST__INIT;
+    request.kind = HA_REQUEST_POOL_CHANGED;
+    request.pool = wire_record_put(arena, &wire_pool_spec, pool);
+    request.why = text;
+    if (!cli_client_request(&request, NULL, "the change is missing from 'hactl events'", &error))
+        cli_error_warn(title, error->message);
+}
+
 static CliExit cmd_volume_remove(CliRun *run, GError **error)
 {
     const char *title = run->verb->name;
@@ -193,6 +207,7 @@ static CliExit cmd_volume_remove(CliRun *run, GError **error)
         return cli_error_exit(*error);
     if (!cli_lvm_volume_remove(title, pool, path, NULL, error))
         return cli_error_exit(*error);
+    record(pool, name, title);
     printf("%s was removed\n", path);
     return CLI_EXIT_DONE;
 }

@@ -75,3 +75,12 @@ void ha_pool_request_remove(HaCore *core, const HaRequest *request, GPtrArray *e
     else
         write_pool(core, request, pool, FALSE, effects);
 }
+
+void ha_pool_request_record(HaCore *core, const HaRequest *request, GPtrArray *effects)
+{
+    HaNote *note = ha_note_new(HA_NOTE_POOL);
+    note->text =
+        g_strdup_printf("%s: %s by %s", request->pool->name, request->why, request->by ? request->by : "admin");
+    ha_speak(core, effects, note);
+    ha_answer(core, effects, request->id, HA_ANSWER_OK, "recorded");
+}

@@ -12,5 +12,7 @@
 
 void ha_pool_request_add(HaCore *core, const HaRequest *request, GPtrArray *effects);
 void ha_pool_request_remove(HaCore *core, const HaRequest *request, GPtrArray *effects);
+/** ha_pool_request_record - answer a HA_REQUEST_POOL_CHANGED. */
+void ha_pool_request_record(HaCore *core, const HaRequest *request, GPtrArray *effects);
 
 #endif

@@ -502,6 +502,8 @@ static const HaRequestRow rows[HA_REQUESTS] = {
     [HA_REQUEST_SHUTDOWN_RESUME] = {"shutdown --resume", HA_ACCESS_ADMIN, .while_disarmed = TRUE, .run = ha_shutdown_request_resume},
     [HA_REQUEST_POOL_ADD] = {"pool add", HA_ACCESS_ADMIN, {"pool"}, .while_disarmed = TRUE, .run = ha_pool_request_add},
     [HA_REQUEST_POOL_REMOVE] = {"pool remove", HA_ACCESS_ADMIN, {"pool"}, .while_disarmed = TRUE, .run = ha_pool_request_remove},
+    [HA_REQUEST_POOL_CHANGED] = {"volume remove", HA_ACCESS_ADMIN, {"pool", "why"}, .while_disarmed = TRUE,
+        .run = ha_pool_request_record},
 };
 
 const HaRequestRow *ha_request_row(HaRequestKind kind)

@@ -137,6 +137,8 @@ part_lvm_unused() {
     expect 0 on "$FROM" vgchange --addtag "by-hand-$RANDOM" "$LVM_GROUP"
     expect 0 on "$FROM" hactl volume remove "$spare" --yes
     expect_err 'was changed outside hactl'
+    expect 0 hactl events -n 5
+    expect_out 'pool san: the volume vm-spare-vda was removed by root'
     lvm_settle
 }
 
@@ -222,7 +224,7 @@ lvm_round() {
     until_true 600 "$ADMIN has changed the pool after the fencing" lvm_changed_since "$victim" "$(wc -l <"$WORK/work-$ADMIN")"
     rm "$WORK/go-$ADMIN"
     wait "${pids[@]}"
-    grep -H ' status ' "$WORK"/work-* | sed 's/.*work-/   /'
+    grep -HE ' status |^hactl:' "$WORK"/work-* | sed 's/.*work-/   /'
     ! grep 'changed outside hactl' "$WORK"/work-* || broken "the volume group was changed without the lock"
     mend
     for host in $(hosts); do until_true 300 "$host has the LUN" on "$host" test -e "$LVM_LUN"; done

@@ -85,6 +85,18 @@ static void a_change_is_one_property_and_one_event(void **state)
     assert_writes(HA_REQUEST_POOL_REMOVE, "idle kind=lvm source=/dev/sdb", "hactl-pool-idle", NULL);
 }
 
+static void a_removed_volume_is_only_an_event(void **state)
+{
+    Bench bench = bench_with_pools();
+    HaRequest *request = ha_request_new(HA_REQUEST_POOL_CHANGED, 7);
+    request->pool = ha_pool_spec_parse_line("idle kind=lvm source=/dev/sdb", FALSE, NULL);
+    request->why = g_strdup("the volume a was removed");
+    step(&bench, (HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
+    assert_int_equal(notes_of(&bench, HA_NOTE_POOL), 1);
+    assert_null(effect(&bench, HA_EFFECT_CHANGE));
+    bench_free(&bench);
+}
+
 static HaView *cluster(void)
 {
     HaView *view = fixture_new(2);
@@ -182,6 +194,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(requests_that_write_nothing),
         cmocka_unit_test(a_change_is_one_property_and_one_event),
+        cmocka_unit_test(a_removed_volume_is_only_an_event),
         cmocka_unit_test(a_manifest_lists_what_becomes_of_pools),
         cmocka_unit_test(an_export_changes_nothing),
         cmocka_unit_test(a_host_without_its_pool_is_a_problem),
