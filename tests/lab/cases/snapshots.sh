@@ -59,7 +59,7 @@ none_pending() { hactl vm list --pending --json | jq -e '.vms == []'; }
 told() { events_since "$FIRST_EVENT" | jq -e --arg text "$1" 'any(.[]; .sentence | contains($text))'; }
 runs_elsewhere() { at_rest snap && [[ $(vm_node snap) != "$HOME_HOST" ]]; }
 power_cut() {
-    lab power off "$HOME_HOST"
+    lab power off "$HOME_HOST" --hold # or the VM may restart there, as soon as the boot has freed its lock
     until_true 180 "the VM fails over" runs_elsewhere
     assert_whole
     lab power on "$HOME_HOST"
