@@ -6,8 +6,10 @@ VMS=()
 VM=data
 STEPS=(edit attach snapshot backup restart move move move_cancelled move_broken drain storage_move storage_move_cancelled storage_move_broken
     storage_move_off failover)
+# shellcheck source=/dev/null
 source "$CASES/../lib/data_change.sh"
 STEPS+=(disk_add disk_grow nic_add rename)
+# shellcheck source=/dev/null
 source "$CASES/../lib/data_snapshot.sh"
 STEPS+=(snapshot_create snapshot_delete snapshot_revert snapshot_create_cut snapshot_delete_cut)
 # shellcheck disable=SC2016
