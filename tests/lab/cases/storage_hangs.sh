@@ -37,7 +37,8 @@ took_ms=$(($(born_ms writer) - cut_ms))
 say "writer runs elsewhere $took_ms ms after the cut; fencing took $fencing_ms ms"
 ((took_ms <= DELAY_S * 1000 + fencing_ms + 10000 * $(slowness))) || fail "that is more than the delay, the fencing and 10 s"
 ((failed_ms - cut_ms >= (DELAY_S - 12) * 1000)) || fail "it was stopped before its delay was over"
-said "pool lost: file:/srv/vms" >/dev/null || fail "no event names the lost pool"
+# The cut takes all of the host's pools, and those that are found lost at once share an event.
+events_since "$FIRST_EVENT" | jq -e 'any(.[]; (.text // "") | test("pools? lost: .*file:/srv/vms"))' >/dev/null || fail "no event names the lost pool"
 said "disk I/O is hanging: $host has lost access to pool file:/srv/vms" >/dev/null || fail "no event says that writer hangs"
 
 ! events_since "$FIRST_EVENT" | jq -e 'any(.[]; .kind == "move-failed")' >/dev/null || fail "the restart is said to have failed"

@@ -56,7 +56,7 @@ table inet refuse {
     }
 }
 NFT
-until_true 60 "the pool is reported lost" said "pool lost"
+until_true 60 "the pool is reported lost" said " lost: "
 lost_ms=$(lab ticks now)
 until_true 90 "twice the delay has passed" lost_for 40
 ! said "I/O is hanging" >/dev/null || fail "a VM whose requests complete was taken for hung"
