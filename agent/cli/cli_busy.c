@@ -22,12 +22,26 @@ char *cli_busy_line(const char *title, const char *what, gint64 left_s)
     return g_strdup_printf("%s: waiting for %s, for up to %" G_GINT64_FORMAT " s", title, what, left_s);
 }
 
+gboolean cli_busy_is_news(const char *line)
+{
+    static GMutex mutex;
+    static char *last;
+    g_autoptr(GMutexLocker) locker G_GNUC_UNUSED = g_mutex_locker_new(&mutex);
+
+    if (g_strcmp0(last, line) == 0)
+        return FALSE;
+    g_free(last);
+    last = g_strdup(line);
+    return TRUE;
+}
+
 static void say(CliBusy *busy)
 {
     gint64 left_us = busy->until_us ? busy->until_us - g_get_monotonic_time() : 0;
     g_autofree char *line = cli_busy_line(busy->title, busy->what, (left_us + G_USEC_PER_SEC / 2) / G_USEC_PER_SEC);
     fflush(stdout); /* what was done so far comes first */
-    fprintf(stderr, "%s\n", line);
+    if (cli_busy_is_news(line))
+        fprintf(stderr, "%s\n", line);
     g_free(busy->told);
     busy->told = g_strdup(busy->what);
     busy->say_us = g_get_monotonic_time() + CLI_BUSY_MUTE_MS * 1000;

@@ -31,4 +31,7 @@ void cli_busy_soon(CliBusy *busy);
 /** cli_busy_line - what is said. @left_s: 0: not known. Returns: (transfer full). Pure. */
 char *cli_busy_line(const char *title, const char *what, gint64 left_s);
 
+/** cli_busy_is_news - does @line differ from the previous call's? A command that polls has a new CliBusy each time. */
+gboolean cli_busy_is_news(const char *line);
+
 #endif

@@ -63,7 +63,8 @@ const CliVerb cmd_verb_pool_list = {
     .summary = "List the named pools and the storage that VMs use, and which hosts reach them",
     .about = "A pool is a server, directory or device that holds disks of the cluster's VMs, or that was added with "
              "'hactl pool add'. It is not a libvirt "
-             "storage pool. Hosts probe each pool every 10 seconds.",
+             "storage pool. Hosts probe each pool every 10 seconds. The free space of an LVM pool is shown by "
+             "'hactl volume list'.",
     .options =
         (const CliOption[]){
             CLI_NO_HEADINGS,

@@ -229,6 +229,14 @@ static void a_wait_says_for_what_and_how_long(void **state)
     assert_string_equal(endless, "join: waiting for quorum");
 }
 
+static void a_command_that_polls_prints_its_wait_once(void **state)
+{
+    assert_true(cli_busy_is_news("snapshot create web1: waiting for node2"));
+    assert_false(cli_busy_is_news("snapshot create web1: waiting for node2"));
+    assert_true(cli_busy_is_news("snapshot create web1: waiting for node1"));
+    assert_true(cli_busy_is_news("snapshot create web1: waiting for node2"));
+}
+
 static void a_slow_test_migration_is_not_blamed_on_certificates(void **state)
 {
     g_autoptr(GError) slow = g_error_new_literal(MIG_ERROR, MIG_ERROR_TIMEOUT, "no answer");
@@ -256,6 +264,7 @@ int main(void)
         cmocka_unit_test(a_change_that_costs_the_quorum_is_refused),
         cmocka_unit_test(a_newcomer_is_told_the_next_step),
         cmocka_unit_test(a_wait_says_for_what_and_how_long),
+        cmocka_unit_test(a_command_that_polls_prints_its_wait_once),
         cmocka_unit_test(a_slow_test_migration_is_not_blamed_on_certificates),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
