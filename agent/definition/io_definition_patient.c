@@ -56,3 +56,11 @@ char *io_definition_patient(const char *xml)
         changed |= io_xml_is(node, "disk") && make_patient(node);
     return changed ? io_xml_dump(io_xml_root(doc)) : NULL;
 }
+
+char *io_definition_patient_device(const char *device)
+{
+    g_autoptr(xmlDoc) doc = io_xml_parse(device, -1, NULL);
+    xmlNode *root = io_xml_root(doc);
+
+    return io_xml_is(root, "disk") && make_patient(root) ? io_xml_dump(root) : g_strdup(device);
+}

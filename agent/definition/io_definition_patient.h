@@ -17,4 +17,8 @@
  */
 char *io_definition_patient(const char *xml);
 
+/** io_definition_patient_device - the same for one @device that is attached to a running VM. Returns: (transfer full)
+ * a copy if there is nothing to change. */
+char *io_definition_patient_device(const char *device);
+
 #endif

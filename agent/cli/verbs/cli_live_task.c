@@ -11,6 +11,7 @@
 #include "agent/definition/io_definition_follow.h"
 #include "agent/definition/io_definition_mark.h"
 #include "agent/definition/io_definition_owner.h"
+#include "agent/definition/io_definition_patient.h"
 #include "agent/disk/dk_domain.h"
 #include "agent/disk/dk_host.h"
 #include "agent/disk/dk_local.h"
@@ -125,8 +126,8 @@ static char *for_this_host(const char *device, const char *node, const char *dom
     }
     gboolean relabels =
         io_xml_is(root, "disk") && io_definition_owner_is_dynamic() && io_definition_owner_is_default(domain);
-    char *labeled = relabels ? io_definition_owner_label(device, io_definition_owner_is_shared, NULL) : NULL;
-    return labeled ? labeled : g_strdup(device);
+    g_autofree char *labeled = relabels ? io_definition_owner_label(device, io_definition_owner_is_shared, NULL) : NULL;
+    return io_definition_patient_device(labeled ? labeled : device);
 }
 
 /* libvirt calls no hook for this, so a volume of an LVM pool is activated here. */

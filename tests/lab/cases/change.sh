@@ -38,6 +38,8 @@ running_vm() {
     assert_nothing_pending web
     expect 0 hactl vm nic add web br-guest --mac 52-54-00-AA-BB-01
     expect 0 hactl vm disk add web 16M --pool change --bus scsi
+    expect 0 on "$(vm_node web)" virsh dumpxml web
+    [[ $(grep -c "error_policy='stop'" "$WORK/out") == 3 ]] || fail "an attached disk would pass storage errors to the guest: $(grep '<driver' "$WORK/out")"
     expect 0 hactl vm disk grow web vda +16M
     expect 0 hactl vm disk grow web vdb 48M
     assert_size web vda 80

@@ -39,6 +39,16 @@ static void a_vm_waits_for_its_disk(void **state)
     }
 }
 
+static void so_it_does_for_an_attached_disk(void **state)
+{
+    g_autofree char *disk =
+        io_definition_patient_device("<disk type='file'><driver name='qemu'/><target dev='vdb' bus='virtio'/></disk>");
+    g_autofree char *other = io_definition_patient_device("<controller type='scsi'/>");
+
+    assert_non_null(strstr(disk, "error_policy=\"stop\""));
+    assert_string_equal(other, "<controller type='scsi'/>");
+}
+
 static void a_reboot_is_one(void **state)
 {
     static const char *const actions[] = {"destroy", "preserve", " destroy "};
@@ -64,6 +74,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_vm_waits_for_its_disk),
+        cmocka_unit_test(so_it_does_for_an_attached_disk),
         cmocka_unit_test(a_reboot_is_one),
         cmocka_unit_test(blanks_are_no_part_of_a_name),
     };
