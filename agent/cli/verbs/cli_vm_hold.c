@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/verbs/cli_vm_hold.h"
 
+#include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_error.h"
+#include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/verbs/cli_disk.h"
 #include "agent/core/model/ha_versions.h"
@@ -14,6 +16,8 @@
 #include <unistd.h>
 
 #define FIRST_MINOR_VERSION 10
+#define UNKNOWN_WAIT_S 120
+#define POLL_MS 500
 
 /* @why: (transfer full), nullable. Returns: TRUE if it is NULL. */
 static gboolean accept_unless(const CliVmHold *hold, char *why, GError **error)
@@ -47,6 +51,10 @@ static char *unsettled(const Hactl__ViewVm *vm)
         return g_strdup_printf(
             "%s should be running but is not; wait until it has started, or stop it with 'hactl vm stop %s'", vm->name,
             typed);
+    if (vm->state == HA_VM_UNKNOWN)
+        return g_strdup_printf("the state of %s is unknown, because libvirt or hactld is not responding on a host; "
+                               "run 'hactl status' to see which",
+            vm->name);
     if (vm->restarting || vm->stopping || (vm->state != HA_VM_ABSENT && (!present || !vm->node)))
         return g_strdup_printf("%s is %s; try again when 'hactl vm show %s' shows that it is running or stopped",
             vm->name,
@@ -100,10 +108,42 @@ static char *storage_move(const char *vm)
                : NULL;
 }
 
-/* @ret_node: (transfer full), NULL for a stopped VM. */
-static gboolean locate(const CliVmHold *hold, char **ret_node, gboolean *ret_paused, GError **error)
+static gboolean is_unknown(const Hactl__View *view, const char *name)
 {
-    g_autoptr(WireResult) result = cli_client_view(hold->title, error);
+    const Hactl__ViewVm *vm = cli_view_vm(view, name);
+    return vm && vm->managed && vm->state == HA_VM_UNKNOWN;
+}
+
+/* libvirt does not respond to hactld while it switches or flushes a disk on slow storage, also for this very command.
+ * The hold is confirmed after the wait. Returns: (transfer full) a view that is newer than the confirmation. */
+static WireResult *confirm(const CliVmHold *hold, gboolean again, GError **error)
+{
+    gint64 until_ms = cli_interrupt_now_ms() + (gint64)UNKNOWN_WAIT_S * 1000;
+    g_autoptr(CliBusy) busy = NULL;
+
+    for (gboolean ask = TRUE;;) {
+        g_autoptr(WireResult) result =
+            !ask || ask_leader(hold, again, FALSE, error) ? cli_client_view(hold->title, error) : NULL;
+        if (!result)
+            return NULL;
+        gint64 now_ms = cli_interrupt_now_ms();
+        gboolean over = !is_unknown(result->view, hold->vm) || now_ms >= until_ms || cli_interrupt_pending();
+        if (over && ask)
+            return g_steal_pointer(&result);
+        ask = over;
+        if (over)
+            continue;
+        if (!busy)
+            busy = cli_busy_new(hold->title, UNKNOWN_WAIT_S);
+        cli_busy_with(busy, "libvirt to report the VM's state");
+        cli_interrupt_pause(now_ms + POLL_MS);
+    }
+}
+
+/* @ret_node: (transfer full), NULL for a stopped VM. */
+static gboolean locate(const CliVmHold *hold, gboolean again, char **ret_node, gboolean *ret_paused, GError **error)
+{
+    g_autoptr(WireResult) result = confirm(hold, again, error);
     const Hactl__ViewVm *vm = result ? cli_view_check_vm(result->view, hold->vm, error) : NULL;
     if (!vm || !accept_unless(hold, unsettled(vm), error) || !accept_unless(hold, storage_move(hold->vm), error))
         return FALSE;
@@ -120,7 +160,7 @@ CliVmHold *cli_vm_hold_take(const char *vm, const char *title, GError **error)
     CliVmHold *hold = g_new0(CliVmHold, 1);
     *hold = (CliVmHold){.vm = g_strdup(vm), .title = g_strdup(title), .self = g_strdup(result->view->self), .fd = -1};
     if (accept_unless(hold, outdated_host(result->view), error) && lock(hold, error) &&
-        ask_leader(hold, FALSE, FALSE, error) && locate(hold, &hold->node, &hold->paused, error))
+        locate(hold, FALSE, &hold->node, &hold->paused, error))
         return hold;
     cli_vm_hold_free(hold);
     return NULL;
@@ -130,7 +170,7 @@ gboolean cli_vm_hold_check(const CliVmHold *hold, GError **error)
 {
     g_autofree char *node = NULL;
     gboolean paused = FALSE;
-    if (!ask_leader(hold, TRUE, FALSE, error) || !locate(hold, &node, &paused, error))
+    if (!locate(hold, TRUE, &node, &paused, error))
         return FALSE;
     return g_strcmp0(node, hold->node) == 0 || accept_unless(hold,
                                                    g_strdup_printf("%s was %s%s in the meantime; run the command again",

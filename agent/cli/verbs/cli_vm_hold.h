@@ -31,7 +31,8 @@ typedef struct {
  * cli_vm_hold_take - hold a VM that is either on a host, or stopped and meant to be. Needs root.
  * @title: the command as it was typed, "vm disk add web1": for errors, and for those who have to wait.
  *
- * Read the VM's definition afterwards, not before.
+ * Read the VM's definition afterwards, not before. This function and the next wait for up to two minutes while the VM's
+ * state is unknown.
  * Returns: (transfer full); NULL with a CLI_ERROR: no such VM; it is being migrated, started, stopped or changed; a
  * storage move is under way; a host runs a hactl that would not respect the hold.
  */

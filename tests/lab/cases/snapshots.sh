@@ -1,7 +1,7 @@
 #!/bin/bash
 # Snapshots follow a VM through migrations and failovers, revert to the right bytes, and lose no write when they are interrupted.
 #
-#   snapshots.sh [PART...]    parts: life guards interrupted power backups firmware freeze
+#   snapshots.sh [PART...]    parts: life guards interrupted slow power backups firmware freeze
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
 
@@ -190,6 +190,26 @@ part_interrupted() {
     say "a deletion survives Ctrl-C, and a kill while the guest is paused"
 }
 
+is_unknown() { vm_json 'any(.vms[]; .name == "snap" and .state == "unknown")'; }
+signal_libvirt() { on "$HOME_HOST" systemctl kill --kill-whom main --signal "$1" libvirtd; }
+# On slow storage, a command's own calls keep libvirt from responding to hactld in the same way.
+part_slow() {
+    local command status=0
+    new_vm
+    take a 1
+    expect 0 hactl vm stop snap --force
+    signal_libvirt STOP
+    until_true 60 "the VM's state is unknown" is_unknown
+    hactl snapshot delete snap a >"$WORK/slow" 2>&1 &
+    command=$!
+    until_true 60 "the command waits or ends" eval "grep -q 'waiting for libvirt' '$WORK/slow' || ! kill -0 $command"
+    signal_libvirt CONT
+    wait "$command" || status=$?
+    ((status == 0)) || fail "the command did not wait for libvirt: $(<"$WORK/slow")"
+    assert_files 2
+    say "a command waits for a libvirt that is slow to respond"
+}
+
 part_power() {
     new_vm
     take a 1
@@ -315,7 +335,7 @@ part_freeze() {
 }
 
 begin
-(($#)) || set -- life guards interrupted power backups firmware freeze
+(($#)) || set -- life guards interrupted slow power backups firmware freeze
 for part in "$@"; do
     tidy
     FIRST_EVENT=$(last_event)
