@@ -2,12 +2,15 @@
 # Runs the commands of docs/tutorial.md on hosts as the packages leave them, and prints a transcript.
 #
 #   tutorial.sh              three lab hosts; GlusterFS stands in for NFS
-#   tutorial.sh --machines   two whole machines with KVM and NFS, without the commands for node3; they stay up if HACTL_LAB_KEEP is set
+#   tutorial.sh --machines   two whole machines with KVM and NFS, without the commands for node3, and then snapshots and disk changes
+#
+# The hosts stay up if HACTL_LAB_KEEP is set.
 #
 # A command is an indented line with the prompt nodeN#. Comments steer the case: "lab: allow N" lets the next command exit with N,
 # and "lab: count" checks how many have run. If the VM does not start on node1, its host and node1 change places, as the page says.
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-tutorial}
 source "$(dirname "$0")/lib.sh"
+source "$CASES/tutorial_daily_lib.sh"
 cleanup() { [[ ${HACTL_LAB_KEEP-} ]] || lab down >/dev/null; }
 
 PAGE=$CASES/../../../docs/tutorial.md
@@ -91,6 +94,7 @@ if [[ $machines ]]; then
     expect 0 on "$(vm_node web1)" sh -c 'findmnt -n -o FSTYPE,OPTIONS /srv/hactl/nas; virsh dumpxml web1'
     expect_out '^nfs4 .*hard'
     expect_out "<domain type='kvm'"
+    daily_work
 else
     assert_once
 fi
