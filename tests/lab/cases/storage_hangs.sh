@@ -7,12 +7,15 @@ source "$(dirname "$0")/storage_hangs_lib.sh"
 VMS=(vm1)
 DELAY_S=30 # the default of storage_loss_delay_s
 stop_has_failed() { on "$ADMIN" cibadmin -Q --xpath "//lrm_rsc_op[@operation_key='writer_stop_0'][@rc-code='1']" || is_fenced; }
-is_fenced() { events_since "$FIRST_EVENT" | jq -e --arg host "$host" 'any(.[]; .node == $host and ((.text // "") | endswith("-> offline")))'; }
+# A lab host that led can be back before its successor has seen it offline, so the events do not tell.
+fencings() { on "$ADMIN" stonith_admin --history "$host" --verbose --output-as xml | grep -c '<fence_event .*status="success"' || true; }
+is_fenced() { (($(fencings) > fenced_before)); }
 
 begin
 add_guest writer --disk nas
 host=$(vm_node writer)
 ADMIN=$(other_than "$host")
+fenced_before=$(fencings)
 mark_ticks
 FIRST_EVENT=$(last_event)
 
