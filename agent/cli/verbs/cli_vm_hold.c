@@ -7,6 +7,7 @@
 #include "agent/cli/cli_view.h"
 #include "agent/cli/verbs/cli_disk.h"
 #include "agent/core/model/ha_versions.h"
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/state/st_file.h"
 #include "agent/state/st_hold.h"
@@ -17,6 +18,7 @@
 
 #define FIRST_MINOR_VERSION 10
 #define UNKNOWN_WAIT_S 120
+#define SETTLE_S 30
 #define POLL_MS 500
 
 /* @why: (transfer full), nullable. Returns: TRUE if it is NULL. */
@@ -152,6 +154,26 @@ static gboolean locate(const CliVmHold *hold, gboolean again, char **ret_node, g
     return TRUE;
 }
 
+/* So that a command can directly follow 'hactl vm stop'. */
+static gboolean locate_settled(CliVmHold *hold, GError **error)
+{
+    gint64 until_ms = cli_interrupt_now_ms() + (gint64)SETTLE_S * 1000;
+    g_autoptr(CliBusy) busy = cli_busy_new(hold->title, SETTLE_S);
+
+    for (;;) {
+        g_autoptr(GError) why = NULL;
+        if (locate(hold, FALSE, &hold->node, &hold->paused, &why))
+            return TRUE;
+        gint64 now_ms = cli_interrupt_now_ms();
+        if (!strstr(why->message, HA_VM_HOLD_UNSETTLED) || now_ms >= until_ms ||
+            !cli_interrupt_pause(now_ms + POLL_MS)) {
+            g_propagate_error(error, g_steal_pointer(&why));
+            return FALSE;
+        }
+        cli_busy_with(busy, "Pacemaker to finish its work on the VM");
+    }
+}
+
 CliVmHold *cli_vm_hold_take(const char *vm, const char *title, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view(title, error);
@@ -159,8 +181,7 @@ CliVmHold *cli_vm_hold_take(const char *vm, const char *title, GError **error)
         return NULL;
     CliVmHold *hold = g_new0(CliVmHold, 1);
     *hold = (CliVmHold){.vm = g_strdup(vm), .title = g_strdup(title), .self = g_strdup(result->view->self), .fd = -1};
-    if (accept_unless(hold, outdated_host(result->view), error) && lock(hold, error) &&
-        locate(hold, FALSE, &hold->node, &hold->paused, error))
+    if (accept_unless(hold, outdated_host(result->view), error) && lock(hold, error) && locate_settled(hold, error))
         return hold;
     cli_vm_hold_free(hold);
     return NULL;

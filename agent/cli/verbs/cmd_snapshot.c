@@ -101,6 +101,8 @@ static CliExit carry_out(const CliRun *run, const CliSnapshotOrder *order, GErro
 
     if (vm == NULL)
         return CLI_EXIT_FAILED;
+    if (vm->state == HA_VM_UNKNOWN) /* the job waits for it */
+        fprintf(stderr, "%s: waiting for libvirt to report the VM's state\n", order->title);
     const char *node = vm->state != HA_VM_ABSENT && vm->node ? vm->node : result->view->self;
     if (!cli_remote_run(order->title, node, "snapshot-start", input, TASK_S, NULL, error))
         return CLI_EXIT_FAILED;

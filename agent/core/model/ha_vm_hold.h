@@ -11,6 +11,8 @@
 
 #include "agent/core/model/ha_view.h"
 
+/* In the refusal of a hold that is worth another try: Pacemaker ends a start or stop later than the VM shows it. */
+#define HA_VM_HOLD_UNSETTLED "is being started, stopped or migrated"
 #define HA_VM_HOLD_FACT "vm-changing" /* subject: the VM; text: the command, and who runs it */
 
 /**

@@ -31,8 +31,8 @@ static char *refusal(const HaView *view, const HaRequest *request, const HaConfi
         return g_strdup_printf("%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name,
             ha_move_state_text(move), typed);
     if (changes_state(vm) || vm->off.since_s)
-        return g_strdup_printf(
-            "%s is being started, stopped or migrated; try again when 'hactl vm show %s' shows that this has finished",
+        return g_strdup_printf("%s " HA_VM_HOLD_UNSETTLED
+                               "; try again when 'hactl vm show %s' shows that this has finished",
             vm->name, typed);
     return request->force ? NULL : ha_vm_hold_refusal(view, vm->name, request->node);
 }

@@ -206,6 +206,8 @@ part_slow() {
     signal_libvirt CONT
     wait "$command" || status=$?
     ((status == 0)) || fail "the command did not wait for libvirt: $(<"$WORK/slow")"
+    expect 0 hactl vm start snap
+    assert_stamp 1
     assert_files 2
     say "a command waits for a libvirt that is slow to respond"
 }
