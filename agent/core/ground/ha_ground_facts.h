@@ -27,6 +27,8 @@
 #define HA_NFS_SOFT "soft"       /* requests fail after a timeout */
 #define HA_NFS_SOFTERR "softerr" /* the same, with another errno */
 
+#define HA_GROUND_GLUSTER "gluster-cache" /* subject: a mount point with VMs whose client caches file attributes */
+
 /* Subject "": this host's own migration ports; text: the range, "49152-49215"; value 1: one is free, 0: none is.
  * Subject a host's name: its range is unreachable from here; text: "ADDRESS port PORT: what came back". */
 #define HA_GROUND_PORTS "migration-ports"

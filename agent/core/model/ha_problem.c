@@ -283,6 +283,10 @@ static const HaProblem storage[] = {
         "A soft mount can corrupt images, and NFSv3 locks keep a failed host's VMs down until that host has booted "
         "again. Mount with hard and vers=4.2. Notes report locks that are local to a host, and the server's lease, for "
         "which recovery has to wait."},
+    {"gluster-cache", STATUS | CHECK, 30, "a GlusterFS mount endangers migrations",
+        "By default a GlusterFS client caches a file's size for a second. If a qcow2 image grows in the last second of "
+        "a migration, the target misses that part, and the writes in it are lost. Mount the volume with "
+        "attribute-timeout=0 on every host."},
     {"local-disk", CHECK | VM_ADD, 30, "a VM has a local disk",
         "Only one host can reach the disk, so the VM stays down if that host fails, and migrates only with "
         "--copy-storage. Move the disk to shared storage with 'hactl storage move', or add the VM with "

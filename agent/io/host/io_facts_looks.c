@@ -12,6 +12,7 @@
 #include "agent/io/host/io_disk_gone.h"
 #include "agent/io/host/io_disk_used.h"
 #include "agent/io/host/io_dlm.h"
+#include "agent/io/host/io_gluster.h"
 #include "agent/io/host/io_local_disk.h"
 #include "agent/io/host/io_mtu.h"
 #include "agent/io/host/io_next_boot.h"
@@ -45,6 +46,7 @@ static const IoFactsLook looks[] = {
     {"disk-used", 5, io_disk_used_look},
     {"disk-gone", 30, io_disk_gone_look},
     {"nfs-mount", 30, io_nfs_look},
+    {"gluster-cache", 30, io_gluster_look},
     {"dlm", 10, io_dlm_look},
     {"fence-login", 60, io_look_fence},
     {"corosync-conf", 2, io_layout_look},

@@ -25,7 +25,8 @@ typedef struct {
 } IoLockFound;
 
 /** io_lock_work - of IoLockWork and IoLockFound. Takes no lock, writes nothing, and leaves no file open. A file that
- * can't be opened counts as not locked: libvirt reports that better. */
+ * can't be opened counts as not locked: libvirt reports that better. If nobody has it locked, what a FUSE
+ * mount has cached of it is dropped. */
 void io_lock_work(gconstpointer input, gpointer ret_found);
 
 #endif

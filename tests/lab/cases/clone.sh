@@ -22,7 +22,7 @@ expect 0 on node1 cibadmin --create -o resources --xml-text '<clone id="fs-clone
     <meta_attributes id="fs-m"><nvpair id="fs-i" name="interleave" value="true"/></meta_attributes>
     <primitive id="fs" class="ocf" provider="heartbeat" type="Filesystem"><instance_attributes id="fs-p">
         <nvpair id="fs-1" name="device" value="/etc/glusterfs/vms.vol"/><nvpair id="fs-2" name="directory" value="/srv/gfs/"/>
-        <nvpair id="fs-3" name="fstype" value="glusterfs"/></instance_attributes></primitive></clone>'
+        <nvpair id="fs-3" name="fstype" value="glusterfs"/><nvpair id="fs-4" name="options" value="attribute-timeout=0"/></instance_attributes></primitive></clone>'
 for host in $(hosts); do until_true 120 "$host has the mount" mounted "$host"; done
 expect 5 hactl pool add gfs --clone fs
 expect_err "these mount a file system: fs-clone"

@@ -245,13 +245,7 @@ assert_dirty() { # CHECKPOINT MIB: what an incremental backup would copy
     bytes=$(on "$(vm_node snap)" virsh checkpoint-dumpxml snap "$1" --size --no-domain | sed -n "s/.*<disk name='vda'.* size='\([0-9]*\)'.*/\1/p")
     [[ $bytes == $(($2 << 20)) ]] || fail "'$bytes' bytes have changed since checkpoint $1, not $2 MiB"
 }
-# QEMU appends new bitmaps to an image at the end of a migration. GlusterFS, unlike NFS, would hide them from the target
-# for a second, because it caches the file's size.
 part_backups() {
-    local host POOL=/srv/uncached/snap
-    for host in $(hosts); do
-        on "$host" sh -c 'mkdir -p /srv/uncached && mount -t glusterfs -o attribute-timeout=0 /etc/glusterfs/squash.vol /srv/uncached'
-    done
     lab guest xml snap --kind tiny --disk none --off 0 | sed "s|<emulator>.*|&$(disks vda)|" | add_vm snap
     checkpoint first
     expect 0 qemu_io "write 1M 1M"
@@ -283,7 +277,6 @@ part_backups() {
     checkpoint first
     say "a revert drops them"
     remove_vm snap
-    for host in $(hosts); do on "$host" umount --lazy /srv/uncached; done
 }
 
 # SeaBIOS stands in for OVMF, and the test for a guest that writes its variables.

@@ -85,13 +85,14 @@ end-volume
 EOF
 }
 
+# With cached attributes, the target of a migration can miss the end of a qcow2 file that has just grown (docs/storage.md).
 nas_seed() { # ROOT: what every host needs to mount the exports when it boots
     local name
     mkdir -p "$1/etc/glusterfs"
     for name in "${NAS_EXPORTS[@]}"; do
         mkdir -p "$1/srv/$name"
         nas_client_volume "$name" >"$1/etc/glusterfs/$name.vol"
-        echo "/etc/glusterfs/$name.vol /srv/$name glusterfs _netdev 0 0" >>"$1/etc/fstab"
+        echo "/etc/glusterfs/$name.vol /srv/$name glusterfs _netdev,attribute-timeout=0 0 0" >>"$1/etc/fstab"
     done
 }
 
