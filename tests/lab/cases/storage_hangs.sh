@@ -49,5 +49,6 @@ said "disk I/O is hanging: $host has lost access to pool file:/srv/vms" >/dev/nu
 lab heal
 # The host may have booted while it was cut off.
 until_true 120 "$host has its mounts again" on "$host" sh -c 'mount -a; mountpoint -q /srv/vms && mountpoint -q /srv/squash'
+until_true 60 "every host reaches the pools" hosts_reach_pools
 assert_clean
 remove_guest writer
