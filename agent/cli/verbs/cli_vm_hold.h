@@ -32,7 +32,7 @@ typedef struct {
  * @title: the command as it was typed, "vm disk add web1": for errors, and for those who have to wait.
  *
  * Read the VM's definition afterwards, not before. This function and the next wait for up to two minutes while the VM's
- * state is unknown.
+ * state is unknown; this one also for up to 30 s while Pacemaker finishes a start or stop.
  * Returns: (transfer full); NULL with a CLI_ERROR: no such VM; it is being migrated, started, stopped or changed; a
  * storage move is under way; a host runs a hactl that would not respect the hold.
  */

@@ -36,6 +36,7 @@ endforeach()
 ha_lab_campaign(campaign lab --minutes 5 --seed 2911) # the first round pulls a cord
 # In 57249 a virsh snapshot follows a storage move; 57251 cuts the power at the pivot of a snapshot delete; 57252 reverts to a snapshot.
 ha_lab_campaign(campaign_data lab --data --rounds 4 --seed 57249)
+# stale_cache is the last, because its warning lasts for up to 30 s after it.
 foreach(name groups by_hand import apply bad_input stale_cache)
     ha_lab_case(${name} lab)
     set_tests_properties(lab.${name} PROPERTIES TIMEOUT 900)
