@@ -9,6 +9,7 @@
 #include <glib/gstdio.h>
 #include <string.h>
 #include <unistd.h>
+#include <utime.h>
 
 static const char *const words[RA_CARRY_MARKS] = {
     [RA_CARRY_FROM] = "from", [RA_CARRY_TO] = "to", [RA_CARRY_LEFT] = "left", [RA_CARRY_STAYS] = "stays"};

@@ -5,6 +5,7 @@
 #include <gio/gio.h>
 #include <libvirt/libvirt.h>
 #include <signal.h>
+#include <utime.h>
 
 #include "agent/core/model/ha_lock.h"
 #include "agent/core/plan/ha_bar.h"
