@@ -73,6 +73,8 @@ void cli_table_free(CliTable *table)
 
 void cli_table_column(CliTable *table, const char *heading, CliColumn kind)
 {
+    if (table->style->no_headings) /* older versions of libsmartcols leave room for a heading that they do not print */
+        heading = "";
     int flags = kind == CLI_COLUMN_RIGHT ? SCOLS_FL_RIGHT : kind == CLI_COLUMN_WRAP ? SCOLS_FL_WRAP : 0;
     struct libscols_column *column =
         scols_table_new_column(table->scols, heading, kind == CLI_COLUMN_WRAP ? 0.3 : 1, flags);

@@ -65,7 +65,7 @@ static void test_keeps_changes(void **state)
 
 static void test_heap_is_trimmed_only_after_growth(void **state)
 {
-    gsize resident = 0;
+    gsize resident = G_MAXSIZE / 2; /* the first call lowers it to what the process has, however little that is */
     io_trim_heap(&resident);
     assert_false(io_trim_heap(&resident));
     gsize before = resident, bytes = 4 * IO_TRIM_GROWTH_BYTES;
