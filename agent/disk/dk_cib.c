@@ -13,6 +13,8 @@
 #include <string.h>
 
 #define TOOL_MS 20000u
+#define SETTLE_MS 20000
+#define SETTLE_POLL_MS 500
 #define NO_SUCH_OBJECT 105 /* Pacemaker's CRM_EX_NOSUCH: it did respond */
 
 void dk_next_clear(DkNext *next)
@@ -107,14 +109,38 @@ static void forget_probes(void)
     g_autofree char *out = run(argv, NULL); /* there mostly is none */
 }
 
-gboolean dk_cib_is_quiet(const char *vm, const DkNext *next, GError **error)
+/*
+ * A VM runs before Pacemaker has recorded its start, and a pending start has no digest of the reloadable parameters.
+ * A probe's result may also arrive just after forget_probes(). Returns: (transfer full) the CIB when neither is so.
+ */
+static char *query_settled(const char *vm, GError **error)
 {
     static const char *const query[] = {"cibadmin", "--query", NULL};
+    g_autofree char *id = ha_vm_name_id(vm);
+    gint64 until_us = g_get_monotonic_time() + SETTLE_MS * G_TIME_SPAN_MILLISECOND;
+
+    for (guint tries = 1;; tries++) {
+        forget_probes();
+        g_autofree char *cib = run(query, error);
+        g_autoptr(xmlDoc) doc = cib ? io_xml_parse_whole(cib) : NULL;
+        const xmlNode *root = io_xml_root(doc);
+        gboolean busy = root && io_cib_forget_is_busy(root, id);
+        if (!busy && (!root || tries > 1 || !io_cib_forget_has_probes(root)))
+            return g_steal_pointer(&cib);
+        if (busy && g_get_monotonic_time() >= until_us)
+            break;
+        g_usleep(SETTLE_POLL_MS * G_TIME_SPAN_MILLISECOND);
+    }
+    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED,
+        "Pacemaker is still starting, stopping or migrating the VM; try again when 'crm_resource --wait' returns");
+    return NULL;
+}
+
+gboolean dk_cib_is_quiet(const char *vm, const DkNext *next, GError **error)
+{
     static const char *const simulate[] = {"crm_simulate", "--xml-pipe", "--run", "--output-as=xml", NULL};
     g_autofree char *id = ha_vm_name_id(vm), *typed = ha_vm_name_typed(vm);
-
-    forget_probes();
-    g_autofree char *cib = run(query, error);
+    g_autofree char *cib = query_settled(vm, error);
     g_autofree char *preview = cib ? dk_cib_preview(cib, next) : NULL;
     g_autofree char *answer = preview ? run_with(simulate, preview, error) : NULL;
     g_autoptr(GPtrArray) vms = g_ptr_array_new();

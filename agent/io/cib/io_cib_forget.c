@@ -81,6 +81,15 @@ const char *io_cib_forget_paths(const xmlNode *cib, const char *vm, GPtrArray *p
     return io_xml_attr(home, "uname");
 }
 
+gboolean io_cib_forget_is_busy(const xmlNode *cib, const char *vm)
+{
+    const xmlNode *state = io_xml_child(io_xml_child(cib, "status"), "node_state");
+    gboolean active = FALSE, busy = FALSE;
+    for (; state && !busy; state = io_xml_next(state, "node_state"))
+        read_place(resource_of(state, vm), &active, &busy);
+    return busy;
+}
+
 gboolean io_cib_forget_has_probes(const xmlNode *cib)
 {
     xmlXPathContext *context = xmlXPathNewContext(cib->doc);

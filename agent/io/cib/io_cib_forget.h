@@ -28,6 +28,9 @@
  */
 const char *io_cib_forget_paths(const xmlNode *cib, const char *vm, GPtrArray *paths);
 
+/** io_cib_forget_is_busy - is an action other than a monitor pending for the VM anywhere? @cib: borrowed. */
+gboolean io_cib_forget_is_busy(const xmlNode *cib, const char *vm);
+
 /*
  * XPath, relative to <cib>, of the probes that found a VM running and that Pacemaker recorded as failures.
  *

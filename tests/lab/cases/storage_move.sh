@@ -2,7 +2,7 @@
 # A VM's disk goes to another storage while its guest writes: to the end, cancelled, with hactld killed and libvirtd restarted on the way, and with its
 # host's power lost in each of the moments of docs/disks.md, "If the host fails during a move". There is always one copy that runs, with all its data, and nothing to clear up.
 #
-#   storage_move.sh [PART...]    parts: whole cancelled killed lost found off
+#   storage_move.sh [PART...]    parts: whole cancelled killed lost found starting off
 source "$(dirname "$0")/lib.sh"
 
 SHARED=/srv/shared
@@ -173,6 +173,25 @@ part_found() {
     say "moved after a clean-up of Pacemaker's, and not restarted"
 }
 
+# The VM runs, and its start lasts until the group's delay is over, as it does for a moment after every failover.
+part_starting() {
+    expect 0 hactl group create slow ready=started ready_delay_s=10
+    expect 0 hactl group create later after=slow
+    expect 0 hactl group add slow web
+    expect 0 hactl vm stop web
+    expect 0 hactl vm start web
+    lab wait guest web
+    mark_ticks
+    expect 0 on "$ADMIN" cibadmin -Q --xpath "//lrm_resource[@id='web']/lrm_rsc_op[@operation='start' and @op-status='-1']"
+    expect 0 move --to "$(other_dir)"
+    until_true 60 "nothing is left" none_left
+    expect 0 on "$ADMIN" crm_resource --wait --timeout 60s
+    assert_no_restart
+    whole
+    drop_groups
+    say "moved while Pacemaker's start was pending, and not restarted"
+}
+
 part_off() {
     expect 0 hactl vm stop web
     expect 0 move --to "$(other_dir)"
@@ -189,7 +208,7 @@ lab guest xml web --disk shared | sed "s|<source file='[^']*'|<source file='$SHA
 expect 0 hactl vm add --allow-local-disk --xml /tmp/web.xml
 lab wait guest web
 mark_ticks
-(($#)) || set -- whole cancelled killed lost found off
+(($#)) || set -- whole cancelled killed lost found starting off
 for part in "$@"; do "part_$part"; done
 expect 0 hactl vm stop web
 expect 0 hactl vm remove web
