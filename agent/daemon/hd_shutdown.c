@@ -148,11 +148,11 @@ static void on_remounting(const IoToolResult *result, gpointer data G_GNUC_UNUSE
 }
 
 /* The empty mount point would pass the pool's probe on every host alike. */
-static void look_at_mounts(struct HdShutdown *own, HaReport *report)
+static void look_at_mounts(struct HdShutdown *own, HaReport *report, gboolean remount)
 {
     g_autofree char *fstab = st_file_read("/etc/fstab"), *mountinfo = st_file_read("/proc/self/mountinfo");
     g_autoptr(GHashTable) retried = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-    gboolean due = hd_is_due(&own->remount_ms, REMOUNT_MS);
+    gboolean due = remount && hd_is_due(&own->remount_ms, REMOUNT_MS);
     for (guint i = 0; fstab && mountinfo && i < report->storage->len; i++) {
         HaReportStorage *pool = report->storage->pdata[i];
         g_autofree char *path = g_str_has_prefix(pool->key, "file:") ? io_mount_resolve(pool->key + 5) : NULL;
@@ -171,11 +171,13 @@ static void look_at_mounts(struct HdShutdown *own, HaReport *report)
 static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     struct HdShutdown *own = daemon->own.shutdown;
-    g_autoptr(HaShutdown) shutdown = ha_shutdown_of(ha_core_view(daemon->core)->config);
+    const HaConfig *config = ha_core_view(daemon->core)->config;
+    g_autoptr(HaShutdown) shutdown = ha_shutdown_of(config);
     g_ptr_array_add(
         report->facts, ha_fact_new(HA_SHUTDOWN_FACT, "", own->boot, own->state.end_ms && !own->state.until_s));
-    if (shutdown && !own->state.end_ms)
-        look_at_mounts(own, report);
+    /* A host that has just booted reports before it has read whether the cluster is coming back from a shutdown. */
+    if ((shutdown || !config) && !own->state.end_ms)
+        look_at_mounts(own, report, shutdown != NULL);
 }
 
 /* ---- life ---- */

@@ -77,7 +77,8 @@ static HaPowerOnWait storage_of(const HaView *view, const HaConfigVm *vm, char *
         if (!lacking)
             lacking = g_steal_pointer(&here);
     }
-    if (!lacking || (reaching && needs->local_disk))
+    /* While its mount is missing, an image on shared storage looks local too, but no host is on record for it. */
+    if (!lacking || (reaching && needs->local_disk && vm->disk_host))
         return HA_POWER_ON_READY;
     g_autofree char *typed = ha_vm_name_typed(vm->name);
     *ret_why = g_strdup_printf("%s is waiting for its storage, %s; bring the storage back, or run 'hactl shutdown "

@@ -225,10 +225,33 @@ static void a_stop_that_is_never_recorded_does_not_block_the_start(void **state 
     bench_free(&bench);
 }
 
+/* The leader has read the definition while the mount was missing, and one host reports its empty mount point. */
+static void an_unmounted_export_is_not_taken_for_a_local_disk(void **state G_GNUC_UNUSED)
+{
+    g_autoptr(HaView) view = fixture_new(3);
+    HaConfigVm *vm = fixture_add(view, "web", NULL, 512);
+    vm->parked = g_strdup(HA_SHUTDOWN_PARKED);
+    vm->wanted_running = FALSE;
+    view->config->stonith_enabled = view->config->fence_watchdog = TRUE;
+    fixture_needs(view, "web")->local_disk = g_strdup("/srv/vms/web.img");
+    g_ptr_array_add(fixture_needs(view, "web")->storage, g_strdup("file:/srv/vms"));
+    for (guint i = 1; i <= 3; i++) {
+        g_autofree char *node = g_strdup_printf("node%u", i);
+        g_ptr_array_add(fixture_report(view, node)->storage,
+            ha_report_storage_new("file:/srv/vms", i == 3, i == 3 ? NULL : "/srv/vms is not mounted yet"));
+    }
+    g_autoptr(HaPowerOn) shared = ha_power_on_next(view, FALSE);
+    assert_int_equal(shared->wait, HA_POWER_ON_UNEVEN);
+    vm->disk_host = g_strdup("node3");
+    g_autoptr(HaPowerOn) local = ha_power_on_next(view, FALSE);
+    assert_int_equal(local->wait, HA_POWER_ON_READY);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_record_is_read_back),
+        cmocka_unit_test(an_unmounted_export_is_not_taken_for_a_local_disk),
         cmocka_unit_test(dependencies_outrank_tiers_and_time_is_shared_by_need),
         cmocka_unit_test(an_older_host_is_named),
         cmocka_unit_test(maintenance_mode_of_the_admin_stays_the_admins),
