@@ -6,10 +6,12 @@
 #include "agent/core/ha_core_private.h"
 
 #include "agent/core/rules/ha_evacuate.h"
+#include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/ha_leader.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_rulebook.h"
 #include "agent/core/model/ha_clock.h"
+#include "agent/core/model/ha_sorted.h"
 
 
 void ha_settings_init(HaSettings *settings)
@@ -141,14 +143,51 @@ static void effect_done(HaCore *core, const HaEvent *event, GPtrArray *effects)
 
 /* ---- requests that wait ---- */
 
+static gboolean depends_on_stop(const HaRequest *request, const HaConfigVm *vm)
+{
+    if (request->kind == HA_REQUEST_APPLY)
+        return request->prune && !ha_sorted_find(request->manifest->vms, vm->name);
+    return (request->kind == HA_REQUEST_VM_REMOVE || request->kind == HA_REQUEST_VM_START) &&
+           g_strcmp0(request->vm, vm->name) == 0;
+}
+
+/* 'hactl vm stop' returns when the VM is off, which can be a moment before Pacemaker knows. Returns: nullable. */
+static const HaConfigVm *stop_awaited_by(const HaView *view, const HaRequest *request)
+{
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (depends_on_stop(request, vm) && ha_guest_off_unrecorded(view, vm))
+            return vm;
+    }
+    return NULL;
+}
+
+static gboolean may_await_stop(HaCore *core)
+{
+    if (!core->stop_awaited_ms)
+        core->stop_awaited_ms = core->view->now_ms;
+    if (core->view->now_ms >= core->stop_awaited_ms + HA_STOP_PATIENCE_MS)
+        return FALSE;
+    ha_wake_at(core, core->stop_awaited_ms + HA_STOP_PATIENCE_MS);
+    return TRUE;
+}
+
 static void do_waiting(HaCore *core, GPtrArray *effects)
 {
     while (core->waiting->len && ha_write_ready(core)) {
         const HaRequest *first = core->waiting->pdata[0];
-        if (first->vm && g_strcmp0(first->vm, core->tool_vm) == 0)
+        const HaConfigVm *stopping = stop_awaited_by(core->view, first);
+        if ((first->vm && g_strcmp0(first->vm, core->tool_vm) == 0) || (stopping && may_await_stop(core)))
             return;
         HaRequest *request = g_ptr_array_steal_index(core->waiting, 0);
-        ha_request_do(core, request, effects);
+        core->stop_awaited_ms = 0;
+        if (stopping && request->kind != HA_REQUEST_VM_START) /* a start removes the marker of the stop itself */
+            ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+                "%s cannot be removed yet: it is off, but Pacemaker has not finished its stop; try again when "
+                "'crm_resource --wait' returns",
+                stopping->name);
+        else
+            ha_request_do(core, request, effects);
         ha_request_free(request);
     }
 }
@@ -172,6 +211,8 @@ static void take_request(HaCore *core, HaRequest *request, GPtrArray *effects)
             core, effects, request->id, HA_ANSWER_REFUSED, "too many requests are waiting at the leader; try again shortly");
         ha_request_free(request);
     } else {
+        if (!core->waiting->len)
+            core->stop_awaited_ms = 0;
         g_ptr_array_add(core->waiting, request);
     }
 }

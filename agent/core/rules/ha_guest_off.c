@@ -37,6 +37,20 @@ gboolean ha_guest_off_possible(const HaView *view, const HaConfigVm *vm)
            ha_move_state(view, vm) == HA_MOVE_NONE && !ha_hang_pool(view, vm->name, where.node);
 }
 
+gboolean ha_guest_off_unrecorded(const HaView *view, const HaConfigVm *vm)
+{
+    if (vm->wanted_running || !vm->managed || view->config->maintenance ||
+        ha_view_where(view, vm->name).state != HA_VM_ABSENT)
+        return FALSE;
+    for (guint i = 0; i < vm->places->len; i++) {
+        const HaConfigPlace *place = vm->places->pdata[i];
+        const HaConfigNode *node = ha_config_find_node(view->config, place->node);
+        if (place->active && node && node->state == HA_NODE_ONLINE && !node->maintenance)
+            return TRUE;
+    }
+    return FALSE;
+}
+
 guint32 ha_guest_off_guest_s(const HaView *view, const HaConfigVm *vm)
 {
     const HaGroup *group = vm ? ha_config_group_of(view->config, vm) : NULL;

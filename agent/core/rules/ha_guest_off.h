@@ -18,6 +18,14 @@
  * config. */
 gboolean ha_guest_off_possible(const HaView *view, const HaConfigVm *vm);
 
+/**
+ * ha_guest_off_unrecorded - is @vm off and meant to be, while Pacemaker has yet to run or finish its stop action?
+ *
+ * If the VM were started or added anew now, Pacemaker would see no change, and take it for running. FALSE where
+ * Pacemaker will not act, as in maintenance.
+ */
+gboolean ha_guest_off_unrecorded(const HaView *view, const HaConfigVm *vm);
+
 /** ha_guest_off_guest_s - what the guest of @vm (nullable) has to shut down, by its group. */
 guint32 ha_guest_off_guest_s(const HaView *view, const HaConfigVm *vm);
 
