@@ -5,8 +5,8 @@ file(GLOB_RECURSE HACTL_SOURCES CONFIGURE_DEPENDS
 find_program(CLANG_FORMAT clang-format)
 find_program(CLANG_TIDY clang-tidy)
 
-add_custom_target(check COMMAND ${CMAKE_CTEST_COMMAND} --output-on-failure --label-exclude "lab|long" USES_TERMINAL)
-add_custom_target(lab COMMAND ${CMAKE_CTEST_COMMAND} --output-on-failure --label-regex lab USES_TERMINAL)
+add_custom_target(check COMMAND ${CMAKE_CTEST_COMMAND} --output-on-failure --label-exclude "long|tools|style" USES_TERMINAL)
+add_custom_target(lab COMMAND ${PROJECT_SOURCE_DIR}/tests/run lab USES_TERMINAL)
 if(TARGET hactl-sim)
     add_custom_target(sim COMMAND hactl-sim search --seeds 2000 USES_TERMINAL)
 endif()

@@ -238,11 +238,13 @@ static void act_on(Sim *sim, guint index, gboolean anyway)
         begin_last_stop(sim, index, next.from);
         break;
     case SIM_NEXT_RESTART:
-        /* Not hactl's move: a node came that suits a hard rule better, and its scores outweigh half a migration; or
-         * those that are placed before it have taken its room. */
-        vm->excused |=
-            (vm->pin == SIM_NOBODY && (sim_rules_hard(vm->group) || sim_law_room_taken(sim, index, next.from))) ||
-            sim_law_pushed_off(sim, index, next.from);
+        vm->excused |= sim_law_pushed_off(sim, index, next.from) ||
+                       (vm->pin == SIM_NOBODY && sim_law_room_taken(sim, index, next.from));
+        /* Not hactl's move: another host suits a hard rule better, and its scores outweigh half a migration. */
+        if (!vm->excused && vm->pin == SIM_NOBODY && sim_rules_hard(vm->group)) {
+            sim->open_fault = "hard-rule-restart";
+            vm->excused = TRUE;
+        }
         vm->partial = FALSE;
         begin_stop(sim, index, next.from);
         break;

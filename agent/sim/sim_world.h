@@ -309,6 +309,7 @@ struct Sim {
     SimVm vms[SIM_VMS_MAX];
     SimDaemon *daemons[SIM_NODES_MAX];
     SimCheck *check;
+    const char *open_fault; /* nullable, static: a known fault that this run has met, and was allowed to survive */
     /* the group */
     guint64 ring;
     gboolean ring_forming; /* a member is out of reach, or came within: messages wait */

@@ -32,13 +32,10 @@ target_link_libraries(test_ha_cpu PRIVATE ha_cpu PkgConfig::CMOCKA)
 add_test(NAME unit.ha_cpu COMMAND test_ha_cpu)
 set_tests_properties(unit.ha_cpu PROPERTIES LABELS unit TIMEOUT 60)
 
-find_program(SHELLCHECK shellcheck)
-if(SHELLCHECK)
-    file(GLOB LAB_SCRIPTS CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/lib/*.sh ${CMAKE_CURRENT_SOURCE_DIR}/host/*
-        ${CMAKE_CURRENT_SOURCE_DIR}/machine/*)
-    list(FILTER LAB_SCRIPTS EXCLUDE REGEX "/host/phase$") # Perl
-    add_test(NAME lab.shellcheck
-        COMMAND ${SHELLCHECK} --external-sources ${CMAKE_CURRENT_SOURCE_DIR}/lab ${CMAKE_CURRENT_SOURCE_DIR}/selftest
-            ${CMAKE_CURRENT_SOURCE_DIR}/guest/init ${LAB_SCRIPTS})
-endif()
-add_subdirectory(cases)
+file(GLOB LAB_SCRIPTS CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/lib/*.sh ${CMAKE_CURRENT_SOURCE_DIR}/host/*
+    ${CMAKE_CURRENT_SOURCE_DIR}/machine/*)
+list(FILTER LAB_SCRIPTS EXCLUDE REGEX "/host/phase$") # Perl
+add_test(NAME lint.lab WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
+    COMMAND shellcheck --external-sources ${CMAKE_CURRENT_SOURCE_DIR}/lab ${CMAKE_CURRENT_SOURCE_DIR}/selftest
+        ${CMAKE_CURRENT_SOURCE_DIR}/guest/init ${LAB_SCRIPTS})
+set_tests_properties(lint.lab PROPERTIES LABELS style)

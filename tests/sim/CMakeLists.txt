@@ -36,10 +36,6 @@ foreach(bug two-votes short-wait no-pill one-level)
     add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --sites --seeds 5000 --plant ${bug})
     list(APPEND HA_SIM_TESTS sim.plant-${bug})
 endforeach()
-add_test(NAME sim.search-sites-10000 COMMAND hactl-sim search --sites --from 401 --seeds 10000 --uncounted --keep-going)
-# A few seeds end with class 14, an open fault: Pacemaker keeps migrating a VM with a hard rule to a full host (docs/groups.md).
-set_tests_properties(sim.search-sites-10000 PROPERTIES LABELS long TIMEOUT 3600
-    PASS_REGULAR_EXPRESSION "10000 seeds from 401" FAIL_REGULAR_EXPRESSION "class ([02-9][0-9]?|1[0-35-9]?):;: [0-9][0-9]+ failed")
 file(GLOB HA_SCENARIOS CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/tests/scenarios/*.txt)
 foreach(scenario ${HA_SCENARIOS})
     get_filename_component(name ${scenario} NAME_WE)

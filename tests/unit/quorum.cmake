@@ -6,7 +6,7 @@ foreach(name qd_rule qd_random)
     target_sources(test_${name} PRIVATE ${CMAKE_CURRENT_LIST_DIR}/quorum/qd_cluster.c)
 endforeach()
 add_test(NAME unit.qd_model COMMAND ${PROJECT_SOURCE_DIR}/tests/model/check)
-set_tests_properties(unit.qd_model PROPERTIES LABELS unit TIMEOUT 600 SKIP_RETURN_CODE 77)
+set_tests_properties(unit.qd_model PROPERTIES LABELS tools TIMEOUT 600 SKIP_RETURN_CODE 77)
 add_test(NAME unit.qd_purity
     COMMAND ${CMAKE_COMMAND} -DNM=${CMAKE_NM} -DARCHIVE=$<TARGET_FILE:qd_rule> -DALLOWED=${CMAKE_CURRENT_LIST_DIR}/purity/allowed.txt
         -P ${CMAKE_CURRENT_LIST_DIR}/purity/check.cmake)

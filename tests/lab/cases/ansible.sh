@@ -49,7 +49,7 @@ has_group() { hactl group show "$1" >/dev/null 2>&1; }
 
 deb=$(package)
 lab down >/dev/null
-lab up --hosts 3 --plain --release "${HACTL_LAB_RELEASE:-bookworm}" --package "$deb" --also ansible-core --also python3-apt
+lab up --hosts 3 --plain --package "$deb" --also ansible-core --also python3-apt
 cp "$deb" "$WORK/repository/hactl.deb"
 prepare_hosts
 on node1 cp -r /usr/share/hactl/ansible "$SITE"

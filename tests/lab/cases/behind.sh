@@ -61,7 +61,7 @@ expect 5 hactl migrate web --copy-storage
 expect_err "deleted or renamed"
 typed_as_said "$IMAGE was deleted or renamed"
 assert_once
-[[ $(births web) == 0 ]] || fail "it was started anew"
+assert_births web 0
 on "$host" rm "$IMAGE"
 until_true 90 "status tells of the image" problem "$IMAGE was deleted or renamed"
 typed_as_said "$IMAGE was deleted or renamed"

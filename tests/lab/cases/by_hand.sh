@@ -64,7 +64,7 @@ disk_is "$SNAPSHOT" || fail "vm1 was started from the disk of before the snapsho
 until_true 240 "$home is back" hactl_ready
 until_true 60 "the autostart is taken away on the host that came back" autostarts "$home"
 assert_once
-[[ $(births vm1) == 1 ]] || fail "vm1 was started $(births vm1) times: $(jq -c .qemus "$WORK/watch")"
+assert_births vm1 1
 say "$home lost its power: vm1 runs from its newest image, and did not start again with the host"
 
 on "$(vm_node vm1)" virsh -q blockcommit vm1 vda --active --pivot --wait >/dev/null

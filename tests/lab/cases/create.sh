@@ -27,7 +27,7 @@ with_copy_hook() {
 }
 
 lab down >/dev/null
-lab up --hosts "$HOSTS" --release "${HACTL_LAB_RELEASE:-bookworm}" --package "$(package)" --also virtinst --also cloud-image-utils
+lab up --hosts "$HOSTS" --package "$(package)" --also virtinst --also cloud-image-utils
 until_true 240 "every hactld reports and one leads" hactl_ready
 lab guest image "$WORK/web1.qcow2"
 in_node1 'cat >cloud.img' <"$WORK/web1.qcow2"

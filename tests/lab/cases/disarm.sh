@@ -27,7 +27,7 @@ expect 0 hactl disarm --for 20m
 lab power off "$victim" --hold
 until_true 60 "$victim is lost" unclean "$victim"
 sleep 40 # it is fenced after 5 s otherwise
-[[ $(fenced) == 0 ]] || fail "$victim was fenced while the cluster was disarmed"
+assert_not_fenced
 events_since "$FIRST_EVENT" | jq -e --arg node "$victim" 'any(.[]; .kind == "alarm" and (.text | contains($node)))' >/dev/null || fail "nobody was told of $victim"
 for vm in "${lost[@]}"; do [[ $(vm_node "$vm") != "$ADMIN" ]] || fail "$vm was started"; done
 expect 5 hactl arm
@@ -39,7 +39,7 @@ assert_once
 for vm in "${VMS[@]}"; do
     wanted=0
     [[ " ${lost[*]} " != *" $vm "* ]] || wanted=1
-    [[ $(births "$vm") == "$wanted" ]] || fail "$vm was started $(births "$vm") times, not $wanted"
+    assert_births "$vm" "$wanted"
 done
 say "$victim died meanwhile: its ${#lost[@]} VMs were started elsewhere after the end, once"
 lab power on "$victim"

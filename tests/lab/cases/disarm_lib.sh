@@ -6,7 +6,6 @@ cleanup() { lab heal || true; on node1 hactl arm --force >/dev/null 2>&1 || true
 
 alone() { on "$1" crm_mon -1 | grep -qF "Online: [ $1 ]"; }
 armed() { hactl status --json | jq -e '.disarmed == null'; }
-fenced() { events_since "$FIRST_EVENT" | jq '[.[] | select(.kind == "node-fenced")] | length'; }
 births_of_all() {
     local vm sum=0
     for vm in "${VMS[@]}"; do sum=$((sum + $(births "$vm"))); done
@@ -43,9 +42,9 @@ replace_switch() {
     sleep 15 # whatever Pacemaker would do now it has begun by then
     until_true 60 "all VMs run" all_run
     assert_once
-    [[ $(births_of_all) == 0 ]] || fail "a VM was started anew"
+    [[ $(births_of_all) == 0 ]] || broken "a VM was started anew"
     assert_no_restart
-    [[ $(fenced) == 0 ]] || fail "a host was fenced"
+    assert_not_fenced
     [[ $(lives) == "$before" ]] || fail "a host or a daemon was started anew: $before, and then $(lives)"
     assert_clean
     say "all hosts were alone for two minutes: nobody was fenced, every VM and every daemon ran on"

@@ -51,7 +51,7 @@ lab power off node1
 until_true 180 "web runs on node3" runs_on node3
 until_true 240 "every hactld reports and one leads" hactl_ready
 assert_once
-[[ $(births web) -le 1 ]] || fail "web was started $(births web) times"
+[[ $(births web) -le 1 ]] || broken "web was started $(births web) times"
 say "its host was lost: it is recovered where its disk is, and not started on the other"
 expect 0 hactl vm stop web
 expect 0 hactl vm remove web

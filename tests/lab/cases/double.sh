@@ -62,7 +62,7 @@ expect 0 hactl vm start vm1 --wait=no
 until_true 60 "the start on node1 is refused" refused 'node2 has it already'
 until_true 120 "vm1 is found on node2" runs_here node2
 assert_once
-[[ $(births vm1) == 1 ]] || fail "vm1 was started $(births vm1) times"
+assert_births vm1 1
 say "started by hand on node2: the start on node1 names node2; Pacemaker found the copy there"
 on node1 crm_resource --cleanup -r vm1 >/dev/null 2>&1
 until_true 60 "vm1 is at rest on node2" runs_here node2
@@ -83,7 +83,7 @@ on node1 crm_attribute -n stonith-enabled -v true
 on node1 crm_resource --cleanup -r vm1 >/dev/null 2>&1
 until_true 120 "vm1 still runs on node2" runs_here node2
 assert_once
-[[ $(births vm1) == 0 ]] || fail "vm1 was started again"
+assert_births vm1 0
 assert_no_restart vm1
 forget
 until_true 60 "vm1 is at rest" runs_here node2

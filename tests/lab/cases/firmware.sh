@@ -1,12 +1,9 @@
 #!/bin/bash
 # UEFI variables and a TPM's content are with the VM on whichever host starts it, whatever that host had of them before. OVMF counts its boots in a variable (MTC).
-# HACTL_FIRMWARE_DEBS: a directory with Debian's ovmf, swtpm and swtpm-tools, and what those need beyond a host's packages.
+export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-firmware}
 source "$(dirname "$0")/lib.sh"
-
-if [[ -z ${HACTL_FIRMWARE_DEBS-} ]]; then
-    echo "left out: HACTL_FIRMWARE_DEBS names no directory"
-    exit 77
-fi
+cleanup() { lab down; }
+lab_up() { lab up --hosts "$HOSTS" --package "$(package)" --also ovmf --also swtpm --also swtpm-tools; }
 
 VMS=()
 ALL=(node1 node2 node3)
@@ -46,10 +43,6 @@ settle() { # NODE: the others know what it has
 }
 
 begin
-for host in "${ALL[@]}"; do
-    tar -C "$HACTL_FIRMWARE_DEBS" -c . | on "$host" sh -c 'mkdir -p /root/debs && tar -C /root/debs -x && dpkg -i /root/debs/*.deb && rm -r /root/debs' >"$WORK/dpkg" 2>&1 ||
-        fail "OVMF and swtpm are not installed: $(tail -n 5 "$WORK/dpkg")"
-done
 domain | on "$ADMIN" sh -c 'cat >/tmp/uefi1.xml'
 expect 0 hactl vm add --xml /tmp/uefi1.xml
 first=$(vm_node uefi1)

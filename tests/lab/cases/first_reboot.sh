@@ -43,7 +43,7 @@ until_true 300 "web1 has left node2" runs_on node1
 until_true 300 "node2 is back" is_back
 assert_no_restart web1
 assert_once
-[[ $(births web1) == 0 ]] || fail "web1 was started $(births web1) times"
+assert_births web1 0
 on node2 journalctl -b -1 -u libvirt-guests >"$WORK/guests" || fail "node2 has no journal of its last boot"
 grep -q 'Shutdown of guest own1 complete' "$WORK/guests" || fail "own1 was not shut down in good order: $(<"$WORK/guests")"
 ! grep -q web1 "$WORK/guests" || fail "libvirt-guests touched web1: $(<"$WORK/guests")"

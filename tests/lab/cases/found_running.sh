@@ -24,7 +24,7 @@ settled() { # VM: Pacemaker has the record that used to cause the restart
 }
 same_guest() { # VM ID
     expect 0 on "$ADMIN" crm_resource --wait
-    [[ $(domain_id "$1") == "$2" ]] || fail "$1 was restarted"
+    [[ $(domain_id "$1") == "$2" ]] || broken "$1 was restarted"
 }
 follows() { # VM
     local id top=$POOL/$1-top.qcow2

@@ -41,7 +41,7 @@ expect 0 hactl group set gvm1 on_unhealthy=report
 break_guest vm1 p
 until_true 120 "vm1 is ill" is vm1 ill
 expect 0 on "$(vm_node vm1)" crm_resource --resource vm1 --force-check
-[[ $(births_now vm1) == 0 ]] || fail "vm1 was restarted, though its group has its guests only reported"
+[[ $(births_now vm1) == 0 ]] || broken "vm1 was restarted, though its group has its guests only reported"
 ! told vm1 'be restarted' >/dev/null || fail "an event says that vm1 is started again"
 say "vm1, whose kernel panicked, was left as it is"
 expect 0 hactl group set gvm1 on_unhealthy=restart
@@ -68,8 +68,8 @@ victim=$(vm_node vm4)
 lab cut "$victim" guest
 sleep 60 # four times as long as a guest that hangs is given
 lab heal
-[[ $(births_now vm4) == 0 ]] || fail "vm4 was restarted, and only its host's network was away"
-[[ $(births_now vm5) == 0 ]] || fail "vm5 was restarted, though it has never had an agent"
+[[ $(births_now vm4) == 0 ]] || broken "vm4 was restarted, and only its host's network was away"
+[[ $(births_now vm5) == 0 ]] || broken "vm5 was restarted, though it has never had an agent"
 say "vm4, whose host lost the guests' network, and vm5, which never answered, were left alone"
 
 for vm in vm1 vm2 vm3; do

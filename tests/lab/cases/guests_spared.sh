@@ -29,7 +29,7 @@ say "the TCP probe has found the guest's address, and left the agent's timeout a
 mark_ticks
 break_guest vm1 c
 until_true 120 "an event says why vm1 is left alone" told vm1 "still writing to its disks"
-born vm1 0 || fail "vm1 was restarted while it wrote to its disk"
+born vm1 0 || broken "vm1 was restarted while it wrote to its disk"
 say "a guest that has stopped its agent and still writes is not restarted"
 
 expect 0 hactl migrate vm2

@@ -34,7 +34,7 @@ live_xml() { on "$(vm_node "$1")" virsh dumpxml "$1"; }
 networks=(--network 'VM Network=br-guest' --network DMZ=br-guest)
 
 lab down >/dev/null
-HACTL_LAB_HOST_DISK_MIB=3072 lab up --hosts "$HOSTS" --release "${HACTL_LAB_RELEASE:-bookworm}" --package "$(package)" --also virtinst
+HACTL_LAB_HOST_DISK_MIB=3072 lab up --hosts "$HOSTS" --package "$(package)" --also virtinst
 until_true 240 "every hactld reports and one leads" hactl_ready
 tar -C "$CASES/../../unit/imports" -c . | in_node1 'tar -x; mkdir bin; mv virt-v2v bin; ln -s /bin/true bin/nbdkit; ln -s /bin/true bin/nbdcopy'
 expect 0 hactl pool add vms --dir /srv/vms

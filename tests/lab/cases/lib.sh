@@ -6,6 +6,10 @@ set -euo pipefail
 
 CASES=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-check}
+# shellcheck source=tests/lab/lib/release.sh
+source "$CASES/../lib/release.sh"
+HACTL_LAB_RELEASE=$(default_release)
+export HACTL_LAB_RELEASE
 HOSTS=3
 VMS=(vm1 vm2 vm3 vm4 vm5 vm6)
 WORK=$(mktemp -d)
@@ -20,14 +24,9 @@ leave() {
     local status=$?
     cleanup || true
     rm -rf "$WORK"
-    if ((status == 0)) && [[ -d ${WHOLE%/*} ]]; then echo "$HOSTS" >"$WHOLE"; fi
+    if ((status == 0)) && [[ -d ${WHOLE%/*} ]]; then echo "$HOSTS $HACTL_LAB_RELEASE" >"$WHOLE"; fi
 }
-
-# tests/run gives the lab a budget of time. A case whose turn comes later is left out, and says so.
-if [[ -n ${HACTL_LAB_UNTIL-} ]] && ((EPOCHSECONDS > HACTL_LAB_UNTIL)); then
-    echo "left out: the time for the lab is over; run it by itself: sudo $0"
-    exit 77
-fi
+handed_on() { grep -qsx "$HOSTS $HACTL_LAB_RELEASE" "$WHOLE"; }
 
 lab() { "$CASES/../lab" "$@"; }
 on() { lab exec "$@"; }
@@ -41,10 +40,16 @@ fail() {
     diagnose >&2 || true
     exit 1
 }
-# Promise 1 is broken: no second try of the case takes that back (tests/run).
+# A VM ran twice, lost a write, or was restarted although it was healthy: no second try of the case takes that back (tests/run).
 broken() {
-    printf '%s: %s\n' "$(basename "$0")" "$*" >>"${HACTL_BROKEN:-/dev/null}"
+    printf 'broken %s\n' "$*" >>"${HACTL_VERDICTS:-/dev/null}"
     fail "$@"
+}
+# expected_failure FAULT TEXT: the case has met an open fault of tests/suite/faults, and goes on. It no longer counts as passed.
+expected_failure() {
+    grep -q "^$1 " "$CASES/../../suite/faults" || fail "$2"
+    say "EXPECTED FAILURE ($1): $2"
+    printf 'expected %s\n' "$1" >>"${HACTL_VERDICTS:-/dev/null}"
 }
 # Of each VM that does not run: what libvirt has of it on every host, and what Pacemaker did with it last. The next case may start the lab anew.
 diagnose_missing() {
@@ -69,11 +74,11 @@ now_ms() { echo $(($(date +%s%N) / 1000000)); }
 slowness() { cat "${WHOLE%/*}/slowness" 2>/dev/null || echo 1; } # how much more patient a busy machine wants us
 # until_true SECONDS WHAT COMMAND...: poll; WHAT is for the failure.
 until_true() {
-    local end=$((SECONDS + $1 * $(slowness))) what=$2
+    local begun=$SECONDS end=$((SECONDS + $1 * $(slowness))) what=$2
     shift 2
     until "$@" >/dev/null 2>&1; do
         ((SECONDS < end)) || fail "waited in vain: $what"
-        sleep 0.2
+        if ((SECONDS - begun < 3)); then sleep 0.2; else sleep 0.5; fi # each look costs CPU time that the hosts need
     done
 }
 
@@ -140,7 +145,7 @@ assert_no_restart() {
     local sum overlap
     sum=$(restarts "${1-}")
     overlap=$(lab ticks report --json --since "$SINCE" | jq --arg vm "${1-}" '[.guests[] | select(($vm == "" or .name == $vm) and .overlap)] | length')
-    [[ $sum == 0 ]] || fail "$sum restarts of ${1:-guests} seen from outside; QEMUs started since: $(started_anew)"
+    [[ $sum == 0 ]] || broken "$sum restarts of ${1:-guests} seen from outside; QEMUs started since: $(started_anew)"
     [[ $overlap == 0 ]] || broken "two copies of a guest ticked at once"
 }
 # The watcher's word, from outside all hosts: no VM had two running copies at any moment, none was started before its fencing.
@@ -151,6 +156,18 @@ assert_once() {
 fenced_by_outlet() { awk -v host="$1" '$2 == host { if ($3 == "off") off = 0; if (/outlet set 0/) off = 1 } END { exit !off }' "${WHOLE%/*}/log/power"; }
 # births VM: how many QEMUs of it were started (not: arrived) since mark_ticks.
 births() { jq --arg vm "$1" --argjson since "$SINCE" '[.qemus[] | select(.vm == $vm and (.incoming | not) and .born_ms >= $since)] | length' "$WORK/watch"; }
+assert_births() { # VM N. After assert_once.
+    local n
+    n=$(births "$1")
+    ((n <= $2)) || broken "$1 was started $n times, not $2: $(jq -c --arg vm "$1" '[.qemus[] | select(.vm == $vm)]' "$WORK/watch")"
+    ((n == $2)) || fail "$1 was started $n times, not $2"
+}
+# Since mark_ticks, by the lab's own record of what the BMCs and outlets were told.
+assert_not_fenced() {
+    local orders
+    orders=$(awk -v since="$SINCE" '$1 >= since && $4 == "set"' "${WHOLE%/*}/log/power")
+    [[ ! $orders ]] || broken "a host was fenced: $orders"
+}
 assert_clean() {
     until_true 60 "no hactl- constraint is left" no_constraints
     until_true 60 "nothing is blocked" nothing_blocked
@@ -158,17 +175,21 @@ assert_clean() {
 
 # ---- a known beginning ----
 
-# HACTL_LAB_RELEASE: what the hosts have, bookworm or trixie. HACTL_PACKAGE: a package for it that is there already.
+# package [RELEASE]: hactl's package for the hosts. tests/run has built it, in HACTL_PACKAGES/RELEASE. HACTL_PACKAGE names any other.
 package() {
-    if [[ ${HACTL_PACKAGE-} ]]; then
+    local release=${1:-$HACTL_LAB_RELEASE}
+    if [[ ${HACTL_PACKAGE-} && $release == "$HACTL_LAB_RELEASE" ]]; then
         echo "$HACTL_PACKAGE"
-    elif [[ ${HACTL_LAB_RELEASE-} == trixie ]]; then
-        lab package trixie "$WORK"
-    else
+    elif [[ ${HACTL_PACKAGES-} ]]; then
+        ls "$HACTL_PACKAGES/$release"/hactl_*.deb
+    elif [[ $release == "$(machine_release)" ]]; then
         "$CASES/../../../packaging/deb" "${HACTL_BUILD:-$CASES/../../../build/release}" "$WORK"
+    else
+        mkdir -p "$WORK/$release"
+        lab package "$release" "$WORK/$release"
     fi
 }
-lab_up() { lab up --hosts "$HOSTS" --release "${HACTL_LAB_RELEASE:-bookworm}" --package "$(package)"; }
+lab_up() { lab up --hosts "$HOSTS" --package "$(package)"; }
 
 hactl_ready() {
     hactl status --json | jq -e --argjson n "$HOSTS" \
@@ -242,7 +263,7 @@ restore() {
 # begin [NODE]: everything on, whole and in service, six VMs running and ticking (all of them on NODE), no trace of a case before.
 begin() {
     local node host
-    if [[ -z $BEGUN ]] && ! grep -qsx "$HOSTS" "$WHOLE"; then
+    if [[ -z $BEGUN ]] && ! handed_on; then
         lab down
         lab_up
     fi

@@ -51,8 +51,8 @@ assert_recovered() {
     for vm in "${VMS[@]}"; do
         wanted=0
         ! grep -qxF "$vm" <<<"$LOST" || wanted=1
-        [[ $(births "$vm") == "$wanted" ]] || fail "$vm was started $(births "$vm") times, not $wanted: $(jq -c .qemus "$WORK/watch")"
-        [[ $(restarts "$vm") == "$wanted" ]] || fail "$vm booted $(restarts "$vm") times, not $wanted"
+        assert_births "$vm" "$wanted"
+        [[ $(restarts "$vm") == "$wanted" ]] || broken "$vm booted $(restarts "$vm") times, not $wanted"
     done
 }
 

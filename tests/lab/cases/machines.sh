@@ -3,7 +3,7 @@
 # multipath. After each part every VM runs once, without an admin, and its disk has every write that was acknowledged to it.
 #
 #   machines.sh              all parts, then the machines are taken down (more than an hour)
-#   machines.sh PART...      `up` and `cluster` first; the others in any order, on the machines that these two leave running
+#   machines.sh PART...      in any order, on the machines that the last call left running, or else after `up` and `cluster`
 #
 #   machines.sh up cluster watchdog      the parts of watchdog fencing, which have an order and remove the BMCs' fence devices
 #
@@ -59,7 +59,7 @@ assert_intact() {
         writes "$vm"
         [[ $(guest_json "$vm" '.overlap | tostring') == false ]] || broken "two copies of $vm ticked at once"
         restarts=$(($(guest_json "$vm" .boots) - BOOTS[$vm]))
-        ((restarts == $1)) || fail "$vm was restarted $restarts times, not $1"
+        ((restarts == $1)) || broken "$vm was restarted $restarts times, not $1"
         processes=$(for host in $(hosts); do on "$host" pgrep -f -- "-name guest=$vm," || true; done | wc -l)
         ((processes == 1)) || broken "$vm has $processes QEMU processes"
         records=$(lab guest verify "$vm" "$(disk_file "$vm")") || broken "$vm has lost acknowledged writes"
@@ -321,6 +321,8 @@ source "$CASES/machines_watchdog_lib.sh"
 
 parts=("$@")
 (($#)) || parts=(up cluster drain overlap reboot power cut squash lvm watchdog)
+[[ ${parts[0]} == up || ${parts[0]} == cluster ]] || handed_on || parts=(up cluster "${parts[@]}")
+rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done
 for part in "${parts[@]}"; do
     begun=$SECONDS

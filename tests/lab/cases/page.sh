@@ -1,6 +1,5 @@
 #!/bin/bash
 # The page in the Cockpit of real hosts, before a cluster that lives: a viewer looks, an operator drains and brings home, an administrator changes groups, alerts and sites, a host's power goes, then that of the page's own.
-#   HACTL_LAB_RELEASE=trixie HACTL_PACKAGE=DEB tests/lab/cases/page.sh     the same on Debian 13; `lab package trixie DIR` makes that package
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-check}c
 source "$(dirname "$(readlink -f "$0")")/lib.sh"
 source "$CASES/disks_lib.sh"
@@ -10,7 +9,7 @@ VMS=(vm1 vm2 vm3)
 "$PAGE/run" --install
 package=$(package)
 lab down
-lab up --hosts "$HOSTS" --release "${HACTL_LAB_RELEASE:-bookworm}" --package "$package" --also "$(echo "${package%/*}"/hactl-cockpit_*.deb)" --also cockpit-ws --also cockpit-system --also sudo
+lab up --hosts "$HOSTS" --package "$package" --also "$(echo "${package%/*}"/hactl-cockpit_*.deb)" --also cockpit-ws --also cockpit-system --also sudo
 until_true 120 "every hactld reports and one leads" hactl_ready
 add_vms
 until_true 180 "all VMs run" all_run

@@ -21,7 +21,7 @@ whole() { # WHAT RESTARTS
     until_true 240 "$VM runs, and is on its way nowhere, after $1" at_rest
     lab wait guest "$VM" --timeout 120 || fail "$VM does not tick after $1"
     assert_once
-    (($(restarts "$VM") <= $2)) || fail "$1: $VM was restarted $(restarts "$VM") times, not $2"
+    (($(restarts "$VM") <= $2)) || broken "$1: $VM was restarted $(restarts "$VM") times, not $2"
     assert_clean
     until_true 120 "the hosts reach each other" open_again
     say "$1: one copy, on $(vm_node "$VM")"

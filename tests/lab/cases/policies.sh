@@ -40,7 +40,7 @@ expect_err "the available policies are default, gentle, fast, must-finish, never
 expect 4 hactl migrate vm1 --to node2 --transport tunnel
 expect_err "xbzrle"
 expect 4 hactl migrate vm1 --to node2 --check --policy hasty
-if [[ ${HACTL_LAB_RELEASE:-bookworm} == bookworm ]]; then
+if [[ $HACTL_LAB_RELEASE == bookworm ]]; then
     expect 5 hactl migrate vm1 --to node2 --check --transport zstd
     expect_out "zstd needs libvirt 9.4"
     on node1 crm_attribute --name hactl-migration-night --update "transport=zstd"

@@ -84,7 +84,7 @@ shutdown_events | tee "$WORK/events"
 watched
 assert_never_twice
 assert_order born_ms t1 t2 t3
-for vm in "${VMS[@]}"; do [[ $(births "$vm") == 1 ]] || fail "$vm was started $(births "$vm") times, not once"; done
+for vm in "${VMS[@]}"; do assert_births "$vm" 1; done
 assert_no_fencing
 assert_nothing_left
 say "the slower host was not fenced, and the same VMs started in order"

@@ -9,7 +9,7 @@ POWER_LOG=${WHOLE%/*}/log/power
 begin_tiers() {
     local vm tier off
     lab down
-    lab up --hosts "$HOSTS" --release "${HACTL_LAB_RELEASE:-bookworm}" --package "$(package)" "${@:2}"
+    lab up --hosts "$HOSTS" --package "$(package)" "${@:2}"
     until_true 240 "every hactld reports and one leads" hactl_ready
     for tier in 1 2 3; do expect 0 hactl group create "t$tier" "tier=$tier"; done
     for vm in "${VMS[@]}"; do

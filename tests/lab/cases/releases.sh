@@ -3,7 +3,6 @@
 # hactl says which moves may have no way back. In a cluster of Debian 13 alone moves choose zstd where it suits.
 #
 #   releases.sh [PART...]    parts: both model newer
-# HACTL_PACKAGE_TRIXIE: hactl's package for Debian 13, if there is one already.
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-check}r
 source "$(dirname "$0")/lib.sh"
 
@@ -134,8 +133,7 @@ part_newer() {
     assert_once
 }
 
-mkdir "$WORK/trixie"
-TRIXIE=${HACTL_PACKAGE_TRIXIE:-$(lab package trixie "$WORK/trixie")}
-PACKAGE=$(package)
+TRIXIE=$(package trixie)
+PACKAGE=$(package bookworm)
 (($#)) || set -- both model newer
 for part in "$@"; do "part_$part"; done

@@ -8,7 +8,7 @@ expect 0 hactl group create stays evacuation=stop
 expect 0 hactl group add stays vm6
 reboot_node3
 for vm in vm1 vm2 vm3 vm4 vm5; do assert_no_restart "$vm"; done
-[[ $(births vm6) == 1 ]] || fail "vm6 was started $(births vm6) times, not once"
+assert_births vm6 1
 say "a VM that may not move was shut down and started elsewhere, once"
 
 begin
@@ -18,5 +18,5 @@ for host in $(hosts); do lab power on "$host"; done
 until_true 300 "the cluster is back" back_in_service
 until_true 300 "all VMs run" all_run
 assert_once
-for vm in "${VMS[@]}"; do [[ $(births "$vm") == 1 ]] || fail "$vm was started $(births "$vm") times, not once"; done
+for vm in "${VMS[@]}"; do assert_births "$vm" 1; done
 say "all hosts off and on again: every VM runs once"

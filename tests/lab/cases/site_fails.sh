@@ -9,7 +9,7 @@ VMS=(vm1 vm2 vm3 vm4)
 EAST=(node1 node2) WEST=(node3 node4)
 cleanup() { lab down >/dev/null; }
 guest_of() { lab guest xml "$1" --kind tiny --off 1; }
-lab_up() { lab up --hosts "$HOSTS" --release "${HACTL_LAB_RELEASE:-bookworm}" --witness --package "$(package)"; }
+lab_up() { lab up --hosts "$HOSTS" --witness --package "$(package)"; }
 
 # checked ID...: `hactl check` reports exactly these problems of sites, for both sites.
 checked() {

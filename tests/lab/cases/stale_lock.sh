@@ -53,7 +53,7 @@ assert_started_after() { # VM MS: when its lock ended
     took=$(jq --arg vm "$1" --argjson ended "$2" '[.qemus[] | select(.vm == $vm) | .born_ms] | max - $ended | floor' "$WORK/watch")
     say "$1 was started $took ms after its lock ended"
     ((took <= BOUND_MS * $(slowness))) || fail "that is more than $BOUND_MS ms"
-    [[ $(births "$1") == 1 ]] || fail "QEMU was started $(births "$1") times for $1, not once"
+    assert_births "$1" 1
 }
 nothing_barred() { ! on "$ADMIN" cibadmin -Q -o status | grep -q 'name="fail-count-vm'; }
 
@@ -84,7 +84,7 @@ assert_started_after vm8 "$ended"
 
 names_lock vm9 vm show vm9 || fail "vm show does not name the lock: $(hactl vm show vm9)"
 names_lock vm9 events || fail "no event names the lock"
-[[ $(births vm9) == 0 ]] || fail "vm9 was started although a live process holds its image"
+[[ $(births vm9) == 0 ]] || broken "vm9 was started although a live process holds its image"
 expect 0 on "$ADMIN" systemctl stop holder
 ended=$(lab ticks now)
 assert_started_after vm9 "$ended"

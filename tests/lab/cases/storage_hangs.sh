@@ -35,7 +35,7 @@ until_true 90 "$host is fenced" is_fenced
 fencing_ms=$(($(lab ticks now) - failed_ms))
 until_true 90 "writer runs elsewhere" runs_elsewhere writer "$host"
 assert_once
-[[ $(births writer) == 1 ]] || fail "writer was started $(births writer) times"
+assert_births writer 1
 took_ms=$(($(born_ms writer) - cut_ms))
 say "writer runs elsewhere $took_ms ms after the cut; fencing took $fencing_ms ms"
 ((took_ms <= DELAY_S * 1000 + fencing_ms + 10000 * $(slowness))) || fail "that is more than the delay, the fencing and 10 s"

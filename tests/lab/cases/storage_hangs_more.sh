@@ -10,10 +10,9 @@ lost_for() { (($(lab ticks now) - lost_ms >= $1 * 1000)); } # SECONDS
 assert_untouched() {
     local vm
     assert_once
-    for vm in "$@"; do [[ $(births "$vm") == 0 ]] || fail "$vm was restarted"; done
+    for vm in "$@"; do assert_births "$vm" 0; done
     assert_not_fenced
 }
-assert_not_fenced() { ! said "-> offline" >/dev/null || fail "a host was fenced"; }
 anew() {
     mark_ticks
     FIRST_EVENT=$(last_event)

@@ -3,7 +3,7 @@
 # host could not start it from is refused before. After each move the disk holds what it held, and the guest writes to it.
 #
 #   storage_kinds.sh [PART...]    parts: chain device iscsi ceph busy
-export HACTL_LAB_PREFIX=kinds
+export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-kinds}
 source "$(dirname "$0")/lib.sh"
 source "$CASES/ceph_lib.sh"
 
@@ -157,7 +157,7 @@ part_busy() {
 }
 
 lab down
-lab up --hosts "$HOSTS" --release "${HACTL_LAB_RELEASE:-bookworm}" --package "$(package)" --also ceph-mon --also ceph-osd
+lab up --hosts "$HOSTS" --package "$(package)" --also ceph-mon --also ceph-osd
 until_true 120 "every hactld reports and one leads" hactl_ready
 on node1 sh -c "mkdir $SHARED/a $SHARED/b; head -c 64M /dev/urandom >$SHARED/data"
 (($#)) || set -- chain device iscsi ceph busy

@@ -20,7 +20,7 @@ assert_once
 for vm in "${VMS[@]}"; do
     wanted=0
     [[ " ${lost[*]} " != *" $vm "* ]] || wanted=1
-    [[ $(births "$vm") == "$wanted" ]] || fail "$vm was started $(births "$vm") times, not $wanted"
+    assert_births "$vm" "$wanted"
 done
 said "$host cannot access" || fail "no event names the storage"
 expect 11 hactl pool check
@@ -36,5 +36,5 @@ until_true 120 "it is said that no host reaches the storage" said "no host can a
 lab heal
 until_true 120 "the guests run on" all_run
 assert_once
-for vm in "${VMS[@]}"; do [[ $(births "$vm") == 0 ]] || fail "$vm was started anew"; done
+for vm in "${VMS[@]}"; do assert_births "$vm" 0; done
 say "lost everywhere for more than 30 s: nothing was started anew"

@@ -44,7 +44,7 @@ daily_work() {
     timed "$to" hactl migrate web1 --to "$from"
     expect 0 on "$from" ls /srv/hactl/nas
     ! grep snap- "$WORK/out" || fail "overlays are left"
-    has_booted "$booted" || fail "web1 was restarted"
+    has_booted "$booted" || broken "web1 was restarted"
 
     timed "$to" hactl snapshot create web1 fourth
     timed "$to" hactl snapshot revert web1 fourth --yes

@@ -3,27 +3,12 @@
 source "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/lib.sh"
 
 ROOT=$CASES/../../..
-KEPT=${HACTL_LAB_STATE:-/var/tmp/hactl-lab}/.cache
 cleanup() { lab down; }
 
 of_release() { git -C "$ROOT" -c safe.directory='*' "$@" 2>/dev/null; }
 
 # released_package COMMIT: that release's own package, built from the history of this checkout, once.
-released_package() {
-    local commit=$1 deb=$KEPT/released-$1.deb tree=$WORK/released pack
-    if [[ ! -e $deb ]]; then
-        mkdir -p "$tree/tree" "$tree/out" "$KEPT"
-        of_release archive "$commit" | tar -x -C "$tree/tree" 2>/dev/null ||
-            fail "commit $commit is not in this checkout's history; fetch it: git fetch --unshallow"
-        cmake -S "$tree/tree" -B "$tree/build" -G Ninja -DCMAKE_INSTALL_PREFIX=/usr -DCMAKE_BUILD_TYPE=Release -DHACTL_TESTS=OFF >"$tree/log"
-        cmake --build "$tree/build" >>"$tree/log" || fail "$commit does not build: $(tail -n 5 "$tree/log")"
-        pack=$tree/tree/packaging/deb
-        [[ -x $pack ]] || pack=$ROOT/packaging/deb
-        "$pack" "$tree/build" "$tree/out" >>"$tree/log" || fail "$commit can't be packaged: $(tail -n 5 "$tree/log")"
-        mv "$tree"/out/hactl_*.deb "$deb"
-    fi
-    echo "$deb"
-}
+released_package() { mkdir -p "$WORK/$1" && lab package "$HACTL_LAB_RELEASE" "$WORK/$1" "$1"; }
 
 places() { hactl vm list --json | jq -c '[.vms[] | {name, node, state, group}]'; }
 

@@ -67,9 +67,11 @@
 #define PCI_ID_VIRTIO_SERIAL 0x10031af4U
 #define VIRTIO_FEATURES 0x04U
 #define VIRTIO_QUEUE_PAGE 0x08U
+#define VIRTIO_QUEUE_SIZE 0x0cU
 #define VIRTIO_QUEUE 0x0eU
 #define VIRTIO_NOTIFY 0x10U
 #define VIRTIO_STATUS 0x12U
+#define VIRTIO_QUEUE_MAX 1024U
 #define VIRTIO_DRIVER_OK 0x07U
 #define SERIAL_MULTIPORT 0x02U
 #define SERIAL_CONTROL_OUT 3U /* the queue */
@@ -114,30 +116,20 @@ struct frame {
     struct ha_tick tick;
 } __attribute__((packed));
 
-/* A virtio queue of 32, as QEMU has it for this one: what the device has used begins on a page of its own. */
+/* A legacy virtio queue. The device dictates its size, which differs between versions of QEMU, and so where its rings are. */
 struct queue {
     struct {
         uint64_t address;
         uint32_t bytes;
         uint16_t flags, next;
-    } descriptors[32];
-    uint16_t flags, index, ring[32];
-    uint8_t used[4096] __attribute__((aligned(4096)));
-} __attribute__((aligned(4096)));
-
-/* The queue of a virtio disk, which has 256 entries. */
-struct disk_queue {
-    struct {
-        uint64_t address;
-        uint32_t bytes;
-        uint16_t flags, next;
-    } descriptors[256];
-    uint16_t flags, index, ring[256];
-    volatile uint16_t used[2048] __attribute__((aligned(4096))); /* [1] counts the completed requests */
-} __attribute__((aligned(4096)));
+    } descriptors[2U * VIRTIO_QUEUE_MAX]; /* the rings follow the last one that the device knows */
+    volatile struct ring {
+        uint16_t flags, index, entries[];
+    } *available, *used;
+} __attribute__((aligned(PAGE_BYTES)));
 
 struct disk {
-    struct disk_queue queue;
+    struct queue queue;
     struct {
         uint32_t type, reserved;
         uint64_t sector;
@@ -314,6 +306,25 @@ static uint16_t find_card(void)
     return port;
 }
 
+/* Resets the device, and starts it with one queue. */
+static void open_queue(uint16_t port, uint32_t features, uint16_t number, struct queue *queue)
+{
+    uint8_t *start = (uint8_t *)queue->descriptors;
+    size_t size;
+    size_t end;
+
+    out8(port + VIRTIO_STATUS, 0);
+    out32(port + VIRTIO_FEATURES, features);
+    out16(port + VIRTIO_QUEUE, number);
+    size = in16(port + VIRTIO_QUEUE_SIZE);
+    end = size * sizeof queue->descriptors[0] + sizeof(struct ring) + (size + 1U) * sizeof(uint16_t);
+    queue->available = (struct ring *)&queue->descriptors[size];
+    queue->used = (struct ring *)(start + (end + PAGE_BYTES - 1U) / PAGE_BYTES * PAGE_BYTES);
+    queue->available->flags = VIRTIO_NO_INTERRUPT;
+    out32(port + VIRTIO_QUEUE_PAGE, (uint32_t)(uintptr_t)start / PAGE_BYTES);
+    out8(port + VIRTIO_STATUS, VIRTIO_DRIVER_OK);
+}
+
 static void open_channel(void)
 {
     static const struct serial_control messages[SERIAL_MESSAGES] = {
@@ -323,18 +334,14 @@ static void open_channel(void)
     if (!port) {
         return;
     }
-    out8(port + VIRTIO_STATUS, 0);
-    out32(port + VIRTIO_FEATURES, SERIAL_MULTIPORT);
-    out16(port + VIRTIO_QUEUE, SERIAL_CONTROL_OUT);
-    out32(port + VIRTIO_QUEUE_PAGE, (uint32_t)(uintptr_t)&control_out >> 12U);
-    out8(port + VIRTIO_STATUS, VIRTIO_DRIVER_OK);
+    open_queue(port, SERIAL_MULTIPORT, SERIAL_CONTROL_OUT, &control_out);
     for (uint16_t i = 0; i < SERIAL_MESSAGES; i++) {
         control_out.descriptors[i].address = (uintptr_t)&messages[i];
         control_out.descriptors[i].bytes = sizeof messages[i];
-        control_out.ring[i] = i;
+        control_out.available->entries[i] = i;
     }
     __asm__ volatile("" : : : "memory");
-    control_out.index = SERIAL_MESSAGES;
+    control_out.available->index = SERIAL_MESSAGES;
     __asm__ volatile("" : : : "memory");
     out16(port + VIRTIO_NOTIFY, SERIAL_CONTROL_OUT);
     say("a guest agent that hangs\n");
@@ -426,7 +433,7 @@ static void send(uint16_t port, uint64_t sequence)
 
 static void disk_submit(struct disk *disk, uint32_t type, uint32_t sector)
 {
-    struct disk_queue *queue = &disk->queue;
+    struct queue *queue = &disk->queue;
 
     disk->request.type = type;
     disk->request.sector = sector;
@@ -442,7 +449,7 @@ static void disk_submit(struct disk *disk, uint32_t type, uint32_t sector)
     queue->descriptors[2].bytes = sizeof disk->status;
     queue->descriptors[2].flags = VIRTIO_DEVICE_WRITES;
     __asm__ volatile("" : : : "memory");
-    queue->index++; /* every entry of the ring names descriptor 0 */
+    queue->available->index++; /* every entry of the ring names descriptor 0 */
     __asm__ volatile("" : : : "memory");
     out16(disk->port + VIRTIO_NOTIFY, 0);
 }
@@ -450,7 +457,7 @@ static void disk_submit(struct disk *disk, uint32_t type, uint32_t sector)
 static bool disk_is_busy(const struct disk *disk)
 {
     __asm__ volatile("" : : : "memory");
-    return disk->queue.used[1] != disk->queue.index;
+    return disk->queue.used->index != disk->queue.available->index;
 }
 
 static bool sector_is_empty(struct disk *disk, uint32_t sector)
@@ -514,12 +521,7 @@ static bool open_disks(void)
         if (!disk->port) {
             break;
         }
-        disk->queue.flags = VIRTIO_NO_INTERRUPT;
-        out8(disk->port + VIRTIO_STATUS, 0);
-        out32(disk->port + VIRTIO_FEATURES, DISK_HAS_FLUSH);
-        out16(disk->port + VIRTIO_QUEUE, 0);
-        out32(disk->port + VIRTIO_QUEUE_PAGE, (uint32_t)(uintptr_t)&disk->queue >> 12U);
-        out8(disk->port + VIRTIO_STATUS, VIRTIO_DRIVER_OK);
+        open_queue(disk->port, DISK_HAS_FLUSH, 0, &disk->queue);
     }
     if (n_disks == 0) {
         say("no virtio disk: no records are written\n");

@@ -42,10 +42,11 @@ lab_slowness() { cat "$LAB_DIR/slowness" 2>/dev/null || echo 1; }
 
 REST_MS=120 # what the loop takes at rest
 machine_slowness() {
-    local i begun=${EPOCHREALTIME/./} factor
+    local i begun=${EPOCHREALTIME/./} factor least=1
+    [[ ! ${HACTL_LAB_BESIDE-} ]] || least=2 # another lab will take half of the machine
     for ((i = 0; i < 50000; i++)); do :; done
     factor=$(((${EPOCHREALTIME/./} - begun) / 1000 / REST_MS))
-    echo $((factor < 1 ? 1 : factor > 5 ? 5 : factor))
+    echo $((factor < least ? least : factor > 5 ? 5 : factor))
 }
 
 # wait_until SECONDS CMD...: poll CMD until it succeeds; fails at the deadline, which is later on a slow machine.

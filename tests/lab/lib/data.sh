@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # The rounds of `campaign --data`. Each has a new VM with two disks, on its host or on the file server, and some drawn steps. Afterwards
-# the images that it runs from have every write that was acknowledged, and the decoys are intact. A refused step is no failure.
+# the images that it runs from have every write that was acknowledged, and the decoys are intact. A step must succeed, unless it is
+# refused for one of the reasons below.
 # shellcheck disable=SC2034 # begin reads it
 VMS=()
 VM=data
@@ -14,6 +15,16 @@ source "$CASES/../lib/data_snapshot.sh"
 STEPS+=(snapshot_create snapshot_delete snapshot_revert snapshot_create_cut snapshot_delete_cut)
 # shellcheck disable=SC2016
 WITHOUT_LATER=':a; N; $!ba; s|<disk [^<]*<driver [^<]*<source [^<]*/later[^<]*<target [^<]*</disk>||'
+
+# The steps are drawn blindly, so some do not fit the VM as the earlier ones have left it.
+REFUSALS=(
+    'is not migrating|no disk .* is being (copied|moved)' # the copy ended before it was cancelled
+)
+act_failed() {
+    local refusal
+    for refusal in "${REFUSALS[@]}"; do ! grep -qE -- "$refusal" "$WORK/said" || return 0; done
+    fail "$1: $(<"$WORK/said")"
+}
 
 new_vm() { # in DIR/a, on HOME_HOST
     local host format
@@ -135,18 +146,11 @@ step_storage_move_off() {
     act "and starts it" hactl vm start "$VM"
 }
 
-# Where the second disk is. A step after which it is elsewhere has completed a copy.
+# Where the second disk is.
 place() { echo "$([[ $DIR != "$LOCAL" ]] || vm_node "$VM") $(dirname "$(image_of "$VM" vdb)")"; }
-report_copies() { # ROUNDS
-    local n
-    touch "$WORK/copies"
-    n=$(wc -l <"$WORK/copies")
-    echo "$n copies were completed:$(sort "$WORK/copies" | uniq -c | awk '{ printf " %s %s", $1, $2 }')"
-    ((n > 0 || $1 < 3)) || { echo "every copy was refused or failed, so these rounds prove nothing" && return 1; }
-}
 
 round() { # SEED
-    local what host before
+    local what host before status
     EDITED='' UNFOLLOWED='' SERIAL=0
     draw_from "$1"
     begin
@@ -157,9 +161,11 @@ round() { # SEED
         FROM=$(vm_node "$VM") TO=$(other_than "$FROM") ADMIN=$(other_than "$FROM" "$TO")
         before=$(place)
         "step_$what"
+        status=$ACT_STATUS
         until_true 240 "the VM runs" at_rest "$VM"
         await_writes "$VM"
-        [[ $(place) == "$before" ]] || echo "$what" >>"$WORK/copies"
+        [[ $status != 0 || ! ($what == storage_move || ($what == move && $DIR == "$LOCAL")) || $(place) != "$before" ]] ||
+            fail "$what has succeeded, but the disk is still at $before"
     done
     assert_records "$VM" vda vdb
     take_edit_back

@@ -26,9 +26,14 @@ act() { # act WHAT COMMAND...: done at once, noted with its time
     local what=$1 status=0
     shift
     printf '   %5.1f s  %s\n' "$(bc -l <<<"($(now_ms) - $started_ms) / 1000")" "$what" | tee -a "$acts"
-    "$@" >>"$WORK/log" 2>&1 || status=$?
-    ((status == 0)) || printf '            (ended with %s: %s)\n' "$status" "$(tail -n 1 "$WORK/log" | cut -c1-160)" | tee -a "$acts"
+    "$@" >"$WORK/said" 2>&1 || status=$?
+    # shellcheck disable=SC2034 # data.sh reads it
+    ACT_STATUS=$status
+    ((status != 0)) || return 0
+    printf '            (ended with %s: %s)\n' "$status" "$(tail -n 1 "$WORK/said" | cut -c1-240)" | tee -a "$acts"
+    act_failed "$what"
 }
+act_failed() { :; } # WHAT; its output is in $WORK/said. Amid faults, any command may fail.
 
 wait_drawn() { # TENTHS [MORE]: up to so many tenths of a second, and so many more in any case
     draw "$1"

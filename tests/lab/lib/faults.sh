@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What a campaign asks of a cluster, and what it breaks. Each act says who does it. Sourced by tests/lab/campaign, which has draw,
-# pick, act and the helpers of cases/lib.sh. EXCUSED: VMs that somebody ended by hand, or that were moving when their hosts were parted.
+# pick, act and the helpers of cases/lib.sh and restarts.sh.
 
 # ---- what is asked ----
 
@@ -63,46 +63,37 @@ freeze() { # HOST SERVICE TENTHS
 }
 fault_freeze_hactld() { freeze "$1" hactld 400; }
 fault_freeze_libvirtd() { freeze "$1" libvirtd 200; }
-# For Pacemaker the host is lost, as by a cut. It restarts a VM whose migration from there it has not seen end.
-fault_freeze_corosync() {
-    excuse_moving "$1"
-    freeze "$1" corosync 60
-}
+fault_freeze_corosync() { parting "$1" freeze "$1" corosync 60; } # for Pacemaker the host is lost, as by a cut
 fault_kill_hactld() { act "hactld of $1 is killed" lab service "$1" kill hactld; }
 fault_kill_libvirtd() { act "libvirtd of $1 is killed" lab service "$1" kill libvirtd; }
-fault_kill_pacemaker() { # likewise
-    excuse_moving "$1"
-    act "pacemaker of $1 is killed" lab service "$1" kill pacemaker
-}
+fault_kill_pacemaker() { parting "$1" act "pacemaker of $1 is killed" lab service "$1" kill pacemaker; }
 cut_off() { # HOST NETWORK TENTHS [--reset]
     act "$1 is cut off the $2 network${4:+, with resets}" lab cut "$1" "$2" "${@:4}"
     wait_drawn "$3"
     act "and is back in it" lab heal "$1"
 }
-# A side without quorum that does not know yet that a VM has arrived ends it, and it is started anew once there is quorum.
-excuse_moving() { # [HOST]: only those on their way from or to it
+# parting HOST|'' COMMAND...: it parts that host from the others, or all hosts. A VM that is migrating from or to it may be restarted.
+parting() {
+    local moving
     # shellcheck disable=SC2016
-    EXCUSED+=" $(hactl vm list --json | jq -r --arg host "${1:-}" '[.vms[] | select(.state == "migrating" or .move.state != "none")
-        | select($host == "" or .move.to == null or .move.from == $host or .move.to == $host) | .name] | join(" ")')" || true
+    moving=$(hactl vm list --json | jq -r --arg host "$1" '.vms[] | select(.state == "migrating" or .move.state != "none")
+        | select($host == "" or .move.to == null or .move.from == $host or .move.to == $host) | .name') || true # its host may be down
+    excusing "$moving" '' arrived-vm-restarted "${@:2}"
 }
-fault_cut_cluster() {
-    excuse_moving "$1"
-    cut_off "$1" cluster 100
-}
+fault_cut_cluster() { parting "$1" cut_off "$1" cluster 100; }
 cut_all() { for host in "${ALL_HOSTS[@]}"; do lab cut "$host" cluster; done; }
-fault_cut_all() {
-    excuse_moving
+cut_off_all() {
     act "the cluster network fails for all hosts" cut_all
     wait_drawn 150
     act "and is back" lab heal
 }
+fault_cut_all() { parting '' cut_off_all; }
 # These two are over long before on_storage_loss may act, so they excuse no restart.
 fault_cut_storage() { cut_off "$1" storage 40; }
 fault_reset_storage() { cut_off "$1" storage 40 --reset; }
 # It ends shortly before, during or after the recovery, which may restart the VMs of that host.
-fault_hang_storage() {
-    excuse_moving "$1"
-    EXCUSED+=" $(hactl vm list --json | jq -r --arg host "$1" '[.vms[] | select(.node == $host) | .name] | join(" ")')" || true
+fault_hang_storage() { excusing "${VMS[*]}" "$1" '' hang_storage "$1"; }
+hang_storage() {
     act "the storage of $1 hangs" lab cut "$1" storage
     wait_drawn 250 200
     act "and answers again" lab heal "$1"
@@ -119,8 +110,7 @@ fault_prefer() { act "an admin moves $2 to $1 (crm_resource)" on "$ADMIN" crm_re
 by_hand() { # VM VERB
     local at
     at=$(vm_node "$1")
-    EXCUSED+=" $1"
-    act "an admin on ${at:-no host}: virsh $2 $1" on "${at:-$ADMIN}" virsh "$2" "$1"
+    excusing "$1" "$at" '' act "an admin on ${at:-no host}: virsh $2 $1" on "${at:-$ADMIN}" virsh "$2" "$1"
 }
 fault_virsh_shutdown() { by_hand "$2" shutdown; }
 fault_virsh_destroy() { by_hand "$2" destroy; }
@@ -151,9 +141,8 @@ fault_backup() {
 fault_managedsave() {
     local at
     at=$(vm_node "$2")
-    EXCUSED+=" $2"
     # shellcheck disable=SC2016
-    act "an admin on ${at:-no host}: virsh managedsave $2" on "${at:-$ADMIN}" sh -c '
+    excusing "$2" "$at" '' act "an admin on ${at:-no host}: virsh managedsave $2" on "${at:-$ADMIN}" sh -c '
         virsh dumpxml "$1" >/tmp/saved.xml && virsh define /tmp/saved.xml && virsh managedsave "$1"' sh "$2"
 }
 fault_standby() {
@@ -169,16 +158,23 @@ fault_maintenance() {
 
 # ---- afterwards ----
 
-# Everything that somebody would mend, and what an admin left behind by hand.
-# A host that boots faster than it is missed hears only afterwards that it was fenced, and leaves the cluster: somebody starts it there again.
-ready_or_started() {
-    local host service
+# A host that boots faster than it is missed hears only afterwards that it was fenced, and leaves the cluster.
+left_after_fencing() {
+    # shellcheck disable=SC2016
+    on "$1" sh -c '! systemctl --quiet is-active pacemaker && journalctl --quiet --unit pacemaker --since "@$(stat -c %Y /run/lab/boot_id)" |
+        grep -q "allegedly just fenced"'
+}
+rejoined() {
+    local host
     hactl_ready && return
     for host in $(hosts); do
-        for service in corosync pacemaker; do lab service "$host" start "$service" >/dev/null 2>&1 || true; done
+        left_after_fencing "$host" || continue
+        echo "$host" >>"$WORK/stayed-out"
+        lab service "$host" start pacemaker
     done
     return 1
 }
+# Everything that somebody would mend, and what an admin left behind by hand. Only the daemons that the lab keeps dead are started.
 mend() {
     local host vm service
     lab heal
@@ -187,9 +183,13 @@ mend() {
     for host in $(hosts); do
         on "$host" rm -f /var/lib/filler 2>/dev/null # the host may be fenced just now
         for vm in "${VMS[@]}"; do on "$host" virsh undefine --managed-save "$vm" >/dev/null 2>&1 || true; done
-        for service in corosync pacemaker libvirtd hactld; do lab service "$host" start "$service" >/dev/null 2>&1 || true; done
+        for service in pacemaker libvirtd hactld; do
+            ! on "$host" test -L "/run/systemd/system/$service.service" 2>/dev/null || lab service "$host" start "$service" >/dev/null 2>&1 || true
+        done
     done
-    until_true 240 "every hactld reports and one leads" ready_or_started
+    : >"$WORK/stayed-out"
+    until_true 240 "every host is back in the cluster" rejoined
+    [[ ! -s $WORK/stayed-out ]] || expected_failure fenced-host-stays-out "Pacemaker had to be started on $(sort -u "$WORK/stayed-out" | xargs)"
     mend_cords
     for vm in "${VMS[@]}"; do on "$ADMIN" crm_resource --clear -r "$vm" >/dev/null 2>&1 || true; done
 }

@@ -87,8 +87,9 @@ guest_copy_modules() { # in the order in which they must be loaded
     for module in "${GUEST_MODULES[@]}"; do
         modprobe --set-version "$version" --show-depends "$module"
     done | awk '$1 == "insmod" && !seen[$2]++ { print $2 }' | while read -r path; do
-        cp "$path" "$to/"
-        echo "${path##*/}" >>"$to/order"
+        module=$(basename "$path" .xz) # Debian 13 compresses them
+        xz --decompress --stdout --force "$path" >"$to/$module"
+        echo "$module" >>"$to/order"
     done
 }
 

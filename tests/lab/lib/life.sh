@@ -25,7 +25,8 @@ need_memory() { # HOSTS
 life_up() { with_lock life life_up_locked "$@"; }
 
 life_up_locked() {
-    local hosts=3 release=bookworm stock=0 cluster=1 plain=0 witness=0 packages=() also=() wanted one
+    local hosts=3 release stock=0 cluster=1 plain=0 witness=0 packages=() also=() wanted one
+    release=$(default_release)
     while (($#)); do
         case $1 in
             --hosts) hosts=${2-} && shift ;;

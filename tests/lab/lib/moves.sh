@@ -37,23 +37,25 @@ move_web() {
     act "$FROM copies the disk of web to $to" true
     wait_drawn 60
 }
+has_postcopy() { [[ $(</proc/sys/vm/unprivileged_userfaultfd) == 1 ]]; } # the hosts share this machine's kernel
 move_busy() {
     lab shape "$TO" cluster 50mbit
     asked migrate busy --to "$TO" --policy never-throttle
+    act "busy moves from $FROM to $TO" true
     # shellcheck disable=SC2016
-    act "busy moves from $FROM to $TO, up to post-copy" on "$FROM" timeout $((90 * $(slowness))) \
-        sh -c 'while state=$(virsh domstate busy --reason); do case $state in *post-copy*) exit ;; esac; sleep 0.1; done; false'
-    EXCUSED+=" busy" # it needs both hosts
+    if has_postcopy && on "$FROM" timeout $((90 * $(slowness))) \
+        sh -c 'while state=$(virsh domstate busy --reason); do case $state in *post-copy*) exit ;; esac; sleep 0.1; done; false'; then
+        act "and is in post-copy" true
+        POSTCOPY_MS=$(lab ticks now)
+    fi
     wait_drawn 20
 }
 
 # ---- what goes wrong, besides that of faults.sh ----
 
 fault_kill_qemu() {
-    # At the target it ends the guest only when that has arrived.
-    [[ $1 != "$FROM" ]] && on "$FROM" virsh domstate "$2" 2>&1 | grep -q running || EXCUSED+=" $2"
     # shellcheck disable=SC2016
-    act "QEMU of $2 on $1 is killed" on "$1" sh -c 'kill -KILL "$(cat "/run/libvirt/qemu/$1.pid")"' sh "$2"
+    excusing "$2" "$1" '' act "QEMU of $2 on $1 is killed" on "$1" sh -c 'kill -KILL "$(cat "/run/libvirt/qemu/$1.pid")"' sh "$2"
 }
 fault_restart_libvirtd() { act "libvirtd of $1 is restarted" on "$1" timeout 120 systemctl restart libvirtd; }
 fault_cancel() { act "an admin cancels it" hactl "$([[ $2 == web ]] && echo storage || echo migrate)" cancel "$2"; }
@@ -89,7 +91,8 @@ judge_disks() {
 
 round() { # SEED
     local vm what at
-    EXCUSED=''
+    excuses_begin
+    POSTCOPY_MS=''
     draw_from "$1"
     begin
     acts_begin
@@ -103,6 +106,8 @@ round() { # SEED
     wait_drawn 50
     mend
     end_postcopy
+    # In post-copy the guest needs both hosts and the link between them.
+    [[ ! $POSTCOPY_MS || $what =~ ^(kill_hactld|cut_storage|cancel)$ ]] || excuse busy '' '' "$POSTCOPY_MS"
     judge
     judge_disks
 }

@@ -2,7 +2,9 @@
 # Roots: a fresh installation of a release of the distribution for the hosts to start from, and the package laid over it.
 # A root is made by debootstrap, once; it is kept with the lab's other programs, and named by what it was made of.
 
-RELEASES=(bookworm trixie)
+# shellcheck source=tests/lab/lib/release.sh
+source "$LAB_HOME/lib/release.sh"
+
 ROOT_EXTRA='systemd-sysv dbus udev kmod procps iproute2 nftables socat openssh-server openssh-client glusterfs-client'
 
 need_release() {
@@ -105,52 +107,74 @@ package_install() {
     return 1
 }
 
-# root_build RELEASE LOG SCRIPT [DIR]: run SCRIPT in a root of the release that has what hactl is built with. This source tree is /src there, DIR is /out, and /build
-# is kept for the next time, so that one builds at a time.
-root_build() {
-    local release=$1 log=$2 script=$3 to=${4-} root work
+# root_within RELEASE DIR COMMAND...: run COMMAND in this directory as on a machine with that release. If this machine has another
+# one, COMMAND gets a root of the release, in which it sees DIR, the lab's state and this machine's network. What it installs there is kept.
+root_within() {
+    local release=${1-} dir=${2-} root work
+    need_release "$release"
+    [[ -d $dir && $# -gt 2 ]] || die "within: give a release, a directory and a command"
+    [[ $release != "$(machine_release)" ]] || exec "${@:3}"
     root=$(root_of "$release")
     work=$LAB_CACHE/build-${root##*/root-}
-    mkdir -p "$work"/{upper,work,root}
-    # shellcheck disable=SC2016
-    flock "$work/lock" unshare --mount --pid --fork --propagation private bash -euc '
-        mount -t overlay overlay -o "lowerdir=$1,upperdir=$2/upper,workdir=$2/work" "$2/root"
-        mount -t proc proc "$2/root/proc"
-        mount -t sysfs -o ro sysfs "$2/root/sys"
-        mount --rbind /dev "$2/root/dev"
-        mkdir -p "$2/root/src" "$2/root/out" "$2/root/build"
-        mount --bind "$3" "$2/root/src"
-        mount -o remount,bind,ro "$2/root/src"
-        if [[ $4 ]]; then mount --bind "$4" "$2/root/out"; fi
-        chroot "$2/root" /src/packaging/install-deps --host
-        chroot "$2/root" sh -euc "$5"' - "$root" "$work" "$(readlink -f "$LAB_HOME/../..")" "$to" "$script" >"$log" 2>&1
+    mkdir -p "$work"/{upper,work,root,tmp}
+    chmod 1777 "$work/tmp"
+    exec flock "$work/lock" unshare --mount --pid --fork --kill-child --propagation private \
+        bash -euc "$(declare -f root_enter); root_enter \"\$@\"" - "$root" "$work" "$(readlink -f "$dir")" "$LAB_STATE" "${@:3}"
 }
 
-# root_package RELEASE DIR: hactl's package for a release other than this machine's.
+root_enter() {
+    local root=$2/root here=$PWD dir
+    mount -t overlay overlay -o "lowerdir=$1,upperdir=$2/upper,workdir=$2/work" "$root"
+    mount -t proc proc "$root/proc"
+    mount -t tmpfs -o mode=755 tmpfs "$root/run"
+    mount --bind "$2/tmp" "$root/tmp"
+    for dir in sys dev; do mount --rbind "/$dir" "$root/$dir"; done
+    for dir in "$3" "$4"; do mkdir -p "$root$dir" && mount --bind "$dir" "$root$dir"; done
+    cp /etc/hosts /etc/resolv.conf "$root/etc/"
+    cd "$root"
+    pivot_root . . # in a chroot no further namespaces could be made
+    umount --lazy .
+    cd "$here"
+    "${@:5}" & # as process 1, this shell collects the orphans
+    wait "$!"
+}
+
+# root_package RELEASE DIR [COMMIT]: hactl's package, without its tests. This tree is built incrementally, and a commit only once.
 root_package() {
-    local release=${1-} to=${2-} log=$LAB_CACHE/package-${1-}.log
+    local release=${1-} to=${2-} commit=${3-} source work
     need_release "$release"
     [[ -d $to ]] || die "package: no directory '$to'"
-    to=$(readlink -f "$to")
-    say "lab: builds hactl's package for $release (log: $log)"
-    root_build "$release" "$log" '
-        cmake -S /src -B /build -G Ninja -DCMAKE_INSTALL_PREFIX=/usr -DCMAKE_BUILD_TYPE=Release -DHACTL_TESTS=OFF
-        cmake --build /build
-        /src/packaging/deb /build /out' "$to" || die "hactl does not build on $release: $(tail -n 5 "$log")"
-    ls "$to"/hactl_*.deb
+    source=$(readlink -f "$LAB_HOME/../..")
+    work=$LAB_CACHE/package-$release-${commit:-$(sha256sum <<<"$source" | cut -c1-12)}
+    mkdir -p "$work"
+    (
+        flock 9
+        [[ $commit && -d $work/out ]] || package_build "$release" "$source" "$work" "$commit"
+        cp "$work"/out/*.deb "$to/"
+    ) 9>"$work/lock"
+    readlink -f "$to/$(basename "$work"/out/hactl_*.deb)"
 }
 
-# root_check RELEASE: hactl's own tests, but for the lab's, as that release's compiler, libraries and tools have them.
-root_check() {
-    local release=${1-} log=$LAB_CACHE/check-${1-}.log
-    need_release "$release"
-    say "lab: builds hactl with its tests on $release, and runs them (log: $log)"
-    root_build "$release" "$log" '
-        cmake -S /src -B /build/check -G Ninja -DCMAKE_BUILD_TYPE=RelWithDebInfo -DHACTL_WERROR=ON
-        cmake --build /build/check -- -k 0
-        ctest --test-dir /build/check --label-exclude "lab|long" --parallel 2 --output-on-failure' ||
-        die "a test fails on $release: $(grep -A 40 -m 1 -E "tests failed|error:|FAILED:" "$log" || tail -n 5 "$log")"
-    grep 'tests passed' "$log"
+package_build() {
+    local release=$1 source=$2 work=$3 commit=$4 pack=$2/packaging/deb tree=$2
+    say "lab: builds the package of ${commit:-this tree} for $release (log: $work/log)"
+    if [[ $commit ]]; then
+        tree=$work/tree
+        mkdir -p "$tree"
+        git -C "$source" -c safe.directory='*' archive "$commit" | tar -x -C "$tree" ||
+            die "commit $commit is not in this checkout's history; fetch it: git fetch --unshallow"
+        [[ ! -x $tree/packaging/deb ]] || pack=$tree/packaging/deb
+    fi
+    rm -rf "$work"/out "$work"/new
+    # shellcheck disable=SC2016
+    (cd "$source" && root_within "$release" . nice sh -euc '
+        packaging/install-deps --host
+        cmake -S "$1" -B "$2/build" -G Ninja -DCMAKE_INSTALL_PREFIX=/usr -DCMAKE_BUILD_TYPE=Release -DHACTL_TESTS=OFF
+        cmake --build "$2/build"
+        "$3" "$2/build" "$2/new"' - "$tree" "$work" "$pack") >"$work/log" 2>&1 ||
+        die "hactl does not build on $release: $(tail -n 5 "$work/log")"
+    mv "$work/new" "$work/out"
+    [[ ! $commit ]] || rm -rf "$work/tree" "$work/build"
 }
 
 host_lower() {

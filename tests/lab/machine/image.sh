@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Disk images of the whole machines: Debian 12 as a host, and as a storage server. Built once from outside, in the lab's cache.
+# Disk images of the whole machines: Debian as a host, and as a storage server. Built once from outside, in the lab's cache.
 # The installed trees are named by their package lists and the images by what is done to a tree, so that a changed
 # setting does not install Debian again.
 
@@ -15,12 +15,12 @@ image_needs() {
     echo ', libjson-glib-1.0-0, libyaml-0-2, libprotobuf-c1, libvotequorum8'
 }
 
-image_dir() { # print the directory with host.raw, storage.raw, vmlinuz, initrd.img and key; made if it is not there
+image_dir() { # RELEASE: print the directory with host.raw, storage.raw, vmlinuz, initrd.img and key; made if it is not there
     local trees images
-    trees=$LAB_CACHE/machine-trees-$({ echo "$IMAGE_BASE $IMAGE_HOST $IMAGE_STORAGE $IMAGE_MIRROR" && image_needs &&
+    trees=$LAB_CACHE/machine-$1-$({ echo "$IMAGE_BASE $IMAGE_HOST $IMAGE_STORAGE $IMAGE_MIRROR" && image_needs &&
         declare -f image_install image_chroot; } | sha256sum | cut -c1-12)
     images=$trees/images-$({ declare -f image_pack && cat "$LAB_HOME/machine/first-boot"; } | sha256sum | cut -c1-12)
-    [[ -d $images ]] || LAB_PREFIX=machines image_locked "$trees" "$images" >&2
+    [[ -d $images ]] || LAB_PREFIX=machines image_locked "$trees" "$images" "$1" >&2
     echo "$images"
 }
 
@@ -28,8 +28,8 @@ image_locked() { # a lock of its own: the fast labs must not wait for these minu
     mkdir -p "$LAB_CACHE"
     (
         flock 9
-        [[ -d $1 ]] || image_step "$1" image_install 'installs Debian 12 for the machines, once (about 7 minutes' \
-            "$(image_needs)" "$IMAGE_BASE" "$IMAGE_HOST" "$IMAGE_STORAGE" "$IMAGE_MIRROR"
+        [[ -d $1 ]] || image_step "$1" image_install "installs $3 for the machines, once (about 7 minutes" \
+            "$(image_needs)" "$IMAGE_BASE" "$IMAGE_HOST" "$IMAGE_STORAGE" "$IMAGE_MIRROR" "$3"
         [[ -d $2 ]] || image_step "$2" image_pack "makes the machines' disk images, once (a minute" "$1" "$LAB_HOME/machine/first-boot"
     ) 9>"$LAB_CACHE/machine.lock" || exit
 }
@@ -57,11 +57,11 @@ image_chroot() { # ROOT COMMAND...
 }
 
 image_install() {
-    local host=$1/host storage=$1/storage needs=$2 base=$3 for_host=$4 for_storage=$5 for_mirror=$6 sources
+    local host=$1/host storage=$1/storage needs=$2 base=$3 for_host=$4 for_storage=$5 for_mirror=$6 release=$7 sources
     # shellcheck disable=SC2016
     sources=$(apt-get indextargets --format 'deb $(SITE) $(RELEASE) main' 'Created-By: Packages' 'Origin: Debian' | sort -u |
-        sed 's/ trixie/ bookworm/')
-    debootstrap bookworm "$host" "$(awk '$3 == "bookworm" { print $2; exit }' <<<"$sources")"
+        sed -E "s/ (bookworm|trixie)/ $release/")
+    debootstrap "$release" "$host" "$(awk -v release="$release" '$3 == release { print $2; exit }' <<<"$sources")"
     echo "$sources" >"$host/etc/apt/sources.list"
     apt-config dump | grep -E '^Acquire::https?::' >"$host/etc/apt/apt.conf.d/90lab" || true # a proxy, if there is one
     echo force-unsafe-io >"$host/etc/dpkg/dpkg.cfg.d/lab"

@@ -12,7 +12,7 @@ machine_main() {
         cut | heal) "machine_$verb" "$@" ;;
         bmc) bmc_verb "$@" ;;
         bmc-power) bmc_power "$@" ;;
-        package | check) "root_$verb" "$@" ;;
+        package | within) "root_$verb" "$@" ;;
         guest) machine_guest "$@" ;;
         ticks) [[ ${1-} != stop ]] || die "ticks stop: not available on whole machines. Use 'lab ticks reset'." && ticks_verb "$@" ;;
         wait) machine_wait "$@" ;;
@@ -28,11 +28,13 @@ ns_name() { printf '%s-switch\n' "$LAB_PREFIX"; }
 ns_path() { printf '/run/netns/%s-switch\n' "$LAB_PREFIX"; }
 
 machine_up() {
-    local package='' other=1 nice=${HACTL_LAB_NICE:-0} images name
+    local package='' other=1 nice=${HACTL_LAB_NICE:-0} release images name
+    release=$(default_release)
     while (($#)); do
         case $1 in
             --machines) other=0 ;;
             --plain) ;;
+            --release) release=${2-} && shift ;;
             --hosts) [[ ${2-} == 2 ]] || die "up: a lab of whole machines has 2 hosts, not '${2-}'" && shift ;;
             --package) package=$(readlink -e "${2-}") || die "up: no package '${2-}'; packaging/deb makes one" && shift ;;
             *) die "up: option '$1' is not available with --machines" ;;
@@ -42,19 +44,21 @@ machine_up() {
     ((!other)) || die "lab '$LAB_PREFIX' is up with --machines. Run 'lab down' first."
     [[ $nice =~ ^-?[0-9]+$ ]] || die "up: HACTL_LAB_NICE must be a number, not '$nice'"
     [[ -e $LAB_DIR/machines || ! -e $LAB_DIR/config ]] || die "lab '$LAB_PREFIX' is up without --machines. Run 'lab down' first."
+    need_release "$release"
     need_tools
     if [[ -e $LAB_DIR/ready ]] && ns_ok switch; then
         lab_load
+        [[ $release == "$LAB_RELEASE" ]] || die "lab '$LAB_PREFIX' is up with $LAB_RELEASE. Run 'lab down' first."
         [[ $package == "$LAB_PACKAGE" ]] || die "lab '$LAB_PREFIX' is up with another package. Use 'lab install DEB'."
         for name in $(lab_nodes); do host_power on "$name"; done
         for name in $(lab_nodes); do machine_await "$name" 900; done
         return
     fi
     life_clear
-    images=$(image_dir) || exit
+    images=$(image_dir "$release") || exit
     mkdir -p "$LAB_DIR"/{run,log,disk,guests,luns,bmc}
     touch "$LAB_DIR/machines"
-    printf 'LAB_HOSTS=2 LAB_IMAGES=%q LAB_PACKAGE=%q LAB_NICE=%q\n' "$images" "$package" "$nice" >"$LAB_DIR/config"
+    printf 'LAB_HOSTS=2 LAB_RELEASE=%q LAB_IMAGES=%q LAB_PACKAGE=%q LAB_NICE=%q\n' "$release" "$images" "$package" "$nice" >"$LAB_DIR/config"
     lab_load
     machine_networks
     bmc_up

@@ -1,0 +1,40 @@
+# shellcheck shell=bash
+# What the cases without a lab run. They begin in the copy of the checkout that the package of HACTL_LAB_RELEASE is built in.
+
+within() { tests/lab/lab within "$HACTL_LAB_RELEASE" .. "$@"; }
+
+# The README's commands. A tree that was built before is not cleaned, so only what has changed is compiled.
+package() {
+    rm -rf ../*.deb debian/{.debhelper,debhelper-build-stamp,files,hactl,hactl-cockpit,*.debhelper,*.log,*.substvars}
+    within packaging/install-deps --host
+    within env DEB_CFLAGS_APPEND=-Werror dpkg-buildpackage -b -us -uc ${BUILT_BEFORE:+-nc}
+}
+
+# ctest_within ARGUMENT...: a test that skips itself makes the case a skipped one.
+ctest_within() {
+    local output
+    within packaging/install-deps --checks
+    output=$(mktemp)
+    within ctest --test-dir "${BUILD:-build/deb}" --parallel 2 --output-on-failure --no-tests=error "$@" | tee "$output"
+    sed -n 's/^\s*[0-9]* - \(.*\) (Skipped)$/skipped \1/p' "$output" >>"$HACTL_VERDICTS"
+    rm "$output"
+    note_expected <"${BUILD:-build/deb}/Testing/Temporary/LastTest.log"
+}
+
+note_expected() { sed -n 's/.*EXPECTED FAILURE (\(.*\))$/expected \1/p' >>"$HACTL_VERDICTS"; }
+
+site_seeds() {
+    local output=build/site-seeds
+    within build/deb/agent/sim/hactl-sim search --sites --from 401 --seeds 10000 --uncounted --keep-going | tee "$output" || true # see below
+    sed 's/class 14: .*/EXPECTED FAILURE (hard-rule-full-host)/' "$output" | note_expected
+    grep -q '^10000 seeds from 401' "$output"
+    ! grep ' class ' "$output" | grep -v ' class 14: ' | sed 's/^/FAILED: /' | grep .
+}
+
+sanitizers() {
+    within packaging/install-deps --checks
+    within sh -c 'cmake --preset asan && cmake --build --preset asan'
+    BUILD=build/asan ctest_within -LE 'long|style|tools' -E '^sim\.(plant|search)'
+}
+
+demo() { within tests/lab/demo; }

@@ -1,0 +1,78 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2034 # schedule.sh and record.sh read its tables
+# The table of cases, and the choice among them. A job is one case on one release: NAME/12 or NAME/13.
+
+JOBS=()
+declare -A LAB=() IN_CI=() MINUTES=() COMMAND=() OPTIONAL=()
+declare -A CODENAME=([12]=bookworm [13]=trixie)
+ROTATION_CASES=3
+ROTATION_CASE_S=240
+
+debian_number() {
+    case $1 in
+        12 | bookworm) echo 12 ;;
+        13 | trixie) echo 13 ;;
+        *) return 1 ;;
+    esac
+}
+
+cases_load() {
+    local name releases lab ci minutes command names one release
+    while read -r name releases lab ci minutes command; do
+        [[ $name && $name != '#'* ]] || continue
+        names=("$name")
+        [[ $name != *'*'* ]] || mapfile -t names < <(seq -f "${name%\**}.%g" "${name#*\*}")
+        for one in "${names[@]}"; do
+            for release in ${releases//,/ }; do
+                JOBS+=("$one/$release")
+                LAB[$one/$release]=$lab MINUTES[$one/$release]=$minutes COMMAND[$one/$release]=${command:-tests/lab/cases/$one.sh}
+                [[ $ci != *$release* ]] || IN_CI[$one/$release]=yes
+            done
+        done
+    done <"$TOP/tests/suite/cases"
+}
+
+group_of() {
+    case ${LAB[$1]}/${IN_CI[$1]-} in
+        none/yes) echo unit ;;
+        */yes) echo lab ;;
+        machines/) echo machines ;;
+        campaign/) echo campaigns ;;
+        *) echo long ;;
+    esac
+}
+
+select_jobs() { # RELEASE NAME...: sets SELECTED, in the order of the table. RELEASE may be empty.
+    local release=$1 job name group
+    local -A matched=()
+    SELECTED=()
+    for job in "${JOBS[@]}"; do
+        [[ ! $release || $job == */"$release" ]] || continue
+        group=$(group_of "$job")
+        for name in "${@:2}"; do
+            [[ $name == all || $name == "$group" || $job == "$name"[/.]* ]] || continue
+            matched[$name]=yes
+            [[ ${SELECTED[*]: -1} == "$job" ]] || SELECTED+=("$job")
+        done
+    done
+    for name in "${@:2}"; do
+        [[ ${matched[$name]-} ]] || die "there is no case or group '$name'${release:+ on Debian $release}; 'tests/run report' lists the cases"
+    done
+}
+
+# Adds a few long lab cases, by a hash of the commit and their names. They are meant to find regressions, so they have passed before.
+select_rotation() { # RELEASE
+    local job
+    for job in $(rotation_ranks "$1" | sort | awk -v n="$ROTATION_CASES" 'NR <= n { print $2 }'); do
+        SELECTED+=("$job")
+        OPTIONAL[$job]=yes
+    done
+}
+
+rotation_ranks() { # RELEASE
+    local job
+    for job in "${JOBS[@]}"; do
+        [[ (! $1 || $job == */"$1") && ${RESULT[$job]-} == passed && ${LAB[$job]} != none && $(group_of "$job") == long ]] || continue
+        ((TOOK_S[$job] > ROTATION_CASE_S)) || echo "$(sha256sum <<<"$COMMIT $job" | cut -c1-16) $job"
+    done
+}
