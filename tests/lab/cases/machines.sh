@@ -7,7 +7,7 @@
 #
 #   machines.sh up cluster watchdog      the parts of watchdog fencing, which have an order and remove the BMCs' fence devices
 #
-# parts: up cluster drain overlap reboot power cut squash lvm watchdog
+# parts: up cluster drain overlap postcopy reboot power cut squash lvm watchdog
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
@@ -317,10 +317,11 @@ part_squash() {
 }
 
 source "$CASES/machines_lvm_lib.sh"
+source "$CASES/machines_postcopy_lib.sh"
 source "$CASES/machines_watchdog_lib.sh"
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap reboot power cut squash lvm watchdog)
+(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash lvm watchdog)
 [[ ${parts[0]} == up || ${parts[0]} == cluster ]] || handed_on || parts=(up cluster "${parts[@]}")
 rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done

@@ -1,18 +1,10 @@
 #!/bin/bash
-# What may fail while a VM moves, in the phases in which it hurts: a QEMU, a host's power, the storage, the connection; also in post-copy, when half of the guest
-# is on either host. Afterwards one copy runs, with nothing to clear up by hand; it was started anew only if its guest's host or QEMU had died.
+# What may fail while a VM moves, in the phases in which it hurts: a QEMU, a host's power, the storage, the connection. Afterwards one copy runs,
+# with nothing to clear up by hand; it was started anew only if its guest's host or QEMU had died. machines.sh has post-copy.
 source "$(dirname "$0")/lib.sh"
 
-VMS=(vm1 busy)
+VMS=(vm1)
 VM=vm1
-add_vms() { # busy writes faster than a slow link carries
-    local vm
-    for vm in "${VMS[@]}"; do
-        if vm_json --arg vm "$vm" 'any(.vms[]; .name == $vm and .managed)' >/dev/null; then continue; fi
-        if [[ $vm == busy ]]; then lab guest xml busy --dirty 40; else lab guest xml "$vm"; fi | on "$ADMIN" sh -c "cat >/tmp/$vm.xml"
-        hactl vm add --xml "/tmp/$vm.xml" --wait=no >/dev/null
-    done
-}
 at_rest() { vm_json --arg vm "$VM" 'any(.vms[]; .name == $vm and .state == "running" and .move.state == "none")'; }
 whole() { # WHAT RESTARTS
     lab heal
@@ -90,29 +82,3 @@ lab power off "$TO" --hold
 until_true 120 "it runs again, without that host" at_rest
 whole "the target without power in the last pass" 1 # nobody can say that it never ran there
 on "$ADMIN" crm_attribute --name hactl-migration-long --delete
-
-# The transfer is broken off in post-copy, when half of the guest is on either host. QEMU 7.2 takes it up again only if its own main thread does not wait
-# for the guest's memory: a busy guest stands still, and hactl says how to start it anew.
-hactl check --json >"$WORK/check" || true # its findings make it fail
-if jq -e 'any(.findings[]; .id == "postcopy")' "$WORK/check" >/dev/null; then
-    echo "SKIPPED: post-copy; the hosts share this machine's kernel, which needs vm.unprivileged_userfaultfd=1"
-    exit 77
-fi
-VM=busy
-for host in $(hosts); do lab shape "$host" cluster 40mbit; done
-FROM=$(vm_node "$VM")
-TO=$(other_than "$FROM" "$ADMIN")
-mark_ticks
-break_off='until virsh domstate busy --reason | grep -q post-copy; do sleep 0.05; done; virsh domjobabort busy --postcopy'
-on "$FROM" timeout $((120 * $(slowness))) sh -c "$break_off" >/dev/null &
-expect 0 hactl migrate busy --to "$TO" --policy never-throttle --wait=no
-wait $! || fail "it did not come to post-copy"
-remedy() { hactl status --json | jq -er '.problems[] | select(.kind == "vm-postcopy-broken") | .commands[-1]'; }
-told() { at_rest || remedy; }
-until_true 60 "the guest is whole again, or hactl says what to do" told
-for _ in {1..60}; do at_rest >/dev/null && break || sleep 1; done
-if ! at_rest >/dev/null; then
-    # shellcheck disable=SC2046 # a command
-    on "$TO" $(remedy)
-fi
-whole "the transfer broken off in post-copy" 1
