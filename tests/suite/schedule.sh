@@ -86,7 +86,7 @@ start() { # SLOT JOB
         export CHUNK=${name##*.} SEED=$((16#${COMMIT:0:4}))
         [[ $name == package ]] || HACTL_PACKAGE=$(echo "$WORK/$release"/hactl_*.deb)
         export HACTL_PACKAGE
-        # Two labs share the cores, so corosync needs more patience.
+        # Labs that share the cores get longer timeouts, and guests that tick less often.
         if ((LABS > 1)) && ! needs_machine "$job"; then export HACTL_LAB_BESIDE=yes; fi
         exec setsid bash -euo pipefail -c "source tests/suite/commands.sh; ${COMMAND[$job]}"
     ) </dev/null >"$log" 2>&1 9>&- &

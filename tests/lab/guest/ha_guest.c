@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_guest - what runs in the ticking guest: sends a tick every 10 ms, writes to its disk, dirties its memory,
+ * ha_guest - what runs in the ticking guest: sends a tick every TICK_MS, writes to its disk, dirties its memory,
  * computes.
  *
- * Usage: ha_guest NAME RECORDER_ADDRESS [DISK|-] [DIRTY_MIB_PER_S [BUSY_PERCENT]]
+ * Usage: ha_guest NAME RECORDER_ADDRESS [DISK|-] [DIRTY_MIB_PER_S [BUSY_PERCENT [TICK_MS]]]
  *
  * The four are processes of their own, so that a disk that blocks and memory that is copied do not disturb the ticks.
  * Linked statically: the guest has no libraries.
@@ -68,7 +68,7 @@ static uint64_t draw_boot(void)
     return boot ^ (clock_ns(CLOCK_MONOTONIC) << 32);
 }
 
-static int tick(const char *name, const char *recorder)
+static int tick(const char *name, const char *recorder, unsigned tick_ms)
 {
     struct sockaddr_in to = {.sin_family = AF_INET, .sin_port = htons(HA_TICK_PORT)};
     struct sched_param priority = {.sched_priority = 10};
@@ -86,7 +86,7 @@ static int tick(const char *name, const char *recorder)
         message.sequence = htobe64(sequence);
         message.guest_monotonic_ns = htobe64(clock_ns(CLOCK_MONOTONIC));
         (void)sendto(fd, &message, sizeof message, 0, (struct sockaddr *)&to, sizeof to);
-        beat_ns = next_beat(beat_ns, HA_TICK_INTERVAL_MS * NS_PER_MS);
+        beat_ns = next_beat(beat_ns, tick_ms * NS_PER_MS);
         sleep_until_ns(beat_ns);
     }
 }
@@ -161,9 +161,10 @@ int main(int argc, char **argv)
     const char *disk = argc > 3 ? argv[3] : "-";
     unsigned dirty_mib_per_s = argc > 4 ? (unsigned)strtoul(argv[4], NULL, 10) : 0;
     unsigned busy_percent = argc > 5 ? (unsigned)strtoul(argv[5], NULL, 10) : 0;
+    unsigned tick_ms = argc > 6 ? (unsigned)strtoul(argv[6], NULL, 10) : HA_TICK_INTERVAL_MS;
 
-    if (argc < 3 || argc > 6) {
-        fprintf(stderr, "usage: ha_guest NAME RECORDER_ADDRESS [DISK|-] [DIRTY_MIB_PER_S [BUSY_PERCENT]]\n");
+    if (argc < 3 || argc > 7) {
+        fprintf(stderr, "usage: ha_guest NAME RECORDER_ADDRESS [DISK|-] [DIRTY_MIB_PER_S [BUSY_PERCENT [TICK_MS]]]\n");
         return EXIT_FAILURE;
     }
     if (strcmp(disk, "-") != 0 && fork() == 0) {
@@ -175,5 +176,5 @@ int main(int argc, char **argv)
     if (busy_percent > 0 && fork() == 0) {
         compute(busy_percent);
     }
-    return tick(argv[1], argv[2]);
+    return tick(argv[1], argv[2], tick_ms);
 }

@@ -130,14 +130,15 @@ guest_xml() {
 }
 
 guest_domain() { # uses the variables of guest_xml
-    local dir device=- mac address who card=virtio cache=32 boot
+    local dir device=- mac address who card=virtio cache=32 boot tick_ms=10
+    [[ ! ${HACTL_LAB_BESIDE-} ]] || tick_ms=40 # ticks take most of a lab's CPU time
     dir=$(guest_build)
     [[ $disk == none ]] || device=/dev/vda
     mac=$(printf '52:54:00:68:%02x:%02x' $((number / 256)) $((number % 256)))
     address=$(printf '10.72.%d.%d' $((1 + number / 250)) $((1 + number % 250)))
     who="hactl.name=$name hactl.address=$address hactl.recorder=$RECORDER_ADDRESS"
     boot="<kernel>$dir/vmlinuz</kernel><initrd>$dir/initrd</initrd>
-    <cmdline>console=ttyS0 quiet panic=1 tsc=unstable mitigations=off cryptomgr.notests=1 $who hactl.disk=$device hactl.dirty=$dirty hactl.busy=$busy hactl.writes=$writes</cmdline>"
+    <cmdline>console=ttyS0 quiet panic=1 tsc=unstable mitigations=off cryptomgr.notests=1 $who hactl.disk=$device hactl.dirty=$dirty hactl.busy=$busy hactl.writes=$writes hactl.tick=$tick_ms</cmdline>"
     [[ $kind == linux ]] || card=rtl8139 cache=8 boot="<kernel>$dir/tiny</kernel><cmdline>$who hactl.fill=$fill${off:+ hactl.off=$off}</cmdline>"
     cat <<EOF
 <domain type='qemu'>

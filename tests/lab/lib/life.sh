@@ -113,7 +113,6 @@ life_start() {
 life_down() {
     with_lock life life_clear
     rm -f "$LAB_STATE/.lock/$LAB_PREFIX".*
-    rmdir "$LAB_STATE/.lock" 2>/dev/null || true
 }
 
 # Everything that bears the prefix, whether or not there is a state directory that knows of it. The machines that could
