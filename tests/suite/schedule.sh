@@ -12,7 +12,7 @@ tell() { printf '%(%H:%M:%S)T %s\n' -1 "$*"; }
 tree_of() { echo "$WORK/${CODENAME[$1]}/hactl"; }
 log_of() { echo "$WORK/log/${1/\//-}.log"; }
 is_late() { ((DEADLINE && EPOCHSECONDS + ${1:-0} > DEADLINE)); } # [SECONDS from now]
-needs_machine() { [[ ${LAB[$1]} == none || ${LAB[$1]} == machines ]]; }
+needs_machine() { [[ ${LAB[$1]} =~ ^(none|alone|machines)$ ]]; }
 releases_for() { if [[ ${LAB[$1]} == mixed ]]; then echo 12 13; else echo "${1#*/}"; fi; }
 expected_s() { if [[ ${RESULT[$1]-} == passed* ]]; then echo "${TOOK_S[$1]}"; else echo $((MINUTES[$1] * 60)); fi; }
 limit_s() { echo $(((MINUTES[$1] * 4 + 15) * 60)); }
@@ -178,7 +178,7 @@ run_jobs() { # AT_ONCE JOB...
 # Jobs that can use the same lab follow each other. Debian 13 is first.
 in_order() {
     local job
-    local -A rank=([shared]=2 [own]=3 [mixed]=3 [none]=4 [machines]=5 [campaign]=6)
+    local -A rank=([shared]=2 [own]=3 [mixed]=3 [alone]=4 [none]=4 [machines]=5 [campaign]=6)
     for job in "$@"; do
         [[ $job != package/* ]] || continue
         echo "$([[ $(group_of "$job") == unit ]] && echo 1 || echo "${rank[${LAB[$job]}]}") ${job#*/} $job"

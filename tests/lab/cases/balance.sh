@@ -4,7 +4,7 @@
 source "$(dirname "$0")/lib.sh"
 
 VMS=(busy1 busy2 busy3 busy4 busy5 busy6)
-QUIET_S=${HACTL_BALANCE_QUIET_S:-600}
+QUIET_S=${HACTL_BALANCE_QUIET_S:-330}
 
 property() { on node1 crm_attribute -n "$1" "${@:2}" >/dev/null; }
 plan_of() { jq -c '[.moves[] | {vm, from, to}] | sort' "$1"; }

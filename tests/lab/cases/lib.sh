@@ -196,7 +196,8 @@ hactl_ready() {
         '.quorate and .pacemaker and all(.problems[]; .kind != "pacemaker-awaited") and .leader != null and ([.nodes[] | select(.state == "online" and .agent)] | length == $n)'
 }
 
-guest_of() { lab guest xml "$1"; } # a case may have others
+# Linux guests take most of a lab's CPU time, so there are only two. A case may have others.
+guest_of() { if [[ $1 == vm[3-6] ]]; then lab guest xml "$1" --kind light; else lab guest xml "$1"; fi; }
 add_vms() {
     local vm
     for vm in "${VMS[@]}"; do

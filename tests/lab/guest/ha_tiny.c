@@ -11,7 +11,8 @@
  *
  * hactl.records=N appends numbered records to each virtio disk, with a request at every Nth tick (write_records).
  * hactl.fill=MIB fills that much memory before the first tick and keeps changing a part of it, so that a migration has
- * something to copy. For nested guests, where every exit is expensive, hactl.slow=1 ticks every 220 ms.
+ * something to copy; with hactl.idle=1 it changes none. hactl.tick=MS sets the time between ticks, up to 54 ms. For
+ * nested guests, where every exit is expensive, hactl.slow=1 ticks every 220 ms.
  *
  * Freestanding, 32 bit: gcc -m32 -ffreestanding -nostdlib, linked at 1 MiB. The registers: OSDev's and the RTL8139C
  * datasheet's names.
@@ -589,18 +590,21 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
     uint32_t record_pace = read_number(option(line, "hactl.records="));
     bool records = ticks && record_pace != 0;
     uint32_t fill_mib = read_number(option(line, "hactl.fill="));
+    uint32_t dirty_pages = fill_mib && !option(line, "hactl.idle=") ? DIRTY_PAGES : 0;
+    uint32_t tick_ms = read_number(option(line, "hactl.tick="));
     uint32_t beats_per_tick = slow ? SLOW_BEATS_PER_TICK : 1U;
     uint32_t patience;
     uint32_t looked_at = 0;
     uint32_t pressed_at = 0;
 
-    beat_ms = ticks && !slow ? HA_TICK_INTERVAL_MS : SLOW_BEAT_MS;
+    tick_ms = tick_ms ? tick_ms : HA_TICK_INTERVAL_MS;
+    beat_ms = ticks && !slow ? tick_ms : SLOW_BEAT_MS;
     patience = read_number(off) * (MS_PER_S / beat_ms);
     say(ticks ? "tiny guest ticks\n" : "tiny guest without a network card: silent\n");
     open_channel();
     ha_tiny_fill(fill_mib, 1U + info->memory_upper / KIB_PER_MIB);
     out16(PM_ENABLE, off ? PM_POWER_BUTTON : 0);
-    start_timer(ticks && !slow ? TIMER_HZ * HA_TICK_INTERVAL_MS / MS_PER_S : 0);
+    start_timer(ticks && !slow ? TIMER_HZ * tick_ms / MS_PER_S : 0);
     records = records && open_disks();
     for (uint64_t sequence = 1;;) {
         __asm__ volatile("hlt");
@@ -614,7 +618,7 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
         if (records && (uint32_t)sequence % record_pace == 0) {
             write_records();
         }
-        touch_pages(fill_mib ? DIRTY_PAGES : 0);
+        touch_pages(dirty_pages);
         if (ticks) {
             send(port, sequence++);
         }

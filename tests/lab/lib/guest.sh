@@ -119,9 +119,9 @@ guest_xml() {
     done
     [[ $fill =~ ^(0|[1-9][0-9]*)$ ]] || die "guest xml: --fill takes a number of MiB"
     case $kind in
-        linux) : "${memory:=96}" ;;
+        linux | light) : "${memory:=96}" ;;
         tiny) : "${memory:=$((fill ? fill + 8 : 4))}" ;;
-        *) die "guest xml: --kind is linux or tiny" ;;
+        *) die "guest xml: --kind is linux, light or tiny" ;;
     esac
     [[ $fill == 0 || $kind == tiny ]] || die "guest xml: --fill needs --kind tiny"
     ((fill == 0 || fill + 8 <= memory)) || die "guest xml: --memory must be at least 8 MiB more than --fill"
@@ -140,6 +140,8 @@ guest_domain() { # uses the variables of guest_xml
     boot="<kernel>$dir/vmlinuz</kernel><initrd>$dir/initrd</initrd>
     <cmdline>console=ttyS0 quiet panic=1 tsc=unstable mitigations=off cryptomgr.notests=1 $who hactl.disk=$device hactl.dirty=$dirty hactl.busy=$busy hactl.writes=$writes hactl.tick=$tick_ms</cmdline>"
     [[ $kind == linux ]] || card=rtl8139 cache=8 boot="<kernel>$dir/tiny</kernel><cmdline>$who hactl.fill=$fill${off:+ hactl.off=$off}</cmdline>"
+    [[ $kind != light ]] ||
+        boot="<kernel>$dir/tiny</kernel><cmdline>$who hactl.fill=$((memory / 2)) hactl.idle=1 hactl.off=0 hactl.tick=$tick_ms hactl.records=$((200 / tick_ms))</cmdline>"
     cat <<EOF
 <domain type='qemu'>
   <name>$name</name>
