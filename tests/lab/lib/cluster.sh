@@ -131,6 +131,7 @@ seed_totem() {
     elif [[ -n ${HACTL_LAB_TOKEN_MS-} ]]; then
         printf '    token: %d\n    token_coefficient: 0\n' "$token"
     fi
+    [[ ! ${HACTL_LAB_BESIDE-} ]] || echo '    seqno_unchanged_const: 2' # an idle token takes a tenth of the machine
 }
 
 # The CIB that every host starts with. Fencing comes later, when all are online: so a host that is merely slow at the very
