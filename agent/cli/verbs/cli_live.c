@@ -10,6 +10,8 @@
 #include "agent/state/st_file.h"
 
 #define TASK_S 120U
+#define MARK_MS 15000 /* hactld looks at the disks every 5 s (hd_follow.c) */
+#define MARK_POLL_MS 1000
 
 /* Returns: (transfer full) the task's output. */
 static char *run(const char *title, const char *node, const char *task, const char *const *words, GError **error)
@@ -38,6 +40,9 @@ static gboolean read_running(CliLiveVm *vm, GError **error)
 {
     const char *words[] = {vm->uuid, NULL};
     g_autofree char *name = NULL;
+    g_clear_pointer(&vm->live, g_free);
+    g_clear_pointer(&vm->started, g_free);
+    g_clear_pointer(&vm->started_hash, g_free);
     vm->live = run(vm->hold->title, vm->hold->node, "vm-describe", words, error);
     if (!vm->live)
         return FALSE;
@@ -51,14 +56,37 @@ static gboolean read_running(CliLiveVm *vm, GError **error)
 
 static gboolean read_definition(CliLiveVm *vm, GError **error)
 {
+    g_clear_pointer(&vm->next_hash, g_free);
     g_autoptr(GBytes) next =
         cli_definition_fetch(vm->hold->vm, CLI_DEFINITION_WANTED, vm->hold->title, &vm->next_hash, error);
     if (!next)
         return FALSE;
+    g_free(vm->next);
+    g_free(vm->uuid);
     vm->next = g_strndup(g_bytes_get_data(next, NULL), g_bytes_get_size(next));
     g_autoptr(xmlDoc) doc = io_xml_parse(vm->next, -1, NULL);
     vm->uuid = io_xml_copy_content(io_xml_child(io_xml_root(doc), "uuid"));
     g_assert(vm->uuid); /* hactld stores no definition without one */
+    return TRUE;
+}
+
+/* A storage move or a virsh snapshot has changed the disks, and the domain's mark still names the old ones. */
+static gboolean is_mark_outdated(const CliLiveVm *vm)
+{
+    g_autofree char *disks = NULL;
+    g_autofree char *present = vm->started ? io_definition_follow(vm->started, vm->started, vm->live, &disks) : NULL;
+    return present != NULL;
+}
+
+/* hactld would update that mark in the middle of the command. If it cannot, the mark stays as it is. */
+static gboolean read_settled(CliLiveVm *vm, GError **error)
+{
+    gint64 until_ms = cli_interrupt_now_ms() + MARK_MS;
+    do {
+        if (!read_definition(vm, error) || (vm->hold->node && !read_running(vm, error)))
+            return FALSE;
+    } while (is_mark_outdated(vm) && cli_interrupt_now_ms() < until_ms &&
+             cli_interrupt_pause(cli_interrupt_now_ms() + MARK_POLL_MS));
     return TRUE;
 }
 
@@ -67,7 +95,7 @@ CliLiveVm *cli_live_open(const char *name, const char *title, GError **error)
     CliLiveVm *vm = g_new0(CliLiveVm, 1);
     cli_interrupt_catch_all();
     vm->hold = cli_vm_hold_take(name, title, error);
-    if (vm->hold && read_definition(vm, error) && (!vm->hold->node || read_running(vm, error)))
+    if (vm->hold && read_settled(vm, error))
         return vm;
     cli_live_free(vm);
     return NULL;

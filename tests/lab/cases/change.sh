@@ -72,6 +72,22 @@ bad_input() {
     say "bad input is refused, and changes nothing"
 }
 
+# hactld notes the new disk in the running domain some seconds after a storage move.
+after_storage_move() {
+    local to
+    on "$ADMIN" sh -c 'rm -rf /srv/vms/moved && mkdir -p /srv/vms/moved/a /srv/vms/moved/b'
+    make_image "$ADMIN" /srv/vms/moved/a/disk qcow2
+    add_writer "$ADMIN" moved "$(disk_xml /srv/vms/moved/a/disk qcow2 vda)"
+    for to in b a b; do
+        expect 0 hactl storage move moved --to "/srv/vms/moved/$to" --remove-source
+        expect 0 hactl vm nic add moved br-guest
+    done
+    assert_nothing_pending moved
+    remove_vm moved
+    on "$ADMIN" rm -r /srv/vms/moved
+    say "an interface was attached right after each of three storage moves"
+}
+
 pending_change() {
     expect 3 hactl vm disk add web 8M --pool change --bus sata
     expect_out "takes effect at the next start"
@@ -210,6 +226,7 @@ begin
 set_up
 running_vm
 bad_input
+after_storage_move
 pending_change
 q35_vm
 held_vm
