@@ -34,25 +34,33 @@ sources_hash() { # RELEASE
         xargs -0 sha256sum 2>/dev/null || true) | sha256sum
 }
 
-build() { # RELEASE
-    local job=package/$1 dir=$WORK/${CODENAME[$1]} sources
-    sources=$(sources_hash "$1")
-    if [[ $(cat "$dir/built" 2>/dev/null) == "$sources" && ${RESULT[$job]-} == passed* ]]; then
-        record_put "$job" passed "${TOOK_S[$job]}" ''
-    else
-        rm -f "$dir/built"
+# The releases are built side by side: installing a root and running the unit tests leave a core idle.
+build() { # RELEASE...
+    local release job dir slot=0
+    local -A sources=()
+    for release in "$@"; do
+        job=package/$release dir=$WORK/${CODENAME[$release]}
+        sources[$release]=$(sources_hash "$release")
         UNFINISHED[$job]=yes
-        COMMAND[$job]="BUILT_BEFORE=$([[ ! -e $dir/hactl/build/deb/build.ninja ]] || echo yes) package"
-        start 1 "$job"
-        await_slots 0
+        if [[ $(cat "$dir/built" 2>/dev/null) == "${sources[$release]}" && ${RESULT[$job]-} == passed* ]]; then
+            record_put "$job" passed "${TOOK_S[$job]}" ''
+            unset "UNFINISHED[$job]"
+        elif ! is_late; then
+            rm -f "$dir/built"
+            COMMAND[$job]="BUILT_BEFORE=$([[ ! -e $dir/hactl/build/deb/build.ninja ]] || echo yes) package"
+            start $((++slot)) "$job"
+        fi
+    done
+    await_slots 0
+    for release in "$@"; do
+        job=package/$release
         if [[ ${UNFINISHED[$job]-} || " ${FAILED[*]} " == *" $job "* ]]; then
             [[ " ${SELECTED[*]} " == *" $job "* ]] || SELECTED+=("$job")
-            return 0
+        else
+            echo "${sources[$release]}" >"$WORK/${CODENAME[$release]}/built"
+            BUILT[$release]=yes
         fi
-        echo "$sources" >"$dir/built"
-    fi
-    unset "UNFINISHED[$job]"
-    BUILT[$1]=yes
+    done
 }
 
 # ---- slots: slot N has the labs whose names begin with runN ----
@@ -206,7 +214,8 @@ schedule() { # JOB...
     trap 'exit 130' INT TERM HUP
     stop_all # what a killed run left
     tell "$# cases of commit $COMMIT; their logs are in ${WORK#"$TOP"/}/log"
-    for release in $releases; do is_late || build "$release"; done
+    # shellcheck disable=SC2086
+    build $releases
     mapfile -t jobs < <(in_order "$@")
     run_jobs "$LABS" "${jobs[@]}"
     # A shared machine has slow minutes, so a failed lab case gets a second try, with no other lab beside it.

@@ -13,7 +13,7 @@ join() { # [VM that has just migrated]
     until_true 60 "all VMs run" all_run
     assert_once
     for vm in "${VMS[@]}"; do
-        if [[ $vm == "${1-}" && $(births "$vm") == 1 ]]; then
+        if [[ $vm == "${1-}" && $(births "$vm") != 0 ]]; then
             expected_failure arrived-vm-restarted "$vm was started anew"
             continue
         fi

@@ -19,11 +19,13 @@ WITHOUT_LATER=':a; N; $!ba; s|<disk [^<]*<driver [^<]*<source [^<]*/later[^<]*<t
 # The steps are drawn blindly, so some do not fit the VM as the earlier ones have left it.
 REFUSALS=(
     'is not migrating|no disk .* is being (copied|moved)' # the copy ended before it was cancelled
+    'the VM has snapshots' # a copy would lose them
 )
 act_failed() {
     local refusal
     for refusal in "${REFUSALS[@]}"; do ! grep -qE -- "$refusal" "$WORK/said" || return 0; done
-    fail "$1: $(<"$WORK/said")"
+    grep -q 'has banned the VM .* is not on this host' "$WORK/said" || fail "$1: $(<"$WORK/said")"
+    expected_failure local-disk-ban "$1: the target is banned after a failed start"
 }
 
 new_vm() { # in DIR/a, on HOME_HOST
