@@ -88,6 +88,36 @@ after_storage_move() {
     say "an interface was attached right after each of three storage moves"
 }
 
+# after_slow_stop VM WORD...: the command follows 'vm stop' while Pacemaker's stop action is held up for some seconds.
+after_slow_stop() {
+    local host command until_s
+    host=$(vm_node "$1")
+    on "$host" sh -c 'kill -STOP $(pidof pacemaker-execd)'
+    expect 0 hactl vm stop "$1"
+    hactl "${@:2}" >"$WORK/after" 2>&1 &
+    command=$! until_s=$((SECONDS + 3))
+    until_true 30 "three seconds have passed" eval "((SECONDS > $until_s))"
+    on "$host" sh -c 'kill -CONT $(pidof pacemaker-execd)'
+    wait "$command" || fail "'hactl ${*:2}' did not wait for Pacemaker: $(<"$WORK/after")"
+}
+
+right_after_stop() {
+    local disk
+    make_image "$ADMIN" /srv/vms/quick.qcow2 qcow2
+    disk=$(disk_xml /srv/vms/quick.qcow2 qcow2 vda)
+    add_writer "$ADMIN" quick "$disk"
+    await_writes quick
+    after_slow_stop quick vm disk grow quick vda +1M
+    expect 0 hactl vm start quick
+    await_writes quick
+    after_slow_stop quick vm remove quick
+    add_writer "$ADMIN" quick "$disk"
+    await_writes quick
+    remove_vm quick
+    on "$ADMIN" rm /srv/vms/quick.qcow2
+    say "commands wait for Pacemaker's stop, and a VM that is removed and added again at once starts"
+}
+
 pending_change() {
     expect 3 hactl vm disk add web 8M --pool change --bus sata
     expect_out "takes effect at the next start"
@@ -227,6 +257,7 @@ set_up
 running_vm
 bad_input
 after_storage_move
+right_after_stop
 pending_change
 q35_vm
 held_vm

@@ -14,6 +14,10 @@ seed_write() {
     seed_ssh "$common/root/.ssh"
     echo 'lab /srv/shared tmpfs nofail 0 0' >"$common/etc/fstab" # host/init mounts it; an admin would have it listed
     nas_seed "$common"
+    if [[ $LAB_RELEASE != *bookworm* ]]; then # host/qemu is for Debian 12, and for hosts that exchange guests with it
+        mkdir -p "$common/usr/bin"
+        ln -s qemu-system-x86_64.distrib "$common/usr/bin/qemu-system-x86_64"
+    fi
     seed_stat_unit >"$common/etc/systemd/system/lab-stat.service"
     # With either of them systemd shows a service a /proc of its own, and so another boot id than the host's (host/init).
     mkdir -p "$common/etc/systemd/system/hactld.service.d"
