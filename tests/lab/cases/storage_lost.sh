@@ -1,6 +1,6 @@
 #!/bin/bash
-# A host loses its storage for longer than 30 s: its VMs start elsewhere, once each, and the others notice nothing. When all
-# hosts lose it nothing moves, and the VMs run on when it is back.
+# A host loses its storage: the I/O error is shown within 10 s. After 30 s its VMs start elsewhere, once each, and the others
+# notice nothing. When all hosts lose it nothing moves, and the VMs run on when it is back.
 source "$(dirname "$0")/lib.sh"
 
 VMS=(vm1 vm2 vm3)
@@ -12,7 +12,8 @@ host=$(vm_node vm1)
 mapfile -t lost < <(vms_on "$host")
 lab cut "$host" storage --reset
 begun=$(now_ms)
-say "$host has lost the storage of ${lost[*]}"
+until_true 10 "hactl status shows an I/O error" eval 'hactl status | grep io-error'
+say "$host has lost the storage of ${lost[*]}, and status shows the I/O error after $(($(now_ms) - begun)) ms"
 until_true 180 "the VMs run elsewhere" eval "none_on $host && all_run"
 say "they run elsewhere after $(($(now_ms) - begun)) ms"
 (($(now_ms) - begun > 30000)) || fail "that was before the delay was over"

@@ -131,10 +131,10 @@ root_enter() {
     for dir in sys dev; do mount --rbind "/$dir" "$root/$dir"; done
     for dir in "$3" "$4"; do mkdir -p "$root$dir" && mount --bind "$dir" "$root$dir"; done
     cp /etc/hosts /etc/resolv.conf "$root/etc/"
-    cd "$root"
+    cd "$root" || exit
     pivot_root . . # in a chroot no further namespaces could be made
     umount --lazy .
-    cd "$here"
+    cd "$here" || exit
     "${@:5}" & # as process 1, this shell collects the orphans
     wait "$!"
 }
