@@ -18,7 +18,7 @@ WITHOUT_LATER=':a; N; $!ba; s|<disk [^<]*<driver [^<]*<source [^<]*/later[^<]*<t
 
 # The steps are drawn blindly, so some do not fit the VM as the earlier ones have left it.
 REFUSALS=(
-    'is not migrating|no disk .* is being (copied|moved)' # the copy ended before it was cancelled
+    'is not being migrated|no disk of this VM is being copied' # the copy ended before it was cancelled
     'the VM has snapshots' # a copy would lose them
 )
 act_failed() {
