@@ -186,19 +186,28 @@ gboolean cli_fence_agent_check(const CliFenceAgent *agent, const HaFenceSpec *sp
     return check_required(agent, spec, error);
 }
 
-gboolean cli_fence_agent_validate(const HaFenceSpec *spec, GError **error)
+/* As Pacemaker's fencer passes them: a line for each, and some host as the plug unless the device has its own. */
+static char *validation_input(const CliFenceAgent *agent, const HaFenceSpec *spec)
 {
-    g_autoptr(GStrvBuilder) words = g_strv_builder_new();
-    for (guint i = 0; i < spec->parameters->len; i++) { /* in the environment, where other users cannot see them */
+    GString *input = g_string_new("action=validate-all\n");
+    const char *plug = cli_fence_agent_has(agent, "plug") ? "plug" : "port";
+    for (guint i = 0; i < spec->parameters->len; i++) {
         const HaFenceParameter *parameter = spec->parameters->pdata[i];
-        g_autofree char *variable = g_strconcat("OCF_RESKEY_", parameter->name, "=", parameter->value, NULL);
-        g_strv_builder_add(words, variable);
+        if (!is_pacemakers(parameter->name) && strcmp(parameter->name, "action") != 0)
+            g_string_append_printf(input, "%s=%s\n", parameter->name, parameter->value);
     }
-    g_strv_builder_add_many(words, "stonith_admin", "--validate", "--agent", spec->agent, NULL);
-    for (guint i = 0; i < spec->parameters->len; i++)
-        g_strv_builder_add_many(words, "--env-option", ((HaFenceParameter *)spec->parameters->pdata[i])->name, NULL);
-    g_auto(GStrv) argv = g_strv_builder_end(words);
-    g_autoptr(IoRun) run = io_run((const char *const *)argv, NULL, TOOL_MS);
+    if (cli_fence_agent_has(agent, plug) && !has(spec, "plug") && !has(spec, "port"))
+        g_string_append_printf(input, "%s=node1\n", plug);
+    return g_string_free(input, FALSE);
+}
+
+/* Not through 'stonith_admin --validate': only its --env-option keeps values from other users, and with that option
+ * Pacemaker 3.0.0 aborts, or drops all earlier parameters. */
+gboolean cli_fence_agent_validate(const CliFenceAgent *agent, const HaFenceSpec *spec, GError **error)
+{
+    g_autofree char *program = g_path_get_basename(spec->agent), *input = validation_input(agent, spec);
+    const char *argv[] = {program, NULL};
+    g_autoptr(IoRun) run = io_run(argv, input, TOOL_MS);
     if (!run->error)
         return TRUE;
     if (!check_in_time(run, error))

@@ -40,9 +40,9 @@ gboolean cli_fence_secret(const char *name);
 gboolean cli_fence_agent_check(const CliFenceAgent *agent, const HaFenceSpec *spec, GError **error);
 
 /**
- * cli_fence_agent_validate - let the agent itself judge the values. They travel in the environment, never in arguments.
+ * cli_fence_agent_validate - let the agent itself judge the values. They travel on its input, never in arguments.
  * Returns: FALSE with CLI_EXIT_REFUSED.
  */
-gboolean cli_fence_agent_validate(const HaFenceSpec *spec, GError **error);
+gboolean cli_fence_agent_validate(const CliFenceAgent *agent, const HaFenceSpec *spec, GError **error);
 
 #endif

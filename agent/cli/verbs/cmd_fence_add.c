@@ -55,7 +55,7 @@ static HaFenceSpec *read_spec(const CliOptions *options, const char *password_fi
         g_string_append_printf(notes, "note: every host has the password in %s; copy it to hosts that you add later\n",
             password_file);
     }
-    if (!cli_fence_agent_check(agent, spec, error) || !cli_fence_agent_validate(spec, error))
+    if (!cli_fence_agent_check(agent, spec, error) || !cli_fence_agent_validate(agent, spec, error))
         return NULL;
     return g_steal_pointer(&spec);
 }

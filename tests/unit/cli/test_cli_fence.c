@@ -236,7 +236,7 @@ static void a_test_is_guarded(void **state)
 /* A stonith_admin that says what the test needs, first in PATH, and a crm_resource that says nothing; the file "calls"
  * beside them has their arguments. */
 typedef struct {
-    char *dir, *path, *resource;
+    char *dir, *path, *resource, *agent;
 } Tool;
 
 static Tool tool_new(void)
@@ -245,11 +245,14 @@ static Tool tool_new(void)
         "#!/bin/sh\necho \"$@\" >>\"$(dirname \"$0\")/calls\"\ncase \"$1\" in\n--metadata) cat <<'EOF'\n" METADATA
         "\nEOF\n;;\n--history) echo \"<r><fence_event target='node2' action='reboot' status='failed' exit-reason='no "
         "route' "
-        "completed='2026-11-27 15:00:00Z'/></r>\" ;;\n--validate) [ \"$OCF_RESKEY_ip\" = 10.0.0.1 ] || { echo bad ip "
-        ">&2; exit "
-        "1; } ;;\nesac\n";
+        "completed='2026-11-27 15:00:00Z'/></r>\" ;;\nesac\n";
+    static const char agent[] =
+        "#!/bin/sh\necho fence_x \"$@\" >>\"$(dirname \"$0\")/calls\"\n"
+        "[ \"$(grep -cx -e action=validate-all -e ip=10.0.0.1)\" = 2 ] || { echo bad ip >&2; exit 1; }\n";
     Tool tool = {.dir = g_dir_make_tmp("hactl-tool-XXXXXX", NULL)};
     tool.path = g_build_filename(tool.dir, "stonith_admin", NULL);
+    tool.agent = g_build_filename(tool.dir, "fence_x", NULL);
+    assert_true(g_file_set_contents_full(tool.agent, agent, -1, G_FILE_SET_CONTENTS_NONE, 0755, NULL));
     tool.resource = g_build_filename(tool.dir, "crm_resource", NULL);
     assert_true(g_file_set_contents_full(tool.path, script, -1, G_FILE_SET_CONTENTS_NONE, 0755, NULL));
     assert_true(g_file_set_contents_full(tool.resource, "#!/bin/sh\necho \"$@\" >>\"$(dirname \"$0\")/calls\"\n", -1,
@@ -272,7 +275,9 @@ static void tool_free(Tool *tool)
     g_unlink(calls);
     g_unlink(tool->path);
     g_unlink(tool->resource);
+    g_unlink(tool->agent);
     g_rmdir(tool->dir);
+    g_free(tool->agent);
     g_free(tool->resource);
     g_free(tool->dir);
     g_free(tool->path);
@@ -376,7 +381,7 @@ static void a_device_is_added(void **state)
     assert_string_equal(film.request->fence->hosts->pdata[0], "node2");
     assert_string_equal(value_of(film.request->fence, "ip"), "10.0.0.1");
     g_autofree char *calls = tool_calls(&tool);
-    assert_non_null(strstr(calls, "--validate --agent fence_x --env-option ip"));
+    assert_non_null(strstr(calls, "\nfence_x\n"));
     assert_null(strstr(calls, "10.0.0.1")); /* values never are arguments */
 
     assert_non_null(strstr(calls, "--refresh --resource hactl-fence-n2"));
