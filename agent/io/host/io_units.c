@@ -16,7 +16,12 @@ static gboolean stops_all(const char *unit)
     return used && !strstr(unit, "=PATH=/usr/lib/hactl/libvirt-guests:");
 }
 
-void io_units_read(const char *text, GPtrArray *facts)
+static gboolean has_job(const char *unit)
+{
+    return g_regex_match_simple("^Job=[1-9]", unit, G_REGEX_MULTILINE, 0);
+}
+
+void io_units_read(const char *text, gboolean starting, GPtrArray *facts)
 {
     g_auto(GStrv) units = g_strsplit(text, "\n\n", -1);
     for (guint i = 0; units[i]; i++) {
@@ -25,7 +30,7 @@ void io_units_read(const char *text, GPtrArray *facts)
         if (g_strcmp0(id, GUESTS) == 0) {
             if (stops_all(units[i]))
                 g_ptr_array_add(facts, ha_fact_new("libvirt-guests", NULL, NULL, 1));
-        } else if (id && !strstr(units[i], "ActiveState=active")) {
+        } else if (id && !strstr(units[i], "ActiveState=active") && !(starting && has_job(units[i]))) {
             g_ptr_array_add(facts, ha_fact_new("handover", id, NULL, 1));
         }
     }
@@ -33,12 +38,14 @@ void io_units_read(const char *text, GPtrArray *facts)
 
 void io_units_look(GPtrArray *facts)
 {
-    const char *argv[] = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState,Environment",
+    static gint looked;
+    gboolean first = g_atomic_int_compare_and_exchange(&looked, FALSE, TRUE);
+    const char *argv[] = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState,Environment,Job",
         "hactl-handover.service", "virt-guest-shutdown.target", GUESTS, NULL};
     gboolean systemd = g_file_test("/run/systemd/system", G_FILE_TEST_IS_DIR);
     g_autofree char *out = systemd ? io_run_output(argv, NULL, IO_RUN_QUICK_MS, NULL) : NULL;
     if (out)
-        io_units_read(out, facts);
+        io_units_read(out, first, facts);
 }
 
 static void try(const char *id, const char *const *argv, GPtrArray *facts)

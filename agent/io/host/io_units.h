@@ -21,6 +21,7 @@ void io_units_look_agent(GPtrArray *facts);
 
 /** io_units_read - the units' part of it. @text: of `systemctl show`, properties in any order, an empty line between
  * units. */
-void io_units_read(const char *text, GPtrArray *facts);
+/* @starting: hactld has just started. hactl-handover.service starts after it, so a queued job is then no finding. */
+void io_units_read(const char *text, gboolean starting, GPtrArray *facts);
 
 #endif

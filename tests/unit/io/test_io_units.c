@@ -14,7 +14,7 @@ static char *read_units(const char *text)
 {
     g_autoptr(GPtrArray) facts = ha_facts_new();
     GString *found = g_string_new(NULL);
-    io_units_read(text, facts);
+    io_units_read(text, FALSE, facts);
     ha_facts_sort(facts);
     for (guint i = 0; i < facts->len; i++) {
         const HaFact *fact = facts->pdata[i];
@@ -24,6 +24,19 @@ static char *read_units(const char *text)
 }
 
 #define WELL "Id=hactl-handover.service\nActiveState=active\n\nId=virt-guest-shutdown.target\nActiveState=active\n\n"
+
+static void a_queued_start_counts_only_at_first(void **state)
+{
+    static const char text[] = "Id=hactl-handover.service\nActiveState=inactive\nJob=271\n";
+    g_autoptr(GPtrArray) facts = g_ptr_array_new_with_free_func((GDestroyNotify)ha_fact_free);
+    (void)state;
+    io_units_read(text, TRUE, facts);
+    assert_int_equal(facts->len, 0);
+    io_units_read(text, FALSE, facts);
+    assert_int_equal(facts->len, 1);
+    io_units_read("Id=hactl-handover.service\nActiveState=inactive\nJob=\n", TRUE, facts);
+    assert_int_equal(facts->len, 2);
+}
 
 static void units(void **state)
 {
@@ -54,6 +67,6 @@ static void units(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(units)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(a_queued_start_counts_only_at_first), cmocka_unit_test(units)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
