@@ -9,7 +9,7 @@ RELEASED=2a5494c
 VMS=(db1 db2 snap)
 POOL=/srv/vms/pool
 
-stored() { hactl pool list --json | jq -c '[.named[].name]' && hactl node list --json | jq -c '[.nodes[].site]' && snapshots_of snap; }
+stored() { hactl pool list --json | jq -c '[.pools[].named.name | values]' && hactl node list --json | jq -c '[.nodes[].site]' && snapshots_of snap; }
 kept() {
     [[ $(stored) == "$before" ]] || fail "the pools, sites and snapshots were '$before', and are '$(stored)'"
     expect 0 hactl diff -f /root/released.yaml
@@ -47,6 +47,7 @@ until_true 60 "probes are limited" on node1 cibadmin -Q --xpath "//rsc_location[
 on node1 sh -c 'hactl export --definitions /root/xml >/root/released.yaml'
 usage node1 >"$WORK/usage"
 before=$(stored)
+[[ $before == *nas*rack-b*first ]] || fail "the old release has: $before"
 lab watch start
 SINCE=$(lab ticks now) # the recorder keeps the records
 say "the release runs 3 VMs, with a pool, a snapshot, two sites and limited probes"

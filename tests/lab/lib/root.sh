@@ -135,7 +135,7 @@ root_enter() {
     pivot_root . . # in a chroot no further namespaces could be made
     umount --lazy .
     cd "$here" || exit
-    "${@:5}" & # as process 1, this shell collects the orphans
+    "${@:5}" <&0 & # as process 1, this shell collects the orphans
     wait "$!"
 }
 
