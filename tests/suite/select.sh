@@ -50,7 +50,7 @@ select_jobs() { # RELEASE NAME...: sets SELECTED, in the order of the table. REL
         [[ ! $release || $job == */"$release" ]] || continue
         group=$(group_of "$job")
         for name in "${@:2}"; do
-            [[ $name == all || $name == "$group" || $name == "${LAB[$job]}" || $job == "$name"[/.]* ]] || continue
+            [[ $name == all || $name == "$group" || $name == "${LAB[$job]}" || $job == "$name" || $job == "$name"[/.]* ]] || continue
             matched[$name]=yes
             [[ ${SELECTED[*]: -1} == "$job" ]] || SELECTED+=("$job")
         done
