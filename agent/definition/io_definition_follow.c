@@ -69,6 +69,8 @@ static void take_source(const xmlNode *live, xmlNode *disk)
     xmlUnsetProp(source, BAD_CAST "index");
     if (!io_definition_owner_has_label(old)) /* then it is the one that hactl adds at a start */
         io_definition_owner_unlabel(source);
+    if (!xmlFirstElementChild(source)) /* the label's indentation would give the same definition another hash */
+        xmlNodeSetContent(source, NULL);
     xmlReplaceNode(old, source);
     xmlFreeNode(old);
     take_child(live, disk, "auth");

@@ -126,6 +126,21 @@ static void test_login_goes_with_its_image(void **state)
     assert_null(strstr(pulled, "rbd"));
 }
 
+/* `storage move` writes the definition from its own XML, and hactld marks the domain from libvirt's. */
+static void test_label_of_the_start_leaves_no_trace(void **state)
+{
+    static const char before[] = DOMAIN("<disk type='file'><source file='/srv/a'/><target dev='vda'/></disk>");
+    g_autofree char *written = io_definition_follow(
+        before, before, DOMAIN("<disk type='file'><source file='/srv/b'/><target dev='vda'/></disk>"), NULL);
+    g_autofree char *marked = io_definition_follow(before, before,
+        DOMAIN("<disk type='file'><source file='/srv/b' index='2'>\n  <seclabel model='dac' relabel='no'/>\n</source>"
+               "<target dev='vda'/></disk>"),
+        NULL);
+
+    assert_non_null(written);
+    assert_string_equal(marked, written);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -136,6 +151,7 @@ int main(void)
         cmocka_unit_test(test_one_disk_follows_and_another_cannot),
         cmocka_unit_test(test_moved_to_a_server),
         cmocka_unit_test(test_what_is_left_alone),
+        cmocka_unit_test(test_label_of_the_start_leaves_no_trace),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
