@@ -56,11 +56,17 @@ upgrade() { # HOST: the page's commands, in which node3 stands for it
 }
 has_left() { at_rest writer && [[ $(vm_node writer) != "$1" ]]; }
 
-lab_up() { HACTL_LAB_HOST_DISK_MIB=3072 lab up --hosts "$HOSTS" --release bookworm --package "$(package bookworm)"; }
 lab down
-begin node1
-expect 0 on node1 hactl pki init
+HACTL_LAB_HOST_DISK_MIB=3072 lab up --hosts "$HOSTS" --plain --release bookworm --package "$(package bookworm)"
+expect 0 hactl init --name prod --token 5000ms node1=10.71.0.1 node2=10.71.0.2 node3=10.71.0.3
 for host in node2 node3; do expect 0 on "$host" hactl join node1; done
+for n in 1 2 3; do
+    expect 0 hactl fence add "n$n" --agent=fence_ipmilan --host="node$n" "ip=10.73.0.20$n" username=lab lanplus=1 cipher=3 --ask-password <<<fencing
+done
+add_vms
+until_true 180 "all VMs run" all_run
+for vm in "${VMS[@]}"; do lab wait guest "$vm"; done
+mark_ticks
 new=$(package trixie)
 fill_mirror "$new"
 for host in $(hosts); do

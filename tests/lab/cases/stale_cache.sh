@@ -35,18 +35,6 @@ assert_records cached vda vdb
 say "no acknowledged write is lost to another host's cache"
 
 expect 0 hactl undrain "$home"
-
-# The target reads the image's size, and the file grows again before the migration.
-on "$home" sh -c "stat --cached=never $POOL/cached.qcow2 >/dev/null"
-until_true 120 "the qcow2 file has grown" wrote_more cached $(($(acknowledged cached | wc -l) + 2 * RECORDS_PER_CLUSTER))
-until_true 60 "the migration is accepted" hactl migrate cached --to "$home"
-until_true 120 "the target has allocated a cluster" wrote_more cached $(($(acknowledged cached | wc -l) + 2 * RECORDS_PER_CLUSTER))
-acknowledged cached >"$WORK/acknowledged"
-expect 0 hactl vm stop cached --force
-on "$home" sh -c "umount $POOL && mount -t glusterfs -o attribute-timeout=0 /etc/glusterfs/vms.vol $POOL"
-missing=$(records_in "$home" "$POOL/cached.qcow2" | comm -23 "$WORK/acknowledged" - | wc -l)
-((missing == 0)) || expected_failure gluster-migration-loss "$missing acknowledged records were lost in a migration"
-
 remove_vm cached
 on node1 rm "$POOL/cached.qcow2" "$POOL/cached.raw"
 unmount

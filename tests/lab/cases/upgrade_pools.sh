@@ -16,6 +16,7 @@ kept() {
     expect 0 on node1 cibadmin -Q --xpath "//rsc_location[@id='hactl-probes']"
 }
 moves() { # VM HOST
+    [[ $(vm_node "$1") == "$2" ]] || until_true 60 "$2 has probed the pool, and takes $1" hactl migrate "$1" --to "$2" --dry-run
     [[ $(vm_node "$1") == "$2" ]] || expect 0 hactl migrate "$1" --to "$2"
     until_true 60 "$1 is at rest on $2" rests_on "$1" "$2"
 }
