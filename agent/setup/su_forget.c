@@ -95,7 +95,7 @@ static const char *attribute(const char **names, const char **values, const char
     return "";
 }
 
-/* `hactl fence add ... password=@FILE` writes password_script="cat 'FILE'". */
+/* `hactl fence add ... password=@FILE` writes password_script="cat FILE", possibly with quotes. */
 static void see_element(GMarkupParseContext *context, const char *element, const char **names, const char **values,
     gpointer data, GError **error)
 {

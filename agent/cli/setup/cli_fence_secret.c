@@ -67,7 +67,9 @@ static gboolean put_file(
     if (secret && !check_file(path, error))
         return FALSE;
     if (secret && cli_fence_agent_has(agent, script)) {
-        g_autofree char *quoted = g_shell_quote(path);
+        /* Pacemaker 3.0.0 rejects the CIB of a 2.1.5 host if a value in it has an apostrophe. */
+        gboolean plain = !path[strspn(path, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "/._-")];
+        g_autofree char *quoted = plain ? g_strdup(path) : g_shell_quote(path);
         g_autofree char *command = g_strconcat("cat ", quoted, NULL);
         ha_fence_spec_put(spec, script, command);
         g_string_append_printf(notes, "note: %s must exist on every host (owner root, mode 600)\n", path);

@@ -1,10 +1,9 @@
 #!/bin/bash
-# A cluster goes from Debian 12 to 13 host by host, with the commands of docs/upgrading.md, while its VMs run. No VM is restarted, no
-# write is lost and no host is fenced. Afterwards a failover works.
+# A cluster with hactl 0.10.0 goes from Debian 12 to 13 host by host, with the commands of docs/upgrading.md, while its VMs run. No VM
+# is restarted, no write is lost and no host is fenced. Afterwards a failover works.
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-check}d
-source "$(dirname "$0")/lib.sh"
+source "$(dirname "$0")/upgrade_lib.sh"
 source "$CASES/disks_lib.sh"
-cleanup() { lab down; }
 
 PAGE=$CASES/../../../docs/upgrading.md
 VMS=(vm1 writer)
@@ -57,7 +56,7 @@ upgrade() { # HOST: the page's commands, in which node3 stands for it
 has_left() { at_rest writer && [[ $(vm_node writer) != "$1" ]]; }
 
 lab down
-HACTL_LAB_HOST_DISK_MIB=3072 lab up --hosts "$HOSTS" --plain --release bookworm --package "$(package bookworm)"
+HACTL_LAB_HOST_DISK_MIB=3072 lab up --hosts "$HOSTS" --plain --release bookworm --package "$(HACTL_LAB_RELEASE=bookworm released_package 2a5494c)"
 expect 0 hactl init --name prod --token 5000ms node1=10.71.0.1 node2=10.71.0.2 node3=10.71.0.3
 for host in node2 node3; do expect 0 on "$host" hactl join node1; done
 for n in 1 2 3; do

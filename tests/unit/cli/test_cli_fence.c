@@ -106,7 +106,7 @@ static void passwords_stay_out_of_sight(void **state)
     } rows[] = {
         {"ip=10.0.0.1", FALSE, "ip", "10.0.0.1", "", NULL},
         {"username=a=b", FALSE, "username", "a=b", "", NULL},
-        {by_file, FALSE, "password_script", "cat '", "every host", NULL},
+        {by_file, FALSE, "password_script", "cat /", "every host", NULL},
         {token_by_file, FALSE, "token", "geheim", "haclient", NULL}, /* the agent has no script for it */
         {"password=x", TRUE, "password", "x", "haclient", NULL},
         {"password=x", FALSE, NULL, NULL, NULL, "in clear text"},
