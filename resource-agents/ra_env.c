@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_env.h"
 
+#include "agent/core/model/ha_exit_reason.h"
 #include "agent/core/model/ha_policy.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/io/corosync/io_cmap.h"
@@ -253,5 +254,5 @@ void ra_exit_reason(const char *format, ...)
     va_start(args, format);
     g_autofree char *text = g_strdup_vprintf(format, args);
     va_end(args);
-    fprintf(stderr, "ocf-exit-reason:%s\n", g_strdelimit(text, "\r\n", ' '));
+    fprintf(stderr, "ocf-exit-reason:%s\n", ha_exit_reason_encode(text));
 }

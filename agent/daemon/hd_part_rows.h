@@ -18,6 +18,7 @@ ROW(host, HdHost)               /* fills in the VMs, storage and facts that the 
 ROW(corosync, HdCorosync)       /* gives the core a report before the parts below react to it */
 ROW(pacemaker, HdPacemaker)
 ROW(doubt, HdNoState) /* corrects the VMs' states, which pools goes by */
+ROW(cib_behind, HdCibBehind)
 ROW(order, HdOrder)
 ROW(cpu, HdCpu)
 ROW(follow, HdFollow)

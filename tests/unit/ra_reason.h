@@ -8,12 +8,13 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "agent/core/model/ha_exit_reason.h"
 #include "resource-agents/ra_env.h"
 
 #define REASON_PREFIX "ocf-exit-reason:"
 #define REASON_BYTES 127
 
-/* @ret_reason: (transfer full) the last one, cut as in the CIB; "" if there is none. */
+/* @ret_reason: (transfer full) the last one, cut as in the CIB and decoded; "" if there is none. */
 static inline RaExit run_action(RaExit (*action)(const RaEnv *env), const RaEnv *env, char **ret_reason)
 {
     char text[8192] = "";
@@ -26,6 +27,8 @@ static inline RaExit run_action(RaExit (*action)(const RaEnv *env), const RaEnv 
     const char *last = pread(file, text, sizeof text - 1, 0) > 0 ? g_strrstr(text, REASON_PREFIX) : NULL;
     const char *reason = last ? last + strlen(REASON_PREFIX) : "";
     *ret_reason = g_strndup(reason, MIN(strcspn(reason, "\n"), REASON_BYTES));
+    g_assert(!strchr(*ret_reason, '\''));
+    ha_exit_reason_decode(*ret_reason);
     close(kept);
     close(file);
     return code;

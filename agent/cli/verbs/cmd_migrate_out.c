@@ -11,6 +11,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
+#include "agent/core/model/ha_exit_reason.h"
 #include "agent/core/ha_core.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/base/io_run.h"
@@ -150,7 +151,7 @@ static char *reason_of(const IoRun *tool)
 {
     const char *mark = tool->err ? g_strrstr(tool->err, "ocf-exit-reason:") : NULL;
     char *text = g_strdup(mark ? mark + strlen("ocf-exit-reason:") : tool->error);
-    return text ? g_strstrip(text) : g_strdup("no reason given");
+    return text ? ha_exit_reason_decode(g_strstrip(text)) : g_strdup("no reason given");
 }
 
 static gboolean migrate(

@@ -37,6 +37,10 @@
 #define HA_REACH "vm-unheard"
 #define HA_REACH_PATIENCE_S 15 /* by then the VM has been announced again, twice */
 
+/* Subject "" for both. Older versions do not report them. */
+#define HA_CIB_EPOCH "cib-epoch"   /* value: the epoch of the host's copy of the CIB */
+#define HA_CIB_BEHIND "cib-behind" /* that epoch has stayed below another host's */
+
 /* Subject: a DLM lockspace of the host; "": the host has looked for them. Older versions do not report it. */
 #define HA_DLM "dlm"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* ha_ground_rows - the rows of ha_ground.h, in the order in which they are read: ROW(NAME) is ha_ground_NAME. */
 ROW(full)
+ROW(cib_behind)
 ROW(held)
 ROW(disk_used)
 ROW(disk_gone)

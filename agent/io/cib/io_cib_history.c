@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_exit_reason.h"
 #include "agent/io/cib/io_cib_xml.h"
 
 /* Pacemaker's numbers: op-status, and OCF's exit codes. */
@@ -239,9 +240,9 @@ static const char *arrived_after(const Record *record, const char *before)
 /* Pacemaker cuts a reason anywhere, and its log has it whole. Returns: (transfer full) nullable. */
 static char *reason_of(const Record *record, const char *node)
 {
-    const char *reason = record->exit_reason;
+    g_autofree char *reason = record->exit_reason ? ha_exit_reason_decode(g_strdup(record->exit_reason)) : NULL;
     if (!reason || strlen(reason) < REASON_BYTES_MAX)
-        return g_strdup(reason);
+        return g_steal_pointer(&reason);
     const char *last = strrchr(reason, ' ');
     return g_strdup_printf("%.*s ... (truncated by Pacemaker, run 'journalctl -u pacemaker' on %s for the full text)",
         (int)(last ? last - reason : (gssize)strlen(reason)), reason, node);

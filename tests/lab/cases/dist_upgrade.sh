@@ -66,6 +66,8 @@ add_vms
 until_true 180 "all VMs run" all_run
 for vm in "${VMS[@]}"; do lab wait guest "$vm"; done
 mark_ticks
+before=$(places)
+for host in $(hosts); do replace "$host" "$(package bookworm)" "$before"; done
 new=$(package trixie)
 fill_mirror "$new"
 for host in $(hosts); do

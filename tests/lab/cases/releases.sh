@@ -2,7 +2,7 @@
 # Debian 12 and Debian 13. In a cluster of both, VMs leave the older host live for the newer one, and go back, or the plan says beforehand which can't, and why;
 # hactl says which moves may have no way back. In a cluster of Debian 13 alone moves choose zstd where it suits.
 #
-#   releases.sh [PART...]    parts: both model newer
+#   releases.sh [PART...]    parts: both apostrophe model newer
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-check}r
 source "$(dirname "$0")/lib.sh"
 
@@ -94,6 +94,32 @@ part_both() {
     say "a VM with the processor that both have moves both ways"
 }
 
+is_behind() { hactl status --json | jq -e 'any(.problems[]; .kind == "cib-behind" and .subject == "node2")'; }
+# Pacemaker 3.0.0 rejects a CIB of 2.1.5 that has an apostrophe. The host gets no VM until the printed remedy has been applied.
+part_apostrophe() {
+    [[ -d ${WHOLE%/*} ]] || cluster_of bookworm,trixie
+    expect 0 hactl drain node2
+    expect 0 on node2 systemctl stop pacemaker
+    expect 0 on node1 crm_resource -r vm1 --meta -p owner -v "the admin's"
+    mark_ticks
+    expect 0 on node2 systemctl start pacemaker
+    until_true 120 "node2 is reported as behind" is_behind
+    expect 0 hactl undrain node2
+    expect 3 hactl drain node1 --dry-run
+    expect_out "outdated configuration"
+
+    expect 0 on node1 sh -c 'cibadmin -Q | grep apos'
+    expect_out "admin&apos;s"
+    expect 0 on node1 crm_resource -r vm1 --meta -d owner
+    expect 0 on node2 systemctl restart pacemaker
+    until_true 120 "node2 has caught up" eval 'hactl_ready && ! is_behind'
+    expect 0 hactl migrate vm1 --to node2
+    assert_no_restart
+    assert_once
+    assert_not_fenced
+    say "a host that rejects the CIB is reported and gets no VM, and the remedy helps"
+}
+
 # A VM that takes what its host has, started on the newer one: what the older one lacks is known before anybody moves it.
 part_model() {
     cluster_of bookworm,trixie
@@ -135,5 +161,5 @@ part_newer() {
 
 TRIXIE=$(package trixie)
 PACKAGE=$(package bookworm)
-(($#)) || set -- both model newer
+(($#)) || set -- both apostrophe model newer
 for part in "$@"; do "part_$part"; done

@@ -96,6 +96,8 @@ static const Case cases[] = {
         .start_refusal = "the start timed out"},
     {"start says not running", {FAILURE("start", 11, 7, 0, 0, NULL)}, .failed = TRUE,
         .start_refusal = "the start failed with no reason given"},
+    {"start refused, with a command", {PROBE(5, 7), FAILURE("start", 11, 5, 0, 0, "run `hactl status`")},
+        .failed = TRUE, .exit_reason = "run 'hactl status'", .start_refusal = "run 'hactl status'"},
     {"start refused, at length", {PROBE(5, 7), FAILURE("start", 11, 5, 0, 0, LONG_REASON)}, .failed = TRUE,
         .exit_reason = LONG_REASON_SHOWN, .start_refusal = LONG_REASON_SHOWN},
     {"start refused", {PROBE(5, 7), FAILURE("start", 11, 5, 0, 0, "no room")}, .failed = TRUE, .exit_reason = "no room",
