@@ -73,7 +73,10 @@ char *cli_pki_explain(MigProbeResult step, const GError *why, const char *other)
             return g_strdup_printf("live migration with %s was not tested: %s. Check whether 'virsh list' responds on "
                                    "%s and that no firewall drops TCP port 16514, then run this command again",
                 other, why->message, other);
-        break;
+        return g_strdup_printf("live migration with %s does not work: %s. If %s has not run 'hactl join' since 'hactl "
+                               "pki init', run it there. Otherwise open TCP ports 16514 and 49152 to 49215 between the "
+                               "hosts, check the certificates on %s with 'hactl pki show', then run this command again",
+            other, why->message, other, other);
     case MIG_PROBE_MIGRATE:
         if (slow)
             return g_strdup_printf("the test migration with %s timed out: %s. Check the load of both hosts and that no "

@@ -371,7 +371,7 @@ done
 if [[ " $* " == *" tls "* ]]; then
     expect 0 on node1 hactl pki init
     expect 5 on node2 hactl join node1
-    expect_err "check the certificates on node3"
+    expect_err "If node3 has not run 'hactl join'"
     expect 0 on node3 hactl join node1
     until_true 120 "every hactld reports and one leads" hactl_ready
 fi
