@@ -228,6 +228,11 @@ drop_vms() {
     done
 }
 
+drop_pools() {
+    local pool
+    for pool in $(hactl pool list --json | jq -r '.pools[].named.name // empty'); do expect 0 hactl pool remove "$pool"; done
+}
+
 drop_groups() {
     local vm group there
     mapfile -t there < <(hactl vm list --json | jq -r '.vms[] | select(.managed and .group != "default") | .name')
@@ -263,7 +268,7 @@ restore() {
 
 # begin [NODE]: everything on, whole and in service, six VMs running and ticking (all of them on NODE), no trace of a case before.
 begin() {
-    local node host
+    local node host again=$BEGUN
     if [[ -z $BEGUN ]] && ! handed_on; then
         lab down
         lab_up
@@ -283,6 +288,7 @@ begin() {
     lab wait cluster --timeout 120
     drop_groups
     drop_vms
+    [[ $again ]] || drop_pools
     add_vms
     until_true 180 "all VMs run" all_run
     for vm in "${VMS[@]}"; do lab wait guest "$vm"; done # a guest that is moved while its kernel starts may never come up

@@ -7,20 +7,42 @@ part() {
     for host in $(hosts); do lab cut "$host" cluster; done
     for host in $(hosts); do until_true 60 "$host is alone" alone "$host"; done
 }
+# The first two hosts that find each other have quorum. Prints the third, if Pacemaker has ordered its fencing because it was not with them yet.
+straggler() {
+    local fenced
+    fenced=$(awk -v since="$SINCE" '$1 >= since && $4 == "set" { print $2 }' "${WHOLE%/*}/log/power" | sort -u)
+    [[ $fenced && $fenced != *$'\n'* ]] || return 0
+    for host in $(hosts); do on "$host" journalctl -q --since "@$HEALED_S" -t pacemaker-schedulerd || true; done |
+        grep -o "$fenced will be fenced: peer is no longer part of the cluster" | sed 's/ .*//; q'
+}
+no_fencing_pending() { on "$ADMIN" crm_mon -1 --output-as=xml | { ! grep -q '<fence_event .*status="pending"'; }; }
 join() { # [VM that has just migrated]
+    local late vm
+    local -A home=()
+    lab watch report --json >"$WORK/before"
+    for vm in "${VMS[@]}"; do home[$vm]=$(jq -r --arg vm "$vm" '[.qemus[] | select(.vm == $vm)][-1].host' "$WORK/before"); done
+    HEALED_S=$EPOCHSECONDS
     lab heal
     until_true 120 "all hosts are back" hactl_ready
+    until_true 60 "Pacemaker has acted on the new membership" on "$ADMIN" crm_resource --wait --timeout 30s
+    until_true 60 "no fencing is pending" no_fencing_pending
+    late=$(straggler)
+    if [[ $late ]]; then
+        expected_failure outage-straggler-fenced "$late was fenced after the network was back"
+        until_true 240 "all hosts are back" hactl_ready
+    else
+        assert_not_fenced
+    fi
     until_true 60 "all VMs run" all_run
     assert_once
     for vm in "${VMS[@]}"; do
         if [[ $vm == "${1-}" && $(births "$vm") != 0 ]]; then
             expected_failure arrived-vm-restarted "$vm was started anew"
-            continue
+        elif [[ ${home[$vm]} != "$late" ]]; then
+            assert_births "$vm" 0 # its guest may not tick yet
+            assert_no_restart "$vm"
         fi
-        assert_births "$vm" 0 # its guest may not tick yet
-        assert_no_restart "$vm"
     done
-    assert_not_fenced
     assert_clean
 }
 
@@ -29,12 +51,12 @@ part
 expect 8 hactl drain node1
 sleep 15 # longer than Pacemaker takes to stop what has lost its quorum
 join
-say "all hosts were alone for over 15 s: every VM ran on"
+say "all hosts were alone for over 15 s, and have joined again"
 
 # vm2 has left node3, and node1 has not told Pacemaker of its arrival.
 recorded() { on node3 cibadmin -Q -l --xpath "//node_state[@uname='node3']//lrm_resource[@id='vm2']/lrm_rsc_op[@operation='$1' and @op-status='$2']"; }
 execd() { on node1 sh -c "kill -$1 \$(pidof pacemaker-execd)"; }
-expect 0 hactl migrate vm2 --to node3
+[[ $(vm_node vm2) == node3 ]] || expect 0 hactl migrate vm2 --to node3
 mark_ticks
 expect 0 hactl migrate vm2 --to node1 --wait=no
 wait_moving vm2
