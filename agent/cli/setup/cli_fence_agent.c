@@ -167,6 +167,15 @@ static gboolean check_required(const CliFenceAgent *agent, const HaFenceSpec *sp
     return TRUE;
 }
 
+/* An agent reads a parameter from each line of its input. */
+static gboolean check_one_line(const HaFenceParameter *parameter, GError **error)
+{
+    if (!strpbrk(parameter->value, "\r\n"))
+        return TRUE;
+    g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "the value of %s contains a line break; remove it", parameter->name);
+    return FALSE;
+}
+
 gboolean cli_fence_agent_check(const CliFenceAgent *agent, const HaFenceSpec *spec, GError **error)
 {
     if (agent->unfences || has(spec, "provides")) {
@@ -174,9 +183,11 @@ gboolean cli_fence_agent_check(const CliFenceAgent *agent, const HaFenceSpec *sp
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_REFUSED, why);
         return FALSE;
     }
-    for (guint i = 0; i < spec->parameters->len; i++)
-        if (!check_known(agent, spec, ((HaFenceParameter *)spec->parameters->pdata[i])->name, error))
+    for (guint i = 0; i < spec->parameters->len; i++) {
+        const HaFenceParameter *parameter = spec->parameters->pdata[i];
+        if (!check_known(agent, spec, parameter->name, error) || !check_one_line(parameter, error))
             return FALSE;
+    }
     if (spec->hosts->len == 0 && !has(spec, "pcmk_host_map") && !agent->lists) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
             "%s cannot detect which hosts it fences; specify the host with --host=NODE, or several hosts with pcmk_host_map",

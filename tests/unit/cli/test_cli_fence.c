@@ -68,6 +68,11 @@ static void parameters_are_checked_against_the_agent(void **state)
         if (ok != (rows[i].says == NULL) || (error && !strstr(error->message, rows[i].says)))
             fail_msg("row %u: %s", i, error ? error->message : "accepted");
     }
+    g_autoptr(HaFenceSpec) two_lines = ha_fence_spec_new("x", "fence_x");
+    g_autoptr(GError) line_break = NULL;
+    ha_fence_spec_put(two_lines, "ip", "10.0.9.3\naction=off");
+    assert_false(cli_fence_agent_check(known, two_lines, &line_break));
+    assert_non_null(strstr(line_break->message, "line break"));
     g_autoptr(GError) error = NULL;
     assert_null(cli_fence_agent_parse("fence_x", "<other/>", &error));
     assert_non_null(error);
