@@ -7,7 +7,7 @@ same_everywhere() {
     local host
     for host in $(hosts); do [[ $(told "$host") == "$(told "$ADMIN")" ]] || return 1; done
 }
-journal() { on "$1" journalctl -u hactld -o cat --no-pager; }
+journal() { on "$1" journalctl -u hactld --since "@$NIGHT_S" -o cat --no-pager; }
 ended() { hactl failover list --json | jq -e --arg node "$1" --argjson id "$FIRST_EVENT" 'last(.failovers[] | select(.node == $node)) | .state == "done"'; }
 
 begin
@@ -28,12 +28,7 @@ wait
 say "all hosts are without power"
 for host in $(hosts); do lab power on "$host" & done
 wait
-# The first that are there may fence one that is a little later, and Pacemaker stays down on it then.
-awake() {
-    for host in $(hosts); do on "$host" systemctl is-active pacemaker || on "$host" systemctl start corosync pacemaker hactld; done
-    hactl_ready
-}
-until_true 300 "every hactld reports and one leads" awake
+await_rejoined
 until_true 180 "all VMs run" all_run
 
 [[ $(told "$ADMIN") == "$before" ]] || fail "before: $before; now: $(told "$ADMIN")"

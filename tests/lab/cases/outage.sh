@@ -29,7 +29,7 @@ join() { # [VM that has just migrated]
     late=$(straggler)
     if [[ $late ]]; then
         expected_failure outage-straggler-fenced "$late was fenced after the network was back"
-        until_true 240 "all hosts are back" hactl_ready
+        await_rejoined
     else
         assert_not_fenced
     fi

@@ -148,18 +148,15 @@ watch_quorum() { # SECONDS
     done
 }
 
-# A lab's host boots in so few seconds that Pacemaker may hear there of its own fencing, and stays down then.
 mend() {
-    local host service
+    local host
     disks_back
     for host in $(hosts); do lab thaw "$host"; done
     lab heal
     for host in $(hosts); do lab power on "$host"; done
     until_true 60 "no host is being fenced" nobody_fenced
-    for host in $(hosts); do
-        for service in corosync pacemaker libvirtd hactld; do lab service "$host" start "$service" >/dev/null || true; done
-        on "$host" systemctl start hactl-qdiskd
-    done
+    await_rejoined
+    for host in $(hosts); do on "$host" systemctl start hactl-qdiskd; done
     await_hosts
     until_true 90 "the disk votes on all hosts" all_vote
     until_true 180 "all VMs run" all_run

@@ -158,22 +158,6 @@ fault_maintenance() {
 
 # ---- afterwards ----
 
-# A host that boots faster than it is missed hears only afterwards that it was fenced, and leaves the cluster.
-left_after_fencing() {
-    # shellcheck disable=SC2016
-    on "$1" sh -c '! systemctl --quiet is-active pacemaker && journalctl --quiet --unit pacemaker --since "@$(stat -c %Y /run/lab/boot_id)" |
-        grep -q "allegedly just fenced"'
-}
-rejoined() {
-    local host
-    hactl_ready && return
-    for host in $(hosts); do
-        left_after_fencing "$host" || continue
-        echo "$host" >>"$WORK/stayed-out"
-        lab service "$host" start pacemaker
-    done
-    return 1
-}
 # Everything that somebody would mend, and what an admin left behind by hand. Only the daemons that the lab keeps dead are started.
 mend() {
     local host vm service
@@ -187,9 +171,7 @@ mend() {
             ! on "$host" test -L "/run/systemd/system/$service.service" 2>/dev/null || lab service "$host" start "$service" >/dev/null 2>&1 || true
         done
     done
-    : >"$WORK/stayed-out"
-    until_true 240 "every host is back in the cluster" rejoined
-    [[ ! -s $WORK/stayed-out ]] || expected_failure fenced-host-stays-out "Pacemaker had to be started on $(sort -u "$WORK/stayed-out" | xargs)"
+    await_rejoined
     mend_cords
     for vm in "${VMS[@]}"; do on "$ADMIN" crm_resource --clear -r "$vm" >/dev/null 2>&1 || true; done
 }
