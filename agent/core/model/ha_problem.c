@@ -522,10 +522,10 @@ static const HaProblem pacemaker[] = {
         "'journalctl -u pacemaker' on the host."},
     {"cib-behind", STATUS | CHECK, 2, "Pacemaker has an outdated configuration on a host",
         "The host has not accepted the cluster's configuration (the CIB), and would manage the wrong VMs, or none, if "
-        "it became the DC. Between Debian 12 and 13 the cause is an apostrophe in the CIB. On a Debian 12 host, run "
-        "'cibadmin -Q | grep apos' and remove what it shows: a failed action with 'crm_resource --cleanup', and the "
-        "quotes of a password file as upgrading.md describes. Then run 'systemctl restart pacemaker' on the outdated "
-        "host, once it runs no VM."},
+        "it became the DC. Between Debian 12 and 13 the cause is an apostrophe in the CIB. On a Debian 12 host, search "
+        "the output of 'cibadmin -Q' for the word apos and remove what has it: a failed action with "
+        "'crm_resource --cleanup', and the quotes of a password file as upgrading.md describes. Then run "
+        "'systemctl restart pacemaker' on the outdated host, once it runs no VM."},
     {"pacemaker-away", CHECK, 0, "cannot query Pacemaker",
         "Pacemaker on this host is not responding, so its settings, fencing and the VMs could not be checked. Run "
         "'systemctl status pacemaker', and start it."},
