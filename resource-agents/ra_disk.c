@@ -22,7 +22,7 @@ static char *check_host(const HkDomain *domain)
 char *ra_disk_check(const RaEnv *env, const char *xml)
 {
     g_autofree char *path = ra_env_path(env, ST_PLACES);
-    g_autofree char *vouch = ra_env_path(env, ST_FIRMWARE_CURRENT), *boot = hk_places_boot();
+    g_autofree char *vouch = ra_env_path(env, ST_PLACES_CURRENT), *boot = hk_places_boot();
     g_autoptr(HkDomain) domain = hk_domain_read(env->vm, xml);
     char *why = check_host(domain);
 

@@ -118,7 +118,7 @@ static HaDeviceMemory recall(const RaEnv *env, const Look *look)
  * hactld there is nobody to wait for. */
 static char *judge_device(const RaEnv *env, const Look *look, gint64 until_us)
 {
-    g_autofree char *vouch = ra_env_path(env, ST_FIRMWARE_CURRENT);
+    g_autofree char *vouch = ra_env_path(env, ST_PLACES_CURRENT);
     HaDeviceMemory memory = recall(env, look);
 
     while (memory == HA_DEVICE_NEW && io_firmware_is_vouched(vouch) && ra_env_wait(until_us))

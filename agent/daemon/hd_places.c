@@ -3,11 +3,13 @@
 #include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/ground/ha_ground_disk_used.h"
+#include "agent/io/libvirt/io_firmware.h"
 #include "agent/state/hk_places.h"
 
 struct HdPlaces {
     char *text;    /* of st_file_update() */
     gboolean used; /* some host writes to a VM's disk, as the file says */
+    guint names;   /* hash_names() of the VMs in the file */
 };
 
 static void add_disks(const HkPlace *place, const GPtrArray *disks)
@@ -43,6 +45,14 @@ static void add_place(const HdDaemon *daemon, HkPlaces *places, const HaConfigVm
     place->used = any_used ? ha_ground_used(view, vm->name) : NULL;
 }
 
+static guint hash_names(const HaConfig *config)
+{
+    guint sum = 0;
+    for (guint i = 0; i < config->vms->len; i++)
+        sum += g_str_hash(((const HaConfigVm *)config->vms->pdata[i])->name);
+    return sum;
+}
+
 static void write_places(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
@@ -53,11 +63,21 @@ static void write_places(HdDaemon *daemon)
     g_autoptr(HkPlaces) places = hk_places_new(boot, daemon->self);
     gboolean any_used = ha_ground_used_any(view);
     daemon->own.places->used = any_used;
+    daemon->own.places->names = hash_names(view->config);
     for (guint i = 0; i < view->config->vms->len; i++)
         add_place(daemon, places, view->config->vms->pdata[i], any_used);
     g_autofree char *text = hk_places_format(places);
     if (!st_file_update(ST_PLACES, &daemon->own.places->text, text, &error))
         g_warning("cannot tell the libvirt hook where the VMs are running: %s", error->message);
+    io_firmware_vouch(ST_PLACES_CURRENT, error == NULL);
+}
+
+/* The disks of a removed VM are free for the next one at once. */
+static void config_changed(HdDaemon *daemon)
+{
+    const HaView *view = ha_core_view(daemon->core);
+    if (view->config && hash_names(view->config) != daemon->own.places->names)
+        write_places(daemon);
 }
 
 /* That a host writes to a VM's disk must not wait for the next tick. */
@@ -74,4 +94,9 @@ static void stop(HdDaemon *daemon)
 }
 
 const HdPart hd_part_places = {
-    .size = sizeof(struct HdPlaces), .stop = stop, .tick = write_places, .casts = {{WIRE_CAST_REPORT, take_report}}};
+    .size = sizeof(struct HdPlaces),
+    .stop = stop,
+    .tick = write_places,
+    .config_changed = config_changed,
+    .casts = {{WIRE_CAST_REPORT, take_report}},
+};

@@ -31,6 +31,7 @@ ROW(ST_REFUSED, ST_RUN, "refused", "hactld", "agent", "expires unless refreshed"
 ROW(ST_PANICS, ST_RUN, "panics", "hactld", "agent", "expires unless refreshed")
 ROW(ST_HUNG, ST_RUN, "hung", "hactld", "agent", "expires unless refreshed")
 ROW(ST_FIRMWARE_CURRENT, ST_RUN, "firmware-current", "hactld", "agent", "expires unless refreshed")
+ROW(ST_PLACES_CURRENT, ST_RUN, "places-current", "hactld", "agent", "expires unless refreshed")
 ROW(ST_LOCKS_WATCHED, ST_RUN, "locks-watched", "hactld", "agent", "expires unless refreshed")
 ROW(ST_LOGINS, ST_RUN, "logins-rejected", "hactld, hactl", "hactld", "until the login changes")
 ROW(ST_CANCEL, ST_RUN, "cancel", "hactld", "agent", "one migration")
