@@ -287,7 +287,9 @@ static gboolean nothing_is_awaited(const HdFirmware *firmware)
 static gboolean is_current(HdDaemon *daemon)
 {
     HdFirmware *firmware = daemon->own.firmware;
-    firmware->current = firmware->current || hd_now_ms() - firmware->hello_ms >= PATIENCE_MS ||
+    const HaView *view = ha_core_view(daemon->core);
+    gboolean empty = !view->awaited && view->config->vms->len == 0; /* then no host has anything to say */
+    firmware->current = firmware->current || empty || hd_now_ms() - firmware->hello_ms >= PATIENCE_MS ||
                         (all_have_spoken(daemon) && nothing_is_awaited(firmware));
     io_firmware_vouch(ST_FIRMWARE_CURRENT, firmware->current);
     return firmware->current;
