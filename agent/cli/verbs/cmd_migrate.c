@@ -10,6 +10,8 @@
 #include "agent/core/model/ha_block_words.h"
 #include "agent/cli/verbs/cli_snapshot_list.h"
 
+#include <string.h>
+
 static void set_refused(const char *title, const Hactl__PlanMove *move, GError **error)
 {
     const char *remedy = NULL;
@@ -33,22 +35,28 @@ static CliExit already_there(CliRun *run, const Hactl__PlanMove *move)
 #define REST_MS 20000
 #define LOOK_MS 500
 
-static gboolean rests_soon(const WireResult *plan)
+/* Returns: what blocks the migration only for a moment, NULL if nothing does. */
+static const char *passing_block(const WireResult *plan)
 {
     const Hactl__PlanMove *move = plan->plan->n_moves > 0 ? plan->plan->moves[0] : NULL;
-    return move && move->block == HA_BLOCK_UNKNOWN && g_strcmp0(move->remedy, HA_BLOCK_SOON) == 0;
+    if (!move || move->block == HA_BLOCK_NONE)
+        return NULL;
+    if (move->block == HA_BLOCK_UNKNOWN && g_strcmp0(move->remedy, HA_BLOCK_SOON) == 0)
+        return "Pacemaker to finish the previous migration";
+    return move->detail && strstr(move->detail, HA_BLOCK_NOT_PROBED) ? "the hosts to probe the VM's storage" : NULL;
 }
 
-/* What Pacemaker is about to end is waited for, rather than that somebody types the command again. */
+/* What is about to end is waited for, rather than that somebody types the command again. */
 static WireResult *plan_at_rest(Hactl__Request *request, const char *title, GError **error)
 {
     gint64 until_ms = cli_interrupt_now_ms() + REST_MS;
     g_autoptr(CliBusy) busy = cli_busy_new(title, REST_MS / 1000);
-    cli_busy_with(busy, "Pacemaker to finish the previous migration");
     for (;;) {
         WireResult *plan = cli_client_plan(request, title, error);
-        if (!plan || !rests_soon(plan) || cli_interrupt_now_ms() > until_ms ||
-            !cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS))
+        const char *awaited = plan ? passing_block(plan) : NULL;
+        if (awaited)
+            cli_busy_with(busy, awaited);
+        if (!awaited || cli_interrupt_now_ms() > until_ms || !cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS))
             return plan;
         wire_result_free(plan);
     }
