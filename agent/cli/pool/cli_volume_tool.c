@@ -32,6 +32,8 @@ static gboolean on_interrupt(gint fd, GIOCondition condition, gpointer data)
 /* qemu-img inherits hactl's blocked SIGINT, so hactl has to end it. */
 static void wait_for(const char *const *argv, gboolean interruptible, Run *run)
 {
+    if (interruptible && cli_interrupt_pending())
+        return;
     g_autoptr(GMainContext) context = g_main_context_new();
     IoTool *tool = io_tool_run_in(context, argv, NULL, IO_RUN_NO_TIMEOUT, on_done, run);
     if (interruptible && cli_interrupt_fd() >= 0) {
