@@ -78,7 +78,8 @@ CliFenceAgent *cli_fence_agent_load(const char *name, GError **error)
     if (!check_in_time(run, error))
         return NULL;
     g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN,
-        "fence agent %s was not found on this host: %s; run 'stonith_admin --list-installed' to list the installed agents",
+        "fence agent %s was not found on this host: %s; install its package on every host ('apt search fence-agents' "
+        "lists them), or choose an agent from 'stonith_admin --list-installed'",
         name, run->error);
     return NULL;
 }

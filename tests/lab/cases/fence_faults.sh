@@ -3,6 +3,8 @@
 # rejected login, and a host that boots while its fencing fails has its VMs recorded as recovered.
 source "$(dirname "$0")/lib.sh"
 
+# Debian 13 has a package for each agent.
+[[ $HACTL_LAB_RELEASE == bookworm ]] || lab_up() { lab up --hosts "$HOSTS" --package "$(package)" --also fence-agents-scsi; }
 gap_is() { hactl node list --json | jq -e --arg node "$1" --arg gap "$2" 'any(.nodes[]; .name == $node and .fence_gap == $gap)'; }
 state_is() { hactl node list --json | jq -e --arg node "$1" --arg state "$2" 'any(.nodes[]; .name == $node and .state == $state)'; }
 set_parameter() { on node1 crm_resource --resource fence-node3 --set-parameter "$1" --parameter-value "$2" >/dev/null; }

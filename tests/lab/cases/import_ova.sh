@@ -8,7 +8,7 @@ cleanup() { lab down >/dev/null; }
 
 in_node1() { on node1 sh -ec "cd /root; $1"; }
 import() { on node1 env PATH=/root/bin:/usr/sbin:/usr/bin REPLAY="/root/$RECORDED" REPLAY_CASE="${CASE:-local}" hactl vm import "$@"; }
-traces() { in_node1 'ls -A /srv/vms /srv/squash; ls -d /var/tmp/hactl-import-* 2>/dev/null || :'; }
+traces() { in_node1 'ls -A -I .hactl-heartbeat /srv/vms /srv/squash; ls -d /var/tmp/hactl-import-* 2>/dev/null || :'; }
 refused() { # STATUS TEXT ARGUMENT...
     local before
     before=$(traces)
