@@ -120,6 +120,7 @@ finish() { # SLOT STATUS
         note="broken: $(verdicts "$log" broken)"
     elif [[ $2 == timeout ]]; then
         note="it did not end within $(limit_s "$job") s"
+        cat "$log.processes" >>"$log"
     elif (($2 == 77)); then
         result=skipped note=$(tail -n 1 "$log")
     elif (($2 != 0)); then
@@ -140,14 +141,9 @@ finish() { # SLOT STATUS
     FAILED+=("$job")
     tell "its log: ${log#"$TOP"/}"
     [[ ! ${CI-} ]] || tail -n 200 "$log"
-    save_host_logs "$1" "$log"
 }
 
-save_host_logs() { # SLOT LOG: the next case takes the lab down
-    local dir=$STATE/run$1/disk
-    [[ ! -d $dir ]] || (cd "$dir" && find . -path './node*/upper/var/log' -prune -print0 |
-        tar --create --zstd --null --files-from - --file "$2.hosts.tar.zst" 2>/dev/null) || true # the hosts still write to them
-}
+show_processes() { ps --forest --sid "$1" -o pid,etime,stat,wchan:24,args || true; } # SESSION: where a job hangs
 
 await_slots() { # N: until at most N jobs run
     local slot status
@@ -159,6 +155,7 @@ await_slots() { # N: until at most N jobs run
                 unset "SLOT_PID[$slot]"
                 finish "$slot" "$status"
             elif is_late || ((SECONDS - SLOT_BEGUN[$slot] > $(limit_s "${SLOT_JOB[$slot]}"))); then
+                show_processes "${SLOT_PID[$slot]}" >"$(log_of "${SLOT_JOB[$slot]}").processes"
                 slot_end "$slot"
                 if ! is_late || [[ $(verdicts "$(log_of "${SLOT_JOB[$slot]}")" broken) ]]; then finish "$slot" timeout; fi
             fi

@@ -20,8 +20,14 @@ BEGUN=
 trap leave EXIT
 
 cleanup() { :; } # a case's own
+save_host_logs() { # for tests/run: a cleanup may take the lab down
+    [[ ${HACTL_VERDICTS-} && -d ${WHOLE%/*}/disk ]] || return 0
+    (cd "${WHOLE%/*}/disk" && find . -path './node*/upper/var/log' -prune -print0 |
+        tar --create --zstd --null --files-from - --file "${HACTL_VERDICTS%.verdicts}.hosts.tar.zst" 2>/dev/null) || true # the hosts still write
+}
 leave() {
     local status=$?
+    ((status == 0)) || save_host_logs
     cleanup || true
     rm -rf "$WORK"
     if ((status == 0)) && [[ -d ${WHOLE%/*} ]]; then echo "$HOSTS $HACTL_LAB_RELEASE" >"$WHOLE"; fi
