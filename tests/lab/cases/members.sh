@@ -105,6 +105,8 @@ expect 0 hactl node add node5=10.71.0.5,10.73.0.5
 expect 0 hactl node add node6=10.71.0.6,10.73.0.6
 refused "3 of 6 votes and need 4" node add node7=10.71.0.7,10.73.0.7
 on node1 cibadmin --delete --scope status --xml-text '<node_state id="6"/>' # as after a start of the whole cluster without it
+# Pacemaker 3 elects a DC after that edit, and a confirmation that arrives meanwhile is not recorded.
+until_true 60 "Pacemaker has tried to fence node6" on node1 sh -c 'crm_mon -1 | grep "reboot of node6"'
 refused "stonith_admin --confirm node6" node remove node6
 expect 0 on node1 stonith_admin --confirm node6
 until_true 30 "Pacemaker takes node6 for off" hactl node remove node6 --dry-run
