@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_job.h"
+#include "agent/io/cib/io_cib_client.h"
 #include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
@@ -101,17 +102,19 @@ char *dk_cib_preview(const char *cib, const DkNext *next)
     return g_strdup(text->str);
 }
 
-/* See IO_CIB_FORGET_PROBES. If this fails, the simulation that follows shows the restart. */
-static void forget_probes(void)
+static gboolean forget_probes(GError **error)
 {
-    static const char path[] = "/cib/" IO_CIB_FORGET_PROBES;
-    const char *argv[] = {"cibadmin", "--delete-all", "--force", "--xpath", path, NULL};
-    g_autofree char *out = run(argv, NULL); /* there mostly is none */
+    g_autoptr(GError) cause = NULL;
+
+    if (io_cib_client_remove("/cib/" IO_CIB_FORGET_PROBES, &cause))
+        return TRUE;
+    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s; is Pacemaker running here?", cause->message);
+    return FALSE;
 }
 
 /*
  * A VM runs before Pacemaker has recorded its start, and a pending start has no digest of the reloadable parameters.
- * A probe's result may also arrive just after forget_probes(). Returns: (transfer full) the CIB when neither is so.
+ * Neither has a probe in IO_CIB_FORGET_PROBES. Returns: (transfer full) the CIB when it has none of them.
  */
 static char *query_settled(const char *vm, GError **error)
 {
@@ -119,18 +122,17 @@ static char *query_settled(const char *vm, GError **error)
     g_autofree char *id = ha_vm_name_id(vm);
     gint64 until_us = g_get_monotonic_time() + SETTLE_MS * G_TIME_SPAN_MILLISECOND;
 
-    for (guint tries = 1;; tries++) {
-        forget_probes();
+    do {
         g_autofree char *cib = run(query, error);
         g_autoptr(xmlDoc) doc = cib ? io_xml_parse_whole(cib) : NULL;
         const xmlNode *root = io_xml_root(doc);
-        gboolean busy = root && io_cib_forget_is_busy(root, id);
-        if (!busy && (!root || tries > 1 || !io_cib_forget_has_probes(root)))
+        gboolean probed = root && io_cib_forget_has_probes(root);
+        if (!root || (!probed && !io_cib_forget_is_busy(root, id)))
             return g_steal_pointer(&cib);
-        if (busy && g_get_monotonic_time() >= until_us)
-            break;
+        if (probed && !forget_probes(error))
+            return NULL;
         g_usleep(SETTLE_POLL_MS * G_TIME_SPAN_MILLISECOND);
-    }
+    } while (g_get_monotonic_time() < until_us);
     g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED,
         "Pacemaker is still starting, stopping or migrating the VM; try again when 'crm_resource --wait' returns");
     return NULL;

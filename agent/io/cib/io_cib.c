@@ -6,8 +6,8 @@
 #include <crm/cib.h>
 
 #include <errno.h>
-#include <string.h>
 
+#include "agent/io/cib/io_cib_client.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_follow.h"
 #include "agent/io/cib/io_cib_xml.h"
@@ -267,17 +267,9 @@ static gboolean on_lost(gpointer data)
     return G_SOURCE_REMOVE;
 }
 
-/* Since 2.1.7, Pacemaker answers a change of the nodes or the status section with an election and rewrites every
- * resource history, which brings back the records that io_cib_forget.h deletes. It exempts a fixed list of client names
- * (cib__client_triggers_refresh); crm_resource is the one that makes the same kind of changes as hactl. */
-static const char *client_name(void)
-{
-    return strverscmp(PACEMAKER_VERSION, "2.1.7") >= 0 ? "crm_resource" : "hactl";
-}
-
 static gboolean sign_on(cib_t *link)
 {
-    if (link->cmds->signon(link, client_name(), cib_command) != pcmk_ok)
+    if (link->cmds->signon(link, io_cib_client_name(), cib_command) != pcmk_ok)
         return FALSE;
     if (link->variant == cib_file)
         return TRUE;

@@ -69,6 +69,14 @@ reprobe taken
 follows taken
 say "taken over while running: vm set and a new group restart nothing, and the definition follows a snapshot"
 
+lab guest xml moved --kind tiny --off 1 --disk nas | on "$ADMIN" sh -c 'cat >/tmp/moved.xml'
+expect 0 on "$ADMIN" virsh create /tmp/moved.xml
+expect 0 hactl vm add --from-libvirt moved
+settled moved
+on "$ADMIN" mkdir -p /srv/vms/found
+changes moved hactl storage move moved --to /srv/vms/found --remove-source
+say "neither does a storage move, which changes the definition without the leader"
+
 xml refused
 expect 0 hactl vm add --xml /tmp/refused.xml
 on "$(vm_node refused)" sh -c 'mkdir -p /etc/hactl/migrate.d; cat >/etc/hactl/migrate.d/10-refuse; chmod +x /etc/hactl/migrate.d/10-refuse' <<'HOOK'
@@ -95,4 +103,4 @@ say "a definition that cannot follow is critical, has an event, and is corrected
 assert_once
 drop_vms
 drop_groups
-on "$ADMIN" sh -c "rm -f $POOL/taken-top.qcow2 $POOL/refused-*.qcow2"
+on "$ADMIN" sh -c "rm -rf /srv/vms/found $POOL/taken-top.qcow2 $POOL/refused-*.qcow2"
