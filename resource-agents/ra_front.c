@@ -91,7 +91,8 @@ int ra_front_run(const RaFront *front)
         if (instead >= 0)
             return instead;
         if (said == -2 || g_get_monotonic_time() + AGAIN_MS * 1000 >= front->end_us) {
-            fprintf(stderr, "ocf-exit-reason:the resource agent of hactl %s on this host; reinstall the hactl package\n",
+            fprintf(stderr,
+                "ocf-exit-reason:the resource agent of hactl %s on this host; reinstall the hactl package\n",
                 said == -2 ? "crashed or was killed" : "cannot be executed");
             return strcmp(front->action, "start") == 0 ? RA_ERR_INSTALLED : RA_ERR_GENERIC;
         }
