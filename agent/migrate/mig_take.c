@@ -236,6 +236,24 @@ static gboolean end_there(Take *run)
     return FALSE;
 }
 
+/* A libvirtd that is restarted just after it has sent the last page leaves its guest paused. Only for a guest that has
+ * never run here. Returns: FALSE if it may still be paused. */
+static gboolean resume_there(Take *run)
+{
+    gint64 until_us = g_get_monotonic_time() + END_MS * 1000;
+
+    while (g_get_monotonic_time() < until_us) {
+        MigSide there = side_at(&run->far, run->take->uri, run);
+
+        if (there == MIG_SIDE_LEFT)
+            mig_host_resume(run->far, run->take->vm, MIG_HOST_CALL_MS, NULL);
+        else if (there != MIG_SIDE_UNKNOWN && there != MIG_SIDE_LEAVING && there != MIG_SIDE_ARRIVING)
+            return TRUE;
+        g_usleep(STEP_MS * 1000);
+    }
+    return FALSE;
+}
+
 static char *files_of(const MigDomain *images)
 {
     GString *text = g_string_new(NULL);
@@ -274,6 +292,10 @@ void mig_take_left_clear(MigTakeLeft *left)
 static void fail_stayed(Take *run, const char *reason, GError **error)
 {
     g_autofree char *copies = files_of(run->images);
+    g_autofree char *where = run->resumed || resume_there(run)
+                                 ? g_strdup(run->take->uri)
+                                 : g_strdup_printf("%s (if it is paused there, run 'virsh resume %s' on that host)",
+                                       run->take->uri, run->take->vm);
 
     if (copies && run->resumed)
         g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED,
@@ -282,10 +304,9 @@ static void fail_stayed(Take *run, const char *reason, GError **error)
             copies);
     else if (copies && (run->here == NULL || !mig_images_drop(run->here, run->images, run->images->disks->len, NULL)))
         g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED,
-            "%s, and the VM stays on %s; remove the incomplete disk copies on this host: %s", reason, run->take->uri,
-            copies);
+            "%s, and the VM stays on %s; remove the incomplete disk copies on this host: %s", reason, where, copies);
     else
-        g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED, "%s; the VM stays on %s", reason, run->take->uri);
+        g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED, "%s; the VM stays on %s", reason, where);
 }
 
 static gboolean prepare(Take *run, GError **error)

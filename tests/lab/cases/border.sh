@@ -2,7 +2,7 @@
 # VMs leave the cluster for a host that is no member, and come in from it, live: with a disk that both sides reach, and with one that goes along. The
 # other host's libvirtd is killed on the way, and the VM's own host loses its power: there is never a second copy.
 #
-#   border.sh [PART...]    parts: there_and_back disks layout full taken last_moment no_answer coming_in coming_slowly interrupt libvirtd cut tls power
+#   border.sh [PART...]    parts: there_and_back disks layout full taken last_moment no_answer coming_in reply_lost coming_slowly interrupt libvirtd cut tls power
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-border}
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
@@ -197,7 +197,7 @@ part_coming_in() {
         killer=$!
         hactl vm add --from-uri "$URI" web >"$WORK/taken" 2>&1 || true
         wait "$killer" || fail "no migration came to ${side%:*}"
-        until_true 60 "it runs on one side" eval 'there web || on "$ADMIN" virsh domstate web | grep running'
+        until_true 60 "it runs on one side after ${side%:*}: $(<"$WORK/taken")" eval 'there web || on "$ADMIN" virsh domstate web | grep running'
         assert_no_restart web
         assert_once
         say "libvirtd killed in ${side%:*}: $(<"$WORK/taken")"
@@ -208,6 +208,27 @@ part_coming_in() {
         until_true 60 "Pacemaker has it" runs web
         not_there web || fail "$OTHER still has it"
     done
+}
+
+# The other host has sent all memory and paused the guest, and its libvirtd dies before it has said so. libvirt resumes neither copy.
+part_reply_lost() {
+    local taker
+    expect 0 send web
+    lab shape "$OTHER" cluster 100mbit
+    hactl vm add --from-uri "$URI" web >"$WORK/taken" 2>&1 &
+    taker=$!
+    until_true 60 "its memory is being copied" on "$OTHER" sh -c "virsh domjobinfo web | grep -q '^Memory processed: *[1-9]'"
+    on "$OTHER" sh -c 'kill -STOP $(pidof virt-ssh-helper)'
+    lab heal
+    in_phase "$OTHER" web perform3_done KILL || fail "no migration came to its end"
+    on "$OTHER" sh -c 'kill -KILL $(pidof virt-ssh-helper)'
+    until_true 60 "libvirtd of $OTHER runs" lab service "$OTHER" start libvirtd
+    ! wait "$taker" || fail "it came although the reply was lost"
+    there web || fail "it is $(on "$OTHER" virsh domstate web --reason) on $OTHER: $(<"$WORK/taken")"
+    home web
+    assert_no_restart web
+    assert_once
+    say "the source's reply was lost, and the VM was resumed there"
 }
 
 part_coming_slowly() { # with its disk, and the other host's libvirtd ends; then the network
@@ -278,10 +299,13 @@ part_cut() {
     say "the network was cut on the way: the VM stays"
 }
 
-# By hactl's certificates, which the other host has kept since it left: nobody reads on the way what is in the VM's memory and on its disk.
+# Nobody reads on the way what is in the VM's memory and on its disk. The other host gets back the certificates that it deleted when it left.
 part_tls() {
     local URI=qemu+tls://$OTHER/system at
     at=$(host_of ci) ADMIN=$at
+    expect 0 on "$OTHER" sh -ec 'tar -C / -xpf /var/tmp/tls.tar
+        systemctl stop libvirtd.socket libvirtd.service
+        systemctl start libvirtd-tls.socket libvirtd.socket libvirtd.service'
     expect 5 hactl migrate ci --to-uri "qemu+tls://$ADDRESS/system"
     expect_err "certificate"
     is_as_before ci || fail "something is left of the refused move"
@@ -367,16 +391,17 @@ until_true 60 "every hactld reports and one leads" hactl_ready
 for host in $(hosts); do # who can't reach it can't move anything there
     on "$host" ssh -o StrictHostKeyChecking=no -o BatchMode=yes root@$ADDRESS true || fail "$host has no way to root on $OTHER"
 done
-(($#)) || set -- there_and_back disks layout full taken last_moment no_answer coming_in coming_slowly interrupt libvirtd cut tls power
+(($#)) || set -- there_and_back disks layout full taken last_moment no_answer coming_in reply_lost coming_slowly interrupt libvirtd cut tls power
 if [[ " $* " == *" tls "* ]]; then
     expect 0 on node1 hactl pki init
     expect 5 on node2 hactl join node1
     expect_err "If node3 has not run 'hactl join'"
     expect 0 on node3 hactl join node1
+    expect 0 on "$OTHER" tar -C / -cf /var/tmp/tls.tar etc/pki etc/libvirt/qemu.conf
     until_true 120 "every hactld reports and one leads" hactl_ready
 fi
 expect 0 hactl drain "$OTHER"
-hactl node remove "$OTHER" >/dev/null 2>&1 || true # Pacemaker may list it for longer than that waits
+expect 0 hactl node remove "$OTHER"
 HOSTS=2
 until_true 60 "two hosts are a cluster" hactl_ready
 lab guest xml web | on "$ADMIN" sh -c 'cat >/tmp/web.xml'
