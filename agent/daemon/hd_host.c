@@ -86,6 +86,12 @@ static void start(HdDaemon *daemon)
     daemon->storage = io_storage_new(IO_STORAGE_PERIOD_MS, &storage_handler, daemon);
 }
 
+/* A probe of the migration ports also times out in a network outage that corosync has not noticed yet. */
+static void host_joined(HdDaemon *daemon)
+{
+    io_facts_again(daemon->facts, "ports");
+}
+
 static void stop(HdDaemon *daemon)
 {
     io_progress_free(daemon->own.host->progress);
@@ -99,4 +105,5 @@ const HdPart hd_part_host = {.size = sizeof(struct HdHost),
     .open = listen_for_progress,
     .start = start,
     .stop = stop,
-    .fill_report = fill_report};
+    .fill_report = fill_report,
+    .host_joined = host_joined};
