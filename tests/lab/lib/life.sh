@@ -86,6 +86,7 @@ life_boot() { # HOST...
     for host in "$@"; do supply_restore "$host" && host_power_on "$host"; done
     for host in "$@"; do
         wait_until 120 nas_mounted "$host" 2>/dev/null || die "$host does not mount the file server's exports: see 'lab log $host boot'"
+        wait_until 120 host_run "$host" systemctl --quiet is-active basic.target 2>/dev/null || die "$host does not boot: see 'lab log $host boot'"
     done
 }
 
