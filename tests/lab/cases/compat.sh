@@ -70,8 +70,17 @@ say "a move that Pacemaker begins is refused in the same words, and the VM runs 
 on node2 ip link set guest0 mtu 1400
 refused sized "br-guest has MTU 1400 on node2, but the VM's network interface has MTU 1500"
 until_true 60 "a VM without a size is only warned of" eval 'says vm2 11 "a guest that is set to the larger MTU will lose large packets"'
+until_true 60 "the agent is told" on node1 grep -q '^sized.*MTU 1400' /run/hactl/refused
 on node2 ip link set guest0 mtu 1500
 say "a bridge that would lose the VM's packets is named"
+
+# The agent's list is written every 10 s, but it must not refuse what the leader has just allowed.
+until_true 90 "the leader allows the migration" hactl migrate sized --to node2 --dry-run
+expect 0 hactl migrate sized --to node2
+assert_no_restart
+assert_once
+mark_ticks
+say "the VM migrates as soon as the cause is gone"
 
 refused shown "the VM listens on 10.71.0.1, which is another host's address"
 say "a console's address that the target lacks is named"

@@ -199,7 +199,14 @@ part_off() {
     whole
     expect 0 hactl vm start web
     until_true 60 "web runs" runs
-    say "moved while it was off"
+    lab wait guest web
+    expect 0 hactl vm stop web
+    # The leader must know that the copy has ended before the command returns.
+    expect 0 move --to "$(other_dir)"
+    expect 0 hactl vm start web
+    until_true 60 "nothing is left" none_left
+    whole
+    say "moved while it was off, and started at once afterwards"
 }
 
 begin
