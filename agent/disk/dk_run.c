@@ -323,9 +323,10 @@ static gboolean act(DkRun *run, const DkLook *at, const DkNext *next)
     case DK_ACT_MOVED:
     case DK_ACT_BACK:
         if (what == DK_ACT_BACK && at->present && !at->cancelled)
-            run->why = g_strdup(at->next == DK_AT_FROM
-                                    ? "QEMU ended the copy after an I/O error; check the source and the target"
-                                    : "the VM's definition was changed to use another image during the copy");
+            run->why =
+                g_strdup(at->next == DK_AT_FROM
+                             ? "the VM was restarted during the copy, or the source or the target had an I/O error"
+                             : "the VM's definition was changed to use another image during the copy");
         if (dk_run_end(run, what == DK_ACT_MOVED))
             return TRUE;
         g_usleep(STEP_MS * 1000);
