@@ -31,6 +31,7 @@ whole() { # the image that the next start takes holds all that was there
 }
 # The counter that the guest writes five times a second.
 counter() { on "$ADMIN" od -An -tu8 --endian=big -j 4096 -N 8 "$1" | tr -d ' '; }
+has_written() { [[ $(counter "$1") != "$2" ]]; } # IMAGE COUNTER
 move() { hactl storage move web --allow-local-disk "$@"; }
 copying() { hactl storage list --json | jq -e 'any(.copies[]; .state == "copying" and .done_bytes > 0)'; }
 other_dir() { if at "$SHARED/a"; then echo "$SHARED/b"; else echo "$SHARED/a"; fi; }
@@ -151,6 +152,7 @@ TOOL
     node=$(vm_node web) old=$(image)
     [[ $ADMIN != "$node" ]] || ADMIN=$(other_than "$node")
     TO=$(other_dir)
+    until_true 120 "the guest has booted, and counts from zero again" has_written "$old" "$(counter "$old")"
     expect 0 move --to "$TO" --keep-source --wait=no
     until_true 60 "the definition has changed" at "$TO"
     off_host "$node"
