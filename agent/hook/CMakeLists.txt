@@ -5,6 +5,7 @@ target_link_libraries(ha_hook PUBLIC ha_definition ha_core PkgConfig::GLIB)
 
 add_executable(hactl-hook hk_main.c)
 target_link_libraries(hactl-hook PRIVATE ha_hook)
+target_link_options(hactl-hook PRIVATE LINKER:--as-needed) # not every compiler does so by default
 
 install(TARGETS hactl-hook RUNTIME DESTINATION ${CMAKE_INSTALL_SBINDIR})
 install(PROGRAMS qemu.d/hactl qemu.d/hactl-lvm DESTINATION /etc/libvirt/hooks/qemu.d)

@@ -161,9 +161,16 @@ static char *description(void)
         words);
 }
 
+static void options_clear(Options *options)
+{
+    g_free(options->plant);
+    g_free(options->list);
+}
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Options, options_clear)
+
 int sim_cmd_search(int argc, char **argv)
 {
-    Options options = {.from = 1, .seeds = 1000, .hosts = G_MININT};
+    g_auto(Options) options = {.from = 1, .seeds = 1000, .hosts = G_MININT};
     const GOptionEntry entries[] = {
         {"seeds", 'n', 0, G_OPTION_ARG_INT64, &options.seeds, "Number of seeds to run (default 1000)", "N"},
         {"from", 'f', 0, G_OPTION_ARG_INT64, &options.from, "First seed (default 1)", "SEED"},
@@ -200,8 +207,5 @@ int sim_cmd_search(int argc, char **argv)
         fprintf(stderr, "hactl-sim: search: unknown bug %s; 'hactl-sim search --help' lists the bugs\n", options.plant);
         return EX_USAGE;
     }
-    int status = options.list ? search_list(&options) : options.planted ? search_planted(&options) : search(&options);
-    g_free(options.plant);
-    g_free(options.list);
-    return status;
+    return options.list ? search_list(&options) : options.planted ? search_planted(&options) : search(&options);
 }

@@ -93,17 +93,15 @@ int sim_cmd_whatif(int argc, char **argv)
         NULL);
     if (!sim_cmd_parse(&argc, &argv, entries, "COMMAND... - predict the effect of a failure or a command on a real cluster", help))
         return EX_USAGE;
-    if (!options.from || argc < 2 || options.patience_s < 1) {
+    g_autofree char *from = options.from;
+    if (!from || argc < 2 || options.patience_s < 1) {
         fprintf(stderr, "hactl-sim: whatif: --from FILE and a command are required, and --patience must be at least 1; "
                         "'hactl-sim whatif --help' shows examples\n");
         return EX_USAGE;
     }
     if (options.json && options.verbose) {
         fprintf(stderr, "hactl-sim: whatif: the trace of --verbose is not JSON; omit either --verbose or --json\n");
-        g_free(options.from);
         return EX_USAGE;
     }
-    int status = whatif(&options, argc, argv);
-    g_free(options.from);
-    return status;
+    return whatif(&options, argc, argv);
 }

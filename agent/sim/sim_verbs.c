@@ -79,6 +79,7 @@ static gboolean send(SimVerbs *verbs, HaRequest *request)
     guint at = 0;
     while (at + 1 < sim->n_nodes && !sim_daemon_running(sim, at))
         at++;
+    g_free(request->by);
     request->by = g_strdup_printf("root@%s", sim_node_name(sim, at));
     sim_daemon_ask(sim, at, request);
     return TRUE;

@@ -34,7 +34,8 @@ site_seeds() {
 sanitizers() {
     within packaging/install-deps --checks
     within sh -c 'cmake --preset asan && cmake --build --preset asan'
-    BUILD=build/asan ctest_within -LE 'long|style|tools' -E '^sim\.(plant|search)'
+    # ASan's strstr measures the whole text at each call, which makes splitting a long log quadratic.
+    ASAN_OPTIONS=intercept_strstr=0 BUILD=build/asan ctest_within -LE 'long|style|tools' -E '^sim\.(plant|search|regressions$)'
 }
 
 demo() { within tests/lab/demo; }

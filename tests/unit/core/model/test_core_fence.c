@@ -285,6 +285,8 @@ static const HaEffect *ask(Bench *bench, HaRequestKind kind, const char *node, H
     request->fence = spec;
     request->force = force;
     g_ptr_array_set_size(bench->effects, 0);
+    g_clear_pointer(&bench->core->write_text, g_free); /* as at the end of the previous write */
+    g_clear_pointer(&bench->core->write_notes, g_ptr_array_unref);
     ha_fence_request_do(bench->core, request, bench->effects);
     ha_request_free(request);
     assert_true(bench->effects->len > 0);

@@ -164,7 +164,9 @@ static void the_cost_goes_by_the_host_and_the_policy(void **state)
     fixture_add(view, "quick", "node1", 8192);
     fixture_add(view, "slow", "node3", 8192);
     fixture_add(view, "capped", "node1", 8192)->group = g_strdup("db");
-    group(view, "db")->migration = g_strdup("night");
+    HaGroup *db = group(view, "db");
+    g_free(db->migration);
+    db->migration = g_strdup("night");
     ha_config_add_setting(view->config->properties, HA_POLICY_PROPERTY "night", "bandwidth_mibps=50");
     writes(view, "quick", 90);
     writes(view, "slow", 90);
