@@ -194,23 +194,16 @@ one_is_held() {
     hactl migrate list --json | jq -e '[.moves[] | select(.sent_bytes > 0 and .remaining_bytes > 0)]
         | length == 2 and ([.[] | select(.step == "waits for its turn")] | length == 1)'
 }
-limit() {
-    LIMITED=yes
-    on switch nft -f - <<'END'
-table bridge slow {
-    chain forward {
-        type filter hook forward priority 0;
-        tcp dport 49152-49215 tcp sport != { 22, 2049, 3260, 16514 } limit rate over 200 kbytes/second drop
-    }
+limit() { # RATE, towards the host TO
+    LIMITED=$TO-cluster
+    on switch tc qdisc replace dev "$LIMITED" root tbf rate "$1" burst 32k latency 400ms
 }
-END
-}
-unlimit() { on switch nft delete table bridge slow && LIMITED=; }
+unlimit() { on switch tc qdisc delete dev "$LIMITED" root && LIMITED=; }
 cleanup() { [[ ! ${LIMITED-} ]] || unlimit; }
 part_overlap() {
     local drain
     begin nfs1 lun1
-    limit
+    limit 1600kbit
     hactl drain "$FROM" >"$WORK/drain" 2>&1 &
     drain=$!
     until_true 400 "both VMs are being copied, and one waits for its turn" one_is_held

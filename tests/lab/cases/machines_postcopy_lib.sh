@@ -5,12 +5,15 @@ postcopy_remedy() { hactl status --json | jq -er '.problems[] | select(.kind == 
 in_postcopy() { on "$FROM" virsh domstate nfs1 --reason | grep -q post-copy; }
 has_arrived() { vm_json --arg to "$TO" 'any(.vms[]; .name == "nfs1" and .node == $to and .state == "running" and .move.state == "none")'; }
 arrived_or_told() { has_arrived || { ((SECONDS > $1)) && postcopy_remedy; }; } # NOT_BEFORE
+libvirtd_has_crashed() { on "$TO" sh -c 'dmesg | grep -q "rpc-libvirtd.*segfault at 0 "'; }
+has_ended_half() { on "$TO" sh -c "$1 || ! test -e /run/libvirt/qemu/nfs1.pid"; } # REMEDY
 allows_postcopy() { { hactl check --json || true; } | jq -es '.[0] | all(.findings[]; .id != "postcopy")'; } # findings make check fail
 
-# The guest dirties its memory faster than the link carries it.
+# Over the limited link the first pass would outlast the policy's deadline, so hactl switches to post-copy.
+# Half of that deadline must suffice for the target to start QEMU.
 migrate_until_postcopy() {
-    limit
-    until_true 120 "the migration is accepted" hactl migrate nfs1 --to "$TO" --policy never-throttle --wait=no
+    limit 800kbit
+    until_true 120 "the migration is accepted" hactl migrate nfs1 --to "$TO" --policy hurried --wait=no
     until_true 600 "the migration is in post-copy" in_postcopy
 }
 
@@ -18,6 +21,8 @@ part_postcopy() {
     local host remedy
     for host in $(hosts); do expect 0 on "$host" sysctl vm.unprivileged_userfaultfd=1; done
     until_true 300 "hactl finds that the hosts allow post-copy" allows_postcopy
+    printf 'version: 1\nmigration_policies:\n  hurried: {like: never-throttle, deadline_s: 150}\n' | on "$ADMIN" sh -c 'cat >hurried.yaml'
+    expect 0 hactl apply -f hurried.yaml
     begin nfs1
     migrate_until_postcopy
     unlimit
@@ -36,9 +41,14 @@ part_postcopy() {
         assert_intact 0
         return
     fi
-    [[ $HACTL_LAB_RELEASE == bookworm ]] || broken "an interrupted post-copy was not resumed"
     remedy=$(postcopy_remedy)
-    expect 0 on "$TO" sh -c "$remedy"
+    if libvirtd_has_crashed; then
+        expected_failure postcopy-resume-crash "libvirtd of $TO crashes when the transfer is resumed"
+        until_true 300 "the remedy has reached libvirtd between two crashes" has_ended_half "$remedy"
+    else
+        [[ $HACTL_LAB_RELEASE == bookworm ]] || broken "an interrupted post-copy was not resumed"
+        expect 0 on "$TO" sh -c "$remedy"
+    fi
     until_true 600 "nfs1 has been restarted" restarted nfs1
     say "an interrupted post-copy was ended with '$remedy'"
     assert_intact 1
