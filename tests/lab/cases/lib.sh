@@ -20,9 +20,17 @@ BEGUN=
 trap leave EXIT
 
 cleanup() { :; } # a case's own
+fetch_machine_logs() { # a whole machine's disk is an image, so the machine is asked; one that is off or hangs leaves its console only
+    local host
+    for host in $(hosts); do
+        timeout 120 "$CASES/../lab" exec "$host" tar --create --sparse -C /var/log journal pacemaker libvirt >"${WHOLE%/*}/log/$host.tar" </dev/null ||
+            echo "the logs of $host may be incomplete" >&2
+    done
+}
 save_host_logs() { # for tests/run: a cleanup may take the lab down
     [[ ${HACTL_VERDICTS-} && -d ${WHOLE%/*}/disk ]] || return 0
-    (cd "${WHOLE%/*}/disk" && find . -path './node*/upper/var/log' -prune -print0 |
+    [[ ! -e ${WHOLE%/*}/machines ]] || fetch_machine_logs
+    (cd "${WHOLE%/*}" && find log disk \( -path log -o -path 'disk/node*/upper/var/log' \) -prune -print0 |
         tar --create --zstd --null --files-from - --file "${HACTL_VERDICTS%.verdicts}.hosts.tar.zst" 2>/dev/null) || true # the hosts still write
 }
 leave() {
