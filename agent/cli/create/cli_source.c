@@ -4,6 +4,7 @@
 #include "agent/base/io_run.h"
 #include "agent/base/io_user.h"
 #include "agent/cli/cli_error.h"
+#include "agent/cli/create/cli_image_head.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/definition/io_image.h"
 
@@ -19,10 +20,7 @@
 
 /* Offsets: QEMU's docs/interop/qcow2.txt, and ECMA-119 section 8.4. */
 #define QCOW2_VERSION 4U
-#define QCOW2_BACKING_FILE 8U
 #define QCOW2_ENCRYPTION 32U
-#define QCOW2_INCOMPATIBLE 72U
-#define QCOW2_HAS_DATA_FILE 0x04U
 #define ISO_DESCRIPTOR 32768U
 #define ISO_BLOCKS (ISO_DESCRIPTOR + 84U)
 #define ISO_BLOCK_BYTES (ISO_DESCRIPTOR + 130U)
@@ -31,7 +29,7 @@
 typedef struct {
     const char *path; /* as the admin typed it */
     guint64 file_bytes;
-    guint8 bytes[ISO_DESCRIPTOR + 2048U]; /* zeros behind the end of the file */
+    guint8 bytes[CLI_IMAGE_HEAD_BYTES]; /* zeros behind the end of the file */
 } Head;
 
 void cli_source_free(CliSource *source)
@@ -113,8 +111,7 @@ static gboolean check_qcow2_header(const Head *head, GError **error)
     guint64 version = big_endian(head, QCOW2_VERSION, 4);
     if (version != 2 && version != 3)
         return refuse(head, "has an unsupported version of the qcow format; use a qcow2 or raw image", error);
-    if (big_endian(head, QCOW2_BACKING_FILE, 8) != 0 ||
-        (version == 3 && (big_endian(head, QCOW2_INCOMPATIBLE, 8) & QCOW2_HAS_DATA_FILE) != 0))
+    if (cli_image_head_names_files(head->bytes))
         return refuse(head,
             "refers to a backing file or an external data file, whose content would be copied into the VM; if you "
             "trust the image, make a self-contained copy with 'qemu-img convert'",
@@ -137,6 +134,8 @@ static gboolean check_raw_header(const Head *head, GError **error)
     if (!has(head, MBR_SIGNATURE, "\125\252"))
         return refuse(head,
             "is neither a qcow2 image nor a raw image with a boot sector; check that the download succeeded", error);
+    if (cli_image_head_length(head->bytes, "raw") > head->file_bytes)
+        return refuse(head, "is truncated: a partition extends beyond the end of the file; download it again", error);
     return TRUE;
 }
 

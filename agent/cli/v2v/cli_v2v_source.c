@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/v2v/cli_v2v_source.h"
 
-#include "agent/base/io_run.h"
 #include "agent/cli/cli_error.h"
+#include "agent/cli/v2v/cli_v2v_disk.h"
 #include "agent/cli/v2v/cli_v2v_tar.h"
 
 #include <errno.h>
@@ -42,88 +42,18 @@ G_GNUC_PRINTF(2, 3) static gboolean refuse(GError **error, const char *format, .
 
 /* ---- disks ---- */
 
-/* Returns: (transfer full) the object that qemu-img prints. */
-static JsonObject *ask_qemu_img(const char *const *argv, const CliV2vDisk *disk, GError **error)
-{
-    g_autoptr(IoRun) run = io_run(argv, NULL, IO_RUN_NO_TIMEOUT);
-    g_autoptr(JsonNode) node = run->error ? NULL : json_from_string(run->out, NULL);
-    if (node && JSON_NODE_HOLDS_OBJECT(node))
-        return json_node_dup_object(node);
-    const char *said = run->error ? run->error : "qemu-img printed no JSON", *why = g_strrstr(said, "': ");
-    if (strstr(run->err, "Failed to get"))
-        refuse(error, "the disk %s is in use by another program; shut down the VM that uses it", disk->file);
-    else
-        refuse(error, "the disk %s is damaged or incomplete (%s); copy or export it again", disk->file,
-            why ? why + strlen("': ") : said);
-    return NULL;
-}
-
-static JsonObject *member_object(JsonObject *object, const char *name)
-{
-    JsonNode *node = object ? json_object_get_member(object, name) : NULL;
-    return node && JSON_NODE_HOLDS_OBJECT(node) ? json_node_get_object(node) : NULL;
-}
-
-/* In an export such a disk is incomplete, and its header could name any file of this host. */
-static gboolean refers_to_other_files(JsonObject *info)
-{
-    static const char *const whole[] = {"", "streamOptimized", "monolithicSparse", NULL};
-    JsonObject *data = member_object(member_object(info, "format-specific"), "data");
-    return json_object_has_member(info, "backing-filename") ||
-           (data && (json_object_has_member(data, "data-file") ||
-                        !g_strv_contains(whole, json_object_get_string_member_with_default(data, "create-type", ""))));
-}
-
-/* @address: for qemu-img. @ret_format: nullable; (transfer full). */
-static gboolean measure(CliV2vDisk *disk, const char *address, gboolean exported, char **ret_format, GError **error)
-{
-    const char *info_argv[] = {"qemu-img", "info", "--output=json", address, NULL};
-    g_autoptr(JsonObject) info = ask_qemu_img(info_argv, disk, error);
-    if (!info)
-        return FALSE;
-    if (exported && refers_to_other_files(info))
-        return refuse(error, "the disk %s refers to other files; export the VM again, without snapshots", disk->file);
-    const char *format = json_object_get_string_member_with_default(info, "format", "raw");
-    /* A guest can write any header into its raw disk, and name a file of this host in it. */
-    if (refers_to_other_files(info) &&
-        !(g_str_equal(format, "vmdk") &&
-            g_regex_match_simple("(?<!-flat)\\.vmdk$", disk->file, G_REGEX_RAW | G_REGEX_CASELESS, 0)))
-        return refuse(error,
-            "the disk %s refers to other files, whose content would be copied into the VM; if you trust it, merge them "
-            "with 'qemu-img convert -O qcow2' first",
-            disk->file);
-    if (g_str_equal(format, "raw") && g_regex_match_simple("((?<!-flat)\\.vmdk|\\.vhdx|\\.vdi|\\.qcow2)$", disk->file,
-                                          G_REGEX_RAW | G_REGEX_CASELESS, 0))
-        return refuse(error, "the disk %s is damaged: it has no valid header; copy or export it again", disk->file);
-    const char *measure_argv[] = {"qemu-img", "measure", "--output=json", "-f", format, "-O", "qcow2", address, NULL};
-    g_autoptr(JsonObject) measured = ask_qemu_img(measure_argv, disk, error);
-    if (!measured)
-        return FALSE;
-    disk->size_bytes = (guint64)json_object_get_int_member_with_default(info, "virtual-size", 0);
-    disk->data_bytes = (guint64)json_object_get_int_member_with_default(measured, "required", 0);
-    if (ret_format)
-        *ret_format = g_strdup(format);
-    return TRUE;
-}
-
-static gboolean measure_exported(CliV2vDisk *disk, const char *address, guint64 file_bytes, GError **error)
-{
-    if (file_bytes < disk->file_bytes)
-        return refuse(error,
-            "the disk %s is truncated: it has %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
-            " bytes; copy or export it again",
-            disk->file, file_bytes, disk->file_bytes);
-    return disk->gzipped || measure(disk, address, TRUE, NULL, error);
-}
-
 static gboolean measure_beside(const File *file, CliV2vDisk *disk, gboolean exported, GError **error)
 {
-    g_autofree char *path = g_canonicalize_filename(disk->file, file->dir);
+    g_autofree char *path = g_build_filename(*disk->file == '/' ? "/" : file->dir, disk->file, NULL);
     struct stat status;
     if (stat(path, &status) != 0)
         return refuse(error, "cannot find the disk %s: %s; copy it there", path, g_strerror(errno));
-    return exported ? measure_exported(disk, path, (guint64)status.st_size, error)
-                    : measure(disk, path, FALSE, NULL, error);
+    if (!cli_v2v_disk_is_within(file->dir, path))
+        return refuse(error,
+            "the disk %s is not one of the files in the VM's directory; if you trust it, move it there, and correct "
+            "its name in the %s file",
+            disk->file, file->suffix);
+    return cli_v2v_disk_examine(disk, &(CliV2vDiskAt){path, 0, (guint64)status.st_size, path, exported}, NULL, error);
 }
 
 /* ---- OVA ---- */
@@ -160,7 +90,8 @@ static gboolean measure_member(
     if (!member)
         return refuse(error, "the OVA is incomplete: it lacks the disk %s; copy or export it again", disk->file);
     g_autofree char *address = address_in_tar(file, member);
-    return measure_exported(disk, address, member->bytes, error);
+    return cli_v2v_disk_examine(
+        disk, &(CliV2vDiskAt){file->path, member->offset, member->bytes, address, TRUE}, NULL, error);
 }
 
 static const CliV2vMember *find_descriptor(const GPtrArray *members)
@@ -174,10 +105,22 @@ static const CliV2vMember *find_descriptor(const GPtrArray *members)
     return NULL;
 }
 
+/* hactl would examine the first of two such files, and virt-v2v unpack the last. */
+static gboolean check_unique(const GPtrArray *members, GError **error)
+{
+    g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+    for (guint i = 0; i < members->len; i++) {
+        const CliV2vMember *member = members->pdata[i];
+        if (!g_hash_table_add(seen, member->name))
+            return refuse(error, "the archive contains %s twice; export the VM again", member->name);
+    }
+    return TRUE;
+}
+
 static gboolean read_ova(const File *file, CliV2vSource *source, GError **error)
 {
     g_autoptr(GPtrArray) members = cli_v2v_tar_list(file->fd, file->bytes, error);
-    if (!members)
+    if (!members || !check_unique(members, error))
         return FALSE;
     const CliV2vMember *descriptor = find_descriptor(members);
     if (!descriptor)
@@ -256,7 +199,8 @@ static gboolean read_disk(const File *file, CliV2vSource *source, GError **error
     source->guest = cli_v2v_guest_new();
     source->guest->mem_mib = BARE_DISK_MEM_MIB;
     cli_v2v_guest_add_nic(source->guest, "default", NULL);
-    return measure(cli_v2v_guest_add_disk(source->guest, base), file->path, FALSE, &source->format, error);
+    const CliV2vDiskAt at = {file->path, 0, file->bytes, file->path, FALSE};
+    return cli_v2v_disk_examine(cli_v2v_guest_add_disk(source->guest, base), &at, &source->format, error);
 }
 
 /* ---- any of them ---- */

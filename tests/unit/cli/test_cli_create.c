@@ -122,6 +122,7 @@ static void shell(const char *dir, const char *script)
 #define PATCH(bytes, offset) "printf '" bytes "' | dd of=f.img bs=1 seek=" #offset " conv=notrunc; "
 #define RAW "truncate -s 4M f.img; " PATCH("\\125\\252", 510)
 #define FULL_QCOW2 "yes | head -c 4M >raw; qemu-img convert -O qcow2 raw f.img; "
+#define GPT RAW PATCH("\\356", 450) PATCH("EFI PART", 512) PATCH("\\2", 584) PATCH("\\200", 592) PATCH("t", 1024)
 #define ISO "truncate -s 64K f.img; " PATCH("\\1CD001", 32768) PATCH("\\10\\0", 32898)
 
 static void sources_are_known_by_their_content(void **state)
@@ -133,6 +134,11 @@ static void sources_are_known_by_their_content(void **state)
     } rows[] = {
         {FULL_QCOW2, FALSE, "qcow2", NULL},
         {RAW, FALSE, "raw", NULL},
+        {RAW PATCH("\\203", 450) PATCH("\\40", 459), FALSE, "raw", NULL},
+        {RAW PATCH("\\203", 450) PATCH("\\1\\40", 458), FALSE, NULL, "is truncated"},
+        {RAW PATCH("Press any key to restart", 440), FALSE, "raw", NULL},
+        {GPT PATCH("\\377\\37", 1064), FALSE, "raw", NULL},
+        {GPT PATCH("\\40", 1065), FALSE, NULL, "is truncated"},
         {ISO PATCH("\\40", 32855), TRUE, "raw", NULL},
         {ISO PATCH("\\41", 32855), TRUE, NULL, "shorter than its header says"},
         {ISO, FALSE, NULL, "use --iso"},

@@ -11,6 +11,7 @@
 #include <cmocka.h>
 
 #include "agent/base/io_run.h"
+#include "agent/cli/v2v/cli_v2v_source.h"
 #include "agent/cli/verbs/cli_manifest.h"
 #include "agent/cli/verbs/cli_verbs.h"
 #include "agent/core/model/ha_pool_spec.h"
@@ -227,6 +228,29 @@ static void a_dry_run_changes_nothing(void **state)
     sh("test $(grep -c -- --print-source log) = $(wc -l <log)");
 }
 
+#define CONVERT(how) "qemu-img convert 1.raw -O " how "; "
+#define FLAT CONVERT("vmdk -o subformat=monolithicFlat d/x.vmdk")
+#define CUT "truncate -s -256K "
+#define GZIPPED(file)                                                                                                  \
+    "gzip <" file " >d/erp-disk1.vmdk; sed -i 's/disk1.vmdk\"/& ovf:compression=\"gzip\"/' d/erp.ovf; "
+
+static void a_complete_disk_is_accepted_in_each_format(void **state)
+{
+    static const char *const rows[][2] = {{CONVERT("qcow2 d/x.qcow2"), "d/x.qcow2"},
+        {CONVERT("vdi d/x.vdi"), "d/x.vdi"}, {CONVERT("vdi -o static=on d/x.vdi"), "d/x.vdi"},
+        {CONVERT("vpc d/x.vhd"), "d/x.vhd"}, {FLAT, "d/x.vmdk"}, {FLAT, "d/x-flat.vmdk"},
+        {CONVERT("vmdk -o subformat=twoGbMaxExtentSparse d/x.vmdk"), "d/x.vmdk"},
+        {FLAT "qemu-img create -f vmdk -F vmdk -b x.vmdk d/x-000001.vmdk", "d/x-000001.vmdk"}};
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        sh("rm -rf d; mkdir d");
+        sh(rows[i][0]);
+        g_autoptr(GError) error = NULL;
+        g_autoptr(CliV2vSource) source = cli_v2v_source_read(rows[i][1], &error);
+        if (!source)
+            fail_msg("%s: %s", rows[i][0], error->message);
+    }
+}
+
 static void a_bad_file_is_refused_before_the_conversion(void **state)
 {
     static const char *const rows[][3] = {
@@ -249,6 +273,23 @@ static void a_bad_file_is_refused_before_the_conversion(void **state)
         {"true", "d", "not a regular file"},
         {"true", "bin/virt-v2v", "suffix"},
         {": >d/erp-disk2.vmdk", "d/erp.ovf", "erp-disk2.vmdk"},
+        {CONVERT("qcow2 d/x.qcow2") CUT "d/x.qcow2", "d/x.qcow2", "damaged or incomplete"},
+        {CONVERT("vmdk d/x.vmdk") CUT "d/x.vmdk", "d/x.vmdk", "damaged or incomplete"},
+        {CONVERT("vdi d/x.vdi") CUT "d/x.vdi", "d/x.vdi", "is truncated"},
+        {CONVERT("vmdk d/erp-disk1.vmdk") CUT "d/erp-disk1.vmdk; tar -cf x.ova d", "x.ova", "damaged or incomplete"},
+        {FLAT CUT "d/x-flat.vmdk; mv d/x.vmdk d/erp-disk1.vmdk", "d/erp.vmx", "x-flat.vmdk has 786432 of 1048576"},
+        {FLAT CUT "d/x-flat.vmdk; qemu-img create -f vmdk -F vmdk -b x.vmdk d/y.vmdk", "d/y.vmdk", "is truncated"},
+        {FLAT "sed -i 's|x-flat.vmdk|../1.raw|' d/x.vmdk", "d/x.vmdk", "refers to other files"},
+        {FLAT "ln -sf ../1.raw d/x-flat.vmdk", "d/x.vmdk", "refers to other files"},
+        {"qemu-img create -f vmdk -F vmdk -b ../src/erp-disk1.vmdk d/y.vmdk", "d/y.vmdk", "refers to other files"},
+        {"sed -i 's|erp-disk1|../src/&|' d/erp.vmx", "d/erp.vmx", "in the VM's directory"},
+        {"ln -sf ../src/erp-disk1.vmdk d", "d/erp.ovf", "in the VM's directory"},
+        {FLAT "sed '/^RW/a RW 2048 SPARSE \"erp-disk2.vmdk\"' d/x.vmdk >d/erp-disk1.vmdk", "d/erp.ovf",
+            "refers to other files"},
+        {"qemu-img create -f qcow2 -F raw -b \"$PWD/1.raw\" d/q; " GZIPPED("d/q"), "d/erp.ovf",
+            "refers to other files"},
+        {FLAT GZIPPED("d/x.vmdk") "tar -cf x.ova d", "x.ova", "refers to other files"},
+        {"tar -cf x.ova d; tar -rf x.ova d/erp-disk1.vmdk", "x.ova", "twice"},
     };
     World *world = *state;
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
@@ -276,7 +317,8 @@ static void a_bad_request_is_refused_before_the_conversion(void **state)
     run_assert_error(&no_drivers, CLI_EXIT_FAILED, "virtio.iso");
     g_auto(Run) no_dir = HACTL(world->server, "vm", "import", "erp.ova", NETWORKS, "--tmpdir", "nowhere");
     run_assert_error(&no_dir, CLI_EXIT_FAILED, "--tmpdir");
-    sh("sed -i 's/disk1.vmdk\"/& ovf:compression=\"gzip\"/; s/2^30/2^48/' src/erp.ovf");
+    sh("gzip <1.raw >src/erp-disk1.vmdk; sed -i 's/disk1.vmdk\"/& ovf:compression=\"gzip\"/; s/2^30/2^48/' "
+       "src/erp.ovf");
     g_auto(Run) no_room = IMPORT(world, "src/erp.ovf", NETWORKS);
     run_assert_error(&no_room, CLI_EXIT_REFUSED, "not enough space in pool nas");
     g_setenv("PATH", "/nonexistent", TRUE);
@@ -406,6 +448,7 @@ int main(int argc, char **argv)
         TEST(an_ova_is_imported),
         TEST(the_other_sources_are_imported),
         TEST(a_dry_run_changes_nothing),
+        TEST(a_complete_disk_is_accepted_in_each_format),
         TEST(a_bad_file_is_refused_before_the_conversion),
         TEST(a_bad_request_is_refused_before_the_conversion),
         TEST(a_failure_leaves_nothing),
