@@ -163,8 +163,12 @@ static gboolean migrate(
     const IoAgentCall call = {"send", send->vm, vm->definition, SEND_MS, {node, target, how}};
     g_auto(GStrv) argv = io_agent_command(IO_AGENT_PATH, &call);
     g_autoptr(IoRun) tool = io_run((const char *const *)argv, NULL, SEND_MS);
-    if (tool->outcome == IO_TOOL_EXITED && tool->exit_code == SENT)
+    if (tool->outcome == IO_TOOL_EXITED && tool->exit_code == SENT) {
+        if (cli_view_definition_waits(vm))
+            cli_error_warn(send->title, "the changes that were waiting for the VM's next start did not go along; make "
+                                        "them again with 'virsh edit' on its new host");
         return forget(send, error);
+    }
     g_autofree char *reason = reason_of(tool);
     if (tool->outcome == IO_TOOL_EXITED && tool->exit_code == STAYS)
         return give_back(send, error) && refuse(send, error, "%s", reason);

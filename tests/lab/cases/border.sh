@@ -58,7 +58,9 @@ part_there_and_back() {
     expect_err "the VM is running on $at; run the command on that host"
     expect 2 hactl migrate web --to-uri /nowhere
     expect 2 hactl migrate web --to-uri "$URI" --to node2
+    expect 0 hactl vm set web --memory 200M
     expect 0 send web
+    expect_err "next start did not go along"
     there web || fail "it does not run on $OTHER"
     until_true 30 "the cluster has forgotten it" unknown web
     hactl events --vm web --json | jq -e 'any(.events[]; .text // "" | contains("'"$ADDRESS"'"))' >/dev/null || fail "no event says where it went"
