@@ -5,7 +5,8 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_patient.h"
-#include "agent/definition/io_overlay.h"
+#include "agent/definition/io_definition_store.h"
+#include "agent/definition/io_lineage.h"
 #include "agent/migrate/mig_error.h"
 #include "agent/state/hk_ticket.h"
 #include "resource-agents/ra_carry.h"
@@ -98,15 +99,6 @@ static gboolean nothing_is_asked(const char *path G_GNUC_UNUSED)
     return TRUE;
 }
 
-/* Pacemaker keeps 128 bytes of an exit reason; docs/snapshots.md has the remedy. */
-static char *check_overlays(const char *xml)
-{
-    g_autofree char *overlay = io_overlay_unknown(xml), *name = overlay ? g_path_get_basename(overlay) : NULL;
-
-    return name ? g_strdup_printf("the definition is older than a snapshot (see snapshots.md): newer data is in %s", name)
-                : NULL;
-}
-
 /* A definition whose size can't be read is libvirt's to refuse; so is one of huge pages where they don't suffice: it
  * takes nothing of the memory that ordinary VMs share. */
 static RaExit claim_room(const RaEnv *env, MigHost *host, const char *xml, RaRoomClaim **ret_claim)
@@ -117,8 +109,6 @@ static RaExit claim_room(const RaEnv *env, MigHost *host, const char *xml, RaRoo
         why = ra_carry_check(env, xml);
     if (needs && why == NULL)
         why = ra_disk_check(env, xml);
-    if (needs && why == NULL)
-        why = check_overlays(xml);
     guint64 mem_mib = needs && !needs->huge_pages ? needs->mem_mib : 0;
     RaExit code = why ? RA_ERR_INSTALLED : ra_room_claim(env, host, mem_mib, ret_claim, &why);
 
@@ -145,16 +135,24 @@ static RaExit creation_failed(const GError *error, const char *xml)
     return RA_ERR_GENERIC;
 }
 
-static gboolean ask_libvirt(const RaEnv *env, MigHost *host, const char *xml, GError **error)
+/* The XML for libvirt lacks the record of snapshots, which says what an interrupted deletion has merged. */
+static IoLineage *read_images(const RaEnv *env, const char *xml)
+{
+    g_autofree char *stored = io_definition_store_read(env->definitions_dir, env->definition, NULL, NULL);
+
+    return io_lineage_read(stored ? stored : xml);
+}
+
+static gboolean ask_libvirt(const RaEnv *env, MigHost *host, const IoLineage *images, const char *xml, GError **error)
 {
     g_autofree char *patient = io_definition_patient(xml);
     g_autofree char *owned = ra_owner_start(env, patient ? patient : xml, create_by_us(env), error);
 
     if (owned == NULL || !ra_firmware_restore(env, xml, error))
         return FALSE;
-    g_autofree char *tickets = ra_env_path(env, ST_TICKETS);
+    g_autofree char *tickets = ra_env_path(env, ST_TICKETS), *whole = io_lineage_spell_out(images, owned);
     hk_ticket_give(tickets, env->vm);
-    return mig_host_create(host, owned, ra_env_answer_ms(env), error);
+    return mig_host_create(host, whole, ra_env_answer_ms(env), error);
 }
 
 /* The locks, the last look at the others, and the creation. The others are asked even if an image is locked: that one
@@ -164,11 +162,17 @@ static RaExit try_create(const RaEnv *env, MigHost *host, const char *uuid, cons
 {
     for (guint tries = 1;; tries++) {
         g_autofree char *locked = ra_lock_check(xml, create_by_us(env));
+        g_autoptr(IoLineage) images = locked ? NULL : read_images(env, xml); /* opening a locked one may block */
+        g_autofree char *outdated = images ? ha_lineage_refusal(&images->model, env->vm) : NULL;
         g_autoptr(GError) error = NULL;
 
         if (ask_others(env, uuid, xml) != RA_OK)
             return RA_ERR_GENERIC;
-        if (locked == NULL && ask_libvirt(env, host, xml, &error))
+        if (outdated) {
+            ra_exit_reason("%s", outdated);
+            return RA_ERR_INSTALLED;
+        }
+        if (locked == NULL && ask_libvirt(env, host, images, xml, &error))
             return RA_OK;
         if (error)
             ra_cause_log(error->message);

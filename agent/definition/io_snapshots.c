@@ -269,6 +269,26 @@ char *io_snapshots_summary(const char *xml)
     return summary;
 }
 
+char *io_snapshot_summary(const IoSnapshot *snapshot)
+{
+    g_autoptr(GPtrArray) list = g_ptr_array_new(), none = g_ptr_array_new();
+    IoSnapshot bare = *snapshot;
+
+    bare.firmware = NULL;
+    g_ptr_array_add(list, &bare);
+    return write_alone(&(IoSnapshots){list, none});
+}
+
+char *io_snapshots_set_genid(const char *xml, const char *id)
+{
+    g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL);
+    xmlNode *genid = io_xml_child(io_xml_root(doc), "genid");
+
+    if (genid)
+        xmlNodeSetContent(genid, BAD_CAST id);
+    return io_xml_dump(io_xml_root(doc));
+}
+
 /* ---- the disks ---- */
 
 static xmlNode *find_disk(const xmlNode *root, const char *target)
@@ -320,6 +340,12 @@ static void describe(const xmlNode *root, const IoSnapshots *snapshots, HaNeeds 
     for (guint i = 0; i < newest->disks->len; i++) {
         const IoSnapshotDisk *disk = newest->disks->pdata[i];
         describe_top(tops, disk->target, find_disk(root, disk->target));
+    }
+    for (guint i = 0; !needs->snapshot_unfinished && i < snapshots->list->len; i++) {
+        const IoSnapshot *one = snapshots->list->pdata[i];
+        if (one->state != IO_SNAPSHOT_COMPLETE) /* the name goes into a command, and a manifest can hold any */
+            needs->snapshot_unfinished =
+                g_strcanon(g_strdup(one->name), G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-", '_');
     }
     needs->snapshots = g_compute_checksum_for_string(G_CHECKSUM_SHA256, record, -1);
     needs->snapshot_tops = g_string_free(tops, FALSE);

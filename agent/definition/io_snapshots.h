@@ -60,6 +60,11 @@ char *io_snapshots_write(const char *xml, const IoSnapshots *snapshots);
 /** io_snapshots_summary - what a viewer may know, for io_snapshots_read: nothing else of the definition, and no
  * firmware content. Returns: (transfer full). */
 char *io_snapshots_summary(const char *xml);
+/** io_snapshot_summary - the same of one snapshot. */
+char *io_snapshot_summary(const IoSnapshot *snapshot);
+
+/** io_snapshots_set_genid - the definition @xml with this VM generation ID, if it has one. Returns: (transfer full). */
+char *io_snapshots_set_genid(const char *xml, const char *id);
 
 /** io_snapshots_add - append a snapshot without disks. Returns: borrowed. */
 IoSnapshot *io_snapshots_add(IoSnapshots *snapshots, const char *name);
@@ -79,7 +84,7 @@ const char *io_snapshot_state_word(IoSnapshotState state);
  */
 char *io_snapshots_set_chain(const char *xml, const char *target, const char *const *paths);
 
-/** io_snapshots_needs - set needs->snapshots and needs->snapshot_tops. @root: <domain>. */
+/** io_snapshots_needs - set the members of @needs that are about snapshots. @root: <domain>. */
 void io_snapshots_needs(const xmlNode *root, HaNeeds *needs);
 
 #endif

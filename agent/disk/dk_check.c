@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_carry.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_pool_fault.h"
+#include "agent/definition/io_lineage.h"
 
 #include <string.h>
 
@@ -90,7 +91,7 @@ char *dk_check_others(const HkPlaces *places, const char *uuid, const char *from
             const char *disk = vm->disks->pdata[j];
             if (ha_disk_same(ha_disk_name(disk), to))
                 return g_strdup_printf("%s already uses %s; choose another target", vm->vm, to);
-            if (ha_disk_same(ha_disk_name(disk), from))
+            if (io_lineage_same(ha_disk_name(disk), from))
                 return g_strdup_printf("%s %s %s and would lose it; move that VM's disk first", vm->vm,
                     ha_disk_is_read(disk) ? "has the backing file" : "uses", from);
         }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_check - may this disk be copied there? Pure. Each returns (transfer full) why not, with the remedy; NULL: it may.
+/* dk_check - may this disk be copied there? Pure, except that dk_check_others asks for the identity of files.
+ * Each returns (transfer full) why not, with the remedy; NULL: it may.
  */
 #ifndef DK_CHECK_H
 #define DK_CHECK_H

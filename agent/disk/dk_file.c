@@ -98,19 +98,37 @@ static gboolean find_qemu(IoUser *ret_user)
     return geteuid() == 0 && io_user_qemu(ret_user);
 }
 
+/* GLib has no code for an exceeded quota. @why: nullable. */
+static gboolean is_full(const GError *why)
+{
+    return why &&
+           (g_str_has_suffix(why->message, g_strerror(ENOSPC)) || g_str_has_suffix(why->message, g_strerror(EDQUOT)));
+}
+
 /* As QEMU's user where that may: with root_squash, root's files would belong to nobody. */
 static int make_as(const IoUser *qemu, const char *path, const char *id, GError **error)
 {
+    g_autoptr(GError) why = NULL;
     IoUser before;
+    int fd = -1;
 
     if (qemu && io_user_enter(qemu, &before) == 0) {
-        int fd = make_one(path, id, NULL);
+        fd = make_one(path, id, &why);
         io_user_leave(&before);
-        if (fd >= 0)
-            return fd;
     }
-    int fd = make_one(path, id, error);
-    if (fd < 0 && qemu)
+    if (fd < 0 && !is_full(why)) {
+        g_clear_error(&why);
+        fd = make_one(path, id, &why);
+    }
+    if (fd >= 0)
+        return fd;
+    if (is_full(why)) {
+        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED,
+            "not enough free space to create %s; free up space on that storage first", path);
+        return -1;
+    }
+    g_propagate_error(error, g_steal_pointer(&why));
+    if (qemu)
         g_prefix_error(error,
             "neither QEMU's user %s nor root can create the copy; if the export has root_squash, make "
             "the directory writable for %s: ",

@@ -10,6 +10,7 @@
 #include "agent/base/io_user.h"
 #include "agent/migrate/mig_domain.h"
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/definition/io_lineage.h"
 #include "agent/definition/io_snapshots.h"
 
 #include <errno.h>
@@ -222,6 +223,20 @@ static gboolean has_room(const Planner *planner, GError **error)
     return ok;
 }
 
+/* What a running VM writes to has its newest data, and nothing can be based on that. */
+static gboolean may_give_up_sources(const Planner *planner, GError **error)
+{
+    const DkPlan *plan = planner->plan;
+    g_autoptr(IoLineage) lineage = plan->off ? io_lineage_read(plan->xml) : NULL;
+    char *why = lineage ? ha_lineage_refusal(&lineage->model, planner->vm) : NULL;
+
+    for (guint i = 0; lineage && !why && i < plan->copied->len; i++) {
+        const DkDisk *disk = ((const DkPlanDisk *)plan->copied->pdata[i])->disk;
+        why = disk->is_file ? io_lineage_check_unneeded(lineage, disk->path) : NULL;
+    }
+    return dk_plan_accept(why, error);
+}
+
 static gboolean fill(Planner *planner, const char *vm, const char *disk, GError **error)
 {
     DkPlan *plan = planner->plan;
@@ -229,7 +244,7 @@ static gboolean fill(Planner *planner, const char *vm, const char *disk, GError 
     if (!none_yet(vm, error) || !look_at_vm(planner, vm, error))
         return FALSE;
     plan->all = dk_domain_disks(plan->xml);
-    return (disk ? add_disk(planner, disk, error) : add_all(planner, error)) &&
+    return (disk ? add_disk(planner, disk, error) : add_all(planner, error)) && may_give_up_sources(planner, error) &&
            (plan->place->kind != DK_PLACE_DIRECTORY || has_room(planner, error));
 }
 

@@ -30,6 +30,8 @@ typedef struct {
     gboolean (*is_shared)(const char *path);
     /* The images that the other VMs use or are based on. Returns: borrowed. */
     const HkPlaces *(*others)(gpointer data, GError **error);
+    /* Stop the running VM for a revert. */
+    gboolean (*stop)(gpointer data, GError **error);
     gpointer data;
 } DkSnapshotCluster;
 
@@ -46,12 +48,16 @@ gboolean dk_snapshot_create(
 
 /** dk_snapshot_delete - merge its overlays into its images. */
 gboolean dk_snapshot_delete(const DkSnapshotOrder *order, GError **error);
-/** dk_snapshot_forget - remove it from the record, and touch no file. */
+/** dk_snapshot_forget - remove it from the record, and touch no image. */
 gboolean dk_snapshot_forget(const DkSnapshotOrder *order, GError **error);
 
-/** dk_snapshot_may_revert - the checks of dk_snapshot_revert, also for a VM that is still running. */
-gboolean dk_snapshot_may_revert(const DkSnapshotOrder *order, guint later_max, GError **error);
-/** dk_snapshot_revert - put a stopped VM on new overlays. @later_max: how many later snapshots may be deleted. */
+/** dk_snapshot_revert - stop the VM, and put it on new overlays. @later_max: how many later snapshots may be deleted.
+ */
 gboolean dk_snapshot_revert(const DkSnapshotOrder *order, guint later_max, GError **error);
+
+/** dk_snapshot_rescan - bring the definition up to date with the storage; order->name is not used.
+ * @use: nullable: the admin says that this file has a disk's newest data. That is recorded even if the rescan is then
+ * refused for another disk. Returns: (transfer full) the result, for the admin. */
+char *dk_snapshot_rescan(const DkSnapshotOrder *order, const char *use, GError **error);
 
 #endif

@@ -2,6 +2,7 @@
 /* The definition names the overlays before the guest writes to them. An empty overlay shows its image as it is at any
  * moment, so a start from either side of the switch finds every write, and the guest need not be paused. */
 #include "agent/disk/dk_snapshot_guest.h"
+#include "agent/disk/dk_snapshot_marks.h"
 
 #include "agent/io/libvirt/io_firmware.h"
 #include "agent/state/st_file.h"
@@ -41,7 +42,8 @@ static gboolean check(DkWork *work, const GPtrArray *disks, GError **error)
     const DkSnapshotOrder *order = work->order;
     guint own = 0;
 
-    if (!dk_plan_accept(dk_snapshot_check_unfinished(order->vm, work->record, NULL), error))
+    if (!dk_work_check_current(work, error) ||
+        !dk_plan_accept(dk_snapshot_check_unfinished(order->vm, work->record, NULL), error))
         return FALSE;
     if (io_snapshots_find(work->record, order->name, NULL))
         return dk_plan_accept(
@@ -165,6 +167,7 @@ gboolean dk_snapshot_create(
         undo(&work, error);
         return FALSE;
     }
+    dk_marks_confirm(&work);
     *ret_frozen = snapshot->frozen;
     return TRUE;
 }

@@ -2,6 +2,7 @@
 /* A commit changes only what the overlay hides, so the chain shows the same disk throughout. The snapshot itself is
  * ruined by the first write, which is why it is marked beforehand. Every step can be repeated. */
 #include "agent/disk/dk_snapshot_guest.h"
+#include "agent/disk/dk_snapshot_marks.h"
 
 #include "agent/disk/dk_file.h"
 
@@ -89,7 +90,8 @@ static gboolean check(Deletion *deletion, GError **error)
     const IoSnapshot *snapshot = deletion->snapshot;
     guint64 needed_bytes = 0;
 
-    if (!dk_plan_accept(dk_snapshot_check_unfinished(work->order->vm, work->record, snapshot->name), error))
+    if (!dk_work_check_current(work, error) ||
+        !dk_plan_accept(dk_snapshot_check_unfinished(work->order->vm, work->record, snapshot->name), error))
         return FALSE;
     for (guint i = 0; i < snapshot->disks->len; i++)
         if (!check_disk(deletion, snapshot->disks->pdata[i], &needed_bytes, error))
@@ -217,7 +219,13 @@ static gboolean merge_disk(Deletion *deletion, const IoSnapshotDisk *disk, GErro
     pass_image_on(deletion, disk);
     dk_work_set_top(work, disk->target, top);
     g_autofree char *xml = dk_work_preview(work);
-    return g_str_equal(xml, work->xml) || dk_work_write(work, error);
+    if (!g_str_equal(xml, work->xml) && !dk_work_write(work, error))
+        return FALSE;
+    /* The guest must not stay paused for this. The sweep removes the overlay, or marks it. */
+    g_autoptr(GError) why = NULL;
+    if (!dk_marks_retire(work, &why))
+        g_string_append_printf(work->order->remarks, "%s\n", why->message);
+    return TRUE;
 }
 
 /* A pause that an earlier attempt has left must last until its disk is in the definition. */
@@ -272,8 +280,11 @@ gboolean dk_snapshot_delete(const DkSnapshotOrder *order, GError **error)
 
     if (!deletion_open(&deletion, order, error) || !check(&deletion, error))
         return FALSE;
-    if (mark(&deletion, &why) && merge_all(&deletion, &why) && drop_record(&deletion, &why))
+    if (mark(&deletion, &why) && dk_marks_merge(deletion.snapshot, &why) && merge_all(&deletion, &why) &&
+        drop_record(&deletion, &why)) {
+        dk_marks_confirm(&deletion.work);
         return TRUE;
+    }
     g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED,
         "%s; no data was lost: to finish the deletion, and to resume the VM if it is paused, run 'hactl snapshot "
         "delete %s %s' again",
@@ -281,10 +292,26 @@ gboolean dk_snapshot_delete(const DkSnapshotOrder *order, GError **error)
     return FALSE;
 }
 
+/* Otherwise the storage is not touched, since it may be gone. */
+static gboolean may_have_left_overlays(const DkWork *work)
+{
+    for (guint i = 0; i < work->record->list->len; i++) {
+        const IoSnapshot *snapshot = work->record->list->pdata[i];
+        for (guint j = 0; j < snapshot->disks->len; j++) {
+            const IoSnapshotDisk *disk = snapshot->disks->pdata[j];
+            g_autoptr(GPtrArray) chain = dk_chain_of_xml(work->xml, disk->target);
+            if (snapshot->state != IO_SNAPSHOT_COMPLETE || dk_chain_index(chain, disk->image) == 0)
+                return TRUE;
+        }
+    }
+    return work->record->leftovers->len > 0;
+}
+
 gboolean dk_snapshot_forget(const DkSnapshotOrder *order, GError **error)
 {
     g_auto(Deletion) deletion = {0};
 
     return deletion_open(&deletion, order, error) && (!order->running || dk_guest_check_idle(&deletion.work, error)) &&
+           (!may_have_left_overlays(&deletion.work) || dk_marks_retire(&deletion.work, error)) &&
            drop_record(&deletion, error);
 }

@@ -260,8 +260,13 @@ static gboolean merge_step(DkWork *work, Merge *merge, gboolean *ret_over, GErro
     virDomainBlockJobInfo job = {0};
     int jobs = domain ? virDomainGetBlockJobInfo(domain, target, &job, 0) : -1;
 
-    if (domain && jobs < 0 && virConnectIsAlive(work->host.conn) == 1)
-        return fail("libvirt cannot tell the progress of the block commit", error);
+    g_autoptr(GError) why = NULL;
+    if (domain && jobs < 0) /* the next call of libvirt clears its error */
+        fail("libvirt cannot tell the progress of the block commit", &why);
+    if (why && virConnectIsAlive(work->host.conn) == 1) {
+        g_propagate_error(error, g_steal_pointer(&why));
+        return FALSE;
+    }
     if (domain == NULL || !dk_work_look(work, error))
         return FALSE;
     g_autoptr(GPtrArray) chain = dk_chain_of_xml(work->live, target), disks = dk_domain_disks(work->live);

@@ -2,6 +2,7 @@
 /* One write of the definition reverts all disks. It also records the discarded overlays, which are deleted afterwards.
  */
 #include "agent/disk/dk_snapshot_guest.h"
+#include "agent/disk/dk_snapshot_marks.h"
 
 static gboolean check_disk(const DkWork *work, const IoSnapshotDisk *disk, GError **error)
 {
@@ -10,6 +11,11 @@ static gboolean check_disk(const DkWork *work, const IoSnapshotDisk *disk, GErro
 
     if (chain == NULL)
         return FALSE;
+    if (io_lineage_image(work->before, disk->overlay)->mark >= HA_OVERLAY_MERGING)
+        return dk_plan_accept(g_strdup_printf("%s no longer holds the snapshot, whose deletion began after this "
+                                              "definition was saved; run 'hactl snapshot rescan %s'",
+                                  disk->image, work->typed),
+            error);
     DkOverlay where = dk_snapshot_overlay(chain, disk);
     if (where == DK_OVERLAY_TOP || where == DK_OVERLAY_INNER)
         return TRUE;
@@ -24,7 +30,8 @@ static IoSnapshot *check(DkWork *work, guint later_max, guint *ret_index, GError
 {
     IoSnapshot *snapshot = dk_work_find(work, ret_index, error);
 
-    if (!snapshot || !dk_plan_accept(dk_snapshot_check_unfinished(work->order->vm, work->record, NULL), error))
+    if (!snapshot || !dk_work_check_current(work, error) ||
+        !dk_plan_accept(dk_snapshot_check_unfinished(work->order->vm, work->record, NULL), error))
         return NULL;
     if (work->record->list->len - *ret_index - 1 > later_max) {
         dk_plan_accept(g_strdup("the VM got another snapshot in the meantime; run the command again"), error);
@@ -38,14 +45,6 @@ static IoSnapshot *check(DkWork *work, guint later_max, guint *ret_index, GError
         if (!dk_work_check_unused(work, discarded->pdata[i], error))
             return NULL;
     return snapshot;
-}
-
-gboolean dk_snapshot_may_revert(const DkSnapshotOrder *order, guint later_max, GError **error)
-{
-    g_auto(DkWork) work = {0};
-    guint index = 0;
-
-    return dk_work_open(&work, order, error) && check(&work, later_max, &index, error);
 }
 
 /* An overlay that somebody made with virsh is not ours to delete. */
@@ -62,34 +61,52 @@ static void name_foreign(const DkWork *work, const IoSnapshotDisk *disk, GString
 }
 
 /* They get no bitmaps: an incremental backup cannot continue across a revert. @made: char*: gets the overlays. */
-static gboolean add_overlays(DkWork *work, IoSnapshot *snapshot, GPtrArray *made, GError **error)
+static gboolean add_overlays(const IoSnapshot *snapshot, GPtrArray *made, GError **error)
 {
     for (guint i = 0; i < snapshot->disks->len; i++) {
-        IoSnapshotDisk *disk = snapshot->disks->pdata[i];
-        char *overlay = dk_chain_add_overlay(disk->image, FALSE, error);
+        char *overlay = dk_chain_add_overlay(((const IoSnapshotDisk *)snapshot->disks->pdata[i])->image, FALSE, error);
         if (overlay == NULL)
             return FALSE;
         g_ptr_array_add(made, overlay);
-        g_free(disk->overlay);
-        disk->overlay = g_strdup(overlay);
-        dk_work_set_top(work, disk->target, overlay);
     }
     return TRUE;
 }
 
-static gboolean define(DkWork *work, IoSnapshot *snapshot, guint index, GError **error)
+/* A shutdown takes time, so everything is checked again. @stopped: the order from now on. */
+static gboolean stop(DkWork *work, const DkSnapshotOrder *stopped, guint later_max, GError **error)
 {
-    g_autoptr(GPtrArray) made = g_ptr_array_new_with_free_func(g_free);
+    g_autofree char *record = g_strdup(work->needs->snapshots);
+    guint index = 0;
+
+    if (!stopped->cluster->stop(stopped->cluster->data, error))
+        return FALSE;
+    dk_work_clear(work);
+    *work = (DkWork){0};
+    if (!dk_work_open(work, stopped, error))
+        return FALSE;
+    if (g_strcmp0(record, work->needs->snapshots) != 0)
+        return dk_plan_accept(g_strdup("the VM's snapshots changed in the meantime; run the command again"), error);
+    return check(work, later_max, &index, error) != NULL;
+}
+
+/* The new generation ID tells the guest that it has gone back in time. */
+static gboolean define(DkWork *work, guint index, const GPtrArray *overlays, GError **error)
+{
+    const IoSnapshot *snapshot = work->record->list->pdata[index];
     g_autoptr(GString) foreign = g_string_new(NULL);
 
     g_ptr_array_extend_and_steal(work->record->leftovers, dk_snapshot_discarded(work->record, index));
     g_ptr_array_set_size(work->record->list, (gint)index + 1);
-    for (guint i = 0; i < snapshot->disks->len; i++)
-        name_foreign(work, snapshot->disks->pdata[i], foreign);
-    if (!add_overlays(work, snapshot, made, error) || !dk_work_check(work, error) || !dk_work_write(work, error)) {
-        dk_work_discard(work, made);
-        return FALSE;
+    for (guint i = 0; i < snapshot->disks->len; i++) {
+        IoSnapshotDisk *disk = snapshot->disks->pdata[i];
+        name_foreign(work, disk, foreign);
+        g_free(disk->overlay);
+        disk->overlay = g_strdup(overlays->pdata[i]);
+        dk_work_set_top(work, disk->target, disk->overlay);
     }
+    work->genid = g_uuid_string_random();
+    if (!dk_work_check(work, error) || !dk_work_write(work, error))
+        return FALSE;
     g_string_append(work->order->remarks, foreign->str);
     return TRUE;
 }
@@ -97,17 +114,27 @@ static gboolean define(DkWork *work, IoSnapshot *snapshot, guint index, GError *
 gboolean dk_snapshot_revert(const DkSnapshotOrder *order, guint later_max, GError **error)
 {
     const DkSnapshotCluster *cluster = order->cluster;
+    DkSnapshotOrder stopped = *order;
     g_auto(DkWork) work = {0};
+    g_autoptr(GPtrArray) made = g_ptr_array_new_with_free_func(g_free);
     g_autoptr(GError) why = NULL;
     guint index = 0;
 
-    g_assert(!order->running);
-    IoSnapshot *snapshot = dk_work_open(&work, order, error) ? check(&work, later_max, &index, error) : NULL;
-    if (snapshot == NULL || !define(&work, snapshot, index, error))
+    stopped.running = FALSE;
+    if (!dk_work_open(&work, order, error) || !check(&work, later_max, &index, error))
         return FALSE;
-    if ((!snapshot->firmware || cluster->restore_firmware(cluster->data, work.next.definition, order->name, &why)) &&
-        dk_work_sweep(&work, &why) && dk_work_write(&work, &why))
+    if (!add_overlays(work.record->list->pdata[index], made, error) ||
+        (order->running && !stop(&work, &stopped, later_max, error)) || !define(&work, index, made, error)) {
+        dk_work_discard(&work, made);
+        return FALSE;
+    }
+    const IoSnapshot *snapshot = work.record->list->pdata[index];
+    if (dk_marks_retire(&work, &why) &&
+        (!snapshot->firmware || cluster->restore_firmware(cluster->data, work.next.definition, order->name, &why)) &&
+        dk_work_sweep(&work, &why) && dk_work_write(&work, &why)) {
+        dk_marks_confirm(&work);
         return TRUE;
+    }
     g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED,
         "the disks were reverted, but the revert is not complete: %s; before you start the VM, run 'hactl snapshot "
         "revert %s %s' again",

@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/definition/io_definition_disk.h"
+#include "agent/definition/io_lineage.h"
 
 #include <string.h>
 
@@ -102,7 +103,7 @@ const char *dk_snapshot_user(const HkPlaces *places, const char *uuid, const cha
     for (guint i = 0; i < places->vms->len; i++) {
         const HkPlace *vm = places->vms->pdata[i];
         for (guint j = 0; g_ascii_strcasecmp(vm->uuid, uuid) != 0 && j < vm->disks->len; j++)
-            if (ha_disk_same(ha_disk_name(vm->disks->pdata[j]), name))
+            if (io_lineage_same(ha_disk_name(vm->disks->pdata[j]), name))
                 return vm->vm;
     }
     return NULL;

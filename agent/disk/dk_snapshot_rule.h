@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_snapshot_rule - the decisions about snapshots. Pure. A `char *` result is (transfer full) a refusal with its
- * remedy, or NULL if nothing is in the way. */
+/* dk_snapshot_rule - the decisions about snapshots. Pure, except that dk_snapshot_user asks for the identity of files.
+ * A `char *` result is (transfer full) a refusal with its remedy, or NULL if nothing is in the way. */
 #ifndef DK_SNAPSHOT_RULE_H
 #define DK_SNAPSHOT_RULE_H
 

@@ -26,6 +26,8 @@ void dk_work_clear(DkWork *work)
     g_clear_pointer(&work->chains, g_hash_table_unref);
     dk_host_close(&work->host);
     g_free(work->live);
+    g_free(work->genid);
+    io_lineage_free(work->before);
 }
 
 /* @xml: (transfer full). */
@@ -166,7 +168,14 @@ gboolean dk_work_check_defined(const DkWork *work, const char *target, GError **
         error);
 }
 
-gboolean dk_work_check_unused(const DkWork *work, const char *path, GError **error)
+gboolean dk_work_check_current(DkWork *work, GError **error)
+{
+    io_lineage_free(work->before);
+    work->before = io_lineage_read(work->xml);
+    return dk_plan_accept(ha_lineage_refusal(&work->before->model, work->order->vm), error);
+}
+
+static gboolean check_other_vms(const DkWork *work, const char *path, GError **error)
 {
     const HkPlaces *places = work->order->cluster->others(work->order->cluster->data, error);
 
@@ -178,6 +187,11 @@ gboolean dk_work_check_unused(const DkWork *work, const char *path, GError **err
                                                            "storage move'",
                                                other, path),
                                 error);
+}
+
+gboolean dk_work_check_unused(const DkWork *work, const char *path, GError **error)
+{
+    return check_other_vms(work, path, error) && dk_plan_accept(io_lineage_check_unneeded(work->before, path), error);
 }
 
 GPtrArray *dk_work_chain(const DkWork *work, const char *target, GError **error)
@@ -208,7 +222,8 @@ void dk_work_set_top(DkWork *work, const char *target, const char *path)
 char *dk_work_preview(const DkWork *work)
 {
     g_autoptr(GPtrArray) disks = dk_domain_disks(work->xml);
-    char *xml = io_snapshots_write(work->xml, work->record);
+    g_autofree char *renewed = work->genid ? io_snapshots_set_genid(work->xml, work->genid) : NULL;
+    char *xml = io_snapshots_write(renewed ? renewed : work->xml, work->record);
 
     for (guint i = 0; i < disks->len; i++) {
         const char *target = ((const DkDisk *)disks->pdata[i])->target;
@@ -349,22 +364,29 @@ static GPtrArray *images_in_use(const DkWork *work, GError **error)
     return g_steal_pointer(&all);
 }
 
+/* The mark goes last, so that the file is never there without it. */
+static gboolean remove_overlay(const char *path, GError **error)
+{
+    if (io_user_unlink(path) == 0 || errno == ENOENT)
+        return io_overlay_mark(path, HA_OVERLAY_UNMARKED, NULL, error);
+    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "cannot remove %s: %s", path, g_strerror(errno));
+    return FALSE;
+}
+
 static gboolean sweep_file(const DkWork *work, const GPtrArray *in_use, const char *path, GError **error)
 {
     GString *remarks = work->order->remarks;
     g_autoptr(GError) used = NULL;
 
-    if (!io_overlay_is(path))
-        g_string_append_printf(remarks, "%s was kept, because hactl did not create it\n", path);
-    else if (dk_chain_index(in_use, path) >= 0)
-        g_string_append_printf(remarks, "%s was kept, because the VM still uses it\n", path);
-    else if (!dk_work_check_unused(work, path, &used))
-        g_string_append_printf(remarks, "%s was kept: %s\n", path, used->message);
-    else if (io_user_unlink(path) != 0 && errno != ENOENT) {
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "cannot remove %s: %s", path, g_strerror(errno));
-        return FALSE;
+    if (!io_overlay_is(path) || dk_chain_index(in_use, path) >= 0) {
+        g_string_append_printf(remarks, "%s was kept, because %s\n", path,
+            io_overlay_is(path) ? "the VM still uses it" : "hactl did not create it");
+        return TRUE;
     }
-    return TRUE;
+    if (dk_work_check_unused(work, path, &used))
+        return remove_overlay(path, error);
+    g_string_append_printf(remarks, "%s was kept: %s\n", path, used->message);
+    return io_overlay_mark(path, HA_OVERLAY_OUTDATED, NULL, error);
 }
 
 gboolean dk_work_sweep(DkWork *work, GError **error)

@@ -3,6 +3,7 @@
 #ifndef DK_SNAPSHOT_WORK_H
 #define DK_SNAPSHOT_WORK_H
 
+#include "agent/definition/io_lineage.h"
 #include "agent/disk/dk_host.h"
 #include "agent/disk/dk_plan.h"
 #include "agent/disk/dk_snapshot.h"
@@ -16,6 +17,8 @@ typedef struct {
     HaNeeds *needs;      /* of @xml */
     IoSnapshots *record; /* of @xml, with the changes that are yet to be written */
     GHashTable *chains;  /* target -> GStrv: likewise, for io_snapshots_set_chain */
+    char *genid;         /* nullable: likewise, a new VM generation ID */
+    IoLineage *before;   /* nullable: the images as dk_work_check_current found them */
     gboolean uncertain;  /* a write failed, and may have been made all the same */
     /* Only if the VM is running: */
     DkHost host;
@@ -40,7 +43,9 @@ gboolean dk_work_check(DkWork *work, GError **error);
 
 /** dk_work_check_defined - dk_snapshot_check_defined of that disk. */
 gboolean dk_work_check_defined(const DkWork *work, const char *target, GError **error);
-/** dk_work_check_unused - does no other VM use the file @path? */
+/** dk_work_check_current - does the definition lead to the newest data? */
+gboolean dk_work_check_current(DkWork *work, GError **error);
+/** dk_work_check_unused - does no other VM or image need the file @path? After dk_work_check_current. */
 gboolean dk_work_check_unused(const DkWork *work, const char *path, GError **error);
 
 /** dk_work_chain - the chain that the VM uses, or would start with. Returns: (transfer full). */

@@ -12,6 +12,7 @@
 #include "agent/core/model/ha_disk.h"
 #include "agent/definition/io_definition_disk.h"
 #include "agent/definition/io_images.h"
+#include "agent/definition/io_lineage.h"
 #include "agent/io/libvirt/io_libvirt_sample.h"
 
 #include <dirent.h>
@@ -45,7 +46,7 @@ static gboolean is_same(const char *named, const char *path)
     if (!named || !g_path_is_absolute(named))
         return FALSE;
     g_autofree char *one = io_definition_path_name(named), *other = io_definition_path_name(path);
-    return g_str_equal(named, path) || g_strcmp0(one, other) == 0;
+    return g_str_equal(named, path) || (one && other && io_lineage_same(one, other));
 }
 
 static gboolean is_source(const xmlNode *source, const char *path)

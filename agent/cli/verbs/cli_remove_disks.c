@@ -14,6 +14,8 @@
 #include "agent/cli/verbs/cli_follow.h"
 #include "agent/cli/verbs/cli_vm_hold.h"
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/definition/io_lineage.h"
+#include "agent/definition/io_overlay.h"
 #include "agent/definition/io_snapshots.h"
 
 #include <string.h>
@@ -58,11 +60,31 @@ static const char *reason_to_keep(const xmlNode *disk, const char *path, char **
     return pool_of(pools, path) ? NULL : "it is not in a named pool";
 }
 
+/* After 'snapshot delete --keep-files' a volume lies below hactl's overlays, which then belong to it. */
+static void add_chain(GPtrArray *removals, const GPtrArray *chain, char **recorded, const GPtrArray *pools)
+{
+    gboolean ours = TRUE;
+    for (guint i = 0; i < chain->len; i++) {
+        const HaImage *image = chain->pdata[i];
+        ours = ours && !image->error && pool_of(pools, image->path);
+        if (i > 0 && g_strv_contains((const char *const *)recorded, image->path)) {
+            for (guint j = 0; ours && j < i; j++)
+                add_removal(removals, ((const HaImage *)chain->pdata[j])->path, NULL);
+            add_removal(removals, image->path, ours ? NULL : "a disk of the VM is based on it");
+        }
+        ours = ours && image->overlay;
+    }
+}
+
 GPtrArray *cli_remove_disks_select(GBytes *xml, const GPtrArray *pools)
 {
     GPtrArray *removals = g_ptr_array_new_with_free_func((GDestroyNotify)removal_free);
     g_auto(GStrv) recorded = cli_volume_record_read(xml);
     g_autoptr(xmlDoc) doc = io_xml_parse(g_bytes_get_data(xml, NULL), (gssize)g_bytes_get_size(xml), NULL);
+    g_autofree char *text = g_strndup(g_bytes_get_data(xml, NULL), g_bytes_get_size(xml));
+    g_autoptr(IoLineage) lineage = *recorded ? io_lineage_read(text) : NULL;
+    for (guint i = 0; lineage && i < lineage->model.disks->len; i++)
+        add_chain(removals, ((const HaLineageDisk *)lineage->model.disks->pdata[i])->chain, recorded, pools);
     const xmlNode *disk = io_xml_path(io_xml_root(doc), "devices", "disk", NULL);
     for (; disk; disk = io_xml_next(disk, "disk")) {
         const xmlNode *source = io_xml_child(disk, "source");
@@ -156,7 +178,8 @@ static gboolean delete_volumes(const GPtrArray *removals, const GPtrArray *pools
     for (char **path = paths; *path; path++) {
         g_autoptr(GError) error = NULL;
         g_autofree char *what = g_strdup_printf("%s was not deleted", *path);
-        if (cli_volume_remove(pool_of(pools, *path), *path, what, &error))
+        if (cli_volume_remove(pool_of(pools, *path), *path, what, &error) &&
+            (!io_overlay_is(*path) || io_overlay_mark(*path, HA_OVERLAY_UNMARKED, NULL, &error)))
             continue;
         cli_error_warn(title, error->message);
         all = FALSE;

@@ -17,7 +17,7 @@ typedef struct {
 
 /**
  * cli_remove_disks_select - which files and volumes of a definition may be deleted, unless something else uses them?
- * Pure.
+ * Reads the headers of its qcow2 disks.
  * @pools: HaPoolSpec*.
  * Returns: (transfer full) CliRemoval*: one for each drive's source, and for each recorded volume that no drive has.
  */

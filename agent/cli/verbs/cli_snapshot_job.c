@@ -16,7 +16,8 @@
 
 void cli_snapshot_order_clear(CliSnapshotOrder *order)
 {
-    char *texts[] = {order->id, order->act, order->vm, order->name, order->by, order->title, order->description};
+    char *texts[] = {
+        order->id, order->act, order->vm, order->name, order->by, order->title, order->description, order->use};
 
     for (gsize i = 0; i < G_N_ELEMENTS(texts); i++)
         g_free(texts[i]);
@@ -57,6 +58,7 @@ char *cli_snapshot_order_format(const CliSnapshotOrder *order)
     put(file, "by", order->by);
     put(file, "title", order->title);
     put(file, "description", order->description);
+    put(file, "use", order->use);
     g_key_file_set_boolean(file, GROUP, "freeze", order->freeze);
     g_key_file_set_boolean(file, GROUP, "start", order->start);
     g_key_file_set_uint64(file, GROUP, "later", order->later);
@@ -77,6 +79,7 @@ gboolean cli_snapshot_order_parse(const char *text, CliSnapshotOrder *ret_order,
         .by = g_key_file_get_string(file, GROUP, "by", NULL),
         .title = g_key_file_get_string(file, GROUP, "title", NULL),
         .description = g_key_file_get_string(file, GROUP, "description", NULL),
+        .use = g_key_file_get_string(file, GROUP, "use", NULL),
         .freeze = g_key_file_get_boolean(file, GROUP, "freeze", NULL),
         .start = g_key_file_get_boolean(file, GROUP, "start", NULL),
         .later = (guint)g_key_file_get_uint64(file, GROUP, "later", NULL),

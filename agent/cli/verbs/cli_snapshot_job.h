@@ -15,10 +15,11 @@
 
 typedef struct {
     char *id;  /* a UUID */
-    char *act; /* create, revert, delete, forget */
+    char *act; /* create, revert, delete, forget, rescan */
     char *vm, *name, *by;
     char *title;       /* the command, for errors */
     char *description; /* nullable */
+    char *use;         /* nullable: the file that a rescan is to choose */
     gboolean freeze;
     gboolean start; /* after a revert, also if the VM was stopped */
     guint later;    /* a revert may delete this many later snapshots */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* snapshot create, list, revert, delete. The work is done on the VM's host (cli_snapshot_job.h). */
+/* snapshot create, list, revert, delete, rescan. The work is done on the VM's host (cli_snapshot_job.h). */
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/cli_client.h"
@@ -112,17 +112,18 @@ static CliExit carry_out(const CliRun *run, const CliSnapshotOrder *order, GErro
 
 /* ---- the commands ---- */
 
-/* Reading the definition also shows that the caller is an admin. Returns: (transfer full) the definition. */
+/* Reading the definition also shows that the caller is an admin. @name: nullable. Returns: (transfer full) the
+ * definition. */
 static char *prepare(const CliRun *run, const char *act, const char *name, CliSnapshotOrder *order, GError **error)
 {
-    const char *vm = run->options.args[0], *description = run->options.text;
-    g_autofree char *why = dk_snapshot_check_text(name, description);
+    const char *vm = run->options.args[0], *description = name ? run->options.text : NULL;
+    g_autofree char *why = name ? dk_snapshot_check_text(name, description) : NULL;
 
     *order = (CliSnapshotOrder){
         .id = g_uuid_string_random(),
         .act = g_strdup(act),
         .vm = g_strdup(vm),
-        .name = g_strdup(name),
+        .name = g_strdup(name ? name : ""),
         .by = cli_client_caller(),
         .title = g_strdup_printf("%s %s", run->verb->name, vm),
         .description = description && *description ? g_strdup(description) : NULL,
@@ -153,6 +154,15 @@ static CliExit cmd_snapshot_delete(CliRun *run, GError **error)
     const char *act = run->options.keep_source ? "forget" : "delete";
     g_autofree char *xml = prepare(run, act, run->options.args[1], &order, error);
 
+    return xml ? carry_out(run, &order, error) : CLI_EXIT_FAILED;
+}
+
+static CliExit cmd_snapshot_rescan(CliRun *run, GError **error)
+{
+    g_auto(CliSnapshotOrder) order = {0};
+    g_autofree char *xml = prepare(run, "rescan", NULL, &order, error);
+
+    order.use = run->options.text ? g_canonicalize_filename(run->options.text, NULL) : NULL;
     return xml ? carry_out(run, &order, error) : CLI_EXIT_FAILED;
 }
 
@@ -329,4 +339,24 @@ const CliVerb cmd_verb_snapshot_delete = {
         },
     .examples = "hactl snapshot delete web1 before-update\n",
     .run = cmd_snapshot_delete,
+};
+
+const CliVerb cmd_verb_snapshot_rescan = {
+    .subject = CLI_SUBJECT_VMS,
+    .name = "snapshot rescan",
+    .arguments = "VM",
+    .args_min = 1,
+    .args_max = 1,
+    .summary = "Update a VM's disks and list of snapshots from the storage, as after a restore",
+    .about = "Each disk of a stopped VM is set to the image that has its newest data. If hactl cannot tell which one "
+             "that is, the command names the choices. A running VM keeps its images, and overlays above them are "
+             "recorded as outdated. No image is changed or deleted.",
+    .options =
+        (const CliOption[]){
+            {"use", CLI_VALUE_TEXT, CLI_AT(text), "FILE", "Treat this image as the one with its disk's newest data"},
+            CLI_JSON,
+            {0},
+        },
+    .examples = "hactl snapshot rescan web1\n",
+    .run = cmd_snapshot_rescan,
 };

@@ -208,8 +208,9 @@ static char *set_role(const Job *job, HaRequestKind kind, gboolean force, const 
 }
 
 /* What the guest would write while it shuts down is discarded, unless it has a disk that is not reverted. */
-static gboolean stop(Job *job, GError **error)
+static gboolean stop(gpointer data, GError **error)
 {
+    Job *job = data;
     g_auto(DkNext) next = {0};
     g_autofree char *xml = NULL;
 
@@ -221,7 +222,6 @@ static gboolean stop(Job *job, GError **error)
     if (text == NULL)
         return FALSE;
     g_clear_pointer(&job->hold->node, g_free);
-    job->work.running = FALSE;
     /* The stop goes on until the other hosts have the firmware state. If it does not end, the revert says so. */
     gint64 until_us = g_get_monotonic_time() + STOP_US;
     while (!cli_vm_hold_check(job->hold, NULL) && g_get_monotonic_time() < until_us)
@@ -254,10 +254,8 @@ static char *revert(Job *job, GError **error)
     gboolean was_running = job->work.running;
     g_autofree char *typed = ha_vm_name_typed(order->vm);
 
-    if (was_running && (!dk_snapshot_may_revert(&job->work, order->later, error) || !stop(job, error)))
-        return NULL;
     if (!dk_snapshot_revert(&job->work, order->later, error)) {
-        if (was_running)
+        if (was_running && !job->hold->node)
             g_string_append_printf(job->work.remarks, "the VM is stopped; 'hactl vm start %s' starts it\n", typed);
         return NULL;
     }
@@ -270,6 +268,15 @@ static char *revert(Job *job, GError **error)
     progress(job, "starting the VM");
     g_autofree char *where = set_role(job, HA_REQUEST_VM_START, FALSE, "reverted, but the start failed", error);
     return where ? g_strconcat(text, "; ", where, NULL) : NULL;
+}
+
+static char *rescan(const Job *job, GError **error)
+{
+    char *text = dk_snapshot_rescan(&job->work, job->order->use, error);
+
+    if (text)
+        record(job, text);
+    return text;
 }
 
 static char *act(Job *job, GError **error)
@@ -286,6 +293,8 @@ static char *act(Job *job, GError **error)
         return create(job, error);
     if (g_str_equal(word, "revert"))
         return revert(job, error);
+    if (g_str_equal(word, "rescan"))
+        return rescan(job, error);
     if (g_str_equal(word, "delete"))
         return dk_snapshot_delete(&job->work, error) ? conclude(job, "was deleted") : NULL;
     if (g_str_equal(word, "forget"))
@@ -334,7 +343,8 @@ static char *hold_and_act(Job *job, GError **error)
     if (why == NULL)
         return text;
     CliExit code = exit_of(why);
-    g_autofree char *event = g_strdup_printf("snapshot %s %s failed: %s", order->act, order->name, why->message);
+    g_autofree char *event =
+        g_strdup_printf("snapshot %s%s%s failed: %s", order->act, *order->name ? " " : "", order->name, why->message);
     if (code != CLI_EXIT_REFUSED && code != CLI_EXIT_UNKNOWN)
         record(job, event);
     g_set_error(error, CLI_ERROR, (gint)code, "%s: %s", order->title, why->message);
@@ -352,7 +362,7 @@ static CliExit cmd_snapshot_work(CliRun *run, GError **error)
     g_autoptr(GString) remarks = g_string_new(NULL);
     Job job = {.order = &order};
     const DkSnapshotCluster cluster = {
-        read_definition, publish, define, check, restore_firmware, progress, io_mount_is_shared, others, &job};
+        read_definition, publish, define, check, restore_firmware, progress, io_mount_is_shared, others, stop, &job};
     job.work = (DkSnapshotOrder){.cluster = &cluster, .vm = order.vm, .name = order.name, .remarks = remarks};
     g_autofree char *text = hold_and_act(&job, error);
     const CliSnapshotState end = {.over = TRUE,

@@ -44,4 +44,7 @@
 /* Subject: a DLM lockspace of the host; "": the host has looked for them. Older versions do not report it. */
 #define HA_DLM "dlm"
 
+/* Subject: a VM that runs on the host. ha_lineage_refusal is against a start from the images that it uses now. */
+#define HA_GROUND_OVERLAY "overlay-unknown"
+
 #endif

@@ -47,6 +47,7 @@ void ha_needs_free(HaNeeds *needs)
     g_free(needs->tpm);
     g_free(needs->snapshots);
     g_free(needs->snapshot_tops);
+    g_free(needs->snapshot_unfinished);
     g_free(needs);
 }
 

@@ -31,6 +31,7 @@ typedef struct {
     char *tpm;           /* nullable: the directory of its TPM's content, likewise */
     char *snapshots;     /* nullable: a checksum of its record of snapshots; NULL: it has none */
     char *snapshot_tops; /* nullable: the images that it writes to on top of them, a line for each disk */
+    char *snapshot_unfinished; /* nullable: the name of a snapshot that is being created or deleted */
 } HaNeeds;
 
 /* Keys of storage that ask for something which each host has of its own, rather than for a way to a storage. */

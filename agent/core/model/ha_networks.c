@@ -191,6 +191,7 @@ HaNeeds *ha_networks_needs(const HaNetworks *networks, const HaNeeds *needs)
     there->tpm = g_strdup(needs->tpm);
     there->snapshots = g_strdup(needs->snapshots);
     there->snapshot_tops = g_strdup(needs->snapshot_tops);
+    there->snapshot_unfinished = g_strdup(needs->snapshot_unfinished);
     add_all(there->disks, needs->disks);
     add_all(there->macs, needs->macs);
     add_all(there->ports, needs->ports);

@@ -156,6 +156,13 @@ static const HaProblem vms[] = {
         "The definition was not updated within 15 s of a snapshot or block job, so the next start would use the old "
         "images and lose data. hactl raises an alarm event, and refuses a restart and an unforced stop. Leave the VM "
         "running, and fix the cause or enter the current images with 'hactl vm edit VM'."},
+    {"overlay-unknown", STATUS | CHECK, 30, "a leftover overlay may prevent a VM's next start",
+        "An overlay is based on the image that the running VM writes to, as after a merge with virsh. Once the VM has "
+        "stopped, hactl cannot tell which of the two has the newest data. While the VM is running, run 'hactl snapshot "
+        "rescan VM', which records the overlay as outdated."},
+    {"snapshot-unfinished", STATUS | CHECK, 0, "a snapshot command was interrupted",
+        "The VM has all its data and can fail over, but you cannot revert to this snapshot or take another one. Run "
+        "'hactl snapshot delete VM NAME'."},
     {"guest-ill", STATUS, 0, "a guest has stopped responding",
         "The guest has panicked, or no longer passes its group's health probe. Check its console. To restart it, run "
         "'hactl vm restart VM --force'."},

@@ -17,6 +17,7 @@
 #include "agent/io/host/io_mtu.h"
 #include "agent/io/host/io_next_boot.h"
 #include "agent/io/host/io_nfs.h"
+#include "agent/io/host/io_overlays.h"
 #include "agent/io/host/io_ports.h"
 #include "agent/io/host/io_postcopy.h"
 #include "agent/io/host/io_rdma.h"
@@ -45,6 +46,7 @@ static const IoFactsLook looks[] = {
     {"local-images", 5, io_local_disk_look_images},
     {"disk-used", 5, io_disk_used_look},
     {"disk-gone", 30, io_disk_gone_look},
+    {"overlays", 30, io_overlays_look},
     {"nfs-mount", 30, io_nfs_look},
     {"gluster-cache", 30, io_gluster_look},
     {"dlm", 10, io_dlm_look},

@@ -1,17 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_owner_work.h"
 
+#include "agent/base/io_qcow2.h"
 #include "agent/base/io_user.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-/* QEMU's docs/interop/qcow2.rst: the low bytes of the version and of the incompatible features. */
-#define QCOW2_AT_VERSION 7
-#define QCOW2_AT_FEATURES 79
-#define QCOW2_DATA_FILE 4
 
 /* With O_DIRECT an NFS 4.1 client asks for no delegation. Returns: a descriptor, or -1 with errno. */
 static int open_as(const IoUser *user, const char *path, int access)
@@ -32,10 +28,9 @@ static int open_as(const IoUser *user, const char *path, int access)
 
 static gboolean has_data_file(int fd)
 {
-    static unsigned char header[4096] __attribute__((aligned(4096)));
+    IoQcow2 header;
 
-    return pread(fd, header, sizeof header, 0) > QCOW2_AT_FEATURES && header[QCOW2_AT_VERSION] >= 3 &&
-           (header[QCOW2_AT_FEATURES] & QCOW2_DATA_FILE);
+    return io_qcow2_read(fd, &header) && header.has_data_file;
 }
 
 /* Returns: errno. */

@@ -7,7 +7,7 @@
 #
 #   machines.sh up cluster watchdog      the parts of watchdog fencing, which have an order and remove the BMCs' fence devices
 #
-# parts: up cluster drain overlap postcopy reboot power cut squash lvm watchdog
+# parts: up cluster drain overlap postcopy reboot power cut squash snapshot lvm watchdog
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
@@ -309,12 +309,28 @@ part_squash() {
     assert_intact 0
 }
 
+# libvirt's AppArmor helper can't read the headers there, so each start has to name the whole chain.
+part_snapshot() {
+    begin squash1
+    expect 0 hactl snapshot create squash1 a
+    writes squash1
+    expect 0 hactl snapshot create squash1 b
+    writes squash1
+    lab power off "$FROM" --hold
+    await_restarts "power cut with two snapshots"
+    assert_real squash1 "$TO"
+    mend
+    expect 0 hactl snapshot delete squash1 a
+    expect 0 hactl snapshot delete squash1 b
+    assert_intact 1
+}
+
 source "$CASES/machines_lvm_lib.sh"
 source "$CASES/machines_postcopy_lib.sh"
 source "$CASES/machines_watchdog_lib.sh"
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash lvm watchdog)
+(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash snapshot lvm watchdog)
 [[ ${parts[0]} == up || ${parts[0]} == cluster ]] || handed_on || parts=(up cluster "${parts[@]}")
 rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done

@@ -17,7 +17,7 @@ tidy() {
     for host in $(hosts); do end_stall "$host"; done
     remove_vm clone
     remove_vm snap
-    as_qemu node1 sh -c "mkdir -p $POOL && rm -f $POOL/*"
+    as_qemu node1 sh -c "mkdir -p $POOL && rm -f $POOL/* $POOL/.*.hactl-*"
     lab ticks reset
 }
 locate() { HOME_HOST=$(vm_node snap) ADMIN=$(other_than "$HOME_HOST"); }
@@ -48,7 +48,8 @@ take() { # NAME STAMP
 assert_list() { [[ $(snapshots_of snap | xargs) == "$*" ]] || fail "the snapshots are '$(snapshots_of snap | xargs)', not '$*'"; }
 has_state() { [[ $(snapshots_of snap ".state == \"$2\"") == *"$1"* ]]; }
 is_gone() { [[ -z $(snapshots_of snap ".name == \"$1\"") ]] && on "$HOME_HOST" sh -c '! systemctl list-units --no-legend "hactl-snapshot-*" | grep .'; }
-files() { as_qemu "$(vm_node snap)" ls -A -I .hactl-heartbeat "$POOL"; }
+# An overlay and its mark count as one.
+files() { as_qemu "$(vm_node snap)" ls -A -I .hactl-heartbeat "$POOL" | sed -E 's/^\.(.*)\.hactl-current$/\1/' | sort -u; }
 assert_files() { [[ $(files | wc -l) == "$1" ]] || fail "not $1 files: $(files | xargs)"; }
 assert_whole() {
     until_true 180 "the VM runs" at_rest snap
