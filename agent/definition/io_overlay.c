@@ -11,7 +11,7 @@
 
 #define MARK ".snap-"
 #define PATTERN "\\.snap-[0-9a-f]{8}\\.qcow2$"
-#define STEM_BYTES_MAX 180U        /* leaves room for the suffix, and for the names that dk_file.c derives */
+#define STEM_BYTES_MAX 180U /* leaves room for the suffix, and for the names that dk_file.c derives */
 #define CONTENT_BYTES_MAX (256U << 10)
 
 gboolean io_overlay_is(const char *path)
