@@ -40,6 +40,14 @@ static char *address_of(const char *name)
     return g_str_has_prefix(name, RBD) ? g_strconcat("rbd:", name + strlen(RBD), NULL) : g_strdup(name);
 }
 
+char *io_images_backing_path(const char *image, const char *name)
+{
+    if (*name == '\0' || name[strcspn(name, ":/")] == ':')
+        return NULL;
+    g_autofree char *directory = g_path_get_dirname(image);
+    return g_path_is_absolute(name) ? g_strdup(name) : g_build_filename(directory, name, NULL);
+}
+
 /* A comma within a value is written twice. */
 static char *option_value(const char *text)
 {

@@ -24,4 +24,8 @@ char *io_images_name(const char *image);
  */
 char *io_images_direct(const char *path, const char *format);
 
+/** io_images_backing_path - the file that the header of @image means by @name. Returns: (transfer full); NULL unless it
+ * is a file: "nbd://..." and "json:{...}" are not. */
+char *io_images_backing_path(const char *image, const char *name);
+
 #endif

@@ -5,10 +5,10 @@
 #include "agent/base/io_user.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/definition/io_definition_disk.h"
+#include "agent/definition/io_images.h"
 #include "agent/definition/io_mount.h"
 #include "agent/definition/io_overlay.h"
 #include "agent/definition/io_snapshots.h"
-#include "agent/io/storage/io_lock.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -105,7 +105,7 @@ static File *read_chain(IoLineage *lineage, const char *path)
 
     for (guint depth = 0; depth < HA_LINEAGE_DEPTH_MAX && S_ISREG(file->mode) && !file->opened; depth++) {
         read_header(file);
-        g_autofree char *below = io_lock_backing_path(file->image.path, file->header.backing);
+        g_autofree char *below = io_images_backing_path(file->image.path, file->header.backing);
         if (below == NULL)
             break;
         file->image.below = &find_file(lineage, below)->image;

@@ -160,7 +160,7 @@ static const HaProblem vms[] = {
         "An overlay is based on the image that the running VM writes to, as after a merge with virsh. Once the VM has "
         "stopped, hactl cannot tell which of the two has the newest data. While the VM is running, run 'hactl snapshot "
         "rescan VM', which records the overlay as outdated."},
-    {"snapshot-unfinished", STATUS | CHECK, 0, "a snapshot command was interrupted",
+    {"snapshot-unfinished", STATUS | CHECK, 2, "a snapshot command was interrupted",
         "The VM has all its data and can fail over, but you cannot revert to this snapshot or take another one. Run "
         "'hactl snapshot delete VM NAME'."},
     {"guest-ill", STATUS, 0, "a guest has stopped responding",

@@ -2,6 +2,7 @@
 #include "agent/io/storage/io_lock.h"
 
 #include "agent/base/io_xml.h"
+#include "agent/definition/io_images.h"
 #include "agent/io/storage/io_child.h"
 
 #include <string.h>
@@ -94,14 +95,6 @@ static GArray *images_of(const char *xml)
     return images;
 }
 
-char *io_lock_backing_path(const char *image, const char *name)
-{
-    if (*name == '\0' || name[strcspn(name, ":/")] == ':')
-        return NULL;
-    g_autofree char *directory = g_path_get_dirname(image);
-    return g_path_is_absolute(name) ? g_strdup(name) : g_build_filename(directory, name, NULL);
-}
-
 /* ---- one test ---- */
 
 static void finish(IoLock *self, HaLockState state)
@@ -153,7 +146,7 @@ static void on_found(gconstpointer result, gpointer data)
 {
     const IoLockFound *found = result;
     IoLock *self = data;
-    g_autofree char *backing = found ? io_lock_backing_path(self->work.path, found->backing) : NULL;
+    g_autofree char *backing = found ? io_images_backing_path(self->work.path, found->backing) : NULL;
 
     self->child = NULL;
     if (found && found->locked)

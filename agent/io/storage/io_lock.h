@@ -32,8 +32,4 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoLock, io_lock_free)
  */
 void io_lock_test(IoLock *lock);
 
-/** io_lock_backing_path - the file that the header of @image means by @name. Returns: (transfer full); NULL unless it
- * is a file: "nbd://..." and "json:{...}" are not. */
-char *io_lock_backing_path(const char *image, const char *name);
-
 #endif

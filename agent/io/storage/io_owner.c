@@ -3,8 +3,8 @@
 
 #include "agent/base/io_user.h"
 #include "agent/base/io_xml.h"
+#include "agent/definition/io_images.h"
 #include "agent/io/storage/io_child.h"
-#include "agent/io/storage/io_lock.h"
 
 #include <errno.h>
 #include <string.h>
@@ -96,7 +96,7 @@ static gboolean give_chain(Take *take, const char *first, gboolean top, gboolean
             return leave(take, path, "it has an external data file");
         if (!*found.header.backing)
             return TRUE;
-        char *below = io_lock_backing_path(path, found.header.backing);
+        char *below = io_images_backing_path(path, found.header.backing);
         if (!below)
             return leave(take, path, "its backing store is not a file");
         g_free(path);
