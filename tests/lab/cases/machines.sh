@@ -316,6 +316,7 @@ part_snapshot() {
     writes squash1
     expect 0 hactl snapshot create squash1 b
     writes squash1
+    SINCE=$(lab ticks now)
     lab power off "$FROM" --hold
     await_restarts "power cut with two snapshots"
     assert_real squash1 "$TO"
