@@ -176,19 +176,22 @@ part_found() {
 }
 
 # The VM runs, and its start lasts until the group's delay is over, as it does for a moment after every failover.
+# The guest's boot may outlast that delay, so a restart is recognized by libvirt's ID of the domain.
+run_of_web() { echo "$(vm_node web) $(on "$(vm_node web)" virsh -q domid web)"; }
 part_starting() {
+    local run
     expect 0 hactl group create slow ready=started ready_delay_s=10
     expect 0 hactl group create later after=slow
     expect 0 hactl group add slow web
     expect 0 hactl vm stop web
     expect 0 hactl vm start web
-    lab wait guest web
-    mark_ticks
+    run=$(run_of_web)
     expect 0 on "$ADMIN" cibadmin -Q --xpath "//lrm_resource[@id='web']/lrm_rsc_op[@operation='start' and @op-status='-1']"
     expect 0 move --to "$(other_dir)"
     until_true 60 "nothing is left" none_left
     expect 0 on "$ADMIN" crm_resource --wait --timeout 60s
-    assert_no_restart
+    [[ $(run_of_web) == "$run" ]] || broken "web was restarted"
+    lab wait guest web
     whole
     drop_groups
     say "moved while Pacemaker's start was pending, and not restarted"
