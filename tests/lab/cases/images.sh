@@ -180,8 +180,7 @@ part_full() {
     expect_err 'not enough free space'
     rests_on img "$HOME_HOST" >/dev/null || broken "the refused revert has stopped the VM"
     assert_stamps vda 1
-    rm "$WORK/export/filler"
-    until_true 60 "the server has noticed the free space" on node1 sh -c "echo >$SMALL/probe"
+    expect 0 on node1 rm $SMALL/filler # GlusterFS has made a hard link to it
     expect 0 hactl snapshot revert img a --yes
     tidy
     expect 0 hactl pool remove small

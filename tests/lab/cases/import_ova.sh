@@ -52,7 +52,7 @@ expect_out "is stopped"
 refused 5 "already exists" /root/erp.ova --pool squash "${networks[@]}"
 expect 0 hactl vm start erp
 boots_and_migrates erp
-live_xml erp | grep -q "00:50:56:8a:11:22" || fail "erp has lost its MAC address"
+grep -q "00:50:56:8a:11:22" <<<"$(live_xml erp)" || fail "erp has lost its MAC address"
 hactl events erp | grep -q added || fail "no event says that erp was added"
 expect 0 hactl vm stop erp
 
@@ -79,7 +79,7 @@ in_node1 'qemu-img create -q -f qcow2 /srv/vms/erp12-sdb 1M; truncate -s 1M /srv
 expect 0 hactl vm add --check /root/web1.xml
 expect 0 hactl apply -f /root/cluster.yaml
 boots_and_migrates web1
-live_xml web1 | grep -q /srv/vms/install.iso || fail "web1 has no ISO"
+grep -q /srv/vms/install.iso <<<"$(live_xml web1)" || fail "web1 has no ISO"
 expect 0 hactl apply -f /root/cluster.yaml
 expect_out "nothing to change"
 
