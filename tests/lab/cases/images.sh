@@ -69,7 +69,7 @@ part_merge_failover() {
     follow_remedy snapshot-unfinished
     assert_stamps vda 1
     assert_stamps vdb 2
-    say "a VM fails over between the merges of its disks, and status says how to finish the deletion"
+    say "a VM fails over before its second merged disk is in the definition, and status says how to finish the deletion"
 }
 
 restore_definition() {
