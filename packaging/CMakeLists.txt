@@ -17,6 +17,7 @@ if(EXISTS /etc/apt) # Debian and its kin: no upgrade restarts the cluster by its
 endif()
 install(PROGRAMS may-remove load-hook host-update host-off after-pacemaker DESTINATION lib/hactl)
 install(PROGRAMS notify/mail notify/webhook DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl/notify)
+install(PROGRAMS backup-vm DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl)
 install(PROGRAMS nut/shutdown DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl/nut)
 install(FILES prometheus/hactl.rules.yml DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl/prometheus)
 install(FILES grafana/hactl.json DESTINATION ${CMAKE_INSTALL_DATADIR}/hactl/grafana)

@@ -74,6 +74,9 @@ void ra_checkpoints_restore(const RaEnv *env, MigHost *host)
         return;
     if ((lost && !io_checkpoints_put_lost(&at, lost, &error)) || (current && !io_checkpoints_set_restored(&at, &error)))
         g_printerr("%s: %s\n", env->vm, error->message);
+    g_autoptr(HaFirmware) latest = copy_of(env);
+    if (latest && g_strcmp0(latest->node, env->node) != 0 && ha_firmware_is_newer(latest, copy))
+        io_checkpoints_unset_restored(&at);
 }
 
 static gboolean is_told(const RaEnv *env, const IoCheckpoints *at)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * ra_disk_host - a VM with local disks starts only where they are (ha_disk_host.h), never from another host's file of
- * the same name.
+ * the same name. Without a record, as after `apply`, it starts only if no other host has such a file.
  *
  * After a move with disks the leader rewrites the record within seconds. Until then the target proves its right with a
  * file that the source made there, and that is valid for one text of the record.

@@ -2,10 +2,17 @@
 #include "resource-agents/ra_refused.h"
 
 #include "agent/core/model/ha_refusal.h"
+#include "agent/core/model/ha_vm_hold.h"
+#include "agent/state/st_hold.h"
 
 char *ra_refused(const RaEnv *env, const char *node)
 {
-    g_autofree char *text = ra_env_text(env, ST_REFUSED);
+    g_autofree char *text = ra_env_text(env, ST_REFUSED), *directory = ra_env_path(env, ST_HOLDS);
+    g_autoptr(GPtrArray) holds = ha_facts_new();
 
+    st_hold_add_facts(directory, holds); /* a snapshot command runs on the VM's host, also while hactld is down */
+    const HaFact *hold = ha_facts_find(holds, HA_VM_HOLD_FACT, env->vm);
+    if (hold)
+        return g_strdup_printf("a command is changing the VM: %s; try again when it has finished", hold->text);
     return ha_refusal_find(text, g_get_monotonic_time() / 1000, env->vm, node);
 }

@@ -7,6 +7,7 @@
 #include "agent/definition/io_definition_patient.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/definition/io_lineage.h"
+#include "agent/definition/io_trail.h"
 #include "agent/migrate/mig_error.h"
 #include "agent/state/hk_ticket.h"
 #include "resource-agents/ra_carry.h"
@@ -143,6 +144,17 @@ static IoLineage *read_images(const RaEnv *env, const char *xml)
     return io_lineage_read(stored ? stored : xml);
 }
 
+/* A void record would count again if its successor's name were reused. */
+static void end_trails(const RaEnv *env, const HaLineage *images, const char *uuid)
+{
+    for (guint i = 0; i < images->disks->len; i++) {
+        const HaImage *top = ((const HaLineageDisk *)images->disks->pdata[i])->chain->pdata[0];
+        g_autoptr(GError) error = NULL;
+        if (top->successor && !io_trail_end(uuid, top->path, &error))
+            g_printerr("%s: %s\n", env->vm, error->message);
+    }
+}
+
 static gboolean ask_libvirt(const RaEnv *env, MigHost *host, const IoLineage *images, const char *xml, GError **error)
 {
     g_autofree char *patient = io_definition_patient(xml);
@@ -172,8 +184,10 @@ static RaExit try_create(const RaEnv *env, MigHost *host, const char *uuid, cons
             ra_exit_reason("%s", outdated);
             return RA_ERR_INSTALLED;
         }
-        if (locked == NULL && ask_libvirt(env, host, images, xml, &error))
+        if (locked == NULL && ask_libvirt(env, host, images, xml, &error)) {
+            end_trails(env, &images->model, uuid);
             return RA_OK;
+        }
         if (error)
             ra_cause_log(error->message);
         *ret_locked = error ? ra_lock_refusal(error->message) : g_steal_pointer(&locked);

@@ -5,8 +5,10 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <unistd.h>
 
 /* QEMU's docs/interop/qcow2.rst. */
@@ -43,6 +45,18 @@ int io_qcow2_open(const char *path, int access)
     }
     int fd = io_user_open(path, access | O_DIRECT | O_CLOEXEC);
     return fd < 0 && errno == EINVAL ? io_user_open(path, access | O_CLOEXEC) : fd;
+}
+
+void io_qcow2_refresh(int fd)
+{
+    struct statfs filesystem;
+    struct statx file;
+
+    if (fstatfs(fd, &filesystem) < 0 || filesystem.f_type != FUSE_SUPER_MAGIC)
+        return;
+    /* These fail only if the storage does, which the next read reports. */
+    (void)statx(fd, "", AT_EMPTY_PATH | AT_STATX_FORCE_SYNC, STATX_BASIC_STATS, &file);
+    (void)posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED);
 }
 
 static uint64_t big_endian(const Block *block, uint64_t at, unsigned bytes)

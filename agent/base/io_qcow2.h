@@ -21,6 +21,10 @@ typedef struct {
  * Returns: a descriptor, or -1 with errno. */
 int io_qcow2_open(const char *path, int access);
 
+/** io_qcow2_refresh - make an image of any format show what another host has just written. NFS does that when a file is
+ * opened, but FUSE (GlusterFS) trusts its cached size and pages for a while. */
+void io_qcow2_refresh(int fd);
+
 /** io_qcow2_read - Returns: false with errno if the file cannot be read. */
 bool io_qcow2_read(int fd, IoQcow2 *ret_header);
 

@@ -2,16 +2,19 @@
 /* UEFI variables and a TPM's content travel by the group, as definitions do: the host that runs the VM multicasts them
  * when they change, and who joins says what it has, and is told what is newer. So do the checkpoints of backups. */
 #include "agent/daemon/hd_pending.h"
+#include "agent/core/ground/ha_ground_facts.h"
 #include "agent/daemon/hd_turn.h"
 
 #include "agent/core/ha_keep.h"
+#include "agent/definition/io_apparmor.h"
 #include "agent/io/libvirt/io_checkpoints.h"
 #include "agent/io/libvirt/io_firmware.h"
 
 #include <string.h>
 
 #define SETTLE_MS 1000    /* a file that a guest writes is read when it has rested so long */
-#define RESTLESS_MAX 10u  /* looks: after so many it is read all the same; a change meanwhile is noticed */
+#define WATCH_MS 250u     /* between two looks at the files of VMs that run here */
+#define RESTLESS_MAX 8u   /* looks: after so many it is read all the same; a change meanwhile is noticed */
 #define PATIENCE_MS 10000 /* with hosts that say nothing: an older hactld, or one without such VMs */
 #define READS_MAX 16u     /* a look: each takes some ms, and reports must get through */
 #define PER_TURN 4u
@@ -25,6 +28,7 @@ typedef struct {
     gint64 here_ms;     /* Unix: the VM runs here since; 0: it doesn't */
     guint restless;     /* looks at which the files were still being written */
     gboolean ran_here;
+    char *failure; /* nullable: why the files cannot be replicated, or the AppArmor profile cannot be changed */
 } Entry;
 
 typedef struct HdFirmware {
@@ -36,6 +40,7 @@ typedef struct HdFirmware {
     GHashTable *heard; /* node ids that have said theirs since somebody came */
     gboolean current;  /* this host has the newest that its partition has */
     gint64 swept_ms;
+    guint watch_source; /* while a VM here has such files */
 } HdFirmware;
 
 static void entry_free(gpointer data)
@@ -44,6 +49,7 @@ static void entry_free(gpointer data)
     ha_firmware_free(entry->known);
     g_free(entry->stamp);
     g_free(entry->hash);
+    g_free(entry->failure);
     g_free(entry);
 }
 
@@ -88,6 +94,7 @@ static void stop(HdDaemon *daemon)
 {
     HdFirmware *firmware = daemon->own.firmware;
     hd_turn_cancel(&firmware->turn);
+    g_clear_handle_id(&firmware->watch_source, g_source_remove);
     g_hash_table_unref(firmware->entries);
     g_ptr_array_unref(firmware->owed);
     g_hash_table_unref(firmware->heard);
@@ -108,6 +115,15 @@ static void send_one(HdDaemon *daemon, const HaFirmware *firmware)
     hd_cast(daemon, wire_cast_firmwares(one));
 }
 
+/* @error: nullable. */
+static void note_failure(Entry *entry, const char *vm, const GError *error)
+{
+    if (error && g_strcmp0(entry->failure, error->message) != 0)
+        g_warning("%s: %s", vm, error->message);
+    g_free(entry->failure);
+    entry->failure = error ? g_strdup(error->message) : NULL;
+}
+
 /* Reads the files when they changed. Returns: (transfer full) their content, NULL when nothing new can be read now. */
 static GBytes *read_files(Entry *entry, const HaNeeds *needs, const char *stamp)
 {
@@ -118,8 +134,7 @@ static GBytes *read_files(Entry *entry, const HaNeeds *needs, const char *stamp)
     after = io_firmware_stamp(needs, &changed_ms);
     if (strcmp(after, stamp) != 0) /* written meanwhile */
         return NULL;
-    if (error) /* said once, until the files change */
-        g_warning("%s: %s", needs->name, error->message);
+    note_failure(entry, needs->name, error);
     g_free(entry->stamp);
     g_free(entry->hash);
     entry->stamp = g_steal_pointer(&after);
@@ -182,6 +197,15 @@ static void tell_lost(HdDaemon *daemon, const char *vm, guint n)
     ha_request_free(request);
 }
 
+/* A backup program deletes the old checkpoints before a full backup. */
+static void allow_deletion(Entry *entry, const HaReportVm *vm)
+{
+    g_autoptr(GError) error = NULL;
+    io_apparmor_undeny_snapshots(IO_APPARMOR_DIR, vm->uuid, &error);
+    if (!g_error_matches(error, G_FILE_ERROR, G_FILE_ERROR_AGAIN))
+        note_failure(entry, vm->name, error);
+}
+
 /* Of a VM that runs here. Returns: whether files were read. */
 static gboolean look_at_checkpoints(HdDaemon *daemon, const HaReportVm *vm)
 {
@@ -194,6 +218,8 @@ static gboolean look_at_checkpoints(HdDaemon *daemon, const HaReportVm *vm)
     guint lost = entry->known && ha_core_leader(daemon->core) ? io_checkpoints_take_lost(&at) : 0;
     if (lost)
         tell_lost(daemon, vm->name, lost);
+    if (*stamp || entry->known)
+        allow_deletion(entry, vm);
     if ((!*stamp && !entry->known) || (g_strcmp0(stamp, entry->stamp) == 0 && !ha_firmware_next(entry->known, &look)))
         return FALSE;
     char *hash = NULL;
@@ -211,6 +237,45 @@ static gboolean look_at_checkpoints(HdDaemon *daemon, const HaReportVm *vm)
     if (next)
         send_one(daemon, next);
     return TRUE;
+}
+
+static gboolean has_files(HdDaemon *daemon, const HaReportVm *vm)
+{
+    g_autofree char *key = io_checkpoints_key(vm->uuid);
+    return entry_of(daemon->own.firmware, key)->known || entry_of(daemon->own.firmware, vm->uuid)->stamp;
+}
+
+/* A failover loses what has not been sent, so this does not wait for the tick. Only a change makes it read a file. */
+static gboolean watch(gpointer data)
+{
+    HdDaemon *daemon = data;
+    const HaView *view = ha_core_view(daemon->core);
+    gboolean speaks = view->config && daemon->quorate && daemon->own.firmware->current, any = FALSE;
+    const HaReport *own = speaks ? ha_view_report(view, daemon->self) : NULL;
+    for (guint i = 0, reads = 0; own && i < own->vms->len && reads < PER_TURN; i++) {
+        const HaReportVm *vm = own->vms->pdata[i];
+        const HaConfigVm *known = vm->uuid ? ha_config_find_vm(view->config, vm->name) : NULL;
+        if (!known || !has_files(daemon, vm))
+            continue;
+        any = TRUE;
+        reads += needs_of(view, known) && look_at(daemon, known, needs_of(view, known));
+        reads += look_at_checkpoints(daemon, vm);
+    }
+    if (!any)
+        daemon->own.firmware->watch_source = 0;
+    return any;
+}
+
+static void fill_report(HdDaemon *daemon, HaReport *report)
+{
+    const HaView *view = ha_core_view(daemon->core);
+    for (guint i = 0; view->config && i < report->vms->len; i++) {
+        const HaConfigVm *vm = ha_config_find_vm(view->config, ((const HaReportVm *)report->vms->pdata[i])->name);
+        const HaNeeds *needs = vm ? needs_of(view, vm) : NULL;
+        const char *failure = needs ? entry_of(daemon->own.firmware, needs->uuid)->failure : NULL;
+        if (failure)
+            g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_FIRMWARE, vm->name, failure, 0));
+    }
 }
 
 /* ---- what there is ---- */
@@ -334,6 +399,19 @@ static void no_longer_owed(HdDaemon *daemon, guint32 sender, const char *uuid)
         hd_turn_defer(&firmware->turn, hd_rank(daemon));
 }
 
+/* A VM can arrive before this host has the last checkpoints from its source. Its shorter list must not replace them. */
+static void restore_again(const HaView *view, const char *key)
+{
+    for (guint i = 0; view->config && i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        const HaNeeds *needs = vm->definition ? ha_view_needs(view, vm->definition) : NULL;
+        g_autofree char *own = needs && needs->uuid ? io_checkpoints_key(needs->uuid) : NULL;
+        const IoCheckpoints at = io_checkpoints_of(vm->name, ST_RUN);
+        if (g_strcmp0(own, key) == 0)
+            io_checkpoints_unset_restored(&at);
+    }
+}
+
 static void take_firmwares(HdDaemon *daemon, guint32 from, WireCast *cast)
 {
     for (guint i = 0; i < cast->firmwares->len; i++) {
@@ -354,6 +432,8 @@ static void take_firmwares(HdDaemon *daemon, guint32 from, WireCast *cast)
             g_warning(
                 "cannot store the UEFI variables and TPM state of VM %s on this host: %s", one->uuid, error->message);
         remember(entry, one);
+        if (g_strcmp0(one->node, daemon->self) != 0)
+            restore_again(ha_core_view(daemon->core), one->uuid);
     }
 }
 
@@ -415,6 +495,8 @@ static void tick(HdDaemon *daemon)
         const HaReportVm *vm = own->vms->pdata[i];
         reads += vm->uuid && ha_config_find_vm(view->config, vm->name) && look_at_checkpoints(daemon, vm);
     }
+    if (!daemon->own.firmware->watch_source)
+        daemon->own.firmware->watch_source = g_timeout_add(WATCH_MS, watch, daemon);
     sweep(daemon);
 }
 
@@ -423,6 +505,7 @@ const HdPart hd_part_firmware = {
     .start = start,
     .stop = stop,
     .tick = tick,
+    .fill_report = fill_report,
     .change_reported = tick, /* a stop waits until the others have what the guest wrote last */
     .host_joined = host_joined,
     .casts = {{WIRE_CAST_FIRMWARES, take_firmwares}},

@@ -2,6 +2,7 @@
 /* A snapshot, a block copy or a commit changes a running VM's disks behind the cluster's back. The definition follows
  * while the host lives: a start elsewhere after its death would boot the old image, and ruin the new one. */
 #include "agent/daemon/hd_autostart.h"
+#include "agent/base/io_task.h"
 #include "agent/daemon/hd_definitions.h"
 
 #include "agent/core/ground/ha_ground_stale.h"
@@ -10,6 +11,9 @@
 #include "agent/definition/io_definition_differ.h"
 #include "agent/definition/io_definition_disk.h"
 #include "agent/definition/io_definition_follow.h"
+#include "agent/definition/io_trail.h"
+#include "agent/io/libvirt/io_disk_events.h"
+#include "agent/migrate/mig_qemu.h"
 
 #include <string.h>
 
@@ -28,6 +32,9 @@ typedef struct HdFollow {
     GHashTable *stale;   /* VM -> Stale */
     GHashTable *differs; /* VM -> what was changed in it past the cluster */
     GHashTable *disks;   /* domain -> GPtrArray of char*: HaReportVm.disks */
+    GHashTable *asked;   /* VM -> GStrv: its definition before and after the last request */
+    IoDiskEvents *events;    /* nullable */
+    gboolean looking, again; /* libvirt is being asked; a disk has changed since */
     gint64 next_ms;
 } HdFollow;
 
@@ -119,11 +126,47 @@ static char *asker(const char *words)
     return g_string_free(text, FALSE);
 }
 
+static gpointer write_trail(gpointer input)
+{
+    char *const *definitions = input;
+    GError *error = NULL;
+    io_trail_leave_all(definitions[0], definitions[1], &error);
+    return error;
+}
+
+static void on_trail_written(gpointer result, gpointer data)
+{
+    g_autoptr(GError) error = result;
+    if (error)
+        g_warning("%s", error->message);
+}
+
+static void on_trail_overdue(gpointer data)
+{
+    g_warning("the storage is not responding, so a change to a VM's disks is not recorded there yet");
+}
+
+/* Only after the definition has followed, so that the trail never stands in the way of a failover. */
+static void leave_trail(HdDaemon *daemon, const char *vm)
+{
+    static const IoTaskHandler handler = {on_trail_written, on_trail_overdue, NULL};
+    GStrv definitions = g_strdupv(g_hash_table_lookup(daemon->own.follow->asked, vm));
+    g_autoptr(GError) error = NULL;
+    g_hash_table_remove(daemon->own.follow->asked, vm);
+    if (definitions)
+        io_task_run("trail", write_trail, definitions, (GDestroyNotify)g_strfreev, (GDestroyNotify)g_error_free,
+            STALE_MS, &handler, NULL, &error);
+    if (error)
+        g_warning("cannot record on the storage that the disks of %s have changed: %s", vm, error->message);
+}
+
 /* When it is taken, the running domain is marked with what it now runs by. */
 static gboolean on_defined(HdDaemon *daemon, const HdPending *pending, const WireAnswer *answer)
 {
     if (answer->answer != HA_ANSWER_OK)
         note_refusal(daemon, pending->taken, answer->text);
+    else
+        leave_trail(daemon, pending->taken);
     return hd_take_over(daemon, pending, answer);
 }
 
@@ -205,8 +248,11 @@ static gboolean catch_up(HdDaemon *daemon, const HaConfigVm *vm, const char *sta
     g_autofree char *mark = why ? NULL : conflicts ? g_strdup(started) : keep(daemon, vm->name, present);
     g_autofree char *next_hash = mark ? keep(daemon, vm->name, next) : NULL;
     g_autofree char *by = next_hash ? asker(words) : NULL;
-    if (next_hash)
+    g_autofree char *before = next_hash ? io_definition_store_get(daemon->store, vm->definition, NULL, NULL) : NULL;
+    if (before) {
+        g_hash_table_replace(daemon->own.follow->asked, g_strdup(vm->name), g_strdupv((char *[]){before, next, NULL}));
         define(daemon, vm, next_hash, mark, by);
+    }
     return TRUE;
 }
 
@@ -295,9 +341,14 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
     }
 }
 
+static void look(gpointer data);
+
 static void on_changed(const char *domains, const GError *error, gpointer data)
 {
     HdDaemon *daemon = data;
+    daemon->own.follow->looking = FALSE;
+    if (daemon->own.follow->again)
+        look(daemon);
     if (error || !ha_core_leader(daemon->core)) /* libvirt's absence is reported by others */
         return;
     g_auto(GStrv) lives = g_strsplit(domains, IO_LIBVIRT_XML_END, -1);
@@ -315,10 +366,21 @@ static void on_changed(const char *domains, const GError *error, gpointer data)
         g_hash_table_foreach_remove(daemon->own.follow->stale, is_over, NULL);
 }
 
+static void look(gpointer data)
+{
+    HdDaemon *daemon = data;
+    HdFollow *own = daemon->own.follow;
+    own->again = own->looking;
+    if (own->looking || !daemon->quorate)
+        return;
+    own->looking = TRUE;
+    io_libvirt_changed_disks(daemon->libvirt, ST_DEFINITIONS, on_changed, daemon);
+}
+
 static void tick(HdDaemon *daemon)
 {
     if (daemon->quorate && hd_is_due(&daemon->own.follow->next_ms, FOLLOW_MS))
-        io_libvirt_changed_disks(daemon->libvirt, ST_DEFINITIONS, on_changed, daemon);
+        look(daemon);
 }
 
 static void start(HdDaemon *daemon)
@@ -327,6 +389,11 @@ static void start(HdDaemon *daemon)
     own->stale = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, stale_free);
     own->differs = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     own->disks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_ptr_array_unref);
+    own->asked = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_strfreev);
+    g_autoptr(GError) error = NULL;
+    own->events = io_disk_events_new(MIG_QEMU_DIR, look, daemon, &error);
+    if (!own->events)
+        g_warning("snapshots made with virsh are noticed only every %d s: %s", FOLLOW_MS / 1000, error->message);
 }
 
 static void stop(HdDaemon *daemon)
@@ -334,6 +401,8 @@ static void stop(HdDaemon *daemon)
     g_hash_table_unref(daemon->own.follow->stale);
     g_hash_table_unref(daemon->own.follow->differs);
     g_hash_table_unref(daemon->own.follow->disks);
+    g_hash_table_unref(daemon->own.follow->asked);
+    g_clear_pointer(&daemon->own.follow->events, io_disk_events_free);
 }
 
 const HdPart hd_part_follow = {

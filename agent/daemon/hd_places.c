@@ -42,14 +42,17 @@ static void add_place(const HdDaemon *daemon, HkPlaces *places, const HaConfigVm
         add_disks(place, running->disks);
     if (where.report)
         add_disks(place, where.report->disks);
+    place->definition = g_strdup(vm->definition);
     place->used = any_used ? ha_ground_used(view, vm->name) : NULL;
 }
 
 static guint hash_names(const HaConfig *config)
 {
     guint sum = 0;
-    for (guint i = 0; i < config->vms->len; i++)
-        sum += g_str_hash(((const HaConfigVm *)config->vms->pdata[i])->name);
+    for (guint i = 0; i < config->vms->len; i++) {
+        const HaConfigVm *vm = config->vms->pdata[i];
+        sum += g_str_hash(vm->name) + (vm->definition ? g_str_hash(vm->definition) : 0);
+    }
     return sum;
 }
 

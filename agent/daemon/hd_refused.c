@@ -2,19 +2,26 @@
 /* Which live moves away from this host would fail: for its resource agent, which Pacemaker calls whoever asked. */
 #include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_refusal.h"
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/plan/ha_plan.h"
 #include "agent/daemon/hd_daemon.h"
 
 struct HdRefused {
     char *text;     /* nullable: the last list */
     gint64 next_ms; /* not before: the next one */
+    guint holds;    /* hash_holds() of the last list */
 };
 
 static void look_at(const HdDaemon *daemon, const char *vm, GString *text)
 {
     const HaView *view = ha_core_view(daemon->core);
+    g_autofree char *held = ha_vm_hold_refusal(view, vm, NULL);
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
+        if (held) {
+            ha_refusal_add(text, vm, node, held);
+            continue;
+        }
         g_autofree char *detail = NULL, *remedy = NULL;
         HaBlock block = g_str_equal(node, daemon->self) ? HA_BLOCK_NONE : ha_place_check_live(view, vm, node, &detail);
         if (block == HA_BLOCK_NONE || block == HA_BLOCK_UNKNOWN)
@@ -58,10 +65,39 @@ static void write_list(HdDaemon *daemon)
     daemon->own.refused->text = g_strdup(text->str);
 }
 
+static guint hash_holds(const HaView *view)
+{
+    guint sum = 0;
+    for (guint i = 0; view->config && i < view->config->nodes->len; i++) {
+        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        for (guint j = 0; report && j < report->facts->len; j++) {
+            const HaFact *fact = report->facts->pdata[j];
+            sum += g_str_equal(fact->id, HA_VM_HOLD_FACT) ? g_str_hash(fact->subject) : 0;
+        }
+    }
+    return sum;
+}
+
+/* A command relies on its hold as soon as it has been reported. */
+static void watch_holds(HdDaemon *daemon)
+{
+    guint holds = hash_holds(ha_core_view(daemon->core));
+    if (holds == daemon->own.refused->holds)
+        return;
+    daemon->own.refused->holds = holds;
+    daemon->own.refused->next_ms = 0;
+    write_list(daemon);
+}
+
 static void stop(HdDaemon *daemon)
 {
     g_free(daemon->own.refused->text);
 }
 
 const HdPart hd_part_refused = {
-    .size = sizeof(struct HdRefused), .stop = stop, .tick = write_list, .config_changed = write_list};
+    .size = sizeof(struct HdRefused),
+    .stop = stop,
+    .tick = write_list,
+    .config_changed = write_list,
+    .stepped = watch_holds,
+};

@@ -234,5 +234,7 @@ HaNeeds *io_definition_parse(const char *xml, gsize len, IoDefinitionShared is_s
     sort_unique(needs->storage);
     sort_unique(needs->disk_pools);
     io_definition_disks_own(root, needs->disks);
+    io_definition_disks_growing(root, needs->growing);
+    sort_unique(needs->growing);
     return g_steal_pointer(&needs);
 }

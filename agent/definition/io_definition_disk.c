@@ -146,3 +146,15 @@ char *io_definition_disks_of(const char *xml, GPtrArray *names)
     xmlFreeDoc(doc);
     return name;
 }
+
+void io_definition_disks_growing(const xmlNode *root, GPtrArray *directories)
+{
+    for (const xmlNode *disk = io_xml_path(root, "devices", "disk", NULL); disk; disk = io_xml_next(disk, "disk")) {
+        const char *format = io_xml_attr(io_xml_child(disk, "driver"), "type");
+        gboolean grows = format && strcmp(format, "raw") != 0 && io_xml_attr(io_xml_child(disk, "source"), "file");
+        g_autofree char *name = grows && io_definition_disk_is_own(disk) ? io_definition_disk_name(disk) : NULL;
+
+        if (name)
+            g_ptr_array_add(directories, g_path_get_dirname(name));
+    }
+}

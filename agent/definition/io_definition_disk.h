@@ -31,4 +31,8 @@ void io_definition_disks_own(const xmlNode *root, GPtrArray *names);
  * it has none, or is no domain. */
 char *io_definition_disks_of(const char *xml, GPtrArray *names);
 
+/** io_definition_disks_growing - the directories of the files that get longer as the guest writes: those that are not
+ * raw. @directories: char*, appended to. */
+void io_definition_disks_growing(const xmlNode *root, GPtrArray *directories);
+
 #endif

@@ -7,6 +7,7 @@
 #include "agent/definition/io_definition_disk.h"
 #include "agent/definition/io_images.h"
 #include "agent/definition/io_mount.h"
+#include "agent/definition/io_note.h"
 #include "agent/definition/io_overlay.h"
 #include "agent/definition/io_snapshots.h"
 
@@ -49,6 +50,7 @@ static File *file_new(const char *path)
     file->image.path = g_strdup(path);
     if (io_user_stat(path, &status) != 0 || io_user_retry(resolve, &resolution) != 0) {
         file->image.error = errno;
+        file->image.shared = g_path_is_absolute(path) && io_mount_is_shared(path);
         return file;
     }
     file->mode = status.st_mode;
@@ -64,6 +66,7 @@ static void file_free(File *file)
 {
     g_free(file->image.path);
     g_free(file->image.name);
+    g_free(file->image.format);
     g_free(file);
 }
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(File, file_free)
@@ -73,6 +76,8 @@ static void read_header(File *file)
     int fd = io_qcow2_open(file->image.path, O_RDONLY);
 
     file->opened = TRUE;
+    if (fd >= 0)
+        io_qcow2_refresh(fd);
     if (fd < 0 || !io_qcow2_read(fd, &file->header))
         file->image.error = errno;
     else if (io_overlay_is(file->image.path))
@@ -119,6 +124,35 @@ static File *read_chain(IoLineage *lineage, const char *path)
 const HaImage *io_lineage_image(IoLineage *lineage, const char *path)
 {
     return &read_chain(lineage, path)->image;
+}
+
+static HaImage *read_as(IoLineage *lineage, const char *path, const char *format)
+{
+    return &(g_strcmp0(format, "qcow2") == 0 ? read_chain : find_file)(lineage, path)->image;
+}
+
+const HaImage *io_lineage_file(IoLineage *lineage, const char *path, const char *format)
+{
+    return read_as(lineage, path, format);
+}
+
+static void read_trail(IoLineage *lineage, HaImage *image)
+{
+    for (; !image->successor && g_path_is_absolute(image->path); image = image->successor) {
+        IoNoteLeft note;
+        g_auto(GStrv) found = io_note_read_left(image->path, lineage->uuid, &note);
+        if (!found)
+            return;
+        image->left_ns = note.modified_ns;
+        image->successor = read_as(lineage, note.to, note.format);
+        if (*note.format && !image->successor->format)
+            image->successor->format = g_strdup(note.format);
+    }
+}
+
+void io_lineage_end_trail(IoLineage *lineage, const char *path)
+{
+    find_file(lineage, path)->image.successor = NULL;
 }
 
 gboolean io_lineage_same(const char *a, const char *b)
@@ -226,6 +260,7 @@ static HaImage *read_own(IoLineage *lineage, const char *path)
         image->overlay = TRUE;
         image->mark = io_overlay_mark_of(path, &image->marked_ns);
     }
+    read_trail(lineage, image);
     return image;
 }
 
@@ -262,6 +297,19 @@ static void disk_free(HaLineageDisk *disk)
     g_free(disk);
 }
 
+/* Below an overlay from virsh lie either the VM's own snapshots, which it has left, or those of a template. */
+static void read_former_tops(IoLineage *lineage, const GPtrArray *chain)
+{
+    for (guint i = 1; i < chain->len; i++) {
+        HaImage *image = chain->pdata[i];
+        if (image->overlay || !io_overlay_is(image->path))
+            continue;
+        read_trail(lineage, image);
+        if (image->successor)
+            read_with_overlays(lineage, image->path);
+    }
+}
+
 static void add_disk(IoLineage *lineage, xmlNode *node, const IoSnapshots *record)
 {
     g_autoptr(GPtrArray) chain = chain_of(lineage, node);
@@ -272,7 +320,12 @@ static void add_disk(IoLineage *lineage, xmlNode *node, const IoSnapshots *recor
     HaLineageDisk *disk = g_new(HaLineageDisk, 1);
     *disk = (HaLineageDisk){g_strdup(target), g_steal_pointer(&chain), g_ptr_array_new(), g_ptr_array_new()};
     g_ptr_array_add(lineage->model.disks, disk);
+    if (!is_qcow2_file(node)) {
+        read_trail(lineage, disk->chain->pdata[0]);
+        return;
+    }
     read_with_overlays(lineage, file_of(node));
+    read_former_tops(lineage, disk->chain);
     for (guint i = 0; i < record->list->len; i++) {
         const IoSnapshotDisk *listed = io_snapshot_disk(record->list->pdata[i], target);
         if (listed == NULL)
@@ -295,11 +348,17 @@ IoLineage *io_lineage_read(const char *xml)
 
     lineage->model.images = g_ptr_array_new_with_free_func((GDestroyNotify)file_free);
     lineage->model.disks = g_ptr_array_new_with_free_func((GDestroyNotify)disk_free);
+    lineage->uuid = io_xml_copy_content(io_xml_child(io_xml_root(doc), "uuid"));
     lineage->files = g_hash_table_new(g_str_hash, g_str_equal);
     lineage->listings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_strfreev);
     for (xmlNode *disk = io_xml_path(io_xml_root(doc), "devices", "disk", NULL); disk; disk = io_xml_next(disk, "disk"))
-        if (is_qcow2_file(disk))
+        if (is_qcow2_file(disk) || (file_of(disk) && io_definition_disk_is_own(disk)))
             add_disk(lineage, disk, record);
+    for (guint i = 0; i < lineage->model.images->len; i++) { /* the array grows */
+        const HaImage *successor = ((const HaImage *)lineage->model.images->pdata[i])->successor;
+        if (successor && g_strcmp0(successor->format, "qcow2") == 0)
+            read_with_overlays(lineage, successor->path);
+    }
     return lineage;
 }
 
@@ -311,6 +370,7 @@ void io_lineage_free(IoLineage *lineage)
     g_hash_table_unref(lineage->files);
     g_ptr_array_unref(lineage->model.disks);
     g_ptr_array_unref(lineage->model.images);
+    g_free(lineage->uuid);
     g_free(lineage);
 }
 
@@ -330,13 +390,20 @@ static gboolean has_strays(const xmlNode *disk)
     return FALSE;
 }
 
-gboolean io_lineage_has_strays(const char *xml)
+gboolean io_lineage_has_strays(const char *xml, const char *live)
 {
-    g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL);
+    g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL), running = io_xml_parse(live, -1, NULL);
 
-    for (xmlNode *disk = io_xml_path(io_xml_root(doc), "devices", "disk", NULL); disk; disk = io_xml_next(disk, "disk"))
-        if (is_qcow2_file(disk) && io_definition_disk_is_own(disk) && has_strays(disk))
+    for (xmlNode *disk = io_xml_path(io_xml_root(doc), "devices", "disk", NULL); disk;
+         disk = io_xml_next(disk, "disk")) {
+        const xmlNode *open = io_xml_path(io_xml_root(running), "devices", "disk", NULL);
+        if (!file_of(disk) || !io_definition_disk_is_own(disk))
+            continue;
+        while (open && g_strcmp0(file_of(open), file_of(disk)) != 0)
+            open = io_xml_next(open, "disk");
+        if (!open || io_note_find(file_of(disk), IO_NOTE_LEFT, NULL) || (is_qcow2_file(open) && has_strays(open)))
             return TRUE;
+    }
     return FALSE;
 }
 

@@ -8,6 +8,7 @@
 typedef struct {
     HaLineage model;
     GHashTable *files, *listings; /* private */
+    char *uuid;                   /* private, nullable */
 } IoLineage;
 
 /** io_lineage_read - the chains of a domain's disks, and hactl's overlays beside them.
@@ -17,11 +18,18 @@ void io_lineage_free(IoLineage *lineage);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoLineage, io_lineage_free)
 
 /** io_lineage_has_strays - opens no image. Returns: FALSE if ha_lineage_refusal has certainly nothing to say about the
- * running domain @xml. */
-gboolean io_lineage_has_strays(const char *xml);
+ * definition @xml of the running domain @live. */
+gboolean io_lineage_has_strays(const char *xml, const char *live);
 
 /** io_lineage_image - the qcow2 file @path, which is read unless it is known. Returns: borrowed, never NULL. */
 const HaImage *io_lineage_image(IoLineage *lineage, const char *path);
+
+/** io_lineage_file - the same for any @format, which is nullable. Only a qcow2 file has a header that can be trusted.
+ */
+const HaImage *io_lineage_file(IoLineage *lineage, const char *path, const char *format);
+
+/** io_lineage_end_trail - judge from now on as if the VM had never left @path. Writes nothing. */
+void io_lineage_end_trail(IoLineage *lineage, const char *path);
 
 /** io_lineage_check_unneeded - ha_lineage_dependent, after every file in the directory of @path has been read.
  * Returns: (transfer full) "WHAT; REMEDY" if @path must not be changed, renamed or deleted; otherwise NULL. */

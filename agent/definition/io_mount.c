@@ -69,6 +69,27 @@ char *io_mount_type(const char *table, const char *path)
     return g_steal_pointer(&best);
 }
 
+char *io_mount_origin(const char *table, const char *path)
+{
+    g_auto(GStrv) lines = g_strsplit(table, "\n", -1);
+    g_autoptr(GHashTable) first = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free); /* by device */
+    const char *best = NULL;
+    gsize best_len = 0;
+
+    for (char **line = lines; *line; line++) {
+        g_auto(GStrv) fields = g_strsplit(*line, " ", 6);
+        g_autofree char *mount = g_strv_length(fields) == 6 ? unescape(fields[4]) : NULL;
+
+        if (mount && !g_hash_table_contains(first, fields[2]))
+            g_hash_table_insert(first, g_strdup(fields[2]), g_strdup(mount));
+        if (!mount || !io_mount_is_above(mount, path) || strlen(mount) < best_len)
+            continue;
+        best_len = strlen(mount);
+        best = g_hash_table_lookup(first, fields[2]);
+    }
+    return g_strdup(best);
+}
+
 GStrv io_mount_shared_points(const char *table)
 {
     g_autoptr(GStrvBuilder) points = g_strv_builder_new();

@@ -17,6 +17,9 @@
  */
 char *io_mount_type(const char *table, const char *path);
 
+/** io_mount_origin - where that filesystem is mounted; of a bind mount, where its source is. Returns: as above. */
+char *io_mount_origin(const char *table, const char *path);
+
 /**
  * io_mount_type_towards - the same of @head, a folder on the way to @path.
  * Where automount is at work, what it has mounted on the way counts. "autofs": nothing yet. Somebody's first use would

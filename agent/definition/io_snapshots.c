@@ -299,13 +299,17 @@ static xmlNode *find_disk(const xmlNode *root, const char *target)
     return NULL;
 }
 
-char *io_snapshots_set_chain(const char *xml, const char *target, const char *const *paths)
+char *io_snapshots_set_chain(const char *xml, const char *target, const char *const *paths, const char *format)
 {
     g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL);
     xmlNode *above = find_disk(io_xml_root(doc), target);
 
     g_assert(io_xml_child(above, "source") != NULL);
     set(io_xml_child(above, "source"), "file", paths[0]);
+    if (format && !io_xml_child(above, "driver"))
+        xmlNewChild(above, NULL, BAD_CAST "driver", NULL);
+    if (format)
+        set(io_xml_child(above, "driver"), "type", format);
     drop(io_xml_child(above, "backingStore"));
     for (guint i = 1; paths[i]; i++) {
         above = xmlNewChild(above, NULL, BAD_CAST "backingStore", NULL);

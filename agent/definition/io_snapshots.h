@@ -81,8 +81,9 @@ const char *io_snapshot_state_word(IoSnapshotState state);
  * @paths: qcow2 files, NULL-terminated; the VM writes to the first. Any others become <backingStore> elements, which
  * libvirt prefers to the images' headers.
  * Returns: (transfer full).
+ * @format: of the top; NULL: it stays as it is.
  */
-char *io_snapshots_set_chain(const char *xml, const char *target, const char *const *paths);
+char *io_snapshots_set_chain(const char *xml, const char *target, const char *const *paths, const char *format);
 
 /** io_snapshots_needs - set the members of @needs that are about snapshots. @root: <domain>. */
 void io_snapshots_needs(const xmlNode *root, HaNeeds *needs);

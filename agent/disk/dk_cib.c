@@ -13,6 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define HISTORY                                                                                                        \
+    "/cib/status/node_state[@crmd!='offline' and @crmd!='0']/lrm/lrm_resources/lrm_resource[@id='%s']/lrm_rsc_op"
 #define TOOL_MS 20000u
 #define SETTLE_MS 20000
 #define SETTLE_POLL_MS 500
@@ -23,6 +25,7 @@ void dk_next_clear(DkNext *next)
     g_clear_pointer(&next->definition, g_free);
     g_clear_pointer(&next->nvpair, g_free);
     g_clear_pointer(&next->disk_host, g_free);
+    g_clear_pointer(&next->same_run, g_free);
 }
 
 gboolean dk_cib_parse(const char *xml, DkNext *ret_next, GError **error)
@@ -84,12 +87,45 @@ gboolean dk_cib_read(const char *vm, DkNext *ret_next, GError **error)
     return xml && dk_cib_parse(xml, ret_next, error);
 }
 
-char *dk_cib_condition(const char *vm, const DkNext *next)
+char *dk_cib_same_run(const char *vm, GError **error)
 {
     g_autofree char *id = ha_vm_name_id(vm);
+    g_autofree char *path = g_strdup_printf(HISTORY "[@operation!='monitor']", id);
+    const char *argv[] = {"cibadmin", "--query", "--xpath", path, NULL};
+    g_autoptr(GError) why = NULL;
+    g_autofree char *xml = run(argv, &why);
 
-    return g_strdup_printf("//resources//primitive[@id='%s']%s/instance_attributes/nvpair[@id='%s' and @value='%s']",
-        id, next->stopped ? "[meta_attributes/nvpair[@name='target-role' and @value='Stopped']]" : "", next->nvpair,
+    if (why && why->code != DK_JOB_ERROR_UNKNOWN) {
+        g_propagate_error(error, g_steal_pointer(&why));
+        return NULL;
+    }
+    g_autoptr(xmlDoc) doc = xml ? io_xml_parse_whole(xml) : NULL;
+    const xmlNode *root = io_xml_root(doc), *first = io_xml_child(root, "lrm_rsc_op"); /* a single match is the root */
+    GString *condition = g_string_new(NULL);
+    g_string_append_printf(condition, "[not(%s", path);
+    for (const xmlNode *op = first ? first : root; op; op = io_xml_next(op, "lrm_rsc_op"))
+        if (io_xml_attr(op, "transition-key"))
+            g_string_append_printf(condition, "[@transition-key!='%s']", io_xml_attr(op, "transition-key"));
+    return g_string_free(g_string_append(condition, ")]"), FALSE);
+}
+
+/* With these in its history, Pacemaker restarts a VM whose definition changes: a probe that has found it, and a probe
+ * or migration that is pending or has failed. They can appear at any time after dk_cib_is_quiet. */
+static char *quiet_condition(const char *id)
+{
+    return g_strdup_printf("[not(/cib/" IO_CIB_FORGET_PROBES "[../@id='%s'])]"
+                           "[not(" HISTORY "[@id='%s_last_0'][starts-with(@operation, 'migrate_') and @rc-code!='0' or "
+                           "@operation='monitor' and @op-status='-1'])]",
+        id, id, id);
+}
+
+char *dk_cib_condition(const char *vm, const DkNext *next)
+{
+    g_autofree char *id = ha_vm_name_id(vm), *quiet = quiet_condition(id);
+
+    return g_strdup_printf("//resources//primitive[@id='%s']%s%s/instance_attributes/nvpair[@id='%s' and @value='%s']",
+        id, next->same_run ? next->same_run : "",
+        next->stopped ? "[meta_attributes/nvpair[@name='target-role' and @value='Stopped']]" : quiet, next->nvpair,
         next->definition);
 }
 
@@ -165,6 +201,8 @@ gboolean dk_cib_define(const char *vm, const DkNext *next, const char *hash, GEr
     const char *argv[] = {"cibadmin", "--modify", "--sync-call", "--xpath", path, "--xml-text", nvpair, NULL};
     g_autofree char *out = run(argv, error);
 
+    if (out == NULL && !next->stopped)
+        (void)forget_probes(NULL); /* for the caller's next attempt */
     /* If this host has just been cut off, the write succeeds for it alone, once corosync has noticed that. */
     return out != NULL && is_quorate(error);
 }

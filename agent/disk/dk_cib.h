@@ -16,6 +16,7 @@ typedef struct {
     char *nvpair;     /* id of what holds it */
     char *disk_host;  /* nullable: ha_disk_host.h */
     gboolean stopped; /* the VM is not to run */
+    char *same_run;   /* nullable: dk_cib_same_run, a further condition of dk_cib_define */
 } DkNext;
 
 void dk_next_clear(DkNext *next);
@@ -40,5 +41,10 @@ gboolean dk_cib_define(const char *vm, const DkNext *next, const char *hash, GEr
 
 /** dk_cib_set_disk_host - write the @record of which host has the VM's local disks. */
 gboolean dk_cib_set_disk_host(const char *vm, const char *record, GError **error);
+
+/** dk_cib_same_run - a VM that restarts during a write of its definition runs from the old images. So call this, then
+ * make sure that the VM is still running, and then write.
+ * Returns: (transfer full) an XPath predicate that holds until Pacemaker begins another action for the VM. */
+char *dk_cib_same_run(const char *vm, GError **error);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_file.h"
 
+#include "agent/base/io_qcow2.h"
 #include "agent/definition/io_definition_owner.h"
 #include "agent/definition/io_mount.h"
 #include "agent/base/io_user.h"
@@ -74,6 +75,7 @@ void dk_file_drop_cache(const char *address)
 
     if (fd < 0)
         return; /* qemu-img will say why */
+    io_qcow2_refresh(fd);
     posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED);
     close(fd);
 }

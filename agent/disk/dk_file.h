@@ -25,8 +25,8 @@ gboolean dk_file_room(const char *path, guint64 *ret_free_bytes, guint64 *ret_to
 /** dk_file_is_squashed - is root denied access to this image, as on an export with root_squash? */
 gboolean dk_file_is_squashed(const char *path);
 
-/** dk_file_drop_cache - drop this host's page cache of an image, which is outdated if another host has written to it
- * since. @address: anything but a path is ignored. */
+/** dk_file_drop_cache - drop this host's cached size and pages of an image, which are outdated if another host has
+ * written to it since. @address: anything but a path is ignored. */
 void dk_file_drop_cache(const char *address);
 
 /** dk_file_is_shared - can other hosts write to it? True of block devices and of files on shared file systems. */

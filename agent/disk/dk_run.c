@@ -2,6 +2,9 @@
 #include "agent/disk/dk_run_private.h"
 
 #include "agent/core/model/ha_carry.h"
+#include "agent/core/model/ha_lvm.h"
+#include "agent/definition/io_mount.h"
+#include "agent/definition/io_trail.h"
 #include "agent/disk/dk_domain.h"
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_image.h"
@@ -123,12 +126,36 @@ static gboolean is_whole(const DkJob *job, GError **error)
     return FALSE;
 }
 
+/* This must not hold up a move out of a full pool. */
+static void leave_trail(const DkRun *run)
+{
+    const DkJob *job = run->job;
+    const IoTrailImage from = {job->from_path, job->from_format};
+    const IoTrailImage to = {job->to_path ? job->to_path : job->to, job->to_path ? job->format : NULL};
+    g_autoptr(GError) error = NULL;
+
+    gboolean shared = job->from_path && io_mount_is_shared(job->from_path);
+    if (!(shared ? io_trail_leave(job->uuid, from, to, &error) : io_trail_end(job->uuid, to.path, &error)))
+        say(run, error->message);
+}
+
+static gboolean give_up_source(DkRun *run, GError **error)
+{
+    const DkJob *job = run->job;
+
+    leave_trail(run);
+    if (job->source != DK_SOURCE_KEEP && ha_lvm_parse(job->from_address, NULL, NULL)) {
+        (void)io_lvm_deactivate_path("", job->from_address, NULL); /* an active volume keeps its name */
+        return run->outside->set_aside(job, &run->state.where, error);
+    }
+    return dk_file_give_up(job, g_get_real_time() / G_USEC_PER_SEC, &run->state.where, error);
+}
+
 static gboolean clear_up(DkRun *run, gboolean moved, GError **error)
 {
     if (!moved)
         return dk_file_drop(run->job, error);
-    return is_whole(run->job, error) && dk_file_keep(run->job, error) &&
-           dk_file_give_up(run->job, g_get_real_time() / G_USEC_PER_SEC, &run->state.where, error);
+    return is_whole(run->job, error) && dk_file_keep(run->job, error) && give_up_source(run, error);
 }
 
 /* Without hactld here nobody can be told: it will be back. Who ends before that leaves the job to the next. */
@@ -259,11 +286,15 @@ static gboolean resume(DkRun *run, GError **error)
  * The guest stands still from before the last write to the source until the next start would take the copy. Everything
  * that takes its time is done before. What fails half-way is taken up by the next look.
  */
-static gboolean switch_over(DkRun *run, const DkNext *next, GError **error)
+static gboolean switch_over(DkRun *run, DkNext *next, GError **error)
 {
     g_autofree char *hash = dk_run_publish(run, next, error);
 
-    if (hash == NULL || !dk_cib_is_quiet(run->job->vm, next, error) || !set_stopped(run, TRUE, error))
+    if (hash == NULL || !dk_cib_is_quiet(run->job->vm, next, error))
+        return FALSE;
+    g_free(next->same_run);
+    next->same_run = dk_cib_same_run(run->job->vm, error);
+    if (next->same_run == NULL || !set_stopped(run, TRUE, error))
         return FALSE;
     gint64 began_us = g_get_monotonic_time();
     gboolean ok = dk_host_stop(&run->host, run->job->uuid, TRUE, error) &&
@@ -292,7 +323,7 @@ static void wait_on(DkRun *run)
 }
 
 /* Returns: TRUE when it is over. */
-static gboolean act(DkRun *run, const DkLook *at, const DkNext *next)
+static gboolean act(DkRun *run, const DkLook *at, DkNext *next)
 {
     DkAct what = dk_rule_next(at);
     GError *error = NULL;
@@ -348,9 +379,15 @@ static gboolean live_step(DkRun *run)
 {
     g_auto(DkNext) next = {0};
     DkLook at = {0};
+    GError *error = NULL;
+    g_autofree char *same_run = run->job->stopped ? dk_cib_same_run(run->job->vm, &error) : NULL;
 
-    if (look(run, &at, &next) && at.next != DK_AT_UNKNOWN)
+    if (error) {
+        dk_run_wait(run, error);
+    } else if (look(run, &at, &next) && at.next != DK_AT_UNKNOWN) {
+        next.same_run = g_steal_pointer(&same_run);
         return act(run, &at, &next);
+    }
     g_usleep(STEP_MS * 1000);
     return FALSE;
 }

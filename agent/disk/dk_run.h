@@ -16,6 +16,8 @@ typedef struct {
     /* No host has to remember the job any more, and the cluster's events tell its @end. Returns: FALSE when nobody can
      * be told now. */
     gboolean (*forget)(const DkJob *job, const DkState *end);
+    /* Rename the source, a volume of an LVM pool. @ret_where: (transfer full) nullable. Returns: as publish. */
+    gboolean (*set_aside)(const DkJob *job, char **ret_where, GError **error);
     const gint *stop; /* the process is to end: no copy goes on without it */
 } DkRunOutside;
 

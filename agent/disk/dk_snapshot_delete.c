@@ -2,6 +2,8 @@
 /* A commit changes only what the overlay hides, so the chain shows the same disk throughout. The snapshot itself is
  * ruined by the first write, which is why it is marked beforehand. Every step can be repeated. */
 #include "agent/disk/dk_snapshot_guest.h"
+#include "agent/definition/io_overlay.h"
+#include "agent/definition/io_trail.h"
 #include "agent/disk/dk_snapshot_marks.h"
 
 #include "agent/disk/dk_file.h"
@@ -120,30 +122,14 @@ static gboolean pin_chain(DkWork *work, const IoSnapshotDisk *disk, GError **err
     return TRUE;
 }
 
-static void set_tops(Deletion *deletion, gboolean overlays)
+/* The VM never went over to the overlays. */
+static gboolean take_back(Deletion *deletion, GError **error)
 {
     for (guint i = 0; i < deletion->snapshot->disks->len; i++) {
         const IoSnapshotDisk *disk = deletion->snapshot->disks->pdata[i];
-        dk_work_set_top(&deletion->work, disk->target, overlays ? disk->overlay : disk->image);
+        dk_work_set_top(&deletion->work, disk->target, disk->image);
     }
-}
-
-/* The VM never went over to the overlays. If it was restarted during this write, it may be using them after all. */
-static gboolean take_back(Deletion *deletion, GError **error)
-{
-    DkWork *work = &deletion->work;
-    g_autoptr(GError) why = NULL;
-
-    set_tops(deletion, FALSE);
-    if (!dk_work_write(work, error))
-        return FALSE;
-    if (dk_work_look(work, error))
-        return TRUE;
-    deletion->snapshot->state = IO_SNAPSHOT_CREATING;
-    set_tops(deletion, TRUE);
-    if (!dk_work_write_anyway(work, &why))
-        g_string_append_printf(work->order->remarks, "%s\n", why->message);
-    return FALSE;
+    return dk_work_write_leaving(&deletion->work, error);
 }
 
 static gboolean mark(Deletion *deletion, GError **error)
@@ -193,6 +179,10 @@ static char *merge(DkWork *work, const IoSnapshotDisk *disk, GError **error)
         return NULL;
     if (parent && (!dk_chain_sync(disk->image, error) || !dk_chain_sync(parent, error)))
         return NULL;
+    /* Once the overlay is gone, nothing else leads from the image to one that was made with virsh. */
+    if (parent && !io_overlay_is(parent) &&
+        !io_trail_link(work->needs->uuid, (IoTrailImage){disk->image, "qcow2"}, (IoTrailImage){parent, "qcow2"}, error))
+        return NULL;
     return g_strdup(parent ? ((const DkLink *)chain->pdata[0])->path : disk->image);
 }
 
@@ -219,7 +209,7 @@ static gboolean merge_disk(Deletion *deletion, const IoSnapshotDisk *disk, GErro
     pass_image_on(deletion, disk);
     dk_work_set_top(work, disk->target, top);
     g_autofree char *xml = dk_work_preview(work);
-    if (!g_str_equal(xml, work->xml) && !dk_work_write(work, error))
+    if (!g_str_equal(xml, work->xml) && !dk_work_write_leaving(work, error))
         return FALSE;
     /* The guest must not stay paused for this. The sweep removes the overlay, or marks it. */
     g_autoptr(GError) why = NULL;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_snapshot_guest.h"
 
-#include "agent/disk/dk_apparmor.h"
+#include "agent/definition/io_apparmor.h"
+#include "agent/migrate/mig_bitmap.h"
 #include "agent/state/st_file.h"
 
 #include <glib/gstdio.h>
@@ -201,6 +202,21 @@ static gboolean is_our_mirror(const DkWork *work, const IoSnapshotDisk *disk)
            dk_chain_index(chain, file) == 1;
 }
 
+/* A bitmap that has missed changes would pass for a good one once its image is on top again. */
+static gboolean drop_stale_bitmaps(virDomainPtr domain, const IoSnapshotDisk *disk, GError **error)
+{
+    g_autoptr(GPtrArray) chain = dk_chain_read(disk->image, error);
+    const GPtrArray *bitmaps = chain ? ((const DkLink *)chain->pdata[0])->bitmaps : NULL;
+
+    for (guint i = 0; bitmaps && i < bitmaps->len; i++) {
+        if (mig_bitmap_remove(domain, disk->target, ((const DkBitmap *)bitmaps->pdata[i])->name, TRUE, error))
+            continue;
+        g_prefix_error(error, "the VM has to be stopped for this merge: ");
+        return FALSE;
+    }
+    return bitmaps != NULL;
+}
+
 static gboolean begin_commit(
     const DkWork *work, virDomainPtr domain, const GPtrArray *chain, Merge *merge, GError **error)
 {
@@ -214,8 +230,10 @@ static gboolean begin_commit(
         return FALSE;
     }
     const DkLink *parent = at ? chain->pdata[at - 1] : NULL; /* its header is rewritten */
-    if (!dk_apparmor_undeny(DK_APPARMOR_DIR, work->needs->uuid, base->path, error) ||
-        (parent && !dk_apparmor_undeny(DK_APPARMOR_DIR, work->needs->uuid, parent->path, error)))
+    if (!io_apparmor_undeny(IO_APPARMOR_DIR, work->needs->uuid, base->path, error) ||
+        (parent && !io_apparmor_undeny(IO_APPARMOR_DIR, work->needs->uuid, parent->path, error)))
+        return FALSE;
+    if (!drop_stale_bitmaps(domain, merge->disk, error))
         return FALSE;
     merge->begun = TRUE;
     return virDomainBlockCommit(domain, merge->disk->target, base->path, at ? top->path : NULL, 0,

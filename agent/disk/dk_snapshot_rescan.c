@@ -3,8 +3,84 @@
 #include "agent/disk/dk_snapshot_marks.h"
 
 #include "agent/definition/io_overlay.h"
+#include "agent/definition/io_trail.h"
+#include "agent/disk/dk_snapshot_guest.h"
 
 #include <errno.h>
+
+static IoLineage *read_planned(const DkWork *work)
+{
+    g_autofree char *xml = dk_work_preview(work);
+
+    return io_lineage_read(xml);
+}
+
+/* ---- disks that have moved ---- */
+
+static void replace_top(DkWork *work, const char *target, const char *path, const char *format)
+{
+    dk_work_set_top(work, target, path);
+    g_hash_table_replace(work->formats, g_strdup(target), g_strdup(format));
+}
+
+static gboolean go_to(DkWork *work, const char *target, const HaImage *image, GError **error)
+{
+    if (!image->format || !work->order->cluster->is_shared(image->path))
+        return dk_plan_accept(g_strdup_printf("disk %s was moved to %s, which is not a file on mounted shared storage; "
+                                              "mount that storage, or enter the disk with 'hactl vm edit %s'",
+                                  target, image->path, work->typed),
+            error);
+    replace_top(work, target, image->path, image->format);
+    return dk_work_check_other_vms(work, image->path, error);
+}
+
+/* @use: nullable: the trail ends there. */
+static gboolean follow_trails(DkWork *work, const char *use, GError **error)
+{
+    gboolean moved = TRUE;
+
+    for (guint steps = 0; moved && steps < HA_LINEAGE_DEPTH_MAX; steps++) {
+        g_autoptr(IoLineage) lineage = read_planned(work);
+        moved = FALSE;
+        if (use)
+            io_lineage_end_trail(lineage, use);
+        for (guint i = 0; i < lineage->model.disks->len; i++) {
+            const HaLineageDisk *disk = lineage->model.disks->pdata[i];
+            HaLineageVerdict verdict = ha_lineage_judge(&lineage->model, disk);
+            moved |= verdict.state == HA_LINEAGE_MOVED;
+            if (verdict.state == HA_LINEAGE_MOVED && !go_to(work, disk->target, verdict.image, error))
+                return FALSE;
+        }
+    }
+    return TRUE;
+}
+
+/* Any other difference is an admin's change for the next start. */
+static gboolean lags_behind(IoLineage *lineage, const HaLineageDisk *disk, const DkDisk *live)
+{
+    const HaImage *top = disk->chain->pdata[0], *open = io_lineage_file(lineage, live->path, live->format);
+
+    return !ha_image_same(top, open) && (ha_image_depth(top, open) > 0 || ha_image_depth(open, top) > 0 ||
+                                            ha_lineage_judge(&lineage->model, disk).state != HA_LINEAGE_CURRENT);
+}
+
+static gboolean follow_running(DkWork *work, GError **error)
+{
+    g_autoptr(IoLineage) lineage = io_lineage_read(work->xml);
+    g_autoptr(GPtrArray) disks = dk_domain_disks(work->live);
+
+    for (guint i = 0; i < lineage->model.disks->len; i++) {
+        const HaLineageDisk *disk = lineage->model.disks->pdata[i];
+        const DkDisk *live = dk_domain_find(disks, disk->target);
+        if (live && live->is_file && lags_behind(lineage, disk, live))
+            replace_top(work, disk->target, live->path, live->format);
+        else if (live && !dk_work_check_defined(work, disk->target, error))
+            return FALSE;
+    }
+    return g_hash_table_size(work->chains) == 0 ||
+           (dk_plan_accept(dk_snapshot_check_unfinished(work->order->vm, work->record, NULL), error) &&
+               dk_cib_is_quiet(work->order->vm, &work->next, error));
+}
 
 /* ---- choices ---- */
 
@@ -26,16 +102,13 @@ static gboolean mark_choice(const DkWork *work, const HaImage *chosen, const GPt
 
 static gboolean choose_file(const DkWork *work, const char *path, GError **error)
 {
-    g_autoptr(IoLineage) lineage = io_lineage_read(work->xml);
+    g_autoptr(IoLineage) lineage = read_planned(work);
     const HaImage *chosen = io_lineage_image(lineage, path);
 
-    if (work->live)
-        return dk_plan_accept(
-            g_strdup("the VM is running, so its own images have the newest data; leave out --use"), error);
     for (guint i = 0; i < lineage->model.disks->len; i++) {
         g_autoptr(GPtrArray) rivals = ha_lineage_rivals(&lineage->model, lineage->model.disks->pdata[i], chosen);
         if (rivals)
-            return mark_choice(work, chosen, rivals, error);
+            return mark_choice(work, chosen, rivals, error) && io_trail_end(work->needs->uuid, path, error);
     }
     return dk_plan_accept(
         g_strdup_printf(
@@ -45,18 +118,30 @@ static gboolean choose_file(const DkWork *work, const char *path, GError **error
 
 static gboolean choose_running(const DkWork *work, GError **error)
 {
-    g_autoptr(IoLineage) lineage = io_lineage_read(work->xml);
+    g_autoptr(IoLineage) lineage = read_planned(work);
 
     for (guint i = 0; i < lineage->model.disks->len; i++) {
         const HaLineageDisk *disk = lineage->model.disks->pdata[i];
         const HaImage *top = disk->chain->pdata[0];
-        if (!dk_work_check_defined(work, disk->target, error))
+        if (!dk_guest_is_on(work, disk->target, top->path))
+            continue;
+        if (!io_trail_end(work->needs->uuid, top->path, error))
             return FALSE;
         g_autoptr(GPtrArray) rivals = ha_lineage_rivals(&lineage->model, disk, top);
         if (rivals && (rivals->len > 0 || top->mark == HA_OVERLAY_OUTDATED) && !mark_choice(work, top, rivals, error))
             return FALSE;
     }
     return TRUE;
+}
+
+static gboolean choose(DkWork *work, const char *use, GError **error)
+{
+    if (!work->live)
+        return follow_trails(work, use, error) && (!use || choose_file(work, use, error));
+    if (use)
+        return dk_plan_accept(
+            g_strdup("the VM is running, so its own images have the newest data; leave out --use"), error);
+    return dk_work_check(work, error) && follow_running(work, error) && choose_running(work, error);
 }
 
 /* ---- the disks ---- */
@@ -201,8 +286,7 @@ static gboolean recover(DkWork *work, IoLineage *lineage, const HaImage *overlay
 /* Of the overlays in a chain, those of a template that the VM was cloned from are not HaImage.overlay. */
 static gboolean update_record(DkWork *work, GError **error)
 {
-    g_autofree char *xml = dk_work_preview(work);
-    g_autoptr(IoLineage) lineage = io_lineage_read(xml);
+    g_autoptr(IoLineage) lineage = read_planned(work);
     GPtrArray *list = work->record->list;
 
     for (guint i = 0; g_hash_table_size(work->chains) == 0 && i < list->len; i++)
@@ -247,11 +331,12 @@ char *dk_snapshot_rescan(const DkSnapshotOrder *order, const char *use, GError *
 {
     g_auto(DkWork) work = {0};
 
-    if (!dk_work_open(&work, order, error) || (use && !choose_file(&work, use, error)) ||
-        (work.live && !(dk_work_check(&work, error) && choose_running(&work, error))))
+    if (!dk_work_open(&work, order, error))
         return NULL;
-    g_autoptr(IoLineage) lineage = io_lineage_read(work.xml);
     g_autofree char *before = dk_work_preview(&work);
+    if (!choose(&work, use, error))
+        return NULL;
+    g_autoptr(IoLineage) lineage = read_planned(&work);
     for (guint i = 0; i < lineage->model.disks->len; i++)
         if (!update_disk(&work, &lineage->model, lineage->model.disks->pdata[i], error))
             return NULL;
@@ -259,7 +344,7 @@ char *dk_snapshot_rescan(const DkSnapshotOrder *order, const char *use, GError *
         return NULL;
     g_autofree char *after = dk_work_preview(&work), *text = describe(&work, &lineage->model);
     gboolean changed = !g_str_equal(before, after);
-    if (changed && !(dk_work_check(&work, error) && dk_work_write(&work, error)))
+    if (changed && !(dk_work_check(&work, error) && dk_work_write_leaving(&work, error)))
         return NULL;
     dk_marks_confirm(&work);
     if (changed)

@@ -2,6 +2,8 @@
 /* One write of the definition reverts all disks. It also records the discarded overlays, which are deleted afterwards.
  */
 #include "agent/disk/dk_snapshot_guest.h"
+#include "agent/definition/io_overlay.h"
+#include "agent/definition/io_trail.h"
 #include "agent/disk/dk_snapshot_marks.h"
 
 static gboolean check_disk(const DkWork *work, const IoSnapshotDisk *disk, GError **error)
@@ -111,6 +113,23 @@ static gboolean define(DkWork *work, guint index, const GPtrArray *overlays, GEr
     return TRUE;
 }
 
+/* An older definition may name an overlay that was made with virsh. */
+static gboolean leave_foreign(const DkWork *work, const IoSnapshot *snapshot, GError **error)
+{
+    for (guint i = 0; i < work->before->model.disks->len; i++) {
+        const HaLineageDisk *disk = work->before->model.disks->pdata[i];
+        const IoSnapshotDisk *reverted = io_snapshot_disk(snapshot, disk->target);
+        const HaImage *image = disk->chain->pdata[0];
+        for (guint j = 1; j < disk->chain->len && io_overlay_is(image->path); j++)
+            image = disk->chain->pdata[j];
+        if (reverted && ha_image_depth(image, io_lineage_image(work->before, reverted->image)) > 0 &&
+            !io_trail_leave(work->needs->uuid, (IoTrailImage){image->path, "qcow2"},
+                (IoTrailImage){reverted->image, "qcow2"}, error))
+            return FALSE;
+    }
+    return TRUE;
+}
+
 gboolean dk_snapshot_revert(const DkSnapshotOrder *order, guint later_max, GError **error)
 {
     const DkSnapshotCluster *cluster = order->cluster;
@@ -131,7 +150,7 @@ gboolean dk_snapshot_revert(const DkSnapshotOrder *order, guint later_max, GErro
     const IoSnapshot *snapshot = work.record->list->pdata[index];
     if (dk_marks_retire(&work, &why) &&
         (!snapshot->firmware || cluster->restore_firmware(cluster->data, work.next.definition, order->name, &why)) &&
-        dk_work_sweep(&work, &why) && dk_work_write(&work, &why)) {
+        leave_foreign(&work, snapshot, &why) && dk_work_sweep(&work, &why) && dk_work_write(&work, &why)) {
         dk_marks_confirm(&work);
         return TRUE;
     }

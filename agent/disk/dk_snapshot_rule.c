@@ -74,8 +74,9 @@ char *dk_snapshot_check_defined(const char *vm, const char *target, const DkDisk
 
     if (live && next && live->own == next->own && ha_disk_same(live->name, next->name))
         return NULL;
-    return g_strdup_printf("disk %s is %s in the running VM, but %s in its definition; correct the definition with "
-                           "'hactl vm edit %s', or apply it with 'hactl vm restart %s'",
+    return g_strdup_printf(
+        "disk %s is %s in the running VM, but %s in its definition; correct the definition with "
+        "'hactl vm edit %s', or, only if you made that change yourself, apply it with 'hactl vm restart %s'",
         target, live ? live->name : "missing", next ? next->name : "missing", typed, typed);
 }
 
@@ -140,7 +141,7 @@ static char *without_snapshots(const char *xml, const IoSnapshot *newest)
         if (!io_snapshot_disk(newest, target))
             continue;
         g_autofree char *before = bare;
-        bare = io_snapshots_set_chain(before, target, any);
+        bare = io_snapshots_set_chain(before, target, any, NULL);
     }
     return bare;
 }

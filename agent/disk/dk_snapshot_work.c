@@ -24,6 +24,7 @@ void dk_work_clear(DkWork *work)
     ha_needs_free(work->needs);
     io_snapshots_free(work->record);
     g_clear_pointer(&work->chains, g_hash_table_unref);
+    g_clear_pointer(&work->formats, g_hash_table_unref);
     dk_host_close(&work->host);
     g_free(work->live);
     g_free(work->genid);
@@ -135,6 +136,7 @@ gboolean dk_work_open(DkWork *work, const DkSnapshotOrder *order, GError **error
     work->order = order;
     work->typed = ha_vm_name_typed(order->vm);
     work->chains = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_strfreev);
+    work->formats = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     if (!order->cluster->read(order->cluster->data, &work->next, &xml, error) || !set_definition(work, xml, error))
         return FALSE;
     work->record = io_snapshots_read(xml);
@@ -175,7 +177,7 @@ gboolean dk_work_check_current(DkWork *work, GError **error)
     return dk_plan_accept(ha_lineage_refusal(&work->before->model, work->order->vm), error);
 }
 
-static gboolean check_other_vms(const DkWork *work, const char *path, GError **error)
+gboolean dk_work_check_other_vms(const DkWork *work, const char *path, GError **error)
 {
     const HkPlaces *places = work->order->cluster->others(work->order->cluster->data, error);
 
@@ -191,7 +193,8 @@ static gboolean check_other_vms(const DkWork *work, const char *path, GError **e
 
 gboolean dk_work_check_unused(const DkWork *work, const char *path, GError **error)
 {
-    return check_other_vms(work, path, error) && dk_plan_accept(io_lineage_check_unneeded(work->before, path), error);
+    return dk_work_check_other_vms(work, path, error) &&
+           dk_plan_accept(io_lineage_check_unneeded(work->before, path), error);
 }
 
 GPtrArray *dk_work_chain(const DkWork *work, const char *target, GError **error)
@@ -230,7 +233,7 @@ char *dk_work_preview(const DkWork *work)
         const char *const *paths = g_hash_table_lookup(work->chains, target);
         g_autofree char *before = paths ? g_steal_pointer(&xml) : NULL;
         if (paths)
-            xml = io_snapshots_set_chain(before, target, paths);
+            xml = io_snapshots_set_chain(before, target, paths, g_hash_table_lookup(work->formats, target));
     }
     return xml;
 }
@@ -296,14 +299,24 @@ static Write write_once(DkWork *work, GError **error)
     return set_definition(work, g_steal_pointer(&xml), error) ? WRITE_DONE : WRITE_FAILED;
 }
 
+static gboolean bind_to_run(DkWork *work, gboolean bound, GError **error)
+{
+    g_free(work->next.same_run);
+    work->next.same_run = bound ? dk_cib_same_run(work->order->vm, error) : NULL;
+    return !bound || work->next.same_run != NULL;
+}
+
 /* A VM that was started anew may have written to the images of the old definition. */
-static gboolean write_definition(DkWork *work, gboolean same_run, GError **error)
+static gboolean write_definition(DkWork *work, gboolean bound, GError **error)
 {
     gint64 until_us = g_get_monotonic_time() + OUTAGE_US;
 
-    while (!same_run || dk_work_look(work, error)) {
+    for (;;) {
         g_autoptr(GError) why = NULL;
-        Write outcome = write_once(work, &why);
+        gboolean ready = bind_to_run(work, bound, &why);
+        if (!dk_work_look(work, error))
+            break;
+        Write outcome = ready ? write_once(work, &why) : WRITE_AGAIN;
         if (outcome == WRITE_DONE)
             return TRUE;
         if (outcome == WRITE_FAILED || g_get_monotonic_time() > until_us) {
@@ -317,12 +330,12 @@ static gboolean write_definition(DkWork *work, gboolean same_run, GError **error
 
 gboolean dk_work_write(DkWork *work, GError **error)
 {
-    return write_definition(work, TRUE, error);
+    return write_definition(work, FALSE, error);
 }
 
-gboolean dk_work_write_anyway(DkWork *work, GError **error)
+gboolean dk_work_write_leaving(DkWork *work, GError **error)
 {
-    return write_definition(work, FALSE, error);
+    return write_definition(work, work->order->running, error);
 }
 
 /* ---- files ---- */

@@ -17,6 +17,7 @@ typedef struct {
     HaNeeds *needs;      /* of @xml */
     IoSnapshots *record; /* of @xml, with the changes that are yet to be written */
     GHashTable *chains;  /* target -> GStrv: likewise, for io_snapshots_set_chain */
+    GHashTable *formats; /* target -> char*: of the tops in @chains whose format changes */
     char *genid;         /* nullable: likewise, a new VM generation ID */
     IoLineage *before;   /* nullable: the images as dk_work_check_current found them */
     gboolean uncertain;  /* a write failed, and may have been made all the same */
@@ -45,6 +46,8 @@ gboolean dk_work_check(DkWork *work, GError **error);
 gboolean dk_work_check_defined(const DkWork *work, const char *target, GError **error);
 /** dk_work_check_current - does the definition lead to the newest data? */
 gboolean dk_work_check_current(DkWork *work, GError **error);
+/** dk_work_check_other_vms - does no other VM need the file @path? */
+gboolean dk_work_check_other_vms(const DkWork *work, const char *path, GError **error);
 /** dk_work_check_unused - does no other VM or image need the file @path? After dk_work_check_current. */
 gboolean dk_work_check_unused(const DkWork *work, const char *path, GError **error);
 
@@ -59,8 +62,9 @@ char *dk_work_preview(const DkWork *work);
 /** dk_work_write - write work->record and work->chains to the CIB in one step, as long as the VM has not been started
  * anew. Somebody else's changes to other parts of the definition are kept. */
 gboolean dk_work_write(DkWork *work, GError **error);
-/** dk_work_write_anyway - the same, whatever has become of the VM. */
-gboolean dk_work_write_anyway(DkWork *work, GError **error);
+/** dk_work_write_leaving - the same for a write that takes an overlay away. It also fails if the VM is restarted, and
+ * so uses that overlay, while the write is on its way. */
+gboolean dk_work_write_leaving(DkWork *work, GError **error);
 
 /** dk_work_mark - tell the running domain which definition it now runs with (io_definition_mark.h). hactld compares
  * with that one when it follows the disks. */

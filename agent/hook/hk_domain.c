@@ -18,6 +18,8 @@ HkDomain *hk_domain_read(const char *name, const char *xml)
     domain->disks = g_ptr_array_new_with_free_func(g_free);
     if (root)
         io_definition_disks_own(root, domain->disks);
+    domain->growing = g_ptr_array_new_with_free_func(g_free);
+    io_definition_disks_growing(root, domain->growing);
     return domain;
 }
 
@@ -28,5 +30,6 @@ void hk_domain_free(HkDomain *domain)
     g_free(domain->name);
     g_free(domain->uuid);
     g_ptr_array_unref(domain->disks);
+    g_ptr_array_unref(domain->growing);
     g_free(domain);
 }

@@ -9,6 +9,7 @@ typedef struct {
     char *name;
     char *uuid;       /* nullable; canonical lower case */
     GPtrArray *disks; /* char*: those that it alone writes to, and what they are based on, as ha_disk.h has them */
+    GPtrArray *growing; /* char*: io_definition_disks_growing */
 } HkDomain;
 
 /** hk_domain_read - @name: as libvirt says it. @xml: what can't be read of it is left out. Returns: (transfer full). */

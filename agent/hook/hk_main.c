@@ -5,6 +5,8 @@
  * output: libvirt would take it for another XML. It asks nobody, so that nothing that hangs can hold up a start.
  */
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/core/ground/ha_ground_facts.h"
+#include "agent/definition/io_mount_cache.h"
 #include "agent/hook/hk_rule.h"
 #include "agent/state/hk_ticket.h"
 #include "agent/base/io_age.h"
@@ -76,6 +78,23 @@ static char *judge(const char *name, const char *xml, gboolean restore)
     return restore ? hk_rule_restore(places, domain) : hk_rule_refusal(places, hactld_runs(), boot, domain);
 }
 
+/* libvirt itself sees to it that a migrating VM runs once. The mount is checked here too (ha_ground_gluster.c), because
+ * Pacemaker and virsh also migrate VMs while hactld is down. */
+static int admit(const char *name, const char *xml)
+{
+    g_autoptr(HkPlaces) places = hk_places_read(path_of("HACTL_PLACES", ST_PLACES));
+    g_autoptr(HkDomain) domain = hk_domain_read(name, xml);
+
+    for (guint i = 0; places && i < domain->growing->len; i++) {
+        g_autofree char *point = io_mount_cache_find("/proc", domain->growing->pdata[i]);
+        if (point == NULL)
+            continue;
+        fprintf(stderr, "hactl: " HA_GLUSTER_REFUSAL "\n", point, places->self);
+        return 1;
+    }
+    return 0;
+}
+
 static void on_alarm(int signal_number)
 {
     (void)signal_number;
@@ -89,8 +108,13 @@ int main(int argc, char **argv)
     g_autofree char *xml = read_input(); /* always: libvirt waits until it has written it */
     if (argc < 4 || strcmp(argv[3], "begin") != 0)
         return 0;
-    if (strcmp(argv[2], "migrate") == 0 && ha_vm_name_check(argv[1])) /* libvirt itself sees to it that it runs once */
-        hk_ticket_give(path_of("HACTL_START_DIR", ST_TICKETS), argv[1]);
+    if (strcmp(argv[2], "migrate") == 0) {
+        if (ha_vm_name_check(argv[1])) /* first, in case the alarm ends the check */
+            hk_ticket_give(path_of("HACTL_START_DIR", ST_TICKETS), argv[1]);
+        int refused = admit(argv[1], xml);
+        take_ticket(argv[1], !refused);
+        return refused;
+    }
     gboolean restore = strcmp(argv[2], "restore") == 0;
     if ((!restore && strcmp(argv[2], "prepare") != 0) || take_ticket(argv[1], restore))
         return 0;

@@ -18,6 +18,7 @@ static void place_free(gpointer data)
     g_free(place->node);
     g_ptr_array_unref(place->disks);
     g_free(place->used);
+    g_free(place->definition);
     g_free(place);
 }
 
@@ -45,8 +46,8 @@ HkPlace *hk_places_add(HkPlaces *places, const char *vm, const char *uuid, HkPla
 {
     HkPlace *place = g_new0(HkPlace, 1);
 
-    *place =
-        (HkPlace){g_strdup(vm), g_strdup(uuid), kind, g_strdup(node), g_ptr_array_new_with_free_func(g_free), NULL};
+    *place = (HkPlace){
+        g_strdup(vm), g_strdup(uuid), kind, g_strdup(node), g_ptr_array_new_with_free_func(g_free), NULL, NULL};
     g_ptr_array_add(places->vms, place);
     return place;
 }
@@ -82,6 +83,8 @@ char *hk_places_format(const HkPlaces *places)
         g_autofree char *used = place->used ? ha_vm_name_typed(place->used) : NULL;
         if (used)
             g_string_append_printf(text, "used %s\n", used);
+        if (place->definition)
+            g_string_append_printf(text, "definition %s\n", place->definition);
     }
     return g_string_free(text, FALSE);
 }
@@ -120,6 +123,8 @@ static void read_line(HkPlaces *places, char **fields, guint n)
         read_disk(last, fields[1]);
     else if (last && strcmp(fields[0], "used") == 0)
         read_used(last, fields[1]);
+    else if (last && !last->definition && strcmp(fields[0], "definition") == 0)
+        last->definition = g_strdup(fields[1]);
 }
 
 HkPlaces *hk_places_parse(const char *text)

@@ -22,6 +22,7 @@ typedef struct {
     char *node;       /* nullable: where it runs, or may run */
     GPtrArray *disks; /* char*: those that it alone writes to, and what they are based on (ha_disk.h) */
     char *used;       /* nullable: which host itself writes to one of them (ha_ground_disk_used.h) */
+    char *definition; /* nullable: the hash of the definition for its next start */
 } HkPlace;
 
 typedef struct {

@@ -8,6 +8,7 @@
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/pool/cli_lvm_change.h"
 #include "agent/core/model/ha_lvm.h"
+#include "agent/migrate/mig_moved.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -18,6 +19,7 @@
 
 #define ZERO_STEP_BYTES (G_GUINT64_CONSTANT(256) << 20) /* Ctrl-C takes effect between two steps */
 #define REFRESH_S 300u
+#define MOVED_STEM_BYTES 28 /* the device mapper limits the length of group and volume together */
 
 static CliLvmChange *begin(const char *title, const HaPoolSpec *pool, GError **error)
 {
@@ -252,4 +254,21 @@ gboolean cli_lvm_volume_remove(
         return allowed(title, g_strdup_printf("%s is another volume by now", path), error);
     return allowed(title, cli_lvm_hosts_user(change->hosts, pool->name, volume->name, uuid != NULL), error) &&
            cli_lvm_change_remove(change, volume->name, error);
+}
+
+gboolean cli_lvm_volume_set_aside(
+    const char *title, const HaPoolSpec *pool, const char *path, char **ret_where, GError **error)
+{
+    g_autoptr(CliLvmChange) change = begin(title, pool, error);
+    const CliLvmVolume *volume = change ? find(change, path, NULL) : NULL;
+    if (!volume)
+        return change != NULL;
+    g_autofree char *user = cli_lvm_hosts_user(change->hosts, pool->name, volume->name, TRUE);
+    g_autofree char *stem = g_strndup(volume->name, MOVED_STEM_BYTES);
+    g_autofree char *name = user ? g_strdup(volume->name) : mig_moved_name(stem, g_get_real_time() / G_USEC_PER_SEC);
+    const char *const words[] = {"lvrename", change->group->name, volume->name, name, NULL};
+    if (!user && !cli_lvm_change_run(change, words, error))
+        return FALSE;
+    *ret_where = ha_lvm_path(pool->name, name);
+    return TRUE;
 }

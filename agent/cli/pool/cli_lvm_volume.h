@@ -26,4 +26,9 @@ gboolean cli_lvm_volume_grow(
 gboolean cli_lvm_volume_remove(
     const char *title, const HaPoolSpec *pool, const char *path, const char *uuid, GError **error);
 
+/** cli_lvm_volume_set_aside - rename it to NAME.moved-DATE, so that no older definition starts from it. An active
+ * volume keeps its name. @ret_where: (transfer full) its path afterwards; not set if it is gone. */
+gboolean cli_lvm_volume_set_aside(
+    const char *title, const HaPoolSpec *pool, const char *path, char **ret_where, GError **error);
+
 #endif

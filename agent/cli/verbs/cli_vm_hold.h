@@ -6,9 +6,8 @@
  * remove it, to move its storage, and to give a second command the hold. The hold is a lock of this process, which this
  * host's hactld reports (agent/core/model/ha_vm_hold.h): it has no time limit, and ends when the process does.
  *
- * It does not stop Pacemaker. The VM can still fail over, be stopped or restarted, or be migrated with Pacemaker's own
- * tools, and the leader forgets the hold while this host's hactld is down. So call cli_vm_hold_check before each step
- * that cannot be undone, and address the domain by its UUID.
+ * The resource agent also refuses Pacemaker's own migrations, but the VM can still fail over, be stopped or restarted.
+ * So call cli_vm_hold_check before each step that cannot be undone, and address the domain by its UUID.
  *
  * Work on the VM's host is a task: cli_remote_run(title, hold->node, ...) with a row in cli_task_rows.h. A task reaches
  * libvirt with dk_host_look() and DkHost.conn (agent/disk/dk_host.h). It goes on if the command is killed; a block job

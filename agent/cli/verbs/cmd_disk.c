@@ -2,6 +2,8 @@
 /* __disk: what hactld has done on its host about copies of disks. Not for admins. */
 #include "agent/cli/verbs/cmd.h"
 
+#include "agent/cli/pool/cli_lvm_volume.h"
+#include "agent/cli/pool/cli_pool_find.h"
 #include "agent/cli/verbs/cli_definition.h"
 #include "agent/cli/verbs/cli_disk.h"
 #include "agent/cli/setup/cli_setup.h"
@@ -9,6 +11,7 @@
 #include "agent/disk/dk_plan.h"
 #include "agent/disk/dk_run.h"
 #include "agent/definition/io_definition.h"
+#include "agent/disk/dk_snapshot_rule.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -51,9 +54,21 @@ static gboolean forget(const DkJob *job, const DkState *end)
     return result != NULL;
 }
 
+/* When an old job is taken up again, the pool may be gone, or the volume's name may be another VM's. */
+static gboolean set_aside(const DkJob *job, char **ret_where, GError **error)
+{
+    const char *title = "renaming the old volume";
+    g_autoptr(WireResult) result = cli_client_view(title, error);
+    g_autoptr(HaPoolSpec) pool = result ? cli_pool_of_path_in(result->view, job->from_address) : NULL;
+    g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
+    if (!pool || !places || dk_snapshot_user(places, job->uuid, job->from_address))
+        return result != NULL;
+    return cli_lvm_volume_set_aside(title, pool, job->from_address, ret_where, error);
+}
+
 static CliExit run_job(const char *vm, GError **error)
 {
-    static const DkRunOutside outside = {publish, forget, &stop_asked};
+    static const DkRunOutside outside = {publish, forget, set_aside, &stop_asked};
     struct sigaction action = {.sa_handler = on_term, .sa_flags = SA_RESTART};
     sigemptyset(&action.sa_mask);
     sigaction(SIGTERM, &action, NULL);

@@ -349,8 +349,8 @@ const CliVerb cmd_verb_snapshot_rescan = {
     .args_max = 1,
     .summary = "Update a VM's disks and list of snapshots from the storage, as after a restore",
     .about = "Each disk of a stopped VM is set to the image that has its newest data. If hactl cannot tell which one "
-             "that is, the command names the choices. A running VM keeps its images, and overlays above them are "
-             "recorded as outdated. No image is changed or deleted.",
+             "that is, the command names the choices. A VM whose start was refused is then started. Of a running VM, "
+             "the images that it writes to count as the newest. No image is changed or deleted.",
     .options =
         (const CliOption[]){
             {"use", CLI_VALUE_TEXT, CLI_AT(text), "FILE", "Treat this image as the one with its disk's newest data"},

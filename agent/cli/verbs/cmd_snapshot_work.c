@@ -14,6 +14,7 @@
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/definition/io_images.h"
+#include "agent/definition/io_lineage.h"
 #include "agent/definition/io_mount.h"
 #include "agent/disk/dk_chain.h"
 #include "agent/disk/dk_domain.h"
@@ -351,6 +352,33 @@ static char *hold_and_act(Job *job, GError **error)
     return NULL;
 }
 
+static gboolean is_start_refused(const char *name)
+{
+    g_autoptr(WireResult) result = cli_client_view(name, NULL); /* taking the hold reports a failure */
+    const Hactl__ViewVm *vm = result ? cli_view_vm(result->view, name) : NULL;
+
+    if (!vm || !vm->definition || !vm->wanted_running || vm->state != HA_VM_ABSENT)
+        return FALSE;
+    g_autofree char *xml = io_definition_store_read(ST_DEFINITIONS, vm->definition, NULL, NULL);
+    g_autoptr(IoLineage) lineage = xml ? io_lineage_read(xml) : NULL;
+    g_autofree char *refusal = lineage ? ha_lineage_refusal(&lineage->model, name) : NULL;
+    return refusal != NULL;
+}
+
+/* Pacemaker must not try the start again during the rescan. */
+static char *rescan_and_start(Job *job, GError **error)
+{
+    g_autofree char *typed = ha_vm_name_typed(job->order->vm);
+    g_autofree char *stopped = set_role(job, HA_REQUEST_VM_STOP, FALSE, job->order->title, error);
+    g_autofree char *text = stopped ? hold_and_act(job, error) : NULL;
+
+    if (stopped && !text)
+        g_string_append_printf(job->work.remarks, "the VM is stopped; 'hactl vm start %s' starts it\n", typed);
+    g_autofree char *where =
+        text ? set_role(job, HA_REQUEST_VM_START, FALSE, "rescanned, but the start failed", error) : NULL;
+    return where ? g_strconcat(text, "; ", where, NULL) : NULL;
+}
+
 static CliExit cmd_snapshot_work(CliRun *run, GError **error)
 {
     g_auto(CliSnapshotOrder) order = {0};
@@ -364,7 +392,8 @@ static CliExit cmd_snapshot_work(CliRun *run, GError **error)
     const DkSnapshotCluster cluster = {
         read_definition, publish, define, check, restore_firmware, progress, io_mount_is_shared, others, stop, &job};
     job.work = (DkSnapshotOrder){.cluster = &cluster, .vm = order.vm, .name = order.name, .remarks = remarks};
-    g_autofree char *text = hold_and_act(&job, error);
+    gboolean refused = g_str_equal(order.act, "rescan") && is_start_refused(order.vm);
+    g_autofree char *text = refused ? rescan_and_start(&job, error) : hold_and_act(&job, error);
     const CliSnapshotState end = {.over = TRUE,
         .exit = text ? CLI_EXIT_DONE : cli_error_exit(*error),
         .text = text ? text : (*error)->message,

@@ -185,6 +185,22 @@ static CliExit grow(
     return CLI_EXIT_DONE;
 }
 
+/* QEMU cannot combine bitmaps of two sizes, which an incremental backup and a merge both have to do. */
+static gboolean check_bitmaps(const char *vm, const IoSnapshots *snapshots, const char *target, GError **error)
+{
+    const GPtrArray *list = snapshots->list;
+    const IoSnapshotDisk *newest = list->len ? io_snapshot_disk(list->pdata[list->len - 1], target) : NULL;
+    g_autoptr(GPtrArray) chain = newest ? dk_chain_read(newest->image, error) : NULL;
+    if (!chain || ((const DkLink *)chain->pdata[0])->bitmaps->len == 0)
+        return chain || !newest;
+    g_autofree char *typed = ha_vm_name_typed(vm);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
+        "a snapshot of %s holds backup checkpoints, so incremental backups of a larger disk would fail; first delete "
+        "the snapshots that 'hactl snapshot list %s' shows",
+        target, typed);
+    return FALSE;
+}
+
 static CliExit cmd_vm_disk_grow(CliRun *run, GError **error)
 {
     const char *target = run->options.args[1];
@@ -202,6 +218,8 @@ static CliExit cmd_vm_disk_grow(CliRun *run, GError **error)
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_REFUSED, unfinished);
         return titled(title, error);
     }
+    if (!check_bitmaps(run->options.args[0], snapshots, target, error))
+        return titled(title, error);
     g_autoptr(GPtrArray) defined = dk_domain_disks(vm->next), open = vm->live ? dk_domain_disks(vm->live) : NULL;
     const DkDisk *running = open ? dk_domain_find(open, target) : NULL;
     const DkDisk *disk = running ? running : dk_domain_find(defined, target);

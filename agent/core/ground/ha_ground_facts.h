@@ -27,7 +27,16 @@
 #define HA_NFS_SOFT "soft"       /* requests fail after a timeout */
 #define HA_NFS_SOFTERR "softerr" /* the same, with another errno */
 
-#define HA_GROUND_GLUSTER "gluster-cache" /* subject: a mount point with VMs whose client caches file attributes */
+/* Subject: a mount point; text: its type; value 0: GlusterFS that caches file sizes, 1: FUSE of which that is unknown.
+ */
+#define HA_GROUND_GLUSTER "gluster-cache"
+#define HA_GLUSTER_REMEDY                                                                                              \
+    "empty that host (stop the VMs that cannot migrate), add attribute-timeout=0 to the volume's options in "          \
+    "/etc/fstab, and mount it again"
+#define HA_GLUSTER_REFUSAL                                                                                             \
+    "the GlusterFS mount %s on %s lacks attribute-timeout=0, so a qcow2 disk could lose writes; " HA_GLUSTER_REMEDY
+
+#define HA_GROUND_FIRMWARE "firmware-unreplicated" /* subject: a VM; text: why */
 
 /* Subject "": this host's own migration ports; text: the range, "49152-49215"; value 1: one is free, 0: none is.
  * Subject a host's name: its range is unreachable from here; text: "ADDRESS port PORT: what came back". */

@@ -31,7 +31,7 @@ static void judge_unfinished(const HaGround *self, const HaView *view, GPtrArray
     }
 }
 
-/* The host goes by the running domain, which does not list the overlay of an unfinished snapshot. A start does. */
+/* An unfinished snapshot has to be deleted first. */
 static void judge_overlay(
     const HaGround *self, const HaView *view, const HaReport *report, const HaFact *fact, GPtrArray *concerns)
 {
@@ -42,7 +42,8 @@ static void judge_overlay(
         return;
     ha_finding_add(concerns, self->id, HA_FINDING_ERROR, vm->name,
         ha_remedy("while the VM is running, run `hactl snapshot rescan {}`"),
-        "an overlay that it does not use could pass for newer data, so its next start or failover may be refused");
+        "the storage has images that may be newer than those in its definition, so its next start or failover would be "
+        "refused");
 }
 
 const HaGround ha_ground_snapshots = {.id = "snapshot-unfinished", .judge = judge_unfinished};

@@ -120,7 +120,7 @@ static HaLineageVerdict judge_above(const HaLineage *lineage, const HaLineageDis
     return (HaLineageVerdict){HA_LINEAGE_DOUBTFUL, leaf, rival};
 }
 
-HaLineageVerdict ha_lineage_judge(const HaLineage *lineage, const HaLineageDisk *disk)
+static HaLineageVerdict judge_overlays(const HaLineage *lineage, const HaLineageDisk *disk)
 {
     const HaImage *anchor = anchor_of(disk), *flaw = flaw_of(disk), *image = anchor;
 
@@ -135,6 +135,33 @@ HaLineageVerdict ha_lineage_judge(const HaLineage *lineage, const HaLineageDisk 
     return verdict;
 }
 
+/* A record is void once the VM has used the image again, or when the admin has deleted what came after it. Merges and
+ * backups also write to an image that lies below its successor. Returns: NULL if the VM has not left @image. */
+static const HaImage *last_successor(const HaLineageDisk *disk, const HaImage *image)
+{
+    const HaImage *last = image->successor;
+
+    for (guint steps = 0; last && last->successor && steps < HA_LINEAGE_DEPTH_MAX; steps++)
+        last = last->successor;
+    if (!last || last->successor || ha_image_same(last, disk->chain->pdata[0]))
+        return NULL;
+    if (image->error == ENOENT)
+        return last;
+    gboolean unused = image->modified_ns == image->left_ns ||
+                      (ha_image_depth(last, image) > 0 && image->modified_ns <= last->modified_ns);
+    return unused && !(last->format && last->shared && last->error == ENOENT) ? last : NULL;
+}
+
+HaLineageVerdict ha_lineage_judge(const HaLineage *lineage, const HaLineageDisk *disk)
+{
+    HaLineageVerdict verdict = judge_overlays(lineage, disk);
+    const HaImage *successor = last_successor(disk, disk->chain->pdata[0]);
+
+    if (!successor && verdict.state != HA_LINEAGE_DOUBTFUL && ha_image_depth(verdict.image, anchor_of(disk)) >= 0)
+        successor = last_successor(disk, verdict.image);
+    return successor ? (HaLineageVerdict){HA_LINEAGE_MOVED, successor, NULL} : verdict;
+}
+
 /* Pacemaker keeps 128 bytes of an exit reason, so the files are left for the remedy to name. */
 char *ha_lineage_refusal(const HaLineage *lineage, const char *vm)
 {
@@ -143,6 +170,9 @@ char *ha_lineage_refusal(const HaLineage *lineage, const char *vm)
     for (guint i = 0; i < lineage->disks->len; i++) {
         const HaLineageDisk *disk = lineage->disks->pdata[i];
         HaLineageState state = ha_lineage_judge(lineage, disk).state;
+        if (state == HA_LINEAGE_MOVED)
+            return g_strdup_printf(
+                "the definition names a former image of %s; run 'hactl snapshot rescan %s'", disk->target, typed);
         if (state == HA_LINEAGE_OLDER || state == HA_LINEAGE_DOUBTFUL)
             return g_strdup_printf("the definition %s older than a snapshot of %s; run 'hactl snapshot rescan %s'",
                 state == HA_LINEAGE_OLDER ? "is" : "may be", disk->target, typed);

@@ -37,9 +37,13 @@ struct HaImage {
     gboolean overlay;
     HaOverlayMark mark;
     gint64 marked_ns;
+    /* The storage records that the VM has left it (io_trail.h): */
+    HaImage *successor; /* nullable */
+    gint64 left_ns;     /* modified_ns at that time */
+    char *format;       /* of a successor; NULL if it is no file */
 };
 
-/* A qcow2 file that the VM alone writes to. The arrays borrow their HaImage*. */
+/* A file that the VM alone writes to. The arrays borrow their HaImage*. */
 typedef struct {
     char *target;
     GPtrArray *chain;     /* as libvirt would open it, top first; never empty */
@@ -55,6 +59,7 @@ typedef struct {
 typedef enum {
     HA_LINEAGE_CURRENT,  /* the definition leads to the newest data */
     HA_LINEAGE_OLDER,    /* the definition is older than the storage */
+    HA_LINEAGE_MOVED,    /* likewise; the image is where the disk went, and has to be judged in turn */
     HA_LINEAGE_DOUBTFUL, /* either of two images may have the newest data */
     HA_LINEAGE_BROKEN,   /* an image that is needed cannot be read */
 } HaLineageState;

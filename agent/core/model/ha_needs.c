@@ -17,6 +17,7 @@ HaNeeds *ha_needs_new(void)
     HaNeeds *needs = g_new0(HaNeeds, 1);
     needs->bridges = g_ptr_array_new_with_free_func(g_free);
     needs->storage = g_ptr_array_new_with_free_func(g_free);
+    needs->growing = g_ptr_array_new_with_free_func(g_free);
     needs->disk_pools = g_ptr_array_new_with_free_func(g_free);
     needs->disks = g_ptr_array_new_with_free_func(g_free);
     needs->macs = g_ptr_array_new_with_free_func(g_free);
@@ -35,6 +36,7 @@ void ha_needs_free(HaNeeds *needs)
     g_ptr_array_unref(needs->bridges);
     g_ptr_array_unref(needs->storage);
     g_ptr_array_unref(needs->disk_pools);
+    g_ptr_array_unref(needs->growing);
     g_ptr_array_unref(needs->disks);
     g_ptr_array_unref(needs->macs);
     g_ptr_array_unref(needs->ports);

@@ -16,6 +16,7 @@ typedef struct {
     GPtrArray *bridges;   /* char*, ascending, no doubles */
     GPtrArray *storage;   /* char*, ascending, no doubles: keys as in HaReportStorage */
     GPtrArray *disk_pools; /* char*, likewise: those of them with a disk other than a CD-ROM or a floppy */
+    GPtrArray *growing;    /* char*, likewise: io_definition_disks_growing */
     gboolean huge_pages;  /* its memory comes out of what the host has set aside as huge pages, and nothing else does */
     GPtrArray *disks;     /* char*: those that this VM alone may write to, as ha_disk.h spells them */
     GPtrArray *macs;      /* char*, ascending: its interfaces' addresses, lower case */

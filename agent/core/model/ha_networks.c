@@ -193,6 +193,7 @@ HaNeeds *ha_networks_needs(const HaNetworks *networks, const HaNeeds *needs)
     there->snapshot_tops = g_strdup(needs->snapshot_tops);
     there->snapshot_unfinished = g_strdup(needs->snapshot_unfinished);
     add_all(there->disks, needs->disks);
+    add_all(there->growing, needs->growing);
     add_all(there->macs, needs->macs);
     add_all(there->ports, needs->ports);
     for (guint i = 0; i < needs->bridges->len; i++)

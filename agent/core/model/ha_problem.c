@@ -156,10 +156,10 @@ static const HaProblem vms[] = {
         "The definition was not updated within 15 s of a snapshot or block job, so the next start would use the old "
         "images and lose data. hactl raises an alarm event, and refuses a restart and an unforced stop. Leave the VM "
         "running, and fix the cause or enter the current images with 'hactl vm edit VM'."},
-    {"overlay-unknown", STATUS | CHECK, 30, "a leftover overlay may prevent a VM's next start",
-        "An overlay is based on the image that the running VM writes to, as after a merge with virsh. Once the VM has "
-        "stopped, hactl cannot tell which of the two has the newest data. While the VM is running, run 'hactl snapshot "
-        "rescan VM', which records the overlay as outdated."},
+    {"overlay-unknown", STATUS | CHECK, 30, "a VM's next start would be refused",
+        "The definition is older than a snapshot or a storage move, or a leftover overlay could pass for newer data. "
+        "Once the VM has stopped, hactl may be unable to tell which image is the newest. While the VM is running, run "
+        "'hactl snapshot rescan VM', which goes by the images that it writes to."},
     {"snapshot-unfinished", STATUS | CHECK, 2, "a snapshot command was interrupted",
         "The VM has all its data and can fail over, but you cannot revert to this snapshot or take another one. Run "
         "'hactl snapshot delete VM NAME'."},
@@ -290,10 +290,14 @@ static const HaProblem storage[] = {
         "A soft mount can corrupt images, and NFSv3 locks keep a failed host's VMs down until that host has booted "
         "again. Mount with hard and vers=4.2. Notes report locks that are local to a host, and the server's lease, for "
         "which recovery has to wait."},
-    {"gluster-cache", STATUS | CHECK, 30, "a GlusterFS mount endangers migrations",
+    {"gluster-cache", STATUS | CHECK, 10, "a GlusterFS mount prevents migrations",
         "By default a GlusterFS client caches a file's size for a second. If a qcow2 image grows in the last second of "
-        "a migration, the target misses that part, and the writes in it are lost. Mount the volume with "
-        "attribute-timeout=0 on every host."},
+        "a migration, the target misses that part, and the writes in it are lost. hactl refuses such a migration. "
+        "Mount the volume with attribute-timeout=0 on every host. Other FUSE file systems get a note, because hactl "
+        "cannot read their settings."},
+    {"firmware-unreplicated", STATUS | CHECK, 2, "UEFI variables or TPM state are not replicated",
+        "The files are too large or unreadable, so a failover would start the VM with an older copy, or with none. "
+        "Keep them on shared storage."},
     {"local-disk", CHECK | VM_ADD, 30, "a VM has a local disk",
         "Only one host can reach the disk, so the VM stays down if that host fails, and migrates only with "
         "--copy-storage. Move the disk to shared storage with 'hactl storage move', or add the VM with "

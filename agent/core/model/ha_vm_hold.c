@@ -1,14 +1,24 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_vm_hold.h"
 
+/* A command outlives its host's hactld, but not its host. */
+static const HaReport *last_word(const HaView *view, const HaConfigNode *node)
+{
+    const HaViewReport *last = ha_view_last_report(view, node->node);
+    if (last == NULL)
+        last = ha_view_parting(view, node->node);
+    return last && node->state == HA_NODE_ONLINE ? last->report : NULL;
+}
+
 char *ha_vm_hold_text(const HaView *view, const char *vm, const char *except)
 {
     for (guint i = 0; view->config && i < view->config->nodes->len; i++) {
         const HaConfigNode *node = view->config->nodes->pdata[i];
-        const HaReport *report = ha_view_report(view, node->node);
+        const HaReport *fresh = ha_view_report(view, node->node), *report = fresh ? fresh : last_word(view, node);
         const HaFact *fact = report ? ha_facts_find(report->facts, HA_VM_HOLD_FACT, vm) : NULL;
         if (fact && g_strcmp0(node->node, except) != 0)
-            return g_strdup_printf("a command on %s is changing the VM: %s", node->node, fact->text ? fact->text : "?");
+            return g_strdup_printf("a command on %s %s changing the VM: %s", node->node,
+                fresh ? "is" : "(start hactld there) may still be", fact->text ? fact->text : "?");
     }
     return NULL;
 }

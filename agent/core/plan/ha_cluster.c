@@ -148,6 +148,7 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
     add_strings(key, needs->storage);
     add_strings(key, needs->bridges);
     add_strings(key, needs->mtus);
+    add_strings(key, needs->growing);
     add_bars(key, view, vm);
     const char *cpu = ha_place_cpu(view, vm->name);
     const char *here = ha_view_where(view, vm->name).node;

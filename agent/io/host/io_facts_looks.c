@@ -48,7 +48,7 @@ static const IoFactsLook looks[] = {
     {"disk-gone", 30, io_disk_gone_look},
     {"overlays", 30, io_overlays_look},
     {"nfs-mount", 30, io_nfs_look},
-    {"gluster-cache", 30, io_gluster_look},
+    {"gluster-cache", 10, io_gluster_look},
     {"dlm", 10, io_dlm_look},
     {"fence-login", 60, io_look_fence},
     {"corosync-conf", 2, io_layout_look},

@@ -1,15 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_gluster - GlusterFS mounts with VMs that cache file attributes. The mount table does not show that option, so it
- * is read from the client's command line. */
+/* io_gluster - shared FUSE mounts that cache file sizes, or may do so (HA_GROUND_GLUSTER). */
 #ifndef IO_GLUSTER_H
 #define IO_GLUSTER_H
 
-#include "agent/state/hk_places.h"
+#include <glib.h>
 
-/** io_gluster_find - add the fact of ha_ground_facts.h. @argv: of one glusterfs process. Pure. */
-void io_gluster_find(const HkPlaces *places, const char *const *argv, GPtrArray *facts);
-
-/** io_gluster_look - the same for all of this host's (IoFactsLook). */
+/** io_gluster_look - an IoFactsLook. */
 void io_gluster_look(GPtrArray *facts);
 
 #endif

@@ -56,6 +56,13 @@ gboolean io_checkpoints_set_restored(const IoCheckpoints *at, GError **error)
     return pid == NULL || g_file_set_contents_full(path, pid, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, error);
 }
 
+void io_checkpoints_unset_restored(const IoCheckpoints *at)
+{
+    g_autofree char *path = run_path(at, "checkpoints");
+
+    (void)g_unlink(path); /* usually there is none */
+}
+
 gboolean io_checkpoints_put_lost(const IoCheckpoints *at, guint n, GError **error)
 {
     g_autofree char *path = run_path(at, "checkpoints-lost"), *text = g_strdup_printf("%u", n);

@@ -30,6 +30,8 @@ char *io_checkpoints_key(const char *uuid);
 gboolean io_checkpoints_are_restored(const IoCheckpoints *at);
 /** io_checkpoints_set_restored - it has. */
 gboolean io_checkpoints_set_restored(const IoCheckpoints *at, GError **error);
+/** io_checkpoints_unset_restored - what it was given was not the newest copy. The next monitor makes up for that. */
+void io_checkpoints_unset_restored(const IoCheckpoints *at);
 
 /** io_checkpoints_stamp - names, sizes and times of libvirt's files. Returns: (transfer full); "" without checkpoints.
  */

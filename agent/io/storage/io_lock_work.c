@@ -4,10 +4,8 @@
 #include "agent/base/io_qcow2.h"
 
 #include <fcntl.h>
-#include <linux/magic.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/vfs.h>
 #include <unistd.h>
 
 /* virtlockd locks the first byte. QEMU (block/file-posix.c) locks byte 100 + n for each permission that it uses, and
@@ -15,20 +13,6 @@
 #define BYTE_VIRTLOCKD 0
 #define BYTE_WRITES 101
 #define BYTE_DENIES_WRITES 201
-
-/* NFS revalidates a file when it is opened, but FUSE (GlusterFS) trusts its cached size and pages for a while. A QEMU
- * that starts just after the one on another host has ended would miss its last writes, and overwrite them. */
-static void forget_cache(int fd)
-{
-    struct statfs filesystem;
-    struct statx file;
-
-    if (fstatfs(fd, &filesystem) < 0 || filesystem.f_type != FUSE_SUPER_MAGIC)
-        return;
-    /* These fail only if the storage does, which the start reports. */
-    (void)statx(fd, "", AT_EMPTY_PATH | AT_STATX_FORCE_SYNC, STATX_BASIC_STATS, &file);
-    (void)posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED);
-}
 
 /* ---- locks ---- */
 
@@ -76,7 +60,7 @@ void io_lock_work(gconstpointer input, gpointer ret_found)
         return;
     found->locked = conflicts(fd, (IoLockUse)work->use);
     if (!found->locked)
-        forget_cache(fd);
+        io_qcow2_refresh(fd);
     if (work->find_backing)
         find_backing(fd, found);
     close(fd);

@@ -178,7 +178,9 @@ static void another_hosts_file_is_not_started(void **state)
 
     assert_int_equal(g_mkdir(notes, 0700), 0);
     g_ptr_array_add(paths, image);
-    assert_null(ra_disk_host_check(env, NULL, paths));
+    env->peers = g_strdup("node2-");
+    g_autofree char *unrecorded = ra_disk_host_check(env, NULL, paths);
+    assert_non_null(strstr(unrecorded, "node2 may have a disk of the same name"));
     g_autofree char *record = io_local_images_record("node2", paths, NULL);
     assert_null(ra_disk_host_check(env, record, paths)); /* the very same file */
     g_free(file_in(world, "a b.img"));

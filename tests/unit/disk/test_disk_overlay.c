@@ -10,7 +10,7 @@
 
 #include "agent/base/io_run.h"
 #include "agent/definition/io_lineage.h"
-#include "agent/disk/dk_apparmor.h"
+#include "agent/definition/io_apparmor.h"
 
 static void shell(const char *directory, const char *script)
 {
@@ -37,12 +37,21 @@ static void only_the_rule_for_that_image_is_removed(void **state)
 {
     const char *directory = *state;
     g_autofree char *link = g_build_filename(directory, "link", "a.qcow2", NULL);
-    assert_true(dk_apparmor_undeny(directory, "1", link, NULL));
+    assert_true(io_apparmor_undeny(directory, "1", link, NULL));
     shell(directory, "mkdir real; ln -s real link; touch real/a.qcow2; test ! -e libvirt-1.files\n"
                      "printf '  \"%s\" rk,\\n  deny \"/srv/golden\" w,\\n' \"$(pwd -P)/real/a.qcow2\" >wanted\n"
                      "{ printf '  deny \"%s\" w,\\n' \"$(pwd -P)/real/a.qcow2\"; cat wanted; } >libvirt-1.files");
-    assert_true(dk_apparmor_undeny(directory, "1", link, NULL));
-    shell(directory, "cmp wanted libvirt-1.files");
+    assert_true(io_apparmor_undeny(directory, "1", link, NULL));
+    shell(directory, "grep -v '^#' libvirt-1.files | cmp wanted -");
+}
+
+static void a_template_keeps_its_rule_when_the_snapshots_lose_theirs(void **state)
+{
+    shell(*state, "printf '  \"/p/vm.snap-00000002.qcow2\" rwk,\\n  \"/p/gold.snap-00000001.qcow2\" rk,\\n' >wanted\n"
+                  "printf '  deny \"%s\" w,\\n' /p/gold.snap-00000001.qcow2 /p/gold.qcow2 /q/vm.qcow2 >>wanted\n"
+                  "{ cat wanted; printf '  deny \"/p/vm%s.qcow2\" w,\\n' .snap-00000001 ''; } >libvirt-1.files");
+    assert_true(io_apparmor_undeny_snapshots(*state, "1", NULL));
+    shell(*state, "grep -v '^#' libvirt-1.files | cmp wanted -");
 }
 
 static char *domain(const char *directory, const char *top, const char *more)
@@ -97,7 +106,7 @@ static void the_newest_image_is_found(void **state)
         g_autofree char *refusal = ha_lineage_refusal(&lineage->model, "vm");
         if (verdict.state != rows[i].state || (rows[i].image && !g_str_has_suffix(verdict.image->path, rows[i].image)))
             fail_msg("row %zu: state %d of %s", i, verdict.state, verdict.image->path);
-        assert_true(!refusal || io_lineage_has_strays(xml));
+        assert_true(!refusal || io_lineage_has_strays(xml, xml));
     }
 }
 
@@ -144,6 +153,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(only_the_rule_for_that_image_is_removed, make_directory, remove_directory),
+        cmocka_unit_test_setup_teardown(
+            a_template_keeps_its_rule_when_the_snapshots_lose_theirs, make_directory, remove_directory),
         cmocka_unit_test_setup_teardown(the_newest_image_is_found, make_directory, remove_directory),
         cmocka_unit_test_setup_teardown(libvirt_gets_the_whole_chain, make_directory, remove_directory),
         cmocka_unit_test(one_export_under_two_mounts_is_one_place),

@@ -143,7 +143,7 @@ static void only_shared_qcow2_files(void **state)
 static GPtrArray *chain_of(const char *words)
 {
     g_auto(GStrv) paths = g_strsplit(words, " ", -1);
-    g_autofree char *xml = io_snapshots_set_chain(DOMAIN, "vda", (const char *const *)paths);
+    g_autofree char *xml = io_snapshots_set_chain(DOMAIN, "vda", (const char *const *)paths, NULL);
     return dk_chain_of_xml(xml, "vda");
 }
 

@@ -1,43 +1,75 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Which GlusterFS clients cache the attributes of a VM's disk. */
+/* Which GlusterFS mounts cache file sizes, by a copy of /proc. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <cmocka.h>
 
-#include "agent/core/ground/ha_ground_facts.h"
-#include "agent/core/model/ha_fact.h"
-#include "agent/io/host/io_gluster.h"
+#include "agent/base/io_run.h"
+#include "agent/definition/io_mount_cache.h"
 
-static void only_a_mount_with_a_disk_and_a_cache_is_reported(void **state)
+#include <string.h>
+
+#define MOUNTS                                                                                                         \
+    "1 0 8:1 / / rw - ext4 /dev/sda1 rw\n"                                                                             \
+    "2 1 0:40 / /srv/vms rw - fuse.glusterfs nas:/vms rw\n"                                                            \
+    "3 1 0:40 /web /srv/bound rw - fuse.glusterfs nas:/vms rw\n"                                                       \
+    "4 2 0:41 / /srv/vms/nfs rw - nfs4 nas:/other rw\n"
+#define DEFAULTS "glusterfs --process-name fuse --volfile-id=/vms /srv/vms"
+#define UNCACHED "glusterfs --attribute-timeout=0 --volfile-id=/vms /srv/vms/"
+
+static void put(const char *proc, const char *pid, const char *name, const char *text, gsize bytes)
+{
+    g_autofree char *directory = g_build_filename(proc, pid, NULL), *path = g_build_filename(directory, name, NULL);
+
+    assert_int_equal(g_mkdir_with_parents(directory, 0700), 0);
+    assert_true(g_file_set_contents(path, text, (gssize)bytes, NULL));
+}
+
+static void put_client(const char *proc, const char *pid, guint started, const char *line)
+{
+    g_autofree char *status =
+        g_strdup_printf("%s (glusterfs) S 1 1 1 0 -1 0 0 0 0 0 0 0 0 0 20 0 9 0 %u 0\n", pid, started);
+    g_autofree char *words = g_strdelimit(g_strdup(line), " ", '\0');
+
+    put(proc, pid, "stat", status, strlen(status));
+    put(proc, pid, "cmdline", words, strlen(line));
+}
+
+static void the_newest_client_of_the_mount_on_top_decides(void **state)
 {
     static const struct {
-        const char *line;
-        gboolean reported;
+        const char *older, *newer, *path;
+        gboolean caches;
     } rows[] = {
-        {"glusterfs --process-name fuse --volfile-server=nas --volfile-id=/vms /srv/vms", TRUE},
-        {"glusterfs --volfile-id=/vms /srv/vms/", TRUE},
-        {"glusterfs --attribute-timeout=0.5 --volfile-id=/vms /srv/vms", TRUE},
-        {"glusterfs --attribute-timeout=0 --volfile-id=/vms /srv/vms", FALSE},
-        {"glusterfs --volfile-id=/vms /srv/vm", FALSE},
-        {"glusterfs -s localhost --volfile-id shd/vms --client-pid=-6", FALSE},
-        {"", FALSE},
+        {"", DEFAULTS, "/srv/vms/web", TRUE},
+        {"", UNCACHED, "/srv/vms/web", FALSE},
+        {"", "glusterfs --attribute-timeout=0.5 /srv/vms", "/srv/vms", TRUE},
+        {DEFAULTS, UNCACHED, "/srv/vms", FALSE},
+        {UNCACHED, DEFAULTS, "/srv/vms", TRUE},
+        {UNCACHED, "glusterfs -s localhost --volfile-id shd/vms --client-pid=-6", "/srv/vms", FALSE},
+        {"", "", "/srv/vms", TRUE},
+        {"", DEFAULTS, "/srv/bound", TRUE},
+        {"", UNCACHED, "/srv/bound", FALSE},
+        {"", DEFAULTS, "/srv/vms/nfs/web", FALSE},
+        {"", DEFAULTS, "/srv/vms2", FALSE},
     };
-    g_autoptr(HkPlaces) places = hk_places_new("boot", "node1");
+    g_autofree char *proc = g_dir_make_tmp("hactl-proc-XXXXXX", NULL);
 
-    g_ptr_array_add(hk_places_add(places, "web1", "1", HK_PLACE_AWAY, "node2")->disks, g_strdup("/srv/vms/a.qcow2"));
+    put(proc, "self", "mountinfo", MOUNTS, strlen(MOUNTS));
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
-        g_autoptr(GPtrArray) facts = ha_facts_new();
-        g_auto(GStrv) argv = g_strsplit(rows[i].line, " ", -1);
-
-        io_gluster_find(places, (const char *const *)argv, facts);
-        assert_int_equal(facts->len, rows[i].reported);
-        assert_int_equal(ha_facts_find(facts, HA_GROUND_GLUSTER, "/srv/vms") != NULL, rows[i].reported);
+        put_client(proc, "900", 100, rows[i].older);
+        put_client(proc, "7", 200, rows[i].newer);
+        g_autofree char *point = io_mount_cache_find(proc, rows[i].path);
+        if (g_strcmp0(point, rows[i].caches ? "/srv/vms" : NULL) != 0)
+            fail_msg("row %zu: %s", i, point ? point : "no cache");
     }
+    g_autoptr(IoRun) removal = io_run((const char *const[]){"rm", "-r", proc, NULL}, NULL, IO_RUN_QUICK_MS);
+    assert_null(removal->error);
 }
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(only_a_mount_with_a_disk_and_a_cache_is_reported)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(the_newest_client_of_the_mount_on_top_decides)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

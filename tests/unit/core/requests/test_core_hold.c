@@ -99,6 +99,17 @@ static void a_held_vm_is_not_started(void **state)
     bench_free(&bench);
 }
 
+static void a_hold_outlasts_hactld_but_not_its_host(void **state)
+{
+    g_autoptr(HaView) view = fixture_new(2);
+    g_ptr_array_add(fixture_report(view, "node2")->facts, ha_fact_new(HA_VM_HOLD_FACT, "vm1", "snapshot delete", 0));
+    view->now_ms += 2L * HA_REPORT_STALE_MS;
+    g_autofree char *held = ha_vm_hold_text(view, "vm1", NULL);
+    assert_non_null(strstr(held, "start hactld there"));
+    ((HaConfigNode *)view->config->nodes->pdata[1])->state = HA_NODE_OFFLINE;
+    assert_null(ha_vm_hold_text(view, "vm1", NULL));
+}
+
 static void a_manifest_neither_starts_nor_removes_a_held_vm(void **state)
 {
     static const struct {
@@ -151,6 +162,7 @@ int main(void)
         cmocka_unit_test(a_held_vm_does_not_migrate_until_the_hold_ends),
         cmocka_unit_test(a_vm_that_pacemaker_is_stopping_is_not_held),
         cmocka_unit_test(a_held_vm_is_not_started),
+        cmocka_unit_test(a_hold_outlasts_hactld_but_not_its_host),
         cmocka_unit_test(a_manifest_neither_starts_nor_removes_a_held_vm),
         cmocka_unit_test(a_held_vm_is_not_resumed),
         cmocka_unit_test(the_hold_lasts_as_long_as_its_descriptor),
