@@ -25,8 +25,8 @@ write_more() { # through the guest's device, and the same into a raw file to com
 back_up() { on "$(vm_node web1)" virtnbdbackup -d web1 -l auto -o "/srv/shared/$1"; } # DIRECTORY
 assert_restores() {
     on "$ADMIN" rm -rf /tmp/restored
-    expect 0 on "$ADMIN" virtnbdrestore -i "/srv/shared/$1" -o /tmp/restored
-    expect 0 on "$ADMIN" qemu-img compare /tmp/restored/web1.qcow2 /srv/shared/expected
+    expect 0 on "$ADMIN" virtnbdrestore -i "/srv/shared/$1" -o /tmp/restored --raw
+    expect 0 on "$ADMIN" sh -c 'qemu-img compare /tmp/restored/*.qcow2 /srv/shared/expected'
 }
 
 begin
@@ -81,3 +81,35 @@ done
 expect 0 back_up third
 assert_restores third
 say "power cut: the incremental backup fails, and a full one succeeds"
+
+backup_vm() { on "$(vm_node web1)" /usr/share/hactl/backup-vm web1 /srv/shared/script "$@"; }
+assert_backup() { # KIND OPTION...
+    write_more
+    expect 0 backup_vm "${@:2}"
+    expect_out "^$1 backup of web1"
+    assert_restores "$(sed -n 's|.* backup of web1 in /srv/shared/||p' "$WORK/out")"
+}
+until_true 240 "every hactld reports and one leads" hactl_ready
+assert_backup full
+expect 0 hactl snapshot create web1 a
+assert_backup incremental
+for name in $(checkpoints); do expect 0 on "$(vm_node web1)" virsh checkpoint-delete web1 "$name" --metadata; done
+assert_backup full
+assert_backup incremental
+say "the manual's script goes on across a snapshot, and begins anew when the checkpoints are lost"
+
+expect 0 hactl vm stop web1
+expect 0 hactl snapshot delete web1 a --keep-files
+expect 0 on "$ADMIN" sh -c 'cat /tmp/restored/*.qcow2 | runuser -u libvirt-qemu -- dd of=/srv/squash/restored.qcow2 bs=1M conv=excl,fsync'
+make_image node1 /srv/vms/second.raw raw
+expect 0 edit_vm web1 "s|/srv/vms/other/web1[-.a-z0-9]*|/srv/squash/restored.qcow2|; s|</devices>|$(disk_xml /srv/vms/second.raw raw vdb)&|"
+expect 0 hactl vm start web1
+assert_backup full
+assert_backup full
+say "a VM runs from its restored disk, and with a raw disk every backup is a full one"
+
+lab guest xml web1 --kind tiny | sed -n '/<disk /,/<\/disk>/ { s/vda/vdc/; p }' | on "$(vm_node web1)" sh -c 'cat >/tmp/disk.xml'
+expect 0 on "$(vm_node web1)" virsh attach-device web1 /tmp/disk.xml
+expect 1 backup_vm
+expect_err 'lacks disk vdc'
+say "a backup that leaves out a disk fails"

@@ -45,7 +45,7 @@ await_writes() { until_true 60 "$1 writes to its disks" wrote_more "$1" "$(ackno
 # On the file server it is read past the page cache, which may be older than the guest's direct writes.
 records_in() {
     local cache=writeback
-    [[ $2 != /srv/vms/* && $2 != /srv/squash/* ]] || cache=none
+    [[ ! $2 =~ ^/srv/(vms|squash|hactl)/ ]] || cache=none
     # shellcheck disable=SC2016
     on "$1" sh -ec 'trap "rm -f /tmp/records" EXIT; qemu-img convert -U -T "$2" -O raw "$1" /tmp/records; head -c 16M /tmp/records | tr -d "\0"' \
         sh "$2" "$cache" | sort

@@ -1,21 +1,21 @@
 #!/bin/bash
 # Restores, interrupted merges, merges by hand, a second mount and a full pool lose no data and prevent no failover.
 #
-#   images.sh [PART...]    parts: merge_failover restore virsh_merge two_paths full
+#   images.sh [PART...]    parts: merge_failover merge_restart restore trail virsh_merge two_paths full twins
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
+source "$CASES/images_lib.sh"
 
 # shellcheck disable=SC2034 # begin's: each part has a VM of its own
 VMS=()
 DIR=/srv/vms/images
 AGAIN=/srv/hactl/again/images # the same directory
-SMALL=/srv/hactl/small
 
 tidy() {
     ADMIN=node1
     remove_vm clone
     remove_vm img
-    on node1 sh -c "mkdir -p $DIR && find $DIR -maxdepth 1 -type f -delete"
+    on node1 sh -c "mkdir -p $DIR && find $DIR -type f ! -path '*heartbeat*' -delete"
 }
 locate() { HOME_HOST=$(vm_node img) ADMIN=$(other_than "$HOME_HOST"); }
 add_vm() { # VM DISK_XML [OPTION...]
@@ -72,12 +72,87 @@ part_merge_failover() {
     say "a VM fails over before its second merged disk is in the definition, and status says how to finish the deletion"
 }
 
-restore_definition() {
-    remove_vm img
-    expect 0 on node1 hactl apply -f "/tmp/images/$1.yaml" --overwrite
+qemu_of() { on "$(vm_node img)" cat /run/libvirt/qemu/img.pid; }
+runs_anew() { at_rest img && [[ $(qemu_of) != "$1" ]]; }
+is_refused() { events_since "$FIRST_EVENT" | grep 'is changing the VM'; }
+part_merge_restart() {
+    local command qemu
+    new_vm $DIR vda
+    expect 0 hactl snapshot create img a
+    stamp 1
+    qemu=$(qemu_of)
+    stall_write "$HOME_HOST" before 2
+    hactl snapshot delete img a >"$WORK/deletion" 2>&1 &
+    command=$!
+    until_true 120 "the disk is merged, and not in the definition" write_is_stalled "$HOME_HOST"
+    on "$HOME_HOST" kill -KILL "$qemu"
+    until_true 120 "the VM is restarted on its overlay" runs_anew "$qemu"
+    end_stall "$HOME_HOST"
+    stamp 2
+    ! wait "$command" || fail "the interrupted deletion has reported success"
+    expect 0 hactl vm restart img --force
+    assert_stamps vda 1 2
+    say "a restart during the write that drops the overlay loses nothing"
+
+    locate
+    expect 0 hactl snapshot delete img a
+    qemu=$(qemu_of)
+    stall_write "$HOME_HOST" before 1
+    hactl snapshot create img b >"$WORK/creation" 2>&1 &
+    command=$!
+    until_true 120 "the command holds the VM" write_is_stalled "$HOME_HOST"
+    expect 0 on "$ADMIN" crm_resource --move --resource img --node "$ADMIN"
+    until_true 60 "Pacemaker's migration is refused" is_refused
+    expect 0 on "$ADMIN" crm_resource --clear --resource img
+    until_true 120 "the VM is at rest" rests_on img "$HOME_HOST"
+    end_stall "$HOME_HOST"
+    wait "$command" || fail "the snapshot has failed: $(<"$WORK/creation")"
+    [[ $(qemu_of) == "$qemu" ]] || broken "the refused migration has restarted the VM"
+    say "Pacemaker does not migrate a VM that a command is changing"
 }
-save_definition() { on node1 sh -c "mkdir -p /tmp/images && cd /tmp/images && rm -rf $1 && hactl export --definitions $1 >$1.yaml"; }
-start_is_refused() { { hactl explain img || true; } | grep 'snapshot rescan img'; }
+
+part_trail() {
+    new_vm $DIR vda
+    save_definition first
+    # shellcheck disable=SC2016
+    expect 0 on "$HOME_HOST" sh -ec 'virsh snapshot-create-as img s1 --disk-only --no-metadata >&2; begun=$(date +%s%3N)
+        timeout 60 sh -c "until test -e $1; do sleep 0.02; done"; echo $(($(date +%s%3N) - begun))' - $DIR/.vda.qcow2.hactl-left
+    say "the definition followed a virsh snapshot after $(<"$WORK/out") ms"
+    stamp 1
+    restore_definition first img
+    start_as_advised img
+    on node1 mkdir -p $DIR/moved
+    expect 0 hactl storage move img --to $DIR/moved --remove-source
+    stamp 2
+    restore_definition first img
+    start_as_advised img
+    expect 0 on node1 hactl apply -f /tmp/images/first.yaml --overwrite
+    follow_remedy overlay-unknown
+    expect 0 hactl vm restart img --force
+    assert_stamps vda 1 2
+    say "an older definition catches up with a virsh snapshot and a storage move, whether the VM runs or not"
+}
+
+asks_for_claim() { { hactl explain img || true; } | grep 'hactl storage claim img'; }
+part_twins() {
+    local host
+    make_image node1 "$LOCAL/twin.qcow2" qcow2
+    add_vm img "$(disk_xml "$LOCAL/twin.qcow2" qcow2 vda)" --allow-local-disk
+    stamp 1
+    save_definition local
+    restore_definition local img
+    until_true 120 "the VM starts from the only file" rests_on img node1
+    make_image node2 "$LOCAL/twin.qcow2" qcow2
+    restore_definition local img
+    until_true 120 "the start is refused" asks_for_claim
+    expect 0 on node1 hactl storage claim img
+    expect 0 hactl vm start img
+    assert_stamps vda 1
+    tidy
+    for host in node1 node2; do on "$host" rm "$LOCAL/twin.qcow2"; done
+    say "a VM from a manifest does not start while two hosts have its local disk's name"
+}
+
 part_restore() {
     local newest
     new_vm $DIR vda
@@ -89,8 +164,8 @@ part_restore() {
     stamp 2
     newest=$(image_of img vda)
 
-    restore_definition one
-    until_true 120 "the start is refused" start_is_refused
+    restore_definition one img
+    until_true 120 "the start is refused" start_remedy img
     expect 0 hactl vm stop img
     expect 5 hactl snapshot delete img a
     expect_err 'snapshot rescan img'
@@ -98,7 +173,7 @@ part_restore() {
     expect 0 hactl vm start img
     assert_stamps vda 1 2
 
-    restore_definition none
+    restore_definition none img
     expect 0 hactl vm stop img
     expect 5 hactl snapshot create img safe
     expect 5 hactl storage move img --to /srv/vms
@@ -109,10 +184,8 @@ part_restore() {
     expect 0 hactl snapshot delete img a
     expect 0 hactl snapshot delete img b
 
-    restore_definition one
-    expect 0 hactl vm stop img
-    expect 0 hactl snapshot rescan img
-    expect 0 hactl vm start img
+    restore_definition one img
+    start_as_advised img
     assert_stamps vda 1 2
     say "an older definition starts nothing and changes no image until it is brought up to date"
 }
@@ -124,17 +197,15 @@ part_virsh_merge() {
     expect 0 hactl snapshot delete img a --keep-files
     expect 0 on "$HOME_HOST" virsh blockcommit img vda --active --pivot
     stamp 2
+    until_true 60 "the overlay is marked as outdated" on node1 sh -c "ls $DIR/.*.hactl-outdated"
+    expect 0 hactl vm restart img --force
+    on node1 sh -c "rm $DIR/.*.hactl-outdated" # as hactl 0.10.0 left it
     follow_remedy overlay-unknown
     expect 0 hactl vm restart img --force
     assert_stamps vda 1 2
     say "the overlay of a merge by hand is reported while the VM runs, and the remedy lets it start"
 }
 
-add_pool() { # NAME EXPORT
-    local host
-    for host in $(hosts); do on "$host" sh -c 'cat >/sbin/mount.nfs && chmod 755 /sbin/mount.nfs' <"$CASES/../host/mount.nfs"; done
-    expect 0 hactl pool add "$1" --nfs "10.73.0.100:/$2"
-}
 part_two_paths() {
     local volume=/srv/vms/img-vda.qcow2
     add_pool again vms
@@ -155,41 +226,26 @@ part_two_paths() {
     say "a clone's base is neither merged into nor deleted under another path"
 }
 
-cleanup() {
-    [[ ! -s $WORK/server ]] || kill "$(<"$WORK/server")"
-    ! mountpoint -q "$WORK/export" || umount --lazy "$WORK/export"
-}
-serve_small_export() {
-    local host rename='s|24010|24019|; s|\bvms\b|small|g'
-    mkdir "$WORK/export"
-    mount -t tmpfs -o size=48M tmpfs "$WORK/export"
-    sed "s|option directory .*|option directory $WORK/export|; $rename" "${WHOLE%/*}/run/nas-vms.vol" >"$WORK/small.vol"
-    on storage glusterfsd --volfile="$WORK/small.vol" --pid-file="$WORK/server" --log-file="$WORK/server.log" </dev/null
-    for host in $(hosts); do on "$host" sh -c "sed '$rename' /etc/glusterfs/vms.vol >/etc/glusterfs/small.vol"; done
-    until_true 30 "the export is served" on storage sh -c 'ss -Hltn sport = :24019 | grep .'
-}
 part_full() {
-    local host
-    serve_small_export
+    serve_small_export 48M
     add_pool small small
     new_vm $SMALL vda
     expect 0 hactl snapshot create img a
     stamp 1
-    expect 1 dd if=/dev/zero of="$WORK/export/filler" bs=4k
+    fill_small_pool
     expect 5 hactl snapshot revert img a --yes
     expect_err 'not enough free space'
     rests_on img "$HOME_HOST" >/dev/null || broken "the refused revert has stopped the VM"
     assert_stamps vda 1
-    expect 0 on node1 rm $SMALL/filler # GlusterFS has made a hard link to it
+    free_small_pool
     expect 0 hactl snapshot revert img a --yes
     tidy
-    expect 0 hactl pool remove small
-    for host in $(hosts); do until_true 60 "$host has unmounted the pool" eval "! on $host grep $SMALL /proc/mounts"; done
+    remove_small_pool
     say "a revert in a full pool is refused before the VM is powered off"
 }
 
 begin
-(($#)) || set -- merge_failover restore virsh_merge two_paths full
+(($#)) || set -- merge_failover merge_restart restore trail virsh_merge two_paths full twins
 for part in "$@"; do
     tidy
     "part_$part"

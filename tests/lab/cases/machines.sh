@@ -309,25 +309,9 @@ part_squash() {
     assert_intact 0
 }
 
-# libvirt's AppArmor helper can't read the headers there, so each start has to name the whole chain.
-part_snapshot() {
-    begin squash1
-    expect 0 hactl snapshot create squash1 a
-    writes squash1
-    expect 0 hactl snapshot create squash1 b
-    writes squash1
-    SINCE=$(lab ticks now)
-    lab power off "$FROM" --hold
-    await_restarts "power cut with two snapshots"
-    assert_real squash1 "$TO"
-    mend
-    expect 0 hactl snapshot delete squash1 a
-    expect 0 hactl snapshot delete squash1 b
-    assert_intact 1
-}
-
 source "$CASES/machines_lvm_lib.sh"
 source "$CASES/machines_postcopy_lib.sh"
+source "$CASES/machines_snapshot_lib.sh"
 source "$CASES/machines_watchdog_lib.sh"
 
 parts=("$@")

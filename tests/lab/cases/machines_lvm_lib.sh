@@ -201,7 +201,10 @@ part_lvm_kill() {
     lvm_is_held_by "$TO" "$FROM" || fail "the killed command does not hold the lock: $(lvm_mark "$TO")"
     until_true 120 "$TO has added a disk" hactl vm disk add spare 8M --pool san # the VM's hold ends with the next report
     expect 0 lvm_volumes 'all(.volumes[]; .path | test("unfinished") | not)'
-    expect 0 hactl vm remove spare --remove-disks --yes
+    expect 0 hactl storage move spare --to /srv/vms
+    expect_out "kept as /dev/$LVM_GROUP/vm-spare-vda.moved-" # where no older definition finds it
+    expect 0 hactl vm remove spare
+    lvm_remove_orphans
     lvm_settle
 }
 

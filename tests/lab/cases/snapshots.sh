@@ -277,6 +277,16 @@ part_backups() {
     [[ -z $(checkpoints) ]] || fail "the checkpoints $(checkpoints) have outlived a revert"
     checkpoint first
     say "a revert drops them"
+
+    expect 0 hactl snapshot create snap e
+    expect 5 hactl vm disk grow snap vda +8M
+    expect_err 'first delete the snapshots'
+    expect 0 on "$(vm_node snap)" virsh checkpoint-delete snap first --metadata
+    expect 0 hactl snapshot revert snap e --yes
+    expect 0 hactl snapshot delete snap e
+    checkpoint first
+    expect 0 hactl vm disk grow snap vda +8M
+    say "a merge brings no stale bitmap back, and no disk grows away from its bitmaps"
     remove_vm snap
 }
 

@@ -13,6 +13,9 @@ STEPS+=(disk_add disk_grow nic_add rename)
 # shellcheck source=/dev/null
 source "$CASES/../lib/data_snapshot.sh"
 STEPS+=(snapshot_create snapshot_delete snapshot_revert snapshot_create_cut snapshot_delete_cut)
+# shellcheck source=/dev/null
+source "$CASES/../lib/data_images.sh"
+STEPS+=(restore restore restore virsh_merge clone clone_by_second_path full_pool)
 # shellcheck disable=SC2016
 WITHOUT_LATER=':a; N; $!ba; s|<disk [^<]*<driver [^<]*<source [^<]*/later[^<]*<target [^<]*</disk>||'
 
@@ -20,6 +23,7 @@ WITHOUT_LATER=':a; N; $!ba; s|<disk [^<]*<driver [^<]*<source [^<]*/later[^<]*<t
 REFUSALS=(
     'is not being migrated|no disk of this VM is being copied' # the copy ended before it was cancelled
     'the VM has snapshots' # a copy would lose them
+    'is attached to the running VM, but is not in its definition|is in the VM.s definition, but not attached' # by attach or edit
 )
 act_failed() {
     local refusal
@@ -70,10 +74,11 @@ take_edit_back() {
     EDITED=''
 }
 step_attach() {
+    [[ ! $(image_of "$VM" vdy) ]] || return 0
     on "$FROM" truncate -s 8M "$LOCAL/a/attached"
     act "an admin attaches a local disk with virsh" on "$FROM" virsh attach-disk "$VM" "$LOCAL/a/attached" vdy --live
 }
-is_followed() { hactl export --definitions /tmp/xml >/dev/null && on "$ADMIN" grep -qF "$(image_of "$VM" vda)" "/tmp/xml/$VM.xml"; }
+is_followed() { hactl export --definitions /tmp/xml >/dev/null && on "$ADMIN" grep -qE "<source file=.$(image_of "$VM" vda)[\"']" "/tmp/xml/$VM.xml"; }
 step_snapshot() {
     act "an admin takes a snapshot with virsh" on "$FROM" virsh snapshot-create-as "$VM" "s$((++SERIAL))" --disk-only --no-metadata --atomic
     (until_true 60 "the definition has followed" is_followed) || UNFOLLOWED=yes # goes on, so that the records show what is lost
@@ -153,7 +158,7 @@ place() { echo "$([[ $DIR != "$LOCAL" ]] || vm_node "$VM") $(dirname "$(image_of
 
 round() { # SEED
     local what host before status
-    EDITED='' UNFOLLOWED='' SERIAL=0
+    EDITED='' UNFOLLOWED='' SERIAL=0 CLONES=()
     draw_from "$1"
     begin
     acts_begin
@@ -176,6 +181,7 @@ round() { # SEED
     await_writes "$VM"
     assert_records "$VM" vda vdb
     for host in "${DECOYS[@]}"; do assert_decoy "${host% *}" "${host#* }"; done
+    assert_clones
     assert_once
     [[ ! $UNFOLLOWED ]] || fail "the definition did not follow a snapshot"
     say "$(wc -l <"$WORK/acknowledged") acknowledged records are on both disks, and ${#DECOYS[@]} decoys are intact"

@@ -5,6 +5,7 @@
 fit_for_snapshots() {
     local raw
     take_edit_back
+    [[ ! $(image_of "$VM" vdy) ]] || step_restart
     if [[ $DIR == "$LOCAL" ]]; then
         act "an admin moves all disks to the file server" hactl storage move "$VM" --to /srv/vms/a --remove-source
         [[ $(image_of "$VM" vdb) != /srv/vms/* ]] || DIR=/srv/vms

@@ -120,7 +120,7 @@ machine_guest_verify() {
     ticks_ask json 0 | jq -r --arg name "$name" '.guests[] | select(.name == $name) | .boot_ids[] | select(.records)
         | "\(.id) \(range(.records.first; .records.last + 1))"' | sort >"$work/acknowledged"
     [[ -s $work/acknowledged ]] || die "guest verify: $name has not acknowledged any write"
-    host_run storage head -c 16M "$file" </dev/null >"$work/image" || die "guest verify: $file can't be read on the storage server"
+    host_run storage head -c "$([[ $format == qcow2 ]] && echo 80M || echo 16M)" "$file" </dev/null >"$work/image" || die "guest verify: $file can't be read on the storage server"
     qemu-img convert -f "$format" -O raw "$work/image" "$work/raw"
     tr -d '\0' <"$work/raw" | sort >"$work/written"
     missing=$(comm -23 "$work/acknowledged" "$work/written")

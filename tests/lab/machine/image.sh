@@ -4,7 +4,7 @@
 # setting does not install Debian again.
 
 IMAGE_BASE='linux-image-amd64 dbus libpam-systemd openssh-server sudo nfs-common bridge-utils zstd'
-IMAGE_HOST='open-iscsi multipath-tools jq strace lvm2 virtinst cloud-image-utils'
+IMAGE_HOST='open-iscsi multipath-tools jq strace lvm2 virtinst cloud-image-utils virtnbdbackup'
 IMAGE_STORAGE='nfs-kernel-server tgt corosync-qnetd'
 IMAGE_MIRROR='sbd corosync-qdevice' # not installed, but apt finds them in a host
 
