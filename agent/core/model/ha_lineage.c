@@ -135,15 +135,23 @@ static HaLineageVerdict judge_overlays(const HaLineage *lineage, const HaLineage
     return verdict;
 }
 
+static gboolean is_in_use(const HaLineage *lineage, const HaImage *image)
+{
+    for (guint i = 0; i < lineage->disks->len; i++)
+        if (ha_image_same(((const HaLineageDisk *)lineage->disks->pdata[i])->chain->pdata[0], image))
+            return TRUE;
+    return FALSE;
+}
+
 /* A record is void once the VM has used the image again, or when the admin has deleted what came after it. Merges and
  * backups also write to an image that lies below its successor. Returns: NULL if the VM has not left @image. */
-static const HaImage *last_successor(const HaLineageDisk *disk, const HaImage *image)
+static const HaImage *last_successor(const HaLineage *lineage, const HaImage *image)
 {
     const HaImage *last = image->successor;
 
     for (guint steps = 0; last && last->successor && steps < HA_LINEAGE_DEPTH_MAX; steps++)
         last = last->successor;
-    if (!last || last->successor || ha_image_same(last, disk->chain->pdata[0]))
+    if (!last || last->successor || is_in_use(lineage, last))
         return NULL;
     if (image->error == ENOENT)
         return last;
@@ -155,10 +163,10 @@ static const HaImage *last_successor(const HaLineageDisk *disk, const HaImage *i
 HaLineageVerdict ha_lineage_judge(const HaLineage *lineage, const HaLineageDisk *disk)
 {
     HaLineageVerdict verdict = judge_overlays(lineage, disk);
-    const HaImage *successor = last_successor(disk, disk->chain->pdata[0]);
+    const HaImage *successor = last_successor(lineage, disk->chain->pdata[0]);
 
     if (!successor && verdict.state != HA_LINEAGE_DOUBTFUL && ha_image_depth(verdict.image, anchor_of(disk)) >= 0)
-        successor = last_successor(disk, verdict.image);
+        successor = last_successor(lineage, verdict.image);
     return successor ? (HaLineageVerdict){HA_LINEAGE_MOVED, successor, NULL} : verdict;
 }
 

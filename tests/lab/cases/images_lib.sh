@@ -5,7 +5,7 @@ SMALL=/srv/hactl/small
 save_definition() { on node1 sh -c "mkdir -p /tmp/images && cd /tmp/images && rm -rf $1 && hactl export --definitions $1 >$1.yaml"; }
 restore_definition() { # NAME VM
     remove_vm "$2"
-    expect 0 on node1 hactl apply -f "/tmp/images/$1.yaml" --overwrite
+    expect 0 on node1 hactl apply -f "/tmp/images/$1.yaml" --overwrite --allow-local-disk
 }
 # The command that the refusal of a start names.
 start_remedy() { { hactl explain "$1" || true; } | grep -oE "the definition [^;]*; run '[^']*'" | sed -n "1s/.*'\(.*\)'/\1/p"; }

@@ -172,6 +172,28 @@ static void an_admin_can_return_to_a_former_image(void **state)
     assert_steps(world, "vda", 1);
 }
 
+static void a_former_image_can_be_a_second_disk(void **state)
+{
+    World *world = *state;
+    add_disk(world, "vdb", "raw");
+    g_autofree char *current = top_of(world, "vda"), *former = top_of(world, "vdb");
+    assert_true(io_trail_leave(UUID, (IoTrailImage){former, "raw"}, (IoTrailImage){current, "qcow2"}, NULL));
+    assert_true(may_start(world));
+}
+
+static void a_rescan_takes_over_the_new_format(void **state)
+{
+    World *world = *state;
+    add_disk(world, "vdb", "raw");
+    g_autofree char *raw = top_of(world, "vdb"), *overlay = g_strconcat(raw, ".s1", NULL);
+    TOOL("qemu-img", "create", "-q", "-f", "qcow2", "-F", "raw", "-b", raw, overlay);
+    assert_true(io_trail_leave(UUID, (IoTrailImage){raw, "raw"}, (IoTrailImage){overlay, "qcow2"}, NULL));
+    assert_false(may_start(world));
+    assert_done(world, rescan(world, NULL));
+    assert_non_null(strstr(world->xml, "vdb.raw.s1"));
+    assert_null(strstr(world->xml, "type=\"raw\""));
+}
+
 /* ---- random histories ---- */
 
 /* A snapshot's name is "STEP-SERIAL". */
@@ -308,6 +330,8 @@ int main(void)
         cmocka_unit_test_setup_teardown(a_revert_changes_the_generation_id, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_rescan_follows_virsh_and_moves, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_admin_can_return_to_a_former_image, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_former_image_can_be_a_second_disk, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_rescan_takes_over_the_new_format, set_up, tear_down),
         cmocka_unit_test(no_history_loses_data),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
