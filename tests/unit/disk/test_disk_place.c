@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Where a disk goes, as typed; and what a definition is with the disk there. */
 #include "agent/disk/dk_cib.h"
+#include "agent/base/io_xml.h"
 #include "agent/disk/dk_domain.h"
 #include "agent/disk/dk_place.h"
 
@@ -11,6 +12,7 @@
 #include <string.h>
 
 #include <cmocka.h>
+#include <libxml/xpath.h>
 
 static const char definition[] =
     "<domain type='kvm'><name>web1</name><devices>"
@@ -126,6 +128,27 @@ static void test_definition_with_the_copy(void **state G_GNUC_UNUSED)
     }
 }
 
+#define OP(id, name, status, code)                                                                                     \
+    "<lrm_rsc_op id='web1_" id "_0' operation='" name "' op-status='" status "' rc-code='" code                        \
+    "' interval='0' call-id='5'/>"
+
+static gboolean holds(const char *condition, const char *history)
+{
+    g_autofree char *cib = g_strconcat(
+        "<cib><resources><primitive id='web1'><instance_attributes>"
+        "<nvpair id='d' value='0ab'/></instance_attributes></primitive></resources><status><node_state crmd='online'>"
+        "<lrm><lrm_resources><lrm_resource id='web1' provider='hactl' type='vm'>",
+        history, "</lrm_resource></lrm_resources></lrm></node_state></status></cib>", NULL);
+    g_autoptr(xmlDoc) doc = io_xml_parse_whole(cib);
+    xmlXPathContext *context = xmlXPathNewContext(doc);
+    xmlXPathObject *found = xmlXPathEvalExpression(BAD_CAST condition, context);
+    assert_non_null(found);
+    gboolean any = xmlXPathCastToBoolean(found);
+    xmlXPathFreeObject(found);
+    xmlXPathFreeContext(context);
+    return any;
+}
+
 static void test_cib(void **state G_GNUC_UNUSED)
 {
     static const char primitive[] =
@@ -140,8 +163,13 @@ static void test_cib(void **state G_GNUC_UNUSED)
     assert_non_null(strstr(off, "[meta_attributes/nvpair[@name='target-role' and @value='Stopped']]"));
     next.stopped = FALSE;
     g_autofree char *runs = dk_cib_condition("web1", &next);
-    assert_string_equal(
-        runs, "//resources//primitive[@id='web1']/instance_attributes/nvpair[@id='d' and @value='0ab']");
+    assert_true(holds(runs, ""));
+    assert_true(holds(runs, OP("last", "migrate_from", "0", "0")));
+    assert_true(holds(runs, OP("last", "monitor", "0", "0")));
+    assert_false(holds(runs, OP("last", "monitor", "0", "0") OP("last_failure", "monitor", "0", "0")));
+    assert_false(holds(runs, OP("last", "monitor", "-1", "193")));
+    assert_false(holds(runs, OP("last", "migrate_to", "0", "1")));
+    assert_non_null(strstr(runs, "[@id='d' and @value='0ab']"));
     g_auto(DkNext) none = {0};
     assert_false(dk_cib_parse("<primitive id='web1'/>", &none, NULL));
 }
