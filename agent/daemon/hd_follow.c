@@ -29,10 +29,10 @@ typedef struct {
 } Stale;
 
 typedef struct HdFollow {
-    GHashTable *stale;   /* VM -> Stale */
-    GHashTable *differs; /* VM -> what was changed in it past the cluster */
-    GHashTable *disks;   /* domain -> GPtrArray of char*: HaReportVm.disks */
-    GHashTable *asked;   /* VM -> GStrv: its definition before and after the last request */
+    GHashTable *stale;       /* VM -> Stale */
+    GHashTable *differs;     /* VM -> what was changed in it past the cluster */
+    GHashTable *disks;       /* domain -> GPtrArray of char*: HaReportVm.disks */
+    GHashTable *asked;       /* VM -> GStrv: its definition before and after the last request */
     IoDiskEvents *events;    /* nullable */
     gboolean looking, again; /* libvirt is being asked; a disk has changed since */
     gint64 next_ms;

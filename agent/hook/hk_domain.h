@@ -7,8 +7,8 @@
 
 typedef struct {
     char *name;
-    char *uuid;       /* nullable; canonical lower case */
-    GPtrArray *disks; /* char*: those that it alone writes to, and what they are based on, as ha_disk.h has them */
+    char *uuid;         /* nullable; canonical lower case */
+    GPtrArray *disks;   /* char*: those that it alone writes to, and what they are based on, as ha_disk.h has them */
     GPtrArray *growing; /* char*: io_definition_disks_growing */
 } HkDomain;
 
