@@ -269,6 +269,19 @@ static void answer_list(IoControlClient *client, const char *after)
     hd_answer_now(client, HA_ANSWER_OK, text ? text : "");
 }
 
+/* No host answers this, so the caller has to learn here that hactld has not joined the group yet. */
+static void send_to_all(HdDaemon *daemon, IoControlClient *client, const WireDiskOrder *order)
+{
+    g_autoptr(GBytes) frame = wire_cast_disk_order(order);
+    g_autoptr(GError) error = NULL;
+    gsize len = 0;
+    const guint8 *bytes = frame ? g_bytes_get_data(frame, &len) : NULL;
+    if (io_cpg_send(daemon->cpg, bytes, len, &error))
+        hd_answer_now(client, HA_ANSWER_OK, "sent to every host");
+    else
+        hd_answer_now(client, HA_ANSWER_FAILED, error->message);
+}
+
 /* hactl has an order for one host, whose answer it gets, or for all. */
 static void call_disk(HdDaemon *daemon, IoControlClient *client, WireCall *call)
 {
@@ -288,10 +301,11 @@ static void call_disk(HdDaemon *daemon, IoControlClient *client, WireCall *call)
     }
     g_autoptr(WireDiskOrder) sent =
         wire_disk_order_new(order->node ? hd_new_id() : 0, order->node, (const char *const *)order->words);
-    if (sent->node)
-        hd_wait(daemon, client, sent->request_id);
-    else
-        hd_answer_now(client, HA_ANSWER_OK, "sent to every host");
+    if (!sent->node) {
+        send_to_all(daemon, client, sent);
+        return;
+    }
+    hd_wait(daemon, client, sent->request_id);
     hd_cast(daemon, wire_cast_disk_order(sent));
 }
 
