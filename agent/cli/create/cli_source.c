@@ -5,6 +5,7 @@
 #include "agent/base/io_user.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/create/cli_image_head.h"
+#include "agent/cli/create/cli_image_map.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/definition/io_image.h"
 
@@ -139,6 +140,17 @@ static gboolean check_raw_header(const Head *head, GError **error)
     return TRUE;
 }
 
+static gboolean check_qcow2_end(const Head *head, const char *path, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    guint64 needed_bytes = 0;
+    if (cli_image_map_length(path, "qcow2", &needed_bytes, &why))
+        return needed_bytes <= head->file_bytes || refuse(head, "is truncated; download it again", error);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot check %s: %s; check that the file is complete and readable",
+        head->path, why->message);
+    return FALSE;
+}
+
 /* qemu-img convert reads the missing part of a truncated image as zeros, and succeeds. */
 static gboolean check_qcow2_tables(const Head *head, const char *path, GError **error)
 {
@@ -146,7 +158,7 @@ static gboolean check_qcow2_tables(const Head *head, const char *path, GError **
     g_autoptr(IoRun) run = io_run(argv, NULL, CHECK_MS);
     gboolean exited = run->outcome == IO_TOOL_EXITED;
     if (!run->error || (exited && run->exit_code == CHECK_LEAKS))
-        return TRUE;
+        return check_qcow2_end(head, path, error);
     if (exited && run->exit_code == CHECK_CORRUPT)
         return refuse(head, "is damaged or incomplete according to 'qemu-img check'; download it again", error);
     if (strstr(run->err, "\" lock"))

@@ -4,6 +4,7 @@
 #include "agent/base/io_run.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/create/cli_image_head.h"
+#include "agent/cli/create/cli_image_map.h"
 #include "agent/definition/io_mount.h"
 
 #include <json-glib/json-glib.h>
@@ -100,6 +101,17 @@ static gboolean check_tables(const CliV2vDisk *disk, const char *address, const 
            refuse_damaged(disk, "'qemu-img check' fails", error);
 }
 
+static gboolean check_end(const CliV2vDisk *disk, const CliV2vDiskAt *at, const char *format, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    guint64 needed_bytes = 0;
+    if (!g_strv_contains((const char *const[]){"qcow2", "qed", "vmdk", NULL}, format))
+        return TRUE;
+    return cli_image_map_length(at->address, format, &needed_bytes, &why)
+               ? check_length(disk, "it", at->bytes, needed_bytes, error)
+               : refuse_damaged(disk, why->message, error);
+}
+
 /* ---- a VMDK of several files ---- */
 
 static const char *text_of(JsonObject *object, const char *name)
@@ -186,7 +198,8 @@ gboolean cli_v2v_disk_examine(CliV2vDisk *disk, const CliV2vDiskAt *at, char **r
     if (g_str_equal(format, "raw") && is_named(disk->file, "((?<!-flat)\\.vmdk|\\.vhdx|\\.vdi|\\.qcow2)$"))
         return refuse(disk, "is damaged: it has no valid header; copy or export it again", error);
     if (!check_length(disk, "it", at->bytes, cli_image_head_length(head, format), error) ||
-        !check_tables(disk, at->address, format, error))
+        !check_tables(disk, at->address, format, error) ||
+        (!cli_image_head_names_files(head) && !check_end(disk, at, format, error)))
         return FALSE;
     const char *argv[] = {"qemu-img", "measure", "--output=json", "-f", format, "-O", "qcow2", at->address, NULL};
     g_autoptr(JsonObject) measured = ask_qemu_img(argv, disk, error);

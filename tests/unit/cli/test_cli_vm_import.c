@@ -238,6 +238,7 @@ static void a_complete_disk_is_accepted_in_each_format(void **state)
 {
     static const char *const rows[][2] = {{CONVERT("qcow2 d/x.qcow2"), "d/x.qcow2"},
         {CONVERT("vdi d/x.vdi"), "d/x.vdi"}, {CONVERT("vdi -o static=on d/x.vdi"), "d/x.vdi"},
+        {"cp src/* d; " CONVERT("vmdk d/erp-disk1.vmdk") "tar -cf x.ova d", "x.ova"},
         {CONVERT("vpc d/x.vhd"), "d/x.vhd"}, {FLAT, "d/x.vmdk"}, {FLAT, "d/x-flat.vmdk"},
         {CONVERT("vmdk -o subformat=twoGbMaxExtentSparse d/x.vmdk"), "d/x.vmdk"},
         {FLAT "qemu-img create -f vmdk -F vmdk -b x.vmdk d/x-000001.vmdk", "d/x-000001.vmdk"}};
@@ -275,6 +276,9 @@ static void a_bad_file_is_refused_before_the_conversion(void **state)
         {": >d/erp-disk2.vmdk", "d/erp.ovf", "erp-disk2.vmdk"},
         {CONVERT("qcow2 d/x.qcow2") CUT "d/x.qcow2", "d/x.qcow2", "damaged or incomplete"},
         {CONVERT("vmdk d/x.vmdk") CUT "d/x.vmdk", "d/x.vmdk", "damaged or incomplete"},
+        {CONVERT("qcow2 d/x.qcow2") "truncate -s -1 d/x.qcow2", "d/x.qcow2", "is truncated"},
+        {CONVERT("vmdk d/erp-disk1.vmdk") "truncate -s -512 d/erp-disk1.vmdk; tar -cf x.ova d", "x.ova",
+            "is truncated"},
         {CONVERT("vdi d/x.vdi") CUT "d/x.vdi", "d/x.vdi", "is truncated"},
         {CONVERT("vmdk d/erp-disk1.vmdk") CUT "d/erp-disk1.vmdk; tar -cf x.ova d", "x.ova", "damaged or incomplete"},
         {FLAT CUT "d/x-flat.vmdk; mv d/x.vmdk d/erp-disk1.vmdk", "d/erp.vmx", "x-flat.vmdk has 786432 of 1048576"},

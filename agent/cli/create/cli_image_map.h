@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* cli_image_map - where an image's tables say that its data ends. `qemu-img check` accepts a part of a last cluster. */
+#ifndef CLI_IMAGE_MAP_H
+#define CLI_IMAGE_MAP_H
+
+#include <glib.h>
+
+/** cli_image_map_length - the least length of a complete file. Compressed data does not count: reading a part of it
+ * fails. @address: for qemu-img, of an image that consists of one file. */
+gboolean cli_image_map_length(const char *address, const char *format, guint64 *ret_bytes, GError **error);
+
+#endif
