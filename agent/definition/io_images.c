@@ -145,28 +145,28 @@ static gboolean add_chain(GPtrArray *names, const char *disk, const char *disk_f
 
 /* ---- definitions ---- */
 
-/* Returns: (transfer full) the format of a disk whose header is to be read; NULL: there is nothing to learn. */
-static char *format_of(const xmlNode *disk)
+xmlNode *io_images_last_listed(xmlNode *image)
 {
-    g_autofree char *format = io_xml_copy_attr(io_xml_child(disk, "driver"), "type");
-
-    return io_xml_is(disk, "disk") && io_definition_disk_is_own(disk) && !io_xml_child(disk, "backingStore") &&
-                   has_header(format)
-               ? g_steal_pointer(&format)
-               : NULL;
+    while (io_xml_child(image, "backingStore"))
+        image = io_xml_child(image, "backingStore");
+    return image;
 }
 
 /* Returns: without @names, whether there is a header to read; with them, whether all were read in time. */
-static gboolean read_all(const char *xml, GPtrArray *names)
+static gboolean read_disks(const char *xml, gboolean only_own, GPtrArray *names)
 {
     g_autoptr(xmlDoc) doc = io_definition_document(xml, strlen(xml), NULL);
-    const xmlNode *devices = doc ? io_xml_child(xmlDocGetRootElement(doc), "devices") : NULL;
+    xmlNode *disk = io_xml_path(io_xml_root(doc), "devices", "disk", NULL);
 
-    for (const xmlNode *node = devices ? devices->children : NULL; node; node = node->next) {
-        g_autofree char *format = format_of(node), *disk = format ? io_definition_disk_name(node) : NULL;
-        if (disk && !names)
+    for (; disk; disk = io_xml_next(disk, "disk")) {
+        const xmlNode *last = io_images_last_listed(disk);
+        const char *format = io_xml_attr(io_xml_child(last, last == disk ? "driver" : "format"), "type");
+        if (!has_header(format) || (only_own && !io_definition_disk_is_own(disk)))
+            continue;
+        g_autofree char *image = io_definition_disk_name(last);
+        if (image && !names)
             return TRUE;
-        if (disk && !add_chain(names, disk, format))
+        if (image && !add_chain(names, image, format))
             return FALSE;
     }
     return names != NULL;
@@ -174,12 +174,19 @@ static gboolean read_all(const char *xml, GPtrArray *names)
 
 gboolean io_images_asks(const char *xml)
 {
-    return read_all(xml, NULL);
+    return read_disks(xml, TRUE, NULL);
 }
 
 GPtrArray *io_images_read(const char *xml)
 {
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
 
-    return read_all(xml, names) ? g_steal_pointer(&names) : NULL;
+    return read_disks(xml, TRUE, names) ? g_steal_pointer(&names) : NULL;
+}
+
+GPtrArray *io_images_read_all(const char *xml)
+{
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+
+    return read_disks(xml, FALSE, names) ? g_steal_pointer(&names) : NULL;
 }

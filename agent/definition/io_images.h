@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_images - what a VM's disks are based on by their own headers, where the definition gives no <backingStore>:
+ * io_images - what a VM's disks are based on by their own headers, below the definition's last <backingStore>:
  * qemu-img is asked, as libvirt itself looks there at each start.
  */
 #ifndef IO_IMAGES_H
 #define IO_IMAGES_H
 
-#include <glib.h>
+#include "agent/base/io_xml.h"
 
 /** io_images_asks - has the definition a disk whose header may name another image? */
 gboolean io_images_asks(const char *xml);
@@ -15,6 +15,11 @@ gboolean io_images_asks(const char *xml);
  * Returns: (transfer full) char*, as ha_disk.h spells them, HA_DISK_READ in front; NULL if the storage did not respond.
  */
 GPtrArray *io_images_read(const char *xml);
+/** io_images_read_all - the same, with read-only, shareable and transient disks. */
+GPtrArray *io_images_read_all(const char *xml);
+
+/** io_images_last_listed - the <disk> @image, or its last <backingStore>. From there libvirt goes by the headers. */
+xmlNode *io_images_last_listed(xmlNode *image);
 
 /** io_images_name - @image: as qemu-img writes it: a path, "nbd://...", "rbd:pool/name:...". Returns: (transfer full)
  * its name as in ha_disk.h; NULL: a form that has none. */

@@ -245,13 +245,6 @@ static gboolean is_qcow2_file(const xmlNode *image)
            io_xml_attr_is(io_xml_child(image, io_xml_is(image, "disk") ? "driver" : "format"), "type", "qcow2");
 }
 
-static xmlNode *last_listed(xmlNode *image)
-{
-    while (io_xml_child(image, "backingStore"))
-        image = io_xml_child(image, "backingStore");
-    return image;
-}
-
 static HaImage *read_own(IoLineage *lineage, const char *path)
 {
     HaImage *image = &read_chain(lineage, path)->image;
@@ -273,11 +266,10 @@ static HaImage *read_with_overlays(IoLineage *lineage, const char *image)
     return read_own(lineage, image);
 }
 
-/* libvirt goes by the definition as far as that lists the chain, and from there by the headers. */
 static GPtrArray *chain_of(IoLineage *lineage, xmlNode *disk)
 {
     GPtrArray *chain = g_ptr_array_new();
-    const xmlNode *last = last_listed(disk);
+    const xmlNode *last = io_images_last_listed(disk);
 
     for (const xmlNode *image = disk; image; image = io_xml_child(image, "backingStore"))
         if (file_of(image))
@@ -443,7 +435,7 @@ static xmlNode *add_backing_store(xmlNode *above, const xmlNode *disk, const Fil
 
 static gboolean spell_out_disk(const IoLineage *lineage, xmlNode *disk)
 {
-    xmlNode *last = last_listed(disk);
+    xmlNode *last = io_images_last_listed(disk);
     const File *file = is_qcow2_file(last) ? g_hash_table_lookup(lineage->files, file_of(last)) : NULL;
 
     if (!file || !file->image.below || !is_plain(file))

@@ -223,14 +223,14 @@ static gboolean has_room(const Planner *planner, GError **error)
     return ok;
 }
 
-/* What a running VM writes to has its newest data, and nothing can be based on that. */
+/* What a running VM writes to has its newest data. */
 static gboolean may_give_up_sources(const Planner *planner, GError **error)
 {
     const DkPlan *plan = planner->plan;
-    g_autoptr(IoLineage) lineage = plan->off ? io_lineage_read(plan->xml) : NULL;
-    char *why = lineage ? ha_lineage_refusal(&lineage->model, planner->vm) : NULL;
+    g_autoptr(IoLineage) lineage = io_lineage_read(plan->xml);
+    char *why = plan->off ? ha_lineage_refusal(&lineage->model, planner->vm) : NULL;
 
-    for (guint i = 0; lineage && !why && i < plan->copied->len; i++) {
+    for (guint i = 0; !why && i < plan->copied->len; i++) {
         const DkDisk *disk = ((const DkPlanDisk *)plan->copied->pdata[i])->disk;
         why = disk->is_file ? io_lineage_check_unneeded(lineage, disk->path) : NULL;
     }

@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_carry.h"
 #include "agent/definition/io_definition_owner.h"
 #include "agent/definition/io_image.h"
+#include "agent/definition/io_lineage.h"
 #include "agent/definition/io_mount.h"
 #include "agent/base/io_xml.h"
 #include "agent/migrate/mig_error.h"
@@ -72,6 +73,17 @@ static char *against_pending(const MigImagesMove *move)
     return NULL;
 }
 
+/* The old images are renamed afterward. */
+static char *against_dependents(const MigImagesMove *move)
+{
+    g_autoptr(IoLineage) lineage = io_lineage_read("");
+    char *why = NULL;
+
+    for (guint i = 0; move->source_is_here && !why && i < move->disks->disks->len; i++)
+        why = io_lineage_check_unneeded(lineage, disk_at(move->disks, i)->file);
+    return why;
+}
+
 /* Of an image on another host QEMU tells what its files occupy, but not what their compressed clusters hold. */
 static gboolean read_image(const MigImagesMove *move, const MigDisk *disk, IoImage *ret_image, GError **error)
 {
@@ -138,7 +150,8 @@ static gboolean are_free(MigHost *there, const char *where, const MigDomain *dom
 gboolean mig_images_plan(const MigImagesMove *move, GError **error)
 {
     return accept(mig_images_against(move->disks, move->next), error) && accept(against_pending(move), error) &&
-           are_free(move->target, move->where, move->disks, error) && has_room(move, error);
+           accept(against_dependents(move), error) && are_free(move->target, move->where, move->disks, error) &&
+           has_room(move, error);
 }
 
 /* ---- the files ---- */

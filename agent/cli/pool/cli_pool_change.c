@@ -7,6 +7,7 @@
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/pool/cli_pool_find.h"
 #include "agent/cli/pool/cli_pool_kind.h"
+#include "agent/cli/verbs/cli_disk_users.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_pool_users.h"
 #include "agent/core/model/ha_sorted.h"
@@ -168,6 +169,30 @@ static gboolean check_unused(const HaPoolSpec *pool, const CliPoolJob *job, GErr
     return TRUE;
 }
 
+static gboolean check_not_based(const HaPoolSpec *pool, const CliPoolJob *job, const char *vm, GError **error)
+{
+    g_autoptr(GPtrArray) bases = cli_disk_users_bases(vm, job->title, error);
+    for (guint i = 0; bases && i < bases->len; i++) {
+        const char *base = ha_disk_name(bases->pdata[i]);
+        if (!ha_pool_spec_holds(pool, base))
+            continue;
+        g_autofree char *why = g_strdup_printf("a disk of %s is based on %s; stop the VM and replace that disk by a "
+                                               "copy from 'qemu-img convert', or remove the VM",
+            vm, base);
+        return refuse(job, CLI_EXIT_REFUSED, why, error);
+    }
+    return bases != NULL;
+}
+
+/* hactld reads the headers only now and then, and only those of writable disks. */
+static gboolean check_no_base(const HaPoolSpec *pool, const CliPoolJob *job, GError **error)
+{
+    for (gsize i = 0; i < job->view->n_vms; i++)
+        if (job->view->vms[i]->managed && !check_not_based(pool, job, job->view->vms[i]->name, error))
+            return FALSE;
+    return TRUE;
+}
+
 /* Only the first failure is reported. hactld retries on each host, and `hactl status` lists them all. */
 static gboolean tear_down(const CliPoolKind *kind, const HaPoolSpec *pool, const CliPoolJob *job, GError **error)
 {
@@ -193,7 +218,7 @@ gboolean cli_pool_change_remove(const HaPoolSpec *pool, const CliPoolJob *job, G
 {
     const CliPoolKind *kind = kind_of(pool, job, error);
     if (!kind || !cli_pool_change_check(job, FALSE, error) || !check_unused(pool, job, error) ||
-        !check_no_move(pool, job, error))
+        !check_no_move(pool, job, error) || !check_no_base(pool, job, error))
         return FALSE;
     return job->dry_run ||
            (send_request(HA_REQUEST_POOL_REMOVE, pool, job, error) && tear_down(kind, pool, job, error));

@@ -70,14 +70,20 @@ gboolean cli_disk_users_names(const char *xml, const char *path)
     return FALSE;
 }
 
-static gboolean look_at(const Search *search, const char *xml, const char *user, GError **error)
+static GPtrArray *read_bases(const char *xml, const char *user, GError **error)
 {
-    g_autoptr(GPtrArray) bases = io_images_read(xml);
-    if (!bases) {
+    GPtrArray *bases = io_images_read_all(xml);
+    if (!bases)
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
             "cannot read the backing chain of %s, because its storage does not respond; run 'hactl pool check'", user);
+    return bases;
+}
+
+static gboolean look_at(const Search *search, const char *xml, const char *user, GError **error)
+{
+    g_autoptr(GPtrArray) bases = read_bases(xml, user, error);
+    if (!bases)
         return FALSE;
-    }
     for (const char *const *path = search->paths; *path; path++) {
         gboolean used = cli_disk_users_names(xml, *path);
         for (guint i = 0; !used && i < bases->len; i++)
@@ -169,12 +175,26 @@ static gboolean ask_hosts(const Search *search, const Hactl__View *view, const c
 
 /* ---- the cluster's definitions ---- */
 
-static gboolean look_at_vm(const Search *search, const char *vm, const char *title, GError **error)
+static char *fetch_xml(const char *vm, const char *title, GError **error)
 {
     g_autoptr(GBytes) definition = cli_definition_fetch(vm, CLI_DEFINITION_WANTED, title, NULL, error);
-    if (!definition)
+    return definition ? g_strndup(g_bytes_get_data(definition, NULL), g_bytes_get_size(definition)) : NULL;
+}
+
+GPtrArray *cli_disk_users_bases(const char *vm, const char *title, GError **error)
+{
+    g_autofree char *xml = fetch_xml(vm, title, error);
+    GPtrArray *bases = xml ? read_bases(xml, vm, error) : NULL;
+    if (xml && !bases)
+        g_prefix_error(error, "%s: ", title);
+    return bases;
+}
+
+static gboolean look_at_vm(const Search *search, const char *vm, const char *title, GError **error)
+{
+    g_autofree char *xml = fetch_xml(vm, title, error);
+    if (!xml)
         return FALSE;
-    g_autofree char *xml = g_strndup(g_bytes_get_data(definition, NULL), g_bytes_get_size(definition));
     g_autofree char *user = g_strdup_printf("VM %s", vm);
     if (look_at(search, xml, user, error))
         return TRUE;

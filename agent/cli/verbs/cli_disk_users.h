@@ -19,6 +19,9 @@
  */
 GHashTable *cli_disk_users_find(const char *vm, const char *const *paths, const char *title, GError **error);
 
+/** cli_disk_users_bases - io_images_read_all of a VM's definition. Returns: (transfer full); NULL with a CLI_ERROR. */
+GPtrArray *cli_disk_users_bases(const char *vm, const char *title, GError **error);
+
 /** cli_disk_users_names - does a drive of the domain @xml use @path, also as a backing image or the target of a copy?
  * Only the XML is read. A volume of a libvirt storage pool counts by its file name. */
 gboolean cli_disk_users_names(const char *xml, const char *path);

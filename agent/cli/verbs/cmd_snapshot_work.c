@@ -99,7 +99,7 @@ static gboolean restore_firmware(gpointer data G_GNUC_UNUSED, const char *hash, 
 /* Read-only disks count too. Returns: FALSE if its storage does not respond. */
 static gboolean add_images(HkPlaces *places, const char *vm, const char *xml)
 {
-    GPtrArray *names = hk_places_add(places, vm, "", HK_PLACE_UNKNOWN, NULL)->disks, *below = io_images_read(xml);
+    GPtrArray *names = hk_places_add(places, vm, "", HK_PLACE_UNKNOWN, NULL)->disks, *below = io_images_read_all(xml);
     g_autoptr(GPtrArray) disks = dk_domain_disks(xml);
 
     if (below == NULL)

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Restores, interrupted merges, merges by hand, a second mount and a full pool lose no data and prevent no failover.
 #
-#   images.sh [PART...]    parts: merge_failover merge_restart restore trail virsh_merge two_paths full twins
+#   images.sh [PART...]    parts: merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
 source "$CASES/images_lib.sh"
@@ -226,6 +226,30 @@ part_two_paths() {
     say "a clone's base is neither merged into nor deleted under another path"
 }
 
+part_dependents() {
+    local image=$LOCAL/based.qcow2
+    add_pool again vms
+    make_image node1 $DIR/base.qcow2 qcow2
+    make_image node1 $DIR/clone.qcow2 qcow2 -F qcow2 -b $AGAIN/base.qcow2
+    add_vm clone "$(disk_xml $DIR/clone.qcow2 qcow2 vda | sed 's|</disk>|<readonly/>&|')" --stopped
+    expect 5 hactl pool remove again
+    expect_err "a disk of clone is based on $AGAIN/base.qcow2"
+    on node1 sh -c "cd $DIR && qemu-img convert -O qcow2 clone.qcow2 copy && mv copy clone.qcow2"
+    expect 0 hactl pool remove again
+
+    make_image node1 "$image" qcow2
+    make_image node1 "$image.clone" qcow2 -F qcow2 -b "$image"
+    add_vm img "$(disk_xml "$image" qcow2 vda)" --allow-local-disk
+    expect 5 hactl storage move img --to $DIR --remove-source
+    expect_err "$image.clone is based on"
+    ! hactl migrate img --to node2 --copy-storage >"$WORK/out" 2>&1 || broken "the base of a clone was moved away"
+    expect_out "$image.clone is based on .*qemu-img convert"
+    until_true 120 "the VM is at rest" rests_on img node1
+    on node1 rm "$image.clone"
+    expect 0 hactl storage move img --to $DIR --remove-source
+    say "neither the removal of a pool nor the move of a running VM's disk takes away a clone's base"
+}
+
 part_full() {
     serve_small_export 48M
     add_pool small small
@@ -245,7 +269,7 @@ part_full() {
 }
 
 begin
-(($#)) || set -- merge_failover merge_restart restore trail virsh_merge two_paths full twins
+(($#)) || set -- merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins
 for part in "$@"; do
     tidy
     "part_$part"

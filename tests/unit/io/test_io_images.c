@@ -61,6 +61,16 @@ static void a_header_tells_its_whole_chain(void **state)
     assert_int_equal(names->len, 2);
     assert_string_equal(names->pdata[0], middle);
     assert_string_equal(names->pdata[1], "read:nbd://store:10809/golden");
+
+    g_autofree char *partial =
+        g_strdup_printf("<domain><devices><disk type='file'><driver type='qcow2'/><source file='/a'/><readonly/>"
+                        "<backingStore type='file'><format type='qcow2'/><source file='%s/top.qcow2'/></backingStore>"
+                        "</disk></devices></domain>",
+            dir);
+    g_autoptr(GPtrArray) all = io_images_read_all(partial);
+    assert_false(io_images_asks(partial));
+    assert_int_equal(all->len, 2);
+    assert_string_equal(all->pdata[0], middle);
     remove_tree(dir);
 }
 
