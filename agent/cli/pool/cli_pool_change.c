@@ -171,7 +171,8 @@ static gboolean check_unused(const HaPoolSpec *pool, const CliPoolJob *job, GErr
 
 static gboolean check_not_based(const HaPoolSpec *pool, const CliPoolJob *job, const char *vm, GError **error)
 {
-    g_autoptr(GPtrArray) bases = cli_disk_users_bases(vm, job->title, error);
+    g_autoptr(GError) failure = NULL;
+    g_autoptr(GPtrArray) bases = cli_disk_users_bases(vm, job->title, &failure);
     for (guint i = 0; bases && i < bases->len; i++) {
         const char *base = ha_disk_name(bases->pdata[i]);
         if (!ha_pool_spec_holds(pool, base))
@@ -181,7 +182,10 @@ static gboolean check_not_based(const HaPoolSpec *pool, const CliPoolJob *job, c
             vm, base);
         return refuse(job, CLI_EXIT_REFUSED, why, error);
     }
-    return bases != NULL;
+    if (bases || cli_error_exit(failure) == CLI_EXIT_UNKNOWN) /* the leader refuses if a definition is missing */
+        return TRUE;
+    g_propagate_error(error, g_steal_pointer(&failure));
+    return FALSE;
 }
 
 /* hactld reads the headers only now and then, and only those of writable disks. */
