@@ -44,13 +44,23 @@ static void on_started(const IoToolResult *result, gpointer data G_GNUC_UNUSED)
         g_warning("cannot start or resume a disk copy: %s", result->error);
 }
 
+/* systemd expands variables in the arguments of a service. Returns: (transfer full). */
+static char *literal(const char *argument)
+{
+    GString *text = g_string_new(argument);
+    if (su_service_has_systemd())
+        g_string_replace(text, "$", "$$", 0);
+    return g_string_free(text, FALSE);
+}
+
 static void start(const DkJob *job)
 {
+    g_autofree char *vm = literal(job->vm);
     g_autofree char *unit = g_strdup_printf("--unit=hactl-disk-%s", job->id);
     const char *outside[] = {"systemd-run", "--quiet", "--collect", unit, "--property=Restart=on-failure",
         "--property=RestartSec=3", "--property=KillMode=mixed", "--property=After=libvirtd.service", "hactl", "__disk",
-        "run", job->vm, NULL};
-    const char *plain[] = {"setsid", "--fork", "hactl", "__disk", "run", job->vm, NULL};
+        "run", vm, NULL};
+    const char *plain[] = {"setsid", "--fork", "hactl", "__disk", "run", vm, NULL};
     io_tool_run(su_service_has_systemd() ? outside : plain, NULL, START_MS, on_started, NULL);
 }
 
@@ -94,16 +104,16 @@ static void on_handed_back(const IoToolResult *result, gpointer data)
 static void hand_on(HdDaemon *daemon, const WireDiskOrder *wanted)
 {
     static const char *const outside[] = {"systemd-run", "--quiet", "--collect", "--wait", "--pipe"};
-    g_autoptr(GPtrArray) argv = g_ptr_array_new();
+    g_autoptr(GPtrArray) argv = g_ptr_array_new_with_free_func(g_free);
     Order *order = g_new0(Order, 1);
     *order = (Order){daemon, wanted->request_id, NULL};
     for (guint i = 0; su_service_has_systemd() && i < G_N_ELEMENTS(outside); i++)
-        g_ptr_array_add(argv, (gpointer)outside[i]);
-    g_ptr_array_add(argv, "hactl");
-    g_ptr_array_add(argv, "__disk");
-    g_ptr_array_add(argv, "--");
+        g_ptr_array_add(argv, g_strdup(outside[i]));
+    g_ptr_array_add(argv, g_strdup("hactl"));
+    g_ptr_array_add(argv, g_strdup("__disk"));
+    g_ptr_array_add(argv, g_strdup("--"));
     for (guint i = 0; wanted->words[i]; i++)
-        g_ptr_array_add(argv, wanted->words[i]);
+        g_ptr_array_add(argv, literal(wanted->words[i]));
     g_ptr_array_add(argv, NULL);
     io_tool_run((const char *const *)argv->pdata, NULL, BEGIN_MS, on_handed_back, order);
 }

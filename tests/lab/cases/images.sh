@@ -1,7 +1,7 @@
 #!/bin/bash
 # Restores, interrupted merges, merges by hand, a second mount and a full pool lose no data and prevent no failover.
 #
-#   images.sh [PART...]    parts: merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins
+#   images.sh [PART...]    parts: merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins dollar
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
 source "$CASES/images_lib.sh"
@@ -250,6 +250,22 @@ part_dependents() {
     say "neither the removal of a pool nor the move of a running VM's disk takes away a clone's base"
 }
 
+part_dollar() {
+    # shellcheck disable=SC2016
+    local name='a${b}'
+    new_vm $DIR vda
+    stamp 1
+    expect 0 hactl vm stop img
+    expect 0 hactl vm rename img "$name"
+    on node1 mkdir -p "$DIR/$name"
+    expect 0 hactl storage move "$name" --to "$DIR/$name"
+    expect 0 hactl vm rename "$name" img
+    expect 0 hactl vm start img
+    [[ $(image_of img vda) == "$DIR/$name/vda.qcow2" ]] || fail "the disk has gone to $(image_of img vda)"
+    assert_stamps vda 1
+    say "a storage move takes a dollar sign in a name or a path literally"
+}
+
 part_full() {
     serve_small_export 48M
     add_pool small small
@@ -269,7 +285,7 @@ part_full() {
 }
 
 begin
-(($#)) || set -- merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins
+(($#)) || set -- merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins dollar
 for part in "$@"; do
     tidy
     "part_$part"
