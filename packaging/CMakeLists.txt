@@ -1,11 +1,12 @@
 # Units, configuration, completion.
 install(FILES systemd/hactld.service systemd/hactl-handover.service systemd/hactl-qdiskd.service
-    systemd/hactl-alertd.service systemd/hactl-certificates.service DESTINATION lib/systemd/system)
+    systemd/hactl-alertd.service systemd/hactl-certificates.service systemd/hactl-guard.service DESTINATION lib/systemd/system)
 foreach(daemon libvirtd virtproxyd virtqemud)
     install(FILES systemd/libvirtd.service.d/hactl.conf DESTINATION lib/systemd/system/${daemon}.service.d)
 endforeach()
 install(FILES systemd/resource-agents-deps.target.d/hactl.conf
     DESTINATION lib/systemd/system/resource-agents-deps.target.d)
+install(FILES systemd/corosync.service.d/hactl.conf DESTINATION lib/systemd/system/corosync.service.d)
 install(FILES systemd/pacemaker.service.d/hactl.conf DESTINATION lib/systemd/system/pacemaker.service.d)
 install(FILES systemd/libvirt-guests.service.d/hactl.conf DESTINATION lib/systemd/system/libvirt-guests.service.d)
 install(FILES systemd/sleep.conf.d/hactl.conf DESTINATION lib/systemd/sleep.conf.d)

@@ -43,15 +43,15 @@ the hactl command.
 for group in hactl-view hactl-operate; do getent group $group >/dev/null || groupadd --system $group; done
 
 %post
-%systemd_post hactld.service hactl-handover.service hactl-qdiskd.service hactl-alertd.service
+%systemd_post hactld.service hactl-handover.service hactl-qdiskd.service hactl-alertd.service hactl-guard.service
 /usr/lib/hactl/load-hook || :
 
 %preun
 if [ $1 -eq 0 ]; then /usr/lib/hactl/may-remove || exit 1; fi
-%systemd_preun hactld.service hactl-handover.service hactl-qdiskd.service hactl-alertd.service
+%systemd_preun hactld.service hactl-handover.service hactl-qdiskd.service hactl-alertd.service hactl-guard.service
 
 %postun
-%systemd_postun_with_restart hactld.service hactl-qdiskd.service hactl-alertd.service
+%systemd_postun_with_restart hactld.service hactl-qdiskd.service hactl-alertd.service hactl-guard.service
 
 %files
 %license LICENSE
@@ -72,6 +72,8 @@ if [ $1 -eq 0 ]; then /usr/lib/hactl/may-remove || exit 1; fi
 %{_unitdir}/hactl-alertd.service
 %{_unitdir}/hactl-handover.service
 %{_unitdir}/hactl-certificates.service
+%{_unitdir}/hactl-guard.service
+%{_unitdir}/corosync.service.d
 %{_unitdir}/libvirtd.service.d/hactl.conf
 %{_unitdir}/virtproxyd.service.d/hactl.conf
 %{_unitdir}/virtqemud.service.d/hactl.conf

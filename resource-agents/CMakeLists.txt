@@ -16,6 +16,12 @@ set_target_properties(ocf_front PROPERTIES OUTPUT_NAME vm)
 target_link_options(ocf_front PRIVATE -Wl,--as-needed)
 target_link_libraries(ocf_front PRIVATE ha_ra)
 
-install(TARGETS ocf_vm RUNTIME DESTINATION lib/hactl)
+add_library(ha_guard STATIC ra_pending.c ra_witness.c)
+target_link_libraries(ha_guard PUBLIC ha_ra ha_io)
+add_executable(hactl-guard ra_guard_main.c)
+target_link_options(hactl-guard PRIVATE -Wl,--as-needed)
+target_link_libraries(hactl-guard PRIVATE ha_guard)
+
+install(TARGETS ocf_vm hactl-guard RUNTIME DESTINATION lib/hactl)
 install(TARGETS ocf_front RUNTIME DESTINATION ${HA_OCF_DIR})
 install(PROGRAMS agent DESTINATION ${HA_OCF_DIR})

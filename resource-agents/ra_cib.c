@@ -133,6 +133,14 @@ gboolean ra_cib_has_migration(xmlDoc *cib, const char *vm, const char *node)
     return strpbrk(vm, "'\"") || strpbrk(node, "'\"") || finds(cib, path);
 }
 
+gboolean ra_cib_is_unprobed(xmlDoc *cib, const char *vm, const char *node)
+{
+    g_autofree char *path = g_strdup_printf(
+        "/cib[not(status/node_state//lrm_resource[@id='%s']/" RA_CIB_STOPPED "[@on_node='%s'])]", vm, node);
+
+    return strpbrk(vm, "'\"") || strpbrk(node, "'\"") || finds(cib, path);
+}
+
 static gboolean ignores_quorum(xmlDoc *cib)
 {
     const xmlNode *settings = io_xml_path(xmlDocGetRootElement(cib), "configuration", "crm_config", NULL);

@@ -29,6 +29,14 @@ char *ra_cib_primitive_path(const char *resource);
  */
 gboolean ra_cib_has_migration(xmlDoc *cib, const char *vm, const char *node);
 
+/* Below an lrm_resource: its last operation, if that has left it stopped. */
+#define RA_CIB_STOPPED                                                                                                 \
+    "lrm_rsc_op[@id=concat(../@id, '_last_0')]"                                                                        \
+    "[@operation='stop' and @rc-code='0' or @operation='monitor' and @rc-code='7']"
+
+/** ra_cib_is_unprobed - is there neither a probe nor a stop by which @vm is known not to run on @node? As above. */
+gboolean ra_cib_is_unprobed(xmlDoc *cib, const char *vm, const char *node);
+
 /**
  * ra_cib_may_live - on a side without quorum: may the lost @node still run its VMs? Not where no-quorum-policy=ignore
  * has Pacemaker fence there too, nor where its fencing is on record: Pacemaker then expects it down, and has deleted

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_guard.h"
 
+#include "agent/base/io_run.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/definition/io_definition_disk.h"
 #include "agent/migrate/mig_host.h"
@@ -11,6 +12,7 @@
 #include "resource-agents/ra_reach.h"
 #include "resource-agents/ra_share.h"
 #include "resource-agents/ra_state.h"
+#include "resource-agents/ra_witness.h"
 
 #define AGAIN_MS 500
 
@@ -219,6 +221,7 @@ static gboolean read_record(const RaEnv *env, GPtrArray *peers)
     for (guint i = 0; i < peers->len; i++) {
         RaGuardPeer *peer = g_ptr_array_index(peers, i);
         peer->migration_on_record = cib == NULL || ra_cib_has_migration(cib, env->resource, peer->node);
+        peer->unprobed = cib == NULL || ra_cib_is_unprobed(cib, env->resource, peer->node);
     }
     if (cib == NULL)
         return FALSE;
@@ -226,15 +229,45 @@ static gboolean read_record(const RaEnv *env, GPtrArray *peers)
     return TRUE;
 }
 
-/* Is the start refused only because this member has not answered? */
 static gboolean is_silent_member(const RaGuardPeer *peer)
 {
     return peer->member && (peer->answer == RA_GUARD_SILENT || peer->answer == RA_GUARD_UNREACHABLE);
 }
 
+static void take_testimony(const RaEnv *env, RaGuardPeer *peer, IoRun *run)
+{
+    io_run_wait(run);
+    if (run->error)
+        g_printerr("%s: %s\n", env->vm, run->error);
+    else if (g_str_equal(run->out, RA_WITNESS_ABSENT "\n"))
+        peer->answer = RA_GUARD_ABSENT;
+    else if (g_str_equal(run->out, RA_WITNESS_PRESENT "\n"))
+        peer->has_process = TRUE;
+}
+
+/* ask_all, and then the witnesses of the members whose libvirt is silent. */
+static void ask_with_witnesses(const Wanted *wanted, gint64 since_us, GPtrArray *peers, gint64 until_us)
+{
+    const RaEnv *env = wanted->env;
+    g_autoptr(GPtrArray) silent = g_ptr_array_new(), runs = g_ptr_array_new_with_free_func((GDestroyNotify)io_run_free);
+
+    ask_all(wanted, since_us, peers, until_us);
+    guint timeout_ms = MIN((guint)ra_env_left_ms(until_us), 2 * RA_WITNESS_MS);
+    for (guint i = 0; timeout_ms > 0 && i < peers->len; i++) {
+        RaGuardPeer *peer = peers->pdata[i];
+        const char *argv[] = {RA_WITNESS_PROGRAM, "ask", peer->node, env->vm, wanted->uuid ? wanted->uuid : "", NULL};
+        if (!is_silent_member(peer))
+            continue;
+        g_ptr_array_add(silent, peer);
+        g_ptr_array_add(runs, io_run_start(argv, NULL, timeout_ms));
+    }
+    for (guint i = 0; i < runs->len; i++)
+        take_testimony(env, silent->pdata[i], runs->pdata[i]);
+}
+
 static char *reason_for(const RaGuardPeer *peer, gboolean record_known)
 {
-    if (record_known || !is_silent_member(peer))
+    if (record_known || peer->has_process || !is_silent_member(peer))
         return ra_guard_reason(peer);
     return g_strdup_printf("the VM may be running on %s: libvirt is not responding, and cibadmin failed or timed out; start libvirt on %s",
         peer->node, peer->node);
@@ -273,7 +306,7 @@ gboolean ra_guard(const RaEnv *env, const char *uuid, const char *xml, gint64 un
         *ret_why = g_strdup_printf("cannot list the other hosts, which may be running the VM: %s", error->message);
         return FALSE;
     }
-    ask_all(&wanted, MAX(env->begin_us, g_get_monotonic_time() - RA_GUARD_AGE_MS * 1000), peers, until_us);
+    ask_with_witnesses(&wanted, MAX(env->begin_us, g_get_monotonic_time() - RA_GUARD_AGE_MS * 1000), peers, until_us);
     for (;;) {
         gint64 now_us = g_get_monotonic_time();
 
@@ -281,13 +314,14 @@ gboolean ra_guard(const RaEnv *env, const char *uuid, const char *xml, gint64 un
         case RA_GUARD_START:
             return TRUE;
         case RA_GUARD_REFUSE:
-            if (!is_silent_member(peer) || asked_patiently || ra_env_left_ms(until_us) <= AGAIN_MS) {
+            if (!is_silent_member(peer) || peer->has_process || asked_patiently ||
+                ra_env_left_ms(until_us) <= AGAIN_MS) {
                 *ret_why = reason_for(peer, record_known);
                 return FALSE;
             }
             asked_patiently = TRUE; /* a libvirtd that is only slow gets the rest of the time */
             wanted.libvirt_ms = ra_env_left_ms(until_us);
-            ask_all(&wanted, now_us, peers, until_us);
+            ask_with_witnesses(&wanted, now_us, peers, until_us);
             break;
         case RA_GUARD_RECORD:
             record_known = read_record(env, peers);
@@ -295,7 +329,7 @@ gboolean ra_guard(const RaEnv *env, const char *uuid, const char *xml, gint64 un
             break;
         case RA_GUARD_AGAIN:
             g_usleep(AGAIN_MS * 1000);
-            ask_all(&wanted, g_get_monotonic_time(), peers, until_us);
+            ask_with_witnesses(&wanted, g_get_monotonic_time(), peers, until_us);
             break;
         }
     }

@@ -6,6 +6,8 @@
 static RaGuardVerdict judge_unknown(
     const RaGuardPeer *peer, gboolean patience_over, gboolean time_over, gboolean recorded)
 {
+    if (peer->has_process)
+        return patience_over ? RA_GUARD_REFUSE : RA_GUARD_AGAIN;
     if (peer->unfenced)
         return time_over ? RA_GUARD_REFUSE : RA_GUARD_AGAIN;
     if (!peer->member)
@@ -14,7 +16,7 @@ static RaGuardVerdict judge_unknown(
         return RA_GUARD_AGAIN;
     if (!recorded)
         return RA_GUARD_RECORD;
-    return peer->migration_on_record ? RA_GUARD_REFUSE : RA_GUARD_START;
+    return peer->migration_on_record || peer->unprobed ? RA_GUARD_REFUSE : RA_GUARD_START;
 }
 
 static RaGuardVerdict judge_peer(const RaGuardPeer *peer, gboolean patience_over, gboolean time_over, gboolean recorded)
@@ -78,12 +80,14 @@ char *ra_guard_reason(const RaGuardPeer *peer)
         return g_strdup_printf("timed out waiting for the VM's live migration to %s to finish", peer->node);
     case RA_GUARD_SILENT:
     case RA_GUARD_UNREACHABLE:
+        if (peer->has_process)
+            return g_strdup_printf("%s " HA_ROOM_ELSEWHERE, peer->node);
         if (peer->unfenced)
             return g_strdup_printf("%s is lost and may be running the VM, and this partition has no quorum to fence it; restore "
                                    "the cluster network",
                 peer->node);
-        return g_strdup_printf(
-            "the VM may be running on %s after a migration, and libvirt there is not responding; start libvirt on %s or fence it",
+        return g_strdup_printf("the VM may be running on %s, where libvirt and hactl-guard do not respond; start "
+                               "libvirt on %s or fence it",
             peer->node, peer->node);
     case RA_GUARD_ABSENT:
         break;

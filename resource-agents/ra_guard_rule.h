@@ -12,14 +12,14 @@
  *   name writes to its disk
  *   arriving                 ask again; at last refuse                     the same
  *   absent                   start                                         start
- *   silent, unreachable      ask again; then refuse if a migration         start: whether it is off is for Pacemaker's
- *                            between here and there is on record           fencing to know, silence proves nothing.
+ *   silent, unreachable      see below                                     start: whether it is off is for Pacemaker's
+ *                                                                          fencing to know, silence proves nothing.
  *                                                                          Without quorum nobody fences, unless it was
  *                                                                          done before: ask again; at last refuse
  *
- * A member whose libvirt is silent cannot hold every recovery up. Pacemaker knows of its VMs all the same: monitor and
- * stop judge by the processes when libvirt does not answer (ra_monitor.c). What they cannot have seen is a VM that came
- * by migration since, and that leaves a record in Pacemaker's history, which hactl deletes when the move has landed.
+ * A member whose libvirt is silent is asked for its QEMU processes instead (ra_witness.h). Without one it counts as
+ * absent; with one it is asked again, and then refuses. If its witness is silent too, only Pacemaker's history permits
+ * the start: a probe or stop on that host, which judge by the processes (ra_monitor.c), and no migration from or to it.
  */
 #pragma once
 
@@ -40,6 +40,8 @@ typedef struct {
     RaGuardAnswer answer;
     gboolean migration_on_record; /* one of this VM, from or to it; only asked for when RA_GUARD_RECORD was returned */
     gboolean unfenced; /* lost, not fenced yet, and this side of the cluster fences nobody: it has no quorum */
+    gboolean unprobed; /* Pacemaker has not seen the VM stopped there; known together with migration_on_record */
+    gboolean has_process; /* its witness has said so */
 } RaGuardPeer;
 
 typedef enum {

@@ -19,6 +19,7 @@
 #include "agent/io/cib/io_cib_history.h"
 #include "agent/io/cib/io_cib_location.h"
 #include "agent/io/cib/io_cib_name.h"
+#include "agent/io/cib/io_cib_pending.h"
 #include "agent/io/cib/io_cib_rule.h"
 #include "agent/io/cib/io_cib_rules.h"
 #include "agent/io/cib/io_cib_tag.h"
@@ -173,7 +174,7 @@ static Membership membership_read(const xmlNode *state)
     const char *in_ccm = io_xml_attr(state, "in_ccm");
     return (Membership){
         .known = in_ccm != NULL,
-        .member = membership_flag(in_ccm, "true"),
+        .member = membership_flag(in_ccm, "true") || g_strcmp0(in_ccm, IO_CIB_PENDING) == 0,
         .peer = membership_flag(io_xml_attr(state, "crmd"), "online"),
         .joined = io_xml_attr_is(state, "join", "member"),
         .joining = io_xml_attr_is(state, "join", "pending") || io_xml_attr_is(state, "join", "down"),

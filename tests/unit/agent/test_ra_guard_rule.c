@@ -47,6 +47,10 @@ static const struct {
         RA_GUARD_START, RA_GUARD_START},
     {"the same, after a migration", {"n2", MEMBER, RA_GUARD_SILENT, TRUE}, RA_GUARD_AGAIN, RA_GUARD_RECORD,
         RA_GUARD_REFUSE, RA_GUARD_REFUSE},
+    {"the same, without a probe", {"n2", MEMBER, RA_GUARD_SILENT, .unprobed = TRUE}, RA_GUARD_AGAIN, RA_GUARD_RECORD,
+        RA_GUARD_REFUSE, RA_GUARD_REFUSE},
+    {"the same, with a process", {"n2", MEMBER, RA_GUARD_SILENT, .has_process = TRUE}, RA_GUARD_AGAIN, RA_GUARD_REFUSE,
+        RA_GUARD_REFUSE, RA_GUARD_REFUSE},
     {"member out of reach, after a migration", {"n2", MEMBER, RA_GUARD_UNREACHABLE, TRUE}, RA_GUARD_AGAIN,
         RA_GUARD_RECORD, RA_GUARD_REFUSE, RA_GUARD_REFUSE},
 };

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* hactl-guard - what the start of a VM needs from the other hosts, also without hactld. */
+#include "resource-agents/ra_pending.h"
+#include "resource-agents/ra_witness.h"
+
+#include <signal.h>
+#include <stdio.h>
+
+static int ask(const char *node, const char *vm, const char *uuid)
+{
+    g_autoptr(GError) error = NULL;
+    g_autofree char *word = ra_witness_ask(node, vm, uuid, &error);
+
+    if (word)
+        return puts(word) < 0;
+    g_printerr("%s\n", error->message);
+    return 1;
+}
+
+int main(int argc, char **argv)
+{
+    (void)signal(SIGPIPE, SIG_IGN);
+    if (argc == 5 && g_str_equal(argv[1], "ask"))
+        return ask(argv[2], argv[3], argv[4]);
+    if (argc != 2 || !g_str_equal(argv[1], "serve")) {
+        g_printerr("usage: hactl-guard serve | ask NODE VM UUID\n");
+        return 2;
+    }
+    g_thread_unref(g_thread_new("pending", ra_pending_watch, NULL));
+    ra_witness_serve();
+}

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "resource-agents/ra_pending.h"
+
+#include "agent/base/io_run.h"
+#include "agent/io/cib/io_cib_pending.h"
+#include "agent/io/corosync/io_cmap.h"
+#include "resource-agents/ra_cib.h"
+
+#include <corosync/cpg.h>
+#include <string.h>
+
+#define POLL_S 5U
+#define GRACE_POLLS 2U     /* an ordinary boot needs no entry */
+#define CONTROLLERS "crmd" /* Pacemaker's process group */
+#define NO_MATCH 105       /* CRM_EX_NOSUCH */
+#define PRIMITIVES "/cib/configuration/resources//primitive"
+
+/* A host that was neither fenced nor shut down may run anything, and only hactl's VMs have a start guard. */
+char *ra_pending_condition(guint32 node_id)
+{
+    return g_strdup_printf("/cib[@dc-uuid][@have-quorum='1' or @have-quorum='true']/status/node_state[@id='%u']"
+                           "[@in_ccm='true' or @in_ccm>0][@crmd='offline' or @crmd='0']"
+                           "[" PRIMITIVES "[@provider='hactl']]"
+                           "[@expected='down' or not(@expected or " PRIMITIVES
+                           "[not(@provider='hactl' or @class='stonith')])]"
+                           "[not(lrm/lrm_resources/lrm_resource[lrm_rsc_op][not(" RA_CIB_STOPPED ")])]",
+        node_id);
+}
+
+/* Returns: (transfer full) the node ids; none if corosync does not tell. */
+static GHashTable *read_controllers(void)
+{
+    GHashTable *ids = g_hash_table_new(NULL, NULL);
+    struct cpg_iteration_description_t member;
+    cpg_iteration_handle_t iteration = 0;
+    cpg_handle_t handle = 0;
+
+    if (cpg_initialize(&handle, &(cpg_callbacks_t){0}) != CS_OK)
+        return ids;
+    if (cpg_iteration_initialize(handle, CPG_ITERATION_ALL, NULL, &iteration) == CS_OK) {
+        while (cpg_iteration_next(iteration, &member) == CS_OK)
+            if (strncmp(member.group.value, CONTROLLERS, member.group.length) == 0)
+                g_hash_table_add(ids, GUINT_TO_POINTER(member.nodeid));
+        cpg_iteration_finalize(iteration);
+    }
+    cpg_finalize(handle);
+    return ids;
+}
+
+static gboolean succeeds(const char *const *argv)
+{
+    g_autoptr(IoRun) run = io_run(argv, NULL, IO_RUN_QUICK_MS);
+
+    if (run->error && run->exit_code != NO_MATCH)
+        g_printerr("%s\n", run->error);
+    return run->error == NULL;
+}
+
+/* The condition is part of the write, so a host that has just joined is left alone. The query spares all hosts a write
+ * that matches nothing. */
+static gboolean record_offline(const IoCmapNode *node)
+{
+    g_autofree char *path = ra_pending_condition(node->node_id);
+    g_autofree char *state = g_strdup_printf("<node_state id='%u' in_ccm='" IO_CIB_PENDING "'/>", node->node_id);
+    const char *const query[] = {"cibadmin", "--query", "--local", "--no-children", "--xpath", path, NULL};
+    const char *const modify[] = {"cibadmin", "--modify", "--xpath", path, "--xml-text", state, NULL};
+
+    if (!succeeds(query) || !succeeds(modify))
+        return FALSE;
+    g_printerr("%s runs corosync without Pacemaker; it counts as offline, so that VMs can start\n", node->name);
+    return TRUE;
+}
+
+/* A change of a node attribute starts a transition, and one of in_ccm does not. */
+static gboolean wake_scheduler(void)
+{
+    g_autofree char *now = g_strdup_printf("%" G_GINT64_FORMAT, g_get_real_time() / G_USEC_PER_SEC);
+
+    return succeeds((const char *const[]){"attrd_updater", "--name", "#hactl-pending", "--update", now, NULL});
+}
+
+typedef struct {
+    guint polls;      /* in a row, at which some member had no Pacemaker */
+    gboolean changed; /* since the scheduler was last woken */
+} Watch;
+
+static void poll_members(Watch *watch)
+{
+    g_autoptr(IoCmap) cmap = io_cmap_read(NULL);
+    g_autoptr(GHashTable) controllers = read_controllers();
+    gboolean able = cmap && g_hash_table_contains(controllers, GUINT_TO_POINTER(cmap->self_id)), found = FALSE;
+
+    for (guint i = 0; able && i < cmap->nodes->len; i++) {
+        const IoCmapNode *node = cmap->nodes->pdata[i];
+        if (!node->member || g_hash_table_contains(controllers, GUINT_TO_POINTER(node->node_id)))
+            continue;
+        found = TRUE;
+        watch->changed |= watch->polls >= GRACE_POLLS && record_offline(node);
+    }
+    watch->polls = found ? watch->polls + 1 : 0;
+    if (able && watch->changed)
+        watch->changed = !wake_scheduler();
+}
+
+gpointer ra_pending_watch(gpointer unused)
+{
+    Watch watch = {0};
+
+    for (;;) {
+        poll_members(&watch);
+        g_usleep((gulong)POLL_S * G_USEC_PER_SEC);
+    }
+}

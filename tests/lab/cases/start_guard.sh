@@ -1,0 +1,110 @@
+#!/bin/bash
+# A host without Pacemaker, or with a silent libvirt, neither blocks a start nor lets a VM run twice. No hactld helps.
+#
+#   start_guard.sh [PART...]    parts: pending cold silent
+source "$(dirname "$0")/lib.sh"
+
+# shellcheck disable=SC2034 # begin reads it
+VMS=(vm3)
+
+everywhere() { for host in $(hosts); do on "$host" "$@"; done; }
+set_meta() { expect 0 on node1 crm_resource --resource vm3 --meta --set-parameter "$1" --parameter-value "$2"; }
+has_qemu() { on "$1" pgrep -f -- '-name guest=vm3,'; }
+runs_beside_node3() { on node1 crm_resource --resource vm3 --locate --quiet | grep 'node[12]' && { has_qemu node1 || has_qemu node2; }; }
+is_pending() { on node1 cibadmin --query --xpath "//node_state[@uname='node3'][@in_ccm!='false' and @in_ccm!='0'][@expected='down']"; }
+await_start() { # WHAT
+    local begun=$SECONDS
+    until_true 120 "the VM starts $1" runs_beside_node3
+    say "the VM started after $((SECONDS - begun)) s $1"
+}
+stop_vm() {
+    set_meta target-role Stopped
+    until_true 120 "the VM is stopped" eval '! has_qemu node1 && ! has_qemu node2 && ! has_qemu node3'
+    expect 0 on node1 crm_resource --wait
+}
+rejoin() {
+    assert_once
+    mark_ticks
+    on node3 systemctl unmask --quiet pacemaker
+    for host in "$@"; do lab power on "$host" && lab wait host "$host"; done
+    everywhere systemctl start pacemaker hactld
+    until_true 240 "all hosts have joined" hactl_ready
+    until_true 120 "the VM is at rest" all_run
+    assert_not_fenced
+    assert_no_restart vm3
+}
+
+part_pending() {
+    local lost=node1
+    stop_vm
+    everywhere systemctl stop hactld
+    on node3 systemctl mask --quiet pacemaker
+    expect 0 on node1 stonith_admin --reboot node3
+    until_true 120 "node3 is back without Pacemaker" is_pending
+    on node3 systemctl stop hactld
+    set_meta target-role Started
+    await_start "while node3 has no Pacemaker"
+    has_qemu node1 >/dev/null || lost=node2
+    lab power off $lost --hold
+    until_true 180 "the VM fails over with node3's vote" has_qemu "$(other_than $lost node3)"
+    expect 0 on "$(other_than $lost node3)" crm_resource --wait
+    rejoin $lost
+    say "node3's vote allowed a failover, and node3 joined without being fenced"
+}
+
+part_cold() {
+    stop_vm
+    everywhere systemctl stop hactld pacemaker
+    everywhere systemctl restart corosync
+    for host in node1 node2; do on "$host" systemctl start pacemaker; done
+    until_true 120 "there is a DC" eval 'dc | grep node'
+    set_meta target-role Started
+    await_start "in a cold start without node3's Pacemaker"
+    assert_not_fenced
+    rejoin
+}
+
+refused() { on node1 crm_mon -1f | grep "$1"; }
+refresh() { expect 0 on node1 crm_resource --refresh --resource vm3; }
+# The probe attributes name other hosts, as they do after a failover without hactld.
+part_silent() {
+    rests_on_node3 >/dev/null || expect 0 hactl migrate vm3 --to node3
+    on node1 crm_attribute --name hactl-probes --update limited
+    until_true 120 "the probes are limited" on node1 cibadmin --query --xpath "//rsc_location[@id='hactl-probes']"
+    assert_clean
+    everywhere systemctl stop hactld
+    set_meta hactl-probe-on node1
+    set_meta hactl-probe-also node2
+    on node3 sh -c 'systemctl mask --quiet --runtime libvirtd && systemctl stop "libvirtd*"'
+    on node1 crm_attribute --name maintenance-mode --update true
+    expect 0 on node1 crm_resource --ban --resource vm3 --node node3
+    expect 0 on node1 crm_resource --wait
+    refresh
+    on node1 crm_attribute --name maintenance-mode --delete >/dev/null
+    until_true 120 "the start is refused" refused 'node3 has it already'
+    expect 0 on node1 crm_resource --wait
+    say "the witness on node3 has refused a second copy"
+
+    on node3 systemctl stop hactl-guard
+    refresh
+    until_true 120 "the start is refused" refused 'may be running on node3'
+    expect 0 on node1 crm_resource --wait
+    assert_once
+    assert_births vm3 0
+    say "without a witness or a probe, the start is refused too"
+
+    on node3 sh -c "kill $(has_qemu node3) && systemctl start hactl-guard"
+    refresh
+    await_start "although libvirt is silent on node3, which is not probed"
+    on node3 systemctl unmask --quiet --runtime libvirtd
+    lab service node3 start libvirtd
+    expect 0 on node1 crm_resource --clear --resource vm3
+    rejoin
+}
+rests_on_node3() { all_run && has_qemu node3; }
+
+(($#)) || set -- pending cold silent
+for part in "$@"; do
+    begin
+    "part_$part"
+done
