@@ -7,7 +7,6 @@
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/pool/cli_pool_find.h"
 #include "agent/cli/pool/cli_pool_kind.h"
-#include "agent/cli/verbs/cli_disk_users.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_pool_users.h"
 #include "agent/core/model/ha_sorted.h"
@@ -169,10 +168,11 @@ static gboolean check_unused(const HaPoolSpec *pool, const CliPoolJob *job, GErr
     return TRUE;
 }
 
-static gboolean check_not_based(const HaPoolSpec *pool, const CliPoolJob *job, const char *vm, GError **error)
+static gboolean check_not_based(
+    const HaPoolSpec *pool, const CliPoolJob *job, CliPoolBases bases_of, const char *vm, GError **error)
 {
     g_autoptr(GError) failure = NULL;
-    g_autoptr(GPtrArray) bases = cli_disk_users_bases(vm, job->title, &failure);
+    g_autoptr(GPtrArray) bases = bases_of(vm, job->title, &failure);
     for (guint i = 0; bases && i < bases->len; i++) {
         const char *base = ha_disk_name(bases->pdata[i]);
         if (!ha_pool_spec_holds(pool, base))
@@ -189,10 +189,10 @@ static gboolean check_not_based(const HaPoolSpec *pool, const CliPoolJob *job, c
 }
 
 /* hactld reads the headers only now and then, and only those of writable disks. */
-static gboolean check_no_base(const HaPoolSpec *pool, const CliPoolJob *job, GError **error)
+static gboolean check_no_base(const HaPoolSpec *pool, const CliPoolJob *job, CliPoolBases bases_of, GError **error)
 {
     for (gsize i = 0; i < job->view->n_vms; i++)
-        if (job->view->vms[i]->managed && !check_not_based(pool, job, job->view->vms[i]->name, error))
+        if (job->view->vms[i]->managed && !check_not_based(pool, job, bases_of, job->view->vms[i]->name, error))
             return FALSE;
     return TRUE;
 }
@@ -218,11 +218,11 @@ static gboolean tear_down(const CliPoolKind *kind, const HaPoolSpec *pool, const
     return first == NULL;
 }
 
-gboolean cli_pool_change_remove(const HaPoolSpec *pool, const CliPoolJob *job, GError **error)
+gboolean cli_pool_change_remove(const HaPoolSpec *pool, const CliPoolJob *job, CliPoolBases bases_of, GError **error)
 {
     const CliPoolKind *kind = kind_of(pool, job, error);
     if (!kind || !cli_pool_change_check(job, FALSE, error) || !check_unused(pool, job, error) ||
-        !check_no_move(pool, job, error) || !check_no_base(pool, job, error))
+        !check_no_move(pool, job, error) || !check_no_base(pool, job, bases_of, error))
         return FALSE;
     return job->dry_run ||
            (send_request(HA_REQUEST_POOL_REMOVE, pool, job, error) && tear_down(kind, pool, job, error));

@@ -12,9 +12,12 @@
  */
 gboolean cli_pool_change_add(HaPoolSpec *pool, const CliPoolJob *job, gboolean *ret_existed, GError **error);
 
+/** CliPoolBases - the images that a VM's disks are based on, as cli_disk_users_bases reads them. */
+typedef GPtrArray *(*CliPoolBases)(const char *vm, const char *title, GError **error);
+
 /** cli_pool_change_remove - drop the property, and tear the pool down on the hosts that are online.
  * Returns: FALSE with CLI_EXIT_PARTIAL if the pool was removed, but something is left on a host. */
-gboolean cli_pool_change_remove(const HaPoolSpec *pool, const CliPoolJob *job, GError **error);
+gboolean cli_pool_change_remove(const HaPoolSpec *pool, const CliPoolJob *job, CliPoolBases bases_of, GError **error);
 
 /** cli_pool_change_check - can pools be changed now? Pure. @all_hosts: every host must be online. */
 gboolean cli_pool_change_check(const CliPoolJob *job, gboolean all_hosts, GError **error);

@@ -4,6 +4,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/pool/cli_pool_change.h"
 #include "agent/cli/pool/cli_pool_find.h"
+#include "agent/cli/verbs/cli_disk_users.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/requests/ha_apply_pass.h"
 
@@ -27,8 +28,8 @@ static gboolean change(const CliRun *run, const char *name, const HaPoolSpec *wa
     gboolean existed = FALSE;
     g_autoptr(HaPoolSpec) pool =
         wanted ? ha_pool_spec_copy(wanted) : cli_pool_find_in(result->view, name, title, error);
-    return pool &&
-           (wanted ? cli_pool_change_add(pool, &job, &existed, error) : cli_pool_change_remove(pool, &job, error));
+    return pool && (wanted ? cli_pool_change_add(pool, &job, &existed, error)
+                           : cli_pool_change_remove(pool, &job, cli_disk_users_bases, error));
 }
 
 gboolean cli_apply_pools_add(const CliRun *run, const HaManifest *manifest, const Hactl__Apply *apply, GError **error)

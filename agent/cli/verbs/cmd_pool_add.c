@@ -6,6 +6,7 @@
 #include "agent/cli/pool/cli_pool_change.h"
 #include "agent/cli/pool/cli_pool_find.h"
 #include "agent/cli/show/cli_json.h"
+#include "agent/cli/verbs/cli_disk_users.h"
 
 #include <stdio.h>
 #include <unistd.h>
@@ -101,7 +102,7 @@ static CliExit cmd_pool_remove(CliRun *run, GError **error)
     if (!pool)
         return cli_error_exit(*error);
     CliPoolJob job = {title, result->view, run->options.dry_run, run->options.json};
-    if (!cli_pool_change_remove(pool, &job, error))
+    if (!cli_pool_change_remove(pool, &job, cli_disk_users_bases, error))
         return cli_error_exit(*error);
     if (run->options.json)
         print_json(run, pool, TRUE);
