@@ -194,8 +194,8 @@ one_is_held() {
     hactl migrate list --json | jq -e '[.moves[] | select(.sent_bytes > 0 and .remaining_bytes > 0)]
         | length == 2 and ([.[] | select(.step == "waits for its turn")] | length == 1)'
 }
-limit() { # RATE, towards the host TO
-    LIMITED=$TO-cluster
+limit() { # RATE [PORT]: by default towards the host TO
+    LIMITED=${2:-$TO-cluster}
     on switch tc qdisc replace dev "$LIMITED" root tbf rate "$1" burst 32k latency 400ms
 }
 unlimit() { on switch tc qdisc delete dev "$LIMITED" root && LIMITED=; }

@@ -39,24 +39,30 @@ snap_power_cut() { # WHAT; afterwards FROM is the VM's new host
     begin squash1
 }
 
-# The bandwidth keeps the commit from ending before the power cut.
+snap_mib() { on storage du -m "$1" | cut -f 1; }
+snap_has_grown() { (($(snap_mib "$1") > 2)); }
+# snap_cut_merge IMAGE: of the snapshot b. The slow network keeps the commit from ending before the power cut.
 snap_cut_merge() {
     local command
     expect 0 on "$FROM" virsh qemu-monitor-command squash1 --hmp 'qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend "write -f -P 0x0a 24M 32M"'
     expect 0 hactl snapshot create squash1 c
+    limit 4mbit storage-storage
     hactl snapshot delete squash1 b >"$WORK/deletion" 2>&1 &
     command=$!
-    expect 0 on "$FROM" timeout 300 sh -c 'until grep -q "<blockjob " /run/libvirt/qemu/squash1.xml; do sleep 0.1; done
-        virsh blockjob squash1 vda --bandwidth 1024 --bytes'
+    until_true 300 "the merge has begun" snap_has_grown "$1"
     snap_power_cut "power cut during the deletion of a middle snapshot"
+    unlimit
+    (($(snap_mib "$1") < 32)) || fail "the merge had ended before the power cut"
+    say "$(snap_mib "$1") of 32 MiB had been merged"
     ! wait "$command" || fail "the interrupted deletion has reported success"
 }
 
 part_snapshot() {
-    local name
+    local name middle
     begin squash1
     on storage sh -c "rm -rf $SNAP_BACKUPS && mkdir $SNAP_BACKUPS"
     expect 0 hactl snapshot create squash1 a
+    middle=$(disk_file squash1)
     snap_back_up full
     expect 0 hactl snapshot create squash1 b
     snap_back_up incremental
@@ -64,7 +70,7 @@ part_snapshot() {
     expect 0 on "$FROM" virsh qemu-monitor-command squash1 query-named-block-nodes
     ! grep -q virtnbdbackup "$WORK/out" || fail "a bitmap of a lost checkpoint is left in the images"
     snap_back_up full
-    snap_cut_merge
+    snap_cut_merge "$middle"
     expect 0 hactl snapshot delete squash1 b
     snap_back_up full
     expect 0 hactl snapshot create squash1 d
