@@ -17,13 +17,27 @@ static int ask(const char *node, const char *vm, const char *uuid)
     return 1;
 }
 
+static int offline(const char *number)
+{
+    g_autoptr(GError) error = NULL;
+    guint64 node_id = 0;
+
+    if (g_ascii_string_to_unsigned(number, 10, 1, G_MAXUINT32, &node_id, &error) &&
+        ra_pending_record((guint32)node_id, &error))
+        return 0;
+    g_printerr("%s\n", error->message);
+    return 1;
+}
+
 int main(int argc, char **argv)
 {
     (void)signal(SIGPIPE, SIG_IGN);
     if (argc == 5 && g_str_equal(argv[1], "ask"))
         return ask(argv[2], argv[3], argv[4]);
+    if (argc == 3 && g_str_equal(argv[1], "offline"))
+        return offline(argv[2]);
     if (argc != 2 || !g_str_equal(argv[1], "serve")) {
-        g_printerr("usage: hactl-guard serve | ask NODE VM UUID\n");
+        g_printerr("usage: hactl-guard serve | ask NODE VM UUID | offline NODE_ID\n");
         return 2;
     }
     g_thread_unref(g_thread_new("pending", ra_pending_watch, NULL));

@@ -2,9 +2,11 @@
 #include "resource-agents/ra_pending.h"
 
 #include "agent/base/io_run.h"
+#include "agent/io/cib/io_cib_client.h"
 #include "agent/io/cib/io_cib_pending.h"
 #include "agent/io/corosync/io_cmap.h"
 #include "resource-agents/ra_cib.h"
+#include "resource-agents/ra_witness.h"
 
 #include <corosync/cpg.h>
 #include <string.h>
@@ -56,14 +58,20 @@ static gboolean succeeds(const char *const *argv)
     return run->error == NULL;
 }
 
-/* The condition is part of the write, so a host that has just joined is left alone. The query spares all hosts a write
- * that matches nothing. */
+gboolean ra_pending_record(guint32 node_id, GError **error)
+{
+    g_autofree char *path = ra_pending_condition(node_id);
+    g_autofree char *state = g_strdup_printf("<node_state id='%u' in_ccm='" IO_CIB_PENDING "'/>", node_id);
+
+    return io_cib_client_modify(path, state, error);
+}
+
+/* The query spares all hosts a write that matches nothing. libcib needs the main thread, so it gets a process. */
 static gboolean record_offline(const IoCmapNode *node)
 {
-    g_autofree char *path = ra_pending_condition(node->node_id);
-    g_autofree char *state = g_strdup_printf("<node_state id='%u' in_ccm='" IO_CIB_PENDING "'/>", node->node_id);
+    g_autofree char *path = ra_pending_condition(node->node_id), *id = g_strdup_printf("%u", node->node_id);
     const char *const query[] = {"cibadmin", "--query", "--local", "--no-children", "--xpath", path, NULL};
-    const char *const modify[] = {"cibadmin", "--modify", "--xpath", path, "--xml-text", state, NULL};
+    const char *const modify[] = {RA_WITNESS_PROGRAM, "offline", id, NULL};
 
     if (!succeeds(query) || !succeeds(modify))
         return FALSE;

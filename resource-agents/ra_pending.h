@@ -18,6 +18,10 @@
  * could run twice without its probes. Pure. Returns: (transfer full). */
 char *ra_pending_condition(guint32 node_id);
 
+/** ra_pending_record - write the entry. The condition is part of the write, so a host that has just joined is left
+ * alone, which is no error. */
+gboolean ra_pending_record(guint32 node_id, GError **error);
+
 /** ra_pending_watch - a GThreadFunc that never returns. */
 G_NORETURN gpointer ra_pending_watch(gpointer unused);
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_cib_client.h"
 
+#include "agent/base/io_xml.h"
+
 #include <crm_config.h>
 #include <crm/crm.h>
 #include <crm/cib.h>
@@ -16,18 +18,39 @@ const char *io_cib_client_name(void)
     return strverscmp(PACEMAKER_VERSION, "2.1.7") >= 0 ? "crm_resource" : "hactl";
 }
 
-gboolean io_cib_client_remove(const char *xpath, GError **error)
+/* @update: NULL removes. Returns: libcib's result. */
+static int change(const char *xpath, xmlNode *update)
 {
     cib_t *link = cib_new();
     int rc = link ? link->cmds->signon(link, io_cib_client_name(), cib_command) : -ENOTCONN;
 
     if (rc == pcmk_ok) {
         link->call_timeout = TIMEOUT_S;
-        rc = link->cmds->remove(link, xpath, NULL, cib_sync_call | cib_xpath | cib_multiple);
+        rc = update ? link->cmds->modify(link, xpath, update, cib_sync_call | cib_xpath)
+                    : link->cmds->remove(link, xpath, NULL, cib_sync_call | cib_xpath | cib_multiple);
         link->cmds->signoff(link);
     }
     if (link)
         cib_delete(link);
+    return rc;
+}
+
+gboolean io_cib_client_modify(const char *xpath, const char *xml, GError **error)
+{
+    g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL);
+
+    g_assert(doc);
+    int rc = change(xpath, io_xml_root(doc));
+    if (rc >= 0 || rc == -ENXIO)
+        return TRUE;
+    g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED, "cannot change the CIB: %s", pcmk_rc_str(pcmk_legacy2rc(rc)));
+    return FALSE;
+}
+
+gboolean io_cib_client_remove(const char *xpath, GError **error)
+{
+    int rc = change(xpath, NULL);
+
     if (rc < 0)
         g_set_error(
             error, G_IO_ERROR, G_IO_ERROR_FAILED, "cannot delete from the CIB: %s", pcmk_rc_str(pcmk_legacy2rc(rc)));

@@ -16,5 +16,7 @@ const char *io_cib_client_name(void);
 
 /** io_cib_client_remove - delete all that @xpath selects, which may be nothing. Blocks; for commands, not hactld. */
 gboolean io_cib_client_remove(const char *xpath, GError **error);
+/** io_cib_client_modify - likewise, give the selected element the attributes of @xml, which has its name and id. */
+gboolean io_cib_client_modify(const char *xpath, const char *xml, GError **error);
 
 #endif

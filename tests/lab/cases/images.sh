@@ -252,7 +252,7 @@ part_dependents() {
 
 part_dollar() {
     # shellcheck disable=SC2016
-    local name='a${b}'
+    local name='$a$$b'
     new_vm $DIR vda
     stamp 1
     expect 0 hactl vm stop img

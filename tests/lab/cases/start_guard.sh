@@ -26,8 +26,8 @@ rejoin() {
     assert_once
     mark_ticks
     on node3 systemctl unmask --quiet pacemaker
-    for host in "$@"; do lab power on "$host" && lab wait host "$host"; done
-    everywhere systemctl start pacemaker hactld
+    for host in "$@"; do lab power on "$host"; done
+    for host in $(hosts); do until_true 120 "$host starts its services" on "$host" systemctl start pacemaker hactld; done
     until_true 240 "all hosts have joined" hactl_ready
     until_true 120 "the VM is at rest" all_run
     assert_not_fenced
@@ -61,6 +61,7 @@ part_cold() {
     set_meta target-role Started
     await_start "in a cold start without node3's Pacemaker"
     assert_not_fenced
+    expect 1 on node1 sh -c "cibadmin --query | grep '<node_state .*node3.* expected='" # ra_pending_condition relies on that
     rejoin
 }
 
