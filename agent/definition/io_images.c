@@ -99,11 +99,13 @@ static IoRun *run_info(const IoUserPrefix *prefix, const char *how, const char *
 }
 
 /* An NFS client that reads a file gets a delegation for it, unless it uses O_DIRECT. If this host then failed, the VM
- * could not start on any host until the lease had ended, although it never ran here. */
+ * could not start on any host until the lease had ended, although it never ran here. GlusterFS would keep
+ * the header in the page cache, also after a merge on another host has changed it. */
 static IoRun *info_of(const char *name, const char *format)
 {
     g_autofree char *type = *name == '/' ? io_mount_shared_type(name) : NULL;
-    gboolean direct = type && (g_str_has_prefix(type, "nfs") || g_str_equal(type, "autofs"));
+    gboolean direct =
+        type && (g_str_has_prefix(type, "nfs") || g_str_equal(type, "autofs") || strstr(type, "glusterfs"));
     g_autofree char *image = direct ? io_images_direct(name, format) : address_of(name);
     g_autofree char *how = direct ? g_strdup("--image-opts") : g_strconcat("-f", format, NULL);
     IoRun *run = run_info(NULL, how, image);

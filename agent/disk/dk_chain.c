@@ -139,7 +139,7 @@ static void read_link(JsonObject *object, GPtrArray *chain)
         read_bitmap(json_array_get_object_element(bitmaps, i), link);
 }
 
-static GPtrArray *read_once(const char *path, GError **error)
+static GPtrArray *read_links(const char *path, GError **error)
 {
     const char *words[] = {"info", "-U", "--backing-chain", "--output=json", "-f", "qcow2", path, NULL};
     g_autofree char *json = qemu_img(words, IO_RUN_QUICK_MS, error);
@@ -158,17 +158,10 @@ static GPtrArray *read_once(const char *path, GError **error)
     return chain;
 }
 
-/* This host's page cache may be older than what another host has written, and only a reading names the files. */
 GPtrArray *dk_chain_read(const char *path, GError **error)
 {
-    dk_file_drop_cache(path);
-    g_autoptr(GPtrArray) chain = read_once(path, error);
-
-    if (chain == NULL || chain->len == 1 || !dk_file_is_shared(path))
-        return g_steal_pointer(&chain);
-    for (guint i = 1; i < chain->len; i++)
-        dk_file_drop_cache(((const DkLink *)chain->pdata[i])->path);
-    return read_once(path, error);
+    dk_file_drop_chain_cache(path, "qcow2");
+    return read_links(path, error);
 }
 
 gboolean dk_chain_sync(const char *path, GError **error)

@@ -3,6 +3,7 @@
 
 #include "agent/base/io_qcow2.h"
 #include "agent/definition/io_definition_owner.h"
+#include "agent/definition/io_lineage.h"
 #include "agent/definition/io_mount.h"
 #include "agent/base/io_user.h"
 #include "agent/migrate/mig_moved.h"
@@ -78,6 +79,15 @@ void dk_file_drop_cache(const char *address)
     io_qcow2_refresh(fd);
     posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED);
     close(fd);
+}
+
+void dk_file_drop_chain_cache(const char *address, const char *format)
+{
+    g_autoptr(IoLineage) lineage = io_lineage_read("");
+    const HaImage *image = g_path_is_absolute(address) ? io_lineage_file(lineage, address, format) : NULL;
+
+    for (guint depth = 0; image && depth < HA_LINEAGE_DEPTH_MAX; depth++, image = image->below)
+        dk_file_drop_cache(image->path);
 }
 
 gboolean dk_file_is_shared(const char *address)

@@ -28,6 +28,8 @@ gboolean dk_file_is_squashed(const char *path);
 /** dk_file_drop_cache - drop this host's cached size and pages of an image, which are outdated if another host has
  * written to it since. @address: anything but a path is ignored. */
 void dk_file_drop_cache(const char *address);
+/** dk_file_drop_chain_cache - the same, with the images below it: a merge rewrites their data and their headers. */
+void dk_file_drop_chain_cache(const char *address, const char *format);
 
 /** dk_file_is_shared - can other hosts write to it? True of block devices and of files on shared file systems. */
 gboolean dk_file_is_shared(const char *address);

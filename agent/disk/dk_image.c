@@ -84,7 +84,7 @@ gboolean dk_image_read(DkImageAt at, IoImage *ret_image, GError **error)
 {
     const char *words[] = {"info", "-U", "--backing-chain", "--output=json", "-f", at.format, at.address, NULL};
 
-    dk_file_drop_cache(at.address);
+    dk_file_drop_chain_cache(at.address, at.format);
     g_autofree char *json = run(words, &at, error);
     if (json && io_image_parse(json, ret_image, error))
         return TRUE;

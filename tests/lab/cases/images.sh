@@ -1,7 +1,7 @@
 #!/bin/bash
 # Restores, interrupted merges, merges by hand, a second mount and a full pool lose no data and prevent no failover.
 #
-#   images.sh [PART...]    parts: merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins dollar
+#   images.sh [PART...]    parts: merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins dollar old_header
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
 source "$CASES/images_lib.sh"
@@ -266,6 +266,25 @@ part_dollar() {
     say "a storage move takes a dollar sign in a name or a path literally"
 }
 
+read_chain() { expect 0 on "$1" qemu-img info -U --backing-chain "$(image_of img vda)"; } # through the page cache
+part_old_header() {
+    local name
+    new_vm $DIR vda
+    for name in a b c; do
+        expect 0 hactl snapshot create img $name
+        stamp $((16#$name))
+    done
+    read_chain "$ADMIN"
+    expect 0 hactl snapshot delete img a
+    read_chain "$(other_than "$HOME_HOST" "$ADMIN")" # where only hactld has read it
+    expect 0 hactl vm stop img
+    expect 0 hactl vm disk grow img vda +1M
+    expect 0 hactl snapshot delete img b
+    expect 0 hactl vm start img
+    assert_stamps vda 10 11 12
+    say "hactl neither caches a header nor trusts a cached one, which a merge on another host may change"
+}
+
 part_full() {
     serve_small_export 48M
     add_pool small small
@@ -285,7 +304,7 @@ part_full() {
 }
 
 begin
-(($#)) || set -- merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins dollar
+(($#)) || set -- merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins dollar old_header
 for part in "$@"; do
     tidy
     "part_$part"
