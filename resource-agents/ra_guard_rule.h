@@ -47,7 +47,7 @@ typedef struct {
 typedef enum {
     RA_GUARD_START,  /* nothing known speaks against it */
     RA_GUARD_AGAIN,  /* ask the hosts once more */
-    RA_GUARD_RECORD, /* read migration_on_record of every peer, then judge with recorded = TRUE */
+    RA_GUARD_RECORD, /* read migration_on_record and unprobed of every peer, then judge with recorded = TRUE */
     RA_GUARD_REFUSE
 } RaGuardVerdict;
 
@@ -56,7 +56,7 @@ typedef enum {
  * @peers: n, of RaGuardPeer*; borrowed.
  * @patience_over: silent members were asked for long enough.
  * @time_over: there is no time left to ask an arriving VM's host again.
- * @recorded: migration_on_record is known.
+ * @recorded: migration_on_record and unprobed are known.
  * @ret_peer: the peer that decided, borrowed; NULL with RA_GUARD_START.
  */
 RaGuardVerdict ra_guard_judge(const GPtrArray *peers, gboolean patience_over, gboolean time_over, gboolean recorded,

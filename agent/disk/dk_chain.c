@@ -139,8 +139,9 @@ static void read_link(JsonObject *object, GPtrArray *chain)
         read_bitmap(json_array_get_object_element(bitmaps, i), link);
 }
 
-static GPtrArray *read_links(const char *path, GError **error)
+GPtrArray *dk_chain_read(const char *path, GError **error)
 {
+    dk_file_drop_chain_cache(path, "qcow2");
     const char *words[] = {"info", "-U", "--backing-chain", "--output=json", "-f", "qcow2", path, NULL};
     g_autofree char *json = qemu_img(words, IO_RUN_QUICK_MS, error);
     g_autoptr(JsonNode) root = json ? json_from_string(json, NULL) : NULL;
@@ -156,12 +157,6 @@ static GPtrArray *read_links(const char *path, GError **error)
     for (guint i = 0; i < json_array_get_length(images); i++)
         read_link(json_array_get_object_element(images, i), chain);
     return chain;
-}
-
-GPtrArray *dk_chain_read(const char *path, GError **error)
-{
-    dk_file_drop_chain_cache(path, "qcow2");
-    return read_links(path, error);
 }
 
 gboolean dk_chain_sync(const char *path, GError **error)
