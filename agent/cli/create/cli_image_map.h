@@ -9,4 +9,8 @@
  * fails. @address: for qemu-img, of an image that consists of one file. */
 gboolean cli_image_map_length(const char *address, const char *format, guint64 *ret_bytes, GError **error);
 
+/** cli_image_map_parts - the same for a VMDK of several files. Returns: (transfer full) a line "BYTES PATH" for each
+ * file that holds data; none if some of the data is compressed. */
+GStrv cli_image_map_parts(const char *descriptor, GError **error);
+
 #endif

@@ -148,6 +148,24 @@ static gboolean check_extents(const CliV2vDisk *disk, const char *descriptor, Js
     return TRUE;
 }
 
+static gboolean check_ends(const CliV2vDisk *disk, const char *descriptor, GError **error)
+{
+    g_autoptr(GError) why = NULL;
+    g_auto(GStrv) parts = cli_image_map_parts(descriptor, &why);
+    if (!parts)
+        return refuse_damaged(disk, why->message, error);
+    for (char **part = parts; *part; part++) {
+        char *path = NULL;
+        guint64 needed_bytes = g_ascii_strtoull(*part, &path, 10);
+        struct stat file;
+        if (*path++ != ' ' || stat(path, &file) != 0)
+            return refuse_others(disk, FALSE, error);
+        if (!check_length(disk, path, (guint64)file.st_size, needed_bytes, error))
+            return FALSE;
+    }
+    return TRUE;
+}
+
 /* `info` opens no parent, and `check` opens all, so they are known first. */
 static gboolean check_parts(const CliV2vDisk *disk, const char *descriptor, GError **error)
 {
@@ -199,7 +217,7 @@ gboolean cli_v2v_disk_examine(CliV2vDisk *disk, const CliV2vDiskAt *at, char **r
         return refuse(disk, "is damaged: it has no valid header; copy or export it again", error);
     if (!check_length(disk, "it", at->bytes, cli_image_head_length(head, format), error) ||
         !check_tables(disk, at->address, format, error) ||
-        (!cli_image_head_names_files(head) && !check_end(disk, at, format, error)))
+        !(cli_image_head_names_files(head) ? check_ends(disk, at->path, error) : check_end(disk, at, format, error)))
         return FALSE;
     const char *argv[] = {"qemu-img", "measure", "--output=json", "-f", format, "-O", "qcow2", at->address, NULL};
     g_autoptr(JsonObject) measured = ask_qemu_img(argv, disk, error);
