@@ -6,6 +6,7 @@
 
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/ground/ha_ground_busy.h"
+#include "agent/daemon/hd_former.h"
 #include "agent/daemon/hd_snapshot.h"
 #include "agent/core/model/ha_lvm.h"
 #include "agent/disk/dk_job.h"
@@ -86,18 +87,19 @@ static void start_jobs(HdDaemon *daemon)
 
 /* ---- orders ---- */
 
+/* The report goes first: the leader must know of the copy before the admin, whose next command may start the VM. */
 static void on_handed_back(const IoToolResult *result, gpointer data)
 {
     g_autofree Order *order = data;
     g_autofree char *said = g_strdup(result->err);
     g_strchomp(said);
     const char *why = g_str_has_prefix(said, "hactl: ") ? said + strlen("hactl: ") : said;
+    hd_report_now(order->daemon);
     if (result->error)
         answer(order->daemon, order->request_id, result->exit_code == 5 ? HA_ANSWER_REFUSED : HA_ANSWER_FAILED,
             *why ? why : result->error, NULL);
     else
         answer(order->daemon, order->request_id, HA_ANSWER_OK, result->out, *said ? said : NULL);
-    hd_report_soon(order->daemon);
     start_jobs(order->daemon);
 }
 
@@ -298,6 +300,11 @@ static void call_disk(HdDaemon *daemon, IoControlClient *client, WireCall *call)
     const WireDiskOrder *order = call->disk_order;
     if (g_str_equal(order->words[0], "next")) {
         answer_list(client, order->words[1] ? order->words[1] : "");
+        return;
+    }
+    if (g_str_equal(order->words[0], "former") && order->words[1]) {
+        hd_former_record(daemon, order->words[1], (const char *const *)order->words + 2);
+        hd_answer_now(client, HA_ANSWER_OK, "sent to every host");
         return;
     }
     if (hd_snapshot_call(daemon, client, order->words))

@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* UEFI variables and a TPM's content travel by the group, as definitions do: the host that runs the VM multicasts them
- * when they change, and who joins says what it has, and is told what is newer. So do the checkpoints of backups. */
+ * when they change, and who joins says what it has, and is told what is newer. So do the checkpoints of backups,
+ * and the list of former disks. */
+#include "agent/daemon/hd_firmware.h"
 #include "agent/daemon/hd_pending.h"
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/daemon/hd_turn.h"
 
 #include "agent/core/ha_keep.h"
 #include "agent/definition/io_apparmor.h"
+#include "agent/definition/io_former.h"
 #include "agent/io/libvirt/io_checkpoints.h"
 #include "agent/io/libvirt/io_firmware.h"
+#include "agent/io/storage/io_former_copy.h"
 
 #include <string.h>
 
@@ -69,6 +73,23 @@ static void remember(Entry *entry, const HaFirmware *firmware)
     entry->known = ha_firmware_new(firmware->uuid, firmware->version, firmware->node, firmware->hash, NULL);
 }
 
+static void unpack_former(const HaFirmware *copy)
+{
+    g_autoptr(GError) error = NULL;
+    if (!io_former_copy_unpack(copy, &error))
+        g_warning("cannot store a VM's list of former disks on this host: %s", error->message);
+}
+
+static void store(Entry *entry, const HaFirmware *copy)
+{
+    g_autoptr(GError) error = NULL;
+    if (!io_firmware_write(ST_FIRMWARE, copy, &error))
+        g_warning(
+            "cannot store the UEFI variables and TPM state of VM %s on this host: %s", copy->uuid, error->message);
+    unpack_former(copy);
+    remember(entry, copy);
+}
+
 static gboolean send_some(gpointer data);
 
 static void start(HdDaemon *daemon)
@@ -83,10 +104,12 @@ static void start(HdDaemon *daemon)
     for (guint i = 0; i < uuids->len; i++) {
         g_autoptr(GError) error = NULL;
         g_autoptr(HaFirmware) copy = io_firmware_read(ST_FIRMWARE, uuids->pdata[i], &error);
-        if (copy)
+        if (copy) {
+            unpack_former(copy); /* it may have come from a backup, or reached an older hactld */
             remember(entry_of(firmware, copy->uuid), copy);
-        else if (error)
+        } else if (error) {
             g_warning("%s; it will be fetched from the other hosts again", error->message);
+        }
     }
 }
 
@@ -113,6 +136,15 @@ static void send_one(HdDaemon *daemon, const HaFirmware *firmware)
     g_autoptr(GPtrArray) one = g_ptr_array_new();
     g_ptr_array_add(one, (gpointer)firmware);
     hd_cast(daemon, wire_cast_firmwares(one));
+}
+
+void hd_firmware_put(HdDaemon *daemon, const char *key, const char *hash, GBytes *content)
+{
+    Entry *entry = entry_of(daemon->own.firmware, key);
+    guint64 version = MAX((guint64)g_get_real_time() / 1000, entry->known ? entry->known->version + 1 : 1);
+    g_autoptr(HaFirmware) next = ha_firmware_new(key, version, daemon->self, hash, content);
+    store(entry, next);
+    send_one(daemon, next);
 }
 
 /* @error: nullable. */
@@ -289,8 +321,10 @@ static GPtrArray *keys_of(const HaView *view)
         const HaNeeds *needs = vm->definition ? ha_view_needs(view, vm->definition) : NULL;
         if (needs && io_firmware_has(needs))
             g_ptr_array_add(keys, g_strdup(needs->uuid));
-        if (needs && needs->uuid)
+        if (needs && needs->uuid) {
             g_ptr_array_add(keys, io_checkpoints_key(needs->uuid));
+            g_ptr_array_add(keys, io_former_key(needs->uuid));
+        }
     }
     return keys;
 }
@@ -417,7 +451,6 @@ static void take_firmwares(HdDaemon *daemon, guint32 from, WireCast *cast)
     for (guint i = 0; i < cast->firmwares->len; i++) {
         const HaFirmware *one = cast->firmwares->pdata[i];
         Entry *entry = entry_of(daemon->own.firmware, one->uuid);
-        g_autoptr(GError) error = NULL;
         if (entry->known && ha_firmware_is_newer(entry->known, one))
             owe(daemon, one->uuid);
         else if (one->content)
@@ -428,10 +461,7 @@ static void take_firmwares(HdDaemon *daemon, guint32 from, WireCast *cast)
         }
         if (!one->content || !ha_firmware_is_newer(one, entry->known))
             continue;
-        if (!io_firmware_write(ST_FIRMWARE, one, &error))
-            g_warning(
-                "cannot store the UEFI variables and TPM state of VM %s on this host: %s", one->uuid, error->message);
-        remember(entry, one);
+        store(entry, one);
         if (g_strcmp0(one->node, daemon->self) != 0)
             restore_again(ha_core_view(daemon->core), one->uuid);
     }
@@ -449,7 +479,7 @@ static void keep_or_not(HdDaemon *daemon, const char *uuid, gboolean referred, g
         io_firmware_touch(ST_FIRMWARE, uuid, &error);
         break;
     case HA_KEEP_REMOVE:
-        if (io_firmware_remove(ST_FIRMWARE, uuid, &error))
+        if (io_former_write(uuid, "", &error) && io_firmware_remove(ST_FIRMWARE, uuid, &error))
             g_hash_table_remove(daemon->own.firmware->entries, uuid);
         break;
     }

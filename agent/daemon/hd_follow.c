@@ -4,6 +4,7 @@
 #include "agent/daemon/hd_autostart.h"
 #include "agent/base/io_task.h"
 #include "agent/daemon/hd_definitions.h"
+#include "agent/daemon/hd_former.h"
 
 #include "agent/core/ground/ha_ground_stale.h"
 #include "agent/core/model/ha_vm_hold.h"
@@ -126,19 +127,48 @@ static char *asker(const char *words)
     return g_string_free(text, FALSE);
 }
 
+typedef struct {
+    char *uuid;   /* nullable */
+    GStrv former; /* what is left for the hosts to record */
+    GError *error;
+} Trail;
+
+static void trail_free(gpointer data)
+{
+    Trail *trail = data;
+    g_free(trail->uuid);
+    g_strfreev(trail->former);
+    g_clear_error(&trail->error);
+    g_free(trail);
+}
+
 static gpointer write_trail(gpointer input)
 {
     char *const *definitions = input;
-    GError *error = NULL;
-    io_trail_leave_all(definitions[0], definitions[1], &error);
-    return error;
+    Trail *trail = g_new0(Trail, 1);
+    trail->uuid = io_trail_uuid(definitions[1]);
+    trail->former = io_trail_entries_left(definitions[0], definitions[1]);
+    io_trail_leave_all(definitions[0], definitions[1], &trail->error);
+    return trail;
 }
 
-static void on_trail_written(gpointer result, gpointer data)
+static void on_trail_written(gpointer result, gpointer daemon)
 {
-    g_autoptr(GError) error = result;
-    if (error)
-        g_warning("%s", error->message);
+    Trail *trail = result;
+    if (trail->uuid)
+        hd_former_record(daemon, trail->uuid, (const char *const *)trail->former);
+    if (trail->error)
+        g_warning("%s", trail->error->message);
+    trail_free(trail);
+}
+
+/* Before the definition follows, so that no entry stands in the way of a failover. */
+static void use_again(HdDaemon *daemon, const char *before, const char *after)
+{
+    g_auto(GStrv) entries = io_trail_entries_used(before, after);
+    g_autofree char *uuid = io_trail_uuid(after);
+    if (*entries)
+        hd_former_record(daemon, uuid, (const char *const *)entries);
 }
 
 static void on_trail_overdue(gpointer data)
@@ -154,8 +184,8 @@ static void leave_trail(HdDaemon *daemon, const char *vm)
     g_autoptr(GError) error = NULL;
     g_hash_table_remove(daemon->own.follow->asked, vm);
     if (definitions)
-        io_task_run("trail", write_trail, definitions, (GDestroyNotify)g_strfreev, (GDestroyNotify)g_error_free,
-            STALE_MS, &handler, NULL, &error);
+        io_task_run("trail", write_trail, definitions, (GDestroyNotify)g_strfreev, trail_free, STALE_MS, &handler,
+            daemon, &error);
     if (error)
         g_warning("cannot record on the storage that the disks of %s have changed: %s", vm, error->message);
 }
@@ -251,6 +281,7 @@ static gboolean catch_up(HdDaemon *daemon, const HaConfigVm *vm, const char *sta
     g_autofree char *before = next_hash ? io_definition_store_get(daemon->store, vm->definition, NULL, NULL) : NULL;
     if (before) {
         g_hash_table_replace(daemon->own.follow->asked, g_strdup(vm->name), g_strdupv((char *[]){before, next, NULL}));
+        use_again(daemon, before, next);
         define(daemon, vm, next_hash, mark, by);
     }
     return TRUE;

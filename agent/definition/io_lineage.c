@@ -5,6 +5,7 @@
 #include "agent/base/io_user.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/definition/io_definition_disk.h"
+#include "agent/definition/io_former.h"
 #include "agent/definition/io_images.h"
 #include "agent/definition/io_mount.h"
 #include "agent/definition/io_note.h"
@@ -67,6 +68,7 @@ static void file_free(File *file)
     g_free(file->image.path);
     g_free(file->image.name);
     g_free(file->image.format);
+    g_free(file->image.xml);
     g_free(file);
 }
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(File, file_free)
@@ -86,16 +88,31 @@ static void read_header(File *file)
         close(fd);
 }
 
+static File *add_file(IoLineage *lineage, File *file)
+{
+    g_ptr_array_add(lineage->model.images, file);
+    g_hash_table_insert(lineage->files, file->image.path, file);
+    return file;
+}
+
 static File *find_file(IoLineage *lineage, const char *path)
 {
     File *file = g_hash_table_lookup(lineage->files, path);
 
-    if (file)
-        return file;
-    file = file_new(path);
-    g_ptr_array_add(lineage->model.images, file);
-    g_hash_table_insert(lineage->files, file->image.path, file);
-    return file;
+    return file ? file : add_file(lineage, file_new(path));
+}
+
+/* A device or a network disk is known by its name alone. */
+static HaImage *find_other(IoLineage *lineage, const char *name)
+{
+    File *file = g_hash_table_lookup(lineage->files, name);
+
+    if (file == NULL) {
+        file = g_new0(File, 1);
+        file->image.path = g_strdup(name);
+        add_file(lineage, file);
+    }
+    return &file->image;
 }
 
 /* The guest can write any header into a raw image. */
@@ -136,17 +153,28 @@ const HaImage *io_lineage_file(IoLineage *lineage, const char *path, const char 
     return read_as(lineage, path, format);
 }
 
+static GStrv read_left(const IoLineage *lineage, const char *path, IoNoteLeft *ret_note)
+{
+    gboolean absolute = g_path_is_absolute(path);
+    g_autofree char *name = absolute && *lineage->former ? io_definition_path_name(path) : g_strdup(path);
+    GStrv found = io_former_find(lineage->former, name, ret_note);
+
+    return found || !absolute ? found : io_note_read_left(path, lineage->uuid, ret_note);
+}
+
 static void read_trail(IoLineage *lineage, HaImage *image)
 {
-    for (; !image->successor && g_path_is_absolute(image->path); image = image->successor) {
+    for (; !image->successor; image = image->successor) {
         IoNoteLeft note;
-        g_auto(GStrv) found = io_note_read_left(image->path, lineage->uuid, &note);
+        g_auto(GStrv) found = read_left(lineage, image->path, &note);
         if (!found)
             return;
         image->left_ns = note.modified_ns;
-        image->successor = read_as(lineage, note.to, note.format);
+        image->successor = *note.format ? read_as(lineage, note.to, note.format) : find_other(lineage, note.to);
         if (*note.format && !image->successor->format)
             image->successor->format = g_strdup(note.format);
+        if (!image->successor->xml)
+            image->successor->xml = g_strdup(note.to_xml);
     }
 }
 
@@ -302,9 +330,20 @@ static void read_former_tops(IoLineage *lineage, const GPtrArray *chain)
     }
 }
 
+static GPtrArray *chain_of_other(IoLineage *lineage, const char *name)
+{
+    GPtrArray *chain = g_ptr_array_new();
+
+    g_ptr_array_add(chain, find_other(lineage, name));
+    return chain;
+}
+
 static void add_disk(IoLineage *lineage, xmlNode *node, const IoSnapshots *record)
 {
-    g_autoptr(GPtrArray) chain = chain_of(lineage, node);
+    g_autofree char *name = !file_of(node) && *lineage->former ? io_definition_disk_name(node) : NULL;
+    if (!file_of(node) && !name)
+        return;
+    g_autoptr(GPtrArray) chain = name ? chain_of_other(lineage, name) : chain_of(lineage, node);
     const char *target = io_xml_attr(io_xml_child(node, "target"), "dev");
 
     if (!target || !io_definition_disk_is_own(node))
@@ -341,10 +380,11 @@ IoLineage *io_lineage_read(const char *xml)
     lineage->model.images = g_ptr_array_new_with_free_func((GDestroyNotify)file_free);
     lineage->model.disks = g_ptr_array_new_with_free_func((GDestroyNotify)disk_free);
     lineage->uuid = io_xml_copy_content(io_xml_child(io_xml_root(doc), "uuid"));
+    lineage->former = io_former_read(lineage->uuid);
     lineage->files = g_hash_table_new(g_str_hash, g_str_equal);
     lineage->listings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_strfreev);
     for (xmlNode *disk = io_xml_path(io_xml_root(doc), "devices", "disk", NULL); disk; disk = io_xml_next(disk, "disk"))
-        if (is_qcow2_file(disk) || (file_of(disk) && io_definition_disk_is_own(disk)))
+        if (is_qcow2_file(disk) || io_definition_disk_is_own(disk))
             add_disk(lineage, disk, record);
     for (guint i = 0; i < lineage->model.images->len; i++) { /* the array grows */
         const HaImage *successor = ((const HaImage *)lineage->model.images->pdata[i])->successor;
@@ -363,6 +403,7 @@ void io_lineage_free(IoLineage *lineage)
     g_ptr_array_unref(lineage->model.disks);
     g_ptr_array_unref(lineage->model.images);
     g_free(lineage->uuid);
+    g_free(lineage->former);
     g_free(lineage);
 }
 
@@ -385,11 +426,15 @@ static gboolean has_strays(const xmlNode *disk)
 gboolean io_lineage_has_strays(const char *xml, const char *live)
 {
     g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL), running = io_xml_parse(live, -1, NULL);
+    g_autofree char *uuid = io_xml_copy_content(io_xml_child(io_xml_root(doc), "uuid"));
 
     for (xmlNode *disk = io_xml_path(io_xml_root(doc), "devices", "disk", NULL); disk;
          disk = io_xml_next(disk, "disk")) {
         const xmlNode *open = io_xml_path(io_xml_root(running), "devices", "disk", NULL);
-        if (!file_of(disk) || !io_definition_disk_is_own(disk))
+        g_autofree char *name = io_definition_disk_is_own(disk) ? io_definition_disk_name(disk) : NULL;
+        if (name && io_former_has(uuid, name))
+            return TRUE;
+        if (!name || !file_of(disk))
             continue;
         while (open && g_strcmp0(file_of(open), file_of(disk)) != 0)
             open = io_xml_next(open, "disk");

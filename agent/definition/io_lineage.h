@@ -9,9 +9,11 @@ typedef struct {
     HaLineage model;
     GHashTable *files, *listings; /* private */
     char *uuid;                   /* private, nullable */
+    char *former;                 /* private */
 } IoLineage;
 
-/** io_lineage_read - the chains of a domain's disks, and hactl's overlays beside them.
+/** io_lineage_read - the chains of a domain's disks, and hactl's overlays beside them. Disks that are no files count
+ * only if the VM has former disks (io_former.h).
  * @xml: a definition with its record of snapshots, or a running domain's. Returns: (transfer full) never NULL. */
 IoLineage *io_lineage_read(const char *xml);
 void io_lineage_free(IoLineage *lineage);

@@ -19,13 +19,14 @@ gboolean io_note_rename(const char *image, const char *from, const char *to);
 /** io_note_remove - one that is not there is a success. */
 gboolean io_note_remove(const char *image, const char *word);
 
-/* The note of an image that a VM has left (io_trail.h). It has a line for each member. */
+/* The note of an image that a VM has left (io_trail.h). It has a line for each member but the last. */
 #define IO_NOTE_LEFT "left"
 typedef struct {
     const char *uuid;   /* the VM's */
     gint64 modified_ns; /* the image's, when it was left */
     const char *format; /* of @to; "" if that is no file */
     const char *to;
+    const char *to_xml; /* nullable: its <disk> if it is no file. Only io_former.h has that, where root alone writes. */
 } IoNoteLeft;
 
 gboolean io_note_write_left(const char *image, const IoNoteLeft *note);

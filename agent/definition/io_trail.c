@@ -3,6 +3,7 @@
 
 #include "agent/base/io_xml.h"
 #include "agent/definition/io_definition_disk.h"
+#include "agent/definition/io_former.h"
 #include "agent/definition/io_lineage.h"
 #include "agent/definition/io_mount.h"
 #include "agent/definition/io_note.h"
@@ -104,4 +105,62 @@ gboolean io_trail_leave_all(const char *before, const char *after, GError **erro
 gboolean io_trail_end_all(const char *before, const char *after, GError **error)
 {
     return record_changes(before, after, FALSE, error);
+}
+
+/* ---- other storage ---- */
+
+char *io_trail_entry(const char *name, const char *file, IoTrailImage to)
+{
+    if (file && to.format && io_mount_is_shared(file))
+        return NULL;
+    g_autoptr(IoLineage) lineage = io_lineage_read("");
+    gint64 modified_ns = file ? io_lineage_file(lineage, file, NULL)->modified_ns : 0;
+
+    return io_former_entry(
+        name, &(IoNoteLeft){NULL, modified_ns, to.format ? to.format : "", to.path, to.format ? NULL : to.xml});
+}
+
+GStrv io_trail_entries_left(const char *before, const char *after)
+{
+    g_autoptr(xmlDoc) old_doc = io_xml_parse(before, -1, NULL), doc = io_xml_parse(after, -1, NULL);
+    g_autoptr(GStrvBuilder) entries = g_strv_builder_new();
+    const xmlNode *disk = io_xml_path(io_xml_root(doc), "devices", "disk", NULL);
+
+    for (; disk; disk = io_xml_next(disk, "disk")) {
+        const xmlNode *old = io_definition_disk_is_own(disk) ? counterpart(io_xml_root(old_doc), disk) : NULL;
+        g_autofree char *from = old ? io_definition_disk_name(old) : NULL, *to = io_definition_disk_name(disk);
+        const char *file = io_xml_attr(io_xml_child(old, "source"), "file");
+        if (!from || !to || g_str_equal(from, to))
+            continue;
+        IoTrailImage image = image_of(disk, to);
+        g_autofree char *xml = io_xml_dump((xmlNode *)disk);
+        g_autofree char *entry = io_trail_entry(from, file, (IoTrailImage){image.path, image.format, xml});
+        if (entry)
+            g_strv_builder_add(entries, entry);
+    }
+    return g_strv_builder_end(entries);
+}
+
+GStrv io_trail_entries_used(const char *before, const char *after)
+{
+    g_autoptr(GPtrArray) old = g_ptr_array_new_with_free_func(g_free), names = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GStrvBuilder) entries = g_strv_builder_new();
+    g_autofree char *uuid = io_trail_uuid(after);
+
+    g_free(io_definition_disks_of(before, old));
+    g_free(io_definition_disks_of(after, names));
+    for (guint i = 0; i < names->len; i++) {
+        g_autofree char *entry = io_former_entry(names->pdata[i], NULL);
+        if (!g_ptr_array_find_with_equal_func(old, names->pdata[i], g_str_equal, NULL) &&
+            io_former_has(uuid, names->pdata[i]))
+            g_strv_builder_add(entries, entry);
+    }
+    return g_strv_builder_end(entries);
+}
+
+char *io_trail_uuid(const char *xml)
+{
+    g_autoptr(xmlDoc) doc = io_xml_parse(xml, -1, NULL);
+
+    return io_xml_copy_content(io_xml_child(io_xml_root(doc), "uuid"));
 }

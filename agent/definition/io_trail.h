@@ -12,6 +12,7 @@
 typedef struct {
     const char *path;   /* or the name of a device or a network disk */
     const char *format; /* NULL: it is no file */
+    const char *xml;    /* nullable: its <disk>, if it is no file */
 } IoTrailImage;
 
 /** io_trail_leave - the definition of the VM @uuid has gone over from @from to @to, which has the newer data.
@@ -25,5 +26,16 @@ gboolean io_trail_end(const char *uuid, const char *path, GError **error);
 /** io_trail_leave_all, io_trail_end_all - the same for each disk that differs between two definitions. */
 gboolean io_trail_leave_all(const char *before, const char *after, GError **error);
 gboolean io_trail_end_all(const char *before, const char *after, GError **error);
+
+/** io_trail_entry - the entry of io_former.h which says that the VM has gone over from the disk @name to @to.
+ * @file: that disk's path; NULL if it is no file. Returns: (transfer full); NULL if io_trail_leave records it all. */
+char *io_trail_entry(const char *name, const char *file, IoTrailImage to);
+/** io_trail_entries_left - those of all disks that differ between two definitions. Returns: (transfer full). */
+GStrv io_trail_entries_left(const char *before, const char *after);
+/** io_trail_entries_used - entries for the former disks that @after has, and @before has not. Does not block.
+ * Returns: (transfer full). */
+GStrv io_trail_entries_used(const char *before, const char *after);
+/** io_trail_uuid - Returns: (transfer full) the UUID in a definition, or NULL. */
+char *io_trail_uuid(const char *xml);
 
 #endif

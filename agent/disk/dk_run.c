@@ -126,12 +126,25 @@ static gboolean is_whole(const DkJob *job, GError **error)
     return FALSE;
 }
 
+static IoTrailImage target_of(const DkJob *job)
+{
+    return (IoTrailImage){job->to_path ? job->to_path : job->to, job->to_path ? job->format : NULL, job->xml};
+}
+
+/* Returns: FALSE if it has to be tried again. */
+static gboolean record_former(const DkRun *run)
+{
+    const DkJob *job = run->job;
+    g_autofree char *entry = io_trail_entry(job->from, job->from_path, target_of(job));
+
+    return !entry || run->outside->record_former(job->uuid, (const char *const[]){entry, NULL}, NULL);
+}
+
 /* This must not hold up a move out of a full pool. */
 static void leave_trail(const DkRun *run)
 {
     const DkJob *job = run->job;
-    const IoTrailImage from = {job->from_path, job->from_format};
-    const IoTrailImage to = {job->to_path ? job->to_path : job->to, job->to_path ? job->format : NULL};
+    const IoTrailImage from = {job->from_path, job->from_format}, to = target_of(job);
     g_autoptr(GError) error = NULL;
 
     gboolean shared = job->from_path && io_mount_is_shared(job->from_path);
@@ -159,11 +172,11 @@ static gboolean clear_up(DkRun *run, gboolean moved, GError **error)
 }
 
 /* Without hactld here nobody can be told: it will be back. Who ends before that leaves the job to the next. */
-static void forget(const DkRun *run)
+static void forget(const DkRun *run, gboolean recorded)
 {
     g_autofree char *cancel = dk_job_run_path(ST_DISK_RUNS, run->job->vm, "cancel");
 
-    while (!run->outside->forget(run->job, &run->state)) {
+    while (!(recorded || record_former(run)) || !run->outside->forget(run->job, &run->state)) {
         if (g_atomic_int_get(run->outside->stop))
             return;
         g_usleep(FORGET_MS * 1000);
@@ -203,12 +216,13 @@ gboolean dk_run_end(DkRun *run, gboolean moved)
         dk_run_wait(run, error);
         return FALSE;
     }
+    gboolean recorded = !moved || record_former(run);
     deactivate(run->job, moved);
     g_free(run->state.why);
     run->state.why = moved || cancelled ? NULL : g_strdup(run->why ? run->why : "the VM has stopped");
     say(run, moved ? "storage move completed" : cancelled ? "storage move canceled" : run->state.why);
     tell(run, moved ? DK_STATE_MOVED : cancelled ? DK_STATE_CANCELLED : DK_STATE_FAILED);
-    forget(run);
+    forget(run, recorded);
     return TRUE;
 }
 

@@ -32,6 +32,8 @@ typedef struct {
     const HkPlaces *(*others)(gpointer data, GError **error);
     /* Stop the running VM for a revert. */
     gboolean (*stop)(gpointer data, GError **error);
+    /* Have all hosts record @entries of io_former.h. */
+    gboolean (*record_former)(const char *uuid, const char *const *entries, GError **error);
     gpointer data;
 } DkSnapshotCluster;
 

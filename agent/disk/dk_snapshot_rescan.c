@@ -2,6 +2,9 @@
 /* Makes a definition name the newest images, and list the snapshots that the storage has. No image is written to. */
 #include "agent/disk/dk_snapshot_marks.h"
 
+#include "agent/core/model/ha_disk.h"
+#include "agent/definition/io_definition_disk.h"
+#include "agent/definition/io_former.h"
 #include "agent/definition/io_overlay.h"
 #include "agent/definition/io_trail.h"
 #include "agent/disk/dk_snapshot_guest.h"
@@ -21,10 +24,36 @@ static void replace_top(DkWork *work, const char *target, const char *path, cons
 {
     dk_work_set_top(work, target, path);
     g_hash_table_replace(work->formats, g_strdup(target), g_strdup(format));
+    g_hash_table_remove(work->others, target);
+}
+
+/* Returns: FALSE unless @image is a device or a network disk that is on record as the disk @target. */
+static gboolean replace_by_other(DkWork *work, const char *target, const HaImage *image)
+{
+    g_autoptr(DkDisk) disk = image->xml ? dk_disk_parse(image->xml) : NULL;
+
+    if (!disk || g_strcmp0(disk->target, target) != 0)
+        return FALSE;
+    dk_work_set_top(work, target, image->path);
+    g_hash_table_replace(work->others, g_strdup(target), g_strdup(image->xml));
+    return TRUE;
+}
+
+static gboolean end_trail(const DkWork *work, const char *path, GError **error)
+{
+    const char *uuid = work->needs->uuid;
+    g_autofree char *name = g_path_is_absolute(path) ? io_definition_path_name(path) : g_strdup(path);
+    g_autofree char *entry = io_former_entry(name, NULL);
+
+    return io_trail_end(uuid, path, error) &&
+           (!io_former_has(uuid, name) ||
+               work->order->cluster->record_former(uuid, (const char *const[]){entry, NULL}, error));
 }
 
 static gboolean go_to(DkWork *work, const char *target, const HaImage *image, GError **error)
 {
+    if (replace_by_other(work, target, image))
+        return dk_work_check_other_vms(work, image->path, error);
     if (!image->format || !work->order->cluster->is_shared(image->path))
         return dk_plan_accept(g_strdup_printf("disk %s was moved to %s, which is not a file on mounted shared storage; "
                                               "mount that storage, or enter the disk with 'hactl vm edit %s'",
@@ -64,6 +93,14 @@ static gboolean lags_behind(IoLineage *lineage, const HaLineageDisk *disk, const
                                             ha_lineage_judge(&lineage->model, disk).state != HA_LINEAGE_CURRENT);
 }
 
+static gboolean follow_to_other(DkWork *work, const HaLineage *lineage, const HaLineageDisk *disk, const DkDisk *live)
+{
+    HaLineageVerdict verdict = ha_lineage_judge(lineage, disk);
+
+    return verdict.state == HA_LINEAGE_MOVED && ha_disk_same(verdict.image->path, live->name) &&
+           replace_by_other(work, disk->target, verdict.image);
+}
+
 static gboolean follow_running(DkWork *work, GError **error)
 {
     g_autoptr(IoLineage) lineage = io_lineage_read(work->xml);
@@ -74,7 +111,8 @@ static gboolean follow_running(DkWork *work, GError **error)
         const DkDisk *live = dk_domain_find(disks, disk->target);
         if (live && live->is_file && lags_behind(lineage, disk, live))
             replace_top(work, disk->target, live->path, live->format);
-        else if (live && !dk_work_check_defined(work, disk->target, error))
+        else if (live && !follow_to_other(work, &lineage->model, disk, live) &&
+                 !dk_work_check_defined(work, disk->target, error))
             return FALSE;
     }
     return g_hash_table_size(work->chains) == 0 ||
@@ -108,7 +146,7 @@ static gboolean choose_file(const DkWork *work, const char *path, GError **error
     for (guint i = 0; i < lineage->model.disks->len; i++) {
         g_autoptr(GPtrArray) rivals = ha_lineage_rivals(&lineage->model, lineage->model.disks->pdata[i], chosen);
         if (rivals)
-            return mark_choice(work, chosen, rivals, error) && io_trail_end(work->needs->uuid, path, error);
+            return mark_choice(work, chosen, rivals, error) && end_trail(work, path, error);
     }
     return dk_plan_accept(
         g_strdup_printf(
@@ -125,7 +163,7 @@ static gboolean choose_running(const DkWork *work, GError **error)
         const HaImage *top = disk->chain->pdata[0];
         if (!dk_guest_is_on(work, disk->target, top->path))
             continue;
-        if (!io_trail_end(work->needs->uuid, top->path, error))
+        if (!end_trail(work, top->path, error))
             return FALSE;
         g_autoptr(GPtrArray) rivals = ha_lineage_rivals(&lineage->model, disk, top);
         if (rivals && (rivals->len > 0 || top->mark == HA_OVERLAY_OUTDATED) && !mark_choice(work, top, rivals, error))
@@ -136,8 +174,10 @@ static gboolean choose_running(const DkWork *work, GError **error)
 
 static gboolean choose(DkWork *work, const char *use, GError **error)
 {
+    g_autofree char *name = use && g_str_has_prefix(use, "/dev/") ? io_definition_path_name(use) : g_strdup(use);
+
     if (!work->live)
-        return follow_trails(work, use, error) && (!use || choose_file(work, use, error));
+        return follow_trails(work, name, error) && (!name || choose_file(work, name, error));
     if (use)
         return dk_plan_accept(
             g_strdup("the VM is running, so its own images have the newest data; leave out --use"), error);

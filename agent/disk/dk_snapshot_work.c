@@ -25,6 +25,7 @@ void dk_work_clear(DkWork *work)
     io_snapshots_free(work->record);
     g_clear_pointer(&work->chains, g_hash_table_unref);
     g_clear_pointer(&work->formats, g_hash_table_unref);
+    g_clear_pointer(&work->others, g_hash_table_unref);
     dk_host_close(&work->host);
     g_free(work->live);
     g_free(work->genid);
@@ -137,6 +138,7 @@ gboolean dk_work_open(DkWork *work, const DkSnapshotOrder *order, GError **error
     work->typed = ha_vm_name_typed(order->vm);
     work->chains = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_strfreev);
     work->formats = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    work->others = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     if (!order->cluster->read(order->cluster->data, &work->next, &xml, error) || !set_definition(work, xml, error))
         return FALSE;
     work->record = io_snapshots_read(xml);
@@ -222,6 +224,19 @@ void dk_work_set_top(DkWork *work, const char *target, const char *path)
     g_hash_table_replace(work->chains, g_strdup(target), g_strdupv((char **)paths));
 }
 
+static char *with_chain(const DkWork *work, const char *xml, const DkDisk *disk, const char *const *paths)
+{
+    const char *format = g_hash_table_lookup(work->formats, disk->target);
+    const char *other = g_hash_table_lookup(work->others, disk->target);
+
+    if (disk->is_file && !other)
+        return io_snapshots_set_chain(xml, disk->target, paths, format);
+    g_autofree char *file =
+        other ? NULL : dk_place_xml(&(DkPlace){.kind = DK_PLACE_DIRECTORY}, paths[0], format, disk->target);
+    char *changed = dk_domain_with(xml, other ? other : file);
+    return changed ? changed : g_strdup(xml);
+}
+
 char *dk_work_preview(const DkWork *work)
 {
     g_autoptr(GPtrArray) disks = dk_domain_disks(work->xml);
@@ -233,7 +248,7 @@ char *dk_work_preview(const DkWork *work)
         const char *const *paths = g_hash_table_lookup(work->chains, target);
         g_autofree char *before = paths ? g_steal_pointer(&xml) : NULL;
         if (paths)
-            xml = io_snapshots_set_chain(before, target, paths, g_hash_table_lookup(work->formats, target));
+            xml = with_chain(work, before, disks->pdata[i], paths);
     }
     return xml;
 }

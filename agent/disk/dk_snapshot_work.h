@@ -18,6 +18,7 @@ typedef struct {
     IoSnapshots *record; /* of @xml, with the changes that are yet to be written */
     GHashTable *chains;  /* target -> GStrv: likewise, for io_snapshots_set_chain */
     GHashTable *formats; /* target -> char*: of the tops in @chains whose format changes */
+    GHashTable *others;  /* target -> the <disk> of a new top that is no file */
     char *genid;         /* nullable: likewise, a new VM generation ID */
     IoLineage *before;   /* nullable: the images as dk_work_check_current found them */
     gboolean uncertain;  /* a write failed, and may have been made all the same */

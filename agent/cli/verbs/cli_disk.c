@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/verbs/cli_disk.h"
 
+#include "agent/definition/io_trail.h"
+
 #include "agent/cli/setup/cli_setup.h"
 #include "agent/state/st_file.h"
 
@@ -57,4 +59,25 @@ gboolean cli_disk_state(const char *node, const char *vm, DkState *ret_state, GE
     if (result->answer->text)
         dk_state_parse(result->answer->text, ret_state);
     return TRUE;
+}
+
+gboolean cli_disk_record_former(const char *uuid, const char *const *entries, GError **error)
+{
+    for (; *entries; entries++) {
+        const char *words[] = {"former", uuid, *entries, NULL};
+        g_autoptr(WireResult) result = cli_disk_order(NULL, words, "recording the VM's former disks", error);
+        if (!result)
+            return FALSE;
+    }
+    return TRUE;
+}
+
+void cli_disk_accept(const char *title, const char *before, GBytes *after)
+{
+    g_autofree char *new = g_strndup(g_bytes_get_data(after, NULL), g_bytes_get_size(after));
+    g_autofree char *uuid = io_trail_uuid(new);
+    g_auto(GStrv) entries = io_trail_entries_used(before, new);
+    g_autoptr(GError) error = NULL;
+    if (!cli_disk_record_former(uuid, (const char *const *)entries, &error) || !io_trail_end_all(before, new, &error))
+        cli_error_warn(title, error->message);
 }

@@ -11,6 +11,13 @@
  * @what: for errors. Returns: (transfer full) a result with an answer. */
 WireResult *cli_disk_order(const char *node, const char *const *words, const char *what, GError **error);
 
+/** cli_disk_record_former - have all hosts record @entries of io_former.h for the VM @uuid. */
+gboolean cli_disk_record_former(const char *uuid, const char *const *entries, GError **error);
+
+/** cli_disk_accept - an admin who enters one of a VM's former disks has chosen it. A failure is a warning.
+ * @before, @after: its definitions. */
+void cli_disk_accept(const char *title, const char *before, GBytes *after);
+
 /** cli_disk_jobs - the copies under way, as dk_job_summary has them, by VM. Returns: (transfer full) DkJob*. */
 GPtrArray *cli_disk_jobs(const char *what, GError **error);
 

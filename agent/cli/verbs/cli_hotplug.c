@@ -5,6 +5,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/verbs/cli_definition.h"
+#include "agent/cli/verbs/cli_disk.h"
 #include "agent/core/model/ha_vm_name.h"
 
 #define REPORT_MS 5000
@@ -22,8 +23,10 @@ CliHotplugOutcome cli_hotplug_define(const CliLiveVm *vm, const CliDevicePlan *p
     g_autofree char *hash = NULL;
     if (!cli_vm_hold_check(hold, error))
         return CLI_HOTPLUG_UNCHANGED;
-    if (cli_definition_change(hold->vm, vm->next_hash, plan->next, FALSE, hold->title, &why))
+    if (cli_definition_change(hold->vm, vm->next_hash, plan->next, FALSE, hold->title, &why)) {
+        cli_disk_accept(hold->title, vm->next, plan->next);
         return CLI_HOTPLUG_DEFINED;
+    }
     /* A request is repeated after a restart of Pacemaker, so even a refusal can follow a write that was made. */
     g_autoptr(GBytes) now = cli_error_exit(why) == CLI_EXIT_REFUSED
                                 ? cli_definition_fetch(hold->vm, CLI_DEFINITION_WANTED, hold->title, &hash, NULL)

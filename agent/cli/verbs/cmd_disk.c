@@ -11,6 +11,7 @@
 #include "agent/disk/dk_plan.h"
 #include "agent/disk/dk_run.h"
 #include "agent/definition/io_definition.h"
+#include "agent/definition/io_former.h"
 #include "agent/disk/dk_snapshot_rule.h"
 
 #include <signal.h>
@@ -68,7 +69,7 @@ static gboolean set_aside(const DkJob *job, char **ret_where, GError **error)
 
 static CliExit run_job(const char *vm, GError **error)
 {
-    static const DkRunOutside outside = {publish, forget, set_aside, &stop_asked};
+    static const DkRunOutside outside = {publish, forget, set_aside, cli_disk_record_former, &stop_asked};
     struct sigaction action = {.sa_handler = on_term, .sa_flags = SA_RESTART};
     sigemptyset(&action.sa_mask);
     sigaction(SIGTERM, &action, NULL);
@@ -83,6 +84,13 @@ static gboolean tell_others(const DkJob *job, GError **error)
     const char *words[] = {"keep", text, NULL};
     g_autoptr(WireResult) result = cli_disk_order(NULL, words, "registering the disk copy", error);
     return result != NULL;
+}
+
+/* Either may be a former disk. The VM must be able to fail over with both, whenever its definition changes. */
+static gboolean use_both(const DkJob *job, GError **error)
+{
+    g_autofree char *from = io_former_entry(job->from, NULL), *to = io_former_entry(job->to, NULL);
+    return cli_disk_record_former(job->uuid, (const char *const[]){from, to, NULL}, error);
 }
 
 static CliExit fail(const GError *why, GError **error)
@@ -119,7 +127,7 @@ static CliExit begin(char *const *args, GError **error)
     g_autoptr(GString) remarks = g_string_new(NULL);
     g_autoptr(GError) why = NULL;
     g_autoptr(DkJob) job = dk_begin(&wish, remarks, &why);
-    if (job && !tell_others(job, &why)) {
+    if (job && !(use_both(job, &why) && tell_others(job, &why))) {
         dk_begin_undo(job);
         g_clear_pointer(&job, dk_job_free);
     }

@@ -162,7 +162,8 @@ static CliExit cmd_snapshot_rescan(CliRun *run, GError **error)
     g_auto(CliSnapshotOrder) order = {0};
     g_autofree char *xml = prepare(run, "rescan", NULL, &order, error);
 
-    order.use = run->options.text ? g_canonicalize_filename(run->options.text, NULL) : NULL;
+    const char *use = run->options.text;
+    order.use = use && !strstr(use, "://") ? g_canonicalize_filename(use, NULL) : g_strdup(use);
     return xml ? carry_out(run, &order, error) : CLI_EXIT_FAILED;
 }
 

@@ -389,8 +389,8 @@ static CliExit cmd_snapshot_work(CliRun *run, GError **error)
         return CLI_EXIT_FAILED;
     g_autoptr(GString) remarks = g_string_new(NULL);
     Job job = {.order = &order};
-    const DkSnapshotCluster cluster = {
-        read_definition, publish, define, check, restore_firmware, progress, io_mount_is_shared, others, stop, &job};
+    const DkSnapshotCluster cluster = {read_definition, publish, define, check, restore_firmware, progress,
+        io_mount_is_shared, others, stop, cli_disk_record_former, &job};
     job.work = (DkSnapshotOrder){.cluster = &cluster, .vm = order.vm, .name = order.name, .remarks = remarks};
     gboolean refused = g_str_equal(order.act, "rescan") && is_start_refused(order.vm);
     g_autofree char *text = refused ? rescan_and_start(&job, error) : hold_and_act(&job, error);

@@ -3,8 +3,8 @@
 #include "agent/cli/verbs/cmd.h"
 
 #include "agent/cli/verbs/cli_definition.h"
+#include "agent/cli/verbs/cli_disk.h"
 #include "agent/cli/verbs/cli_verdict.h"
-#include "agent/definition/io_trail.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>
@@ -69,16 +69,6 @@ static gboolean wants_again(const GError *error)
     return fgets(answer, sizeof answer, stdin) && g_ascii_tolower(*answer) != 'n';
 }
 
-/* An admin who enters one of the VM's former images has chosen it. */
-static void accept_images(const char *title, GBytes *old, GBytes *new)
-{
-    g_autofree char *before = g_strndup(g_bytes_get_data(old, NULL), g_bytes_get_size(old));
-    g_autofree char *after = g_strndup(g_bytes_get_data(new, NULL), g_bytes_get_size(new));
-    g_autoptr(GError) error = NULL;
-    if (!io_trail_end_all(before, after, &error))
-        cli_error_warn(title, error->message);
-}
-
 /* One round. Returns: FALSE with @error; *ret_changed tells whether there was a change at all. */
 static gboolean edit_once(CliRun *run, const char *path, const char *hash, GBytes *old, const char *title,
     gboolean *ret_changed, GError **error)
@@ -93,7 +83,8 @@ static gboolean edit_once(CliRun *run, const char *path, const char *hash, GByte
         return TRUE;
     if (!cli_definition_change(run->options.args[0], hash, new, run->options.allow_local, title, error))
         return FALSE;
-    accept_images(title, old, new);
+    g_autofree char *before = g_strndup(g_bytes_get_data(old, NULL), g_bytes_get_size(old));
+    cli_disk_accept(title, before, new);
     cli_verdict_warn_new(title, old, new);
     return TRUE;
 }

@@ -37,13 +37,14 @@ struct HaImage {
     gboolean overlay;
     HaOverlayMark mark;
     gint64 marked_ns;
-    /* The storage records that the VM has left it (io_trail.h): */
+    /* It is on record that the VM has left it (io_trail.h): */
     HaImage *successor; /* nullable */
     gint64 left_ns;     /* modified_ns at that time */
     char *format;       /* of a successor; NULL if it is no file */
+    char *xml;          /* nullable: the <disk> of a successor that is no file */
 };
 
-/* A file that the VM alone writes to. The arrays borrow their HaImage*. */
+/* A disk that the VM alone writes to. The arrays borrow their HaImage*. */
 typedef struct {
     char *target;
     GPtrArray *chain;     /* as libvirt would open it, top first; never empty */

@@ -135,7 +135,7 @@ part_stopped() {
     on node1 sh -ec "cd $from; qemu-io -c 'write -q -P 0x0a 32M 16M' safe.qcow2; qemu-img bitmap --add safe.qcow2 nightly; chmod 640 safe.qcow2"
     add_writer node1 safe "$(disk_xml "$from/safe.qcow2" qcow2 vda)" --stopped
     expect 0 hactl storage move safe --to "$to" --allow-local-disk --bandwidth 2 --wait=no
-    until_true 10 "a start is refused" refuses "hactl storage cancel safe" vm start safe --wait=no
+    refuses "hactl storage cancel safe" vm start safe --wait=no || fail "a start during the copy is not refused: $(<"$WORK/out")"
     until_true 60 "the event names the old image" told "the old image is $from/safe.qcow2.moved-"
     expect 0 on node1 qemu-img info "$to/safe.qcow2"
     for word in nightly 'cluster_size: 131072' zstd; do expect_out "$word"; done

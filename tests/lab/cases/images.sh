@@ -1,7 +1,7 @@
 #!/bin/bash
 # Restores, interrupted merges, merges by hand, a second mount and a full pool lose no data and prevent no failover.
 #
-#   images.sh [PART...]    parts: merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins dollar old_header
+#   images.sh [PART...]    parts: merge_failover merge_restart restore trail former virsh_merge two_paths dependents full twins dollar old_header
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
 source "$CASES/images_lib.sh"
@@ -131,6 +131,39 @@ part_trail() {
     expect 0 hactl vm restart img --force
     assert_stamps vda 1 2
     say "an older definition catches up with a virsh snapshot and a storage move, whether the VM runs or not"
+}
+
+has_former() { on "$1" sh -c 'cat /var/lib/hactl/former-disks/*' | grep "^nbd://.*/$2 "; } # HOST VOLUME
+part_former() {
+    local away volume
+    for volume in img img2; do lab guest xml $volume --kind tiny --off 0 >"$WORK/$volume.xml"; done
+    expect 0 hactl vm add --xml - <"$WORK/img.xml"
+    locate
+    away=$(other_than "$HOME_HOST" "$ADMIN")
+    save_definition first
+    lab service "$away" stop hactld
+    expect 0 hactl storage move img --to nbd://storage/img2 --force
+    lab service "$away" start hactld
+    until_true 60 "the host that was away knows the former disk" has_former "$away" img
+    until_true 60 "every hactld reports and one leads" hactl_ready
+    stamp 1
+    save_definition second
+    expect 0 on node1 hactl apply -f /tmp/images/first.yaml --overwrite
+    follow_remedy overlay-unknown
+    expect 0 hactl vm restart img --force
+    restore_definition first img
+    start_as_advised img
+    expect 0 hactl storage move img --to $DIR
+    stamp 2
+    restore_definition second img
+    start_as_advised img
+    assert_stamps vda 1 2
+    say "an older definition does not start from a network disk that the VM has left, and catches up"
+
+    expect 0 hactl storage move img --to nbd://storage/img --force --remove-source
+    ! has_former "$away" img || fail "the disk in use counts as a former one"
+    expect 0 hactl vm restart img --force
+    say "the VM starts after a move back to a former disk"
 }
 
 asks_for_claim() { { hactl explain img || true; } | grep 'hactl storage claim img'; }
@@ -304,7 +337,7 @@ part_full() {
 }
 
 begin
-(($#)) || set -- merge_failover merge_restart restore trail virsh_merge two_paths dependents full twins dollar old_header
+(($#)) || set -- merge_failover merge_restart restore trail former virsh_merge two_paths dependents full twins dollar old_header
 for part in "$@"; do
     tidy
     "part_$part"

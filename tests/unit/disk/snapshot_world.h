@@ -12,6 +12,7 @@
 
 #include "agent/base/io_run.h"
 #include "agent/definition/io_definition.h"
+#include "agent/definition/io_former.h"
 #include "agent/definition/io_lineage.h"
 #include "agent/definition/io_overlay.h"
 #include "agent/disk/dk_snapshot.h"
@@ -34,6 +35,13 @@ typedef struct {
     GString *remarks;
     GError *error; /* of the last operation */
 } World;
+
+static inline gboolean record_former(const char *uuid, const char *const *entries, GError **error)
+{
+    g_autofree char *key = io_former_key(uuid), *before = io_former_read(uuid);
+    g_autofree char *after = io_former_apply(before, entries);
+    return io_former_write(key, after, error);
+}
 
 /* A dead host can do nothing. A VM that was started is what ends an operation as abruptly. */
 static inline gboolean read_definition(gpointer data, DkNext *ret_next, char **ret_xml, GError **error)
@@ -135,11 +143,12 @@ static inline int set_up(void **state)
     world->root = g_strdup(g_mkdtemp_full(pattern, 0755));
     world->dir = g_build_filename(world->root, "a pool, 'x' & <y>", NULL);
     assert_int_equal(g_mkdir(world->dir, 0755), 0);
+    g_setenv("HACTL_FORMER_DISKS_DIR", world->root, TRUE);
     world->xml =
         g_strdup("<domain><name>web</name><uuid>" UUID "</uuid><memory>65536</memory><devices></devices></domain>");
     world->remarks = g_string_new(NULL);
-    world->cluster =
-        (DkSnapshotCluster){read_definition, publish, define, check, NULL, progress, is_shared, others, NULL, world};
+    world->cluster = (DkSnapshotCluster){
+        read_definition, publish, define, check, NULL, progress, is_shared, others, NULL, record_former, world};
     add_disk(world, "vda", "qcow2");
     set_places(world, NULL);
     return 0;

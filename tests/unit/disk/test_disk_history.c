@@ -194,6 +194,106 @@ static void a_rescan_takes_over_the_new_format(void **state)
     assert_null(strstr(world->xml, "type=\"raw\""));
 }
 
+/* ---- disks that are not files on shared storage ---- */
+
+#define DISK(type, format, source)                                                                                     \
+    "<disk type='" type "' device='disk'><driver name='qemu' type='" format "'/>" source "<target dev='vda'/></disk>"
+#define VOLUME(name)                                                                                                   \
+    DISK("network", "raw",                                                                                             \
+        "<source protocol='rbd' name='vms/" name "'><host name='mon'/><auth username='" name "'/></source>")
+#define DEVICE DISK("block", "raw", "<source dev='/dev/san/web 100%'/>")
+
+static void record(const char *before, const char *after)
+{
+    g_auto(GStrv) used = io_trail_entries_used(before, after), left = io_trail_entries_left(before, after);
+    assert_true(record_former(UUID, (const char *const *)used, NULL));
+    assert_true(record_former(UUID, (const char *const *)left, NULL));
+}
+
+/* Returns: (transfer full) the new definition. */
+static char *move_to(World *world, const char *disk)
+{
+    char *xml = dk_domain_with(world->xml, disk);
+    record(world->xml, xml);
+    restore(world, xml);
+    assert_true(may_start(world));
+    return xml;
+}
+
+static char *file_disk(const char *path)
+{
+    return g_markup_printf_escaped(DISK("file", "qcow2", "<source file='%s'/>"), path);
+}
+
+static void assert_rescan_finds(World *world, const char *backup, const char *part)
+{
+    restore(world, backup);
+    assert_false(may_start(world));
+    assert_true(io_lineage_has_strays(backup, backup));
+    assert_done(world, rescan(world, NULL));
+    assert_true(may_start(world));
+    assert_non_null(strstr(world->xml, part));
+}
+
+static void a_disk_is_followed_across_devices_and_servers(void **state)
+{
+    World *world = *state;
+    g_autofree char *on_file = g_strdup(world->xml), *first = move_to(world, VOLUME("first"));
+    g_autofree char *on_device = move_to(world, DEVICE), *second = move_to(world, VOLUME("second"));
+    const char *const backups[] = {on_file, first, on_device, second};
+    for (guint i = 0; i < 3; i++) {
+        assert_rescan_finds(world, backups[i], "username=\"second\"");
+        assert_null(strstr(world->xml, "first"));
+    }
+    g_autofree char *path = g_build_filename(world->dir, "last", NULL), *disk = file_disk(path);
+    TOOL("qemu-img", "create", "-q", "-f", "qcow2", path, "4M");
+    g_free(move_to(world, disk));
+    write_step(world, "vda", 1);
+    for (guint i = 0; i < G_N_ELEMENTS(backups); i++) {
+        assert_rescan_finds(world, backups[i], "/last\"");
+        assert_null(strstr(world->xml, "<auth"));
+        assert_steps(world, "vda", 1);
+    }
+}
+
+static void a_former_volume_can_be_used_again(void **state)
+{
+    World *world = *state;
+    g_autofree char *first = move_to(world, VOLUME("first")), *second = move_to(world, VOLUME("second"));
+    g_free(move_to(world, VOLUME("first")));
+    assert_rescan_finds(world, second, "vms/first");
+    restore(world, second);
+    assert_done(world, rescan(world, "rbd://mon/vms/second"));
+    assert_string_equal(world->xml, second);
+    assert_true(may_start(world));
+}
+
+static void a_local_image_counts_as_former_until_it_is_written(void **state)
+{
+    World *world = *state;
+    g_autofree char *local = g_strdup(world->xml);
+    g_free(move_to(world, DEVICE));
+    restore(world, local);
+    assert_false(may_start(world));
+    g_autofree char *path = top_of(world, "vda");
+    TOOL("touch", "-d", "1 hour", path);
+    assert_true(may_start(world));
+}
+
+static void the_list_of_former_disks_is_bounded(void **state)
+{
+    g_autofree char *list = g_strdup("%zz 0  /dev/damaged \n\nshort 0");
+    IoNoteLeft note = {.format = "", .to = "/dev/next"};
+    for (guint i = 0; i <= IO_FORMER_ENTRIES_MAX; i++) {
+        g_autofree char *name = g_strdup_printf("/dev/%u", i), *entry = io_former_entry(name, &note), *before = list;
+        list = io_former_apply(before, (const char *const[]){entry, NULL});
+    }
+    g_auto(GStrv) lines = g_strsplit(list, "\n", -1), oldest = io_former_find(list, "/dev/1", &note);
+    assert_int_equal(g_strv_length(lines), IO_FORMER_ENTRIES_MAX);
+    assert_non_null(oldest);
+    assert_null(io_former_find(list, "/dev/0", &note));
+}
+
 /* ---- random histories ---- */
 
 /* A snapshot's name is "STEP-SERIAL". */
@@ -332,6 +432,10 @@ int main(void)
         cmocka_unit_test_setup_teardown(an_admin_can_return_to_a_former_image, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_former_image_can_be_a_second_disk, set_up, tear_down),
         cmocka_unit_test_setup_teardown(a_rescan_takes_over_the_new_format, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_disk_is_followed_across_devices_and_servers, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_former_volume_can_be_used_again, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_local_image_counts_as_former_until_it_is_written, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(the_list_of_former_disks_is_bounded, set_up, tear_down),
         cmocka_unit_test(no_history_loses_data),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
