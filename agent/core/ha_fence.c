@@ -284,6 +284,13 @@ static gboolean in_group(const HaView *view, const char *node)
     return FALSE;
 }
 
+gboolean ha_fence_is_unseen(const HaView *view, const HaConfigNode *node)
+{
+    const char *at_start = ha_config_find_setting(view->config->properties, "startup-fencing");
+    return node->state == HA_NODE_OFFLINE && node->adrift && !node->heard && !in_group(view, node->node) &&
+           view->config->dc && view->config->stonith_enabled && g_strcmp0(at_start, "false") != 0;
+}
+
 char *ha_fence_confirm_refusal(const HaView *view, const char *node, gboolean force)
 {
     const HaConfigNode *known = ha_config_find_node(view->config, node);
@@ -297,7 +304,7 @@ char *ha_fence_confirm_refusal(const HaView *view, const char *node, gboolean fo
         return g_strdup_printf("hactld on %s is still responding: the host is not off, and its VMs may be running; power it "
                                "off and wait until 'hactl status' shows it as unclean",
             node);
-    if (known->state != HA_NODE_UNCLEAN)
+    if (known->state != HA_NODE_UNCLEAN && !ha_fence_is_unseen(view, known))
         return g_strdup_printf("%s is %s and is not waiting to be fenced; only a host that 'hactl status' shows as "
                                "unclean needs to be confirmed",
             node, ha_node_state_word(known->state));

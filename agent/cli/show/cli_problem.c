@@ -244,6 +244,11 @@ static void check_node(const Hactl__View *view, const Hactl__ViewNode *node, GPt
     else if (node->state == HA_NODE_OFFLINE && node->agent)
         ha_finding_add(problems, "node-offline", HA_FINDING_WARNING, node->node, ha_remedy("run `systemctl start pacemaker` on {}"),
             "Pacemaker is not running, but the host is a corosync member");
+    else if (node->unseen && view->n_vms > 0)
+        ha_finding_add(problems, "node-offline", HA_FINDING_WARNING, node->node,
+            ha_remedy("start the host; if it stays down and cannot be fenced, verify in person that it is powered off, then run "
+                      "`hactl fence confirm {}`"),
+            "offline since the cluster started: no VM starts until it has joined or is fenced");
     else if (node->state == HA_NODE_OFFLINE && view->pacemaker)
         ha_finding_add(problems, "node-offline", HA_FINDING_WARNING, node->node,
             ha_remedy("start the host, and run `systemctl start corosync pacemaker` on {}; if it has never joined the cluster, run "

@@ -19,7 +19,7 @@ static gboolean check(const char *node, const char *title, gboolean force, char 
             result->view->halt, result->view->halt_remedy);
     HaBeatVerdict verdict = cli_view_beat(known);
     gboolean lives = ha_beat_lives(verdict.sign);
-    if (known->state == HA_NODE_UNCLEAN && !known->heard && !known->agent && (force || !lives))
+    if ((known->state == HA_NODE_UNCLEAN || known->unseen) && !known->heard && !known->agent && (force || !lives))
         return TRUE;
     g_autofree char *objection = lives && !force ? ha_beat_objection(node, &verdict) : NULL;
     if (objection)

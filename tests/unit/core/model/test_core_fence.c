@@ -248,6 +248,14 @@ static void only_the_lost_are_confirmed(void **state)
     fixture_node(view, "node3")->state = HA_NODE_OFFLINE;
     g_autofree char *offline = ha_fence_confirm_refusal(view, "node3", FALSE);
     assert_non_null(strstr(offline, "is not waiting to be fenced"));
+
+    fixture_node(view, "node3")->adrift = TRUE; /* not seen since a cold start */
+    g_free(view->config->dc);
+    view->config->dc = g_strdup("node1");
+    assert_null(ha_fence_confirm_refusal(view, "node3", FALSE));
+    ha_config_add_setting(view->config->properties, "startup-fencing", "false");
+    g_autofree char *awaited = ha_fence_confirm_refusal(view, "node3", FALSE);
+    assert_non_null(strstr(awaited, "is not waiting to be fenced"));
     ha_view_free(view);
 }
 
