@@ -152,6 +152,7 @@ void ha_write(HaCore *core, GPtrArray *effects, GPtrArray *changes, gboolean che
 void ha_tool_end(HaCore *core)
 {
     core->tool_effect = 0;
+    core->tool_until_ms = 0;
     g_clear_pointer(&core->tool_vm, g_free);
 }
 
@@ -162,6 +163,7 @@ void ha_tool_run(HaCore *core, GPtrArray *effects, HaEffectKind kind, const char
     effect->node = g_strdup(node);
     ha_tool_end(core); /* an earlier one that nobody waits for */
     core->tool_effect = effect->id;
+    core->tool_fences = kind == HA_EFFECT_FENCE;
     core->tool_vm = g_strdup(effect->vm);
 }
 

@@ -129,6 +129,15 @@ static void tool_done(HaCore *core, const HaEvent *event)
     ha_tool_end(core);
 }
 
+/* crm_resource waits a minute for the reply of a host that was lost after it began. The others have answered by now. */
+static void give_up_tool(HaCore *core)
+{
+    if (core->tool_until_ms && core->view->now_ms >= core->tool_until_ms)
+        ha_tool_end(core);
+    else if (core->tool_until_ms)
+        ha_wake_at(core, core->tool_until_ms);
+}
+
 static void effect_done(HaCore *core, const HaEvent *event, GPtrArray *effects)
 {
     if (event->effect_id == core->write_id)
@@ -247,6 +256,8 @@ static void take_members(HaCore *core, HaEvent *event)
         core->behind = TRUE; /* the others' leader leads until they have heard this host: each request has one leader */
     if (!same_members(core->view->members, event->members))
         core->members_since_ms = event->now_ms;
+    if (core->tool_effect && !core->tool_fences && anybody_new(event->members, core->view->members))
+        core->tool_until_ms = event->now_ms + HA_STABLE_MS;
     ha_host_lost_members(core, event->members);
     g_ptr_array_unref(core->view->members);
     core->view->members = g_steal_pointer(&event->members);
@@ -420,6 +431,7 @@ void ha_core_step(HaCore *core, HaEvent *event, GPtrArray *effects)
         ha_wake_at(core, event->now_ms);
         return;
     }
+    give_up_tool(core);
     look_at_gap(core, event->kind, effects);
     gboolean leads = ha_term_lead(core, effects), outdated = core->view->config && core->view->awaited;
     if (!outdated)

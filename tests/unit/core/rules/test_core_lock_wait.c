@@ -111,6 +111,21 @@ static void no_host_stays_barred_once_it_runs(void **state)
     bench_free(&bench);
 }
 
+static void a_cleanup_that_waits_for_a_lost_host_holds_up_no_retry(void **state)
+{
+    Bench bench = bench_leading();
+    refuse(&bench, "vm1");
+    finds(&bench, NULL, HA_LOCK_HELD);
+    assert_int_equal(live(&bench, 30), 0);
+    ha_tool_run(bench.core, bench.effects, HA_EFFECT_CLEANUP, "vm2", NULL);
+    finds(&bench, "node2", HA_LOCK_FREE);
+    assert_int_equal(live(&bench, 10), 0);
+    give_members(&bench, 2, TRUE);
+    assert_int_equal(live(&bench, HA_STABLE_MS / 1000 - 1), 0);
+    assert_int_equal(live(&bench, 2), 1);
+    bench_free(&bench);
+}
+
 static void the_admin_is_told_the_whole_path(void **state)
 {
     Bench bench = bench_leading();
@@ -132,6 +147,7 @@ int main(void)
         cmocka_unit_test(all_vms_of_a_host_start_together),
         cmocka_unit_test(an_invisible_lock_is_tried_every_few_seconds),
         cmocka_unit_test(no_host_stays_barred_once_it_runs),
+        cmocka_unit_test(a_cleanup_that_waits_for_a_lost_host_holds_up_no_retry),
         cmocka_unit_test(the_admin_is_told_the_whole_path),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
