@@ -7,6 +7,7 @@
 #include <errno.h>
 #include <glib/gstdio.h>
 #include <string.h>
+#include <sys/utsname.h>
 
 #define WATCHDOG_PATH "/dev/watchdog"
 #define WATCHDOGS_MAX 32u
@@ -17,7 +18,7 @@
 #define REQUIRED_BY(unit) "/etc/systemd/system/" unit ".service.requires/" SU_SBD_UNIT
 #define TIMEOUT_ACTION "noflush,reboot" /* a flush can hang on lost storage */
 /* After a power failure the storage may need much longer than the 120 s that sbd waits for its disk by default. */
-#define OPTIONS "\"-s 86400\""
+#define OPTIONS "-s 86400"
 
 /* ---- settings ---- */
 
@@ -181,18 +182,32 @@ static void read_process(const char *root, const char *conf, SuSbd *sbd)
     sbd->timeout_s = number_of(timeout, sbd->settings.timeout_s); /* a disk's header outranks the configuration */
 }
 
+/* Returns: (transfer full) the argument of the last -n, or else the kernel's host name, as sbd chooses. */
+static char *node_of(const char *options)
+{
+    g_auto(GStrv) words = NULL;
+    gboolean parsed = options && g_shell_parse_argv(options, NULL, &words, NULL);
+    struct utsname host = {0};
+    const char *node = uname(&host) == 0 ? host.nodename : "";
+    for (guint i = 0; parsed && words[i]; i++)
+        if (g_str_has_prefix(words[i], "-n") && (words[i][2] || words[i + 1]))
+            node = words[i][2] ? words[i] + 2 : words[i + 1];
+    return g_strdup(node);
+}
+
 SuSbd *su_sbd_read(const char *root)
 {
     SuSbd *sbd = g_new0(SuSbd, 1);
     g_autofree char *path = conf_path(root);
     g_autofree char *conf = read_file("%s", path);
     g_autofree char *timeout = variable(conf, "SBD_WATCHDOG_TIMEOUT"), *delay = variable(conf, "SBD_DELAY_START");
-    g_autofree char *action = variable(conf, "SBD_TIMEOUT_ACTION");
+    g_autofree char *action = variable(conf, "SBD_TIMEOUT_ACTION"), *options = variable(conf, "SBD_OPTS");
     sbd->installed = exists(root, "/usr/sbin/sbd", G_FILE_TEST_EXISTS);
     sbd->enabled = exists(root, REQUIRED_BY("corosync"), G_FILE_TEST_IS_SYMLINK);
     sbd->settings =
         (SuSbdSettings){number_of(timeout, DEFAULT_TIMEOUT_S), number_of(delay, 0), variable(conf, "SBD_DEVICE")};
     sbd->device = variable(conf, "SBD_WATCHDOG_DEV");
+    sbd->node = node_of(options);
     sbd->ours = g_strcmp0(action, TIMEOUT_ACTION) == 0 && exists(root, DROP_IN, G_FILE_TEST_EXISTS);
     read_process(root, path, sbd);
     return sbd;
@@ -204,6 +219,7 @@ void su_sbd_free(SuSbd *sbd)
         return;
     su_sbd_settings_clear(&sbd->settings);
     g_free(sbd->device);
+    g_free(sbd->node);
     g_free(sbd->identity);
     g_free(sbd);
 }
@@ -223,13 +239,14 @@ static gboolean write_drop_in(const char *root, gboolean softdog, GError **error
     return su_host_write(path, text, strlen(text), 0644, error);
 }
 
-gboolean su_sbd_configure(
-    const char *root, const SuSbdSettings *settings, const char *device, gboolean softdog, GError **error)
+gboolean su_sbd_configure(const char *root, const SuSbdSettings *settings, const char *node, const char *device,
+    gboolean softdog, GError **error)
 {
     g_autofree char *path = conf_path(root);
     g_autofree char *timeout = g_strdup_printf("%u", settings->timeout_s);
     g_autofree char *delay = g_strdup_printf("%u", settings->delay_s);
     g_autofree char *disk = g_strdup_printf("\"%s\"", settings->disk ? settings->disk : "");
+    g_autofree char *options = g_strdup_printf("\"" OPTIONS " -n %s\"", node);
     const char *const values[][2] = {
         {"SBD_DEVICE", disk},
         {"SBD_PACEMAKER", "yes"},
@@ -238,7 +255,7 @@ gboolean su_sbd_configure(
         {"SBD_WATCHDOG_DEV", device},
         {"SBD_WATCHDOG_TIMEOUT", timeout},
         {"SBD_TIMEOUT_ACTION", TIMEOUT_ACTION},
-        {"SBD_OPTS", OPTIONS},
+        {"SBD_OPTS", options},
     };
     for (guint i = 0; i < G_N_ELEMENTS(values); i++)
         if (!su_host_set_variable(path, values[i][0], values[i][1], error))

@@ -32,6 +32,7 @@ typedef struct {
     gboolean enabled;       /* it starts together with corosync */
     SuSbdSettings settings; /* as configured */
     char *device;           /* nullable: the configured watchdog */
+    char *node;             /* the name by which it looks for this host in the cluster */
     gboolean ours;          /* su_sbd_configure() wrote the settings that the hosts do not share */
     gint pid;               /* 0: it is not running, and the rest is unset */
     gboolean outdated;      /* its configuration was changed after it started */
@@ -57,10 +58,11 @@ SuWatchdog *su_sbd_watchdog(const char *root);
 void su_watchdog_free(SuWatchdog *watchdog);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(SuWatchdog, su_watchdog_free)
 
-/** su_sbd_configure - write sbd's configuration and its systemd drop-in. @softdog: load that module before sbd starts.
+/** su_sbd_configure - write sbd's configuration and its systemd drop-in. @node: this host's name in the cluster.
+ * @softdog: load that module before sbd starts.
  */
-gboolean su_sbd_configure(
-    const char *root, const SuSbdSettings *settings, const char *device, gboolean softdog, GError **error);
+gboolean su_sbd_configure(const char *root, const SuSbdSettings *settings, const char *node, const char *device,
+    gboolean softdog, GError **error);
 
 /** su_sbd_disable - sbd no longer starts with corosync. systemd has to reload afterward. */
 gboolean su_sbd_disable(const char *root, GError **error);

@@ -3,6 +3,7 @@
 
 #include "agent/cli/cli_error.h"
 #include "agent/cli/setup/cli_task.h"
+#include "agent/io/corosync/io_cmap.h"
 #include "agent/io/host/io_sbd.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_service.h"
@@ -142,6 +143,13 @@ static void put_disk(GKeyFile *file, const char *path, gboolean installed)
 
 /* ---- inspection ---- */
 
+/* Only a host that is joining has no corosync, and its two names are the same. */
+static char *cluster_name(void)
+{
+    g_autoptr(IoCmap) cmap = io_cmap_read(NULL);
+    return g_strdup(cmap ? io_cmap_self(cmap) : g_get_host_name());
+}
+
 /* @input: the disk, or nothing. */
 gboolean cli_task_watchdog_inspect(const char *input, GString *output, GError **error)
 {
@@ -152,6 +160,7 @@ gboolean cli_task_watchdog_inspect(const char *input, GString *output, GError **
     g_autofree char *settings = su_sbd_settings_format(&sbd->settings);
     g_autofree char *watchdog =
         choose(&choice, &obstacle) ? g_strdup_printf("%s (%s)", choice.path, choice.identity) : NULL;
+    g_autofree char *node = cluster_name();
     put_text(file, "obstacle", obstacle ? obstacle->message : NULL);
     put_text(file, "watchdog", watchdog);
     put_text(file, "settings", settings);
@@ -160,7 +169,8 @@ gboolean cli_task_watchdog_inspect(const char *input, GString *output, GError **
     g_key_file_set_boolean(file, GROUP, "enabled", sbd->enabled);
     g_key_file_set_boolean(file, GROUP, "runs", sbd->pid != 0);
     g_key_file_set_boolean(file, GROUP, "current",
-        sbd->identity && sbd->enabled && sbd->ours && !sbd->outdated && g_strcmp0(sbd->device, choice.path) == 0);
+        sbd->identity && sbd->enabled && sbd->ours && !sbd->outdated && g_strcmp0(sbd->device, choice.path) == 0 &&
+            g_ascii_strcasecmp(sbd->node, node) == 0);
     if (*input)
         put_disk(file, input, sbd->installed);
     g_autofree char *text = g_key_file_to_data(file, NULL, NULL);
@@ -257,7 +267,8 @@ gboolean cli_task_watchdog_format(const char *input, GString *output, GError **e
 static gboolean configure(const SuSbdSettings *settings, GError **error)
 {
     g_auto(Choice) choice = {0};
-    return choose(&choice, error) && su_sbd_configure("", settings, choice.path, choice.softdog, error) &&
+    g_autofree char *node = cluster_name();
+    return choose(&choice, error) && su_sbd_configure("", settings, node, choice.path, choice.softdog, error) &&
            RUN(error, "systemctl", "enable", "--quiet", SU_SBD_UNIT) && RUN(error, "systemctl", "daemon-reload");
 }
 

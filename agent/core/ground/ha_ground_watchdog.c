@@ -16,6 +16,10 @@ static char *text_of(HaPowerFault fault, const HaConfig *config, const HaSbd *sb
         return g_strdup("sbd is not running, but Pacemaker relies on it to reset the host, " TWICE);
     case HA_POWER_FAULT_NO_WATCHDOG:
         return g_strdup("sbd runs without a watchdog device: nothing resets the host if it hangs, " TWICE);
+    case HA_POWER_FAULT_OTHER_NAME:
+        return g_strdup_printf("sbd looks for the host under the name %s, which is not its name in the cluster, and "
+                               "may never reset it, " TWICE,
+            sbd->node);
     case HA_POWER_FAULT_DISK_AND_WAIT:
         return g_strdup("stonith-watchdog-timeout is set although sbd has a disk: if the host is cut off but still "
                         "reads the disk, it keeps running while the others assume that it was reset, " TWICE);

@@ -108,6 +108,8 @@ static HaPowerFault fault_of_running(const HaConfig *config, gboolean waits, gbo
 HaPowerFault ha_power_fault(const HaConfig *config, const char *node, const HaSbd *sbd)
 {
     gboolean waits = waits_for(config, node), writes = disk_of(config, node) != NULL;
+    if (sbd->runs && (waits || writes) && sbd->node && g_ascii_strcasecmp(sbd->node, node) != 0)
+        return HA_POWER_FAULT_OTHER_NAME;
     if (sbd->runs)
         return fault_of_running(config, waits, writes, sbd);
     if (waits || writes)

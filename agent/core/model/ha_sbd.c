@@ -27,6 +27,8 @@ void ha_sbd_fill(const HaSbd *sbd, GPtrArray *facts)
         put(facts, "runs", sbd->disk, sbd->timeout_s);
     if (sbd->runs && sbd->watchdog)
         put(facts, "watchdog", sbd->watchdog, 0);
+    if (sbd->runs && sbd->node)
+        put(facts, "node", sbd->node, 0);
 }
 
 /* Bounded, so that no sum of what another host reports can overflow. */
@@ -40,6 +42,7 @@ gboolean ha_sbd_read(const GPtrArray *facts, HaSbd *ret_sbd)
 {
     const HaFact *runs = ha_facts_find(facts, HA_SBD_FACT, "runs");
     const HaFact *watchdog = ha_facts_find(facts, HA_SBD_FACT, "watchdog");
+    const HaFact *node = ha_facts_find(facts, HA_SBD_FACT, "node");
     if (!number(facts, "token"))
         return FALSE;
     *ret_sbd = (HaSbd){
@@ -50,6 +53,7 @@ gboolean ha_sbd_read(const GPtrArray *facts, HaSbd *ret_sbd)
         .timeout_s = number(facts, "runs"),
         .disk = runs ? runs->text : NULL,
         .watchdog = watchdog ? watchdog->text : NULL,
+        .node = node ? node->text : NULL,
     };
     return TRUE;
 }

@@ -42,6 +42,7 @@ typedef struct {
     guint32 timeout_s;
     const char *disk;     /* nullable */
     const char *watchdog; /* nullable: the identity of the watchdog that sbd holds open */
+    const char *node;     /* nullable: the name by which sbd looks for its host; older versions do not report it */
 } HaSbd;
 
 /** ha_sbd_fill - @facts: HaFact*, is added to. */

@@ -41,6 +41,7 @@ void io_sbd_look(GPtrArray *facts)
         .timeout_s = own->timeout_s,
         .disk = own->settings.disk,
         .watchdog = own->identity,
+        .node = own->node,
     };
     ha_sbd_fill(&sbd, facts);
 }

@@ -258,6 +258,8 @@ static void unsafe_setups_are_errors(void **state G_GNUC_UNUSED)
         {"", SBD(""), running(10, NULL), HA_FINDING_ERROR, "reads no disk"},
         {WAIT("20s"), "", {recommended, TRUE, TRUE, 10, NULL, NULL}, HA_FINDING_ERROR, "without a watchdog device"},
         {WAIT("20s"), "", {recommended, FALSE, TRUE, 10, NULL, "x"}, HA_FINDING_WARNING, "not enabled"},
+        {WAIT("20s"), "", {recommended, TRUE, TRUE, 10, NULL, "x", "node1.example.com"}, HA_FINDING_ERROR,
+            "not its name in the cluster"},
         {WAIT("-1"), "", running(10, NULL), HA_FINDING_WARNING, "is negative"},
         {"", PDU, running(10, NULL), HA_FINDING_WARNING, "does not use it"},
         {"", PDU, {recommended, TRUE}, HA_FINDING_WARNING, "was not set up"},

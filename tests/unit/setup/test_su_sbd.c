@@ -60,9 +60,11 @@ static void an_admins_file_is_read_and_kept(void **state)
     assert_null(before->settings.disk);
 
     const SuSbdSettings settings = {30, 65, (char *)"/dev/disk/by-id/wwn-1"};
-    assert_true(su_sbd_configure(root, &settings, "/dev/watchdog1", FALSE, NULL));
+    assert_true(su_sbd_configure(root, &settings, "other-name", "/dev/watchdog1", FALSE, NULL));
     g_autoptr(SuSbd) after = su_sbd_read(root);
     assert_true(after->ours);
+    assert_string_equal(before->node, g_get_host_name());
+    assert_string_equal(after->node, "other-name");
     assert_int_equal(after->settings.timeout_s, 30);
     assert_int_equal(after->settings.delay_s, 65);
     assert_string_equal(after->settings.disk, settings.disk);
