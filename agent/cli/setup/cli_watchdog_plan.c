@@ -67,6 +67,32 @@ static gboolean check_hosts(const CliWatchdogInput *input, GError **error)
     return TRUE;
 }
 
+static gboolean has_bmc(const HaConfig *config, const char *node)
+{
+    g_autoptr(GPtrArray) devices = ha_power_devices(config, node);
+    for (guint i = 0; i < devices->len; i++) {
+        const HaFenceDevice *device = devices->pdata[i];
+        if (ha_power_is_bmc(device) && !ha_power_is_kdump(device) && device->state != HA_FENCE_DISABLED)
+            return TRUE;
+    }
+    return FALSE;
+}
+
+/* A BMC is tried first, and powers off a host whose kernel hangs. A host that already runs sbd was accepted before. */
+static gboolean check_softdog(const CliWatchdogInput *input, GError **error)
+{
+    for (guint i = 0; !input->allow_softdog && i < input->hosts->len; i++) {
+        const CliWatchdogHost *host = host_at(input, i);
+        if (host->softdog && !host->runs && !has_bmc(input->config, host->node))
+            return refuse(error,
+                "%s has neither a hardware watchdog nor a BMC as a fence device, so its VMs could run twice after its "
+                "kernel has hung; enable the watchdog in its firmware, add its BMC with 'hactl fence add', or accept "
+                "that risk with --allow-softdog",
+                host->node);
+    }
+    return TRUE;
+}
+
 static gboolean check_without_disk(const CliWatchdogInput *input, GError **error)
 {
     if (input->hosts->len < 3 && !input->ring.sync_ms)
@@ -168,7 +194,8 @@ gboolean cli_watchdog_plan(const CliWatchdogInput *input, CliWatchdogPlan *ret_p
 {
     const CliWatchdogHost *first = host_at(input, 0);
     guint32 timeout_s = timeout_of(input), least = ha_sbd_timeout_min(&input->ring);
-    if (!check_hosts(input, error) || !cli_watchdog_check_devices(input->config, error) ||
+    if (!check_hosts(input, error) || !check_softdog(input, error) ||
+        !cli_watchdog_check_devices(input->config, error) ||
         !(input->disk ? check_disk(input, error) : check_without_disk(input, error)))
         return FALSE;
     if (least > HA_SBD_TIMEOUT_MAX_S)

@@ -16,7 +16,7 @@ typedef struct {
     const char *disk;      /* nullable: the hosts have inspected it */
     guint32 timeout_s;     /* 0: not given */
     guint32 bmc_timeout_s; /* above 0 */
-    gboolean force;
+    gboolean force, allow_softdog;
 } CliWatchdogInput;
 
 typedef struct {

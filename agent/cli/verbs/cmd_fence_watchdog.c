@@ -354,6 +354,7 @@ static gboolean enable(Job *job, GError **error)
                          : job->bmc_timeout_s   ? job->bmc_timeout_s
                                                 : HA_SBD_BMC_TIMEOUT_S,
         .force = options->force,
+        .allow_softdog = options->allow_softdog,
     };
     CliWatchdogPlan plan;
     if (!read_ring(job, &input, error) || (input.disk && !check_disk_name(job, input.disk, error)) ||
@@ -477,6 +478,8 @@ const CliVerb cmd_verb_fence_watchdog_enable = {
             {"bmc-timeout", CLI_VALUE_DURATION, CLI_AT(bmc_timeout_s), "DURATION",
                 "How long to try a BMC or another fence device before falling back to the watchdog (default: 20s)"},
             {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Accept a single corosync link without a disk"},
+            {"allow-softdog", CLI_VALUE_FLAG, CLI_AT(allow_softdog), NULL,
+                "Accept a host that has neither a hardware watchdog nor a BMC"},
             CLI_DRY_RUN("Show each host's watchdog, the timeouts and what they cost; change nothing"),
             {0},
         },

@@ -19,6 +19,11 @@ gboolean ha_power_is_bmc(const HaFenceDevice *device)
     return FALSE;
 }
 
+gboolean ha_power_is_kdump(const HaFenceDevice *device)
+{
+    return g_strcmp0(device->agent, "fence_kdump") == 0;
+}
+
 static gboolean is_disk(const HaFenceDevice *device)
 {
     return g_strcmp0(device->agent, HA_SBD_AGENT) == 0 || g_strcmp0(device->agent, "external/sbd") == 0;

@@ -41,6 +41,8 @@ gboolean ha_power_self_fences(const HaConfig *config, const char *node);
 
 /** ha_power_is_bmc - does @device lose its power together with its host? */
 gboolean ha_power_is_bmc(const HaFenceDevice *device);
+/** ha_power_is_kdump - does @device only wait for word from a crash kernel? It switches nothing off. */
+gboolean ha_power_is_kdump(const HaFenceDevice *device);
 /** ha_power_is_sbd - is @device one of sbd's, with or without a disk? */
 gboolean ha_power_is_sbd(const HaFenceDevice *device);
 /** ha_power_devices - the devices that name @node, without sbd's, BMCs first.

@@ -24,7 +24,8 @@ typedef struct {
     const char *disk;
     guint links;
     guint32 sync_ms, timeout_s;
-    gboolean force;
+    gboolean force, allow_softdog;
+    const char *agent; /* nullable: of a fence device for node3 */
 } Case;
 
 /* Returns: (transfer full) the plan as shown, or the refusal. */
@@ -38,8 +39,14 @@ static char *outcome(const Case *given)
         g_autofree char *text = g_strconcat("[host]\nwatchdog=/dev/watchdog0 (iTCO_wdt)\n", given->hosts[i], NULL);
         g_ptr_array_add(hosts, cli_watchdog_host_parse(node, text, NULL));
     }
+    if (given->agent) {
+        HaFenceDevice *device = ha_fence_device_new("fence-node3");
+        device->agent = g_strdup(given->agent);
+        g_ptr_array_add(device->hosts, g_strdup("node3"));
+        g_ptr_array_add(config->fences, device);
+    }
     const CliWatchdogInput input = {config, hosts, {1500, 1800, given->sync_ms, hosts->len == 2 && !given->sync_ms},
-        given->links, given->disk, given->timeout_s, 20, given->force};
+        given->links, given->disk, given->timeout_s, 20, given->force, given->allow_softdog};
     CliWatchdogPlan plan;
     if (!cli_watchdog_plan(&input, &plan, &error))
         return g_strconcat("refused: ", error->message, NULL);
@@ -58,7 +65,13 @@ static void plans_and_refusals(void **state G_GNUC_UNUSED)
         {{{FRESH, FRESH, FRESH}, .links = 2}, "node3: /dev/watchdog0 (iTCO_wdt); install sbd, drain, restart"},
         {{{FRESH, FRESH, FRESH}, .links = 2}, "switch reboot, therefore resets every host"},
         {{{FRESH, FRESH, FRESH}, .links = 1}, "refused: without a disk every host resets itself"},
-        {{{FRESH, FRESH, FRESH "softdog=true\n"}, .links = 1, .force = TRUE}, "node3 has no hardware watchdog"},
+        {{{FRESH, FRESH, FRESH "softdog=true\n"}, .links = 1, .force = TRUE},
+            "refused: node3 has neither a hardware watchdog"},
+        {{{FRESH, FRESH, FRESH "softdog=true\n"}, .links = 2, .agent = "fence_kdump"}, "--allow-softdog"},
+        {{{FRESH, FRESH, FRESH "softdog=true\n"}, .links = 2, .agent = "fence_ipmilan"},
+            "node3 has no hardware watchdog"},
+        {{{FRESH, FRESH, FRESH "softdog=true\n"}, .links = 2, .allow_softdog = TRUE}, "node3 has no hardware watchdog"},
+        {{{FRESH, FRESH, RUNS("10 25 -") "softdog=true\n"}, .links = 2}, "node3 has no hardware watchdog"},
         {{{FRESH, FRESH}, .links = 2, .force = TRUE}, "refused: with two hosts and no disk"},
         {{{FRESH, FRESH}, .links = 2, .sync_ms = 3300}, "timeout is 10 s, and the other hosts wait 22 s"},
         {{{FRESH, FRESH}, .links = 2, .sync_ms = 30000}, "timeout is 35 s"},
