@@ -5,6 +5,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/verbs/cli_remove_disks.h"
 #include "agent/cli/verbs/cli_follow.h"
+#include "agent/cli/verbs/cli_start_order.h"
 #include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/show/cli_json.h"
@@ -122,11 +123,17 @@ static CliExit for_each(CliRun *run, HaRequestKind kind, CliFollowTest test, con
     g_autoptr(GPtrArray) outcomes = g_ptr_array_new_with_free_func((GDestroyNotify)outcome_free);
     gint64 timeout_s = run->options.timeout_s > 0 ? run->options.timeout_s : CLI_FOLLOW_VM_S;
     cli_interrupt_catch();
-    g_autoptr(WireResult) before = run->options.wait ? cli_client_view(run->verb->name, NULL) : NULL;
+    gboolean ordered = kind == HA_REQUEST_VM_START && run->options.n_args > 1;
+    g_autoptr(WireResult) before = run->options.wait || ordered ? cli_client_view(run->verb->name, NULL) : NULL;
+    g_autoptr(GArray) order =
+        cli_start_order(ordered && before ? before->view : NULL, run->options.args, run->options.n_args);
     for (guint i = 0; i < run->options.n_args; i++) {
         Outcome *outcome = g_new0(Outcome, 1);
         outcome->vm = g_strdup(run->options.args[i]);
         g_ptr_array_add(outcomes, outcome);
+    }
+    for (guint i = 0; i < order->len; i++) {
+        Outcome *outcome = outcomes->pdata[g_array_index(order, guint, i)];
         g_autofree char *title = g_strdup_printf("%s %s", run->verb->name, outcome->vm);
         ask(outcome, kind, &run->options, title);
     }

@@ -11,6 +11,7 @@
 
 #define RETRY_MS 5000  /* between two starts, when no host sees the lock */
 #define FIRST_MS 30000 /* enough to end the migrations that Pacemaker waits for, and to begin the start */
+#define ORDER_MS 60000 /* how long a VM waits for the locks of the groups that start before its own */
 #define CLEANUPS_MAX 8 /* at once: all locks of a failed host end in the same moment */
 
 typedef struct {
@@ -103,6 +104,19 @@ static gboolean wants(const HaCore *core, const HaConfigVm *vm)
            !is_held(best_fact(core->view, vm));
 }
 
+/* Once their cleanups have run, Pacemaker keeps the order. */
+static gboolean waits_for_earlier(const HaView *view, const HaConfigVm *vm)
+{
+    const HaGroup *group = ha_config_group_of(view->config, vm);
+    for (guint i = 0; group && group->after->len > 0 && i < view->config->vms->len; i++) {
+        const HaConfigVm *other = view->config->vms->pdata[i];
+        const HaGroup *its = ha_lock_wait_on(view, other, NULL) ? ha_config_group_of(view->config, other) : NULL;
+        if (its && ha_strings_find(group->after, its->name))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 static gboolean is_due(HaCore *core, const HaConfigVm *vm)
 {
     if (!wants(core, vm))
@@ -110,9 +124,12 @@ static gboolean is_due(HaCore *core, const HaConfigVm *vm)
     Wait *wait = ha_recall_of(core->recall, &WAITS, vm->name);
     if (!wait->retry_ms)
         wait->retry_ms = core->view->now_ms + RETRY_MS;
-    if (core->view->now_ms >= wait->retry_ms)
+    gint64 due_ms = wait->retry_ms;
+    if (wait->ended_ms && waits_for_earlier(core->view, vm))
+        due_ms = MAX(due_ms, wait->ended_ms + ORDER_MS);
+    if (core->view->now_ms >= due_ms)
         return TRUE;
-    ha_wake_at(core, wait->retry_ms);
+    ha_wake_at(core, due_ms);
     return FALSE;
 }
 

@@ -4,6 +4,7 @@
 
 #include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_lock.h"
+#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
 #include "tests/unit/core_bench.h"
 
@@ -111,6 +112,52 @@ static void no_host_stays_barred_once_it_runs(void **state)
     bench_free(&bench);
 }
 
+/* The lock of vm2 has just ended, and that of vm1, which starts before it, has not. */
+static Bench with_start_order(void)
+{
+    Bench bench = bench_leading();
+    static const char *const vms[] = {"vm1", "vm2"}, *const groups[] = {"db", "web"};
+    for (guint i = 0; i < G_N_ELEMENTS(vms); i++) {
+        HaGroup *group = ha_group_new(groups[i]);
+        HaConfigVm *vm = fixture_vm(bench.world, vms[i]);
+        if (i > 0)
+            g_ptr_array_add(group->after, g_strdup(groups[0]));
+        ha_sorted_put(bench.world->config->groups, group);
+        g_free(vm->group);
+        vm->group = g_strdup(groups[i]);
+        refuse(&bench, vms[i]);
+    }
+    finds(&bench, NULL, HA_LOCK_HELD);
+    assert_int_equal(live(&bench, 30), 0);
+    GPtrArray *facts = fixture_report(bench.world, "node2")->facts;
+    g_ptr_array_remove_index(facts, 1);
+    g_ptr_array_add(facts, ha_fact_new(HA_LOCK_FACT, "vm2", NULL, HA_LOCK_FREE));
+    return bench;
+}
+
+static void the_start_order_holds_when_the_locks_end_one_by_one(void **state)
+{
+    Bench bench = with_start_order();
+    assert_int_equal(live(&bench, 20), 0);
+    finds(&bench, "node2", HA_LOCK_FREE);
+    give_report(&bench, "node2");
+    assert_string_equal(bench.core->tool_vm, "vm1");
+    assert_int_equal(finish_cleanups(&bench), 1);
+    for (guint i = 0; i < G_N_ELEMENTS(NODES); i++)
+        g_clear_pointer(&fixture_place(bench.world, "vm1", NODES[i])->start_refusal, g_free);
+    give_config(&bench);
+    assert_string_equal(bench.core->tool_vm, "vm2");
+    bench_free(&bench);
+}
+
+static void a_lock_that_stays_delays_later_groups_by_a_minute(void **state)
+{
+    Bench bench = with_start_order();
+    assert_int_equal(live(&bench, 59), 0);
+    assert_int_equal(live(&bench, 3), 1);
+    bench_free(&bench);
+}
+
 static void a_cleanup_that_waits_for_a_lost_host_holds_up_no_retry(void **state)
 {
     Bench bench = bench_leading();
@@ -147,6 +194,8 @@ int main(void)
         cmocka_unit_test(all_vms_of_a_host_start_together),
         cmocka_unit_test(an_invisible_lock_is_tried_every_few_seconds),
         cmocka_unit_test(no_host_stays_barred_once_it_runs),
+        cmocka_unit_test(the_start_order_holds_when_the_locks_end_one_by_one),
+        cmocka_unit_test(a_lock_that_stays_delays_later_groups_by_a_minute),
         cmocka_unit_test(a_cleanup_that_waits_for_a_lost_host_holds_up_no_retry),
         cmocka_unit_test(the_admin_is_told_the_whole_path),
     };
