@@ -50,6 +50,12 @@ expect 0 hactl undrain node3
 until_true 90 "vm4 runs again" all_run
 restarted() { [[ $(restarts vm4) == 1 ]]; }
 until_true 60 "vm4 has booted once" restarted
+
+started_ms() { on "$(vm_node "$1")" date -r "/run/libvirt/qemu/$1.pid" +%s%3N; }
+expect 0 hactl vm stop vm5 vm6 --force
+expect 0 hactl vm start vm6 vm5
+(($(started_ms vm5) < $(started_ms vm6))) || fail "vm6 has started before vm5, which its group waits for"
+say "vm start follows the groups' order, not that of its arguments"
 drop_groups
 [[ $(hactl group list --json | jq -r '[.groups[].name] | join(" ")') == default ]] || fail "a group is left"
 assert_clean
