@@ -2,8 +2,10 @@
 # After a power failure one host stays dark together with its BMC. No VM starts until an admin follows the advice of `status`.
 source "$(dirname "$0")/lib.sh"
 
-problem_of() { { hactl status --json || true; } | jq -er --arg node "$1" '.problems[] | select(.subject == $node) | .commands[] | select(contains("confirm"))'; }
-has_dc() { { hactl status --json || true; } | jq -e '.quorate and .leader != null and all(.nodes[] | select(.name != "node3"); .state == "online")'; }
+# jq 1.6 succeeds on empty input, even with -e.
+from_status() { { hactl status --json || true; } | jq -r "$@" | grep .; }
+problem_of() { from_status --arg node "$1" '.problems[] | select(.subject == $node) | .commands[] | select(contains("confirm"))'; }
+has_dc() { from_status 'select(.quorate and all(.nodes[] | select(.name != "node3"); .state == "online")) | .leader // empty'; }
 
 # shellcheck disable=SC2034 # begin's
 VMS=(vm3)

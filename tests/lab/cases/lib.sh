@@ -216,9 +216,14 @@ left_after_fencing() {
     on "$1" sh -c '! systemctl --quiet is-active pacemaker && journalctl --quiet --unit pacemaker --since "@$(stat -c %Y /run/lab/boot_id)" |
         grep -q "allegedly just fenced"'
 }
+no_fencing_pending() {
+    local history
+    history=$(on "$ADMIN" stonith_admin --history '*' --output-as=xml) && [[ $history != *'status="pending"'* ]]
+}
+# Pacemaker does not call off a fencing when the host returns, so a host can be online shortly before it is power-cycled.
 rejoined() {
     local host
-    hactl_ready && return
+    no_fencing_pending && hactl_ready && no_fencing_pending && return
     for host in $(hosts); do
         left_after_fencing "$host" || continue
         echo "$host" >>"$WORK/stayed-out"
