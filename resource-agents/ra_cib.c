@@ -8,6 +8,7 @@
 #include <string.h>
 
 #define TIMED_OUT 124 /* cibadmin's exit code */
+#define AUTOMATIC_WAIT_S 60 /* for a negative stonith-watchdog-timeout, which only the lost host could resolve */
 
 /* @how, @what: --scope or --xpath and its value. @ret_late: nullable. */
 static xmlDoc *query(const char *how, const char *what, gint64 timeout_ms, gboolean *ret_late)
@@ -71,9 +72,12 @@ xmlDoc *ra_cib_read_nodes(gint64 timeout_ms)
     return query("--scope", "nodes", timeout_ms, NULL);
 }
 
+/* A node stands for each host that is expected to be a member, since its node_state has all its history. */
 xmlDoc *ra_cib_read_fenced(gint64 timeout_ms)
 {
-    return ra_cib_read("/cib/status/node_state[not(lrm)]", timeout_ms);
+    return ra_cib_read("/cib/status/node_state[not(lrm)] | "
+                       "/cib/configuration/nodes/node[@id=/cib/status/node_state[@expected='member']/@id]",
+        timeout_ms);
 }
 
 xmlDoc *ra_cib_read_history(const char *vm, gint64 timeout_ms)
@@ -141,10 +145,29 @@ gboolean ra_cib_is_unprobed(xmlDoc *cib, const char *vm, const char *node)
     return strpbrk(vm, "'\"") || strpbrk(node, "'\"") || finds(cib, path);
 }
 
+static const char *property(xmlDoc *cib, const char *name)
+{
+    return io_xml_property(io_xml_path(xmlDocGetRootElement(cib), "configuration", "crm_config", NULL), name);
+}
+
+gint64 ra_cib_watchdog_wait_s(xmlDoc *cib)
+{
+    const char *wait = property(cib, "stonith-watchdog-timeout");
+
+    return wait && *wait == '-' ? AUTOMATIC_WAIT_S : io_xml_seconds(wait);
+}
+
+gboolean ra_cib_is_unclean(xmlDoc *cib, const char *node)
+{
+    const char *fencing = cib ? property(cib, "stonith-enabled") : NULL;
+    g_autofree char *path = g_strdup_printf("/cib/configuration/nodes/node[@uname='%s']", node);
+
+    return !cib || strpbrk(node, "'\"") || ((!fencing || io_xml_true(fencing)) && finds(cib, path));
+}
+
 static gboolean ignores_quorum(xmlDoc *cib)
 {
-    const xmlNode *settings = io_xml_path(xmlDocGetRootElement(cib), "configuration", "crm_config", NULL);
-    const char *policy = io_xml_property(settings, "no-quorum-policy");
+    const char *policy = property(cib, "no-quorum-policy");
 
     return policy && g_ascii_strcasecmp(policy, "ignore") == 0;
 }

@@ -48,6 +48,12 @@ gboolean ra_cib_may_live(xmlDoc *cib, const char *node);
 /** ra_cib_is_fenced - is the fencing of @node, which is lost, on record? @cib, @node: as above. */
 gboolean ra_cib_is_fenced(xmlDoc *cib, const char *node);
 
+/** ra_cib_is_unclean - has Pacemaker yet to fence @node, which is lost? @cib: of ra_cib_read_fenced; NULL counts as TRUE. */
+gboolean ra_cib_is_unclean(xmlDoc *cib, const char *node);
+
+/** ra_cib_watchdog_wait_s - stonith-watchdog-timeout; 0 if it is not set. */
+gint64 ra_cib_watchdog_wait_s(xmlDoc *cib);
+
 /** ra_cib_meta - a meta attribute of the resource; Pacemaker passes only the operation's to an action. @ret_late: nullable;
  * there was no answer within @timeout_ms. Returns: (transfer full); NULL: it has none, or the CIB can't be had. */
 char *ra_cib_meta(const char *resource, const char *name, gint64 timeout_ms, gboolean *ret_late);

@@ -6,6 +6,7 @@
 #include "resource-agents/ra_env.h"
 #include "resource-agents/ra_front.h"
 #include "resource-agents/ra_meta.h"
+#include "resource-agents/ra_pace.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -16,6 +17,7 @@
 #define MOVE_MS 10000  /* the VM runs where it is */
 #define TIMEOUT_MS 20000
 #define ANSWER_MS 3000
+#define PACE_MS 20000 /* from the beginning of an action */
 
 static const char *variable(const char *name, const char *fallback)
 {
@@ -25,11 +27,16 @@ static const char *variable(const char *name, const char *fallback)
 }
 
 /* Pacemaker gives the operation's timeout, in ms. */
-static gint64 patience_ms(const char *action)
+static gint64 timeout_ms(void)
 {
     const char *text = g_getenv("OCF_RESKEY_CRM_meta_timeout");
-    gint64 timeout_ms = text ? g_ascii_strtoll(text, NULL, 10) : TIMEOUT_MS;
-    gint64 left_ms = MAX(timeout_ms - ANSWER_MS, 0);
+
+    return text ? g_ascii_strtoll(text, NULL, 10) : TIMEOUT_MS;
+}
+
+static gint64 patience_ms(const char *action)
+{
+    gint64 left_ms = MAX(timeout_ms() - ANSWER_MS, 0);
 
     if (strcmp(action, "start") == 0)
         return MIN(left_ms, START_MS);
@@ -64,5 +71,11 @@ int main(int argc, char **argv)
         .resource = resource,
         .vm = front.vm,
     };
-    return ra_after_is_done(&after, action) ? RA_OK : ra_front_run(&front);
+    if (ra_after_is_done(&after, action))
+        return RA_OK;
+    gint64 paced_us = g_get_monotonic_time() + MIN(timeout_ms() * 2 / 3, PACE_MS) * 1000;
+    int code = ra_front_run(&front);
+    if (!g_str_has_prefix(action, "migrate_")) /* a migration that is not on record yet can cost a restart */
+        ra_pace_wait(front.run_dir, paced_us);
+    return code;
 }

@@ -322,6 +322,7 @@ gboolean ra_guard(const RaEnv *env, const char *uuid, const char *xml, gint64 un
             asked_patiently = TRUE; /* a libvirtd that is only slow gets the rest of the time */
             wanted.libvirt_ms = ra_env_left_ms(until_us);
             ask_with_witnesses(&wanted, now_us, peers, until_us);
+            ra_peers_refresh(env, peers);
             break;
         case RA_GUARD_RECORD:
             record_known = read_record(env, peers);
@@ -329,6 +330,7 @@ gboolean ra_guard(const RaEnv *env, const char *uuid, const char *xml, gint64 un
             break;
         case RA_GUARD_AGAIN:
             g_usleep(AGAIN_MS * 1000);
+            ra_peers_refresh(env, peers);
             ask_with_witnesses(&wanted, g_get_monotonic_time(), peers, until_us);
             break;
         }

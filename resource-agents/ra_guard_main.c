@@ -1,5 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* hactl-guard - what the start of a VM needs from the other hosts, also without hactld. */
+#include "agent/io/corosync/io_quorum.h"
+#include "agent/state/st_file.h"
+#include "resource-agents/ra_backlog.h"
+#include "resource-agents/ra_departure.h"
 #include "resource-agents/ra_pending.h"
 #include "resource-agents/ra_witness.h"
 
@@ -29,6 +33,18 @@ static int offline(const char *number)
     return 1;
 }
 
+static void ignore_quorum(gboolean quorate, gpointer data)
+{
+}
+
+static void on_member(guint32 node_id, gboolean member, gpointer data)
+{
+    g_autoptr(GError) error = NULL;
+
+    if (!ra_departure_note(ST_DEPARTURES, node_id, member, g_get_monotonic_time(), &error))
+        g_printerr("%s\n", error->message);
+}
+
 int main(int argc, char **argv)
 {
     (void)signal(SIGPIPE, SIG_IGN);
@@ -41,5 +57,7 @@ int main(int argc, char **argv)
         return 2;
     }
     g_thread_unref(g_thread_new("pending", ra_pending_watch, NULL));
+    io_quorum_new(&(IoQuorumHandler){ignore_quorum, on_member}, NULL);
+    ra_backlog_watch();
     ra_witness_serve();
 }

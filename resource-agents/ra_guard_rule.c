@@ -10,6 +10,10 @@ static RaGuardVerdict judge_unknown(
         return patience_over ? RA_GUARD_REFUSE : RA_GUARD_AGAIN;
     if (peer->unfenced)
         return time_over ? RA_GUARD_REFUSE : RA_GUARD_AGAIN;
+    if (peer->unclean && !recorded)
+        return RA_GUARD_RECORD;
+    if (peer->unclean && (peer->migration_on_record || peer->unprobed))
+        return patience_over ? RA_GUARD_REFUSE : RA_GUARD_AGAIN; /* its fencing waits for this start to end */
     if (!peer->member)
         return RA_GUARD_START;
     if (!patience_over)
@@ -21,6 +25,8 @@ static RaGuardVerdict judge_unknown(
 
 static RaGuardVerdict judge_peer(const RaGuardPeer *peer, gboolean patience_over, gboolean time_over, gboolean recorded)
 {
+    if (peer->resetting && peer->answer != RA_GUARD_ABSENT)
+        return time_over ? RA_GUARD_REFUSE : RA_GUARD_AGAIN;
     switch (peer->answer) {
     case RA_GUARD_ABSENT:
         return RA_GUARD_START;
@@ -66,6 +72,8 @@ RaGuardVerdict ra_guard_judge(
 
 char *ra_guard_reason(const RaGuardPeer *peer)
 {
+    if (peer->resetting || peer->unclean)
+        return g_strdup_printf(HA_ROOM_UNFENCED "%s may still be running the VM", peer->node);
     switch (peer->answer) {
     case RA_GUARD_HAS_IT:
         return peer->member || peer->unfenced

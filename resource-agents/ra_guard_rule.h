@@ -12,10 +12,11 @@
  *   name writes to its disk
  *   arriving                 ask again; at last refuse                     the same
  *   absent                   start                                         start
- *   silent, unreachable      see below                                     start: whether it is off is for Pacemaker's
- *                                                                          fencing to know, silence proves nothing.
- *                                                                          Without quorum nobody fences, unless it was
- *                                                                          done before: ask again; at last refuse
+ *   silent, unreachable      see below                                     start if it was fenced or has shut down.
+ *                                                                          Else as for a member; without quorum, where
+ *                                                                          nobody fences: ask again; at last refuse
+ *
+ * A host that counts as fenced before its watchdog has reset it (ra_departure.h) is waited for, unless it says "absent".
  *
  * A member whose libvirt is silent is asked for its QEMU processes instead (ra_witness.h). Without one it counts as
  * absent; with one it is asked again, and then refuses. If its witness is silent too, only Pacemaker's history permits
@@ -42,6 +43,9 @@ typedef struct {
     gboolean unfenced; /* lost, not fenced yet, and this side of the cluster fences nobody: it has no quorum */
     gboolean unprobed; /* Pacemaker has not seen the VM stopped there; known together with migration_on_record */
     gboolean has_process; /* its witness has said so */
+    gboolean unclean;     /* lost, and this side has yet to fence it */
+    gboolean fenced;      /* lost, and its fencing is on record */
+    gboolean resetting;   /* it counts as fenced, and its watchdog may not have expired yet */
 } RaGuardPeer;
 
 typedef enum {

@@ -60,6 +60,19 @@ char *ra_lock_check(const char *xml, gint64 until_us)
     return test(lock, &answer);
 }
 
+static void on_found(HaLockState state, const char *path, gpointer data)
+{
+    *(Answer *)data = (Answer){TRUE, g_strdup(path)};
+}
+
+char *ra_lock_find(const char *xml)
+{
+    Answer answer;
+    g_autoptr(IoLock) lock = io_lock_new(xml, OPEN_MIN_MS, on_found, &answer);
+
+    return test(lock, &answer);
+}
+
 /* ---- libvirt's errors ---- */
 
 static char *first_group(const char *pattern, const char *text)
@@ -90,7 +103,7 @@ char *ra_lock_refusal(const char *message)
 
 /* ---- without hactld ---- */
 
-static gboolean hactld_watches(const RaEnv *env)
+gboolean ra_lock_is_watched(const RaEnv *env)
 {
     g_autofree char *path = ra_env_path(env, ST_LOCKS_WATCHED);
     gint64 age_s;
@@ -100,7 +113,7 @@ static gboolean hactld_watches(const RaEnv *env)
 
 static gboolean may_wait(const RaEnv *env, gint64 until_us, guint hosts_lost)
 {
-    return !hactld_watches(env) && g_get_monotonic_time() + POLL_MS * (gint64)1000 < until_us &&
+    return !ra_lock_is_watched(env) && g_get_monotonic_time() + POLL_MS * (gint64)1000 < until_us &&
            ra_peers_lost(env) <= hosts_lost;
 }
 

@@ -14,6 +14,12 @@
  * Returns: (transfer full) the exit reason; NULL: nothing is in the way. */
 char *ra_lock_check(const char *xml, gint64 until_us);
 
+/** ra_lock_find - Returns: (transfer full) the first image that is locked, or does not open within a second; NULL. */
+char *ra_lock_find(const char *xml);
+
+/** ra_lock_is_watched - does hactld run here, with a leader that repeats starts? */
+gboolean ra_lock_is_watched(const RaEnv *env);
+
 /**
  * ra_lock_refusal - did libvirt fail to start the VM because of a lock of QEMU's, virtlockd's or sanlock's?
  * @message: libvirt's error. Pure.

@@ -3,12 +3,13 @@
 
 #include "agent/io/corosync/io_cmap.h"
 #include "resource-agents/ra_cib.h"
+#include "resource-agents/ra_departure.h"
 
 #include <corosync/quorum.h>
 #include <string.h>
 
 #define QUORUM_TRIES 50 /* a tenth of a second apart: corosync is busy while its members change */
-#define CIB_MS 5000
+#define RECORD_MS 3000 /* for the record of a fencing to arrive */
 
 static void peer_free(gpointer data)
 {
@@ -18,18 +19,18 @@ static void peer_free(gpointer data)
     g_free(peer);
 }
 
-static void add(GPtrArray *peers, const char *node, gsize len, gboolean member, gboolean unfenced)
+static RaGuardPeer *add(GPtrArray *peers, const char *node, gsize len, gboolean member)
 {
     RaGuardPeer *peer = g_new0(RaGuardPeer, 1);
 
     peer->node = g_strndup(node, len);
     peer->member = member;
-    peer->unfenced = !member && unfenced;
     peer->answer = RA_GUARD_SILENT;
     g_ptr_array_add(peers, peer);
+    return peer;
 }
 
-/* "node2 node3-": a minus marks a lost host. */
+/* "node2 node3-": a minus marks a fenced host. */
 static void add_given(GPtrArray *peers, const char *given)
 {
     g_auto(GStrv) words = g_strsplit(given, " ", -1);
@@ -38,7 +39,7 @@ static void add_given(GPtrArray *peers, const char *given)
         gboolean lost = g_str_has_suffix(*word, "-");
 
         if (**word)
-            add(peers, *word, strlen(*word) - lost, !lost, FALSE);
+            add(peers, *word, strlen(*word) - lost, !lost)->fenced = lost;
     }
 }
 
@@ -63,6 +64,32 @@ static gboolean is_quorate(void)
     return code == CS_OK && quorate;
 }
 
+static void add_nodes(const RaEnv *env, GPtrArray *peers, const IoCmap *cmap)
+{
+    g_autofree char *departures = ra_env_path(env, ST_DEPARTURES);
+    gboolean quorate = is_quorate(), asked = FALSE;
+    xmlDoc *cib = NULL;
+
+    for (guint i = 0; i < cmap->nodes->len; i++) {
+        const IoCmapNode *node = g_ptr_array_index(cmap->nodes, i);
+        if (node->node_id == cmap->self_id)
+            continue;
+        RaGuardPeer *peer = add(peers, node->name, strlen(node->name), node->member);
+        RaDeparture departure = ra_departure_read(departures, node->node_id);
+        if (peer->member && !ra_departure_may_run(departure, RA_DEPARTURE_RECENT_S, g_get_monotonic_time()))
+            continue;
+        cib = asked ? cib : ra_cib_read_fenced(ra_env_patience_ms(env));
+        asked = TRUE;
+        gboolean fenced = cib && ra_cib_is_fenced(cib, peer->node);
+        peer->resetting = fenced && ra_departure_may_run(departure, ra_cib_watchdog_wait_s(cib), g_get_monotonic_time());
+        peer->fenced = !peer->member && fenced;
+        peer->unfenced = !peer->member && !quorate && ra_cib_may_live(cib, peer->node);
+        peer->unclean = !peer->member && !peer->unfenced && ra_cib_is_unclean(cib, peer->node);
+    }
+    if (cib)
+        xmlFreeDoc(cib);
+}
+
 GPtrArray *ra_peers_read(const RaEnv *env, GError **error)
 {
     g_autoptr(GPtrArray) peers = g_ptr_array_new_with_free_func(peer_free);
@@ -74,17 +101,48 @@ GPtrArray *ra_peers_read(const RaEnv *env, GError **error)
     g_autoptr(IoCmap) cmap = io_cmap_read(error);
     if (cmap == NULL)
         return NULL;
-    gboolean quorate = is_quorate();
-    xmlDoc *cib = quorate ? NULL : ra_cib_read_fenced(CIB_MS);
-    for (guint i = 0; i < cmap->nodes->len; i++) {
-        const IoCmapNode *node = g_ptr_array_index(cmap->nodes, i);
-
-        if (node->node_id != cmap->self_id)
-            add(peers, node->name, strlen(node->name), node->member, !quorate && ra_cib_may_live(cib, node->name));
-    }
-    if (cib)
-        xmlFreeDoc(cib);
+    add_nodes(env, peers, cmap);
     return g_steal_pointer(&peers);
+}
+
+static const RaGuardPeer *find(const GPtrArray *peers, const char *node)
+{
+    for (guint i = 0; peers && i < peers->len; i++)
+        if (g_str_equal(((const RaGuardPeer *)peers->pdata[i])->node, node))
+            return peers->pdata[i];
+    return NULL;
+}
+
+void ra_peers_refresh(const RaEnv *env, GPtrArray *peers)
+{
+    g_autoptr(GPtrArray) current = ra_peers_read(env, NULL);
+
+    for (guint i = 0; i < peers->len; i++) {
+        RaGuardPeer *peer = peers->pdata[i];
+        const RaGuardPeer *now = find(current, peer->node);
+        if (now == NULL)
+            continue;
+        peer->member = now->member;
+        peer->unfenced = now->unfenced;
+        peer->unclean = now->unclean;
+        peer->fenced = now->fenced;
+        peer->resetting = now->resetting;
+        peer->has_process &= !now->fenced;
+    }
+}
+
+gboolean ra_peers_await_fenced(const RaEnv *env, const char *node)
+{
+    gint64 begin_us = g_get_monotonic_time();
+
+    for (;;) {
+        g_autoptr(GPtrArray) peers = ra_peers_read(env, NULL);
+        const RaGuardPeer *peer = find(peers, node);
+        if (peer == NULL || !(peer->unclean || (peer->resetting && peer->fenced)))
+            return peer && peer->fenced;
+        if (!ra_env_wait(begin_us + (peer->resetting ? (env->end_us - begin_us) / 2 : (gint64)RECORD_MS * 1000)))
+            return FALSE;
+    }
 }
 
 GPtrArray *ra_peers_read_lost(const RaEnv *env)
@@ -96,7 +154,7 @@ GPtrArray *ra_peers_read_lost(const RaEnv *env)
         add_given(peers, env->peers);
     for (guint i = 0; cmap && i < cmap->nodes->len; i++) {
         const IoCmapNode *node = g_ptr_array_index(cmap->nodes, i);
-        add(peers, node->name, strlen(node->name), node->member, FALSE);
+        add(peers, node->name, strlen(node->name), node->member);
     }
     for (guint i = peers->len; i-- > 0;)
         if (((const RaGuardPeer *)peers->pdata[i])->member)

@@ -11,6 +11,13 @@
  */
 GPtrArray *ra_peers_read(const RaEnv *env, GError **error);
 
+/** ra_peers_refresh - read again which of @peers are members or fenced. If corosync does not answer, they stay as they are. */
+void ra_peers_refresh(const RaEnv *env, GPtrArray *peers);
+
+/** ra_peers_await_fenced - is @node lost, and off for certain? Waits a little for the record of its fencing, and up to half
+ * of the action's time for its watchdog. */
+gboolean ra_peers_await_fenced(const RaEnv *env, const char *node);
+
 /** ra_peers_read_lost - those that are lost; none when nobody can say. Returns: (transfer full) RaGuardPeer*, silent as
  * yet; whether they are fenced is not looked at. */
 GPtrArray *ra_peers_read_lost(const RaEnv *env);

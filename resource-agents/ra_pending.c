@@ -13,24 +13,34 @@
 
 #define POLL_S 5U
 #define GRACE_POLLS 2U     /* an ordinary boot needs no entry */
+#define FENCE_POLLS 36U    /* longer than sbd delays the start of Pacemaker */
+#define FENCE_MS 600000U
 #define CONTROLLERS "crmd" /* Pacemaker's process group */
 #define NO_MATCH 105       /* CRM_EX_NOSUCH */
 #define PRIMITIVES "/cib/configuration/resources//primitive"
+#define PENDING "/cib[@dc-uuid][@have-quorum='1' or @have-quorum='true']/status/node_state[@id='%u']" \
+    "[@in_ccm='true' or @in_ccm>0][@crmd='offline' or @crmd='0'][" PRIMITIVES "[@provider='hactl']]"
+#define PROPERTIES "/cib/configuration/crm_config/*/nvpair"
+#define IS_TRUE "contains(' true on yes y 1 ', concat(' ', translate(@value, 'ENORSTUY', 'enorstuy'), ' '))"
 
 /* A host that was neither fenced nor shut down may run anything, and only hactl's VMs have a start guard. */
 char *ra_pending_condition(guint32 node_id)
 {
-    return g_strdup_printf("/cib[@dc-uuid][@have-quorum='1' or @have-quorum='true']/status/node_state[@id='%u']"
-                           "[@in_ccm='true' or @in_ccm>0][@crmd='offline' or @crmd='0']"
-                           "[" PRIMITIVES "[@provider='hactl']]"
+    return g_strdup_printf(PENDING
                            "[@expected='down' or not(@expected or " PRIMITIVES
                            "[not(@provider='hactl' or @class='stonith')])]"
                            "[not(lrm/lrm_resources/lrm_resource[lrm_rsc_op][not(" RA_CIB_STOPPED ")])]",
         node_id);
 }
 
-/* Returns: (transfer full) the node ids; none if corosync does not tell. */
-static GHashTable *read_controllers(void)
+char *ra_pending_unseen(guint32 node_id)
+{
+    return g_strdup_printf(PENDING "[not(@expected)][not(" PROPERTIES "[@name='maintenance-mode'][" IS_TRUE "])]"
+        "[not(" PROPERTIES "[@name='stonith-enabled' or @name='fencing-enabled' or @name='startup-fencing'][not(" IS_TRUE ")])]", node_id);
+}
+
+/* Returns: (transfer full) the members of @group, node id -> process id; none if corosync does not tell. */
+static GHashTable *read_group(const char *group)
 {
     GHashTable *ids = g_hash_table_new(NULL, NULL);
     struct cpg_iteration_description_t member;
@@ -41,12 +51,19 @@ static GHashTable *read_controllers(void)
         return ids;
     if (cpg_iteration_initialize(handle, CPG_ITERATION_ALL, NULL, &iteration) == CS_OK) {
         while (cpg_iteration_next(iteration, &member) == CS_OK)
-            if (strncmp(member.group.value, CONTROLLERS, member.group.length) == 0)
-                g_hash_table_add(ids, GUINT_TO_POINTER(member.nodeid));
+            if (strncmp(member.group.value, group, member.group.length) == 0)
+                g_hash_table_insert(ids, GUINT_TO_POINTER(member.nodeid), GUINT_TO_POINTER(member.pid));
         cpg_iteration_finalize(iteration);
     }
     cpg_finalize(handle);
     return ids;
+}
+
+guint32 ra_pending_pid(const char *group, guint32 node_id)
+{
+    g_autoptr(GHashTable) members = read_group(group);
+
+    return GPOINTER_TO_UINT(g_hash_table_lookup(members, GUINT_TO_POINTER(node_id)));
 }
 
 static gboolean succeeds(const char *const *argv)
@@ -66,21 +83,37 @@ gboolean ra_pending_record(guint32 node_id, GError **error)
     return io_cib_client_modify(path, state, error);
 }
 
+gboolean ra_pending_matches(const char *path)
+{
+    return succeeds((const char *const[]){"cibadmin", "--query", "--local", "--no-children", "--xpath", path, NULL});
+}
+
+static void fence_if_unseen(const IoCmapNode *node)
+{
+    g_autofree char *path = ra_pending_unseen(node->node_id);
+
+    if (!ra_pending_matches(path))
+        return;
+    g_printerr("%s has run corosync without Pacemaker since the cluster started; fencing it, so that VMs can start\n", node->name);
+    g_autoptr(IoRun) run = io_run((const char *const[]){"stonith_admin", "--reboot", node->name, "--tag", "hactl-guard", NULL}, NULL, FENCE_MS);
+    if (run->error)
+        g_printerr("%s\n", run->error);
+}
+
 /* The query spares all hosts a write that matches nothing. libcib needs the main thread, so it gets a process. */
 static gboolean record_offline(const IoCmapNode *node)
 {
     g_autofree char *path = ra_pending_condition(node->node_id), *id = g_strdup_printf("%u", node->node_id);
-    const char *const query[] = {"cibadmin", "--query", "--local", "--no-children", "--xpath", path, NULL};
     const char *const modify[] = {RA_WITNESS_PROGRAM, "offline", id, NULL};
 
-    if (!succeeds(query) || !succeeds(modify))
+    if (!ra_pending_matches(path) || !succeeds(modify))
         return FALSE;
     g_printerr("%s runs corosync without Pacemaker; it counts as offline, so that VMs can start\n", node->name);
     return TRUE;
 }
 
 /* A change of a node attribute starts a transition, and one of in_ccm does not. */
-static gboolean wake_scheduler(void)
+gboolean ra_pending_new_transition(void)
 {
     g_autofree char *now = g_strdup_printf("%" G_GINT64_FORMAT, g_get_real_time() / G_USEC_PER_SEC);
 
@@ -88,31 +121,51 @@ static gboolean wake_scheduler(void)
 }
 
 typedef struct {
-    guint polls;      /* in a row, at which some member had no Pacemaker */
-    gboolean changed; /* since the scheduler was last woken */
+    GHashTable *polls; /* node id -> how many in a row it was a member without Pacemaker */
+    gboolean changed;  /* since the scheduler was last woken */
 } Watch;
+
+static guint count_poll(const Watch *watch, guint32 node_id, gboolean pending)
+{
+    guint polls = pending ? GPOINTER_TO_UINT(g_hash_table_lookup(watch->polls, GUINT_TO_POINTER(node_id))) + 1 : 0;
+
+    g_hash_table_insert(watch->polls, GUINT_TO_POINTER(node_id), GUINT_TO_POINTER(polls));
+    return polls;
+}
+
+static gboolean is_first(const IoCmap *cmap, GHashTable *controllers)
+{
+    for (guint i = 0; i < cmap->nodes->len; i++) {
+        guint32 id = ((const IoCmapNode *)cmap->nodes->pdata[i])->node_id;
+        if (id < cmap->self_id && g_hash_table_contains(controllers, GUINT_TO_POINTER(id)))
+            return FALSE;
+    }
+    return TRUE;
+}
 
 static void poll_members(Watch *watch)
 {
     g_autoptr(IoCmap) cmap = io_cmap_read(NULL);
-    g_autoptr(GHashTable) controllers = read_controllers();
-    gboolean able = cmap && g_hash_table_contains(controllers, GUINT_TO_POINTER(cmap->self_id)), found = FALSE;
+    g_autoptr(GHashTable) controllers = read_group(CONTROLLERS);
+    gboolean able = cmap && g_hash_table_contains(controllers, GUINT_TO_POINTER(cmap->self_id));
 
+    if (!able)
+        g_hash_table_remove_all(watch->polls);
     for (guint i = 0; able && i < cmap->nodes->len; i++) {
         const IoCmapNode *node = cmap->nodes->pdata[i];
-        if (!node->member || g_hash_table_contains(controllers, GUINT_TO_POINTER(node->node_id)))
-            continue;
-        found = TRUE;
-        watch->changed |= watch->polls >= GRACE_POLLS && record_offline(node);
+        guint polls = count_poll(watch, node->node_id, node->member && !g_hash_table_contains(controllers, GUINT_TO_POINTER(node->node_id)));
+        if (polls > GRACE_POLLS && record_offline(node))
+            watch->changed = TRUE;
+        else if (polls && polls % FENCE_POLLS == 0 && is_first(cmap, controllers))
+            fence_if_unseen(node);
     }
-    watch->polls = found ? watch->polls + 1 : 0;
     if (able && watch->changed)
-        watch->changed = !wake_scheduler();
+        watch->changed = !ra_pending_new_transition();
 }
 
 gpointer ra_pending_watch(gpointer unused)
 {
-    Watch watch = {0};
+    Watch watch = {.polls = g_hash_table_new(NULL, NULL)};
 
     for (;;) {
         poll_members(&watch);

@@ -18,9 +18,22 @@
  * could run twice without its probes. Pure. Returns: (transfer full). */
 char *ra_pending_condition(guint32 node_id);
 
+/** ra_pending_unseen - the same if the host is pending, and Pacemaker would fence it as unseen if it were no member. Where
+ * other resources than VMs rule out the entry, such a host is fenced after three minutes. */
+char *ra_pending_unseen(guint32 node_id);
+
 /** ra_pending_record - write the entry. The condition is part of the write, so a host that has just joined is left
  * alone, which is no error. */
 gboolean ra_pending_record(guint32 node_id, GError **error);
+
+/** ra_pending_pid - Returns: the process of @node_id in one of corosync's process groups; 0 if there is none. */
+guint32 ra_pending_pid(const char *group, guint32 node_id);
+
+/** ra_pending_matches - does the local CIB have an element at the XPath @path? Blocks; a failure is logged. */
+gboolean ra_pending_matches(const char *path);
+
+/** ra_pending_new_transition - have Pacemaker abort its transition and compute another. Blocks; a failure is logged. */
+gboolean ra_pending_new_transition(void);
 
 /** ra_pending_watch - a GThreadFunc that never returns. */
 G_NORETURN gpointer ra_pending_watch(gpointer unused);

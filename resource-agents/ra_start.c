@@ -17,6 +17,7 @@
 #include "resource-agents/ra_disk.h"
 #include "resource-agents/ra_firmware.h"
 #include "resource-agents/ra_guard.h"
+#include "resource-agents/ra_lease.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_lock.h"
 #include "resource-agents/ra_missing.h"
@@ -254,6 +255,7 @@ static RaExit create(const RaEnv *env, MigHost *host)
         ra_exit_reason("libvirt does not know the VM, but its QEMU process %d is still running", (int)pid);
         return RA_ERR_GENERIC;
     }
+    ra_lease_end(env, xml); /* before any look at the images, which a delegation would block */
     code = claim_room(env, host, xml, &claim);
     if (code != RA_OK)
         return code;

@@ -32,14 +32,6 @@ static void send_text(IoCpg *cpg, const char *text)
         g_printerr("%s\n", error->message);
 }
 
-static void ignore_state(gboolean connected, gpointer data)
-{
-}
-
-static void ignore_members(const guint32 *node_ids, guint n, guint64 ring_seq, gpointer data)
-{
-}
-
 /* ---- answering ---- */
 
 static const char *find_process(const char *vm, const char *uuid)
@@ -72,7 +64,7 @@ void ra_witness_serve(void)
 {
     Server server = {0};
 
-    server.cpg = io_cpg_new(GROUP, &(IoCpgHandler){ignore_state, ignore_members, on_question}, &server);
+    server.cpg = io_cpg_new(GROUP, &(IoCpgHandler){NULL, NULL, on_question}, &server);
     for (;;)
         g_main_context_iteration(NULL, TRUE);
 }
@@ -138,7 +130,7 @@ char *ra_witness_ask(const char *node, const char *vm, const char *uuid, GError 
     Question question = {.node_id = node_id, .nonce = nonce, .text = text};
     guint timer = g_timeout_add(RA_WITNESS_MS, on_timeout, &question);
 
-    question.cpg = io_cpg_new(GROUP, &(IoCpgHandler){ignore_state, on_members, on_answer}, &question);
+    question.cpg = io_cpg_new(GROUP, &(IoCpgHandler){NULL, on_members, on_answer}, &question);
     while (!question.word && !question.over)
         g_main_context_iteration(NULL, TRUE);
     g_source_remove(timer);

@@ -6,4 +6,4 @@ add_library(ha_check STATIC ${CHK_SOURCES})
 target_compile_definitions(ha_check PRIVATE HACTL_DOC_DIR="${CMAKE_INSTALL_FULL_DOCDIR}") # docs/*.md, installed
 target_link_libraries(ha_check PUBLIC ha_core)
 add_library(ha_collect STATIC ${CHK_COLLECT_SOURCES})
-target_link_libraries(ha_collect PUBLIC ha_check ha_setup ha_migrate ha_io)
+target_link_libraries(ha_collect PUBLIC ha_check ha_disk_copy ha_setup ha_migrate ha_io)

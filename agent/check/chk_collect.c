@@ -7,6 +7,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "agent/check/chk_collect_rbd.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/io_conf.h"
 #include "agent/definition/io_definition_store.h"
@@ -296,8 +297,11 @@ static void collect_definitions(ChkFacts *facts)
             g_strdup_printf("%s/%s.xml", ST_DEFINITIONS, vm->definition ? vm->definition : "");
         g_autofree char *xml = NULL;
         gsize len = 0;
-        if (g_file_get_contents(path, &xml, &len, NULL) && len <= HA_DEFINITION_BYTES_MAX)
-            chk_collect_definition(vm->name, xml, len, facts);
+        if (!g_file_get_contents(path, &xml, &len, NULL) || len > HA_DEFINITION_BYTES_MAX)
+            continue;
+        chk_collect_definition(vm->name, xml, len, facts);
+        if (facts->libvirt)
+            chk_collect_rbd(xml, facts);
     }
 }
 

@@ -46,7 +46,7 @@ ChkFacts *chk_facts_new(const char *uname)
     GPtrArray **const items[] = {
         &facts->cmap, &facts->constraints, &facts->clear_passwords, &facts->fenced, &facts->fence_delays};
     GPtrArray **const probes[] = {&facts->links, &facts->paths, &facts->fence_targets, &facts->fence_devices, &facts->peers,
-        &facts->site_capacity};
+        &facts->rbd_clients, &facts->site_capacity};
     GPtrArray **const strings[] = {
         &facts->foreign, &facts->haclient, &facts->autostart, &facts->manual, &facts->apart, &facts->notifiers, &facts->hooks};
     facts->node = g_strdup(uname);
@@ -71,7 +71,7 @@ void chk_facts_free(ChkFacts *facts)
         return;
     GPtrArray *const arrays[] = {facts->cmap, facts->links, facts->paths, facts->constraints, facts->foreign, facts->clear_passwords,
         facts->fence_targets, facts->fence_devices, facts->secrets, facts->haclient, facts->fenced, facts->autostart,
-        facts->manual, facts->peers, facts->definitions, facts->hosts, facts->apart, facts->own,
+        facts->manual, facts->peers, facts->rbd_clients, facts->definitions, facts->hosts, facts->apart, facts->own,
         facts->fence_delays, facts->concerns, facts->notifiers, facts->hooks, facts->site_capacity};
     char *const texts[] = {facts->node, facts->uname, facts->corosync_error, facts->cib_error, facts->libvirt_error,
         facts->lock_manager, facts->hactld_error, facts->unlike_conf, facts->pacemaker_defaults, facts->full};

@@ -105,6 +105,7 @@ typedef struct {
     GPtrArray *autostart;      /* char*: domains that libvirt starts by itself */
     GPtrArray *manual;         /* char*: libvirt networks of this host that do not start by themselves */
     GPtrArray *peers;          /* ChkProbe*, ascending node: its libvirt, by the migration's address */
+    GPtrArray *rbd_clients;    /* ChkProbe*, ascending: "client.libvirt at mon1": may it blocklist others? */
     GPtrArray *definitions;    /* ChkDefinition*, in the order of the configuration's VMs */
 
     GPtrArray *hooks;     /* char*: programs of this host that migrations are to run and can't, and why */

@@ -115,6 +115,24 @@ static void delayed(const ChkFacts *facts, ChkReport *report)
     }
 }
 
+/* priority-fencing-delay decides nothing while the VMs of both hosts weigh the same. */
+static void tie(const ChkFacts *facts, ChkReport *report)
+{
+    const HaConfig *config = facts->config;
+    if (!config || !config->stonith_enabled || config->nodes->len != 2 || facts->fence_delays->len ||
+        !chk_item_number(facts->cmap, "quorum.two_node"))
+        return;
+    const char *node = ((const HaConfigNode *)config->nodes->pdata[0])->node;
+    g_autoptr(GPtrArray) devices = ha_power_devices(config, node);
+    if (devices->len)
+        chk_find(report, ((const HaFenceDevice *)devices->pdata[0])->name,
+            ha_remedy("run `crm_resource --resource {} --set-parameter pcmk_delay_base --parameter-value %s:5s`, or add a "
+                      "quorum device",
+                node),
+            "if the cluster network fails while the VMs of both hosts have the same total priority, the hosts can fence "
+            "each other");
+}
+
 static void allowed(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->config && facts->config->allow_unfenced)
@@ -161,6 +179,7 @@ const ChkCheck chk_fence_checks[] = {
     {"fence-reader", HA_FINDING_ERROR, readers},
     {"fence-unchecked", HA_FINDING_WARNING, unchecked},
     {"fence-delay", HA_FINDING_WARNING, delayed},
+    {"fence-tie", HA_FINDING_WARNING, tie},
     {"fence-allowed", HA_FINDING_WARNING, allowed},
     {"fence-password", HA_FINDING_NOTE, in_cib},
     {"power-loss", HA_FINDING_NOTE, power_loss},

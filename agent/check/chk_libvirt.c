@@ -115,12 +115,29 @@ static void memory(const ChkFacts *facts, ChkReport *report)
             "live migrations use qemu+tls, but guest memory is sent over the network unencrypted");
 }
 
+static void rbd_clients(const ChkFacts *facts, ChkReport *report)
+{
+    for (guint i = 0; i < facts->rbd_clients->len; i++) {
+        const ChkProbe *client = facts->rbd_clients->pdata[i];
+        g_auto(GStrv) words = g_strsplit(client->name, " ", 2);
+        if (client->answer == CHK_BAD)
+            chk_find(report, words[0],
+                ha_remedy("as a Ceph admin, run `ceph auth caps %s mon \"profile rbd\" osd \"profile rbd pool=POOL\"`", words[0]),
+                "Ceph's %s may not blocklist a failed host, so its VMs cannot write to their RBD disks after a failover",
+                client->name);
+        else if (client->answer == CHK_UNKNOWN)
+            chk_find(report, words[0], ha_remedy("check that %s reaches Ceph and has the client's key", facts->node),
+                "cannot ask Ceph whether %s may blocklist a failed host: %s", client->name, client->text);
+    }
+}
+
 const ChkCheck chk_libvirt_checks[] = {
     {"libvirt-away", HA_FINDING_ERROR, away},
     {"libvirt-peer", HA_FINDING_ERROR, peers},
     {"memory-clear", HA_FINDING_WARNING, memory},
     {"libvirt-autostart", HA_FINDING_ERROR, autostart},
     {"libvirt-locks", HA_FINDING_WARNING, locks},
+    {"rbd-blocklist", HA_FINDING_ERROR, rbd_clients},
     {"vm-local-disk", HA_FINDING_WARNING, disks},
     {"vm-network", HA_FINDING_WARNING, networks},
     {"vm-definition", HA_FINDING_WARNING, warnings},

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hd_locks - keep testing the image locks of the VMs that this host refused to start because of one (ha_lock.h). */
+/* hd_locks - keep testing the image locks of the VMs that this host refused to start because of one (ha_lock.h), and
+ * tell the resource agent which lost hosts hold locks (ha_leases.h). */
 #include "agent/daemon/hd_daemon.h"
 
+#include "agent/core/ha_leases.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_lock_wait.h"
 #include "agent/io/libvirt/io_firmware.h"
@@ -29,6 +31,7 @@ struct HdLocks {
     GQueue queue;       /* Watch*, borrowed: whose turn comes next */
     guint testing;
     guint source;
+    char *leases; /* the text of ST_LEASES */
 };
 
 static void watch_free(gpointer data)
@@ -104,9 +107,18 @@ static gboolean leader_repeats_starts(const HdDaemon *daemon)
     return report && ha_facts_find(report->facts, HA_LOCK_FACT, "");
 }
 
+static void write_leases(HdDaemon *daemon)
+{
+    g_autofree char *text = ha_leases_text(ha_core_view(daemon->core), ha_core_failovers(daemon->core));
+    g_autoptr(GError) error = NULL;
+    if (!st_file_update(ST_LEASES, &daemon->own.locks->leases, text, &error))
+        g_warning("cannot tell the resource agent of lost hosts' NFS leases: %s", error->message);
+}
+
 static gboolean on_period(gpointer data)
 {
     HdLocks *locks = data;
+    write_leases(locks->daemon);
     io_firmware_vouch(ST_LOCKS_WATCHED, leader_repeats_starts(locks->daemon));
     follow_config(locks);
     for (guint i = 0; i < locks->watches->len; i++) {
@@ -133,6 +145,7 @@ static void stop(HdDaemon *daemon)
     HdLocks *locks = daemon->own.locks;
     io_firmware_vouch(ST_LOCKS_WATCHED, FALSE);
     g_source_remove(locks->source);
+    g_free(locks->leases);
     g_ptr_array_unref(locks->watches);
 }
 
@@ -147,4 +160,5 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
     }
 }
 
-const HdPart hd_part_locks = {.size = sizeof(HdLocks), .start = start, .stop = stop, .fill_report = fill_report};
+const HdPart hd_part_locks = {
+    .size = sizeof(HdLocks), .start = start, .stop = stop, .fill_report = fill_report, .config_changed = write_leases};

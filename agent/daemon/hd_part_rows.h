@@ -19,6 +19,7 @@ ROW(corosync, HdCorosync)       /* gives the core a report before the parts belo
 ROW(pacemaker, HdPacemaker)
 ROW(doubt, HdNoState) /* corrects the VMs' states, which pools goes by */
 ROW(cib_behind, HdCibBehind)
+ROW(disarm, HdDisarm)
 ROW(order, HdOrder)
 ROW(cpu, HdCpu)
 ROW(follow, HdFollow)

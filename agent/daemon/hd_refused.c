@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Which live moves away from this host would fail: for its resource agent, which Pacemaker calls whoever asked. */
 #include "agent/core/model/ha_block_words.h"
+#include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_refusal.h"
 #include "agent/core/model/ha_vm_hold.h"
+#include "agent/core/plan/ha_place_hangs.h"
 #include "agent/core/plan/ha_plan.h"
 #include "agent/daemon/hd_daemon.h"
 
@@ -10,12 +12,15 @@ struct HdRefused {
     char *text;     /* nullable: the last list */
     gint64 next_ms; /* not before: the next one */
     guint holds;    /* hash_holds() of the last list */
+    guint vms;      /* hash_vms() of the last list */
 };
 
 static void look_at(const HdDaemon *daemon, const char *vm, GString *text)
 {
     const HaView *view = ha_core_view(daemon->core);
-    g_autofree char *held = ha_vm_hold_refusal(view, vm, NULL);
+    g_autofree char *held = ha_vm_hold_refusal(view, vm, NULL), *hangs = NULL;
+    if (!held && ha_place_hangs(view, ha_config_find_vm(view->config, vm), &hangs) == HA_BLOCK_NOT_RUNNING)
+        held = g_steal_pointer(&hangs);
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
         if (held) {
@@ -45,6 +50,17 @@ static gboolean refuses_pinned(const HdDaemon *daemon, const HaConfig *config)
     return FALSE;
 }
 
+/* Each VM that comes or goes changes a host's free memory. */
+static guint hash_vms(const HaView *view)
+{
+    guint sum = 0;
+    for (guint i = 0; view->config && i < view->config->nodes->len; i++) {
+        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        sum = sum * 31 + (report ? report->vms->len : 0);
+    }
+    return sum;
+}
+
 static void write_list(HdDaemon *daemon)
 {
     const HaView *view = ha_core_view(daemon->core);
@@ -72,7 +88,8 @@ static guint hash_holds(const HaView *view)
         const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
         for (guint j = 0; report && j < report->facts->len; j++) {
             const HaFact *fact = report->facts->pdata[j];
-            sum += g_str_equal(fact->id, HA_VM_HOLD_FACT) ? g_str_hash(fact->subject) : 0;
+            gboolean holds = g_str_equal(fact->id, HA_VM_HOLD_FACT) || g_str_equal(fact->id, HA_HANG);
+            sum += holds ? g_str_hash(fact->subject) : 0;
         }
     }
     return sum;
@@ -89,6 +106,15 @@ static void watch_holds(HdDaemon *daemon)
     write_list(daemon);
 }
 
+static void tick(HdDaemon *daemon)
+{
+    guint vms = hash_vms(ha_core_view(daemon->core));
+    if (vms != daemon->own.refused->vms)
+        daemon->own.refused->next_ms = 0;
+    daemon->own.refused->vms = vms;
+    write_list(daemon);
+}
+
 static void stop(HdDaemon *daemon)
 {
     g_free(daemon->own.refused->text);
@@ -97,7 +123,7 @@ static void stop(HdDaemon *daemon)
 const HdPart hd_part_refused = {
     .size = sizeof(struct HdRefused),
     .stop = stop,
-    .tick = write_list,
+    .tick = tick,
     .config_changed = write_list,
     .stepped = watch_holds,
 };

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_fence_used.h"
 #include "agent/core/rules/ha_update_run.h"
 #include "agent/io/host/io_update.h"
 
@@ -40,4 +41,14 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
         ha_update_said_looked_fill(report);
 }
 
-const HdPart hd_part_update = {.fill_report = fill_report, .casts = {{WIRE_CAST_UPDATE_ORDER, take_order}}};
+/* The leader wants to know whether the host's own fence device did the reboot. */
+static void tick(HdDaemon *daemon)
+{
+    const HaConfig *config = ha_core_view(daemon->core)->config;
+    g_autoptr(HaUpdate) update = config ? ha_update_run_of(config) : NULL;
+    if (update && update->fencing && update->node && update->step == HA_UPDATE_REBOOT)
+        io_facts_again(daemon->facts, HA_FENCE_USED);
+}
+
+const HdPart hd_part_update = {
+    .tick = tick, .fill_report = fill_report, .casts = {{WIRE_CAST_UPDATE_ORDER, take_order}}};

@@ -11,6 +11,11 @@ static const xmlNode *auth_of(const xmlNode *disk)
     return inner ? inner : io_xml_child(disk, "auth");
 }
 
+const char *dk_address_user(const xmlNode *disk)
+{
+    return io_xml_attr(auth_of(disk), "username");
+}
+
 char *dk_address_secret(const xmlNode *disk)
 {
     const xmlNode *secret = io_xml_child(auth_of(disk), "secret");
@@ -38,7 +43,7 @@ static void set_login(JsonObject *file, const xmlNode *disk, const char *key)
 {
     g_autofree char *secret = dk_address_secret(disk), *id = secret ? dk_address_secret_id(secret) : NULL;
 
-    set(file, "user", io_xml_attr(auth_of(disk), "username"));
+    set(file, "user", dk_address_user(disk));
     set(file, key, id);
 }
 

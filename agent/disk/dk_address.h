@@ -5,6 +5,9 @@
 
 #include "agent/base/io_xml.h"
 
+/** dk_address_user - as whom a <disk> logs in. Returns: borrowed; NULL: it names nobody. */
+const char *dk_address_user(const xmlNode *disk);
+
 /** dk_address_secret - what a <disk> logs in with. Returns: (transfer full) a uuid or TYPE/USAGE; NULL: nothing. */
 char *dk_address_secret(const xmlNode *disk);
 

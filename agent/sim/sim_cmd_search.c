@@ -46,8 +46,6 @@ static SimClass run_one(const Options *options, guint64 seed)
     };
     g_autoptr(Sim) sim = sim_seed_run(seed, &how);
     SimClass class = sim->failed;
-    if (sim->open_fault && !options->planted)
-        printf("seed %" G_GUINT64_FORMAT ", %u hosts: EXPECTED FAILURE (%s)\n", seed, sim->n_nodes, sim->open_fault);
     if (class == SIM_OK || options->planted)
         return class;
     print_failure(sim);

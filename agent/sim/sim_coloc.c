@@ -93,11 +93,7 @@ const GArray *sim_coloc_with(const SimColoc *coloc, guint vm)
 /* The score of the colocations in which @dependent is with another VM. */
 static gint pair_of(const SimColoc *coloc, guint dependent)
 {
-    const SimGroup *group = coloc->sim->vms[dependent].group;
-    gint pair = group->pair;
-    for (guint i = dependent + 1; group->step && i < coloc->sim->n_vms; i++)
-        pair += coloc->sim->vms[i].group == group ? group->step : 0;
-    return pair;
+    return coloc->sim->vms[dependent].group->pair;
 }
 
 /* Are two nodes one place for the colocations of @vm? */

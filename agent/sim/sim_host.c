@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_beat.h"
+#include "agent/core/plan/ha_place_hangs.h"
 #include "agent/sim/sim_host.h"
 
 #include "agent/core/ground/ha_ground_facts.h"
@@ -297,6 +298,16 @@ static void begin_job(Sim *sim, guint vm, guint from, guint to)
         at_job(sim, vm, takes_ms * sim_draw(sim, 5, 95) / 100, on_agent_killed);
 }
 
+/* The source's hactld tells its resource agent (hd_refused.c). */
+static gboolean is_known_to_hang(const Sim *sim, guint vm, guint from)
+{
+    const HaCore *core = sim_daemon_core(sim, from);
+    const HaView *view = core ? ha_core_view(core) : NULL;
+    const HaConfigVm *known = view && view->config ? ha_config_find_vm(view->config, sim->vms[vm].name) : NULL;
+    g_autofree char *detail = NULL;
+    return known && ha_place_hangs(view, known, &detail) == HA_BLOCK_NOT_RUNNING;
+}
+
 void sim_host_migrate(Sim *sim, guint vm, guint from, guint to)
 {
     sim->nodes[from].failures[vm] = NULL;
@@ -309,6 +320,8 @@ void sim_host_migrate(Sim *sim, guint vm, guint from, guint to)
         answer(sim, vm, from, 200, "it does not run here");
     else if (!source->libvirt || !target->libvirt || !sim_net_joined(sim, from, to))
         answer(sim, vm, from, sim_draw(sim, 200, 3000), "libvirt on one of the hosts can't be reached");
+    else if (is_known_to_hang(sim, vm, from))
+        answer(sim, vm, from, 50, "its disk I/O is hanging");
     else if (memory_taken(sim, to) + sim->vms[vm].mem_mib > target->mem_mib)
         answer(sim, vm, from, 300, "not enough memory on the target");
     else

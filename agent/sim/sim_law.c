@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_law.h"
 
+#include "agent/core/plan/ha_plan_repair.h"
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/sim/sim_daemon.h"
@@ -151,7 +152,8 @@ void sim_law_effect(Sim *sim, guint node, const HaEffect *effect)
             continue;
         sim->vms[sim_find_vm(sim, change->vm)].pin_decided_ms = sim->now_ms;
         ha_move_note_parse(change->value, &parsed);
-        if (parsed.pin_reason == HA_REASON_BALANCE)
+        if (parsed.pin_reason == HA_REASON_BALANCE && !(sim_rules_hard(sim->vms[sim_find_vm(sim, change->vm)].group) &&
+                                                          g_strcmp0(parsed.pin_by, HA_REPAIR_BY) == 0))
             check_balance(sim, node, &sim->vms[sim_find_vm(sim, change->vm)]);
         g_free(parsed.pin_by);
     }
@@ -271,7 +273,8 @@ void sim_law_migrate(Sim *sim, guint index, guint from, guint to)
 {
     const SimVm *vm = &sim->vms[index];
     gboolean asked = vm->pin == to, flees = !sim_schedule_eligible(sim, from) || sim_schedule_barred(sim, vm, from);
-    if (!asked && !flees && !sim_rules_hard(vm->group) && !sim_law_room_taken(sim, index, from))
-        sim_fail(sim, SIM_UNEXPLAINED, "Pacemaker moves %s from %s to %s by itself, and no hard rule asks for it",
+    gboolean banned = vm->group->only_on && vm->group->only_on_score == -SIM_INFINITY && !(vm->group->only_on & (1u << from));
+    if (!asked && !flees && !banned && !sim_law_room_taken(sim, index, from))
+        sim_fail(sim, SIM_UNEXPLAINED, "Pacemaker moves %s from %s to %s by itself, although it may stay",
             vm->name, sim_node_name(sim, from), sim_node_name(sim, to));
 }

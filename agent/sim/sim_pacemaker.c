@@ -240,11 +240,6 @@ static void act_on(Sim *sim, guint index, gboolean anyway)
     case SIM_NEXT_RESTART:
         vm->excused |= sim_law_pushed_off(sim, index, next.from) ||
                        (vm->pin == SIM_NOBODY && sim_law_room_taken(sim, index, next.from));
-        /* Not hactl's move: another host suits a hard rule better, and its scores outweigh half a migration. */
-        if (!vm->excused && vm->pin == SIM_NOBODY && sim_rules_hard(vm->group)) {
-            sim->open_fault = "hard-rule-restart";
-            vm->excused = TRUE;
-        }
         vm->partial = FALSE;
         begin_stop(sim, index, next.from);
         break;

@@ -54,7 +54,6 @@ static void write_apart_by_site(SimGroup *group, gint n_vms)
     group->block = scores.block;
     group->pair = -scores.pair;
     group->floor = scores.floor;
-    group->step = -scores.step;
     group->aloof = !scores.influence;
 }
 
@@ -66,9 +65,9 @@ static gboolean policy_is_apart(const SimGroup *group)
 static void write_affinity(const Sim *sim, SimGroup *group, gint n_vms, gint factor)
 {
     gboolean soft = group->policy->affinity_strength == HA_RULE_SOFT;
-    group->pair = group->step = group->floor = 0;
+    group->pair = group->floor = 0;
     group->block = 0;
-    group->aloof = policy_is_apart(group) ? n_vms > INFLUENCE_VMS_MAX : soft;
+    group->aloof = n_vms > INFLUENCE_VMS_MAX || (soft && !policy_is_apart(group));
     if (n_vms < 2)
         return;
     if (group->policy->affinity == HA_AFFINITY_TOGETHER)

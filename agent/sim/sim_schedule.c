@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_schedule.h"
 
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/sim/sim_coloc.h"
 #include "agent/sim/sim_rules.h"
@@ -98,7 +99,7 @@ static gint score(const Pass *pass, guint index, guint node)
         return SIM_INFINITY;
     gboolean sticks =
         current_node(pass->sim, vm) == node && failed_target(pass->sim, vm) == SIM_NOBODY; /* on one node alone */
-    return sum + pass->health[node] + (sticks ? HA_SCORE_STICKINESS : 0);
+    return sum + pass->health[node] + (sticks ? (gint)ha_rules_stickiness(vm->group->policy) : 0);
 }
 
 static void read_nodes(Pass *pass)

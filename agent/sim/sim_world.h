@@ -133,7 +133,6 @@ typedef struct {
     gint only_on_score, prefer_score; /* only_on's -INFINITY is on all others */
     gint pair;                        /* the colocation of two of its VMs; 0 none */
     guint block;                      /* not 0: pair holds by site, within blocks of so many VMs */
-    gint step;                        /* added to pair for each VM of the group after the dependent one */
     gboolean aloof;                   /* who runs does not ask those that are placed after it ("influence") */
     gint floor;                       /* on every node */
     gboolean ordered;                 /* after its policy's `after` */
@@ -309,7 +308,6 @@ struct Sim {
     SimVm vms[SIM_VMS_MAX];
     SimDaemon *daemons[SIM_NODES_MAX];
     SimCheck *check;
-    const char *open_fault; /* nullable, static: a known fault that this run has met, and was allowed to survive */
     /* the group */
     guint64 ring;
     gboolean ring_forming; /* a member is out of reach, or came within: messages wait */

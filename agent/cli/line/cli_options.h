@@ -81,7 +81,7 @@ typedef struct {
     char **hosts;                  /* nullable, NULL-terminated */
     char *disk;                    /* nullable */
     gint64 watchdog_timeout_s, bmc_timeout_s; /* durations; 0: not given */
-    gboolean watchdog, ask_password;
+    gboolean watchdog, ask_password, undo;
     gboolean yes, force, force_with_vms, strict, allow_softdog;
     char *node, *vm; /* nullable */
     char *site;      /* nullable */

@@ -50,7 +50,7 @@ static gboolean patch(const char *old_path, const char *new_path, GError **error
     return !why;
 }
 
-static gboolean submit(xmlNode *before, xmlNode *after, GError **error)
+gboolean cli_watchdog_cib_submit(xmlNode *before, xmlNode *after, GError **error)
 {
     g_autofree char *old_text = io_xml_dump(before), *new_text = io_xml_dump(after);
     if (g_str_equal(old_text, new_text))
@@ -73,8 +73,9 @@ gboolean cli_watchdog_cib_write(const IoCibWatchdog *wanted, GError **error)
     g_autoptr(xmlDoc) after = xmlCopyDoc(before, TRUE);
     if (!wanted)
         io_cib_watchdog_clear(io_xml_root(after));
-    return (!wanted || io_cib_watchdog_set(io_xml_root(after), wanted, error)) &&
-           submit(io_xml_root(before), io_xml_root(after), error);
+    return (wanted ? io_cib_watchdog_set(io_xml_root(after), wanted, error)
+                   : io_cib_watchdog_follow(io_xml_root(after), error)) &&
+           cli_watchdog_cib_submit(io_xml_root(before), io_xml_root(after), error);
 }
 
 void cli_watchdog_cib_follow(const char *title)
@@ -83,9 +84,10 @@ void cli_watchdog_cib_follow(const char *title)
     g_autoptr(xmlDoc) before = cli_watchdog_cib_read(&error);
     g_autoptr(xmlDoc) after = before ? xmlCopyDoc(before, TRUE) : NULL;
     if (after && io_cib_watchdog_follow(io_xml_root(after), &error) &&
-        submit(io_xml_root(before), io_xml_root(after), &error))
+        cli_watchdog_cib_submit(io_xml_root(before), io_xml_root(after), &error))
         return;
     g_autofree char *warning = g_strdup_printf(
-        "the fencing levels were not updated (%s); run 'hactl fence watchdog enable' to repair them", error->message);
+        "the fencing levels were not updated (%s); repeat 'hactl fence watchdog enable' or 'hactl fence combine' to "
+        "repair them", error->message);
     cli_error_warn(title, warning);
 }

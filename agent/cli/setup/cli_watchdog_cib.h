@@ -9,6 +9,9 @@
 /** cli_watchdog_cib_read - Returns: (transfer full) the whole CIB; NULL with CLI_EXIT_NO_PACEMAKER. */
 xmlDoc *cli_watchdog_cib_read(GError **error);
 
+/** cli_watchdog_cib_submit - send the difference of two <cib> elements to Pacemaker. */
+gboolean cli_watchdog_cib_submit(xmlNode *before, xmlNode *after, GError **error);
+
 /** cli_watchdog_cib_write - @wanted: NULL removes watchdog fencing. */
 gboolean cli_watchdog_cib_write(const IoCibWatchdog *wanted, GError **error);
 

@@ -7,8 +7,32 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_format.h"
+#include "agent/cli/setup/cli_setup.h"
+#include "agent/cli/setup/cli_watchdog_cib.h"
 #include "agent/core/model/ha_disarm.h"
+#include "agent/io/cib/io_cib_disarm.h"
 #include "agent/wire/wire_text.h"
+
+/* Without quorum there is no leader, so this host's own CIB is changed. hd_disarm.c keeps that from outranking the CIB
+ * of a partition with quorum. @refusal: hactld's. */
+static CliExit extend_here(gint64 for_s, char *why, const GError *refusal, GError **error)
+{
+    gint64 now_s = g_get_real_time() / G_USEC_PER_SEC;
+    g_autoptr(xmlDoc) before = cli_setup_root("disarm", NULL) ? cli_watchdog_cib_read(NULL) : NULL;
+    g_autoptr(xmlDoc) after = before ? xmlCopyDoc(before, TRUE) : NULL;
+    g_autofree char *by = cli_client_caller(), *text = ha_disarm_format(&(HaDisarm){now_s, now_s + for_s, by, why});
+    if (!after || !io_cib_disarm_extend(io_xml_root(after), text)) {
+        g_propagate_error(error, g_error_copy(refusal));
+        return CLI_EXIT_FAILED;
+    }
+    if (!cli_watchdog_cib_submit(io_xml_root(before), io_xml_root(after), error))
+        return CLI_EXIT_FAILED;
+    g_autofree char *until = cli_format_clock(now_s + for_s, now_s);
+    printf("disarmed until %s, but only on the hosts that this one can reach, because it has no quorum\n"
+           "run the same command on each other host\n",
+        until);
+    return CLI_EXIT_DONE;
+}
 
 static CliExit cmd_disarm(CliRun *run, GError **error)
 {
@@ -29,8 +53,13 @@ static CliExit cmd_disarm(CliRun *run, GError **error)
     request.deadline_s = run->options.for_s;
     request.why = why;
     request.has_force = request.force = run->options.force;
-    if (!cli_client_request(&request, NULL, "disarm", error))
+    g_autoptr(GError) refusal = NULL;
+    if (!cli_client_request(&request, NULL, "disarm", &refusal)) {
+        if (cli_error_exit(refusal) == CLI_EXIT_NOT_QUORATE)
+            return extend_here(run->options.for_s, why, refusal, error);
+        g_propagate_error(error, g_steal_pointer(&refusal));
         return CLI_EXIT_FAILED;
+    }
     gint64 now_s = g_get_real_time() / G_USEC_PER_SEC;
     g_autofree char *until = cli_format_clock(now_s + run->options.for_s, now_s);
     printf("disarmed until %s: Pacemaker fences no host, and no VM is started, stopped, migrated or recovered\n"
@@ -59,8 +88,8 @@ const CliVerb cmd_verb_disarm = {
     .about = "While the cluster is disarmed, Pacemaker fences no host and no VM is started, stopped, migrated or "
              "recovered, so the hosts may lose contact with each other. If a host fails meanwhile, an event "
              "reports it, and its VMs are recovered when the cluster is armed again. That happens when the time is "
-             "over, or with 'hactl arm'. Running the command again restarts the timer, but needs quorum, so allow "
-             "enough time from the start.\n"
+             "over, or with 'hactl arm'. Running the command again restarts the timer. While the network is down, "
+             "run it as root on every host.\n"
              "Disarming stops neither DLM (GFS2, lvmlockd) nor sbd from fencing. The command is refused if a host has "
              "a DLM lockspace or stonith-watchdog-timeout is set, and with any other use of sbd it needs --force.",
     .options =

@@ -13,6 +13,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/cli_view.h"
+#include "agent/cli/setup/cli_fence_used.h"
 #include "agent/cli/show/cli_power.h"
 #include "agent/base/io_run.h"
 
@@ -140,7 +141,6 @@ static CliExit cmd_fence_test(CliRun *run, GError **error)
     const char *node = run->options.args[0];
     g_autofree char *title = g_strdup_printf("fence test %s", node);
     gboolean watchdog = run->options.watchdog;
-    const char *done = watchdog ? "reset by its watchdog and declared lost" : "fenced";
     g_autofree char *stake = g_strdup_printf("%s will be %s, without a clean shutdown, as if it had failed.\n", node,
         watchdog ? "reset by its watchdog" : "power-cycled by its fence device");
     guint64 joined = 0;
@@ -148,6 +148,9 @@ static CliExit cmd_fence_test(CliRun *run, GError **error)
     if (!check(run, node, title, &joined, error) || (watchdog && !check_sbd(node, title, &watchdog_s, error)) ||
         (!run->options.yes && !cli_ask_name(title, stake, node, error)))
         return CLI_EXIT_REFUSED;
+    g_autoptr(CliFenceUsed) used = watchdog ? NULL : cli_fence_used_new(title, node, error);
+    if (!watchdog && !used)
+        return CLI_EXIT_FAILED;
     if (watchdog)
         fprintf(stderr, "sbd on %s is being stopped, so its watchdog should reset the host in %u s\n", node, watchdog_s);
     else
@@ -158,6 +161,10 @@ static CliExit cmd_fence_test(CliRun *run, GError **error)
     if (watchdog ? !starve(node, watchdog_s, title, error) : !fence(node, title, error))
         return CLI_EXIT_FAILED;
     g_autofree char *took = cli_format_duration(cli_interrupt_now_ms() - begun_ms);
+    g_autofree char *by = used ? cli_fence_used_name(used, error) : NULL;
+    if (used && !by)
+        return CLI_EXIT_FAILED;
+    g_autofree char *done = by ? g_strconcat("fenced by ", by, NULL) : g_strdup("reset by its watchdog and declared lost");
     gint64 timeout_s = run->options.timeout_s > 0 ? run->options.timeout_s : BACK_DEFAULT_S;
     if (run->options.wait)
         fprintf(stderr, "%s was %s in %s; waiting up to %d s for it to boot (press Ctrl-C to stop waiting)\n", node,
@@ -180,7 +187,9 @@ const CliVerb cmd_verb_fence_test = {
     .args_max = 1,
     .summary = "Test fencing by power-cycling a drained host",
     .about = "The fence device really switches the host off and on, and the command waits until it is back. It is "
-             "refused while another host is offline, or if the cluster would lose quorum.",
+             "refused while another host is offline, or if the cluster would lose quorum.\n"
+             "The command names the device that fenced the host. It fails if a device did not work, even if another one "
+             "or the watchdog then fenced the host.",
     .options =
         (const CliOption[]){
             {"yes", CLI_VALUE_FLAG, CLI_AT(yes), NULL, "Do not ask you to confirm by typing the host's name"},

@@ -22,6 +22,7 @@
  * seconds, 0 if it is not known. Older versions do not report it. */
 #define HA_GROUND_NFS "nfs-mount"
 #define HA_NFS_LEASE "lease"     /* NFSv4: a dead client's locks end with its lease */
+#define HA_NFS_ENDS "ends"       /* the server has confirmed the client's name, so other hosts can end that lease */
 #define HA_NFS_NLM "nlm"         /* NFSv3 with network locks, which have no lease */
 #define HA_NFS_LOCAL "local"     /* NFSv3 whose locks stay on each client */
 #define HA_NFS_SOFT "soft"       /* requests fail after a timeout */

@@ -2,7 +2,11 @@
 /* All hosts usually mount an export alike, so hosts that say the same of a mount point share one finding. */
 #include "agent/core/ground/ha_ground.h"
 
+#include "agent/core/model/ha_option.h"
+
+#define USUAL_LEASE_S 90
 #define SHORTEN                                                                                                        \
+    "hactl can end the lease itself with NFS 4.1 or later, without Kerberos, and unless hactl-nfs-release is false; "  \
     "to shorten the lease on a Linux server, set lease-time=20 in the [nfsd] section of /etc/nfs.conf and restart "    \
     "nfs-server; the lease applies to all clients of that server"
 
@@ -42,13 +46,19 @@ static void say_lease(const HaGround *self, const char *mount, gint64 lease_s, G
             mount);
 }
 
-static void judge_mount(const HaGround *self, const HaFact *fact, const char *hosts, GPtrArray *concerns)
+static void judge_mount(
+    const HaGround *self, const HaConfig *config, const HaFact *fact, const char *hosts, GPtrArray *concerns)
 {
     g_auto(GStrv) split = g_strsplit(fact->text ? fact->text : "", " ", -1);
     const char *const *words = (const char *const *)split;
     g_autofree char *mount = g_strdup_printf("the NFS mount %s on %s", fact->subject, hosts);
 
-    if (g_strv_contains(words, HA_NFS_LEASE))
+    if (g_strv_contains(words, HA_NFS_ENDS) && ha_option_of(config, HA_OPTION_NFS_RELEASE))
+        ha_finding_add(concerns, self->id, HA_FINDING_NOTE, "cluster", ha_remedy("nothing to do"),
+            "%s: hactl ends the lease of a failed host, so its VMs start within seconds after the fencing; without "
+            "hactld they wait for the lease to expire (%" G_GINT64_FORMAT " s)",
+            mount, fact->value > 0 ? fact->value : USUAL_LEASE_S);
+    else if (g_strv_contains(words, HA_NFS_LEASE))
         say_lease(self, mount, fact->value, concerns);
     if (g_strv_contains(words, HA_NFS_NLM))
         ha_finding_add(concerns, self->id, HA_FINDING_WARNING, "cluster",
@@ -76,7 +86,7 @@ static void judge_fact(
 {
     g_autofree char *hosts = hosts_of(view, fact, report);
     if (hosts)
-        judge_mount(self, fact, hosts, concerns);
+        judge_mount(self, view->config, fact, hosts, concerns);
 }
 
 const HaGround ha_ground_nfs = {.id = HA_GROUND_NFS, .judge_fact = judge_fact};

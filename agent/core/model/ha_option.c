@@ -216,6 +216,8 @@ static const Row rows[HA_OPTIONS] = {
         "the cluster cannot grow beyond the supported numbers of VMs and pools", "false", "true or false"},
     [HA_OPTION_PROBES] = {"hactl-probes", read_probes, HA_OPTION_PROBES_AUTO, HA_OPTION_PROBES_AUTO,
         "hactl limits Pacemaker's probes only in a large cluster", "auto", "auto, all or limited"},
+    [HA_OPTION_NFS_RELEASE] = {"hactl-nfs-release", read_yes, 1, 0,
+        "the VMs of a fenced host wait until its NFS lease has expired", "true", "true or false"},
     [HA_OPTION_MIGRATION_LIMIT] = {"migration-limit", read_limit, 0, 0, "the limit in hactl.conf applies", "2",
         "a number, or -1 for no limit"},
     [HA_OPTION_STONITH_ENABLED] = {"stonith-enabled", read_pacemakers_yes, 1, 1, "Pacemaker treats it as true", "true",

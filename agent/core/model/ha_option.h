@@ -28,6 +28,7 @@ typedef enum {
     HA_OPTION_CHECK_STORAGE,       /* hactl-update-check-storage: 1 or 0 */
     HA_OPTION_ALLOW_OVERSIZE,      /* hactl-allow-oversize: 1 or 0 */
     HA_OPTION_PROBES,              /* hactl-probes: one of the three below */
+    HA_OPTION_NFS_RELEASE,         /* hactl-nfs-release: 1 or 0 */
     HA_OPTION_MIGRATION_LIMIT,     /* Pacemaker's, from here on: 0 not set, or no limit */
     HA_OPTION_STONITH_ENABLED,
     HA_OPTION_MAINTENANCE_MODE,

@@ -2,6 +2,7 @@
 #include "agent/core/model/ha_power.h"
 
 #include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_typed.h"
 #include "agent/core/model/ha_votes.h"
 
 #define PACEMAKER_S 2u /* to elect a DC and to schedule, before the fencing and after it */
@@ -49,10 +50,26 @@ GPtrArray *ha_power_devices(const HaConfig *config, const char *node)
     GPtrArray *devices = g_ptr_array_new();
     for (guint i = 0, bmcs = 0; i < config->fences->len; i++) {
         HaFenceDevice *device = config->fences->pdata[i];
-        if (names(device, node) && !ha_power_is_sbd(device))
-            g_ptr_array_insert(devices, ha_power_is_bmc(device) ? (gint)bmcs++ : -1, device);
+        if (!names(device, node) || ha_power_is_sbd(device))
+            continue;
+        gint index = ha_power_is_bmc(device) ? (gint)bmcs++ : -1;
+        g_ptr_array_insert(devices, ha_power_is_kdump(device) ? 0 : index, device); /* a reset would end the dump */
     }
     return devices;
+}
+
+gboolean ha_power_is_combined(const HaConfig *config, const char *node, const char *one, const char *other)
+{
+    gboolean levels = FALSE;
+    for (guint i = 0; i < config->fence_levels->len; i++) {
+        const HaFenceLevel *level = config->fence_levels->pdata[i];
+        if (!g_str_equal(level->node, node))
+            continue;
+        if (!ha_strings_find(level->devices, one) != !ha_strings_find(level->devices, other))
+            return FALSE;
+        levels = TRUE;
+    }
+    return levels;
 }
 
 static guint32 timeout_of(const HaConfig *config, const HaFenceDevice *device)
@@ -259,6 +276,21 @@ gboolean ha_power_self_fences(const HaConfig *config, const char *node)
     return way == HA_POWER_BY_WATCHDOG || way == HA_POWER_BY_DISK;
 }
 
+/* Without concurrent-fencing, the hosts of a dark site are fenced one after another, and no VM starts before the last.
+ * Pacemaker 3 has it on by default. */
+static guint32 fencings_in_a_row(const HaConfig *config, const HaConfigNode *node)
+{
+    const char *set = ha_config_find_setting(config->properties, "concurrent-fencing");
+    const char *version = ha_config_find_setting(config->properties, "dc-version");
+    gboolean concurrent = version && g_ascii_strtoull(version, NULL, 10) >= 3;
+    guint32 n = 0;
+    if (set)
+        ha_typed_yes(set, &concurrent);
+    for (guint i = 0; !concurrent && node && node->site && i < config->nodes->len; i++)
+        n += g_strcmp0(((const HaConfigNode *)config->nodes->pdata[i])->site, node->site) == 0;
+    return MAX(n, 1);
+}
+
 HaPower ha_power_recovery(const HaView *view, const char *node)
 {
     const HaConfig *config = view->config;
@@ -279,7 +311,8 @@ HaPower ha_power_recovery(const HaView *view, const char *node)
         return (HaPower){way == HA_POWER_BY_DEVICE ? way : HA_POWER_UNKNOWN, 0};
     /* Pacemaker applies priority-fencing-delay only if the hosts that are left are no majority. */
     guint32 delay_s = config->nodes->len == 2 ? config->priority_delay_s : 0;
-    return (HaPower){way, (ha_sbd_detect_ms(&sbd.ring) + 999) / 1000 + PACEMAKER_S + attempt.spent_s + delay_s};
+    guint32 fencing_s = attempt.spent_s * fencings_in_a_row(config, known);
+    return (HaPower){way, (ha_sbd_detect_ms(&sbd.ring) + 999) / 1000 + PACEMAKER_S + fencing_s + delay_s};
 }
 
 /* ---- words ---- */
@@ -326,7 +359,7 @@ char *ha_power_text(HaPower power)
 HaRemedy ha_power_remedy(HaPowerWay way)
 {
     if (ha_power_recovers(way))
-        return ha_remedy("nothing to do (VMs on NFS also wait for the lost host's image locks)");
+        return ha_remedy("nothing to do (VMs may also wait for the lost host's image locks)");
     if (way == HA_POWER_NO_QUORUM)
         return ha_remedy("bring the other hosts back, or add a third vote with `hactl quorum server add ADDRESS`");
     return ha_remedy("run `hactl fence watchdog enable --dry-run` to see what watchdog fencing needs");

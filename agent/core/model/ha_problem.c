@@ -67,6 +67,9 @@ static const HaProblem hosts[] = {
     {"handover", STATUS | CHECK, 30, "a reboot would kill VMs",
         "A systemd unit that migrates the VMs away at shutdown is inactive, so systemd would kill them. Run 'systemctl "
         "enable --now hactl-handover.service' on the host."},
+    {"guard", STATUS | CHECK, 30, "the start guard's service is not running",
+        "hactl-guard tells the other hosts which VMs run here when libvirt does not respond, and notices a host that "
+        "returns while it is being fenced. Run 'systemctl start hactl-guard.service' on the host."},
     {"clock", STATUS | CHECK, 2, "a clock is wrong",
         "A wrong clock makes logs hard to compare and can make certificates appear invalid. 'hactl check' warns above "
         "2 s and 'hactl status' from 30 s; a day is an error. Run chrony or systemd-timesyncd on every host."},
@@ -288,8 +291,11 @@ static const HaProblem storage[] = {
         "CLONE' maintains that. Also reported if such a pool's clone is gone."},
     {"nfs-mount", STATUS | CHECK, 30, "an NFS mount delays or endangers recovery",
         "A soft mount can corrupt images, and NFSv3 locks keep a failed host's VMs down until that host has booted "
-        "again. Mount with hard and vers=4.2. Notes report locks that are local to a host, and the server's lease, for "
-        "which recovery has to wait."},
+        "again. Mount with hard and vers=4.2. Notes report locks that are local to a host, and whether recovery has to "
+        "wait for the server's lease."},
+    {"rbd-blocklist", CHECK, 0, "a Ceph client cannot take over a failed host's RBD images",
+        "After a failover, QEMU has to blocklist the failed host in order to break its lock on the image. If the Ceph "
+        "client may not do that, the VM gets I/O errors. Give the client the monitor capability \"profile rbd\"."},
     {"gluster-cache", STATUS | CHECK, 10, "a GlusterFS mount prevents migrations",
         "By default a GlusterFS client caches a file's size for a second. If a qcow2 image grows in the last second of "
         "a migration, the target misses that part, and the writes in it are lost. hactl refuses such a migration. "
@@ -331,6 +337,9 @@ static const HaProblem networks[] = {
     {"network", VM_ADD, 0, "the VM needs a libvirt network",
         "The VM can run only on hosts where that network is active. Start it on every host, and mark it for "
         "autostart."},
+    {"rule-violated", STATUS | CHECK, 2, "a group's hard affinity or anti-affinity is violated",
+        "Recovery takes priority over these rules. hactl restores them by live migration as soon as a host can take the "
+        "VMs. 'hactl events' shows whether such a migration has failed."},
     {"vm-network", CHECK, 0, "a network does not start automatically",
         "A libvirt network that a VM needs is not marked for autostart, so the VM cannot run on this host after a "
         "reboot. Run 'virsh net-autostart NETWORK'."},
@@ -429,6 +438,9 @@ static const HaProblem fencing[] = {
     {"fence-unchecked", CHECK, 0, "fencing could not be checked",
         "Pacemaker did not answer a query about fencing, so it is unknown whether fencing works. Check the host's load "
         "and 'crm_mon -1', then run 'hactl fence check'."},
+    {"fence-tie", CHECK, 0, "two hosts can fence each other",
+        "Without a quorum device, both hosts keep quorum when the network between them fails, and both fence at once if "
+        "their VMs have the same total priority. Delay the fencing of one host with pcmk_delay_base."},
     {"fence-delay", CHECK, 0, "a fencing delay is unnecessary",
         "A device waits before it fences. Only two hosts without a quorum device need that; here it only delays "
         "recovery. Delete the parameter."},
@@ -439,6 +451,9 @@ static const HaProblem fencing[] = {
         "A host's sbd does not match what Pacemaker assumes about it. An error means that VMs can run twice, or that a "
         "healthy host can reset itself. 'hactl fence watchdog enable' corrects the settings on all hosts, and 'hactl "
         "fence watchdog disable' turns sbd off."},
+    {"fence-feeds", STATUS | CHECK, 2, "two PDUs of a host are not combined",
+        "Pacemaker regards a host as fenced as soon as one device has succeeded, but a host with two power supplies "
+        "keeps running on the other. Run 'hactl fence combine' with the names of both devices."},
     {"power-loss", CHECK, 0, "what follows a host's power loss",
         "Says whether each host's VMs would be restarted without an administrator, and how soon at the latest, "
         "computed from the cluster's timeouts. A BMC loses its power with its host, so this needs watchdog fencing or "

@@ -277,7 +277,7 @@ gboolean ha_rules_check_running(const HaGroup *group, const GPtrArray *members, 
     if (!rule)
         return TRUE;
     return REFUSE(error, HA_RULES_BROKEN,
-        "group %s: with 'hard %s' Pacemaker would move or stop running VMs at once (%s); migrate them first with "
+        "group %s: with 'hard %s' the cluster would move or stop running VMs at once (%s); migrate them first with "
         "'hactl migrate VM --to NODE', or make the rule soft",
         group->name, rule, wrong->str);
 }

@@ -89,6 +89,9 @@ HaRulesCost ha_rules_cost(const HaRules *rules, const char *vm, const char *grou
 /** ha_rules_bound - must its VMs move as one? (hard together) */
 gboolean ha_rules_bound(const HaGroup *group);
 
+/** ha_rules_stickiness - what holds its running VMs in place against all rules that have a finite score. */
+guint32 ha_rules_stickiness(const HaGroup *group);
+
 /** ha_rules_wants - does its only_on, hard or soft, leave @node to its VMs? */
 gboolean ha_rules_wants(const HaGroup *group, const char *node);
 

@@ -232,6 +232,12 @@ HaRulesCost ha_rules_cost(const HaRules *rules, const char *vm, const char *grou
 
 /* ---- a group's rules by themselves ---- */
 
+guint32 ha_rules_stickiness(const HaGroup *group)
+{
+    gboolean hard = group && group->affinity != HA_AFFINITY_NONE && group->affinity_strength == HA_RULE_HARD;
+    return hard ? HA_SCORE_STICKINESS_HARD : HA_SCORE_STICKINESS;
+}
+
 gboolean ha_rules_bound(const HaGroup *group)
 {
     return group && group->affinity == HA_AFFINITY_TOGETHER && group->affinity_strength == HA_RULE_HARD;

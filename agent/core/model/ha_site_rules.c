@@ -8,12 +8,10 @@
 #define REFUSE(error, code, ...) (g_set_error((error), HA_RULES_ERROR, (code), __VA_ARGS__), FALSE)
 
 #define SOFT_BLOCK 6u      /* keeps the number of constraints, and the scheduler's time, linear in the VMs */
-#define GRADED_VMS_MAX 16u /* keeps the floor far below INFINITY */
 #define HEALTH_BASE 10000  /* node-health-base, as ha_recommended.c sets it */
 #define BELOW_RUNNING 400  /* above all preferences together, below the stickiness on a host that is being drained */
 #define ROUNDING 1500000   /* 1.5 times Pacemaker's INFINITY */
-#define TWO_PAIR 900000    /* of a hard rule for two VMs: 0.9 times INFINITY */
-#define TWO_FLOOR 920000   /* above TWO_PAIR, and below INFINITY with every other score added */
+#define TWO_PAIR 20000     /* of a hard rule for two VMs */
 
 static gboolean site_allowed(const HaConfig *config, const HaGroup *group, const char *site)
 {
@@ -85,7 +83,7 @@ static gboolean check_apart(const HaConfig *config, const HaGroup *group, const 
                 continue;
             g_autofree char *site = ha_site_text(ha_site_of(config, a->node));
             return REFUSE(error, HA_RULES_BROKEN,
-                "group %s: with 'hard apart by site' Pacemaker would move running VMs at once (%s on %s and %s on %s "
+                "group %s: with 'hard apart by site' hactl would move running VMs at once (%s on %s and %s on %s "
                 "would share %s); migrate one of them first with 'hactl migrate VM --to NODE', or make the rule soft",
                 group->name, a->vm, a->node, b->vm, b->node, site);
         }
@@ -120,21 +118,15 @@ char *ha_site_rules_too_old(const HaView *view, const char *node)
 /*
  * Pacemaker places the first VM of a pair first, even if that one was lost and the other is running. All it knows of
  * the other VM then is that VM's own score in each site, times pair / INFINITY, rounded to an integer. For two VMs
- * the hard score passes on 900 of the stickiness, and cancels most of the preferences and health scores, which both VMs
- * share. With more VMs the floor would exceed INFINITY, so only a few points are passed on. A soft score is too small
- * even for that, so its floor is chosen to put the rounding step between the site where the other VM runs (2 points)
- * and the rest (1 point).
- *
- * A lost VM that finds no free site should join the last VM of the group, because any earlier one would then leave
- * for the site of a later one. So the hard score falls from VM to VM.
+ * the hard score passes on 1200 of the stickiness, which outweighs the preferences and health scores. With more VMs the
+ * leader repairs the rule afterwards. A soft score is too small even for that, so its floor is chosen to put the
+ * rounding step between the site where the other VM runs (2 points) and the rest (1 point).
  */
 HaSiteScores ha_site_rules_scores(const HaGroup *group, guint n_vms)
 {
-    gint n = (gint)n_vms, step = n_vms <= GRADED_VMS_MAX ? HA_SCORE_STICKINESS : 0;
-    if (group->affinity_strength == HA_RULE_HARD && n == 2)
-        return (HaSiteScores){n_vms, TWO_PAIR, 0, TWO_FLOOR, TRUE};
+    gint n = (gint)n_vms, hard = n == 2 ? TWO_PAIR : HA_SCORE_APART_HARD;
     if (group->affinity_strength == HA_RULE_HARD)
-        return (HaSiteScores){n_vms, HA_SCORE_APART_HARD, step, (HA_SCORE_APART_HARD + step * (n - 2)) * n, FALSE};
+        return (HaSiteScores){n_vms, hard, hard * n, n == 2};
     gint pair = HA_SCORE_AFFINITY / MIN(n, (gint)SOFT_BLOCK);
-    return (HaSiteScores){SOFT_BLOCK, pair, 0, ROUNDING / pair - HEALTH_BASE - BELOW_RUNNING, n == 2};
+    return (HaSiteScores){SOFT_BLOCK, pair, ROUNDING / pair - HEALTH_BASE - BELOW_RUNNING, n == 2};
 }

@@ -13,7 +13,7 @@
  *
  * Refused, with HA_RULES_ERROR: a preferred site without hosts, or one that a hard only_on excludes; one preferred site
  * for VMs that are apart by site; a hard rule for more VMs than there are sites, or one that running VMs break, because
- * Pacemaker would migrate them at once; a hard rule for more than two VMs together with a preference.
+ * the leader would migrate them at once; a hard rule for more than two VMs together with a preference.
  */
 gboolean ha_site_rules_check(const HaConfig *config, const HaGroup *group, const GPtrArray *members, GError **error);
 
@@ -24,7 +24,6 @@ char *ha_site_rules_too_old(const HaView *view, const char *node);
 typedef struct {
     guint block; /* the VMs, by name, form blocks of this size; only those of one block avoid each other */
     gint pair;   /* what a VM loses in a site for each earlier VM of its block that is there */
-    gint step;   /* and that much more for each VM that comes after it in the group */
     gint floor;  /* what every host gains, since Pacemaker starts nothing on one with a negative score */
     /* Whether an active VM considers the later ones. A lost VM counts as active until its host is fenced, and its
      * recovery is planned before that. With more than two, a running VM in between would cancel what it learns. */

@@ -111,8 +111,11 @@ typedef enum {
 #define HA_SCORE_PREFER 100         /* soft prefer, each node named */
 #define HA_SCORE_PREFER_HARD 200    /* hard prefer */
 #define HA_SCORE_AFFINITY 150       /* soft together, and soft apart of all VMs of a group together */
-#define HA_SCORE_APART_HARD 2000    /* of each pair; above the stickiness: moves a running VM, live, to a free node */
-#define HA_SCORE_TOGETHER_HARD 2000 /* the same: moves it to where its group is; small beside the health's base */
+#define HA_SCORE_APART_HARD 2000    /* of each pair; above all preferences, so it decides where a stopped VM starts */
+#define HA_SCORE_TOGETHER_HARD 2000 /* the same; small beside the health's base */
+/* Of a VM with such a rule: above the sum of its pairs. With the floor of 920000 that a leader of version 0.10 writes
+ * for sites, it must stay below a pin. */
+#define HA_SCORE_STICKINESS_HARD 60000
 
 const char *ha_vm_state_word(HaVmState state);
 const char *ha_node_state_word(HaNodeState state);

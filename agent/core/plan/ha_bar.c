@@ -65,7 +65,7 @@ gboolean ha_bar_is_lock(const char *refusal)
 
 gboolean ha_bar_heals_by_itself(const char *refusal)
 {
-    if (ha_bar_is_lock(refusal))
+    if (ha_bar_is_lock(refusal) || (refusal && g_str_has_prefix(refusal, HA_ROOM_UNFENCED)))
         return TRUE;
     return refusal && (g_str_has_prefix(refusal, HA_ROOM_REFUSAL) || g_str_has_prefix(refusal, HA_ROOM_NO_STORAGE) ||
                           g_str_has_prefix(refusal, HA_ROOM_USED) || g_str_has_prefix(refusal, HA_ROOM_MISSING) ||

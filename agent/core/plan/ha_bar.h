@@ -17,6 +17,7 @@
 #define HA_ROOM_NO_DISK "no disk: "       /* one that a single host has: another, or nobody can tell which */
 #define HA_ROOM_USED "a host writes to its disk: "
 #define HA_ROOM_LOCKED "waiting for an image lock: " /* ha_lock_wait.h */
+#define HA_ROOM_UNFENCED "waiting for fencing: "
 /* Another host had the VM (ra_guard.h): migrated past the cluster, say. The bar is then without a reason, as soon as
  * Pacemaker knows where the VM runs. */
 #define HA_ROOM_ELSEWHERE "has it already; it is not started a second time"

@@ -262,6 +262,16 @@ static const HaNeeds *running_needs(const HaView *view, const char *vm)
     return needs || !known || !known->definition ? needs : ha_view_needs(view, known->definition);
 }
 
+/* A VM that is on its way counts among the target's used memory already. */
+static HaBlock check_memory_live(const HaView *view, const char *vm, const HaReport *target, char **ret_detail)
+{
+    const HaConfigVm *known = ha_config_find_vm(view->config, vm);
+    g_autoptr(HaPromises) promises = ha_promises_new();
+    if (ha_report_find_vm(target, vm) || (known && g_strcmp0(ha_config_vm_to(known), target->node) == 0))
+        ha_promises_take(promises, target->node, ha_view_vm_mem_mib(view, vm));
+    return check_memory(view, vm, target->node, promises, ret_detail);
+}
+
 HaBlock ha_place_check_live(const HaView *view, const char *vm, const char *node, char **ret_detail)
 {
     const HaNeeds *needs = running_needs(view, vm);
@@ -277,6 +287,8 @@ HaBlock ha_place_check_live(const HaView *view, const char *vm, const char *node
         block = check_cpu(view, vm, report, ret_detail);
     if (block == HA_BLOCK_NONE)
         block = check_move(view, vm, report, needs, ret_detail);
+    if (block == HA_BLOCK_NONE)
+        block = check_memory_live(view, vm, report, ret_detail);
     return block;
 }
 

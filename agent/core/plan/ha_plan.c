@@ -289,7 +289,7 @@ static const HaPlanMove *blocked_of(const Builder *builder, const HaPlan *plan, 
     return NULL;
 }
 
-/* Pacemaker would draw the others after the first. */
+/* A group that is hard together leaves whole, or not at all. */
 static void block_parted(const Builder *builder, HaPlan *plan)
 {
     for (guint i = 0; i < plan->moves->len; i++) {

@@ -7,9 +7,9 @@
 #include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_carry.h"
 #include "agent/core/model/ha_halt.h"
-#include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/core/plan/ha_place_hangs.h"
 
 /* The agent would wait there for libvirt, and fail minutes later. */
 static gboolean libvirt_is_away(const HaView *view, const char *node)
@@ -98,35 +98,10 @@ static char *uncopied(const HaView *view, const HaConfigVm *vm, const HaNeeds *n
     return next->based_disk ? ha_carry_against_base(next->based_disk) : ha_ground_local_against(view, vm);
 }
 
-/* A migration ends with a flush of the disks, and closes every image, also a CD-ROM's. */
-static HaBlock storage_hangs(const HaView *view, const HaConfigVm *vm, char **ret_detail)
-{
-    const char *node = ha_view_where(view, vm->name).node;
-    const HaReportStorage *pool = ha_hang_pool(view, vm->name, node);
-    if (pool) {
-        *ret_detail = g_strdup_printf("its disk I/O is hanging because %s has lost access to pool %s; restore the "
-                                      "connection to the pool, or let on_storage_loss restart the VM elsewhere",
-            node, pool->key);
-        return HA_BLOCK_NOT_RUNNING;
-    }
-    const HaReport *report = node ? ha_view_report(view, node) : NULL;
-    const HaNeeds *needs = report ? ha_hang_needs(view, vm) : NULL;
-    for (guint i = 0; needs && i < needs->storage->len; i++) {
-        pool = ha_report_find_storage(report, needs->storage->pdata[i]);
-        if (pool && ha_hang_probe_hangs(pool) && !ha_needs_is_hosts(pool->key)) {
-            *ret_detail = g_strdup_printf(
-                "pool %s is not responding on %s, so a live migration would hang; restore the connection to the pool",
-                pool->key, node);
-            return HA_BLOCK_UNKNOWN;
-        }
-    }
-    return HA_BLOCK_NONE;
-}
-
 static HaBlock movable_now(const HaView *view, const HaConfigVm *vm, char **ret_detail)
 {
     HaWhere where = ha_view_where(view, vm->name);
-    HaBlock hangs = where.state == HA_VM_IO_ERROR ? HA_BLOCK_NONE : storage_hangs(view, vm, ret_detail);
+    HaBlock hangs = where.state == HA_VM_IO_ERROR ? HA_BLOCK_NONE : ha_place_hangs(view, vm, ret_detail);
     return hangs != HA_BLOCK_NONE ? hangs : movable_state(view, where, ret_detail);
 }
 

@@ -7,6 +7,11 @@
 
 #define AGAIN_MS 5000 /* what happens meanwhile goes into one write */
 
+#define PACED_VMS 200u
+#define BATCH_LIMIT "20"
+#define CROWDED_VMS 600u
+#define CROWDED_LIMIT "10"
+
 typedef struct {
     char *name;
     gint64 next_ms; /* not before */
@@ -29,6 +34,18 @@ static void forget_one(HaCore *core, GPtrArray *effects)
     }
 }
 
+/* The resource agent can hold Pacemaker back only if few actions are under way at once (ra_pace.h). */
+static void limit_batches(const HaConfig *config, GPtrArray *changes)
+{
+    const char *set = ha_config_find_setting(config->properties, "batch-limit");
+    gboolean crowded = config->vms->len > CROWDED_VMS;
+    if (config->vms->len <= PACED_VMS || (set && !(crowded && g_str_equal(set, BATCH_LIMIT))))
+        return;
+    HaChange *change = ha_change_new(HA_CHANGE_PROPERTY_SET, NULL, NULL, crowded ? CROWDED_LIMIT : BATCH_LIMIT);
+    change->name = g_strdup("batch-limit");
+    g_ptr_array_add(changes, change);
+}
+
 /* A cleanup may just have had a VM probed everywhere. */
 static void keep(HaCore *core, GPtrArray *effects)
 {
@@ -42,6 +59,7 @@ static void keep(HaCore *core, GPtrArray *effects)
     }
     g_autoptr(GPtrArray) changes = ha_change_list_new();
     ha_discovery_keep(core->view, changes);
+    limit_batches(core->view->config, changes);
     if (changes->len == 0)
         return;
     kept->next_ms = core->view->now_ms + AGAIN_MS;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/ha_core_private.h"
+#include "agent/core/model/ha_fence_used.h"
 #include "agent/core/model/ha_replicas.h"
 #include "agent/core/model/ha_update_said.h"
 #include "agent/core/model/ha_votes.h"
@@ -234,15 +235,29 @@ static gboolean boots_too_long(const HaUpdatePass *pass, gboolean there)
     return now_ms - mark->silent_since_ms >= BOOT_S * 1000;
 }
 
+static void booted(HaUpdatePass *pass)
+{
+    const char *node = pass->update->node;
+    g_autofree char *failed =
+        pass->update->fencing ? ha_fence_used_failed(pass->core->view, node, ha_update_pass_lasts_s(pass)) : NULL;
+    ha_update_pass_enter(pass, HA_UPDATE_BACK);
+    if (failed)
+        ha_update_pass_halt(pass,
+            g_strdup_printf("fence device %s failed to reboot the host; repair the device, try it with 'hactl fence test "
+                            "%s', then run 'hactl update'",
+                failed, node));
+    else
+        ha_update_pass_save(
+            pass, NULL, ha_update_run_note(HA_NOTE_UPDATE_STEP, node, "the host has booted and is being checked"), NULL);
+}
+
 static void step_reboot(HaUpdatePass *pass)
 {
     HaUpdate *update = pass->update;
     gint64 now_booted_s = booted_s(pass->core->view, update->node);
     ha_wake_at(pass->core, pass->core->view->now_ms + HA_UPDATE_LOOK_MS);
     if (now_booted_s && update->booted_s && ABS(now_booted_s - update->booted_s) > SAME_BOOT_S) {
-        ha_update_pass_enter(pass, HA_UPDATE_BACK);
-        ha_update_pass_save(pass, NULL,
-            ha_update_run_note(HA_NOTE_UPDATE_STEP, update->node, "the host has booted and is being checked"), NULL);
+        booted(pass);
     } else if (boots_too_long(pass, now_booted_s != 0)) {
         ha_update_pass_halt(pass,
             g_strdup_printf("the host is not back %d minutes after %s; check its console, then run 'hactl update'",

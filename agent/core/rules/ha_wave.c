@@ -65,7 +65,7 @@ static gboolean has_vm(const HaWave *wave, const char *vm)
     return FALSE;
 }
 
-/* A VM of the same hard-together group is in the wave: Pacemaker will move this one too, pinned or not. */
+/* A VM of the same hard-together group is in the wave: this one has to go with it. */
 static gboolean has_companion(const HaCore *core, const HaWave *wave, const HaPlanMove *move)
 {
     const HaConfig *config = core->view->config;
@@ -108,7 +108,7 @@ static gboolean has_room(const HaCore *core, const HaWave *wave, const HaPlanMov
            (busy_at(core, wave, move->from) < ha_core_moves_from(core, from) && busy_at(core, wave, move->to) < limit);
 }
 
-/* Those that Pacemaker keeps together it would draw after the first; failing hardware may not last that long. */
+/* Those that are hard together leave in one wave; failing hardware may not last that long. */
 gboolean ha_wave_asks(const HaView *view, const HaConfigNode *node, const HaPlanMove *move)
 {
     return move->mode == HA_MOVE_RESTART && move->reason == HA_REASON_DRAIN && !ha_node_wish(node)->hardware &&

@@ -2,6 +2,7 @@
 #include "agent/io/cib/io_cib_disarm.h"
 
 #include "agent/core/model/ha_option.h"
+#include "agent/io/cib/io_cib_discovery.h"
 #include "agent/io/cib/io_cib_xml.h"
 
 #define SET "hactl-disarm"
@@ -25,13 +26,13 @@ static void remove_default(const IoCibBuild *build)
         io_cib_build_remove(build, "crm_config/cluster_property_set[@id!='" SET "']/nvpair[@name='maintenance-mode']");
 }
 
-void io_cib_disarm_set(const IoCibBuild *build, const char *text)
+static xmlNode *put_set(xmlNode *properties, const char *text)
 {
     HaDisarm disarm;
     ha_disarm_parse(text, &disarm);
     g_autoptr(GDateTime) until = g_date_time_new_from_unix_utc(disarm.until_s);
     g_autofree char *end = g_date_time_format(until, "%Y-%m-%d %H:%M:%SZ");
-    xmlNode *set = io_cib_build_child(io_cib_build_section(build, "crm_config"), "cluster_property_set", SET);
+    xmlNode *set = io_cib_build_child(properties, "cluster_property_set", SET);
     io_cib_build_prop(set, "score", "INFINITY");
     xmlNode *rule = io_cib_build_child(set, "rule", SET "-rule");
     io_cib_build_prop(rule, "score", "0");
@@ -40,8 +41,37 @@ void io_cib_disarm_set(const IoCibBuild *build, const char *text)
     io_cib_build_prop(date, "end", end);
     io_cib_build_nvpair(set, SET "-maintenance", "maintenance-mode", "true");
     io_cib_build_nvpair(set, SET "-note", SET, text);
-    remove_default(build);
     ha_disarm_clear(&disarm);
+    return set;
+}
+
+/* The controller of Pacemaker 2.1.5 overlooks a new set, and reads its properties again only if an old one changes. */
+static void put_delay(const IoCibBuild *build, xmlNode *set, const char *text)
+{
+    HaDisarm disarm;
+    ha_disarm_parse(text, &disarm);
+    g_autofree char *since = g_strdup_printf("%" G_GINT64_FORMAT, disarm.since_s);
+    io_cib_build_nvpair(set, IO_CIB_DISARM_DELAY, "transition-delay", "5s");
+    io_cib_build_attribute(io_xml_path(build->cib, "configuration", "crm_config", NULL), set->parent,
+        "cluster_property_set", "cib-bootstrap-options", "cib-bootstrap-options-last-lrm-refresh", "last-lrm-refresh", since);
+    ha_disarm_clear(&disarm);
+}
+
+void io_cib_disarm_set(const IoCibBuild *build, const char *text)
+{
+    xmlNode *set = put_set(io_cib_build_section(build, "crm_config"), text);
+    if (io_cib_discovery_is_limited(build->cib))
+        put_delay(build, set, text);
+    remove_default(build);
+}
+
+gboolean io_cib_disarm_extend(xmlNode *cib, const char *text)
+{
+    xmlNode *properties = io_xml_path(cib, "configuration", "crm_config", NULL);
+    if (!io_xml_find(properties, "cluster_property_set", "id", SET))
+        return FALSE;
+    put_set(properties, text);
+    return TRUE;
 }
 
 void io_cib_disarm_clear(const IoCibBuild *build)

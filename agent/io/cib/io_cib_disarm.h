@@ -8,6 +8,8 @@
 
 #include "agent/io/cib/io_cib_build.h"
 
+#define IO_CIB_DISARM_DELAY "hactl-disarm-delay" /* id of the transition-delay by which a large cluster is paced */
+
 /** io_cib_disarm_decode - @properties: <crm_config>. @ret_disarm: overwritten. An admin who has deleted its
  * maintenance-mode has ended it. */
 void io_cib_disarm_decode(const xmlNode *properties, HaDisarm *ret_disarm);
@@ -15,5 +17,8 @@ void io_cib_disarm_decode(const xmlNode *properties, HaDisarm *ret_disarm);
 /** io_cib_disarm_set - @text: ha_disarm_format(). */
 void io_cib_disarm_set(const IoCibBuild *build, const char *text);
 void io_cib_disarm_clear(const IoCibBuild *build);
+
+/** io_cib_disarm_extend - the same in a copy of the whole <cib>. Returns: FALSE unless that has the set, even an expired one. */
+gboolean io_cib_disarm_extend(xmlNode *cib, const char *text);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_probe.h"
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site_name.h"
 #include "agent/io/cib/io_cib_build.h"
 #include "agent/io/cib/io_cib_xml.h"
@@ -265,7 +266,7 @@ static void put_policy(const Writer *to, const HaGroup *group)
     g_autofree char *ready = ready_text(group);
     put(to, "allow-migrate", "true");
     put_activity(to);
-    put_number(to, "resource-stickiness", HA_SCORE_STICKINESS);
+    put_number(to, "resource-stickiness", ha_rules_stickiness(group));
     put_number(to, "priority", (HA_TIER_MAX + 1 - group->tier) * TIER_STEP);
     put_number(to, "migration-threshold", group->restarts + 1);
     put_number(to, "failure-timeout", group->restart_window_s);
@@ -322,9 +323,18 @@ static gboolean has_old_migrate_timeout(const xmlNode *template)
     return io_xml_attr_is(io_xml_find(io_xml_child(template, "operations"), "op", "name", "migrate_to"), "timeout", "1800s");
 }
 
+/* Earlier versions let a hard rule outweigh it. */
+static gboolean has_old_stickiness(const xmlNode *template)
+{
+    g_autoptr(HaGroup) group = io_cib_group_read(template);
+    return ha_rules_stickiness(group) != HA_SCORE_STICKINESS &&
+           g_strcmp0(meta(template, "resource-stickiness"), G_STRINGIFY(HA_SCORE_STICKINESS)) == 0;
+}
+
 gboolean io_cib_group_complete(const xmlNode *template)
 {
-    return meta(template, "multiple-active") != NULL && !has_old_migrate_timeout(template);
+    return meta(template, "multiple-active") != NULL && !has_old_migrate_timeout(template) &&
+           !has_old_stickiness(template);
 }
 
 void io_cib_group_supply(const xmlNode *existing, xmlNode *template)
@@ -332,6 +342,8 @@ void io_cib_group_supply(const xmlNode *existing, xmlNode *template)
     Writer to = {existing, template, io_cib_group_name(io_xml_attr(existing, "id"))};
     if (!meta(existing, "multiple-active"))
         put_activity(&to);
+    if (has_old_stickiness(existing))
+        put_number(&to, "resource-stickiness", HA_SCORE_STICKINESS_HARD);
     if (has_old_migrate_timeout(existing))
         put_operation(&to, "migrate_to", "0s", MIGRATE_TIMEOUT, NULL);
 }

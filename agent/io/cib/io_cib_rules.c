@@ -114,8 +114,8 @@ static void mute(xmlNode *colocation)
 /*
  * For a VM that others have to keep away from, Pacemaker asks each of these about its own wishes, that one those that
  * keep away from it, and so on, along every path through the group's pairs: each VM more doubles the time of a
- * scheduler pass, 0.5 s with 13 VMs, an hour with 25. In a large group nobody asks ("influence"). What it costs: where
- * a lost VM finds no free node, one that runs may move, live, to make the same number of pairs.
+ * scheduler pass, 0.5 s with 13 VMs, an hour with 25. In a large group nobody asks ("influence"). What it costs: a lost
+ * VM may start beside one that runs, and the leader has to repair that.
  */
 static void bound_influence(xmlNode *colocation, guint n_vms)
 {
@@ -180,7 +180,7 @@ static void put_site_pair(const Wanted *wanted, const HaGroup *group, const GPtr
 {
     g_autofree char *kind = g_strdup_printf("site.%u.%u", i, with);
     xmlNode *colocation = constraint(wanted, "rsc_colocation", kind, group->name);
-    set_score(colocation, -scores.pair - scores.step * (gint)(vms->len - 1 - i));
+    set_score(colocation, -scores.pair);
     io_cib_build_prop(colocation, "rsc", vms->pdata[i]);
     io_cib_build_prop(colocation, "with-rsc", vms->pdata[with]);
     io_cib_build_prop(colocation, "node-attribute", HA_SITE_ATTRIBUTE);
@@ -206,10 +206,10 @@ static void put_apart_by_site(const Wanted *wanted, const HaGroup *group)
  * Pacemaker also asks those that follow, and theirs, and each that is barred from the node (by its failures there, by
  * an admin's ban) or pinned elsewhere weighs as much again: two outweigh the stickiness of a node that is drained.
  */
-static void put_together(const Wanted *wanted, const HaGroup *group)
+static void put_together(const Wanted *wanted, const HaGroup *group, guint n_vms)
 {
     if (group->affinity_strength == HA_RULE_HARD)
-        put_colocation(wanted, "together", group, HA_SCORE_TOGETHER_HARD);
+        bound_influence(put_colocation(wanted, "together", group, HA_SCORE_TOGETHER_HARD), n_vms);
     else
         mute(put_colocation(wanted, "together", group, HA_SCORE_AFFINITY));
 }
@@ -223,7 +223,7 @@ static void put_affinity(const Wanted *wanted, const HaGroup *group, guint n_vms
     case HA_AFFINITIES:
         break;
     case HA_AFFINITY_TOGETHER:
-        put_together(wanted, group);
+        put_together(wanted, group, n_vms);
         break;
     case HA_AFFINITY_APART:
         if (group->apart_by == HA_APART_BY_SITE)
@@ -350,6 +350,9 @@ gboolean io_cib_rules_outdated(const xmlNode *cib)
         const char *id = io_xml_attr(one, "id");
         if (id && g_str_has_prefix(id, PREFIX "apart-") &&
             -io_xml_score(io_xml_attr(one, "score")) < HA_SCORE_AFFINITY / (gint)WHOLE_VMS_MAX)
+            return TRUE;
+        if (id && g_str_has_prefix(id, PREFIX "site.") &&
+            -io_xml_score(io_xml_attr(one, "score")) >= HA_SCORE_STICKINESS_HARD)
             return TRUE;
     }
     return FALSE;

@@ -25,7 +25,8 @@ typedef struct {
  */
 void io_cib_rules_put(const IoCibBuild *build, const GArray *groups, const GPtrArray *members);
 
-/** io_cib_rules_outdated - has an earlier hactl written a large group's soft anti-affinity as one constraint? */
+/** io_cib_rules_outdated - has an earlier hactl written a large group's soft anti-affinity as one constraint, or a
+ * rule by site that outweighs the stickiness? */
 gboolean io_cib_rules_outdated(const xmlNode *cib);
 
 #endif

@@ -12,6 +12,7 @@
 #define OWN "hactl-watchdog-"
 #define WAIT_ID OWN "wait"
 #define BMC_ID OWN "bmc-"
+#define COMBINED "hactl-combined" /* a device's meta attribute: the ids of all that fence together, with commas */
 #define LEVEL_MAX 9
 #define PADDING_MARGIN_S 5u
 #define TIE_DELAY "5s" /* longer than sbd needs to read a message */
@@ -73,11 +74,16 @@ static xmlNode *add(xmlNode *parent, const char *tag, const char *id)
     return node;
 }
 
+static void set_value(xmlNode *nvpair, const char *name, const char *value)
+{
+    xmlSetProp(nvpair, BAD_CAST "name", BAD_CAST name);
+    xmlSetProp(nvpair, BAD_CAST "value", BAD_CAST value);
+}
+
 static void set_seconds(xmlNode *nvpair, const char *name, guint32 seconds)
 {
     g_autofree char *value = g_strdup_printf("%us", seconds);
-    xmlSetProp(nvpair, BAD_CAST "name", BAD_CAST name);
-    xmlSetProp(nvpair, BAD_CAST "value", BAD_CAST value);
+    set_value(nvpair, name, value);
 }
 
 /* ---- properties and the disk's device ---- */
@@ -110,8 +116,17 @@ static void switch_fencing_on(xmlNode *cib)
         xmlSetProp(nvpair, BAD_CAST "value", BAD_CAST "true");
 }
 
+/* A host that returns during the wait hears that it was fenced. By default only its cluster services would stop then,
+ * and its VMs would run on until sbd notices. */
+static void reset_when_fenced(xmlNode *cib)
+{
+    if (!find(cib, is_property, "fence-reaction") && !find(cib, is_property, "fencing-reaction"))
+        set_value(add(find(cib, has_id, WAIT_ID)->parent, "nvpair", OWN "reaction"), "fence-reaction", "panic");
+}
+
 static void clear_wait(xmlNode *cib)
 {
+    remove_all(cib, has_id, OWN "reaction");
     remove_all(cib, is_property, "stonith-watchdog-timeout");
     remove_all(cib, is_property, "fencing-watchdog-timeout");
 }
@@ -269,13 +284,39 @@ static gboolean has_levels(const HaConfig *config, const char *node)
     return FALSE;
 }
 
-/* Each device has a level to itself, because any one of them was enough before. */
-static void write_host(xmlNode *topology, const HaConfig *config, const char *node)
+/* @id: NULL for any device. */
+static gboolean is_combination(const xmlNode *node, const char *id)
 {
-    g_autoptr(GPtrArray) devices = ha_power_devices(config, node);
+    const char *list = io_xml_attr_is(node, "name", COMBINED) ? io_xml_attr(node, "value") : NULL;
+    g_auto(GStrv) ids = list ? g_strsplit(list, ",", -1) : NULL;
+    return ids && (!id || g_strv_contains((const char *const *)ids, id));
+}
+
+/* A combined device that was removed stays in the level, which then fails: the host may still have that power feed.
+ * @devices: those of the host. Returns: (transfer full). */
+static char *level_of(const xmlNode *cib, const HaConfig *config, GPtrArray *devices, const HaFenceDevice *device)
+{
+    const xmlNode *combination = find(cib, is_combination, device->name);
+    g_auto(GStrv) ids = g_strsplit(combination ? io_xml_attr(combination, "value") : device->name, ",", -1);
+    GString *level = g_string_new(NULL);
+    for (char **id = ids; *id; id++) {
+        const HaFenceDevice *other = ha_sorted_find(config->fences, *id);
+        if (!other || g_ptr_array_find(devices, other, NULL))
+            g_string_append_printf(level, "%s%s", level->len ? "," : "", *id);
+    }
+    return g_string_free(level, FALSE);
+}
+
+/* Unless it is combined, each device has a level to itself, because any one of them was enough before. */
+static void write_host(const xmlNode *cib, xmlNode *topology, const HaConfig *config, const char *node)
+{
+    g_autoptr(GPtrArray) devices = ha_power_devices(config, node), levels = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < devices->len; i++) {
-        const HaFenceDevice *device = devices->pdata[i];
-        xmlSetProp(add_level(topology, i + 1, device->name, node), BAD_CAST "target", BAD_CAST node);
+        g_autofree char *level = level_of(cib, config, devices, devices->pdata[i]);
+        if (ha_strings_find(levels, level))
+            continue;
+        xmlSetProp(add_level(topology, levels->len + 1, level, node), BAD_CAST "target", BAD_CAST node);
+        g_ptr_array_add(levels, g_steal_pointer(&level));
     }
 }
 
@@ -288,24 +329,26 @@ static void drop_empty_topology(xmlNode *cib)
     }
 }
 
+/* @last: NULL without watchdog fencing. */
 static gboolean write_levels(xmlNode *cib, const char *last, guint32 bmc_timeout_s, GError **error)
 {
     xmlNode *configuration = io_xml_child(cib, "configuration");
     remove_all(cib, has_prefix, OWN "level-");
-    g_autoptr(HaConfig) config = limit_devices(cib, bmc_timeout_s, error) ? io_cib_decode(cib, error) : NULL;
+    g_autoptr(HaConfig) config = !last || limit_devices(cib, bmc_timeout_s, error) ? io_cib_decode(cib, error) : NULL;
     if (!config)
         return FALSE;
     xmlNode *topology = io_xml_child(configuration, "fencing-topology");
     if (!topology)
         topology = add(configuration, "fencing-topology", NULL);
-    for (guint i = 0; i < config->nodes->len; i++) {
+    gboolean needed = last || find(cib, is_combination, NULL);
+    for (guint i = 0; needed && i < config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)config->nodes->pdata[i])->node;
         if (!has_levels(config, node))
-            write_host(topology, config, node);
+            write_host(cib, topology, config, node);
     }
     g_autoptr(GPtrArray) ends = g_ptr_array_new();
     for (xmlNode *level = io_xml_child(topology, NULL); level; level = io_xml_next(level, NULL))
-        if (is_last(level))
+        if (last && is_last(level))
             g_ptr_array_add(ends, level);
     for (guint i = 0; i < ends->len; i++)
         if (!end_levels(cib, ends->pdata[i], config, last, error))
@@ -331,6 +374,8 @@ gboolean io_cib_watchdog_set(xmlNode *cib, const IoCibWatchdog *wanted, GError *
         write_device(cib, wanted);
     else
         set_property(cib, WAIT_ID, "stonith-watchdog-timeout", wanted->times.wait_s);
+    if (!wanted->disk)
+        reset_when_fenced(cib);
     return write_levels(cib, wanted->disk ? IO_CIB_WATCHDOG_DEVICE : HA_SBD_WATCHDOG_ID, wanted->bmc_timeout_s, error);
 }
 
@@ -338,7 +383,36 @@ gboolean io_cib_watchdog_follow(xmlNode *cib, GError **error)
 {
     if (io_xml_attr_is(find(cib, has_id, IO_CIB_WATCHDOG_DEVICE), "type", HA_SBD_AGENT))
         return write_levels(cib, IO_CIB_WATCHDOG_DEVICE, 0, error);
-    return !find(cib, has_id, WAIT_ID) || write_levels(cib, HA_SBD_WATCHDOG_ID, 0, error);
+    if (find(cib, has_id, WAIT_ID))
+        return write_levels(cib, HA_SBD_WATCHDOG_ID, 0, error);
+    return (!find(cib, is_combination, NULL) && !find(cib, has_prefix, OWN "level-")) || write_levels(cib, NULL, 0, error);
+}
+
+static gboolean is_combination_set(const xmlNode *node, const char *id)
+{
+    return has_prefix(node, COMBINED) && is_combination(io_xml_child(node, "nvpair"), id);
+}
+
+gboolean io_cib_watchdog_combine(xmlNode *cib, const char *const *ids, gboolean together, GError **error)
+{
+    g_autofree char *list = g_strjoinv(",", (char **)ids);
+    for (const char *const *id = ids; *id; id++) {
+        const char *old = io_xml_attr(find(cib, is_combination, *id), "value");
+        g_auto(GStrv) partners = g_strsplit(together && old ? old : "", ",", -1);
+        for (char **partner = partners; *partner; partner++) {
+            if (g_strv_contains(ids, *partner) || !find(cib, has_id, *partner))
+                continue;
+            g_set_error(error, G_IO_ERROR, G_IO_ERROR_EXISTS, "%s is already combined with %s; name that device too", *id,
+                *partner);
+            return FALSE;
+        }
+        remove_all(cib, is_combination_set, *id);
+    }
+    for (const char *const *id = ids; together && *id; id++) {
+        g_autofree char *set_id = g_strconcat(COMBINED "-", *id, NULL), *pair_id = g_strconcat(COMBINED ".", *id, NULL);
+        set_value(add(add(find(cib, has_id, *id), "meta_attributes", set_id), "nvpair", pair_id), COMBINED, list);
+    }
+    return io_cib_watchdog_follow(cib, error);
 }
 
 void io_cib_watchdog_clear(xmlNode *cib)

@@ -2,7 +2,7 @@
 /*
  * io_cib_watchdog - watchdog fencing in the CIB: edits a copy of it, which the caller sends to Pacemaker as a patch.
  *
- *   without a disk   the property stonith-watchdog-timeout
+ *   without a disk   the properties stonith-watchdog-timeout and fence-reaction
  *   with a disk      the device hactl-fence-sbd. Never both: see HA_POWER_FAULT_DISK_AND_WAIT
  *   either way       fencing levels that end with the watchdog, a short timeout for each device before it, and
  * stonith-timeout
@@ -31,10 +31,15 @@ typedef struct {
 gboolean io_cib_watchdog_set(xmlNode *cib, const IoCibWatchdog *wanted, GError **error);
 
 /** io_cib_watchdog_follow - bring the levels in line with the hosts and devices. Changes nothing unless
- * io_cib_watchdog_set() was applied before. */
+ * io_cib_watchdog_set() or _combine() was applied before. */
 gboolean io_cib_watchdog_follow(xmlNode *cib, GError **error);
 
-/** io_cib_watchdog_clear - remove all of it, and stonith-watchdog-timeout whoever set it. */
+/** io_cib_watchdog_combine - put the devices @ids, which exist, into one level of each host that they fence, or with
+ * !@together undo that. This needs no watchdog. Returns: FALSE if one of them is combined with another device. */
+gboolean io_cib_watchdog_combine(xmlNode *cib, const char *const *ids, gboolean together, GError **error);
+
+/** io_cib_watchdog_clear - remove all of it, and stonith-watchdog-timeout whoever set it. Combined devices need
+ * io_cib_watchdog_follow() afterwards. */
 void io_cib_watchdog_clear(xmlNode *cib);
 
 /** io_cib_watchdog_bmc_timeout - Returns: the one that hactl has set; 0 if none. */

@@ -72,7 +72,7 @@ static void lose(IoCpg *cpg, const char *what, cs_error_t code)
     hang_up(cpg);
     if (cpg->reconnect_source == 0)
         cpg->reconnect_source = g_timeout_add(RECONNECT_MS, on_reconnect, cpg);
-    if (was_joined)
+    if (was_joined && cpg->handler.state)
         cpg->handler.state(FALSE, cpg->data);
 }
 
@@ -117,9 +117,11 @@ static void tell_members(IoCpg *cpg)
         /* Within one ring the clock orders the joins: a daemon restarted in it is younger than all that stayed. */
         cpg->joined = (cpg->ring_seq << 32) | (guint32)(g_get_real_time() / G_USEC_PER_SEC);
         g_clear_pointer(&cpg->last_error, g_free);
-        cpg->handler.state(TRUE, cpg->data);
+        if (cpg->handler.state)
+            cpg->handler.state(TRUE, cpg->data);
     }
-    cpg->handler.members(cpg->members, cpg->n_members, cpg->ring_seq, cpg->data);
+    if (cpg->handler.members)
+        cpg->handler.members(cpg->members, cpg->n_members, cpg->ring_seq, cpg->data);
 }
 
 static IoCpg *from_handle(cpg_handle_t handle)

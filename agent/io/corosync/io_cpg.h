@@ -19,7 +19,7 @@
 
 typedef struct IoCpg IoCpg;
 
-/* None of them may free the IoCpg. */
+/* None of them may free the IoCpg. The first two are nullable. */
 typedef struct {
     /* connected: this process is in the group (a members call follows). Not connected: alone, nothing can be sent. */
     void (*state)(gboolean connected, gpointer data);

@@ -69,10 +69,18 @@ static void on_quorum(
         say((IoQuorum *)context, quorate != 0);
 }
 
-/* The nodelist callback is not optional in model v1. */
 static void on_nodes(quorum_handle_t handle, struct quorum_ring_id ring, uint32_t n_members, const uint32_t *members,
     uint32_t n_joined, const uint32_t *joined, uint32_t n_left, const uint32_t *left)
 {
+    const void *context = NULL;
+    const IoQuorum *quorum = quorum_context_get(handle, &context) == CS_OK ? context : NULL;
+
+    if (!quorum || !quorum->handler.member)
+        return;
+    for (uint32_t i = 0; i < n_left; i++)
+        quorum->handler.member(left[i], FALSE, quorum->data);
+    for (uint32_t i = 0; i < n_joined; i++)
+        quorum->handler.member(joined[i], TRUE, quorum->data);
 }
 
 static gboolean on_readable(int fd, GIOCondition condition, gpointer data)

@@ -14,6 +14,8 @@ typedef struct IoQuorum IoQuorum;
 typedef struct {
     /* On the default main context, on every change; the first word comes when corosync has spoken, or is away. */
     void (*quorate)(gboolean quorate, gpointer data);
+    /* Nullable: a host has joined or left. */
+    void (*member)(guint32 node_id, gboolean member, gpointer data);
 } IoQuorumHandler;
 
 /** io_quorum_new - begin to follow. @handler: copied. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What hactld finds out about its host at a pace of its own: a line a look. */
 #include "agent/io/host/io_facts.h"
+#include "agent/io/cib/io_fence_log.h"
 #include "agent/io/host/io_copied.h"
 #include "agent/io/host/io_host_uuid.h"
 #include "agent/io/host/io_facts_certificates.h"
@@ -51,6 +52,7 @@ static const IoFactsLook looks[] = {
     {"gluster-cache", 10, io_gluster_look},
     {"dlm", 10, io_dlm_look},
     {"fence-login", 60, io_look_fence},
+    {"fence-used", 3600, io_fence_log_look},
     {"corosync-conf", 2, io_layout_look},
     {"corosync-links", HA_LINKS_EVERY_S, io_links_look},
     {"sbd", 10, io_sbd_look},

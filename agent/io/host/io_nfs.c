@@ -5,10 +5,16 @@
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/definition/io_mount.h"
+#include "agent/io/storage/io_nfs_lease.h"
+#include "agent/state/st_file.h"
 
+#include <gio/gio.h>
 #include <string.h>
 
 #define MOUNTSTATS "/proc/self/mountstats"
+#define NFS_PORT 2049
+#define ASK_MS 5000U
+#define ASK_AGAIN_S 600
 #define MOUNTS_MAX 64u /* in a report; a mount for each VM is possible, and they are alike then */
 
 typedef struct {
@@ -92,19 +98,58 @@ static const char *locking_of(const char *options)
     return local ? HA_NFS_LOCAL : HA_NFS_NLM;
 }
 
-static HaFact *fact_of(const Mount *mount)
+/* @key: ",addr=". Returns: (transfer full); NULL if there is no such option. */
+static char *option_of(const char *options, const char *key)
+{
+    const char *at = strstr(options, key);
+
+    return at ? g_strndup(at + strlen(key), strcspn(at + strlen(key), ",")) : NULL;
+}
+
+/* mountstats lacks the server's address. */
+static char *server_of(const Mount *mount, const char *mounts)
+{
+    g_auto(GStrv) lines = g_strsplit(mounts, "\n", -1);
+
+    for (guint i = g_strv_length(lines); i-- > 0;) {
+        g_auto(GStrv) fields = g_strsplit(lines[i], " ", -1);
+        g_autofree char *point = g_strv_length(fields) > 3 ? g_strcompress(fields[1]) : NULL;
+        if (g_strcmp0(point, mount->point) == 0)
+            return option_of(fields[3], ",addr=");
+    }
+    return NULL;
+}
+
+/* The kernel does not show its client owner, so this follows nfs4_init_uniform_client_string(), and asks the server. */
+static HaFact *client_of(const Mount *mount, const IoNfsHost *host)
+{
+    guint32 minor = strstr(mount->options, ",vers=4.2,") ? 2 : strstr(mount->options, ",vers=4.1,") ? 1 : 0;
+    g_autofree char *server = server_of(mount, host->mounts), *address = option_of(mount->options, ",clientaddr=");
+    g_autofree char *port = strstr(mount->options, ",proto=tcp") ? option_of(mount->options, ",port=") : NULL;
+    g_autofree char *owner =
+        g_strdup_printf("Linux NFSv4.%u %s%s%s", minor, host->uniquifier, *host->uniquifier ? "/" : "", host->name);
+    guint16 number = port ? (guint16)g_ascii_strtoull(port, NULL, 10) : 0;
+    HaNfsClient client = {minor, server, number ? number : NFS_PORT, address, owner};
+
+    if (!minor || !server || !address || !host->is_known(&client))
+        return NULL;
+    g_autofree char *text = ha_nfs_client_format(&client);
+    return ha_fact_new(HA_NFS_CLIENT_FACT, mount->point, text, 0);
+}
+
+static HaFact *fact_of(const Mount *mount, gboolean ends)
 {
     const char *soft = strstr(mount->options, ",soft,")      ? HA_NFS_SOFT
                        : strstr(mount->options, ",softerr,") ? HA_NFS_SOFTERR
                                                              : NULL;
-    g_autofree char *words = g_strjoin(" ", locking_of(mount->options), soft, NULL);
+    g_autofree char *words = g_strjoin(" ", ends ? HA_NFS_LEASE " " HA_NFS_ENDS : locking_of(mount->options), soft, NULL);
 
     return ha_fact_new(HA_GROUND_NFS, mount->point, words, mount->lease_s);
 }
 
-void io_nfs_find(const HkPlaces *places, const char *mountstats, GPtrArray *facts)
+void io_nfs_find(const HkPlaces *places, const IoNfsHost *host, GPtrArray *facts)
 {
-    g_autoptr(GPtrArray) mounts = read_mounts(mountstats);
+    g_autoptr(GPtrArray) mounts = read_mounts(host->mountstats);
 
     for (guint i = 0; i < places->vms->len; i++) {
         const HkPlace *place = places->vms->pdata[i];
@@ -115,17 +160,60 @@ void io_nfs_find(const HkPlaces *places, const char *mountstats, GPtrArray *fact
         const Mount *mount = mounts->pdata[i];
         if (!mount->used || !mount->options)
             continue;
-        g_ptr_array_add(facts, fact_of(mount));
+        HaFact *client = client_of(mount, host);
+        if (client)
+            g_ptr_array_add(facts, client);
+        g_ptr_array_add(facts, fact_of(mount, client != NULL));
         n++;
     }
+}
+
+typedef struct {
+    gboolean known;
+    gint64 next_us; /* of the next question */
+} Asked;
+
+/* A host that has lost its storage keeps the last answer, since it may be fenced for that. One look runs at a time. */
+static gboolean ask_server(const HaNfsClient *client)
+{
+    static GHashTable *answers;
+    g_autofree char *key = ha_nfs_client_format(client);
+    g_autoptr(GError) error = NULL;
+
+    if (answers == NULL)
+        answers = g_hash_table_new(g_str_hash, g_str_equal);
+    if (!g_hash_table_contains(answers, key))
+        g_hash_table_insert(answers, g_strdup(key), g_new0(Asked, 1));
+    Asked *asked = g_hash_table_lookup(answers, key);
+    if (asked->known || g_get_monotonic_time() < asked->next_us)
+        return asked->known;
+    asked->known = io_nfs_lease_find(client, ASK_MS, &error);
+    if (error && !asked->next_us)
+        g_message("cannot verify this host's lease on the NFS server %s: %s", client->server, error->message);
+    gboolean answered = g_error_matches(error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED);
+    asked->next_us = g_get_monotonic_time() + (answered ? (gint64)ASK_AGAIN_S * G_USEC_PER_SEC : (gint64)ASK_MS * 1000);
+    return asked->known;
+}
+
+static char *read_uniquifier(void)
+{
+    static const char *const paths[] = {"/sys/fs/nfs/net/nfs_client/identifier", "/sys/module/nfs/parameters/nfs4_unique_id"};
+
+    for (gsize i = 0; i < G_N_ELEMENTS(paths); i++) {
+        g_autofree char *text = st_file_read(paths[i]);
+        if (text && *g_strchomp(text) && !g_str_equal(text, "(null)"))
+            return g_steal_pointer(&text);
+    }
+    return g_strdup("");
 }
 
 void io_nfs_look(GPtrArray *facts)
 {
     g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
-    g_autofree char *mountstats = NULL;
+    g_autofree char *mountstats = st_file_read(MOUNTSTATS), *mounts = st_file_read("/proc/self/mounts");
+    g_autofree char *uniquifier = read_uniquifier();
 
     /* Until hactld has written the places, no VM's disks are known. */
-    if (places && g_file_get_contents(MOUNTSTATS, &mountstats, NULL, NULL))
-        io_nfs_find(places, mountstats, facts);
+    if (places && mountstats && mounts)
+        io_nfs_find(places, &(IoNfsHost){mountstats, mounts, g_get_host_name(), uniquifier, ask_server}, facts);
 }

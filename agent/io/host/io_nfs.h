@@ -1,12 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_nfs - the options and the lease of the NFS mounts that VMs lie on. The server is asked nothing. */
+/* io_nfs - the options and the lease of the NFS mounts that VMs lie on. */
 #ifndef IO_NFS_H
 #define IO_NFS_H
 
+#include "agent/core/model/ha_nfs_client.h"
 #include "agent/state/hk_places.h"
 
-/** io_nfs_find - add the facts of ha_ground_facts.h. @mountstats: the text of /proc/self/mountstats. Pure. */
-void io_nfs_find(const HkPlaces *places, const char *mountstats, GPtrArray *facts);
+typedef struct {
+    const char *mountstats, *mounts; /* the texts of these files in /proc/self */
+    const char *name;                /* the host's name */
+    const char *uniquifier;          /* that the kernel adds to it; may be empty */
+    gboolean (*is_known)(const HaNfsClient *client); /* to the server */
+} IoNfsHost;
+
+/** io_nfs_find - add the facts of ha_ground_facts.h and ha_nfs_client.h. */
+void io_nfs_find(const HkPlaces *places, const IoNfsHost *host, GPtrArray *facts);
 
 /** io_nfs_look - the same for this host (IoFactsLook). */
 void io_nfs_look(GPtrArray *facts);

@@ -7,6 +7,7 @@
 
 #define HOOK "/etc/libvirt/hooks/qemu.d/hactl"
 #define HOOK_PROGRAM "/usr/sbin/hactl-hook"
+#define GUARD "hactl-guard.service"
 #define GUESTS "libvirt-guests.service"
 
 /* hactl's drop-in gives it a virsh that does not list the cluster's VMs. */
@@ -31,7 +32,7 @@ void io_units_read(const char *text, gboolean starting, GPtrArray *facts)
             if (stops_all(units[i]))
                 g_ptr_array_add(facts, ha_fact_new("libvirt-guests", NULL, NULL, 1));
         } else if (id && !strstr(units[i], "ActiveState=active") && !(starting && has_job(units[i]))) {
-            g_ptr_array_add(facts, ha_fact_new("handover", id, NULL, 1));
+            g_ptr_array_add(facts, ha_fact_new(g_str_equal(id, GUARD) ? "guard" : "handover", id, NULL, 1));
         }
     }
 }
@@ -41,7 +42,7 @@ void io_units_look(GPtrArray *facts)
     static gint looked;
     gboolean first = g_atomic_int_compare_and_exchange(&looked, FALSE, TRUE);
     const char *argv[] = {"systemctl", "show", "--property=Id,ActiveState,UnitFileState,Environment,Job",
-        "hactl-handover.service", "virt-guest-shutdown.target", GUESTS, NULL};
+        "hactl-handover.service", "virt-guest-shutdown.target", GUESTS, GUARD, NULL};
     gboolean systemd = g_file_test("/run/systemd/system", G_FILE_TEST_IS_DIR);
     g_autofree char *out = systemd ? io_run_output(argv, NULL, IO_RUN_QUICK_MS, NULL) : NULL;
     if (out)

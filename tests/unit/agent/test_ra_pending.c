@@ -28,9 +28,8 @@ static xmlDoc *cib_of(gboolean quorate, const char *resources, const char *state
     return io_xml_parse(xml, -1, NULL);
 }
 
-static gboolean selects(xmlDoc *cib, guint32 node_id)
+static gboolean matches(xmlDoc *cib, const char *path)
 {
-    g_autofree char *path = ra_pending_condition(node_id);
     xmlXPathContext *context = xmlXPathNewContext(cib);
     xmlXPathObject *found = xmlXPathEval(BAD_CAST path, context);
     assert_non_null(found);
@@ -38,6 +37,12 @@ static gboolean selects(xmlDoc *cib, guint32 node_id)
     xmlXPathFreeObject(found);
     xmlXPathFreeContext(context);
     return any;
+}
+
+static gboolean selects(xmlDoc *cib, guint32 node_id)
+{
+    g_autofree char *path = ra_pending_condition(node_id);
+    return matches(cib, path);
 }
 
 static void only_an_idle_pending_host_counts_as_offline(void **state)
@@ -89,11 +94,37 @@ static void only_a_last_probe_or_stop_shows_a_vm_as_stopped(void **state)
     }
 }
 
+static void only_a_host_that_pacemaker_would_fence_is_fenced(void **state)
+{
+    static const struct {
+        const char *state, *name, *value;
+        gboolean fenced;
+    } rows[] = {
+        {UNSEEN, "stonith-enabled", "True", TRUE},
+        {UNSEEN, "maintenance-mode", "false", TRUE},
+        {UNSEEN, "maintenance-mode", "ON", FALSE},
+        {UNSEEN, "stonith-enabled", "no", FALSE},
+        {UNSEEN, "startup-fencing", "false", FALSE},
+        {DOWN, "stonith-enabled", "true", FALSE},
+        {"in_ccm='no' crmd='offline'", "stonith-enabled", "true", FALSE},
+    };
+    g_autofree char *path = ra_pending_unseen(3);
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *more = g_strdup_printf(
+            VM FOREIGN "</resources><crm_config><set><nvpair name='%s' value='%s'/></set></crm_config><resources>",
+            rows[i].name, rows[i].value);
+        g_autoptr(xmlDoc) cib = cib_of(TRUE, more, rows[i].state, "");
+        if (matches(cib, path) != rows[i].fenced)
+            fail_msg("row %zu", i);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_an_idle_pending_host_counts_as_offline),
         cmocka_unit_test(only_a_last_probe_or_stop_shows_a_vm_as_stopped),
+        cmocka_unit_test(only_a_host_that_pacemaker_would_fence_is_fenced),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

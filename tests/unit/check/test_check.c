@@ -177,6 +177,8 @@ SPOIL(unlisted, g_ptr_array_add(f->config->nodes, ha_config_node_new("node9")); 
 SPOIL(link_down, chk_probe_put(f->links, "node3, link 1", CHK_BAD, NULL))
 SPOIL(two_of_three, cmap(f, "quorum.two_node", "1"))
 SPOIL(two_no_wait, only_two_nodes(f); cmap(f, "quorum.two_node", "1"); cmap(f, "quorum.wait_for_all", "0"))
+SPOIL(two_tied, only_two_nodes(f); cmap(f, "quorum.two_node", "1"))
+SPOIL(no_blocklist, chk_probe_put(f->rbd_clients, "client.libvirt at mon1", CHK_BAD, NULL))
 SPOIL(two_alone, only_two_nodes(f))
 SPOIL(qdevice_slow, with_device(f); cmap(f, "quorum.device.sync_timeout", "120000"))
 SPOIL(qdevice_waits, with_device(f); cmap(f, "quorum.wait_for_all", "1"))
@@ -341,6 +343,8 @@ static const struct {
     {password, "fence-password", HA_FINDING_NOTE},
     {reader, "fence-reader", HA_FINDING_ERROR},
     {delayed, "fence-delay", HA_FINDING_WARNING},
+    {two_tied, "fence-tie", HA_FINDING_WARNING},
+    {no_blocklist, "rbd-blocklist", HA_FINDING_ERROR},
     {allowed, "fence-allowed", HA_FINDING_WARNING},
     {only_bmc, "power-loss", HA_FINDING_NOTE},
     {never_tested, "fence-tested", HA_FINDING_NOTE},

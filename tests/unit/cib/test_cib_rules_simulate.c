@@ -230,17 +230,16 @@ static void hard_only_on_holds(void **state)
     expect(cluster(3, "web1=-", GONE, groups), ""); /* it rather stays stopped */
 }
 
-/* A running VM is never stopped in favour of one that was lost, and they part, live, when a node is free again. */
-static void hard_apart_parts_and_stops_nobody(void **state)
+/* A running VM is neither stopped nor moved for the rule. The leader repairs it. */
+static void hard_apart_moves_and_stops_nobody(void **state)
 {
     g_autoptr(GPtrArray) groups = groups_new();
     affinity(groups, HA_AFFINITY_APART, HA_RULE_HARD);
     expect(cluster(3, "web1=- web2=- web3=-", 0, groups),
         "Start web1 ( node1 )\nStart web2 ( node2 )\nStart web3 ( node3 )\n");
-    /* Pacemaker 3.0 shares another node, and moves who runs there: live. */
-    expect(cluster(3, "web1=- web2=node2 web3=node3", GONE, groups),
-        lab_pacemaker() >= 3 ? "Start web1 ( node2 )\nMigrate web2 ( node2 -> node3 )\n" : "Start web1 ( node3 )\n");
-    expect(cluster(3, "web1=node3 web2=node2 web3=node3", 0, groups), "Migrate web3 ( node3 -> node1 )\n");
+    g_autofree char *lost = judge(cluster(3, "web1=- web2=node2 web3=node3", GONE, groups));
+    assert_true(g_regex_match_simple("^Start web1 [^\n]*\n$", lost, 0, 0));
+    expect(cluster(3, "web1=node3 web2=node2 web3=node3", 0, groups), "");
     expect(cluster(3, "web1=node1 web2=node2 web3=node3", 0, groups), "");
 }
 
@@ -298,13 +297,14 @@ static void the_rule_of_an_earlier_version_is_cut_into_blocks(void **state)
     expect(lab, "");
 }
 
-static void hard_together_moves_as_one_and_stops_alone(void **state)
+static void hard_together_starts_as_one_and_stops_alone(void **state)
 {
     g_autoptr(GPtrArray) groups = groups_new();
     affinity(groups, HA_AFFINITY_TOGETHER, HA_RULE_HARD);
     Lab *pinned = cluster(2, "web1=node1 web2=node1", 0, groups);
     pin(pinned, "web2", "node2");
-    expect(pinned, "Migrate web1 ( node1 -> node2 )\nMigrate web2 ( node1 -> node2 )\n");
+    expect(pinned, "Migrate web2 ( node1 -> node2 )\n");
+    expect(cluster(2, "web1=node1 web2=node2", 0, groups), "");
     Lab *stopped = cluster(2, "web1=node1 web2=node1", 0, groups);
     stop(stopped, "web1");
     expect(stopped, "Stop web1 ( node1 )\n");
@@ -421,8 +421,7 @@ static void apart_by_site_survives_the_loss_of_a_site(void **state)
         g_autofree char *three = judge(in_sites("abc", "web1=- web2=node2 web3=node3", GONE, groups));
         assert_true(g_regex_match_simple("^Start web1 [^\n]*\n$", three, 0, 0)); /* and no other VM moves */
         expect(in_sites("abb", "web1=node2 web2=node3", GONE, groups), "");
-        expect(in_sites("abb", "web1=node2 web2=node3", 0, groups), /* the site is back */
-            strength == HA_RULE_HARD ? "Migrate web2 ( node3 -> node1 )\n" : "");
+        expect(in_sites("abb", "web1=node2 web2=node3", 0, groups), ""); /* the site is back */
     }
 }
 
@@ -477,19 +476,16 @@ static void a_hard_pair_outweighs_health_and_preferences(void **state)
     expect(repelling(in_sites("aabc", lost, 0, groups), "node1"), ""); /* and nothing moves without a failure */
 }
 
-/* The limits that docs/sites.md names. */
-static void a_hard_rule_ignores_health_and_follows_bans(void **state)
+static void neither_a_failing_site_nor_a_ban_draws_a_vm(void **state)
 {
     for (HaRuleStrength strength = HA_RULE_SOFT; strength <= HA_RULE_HARD; strength++) {
         g_autoptr(GPtrArray) groups = apart_by_site(strength);
-        gboolean hard = strength == HA_RULE_HARD;
-        expect(repelling(in_sites("abb", "web1=node2 web2=node3", 0, groups), "node1"),
-            hard ? "Migrate web2 ( node3 -> node1 )\n" : "");
+        expect(repelling(in_sites("abb", "web1=node2 web2=node3", 0, groups), "node1"), "");
         Lab *lab = in_sites("abc", "web1=node1 web2=node2", 0, groups);
         xmlDoc *ban = xmlReadDoc(BAD_CAST "<rsc_location id='ban' rsc='web2' node='node3' score='-INFINITY'/>", NULL, NULL, 0);
         assert_int_equal(lab->cib->cmds->create(lab->cib, "constraints", xmlDocGetRootElement(ban), cib_sync_call), pcmk_ok);
         xmlFreeDoc(ban);
-        expect(lab, hard ? "Migrate web1 ( node1 -> node3 )\n" : "");
+        expect(lab, "");
     }
 }
 
@@ -539,18 +535,18 @@ int main(void)
         cmocka_unit_test(what_others_want_moves_nobody_softly_together),
         cmocka_unit_test(soft_rules_choose_and_yield),
         cmocka_unit_test(hard_only_on_holds),
-        cmocka_unit_test(hard_apart_parts_and_stops_nobody),
+        cmocka_unit_test(hard_apart_moves_and_stops_nobody),
         cmocka_unit_test(a_large_group_apart_is_scheduled),
         cmocka_unit_test(a_large_group_apart_is_started_from_cold),
         cmocka_unit_test(the_rule_of_an_earlier_version_is_cut_into_blocks),
-        cmocka_unit_test(hard_together_moves_as_one_and_stops_alone),
+        cmocka_unit_test(hard_together_starts_as_one_and_stops_alone),
         cmocka_unit_test(affinity_costs_no_running_vm_unless_memory_is_counted),
         cmocka_unit_test(an_order_costs_no_running_vm),
         cmocka_unit_test(apart_by_site_recovers_in_another_site_than_the_other_vm),
         cmocka_unit_test(apart_by_site_survives_the_loss_of_a_site),
         cmocka_unit_test(a_pair_is_recovered_apart_before_the_host_is_fenced),
         cmocka_unit_test(a_hard_pair_outweighs_health_and_preferences),
-        cmocka_unit_test(a_hard_rule_ignores_health_and_follows_bans),
+        cmocka_unit_test(neither_a_failing_site_nor_a_ban_draws_a_vm),
         cmocka_unit_test(soft_rules_about_sites_move_nothing),
         cmocka_unit_test(a_preferred_site_is_chosen_and_yields),
         cmocka_unit_test(the_pairs_follow_the_members),

@@ -3,10 +3,12 @@
 #include "agent/base/io_run.h"
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ha_fence.h"
+#include "agent/core/model/ha_fence_used.h"
 #include "agent/core/model/ha_power.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_watchdog.h"
 #include "agent/io/cib/io_cib_xml.h"
+#include "agent/io/cib/io_fence_log.h"
 #include "tests/unit/core_fixture.h"
 
 #include <string.h>
@@ -124,6 +126,7 @@ static void without_a_disk_recovery_takes_26_s(void **state G_GNUC_UNUSED)
     enable(cib, NULL);
     assert_string_equal(property(cib, "stonith-watchdog-timeout"), "20s");
     assert_null(property(cib, "stonith-timeout"));
+    assert_string_equal(property(cib, "fence-reaction"), "panic");
     assert_levels(cib, "node1", "1:b1 2:pdu 3:" SKIP " 3:b1 3:pdu 4:watchdog");
     assert_levels(cib, "node3", "");
     assert_power(cib, running(10, NULL), "node3", "watchdog", 26);
@@ -305,6 +308,88 @@ static void a_device_that_fences_nothing_is_no_recovery(void **state G_GNUC_UNUS
     xmlFreeDoc(cib);
 }
 
+static gboolean warns_of_feeds(xmlDoc *cib)
+{
+    g_autoptr(HaView) view = view_of(cib, &(HaSbd){recommended});
+    g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
+    for (guint i = 0; i < concerns->len; i++)
+        if (strstr(((const HaFinding *)concerns->pdata[i])->remedy, "hactl fence combine pdu pdu2"))
+            return TRUE;
+    return FALSE;
+}
+
+static void combined_pdus_share_a_level(void **state G_GNUC_UNUSED)
+{
+    g_autoptr(xmlDoc) cib = cib_of("", BMC("b1", "node1") PDU DEVICE("pdu2", "fence_apc", "node1", ""), "");
+    xmlNode *root = io_xml_root(cib);
+    assert_true(warns_of_feeds(cib));
+    assert_true(io_cib_watchdog_combine(root, (const char *const[]){"pdu", "pdu2", NULL}, TRUE, NULL));
+    assert_valid(cib);
+    assert_levels(cib, "node1", "1:b1 2:pdu 2:pdu2");
+    assert_levels(cib, "node2", "1:pdu");
+    assert_false(io_cib_watchdog_combine(root, (const char *const[]){"pdu", "b1", NULL}, TRUE, NULL));
+    enable(cib, NULL);
+    assert_levels(cib, "node1", "1:b1 2:pdu 2:pdu2 3:" SKIP " 3:b1 3:pdu 3:pdu2 4:watchdog");
+    assert_false(warns_of_feeds(cib));
+    io_cib_watchdog_clear(root);
+    xmlNode *removed = io_xml_find(io_xml_path(root, "configuration", "resources", NULL), "primitive", "id", "pdu2");
+    xmlUnlinkNode(removed);
+    xmlFreeNode(removed);
+    assert_true(io_cib_watchdog_follow(root, NULL));
+    assert_levels(cib, "node1", "1:b1 2:pdu 2:pdu2");
+    assert_true(io_cib_watchdog_combine(root, (const char *const[]){"pdu", NULL}, FALSE, NULL));
+    assert_levels(cib, "node1", "");
+}
+
+static void kdump_comes_before_the_bmc(void **state G_GNUC_UNUSED)
+{
+    g_autoptr(xmlDoc) cib = cib_of("", BMC("b1", "node1") DEVICE("k", "fence_kdump", "node1", ""), "");
+    enable(cib, DISK);
+    assert_levels(cib, "node1", "1:k 2:b1 3:" IO_CIB_WATCHDOG_DEVICE);
+}
+
+static void the_fencings_of_a_site_add_up_unless_concurrent(void **state G_GNUC_UNUSED)
+{
+    static const struct {
+        const char *properties;
+        guint32 recovery_s;
+    } rows[] = {
+        {WAIT("20") PAIR("dc-version", "2.1.5"), 46},
+        {WAIT("20") PAIR("dc-version", "2.1.5") PAIR("concurrent-fencing", "true"), 26},
+        {WAIT("20") PAIR("dc-version", "3.0.0"), 26},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        HaSbd sbd = running(10, NULL);
+        g_autoptr(xmlDoc) cib = cib_of(rows[i].properties, "", "");
+        g_autoptr(HaView) view = view_of(cib, &sbd);
+        for (guint j = 0; j < 2; j++)
+            ((HaConfigNode *)view->config->nodes->pdata[j])->site = g_strdup("east");
+        assert_int_equal(ha_power_recovery(view, "node1").recovery_s, rows[i].recovery_s);
+    }
+}
+
+#define LOGGED(time, text) #time ".5 node2 pacemaker-fenced[9]:  notice: Operation " text "\n"
+
+static void the_log_tells_which_device_fenced(void **state G_GNUC_UNUSED)
+{
+    g_autoptr(xmlDoc) cib = cib_of("", BMC("b1", "node1") PDU DEVICE("k", "fence_kdump", "node1", ""), "");
+    g_autoptr(HaView) view = view_of(cib, &(HaSbd){recommended});
+    HaReport *report = fixture_report(view, "node2");
+    io_fence_log_parse(LOGGED(100, "'reboot' [1] targeting node1 using b1 returned 0")
+                       LOGGED(500, "'off' [2] targeting node1 using k returned 1")
+                       LOGGED(520, "'reboot' targeting node1 using b1 could not be executed: Timed Out")
+                       LOGGED(521, "'off' [4] targeting node1 using pdu returned 0")
+                       LOGGED(522, "'on' [5] targeting node1 using pdu returned 1"),
+        report->facts);
+    ha_facts_sort(report->facts);
+    report->time_s = 600;
+    g_autofree char *worked = ha_fence_used_names(view->config, report->facts, "node1", TRUE);
+    g_autofree char *failed = ha_fence_used_failed(view, "node1", 200);
+    assert_string_equal(worked, "pdu");
+    assert_string_equal(failed, "b1");
+    assert_null(ha_fence_used_failed(view, "node1", 60));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -320,6 +405,10 @@ int main(void)
         cmocka_unit_test(unsafe_setups_are_errors),
         cmocka_unit_test(the_new_property_names_count_from_3_0_2),
         cmocka_unit_test(a_device_that_fences_nothing_is_no_recovery),
+        cmocka_unit_test(combined_pdus_share_a_level),
+        cmocka_unit_test(kdump_comes_before_the_bmc),
+        cmocka_unit_test(the_fencings_of_a_site_add_up_unless_concurrent),
+        cmocka_unit_test(the_log_tells_which_device_fenced),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -459,8 +459,15 @@ static void a_test_asks_pacemaker(void **state)
     assert_int_equal(silent.exit, CLI_EXIT_REFUSED);
     g_autofree char *none = tool_calls(&tool);
     assert_string_equal(none, "");
+    g_autofree char *cibadmin = g_build_filename(tool.dir, "cibadmin", NULL);
+    assert_true(g_file_set_contents_full(cibadmin,
+        "#!/bin/sh\necho \"<cib><configuration><resources><primitive id='hactl-fence-n3' class='stonith' type='fence_x'/>"
+        "</resources></configuration></cib>\"\n",
+        -1, G_FILE_SET_CONTENTS_NONE, 0755, NULL));
     g_auto(Run) done = HACTL(server, "fence", "test", "node3", "--yes", "--wait=no", "--json");
+    g_unlink(cibadmin);
     assert_int_equal(done.exit, CLI_EXIT_DONE);
+    assert_non_null(strstr(done.out, "node3 was fenced by device n3"));
     assert_schema("fence-change.json", &done);
     g_autofree char *calls = tool_calls(&tool);
     assert_non_null(strstr(calls, "--reboot node3 --tag hactl"));

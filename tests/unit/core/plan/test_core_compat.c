@@ -327,9 +327,13 @@ static void only_what_would_fail_is_refused(void **state G_GNUC_UNUSED)
     g_autoptr(HaView) view = fixture_new(2);
     fixture_add(view, "web1", "node1", 1024);
     fixture_node(view, "node2")->standby = TRUE;
-    fixture_node(view, "node2")->mem_mib = 10;
+    fixture_node(view, "node2")->mem_mib = 1024;
     g_ptr_array_add(fixture_needs(view, "web1")->storage, g_strdup("nbd://s:1")); /* not looked at yet */
     assert_int_equal(ha_place_check_live(view, "web1", "node2", NULL), HA_BLOCK_NONE);
+    ((HaConfigVm *)view->config->vms->pdata[0])->pin = g_strdup("node2"); /* it does not count twice */
+    assert_int_equal(ha_place_check_live(view, "web1", "node2", NULL), HA_BLOCK_NONE);
+    fixture_node(view, "node2")->mem_mib = 1023;
+    assert_int_equal(ha_place_check_live(view, "web1", "node2", NULL), HA_BLOCK_NODE_MEMORY);
     fixture_report(view, "node2")->libvirt = HA_LIBVIRT_AWAY;
     assert_int_equal(ha_place_check_live(view, "web1", "node2", NULL), HA_BLOCK_UNKNOWN);
 }

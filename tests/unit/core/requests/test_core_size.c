@@ -157,6 +157,7 @@ static void a_vm_too_many_is_refused_unless_it_is_there_already(void **state)
         Bench bench = bench_leading();
         HaRequest *request = ha_request_new(HA_REQUEST_VM_ADD, 7);
         add_stopped(bench.core->view, HA_SIZE_VMS);
+        ha_config_add_setting(bench.core->view->config->properties, "batch-limit", "30");
         ha_config_add_setting(bench.core->view->config->properties, "hactl-probes", "all"); /* no write of its own */
         ha_config_sort(bench.core->view->config);
         request->needs = needs_of("new");

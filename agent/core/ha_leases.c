@@ -1,0 +1,122 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/ha_leases.h"
+
+#include "agent/core/model/ha_option.h"
+
+#include <string.h>
+
+#define LISTED_S 900 /* after the loss. A lock that lasts longer is not that host's */
+
+static void add_line(GString *text, const char *const *fields)
+{
+    for (; *fields; fields++) {
+        g_autofree char *escaped = g_uri_escape_string(*fields, "/:", TRUE);
+        g_string_append_printf(text, "%s%c", escaped, fields[1] ? ' ' : '\n');
+    }
+}
+
+static gboolean uses_owner(const HaReport *report, const char *owner)
+{
+    guint first = 0, n = ha_facts_of(report->facts, HA_NFS_CLIENT_FACT, &first);
+
+    for (guint i = first; i < first + n; i++) {
+        g_autoptr(HaNfsClient) client = ha_nfs_client_parse(((const HaFact *)report->facts->pdata[i])->text);
+        if (client && g_str_equal(client->owner, owner))
+            return TRUE;
+    }
+    return FALSE;
+}
+
+static gboolean is_shared(const HaView *view, const char *node, const char *owner)
+{
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const char *other = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
+        const HaViewReport *last = g_str_equal(other, node) ? NULL : ha_view_last_report(view, other);
+        if (last && uses_owner(last->report, owner))
+            return TRUE;
+    }
+    return FALSE;
+}
+
+static gboolean add_mounts(GString *text, const HaView *view, const HaReport *report)
+{
+    guint first = 0, n = ha_facts_of(report->facts, HA_NFS_CLIENT_FACT, &first);
+    gsize before = text->len;
+
+    for (guint i = first; i < first + n; i++) {
+        const HaFact *fact = report->facts->pdata[i];
+        g_autoptr(HaNfsClient) client = ha_nfs_client_parse(fact->text);
+        if (client && !is_shared(view, report->node, client->owner))
+            add_line(text, (const char *const[]){"mount", report->node, fact->subject, fact->text, NULL});
+    }
+    return text->len > before;
+}
+
+static void add_host(GString *text, const HaView *view, const HaFailover *failover)
+{
+    const HaViewReport *last = ha_view_parting(view, failover->node);
+
+    if (!last || failover->rebooted || failover->state == HA_FAILOVER_VOID || failover->state == HA_FAILOVER_DONE ||
+        view->now_s - failover->declared_ms / 1000 > LISTED_S || !add_mounts(text, view, last->report))
+        return;
+    for (guint i = 0; i < failover->vms->len; i++) {
+        const HaFailoverVm *vm = failover->vms->pdata[i];
+        if (!vm->recovered_ms && ha_report_find_vm(last->report, vm->vm))
+            add_line(text, (const char *const[]){"vm", vm->vm, failover->node, NULL});
+    }
+}
+
+char *ha_leases_text(const HaView *view, const HaFailovers *failovers)
+{
+    GString *text = g_string_new(NULL);
+    gboolean wanted = view->config && ha_option_of(view->config, HA_OPTION_NFS_RELEASE);
+
+    for (guint i = 0; wanted && i < view->config->nodes->len; i++) {
+        const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
+        const HaFailover *failover = ha_failovers_newest(failovers, node);
+        if (failover && !ha_view_last_report(view, node))
+            add_host(text, view, failover);
+    }
+    return g_string_free(text, FALSE);
+}
+
+/* Returns: (transfer full) the fields of @line after @kind and @key, still escaped; NULL unless there are @n. */
+static GStrv fields_after(const char *line, const char *kind, const char *key, guint n)
+{
+    g_autofree char *escaped = g_uri_escape_string(key, "/:", TRUE);
+    g_autofree char *prefix = g_strdup_printf("%s %s ", kind, escaped);
+    g_auto(GStrv) fields = g_str_has_prefix(line, prefix) ? g_strsplit(line + strlen(prefix), " ", -1) : NULL;
+
+    return fields && g_strv_length(fields) == n ? g_steal_pointer(&fields) : NULL;
+}
+
+char *ha_leases_host(const char *text, const char *vm)
+{
+    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+    g_autofree char *host = NULL;
+
+    for (char **line = lines; *line; line++) {
+        g_auto(GStrv) fields = fields_after(*line, "vm", vm, 1);
+        if (fields && host)
+            return NULL; /* either of the two may hold the lock */
+        if (fields)
+            host = g_uri_unescape_string(fields[0], NULL);
+    }
+    return g_steal_pointer(&host);
+}
+
+/* The mount points are sorted, so the last one above @path is the innermost. */
+HaNfsClient *ha_leases_client(const char *text, const char *node, const char *path)
+{
+    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+
+    for (guint i = g_strv_length(lines); i-- > 0;) {
+        g_auto(GStrv) fields = fields_after(lines[i], "mount", node, 2);
+        g_autofree char *point = fields ? g_uri_unescape_string(fields[0], NULL) : NULL;
+        if (!point || !g_str_has_prefix(path, point) || path[strlen(point)] != '/')
+            continue;
+        g_autofree char *client = g_uri_unescape_string(fields[1], NULL);
+        return ha_nfs_client_parse(client);
+    }
+    return NULL;
+}

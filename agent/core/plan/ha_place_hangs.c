@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/plan/ha_place_hangs.h"
+
+#include "agent/core/model/ha_hang.h"
+
+/* A migration ends with a flush of the disks, and closes every image, also a CD-ROM's. */
+HaBlock ha_place_hangs(const HaView *view, const HaConfigVm *vm, char **ret_detail)
+{
+    const char *node = ha_view_where(view, vm->name).node;
+    const HaReportStorage *pool = ha_hang_pool(view, vm->name, node);
+    if (pool) {
+        *ret_detail = g_strdup_printf("its disk I/O is hanging because %s has lost access to pool %s; restore the "
+                                      "connection to the pool, or let on_storage_loss restart the VM elsewhere",
+            node, pool->key);
+        return HA_BLOCK_NOT_RUNNING;
+    }
+    const HaReport *report = node ? ha_view_report(view, node) : NULL;
+    const HaNeeds *needs = report ? ha_hang_needs(view, vm) : NULL;
+    for (guint i = 0; needs && i < needs->storage->len; i++) {
+        pool = ha_report_find_storage(report, needs->storage->pdata[i]);
+        if (pool && ha_hang_probe_hangs(pool) && !ha_needs_is_hosts(pool->key)) {
+            *ret_detail = g_strdup_printf(
+                "pool %s is not responding on %s, so a live migration would hang; restore the connection to the pool",
+                pool->key, node);
+            return HA_BLOCK_UNKNOWN;
+        }
+    }
+    return HA_BLOCK_NONE;
+}

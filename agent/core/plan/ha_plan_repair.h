@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* ha_plan_repair - live migrations that restore a group's hard affinity or anti-affinity (ha_violation.h). Pure. */
+#ifndef HA_PLAN_REPAIR_H
+#define HA_PLAN_REPAIR_H
+
+#include "agent/core/plan/ha_plan.h"
+
+/* Who asks for these moves. Their reason is HA_REASON_BALANCE, since released versions reject any new one. */
+#define HA_REPAIR_BY "group-rule"
+
+/**
+ * ha_plan_repair - for anti-affinity, the move of the smallest VM that has a target. For affinity, the moves that bring
+ * the whole group onto one host with the least memory to copy; they all begin together.
+ * @tried: nullable, vm -> GPtrArray of nodes that are its last choice.
+ * Returns: (transfer full); NULL if the rule holds, or if no live migration can restore it now.
+ */
+HaPlan *ha_plan_repair(const HaView *view, const HaLimits *limits, const HaGroup *group, GHashTable *tried);
+
+#endif

@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The leader restores hard affinity and anti-affinity, one group at a time (docs/internals/states.md, rule R42). */
+#include "agent/core/ha_core_private.h"
+#include "agent/core/ha_move.h"
+#include "agent/core/model/ha_violation.h"
+#include "agent/core/plan/ha_plan_repair.h"
+#include "agent/core/rules/ha_rule.h"
+#include "agent/core/rules/ha_stray.h"
+
+#define LOOK_MS 5000
+#define GIVEN_UP_MS 3600000 /* between the attempts of a VM that a drain would have given up */
+
+typedef struct {
+    char *name;
+    gint64 next_ms; /* not before */
+} Look;
+static const HaRecallKind LOOK = {HA_RECALL_CLUSTER, sizeof(Look), NULL};
+
+static gboolean is_settled(const HaView *view, const HaGroup *group)
+{
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (ha_config_group_of(view->config, vm) == group &&
+            (ha_move_state(view, vm) != HA_MOVE_NONE || ha_stray_missing(view, vm)))
+            return FALSE;
+    }
+    return TRUE;
+}
+
+static gboolean is_due(const HaCore *core, const HaPlan *plan)
+{
+    for (guint i = 0; i < plan->moves->len; i++) {
+        const HaAttempts *failed = ha_memory_attempts(core->memory, ((const HaPlanMove *)plan->moves->pdata[i])->vm);
+        if (failed &&
+            core->view->now_ms < failed->retry_at_ms + (failed->attempts >= core->settings.attempts ? GIVEN_UP_MS : 0))
+            return FALSE;
+    }
+    return TRUE;
+}
+
+static void begin(HaCore *core, const HaPlan *plan, GPtrArray *effects)
+{
+    GPtrArray *changes = ha_change_list_new(), *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
+
+    for (guint i = 0; i < plan->moves->len; i++) {
+        const HaPlanMove *move = plan->moves->pdata[i];
+        g_ptr_array_add(changes, ha_pin_change(core, move->vm, move->to, HA_MOVE_LIVE, move->reason, HA_REPAIR_BY));
+        g_ptr_array_add(notes, ha_begun_note(move));
+        ha_uncancel(core, effects, move->vm, move->from);
+    }
+    ha_write(core, effects, changes, FALSE, notes, 0, NULL);
+}
+
+/* The hosts' reports come often enough to wake it. */
+static void act(HaCore *core, GPtrArray *effects)
+{
+    const HaView *view = core->view;
+    Look *look = ha_recall_own(core->recall, &LOOK);
+
+    if (view->now_ms < look->next_ms || view->config->maintenance || core->tool_effect)
+        return;
+    look->next_ms = view->now_ms + LOOK_MS;
+    HaLimits limits = ha_core_limits(core);
+    for (guint i = 0; i < view->config->groups->len; i++) {
+        const HaGroup *group = view->config->groups->pdata[i];
+        g_autoptr(HaPlan) plan = ha_plan_repair(view, &limits, group, ha_memory_tried(core->memory));
+        if (plan && is_settled(view, group) && is_due(core, plan)) {
+            begin(core, plan, effects);
+            return;
+        }
+    }
+}
+
+static gboolean wants(const HaCore *core, const HaConfigVm *vm)
+{
+    const HaGroup *group = ha_config_group_of(core->view->config, vm);
+    g_autofree char *violation = group ? ha_violation(core->view, group) : NULL;
+
+    return violation != NULL;
+}
+
+const HaRule ha_rule_repair = {.act = act, .wants = wants};

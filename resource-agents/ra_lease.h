@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * ra_lease - before a VM of a fenced host is started: end that host's NFS lease, which holds the locks on its images.
+ *
+ * A living host would lose its locks too, and get I/O errors. So all of this must hold:
+ *   - The host ran this VM when it was lost, and has not been heard since (ha_leases.h).
+ *   - Its fencing is on record, it is no member, and its watchdog has had its time (ra_peers.h).
+ *   - The image is still locked. Had the host booted and mounted the export again, the server would have freed it.
+ *   - Nothing answers at the host's address, neither in the cluster nor on the way to that server.
+ * A host that boots between these checks and the request has no VM yet, because Pacemaker computes no new transition
+ * while this start runs.
+ */
+#ifndef RA_LEASE_H
+#define RA_LEASE_H
+
+#include "resource-agents/ra_env.h"
+
+/** ra_lease_end - @xml: the VM's definition. Failures are logged, and the start then waits for the lock (ra_lock.h). */
+void ra_lease_end(const RaEnv *env, const char *xml);
+
+#endif
