@@ -29,3 +29,18 @@ hactld_kib() { # the most that any hactld has resident
         on "$host" sh -c 'awk "/^VmRSS/ { print \$2 }" "/proc/$(cat /run/hactl/hactld.pid)/status"'
     done | sort -n | tail -n 1
 }
+
+# The machine cannot run so many guests, so a script stands in for the resource agent of the added VMs.
+# The part that Pacemaker starts, which paces it, stays the real one.
+AGENT=/usr/lib/hactl/ocf-vm
+stand_in() { # HOST
+    on "$1" sh -c "cp $AGENT $AGENT.real && cat >$AGENT.new && chmod +x $AGENT.new && mv $AGENT.new $AGENT" <<EOF
+#!/bin/sh
+case \$OCF_RESOURCE_INSTANCE:\$1 in
+    many*:start) : >"/run/\$OCF_RESOURCE_INSTANCE" ;;
+    many*:stop) rm -f "/run/\$OCF_RESOURCE_INSTANCE" ;;
+    many*:monitor) [ -e "/run/\$OCF_RESOURCE_INSTANCE" ] || exit 7 ;;
+    *) exec $AGENT.real "\$@" ;;
+esac
+EOF
+}

@@ -23,12 +23,10 @@ ctest_within() {
 
 note_expected() { sed -n 's/.*EXPECTED FAILURE (\(.*\))$/expected \1/p' >>"$HACTL_VERDICTS"; }
 
-site_seeds() {
-    local output=build/site-seeds
-    within build/deb/agent/sim/hactl-sim search --sites --from 401 --seeds 10000 --uncounted --keep-going | tee "$output" || true # see below
-    sed 's/class 14: .*/EXPECTED FAILURE (hard-rule-full-host)/' "$output" | note_expected
-    grep -q '^10000 seeds from 401' "$output"
-    ! grep ' class ' "$output" | grep -v ' class 14: ' | sed 's/^/FAILED: /' | grep .
+# seeds FIRST COUNT [OPTION...]: on all cores. COUNT is a multiple of 250.
+seeds() {
+    seq "$1" 250 $(($1 + $2 - 1)) |
+        within xargs -P "$(nproc)" -n 1 build/deb/agent/sim/hactl-sim search --keep-going "${@:3}" --seeds 250 --from
 }
 
 sanitizers() {

@@ -6,12 +6,14 @@
 #   machines.sh PART...      in any order, on the machines that the last call left running, or else after `up` and `cluster`
 #
 #   machines.sh up cluster watchdog      the parts of watchdog fencing, which have an order and remove the BMCs' fence devices
+#   machines.sh readme                   the README's installation, on machines of its own
 #
 # parts: up cluster drain overlap postcopy reboot power cut squash snapshot lvm watchdog
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
 HOSTS=2
+[[ ${1-} != readme* ]] || (($(nproc) < 4)) || HOSTS=3
 TOKEN_MS=${HACTL_LAB_TOKEN_MS:-20000} # an emulated host stalls for seconds
 FILL_MIB=16
 declare -A DISK=([nfs1]=nas [nfs2]=nas [lun1]=iscsi [squash1]=squash [lv1]=nas) BOOTS=()
@@ -48,6 +50,7 @@ disk_file() { # VM: its disk on the storage server
     local source
     source=$(on "$(vm_node "$1")" virsh domblklist "$1" | awk '$1 == "vda" { print $2 }')
     [[ $source != /dev/hactl-pool-* ]] || { lvm_file "${source##*/}" && return; }
+    [[ $source == /dev/* || $source == /srv/vms/* || $source == /srv/squash/* ]] || source=/srv/vms/${source##*/} # in a named pool
     if [[ $source == /dev/* ]]; then echo "/srv/luns/${source: -1}"; else echo "$source"; fi
 }
 
@@ -151,6 +154,11 @@ add_bmcs() {
     done
 }
 
+rest_idle_token() {
+    on node1 sed -i -E 's/^(\s*)token: .*/&\n\1seqno_unchanged_const: 2/' /etc/corosync/corosync.conf
+    expect 0 on node1 corosync-cfgtool -R
+}
+
 part_cluster() {
     local host status=0
     # Sensors and fence monitors would take a third of an emulated host.
@@ -159,8 +167,7 @@ part_cluster() {
             on "$host" sh -c 'mkdir -p /etc/hactl && cat >>/etc/hactl/hactl.conf'
     done
     expect 0 hactl init --name prod --token "${TOKEN_MS}ms" node1=10.71.0.1 node2=10.71.0.2
-    on node1 sed -i -E 's/^(\s*)token: .*/&\n\1seqno_unchanged_const: 2/' /etc/corosync/corosync.conf
-    expect 0 on node1 corosync-cfgtool -R
+    rest_idle_token
     expect 0 on node2 hactl join node1
     expect_out "migrated to node1 and back, encrypted"
     until_true 900 "both hosts are in the cluster" hactl_ready
@@ -256,18 +263,21 @@ assert_queues() { # the LUNs have two paths, and queue requests when both are lo
     [[ $(grep -cE 'queue_if_no_path.*( 8:[0-9]+ .*){2}' "$WORK/out") == 2 ]] || fail "multipath is not set up as expected: $(<"$WORK/out")"
 }
 
-# One VM on NFS has to wait for the dead host's lease, and one on iSCSI does not. The host stays off: by booting it would release its locks.
+# With hactl-nfs-release=false, a VM on NFS has to wait for the dead host's lease, and one on iSCSI does not.
+# The host stays off: by booting it would release its locks.
 part_power() {
     local lease fenced
     begin nfs1 lun1
     assert_queues
     lease=$(on storage cat /proc/fs/nfsd/nfsv4leasetime)
+    expect 0 on "$TO" crm_attribute --name hactl-nfs-release --update false
     lab power off "$FROM" --hold
     await_restarts "power cut"
     fenced=$(fenced_after_s "$FROM")
     [[ $fenced ]] || broken "the VMs were restarted although $FROM was not fenced"
     ((fenced + 30 < lease)) || fail "fencing took nearly the whole NFS lease of $lease s, so no start met a stale lock"
     (($(restarted_after_s lun1 "$SINCE") < $(restarted_after_s nfs1 "$SINCE"))) || fail "lun1 started after nfs1, which had to wait"
+    expect 0 on "$TO" crm_attribute --name hactl-nfs-release --delete
     mend
     assert_intact 1
 }
@@ -311,12 +321,13 @@ part_squash() {
 
 source "$CASES/machines_lvm_lib.sh"
 source "$CASES/machines_postcopy_lib.sh"
+source "$CASES/machines_readme_lib.sh"
 source "$CASES/machines_snapshot_lib.sh"
 source "$CASES/machines_watchdog_lib.sh"
 
 parts=("$@")
 (($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash snapshot lvm watchdog)
-[[ ${parts[0]} == up || ${parts[0]} == cluster ]] || handed_on || parts=(up cluster "${parts[@]}")
+[[ ${parts[0]} == up || ${parts[0]} == cluster || ${parts[0]} == readme* ]] || handed_on || parts=(up cluster "${parts[@]}")
 rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done
 for part in "${parts[@]}"; do

@@ -1,7 +1,7 @@
 #!/bin/bash
 # A host without Pacemaker, or with a silent libvirt, neither blocks a start nor lets a VM run twice. No hactld helps.
 #
-#   start_guard.sh [PART...]    parts: pending cold silent
+#   start_guard.sh [PART...]    parts: pending cold unseen unfenced silent
 source "$(dirname "$0")/lib.sh"
 
 # shellcheck disable=SC2034 # begin reads it
@@ -65,6 +65,38 @@ part_cold() {
     rejoin
 }
 
+# With a resource that has no start guard, a host that nobody has probed cannot count as offline.
+part_unseen() {
+    stop_vm
+    expect 0 on node1 cibadmin --create --scope resources --xml-text '<primitive id="naive" class="ocf" provider="heartbeat" type="Dummy"/>'
+    everywhere systemctl stop hactld pacemaker
+    on node3 systemctl mask --quiet pacemaker
+    everywhere systemctl restart corosync
+    for host in node1 node2; do on "$host" systemctl start pacemaker; done
+    until_true 120 "there is a DC" eval 'dc | grep node'
+    set_meta target-role Started
+    until_true 300 "node3 is fenced" is_pending
+    await_start "after node3 was fenced for never having joined"
+    rejoin
+}
+
+# As if node3 had been lost just after Pacemaker had decided on the start. The lab's NBD disks have no lock.
+part_unfenced() {
+    rests_on_node3 >/dev/null || expect 0 hactl migrate vm3 --to node3
+    assert_clean
+    expect 0 hactl disarm --for 10m
+    lab cut node3 cluster
+    until_true 60 "node3 is lost" eval 'on node1 crm_mon -1 | grep "node3: UNCLEAN"'
+    expect 1 on node1 crm_resource --resource vm3 --force-start --force
+    grep -q 'waiting for fencing: node3' "$WORK/out" "$WORK/err" || fail "the start has failed otherwise: $(cat "$WORK/out" "$WORK/err")"
+    lab heal
+    until_true 120 "all hosts have joined" hactl_ready
+    expect 0 hactl arm
+    assert_once
+    assert_births vm3 0
+    say "a start is refused while a lost host that may run the VM is not fenced"
+}
+
 refused() { on node1 crm_mon -1f | grep "$1"; }
 refresh() { expect 0 on node1 crm_resource --refresh --resource vm3; }
 # The probe attributes name other hosts, as they do after a failover without hactld.
@@ -104,7 +136,7 @@ part_silent() {
 }
 rests_on_node3() { all_run && has_qemu node3; }
 
-(($#)) || set -- pending cold silent
+(($#)) || set -- pending cold unseen unfenced silent
 for part in "$@"; do
     begin
     "part_$part"

@@ -27,8 +27,9 @@ work() {
 # ---- what goes wrong ----
 
 STORAGE_FAILURES=(cut_storage reset_storage hang_storage hang_storage stale_locks stale_locks)
+GUARD_FAILURES=(no_pacemaker no_pacemaker silent_refresh silent_refresh silent_refresh)
 FAILURES=(power cord freeze_hactld freeze_libvirtd freeze_corosync kill_hactld kill_libvirtd kill_pacemaker cut_cluster cut_all full_disk
-    ban prefer virsh_shutdown virsh_destroy virsh_migrate standby maintenance "${STORAGE_FAILURES[@]}")
+    ban prefer virsh_shutdown virsh_destroy virsh_migrate standby maintenance "${GUARD_FAILURES[@]}" "${STORAGE_FAILURES[@]}")
 # What does not fail, and hurts all the same (also lib/wear.sh). A campaign with --failures leaves it out.
 WEAR=(switch_over backup managedsave restart_network rename_card upgrade_libvirt upgrade_hactl)
 
@@ -67,6 +68,23 @@ fault_freeze_corosync() { parting "$1" freeze "$1" corosync 60; } # for Pacemake
 fault_kill_hactld() { act "hactld of $1 is killed" lab service "$1" kill hactld; }
 fault_kill_libvirtd() { act "libvirtd of $1 is killed" lab service "$1" kill libvirtd; }
 fault_kill_pacemaker() { parting "$1" act "pacemaker of $1 is killed" lab service "$1" kill pacemaker; }
+# As when sbd waits for its disk. After another fault, the other hosts may not be able to run all VMs.
+fault_no_pacemaker() {
+    act "Pacemaker of $1 will not start again" on "$1" systemctl mask --quiet pacemaker
+    act "$1 loses its power" lab power off "$1"
+    [[ ! ${BROKEN_BEFORE-} ]] || return 0
+    until_true 120 "$1 is back with corosync" quorate_on "$1"
+    until_true 300 "all VMs run without Pacemaker on $1" all_run
+}
+fault_silent_refresh() {
+    local at
+    at=$(vm_node "$2") || true
+    ADMIN=$(other_than "${at:=$1}")
+    act "libvirtd of $at stands still" on "$at" systemctl kill --kill-who=main --signal=STOP libvirtd
+    act "an admin refreshes $2 (crm_resource)" on "$ADMIN" timeout 60 crm_resource --refresh --resource "$2"
+    wait_drawn 200 100
+    act "and libvirtd goes on" on "$at" systemctl kill --kill-who=main --signal=CONT libvirtd
+}
 cut_off() { # HOST NETWORK TENTHS [--reset]
     act "$1 is cut off the $2 network${4:+, with resets}" lab cut "$1" "$2" "${@:4}"
     wait_drawn "$3"
@@ -158,6 +176,10 @@ fault_maintenance() {
 
 # ---- afterwards ----
 
+unmask_pacemaker() {
+    on "$1" sh -c '[ ! -L /etc/systemd/system/pacemaker.service ] || { systemctl unmask --quiet pacemaker && systemctl start --no-block pacemaker; }'
+}
+
 # Everything that somebody would mend, and what an admin left behind by hand. Only the daemons that the lab keeps dead are started.
 mend() {
     local host vm service
@@ -167,6 +189,7 @@ mend() {
     for host in $(hosts); do
         on "$host" rm -f /var/lib/filler 2>/dev/null # the host may be fenced just now
         for vm in "${VMS[@]}"; do on "$host" virsh undefine --managed-save "$vm" >/dev/null 2>&1 || true; done
+        until_true 120 "Pacemaker may start on $host" unmask_pacemaker "$host"
         for service in pacemaker libvirtd hactld; do
             ! on "$host" test -L "/run/systemd/system/$service.service" 2>/dev/null || lab service "$host" start "$service" >/dev/null 2>&1 || true
         done

@@ -28,14 +28,14 @@ ns_name() { printf '%s-switch\n' "$LAB_PREFIX"; }
 ns_path() { printf '/run/netns/%s-switch\n' "$LAB_PREFIX"; }
 
 machine_up() {
-    local package='' other=1 nice=${HACTL_LAB_NICE:-0} release images name
+    local package='' hosts=2 other=1 nice=${HACTL_LAB_NICE:-0} release images name
     release=$(default_release)
     while (($#)); do
         case $1 in
             --machines) other=0 ;;
             --plain) ;;
             --release) release=${2-} && shift ;;
-            --hosts) [[ ${2-} == 2 ]] || die "up: a lab of whole machines has 2 hosts, not '${2-}'" && shift ;;
+            --hosts) [[ ${2-} == [23] ]] || die "up: a lab of whole machines has 2 or 3 hosts, not '${2-}'" && hosts=$2 && shift ;;
             --package) package=$(readlink -e "${2-}") || die "up: no package '${2-}'; packaging/deb makes one" && shift ;;
             *) die "up: option '$1' is not available with --machines" ;;
         esac
@@ -58,7 +58,7 @@ machine_up() {
     images=$(image_dir "$release") || exit
     mkdir -p "$LAB_DIR"/{run,log,disk,guests,luns,bmc}
     touch "$LAB_DIR/machines"
-    printf 'LAB_HOSTS=2 LAB_RELEASE=%q LAB_IMAGES=%q LAB_PACKAGE=%q LAB_NICE=%q\n' "$release" "$images" "$package" "$nice" >"$LAB_DIR/config"
+    printf 'LAB_HOSTS=%d LAB_RELEASE=%q LAB_IMAGES=%q LAB_PACKAGE=%q LAB_NICE=%q\n' "$hosts" "$release" "$images" "$package" "$nice" >"$LAB_DIR/config"
     lab_load
     machine_networks
     bmc_up
@@ -144,7 +144,7 @@ machine_networks() {
 machine_cut() {
     lab_load
     need_node "${1-}"
-    need_network "${2-}"
+    [[ ${2-} == admin ]] || need_network "${2-}"
     (($# == 2)) || die "cut: option '$3' is not available on whole machines"
     ns_run switch ip link set "$1-$2" nomaster
 }
