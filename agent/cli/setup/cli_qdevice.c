@@ -18,7 +18,8 @@
 #define CA_FILE "/etc/corosync/qdevice/net/hactl-ca.crt" /* both exist only during an import or export */
 #define KEY_FILE (DB "/hactl.p12")
 #define CONNECT_S 10
-#define RUN(ret_out, error, ...) su_host_run((const char *const[]){__VA_ARGS__, NULL}, IO_RUN_QUICK_MS, ret_out, error)
+#define TOOL_MS 150000u /* the key derivation of PKCS #12 is slow by design */
+#define RUN(ret_out, error, ...) su_host_run((const char *const[]){__VA_ARGS__, NULL}, TOOL_MS, ret_out, error)
 
 static gboolean is_installed(void)
 {

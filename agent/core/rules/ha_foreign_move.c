@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_group_members.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_guest_off.h"
+#include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
 
 #define BY "pacemaker"
@@ -115,7 +116,7 @@ static void ha_foreign_move_reconcile(HaCore *core, GPtrArray *effects)
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
         const char *to = aim(view, vm);
-        if (!to)
+        if (!to || (!vm->pin && ha_recovery_first_writes(core))) /* an old pin would draw it back, by a restart */
             continue;
         g_ptr_array_add(changes, ha_pin_change(core, vm->name, to, HA_MOVE_LIVE, HA_REASON_ADMIN, BY));
         add_landed(core, vm, notes);

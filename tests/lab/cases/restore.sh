@@ -32,7 +32,8 @@ for n in 1 2; do
     on "node$n" sh -c 'umask 077 && mkdir -p /etc/hactl/fence && echo fencing >/etc/hactl/fence/bmc'
 done
 for n in 1 2; do
-    expect 0 hactl fence add "n$n" --agent=fence_ipmilan --host="node$n" ip="10.73.0.20$n" username=lab lanplus=1 cipher=3 password=@/etc/hactl/fence/bmc
+    expect 0 hactl fence add "n$n" --agent=fence_ipmilan --host="node$n" ip="10.73.0.20$n" username=lab lanplus=1 cipher=3 password=@/etc/hactl/fence/bmc \
+        pcmk_delay_base=node1:5s
 done
 expect 0 hactl group create db tier=1
 expect 0 hactl pool add nas --nfs 10.73.0.100:/vms

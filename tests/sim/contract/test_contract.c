@@ -466,7 +466,7 @@ static void named(void **state)
         {"recovered, soft apart, where others of its group run and no room is left", apart_and_no_room,
             "start on node2"},
         {"hard together, and they are not", together_elsewhere, NULL},
-        {"hard together, another one is moved", together_pinned, "migrate from node1 to node3"},
+        {"hard together, another one is moved", together_pinned, "nothing"},
         {"hard together, another one is stopped", together_stopped, "nothing"},
         {"hard together, another one barred here, and no common node", together_without_a_common_node, "nothing"},
         {"recovered, soft together", together_softly, NULL},
