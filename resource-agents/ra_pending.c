@@ -12,13 +12,14 @@
 #include <string.h>
 
 #define POLL_S 5U
-#define GRACE_POLLS 2U     /* an ordinary boot needs no entry */
-#define FENCE_POLLS 36U    /* longer than sbd delays the start of Pacemaker */
+#define GRACE_POLLS 2U  /* an ordinary boot needs no entry */
+#define FENCE_POLLS 36U /* longer than sbd delays the start of Pacemaker */
 #define FENCE_MS 600000U
 #define CONTROLLERS "crmd" /* Pacemaker's process group */
 #define NO_MATCH 105       /* CRM_EX_NOSUCH */
 #define PRIMITIVES "/cib/configuration/resources//primitive"
-#define PENDING "/cib[@dc-uuid][@have-quorum='1' or @have-quorum='true']/status/node_state[@id='%u']" \
+#define PENDING                                                                                                        \
+    "/cib[@dc-uuid][@have-quorum='1' or @have-quorum='true']/status/node_state[@id='%u']"                              \
     "[@in_ccm='true' or @in_ccm>0][@crmd='offline' or @crmd='0'][" PRIMITIVES "[@provider='hactl']]"
 #define PROPERTIES "/cib/configuration/crm_config/*/nvpair"
 #define IS_TRUE "contains(' true on yes y 1 ', concat(' ', translate(@value, 'ENORSTUY', 'enorstuy'), ' '))"
@@ -26,17 +27,19 @@
 /* A host that was neither fenced nor shut down may run anything, and only hactl's VMs have a start guard. */
 char *ra_pending_condition(guint32 node_id)
 {
-    return g_strdup_printf(PENDING
-                           "[@expected='down' or not(@expected or " PRIMITIVES
-                           "[not(@provider='hactl' or @class='stonith')])]"
-                           "[not(lrm/lrm_resources/lrm_resource[lrm_rsc_op][not(" RA_CIB_STOPPED ")])]",
+    return g_strdup_printf(PENDING "[@expected='down' or not(@expected or " PRIMITIVES
+                                   "[not(@provider='hactl' or @class='stonith')])]"
+                                   "[not(lrm/lrm_resources/lrm_resource[lrm_rsc_op][not(" RA_CIB_STOPPED ")])]",
         node_id);
 }
 
 char *ra_pending_unseen(guint32 node_id)
 {
-    return g_strdup_printf(PENDING "[not(@expected)][not(" PROPERTIES "[@name='maintenance-mode'][" IS_TRUE "])]"
-        "[not(" PROPERTIES "[@name='stonith-enabled' or @name='fencing-enabled' or @name='startup-fencing'][not(" IS_TRUE ")])]", node_id);
+    return g_strdup_printf(PENDING
+        "[not(@expected)][not(" PROPERTIES "[@name='maintenance-mode'][" IS_TRUE "])]"
+        "[not(" PROPERTIES
+        "[@name='stonith-enabled' or @name='fencing-enabled' or @name='startup-fencing'][not(" IS_TRUE ")])]",
+        node_id);
 }
 
 /* Returns: (transfer full) the members of @group, node id -> process id; none if corosync does not tell. */
@@ -94,8 +97,10 @@ static void fence_if_unseen(const IoCmapNode *node)
 
     if (!ra_pending_matches(path))
         return;
-    g_printerr("%s has run corosync without Pacemaker since the cluster started; fencing it, so that VMs can start\n", node->name);
-    g_autoptr(IoRun) run = io_run((const char *const[]){"stonith_admin", "--reboot", node->name, "--tag", "hactl-guard", NULL}, NULL, FENCE_MS);
+    g_printerr("%s has run corosync without Pacemaker since the cluster started; fencing it, so that VMs can start\n",
+        node->name);
+    g_autoptr(IoRun) run = io_run(
+        (const char *const[]){"stonith_admin", "--reboot", node->name, "--tag", "hactl-guard", NULL}, NULL, FENCE_MS);
     if (run->error)
         g_printerr("%s\n", run->error);
 }
@@ -153,7 +158,8 @@ static void poll_members(Watch *watch)
         g_hash_table_remove_all(watch->polls);
     for (guint i = 0; able && i < cmap->nodes->len; i++) {
         const IoCmapNode *node = cmap->nodes->pdata[i];
-        guint polls = count_poll(watch, node->node_id, node->member && !g_hash_table_contains(controllers, GUINT_TO_POINTER(node->node_id)));
+        guint polls = count_poll(
+            watch, node->node_id, node->member && !g_hash_table_contains(controllers, GUINT_TO_POINTER(node->node_id)));
         if (polls > GRACE_POLLS && record_offline(node))
             watch->changed = TRUE;
         else if (polls && polls % FENCE_POLLS == 0 && is_first(cmap, controllers))

@@ -18,8 +18,8 @@
  * could run twice without its probes. Pure. Returns: (transfer full). */
 char *ra_pending_condition(guint32 node_id);
 
-/** ra_pending_unseen - the same if the host is pending, and Pacemaker would fence it as unseen if it were no member. Where
- * other resources than VMs rule out the entry, such a host is fenced after three minutes. */
+/** ra_pending_unseen - the same if the host is pending, and Pacemaker would fence it as unseen if it were no member.
+ * Where other resources than VMs rule out the entry, such a host is fenced after three minutes. */
 char *ra_pending_unseen(guint32 node_id);
 
 /** ra_pending_record - write the entry. The condition is part of the write, so a host that has just joined is left

@@ -18,10 +18,7 @@ ctest_within() {
     within ctest --test-dir "${BUILD:-build/deb}" --parallel 2 --output-on-failure --no-tests=error "$@" | tee "$output"
     sed -n 's/^\s*[0-9]* - \(.*\) (Skipped)$/skipped \1/p' "$output" >>"$HACTL_VERDICTS"
     rm "$output"
-    note_expected <"${BUILD:-build/deb}/Testing/Temporary/LastTest.log"
 }
-
-note_expected() { sed -n 's/.*EXPECTED FAILURE (\(.*\))$/expected \1/p' >>"$HACTL_VERDICTS"; }
 
 # seeds FIRST COUNT [OPTION...]: on all cores. COUNT is a multiple of 250.
 seeds() {

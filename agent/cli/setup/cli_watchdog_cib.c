@@ -88,6 +88,7 @@ void cli_watchdog_cib_follow(const char *title)
         return;
     g_autofree char *warning = g_strdup_printf(
         "the fencing levels were not updated (%s); repeat 'hactl fence watchdog enable' or 'hactl fence combine' to "
-        "repair them", error->message);
+        "repair them",
+        error->message);
     cli_error_warn(title, warning);
 }

@@ -41,7 +41,8 @@ gboolean ha_power_self_fences(const HaConfig *config, const char *node);
 
 /** ha_power_is_bmc - does @device lose its power together with its host? */
 gboolean ha_power_is_bmc(const HaFenceDevice *device);
-/** ha_power_is_combined - does Pacemaker count @node as fenced by one of the two devices only together with the other? */
+/** ha_power_is_combined - does Pacemaker count @node as fenced by one of the two devices only together with the other?
+ */
 gboolean ha_power_is_combined(const HaConfig *config, const char *node, const char *one, const char *other);
 
 /** ha_power_is_kdump - does @device only wait for word from a crash kernel? It switches nothing off. */

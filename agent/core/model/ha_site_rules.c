@@ -7,11 +7,11 @@
 
 #define REFUSE(error, code, ...) (g_set_error((error), HA_RULES_ERROR, (code), __VA_ARGS__), FALSE)
 
-#define SOFT_BLOCK 6u      /* keeps the number of constraints, and the scheduler's time, linear in the VMs */
-#define HEALTH_BASE 10000  /* node-health-base, as ha_recommended.c sets it */
-#define BELOW_RUNNING 400  /* above all preferences together, below the stickiness on a host that is being drained */
-#define ROUNDING 1500000   /* 1.5 times Pacemaker's INFINITY */
-#define TWO_PAIR 20000     /* of a hard rule for two VMs */
+#define SOFT_BLOCK 6u     /* keeps the number of constraints, and the scheduler's time, linear in the VMs */
+#define HEALTH_BASE 10000 /* node-health-base, as ha_recommended.c sets it */
+#define BELOW_RUNNING 400 /* above all preferences together, below the stickiness on a host that is being drained */
+#define ROUNDING 1500000  /* 1.5 times Pacemaker's INFINITY */
+#define TWO_PAIR 20000    /* of a hard rule for two VMs */
 
 static gboolean site_allowed(const HaConfig *config, const HaGroup *group, const char *site)
 {

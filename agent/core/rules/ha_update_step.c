@@ -242,13 +242,14 @@ static void booted(HaUpdatePass *pass)
         pass->update->fencing ? ha_fence_used_failed(pass->core->view, node, ha_update_pass_lasts_s(pass)) : NULL;
     ha_update_pass_enter(pass, HA_UPDATE_BACK);
     if (failed)
-        ha_update_pass_halt(pass,
-            g_strdup_printf("fence device %s failed to reboot the host; repair the device, try it with 'hactl fence test "
-                            "%s', then run 'hactl update'",
-                failed, node));
+        ha_update_pass_halt(
+            pass, g_strdup_printf(
+                      "fence device %s failed to reboot the host; repair the device, try it with 'hactl fence test "
+                      "%s', then run 'hactl update'",
+                      failed, node));
     else
-        ha_update_pass_save(
-            pass, NULL, ha_update_run_note(HA_NOTE_UPDATE_STEP, node, "the host has booted and is being checked"), NULL);
+        ha_update_pass_save(pass, NULL,
+            ha_update_run_note(HA_NOTE_UPDATE_STEP, node, "the host has booted and is being checked"), NULL);
 }
 
 static void step_reboot(HaUpdatePass *pass)

@@ -53,7 +53,8 @@ static void put_delay(const IoCibBuild *build, xmlNode *set, const char *text)
     g_autofree char *since = g_strdup_printf("%" G_GINT64_FORMAT, disarm.since_s);
     io_cib_build_nvpair(set, IO_CIB_DISARM_DELAY, "transition-delay", "5s");
     io_cib_build_attribute(io_xml_path(build->cib, "configuration", "crm_config", NULL), set->parent,
-        "cluster_property_set", "cib-bootstrap-options", "cib-bootstrap-options-last-lrm-refresh", "last-lrm-refresh", since);
+        "cluster_property_set", "cib-bootstrap-options", "cib-bootstrap-options-last-lrm-refresh", "last-lrm-refresh",
+        since);
     ha_disarm_clear(&disarm);
 }
 

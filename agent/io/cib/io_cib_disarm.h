@@ -18,7 +18,8 @@ void io_cib_disarm_decode(const xmlNode *properties, HaDisarm *ret_disarm);
 void io_cib_disarm_set(const IoCibBuild *build, const char *text);
 void io_cib_disarm_clear(const IoCibBuild *build);
 
-/** io_cib_disarm_extend - the same in a copy of the whole <cib>. Returns: FALSE unless that has the set, even an expired one. */
+/** io_cib_disarm_extend - the same in a copy of the whole <cib>. Returns: FALSE unless that has the set, even an
+ * expired one. */
 gboolean io_cib_disarm_extend(xmlNode *cib, const char *text);
 
 #endif

@@ -385,7 +385,8 @@ gboolean io_cib_watchdog_follow(xmlNode *cib, GError **error)
         return write_levels(cib, IO_CIB_WATCHDOG_DEVICE, 0, error);
     if (find(cib, has_id, WAIT_ID))
         return write_levels(cib, HA_SBD_WATCHDOG_ID, 0, error);
-    return (!find(cib, is_combination, NULL) && !find(cib, has_prefix, OWN "level-")) || write_levels(cib, NULL, 0, error);
+    return (!find(cib, is_combination, NULL) && !find(cib, has_prefix, OWN "level-")) ||
+           write_levels(cib, NULL, 0, error);
 }
 
 static gboolean is_combination_set(const xmlNode *node, const char *id)
@@ -402,8 +403,8 @@ gboolean io_cib_watchdog_combine(xmlNode *cib, const char *const *ids, gboolean 
         for (char **partner = partners; *partner; partner++) {
             if (g_strv_contains(ids, *partner) || !find(cib, has_id, *partner))
                 continue;
-            g_set_error(error, G_IO_ERROR, G_IO_ERROR_EXISTS, "%s is already combined with %s; name that device too", *id,
-                *partner);
+            g_set_error(error, G_IO_ERROR, G_IO_ERROR_EXISTS, "%s is already combined with %s; name that device too",
+                *id, *partner);
             return FALSE;
         }
         remove_all(cib, is_combination_set, *id);

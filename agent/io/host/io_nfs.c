@@ -142,7 +142,8 @@ static HaFact *fact_of(const Mount *mount, gboolean ends)
     const char *soft = strstr(mount->options, ",soft,")      ? HA_NFS_SOFT
                        : strstr(mount->options, ",softerr,") ? HA_NFS_SOFTERR
                                                              : NULL;
-    g_autofree char *words = g_strjoin(" ", ends ? HA_NFS_LEASE " " HA_NFS_ENDS : locking_of(mount->options), soft, NULL);
+    g_autofree char *words =
+        g_strjoin(" ", ends ? HA_NFS_LEASE " " HA_NFS_ENDS : locking_of(mount->options), soft, NULL);
 
     return ha_fact_new(HA_GROUND_NFS, mount->point, words, mount->lease_s);
 }
@@ -197,7 +198,8 @@ static gboolean ask_server(const HaNfsClient *client)
 
 static char *read_uniquifier(void)
 {
-    static const char *const paths[] = {"/sys/fs/nfs/net/nfs_client/identifier", "/sys/module/nfs/parameters/nfs4_unique_id"};
+    static const char *const paths[] = {
+        "/sys/fs/nfs/net/nfs_client/identifier", "/sys/module/nfs/parameters/nfs4_unique_id"};
 
     for (gsize i = 0; i < G_N_ELEMENTS(paths); i++) {
         g_autofree char *text = st_file_read(paths[i]);

@@ -7,9 +7,9 @@
 #include "agent/state/hk_places.h"
 
 typedef struct {
-    const char *mountstats, *mounts; /* the texts of these files in /proc/self */
-    const char *name;                /* the host's name */
-    const char *uniquifier;          /* that the kernel adds to it; may be empty */
+    const char *mountstats, *mounts;                 /* the texts of these files in /proc/self */
+    const char *name;                                /* the host's name */
+    const char *uniquifier;                          /* that the kernel adds to it; may be empty */
     gboolean (*is_known)(const HaNfsClient *client); /* to the server */
 } IoNfsHost;
 

@@ -43,7 +43,7 @@ until_true 180 "the guest writes again" boots_wrote 2
 say "the guest wrote again $((SECONDS - begun)) s after the power cut"
 
 expect 0 ceph_on node3 ceph auth caps client.libvirt mon 'allow r' osd 'profile rbd'
-remedy=$(findings | jq -er '.[0] | select(.text | test("may not blocklist")) | .commands[0]') || fail "check says: $(findings)"
+remedy=$(findings | jq -er '.[0] | select(.detail | test("may not blocklist")) | .fix | split("\u0027")[1]') || fail "check says: $(findings)"
 fail_over
 until_true 180 "the guest's writes fail" vm_json '.vms[0].state | test("error")'
 boots_wrote 2 || fail "the guest writes although check has said that it cannot"

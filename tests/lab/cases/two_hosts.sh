@@ -5,7 +5,7 @@ source "$(dirname "$0")/lib.sh"
 # shellcheck disable=SC2034 # begin's
 HOSTS=2 VMS=(vm3 vm4)
 cleanup() { lab down; }
-tie_remedy() { { hactl check --json || true; } | jq -r '.findings[] | select(.id == "fence-tie") | .commands[]' | grep .; }
+tie_remedy() { { hactl check --json || true; } | jq -r '.findings[] | select(.id == "fence-tie") | .fix | split("\u0027")[1]' | grep .; }
 
 begin node1
 expect 0 hactl migrate vm4 --to node2

@@ -110,8 +110,8 @@ static void only_a_host_that_pacemaker_would_fence_is_fenced(void **state)
     };
     g_autofree char *path = ra_pending_unseen(3);
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
-        g_autofree char *more = g_strdup_printf(
-            VM FOREIGN "</resources><crm_config><set><nvpair name='%s' value='%s'/></set></crm_config><resources>",
+        g_autofree char *more = g_strdup_printf(VM FOREIGN
+            "</resources><crm_config><set><nvpair name='%s' value='%s'/></set></crm_config><resources>",
             rows[i].name, rows[i].value);
         g_autoptr(xmlDoc) cib = cib_of(TRUE, more, rows[i].state, "");
         if (matches(cib, path) != rows[i].fenced)

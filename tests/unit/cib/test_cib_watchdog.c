@@ -376,10 +376,10 @@ static void the_log_tells_which_device_fenced(void **state G_GNUC_UNUSED)
     g_autoptr(HaView) view = view_of(cib, &(HaSbd){recommended});
     HaReport *report = fixture_report(view, "node2");
     io_fence_log_parse(LOGGED(100, "'reboot' [1] targeting node1 using b1 returned 0")
-                       LOGGED(500, "'off' [2] targeting node1 using k returned 1")
-                       LOGGED(520, "'reboot' targeting node1 using b1 could not be executed: Timed Out")
-                       LOGGED(521, "'off' [4] targeting node1 using pdu returned 0")
-                       LOGGED(522, "'on' [5] targeting node1 using pdu returned 1"),
+                           LOGGED(500, "'off' [2] targeting node1 using k returned 1")
+                               LOGGED(520, "'reboot' targeting node1 using b1 could not be executed: Timed Out")
+                                   LOGGED(521, "'off' [4] targeting node1 using pdu returned 0")
+                                       LOGGED(522, "'on' [5] targeting node1 using pdu returned 1"),
         report->facts);
     ha_facts_sort(report->facts);
     report->time_s = 600;
