@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_backlog.h"
 
-#include "agent/base/io_run.h"
-#include "agent/io/cib/io_cib_disarm.h"
-#include "agent/io/corosync/io_cmap.h"
 #include "agent/io/corosync/io_cpg.h"
 #include "agent/state/st_file.h"
 #include "resource-agents/ra_pace.h"
@@ -12,16 +9,13 @@
 #include <string.h>
 
 #define GROUP "hactl-backlog"
-#define SEARCH_EVERY 8U                   /* samples without a fencer */
-#define BRAKE_US (2 * G_TIME_SPAN_SECOND) /* well within the transition-delay of a disarmed cluster */
+#define SEARCH_EVERY 8U /* samples without a fencer */
 
 typedef struct {
     IoCpg *cpg;
     char *stat_path; /* nullable: the fencer's, in /proc */
     RaPace pace;
     guint missing; /* samples without a fencer */
-    gint64 braked_us;
-    gint braking; /* atomic */
 } Watch;
 
 /* Returns: 'R', 'S', ...; 0 if the process is not the fencer. */
@@ -42,30 +36,6 @@ static void find_fencer(Watch *watch)
     watch->stat_path = pid ? g_strdup_printf("/proc/%u/stat", pid) : NULL;
 }
 
-/* Only the DC is ever in this state. An abort while the scheduler computes would queue another computation, until the
- * scheduler is killed as unresponsive. */
-static gboolean runs_transition(void)
-{
-    g_autoptr(IoCmap) cmap = io_cmap_read(NULL);
-    g_autofree char *state =
-        cmap ? io_run_output(
-                   (const char *const[]){"crmadmin", "--status", io_cmap_self(cmap), NULL}, NULL, IO_RUN_QUICK_MS, NULL)
-             : NULL;
-
-    return state && strstr(state, "S_TRANSITION_ENGINE");
-}
-
-/* Maintenance mode cancels all monitors, and no resource agent runs for that. An aborted transition begins no further
- * action, and with a transition-delay each further abort puts off the next one. */
-static gpointer brake(gpointer data)
-{
-    if (ra_pending_matches("/cib/configuration/crm_config/*/nvpair[@id='" IO_CIB_DISARM_DELAY "']") &&
-        runs_transition())
-        ra_pending_new_transition();
-    g_atomic_int_set(&((Watch *)data)->braking, FALSE);
-    return NULL;
-}
-
 static gboolean on_sample(gpointer data)
 {
     Watch *watch = data;
@@ -82,22 +52,16 @@ static gboolean on_sample(gpointer data)
 
 static void on_report(guint32 from_node_id, const guint8 *bytes, gsize len, gpointer data)
 {
-    Watch *watch = data;
-    gint64 now_us = g_get_monotonic_time();
     g_autoptr(GError) error = NULL;
 
-    if (!ra_pace_hold(ST_RUN, now_us, &error))
+    if (!ra_pace_hold(ST_RUN, g_get_monotonic_time(), &error))
         g_printerr("%s\n", error->message);
-    if (now_us < watch->braked_us + BRAKE_US || !g_atomic_int_compare_and_exchange(&watch->braking, FALSE, TRUE))
-        return;
-    watch->braked_us = now_us;
-    g_thread_unref(g_thread_new("brake", brake, watch));
 }
 
 void ra_backlog_watch(void)
 {
     static Watch watch;
 
-    watch.cpg = io_cpg_new(GROUP, &(IoCpgHandler){NULL, NULL, on_report}, &watch);
+    watch.cpg = io_cpg_new(GROUP, &(IoCpgHandler){NULL, NULL, on_report}, NULL);
     g_timeout_add(RA_PACE_SAMPLE_MS, on_sample, &watch);
 }

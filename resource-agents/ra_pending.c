@@ -86,7 +86,7 @@ gboolean ra_pending_record(guint32 node_id, GError **error)
     return io_cib_client_modify(path, state, error);
 }
 
-gboolean ra_pending_matches(const char *path)
+static gboolean matches(const char *path)
 {
     return succeeds((const char *const[]){"cibadmin", "--query", "--local", "--no-children", "--xpath", path, NULL});
 }
@@ -95,7 +95,7 @@ static void fence_if_unseen(const IoCmapNode *node)
 {
     g_autofree char *path = ra_pending_unseen(node->node_id);
 
-    if (!ra_pending_matches(path))
+    if (!matches(path))
         return;
     g_printerr("%s has run corosync without Pacemaker since the cluster started; fencing it, so that VMs can start\n",
         node->name);
@@ -111,14 +111,14 @@ static gboolean record_offline(const IoCmapNode *node)
     g_autofree char *path = ra_pending_condition(node->node_id), *id = g_strdup_printf("%u", node->node_id);
     const char *const modify[] = {RA_WITNESS_PROGRAM, "offline", id, NULL};
 
-    if (!ra_pending_matches(path) || !succeeds(modify))
+    if (!matches(path) || !succeeds(modify))
         return FALSE;
     g_printerr("%s runs corosync without Pacemaker; it counts as offline, so that VMs can start\n", node->name);
     return TRUE;
 }
 
 /* A change of a node attribute starts a transition, and one of in_ccm does not. */
-gboolean ra_pending_new_transition(void)
+static gboolean wake_scheduler(void)
 {
     g_autofree char *now = g_strdup_printf("%" G_GINT64_FORMAT, g_get_real_time() / G_USEC_PER_SEC);
 
@@ -166,7 +166,7 @@ static void poll_members(Watch *watch)
             fence_if_unseen(node);
     }
     if (able && watch->changed)
-        watch->changed = !ra_pending_new_transition();
+        watch->changed = !wake_scheduler();
 }
 
 gpointer ra_pending_watch(gpointer unused)

@@ -29,12 +29,6 @@ gboolean ra_pending_record(guint32 node_id, GError **error);
 /** ra_pending_pid - Returns: the process of @node_id in one of corosync's process groups; 0 if there is none. */
 guint32 ra_pending_pid(const char *group, guint32 node_id);
 
-/** ra_pending_matches - does the local CIB have an element at the XPath @path? Blocks; a failure is logged. */
-gboolean ra_pending_matches(const char *path);
-
-/** ra_pending_new_transition - have Pacemaker abort its transition and compute another. Blocks; a failure is logged. */
-gboolean ra_pending_new_transition(void);
-
 /** ra_pending_watch - a GThreadFunc that never returns. */
 G_NORETURN gpointer ra_pending_watch(gpointer unused);
 

@@ -2,7 +2,6 @@
 #include "agent/io/cib/io_cib_disarm.h"
 
 #include "agent/core/model/ha_option.h"
-#include "agent/io/cib/io_cib_discovery.h"
 #include "agent/io/cib/io_cib_xml.h"
 
 #define SET "hactl-disarm"
@@ -26,7 +25,7 @@ static void remove_default(const IoCibBuild *build)
         io_cib_build_remove(build, "crm_config/cluster_property_set[@id!='" SET "']/nvpair[@name='maintenance-mode']");
 }
 
-static xmlNode *put_set(xmlNode *properties, const char *text)
+static void put_set(xmlNode *properties, const char *text)
 {
     HaDisarm disarm;
     ha_disarm_parse(text, &disarm);
@@ -42,27 +41,11 @@ static xmlNode *put_set(xmlNode *properties, const char *text)
     io_cib_build_nvpair(set, SET "-maintenance", "maintenance-mode", "true");
     io_cib_build_nvpair(set, SET "-note", SET, text);
     ha_disarm_clear(&disarm);
-    return set;
-}
-
-/* The controller of Pacemaker 2.1.5 overlooks a new set, and reads its properties again only if an old one changes. */
-static void put_delay(const IoCibBuild *build, xmlNode *set, const char *text)
-{
-    HaDisarm disarm;
-    ha_disarm_parse(text, &disarm);
-    g_autofree char *since = g_strdup_printf("%" G_GINT64_FORMAT, disarm.since_s);
-    io_cib_build_nvpair(set, IO_CIB_DISARM_DELAY, "transition-delay", "5s");
-    io_cib_build_attribute(io_xml_path(build->cib, "configuration", "crm_config", NULL), set->parent,
-        "cluster_property_set", "cib-bootstrap-options", "cib-bootstrap-options-last-lrm-refresh", "last-lrm-refresh",
-        since);
-    ha_disarm_clear(&disarm);
 }
 
 void io_cib_disarm_set(const IoCibBuild *build, const char *text)
 {
-    xmlNode *set = put_set(io_cib_build_section(build, "crm_config"), text);
-    if (io_cib_discovery_is_limited(build->cib))
-        put_delay(build, set, text);
+    put_set(io_cib_build_section(build, "crm_config"), text);
     remove_default(build);
 }
 

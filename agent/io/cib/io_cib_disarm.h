@@ -8,8 +8,6 @@
 
 #include "agent/io/cib/io_cib_build.h"
 
-#define IO_CIB_DISARM_DELAY "hactl-disarm-delay" /* id of the transition-delay by which a large cluster is paced */
-
 /** io_cib_disarm_decode - @properties: <crm_config>. @ret_disarm: overwritten. An admin who has deleted its
  * maintenance-mode has ended it. */
 void io_cib_disarm_decode(const xmlNode *properties, HaDisarm *ret_disarm);
