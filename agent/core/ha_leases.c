@@ -61,7 +61,7 @@ static void add_host(GString *text, const HaView *view, const HaFailover *failov
         return;
     for (guint i = 0; i < failover->vms->len; i++) {
         const HaFailoverVm *vm = failover->vms->pdata[i];
-        if (!vm->recovered_ms && ha_report_find_vm(last->report, vm->vm))
+        if (!vm->recovered_ms) /* the last report may lack it, if libvirt was slow */
             add_line(text, (const char *const[]){"vm", vm->vm, failover->node, NULL});
     }
 }

@@ -77,7 +77,6 @@ static void a_lease_is_listed_only_while_its_host_is_lost(void **state G_GNUC_UN
     g_autoptr(HaFailovers) failovers = ha_failovers_new();
     HaFailover *failover = ha_failovers_suspect(failovers, "node3", 0, view->now_s * 1000);
     HaFailoverVm *vm = ha_failover_vm(failover, "web 1");
-    g_ptr_array_add(fixture_report(view, "node3")->vms, ha_report_vm_new("web 1"));
     is_client(view, "node3");
     assert_false(is_listed(view, failovers, image));
     g_ptr_array_remove_index(view->members, 2);
