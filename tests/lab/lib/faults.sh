@@ -79,7 +79,8 @@ fault_no_pacemaker() {
 fault_silent_refresh() {
     local at
     at=$(vm_node "$2") || true
-    ADMIN=$(other_than "${at:=$1}")
+    : "${at:=$1}"
+    ADMIN=$(other_than "$at")
     act "libvirtd of $at stands still" on "$at" systemctl kill --kill-who=main --signal=STOP libvirtd
     act "an admin refreshes $2 (crm_resource)" on "$ADMIN" timeout 60 crm_resource --refresh --resource "$2"
     wait_drawn 200 100
