@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_refusal.h"
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/state/st_hold.h"
+#include "resource-agents/ra_room.h"
 
 char *ra_refused(const RaEnv *env, const char *node)
 {
@@ -14,5 +15,8 @@ char *ra_refused(const RaEnv *env, const char *node)
     const HaFact *hold = ha_facts_find(holds, HA_VM_HOLD_FACT, env->vm);
     if (hold)
         return g_strdup_printf("a command is changing the VM: %s; try again when it has finished", hold->text);
-    return ha_refusal_find(text, g_get_monotonic_time() / 1000, env->vm, node);
+    gint64 now_ms = g_get_monotonic_time() / 1000;
+    if (text && ha_refusal_is_fresh(text, now_ms))
+        return ha_refusal_find(text, now_ms, env->vm, node);
+    return env->abroad ? NULL : ra_room_on_target(env, node);
 }

@@ -5,5 +5,5 @@
 #include "resource-agents/ra_env.h"
 
 /** ra_refused - Returns: (transfer full) why this VM can't go live to @node; NULL: nothing is known to stand in the
- * way, or hactld has not spoken of late. */
+ * way. Without hactld, only holds and the target's memory are checked. */
 char *ra_refused(const RaEnv *env, const char *node);

@@ -45,10 +45,15 @@ static guint64 total_bytes(const RaEnv *env)
     return line ? g_ascii_strtoull(line + strlen("MemTotal:"), NULL, 10) * 1024 : 0;
 }
 
+static guint64 reserve_bytes(const RaEnv *env, guint64 total)
+{
+    return env->reserve_mib ? env->reserve_mib << 20 : ha_report_reserve_default(total);
+}
+
 static RaRoom room_of(const RaEnv *env)
 {
     guint64 total = total_bytes(env);
-    guint64 reserve = env->reserve_mib ? env->reserve_mib << 20 : ha_report_reserve_default(total);
+    guint64 reserve = reserve_bytes(env, total);
     g_autofree char *sys = g_build_filename(env->proc_dir, "../sys", NULL);
 
     reserve += io_pages_free_bytes(sys);
@@ -60,9 +65,9 @@ static GPtrArray *uses_new(void)
     return g_ptr_array_new_with_free_func((GDestroyNotify)ra_room_use_free);
 }
 
-static GPtrArray *running(const RaEnv *env, MigHost *host, GError **error)
+static GPtrArray *running(MigHost *host, gint timeout_ms, GError **error)
 {
-    g_autoptr(GPtrArray) domains = mig_host_domains(host, ra_env_answer_ms(env), error);
+    g_autoptr(GPtrArray) domains = mig_host_domains(host, timeout_ms, error);
 
     if (domains == NULL)
         return NULL;
@@ -76,10 +81,10 @@ static GPtrArray *running(const RaEnv *env, MigHost *host, GError **error)
 }
 
 /* An admin's own word for the node, which hactl's planner takes as well. */
-static guint64 permitted_mib(const RaEnv *env)
+static guint64 permitted_mib(const RaEnv *env, const char *node)
 {
-    xmlDoc *nodes = env->node ? ra_cib_read_nodes(ra_env_patience_ms(env)) : NULL;
-    guint64 mib = nodes ? ra_cib_node_memory(nodes, env->node) : 0;
+    xmlDoc *nodes = node ? ra_cib_read_nodes(ra_env_patience_ms(env)) : NULL;
+    guint64 mib = nodes ? ra_cib_node_memory(nodes, node) : 0;
 
     if (nodes)
         xmlFreeDoc(nodes);
@@ -167,17 +172,51 @@ RaExit ra_room_claim(const RaEnv *env, MigHost *host, guint64 needed_mib, RaRoom
     g_autoptr(GPtrArray) starting = claim_behind_the_gate(env, needed_mib, &claim);
     if (starting == NULL)
         starting = uses_new();
-    g_autoptr(GPtrArray) uses = running(env, host, &error);
+    g_autoptr(GPtrArray) uses = running(host, ra_env_answer_ms(env), &error);
     if (uses == NULL) {
         *ret_why = g_strdup_printf("cannot determine the memory use of the other VMs on this host: %s", error->message);
         return RA_ERR_GENERIC;
     }
     ra_room_count(&room, id, uses, starting);
-    room.permitted_mib = permitted_mib(env);
+    room.permitted_mib = permitted_mib(env, env->node);
     if (!ra_room_fits(&room, needed_mib)) {
         *ret_why = ra_room_reason(&room, needed_mib);
         return RA_ERR_INSTALLED;
     }
     *ret_claim = g_steal_pointer(&claim);
     return RA_OK;
+}
+
+/* ---- on the target of a migration ---- */
+
+static GPtrArray *running_at(const char *uri, guint64 *ret_total_bytes, GError **error)
+{
+    g_autoptr(MigHost) host = mig_host_open(uri, MIG_HOST_CALL_MS, error);
+
+    if (host == NULL || (ret_total_bytes && !mig_host_memory(host, ret_total_bytes, MIG_HOST_CALL_MS, error)))
+        return NULL;
+    return running(host, MIG_HOST_CALL_MS, error);
+}
+
+char *ra_room_on_target(const RaEnv *env, const char *node)
+{
+    g_autofree char *uri = ra_env_target_uri(env, node), *id = ha_vm_name_id(env->vm);
+    g_autoptr(GError) error = NULL;
+    guint64 total = 0;
+    g_autoptr(GPtrArray) here = running_at(env->libvirt_uri, NULL, &error), none = uses_new();
+    g_autoptr(GPtrArray) there = here ? running_at(uri, &total, &error) : NULL;
+
+    if (there == NULL) {
+        g_printerr("%s: cannot check the free memory of %s: %s\n", env->vm, node, error->message);
+        return NULL;
+    }
+    RaRoom room = {.total_mib = total >> 20, .reserve_mib = reserve_bytes(env, total) >> 20};
+    room.permitted_mib = permitted_mib(env, node);
+    ra_room_count(&room, id, there, none);
+    for (guint i = 0; i < here->len; i++) {
+        const RaRoomUse *use = here->pdata[i];
+        if (g_str_equal(use->vm, id) && !ra_room_fits(&room, use->mem_mib))
+            return ra_room_reason(&room, use->mem_mib);
+    }
+    return NULL;
 }

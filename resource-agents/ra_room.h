@@ -26,6 +26,10 @@ typedef struct RaRoomClaim RaRoomClaim;
  */
 RaExit ra_room_claim(const RaEnv *env, MigHost *host, guint64 needed_mib, RaRoomClaim **ret_claim, char **ret_why);
 
+/** ra_room_on_target - the same question before a migration to @node, without a claim. This host's reserve is assumed.
+ * Returns: (transfer full) why the VM does not fit; NULL if it does, or if libvirt does not tell. */
+char *ra_room_on_target(const RaEnv *env, const char *node);
+
 /** ra_room_release - @claim: nullable. */
 void ra_room_release(RaRoomClaim *claim);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(RaRoomClaim, ra_room_release)

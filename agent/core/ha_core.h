@@ -133,7 +133,7 @@ typedef struct {
     char *disk_host;      /* nullable: VM_ADD: its local disks on the host that asks (ha_disk_host.h) */
     HaManifest *manifest; /* nullable */
     gboolean restart, returning, running, allow_local, prune, stop;
-    gboolean paced;  /* APPLY: write only the next step (ha_apply_step.h) */
+    gboolean paced;  /* APPLY, DISARM: write only the next step (ha_apply_step.h) */
     gboolean copies; /* DRAIN, MIGRATE: disks that one host alone has go along */
     gint64 deadline_s;
     HaFenceSpec *fence; /* nullable */

@@ -85,6 +85,13 @@ const HaFenceDevice *ha_fence_find(const HaConfig *config, const char *name)
     return ha_sorted_find(config->fences, name);
 }
 
+const HaFenceDevice *ha_fence_find_typed(const HaConfig *config, const char *name)
+{
+    g_autofree char *id = g_strconcat(HA_FENCE_PREFIX, name, NULL);
+    const HaFenceDevice *own = ha_fence_find(config, id);
+    return own ? own : ha_fence_find(config, name);
+}
+
 char *ha_fence_unfencing_refusal(const char *agent)
 {
     return g_strdup_printf("%s needs unfencing, which is not safe for VMs: it leaves a fenced host and its VMs running, and "

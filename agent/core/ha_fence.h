@@ -72,6 +72,8 @@ const HaFenceAccess *ha_fence_bmc_of(const HaConfig *config, const char *node);
 
 /** ha_fence_find - a device by its resource id. Returns: borrowed, NULL when there is none. */
 const HaFenceDevice *ha_fence_find(const HaConfig *config, const char *name);
+/** ha_fence_find_typed - the same, also by the name that `hactl fence add` was given. */
+const HaFenceDevice *ha_fence_find_typed(const HaConfig *config, const char *name);
 
 /** ha_fence_is_unseen - has @node been missing since the cluster started? It counts as offline, but Pacemaker starts no
  * VM until it has joined or is fenced. */

@@ -342,6 +342,15 @@ GPtrArray *mig_host_domains(MigHost *host, gint timeout_ms, GError **error)
     return args ? g_steal_pointer(&args->ret_domains) : NULL;
 }
 
+gboolean mig_host_memory(MigHost *host, guint64 *ret_bytes, gint timeout_ms, GError **error)
+{
+    MigHostArgs *args = finish(host, mig_host_call_memory, args_new(NULL, NULL), timeout_ms, error);
+
+    if (args)
+        *ret_bytes = args->ret_room.total_bytes;
+    return args != NULL;
+}
+
 GPtrArray *mig_host_names(MigHost *host, gint timeout_ms, GError **error)
 {
     MigHostArgs *args = finish(host, mig_host_call_names, args_new(NULL, NULL), timeout_ms, error);

@@ -123,6 +123,9 @@ gboolean mig_host_figures(MigHost *host, const char *vm, MigFigures *ret_figures
 GPtrArray *mig_host_domains(MigHost *host, gint timeout_ms, GError **error);
 void mig_host_domain_free(MigHostDomain *domain);
 
+/** mig_host_memory - how much the host has in all. */
+gboolean mig_host_memory(MigHost *host, guint64 *ret_bytes, gint timeout_ms, GError **error);
+
 /** mig_host_names - every domain, active or not; one call. Returns: (transfer full) char*; NULL and @error. */
 GPtrArray *mig_host_names(MigHost *host, gint timeout_ms, GError **error);
 

@@ -459,6 +459,16 @@ gboolean mig_host_call_migrate(MigHost *host, MigHostArgs *args, GError **error)
                       fail(error, "the migration failed"));
 }
 
+gboolean mig_host_call_memory(MigHost *host, MigHostArgs *args, GError **error)
+{
+    virNodeInfo info;
+
+    if (virNodeGetInfo(host->conn, &info) < 0)
+        return fail(error, "cannot determine the host's memory");
+    args->ret_room.total_bytes = (guint64)info.memory * 1024;
+    return TRUE;
+}
+
 gboolean mig_host_call_domains(MigHost *host, MigHostArgs *args, GError **error)
 {
     virDomainPtr *domains = NULL;

@@ -60,6 +60,7 @@ gboolean mig_host_call_open(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_look(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_xml(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_name_of(MigHost *host, MigHostArgs *args, GError **error);
+gboolean mig_host_call_memory(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_uuid(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_sample(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_figures(MigHost *host, MigHostArgs *args, GError **error);

@@ -288,6 +288,7 @@ static void apply(Sim *sim, const HaChange *change)
         break;
     }
     case HA_CHANGE_VM_RENAME:     /* no simulated admin asks for it */
+    case HA_CHANGE_MONITOR_SET:   /* the simulated cluster is too small for it */
     case HA_CHANGE_CLONE_ORDER_SET: /* the simulated cluster has no clones */
     case HA_CHANGE_CLONE_ORDER_CLEAR:
     case HA_CHANGE_DISK_HOST_SET: /* simulated hosts have no files, and report no images */

@@ -102,6 +102,7 @@ static inline HaConfigVm *copy_vm(const HaConfigVm *vm)
     copy->wanted_running = vm->wanted_running;
     copy->managed = vm->managed;
     copy->live = vm->live;
+    copy->monitor = vm->monitor;
     copy->threshold = vm->threshold;
     copy->home = g_strdup(vm->home);
     copy->parked = g_strdup(vm->parked);

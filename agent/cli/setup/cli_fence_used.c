@@ -113,8 +113,7 @@ char *cli_fence_used_name(const CliFenceUsed *used, GError **error)
                : g_strdup("the host was fenced, but no host has logged that one of its devices did it");
     g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
         "%s: %s; run 'journalctl -t pacemaker-fenced' on the other hosts to see why, and check that the device's "
-        "account "
-        "may switch the power",
+        "account may switch the power",
         used->title, what);
     return NULL;
 }

@@ -96,13 +96,18 @@ static void say_waiting(const CliRun *run, guint left, const char *what)
     fflush(stdout);
 }
 
+gboolean cli_steps_wait(const CliRun *run, guint left, GError **error)
+{
+    say_waiting(run, left, "Pacemaker");
+    return wait_for_pacemaker() || interrupted(run, error);
+}
+
 /* Load balancing may begin a migration for the VMs that the last step has started. */
 static gboolean wait_for_turn(
     const CliRun *run, const MfFile *file, const Hactl__Apply *shown, guint left, GError **error)
 {
-    say_waiting(run, left, "Pacemaker");
-    if (!wait_for_pacemaker())
-        return interrupted(run, error);
+    if (!cli_steps_wait(run, left, error))
+        return FALSE;
     for (guint round = 0;; round++) {
         g_autoptr(WireResult) now = cli_manifest_plan(run, file, TRUE, error);
         if (!now)

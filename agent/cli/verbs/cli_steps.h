@@ -13,4 +13,7 @@
  */
 gboolean cli_steps_apply(const CliRun *run, const MfFile *file, const Hactl__Apply *shown, GError **error);
 
+/** cli_steps_wait - say that @left VMs are left, and wait until Pacemaker has caught up. Returns: FALSE at Ctrl-C. */
+gboolean cli_steps_wait(const CliRun *run, guint left, GError **error);
+
 #endif

@@ -19,7 +19,7 @@ static GStrv find_devices(const HaConfig *config, const CliOptions *options, GEr
     guint n = 0;
 
     for (guint i = 0; i < options->n_args; i++) {
-        const HaFenceDevice *device = ha_fence_find(config, options->args[i]);
+        const HaFenceDevice *device = ha_fence_find_typed(config, options->args[i]);
         if (device == NULL)
             return REFUSE(error, "there is no fence device %s; 'hactl fence list' shows the devices", options->args[i]);
         if (!options->undo && (device->asks || ha_power_is_sbd(device)))

@@ -140,6 +140,7 @@ typedef struct {
     char *away;              /* nullable: meta hactl-away, the libvirt URI that it was sent to, out of the cluster */
     char *probe_on;          /* nullable: meta hactl-probe-on (ha_discovery.h) */
     char *probe_also;        /* nullable: meta hactl-probe-also */
+    HaMonitor monitor;
     HaOff off;
     char *pin;           /* nullable: node of rsc_location hactl-pin-NAME */
     HaReason pin_reason; /* meta hactl-move */
@@ -300,6 +301,7 @@ typedef enum {
     HA_CHANGE_PROBES_LIMIT,    /* the constraint hactl-probes, and the shared defaults */
     HA_CHANGE_PROBES_FREE,     /* no longer */
     HA_CHANGE_VM_RENAME,       /* by itself: vm, which is stopped; new_name, value = the hash of its definition with that name */
+    HA_CHANGE_MONITOR_SET,     /* vm, running: resume its monitor operation, or else pause it (ha_disarm.h) */
     HA_CHANGES
 } HaChangeKind;
 

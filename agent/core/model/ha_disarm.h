@@ -6,6 +6,9 @@
  * Pacemaker itself ends it, without quorum and without hactl, and what an admin has written of maintenance-mode stays.
  * Pacemaker fences nobody while it manages no resource (needs_fencing() in pcmk_sched_allocate.c, 2.1.5 and 3.0).
  * DLM and sbd do not go by that: ha_disarm_request.c refuses or warns where they are in use.
+ *
+ * Maintenance mode cancels all monitors at once, which in a large cluster keeps the fencer busy until it is killed.
+ * There the monitors are paused in steps beforehand. The VMs stay managed meanwhile.
  */
 #ifndef HA_DISARM_H
 #define HA_DISARM_H
@@ -14,6 +17,13 @@
 
 #define HA_DISARM_MIN_S 60
 #define HA_DISARM_MAX_S (24 * 3600)
+#define HA_DISARM_PAUSE_S 300 /* without a further step, after which the leader resumes the monitors */
+
+typedef enum {
+    HA_MONITOR_FOREIGN, /* an admin has replaced or disabled the operation */
+    HA_MONITOR_ON,
+    HA_MONITOR_PAUSED,
+} HaMonitor;
 
 typedef struct {
     gint64 since_s, until_s; /* Unix time; until_s 0: it is not */

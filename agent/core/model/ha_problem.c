@@ -339,8 +339,7 @@ static const HaProblem networks[] = {
         "autostart."},
     {"rule-violated", STATUS | CHECK, 2, "a group's hard affinity or anti-affinity is violated",
         "Recovery takes priority over these rules. hactl restores them by live migration as soon as a host can take "
-        "the "
-        "VMs. 'hactl events' shows whether such a migration has failed."},
+        "the VMs. 'hactl events' shows whether such a migration has failed."},
     {"vm-network", CHECK, 0, "a network does not start automatically",
         "A libvirt network that a VM needs is not marked for autostart, so the VM cannot run on this host after a "
         "reboot. Run 'virsh net-autostart NETWORK'."},
@@ -441,8 +440,7 @@ static const HaProblem fencing[] = {
         "and 'crm_mon -1', then run 'hactl fence check'."},
     {"fence-tie", CHECK, 0, "two hosts can fence each other",
         "Without a quorum device, both hosts keep quorum when the network between them fails, and both fence at once "
-        "if "
-        "their VMs have the same total priority. Delay the fencing of one host with pcmk_delay_base."},
+        "if their VMs have the same total priority. Delay the fencing of one host with pcmk_delay_base."},
     {"fence-delay", CHECK, 0, "a fencing delay is unnecessary",
         "A device waits before it fences. Only two hosts without a quorum device need that; here it only delays "
         "recovery. Delete the parameter."},

@@ -18,7 +18,7 @@ void ha_refusal_add(GString *text, const char *vm, const char *node, const char 
     g_string_append_printf(text, "%s\t%s\t%s\n", vm, node, line);
 }
 
-static gboolean is_fresh(const char *text, gint64 now_ms)
+gboolean ha_refusal_is_fresh(const char *text, gint64 now_ms)
 {
     gint64 age_ms = g_str_has_prefix(text, AT) ? now_ms - g_ascii_strtoll(text + strlen(AT), NULL, 10) : G_MAXINT64;
     return age_ms >= 0 && age_ms <= HA_REFUSAL_OLD_MS;
@@ -26,7 +26,7 @@ static gboolean is_fresh(const char *text, gint64 now_ms)
 
 char *ha_refusal_find(const char *text, gint64 now_ms, const char *vm, const char *node)
 {
-    if (!text || !is_fresh(text, now_ms))
+    if (!text || !ha_refusal_is_fresh(text, now_ms))
         return NULL;
     g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
     for (guint i = 1; lines[i]; i++) {

@@ -17,6 +17,8 @@
 GString *ha_refusal_new(gint64 now_ms);
 /** ha_refusal_add - one more. @why: any text. */
 void ha_refusal_add(GString *text, const char *vm, const char *node, const char *why);
+/** ha_refusal_is_fresh - is @text still to be believed? */
+gboolean ha_refusal_is_fresh(const char *text, gint64 now_ms);
 /** ha_refusal_find - @text: nullable. Returns: (transfer full) why @vm can't go live to @node; NULL: nothing is known
  * to stand in the way, or @text is old. */
 char *ha_refusal_find(const char *text, gint64 now_ms, const char *vm, const char *node);

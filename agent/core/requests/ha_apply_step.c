@@ -136,10 +136,15 @@ static GPtrArray *list_work(const HaView *view, const HaManifest *manifest, cons
     return works;
 }
 
+guint ha_apply_step_actions(guint n_vms)
+{
+    return HA_APPLY_STEP_ACTIONS * FEW_VMS / MAX(n_vms, FEW_VMS);
+}
+
 /* Returns: how many of @works it has marked as later. */
 static guint defer(const GPtrArray *works, guint n_vms)
 {
-    guint actions_max = HA_APPLY_STEP_ACTIONS * FEW_VMS / MAX(n_vms, FEW_VMS);
+    guint actions_max = ha_apply_step_actions(n_vms);
     g_autoptr(GPtrArray) ordered = g_ptr_array_new();
     guint actions = 0, n_later = 0;
     g_ptr_array_extend(ordered, (GPtrArray *)works, NULL, NULL);

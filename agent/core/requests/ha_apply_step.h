@@ -15,6 +15,9 @@
 #define HA_APPLY_STEP_VMS 200u     /* that one step may change */
 #define HA_APPLY_STEP_ACTIONS 200u /* probes, starts, stops and the like that it may cause; fewer among many VMs */
 
+/** ha_apply_step_actions - Returns: that limit in a cluster of @n_vms. */
+guint ha_apply_step_actions(guint n_vms);
+
 /**
  * ha_apply_step - cut @apply's changes and lines down to its next step.
  * @apply: of ha_apply_plan for @view and @manifest, without refusals.

@@ -9,6 +9,7 @@
 #include "agent/core/model/ha_beat.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/plan/ha_park.h"
+#include "agent/core/requests/ha_apply_step.h"
 #include "agent/core/rules/ha_disarmed.h"
 
 /* ---- disarm ---- */
@@ -102,8 +103,29 @@ static void write_one(
 {
     GPtrArray *changes = ha_change_list_new(), *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     g_ptr_array_add(changes, change);
+    ha_disarmed_resume(core->view->config, changes);
     g_ptr_array_add(notes, note);
     ha_write(core, effects, changes, FALSE, notes, request->id, answer);
+}
+
+/* Returns: FALSE if so few monitors are left that maintenance mode may cancel them at once. */
+static gboolean pause_monitors(HaCore *core, const HaRequest *request, GPtrArray *effects)
+{
+    const HaConfig *config = core->view->config;
+    g_autoptr(GPtrArray) changes = ha_change_list_new();
+    guint left = 0, step = ha_apply_step_actions(config->vms->len);
+    for (guint i = 0; request->paced && !config->disarmed && i < config->vms->len; i++) {
+        const HaConfigVm *vm = config->vms->pdata[i];
+        if (vm->monitor != HA_MONITOR_ON || !vm->wanted_running || !vm->managed)
+            continue;
+        if (changes->len < step)
+            g_ptr_array_add(changes, ha_change_new(HA_CHANGE_MONITOR_SET, vm->name, NULL, NULL));
+        else
+            left++;
+    }
+    if (left)
+        ha_write(core, effects, g_steal_pointer(&changes), FALSE, NULL, request->id, ha_apply_step_answer(step, left));
+    return left > 0;
 }
 
 static void do_disarm(HaCore *core, const HaRequest *request, GPtrArray *effects)
@@ -124,7 +146,7 @@ static void do_disarm(HaCore *core, const HaRequest *request, GPtrArray *effects
     } else if (busy) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "%s, and disarming would interrupt that; try again when 'hactl status' shows that it has finished", busy);
-    } else {
+    } else if (!pause_monitors(core, request, effects)) {
         HaDisarm disarm = {.since_s = core->view->now_s,
             .until_s = core->view->now_s + request->deadline_s,
             .by = request->by,
@@ -164,7 +186,7 @@ static void do_arm(HaCore *core, const HaRequest *request, GPtrArray *effects)
     const HaConfig *config = core->view->config;
     const HaConfigNode *lost = ha_disarmed_lost(config);
     g_autofree char *objection = config->disarmed && !request->force ? would_fence(core->view) : NULL;
-    if (!config->disarm.until_s) {
+    if (!config->disarm.until_s && !ha_disarmed_resume(config, NULL)) {
         ha_answer(core, effects, request->id, HA_ANSWER_OK, "the cluster is already armed");
         return;
     }

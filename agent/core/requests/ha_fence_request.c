@@ -94,11 +94,8 @@ static void do_add(HaCore *core, const HaRequest *request, GPtrArray *effects)
 static const HaFenceDevice *own_device(HaCore *core, const HaRequest *request, GPtrArray *effects)
 {
     const HaConfig *config = core->view->config;
-    g_autofree char *id = resource_id(request->fence);
     const char *name = request->fence->name;
-    const HaFenceDevice *own = ha_fence_find(config, id);
-    if (!own)
-        own = ha_fence_find(config, name);
+    const HaFenceDevice *own = ha_fence_find_typed(config, name);
     if (!own)
         ha_answer(
             core, effects, request->id, HA_ANSWER_UNKNOWN, "no fence device named %s; run 'hactl fence list' to see the devices", name);

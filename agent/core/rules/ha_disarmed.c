@@ -10,6 +10,8 @@ typedef struct {
     gint64 warned_s; /* of the end that was warned of; 0 none */
     gint64 until_s;  /* of the end that is in end_ms */
     gint64 end_ms;
+    guint paused;     /* monitors */
+    gint64 resume_ms; /* if their number stays the same */
 } Seen;
 static const HaRecallKind SEEN = {HA_RECALL_CLUSTER, sizeof(Seen), NULL};
 
@@ -110,9 +112,44 @@ static void tell(HaCore *core, GPtrArray *effects)
 
 /* ---- afterwards ---- */
 
+guint ha_disarmed_resume(const HaConfig *config, GPtrArray *changes)
+{
+    guint n = 0;
+    for (guint i = 0; i < config->vms->len; i++) {
+        const HaConfigVm *vm = config->vms->pdata[i];
+        n += vm->monitor == HA_MONITOR_PAUSED;
+        if (vm->monitor != HA_MONITOR_PAUSED || !changes)
+            continue;
+        HaChange *change = ha_change_new(HA_CHANGE_MONITOR_SET, vm->name, NULL, NULL);
+        change->running = TRUE;
+        g_ptr_array_add(changes, change);
+    }
+    return n;
+}
+
+/* The command may have lost its terminal between two steps. The hosts' reports come often enough to wake this. */
+static void resume_abandoned(HaCore *core, GPtrArray *effects)
+{
+    Seen *seen = ha_recall_own(core->recall, &SEEN);
+    guint paused = ha_disarmed_resume(core->view->config, NULL);
+    if (paused != seen->paused)
+        seen->resume_ms = core->view->now_ms + HA_DISARM_PAUSE_S * 1000;
+    seen->paused = paused;
+    if (!paused || core->view->now_ms < seen->resume_ms)
+        return;
+    GPtrArray *changes = ha_change_list_new(), *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
+    HaNote *note = ha_note_new(HA_NOTE_ARMED);
+    note->text = g_strdup("'hactl disarm' was not completed, so all VMs are monitored again");
+    g_ptr_array_add(notes, note);
+    ha_disarmed_resume(core->view->config, changes);
+    ha_write(core, effects, changes, FALSE, notes, 0, NULL);
+}
+
 static void tidy(HaCore *core, GPtrArray *effects)
 {
     const HaConfig *config = core->view->config;
+    if (!config->disarm.until_s)
+        resume_abandoned(core, effects);
     if (!config->disarm.until_s || config->disarmed)
         return;
     GPtrArray *changes = ha_change_list_new(), *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);

@@ -19,4 +19,7 @@ const HaConfigNode *ha_disarmed_lost(const HaConfig *config);
 /** ha_disarmed_said - "by root@node1, for 45 min: a new switch". Returns: (transfer full). */
 char *ha_disarmed_said(const HaDisarm *disarm);
 
+/** ha_disarmed_resume - resume the paused monitors. @changes: HaChange*, appended to; nullable. Returns: how many. */
+guint ha_disarmed_resume(const HaConfig *config, GPtrArray *changes);
+
 #endif

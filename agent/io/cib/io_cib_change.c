@@ -485,6 +485,9 @@ static gboolean add_change(const IoCibBuild *build, const HaChange *change, GErr
     case HA_CHANGE_DISARM_CLEAR:
         io_cib_disarm_clear(build);
         return TRUE;
+    case HA_CHANGE_MONITOR_SET:
+        io_cib_disarm_monitor_set(build, change->vm, change->running);
+        return TRUE;
     case HA_CHANGE_CLONE_ORDER_SET:
         io_cib_clone_order(build, change->vm, change->value);
         return TRUE;

@@ -325,6 +325,7 @@ static void decode_vm_meta(const Decoder *decoder, const Entry *entry)
     vm->away = g_strdup(vm_meta(decoder, entry, "hactl-away"));
     vm->probe_on = g_strdup(vm_meta(decoder, entry, IO_CIB_DISCOVERY_ON));
     vm->probe_also = g_strdup(vm_meta(decoder, entry, IO_CIB_DISCOVERY_ALSO));
+    vm->monitor = io_cib_disarm_monitor(entry->primitive);
     ha_off_parse(vm_meta(decoder, entry, "hactl-off"), &vm->off);
     const char *note = vm_meta(decoder, entry, "hactl-move");
     if (note)

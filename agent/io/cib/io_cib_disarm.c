@@ -5,6 +5,7 @@
 #include "agent/io/cib/io_cib_xml.h"
 
 #define SET "hactl-disarm"
+#define PAUSED "paused by hactl disarm"
 
 void io_cib_disarm_decode(const xmlNode *properties, HaDisarm *ret_disarm)
 {
@@ -61,4 +62,32 @@ gboolean io_cib_disarm_extend(xmlNode *cib, const char *text)
 void io_cib_disarm_clear(const IoCibBuild *build)
 {
     io_cib_build_remove(build, "crm_config/cluster_property_set[@id='" SET "']");
+}
+
+static const xmlNode *monitor_of(const xmlNode *primitive)
+{
+    return io_xml_find(io_xml_child(primitive, "operations"), "op", "name", "monitor");
+}
+
+HaMonitor io_cib_disarm_monitor(const xmlNode *primitive)
+{
+    const xmlNode *op = monitor_of(primitive);
+    const char *id = io_xml_attr(op, "id"), *enabled = io_xml_attr(op, "enabled");
+    if (!id || !g_str_has_prefix(id, "hactl-"))
+        return HA_MONITOR_FOREIGN;
+    if (!enabled || io_xml_true(enabled))
+        return HA_MONITOR_ON;
+    return io_xml_attr_is(op, "description", PAUSED) ? HA_MONITOR_PAUSED : HA_MONITOR_FOREIGN;
+}
+
+/* A meta attribute could expire by a rule, but the fencer's time grows with the square of their number. */
+void io_cib_disarm_monitor_set(const IoCibBuild *build, const char *vm, gboolean on)
+{
+    const xmlNode *primitive = io_cib_build_vm(build, vm);
+    if (io_cib_disarm_monitor(primitive) == HA_MONITOR_FOREIGN)
+        return;
+    xmlNode *operations = io_cib_build_child(io_cib_build_resource(build, "primitive", vm), "operations", NULL);
+    xmlNode *op = io_cib_build_child(operations, "op", io_xml_attr(monitor_of(primitive), "id"));
+    io_cib_build_prop(op, "enabled", on ? "true" : "false");
+    io_cib_build_prop(op, "description", on ? "" : PAUSED);
 }

@@ -20,4 +20,8 @@ void io_cib_disarm_clear(const IoCibBuild *build);
  * expired one. */
 gboolean io_cib_disarm_extend(xmlNode *cib, const char *text);
 
+HaMonitor io_cib_disarm_monitor(const xmlNode *primitive);
+/** io_cib_disarm_monitor_set - does nothing if @vm is gone, or has a foreign monitor. */
+void io_cib_disarm_monitor_set(const IoCibBuild *build, const char *vm, gboolean on);
+
 #endif

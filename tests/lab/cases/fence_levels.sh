@@ -6,7 +6,7 @@ source "$(dirname "$0")/lib.sh"
 # shellcheck disable=SC2034 # begin's
 VMS=(vm3)
 cleanup() { lab down; }
-feeds_remedy() { { hactl status --json || true; } | jq -r '.problems[] | select(.id == "fence-feeds") | .commands[]' | grep .; }
+feeds_remedy() { { hactl status --json || true; } | jq -r '.problems[] | select(.kind == "fence-feeds") | .commands[]' | grep .; }
 switched() { on node1 sh -c 'cat /srv/shared/switched && rm /srv/shared/switched' | xargs; }
 
 begin
@@ -26,7 +26,9 @@ until_true 60 "status warns of the two PDUs" feeds_remedy
 expect 5 hactl fence combine pdu-a pdu-c
 expect 5 hactl fence combine pdu-a fence-node2
 expect_err 'no host is fenced by two'
-expect 0 on node1 sh -c "$(feeds_remedy)"
+remedy=$(feeds_remedy)
+expect 0 hactl fence combine pdu-a pdu-b
+expect 0 on node1 sh -c "$remedy"
 expect_out 'fence node3 only together'
 until_true 60 "the warning has ended" eval '! feeds_remedy'
 

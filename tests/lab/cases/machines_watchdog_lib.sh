@@ -7,7 +7,7 @@ SLOWNESS_S=30 # what an emulated host may need beyond the computed time, for Pac
 
 power_loss() { hactl node list --json | jq -er --arg node "$1" ".nodes[] | select(.name == \$node) | .$2"; }
 all_fenced_by() { hactl node list --json | jq -e --arg way "$1" 'all(.nodes[]; .power_loss == $way)'; }
-no_watchdog_problem() { hactl status --json | jq -e 'all(.problems[]; .id != "watchdog")'; }
+no_watchdog_problem() { hactl status --json | jq -e 'all(.problems[]; .kind != "watchdog")'; }
 
 watchdog_command() { # WAY ARGUMENT...: no VM is interrupted, no host is reset, and the VM is back on its host
     local boots

@@ -4,7 +4,7 @@
 source "$(dirname "$0")/lib.sh"
 
 VMS=(vm3 vm4 vm5)
-violated() { { hactl status --json || true; } | jq -r '.problems[].id' | grep -x rule-violated; }
+violated() { { hactl status --json || true; } | jq -r '.problems[].kind' | grep -x rule-violated; }
 stickiness_is() { [[ $(on node1 crm_resource --resource vm5 --meta --get-parameter resource-stickiness) == "$1" ]]; }
 repaired() { all_run && [[ $(vms_on node3) ]] && ! violated; }
 
@@ -29,6 +29,12 @@ until_true 60 "the agent knows that node3 is full" on node1 grep 'vm3.node3.*mem
 expect 0 on node1 crm_resource --move --resource vm3 --node node3
 until_true 60 "the agent has refused" on node1 grep 'migrate_to.*vm3.*memory' /var/log/pacemaker/pacemaker.log
 expect 0 on node1 crm_resource --clear --resource vm3
+from=$(vm_node vm4)
+for host in $(hosts); do on "$host" sh -c 'systemctl stop hactld && rm -f /run/hactl/refused'; done
+expect 0 on node1 crm_resource --move --resource vm4 --node node3
+until_true 60 "the agent has refused without hactld" on "$from" grep 'migrate_to.*vm4.*needs 96 MiB' /var/log/pacemaker/pacemaker.log
+expect 0 on node1 crm_resource --clear --resource vm4
+for host in $(hosts); do on "$host" systemctl start hactld; done
 say "no VM moves to a full host, neither for the rule nor for an admin's constraint"
 
 expect 0 on node1 crm_attribute --utilization --node node3 --name memory --delete

@@ -1,7 +1,7 @@
 #!/bin/bash
 # A host without Pacemaker, or with a silent libvirt, neither blocks a start nor lets a VM run twice. No hactld helps.
 #
-#   start_guard.sh [PART...]    parts: pending cold unseen unfenced silent
+#   start_guard.sh [PART...]    parts: pending cold unseen unfenced silent returned
 source "$(dirname "$0")/lib.sh"
 
 # shellcheck disable=SC2034 # begin reads it
@@ -97,14 +97,17 @@ part_unfenced() {
     say "a start is refused while a lost host that may run the VM is not fenced"
 }
 
+limit_probes() {
+    on node1 crm_attribute --name hactl-probes --update limited
+    until_true 120 "the probes are limited" on node1 cibadmin --query --xpath "//rsc_location[@id='hactl-probes']"
+    assert_clean
+}
 refused() { on node1 crm_mon -1f | grep "$1"; }
 refresh() { expect 0 on node1 crm_resource --refresh --resource vm3; }
 # The probe attributes name other hosts, as they do after a failover without hactld.
 part_silent() {
     rests_on_node3 >/dev/null || expect 0 hactl migrate vm3 --to node3
-    on node1 crm_attribute --name hactl-probes --update limited
-    until_true 120 "the probes are limited" on node1 cibadmin --query --xpath "//rsc_location[@id='hactl-probes']"
-    assert_clean
+    limit_probes
     everywhere systemctl stop hactld
     set_meta hactl-probe-on node1
     set_meta hactl-probe-also node2
@@ -136,7 +139,34 @@ part_silent() {
 }
 rests_on_node3() { all_run && has_qemu node3; }
 
-(($#)) || set -- pending cold unseen unfenced silent
+# The VM migrates to a host that is not probed, which then fails and returns. Without Debian's patches, Pacemaker 2.1.5
+# would take that migration for unfinished. The source is not the DC, whose history is rewritten at a join.
+part_returned() {
+    local source lost
+    ADMIN=$(dc)
+    lost=$(other_than "$ADMIN" node1) source=$(other_than "$ADMIN" "$lost")
+    [[ $(vm_node vm3) == "$source" ]] || expect 0 hactl migrate vm3 --to "$source"
+    limit_probes
+    everywhere systemctl --quiet disable --now hactld
+    set_meta hactl-probe-on "$source"
+    set_meta hactl-probe-also "$ADMIN"
+    expect 0 on node1 sh -c "crm_resource --move -r vm3 --node $lost && crm_resource --wait && crm_resource --clear -r vm3"
+    lab power off "$lost" --hold
+    until_true 180 "the VM has failed over" eval "has_qemu $source || has_qemu $ADMIN"
+    expect 0 on node1 crm_resource --wait
+    lab wait guest vm3
+    mark_ticks
+    lab power on "$lost"
+    lab wait cluster --timeout 120
+    expect 0 on node1 crm_resource --wait
+    assert_once
+    assert_births vm3 0
+    say "the return of a former migration target has not restarted the VM"
+    everywhere systemctl --quiet enable hactld
+    rejoin
+}
+
+(($#)) || set -- pending cold unseen unfenced silent returned
 for part in "$@"; do
     begin
     "part_$part"

@@ -187,6 +187,21 @@ static HaChange *add_group(const char *name)
     return ha_change_group_set(group);
 }
 
+static void test_monitor(void **state)
+{
+    Lab *lab = *state;
+    ha_config_free(apply(lab, add_group("gold")));
+    ha_config_free(apply(lab, add_vm("vm3", "gold", TRUE)));
+    g_autoptr(HaConfig) paused = apply(lab, ha_change_new(HA_CHANGE_MONITOR_SET, "vm3", NULL, NULL));
+    assert_int_equal(ha_config_find_vm(paused, "vm3")->monitor, HA_MONITOR_PAUSED);
+    assert_present(lab, "//primitive[@id='vm3']//op[@name='monitor'][@interval='10s'][@enabled='false']");
+    HaChange *resume = ha_change_new(HA_CHANGE_MONITOR_SET, "vm3", NULL, NULL);
+    resume->running = TRUE;
+    g_autoptr(HaConfig) resumed = apply(lab, resume);
+    assert_int_equal(ha_config_find_vm(resumed, "vm3")->monitor, HA_MONITOR_ON);
+    assert_absent(lab, "//op[@enabled='false' or @description!='']");
+}
+
 static void test_vm_add(void **state)
 {
     Lab *lab = *state;
@@ -499,6 +514,7 @@ int main(void)
         CASE(test_home),
         CASE(test_wish),
         CASE(test_disarm),
+        CASE(test_monitor),
         CASE(test_alerts),
         CASE(test_standby),
         CASE(test_standby_transient),

@@ -13,6 +13,7 @@ static const HaEffect *disarm_with(Bench *bench, gint64 for_s, gboolean force)
     request->why = g_strdup("new switch, 4711");
     request->deadline_s = for_s;
     request->force = force;
+    request->paced = TRUE;
     step(bench, (HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
     return effect(bench, HA_EFFECT_CHANGE);
 }
@@ -179,12 +180,78 @@ static void sbd_takes_force_or_refuses_it(void **state G_GNUC_UNUSED)
     bench_free(&bench);
 }
 
+/* Completes the leader's writes. Returns: how many monitors they have paused or resumed. */
+static guint write_monitors(Bench *bench, HaMonitor monitor)
+{
+    const HaEffect *write = effect(bench, HA_EFFECT_CHANGE);
+    guint64 id = write ? write->id : 0;
+    guint n = 0;
+    for (guint i = 0; write && i < write->changes->len; i++) {
+        const HaChange *change = write->changes->pdata[i];
+        if (change->kind != HA_CHANGE_MONITOR_SET)
+            continue;
+        assert_int_equal(change->running, monitor == HA_MONITOR_ON);
+        fixture_vm(bench->world, change->vm)->monitor = monitor;
+        n++;
+    }
+    if (id) {
+        give_config(bench);
+        give_done(bench, id, HA_DONE_OK);
+    }
+    return n;
+}
+
+/* 500 VMs, of which 250 are monitored, after the first step. */
+static Bench bench_pausing(void)
+{
+    Bench bench = bench_leading();
+    for (guint i = 0; i < 498; i++) {
+        g_autofree char *name = g_strdup_printf("many%03u", i);
+        fixture_add(bench.world, name, "node2", 1)->monitor = i < 250 ? HA_MONITOR_ON : HA_MONITOR_FOREIGN;
+    }
+    give_report(&bench, "node2");
+    give_config(&bench);
+    write_monitors(&bench, HA_MONITOR_ON);
+    assert_int_equal(disarm(&bench, 600)->changes->len, 100);
+    assert_int_equal(write_monitors(&bench, HA_MONITOR_PAUSED), 100);
+    assert_non_null(strstr(effect(&bench, HA_EFFECT_ANSWER)->text, "VMs left: 150"));
+    assert_int_equal(notes_of(&bench, HA_NOTE_DISARMED), 0);
+    return bench;
+}
+
+static void a_large_cluster_is_disarmed_in_steps(void **state G_GNUC_UNUSED)
+{
+    Bench bench = bench_pausing();
+    disarm(&bench, 600);
+    assert_int_equal(write_monitors(&bench, HA_MONITOR_PAUSED), 100);
+    assert_int_equal(((const HaChange *)disarm(&bench, 600)->changes->pdata[0])->kind, HA_CHANGE_DISARM_SET);
+    assert_int_equal(write_monitors(&bench, HA_MONITOR_ON), 200); /* so that they return without hactld */
+    bench_free(&bench);
+}
+
+static void abandoned_steps_are_undone(void **state G_GNUC_UNUSED)
+{
+    Bench armed = bench_pausing(), left = bench_pausing();
+    arm(&armed, FALSE);
+    assert_int_equal(write_monitors(&armed, HA_MONITOR_ON), 100);
+    left.now_ms += (HA_DISARM_PAUSE_S - 1) * 1000;
+    give_report(&left, "node1");
+    assert_int_equal(write_monitors(&left, HA_MONITOR_ON), 0);
+    left.now_ms += 2000;
+    give_report(&left, "node1");
+    assert_int_equal(write_monitors(&left, HA_MONITOR_ON), 100);
+    bench_free(&armed);
+    bench_free(&left);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(the_text_is_read_back),
         cmocka_unit_test(a_time_without_sense_is_refused),
         cmocka_unit_test(not_while_a_vm_moves),
+        cmocka_unit_test(a_large_cluster_is_disarmed_in_steps),
+        cmocka_unit_test(abandoned_steps_are_undone),
         cmocka_unit_test(pacemakers_work_is_refused_meanwhile),
         cmocka_unit_test(a_silent_host_takes_force),
         cmocka_unit_test(a_dlm_lockspace_refuses_it_even_with_force),
