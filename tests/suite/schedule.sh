@@ -4,7 +4,7 @@
 
 WORK=$TOP/build/suite
 STATE=${HACTL_LAB_STATE:-/var/tmp/hactl-lab}
-OPTIONAL_UNTIL_S=$((50 * 60)) # CI begins no case of its rotation later than this
+OPTIONAL_UNTIL_S=$((35 * 60)) # CI begins no case of its rotation later than this
 declare -A UNFINISHED=() SLOT_JOB=() SLOT_PID=() SLOT_BEGUN=() SLOT_KEEPS=() BUILT=()
 FAILED=()
 
@@ -181,13 +181,15 @@ run_jobs() { # AT_ONCE JOB...
     for slot in $(seq 2 "$LABS"); do slot_clear "$slot"; done
 }
 
-# Jobs that can use the same lab follow each other. Debian 13 is first.
+# Jobs that can use the same lab follow each other. Debian 13 is first. Of those with a lab of their own the longest
+# is first, so that the slots end together.
 in_order() {
-    local job
+    local job weight
     local -A rank=([shared]=2 [own]=3 [mixed]=3 [alone]=4 [none]=4 [machines]=5 [campaign]=6)
     for job in "$@"; do
         [[ $job != package/* ]] || continue
-        echo "$([[ $(group_of "$job") == unit ]] && echo 1 || echo "${rank[${LAB[$job]}]}") ${job#*/} $job"
+        if [[ ${LAB[$job]} =~ ^(own|mixed)$ ]]; then weight=${MINUTES[$job]}; else weight=${job#*/}; fi
+        echo "$([[ $(group_of "$job") == unit ]] && echo 1 || echo "${rank[${LAB[$job]}]}") $weight $job"
     done | sort --stable -k1,1n -k2,2nr | cut -d ' ' -f 3
 }
 

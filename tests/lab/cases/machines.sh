@@ -150,9 +150,10 @@ add_bmcs() {
     for n in 1 2; do
         expect 0 hactl fence add "n$n" --agent=fence_ipmilan --host="node$n" ip="10.70.0.20$n" username=lab lanplus=1 cipher=3 \
             password="@/etc/hactl/fence/n$n" --timeout 10m
-        expect 0 on node1 cibadmin --modify --xml-text "<op id='hactl-fence-n$n-monitor' interval='3600s'/>"
+        monitor_hourly "n$n"
     done
 }
+monitor_hourly() { expect 0 on node1 cibadmin --modify --xml-text "<op id='hactl-fence-$1-monitor' interval='3600s'/>"; }
 
 rest_idle_token() {
     on node1 sed -i -E 's/^(\s*)token: .*/&\n\1seqno_unchanged_const: 2/' /etc/corosync/corosync.conf

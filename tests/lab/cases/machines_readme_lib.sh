@@ -48,6 +48,7 @@ part_readme_server() {
 part_readme_bmcs() {
     local n
     for n in $(seq "$HOSTS"); do type_on node1 "$(readme_command 'fence add' | sed -E "s/(n|node|\.20)3/\1$n/g")"; done
+    ((HOSTS == 3)) || for n in 1 2; do monitor_hourly "n$n"; done
 }
 
 part_readme_watchdog() {
