@@ -76,16 +76,32 @@ static void check_pin(Sim *sim, const SimVm *vm, guint to)
 }
 
 /* A drain's plan may have VMs of other nodes make room first. */
-static gboolean makes_room(const HaCore *core, const HaConfigNode *node, const SimVm *vm)
+static gboolean makes_room(const HaCore *core, const char *node, const HaWish *wish, const SimVm *vm)
 {
-    HaPermit permit = ha_wish_permit(ha_node_wish(node));
-    g_autoptr(HaPlan) plan = ha_core_plan_drain(core, node->node, &permit);
+    HaPermit permit = ha_wish_permit(wish);
+    g_autoptr(HaPlan) plan = ha_core_plan_drain(core, node, &permit);
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
-        if (g_strcmp0(move->vm, vm->name) == 0 && g_strcmp0(move->from, node->node) != 0)
+        if (g_strcmp0(move->vm, vm->name) == 0 && g_strcmp0(move->from, node) != 0)
             return TRUE;
     }
     return FALSE;
+}
+
+/* A drain's first wave is in the same write as the drain itself. */
+static gboolean makes_room_at_once(const HaCore *core, const GPtrArray *changes, const SimVm *vm)
+{
+    gboolean room = FALSE;
+    for (guint i = 0; i < changes->len; i++) {
+        const HaChange *change = changes->pdata[i];
+        HaWish wish = {0};
+        if (change->kind != HA_CHANGE_WISH_SET)
+            continue;
+        ha_wish_parse(change->value, &wish);
+        room |= wish.kind == HA_WISH_DRAIN && makes_room(core, change->node, &wish, vm);
+        ha_wish_clear(&wish);
+    }
+    return room;
 }
 
 /* A drain that lasts, or a host whose hardware fails. */
@@ -98,17 +114,17 @@ static gboolean leaves(const HaCore *core, const HaConfigNode *node)
 /* Nothing is moved for balance while a node is drained, returned to or lost, as far as the leader knows; nor a VM whose
  * group does not want it. What makes room for a drain goes on, whatever else is drained or returned to, and goes where
  * "suggest" says that an admin decides: he has. */
-static void check_balance(Sim *sim, guint leader, const SimVm *vm)
+static void check_balance(Sim *sim, guint leader, const GPtrArray *changes, const SimVm *vm)
 {
     const HaCore *core = sim_daemon_core(sim, leader);
     const HaConfig *config = core ? ha_core_view(core)->config : NULL;
     const HaConfigNode *busy = NULL, *drained = NULL;
-    gboolean room = FALSE;
+    gboolean room = config && makes_room_at_once(core, changes, vm);
     for (guint i = 0; config && i < config->nodes->len; i++) {
         const HaConfigNode *node = config->nodes->pdata[i];
         if (leaves(core, node)) {
             drained = node;
-            room |= makes_room(core, node, vm);
+            room |= makes_room(core, node->node, ha_node_wish(node), vm);
         }
         if (ha_node_wish(node)->kind == HA_WISH_RETURN)
             drained = node;
@@ -154,7 +170,7 @@ void sim_law_effect(Sim *sim, guint node, const HaEffect *effect)
         ha_move_note_parse(change->value, &parsed);
         if (parsed.pin_reason == HA_REASON_BALANCE && !(sim_rules_hard(sim->vms[sim_find_vm(sim, change->vm)].group) &&
                                                           g_strcmp0(parsed.pin_by, HA_REPAIR_BY) == 0))
-            check_balance(sim, node, &sim->vms[sim_find_vm(sim, change->vm)]);
+            check_balance(sim, node, effect->changes, &sim->vms[sim_find_vm(sim, change->vm)]);
         g_free(parsed.pin_by);
     }
 }

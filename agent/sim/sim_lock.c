@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_lock.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/sim/sim_daemon.h"
+#include "agent/sim/sim_disarm.h"
 #include "agent/sim/sim_host.h"
 
 #define AGENT_WAITS_MS 102000 /* of the 120 s that a start has */
@@ -45,8 +46,22 @@ void sim_lock_report(const Sim *sim, guint node, HaReport *report)
     }
 }
 
+static void on_check(Sim *sim, SimEvent *event);
+
+static void await_armed(Sim *sim, SimEvent *event G_GNUC_UNUSED)
+{
+    if (sim_disarm_holds(sim))
+        sim_at(sim, CHECK_MS, await_armed);
+    else
+        sim_at(sim, LATE_MS, on_check);
+}
+
 static void on_check(Sim *sim, SimEvent *event G_GNUC_UNUSED)
 {
+    if (sim_disarm_holds(sim)) { /* nothing may start, so the time counts from the arming */
+        sim_at(sim, CHECK_MS, await_armed);
+        return;
+    }
     sim_at(sim, CHECK_MS, on_check);
     for (guint i = 0; i < sim->n_vms; i++) {
         const SimVm *vm = &sim->vms[i];

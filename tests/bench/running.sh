@@ -33,7 +33,8 @@ cold_start() {
     wait
     for host in "${HOSTS[@]}"; do
         lab power on "$host"
-        until_true 60 "$host has booted" on "$host" systemctl unmask --quiet pacemaker
+        until_true 60 "$host has booted" on "$host" systemctl is-active corosync
+        on "$host" systemctl unmask --quiet pacemaker
         on "$host" env CIB_file=/var/lib/pacemaker/cib/cib.xml cibadmin --replace --scope resources --xml-pipe <"$WORK/resources.xml"
     done
     for host in "${HOSTS[@]}"; do on "$host" systemctl start pacemaker & done

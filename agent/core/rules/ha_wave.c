@@ -163,7 +163,8 @@ static void add(const HaCore *core, HaWave *wave, const HaConfigNode *node, cons
 
 void ha_wave_fill(const HaCore *core, HaWave *wave, const HaConfigNode *node, const GPtrArray *ready)
 {
-    if (!ready->len || wave->lanes == wave->lanes_max)
+    /* A host that has returned but still awaits its fencing reports VMs, which Pacemaker will not migrate. */
+    if (!ready->len || wave->lanes == wave->lanes_max || node->state == HA_NODE_UNCLEAN)
         return;
     wave->lanes++;
     for (guint i = 0; i < ready->len; i++)
