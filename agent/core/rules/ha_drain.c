@@ -431,12 +431,42 @@ static void end_return(HaCore *core, const HaConfigNode *node, const Wish *wish,
     write_list(core, effects, changes, end_note(HA_NOTE_RETURN_DONE, node->node, wish->stays->str));
 }
 
+/* An admin has set standby, and Pacemaker has failed to migrate every VM that is left. It would try for ever. */
+static gboolean standby_is_stuck(const HaCore *core, const HaConfigNode *node)
+{
+    const HaView *view = core->view;
+    guint failed = 0;
+    if (!node->standby || node->state != HA_NODE_ONLINE || core->tool_effect)
+        return FALSE;
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (!vm->managed || !ha_view_is_on(view, vm, node->node))
+            continue;
+        if (ha_move_state(view, vm) != HA_MOVE_REVOKED)
+            return FALSE;
+        failed++;
+    }
+    return failed > 0;
+}
+
+static void postpone_standby(HaCore *core, const HaConfigNode *node, GPtrArray *effects)
+{
+    GPtrArray *changes = ha_change_list_new();
+    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_STANDBY_CLEAR, NULL, node->node, NULL));
+    write_list(core, effects, changes, end_note(HA_NOTE_NODE_STATE, node->node, "standby -> draining"));
+}
+
 static void reconcile_wish(HaCore *core, const HaConfigNode *node, HaWave *wave, GPtrArray *effects)
 {
     const HaWish *asked = ha_node_wish(node);
     Drain *mark = ha_recall_of(core->recall, &DRAINS, node->node);
     if (asked->hold != HA_HOLD_NONE)
         return;
+    if (asked->kind == HA_WISH_DRAIN && !asked->hardware && !asked->leaving && ha_write_ready(core) &&
+        standby_is_stuck(core, node)) {
+        postpone_standby(core, node, effects);
+        return;
+    }
     Wish wish = read_wish(core, node);
     if (asked->kind == HA_WISH_DRAIN)
         ha_drain_targets_keep(core, node, wish.plan);
