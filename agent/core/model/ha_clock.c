@@ -64,6 +64,15 @@ gint64 ha_clock_off_s(const HaView *view, const char *node)
     return (offset_ms - agreed_ms) / 1000;
 }
 
+gint64 ha_clock_ahead_s(const HaView *view, const char *node)
+{
+    gint64 offset_ms = view->own_unix_ms - view->now_ms;
+    if (strcmp(node, view->self) != 0 && !offset_of(view, node, &offset_ms))
+        return 0;
+    gint64 ahead_ms = view->now_ms + offset_ms - view->now_unix_ms;
+    return ahead_ms < HA_CLOCK_APART_MS ? 0 : ahead_ms / 1000;
+}
+
 gint64 ha_clock_skew_s(const HaView *view, const char *node)
 {
     const HaViewReport *last = ha_view_last_report(view, node);

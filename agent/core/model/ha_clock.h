@@ -24,6 +24,10 @@ gboolean ha_clock_agreed(const HaView *view);
  * 0 when it agrees, or nobody knows. */
 gint64 ha_clock_off_s(const HaView *view, const char *node);
 
+/** ha_clock_ahead_s - by how much @node's own clock is ahead of the view's time, with or without a majority.
+ * Returns: 0 when it agrees, is behind, or nobody knows. */
+gint64 ha_clock_ahead_s(const HaView *view, const char *node);
+
 /** ha_clock_skew_s - by how much the time that @node goes by is ahead of the view's: what its hactld writes bears it.
  */
 gint64 ha_clock_skew_s(const HaView *view, const char *node);

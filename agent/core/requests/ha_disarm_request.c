@@ -7,6 +7,7 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_beat.h"
+#include "agent/core/model/ha_clock.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/requests/ha_apply_step.h"
@@ -78,6 +79,20 @@ static char *dlm_refusal(const HaView *view)
     return NULL;
 }
 
+/* Pacemaker ends it by the DC's clock, and any host can become the DC. Returns: (transfer full), nullable. */
+static char *clock_refusal(const HaView *view)
+{
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const char *node = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
+        gint64 ahead_s = ha_clock_ahead_s(view, node);
+        if (ahead_s)
+            return g_strdup_printf("the clock of %s is %" G_GINT64_FORMAT " s ahead, so Pacemaker could resume fencing "
+                                   "that much too early; synchronize the hosts' clocks first",
+                node, ahead_s);
+    }
+    return NULL;
+}
+
 /* What may still fence a host. Returns: (transfer full), nullable. */
 static char *disarm_warning(const HaView *view)
 {
@@ -135,11 +150,14 @@ static void do_disarm(HaCore *core, const HaRequest *request, GPtrArray *effects
     const char *resets = self_fencing(config);
     /* To refuse more time would only add Pacemaker's fencing to theirs. */
     g_autofree char *dlm = config->disarmed ? NULL : dlm_refusal(core->view);
+    g_autofree char *clock = config->disarmed ? NULL : clock_refusal(core->view);
     const char *sbd = config->disarmed || request->force ? NULL : sbd_resets(config);
     if (request->deadline_s < HA_DISARM_MIN_S || request->deadline_s > HA_DISARM_MAX_S) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "the duration must be between 1 minute and 24 hours");
     } else if (resets || dlm) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", resets ? resets : dlm);
+    } else if (clock) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", clock);
     } else if (sbd) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "%s; add --force if your work cannot cause that, or run 'hactl fence watchdog disable' first", sbd);

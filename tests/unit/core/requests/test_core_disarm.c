@@ -150,6 +150,17 @@ static void a_dlm_lockspace_refuses_it_even_with_force(void **state G_GNUC_UNUSE
     bench_free(&bench);
 }
 
+static void a_clock_that_is_ahead_refuses_it(void **state G_GNUC_UNUSED)
+{
+    Bench bench = bench_leading();
+    HaReport *report = (HaReport *)ha_view_report(bench.core->view, "node3");
+    report->time_s = bench.core->view->now_s + 3600;
+    expect_refusal(&bench, TRUE, "the clock of node3 is 3");
+    report->time_s -= 7200;
+    assert_non_null(disarm_with(&bench, 600, FALSE));
+    bench_free(&bench);
+}
+
 static void a_host_that_does_not_report_dlm_is_named(void **state G_GNUC_UNUSED)
 {
     for (guint all = 0; all <= 1; all++) {
@@ -256,6 +267,7 @@ int main(void)
         cmocka_unit_test(a_silent_host_takes_force),
         cmocka_unit_test(a_dlm_lockspace_refuses_it_even_with_force),
         cmocka_unit_test(a_host_that_does_not_report_dlm_is_named),
+        cmocka_unit_test(a_clock_that_is_ahead_refuses_it),
         cmocka_unit_test(sbd_takes_force_or_refuses_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
