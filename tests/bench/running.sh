@@ -15,6 +15,9 @@ paced() {
     say "$1: $((SECONDS - begun)) s; so far $(checks_missed) liveness checks were missed and $(daemons_killed) daemons killed"
 }
 
+# Pacemaker keeps the buffers of each liveness check that a daemon has missed.
+shm_mib() { for host in "${HOSTS[@]}"; do on "$host" df -m --output=used /dev/shm | tail -n 1; done | sort -n | tail -n 1; }
+
 # As the leader leaves VMs that run, and have never moved: each is probed on one host.
 as_if_running() {
     on node1 cibadmin --query --scope resources | awk '
