@@ -211,7 +211,7 @@ void sim_pool_pins(Sim *sim, const GPtrArray *changes)
         guint index = sim_find_vm(sim, change->vm);
         const SimVm *vm = &sim->vms[index];
         guint from = sim_schedule_active_on(sim, vm);
-        if (from == SIM_NOBODY || !vm->pool)
+        if (from == SIM_NOBODY || !vm->pool || sim_law_is_adopted(change->value))
             continue;
         if (is_for_storage(change))
             check_pin(sim, vm, from, sim_find_node(sim, change->node));

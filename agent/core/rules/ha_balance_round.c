@@ -44,14 +44,14 @@ static const char *restless_node(const HaCore *core, const HaConfigNode *node)
 {
     const HaView *view = core->view;
     const HaReport *report = ha_view_report(view, node->node);
+    if (node->state == HA_NODE_UNCLEAN)
+        return "the host is lost and is waiting to be fenced";
     if (ha_node_wish(node)->kind == HA_WISH_RETURN)
         return "VMs are returning to this host";
     if (ha_node_wish(node)->hardware)
         return ha_evacuate_has_work(core, node) ? "the host is being evacuated because its hardware is failing" : NULL;
     if (ha_node_wish(node)->kind == HA_WISH_DRAIN && !node->standby)
         return "the host is being drained";
-    if (node->state == HA_NODE_UNCLEAN)
-        return "the host is lost and is waiting to be fenced";
     if (node->state == HA_NODE_ONLINE && (!report || report->libvirt != HA_LIBVIRT_OK))
         return "hactld or libvirt is not responding";
     return NULL;

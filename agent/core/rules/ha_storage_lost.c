@@ -9,6 +9,7 @@
 #include "agent/core/model/ha_votes.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/rules/ha_stray.h"
 
 #define LOOK_MS 5000         /* where no host can take it */
 #define CONFIRM_MS 1000      /* for the target's next probe */
@@ -434,7 +435,7 @@ static void clear_the_way(Pass *pass, const HaConfigVm *vm, const char *node, St
 
 static gboolean is_ready(const HaCore *core, const HaConfigVm *vm, const Stuck *mark G_GNUC_UNUSED)
 {
-    return at_rest(core, vm);
+    return at_rest(core, vm) && !ha_stray_missing(core->view, vm); /* else Pacemaker would stop it on the wrong host */
 }
 
 /* Its own live move, or the cleanup after that, is stuck; or other moves are in flight. */

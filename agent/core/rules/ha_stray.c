@@ -57,6 +57,17 @@ static gboolean is_astray(const HaView *view, const HaConfigVm *vm)
            ha_move_settled(view, vm->name) && node && node->state == HA_NODE_ONLINE;
 }
 
+/* Somebody has migrated it to a host that its group excludes. With no other host for it, a probe would get it stopped. */
+static gboolean has_no_place(const HaView *view, const HaConfigVm *vm)
+{
+    const HaGroup *group = ha_config_group_of(view->config, vm);
+    if (!group || group->only_on_strength != HA_RULE_HARD || ha_rules_wants(group, ha_view_where(view, vm->name).node))
+        return FALSE;
+    g_autoptr(HaPromises) promises = ha_promises_new();
+    ha_promises_obey(promises, view);
+    return ha_place_pick(view, vm->name, promises, NULL, NULL) == NULL;
+}
+
 /* VMs that run while Pacemaker believes that they run nowhere. When nothing of them is being done,
  * Pacemaker forgets what it knew of them on every host and looks: failed starts would otherwise bar each host that the
  * VM could go to next, and it would be stopped. */
@@ -74,7 +85,7 @@ static void ha_stray_reconcile(HaCore *core, GPtrArray *effects)
             mark->astray_since_ms = view->now_ms;
         if (view->now_ms - mark->astray_since_ms < ASTRAY_MS)
             ha_wake_at(core, mark->astray_since_ms + ASTRAY_MS);
-        else if (!core->tool_effect && !looks_already(core, mark))
+        else if (!core->tool_effect && !looks_already(core, mark) && !has_no_place(view, vm))
             look(core, vm, NULL, mark, effects);
     }
 }
