@@ -38,20 +38,21 @@ static gboolean end_lease(const RaEnv *env, const char *node, const HaNfsClient 
     return TRUE;
 }
 
-void ra_lease_end(const RaEnv *env, const char *xml)
+gboolean ra_lease_end(const RaEnv *env, const char *xml)
 {
     g_autofree char *text = ra_lock_is_watched(env) ? ra_env_text(env, ST_LEASES) : NULL;
     g_autofree char *node = text ? ha_leases_host(text, env->vm) : NULL;
     g_autofree char *last = NULL;
 
     if (node == NULL || !ra_peers_await_fenced(env, node))
-        return;
+        return FALSE;
     for (guint i = 0; i < SERVERS_MAX; i++) {
         g_autofree char *path = ra_lock_find(xml);
         g_autoptr(HaNfsClient) client = path && g_strcmp0(path, last) != 0 ? ha_leases_client(text, node, path) : NULL;
         if (client == NULL || !end_lease(env, node, client))
-            return;
+            break;
         g_free(last);
         last = g_steal_pointer(&path);
     }
+    return last != NULL;
 }

@@ -15,7 +15,8 @@
 
 #include "resource-agents/ra_env.h"
 
-/** ra_lease_end - @xml: the VM's definition. Failures are logged, and the start then waits for the lock (ra_lock.h). */
-void ra_lease_end(const RaEnv *env, const char *xml);
+/** ra_lease_end - @xml: the VM's definition. Failures are logged, and the start then waits for the lock (ra_lock.h).
+ * Returns: whether a lease was ended. */
+gboolean ra_lease_end(const RaEnv *env, const char *xml);
 
 #endif

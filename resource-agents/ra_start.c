@@ -204,12 +204,14 @@ static RaExit create_domain(const RaEnv *env, MigHost *host, const char *uuid, c
     gint64 until_us = create_by_us(env);
     guint hosts_lost = ra_peers_lost(env);
 
-    for (;;) {
+    for (gboolean first = TRUE;; first = FALSE) {
         g_autofree char *locked = NULL;
         RaExit code = try_create(env, host, uuid, xml, &locked);
 
         if (locked == NULL)
             return code;
+        if (first && ra_lease_end(env, xml)) /* hactld may have learned of the loss after this start began */
+            continue;
         if (!ra_lock_wait(env, xml, until_us, hosts_lost)) {
             ra_exit_reason("%s", locked);
             return code;

@@ -150,7 +150,7 @@ static void try_row(const World *world, const Row *row, guint16 libvirt_port)
     assert_true(st_file_write(leases, text, NULL) && st_file_write(watched, "", NULL));
     if (!row->watched)
         assert_int_equal(unlink(watched), 0);
-    ra_lease_end(&env, xml);
+    assert_int_equal(ra_lease_end(&env, xml), *row->operations != '\0');
     server_saw(&server, row->operations);
     close(server.lock_fd);
 }
