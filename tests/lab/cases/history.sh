@@ -8,7 +8,7 @@ same_everywhere() {
     for host in $(hosts); do [[ $(told "$host") == "$(told "$ADMIN")" ]] || return 1; done
 }
 journal() { on "$1" journalctl -u hactld --since "@$NIGHT_S" -o cat --no-pager; }
-ended() { hactl failover list --json | jq -e --arg node "$1" --argjson id "$FIRST_EVENT" 'last(.failovers[] | select(.node == $node)) | .state == "done"'; }
+ended() { failover_told "$1" && hactl failover show "$1" --json | jq -e '.state == "done"'; } # not that of an earlier case
 
 begin
 NIGHT_S=$(date +%s)

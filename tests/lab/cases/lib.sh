@@ -220,10 +220,15 @@ no_fencing_pending() {
     local history
     history=$(on "$ADMIN" stonith_admin --history '*' --output-as=xml) && [[ $history != *'status="pending"'* ]]
 }
+# The others count a dead host as online until the token has timed out.
+ready_on_all() {
+    local ADMIN
+    for ADMIN in $(hosts); do hactl_ready || return; done
+}
 # Pacemaker does not call off a fencing when the host returns, so a host can be online shortly before it is power-cycled.
 rejoined() {
     local host
-    no_fencing_pending && hactl_ready && no_fencing_pending && return
+    no_fencing_pending && ready_on_all && no_fencing_pending && return
     for host in $(hosts); do
         left_after_fencing "$host" || continue
         echo "$host" >>"$WORK/stayed-out"

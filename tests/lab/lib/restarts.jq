@@ -3,8 +3,10 @@
 
 # The QEMUs whose end a start follows. One that never executed, its disk being out of reach, ended nothing. The source of a migration
 # may outlive a target that loses its power right after the switchover, so the one that began to execute last counts too.
-def ended_before($new): [.[] | select(.first_run_ms > 0 and .died_ms and .died_ms <= $new.born_ms + 200)]
-    | [max_by(.died_ms), max_by(.first_run_ms) | values];
+# An idle guest takes seconds to show as executing on its target, so a target that has outlived its source counts as well.
+def ended_before($new): map(select(.died_ms and .died_ms <= $new.born_ms + 200)) as $ended
+    | $ended | map(select(.first_run_ms > 0)) | max_by(.died_ms) as $last
+    | [($ended[] | select(.incoming and .born_ms < $last.died_ms and .died_ms > $last.died_ms)), $last, max_by(.first_run_ms) | values];
 
 def lost_power($power): . as $qemu
     | any($power[]; .host == $qemu.host and .what == "off" and .ms >= $qemu.born_ms and .ms <= $qemu.died_ms + 200);
