@@ -21,7 +21,7 @@ pacemaker_count() {
 }
 daemons_killed() { pacemaker_count ' pacemakerd .*Respawning'; }
 clients_evicted() { pacemaker_count 'Evicting client'; }
-checks_missed() { pacemaker_count 'unresponsive to ipc'; }
+checks_missed() { pacemaker_count 'unresponsive to (ipc|IPC)'; }
 
 hactld_kib() { # the most that any hactld has resident
     local host

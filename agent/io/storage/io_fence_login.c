@@ -38,8 +38,10 @@ void io_fence_login_free(IoFenceLogin *device)
 
 const char *io_fence_login_xpath(void)
 {
+    /* A path in a predicate is evaluated anew for each VM, and pacemaker-based serves nobody meanwhile. */
     return "//primitive[@class='stonith'] | //template[@class='stonith'] | "
-           "//primitive[@template=//template[@class='stonith']/@id] | //rsc_location[@node]";
+           "//primitive[@template][@template=/cib/configuration/resources/template[@class='stonith']/@id] | "
+           "//rsc_location[@node]";
 }
 
 static void take_parameters(const xmlNode *owner, IoFenceLogin *device)

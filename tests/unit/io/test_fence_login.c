@@ -9,6 +9,8 @@
 #include <cmocka.h>
 
 #include <glib/gstdio.h>
+#include <libxml/parser.h>
+#include <libxml/xpath.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -144,10 +146,30 @@ static void a_rejected_login_is_not_repeated(void **state)
     remove_tree(dir);
 }
 
+static void the_query_is_linear_in_the_number_of_vms(void **state G_GNUC_UNUSED)
+{
+    g_autoptr(GString) xml = g_string_new("<cib><configuration><resources><template id='t' class='stonith'/>"
+                                          "<primitive id='f1' template='t'/><primitive id='f2' class='stonith'/>");
+    for (guint i = 0; i < 1000; i++)
+        g_string_append_printf(xml, "<primitive id='vm%u' class='ocf'/>", i);
+    g_string_append(xml, "</resources></configuration></cib>");
+    xmlDoc *cib = xmlReadMemory(xml->str, (int)xml->len, NULL, NULL, 0);
+    xmlXPathContext *context = xmlXPathNewContext(cib);
+
+    context->opLimit = 100000;
+    xmlXPathObject *found = xmlXPathEvalExpression(BAD_CAST io_fence_login_xpath(), context);
+    assert_non_null(found);
+    assert_int_equal(found->nodesetval->nodeNr, 3);
+    xmlXPathFreeObject(found);
+    xmlXPathFreeContext(context);
+    xmlFreeDoc(cib);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(devices_are_read),
+        cmocka_unit_test(the_query_is_linear_in_the_number_of_vms),
         cmocka_unit_test(the_agents_own_words_are_kept),
         cmocka_unit_test(a_wrong_user_and_a_wrong_password_are_told_apart),
         cmocka_unit_test(a_changed_file_is_noticed),
