@@ -6,6 +6,14 @@ stand_ins_run() { # COUNT
     [[ $(for host in "${HOSTS[@]}"; do on "$host" ls /run 2>/dev/null || true; done | grep -c '^many') == "$1" ]] && at_rest
 }
 
+# The hosts' logs go with the lab.
+overloaded() {
+    local host logs
+    logs=$(mktemp -d)
+    for host in "${HOSTS[@]}"; do on "$host" cat /var/log/pacemaker/pacemaker.log >"$logs/$host" || say "$host has no log"; done
+    die "Pacemaker was overloaded; its logs are in $logs"
+}
+
 # paced PART COUNT COMMAND...: until so many stand-ins run, and Pacemaker is at rest.
 paced() {
     local begun=$SECONDS
@@ -13,6 +21,7 @@ paced() {
     PACE_S=5 until_true 3600 "$1: Pacemaker is at rest" stand_ins_run "$2"
     jq -nc --arg part "$1_s" --argjson took $((SECONDS - begun)) '{($part): $took}' >>"$WORK/parts"
     say "$1: $((SECONDS - begun)) s; so far $(checks_missed) liveness checks were missed and $(daemons_killed) daemons killed"
+    (($(daemons_killed) == 0)) || overloaded
 }
 
 # Pacemaker keeps the buffers of each liveness check that a daemon has missed.
