@@ -3,6 +3,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_rule.h"
 
