@@ -65,13 +65,13 @@ static void look_at_all(Sim *sim)
 void sim_guest_play(Sim *sim)
 {
     guint hung = (guint)sim_draw(sim, 0, sim->n_vms - 1), mute = (guint)sim_draw(sim, 0, sim->n_vms - 1);
-    guint boots = sim->vms[hung].boots;
     sim->vms[mute].mute = TRUE;
     sim_guest_boots(&sim->vms[mute]);
     look_at_all(sim);
     sim_run_until(sim, sim->now_ms + 5000);
     if (sim->failed || sim_host_where(sim, hung) == SIM_NOBODY || !sim->vms[hung].wanted_running)
         return;
+    guint boots = sim->vms[hung].boots;
     sim_guest_hang(sim, hung);
     sim_run_until(sim, sim->now_ms + PLAY_MS);
     if (!sim->failed)

@@ -5,6 +5,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_disarm.h"
+#include "agent/sim/sim_group.h"
 #include "agent/sim/sim_host.h"
 
 #define AGENT_WAITS_MS 102000 /* of the 120 s that a start has */
@@ -48,18 +49,23 @@ void sim_lock_report(const Sim *sim, guint node, HaReport *report)
 
 static void on_check(Sim *sim, SimEvent *event);
 
-static void await_armed(Sim *sim, SimEvent *event G_GNUC_UNUSED)
+static gboolean nothing_may_start(Sim *sim)
 {
-    if (sim_disarm_holds(sim))
-        sim_at(sim, CHECK_MS, await_armed);
+    return sim_disarm_holds(sim) || !sim_group_quorum(sim);
+}
+
+static void await_starts(Sim *sim, SimEvent *event G_GNUC_UNUSED)
+{
+    if (nothing_may_start(sim))
+        sim_at(sim, CHECK_MS, await_starts);
     else
         sim_at(sim, LATE_MS, on_check);
 }
 
 static void on_check(Sim *sim, SimEvent *event G_GNUC_UNUSED)
 {
-    if (sim_disarm_holds(sim)) { /* nothing may start, so the time counts from the arming */
-        sim_at(sim, CHECK_MS, await_armed);
+    if (nothing_may_start(sim)) { /* the time counts from the end of that */
+        sim_at(sim, CHECK_MS, await_starts);
         return;
     }
     sim_at(sim, CHECK_MS, on_check);

@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_hang.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"
+#include "agent/sim/sim_law.h"
 #include "agent/sim/sim_schedule.h"
 
 #define HEARD_MS 10000 /* a host's report of a change is with the leader by then, or the host counts as silent */

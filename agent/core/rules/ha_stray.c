@@ -64,6 +64,9 @@ static gboolean has_no_place(const HaView *view, const HaConfigVm *vm)
     const HaGroup *group = ha_config_group_of(view->config, vm);
     if (!group || group->only_on_strength != HA_RULE_HARD || ha_rules_wants(group, ha_view_where(view, vm->name).node))
         return FALSE;
+    for (guint i = 0; i < vm->places->len; i++)
+        if (((const HaConfigPlace *)vm->places->pdata[i])->start_refusal)
+            return FALSE; /* Pacemaker had found a host, and the probe lifts the bar there */
     g_autoptr(HaPromises) promises = ha_promises_new();
     ha_promises_obey(promises, view);
     return ha_place_pick(view, vm->name, promises, NULL, NULL) == NULL;
