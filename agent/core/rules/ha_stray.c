@@ -58,7 +58,7 @@ static gboolean is_astray(const HaView *view, const HaConfigVm *vm)
            ha_move_settled(view, vm->name) && node && node->state == HA_NODE_ONLINE;
 }
 
-/* Somebody has migrated it to a host that its group excludes. With no other host for it, a probe would get it stopped. */
+/* It was migrated to a host that its group excludes. With no other host for it, a probe would get it stopped. */
 static gboolean has_no_place(const HaView *view, const HaConfigVm *vm)
 {
     const HaGroup *group = ha_config_group_of(view->config, vm);
