@@ -1,12 +1,16 @@
 # Input: the watcher's report. Output: "FAULT TEXT" for each restart since $since that neither a power cut nor one of $excuses explains.
 # FAULT is "unexplained", or that of the excuse that fits.
 
+# An idle guest may never show as executing on a migration's target. A target that has outlived its source has had the VM.
+# Output: this QEMU and all that had the VM after it, the latest first.
+def holders($ended): . as $source
+    | ($ended[] | select(.incoming and .born_ms < $source.died_ms and .died_ms > $source.died_ms) | holders($ended)), .;
+
 # The QEMUs whose end a start follows. One that never executed, its disk being out of reach, ended nothing. The source of a migration
 # may outlive a target that loses its power right after the switchover, so the one that began to execute last counts too.
-# An idle guest takes seconds to show as executing on its target, so a target that has outlived its source counts as well.
 def ended_before($new): map(select(.died_ms and .died_ms <= $new.born_ms + 200)) as $ended
     | $ended | map(select(.first_run_ms > 0)) | max_by(.died_ms) as $last
-    | [($ended[] | select(.incoming and .born_ms < $last.died_ms and .died_ms > $last.died_ms)), $last, max_by(.first_run_ms) | values];
+    | [($last | holders($ended)), max_by(.first_run_ms) | values];
 
 def lost_power($power): . as $qemu
     | any($power[]; .host == $qemu.host and .what == "off" and .ms >= $qemu.born_ms and .ms <= $qemu.died_ms + 200);

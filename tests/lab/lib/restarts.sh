@@ -26,6 +26,8 @@ assert_restarts_explained() { # after assert_once
     jq -r --argjson since "$SINCE" --slurpfile excuses "$WORK/excuses" -f "$CASES/../lib/restarts.jq" "$WORK/watch" >"$WORK/restarts" ||
         fail "the watcher's report can't be read"
     while read -r fault text; do
-        if [[ $fault == unexplained ]]; then broken "$text"; else expected_failure "$fault" "$text"; fi
+        [[ $fault != unexplained ]] ||
+            broken "$text: $(jq -c --arg vm "${text%% *}" '{qemus: [.qemus[] | select(.vm == $vm)], power: .power[-8:]}' "$WORK/watch")"
+        expected_failure "$fault" "$text"
     done <"$WORK/restarts"
 }
