@@ -37,10 +37,22 @@ static void ignore_quorum(gboolean quorate, gpointer data)
 {
 }
 
+/* @data: a GArray of the ids of the hosts that have left since the votes were last counted. */
+static void on_counted(gboolean quorate, gpointer data)
+{
+    GArray *left = data;
+
+    if (quorate && left->len)
+        g_thread_unref(g_thread_new("outrank", ra_pending_outrank, g_array_copy(left)));
+    g_array_set_size(left, 0);
+}
+
 static void on_member(guint32 node_id, gboolean member, gpointer data)
 {
     g_autoptr(GError) error = NULL;
 
+    if (!member)
+        g_array_append_val((GArray *)data, node_id);
     if (!ra_departure_note(ST_DEPARTURES, node_id, member, g_get_monotonic_time(), &error))
         g_printerr("%s\n", error->message);
 }
@@ -57,7 +69,7 @@ int main(int argc, char **argv)
         return 2;
     }
     g_thread_unref(g_thread_new("pending", ra_pending_watch, NULL));
-    io_quorum_new(&(IoQuorumHandler){ignore_quorum, on_member}, NULL);
+    io_quorum_new(&(IoQuorumHandler){ignore_quorum, on_member, on_counted}, g_array_new(FALSE, FALSE, sizeof(guint32)));
     ra_backlog_watch();
     ra_witness_serve();
 }

@@ -148,6 +148,28 @@ static gboolean is_first(const IoCmap *cmap, GHashTable *controllers)
     return TRUE;
 }
 
+static gboolean awaits_fencing(const GArray *left)
+{
+    g_autoptr(GString) path = g_string_new("/cib[not(" PROPERTIES "[@name='maintenance-mode'][" IS_TRUE "])]"
+                                           "/status/node_state[@expected='member'][false()");
+
+    for (guint i = 0; i < left->len; i++)
+        g_string_append_printf(path, " or @id='%u'", g_array_index(left, guint32, i));
+    return matches(g_string_append_c(path, ']')->str);
+}
+
+gpointer ra_pending_outrank(gpointer left)
+{
+    g_autoptr(GArray) ids = left;
+    g_autoptr(IoCmap) cmap = io_cmap_read(NULL);
+    g_autoptr(GHashTable) controllers = read_group(CONTROLLERS);
+
+    if (cmap && g_hash_table_contains(controllers, GUINT_TO_POINTER(cmap->self_id)) && is_first(cmap, controllers) &&
+        awaits_fencing(ids))
+        succeeds((const char *const[]){"cibadmin", "--bump", NULL});
+    return NULL;
+}
+
 static void poll_members(Watch *watch)
 {
     g_autoptr(IoCmap) cmap = io_cmap_read(NULL);

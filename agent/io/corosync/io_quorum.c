@@ -64,9 +64,13 @@ static void on_quorum(
     quorum_handle_t handle, uint32_t quorate, struct quorum_ring_id ring, uint32_t n, const uint32_t *members)
 {
     const void *context = NULL;
+    IoQuorum *quorum = quorum_context_get(handle, &context) == CS_OK ? (IoQuorum *)context : NULL;
 
-    if (quorum_context_get(handle, &context) == CS_OK && context)
-        say((IoQuorum *)context, quorate != 0);
+    if (!quorum)
+        return;
+    if (quorum->handler.counted)
+        quorum->handler.counted(quorate != 0, quorum->data);
+    say(quorum, quorate != 0);
 }
 
 static void on_nodes(quorum_handle_t handle, struct quorum_ring_id ring, uint32_t n_members, const uint32_t *members,

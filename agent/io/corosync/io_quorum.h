@@ -16,6 +16,8 @@ typedef struct {
     void (*quorate)(gboolean quorate, gpointer data);
     /* Nullable: a host has joined or left. */
     void (*member)(guint32 node_id, gboolean member, gpointer data);
+    /* Nullable: the votes of a membership are counted, whether or not quorum has changed. It follows member(). */
+    void (*counted)(gboolean quorate, gpointer data);
 } IoQuorumHandler;
 
 /** io_quorum_new - begin to follow. @handler: copied. */

@@ -1,7 +1,7 @@
 #!/bin/bash
 # A host without Pacemaker, or with a silent libvirt, neither blocks a start nor lets a VM run twice. No hactld helps.
 #
-#   start_guard.sh [PART...]    parts: pending cold unseen unfenced silent returned
+#   start_guard.sh [PART...]    parts: pending cold unseen unfenced silent returned blip
 source "$(dirname "$0")/lib.sh"
 
 # shellcheck disable=SC2034 # begin reads it
@@ -166,7 +166,30 @@ part_returned() {
     rejoin
 }
 
-(($#)) || set -- pending cold unseen unfenced silent returned
+# The host returns during its fencing, with more status updates in its CIB than the others have, and then stays off.
+part_blip() {
+    local lost begun
+    ADMIN=$(dc)
+    lost=$(other_than "$ADMIN" node1)
+    [[ $(vm_node vm3) == "$lost" ]] || expect 0 hactl migrate vm3 --to "$lost"
+    assert_clean
+    everywhere systemctl stop hactld
+    expect 0 on node1 sh -c "crm_attribute -n stonith-action -v off && crm_resource -r fence-$lost -p pcmk_delay_base -v 20s && crm_resource --wait"
+    lab cut "$lost" cluster
+    until_true 60 "$lost is its own DC" on "$lost" sh -c "crm_mon -1 | grep 'Current DC: $lost .*WITHOUT'"
+    expect 0 on "$lost" sh -c "seq 30 | xargs -I N cibadmin --modify --scope status --xml-text '<node_state id=\"${lost#node}\" crm-debug-origin=\"N\"/>'"
+    lab heal
+    until_true 120 "$lost is fenced" eval "! on $lost true"
+    begun=$SECONDS
+    until_true 300 "the VM has failed over" eval "has_qemu $ADMIN || has_qemu $(other_than "$ADMIN" "$lost")"
+    say "the VM started $((SECONDS - begun)) s after the fencing of a host that had returned"
+    expect 1 on "$ADMIN" grep "Could not sync CIB from $lost" /var/log/pacemaker/pacemaker.log
+    expect 0 on node1 sh -c "crm_attribute -n stonith-action -D && crm_resource -r fence-$lost -d pcmk_delay_base && crm_resource --wait"
+    lab wait guest vm3
+    rejoin "$lost"
+}
+
+(($#)) || set -- pending cold unseen unfenced silent returned blip
 for part in "$@"; do
     begin
     "part_$part"
