@@ -11,6 +11,7 @@
 #define BATCH_LIMIT "20"
 #define CROWDED_VMS 600u
 #define CROWDED_LIMIT "10"
+#define DELAYED_RECORDS 100u /* VMs times hosts */
 
 typedef struct {
     char *name;
@@ -46,6 +47,19 @@ static void limit_batches(const HaConfig *config, GPtrArray *changes)
     g_ptr_array_add(changes, change);
 }
 
+/* When a host joins or the DC changes, Pacemaker 3.0.0 aborts the transition once for every record in the operation
+ * history. Without a delay, each abort reads the whole CIB, until the controller is killed as unresponsive.
+ * Source: abort_transition_graph(). */
+static void delay_transitions(const HaConfig *config, GPtrArray *changes)
+{
+    const char *set = ha_config_find_setting(config->properties, "transition-delay");
+    if (config->vms->len * config->nodes->len <= DELAYED_RECORDS || (set && strpbrk(set, "123456789")))
+        return;
+    HaChange *change = ha_change_new(HA_CHANGE_PROPERTY_SET, NULL, NULL, "10ms");
+    change->name = g_strdup("transition-delay");
+    g_ptr_array_add(changes, change);
+}
+
 /* A cleanup may just have had a VM probed everywhere. */
 static void keep(HaCore *core, GPtrArray *effects)
 {
@@ -60,6 +74,7 @@ static void keep(HaCore *core, GPtrArray *effects)
     g_autoptr(GPtrArray) changes = ha_change_list_new();
     ha_discovery_keep(core->view, changes);
     limit_batches(core->view->config, changes);
+    delay_transitions(core->view->config, changes);
     if (changes->len == 0)
         return;
     kept->next_ms = core->view->now_ms + AGAIN_MS;

@@ -158,6 +158,7 @@ static void a_vm_too_many_is_refused_unless_it_is_there_already(void **state)
         HaRequest *request = ha_request_new(HA_REQUEST_VM_ADD, 7);
         add_stopped(bench.core->view, HA_SIZE_VMS);
         ha_config_add_setting(bench.core->view->config->properties, "batch-limit", "30");
+        ha_config_add_setting(bench.core->view->config->properties, "transition-delay", "1s");
         ha_config_add_setting(bench.core->view->config->properties, "hactl-probes", "all"); /* no write of its own */
         ha_config_sort(bench.core->view->config);
         request->needs = needs_of("new");
@@ -165,6 +166,28 @@ static void a_vm_too_many_is_refused_unless_it_is_there_already(void **state)
         request->force = force;
         step(&bench, (HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
         assert_outcome(&bench, force ? NULL : "VMs, but hactl supports");
+        bench_free(&bench);
+    }
+}
+
+static void a_long_history_gets_a_transition_delay(void **state)
+{
+    static const struct {
+        guint vms;
+        const char *set;
+        gboolean written;
+    } rows[] = {{10, NULL, FALSE}, {50, NULL, TRUE}, {50, "0s", TRUE}, {50, "2s", FALSE}};
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Bench bench = bench_leading();
+        add_stopped(bench.core->view, rows[i].vms);
+        if (rows[i].set)
+            ha_config_add_setting(bench.core->view->config->properties, "transition-delay", rows[i].set);
+        ha_config_sort(bench.core->view->config);
+        step(&bench, (HaEvent){.kind = HA_EVENT_TICK});
+        const HaEffect *write = effect(&bench, HA_EFFECT_CHANGE);
+        assert_int_equal(write != NULL, rows[i].written);
+        if (write)
+            assert_string_equal(((const HaChange *)write->changes->pdata[0])->name, "transition-delay");
         bench_free(&bench);
     }
 }
@@ -192,6 +215,7 @@ int main(void)
         cmocka_unit_test(pools),
         cmocka_unit_test(manifests),
         cmocka_unit_test(a_vm_too_many_is_refused_unless_it_is_there_already),
+        cmocka_unit_test(a_long_history_gets_a_transition_delay),
         cmocka_unit_test(an_edit_is_refused_but_the_disks_of_a_running_vm_are_followed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
