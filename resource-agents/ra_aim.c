@@ -191,11 +191,16 @@ static gboolean any_new(const char *before, const char *now)
 
 const char *ra_aim_changed(const RaAim *before, const RaAim *now, const char *target)
 {
-    if (now->standby && !before->standby)
+    if (now->standby) /* it may have come after Pacemaker's decision, and before the first query */
         return "the target was put in standby while the VM migrated to it";
     if (before->pin && strcmp(before->pin, target) == 0 && g_strcmp0(now->pin, target) != 0)
         return "the VM's location constraint was removed or changed during the migration";
     if (any_new(before->against, now->against))
         return "a constraint or a health attribute excluded the target host during the migration";
     return NULL;
+}
+
+const char *ra_aim_elsewhere(const RaAim *now, const char *target)
+{
+    return now->pin && strcmp(now->pin, target) != 0 ? "hactl is moving the VM to another host" : NULL;
 }

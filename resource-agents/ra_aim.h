@@ -53,3 +53,6 @@ gboolean ra_aim_carries(const RaAim *aim, const char *target);
 
 /** ra_aim_changed - Returns: NULL, or (static) what has changed, for the exit reason. */
 const char *ra_aim_changed(const RaAim *before, const RaAim *now, const char *target);
+
+/** ra_aim_elsewhere - the same for a pin on another host, however old: Pacemaker turns to that host as soon as it can. */
+const char *ra_aim_elsewhere(const RaAim *now, const char *target);

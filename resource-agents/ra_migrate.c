@@ -10,6 +10,7 @@
 #include "resource-agents/ra_deadline.h"
 #include "resource-agents/ra_hook.h"
 #include "resource-agents/ra_local.h"
+#include "resource-agents/ra_lock.h"
 #include "resource-agents/ra_networks.h"
 #include "resource-agents/ra_owner.h"
 #include "resource-agents/ra_patience.h"
@@ -126,11 +127,11 @@ static RaExit check_aim(const RaEnv *env, RaAim *before, RaAimQuestion *question
 {
     const RaAim *now = ra_aim_answer(question);
 
-    if (!begun) { /* it was there before we asked: what speaks against the target came while it moved */
-        before->standby = FALSE;
+    if (!begun) /* it was there before we asked: what speaks against the target came while it moved */
         g_clear_pointer(&before->against, g_free);
-    }
     const char *changed = question->known ? ra_aim_changed(before, now, env->migrate_target) : NULL;
+    if (changed == NULL && ra_lock_is_watched(env)) /* without a leader, the VM would stay blocked */
+        changed = ra_aim_elsewhere(now, env->migrate_target);
     if (changed == NULL)
         return RA_OK;
     ra_exit_reason("%s; the VM keeps running on %s", changed, env->migrate_target);

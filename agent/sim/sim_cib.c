@@ -127,6 +127,10 @@ HaConfig *sim_cib_picture(const Sim *sim, guint node)
         g_ptr_array_add(config->vms, vm_picture(sim, &sim->vms[i]));
     if (sim->balance_level)
         ha_config_add_setting(config->properties, "hactl-balance-level", sim->balance_level);
+    if (sim->batch_limit)
+        ha_config_add_setting(config->properties, "batch-limit", sim->batch_limit);
+    if (sim->transition_delay)
+        ha_config_add_setting(config->properties, "transition-delay", sim->transition_delay);
     if (sim->update)
         ha_config_add_setting(config->properties, HA_UPDATE_PROPERTY, sim->update);
     for (guint i = 0; i < sim->groups->len; i++)
@@ -141,10 +145,7 @@ HaConfig *sim_cib_picture(const Sim *sim, guint node)
 static void pin_set(Sim *sim, const HaChange *change)
 {
     SimVm *vm = &sim->vms[sim_find_vm(sim, change->vm)];
-    /* Somebody else's migration has begun, and the CIB does not show it yet: the write's condition can't cover that. */
-    guint to = sim_find_node(sim, change->node);
-    vm->excused |= vm->pin == SIM_NOBODY && vm->act == SIM_ACT_MIGRATE_TO && vm->act_to != to;
-    vm->pin = to;
+    vm->pin = sim_find_node(sim, change->node);
     vm->pin_mode = change->mode;
     g_free(vm->pin_text);
     vm->pin_text = g_strdup(change->value);
@@ -239,6 +240,17 @@ static void set_probe_hosts(Sim *sim, const HaChange *change)
     vm->probe_also = g_strdup(change->value);
 }
 
+static void set_property(Sim *sim, const HaChange *change)
+{
+    char **kept = g_str_equal(change->name, HA_UPDATE_PROPERTY)   ? &sim->update
+                  : g_str_equal(change->name, "batch-limit")      ? &sim->batch_limit
+                  : g_str_equal(change->name, "transition-delay") ? &sim->transition_delay
+                                                                  : NULL;
+    g_assert(kept); /* no admin of the simulator asks for others */
+    g_free(*kept);
+    *kept = g_strdup(change->value);
+}
+
 static void apply(Sim *sim, const HaChange *change)
 {
     sim_trace(sim, "CIB: change %d %s %s %s", (int)change->kind, change->vm ? change->vm : "",
@@ -315,11 +327,8 @@ static void apply(Sim *sim, const HaChange *change)
         break;
     case HA_CHANGE_PROPERTY_SET:
     case HA_CHANGE_PROPERTY_DROP:
-        if (sim_shutdown_set(sim, change))
-            break;
-        g_assert(strcmp(change->name, HA_UPDATE_PROPERTY) == 0); /* no admin of the simulator asks for others */
-        g_free(sim->update);
-        sim->update = g_strdup(change->value);
+        if (!sim_shutdown_set(sim, change))
+            set_property(sim, change);
         break;
     case HA_CHANGE_VM_ADD:
     case HA_CHANGE_VM_REMOVE:
@@ -373,6 +382,21 @@ static gboolean meets_migration(const Sim *sim, const GPtrArray *changes)
     return FALSE;
 }
 
+/* The predicate that a standby's write bears. */
+static gboolean meets_start(const Sim *sim, const GPtrArray *changes)
+{
+    for (guint i = 0; i < changes->len; i++) {
+        const HaChange *change = changes->pdata[i];
+        guint node = change->kind == HA_CHANGE_STANDBY_SET ? sim_find_node(sim, change->node) : SIM_NOBODY;
+        for (guint j = 0; node != SIM_NOBODY && sim->nodes[node].state == HA_NODE_ONLINE && j < sim->n_vms; j++) {
+            const SimPlace *place = &sim->vms[j].places[node];
+            if (place->pending == HA_OP_START || (place->active && place->started))
+                return TRUE;
+        }
+    }
+    return FALSE;
+}
+
 /* ---- tools ---- */
 
 static void probe(Sim *sim, guint vm, guint node)
@@ -395,10 +419,9 @@ static void clean_up(Sim *sim, const HaEffect *effect)
         : effect->kind == HA_EFFECT_PROBE ? "probe"
                                           : "refresh",
         effect->vm, effect->node ? effect->node : "");
-    /* What Pacemaker began by itself may meet a refresh that was on its way. */
-    gboolean own = sim->vms[vm].pin != SIM_NOBODY && !sim_law_is_adopted(sim->vms[vm].pin_text);
-    if (effect->kind == HA_EFFECT_REFRESH && own && sim_pacemaker_in_flight(&sim->vms[vm]))
-        sim_fail(sim, SIM_RESTARTED, "the history of %s is refreshed while its migration is in flight", effect->vm);
+    /* A refresh deletes finished records by their call IDs (io_cib_forget.c), and so none of a later migration. */
+    if (effect->kind == HA_EFFECT_REFRESH && sim_pacemaker_in_flight(&sim->vms[vm]))
+        return;
     for (guint i = 0; i < sim->n_nodes; i++) {
         const SimPlace *place = &sim->vms[vm].places[i];
         gboolean asked = effect->kind == HA_EFFECT_CLEANUP ? place->failed_migrate_to || place->refusal
@@ -441,6 +464,8 @@ static HaOutcome carry_out(Sim *sim, const HaEffect *effect, const char *self, c
         if (*ret_text)
             return HA_DONE_WOULD_MOVE;
         if (sim->plant != SIM_PLANT_CLEAR_PIN && meets_migration(sim, effect->changes))
+            return HA_DONE_REFUSED;
+        if (sim->plant != SIM_PLANT_STANDBY && meets_start(sim, effect->changes))
             return HA_DONE_REFUSED;
         sim_disarm_check(sim, effect->changes);
         sim_guest_check(sim, effect->changes);
@@ -491,8 +516,16 @@ static void on_write(Sim *sim, SimEvent *event)
     sim_daemon_done(sim, event->node, write->generation, write->effect->id, outcome, text);
 }
 
+static void check_refresh(Sim *sim, const SimVm *vm)
+{
+    if (vm->pin != SIM_NOBODY && !sim_law_is_adopted(vm->pin_text) && sim_pacemaker_in_flight(vm))
+        sim_fail(sim, SIM_RESTARTED, "the history of %s is refreshed while its migration is in flight", vm->name);
+}
+
 void sim_pacemaker_do(Sim *sim, guint node, HaEffect *effect)
 {
+    if (effect->kind == HA_EFFECT_REFRESH)
+        check_refresh(sim, &sim->vms[sim_find_vm(sim, effect->vm)]);
     gboolean tool = is_tool(effect->kind);
     Write *write = g_new0(Write, 1);
     write->effect = effect;

@@ -173,10 +173,12 @@ static void answer(Sim *sim, guint vm, guint agent_node, gint64 delay_ms, const 
 /* Nobody wants it there any more: the agent reports a failure, lest Pacemaker stop the VM on both hosts (ra_aim.h). */
 static const char *aim_changed(const Sim *sim, const SimVm *vm)
 {
-    if (sim->nodes[vm->job_to].standby && !vm->job_standby)
+    if (sim->nodes[vm->job_to].standby)
         return STANDBY_CAME;
     if (vm->job_pin == vm->job_to && vm->pin != vm->job_to)
         return "the constraint that moves the VM was removed or changed while it migrated";
+    if (vm->pin != SIM_NOBODY && vm->pin != vm->job_to && sim_daemon_running(sim, vm->job_from))
+        return "hactl is moving the VM to another host";
     return NULL;
 }
 
@@ -290,7 +292,6 @@ static void begin_job(Sim *sim, guint vm, guint from, guint to)
     self->job_from = from;
     self->job_to = to;
     self->job_pin = self->pin;
-    self->job_standby = sim->nodes[to].standby;
     set_domain(sim, from, vm, HA_VM_MIGRATING);
     set_domain(sim, to, vm, HA_VM_INCOMING);
     plan_end(sim, vm, takes_ms);

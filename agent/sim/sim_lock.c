@@ -2,6 +2,7 @@
 #include "agent/sim/sim_lock.h"
 
 #include "agent/core/model/ha_lock.h"
+#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_disarm.h"
@@ -11,6 +12,7 @@
 #define AGENT_WAITS_MS 102000 /* of the 120 s that a start has */
 #define HEALED_MS 180000      /* after the last fault: every host is back, and one leads */
 #define LATE_MS 60000         /* far less than the time after which Pacemaker forgets a failed start */
+#define ORDER_MS 60000        /* the longest wait for the locks of the groups named by after= */
 #define CHECK_MS 10000
 
 void sim_lock_leave(Sim *sim, guint vm)
@@ -47,6 +49,15 @@ void sim_lock_report(const Sim *sim, guint node, HaReport *report)
     }
 }
 
+static gint64 due_ms(const Sim *sim, const SimVm *vm)
+{
+    gint64 due = vm->locked_until_ms;
+    for (guint i = 0; i < sim->n_vms; i++)
+        if (ha_strings_find(vm->group->policy->after, sim->vms[i].group->policy->name))
+            due = MAX(due, MIN(sim->vms[i].locked_until_ms, vm->locked_until_ms + ORDER_MS));
+    return due;
+}
+
 static void on_check(Sim *sim, SimEvent *event);
 
 static gboolean nothing_may_start(Sim *sim)
@@ -71,7 +82,7 @@ static void on_check(Sim *sim, SimEvent *event G_GNUC_UNUSED)
     sim_at(sim, CHECK_MS, on_check);
     for (guint i = 0; i < sim->n_vms; i++) {
         const SimVm *vm = &sim->vms[i];
-        if (!vm->wanted_running || sim_host_where(sim, i) != SIM_NOBODY || sim->now_ms < vm->locked_until_ms + LATE_MS)
+        if (!vm->wanted_running || sim_host_where(sim, i) != SIM_NOBODY || sim->now_ms < due_ms(sim, vm) + LATE_MS)
             continue;
         for (guint node = 0; node < sim->n_nodes; node++)
             if (is_barred(sim, node, i) && sim->nodes[node].powered && sim->nodes[node].state == HA_NODE_ONLINE)

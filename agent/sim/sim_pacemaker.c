@@ -341,6 +341,7 @@ static void place_set(SimVm *vm, guint node, gboolean active)
 {
     vm->places[node].known = TRUE;
     vm->places[node].active = active;
+    vm->places[node].started = vm->places[node].pending == HA_OP_START;
     vm->places[node].pending = HA_OP_NONE;
 }
 

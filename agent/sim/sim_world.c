@@ -231,6 +231,8 @@ void sim_free(Sim *sim)
     g_free(sim->shutdown);
     g_free(sim->term_owner);
     g_free(sim->update);
+    g_free(sim->batch_limit);
+    g_free(sim->transition_delay);
     g_free(sim->failure);
     g_free(sim);
 }

@@ -122,6 +122,7 @@ typedef struct {
     const char *refusal; /* why, static; nullable */
     guint crashes;       /* that the monitor has found, and not forgotten (failure-timeout) */
     gint64 crashed_ms;   /* the last one */
+    gboolean started; /* the last action there was a start */
 } SimPlace;
 
 /* What the CIB has of one group. */
@@ -225,7 +226,6 @@ typedef struct {
     gboolean job_agent; /* the agent still waits for it */
     gboolean job_cancelled;
     guint job_pin; /* what the agent aims at (ra_aim.h): the pin, and whether the target was in standby, as it began */
-    gboolean job_standby;
     /* its guest */
     HaGuestState guest;    /* WELL, ILL, or SILENT from its start on: sim_guest.c */
     gboolean mute;         /* it has nothing that could answer */
@@ -325,6 +325,7 @@ struct Sim {
     guint dc; /* SIM_NOBODY none */
     gboolean pools_hang; /* a lost pool gives no errors, like a hard NFS mount */
     guint32 migration_limit, moves_per_cluster;
+    char *batch_limit, *transition_delay; /* nullable: properties that are only stored */
     char *update;              /* the property HA_UPDATE_PROPERTY, nullable */
     gboolean probes_limited; /* the constraint hactl-probes exists; the fake Pacemaker probes everywhere regardless */
     char *disarm;              /* nullable: hactl-disarm (sim_disarm.c) */

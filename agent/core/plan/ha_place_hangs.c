@@ -15,6 +15,12 @@ HaBlock ha_place_hangs(const HaView *view, const HaConfigVm *vm, char **ret_deta
         return HA_BLOCK_NOT_RUNNING;
     }
     const HaReport *report = node ? ha_view_report(view, node) : NULL;
+    const HaViewReport *stale = node && !report ? ha_view_last_report(view, node) : NULL;
+    if (stale && ha_facts_find(stale->report->facts, HA_HANG, vm->name)) {
+        *ret_detail = g_strdup_printf(
+            "its disk I/O was hanging when %s last reported; run 'systemctl restart hactld' on that host", node);
+        return HA_BLOCK_UNKNOWN;
+    }
     const HaNeeds *needs = report ? ha_hang_needs(view, vm) : NULL;
     for (guint i = 0; needs && i < needs->storage->len; i++) {
         pool = ha_report_find_storage(report, needs->storage->pdata[i]);

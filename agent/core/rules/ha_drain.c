@@ -256,6 +256,8 @@ static gboolean nothing_active(const HaCore *core, const char *node)
         const HaConfigPlace *place = ha_sorted_find(vm->places, node);
         if (vm->managed && g_strcmp0(ha_stray_missing(core->view, vm), node) == 0)
             return FALSE;
+        if (g_strcmp0(ha_view_where(core->view, vm->name).incoming, node) == 0)
+            return FALSE;
         if (place && (place->active || place->pending == HA_OP_START || place->pending == HA_OP_MIGRATE_FROM))
             return FALSE;
     }
@@ -354,9 +356,22 @@ static gboolean comes_back_to(const HaView *view, const char *node)
     return FALSE;
 }
 
+/* A VM that no host reports may have been migrated to @node with virsh. */
+static gboolean may_hide_vm(const HaView *view, const char *node)
+{
+    const HaReport *report = ha_view_report(view, node);
+    for (guint i = 0; (!report || report->libvirt != HA_LIBVIRT_OK) && i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        HaWhere where = ha_view_where(view, vm->name);
+        if (vm->managed && vm->wanted_running && (!where.node || (where.leaving && !where.incoming && !vm->pin)))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 static gboolean standby_waits(const HaView *view, const char *node)
 {
-    return ha_view_recovering(view) || comes_back_to(view, node);
+    return ha_view_recovering(view) || comes_back_to(view, node) || may_hide_vm(view, node);
 }
 
 static void end_drain(HaCore *core, const HaConfigNode *node, const Wish *wish, Drain *mark, GPtrArray *effects)

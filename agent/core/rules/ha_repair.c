@@ -13,6 +13,7 @@
 typedef struct {
     char *name;
     gint64 next_ms; /* not before */
+    guint planned;  /* a hash of the plan that the last look held back; 0 none */
 } Look;
 static const HaRecallKind LOOK = {HA_RECALL_CLUSTER, sizeof(Look), NULL};
 
@@ -20,11 +21,34 @@ static gboolean is_settled(const HaView *view, const HaGroup *group)
 {
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        if (ha_config_group_of(view->config, vm) == group &&
-            (ha_move_state(view, vm) != HA_MOVE_NONE || ha_stray_missing(view, vm)))
+        if (ha_config_group_of(view->config, vm) != group)
+            continue;
+        HaWhere where = ha_view_where(view, vm->name);
+        gboolean unknown = vm->wanted_running && !where.node && where.state != HA_VM_ABSENT;
+        if (unknown || where.incoming || ha_move_state(view, vm) != HA_MOVE_NONE || ha_stray_missing(view, vm))
             return FALSE;
     }
     return TRUE;
+}
+
+/* Pacemaker may be about to start a stopped member on the target, if that host has only just become available. */
+static gboolean has_member_to_start(const HaView *view, const HaGroup *group)
+{
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (ha_config_group_of(view->config, vm) == group && vm->wanted_running && !ha_view_where(view, vm->name).node)
+            return TRUE;
+    }
+    return FALSE;
+}
+
+static guint hash_of(const HaPlan *plan)
+{
+    guint hash = 1;
+
+    for (guint i = 0; i < plan->moves->len; i++)
+        hash += g_str_hash(((const HaPlanMove *)plan->moves->pdata[i])->to);
+    return hash;
 }
 
 static gboolean is_due(const HaCore *core, const HaPlan *plan)
@@ -60,14 +84,19 @@ static void act(HaCore *core, GPtrArray *effects)
     if (view->now_ms < look->next_ms || view->config->maintenance || core->tool_effect)
         return;
     look->next_ms = view->now_ms + LOOK_MS;
+    guint planned = look->planned;
+    look->planned = 0;
     HaLimits limits = ha_core_limits(core);
     for (guint i = 0; i < view->config->groups->len; i++) {
         const HaGroup *group = view->config->groups->pdata[i];
         g_autoptr(HaPlan) plan = ha_plan_repair(view, &limits, group, ha_memory_tried(core->memory));
-        if (plan && is_settled(view, group) && is_due(core, plan)) {
+        if (!plan || !is_settled(view, group) || !is_due(core, plan))
+            continue;
+        if (has_member_to_start(view, group) && hash_of(plan) != planned)
+            look->planned = hash_of(plan);
+        else
             begin(core, plan, effects);
-            return;
-        }
+        return;
     }
 }
 

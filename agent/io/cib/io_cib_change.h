@@ -8,6 +8,7 @@
  * finds nothing, the modification answers ENXIO. A removal that finds nothing does not say so: if there is nothing
  * to set, a query with the same predicate takes the modification's place. A list that sets or clears pins bears one more predicate: none of those
  * VMs has a migrate_to pending. Where a pin goes because its node is lost, another says that it still is.
+ * Standby is set only if Pacemaker has not started a VM on that node meanwhile.
  *
  * Two operations can be seen half done. Where that would show (a VM in no group, a group without its rules), the write
  * is sent as one patchset instead (io_cib_patch.h).

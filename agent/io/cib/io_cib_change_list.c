@@ -39,6 +39,17 @@ static void add_away(GString *whole, const char *node)
         name);
 }
 
+/* Pacemaker may have recovered a VM on @node since the leader found it empty. Standby could stop that VM. */
+static void add_empty(GString *whole, const char *node)
+{
+    g_autofree char *name = io_xml_quote(node);
+    g_string_append_printf(whole,
+        "[not(status/node_state[@uname=%s and @join='member']/lrm/lrm_resources/"
+        "lrm_resource[@provider='hactl' and @type='vm']/lrm_rsc_op[@operation='start'][@op-status='-1' or "
+        "(@rc-code='0' and not(@call-id < ../lrm_rsc_op[@operation!='monitor' or @rc-code!='0']/@call-id))])]",
+        name);
+}
+
 char *io_cib_change_list_at_rest(const GPtrArray *changes, const char *condition)
 {
     GString *whole = g_string_new(condition);
@@ -49,6 +60,8 @@ char *io_cib_change_list_at_rest(const GPtrArray *changes, const char *condition
             add_migration(any, change);
         if (change->kind == HA_CHANGE_PIN_CLEAR && change->node)
             add_away(whole, change->node);
+        if (change->kind == HA_CHANGE_STANDBY_SET)
+            add_empty(whole, change->node);
     }
     /* One pass over the history for all VMs: each path of a removal repeats the condition. */
     if (any->len)

@@ -85,7 +85,7 @@ static void changes(void **state)
         {{(char *)"node3", FALSE}, {NULL, FALSE}, FALSE}, /* it did not aim here in the first place */
         {{NULL, FALSE}, {(char *)"node2", FALSE}, FALSE},
         {{NULL, FALSE}, {NULL, TRUE}, TRUE},
-        {{NULL, TRUE}, {NULL, TRUE}, FALSE},
+        {{NULL, TRUE}, {NULL, TRUE}, TRUE},
         {{NULL, TRUE}, {NULL, FALSE}, FALSE},
     };
 
@@ -93,6 +93,9 @@ static void changes(void **state)
         if ((ra_aim_changed(&rows[i].before, &rows[i].now, "node2") != NULL) != rows[i].changed)
             fail_msg("row %zu", i);
     }
+    assert_non_null(ra_aim_elsewhere(&(RaAim){.pin = (char *)"node3"}, "node2"));
+    assert_null(ra_aim_elsewhere(&(RaAim){.pin = (char *)"node2"}, "node2"));
+    assert_null(ra_aim_elsewhere(&(RaAim){0}, "node2"));
 }
 
 #define CLI(rsc, node, score) "<rsc_location id='cli' rsc='" rsc "' node='" node "' score='" score "'/>"

@@ -157,6 +157,36 @@ static void test_standby(void **state)
     assert_int_equal(ha_config_find_node(clear, "node3")->wish.kind, HA_WISH_DRAIN);
 }
 
+static void test_standby_meets_start(void **state)
+{
+    static const struct {
+        const char *record;
+        int rc;
+    } steps[] = {
+        {"id='a' operation='start' call-id='-1' op-status='-1' rc-code='193'", -ENXIO},
+        {"id='a' operation='start' call-id='9' op-status='0' rc-code='0'", -ENXIO},
+        {"id='b' operation='monitor' call-id='10' op-status='0' rc-code='0'", -ENXIO},
+        {"id='b' operation='monitor' call-id='10' op-status='0' rc-code='7'", pcmk_ok},
+        {"id='a' operation='start' call-id='11' op-status='0' rc-code='0'", -ENXIO},
+        {"id='a' operation='stop' call-id='12' op-status='0' rc-code='0'", pcmk_ok},
+    };
+    Lab *lab = *state;
+    g_autoptr(GPtrArray) changes = ha_change_list_new();
+    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_STANDBY_SET, NULL, "node3", NULL));
+    g_autoptr(IoCibWrite) write = prepare(lab, 4, changes);
+    for (gsize i = 0; i < G_N_ELEMENTS(steps); i++) {
+        g_autofree char *text = g_strdup_printf(
+            "<status><node_state id='3' uname='node3' join='member'><lrm id='3'><lrm_resources>"
+            "<lrm_resource id='vm2' provider='hactl' type='vm'><lrm_rsc_op %s/></lrm_resource>"
+            "</lrm_resources></lrm></node_state></status>",
+            steps[i].record);
+        xmlDoc *doc = xmlReadDoc(BAD_CAST text, NULL, NULL, 0);
+        assert_int_equal(lab->cib->cmds->modify(lab->cib, "status", xmlDocGetRootElement(doc), cib_sync_call), pcmk_ok);
+        xmlFreeDoc(doc);
+        assert_int_equal(carry_out(lab, write), steps[i].rc);
+    }
+}
+
 /* The transient standby lies in the status section, whose owner is Pacemaker's attribute manager: a tool removes it, if
  * it is set. */
 static void test_standby_transient(void **state)
@@ -517,6 +547,7 @@ int main(void)
         CASE(test_monitor),
         CASE(test_alerts),
         CASE(test_standby),
+        CASE(test_standby_meets_start),
         CASE(test_standby_transient),
         CASE(test_vm_add),
         CASE(test_vm_add_names),
