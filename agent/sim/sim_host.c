@@ -173,6 +173,8 @@ static void answer(Sim *sim, guint vm, guint agent_node, gint64 delay_ms, const 
 /* Nobody wants it there any more: the agent reports a failure, lest Pacemaker stop the VM on both hosts (ra_aim.h). */
 static const char *aim_changed(const Sim *sim, const SimVm *vm)
 {
+    if (vm->job_to != vm->act_to)
+        return "the VM has migrated to another host";
     if (sim->nodes[vm->job_to].standby)
         return STANDBY_CAME;
     if (vm->job_pin == vm->job_to && vm->pin != vm->job_to)
@@ -323,6 +325,8 @@ void sim_host_migrate(Sim *sim, guint vm, guint from, guint to)
         answer(sim, vm, from, sim_draw(sim, 200, 3000), "libvirt on one of the hosts can't be reached");
     else if (is_known_to_hang(sim, vm, from))
         answer(sim, vm, from, 50, "its disk I/O is hanging");
+    else if (sim->vms[vm].job && sim->vms[vm].job_to != to)
+        sim->vms[vm].job_agent = TRUE; /* the agent attaches to the migration that is under way */
     else if (memory_taken(sim, to) + sim->vms[vm].mem_mib > target->mem_mib)
         answer(sim, vm, from, 300, "not enough memory on the target");
     else
