@@ -10,6 +10,7 @@
 #include "agent/core/requests/ha_apply_step.h"
 
 #define WAIT_MAX_MS 60000 /* an action that takes longer, such as a start that waits for its guest, is no load */
+#define BEHIND_MAX_MS 240000 /* less than the time after which the leader undoes a partial disarm */
 #define POLL_MS 500
 #define MIGRATION_POLL_MS 3000
 #define ASK_MS 15000u
@@ -36,21 +37,30 @@ static gboolean fencer_keeps_up(void)
     return devices != NULL;
 }
 
+typedef enum { LOAD_IDLE, LOAD_ACTIVE, LOAD_BEHIND } Load;
+
 /* A DC that does not answer is busy, or being elected. */
-static gboolean is_idle(void)
+static Load read_load(void)
 {
     g_autofree char *dc = ask("--dc_lookup", NULL, "dc", "node_name");
     g_autofree char *state = dc && *dc ? ask("--status", dc, "crmd", "state") : NULL;
-    return g_strcmp0(state, "S_IDLE") == 0 && fencer_keeps_up();
+    if (!state || !fencer_keeps_up())
+        return LOAD_BEHIND;
+    return g_str_equal(state, "S_IDLE") ? LOAD_IDLE : LOAD_ACTIVE;
 }
 
 /* Returns: FALSE if Ctrl-C came first. */
 static gboolean wait_for_pacemaker(void)
 {
-    gint64 end_ms = cli_interrupt_now_ms() + WAIT_MAX_MS;
-    for (guint idle = 0; idle < IDLE_ANSWERS && cli_interrupt_now_ms() < end_ms; idle = is_idle() ? idle + 1 : 0)
+    gint64 begun_ms = cli_interrupt_now_ms(), end_ms = begun_ms + WAIT_MAX_MS;
+    for (guint idle = 0; idle < IDLE_ANSWERS && cli_interrupt_now_ms() < end_ms;) {
         if (!cli_interrupt_pause(cli_interrupt_now_ms() + POLL_MS))
             return FALSE;
+        Load load = read_load();
+        idle = load == LOAD_IDLE ? idle + 1 : 0;
+        if (load == LOAD_BEHIND)
+            end_ms = MIN(cli_interrupt_now_ms() + WAIT_MAX_MS, begun_ms + BEHIND_MAX_MS);
+    }
     return TRUE;
 }
 
