@@ -7,12 +7,15 @@ stand_ins_run() { # COUNT
 }
 
 # The hosts' logs go with the lab.
-overloaded() {
+keep_logs() {
     local host logs
     logs=$(mktemp -d)
-    for host in "${HOSTS[@]}"; do on "$host" cat /var/log/pacemaker/pacemaker.log >"$logs/$host" || say "$host has no log"; done
-    die "Pacemaker was overloaded; its logs are in $logs"
+    for host in "${HOSTS[@]}"; do
+        on "$host" sh -c 'cat /var/log/pacemaker/pacemaker.log; journalctl -u hactld' >"$logs/$host" || say "$host has no log"
+    done
+    say "the hosts' logs are in $logs"
 }
+overloaded() { die "Pacemaker was overloaded"; }
 
 # paced PART COUNT COMMAND...: until so many stand-ins run, and Pacemaker is at rest.
 paced() {
