@@ -8,6 +8,7 @@ README_FOR_THE_LAB='s/10\.0\.0\./10.71.0./g; s/10\.1\.0\./10.70.0./g; s/10\.0\.9
 README_FOR_THE_LAB+='; s/username=admin/username=lab/'
 ((HOSTS == 3)) || README_FOR_THE_LAB+='; s/ node3=[0-9.,]*/ --token 8s/'
 START_WITHIN_S=10 # of the fencing
+LEASE_S=180
 
 readme_command() { # BEGINNING
     sed -e ':more' -e '/\\$/ { N; s/\\\n *//; b more }' "$CASES/../../../README.md" |
@@ -100,7 +101,7 @@ recovers() { # HOW
     say "$1: the old copy ended after $(guest_json db1 "(.gaps | max_by(.length_ms).at_ms - $SINCE) / 1000 | round") s," \
         "$FROM was fenced after $((fenced - SINCE_UNIX_S)) s, the start began $((begun - fenced)) s later," \
         "and the guest ran after $(restarted_after_s db1 "$SINCE") s"
-    ((begun - fenced <= START_WITHIN_S)) || fail "the first start did not succeed"
+    ((begun - fenced <= START_WITHIN_S)) || fail "no start succeeded that began within $START_WITHIN_S s"
     mend
     assert_intact 1
 }
@@ -113,8 +114,22 @@ part_readme_cord() {
     recovers "cord pulled"
 }
 
+is_delegated() { on storage sh -c 'cat /proc/fs/nfsd/clients/*/states' | grep 'type: deleg, access: w.*db1.qcow2'; }
+# Linux grants a write delegation to an open for writing while nobody has the file open. The client keeps it for a while.
+part_readme_delegation() {
+    local host image
+    begin_readme node1
+    image=$(on node1 findmnt -n -o TARGET -t nfs4)/db1.qcow2
+    expect 0 hactl vm stop db1 --force
+    for host in $(hosts | tail -n +2); do expect 0 hactl drain "$host"; done
+    until_true 300 "node1 has a delegation" eval "on node1 sh -c ': <>$image' && is_delegated"
+    expect 0 hactl vm start db1
+    for host in $(hosts | tail -n +2); do expect 0 hactl undrain "$host"; done
+}
+
 part_readme_crash() {
     begin_readme
+    expect 0 is_delegated
     on "$FROM" systemd-run --quiet --on-active=1 sh -c 'echo c >/proc/sysrq-trigger'
     recovers "kernel panic"
 }
@@ -127,19 +142,21 @@ part_readme_cut() {
 
 part_readme_no_bmc() { expect 0 hactl fence remove n2; }
 
-# The host returns while the others wait for its watchdog, and is declared fenced with its VM running.
+# The host returns while the others wait for its watchdog, and is declared fenced with its VM running. So the start guard
+# waits for the watchdog once more, and by then the host may have booted, which rules out ending its lease.
 has_left() { ! on "$ADMIN" corosync-quorumtool -l | grep -qw "$FROM"; }
 part_readme_blip() {
     begin_readme node2
     cut_links
     until has_left; do (($(seconds_since "$SINCE") < 300)) || fail "$FROM is still a member"; done
     lab heal
-    recovers "cut off for $(seconds_since "$SINCE") s"
+    START_WITHIN_S=$LEASE_S recovers "cut off for $(seconds_since "$SINCE") s"
+    expect 1 logged "$TO" 'Could not sync CIB'
 }
 
 part_readme() {
     local step
-    for step in up cluster bmcs server watchdog vm drain cut cord no_bmc blip crash; do
+    for step in up cluster bmcs server watchdog vm drain cut cord no_bmc blip delegation crash; do
         say "readme_$step"
         "part_readme_$step"
     done
