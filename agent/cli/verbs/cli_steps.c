@@ -9,7 +9,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/core/requests/ha_apply_step.h"
 
-#define WAIT_MAX_MS 60000 /* an action that takes longer, such as a start that waits for its guest, is no load */
+#define WAIT_MAX_MS 60000    /* an action that takes longer, such as a start that waits for its guest, is no load */
 #define BEHIND_MAX_MS 240000 /* less than the time after which the leader undoes a partial disarm */
 #define POLL_MS 500
 #define MIGRATION_POLL_MS 3000
