@@ -25,8 +25,8 @@ stop_vm() {
 rejoin() {
     assert_once
     mark_ticks
-    on node3 systemctl unmask --quiet pacemaker
     for host in "$@"; do lab power on "$host"; done
+    until_true 120 "node3 may start Pacemaker" on node3 systemctl unmask --quiet pacemaker
     for host in $(hosts); do until_true 120 "$host starts its services" on "$host" systemctl start pacemaker hactld; done
     until_true 240 "all hosts have joined" hactl_ready
     until_true 120 "the VM is at rest" all_run
@@ -166,24 +166,28 @@ part_returned() {
     rejoin
 }
 
+epoch() { on "$1" cibadmin --query --local | sed -n '1s/.* epoch="\([0-9]*\)".*/\1/p'; }
 # The host returns during its fencing, with more status updates in its CIB than the others have, and then stays off.
 part_blip() {
-    local lost begun
+    local lost begun before logged log=/var/log/pacemaker/pacemaker.log
     ADMIN=$(dc)
     lost=$(other_than "$ADMIN" node1)
     [[ $(vm_node vm3) == "$lost" ]] || expect 0 hactl migrate vm3 --to "$lost"
     assert_clean
     everywhere systemctl stop hactld
     expect 0 on node1 sh -c "crm_attribute -n stonith-action -v off && crm_resource -r fence-$lost -p pcmk_delay_base -v 20s && crm_resource --wait"
+    before=$(epoch "$ADMIN") logged=$(on "$ADMIN" grep -c '' $log)
     lab cut "$lost" cluster
     until_true 60 "$lost is its own DC" on "$lost" sh -c "crm_mon -1 | grep 'Current DC: $lost .*WITHOUT'"
     expect 0 on "$lost" sh -c "seq 30 | xargs -I N cibadmin --modify --scope status --xml-text '<node_state id=\"${lost#node}\" crm-debug-origin=\"N\"/>'"
+    until_true 60 "the majority has raised its epoch" eval "((\$(epoch $ADMIN) > $before))"
+    (($(epoch "$lost") == before)) || fail "$lost has raised its epoch without quorum"
     lab heal
     until_true 120 "$lost is fenced" eval "! on $lost true"
     begun=$SECONDS
     until_true 300 "the VM has failed over" eval "has_qemu $ADMIN || has_qemu $(other_than "$ADMIN" "$lost")"
     say "the VM started $((SECONDS - begun)) s after the fencing of a host that had returned"
-    expect 1 on "$ADMIN" grep "Could not sync CIB from $lost" /var/log/pacemaker/pacemaker.log
+    expect 1 on "$ADMIN" sh -c "sed 1,${logged}d $log | grep 'Could not sync CIB from $lost'"
     expect 0 on node1 sh -c "crm_attribute -n stonith-action -D && crm_resource -r fence-$lost -d pcmk_delay_base && crm_resource --wait"
     lab wait guest vm3
     rejoin "$lost"
