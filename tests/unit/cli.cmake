@@ -30,3 +30,4 @@ ha_unit_test(cli_remedy ha_cli)
 add_custom_target(reference COMMAND ${CMAKE_COMMAND} -E env HACTL_UPDATE_GOLDEN=1 $<TARGET_FILE:test_cli_reference>
     DEPENDS test_cli_reference)
 ha_unit_test(cli_start_order ha_cli)
+ha_unit_test(cli_steps ha_cli)

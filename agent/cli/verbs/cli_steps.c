@@ -8,9 +8,11 @@
 #include "agent/base/io_xml.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/core/requests/ha_apply_step.h"
+#include "agent/state/st_file.h"
 
 #define WAIT_MAX_MS 60000    /* an action that takes longer, such as a start that waits for its guest, is no load */
 #define BEHIND_MAX_MS 240000 /* less than the time after which the leader undoes a partial disarm */
+#define REST_MS 7000         /* pacemakerd checks the fencer this often, and counts the misses in a row */
 #define POLL_MS 500
 #define MIGRATION_POLL_MS 3000
 #define ASK_MS 15000u
@@ -37,31 +39,44 @@ static gboolean fencer_keeps_up(void)
     return devices != NULL;
 }
 
-typedef enum { LOAD_IDLE, LOAD_ACTIVE, LOAD_BEHIND } Load;
+/* hactl-guard reports the fencers of all hosts. */
+static gboolean had_backlog(gint64 since_us)
+{
+    g_autofree char *path = st_file_below(ST_RUN, ST_BACKLOG), *until_us = st_file_read(path);
+    return until_us && g_ascii_strtoll(until_us, NULL, 10) > since_us;
+}
 
 /* A DC that does not answer is busy, or being elected. */
-static Load read_load(void)
+static CliLoad read_load(void)
 {
+    gint64 since_us = g_get_monotonic_time();
     g_autofree char *dc = ask("--dc_lookup", NULL, "dc", "node_name");
     g_autofree char *state = dc && *dc ? ask("--status", dc, "crmd", "state") : NULL;
-    if (!state || !fencer_keeps_up())
-        return LOAD_BEHIND;
-    return g_str_equal(state, "S_IDLE") ? LOAD_IDLE : LOAD_ACTIVE;
+    if (!state || !fencer_keeps_up() || had_backlog(since_us))
+        return CLI_LOAD_BEHIND;
+    return g_str_equal(state, "S_IDLE") ? CLI_LOAD_IDLE : CLI_LOAD_ACTIVE;
+}
+
+gboolean cli_steps_may_continue(CliStepWait *wait, CliLoad load, gint64 waited_ms)
+{
+    wait->idle = load == CLI_LOAD_IDLE ? wait->idle + 1 : 0;
+    if (load == CLI_LOAD_BEHIND)
+        wait->behind_ms = waited_ms;
+    gboolean rested = !wait->behind_ms || waited_ms >= wait->behind_ms + REST_MS;
+    return (wait->idle >= IDLE_ANSWERS && rested) || waited_ms >= MIN(wait->behind_ms + WAIT_MAX_MS, BEHIND_MAX_MS);
 }
 
 /* Returns: FALSE if Ctrl-C came first. */
 static gboolean wait_for_pacemaker(void)
 {
-    gint64 begun_ms = cli_interrupt_now_ms(), end_ms = begun_ms + WAIT_MAX_MS;
-    for (guint idle = 0; idle < IDLE_ANSWERS && cli_interrupt_now_ms() < end_ms;) {
-        if (!cli_interrupt_pause(cli_interrupt_now_ms() + POLL_MS))
-            return FALSE;
-        Load load = read_load();
-        idle = load == LOAD_IDLE ? idle + 1 : 0;
-        if (load == LOAD_BEHIND)
-            end_ms = MIN(cli_interrupt_now_ms() + WAIT_MAX_MS, begun_ms + BEHIND_MAX_MS);
+    gint64 begun_ms = cli_interrupt_now_ms();
+    CliStepWait wait = {0};
+    while (cli_interrupt_pause(cli_interrupt_now_ms() + POLL_MS)) {
+        CliLoad load = read_load();
+        if (cli_steps_may_continue(&wait, load, cli_interrupt_now_ms() - begun_ms))
+            return TRUE;
     }
-    return TRUE;
+    return FALSE;
 }
 
 /* ---- the next step ---- */

@@ -16,4 +16,16 @@ gboolean cli_steps_apply(const CliRun *run, const MfFile *file, const Hactl__App
 /** cli_steps_wait - say that @left VMs are left, and wait until Pacemaker has caught up. Returns: FALSE at Ctrl-C. */
 gboolean cli_steps_wait(const CliRun *run, guint left, GError **error);
 
+typedef enum { CLI_LOAD_IDLE, CLI_LOAD_ACTIVE, CLI_LOAD_BEHIND } CliLoad;
+
+/* All 0 at first. */
+typedef struct {
+    guint idle;       /* answers in a row */
+    gint64 behind_ms; /* when Pacemaker last had a backlog */
+} CliStepWait;
+
+/** cli_steps_may_continue - take in Pacemaker's @load, @waited_ms after a step. Pure. Returns: whether the wait ends.
+ */
+gboolean cli_steps_may_continue(CliStepWait *wait, CliLoad load, gint64 waited_ms);
+
 #endif
