@@ -8,6 +8,7 @@
 #include "agent/core/rules/ha_rule.h"
 
 #define ASTRAY_MS 3000 /* Pacemaker's next action on it may be about to begin */
+#define ALIVE_MS 500   /* a dead host counts as online for seconds, so only a report this recent shows that it is up */
 
 typedef struct {
     char *name;
@@ -58,12 +59,24 @@ static gboolean is_astray(const HaView *view, const HaConfigVm *vm)
            ha_move_settled(view, vm->name) && node && node->state == HA_NODE_ONLINE;
 }
 
+static gboolean any_just_reported(const HaView *view, const GPtrArray *nodes)
+{
+    for (guint i = 0; i < nodes->len; i++) {
+        const HaViewReport *last = ha_view_last_report(view, nodes->pdata[i]);
+        if (last && view->now_ms - last->at_ms <= ALIVE_MS)
+            return TRUE;
+    }
+    return FALSE;
+}
+
 /* It was migrated to a host that its group excludes. With no other host for it, a probe would get it stopped. */
 static gboolean has_no_place(const HaView *view, const HaConfigVm *vm)
 {
     const HaGroup *group = ha_config_group_of(view->config, vm);
     if (!group || group->only_on_strength != HA_RULE_HARD || ha_rules_wants(group, ha_view_where(view, vm->name).node))
         return FALSE;
+    if (!any_just_reported(view, group->only_on))
+        return TRUE;
     for (guint i = 0; i < vm->places->len; i++)
         if (((const HaConfigPlace *)vm->places->pdata[i])->start_refusal)
             return FALSE; /* Pacemaker had found a host, and the probe lifts the bar there */
