@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_pace.h"
 
-#include "agent/state/st_file.h"
+#include "agent/state/st_backlog.h"
 
 #define SAMPLES(seconds) ((seconds)*1000U / RA_PACE_SAMPLE_MS)
 #define BACKLOG SAMPLES(1)
@@ -21,19 +21,13 @@ gboolean ra_pace_sample(RaPace *pace, gboolean running)
 
 gboolean ra_pace_hold(const char *run_dir, gint64 now_us, GError **error)
 {
-    g_autofree char *path = st_file_below(run_dir, ST_BACKLOG);
-    g_autofree char *text = g_strdup_printf("%" G_GINT64_FORMAT "\n", now_us + (gint64)RA_PACE_HOLD_MS * 1000);
-
-    return st_file_write(path, text, error);
+    return st_backlog_write(run_dir, now_us + (gint64)RA_PACE_HOLD_MS * 1000, error);
 }
 
 void ra_pace_wait(const char *run_dir, gint64 until_us)
 {
-    g_autofree char *path = st_file_below(run_dir, ST_BACKLOG);
-
     for (;;) {
-        g_autofree char *text = st_file_read(path);
-        gint64 held_us = text ? g_ascii_strtoll(text, NULL, 10) : 0;
+        gint64 held_us = st_backlog_until_us(run_dir);
         gint64 left_us = MIN(held_us, until_us) - g_get_monotonic_time();
         if (left_us <= 0)
             return;

@@ -8,6 +8,7 @@
 #include "agent/base/io_xml.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/core/requests/ha_apply_step.h"
+#include "agent/state/st_backlog.h"
 #include "agent/state/st_file.h"
 
 #define WAIT_MAX_MS 60000    /* an action that takes longer, such as a start that waits for its guest, is no load */
@@ -39,20 +40,13 @@ static gboolean fencer_keeps_up(void)
     return devices != NULL;
 }
 
-/* hactl-guard reports the fencers of all hosts. */
-static gboolean had_backlog(gint64 since_us)
-{
-    g_autofree char *path = st_file_below(ST_RUN, ST_BACKLOG), *until_us = st_file_read(path);
-    return until_us && g_ascii_strtoll(until_us, NULL, 10) > since_us;
-}
-
 /* A DC that does not answer is busy, or being elected. */
 static CliLoad read_load(void)
 {
     gint64 since_us = g_get_monotonic_time();
     g_autofree char *dc = ask("--dc_lookup", NULL, "dc", "node_name");
     g_autofree char *state = dc && *dc ? ask("--status", dc, "crmd", "state") : NULL;
-    if (!state || !fencer_keeps_up() || had_backlog(since_us))
+    if (!state || !fencer_keeps_up() || st_backlog_until_us(ST_RUN) > since_us)
         return CLI_LOAD_BEHIND;
     return g_str_equal(state, "S_IDLE") ? CLI_LOAD_IDLE : CLI_LOAD_ACTIVE;
 }
