@@ -140,3 +140,8 @@ after_pacemaker 100 3600
 after_pacemaker 100 20
 after_pacemaker 100 40
 [ "$(cat "$dir/units")" = '--no-block start pacemaker.service' ] || fail "Pacemaker is started again: $(cat "$dir/units")"
+rm "$dir/units" "$dir/run/pacemaker-again"
+SBD_DELAY_START=no after_pacemaker 100 200
+[ ! -e "$dir/units" ] || fail "Pacemaker is started again long after the boot"
+SBD_DELAY_START=109 after_pacemaker 100 200
+[ -e "$dir/units" ] || fail "sbd's start delay counts against the time since the boot"
