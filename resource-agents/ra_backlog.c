@@ -3,8 +3,8 @@
 
 #include "agent/io/corosync/io_cpg.h"
 #include "agent/state/st_file.h"
+#include "resource-agents/ra_daemons.h"
 #include "resource-agents/ra_pace.h"
-#include "resource-agents/ra_pending.h"
 
 #include <string.h>
 
@@ -30,7 +30,8 @@ static char state_of(const char *stat_path)
 
 static void find_fencer(Watch *watch)
 {
-    guint32 pid = ra_pending_pid("stonith-ng", io_cpg_self_id(watch->cpg));
+    g_autoptr(GHashTable) fencers = ra_daemons_read(RA_DAEMONS_FENCERS);
+    guint32 pid = GPOINTER_TO_UINT(g_hash_table_lookup(fencers, GUINT_TO_POINTER(io_cpg_self_id(watch->cpg))));
 
     g_free(watch->stat_path);
     watch->stat_path = pid ? g_strdup_printf("/proc/%u/stat", pid) : NULL;

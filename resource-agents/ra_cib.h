@@ -29,6 +29,10 @@ char *ra_cib_primitive_path(const char *resource);
  */
 gboolean ra_cib_has_migration(xmlDoc *cib, const char *vm, const char *node);
 
+#define RA_CIB_PROPERTIES "/cib/configuration/crm_config/*/nvpair"
+#define RA_CIB_TRUE "contains(' true on yes y 1 ', concat(' ', translate(@value, 'ENORSTUY', 'enorstuy'), ' '))"
+#define RA_CIB_MAINTENANCE RA_CIB_PROPERTIES "[@name='maintenance-mode'][" RA_CIB_TRUE "]"
+
 /* Below an lrm_resource: its last operation, if that has left it stopped. */
 #define RA_CIB_STOPPED                                                                                                 \
     "lrm_rsc_op[@id=concat(../@id, '_last_0')]"                                                                        \

@@ -4,6 +4,7 @@
 #include "agent/state/st_file.h"
 #include "resource-agents/ra_backlog.h"
 #include "resource-agents/ra_departure.h"
+#include "resource-agents/ra_epoch.h"
 #include "resource-agents/ra_pending.h"
 #include "resource-agents/ra_witness.h"
 
@@ -33,26 +34,10 @@ static int offline(const char *number)
     return 1;
 }
 
-static void ignore_quorum(gboolean quorate, gpointer data)
-{
-}
-
-/* @data: a GArray of the ids of the hosts that have left since the votes were last counted. */
-static void on_counted(gboolean quorate, gpointer data)
-{
-    GArray *left = data;
-
-    if (quorate && left->len)
-        g_thread_unref(g_thread_new("outrank", ra_pending_outrank, g_array_copy(left)));
-    g_array_set_size(left, 0);
-}
-
 static void on_member(guint32 node_id, gboolean member, gpointer data)
 {
     g_autoptr(GError) error = NULL;
 
-    if (!member)
-        g_array_append_val((GArray *)data, node_id);
     if (!ra_departure_note(ST_DEPARTURES, node_id, member, g_get_monotonic_time(), &error))
         g_printerr("%s\n", error->message);
 }
@@ -64,12 +49,15 @@ int main(int argc, char **argv)
         return ask(argv[2], argv[3], argv[4]);
     if (argc == 3 && g_str_equal(argv[1], "offline"))
         return offline(argv[2]);
+    if (argc == 2 && g_str_equal(argv[1], "epoch"))
+        ra_epoch_serve();
     if (argc != 2 || !g_str_equal(argv[1], "serve")) {
-        g_printerr("usage: hactl-guard serve | ask NODE VM UUID | offline NODE_ID\n");
+        g_printerr("usage: hactl-guard serve | epoch | ask NODE VM UUID | offline NODE_ID\n");
         return 2;
     }
     g_thread_unref(g_thread_new("pending", ra_pending_watch, NULL));
-    io_quorum_new(&(IoQuorumHandler){ignore_quorum, on_member, on_counted}, g_array_new(FALSE, FALSE, sizeof(guint32)));
+    g_thread_unref(g_thread_new("epoch", ra_epoch_supervise, NULL));
+    io_quorum_new(&(IoQuorumHandler){.member = on_member}, NULL);
     ra_backlog_watch();
     ra_witness_serve();
 }

@@ -6,23 +6,18 @@
 #include "agent/io/cib/io_cib_pending.h"
 #include "agent/io/corosync/io_cmap.h"
 #include "resource-agents/ra_cib.h"
+#include "resource-agents/ra_daemons.h"
 #include "resource-agents/ra_witness.h"
-
-#include <corosync/cpg.h>
-#include <string.h>
 
 #define POLL_S 5U
 #define GRACE_POLLS 2U  /* an ordinary boot needs no entry */
 #define FENCE_POLLS 36U /* longer than sbd delays the start of Pacemaker */
 #define FENCE_MS 600000U
-#define CONTROLLERS "crmd" /* Pacemaker's process group */
-#define NO_MATCH 105       /* CRM_EX_NOSUCH */
+#define NO_MATCH 105 /* CRM_EX_NOSUCH */
 #define PRIMITIVES "/cib/configuration/resources//primitive"
 #define PENDING                                                                                                        \
     "/cib[@dc-uuid][@have-quorum='1' or @have-quorum='true']/status/node_state[@id='%u']"                              \
     "[@in_ccm='true' or @in_ccm>0][@crmd='offline' or @crmd='0'][" PRIMITIVES "[@provider='hactl']]"
-#define PROPERTIES "/cib/configuration/crm_config/*/nvpair"
-#define IS_TRUE "contains(' true on yes y 1 ', concat(' ', translate(@value, 'ENORSTUY', 'enorstuy'), ' '))"
 
 /* A host that was neither fenced nor shut down may run anything, and only hactl's VMs have a start guard. */
 char *ra_pending_condition(guint32 node_id)
@@ -36,37 +31,10 @@ char *ra_pending_condition(guint32 node_id)
 char *ra_pending_unseen(guint32 node_id)
 {
     return g_strdup_printf(PENDING
-        "[not(@expected)][not(" PROPERTIES "[@name='maintenance-mode'][" IS_TRUE "])]"
-        "[not(" PROPERTIES
-        "[@name='stonith-enabled' or @name='fencing-enabled' or @name='startup-fencing'][not(" IS_TRUE ")])]",
+        "[not(@expected)][not(" RA_CIB_MAINTENANCE ")]"
+        "[not(" RA_CIB_PROPERTIES
+        "[@name='stonith-enabled' or @name='fencing-enabled' or @name='startup-fencing'][not(" RA_CIB_TRUE ")])]",
         node_id);
-}
-
-/* Returns: (transfer full) the members of @group, node id -> process id; none if corosync does not tell. */
-static GHashTable *read_group(const char *group)
-{
-    GHashTable *ids = g_hash_table_new(NULL, NULL);
-    struct cpg_iteration_description_t member;
-    cpg_iteration_handle_t iteration = 0;
-    cpg_handle_t handle = 0;
-
-    if (cpg_initialize(&handle, &(cpg_callbacks_t){0}) != CS_OK)
-        return ids;
-    if (cpg_iteration_initialize(handle, CPG_ITERATION_ALL, NULL, &iteration) == CS_OK) {
-        while (cpg_iteration_next(iteration, &member) == CS_OK)
-            if (strncmp(member.group.value, group, member.group.length) == 0)
-                g_hash_table_insert(ids, GUINT_TO_POINTER(member.nodeid), GUINT_TO_POINTER(member.pid));
-        cpg_iteration_finalize(iteration);
-    }
-    cpg_finalize(handle);
-    return ids;
-}
-
-guint32 ra_pending_pid(const char *group, guint32 node_id)
-{
-    g_autoptr(GHashTable) members = read_group(group);
-
-    return GPOINTER_TO_UINT(g_hash_table_lookup(members, GUINT_TO_POINTER(node_id)));
 }
 
 static gboolean succeeds(const char *const *argv)
@@ -138,42 +106,10 @@ static guint count_poll(const Watch *watch, guint32 node_id, gboolean pending)
     return polls;
 }
 
-static gboolean is_first(const IoCmap *cmap, GHashTable *controllers)
-{
-    for (guint i = 0; i < cmap->nodes->len; i++) {
-        guint32 id = ((const IoCmapNode *)cmap->nodes->pdata[i])->node_id;
-        if (id < cmap->self_id && g_hash_table_contains(controllers, GUINT_TO_POINTER(id)))
-            return FALSE;
-    }
-    return TRUE;
-}
-
-static gboolean awaits_fencing(const GArray *left)
-{
-    g_autoptr(GString) path = g_string_new("/cib[not(" PROPERTIES "[@name='maintenance-mode'][" IS_TRUE "])]"
-                                           "/status/node_state[@expected='member'][false()");
-
-    for (guint i = 0; i < left->len; i++)
-        g_string_append_printf(path, " or @id='%u'", g_array_index(left, guint32, i));
-    return matches(g_string_append_c(path, ']')->str);
-}
-
-gpointer ra_pending_outrank(gpointer left)
-{
-    g_autoptr(GArray) ids = left;
-    g_autoptr(IoCmap) cmap = io_cmap_read(NULL);
-    g_autoptr(GHashTable) controllers = read_group(CONTROLLERS);
-
-    if (cmap && g_hash_table_contains(controllers, GUINT_TO_POINTER(cmap->self_id)) && is_first(cmap, controllers) &&
-        awaits_fencing(ids))
-        succeeds((const char *const[]){"cibadmin", "--bump", NULL});
-    return NULL;
-}
-
 static void poll_members(Watch *watch)
 {
     g_autoptr(IoCmap) cmap = io_cmap_read(NULL);
-    g_autoptr(GHashTable) controllers = read_group(CONTROLLERS);
+    g_autoptr(GHashTable) controllers = ra_daemons_read(RA_DAEMONS_CONTROLLERS);
     gboolean able = cmap && g_hash_table_contains(controllers, GUINT_TO_POINTER(cmap->self_id));
 
     if (!able)
@@ -184,7 +120,7 @@ static void poll_members(Watch *watch)
             watch, node->node_id, node->member && !g_hash_table_contains(controllers, GUINT_TO_POINTER(node->node_id)));
         if (polls > GRACE_POLLS && record_offline(node))
             watch->changed = TRUE;
-        else if (polls && polls % FENCE_POLLS == 0 && is_first(cmap, controllers))
+        else if (polls && polls % FENCE_POLLS == 0 && ra_daemons_is_first(controllers, cmap->self_id))
             fence_if_unseen(node);
     }
     if (able && watch->changed)

@@ -26,19 +26,6 @@ char *ra_pending_unseen(guint32 node_id);
  * alone, which is no error. */
 gboolean ra_pending_record(guint32 node_id, GError **error);
 
-/** ra_pending_pid - Returns: the process of @node_id in one of corosync's process groups; 0 if there is none. */
-guint32 ra_pending_pid(const char *group, guint32 node_id);
-
-/**
- * ra_pending_outrank - a GThreadFunc: if one of the hosts that have left is to be fenced, raise the CIB's epoch.
- * @left: (transfer full) a GArray of node ids. This partition has quorum without them.
- *
- * A host that was cut off may return during its fencing, with more status updates than the majority. The DC would
- * choose that CIB, ask the host for it after the fencing, and start nothing until its timeouts of up to four minutes
- * have ended. Source: Pacemaker 2.1.5 and 3.0.0, do_dc_join_finalize().
- */
-gpointer ra_pending_outrank(gpointer left);
-
 /** ra_pending_watch - a GThreadFunc that never returns. */
 G_NORETURN gpointer ra_pending_watch(gpointer unused);
 

@@ -18,5 +18,7 @@ const char *io_cib_client_name(void);
 gboolean io_cib_client_remove(const char *xpath, GError **error);
 /** io_cib_client_modify - likewise, give the selected element the attributes of @xml, which has its name and id. */
 gboolean io_cib_client_modify(const char *xpath, const char *xml, GError **error);
+/** io_cib_client_bump_if - likewise, raise the epoch if @xpath selects anything. */
+gboolean io_cib_client_bump_if(const char *xpath, GError **error);
 
 #endif

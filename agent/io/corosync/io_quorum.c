@@ -33,7 +33,8 @@ static void say(IoQuorum *quorum, gboolean quorate)
     if (quorum->word == word)
         return;
     quorum->word = word;
-    quorum->handler.quorate(quorate, quorum->data);
+    if (quorum->handler.quorate)
+        quorum->handler.quorate(quorate, quorum->data);
 }
 
 static void hang_up(IoQuorum *quorum)

@@ -12,7 +12,7 @@
 typedef struct IoQuorum IoQuorum;
 
 typedef struct {
-    /* On the default main context, on every change; the first word comes when corosync has spoken, or is away. */
+    /* Nullable: on the default main context, on every change, and first when corosync has responded or is down. */
     void (*quorate)(gboolean quorate, gpointer data);
     /* Nullable: a host has joined or left. */
     void (*member)(guint32 node_id, gboolean member, gpointer data);

@@ -28,6 +28,8 @@ until_true() {
     done
 }
 diagnose() {
+    local host
+    for host in $(hosts); do on "$host" journalctl --boot --lines 40 --unit sbd --unit pacemaker || true; done
     hactl status || true
     hactl events -n 30 || true
     on "$ADMIN" crm_mon -1rf || true
