@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_epoch.h"
 
+#include "agent/base/io_run.h"
 #include "agent/io/cib/io_cib_client.h"
 #include "agent/io/corosync/io_quorum.h"
 #include "resource-agents/ra_cib.h"
 #include "resource-agents/ra_daemons.h"
 #include "resource-agents/ra_witness.h"
+
+#include <unistd.h>
 
 static void raise_epoch(const char *left)
 {
@@ -14,8 +17,10 @@ static void raise_epoch(const char *left)
         g_strdup_printf("/cib[not(" RA_CIB_MAINTENANCE ")]/status/node_state[@expected='member'][false()%s]", left);
     g_autoptr(GError) error = NULL;
 
-    if (ra_daemons_is_first(controllers, ra_daemons_self_id()) && !io_cib_client_bump_if(to_be_fenced, &error))
+    if (ra_daemons_is_first(controllers, ra_daemons_self_id()) && !io_cib_client_bump_if(to_be_fenced, &error)) {
         g_printerr("%s\n", error->message);
+        _exit(1); /* the supervisor logs the output of a process when it ends */
+    }
 }
 
 /* @data: a GString with an XPath term for each host that has left since the votes were last counted. */
@@ -44,11 +49,10 @@ void ra_epoch_serve(void)
 gpointer ra_epoch_supervise(gpointer unused)
 {
     for (;;) {
-        g_autoptr(GError) error = NULL;
-        int status = 0;
-        if (!g_spawn_command_line_sync(RA_WITNESS_PROGRAM " epoch", NULL, NULL, &status, &error) ||
-            !g_spawn_check_wait_status(status, &error))
-            g_printerr("restarting 'hactl-guard epoch': %s\n", error->message);
+        g_autoptr(IoRun) run =
+            io_run((const char *const[]){RA_WITNESS_PROGRAM, "epoch", NULL}, NULL, IO_RUN_NO_TIMEOUT);
+        if (run->error)
+            g_printerr("%s\n", run->error);
         g_usleep(G_USEC_PER_SEC);
     }
 }
