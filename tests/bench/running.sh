@@ -17,13 +17,38 @@ keep_logs() {
 }
 overloaded() { die "Pacemaker was overloaded"; }
 
+# sbd cannot run in a container. Like its watcher, this fetches and evaluates the CIB every few seconds. Once the host has been
+# online, it prints for how many seconds that could not be confirmed. It ends with the file $WORK/watching.
+sbd_stand_in() { # HOST
+    local due=''
+    while [[ -e $WORK/watching ]]; do
+        if is_online "$1" "$1" >/dev/null 2>&1; then
+            [[ ! $due ]] || echo $((SECONDS - due))
+            sleep 5
+            due=$SECONDS
+        else
+            on "$1" systemctl --quiet is-active pacemaker 2>/dev/null || due=''
+            sleep 1
+        fi
+    done
+}
+
 # paced PART COUNT COMMAND...: until so many stand-ins run, and Pacemaker is at rest.
 paced() {
-    local begun=$SECONDS
+    local begun=$SECONDS host watchers=() took stall
+    : >"$WORK/watching"
+    for host in "${HOSTS[@]}"; do
+        sbd_stand_in "$host" >"$WORK/stalls.$host" &
+        watchers+=($!)
+    done
     "${@:3}" >/dev/null
     PACE_S=5 until_true 3600 "$1: Pacemaker is at rest" stand_ins_run "$2"
-    jq -nc --arg part "$1_s" --argjson took $((SECONDS - begun)) '{($part): $took}' >>"$WORK/parts"
-    say "$1: $((SECONDS - begun)) s; so far $(checks_missed) liveness checks were missed and $(daemons_killed) daemons killed"
+    took=$((SECONDS - begun))
+    rm "$WORK/watching"
+    wait "${watchers[@]}"
+    stall=$(sort -n "$WORK"/stalls.* | tail -n 1)
+    jq -nc --arg part "$1" --argjson took $took --argjson stall "${stall:-null}" '{"\($part)_s": $took, "\($part)_stall_s": $stall}' >>"$WORK/parts"
+    say "$1: $took s, with a stall of $stall s for sbd; so far $(checks_missed) liveness checks were missed and $(daemons_killed) daemons killed"
     (($(daemons_killed) == 0)) || overloaded
 }
 
@@ -41,7 +66,7 @@ as_if_running() {
 }
 
 # The CIB is changed on the hosts' disks, so that Pacemaker meets all VMs at its start.
-cold_start() {
+cold_start() (
     local host
     for host in "${HOSTS[@]}"; do on "$host" systemctl mask --quiet pacemaker; done
     for host in "${HOSTS[@]}"; do lab power off "$host" --hold & done
@@ -54,9 +79,9 @@ cold_start() {
     done
     for host in "${HOSTS[@]}"; do on "$host" systemctl start pacemaker & done
     wait
-}
+)
 
-is_online() { on node1 crm_mon -1 --exclude=all --include=nodes | grep "Online: .* $1 "; }
+is_online() { on "${2:-node1}" crm_mon -1 --exclude=all --include=nodes | grep "Online: .* $1 "; } # HOST [ASKED]
 # gather_by_hand HOST: the four guests run there.
 gather_by_hand() {
     PACE_S=2 until_true 300 "$1 is online" is_online "$1"
