@@ -161,7 +161,8 @@ static gboolean check_disk(const CliWatchdogInput *input, GError **error)
 /* Running the command again keeps a longer timeout that the admin chose. */
 static guint32 timeout_of(const CliWatchdogInput *input)
 {
-    guint32 least = ha_sbd_timeout_min(&input->ring);
+    guint32 least =
+        MAX(ha_sbd_timeout_min(&input->ring), ha_sbd_timeout_for_vms(input->config->vms->len, input->disk != NULL));
     if (input->timeout_s)
         return input->timeout_s;
     for (guint i = 0; i < input->hosts->len; i++) {
@@ -171,7 +172,7 @@ static guint32 timeout_of(const CliWatchdogInput *input)
             timeout_s >= least)
             return timeout_s;
     }
-    return ha_sbd_timeout_recommended(&input->ring, input->disk != NULL);
+    return MAX(least, ha_sbd_timeout_recommended(&input->ring, input->disk != NULL));
 }
 
 /* The longest that any host's other devices take before the wait begins. */

@@ -474,7 +474,8 @@ const CliVerb cmd_verb_fence_watchdog_enable = {
             {"disk", CLI_VALUE_PATH, CLI_AT(disk), "DEVICE",
                 "An empty LUN of at least 4 MiB that all hosts share, by its name in /dev/disk/by-id"},
             {"watchdog-timeout", CLI_VALUE_DURATION, CLI_AT(watchdog_timeout_s), "DURATION",
-                "The watchdog's timeout (default: 10s, or 30s with a disk; more if corosync's timeouts need it)"},
+                "The watchdog's timeout (default: 10s, or 30s with a disk; more if corosync's timeouts or many VMs "
+                "need it)"},
             {"bmc-timeout", CLI_VALUE_DURATION, CLI_AT(bmc_timeout_s), "DURATION",
                 "How long to try a BMC or another fence device before falling back to the watchdog (default: 20s)"},
             {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Accept a single corosync link without a disk"},

@@ -68,10 +68,16 @@ static void judge_host(const HaGround *self, const HaView *view, const HaReport 
     if (!ha_sbd_read(host->facts, &sbd))
         return;
     HaPowerFault fault = ha_power_fault(view->config, host->node, &sbd);
+    guint32 needed_s = ha_sbd_timeout_for_vms(view->config->vms->len, sbd.disk != NULL);
     if (fault != HA_POWER_FAULT_NONE) {
         g_autofree char *text = text_of(fault, view->config, &sbd);
         ha_finding_add(concerns, self->id, fault <= HA_POWER_FAULT_UNSAFE_LAST ? HA_FINDING_ERROR : HA_FINDING_WARNING,
             host->node, remedy_of(fault), "%s", text);
+    } else if (sbd.runs && sbd.timeout_s < needed_s) {
+        ha_finding_add(concerns, self->id, HA_FINDING_WARNING, host->node, remedy_of(fault),
+            "the watchdog timeout is %u s, but this many VMs need %u s: sbd can reset the host while Pacemaker is "
+            "busy with a cold start or a large failover",
+            sbd.timeout_s, needed_s);
     } else if (g_strcmp0(sbd.watchdog, HA_SBD_SOFTDOG) == 0) {
         ha_finding_add(concerns, self->id, HA_FINDING_NOTE, host->node,
             ha_remedy("enable a hardware watchdog in the host's firmware, then run " ENABLE),

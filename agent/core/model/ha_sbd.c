@@ -5,6 +5,8 @@
 #define MARGIN_S 3u
 #define TIMEOUT_S 10u
 #define DISK_TIMEOUT_S 30u
+#define MANY_VMS 200u
+#define MANY_VMS_TIMEOUT_S 30u /* for any supported size, because each change of the timeout drains every host */
 
 static void put(GPtrArray *facts, const char *subject, const char *text, gint64 value)
 {
@@ -66,6 +68,11 @@ static guint32 seconds_up(guint32 ms)
 guint32 ha_sbd_timeout_min(const HaRing *ring)
 {
     return seconds_up(MAX(ring->sync_ms, ring->token_ms)) + NOTICE_S;
+}
+
+guint32 ha_sbd_timeout_for_vms(guint n_vms, gboolean disk)
+{
+    return !disk && n_vms > MANY_VMS ? MANY_VMS_TIMEOUT_S : 0;
 }
 
 guint32 ha_sbd_timeout_recommended(const HaRing *ring, gboolean disk)

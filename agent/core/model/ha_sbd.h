@@ -59,6 +59,9 @@ typedef struct {
 
 /** ha_sbd_timeout_min - a shorter watchdog timeout resets healthy hosts during a change of the membership. */
 guint32 ha_sbd_timeout_min(const HaRing *ring);
+/** ha_sbd_timeout_for_vms - without a disk, sbd resets a host whose CIB manager is slow to respond, as all are when
+ * many VMs start at once (tests/bench/scale --running). Returns: the timeout that outlasts this; 0 if any does. */
+guint32 ha_sbd_timeout_for_vms(guint n_vms, gboolean disk);
 /** ha_sbd_timeout_recommended - with a disk it also has to outlast a failover of the disk's paths. */
 guint32 ha_sbd_timeout_recommended(const HaRing *ring, gboolean disk);
 /** ha_sbd_times - all timeouts that follow from the watchdog's. */

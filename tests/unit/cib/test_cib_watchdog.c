@@ -390,9 +390,33 @@ static void the_log_tells_which_device_fenced(void **state G_GNUC_UNUSED)
     assert_null(ha_fence_used_failed(view, "node1", 60));
 }
 
+static guint count_warnings(guint n_vms, guint32 timeout_s)
+{
+    HaSbd sbd = running(timeout_s, NULL);
+    g_autoptr(xmlDoc) cib = cib_of(WAIT("60s"), "", "");
+    g_autoptr(HaView) view = view_of(cib, &sbd);
+    for (guint i = 0; i < n_vms; i++) {
+        g_autofree char *name = g_strdup_printf("vm%04u", i);
+        g_ptr_array_add(view->config->vms, ha_config_vm_new(name));
+    }
+    g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
+    guint warnings = 0;
+    for (guint i = 0; i < concerns->len; i++)
+        warnings += strstr(((const HaFinding *)concerns->pdata[i])->text, "this many VMs need") != NULL;
+    return warnings;
+}
+
+static void a_cluster_that_outgrows_its_timeout_is_reported(void **state G_GNUC_UNUSED)
+{
+    assert_int_equal(count_warnings(200, 10), 0);
+    assert_int_equal(count_warnings(201, 10), 3);
+    assert_int_equal(count_warnings(201, 30), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_cluster_that_outgrows_its_timeout_is_reported),
         cmocka_unit_test(the_wait_outlasts_every_reset),
         cmocka_unit_test(without_a_disk_recovery_takes_26_s),
         cmocka_unit_test(a_bmc_is_tried_first),

@@ -26,6 +26,7 @@ typedef struct {
     guint32 sync_ms, timeout_s;
     gboolean force, allow_softdog;
     const char *agent; /* nullable: of a fence device for node3 */
+    guint vms;
 } Case;
 
 /* Returns: (transfer full) the plan as shown, or the refusal. */
@@ -39,6 +40,8 @@ static char *outcome(const Case *given)
         g_autofree char *text = g_strconcat("[host]\nwatchdog=/dev/watchdog0 (iTCO_wdt)\n", given->hosts[i], NULL);
         g_ptr_array_add(hosts, cli_watchdog_host_parse(node, text, NULL));
     }
+    for (guint i = 0; i < given->vms; i++)
+        g_ptr_array_add(config->vms, ha_config_vm_new("vm"));
     if (given->agent) {
         HaFenceDevice *device = ha_fence_device_new("fence-node3");
         device->agent = g_strdup(given->agent);
@@ -80,6 +83,11 @@ static void plans_and_refusals(void **state G_GNUC_UNUSED)
         {{{FRESH, FRESH "obstacle=it is held; stop it\n", FRESH}, .links = 2}, "refused: node2: it is held; stop it"},
         {{{RUNS("15 35 -"), RUNS("15 35 -"), FRESH}, .links = 2}, "node2: /dev/watchdog0 (iTCO_wdt); no change"},
         {{{RUNS("15 35 -"), RUNS("15 35 -"), FRESH}, .links = 2}, "timeout is 15 s"},
+        {{{FRESH, FRESH, FRESH}, .links = 2, .vms = 200}, "timeout is 10 s"},
+        {{{RUNS("10 25 -"), RUNS("10 25 -"), RUNS("10 25 -")}, .links = 2, .vms = 201}, "timeout is 30 s"},
+        {{{FRESH, FRESH, FRESH}, .links = 2, .vms = 1000}, "timeout is 30 s"},
+        {{{FRESH, FRESH, FRESH}, .links = 2, .vms = 1000, .timeout_s = 20}, "timeout is 20 s"},
+        {{{FRESH BLANK, FRESH BLANK}, DISK, 1, .vms = 1000}, "timeout is 30 s"},
         {{{RUNS("5 0 -") BLANK, FRESH BLANK}, DISK, 1}, "refused: sbd on node1 has neither a disk nor a third vote"},
         {{{FRESH BLANK, FRESH BLANK}, DISK, 1}, "Write an sbd header"},
         {{{FRESH BLANK, FRESH BLANK}, DISK, 1}, "timeout is 30 s, and the other hosts wait 60 s"},
