@@ -41,6 +41,10 @@ RaExit ra_monitor(const RaEnv *env);
 /** ra_migrate_to - move the VM from here to env->migrate_target; may be run again (mig_run.h). */
 RaExit ra_migrate_to(const RaEnv *env);
 
+/** ra_move - the mover (ha_mark.h): migrate the marked VM, and have Pacemaker adopt it on the target. Started by hactld,
+ * and again by systemd if it dies. The outcome is in its record (st_mover.h). It alone may change the CIB. */
+RaExit ra_move(const RaEnv *env);
+
 /** ra_send - move it to a host outside the cluster, whose libvirt URI env->migrate_target is. Called by hactl, while
  * Pacemaker has it unmanaged. Returns: RA_OK: it runs there; RA_ERR_GENERIC: it stays; RA_ERR_PERM: it is not clear. */
 RaExit ra_send(const RaEnv *env);

@@ -39,7 +39,7 @@ gboolean ra_after_is_done(const RaAfter *after, const char *action)
     RaQemu qemu = {after->proc_dir, after->run_dir, after->vm, NULL};
     pid_t pid = 0;
 
-    if (strcmp(action, "stop") == 0)
+    if (strcmp(action, "stop") == 0 || strcmp(action, "probe") == 0)
         return left && ra_qemu_find(&qemu, &pid) == RA_QEMU_GONE;
     if (strcmp(action, "migrate_from") != 0)
         return FALSE;

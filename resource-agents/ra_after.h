@@ -20,5 +20,6 @@ typedef struct {
  * action alone. */
 void ra_after_left(const char *run_dir, const char *resource);
 
-/** ra_after_is_done - to be asked before every action. Returns: it is a success as things are. */
+/** ra_after_is_done - to be asked before every action. Returns: it is a success as things are, or, for
+ * "probe", the VM is not running. */
 gboolean ra_after_is_done(const RaAfter *after, const char *action);

@@ -3,6 +3,7 @@
 
 #include "agent/base/io_xml.h"
 #include "agent/core/model/ha_carry.h"
+#include "agent/core/model/ha_mark.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_host_leaves.h"
 #include "resource-agents/ra_cib.h"
@@ -52,6 +53,7 @@ static void add_ids(xmlDoc *cib, GString *ids, char *path)
     g_free(path);
 }
 
+#define PINS "@id='hactl-pin-%s' or @id='" HA_MARK_LOCATION "%s'"
 #define BARS "(@score='-INFINITY' or @score='-1000000')"
 #define DRAWS "(@score='INFINITY' or @score='+INFINITY' or @score='1000000')"
 #define UNAME "expression[@attribute='#uname' and @operation='eq' and @value"
@@ -115,7 +117,7 @@ void ra_aim_parse(xmlDoc *cib, const char *vm, const char *target, RaAim *ret_ai
     g_autofree char *transient = find(cib, "value",
         g_strdup_printf("/cib/status/node_state[@uname='%s']/transient_attributes//nvpair[@name='standby']", target));
     ret_aim->pin =
-        find(cib, "node", g_strdup_printf("/cib/configuration/constraints/rsc_location[@id='hactl-pin-%s']", vm));
+        find(cib, "node", g_strdup_printf("/cib/configuration/constraints/rsc_location[" PINS "]", vm, vm));
     ret_aim->move = find(cib, "value",
         g_strdup_printf("/cib/configuration/resources//primitive[@id='%s']/meta_attributes/nvpair[@name='hactl-move']", vm));
     ret_aim->standby = is_true(permanent) || is_true(transient);
@@ -136,22 +138,29 @@ static char *excerpt_path(const char *vm, const char *target)
 
     return g_strdup_printf("/cib/configuration/nodes/node[@uname='%s'] | "
                            "/cib/status/node_state[@uname='%s']/transient_attributes | %s | %s[@id=" FOREIGN
-                           "/@rsc] | " LOCATIONS "[@id='hactl-pin-%s'] | " FOREIGN
+                           "/@rsc] | " LOCATIONS "[" PINS "] | " FOREIGN
                            "[@rsc='%s' or @rsc=%s/@id or @rsc=%s/@template]",
-        target, target, primitive, tags, vm, vm, tags, primitive);
+        target, target, primitive, tags, vm, vm, vm, tags, primitive);
+}
+
+xmlDoc *ra_aim_read(const char *vm, const char *target, const char *more, gint64 timeout_ms)
+{
+    g_autofree char *own = excerpt_path(vm, target), *path = g_strjoin(" | ", own, more, NULL);
+    xmlDoc *cib = ra_cib_read(path, timeout_ms);
+    xmlNode *state = io_xml_path(io_xml_root(cib), "status", "node_state", NULL);
+
+    if (state)
+        xmlSetProp(state, BAD_CAST "uname", BAD_CAST target);
+    return cib;
 }
 
 static gpointer read_aim(gpointer data)
 {
     RaAimQuestion *question = data;
-    g_autofree char *path = excerpt_path(question->vm, question->target);
-    xmlDoc *cib = ra_cib_read(path, question->timeout_ms);
+    xmlDoc *cib = ra_aim_read(question->vm, question->target, NULL, question->timeout_ms);
 
     if (cib == NULL)
         return NULL;
-    xmlNode *state = io_xml_path(io_xml_root(cib), "status", "node_state", NULL);
-    if (state)
-        xmlSetProp(state, BAD_CAST "uname", BAD_CAST question->target);
     ra_aim_parse(cib, question->vm, question->target, &question->aim);
     question->known = TRUE;
     xmlFreeDoc(cib);

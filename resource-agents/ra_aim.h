@@ -14,7 +14,7 @@
 #include <libxml/tree.h>
 
 typedef struct {
-    char *pin;        /* nullable: the node of hactl-pin-VM */
+    char *pin;        /* nullable: the target of its pin or mark */
     gboolean standby; /* the target's, permanent or until its reboot */
     char *against;    /* ids, a space after each: an admin's constraints and the health attributes that rule the
                          target out; nullable for none */
@@ -26,6 +26,9 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(RaAim, ra_aim_clear)
 
 /** ra_aim_parse - read it out of a CIB. @cib: borrowed document, any. */
 void ra_aim_parse(xmlDoc *cib, const char *vm, const char *target, RaAim *ret_aim);
+
+/** ra_aim_read - ra_cib_read of what ra_aim_parse needs. @more: nullable; a further XPath. */
+xmlDoc *ra_aim_read(const char *vm, const char *target, const char *more, gint64 timeout_ms);
 
 /** A question to the local CIB (`cibadmin --query --local`), under way beside whoever asked. */
 typedef struct {

@@ -28,6 +28,7 @@ static const struct {
     {"crm_config", "configuration"},
     {"node", "configuration/nodes"},
     {"primitive", "configuration/resources"},
+    {"template", "configuration/resources"},
     {"rsc_location", "configuration/constraints"},
     {"tag", "configuration/tags"},
     {"node_state", "status"},
@@ -80,12 +81,26 @@ xmlDoc *ra_cib_read_fenced(gint64 timeout_ms)
         timeout_ms);
 }
 
+char *ra_cib_history_path(const char *resource)
+{
+    g_autofree char *id = io_xml_quote(resource);
+
+    return g_strdup_printf("/cib/status/node_state/lrm/lrm_resources/lrm_resource[@id=%s]", id);
+}
+
 xmlDoc *ra_cib_read_history(const char *vm, gint64 timeout_ms)
 {
-    g_autofree char *id = io_xml_quote(vm);
-    g_autofree char *path = g_strdup_printf("/cib/status/node_state/lrm/lrm_resources/lrm_resource[@id=%s]", id);
+    g_autofree char *history = ra_cib_history_path(vm), *primitive = ra_cib_primitive_path(vm);
+    g_autofree char *path = g_strjoin(" | ", history, primitive, NULL);
 
     return ra_cib_read(path, timeout_ms);
+}
+
+HaMark ra_cib_mark(xmlDoc *cib, const char *resource)
+{
+    const xmlNode *resources = io_xml_path(io_xml_root(cib), "configuration", "resources", NULL);
+
+    return ha_mark_parse(io_xml_value(io_xml_find(resources, "primitive", "id", resource), "meta_attributes", HA_MARK_META));
 }
 
 /* "//primitive" would have the CIB manager walk through all of every VM, and through the status section. */

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <glib.h>
+#include "agent/core/model/ha_mark.h"
 #include <libxml/tree.h>
 
 /**
@@ -19,6 +20,12 @@ xmlDoc *ra_cib_read(const char *path, gint64 timeout_ms);
 xmlDoc *ra_cib_read_history(const char *vm, gint64 timeout_ms);
 xmlDoc *ra_cib_read_fenced(gint64 timeout_ms);
 xmlDoc *ra_cib_read_nodes(gint64 timeout_ms);
+
+/** ra_cib_history_path - Returns: (transfer full) the XPath of that resource's history on all hosts. */
+char *ra_cib_history_path(const char *resource);
+
+/** ra_cib_mark - @cib: nullable; of ra_cib_read_history, for example. Returns: as ha_mark_parse. */
+HaMark ra_cib_mark(xmlDoc *cib, const char *resource);
 
 /** ra_cib_primitive_path - Returns: (transfer full) the XPath of that resource, in parentheses. */
 char *ra_cib_primitive_path(const char *resource);

@@ -55,6 +55,8 @@ char *ra_deadline_veto(gpointer data)
     RaDeadlineWatch *watch = data;
     char *why = watch->other ? watch->other(watch->other_data) : NULL;
 
+    if (why == NULL && watch->instead)
+        return watch->instead(watch->instead_data);
     if (why == NULL && ra_deadline_gives_way(watch, g_get_monotonic_time()))
         return g_strdup("the migration was aborted so that a lost host can be fenced");
     return why;

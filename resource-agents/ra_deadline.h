@@ -22,6 +22,8 @@ typedef struct {
     const RaEnv *env;
     MigVetoFn other; /* nullable: is asked first */
     gpointer other_data;
+    MigVetoFn instead; /* nullable: of ra_deadline_gives_way, where no fencing waits for the migration */
+    gpointer instead_data;
     /* The rest begins as 0. */
     gint64 looked_us; /* when the lost hosts were last counted */
     guint lost;       /* so many were lost before the migration */

@@ -75,6 +75,8 @@ static int answer(const RaFront *front)
     RaQemuState state = ra_qemu_await(&qemu, front->end_us, &pid);
     if (looks(front->action))
         return state == RA_QEMU_ALIVE ? RA_OK : state == RA_QEMU_GONE ? RA_NOT_RUNNING : RA_ERR_GENERIC;
+    if (strcmp(front->action, "start") == 0) /* an adoption: the stop after a failure would cost the host */
+        return state == RA_QEMU_ALIVE ? RA_OK : -1;
     return strcmp(front->action, "stop") == 0 && state == RA_QEMU_GONE ? RA_OK : -1;
 }
 

@@ -217,10 +217,12 @@ static void ask_all(const Wanted *wanted, gint64 since_us, GPtrArray *peers, gin
 static gboolean read_record(const RaEnv *env, GPtrArray *peers)
 {
     xmlDoc *cib = ra_cib_read_history(env->resource, ra_env_patience_ms(env));
+    g_auto(HaMark) mark = ra_cib_mark(cib, env->resource);
 
     for (guint i = 0; i < peers->len; i++) {
         RaGuardPeer *peer = g_ptr_array_index(peers, i);
         peer->migration_on_record = cib == NULL || ra_cib_has_migration(cib, env->resource, peer->node);
+        peer->marked = cib == NULL || g_strcmp0(mark.to, peer->node) == 0;
         peer->unprobed = cib == NULL || ra_cib_is_unprobed(cib, env->resource, peer->node);
     }
     if (cib == NULL)
@@ -289,6 +291,19 @@ void ra_guard_ask(const RaEnv *env, const char *uuid, GPtrArray *peers, gint64 u
     Wanted wanted = {env, uuid, no_disks, RA_GUARD_LIBVIRT_MS};
 
     ask_all(&wanted, g_get_monotonic_time(), peers, until_us);
+}
+
+RaGuardAnswer ra_guard_ask_one(const RaEnv *env, const char *uuid, const char *node, gint64 until_us)
+{
+    g_autoptr(GPtrArray) peers = ra_peers_read(env, NULL), one = g_ptr_array_new();
+    const RaGuardPeer *peer = ra_peers_find(peers, node);
+
+    if (peer == NULL)
+        return peers ? RA_GUARD_ABSENT : RA_GUARD_SILENT;
+    g_ptr_array_add(one, (gpointer)peer);
+    ra_guard_ask(env, uuid, one, until_us);
+    gboolean silent = peer->answer == RA_GUARD_SILENT || peer->answer == RA_GUARD_UNREACHABLE;
+    return silent && peer->fenced && !peer->resetting ? RA_GUARD_ABSENT : peer->answer;
 }
 
 gboolean ra_guard(const RaEnv *env, const char *uuid, const char *xml, gint64 until_us, char **ret_why)

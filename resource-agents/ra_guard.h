@@ -12,6 +12,7 @@
 #pragma once
 
 #include "resource-agents/ra_env.h"
+#include "resource-agents/ra_guard_rule.h"
 
 #define RA_GUARD_LOST_MS 200      /* for a lost host's kernel to answer */
 #define RA_GUARD_MEMBER_MS 1000   /* for a member's */
@@ -39,3 +40,6 @@ gboolean ra_guard(const RaEnv *env, const char *uuid, const char *xml, gint64 un
  * @until_us: monotonic; whoever has not answered by then is silent.
  */
 void ra_guard_ask(const RaEnv *env, const char *uuid, GPtrArray *peers, gint64 until_us);
+
+/** ra_guard_ask_one - the same for @node alone. A host that was fenced or removed counts as RA_GUARD_ABSENT. */
+RaGuardAnswer ra_guard_ask_one(const RaEnv *env, const char *uuid, const char *node, gint64 until_us);

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* hactl-guard - what the start of a VM needs from the other hosts, also without hactld. */
 #include "agent/io/corosync/io_quorum.h"
+#include "agent/io/cib/io_controller.h"
 #include "agent/state/st_file.h"
 #include "resource-agents/ra_backlog.h"
 #include "resource-agents/ra_departure.h"
 #include "resource-agents/ra_epoch.h"
+#include "resource-agents/ra_incoming.h"
 #include "resource-agents/ra_pending.h"
 #include "resource-agents/ra_witness.h"
 
@@ -34,6 +36,13 @@ static int offline(const char *number)
     return 1;
 }
 
+static int exit_code(gboolean ok, GError *const *error)
+{
+    if (!ok)
+        g_printerr("%s\n", (*error)->message);
+    return !ok;
+}
+
 static void on_member(guint32 node_id, gboolean member, gpointer data)
 {
     g_autoptr(GError) error = NULL;
@@ -44,7 +53,13 @@ static void on_member(guint32 node_id, gboolean member, gpointer data)
 
 int main(int argc, char **argv)
 {
+    g_autoptr(GError) error = NULL;
+
     (void)signal(SIGPIPE, SIG_IGN);
+    if (argc == 4 && g_str_equal(argv[1], "refresh"))
+        return exit_code(io_controller_refresh(argv[2], argv[3], &error), &error);
+    if (argc == 2 && g_str_equal(argv[1], "incoming"))
+        return exit_code(ra_incoming_await(&error), &error);
     if (argc == 5 && g_str_equal(argv[1], "ask"))
         return ask(argv[2], argv[3], argv[4]);
     if (argc == 3 && g_str_equal(argv[1], "offline"))
@@ -52,7 +67,7 @@ int main(int argc, char **argv)
     if (argc == 2 && g_str_equal(argv[1], "epoch"))
         ra_epoch_serve();
     if (argc != 2 || !g_str_equal(argv[1], "serve")) {
-        g_printerr("usage: hactl-guard serve | epoch | ask NODE VM UUID | offline NODE_ID\n");
+        g_printerr("usage: hactl-guard serve | epoch | ask NODE VM UUID | offline NODE_ID | refresh RESOURCE NODE | incoming\n");
         return 2;
     }
     g_thread_unref(g_thread_new("pending", ra_pending_watch, NULL));

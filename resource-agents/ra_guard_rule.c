@@ -10,9 +10,9 @@ static RaGuardVerdict judge_unknown(
         return patience_over ? RA_GUARD_REFUSE : RA_GUARD_AGAIN;
     if (peer->unfenced)
         return time_over ? RA_GUARD_REFUSE : RA_GUARD_AGAIN;
-    if (peer->unclean && !recorded)
+    if (!peer->member && !peer->fenced && !recorded)
         return RA_GUARD_RECORD;
-    if (peer->unclean && (peer->migration_on_record || peer->unprobed))
+    if ((peer->marked && !peer->fenced) || (peer->unclean && (peer->migration_on_record || peer->unprobed)))
         return patience_over ? RA_GUARD_REFUSE : RA_GUARD_AGAIN; /* its fencing waits for this start to end */
     if (!peer->member)
         return RA_GUARD_START;
@@ -72,7 +72,7 @@ RaGuardVerdict ra_guard_judge(
 
 char *ra_guard_reason(const RaGuardPeer *peer)
 {
-    if (peer->resetting || peer->unclean)
+    if (peer->resetting || peer->unclean || (peer->marked && !peer->member && !peer->fenced && !peer->unfenced))
         return g_strdup_printf(HA_ROOM_UNFENCED "%s may still be running the VM", peer->node);
     switch (peer->answer) {
     case RA_GUARD_HAS_IT:

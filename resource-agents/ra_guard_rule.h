@@ -16,6 +16,8 @@
  *                                                                          Else as for a member; without quorum, where
  *                                                                          nobody fences: ask again; at last refuse
  *
+ * The target of a mark (ha_mark.h) may run the VM unknown to Pacemaker. It has to answer "absent", or be fenced.
+ *
  * A host that counts as fenced before its watchdog has reset it (ra_departure.h) is waited for, unless it says "absent".
  *
  * A member whose libvirt is silent is asked for its QEMU processes instead (ra_witness.h). Without one it counts as
@@ -46,6 +48,7 @@ typedef struct {
     gboolean unclean;     /* lost, and this side has yet to fence it */
     gboolean fenced;      /* lost, and its fencing is on record */
     gboolean resetting;   /* it counts as fenced, and its watchdog may not have expired yet */
+    gboolean marked;      /* the target of the VM's mark; known together with migration_on_record */
 } RaGuardPeer;
 
 typedef enum {

@@ -21,6 +21,7 @@ static const struct {
     {"validate-all", ra_validate_all},
     {"shutdown", ra_shutdown}, /* hactld's, not Pacemaker's */
     {"settle", ra_settle},     /* the same */
+    {"move", ra_move},         /* the same */
     {"send", ra_send},         /* hactl's */
 };
 

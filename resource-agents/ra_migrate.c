@@ -11,6 +11,8 @@
 #include "resource-agents/ra_hook.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_lock.h"
+#include "resource-agents/ra_migrate.h"
+#include "resource-agents/ra_mover.h"
 #include "resource-agents/ra_networks.h"
 #include "resource-agents/ra_owner.h"
 #include "resource-agents/ra_patience.h"
@@ -50,7 +52,7 @@ static void on_term(int signal_number)
     g_atomic_int_set(&stop_asked, 1);
 }
 
-static void catch_term(void)
+void ra_migrate_catch_signals(void)
 {
     struct sigaction action = {.sa_handler = on_term, .sa_flags = SA_RESTART};
 
@@ -251,6 +253,7 @@ static RaExit refuse_hooked(const RaEnv *env, RaHook *hook, guint run, const cha
 
 /* One migration, and which way it went. */
 typedef struct {
+    RaOrder *order; /* NULL: Pacemaker or hactl waits for it */
     MigReport result;
     char *target_uri, *path; /* path nullable: the address for the guest's memory, where it is another */
     char *old_images;        /* nullable */
@@ -311,6 +314,10 @@ static void migrate_now(
     request.wish.settles = env->abroad;
     ra_carry_wish(&carry, &request.wish);
     RaDeadlineWatch watch = {.env = env, .other = carry.guard ? mig_room_guard_veto : NULL, .other_data = carry.guard};
+    if (ret_run->order) {
+        watch.instead = ret_run->order->veto;
+        watch.instead_data = ret_run->order->veto_data;
+    }
     request.veto = ra_deadline_veto;
     request.veto_data = &watch;
     ret_run->cut_deadline = ra_deadline_cut(env);
@@ -366,10 +373,12 @@ static gboolean is_open(const RaEnv *env, const RaRun *run)
 {
     MigOutcome outcome = run->result.outcome;
 
+    if (run->order && run->order->against && outcome != MIG_OUTCOME_ON_TARGET) /* of an interrupted migration */
+        return TRUE;
     if (run->target_uri == NULL) /* it was refused before it began */
         return FALSE;
     return outcome == MIG_OUTCOME_SPLIT ||
-           (env->abroad && outcome != MIG_OUTCOME_ON_SOURCE && outcome != MIG_OUTCOME_ON_TARGET);
+           ((env->abroad || run->order) && outcome != MIG_OUTCOME_ON_SOURCE && outcome != MIG_OUTCOME_ON_TARGET);
 }
 
 static RaExit migrate(const RaEnv *env, RaProgress *progress, RaRun *run)
@@ -381,14 +390,15 @@ static RaExit migrate(const RaEnv *env, RaProgress *progress, RaRun *run)
     guint hooks = 0;
 
     ra_progress_send(progress, "precheck", &nothing, NULL);
-    if (!env->abroad)
+    if (!env->abroad && !run->order)
         ask_aim(env, &before);
     mig_sentry_prepare(); /* libvirt's library sets itself up meanwhile */
-    RaAim *aim = ra_aim_answer(&before);
+    RaAim *aim = run->order ? run->order->aim : ra_aim_answer(&before);
     if (is_cancelled(env)) /* before libvirt had anything to cancel */
         return refuse_cancelled(progress);
     RaHook hook = hook_for(env, uuid, ra_aim_urgent(aim));
-    g_autofree char *against = ask_hooks(env, &hook, &hooks, &remark, &unasked);
+    unasked = run->order ? g_strdup(run->order->against) : NULL;
+    g_autofree char *against = unasked ? NULL : ask_hooks(env, &hook, &hooks, &remark, &unasked);
     if (against || (hooks && is_cancelled(env)))
         return refuse_hooked(env, &hook, hooks, against, progress);
     ra_checkpoints_settle(env);
@@ -399,11 +409,11 @@ static RaExit migrate(const RaEnv *env, RaProgress *progress, RaRun *run)
     RaExit code = conclude(env, run, &hook, hooks, remark, progress);
     if (before.known && hooks && code == RA_OK) /* they may have taken minutes */
         ask_aim(env, &after);
-    return code == RA_OK ? check_aim(env, aim, &after, run->result.begun) : code;
+    return code == RA_OK && !run->order ? check_aim(env, aim, &after, run->result.begun) : code;
 }
 
 /* Where an earlier migration left it in doubt, that comes first: another one would forget where it went. */
-static RaExit migrate_when_settled(const RaEnv *env, RaProgress *progress)
+static RaExit migrate_when_settled(const RaEnv *env, RaProgress *progress, RaOrder *order)
 {
     const MigSample nothing = {0};
     gint64 until_us = g_get_monotonic_time() + MIN(SETTLE_MAX_MS, ra_env_left_ms(env->end_us) / 4) * (gint64)1000;
@@ -420,8 +430,12 @@ static RaExit migrate_when_settled(const RaEnv *env, RaProgress *progress)
         return RA_ERR_GENERIC;
     }
     int gate = ra_settle_leave(env, env->migrate_target, until_us);
-    g_auto(RaRun) run = {0};
+    g_auto(RaRun) run = {.order = order, .result.outcome = MIG_OUTCOME_ON_SOURCE};
     RaExit code = migrate(env, progress, &run);
+    if (order) {
+        order->outcome = run.result.outcome;
+        order->switched = run.result.switched;
+    }
     held = ra_settle_held(env);
     if (held == NULL && !is_open(env, &run))
         ra_settle_done(env);
@@ -432,15 +446,23 @@ static RaExit migrate_when_settled(const RaEnv *env, RaProgress *progress)
     return code;
 }
 
-static RaExit migrate_watched(const RaEnv *env)
+static RaExit migrate_watched(const RaEnv *env, RaOrder *order)
 {
     RaProgress progress;
 
-    catch_term();
+    ra_migrate_catch_signals();
     ra_progress_open(&progress, env->run_dir, env->vm);
-    RaExit code = is_cancelled(env) ? refuse_cancelled(&progress) : migrate_when_settled(env, &progress);
+    RaExit code = is_cancelled(env) ? refuse_cancelled(&progress) : migrate_when_settled(env, &progress, order);
+    if (order)
+        order->failure = g_strdup(progress.failure);
     ra_progress_close(&progress);
     return code;
+}
+
+void ra_migrate_order(const RaEnv *env, RaOrder *order)
+{
+    order->outcome = MIG_OUTCOME_ON_SOURCE;
+    migrate_watched(env, order);
 }
 
 /* hactl hands it back to Pacemaker on RA_ERR_GENERIC alone: it runs here, and surely not there. */
@@ -452,7 +474,7 @@ RaExit ra_send(const RaEnv *env)
         ra_exit_reason("OCF_RESKEY_CRM_meta_migrate_target is not a libvirt URI");
         return RA_ERR_ARGS;
     }
-    RaExit code = migrate_watched(env);
+    RaExit code = migrate_watched(env, NULL);
     if (code == RA_OK)
         return RA_OK;
     return is_still_here(env, uuid, NULL) && !ra_settle_is_marked(env) ? RA_ERR_GENERIC : RA_ERR_PERM;
@@ -464,111 +486,9 @@ RaExit ra_migrate_to(const RaEnv *env)
         ra_exit_reason("OCF_RESKEY_CRM_meta_migrate_target is not a valid node name");
         return RA_ERR_ARGS;
     }
-    return migrate_watched(env);
-}
-
-/* ---- the other side ------------------------------------------------------------------------------------------- */
-
-typedef enum { ARRIVAL_DONE, ARRIVAL_NOT_YET, ARRIVAL_WRONG } Arrival;
-
-static Arrival judge_arrival(const MigLook *look, const char *uuid)
-{
-    if (look->present && uuid && g_ascii_strcasecmp(uuid, look->uuid) != 0)
-        return ARRIVAL_WRONG;
-    switch (ra_state_judge(look, NULL)) {
-    case RA_STATE_RUNNING:
-    case RA_STATE_IO_ERROR: /* it is here; what becomes of it is the monitor's business */
-    case RA_STATE_SPLIT:
-        return ARRIVAL_DONE;
-    case RA_STATE_ARRIVING:
-    case RA_STATE_NOT_RUNNING:
-    case RA_STATE_PANICKED:
-    case RA_STATE_FAILED:
-        return ARRIVAL_NOT_YET;
-    }
-    g_assert_not_reached();
-}
-
-/* A failed migrate_from makes Pacemaker restart a guest that runs, so libvirt gets all the time there is. */
-static gboolean look_until(const RaEnv *env, MigHost **host, gint64 until_us, MigLook *ret_look, GError **error)
-{
-    const MigPatience patience = {.until_us = until_us};
-
-    for (;;) {
-        g_autoptr(GError) why = NULL;
-
-        if (*host == NULL)
-            *host = mig_host_open(env->libvirt_uri, ra_env_left_ms(until_us), &why);
-        if (*host) {
-            mig_host_set_patience(*host, &patience);
-            if (mig_host_look(*host, env->vm, ret_look, MIN(ra_env_left_ms(env->end_us), MIG_HOST_CALL_MS), &why))
-                return TRUE;
-        }
-        g_clear_pointer(host, mig_host_close);
-        if (!ra_env_wait(until_us - RA_STEP_MS * 1000)) {
-            g_propagate_error(error, g_steal_pointer(&why));
-            return FALSE;
-        }
-    }
-}
-
-static RaExit await_arrival(const RaEnv *env, const char *uuid, gint64 until_us)
-{
-    g_autoptr(MigHost) host = NULL;
-
-    for (;;) {
-        g_autoptr(GError) error = NULL;
-        MigLook look = {0};
-
-        if (!look_until(env, &host, until_us, &look, &error)) {
-            ra_exit_reason("%s", error->message);
-            return RA_ERR_GENERIC;
-        }
-        switch (judge_arrival(&look, uuid)) {
-        case ARRIVAL_DONE:
-            if (look.state == VIR_DOMAIN_RUNNING && ra_state_judge(&look, NULL) == RA_STATE_RUNNING)
-                ra_checkpoints_restore(env, host);
-            return RA_OK;
-        case ARRIVAL_WRONG:
-            ra_exit_reason("domain %s on this host is a different VM (UUID %s)", env->vm, look.uuid);
-            return RA_ERR_GENERIC;
-        case ARRIVAL_NOT_YET:
-            break;
-        }
-        if (!ra_env_wait(until_us)) {
-            ra_exit_reason("the VM is not running on this host after its migration from %s",
-                env->migrate_source ? env->migrate_source : "the source host");
-            return RA_ERR_GENERIC;
-        }
-    }
-}
-
-/* The guest runs already, and Pacemaker must not take it for failed: hooks have half of what is left at most, and no
- * say. */
-static void tell_arrival(const RaEnv *env, const char *uuid, gint64 until_us)
-{
-    const RaHook hook = {
-        .dir = env->hooks_dir,
-        .vm = env->vm,
-        .uuid = uuid,
-        .from = env->migrate_source ? env->migrate_source : "",
-        .to = env->node ? env->node : "",
-        .side = "target",
-        .each_ms = (gint)env->hook_ms,
-        .until_us = g_get_monotonic_time() + (until_us - g_get_monotonic_time()) / 2,
-    };
-
-    g_free(ra_hook_after(&hook, G_MAXUINT, "moved", NULL));
-}
-
-RaExit ra_migrate_from(const RaEnv *env)
-{
-    gint64 total_ms = ra_env_left_ms(env->end_us);
-    gint64 until_us = env->end_us - MIN(ANSWER_MAX_MS, total_ms / 4) * 1000;
-    g_autofree char *uuid = ra_local_uuid(env);
-    RaExit code = await_arrival(env, uuid, until_us);
-
-    if (code == RA_OK)
-        tell_arrival(env, uuid, until_us);
-    return code;
+    ra_migrate_catch_signals();
+    if (ra_mover_await(env, env->migrate_target, env->end_us - ANSWER_MAX_MS * 1000, &stop_asked))
+        return migrate_watched(env, NULL);
+    ra_exit_reason("hactl is still migrating the VM; run 'hactl migrate list' to see the progress");
+    return RA_ERR_GENERIC;
 }

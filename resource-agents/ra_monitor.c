@@ -6,6 +6,7 @@
 #include "resource-agents/ra_checkpoints.h"
 #include "resource-agents/ra_hang.h"
 #include "resource-agents/ra_local.h"
+#include "resource-agents/ra_mover.h"
 #include "resource-agents/ra_off.h"
 #include "resource-agents/ra_owner.h"
 #include "resource-agents/ra_settle.h"
@@ -168,10 +169,17 @@ static gboolean is_held(const RaEnv *env)
 
 RaExit ra_monitor(const RaEnv *env)
 {
-    if (is_held(env))
+    if (is_held(env) || (!env->probe && ra_mover_find(env) == RA_MOVER_WORKS))
         return RA_OK;
     RaExit code = look(env);
+    RaMover mover = code == RA_OK || env->probe ? RA_MOVER_NONE : ra_mover_find(env);
 
+    if (mover == RA_MOVER_WORKS)
+        return RA_OK;
+    if (mover == RA_MOVER_DIED) { /* after any other failure, Pacemaker would start it here again */
+        ra_exit_reason("the VM has left this host, and the process that migrated it has died");
+        return RA_ERR_INSTALLED;
+    }
     if (code == RA_NOT_RUNNING && env->probe)
         ra_carry_tidy(env);
     /* Pacemaker would count a failure, and start it again. */

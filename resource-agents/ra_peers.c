@@ -44,7 +44,7 @@ static void add_given(GPtrArray *peers, const char *given)
 }
 
 /* A corosync that does not tell counts as without. */
-static gboolean is_quorate(void)
+gboolean ra_peers_quorate(void)
 {
     quorum_callbacks_t callbacks = {0};
     quorum_handle_t handle = 0;
@@ -67,7 +67,7 @@ static gboolean is_quorate(void)
 static void add_nodes(const RaEnv *env, GPtrArray *peers, const IoCmap *cmap)
 {
     g_autofree char *departures = ra_env_path(env, ST_DEPARTURES);
-    gboolean quorate = is_quorate(), asked = FALSE;
+    gboolean quorate = ra_peers_quorate(), asked = FALSE;
     xmlDoc *cib = NULL;
 
     for (guint i = 0; i < cmap->nodes->len; i++) {
@@ -105,7 +105,7 @@ GPtrArray *ra_peers_read(const RaEnv *env, GError **error)
     return g_steal_pointer(&peers);
 }
 
-static const RaGuardPeer *find(const GPtrArray *peers, const char *node)
+const RaGuardPeer *ra_peers_find(const GPtrArray *peers, const char *node)
 {
     for (guint i = 0; peers && i < peers->len; i++)
         if (g_str_equal(((const RaGuardPeer *)peers->pdata[i])->node, node))
@@ -119,7 +119,7 @@ void ra_peers_refresh(const RaEnv *env, GPtrArray *peers)
 
     for (guint i = 0; i < peers->len; i++) {
         RaGuardPeer *peer = peers->pdata[i];
-        const RaGuardPeer *now = find(current, peer->node);
+        const RaGuardPeer *now = ra_peers_find(current, peer->node);
         if (now == NULL)
             continue;
         peer->member = now->member;
@@ -137,7 +137,7 @@ gboolean ra_peers_await_fenced(const RaEnv *env, const char *node)
 
     for (;;) {
         g_autoptr(GPtrArray) peers = ra_peers_read(env, NULL);
-        const RaGuardPeer *peer = find(peers, node);
+        const RaGuardPeer *peer = ra_peers_find(peers, node);
         if (peer == NULL || !(peer->unclean || (peer->resetting && peer->fenced)))
             return peer && peer->fenced;
         if (!ra_env_wait(begin_us + (peer->resetting ? (env->end_us - begin_us) / 2 : (gint64)RECORD_MS * 1000)))

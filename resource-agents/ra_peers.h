@@ -24,3 +24,9 @@ GPtrArray *ra_peers_read_lost(const RaEnv *env);
 
 /** ra_peers_lost - how many hosts of the cluster are lost; 0 when nobody can say. Cheap: it reads no configuration. */
 guint ra_peers_lost(const RaEnv *env);
+
+/** ra_peers_quorate - has this host quorum? */
+gboolean ra_peers_quorate(void);
+
+/** ra_peers_find - @peers: nullable. Returns: borrowed; NULL if @node is not among them. */
+const RaGuardPeer *ra_peers_find(const GPtrArray *peers, const char *node);

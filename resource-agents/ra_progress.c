@@ -25,6 +25,13 @@ void ra_progress_close(RaProgress *progress)
     if (progress->fd >= 0)
         close(progress->fd);
     g_free(progress->path);
+    g_free(progress->failure);
+}
+
+static void keep_failure(RaProgress *progress, const char *reason)
+{
+    g_free(progress->failure);
+    progress->failure = g_strdup(reason);
 }
 
 /* What the engine does so that it ends (mig_policy.h); nothing but passes over the memory says itself. */
@@ -110,6 +117,7 @@ void ra_progress_send(RaProgress *progress, const char *phase, const MigSample *
 {
     g_autofree char *line = ra_progress_line(progress->vm, phase, sample, reason);
 
+    keep_failure(progress, reason);
     send_line(progress, line);
 }
 
@@ -119,6 +127,7 @@ void ra_progress_end(RaProgress *progress, const MigSample *sample, const HaTran
     g_autofree char *took = transfer ? ra_progress_took(transfer) : g_strdup("");
     g_autofree char *whole = g_strdup_printf("%.*s%s\n", (int)strlen(line) - 1, line, took); /* without its line end */
 
+    keep_failure(progress, reason);
     send_line(progress, whole);
 }
 

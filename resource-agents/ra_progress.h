@@ -21,6 +21,7 @@ typedef struct {
     guint32 prepared_ms;  /* until its memory was seen to flow; 0: not yet */
     gint64 told_us; /* when a sample was last sent; 0: never */
     MigStep step;   /* of that one */
+    char *failure;  /* nullable: the reason that was last sent */
 } RaProgress;
 
 void ra_progress_open(RaProgress *progress, const char *run_dir, const char *vm);

@@ -10,6 +10,7 @@
 #include "agent/definition/io_trail.h"
 #include "agent/migrate/mig_error.h"
 #include "agent/state/hk_ticket.h"
+#include "resource-agents/ra_adopt.h"
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_checkpoints.h"
 #include "resource-agents/ra_cause.h"
@@ -308,6 +309,8 @@ RaExit ra_start(const RaEnv *env)
     g_autoptr(GError) error = NULL;
     MigLook look = {0};
 
+    if (!ra_settle_is_marked(env) && ra_adopt(env))
+        return RA_OK;
     if (env->problem) {
         ra_exit_reason("%s", env->problem);
         return RA_ERR_ARGS;

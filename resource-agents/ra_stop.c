@@ -8,6 +8,7 @@
 #include "resource-agents/ra_gate.h"
 #include "resource-agents/ra_hang.h"
 #include "resource-agents/ra_local.h"
+#include "resource-agents/ra_mover.h"
 #include "resource-agents/ra_off.h"
 #include "resource-agents/ra_proc.h"
 #include "resource-agents/ra_settle.h"
@@ -27,6 +28,7 @@
  */
 #define FORCE_MAX_MS 20000
 #define KILL_MS 30000 /* SIGKILL follows SIGTERM after two thirds of it */
+#define MOVER_MS 5000
 #define LAST_LOOK_MS 500
 #define ASK_EVERY_MS 5000
 #define ASK_MAX_MS 8000
@@ -295,6 +297,8 @@ RaExit ra_stop(const RaEnv *env)
     RaQemu qemu = ra_env_qemu(env, uuid);
 
     ra_qemu_remember(&qemu);
+    if (!ra_hang_is_due(env)) /* if it goes on, stop_present deals with its migration */
+        ra_mover_await(env, NULL, MIN(now_us + MOVER_MS * 1000, stop.force_us), NULL);
     /* A copy that may be the older one: its guest's own shutdown would write over what the other has written. */
     if (ra_settle_is_marked(env) && !ra_settle_now(env, now_us + (env->end_us - now_us) / 4)) {
         g_autofree char *held = ra_settle_held(env);
@@ -308,6 +312,7 @@ RaExit ra_stop(const RaEnv *env)
     if (code != RA_OK)
         return code;
     ra_off_end(env);
+    ra_mover_stopped(env);
     ra_firmware_settle(env, stop.end_us);
     return RA_OK;
 }

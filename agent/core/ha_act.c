@@ -5,6 +5,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_carry.h"
 #include "agent/core/model/ha_discovery.h"
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_note_query.h"
 #include "agent/core/model/ha_sorted.h"
 
@@ -137,6 +138,7 @@ void ha_write(HaCore *core, GPtrArray *effects, GPtrArray *changes, gboolean che
     guint64 request_id, char *text)
 {
     HaEffect *effect = ha_emit(core, effects, HA_EFFECT_CHANGE, HA_WRITE_TIMEOUT_MS);
+    ha_mover_mark(core->view, changes);
     ha_discovery_follow(core->view, changes);
     effect->changes = changes;
     effect->check_pins = check_pins;

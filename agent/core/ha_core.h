@@ -249,6 +249,7 @@ typedef struct {
     guint32 cap_mibps;         /* of a migration; 0: no limit */
     guint32 host_mibps;        /* of a host's outgoing migrations together; 0: not set */
     guint32 pause_ms;          /* that a migration may cost; 0: the default */
+    gboolean per_node_set, per_cluster_set; /* the admin has chosen that number of moves */
 } HaSettings;
 
 void ha_settings_init(HaSettings *settings);

@@ -28,6 +28,8 @@
 #define HA_NOTES_REPEATED 64u      /* spoken again for a member that joins */
 #define HA_HALF_PATIENCE_MS 60000  /* half a migration that nobody sends: its source's libvirtd died as it ended */
 #define HA_REASON_PATIENCE_MS 3000 /* the reason of a failed move arrives this much later at most */
+#define HA_BATCH_MS 2000           /* the mark of a VM that has arrived waits so long for others to share the write, */
+#define HA_BATCH_VM_MS 10          /* and so much longer for each VM of the cluster */
 #define HA_REQUESTS_WAITING_MAX 64u
 
 struct HaCore {
@@ -69,7 +71,8 @@ struct HaCore {
     guint64 confirm_request;
     char *confirm_node, *confirm_by;
     HaRecall *recall; /* what each rule remembers */
-    gboolean in_flight, acting; /* this step: some move is; Pacemaker starts, stops or moves some VM */
+    gboolean in_flight, acting; /* this step: some move of Pacemaker's is; it starts, stops or moves some VM */
+    gboolean queued;            /* this step: some marked move is in flight (ha_queue.h) */
     gint64 next_deadline_ms;
 };
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_mover.h"
+#include "agent/core/model/ha_sorted.h"
 
 #include <string.h>
 
@@ -76,6 +78,49 @@ static HaMoveState state_at_rest(const HaView *view, const HaConfigVm *vm, const
     return HA_MOVE_PINNED;
 }
 
+static HaNodeState state_of(const HaView *view, const char *node)
+{
+    const HaConfigNode *known = ha_config_find_node(view->config, node);
+    return known ? known->state : HA_NODE_OFFLINE;
+}
+
+/* No mover reports. The mark tells the start guard where the VM may be, so it stays for as long as that is open. */
+static HaMoveState state_unattended(const HaView *view, const HaConfigVm *vm, const History *history, HaWhere where)
+{
+    const char *from = vm->mark.from;
+    HaNodeState target = state_of(view, vm->pin);
+    gboolean on_source = where.report && g_str_equal(where.node, from);
+    gboolean seen = where.report || where.state == HA_VM_ABSENT;
+    if (history->pending || where.incoming || state_of(view, from) == HA_NODE_UNCLEAN)
+        return HA_MOVE_MOVING;
+    if (on_source)
+        return ha_mover_phase(view, vm, NULL) == HA_MARK_DONE || target != HA_NODE_ONLINE ? HA_MOVE_LOST : HA_MOVE_PINNED;
+    if (where.report || (history->elsewhere && !g_str_equal(history->elsewhere, from)) || target == HA_NODE_OFFLINE)
+        return HA_MOVE_LOST;
+    const HaReport *there = ha_view_report(view, vm->pin);
+    if (!there || there->libvirt != HA_LIBVIRT_OK)
+        return HA_MOVE_MOVING;
+    return seen && !vm->wanted_running ? HA_MOVE_LOST : HA_MOVE_PINNED;
+}
+
+static HaMoveState state_marked(const HaView *view, const HaConfigVm *vm, const History *history, HaWhere where)
+{
+    HaMarkPhase phase = ha_mover_phase(view, vm, NULL);
+    gboolean arrived = g_strcmp0(where.node, vm->pin) == 0;
+    if (phase == HA_MARK_FAILED && !arrived)
+        return HA_MOVE_BLOCKED;
+    if (history->on_pin && !history->pending)
+        return state_at_rest(view, vm, history, where);
+    if (arrived || phase == HA_MARK_LEFT)
+        return HA_MOVE_LANDING;
+    return ha_mark_has_mover(phase) ? HA_MOVE_MOVING : state_unattended(view, vm, history, where);
+}
+
+gboolean ha_move_is_marked(const HaConfigVm *vm)
+{
+    return vm->mark.id && !read_history(vm).migrating;
+}
+
 HaMoveState ha_move_state(const HaView *view, const HaConfigVm *vm)
 {
     History history = read_history(vm);
@@ -84,6 +129,8 @@ HaMoveState ha_move_state(const HaView *view, const HaConfigVm *vm)
     if (history.failed)
         return HA_MOVE_BLOCKED;
     HaWhere where = ha_view_where(view, vm->name);
+    if (ha_move_is_marked(vm))
+        return state_marked(view, vm, &history, where);
     if (history.pending)
         return g_strcmp0(where.node, vm->pin) == 0 ? HA_MOVE_LANDING : HA_MOVE_MOVING;
     return state_at_rest(view, vm, &history, where);
@@ -101,7 +148,8 @@ const char *ha_move_source(const HaView *view, const HaConfigVm *vm)
         if (place->pending == HA_OP_MIGRATE_TO || place->failed_migrate_to)
             return place->node;
     }
-    const char *node = read_history(vm).elsewhere;
+    History history = read_history(vm);
+    const char *node = vm->mark.id && !history.on_pin ? vm->mark.from : history.elsewhere;
     return node ? node : ha_view_where(view, vm->name).node;
 }
 
@@ -115,7 +163,9 @@ const char *ha_move_error(const HaView *view, const HaConfigVm *vm)
         const HaReportVm *told = report ? ha_report_find_vm(report, vm->name) : NULL;
         return place->exit_reason ? place->exit_reason : told ? told->failure : NULL;
     }
-    return NULL;
+    const char *reason = NULL;
+    ha_mover_phase(view, vm, &reason);
+    return reason;
 }
 
 gboolean ha_move_settled(const HaView *view, const char *vm)

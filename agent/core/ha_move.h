@@ -13,14 +13,17 @@
  */
 HaMoveState ha_move_state(const HaView *view, const HaConfigVm *vm);
 
-/** ha_move_in_flight - does Pacemaker have, or may it at any moment have, an action of this move running? */
+/** ha_move_in_flight - is a step of this move running, or may one begin at any moment? */
 gboolean ha_move_in_flight(HaMoveState state);
+
+/** ha_move_is_marked - is the move left to the mover (ha_mark.h), so that Pacemaker is free for other work? */
+gboolean ha_move_is_marked(const HaConfigVm *vm);
 
 /** ha_move_source - where it moves from. Returns: borrowed, nullable. */
 const char *ha_move_source(const HaView *view, const HaConfigVm *vm);
 
 /**
- * ha_move_error - why its newest migrate_to failed: Pacemaker's reason, else what the agent told the source's hactld
+ * ha_move_error - why its mover or newest migrate_to failed: Pacemaker's reason, else what the agent told the source's hactld
  * (Pacemaker 2.1 records none). Returns: borrowed; NULL when nothing failed, or nobody has said why (yet).
  */
 const char *ha_move_error(const HaView *view, const HaConfigVm *vm);

@@ -21,6 +21,7 @@ ROW(doubt, HdNoState) /* corrects the VMs' states, which pools goes by */
 ROW(cib_behind, HdCibBehind)
 ROW(disarm, HdDisarm)
 ROW(order, HdOrder)
+ROW(mover, HdMover)
 ROW(cpu, HdCpu)
 ROW(follow, HdFollow)
 ROW(firmware, HdFirmware)

@@ -15,6 +15,8 @@ HdSettings hd_settings_of(const HaConf *conf)
                 .cap_mibps = (guint32)ha_conf_number(conf, HA_CONF_BANDWIDTH_MIBPS),
                 .host_mibps = (guint32)ha_conf_number(conf, HA_CONF_HOST_MIBPS),
                 .pause_ms = (guint32)ha_conf_number(conf, HA_CONF_DOWNTIME_MS),
+                .per_node_set = ha_conf_state(conf, HA_CONF_MOVES_PER_NODE) != HA_CONF_UNSET,
+                .per_cluster_set = ha_conf_state(conf, HA_CONF_MOVES_PER_CLUSTER) != HA_CONF_UNSET,
             },
         .handover_s = (guint32)ha_conf_number(conf, HA_CONF_HANDOVER_S),
         .reserve_bytes = ha_conf_number(conf, HA_CONF_RESERVE_MIB) << 20,

@@ -56,6 +56,8 @@ static gboolean is_automatic(const SimVm *vm)
     ha_move_note_parse(vm->pin_text, &parsed);
     gboolean automatic = vm->pin != SIM_NOBODY && parsed.pin_reason != HA_REASON_ADMIN;
     g_free(parsed.pin_by);
+    if (vm->mark) /* Pacemaker migrates a marked VM only for an admin's standby */
+        return vm->job && vm->job_mover && !vm->job_cancelled;
     return automatic && vm->act == SIM_ACT_MIGRATE_TO && vm->act_to == vm->pin;
 }
 
@@ -92,8 +94,8 @@ static void check_limits(Sim *sim)
         if (!is_automatic(vm))
             continue;
         count(&total, vm);
-        count(&at[vm->act_from], vm);
-        count(&at[vm->act_to], vm);
+        count(&at[vm->mark ? vm->job_from : vm->act_from], vm);
+        count(&at[vm->mark ? vm->job_to : vm->act_to], vm);
     }
     for (guint i = 0; i < sim->n_nodes; i++) {
         gboolean hurry = !sim->migration_limit && sim->nodes[i].ailed == HA_GRADE_FAILING;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_cib.h"
 
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/rules/ha_start_refused.h"
 #include "agent/core/model/ha_update.h"
 #include "agent/core/model/ha_vm_name.h"
@@ -66,6 +67,8 @@ static HaConfigVm *vm_picture(const Sim *sim, const SimVm *vm)
         ha_move_note_parse(vm->pin_text, picture);
         picture->pin = g_strdup(sim_node_name(sim, vm->pin));
     }
+    if (vm->mark)
+        picture->mark = (HaMark){vm->mark, g_strdup(sim_node_name(sim, vm->mark_from)), g_strdup(picture->pin)};
     picture->threshold = vm->group->policy->restarts + 1;
     picture->live = vm->pin == SIM_NOBODY || vm->pin_mode == HA_MOVE_LIVE;
     for (guint i = 0; i < sim->n_nodes; i++) {
@@ -131,6 +134,8 @@ HaConfig *sim_cib_picture(const Sim *sim, guint node)
         ha_config_add_setting(config->properties, "batch-limit", sim->batch_limit);
     if (sim->transition_delay)
         ha_config_add_setting(config->properties, "transition-delay", sim->transition_delay);
+    if (sim->movers)
+        ha_config_add_setting(config->properties, HA_MOVER_PROPERTY, sim->movers);
     if (sim->update)
         ha_config_add_setting(config->properties, HA_UPDATE_PROPERTY, sim->update);
     for (guint i = 0; i < sim->groups->len; i++)
@@ -146,6 +151,9 @@ static void pin_set(Sim *sim, const HaChange *change)
 {
     SimVm *vm = &sim->vms[sim_find_vm(sim, change->vm)];
     vm->pin = sim_find_node(sim, change->node);
+    g_auto(HaMark) mark = ha_mark_parse(change->name);
+    vm->mark = mark.id;
+    vm->mark_from = mark.id ? sim_find_node(sim, mark.from) : SIM_NOBODY;
     vm->pin_mode = change->mode;
     g_free(vm->pin_text);
     vm->pin_text = g_strdup(change->value);
@@ -159,7 +167,13 @@ static void pin_clear(Sim *sim, const HaChange *change)
     if (sim_pacemaker_in_flight(vm) && target_there && vm->wanted_running && runs)
         sim_fail(sim, SIM_RESTARTED, "the pin of %s is removed while its migration is in flight: Pacemaker reboots it",
             vm->name);
+    sim_cib_unpin(vm);
+}
+
+void sim_cib_unpin(SimVm *vm)
+{
     vm->pin = SIM_NOBODY;
+    vm->mark = 0;
     g_clear_pointer(&vm->pin_text, g_free);
 }
 
@@ -243,6 +257,7 @@ static void set_probe_hosts(Sim *sim, const HaChange *change)
 static void set_property(Sim *sim, const HaChange *change)
 {
     char **kept = g_str_equal(change->name, HA_UPDATE_PROPERTY)   ? &sim->update
+                  : g_str_equal(change->name, HA_MOVER_PROPERTY)  ? &sim->movers
                   : g_str_equal(change->name, "batch-limit")      ? &sim->batch_limit
                   : g_str_equal(change->name, "transition-delay") ? &sim->transition_delay
                                                                   : NULL;
@@ -404,6 +419,15 @@ static void probe(Sim *sim, guint vm, guint node)
     SimPlace *place = &sim->vms[vm].places[node];
     g_free(place->reason);
     *place = (SimPlace){.known = TRUE, .active = sim_host_has(sim, node, vm), .pending = place->pending};
+}
+
+void sim_cib_probe(Sim *sim, guint vm, guint nodes)
+{
+    sim_trace(sim, "probe %s %#x", sim->vms[vm].name, nodes);
+    for (guint i = 0; i < sim->n_nodes; i++)
+        if ((nodes & (1U << i)) && sim->nodes[i].state == HA_NODE_ONLINE && sim->nodes[i].powered)
+            probe(sim, vm, i);
+    sim_pacemaker_changed(sim);
 }
 
 static gboolean is_tool(HaEffectKind kind)

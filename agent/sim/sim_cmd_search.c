@@ -13,7 +13,7 @@
 typedef struct {
     gint64 from, seeds;
     int hosts;
-    gboolean verbose, keep_going, plain, uncounted, sites;
+    gboolean verbose, keep_going, plain, uncounted, sites, no_movers;
     char *plant, *list;
     /* what --plant means */
     SimPlant planted;
@@ -41,6 +41,7 @@ static SimClass run_one(const Options *options, guint64 seed)
         .plant = options->planted,
         .plain = options->plain,
         .uncounted = options->uncounted,
+        .no_movers = options->no_movers,
         .sites = options->sites,
         .verbose = options->verbose,
     };
@@ -175,6 +176,8 @@ int sim_cmd_search(int argc, char **argv)
         {"hosts", 0, 0, G_OPTION_ARG_INT, &options.hosts, "Hosts in each cluster, 3 to 8 (default 5, or 4 with --sites)", "N"},
         {"plant", 0, 0, G_OPTION_ARG_STRING, &options.plant, "Inject a known bug, and succeed if the search finds it", "BUG"},
         {"plain", 0, 0, G_OPTION_ARG_NONE, &options.plain, "Simulate clusters without groups", NULL},
+        {"pacemaker-moves", 0, 0, G_OPTION_ARG_NONE, &options.no_movers,
+            "Have Pacemaker carry out all migrations, as with older hosts", NULL},
         {"uncounted", 0, 0, G_OPTION_ARG_NONE, &options.uncounted,
             "Let Pacemaker ignore memory when it places VMs (placement-strategy=default)", NULL},
         {"sites", 0, 0, G_OPTION_ARG_NONE, &options.sites,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_daemon.h"
 
+#include "agent/sim/sim_mover.h"
 #include "agent/wire/wire_cast.h"
 #include "agent/sim/sim_beat.h"
 #include "agent/sim/sim_check.h"
@@ -165,6 +166,7 @@ static void step(Sim *sim, SimDaemon *daemon, HaEvent *event)
     ha_core_step(daemon->core, event, effects);
     for (guint i = 0; i < effects->len; i++)
         carry_out(sim, daemon, effects->pdata[i]);
+    sim_mover_take_turns(sim, daemon->node);
     daemon->tick_number++;
     gint64 deadline_ms = ha_core_next_deadline(daemon->core);
     if (deadline_ms != G_MAXINT64) {

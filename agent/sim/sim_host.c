@@ -7,6 +7,7 @@
 #include "agent/sim/sim_alert.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_law.h"
+#include "agent/sim/sim_mover.h"
 #include "agent/sim/sim_net.h"
 #include "agent/sim/sim_lock.h"
 #include "agent/sim/sim_pacemaker.h"
@@ -203,6 +204,8 @@ static void job_ends(Sim *sim, guint vm, const char *failure)
         failure ? failure : "arrived");
     /* It has arrived, and for Pacemaker it has not: until hactl has made that known its source may die. */
     self->unsure |= !failure && self->pin != to && (!self->job_agent || aim_changed(sim, self));
+    if (self->job_mover)
+        sim_mover_ended(sim, from, vm, failure);
     if (self->job_agent)
         answer(sim, vm, from, sim_draw(sim, 20, 400), failure ? failure : aim_changed(sim, self));
     if (!failure && sim_chance(sim, sim->nodes[from].doomed ? DOOMED_PERMILLE : sim->source_dies_permille))
@@ -226,6 +229,8 @@ static void on_job_end(Sim *sim, SimEvent *event)
 static void on_agent_killed(Sim *sim, SimEvent *event)
 {
     SimVm *self = &sim->vms[event->vm];
+    if (self->job && self->job_number == event->number && self->job_mover)
+        sim_mover_kill(sim, self->job_from, event->vm);
     if (!self->job || self->job_number != event->number || !self->job_agent)
         return;
     sim_trace(sim, "the agent that moves %s is killed, its job goes on", self->name);
@@ -261,7 +266,8 @@ static void end_job_after(Sim *sim, guint vm, gint64 delay_ms, SimFn fn, const c
 static void on_stalled(Sim *sim, SimEvent *event)
 {
     const SimVm *self = &sim->vms[event->vm];
-    if (self->job && self->job_number == event->number && self->job_agent)
+    if (self->job && self->job_number == event->number &&
+        (self->job_agent || (self->job_mover && sim_mover_works(sim, self->job_from, event->vm))))
         job_ends(sim, event->vm, event->data);
 }
 
@@ -290,7 +296,7 @@ static void begin_job(Sim *sim, guint vm, guint from, guint to)
     SimVm *self = &sim->vms[vm];
     gint64 takes_ms = (800 + (gint64)self->mem_mib * 1000 / MIB_PER_S) * sim_draw(sim, 70, 150) / 100;
     self->job = self->job_agent = TRUE;
-    self->job_cancelled = FALSE;
+    self->job_cancelled = self->job_mover = FALSE;
     self->job_from = from;
     self->job_to = to;
     self->job_pin = self->pin;
@@ -315,6 +321,8 @@ void sim_host_migrate(Sim *sim, guint vm, guint from, guint to)
 {
     sim->nodes[from].failures[vm] = NULL;
     const SimNode *source = &sim->nodes[from], *target = &sim->nodes[to];
+    if (sim->vms[vm].job_to != to)
+        sim_host_abort(sim, from, vm, "the migration was aborted on request");
     if (source->cancel_marks[vm])
         answer(sim, vm, from, 50, "cancelled");
     else if (sim_host_has(sim, to, vm))
@@ -325,12 +333,40 @@ void sim_host_migrate(Sim *sim, guint vm, guint from, guint to)
         answer(sim, vm, from, sim_draw(sim, 200, 3000), "libvirt on one of the hosts can't be reached");
     else if (is_known_to_hang(sim, vm, from))
         answer(sim, vm, from, 50, "its disk I/O is hanging");
-    else if (sim->vms[vm].job && sim->vms[vm].job_to != to)
+    else if (sim->vms[vm].job && (sim->vms[vm].job_to != to || sim->vms[vm].job_mover))
         sim->vms[vm].job_agent = TRUE; /* the agent attaches to the migration that is under way */
     else if (memory_taken(sim, to) + sim->vms[vm].mem_mib > target->mem_mib)
         answer(sim, vm, from, 300, "not enough memory on the target");
     else
         begin_job(sim, vm, from, to);
+}
+
+const char *sim_host_move(Sim *sim, guint vm, guint from, guint to)
+{
+    const SimNode *source = &sim->nodes[from], *target = &sim->nodes[to];
+    if (source->cancel_marks[vm])
+        return "cancelled";
+    if (!sim_host_has(sim, from, vm) || sim->vms[vm].job)
+        return "it does not run here, or is being migrated already";
+    if (!source->libvirt || !target->libvirt || !sim_net_joined(sim, from, to))
+        return "libvirt on one of the hosts can't be reached";
+    if (is_known_to_hang(sim, vm, from))
+        return "its disk I/O is hanging";
+    if (memory_taken(sim, to) + sim->vms[vm].mem_mib > target->mem_mib)
+        return "not enough memory on the target";
+    begin_job(sim, vm, from, to);
+    sim->vms[vm].job_agent = FALSE;
+    sim->vms[vm].job_mover = TRUE;
+    return NULL;
+}
+
+void sim_host_abort(Sim *sim, guint node, guint vm, const char *why)
+{
+    SimVm *self = &sim->vms[vm];
+    if (!self->job || !self->job_mover || self->job_from != node || self->job_cancelled)
+        return;
+    self->job_cancelled = TRUE;
+    end_job_after(sim, vm, sim_draw(sim, 50, 400), on_job_end, why); /* the VM may arrive first */
 }
 
 void sim_host_virsh(Sim *sim, guint vm, guint to)
@@ -413,6 +449,7 @@ void sim_host_lost(Sim *sim, guint node)
         sim->nodes[node].domains[vm] = HA_VM_ABSENT;
         sim->nodes[node].cancel_marks[vm] = FALSE;
     }
+    sim_mover_lost(sim, node);
     fail_jobs(sim, node, "the other host is gone");
 }
 
@@ -450,6 +487,7 @@ HaReport *sim_host_report(const Sim *sim, guint node, guint64 seq)
         sim_guest_report(sim, i, vm);
         g_ptr_array_add(report->vms, vm);
     }
+    sim_mover_report(sim, node, report);
     sim_alert_report(sim, node, report);
     sim_pool_report(sim, node, report);
     sim_lock_report(sim, node, report);

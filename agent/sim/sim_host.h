@@ -13,6 +13,10 @@
 
 /** sim_host_migrate - the agent's migrate_to; ends in sim_pacemaker_migrated(). */
 void sim_host_migrate(Sim *sim, guint vm, guint from, guint to);
+/** sim_host_move - a mover's migration; ends in sim_mover_ended(). Returns: static; why it has not begun, or NULL. */
+const char *sim_host_move(Sim *sim, guint vm, guint from, guint to);
+/** sim_host_abort - end such a migration, if one is leaving @node. */
+void sim_host_abort(Sim *sim, guint node, guint vm, const char *why);
 /** sim_host_virsh - an admin has libvirt migrate it past the cluster: Pacemaker hears nothing of that. */
 void sim_host_virsh(Sim *sim, guint vm, guint to);
 /** sim_host_disk - @vm's disk answers on @node, or not: its QEMU lets it go on, or pauses it. */

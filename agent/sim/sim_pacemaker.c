@@ -9,6 +9,7 @@
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_law.h"
 #include "agent/sim/sim_lock.h"
+#include "agent/sim/sim_mover.h"
 #include "agent/sim/sim_order.h"
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_rules.h"
@@ -155,6 +156,7 @@ static gint64 stubborn_ms(const Sim *sim, guint index, guint node)
 static void begin_stop(Sim *sim, guint index, guint node)
 {
     gint64 stop_ms = sim_host_has(sim, node, index) ? sim_draw(sim, 500, 3000) : sim_draw(sim, 100, 500);
+    sim_host_abort(sim, node, index, "the migration was aborted on request");
     sim->vms[index].places[node].pending = HA_OP_STOP;
     begin_timed(sim, index, SIM_ACT_STOP, node, node, stubborn_ms(sim, index, node) + stop_ms);
 }
@@ -172,6 +174,7 @@ static void begin_start(Sim *sim, guint index, guint node)
     SimVm *vm = &sim->vms[index];
     sim_law_start(sim, index);
     vm->unsure |= node != vm->pin && arrived_unknown(sim, index);
+    vm->unsure |= vm->mark && (!sim_schedule_eligible(sim, vm->pin) || sim_schedule_barred(sim, vm, vm->pin));
     vm->places[node].known = TRUE;
     vm->places[node].pending = HA_OP_START;
     begin_timed(sim, index, SIM_ACT_START, node, node, sim_draw(sim, 300, 2000));
@@ -419,7 +422,7 @@ static gboolean end_start(Sim *sim, guint index, guint node)
         act_for(sim, index, 1000);
         return FALSE;
     }
-    gboolean ready = vm->readying, started = ready || sim_host_start(sim, node, index);
+    gboolean ready = vm->readying || (vm->mark && sim_host_has(sim, node, index)), started = vm->readying || sim_host_start(sim, node, index);
     gint64 wait_ms = started && !ready ? draw_ready_ms(sim, vm->group->policy) : 0;
     vm->readying = wait_ms > 0;
     if (vm->readying) {
@@ -501,13 +504,16 @@ static void on_monitor(Sim *sim, SimEvent *event)
         SimVm *vm = &sim->vms[i];
         guint at = sim_schedule_active_on(sim, vm);
         if (at == SIM_NOBODY || vm->act != SIM_ACT_NONE || vm->partial || sim_schedule_blocked(sim, vm) ||
-            vm->off_until_ms || !sim->nodes[at].libvirt || sim->nodes[at].state != HA_NODE_ONLINE || sim_host_has(sim, at, i))
+            vm->off_until_ms || !sim->nodes[at].libvirt || sim->nodes[at].state != HA_NODE_ONLINE || sim_host_has(sim, at, i) ||
+            sim_mover_works(sim, at, i))
             continue;
         sim_trace(sim, "Pacemaker: the monitor of %s on %s finds nothing", vm->name, sim_node_name(sim, at));
         place_set(vm, at, FALSE);
         vm->places[at].crashes++;
         vm->places[at].crashed_ms = sim->now_ms;
-        forget_later(sim, i, at);
+        gint64 window_ms = forget_later(sim, i, at);
+        if (sim_mover_died(sim, at, i))
+            vm->places[at].refused_ms = sim->now_ms + window_ms;
         sim_pacemaker_look_again(sim);
     }
 }

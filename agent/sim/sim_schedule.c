@@ -94,11 +94,13 @@ static gint score(const Pass *pass, guint index, guint node)
     gint sum = rule_score(vm->group, node, &pass->sim->nodes[node]);
     if (sum == NEVER || (!pass->without_bars && sim_schedule_barred(pass->sim, vm, node)))
         return NEVER;
-    gboolean pinned = vm->pin == node && !(pass->unpinned && pass->unpinned[index]);
-    if (pinned || vm->places[node].failed_migrate_to) /* what is blocked is not to be touched */
+    gboolean kept = !(pass->unpinned && pass->unpinned[index]), pinned = kept && vm->pin == node;
+    if ((pinned && !vm->mark) || vm->places[node].failed_migrate_to) /* what is blocked is not to be touched */
         return SIM_INFINITY;
     gboolean sticks =
         current_node(pass->sim, vm) == node && failed_target(pass->sim, vm) == SIM_NOBODY; /* on one node alone */
+    if (kept && vm->mark)
+        return sticks ? SIM_INFINITY : sum + pass->health[node] + (pinned ? HA_MARK_SCORE : 0);
     return sum + pass->health[node] + (sticks ? (gint)ha_rules_stickiness(vm->group->policy) : 0);
 }
 

@@ -64,6 +64,7 @@ static Sim *draw_cluster(guint64 seed, const SimSeedOptions *options)
     sim->plant = options->plant;
     sim->verbose = options->verbose;
     sim->uncounted = options->uncounted;
+    sim->no_movers = options->no_movers;
     sim->migration_limit = limits[sim_draw(sim, 0, 3)];
     sim->moves_per_cluster = sim_chance(sim, 200) ? (guint32)sim_draw(sim, 1, 3) : 0;
     guint n_vms = (guint)sim_draw(sim, 2, 10);

@@ -20,6 +20,7 @@ typedef struct {
     gboolean uncounted; /* as Sim has it */
     gboolean sites;     /* two sites of equal size and a third vote: sim_site_seed.h */
     gboolean verbose;
+    gboolean no_movers; /* Pacemaker carries out all migrations */
 } SimSeedOptions;
 
 /** sim_seed_run - a whole run. Returns: (transfer full); failed and failure say how it ended. */

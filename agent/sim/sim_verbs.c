@@ -44,6 +44,12 @@ static gboolean do_limit(SimVerbs *verbs, const Args *args)
     return TRUE;
 }
 
+static gboolean do_pins(SimVerbs *verbs, const Args *args)
+{
+    verbs->sim->no_movers = TRUE;
+    return TRUE;
+}
+
 static gboolean do_memory(SimVerbs *verbs, const Args *args)
 {
     verbs->sim->nodes[args->nodes[0]].mem_mib = (guint64)args->number;
@@ -475,6 +481,7 @@ static const struct {
 } table[] = {
     {"nodes", "N [seed S]", "create the hosts node1 to nodeN, with 16 GiB each", do_nodes},
     {"limit", "N", "set Pacemaker's migration-limit", do_limit},
+    {"pacemaker-moves", "", "have Pacemaker carry out all migrations, as with older hosts", do_pins},
     {"memory", "NODE MIB", "set a host's memory", do_memory},
     {"vm", "NAME NODE MIB [local-disk|host-device]", "add a VM that runs on NODE", do_vm},
     {"group", "NAME [KEY=VALUE...]", "create or change a group, with the keys of a manifest", do_group},

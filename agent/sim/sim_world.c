@@ -199,6 +199,7 @@ static void clear_vm(SimVm *vm)
     g_free(vm->host_device);
     g_free(vm->local_disk);
     g_free(vm->pin_text);
+    g_free(vm->movers);
     g_free(vm->off);
     g_free(vm->unwell);
     g_free(vm->probe_on);
@@ -232,6 +233,7 @@ void sim_free(Sim *sim)
     g_free(sim->term_owner);
     g_free(sim->update);
     g_free(sim->batch_limit);
+    g_free(sim->movers);
     g_free(sim->transition_delay);
     g_free(sim->failure);
     g_free(sim);

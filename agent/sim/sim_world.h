@@ -10,6 +10,7 @@
  *   sim_rules      what the CIB has of groups; sim_order: who begins before whom
  *   sim_fence      members lost and fenced, joined; the DC
  *   sim_host       hypervisors: domains, migration jobs, cancel marks, the start guard
+ *   sim_mover      migrations outside Pacemaker's transitions
  *   sim_check      the promises, checked after every event; sim_rest: what must be true at rest
  *   sim_law        the promises about groups
  *   sim_freeze     a hactld that stands still for a while
@@ -28,6 +29,7 @@
 #define SIM_WORLD_H
 
 #include "agent/core/ha_core.h"
+#include "agent/core/ha_mover_rule.h"
 
 #define SIM_NODES_MAX 32u /* bits of a mask */
 #define SIM_VMS_MAX 1024u
@@ -110,6 +112,17 @@ typedef enum {
     SIM_PLANT_ONE_LEVEL,   /* it tries nothing else after a BMC that does not respond */
     SIM_PLANTS
 } SimPlant;
+
+/* The record of a VM's mover on one host: sim_mover.c */
+typedef struct {
+    gint64 id; /* of the mark; 0 none */
+    guint to;
+    HaMarkPhase phase;
+    const char *reason; /* interned, nullable */
+    gint64 died_ms;     /* for good; 0 it has not */
+    gint64 ended_ms;
+    HaMoverAdoption adoption;
+} SimMover;
 
 /* One VM on one node, by Pacemaker's history. */
 typedef struct {
@@ -202,6 +215,9 @@ typedef struct {
     /* the CIB's configuration */
     guint pin, home, parked; /* SIM_NOBODY none */
     char *pin_text;
+    gint64 mark; /* not 0: the pin is a mark with this id */
+    guint mark_from;
+    SimMover *movers; /* nullable: one for each node */
     HaMoveMode pin_mode;
     gboolean wanted_running;
     char *off; /* nullable: hactl-off */
@@ -224,6 +240,7 @@ typedef struct {
     guint job_from, job_to;
     guint64 job_number;
     gboolean job_agent; /* the agent still waits for it */
+    gboolean job_mover; /* a mover has begun it */
     gboolean job_cancelled;
     guint job_pin; /* what the agent aims at (ra_aim.h): the pin, and whether the target was in standby, as it began */
     /* its guest */
@@ -324,6 +341,8 @@ struct Sim {
     char *term_owner;
     guint dc; /* SIM_NOBODY none */
     gboolean pools_hang; /* a lost pool gives no errors, like a hard NFS mount */
+    gboolean no_movers; /* the hosts are too old for marks */
+    char *movers;       /* nullable: the property HA_MOVER_PROPERTY */
     guint32 migration_limit, moves_per_cluster;
     char *batch_limit, *transition_delay; /* nullable: properties that are only stored */
     char *update;              /* the property HA_UPDATE_PROPERTY, nullable */

@@ -449,6 +449,7 @@ static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
     WIRE_SET(message, pacemaker, config != NULL);
     message->awaited = wire_arena_prose(b->arena, b->view->awaited);
     WIRE_SET(message, moves_per_node, limits.moves_per_node);
+    WIRE_SET(message, moves_by_hactl, limits.queue);
     WIRE_SET(message, moves_per_cluster, limits.moves_per_cluster);
     HaVotes votes;
     if (ha_votes_of(b->view, b->view->self, &votes)) {

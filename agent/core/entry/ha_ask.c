@@ -2,6 +2,9 @@
 /* What others ask of the core: who leads, which limits hold, what a drain would do. */
 #include "agent/core/ha_core_private.h"
 
+#include "agent/core/ground/ha_ground_route.h"
+#include "agent/core/model/ha_fact.h"
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/rules/ha_drain_targets.h"
 #include "agent/core/ha_leader.h"
 #include "agent/core/ha_move.h"
@@ -47,6 +50,33 @@ static guint64 measured_bandwidth(const HaView *view)
     return best;
 }
 
+/* Those of the smallest host. */
+static guint slots_of(const HaView *view)
+{
+    guint slots = G_MAXUINT;
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        const HaFact *link = report ? ha_facts_find(report->facts, HA_GROUND_SPEED, HA_GROUND_SPEED_LINK) : NULL;
+        const HaFact *out = link ? ha_facts_find(report->facts, HA_GROUND_SPEED, HA_GROUND_SPEED_OUT) : NULL;
+        gint64 mibps = out ? MIN(link->value, out->value) : link ? link->value : 0;
+        if (report)
+            slots = MIN(slots, ha_mover_slots(report->cores, (guint64)mibps));
+    }
+    return slots == G_MAXUINT ? ha_mover_slots(0, 0) : slots;
+}
+
+static void limit_queue(const HaCore *core, HaLimits *limits)
+{
+    const HaConfig *config = core->view->config;
+    if (!config->moves_per_node || config->limit_is_ours) {
+        limits->moves_per_node = core->settings.per_node_set ? core->settings.moves_per_node : slots_of(core->view);
+        if (!config->moves_per_cluster && !core->settings.per_cluster_set)
+            limits->moves_per_cluster = MAX(limits->moves_per_cluster, 2 * limits->moves_per_node);
+    }
+    limits->moves_per_wave = limits->moves_per_node * WAVE_FACTOR;
+    limits->queue = TRUE;
+}
+
 HaLimits ha_core_limits(const HaCore *core)
 {
     const HaConfig *config = core->view->config;
@@ -68,6 +98,8 @@ HaLimits ha_core_limits(const HaCore *core)
         limits.moves_per_node = config->moves_per_node;
         limits.moves_per_wave = config->moves_per_node * WAVE_FACTOR; /* Pacemaker itself keeps to migration-limit */
     }
+    if (ha_mover_is_used(core->view))
+        limit_queue(core, &limits);
     if (limits.moves_per_cluster < limits.moves_per_node)
         limits.moves_per_node = limits.moves_per_wave = limits.moves_per_cluster;
     return limits;

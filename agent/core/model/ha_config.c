@@ -98,6 +98,7 @@ void ha_config_vm_free(HaConfigVm *vm)
     g_free(vm->away);
     ha_off_clear(&vm->off);
     g_free(vm->pin);
+    ha_mark_clear(&vm->mark);
     g_free(vm->pin_by);
     g_ptr_array_unref(vm->places);
     g_ptr_array_unref(vm->banned);

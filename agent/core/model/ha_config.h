@@ -13,6 +13,7 @@
 #include "agent/core/model/ha_disarm.h"
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/core/model/ha_group.h"
+#include "agent/core/model/ha_mark.h"
 #include "agent/core/model/ha_zone.h"
 
 /* The wish an admin left on a node: node attribute `hactl-drain`. */
@@ -97,6 +98,7 @@ typedef struct {
     char *to;       /* nullable, only beside @with: the node where it starts again */
 } HaOff;
 
+#define HA_MIGRATION_LIMIT 2 /* the migration-limit of `hactl init` */
 #define HA_FAILURES_MAX 1000000u /* Pacemaker's INFINITY */
 
 /* Pacemaker's account of one VM on one node, out of lrm_resource. */
@@ -142,7 +144,9 @@ typedef struct {
     char *probe_also;        /* nullable: meta hactl-probe-also */
     HaMonitor monitor;
     HaOff off;
-    char *pin;           /* nullable: node of rsc_location hactl-pin-NAME */
+    char *pin;           /* nullable: node of rsc_location hactl-pin-NAME, or the target of its mark */
+    HaMark mark;
+    gboolean coupled;    /* an admin's mandatory order or colocation names it */
     HaReason pin_reason; /* meta hactl-move */
     HaMoveMode pin_mode;
     gint64 pin_since_s;
@@ -166,6 +170,7 @@ typedef struct {
     guint64 term;              /* 0: none yet */
     char *term_owner;          /* nullable */
     guint32 moves_per_node;    /* property migration-limit when > 0, else 0 */
+    gboolean limit_is_ours;    /* that property is still as `hactl init` wrote it */
     guint32 moves_per_cluster; /* property hactl-moves-per-cluster, 0 when not set */
     gboolean fencing;          /* stonith-enabled is not false, and there is a device or a watchdog */
     gboolean maintenance;      /* maintenance-mode, by an admin's own hand */
@@ -262,8 +267,9 @@ void ha_off_clear(HaOff *off);
 /* A change hactl asks of the CIB. A list of them is one transaction: conditional on the term, all or nothing as far as
  * Pacemaker's library allows (clears first, then everything that sets, in one modify). */
 typedef enum {
-    HA_CHANGE_PIN_SET,       /* vm, node, value = hactl-move's text; mode RESTART also sets allow-migrate=false */
-    HA_CHANGE_PIN_CLEAR,     /* vm: the pin, hactl-move, and allow-migrate=false if it was ours; node, nullable: only
+    HA_CHANGE_PIN_SET,       /* vm, node, value = hactl-move's text; mode RESTART also sets allow-migrate=false;
+                                name, nullable: ha_mark_format(), for a mark instead of a pin */
+    HA_CHANGE_PIN_CLEAR,     /* vm: the pin or mark, hactl-move, and allow-migrate=false if it was ours; node, nullable: only
                                 while that one is not online */
     HA_CHANGE_HOME_SET,      /* vm, node */
     HA_CHANGE_HOME_CLEAR,    /* vm */

@@ -23,7 +23,7 @@ gboolean ha_discovery_is_limited(const HaView *view, guint n_added);
 
 /**
  * ha_discovery_keep - what makes the constraint and the VMs' attributes fit the cluster as it is.
- * @changes: HaChange*, appended to. Call it only while no VM is being moved.
+ * @changes: HaChange*, appended to. Call it only while Pacemaker is moving no VM.
  */
 void ha_discovery_keep(const HaView *view, GPtrArray *changes);
 

@@ -6,6 +6,7 @@
 #include "agent/core/model/ha_alert.h"
 #include "agent/core/model/ha_grading.h"
 #include "agent/core/model/ha_lvm.h"
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_nearest.h"
 #include "agent/core/model/ha_networks.h"
 #include "agent/core/model/ha_policy.h"
@@ -131,6 +132,12 @@ static gboolean read_probes(const char *text, guint64 *value)
     return read_word(text, words, value);
 }
 
+static gboolean read_mover(const char *text, guint64 *value)
+{
+    static const char *const words[] = {"hactl", "pacemaker", NULL};
+    return read_word(text, words, value);
+}
+
 /* ---- as Pacemaker does ---- */
 
 static gboolean read_limit(const char *text, guint64 *value)
@@ -218,6 +225,8 @@ static const Row rows[HA_OPTIONS] = {
         "hactl limits Pacemaker's probes only in a large cluster", "auto", "auto, all or limited"},
     [HA_OPTION_NFS_RELEASE] = {"hactl-nfs-release", read_yes, 1, 0,
         "the VMs of a fenced host wait until its NFS lease has expired", "true", "true or false"},
+    [HA_OPTION_MOVES] = {"hactl-moves", read_mover, HA_OPTION_MOVES_HACTL, HA_OPTION_MOVES_HACTL,
+        "hactl migrates VMs itself", "hactl", "hactl or pacemaker"},
     [HA_OPTION_MIGRATION_LIMIT] = {"migration-limit", read_limit, 0, 0, "the limit in hactl.conf applies", "2",
         "a number, or -1 for no limit"},
     [HA_OPTION_STONITH_ENABLED] = {"stonith-enabled", read_pacemakers_yes, 1, 1, "Pacemaker treats it as true", "true",
@@ -344,7 +353,7 @@ static void look_at_row(GPtrArray *problems, const HaConfigSetting *setting, HaO
 /* What hactl keeps there for itself, and what has a module of its own. */
 static gboolean is_known(const char *name)
 {
-    return strcmp(name, "hactl-term") == 0 || strcmp(name, "hactl-disarm") == 0 ||
+    return strcmp(name, "hactl-term") == 0 || strcmp(name, "hactl-disarm") == 0 || strcmp(name, HA_MOVER_PROPERTY) == 0 ||
            strcmp(name, HA_SHUTDOWN_PROPERTY) == 0 || strcmp(name, HA_UPDATE_PROPERTY) == 0 ||
            g_str_has_prefix(name, HA_LVM_PROPERTY) || g_str_has_prefix(name, HA_POLICY_PROPERTY) ||
            g_str_has_prefix(name, HA_GRADING_PROPERTY) || g_str_has_prefix(name, HA_NETWORKS_PROPERTY) ||

@@ -29,6 +29,7 @@ typedef enum {
     HA_OPTION_ALLOW_OVERSIZE,      /* hactl-allow-oversize: 1 or 0 */
     HA_OPTION_PROBES,              /* hactl-probes: one of the three below */
     HA_OPTION_NFS_RELEASE,         /* hactl-nfs-release: 1 or 0 */
+    HA_OPTION_MOVES,               /* hactl-moves: one of the two below */
     HA_OPTION_MIGRATION_LIMIT,     /* Pacemaker's, from here on: 0 not set, or no limit */
     HA_OPTION_STONITH_ENABLED,
     HA_OPTION_MAINTENANCE_MODE,
@@ -44,6 +45,7 @@ typedef enum {
 #define HA_OPTION_RETURN_NEVER (G_MAXUINT64 - 1) /* and this is silent */
 
 enum { HA_OPTION_PROBES_AUTO, HA_OPTION_PROBES_ALL, HA_OPTION_PROBES_LIMITED };
+enum { HA_OPTION_MOVES_HACTL, HA_OPTION_MOVES_PACEMAKER };
 
 typedef struct {
     char *name;  /* first: of the property */

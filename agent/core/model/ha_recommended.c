@@ -11,7 +11,7 @@ static const HaRecommended table[] = {
     {HA_SCOPE_PROPERTY, "dc-deadtime", "5s", "the cluster elects a DC sooner after a power failure"},
     {HA_SCOPE_PROPERTY, "load-threshold", "0%", "a busy host recovers VMs as fast as an idle one"},
     {HA_SCOPE_PROPERTY, "node-action-limit", "30", "a host can start many VMs at once"},
-    {HA_SCOPE_PROPERTY, "migration-limit", "2", "a host takes part in at most two migrations at a time, as source or target"},
+    {HA_SCOPE_PROPERTY, "migration-limit", G_STRINGIFY(HA_MIGRATION_LIMIT), "a host takes part in at most two of Pacemaker's own migrations at a time"},
     {HA_SCOPE_PROPERTY, "node-health-strategy", "progressive", "Pacemaker avoids placing VMs on a host that is being drained"},
     {HA_SCOPE_PROPERTY, "node-health-base", "10000", "the health score never falls below 0, which would stop VMs"},
     {HA_SCOPE_PROPERTY, HA_FENCING_DELAY, "15s", "in an even split, the half with the more important VMs survives"},

@@ -52,6 +52,7 @@ typedef struct {
     const GPtrArray *notes;        /* nullable, borrowed: HaNote*: what moves before took */
     gboolean copies;               /* VMs may take along the disks that one host alone has */
     const char *instead;           /* nullable, borrowed: ha_policy_override's text for the only move */
+    gboolean queue;                /* live moves begin in their order, each when a slot is free (ha_queue.h) */
 } HaLimits;
 
 HaPlanMove *ha_plan_move_new(const char *vm, const char *from);

@@ -93,7 +93,7 @@ static void put(Filler *filler, HaPlanMove *move)
  * could be held up for long. @move: the largest of @n. */
 static void make_room(Filler *filler, guint n, const HaPlanMove *move)
 {
-    gboolean alike = move->mem_mib <= 2 * MAX(filler->smallest_mib, 1);
+    gboolean alike = (filler->limits->queue && move->mode == HA_MOVE_LIVE) || move->mem_mib <= 2 * MAX(filler->smallest_mib, 1);
     gboolean stays_short = filler->may_mix && filler->wave_ms + n * busy_ms(move) <= HA_PLAN_WAVE_SHORT_MS;
     if (filler->wave && filler->in_wave + n <= filler->limits->moves_per_wave && (alike || stays_short) &&
         move->mode == filler->mode)

@@ -12,7 +12,7 @@
  * ha_plan_waves - sort @plan's moves, number their waves from 1, and reckon the time they take.
  *
  * Small VMs first, at most limits->moves_per_wave in a wave: of like size, or of any size as long as their transfers take
- * at most HA_PLAN_WAVE_SHORT_MS together. Blocked ones come last and are counted.
+ * at most HA_PLAN_WAVE_SHORT_MS together or they are queued. Blocked ones come last and are counted.
  * A group that is hard together is in one wave, the one of its largest VM; if it is more than a wave holds, it
  * has one to itself: Pacemaker moves it as one, whatever is asked.
  */

@@ -200,6 +200,8 @@ void ha_promises_obey(HaPromises *promises, const HaView *view)
         ha_rules_put(promises->rules, vm->name, vm->group, expected_on(view, vm, where));
         if (!vm->pin && where.incoming && where.node)
             ha_rules_leaving(promises->rules, vm->name, vm->group, where.node); /* Pacemaker moves it, by itself */
+        else if (vm->mark.id && g_strcmp0(where.node, vm->mark.from) == 0)
+            ha_rules_leaving(promises->rules, vm->name, vm->group, where.node);
     }
 }
 

@@ -204,13 +204,23 @@ static void leave_groups(HaApplyPass *pass, const GPtrArray *used)
 
 /* ---- all of it ---- */
 
+static gboolean concerns_only_others(const GPtrArray *changes, const char *vm)
+{
+    for (guint i = 0; i < changes->len; i++) {
+        const HaChange *change = changes->pdata[i];
+        if (!change->vm || g_str_equal(change->vm, vm))
+            return FALSE;
+    }
+    return TRUE;
+}
+
 /* A change of the configuration under a migration may end in a restart. */
 static void check_moves(HaApplyPass *pass)
 {
     for (guint i = 0; pass->apply->changes->len && i < pass->config->vms->len; i++) {
         const HaConfigVm *vm = pass->config->vms->pdata[i];
         HaMoveState state = ha_move_state(pass->view, vm);
-        if (state != HA_MOVE_NONE)
+        if (state != HA_MOVE_NONE && !(ha_move_is_marked(vm) && concerns_only_others(pass->apply->changes, vm->name)))
             ha_apply_refuse_vm(pass, vm->name,
                 g_strdup_printf(
                     HA_APPLY_MIGRATING " (%s); wait until 'hactl status' shows no migration", ha_move_state_text(state)));

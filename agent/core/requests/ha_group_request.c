@@ -267,6 +267,17 @@ static void task_clear(Task *task)
 }
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Task, task_clear)
 
+/* A new VM cannot change the target of a marked move. */
+static gboolean pacemaker_moves(const HaView *view)
+{
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (!ha_move_is_marked(vm) && ha_move_state(view, vm) != HA_MOVE_NONE)
+            return TRUE;
+    }
+    return FALSE;
+}
+
 gboolean ha_group_admits(HaCore *core, const HaRequest *request, const char *vm, const char *group, GPtrArray *effects)
 {
     g_auto(Task) task = task_new(core, request, effects);
@@ -276,7 +287,7 @@ gboolean ha_group_admits(HaCore *core, const HaRequest *request, const char *vm,
             "no group named %s (existing groups: %s); run 'hactl group create %s' to create it", group, names, group);
         return FALSE;
     }
-    if (!group_at_rest(&task, group))
+    if (pacemaker_moves(core->view) && !group_at_rest(&task, group))
         return FALSE;
     ha_sorted_put(task.members, ha_group_member(core->view, vm, group));
     return sound(&task, group);

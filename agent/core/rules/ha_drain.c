@@ -9,6 +9,7 @@
 #include "agent/core/plan/ha_suppose.h"
 #include "agent/core/rules/ha_drain_targets.h"
 #include "agent/core/rules/ha_evacuate.h"
+#include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/rules/ha_return_home.h"
 #include "agent/core/rules/ha_host_leaves.h"
@@ -214,6 +215,22 @@ static void keep_running(Wish *wish)
         g_ptr_array_set_size(wish->due, 0);
 }
 
+/* A VM that fits nowhere may fit when the queue has moved others. The room that is being made for it must stay free. */
+static void await_room(const HaView *view, const HaConfigNode *node, Wish *wish)
+{
+    gboolean lacks = FALSE, returns = ha_node_wish(node)->kind == HA_WISH_RETURN;
+    for (guint i = 0; i < wish->plan->moves->len; i++) {
+        const HaPlanMove *move = wish->plan->moves->pdata[i];
+        lacks |= move->block == HA_BLOCK_NO_TARGET || move->reason == HA_REASON_BALANCE || (returns && !move->to);
+    }
+    for (guint i = 0; lacks && i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        wish->under_way |= vm->mark.id != 0;
+        if (vm->mark.id && vm->pin_reason == HA_REASON_BALANCE)
+            g_ptr_array_set_size(wish->ready, 0);
+    }
+}
+
 static Wish read_wish(const HaCore *core, const HaConfigNode *node)
 {
     const HaWish *asked = ha_node_wish(node);
@@ -236,6 +253,8 @@ static Wish read_wish(const HaCore *core, const HaConfigNode *node)
         if (is_ready(core, &wish, move, &permit))
             g_ptr_array_add(wish.ready, move);
     }
+    if (!over)
+        await_room(core->view, node, &wish);
     keep_together(core, &wish);
     keep_restarts_last(core->view, node, &wish);
     keep_wave(&wish);
@@ -256,7 +275,7 @@ static gboolean nothing_active(const HaCore *core, const char *node)
         const HaConfigPlace *place = ha_sorted_find(vm->places, node);
         if (vm->managed && g_strcmp0(ha_stray_missing(core->view, vm), node) == 0)
             return FALSE;
-        if (g_strcmp0(ha_view_where(core->view, vm->name).incoming, node) == 0)
+        if (g_strcmp0(ha_view_where(core->view, vm->name).incoming, node) == 0 || g_strcmp0(vm->mark.to, node) == 0)
             return FALSE;
         if (place && (place->active || place->pending == HA_OP_START || place->pending == HA_OP_MIGRATE_FROM))
             return FALSE;
@@ -475,7 +494,7 @@ static void reconcile_wish(HaCore *core, const HaConfigNode *node, HaWave *wave,
 {
     const HaWish *asked = ha_node_wish(node);
     Drain *mark = ha_recall_of(core->recall, &DRAINS, node->node);
-    if (asked->hold != HA_HOLD_NONE)
+    if (asked->hold != HA_HOLD_NONE || ha_queue_is_full(core, node))
         return;
     if (asked->kind == HA_WISH_DRAIN && !asked->hardware && !asked->leaving && ha_write_ready(core) &&
         standby_is_stuck(core, node)) {
@@ -511,7 +530,7 @@ static void reconcile_wish(HaCore *core, const HaConfigNode *node, HaWave *wave,
     wish_clear(&wish);
 }
 
-/* Only when no move is in flight and a write is possible. Starts at most one write. */
+/* Only when Pacemaker moves nothing and a write is possible. Starts at most one write. */
 static void ha_drain_reconcile(HaCore *core, GPtrArray *effects)
 {
     HaWave wave;

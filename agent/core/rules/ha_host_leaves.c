@@ -82,6 +82,8 @@ HaDrainState ha_host_leaves_state(const HaCore *core, const HaConfigNode *node)
         gboolean here = ha_view_is_on(view, vm, node->node);
         if (here && (vm->pin || vm->parked || ha_host_leaves_may_stop(view, vm->name)))
             return HA_DRAIN_MOVING;
+        if (g_strcmp0(vm->mark.to, node->node) == 0) /* Pacemaker would not wait for it */
+            return HA_DRAIN_MOVING;
         if (here)
             state = HA_DRAIN_PARTIAL;
         else if (state == HA_DRAIN_DONE && place && (place->active || place->pending != HA_OP_NONE))

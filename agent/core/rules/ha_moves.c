@@ -9,10 +9,12 @@
 
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_local.h"
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/rules/ha_drain.h"
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/model/ha_group_members.h"
+#include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_storage_lost.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
@@ -36,7 +38,8 @@ typedef struct {
     guint held;                             /* how often in a row its pin's removal would have moved it */
     gint64 held_until_ms;
     char *cancelled_by;    /* an admin took it back; NULL not */
-    const char *ended_for; /* static: it was cancelled for hanging or full storage; NULL not */
+    const char *ended_for; /* static: why the leader cancelled it; NULL not */
+    gint64 landed_since_ms;
     char *refresh_node;    /* landed there: its history is to be refreshed once nothing moves */
 } Move;
 
@@ -61,6 +64,7 @@ typedef struct {
     char *name;
     GPtrArray *revoke, *revoke_notes; /* pins that go at once: failed or lost moves */
     GPtrArray *landed, *landed_notes; /* pins that go when nothing is in flight any more */
+    gint64 landed_since_ms;           /* of the first of these */
 } Due;
 
 static void due_clear(void *thing)
@@ -136,10 +140,11 @@ static gboolean may_leave(const HaConfigVm *vm, const char *node)
     return FALSE;
 }
 
-/* The recovery of a lost host would wait for its end. */
-static gboolean gives_way(const HaCore *core, const HaConfigVm *vm)
+/* The recovery of a lost host would wait for its end, or lack its memory. */
+static gboolean gives_way(HaCore *core, const HaConfigVm *vm)
 {
-    return ha_recovery_first_of(core, NULL) && ha_recovery_first_may_end(core->view, vm);
+    return ha_recovery_first_of(core, NULL) && ha_recovery_first_may_end(core->view, vm) &&
+           (!ha_move_is_marked(vm) || ha_recovery_first_needs(core, vm->pin));
 }
 
 /* Returns: static, nullable: what a live move would do to storage, or storage to it. */
@@ -157,6 +162,8 @@ static void cancel_unwanted(const Pass *pass, const HaConfigVm *vm, Move *mark)
     const char *source = ha_move_source(pass->core->view, vm);
     gboolean waits = ha_move_state(pass->core->view, vm) == HA_MOVE_PINNED;
     const char *hang = vm->pin ? storage_ends(pass->core, vm, source) : NULL;
+    if (!hang && ha_move_is_marked(vm))
+        hang = ha_queue_ends_move(pass->core->view, vm);
     if (hang)
         mark->ended_for = hang;
     gboolean ends =
@@ -240,6 +247,10 @@ static void on_blocked(Pass *pass, const HaConfigVm *vm, Move *mark)
         note->value = ha_move_ms(pass->core, vm);
         g_ptr_array_add(pass->due->revoke, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));
         g_ptr_array_add(pass->due->revoke_notes, note);
+    } else if (vm->mark.id && !vm->wanted_running) {
+        revoke_pin(pass, vm, HA_NOTE_MOVE_CANCELLED, "a stop of the VM was requested");
+    } else if (g_str_has_prefix(error, HA_MOVE_CANCELLED_PREFIX ": ")) {
+        revoke_pin(pass, vm, HA_NOTE_MOVE_CANCELLED, error + strlen(HA_MOVE_CANCELLED_PREFIX ": "));
     } else if (g_str_has_prefix(error, HA_GROUND_BUSY_REASON)) {
         revoke_pin(pass, vm, HA_NOTE_MOVE_CANCELLED, error);
     } else if (!g_str_has_prefix(error, HA_MOVE_CANCELLED_PREFIX)) {
@@ -346,7 +357,10 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
     }
     if (mark->cancel_node)
         uncancel(pass, vm->name, NULL, mark);
-    if (vm->pin_mode == HA_MOVE_LIVE) {
+    if (!mark->landed_since_ms)
+        mark->landed_since_ms = core->view->now_ms;
+    pass->due->landed_since_ms = MIN(pass->due->landed_since_ms, mark->landed_since_ms);
+    if (vm->pin_mode == HA_MOVE_LIVE && !vm->mark.id) {
         g_free(mark->refresh_node);
         mark->refresh_node = g_strdup(vm->pin);
     }
@@ -373,8 +387,10 @@ static char *target_refusal(const HaConfigVm *vm)
     return g_strdup_printf("the migration was interrupted, and %s refused to start the VM: %s", vm->pin, refusal);
 }
 
-static const char *idle_text(gboolean off)
+static const char *idle_text(const HaConfigVm *vm, gboolean off)
 {
+    if (vm->mark.id)
+        return "the source host did not start the migration within a minute; run 'systemctl status hactld' there";
     return off ? "Pacemaker did not start the VM on the target host and is restarting it on the source host; run "
                  "'crm_mon -1' and 'pcs constraint' to see what blocked it"
                : "Pacemaker did not start the migration within a minute; run 'crm_mon -1' and 'pcs constraint' to see "
@@ -384,7 +400,8 @@ static const char *idle_text(gboolean off)
 static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
 {
     HaCore *core = pass->core;
-    if (core->acting) {
+    const char *why = NULL;
+    if (core->acting || (vm->mark.id && ha_queue_turn(core, vm, &why) == HA_QUEUE_WAIT)) {
         mark->idle_pin_since_ms = 0;
         return;
     }
@@ -398,7 +415,7 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
         ha_wake_at(core, mark->idle_pin_since_ms + patience_ms);
     else if (!ha_stray_missing(core->view, vm)) /* else Pacemaker first has to know where it is (ha_stray.h) */
         revoke_pin(pass, vm, unwanted(core->view, vm) ? HA_NOTE_MOVE_CANCELLED : HA_NOTE_MOVE_FAILED,
-            refused ? refused : idle_text(off));
+            refused ? refused : idle_text(vm, off));
 }
 
 static const char *lost_text(const HaConfigVm *vm)
@@ -409,6 +426,11 @@ static const char *lost_text(const HaConfigVm *vm)
 /* When the target comes back in this moment, Pacemaker moves the VM there at once: then the pin has to stay. */
 static void on_lost(Pass *pass, const HaConfigVm *vm)
 {
+    const HaConfigNode *to = ha_config_find_node(pass->core->view->config, vm->pin);
+    if (vm->mark.id && vm->wanted_running && to && to->state == HA_NODE_ONLINE) {
+        revoke_pin(pass, vm, HA_NOTE_MOVE_LOST, "Pacemaker has placed the VM on another host");
+        return;
+    }
     revoke_pin(pass, vm, HA_NOTE_MOVE_LOST, lost_text(vm));
     HaChange *clear = pass->due->revoke->pdata[pass->due->revoke->len - 1];
     if (vm->wanted_running)
@@ -494,7 +516,7 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
     Move *mark = move_of(core, vm->name);
     HaMoveState state = ha_move_state(core->view, vm);
     if (state != HA_MOVE_LANDED)
-        mark->held = 0, mark->held_until_ms = 0;
+        mark->held = 0, mark->held_until_ms = mark->landed_since_ms = 0;
     ha_move_watch(core, vm);
     if (state != HA_MOVE_PINNED)
         mark->idle_pin_since_ms = 0;
@@ -571,6 +593,7 @@ static void look(HaCore *core, GPtrArray *effects)
     Due *due = ha_recall_own(core->recall, &DUE);
     Pass pass = {.core = core, .effects = effects, .due = due};
     due_clear(due);
+    due->landed_since_ms = core->view->now_ms;
     due->revoke = ha_change_list_new();
     due->revoke_notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     due->landed = ha_change_list_new();
@@ -604,6 +627,11 @@ static void write_landed(HaCore *core, GPtrArray *effects)
     Due *due = ha_recall_own(core->recall, &DUE);
     if (!due->landed->len)
         return;
+    gint64 batch_ms = due->landed_since_ms + HA_BATCH_MS + HA_BATCH_VM_MS * (gint64)core->view->config->vms->len;
+    if (core->queued && core->view->now_ms < batch_ms) {
+        ha_wake_at(core, batch_ms);
+        return;
+    }
     ha_drain_add_standby(core, due->landed);
     write_list(core, effects, &due->landed, &due->landed_notes, TRUE);
 }

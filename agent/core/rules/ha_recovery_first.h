@@ -26,6 +26,9 @@ const char *ha_recovery_first_of(const HaCore *core, gint64 *ret_until_ms);
  */
 gboolean ha_recovery_first_may_end(const HaView *view, const HaConfigVm *vm);
 
+/** ha_recovery_first_needs - does a lost VM need the memory that marked moves take on @target? Nothing else ends those. */
+gboolean ha_recovery_first_needs(HaCore *core, const char *target);
+
 /**
  * ha_recovery_first_writes - are the lost VMs being started? Each change of the configuration, and each clean-up, ends
  * Pacemaker's transition: the starts that it has not begun wait until all that it has begun are over. What need not be

@@ -14,10 +14,11 @@
 typedef enum {
     HA_WHEN_CAN_WRITE = 1 << 0,      /* no write is under way, and the CIB shows the last one */
     HA_WHEN_NO_WRITE = 1 << 1,       /* no write is under way */
-    HA_WHEN_NOTHING_MOVES = 1 << 2,  /* no move is in flight */
+    HA_WHEN_NOTHING_MOVES = 1 << 2,  /* no move that Pacemaker carries out is in flight */
     HA_WHEN_PACEMAKER_IDLE = 1 << 3, /* it moves, starts and stops no VM */
     HA_WHEN_NO_VM_RESTARTS = 1 << 4, /* no VM of a lost host is being started (R13) */
     HA_WHEN_NO_HOST_LOST = 1 << 5,   /* no lost host's VMs wait for it either (R13) */
+    HA_WHEN_QUEUE_EMPTY = 1 << 6,    /* no marked move is in flight (R43) */
 } HaWhen;
 
 typedef struct {

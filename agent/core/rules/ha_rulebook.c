@@ -67,12 +67,13 @@ static gboolean is_busy(const HaConfig *config, const HaConfigVm *vm)
 static void survey(HaCore *core)
 {
     const HaConfig *config = core->view->config;
-    core->in_flight = core->acting = FALSE;
+    core->in_flight = core->acting = core->queued = FALSE;
     for (guint i = 0; i < config->vms->len; i++) {
         const HaConfigVm *vm = config->vms->pdata[i];
         HaMoveState state = ha_move_state(core->view, vm);
-        core->in_flight |= ha_move_in_flight(state);
-        core->acting |= state == HA_MOVE_MOVING || state == HA_MOVE_LANDING || is_busy(config, vm);
+        gboolean marked = ha_move_is_marked(vm);
+        *(marked ? &core->queued : &core->in_flight) |= ha_move_in_flight(state);
+        core->acting |= (!marked && (state == HA_MOVE_MOVING || state == HA_MOVE_LANDING)) || is_busy(config, vm);
     }
 }
 
@@ -85,6 +86,8 @@ static gboolean holds(HaCore *core, HaWhen when)
         return !core->write_id;
     case HA_WHEN_NOTHING_MOVES:
         return !core->in_flight;
+    case HA_WHEN_QUEUE_EMPTY:
+        return !core->queued;
     case HA_WHEN_PACEMAKER_IDLE:
         return !core->acting;
     case HA_WHEN_NO_VM_RESTARTS:
@@ -138,6 +141,7 @@ static char *wait_text(const HaCore *core, HaWhen when)
     case HA_WHEN_NO_WRITE:
         return g_strdup("until the cluster configuration shows the last change");
     case HA_WHEN_NOTHING_MOVES:
+    case HA_WHEN_QUEUE_EMPTY:
         return g_strdup("until the migrations in progress have finished");
     case HA_WHEN_PACEMAKER_IDLE:
         return g_strdup("until Pacemaker has finished its current starts, stops and migrations");

@@ -508,6 +508,8 @@ const char *ha_storage_lost_ends_move(HaCore *core, const HaConfigVm *vm)
     const HaReportStorage *there = lost_on(view, vm, vm->pin);
     if (there && ha_hang_probe_hangs(there))
         return "the VM's storage is not responding on the target host";
+    if (ha_move_is_marked(vm))
+        return NULL;
     return view->now_ms < urgent->until_ms ? "recovering a VM whose storage is hanging takes priority" : NULL;
 }
 

@@ -3,11 +3,13 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_rule.h"
 
 #define ASTRAY_MS 3000 /* Pacemaker's next action on it may be about to begin */
+#define ADOPTION_MS 15000 /* in a large cluster, that of a marked VM takes several passes of the scheduler */
 #define ALIVE_MS 500   /* a dead host counts as online for seconds, so only a report this recent shows that it is up */
 
 typedef struct {
@@ -45,17 +47,20 @@ void ha_stray_look_at(HaCore *core, const HaConfigVm *vm, const char *node, GPtr
         look(core, vm, node, mark, effects);
 }
 
-/* It runs, and Pacemaker believes that it runs nowhere. */
+/* It runs, and Pacemaker believes that it runs nowhere, or still on the source of a mover that has died. */
 static gboolean is_astray(const HaView *view, const HaConfigVm *vm)
 {
+    if (ha_mark_has_mover(ha_mover_phase(view, vm, NULL)))
+        return FALSE;
+    const char *left = vm->mark.id && ha_stray_missing(view, vm) ? vm->mark.from : NULL;
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
-        if (place->active || place->pending != HA_OP_NONE)
+        if ((place->active && g_strcmp0(place->node, left) != 0) || place->pending != HA_OP_NONE)
             return FALSE;
     }
     HaWhere where = ha_view_where(view, vm->name);
     const HaConfigNode *node = where.node ? ha_config_find_node(view->config, where.node) : NULL;
-    return vm->managed && vm->wanted_running && where.report && where.state == HA_VM_RUNNING &&
+    return (left || (vm->managed && vm->wanted_running && where.state == HA_VM_RUNNING)) && where.report &&
            ha_move_settled(view, vm->name) && node && node->state == HA_NODE_ONLINE;
 }
 
@@ -100,8 +105,9 @@ static void ha_stray_reconcile(HaCore *core, GPtrArray *effects)
         }
         if (!mark->astray_since_ms)
             mark->astray_since_ms = view->now_ms;
-        if (view->now_ms - mark->astray_since_ms < ASTRAY_MS)
-            ha_wake_at(core, mark->astray_since_ms + ASTRAY_MS);
+        gint64 due_ms = mark->astray_since_ms + (vm->mark.id ? ADOPTION_MS : ASTRAY_MS);
+        if (view->now_ms < due_ms)
+            ha_wake_at(core, due_ms);
         else if (!core->tool_effect && !looks_already(core, mark) && !has_no_place(view, vm))
             look(core, vm, NULL, mark, effects);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/rules/ha_vm_ended.h"
 
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/rules/ha_recovery_first.h"
@@ -145,8 +146,12 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
         return;
     if (is_watched_panic(core->view, vm, end, HA_VM_RUNNING)) /* the VM's new state follows in a later report */
         return;
+    HaMarkPhase phase = ha_mover_phase(core->view, vm, NULL);
+    if (phase == HA_MARK_COPYING) /* the mover may have ended a stale copy */
+        return;
     mark->ended_s = end->time_s;
-    if (is_watched_panic(core->view, vm, end, HA_VM_CRASHED))
+    if (((phase == HA_MARK_LEFT || phase == HA_MARK_DONE) && g_str_equal(node, vm->mark.from)) ||
+        is_watched_panic(core->view, vm, end, HA_VM_CRASHED))
         return;
     if (!by_itself(vm, node)) {
         const char *stopped = effects ? stopped_text(core, vm, node, end->how) : NULL;

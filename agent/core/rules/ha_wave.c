@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/ha_core_private.h"
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/plan/ha_plan_waves.h"
@@ -93,7 +94,7 @@ static gboolean suits(const HaCore *core, const HaWave *wave, const HaPlanMove *
     return ha_place_check(core->view, move->vm, move->to, promises, NULL, NULL) == HA_BLOCK_NONE;
 }
 
-/* Where Pacemaker has a migration-limit it keeps to it at both ends by itself. */
+/* Where Pacemaker has a migration-limit it keeps to it at both ends by itself, and so does the queue. */
 static gboolean has_room(const HaCore *core, const HaWave *wave, const HaPlanMove *move)
 {
     guint limit = ha_core_limits(core).moves_per_node;
@@ -102,6 +103,10 @@ static gboolean has_room(const HaCore *core, const HaWave *wave, const HaPlanMov
     if (has_companion(core, wave, move))
         return TRUE;
     if (wave->moves >= wave->moves_max || (wave->lanes > 1 && !suits(core, wave, move)))
+        return FALSE;
+    if (move->mode == HA_MOVE_LIVE && ha_mover_source(core->view, ha_config_find_vm(core->view->config, move->vm)))
+        return TRUE;
+    if (move->mode == HA_MOVE_LIVE && core->queued) /* Pacemaker does not count the movers */
         return FALSE;
     const HaConfigNode *from = ha_config_find_node(core->view->config, move->from);
     return core->view->config->moves_per_node ||

@@ -19,6 +19,7 @@
 #include "agent/io/cib/io_cib_foreign.h"
 #include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_group.h"
+#include "agent/io/cib/io_cib_mark.h"
 #include "agent/io/cib/io_cib_name.h"
 #include "agent/io/cib/io_cib_policy.h"
 #include "agent/io/cib/io_cib_rename.h"
@@ -148,16 +149,25 @@ static void forget_moves(const IoCibBuild *build, const char *vm)
         g_ptr_array_add(build->removals, g_strconcat(build->condition, "/", (char *)paths->pdata[i], NULL));
 }
 
-static gboolean pin_set(const IoCibBuild *build, const HaChange *change, GError **error)
+static void put_pin(const IoCibBuild *build, const HaChange *change)
 {
-    xmlNode *primitive = vm_element(build, change->vm, error);
-    if (!primitive)
-        return FALSE;
     g_autofree char *id = g_strconcat("hactl-pin-", change->vm, NULL);
     xmlNode *pin = io_cib_build_child(io_cib_build_section(build, "constraints"), "rsc_location", id);
     io_cib_build_prop(pin, "rsc", change->vm);
     io_cib_build_prop(pin, "node", change->node);
     io_cib_build_prop(pin, "score", "INFINITY");
+    io_cib_mark_clear(build, change->vm);
+}
+
+static gboolean pin_set(const IoCibBuild *build, const HaChange *change, GError **error)
+{
+    xmlNode *primitive = vm_element(build, change->vm, error);
+    if (!primitive)
+        return FALSE;
+    if (change->name)
+        io_cib_mark_set(build, primitive, change);
+    else
+        put_pin(build, change);
     if (change->mode == HA_MOVE_RESTART)
         forbid_live(primitive, change->vm);
     else if (is_live_forbidden(build, change->vm)) /* a removal is an operation more for every host */
@@ -170,9 +180,12 @@ static gboolean pin_clear(const IoCibBuild *build, const HaChange *change, GErro
 {
     g_autofree char *name = g_strconcat("hactl-pin-", change->vm, NULL);
     g_autofree char *id = io_xml_quote(name);
-    io_cib_build_remove(build, "constraints/rsc_location[@id=%s]", id);
+    gboolean marked = io_cib_mark_clear(build, change->vm);
+    if (!marked)
+        io_cib_build_remove(build, "constraints/rsc_location[@id=%s]", id);
     remove_vm_meta(build, change->vm, "hactl-move");
-    allow_live(build, change->vm);
+    if (!marked)
+        allow_live(build, change->vm);
     forget_moves(build, change->vm);
     g_ptr_array_add(build->write->undisturbed, g_strdup(change->vm));
     return TRUE;

@@ -124,6 +124,14 @@ static const char *resource_default(const Decoder *decoder, const char *name)
     return io_xml_value(io_xml_path(decoder->cib, "configuration", "rsc_defaults", NULL), "meta_attributes", name);
 }
 
+static gboolean has_property_id(const Decoder *decoder, const char *id)
+{
+    const xmlNode *set = io_xml_child(io_xml_path(decoder->cib, "configuration", "crm_config", NULL), NULL);
+    while (set && !io_xml_find(set, "nvpair", "id", id))
+        set = io_xml_next(set, NULL);
+    return set != NULL;
+}
+
 static void decode_properties(const Decoder *decoder)
 {
     HaConfig *config = decoder->config;
@@ -132,6 +140,7 @@ static void decode_properties(const Decoder *decoder)
     config->num_updates = (guint64)io_xml_attr_int(decoder->cib, "num_updates", 0);
     config->quorate = io_xml_true(io_xml_attr(decoder->cib, "have-quorum"));
     config->moves_per_node = (guint32)option(decoder, HA_OPTION_MIGRATION_LIMIT);
+    config->limit_is_ours = config->moves_per_node == HA_MIGRATION_LIMIT && has_property_id(decoder, "hactl-property-migration-limit");
     config->moves_per_cluster = (guint32)option(decoder, HA_OPTION_MOVES_PER_CLUSTER);
     config->stonith_enabled = fencing_enabled(decoder);
     config->maintenance = option(decoder, HA_OPTION_MAINTENANCE_MODE) != 0;
@@ -327,6 +336,8 @@ static void decode_vm_meta(const Decoder *decoder, const Entry *entry)
     vm->probe_also = g_strdup(vm_meta(decoder, entry, IO_CIB_DISCOVERY_ALSO));
     vm->monitor = io_cib_disarm_monitor(entry->primitive);
     ha_off_parse(vm_meta(decoder, entry, "hactl-off"), &vm->off);
+    vm->mark = ha_mark_parse(io_xml_value(entry->primitive, "meta_attributes", HA_MARK_META));
+    vm->pin = g_strdup(vm->mark.to);
     const char *note = vm_meta(decoder, entry, "hactl-move");
     if (note)
         ha_move_note_parse(note, vm);

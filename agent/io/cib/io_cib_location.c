@@ -117,12 +117,20 @@ static gboolean is_of_running(const xmlNode *location)
     return !role || g_ascii_strcasecmp(role, "Started") == 0;
 }
 
+static gboolean is_id(const char *id, const char *prefix, const char *rsc)
+{
+    return g_str_has_prefix(id, prefix) && strcmp(id + strlen(prefix), rsc) == 0;
+}
+
+/* A mark's constraint acts like a pin if somebody has deleted the rest of the mark. */
 static gboolean take_pin(const Location *it)
 {
     const char *id = io_xml_attr(it->location, "id"), *rsc = io_xml_attr(it->location, "rsc");
     HaConfigVm *vm = rsc ? g_hash_table_lookup(it->vms, rsc) : NULL;
-    if (!vm || !id || !g_str_has_prefix(id, PIN_PREFIX) || strcmp(id + strlen(PIN_PREFIX), rsc) != 0)
+    if (!vm || !id || !(is_id(id, PIN_PREFIX, rsc) || is_id(id, HA_MARK_LOCATION, rsc)))
         return FALSE;
+    if (vm->mark.id)
+        return TRUE;
     g_free(vm->pin);
     vm->pin = g_strdup(io_xml_attr(it->location, "node"));
     return TRUE;
@@ -142,11 +150,32 @@ static void decode(const Location *it)
             ask_rule(it, rule);
 }
 
+static gboolean is_mandatory(const xmlNode *constraint)
+{
+    const char *score = io_xml_attr(constraint, "score"), *kind = io_xml_attr(constraint, "kind");
+    if (io_xml_is(constraint, "rsc_colocation"))
+        return !score || ABS(io_xml_score(score)) >= IO_CIB_INFINITY;
+    return io_xml_is(constraint, "rsc_order") && (kind ? g_str_equal(kind, "Mandatory") : !score || io_xml_score(score));
+}
+
+static void decode_coupling(const Location *it)
+{
+    static const char *const ends[] = {"with-rsc", "first", "then"};
+    const char *id = io_xml_attr(it->location, "id");
+    if (!id || g_str_has_prefix(id, "hactl-") || !is_mandatory(it->location))
+        return;
+    find_meant(it);
+    for (gsize i = 0; i < G_N_ELEMENTS(ends); i++)
+        add_named(it, io_xml_attr(it->location, ends[i]));
+    for (guint i = 0; i < it->meant->len; i++)
+        ((HaConfigVm *)it->meant->pdata[i])->coupled = TRUE;
+}
+
 void io_cib_location_decode(const xmlNode *cib, GHashTable *vms)
 {
-    const xmlNode *location = io_xml_child(io_xml_path(cib, "configuration", "constraints", NULL), "rsc_location");
-    for (; location; location = io_xml_next(location, "rsc_location")) {
+    const xmlNode *location = io_xml_child(io_xml_path(cib, "configuration", "constraints", NULL), NULL);
+    for (; location; location = io_xml_next(location, NULL)) {
         g_autoptr(GPtrArray) meant = g_ptr_array_new();
-        decode(&(Location){cib, location, vms, meant});
+        (io_xml_is(location, "rsc_location") ? decode : decode_coupling)(&(Location){cib, location, vms, meant});
     }
 }

@@ -6,18 +6,37 @@
 #include <crm/common/results.h>
 #include <gio/gio.h>
 
-gboolean io_controller_purge(const char *node, GError **error)
+/* @api: also set after a failure. */
+static int connect_api(pcmk_ipc_api_t **api)
 {
-    pcmk_ipc_api_t *api = NULL;
-    int rc = pcmk_new_ipc_api(&api, pcmk_ipc_controld);
-    if (rc == pcmk_rc_ok)
-        rc = pcmk_connect_ipc(api, pcmk_ipc_dispatch_sync);
-    if (rc == pcmk_rc_ok)
-        rc = pcmk_ipc_purge_node(api, node, 0);
-    if (rc == pcmk_rc_ok) /* this one has a reply, which proves that the purge has been read */
-        rc = pcmk_controld_api_node_info(api, 0);
+    int rc = pcmk_new_ipc_api(api, pcmk_ipc_controld);
+    return rc == pcmk_rc_ok ? pcmk_connect_ipc(*api, pcmk_ipc_dispatch_sync) : rc;
+}
+
+static gboolean hang_up(pcmk_ipc_api_t *api, int rc, GError **error)
+{
     pcmk_free_ipc_api(api);
     if (rc != pcmk_rc_ok)
         g_set_error(error, G_IO_ERROR, G_IO_ERROR_FAILED, "its controller does not respond (%s)", pcmk_rc_str(rc));
     return rc == pcmk_rc_ok;
+}
+
+gboolean io_controller_purge(const char *node, GError **error)
+{
+    pcmk_ipc_api_t *api = NULL;
+    int rc = connect_api(&api);
+    if (rc == pcmk_rc_ok)
+        rc = pcmk_ipc_purge_node(api, node, 0);
+    if (rc == pcmk_rc_ok) /* this one has a reply, which proves that the purge has been read */
+        rc = pcmk_controld_api_node_info(api, 0);
+    return hang_up(api, rc, error);
+}
+
+gboolean io_controller_refresh(const char *resource, const char *node, GError **error)
+{
+    pcmk_ipc_api_t *api = NULL;
+    int rc = connect_api(&api);
+    if (rc == pcmk_rc_ok)
+        rc = pcmk_controld_api_refresh(api, node, NULL, resource, NULL, "ocf", "hactl", "vm", false);
+    return hang_up(api, rc, error);
 }

@@ -12,4 +12,11 @@
  */
 gboolean io_controller_purge(const char *node, GError **error);
 
+/**
+ * io_controller_refresh - have Pacemaker forget what it knows of the VM @resource on @node, and probe it again. Blocks.
+ *
+ * `crm_resource --refresh` first reads the whole CIB, which takes seconds in a large cluster.
+ */
+gboolean io_controller_refresh(const char *resource, const char *node, GError **error);
+
 #endif

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_agent - call ocf:hactl:vm for the actions that Pacemaker does not know: shutdown, settle and send. */
+/* io_agent - call ocf:hactl:vm for the actions that Pacemaker does not know: shutdown, settle, move and send. */
 #pragma once
 
 #include "agent/base/io_tool.h"
 
 #define IO_AGENT_PATH "/usr/lib/ocf/resource.d/hactl/vm"
+#define IO_AGENT_PROPER "/usr/lib/hactl/ocf-vm" /* the program that it starts */
 
 typedef struct {
     const char *action, *vm;

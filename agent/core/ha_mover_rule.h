@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* ha_mover_rule - what the mover does next, by what it sees of the cluster. Pure. */
+#ifndef HA_MOVER_RULE_H
+#define HA_MOVER_RULE_H
+
+#include <glib.h>
+
+#define HA_MOVER_REPEAT_MS 5000    /* a refresh of the source that shows no effect is repeated */
+#define HA_MOVER_ADOPTION_MS 10000 /* for Pacemaker to begin the start on the target */
+#define HA_MOVER_REFUSED_MS 2000   /* the same, if it has tried other hosts */
+
+typedef struct {
+    gboolean quorate;
+    gboolean target_lost; /* it is no member */
+    gboolean known;       /* the CIB could be read; else the rest is FALSE */
+    gboolean marked;      /* the VM has this mover's mark */
+    gboolean stopped;     /* by its target-role */
+    gboolean excluded;    /* the target is in standby, shutting down, or banned */
+    gboolean pending;     /* a probe, start, stop or migration of the VM is running */
+    gboolean acting;      /* one of these other than a probe */
+    gboolean on_source, elsewhere; /* Pacemaker has it active */
+    gboolean refused;              /* some host has refused its start */
+    gboolean has_failures;         /* on the source */
+} HaMoverSight;
+
+/** ha_mover_obstacle - Returns: static; why the migration must not begin, or go on if it has @begun; else NULL. */
+const char *ha_mover_obstacle(const HaMoverSight *sight, gboolean begun);
+
+typedef enum {
+    HA_MOVER_WAIT,
+    HA_MOVER_PROBE_SOURCE, /* Pacemaker then starts the VM on the target */
+    HA_MOVER_PROBE_BOTH,   /* the source first; it would not start it there */
+    HA_MOVER_PROBE_ALL,    /* and clear the failures, if the target has the VM */
+    HA_MOVER_DONE,
+} HaMoverStep;
+
+/* Monotonic times; all 0 at first. */
+typedef struct {
+    gint64 probed_ms;
+    gint64 idle_ms; /* since when Pacemaker has the VM nowhere, and does nothing about it */
+} HaMoverAdoption;
+
+/** ha_mover_adopt - the next step after the VM has left. @back: it has a QEMU process on the source again. */
+HaMoverStep ha_mover_adopt(HaMoverAdoption *adoption, const HaMoverSight *sight, gboolean back, gint64 now_ms);
+
+#endif

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * ha_queue - when a marked move begins (docs/internals/states.md, rule R43). Each source decides that for itself.
+ *
+ * A move waits while the moves ahead of it, begun or not, fill the slots of its source, its target or the cluster. A
+ * host whose view is behind counts too many of those, never too few, so the limits hold without any agreement.
+ */
+#ifndef HA_QUEUE_H
+#define HA_QUEUE_H
+
+#include "agent/core/ha_core.h"
+
+typedef enum {
+    HA_QUEUE_BEGIN,
+    HA_QUEUE_WAIT,    /* for a slot, or for the recovery of a lost host */
+    HA_QUEUE_UNREADY, /* for Pacemaker; the leader gives the move up if that lasts */
+    HA_QUEUE_DROP,    /* it is not to begin any more */
+} HaQueueTurn;
+
+/** ha_queue_turn - @vm: marked, and not begun. @ret_why: with HA_QUEUE_DROP, a static reason for HA_MARK_FAILED. */
+HaQueueTurn ha_queue_turn(const HaCore *core, const HaConfigVm *vm, const char **ret_why);
+
+/** ha_queue_is_full - has the drain or return of @node enough moves in the queue to keep its slots busy? */
+gboolean ha_queue_is_full(const HaCore *core, const HaConfigNode *node);
+
+/** ha_queue_ends_move - Returns: static; why the leader cancels the marked move of @vm, even if it has begun; or NULL. */
+const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm);
+
+#endif

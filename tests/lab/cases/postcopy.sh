@@ -1,0 +1,80 @@
+#!/bin/bash
+# Post-copy through hactl, with a fault at each step. machines.sh has the same with KVM and the distribution's user for QEMU.
+#   postcopy.sh [PART...]
+# shellcheck source=tests/lab/cases/mover_lib.sh
+source "$(dirname "$0")/mover_lib.sh"
+
+VMS=(big)
+# The hosts share this machine's vm.unprivileged_userfaultfd. A QEMU that runs as root does not need it.
+guest_of() {
+    lab guest xml big --kind tiny --fill 64 --off 1 |
+        sed "s|</domain>|<seclabel type='static' model='dac' relabel='no'><label>+0:+0</label></seclabel>&|"
+}
+#cleanup() { lab down; }
+
+# The first pass would outlast the policy's deadline, so hactl switches to post-copy.
+begin_postcopy() {
+    expect 0 on "$ADMIN" crm_attribute --name hactl-migration-hurried --update "like=never-throttle deadline_s=$((20 * $(slowness)))"
+    begin_copy --policy hurried
+    until_true 60 "the migration is in post-copy" domain_is "$TO" 'running (post-copy)'
+}
+restarted() { (($(restarts big) > 0)); }
+is_restarted() { # WHAT
+    until_true 180 "$1: the VM is restarted" restarted
+    ends_on any 1 "$1"
+}
+arrives() { # WHAT
+    speed_up
+    ends_on "$TO" 0 "$1"
+}
+
+part_plain() {
+    begin_postcopy
+    expect 5 hactl migrate cancel big
+    arrives "post-copy"
+}
+libvirtd_pid() { on "$TO" systemctl show --value --property MainPID libvirtd; }
+part_broken() {
+    local pid
+    begin_postcopy
+    pid=$(libvirtd_pid)
+    expect 0 on "$FROM" virsh domjobabort big --postcopy
+    arrives "the connection broken"
+    [[ $(libvirtd_pid) == "$pid" ]] || fail "libvirtd of $TO has crashed"
+}
+part_mover() {
+    begin_postcopy
+    signal_mover KILL
+    arrives "the mover killed"
+}
+part_libvirtd() {
+    local side
+    for side in FROM TO; do
+        choose_hosts
+        begin_postcopy
+        lab service "${!side}" kill libvirtd
+        lab service "${!side}" start libvirtd
+        arrives "libvirtd of $side killed"
+    done
+}
+part_qemu() {
+    local side
+    for side in FROM TO; do
+        choose_hosts
+        begin_postcopy
+        kill_qemu "${!side}"
+        is_restarted "QEMU of $side killed"
+    done
+}
+part_power() {
+    local side
+    for side in FROM TO; do
+        choose_hosts
+        begin_postcopy
+        lab power off "${!side}" --hold
+        is_restarted "$side without power"
+    done
+}
+
+(($#)) || set -- plain mover libvirtd broken qemu power
+run_parts "$@"
