@@ -67,7 +67,8 @@ int main(int argc, char **argv)
     if (argc == 2 && g_str_equal(argv[1], "epoch"))
         ra_epoch_serve();
     if (argc != 2 || !g_str_equal(argv[1], "serve")) {
-        g_printerr("usage: hactl-guard serve | epoch | ask NODE VM UUID | offline NODE_ID | refresh RESOURCE NODE | incoming\n");
+        g_printerr("usage: hactl-guard serve | epoch | ask NODE VM UUID | offline NODE_ID | refresh RESOURCE NODE | "
+                   "incoming\n");
         return 2;
     }
     g_thread_unref(g_thread_new("pending", ra_pending_watch, NULL));

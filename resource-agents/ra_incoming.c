@@ -20,11 +20,11 @@ typedef enum { NOTHING, MARKED, HERE } Incoming;
 static Incoming look(const char *self)
 {
     g_autofree char *node = io_xml_quote(self);
-    g_autofree char *path = g_strdup_printf(
-        "/cib/configuration/resources/primitive[meta_attributes/nvpair[@name='" HA_MARK_META "']]"
-        "[not(@id=/cib/status/node_state[@uname=%s]/lrm/lrm_resources/lrm_resource[lrm_rsc_op"
-        "[@id=concat(../@id, '_last_0') and @rc-code='0' and @operation!='stop']]/@id)]",
-        node);
+    g_autofree char *path =
+        g_strdup_printf("/cib/configuration/resources/primitive[meta_attributes/nvpair[@name='" HA_MARK_META "']]"
+                        "[not(@id=/cib/status/node_state[@uname=%s]/lrm/lrm_resources/lrm_resource[lrm_rsc_op"
+                        "[@id=concat(../@id, '_last_0') and @rc-code='0' and @operation!='stop']]/@id)]",
+            node);
     g_autoptr(xmlDoc) cib = ra_cib_read(path, CIB_MS);
     const xmlNode *vm = io_xml_path(io_xml_root(cib), "configuration", "resources", "primitive", NULL);
     Incoming found = NOTHING;
@@ -33,7 +33,8 @@ static Incoming look(const char *self)
     for (; vm && found != HERE; vm = io_xml_next(vm, "primitive")) {
         g_auto(HaMark) mark = ra_cib_mark(cib, io_xml_attr(vm, "id"));
         if (g_strcmp0(mark.to, self) == 0)
-            found = ra_qemu_find(&(RaQemu){"/proc", NULL, io_cib_name_of(vm), NULL}, &pid) == RA_QEMU_ALIVE ? HERE : MARKED;
+            found =
+                ra_qemu_find(&(RaQemu){"/proc", NULL, io_cib_name_of(vm), NULL}, &pid) == RA_QEMU_ALIVE ? HERE : MARKED;
     }
     return found;
 }

@@ -6,7 +6,8 @@
 
 #include <glib.h>
 
-/** ra_incoming_await - have those movers abort, and wait until each VM is gone or adopted. Gives up after ten minutes, and without quorum. */
+/** ra_incoming_await - have those movers abort, and wait until each VM is gone or adopted. Gives up after ten minutes,
+ * and without quorum. */
 gboolean ra_incoming_await(GError **error);
 
 #endif

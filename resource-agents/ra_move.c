@@ -3,6 +3,7 @@
 #include "agent/base/io_run.h"
 #include "agent/base/io_xml.h"
 #include "agent/io/cib/io_cib_xml.h"
+#include "agent/migrate/mig_qemu.h"
 #include "agent/state/st_file.h"
 #include "agent/state/st_mover.h"
 #include "resource-agents/ra_actions.h"
@@ -23,13 +24,14 @@
 #define WATCH_US SECONDS(2)
 #define SETTLE_US SECONDS(40)
 #define ASK_US SECONDS(6)
+#define EXIT_MS 2000
 #define LEADER_S 30 /* for a leader to remove the mark */
 
 typedef struct {
     RaEnv env;
     char *dir, *uuid;
     StMover record;
-    RaAim aim; /* as the migration began */
+    RaAim aim;         /* as the migration began */
     gpointer obstacle; /* atomic: static text, set by the thread that watches */
     gint copying;      /* atomic */
 } Mover;
@@ -79,7 +81,8 @@ static void probe(const Mover *mover, const char *node, gboolean clear)
     const char *id = mover->env.resource;
 
     if (clear)
-        run_tool(mover, (const char *[]){"crm_resource", "--refresh", "--resource", id, node ? "--node" : NULL, node, NULL});
+        run_tool(
+            mover, (const char *[]){"crm_resource", "--refresh", "--resource", id, node ? "--node" : NULL, node, NULL});
     else
         run_tool(mover, (const char *[]){RA_WITNESS_PROGRAM, "refresh", id, node, NULL});
 }
@@ -112,9 +115,10 @@ static void remove_mark(const Mover *mover)
         "/configuration/resources/primitive[@id=%s]/meta_attributes[nvpair[@name='" HA_MARK_META
         "' and starts-with(@value, '%" G_GINT64_FORMAT " ')]]",
         id, id, mover->record.id);
-    g_autofree char *path = g_strdup_printf("%s | %s/../meta_attributes/nvpair[@name='hactl-move'] | "
-                                            "%s/../../../constraints/rsc_location[@id=concat('" HA_MARK_LOCATION "', %s)]",
-        own, own, own, id);
+    g_autofree char *path =
+        g_strdup_printf("%s | %s/../meta_attributes/nvpair[@name='hactl-move'] | "
+                        "%s/../../../constraints/rsc_location[@id=concat('" HA_MARK_LOCATION "', %s)]",
+            own, own, own, id);
 
     run_tool(mover, (const char *[]){"cibadmin", "--delete-all", "--force", "--xpath", path, NULL});
 }
@@ -170,6 +174,8 @@ static void migrate(Mover *mover, xmlDoc *cib, gboolean resumed)
 {
     RaOrder order = {&mover->aim, resumed ? "the migration process was interrupted" : NULL, veto, mover};
 
+    g_auto(MigQemu) qemu = {.fd = -1};
+    gboolean had_qemu = mig_qemu_open(&qemu, NULL, mover->env.vm, mover->uuid);
     if (cib)
         ra_aim_parse(cib, mover->env.resource, mover->record.to, &mover->aim);
     g_atomic_int_set(&mover->copying, TRUE);
@@ -177,10 +183,17 @@ static void migrate(Mover *mover, xmlDoc *cib, gboolean resumed)
     ra_migrate_order(&mover->env, &order);
     g_atomic_int_set(&mover->copying, FALSE);
 
-    g_autofree char *failure = order.failure;
+    g_autoptr(GString) failure = g_string_new(order.failure);
+    g_free(order.failure);
     gboolean open = order.outcome != MIG_OUTCOME_ON_TARGET && ra_settle_is_marked(&mover->env);
     MigOutcome outcome = open ? settle(mover) : order.outcome;
-    set_phase(mover, outcome == MIG_OUTCOME_ON_TARGET ? HA_MARK_LEFT : HA_MARK_FAILED, failure);
+    /* No stop follows on this host, and a libvirtd that was interrupted leaves the old copy paused. */
+    if (outcome == MIG_OUTCOME_ON_TARGET && had_qemu && !mig_qemu_await_end(&qemu, EXIT_MS))
+        ra_settle_end(&mover->env);
+    if (failure->len)
+        g_string_replace(failure, mig_outcome_text(order.outcome), mig_outcome_text(outcome), 1);
+    set_phase(
+        mover, outcome == MIG_OUTCOME_ON_TARGET ? HA_MARK_LEFT : HA_MARK_FAILED, failure->len ? failure->str : NULL);
     if (outcome != MIG_OUTCOME_NOWHERE || (order.outcome == MIG_OUTCOME_NOWHERE && !order.switched))
         return; /* a guest that has ended by itself is the monitor's to find */
     HaMoverSight sight = look(mover);
@@ -223,7 +236,7 @@ RaExit ra_move(const RaEnv *env)
         copy(&mover);
     (void)signal(SIGTERM, SIG_DFL);
     if (mover.record.phase == HA_MARK_LEFT) {
-        ra_off_end(&mover.env); /* no stop follows on this host */
+        ra_off_end(&mover.env);
         await_adoption(&mover);
         set_phase(&mover, HA_MARK_DONE, NULL);
     }

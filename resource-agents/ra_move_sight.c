@@ -27,7 +27,8 @@ static void read_history(const RaEnv *env, const xmlNode *resource, HaMoverSight
         return;
     const HaConfigPlace *place = history.place;
     sight->acting |= place->pending != HA_OP_NONE && place->pending != HA_OP_MONITOR && place->pending != HA_OP_OTHER;
-    sight->pending |= sight->acting || io_xml_attr_is(io_xml_find(resource, "lrm_rsc_op", "id", last_id), "op-status", "-1");
+    sight->pending |=
+        sight->acting || io_xml_attr_is(io_xml_find(resource, "lrm_rsc_op", "id", last_id), "op-status", "-1");
     sight->refused |= place->start_refusal != NULL;
     sight->has_failures |= here && io_xml_attr_int(io_xml_find(resource, "lrm_rsc_op", "id", failure_id), "rc-code", 0);
     *(here ? &sight->on_source : &sight->elsewhere) |= place->active && !place->start_refusal;
@@ -53,7 +54,8 @@ HaMoverSight ra_move_sight_parse(const RaEnv *env, gint64 id, const RaAim *befor
         .known = TRUE,
         .marked = mark.id == id && g_strcmp0(aim.pin, env->migrate_target) == 0,
         .stopped = role && g_ascii_strcasecmp(role, "Stopped") == 0,
-        .excluded = aim.standby || (before && ra_aim_changed(before, &aim, env->migrate_target)) || is_set(state, "shutdown") || is_set(state, HA_MARK_STOPPING),
+        .excluded = aim.standby || (before && ra_aim_changed(before, &aim, env->migrate_target)) ||
+                    is_set(state, "shutdown") || is_set(state, HA_MARK_STOPPING),
     };
     const xmlNode *resource = io_xml_path(state, "lrm", "lrm_resources", "lrm_resource", NULL);
     for (; resource; resource = io_xml_next(resource, "lrm_resource"))
@@ -80,7 +82,8 @@ static void export_from(const xmlNode *resource)
 {
     const xmlNode *operation = io_xml_find(io_xml_child(resource, "operations"), "op", "name", "migrate_to");
     gint64 timeout_s = io_xml_seconds(io_xml_attr(operation, "timeout"));
-    g_autofree char *timeout = timeout_s > 0 ? g_strdup_printf("%" G_GINT64_FORMAT, MIN(timeout_s, 86400) * 1000) : NULL;
+    g_autofree char *timeout =
+        timeout_s > 0 ? g_strdup_printf("%" G_GINT64_FORMAT, MIN(timeout_s, 86400) * 1000) : NULL;
     const char *const variables[][2] = {
         {"OCF_RESKEY_CRM_meta_timeout", timeout},
         {"OCF_RESKEY_CRM_meta_hactl_migration", io_xml_value(operation, "meta_attributes", "hactl-migration")},

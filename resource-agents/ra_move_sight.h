@@ -9,7 +9,8 @@
 
 #include <libxml/tree.h>
 
-/** ra_move_sight_read - @id: of the mark. @before: nullable; only the bans that have come since then count, for an expired one stays in the CIB. @ret_cib: nullable; (transfer full) the excerpt, or NULL. */
+/** ra_move_sight_read - @id: of the mark. @before: nullable; only the bans that have come since then count, for an
+ * expired one stays in the CIB. @ret_cib: nullable; (transfer full) the excerpt, or NULL. */
 HaMoverSight ra_move_sight_read(const RaEnv *env, gint64 id, const RaAim *before, xmlDoc **ret_cib);
 
 /** ra_move_sight_parse - the part of it that the excerpt @cib has. */

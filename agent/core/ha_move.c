@@ -116,6 +116,18 @@ static HaMoveState state_marked(const HaView *view, const HaConfigVm *vm, const 
     return ha_mark_has_mover(phase) ? HA_MOVE_MOVING : state_unattended(view, vm, history, where);
 }
 
+gboolean ha_move_boots(const HaView *view, const HaConfigVm *vm)
+{
+    const HaConfigPlace *place = ha_sorted_find(vm->places, vm->pin);
+    const HaReport *report = ha_view_report(view, vm->pin);
+    const HaReportVm *there = report ? ha_report_find_vm(report, vm->name) : NULL;
+    if (!place || place->pending != HA_OP_START || !report || report->libvirt != HA_LIBVIRT_OK)
+        return FALSE;
+    if (there && there->state == HA_VM_POSTCOPY_BROKEN)
+        return TRUE;
+    return state_of(view, vm->mark.from) != HA_NODE_ONLINE && (!there || there->state == HA_VM_INCOMING);
+}
+
 gboolean ha_move_is_marked(const HaConfigVm *vm)
 {
     return vm->mark.id && !read_history(vm).migrating;

@@ -12,7 +12,8 @@ const char *ha_mover_obstacle(const HaMoverSight *sight, gboolean begun)
     if (sight->target_lost)
         return "the target host left the cluster";
     if (!sight->known) /* Pacemaker may be restarting */
-        return begun ? NULL : "cannot read the cluster configuration; run 'systemctl status pacemaker' on the source host";
+        return begun ? NULL
+                     : "cannot read the cluster configuration; run 'systemctl status pacemaker' on the source host";
     if (!sight->marked)
         return CANCELLED "the migration was removed from the cluster configuration";
     if (sight->stopped)

@@ -151,8 +151,9 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
     g_ptr_array_add(report->facts, ha_fact_new(HA_MOVER_FACT, "", NULL, 0));
     for (guint i = 0; i < movers->len; i++) {
         const StMover *mover = &g_array_index(movers, StMover, i);
-        gboolean dead = ha_mark_has_mover(mover->phase) && !st_mover_pid(ST_MOVERS, mover->vm) &&
-                        missed_ticks(daemon, mover->vm) >= (mover->phase == HA_MARK_ORDERED ? START_TICKS : RESTART_TICKS);
+        gboolean dead =
+            ha_mark_has_mover(mover->phase) && !st_mover_pid(ST_MOVERS, mover->vm) &&
+            missed_ticks(daemon, mover->vm) >= (mover->phase == HA_MARK_ORDERED ? START_TICKS : RESTART_TICKS);
         g_autofree char *text =
             dead ? ha_mark_phase_format(HA_MARK_FAILED, "the migration process crashed or cannot be executed; run "
                                                         "'journalctl -t hactl-move' on the source host")

@@ -500,11 +500,23 @@ char *mig_host_file_xml(MigHost *host, const char *path, GError **error)
     return args ? g_steal_pointer(&args->ret_text) : NULL;
 }
 
-char *mig_host_blocks(MigHost *host, const char *vm, GError **error)
+static char *query(MigHost *host, const char *vm, const char *command, GError **error)
 {
-    MigHostArgs *args = finish(host, mig_host_call_blocks, args_new(vm, NULL), MIG_HOST_CALL_MS, error);
+    MigHostArgs *args = finish(host, mig_host_call_query, args_new(vm, command), MIG_HOST_CALL_MS, error);
 
     return args ? g_steal_pointer(&args->ret_text) : NULL;
+}
+
+char *mig_host_blocks(MigHost *host, const char *vm, GError **error)
+{
+    return query(host, vm, "{\"execute\":\"query-block\"}", error);
+}
+
+gboolean mig_host_has_sent_all(MigHost *host, const char *vm)
+{
+    g_autofree char *reply = query(host, vm, "{\"execute\":\"query-migrate\"}", NULL);
+
+    return reply && strstr(reply, "\"status\":\"completed\"");
 }
 
 gboolean mig_host_file_find(MigHost *host, const char *path, gboolean *ret_there, GError **error)

@@ -209,6 +209,9 @@ char *mig_host_file_xml(MigHost *host, const char *path, GError **error);
 /** mig_host_blocks - QEMU's answer to query-block. libvirt logs the domain as tainted. Returns: (transfer full). */
 char *mig_host_blocks(MigHost *host, const char *vm, GError **error);
 
+/** mig_host_has_sent_all - does QEMU itself say that the migration has completed? FALSE if it cannot be asked. */
+gboolean mig_host_has_sent_all(MigHost *host, const char *vm);
+
 /** mig_host_file_find - is it there? A directory that is not there is an error. */
 gboolean mig_host_file_find(MigHost *host, const char *path, gboolean *ret_there, GError **error);
 

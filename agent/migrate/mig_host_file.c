@@ -144,12 +144,11 @@ gboolean mig_host_call_disk_size(MigHost *host, MigHostArgs *args, GError **erro
     return ok;
 }
 
-gboolean mig_host_call_blocks(MigHost *host, MigHostArgs *args, GError **error)
+gboolean mig_host_call_query(MigHost *host, MigHostArgs *args, GError **error)
 {
     virDomainPtr domain = virDomainLookupByName(host->conn, args->vm);
-    gboolean ok =
-        (domain && virDomainQemuMonitorCommand(domain, "{\"execute\":\"query-block\"}", &args->ret_text, 0) == 0) ||
-        fail(error, "cannot examine the disk images of", args->vm);
+    gboolean ok = (domain && virDomainQemuMonitorCommand(domain, args->text, &args->ret_text, 0) == 0) ||
+                  fail(error, "cannot query the QEMU process of", args->vm);
 
     if (domain)
         virDomainFree(domain);

@@ -87,7 +87,7 @@ gboolean mig_host_call_names(MigHost *host, MigHostArgs *args, GError **error);
 /* mig_host_file.c */
 gboolean mig_host_call_file_make(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_file_xml(MigHost *host, MigHostArgs *args, GError **error);
-gboolean mig_host_call_blocks(MigHost *host, MigHostArgs *args, GError **error);
+gboolean mig_host_call_query(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_file_find(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_file_drop(MigHost *host, MigHostArgs *args, GError **error);
 gboolean mig_host_call_file_room(MigHost *host, MigHostArgs *args, GError **error);

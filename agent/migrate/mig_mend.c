@@ -16,7 +16,7 @@ typedef struct {
     guint64 processed_bytes;
     gint64 flowed_us; /* when data last moved */
     gint64 moved_us;  /* the same, or when the transfer was broken off */
-    guint gone;       /* looks in a row in which the target had ended */
+    guint gone;       /* looks in a row in which the target had ended, or had everything */
 } Run;
 
 static MigHost *watching(Run *run)
@@ -50,6 +50,14 @@ static void note_movement(Run *run)
     }
 }
 
+static gboolean target_resumes(const Run *run)
+{
+    g_autoptr(MigHost) target = mig_host_open(run->mend->target_uri, CALL_MS, NULL);
+    MigWish wish = {0};
+
+    return target && mig_host_versions(target, &wish.target, CALL_MS, NULL) && mig_options_permit_resume(&wish);
+}
+
 static void begin(Run *run)
 {
     g_auto(MigOptions) options = {0};
@@ -66,7 +74,7 @@ static void begin(Run *run)
 /* A call that ends without having ended the migration was refused, or has broken too: both are tried again. */
 static void resume(Run *run)
 {
-    if (run->resuming == NULL)
+    if (run->resuming == NULL && !run->gone && target_resumes(run))
         begin(run);
     if (run->resuming && mig_host_wait(run->resuming, STEP_MS, NULL) != MIG_WAIT_PENDING)
         g_clear_pointer(&run->resuming, mig_host_close);
@@ -77,17 +85,20 @@ static void break_off_when_still(Run *run)
     gint64 now_us = g_get_monotonic_time();
 
     note_movement(run);
-    if (now_us - run->moved_us < STILL_MS * (gint64)1000 || watching(run) == NULL)
+    if (now_us - run->moved_us < STILL_MS * (gint64)1000 || watching(run) == NULL || !target_resumes(run))
         return;
     mig_host_break_postcopy(run->watching, run->mend->vm, CALL_MS, NULL);
     run->moved_us = now_us;
 }
 
-static gboolean is_gone(Run *run)
+/* A libvirtd that was down when the migration completed keeps the source's half forever. */
+static gboolean is_useless(Run *run)
 {
     MigSide side = run->mend->ask_target ? run->mend->ask_target(run->mend->data) : MIG_SIDE_UNKNOWN;
+    gboolean complete =
+        side == MIG_SIDE_RUNNING && watching(run) && mig_host_has_sent_all(run->watching, run->mend->vm);
 
-    run->gone = side == MIG_SIDE_ABSENT || side == MIG_SIDE_LOST ? run->gone + 1 : 0;
+    run->gone = complete || side == MIG_SIDE_ABSENT || side == MIG_SIDE_LOST ? run->gone + 1 : 0;
     return run->gone >= GONE_LOOKS;
 }
 
@@ -108,7 +119,7 @@ gboolean mig_mend(const MigMend *mend)
 
         resume(&run);
         break_off_when_still(&run);
-        if (is_gone(&run) && watching(&run))
+        if (is_useless(&run) && watching(&run))
             mig_host_destroy(run.watching, mend->vm, END_MS, NULL);
         g_usleep((gulong)CLAMP(step_us + STEP_MS * 1000 - g_get_monotonic_time(), 0, STEP_MS * 1000));
         open = is_open(&run);

@@ -139,6 +139,11 @@ guint mig_options_connections(const MigWish *wish)
     return CLAMP(useful, MIG_CONNECTIONS, CONNECTIONS_CHOSEN_MAX);
 }
 
+gboolean mig_options_permit_resume(const MigWish *wish)
+{
+    return wish->target.libvirt < MIG_VERSION(11, 2) || wish->target.libvirt >= MIG_VERSION(11, 4);
+}
+
 gboolean mig_options_permit_postcopy(const MigWish *wish)
 {
     HaTransport transport = mig_options_transport(wish);

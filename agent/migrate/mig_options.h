@@ -120,6 +120,9 @@ gboolean mig_options_make(const MigWish *wish, MigOptions *ret_options, GError *
 void mig_options_clear(MigOptions *options);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(MigOptions, mig_options_clear)
 
+/** mig_options_permit_resume - can the target resume a post-copy? libvirt 11.2 and 11.3 crash when asked to. */
+gboolean mig_options_permit_resume(const MigWish *wish);
+
 /** mig_options_permit_postcopy - may @wish's transport and disks be combined with post-copy, on these versions? */
 gboolean mig_options_permit_postcopy(const MigWish *wish);
 

@@ -26,6 +26,7 @@ typedef struct {
  */
 gboolean mig_qemu_open(MigQemu *qemu, const char *dir, const char *vm, const char *uuid);
 void mig_qemu_clear(MigQemu *qemu);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(MigQemu, mig_qemu_clear)
 
 /** mig_qemu_send - FALSE when it has ended. */
 gboolean mig_qemu_send(const MigQemu *qemu, int signal_number);

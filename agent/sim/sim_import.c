@@ -211,7 +211,6 @@ static Sim *take_cluster(JsonObject *root, guint64 seed, guint *ret_leader, GErr
     sim->migration_limit = (guint32)CLAMP(number(root, "moves_per_node_max", 0), 0, 1000);
     sim->moves_per_cluster = (guint32)CLAMP(number(root, "moves_per_cluster_max", 0), 0, 1000);
     sim->no_movers = !truth(root, "moves_by_hactl");
-    sim->movers = sim->no_movers ? NULL : g_strdup("true");
     sim->uncounted = !truth(root, "placement_by_utilization");
     /* In corosync's two-node mode, the race to fence leaves one host, as a third vote does. */
     sim->third_vote = number(root, "votes_device", 0) > 0 || (n == 2 && number(root, "votes_needed", 0) == 1);

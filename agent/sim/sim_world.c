@@ -273,6 +273,7 @@ static void start_host(Sim *sim, guint index, guint members)
 
 void sim_start_led_by(Sim *sim, guint leader)
 {
+    sim->movers = sim->no_movers ? NULL : g_strdup("true");
     guint members = 0;
     for (guint i = 0; i < sim->n_nodes; i++)
         members |= sim->nodes[i].away ? 0 : 1u << i;

@@ -57,7 +57,8 @@ GArray *st_mover_list(const char *directory)
 
 gboolean st_mover_write(const char *directory, const StMover *mover, GError **error)
 {
-    g_autofree char *path = st_file_of(directory, mover->vm), *phase = ha_mark_phase_format(mover->phase, mover->reason);
+    g_autofree char *path = st_file_of(directory, mover->vm),
+                    *phase = ha_mark_phase_format(mover->phase, mover->reason);
     g_autofree char *text = g_strdup_printf(
         "%s\n%" G_GINT64_FORMAT "\n%s\n%s\n", mover->vm, mover->id, mover->to, g_strdelimit(phase, "\n\r\t", ' '));
 

@@ -79,6 +79,8 @@ measure() {
     shift
     lab ticks reset
     since=$(lab ticks now)
+    # shellcheck disable=SC2034
+    MEASURED_SINCE=$since
     begun=$(now_ms)
     "$@" >"$WORK/out" 2>&1 || die "$name: '$*' failed: $(<"$WORK/out")"
     total=$(($(now_ms) - begun))

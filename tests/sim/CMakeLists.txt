@@ -15,6 +15,12 @@ add_test(NAME sim.search COMMAND hactl-sim search --seeds 300)
 add_test(NAME sim.search-3 COMMAND hactl-sim search --seeds 100 --hosts 3)
 add_test(NAME sim.search-uncounted COMMAND hactl-sim search --seeds 200 --hosts 3 --uncounted)
 set(HA_SIM_TESTS sim.contract sim.program sim.regressions sim.search sim.search-3 sim.search-uncounted)
+# The same with hosts that are too old for the mover.
+add_test(NAME sim.regressions-pins
+    COMMAND hactl-sim search --pacemaker-moves --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions.txt)
+add_test(NAME sim.search-pins COMMAND hactl-sim search --pacemaker-moves --seeds 100)
+list(APPEND HA_SIM_TESTS sim.regressions-pins sim.search-pins)
+set(HA_PIN_BUGS clean-early unguarded hasty)
 set(HA_FIRST_SEED_unguarded 7300) # rare: one run in a thousand shows them, so the search begins shortly before
 set(HA_FIRST_SEED_clean-early 900)
 set(HA_FIRST_SEED_hasty 610)
@@ -23,7 +29,11 @@ foreach(bug clear-pin standby-first clean-early inquorate-write no-cleanup no-un
     if(NOT HA_FIRST_SEED_${bug})
         set(HA_FIRST_SEED_${bug} 1)
     endif()
-    add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --from ${HA_FIRST_SEED_${bug}} --seeds 5000 --plant ${bug})
+    set(mode)
+    if(bug IN_LIST HA_PIN_BUGS)
+        set(mode --pacemaker-moves)
+    endif()
+    add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --from ${HA_FIRST_SEED_${bug}} --seeds 5000 --plant ${bug} ${mode})
     list(APPEND HA_SIM_TESTS sim.plant-${bug})
 endforeach()
 # Four hosts in two sites, with a third vote.

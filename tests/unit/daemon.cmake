@@ -2,6 +2,7 @@
 ha_unit_test(hd_parts ha_daemon)
 ha_unit_test(hd_turn ha_daemon)
 ha_unit_test(st_file ha_state)
+ha_unit_test(st_mover ha_state)
 # A path is spelled out only in agent/state/st_file_rows.h.
 add_test(NAME unit.st_file-names
     COMMAND sh -c [=[grep -rnE --include='*.[ch]' --exclude-dir=state '"/(run|var/lib)/hactl[/"]' agent resource-agents; [ $? = 1 ] ]=]

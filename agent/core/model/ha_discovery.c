@@ -96,7 +96,8 @@ static void add_switch(GPtrArray *changes, HaChangeKind kind)
 static void keep_all(const HaView *view, GPtrArray *changes)
 {
     for (guint i = 0; i < view->config->vms->len; i++)
-        if (!((const HaConfigVm *)view->config->vms->pdata[i])->mark.id) /* its adoption may need a probe on either host */
+        if (!((const HaConfigVm *)view->config->vms->pdata[i])
+                 ->mark.id) /* its adoption may need a probe on either host */
             keep_vm(view, view->config->vms->pdata[i], changes);
     if (!view->config->probes_limited)
         add_switch(changes, HA_CHANGE_PROBES_LIMIT);

@@ -353,11 +353,11 @@ static void look_at_row(GPtrArray *problems, const HaConfigSetting *setting, HaO
 /* What hactl keeps there for itself, and what has a module of its own. */
 static gboolean is_known(const char *name)
 {
-    return strcmp(name, "hactl-term") == 0 || strcmp(name, "hactl-disarm") == 0 || strcmp(name, HA_MOVER_PROPERTY) == 0 ||
-           strcmp(name, HA_SHUTDOWN_PROPERTY) == 0 || strcmp(name, HA_UPDATE_PROPERTY) == 0 ||
-           g_str_has_prefix(name, HA_LVM_PROPERTY) || g_str_has_prefix(name, HA_POLICY_PROPERTY) ||
-           g_str_has_prefix(name, HA_GRADING_PROPERTY) || g_str_has_prefix(name, HA_NETWORKS_PROPERTY) ||
-           g_str_has_prefix(name, HA_POOL_PROPERTY);
+    return strcmp(name, "hactl-term") == 0 || strcmp(name, "hactl-disarm") == 0 ||
+           strcmp(name, HA_MOVER_PROPERTY) == 0 || strcmp(name, HA_SHUTDOWN_PROPERTY) == 0 ||
+           strcmp(name, HA_UPDATE_PROPERTY) == 0 || g_str_has_prefix(name, HA_LVM_PROPERTY) ||
+           g_str_has_prefix(name, HA_POLICY_PROPERTY) || g_str_has_prefix(name, HA_GRADING_PROPERTY) ||
+           g_str_has_prefix(name, HA_NETWORKS_PROPERTY) || g_str_has_prefix(name, HA_POOL_PROPERTY);
 }
 
 static void look_at_stranger(GPtrArray *problems, const HaConfigSetting *setting)

@@ -40,7 +40,8 @@ typedef struct {
     char *cancelled_by;    /* an admin took it back; NULL not */
     const char *ended_for; /* static: why the leader cancelled it; NULL not */
     gint64 landed_since_ms;
-    char *refresh_node;    /* landed there: its history is to be refreshed once nothing moves */
+    gboolean booted;    /* on its target, by ha_move_boots */
+    char *refresh_node; /* landed there: its history is to be refreshed once nothing moves */
 } Move;
 
 static void clear(void *thing)
@@ -364,8 +365,10 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
         g_free(mark->refresh_node);
         mark->refresh_node = g_strdup(vm->pin);
     }
-    HaNote *note = ha_move_note(pass->core, HA_NOTE_MOVE_LANDED, vm, NULL);
-    note->value = ha_move_ms(core, vm);
+    HaNote *note = mark->booted ? ha_move_note(core, HA_NOTE_MOVE_LOST, vm,
+                                      "the source failed, and the VM was restarted on the target")
+                                : ha_move_note(core, HA_NOTE_MOVE_LANDED, vm, NULL);
+    note->value = mark->booted ? 0 : ha_move_ms(core, vm);
     /* Another of its group was recovered where it landed, or elsewhere than where they are to be together: without the
      * pin Pacemaker moves it, live, as the rule asks. So the pin needs not wait until that would move nothing. */
     gboolean yields = mark->held && ha_group_forbids(core->view, vm, vm->pin);
@@ -518,6 +521,7 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
     if (state != HA_MOVE_LANDED)
         mark->held = 0, mark->held_until_ms = mark->landed_since_ms = 0;
     ha_move_watch(core, vm);
+    mark->booted = vm->mark.id && (mark->booted || ha_move_boots(core->view, vm));
     if (state != HA_MOVE_PINNED)
         mark->idle_pin_since_ms = 0;
     if (state != HA_MOVE_BLOCKED && state != HA_MOVE_REVOKED)

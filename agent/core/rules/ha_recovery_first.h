@@ -26,7 +26,8 @@ const char *ha_recovery_first_of(const HaCore *core, gint64 *ret_until_ms);
  */
 gboolean ha_recovery_first_may_end(const HaView *view, const HaConfigVm *vm);
 
-/** ha_recovery_first_needs - does a lost VM need the memory that marked moves take on @target? Nothing else ends those. */
+/** ha_recovery_first_needs - does a lost VM need the memory that marked moves take on @target? Nothing else ends those.
+ */
 gboolean ha_recovery_first_needs(HaCore *core, const char *target);
 
 /**

@@ -8,9 +8,9 @@
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_rule.h"
 
-#define ASTRAY_MS 3000 /* Pacemaker's next action on it may be about to begin */
+#define ASTRAY_MS 3000    /* Pacemaker's next action on it may be about to begin */
 #define ADOPTION_MS 15000 /* in a large cluster, that of a marked VM takes several passes of the scheduler */
-#define ALIVE_MS 500   /* a dead host counts as online for seconds, so only a report this recent shows that it is up */
+#define ALIVE_MS 500 /* a dead host counts as online for seconds, so only a report this recent shows that it is up */
 
 typedef struct {
     char *name;

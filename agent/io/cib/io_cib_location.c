@@ -155,7 +155,8 @@ static gboolean is_mandatory(const xmlNode *constraint)
     const char *score = io_xml_attr(constraint, "score"), *kind = io_xml_attr(constraint, "kind");
     if (io_xml_is(constraint, "rsc_colocation"))
         return !score || ABS(io_xml_score(score)) >= IO_CIB_INFINITY;
-    return io_xml_is(constraint, "rsc_order") && (kind ? g_str_equal(kind, "Mandatory") : !score || io_xml_score(score));
+    return io_xml_is(constraint, "rsc_order") &&
+           (kind ? g_str_equal(kind, "Mandatory") : !score || io_xml_score(score));
 }
 
 static void decode_coupling(const Location *it)

@@ -23,7 +23,8 @@ void io_cib_mark_set(const IoCibBuild *build, xmlNode *primitive, const HaChange
 
 gboolean io_cib_mark_clear(const IoCibBuild *build, const char *vm)
 {
-    g_autofree char *set_id = g_strconcat(HA_MARK_SET, vm, NULL), *location_id = g_strconcat(HA_MARK_LOCATION, vm, NULL);
+    g_autofree char *set_id = g_strconcat(HA_MARK_SET, vm, NULL),
+                    *location_id = g_strconcat(HA_MARK_LOCATION, vm, NULL);
     const xmlNode *constraints = io_xml_path(build->cib, "configuration", "constraints", NULL);
 
     if (!io_xml_find(io_cib_build_vm(build, vm), "meta_attributes", "id", set_id) &&

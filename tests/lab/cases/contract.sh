@@ -25,7 +25,6 @@ to=$(other_than "$from")
 foretell "migrate vm1 $to"
 [[ $(foretold vm1 live) == "$to" ]] || fail "not foretold: $(<"$WORK/foretold")"
 expect 0 hactl migrate vm1 --to "$to" --wait=no
-until_true 30 "the migration is on record as pending" pending vm1
 until_true 60 "vm1 rests on $to" vm_json --arg to "$to" 'any(.vms[]; .name == "vm1" and .node == $to and .move.state == "none")'
 assert_no_restart
 assert_clean
@@ -36,6 +35,7 @@ foretell "standby $to on"
 live=$(foretold vm1 live)
 [[ -n $live ]] || fail "not foretold: $(<"$WORK/foretold")"
 on "$ADMIN" crm_standby -N "$to" -v on
+until_true 30 "the migration is on record as pending" pending vm1
 until_true 60 "$to is empty" empty "$to"
 until_true 60 "all VMs run" all_run
 on "$ADMIN" crm_standby -N "$to" -D

@@ -303,6 +303,7 @@ restore() {
     for host in $(hosts); do on "$host" virsh -q destroy naive >/dev/null 2>&1 || true; done # a second copy, that nobody manages
     {
         on node1 crm_attribute -n stonith-enabled -v true
+        on node1 crm_attribute -n hactl-moves -D
         on node1 cibadmin --delete-all --force --xpath "//constraints/*[starts-with(@id, 'test-')]"
         on node1 cibadmin --modify --xml-text '<op id="hactl-vm-op.migrate_to.vm1" timeout="86400s"/>' --scope resources
         for host in $(hosts); do
@@ -350,7 +351,7 @@ begin() {
     FIRST_EVENT=$(last_event)
 }
 
-# wait_moving [VM]: until some migrate_to (of VM) is in flight.
+# wait_moving [VM]: until some migration (of VM) is in flight.
 moving() { hactl vm list --json | jq -e --arg vm "${1-}" 'any(.vms[]; ($vm == "" or .name == $vm) and .state == "migrating")'; }
 wait_moving() { until_true 60 "a migration is under way" moving "${1-}"; }
 # in_phase HOST VM PHASE SIGNAL: to libvirtd of HOST, when a migration of VM has come to PHASE there (host/phase).

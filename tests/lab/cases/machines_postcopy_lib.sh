@@ -1,12 +1,10 @@
 # shellcheck shell=bash
-# The part `postcopy` of machines.sh. The hosts of the other labs share this machine's kernel, which may not allow post-copy.
+# The part `postcopy` of machines.sh. postcopy.sh has more faults, with emulated guests.
 
 postcopy_remedy() { hactl status --json | jq -er '.problems[] | select(.kind == "vm-postcopy-broken") | .commands[-1]'; }
 in_postcopy() { on "$FROM" virsh domstate nfs1 --reason | grep -q post-copy; }
 has_arrived() { vm_json --arg to "$TO" 'any(.vms[]; .name == "nfs1" and .node == $to and .state == "running" and .move.state == "none")'; }
 arrived_or_told() { has_arrived || { ((SECONDS > $1)) && postcopy_remedy; }; } # NOT_BEFORE
-libvirtd_has_crashed() { on "$TO" sh -c 'dmesg | grep -q "rpc-libvirtd.*segfault at 0 "'; }
-has_ended_half() { on "$TO" sh -c "$1 || ! test -e /run/libvirt/qemu/nfs1.pid"; } # REMEDY
 allows_postcopy() { { hactl check --json || true; } | jq -es '.[0] | all(.findings[]; .id != "postcopy")'; } # findings make check fail
 
 # Over the limited link the first pass would outlast the policy's deadline, so hactl switches to post-copy.
@@ -42,13 +40,8 @@ part_postcopy() {
         return
     fi
     remedy=$(postcopy_remedy)
-    if libvirtd_has_crashed; then
-        expected_failure postcopy-resume-crash "libvirtd of $TO crashes when the transfer is resumed"
-        until_true 300 "the remedy has reached libvirtd between two crashes" has_ended_half "$remedy"
-    else
-        [[ $HACTL_LAB_RELEASE == bookworm ]] || broken "an interrupted post-copy was not resumed"
-        expect 0 on "$TO" sh -c "$remedy"
-    fi
+    ! on "$TO" sh -c 'dmesg | grep -q "rpc-libvirtd.*segfault"' || broken "libvirtd of $TO has crashed"
+    expect 0 on "$TO" sh -c "$remedy"
     until_true 600 "nfs1 has been restarted" restarted nfs1
     say "an interrupted post-copy was ended with '$remedy'"
     assert_intact 1

@@ -5,7 +5,6 @@
 # shellcheck source=tests/lab/cases/mover_lib.sh
 source "$(dirname "$0")/mover_lib.sh"
 
-restarted() { (($(restarts "$1") >= ${2:-1})); }
 goes_on() {
     is_copying || fail "the migration did not go on"
     speed_up

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # For the cases that interrupt a long migration of the VM `big` from FROM to TO. hactl is typed on the third host.
 # shellcheck source=tests/lab/cases/lib.sh
-source "$(dirname "$0")/lib.sh"
+source "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 VMS=(big small)
 guest_of() { if [[ $1 == big ]]; then lab guest xml big --kind tiny --fill 64 --off 1; else lab guest xml "$1" --kind tiny --off 1; fi; }
@@ -84,3 +84,14 @@ run_parts() {
         "part_$part"
     done
 }
+
+# As 'hactl init' leaves a cluster. For a case with a lab of its own.
+encrypt_migrations() {
+    begin
+    ! on node1 test -e /etc/pki/qemu/ca-cert.pem || return 0
+    expect 0 on node1 hactl pki init
+    expect 5 on node2 hactl join node1 # its test migration to node3 fails
+    expect 0 on node3 hactl join node1
+}
+went_by() { hactl migrate show big --json | jq -e --arg way "$1" '.history[-1].transfer.transport | test($way)' >/dev/null || fail "the transport was not '$1'"; }
+restarted() { (($(restarts "$1") >= ${2:-1})); } # VM [TIMES]

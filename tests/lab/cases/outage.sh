@@ -16,7 +16,7 @@ straggler() {
         grep -o "$fenced will be fenced: peer is no longer part of the cluster" | sed 's/ .*//; q'
 }
 no_fencing_pending() { on "$ADMIN" crm_mon -1 --output-as=xml | { ! grep -q '<fence_event .*status="pending"'; }; }
-join() { # [VM that has just migrated]
+join() {
     local late vm
     local -A home=()
     lab watch report --json >"$WORK/before"
@@ -36,9 +36,7 @@ join() { # [VM that has just migrated]
     until_true 60 "all VMs run" all_run
     assert_once
     for vm in "${VMS[@]}"; do
-        if [[ $vm == "${1-}" && $(births "$vm") != 0 ]]; then
-            expected_failure arrived-vm-restarted "$vm was started anew"
-        elif [[ ${home[$vm]} != "$late" ]]; then
+        if [[ ${home[$vm]} != "$late" ]]; then
             assert_births "$vm" 0 # its guest may not tick yet
             assert_no_restart "$vm"
         fi
@@ -54,16 +52,18 @@ join
 say "all hosts were alone for over 15 s, and have joined again"
 
 # vm2 has left node3, and node1 has not told Pacemaker of its arrival.
-recorded() { on node3 cibadmin -Q -l --xpath "//node_state[@uname='node3']//lrm_resource[@id='vm2']/lrm_rsc_op[@operation='$1' and @op-status='$2']"; }
+arrived() { on node1 virsh domstate vm2 | grep -q running; }
+forgotten() { ! on node3 crm_resource --locate -r vm2 | grep -q node3; }
 execd() { on node1 sh -c "kill -$1 \$(pidof pacemaker-execd)"; }
 [[ $(vm_node vm2) == node3 ]] || expect 0 hactl migrate vm2 --to node3
 mark_ticks
 expect 0 hactl migrate vm2 --to node1 --wait=no
 wait_moving vm2
 execd STOP
-until_true 60 "vm2 has left node3" recorded migrate_to 0
+until_true 60 "vm2 has left node3" arrived
+until_true 60 "Pacemaker has seen that" forgotten
 part
 execd CONT
-until_true 60 "the side of its source wants to start it" recorded start -1
-join vm2
-say "a VM that had just moved was not started beside its running copy"
+for host in $(hosts); do until_true 120 "the side of $host has acted" on "$host" crm_resource --wait --timeout 30s; done
+join
+say "a VM that had just moved was neither restarted nor started beside its running copy"

@@ -172,6 +172,8 @@ trap_timeout() {
 }
 
 begin
+# These traps concern the migrations that Pacemaker carries out. mover.sh has those of the others.
+expect 0 on "$ADMIN" crm_attribute --name hactl-moves --update pacemaker
 naive_install
 naive_add 300s
 until_true 90 "the naive guest runs" lab wait guest naive --timeout 2

@@ -1,6 +1,6 @@
 #!/bin/bash
 # What may fail while a VM moves, in the phases in which it hurts: a QEMU, a host's power, the storage, the connection. Afterwards one copy runs,
-# with nothing to clear up by hand; it was started anew only if its guest's host or QEMU had died. machines.sh has post-copy.
+# with nothing to clear up by hand; it was started anew only if its guest's host or QEMU had died. postcopy.sh has post-copy.
 source "$(dirname "$0")/lib.sh"
 
 VMS=(vm1)

@@ -59,6 +59,6 @@ to=$(other "$from")
 in_phase "$to" "$VM" finish3 TERM &
 expect 0 hactl migrate "$VM" --to "$to" --wait=no
 wait $!
-on "$from" pkill -KILL -f 'hactl/vm migrate_to' || true
+on "$from" systemctl kill --signal=KILL 'hactl-move-*'
 clear_up "the agent killed in the last moment"
 assert_clean

@@ -64,10 +64,10 @@ freeze() { # HOST SERVICE TENTHS
 }
 fault_freeze_hactld() { freeze "$1" hactld 400; }
 fault_freeze_libvirtd() { freeze "$1" libvirtd 200; }
-fault_freeze_corosync() { parting "$1" freeze "$1" corosync 60; } # for Pacemaker the host is lost, as by a cut
+fault_freeze_corosync() { freeze "$1" corosync 60; } # for Pacemaker the host is lost, as by a cut
 fault_kill_hactld() { act "hactld of $1 is killed" lab service "$1" kill hactld; }
 fault_kill_libvirtd() { act "libvirtd of $1 is killed" lab service "$1" kill libvirtd; }
-fault_kill_pacemaker() { parting "$1" act "pacemaker of $1 is killed" lab service "$1" kill pacemaker; }
+fault_kill_pacemaker() { act "pacemaker of $1 is killed" lab service "$1" kill pacemaker; }
 # As when sbd waits for its disk. After another fault, the other hosts may not be able to run all VMs.
 fault_no_pacemaker() {
     act "Pacemaker of $1 will not start again" on "$1" systemctl mask --quiet pacemaker
@@ -91,22 +91,13 @@ cut_off() { # HOST NETWORK TENTHS [--reset]
     wait_drawn "$3"
     act "and is back in it" lab heal "$1"
 }
-# parting HOST|'' COMMAND...: it parts that host from the others, or all hosts. A VM that is migrating from or to it may be restarted.
-parting() {
-    local moving
-    # shellcheck disable=SC2016
-    moving=$(hactl vm list --json | jq -r --arg host "$1" '.vms[] | select(.state == "migrating" or .move.state != "none")
-        | select($host == "" or .move.to == null or .move.from == $host or .move.to == $host) | .name') || true # its host may be down
-    excusing "$moving" '' arrived-vm-restarted "${@:2}"
-}
-fault_cut_cluster() { parting "$1" cut_off "$1" cluster 100; }
+fault_cut_cluster() { cut_off "$1" cluster 100; }
 cut_all() { for host in "${ALL_HOSTS[@]}"; do lab cut "$host" cluster; done; }
-cut_off_all() {
+fault_cut_all() {
     act "the cluster network fails for all hosts" cut_all
     wait_drawn 150
     act "and is back" lab heal
 }
-fault_cut_all() { parting '' cut_off_all; }
 # These two are over long before on_storage_loss may act, so they excuse no restart.
 fault_cut_storage() { cut_off "$1" storage 40; }
 fault_reset_storage() { cut_off "$1" storage 40 --reset; }

@@ -159,6 +159,7 @@ static GPtrArray *pins_for(const Sim *sim)
             continue;
         HaChange *pin = ha_change_new(HA_CHANGE_PIN_SET, vm->name, sim_node_name(sim, vm->pin), NULL);
         pin->mode = vm->pin_mode;
+        pin->name = vm->mark ? ha_mark_format(vm->mark, sim_node_name(sim, vm->mark_from), pin->node) : NULL;
         g_ptr_array_add(changes, pin);
     }
     return changes;

@@ -374,6 +374,37 @@ static void together_pinned(Sim *sim)
     related(sim, HA_AFFINITY_TOGETHER, HA_RULE_HARD, 2);
     sim->vms[1].pin = 2;
 }
+static void marked(Sim *sim)
+{
+    pinned(sim);
+    sim->vms[0].mark = 1;
+}
+static void marked_and_left(Sim *sim)
+{
+    marked(sim);
+    sim->vms[0].places[0].active = FALSE;
+}
+static void marked_and_standby(Sim *sim)
+{
+    marked(sim);
+    standby(sim);
+}
+static void marked_and_lost(Sim *sim)
+{
+    marked(sim);
+    offline(sim);
+}
+static void together_marked(Sim *sim)
+{
+    together_pinned(sim);
+    sim->vms[1].mark = 2;
+    marked(sim);
+}
+static void together_one_has_left(Sim *sim)
+{
+    together_marked(sim);
+    sim->vms[1].places[0].active = FALSE;
+}
 static void together_stopped(Sim *sim)
 {
     together_pinned(sim);
@@ -436,6 +467,12 @@ static void named(void **state)
         {"at rest", at_rest, "nothing"},
         {"pinned elsewhere", pinned, "migrate from node1 to node3"},
         {"pinned elsewhere, with a restart", pinned_restart, "reboot on node3"},
+        {"marked", marked, "nothing"},
+        {"marked, and gone from its source", marked_and_left, "start on node3"},
+        {"marked, the source in standby", marked_and_standby, "migrate from node1 to node3"},
+        {"marked, the source fenced", marked_and_lost, "start on node3"},
+        {"hard together, both marked", together_marked, "nothing"},
+        {"hard together, the other one has left", together_one_has_left, "nothing"},
         {"its node in standby", standby, "migrate from node1 to node3"},
         {"its node drained by hactl's wish alone", draining, "nothing"},
         {"recovered while two nodes drain", recovered_off_draining, "start on node3"},
@@ -536,6 +573,7 @@ static void draw_vm(Sim *sim, guint index)
         sim_rules_join(sim, index, draw_group(sim)->policy->name);
     if (sim_chance(sim, 200))
         vm->pin = (guint)sim_draw(sim, 0, sim->n_nodes - 1);
+    vm->mark = vm->pin != SIM_NOBODY && index % 2 ? index : 0;
 }
 
 static Sim *draw(guint64 seed)

@@ -5,7 +5,7 @@
 #include "tests/unit/core_fixture.h"
 
 static const char *const conditions[] = {
-    "can write", "no write", "nothing moves", "Pacemaker idle", "no VM restarts", "no host lost"};
+    "can write", "no write", "nothing moves", "Pacemaker idle", "no VM restarts", "no host lost", "queue empty"};
 
 static char *when_text(const HaRuleRow *row)
 {

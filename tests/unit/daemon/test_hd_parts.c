@@ -28,7 +28,7 @@ static void one_part_answers_each_call(void **state)
     }
 }
 
-/* There is a WireCastKind for each field of the message Cast. Only reports have several takers. */
+/* There is a WireCastKind for each field of the message Cast. Only reports and cancellations have several takers. */
 static void a_part_takes_each_message(void **state)
 {
     for (guint kind = 0; kind < hactl__cast__descriptor.n_fields; kind++) {
@@ -36,7 +36,7 @@ static void a_part_takes_each_message(void **state)
         for (guint i = 0; i < G_N_ELEMENTS(parts); i++)
             for (guint j = 0; j < HD_KINDS_MAX && parts[i]->casts[j].take; j++)
                 n += parts[i]->casts[j].kind == kind;
-        if (n == 0 || (n > 1 && kind != WIRE_CAST_REPORT))
+        if (n == 0 || (n > 1 && kind != WIRE_CAST_REPORT && kind != WIRE_CAST_CANCEL))
             fail_msg("%u parts take WireCastKind %u", n, kind);
     }
 }

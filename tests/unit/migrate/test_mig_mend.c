@@ -2,6 +2,7 @@
 /* A post-copy migration that broke: libvirt's test driver, with the calls in question answered here. */
 #include "agent/migrate/mig_mend.h"
 
+#include <libvirt/libvirt-qemu.h>
 #include <libvirt/libvirt.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -41,12 +42,28 @@ int virDomainDestroy(virDomainPtr domain)
     return 0;
 }
 
+static unsigned long version;
+static const char *qemu_status;
+
+int virConnectGetLibVersion(virConnectPtr conn, unsigned long *libVer)
+{
+    *libVer = version;
+    return 0;
+}
+
+int virDomainQemuMonitorCommand(virDomainPtr domain, const char *cmd, char **result, unsigned int flags)
+{
+    *result = g_strdup_printf("{\"return\":{\"status\":\"%s\"}}", qemu_status);
+    return 0;
+}
+
 static int fresh(void **state)
 {
     domain_state = VIR_DOMAIN_PAUSED;
     domain_reason = VIR_DOMAIN_PAUSED_POSTCOPY_FAILED;
     calls = ends_at = destroyed = 0;
     flags_seen = 0;
+    version = MIG_VERSION(11, 4);
     return 0;
 }
 
@@ -128,9 +145,30 @@ static void a_half_that_is_left_alone_is_ended(void **state)
     other_half = MIG_SIDE_SPLIT;
 }
 
+static void a_target_that_would_crash_is_not_asked(void **state)
+{
+    version = MIG_VERSION(11, 3);
+    assert_false(mend(1500));
+    assert_int_equal(calls + destroyed, 0);
+}
+
+static void the_source_is_ended_once_qemu_has_sent_everything(void **state)
+{
+    other_half = MIG_SIDE_RUNNING;
+    qemu_status = "postcopy-paused";
+    assert_false(mend(7000));
+    assert_int_equal(destroyed, 0);
+    qemu_status = "completed";
+    assert_true(mend(60000));
+    assert_int_equal(destroyed, 1);
+    other_half = MIG_SIDE_SPLIT;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup(a_target_that_would_crash_is_not_asked, fresh),
+        cmocka_unit_test_setup(the_source_is_ended_once_qemu_has_sent_everything, fresh),
         cmocka_unit_test_setup(it_is_resumed_until_it_ends, fresh),
         cmocka_unit_test_setup(time_over_leaves_both_halves, fresh),
         cmocka_unit_test_setup(one_that_moves_no_data_does_not_take_the_whole_day, fresh),

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* The mover's decisions (agent/core/ha_mover_rule.h). */
+#include "agent/core/ha_mover_rule.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+
+#include <cmocka.h>
+
+#define SEEN .quorate = TRUE, .known = TRUE
+#define MARKED SEEN, .marked = TRUE
+
+static void obstacles_before_and_during_the_copy(void **state)
+{
+    static const struct {
+        HaMoverSight sight;
+        gboolean before, during;
+    } rows[] = {
+        {{MARKED}, FALSE, FALSE},
+        {{MARKED, .pending = TRUE}, FALSE, FALSE},
+        {{MARKED, .acting = TRUE}, TRUE, FALSE},
+        {{MARKED, .elsewhere = TRUE}, TRUE, FALSE},
+        {{.quorate = TRUE}, TRUE, FALSE},
+        {{.quorate = TRUE, .target_lost = TRUE}, TRUE, TRUE},
+        {{.known = TRUE, .marked = TRUE}, TRUE, TRUE},
+        {{SEEN}, TRUE, TRUE},
+        {{MARKED, .stopped = TRUE}, TRUE, TRUE},
+        {{MARKED, .excluded = TRUE}, TRUE, TRUE},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        assert_int_equal(ha_mover_obstacle(&rows[i].sight, FALSE) != NULL, rows[i].before);
+        assert_int_equal(ha_mover_obstacle(&rows[i].sight, TRUE) != NULL, rows[i].during);
+    }
+}
+
+static void steps_of_the_adoption(void **state)
+{
+    static const gint64 times_ms[] = {0, HA_MOVER_REFUSED_MS, HA_MOVER_ADOPTION_MS};
+    static const struct {
+        HaMoverSight sight;
+        HaMoverStep steps[G_N_ELEMENTS(times_ms)];
+    } rows[] = {
+        {{MARKED, .on_source = TRUE}, {HA_MOVER_PROBE_SOURCE, HA_MOVER_WAIT, HA_MOVER_PROBE_SOURCE}},
+        {{MARKED, .on_source = TRUE, .excluded = TRUE}, {HA_MOVER_PROBE_BOTH, HA_MOVER_WAIT, HA_MOVER_PROBE_BOTH}},
+        {{SEEN, .on_source = TRUE}, {HA_MOVER_PROBE_BOTH, HA_MOVER_WAIT, HA_MOVER_PROBE_BOTH}},
+        {{MARKED, .on_source = TRUE, .pending = TRUE}, {HA_MOVER_WAIT, HA_MOVER_WAIT, HA_MOVER_WAIT}},
+        {{.known = TRUE, .marked = TRUE, .on_source = TRUE}, {HA_MOVER_WAIT, HA_MOVER_WAIT, HA_MOVER_WAIT}},
+        {{MARKED}, {HA_MOVER_WAIT, HA_MOVER_WAIT, HA_MOVER_PROBE_ALL}},
+        {{MARKED, .refused = TRUE}, {HA_MOVER_WAIT, HA_MOVER_PROBE_ALL, HA_MOVER_WAIT}},
+        {{MARKED, .elsewhere = TRUE}, {HA_MOVER_DONE, HA_MOVER_DONE, HA_MOVER_DONE}},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        HaMoverAdoption adoption = {0};
+        for (gsize t = 0; t < G_N_ELEMENTS(times_ms); t++)
+            assert_int_equal(ha_mover_adopt(&adoption, &rows[i].sight, FALSE, 1 + times_ms[t]), rows[i].steps[t]);
+    }
+}
+
+static void a_vm_that_is_back_on_the_source_ends_it(void **state)
+{
+    HaMoverAdoption adoption = {.probed_ms = 1};
+    assert_int_equal(ha_mover_adopt(&adoption, &(HaMoverSight){MARKED, .on_source = TRUE}, TRUE, 2), HA_MOVER_DONE);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(obstacles_before_and_during_the_copy),
+        cmocka_unit_test(steps_of_the_adoption),
+        cmocka_unit_test(a_vm_that_is_back_on_the_source_ends_it),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
