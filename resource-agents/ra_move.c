@@ -24,6 +24,7 @@
 #define WATCH_US SECONDS(2)
 #define SETTLE_US SECONDS(40)
 #define ASK_US SECONDS(6)
+#define BATCH_STEP_US 50000
 #define EXIT_MS 2000
 #define LEADER_S 30 /* for a leader to remove the mark */
 
@@ -87,10 +88,25 @@ static void probe(const Mover *mover, const char *node, gboolean clear)
         run_tool(mover, (const char *[]){RA_WITNESS_PROGRAM, "refresh", id, node, NULL});
 }
 
+static gboolean batch_is_open(const Mover *mover)
+{
+    g_autoptr(GArray) all = st_mover_list(mover->dir);
+    HaMoverBatch batch = {0};
+    gboolean waits = FALSE;
+
+    for (guint i = 0; i < all->len; i++) {
+        const StMover *one = &g_array_index(all, StMover, i);
+        waits = ha_mover_batch(&batch, one->phase, g_get_monotonic_time() / 1000 - one->written_ms);
+    }
+    return waits;
+}
+
 static void await_adoption(const Mover *mover)
 {
     HaMoverAdoption adoption = {0};
 
+    while (batch_is_open(mover))
+        g_usleep(BATCH_STEP_US);
     for (;; g_usleep(WATCH_US)) {
         HaMoverSight sight = look(mover);
         gboolean back = adoption.probed_ms && sight.on_source && is_here(mover);

@@ -23,6 +23,13 @@ const char *ha_mover_obstacle(const HaMoverSight *sight, gboolean begun)
     return !begun && (sight->acting || sight->elsewhere) ? CANCELLED "Pacemaker is stopping or moving the VM" : NULL;
 }
 
+gboolean ha_mover_batch(HaMoverBatch *batch, HaMarkPhase phase, gint64 age_ms)
+{
+    batch->grows |= (phase == HA_MARK_ORDERED || phase == HA_MARK_COPYING) && age_ms < HA_MOVER_SHORT_MS;
+    batch->due |= phase == HA_MARK_LEFT && age_ms >= HA_MOVER_BATCH_MS;
+    return batch->grows && !batch->due;
+}
+
 /* A refresh during an action would erase that action's result. One without quorum would raise the CIB's epoch. */
 HaMoverStep ha_mover_adopt(HaMoverAdoption *adoption, const HaMoverSight *sight, gboolean back, gint64 now_ms)
 {

@@ -3,8 +3,10 @@
 #ifndef HA_MOVER_RULE_H
 #define HA_MOVER_RULE_H
 
-#include <glib.h>
+#include "agent/core/model/ha_mark.h"
 
+#define HA_MOVER_BATCH_MS 8000     /* an adoption waits at most so long for others: less than a monitor interval */
+#define HA_MOVER_SHORT_MS 4000     /* a migration that has taken longer is not waited for */
 #define HA_MOVER_REPEAT_MS 5000    /* a refresh of the source that shows no effect is repeated */
 #define HA_MOVER_ADOPTION_MS 10000 /* for Pacemaker to begin the start on the target */
 #define HA_MOVER_REFUSED_MS 2000   /* the same, if it has tried other hosts */
@@ -25,6 +27,14 @@ typedef struct {
 
 /** ha_mover_obstacle - Returns: static; why the migration must not begin, or go on if it has @begun; else NULL. */
 const char *ha_mover_obstacle(const HaMoverSight *sight, gboolean begun);
+
+/* The movers of one host. Adoptions that begin together share one run of Pacemaker's scheduler. All 0 at first. */
+typedef struct {
+    gboolean grows, due;
+} HaMoverBatch;
+
+/** ha_mover_batch - add a mover that has been in @phase for @age_ms. Returns: whether adoptions wait, so far. */
+gboolean ha_mover_batch(HaMoverBatch *batch, HaMarkPhase phase, gint64 age_ms);
 
 typedef enum {
     HA_MOVER_WAIT,

@@ -75,9 +75,24 @@ static HaMoverSight look(const Sim *sim, guint node, const SimVm *vm)
     return sight;
 }
 
+static gboolean batch_is_open(const Sim *sim, guint node)
+{
+    HaMoverBatch batch = {0};
+    gboolean waits = FALSE;
+
+    for (guint i = 0; i < sim->n_vms; i++) {
+        const SimMover *one = find(sim, node, i);
+        if (one)
+            waits = ha_mover_batch(&batch, one->phase, sim->now_ms - one->ended_ms);
+    }
+    return waits;
+}
+
 static void adopt(Sim *sim, guint node, guint vm)
 {
     SimMover *mover = &sim->vms[vm].movers[node];
+    if (!mover->adoption.probed_ms && batch_is_open(sim, node))
+        return;
     HaMoverSight sight = look(sim, node, &sim->vms[vm]);
     HaMoverStep step = ha_mover_adopt(&mover->adoption, &sight, sim_host_has(sim, node, vm), sim->now_ms);
     gboolean absent = !sim_host_has(sim, mover->to, vm) && sim->nodes[mover->to].state != HA_NODE_UNCLEAN;

@@ -7,7 +7,7 @@
 #include <glib/gstdio.h>
 #include <unistd.h>
 
-enum { VM, ID, TO, PHASE, LINES };
+enum { VM, ID, TO, PHASE, WRITTEN, LINES };
 
 void st_mover_clear(StMover *mover)
 {
@@ -26,8 +26,8 @@ static StMover read_path(const char *path)
     if (g_strv_length(lines) <= LINES)
         return (StMover){0};
     HaMarkPhase phase = ha_mark_phase_parse(lines[PHASE], &reason);
-    return (StMover){
-        g_strdup(lines[VM]), g_ascii_strtoll(lines[ID], NULL, 10), g_strdup(lines[TO]), phase, g_strdup(reason)};
+    return (StMover){g_strdup(lines[VM]), g_ascii_strtoll(lines[ID], NULL, 10), g_strdup(lines[TO]), phase,
+        g_strdup(reason), g_ascii_strtoll(lines[WRITTEN], NULL, 10)};
 }
 
 StMover st_mover_read(const char *directory, const char *vm)
@@ -59,8 +59,8 @@ gboolean st_mover_write(const char *directory, const StMover *mover, GError **er
 {
     g_autofree char *path = st_file_of(directory, mover->vm),
                     *phase = ha_mark_phase_format(mover->phase, mover->reason);
-    g_autofree char *text = g_strdup_printf(
-        "%s\n%" G_GINT64_FORMAT "\n%s\n%s\n", mover->vm, mover->id, mover->to, g_strdelimit(phase, "\n\r\t", ' '));
+    g_autofree char *text = g_strdup_printf("%s\n%" G_GINT64_FORMAT "\n%s\n%s\n%" G_GINT64_FORMAT "\n", mover->vm,
+        mover->id, mover->to, g_strdelimit(phase, "\n\r\t", ' '), g_get_monotonic_time() / 1000);
 
     g_mkdir_with_parents(directory, 0700);
     return st_file_write(path, text, error);

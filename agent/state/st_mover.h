@@ -12,7 +12,8 @@ typedef struct {
     gint64 id; /* of the mark; 0: there is no record */
     char *to;
     HaMarkPhase phase;
-    char *reason; /* nullable */
+    char *reason;      /* nullable */
+    gint64 written_ms; /* monotonic; set by st_mover_write */
 } StMover;
 
 void st_mover_clear(StMover *mover);

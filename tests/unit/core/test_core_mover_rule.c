@@ -63,9 +63,20 @@ static void a_vm_that_is_back_on_the_source_ends_it(void **state)
     assert_int_equal(ha_mover_adopt(&adoption, &(HaMoverSight){MARKED, .on_source = TRUE}, TRUE, 2), HA_MOVER_DONE);
 }
 
+static void adoptions_wait_briefly_for_short_migrations(void **state)
+{
+    HaMoverBatch batch = {0};
+    assert_false(ha_mover_batch(&batch, HA_MARK_LEFT, 0));
+    assert_false(ha_mover_batch(&batch, HA_MARK_COPYING, HA_MOVER_SHORT_MS));
+    assert_true(ha_mover_batch(&batch, HA_MARK_COPYING, 0));
+    assert_false(ha_mover_batch(&batch, HA_MARK_LEFT, HA_MOVER_BATCH_MS));
+    assert_false(ha_mover_batch(&batch, HA_MARK_ORDERED, 0));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(adoptions_wait_briefly_for_short_migrations),
         cmocka_unit_test(obstacles_before_and_during_the_copy),
         cmocka_unit_test(steps_of_the_adoption),
         cmocka_unit_test(a_vm_that_is_back_on_the_source_ends_it),
