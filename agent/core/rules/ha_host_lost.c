@@ -238,6 +238,14 @@ static gboolean is_being_stopped(const HaConfigVm *vm, const char *node)
     return place && place->pending == HA_OP_STOP;
 }
 
+/* What the target of a mark has may be half a migration. Its start finds that out. */
+static gboolean awaits_adoption(const HaConfigVm *vm, const char *node)
+{
+    const HaConfigPlace *place = place_at(vm, node);
+    return g_strcmp0(vm->mark.to, node) == 0 &&
+           (!place || !place->active || place->pending == HA_OP_START || has_failed_at(vm, node));
+}
+
 static void observe_vm(const HaView *view, const HaFailover *failover, HaFailoverVm *entry)
 {
     const HaConfigVm *vm = ha_config_find_vm(view->config, entry->vm);
@@ -250,7 +258,7 @@ static void observe_vm(const HaView *view, const HaFailover *failover, HaFailove
     const char *to = seen ? where.node : active_elsewhere(vm, failover->node);
     if (!to && is_back(view->config, failover, vm, &where))
         to = failover->node;
-    if (!to || is_being_stopped(vm, to) || (!seen && has_failed_at(vm, to)))
+    if (!to || is_being_stopped(vm, to) || awaits_adoption(vm, to) || (!seen && has_failed_at(vm, to)))
         return;
     entry->recovered_ms = view->now_unix_ms;
     g_free(entry->to);

@@ -6,6 +6,7 @@
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_shutdown.h"
 #include "agent/core/model/ha_sorted.h"
+#include "agent/core/plan/ha_bar.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
@@ -76,10 +77,9 @@ static gboolean delays_urgent(const HaView *view, const HaConfigVm *vm)
     return FALSE;
 }
 
-static const char *obstacle(const HaView *view, const HaConfigVm *vm, const HaConfigNode *from)
+static const char *obstacle(const HaView *view, const HaConfigVm *vm)
 {
     const HaConfigNode *to = ha_config_find_node(view->config, vm->pin);
-    gint64 deadline_s = vm->pin_reason == HA_REASON_DRAIN ? ha_node_wish(from)->deadline_s : 0;
     HaVmState state = ha_view_where(view, vm->name).state;
 
     if (!is_online(view, vm->pin) || to->standby || to->maintenance || to->stopping || to->wish.kind == HA_WISH_DRAIN)
@@ -90,8 +90,10 @@ static const char *obstacle(const HaView *view, const HaConfigVm *vm, const HaCo
         return DROPPED "Pacemaker no longer manages the VM";
     if (state == HA_VM_IO_ERROR || state == HA_VM_CRASHED || state == HA_VM_ABSENT)
         return DROPPED "the VM is no longer running";
-    if (deadline_s && view->now_s >= deadline_s)
-        return DROPPED "the deadline has passed";
+    if (ha_bar_failure(vm, vm->pin, NULL)) /* also after the loss of the source, which has forgotten its mover */
+        return "the VM has failed to start on the target host";
+    if (ha_bar_constraint(view, vm, vm->pin, TRUE, NULL))
+        return "a constraint excludes the target host";
     return delays_urgent(view, vm) ? DROPPED "the evacuation of another host takes priority" : NULL;
 }
 
@@ -105,7 +107,7 @@ HaQueueTurn ha_queue_turn(const HaCore *core, const HaConfigVm *vm, const char *
         !ha_view_report(view, vm->mark.from) || !place || !place->active || ha_config_vm_acts(vm) ||
         place->failed_migrate_to)
         return HA_QUEUE_UNREADY;
-    *ret_why = obstacle(view, vm, from);
+    *ret_why = obstacle(view, vm);
     if (*ret_why)
         return HA_QUEUE_DROP;
     gboolean held = ha_recovery_first_of(core, NULL) || ha_evacuate_holds_back(view, vm);
@@ -126,6 +128,12 @@ gboolean ha_queue_is_full(const HaCore *core, const HaConfigNode *node)
 
 const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm)
 {
+    const HaConfigNode *from = ha_config_find_node(view->config, vm->mark.from);
+    gint64 deadline_s = from && vm->pin_reason == HA_REASON_DRAIN ? ha_node_wish(from)->deadline_s : 0;
+
+    /* By the leader's clock alone: it would mark again what a source with another time has dropped. */
+    if (deadline_s && view->now_s >= deadline_s && ha_move_state(view, vm) == HA_MOVE_PINNED)
+        return "the deadline has passed";
     if (is_urgent(view, vm->pin))
         return "the target host is being evacuated";
     return ha_mover_is_supported(view) ? NULL : "a host with an older version of hactl has joined";

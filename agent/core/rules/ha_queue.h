@@ -23,7 +23,7 @@ HaQueueTurn ha_queue_turn(const HaCore *core, const HaConfigVm *vm, const char *
 /** ha_queue_is_full - has the drain or return of @node enough moves in the queue to keep its slots busy? */
 gboolean ha_queue_is_full(const HaCore *core, const HaConfigNode *node);
 
-/** ha_queue_ends_move - Returns: static; why the leader cancels the marked move of @vm, even if it has begun; or NULL.
+/** ha_queue_ends_move - Returns: static; why the leader cancels the marked move of @vm; or NULL.
  */
 const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm);
 

@@ -78,6 +78,10 @@ static void a_queued_move_is_checked_again(void **state)
     Bench bench = bench_leading();
     HaView *view = bench.core->view;
     const HaConfigVm *vm = mark(view, "a", "1 node1 node2");
+    fixture_vm(view, "a")->threshold = fixture_place(view, "a", "node2")->failures = 3;
+    assert_int_equal(turn(&bench, vm), HA_QUEUE_DROP);
+    fixture_place(view, "a", "node2")->failures = 0;
+    assert_int_equal(turn(&bench, vm), HA_QUEUE_BEGIN);
     fixture_node(view, "node2")->standby = TRUE;
     assert_int_equal(turn(&bench, vm), HA_QUEUE_DROP);
     view->quorate = FALSE;
