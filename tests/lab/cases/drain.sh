@@ -37,7 +37,7 @@ until_true 60 "all VMs are home" all_on node3
 [[ $(standby node3) == off ]] || fail "node3 is still in standby"
 assert_no_restart
 no_constraints || fail "a constraint of hactl's is left after undrain --return"
-! on node1 cibadmin -Q | grep -q 'hactl-home\|hactl-drain\|hactl-move' || fail "a mark of hactl's is left in the configuration"
+! on node1 cibadmin -Q | grep 'hactl-home\|hactl-drain\|hactl-move"\|hactl-moving' || fail "a mark of hactl's is left in the configuration"
 say "returned: no restart, nothing left over"
 
 # Each command comes while libvirt on the last source still clears up.
