@@ -47,8 +47,8 @@ said "disk I/O is hanging: $host has lost access to pool file:/srv/vms" >/dev/nu
 ! events_since "$FIRST_EVENT" | jq -e 'any(.[]; .kind == "move-failed")' >/dev/null || fail "the restart is said to have failed"
 
 lab heal
-# The host may have booted while it was cut off.
-until_true 120 "$host has its mounts again" on "$host" sh -c 'mount -a; mountpoint -q /srv/vms && mountpoint -q /srv/squash'
+# The host may have booted while it was cut off. Without a type, the stand-in for /srv/shared in fstab would hide that directory.
+until_true 120 "$host has its mounts again" on "$host" sh -c 'mount -a -t glusterfs; mountpoint -q /srv/vms && mountpoint -q /srv/squash'
 until_true 60 "every host reaches the pools" hosts_reach_pools
 assert_clean
 remove_guest writer
