@@ -326,13 +326,13 @@ static void migrate_now(
 
     gboolean emulated = ra_local_is_emulated(env);
 
-    ra_turn_begin(&turn, env->run_dir);
-    request.take_link = emulated && !carry.disks && ra_turn_waits(&turn) ? ra_turn_take : NULL;
-    request.limits.in_turn = !emulated && ra_turn_waits(&turn);
+    if (emulated) {
+        ra_turn_begin(&turn, env->run_dir);
+        request.take_link = !carry.disks && ra_turn_waits(&turn) ? ra_turn_take : NULL;
+        request.end_turn = ra_turn_end;
+        request.turn_data = &turn;
+    }
     request.limits.brief = emulated ? MIG_BRIEF_AT_FIRST : MIG_BRIEF_WHILE_SHRINKING;
-    request.take_turn = ra_turn_take;
-    request.end_turn = ra_turn_end;
-    request.turn_data = &turn;
     progress->begun_us = g_get_monotonic_time();
     mig_run(&request, &ret_run->result);
     ra_rate_clear(&rate);

@@ -310,8 +310,7 @@ static void await_end(const RaEnv *env, const char *uuid, const MigSentry *sentr
         g_usleep(ATTEND_STEP_MS * 1000);
 }
 
-/* One whose agent was killed may have waited for its turn: no interruption is permitted to it, and it would never end.
- */
+/* An agent that was killed may have left a downtime limit so low that the migration would never end. */
 static void let_it_end(const RaEnv *env)
 {
     g_autoptr(MigHost) host = mig_host_open(env->libvirt_uri, GLANCE_MS, NULL);

@@ -1,15 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_turn - migrations of one host prepare side by side, and switch over one after the other, whatever number Pacemaker
- * begins at once.
+ * ra_turn - the emulated guests of one host are copied one at a time, while their targets start in parallel.
  *
- * Two guests that are switched over in the same moment share the host's CPUs and its link, and each is interrupted for
- * longer. Who comes first has the turn from its beginning; the others copy memory meanwhile, and ask for theirs when
- * little is left. One that takes long is not waited for: the next goes on beside it, and ends at another moment.
- *
- * A guest that QEMU emulates has its target started meanwhile, and copies and switches over in one go when it has the
- * turn: QEMU may miss a write of theirs while it looks which pages have changed, and the guest crashes where it
- * arrives. So it makes no pass more than it needs.
+ * Without KVM, QEMU may miss a write while it scans for dirty pages, and the guest then crashes on the target. With the
+ * link to itself, a guest needs the fewest passes. A long migration is not waited for. KVM guests take no turns.
  */
 #pragma once
 
@@ -27,7 +21,7 @@ void ra_turn_begin(RaTurn *turn, const char *run_dir);
 /** ra_turn_waits - does somebody else have it? */
 gboolean ra_turn_waits(const RaTurn *turn);
 
-/** ra_turn_take - a MigTurnFn. @turn: an RaTurn. Returns: TRUE: switch over, or copy and switch over. */
+/** ra_turn_take - a MigTurnFn. @turn: an RaTurn. Returns: whether it may copy now. */
 gboolean ra_turn_take(gpointer turn, gboolean ready);
 
 /** ra_turn_end - the next may have it. @turn: an RaTurn. */

@@ -3,12 +3,11 @@
 
 #define FLAT_PASSES_BEFORE_RAISE 2
 #define PASSES_TO_WAIT 4 /* for a good one: a busy guest has its quiet moments */
-#define HOLD_MAX_MS 5000 /* one whose passes don't shrink needs the ladder, not its turn */
 #define BRIEF_PART 4
 #define BRIEF_FIRST_MS 1000
 #define SHORT_PASS_MS 2000 /* eight samples */
 #define TIMED_SYNC_MIN_MS 2500 /* QEMU's timer waits for 5 s, and the sync before may have been seen late */
-#define LAST_STEP_MARGIN_MS 10000 /* to get the turn, measure the link and tell QEMU */
+#define LAST_STEP_MARGIN_MS 10000 /* to measure the link and tell QEMU */
 
 static const MigAction go_on = {.kind = MIG_ACTION_GO_ON};
 
@@ -103,15 +102,14 @@ gboolean mig_policy_is_stuck(const MigPolicy *policy, guint64 elapsed_ms)
 
 /* ---- passes ---- */
 
-/* The average counts: what QEMU says of a moment is also what fits into the sockets' buffers. Of one that holds it says
- * how little there is to send. */
+/* The average counts: what QEMU says of a moment is also what fits into the sockets' buffers. */
 static void note_speed(MigPolicy *policy, const MigSample *sample, guint64 elapsed_ms)
 {
     guint64 took_ms = elapsed_ms - policy->begun_ms;
 
     if (policy->iteration <= 1 && took_ms > 0)
         policy->bytes_per_s = (sample->processed_bytes - policy->crawled_bytes) * 1000 / took_ms;
-    else if (policy->bytes_per_s == 0 && !policy->holds)
+    else if (policy->bytes_per_s == 0)
         policy->bytes_per_s = sample->bandwidth_bytes_per_s;
 }
 
@@ -163,8 +161,6 @@ static void begin_pass(MigPolicy *policy, const MigSample *sample, guint64 elaps
     policy->pass_bytes = sample->remaining_bytes;
     policy->pass_ms = elapsed_ms;
     policy->drained_bytes = 0;
-    if (policy->iteration > 1 && policy->second_ms == 0)
-        policy->second_ms = elapsed_ms;
     if (policy->iteration > 1 && (policy->least_bytes == 0 || sample->remaining_bytes < policy->least_bytes))
         policy->least_bytes = MAX(sample->remaining_bytes, 1);
 }
@@ -201,25 +197,6 @@ static guint64 pause_ms(const MigPolicy *policy, guint64 bytes)
     return speed ? bytes * 1000 / speed : 0;
 }
 
-/* ---- the turn ---- */
-
-static MigAction hold(const MigPolicy *policy, gboolean late, guint64 elapsed_ms)
-{
-    gboolean fits = pause_ms(policy, policy->pass_bytes) <= policy->downtime_ms;
-
-    if (!late && (policy->iteration < 2 || !(fits || elapsed_ms - policy->second_ms >= HOLD_MAX_MS)))
-        return go_on;
-    return (MigAction){.kind = MIG_ACTION_TAKE_TURN};
-}
-
-MigAction mig_policy_release(MigPolicy *policy)
-{
-    policy->holds = FALSE;
-    policy->flat_passes = 0;
-    policy->step = MIG_STEP_MEMORY;
-    return (MigAction){.kind = MIG_ACTION_SET_DOWNTIME, .downtime_ms = policy->downtime_ms};
-}
-
 /* ---- the beginning ---- */
 
 static guint brief_ms(const MigLimits *limits)
@@ -229,8 +206,6 @@ static guint brief_ms(const MigLimits *limits)
 
 guint mig_policy_first_ms(const MigLimits *limits)
 {
-    if (limits->in_turn)
-        return MIG_DOWNTIME_HOLD_MS;
     switch (limits->brief) {
     case MIG_BRIEF_NEVER:
         return limits->downtime_start_ms;
@@ -244,18 +219,16 @@ guint mig_policy_first_ms(const MigLimits *limits)
 
 gboolean mig_policy_is_pressed(const MigPolicy *policy)
 {
-    return policy->downtime_ms == 0 ? policy->limits.brief == MIG_BRIEF_AT_FIRST
-                                    : policy->one_pass || (policy->holds && policy->iteration > 1);
+    return policy->downtime_ms == 0 ? policy->limits.brief == MIG_BRIEF_AT_FIRST : policy->one_pass;
 }
 
 static MigAction begin(MigPolicy *policy)
 {
     const MigLimits *limits = &policy->limits;
 
-    policy->holds = limits->in_turn;
-    policy->brief = !policy->holds && limits->brief != MIG_BRIEF_NEVER;
+    policy->brief = limits->brief != MIG_BRIEF_NEVER;
     policy->one_pass = policy->brief && limits->brief == MIG_BRIEF_AT_FIRST;
-    permit(policy, limits->downtime_start_ms, limits->downtime_max_ms, policy->holds ? MIG_STEP_HOLDING : MIG_STEP_MEMORY);
+    permit(policy, limits->downtime_start_ms, limits->downtime_max_ms, MIG_STEP_MEMORY);
     return (MigAction){.kind = MIG_ACTION_SET_DOWNTIME, .downtime_ms = mig_policy_first_ms(limits)};
 }
 
@@ -407,8 +380,6 @@ MigAction mig_policy_step(MigPolicy *policy, const MigSample *sample, guint64 el
         return (MigAction){.kind = MIG_ACTION_ABORT_BUDGET};
     if (policy->downtime_ms == 0)
         return begin(policy);
-    if (policy->holds)
-        return hold(policy, has_had(policy, sample, elapsed_ms, 3), elapsed_ms);
     if (policy->brief)
         return try_briefly(policy, has_had(policy, sample, elapsed_ms, 2), elapsed_ms);
     return climb(policy, sample, fresh, elapsed_ms);

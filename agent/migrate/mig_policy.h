@@ -23,9 +23,6 @@
  * begin with a part of it, and gets the whole with the first pass that does not shrink. A guest for which each
  * pass is a risk is not stopped before the end of its first one, as long as that is shorter than what is permitted.
  *
- * Migrations of one host switch over in turn: one that holds is permitted next to no interruption, so that it only
- * prepares. When what is left fits into the permitted one, it asks for its turn.
- *
  * Before the first byte the target's QEMU sets the guest's memory aside. For huge pages it clears all of them first: a
  * TiB takes minutes. A target that can't be reached ends the migration by itself, so that patience costs little then.
  */
@@ -38,9 +35,6 @@
 #define MIG_DOWNTIME_START_MS 300u
 /* The least that libvirt knows: for one whose target is ready, while others have the link. */
 #define MIG_CRAWL_MIBPS 1u
-/* So little that QEMU goes on copying. Not 0: with that it does not look for what has changed since the pass began,
- * takes the end of the first one for the end, and stops the guest for all of it. */
-#define MIG_DOWNTIME_HOLD_MS 1u
 /* The guest stops at the end of the first pass: for one that is shorter than the permitted interruption. */
 #define MIG_DOWNTIME_ONE_PASS 0u
 #define MIG_DOWNTIME_MAX_MS 4000u
@@ -55,7 +49,6 @@
 typedef enum {
     MIG_ACTION_GO_ON,         /* nothing to do */
     MIG_ACTION_SET_DOWNTIME,  /* permit an interruption of downtime_ms */
-    MIG_ACTION_TAKE_TURN,     /* it could switch over: mig_policy_release when nobody else does */
     MIG_ACTION_POSTCOPY,      /* switch to post-copy; mig_policy_refuse_postcopy if that can't be */
     MIG_ACTION_ABORT_LATE,    /* the deadline has passed */
     MIG_ACTION_ABORT_STALLED, /* no data moved for mig_policy_patience_ms */
@@ -70,7 +63,7 @@ typedef struct {
 /** How far a migration has come up the ladder. */
 typedef enum {
     MIG_STEP_MEMORY,   /* passes over the memory, with the interruption permitted at first */
-    MIG_STEP_HOLDING,  /* others of this host copy, or switch over */
+    MIG_STEP_HOLDING,  /* another emulated guest of this host is being copied */
     MIG_STEP_PAUSE,    /* a longer interruption is permitted */
     MIG_STEP_LONGEST,  /* the last one */
     MIG_STEP_POSTCOPY, /* it runs on the target, and fetches the rest */
@@ -113,8 +106,7 @@ typedef struct {
     guint last_pause_ms;     /* a last step; 0: none */
     guint passes;            /* its time is what so many passes over the whole memory take, at least MIG_BUDGET_MIN_MS:
                                 then the last steps are taken, or without any it ends; 0: the deadline alone */
-    gboolean in_turn;        /* it begins holding */
-    MigBrief brief;          /* unless it holds */
+    MigBrief brief;
 } MigLimits;
 
 /** The policy's memory; no field is for outsiders. */
@@ -122,8 +114,7 @@ typedef struct {
     MigLimits limits;
     MigStep step;
     guint downtime_ms;       /* permitted now; 0 before the first action */
-    gboolean holds;          /* MIG_DOWNTIME_HOLD_MS is permitted, whatever downtime_ms says */
-    gboolean brief;          /* a part of downtime_ms is */
+    gboolean brief;          /* only a part of downtime_ms is permitted */
     gboolean one_pass;       /* MIG_DOWNTIME_ONE_PASS is */
     guint iteration;         /* the pass the last sample was in */
     guint64 pass_bytes;      /* what was left when that pass began */
@@ -147,7 +138,6 @@ typedef struct {
     guint64 crawled_bytes;   /* what was sent at MIG_CRAWL_MIBPS */
     guint64 link_bytes_per_s; /* what it would carry without a limit; 0: the same */
     guint64 begun_ms;        /* when the first data moved */
-    guint64 second_ms;       /* when the second pass began */
     guint64 processed_bytes; /* at the last movement */
     guint64 last_movement_ms;
 } MigPolicy;
@@ -183,9 +173,6 @@ MigAction mig_policy_crawl(MigPolicy *policy, const MigSample *sample, guint64 e
 /** mig_policy_copy - it has its part of the link from now on: the policy begins anew, and @elapsed_ms with it. The
  * deadline stays. */
 void mig_policy_copy(MigPolicy *policy, guint64 crawled_bytes, guint64 elapsed_ms);
-
-/** mig_policy_release - it has its turn. Returns: the interruption to permit. */
-MigAction mig_policy_release(MigPolicy *policy);
 
 /** mig_policy_learn_speed - what the link carries, where the first pass had a limit. */
 void mig_policy_learn_speed(MigPolicy *policy, guint64 bytes_per_s);

@@ -248,7 +248,6 @@ static void watch_and_settle(
         .transport = wish->transport,
         .fragile = own.migrating && mig_options_is_fragile(wish),
         .take_link = own.migrating ? request->take_link : NULL,
-        .take_turn = request->take_turn,
         .end_turn = request->end_turn,
         .turn_data = request->turn_data,
         .speed = request->speed,

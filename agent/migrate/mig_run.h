@@ -26,7 +26,6 @@ typedef struct {
     const gint *stop;           /* see MigWatch */
     const char *stop_path;      /* likewise */
     MigTurnFn take_link;        /* nullable: it may copy at once; see MigWatch */
-    MigTurnFn take_turn;        /* for limits.in_turn */
     void (*end_turn)(gpointer);                     /* nullable: all of it is sent, or will not be; told twice */
     gpointer turn_data;
     MigSpeedFn speed; /* at most wish.bandwidth_mibps; NULL: that alone */

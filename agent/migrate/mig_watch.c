@@ -253,7 +253,7 @@ static MigAction decide(Run *run, const MigSample *now)
 
 /* ---- the ladder ---- */
 
-/* Until libvirt has taken it: a guest that holds would never arrive. */
+/* Repeated until libvirt has taken it. */
 static void tell_downtime(Run *run)
 {
     gint wanted_ms = run->permit_ms > 0 ? (gint)for_qemu(run, (guint)run->permit_ms) : run->permit_ms;
@@ -297,10 +297,6 @@ static void apply(Run *run, MigAction action)
     case MIG_ACTION_SET_DOWNTIME:
         run->permit_ms = (gint)action.downtime_ms;
         return;
-    case MIG_ACTION_TAKE_TURN:
-        if (run->plan->take_turn == NULL || run->plan->take_turn(run->plan->turn_data, TRUE))
-            run->permit_ms = (gint)mig_policy_release(&run->policy).downtime_ms;
-        return;
     case MIG_ACTION_POSTCOPY:
         switch_to_postcopy(run);
         return;
@@ -334,7 +330,7 @@ static void report(Run *run, const MigSample *now)
     if (!run->crawls)
         mig_need_measure(&run->meter, now->processed_bytes, run->mibps, (guint64)run->seen_us / 1000);
     run->sent = FALSE;
-    if (now->processed_bytes && now->remaining_bytes == 0 && !run->policy.holds)
+    if (now->processed_bytes && now->remaining_bytes == 0)
         leave_link(run);
     if (run->plan->end_turn && now->processed_bytes && now->remaining_bytes == 0)
         run->plan->end_turn(run->plan->turn_data);
@@ -400,7 +396,7 @@ static gint step_ms(const Run *run)
 
     if (run->crawls)
         return MIG_WATCH_LINK_MS;
-    gboolean keeps_others = run->plan->end_turn && !policy->holds && run->last.remaining_bytes && elapsed_ms(run) < SHORT_MS;
+    gboolean keeps_others = run->plan->end_turn && run->last.remaining_bytes && elapsed_ms(run) < SHORT_MS;
 
     return keeps_others || mig_policy_is_pressed(policy) ? MIG_WATCH_TURN_MS : MIG_WATCH_STEP_MS;
 }

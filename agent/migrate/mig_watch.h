@@ -39,7 +39,6 @@ typedef struct {
     HaTransport transport; /* told with each sample */
     gboolean fragile;      /* mig_options_is_fragile: it is aborted with MIG_STREAM_SPENT in time */
     MigTurnFn take_link; /* nullable; else it was begun at MIG_CRAWL_MIBPS, and is sent so until it may. Needs speed */
-    MigTurnFn take_turn; /* to switch over; for limits.in_turn */
     void (*end_turn)(gpointer); /* nullable: all is sent; libvirt clears up for a while yet. It may be told again */
     gpointer turn_data;
     MigSpeedFn speed; /* NULL: as it was begun */

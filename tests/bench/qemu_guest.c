@@ -29,7 +29,7 @@ __asm__(".text\n"
         "    mov $0x20, %al\n"
         "    out %al, $0x20\n"
         "    pop %eax\n"
-        "    iret\n");
+        "    ret $8\n"); /* not iret, which KVM cannot emulate; interrupts stay off */
 
 static void put(uint16_t port, uint8_t value)
 {

@@ -37,8 +37,6 @@ static gboolean apply(const QemuOps *ops, gpointer data, MigPolicy *policy, MigA
     case MIG_ACTION_ABORT_STALLED:
     case MIG_ACTION_ABORT_BUDGET:
         return FALSE;
-    case MIG_ACTION_TAKE_TURN: /* it is the only one */
-        break;
     }
     g_assert_not_reached();
 }

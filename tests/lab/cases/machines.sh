@@ -197,12 +197,10 @@ part_drain() {
     assert_intact 0
 }
 
-# Of two KVM guests that leave a host together, the second copies its memory, but with a downtime limit of 1 ms: it must not
-# switch over before its turn. The target may be ready for one a minute later than for the other, so the switch slows the
+# Two KVM guests leave a host together. The target may be ready for one a minute later than for the other, so the switch slows the
 # copies down until they overlap.
-one_is_held() {
-    hactl migrate list --json | jq -e '[.moves[] | select(.sent_bytes > 0 and .remaining_bytes > 0)]
-        | length == 2 and ([.[] | select(.step == "waits for its turn")] | length == 1)'
+both_are_copied() {
+    hactl migrate list --json | jq -e '[.moves[] | select(.sent_bytes > 0 and .remaining_bytes > 0 and .step == "memory")] | length == 2'
 }
 limit() { # RATE [PORT]: by default towards the host TO
     LIMITED=${2:-$TO-cluster}
@@ -216,10 +214,7 @@ part_overlap() {
     limit 1600kbit
     hactl drain "$FROM" >"$WORK/drain" 2>&1 &
     drain=$!
-    until_true 400 "both VMs are being copied, and one waits for its turn" one_is_held
-    expect 0 on "$FROM" sh -c 'for vm in nfs1 lun1; do virsh -q migrate-getmaxdowntime $vm; done'
-    say "both are being copied; QEMU's downtime limits in ms: $(xargs <"$WORK/out")"
-    [[ $(grep -cx 1 "$WORK/out") == 1 ]] || fail "exactly one of the two must have a downtime limit of 1 ms"
+    until_true 400 "both VMs are being copied" both_are_copied
     unlimit
     wait "$drain" || fail "the drain failed: $(<"$WORK/drain")"
     say "overlapping copies: drained in $(seconds_since "$SINCE") s, longest gap between ticks $(longest_gap_ms) ms"

@@ -215,8 +215,6 @@ static Outcome migrate(const MigLimits *l, const Guest *guest)
         sample.remaining_bytes = left;
         sample.processed_bytes = sent;
         MigAction action = mig_policy_step(&policy, &sample, at_ms);
-        if (action.kind == MIG_ACTION_TAKE_TURN)
-            action = mig_policy_release(&policy);
         if (action.kind == MIG_ACTION_POSTCOPY && !guest->has_postcopy)
             mig_policy_refuse_postcopy(&policy);
         else if (action.kind == MIG_ACTION_SET_DOWNTIME)
@@ -268,44 +266,6 @@ static void a_guest_that_converges_is_not_pushed(void **state)
     assert_int_equal(outcome.end, MIG_ACTION_GO_ON);
     assert_int_equal(outcome.permitted_ms, 300);
     assert_int_equal(outcome.step, MIG_STEP_MEMORY);
-}
-
-/* It copies while another one switches over, and is not interrupted before its turn. */
-static void one_that_holds_asks_for_its_turn(void **state)
-{
-    static const Row rows[] = {
-        {250, 1, 90000, 10000, MIG_ACTION_SET_DOWNTIME, MIG_DOWNTIME_HOLD_MS},
-        {500, 1, 80000, 20000, MIG_ACTION_GO_ON, 0},
-        {2500, 1, 100, 100000, MIG_ACTION_GO_ON, 0},
-        {2750, 2, 20000, 110000, MIG_ACTION_GO_ON, 0}, /* half a second's worth is left */
-        {3000, 3, 2000, 130000, MIG_ACTION_TAKE_TURN, 0},
-        {3250, 4, 1000, 132000, MIG_ACTION_TAKE_TURN, 0},
-    };
-    MigLimits in_turn = limits;
-    MigPolicy policy;
-    MigSample sample = {.iteration = 1, .remaining_bytes = 1000, .processed_bytes = 10};
-
-    in_turn.in_turn = TRUE;
-    play(&in_turn, rows, G_N_ELEMENTS(rows));
-
-    /* One whose first pass was over between two looks: nothing says that it is slow. */
-    static const Row quick[] = {
-        {250, 1, 90000, 10, MIG_ACTION_SET_DOWNTIME, MIG_DOWNTIME_HOLD_MS},
-        {500, 9, 40000, 100000, MIG_ACTION_TAKE_TURN, 0},
-    };
-    play(&in_turn, quick, G_N_ELEMENTS(quick));
-
-    mig_policy_init(&policy, &in_turn);
-    mig_policy_step(&policy, &sample, 250);
-    assert_int_equal(policy.step, MIG_STEP_HOLDING);
-    MigAction released = mig_policy_release(&policy);
-    assert_int_equal(released.kind, MIG_ACTION_SET_DOWNTIME);
-    assert_int_equal(released.downtime_ms, 300);
-    /* One whose passes don't shrink is let go after a while: the ladder is for it. */
-    static const Guest busy = {.dirty_mib = 30, .set_mib = 60, .has_postcopy = TRUE};
-    MigLimits both = must_finish;
-    both.in_turn = TRUE;
-    assert_int_equal(migrate(&both, &busy).end, MIG_ACTION_POSTCOPY);
 }
 
 /* Others have the link for ten minutes; then its time and its speed count from there, and the deadline stays. */
@@ -467,7 +427,6 @@ int main(void)
         cmocka_unit_test(a_brief_pause_at_first_alone),
         cmocka_unit_test(a_guest_that_never_converges),
         cmocka_unit_test(a_guest_that_converges_is_not_pushed),
-        cmocka_unit_test(one_that_holds_asks_for_its_turn),
         cmocka_unit_test(one_that_crawls_is_not_judged_by_it),
         cmocka_unit_test(one_that_crawls_ends_with_its_time),
         cmocka_unit_test(there_is_no_abort_in_postcopy),
