@@ -52,5 +52,5 @@ for name in "${NAMES[@]}"; do
     expect 0 hactl vm stop "$name"
     expect 0 hactl vm remove "$name"
 done
-! on "$ADMIN" cibadmin -Q -o configuration | grep -q 'x0020\|x0031\|x00FC' || fail "something of them is left in the configuration"
+! on "$ADMIN" cibadmin -Q -o configuration | grep >/dev/null 'x0020\|x0031\|x00FC' || fail "something of them is left in the configuration"
 say "and removed; nothing is left of them"

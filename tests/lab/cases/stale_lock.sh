@@ -55,7 +55,7 @@ assert_started_after() { # VM MS: when its lock ended
     ((took <= BOUND_MS * $(slowness))) || fail "that is more than $BOUND_MS ms"
     assert_births "$1" 1
 }
-nothing_barred() { ! on "$ADMIN" cibadmin -Q -o status | grep -q 'name="fail-count-vm'; }
+nothing_barred() { ! on "$ADMIN" cibadmin -Q -o status | grep >/dev/null 'name="fail-count-vm'; }
 
 begin
 dead=$(other_than "$(leader)" "$(dc)")
