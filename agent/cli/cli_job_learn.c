@@ -63,6 +63,12 @@ static gboolean is_leaving(const CliJob *job, const CliJobMove *move, const Hact
     return move->state != CLI_MOVE_LANDED || g_strcmp0(vm->move_to, move->to) != 0;
 }
 
+static gboolean awaits_slot(const CliJob *job, const CliJobMove *move, const Hactl__ViewVm *vm)
+{
+    return (job->kind == CLI_JOB_DRAIN || job->kind == CLI_JOB_RETURN) && move->state == CLI_MOVE_WAITING &&
+           vm->move == HA_MOVE_PINNED && (HaMoveMode)vm->move_mode == HA_MOVE_LIVE;
+}
+
 static CliMoveState classify(const CliJob *job, const CliJobMove *move, const Hactl__ViewVm *vm)
 {
     if (!vm)
@@ -70,7 +76,7 @@ static CliMoveState classify(const CliJob *job, const CliJobMove *move, const Ha
     if (job->kind == CLI_JOB_DRAIN && g_strcmp0(vm->parked, job->subject) == 0)
         return vm->state == HA_VM_ABSENT ? CLI_MOVE_PARKED : CLI_MOVE_WAITING;
     if (is_leaving(job, move, vm))
-        return CLI_MOVE_MOVING;
+        return awaits_slot(job, move, vm) ? CLI_MOVE_WAITING : CLI_MOVE_MOVING;
     if (has_arrived(job, move, vm))
         return CLI_MOVE_LANDED;
     if (vm->state == HA_VM_UNKNOWN)

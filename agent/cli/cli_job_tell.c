@@ -31,10 +31,11 @@ static void tell_retrying(CliJob *job, CliJobMove *move)
     if (move->failures_told == move->failures) /* it is not counted yet, or was told */
         return;
     move->failures_told = move->failures;
+    gboolean lost = move->detail && strstr(move->detail, HA_NOTE_NOWHERE);
     g_autofree char *delay = cli_format_duration(move->retry_in_ms);
     cli_job_tell(job, CLI_WARN, TRUE,
-        g_strdup_printf("%s: migration to %s failed (the VM is still running on the source host): %s%s%s", move->vm,
-            or_unknown(move->to), move->detail ? move->detail : "no reason given",
+        g_strdup_printf("%s: migration to %s failed%s: %s%s%s", move->vm, or_unknown(move->to),
+            lost ? "" : " (the VM is still running on the source host)", move->detail ? move->detail : "no reason given",
             move->retry_in_ms > 0 ? "; retrying in " : "", move->retry_in_ms > 0 ? delay : ""));
 }
 

@@ -7,7 +7,8 @@
  * the first moment, or a host that was fenced, takes its half along: the other one is no guest any more, and is ended,
  * so that the VM can be started anew. Where QEMU's own stream survived, libvirt says that the migration is still
  * running: that is waited for. Else the transfer is begun again; where nothing moves for long, it is broken off and
- * begun again.
+ * begun again. Neither is tried with a target whose libvirt cannot resume. The source's half is also ended when the
+ * target runs and QEMU reports the migration as completed.
  */
 #pragma once
 

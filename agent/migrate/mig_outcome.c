@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/migrate/mig_outcome.h"
 
+#include "agent/core/model/ha_note.h"
+
 /* The source does not have it. */
 static MigOutcome judge_gone(gboolean call_succeeded, MigSide target)
 {
@@ -125,7 +127,7 @@ const char *mig_outcome_text(MigOutcome outcome)
     case MIG_OUTCOME_ON_SOURCE:
         return "the VM is still running on the source host";
     case MIG_OUTCOME_NOWHERE:
-        return "the VM has stopped and is running on neither host";
+        return HA_NOTE_NOWHERE;
     case MIG_OUTCOME_BOTH:
         return "the VM is running on both hosts: keep both copies from writing to the storage and choose one manually";
     case MIG_OUTCOME_SPLIT:

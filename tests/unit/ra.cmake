@@ -1,5 +1,5 @@
 # ocf:hactl:vm
-foreach(module after aim carry_mark carry_rule cause cib deadline env front gate guard guard_rule hook missing rate reach ready room_rule route settle_rule share state proc qemu meta turn)
+foreach(module after aim carry_mark carry_rule cause cib deadline env front gate guard guard_rule hook missing move_sight rate reach ready room_rule route settle_rule share state proc qemu meta turn)
     ha_unit_test(ra_${module} ha_ra)
 endforeach()
 target_link_libraries(test_ra_aim PRIVATE PkgConfig::LIBXML)

@@ -238,8 +238,8 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_MOVE_LANDED:
         return landed_sentence(note, vm, to);
     case HA_NOTE_MOVE_FAILED:
-        return g_strdup_printf("%s of %s from %s%s%s failed, the VM stays on the source host: %s", move_noun(note), vm,
-            from, note->to ? " to " : "", note->to ? to : "", text);
+        return g_strdup_printf("%s of %s from %s%s%s failed%s: %s", move_noun(note), vm, from, note->to ? " to " : "",
+            note->to ? to : "", strstr(text, HA_NOTE_NOWHERE) ? "" : ", the VM stays on the source host", text);
     case HA_NOTE_MOVE_LOST:
         return g_strdup_printf("%s of %s to %s did not complete: %s", move_noun(note), vm, to, text);
     case HA_NOTE_MOVE_CANCELLED:

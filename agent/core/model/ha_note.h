@@ -9,6 +9,9 @@
 #include "agent/core/model/ha_types.h"
 #include "agent/core/model/ha_field.h"
 
+/* Part of the reason of a failed migration that the VM did not survive. */
+#define HA_NOTE_NOWHERE "the VM has stopped and is running on neither host"
+
 typedef enum {
     HA_NOTE_LEADER,      /* node leads, term in value */
     HA_NOTE_DRAIN_BEGUN, /* node, text = who */

@@ -13,6 +13,7 @@
 #include "agent/core/rules/ha_all_off.h"
 #include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_beat.h"
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/rules/ha_rule.h"
@@ -29,14 +30,21 @@ static const HaConfigPlace *place_at(const HaConfigVm *vm, const char *node)
     return ha_sorted_find(vm->places, node);
 }
 
+/* A mover has migrated it to @node, and Pacemaker may still have it on the source. */
+static gboolean has_left_for(const HaView *view, const HaConfigVm *vm, const char *node)
+{
+    return g_strcmp0(vm->mark.to, node) == 0 && ha_mover_phase(view, vm, NULL) == HA_MARK_LEFT;
+}
+
 /* What is being stopped there does not run again: half a migration that its host's loss has ended, for instance. Nor
  * does what failed to start there: Pacemaker has it active until it is stopped. */
-static const char *active_elsewhere(const HaConfigVm *vm, const char *node)
+static const char *active_elsewhere(const HaView *view, const HaConfigVm *vm, const char *node)
 {
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
         gboolean runs = place->active && place->pending != HA_OP_STOP && !place->start_refusal;
-        if (runs && strcmp(place->node, node) != 0)
+        gboolean stale = has_left_for(view, vm, node) && g_str_equal(place->node, vm->mark.from);
+        if (runs && !stale && strcmp(place->node, node) != 0)
             return place->node;
     }
     return NULL;
@@ -49,7 +57,7 @@ static gboolean had_landed(const HaView *view, const HaConfigVm *vm, const char 
 {
     const HaViewReport *last = ha_view_last_report(view, node);
     const HaReportVm *told = last ? ha_report_find_vm(last->report, vm->name) : NULL;
-    return told && told->state == HA_VM_RUNNING && g_strcmp0(vm->pin, node) == 0;
+    return has_left_for(view, vm, node) || (told && told->state == HA_VM_RUNNING && g_strcmp0(vm->pin, node) == 0);
 }
 
 /* Pacemaker's history of the host, as long as there is one. */
@@ -117,24 +125,24 @@ void ha_host_lost_members(HaCore *core, const GPtrArray *members)
 }
 
 /* Shut down in order, its VMs went elsewhere or were stopped: their history says so. */
-static gboolean any_vm_lost(const HaConfig *config, const HaFailover *failover)
+static gboolean any_vm_lost(const HaView *view, const HaFailover *failover)
 {
     for (guint i = 0; i < failover->vms->len; i++) {
-        const HaConfigVm *vm = ha_config_find_vm(config, ((const HaFailoverVm *)failover->vms->pdata[i])->vm);
+        const HaConfigVm *vm = ha_config_find_vm(view->config, ((const HaFailoverVm *)failover->vms->pdata[i])->vm);
         const HaConfigPlace *place = vm ? place_at(vm, failover->node) : NULL;
-        if (vm && vm->wanted_running && !active_elsewhere(vm, failover->node) && (!place || place->active))
+        if (vm && vm->wanted_running && !active_elsewhere(view, vm, failover->node) && (!place || place->active))
             return TRUE;
     }
     return FALSE;
 }
 
 /* What left before the host was lost is not to be recovered. */
-static void drop_moved_away(const HaConfig *config, HaFailover *failover)
+static void drop_moved_away(const HaView *view, HaFailover *failover)
 {
     for (guint i = failover->vms->len; i-- > 0;) {
-        const HaConfigVm *vm = ha_config_find_vm(config, ((const HaFailoverVm *)failover->vms->pdata[i])->vm);
+        const HaConfigVm *vm = ha_config_find_vm(view->config, ((const HaFailoverVm *)failover->vms->pdata[i])->vm);
         const HaConfigPlace *place = vm ? place_at(vm, failover->node) : NULL;
-        if (!vm || (active_elsewhere(vm, failover->node) && !(place && place->active)))
+        if (!vm || (active_elsewhere(view, vm, failover->node) && !(place && place->active)))
             g_ptr_array_remove_index(failover->vms, i);
     }
 }
@@ -181,13 +189,13 @@ static gboolean has_rebooted(const HaView *view, const HaFailover *failover)
 static void confirm(HaCore *core, const HaConfigNode *node, HaFailover *failover)
 {
     const HaView *view = core->view;
-    gboolean gone = (is_off(view, node) || is_unseen(view, node)) && any_vm_lost(view->config, failover);
+    gboolean gone = (is_off(view, node) || is_unseen(view, node)) && any_vm_lost(view, failover);
     if (failover->confirmed || (!unclean_for_certain(core, node, failover) && !gone))
         return;
     failover->confirmed = TRUE;
     if (view->now_unix_ms - failover->declared_ms > OLD_SUSPICION_MS)
         failover->heard_ms = failover->declared_ms = view->now_unix_ms;
-    drop_moved_away(view->config, failover);
+    drop_moved_away(view, failover);
 }
 
 /* Pacemaker may have fenced a host and recovered its VMs during a gap, so that it no longer shows any sign of the loss.
@@ -255,7 +263,7 @@ static void observe_vm(const HaView *view, const HaFailover *failover, HaFailove
     HaWhere where = ha_view_where(view, entry->vm);
     gboolean seen =
         where.state == HA_VM_RUNNING && strcmp(where.node, failover->node) != 0 && !is_being_stopped(vm, where.node);
-    const char *to = seen ? where.node : active_elsewhere(vm, failover->node);
+    const char *to = seen ? where.node : active_elsewhere(view, vm, failover->node);
     if (!to && is_back(view->config, failover, vm, &where))
         to = failover->node;
     if (!to || is_being_stopped(vm, to) || awaits_adoption(vm, to) || (!seen && has_failed_at(vm, to)))

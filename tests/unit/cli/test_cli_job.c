@@ -64,7 +64,10 @@ static void a_drain_ends_when_the_node_is_in_standby(void **state)
     cli_job_update(job, &f->view, 1500);
     assert_int_equal(cli_job_count(job, CLI_MOVE_WAITING), 2);
     cli_fixture_moving(f, f->view.vms[4], "node3", "node1", 256);
+    cli_fixture_moving(f, f->view.vms[5], "node3", "node2", 0);
+    f->view.vms[5]->move = HA_MOVE_PINNED;
     cli_job_update(job, &f->view, 2000);
+    assert_int_equal(move_of(job, "vm6")->state, CLI_MOVE_WAITING);
     assert_int_equal(move_of(job, "vm5")->progress_permille, 500);
     assert_true(told(job, "vm5 is migrating from node3 to node1 (live)"));
     land(f->view.vms[4], "node1");

@@ -60,6 +60,15 @@ static void every_note_has_a_word_and_a_sentence(void **state)
     }
 }
 
+static void a_vm_that_was_lost_is_not_said_to_stay(void **state)
+{
+    HaNote *note = ha_note_new(HA_NOTE_MOVE_FAILED);
+    note->text = g_strdup("QEMU exited (" HA_NOTE_NOWHERE ")");
+    g_autofree char *sentence = ha_note_sentence(note);
+    assert_null(strstr(sentence, "stays"));
+    ha_note_free(note);
+}
+
 static void names_are_xml_ids(void **state)
 {
     char longest[HA_NAME_MAX + 2];
@@ -116,6 +125,7 @@ int main(void)
         cmocka_unit_test(words_are_fixed),
         cmocka_unit_test(every_block_has_a_word_and_a_sentence),
         cmocka_unit_test(every_note_has_a_word_and_a_sentence),
+        cmocka_unit_test(a_vm_that_was_lost_is_not_said_to_stay),
         cmocka_unit_test(names_are_xml_ids),
         cmocka_unit_test(hashes_are_lower_case_sha256),
     };
