@@ -4,7 +4,6 @@
 #define FLAT_PASSES_BEFORE_RAISE 2
 #define PASSES_TO_WAIT 4 /* for a good one: a busy guest has its quiet moments */
 #define BRIEF_PART 4
-#define BRIEF_FIRST_MS 1000
 #define SHORT_PASS_MS 2000 /* eight samples */
 #define TIMED_SYNC_MIN_MS 2500 /* QEMU's timer waits for 5 s, and the sync before may have been seen late */
 #define LAST_STEP_MARGIN_MS 10000 /* to measure the link and tell QEMU */
@@ -236,7 +235,7 @@ static MigAction begin(MigPolicy *policy)
 static MigAction try_briefly(MigPolicy *policy, gboolean late, guint64 elapsed_ms)
 {
     guint64 copied_ms = policy->processed_bytes ? elapsed_ms - policy->begun_ms : 0;
-    gboolean at_first = policy->iteration < 2 && copied_ms < BRIEF_FIRST_MS, one_pass = policy->one_pass;
+    gboolean at_first = policy->iteration < 2, one_pass = policy->one_pass;
 
     policy->brief = !late && (policy->limits.brief == MIG_BRIEF_AT_FIRST ? at_first : policy->flat_passes == 0);
     policy->one_pass = one_pass && policy->brief && copied_ms < policy->downtime_ms - brief_ms(&policy->limits);

@@ -91,7 +91,7 @@ typedef struct {
 /** For how long a part of downtime_start_ms has to do. */
 typedef enum {
     MIG_BRIEF_NEVER,
-    MIG_BRIEF_AT_FIRST, /* in the first pass, for a second at most: each more pass is a risk for this guest */
+    MIG_BRIEF_AT_FIRST, /* in the first pass: each more pass is a risk for this guest */
     MIG_BRIEF_WHILE_SHRINKING
 } MigBrief;
 

@@ -342,7 +342,8 @@ static void a_brief_pause_at_first_alone(void **state)
         {2450, 1, 980, 30, MIG_ACTION_GO_ON, 0},
         {2500, 1, 970, 40, MIG_ACTION_SET_DOWNTIME, 75}, /* it might have written more than fits into 300 ms */
         {2750, 1, 950, 60, MIG_ACTION_GO_ON, 0},
-        {3250, 1, 900, 100, MIG_ACTION_SET_DOWNTIME, 300},
+        {3250, 1, 900, 100, MIG_ACTION_GO_ON, 0},
+        {9000, 2, 100, 1000, MIG_ACTION_SET_DOWNTIME, 300},
     };
     static const Row busy[] = {
         {250, 1, 1000, 10, MIG_ACTION_SET_DOWNTIME, MIG_DOWNTIME_ONE_PASS},
