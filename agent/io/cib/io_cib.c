@@ -76,12 +76,10 @@ static void on_write_sent(IoCibRequest *request, int rc)
         request->cib->link, rc, (int)(request->timeout_ms / 1000 + 1), FALSE, serial, "hactl", on_write_answer, g_free);
 }
 
-void io_cib_send_remove(IoCibRequest *request)
+void io_cib_send_remove(IoCibRequest *request, const char *path)
 {
     cib_t *link = request->cib->link;
-    request->removed = TRUE;
-    on_write_sent(request, link->cmds->remove(link, request->write->remove_path, NULL,
-                               link_flags(request->cib) | cib_xpath | cib_multiple));
+    on_write_sent(request, link->cmds->remove(link, path, NULL, link_flags(request->cib) | cib_xpath | cib_multiple));
 }
 
 void io_cib_send_modify(IoCibRequest *request)

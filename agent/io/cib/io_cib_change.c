@@ -583,8 +583,7 @@ IoCibWrite *io_cib_write_changes(const xmlNode *cib, guint64 term, const GPtrArr
         io_cib_copy_replace(&build);
     write->unpins = io_cib_change_list_unpins(changes);
     write->at_once = write->whole || (build.removals->len > 0 && io_cib_change_list_at_once(changes));
-    if (io_cib_change_list_reloads(changes) && io_cib_forget_has_probes(cib))
-        g_ptr_array_add(build.removals, g_strconcat(condition, "/" IO_CIB_FORGET_PROBES, NULL));
+    write->reloads = io_cib_change_list_reloads(changes);
     if (build.removals->len > 0) {
         g_ptr_array_add(build.removals, NULL);
         write->remove_path = g_strjoinv(" | ", (char **)build.removals->pdata);

@@ -43,6 +43,7 @@ typedef struct {
     gboolean whole;    /* the two operations will not do instead: it is a patch, or refused */
     gboolean exact;    /* its patch names the CIB's full version, for a Pacemaker that insists */
     gboolean unpins;   /* it removes pins and homes, and sets nothing but the standby of empty hosts */
+    gboolean reloads;  /* IO_CIB_FORGET_PROBES has to be deleted first */
     xmlDoc *doc;       /* its root is the <configuration> to merge, or the <resources> to put in place; owned */
     GPtrArray
         *undisturbed; /* char*: VMs whose pins or definitions change, and every VM when a size or a group does */

@@ -139,6 +139,9 @@ gboolean io_cib_change_list_reloads(const GPtrArray *changes)
 gboolean io_cib_change_list_at_once(const GPtrArray *changes)
 {
     gboolean groups = FALSE;
+    /* A patch of the nodes section causes an election, after which a new definition can restart its VM. */
+    if (io_cib_change_list_has(changes, HA_CHANGE_SITE_SET) && io_cib_change_list_has(changes, HA_CHANGE_VM_DEFINE))
+        return FALSE;
     for (guint i = 0; i < changes->len; i++) {
         const HaChange *change = changes->pdata[i];
         if (is_pin(change))

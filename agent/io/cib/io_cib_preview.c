@@ -4,6 +4,7 @@
 #include <libxml/xpath.h>
 
 #include "agent/io/cib/io_cib_excerpt.h"
+#include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_xml.h"
 
 static void remove_all(const char *path, xmlDoc *doc)
@@ -30,6 +31,8 @@ static void replace(xmlNode *old, const xmlNode *with)
 void io_cib_write_preview(const IoCibWrite *write, xmlDoc *doc)
 {
     xmlNode *configuration = io_xml_child(xmlDocGetRootElement(doc), "configuration");
+    if (write->reloads)
+        remove_all("/cib/" IO_CIB_FORGET_PROBES, doc);
     if (write->remove_path)
         remove_all(write->remove_path, doc);
     if (write->replaces && configuration)

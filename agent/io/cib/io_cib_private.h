@@ -66,7 +66,7 @@ void io_cib_catch_up(IoCib *cib);
 /** io_cib_is_file - a file takes the place of the CIB manager (CIB_file: tests, rehearsals). */
 gboolean io_cib_is_file(const IoCib *cib);
 /** io_cib_send_remove, _modify - the write's two operations; each comes back to io_cib_request_step(), or ends it. */
-void io_cib_send_remove(IoCibRequest *request);
+void io_cib_send_remove(IoCibRequest *request, const char *path);
 void io_cib_send_modify(IoCibRequest *request);
 
 #endif

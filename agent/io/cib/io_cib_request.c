@@ -2,6 +2,7 @@
 #include "agent/io/cib/io_cib_private.h"
 
 #include "agent/io/cib/io_cib_discovery.h"
+#include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_name.h"
 #include "agent/io/cib/io_cib_patch.h"
 #include "agent/io/cib/io_cib_xml.h"
@@ -210,6 +211,19 @@ static void simulate(IoCibRequest *request)
     xmlFreeDoc(preview);
 }
 
+/* As late as possible, since an election brings them back. Never in a patch, which would cause one (io_cib_client.h). */
+static void forget_probes(IoCibRequest *request)
+{
+    request->write->reloads = FALSE;
+    io_cib_send_remove(request, "/cib/" IO_CIB_FORGET_PROBES);
+}
+
+static void send_removal(IoCibRequest *request)
+{
+    request->removed = TRUE;
+    io_cib_send_remove(request, request->write->remove_path);
+}
+
 void io_cib_request_step(IoCibRequest *request)
 {
     IoCibWrite *write = request->write;
@@ -218,10 +232,12 @@ void io_cib_request_step(IoCibRequest *request)
         io_cib_request_finish(request, HA_DONE_REFUSED, why);
     else if (request->check_pins && write->undisturbed->len > 0)
         simulate(request);
+    else if (write->reloads && write->modify_path && io_cib_forget_has_probes(xmlDocGetRootElement(request->cib->doc)))
+        forget_probes(request);
     else if (write->at_once && write->modify_path)
         send_patch(request);
     else if (write->remove_path && !request->removed)
-        io_cib_send_remove(request);
+        send_removal(request);
     else if (write->modify_path)
         io_cib_send_modify(request);
     else if (request->tools_done < write->tools->len)

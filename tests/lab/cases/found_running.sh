@@ -66,6 +66,11 @@ reprobe taken
 expect 0 hactl group create found
 changes taken hactl group add found taken
 reprobe taken
+# Both in one write, which is a patch.
+on "$ADMIN" sh -c "hactl export | sed 's/group: found/group: default/; s,sha256: .*,xml: /tmp/taken.xml,' >/tmp/both.yaml"
+changes taken hactl apply -f /tmp/both.yaml
+expect_out "2 changes"
+reprobe taken
 follows taken
 say "taken over while running: vm set and a new group restart nothing, and the definition follows a snapshot"
 

@@ -95,7 +95,7 @@ static void a_new_definition_restarts_nothing(void **state)
         io_cib_write_preview(write, ours);
         assert_false(restarts(ours));
 
-        g_clear_pointer(&write->remove_path, g_free);
+        write->reloads = FALSE;
         io_cib_write_preview(write, naive);
         assert_true(found[i] != 0 || restarts(naive));
     }
@@ -114,6 +114,7 @@ static void group_changes_and_arming_remove_the_record_too(void **state)
         assert_true(io_cib_forget_has_probes(io_xml_root(doc)));
         g_autoptr(IoCibWrite) write = write_of(doc, changes[i]);
         assert_false(write->replaces && write->at_once);
+        assert_false(write->remove_path && strstr(write->remove_path, "lrm_rsc_op")); /* it may become a patch */
         io_cib_write_preview(write, doc);
         assert_false(io_cib_forget_has_probes(io_xml_root(doc)));
         assert_non_null(io_xml_find(history_of(doc, "node3"), "lrm_rsc_op", "id", "vm1_last_0"));
