@@ -130,7 +130,8 @@ done
 # Pacemaker that ends for the fencing which its host has just come back from: started again, once.
 after_pacemaker() { # STATUS SECONDS_SINCE_BOOT
     stand_in ps "echo '    $2'"
-    stand_in systemctl "echo \"\$*\" >>$dir/units"
+    printf '%s\n' active deactivating failed >"$dir/corosync" # each query takes a line; a start that comes too early records the rest
+    stand_in systemctl "if [ \$1 = is-active ]; then head -n 1 $dir/corosync; sed -i 1d $dir/corosync; else echo \"\$*\" | cat - $dir/corosync >>$dir/units; fi"
     EXIT_STATUS=$1 HACTL_RUN_DIR=$dir/run "$source/packaging/after-pacemaker" >/dev/null || fail "after-pacemaker $*: status $?"
 }
 rm -f "$dir/units"

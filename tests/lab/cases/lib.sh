@@ -210,12 +210,6 @@ hactl_ready() {
         '.quorate and .pacemaker and all(.problems[]; .kind != "pacemaker-awaited") and .leader != null and ([.nodes[] | select(.state == "online" and .agent)] | length == $n)'
 }
 
-# A host that boots faster than it is missed hears only afterwards that it was fenced, and leaves the cluster.
-left_after_fencing() {
-    # shellcheck disable=SC2016
-    on "$1" sh -c '! systemctl --quiet is-active pacemaker && journalctl --quiet --unit pacemaker --since "@$(stat -c %Y /run/lab/boot_id)" |
-        grep -q "allegedly just fenced"'
-}
 no_fencing_pending() {
     local history
     history=$(on "$ADMIN" stonith_admin --history '*' --output-as=xml) && [[ $history != *'status="pending"'* ]]
@@ -226,21 +220,8 @@ ready_on_all() {
     for ADMIN in $(hosts); do hactl_ready || return; done
 }
 # Pacemaker does not call off a fencing when the host returns, so a host can be online shortly before it is power-cycled.
-rejoined() {
-    local host
-    no_fencing_pending && ready_on_all && no_fencing_pending && return
-    for host in $(hosts); do
-        left_after_fencing "$host" || continue
-        echo "$host" >>"$WORK/stayed-out"
-        lab service "$host" start pacemaker
-    done
-    return 1
-}
-await_rejoined() {
-    : >"$WORK/stayed-out"
-    until_true 240 "every host is back in the cluster" rejoined
-    [[ ! -s $WORK/stayed-out ]] || expected_failure fenced-host-stays-out "Pacemaker had to be started on $(sort -u "$WORK/stayed-out" | xargs)"
-}
+rejoined() { no_fencing_pending && ready_on_all && no_fencing_pending; }
+await_rejoined() { until_true 240 "every host is back in the cluster" rejoined; }
 
 # Linux guests take most of a lab's CPU time, so there are only two. A case may have others.
 guest_of() { if [[ $1 == vm[3-6] ]]; then lab guest xml "$1" --kind light; else lab guest xml "$1"; fi; }
