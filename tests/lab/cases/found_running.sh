@@ -69,7 +69,8 @@ reprobe taken
 # Both in one write, which is a patch.
 on "$ADMIN" sh -c "hactl export | sed 's/group: found/group: default/; s,sha256: .*,xml: /tmp/taken.xml,' >/tmp/both.yaml"
 changes taken hactl apply -f /tmp/both.yaml
-expect_out "2 changes"
+expect 0 hactl events -n 5
+expect_out "group found -> default, new definition"
 reprobe taken
 follows taken
 say "taken over while running: vm set and a new group restart nothing, and the definition follows a snapshot"
