@@ -89,9 +89,11 @@ on "$(vm_node refused)" sh -c 'mkdir -p /etc/hactl/migrate.d; cat >/etc/hactl/mi
 #!/bin/sh
 [ "$1" != before ] || { echo "a backup runs" >&2; exit 1; }
 HOOK
+expect 0 on "$ADMIN" crm_attribute --name hactl-moves --update pacemaker # a failed mover leads to no probe
 if hactl migrate refused >"$WORK/out" 2>&1; then fail "the hook did not refuse the move"; fi
 cleanup
 settled refused
+expect 0 on "$ADMIN" crm_attribute --name hactl-moves --delete
 follows refused
 say "after a failed move: the definition follows a snapshot"
 
