@@ -26,6 +26,7 @@ void io_cib_change_list_neighbours(const GPtrArray *changes, const xmlNode *cib,
 /**
  * io_cib_change_list_at_once - they concern groups, and are not to be seen half done.
  * With a pin they are two operations: its condition is one on Pacemaker's status, which a patchset does not look at.
+ * So they are with both a site and a new definition.
  */
 gboolean io_cib_change_list_at_once(const GPtrArray *changes);
 
