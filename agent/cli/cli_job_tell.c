@@ -35,8 +35,9 @@ static void tell_retrying(CliJob *job, CliJobMove *move)
     g_autofree char *delay = cli_format_duration(move->retry_in_ms);
     cli_job_tell(job, CLI_WARN, TRUE,
         g_strdup_printf("%s: migration to %s failed%s: %s%s%s", move->vm, or_unknown(move->to),
-            lost ? "" : " (the VM is still running on the source host)", move->detail ? move->detail : "no reason given",
-            move->retry_in_ms > 0 ? "; retrying in " : "", move->retry_in_ms > 0 ? delay : ""));
+            lost ? "" : " (the VM is still running on the source host)",
+            move->detail ? move->detail : "no reason given", move->retry_in_ms > 0 ? "; retrying in " : "",
+            move->retry_in_ms > 0 ? delay : ""));
 }
 
 void cli_job_tell_move(CliJob *job, CliJobMove *move)
