@@ -20,8 +20,9 @@ speed_up() {
     on "$FROM" sh -c '[ ! -e /run/slow-card ] || { tc qdisc del dev "$(cat /run/slow-card)" root; rm /run/slow-card; }'
 }
 
-is_copying() { on "$FROM" virsh domjobinfo big | grep -q '^Memory processed:.* [KM]iB'; }
-domain_is() { on "$1" timeout 10 virsh domstate big --reason | grep -q "^$2"; } # HOST STATE
+# With -q, grep would end virsh by SIGPIPE, and so fail the pipeline.
+is_copying() { on "$FROM" virsh domjobinfo big | grep '^Memory processed:.* [KM]iB' >/dev/null; }
+domain_is() { on "$1" timeout 10 virsh domstate big --reason | grep "^$2" >/dev/null; } # HOST STATE
 has_left() { ! on "$FROM" test -e /run/libvirt/qemu/big.pid && domain_is "$TO" running; }
 is_located() { [[ $(on "$ADMIN" crm_resource --locate --quiet -r big 2>/dev/null) == "$1" ]]; } # HOST, by Pacemaker
 move_is_over() { vm_json 'any(.vms[]; .name == "big" and .move.state == "none")'; }

@@ -69,7 +69,11 @@ during source perform3 "the source without power" 1 off_source
 during target finish3 "the target without power" 1 off_target
 during source perform3 "the target without its storage" 0 no_storage
 
-# The target is lost while the guest stands still for the last of its memory, and QEMU hears nobody.
+# The target is lost while the guest stands still for the last of its memory, and QEMU hears nobody. Only a guest that
+# dirties its memory faster than the link copies it has a long last pass.
+VM=dirty1 VMS=(dirty1)
+guest_of() { lab guest xml "$1" --dirty 20; }
+begin node2
 FROM=$(vm_node "$VM")
 TO=$(other_than "$FROM" "$ADMIN")
 lab shape "$TO" cluster 40mbit

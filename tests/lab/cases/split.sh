@@ -30,7 +30,8 @@ until_true 120 "node3 is back" hactl_ready
 has_drain() { on "$1" cibadmin -Q -o nodes | grep -q hactl-drain; }
 until_true 60 "the majority's drain reaches node3" has_drain node3 # a member before its configuration is
 has_drain node1 || fail "the majority's drain is lost"
-hactl vm show vm1 --json | jq -e '.wanted == "stopped"' >/dev/null || fail "the majority's stop of vm1 is lost"
+is_stopped() { hactl vm show vm1 --json | jq -e '.wanted == "stopped"'; }
+until_true 120 "the majority's stop of vm1 is complete" is_stopped # the guest shuts down first
 say "after healing nothing of the majority's is lost"
 expect 0 hactl undrain node2
 expect 0 hactl vm start vm1
