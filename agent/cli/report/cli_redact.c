@@ -177,7 +177,11 @@ void cli_redact_learn(CliSecrets *secrets, const char *xml, GPtrArray *files)
 static char *redacted(const CliSecrets *secrets, const xmlNode *holder, Verdict verdict)
 {
     g_autofree char *value = verdict == KEEP ? io_xml_copy_content(holder) : NULL;
-    return verdict == KEEP ? cli_secrets_clean(secrets, value ? value : "") : g_strdup(CLI_SECRETS_MARK);
+    if (verdict != KEEP)
+        return g_strdup(CLI_SECRETS_MARK);
+    char *clean = cli_secrets_clean(secrets, value ? value : "");
+    /* A password may also be a word in an id, and crm_simulate refuses ids with brackets. */
+    return value && xmlValidateNCName((const xmlChar *)value, 0) == 0 ? g_strdelimit(clean, "[]", '_') : clean;
 }
 
 static void redact_element(const CliSecrets *secrets, xmlNode *element, Judge judge)

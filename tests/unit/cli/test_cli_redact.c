@@ -63,6 +63,14 @@ static void unknown_secrets_are_found_by_context(void **state)
     assert_string_equal(digest, "op-digest=\"[removed]\" rc=\"0\"");
 }
 
+static void an_id_stays_valid(void **state)
+{
+    g_autoptr(CliSecrets) secrets = cli_secrets_new();
+    cli_secrets_add(secrets, "HUSH", CLI_SECRETS_BYTES_MIN);
+    g_autofree char *clean = cli_redact_xml(secrets, "<cib><primitive id='a-HUSH'/></cib>");
+    assert_clean(clean, KEPT("id=\"a-_removed_\""));
+}
+
 static void ordinary_lines_are_kept(void **state)
 {
     static const char text[] =
@@ -183,6 +191,7 @@ static void command_lines_and_comments_are_left_out(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_id_stays_valid),
         cmocka_unit_test(unknown_secrets_are_found_by_context),
         cmocka_unit_test(ordinary_lines_are_kept),
         cmocka_unit_test(known_secrets_are_found_anywhere),
