@@ -76,38 +76,38 @@ typedef enum {
 } HaOutcome;
 
 typedef enum {
-    HA_REQUEST_DRAIN,         /* node, nodes, restart, vms, copies, deadline_s, why, by */
-    HA_REQUEST_UNDRAIN,       /* node, nodes, returning, by */
-    HA_REQUEST_MIGRATE,       /* vm, node (nullable), policy, transport, copies, by */
-    HA_REQUEST_VM_ADD,        /* needs (its XML was stored everywhere before), running, allow_local, group_name */
-    HA_REQUEST_VM_REMOVE,     /* vm */
-    HA_REQUEST_VM_START,      /* vm */
-    HA_REQUEST_VM_STOP,       /* vm; force: switched off, its guest is not asked */
-    HA_REQUEST_TUNE,          /* set the recommended properties that are not set (ha_recommended.h) */
-    HA_REQUEST_VM_DEFINE,     /* vm, needs (its XML was stored everywhere before), expected, allow_local */
-    HA_REQUEST_FENCE_ADD,     /* fence, by */
-    HA_REQUEST_FENCE_REMOVE,  /* fence: its name alone; force, by */
-    HA_REQUEST_FENCE_CONFIRM, /* node, force, by: an admin's word that it is off */
-    HA_REQUEST_GROUP_SET,     /* group, creating: it must not exist, otherwise it must; by */
-    HA_REQUEST_GROUP_DELETE,  /* group_name, by */
-    HA_REQUEST_GROUP_VMS,     /* group_name: where vms go; from_group (nullable): where they must be; by */
-    HA_REQUEST_BALANCE,       /* by: level the load now */
-    HA_REQUEST_APPLY,         /* manifest, prune, stop, allow_local (ha_apply.h); node: only from `hactl node set` */
-    HA_REQUEST_AUTOSTART,     /* vm, node: that host's hactld took libvirt's autostart away; an event tells it */
-    HA_REQUEST_ALERT_RAISE,   /* node, alert, by */
-    HA_REQUEST_ALERT_CLEAR,   /* node, alert: its component alone, NULL: all; by */
-    HA_REQUEST_ALERT_ACK,     /* the same */
-    HA_REQUEST_ALERT_MUTE,    /* the same; force: it counts again */
-    HA_REQUEST_PLAN_OFF,      /* only planned: which nodes could be off */
-    HA_REQUEST_VM_RESTART,    /* vm; force: switched off, its guest is not asked */
-    HA_REQUEST_FENCE_TEST,    /* node, by: it is fenced at once, by whoever asks this; the events are to say so */
-    HA_REQUEST_DISK_MOVED,    /* vm, why: which disk lies where by now, by: an event tells it */
-    HA_REQUEST_CANCEL,        /* vm, by: its migration is to end, and it stays where it runs */
-    HA_REQUEST_VM_RESUME,     /* vm, by: its guest stands still, and is to go on */
-    HA_REQUEST_UPDATE,        /* update, by: bring its hosts up to date, or go on with what stands still */
-    HA_REQUEST_UPDATE_STOP,   /* by: after the host that is worked on */
-    HA_REQUEST_DISARM,        /* deadline_s: for so many seconds; why, by (ha_disarm_request.h) */
-    HA_REQUEST_ARM,           /* force: also while a host that may live would be fenced; by */
+    HA_REQUEST_DRAIN,           /* node, nodes, restart, vms, copies, deadline_s, why, by */
+    HA_REQUEST_UNDRAIN,         /* node, nodes, returning, by */
+    HA_REQUEST_MIGRATE,         /* vm, node (nullable), policy, transport, copies, by */
+    HA_REQUEST_VM_ADD,          /* needs (its XML was stored everywhere before), running, allow_local, group_name */
+    HA_REQUEST_VM_REMOVE,       /* vm */
+    HA_REQUEST_VM_START,        /* vm */
+    HA_REQUEST_VM_STOP,         /* vm; force: switched off, its guest is not asked */
+    HA_REQUEST_TUNE,            /* set the recommended properties that are not set (ha_recommended.h) */
+    HA_REQUEST_VM_DEFINE,       /* vm, needs (its XML was stored everywhere before), expected, allow_local */
+    HA_REQUEST_FENCE_ADD,       /* fence, by */
+    HA_REQUEST_FENCE_REMOVE,    /* fence: its name alone; force, by */
+    HA_REQUEST_FENCE_CONFIRM,   /* node, force, by: an admin's word that it is off */
+    HA_REQUEST_GROUP_SET,       /* group, creating: it must not exist, otherwise it must; by */
+    HA_REQUEST_GROUP_DELETE,    /* group_name, by */
+    HA_REQUEST_GROUP_VMS,       /* group_name: where vms go; from_group (nullable): where they must be; by */
+    HA_REQUEST_BALANCE,         /* by: level the load now */
+    HA_REQUEST_APPLY,           /* manifest, prune, stop, allow_local (ha_apply.h); node: only from `hactl node set` */
+    HA_REQUEST_AUTOSTART,       /* vm, node: that host's hactld took libvirt's autostart away; an event tells it */
+    HA_REQUEST_ALERT_RAISE,     /* node, alert, by */
+    HA_REQUEST_ALERT_CLEAR,     /* node, alert: its component alone, NULL: all; by */
+    HA_REQUEST_ALERT_ACK,       /* the same */
+    HA_REQUEST_ALERT_MUTE,      /* the same; force: it counts again */
+    HA_REQUEST_PLAN_OFF,        /* only planned: which nodes could be off */
+    HA_REQUEST_VM_RESTART,      /* vm; force: switched off, its guest is not asked */
+    HA_REQUEST_FENCE_TEST,      /* node, by: it is fenced at once, by whoever asks this; the events are to say so */
+    HA_REQUEST_DISK_MOVED,      /* vm, why: which disk lies where by now, by: an event tells it */
+    HA_REQUEST_CANCEL,          /* vm, by: its migration is to end, and it stays where it runs */
+    HA_REQUEST_VM_RESUME,       /* vm, by: its guest stands still, and is to go on */
+    HA_REQUEST_UPDATE,          /* update, by: bring its hosts up to date, or go on with what stands still */
+    HA_REQUEST_UPDATE_STOP,     /* by: after the host that is worked on */
+    HA_REQUEST_DISARM,          /* deadline_s: for so many seconds; why, by (ha_disarm_request.h) */
+    HA_REQUEST_ARM,             /* force: also while a host that may live would be fenced; by */
     HA_REQUEST_SHUTDOWN,        /* deadline_s: within so many seconds; why, by (ha_shutdown_request.h) */
     HA_REQUEST_SHUTDOWN_CANCEL, /* by */
     HA_REQUEST_SHUTDOWN_RESUME, /* by: stop waiting for hosts or storage */
@@ -117,6 +117,7 @@ typedef enum {
     HA_REQUEST_POOL_ADD,        /* pool, by (ha_pool_request.h) */
     HA_REQUEST_POOL_REMOVE,     /* pool: only its name counts; by */
     HA_REQUEST_POOL_CHANGED,    /* pool, why: what a command has changed, by: only recorded as an event */
+    HA_REQUEST_EVEN_MEMORY,     /* by: like BALANCE, by the VMs' configured memory */
     HA_REQUESTS
 } HaRequestKind;
 
@@ -329,6 +330,8 @@ HaPlan *ha_core_plan_migrate(
 HaPlan *ha_core_plan_evacuate(const HaCore *core, const char *node);
 /** ha_core_plan_balance - what `hactl balance` would do now; its `why` has the numbers. */
 HaPlan *ha_core_plan_balance(const HaCore *core);
+/** ha_core_plan_even_memory - the same for `hactl balance --by memory`. */
+HaPlan *ha_core_plan_even_memory(const HaCore *core);
 /** ha_core_plan_update - in which order hosts would be updated, and who can't be now. @nodes: char*, known to the CIB.
  * Returns: (transfer full) HaUpdateTurn*. */
 GPtrArray *ha_core_plan_update(const HaCore *core, const GPtrArray *nodes);

@@ -169,7 +169,8 @@ void ha_suggest_off_look(HaCore *core, GPtrArray *effects);
 /* ---- ha_balance_round.c ---- */
 /** ha_balance_forget - what was seen of the load, and the round under way. */
 void ha_balance_forget(HaCore *core);
-HaBalanceState ha_balance_seen(const HaCore *core);
+/** ha_balance_explain - what the next automatic decision would be, in words. Returns: (transfer full). */
+char *ha_balance_explain(const HaCore *core, guint level);
 void ha_balance_request(HaCore *core, const HaRequest *request, GPtrArray *effects);
 
 /* ---- ha_news.c: what changed, said once ---- */

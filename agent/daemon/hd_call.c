@@ -52,6 +52,8 @@ static HaPlan *plan_of(HdDaemon *daemon, const HaRequest *request)
         return plan_migrate(daemon, request);
     case HA_REQUEST_BALANCE:
         return ha_core_plan_balance(daemon->core);
+    case HA_REQUEST_EVEN_MEMORY:
+        return ha_core_plan_even_memory(daemon->core);
     case HA_REQUEST_PLAN_OFF:
         return ha_core_plan_off(daemon->core);
     case HA_REQUEST_ALERT_RAISE:

@@ -3,6 +3,7 @@
 #include "agent/core/rules/ha_all_off.h"
 #include "agent/daemon/hd_guests.h"
 #include "agent/daemon/hd_reach.h"
+#include "agent/io/host/io_cards.h"
 #include "agent/io/host/io_host.h"
 #include "agent/io/host/io_leave.h"
 
@@ -10,6 +11,7 @@
 
 struct HdHost {
     IoHost *io;
+    IoCards *cards;
     IoProgress *progress;
     guint64 ipc_buffer_bytes; /* PCMK_ipc_buffer, as it was when hactld began; 0: the default */
 };
@@ -55,6 +57,7 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
     io_host_set_reserve(host->io, daemon->settings.reserve_bytes);
     if (!io_host_fill(host->io, report, &error))
         g_warning("%s", error->message);
+    io_cards_fill(host->cards, report);
     io_libvirt_fill(daemon->libvirt, report);
     io_progress_fill(host->progress, report);
     io_storage_fill(daemon->storage, report);
@@ -79,6 +82,7 @@ static void start(HdDaemon *daemon)
     io_libvirt_options_init(&options);
     daemon->libvirt = io_libvirt_new(&options, &libvirt_handler, daemon);
     host->io = io_host_new("", daemon->settings.reserve_bytes);
+    host->cards = io_cards_new();
     host->ipc_buffer_bytes = io_host_ipc_buffer("");
     guint n_looks = 0;
     const IoFactsLook *looks = io_facts_looks(&n_looks);
@@ -97,6 +101,7 @@ static void stop(HdDaemon *daemon)
     io_progress_free(daemon->own.host->progress);
     io_storage_free(daemon->storage);
     io_host_free(daemon->own.host->io);
+    io_cards_free(daemon->own.host->cards);
     io_facts_free(daemon->facts);
     io_libvirt_free(daemon->libvirt);
 }

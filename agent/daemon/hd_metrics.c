@@ -4,6 +4,7 @@
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/plan/ha_supply.h"
 #include "agent/core/rules/ha_alerts_kept.h"
 #include "agent/daemon/hd_daemon.h"
 
@@ -101,6 +102,30 @@ static void add_nodes(const HaCore *core, const HaConfig *config, GString *out)
     }
 }
 
+static void add_supplies(const HaView *view, GString *out)
+{
+    enum { USED, CAPACITY, SATURATED, FAMILIES };
+    static const char *const families[FAMILIES][2] = {
+        {"hactl_node_resource_used", "use in the last minute: bytes of memory, bytes per second of disk and network"},
+        {"hactl_node_resource_capacity", "the capacity that load balancing counts with, in the same unit, if known"},
+        {"hactl_node_resource_saturated",
+            "1 if the host has stalled on memory, or the link has been full, for two minutes"},
+    };
+    for (guint i = 0; i < FAMILIES; i++) {
+        family(out, families[i][0], "gauge", families[i][1]);
+        for (guint j = 0; j < view->config->nodes->len; j++) {
+            const char *node = ((const HaConfigNode *)view->config->nodes->pdata[j])->node;
+            for (HaResource resource = HA_RESOURCE_MEMORY; resource < HA_RESOURCES; resource++) {
+                HaSupply supply = ha_supply_of(view, node, resource);
+                const double values[FAMILIES] = {supply.used * HA_MIB, supply.capacity * HA_MIB, supply.exhausted};
+                if (supply.known && (i != CAPACITY || supply.capacity > 0))
+                    g_string_append_printf(out, "%s{node=\"%s\",resource=\"%s\"} %.0f\n", families[i][0], node,
+                        ha_resource_word(resource), values[i]);
+            }
+        }
+    }
+}
+
 /* ---- VMs ---- */
 
 static void add_vms(const HaCore *core, const HaConfig *config, GString *out)
@@ -162,6 +187,7 @@ char *hd_metrics_text(const HaCore *core, const HdCounts *counts)
     add_counts(counts, out);
     if (view->config && ha_core_is_leader(core)) {
         add_nodes(core, view->config, out);
+        add_supplies(view, out);
         add_vms(core, view->config, out);
         add_concerns(view, out);
     }

@@ -13,7 +13,7 @@
 typedef struct {
     char **traces, **policies;
     int hosts, cores, mem_mib, vm_mem_mib;
-    gdouble scale, mib_per_s;
+    gdouble scale, mib_per_s, disk_mib_per_s, network_mib_per_s;
     char *level;
     gboolean json;
 } Options;
@@ -33,6 +33,14 @@ static void print_header(const SimTraces *traces, const SimReplayCluster *cluste
         traces->names->len, traces->n_steps, cluster->hosts, cluster->cores, cluster->cores == 1 ? "" : "s", cluster->mem_mib);
     printf("%-10s %10s %9s %11s %13s %14s %7s %11s %9s\n", "policy", "migrations", "GiB", "overload", "overload loss",
         "migration loss", "spread", "spare hosts", "CPU s");
+}
+
+static void print_contention(const SimPolicy *policy, const SimReplayResult *result)
+{
+    const gdouble *of = result->short_share;
+    printf("contention %s %.3f %% (CPU %.3f %%, memory %.3f %%, disk %.3f %%, network %.3f %%)\n", policy->word,
+        result->contention_share * 100, of[HA_RESOURCE_CPU] * 100, of[HA_RESOURCE_MEMORY] * 100,
+        of[HA_RESOURCE_DISK] * 100, of[HA_RESOURCE_NET_OUT] * 100);
 }
 
 /* To the first policy: below 1 is better. */
@@ -67,6 +75,11 @@ static void add_json(JsonBuilder *json, const SimPolicy *policy, const SimReplay
     json_builder_add_int_value(json, (gint64)result->host_steps);
     add_number(json, "moved_gib", result->moved_gib);
     add_number(json, "overload_share", result->overload_share);
+    add_number(json, "memory_share", result->short_share[HA_RESOURCE_MEMORY]);
+    add_number(json, "disk_share", result->short_share[HA_RESOURCE_DISK]);
+    add_number(json, "network_share", result->short_share[HA_RESOURCE_NET_OUT]);
+    add_number(json, "contention_share", result->contention_share);
+    add_number(json, "sudden_share", result->sudden_share);
     add_number(json, "lost_overload_share", result->lost_overload_share);
     add_number(json, "lost_migration_share", result->lost_migration_share);
     add_number(json, "spread", result->spread);
@@ -121,6 +134,9 @@ static int replay(const Options *options, const SimTraces *traces, const SimRepl
         print_json(json);
     else
         puts("");
+    for (guint i = 0; !options->json && traces->all_resources && i < n; i++)
+        if (asked_for(options, policies[i].word))
+            print_contention(&policies[i], &results[i]);
     for (guint i = 0; !options->json && i < n; i++)
         if (asked_for(options, policies[i].word) && base != &results[i])
             print_ratios(&policies[i], &results[i], base);
@@ -142,7 +158,8 @@ static gboolean check(const Options *options)
     const SimPolicy *policies = sim_policies(&n);
     if (!options->traces || options->cores < 1 || options->mem_mib < 1 || options->vm_mem_mib < 1 ||
         options->vm_mem_mib > options->mem_mib || options->hosts < 0 || options->hosts > 100000 ||
-        !(options->scale > 0) || !(options->mib_per_s > 0)) {
+        !(options->scale > 0) || !(options->mib_per_s > 0) || !(options->disk_mib_per_s > 0) ||
+        !(options->network_mib_per_s > 0)) {
         fprintf(stderr, "hactl-sim: replay: --traces FILE is required, numbers must be above 0, and --vm-mem cannot exceed --mem; "
                         "'hactl-sim replay --help' shows the options\n");
         return FALSE;
@@ -181,7 +198,9 @@ static int load_and_replay(const Options *options, char **more)
         .hosts = (guint)options->hosts,
         .cores = (guint)options->cores,
         .mem_mib = (guint64)options->mem_mib,
-        .vm_mem_mib = (guint64)options->vm_mem_mib,
+        .vm_mem_mib = traces->all_resources ? 0 : (guint64)options->vm_mem_mib,
+        .disk_mib_per_s = options->disk_mib_per_s,
+        .network_mib_per_s = options->network_mib_per_s,
         .scale = options->scale,
         .mib_per_s = options->mib_per_s,
         .level = level_of(options->level),
@@ -200,30 +219,44 @@ static char *description(void)
         g_string_append_printf(text, "  %-10s %s\n", policies[i].word, policies[i].summary);
     g_string_append(text,
         "\nA trace has one line per VM: the VM's name, then its CPU usage (percent of a core) for every 5 minutes.\n"
+        "A trace of all resources is a table with the header " SIM_TRACE_HEADER ".\n"
         "Example: hactl-sim replay --traces monday.txt.xz --nodes 12 --cores 16");
     return g_string_free(text, FALSE);
 }
 
 int sim_cmd_replay(int argc, char **argv)
 {
-    Options options = {.cores = 16, .mem_mib = 131072, .vm_mem_mib = 1024, .scale = 1, .mib_per_s = 1000};
+    Options options = {.cores = 16,
+        .mem_mib = 131072,
+        .vm_mem_mib = 1024,
+        .scale = 1,
+        .mib_per_s = 1000,
+        .disk_mib_per_s = 1000,
+        .network_mib_per_s = 1000};
     const GOptionEntry entries[] = {
-        {"traces", 't', 0, G_OPTION_ARG_FILENAME_ARRAY, &options.traces, "Recorded CPU usage, plain or .xz; more files may follow",
-            "FILE"},
-        {"nodes", 'n', 0, G_OPTION_ARG_INT, &options.hosts, "Number of hosts (default: enough for 50 % average CPU load)", "N"},
+        {"traces", 't', 0, G_OPTION_ARG_FILENAME_ARRAY, &options.traces,
+            "Recorded load, plain or .xz; more files may follow", "FILE"},
+        {"nodes", 'n', 0, G_OPTION_ARG_INT, &options.hosts,
+            "Number of hosts (default: enough for 50 % average CPU load)", "N"},
         {"cores", 'c', 0, G_OPTION_ARG_INT, &options.cores, "Cores per host (default 16)", "C"},
         {"mem", 'm', 0, G_OPTION_ARG_INT, &options.mem_mib, "Memory per host (default 131072)", "MIB"},
         {"vm-mem", 0, 0, G_OPTION_ARG_INT, &options.vm_mem_mib, "Memory per VM (default 1024)", "MIB"},
+        {"disk", 0, 0, G_OPTION_ARG_DOUBLE, &options.disk_mib_per_s, "Disk bandwidth per host in MiB/s (default 1000)",
+            "X"},
+        {"network", 0, 0, G_OPTION_ARG_DOUBLE, &options.network_mib_per_s,
+            "Network bandwidth per host in MiB/s (default 1000)", "X"},
         {"scale", 0, 0, G_OPTION_ARG_DOUBLE, &options.scale, "Multiply all CPU usage by X (default 1)", "X"},
-        {"bandwidth", 0, 0, G_OPTION_ARG_DOUBLE, &options.mib_per_s, "Migration bandwidth in MiB/s (default 1000)", "X"},
-        {"policy", 'p', 0, G_OPTION_ARG_STRING_ARRAY, &options.policies, "Run only this policy; may be repeated", "POLICY"},
+        {"bandwidth", 0, 0, G_OPTION_ARG_DOUBLE, &options.mib_per_s, "Migration bandwidth in MiB/s (default 1000)",
+            "X"},
+        {"policy", 'p', 0, G_OPTION_ARG_STRING_ARRAY, &options.policies, "Run only this policy; may be repeated",
+            "POLICY"},
         {"level", 'l', 0, G_OPTION_ARG_STRING, &options.level,
             "Balancing level: conservative, cautious, moderate (default), active, aggressive", "LEVEL"},
         {"json", 0, 0, G_OPTION_ARG_NONE, &options.json, "Print a JSON array with one object per policy", NULL},
         {NULL},
     };
     g_autofree char *text = description();
-    if (!sim_cmd_parse(&argc, &argv, entries, "[FILE...] - compare load balancing policies on recorded CPU usage", text))
+    if (!sim_cmd_parse(&argc, &argv, entries, "[FILE...] - compare load balancing policies on recorded load", text))
         return EX_USAGE;
     int status = check(&options) ? load_and_replay(&options, argv + 1) : EX_USAGE;
     g_strfreev(options.traces);

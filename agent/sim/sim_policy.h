@@ -9,11 +9,12 @@
 typedef struct {
     guint step, n_hosts, n_vms;
     guint cores;
-    guint64 mem_mib, vm_mem_mib; /* of a host, of a VM */
+    guint64 mem_mib, vm_mem_mib; /* of a host, of a VM; the latter is 0 where memory is overcommitted */
     const guint *at;             /* a host for each VM */
     const gdouble *load;         /* cores each VM asked for in the last five minutes */
     const SimTraces *traces;     /* what is to come: only foresight looks */
     gdouble scale;
+    const gdouble *capacity; /* [HA_RESOURCES] of a host; 0: not part of this replay */
 } SimPolicyView;
 
 typedef struct {
@@ -39,7 +40,9 @@ const SimPolicy *sim_policies(guint *ret_n);
 /** sim_foresight_step - SimPolicy.step of a planner that knows the next hour. */
 void sim_foresight_step(gpointer state, const SimPolicyView *view, GArray *moves);
 
-/** sim_policy_host_load - cores asked for on each host. @ret_load: n_hosts of them. */
-void sim_policy_host_load(const SimPolicyView *view, gdouble *ret_load);
+/** sim_policy_use - what @vm asked for in the last five minutes. */
+gdouble sim_policy_use(const SimPolicyView *view, guint vm, HaResource resource);
+/** sim_policy_host_load - the same for each host. @ret_load: n_hosts of them. */
+void sim_policy_host_load(const SimPolicyView *view, HaResource resource, gdouble *ret_load);
 
 #endif

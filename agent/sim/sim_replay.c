@@ -19,12 +19,13 @@ typedef struct {
     guint *n_on;                                  /* VMs on each host */
     gdouble asked, lost_overload, lost_migration; /* core seconds */
     gdouble full_steps, spread_sum, spare_sum;
+    gdouble capacity[HA_RESOURCES];
     SimReplayResult result;
 } Replay;
 
 static guint per_host(const SimReplayCluster *cluster)
 {
-    return (guint)(cluster->mem_mib / cluster->vm_mem_mib);
+    return cluster->vm_mem_mib ? (guint)(cluster->mem_mib / cluster->vm_mem_mib) : G_MAXINT;
 }
 
 guint sim_replay_hosts(const SimTraces *traces, const SimReplayCluster *cluster)
@@ -59,6 +60,7 @@ static SimPolicyView view_of(const Replay *replay, guint step)
         .load = replay->load,
         .traces = replay->traces,
         .scale = replay->cluster->scale,
+        .capacity = replay->capacity,
     };
 }
 
@@ -92,15 +94,42 @@ static void measure(Replay *replay, gboolean answerable)
     replay->spare_sum += spare_hosts(replay, sum * cluster->cores);
 }
 
+/* What the VMs that are on @host now asked for in @step, over its capacity. */
+static gdouble fullness(const Replay *replay, guint host, guint step, HaResource resource)
+{
+    gdouble sum = 0;
+    for (guint i = 0; i < replay->n_vms; i++)
+        if (replay->at[i] == host)
+            sum += (gdouble)sim_traces_sample(replay->traces, i, step)->use[resource];
+    return (resource == HA_RESOURCE_CPU ? sum / 100 * replay->cluster->scale : sum) / replay->capacity[resource];
+}
+
+static void measure_contention(Replay *replay, guint step)
+{
+    gdouble share = 1.0 / replay->traces->n_steps / replay->cluster->hosts;
+    for (guint host = 0; host < replay->cluster->hosts; host++) {
+        gboolean any = FALSE, warned = FALSE;
+        for (HaResource resource = 0; resource < HA_RESOURCES; resource++) {
+            if (replay->capacity[resource] <= 0 || fullness(replay, host, step, resource) < 1)
+                continue;
+            replay->result.short_share[resource] += share;
+            any = TRUE;
+            warned |= fullness(replay, host, step - 1, resource) >= FULL;
+        }
+        replay->result.contention_share += any ? share : 0;
+        replay->result.sudden_share += any && !warned ? share : 0;
+    }
+}
+
 static void carry_load(Replay *replay, guint step)
 {
     for (guint i = 0; i < replay->n_vms; i++)
         replay->load[i] = sim_traces_at(replay->traces, i, step) / 100 * replay->cluster->scale;
     SimPolicyView view = view_of(replay, step);
-    sim_policy_host_load(&view, replay->hosts);
+    sim_policy_host_load(&view, HA_RESOURCE_CPU, replay->hosts);
 }
 
-static void make_move(Replay *replay, SimPolicyMove move)
+static void make_move(Replay *replay, SimPolicyMove move, guint step)
 {
     const SimReplayCluster *cluster = replay->cluster;
     g_assert(move.vm < replay->n_vms && move.to < cluster->hosts);
@@ -114,9 +143,10 @@ static void make_move(Replay *replay, SimPolicyMove move)
     replay->n_on[move.to]++;
     replay->at[move.vm] = move.to;
     replay->result.moves++;
-    replay->result.moved_gib += (gdouble)cluster->vm_mem_mib / 1024;
-    replay->lost_migration +=
-        replay->load[move.vm] * MIGRATING_LOSS * (gdouble)cluster->vm_mem_mib / cluster->mib_per_s;
+    gdouble mib =
+        cluster->vm_mem_mib ? (gdouble)cluster->vm_mem_mib : sim_traces_sample(replay->traces, move.vm, step)->mem_mib;
+    replay->result.moved_gib += mib / 1024;
+    replay->lost_migration += replay->load[move.vm] * MIGRATING_LOSS * mib / cluster->mib_per_s;
 }
 
 static void ask_policy(Replay *replay, const SimPolicy *policy, gpointer state, guint step)
@@ -127,7 +157,7 @@ static void ask_policy(Replay *replay, const SimPolicy *policy, gpointer state, 
     policy->step(state, &view, moves);
     replay->result.policy_s += (gdouble)(clock() - begun) / CLOCKS_PER_SEC;
     for (guint i = 0; i < moves->len; i++)
-        make_move(replay, g_array_index(moves, SimPolicyMove, i));
+        make_move(replay, g_array_index(moves, SimPolicyMove, i), step);
 }
 
 /* ---- all of them ---- */
@@ -154,12 +184,20 @@ gboolean sim_replay_run(
     g_autofree gdouble *load = replay.load = g_new0(gdouble, n);
     g_autofree gdouble *hosts = replay.hosts = g_new0(gdouble, cluster->hosts);
     g_autofree guint *n_on = replay.n_on = g_new0(guint, cluster->hosts);
+    replay.capacity[HA_RESOURCE_CPU] = cluster->cores;
+    if (traces->all_resources) {
+        replay.capacity[HA_RESOURCE_MEMORY] = (gdouble)cluster->mem_mib;
+        replay.capacity[HA_RESOURCE_DISK] = cluster->disk_mib_per_s;
+        replay.capacity[HA_RESOURCE_NET_OUT] = cluster->network_mib_per_s;
+    }
     spread_evenly(&replay);
     SimPolicySetup setup = {.n_hosts = cluster->hosts, .n_vms = n, .level = cluster->level};
     gpointer state = policy->begin(&setup);
     for (guint step = 0; step < traces->n_steps; step++) {
         carry_load(&replay, step);
         measure(&replay, step > 0);
+        if (step > 0)
+            measure_contention(&replay, step);
         ask_policy(&replay, policy, state, step);
     }
     policy->end(state);

@@ -5,7 +5,7 @@
  * VMs begin spread by number over the hosts. In each step of five minutes the hosts carry what is asked of them, up to
  * their cores; then the policy sees the loads of that step, and its moves are in effect for the next. The first step,
  * before which nobody could act, counts for no overload and no work lost. While a VM migrates it gets a tenth less than
- * it asks for.
+ * it asks for. With traces of all resources, memory is overcommitted: only what the VMs use counts.
  */
 #ifndef SIM_REPLAY_H
 #define SIM_REPLAY_H
@@ -19,6 +19,7 @@ typedef struct {
     gdouble scale;     /* the traces' loads times this */
     gdouble mib_per_s; /* of a migration */
     guint level;       /* of hactl's balancing */
+    gdouble disk_mib_per_s, network_mib_per_s; /* of a host */
 } SimReplayCluster;
 
 /* All shares are 0 to 1. */
@@ -27,6 +28,9 @@ typedef struct {
     guint64 host_steps;           /* hosts times steps of five minutes: what the overloaded share is of */
     gdouble moved_gib;
     gdouble overload_share;       /* host time at full CPU, of all host time */
+    gdouble short_share[HA_RESOURCES]; /* the same for each resource */
+    gdouble contention_share;          /* and for any of them */
+    gdouble sudden_share;         /* the part of that in which the host was below 80 % of it five minutes earlier */
     gdouble lost_overload_share;  /* work that full hosts did not do, of all that was asked for */
     gdouble lost_migration_share; /* work that migrating VMs did not do */
     gdouble spread;               /* standard deviation of the hosts' load over their cores, mean over time */

@@ -4,6 +4,9 @@
 #include <gio/gio.h>
 #include <string.h>
 
+#define STEPS_MAX 9000 /* of a table: a month */
+#define BOM "\xef\xbb\xbf"
+
 static void free_series(gpointer series)
 {
     g_array_unref(series);
@@ -26,10 +29,16 @@ void sim_traces_free(SimTraces *traces)
     g_free(traces);
 }
 
+const SimSample *sim_traces_sample(const SimTraces *traces, guint vm, guint step)
+{
+    static const SimSample idle;
+    const GArray *series = traces->series->pdata[vm];
+    return step < series->len ? &g_array_index(series, SimSample, step) : &idle;
+}
+
 gdouble sim_traces_at(const SimTraces *traces, guint vm, guint step)
 {
-    const GArray *series = traces->series->pdata[vm];
-    return step < series->len ? (gdouble)g_array_index(series, gfloat, step) : 0;
+    return sim_traces_sample(traces, vm, step)->use[HA_RESOURCE_CPU];
 }
 
 static char *read_xz(const char *path, GError **error)
@@ -62,7 +71,7 @@ static GArray *series_of(SimTraces *traces, const char *name, guint begin)
     if (!number) {
         char *copy = g_strdup(name);
         g_ptr_array_add(traces->names, copy);
-        g_ptr_array_add(traces->series, g_array_new(FALSE, TRUE, sizeof(gfloat)));
+        g_ptr_array_add(traces->series, g_array_new(FALSE, TRUE, sizeof(SimSample)));
         number = traces->series->len;
         g_hash_table_insert(traces->index, copy, GUINT_TO_POINTER(number));
     }
@@ -108,9 +117,35 @@ static const char *add_line(SimTraces *traces, const char *line, guint begin)
             continue;
         if (!read_percent(*word, &percent))
             return "a value is not a valid percentage of a core";
-        gfloat value = (gfloat)percent;
+        SimSample value = {.use[HA_RESOURCE_CPU] = (gfloat)percent};
         g_array_append_val(series, value);
     }
+    traces->n_steps = MAX(traces->n_steps, series->len);
+    return NULL;
+}
+
+/* As add_line, for a row of a table. */
+static const char *add_row(SimTraces *traces, const char *line, guint begin)
+{
+    enum { VM, STEP, VCPUS, CPU, MEM, MEM_USED, DISK, NET, COLUMNS };
+    g_auto(GStrv) cells = g_strsplit(line, ",", -1);
+    gfloat values[COLUMNS];
+    if (g_strv_length(cells) != COLUMNS || !*cells[VM])
+        return "the number of values is wrong";
+    for (guint i = STEP; i < COLUMNS; i++) {
+        char *end;
+        gdouble value = g_ascii_strtod(g_strstrip(cells[i]), &end);
+        if (end == cells[i] || *end || !(value >= 0 && value <= G_MAXINT32))
+            return "a value is not a valid number";
+        values[i] = (gfloat)value;
+    }
+    if (values[STEP] > STEPS_MAX)
+        return "the step is above " G_STRINGIFY(STEPS_MAX);
+    guint step = begin + (guint)values[STEP];
+    GArray *series = series_of(traces, cells[VM], step + 1);
+    g_array_index(series, SimSample, step) =
+        (SimSample){{values[CPU], values[MEM_USED], values[DISK] / 1024, [HA_RESOURCE_NET_OUT] = values[NET] / 1024},
+            (guint32)values[VCPUS], (guint32)values[MEM]};
     traces->n_steps = MAX(traces->n_steps, series->len);
     return NULL;
 }
@@ -122,15 +157,17 @@ gboolean sim_traces_add(SimTraces *traces, const char *path, GError **error)
         g_prefix_error(error, "cannot read %s: ", path);
         return FALSE;
     }
-    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+    g_auto(GStrv) lines = g_strsplit(text + (g_str_has_prefix(text, BOM) ? strlen(BOM) : 0), "\n", -1);
     guint begin = traces->n_steps;
-    for (guint i = 0; lines[i]; i++) {
+    gboolean table = lines[0] && g_ascii_strcasecmp(g_strchomp(lines[0]), SIM_TRACE_HEADER) == 0;
+    traces->all_resources |= table;
+    for (guint i = table ? 1 : 0; lines[i]; i++) {
         g_strchomp(lines[i]);
-        const char *wrong = *lines[i] ? add_line(traces, lines[i], begin) : NULL;
+        const char *wrong = *lines[i] ? (table ? add_row : add_line)(traces, lines[i], begin) : NULL;
         if (!wrong)
             continue;
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-            "%s, line %u: %s; each line must have a VM's name, then one number for every 5 minutes", path, i + 1, wrong);
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s, line %u: %s; each line must have %s", path, i + 1,
+            wrong, table ? SIM_TRACE_HEADER : "a VM's name, then one number for every 5 minutes");
         return FALSE;
     }
     return TRUE;

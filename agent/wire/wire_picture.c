@@ -10,15 +10,18 @@ static void drop_figures(Hactl__Report *report)
     report->has_time_s = report->has_newest_note = FALSE;
     report->has_mem_available_bytes = report->has_cpu_permille = report->has_load1_permille = FALSE;
     report->has_psi_cpu_permille = report->has_psi_memory_permille = report->has_psi_io_permille = FALSE;
+    report->has_swapped_bytes = FALSE;
+    report->n_cards = 0;
     report->n_beats = 0; /* ages; a host that is lost shows in who is a member */
     for (gsize i = 0; i < report->n_storage; i++) {
         Hactl__ReportStorage *storage = report->storage[i];
         storage->has_free_bytes = storage->has_full_in_s = storage->has_good_age_ms = FALSE;
-        storage->has_latency_us = storage->has_latency_high_us = FALSE;
+        storage->has_latency_us = storage->has_latency_high_us = storage->has_queued_us = FALSE;
     }
     for (gsize i = 0; i < report->n_vms; i++) {
         Hactl__ReportVm *vm = report->vms[i];
-        vm->has_rss_bytes = vm->has_cpu_permille = vm->has_written_bytes_per_s = FALSE;
+        vm->has_disk_bytes_per_s = vm->has_net_in_bytes_per_s = vm->has_net_out_bytes_per_s = FALSE;
+        vm->has_rss_bytes = vm->has_cpu_permille = vm->has_written_bytes_per_s = vm->has_disk_latency_us = FALSE;
     }
 }
 

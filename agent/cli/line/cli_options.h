@@ -87,6 +87,7 @@ typedef struct {
     char *site;      /* nullable */
     gboolean script, overwrite;
     gboolean changes, brief;
+    char *balance_by;
     gboolean prune, stop, moves, plan_off, pending;
     char *reason; /* nullable */
     char *to_storage; /* nullable */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/plan/ha_balance_plan.h"
+#include "agent/core/plan/ha_supply.h"
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_fence.h"
@@ -35,6 +36,19 @@ static void say(GPtrArray *lines, const char *format, ...)
 
 /* ---- a VM ---- */
 
+static void say_uses(const HaCore *core, const char *vm, GPtrArray *lines)
+{
+    const HaTrend *trends = ha_load_trends(core->view->load, vm);
+    g_autoptr(GString) text = g_string_new(NULL);
+    for (HaResource resource = HA_RESOURCE_MEMORY; resource < HA_RESOURCES; resource++) {
+        g_autofree char *amount = ha_resource_amount(resource, trends[resource].recent);
+        if (trends[resource].seconds > 0)
+            g_string_append_printf(text, "%s%s of %s", text->len ? ", " : "", amount, ha_resource_name(resource));
+    }
+    if (text->len)
+        say(lines, "in the last minute the VM used %s", text->str);
+}
+
 static void say_where(const HaCore *core, const HaConfigVm *vm, GPtrArray *lines)
 {
     HaWhere where = ha_view_where(core->view, vm->name);
@@ -55,6 +69,7 @@ static void say_where(const HaCore *core, const HaConfigVm *vm, GPtrArray *lines
         " of a core on average, peak " PERCENT,
         vm->name, where.node, ha_vm_state_word(where.state), mem_mib, load.seconds, PERCENT_OF(load.mean_permille),
         PERCENT_OF(load.peak_permille));
+    say_uses(core, vm->name, lines);
 }
 
 /* What keeps it down, or up, though no host refused it. */
@@ -304,6 +319,17 @@ static void say_wish(const HaCore *core, const HaConfigNode *node, GPtrArray *li
     }
 }
 
+static void say_supply(const HaCore *core, const char *node, HaResource resource, GPtrArray *lines)
+{
+    HaSupply supply = ha_supply_of(core->view, node, resource);
+    g_autofree char *used = ha_resource_amount(resource, supply.used);
+    g_autofree char *capacity = ha_resource_amount(resource, supply.capacity);
+    const char *full = resource == HA_RESOURCE_MEMORY ? "; the host stalls on memory" : "; the link is saturated";
+    if (supply.known)
+        say(lines, "%s used in the last minute: %s%s%s%s", ha_resource_name(resource), used,
+            supply.capacity > 0 ? " of " : "", supply.capacity > 0 ? capacity : "", supply.exhausted ? full : "");
+}
+
 static void say_load(const HaCore *core, const HaConfigNode *node, GPtrArray *lines)
 {
     HaLimits limits = ha_core_limits(core);
@@ -327,6 +353,8 @@ static void say_load(const HaCore *core, const HaConfigNode *node, GPtrArray *li
     if (it->load_fixed)
         say(lines, "this includes " PERCENT " used by domains that hactl does not manage or migrate",
             PERCENT_OF(it->load_fixed / (MAX(it->cores, 1) * 1000ull)));
+    for (HaResource resource = HA_RESOURCE_MEMORY; resource < HA_RESOURCES; resource++)
+        say_supply(core, node->node, resource, lines);
     say(lines, it->takes ? "the host accepts VMs" : "the host currently accepts no VMs");
 }
 
@@ -340,14 +368,7 @@ static void say_balance(const HaCore *core, GPtrArray *lines)
     else if (!ha_fence_permits(config, &why))
         say(lines, "automatic load balancing is suspended: %s", why);
     else {
-        HaBalanceState state = ha_balance_seen(core);
-        HaQuiet quiet = ha_option_quiet(config);
-        HaLimits limits = ha_core_limits(core);
-        g_autoptr(HaCluster) cluster = ha_cluster_new(core->view, &limits, HA_CLUSTER_EXPECTED);
-        ha_balance_hold(cluster, HA_BALANCE_BY_ITSELF, NULL);
-        g_auto(HaBalanceDecision) decision = ha_balance_decide(
-            cluster->problem, level, &quiet, &state, core->view->now_s);
-        g_autofree char *sentence = ha_balance_sentence(&decision, level);
+        g_autofree char *sentence = ha_balance_explain(core, level);
         say(lines, "balance: %s", sentence);
     }
 }

@@ -15,6 +15,8 @@ typedef struct {
     Bucket buckets[HA_LOAD_BUCKETS]; /* at number % HA_LOAD_BUCKETS */
     gint64 learnt_s;                 /* the forecast knows what was until then */
     HaForecast forecast;
+    gint64 reported_ms;
+    HaTrend trends[HA_RESOURCES];
 } Entry;
 
 struct HaLoad {
@@ -63,6 +65,7 @@ void ha_load_put(HaLoad *load, const char *vm, gint64 now_ms, guint32 cpu_permil
         entry = g_new0(Entry, 1);
         entry->vm = g_strdup(vm);
         entry->first_s = entry->learnt_s = now_s;
+        entry->reported_ms = now_ms;
         ha_sorted_put(load->entries, entry);
     }
     if (!any_recent(entry, now_ms)) /* it was away: what lies between is not known */
@@ -76,6 +79,35 @@ void ha_load_put(HaLoad *load, const char *vm, gint64 now_ms, guint32 cpu_permil
         ha_forecast_put(&entry->forecast, ha_load_get(load, vm, now_ms).mean_permille / 1000.0);
         entry->learnt_s = now_s;
     }
+}
+
+double ha_load_reported(const HaReportVm *vm, HaResource resource)
+{
+    const guint64 bytes[HA_RESOURCES] = {
+        [HA_RESOURCE_MEMORY] = vm->rss_bytes,
+        [HA_RESOURCE_DISK] = vm->disk_bytes_per_s,
+        [HA_RESOURCE_NET_IN] = vm->net_in_bytes_per_s,
+        [HA_RESOURCE_NET_OUT] = vm->net_out_bytes_per_s,
+    };
+    return (double)bytes[resource] / HA_MIB;
+}
+
+void ha_load_put_report(HaLoad *load, const HaReportVm *vm, gint64 now_ms)
+{
+    ha_load_put(load, vm->name, now_ms, vm->cpu_permille);
+    Entry *entry = ha_sorted_find(load->entries, vm->name);
+    double seconds = (double)(now_ms - entry->reported_ms) / 1000;
+    entry->reported_ms = now_ms;
+    for (HaResource resource = HA_RESOURCE_MEMORY; resource < HA_RESOURCES; resource++)
+        if (ha_load_reported(vm, resource) > 0)
+            ha_trend_put(&entry->trends[resource], ha_load_reported(vm, resource), seconds);
+}
+
+const HaTrend *ha_load_trends(const HaLoad *load, const char *vm)
+{
+    static const HaTrend unknown[HA_RESOURCES];
+    const Entry *entry = ha_sorted_find(load->entries, vm);
+    return entry ? entry->trends : unknown;
 }
 
 /* The half minute under way is judged by a sample or two: it counts only while there is none that is whole. */

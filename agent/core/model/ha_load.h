@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_load - how busy each VM has been: CPU over the last five minutes, mean and peak. Every core hears every report, so
- * each keeps the same history, and a new leader need not wait for one.
+ * ha_load - how busy each VM has been: CPU over the last five minutes, mean and peak, and the trends of the other
+ * resources. Every core hears every report, so each keeps the same history, and a new leader need not wait for one.
  */
 #ifndef HA_LOAD_H
 #define HA_LOAD_H
 
-#include "agent/core/model/ha_forecast.h"
+#include "agent/core/model/ha_report.h"
+#include "agent/core/model/ha_resource.h"
 
 #define HA_LOAD_BUCKETS 10u
 #define HA_LOAD_BUCKET_S 30
@@ -32,6 +33,12 @@ HaLoadFigure ha_load_get(const HaLoad *load, const char *vm, gint64 now_ms);
 guint32 ha_load_counted(HaLoadFigure figure);
 /** ha_load_forecast - what was learnt of it. Returns: borrowed; NULL while it is known for less than five minutes. */
 const HaForecast *ha_load_forecast(const HaLoad *load, const char *vm);
+/** ha_load_reported - what @vm uses of a resource other than the CPU, in its unit. Returns: 0 if unknown. */
+double ha_load_reported(const HaReportVm *vm, HaResource resource);
+/** ha_load_put_report - ha_load_put, and a sample of each other resource that is known. */
+void ha_load_put_report(HaLoad *load, const HaReportVm *vm, gint64 now_ms);
+/** ha_load_trends - Returns: borrowed, [HA_RESOURCES]; zeroed for the CPU and for what is unknown. */
+const HaTrend *ha_load_trends(const HaLoad *load, const char *vm);
 /** ha_load_trim - forget VMs that nothing was heard of for a window. */
 void ha_load_trim(HaLoad *load, gint64 now_ms);
 

@@ -88,6 +88,12 @@ static gboolean read_suggest(const char *text, guint64 *value)
     return read_word(text, words, value) || read_yes(text, value);
 }
 
+static gboolean read_even(const char *text, guint64 *value)
+{
+    static const char *const words[] = {"pressure", "even", NULL};
+    return read_word(text, words, value);
+}
+
 static gboolean read_spare(const char *text, guint64 *value)
 {
     if (*text && ha_typed_never(text)) {
@@ -196,6 +202,8 @@ static const Row rows[HA_OPTIONS] = {
     [HA_OPTION_BALANCE_QUIET] = {"hactl-balance-quiet", read_quiet, 0, 0,
         "all hours count as quiet hours, and automatic load balancing is off", "22:00-06:30",
         "time ranges in UTC, separated by commas, or none"},
+    [HA_OPTION_BALANCE_MEMORY] = {"hactl-balance-memory", read_even, 0, 0, "memory is not evened out automatically",
+        "even", "pressure or even"},
     [HA_OPTION_BALANCE_CONSOLIDATE] = {"hactl-balance-consolidate", read_suggest, 0, 0,
         "hactl does not suggest hosts to power off", "suggest", "suggest or never"},
     [HA_OPTION_SPARE_HOSTS] = {"hactl-spare-hosts", read_spare, 1, 1, NULL, "1", "0 to 3"},

@@ -16,6 +16,7 @@
 typedef enum {
     HA_OPTION_BALANCE_LEVEL,       /* hactl-balance-level: 0 off, else a level of ha_balance.h */
     HA_OPTION_BALANCE_QUIET,       /* hactl-balance-quiet: ha_option_quiet() */
+    HA_OPTION_BALANCE_MEMORY,      /* hactl-balance-memory: 1 even, 0 pressure */
     HA_OPTION_BALANCE_CONSOLIDATE, /* hactl-balance-consolidate: 1 suggest, 0 never */
     HA_OPTION_SPARE_HOSTS,         /* hactl-spare-hosts */
     HA_OPTION_HEARTBEAT,           /* hactl-heartbeat: ha_option_places() */

@@ -61,11 +61,15 @@ static gboolean is_filling(gboolean was, const HaReportStorage *said)
 
 void ha_pool_trend_look(HaPoolTrend *trend, gint64 now_ms, HaReportStorage *said)
 {
+    trend->quickest_us = trend->n_looks ? MIN(trend->quickest_us, said->latency_us) : said->latency_us;
     trend->took_us[trend->n_looks++ % HA_POOL_LOOKS] = said->latency_us;
     said->latency_us = latency(trend, HA_POOL_LOOKS, 50);
     said->latency_high_us = latency(trend, HA_POOL_LOOKS, 95);
-    if (trend->n_looks >= HA_POOL_FEW_LOOKS)
-        trend->slow = latency(trend, HA_POOL_FEW_LOOKS, 50) > (trend->slow ? HA_POOL_QUICK_US : HA_POOL_SLOW_US);
+    if (trend->n_looks >= HA_POOL_FEW_LOOKS) {
+        guint32 recent_us = latency(trend, HA_POOL_FEW_LOOKS, 50);
+        trend->slow = recent_us > (trend->slow ? HA_POOL_QUICK_US : HA_POOL_SLOW_US);
+        said->queued_us = MAX(recent_us - trend->quickest_us, 1);
+    }
     if (said->total_bytes) {
         keep_free(trend, now_ms, said->free_bytes);
         said->full_in_s = full_in_s(trend, now_ms, said);

@@ -22,6 +22,7 @@
 
 typedef struct {
     guint32 took_us[HA_POOL_LOOKS];
+    guint32 quickest_us;
     guint n_looks; /* ever */
     struct {
         gint64 at_ms;
@@ -34,7 +35,7 @@ typedef struct {
 /**
  * ha_pool_trend_look - a look that was answered.
  * @said: latency_us is that of this look, total_bytes and free_bytes are the filesystem's. Then latency_us,
- * latency_high_us, full_in_s, slow and filling are what the trend says.
+ * latency_high_us, queued_us, full_in_s, slow and filling are what the trend says.
  */
 void ha_pool_trend_look(HaPoolTrend *trend, gint64 now_ms, HaReportStorage *said);
 

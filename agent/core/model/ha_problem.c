@@ -262,6 +262,10 @@ static const HaProblem storage[] = {
     {"storage-warns", STATUS, 0, "a pool is full, slow, read-only or the wrong one",
         "The pool responds, but VMs on it may be paused, slow or unable to start on this host. 'hactl pool list' shows "
         "each host's state. Free some space, or repair the mount."},
+    {"storage-slow", STATUS | CHECK, 10, "a pool is slow for all hosts",
+        "Requests to the pool are delayed on every host, so the bottleneck is the storage server or its own network "
+        "link. "
+        "Load balancing migrates no VM for this. Reduce the load, or move disks elsewhere with 'hactl storage move'."},
     {"pool-setup", STATUS | CHECK, 10, "a host cannot set up a named pool",
         "The host cannot mount a pool that was added with 'hactl pool add', sees other storage at its path, or cannot "
         "remove a pool that the cluster no longer has. Remove the cause that the message names. hactld retries every "

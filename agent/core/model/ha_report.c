@@ -30,6 +30,10 @@ static const HaField report_vm_fields[] = {
     {HA_AT(HaReportVm, rss_bytes), HA_FIELD_BYTES},
     {HA_AT(HaReportVm, vcpus), HA_FIELD_NUMBER},
     {HA_AT(HaReportVm, cpu_permille), HA_FIELD_NUMBER, HA_FIELD_VIEW},
+    {HA_AT(HaReportVm, disk_bytes_per_s), HA_FIELD_BYTES, HA_FIELD_OPTIONAL},
+    {HA_AT(HaReportVm, net_in_bytes_per_s), HA_FIELD_BYTES, HA_FIELD_OPTIONAL},
+    {HA_AT(HaReportVm, net_out_bytes_per_s), HA_FIELD_BYTES, HA_FIELD_OPTIONAL},
+    {HA_AT(HaReportVm, disk_latency_us), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
     {HA_AT(HaReportVm, failure), HA_FIELD_TEXT},
     {HA_AT(HaReportVm, definition), HA_FIELD_HASH},
     {HA_AT(HaReportVm, cpu), HA_FIELD_LABEL, HA_FIELD_EXACT},
@@ -61,6 +65,7 @@ static const HaField report_storage_fields[] = {
     {HA_AT(HaReportStorage, fault), HA_FIELD_WORD, HA_FIELD_DETAIL, .end = HA_POOL_FAULTS},
     {HA_AT(HaReportStorage, latency_us), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
     {HA_AT(HaReportStorage, latency_high_us), HA_FIELD_NUMBER, HA_FIELD_DETAIL},
+    {HA_AT(HaReportStorage, queued_us), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
     {HA_AT(HaReportStorage, good_age_ms), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
     {HA_AT(HaReportStorage, slow), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {NULL},
@@ -103,6 +108,19 @@ static const HaField beat_fields[] = {
 };
 static const HaRecord beat_record = {beat_fields, sizeof(HaReportBeat), (GDestroyNotify)ha_report_beat_free};
 
+static const HaField card_fields[] = {
+    {HA_AT(HaReportCard, name), HA_FIELD_LABEL},
+    {HA_AT(HaReportCard, speed_bytes_per_s), HA_FIELD_BYTES},
+    {HA_AT(HaReportCard, in_bytes_per_s), HA_FIELD_BYTES},
+    {HA_AT(HaReportCard, out_bytes_per_s), HA_FIELD_BYTES},
+    {HA_AT(HaReportCard, guests), HA_FIELD_YES_NO},
+    {HA_AT(HaReportCard, addressed), HA_FIELD_YES_NO},
+    {HA_AT(HaReportCard, migrations), HA_FIELD_YES_NO},
+    {HA_AT(HaReportCard, bridges), HA_FIELD_LABEL, .list = HA_REPORT_BRIDGES_MAX},
+    {NULL},
+};
+const HaRecord ha_report_card_record = {card_fields, sizeof(HaReportCard), (GDestroyNotify)ha_report_card_free};
+
 static const HaField report_fields[] = {
     {HA_AT(HaReport, node), HA_FIELD_NODE},
     {HA_AT(HaReport, node_id), HA_FIELD_NUMBER, HA_FIELD_POSITIVE},
@@ -115,6 +133,7 @@ static const HaField report_fields[] = {
     {HA_AT(HaReport, mem_total_bytes), HA_FIELD_BYTES, .doc = "the host's memory"},
     {HA_AT(HaReport, mem_available_bytes), HA_FIELD_BYTES, .doc = "memory that is available now"},
     {HA_AT(HaReport, mem_reserve_bytes), HA_FIELD_BYTES, .doc = "memory reserved for the host itself"},
+    {HA_AT(HaReport, swapped_bytes), HA_FIELD_BYTES, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, cpu_permille), HA_FIELD_NUMBER, .doc = "of all cores, 0 to 1000"},
     {HA_AT(HaReport, load1_permille), HA_FIELD_NUMBER, .doc = "1-minute load average x 1000"},
     {HA_AT(HaReport, psi_cpu_permille), HA_FIELD_NUMBER, .doc = "CPU pressure over 10 s"},
@@ -137,6 +156,8 @@ static const HaField report_fields[] = {
     {HA_AT(HaReport, ends), HA_FIELD_RECORD, HA_FIELD_SORTED, .list = 256, .record = &ha_report_end_record},
     {HA_AT(HaReport, transfers), HA_FIELD_RECORD, HA_FIELD_SORTED, .list = 256, .record = &ha_transfer_record},
     {HA_AT(HaReport, sensors), HA_FIELD_RECORD, HA_FIELD_SORTED, .list = 64, .record = &sensor_record},
+    {HA_AT(HaReport, cards), HA_FIELD_RECORD, HA_FIELD_SORTED, .list = HA_REPORT_CARDS_MAX,
+        .record = &ha_report_card_record},
     {HA_AT(HaReport, alerts), HA_FIELD_RECORD, .list = HA_ALERTS_MAX, .record = &ha_alert_record},
     {HA_AT(HaReport, beats), HA_FIELD_RECORD, .list = 128, .record = &beat_record},
     {HA_AT(HaReport, facts), HA_FIELD_RECORD, .list = 1024, .record = &ha_fact_record},
@@ -212,6 +233,18 @@ void ha_report_cpu_free(HaReportCpu *cpu)
     ha_record_free(&cpu_record, cpu);
 }
 
+HaReportCard *ha_report_card_new(const char *name)
+{
+    HaReportCard *card = ha_record_new(&ha_report_card_record);
+    card->name = g_strdup(name);
+    return card;
+}
+
+void ha_report_card_free(HaReportCard *card)
+{
+    ha_record_free(&ha_report_card_record, card);
+}
+
 HaReportBeat *ha_report_beat_new(const char *place, const char *node)
 {
     HaReportBeat *beat = g_new0(HaReportBeat, 1);
@@ -277,6 +310,7 @@ void ha_report_sort(HaReport *report)
     ha_sorted_sort(report->ends);
     ha_sorted_sort(report->transfers);
     ha_sorted_sort(report->sensors);
+    ha_sorted_sort(report->cards);
     ha_facts_sort(report->facts);
 }
 

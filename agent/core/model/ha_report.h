@@ -40,6 +40,10 @@ typedef struct {
     guint64 rss_bytes; /* of the QEMU process; 0 unknown */
     guint32 vcpus;
     guint32 cpu_permille; /* of one core, over the last sample; may pass 1000 */
+    /* Over the last sample, and at least 1; 0: not measured yet, or an earlier hactld. */
+    guint64 disk_bytes_per_s, net_in_bytes_per_s, net_out_bytes_per_s;
+    guint32
+        disk_latency_us; /* mean of a request, in the best of the last three samples; 0: few requests, or as above */
     HaMigration migration;
     char *failure; /* nullable: why its last migration away from here failed, for half a minute after (Pacemaker keeps
                       no reason) */
@@ -103,6 +107,7 @@ typedef struct {
     /* of any storage */
     guint32 good_age_ms; /* since the last probe that succeeded, or else the first one; 0: an earlier hactld */
     guint32 latency_us, latency_high_us; /* of the last looks: the median, and what 95 of 100 stay below */
+    guint32 queued_us; /* the last minute's median above the quickest probe ever, at least 1; 0: unknown */
     gboolean slow, filling;              /* with hysteresis: ha_pool_trend.h */
     HaPoolFault fault;                   /* beside the other hosts': ha_pool_fault.h, ha_pool_device.h */
     HaDevice *device; /* nullable: which disk a "block:" key is here; NULL: it can't be told, or an earlier hactld */
@@ -118,6 +123,19 @@ typedef struct {
     guint32 age_ms; /* for so long it had not changed when it was last read, a moment before the report */
     gboolean moves; /* it has changed since it was first read; so has what this host writes itself */
 } HaReportBeat;
+
+#define HA_REPORT_CARDS_MAX 32u
+#define HA_REPORT_BRIDGES_MAX 1024u
+
+/* A network card or bond whose speed is known. */
+typedef struct {
+    char *name; /* first: sorted by it */
+    guint64 speed_bytes_per_s, in_bytes_per_s, out_bytes_per_s;
+    gboolean guests;     /* a running VM is attached to it */
+    gboolean addressed;  /* the host has an address on it, so it may lead to storage */
+    gboolean migrations; /* migrations take it, or may */
+    GPtrArray *bridges;  /* char*: those whose uplink it is */
+} HaReportCard;
 
 /* What watches the host's hardware, and whether it can (docs/health.md). */
 typedef struct {
@@ -138,6 +156,7 @@ typedef struct {
     guint64 mem_total_bytes;
     guint64 mem_available_bytes;
     guint64 mem_reserve_bytes; /* kept for the host itself */
+    guint64 swapped_bytes;     /* swap space in use; 0 also from an earlier hactld */
     guint32 cpu_permille;      /* of all cores, 0..1000 */
     guint32 load1_permille;    /* 1-minute load average x 1000 */
     guint32 psi_cpu_permille, psi_memory_permille,
@@ -158,13 +177,14 @@ typedef struct {
     GPtrArray *ends;             /* HaReportEnd*, ascending name */
     GPtrArray *transfers;        /* HaTransfer*, ascending vm: migrations away from here that ended lately */
     GPtrArray *sensors;          /* HaReportSensor*, ascending name: those that are on and have looked */
+    GPtrArray *cards;            /* HaReportCard*, ascending name; none from an earlier hactld */
     GPtrArray *alerts;           /* HaAlert* (ha_alert.h): what they warn of now */
     GPtrArray *beats;            /* HaReportBeat*, in no order */
     GPtrArray *facts;            /* HaFact*, sorted: what else it stands on (agent/core/ground/ha_ground.h) */
 } HaReport;
 
 extern const HaRecord ha_report_record, ha_report_vm_record, ha_migration_record, ha_report_storage_record,
-    ha_report_end_record;
+    ha_report_end_record, ha_report_card_record;
 
 /** ha_migration_set_step - @text: UTF-8; what is too long is cut, control characters are left out. */
 void ha_migration_set_step(HaMigration *migration, const char *text);
@@ -173,6 +193,9 @@ HaReportVm *ha_report_vm_new(const char *name);
 void ha_report_vm_free(HaReportVm *vm);
 HaReportStorage *ha_report_storage_new(const char *key, gboolean ok, const char *reason);
 void ha_report_storage_free(HaReportStorage *storage);
+
+HaReportCard *ha_report_card_new(const char *name);
+void ha_report_card_free(HaReportCard *card);
 
 HaReportBeat *ha_report_beat_new(const char *place, const char *node);
 void ha_report_beat_free(HaReportBeat *beat);

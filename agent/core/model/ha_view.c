@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_view.h"
 
+#include "agent/core/model/ha_host_load.h"
 #include "agent/core/model/ha_pool_device.h"
 #include "agent/core/model/ha_pool_fault.h"
 #include "agent/core/model/ha_sorted.h"
@@ -46,6 +47,7 @@ HaView *ha_view_new(const char *self, guint32 self_id)
     view->partings = g_ptr_array_new_with_free_func((GDestroyNotify)report_entry_free);
     view->needs = g_ptr_array_new_with_free_func((GDestroyNotify)ha_needs_free);
     view->load = ha_load_new();
+    view->host_loads = g_ptr_array_new_with_free_func((GDestroyNotify)ha_host_load_free);
     return view;
 }
 
@@ -60,6 +62,7 @@ void ha_view_free(HaView *view)
     g_ptr_array_unref(view->partings);
     g_ptr_array_unref(view->needs);
     ha_load_free(view->load);
+    g_ptr_array_unref(view->host_loads);
     ha_config_free(view->config);
     g_free(view->awaited);
     g_free(view);
@@ -97,7 +100,7 @@ static void feed_load(HaView *view, const HaReport *report)
     for (guint i = 0; i < report->vms->len; i++) {
         const HaReportVm *vm = report->vms->pdata[i];
         if (vm->state == HA_VM_RUNNING || vm->state == HA_VM_MIGRATING)
-            ha_load_put(view->load, vm->name, view->now_ms, vm->cpu_permille);
+            ha_load_put_report(view->load, vm, view->now_ms);
     }
 }
 
@@ -143,6 +146,7 @@ void ha_view_put_report(HaView *view, HaReport *report)
     if (ha_sorted_index(view->partings, report->node, &parting))
         g_ptr_array_remove_index(view->partings, parting);
     judge_storage(view, report);
+    ha_host_load_put(view, report);
 }
 
 void ha_view_put_config(HaView *view, HaConfig *config)

@@ -42,6 +42,7 @@ typedef struct {
     char *awaited;       /* nullable: "Pacemaker on ... to ..."; config is then from before that gap (ha_gap.h) */
     GPtrArray *needs;    /* HaNeeds*, ascending hash */
     HaLoad *load;        /* how busy each VM has been, fed by the reports */
+    GPtrArray *host_loads; /* HaHostLoad*, ascending node */
 } HaView;
 
 HaView *ha_view_new(const char *self, guint32 self_id);

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/core/plan/ha_relieve.h"
+#include "agent/core/plan/ha_even.h"
 
 #define FULL_PERMILLE 900u /* of its cores: from here on VMs wait for each other */
 
@@ -56,7 +56,7 @@ static HaSolution *solve(const HaProblem *problem, guint32 target_permille, cons
     HaSolution *solution = NULL;
     for (guint32 target = target_permille; target < have; target += (have - target + 3) / 4 + 10) {
         ha_solution_free(solution);
-        solution = ha_solve_quickest(problem, target, 0);
+        solution = ha_even_cpu(problem, target);
         if (solution->reached && solution->moves->len)
             return solution;
     }
@@ -75,42 +75,79 @@ static HaBalanceVerdict judge(const HaProblem *problem, const HaBalanceLevel *le
     decision->cost_core_s = relief.cost_core_s;
     if (!relief.solution->moves->len)
         return relief.gain_core_s ? HA_BALANCE_NOT_WORTH : HA_BALANCE_NO_WAY;
+    decision->shortage = relief.shortage;
     decision->after = load_after(problem, relief.solution);
     return HA_BALANCE_MOVES;
+}
+
+/* Is it too early, or the wrong hour? Sets the verdict if so. */
+static gboolean must_wait(
+    HaBalanceDecision *decision, const HaBalanceLevel *level, const HaQuiet *quiet, gint64 *since_s, gint64 now_s)
+{
+    if (!*since_s)
+        *since_s = now_s;
+    decision->wait_s = MAX(*since_s + level->lasting_s - now_s, 0);
+    if (decision->wait_s || (quiet && ha_quiet_now(quiet, now_s))) {
+        decision->verdict = decision->wait_s ? HA_BALANCE_WAITS : HA_BALANCE_QUIET;
+        return TRUE;
+    }
+    *since_s = now_s; /* whatever comes of it: the next decision waits again */
+    return FALSE;
 }
 
 HaBalanceDecision ha_balance_decide(
     const HaProblem *problem, guint level_number, const HaQuiet *quiet, HaBalanceState *state, gint64 now_s)
 {
     const HaBalanceLevel *level = ha_balance_level(level_number);
-    HaBalanceDecision decision = {.before = ha_problem_load(problem), .lost_core_s = ha_relieve_worst(problem)};
+    HaBalanceDecision decision = {.before = ha_problem_load(problem), .shortage = ha_relieve_worst(problem)};
     decision.after = decision.before;
-    if (decision.lost_core_s * 1000 <= (guint64)ha_relieve_cost(1024) * level->worth_permille) {
+    if (decision.shortage.lost_core_s * 1000 <= ha_contention_cost(1024) * level->worth_permille) {
         state->since_s = 0;
+        decision.shortage = (HaShortage){0};
         decision.verdict =
             above(&decision.before, level->trigger_permille) ? HA_BALANCE_NOT_BUSY : HA_BALANCE_LEVEL_ENOUGH;
-        return decision;
+    } else if (!must_wait(&decision, level, quiet, &state->since_s, now_s)) {
+        decision.verdict = judge(problem, level, &decision);
     }
-    if (!state->since_s)
-        state->since_s = now_s;
-    decision.wait_s = state->since_s + level->lasting_s - now_s;
-    if (decision.wait_s > 0) {
-        decision.verdict = HA_BALANCE_WAITS;
-        return decision;
-    }
-    decision.wait_s = 0;
-    if (quiet && ha_quiet_now(quiet, now_s)) {
-        decision.verdict = HA_BALANCE_QUIET;
-        return decision;
-    }
-    state->since_s = now_s; /* whatever comes of it: the next decision waits again */
-    decision.verdict = judge(problem, level, &decision);
     return decision;
 }
 
-HaBalanceDecision ha_balance_ask(const HaProblem *problem, guint level_number)
+static HaBalanceDecision memory_as_it_is(const HaProblem *problem)
+{
+    HaSolveLoad load = ha_even_memory_load(problem, NULL);
+    return (HaBalanceDecision){HA_BALANCE_LEVEL_ENOUGH, .evens_memory = TRUE, .before = load, .after = load};
+}
+
+static void even_memory(const HaProblem *problem, guint32 target_permille, guint moves_max, HaBalanceDecision *decision)
+{
+    decision->solution = ha_even_memory(problem, target_permille, moves_max);
+    decision->verdict = decision->solution->moves->len ? HA_BALANCE_MOVES : HA_BALANCE_NO_WAY;
+    decision->after = ha_even_memory_load(problem, decision->solution);
+}
+
+HaBalanceDecision ha_balance_decide_memory(
+    const HaProblem *problem, guint level_number, const HaQuiet *quiet, HaBalanceState *state, gint64 now_s)
 {
     const HaBalanceLevel *level = ha_balance_level(level_number);
+    HaBalanceDecision decision = memory_as_it_is(problem);
+    if (!above(&decision.before, level->trigger_permille))
+        state->uneven_s = 0;
+    else if (!must_wait(&decision, level, quiet, &state->uneven_s, now_s))
+        even_memory(problem, level->target_permille, level->moves_max, &decision);
+    return decision;
+}
+
+HaBalanceDecision ha_balance_ask_memory(const HaProblem *problem, guint level)
+{
+    HaBalanceDecision decision = memory_as_it_is(problem);
+    guint32 target_permille = target_for(&decision.before, ha_balance_level(level));
+    if (above(&decision.before, target_permille))
+        even_memory(problem, target_permille, G_MAXUINT, &decision);
+    return decision;
+}
+
+static HaBalanceDecision level_cpu(const HaProblem *problem, const HaBalanceLevel *level)
+{
     HaBalanceDecision decision = {.before = ha_problem_load(problem), .verdict = HA_BALANCE_LEVEL_ENOUGH};
     guint32 target_permille = target_for(&decision.before, level);
     decision.after = decision.before;
@@ -122,8 +159,22 @@ HaBalanceDecision ha_balance_ask(const HaProblem *problem, guint level_number)
         return decision;
     decision.after = load_after(problem, decision.solution);
     decision.gain_core_s = ha_relieve_gain(problem, decision.solution);
-    decision.cost_core_s = ha_relieve_cost(decision.solution->cost);
+    decision.cost_core_s = ha_contention_cost(decision.solution->cost);
     return decision;
+}
+
+HaBalanceDecision ha_balance_ask(const HaProblem *problem, guint level)
+{
+    HaBalanceDecision relief = ha_balance_decide(problem, HA_BALANCE_LEVEL_MAX, NULL, &(HaBalanceState){0}, 0);
+    gboolean is_short = relief.shortage.resource != HA_RESOURCE_CPU;
+    if (is_short && relief.verdict == HA_BALANCE_MOVES)
+        return relief;
+    ha_balance_decision_clear(&relief);
+    HaBalanceDecision decision = level_cpu(problem, ha_balance_level(level));
+    if (!is_short || decision.verdict == HA_BALANCE_MOVES)
+        return decision;
+    ha_balance_decision_clear(&decision);
+    return relief; /* it says why the shortage stays */
 }
 
 void ha_balance_decision_clear(HaBalanceDecision *decision)
@@ -133,24 +184,55 @@ void ha_balance_decision_clear(HaBalanceDecision *decision)
 
 /* ---- words ---- */
 
-static char *lie(const HaSolveLoad *load)
+static char *situation(const HaBalanceDecision *decision, const char *host)
 {
-    return g_strdup_printf("the busiest host is at %u.%u %% CPU, the average is %u.%u %%", load->busiest_permille / 10,
-        load->busiest_permille % 10, load->mean_permille / 10, load->mean_permille % 10);
+    const HaShortage *shortage = &decision->shortage;
+    const HaSolveLoad *load = &decision->before;
+    if (shortage->resource != HA_RESOURCE_CPU) {
+        g_autofree char *demand = ha_resource_amount(shortage->resource, shortage->demand);
+        g_autofree char *capacity = ha_resource_amount(shortage->resource, shortage->capacity);
+        return g_strdup_printf("%s %s short of %s (demand %s, capacity %s)", host,
+            shortage->demand > shortage->capacity ? "is" : "may run", ha_resource_name(shortage->resource), demand,
+            capacity);
+    }
+    return g_strdup_printf("the %s host is at %u.%u %% %s, the average is %u.%u %%",
+        decision->evens_memory ? "fullest" : "busiest", load->busiest_permille / 10, load->busiest_permille % 10,
+        decision->evens_memory ? "allocated memory" : "CPU", load->mean_permille / 10, load->mean_permille % 10);
 }
 
 /* Of the worst node. */
 static char *lacks(const HaBalanceDecision *decision)
 {
-    return g_strdup_printf(
-        "a host may fall %" G_GUINT64_FORMAT " core-seconds short of its VMs' CPU demand in the next 30 minutes",
-        decision->lost_core_s);
+    if (decision->evens_memory)
+        return g_strdup("the memory is uneven");
+    if (decision->shortage.resource != HA_RESOURCE_CPU)
+        return g_strdup("its VMs may be slowed down");
+    return g_strdup_printf("a host may fall %" G_GUINT64_FORMAT
+                           " core-seconds short of its VMs' CPU demand in the next 30 minutes",
+        decision->shortage.lost_core_s);
 }
 
-char *ha_balance_sentence(const HaBalanceDecision *decision, guint level_number)
+static char *outcome(const HaBalanceDecision *decision, const char *before)
+{
+    GString *text = g_string_new(before);
+    guint n = decision->solution->moves->len, after = decision->after.busiest_permille;
+    g_string_append_printf(text, ": %u migration%s can ", n, n == 1 ? "" : "s");
+    if (decision->shortage.resource != HA_RESOURCE_CPU)
+        g_string_append(text, "relieve it");
+    else
+        g_string_append_printf(text, "bring the %s host to %u.%u %%", decision->evens_memory ? "fullest" : "busiest",
+            after / 10, after % 10);
+    if (!decision->evens_memory)
+        g_string_append_printf(text,
+            ", gaining %" G_GUINT64_FORMAT " core-seconds in 30 minutes at a cost of %" G_GUINT64_FORMAT,
+            decision->gain_core_s, decision->cost_core_s);
+    return g_string_free(text, FALSE);
+}
+
+char *ha_balance_sentence(const HaBalanceDecision *decision, guint level_number, const char *host)
 {
     const HaBalanceLevel *level = ha_balance_level(level_number);
-    g_autofree char *before = lie(&decision->before);
+    g_autofree char *before = situation(decision, host);
     g_autofree char *lost = lacks(decision);
     switch (decision->verdict) {
     case HA_BALANCE_LEVEL_ENOUGH:
@@ -169,10 +251,7 @@ char *ha_balance_sentence(const HaBalanceDecision *decision, guint level_number)
                                "only %" G_GUINT64_FORMAT,
             before, lost, decision->cost_core_s, decision->gain_core_s);
     case HA_BALANCE_MOVES:
-        return g_strdup_printf("%s: %u migration%s can bring the busiest host to %u.%u %%, gaining "
-                               "%" G_GUINT64_FORMAT " core-seconds in 30 minutes at a cost of %" G_GUINT64_FORMAT,
-            before, decision->solution->moves->len, decision->solution->moves->len == 1 ? "" : "s",
-            decision->after.busiest_permille / 10, decision->after.busiest_permille % 10, decision->gain_core_s, decision->cost_core_s);
+        return outcome(decision, before);
     case HA_BALANCE_VERDICTS:
         break;
     }

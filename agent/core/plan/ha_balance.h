@@ -4,7 +4,7 @@
  * was seen before go in, a decision with its numbers comes out. The leader (ha_balance_round.c), --dry-run and the
  * trace replay ask the same.
  *
- * By itself it moves what saves work: where a node may soon have less CPU than its VMs ask for (ha_relieve.h), and the
+ * By itself it moves what saves work: where a node may soon have less of a resource than its VMs ask for, and the
  * work saved outweighs what the moves cost. It never swings: every move lessens what may be lost, and a VM that was
  * moved stays for a while. An admin's request levels the load.
  * Rule R20: docs/internals/states.md.
@@ -13,7 +13,7 @@
 #define HA_BALANCE_H
 
 #include "agent/core/model/ha_quiet.h"
-#include "agent/core/plan/ha_solve.h"
+#include "agent/core/plan/ha_relieve.h"
 
 #define HA_BALANCE_LEVEL_MIN 1u /* conservative */
 #define HA_BALANCE_LEVEL_MAX 5u /* aggressive */
@@ -36,6 +36,7 @@ const HaBalanceLevel *ha_balance_level(guint level);
 /* What is remembered between two decisions; zeroed at first. Losing it costs one wait. */
 typedef struct {
     gint64 since_s; /* work is in danger since; 0: it is not */
+    gint64 uneven_s; /* likewise: the memory is uneven */
 } HaBalanceState;
 
 typedef enum {
@@ -52,9 +53,10 @@ typedef enum {
 typedef struct {
     HaBalanceVerdict verdict;
     HaSolution *solution; /* nullable; of at most moves_max moves when MOVES */
+    gboolean evens_memory; /* then before and after are of the allocated memory, not of the CPU */
     HaSolveLoad before, after;
-    guint64 lost_core_s; /* work that the worst node may leave undone in the next half hour */
-    guint64 gain_core_s; /* of such work, what the moves save */
+    HaShortage shortage; /* that the first move relieves, or else the worst */
+    guint64 gain_core_s; /* of the work that may be lost in the next half hour, what the moves save */
     guint64 cost_core_s; /* spent on sending memory */
     gint64 wait_s;       /* WAITS: ask again then */
 } HaBalanceDecision;
@@ -72,11 +74,18 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(HaBalanceDecision, ha_balance_decision_clear)
 HaBalanceDecision ha_balance_decide(
     const HaProblem *problem, guint level, const HaQuiet *quiet, HaBalanceState *state, gint64 now_s);
 
-/** ha_balance_ask - an admin asks now: the same plan, without the waiting, the quiet hours and the weighing, and with
- * all its moves. */
-HaBalanceDecision ha_balance_ask(const HaProblem *problem, guint level);
+/** ha_balance_decide_memory - the same for even memory, where an admin has set that (ha_even.h). */
+HaBalanceDecision ha_balance_decide_memory(
+    const HaProblem *problem, guint level, const HaQuiet *quiet, HaBalanceState *state, gint64 now_s);
 
-/** ha_balance_sentence - the decision in words, with its numbers. Returns: (transfer full). */
-char *ha_balance_sentence(const HaBalanceDecision *decision, guint level);
+/** ha_balance_ask - an admin asks now, so there is no waiting and there are no quiet hours. A shortage of memory, disk
+ * or network is relieved first; without one, the CPU load is leveled at any cost. */
+HaBalanceDecision ha_balance_ask(const HaProblem *problem, guint level);
+/** ha_balance_ask_memory - an admin asks for even memory. */
+HaBalanceDecision ha_balance_ask_memory(const HaProblem *problem, guint level);
+
+/** ha_balance_sentence - the decision in words, with its numbers. @host: the name of its shortage's node.
+ * Returns: (transfer full). */
+char *ha_balance_sentence(const HaBalanceDecision *decision, guint level, const char *host);
 
 #endif

@@ -59,6 +59,8 @@ typedef struct {
     guint32 wave;
     guint in_wave;
     guint64 smallest_mib;
+    HaContention *contention; /* after the moves so far */
+    gboolean evens_memory;
 } Builder;
 
 static guint permille_of(guint64 load, const HaSolveNode *node)
@@ -72,7 +74,7 @@ static guint permille_of(guint64 load, const HaSolveNode *node)
 static void fill(Builder *builder, const HaCluster *cluster, const HaLimits *limits)
 {
     const HaProblem *problem = cluster->problem;
-    *builder = (Builder){.cluster = cluster, .limits = limits};
+    *builder = (Builder){.cluster = cluster, .limits = limits, .contention = ha_contention_new(problem)};
     builder->load = g_new0(guint64, problem->n_nodes + 1);
     builder->mem = g_new0(guint64, problem->n_nodes + 1);
     builder->at_node = g_new0(guint, problem->n_nodes + 1);
@@ -89,6 +91,7 @@ static void fill(Builder *builder, const HaCluster *cluster, const HaLimits *lim
 
 static void clear(Builder *builder)
 {
+    ha_contention_free(builder->contention);
     g_free(builder->load);
     g_free(builder->mem);
     g_free(builder->mem_at_most);
@@ -113,7 +116,35 @@ static HaCandidate *candidate(const Builder *builder, guint32 vm, guint32 node, 
     return made;
 }
 
-static char *sentence(const Builder *builder, const HaSolveMove *move)
+static void add_change(GString *text, const Builder *builder, guint32 node, HaResource resource, double change)
+{
+    const HaSolveNode *it = &builder->cluster->problem->nodes[node];
+    double now =
+        builder->evens_memory ? (double)builder->mem[node] : ha_contention_demand(builder->contention, node, resource);
+    double capacity = builder->evens_memory ? (double)it->mem_mib : (double)it->supply[resource].capacity;
+    g_string_append(text, ha_cluster_node(builder->cluster, node));
+    if (capacity > 0)
+        g_string_append_printf(
+            text, " %.0f -> %.0f %%", 100 * MAX(now, 0) / capacity, 100 * MAX(now + change, 0) / capacity);
+    else
+        g_string_append(text, " not measured");
+}
+
+static char *resource_sentence(const Builder *builder, const HaSolveMove *move)
+{
+    const HaSolveVm *vm = &builder->cluster->problem->vms[move->vm];
+    HaSolveUse use = builder->evens_memory ? (HaSolveUse){.load = (float)vm->mem_mib} : vm->use[move->resource];
+    g_autofree char *amount = ha_resource_amount(move->resource, use.load);
+    GString *text = g_string_new(NULL);
+    g_string_append_printf(text, "the VM %s %s of %s; %s on ", builder->evens_memory ? "has" : "needs", amount,
+        ha_resource_name(move->resource), builder->evens_memory ? "allocated" : "demand");
+    add_change(text, builder, move->from, move->resource, -use.load);
+    g_string_append(text, ", on ");
+    add_change(text, builder, move->to, move->resource, use.load + use.extra);
+    return g_string_free(text, FALSE);
+}
+
+static char *cpu_sentence(const Builder *builder, const HaSolveMove *move)
 {
     const HaProblem *problem = builder->cluster->problem;
     const HaSolveVm *vm = &problem->vms[move->vm];
@@ -170,7 +201,7 @@ static void add_move(Builder *builder, const HaSolveMove *move, HaPlan *plan, co
     HaPlanMove *made = ha_plan_move_new(ha_cluster_vm(cluster, move->vm), ha_cluster_node(cluster, move->from));
     made->to = g_strdup(ha_cluster_node(cluster, move->to));
     made->reason = HA_REASON_BALANCE;
-    made->detail = sentence(builder, move);
+    made->detail = move->resource == HA_RESOURCE_CPU ? cpu_sentence(builder, move) : resource_sentence(builder, move);
     made->mem_mib = vm->mem_mib;
     ha_plan_foresee(cluster->view, builder->limits, made);
     for (guint32 node = 0; node < cluster->problem->n_nodes; node++)
@@ -179,20 +210,40 @@ static void add_move(Builder *builder, const HaSolveMove *move, HaPlan *plan, co
     made->wave = builder->wave;
     plan->estimate_ms += made->estimate_ms;
     g_ptr_array_add(plan->moves, made);
+    ha_contention_move(builder->contention, move->vm, move->to);
     builder->load[move->from] -= vm->load;
     builder->load[move->to] += vm->load;
     builder->mem[move->from] -= vm->mem_mib;
     builder->mem[move->to] += vm->mem_mib;
 }
 
-HaPlan *ha_balance_plan_new(const HaCluster *cluster, const HaSolution *solution, const HaLimits *limits)
+static HaPlan *build(
+    const HaCluster *cluster, const HaSolution *solution, const HaLimits *limits, gboolean evens_memory)
 {
     HaPlan *plan = ha_plan_new(NULL);
     g_autoptr(HaPromises) none = ha_promises_new();
     Builder builder;
     fill(&builder, cluster, limits);
+    builder.evens_memory = evens_memory;
     for (guint i = 0; i < solution->moves->len; i++)
         add_move(&builder, &g_array_index(solution->moves, HaSolveMove, i), plan, none);
     clear(&builder);
+    return plan;
+}
+
+HaPlan *ha_balance_plan_new(const HaCluster *cluster, const HaSolution *solution, const HaLimits *limits)
+{
+    return build(cluster, solution, limits, FALSE);
+}
+
+HaPlan *ha_balance_plan_of(
+    const HaCluster *cluster, const HaBalanceDecision *decision, guint level, const HaLimits *limits)
+{
+    guint32 node = decision->shortage.node;
+    HaPlan *plan = decision->verdict == HA_BALANCE_MOVES
+                       ? build(cluster, decision->solution, limits, decision->evens_memory)
+                       : ha_plan_new(NULL);
+    plan->why =
+        ha_balance_sentence(decision, level, node < cluster->problem->n_nodes ? ha_cluster_node(cluster, node) : "");
     return plan;
 }

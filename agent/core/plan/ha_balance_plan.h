@@ -12,6 +12,10 @@
  */
 HaPlan *ha_balance_plan_new(const HaCluster *cluster, const HaSolution *solution, const HaLimits *limits);
 
+/** ha_balance_plan_of - the same for a decision, with its sentence as `why`. It may have no moves. */
+HaPlan *ha_balance_plan_of(
+    const HaCluster *cluster, const HaBalanceDecision *decision, guint level, const HaLimits *limits);
+
 /* Who decides: only groups with balance auto are moved automatically; an admin also moves those that only suggest. */
 typedef enum { HA_BALANCE_BY_ITSELF, HA_BALANCE_BY_ADMIN } HaBalanceBy;
 

@@ -1,182 +1,129 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/plan/ha_relieve.h"
 
-#include <math.h>
-
-#include "agent/core/model/ha_forecast.h"
-
-#define CORE_S_PER_GIB 20u /* 10 s to send it, a core busy at each end */
-#define DOUBT 2.0          /* times the deviation that was learnt: the largest jumps are yet to be seen */
 #define STEPS_MAX 2000000u
-#define MICRO 1000000.0
+#define MOVE_SHARE 0.1 /* of a node's risk, which a precautionary move must remove */
 
 typedef struct {
     const HaProblem *problem;
     const HaRelieveTerms *terms;
-    guint32 *at; /* [vm] */
-    HaExpected *vms;
-    HaExpected *nodes; /* the sum of what is there */
-    double *lost;      /* [node], cores */
-    guint64 *mem;      /* [node] */
-    gboolean *given_up;
-    guint16 *apart_on; /* [apart * n_nodes + node] */
+    HaContention *contention;
+    gboolean *given_up; /* [node], nullable */
     guint64 steps;
 } State;
 
 /* Core-seconds. */
 typedef struct {
     guint32 vm, to;
+    HaResource resource;
     double gain, cost, net;
 } Choice;
 
-/* What a node is charged with, in cores: the mean of what is above @cores. */
-static double lost_of(double load, double variance, double cores)
+static gboolean takes_part(const HaSolveNode *node)
 {
-    double room = cores - load, fades = DOUBT * sqrt(variance / 2);
-    double tail = fades > 0 ? fades / 2 * exp(-fabs(room) / fades) : 0;
-    return room > 0 ? tail : tail - room;
-}
-
-guint64 ha_relieve_cost(guint64 mib)
-{
-    return mib * CORE_S_PER_GIB / 1024;
-}
-
-/* ---- the state ---- */
-
-static HaExpected expected_of(const HaSolveVm *vm)
-{
-    double load = (double)vm->load / MICRO;
-    return vm->variance > 0 ? (HaExpected){load, vm->variance} : ha_forecast_unknown(load);
-}
-
-static double lost_with(const State *state, guint32 node, double load, double variance)
-{
-    return lost_of(state->nodes[node].load + load, MAX(state->nodes[node].variance + variance, 0),
-        state->problem->nodes[node].cores);
-}
-
-/* @sign: 1 it comes, -1 it goes. */
-static void count(State *state, guint32 vm, guint32 node, int sign)
-{
-    const HaSolveVm *it = &state->problem->vms[vm];
-    state->nodes[node].load += sign * state->vms[vm].load;
-    state->nodes[node].variance += sign * state->vms[vm].variance;
-    state->mem[node] = sign > 0 ? state->mem[node] + it->mem_mib : state->mem[node] - it->mem_mib;
-    if (it->apart != HA_SOLVE_NONE)
-        state->apart_on[(gsize)it->apart * state->problem->n_nodes + node] += (guint16)sign;
-}
-
-static State *state_new(const HaProblem *problem, const HaRelieveTerms *terms)
-{
-    State *state = g_new0(State, 1);
-    *state = (State){.problem = problem, .terms = terms};
-    state->at = g_new(guint32, problem->n_vms + 1);
-    state->vms = g_new0(HaExpected, problem->n_vms + 1);
-    state->nodes = g_new0(HaExpected, problem->n_nodes + 1);
-    state->lost = g_new0(double, problem->n_nodes + 1);
-    state->mem = g_new0(guint64, problem->n_nodes + 1);
-    state->given_up = g_new0(gboolean, problem->n_nodes + 1);
-    state->apart_on = g_new0(guint16, (gsize)problem->n_apart * problem->n_nodes + 1);
-    for (guint32 node = 0; node < problem->n_nodes; node++) {
-        const HaSolveNode *it = &problem->nodes[node];
-        state->nodes[node] = (HaExpected){(double)it->load_fixed / MICRO, it->variance_fixed};
-        state->mem[node] = it->mem_fixed_mib;
-        state->given_up[node] = !it->takes || it->leaves || !it->cores;
-    }
-    for (guint32 vm = 0; vm < problem->n_vms; vm++) {
-        state->at[vm] = problem->vms[vm].node;
-        state->vms[vm] = expected_of(&problem->vms[vm]);
-        if (state->at[vm] != HA_SOLVE_NONE)
-            count(state, vm, state->at[vm], 1);
-    }
-    for (guint32 node = 0; node < problem->n_nodes; node++)
-        state->lost[node] = lost_with(state, node, 0, 0);
-    return state;
-}
-
-static void state_free(State *state)
-{
-    g_free(state->at);
-    g_free(state->vms);
-    g_free(state->nodes);
-    g_free(state->lost);
-    g_free(state->mem);
-    g_free(state->given_up);
-    g_free(state->apart_on);
-    g_free(state);
+    return node->takes && !node->leaves && node->cores;
 }
 
 static guint32 worst_node(const State *state)
 {
     guint32 worst = HA_SOLVE_NONE;
-    for (guint32 node = 0; node < state->problem->n_nodes; node++)
-        if (!state->given_up[node] && (worst == HA_SOLVE_NONE || state->lost[node] > state->lost[worst]))
+    double most = -1;
+    for (guint32 node = 0; node < state->problem->n_nodes; node++) {
+        double lost = ha_contention_lost(state->contention, node).sum;
+        if (takes_part(&state->problem->nodes[node]) && !(state->given_up && state->given_up[node]) && lost > most) {
             worst = node;
+            most = lost;
+        }
+    }
     return worst;
 }
 
-guint64 ha_relieve_worst(const HaProblem *problem)
+static HaShortage shortage_of(const HaContention *contention, guint32 node, HaResource resource)
 {
-    State *state = state_new(problem, NULL);
-    guint32 worst = worst_node(state);
-    double lost = worst == HA_SOLVE_NONE ? 0 : state->lost[worst];
-    state_free(state);
-    return (guint64)(lost * HA_RELIEVE_HORIZON_S);
+    return (HaShortage){node, resource, ha_contention_demand(contention, node, resource),
+        ha_contention_capacity(contention, node, resource), (guint64)ha_contention_lost(contention, node).sum};
 }
 
-static double lost_by_all(const State *state)
+HaShortage ha_relieve_worst(const HaProblem *problem)
+{
+    g_autoptr(HaContention) contention = ha_contention_new(problem);
+    guint32 node = worst_node(&(State){.problem = problem, .contention = contention});
+    if (node == HA_SOLVE_NONE)
+        return (HaShortage){.node = node};
+    return shortage_of(contention, node, ha_contention_lost(contention, node).most);
+}
+
+static double lost_by_all(const HaProblem *problem, const HaContention *contention)
 {
     double lost = 0;
-    for (guint32 node = 0; node < state->problem->n_nodes; node++)
-        if (!state->given_up[node])
-            lost += lost_with(state, node, 0, 0);
+    for (guint32 node = 0; node < problem->n_nodes; node++)
+        if (takes_part(&problem->nodes[node]))
+            lost += ha_contention_lost(contention, node).sum;
     return lost;
 }
 
 guint64 ha_relieve_gain(const HaProblem *problem, const HaSolution *solution)
 {
-    State *state = state_new(problem, NULL);
-    double before = lost_by_all(state);
+    g_autoptr(HaContention) contention = ha_contention_new(problem);
+    double before = lost_by_all(problem, contention);
     for (guint i = 0; i < solution->moves->len; i++) {
         const HaSolveMove *move = &g_array_index(solution->moves, HaSolveMove, i);
-        if (move->from != HA_SOLVE_NONE)
-            count(state, move->vm, move->from, -1);
-        count(state, move->vm, move->to, 1);
+        ha_contention_move(contention, move->vm, move->to);
     }
-    double after = lost_by_all(state);
-    state_free(state);
-    return before > after ? (guint64)((before - after) * HA_RELIEVE_HORIZON_S) : 0;
+    double after = lost_by_all(problem, contention);
+    return before > after ? (guint64)(before - after) : 0;
 }
 
 /* ---- the search ---- */
 
-static gboolean may_go(const State *state, guint32 vm, guint32 to)
+static gboolean is_short(const State *state, guint32 node, HaResource resource)
 {
-    const HaSolveVm *it = &state->problem->vms[vm];
-    const HaSolveNode *node = &state->problem->nodes[to];
-    return to != state->at[vm] && node->takes && !node->leaves && node->cores &&
-           state->mem[to] + it->mem_mib <= node->mem_mib && ha_problem_allows(state->problem, vm, to) &&
-           (it->apart == HA_SOLVE_NONE || !state->apart_on[(gsize)it->apart * state->problem->n_nodes + to]);
+    return ha_contention_demand(state->contention, node, resource) >
+           ha_contention_capacity(state->contention, node, resource);
+}
+
+/* One shortage is not traded for another, except that a slow VM is better than one that the kernel kills. */
+static gboolean shifts_shortage(const State *state, const Choice *choice)
+{
+    const HaContention *contention = state->contention;
+    guint32 from = ha_contention_at(contention, choice->vm);
+    if (ha_contention_overloads(contention, choice->vm, choice->to, HA_RESOURCE_MEMORY))
+        return TRUE;
+    if (choice->resource == HA_RESOURCE_MEMORY && is_short(state, from, HA_RESOURCE_MEMORY))
+        return FALSE;
+    for (HaResource resource = 0; resource < HA_RESOURCES; resource++)
+        if (resource != choice->resource && ha_contention_overloads(contention, choice->vm, choice->to, resource))
+            return TRUE;
+    return FALSE;
+}
+
+/* Without this, the risk that one bursty VM brings would drive its many small neighbors away, one by one. On a node
+ * that is short already, any VM may go whose saving is not mostly lost again on the target. */
+static double least_gain(const State *state, guint32 vm, const HaLostWork *saved)
+{
+    guint32 node = ha_contention_at(state->contention, vm);
+    if (is_short(state, node, saved->most))
+        return MAX(saved->sum, 0) / 2;
+    return MOVE_SHARE * ha_contention_lost(state->contention, node).of[saved->most];
 }
 
 static void try_places(State *state, guint32 vm, Choice *best)
 {
-    guint32 from = state->at[vm];
-    HaExpected it = state->vms[vm];
-    double off = state->lost[from] - lost_with(state, from, -it.load, -it.variance);
-    Choice choice = {.vm = vm, .cost = (double)ha_relieve_cost(state->problem->vms[vm].cost)};
-    double price = choice.cost * state->terms->worth_permille / 1000;
+    HaLostWork saved = ha_contention_saved(state->contention, vm);
+    Choice choice = {.vm = vm, .resource = saved.most};
+    double worth = state->terms->worth_permille / 1000.0;
+    double least = least_gain(state, vm, &saved);
     state->steps++;
-    if (off * HA_RELIEVE_HORIZON_S - price <= best->net) /* no place can be better than harmless */
+    /* No place can be better than harmless. */
+    if (saved.sum - worth * (double)ha_contention_cost(state->problem->vms[vm].cost) <= best->net)
         return;
     for (choice.to = 0; choice.to < state->problem->n_nodes; choice.to++) {
-        if (!may_go(state, vm, choice.to))
+        if (!ha_contention_may_go(state->contention, vm, choice.to) || shifts_shortage(state, &choice))
             continue;
-        double on = lost_with(state, choice.to, it.load, it.variance) - state->lost[choice.to];
-        choice.gain = (off - on) * HA_RELIEVE_HORIZON_S;
-        choice.net = choice.gain - price;
-        if (choice.gain > 0 && choice.net > best->net)
+        choice.gain = saved.sum - ha_contention_added(state->contention, vm, choice.to).sum;
+        choice.cost = ha_contention_move_cost(state->contention, vm, choice.to);
+        choice.net = choice.gain - worth * choice.cost;
+        if (choice.gain > least && choice.net > best->net)
             *best = choice;
     }
     state->steps += state->problem->n_nodes;
@@ -186,32 +133,33 @@ static void try_places(State *state, guint32 vm, Choice *best)
 static Choice best_choice(State *state, guint32 node)
 {
     Choice best = {.vm = HA_SOLVE_NONE, .net = -G_MAXDOUBLE};
-    for (guint32 vm = 0; vm < state->problem->n_vms && state->steps < state->terms->steps_max; vm++)
-        if (state->at[vm] == node && !state->problem->vms[vm].fixed && state->at[vm] == state->problem->vms[vm].node)
+    for (guint32 vm = 0; vm < state->problem->n_vms && state->steps < state->terms->steps_max; vm++) {
+        const HaSolveVm *it = &state->problem->vms[vm];
+        if (it->node == node && !it->fixed && ha_contention_at(state->contention, vm) == node)
             try_places(state, vm, &best);
+    }
     return best;
 }
 
 static void make(State *state, const Choice *choice, HaRelief *relief)
 {
-    HaSolveMove move = {.vm = choice->vm, .from = state->at[choice->vm], .to = choice->to, .hop = HA_SOLVE_NONE};
+    const HaSolveVm *vm = &state->problem->vms[choice->vm];
+    HaSolveMove move = {choice->vm, vm->node, choice->to, HA_SOLVE_NONE, choice->resource};
+    if (!relief->solution->moves->len)
+        relief->shortage = shortage_of(state->contention, move.from, move.resource);
     g_array_append_val(relief->solution->moves, move);
-    relief->solution->cost += state->problem->vms[choice->vm].cost;
-    count(state, move.vm, move.from, -1);
-    count(state, move.vm, move.to, 1);
-    state->at[move.vm] = move.to;
-    state->lost[move.from] = lost_with(state, move.from, 0, 0);
-    state->lost[move.to] = lost_with(state, move.to, 0, 0);
+    relief->solution->cost += vm->cost;
+    ha_contention_move(state->contention, move.vm, move.to);
 }
 
 static void search(State *state, HaRelief *relief)
 {
     Choice refused = {.net = -G_MAXDOUBLE};
-    double gain = 0, cost = 0, least = (double)CORE_S_PER_GIB * state->terms->worth_permille / 1000;
+    double gain = 0, cost = 0, least = (double)ha_contention_cost(1024) * state->terms->worth_permille / 1000;
     GArray *moves = relief->solution->moves;
     while (moves->len < state->terms->moves_max && state->steps < state->terms->steps_max) {
         guint32 node = worst_node(state);
-        if (node == HA_SOLVE_NONE || state->lost[node] * HA_RELIEVE_HORIZON_S <= least)
+        if (node == HA_SOLVE_NONE || ha_contention_lost(state->contention, node).sum <= least)
             break;
         Choice choice = best_choice(state, node);
         if (choice.net > 0) {
@@ -232,12 +180,13 @@ HaRelief ha_relieve(const HaProblem *problem, const HaRelieveTerms *terms)
 {
     HaRelieveTerms bounded = *terms;
     bounded.steps_max = terms->steps_max ? terms->steps_max : STEPS_MAX;
-    State *state = state_new(problem, &bounded);
+    g_autoptr(HaContention) contention = ha_contention_new(problem);
+    g_autofree gboolean *given_up = g_new0(gboolean, problem->n_nodes + 1);
+    State state = {problem, &bounded, contention, given_up, 0};
     HaRelief relief = {.solution = g_new0(HaSolution, 1)};
     relief.solution->moves = g_array_new(FALSE, FALSE, sizeof(HaSolveMove));
-    search(state, &relief);
+    search(&state, &relief);
     relief.solution->reached = relief.solution->moves->len > 0;
-    relief.solution->steps = state->steps;
-    state_free(state);
+    relief.solution->steps = state.steps;
     return relief;
 }

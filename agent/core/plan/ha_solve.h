@@ -13,9 +13,22 @@
 #ifndef HA_SOLVE_H
 #define HA_SOLVE_H
 
-#include <glib.h>
+#include "agent/core/model/ha_resource.h"
 
 #define HA_SOLVE_NONE G_MAXUINT32
+
+/* What a node has of a resource other than the CPU, in its unit. Only ha_contention.h looks at these two. */
+typedef struct {
+    float capacity;   /* 0: unknown, and never short */
+    float fixed;      /* used by what is not among the VMs; negative where VMs share memory */
+    gboolean assumed; /* the capacity is a guess: it keeps VMs from coming, but is no reason for any to leave */
+} HaSolveSupply;
+
+/* What a VM uses of it. */
+typedef struct {
+    float load, variance; /* what its node gets back when it leaves */
+    float extra;          /* what it would use besides on another node, such as memory that is swapped out here */
+} HaSolveUse;
 
 typedef struct {
     guint64 mem_mib;       /* for VMs, the reserve taken off: a hard limit */
@@ -26,6 +39,8 @@ typedef struct {
     guint32 cores;
     gboolean takes;  /* may be given VMs */
     gboolean leaves; /* is to be emptied */
+    HaSolveSupply supply[HA_RESOURCES];
+    gboolean shares_uplink; /* migrations pass the guests' uplink */
 } HaSolveNode;
 
 typedef struct {
@@ -38,6 +53,7 @@ typedef struct {
     guint32 apart;  /* hard: no two VMs with this number on one node; HA_SOLVE_NONE: none */
     guint64 cost;   /* of moving it: MiB that have to be sent, repeats of dirtied pages included: mem_mib or more */
     gboolean fixed; /* may not be moved */
+    HaSolveUse use[HA_RESOURCES];
 } HaSolveVm;
 
 typedef struct {
@@ -73,6 +89,7 @@ HaSolveLoad ha_problem_load(const HaProblem *problem);
 typedef struct {
     guint32 vm, from, to; /* from: HA_SOLVE_NONE when it is placed */
     guint32 hop; /* it goes on from here in a later move (a swap, or room that is made): its number; else NONE */
+    HaResource resource; /* that it is made for */
 } HaSolveMove;
 
 typedef struct {

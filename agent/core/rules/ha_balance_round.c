@@ -6,6 +6,7 @@
 #include "agent/core/ha_core_private.h"
 
 #include "agent/core/plan/ha_balance_plan.h"
+#include "agent/core/plan/ha_supply.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/rules/ha_stray.h"
@@ -104,27 +105,32 @@ static HaCluster *problem_for(const HaCore *core, HaBalanceBy by, guint level)
     HaCluster *cluster =
         ha_cluster_new(core->view, &limits, by == HA_BALANCE_BY_ITSELF ? HA_CLUSTER_EXPECTED : HA_CLUSTER_MEASURED);
     g_autoptr(GHashTable) rest = by == HA_BALANCE_BY_ITSELF ? resting(core, level) : NULL;
+    ha_supply_fill(cluster);
     ha_balance_hold(cluster, by, rest);
     return cluster;
 }
 
-static HaBalanceDecision decide_once(
-    const HaCore *core, const HaCluster *cluster, HaBalanceBy by, guint level, HaBalanceState *state)
+typedef struct {
+    HaBalanceBy by;
+    guint level;
+    gboolean even_memory;
+} Task;
+
+static HaBalanceDecision decide_once(const HaCore *core, const HaCluster *cluster, Task task, HaBalanceState *state)
 {
     HaQuiet quiet = ha_option_quiet(core->view->config);
-    if (by == HA_BALANCE_BY_ADMIN)
-        return ha_balance_ask(cluster->problem, level);
-    return ha_balance_decide(cluster->problem, level, &quiet,
-        state, core->view->now_s);
+    if (task.by == HA_BALANCE_BY_ADMIN)
+        return (task.even_memory ? ha_balance_ask_memory : ha_balance_ask)(cluster->problem, task.level);
+    return (task.even_memory ? ha_balance_decide_memory : ha_balance_decide)(
+        cluster->problem, task.level, &quiet, state, core->view->now_s);
 }
 
 /* A VM whose move would cost the room for a lost host's VMs stays, and it is decided anew: level load is not worth
  * that. */
-static HaBalanceDecision decide_sparing(
-    const HaCore *core, HaCluster *cluster, HaBalanceBy by, guint level, HaBalanceState *state)
+static HaBalanceDecision decide_sparing(const HaCore *core, HaCluster *cluster, Task task, HaBalanceState *state)
 {
     const HaBalanceState before = *state;
-    HaBalanceDecision decision = decide_once(core, cluster, by, level, state);
+    HaBalanceDecision decision = decide_once(core, cluster, task, state);
     for (guint i = 0; decision.verdict == HA_BALANCE_MOVES; i++) {
         guint32 spender = ha_balance_spender(cluster, decision.solution);
         if (spender == HA_SOLVE_NONE)
@@ -136,24 +142,23 @@ static HaBalanceDecision decide_sparing(
         cluster->problem->vms[spender].fixed = TRUE;
         ha_balance_decision_clear(&decision);
         *state = before;
-        decision = decide_once(core, cluster, by, level, state);
+        decision = decide_once(core, cluster, task, state);
     }
     return decision;
 }
 
 /* VMs change sites only where no migration inside a site helps. */
-static HaBalanceDecision decide(
-    const HaCore *core, HaCluster *cluster, HaBalanceBy by, guint level, HaBalanceState *state)
+static HaBalanceDecision decide(const HaCore *core, HaCluster *cluster, Task task, HaBalanceState *state)
 {
     const HaBalanceState before = *state;
     gboolean has_sites = ha_cluster_confine(cluster, TRUE);
-    HaBalanceDecision decision = decide_sparing(core, cluster, by, level, state);
+    HaBalanceDecision decision = decide_sparing(core, cluster, task, state);
     if (!has_sites || (decision.verdict != HA_BALANCE_NO_WAY && decision.verdict != HA_BALANCE_NOT_WORTH))
         return decision;
     ha_balance_decision_clear(&decision);
     *state = before;
     ha_cluster_confine(cluster, FALSE);
-    return decide_sparing(core, cluster, by, level, state);
+    return decide_sparing(core, cluster, task, state);
 }
 
 static guint level_for_admin(const HaCore *core)
@@ -162,16 +167,37 @@ static guint level_for_admin(const HaCore *core)
     return level ? level : HA_BALANCE_LEVEL_DEFAULT;
 }
 
+static HaPlan *plan_for(const HaCore *core, Task task, HaBalanceState *state)
+{
+    HaLimits limits = ha_core_limits(core);
+    g_autoptr(HaCluster) cluster = problem_for(core, task.by, task.level);
+    g_auto(HaBalanceDecision) decision = decide(core, cluster, task, state);
+    return ha_balance_plan_of(cluster, &decision, task.level, &limits);
+}
+
 HaPlan *ha_core_plan_balance(const HaCore *core)
 {
-    guint level = level_for_admin(core);
-    HaLimits limits = ha_core_limits(core);
-    g_autoptr(HaCluster) cluster = problem_for(core, HA_BALANCE_BY_ADMIN, level);
-    HaBalanceState none = {0};
-    g_auto(HaBalanceDecision) decision = decide(core, cluster, HA_BALANCE_BY_ADMIN, level, &none);
-    HaPlan *plan = decision.verdict == HA_BALANCE_MOVES ? ha_balance_plan_new(cluster, decision.solution, &limits)
-                                                        : ha_plan_new(NULL);
-    plan->why = ha_balance_sentence(&decision, level);
+    return plan_for(core, (Task){HA_BALANCE_BY_ADMIN, level_for_admin(core), FALSE}, &(HaBalanceState){0});
+}
+
+HaPlan *ha_core_plan_even_memory(const HaCore *core)
+{
+    return plan_for(core, (Task){HA_BALANCE_BY_ADMIN, level_for_admin(core), TRUE}, &(HaBalanceState){0});
+}
+
+/* Contention comes before even memory. */
+static HaPlan *automatic_plan(const HaCore *core, guint level, HaBalanceState *state)
+{
+    g_autoptr(HaPlan) relief = plan_for(core, (Task){HA_BALANCE_BY_ITSELF, level, FALSE}, state);
+    if (relief->moves->len || !ha_option_of(core->view->config, HA_OPTION_BALANCE_MEMORY)) {
+        state->uneven_s = 0;
+        return g_steal_pointer(&relief);
+    }
+    HaPlan *plan = plan_for(core, (Task){HA_BALANCE_BY_ITSELF, level, TRUE}, state);
+    if (!plan->moves->len) {
+        g_autofree char *why = plan->why;
+        plan->why = g_strdup_printf("%s; %s", relief->why, why);
+    }
     return plan;
 }
 
@@ -236,13 +262,11 @@ static void look(HaCore *core, Balance *balance, GPtrArray *effects)
         balance->state = (HaBalanceState){0};
         return;
     }
-    g_autoptr(HaCluster) cluster = problem_for(core, HA_BALANCE_BY_ITSELF, level);
-    g_auto(HaBalanceDecision) decision = decide(core, cluster, HA_BALANCE_BY_ITSELF, level, &balance->state);
-    if (decision.verdict != HA_BALANCE_MOVES)
-        return;
-    HaLimits limits = ha_core_limits(core);
-    g_autofree char *sentence = ha_balance_sentence(&decision, level);
-    begin(core, effects, ha_balance_plan_new(cluster, decision.solution, &limits), "hactl", sentence);
+    HaPlan *plan = automatic_plan(core, level, &balance->state);
+    if (plan->moves->len)
+        begin(core, effects, plan, "hactl", plan->why);
+    else
+        ha_plan_free(plan);
 }
 
 void ha_balance_forget(HaCore *core)
@@ -252,9 +276,11 @@ void ha_balance_forget(HaCore *core)
     g_clear_pointer(&balance->round, ha_plan_free);
 }
 
-HaBalanceState ha_balance_seen(const HaCore *core)
+char *ha_balance_explain(const HaCore *core, guint level)
 {
-    return balance_of(core)->state;
+    HaBalanceState state = balance_of(core)->state;
+    g_autoptr(HaPlan) plan = automatic_plan(core, level, &state);
+    return g_steal_pointer(&plan->why);
 }
 
 /* Only when no move is in flight, no write is under way and no wish asks for one. */
@@ -292,7 +318,8 @@ void ha_balance_request(HaCore *core, const HaRequest *request, GPtrArray *effec
             "cannot balance the load now: %s; try again when 'hactl status' no longer shows this", why);
         return;
     }
-    HaPlan *plan = ha_core_plan_balance(core);
+    HaPlan *plan =
+        request->kind == HA_REQUEST_EVEN_MEMORY ? ha_core_plan_even_memory(core) : ha_core_plan_balance(core);
     sentence = g_strdup(plan->why);
     if (!plan->moves->len) {
         ha_plan_free(plan);

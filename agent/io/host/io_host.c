@@ -103,6 +103,26 @@ static guint64 meminfo_bytes(const char *text, const char *key)
     return line ? g_ascii_strtoull(line + strlen(key), NULL, 10) * 1024 : 0;
 }
 
+/* A row of ZFS's statistics: name, type, value. */
+static guint64 arc_bytes(const char *text, const char *key)
+{
+    const char *row = strstr(text, key);
+    char *value = NULL;
+
+    return row && g_ascii_strtoull(row + strlen(key), &value, 10) ? g_ascii_strtoull(value, NULL, 10) : 0;
+}
+
+/* ZFS gives its cache back under pressure, but the kernel does not count it as available. */
+static guint64 zfs_cache_bytes(const IoHost *host)
+{
+    char text[8192];
+
+    if (!read_file(host, "/proc/spl/kstat/zfs/arcstats", text, sizeof text, NULL))
+        return 0;
+    guint64 size = arc_bytes(text, "\nsize "), least = arc_bytes(text, "\nc_min ");
+    return size - MIN(least, size);
+}
+
 static gboolean fill_memory(IoHost *host, HaReport *report, GError **error)
 {
     char text[2048];
@@ -115,7 +135,9 @@ static gboolean fill_memory(IoHost *host, HaReport *report, GError **error)
         return FALSE;
     }
     report->mem_total_bytes = total;
-    report->mem_available_bytes = meminfo_bytes(text, "\nMemAvailable:");
+    report->mem_available_bytes = meminfo_bytes(text, "\nMemAvailable:") + zfs_cache_bytes(host);
+    guint64 swap = meminfo_bytes(text, "\nSwapTotal:"), swap_free = meminfo_bytes(text, "\nSwapFree:");
+    report->swapped_bytes = swap - MIN(swap_free, swap);
     g_autofree char *sys = g_strconcat(host->root, "/sys", NULL);
     guint64 reserve = host->reserve_bytes ? host->reserve_bytes : ha_report_reserve_default(total);
     report->mem_reserve_bytes = MIN(reserve + io_pages_free_bytes(sys), total);

@@ -21,7 +21,7 @@ void io_host_free(IoHost *host);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(IoHost, io_host_free)
 
 /**
- * io_host_fill - read, and set: cores, mem_*, cpu_permille, load1_permille, psi_*, bridges, full.
+ * io_host_fill - read, and set: cores, mem_*, swapped_bytes, cpu_permille, load1_permille, psi_*, bridges, full.
  * cpu_permille is over the time since the fill before, at least half a second (else the value before is given again).
  * What the kernel doesn't tell stays 0.
  * Returns: FALSE and @error when /proc/stat or /proc/meminfo can't be read or understood; the rest is set nevertheless.

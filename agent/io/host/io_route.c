@@ -12,6 +12,7 @@
 #include <net/if.h>
 #include <netdb.h>
 #include <netinet/in.h>
+#include <string.h>
 #include <sys/socket.h>
 
 /* Returns: (transfer full); NULL: no address that another host could reach. */
@@ -66,6 +67,34 @@ static char *cluster_card(void)
             return mig_link_to(node->address);
     }
     return NULL;
+}
+
+GStrv io_route_addressed(void)
+{
+    g_autoptr(GStrvBuilder) names = g_strv_builder_new();
+    struct ifaddrs *all = NULL;
+
+    if (getifaddrs(&all) != 0)
+        return g_strv_builder_end(names);
+    for (const struct ifaddrs *one = all; one; one = one->ifa_next) {
+        g_autofree char *text = text_of(one), *name = g_strndup(one->ifa_name, strcspn(one->ifa_name, ":"));
+        if (text)
+            g_strv_builder_add(names, name);
+    }
+    freeifaddrs(all);
+    return g_strv_builder_end(names);
+}
+
+char *io_route_migration_card(void)
+{
+    g_autoptr(HaConf) conf = io_conf_read(HA_CONF_PATH);
+    const char *subnet = ha_conf_text(conf, HA_CONF_MOVES_NETWORK);
+    char *card = NULL;
+
+    g_free(subnet ? find_address(subnet, &card) : NULL);
+    if (card == NULL && !ha_conf_text(conf, HA_CONF_MIGRATION_URI))
+        card = cluster_card();
+    return card ? g_strdelimit(card, ":", '\0') : NULL;
 }
 
 static guint64 card_mibps(const char *card)

@@ -141,6 +141,7 @@ static void carry_over(IoLibvirtDomain *domain, const IoLibvirtDomain *old)
     domain->cpu_at_us = old->cpu_at_us;
     domain->cpu_permille = old->cpu_permille;
     domain->rss_bytes = old->rss_bytes;
+    domain->traffic = old->traffic;
     domain->written = old->written;
     domain->busy = old->busy;
     domain->has_run = domain->has_run || old->has_run;
@@ -270,6 +271,7 @@ static gboolean take_numbers(IoLibvirt *io, const GPtrArray *numbers)
             domain->facts.mem_bytes = answer->mem_bytes;
         if (answer->rss_bytes)
             domain->rss_bytes = answer->rss_bytes;
+        io_libvirt_traffic_put(&domain->traffic, &answer->counters);
         domain->written = answer->written;
         changed = changed || domain->busy != answer->busy;
         domain->busy = answer->busy;
@@ -547,6 +549,7 @@ static HaReportVm *to_report(const IoLibvirtDomain *domain, HaVmState state)
     vm->state = state;
     vm->mem_bytes = domain->facts.mem_bytes;
     vm->rss_bytes = domain->rss_bytes;
+    io_libvirt_traffic_fill(&domain->traffic, vm);
     vm->written_known = domain->written.known;
     vm->written_bytes_per_s = domain->written.bytes_per_s;
     vm->vcpus = domain->facts.vcpus;

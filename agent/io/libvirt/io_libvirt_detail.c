@@ -146,6 +146,8 @@ static IoLibvirtAnswer *numbers_from(const virDomainStatsRecord *record)
     answer->cpu_ns = get_wide(record->params, record->nparams, "cpu.time");
     answer->mem_bytes = get_wide(record->params, record->nparams, "balloon.maximum") * 1024;
     answer->rss_bytes = get_wide(record->params, record->nparams, "balloon.rss") * 1024;
+    if (answer->rss_bytes) /* otherwise libvirt has just found the domain busy */
+        answer->counters = io_libvirt_traffic_read(record);
     answer->busy = mig_busy(record->dom, FALSE);
     return answer;
 }
@@ -155,7 +157,8 @@ static IoLibvirtAnswer *numbers_from(const virDomainStatsRecord *record)
 static gboolean ask_numbers(IoLibvirtSession *session, GPtrArray *answers)
 {
     virDomainStatsRecordPtr *records = NULL;
-    int n = virConnectGetAllDomainStats(session->conn, VIR_DOMAIN_STATS_BALLOON | VIR_DOMAIN_STATS_CPU_TOTAL, &records,
+    int n = virConnectGetAllDomainStats(session->conn,
+        VIR_DOMAIN_STATS_BALLOON | VIR_DOMAIN_STATS_CPU_TOTAL | VIR_DOMAIN_STATS_INTERFACE, &records,
         VIR_CONNECT_GET_ALL_DOMAINS_STATS_ACTIVE | VIR_CONNECT_GET_ALL_DOMAINS_STATS_NOWAIT);
 
     g_ptr_array_set_size(answers, 0);

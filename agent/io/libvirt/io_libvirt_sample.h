@@ -8,6 +8,7 @@
 
 #include "agent/core/model/ha_report.h"
 #include "agent/io/libvirt/io_libvirt_state.h"
+#include "agent/io/libvirt/io_libvirt_traffic.h"
 
 #include <libvirt/libvirt.h>
 
@@ -82,6 +83,7 @@ typedef struct {
     gint64 cpu_at_us; /* monotonic */
     guint32 cpu_permille;
     guint64 rss_bytes;
+    IoLibvirtTraffic traffic;
     IoLibvirtWritten written;
     const char *busy; /* static: what it can't move for (agent/migrate/mig_busy.h); NULL: nothing */
     IoLibvirtJob job;
@@ -119,6 +121,7 @@ typedef struct {
     guint64 cpu_ns; /* 0: no answer, in these three */
     guint64 mem_bytes;
     guint64 rss_bytes;
+    IoLibvirtCounters counters;
     const char *busy; /* in an answer to numbers */
     IoLibvirtWritten written;
 } IoLibvirtAnswer;

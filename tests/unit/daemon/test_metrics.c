@@ -42,6 +42,23 @@ static void the_leader_tells_of_the_cluster(void **state)
     bench_free(&bench);
 }
 
+static void resources_appear_once_they_are_measured(void **state)
+{
+    Bench bench = bench_leading();
+    HaReport *report = fixture_report(bench.world, "node2");
+    report->mem_available_bytes = report->mem_total_bytes - HA_MIB;
+    for (guint s = 0; s < 30; s++) {
+        bench.now_ms += 1000;
+        give_report(&bench, "node1");
+        step(&bench, (HaEvent){.kind = HA_EVENT_REPORT, .report = ha_record_copy(&ha_report_record, report)});
+    }
+    g_autofree char *text = hd_metrics_text(bench.core, &(HdCounts){0});
+    assert_has(text, "\nhactl_node_resource_used{node=\"node2\",resource=\"memory\"} 1048576\n");
+    assert_has(text, "\nhactl_node_resource_saturated{node=\"node2\",resource=\"memory\"} 0\n");
+    assert_null(strstr(text, "resource=\"disk\""));
+    bench_free(&bench);
+}
+
 static void who_does_not_lead_tells_of_itself(void **state)
 {
     (void)state;
@@ -109,6 +126,7 @@ static void the_file_ends_with_hactld(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(resources_appear_once_they_are_measured),
         cmocka_unit_test(the_leader_tells_of_the_cluster),
         cmocka_unit_test(who_does_not_lead_tells_of_itself),
         cmocka_unit_test(rules_and_dashboard_name_what_is_written),

@@ -193,9 +193,21 @@ static void test_reserve_set(void **state)
     assert_int_equal(fake->report->mem_reserve_bytes, 25 * GIB);
 }
 
+static void test_swap_and_zfs(void **state)
+{
+    Fake *fake = *state;
+
+    put(fake, "proc/meminfo", "MemTotal: 9000 kB\nMemAvailable: 1 kB\nSwapTotal: 10 kB\nSwapFree: 7 kB\n");
+    put(fake, "proc/spl/kstat/zfs/arcstats", "name type data\nc_min    4    100\nsize    4    600\nhdr_size 4 9\n");
+    assert_true(io_host_fill(fake->host, fake->report, NULL));
+    assert_int_equal(fake->report->swapped_bytes, 3072);
+    assert_int_equal(fake->report->mem_available_bytes, 1524);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(test_swap_and_zfs, setup, teardown),
         cmocka_unit_test_setup_teardown(test_all, setup, teardown),
         cmocka_unit_test_setup_teardown(test_cpu, setup, teardown),
         cmocka_unit_test(test_broken),

@@ -72,7 +72,7 @@ static guint world_pass(World *world, guint noise_percent, guint64 *seed)
     }
     g_auto(HaBalanceDecision) decision =
         ha_balance_decide(world->problem, world->level, NULL, &world->state, world->now_s);
-    g_autofree char *sentence = ha_balance_sentence(&decision, world->level);
+    g_autofree char *sentence = ha_balance_sentence(&decision, world->level, "node");
     assert_non_null(sentence);
     if (decision.verdict != HA_BALANCE_WAITS)
         world->verdict = decision.verdict;

@@ -76,6 +76,32 @@ static void without_fencing_or_when_off_it_does_nothing(void **state)
     bench_free(&bench);
 }
 
+static void memory_is_evened_out_only_where_that_is_set(void **state)
+{
+    static const struct {
+        const char *name, *value;
+        gboolean even, moves;
+    } rows[] = {
+        {"hactl-balance-level", "aggressive", FALSE, FALSE},
+        {"hactl-balance-level", "moderate", TRUE, TRUE},
+        {"hactl-balance-level", "off", TRUE, FALSE},
+        {"hactl-balance-quiet", "00:00-06:00", TRUE, FALSE},
+    };
+    for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Bench bench = bench_leading();
+        bench.world->config->allow_unfenced = TRUE;
+        ha_config_add_setting(bench.world->config->properties, rows[i].name, rows[i].value);
+        if (rows[i].even)
+            ha_config_add_setting(bench.world->config->properties, "hactl-balance-memory", "even");
+        give_config(&bench);
+        assert_int_equal(until_change(&bench, 900) < 900, rows[i].moves);
+        if (!rows[i].moves)
+            ask(&bench, HA_REQUEST_EVEN_MEMORY, NULL, NULL);
+        assert_int_equal(effect(&bench, HA_EFFECT_CHANGE)->changes->len, 1);
+        bench_free(&bench);
+    }
+}
+
 static void during_a_drain_it_waits(void **state)
 {
     Bench bench = lopsided();
@@ -330,6 +356,7 @@ static void nodes_that_could_be_off_are_named_once_a_day(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(memory_is_evened_out_only_where_that_is_set),
         cmocka_unit_test(nodes_that_could_be_off_are_named_once_a_day),
         cmocka_unit_test(it_acts_when_it_lasted_and_not_before),
         cmocka_unit_test(without_fencing_or_when_off_it_does_nothing),

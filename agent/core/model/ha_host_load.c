@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/model/ha_host_load.h"
+
+#include "agent/core/model/ha_bottleneck.h"
+#include "agent/core/model/ha_sorted.h"
+
+#define LASTING_MS 120000
+#define GRACE_MS 30000  /* the longest break after which a resource still counts as exhausted */
+#define SAMPLE_MS 20000 /* rates and resident sizes are this old at most */
+#define REMEMBER_MS (6 * G_GINT64_CONSTANT(3600000))
+#define STALL_PERMILLE 50U
+#define TIGHT_PARTS 10U /* with more than a tenth available, stalls come from a control group's own limit */
+
+void ha_host_load_free(HaHostLoad *host)
+{
+    g_free(host->node);
+    g_free(host);
+}
+
+const HaHostLoad *ha_host_load_get(const HaView *view, const char *node)
+{
+    return ha_sorted_find(view->host_loads, node);
+}
+
+gboolean ha_host_load_exhausted(const HaHostLoad *host, HaResource resource)
+{
+    return host->full_ms[resource] >= LASTING_MS;
+}
+
+gboolean ha_host_load_settled(const HaHostLoad *host)
+{
+    return host->reported_ms - host->changed_ms >= LASTING_MS;
+}
+
+static void count_full(HaHostLoad *host, HaResource resource, gboolean full, gint64 passed_ms)
+{
+    gint64 full_ms = host->full_ms[resource] + (full ? MIN(passed_ms, SAMPLE_MS) : -passed_ms);
+    host->full_ms[resource] = CLAMP(full_ms, 0, LASTING_MS + GRACE_MS);
+}
+
+/* @card: nullable; only the VMs on it. */
+static double sum_of(const HaView *view, const HaReport *report, HaResource resource, const HaReportCard *card)
+{
+    double sum = 0;
+    for (guint i = 0; i < report->vms->len; i++)
+        if (!card || ha_bottleneck_on_uplink(view, report->vms->pdata[i], card))
+            sum += ha_load_reported(report->vms->pdata[i], resource);
+    return sum;
+}
+
+static void learn_memory(const HaView *view, HaHostLoad *host, const HaReport *report, gint64 passed_ms)
+{
+    double used = ((double)report->mem_total_bytes - (double)report->mem_available_bytes) / HA_MIB;
+    gboolean tight = report->mem_available_bytes < report->mem_total_bytes / TIGHT_PARTS;
+    host->other_mib = used - sum_of(view, report, HA_RESOURCE_MEMORY, NULL);
+    ha_trend_put(&host->other[HA_RESOURCE_MEMORY], host->other_mib, (double)passed_ms / 1000);
+    ha_trend_put(&host->stall, report->psi_memory_permille / 1000.0, (double)passed_ms / 1000);
+    count_full(host, HA_RESOURCE_MEMORY, tight && report->psi_memory_permille >= STALL_PERMILLE, passed_ms);
+}
+
+static void learn_uplink(const HaView *view, HaHostLoad *host, const HaReport *report, gint64 passed_ms)
+{
+    const HaReportCard *card = ha_bottleneck_uplink(report);
+    for (HaResource way = HA_RESOURCE_NET_IN; card && way <= HA_RESOURCE_NET_OUT; way++) {
+        double bytes = (double)(way == HA_RESOURCE_NET_IN ? card->in_bytes_per_s : card->out_bytes_per_s);
+        ha_trend_put(&host->other[way], bytes / HA_MIB - sum_of(view, report, way, card), (double)passed_ms / 1000);
+        count_full(host, way, bytes >= HA_BOTTLENECK_FULL * (double)card->speed_bytes_per_s, passed_ms);
+    }
+}
+
+static void learn_disk(const HaView *view, HaHostLoad *host, const HaReport *report, gint64 passed_ms)
+{
+    HaBottleneck bottleneck = ha_bottleneck_disk(view, report, NULL);
+    ha_trend_put(&host->disk, sum_of(view, report, HA_RESOURCE_DISK, NULL), (double)passed_ms / 1000);
+    count_full(host, HA_RESOURCE_DISK, bottleneck == HA_BOTTLENECK_PATH, passed_ms);
+    host->server_slow = bottleneck == HA_BOTTLENECK_SERVER;
+    HaSeenRate now = {host->disk.recent, view->now_ms};
+    if (now.value >= host->disk_peak.value || now.seen_ms - host->disk_peak.seen_ms > REMEMBER_MS)
+        host->disk_peak = now;
+    if (!ha_host_load_settled(host))
+        return;
+    if (bottleneck == HA_BOTTLENECK_PATH && ha_host_load_exhausted(host, HA_RESOURCE_DISK))
+        host->disk_limit = now;
+    else if (now.seen_ms - host->disk_limit.seen_ms > REMEMBER_MS ||
+             (bottleneck == HA_BOTTLENECK_NONE && now.value > host->disk_limit.value))
+        host->disk_limit.value = 0;
+}
+
+static gboolean any_migrates(const HaReport *report)
+{
+    for (guint i = 0; i < report->vms->len; i++) {
+        HaVmState state = ((const HaReportVm *)report->vms->pdata[i])->state;
+        if (state == HA_VM_MIGRATING || state == HA_VM_INCOMING)
+            return TRUE;
+    }
+    return FALSE;
+}
+
+void ha_host_load_put(HaView *view, const HaReport *report)
+{
+    HaHostLoad *host = ha_sorted_find(view->host_loads, report->node);
+    if (!host) {
+        host = g_new0(HaHostLoad, 1);
+        *host = (HaHostLoad){g_strdup(report->node), .reported_ms = view->now_ms, .changed_ms = view->now_ms};
+        ha_sorted_put(view->host_loads, host);
+    }
+    gint64 passed_ms = view->now_ms - host->reported_ms;
+    host->reported_ms = view->now_ms;
+    if (report->vms->len != host->n_vms || any_migrates(report))
+        host->changed_ms = view->now_ms;
+    host->n_vms = report->vms->len;
+    if (report->libvirt != HA_LIBVIRT_OK || view->now_ms - host->changed_ms < SAMPLE_MS)
+        return;
+    learn_memory(view, host, report, passed_ms);
+    learn_uplink(view, host, report, passed_ms);
+    learn_disk(view, host, report, passed_ms);
+}

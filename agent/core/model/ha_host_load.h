@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * ha_host_load - what each host's reports have shown of its memory, its uplink and its path to the storage. Pure.
+ *
+ * A host's own use is kept apart from that of its VMs (ha_load.h), so the sum is right at once after a migration.
+ */
+#pragma once
+
+#include "agent/core/model/ha_view.h"
+
+/* A rate in MiB/s that is forgotten, and then 0, unless it is seen again within some hours. */
+typedef struct {
+    double value;
+    gint64 seen_ms;
+} HaSeenRate;
+
+typedef struct {
+    char *node; /* first: sorted by it */
+    gint64 reported_ms;
+    gint64 changed_ms; /* when a VM last came, left or was migrating */
+    guint n_vms;
+    HaTrend other[HA_RESOURCES]; /* memory and uplink: the host's use beyond its VMs'; may be negative */
+    double other_mib;            /* of memory, in the last report */
+    HaTrend stall;               /* share of the time in which tasks waited for memory */
+    HaTrend disk;                /* of all its VMs */
+    HaSeenRate disk_peak;
+    HaSeenRate disk_limit;        /* at which its path was the bottleneck */
+    gint64 full_ms[HA_RESOURCES]; /* for how long the resource has been exhausted; short breaks only count down */
+    gboolean server_slow;         /* its VMs wait for a storage server */
+} HaHostLoad;
+
+void ha_host_load_free(HaHostLoad *host);
+
+/** ha_host_load_put - learn from @report, which the view has just taken. */
+void ha_host_load_put(HaView *view, const HaReport *report);
+/** ha_host_load_get - Returns: borrowed; NULL if @node has never reported. */
+const HaHostLoad *ha_host_load_get(const HaView *view, const char *node);
+
+/** ha_host_load_exhausted - has @resource been exhausted for two minutes? Then the demand exceeds what is measured. */
+gboolean ha_host_load_exhausted(const HaHostLoad *host, HaResource resource);
+/** ha_host_load_settled - has the host had its present VMs long enough for the figures to show it? */
+gboolean ha_host_load_settled(const HaHostLoad *host);
