@@ -2,11 +2,14 @@
 /*
  * drain-tool - what the leader's plan of a drain costs, for tests/bench/planner. Not installed.
  *   drain-tool NODES VMS [SPARE_HOSTS]   VMs of 1 to 8 GiB, loads measured; node1 is drained. One JSON object.
+ *   drain-tool NODES VMS balance         the same for a round of balancing, with half of the hosts short of something.
  */
 #include <stdio.h>
 #include <stdlib.h>
+#include <time.h>
 
-#include "agent/core/plan/ha_plan.h"
+#include "agent/core/plan/ha_balance_plan.h"
+#include "agent/core/plan/ha_supply.h"
 
 #define NODE_MIB 131072u
 #define ROUNDS 5
@@ -81,14 +84,68 @@ static HaView *build(guint n_nodes, guint n_vms, const char *spare)
     return view;
 }
 
+/* @lacks: a resource, or any higher number for none. */
+static HaReport *loaded(const HaReport *idle, guint lacks)
+{
+    const guint64 link = 1000 * (guint64)HA_MIB;
+    HaReport *report = ha_record_copy(&ha_report_record, idle);
+    HaReportCard *card = ha_report_card_new("eth0");
+    for (guint i = 0; i < report->vms->len; i++) {
+        HaReportVm *vm = report->vms->pdata[i];
+        vm->cpu_permille = lacks == HA_RESOURCE_CPU ? 1200 : 300;
+        vm->rss_bytes = vm->mem_bytes;
+        vm->disk_bytes_per_s = lacks == HA_RESOURCE_DISK && i < 10 ? link / 10 : HA_MIB;
+        vm->net_in_bytes_per_s = lacks == HA_RESOURCE_NET_IN && i < 10 ? link / 10 : HA_MIB;
+    }
+    report->mem_total_bytes = 4ULL * NODE_MIB * HA_MIB;
+    report->mem_available_bytes = lacks == HA_RESOURCE_MEMORY ? 1 : report->mem_total_bytes / 2;
+    card->guests = card->addressed = TRUE;
+    card->speed_bytes_per_s = link;
+    card->in_bytes_per_s = lacks == HA_RESOURCE_DISK || lacks == HA_RESOURCE_NET_IN ? link : link / 8;
+    g_ptr_array_add(card->bridges, g_strdup("br0"));
+    g_ptr_array_set_size(report->cards, 0);
+    g_ptr_array_add(report->cards, card);
+    return report;
+}
+
+static void time_balance(HaView *view)
+{
+    for (guint s = 0; s < 2 * HA_LOAD_WINDOW_S; s += 5) {
+        view->now_ms += 5000;
+        for (guint i = 0; i < view->config->nodes->len; i++) {
+            HaConfigNode *node = view->config->nodes->pdata[i];
+            node->mem_mib = (i % 8 < 4 ? 2ULL : 4ULL) * NODE_MIB;
+            ha_view_put_report(view, loaded(ha_view_last_report(view, node->node)->report, i % 8));
+        }
+    }
+    for (guint even = 0; even < 2; even++) {
+        const guint level = HA_BALANCE_LEVEL_MAX;
+        clock_t begun = clock();
+        g_autoptr(HaCluster) cluster = ha_cluster_new(view, &limits, HA_CLUSTER_EXPECTED);
+        ha_supply_fill(cluster);
+        g_auto(HaBalanceDecision) decision = even ? ha_balance_ask_memory(cluster->problem, level)
+                                                  : ha_balance_decide(cluster->problem, level, NULL, &(HaBalanceState){0}, 1);
+        gboolean spends = decision.solution && ha_balance_spender(cluster, decision.solution) != HA_SOLVE_NONE;
+        g_autoptr(HaPlan) plan = ha_balance_plan_of(cluster, &decision, level, &limits);
+        printf("{\"plan\":\"%s\",\"moves\":%u,\"spends_spare\":%d,\"cpu_ms\":%.1f}\n", even ? "even memory" : "contention",
+            plan->moves->len, spends, (double)(clock() - begun) * 1000 / CLOCKS_PER_SEC);
+    }
+}
+
 int main(int argc, char **argv)
 {
     if (argc < 3 || argc > 4) {
-        fprintf(stderr, "drain-tool: usage: drain-tool NODES VMS [SPARE_HOSTS]\n");
+        fprintf(stderr, "drain-tool: usage: drain-tool NODES VMS [SPARE_HOSTS|balance]\n");
         return 1;
     }
     guint n_nodes = (guint)atoi(argv[1]), n_vms = (guint)atoi(argv[2]);
-    HaView *view = build(n_nodes, n_vms, argc > 3 ? argv[3] : "1");
+    gboolean balance = argc > 3 && g_str_equal(argv[3], "balance");
+    HaView *view = build(n_nodes, n_vms, argc > 3 && !balance ? argv[3] : "1");
+    if (balance) {
+        time_balance(view);
+        ha_view_free(view);
+        return 0;
+    }
     gint64 best_us = G_MAXINT64;
     guint moves = 0, blocked = 0;
     for (guint i = 0; i < ROUNDS; i++) {

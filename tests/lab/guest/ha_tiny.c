@@ -12,7 +12,8 @@
  * hactl.records=N appends numbered records to each virtio disk, with a request at every Nth tick (write_records).
  * hactl.fill=MIB fills that much memory before the first tick and keeps changing a part of it, so that a migration has
  * something to copy; with hactl.idle=1 it changes none. hactl.tick=MS sets the time between ticks, up to 54 ms. For
- * nested guests, where every exit is expensive, hactl.slow=1 ticks every 220 ms.
+ * nested guests, where every exit is expensive, hactl.slow=1 ticks every 220 ms. hactl.sweep=MIB reads another page
+ * of that much memory with each tick.
  *
  * Freestanding, 32 bit: gcc -m32 -ffreestanding -nostdlib, linked at 1 MiB. The registers: OSDev's and the RTL8139C
  * datasheet's names.
@@ -567,6 +568,16 @@ static void touch_pages(uint32_t pages)
     }
 }
 
+/* A prime stride, which defeats the read-ahead of a host that swaps. */
+static void sweep_page(uint32_t mib)
+{
+    volatile uint8_t *memory = (volatile uint8_t *)HA_TINY_FILL_FROM;
+
+    if (mib) {
+        (void)memory[beats * 1021U % ((mib << 20U) / PAGE_BYTES) * PAGE_BYTES];
+    }
+}
+
 /* The button is seen as long as nobody clears it. @pressed_at: in beats; 0: it was not pressed. */
 static void obey_button(uint32_t patience, uint32_t *pressed_at)
 {
@@ -591,6 +602,7 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
     bool records = ticks && record_pace != 0;
     uint32_t fill_mib = read_number(option(line, "hactl.fill="));
     uint32_t dirty_pages = fill_mib && !option(line, "hactl.idle=") ? DIRTY_PAGES : 0;
+    uint32_t sweep_mib = read_number(option(line, "hactl.sweep="));
     uint32_t tick_ms = read_number(option(line, "hactl.tick="));
     uint32_t beats_per_tick = slow ? SLOW_BEATS_PER_TICK : 1U;
     uint32_t patience;
@@ -619,6 +631,7 @@ __attribute__((used, noreturn)) static void run(const struct multiboot_info *inf
             write_records();
         }
         touch_pages(dirty_pages);
+        sweep_page(sweep_mib);
         if (ticks) {
             send(port, sequence++);
         }

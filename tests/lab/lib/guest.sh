@@ -94,7 +94,7 @@ guest_copy_modules() { # in the order in which they must be loaded
 }
 
 guest_xml() {
-    local name=${1-} kind=linux memory='' fill=0 cpus=1 bridge=br-guest dirty=0 busy=0 writes=0 disk=nbd lease=no off='' agent=no panic=no number
+    local name=${1-} kind=linux memory='' fill=0 cpus=1 bridge=br-guest dirty=0 busy=0 writes=0 sends='' disk=nbd lease=no off='' agent=no panic=no number
     lab_load
     [[ $name =~ ^[a-zA-Z0-9][a-zA-Z0-9_.-]{0,38}$ ]] || die "guest xml: '$name' is no name for a guest"
     shift
@@ -108,6 +108,7 @@ guest_xml() {
             --dirty) dirty=${2:?} ;;
             --busy) busy=${2:?} ;;
             --writes) writes=${2:?} ;;
+            --sends) sends=${2:?} ;;
             --disk) disk=${2:?} ;;
             --lease) lease=${2:?} ;;
             --off) off=${2:?} ;;
@@ -138,7 +139,7 @@ guest_domain() { # uses the variables of guest_xml
     address=$(printf '10.72.%d.%d' $((1 + number / 250)) $((1 + number % 250)))
     who="hactl.name=$name hactl.address=$address hactl.recorder=$RECORDER_ADDRESS"
     boot="<kernel>$dir/vmlinuz</kernel><initrd>$dir/initrd</initrd>
-    <cmdline>console=ttyS0 quiet panic=1 tsc=unstable mitigations=off cryptomgr.notests=1 $who hactl.disk=$device hactl.dirty=$dirty hactl.busy=$busy hactl.writes=$writes hactl.tick=$tick_ms</cmdline>"
+    <cmdline>console=ttyS0 quiet panic=1 tsc=unstable mitigations=off cryptomgr.notests=1 $who hactl.disk=$device hactl.dirty=$dirty hactl.busy=$busy hactl.writes=$writes${sends:+ hactl.sends=$sends} hactl.tick=$tick_ms</cmdline>"
     [[ $kind == linux ]] || card=rtl8139 cache=8 boot="<kernel>$dir/tiny</kernel><cmdline>$who hactl.fill=$fill${off:+ hactl.off=$off}</cmdline>"
     [[ $kind != light ]] ||
         boot="<kernel>$dir/tiny</kernel><cmdline>$who hactl.fill=$((memory / 2)) hactl.idle=1 hactl.off=0 hactl.tick=$tick_ms hactl.records=$((200 / tick_ms))</cmdline>"
