@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "agent/core/model/ha_host_load.h"
 #include "agent/core/plan/ha_balance_plan.h"
 #include "agent/core/plan/ha_supply.h"
 
@@ -115,7 +116,7 @@ static void time_balance(HaView *view)
         for (guint i = 0; i < view->config->nodes->len; i++) {
             HaConfigNode *node = view->config->nodes->pdata[i];
             node->mem_mib = (i % 8 < 4 ? 2ULL : 4ULL) * NODE_MIB;
-            ha_view_put_report(view, loaded(ha_view_last_report(view, node->node)->report, i % 8));
+            ha_host_load_put_report(view, loaded(ha_view_last_report(view, node->node)->report, i % 8));
         }
     }
     for (guint even = 0; even < 2; even++) {

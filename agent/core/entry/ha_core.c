@@ -10,6 +10,7 @@
 #include "agent/core/ha_leader.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_rulebook.h"
+#include "agent/core/model/ha_host_load.h"
 #include "agent/core/model/ha_clock.h"
 #include "agent/core/model/ha_sorted.h"
 
@@ -329,7 +330,7 @@ static void apply_event(HaCore *core, HaEvent *event, GPtrArray *effects)
     case HA_EVENT_REPORT:
         if (g_strcmp0(event->report->node, core->view->self) == 0)
             take_own_report(core, event->report);
-        ha_view_put_report(core->view, g_steal_pointer(&event->report));
+        ha_host_load_put_report(core->view, g_steal_pointer(&event->report));
         break;
     case HA_EVENT_CONFIG:
         ha_gap_put(core->gap, g_steal_pointer(&event->config), event->returning);

@@ -4,18 +4,14 @@
 #include "agent/core/model/ha_bottleneck.h"
 #include "agent/core/model/ha_sorted.h"
 
+#include <string.h>
+
 #define LASTING_MS 120000
 #define GRACE_MS 30000  /* the longest break after which a resource still counts as exhausted */
 #define SAMPLE_MS 20000 /* rates and resident sizes are this old at most */
 #define REMEMBER_MS (6 * G_GINT64_CONSTANT(3600000))
 #define STALL_PERMILLE 50U
 #define TIGHT_PARTS 10U /* with more than a tenth available, stalls come from a control group's own limit */
-
-void ha_host_load_free(HaHostLoad *host)
-{
-    g_free(host->node);
-    g_free(host);
-}
 
 const HaHostLoad *ha_host_load_get(const HaView *view, const char *node)
 {
@@ -96,12 +92,15 @@ static gboolean any_migrates(const HaReport *report)
     return FALSE;
 }
 
-void ha_host_load_put(HaView *view, const HaReport *report)
+void ha_host_load_put_report(HaView *view, HaReport *report)
 {
+    ha_view_put_report(view, report);
     HaHostLoad *host = ha_sorted_find(view->host_loads, report->node);
     if (!host) {
-        host = g_new0(HaHostLoad, 1);
-        *host = (HaHostLoad){g_strdup(report->node), .reported_ms = view->now_ms, .changed_ms = view->now_ms};
+        gsize name_bytes = strlen(report->node) + 1;
+        host = g_malloc0(sizeof *host + name_bytes); /* one block, which the view can free without knowing it */
+        host->node = memcpy(host + 1, report->node, name_bytes);
+        host->reported_ms = host->changed_ms = view->now_ms;
         ha_sorted_put(view->host_loads, host);
     }
     gint64 passed_ms = view->now_ms - host->reported_ms;

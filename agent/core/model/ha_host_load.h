@@ -29,10 +29,8 @@ typedef struct {
     gboolean server_slow;         /* its VMs wait for a storage server */
 } HaHostLoad;
 
-void ha_host_load_free(HaHostLoad *host);
-
-/** ha_host_load_put - learn from @report, which the view has just taken. */
-void ha_host_load_put(HaView *view, const HaReport *report);
+/** ha_host_load_put_report - ha_view_put_report, and learn from it. @report: (transfer full). */
+void ha_host_load_put_report(HaView *view, HaReport *report);
 /** ha_host_load_get - Returns: borrowed; NULL if @node has never reported. */
 const HaHostLoad *ha_host_load_get(const HaView *view, const char *node);
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_view.h"
 
-#include "agent/core/model/ha_host_load.h"
 #include "agent/core/model/ha_pool_device.h"
 #include "agent/core/model/ha_pool_fault.h"
 #include "agent/core/model/ha_sorted.h"
@@ -47,7 +46,7 @@ HaView *ha_view_new(const char *self, guint32 self_id)
     view->partings = g_ptr_array_new_with_free_func((GDestroyNotify)report_entry_free);
     view->needs = g_ptr_array_new_with_free_func((GDestroyNotify)ha_needs_free);
     view->load = ha_load_new();
-    view->host_loads = g_ptr_array_new_with_free_func((GDestroyNotify)ha_host_load_free);
+    view->host_loads = g_ptr_array_new_with_free_func(g_free);
     return view;
 }
 
@@ -146,7 +145,6 @@ void ha_view_put_report(HaView *view, HaReport *report)
     if (ha_sorted_index(view->partings, report->node, &parting))
         g_ptr_array_remove_index(view->partings, parting);
     judge_storage(view, report);
-    ha_host_load_put(view, report);
 }
 
 void ha_view_put_config(HaView *view, HaConfig *config)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Balancing by memory, disk and network, from the hosts' reports to the moves, on hosts that react to each move. */
 #include "agent/core/model/ha_bottleneck.h"
+#include "agent/core/model/ha_host_load.h"
 #include "agent/core/plan/ha_balance_plan.h"
 #include "agent/core/plan/ha_supply.h"
 
@@ -124,7 +125,7 @@ static void pass(HaView *view, const Case *world, guint seconds)
         view->now_ms += 5000;
         view->now_s += 5;
         for (guint host = 1; host <= HOSTS; host++)
-            ha_view_put_report(view, report_of(world, host));
+            ha_host_load_put_report(view, report_of(world, host));
     }
 }
 
