@@ -40,6 +40,7 @@ only_moved() { # PATTERN SECONDS
 
 relieved() { # KIND RESOURCE
     local before after
+    kib_per_s "$1"{1,2} >/dev/null # TCP is still adapting to the new limits
     before=$(kib_per_s "$1"{1,2})
     until_true 600 "a VM has left for $2" has_landed
     events_since "$FIRST_EVENT" | jq -er --arg what "$2" '.[].sentence | select(contains($what)) | "   " + .' || fail "no event names $2"

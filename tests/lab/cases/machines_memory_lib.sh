@@ -26,10 +26,11 @@ END
 }
 
 part_memory() {
-    local FILL_MIB=128 SWEEP_MIB=128 stalled faults stalls_now faults_now
+    local stalled faults stalls_now faults_now
     DISK[mem1]=nas
     expect 0 on "$ADMIN" crm_attribute --name hactl-balance-level --update off
-    begin mem1
+    begin nfs1 # small and idle: moving it would not help
+    FILL_MIB=128 SWEEP_MIB=128 begin nfs1 mem1
     memory_fill mem1
     read -r stalled faults < <(memory_stalls mem1)
     hactl explain "$FROM" | grep memory
