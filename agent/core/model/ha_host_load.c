@@ -10,6 +10,7 @@
 #define GRACE_MS 30000  /* the longest break after which a resource still counts as exhausted */
 #define SAMPLE_MS 20000 /* rates and resident sizes are this old at most */
 #define REMEMBER_MS (6 * G_GINT64_CONSTANT(3600000))
+#define SLOW_KEPT_MS 60000
 #define STALL_PERMILLE 50U
 #define TIGHT_PARTS 10U /* with more than a tenth available, stalls come from a control group's own limit */
 
@@ -28,10 +29,15 @@ gboolean ha_host_load_settled(const HaHostLoad *host)
     return host->reported_ms - host->changed_ms >= LASTING_MS;
 }
 
-static void count_full(HaHostLoad *host, HaResource resource, gboolean full, gint64 passed_ms)
+gboolean ha_host_load_waits_for_server(const HaHostLoad *host)
 {
-    gint64 full_ms = host->full_ms[resource] + (full ? MIN(passed_ms, SAMPLE_MS) : -passed_ms);
-    host->full_ms[resource] = CLAMP(full_ms, 0, LASTING_MS + GRACE_MS);
+    return host->server_slow_ms >= LASTING_MS;
+}
+
+static void count_full(gint64 *full_ms, gboolean full, gint64 passed_ms)
+{
+    *full_ms += full ? MIN(passed_ms, SAMPLE_MS) : -passed_ms;
+    *full_ms = CLAMP(*full_ms, 0, LASTING_MS + GRACE_MS);
 }
 
 /* @card: nullable; only the VMs on it. */
@@ -51,7 +57,7 @@ static void learn_memory(const HaView *view, HaHostLoad *host, const HaReport *r
     host->other_mib = used - sum_of(view, report, HA_RESOURCE_MEMORY, NULL);
     ha_trend_put(&host->other[HA_RESOURCE_MEMORY], host->other_mib, (double)passed_ms / 1000);
     ha_trend_put(&host->stall, report->psi_memory_permille / 1000.0, (double)passed_ms / 1000);
-    count_full(host, HA_RESOURCE_MEMORY, tight && report->psi_memory_permille >= STALL_PERMILLE, passed_ms);
+    count_full(&host->full_ms[HA_RESOURCE_MEMORY], tight && report->psi_memory_permille >= STALL_PERMILLE, passed_ms);
 }
 
 static void learn_uplink(const HaView *view, HaHostLoad *host, const HaReport *report, gint64 passed_ms)
@@ -60,7 +66,7 @@ static void learn_uplink(const HaView *view, HaHostLoad *host, const HaReport *r
     for (HaResource way = HA_RESOURCE_NET_IN; card && way <= HA_RESOURCE_NET_OUT; way++) {
         double bytes = (double)(way == HA_RESOURCE_NET_IN ? card->in_bytes_per_s : card->out_bytes_per_s);
         ha_trend_put(&host->other[way], bytes / HA_MIB - sum_of(view, report, way, card), (double)passed_ms / 1000);
-        count_full(host, way, bytes >= HA_BOTTLENECK_FULL * (double)card->speed_bytes_per_s, passed_ms);
+        count_full(&host->full_ms[way], bytes >= HA_BOTTLENECK_FULL * (double)card->speed_bytes_per_s, passed_ms);
     }
 }
 
@@ -68,8 +74,9 @@ static void learn_disk(const HaView *view, HaHostLoad *host, const HaReport *rep
 {
     HaBottleneck bottleneck = ha_bottleneck_disk(view, report, NULL);
     ha_trend_put(&host->disk, sum_of(view, report, HA_RESOURCE_DISK, NULL), (double)passed_ms / 1000);
-    count_full(host, HA_RESOURCE_DISK, bottleneck == HA_BOTTLENECK_PATH, passed_ms);
+    count_full(&host->full_ms[HA_RESOURCE_DISK], bottleneck == HA_BOTTLENECK_PATH, passed_ms);
     host->server_slow = bottleneck == HA_BOTTLENECK_SERVER;
+    count_full(&host->server_slow_ms, host->server_slow, passed_ms);
     HaSeenRate now = {host->disk.recent, view->now_ms};
     if (now.value >= host->disk_peak.value || now.seen_ms - host->disk_peak.seen_ms > REMEMBER_MS)
         host->disk_peak = now;
@@ -80,6 +87,27 @@ static void learn_disk(const HaView *view, HaHostLoad *host, const HaReport *rep
     else if (now.seen_ms - host->disk_limit.seen_ms > REMEMBER_MS ||
              (bottleneck == HA_BOTTLENECK_NONE && now.value > host->disk_limit.value))
         host->disk_limit.value = 0;
+}
+
+static void learn_slow_pool(const HaView *view, HaHostLoad *host, const char *key)
+{
+    const HaSlowPool now = {g_str_hash(key), ha_bottleneck_slow_for_all(view, key), view->now_ms};
+    HaSlowPool *slot = host->slow_pools;
+    for (guint i = 0; i < G_N_ELEMENTS(host->slow_pools) && slot->key_hash != now.key_hash; i++)
+        if (host->slow_pools[i].key_hash == now.key_hash || host->slow_pools[i].seen_ms < slot->seen_ms)
+            slot = &host->slow_pools[i];
+    if (now.delay_ms)
+        *slot = now;
+}
+
+guint ha_host_load_slow_for_all(const HaView *view, const char *key)
+{
+    const HaHostLoad *host = ha_host_load_get(view, view->self);
+    for (guint i = 0; host && i < G_N_ELEMENTS(host->slow_pools); i++)
+        if (host->slow_pools[i].key_hash == g_str_hash(key) &&
+            view->now_ms - host->slow_pools[i].seen_ms < SLOW_KEPT_MS)
+            return host->slow_pools[i].delay_ms;
+    return ha_bottleneck_slow_for_all(view, key);
 }
 
 static gboolean any_migrates(const HaReport *report)
@@ -108,6 +136,8 @@ void ha_host_load_put_report(HaView *view, HaReport *report)
     if (report->vms->len != host->n_vms || any_migrates(report))
         host->changed_ms = view->now_ms;
     host->n_vms = report->vms->len;
+    for (guint i = 0; view->config && g_str_equal(report->node, view->self) && i < report->storage->len; i++)
+        learn_slow_pool(view, host, ((const HaReportStorage *)report->storage->pdata[i])->key);
     if (report->libvirt != HA_LIBVIRT_OK || view->now_ms - host->changed_ms < SAMPLE_MS)
         return;
     learn_memory(view, host, report, passed_ms);

@@ -15,6 +15,11 @@ typedef struct {
 } HaSeenRate;
 
 typedef struct {
+    guint key_hash, delay_ms;
+    gint64 seen_ms;
+} HaSlowPool;
+
+typedef struct {
     char *node; /* first: sorted by it */
     gint64 reported_ms;
     gint64 changed_ms; /* when a VM last came, left or was migrating */
@@ -27,6 +32,8 @@ typedef struct {
     HaSeenRate disk_limit;        /* at which its path was the bottleneck */
     gint64 full_ms[HA_RESOURCES]; /* for how long the resource has been exhausted; short breaks only count down */
     gboolean server_slow;         /* its VMs wait for a storage server */
+    gint64 server_slow_ms;        /* counted like full_ms */
+    HaSlowPool slow_pools[8];     /* only of this host: those that were last seen to be slow for all hosts */
 } HaHostLoad;
 
 /** ha_host_load_put_report - ha_view_put_report, and learn from it. @report: (transfer full). */
@@ -36,5 +43,10 @@ const HaHostLoad *ha_host_load_get(const HaView *view, const char *node);
 
 /** ha_host_load_exhausted - has @resource been exhausted for two minutes? Then the demand exceeds what is measured. */
 gboolean ha_host_load_exhausted(const HaHostLoad *host, HaResource resource);
+/** ha_host_load_waits_for_server - has server_slow been true for as long? */
+gboolean ha_host_load_waits_for_server(const HaHostLoad *host);
 /** ha_host_load_settled - has the host had its present VMs long enough for the figures to show it? */
 gboolean ha_host_load_settled(const HaHostLoad *host);
+
+/** ha_host_load_slow_for_all - ha_bottleneck_slow_for_all, now or within the last minute. */
+guint ha_host_load_slow_for_all(const HaView *view, const char *key);

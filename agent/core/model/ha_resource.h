@@ -4,6 +4,8 @@
 
 #include "agent/core/model/ha_forecast.h"
 
+#define HA_RESOURCE_NEGLIGIBLE 0.02 /* of a capacity: a VM that uses less is not moved for it */
+
 typedef enum {
     HA_RESOURCE_CPU,    /* cores */
     HA_RESOURCE_MEMORY, /* MiB that are resident */

@@ -4,7 +4,6 @@
 #include <math.h>
 
 #define CORE_S_PER_GIB 20U /* 10 s to send it, a core busy at each end */
-#define NEGLIGIBLE 0.02    /* of a node's capacity */
 #define MICRO 1000000.0
 
 static const struct {
@@ -233,6 +232,6 @@ gboolean ha_contention_overloads(const HaContention *contention, guint32 vm, gui
 {
     double capacity = ha_contention_capacity(contention, to, resource);
     double use = use_on(&contention->problem->vms[vm], to, resource).load;
-    return capacity > 0 && (resource == HA_RESOURCE_MEMORY || use > NEGLIGIBLE * capacity) &&
+    return capacity > 0 && (resource == HA_RESOURCE_MEMORY || use > HA_RESOURCE_NEGLIGIBLE * capacity) &&
            ha_contention_demand(contention, to, resource) + use > capacity;
 }

@@ -8,7 +8,6 @@
 #define MARGIN_MIB 2048.0
 #define STALL_SHORTAGE 0.1 /* of its memory: what a host that stalls all the time is taken to lack */
 #define HELD_BACK 1.25     /* demand over capacity, taken for a full link: the excess cannot be measured */
-#define NEGLIGIBLE 0.02    /* of a link: a VM that uses less is not moved for it */
 
 typedef struct {
     const HaView *view;
@@ -102,7 +101,7 @@ static void fill_memory(HaCluster *cluster, guint32 node, const Host *host)
 static gboolean relieves(
     const Host *host, const HaReportVm *vm, HaResource resource, const HaSupply *supply, double use)
 {
-    if (use < NEGLIGIBLE * supply->capacity)
+    if (use < HA_RESOURCE_NEGLIGIBLE * supply->capacity)
         return FALSE;
     return resource != HA_RESOURCE_DISK || !supply->exhausted ||
            ha_bottleneck_disk(host->view, host->report, vm) == HA_BOTTLENECK_PATH;

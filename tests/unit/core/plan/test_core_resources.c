@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Balancing by memory, disk and network, from the hosts' reports to the moves, on hosts that react to each move. */
-#include "agent/core/model/ha_bottleneck.h"
+#include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_host_load.h"
 #include "agent/core/plan/ha_balance_plan.h"
 #include "agent/core/plan/ha_supply.h"
@@ -28,7 +28,7 @@ typedef struct {
     const char *why;   /* nullable: part of the first plan's reason */
     double other_mib[HOSTS + 1];
     guint stalling; /* a host that stalls on memory, however much is available */
-    gboolean server_slow, server_disks_slow, fair_queue, local_traffic, shared_uplink, older, even;
+    gboolean server_slow, server_disks_slow, fair_queue, local_traffic, shared_uplink, older, even, undecided;
 } Case;
 
 static const char *const hosts[] = {NULL, "node1", "node2", "node3"};
@@ -157,6 +157,15 @@ static void carry_out(HaView *view, Case *world, const HaPlan *plan, GString *mo
     }
 }
 
+static gboolean warns_of_storage(const HaView *view)
+{
+    g_autoptr(GPtrArray) findings = ha_ground_judge(view);
+    for (guint i = 0; i < findings->len; i++)
+        if (g_str_equal(((const HaFinding *)findings->pdata[i])->id, "storage-slow"))
+            return TRUE;
+    return FALSE;
+}
+
 static void a_day(void **state)
 {
     Case world = *(const Case *)*state;
@@ -171,7 +180,13 @@ static void a_day(void **state)
         carry_out(view, &world, plan, moves);
     }
     assert_string_equal(moves->str, world.moves);
-    assert_int_equal(ha_bottleneck_slow_for_all(view, POOL) > 0, world.server_slow || world.server_disks_slow);
+    gboolean slow = world.server_slow || world.server_disks_slow;
+    assert_int_equal(warns_of_storage(view), slow || world.undecided);
+    world.server_slow = world.server_disks_slow = FALSE;
+    pass(view, &world, 45);
+    assert_int_equal(warns_of_storage(view), slow || world.undecided);
+    pass(view, &world, 20);
+    assert_int_equal(warns_of_storage(view), world.undecided);
 }
 
 #define SMALL(host) host, 1024, 1024
@@ -192,6 +207,8 @@ static const Case cases[] = {
     {"disk: a full card without latency", {{SMALL(1), 70}, {1, 4096, 4096, 70}}, "a>2", .fair_queue = TRUE},
     {"disk: one VM would fill any path", {{SMALL(1), 500}, {SMALL(1), 1}}, ""},
     {"disk: two such VMs", {{SMALL(1), 500}, {1, 4096, 4096, 500}}, "a>2"},
+    {"disk: only an idle host is quick", {{SMALL(1), 70}, {SMALL(1), 70}, {SMALL(2), 70}, {SMALL(2), 70}}, "",
+        .undecided = TRUE},
     {"disk: the server is slow", {{SMALL(1), 20}, {SMALL(1), 20}}, "", .server_slow = TRUE},
     {"disk: the server answers only probes quickly", {{SMALL(1), 70}, {SMALL(1), 70}, {SMALL(2), 5}}, "",
         .server_disks_slow = TRUE},
