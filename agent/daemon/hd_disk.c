@@ -9,7 +9,7 @@
 #include "agent/daemon/hd_former.h"
 #include "agent/daemon/hd_snapshot.h"
 #include "agent/core/model/ha_lvm.h"
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_copy.h"
 #include "agent/disk/dk_state.h"
 #include "agent/base/io_tool.h"
 #include "agent/io/storage/io_look.h"
@@ -54,7 +54,7 @@ static char *literal(const char *argument)
     return g_string_free(text, FALSE);
 }
 
-static void start(const DkJob *job)
+static void start(const DkCopy *job)
 {
     g_autofree char *vm = literal(job->vm);
     g_autofree char *unit = g_strdup_printf("--unit=hactl-disk-%s", job->id);
@@ -66,7 +66,7 @@ static void start(const DkJob *job)
 }
 
 /* Its own host's; or the host's on which the VM was started since. */
-static gboolean is_ours(const HdDaemon *daemon, const DkJob *job)
+static gboolean is_ours(const HdDaemon *daemon, const DkCopy *job)
 {
     HaWhere where = ha_view_where(ha_core_view(daemon->core), job->vm);
     return g_str_equal(job->node, daemon->self) ||
@@ -77,10 +77,10 @@ static void start_jobs(HdDaemon *daemon)
 {
     if (!daemon->quorate || !ha_core_view(daemon->core)->config)
         return;
-    g_autoptr(GPtrArray) jobs = dk_job_list(ST_DISK_JOBS);
+    g_autoptr(GPtrArray) jobs = dk_copy_list(ST_DISK_COPIES);
     for (guint i = 0; i < jobs->len; i++) {
-        const DkJob *job = jobs->pdata[i];
-        if (is_ours(daemon, job) && !dk_job_is_locked(ST_DISK_RUNS, job->vm))
+        const DkCopy *job = jobs->pdata[i];
+        if (is_ours(daemon, job) && !dk_copy_is_locked(ST_DISK_RUNS, job->vm))
             start(job);
     }
 }
@@ -172,9 +172,9 @@ static void look(HdDaemon *daemon, const WireDiskOrder *wanted)
 static void keep(const HdDaemon *daemon, const char *text)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(DkJob) job = dk_job_parse(text, &error);
+    g_autoptr(DkCopy) job = dk_copy_parse(text, &error);
     if (job && !g_str_equal(job->node, daemon->self))
-        dk_job_write(ST_DISK_JOBS, job, &error);
+        dk_copy_write(ST_DISK_COPIES, job, &error);
     if (error)
         g_warning("cannot record a disk copy: %s", error->message);
 }
@@ -182,8 +182,8 @@ static void keep(const HdDaemon *daemon, const char *text)
 static void cancel(HdDaemon *daemon, const WireDiskOrder *wanted)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(DkJob) job = dk_job_read(ST_DISK_JOBS, wanted->words[1], &error);
-    g_autofree char *path = dk_job_run_path(ST_DISK_RUNS, wanted->words[1], "cancel");
+    g_autoptr(DkCopy) job = dk_copy_read(ST_DISK_COPIES, wanted->words[1], &error);
+    g_autofree char *path = dk_copy_run_path(ST_DISK_RUNS, wanted->words[1], "cancel");
     if (job && g_file_set_contents(path, job->id, -1, &error))
         answer(daemon, wanted->request_id, HA_ANSWER_OK, job->id, NULL);
     else
@@ -195,7 +195,7 @@ static void cancel(HdDaemon *daemon, const WireDiskOrder *wanted)
 
 static void drop(HdDaemon *daemon, char *const *words)
 {
-    dk_job_remove(ST_DISK_JOBS, words[1], words[2]);
+    dk_copy_remove(ST_DISK_COPIES, words[1], words[2]);
     hd_report_soon(daemon);
     if (!words[3] || !words[4] || !ha_core_is_leader(daemon->core))
         return;
@@ -248,7 +248,8 @@ static void take_order(HdDaemon *daemon, guint32 from, WireCast *cast)
     } else if (g_str_equal(act, "drop") && n >= 3) {
         drop(daemon, order->words);
     } else {
-        answer(daemon, order->request_id, HA_ANSWER_REFUSED, DK_JOB_UNKNOWN_ORDER "; upgrade hactl on that host", NULL);
+        answer(
+            daemon, order->request_id, HA_ANSWER_REFUSED, DK_COPY_UNKNOWN_ORDER "; upgrade hactl on that host", NULL);
     }
 }
 
@@ -256,9 +257,9 @@ static void take_order(HdDaemon *daemon, guint32 from, WireCast *cast)
 
 static void fill_report(HdDaemon *daemon, HaReport *report)
 {
-    g_autoptr(GPtrArray) jobs = dk_job_list(ST_DISK_JOBS);
+    g_autoptr(GPtrArray) jobs = dk_copy_list(ST_DISK_COPIES);
     for (guint i = 0; i < jobs->len; i++) {
-        const DkJob *job = jobs->pdata[i];
+        const DkCopy *job = jobs->pdata[i];
         if (!job->off || !g_str_equal(job->node, report->node))
             continue;
         g_autofree char *text = dk_state_read(ST_DISK_RUNS, job->vm), *ended = ended_job(text);
@@ -270,14 +271,14 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
 
 static void answer_list(IoControlClient *client, const char *after)
 {
-    g_autoptr(GPtrArray) jobs = dk_job_list(ST_DISK_JOBS);
-    const DkJob *next = NULL;
+    g_autoptr(GPtrArray) jobs = dk_copy_list(ST_DISK_COPIES);
+    const DkCopy *next = NULL;
     for (guint i = 0; i < jobs->len; i++) {
-        const DkJob *job = jobs->pdata[i];
+        const DkCopy *job = jobs->pdata[i];
         if (strcmp(job->vm, after) > 0 && (!next || strcmp(job->vm, next->vm) < 0))
             next = job;
     }
-    g_autofree char *text = next ? dk_job_summary(next) : NULL;
+    g_autofree char *text = next ? dk_copy_summary(next) : NULL;
     hd_answer_now(client, HA_ANSWER_OK, text ? text : "");
 }
 

@@ -13,7 +13,7 @@
 
 /* ---- the target ---- */
 
-static gboolean make_file(const DkPlace *place, const IoImage *image, DkJob *job, GError **error)
+static gboolean make_file(const DkPlace *place, const IoImage *image, DkCopy *job, GError **error)
 {
     g_autofree char *name = dk_place_file_name(job->from_path, job->vm, job->disk, job->format);
 
@@ -24,16 +24,16 @@ static gboolean make_file(const DkPlace *place, const IoImage *image, DkJob *job
 }
 
 /* It is there. Whatever it holds is gone afterwards. */
-static gboolean take_target(const DkWish *wish, const DkJob *job, GError **error)
+static gboolean take_target(const DkWish *wish, const DkCopy *job, GError **error)
 {
-    g_autofree char *scratch = dk_job_run_path(ST_DISK_RUNS, job->vm, "front");
+    g_autofree char *scratch = dk_copy_run_path(ST_DISK_RUNS, job->vm, "front");
     g_auto(IoImage) image = {0};
     gboolean blank = wish->overwrite;
 
     g_mkdir_with_parents(ST_DISK_RUNS, 0700);
-    if (!dk_image_read(dk_job_target(job), &image, error) ||
+    if (!dk_image_read(dk_copy_target(job), &image, error) ||
         !dk_plan_accept(dk_check_size(job->size_bytes, image.size_bytes, job->to), error) ||
-        (!blank && !dk_image_is_blank(dk_job_target(job), scratch, &blank, error)))
+        (!blank && !dk_image_is_blank(dk_copy_target(job), scratch, &blank, error)))
         return FALSE;
     return blank ||
            dk_plan_accept(
@@ -43,7 +43,7 @@ static gboolean take_target(const DkWish *wish, const DkJob *job, GError **error
                error);
 }
 
-static void name_target(const DkPlace *place, DkJob *job)
+static void name_target(const DkPlace *place, DkCopy *job)
 {
     job->xml = dk_place_xml(place, job->to_path, job->format, job->disk);
     g_autoptr(DkDisk) disk = dk_disk_parse(job->xml);
@@ -53,7 +53,7 @@ static void name_target(const DkPlace *place, DkJob *job)
     job->to_secret = g_steal_pointer(&disk->secret);
 }
 
-static gboolean is_free(const DkJob *job, const GPtrArray *own, GError **error)
+static gboolean is_free(const DkCopy *job, const GPtrArray *own, GError **error)
 {
     g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
 
@@ -66,7 +66,8 @@ static gboolean is_free(const DkJob *job, const GPtrArray *own, GError **error)
     return dk_plan_accept(dk_check_others(places, job->uuid, job->from, job->to), error);
 }
 
-static gboolean prepare_target(const DkWish *wish, const DkPlan *plan, const IoImage *image, DkJob *job, GError **error)
+static gboolean prepare_target(
+    const DkWish *wish, const DkPlan *plan, const IoImage *image, DkCopy *job, GError **error)
 {
     gboolean file = plan->place->kind == DK_PLACE_DIRECTORY;
 
@@ -92,7 +93,7 @@ gboolean dk_begin_reach(const char *to, GError **error)
 /* ---- the job ---- */
 
 /* The copy belongs to QEMU's user, and is to stay so: io_definition_owner.h. */
-static void label_target(const DkPlan *plan, DkJob *job)
+static void label_target(const DkPlan *plan, DkCopy *job)
 {
     IoUser qemu;
     gboolean ours = job->made && io_definition_owner_is_dynamic() && io_definition_owner_is_default(plan->xml) &&
@@ -105,9 +106,9 @@ static void label_target(const DkPlan *plan, DkJob *job)
     job->xml = labelled;
 }
 
-static DkJob *job_new(const DkWish *wish, const DkPlan *plan, const DkDisk *disk, const IoImage *image)
+static DkCopy *job_new(const DkWish *wish, const DkPlan *plan, const DkDisk *disk, const IoImage *image)
 {
-    DkJob *job = g_new0(DkJob, 1);
+    DkCopy *job = g_new0(DkCopy, 1);
     struct stat file;
 
     job->id = g_uuid_string_random();
@@ -131,7 +132,7 @@ static DkJob *job_new(const DkWish *wish, const DkPlan *plan, const DkDisk *disk
     return job;
 }
 
-DkJob *dk_begin(const DkWish *wish, GString *remarks, GError **error)
+DkCopy *dk_begin(const DkWish *wish, GString *remarks, GError **error)
 {
     g_autoptr(DkPlan) plan = dk_plan_new(wish->vm, wish->disk, wish->to, wish->node, error);
     g_autoptr(GError) why = NULL;
@@ -140,22 +141,22 @@ DkJob *dk_begin(const DkWish *wish, GString *remarks, GError **error)
         return NULL;
     const DkPlanDisk *one = plan->copied->pdata[0];
     g_string_append(remarks, plan->remarks->str);
-    g_autoptr(DkJob) job = job_new(wish, plan, one->disk, &one->image);
+    g_autoptr(DkCopy) job = job_new(wish, plan, one->disk, &one->image);
     gboolean prepared = prepare_target(wish, plan, &one->image, job, &why);
     if (prepared)
         label_target(plan, job);
-    if (prepared && dk_job_write(ST_DISK_JOBS, job, &why))
+    if (prepared && dk_copy_write(ST_DISK_COPIES, job, &why))
         return g_steal_pointer(&job);
     dk_begin_undo(job);
     g_propagate_error(error, g_steal_pointer(&why));
     return NULL;
 }
 
-void dk_begin_undo(const DkJob *job)
+void dk_begin_undo(const DkCopy *job)
 {
     g_autoptr(GError) error = NULL;
 
     if (!dk_file_drop(job, &error))
         g_warning("%s", error->message);
-    dk_job_remove(ST_DISK_JOBS, job->vm, job->id);
+    dk_copy_remove(ST_DISK_COPIES, job->vm, job->id);
 }

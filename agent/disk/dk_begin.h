@@ -4,7 +4,7 @@
 #ifndef DK_BEGIN_H
 #define DK_BEGIN_H
 
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_copy.h"
 
 typedef struct {
     const char *vm, *disk, *to;
@@ -16,16 +16,16 @@ typedef struct {
 } DkWish;
 
 /**
- * dk_begin - check, make the target and note the job (ST_DISK_JOBS).
+ * dk_begin - check, make the target and note the job (ST_DISK_COPIES).
  * @remarks: sentences that the admin should know are appended, a line each.
- * Returns: (transfer full); NULL with DK_JOB_ERROR.
+ * Returns: (transfer full); NULL with DK_COPY_ERROR.
  */
-DkJob *dk_begin(const DkWish *wish, GString *remarks, GError **error);
+DkCopy *dk_begin(const DkWish *wish, GString *remarks, GError **error);
 
 /** dk_begin_reach - on any host: could a VM here open that image of a server? @to: as in DkWish. */
 gboolean dk_begin_reach(const char *to, GError **error);
 
 /** dk_begin_undo - nobody will do it: nothing is left. */
-void dk_begin_undo(const DkJob *job);
+void dk_begin_undo(const DkCopy *job);
 
 #endif

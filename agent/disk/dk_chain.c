@@ -81,7 +81,7 @@ static char *qemu_img(const char *const *words, guint timeout_ms, GError **error
     g_autoptr(IoRun) tool = argv ? io_run((const char *const *)argv, NULL, timeout_ms) : NULL;
 
     if (tool && tool->error)
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s%s", tool->error,
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "%s%s", tool->error,
             g_file_test("/usr/bin/qemu-img", G_FILE_TEST_EXISTS) ? "" : "; install the package qemu-utils (qemu-img)");
     return tool && !tool->error ? g_strdup(tool->out) : NULL;
 }
@@ -149,7 +149,7 @@ GPtrArray *dk_chain_read(const char *path, GError **error)
 
     if (images == NULL || json_array_get_length(images) == 0) {
         if (json)
-            g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "the output of qemu-img is not understood");
+            g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "the output of qemu-img is not understood");
         g_prefix_error(error, "cannot inspect disk image %s: ", path);
         return NULL;
     }
@@ -165,7 +165,7 @@ gboolean dk_chain_sync(const char *path, GError **error)
     gboolean ok = fd >= 0 && fsync(fd) == 0;
 
     if (!ok)
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "cannot sync %s: %s", path, g_strerror(errno));
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "cannot sync %s: %s", path, g_strerror(errno));
     if (fd >= 0)
         close(fd);
     return ok;
@@ -228,7 +228,7 @@ char *dk_chain_add_overlay(const char *image, gboolean bitmaps, GError **error)
     if (!dk_image_read((DkImageAt){.name = image, .address = image, .format = "qcow2"}, &like, error))
         return NULL;
     g_autofree char *overlay = dk_file_make(dir, name, name, image, error);
-    const DkJob made = {.id = name, .made = TRUE, .to_path = overlay};
+    const DkCopy made = {.id = name, .made = TRUE, .to_path = overlay};
     if (overlay == NULL)
         return NULL;
     if (format_overlay(image, &like, overlay, error) && (!bitmaps || continue_bitmaps(image, overlay, error)) &&

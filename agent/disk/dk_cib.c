@@ -3,7 +3,7 @@
 
 #include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_copy.h"
 #include "agent/io/cib/io_cib_client.h"
 #include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_xml.h"
@@ -36,7 +36,7 @@ gboolean dk_cib_parse(const char *xml, DkNext *ret_next, GError **error)
 
     io_xml_value_from(primitive, "instance_attributes", "definition", &definition);
     if (!definition.value || !io_xml_attr(definition.nvpair, "id")) {
-        g_set_error(error, DK_JOB_ERROR, 0, "Pacemaker's configuration has no definition of the VM");
+        g_set_error(error, DK_COPY_ERROR, 0, "Pacemaker's configuration has no definition of the VM");
         return FALSE;
     }
     ret_next->definition = g_strdup(definition.value);
@@ -52,7 +52,8 @@ static char *run_with(const char *const *argv, const char *input, GError **error
 
     if (tool->error) {
         gboolean no_match = tool->outcome == IO_TOOL_EXITED && tool->exit_code == NO_SUCH_OBJECT;
-        g_set_error(error, DK_JOB_ERROR, no_match ? DK_JOB_ERROR_UNKNOWN : DK_JOB_ERROR_FAILED, "%s; %s", tool->error,
+        g_set_error(error, DK_COPY_ERROR, no_match ? DK_COPY_ERROR_UNKNOWN : DK_COPY_ERROR_FAILED, "%s; %s",
+            tool->error,
             no_match ? "check whether the VM was started, changed or removed" : "is Pacemaker running here?");
         return NULL;
     }
@@ -73,7 +74,7 @@ static gboolean is_quorate(GError **error)
         return TRUE;
     if (out)
         g_set_error(
-            error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "this host's partition of the cluster does not have quorum");
+            error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "this host's partition of the cluster does not have quorum");
     return FALSE;
 }
 
@@ -95,7 +96,7 @@ char *dk_cib_same_run(const char *vm, GError **error)
     g_autoptr(GError) why = NULL;
     g_autofree char *xml = run(argv, &why);
 
-    if (why && why->code != DK_JOB_ERROR_UNKNOWN) {
+    if (why && why->code != DK_COPY_ERROR_UNKNOWN) {
         g_propagate_error(error, g_steal_pointer(&why));
         return NULL;
     }
@@ -144,7 +145,7 @@ static gboolean forget_probes(GError **error)
 
     if (io_cib_client_remove("/cib/" IO_CIB_FORGET_PROBES, &cause))
         return TRUE;
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s; is Pacemaker running here?", cause->message);
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "%s; is Pacemaker running here?", cause->message);
     return FALSE;
 }
 
@@ -169,7 +170,7 @@ static char *query_settled(const char *vm, GError **error)
             return NULL;
         g_usleep(SETTLE_POLL_MS * G_TIME_SPAN_MILLISECOND);
     } while (g_get_monotonic_time() < until_us);
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED,
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_REFUSED,
         "Pacemaker is still starting, stopping or migrating the VM; try again when 'crm_resource --wait' returns");
     return NULL;
 }
@@ -186,7 +187,7 @@ gboolean dk_cib_is_quiet(const char *vm, const DkNext *next, GError **error)
     g_ptr_array_add(vms, id);
     g_autofree char *touched = answer ? io_simulate_read(answer, vms, error) : NULL;
     if (touched && *touched)
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED,
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_REFUSED,
             "Pacemaker would restart the VM when its definition is updated for the new disk; first migrate the VM with "
             "'hactl migrate %s', or restart it with 'hactl vm restart %s'",
             typed, typed);

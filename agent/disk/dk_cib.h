@@ -36,7 +36,7 @@ char *dk_cib_preview(const char *cib, const DkNext *next);
  * scheduler. Takes about half a second. FALSE with @error. */
 gboolean dk_cib_is_quiet(const char *vm, const DkNext *next, GError **error);
 /** dk_cib_define - the next start takes @hash. Where next->stopped, only as long as the VM is not to run.
- * DK_JOB_ERROR_UNKNOWN: that condition did not hold, and nothing was written. */
+ * DK_COPY_ERROR_UNKNOWN: that condition did not hold, and nothing was written. */
 gboolean dk_cib_define(const char *vm, const DkNext *next, const char *hash, GError **error);
 
 /** dk_cib_set_disk_host - write the @record of which host has the VM's local disks. */

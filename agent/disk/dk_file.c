@@ -20,7 +20,7 @@
 
 static gboolean fail(const char *what, const char *path, GError **error)
 {
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s %s: %s", what, path, g_strerror(errno));
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "%s %s: %s", what, path, g_strerror(errno));
     return FALSE;
 }
 
@@ -135,7 +135,7 @@ static int make_as(const IoUser *qemu, const char *path, const char *id, GError 
     if (fd >= 0)
         return fd;
     if (is_full(why)) {
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED,
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_REFUSED,
             "not enough free space to create %s; free up space on that storage first", path);
         return -1;
     }
@@ -176,7 +176,7 @@ static gboolean set_owner(int fd, const char *path, const IoUser *qemu, const ch
     int failure = errno;
     if (qemu && can_open(qemu, path))
         return TRUE;
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED,
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED,
         "the owner of %s cannot be changed to %u:%u, so QEMU could not open it: %s; if the export has root_squash, "
         "make "
         "the directory writable for QEMU's user",
@@ -229,7 +229,7 @@ char *dk_file_make(const char *dir, const char *name, const char *id, const char
             g_prefix_error(error, "the empty file %s is left behind: ", path);
         return NULL;
     }
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED,
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_REFUSED,
         "%s already has %u files named like %s; remove those that are not needed", dir, NAMES_MAX, name);
     return NULL;
 }
@@ -274,7 +274,7 @@ gboolean dk_file_is_squashed(const char *path)
     return FALSE;
 }
 
-gboolean dk_file_share_source(const DkJob *job, GError **error)
+gboolean dk_file_share_source(const DkCopy *job, GError **error)
 {
     IoUser qemu;
 
@@ -286,7 +286,7 @@ gboolean dk_file_share_source(const DkJob *job, GError **error)
                error);
 }
 
-static gboolean is_marked(const DkJob *job, const char *mark)
+static gboolean is_marked(const DkCopy *job, const char *mark)
 {
     char id[128];
     int fd = io_user_open(mark, O_RDONLY | O_CLOEXEC);
@@ -297,7 +297,7 @@ static gboolean is_marked(const DkJob *job, const char *mark)
     return len == (ssize_t)strlen(job->id) && memcmp(id, job->id, (size_t)len) == 0;
 }
 
-gboolean dk_file_drop(const DkJob *job, GError **error)
+gboolean dk_file_drop(const DkCopy *job, GError **error)
 {
     g_autofree char *mark = job->made ? mark_of(job->to_path) : NULL;
 
@@ -308,7 +308,7 @@ gboolean dk_file_drop(const DkJob *job, GError **error)
     return io_user_unlink(mark) == 0 || errno == ENOENT || fail("cannot remove", mark, error);
 }
 
-gboolean dk_file_keep(const DkJob *job, GError **error)
+gboolean dk_file_keep(const DkCopy *job, GError **error)
 {
     g_autofree char *mark = job->made ? mark_of(job->to_path) : NULL;
 
@@ -318,14 +318,14 @@ gboolean dk_file_keep(const DkJob *job, GError **error)
 }
 
 /* Whoever takes an old job up may find another VM's disk under that name. */
-static gboolean is_source(const DkJob *job)
+static gboolean is_source(const DkCopy *job)
 {
     struct stat there;
 
     return io_user_stat(job->from_path, &there) == 0 && there.st_ino == job->from_inode;
 }
 
-gboolean dk_file_give_up(const DkJob *job, gint64 now_s, char **ret_where, GError **error)
+gboolean dk_file_give_up(const DkCopy *job, gint64 now_s, char **ret_where, GError **error)
 {
     g_autofree char *name = job->from_path ? mig_moved_name(job->from_path, now_s) : NULL;
 

@@ -8,7 +8,7 @@
 #ifndef DK_FILE_H
 #define DK_FILE_H
 
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_copy.h"
 
 /**
  * dk_file_make - an empty file that was not there, with its mark.
@@ -36,16 +36,16 @@ gboolean dk_file_is_shared(const char *address);
 
 /** dk_file_share_source - where only QEMU's user can write the target, see that it can read the source too, as it could
  * after a start of the VM. */
-gboolean dk_file_share_source(const DkJob *job, GError **error);
+gboolean dk_file_share_source(const DkCopy *job, GError **error);
 
 /** dk_file_drop - remove the target, if it still is no disk. Returns: FALSE when it is in the way still. */
-gboolean dk_file_drop(const DkJob *job, GError **error);
+gboolean dk_file_drop(const DkCopy *job, GError **error);
 
 /** dk_file_keep - it is a disk from here on. */
-gboolean dk_file_keep(const DkJob *job, GError **error);
+gboolean dk_file_keep(const DkCopy *job, GError **error);
 
 /** dk_file_give_up - the source. @ret_where: (transfer full) nullable: under which name it lies on. One that isn't
  * there is a success. */
-gboolean dk_file_give_up(const DkJob *job, gint64 now_s, char **ret_where, GError **error);
+gboolean dk_file_give_up(const DkCopy *job, gint64 now_s, char **ret_where, GError **error);
 
 #endif

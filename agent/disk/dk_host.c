@@ -34,7 +34,7 @@ static gboolean fail(const char *what, GError **error)
 {
     const char *why = virGetLastErrorMessage();
 
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s: %s", what, why);
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "%s: %s", what, why);
     return FALSE;
 }
 
@@ -113,7 +113,7 @@ DkHostFacts dk_host_facts(DkHost *host, const char *uuid)
 }
 
 /* The target is there already, made in the right size. */
-gboolean dk_host_copy(DkHost *host, const DkJob *job, GError **error)
+gboolean dk_host_copy(DkHost *host, const DkCopy *job, GError **error)
 {
     virTypedParameterPtr params = NULL;
     int n = 0, max = 0;
@@ -132,7 +132,7 @@ gboolean dk_host_copy(DkHost *host, const DkJob *job, GError **error)
     return ok;
 }
 
-gboolean dk_host_abort(DkHost *host, const DkJob *job, gboolean pivot, GError **error)
+gboolean dk_host_abort(DkHost *host, const DkCopy *job, gboolean pivot, GError **error)
 {
     virDomainPtr domain = find(host, job->uuid, error);
 
@@ -175,7 +175,7 @@ gboolean dk_host_stop(DkHost *host, const char *uuid, gboolean stop, GError **er
     return ok;
 }
 
-gboolean dk_host_progress(DkHost *host, const DkJob *job, guint64 *ret_done, guint64 *ret_total)
+gboolean dk_host_progress(DkHost *host, const DkCopy *job, guint64 *ret_done, guint64 *ret_total)
 {
     virDomainBlockJobInfo info = {0};
     virDomainPtr domain = find(host, job->uuid, NULL);

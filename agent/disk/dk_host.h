@@ -4,7 +4,7 @@
 #ifndef DK_HOST_H
 #define DK_HOST_H
 
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_copy.h"
 
 #include <libvirt/libvirt.h>
 
@@ -36,10 +36,10 @@ typedef struct {
 DkHostFacts dk_host_facts(DkHost *host, const char *uuid);
 
 /* Each: FALSE with libvirt's reason. */
-gboolean dk_host_copy(DkHost *host, const DkJob *job, GError **error);
-gboolean dk_host_abort(DkHost *host, const DkJob *job, gboolean pivot, GError **error);
+gboolean dk_host_copy(DkHost *host, const DkCopy *job, GError **error);
+gboolean dk_host_abort(DkHost *host, const DkCopy *job, gboolean pivot, GError **error);
 gboolean dk_host_stop(DkHost *host, const char *uuid, gboolean stop, GError **error);
 /** dk_host_progress - Returns: FALSE when there is nothing to tell. */
-gboolean dk_host_progress(DkHost *host, const DkJob *job, guint64 *ret_done, guint64 *ret_total);
+gboolean dk_host_progress(DkHost *host, const DkCopy *job, guint64 *ret_done, guint64 *ret_total);
 
 #endif

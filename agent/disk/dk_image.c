@@ -3,7 +3,7 @@
 
 #include "agent/disk/dk_address.h"
 #include "agent/disk/dk_file.h"
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_copy.h"
 #include "agent/base/io_run.h"
 #include "agent/base/io_user.h"
 #include "agent/io/libvirt/io_secret.h"
@@ -61,7 +61,7 @@ static void set_failure(const IoRun *tool, const DkImageAt *at, GError **error)
 
     g_string_replace(text, at->address, at->name, 0);
     const char *last = g_strrstr(g_strchomp(text->str), "qemu-img: ");
-    g_set_error_literal(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, last ? last : text->str);
+    g_set_error_literal(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, last ? last : text->str);
 }
 
 static char *run_within(const char *const *words, const DkImageAt *at, guint timeout_ms, GError **error)

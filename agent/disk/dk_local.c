@@ -4,7 +4,7 @@
 #include "agent/core/model/ha_carry.h"
 #include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_copy.h"
 #include "agent/definition/io_definition_disk.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/definition/io_local_images.h"
@@ -68,8 +68,8 @@ gboolean dk_local_forget_moves(const char *vm, GError **error)
     for (guint i = 0; i < notes->len; i++) {
         if (g_unlink(notes->pdata[i]) == 0)
             continue;
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s cannot be removed: %s", (const char *)notes->pdata[i],
-            g_strerror(errno));
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "%s cannot be removed: %s",
+            (const char *)notes->pdata[i], g_strerror(errno));
         return FALSE;
     }
     return TRUE;

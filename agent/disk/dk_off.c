@@ -88,7 +88,7 @@ static gboolean fail(DkRun *run, const char *what, int status, GError *error)
 
 static gboolean convert(DkRun *run)
 {
-    const DkJob *job = run->job;
+    const DkCopy *job = run->job;
     g_autofree char *rate = g_strdup_printf("%" G_GUINT64_FORMAT, job->bandwidth_mibps << 20);
     g_autoptr(GPtrArray) argv = g_ptr_array_new();
     GError *error = NULL;
@@ -120,7 +120,7 @@ static gboolean convert(DkRun *run)
 
 static gboolean compare(DkRun *run)
 {
-    const DkJob *job = run->job;
+    const DkCopy *job = run->job;
     GError *error = NULL;
     const char *argv[] = {
         "compare", "-p", "-f", job->from_format, "-F", job->format, job->from_address, job->to_address, NULL};
@@ -134,7 +134,7 @@ static gboolean compare(DkRun *run)
 }
 
 /* The leader records it only for a VM that runs. */
-static gboolean record_host(const DkJob *job, const char *hash, GError **error)
+static gboolean record_host(const DkCopy *job, const char *hash, GError **error)
 {
     g_autofree char *xml = io_definition_store_read(ST_DEFINITIONS, hash, NULL, error);
     g_autofree char *record =

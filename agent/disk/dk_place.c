@@ -2,7 +2,7 @@
 #include "agent/disk/dk_place.h"
 
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_copy.h"
 #include "agent/base/io_xml.h"
 
 #include <gio/gio.h>
@@ -140,7 +140,7 @@ DkPlace *dk_place_parse(const char *text, GError **error)
         place = *path == '/' ? path_new(path) : server_new(text, &remedy);
     if (place && can_be_defined(place))
         return g_steal_pointer(&place);
-    g_set_error(error, DK_JOB_ERROR, 0, "'%s' is not a valid target for a disk; %s", text, remedy);
+    g_set_error(error, DK_COPY_ERROR, 0, "'%s' is not a valid target for a disk; %s", text, remedy);
     return NULL;
 }
 

@@ -21,7 +21,7 @@ typedef struct {
  * dk_place_parse - "/srv/b", "file:/srv/b", "/dev/vg0/web", "block:/dev/vg0/web", "nbd://HOST[:PORT]/NAME",
  * "iscsi://HOST[:PORT]/IQN/LUN[?initiator=IQN]", "rbd://[HOST[:PORT],...]/POOL/IMAGE": also as `hactl pool list` names
  * them. The last two take a login: "USER@" before the hosts, and "?secret=" with the uuid or usage of libvirt's secret.
- * Returns: (transfer full); NULL with DK_JOB_ERROR.
+ * Returns: (transfer full); NULL with DK_COPY_ERROR.
  */
 DkPlace *dk_place_parse(const char *text, GError **error);
 void dk_place_free(DkPlace *place);

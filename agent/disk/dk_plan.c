@@ -29,7 +29,7 @@ gboolean dk_plan_accept(char *why, GError **error)
 {
     if (why == NULL)
         return TRUE;
-    g_set_error_literal(error, DK_JOB_ERROR, DK_JOB_ERROR_REFUSED, why);
+    g_set_error_literal(error, DK_COPY_ERROR, DK_COPY_ERROR_REFUSED, why);
     g_free(why);
     return FALSE;
 }
@@ -73,7 +73,7 @@ const char *dk_plan_format(const DkPlan *plan, const DkDisk *disk)
 static gboolean none_yet(const char *vm, GError **error)
 {
     g_autoptr(GError) why = NULL;
-    g_autoptr(DkJob) job = dk_job_read(ST_DISK_JOBS, vm, &why);
+    g_autoptr(DkCopy) job = dk_copy_read(ST_DISK_COPIES, vm, &why);
 
     if (why) {
         g_propagate_error(error, g_steal_pointer(&why));

@@ -25,7 +25,7 @@ typedef struct {
 
 /**
  * dk_plan_new - @disk: "vda"; NULL: all that the VM writes to. @to: as dk_place_parse takes it. @node: this host.
- * Returns: (transfer full); NULL with DK_JOB_ERROR.
+ * Returns: (transfer full); NULL with DK_COPY_ERROR.
  */
 DkPlan *dk_plan_new(const char *vm, const char *disk, const char *to, const char *node, GError **error);
 void dk_plan_free(DkPlan *plan);

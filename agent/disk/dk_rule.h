@@ -34,7 +34,7 @@ typedef struct {
     DkAt next; /* by the cluster's definition: where the next start looks */
     gboolean cancelled;
     gboolean lags;                    /* dk_rule_lags */
-    gboolean begun, in_step, stopped; /* DkJob's */
+    gboolean begun, in_step, stopped; /* DkCopy's */
 } DkLook;
 
 typedef enum {

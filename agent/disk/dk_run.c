@@ -25,7 +25,7 @@
 
 gboolean dk_run_cancelled(const DkRun *run)
 {
-    g_autofree char *path = dk_job_run_path(ST_DISK_RUNS, run->job->vm, "cancel"), *id = NULL;
+    g_autofree char *path = dk_copy_run_path(ST_DISK_RUNS, run->job->vm, "cancel"), *id = NULL;
 
     return g_atomic_int_get(run->outside->stop) ||
            (g_file_get_contents(path, &id, NULL, NULL) && strcmp(id, run->job->id) == 0);
@@ -33,7 +33,7 @@ gboolean dk_run_cancelled(const DkRun *run)
 
 gboolean dk_run_must_end(DkRun *run)
 {
-    const DkJob *job = run->job;
+    const DkCopy *job = run->job;
     guint64 free_bytes = 0, total_bytes = 0;
 
     if (run->why || dk_run_cancelled(run))
@@ -71,7 +71,7 @@ void dk_run_wait(DkRun *run, GError *error)
 
 gboolean dk_run_note(DkRun *run, GError **error)
 {
-    return dk_job_write(ST_DISK_JOBS, run->job, error);
+    return dk_copy_write(ST_DISK_COPIES, run->job, error);
 }
 
 static char *definition_of(const DkNext *next, GError **error)
@@ -101,7 +101,7 @@ char *dk_run_publish(DkRun *run, const DkNext *next, GError **error)
     g_autoptr(GError) why = NULL;
 
     if (old && !xml)
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "cannot add the copy to the VM's definition");
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "cannot add the copy to the VM's definition");
     /* Without hactld here what the hosts have been given will do, unless an admin has changed the VM since. */
     if (hash && !run->outside->publish(xml, &why) && g_strcmp0(hash, run->job->published) != 0) {
         g_propagate_error(error, g_steal_pointer(&why));
@@ -113,20 +113,20 @@ char *dk_run_publish(DkRun *run, const DkNext *next, GError **error)
 /* ---- the end ---- */
 
 /* Read back before the source is given up. */
-static gboolean is_whole(const DkJob *job, GError **error)
+static gboolean is_whole(const DkCopy *job, GError **error)
 {
     g_auto(IoImage) image = {0};
 
-    if (!dk_image_read(dk_job_target(job), &image, error))
+    if (!dk_image_read(dk_copy_target(job), &image, error))
         return FALSE;
     if (image.size_bytes == job->size_bytes)
         return TRUE;
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "the size of %s differs from that of %s; the source was kept",
-        job->to, job->from);
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED,
+        "the size of %s differs from that of %s; the source was kept", job->to, job->from);
     return FALSE;
 }
 
-static IoTrailImage target_of(const DkJob *job)
+static IoTrailImage target_of(const DkCopy *job)
 {
     return (IoTrailImage){job->to_path ? job->to_path : job->to, job->to_path ? job->format : NULL, job->xml};
 }
@@ -134,7 +134,7 @@ static IoTrailImage target_of(const DkJob *job)
 /* Returns: FALSE if it has to be tried again. */
 static gboolean record_former(const DkRun *run)
 {
-    const DkJob *job = run->job;
+    const DkCopy *job = run->job;
     g_autofree char *entry = io_trail_entry(job->from, job->from_path, target_of(job));
 
     return !entry || run->outside->record_former(job->uuid, (const char *const[]){entry, NULL}, NULL);
@@ -143,7 +143,7 @@ static gboolean record_former(const DkRun *run)
 /* This must not hold up a move out of a full pool. */
 static void leave_trail(const DkRun *run)
 {
-    const DkJob *job = run->job;
+    const DkCopy *job = run->job;
     const IoTrailImage from = {job->from_path, job->from_format}, to = target_of(job);
     g_autoptr(GError) error = NULL;
 
@@ -154,7 +154,7 @@ static void leave_trail(const DkRun *run)
 
 static gboolean give_up_source(DkRun *run, GError **error)
 {
-    const DkJob *job = run->job;
+    const DkCopy *job = run->job;
 
     leave_trail(run);
     if (job->source != DK_SOURCE_KEEP && ha_lvm_parse(job->from_address, NULL, NULL)) {
@@ -174,7 +174,7 @@ static gboolean clear_up(DkRun *run, gboolean moved, GError **error)
 /* Without hactld here nobody can be told: it will be back. Who ends before that leaves the job to the next. */
 static void forget(const DkRun *run, gboolean recorded)
 {
-    g_autofree char *cancel = dk_job_run_path(ST_DISK_RUNS, run->job->vm, "cancel");
+    g_autofree char *cancel = dk_copy_run_path(ST_DISK_RUNS, run->job->vm, "cancel");
 
     while (!(recorded || record_former(run)) || !run->outside->forget(run->job, &run->state)) {
         if (g_atomic_int_get(run->outside->stop))
@@ -182,11 +182,11 @@ static void forget(const DkRun *run, gboolean recorded)
         g_usleep(FORGET_MS * 1000);
     }
     g_unlink(cancel);
-    dk_job_remove(ST_DISK_JOBS, run->job->vm, run->job->id);
+    dk_copy_remove(ST_DISK_COPIES, run->job->vm, run->job->id);
 }
 
 /* Volumes of LVM pools are active only while they are needed. If this fails, so does the copy, with its own reason. */
-static void activate(const DkJob *job)
+static void activate(const DkCopy *job)
 {
     const char *paths[] = {job->from_address, job->to_address};
 
@@ -198,7 +198,7 @@ static void activate(const DkJob *job)
 }
 
 /* The one that a running VM goes on with is open, and stays active until libvirt's hook releases it. */
-static void deactivate(const DkJob *job, gboolean moved)
+static void deactivate(const DkCopy *job, gboolean moved)
 {
     g_autoptr(GError) error = NULL;
 
@@ -231,7 +231,7 @@ gboolean dk_run_end(DkRun *run, gboolean moved)
 static gboolean look(DkRun *run, DkLook *ret_look, DkNext *next)
 {
     g_autofree char *xml = NULL;
-    const DkJob *job = run->job;
+    const DkCopy *job = run->job;
     DkLook at = {
         .cancelled = dk_run_must_end(run),
         .lags = dk_rule_lags(run->first_bytes, run->state.done_bytes),
@@ -242,7 +242,7 @@ static gboolean look(DkRun *run, DkLook *ret_look, DkNext *next)
 
     switch (dk_host_look(&run->host, job->uuid, &xml)) {
     case DK_HOST_SILENT:
-        dk_run_wait(run, g_error_new(DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "libvirt is not responding"));
+        dk_run_wait(run, g_error_new(DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "libvirt is not responding"));
         return FALSE;
     case DK_HOST_HERE:
         at.present = TRUE;
@@ -408,13 +408,13 @@ static gboolean live_step(DkRun *run)
 
 gboolean dk_run(const char *vm, const DkRunOutside *outside, GError **error)
 {
-    int lock = dk_job_lock(ST_DISK_RUNS, vm);
+    int lock = dk_copy_lock(ST_DISK_RUNS, vm);
     g_autoptr(GError) why = NULL;
     DkRun run = {.outside = outside, .begun_us = g_get_monotonic_time()};
 
     if (lock < 0)
         return TRUE;
-    run.job = dk_job_read(ST_DISK_JOBS, vm, &why);
+    run.job = dk_copy_read(ST_DISK_COPIES, vm, &why);
     if (run.job) {
         run.state.id = g_strdup(run.job->id);
         activate(run.job);
@@ -423,7 +423,7 @@ gboolean dk_run(const char *vm, const DkRunOutside *outside, GError **error)
     }
     dk_host_close(&run.host);
     dk_state_clear(&run.state);
-    dk_job_free(run.job);
+    dk_copy_free(run.job);
     g_free(run.why);
     close(lock);
     if (why == NULL)

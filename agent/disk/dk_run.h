@@ -15,9 +15,9 @@ typedef struct {
     gboolean (*publish)(const char *xml, GError **error);
     /* No host has to remember the job any more, and the cluster's events tell its @end. Returns: FALSE when nobody can
      * be told now. */
-    gboolean (*forget)(const DkJob *job, const DkState *end);
+    gboolean (*forget)(const DkCopy *job, const DkState *end);
     /* Rename the source, a volume of an LVM pool. @ret_where: (transfer full) nullable. Returns: as publish. */
-    gboolean (*set_aside)(const DkJob *job, char **ret_where, GError **error);
+    gboolean (*set_aside)(const DkCopy *job, char **ret_where, GError **error);
     /* Have all hosts record @entries of io_former.h. Returns: as publish. */
     gboolean (*record_former)(const char *uuid, const char *const *entries, GError **error);
     const gint *stop; /* the process is to end: no copy goes on without it */

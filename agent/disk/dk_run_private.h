@@ -10,7 +10,7 @@
 #include "agent/disk/dk_state.h"
 
 typedef struct {
-    DkJob *job;
+    DkCopy *job;
     const DkRunOutside *outside;
     DkHost host;
     DkState state;       /* as last told */

@@ -5,13 +5,13 @@
  *
  * The process or its host may die at any moment. The definition in the CIB then still leads to every acknowledged
  * write, and dk_snapshot_delete finishes what was begun. docs/snapshots.md, "If a host fails", gives the reasons.
- * All errors are of DK_JOB_ERROR; after DK_JOB_ERROR_REFUSED and DK_JOB_ERROR_UNKNOWN nothing has changed.
+ * All errors are of DK_COPY_ERROR; after DK_COPY_ERROR_REFUSED and DK_COPY_ERROR_UNKNOWN nothing has changed.
  */
 #ifndef DK_SNAPSHOT_H
 #define DK_SNAPSHOT_H
 
 #include "agent/disk/dk_cib.h"
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_copy.h"
 #include "agent/state/hk_places.h"
 
 /* The cluster. Each function gets @data. */
@@ -20,7 +20,7 @@ typedef struct {
     gboolean (*read)(gpointer data, DkNext *ret_next, char **ret_xml, GError **error);
     /* Give every host this definition. */
     gboolean (*publish)(gpointer data, const char *xml, GError **error);
-    /* As dk_cib_define. Only DK_JOB_ERROR_UNKNOWN means that nothing was written. */
+    /* As dk_cib_define. Only DK_COPY_ERROR_UNKNOWN means that nothing was written. */
     gboolean (*define)(gpointer data, const DkNext *next, const char *hash, GError **error);
     /* Is the VM still held, and where it was? */
     gboolean (*check)(gpointer data, GError **error);

@@ -137,10 +137,10 @@ static void undo(const DkWork *work, GError **error)
     g_autoptr(GError) why = g_steal_pointer(error);
 
     if (dk_snapshot_delete(work->order, NULL))
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s; no snapshot was created, and the VM is unchanged",
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "%s; no snapshot was created, and the VM is unchanged",
             why->message);
     else
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED,
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED,
             "%s; no data was lost, but the snapshot is incomplete: run 'hactl snapshot delete %s %s'", why->message,
             work->typed, work->order->name);
 }

@@ -275,7 +275,7 @@ gboolean dk_snapshot_delete(const DkSnapshotOrder *order, GError **error)
         dk_marks_confirm(&deletion.work);
         return TRUE;
     }
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED,
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED,
         "%s; no data was lost: to finish the deletion, and to resume the VM if it is paused, run 'hactl snapshot "
         "delete %s %s' again",
         why->message, deletion.work.typed, order->name);

@@ -17,7 +17,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(virDomain, virDomainFree)
 
 static gboolean fail(const char *what, GError **error)
 {
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "%s: %s", what, virGetLastErrorMessage());
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "%s: %s", what, virGetLastErrorMessage());
     return FALSE;
 }
 
@@ -152,7 +152,7 @@ gboolean dk_guest_switch(DkWork *work, IoSnapshot *snapshot, gboolean freeze, GE
 
 static char *pause_file(const DkWork *work)
 {
-    return dk_job_run_path(ST_DISK_RUNS, work->order->vm, "merge-paused");
+    return dk_copy_run_path(ST_DISK_RUNS, work->order->vm, "merge-paused");
 }
 
 /* A guest that somebody else has paused stays so. A host that shuts down must not end this process in the pause. */
@@ -224,7 +224,7 @@ static gboolean begin_commit(
     const DkLink *top = chain->pdata[at], *base = chain->pdata[at + 1];
 
     if (merge->begun) {
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED,
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED,
             "the block commit of %s ended early: it was aborted, or the storage is full or has failed",
             merge->disk->target);
         return FALSE;
@@ -247,11 +247,11 @@ static gboolean pivot(DkWork *work, virDomainPtr domain, Merge *merge, GError **
     const char *target = merge->disk->target;
 
     if (!is_our_mirror(work, merge->disk)) {
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "another block job is running on %s", target);
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "another block job is running on %s", target);
         return FALSE;
     }
     if (merge->pivoted) {
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "libvirt cannot switch %s to the merged image", target);
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "libvirt cannot switch %s to the merged image", target);
         return FALSE;
     }
     if (!dk_work_check(work, error) || !pause_guest(work, domain, error))
@@ -290,7 +290,7 @@ static gboolean merge_step(DkWork *work, Merge *merge, gboolean *ret_over, GErro
     g_autoptr(GPtrArray) chain = dk_chain_of_xml(work->live, target), disks = dk_domain_disks(work->live);
     DkOverlay where = dk_snapshot_overlay(chain, merge->disk);
     if (where == DK_OVERLAY_LOST) {
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "the images of %s were changed outside hactl", target);
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "the images of %s were changed outside hactl", target);
         return FALSE;
     }
     *ret_over = where == DK_OVERLAY_ABSENT;
@@ -309,7 +309,7 @@ static gboolean merge_step(DkWork *work, Merge *merge, gboolean *ret_over, GErro
 /* The guest may only go on once it is certain to stay on the overlay. Its job would keep it from migrating. */
 static void give_up(DkWork *work, const IoSnapshotDisk *disk)
 {
-    const DkJob job = {.uuid = work->needs->uuid, .disk = disk->target};
+    const DkCopy job = {.uuid = work->needs->uuid, .disk = disk->target};
     g_autoptr(GError) error = NULL;
 
     if (!dk_work_look(work, NULL))

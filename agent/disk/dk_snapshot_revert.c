@@ -154,7 +154,7 @@ gboolean dk_snapshot_revert(const DkSnapshotOrder *order, guint later_max, GErro
         dk_marks_confirm(&work);
         return TRUE;
     }
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED,
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED,
         "the disks were reverted, but the revert is not complete: %s; before you start the VM, run 'hactl snapshot "
         "revert %s %s' again",
         why->message, work.typed, order->name);

@@ -53,7 +53,7 @@ gboolean dk_work_look(DkWork *work, GError **error)
         return TRUE;
     while (dk_host_look(&work->host, work->needs->uuid, &live) == DK_HOST_SILENT) {
         if (g_get_monotonic_time() > until_us) {
-            g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "libvirt on the VM's host is not responding");
+            g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "libvirt on the VM's host is not responding");
             return FALSE;
         }
         g_usleep(RETRY_US);
@@ -62,7 +62,7 @@ gboolean dk_work_look(DkWork *work, GError **error)
     gint64 id = io_xml_attr_int(io_xml_root(doc), "id", 0);
     if (live == NULL || (work->live && id != work->domain_id)) {
         g_free(live);
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "the VM has stopped, restarted or left its host");
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "the VM has stopped, restarted or left its host");
         return FALSE;
     }
     g_free(work->live);
@@ -107,7 +107,7 @@ static gboolean set_mark(DkWork *work, const char *hash, GError **error)
                                 IO_DEFINITION_MARK_PREFIX, IO_DEFINITION_MARK_URI, VIR_DOMAIN_AFFECT_LIVE) == 0;
 
     if (!ok)
-        g_set_error_literal(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, virGetLastErrorMessage());
+        g_set_error_literal(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, virGetLastErrorMessage());
     if (domain)
         virDomainFree(domain);
     return ok;
@@ -157,7 +157,7 @@ IoSnapshot *dk_work_find(const DkWork *work, guint *ret_index, GError **error)
     IoSnapshot *snapshot = io_snapshots_find(work->record, work->order->name, ret_index);
 
     if (snapshot == NULL)
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_UNKNOWN,
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_UNKNOWN,
             "the VM has no snapshot named %s; run 'hactl snapshot list %s' to see its snapshots", work->order->name,
             work->typed);
     return snapshot;
@@ -281,7 +281,7 @@ static Write look_at_cib(DkWork *work, const char *hash, GError **error)
     g_autoptr(HaNeeds) needs = io_definition_parse(xml, strlen(xml), cluster->is_shared, NULL);
     if ((work->next.stopped && !now.stopped) || !needs || g_strcmp0(needs->snapshots, work->needs->snapshots) != 0 ||
         !have_same_disks(work->xml, xml)) {
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "the VM was started, or its disks were changed");
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "the VM was started, or its disks were changed");
         return WRITE_FAILED;
     }
     work->unchanged = work->unchanged && g_str_equal(now.definition, work->next.definition);
@@ -300,10 +300,10 @@ static Write write_once(DkWork *work, GError **error)
     if (!cluster->publish(cluster->data, xml, error))
         return WRITE_AGAIN;
     if (!cluster->define(cluster->data, &work->next, hash, &why)) {
-        work->uncertain |= !g_error_matches(why, DK_JOB_ERROR, DK_JOB_ERROR_UNKNOWN);
+        work->uncertain |= !g_error_matches(why, DK_COPY_ERROR, DK_COPY_ERROR_UNKNOWN);
         Write outcome = look_at_cib(work, hash, error);
         if (outcome == WRITE_AGAIN)
-            g_set_error_literal(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, why->message);
+            g_set_error_literal(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, why->message);
         if (outcome != WRITE_DONE)
             return outcome;
     }
@@ -335,7 +335,7 @@ static gboolean write_definition(DkWork *work, gboolean bound, GError **error)
         if (outcome == WRITE_DONE)
             return TRUE;
         if (outcome == WRITE_FAILED || g_get_monotonic_time() > until_us) {
-            g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "cannot update the definition: %s", why->message);
+            g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "cannot update the definition: %s", why->message);
             break;
         }
         g_usleep(RETRY_US);
@@ -397,7 +397,7 @@ static gboolean remove_overlay(const char *path, GError **error)
 {
     if (io_user_unlink(path) == 0 || errno == ENOENT)
         return io_overlay_mark(path, HA_OVERLAY_UNMARKED, NULL, error);
-    g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "cannot remove %s: %s", path, g_strerror(errno));
+    g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "cannot remove %s: %s", path, g_strerror(errno));
     return FALSE;
 }
 

@@ -79,14 +79,14 @@ gboolean dk_state_parse(const char *text, DkState *ret_state)
 
 void dk_state_write(const char *run_dir, const char *vm, const DkState *state)
 {
-    g_autofree char *path = dk_job_run_path(run_dir, vm, "state"), *text = dk_state_format(state);
+    g_autofree char *path = dk_copy_run_path(run_dir, vm, "state"), *text = dk_state_format(state);
 
     g_file_set_contents_full(path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0600, NULL);
 }
 
 char *dk_state_read(const char *run_dir, const char *vm)
 {
-    g_autofree char *path = dk_job_run_path(run_dir, vm, "state");
+    g_autofree char *path = dk_copy_run_path(run_dir, vm, "state");
 
     return st_file_read(path);
 }

@@ -3,7 +3,7 @@
 #ifndef DK_STATE_H
 #define DK_STATE_H
 
-#include "agent/disk/dk_job.h"
+#include "agent/disk/dk_copy.h"
 
 typedef enum {
     DK_STATE_COPYING,
@@ -18,7 +18,7 @@ typedef struct {
     char *id; /* the job's */
     DkStateKind kind;
     guint64 done_bytes, total_bytes;
-    gboolean in_step;  /* DkJob's */
+    gboolean in_step;  /* DkCopy's */
     guint32 pause_ms;  /* for how long the guest stood still */
     char *why, *where; /* nullable */
 } DkState;

@@ -17,7 +17,7 @@ ROW(ST_LVM, ST_LIB, "lvm", "hactl", "hook, agent, hactld, hactl", "until the poo
 ROW(ST_SENSORS, ST_LIB, "sensors", "hactld", "hactld", "until replaced")
 ROW(ST_GUESTS, ST_LIB, "guests", "hactl-guest", "admins", "the newest 3 of each VM")
 ROW(ST_UPDATE, ST_LIB, "update", "host-update", "hactld", "until the next update")
-ROW(ST_DISK_JOBS, ST_LIB, "disks", "hactl, hactld", "hactl, hactld", "one storage move")
+ROW(ST_DISK_COPIES, ST_LIB, "disks", "hactl, hactld", "hactl, hactld", "one storage move")
 ROW(ST_CARRIED, ST_LIB, "carried", "agent", "agent, hactl", "until the old copy is deleted")
 ROW(ST_ARRIVED, ST_LIB, "arrived", "agent", "agent", "until replaced")
 ROW(ST_IMPORT, ST_LIB, "import", "hactl", "hactl", "one import")

@@ -33,27 +33,27 @@ static void add_count(GString *line, guint n, const char *word)
         g_string_append_printf(line, ", %u %s", n, word);
 }
 
-static char *counts_line(const CliJob *job, gint64 now_ms)
+static char *counts_line(const CliTrack *track, gint64 now_ms)
 {
-    g_autofree char *title = cli_job_title(job);
-    g_autofree char *elapsed = cli_format_duration(now_ms - job->begun_ms);
+    g_autofree char *title = cli_track_title(track);
+    g_autofree char *elapsed = cli_format_duration(now_ms - track->begun_ms);
     GString *line = g_string_new(title);
-    g_string_append_printf(line, ": %u of %u migrated", cli_job_count(job, CLI_MOVE_LANDED), job->moves->len);
-    add_count(line, cli_job_count(job, CLI_MOVE_MOVING), "in progress");
-    add_count(line, cli_job_count(job, CLI_MOVE_WAITING), "waiting");
-    add_count(line, cli_job_count(job, CLI_MOVE_RETRYING), "waiting to retry");
-    add_count(line, cli_job_count(job, CLI_MOVE_DOWN), "not running");
-    add_count(line, cli_job_count(job, CLI_MOVE_PARKED), "shut down");
-    add_count(line, cli_job_count(job, CLI_MOVE_STAYS), "blocked");
-    if (job->kind == CLI_JOB_DRAIN && job->drain == HA_DRAIN_SETTLING)
+    g_string_append_printf(line, ": %u of %u migrated", cli_track_count(track, CLI_MOVE_LANDED), track->moves->len);
+    add_count(line, cli_track_count(track, CLI_MOVE_MOVING), "in progress");
+    add_count(line, cli_track_count(track, CLI_MOVE_WAITING), "waiting");
+    add_count(line, cli_track_count(track, CLI_MOVE_RETRYING), "waiting to retry");
+    add_count(line, cli_track_count(track, CLI_MOVE_DOWN), "not running");
+    add_count(line, cli_track_count(track, CLI_MOVE_PARKED), "shut down");
+    add_count(line, cli_track_count(track, CLI_MOVE_STAYS), "blocked");
+    if (track->kind == CLI_TRACK_DRAIN && track->drain == HA_DRAIN_SETTLING)
         g_string_append(line, ", entering standby");
     g_string_append_printf(line, "; %s", elapsed);
-    if (!job->sound)
+    if (!track->sound)
         g_string_append(line, "; waiting for quorum and Pacemaker");
     return g_string_free(line, FALSE);
 }
 
-static char *moving_line(const CliStyle *style, const CliJobMove *move, gint64 now_ms)
+static char *moving_line(const CliStyle *style, const CliTrackMove *move, gint64 now_ms)
 {
     guint cells = style->width > 0 && style->width < NARROW_COLUMNS ? BAR_CELLS_NARROW : BAR_CELLS;
     g_autofree char *bar = cli_format_bar(move->progress_permille, cells, style->utf8);
@@ -74,20 +74,20 @@ static char *moving_line(const CliStyle *style, const CliJobMove *move, gint64 n
     return g_string_free(line, FALSE);
 }
 
-static char *retrying_line(const CliJobMove *move)
+static char *retrying_line(const CliTrackMove *move)
 {
     g_autofree char *delay = cli_format_duration(move->retry_in_ms);
     return g_strdup_printf("  %-12s failed, retrying%s%s: %s", move->vm, move->retry_in_ms > 0 ? " in " : " soon",
         move->retry_in_ms > 0 ? delay : "", move->detail ? move->detail : "no reason given");
 }
 
-void cli_progress_block(const CliStyle *style, const CliJob *job, gint64 now_ms, GString *out)
+void cli_progress_block(const CliStyle *style, const CliTrack *track, gint64 now_ms, GString *out)
 {
     guint lines_max = style->height > 4 ? style->height - 2 : G_MAXUINT;
     guint lines = 1;
-    append_fitted(style, out, CLI_BOLD, counts_line(job, now_ms));
-    for (guint i = 0; i < job->moves->len && lines < lines_max; i++) {
-        const CliJobMove *move = job->moves->pdata[i];
+    append_fitted(style, out, CLI_BOLD, counts_line(track, now_ms));
+    for (guint i = 0; i < track->moves->len && lines < lines_max; i++) {
+        const CliTrackMove *move = track->moves->pdata[i];
         if (move->state == CLI_MOVE_MOVING)
             append_fitted(style, out, CLI_PLAIN, moving_line(style, move, now_ms));
         else if (move->state == CLI_MOVE_RETRYING)
@@ -138,14 +138,14 @@ void cli_progress_say(CliProgress *progress, CliColour colour, const char *text)
     fflush(progress->stream);
 }
 
-static void tell_news(CliProgress *progress, CliJob *job)
+static void tell_news(CliProgress *progress, CliTrack *track)
 {
-    for (guint i = 0; i < job->news->len; i++) {
-        const CliNews *news = job->news->pdata[i];
+    for (guint i = 0; i < track->news->len; i++) {
+        const CliNews *news = track->news->pdata[i];
         if (news->lasting || !progress->style->tty)
             cli_progress_say(progress, news->colour, news->text);
     }
-    g_ptr_array_set_size(job->news, 0);
+    g_ptr_array_set_size(track->news, 0);
 }
 
 static guint count_lines(const char *text)
@@ -156,14 +156,14 @@ static guint count_lines(const char *text)
     return n;
 }
 
-void cli_progress_update(CliProgress *progress, CliJob *job, gint64 now_ms)
+void cli_progress_update(CliProgress *progress, CliTrack *track, gint64 now_ms)
 {
-    tell_news(progress, job);
-    if (!progress->stream || !progress->style->tty || job->state != CLI_JOB_RUNNING)
+    tell_news(progress, track);
+    if (!progress->stream || !progress->style->tty || track->state != CLI_TRACK_RUNNING)
         return;
     cli_style_resize(STDOUT_FILENO, progress->style);
     g_autoptr(GString) block = g_string_new(NULL);
-    cli_progress_block(progress->style, job, now_ms, block);
+    cli_progress_block(progress->style, track, now_ms, block);
     erase(progress);
     fputs(block->str, progress->stream);
     fflush(progress->stream);

@@ -4,7 +4,7 @@
 #define CLI_COMMAND_H
 
 #include "agent/cli/show/cli_remedy.h"
-#include "agent/cli/verbs/cli_verbs.h"
+#include "agent/commands/cli_verbs.h"
 #include "agent/core/model/ha_finding.h"
 #include "agent/core/model/ha_problem.h"
 

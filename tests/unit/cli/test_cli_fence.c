@@ -8,9 +8,9 @@
 #include <cmocka.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/cli/setup/cli_fence_guard.h"
-#include "agent/cli/setup/cli_fence_secret.h"
-#include "agent/cli/setup/cli_fence_wait.h"
+#include "agent/job/setup/cli_fence_guard.h"
+#include "agent/job/setup/cli_fence_secret.h"
+#include "agent/job/setup/cli_fence_wait.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_sorted.h"
 #include "tests/unit/cli/cli_film.h"

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "agent/cli/setup/cli_import_step.h"
+#include "agent/job/setup/cli_import_step.h"
 #include "agent/cli/cli_error.h"
 #include "agent/io/cib/io_cib_xml.h"
 

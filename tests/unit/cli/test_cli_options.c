@@ -7,8 +7,8 @@
 #include <cmocka.h>
 
 #include "agent/cli/line/cli_guess.h"
-#include "agent/cli/verbs/cli_verbs.h"
-#include "agent/cli/verbs/cmd.h"
+#include "agent/commands/cli_verbs.h"
+#include "agent/commands/cmd.h"
 
 #include <string.h>
 

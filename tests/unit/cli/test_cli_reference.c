@@ -11,7 +11,7 @@
 #include <cmocka.h>
 
 #include "agent/cli/show/cli_problem_help.h"
-#include "agent/cli/verbs/cli_verbs.h"
+#include "agent/commands/cli_verbs.h"
 
 #include <string.h>
 
@@ -132,7 +132,7 @@ static void the_reference_is_current(void **state)
 {
     g_autoptr(GString) page =
         g_string_new("# Command reference\n\n"
-                     "<!-- Generated from agent/cli/verbs by the build target \"reference\". Do not edit. -->\n\n"
+                     "<!-- Generated from agent/commands by the build target \"reference\". Do not edit. -->\n\n"
                      "`hactl help COMMAND` prints the same text. `man hactl` also lists the exit statuses.\n");
     append_commands(&markdown, page);
     assert_page("docs/commands.md", page);

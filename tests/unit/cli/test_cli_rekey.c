@@ -6,7 +6,7 @@
 #include <cmocka.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/cli/setup/cli_rekey.h"
+#include "agent/job/setup/cli_rekey.h"
 #include "agent/core/model/ha_types.h"
 #include "agent/setup/su_layout.h"
 

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "agent/cli/verbs/cli_verbs.h"
+#include "agent/commands/cli_verbs.h"
 #include "agent/cli/show/cli_remedy.h"
 
 #include <string.h>

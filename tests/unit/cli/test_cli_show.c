@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "agent/cli/cli_job.h"
+#include "agent/cli/cli_track.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_moves.h"
 #include "agent/cli/show/cli_pool.h"
@@ -300,16 +300,16 @@ static void events(void **state)
 static void jobs(void **state)
 {
     g_autoptr(CliFixture) f = plan_fixture();
-    g_autoptr(CliJob) job = cli_job_new(CLI_JOB_DRAIN, "node3", NULL, &f->plan, 1000);
-    CliJobMove *landed = job->moves->pdata[0];
+    g_autoptr(CliTrack) job = cli_track_new(CLI_TRACK_DRAIN, "node3", NULL, &f->plan, 1000);
+    CliTrackMove *landed = job->moves->pdata[0];
     landed->state = CLI_MOVE_LANDED;
     landed->duration_ms = 1620;
-    cli_job_end(job, CLI_JOB_PARTIAL, 13000);
+    cli_track_end(job, CLI_TRACK_PARTIAL, 13000);
     g_autoptr(GString) out = g_string_new(NULL);
-    cli_job_show(&plain, job, out);
+    cli_track_show(&plain, job, out);
     assert_golden("job-partial.txt", out->str);
     g_autoptr(JsonBuilder) json = json_builder_new();
-    cli_job_json(json, job);
+    cli_track_json(json, job);
     assert_golden_json("job-partial.json", "job.json", json);
 }
 
@@ -317,8 +317,8 @@ static void the_block_fits_the_terminal(void **state)
 {
     static const guint widths[] = {20, 40, 80, 200};
     g_autoptr(CliFixture) f = draining_cluster();
-    g_autoptr(CliJob) job = cli_job_new(CLI_JOB_DRAIN, "node3", NULL, NULL, 0);
-    cli_job_update(job, &f->view, 1000);
+    g_autoptr(CliTrack) job = cli_track_new(CLI_TRACK_DRAIN, "node3", NULL, NULL, 0);
+    cli_track_update(job, &f->view, 1000);
     for (guint i = 0; i < G_N_ELEMENTS(widths); i++) {
         CliStyle style = {.tty = TRUE, .width = widths[i], .height = 10, .utf8 = TRUE};
         g_autoptr(GString) out = g_string_new(NULL);

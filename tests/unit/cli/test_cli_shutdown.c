@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/cli/setup/cli_archive.h"
+#include "agent/job/setup/cli_archive.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_problem.h"
 #include "agent/cli/show/cli_shutdown.h"

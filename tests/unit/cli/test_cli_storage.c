@@ -28,7 +28,7 @@ typedef struct {
 
 static char *job_text(void)
 {
-    DkJob job = {.id = (char *)"one",
+    DkCopy job = {.id = (char *)"one",
         .vm = (char *)"vm1",
         .uuid = (char *)"u",
         .node = (char *)"node1",
@@ -40,7 +40,7 @@ static char *job_text(void)
         .to_address = (char *)"/srv/b/vm1",
         .xml = (char *)"<disk/>",
         .format = (char *)"raw"};
-    return dk_job_format(&job);
+    return dk_copy_format(&job);
 }
 
 /* Half of it first, then the end. */

@@ -11,9 +11,9 @@
 #include <cmocka.h>
 
 #include "agent/base/io_run.h"
-#include "agent/cli/v2v/cli_v2v_source.h"
-#include "agent/cli/verbs/cli_manifest.h"
-#include "agent/cli/verbs/cli_verbs.h"
+#include "agent/job/v2v/cli_v2v_source.h"
+#include "agent/commands/cli_manifest.h"
+#include "agent/commands/cli_verbs.h"
 #include "agent/core/model/ha_pool_spec.h"
 #include "agent/definition/io_definition_adopt.h"
 #include "agent/definition/io_definition_fill.h"

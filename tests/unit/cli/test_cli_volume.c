@@ -13,8 +13,8 @@
 #include "agent/cli/cli_cleanup.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/cli/pool/cli_pool_file.h"
-#include "agent/cli/pool/cli_volume.h"
+#include "agent/job/pool/cli_pool_file.h"
+#include "agent/job/pool/cli_volume.h"
 
 #include <glib/gstdio.h>
 #include <signal.h>

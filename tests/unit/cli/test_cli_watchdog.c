@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "agent/cli/setup/cli_archive.h"
-#include "agent/cli/setup/cli_watchdog_plan.h"
+#include "agent/job/setup/cli_archive.h"
+#include "agent/job/setup/cli_watchdog_plan.h"
 
 #include <string.h>
 

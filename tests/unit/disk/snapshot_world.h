@@ -66,7 +66,7 @@ static inline gboolean define(gpointer data, const DkNext *next, const char *has
     World *world = data;
     g_autofree char *current = io_definition_hash(world->xml, strlen(world->xml));
     if (!g_str_equal(current, next->definition)) {
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_UNKNOWN, "changed");
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_UNKNOWN, "changed");
         return FALSE;
     }
     world->dead = ++world->writes == world->dies_at;
@@ -75,7 +75,7 @@ static inline gboolean define(gpointer data, const DkNext *next, const char *has
         world->xml = g_strdup(world->published);
     }
     if (world->dead)
-        g_set_error(error, DK_JOB_ERROR, DK_JOB_ERROR_FAILED, "no power");
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "no power");
     return !world->dead;
 }
 
@@ -207,7 +207,7 @@ static inline void assert_done(const World *world, gboolean ok)
 static inline void assert_refused(const World *world, gboolean ok, const char *part)
 {
     assert_false(ok);
-    if (world->error->code != DK_JOB_ERROR_REFUSED || !strstr(world->error->message, part))
+    if (world->error->code != DK_COPY_ERROR_REFUSED || !strstr(world->error->message, part))
         fail_msg("expected \"%s\", got \"%s\"", part, world->error->message);
 }
 

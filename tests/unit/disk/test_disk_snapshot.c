@@ -43,7 +43,7 @@ static void a_revert_keeps_a_later_disk(void **state)
     assert_steps(world, "vdb", 2);
     assert_int_equal(count_files(world), 4);
     assert_false(erase(world, "b"));
-    assert_int_equal(world->error->code, DK_JOB_ERROR_UNKNOWN);
+    assert_int_equal(world->error->code, DK_COPY_ERROR_UNKNOWN);
 }
 
 /* Before and after each of its three writes, in turn. */

@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* pki replace: new certificate authorities and a new corosync key for the whole cluster (agent/setup/su_rekey.h). */
+#include "agent/commands/cmd.h"
+
+#include "agent/cli/cli_client.h"
+#include "agent/job/setup/cli_layout.h"
+#include "agent/cli/cli_remote.h"
+#include "agent/job/setup/cli_pki.h"
+#include "agent/job/setup/cli_rekey.h"
+#include "agent/job/setup/cli_setup.h"
+#include "agent/setup/su_members.h"
+#include "agent/setup/su_rekey.h"
+
+#include <signal.h>
+#include <stdio.h>
+
+#define TITLE "pki replace"
+#define STEP_S 420 /* a host that has to restart libvirt first waits for its migrations */
+#define QUICK_S 60
+
+typedef struct {
+    GStrv nodes; /* the members of corosync when the command began */
+    guint step_s;
+} Replacement;
+
+/* ---- SuRekeyOps ---- */
+
+static char *step(gpointer data, const char *node, const char *order, GError **error)
+{
+    const Replacement *replacement = data;
+    char *answer = NULL;
+    return cli_remote_run(TITLE, node, "pki-replace", order, replacement->step_s, &answer, error) ? answer : NULL;
+}
+
+static gboolean reload(gpointer data, GError **error)
+{
+    static const char *const argv[] = {"corosync-cfgtool", "-R", NULL};
+    const Replacement *replacement = data;
+    g_autoptr(GError) failed = NULL;
+    if (!su_host_run(argv, IO_RUN_QUICK_MS, NULL, &failed)) {
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
+            TITLE ": corosync failed to reload its configuration: %s; run 'journalctl -u corosync' for details",
+            failed->message);
+        return FALSE;
+    }
+    for (guint i = 0; replacement->nodes[i]; i++)
+        if (!cli_remote_run(TITLE, replacement->nodes[i], "pki-reloaded", NULL, QUICK_S, NULL, error))
+            return FALSE;
+    return TRUE;
+}
+
+static gboolean check_members(gpointer data, GError **error)
+{
+    const Replacement *replacement = data;
+    g_autoptr(WireResult) result = cli_client_view(TITLE, error);
+    for (gsize i = 0; result && i < result->view->n_nodes; i++) {
+        const Hactl__ViewNode *node = result->view->nodes[i];
+        if (node->heard == g_strv_contains((const char *const *)replacement->nodes, node->node))
+            continue;
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
+            TITLE ": %s has %s the cluster in the meantime; check that host with 'hactl status'", node->node,
+            node->heard ? "joined" : "left");
+        return FALSE;
+    }
+    return result != NULL;
+}
+
+static void say(gpointer data, const char *text)
+{
+    printf("%s\n", text);
+    fflush(stdout);
+}
+
+/* ---- the command ---- */
+
+/* Neither Ctrl-C nor a lost terminal may leave the hosts with different key files. */
+static gboolean finish(SuRekey *rekey, Replacement *replacement, GError **error)
+{
+    static const int signals[] = {SIGINT, SIGHUP, SIGTERM, SIGPIPE, SIGTSTP};
+    const struct sigaction ignore = {.sa_handler = SIG_IGN};
+    struct sigaction before[G_N_ELEMENTS(signals)];
+    replacement->step_s = QUICK_S;
+    for (guint i = 0; i < G_N_ELEMENTS(signals); i++)
+        sigaction(signals[i], &ignore, &before[i]);
+    gboolean finished = su_rekey_finish(rekey, error);
+    for (guint i = 0; i < G_N_ELEMENTS(signals); i++)
+        sigaction(signals[i], &before[i], NULL);
+    return finished;
+}
+
+static GStrv members_of(const Hactl__View *view)
+{
+    g_autoptr(GStrvBuilder) nodes = g_strv_builder_new();
+    for (gsize i = 0; i < view->n_nodes; i++)
+        if (view->nodes[i]->heard)
+            g_strv_builder_add(nodes, view->nodes[i]->node);
+    return g_strv_builder_end(nodes);
+}
+
+static void say_omissions(const SuRekey *rekey, const Hactl__View *view)
+{
+    g_autofree char *omissions = su_rekey_omissions(rekey), *off = cli_layout_off(view, NULL), *host = su_host_name();
+    printf("%s", omissions);
+    if (off)
+        printf("warning: offline hosts (%s) cannot rejoin with their old keys; when such a host is back, run 'hactl "
+               "join %s' on it\n",
+            off, host);
+}
+
+static gboolean replace(const CliRun *run, const char *conf, const Hactl__View *view, GError **error)
+{
+    static const SuRekeyOps ops = {.step = step, .reload = reload, .check_members = check_members, .say = say};
+    g_autoptr(SuMembers) members = su_members_of_conf(conf);
+    g_auto(GStrv) nodes = members_of(view);
+    Replacement replacement = {.nodes = nodes, .step_s = STEP_S};
+    g_autoptr(SuRekey) rekey = su_rekey_new(
+        members->cluster ? members->cluster : "cluster", (const char *const *)nodes, &ops, &replacement, error);
+    if (!rekey)
+        return FALSE;
+    if (run->options.dry_run) {
+        g_autofree char *plan = su_rekey_plan(rekey);
+        printf("%s", plan);
+        say_omissions(rekey, view);
+        return TRUE;
+    }
+    if (!su_rekey_prepare(rekey, error) || !finish(rekey, &replacement, error)) {
+        printf("the replacement is not complete, and the old keys may still work; correct the error, then run 'hactl "
+               "pki replace' again\n");
+        return FALSE;
+    }
+    say_omissions(rekey, view);
+    printf("\nhactl cannot replace the following. If a removed host or someone else may have them:\n"
+           "  - Change the passwords of the BMCs and other fence devices, and update the password files on every "
+           "host.\n"
+           "  - Remove that host's ssh keys from authorized_keys, and its access to the shared storage.\n"
+           "  - Change the libvirt secrets, the alert token and the webhook URL, if you use them.\n"
+           "  - With a quorum server, recreate its certificate database (see corosync-qnetd-certutil(8)), then run "
+           "'hactl quorum server add ADDRESS' again.\n"
+           "Earlier backups and invitations contain the old keys. Delete them, and run 'hactl backup FILE' again.\n\n");
+    return !su_rekey_covers_all(rekey) || cli_pki_try(conf, error);
+}
+
+static CliExit cmd_pki_replace(CliRun *run, GError **error)
+{
+    if (!cli_setup_root(TITLE, error))
+        return CLI_EXIT_PERMISSION;
+    g_autoptr(WireResult) result = cli_client_view(TITLE, error);
+    g_autofree char *conf = result ? su_host_read(SU_CONF_PATH, error) : NULL;
+    if (!conf && !*error)
+        g_set_error(
+            error, SU_ERROR, SU_ERROR_HOST, SU_CONF_PATH " does not exist; run this command on a cluster member");
+    gboolean done = conf && cli_rekey_check(result->view, conf, run->options.force, error) &&
+                    replace(run, conf, result->view, error);
+    return done ? CLI_EXIT_DONE : cli_setup_exit(error);
+}
+
+const CliVerb cmd_verb_pki_replace = {
+    .subject = CLI_SUBJECT_SETUP,
+    .name = "pki replace",
+    .arguments = "",
+    .summary = "Replace the cluster's certificate authorities and corosync's key",
+    .about = "Run it once, on any host, after you have removed a host or lost a backup or an invitation. Afterwards "
+             "no host accepts the old certificates or the old key. VMs keep running, and no cluster service is "
+             "restarted. At the end it migrates a small test VM to each other host and back. If the command is "
+             "interrupted, run it again.",
+    .options =
+        (const CliOption[]){
+            CLI_DRY_RUN("Show what would be replaced, and change nothing"),
+            {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL,
+                "Continue although hosts are offline. Each of them needs 'hactl join HOST' when it is back"},
+            {0},
+        },
+    .examples = "hactl pki replace --dry-run\nhactl pki replace\n",
+    .run = cmd_pki_replace,
+};
