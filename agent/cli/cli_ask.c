@@ -11,21 +11,26 @@
 static gboolean ask(const char *whose, const char *what, const char *stake, const char *name, GError **error)
 {
     char line[LINE_MAX_BYTES] = "";
-    fprintf(stderr, "%sType the %s's name to continue: ", stake, whose);
+    fprintf(stderr, "%sType the %s to continue: ", stake, whose);
     fflush(stderr);
     if (fgets(line, sizeof line, stdin) && strcmp(g_strstrip(line), name) == 0)
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
-        "%s: nothing was done because the %s's name was not entered; type %s at the prompt, or use --yes", what, whose, name);
+        "%s: nothing was done because the %s was not entered; type %s at the prompt, or use --yes", what, whose, name);
     return FALSE;
 }
 
 gboolean cli_ask_name(const char *what, const char *stake, const char *name, GError **error)
 {
-    return ask("host", what, stake, name, error);
+    return ask("host's name", what, stake, name, error);
 }
 
 gboolean cli_ask_vm(const char *what, const char *stake, const char *name, GError **error)
 {
-    return ask("VM", what, stake, name, error);
+    return ask("VM's name", what, stake, name, error);
+}
+
+gboolean cli_ask_job(const char *what, const char *stake, const char *id, GError **error)
+{
+    return ask("job's ID", what, stake, id, error);
 }

@@ -17,4 +17,7 @@ gboolean cli_ask_name(const char *what, const char *stake, const char *name, GEr
 /** cli_ask_vm - the same for a VM's name. */
 gboolean cli_ask_vm(const char *what, const char *stake, const char *name, GError **error);
 
+/** cli_ask_job - the same for a job's ID. */
+gboolean cli_ask_job(const char *what, const char *stake, const char *id, GError **error);
+
 #endif

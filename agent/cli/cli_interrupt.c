@@ -80,6 +80,14 @@ void cli_interrupt_catch_all(void)
         block(&set);
 }
 
+void cli_interrupt_defer(gboolean defer)
+{
+    static int deferred_fd = -1;
+    if (defer)
+        deferred_fd = interrupt_fd;
+    interrupt_fd = defer ? -1 : deferred_fd;
+}
+
 int cli_interrupt_fd(void)
 {
     return interrupt_fd;

@@ -16,6 +16,9 @@ void cli_interrupt_catch(void);
  * to clean up also when the admin's connection is lost. */
 void cli_interrupt_catch_all(void);
 
+/** cli_interrupt_defer - between TRUE and FALSE, no signal that is caught is noticed. */
+void cli_interrupt_defer(gboolean defer);
+
 /** cli_interrupt_fd - Returns: a descriptor for poll, -1 before cli_interrupt_catch. */
 int cli_interrupt_fd(void);
 

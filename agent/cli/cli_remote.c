@@ -8,19 +8,29 @@
 
 #define RETURN_S 15 /* after the task's own timeout, for its result to arrive */
 
-char *cli_remote_unable(const Hactl__View *view)
+char *cli_remote_lacking(const Hactl__View *view, gboolean (*able)(const Hactl__ViewNode *node), const char *lack)
 {
     for (gsize i = 0; i < view->n_nodes; i++) {
         const Hactl__ViewNode *node = view->nodes[i];
-        if (!node->heard || node->runs_tasks)
+        if (!node->heard || able(node))
             continue;
         if (!node->agent || !node->report)
             return g_strdup_printf(
                 "hactld on %s is not responding; run 'systemctl start hactld' on that host", node->node);
-        return g_strdup_printf("%s runs hactl %s, which is too old for this command; upgrade that host first",
-            node->node, node->report->version ? node->report->version : "(an older version)");
+        return g_strdup_printf("%s runs hactl %s, which %s; upgrade that host first", node->node,
+            node->report->version ? node->report->version : "(an older version)", lack);
     }
     return NULL;
+}
+
+static gboolean runs_tasks(const Hactl__ViewNode *node)
+{
+    return node->runs_tasks;
+}
+
+char *cli_remote_unable(const Hactl__View *view)
+{
+    return cli_remote_lacking(view, runs_tasks, "is too old for this command");
 }
 
 static WireResult *receive(const char *title, const Hactl__Call *call, GError **error)

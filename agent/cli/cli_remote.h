@@ -27,4 +27,7 @@ gboolean cli_remote_run(const char *title, const char *node, const char *task, c
  * Returns: (transfer full) a sentence with its remedy; NULL if all can. */
 char *cli_remote_unable(const Hactl__View *view);
 
+/** cli_remote_lacking - the same for another ability. @lack: what to say of a version without it. */
+char *cli_remote_lacking(const Hactl__View *view, gboolean (*able)(const Hactl__ViewNode *node), const char *lack);
+
 #endif

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/cli_screen.h"
+#include "agent/core/model/ha_job.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -77,7 +78,10 @@ void cli_screen_filter(CliScreen *screen, const char *data, gsize len, gboolean 
 typedef struct {
     CliScreen screen;
     int fd;
+    GString *line; /* what is not in the log yet */
 } Stream;
+
+static int log_fd = -1;
 
 static gboolean write_all(int fd, const char *data, gsize len)
 {
@@ -93,13 +97,28 @@ static gboolean write_all(int fd, const char *data, gsize len)
     return TRUE;
 }
 
+static gboolean write_log(Stream *stream, const GString *text)
+{
+    gboolean ok = TRUE;
+    for (const char *at = text->str; log_fd >= 0 && *at; at++) {
+        if (!stream->line)
+            stream->line = g_string_new(stream->fd == STDERR_FILENO ? HA_JOB_ERR : HA_JOB_OUT);
+        g_string_append_c(stream->line, *at);
+        if (*at != '\n')
+            continue;
+        g_autoptr(GString) line = g_steal_pointer(&stream->line);
+        ok &= write_all(log_fd, line->str, line->len);
+    }
+    return ok;
+}
+
 /* Returns: as fopencookie(3) has it, 0 for an error. */
 static ssize_t on_write(void *cookie, const char *data, size_t len)
 {
     Stream *stream = cookie;
     g_autoptr(GString) out = g_string_sized_new(len);
     cli_screen_filter(&stream->screen, data, len, FALSE, out);
-    return write_all(stream->fd, out->str, out->len) ? (ssize_t)len : 0;
+    return write_log(stream, out) && write_all(stream->fd, out->str, out->len) ? (ssize_t)len : 0;
 }
 
 /* It lives as long as the process. Returns: NULL when there is no memory: then all stays as it was. */
@@ -123,4 +142,19 @@ void cli_screen_guard(void)
     g_snprintf(escape, sizeof escape, "\032%08x%05x", g_random_int(), g_random_int() & 0xfffffu);
     stdout = out;
     stderr = err;
+}
+
+void cli_screen_log(int fd)
+{
+    fflush(stdout);
+    FILE *out = open_guarded(STDOUT_FILENO, _IOLBF);
+    stdout = out ? out : stdout;
+    log_fd = fd;
+}
+
+void cli_screen_replay(const char *line)
+{
+    gboolean out = g_str_has_prefix(line, HA_JOB_OUT);
+    fprintf(out ? stdout : stderr, "%s\n", line + (out || g_str_has_prefix(line, HA_JOB_ERR) ? strlen(HA_JOB_OUT) : 0));
+    fflush(stdout);
 }

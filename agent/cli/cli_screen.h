@@ -14,6 +14,11 @@
  * ever, and an escape is one. */
 void cli_screen_guard(void);
 
+/** cli_screen_log - also append every line of both streams to @fd, as a job's log has them (ha_job.h). */
+void cli_screen_log(int fd);
+/** cli_screen_replay - print such a line on its stream. */
+void cli_screen_replay(const char *line);
+
 /** cli_screen_escape - what stands for ESC in a sequence of our own. Returns: static. */
 const char *cli_screen_escape(void);
 

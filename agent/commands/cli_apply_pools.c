@@ -24,12 +24,12 @@ static gboolean change(const CliRun *run, const char *name, const HaPoolSpec *wa
     g_autoptr(WireResult) result = cli_client_view(title, error);
     if (!result)
         return FALSE;
-    CliPoolStep job = {.title = title, .view = result->view, .quiet = run->options.json};
+    CliPoolStep step = {.title = title, .view = result->view, .quiet = run->options.json};
     gboolean existed = FALSE;
     g_autoptr(HaPoolSpec) pool =
         wanted ? ha_pool_spec_copy(wanted) : cli_pool_find_in(result->view, name, title, error);
-    return pool && (wanted ? cli_pool_change_add(pool, &job, &existed, error)
-                           : cli_pool_change_remove(pool, &job, cli_disk_users_bases, error));
+    return pool && (wanted ? cli_pool_change_add(pool, &step, &existed, error)
+                           : cli_pool_change_remove(pool, &step, cli_disk_users_bases, error));
 }
 
 gboolean cli_apply_pools_add(const CliRun *run, const HaManifest *manifest, const Hactl__Apply *apply, GError **error)

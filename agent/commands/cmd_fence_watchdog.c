@@ -11,6 +11,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/cli_view.h"
+#include "agent/job/job.h"
 #include "agent/job/setup/cli_setup.h"
 #include "agent/job/setup/cli_watchdog_cib.h"
 #include "agent/job/setup/cli_watchdog_plan.h"
@@ -37,15 +38,15 @@ typedef struct {
     HaConfig *config;
     guint32 bmc_timeout_s; /* that hactl has set before; 0 */
     GPtrArray *hosts;      /* CliWatchdogHost* */
-} Job;
+} Setup;
 
-static void job_clear(Job *job)
+static void setup_clear(Setup *setup)
 {
-    g_clear_pointer(&job->result, wire_result_free);
-    g_clear_pointer(&job->config, ha_config_free);
-    g_clear_pointer(&job->hosts, g_ptr_array_unref);
+    g_clear_pointer(&setup->result, wire_result_free);
+    g_clear_pointer(&setup->config, ha_config_free);
+    g_clear_pointer(&setup->hosts, g_ptr_array_unref);
 }
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Job, job_clear)
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC(Setup, setup_clear)
 
 /* ---- before anything is changed ---- */
 
@@ -71,93 +72,99 @@ static char *cluster_obstacle(const Hactl__View *view)
     return cli_remote_unable(view);
 }
 
-static gboolean fail(const Job *job, GError **error)
+static gboolean fail(const Setup *setup, GError **error)
 {
-    if (!g_str_has_prefix((*error)->message, job->title))
-        g_prefix_error(error, "%s: ", job->title);
+    if (!g_str_has_prefix((*error)->message, setup->title))
+        g_prefix_error(error, "%s: ", setup->title);
     return FALSE;
 }
 
-static gboolean refuse(const Job *job, char *why, GError **error)
+static gboolean refuse(const Setup *setup, char *why, GError **error)
 {
-    g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s", job->title, why);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s", setup->title, why);
     g_free(why);
     return FALSE;
 }
 
-static gboolean begin(Job *job, GError **error)
+static gboolean begin(Setup *setup, GError **error)
 {
-    if (!cli_setup_root(job->title, error) || !(job->result = cli_client_view(job->title, error)))
+    if (!cli_setup_root(setup->title, error) || !(setup->result = cli_client_view(setup->title, error)))
         return FALSE;
-    char *obstacle = cluster_obstacle(job->result->view);
+    char *obstacle = cluster_obstacle(setup->result->view);
     if (obstacle)
-        return refuse(job, obstacle, error);
+        return refuse(setup, obstacle, error);
     g_autoptr(xmlDoc) cib = cli_watchdog_cib_read(error);
-    if (!cib || !(job->config = io_cib_decode(io_xml_root(cib), error)))
-        return fail(job, error);
-    job->bmc_timeout_s = io_cib_watchdog_bmc_timeout(io_xml_root(cib));
+    if (!cib || !(setup->config = io_cib_decode(io_xml_root(cib), error)))
+        return fail(setup, error);
+    setup->bmc_timeout_s = io_cib_watchdog_bmc_timeout(io_xml_root(cib));
     return TRUE;
 }
 
-static gboolean inspect(Job *job, const char *disk, GError **error)
+static gboolean inspect(Setup *setup, const char *disk, GError **error)
 {
-    const Hactl__View *view = job->result->view;
-    g_clear_pointer(&job->hosts, g_ptr_array_unref);
-    job->hosts = g_ptr_array_new_with_free_func((GDestroyNotify)cli_watchdog_host_free);
+    const Hactl__View *view = setup->result->view;
+    g_clear_pointer(&setup->hosts, g_ptr_array_unref);
+    setup->hosts = g_ptr_array_new_with_free_func((GDestroyNotify)cli_watchdog_host_free);
     for (gsize i = 0; i < view->n_nodes; i++) {
         const char *node = view->nodes[i]->node;
         g_autofree char *text = NULL;
-        if (!cli_remote_run(job->title, node, "watchdog-inspect", disk, STEP_S, &text, error))
+        if (!cli_remote_run(setup->title, node, "watchdog-inspect", disk, STEP_S, &text, error))
             return FALSE;
         CliWatchdogHost *host = cli_watchdog_host_parse(node, text, error);
         if (!host)
-            return fail(job, error);
-        g_ptr_array_add(job->hosts, host);
+            return fail(setup, error);
+        g_ptr_array_add(setup->hosts, host);
     }
     return TRUE;
 }
 
-static gboolean check_drain(const Job *job, const char *node, GError **error)
+static gboolean check_drain(const Setup *setup, const char *node, GError **error)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_DRAIN;
     request.node = (char *)node;
-    if (cli_view_node(job->result->view, node)->n_vms == 0)
+    if (cli_view_node(setup->result->view, node)->n_vms == 0)
         return TRUE;
-    g_autoptr(WireResult) plan = cli_client_plan(&request, job->title, error);
+    g_autoptr(WireResult) plan = cli_client_plan(&request, setup->title, error);
     if (!plan || (plan->plan->n_blocked == 0 && plan->plan->n_stops == 0))
         return plan != NULL;
-    return refuse(job,
+    return refuse(setup,
         g_strdup_printf("%s has to be drained, and some of its VMs cannot migrate; run 'hactl drain %s --dry-run' to "
                         "see which, and stop or move them first",
             node, node),
         error);
 }
 
+static gboolean turn_off(GError **error)
+{
+    return job_unfinished("watchdog fencing is off, and a host may be drained", error) &&
+           cli_watchdog_cib_write(NULL, error);
+}
+
 /* ---- one host ---- */
 
-static gboolean run_command(const Job *job, char **argv, GError **error)
+static gboolean run_command(const Setup *setup, char **argv, GError **error)
 {
     guint words = 0;
-    const CliVerb *verb = cli_verb_find(job->run->all, argv, &words, error);
-    CliExit exit = verb ? cli_verb_run(job->run->all, verb, argv + words) : CLI_EXIT_FAILED;
+    const CliVerb *verb = cli_verb_find(setup->run->all, argv, &words, error);
+    CliExit exit = verb ? cli_verb_run(setup->run->all, verb, argv + words) : CLI_EXIT_FAILED;
     if (verb && exit != CLI_EXIT_DONE)
         g_set_error(error, CLI_ERROR, exit == CLI_EXIT_INTERRUPTED ? CLI_EXIT_INTERRUPTED : CLI_EXIT_FAILED,
-            "%s: 'hactl %s %s' did not complete; remove the cause, then run the same command again", job->title,
+            "%s: 'hactl %s %s' did not complete; remove the cause, then run the same command again", setup->title,
             argv[0], argv[1]);
     return exit == CLI_EXIT_DONE;
 }
 
-static gboolean pause_until(const Job *job, gint64 end_ms, const char *node, GError **error)
+static gboolean pause_until(const Setup *setup, gint64 end_ms, const char *node, GError **error)
 {
     if (cli_interrupt_now_ms() >= end_ms)
         g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
             "%s: %s has not returned with its new sbd settings, and stays drained; check 'journalctl -u hactl-watchdog "
             "-u sbd' on that host, then run the same command again",
-            job->title, node);
+            setup->title, node);
     else if (!cli_interrupt_pause(cli_interrupt_now_ms() + POLL_MS))
         g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-            "%s: interrupted, and watchdog fencing is off; run the same command again to finish", job->title);
+            "%s: interrupted, and watchdog fencing is off; run the same command again to finish", setup->title);
     return *error == NULL;
 }
 
@@ -172,15 +179,15 @@ static gboolean runs_as(const Hactl__ViewNode *node, const SuSbdSettings *settin
 
 /* @joined: the number of the host's hactld in the group, which changes when corosync restarts. */
 static gboolean await_host(
-    const Job *job, const char *name, guint64 joined, const SuSbdSettings *settings, GError **error)
+    const Setup *setup, const char *name, guint64 joined, const SuSbdSettings *settings, GError **error)
 {
     gint64 limit_s = RETURN_S + (settings ? settings->delay_s : 0);
     gint64 end_ms = cli_interrupt_now_ms() + limit_s * 1000;
-    g_autoptr(CliBusy) busy = cli_busy_new(job->title, limit_s);
+    g_autoptr(CliBusy) busy = cli_busy_new(setup->title, limit_s);
     g_autofree char *what = g_strdup_printf("%s to restart its cluster services", name);
     cli_busy_with(busy, what);
     do {
-        g_autoptr(WireResult) result = cli_client_view(job->title, NULL);
+        g_autoptr(WireResult) result = cli_client_view(setup->title, NULL);
         const Hactl__View *view = result ? result->view : NULL;
         const Hactl__ViewNode *node = view && cli_view_sound(view) && view->leader ? cli_view_node(view, name) : NULL;
         if (!node || node->state != HA_NODE_ONLINE || !node->agent || node->joined == joined)
@@ -188,38 +195,43 @@ static gboolean await_host(
         if (runs_as(node, settings))
             return TRUE;
         end_ms = MIN(end_ms, cli_interrupt_now_ms() + (gint64)REPORT_S * 1000 + (limit_s - RETURN_S) * 1000);
-    } while (pause_until(job, end_ms, name, error));
+    } while (pause_until(setup, end_ms, name, error));
     return FALSE;
 }
 
 /* A host that an admin has drained stays drained. */
-static gboolean undrain_own(const Job *job, const char *name, GError **error)
+static gboolean undrain_own(const Setup *setup, const char *name, GError **error)
 {
-    g_autoptr(WireResult) result = cli_client_view(job->title, error);
+    g_autoptr(WireResult) result = cli_client_view(setup->title, error);
     const Hactl__ViewNode *node = result ? cli_view_node(result->view, name) : NULL;
     if (!node || g_strcmp0(node->drain_why, DRAIN_REASON) != 0)
         return result != NULL;
-    return run_command(job, (char *[]){"undrain", (char *)name, "--return", NULL}, error);
+    return run_command(setup, (char *[]){"undrain", (char *)name, "--return", NULL}, error);
 }
 
 /* @settings: NULL turns sbd off. */
-static gboolean restart_host(const Job *job, const char *name, const SuSbdSettings *settings, GError **error)
+static gboolean restart_host(const Setup *setup, const char *name, const SuSbdSettings *settings, GError **error)
 {
-    gboolean drained = cli_view_node(job->result->view, name)->drain != HA_DRAIN_NONE;
+    gboolean drained = cli_view_node(setup->result->view, name)->drain != HA_DRAIN_NONE;
     char *drain[] = {"drain", (char *)name, drained ? NULL : "--reason=" DRAIN_REASON, NULL};
     g_autofree char *text = settings ? su_sbd_settings_format(settings) : NULL;
     printf("\n");
-    if (!run_command(job, drain, error))
+    job_step("draining %s", name);
+    if (!run_command(setup, drain, error))
         return FALSE;
-    g_autoptr(WireResult) result = cli_client_view(job->title, error);
+    g_autoptr(WireResult) result = cli_client_view(setup->title, error);
     char *obstacle = result ? cluster_obstacle(result->view) : NULL;
     if (!result || obstacle)
-        return obstacle && refuse(job, obstacle, error);
-    if (!cli_remote_run(job->title, name, "watchdog-apply", text, STEP_S, NULL, error) ||
-        !await_host(job, name, cli_view_node(result->view, name)->joined, settings, error))
+        return obstacle && refuse(setup, obstacle, error);
+    gboolean here = g_str_equal(name, result->view->self);
+    job_step("restarting the cluster services of %s", name);
+    if ((here && !job_host_away(RETURN_S, error)) ||
+        !cli_remote_run(setup->title, name, "watchdog-apply", text, STEP_S, NULL, error) ||
+        !await_host(setup, name, cli_view_node(result->view, name)->joined, settings, error) ||
+        (here && !job_host_away(0, error)))
         return FALSE;
     printf("%s is back %s sbd\n", name, settings ? "with" : "without");
-    return undrain_own(job, name, error);
+    return undrain_own(setup, name, error);
 }
 
 /* ---- enable ---- */
@@ -246,29 +258,29 @@ static gboolean is_storage(const Hactl__View *view, const char *disk)
     return FALSE;
 }
 
-static gboolean check_disk_name(const Job *job, const char *disk, GError **error)
+static gboolean check_disk_name(const Setup *setup, const char *disk, GError **error)
 {
     gboolean stable = g_str_has_prefix(disk, "/dev/disk/by-") || g_str_has_prefix(disk, "/dev/mapper/");
     if (!stable || !su_sbd_is_disk_path(disk) || strchr(disk, ';')) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
             "%s: --disk needs one block device, by a name that is the same on all hosts and after a reboot; give its "
             "name in /dev/disk/by-id",
-            job->title);
+            setup->title);
         return FALSE;
     }
-    if (is_storage(job->result->view, disk))
-        return refuse(job, g_strdup_printf("%s is a VM's disk; give sbd a LUN of its own", disk), error);
+    if (is_storage(setup->result->view, disk))
+        return refuse(setup, g_strdup_printf("%s is a VM's disk; give sbd a LUN of its own", disk), error);
     return TRUE;
 }
 
 /* Without --disk, a cluster keeps the disk that it has. */
-static gboolean read_ring(const Job *job, CliWatchdogInput *input, GError **error)
+static gboolean read_ring(const Setup *setup, CliWatchdogInput *input, GError **error)
 {
-    const Hactl__View *view = job->result->view;
+    const Hactl__View *view = setup->result->view;
     for (gsize i = 0; i < view->n_nodes; i++) {
         HaSbd sbd;
         if (!cli_power_sbd(view->nodes[i], &sbd))
-            return refuse(job,
+            return refuse(setup,
                 g_strdup_printf("%s has not reported on sbd yet; try again in a few seconds", view->nodes[i]->node),
                 error);
         input->ring = sbd.ring;
@@ -277,183 +289,189 @@ static gboolean read_ring(const Job *job, CliWatchdogInput *input, GError **erro
     return TRUE;
 }
 
-static gboolean make_plan(Job *job, CliWatchdogInput *input, CliWatchdogPlan *ret_plan, GError **error)
+static gboolean make_plan(Setup *setup, CliWatchdogInput *input, CliWatchdogPlan *ret_plan, GError **error)
 {
-    if (!inspect(job, input->disk, error))
+    if (!inspect(setup, input->disk, error))
         return FALSE;
-    input->hosts = job->hosts;
-    return cli_watchdog_plan(input, ret_plan, error) || fail(job, error);
+    input->hosts = setup->hosts;
+    return cli_watchdog_plan(input, ret_plan, error) || fail(setup, error);
 }
 
 /* Planning again proves that all hosts read the header that one of them has written. */
-static gboolean prepare(Job *job, CliWatchdogInput *input, CliWatchdogPlan *plan, GError **error)
+static gboolean prepare(Setup *setup, CliWatchdogInput *input, CliWatchdogPlan *plan, GError **error)
 {
-    for (guint i = 0; i < job->hosts->len; i++) {
-        const CliWatchdogHost *host = job->hosts->pdata[i];
+    for (guint i = 0; i < setup->hosts->len; i++) {
+        const CliWatchdogHost *host = setup->hosts->pdata[i];
         if ((!host->installed || input->disk) &&
-            !cli_remote_run(job->title, host->node, "watchdog-install", input->disk, INSTALL_S, NULL, error))
+            !cli_remote_run(setup->title, host->node, "watchdog-install", input->disk, INSTALL_S, NULL, error))
             return FALSE;
     }
     if (!input->disk)
         return TRUE;
-    if (!make_plan(job, input, plan, error))
+    if (!make_plan(setup, input, plan, error))
         return FALSE;
     if (!plan->formats)
         return TRUE;
     g_autofree char *header = g_strdup_printf("%u %u %s", plan->times.timeout_s, plan->times.wait_s, input->disk);
-    return cli_remote_run(job->title, job->result->view->self, "watchdog-format", header, STEP_S, NULL, error) &&
-           make_plan(job, input, plan, error);
+    return cli_remote_run(setup->title, setup->result->view->self, "watchdog-format", header, STEP_S, NULL, error) &&
+           make_plan(setup, input, plan, error);
 }
 
-static gboolean restart_hosts(const Job *job, const CliWatchdogPlan *plan, GError **error)
+static gboolean restart_hosts(const Setup *setup, const CliWatchdogPlan *plan, GError **error)
 {
-    for (guint i = 0; i < job->hosts->len; i++) { /* left by a run that was interrupted */
-        const CliWatchdogHost *host = job->hosts->pdata[i];
-        if (!cli_watchdog_plan_restarts(plan, host) && !undrain_own(job, host->node, error))
+    for (guint i = 0; i < setup->hosts->len; i++) { /* left by a run that was interrupted */
+        const CliWatchdogHost *host = setup->hosts->pdata[i];
+        if (!cli_watchdog_plan_restarts(plan, host) && !undrain_own(setup, host->node, error))
             return FALSE;
     }
-    for (guint i = 0; i < job->hosts->len; i++) {
-        const CliWatchdogHost *host = job->hosts->pdata[i];
+    for (guint i = 0; i < setup->hosts->len; i++) {
+        const CliWatchdogHost *host = setup->hosts->pdata[i];
         if (!cli_watchdog_plan_restarts(plan, host))
             continue;
-        if (!cli_watchdog_cib_write(NULL, error))
-            return fail(job, error);
-        if (!restart_host(job, host->node, &plan->settings, error))
+        if (!turn_off(error))
+            return fail(setup, error);
+        if (!restart_host(setup, host->node, &plan->settings, error))
             return FALSE;
     }
     return TRUE;
 }
 
 /* The view follows the CIB within moments. */
-static void show_result(const Job *job, gboolean enabled)
+static void show_result(const Setup *setup, gboolean enabled)
 {
     gint64 end_ms = cli_interrupt_now_ms() + (gint64)REPORT_S * 1000;
     g_autoptr(GString) out = g_string_new(NULL);
     gboolean settled = FALSE;
+    job_settled();
     do {
-        g_autoptr(WireResult) result = cli_client_view(job->title, NULL);
+        g_autoptr(WireResult) result = cli_client_view(setup->title, NULL);
         settled = result != NULL;
         for (gsize i = 0; settled && enabled && i < result->view->n_nodes; i++)
             settled = ha_power_recovers(cli_power_of(result->view->nodes[i]).way);
         g_string_truncate(out, 0);
         if (result)
-            cli_power_show(&job->run->style, result->view, out);
+            cli_power_show(&setup->run->style, result->view, out);
     } while (!settled && cli_interrupt_now_ms() < end_ms && cli_interrupt_pause(cli_interrupt_now_ms() + POLL_MS));
     printf("\nwatchdog fencing is %s\n%s", enabled ? "enabled" : "disabled", out->str);
 }
 
-static gboolean enable(Job *job, GError **error)
+static gboolean enable(Setup *setup, GError **error)
 {
-    const CliOptions *options = &job->run->options;
+    const CliOptions *options = &setup->run->options;
     CliWatchdogInput input = {
-        .config = job->config,
+        .config = setup->config,
         .links = count_links(),
         .disk = options->disk,
         .timeout_s = (guint32)MIN(options->watchdog_timeout_s, G_MAXINT32),
         .bmc_timeout_s = options->bmc_timeout_s ? (guint32)MIN(options->bmc_timeout_s, 3600)
-                         : job->bmc_timeout_s   ? job->bmc_timeout_s
+                         : setup->bmc_timeout_s ? setup->bmc_timeout_s
                                                 : HA_SBD_BMC_TIMEOUT_S,
         .force = options->force,
         .allow_softdog = options->allow_softdog,
     };
     CliWatchdogPlan plan;
-    if (!read_ring(job, &input, error) || (input.disk && !check_disk_name(job, input.disk, error)) ||
-        !make_plan(job, &input, &plan, error))
+    if (!read_ring(setup, &input, error) || (input.disk && !check_disk_name(setup, input.disk, error)) ||
+        !make_plan(setup, &input, &plan, error))
         return FALSE;
-    for (guint i = 0; i < job->hosts->len; i++) {
-        const CliWatchdogHost *host = job->hosts->pdata[i];
-        if (cli_watchdog_plan_restarts(&plan, host) && !check_drain(job, host->node, error))
+    for (guint i = 0; i < setup->hosts->len; i++) {
+        const CliWatchdogHost *host = setup->hosts->pdata[i];
+        if (cli_watchdog_plan_restarts(&plan, host) && !check_drain(setup, host->node, error))
             return FALSE;
     }
     g_autoptr(GString) out = g_string_new(NULL);
-    cli_watchdog_plan_show(&input, &plan, job->run->style.width, out);
+    cli_watchdog_plan_show(&input, &plan, setup->run->style.width, out);
     printf("%s", out->str);
     if (options->dry_run)
         return TRUE;
-    cli_interrupt_catch();
-    if (!prepare(job, &input, &plan, error) || !restart_hosts(job, &plan, error))
+    if (!job_begin_setup(NULL, "watchdog", error))
         return FALSE;
-    const char *first = job->result->view->nodes[0]->node;
+    job_step("installing sbd");
+    if (!prepare(setup, &input, &plan, error) || !restart_hosts(setup, &plan, error))
+        return FALSE;
+    const char *first = setup->result->view->nodes[0]->node;
     const IoCibWatchdog wanted = {plan.times, input.disk, input.ring.two_node ? first : NULL, input.bmc_timeout_s};
     if (!cli_watchdog_cib_write(&wanted, error))
-        return fail(job, error);
-    show_result(job, TRUE);
+        return fail(setup, error);
+    show_result(setup, TRUE);
     printf("next, test each host's watchdog: 'hactl drain HOST', then 'hactl fence test HOST --watchdog'\n");
     return TRUE;
 }
 
 static CliExit cmd_enable(CliRun *run, GError **error)
 {
-    g_auto(Job) job = {.run = run, .title = "fence watchdog enable"};
-    return begin(&job, error) && enable(&job, error) ? CLI_EXIT_DONE : cli_setup_exit(error);
+    g_auto(Setup) setup = {.run = run, .title = "fence watchdog enable"};
+    return begin(&setup, error) && enable(&setup, error) ? CLI_EXIT_DONE : cli_setup_exit(error);
 }
 
 /* ---- disable ---- */
 
-static gboolean check_disable(const Job *job, GError **error)
+static gboolean check_disable(const Setup *setup, GError **error)
 {
     CliWatchdogInput input = {0};
-    if (!read_ring(job, &input, error))
+    if (!read_ring(setup, &input, error))
         return FALSE;
-    if (!cli_watchdog_check_devices(job->config, error) || !cli_watchdog_check_restarts(job->hosts, &input.ring, error))
-        return fail(job, error);
-    gboolean last = job->config->fences->len == (ha_sorted_find(job->config->fences, IO_CIB_WATCHDOG_DEVICE) != NULL);
-    for (guint i = 0; i < job->hosts->len; i++) {
-        const CliWatchdogHost *host = job->hosts->pdata[i];
-        g_autoptr(GPtrArray) devices = ha_power_devices(job->config, host->node);
-        if (host->runs && devices->len == 0 && !job->run->options.force)
-            return refuse(job,
+    if (!cli_watchdog_check_devices(setup->config, error) ||
+        !cli_watchdog_check_restarts(setup->hosts, &input.ring, error))
+        return fail(setup, error);
+    gboolean last =
+        setup->config->fences->len == (ha_sorted_find(setup->config->fences, IO_CIB_WATCHDOG_DEVICE) != NULL);
+    for (guint i = 0; i < setup->hosts->len; i++) {
+        const CliWatchdogHost *host = setup->hosts->pdata[i];
+        g_autoptr(GPtrArray) devices = ha_power_devices(setup->config, host->node);
+        if (host->runs && devices->len == 0 && !setup->run->options.force)
+            return refuse(setup,
                 g_strdup_printf("%s has no other fence device, so its VMs could not be recovered; add one with 'hactl "
                                 "fence add' first, or use --force",
                     host->node),
                 error);
-        if (host->runs && last && cli_view_node(job->result->view, host->node)->n_vms > 0)
-            return refuse(job,
+        if (host->runs && last && cli_view_node(setup->result->view, host->node)->n_vms > 0)
+            return refuse(setup,
                 g_strdup("without any fence device Pacemaker migrates no VM, so the hosts could not be drained; add a "
                          "device with 'hactl fence add', or stop all VMs first"),
                 error);
-        if (host->runs && !check_drain(job, host->node, error))
+        if (host->runs && !check_drain(setup, host->node, error))
             return FALSE;
     }
     return TRUE;
 }
 
-static gboolean disable(Job *job, GError **error)
+static gboolean disable(Setup *setup, GError **error)
 {
-    if (!inspect(job, NULL, error) || !check_disable(job, error))
+    if (!inspect(setup, NULL, error) || !check_disable(setup, error))
         return FALSE;
     printf("Plan: disable watchdog fencing\n");
-    for (guint i = 0; i < job->hosts->len; i++) {
-        const CliWatchdogHost *host = job->hosts->pdata[i];
+    for (guint i = 0; i < setup->hosts->len; i++) {
+        const CliWatchdogHost *host = setup->hosts->pdata[i];
         printf("  - %s: %s\n", host->node,
             host->runs      ? "drain, restart corosync and Pacemaker without sbd, undrain"
             : host->enabled ? "disable sbd"
                             : "no change");
     }
-    if (job->run->options.dry_run)
+    if (setup->run->options.dry_run)
         return TRUE;
-    cli_interrupt_catch();
-    if (!cli_watchdog_cib_write(NULL, error))
-        return fail(job, error);
-    for (guint i = 0; i < job->hosts->len; i++) {
-        const CliWatchdogHost *host = job->hosts->pdata[i];
-        if (!host->runs && (!cli_remote_run(job->title, host->node, "watchdog-apply", NULL, STEP_S, NULL, error) ||
-                               !undrain_own(job, host->node, error)))
+    if (!job_begin_setup(NULL, "watchdog", error))
+        return FALSE;
+    if (!turn_off(error))
+        return fail(setup, error);
+    for (guint i = 0; i < setup->hosts->len; i++) {
+        const CliWatchdogHost *host = setup->hosts->pdata[i];
+        if (!host->runs && (!cli_remote_run(setup->title, host->node, "watchdog-apply", NULL, STEP_S, NULL, error) ||
+                               !undrain_own(setup, host->node, error)))
             return FALSE;
     }
-    for (guint i = 0; i < job->hosts->len; i++) {
-        const CliWatchdogHost *host = job->hosts->pdata[i];
-        if (host->runs && !restart_host(job, host->node, NULL, error))
+    for (guint i = 0; i < setup->hosts->len; i++) {
+        const CliWatchdogHost *host = setup->hosts->pdata[i];
+        if (host->runs && !restart_host(setup, host->node, NULL, error))
             return FALSE;
     }
-    show_result(job, FALSE);
+    show_result(setup, FALSE);
     return TRUE;
 }
 
 static CliExit cmd_disable(CliRun *run, GError **error)
 {
-    g_auto(Job) job = {.run = run, .title = "fence watchdog disable"};
-    return begin(&job, error) && disable(&job, error) ? CLI_EXIT_DONE : cli_setup_exit(error);
+    g_auto(Setup) setup = {.run = run, .title = "fence watchdog disable"};
+    return begin(&setup, error) && disable(&setup, error) ? CLI_EXIT_DONE : cli_setup_exit(error);
 }
 
 const CliVerb cmd_verb_fence_watchdog_enable = {
@@ -482,11 +500,13 @@ const CliVerb cmd_verb_fence_watchdog_enable = {
             {"allow-softdog", CLI_VALUE_FLAG, CLI_AT(allow_softdog), NULL,
                 "Accept a host that has neither a hardware watchdog nor a BMC"},
             CLI_DRY_RUN("Show each host's watchdog, the timeouts and what they cost; change nothing"),
+            CLI_WAIT,
             {0},
         },
     .examples = "hactl fence watchdog enable --dry-run\n"
                 "hactl fence watchdog enable\n"
                 "hactl fence watchdog enable --disk /dev/disk/by-id/wwn-0x6001405a\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_enable,
 };
 
@@ -501,8 +521,10 @@ const CliVerb cmd_verb_fence_watchdog_disable = {
         (const CliOption[]){
             {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Disable it even if a host has no other fence device"},
             CLI_DRY_RUN("Show the plan, and change nothing"),
+            CLI_WAIT,
             {0},
         },
     .examples = "hactl fence watchdog disable\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_disable,
 };

@@ -5,6 +5,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/cli/call/cli_follow.h"
+#include "agent/job/job.h"
 #include "agent/job/setup/cli_import_step.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/show/cli_json.h"
@@ -18,6 +19,7 @@
 #include <sys/stat.h>
 
 #define SETTLE_S 60
+#define FIRST_CIB "first" /* in ST_IMPORT, while stop-orphan-resources is changed */
 
 /* ---- the CIB as it was before, kept until everything is done: whoever was interrupted goes on ---- */
 
@@ -27,13 +29,17 @@ static char *record_path(const char *resource)
     return g_build_filename(ST_IMPORT, file, NULL);
 }
 
+static gboolean record_cib(xmlDoc *cib, const char *path, GError **error)
+{
+    g_autofree char *text = io_xml_dump(io_xml_root(cib));
+    g_mkdir_with_parents(ST_IMPORT, 0700); /* the write reports a failure */
+    return st_file_write(path, text, error);
+}
+
 static gboolean record(const CliImport *import, xmlDoc *before, GError **error)
 {
     g_autofree char *path = record_path(import->resource);
-    if (g_mkdir_with_parents(ST_IMPORT, 0700) == 0 && xmlSaveFile(path, before) > 0)
-        return TRUE;
-    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot write %s: %s; nothing was changed", path, g_strerror(errno));
-    return FALSE;
+    return record_cib(before, path, error);
 }
 
 /* Returns: (transfer full) the CIB before an import of this resource that was begun and not ended; NULL for none. */
@@ -119,6 +125,7 @@ static gboolean do_one(
     if (!run->options.json)
         printf("  %s\n", sentence);
     fflush(stdout);
+    job_step("%s", sentence);
     gboolean asked = step == CLI_IMPORT_ADD ? add(run, import, title, error) : cli_import_do(step, import, NULL, error);
     return asked && await_step(step, import, title, error);
 }
@@ -193,7 +200,7 @@ static void add_resumed(GPtrArray *imports, const Hactl__View *view, const CliRu
 {
     g_autoptr(GDir) dir = g_dir_open(ST_IMPORT, 0, NULL);
     for (const char *file; dir && (file = g_dir_read_name(dir));) {
-        g_autofree char *name = g_strndup(file, strcspn(file, "."));
+        g_autofree char *name = g_strndup(file, MAX(strlen(file), strlen(".xml")) - strlen(".xml"));
         char *names[] = {name, NULL};
         xmlDoc *before = g_str_has_suffix(file, ".xml") ? recorded(name) : NULL;
         if (!before)
@@ -251,20 +258,38 @@ static gboolean rehearse(const CliRun *run, xmlDoc *cib, const GPtrArray *import
     return quiet;
 }
 
+/* The records of the resources are gone before the property is restored. Returns: (transfer full), nullable. */
+static xmlDoc *recorded_first(void)
+{
+    g_autofree char *path = g_build_filename(ST_IMPORT, FIRST_CIB, NULL), *text = st_file_read(path);
+    return text ? io_xml_parse_whole(text) : NULL;
+}
+
 static gboolean import_all(const CliRun *run, xmlDoc *cib, const GPtrArray *imports, GError **error)
 {
     xmlDoc *first = cib;
     gboolean done = TRUE;
     for (guint i = imports->len; i-- > 0;)
         first = ((const CliImport *)imports->pdata[i])->before ? ((const CliImport *)imports->pdata[i])->before : first;
-    if (!cli_import_do(CLI_IMPORT_KEEP_ORPHANS, NULL, first, error))
+    g_autofree char *path = g_build_filename(ST_IMPORT, FIRST_CIB, NULL);
+    g_autoptr(xmlDoc) earlier = recorded_first();
+    first = earlier ? earlier : first;
+    if (!job_unfinished("stop-orphan-resources is off, and one VM may be unmanaged", error) ||
+        !record_cib(first, path, error) || !cli_import_do(CLI_IMPORT_KEEP_ORPHANS, NULL, first, error))
         return FALSE;
     for (guint i = 0; done && i < imports->len; i++) {
         CliImport *import = imports->pdata[i];
         done = import->problem || import_one(run, import, first, error);
     }
     /* Not before everything is done: what is removed and not yet forgotten would be stopped. */
-    return done && cli_import_do(CLI_IMPORT_STOP_ORPHANS, NULL, first, error);
+    if (!done)
+        return FALSE;
+    job_step("restoring stop-orphan-resources");
+    if (!cli_import_do(CLI_IMPORT_STOP_ORPHANS, NULL, first, error))
+        return FALSE;
+    g_unlink(path);
+    job_settled();
+    return TRUE;
 }
 
 static guint problems(const GPtrArray *imports)
@@ -287,15 +312,18 @@ static CliExit cmd_import_virtualdomain(CliRun *run, GError **error)
     if (!imports->len && !run->options.json)
         printf("the cluster has no ocf:heartbeat:VirtualDomain resource\n");
     guint n = problems(imports);
-    cli_interrupt_catch();
-    if (n < imports->len &&
+    g_autoptr(xmlDoc) unfinished = recorded_first();
+    gboolean any = n < imports->len || unfinished;
+    if (any && !job_begin(&(JobSpec){.lock = run->verb->name, .flags = JOB_REPEATABLE | JOB_LOCAL}, error))
+        return CLI_EXIT_FAILED;
+    if (any &&
         (!rehearse(run, cib, imports, error) || (!run->options.dry_run && !import_all(run, cib, imports, error)))) {
         g_prefix_error(error, "%s: ", run->verb->name);
         return CLI_EXIT_FAILED;
     }
     if (run->options.json)
         print_json(run, imports);
-    return n ? CLI_EXIT_PARTIAL : CLI_EXIT_DONE;
+    return n && !job_is_resumed() ? CLI_EXIT_PARTIAL : CLI_EXIT_DONE;
 }
 
 const CliVerb cmd_verb_import_virtualdomain = {
@@ -313,10 +341,12 @@ const CliVerb cmd_verb_import_virtualdomain = {
         (const CliOption[]){
             CLI_DRY_RUN("Show the steps for each resource, and change nothing"),
             CLI_ALLOW_LOCAL_DISK,
+            CLI_WAIT,
             CLI_JSON,
             {0},
         },
     .examples = "hactl import-virtualdomain --dry-run\n"
                 "hactl import-virtualdomain vm-web1\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_import_virtualdomain,
 };

@@ -2,6 +2,7 @@
 /* node add, remove, address: corosync.conf on every host, and what else depends on who is a host. */
 #include "agent/commands/cmd.h"
 
+#include "agent/job/job.h"
 #include "agent/job/setup/cli_layout.h"
 #include "agent/job/setup/cli_change.h"
 #include "agent/job/setup/cli_node_end.h"
@@ -65,7 +66,7 @@ static gboolean add(const CliRun *run, const char *title, const SuNode *node, GE
         return FALSE;
     if (run->options.dry_run)
         return cli_change_show(change, wanted, NULL, error);
-    if (!cli_layout_spread(title, wanted, NULL, error))
+    if (!job_begin_setup(node->name, NULL, error) || !cli_layout_spread(title, wanted, NULL, error))
         return FALSE;
     cli_node_end_disk(conf, wanted);
     if (!known && change->view->pacemaker &&
@@ -124,6 +125,10 @@ static gboolean remove_node(const CliRun *run, const char *title, const char *na
         return FALSE;
     }
     gboolean half = !listed && (node || cli_node_is_remembered(name)); /* an earlier attempt did not get to its end */
+    if (!listed && !half && job_is_resumed()) {
+        printf("%s was removed from the cluster\n", name);
+        return TRUE;
+    }
     g_autofree char *wanted = half ? g_strdup(conf) : su_layout_remove(conf, name, error);
     if (!wanted || !check_removal(run, change, wanted, name, error))
         return FALSE;
@@ -132,7 +137,8 @@ static gboolean remove_node(const CliRun *run, const char *title, const char *na
         return cli_change_show(change, wanted, name, error);
     }
     gboolean ran = node && node->heard;
-    if (!remove_from_corosync(title, conf, wanted, node, error) || !cli_node_forget(change->view, name, title, error))
+    if (!job_begin_setup(name, NULL, error) || !remove_from_corosync(title, conf, wanted, node, error) ||
+        !cli_node_forget(change->view, name, title, error))
         return FALSE;
     cli_node_end_disk(conf, wanted);
     printf("%s was removed from the cluster\n", name);
@@ -173,7 +179,7 @@ static gboolean move(const CliRun *run, const char *title, const SuNode *node, G
         return FALSE;
     if (run->options.dry_run)
         return cli_change_show(change, wanted, NULL, error);
-    if (!cli_change_spread(change, between, wanted, error))
+    if (!job_begin_setup(node->name, NULL, error) || !cli_change_spread(change, between, wanted, error))
         return FALSE;
     printf("\nNext, configure %s with its new address (%s), and run this command there:\n    hactl join %s\n",
         node->name, (char *)node->addresses->pdata[0], change->host);
@@ -209,9 +215,11 @@ const CliVerb cmd_verb_node_add = {
         (const CliOption[]){
             CLI_DRY_RUN("Show what would change, and change nothing"),
             {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Accept more hosts than the supported 16, up to 32"},
+            CLI_WAIT,
             {0},
         },
     .examples = "hactl node add node4=10.0.0.4\nhactl node add node4=10.0.0.4,10.1.0.4 --dry-run\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_node_add,
 };
 
@@ -230,9 +238,11 @@ const CliVerb cmd_verb_node_remove = {
         (const CliOption[]){
             CLI_DRY_RUN("Show what would change, and change nothing"),
             {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Remove an offline host even if the cluster loses quorum"},
+            CLI_WAIT,
             {0},
         },
     .examples = "hactl drain node3 && hactl node remove node3\nhactl node remove node3 --dry-run\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_node_remove,
 };
 
@@ -248,8 +258,10 @@ const CliVerb cmd_verb_node_address = {
     .options =
         (const CliOption[]){
             CLI_DRY_RUN("Show what would change, and change nothing"),
+            CLI_WAIT,
             {0},
         },
     .examples = "hactl node address node3=10.0.0.33\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_node_address,
 };

@@ -2,6 +2,7 @@
 /* node replace: another machine takes the place, and the vote, of a host that is off. */
 #include "agent/commands/cmd.h"
 
+#include "agent/job/job.h"
 #include "agent/job/setup/cli_layout.h"
 #include "agent/cli/cli_view.h"
 #include "agent/job/setup/cli_change.h"
@@ -59,7 +60,7 @@ static gboolean check_new(const CliChange *change, const char *old, const SuNode
 static char *plan(const CliChange *change, const char *old, const SuNode *node, char **ret_between, GError **error)
 {
     if (!su_cluster_conf_has_node(change->conf, old) && cli_change_is_written(change, node) &&
-        (cli_node_is_remembered(old) || cli_node_is_in_groups(change->view, old)))
+        (job_is_resumed() || cli_node_is_remembered(old) || cli_node_is_in_groups(change->view, old)))
         return g_strdup(change->conf);
     return cli_change_replaced(change, old, node, ret_between, error);
 }
@@ -114,7 +115,7 @@ static gboolean replace(const CliRun *run, const char *title, const char *old, G
             cli_node_say_removal(change->view, old, node->name);
         return !changed || cli_change_show(change, wanted, NULL, error);
     }
-    if (!spread(change, between, wanted, error) ||
+    if (!job_begin_setup(old, NULL, error) || !spread(change, between, wanted, error) ||
         (renamed && !cli_node_succeed(change->view, old, node->name, su_layout_id(wanted, node->name), title, error)))
         return FALSE;
     if (renamed)
@@ -149,10 +150,12 @@ const CliVerb cmd_verb_node_replace = {
     .options =
         (const CliOption[]){
             CLI_DRY_RUN("Show what would change, and change nothing"),
+            CLI_WAIT,
             {0},
         },
     .examples = "hactl node replace node2 node4=10.0.0.4\n"
                 "hactl node replace node2 node2=10.0.0.22   # the same name, another address\n"
                 "hactl node replace node2                   # reinstalled\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_node_replace,
 };

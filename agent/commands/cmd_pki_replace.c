@@ -3,6 +3,8 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_client.h"
+#include "agent/cli/cli_interrupt.h"
+#include "agent/job/job.h"
 #include "agent/job/setup/cli_layout.h"
 #include "agent/cli/cli_remote.h"
 #include "agent/job/setup/cli_pki.h"
@@ -11,7 +13,6 @@
 #include "agent/setup/su_members.h"
 #include "agent/setup/su_rekey.h"
 
-#include <signal.h>
 #include <stdio.h>
 
 #define TITLE "pki replace"
@@ -73,18 +74,14 @@ static void say(gpointer data, const char *text)
 
 /* ---- the command ---- */
 
-/* Neither Ctrl-C nor a lost terminal may leave the hosts with different key files. */
+/* No signal may leave the hosts with different key files. */
 static gboolean finish(SuRekey *rekey, Replacement *replacement, GError **error)
 {
-    static const int signals[] = {SIGINT, SIGHUP, SIGTERM, SIGPIPE, SIGTSTP};
-    const struct sigaction ignore = {.sa_handler = SIG_IGN};
-    struct sigaction before[G_N_ELEMENTS(signals)];
     replacement->step_s = QUICK_S;
-    for (guint i = 0; i < G_N_ELEMENTS(signals); i++)
-        sigaction(signals[i], &ignore, &before[i]);
+    job_step("switching to the new corosync key");
+    cli_interrupt_defer(TRUE);
     gboolean finished = su_rekey_finish(rekey, error);
-    for (guint i = 0; i < G_N_ELEMENTS(signals); i++)
-        sigaction(signals[i], &before[i], NULL);
+    cli_interrupt_defer(FALSE);
     return finished;
 }
 
@@ -123,11 +120,15 @@ static gboolean replace(const CliRun *run, const char *conf, const Hactl__View *
         say_omissions(rekey, view);
         return TRUE;
     }
+    if (!job_begin_setup(NULL, NULL, error) || !job_unfinished("the old keys may still work", error))
+        return FALSE;
+    job_step("replacing the certificates");
     if (!su_rekey_prepare(rekey, error) || !finish(rekey, &replacement, error)) {
         printf("the replacement is not complete, and the old keys may still work; correct the error, then run 'hactl "
                "pki replace' again\n");
         return FALSE;
     }
+    job_settled();
     say_omissions(rekey, view);
     printf("\nhactl cannot replace the following. If a removed host or someone else may have them:\n"
            "  - Change the passwords of the BMCs and other fence devices, and update the password files on every "
@@ -168,8 +169,10 @@ const CliVerb cmd_verb_pki_replace = {
             CLI_DRY_RUN("Show what would be replaced, and change nothing"),
             {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL,
                 "Continue although hosts are offline. Each of them needs 'hactl join HOST' when it is back"},
+            CLI_WAIT,
             {0},
         },
     .examples = "hactl pki replace --dry-run\nhactl pki replace\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_pki_replace,
 };

@@ -3,6 +3,7 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_client.h"
+#include "agent/job/job.h"
 #include "agent/job/pool/cli_pool_change.h"
 #include "agent/job/pool/cli_pool_find.h"
 #include "agent/cli/show/cli_json.h"
@@ -78,16 +79,16 @@ static CliExit cmd_pool_add(CliRun *run, GError **error)
     g_autoptr(WireResult) result = pool ? view_for_root(title, error) : NULL;
     if (!result)
         return cli_error_exit(*error);
-    CliPoolStep job = {title, result->view, run->options.dry_run, run->options.json};
+    CliPoolStep step = {title, result->view, run->options.dry_run, run->options.json};
     gboolean existed = FALSE;
-    if (!cli_pool_change_add(pool, &job, &existed, error))
+    if (!cli_pool_change_add(pool, &step, &existed, error))
         return cli_error_exit(*error);
     g_autofree char *what = ha_pool_spec_describe(pool);
     if (run->options.json)
         print_json(run, pool, !existed);
     else if (existed)
         printf("pool %s already exists: %s\n", pool->name, what);
-    else if (job.dry_run)
+    else if (step.dry_run)
         printf("pool %s would be added: %s\nnothing was changed, and shared access was not tested\n", pool->name, what);
     else
         printf("pool %s added: %s\n", pool->name, what);
@@ -99,14 +100,19 @@ static CliExit cmd_pool_remove(CliRun *run, GError **error)
     g_autofree char *title = g_strconcat("pool remove ", run->options.args[0], NULL);
     g_autoptr(WireResult) result = view_for_root(title, error);
     g_autoptr(HaPoolSpec) pool = result ? cli_pool_find_in(result->view, run->options.args[0], title, error) : NULL;
+    if (!pool && job_is_resumed() && cli_error_exit(*error) == CLI_EXIT_UNKNOWN) {
+        g_clear_error(error);
+        printf("pool %s was removed; the hosts clean up by themselves\n", run->options.args[0]);
+        return CLI_EXIT_DONE;
+    }
     if (!pool)
         return cli_error_exit(*error);
-    CliPoolStep job = {title, result->view, run->options.dry_run, run->options.json};
-    if (!cli_pool_change_remove(pool, &job, cli_disk_users_bases, error))
+    CliPoolStep step = {title, result->view, run->options.dry_run, run->options.json};
+    if (!cli_pool_change_remove(pool, &step, cli_disk_users_bases, error))
         return cli_error_exit(*error);
     if (run->options.json)
         print_json(run, pool, TRUE);
-    else if (job.dry_run)
+    else if (step.dry_run)
         printf("pool %s would be removed; nothing was changed\n", pool->name);
     else
         printf(
@@ -139,12 +145,14 @@ const CliVerb cmd_verb_pool_add = {
             {"clone", CLI_VALUE_TEXT, CLI_AT(clone), "RESOURCE",
                 "Use the GFS2 or OCFS2 file system that this Pacemaker clone mounts"},
             CLI_DRY_RUN("Check the hosts, and change nothing"),
+            CLI_WAIT,
             CLI_JSON,
             {0},
         },
     .examples = "hactl pool add nas --nfs 10.0.0.9:/srv/vms\n"
                 "hactl pool add nas --nfs nas1:/vms --options vers=4.2,nconnect=4 --path /srv/vms\n"
                 "hactl pool add shared --dir /mnt/cephfs/vms\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_pool_add,
 };
 
@@ -161,9 +169,11 @@ const CliVerb cmd_verb_pool_remove = {
     .options =
         (const CliOption[]){
             CLI_DRY_RUN("Check that the pool can be removed, and change nothing"),
+            CLI_WAIT,
             CLI_JSON,
             {0},
         },
     .examples = "hactl pool remove nas\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_pool_remove,
 };

@@ -9,6 +9,7 @@
 
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_interrupt.h"
+#include "agent/job/job.h"
 #include "agent/job/setup/cli_layout.h"
 #include "agent/cli/cli_remote.h"
 #include "agent/job/setup/cli_change.h"
@@ -169,6 +170,7 @@ static gboolean wait_for_votes(const Cluster *cluster, const SuServerPlan *plan,
     g_autoptr(CliBusy) busy = cli_busy_new(ADD, timeout_s);
     cli_busy_with(busy, "the server's vote");
     QdCount count = {0};
+    job_step("waiting for the server's vote");
     for (guint id = 1; id <= QD_NODES_MAX; id++) {
         while (conf->nodes & QD_NODE(id)) {
             if (!qd_corosync_count(id, &count, error))
@@ -233,8 +235,9 @@ static gboolean add(const CliRun *run, const char *address, GError **error)
     if (cluster.running->waits_for_all)
         printf("warning: corosync keeps running with wait_for_all until it is restarted, so a half of the cluster that "
                "briefly loses quorum would wait for the other half; " SU_QUORUM_WAIT_FIX "\n");
+    const JobSpec spec = {address, JOB_SETUP, "quorum server", JOB_REPEATABLE | (run->options.file ? JOB_LOCAL : 0)};
     if (!run->options.dry_run)
-        return install(&cluster, &plan, reply, wanted, error);
+        return job_begin(&spec, error) && install(&cluster, &plan, reply, wanted, error);
     printf("%s would issue a certificate, every host would start corosync-qdevice with it, and " HA_FENCING_DELAY
            " would be set to 0\n",
         address);
@@ -272,7 +275,7 @@ static gboolean check_watchdog(const Cluster *cluster, GError **error)
 static gboolean check_has_server(const Cluster *cluster, gboolean written, GError **error)
 {
     g_autoptr(GPtrArray) facts = g_ptr_array_new_with_free_func(g_free);
-    if (written || cluster->running->server)
+    if (written || cluster->running->server || job_is_resumed())
         return TRUE;
     if (!cluster->running->disk && !run_everywhere(cluster, "qdevice-inspect", NULL, facts, error))
         return FALSE;
@@ -300,7 +303,7 @@ static gboolean remove_server(const CliRun *run, GError **error)
                " would be set to 15s\n");
         return cli_change_show(cluster.change, wanted, NULL, error);
     }
-    return cli_layout_spread(REMOVE, wanted, NULL, error) &&
+    return job_begin_setup(NULL, "quorum server", error) && cli_layout_spread(REMOVE, wanted, NULL, error) &&
            set_fencing_delay("15s", "so that two hosts do not fence each other at the same time", error) &&
            cli_server_retire(REMOVE, error);
 }
@@ -326,9 +329,11 @@ const CliVerb cmd_verb_quorum_server_add = {
             CLI_DRY_RUN("Check the hosts and the server, show what would change, and change nothing"),
             {"script", CLI_VALUE_FLAG, CLI_AT(script), NULL, "Without ssh: print the script to run on the server"},
             {"reply", CLI_VALUE_PATH, CLI_AT(file), "FILE", "Without ssh: read that script's output from FILE"},
+            CLI_WAIT,
             {0},
         },
     .examples = "hactl quorum server add 10.0.0.9 --dry-run\nhactl quorum server add 10.0.0.9\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_quorum_server_add,
 };
 
@@ -342,8 +347,10 @@ const CliVerb cmd_verb_quorum_server_remove = {
     .options =
         (const CliOption[]){
             CLI_DRY_RUN("Show what would change, and change nothing"),
+            CLI_WAIT,
             {0},
         },
     .examples = "hactl quorum server remove\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_quorum_server_remove,
 };

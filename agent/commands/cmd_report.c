@@ -7,6 +7,7 @@
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
+#include "agent/job/job.h"
 #include "agent/job/report/cli_collect.h"
 #include "agent/job/report/cli_fetch.h"
 #include "agent/job/report/cli_secrets.h"
@@ -193,6 +194,7 @@ static void finish(const Report *report, Host *host, gint64 until_ms)
     g_autoptr(CliBusy) busy = cli_busy_new("report", 0);
     g_autoptr(GError) error = NULL;
     cli_busy_with(busy, what);
+    job_step("collecting %s", what);
     if (host->id)
         host->part = cli_fetch_finish(host->name, host->id, until_ms, &error);
     else if (!host->missing)
@@ -251,7 +253,15 @@ static CliExit make(Report *report, const char *path, char *const *names, GError
     g_autoptr(GString) hosts = g_string_new(NULL);
     if (!choose_hosts(report, names, error))
         return CLI_EXIT_FAILED;
+    g_autoptr(GError) unrecorded = NULL; /* a report is needed most when the cluster does not work */
+    if (report->view && report->view->quorate && !job_begin(&(JobSpec){0}, &unrecorded))
+        cli_error_warn("report", unrecorded->message);
     collect(report);
+    if (cli_interrupt_pending()) {
+        g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED, "report: interrupted, and nothing was saved");
+        return CLI_EXIT_INTERRUPTED;
+    }
+    job_settled();
     guint missing = list_hosts(report->hosts, hosts);
     g_autoptr(GBytes) last = last_part(report, hosts->str);
     if (!write_file(path, report->hosts, last, error))
@@ -308,9 +318,11 @@ const CliVerb cmd_verb_report = {
             CLI_SINCE,
             {"output", CLI_VALUE_PATH, CLI_AT(output), "FILE",
                 "The archive, which must not exist (default: hactl-report-DATE-TIME.tar.gz)", .letter = 'o'},
+            CLI_WAIT,
             {0},
         },
     .examples = "hactl report\nhactl report --since 2h --output /root/failover.tar.gz\nhactl report node2\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_report,
 };
 

@@ -174,11 +174,6 @@ static CliExit cmd_vm_remove(CliRun *run, GError **error)
 {
     if (!run->options.remove_disks)
         return for_each(run, HA_REQUEST_VM_REMOVE, is_removed, "removal requested");
-    if (!run->options.wait) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-            "vm remove: --remove-disks has to wait until the VM is removed; omit --wait=no");
-        return CLI_EXIT_USAGE;
-    }
     g_autoptr(GPtrArray) outcomes = g_ptr_array_new_with_free_func((GDestroyNotify)outcome_free);
     for (guint i = 0; i < run->options.n_args; i++) {
         Outcome *outcome = g_new0(Outcome, 1);
@@ -211,6 +206,7 @@ const CliVerb cmd_verb_vm_remove = {
         },
     .examples = "hactl vm remove web1\n"
                 "hactl vm remove web1 --remove-disks\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_vm_remove,
 };
 

@@ -2,13 +2,16 @@
 /* snapshot create, list, revert, delete, rescan. The work is done on the VM's host (cli_snapshot_order.h). */
 #include "agent/commands/cmd.h"
 
+#include "agent/cli/call/cli_job_follow.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/cli_view.h"
+#include "agent/cli/show/cli_jobs.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/call/cli_definition.h"
+#include "agent/job/job.h"
 #include "agent/job/vm/cli_snapshot_order.h"
 #include "agent/cli/call/cli_snapshot_list.h"
 #include "agent/core/model/ha_vm_name.h"
@@ -19,6 +22,7 @@
 
 #define TASK_S 30U
 #define AGAIN_MS 1000
+#define RECORD_POLL_US 100000
 #define SILENT_MS 40000 /* without a sign of life for so long, the work counts as interrupted */
 
 /* ---- waiting ---- */
@@ -75,6 +79,41 @@ static gboolean follow(
     }
 }
 
+static void print_step(const HaJob *job, gpointer data)
+{
+    char **shown = data;
+    if (!job->step || job->state != HA_JOB_RUNNING || g_strcmp0(*shown, job->step) == 0)
+        return;
+    g_free(*shown);
+    *shown = g_strdup(job->step);
+    puts(*shown);
+    fflush(stdout);
+}
+
+/* A worker that could not record its job leaves the reason in its state. */
+static gboolean follow_job(const CliRun *run, const char *id, GError **error)
+{
+    g_autofree char *shown = NULL;
+    g_autoptr(HaJob) end = cli_job_follow(id, SILENT_MS, run->options.json ? NULL : print_step, &shown, error);
+    if (end && (!end->ended_s || end->closed))
+        cli_job_set_interrupted(end, error);
+    else if (g_error_matches(*error, CLI_ERROR, CLI_EXIT_UNKNOWN))
+        g_clear_error(error);
+    return *error == NULL;
+}
+
+/* So that the ID can be used at once. */
+static gboolean await_record(const char *id, const char *title, GError **error)
+{
+    for (gint64 until_ms = cli_interrupt_now_ms() + SILENT_MS;; g_usleep(RECORD_POLL_US)) {
+        gboolean last = cli_interrupt_now_ms() >= until_ms;
+        g_autoptr(WireResult) result = cli_client_view(title, error);
+        g_autoptr(HaJob) job = result ? cli_jobs_find(result->view, id, last ? error : NULL) : NULL;
+        if (job || !result || last)
+            return job != NULL;
+    }
+}
+
 static CliExit conclude(const CliRun *run, const CliSnapshotOrder *order, const CliSnapshotState *end, GError **error)
 {
     g_auto(GStrv) remarks = g_strsplit(end->remarks ? end->remarks : "", "\n", -1);
@@ -104,8 +143,14 @@ static CliExit carry_out(const CliRun *run, const CliSnapshotOrder *order, GErro
     if (vm->state == HA_VM_UNKNOWN) /* the job waits for it */
         fprintf(stderr, "%s: waiting for libvirt to report the VM's state\n", order->title);
     const char *node = vm->state != HA_VM_ABSENT && vm->node ? vm->node : result->view->self;
-    if (!cli_remote_run(order->title, node, "snapshot-start", input, TASK_S, NULL, error))
+    g_autofree char *id = NULL;
+    if (!cli_remote_run(order->title, node, "snapshot-start", input, TASK_S, &id, error) ||
+        (*id && !(run->options.wait ? follow_job(run, id, error) : await_record(id, order->title, error))))
         return CLI_EXIT_FAILED;
+    if (*id && !run->options.wait) {
+        job_print_started(id, run->options.json);
+        return CLI_EXIT_DONE;
+    }
     cli_interrupt_catch();
     return follow(run, order, node, &state, error) ? conclude(run, order, &state, error) : CLI_EXIT_FAILED;
 }
@@ -138,6 +183,23 @@ static char *prepare(const CliRun *run, const char *act, const char *name, CliSn
     return xml ? g_strndup(g_bytes_get_data(xml, NULL), g_bytes_get_size(xml)) : NULL;
 }
 
+/* An unfinished snapshot is deleted. One that is taken now would not have the content that the admin wanted. */
+static CliExit resume(const CliRun *run, CliSnapshotOrder *order, const char *xml, GError **error)
+{
+    g_autoptr(IoSnapshots) snapshots = io_snapshots_read(xml);
+    const IoSnapshot *snapshot = io_snapshots_find(snapshots, order->name, NULL);
+    gboolean creates = g_str_equal(order->act, "create");
+    if (!snapshot || (creates && snapshot->state == IO_SNAPSHOT_COMPLETE)) {
+        printf("%s: snapshot %s %s\n", order->vm, order->name, snapshot ? "is complete" : "does not exist");
+        return CLI_EXIT_DONE;
+    }
+    if (creates) {
+        g_free(order->act);
+        order->act = g_strdup("delete");
+    }
+    return carry_out(run, order, error);
+}
+
 static CliExit cmd_snapshot_create(CliRun *run, GError **error)
 {
     g_auto(CliSnapshotOrder) order = {0};
@@ -145,7 +207,7 @@ static CliExit cmd_snapshot_create(CliRun *run, GError **error)
     g_autofree char *by_time = g_date_time_format(now, "%Y%m%d-%H%M%S");
     g_autofree char *xml = prepare(run, "create", run->options.args[1] ? run->options.args[1] : by_time, &order, error);
 
-    return xml ? carry_out(run, &order, error) : CLI_EXIT_FAILED;
+    return !xml ? CLI_EXIT_FAILED : job_is_resumed() ? resume(run, &order, xml, error) : carry_out(run, &order, error);
 }
 
 static CliExit cmd_snapshot_delete(CliRun *run, GError **error)
@@ -154,7 +216,7 @@ static CliExit cmd_snapshot_delete(CliRun *run, GError **error)
     const char *act = run->options.keep_source ? "forget" : "delete";
     g_autofree char *xml = prepare(run, act, run->options.args[1], &order, error);
 
-    return xml ? carry_out(run, &order, error) : CLI_EXIT_FAILED;
+    return !xml ? CLI_EXIT_FAILED : job_is_resumed() ? resume(run, &order, xml, error) : carry_out(run, &order, error);
 }
 
 static CliExit cmd_snapshot_rescan(CliRun *run, GError **error)
@@ -274,6 +336,7 @@ const CliVerb cmd_verb_snapshot_create = {
         (const CliOption[]){
             {"description", CLI_VALUE_TEXT, CLI_AT(text), "TEXT", "A line that 'snapshot list' shows"},
             {"no-freeze", CLI_VALUE_FLAG, CLI_AT(no_freeze), NULL, "Do not freeze the guest's filesystems"},
+            CLI_WAIT,
             CLI_JSON,
             {0},
         },
@@ -314,6 +377,7 @@ const CliVerb cmd_verb_snapshot_revert = {
             {"yes", CLI_VALUE_FLAG, CLI_AT(yes), NULL, "Do not ask for confirmation"},
             {"force", CLI_VALUE_FLAG, CLI_AT(force), NULL, "Delete the snapshots that were taken after this one"},
             {"start", CLI_VALUE_FLAG, CLI_AT(start), NULL, "Start the VM afterward even if it was stopped"},
+            CLI_WAIT,
             CLI_JSON,
             {0},
         },
@@ -335,6 +399,7 @@ const CliVerb cmd_verb_snapshot_delete = {
         (const CliOption[]){
             {"keep-files", CLI_VALUE_FLAG, CLI_AT(keep_source), NULL,
                 "Only remove the snapshot from the list: merge nothing, and delete no file"},
+            CLI_WAIT,
             CLI_JSON,
             {0},
         },
@@ -355,6 +420,7 @@ const CliVerb cmd_verb_snapshot_rescan = {
     .options =
         (const CliOption[]){
             {"use", CLI_VALUE_TEXT, CLI_AT(text), "FILE", "Treat this image as the one with its disk's newest data"},
+            CLI_WAIT,
             CLI_JSON,
             {0},
         },

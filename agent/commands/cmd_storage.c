@@ -15,23 +15,23 @@
 #define LOOK_MS 100
 
 /* Returns: borrowed, nullable. */
-static const DkCopy *job_of(const GPtrArray *jobs, const char *vm)
+static const DkCopy *copy_of(const GPtrArray *copies, const char *vm)
 {
-    for (guint i = 0; i < jobs->len; i++)
-        if (g_str_equal(((const DkCopy *)jobs->pdata[i])->vm, vm))
-            return jobs->pdata[i];
+    for (guint i = 0; i < copies->len; i++)
+        if (g_str_equal(((const DkCopy *)copies->pdata[i])->vm, vm))
+            return copies->pdata[i];
     return NULL;
 }
 
 /* Its host forgets it everywhere when nothing is left of it. Returns: FALSE: that takes longer, or Ctrl-C came. */
-static gboolean has_ended(const char *vm, const DkCopy *job)
+static gboolean has_ended(const char *vm, const DkCopy *copy)
 {
     gint64 until_ms = cli_interrupt_now_ms() + END_MS;
     cli_interrupt_catch();
     for (;;) {
-        g_autoptr(GPtrArray) jobs = cli_disk_copies("storage cancel", NULL);
-        const DkCopy *now = jobs ? job_of(jobs, vm) : job;
-        if (!now || g_strcmp0(now->id, job->id) != 0)
+        g_autoptr(GPtrArray) copies = cli_disk_copies("storage cancel", NULL);
+        const DkCopy *now = copies ? copy_of(copies, vm) : copy;
+        if (!now || g_strcmp0(now->id, copy->id) != 0)
             return TRUE;
         if (cli_interrupt_now_ms() > until_ms || !cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS))
             return FALSE;
@@ -42,43 +42,53 @@ static CliExit cmd_storage_cancel(CliRun *run, GError **error)
 {
     const char *vm = run->options.args[0], *words[] = {"cancel", vm, NULL};
     g_autofree char *title = g_strdup_printf("storage cancel %s", vm);
-    g_autoptr(GPtrArray) jobs = cli_disk_copies(title, error);
-    if (!jobs)
+    g_autoptr(GPtrArray) copies = cli_disk_copies(title, error);
+    if (!copies)
         return cli_error_exit(*error);
-    const DkCopy *job = job_of(jobs, vm);
-    if (!job) {
+    const DkCopy *copy = copy_of(copies, vm);
+    if (!copy) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
             "%s: no disk of this VM is being copied; run 'hactl storage list' to see the running disk copies", title);
         return CLI_EXIT_REFUSED;
     }
-    g_autoptr(WireResult) result = cli_disk_order(job->node, words, title, error);
+    g_autoptr(WireResult) result = cli_disk_order(copy->node, words, title, error);
     if (!result)
         return CLI_EXIT_FAILED;
-    gboolean ended = has_ended(vm, job);
+    gboolean ended = has_ended(vm, copy);
+    g_auto(DkState) end = {0};
+    if (ended && !cli_disk_state(copy->node, vm, &end, error))
+        return CLI_EXIT_FAILED;
+    if (g_strcmp0(end.id, copy->id) == 0 ? end.kind == DK_STATE_MOVED : end.id != NULL) {
+        g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
+            "%s: too late: disk %s was already moved to %s; run 'hactl job list' to see whether further disks are "
+            "being copied",
+            title, copy->disk, copy->to);
+        return CLI_EXIT_REFUSED;
+    }
     if (run->options.json) {
         g_autoptr(JsonBuilder) json = json_builder_new();
         json_builder_begin_object(json);
         cli_json_text(json, "vm", vm);
-        cli_json_text(json, "disk", job->disk);
+        cli_json_text(json, "disk", copy->disk);
         json_builder_end_object(json);
         cli_json_print(json, TRUE);
     } else {
-        printf("the copy of disk %s of %s %s; the disk stays where it is\n", job->disk, vm,
-            ended ? "was canceled" : "is being canceled");
+        printf("the copy of disk %s of %s %s\n", copy->disk, vm,
+            ended ? "was canceled; the disk stays where it is" : "is being canceled, unless it completes first");
     }
     return CLI_EXIT_DONE;
 }
 
 /* ---- list ---- */
 
-static void add_json(JsonBuilder *json, const DkCopy *job, const DkState *state)
+static void add_json(JsonBuilder *json, const DkCopy *copy, const DkState *state)
 {
     json_builder_begin_object(json);
-    cli_json_text(json, "vm", job->vm);
-    cli_json_text(json, "disk", job->disk);
-    cli_json_text(json, "node", job->node);
-    cli_json_text(json, "from", job->from);
-    cli_json_text(json, "to", job->to);
+    cli_json_text(json, "vm", copy->vm);
+    cli_json_text(json, "disk", copy->disk);
+    cli_json_text(json, "node", copy->node);
+    cli_json_text(json, "from", copy->from);
+    cli_json_text(json, "to", copy->to);
     cli_json_text(json, "state", state->id ? dk_state_word(state->kind) : NULL);
     cli_json_known(json, "done_bytes", state->total_bytes > 0, (gint64)state->done_bytes);
     cli_json_known(json, "total_bytes", state->total_bytes > 0, (gint64)state->total_bytes);
@@ -95,21 +105,21 @@ static char *progress_of(const DkState *state)
     return g_strdup_printf("%u %%", state->total_bytes ? (guint)(100 * state->done_bytes / state->total_bytes) : 0);
 }
 
-static void add_row(CliTable *table, const DkCopy *job, const DkState *state)
+static void add_row(CliTable *table, const DkCopy *copy, const DkState *state)
 {
     g_autofree char *progress = progress_of(state);
     cli_table_row(table);
-    cli_table_cell(table, CLI_PLAIN, job->vm);
-    cli_table_cell(table, CLI_PLAIN, job->disk);
-    cli_table_cell(table, CLI_PLAIN, job->node);
-    cli_table_cell(table, CLI_PLAIN, job->to);
+    cli_table_cell(table, CLI_PLAIN, copy->vm);
+    cli_table_cell(table, CLI_PLAIN, copy->disk);
+    cli_table_cell(table, CLI_PLAIN, copy->node);
+    cli_table_cell(table, CLI_PLAIN, copy->to);
     cli_table_cell(table, state->why ? CLI_WARN : CLI_PLAIN, progress);
 }
 
 static CliExit cmd_storage_list(CliRun *run, GError **error)
 {
-    g_autoptr(GPtrArray) jobs = cli_disk_copies("storage list", error);
-    if (!jobs)
+    g_autoptr(GPtrArray) copies = cli_disk_copies("storage list", error);
+    if (!copies)
         return cli_error_exit(*error);
     g_autoptr(JsonBuilder) json = json_builder_new();
     g_autoptr(CliTable) table = cli_table_new(&run->style);
@@ -121,18 +131,18 @@ static CliExit cmd_storage_list(CliRun *run, GError **error)
     json_builder_begin_object(json);
     json_builder_set_member_name(json, "copies");
     json_builder_begin_array(json);
-    for (guint i = 0; i < jobs->len; i++) {
-        const DkCopy *job = jobs->pdata[i];
+    for (guint i = 0; i < copies->len; i++) {
+        const DkCopy *copy = copies->pdata[i];
         g_auto(DkState) state = {0};
-        cli_disk_state(job->node, job->vm, &state, NULL); /* a lost host says nothing */
-        add_json(json, job, &state);
-        add_row(table, job, &state);
+        cli_disk_state(copy->node, copy->vm, &state, NULL); /* a lost host says nothing */
+        add_json(json, copy, &state);
+        add_row(table, copy, &state);
     }
     json_builder_end_array(json);
     json_builder_end_object(json);
     if (run->options.json) {
         cli_json_print(json, TRUE);
-    } else if (jobs->len) {
+    } else if (copies->len) {
         g_autoptr(GString) out = g_string_new(NULL);
         cli_table_append(table, out, 0);
         fputs(out->str, stdout);

@@ -2,7 +2,13 @@
 /* storage move: the disks of a VM go to another storage, while it runs. */
 #include "agent/commands/cmd.h"
 
+#include "agent/base/io_user.h"
 #include "agent/cli/call/cli_definition.h"
+#include "agent/cli/cli_busy.h"
+#include "agent/cli/cli_cleanup.h"
+#include "agent/core/model/ha_versions.h"
+#include "agent/job/job.h"
+#include "agent/job/job_process.h"
 #include "agent/job/vm/cli_disk.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
@@ -13,10 +19,13 @@
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_check.h"
+#include "agent/state/st_file.h"
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
+#define PLANS_MINOR_VERSION 10
 #define ASK_MS 1000
 #define FIRST_ASK_MS 50
 #define SILENT_MS 60000 /* the host is asked for so long, then it counts as lost */
@@ -29,6 +38,7 @@ typedef struct {
     const char *to;   /* as dk_place_parse takes it */
     DkPlace *place;
     JsonBuilder *json;
+    gboolean plans; /* that host knows the order "plan" */
 } Move;
 
 static void move_clear(Move *move)
@@ -136,43 +146,55 @@ static gboolean check_hosts(const Move *move, const Hactl__View *view, const Hac
 
 /* ---- one disk ---- */
 
-static void show_progress(const Move *move, const DkCopy *job, const DkState *state, guint *last)
+static void show_progress(const Move *move, const DkCopy *copy, const DkState *state, guint *last)
 {
     guint percent = state->total_bytes ? (guint)(100 * state->done_bytes / state->total_bytes) : 0;
-    gboolean tty = move->run->style.tty;
+    job_progress(percent * 10);
     if (dk_state_is_end(state->kind) && state->kind != DK_STATE_MOVED)
         return;
-    if (move->run->options.json || (state->why ? *last == G_MAXUINT : percent / 10 == *last / 10 && !tty))
+    if (move->run->options.json || (state->why ? *last == G_MAXUINT : percent / 10 == *last / 10))
         return;
     *last = state->why ? G_MAXUINT : percent;
     g_autofree char *done = cli_format_mib(state->done_bytes >> 20), *total = cli_format_mib(state->total_bytes >> 20);
-    const char *end = tty ? "\r" : "\n";
     if (state->why)
-        printf("%s: waiting: %s\n", job->disk, state->why);
+        printf("%s: waiting: %s\n", copy->disk, state->why);
     else
-        printf("%s: %3u %% copied, %s of %s%s%s%s", job->disk, percent, done, total,
-            state->in_step ? " (restarted with synchronous guest writes)" : "", tty ? "\033[K" : "", end);
+        printf("%s: %3u %% copied, %s of %s%s\n", copy->disk, percent, done, total,
+            state->in_step ? " (restarted with synchronous guest writes)" : "");
     fflush(stdout);
 }
 
-static void add_result(const Move *move, const DkCopy *job, const DkState *state)
+static JsonBuilder *results_new(const char *vm)
+{
+    JsonBuilder *json = json_builder_begin_object(json_builder_new());
+    cli_json_text(json, "vm", vm);
+    return json_builder_begin_array(json_builder_set_member_name(json, "disks"));
+}
+
+static void print_results(JsonBuilder *json)
+{
+    cli_json_print(json_builder_end_object(json_builder_end_array(json)), TRUE);
+}
+
+static void add_result(const Move *move, const DkCopy *copy, const DkState *state)
 {
     json_builder_begin_object(move->json);
-    cli_json_text(move->json, "disk", job->disk);
-    cli_json_text(move->json, "from", job->from);
-    cli_json_text(move->json, "to", job->to);
+    cli_json_text(move->json, "disk", copy->disk);
+    cli_json_text(move->json, "from", copy->from);
+    cli_json_text(move->json, "to", copy->to);
     cli_json_text(move->json, "state", dk_state_word(state->kind));
-    cli_json_known(move->json, "pause_ms", state->kind == DK_STATE_MOVED && !job->off, state->pause_ms);
+    cli_json_known(move->json, "pause_ms", state->kind == DK_STATE_MOVED && !copy->off, state->pause_ms);
     cli_json_text(move->json, "source", state->where);
     cli_json_text(move->json, "reason", state->why);
     json_builder_end_object(move->json);
 }
 
-static gboolean conclude(const Move *move, const DkCopy *job, const DkState *state, GError **error)
+static gboolean conclude(const Move *move, const DkCopy *copy, const DkState *state, GError **error)
 {
-    add_result(move, job, state);
+    add_result(move, copy, state);
+    job_settled();
     if (state->kind != DK_STATE_MOVED) {
-        g_autofree char *why = g_strdup_printf("%s was not moved: %s%s", job->disk,
+        g_autofree char *why = g_strdup_printf("%s was not moved: %s%s", copy->disk,
             state->why ? state->why : "the storage move was canceled",
             g_strcmp0(state->why, DK_STATE_BOTH_KEPT) == 0 ? "" : "; the unfinished copy was discarded");
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: %s", move->title, why);
@@ -180,8 +202,8 @@ static gboolean conclude(const Move *move, const DkCopy *job, const DkState *sta
     }
     if (move->run->options.json)
         return TRUE;
-    printf("%s was moved to %s", job->disk, job->to);
-    if (!job->off)
+    printf("%s was moved to %s", copy->disk, copy->to);
+    if (!copy->off)
         printf(", downtime %u ms", state->pause_ms);
     printf("\n");
     if (state->where)
@@ -189,23 +211,23 @@ static gboolean conclude(const Move *move, const DkCopy *job, const DkState *sta
     return TRUE;
 }
 
-static gboolean interrupted(const Move *move, const DkCopy *job, GError **error)
+static gboolean interrupted(const Move *move, const DkCopy *copy, GError **error)
 {
     g_autofree char *typed = ha_vm_name_typed(move->vm);
     g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
         "%s: interrupted: the copy of %s continues, but no further disks will be copied; run 'hactl storage list' to "
         "follow it, or 'hactl storage cancel %s' to cancel it",
-        move->title, job->disk, typed);
+        move->title, copy->disk, typed);
     return FALSE;
 }
 
-static gboolean lost(const Move *move, const DkCopy *job, GError **error)
+static gboolean lost(const Move *move, const DkCopy *copy, GError **error)
 {
     g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL,
         "%s: %s has stopped reporting the progress of the copy of %s (if the host has failed, the VM restarts on "
         "another host from the complete image, and the other image is cleaned up); run 'hactl storage list' to check "
         "the copy",
-        move->title, move->node, job->disk);
+        move->title, move->node, copy->disk);
     return FALSE;
 }
 
@@ -215,28 +237,66 @@ static gint64 pause_ms(const DkState *state, gint64 taken_ms)
     return state->kind == DK_STATE_WAITING ? ASK_MS : MIN(dk_state_left_ms(state, taken_ms) / 2 + FIRST_ASK_MS, ASK_MS);
 }
 
-static gboolean follow(const Move *move, const DkCopy *job, gboolean *ret_unused, GError **error)
+static gboolean follow(const Move *move, const DkCopy *copy, gboolean *ret_unused, GError **error)
 {
     gint64 begun_ms = cli_interrupt_now_ms(), heard_ms = begun_ms;
     guint last = 0;
     for (;;) {
         g_auto(DkState) state = {0};
-        gboolean known = cli_disk_state(move->node, move->vm, &state, NULL) && g_strcmp0(state.id, job->id) == 0;
+        gboolean known = cli_disk_state(move->node, move->vm, &state, NULL) && g_strcmp0(state.id, copy->id) == 0;
         if (known) {
             heard_ms = cli_interrupt_now_ms();
-            show_progress(move, job, &state, &last);
+            show_progress(move, copy, &state, &last);
         }
         if (known && dk_state_is_end(state.kind)) {
             *ret_unused = state.kind != DK_STATE_MOVED && g_strcmp0(state.why, DK_STATE_BOTH_KEPT) != 0;
-            return conclude(move, job, &state, error);
+            return conclude(move, copy, &state, error);
         }
         gint64 now_ms = cli_interrupt_now_ms();
         if (now_ms - heard_ms > SILENT_MS)
-            return lost(move, job, error);
+            return lost(move, copy, error);
         gint64 next_ms = known ? pause_ms(&state, now_ms - begun_ms) : CLAMP(now_ms - heard_ms, FIRST_ASK_MS, ASK_MS);
         if (!cli_interrupt_pause(now_ms + next_ms))
-            return interrupted(move, job, error);
+            return interrupted(move, copy, error);
     }
+}
+
+/* A job learns of Ctrl-C only from 'hactl job cancel'. */
+static gboolean follow_or_cancel(const Move *move, const DkCopy *copy, gboolean *ret_unused, GError **error)
+{
+    const char *words[] = {"cancel", move->vm, NULL};
+    if (follow(move, copy, ret_unused, error))
+        return TRUE;
+    if (!job_is_detached() || cli_error_exit(*error) != CLI_EXIT_INTERRUPTED)
+        return FALSE;
+    g_clear_error(error);
+    G_GNUC_UNUSED g_auto(CliCleanup) cleanup = cli_cleanup_begin();
+    g_autoptr(WireResult) result = cli_disk_order(move->node, words, move->title, error);
+    if (!result && cli_error_exit(*error) != CLI_EXIT_REFUSED) /* it is refused if the copy has just ended */
+        return FALSE;
+    g_clear_error(error);
+    return follow(move, copy, ret_unused, error);
+}
+
+/* --wait=no returns when the first copy has begun. */
+static void return_early(const Move *move, const DkCopy *copy)
+{
+    g_autoptr(JsonBuilder) json = results_new(move->vm);
+    add_result(job_is_detached() ? &(Move){.json = json} : move, copy, &(DkState){.kind = DK_STATE_COPYING});
+    if (!move->run->options.json)
+        printf("%s is being copied to %s; see 'hactl storage list' and 'hactl job list'\n", copy->disk, copy->to);
+    else if (job_is_detached())
+        print_results(json);
+    job_process_release();
+}
+
+static gboolean begin_disk(const Move *move, const char *disk, GError **error)
+{
+    job_step("copying disk %s", disk);
+    if (!cli_interrupt_pending())
+        return job_keep_files(error) && job_unfinished("not all disks are on the new storage yet", error);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED, "%s: canceled before %s was copied", move->title, disk);
+    return FALSE;
 }
 
 /* @ret_unused: set to TRUE if it is certain that the VM does not use @to, and will not. */
@@ -250,22 +310,41 @@ static gboolean move_disk(const Move *move, const char *disk, const char *to, gb
                                                : DK_SOURCE_RENAME;
     const char *words[] = {"begin", move->vm, disk, to, move->node, bandwidth, dk_copy_source_word(source),
         options->force ? "force" : "", by, NULL};
+    *ret_unused = TRUE;
+    if (!begin_disk(move, disk, error))
+        return FALSE;
+    cli_interrupt_defer(TRUE); /* the copy would begin all the same */
     g_autoptr(WireResult) result = cli_disk_order(move->node, words, move->title, error);
-    g_autoptr(DkCopy) job = result ? dk_copy_parse(result->answer->text ? result->answer->text : "", error) : NULL;
+    cli_interrupt_defer(FALSE);
+    g_autoptr(DkCopy) copy = result ? dk_copy_parse(result->answer->text ? result->answer->text : "", error) : NULL;
     *ret_unused = !result && cli_error_exit(*error) == CLI_EXIT_REFUSED;
-    if (!job)
+    if (*ret_unused)
+        job_settled();
+    if (!copy)
         return FALSE;
     if (result->answer->warning)
         fprintf(stderr, "%s\n", result->answer->warning);
-    if (options->wait)
-        return follow(move, job, ret_unused, error);
-    add_result(move, job, &(DkState){.kind = DK_STATE_COPYING});
-    if (!options->json)
-        printf("%s is being copied to %s; see 'hactl storage list'\n", job->disk, job->to);
-    return TRUE;
+    if (!options->wait)
+        return_early(move, copy);
+    return (!options->wait && !job_is_detached()) || follow_or_cancel(move, copy, ret_unused, error);
 }
 
 /* ---- the verb ---- */
+
+static gboolean is_at_target(const Move *move, const DkDisk *disk)
+{
+    struct stat own, wanted;
+    if (move->pool && move->pool->kind == HA_POOL_KIND_LVM)
+        return disk->path && ha_pool_spec_holds(move->pool, disk->path);
+    if (move->place->kind == DK_PLACE_DIRECTORY) {
+        g_autofree char *dir = disk->is_file ? g_path_get_dirname(disk->path) : NULL;
+        return dir && io_user_stat(dir, &own) == 0 && io_user_stat(move->place->path, &wanted) == 0 &&
+               own.st_ino == wanted.st_ino && own.st_dev == wanted.st_dev;
+    }
+    g_autofree char *xml = dk_place_xml(move->place, NULL, "raw", disk->target);
+    g_autoptr(DkDisk) there = dk_disk_parse(xml);
+    return there && g_str_equal(there->name, disk->name);
+}
 
 static GPtrArray *defined_disks(const Move *move, GError **error)
 {
@@ -277,7 +356,8 @@ static GPtrArray *defined_disks(const Move *move, GError **error)
     GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < disks->len; i++) {
         const DkDisk *disk = disks->pdata[i];
-        if (disk->own)
+        const char *one = move->run->options.args[1];
+        if (disk->own && (!one || g_str_equal(one, disk->target)) && !(job_is_resumed() && is_at_target(move, disk)))
             g_ptr_array_add(names, g_strdup(disk->target));
     }
     return names;
@@ -287,14 +367,11 @@ static GPtrArray *defined_disks(const Move *move, GError **error)
 static GPtrArray *own_disks(const Move *move, GError **error)
 {
     const char *words[] = {"plan", move->vm, move->to, move->node, NULL};
-    g_autoptr(GError) why = NULL;
-    g_autoptr(WireResult) result = cli_disk_order(move->node, words, move->title, &why);
-    if (!result && strstr(why->message, DK_COPY_UNKNOWN_ORDER))
+    if (!move->plans)
         return defined_disks(move, error);
-    if (!result) {
-        g_propagate_error(error, g_steal_pointer(&why));
+    g_autoptr(WireResult) result = cli_disk_order(move->node, words, move->title, error);
+    if (!result)
         return NULL;
-    }
     g_auto(GStrv) lines = g_strsplit(result->answer->text ? result->answer->text : "", "\n", -1);
     GPtrArray *names = g_ptr_array_new_with_free_func(g_free);
     for (char **line = lines; *line && **line; line++)
@@ -302,14 +379,16 @@ static GPtrArray *own_disks(const Move *move, GError **error)
     return names;
 }
 
-static gboolean check_wait(const Move *move, guint n_disks, GError **error)
+static gboolean begin(const Move *move, guint n_disks, GError **error)
 {
-    return n_disks == 1 || move->run->options.wait ||
+    if (!job_begin(&(JobSpec){move->vm, .flags = JOB_REPEATABLE | JOB_PERSISTS | JOB_OWN_WAIT}, error))
+        return FALSE;
+    return n_disks == 1 || move->run->options.wait || job_is_detached() ||
            refuse(move,
                "the VM has several disks, which are copied one after another; name one disk, or omit --wait=no", error);
 }
 
-/* One after the other: a job at a time, and each that has moved stays so. */
+/* One after the other: a copy at a time, and each that has moved stays so. */
 static gboolean move_disks(const Move *move, GError **error)
 {
     const char *one = move->run->options.args[1];
@@ -322,7 +401,7 @@ static gboolean move_disks(const Move *move, GError **error)
         return refuse(move, "the VM has no disk of its own; run 'hactl vm edit VM' to see its definition", error);
     if (names->len > 1 && move->place->kind != DK_PLACE_DIRECTORY)
         return refuse(move, "the VM has several disks, but the target can hold only one; name the disk to move", error);
-    if (!check_wait(move, names->len, error))
+    if (!begin(move, names->len, error))
         return FALSE;
     gboolean unused = FALSE;
     for (guint i = 0; i < names->len; i++)
@@ -352,7 +431,7 @@ static gboolean move_to_volumes(const Move *move, GError **error)
 {
     g_autoptr(GPtrArray) disks =
         cli_pool_move_plan(move->pool, move->vm, move->run->options.args[1], move->node, move->title, error);
-    if (!disks || !check_wait(move, disks->len, error))
+    if (!disks || !begin(move, disks->len, error))
         return FALSE;
     for (guint i = 0; i < disks->len; i++)
         if (!move_to_volume(move, disks->pdata[i], error))
@@ -370,7 +449,22 @@ static gboolean choose_node(Move *move, const Hactl__View *view, const Hactl__Vi
     if (vm->state != HA_VM_RUNNING && !off)
         return refuse(move, "the VM is neither running nor stopped; run 'hactl vm show VM' to see its state", error);
     move->node = off ? view->self : vm->node;
+    const Hactl__ViewNode *node = cli_view_node(view, move->node);
+    move->plans = !node || !node->report || !ha_versions_hactl_before(node->report->version, PLANS_MINOR_VERSION);
     return TRUE;
+}
+
+/* The copy of an interrupted job goes on by itself, or is undone where the VM has restarted. */
+static void await_copy(const Move *move)
+{
+    g_autoptr(CliBusy) busy = cli_busy_new(move->title, 0);
+    for (;; g_usleep(ASK_MS * 1000UL)) {
+        g_autoptr(DkCopy) copy = dk_copy_read(ST_DISK_COPIES, move->vm, NULL); /* the plan reports a damaged record */
+        if (!copy)
+            return;
+        g_autofree char *what = g_strdup_printf("the copy of %s on %s to end", copy->disk, copy->node);
+        cli_busy_with(busy, what);
+    }
 }
 
 static gboolean do_it(Move *move, GError **error)
@@ -384,6 +478,15 @@ static gboolean do_it(Move *move, GError **error)
     if (move->pool && !cli_volume_room(move->pool, 0, move->title, error)) /* it looks for the pool's marker */
         return FALSE;
     return check_hosts(move, result->view, vm, error) && move_disks(move, error);
+}
+
+static gboolean resume(Move *move, GError **error)
+{
+    await_copy(move);
+    g_autoptr(GPtrArray) left = defined_disks(move, error);
+    if (left && left->len == 0)
+        printf("the storage move of %s is complete\n", move->vm);
+    return left && (left->len == 0 || do_it(move, error));
 }
 
 /* No other kind of target has the form of a pool's name. */
@@ -422,17 +525,10 @@ static CliExit cmd_storage_move(CliRun *run, GError **error)
     }
     if (!find_target(&move, error))
         return cli_error_exit(*error);
-    move.json = json_builder_new();
-    json_builder_begin_object(move.json);
-    cli_json_text(move.json, "vm", move.vm);
-    json_builder_set_member_name(move.json, "disks");
-    json_builder_begin_array(move.json);
-    cli_interrupt_catch();
-    gboolean ok = do_it(&move, error);
-    json_builder_end_array(move.json);
-    json_builder_end_object(move.json);
+    move.json = results_new(move.vm);
+    gboolean ok = job_is_resumed() ? resume(&move, error) : do_it(&move, error);
     if (run->options.json)
-        cli_json_print(move.json, TRUE);
+        print_results(move.json);
     return ok ? CLI_EXIT_DONE : cli_error_exit(*error);
 }
 
@@ -449,7 +545,7 @@ const CliVerb cmd_verb_storage_move = {
     .about =
         "DISK is a target name such as vda. Without it, all disks are moved, one after another. A running "
         "guest is paused briefly at the end. No data is lost if the host fails during the move. After Ctrl-C "
-        "the copy continues.\n"
+        "the job continues.\n"
         "STORAGE is the name of a pool, a directory that all hosts have, or one of the following, of exactly the "
         "disk's size:\n"
         "  /dev/DEVICE\n"
@@ -476,5 +572,6 @@ const CliVerb cmd_verb_storage_move = {
                 "hactl storage move web1 --to /srv/new\n"
                 "hactl storage move web1 vda --to /srv/new --bandwidth 100\n"
                 "hactl storage move web1 vda --to iscsi://san1/iqn.2026-01.org.example:web1/1\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_storage_move,
 };

@@ -154,5 +154,6 @@ const CliVerb cmd_verb_vm_add = {
                 "hactl vm add --from-libvirt web1\n"
                 "hactl vm add --from-uri qemu+ssh://old/system web1\n"
                 "hactl vm add --xml web1.xml --group web --stopped\n",
+    .job = CLI_JOB_ATTACHED,
     .run = cmd_vm_add,
 };

@@ -10,6 +10,7 @@
 #include "agent/job/create/cli_new_domain.h"
 #include "agent/job/create/cli_seed.h"
 #include "agent/job/create/cli_source.h"
+#include "agent/job/job.h"
 #include "agent/job/pool/cli_volume.h"
 #include "agent/job/pool/cli_volume_record.h"
 #include "agent/job/vm/cli_cpu.h"
@@ -403,8 +404,8 @@ static CliExit cmd_vm_create(CliRun *run, GError **error)
         !cli_vm_add_precheck(creation.name, options->group, creation.title, error) || !find_pool(&creation, error) ||
         !check_room(&creation, error) || !find_networks(&creation, error) || !ask_virt_install(&creation, error))
         return CLI_EXIT_FAILED;
-    cli_interrupt_catch_all(); /* from here on there are files to remove */
-    if (!titled(&creation, add_seed(&creation, error) && assign_targets(&creation, error), error))
+    if (!job_begin(&(JobSpec){creation.name, .flags = JOB_OWN_WAIT}, error) ||
+        !titled(&creation, add_seed(&creation, error) && assign_targets(&creation, error), error))
         return CLI_EXIT_FAILED;
     cli_cpu_warn(creation.cpu, creation.title);
     return options->dry_run ? print_definition(run, &creation, error) : create(run, &creation, error);
@@ -457,5 +458,6 @@ const CliVerb cmd_verb_vm_create = {
     .examples = "hactl vm create web1 --image debian.qcow2 --ssh-key ~/.ssh/id_ed25519.pub --disk 20G\n"
                 "hactl vm create db1 --image debian.qcow2 --cloud-init db.yaml --disk 20G --disk 200G --memory 8G\n"
                 "hactl vm create win1 --iso win.iso --os win2k22 --drivers virtio-win.iso --pool san --disk 80G\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_vm_create,
 };

@@ -3,6 +3,7 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/job/change/cli_grow.h"
+#include "agent/job/job.h"
 #include "agent/job/vm/cli_hotplug.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_format.h"
@@ -75,6 +76,8 @@ static CliExit cmd_vm_disk_add(CliRun *run, GError **error)
     g_autofree char *target = cli_device_target(&documents, bus, error);
     if (!target)
         return titled(title, error);
+    if (!job_begin(&(JobSpec){vm->hold->vm}, error))
+        return CLI_EXIT_FAILED;
     g_autoptr(CliVolume) volume = cli_volume_create(pool, vm->hold->vm, target, mib << 20, title, error);
     if (!volume)
         return CLI_EXIT_FAILED;
@@ -97,11 +100,13 @@ const CliVerb cmd_verb_vm_disk_add = {
             {"pool", CLI_VALUE_TEXT, CLI_AT(pool), "POOL", "Where to create it (default: the only pool)"},
             {"bus", CLI_VALUE_TEXT, CLI_AT(bus), "BUS",
                 "virtio, scsi or sata (default: that of the VM's first disk, or virtio)"},
+            CLI_WAIT,
             CLI_JSON,
             {0},
         },
     .examples = "hactl vm disk add web1 20G\n"
                 "hactl vm disk add db1 500G --pool san --bus scsi\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_vm_disk_add,
 };
 
@@ -168,6 +173,12 @@ static CliExit grow(
         return CLI_EXIT_FAILED;
     if (!cli_grow_target(size, before, &bytes, error))
         return titled(hold->title, error);
+    g_autofree char *absolute = g_strdup_printf("%" G_GUINT64_FORMAT "M", ((bytes - 1) >> 20) + 1);
+    g_autofree char *topic = g_strjoin(" ", "grow", hold->vm, disk->target, NULL);
+    const char *const resume[] = {"vm", "disk", "grow", "--", hold->vm, disk->target, absolute, NULL};
+    if (!job_begin(&(JobSpec){hold->vm, .topic = topic, .resume = resume}, error))
+        return CLI_EXIT_FAILED;
+    job_step("growing disk %s", disk->target);
     if (!cli_vm_hold_check(hold, error) ||
         (disk->path && !cli_volume_grow(pool, disk->path, disk->format, bytes, running, hold->title, error)) ||
         (running && !cli_live_disk_size(vm, disk->target, bytes, &bytes, error)))
@@ -240,8 +251,9 @@ const CliVerb cmd_verb_vm_disk_grow = {
         "DISK is the disk's target, such as vda ('hactl vm devices VM' lists them). SIZE is the new size, or +SIZE for "
         "an increase. A disk is never made smaller. Afterwards, enlarge the partition and the file system in the "
         "guest.",
-    .options = (const CliOption[]){CLI_JSON, {0}},
+    .options = (const CliOption[]){CLI_WAIT, CLI_JSON, {0}},
     .examples = "hactl vm disk grow web1 vda 60G\n"
                 "hactl vm disk grow web1 vdb +10G\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_vm_disk_grow,
 };

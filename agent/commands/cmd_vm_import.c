@@ -5,6 +5,7 @@
 #include "agent/cli/cli_domain.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
+#include "agent/job/job.h"
 #include "agent/job/pool/cli_volume.h"
 #include "agent/job/pool/cli_volume_record.h"
 #include "agent/job/v2v/cli_v2v_domain.h"
@@ -40,8 +41,10 @@ typedef struct {
 
 static void remove_dir(Import *import)
 {
-    if (import->dir)
-        cli_v2v_dir_remove(import->dir, import->title);
+    if (!import->dir)
+        return;
+    cli_v2v_dir_remove(import->dir, import->title);
+    job_file_gone(import->dir);
     g_clear_pointer(&import->dir, g_free);
 }
 
@@ -133,14 +136,15 @@ static gboolean find_room(Import *import, GError **error)
     import->pool = cli_pool_find(import->run->options.pool, import->title, error);
     if (!import->pool)
         return FALSE;
-    cli_interrupt_catch_all();
     guint64 temporary = source->data_bytes + source->unpacked_bytes;
     guint64 lasting = cli_volume_is_thin(import->pool) ? source->data_bytes : source->size_bytes;
     if (!cli_volume_room(import->pool, lasting + (share_filesystem(parent, import->pool->path) ? temporary : 0),
             import->title, error))
         return FALSE;
     import->dir = cli_v2v_dir_new(parent, temporary, error);
-    return import->dir || fail(import, error);
+    if (!import->dir)
+        return fail(import, error);
+    return job_begin(&(JobSpec){import->name, .temporary = import->dir}, error);
 }
 
 static void print_plan(const Import *import)
@@ -256,7 +260,7 @@ static CliExit cmd_vm_import(CliRun *run, GError **error)
         return CLI_EXIT_FAILED;
     if (!run->options.json)
         print_plan(&import);
-    CliV2vRun job = {.source = import.source,
+    CliV2vRun v2v = {.source = import.source,
         .dir = import.dir,
         .drivers = import.drivers,
         .title = import.title,
@@ -264,8 +268,9 @@ static CliExit cmd_vm_import(CliRun *run, GError **error)
     /* In a VMX file virt-v2v silently skips the disks whose type it does not know. An OVA is not read twice. */
     gboolean verify = run->options.dry_run || g_str_equal(import.source->mode, "vmx");
     g_autoptr(GBytes) converted = NULL;
-    if ((verify && !cli_v2v_verify(&job, error)) ||
-        (!run->options.dry_run && !(converted = cli_v2v_convert(&job, error)))) {
+    job_step("converting the VM with virt-v2v");
+    if ((verify && !cli_v2v_verify(&v2v, error)) ||
+        (!run->options.dry_run && !(converted = cli_v2v_convert(&v2v, error)))) {
         fail(&import, error);
         return CLI_EXIT_FAILED;
     }
@@ -306,11 +311,13 @@ const CliVerb cmd_verb_vm_import = {
                 "Keep the converted disks here until they are in the pool (default: " TMPDIR_DEFAULT ")"},
             {"start", CLI_VALUE_FLAG, CLI_AT(start), NULL, "Start the VM. Shut down the original first"},
             CLI_DRY_RUN("Only run the checks, including the checksums, and show what would be imported"),
+            CLI_WAIT,
             CLI_JSON,
             {0},
         },
     .examples = "hactl vm import erp.ova --network br0 --dry-run\n"
                 "hactl vm import erp.ova --pool nas --network 'VM Network=br0' --network DMZ=br1\n"
                 "hactl vm import dc1.vhdx --memory 8G --vcpu 4 --network br0 --drivers virtio-win.iso\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_vm_import,
 };

@@ -2,6 +2,7 @@
 /* vm nic add: one more network interface, in the definition and in the running VM. */
 #include "agent/commands/cmd.h"
 
+#include "agent/job/job.h"
 #include "agent/job/vm/cli_hotplug.h"
 #include "agent/cli/cli_client.h"
 #include "agent/core/model/ha_networks.h"
@@ -90,7 +91,7 @@ static CliExit cmd_vm_nic_add(CliRun *run, GError **error)
         g_prefix_error(error, "%s: ", title);
         return CLI_EXIT_REFUSED;
     }
-    if (!check_hosts(network, &kinds, title, error))
+    if (!check_hosts(network, &kinds, title, error) || !job_begin(&(JobSpec){vm->hold->vm}, error))
         return CLI_EXIT_REFUSED;
     g_autofree char *device = interface_xml(network, kinds, mac, model);
     g_autoptr(CliDevicePlan) plan = cli_device_plan(&documents, device);
@@ -116,10 +117,12 @@ const CliVerb cmd_verb_vm_nic_add = {
         (const CliOption[]){
             {"model", CLI_VALUE_TEXT, CLI_AT(model), "MODEL", "virtio (default), e1000e, e1000, rtl8139 or vmxnet3"},
             {"mac", CLI_VALUE_TEXT, CLI_AT(mac), "ADDRESS", "The MAC address (default: a random one)"},
+            CLI_WAIT,
             CLI_JSON,
             {0},
         },
     .examples = "hactl vm nic add web1 br-backup\n"
                 "hactl vm nic add win1 br0 --model e1000e --mac 52:54:00:12:34:56\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_vm_nic_add,
 };

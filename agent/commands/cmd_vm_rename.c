@@ -2,6 +2,7 @@
 /* vm rename: a stopped VM gets another name. The leader does it in one write (agent/io/cib/io_cib_rename.h). */
 #include "agent/commands/cmd.h"
 
+#include "agent/job/job.h"
 #include "agent/job/vm/cli_live.h"
 #include "agent/job/change/cli_rename.h"
 #include "agent/cli/cli_client.h"
@@ -12,6 +13,7 @@
 #include "agent/state/st_file.h"
 
 #include <string.h>
+#include <stdio.h>
 
 #define QCOW2_MAGIC "QFI\xfb"
 
@@ -91,6 +93,7 @@ static gboolean ask_leader(const CliLiveVm *vm, GBytes *xml, GError **error)
 static CliExit finish_on_hosts(const CliLiveVm *vm, const Hactl__View *view, const char *name)
 {
     CliExit exit = CLI_EXIT_DONE;
+    job_step("renaming the hosts' own definitions");
     for (gsize i = 0; i < view->n_nodes; i++) {
         g_autoptr(GError) error = NULL;
         if (cli_live_rename(vm, view->nodes[i]->node, name, TRUE, &error))
@@ -101,16 +104,28 @@ static CliExit finish_on_hosts(const CliLiveVm *vm, const Hactl__View *view, con
     return exit;
 }
 
+/* The leader has renamed it already. */
+static CliExit resume(const Hactl__View *view, const char *old_name, const Hactl__ViewVm *renamed, const char *title)
+{
+    CliVmHold former = {.vm = (char *)old_name, .title = (char *)title};
+    printf("%s was renamed to %s\n", old_name, renamed->name);
+    return finish_on_hosts(&(CliLiveVm){&former, renamed->uuid}, view, renamed->name);
+}
+
 static CliExit cmd_vm_rename(CliRun *run, GError **error)
 {
     const char *old_name = run->options.args[0], *name = run->options.args[1];
     g_autofree char *title = g_strdup_printf("vm rename %s", old_name), *nvram = NULL;
+    g_autoptr(WireResult) now = job_is_resumed() ? cli_client_view(title, NULL) : NULL;
+    const Hactl__ViewVm *renamed = now && !cli_view_vm(now->view, old_name) ? cli_view_vm(now->view, name) : NULL;
+    if (renamed && renamed->uuid)
+        return resume(now->view, old_name, renamed, title);
     g_autoptr(CliLiveVm) vm = check_name(old_name, name, title, error) ? cli_live_open(old_name, title, error) : NULL;
     g_autoptr(WireResult) result = vm ? cli_client_view(title, error) : NULL;
     if (!result || !check_cluster(vm, result->view, name, error))
         return CLI_EXIT_REFUSED;
     g_autoptr(GBytes) xml = cli_rename_definition(vm->next, name, has_qcow2_variables(vm->uuid), &nvram);
-    if (!ask_leader(vm, xml, error))
+    if (!job_begin(&(JobSpec){old_name, .flags = JOB_REPEATABLE}, error) || !ask_leader(vm, xml, error))
         return CLI_EXIT_FAILED;
     CliExit exit = finish_on_hosts(vm, result->view, name);
     g_autofree char *text = g_strdup_printf("%s was renamed to %s; its disks keep their names%s%s", old_name, name,
@@ -130,7 +145,8 @@ const CliVerb cmd_verb_vm_rename = {
              "tags that refer to it are changed too, including your own. Disk files are not renamed, and earlier "
              "events stay under the old name. All hosts must be online.\n"
              "Change the name in your manifest as well, or 'hactl apply' will try to add the old VM again.",
-    .options = (const CliOption[]){CLI_JSON, {0}},
+    .options = (const CliOption[]){CLI_WAIT, CLI_JSON, {0}},
     .examples = "hactl vm rename web1 shop1\n",
+    .job = CLI_JOB_DETACHED,
     .run = cmd_vm_rename,
 };

@@ -7,6 +7,7 @@
 #include "agent/cli/cli_style.h"
 #include "agent/commands/cli_plugin.h"
 #include "agent/commands/cli_verbs.h"
+#include "agent/job/job.h"
 
 #include <stdio.h>
 
@@ -65,5 +66,7 @@ int main(int argc, char **argv)
         return (int)cli_error_print(error);
     if (cli_plugin_wanted(verb, argv + 1 + words))
         return cli_plugin_run(verb, argv + 1 + words);
+    if (verb->job != CLI_JOB_NONE)
+        return (int)job_main(cli_verbs(), verb, argv + 1 + words);
     return (int)cli_verb_run(cli_verbs(), verb, argv + 1 + words);
 }

@@ -5,7 +5,7 @@
 
 #include "agent/core/model/ha_certificates.h"
 #include "agent/base/io_tool.h"
-#include "agent/setup/su_service.h"
+#include "agent/daemon/hd_outside.h"
 
 #define KEEP_MS 400000u /* it waits until no VM is on the move */
 #define AGAIN_MS 600000
@@ -58,11 +58,8 @@ static void on_kept(const IoToolResult *result, gpointer data)
 
 static void begin(HdDaemon *daemon)
 {
-    static const char *const outside[] = {"systemd-run", "--quiet", "--wait", "--pipe", "--collect",
-        "--unit=hactl-pki-keep", "hactl", "pki", "keep", NULL};
-    static const char *const plain[] = {"hactl", "pki", "keep", NULL};
-    daemon->own.certificates->tool =
-        io_tool_run(su_service_has_systemd() ? outside : plain, NULL, KEEP_MS, on_kept, daemon);
+    static const char *const words[] = {"pki", "keep", NULL};
+    daemon->own.certificates->tool = hd_outside_run("--unit=hactl-pki-keep", words, NULL, KEEP_MS, on_kept, daemon);
 }
 
 /* When this host's own report has come back from the group, it may be its turn to renew. */

@@ -83,6 +83,7 @@ struct HdDaemon {
     IoCib *cib;                  /* pacemaker */
     IoConfirm *confirm, *fencer; /* pacemaker */
     IoDoubt *doubt;              /* doubt */
+    GPtrArray *jobs;             /* job: HaJob*, ascending ID */
 
     struct { /* each of these types is complete only in its part's file */
 #define ROW(name, state) struct state *name;

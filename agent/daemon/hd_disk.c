@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/daemon/hd_former.h"
+#include "agent/daemon/hd_outside.h"
 #include "agent/daemon/hd_snapshot.h"
 #include "agent/core/model/ha_lvm.h"
 #include "agent/disk/dk_copy.h"
@@ -45,19 +46,10 @@ static void on_started(const IoToolResult *result, gpointer data G_GNUC_UNUSED)
         g_warning("cannot start or resume a disk copy: %s", result->error);
 }
 
-/* systemd expands variables in the arguments of a service. Returns: (transfer full). */
-static char *literal(const char *argument)
+static void start(const DkCopy *copy)
 {
-    GString *text = g_string_new(argument);
-    if (su_service_has_systemd())
-        g_string_replace(text, "$", "$$", 0);
-    return g_string_free(text, FALSE);
-}
-
-static void start(const DkCopy *job)
-{
-    g_autofree char *vm = literal(job->vm);
-    g_autofree char *unit = g_strdup_printf("--unit=hactl-disk-%s", job->id);
+    g_autofree char *vm = hd_outside_literal(copy->vm);
+    g_autofree char *unit = g_strdup_printf("--unit=hactl-disk-%s", copy->id);
     const char *outside[] = {"systemd-run", "--quiet", "--collect", unit, "--property=Restart=on-failure",
         "--property=RestartSec=3", "--property=KillMode=mixed", "--property=After=libvirtd.service", "hactl", "__disk",
         "run", vm, NULL};
@@ -66,22 +58,22 @@ static void start(const DkCopy *job)
 }
 
 /* Its own host's; or the host's on which the VM was started since. */
-static gboolean is_ours(const HdDaemon *daemon, const DkCopy *job)
+static gboolean is_ours(const HdDaemon *daemon, const DkCopy *copy)
 {
-    HaWhere where = ha_view_where(ha_core_view(daemon->core), job->vm);
-    return g_str_equal(job->node, daemon->self) ||
+    HaWhere where = ha_view_where(ha_core_view(daemon->core), copy->vm);
+    return g_str_equal(copy->node, daemon->self) ||
            (where.state == HA_VM_RUNNING && g_strcmp0(where.node, daemon->self) == 0);
 }
 
-static void start_jobs(HdDaemon *daemon)
+static void start_copies(HdDaemon *daemon)
 {
     if (!daemon->quorate || !ha_core_view(daemon->core)->config)
         return;
-    g_autoptr(GPtrArray) jobs = dk_copy_list(ST_DISK_COPIES);
-    for (guint i = 0; i < jobs->len; i++) {
-        const DkCopy *job = jobs->pdata[i];
-        if (is_ours(daemon, job) && !dk_copy_is_locked(ST_DISK_RUNS, job->vm))
-            start(job);
+    g_autoptr(GPtrArray) copies = dk_copy_list(ST_DISK_COPIES);
+    for (guint i = 0; i < copies->len; i++) {
+        const DkCopy *copy = copies->pdata[i];
+        if (is_ours(daemon, copy) && !dk_copy_is_locked(ST_DISK_RUNS, copy->vm))
+            start(copy);
     }
 }
 
@@ -100,24 +92,19 @@ static void on_handed_back(const IoToolResult *result, gpointer data)
             *why ? why : result->error, NULL);
     else
         answer(order->daemon, order->request_id, HA_ANSWER_OK, result->out, *said ? said : NULL);
-    start_jobs(order->daemon);
+    start_copies(order->daemon);
 }
 
 static void hand_on(HdDaemon *daemon, const WireDiskOrder *wanted)
 {
-    static const char *const outside[] = {"systemd-run", "--quiet", "--collect", "--wait", "--pipe"};
-    g_autoptr(GPtrArray) argv = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
     Order *order = g_new0(Order, 1);
     *order = (Order){daemon, wanted->request_id, NULL};
-    for (guint i = 0; su_service_has_systemd() && i < G_N_ELEMENTS(outside); i++)
-        g_ptr_array_add(argv, g_strdup(outside[i]));
-    g_ptr_array_add(argv, g_strdup("hactl"));
-    g_ptr_array_add(argv, g_strdup("__disk"));
-    g_ptr_array_add(argv, g_strdup("--"));
-    for (guint i = 0; wanted->words[i]; i++)
-        g_ptr_array_add(argv, literal(wanted->words[i]));
-    g_ptr_array_add(argv, NULL);
-    io_tool_run((const char *const *)argv->pdata, NULL, BEGIN_MS, on_handed_back, order);
+    g_strv_builder_add_many(builder, "__disk", "--", NULL);
+    g_strv_builder_addv(builder, (const char **)wanted->words);
+    g_auto(GStrv) words = g_strv_builder_end(builder);
+    hd_outside_run(
+        "--description=hactl storage move", (const char *const *)words, NULL, BEGIN_MS, on_handed_back, order);
 }
 
 static void say_looked(Order *order, const char *text)
@@ -172,9 +159,9 @@ static void look(HdDaemon *daemon, const WireDiskOrder *wanted)
 static void keep(const HdDaemon *daemon, const char *text)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(DkCopy) job = dk_copy_parse(text, &error);
-    if (job && !g_str_equal(job->node, daemon->self))
-        dk_copy_write(ST_DISK_COPIES, job, &error);
+    g_autoptr(DkCopy) copy = dk_copy_parse(text, &error);
+    if (copy && !g_str_equal(copy->node, daemon->self))
+        dk_copy_write(ST_DISK_COPIES, copy, &error);
     if (error)
         g_warning("cannot record a disk copy: %s", error->message);
 }
@@ -182,10 +169,10 @@ static void keep(const HdDaemon *daemon, const char *text)
 static void cancel(HdDaemon *daemon, const WireDiskOrder *wanted)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(DkCopy) job = dk_copy_read(ST_DISK_COPIES, wanted->words[1], &error);
+    g_autoptr(DkCopy) copy = dk_copy_read(ST_DISK_COPIES, wanted->words[1], &error);
     g_autofree char *path = dk_copy_run_path(ST_DISK_RUNS, wanted->words[1], "cancel");
-    if (job && g_file_set_contents(path, job->id, -1, &error))
-        answer(daemon, wanted->request_id, HA_ANSWER_OK, job->id, NULL);
+    if (copy && g_file_set_contents(path, copy->id, -1, &error))
+        answer(daemon, wanted->request_id, HA_ANSWER_OK, copy->id, NULL);
     else
         answer(daemon, wanted->request_id, error ? HA_ANSWER_FAILED : HA_ANSWER_REFUSED,
             error ? error->message
@@ -208,7 +195,7 @@ static void drop(HdDaemon *daemon, char *const *words)
 }
 
 /* Returns: (transfer full) the id of the job, if @text is the state of one that has ended. @text: nullable. */
-static char *ended_job(const char *text)
+static char *ended_copy(const char *text)
 {
     g_auto(DkState) state = {0};
     return text && dk_state_parse(text, &state) && dk_state_is_end(state.kind) ? g_strdup(state.id) : NULL;
@@ -217,7 +204,7 @@ static char *ended_job(const char *text)
 /* The report goes first: the leader must know of the end before the admin, whose next command may start the VM. */
 static void tell_state(HdDaemon *daemon, const WireDiskOrder *order)
 {
-    g_autofree char *text = dk_state_read(ST_DISK_RUNS, order->words[1]), *ended = ended_job(text);
+    g_autofree char *text = dk_state_read(ST_DISK_RUNS, order->words[1]), *ended = ended_copy(text);
     if (ended)
         hd_report_now(daemon);
     answer(daemon, order->request_id, HA_ANSWER_OK, text ? text : "", NULL);
@@ -257,26 +244,26 @@ static void take_order(HdDaemon *daemon, guint32 from, WireCast *cast)
 
 static void fill_report(HdDaemon *daemon, HaReport *report)
 {
-    g_autoptr(GPtrArray) jobs = dk_copy_list(ST_DISK_COPIES);
-    for (guint i = 0; i < jobs->len; i++) {
-        const DkCopy *job = jobs->pdata[i];
-        if (!job->off || !g_str_equal(job->node, report->node))
+    g_autoptr(GPtrArray) copies = dk_copy_list(ST_DISK_COPIES);
+    for (guint i = 0; i < copies->len; i++) {
+        const DkCopy *copy = copies->pdata[i];
+        if (!copy->off || !g_str_equal(copy->node, report->node))
             continue;
-        g_autofree char *text = dk_state_read(ST_DISK_RUNS, job->vm), *ended = ended_job(text);
-        if (g_strcmp0(ended, job->id) != 0)
-            g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_BUSY_OFF, job->vm, job->disk, 0));
+        g_autofree char *text = dk_state_read(ST_DISK_RUNS, copy->vm), *ended = ended_copy(text);
+        if (g_strcmp0(ended, copy->id) != 0)
+            g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_BUSY_OFF, copy->vm, copy->disk, 0));
     }
     g_ptr_array_add(report->facts, ha_fact_new(DISK_FACT, "", NULL, 1));
 }
 
 static void answer_list(IoControlClient *client, const char *after)
 {
-    g_autoptr(GPtrArray) jobs = dk_copy_list(ST_DISK_COPIES);
+    g_autoptr(GPtrArray) copies = dk_copy_list(ST_DISK_COPIES);
     const DkCopy *next = NULL;
-    for (guint i = 0; i < jobs->len; i++) {
-        const DkCopy *job = jobs->pdata[i];
-        if (strcmp(job->vm, after) > 0 && (!next || strcmp(job->vm, next->vm) < 0))
-            next = job;
+    for (guint i = 0; i < copies->len; i++) {
+        const DkCopy *copy = copies->pdata[i];
+        if (strcmp(copy->vm, after) > 0 && (!next || strcmp(copy->vm, next->vm) < 0))
+            next = copy;
     }
     g_autofree char *text = next ? dk_copy_summary(next) : NULL;
     hd_answer_now(client, HA_ANSWER_OK, text ? text : "");
@@ -328,7 +315,7 @@ static void call_disk(HdDaemon *daemon, IoControlClient *client, WireCall *call)
 }
 
 const HdPart hd_part_disk = {
-    .tick = start_jobs,
+    .tick = start_copies,
     .fill_report = fill_report,
     .casts = {{WIRE_CAST_DISK_ORDER, take_order}},
     .calls = {{HACTL__CALL_KIND__CALL_DISK, call_disk}},

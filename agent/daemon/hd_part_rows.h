@@ -15,6 +15,7 @@ ROW(report, HdReport)           /* its tick sends the report, which the slower t
 ROW(refused, HdRefused)         /* must see a new configuration before Pacemaker acts on it */
 ROW(definitions, HdDefinitions) /* its start can take long, so it precedes the parts that set timeouts */
 ROW(host, HdHost)               /* fills in the VMs, storage and facts that the parts below amend */
+ROW(job, HdJobs)                /* takes the jobs out of a report before the core gets it */
 ROW(corosync, HdCorosync)       /* gives the core a report before the parts below react to it */
 ROW(pacemaker, HdPacemaker)
 ROW(doubt, HdNoState) /* corrects the VMs' states, which pools goes by */

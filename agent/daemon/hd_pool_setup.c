@@ -5,8 +5,8 @@
 #include "agent/base/io_tool.h"
 #include "agent/core/model/ha_pool_spec.h"
 #include "agent/daemon/hd_daemon.h"
+#include "agent/daemon/hd_outside.h"
 #include "agent/definition/io_mount.h"
-#include "agent/setup/su_service.h"
 #include "agent/wire/wire_text.h"
 
 #include <string.h>
@@ -103,13 +103,11 @@ static void on_done(const IoToolResult *result, gpointer data)
 
 static void run(HdDaemon *daemon)
 {
-    static const char *const outside[] = {"systemd-run", "--quiet", "--collect", "--wait", "--pipe",
-        "--description=hactl pool setup", "hactl", "__task", "--", "pool-sync", NULL};
-    static const char *const plain[] = {"hactl", "__task", "--", "pool-sync", NULL};
+    static const char *const words[] = {"__task", "--", "pool-sync", NULL};
     HdPoolSetup *own = daemon->own.pool_setup;
     g_autoptr(GBytes) input = g_bytes_new(own->wanted, strlen(own->wanted));
     own->running = TRUE;
-    io_tool_run(su_service_has_systemd() ? outside : plain, input, RUN_MS, on_done, daemon);
+    hd_outside_run("--description=hactl pool setup", words, input, RUN_MS, on_done, daemon);
 }
 
 static void tick(HdDaemon *daemon)

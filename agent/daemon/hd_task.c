@@ -4,7 +4,7 @@
 #include "agent/daemon/hd_pending.h"
 
 #include "agent/base/io_tool.h"
-#include "agent/setup/su_service.h"
+#include "agent/daemon/hd_outside.h"
 
 #include <string.h>
 
@@ -58,13 +58,11 @@ static void take_task(HdDaemon *daemon, guint32 from, WireCast *cast)
         return;
     guint timeout_s = MAX(task->timeout_s, 1);
     g_autofree char *limit = g_strdup_printf("--property=RuntimeMaxSec=%u", timeout_s);
-    const char *const outside[] = {
-        "systemd-run", "--quiet", "--collect", "--wait", "--pipe", limit, "hactl", "__task", "--", task->name, NULL};
-    const char *const plain[] = {"hactl", "__task", "--", task->name, NULL};
+    const char *const words[] = {"__task", "--", task->name, NULL};
     g_autoptr(GBytes) input = task->text ? g_bytes_new(task->text, strlen(task->text)) : NULL;
     Running *running = g_new0(Running, 1);
     *running = (Running){daemon, g_steal_pointer(&cast->task)};
-    io_tool_run(su_service_has_systemd() ? outside : plain, input, timeout_s * 1000, on_done, running);
+    hd_outside_run(limit, words, input, timeout_s * 1000, on_done, running);
 }
 
 static void take_result(HdDaemon *daemon, guint32 from, WireCast *cast)

@@ -68,6 +68,14 @@ static gboolean is_running(Take *run, GError **error)
     return TRUE;
 }
 
+static gboolean announce_images(const Take *run, GError **error)
+{
+    for (guint i = 0; run->take->will_create && i < run->images->disks->len; i++)
+        if (!run->take->will_create(((const MigDisk *)run->images->disks->pdata[i])->file, error))
+            return FALSE;
+    return TRUE;
+}
+
 static gboolean make_images(Take *run, GError **error)
 {
     g_autofree char *xml = mig_host_xml(run->far, run->take->vm, MIG_HOST_CALL_MS, error);
@@ -83,7 +91,8 @@ static gboolean make_images(Take *run, GError **error)
     run->xml = mig_images_xml(run->images, xml);
     run->targets = mig_images_targets(run->images);
     run->guard = mig_room_guard_new(HERE, run->images);
-    if (mig_images_plan(&move, error) && mig_images_make(run->far, run->here, run->images, error))
+    if (mig_images_plan(&move, error) && announce_images(run, error) &&
+        mig_images_make(run->far, run->here, run->images, error))
         return TRUE;
     g_clear_pointer(&run->images, mig_domain_free); /* nothing is left to clear up */
     return FALSE;
@@ -343,6 +352,7 @@ gboolean mig_take(const MigTake *take, MigTakeLeft *ret_left, GError **error)
         set_aside(&run, ret_left);
         return TRUE;
     }
+    ret_left->unsettled = end == TAKE_OPEN;
     if (end == TAKE_OPEN) {
         g_set_error(error, MIG_ERROR, MIG_ERROR_FAILED,
             "%s, and the VM is paused on this host because it may still be running on %s; if it is running there, run "

@@ -21,13 +21,15 @@ typedef struct {
     const gint *stop;       /* see MigWatch */
     MigProgressFn progress; /* nullable */
     gpointer data;
+    gboolean (*will_create)(const char *path, GError **error); /* nullable: before each image on this host */
 } MigTake;
 
 /* What is left on the other host. Lists are nullable, and have a blank between their paths. */
 typedef struct {
-    char *renamed;   /* the old images, under their new names (mig_moved.h) */
-    char *unrenamed; /* those that could not be renamed: only ssh can do that */
-    gboolean stale;  /* it did not say that it has ended its copy of the VM, which is paused */
+    char *renamed;      /* the old images, under their new names (mig_moved.h) */
+    char *unrenamed;    /* those that could not be renamed: only ssh can do that */
+    gboolean stale;     /* it did not say that it has ended its copy of the VM, which is paused */
+    gboolean unsettled; /* after a failure: the VM is paused on this host */
 } MigTakeLeft;
 
 void mig_take_left_clear(MigTakeLeft *left);

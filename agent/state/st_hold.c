@@ -37,7 +37,7 @@ int st_hold_take(const char *directory, const char *vm, const char *text, GError
     return -1;
 }
 
-static gboolean is_locked(const char *path)
+gboolean st_hold_is_locked(const char *path)
 {
     struct flock lock = {.l_type = F_RDLCK, .l_whence = SEEK_SET};
     int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -53,7 +53,7 @@ void st_hold_add_facts(const char *directory, GPtrArray *facts)
     g_autoptr(GDir) dir = g_dir_open(directory, 0, NULL);
     for (const char *name; dir && (name = g_dir_read_name(dir));) {
         g_autofree char *path = g_build_filename(directory, name, NULL);
-        g_auto(GStrv) lines = is_locked(path) ? read_lines(path) : NULL;
+        g_auto(GStrv) lines = st_hold_is_locked(path) ? read_lines(path) : NULL;
         if (lines)
             g_ptr_array_add(facts, ha_fact_new(HA_VM_HOLD_FACT, lines[0], lines[1], 0));
     }

@@ -21,4 +21,7 @@ int st_hold_take(const char *directory, const char *vm, const char *text, GError
 /** st_hold_add_facts - append a HA_VM_HOLD_FACT to @facts for each file that is locked. Takes no lock itself. */
 void st_hold_add_facts(const char *directory, GPtrArray *facts);
 
+/** st_hold_is_locked - does a process have such a lock on @path? */
+gboolean st_hold_is_locked(const char *path);
+
 #endif

@@ -60,6 +60,10 @@ static Row row_of(const WireCall *call)
         return ADMIN("node add");
     case HACTL__CALL_KIND__CALL_TASK:
         return ADMIN("setup step");
+    case HACTL__CALL_KIND__CALL_JOB: /* a log may name storage servers and their users */
+        return OPERATOR("job show");
+    case HACTL__CALL_KIND__CALL_JOB_SYNC:
+        return ADMIN("job record");
     case HACTL__CALL_KIND__CALL_DISK:
         return row_of_disk_order(call->disk_order);
     case HACTL__CALL_KIND__CALL_NOTIFY_TEST:

@@ -7,6 +7,7 @@
 #include "agent/core/ha_fence.h"
 #include "agent/wire/wire_definition.h"
 #include "agent/wire/wire_frame.h"
+#include "agent/wire/wire_job.h"
 #include "agent/wire/wire_request.h"
 #include "agent/wire/wire_manifest.h"
 #include "agent/wire/wire_text.h"
@@ -28,6 +29,7 @@ void wire_call_clear(WireCall *call)
     g_clear_pointer(&call->layout, wire_layout_free);
     g_clear_pointer(&call->disk_order, wire_disk_order_free);
     g_clear_pointer(&call->task, wire_task_free);
+    g_clear_pointer(&call->job, g_free);
     ha_note_query_clear(&call->query);
 }
 
@@ -229,6 +231,14 @@ static gboolean take_task(const Hactl__Call *message, WireCall *call, GError **e
     return !wanted || call->task;
 }
 
+static gboolean take_job(const Hactl__Call *message, WireCall *call, GError **error)
+{
+    if ((message->kind == HACTL__CALL_KIND__CALL_JOB) != (message->job != NULL))
+        return mismatch(error, "call.job is required in a job call, and not allowed in any other");
+    call->job = g_strdup(message->job);
+    return TRUE;
+}
+
 static gboolean kind_check(const Hactl__Call *message, GError **error)
 {
     /* protobuf-c passes on any number that it reads for an enumeration. */
@@ -253,7 +263,7 @@ static gboolean take_call(const Hactl__Call *message, WireCall *call, GError **e
     return take_xml(message, call, error) && take_vm(message, call, error) &&
            take_definitions(message, call, error) && take_lose(message, call, error) && take_site(message, call, error) &&
            take_layout(message, call, error) && take_disk_order(message, call, error) &&
-           take_task(message, call, error) && take_query(message, &call->query, error);
+           take_task(message, call, error) && take_job(message, call, error) && take_query(message, &call->query, error);
 }
 
 gboolean wire_call_decode(const guint8 *data, gsize len, WireCall *ret_call, GError **error)
@@ -337,6 +347,7 @@ static gboolean view_check(const Hactl__View *view, GError **error)
         if (!wire_record_check(&wire_pool_spec, view->pools[i]->spec, error))
             return FALSE;
     return nodes_check(view, error) && vms_check(view, error) && notes_check(view->notes, view->n_notes, error) &&
+           wire_record_check_words(&wire_job, view->jobs, view->n_jobs, error) &&
            wire_record_check_words(&wire_fence_device, view->fences, view->n_fences, error) &&
            wire_record_check_words(&wire_fence_result, view->fence_results, view->n_fence_results, error) &&
            wire_record_check_words(&wire_concern, view->concerns, view->n_concerns, error);

@@ -64,6 +64,7 @@ typedef struct {
     HaNoteQuery query;      /* EVENTS */
     WireDiskOrder *disk_order; /* DISK: request_id 0 */
     WireTask *task;            /* TASK */
+    char *job;                 /* JOB */
 } WireCall;
 
 void wire_call_clear(WireCall *call);
@@ -98,13 +99,14 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(WireResult, wire_result_free)
 
 /**
  * wire_view_build - everything `hactl status`, `node`, `vm` show. O(n log n) in the VMs.
+ * @jobs: HaJob*, nullable.
  * @now_s: Unix time.
  * @last: FALSE for a watch.
  *
  * Nodes and VMs ascend by name. A VM that a report shows and the CIB does not know has managed = false. A node's report
  * is there when it is fresh; report_age_ms also when it is stale.
  */
-GBytes *wire_view_build(const HaCore *core, gint64 now_s, gboolean last);
+GBytes *wire_view_build(const HaCore *core, const GPtrArray *jobs, gint64 now_s, gboolean last);
 GBytes *wire_capacity_build(const HaCapacity *capacity, const HaConfig *config);
 GBytes *wire_compat_build(const HaCompat *compat);
 GBytes *wire_plan_build(const HaPlan *plan);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ground/ha_ground.h"
@@ -22,6 +23,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/wire/wire_alert.h"
+#include "agent/wire/wire_job.h"
 #include "agent/wire/wire_task.h"
 #include "agent/wire/wire_text.h"
 #include "agent/wire/wire_result.h"
@@ -137,6 +139,8 @@ static void put_config_vm(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *messa
     }
     WIRE_SET(message, wanted_running, vm->wanted_running);
     put_barred(b, vm, message);
+    if (ha_vm_hold_unsettled(vm))
+        WIRE_SET(message, unsettled, TRUE);
     for (guint i = 0; i < vm->places->len && message->failure == NULL; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
         if (place->pending == HA_OP_STOP && place->active)
@@ -519,7 +523,7 @@ static void put_capacity(const Builder *b, Hactl__View *message, char *text)
         message->capacity_kept = wire_arena_prose(b->arena, wire_arena_keep(b->arena, kept));
 }
 
-GBytes *wire_view_build(const HaCore *core, gint64 now_s, gboolean last)
+GBytes *wire_view_build(const HaCore *core, const GPtrArray *jobs, gint64 now_s, gboolean last)
 {
     g_autoptr(WireArena) arena = wire_arena_new();
     Builder b = {.arena = arena, .core = core, .view = ha_core_view(core), .leader = ha_core_leader(core)};
@@ -534,6 +538,8 @@ GBytes *wire_view_build(const HaCore *core, gint64 now_s, gboolean last)
     put_shared_disks(uses, &message);
     put_nodes(&b, &message);
     put_notes(&b, &message);
+    if (jobs)
+        wire_job_put_view(arena, jobs, &message);
     g_autoptr(GPtrArray) pools = b.view->config ? ha_pool_specs_read(b.view->config) : ha_pool_specs_new();
     put_pools(&b, pools, &message);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(b.view);

@@ -37,6 +37,13 @@ typedef enum {
     CLI_SUBJECTS
 } CliSubject;
 
+/* Whether the command may call job_begin() (agent/job/job.h). */
+typedef enum {
+    CLI_JOB_NONE,
+    CLI_JOB_DETACHED,
+    CLI_JOB_ATTACHED, /* it is recorded, but stays with its terminal or its systemd unit */
+} CliJobMode;
+
 struct CliVerb {
     CliSubject subject;
     const char *name;      /* one or two words */
@@ -50,6 +57,7 @@ struct CliVerb {
                              argument: "migrate list --to node2" moves the VM list */
     const char *surplus;  /* nullable: what one argument too many means; {0} and {1} are the words typed */
     gboolean site_for_nodes; /* --site stands for the hosts that the arguments would name */
+    CliJobMode job;
     CliVerbFunc run;
 };
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/show/cli_json.h"
 
+#include "agent/cli/show/cli_jobs.h"
 #include "agent/cli/show/cli_outlook.h"
 
 #include "agent/cli/show/cli_group.h"
@@ -285,6 +286,8 @@ void cli_json_status(JsonBuilder *json, const Hactl__View *view)
     cli_json_vms(json, view);
     json_builder_set_member_name(json, "groups");
     cli_group_json_all(json, view);
+    g_autoptr(GPtrArray) jobs = cli_jobs_of(view, FALSE);
+    cli_jobs_json(json, jobs);
     json_builder_set_member_name(json, "events");
     json_builder_begin_array(json);
     for (gsize i = 0; i < view->n_notes; i++)

@@ -2,6 +2,7 @@
 #include "agent/cli/show/cli_problem.h"
 
 #include "agent/cli/cli_pool_all.h"
+#include "agent/cli/show/cli_jobs.h"
 #include "agent/core/model/ha_pool_users.h"
 #include <string.h>
 
@@ -404,6 +405,7 @@ GPtrArray *cli_problem_list(const Hactl__View *view)
     }
     check_cluster(view, problems);
     check_disputes(view, problems);
+    cli_jobs_problems(view, problems);
     for (gsize i = 0; i < view->n_concerns; i++)
         if (view->concerns[i]->severity != HA_FINDING_NOTE)
             cli_view_concern(view->concerns[i], problems);

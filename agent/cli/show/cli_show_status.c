@@ -3,6 +3,7 @@
 
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_findings.h"
+#include "agent/cli/show/cli_jobs.h"
 #include "agent/cli/show/cli_moves.h"
 #include "agent/cli/show/cli_power.h"
 #include "agent/cli/show/cli_problem.h"
@@ -123,6 +124,18 @@ static void show_vm_counts(const CliStyle *style, const Hactl__View *view, GStri
         cli_style_append(style, out, view->capacity_down ? CLI_WARN : CLI_PLAIN, "%s", text);
         g_string_append_c(out, '\n');
     }
+}
+
+/* Drains and the update have sections of their own. */
+static void show_jobs(const CliStyle *style, const Hactl__View *view, GString *out)
+{
+    g_autoptr(GPtrArray) jobs = cli_jobs_of(view, FALSE);
+    for (guint i = jobs->len; i-- > 0;)
+        if (!ha_job_id_valid(((const HaJob *)jobs->pdata[i])->id))
+            g_ptr_array_remove_index(jobs, i);
+    if (jobs->len)
+        heading(style, out, "Jobs");
+    cli_jobs_table(style, jobs, view->time_s, 2, out);
 }
 
 static void show_moves(const CliStyle *style, const Hactl__View *view, GString *out)
@@ -251,6 +264,7 @@ void cli_show_status(const CliStyle *style, const Hactl__View *view, GString *ou
     show_vm_counts(style, view, out);
     cli_power_show(style, view, out);
     show_moves(style, view, out);
+    show_jobs(style, view, out);
     show_update(style, view, out);
     show_drains(style, view, out);
     show_shutdowns(style, view, out);

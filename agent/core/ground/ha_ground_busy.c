@@ -23,7 +23,7 @@ static void judge_fact(
     const HaGround *self, const HaView *view, const HaReport *report, const HaFact *fact, GPtrArray *concerns)
 {
     ha_finding_add(concerns, self->id, HA_FINDING_NOTE, fact->subject,
-        ha_remedy("nothing to do: a drain waits for the job to finish"),
+        ha_remedy("nothing to do: a drain waits for that to finish"),
         "cannot migrate until libvirt on %s has finished a job: %s", report->node, fact->text);
 }
 

@@ -163,6 +163,11 @@ static const HaProblem vms[] = {
         "The definition is older than a snapshot or a storage move, or a leftover overlay could pass for newer data. "
         "Once the VM has stopped, hactl may be unable to tell which image is the newest. While the VM is running, run "
         "'hactl snapshot rescan VM', which goes by the images that it writes to."},
+    {"job-interrupted", STATUS, 0, "a job was interrupted",
+        "A long command did not complete, for example because its host failed. 'hactl job show ID' shows its log and "
+        "the "
+        "files that it has left. 'hactl job resume ID' completes it, and 'hactl job cancel ID' cleans up and dismisses "
+        "it."},
     {"snapshot-unfinished", STATUS | CHECK, 2, "a snapshot command was interrupted",
         "The VM has all its data and can fail over, but you cannot revert to this snapshot or take another one. Run "
         "'hactl snapshot delete VM NAME'."},
@@ -366,7 +371,7 @@ static const HaProblem migration[] = {
         "The guest's memory is split between two hosts, and destroying either domain loses it. Restore the network. "
         "Only if the guest then stays frozen for minutes, destroy the domain on the target to restart the VM."},
     {"vm-busy", CHECK, 10, "a VM is temporarily unable to migrate",
-        "The VM is being backed up, or a disk is being copied. There is nothing to do: a drain waits for the job to "
+        "The VM is being backed up, or a disk is being copied. There is nothing to do: a drain waits for that to "
         "finish."},
     {"libvirt-peer", CHECK, 0, "a host is unreachable for migration",
         "This host cannot connect to libvirt on the other host, so no VM can migrate there. Check that libvirt "

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_alert.h"
+#include "agent/core/model/ha_job.h"
 #include "agent/core/model/ha_sorted.h"
 
 #define GIB (1ull << 30)
@@ -158,6 +159,7 @@ static const HaField report_fields[] = {
     {HA_AT(HaReport, sensors), HA_FIELD_RECORD, HA_FIELD_SORTED, .list = 64, .record = &sensor_record},
     {HA_AT(HaReport, cards), HA_FIELD_RECORD, HA_FIELD_SORTED, .list = HA_REPORT_CARDS_MAX,
         .record = &ha_report_card_record},
+    {HA_AT(HaReport, jobs), HA_FIELD_RECORD, .list = HA_JOBS_PER_REPORT, .record = &ha_job_record},
     {HA_AT(HaReport, alerts), HA_FIELD_RECORD, .list = HA_ALERTS_MAX, .record = &ha_alert_record},
     {HA_AT(HaReport, beats), HA_FIELD_RECORD, .list = 128, .record = &beat_record},
     {HA_AT(HaReport, facts), HA_FIELD_RECORD, .list = 1024, .record = &ha_fact_record},

@@ -178,6 +178,7 @@ typedef struct {
     GPtrArray *transfers;        /* HaTransfer*, ascending vm: migrations away from here that ended lately */
     GPtrArray *sensors;          /* HaReportSensor*, ascending name: those that are on and have looked */
     GPtrArray *cards;            /* HaReportCard*, ascending name; none from an earlier hactld */
+    GPtrArray *jobs;             /* HaJob*: hactld takes them out before the core gets the report */
     GPtrArray *alerts;           /* HaAlert* (ha_alert.h): what they warn of now */
     GPtrArray *beats;            /* HaReportBeat*, in no order */
     GPtrArray *facts;            /* HaFact*, sorted: what else it stands on (agent/core/ground/ha_ground.h) */

@@ -28,3 +28,14 @@ char *ha_vm_hold_refusal(const HaView *view, const char *vm, const char *except)
     g_autofree char *text = ha_vm_hold_text(view, vm, except);
     return text ? g_strdup_printf("%s; try again when that command has finished", text) : NULL;
 }
+
+/* Unlike ha_config_vm_acts, this does not count the reload that follows each change of the definition. */
+gboolean ha_vm_hold_unsettled(const HaConfigVm *vm)
+{
+    for (guint i = 0; i < vm->places->len; i++) {
+        HaOp pending = ((const HaConfigPlace *)vm->places->pdata[i])->pending;
+        if (pending != HA_OP_NONE && pending != HA_OP_MONITOR && pending != HA_OP_OTHER)
+            return TRUE;
+    }
+    return vm->off.since_s != 0;
+}

@@ -11,8 +11,6 @@
 
 #include "agent/core/model/ha_view.h"
 
-/* In the refusal of a hold that is worth another try: Pacemaker ends a start or stop later than the VM shows it. */
-#define HA_VM_HOLD_UNSETTLED "is being started, stopped or migrated"
 #define HA_VM_HOLD_FACT "vm-changing" /* subject: the VM; text: the command, and who runs it */
 
 /**
@@ -24,5 +22,8 @@ char *ha_vm_hold_text(const HaView *view, const char *vm, const char *except);
 
 /** ha_vm_hold_refusal - the same as a sentence with its remedy. Returns: (transfer full), nullable. */
 char *ha_vm_hold_refusal(const HaView *view, const char *vm, const char *except);
+
+/** ha_vm_hold_unsettled - is Pacemaker starting, stopping or migrating it? That ends later than the VM shows it. */
+gboolean ha_vm_hold_unsettled(const HaConfigVm *vm);
 
 #endif

@@ -6,17 +6,6 @@
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/model/ha_vm_name.h"
 
-/* Unlike ha_config_vm_acts, this does not count the reload that follows each change of the definition. */
-static gboolean changes_state(const HaConfigVm *vm)
-{
-    for (guint i = 0; i < vm->places->len; i++) {
-        HaOp pending = ((const HaConfigPlace *)vm->places->pdata[i])->pending;
-        if (pending != HA_OP_NONE && pending != HA_OP_MONITOR && pending != HA_OP_OTHER)
-            return TRUE;
-    }
-    return FALSE;
-}
-
 /* Returns: (transfer full), nullable. */
 static char *refusal(const HaView *view, const HaRequest *request, const HaConfigVm *vm)
 {
@@ -30,9 +19,9 @@ static char *refusal(const HaView *view, const HaRequest *request, const HaConfi
     if (move != HA_MOVE_NONE)
         return g_strdup_printf("%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name,
             ha_move_state_text(move), typed);
-    if (changes_state(vm) || vm->off.since_s)
-        return g_strdup_printf("%s " HA_VM_HOLD_UNSETTLED
-                               "; try again when 'hactl vm show %s' shows that this has finished",
+    if (ha_vm_hold_unsettled(vm))
+        return g_strdup_printf(
+            "%s is being started, stopped or migrated; try again when 'hactl vm show %s' shows that this has finished",
             vm->name, typed);
     return request->force ? NULL : ha_vm_hold_refusal(view, vm->name, request->node);
 }

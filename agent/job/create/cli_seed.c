@@ -3,6 +3,7 @@
 
 #include "agent/base/io_run.h"
 #include "agent/cli/cli_error.h"
+#include "agent/job/job.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -27,6 +28,8 @@ void cli_seed_free(CliSeed *seed)
     }
     if (seed->dir && g_rmdir(seed->dir) != 0)
         cli_error_warn(seed->dir, "cannot remove this directory, which may hold cloud-init user data; remove it");
+    else if (seed->dir)
+        job_file_gone(seed->dir);
     g_clear_pointer(&seed->user_data, g_bytes_unref);
     g_clear_pointer(&seed->network_config, g_bytes_unref);
     g_ptr_array_unref(seed->keys);
@@ -295,7 +298,7 @@ gboolean cli_seed_build(CliSeed *seed, const char *vm, const char *uuid, GError 
     g_autoptr(GError) why = NULL;
     g_autoptr(GBytes) meta = meta_data(seed, vm, uuid);
     seed->dir = g_dir_make_tmp("hactl-seed-XXXXXX", &why);
-    if (seed->dir && run_localds(seed, meta, &why))
+    if (seed->dir && job_file(&(HaJobFile){seed->dir, .temporary = TRUE}, &why) && run_localds(seed, meta, &why))
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot make the cloud-init seed: %s; check the free space in %s",
         why->message, g_get_tmp_dir());

@@ -6,6 +6,7 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_remote.h"
+#include "agent/job/job.h"
 #include "agent/job/pool/cli_lvm_change.h"
 #include "agent/core/model/ha_lvm.h"
 #include "agent/migrate/mig_moved.h"
@@ -86,6 +87,8 @@ static void space_clear(Space *space)
             g_strdup_printf("%s is left over, and the next change of the pool will remove it", space->path);
         cli_error_warn(space->title, warning);
     }
+    if (space->path)
+        job_file_gone(space->path);
     g_free(space->name);
     g_free(space->path);
 }
@@ -106,7 +109,7 @@ static gboolean reserve(CliLvmChange *change, guint64 bytes, Space *space, GErro
     const char *const create[] = {"lvcreate", "--type", "linear", "--extents", count, "--activate", "n", "--zero", "n",
         "--wipesignatures", "n", "--setautoactivation", "n", "--setactivationskip", "y", "--name", space->name,
         group->name, NULL};
-    if (!cli_lvm_change_run(change, create, error))
+    if (!job_file(&(HaJobFile){.path = space->path}, error) || !cli_lvm_change_run(change, create, error))
         return FALSE;
     if (!io_lvm_activate("", change->pool, change->device, space->name, &cause))
         return fail(change->title, cause, error);
@@ -135,6 +138,7 @@ static gboolean zero(const Space *space, GError **error)
             g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED, "%s: interrupted", space->title);
             return FALSE;
         }
+        job_progress((guint32)(1000 * at / space->size_bytes));
         if (ioctl(space->fd, BLKZEROOUT, range) != 0)
             return cannot_write(space, error);
     }
@@ -176,13 +180,15 @@ char *cli_lvm_volume_create(const char *title, const HaPoolSpec *pool, const cha
     change = finish(&space, error);
     if (!change)
         return NULL;
-    g_autofree char *name = free_name(change->group, vm, label);
-    if (!cli_lvm_change_run(
+    g_autofree char *name = free_name(change->group, vm, label), *path = ha_lvm_path(pool->name, name);
+    char *uuid = cli_lvm_group_find(change->group, space.name)->uuid;
+    if (!job_file(&(HaJobFile){path, uuid, .disposable = TRUE}, error) ||
+        !cli_lvm_change_run(
             change, (const char *const[]){"lvrename", change->group->name, space.name, name, NULL}, error))
         return NULL;
     *ret_uuid = g_strdup(cli_lvm_group_find(change->group, space.name)->uuid);
     g_clear_pointer(&space.name, g_free);
-    return ha_lvm_path(pool->name, name);
+    return g_steal_pointer(&path);
 }
 
 /* ---- growing ---- */

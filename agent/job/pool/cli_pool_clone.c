@@ -42,16 +42,16 @@ static char *resolve(HaPoolSpec *pool, const HaConfig *config, const Hactl__View
     return ha_pool_spec_fault(pool, FALSE);
 }
 
-static gboolean prepare(HaPoolSpec *pool, const CliPoolStep *job, GError **error)
+static gboolean prepare(HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
     g_autoptr(xmlDoc) cib = cli_watchdog_cib_read(error);
     g_autoptr(HaConfig) config = cib ? io_cib_decode(io_xml_root(cib), error) : NULL;
-    g_autofree char *why = config ? resolve(pool, config, job->view) : NULL;
+    g_autofree char *why = config ? resolve(pool, config, step->view) : NULL;
     if (config && !why)
         return TRUE;
     if (why)
         g_set_error_literal(error, CLI_ERROR, CLI_EXIT_REFUSED, why);
-    g_prefix_error(error, "%s: ", job->title);
+    g_prefix_error(error, "%s: ", step->title);
     return FALSE;
 }
 

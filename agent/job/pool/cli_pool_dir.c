@@ -32,20 +32,20 @@ gboolean cli_task_pool_test(const char *input, GString *output, GError **error)
     return pool && cli_pool_file_inspect(pool, error) && cli_pool_file_test(pool, error);
 }
 
-gboolean cli_pool_dir_undo(const HaPoolSpec *pool, const CliPoolStep *job, GError **error)
+gboolean cli_pool_dir_undo(const HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
-    return cli_pool_step_run(job, job->view->self, "pool-unmark", pool, NULL, error);
+    return cli_pool_step_run(step, step->view->self, "pool-unmark", pool, NULL, error);
 }
 
-gboolean cli_pool_dir_prove(const HaPoolSpec *pool, const CliPoolStep *job, GError **error)
+gboolean cli_pool_dir_prove(const HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
     g_autofree char *made = NULL;
     g_autoptr(GError) left = NULL;
-    if (!cli_pool_step_run(job, job->view->self, "pool-mark", pool, &made, error))
+    if (!cli_pool_step_run(step, step->view->self, "pool-mark", pool, &made, error))
         return FALSE;
-    if (cli_pool_step_run_all(job, "pool-test", pool, error))
+    if (cli_pool_step_run_all(step, "pool-test", pool, error))
         return TRUE;
-    if (g_str_equal(made, CREATED) && !cli_pool_dir_undo(pool, job, &left) &&
+    if (g_str_equal(made, CREATED) && !cli_pool_dir_undo(pool, step, &left) &&
         cli_error_exit(left) != CLI_EXIT_INTERRUPTED)
         cli_error_warn("the marker file is left behind", left->message);
     return FALSE;

@@ -7,8 +7,8 @@
 #include "agent/job/pool/cli_pool_step.h"
 
 /** cli_pool_dir_prove - create the marker on this host (cli_pool_file.h), and test it on every host. */
-gboolean cli_pool_dir_prove(const HaPoolSpec *pool, const CliPoolStep *job, GError **error);
+gboolean cli_pool_dir_prove(const HaPoolSpec *pool, const CliPoolStep *step, GError **error);
 /** cli_pool_dir_undo - remove the marker. */
-gboolean cli_pool_dir_undo(const HaPoolSpec *pool, const CliPoolStep *job, GError **error);
+gboolean cli_pool_dir_undo(const HaPoolSpec *pool, const CliPoolStep *step, GError **error);
 
 #endif

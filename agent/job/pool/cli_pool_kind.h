@@ -17,16 +17,16 @@
 typedef struct {
     /* In the admin's hactl. Errors are CLI_ERRORs that begin with the job's title. */
     /** prepare - check what concerns the whole cluster, and set the pool's path if it has none. Changes nothing. */
-    gboolean (*prepare)(HaPoolSpec *pool, const CliPoolStep *job, GError **error);
+    gboolean (*prepare)(HaPoolSpec *pool, const CliPoolStep *step, GError **error);
     /** create - what is done only once. The pool has a random ID, which this may replace. Cleans up after its own
      * failure. */
-    gboolean (*create)(HaPoolSpec *pool, const CliPoolStep *job, GError **error);
+    gboolean (*create)(HaPoolSpec *pool, const CliPoolStep *step, GError **error);
     /** prove - show that all hosts see the same storage. Cleans up after its own failure. */
-    gboolean (*prove)(const HaPoolSpec *pool, const CliPoolStep *job, GError **error);
+    gboolean (*prove)(const HaPoolSpec *pool, const CliPoolStep *step, GError **error);
     /** undo - take back `create` and `prove`. The cluster has certainly not accepted the pool. */
-    gboolean (*undo)(const HaPoolSpec *pool, const CliPoolStep *job, GError **error);
+    gboolean (*undo)(const HaPoolSpec *pool, const CliPoolStep *step, GError **error);
     /** forget - remove from the CIB what `create` has put there. Never deletes data. */
-    gboolean (*forget)(const HaPoolSpec *pool, const CliPoolStep *job, GError **error);
+    gboolean (*forget)(const HaPoolSpec *pool, const CliPoolStep *step, GError **error);
 
     /* As root on one host, in `hactl __task`, within CLI_POOL_STEP_S. Errors are "WHAT; REMEDY". They print nothing. */
     /** inspect - could this host set the pool up? Changes nothing. The pool has no ID yet. */

@@ -194,18 +194,18 @@ static char *against_cluster(const HaPoolSpec *pool, const CliLvmGroup *group, c
         group->cluster, pool->source, group->cluster, cluster, group->name);
 }
 
-static gboolean prepare(HaPoolSpec *pool, const CliPoolStep *job, GError **error)
+static gboolean prepare(HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
     g_free(pool->path);
     pool->path = g_strconcat("/dev/" HA_LVM_GROUP, pool->name, NULL);
-    if (!allowed(job->title, pool, against_device(pool), error) ||
-        !allowed(job->title, pool, against_name(pool), error) ||
-        !allowed(job->title, pool, against_owners(pool), error) ||
-        !allowed(job->title, pool, against_probed(pool, job->view), error))
+    if (!allowed(step->title, pool, against_device(pool), error) ||
+        !allowed(step->title, pool, against_name(pool), error) ||
+        !allowed(step->title, pool, against_owners(pool), error) ||
+        !allowed(step->title, pool, against_probed(pool, step->view), error))
         return FALSE;
-    g_autoptr(CliLvmHosts) hosts = cli_lvm_hosts_read(job->title, error);
+    g_autoptr(CliLvmHosts) hosts = cli_lvm_hosts_read(step->title, error);
     g_autoptr(CliLvmGroup) group = cli_lvm_group_read(pool->name, pool->source, NULL); /* `inspect` reports failures */
-    return hosts && allowed(job->title, pool, against_cluster(pool, group, hosts->cib), error);
+    return hosts && allowed(step->title, pool, against_cluster(pool, group, hosts->cib), error);
 }
 
 static gboolean create_group(CliLvmChange *change, const HaPoolSpec *pool, GError **error)
@@ -223,14 +223,14 @@ static gboolean create_group(CliLvmChange *change, const HaPoolSpec *pool, GErro
         created_id ? NULL : g_strdup("the new volume group cannot be read back; check the storage"), error);
 }
 
-static gboolean create(HaPoolSpec *pool, const CliPoolStep *job, GError **error)
+static gboolean create(HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
-    g_autoptr(CliLvmChange) change = cli_lvm_change_begin(job->title, pool->name, pool->source, NULL, error);
-    if (!change || !allowed(job->title, pool, against_data(pool), error) ||
-        !allowed(job->title, pool, against_cluster(pool, change->group, change->hosts->cib), error))
+    g_autoptr(CliLvmChange) change = cli_lvm_change_begin(step->title, pool->name, pool->source, NULL, error);
+    if (!change || !allowed(step->title, pool, against_data(pool), error) ||
+        !allowed(step->title, pool, against_cluster(pool, change->group, change->hosts->cib), error))
         return FALSE;
     if (change->group->name)
-        cli_pool_step_say(job, "found the pool's volume group, with %u %s", change->group->volumes->len,
+        cli_pool_step_say(step, "found the pool's volume group, with %u %s", change->group->volumes->len,
             change->group->volumes->len == 1 ? "volume" : "volumes");
     else if (!create_group(change, pool, error))
         return FALSE;
@@ -240,21 +240,21 @@ static gboolean create(HaPoolSpec *pool, const CliPoolStep *job, GError **error)
 }
 
 /* Returns: (transfer full) what all hosts answer to lvm-version; NULL if they differ. */
-static char *common_version(const HaPoolSpec *pool, const CliPoolStep *job, GError **error)
+static char *common_version(const HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
     g_autofree char *first = NULL;
-    for (gsize i = 0; i < job->view->n_nodes; i++) {
-        const char *node = job->view->nodes[i]->node;
+    for (gsize i = 0; i < step->view->n_nodes; i++) {
+        const char *node = step->view->nodes[i]->node;
         g_autofree char *answer = NULL;
-        if (!cli_pool_step_run(job, node, "lvm-version", pool, &answer, error))
+        if (!cli_pool_step_run(step, node, "lvm-version", pool, &answer, error))
             return NULL;
         if (!first)
             first = g_strdup(answer);
         if (g_str_equal(first, answer))
             continue;
         gboolean same_version = g_ascii_strtoull(first, NULL, 10) == g_ascii_strtoull(answer, NULL, 10);
-        allowed(job->title, pool,
-            g_strdup_printf("%s and %s %s", job->view->nodes[0]->node, node,
+        allowed(step->title, pool,
+            g_strdup_printf("%s and %s %s", step->view->nodes[0]->node, node,
                 same_version ? "see the LUN with different sizes; rescan it on every host"
                              : "see different copies of the LUN; check which LUN the storage presents to each host"),
             error);
@@ -264,20 +264,20 @@ static char *common_version(const HaPoolSpec *pool, const CliPoolStep *job, GErr
 }
 
 /* A snapshot of the LUN has the same UUIDs, so every host has to see a write. That write also adopts a grown LUN. */
-static gboolean prove(const HaPoolSpec *pool, const CliPoolStep *job, GError **error)
+static gboolean prove(const HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
-    g_autoptr(CliLvmChange) change = cli_lvm_change_begin(job->title, pool->name, pool->source, pool->id, error);
-    g_autofree char *before = change ? common_version(pool, job, error) : NULL;
+    g_autoptr(CliLvmChange) change = cli_lvm_change_begin(step->title, pool->name, pool->source, pool->id, error);
+    g_autofree char *before = change ? common_version(pool, step, error) : NULL;
     if (!before || !cli_lvm_change_run(change, (const char *const[]){"pvresize", pool->source, NULL}, error))
         return FALSE;
-    g_autofree char *after = common_version(pool, job, error);
+    g_autofree char *after = common_version(pool, step, error);
     return after &&
-           allowed(job->title, pool,
+           allowed(step->title, pool,
                g_str_equal(before, after) ? g_strdup("a write to the device was lost; check the storage") : NULL,
                error);
 }
 
-static gboolean forget(const HaPoolSpec *pool, const CliPoolStep *job, GError **error)
+static gboolean forget(const HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
     g_autoptr(xmlDoc) cib = cli_lvm_mark_query(error);
     g_auto(CliLvmMark) mark = cli_lvm_mark_parse(cib, pool->name);
@@ -285,14 +285,14 @@ static gboolean forget(const HaPoolSpec *pool, const CliPoolStep *job, GError **
     /* A mark that is held stays, in case the pool is added again while its holder still works. */
     if (cib && (!mark.text || mark.node || cli_lvm_mark_swap(pool->name, mark.text, NULL, &swapped, error)))
         return TRUE;
-    g_prefix_error(error, "%s: ", job->title);
+    g_prefix_error(error, "%s: ", step->title);
     return FALSE;
 }
 
 /* The LUN was blank, and must be so again to be accepted under any name. */
-static gboolean erase(const HaPoolSpec *pool, const CliPoolStep *job, GError **error)
+static gboolean erase(const HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
-    g_autoptr(CliLvmChange) change = cli_lvm_change_begin(job->title, pool->name, pool->source, pool->id, error);
+    g_autoptr(CliLvmChange) change = cli_lvm_change_begin(step->title, pool->name, pool->source, pool->id, error);
     if (!change)
         return FALSE;
     if (change->group->volumes->len > 0 || cli_lvm_mark_has_pool(change->hosts->cib, pool->name))
@@ -300,12 +300,12 @@ static gboolean erase(const HaPoolSpec *pool, const CliPoolStep *job, GError **e
     const char *const argv[] = {"blkdiscard", "--force", "--zeroout", "--length", METADATA, pool->source, NULL};
     g_autoptr(IoRun) run = io_run(argv, NULL, IO_RUN_QUICK_MS);
     change->dirty = TRUE;
-    return allowed(job->title, pool, g_strdup(run->error), error);
+    return allowed(step->title, pool, g_strdup(run->error), error);
 }
 
-static gboolean undo(const HaPoolSpec *pool, const CliPoolStep *job, GError **error)
+static gboolean undo(const HaPoolSpec *pool, const CliPoolStep *step, GError **error)
 {
-    return (g_strcmp0(created_id, pool->id) != 0 || erase(pool, job, error)) && forget(pool, job, error);
+    return (g_strcmp0(created_id, pool->id) != 0 || erase(pool, step, error)) && forget(pool, step, error);
 }
 
 const CliPoolKind cli_pool_kind_lvm = {

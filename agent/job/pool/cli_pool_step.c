@@ -6,9 +6,9 @@
 
 #include <stdio.h>
 
-void cli_pool_step_say(const CliPoolStep *job, const char *format, ...)
+void cli_pool_step_say(const CliPoolStep *step, const char *format, ...)
 {
-    if (job->quiet)
+    if (step->quiet)
         return;
     va_list arguments;
     va_start(arguments, format);
@@ -18,17 +18,17 @@ void cli_pool_step_say(const CliPoolStep *job, const char *format, ...)
     fflush(stdout);
 }
 
-gboolean cli_pool_step_run(const CliPoolStep *job, const char *node, const char *task, const HaPoolSpec *pool,
+gboolean cli_pool_step_run(const CliPoolStep *step, const char *node, const char *task, const HaPoolSpec *pool,
     char **ret_output, GError **error)
 {
     g_autofree char *line = ha_pool_spec_line(pool);
-    return cli_remote_run(job->title, node, task, line, CLI_POOL_STEP_S, ret_output, error);
+    return cli_remote_run(step->title, node, task, line, CLI_POOL_STEP_S, ret_output, error);
 }
 
-gboolean cli_pool_step_run_all(const CliPoolStep *job, const char *task, const HaPoolSpec *pool, GError **error)
+gboolean cli_pool_step_run_all(const CliPoolStep *step, const char *task, const HaPoolSpec *pool, GError **error)
 {
-    for (gsize i = 0; i < job->view->n_nodes; i++)
-        if (!cli_pool_step_run(job, job->view->nodes[i]->node, task, pool, NULL, error))
+    for (gsize i = 0; i < step->view->n_nodes; i++)
+        if (!cli_pool_step_run(step, step->view->nodes[i]->node, task, pool, NULL, error))
             return FALSE;
     return TRUE;
 }

@@ -16,14 +16,14 @@ typedef struct {
 } CliPoolStep;
 
 /** cli_pool_step_say - print a line of progress, unless the job is quiet. */
-void cli_pool_step_say(const CliPoolStep *job, const char *format, ...) G_GNUC_PRINTF(2, 3);
+void cli_pool_step_say(const CliPoolStep *step, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /** cli_pool_step_run - run @task on @node, with the pool as its input. @ret_output: nullable; (transfer full). */
-gboolean cli_pool_step_run(const CliPoolStep *job, const char *node, const char *task, const HaPoolSpec *pool,
+gboolean cli_pool_step_run(const CliPoolStep *step, const char *node, const char *task, const HaPoolSpec *pool,
     char **ret_output, GError **error);
 
 /** cli_pool_step_run_all - the same on one host after another, until one fails. */
-gboolean cli_pool_step_run_all(const CliPoolStep *job, const char *task, const HaPoolSpec *pool, GError **error);
+gboolean cli_pool_step_run_all(const CliPoolStep *step, const char *task, const HaPoolSpec *pool, GError **error);
 
 /** cli_pool_step_input - in such a task: its pool. @added: it must have a path and an ID. Returns: (transfer full). */
 HaPoolSpec *cli_pool_step_input(const char *input, gboolean added, GError **error);

@@ -4,6 +4,7 @@
 #include "agent/cli/cli_cleanup.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
+#include "agent/job/job.h"
 #include "agent/job/pool/cli_volume_backend.h"
 #include "agent/job/pool/cli_volume_tool.h"
 
@@ -75,11 +76,20 @@ gboolean cli_volume_room(const HaPoolSpec *pool, guint64 bytes, const char *titl
     return titled(check_room(pool, bytes, 0, error), title, error);
 }
 
+static gboolean remove_volume(const HaPoolSpec *pool, const char *path, const char *identity, GError **error)
+{
+    const CliVolumeBackend *backend = backend_of(pool, error);
+    if (!backend || !backend->remove(pool, path, identity, error))
+        return FALSE;
+    job_file_gone(path);
+    return TRUE;
+}
+
 void cli_volume_discard(const CliVolume *volume, const char *title)
 {
     G_GNUC_UNUSED g_auto(CliCleanup) cleanup = cli_cleanup_begin();
     g_autoptr(GError) error = NULL;
-    if (!volume || backends[volume->pool->kind]->remove(volume->pool, volume->path, volume->identity, &error))
+    if (!volume || remove_volume(volume->pool, volume->path, volume->identity, &error))
         return;
     g_autofree char *warning = g_strdup_printf("the new volume %s is left behind: %s", volume->path, error->message);
     cli_error_warn(title, warning);
@@ -140,6 +150,7 @@ static CliVolume *make(const HaPoolSpec *pool, const Order *order, const char *t
     g_autoptr(CliVolume) volume = g_new0(CliVolume, 1);
     guint64 size_bytes = (order->size_bytes + SECTOR_BYTES - 1) / SECTOR_BYTES * SECTOR_BYTES;
     volume->pool = ha_pool_spec_copy(pool);
+    job_step("%s %s in pool %s", order->source ? "copying the image of" : "creating", order->label, pool->name);
     gboolean made =
         check_room(pool, order->held_bytes, size_bytes, error) && build(volume, order, size_bytes, title, error);
     return titled(made, title, error) ? g_steal_pointer(&volume) : NULL;
@@ -246,7 +257,8 @@ gboolean cli_volume_grow(const HaPoolSpec *pool, const char *path, const char *f
         title, error);
 }
 
-gboolean cli_volume_remove(const HaPoolSpec *pool, const char *path, const char *title, GError **error)
+gboolean cli_volume_remove(
+    const HaPoolSpec *pool, const char *path, const char *identity, const char *title, GError **error)
 {
     g_autofree char *plain = g_canonicalize_filename(path, "/");
     if (!ha_pool_spec_holds(pool, plain)) {
@@ -254,8 +266,7 @@ gboolean cli_volume_remove(const HaPoolSpec *pool, const char *path, const char 
             pool->name);
         return FALSE;
     }
-    const CliVolumeBackend *backend = backend_of(pool, error);
-    return titled(backend && backend->remove(pool, plain, NULL, error), title, error);
+    return titled(remove_volume(pool, plain, identity, error), title, error);
 }
 
 /* Without the host's page cache, a migration is safe on any shared storage. A thick volume has nothing to give back. */

@@ -5,7 +5,7 @@
  * Everything runs on this host, as root, and blocks until it is done. No function overwrites a file or a volume, and
  * one that fails leaves none behind. New images are usable by QEMU, also on an export with root_squash.
  *
- * Errors are CLI_ERRORs that begin with @title, the command. A command should call cli_interrupt_catch() first: Ctrl-C
+ * Errors are CLI_ERRORs that begin with @title, the command. A command should call job_begin() first: Ctrl-C
  * then ends qemu-img but not hactl, and the unfinished volume is removed.
  */
 #ifndef CLI_VOLUME_H
@@ -67,8 +67,10 @@ gboolean cli_volume_grow(const HaPoolSpec *pool, const char *path, const char *f
 void cli_volume_discard(const CliVolume *volume, const char *title);
 
 /** cli_volume_remove - delete the file or volume @path of @pool. The caller must have made sure that nothing uses it.
+ * @identity: nullable: refuse any other volume of that name.
  */
-gboolean cli_volume_remove(const HaPoolSpec *pool, const char *path, const char *title, GError **error);
+gboolean cli_volume_remove(
+    const HaPoolSpec *pool, const char *path, const char *identity, const char *title, GError **error);
 
 /** cli_volume_disk_xml - the <disk> element for it. @target: "vda". @bus: "virtio". Returns: (transfer full). */
 char *cli_volume_disk_xml(const CliVolume *volume, const char *target, const char *bus);

@@ -2,6 +2,7 @@
 /* Volumes that are image files in a shared directory. */
 #include "agent/base/io_user.h"
 #include "agent/cli/cli_error.h"
+#include "agent/job/job.h"
 #include "agent/job/pool/cli_pool_file.h"
 #include "agent/job/pool/cli_volume_backend.h"
 #include "agent/job/pool/cli_volume_tool.h"
@@ -62,14 +63,20 @@ static gboolean claim_name(CliVolume *volume, const char *vm, const char *label,
     for (guint number = 1; number <= NAMES_MAX; number++) {
         g_autofree char *path = path_of(volume->pool, vm, label, number, iso);
         struct stat file;
+        if (io_user_stat(path, &file) == 0)
+            continue;
+        if (!job_file(&(HaJobFile){.path = path}, error))
+            return FALSE;
         switch (cli_pool_file_create(path, &file, error)) {
         case CLI_POOL_FILE_CREATED:
             volume->path = g_steal_pointer(&path);
             volume->identity = identity_of(&file);
-            return TRUE;
+            return job_file(&(HaJobFile){volume->path, volume->identity, .disposable = TRUE}, error);
         case CLI_POOL_FILE_FAILED:
+            job_file_gone(path);
             return FALSE;
         case CLI_POOL_FILE_EXISTS:
+            job_file_gone(path);
             break;
         }
     }
@@ -91,6 +98,8 @@ static gboolean make(
     if (out)
         return TRUE;
     gboolean removed = remove_file(volume->pool, volume->path, volume->identity, NULL);
+    if (removed)
+        job_file_gone(volume->path);
     g_prefix_error(error, "cannot format %s%s: ", volume->path, removed ? "" : ", which is left behind");
     return FALSE;
 }

@@ -111,6 +111,16 @@ gboolean cli_task_report_start(const char *input, GString *output, GError **erro
     return TRUE;
 }
 
+/* The task's timeout ends the wait. */
+gboolean cli_task_report_wait(const char *input, GString *output, GError **error)
+{
+    for (;; g_usleep(PIECE_PAUSE_MS * 1000UL)) {
+        g_autofree char *path = part_path(input, error);
+        if (!path || g_file_test(path, G_FILE_TEST_EXISTS))
+            return path != NULL;
+    }
+}
+
 static gboolean put_piece(const char *path, guint64 offset, GString *output, GError **error)
 {
     g_autoptr(GMappedFile) file = g_mapped_file_new(path, FALSE, error);
@@ -168,6 +178,9 @@ static gboolean take_piece(const char *answer, GByteArray *part, guint64 *ret_si
 GBytes *cli_fetch_finish(const char *node, const char *id, gint64 until_ms, GError **error)
 {
     g_autoptr(GByteArray) part = g_byte_array_new();
+    /* A host of 0.10.0 lacks this task, and is polled. Any other failure shows again below. */
+    cli_remote_run(
+        TITLE, node, "report-wait", id, (guint)MAX((until_ms - cli_interrupt_now_ms()) / 1000, 1), NULL, NULL);
     for (guint64 size = G_MAXUINT64; part->len < size;) {
         g_autofree char *input = g_strdup_printf("%u %s", part->len, id), *answer = NULL;
         if (!cli_remote_run(TITLE, node, "report-read", input, TASK_S, &answer, error) ||

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_fetch - get another host's part of `hactl report`, by two tasks (cli_remote.h).
+ * cli_fetch - get another host's part of `hactl report`, by three tasks (cli_remote.h).
  *
  *   report-start  "PERIOD_S DIR" -> "ID"   starts `hactl __report`, which leaves the part in the temporary directory ID
+ *   report-wait   "ID"           -> ""     when the part is there
  *   report-read   "OFFSET ID"    -> "" while it is being collected, then "SIZE BASE64"; the last piece removes it
  *
  * The collection runs as a service of its own, so all hosts collect at once, and a process that is stuck on dead

@@ -7,6 +7,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_remote.h"
 #include "agent/core/model/ha_layout.h"
+#include "agent/job/job.h"
 #include "agent/setup/su_corosync.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_layout.h"
@@ -33,20 +34,14 @@ static const Hactl__Fact *fact_of(const Hactl__ViewNode *node, const char *subje
     return NULL;
 }
 
+static gboolean takes_layouts(const Hactl__ViewNode *node)
+{
+    return fact_of(node, "") != NULL;
+}
+
 char *cli_layout_unable(const Hactl__View *view)
 {
-    for (gsize i = 0; i < view->n_nodes; i++) {
-        const Hactl__ViewNode *node = view->nodes[i];
-        if (!node->heard || fact_of(node, ""))
-            continue;
-        if (!node->agent || !node->report)
-            return g_strdup_printf(
-                "hactld on %s is not responding; run 'systemctl start hactld' on that host", node->node);
-        return g_strdup_printf(
-            "%s runs hactl %s, which cannot receive corosync.conf from another host; upgrade that host first",
-            node->node, node->report->version ? node->report->version : "(an older version)");
-    }
-    return NULL;
+    return cli_remote_lacking(view, takes_layouts, "cannot receive corosync.conf from another host");
 }
 
 static void append(GString *list, const char *node, const char *why)
@@ -139,6 +134,7 @@ static gboolean await(const Change *change, Goal goal, gint64 timeout_s, GError 
     g_autoptr(CliBusy) busy = cli_busy_new(change->title, timeout_s);
     gint64 until_ms = cli_interrupt_now_ms() + timeout_s * 1000;
     g_autofree char *who = NULL;
+    job_step("waiting for %s %s", goal == GONE ? change->leaves : "the hosts", words(goal));
     for (;;) {
         g_autoptr(WireResult) result = cli_client_view(change->title, NULL);
         g_free(who);
@@ -212,7 +208,9 @@ gboolean cli_layout_spread(const char *title, const char *conf, const char *leav
         g_prefix_error(error, "%s: ", title);
         return FALSE;
     }
-    if (!cli_layout_test(title, conf, leaves, error))
+    job_step("testing the new corosync.conf");
+    if (!cli_layout_test(title, conf, leaves, error) ||
+        !job_unfinished("the hosts may disagree about the cluster's members and votes", error))
         return FALSE;
     if (!send(&change, conf, NULL, error) || !await(&change, TAKEN, TAKE_S, error))
         return FALSE;

@@ -99,7 +99,7 @@ void cli_v2v_dir_remove(const char *dir, const char *title)
 /* ---- the process ---- */
 
 typedef struct {
-    const CliV2vRun *job;
+    const CliV2vRun *v2v;
     CliV2vLog *log;
     GPid pid;
     int output; /* its standard output and error; -1 after their end */
@@ -117,24 +117,24 @@ static void prepare_child(gpointer data G_GNUC_UNUSED)
     prctl(PR_SET_PDEATHSIG, SIGTERM);
 }
 
-static char **environment(const CliV2vRun *job)
+static char **environment(const CliV2vRun *v2v)
 {
     char **env = g_environ_setenv(g_get_environ(), "LC_ALL", "C", TRUE);
-    env = g_environ_setenv(env, "VIRT_V2V_TMPDIR", job->dir, TRUE);
+    env = g_environ_setenv(env, "VIRT_V2V_TMPDIR", v2v->dir, TRUE);
     env = g_environ_setenv(env, "LIBGUESTFS_BACKEND", "direct", TRUE); /* its appliance must not appear in libvirt */
-    return job->drivers ? g_environ_setenv(env, "VIRTIO_WIN", job->drivers, TRUE) : env;
+    return v2v->drivers ? g_environ_setenv(env, "VIRTIO_WIN", v2v->drivers, TRUE) : env;
 }
 
 static gboolean spawn(Child *child, const char *const *output_options, GError **error)
 {
-    const CliV2vSource *source = child->job->source;
+    const CliV2vSource *source = child->v2v->source;
     g_autoptr(GStrvBuilder) words = g_strv_builder_new();
     g_strv_builder_add_many(words, "virt-v2v", "--machine-readable", "--root", "first", "-i", source->mode, NULL);
     if (source->format)
         g_strv_builder_add_many(words, "-if", source->format, NULL);
     g_strv_builder_add(words, source->input);
     g_strv_builder_addv(words, (const char **)output_options);
-    g_auto(GStrv) argv = g_strv_builder_end(words), env = environment(child->job);
+    g_auto(GStrv) argv = g_strv_builder_end(words), env = environment(child->v2v);
     int ends[2];
     if (!g_unix_open_pipe(ends, FD_CLOEXEC, error))
         return FALSE;
@@ -153,8 +153,8 @@ static void end_line(Child *child)
     CliV2vLine kind = cli_v2v_log_line(child->log, child->line->str, &text);
     g_string_truncate(child->line, 0);
     if (kind == CLI_V2V_LINE_WARNING) {
-        cli_error_warn(child->job->title, text);
-    } else if (kind == CLI_V2V_LINE_STEP && !child->job->quiet) {
+        cli_error_warn(child->v2v->title, text);
+    } else if (kind == CLI_V2V_LINE_STEP && !child->v2v->quiet) {
         printf("virt-v2v: %s\n", text);
         fflush(stdout);
     }
@@ -213,11 +213,11 @@ static int follow(Child *child)
     return status;
 }
 
-static gboolean run(const CliV2vRun *job, const char *const *output_options, CliV2vLog *log, GError **error)
+static gboolean run(const CliV2vRun *v2v, const char *const *output_options, CliV2vLog *log, GError **error)
 {
     g_autoptr(GString) line = g_string_new(NULL);
     g_autoptr(GError) why = NULL;
-    Child child = {.job = job, .log = log, .line = line};
+    Child child = {.v2v = v2v, .log = log, .line = line};
     if (!spawn(&child, output_options, &why)) {
         g_set_error(
             error, CLI_ERROR, CLI_EXIT_FAILED, "cannot start virt-v2v: %s; reinstall its package", why->message);
@@ -237,31 +237,31 @@ static gboolean run(const CliV2vRun *job, const char *const *output_options, Cli
     return FALSE;
 }
 
-gboolean cli_v2v_verify(const CliV2vRun *job, GError **error)
+gboolean cli_v2v_verify(const CliV2vRun *v2v, GError **error)
 {
     const char *options[] = {"-o", "null", "--print-source", NULL};
     g_auto(CliV2vLog) log = {0};
-    CliV2vRun quiet = *job;
+    CliV2vRun quiet = *v2v;
     quiet.quiet = TRUE;
     if (!run(&quiet, options, &log, error))
         return FALSE;
-    if (log.n_disks == job->source->guest->disks->len)
+    if (log.n_disks == v2v->source->guest->disks->len)
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
         "virt-v2v recognizes %u of the VM's %u disks; export the VM as OVF or OVA, and import that", log.n_disks,
-        job->source->guest->disks->len);
+        v2v->source->guest->disks->len);
     return FALSE;
 }
 
-GBytes *cli_v2v_convert(const CliV2vRun *job, GError **error)
+GBytes *cli_v2v_convert(const CliV2vRun *v2v, GError **error)
 {
-    const char *options[] = {"-o", "local", "-os", job->dir, "-of", "qcow2", "-on", OUTPUT_NAME, NULL};
-    g_autofree char *path = g_build_filename(job->dir, OUTPUT_NAME ".xml", NULL);
+    const char *options[] = {"-o", "local", "-os", v2v->dir, "-of", "qcow2", "-on", OUTPUT_NAME, NULL};
+    g_autofree char *path = g_build_filename(v2v->dir, OUTPUT_NAME ".xml", NULL);
     g_auto(CliV2vLog) log = {0};
     g_autoptr(GError) why = NULL;
     char *text = NULL;
     gsize len = 0;
-    if (!run(job, options, &log, error))
+    if (!run(v2v, options, &log, error))
         return NULL;
     if (g_file_get_contents(path, &text, &len, &why))
         return g_bytes_new_take(text, len);

@@ -27,9 +27,9 @@ char *cli_v2v_dir_new(const char *parent, guint64 bytes, GError **error);
 void cli_v2v_dir_remove(const char *dir, const char *title);
 
 /** cli_v2v_verify - have virt-v2v verify the checksums and list the disks. Returns: FALSE also if it misses a disk. */
-gboolean cli_v2v_verify(const CliV2vRun *job, GError **error);
+gboolean cli_v2v_verify(const CliV2vRun *v2v, GError **error);
 
 /** cli_v2v_convert - write qcow2 images into the job's directory. Returns: (transfer full) virt-v2v's domain XML. */
-GBytes *cli_v2v_convert(const CliV2vRun *job, GError **error);
+GBytes *cli_v2v_convert(const CliV2vRun *v2v, GError **error);
 
 #endif

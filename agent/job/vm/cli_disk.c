@@ -28,7 +28,7 @@ WireResult *cli_disk_order(const char *node, const char *const *words, const cha
 /* One at a time, since an answer is short. */
 GPtrArray *cli_disk_copies(const char *what, GError **error)
 {
-    g_autoptr(GPtrArray) jobs = g_ptr_array_new_with_free_func((GDestroyNotify)dk_copy_free);
+    g_autoptr(GPtrArray) copies = g_ptr_array_new_with_free_func((GDestroyNotify)dk_copy_free);
     const char *words[] = {"next", "", NULL};
     if (cli_setup_root(what, NULL)) /* root reads the records itself, also while hactld is stopped */
         return dk_copy_list(ST_DISK_COPIES);
@@ -37,15 +37,15 @@ GPtrArray *cli_disk_copies(const char *what, GError **error)
         if (!result)
             return NULL;
         if (!result->answer->text || !*result->answer->text)
-            return g_steal_pointer(&jobs);
-        DkCopy *job = dk_copy_parse(result->answer->text, NULL);
-        if (!job || strcmp(job->vm, words[1]) <= 0) {
-            dk_copy_free(job);
+            return g_steal_pointer(&copies);
+        DkCopy *copy = dk_copy_parse(result->answer->text, NULL);
+        if (!copy || strcmp(copy->vm, words[1]) <= 0) {
+            dk_copy_free(copy);
             cli_client_set_mismatch(what, error);
             return NULL;
         }
-        g_ptr_array_add(jobs, job);
-        words[1] = job->vm;
+        g_ptr_array_add(copies, copy);
+        words[1] = copy->vm;
     }
 }
 

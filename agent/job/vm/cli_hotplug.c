@@ -5,6 +5,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/call/cli_definition.h"
+#include "agent/job/job.h"
 #include "agent/job/vm/cli_disk.h"
 #include "agent/core/model/ha_vm_name.h"
 
@@ -21,7 +22,8 @@ CliHotplugOutcome cli_hotplug_define(const CliLiveVm *vm, const CliDevicePlan *p
     const CliVmHold *hold = vm->hold;
     g_autoptr(GError) why = NULL;
     g_autofree char *hash = NULL;
-    if (!cli_vm_hold_check(hold, error))
+    job_step("changing the definition");
+    if (!cli_vm_hold_check(hold, error) || !job_keep_files(error))
         return CLI_HOTPLUG_UNCHANGED;
     if (cli_definition_change(hold->vm, vm->next_hash, plan->next, FALSE, hold->title, &why)) {
         cli_disk_accept(hold->title, vm->next, plan->next);
@@ -56,7 +58,8 @@ static char *attach(const CliLiveVm *vm, const CliDevicePlan *plan)
         return g_strdup_printf("takes effect at the next start, because %s; run 'hactl vm restart %s' to apply it now",
             plan->waits, typed);
     g_autofree char *mark = plan->started ? cli_definition_store(plan->started, vm->hold->title, &error) : NULL;
-    if (error || !cli_live_attach(vm, plan->attach, mark, &refusal, &error)) {
+    if (error || !job_unfinished("the VM may get the new device only at its next start", &error) ||
+        !cli_live_attach(vm, plan->attach, mark, &refusal, &error)) {
         cli_error_print(error);
         return g_strdup_printf(
             "the running VM may not have it yet; if 'hactl vm diff %s' shows the change, run 'hactl vm restart %s'",
@@ -76,6 +79,7 @@ CliExit cli_hotplug_finish(const CliRun *run, const CliLiveVm *vm, const CliDevi
 {
     const char *name = vm->hold->vm;
     g_autofree char *pending = vm->live ? attach(vm, plan) : NULL;
+    job_settled();
     CliExit exit = pending ? CLI_EXIT_PARTIAL : CLI_EXIT_DONE;
     if (vm->live && !pending) {
         g_autofree char *event = g_strdup_printf("%s was attached to the running VM", what);

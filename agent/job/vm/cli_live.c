@@ -93,8 +93,7 @@ static gboolean read_settled(CliLiveVm *vm, GError **error)
 CliLiveVm *cli_live_open(const char *name, const char *title, GError **error)
 {
     CliLiveVm *vm = g_new0(CliLiveVm, 1);
-    cli_interrupt_catch_all();
-    vm->hold = cli_vm_hold_take(name, title, error);
+    vm->hold = cli_vm_hold_take(name, title, 0, error);
     if (vm->hold && read_settled(vm, error))
         return vm;
     cli_live_free(vm);

@@ -7,6 +7,7 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_view.h"
+#include "agent/job/job.h"
 #include "agent/job/vm/cli_disk_users.h"
 #include "agent/job/pool/cli_volume.h"
 #include "agent/job/pool/cli_volume_record.h"
@@ -178,7 +179,7 @@ static gboolean delete_volumes(const GPtrArray *removals, const GPtrArray *pools
     for (char **path = paths; *path; path++) {
         g_autoptr(GError) error = NULL;
         g_autofree char *what = g_strdup_printf("%s was not deleted", *path);
-        if (cli_volume_remove(pool_of(pools, *path), *path, what, &error) &&
+        if (cli_volume_remove(pool_of(pools, *path), *path, NULL, what, &error) &&
             (!io_overlay_is(*path) || io_overlay_mark(*path, HA_OVERLAY_UNMARKED, NULL, &error)))
             continue;
         cli_error_warn(title, error->message);
@@ -229,9 +230,26 @@ static gboolean check_unchanged(const CliVmHold *hold, GBytes *xml, GError **err
     return now && g_bytes_equal(now, xml);
 }
 
+static gboolean record_volumes(const GPtrArray *removals, gboolean disposable, GError **error)
+{
+    g_auto(GStrv) paths = doomed(removals);
+    for (char **path = paths; *path; path++)
+        if (!job_file(&(HaJobFile){*path, .disposable = disposable}, error))
+            return FALSE;
+    return TRUE;
+}
+
+/* A job has no terminal, so it begins after the last question. */
+static gboolean begin(const char *vm, const CliOptions *options, GError **error)
+{
+    g_autofree char *all = g_strjoinv(" ", options->args);
+    gboolean asks_more = !options->yes && !g_str_equal(vm, options->args[options->n_args - 1]);
+    return asks_more || job_begin(&(JobSpec){options->yes ? all : vm}, error);
+}
+
 char *cli_remove_disks(const char *vm, const CliOptions *options, const char *title, GError **error)
 {
-    g_autoptr(CliVmHold) hold = cli_vm_hold_take(vm, title, error);
+    g_autoptr(CliVmHold) hold = cli_vm_hold_take(vm, title, 0, error);
     g_autoptr(WireResult) result = hold && check_stopped(hold, error) ? cli_client_view(title, error) : NULL;
     g_autoptr(GBytes) xml = result ? cli_definition_fetch(vm, CLI_DEFINITION_WANTED, title, NULL, error) : NULL;
     if (!xml || !check_no_snapshots(hold, xml, error))
@@ -239,12 +257,15 @@ char *cli_remove_disks(const char *vm, const CliOptions *options, const char *ti
     g_autoptr(GPtrArray) pools = cli_pool_all(result->view);
     g_autoptr(GPtrArray) removals = cli_remove_disks_select(xml, pools);
     if (!keep_used(removals, vm, title, error) || (!options->yes && !confirm(vm, removals, title, error)) ||
-        !check_unchanged(hold, xml, error))
+        !begin(vm, options, error) || !check_unchanged(hold, xml, error) || !record_volumes(removals, FALSE, error))
         return NULL;
+    job_step("removing %s and its disks", vm);
     /* Look for users again: the question may have stood for hours, and a new VM may even have this one's name. */
     g_autofree char *removed = remove_vm(hold, options, error);
     g_autofree char *after = g_strdup_printf("%s: the VM was removed", title);
-    if (!removed || !keep_used(removals, NULL, after, error)) {
+    for (guint i = 0; !removed && cli_error_exit(*error) == CLI_EXIT_REFUSED && i < removals->len; i++)
+        job_file_gone(((const CliRemoval *)removals->pdata[i])->path);
+    if (!removed || !keep_used(removals, NULL, after, error) || !record_volumes(removals, TRUE, error)) {
         warn_left(removals, title);
         return NULL;
     }

@@ -2,6 +2,7 @@
 #include "agent/job/vm/cli_snapshot_order.h"
 
 #include "agent/base/io_run.h"
+#include "agent/core/model/ha_job.h"
 #include "agent/job/setup/cli_task.h"
 #include "agent/disk/dk_copy.h"
 #include "agent/setup/su_service.h"
@@ -181,7 +182,7 @@ gboolean cli_task_snapshot_wait(const char *input, GString *output, GError **err
 /* A deletion whose process is killed may have paused the guest. It can be repeated, so systemd does that. */
 static gboolean spawn(const CliSnapshotOrder *order, GError **error)
 {
-    g_autofree char *unit = g_strdup_printf("--unit=hactl-snapshot-%s", order->id);
+    g_autofree char *unit = g_strdup_printf("--unit=hactl-job-%.*s", (int)HA_JOB_ID_CHARS, order->id);
     const char *service[] = {"systemd-run", "--quiet", "--collect", unit,
         g_str_equal(order->act, "delete") ? "--property=Restart=on-abnormal" : "--property=Restart=no",
         "--property=RestartSec=2", "--property=StartLimitBurst=3", "--property=StartLimitIntervalSec=infinity",
@@ -194,7 +195,7 @@ static gboolean spawn(const CliSnapshotOrder *order, GError **error)
     return out != NULL;
 }
 
-gboolean cli_task_snapshot_start(const char *input, GString *output G_GNUC_UNUSED, GError **error)
+gboolean cli_task_snapshot_start(const char *input, GString *output, GError **error)
 {
     g_auto(CliSnapshotOrder) order = {0};
 
@@ -206,5 +207,7 @@ gboolean cli_task_snapshot_start(const char *input, GString *output G_GNUC_UNUSE
         return FALSE;
     }
     g_autofree char *path = dk_copy_run_path(ST_DISK_RUNS, order.id, "order");
+    if (g_file_test(ST_JOB_RUNS, G_FILE_TEST_IS_DIR)) /* else hactld is still that of an earlier version */
+        g_string_append_len(output, order.id, HA_JOB_ID_CHARS);
     return g_file_set_contents(path, input, -1, error) && spawn(&order, error);
 }

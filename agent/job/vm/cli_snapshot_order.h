@@ -6,6 +6,7 @@
  *   hactl snapshot --task "snapshot-start"--> that host: hactl __snapshot ID
  *                  --task "snapshot-wait"---> ...reads the state that it leaves in ST_DISK_RUNS
  *
+ * That process is a job, whose ID the first task returns. The second is polled only with a host of 0.10.0.
  * Order and state are key files. Hosts of different versions exchange them, so keys are only ever added.
  */
 #ifndef CLI_SNAPSHOT_ORDER_H

@@ -4,6 +4,7 @@
 #include "agent/base/io_run.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
+#include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/call/cli_verdict.h"
 #include "agent/cli/cli_view.h"
@@ -11,6 +12,7 @@
 #include "agent/core/model/ha_size.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/io/io_conf.h"
+#include "agent/job/job.h"
 #include "agent/migrate/mig_address.h"
 #include "agent/migrate/mig_take.h"
 #include "agent/setup/su_host.h"
@@ -29,8 +31,14 @@ static void on_progress(const MigSample *sample, gpointer data G_GNUC_UNUSED)
 
     if (interrupt.fd >= 0 && poll(&interrupt, 1, 0) > 0)
         g_atomic_int_set(&stop, 1);
+    job_progress(cli_format_share(sample->processed_bytes, sample->total_bytes));
     if (isatty(STDERR_FILENO) && sample->total_bytes)
         fprintf(stderr, "\r%5.1f %%", 100.0 * (double)sample->processed_bytes / (double)sample->total_bytes);
+}
+
+static gboolean will_create(const char *path, GError **error)
+{
+    return job_file(&(HaJobFile){(char *)path}, error);
 }
 
 static gboolean refuse(GError **error, char *why)
@@ -120,16 +128,21 @@ gboolean cli_take(const CliRun *run, const char *vm, GError **error)
         .certified = host,
         .stop = &stop,
         .progress = on_progress,
+        .will_create = will_create,
     };
     g_auto(MigTakeLeft) left = {0};
 
     if (geteuid() != 0)
         return refuse(error, g_strdup("--from-uri requires root, to access libvirt on both hosts"));
-    if (!is_wanted(run, vm, error))
+    if (!is_wanted(run, vm, error) || !job_begin(&(JobSpec){vm}, error) ||
+        !job_unfinished("the VM is not in the cluster; 'virsh list' on both hosts shows where it is", error))
         return FALSE;
+    job_step("migrating the VM to this host");
     gboolean ok = mig_take(&take, &left, error);
     if (isatty(STDERR_FILENO))
         fputs("\r", stderr);
+    if (!ok && !left.unsettled)
+        job_settled();
     if (!ok) {
         g_prefix_error(error, "vm add %s: ", vm);
         return FALSE;

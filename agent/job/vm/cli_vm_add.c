@@ -7,6 +7,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_group.h"
+#include "agent/job/job.h"
 #include "agent/job/vm/cli_cpu.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/cli/call/cli_follow.h"
@@ -118,6 +119,9 @@ gboolean cli_vm_add(const CliOptions *options, GBytes *xml, const char *title, C
         g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED, "%s: interrupted before the VM was added", title);
         return FALSE;
     }
+    job_step("adding the VM to the cluster");
+    if (!job_keep_files(error))
+        return FALSE;
     if (!add(options, xml, title, &why)) {
         added->state = cli_vm_add_state_after(why);
         if (added->state == CLI_VM_ADD_NO && xml && is_listed(xml, added->name, title))
@@ -126,6 +130,7 @@ gboolean cli_vm_add(const CliOptions *options, GBytes *xml, const char *title, C
         return FALSE;
     }
     added->state = CLI_VM_ADD_YES;
+    job_settled();
     if (options->cpu && !xml && !cli_cpu_change(added->name, options->cpu, title, error)) {
         g_prefix_error(error, "the VM was added, but its CPU model was not changed: ");
         return FALSE;

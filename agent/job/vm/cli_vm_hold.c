@@ -100,14 +100,23 @@ static gboolean ask_leader(const CliVmHold *hold, gboolean again, gboolean relea
     return cli_client_request(&request, NULL, hold->title, error);
 }
 
+static void release(CliVmHold *hold)
+{
+    if (hold->fd < 0)
+        return;
+    close(hold->fd);
+    hold->fd = -1;
+    ask_leader(hold, FALSE, TRUE, NULL); /* if this fails, the host's next report tells the leader */
+}
+
 static char *storage_move(const char *vm)
 {
-    g_autoptr(DkCopy) job = dk_copy_read(ST_DISK_COPIES, vm, NULL);
+    g_autoptr(DkCopy) copy = dk_copy_read(ST_DISK_COPIES, vm, NULL);
     g_autofree char *typed = ha_vm_name_typed(vm);
-    return job ? g_strdup_printf("disk %s is being moved to %s; wait until 'hactl storage list' no longer shows the "
-                                 "copy, or cancel it with 'hactl storage cancel %s'",
-                     job->disk, job->to, typed)
-               : NULL;
+    return copy ? g_strdup_printf("disk %s is being moved to %s; wait until 'hactl storage list' no longer shows the "
+                                  "copy, or cancel it with 'hactl storage cancel %s'",
+                      copy->disk, copy->to, typed)
+                : NULL;
 }
 
 static gboolean is_unknown(const Hactl__View *view, const char *name)
@@ -154,34 +163,64 @@ static gboolean locate(const CliVmHold *hold, gboolean again, char **ret_node, g
     return TRUE;
 }
 
-/* So that a command can directly follow 'hactl vm stop'. */
-static gboolean locate_settled(CliVmHold *hold, GError **error)
+static gboolean pacemaker_works(const CliVmHold *hold)
 {
-    gint64 until_ms = cli_interrupt_now_ms() + (gint64)SETTLE_S * 1000;
-    g_autoptr(CliBusy) busy = cli_busy_new(hold->title, SETTLE_S);
+    g_autoptr(WireResult) result = cli_client_view_now(hold->title, NULL); /* the next attempt reports a failure */
+    const Hactl__ViewVm *vm = result ? cli_view_vm(result->view, hold->vm) : NULL;
+    return vm && vm->unsettled;
+}
 
-    for (;;) {
+/* A refusal is tried again for @patience_s, and for longer while Pacemaker works on the VM, so that a command can
+ * directly follow 'hactl vm stop'. That work may have ended just after the refusal. */
+static gboolean retry(
+    CliVmHold *hold, gboolean (*attempt)(CliVmHold *hold, GError **error), guint patience_s, GError **error)
+{
+    gint64 begun_ms = cli_interrupt_now_ms();
+    g_autoptr(CliBusy) busy = cli_busy_new(hold->title, MAX(patience_s, SETTLE_S));
+    for (gboolean worked = TRUE;;) {
         g_autoptr(GError) why = NULL;
-        if (locate(hold, FALSE, &hold->node, &hold->paused, &why))
+        if (attempt(hold, &why))
             return TRUE;
-        gint64 now_ms = cli_interrupt_now_ms();
-        if (!strstr(why->message, HA_VM_HOLD_UNSETTLED) || now_ms >= until_ms ||
+        gint64 now_ms = cli_interrupt_now_ms(), limit_s = MAX(patience_s, worked ? SETTLE_S : 0);
+        worked = pacemaker_works(hold);
+        if (cli_error_exit(why) != CLI_EXIT_REFUSED || now_ms - begun_ms >= limit_s * 1000 ||
             !cli_interrupt_pause(now_ms + POLL_MS)) {
             g_propagate_error(error, g_steal_pointer(&why));
             return FALSE;
         }
-        cli_busy_with(busy, "Pacemaker to finish its work on the VM");
+        cli_busy_with(busy, worked ? "Pacemaker to finish its work on the VM" : NULL);
     }
 }
 
-CliVmHold *cli_vm_hold_take(const char *vm, const char *title, GError **error)
+static gboolean take(CliVmHold *hold, GError **error)
+{
+    if (!lock(hold, error))
+        return FALSE;
+    if (locate(hold, FALSE, &hold->node, &hold->paused, error))
+        return TRUE;
+    release(hold); /* or two commands that wait would refuse each other */
+    return FALSE;
+}
+
+static gboolean check(CliVmHold *hold, GError **error)
+{
+    return cli_vm_hold_check(hold, error);
+}
+
+gboolean cli_vm_hold_stopped(CliVmHold *hold, guint patience_s, GError **error)
+{
+    g_clear_pointer(&hold->node, g_free);
+    return retry(hold, check, patience_s, error);
+}
+
+CliVmHold *cli_vm_hold_take(const char *vm, const char *title, guint patience_s, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view(title, error);
     if (!result || !cli_view_check_vm(result->view, vm, error))
         return NULL;
     CliVmHold *hold = g_new0(CliVmHold, 1);
     *hold = (CliVmHold){.vm = g_strdup(vm), .title = g_strdup(title), .self = g_strdup(result->view->self), .fd = -1};
-    if (accept_unless(hold, outdated_host(result->view), error) && lock(hold, error) && locate_settled(hold, error))
+    if (accept_unless(hold, outdated_host(result->view), error) && retry(hold, take, patience_s, error))
         return hold;
     cli_vm_hold_free(hold);
     return NULL;
@@ -218,10 +257,7 @@ void cli_vm_hold_free(CliVmHold *hold)
 {
     if (!hold)
         return;
-    if (hold->fd >= 0) {
-        close(hold->fd);
-        ask_leader(hold, FALSE, TRUE, NULL); /* if this fails, the host's next report tells the leader */
-    }
+    release(hold);
     g_free(hold->vm);
     g_free(hold->title);
     g_free(hold->self);

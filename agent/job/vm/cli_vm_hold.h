@@ -29,13 +29,17 @@ typedef struct {
 /**
  * cli_vm_hold_take - hold a VM that is either on a host, or stopped and meant to be. Needs root.
  * @title: the command as it was typed, "vm disk add web1": for errors, and for those who have to wait.
+ * @patience_s: for how long to try again after a refusal.
  *
  * Read the VM's definition afterwards, not before. This function and the next wait for up to two minutes while the VM's
  * state is unknown; this one also for up to 30 s while Pacemaker finishes a start or stop.
  * Returns: (transfer full); NULL with a CLI_ERROR: no such VM; it is being migrated, started, stopped or changed; a
  * storage move is under way; a host runs a hactl that would not respect the hold.
  */
-CliVmHold *cli_vm_hold_take(const char *vm, const char *title, GError **error);
+CliVmHold *cli_vm_hold_take(const char *vm, const char *title, guint patience_s, GError **error);
+
+/** cli_vm_hold_stopped - the command has stopped the VM: wait until Pacemaker has finished that. */
+gboolean cli_vm_hold_stopped(CliVmHold *hold, guint patience_s, GError **error);
 
 /** cli_vm_hold_check - does the hold still stand, and is the VM still on hold->node, or still stopped?
  * Returns: FALSE with a CLI_ERROR. */

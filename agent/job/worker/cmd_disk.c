@@ -35,39 +35,39 @@ static gboolean publish(const char *xml, GError **error)
 }
 
 /* Returns: (transfer full); NULL: it was cancelled, which is no event. */
-static char *end_text(const DkCopy *job, const DkState *end)
+static char *end_text(const DkCopy *copy, const DkState *end)
 {
     if (end->kind == DK_STATE_FAILED)
-        return g_strdup_printf("storage move of disk %s failed: %s", job->disk, end->why);
+        return g_strdup_printf("storage move of disk %s failed: %s", copy->disk, end->why);
     if (end->kind != DK_STATE_MOVED)
         return NULL;
     if (end->where == NULL)
-        return g_strdup_printf("disk %s was moved from %s to %s", job->disk, job->from, job->to);
-    return g_strdup_printf("disk %s was moved to %s; the old image is %s", job->disk, job->to, end->where);
+        return g_strdup_printf("disk %s was moved from %s to %s", copy->disk, copy->from, copy->to);
+    return g_strdup_printf("disk %s was moved to %s; the old image is %s", copy->disk, copy->to, end->where);
 }
 
-static gboolean forget(const DkCopy *job, const DkState *end)
+static gboolean forget(const DkCopy *copy, const DkState *end)
 {
-    g_autofree char *text = end_text(job, end);
+    g_autofree char *text = end_text(copy, end);
     const char *words[] = {
-        "drop", job->vm, job->id, text, job->by, end->kind == DK_STATE_FAILED ? job->node : NULL, NULL};
+        "drop", copy->vm, copy->id, text, copy->by, end->kind == DK_STATE_FAILED ? copy->node : NULL, NULL};
     g_autoptr(WireResult) result = cli_disk_order(NULL, words, "recording the end of the disk copy", NULL);
     return result != NULL;
 }
 
 /* When an old job is taken up again, the pool may be gone, or the volume's name may be another VM's. */
-static gboolean set_aside(const DkCopy *job, char **ret_where, GError **error)
+static gboolean set_aside(const DkCopy *copy, char **ret_where, GError **error)
 {
     const char *title = "renaming the old volume";
     g_autoptr(WireResult) result = cli_client_view(title, error);
-    g_autoptr(HaPoolSpec) pool = result ? cli_pool_of_path_in(result->view, job->from_address) : NULL;
+    g_autoptr(HaPoolSpec) pool = result ? cli_pool_of_path_in(result->view, copy->from_address) : NULL;
     g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
-    if (!pool || !places || dk_snapshot_user(places, job->uuid, job->from_address))
+    if (!pool || !places || dk_snapshot_user(places, copy->uuid, copy->from_address))
         return result != NULL;
-    return cli_lvm_volume_set_aside(title, pool, job->from_address, ret_where, error);
+    return cli_lvm_volume_set_aside(title, pool, copy->from_address, ret_where, error);
 }
 
-static CliExit run_job(const char *vm, GError **error)
+static CliExit run_copy(const char *vm, GError **error)
 {
     static const DkRunOutside outside = {publish, forget, set_aside, cli_disk_record_former, &stop_asked};
     struct sigaction action = {.sa_handler = on_term, .sa_flags = SA_RESTART};
@@ -78,19 +78,19 @@ static CliExit run_job(const char *vm, GError **error)
 }
 
 /* The other hosts know of it before it is begun: should this one be lost, one of them clears up. */
-static gboolean tell_others(const DkCopy *job, GError **error)
+static gboolean tell_others(const DkCopy *copy, GError **error)
 {
-    g_autofree char *text = dk_copy_note(job);
+    g_autofree char *text = dk_copy_note(copy);
     const char *words[] = {"keep", text, NULL};
     g_autoptr(WireResult) result = cli_disk_order(NULL, words, "registering the disk copy", error);
     return result != NULL;
 }
 
 /* Either may be a former disk. The VM must be able to fail over with both, whenever its definition changes. */
-static gboolean use_both(const DkCopy *job, GError **error)
+static gboolean use_both(const DkCopy *copy, GError **error)
 {
-    g_autofree char *from = io_former_entry(job->from, NULL), *to = io_former_entry(job->to, NULL);
-    return cli_disk_record_former(job->uuid, (const char *const[]){from, to, NULL}, error);
+    g_autofree char *from = io_former_entry(copy->from, NULL), *to = io_former_entry(copy->to, NULL);
+    return cli_disk_record_former(copy->uuid, (const char *const[]){from, to, NULL}, error);
 }
 
 static CliExit fail(const GError *why, GError **error)
@@ -126,14 +126,14 @@ static CliExit begin(char *const *args, GError **error)
     };
     g_autoptr(GString) remarks = g_string_new(NULL);
     g_autoptr(GError) why = NULL;
-    g_autoptr(DkCopy) job = dk_begin(&wish, remarks, &why);
-    if (job && !(use_both(job, &why) && tell_others(job, &why))) {
-        dk_begin_undo(job);
-        g_clear_pointer(&job, dk_copy_free);
+    g_autoptr(DkCopy) copy = dk_begin(&wish, remarks, &why);
+    if (copy && !(use_both(copy, &why) && tell_others(copy, &why))) {
+        dk_begin_undo(copy);
+        g_clear_pointer(&copy, dk_copy_free);
     }
-    if (!job)
+    if (!copy)
         return fail(why, error);
-    g_autofree char *text = dk_copy_format(job);
+    g_autofree char *text = dk_copy_format(copy);
     fputs(remarks->str, stderr);
     fputs(text, stdout);
     return CLI_EXIT_DONE;
@@ -157,7 +157,7 @@ static CliExit cmd_disk(CliRun *run, GError **error)
     if (!cli_setup_root("__disk", error))
         return CLI_EXIT_PERMISSION;
     if (g_str_equal(args[0], "run") && run->options.n_args == 2)
-        return run_job(args[1], error);
+        return run_copy(args[1], error);
     if (g_str_equal(args[0], "plan") && run->options.n_args == 4)
         return plan_all(args[1], args[2], args[3], error);
     if (g_str_equal(args[0], "reach") && run->options.n_args == 2)

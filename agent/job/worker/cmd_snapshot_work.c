@@ -3,6 +3,7 @@
 #include "agent/cli/line/cli_verb.h"
 
 #include "agent/cli/cli_view.h"
+#include "agent/job/job.h"
 #include "agent/job/setup/cli_setup.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/job/vm/cli_disk.h"
@@ -24,11 +25,11 @@
 #include "agent/wire/wire_text.h"
 
 #include <string.h>
+#include <stdio.h>
 
 #define POLL_US 100000UL
-#define RETRY_US 500000UL
-#define SETTLE_US ((gint64)10 * G_USEC_PER_SEC) /* Pacemaker ends a start or stop somewhat after the VM shows it */
-#define STOP_US ((gint64)120 * G_USEC_PER_SEC)
+#define SETTLE_S 10U /* for the command before this one to end */
+#define STOP_S 120U
 #define FIRMWARE_US ((gint64)30 * G_USEC_PER_SEC)
 
 typedef struct {
@@ -51,6 +52,7 @@ static gboolean read_definition(gpointer data, DkNext *ret_next, char **ret_xml,
 
 static gboolean publish(gpointer data G_GNUC_UNUSED, const char *xml, GError **error)
 {
+    job_step("updating the definition");
     g_autoptr(GBytes) bytes = g_bytes_new(xml, strlen(xml));
     g_autofree char *hash = cli_definition_store(bytes, "storing the new definition", error);
 
@@ -151,6 +153,7 @@ static void progress(gpointer data, const char *text)
         return;
     g_free(job->told);
     job->told = g_strdup(text);
+    job_step("%s", text);
     cli_snapshot_state_tell(job->order->id, &(CliSnapshotState){.text = job->told});
 }
 
@@ -222,11 +225,8 @@ static gboolean stop(gpointer data, GError **error)
     g_autofree char *text = set_role(job, HA_REQUEST_VM_STOP, others == NULL, "stopping the VM", error);
     if (text == NULL)
         return FALSE;
-    g_clear_pointer(&job->hold->node, g_free);
     /* The stop goes on until the other hosts have the firmware state. If it does not end, the revert says so. */
-    gint64 until_us = g_get_monotonic_time() + STOP_US;
-    while (!cli_vm_hold_check(job->hold, NULL) && g_get_monotonic_time() < until_us)
-        g_usleep(RETRY_US);
+    cli_vm_hold_stopped(job->hold, STOP_S, NULL);
     return TRUE;
 }
 
@@ -315,30 +315,13 @@ static CliExit exit_of(const GError *error)
     return g_error_matches(error, DK_COPY_ERROR, DK_COPY_ERROR_UNKNOWN) ? CLI_EXIT_UNKNOWN : cli_error_exit(error);
 }
 
-static CliVmHold *take_hold(const CliSnapshotOrder *order, GError **error)
-{
-    gint64 until_us = g_get_monotonic_time() + SETTLE_US;
-
-    for (;;) {
-        g_autoptr(GError) why = NULL;
-        CliVmHold *hold = cli_vm_hold_take(order->vm, order->title, &why);
-        if (hold)
-            return hold;
-        if (cli_error_exit(why) != CLI_EXIT_REFUSED || g_get_monotonic_time() > until_us) {
-            g_propagate_error(error, g_steal_pointer(&why));
-            return NULL;
-        }
-        g_usleep(RETRY_US);
-    }
-}
-
 /* A failure is an event, since the admin may no longer be waiting. Returns: (transfer full) the result. */
 static char *hold_and_act(Job *job, GError **error)
 {
     const CliSnapshotOrder *order = job->order;
     g_autoptr(GError) why = NULL;
 
-    job->hold = take_hold(order, error);
+    job->hold = cli_vm_hold_take(order->vm, order->title, SETTLE_S, error);
     char *text = job->hold ? act(job, &why) : NULL;
     g_clear_pointer(&job->hold, cli_vm_hold_free);
     if (why == NULL)
@@ -379,6 +362,30 @@ static char *rescan_and_start(Job *job, GError **error)
     return where ? g_strconcat(text, "; ", where, NULL) : NULL;
 }
 
+static gboolean should_run(const char *name)
+{
+    g_autoptr(WireResult) result = cli_client_view(name, NULL); /* job_begin() reports a failure */
+    const Hactl__ViewVm *vm = result ? cli_view_vm(result->view, name) : NULL;
+    return vm && vm->wanted_running;
+}
+
+static gboolean begin(const CliSnapshotOrder *order, GError **error)
+{
+    gboolean forgets = g_str_equal(order->act, "forget"), reverts = g_str_equal(order->act, "revert");
+    const char *act = forgets ? "delete" : order->act;
+    g_autoptr(GStrvBuilder) words = g_strv_builder_new();
+    g_strv_builder_add_many(words, "snapshot", act, forgets ? "--keep-files" : order->later ? "--force" : NULL, NULL);
+    if (reverts && (order->start || should_run(order->vm)))
+        g_strv_builder_add(words, "--start");
+    g_strv_builder_add_many(words, "--", order->vm, *order->name ? order->name : NULL, NULL);
+    g_auto(GStrv) resume = g_strv_builder_end(words);
+    g_autofree char *command = g_strconcat("snapshot ", act, NULL);
+    g_autofree char *topic = g_strjoin(" ", "snapshot", order->vm, order->name, NULL);
+    const JobSpec spec = {order->vm, .topic = topic, .flags = JOB_UNCANCELABLE, .resume = (const char *const *)resume,
+        .id = order->id, .command = command, .user = order->by};
+    return job_begin(&spec, error);
+}
+
 static CliExit cmd_snapshot_work(CliRun *run, GError **error)
 {
     g_auto(CliSnapshotOrder) order = {0};
@@ -393,13 +400,15 @@ static CliExit cmd_snapshot_work(CliRun *run, GError **error)
         io_mount_is_shared, others, stop, cli_disk_record_former, &job};
     job.work = (DkSnapshotOrder){.cluster = &cluster, .vm = order.vm, .name = order.name, .remarks = remarks};
     gboolean refused = g_str_equal(order.act, "rescan") && is_start_refused(order.vm);
-    g_autofree char *text = refused ? rescan_and_start(&job, error) : hold_and_act(&job, error);
+    g_autofree char *text = begin(&order, error) ? (refused ? rescan_and_start : hold_and_act)(&job, error) : NULL;
     const CliSnapshotState end = {.over = TRUE,
         .exit = text ? CLI_EXIT_DONE : cli_error_exit(*error),
         .text = text ? text : (*error)->message,
         .remarks = remarks->str};
     cli_snapshot_state_tell(order.id, &end);
-    g_printerr("%s", remarks->str); /* for the journal */
+    g_printerr("%s", remarks->str); /* for the log */
+    if (text)
+        printf("%s: %s\n", order.vm, text);
     g_free(job.told);
     g_clear_pointer(&job.others, hk_places_free);
     return end.exit;
@@ -411,5 +420,6 @@ const CliVerb cmd_verb_internal_snapshot = {
     .arguments = "ID",
     .args_min = 1,
     .args_max = 1,
+    .job = CLI_JOB_ATTACHED,
     .run = cmd_snapshot_work,
 };

@@ -47,7 +47,7 @@ take() { # NAME STAMP
 }
 assert_list() { [[ $(snapshots_of snap | xargs) == "$*" ]] || fail "the snapshots are '$(snapshots_of snap | xargs)', not '$*'"; }
 has_state() { [[ $(snapshots_of snap ".state == \"$2\"") == *"$1"* ]]; }
-is_gone() { [[ -z $(snapshots_of snap ".name == \"$1\"") ]] && on "$HOME_HOST" sh -c '! systemctl list-units --no-legend "hactl-snapshot-*" | grep .'; }
+is_gone() { [[ -z $(snapshots_of snap ".name == \"$1\"") ]] && on "$HOME_HOST" sh -c '! systemctl list-units --no-legend "hactl-job-*" | grep .'; }
 # An overlay and its mark count as one.
 files() { as_qemu "$(vm_node snap)" ls -A -I .hactl-heartbeat "$POOL" | sed -E 's/^\.(.*)\.hactl-current$/\1/' | sort -u; }
 assert_files() { [[ $(files | wc -l) == "$1" ]] || fail "not $1 files: $(files | xargs)"; }
@@ -79,7 +79,7 @@ stalled() {
     wait "$command" || status=$?
     ((status == 130)) || fail "Ctrl-C ended it with $status: $(<"$WORK/stalled")"
 }
-kill_work() { on "$HOME_HOST" systemctl kill --signal KILL 'hactl-snapshot-*'; }
+kill_work() { on "$HOME_HOST" systemctl kill --signal KILL 'hactl-job-*'; }
 
 part_life() {
     new_vm

@@ -132,7 +132,7 @@ static void bad_input_leaves_no_file(void **state)
     assert_fails(cli_volume_create(pool, "a", "vda", MIB << 36, "t", &error) != NULL, &error, "in total");
     assert_fails(cli_volume_room(pool, MIB << 36, "t", &error), &error, "not enough space");
     g_autofree char *outside = g_build_filename(pool->path, "..", "base", NULL);
-    assert_fails(cli_volume_remove(pool, outside, "t", &error), &error, "not in pool");
+    assert_fails(cli_volume_remove(pool, outside, NULL, "t", &error), &error, "not in pool");
     assert_int_equal(count_images(), 0);
 }
 

@@ -12,6 +12,7 @@
 #include <cmocka.h>
 
 #include "agent/wire/wire_manifest.h"
+#include "agent/wire/wire_job.h"
 #include "agent/wire/wire_note.h"
 #include "agent/wire/wire_pool.h"
 #include "agent/wire/wire_report.h"
@@ -27,10 +28,13 @@ typedef struct {
 } Place;
 
 static const WireType wire_transfer = {NULL, &ha_transfer_record, &hactl__transfer__descriptor};
+static const WireType wire_job_file = {NULL, &ha_job_file_record, &hactl__job_file__descriptor};
 
 static const Place places[] = {
     {"event.json", {NULL}, &wire_note, .nullable = {"reason", "value"}},
     {"group.json", {NULL}, &wire_group},
+    {"job-record.json", {NULL}, &wire_job},
+    {"job-record.json", {"properties", "files", "items"}, &wire_job_file},
     {"node.json", {NULL}, &wire_report, .may_be_absent = TRUE},
     {"node.json", {"properties", "storage", "items"}, &wire_pool},
     {"transfer.json", {NULL}, &wire_transfer, .may_be_absent = TRUE},

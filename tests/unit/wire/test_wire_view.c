@@ -117,7 +117,7 @@ static HaConfig *config_new(guint nodes)
 static WireResult *view_of(const HaCore *core, gboolean last)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(GBytes) frame = wire_view_build(core, NOW_S, last);
+    g_autoptr(GBytes) frame = wire_view_build(core, NULL, NOW_S, last);
     gsize len = 0;
     const guint8 *payload = sample_payload(frame, &len);
     WireResult *result = wire_result_decode(payload, len, &error);
@@ -437,7 +437,7 @@ static gdouble build_ms(guint vms, guint rounds)
         hear_report(core, reports[i], NOW_MS);
     clock_t since = clock();
     for (guint i = 0; i < rounds; i++) {
-        g_autoptr(GBytes) frame = wire_view_build(core, NOW_S, TRUE);
+        g_autoptr(GBytes) frame = wire_view_build(core, NULL, NOW_S, TRUE);
         assert_true(g_bytes_get_size(frame) > 100 * vms);
     }
     return (gdouble)(clock() - since) * 1000 / CLOCKS_PER_SEC / rounds;

@@ -1,0 +1,9 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* job_cleanup - what an interrupted job has left. */
+#pragma once
+
+#include "agent/core/model/ha_job.h"
+
+/** job_cleanup - delete its disposable volumes unless they are in use, and name those that stay.
+ * @ask: have the admin confirm a deletion. */
+gboolean job_cleanup(const HaJob *job, gboolean ask, const char *title, GError **error);
