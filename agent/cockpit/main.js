@@ -8,6 +8,7 @@ import { fencing } from "./fencing.js";
 import { assign, groupDelete, groupEdit, groupNew } from "./group-change.js";
 import { groups } from "./groups.js";
 import { host, hosts } from "./host.js";
+import { job, jobs } from "./jobs.js";
 import { lose, loseSite } from "./lose.js";
 import { cluster, merge } from "./model.js";
 import { overview } from "./overview.js";
@@ -28,6 +29,7 @@ const TABS = {
     storage: { storage },
     fencing: { fencing },
     updates: { updates, update },
+    jobs: { jobs, job },
     events: { events, failover },
 };
 const SILENT_MS = 6000; // a line comes every 2 s
@@ -71,7 +73,7 @@ function silence() {
 /* ---- drawing ---- */
 
 const tabOf = path => Object.keys(TABS).find(name => Object.keys(TABS[name]).includes(path[0])) || "";
-const tabs = () => Object.entries({ "": _("Overview"), vms: _("VMs"), hosts: _("Hosts"), groups: _("Groups"), storage: _("Storage"), fencing: _("Fencing"), updates: _("Updates"), events: _("Events") })
+const tabs = () => Object.entries({ "": _("Overview"), vms: _("VMs"), hosts: _("Hosts"), groups: _("Groups"), storage: _("Storage"), fencing: _("Fencing"), updates: _("Updates"), jobs: _("Jobs"), events: _("Events") })
     .map(([name, text]) => el("a", { href: `#/${name}`, "aria-current": tabOf(at().path) === name && "page" }, text));
 const roles = () => ({ viewer: _("you have read-only access"), operator: _("you are an operator"), admin: _("you are an administrator") });
 
@@ -134,7 +136,7 @@ function told(line, first) {
     trouble = "";
     status = merge(first ? null : status, line);
     model = cluster(status);
-    if (line.events && !first)
+    if ((line.events || line.jobs) && !first)
         outdate();
     if (Object.keys(line).some(member => member !== "time_s") || status.time_s - drawn_s >= AGES_S)
         drawSoon();

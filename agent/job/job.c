@@ -282,6 +282,8 @@ gboolean job_begin(const JobSpec *spec, GError **error)
     own.clock_s += result->view->time_s - now_s();
     own.daemon_started = daemon_started();
     g_autoptr(HaJob) job = record_new(spec, result->view->self);
+    g_autoptr(HaJob) unread = io_job_read(ST_JOB_RUNS, job->id, NULL), stored = io_job_read(ST_JOBS, job->id, NULL);
+    own.resumed |= unread || stored; /* systemd has restarted the worker */
     if (!lock_log(job->id, error))
         return FALSE;
     own.job = g_steal_pointer(&job);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_sbd.h"
 #include "agent/setup/su_layout.h"
 #include "agent/setup/su_lines.h"
 #include "agent/setup/su_quorum.h"
@@ -11,7 +12,6 @@
 #define TIMEOUT_MAX_MS 150000u /* and of 2 min, its longest */
 #define REPLY_MS 1000u         /* for qnetd's decision to reach corosync */
 #define SBD_DEFAULT_S 5u
-#define SBD_MARGIN_S 5u /* without a disk, sbd has to notice the loss of quorum after sync_timeout */
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
 SuServerTimes su_server_times(guint detect_ms)
@@ -222,9 +222,8 @@ gboolean su_server_judge_reply(const SuServerPlan *plan, const char *reply, char
 static gboolean judge_sbd(const SuServerPlan *plan, const char *node, const char *facts, GError **error)
 {
     g_autofree char *timeout = su_server_value(facts, "SBD_WATCHDOG_TIMEOUT");
-    g_autofree char *disk = su_server_value(facts, "SBD_DEVICE");
     guint64 has_s = timeout && *timeout ? g_ascii_strtoull(timeout, NULL, 10) : SBD_DEFAULT_S;
-    guint needs_s = (plan->times.sync_timeout_ms + 999) / 1000 + (disk && *disk ? 0 : SBD_MARGIN_S);
+    guint needs_s = ha_sbd_timeout_min(&(HaRing){.sync_ms = plan->times.sync_timeout_ms});
     if (has_s >= needs_s)
         return TRUE;
     g_set_error(error, SU_ERROR, SU_ERROR_HOST,

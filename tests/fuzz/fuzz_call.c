@@ -49,6 +49,9 @@ static void is_complete(const WireCall *call)
     case HACTL__CALL_KIND__CALL_LAYOUT:
         g_assert(call->request == NULL && call->xml == NULL && call->vm == NULL && call->layout != NULL);
         return;
+    case HACTL__CALL_KIND__CALL_JOB:
+        g_assert(call->job != NULL);
+        return;
     case HACTL__CALL_KIND__CALL_TASK:
         g_assert(call->request == NULL && call->vm == NULL && call->task != NULL);
         return;
@@ -56,6 +59,7 @@ static void is_complete(const WireCall *call)
         g_assert(call->request == NULL && call->vm == NULL && call->disk_order->words[0] != NULL);
         return;
     case HACTL__CALL_KIND__CALL_BASELINE:
+    case HACTL__CALL_KIND__CALL_JOB_SYNC:
     case HACTL__CALL_KIND__CALL_WHO:
     case HACTL__CALL_KIND__CALL_NOTIFY_TEST:
         g_assert(call->request == NULL && call->xml == NULL && call->vm == NULL);

@@ -271,6 +271,14 @@ static char *revert(Job *job, GError **error)
     return where ? g_strconcat(text, "; ", where, NULL) : NULL;
 }
 
+static char *delete_snapshot(const Job *job, GError **error)
+{
+    if (!dk_snapshot_delete(&job->work, error) && job_is_resumed() &&
+        g_error_matches(*error, DK_COPY_ERROR, DK_COPY_ERROR_UNKNOWN))
+        g_clear_error(error);
+    return *error ? NULL : conclude(job, "was deleted");
+}
+
 static char *rescan(const Job *job, GError **error)
 {
     char *text = dk_snapshot_rescan(&job->work, job->order->use, error);
@@ -297,7 +305,7 @@ static char *act(Job *job, GError **error)
     if (g_str_equal(word, "rescan"))
         return rescan(job, error);
     if (g_str_equal(word, "delete"))
-        return dk_snapshot_delete(&job->work, error) ? conclude(job, "was deleted") : NULL;
+        return delete_snapshot(job, error);
     if (g_str_equal(word, "forget"))
         return dk_snapshot_forget(&job->work, error) ? conclude(job, "was removed from the list; its files were kept")
                                                      : NULL;

@@ -317,6 +317,7 @@ part_squash() {
     assert_intact 0
 }
 
+source "$CASES/jobs_lib.sh"
 source "$CASES/machines_lvm_lib.sh"
 source "$CASES/machines_memory_lib.sh"
 source "$CASES/machines_postcopy_lib.sh"

@@ -60,19 +60,41 @@ cut_host() {
     lose "host cut off" lab cut "$FROM" cluster
 }
 
+add_server() {
+    for host in $(hosts); do expect 0 on "$host" apt-get -qq install -y corosync-qdevice; done
+    expect 0 hactl quorum server add 10.73.0.100
+}
+
 part_watchdog_on() {
     begin lun1
     if ! hactl quorum status --json | grep -q 10.73.0.100; then
         all_fenced_by only-bmc >/dev/null || fail "a BMC alone must not count as surviving a power loss"
         expect 5 hactl fence watchdog enable
         expect_err 'hactl quorum server add'
-        for host in $(hosts); do expect 0 on "$host" apt-get -qq install -y corosync-qdevice; done
-        expect 0 hactl quorum server add 10.73.0.100
+        add_server
     fi
     expect 5 hactl fence watchdog enable
     expect_err 'only one link'
     watchdog_command watchdog enable --force
     expect 5 hactl disarm --for 5m
+}
+
+# The job loses its terminal, then its worker while a host is drained. The other host resumes it, and restarts its own services.
+part_watchdog_job() {
+    begin lun1
+    local VICTIM=$FROM pid
+    if ! hactl quorum status --json | grep -q 10.73.0.100; then add_server; fi
+    job_start sbd 5 hactl fence watchdog enable --force --watchdog-timeout 60s
+    until_true 900 "a host is drained" job_stands sbd
+    job_hang_up sbd
+    pid=$(job_pid sbd) || fail "the job has ended: $(on "$VICTIM" cat /run/sbd.out)"
+    on "$VICTIM" kill -KILL "$pid"
+    until_true 120 "status says that fencing is off" job_problem sbd '.text | contains("watchdog fencing is off")'
+    job_remedy sbd
+    until_true 120 "the watchdog fences" all_fenced_by watchdog
+    until_true 120 "both hosts are in service" in_service
+    until_true 120 "all jobs have ended" no_open_jobs
+    assert_intact 0
 }
 
 part_watchdog_cord_bmc() { pull_cord; }
@@ -148,7 +170,7 @@ part_watchdog_off() {
 
 part_watchdog() {
     local step
-    for step in on cord_bmc alone cut freeze disk cut cord freeze test join shutdown off; do
+    for step in on cord_bmc alone cut freeze disk cut cord freeze test join shutdown off job; do
         say "watchdog_$step"
         "part_watchdog_$step"
     done

@@ -123,8 +123,8 @@ static void hosts_are_judged(void **state G_GNUC_UNUSED)
         {"a", HOST, TRUE, "timeout of 5 s"},
         {"a", HOST "SBD_WATCHDOG_TIMEOUT=9\nSBD_DEVICE=\"\"\n", TRUE, "at least 10 s"},
         {"a", HOST "SBD_WATCHDOG_TIMEOUT=\"10\"\n", TRUE, NULL},
-        {"a", HOST "SBD_WATCHDOG_TIMEOUT=5\nSBD_DEVICE=/dev/s\n", TRUE, NULL},
-        {"a", HOST "SBD_WATCHDOG_TIMEOUT=3\nSBD_DEVICE=/dev/s\n", TRUE, "at least 5 s"},
+        {"a", HOST "SBD_WATCHDOG_TIMEOUT=10\nSBD_DEVICE=/dev/s\n", TRUE, NULL},
+        {"a", HOST "SBD_WATCHDOG_TIMEOUT=5\nSBD_DEVICE=/dev/s\n", TRUE, "at least 10 s"},
     };
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
         SuServerPlan plan = {.address = "q", .cluster = "trial", .times = times, .watchdog = rows[i].watchdog};

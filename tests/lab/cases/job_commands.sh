@@ -1,0 +1,110 @@
+#!/bin/bash
+# `hactl job` as admins use it: --wait=no, Ctrl-C, following and canceling from another host, the roles, and a cleanup that spares
+# files which are not the job's. jobs.sh has the faults.
+source "$(dirname "$0")/lib.sh"
+source "$CASES/disks_lib.sh"
+source "$CASES/jobs_lib.sh"
+
+VICTIM=node3 VMS=()
+DIR=/srv/vms/commands-$$
+as() { on node2 setpriv --reuid nobody --regid "$1" --clear-groups hactl "${@:2}"; } # GROUP WORD...
+newest() { hactl job list --json | jq -er ".jobs[-1] | $1"; }
+press_ctrl_c() { on "$VICTIM" sh -c "kill -INT \$(pgrep -P \$(systemctl show --value -p MainPID login-$1))"; }
+returns() { # NAME STATUS
+    until_true 60 "$1 returns" job_has_returned "$1"
+    [[ $(on "$VICTIM" cat "/run/$1.exit") == "$2" ]] || fail "$1 did not end with $2: $(on "$VICTIM" cat "/run/$1.out")"
+}
+stop_with_volume() { # NAME
+    job_start "$1" 4 hactl vm disk add two 1M --pool commands
+    until_true 60 "the volume exists" job_pid "$1"
+    FILE=$(job_of "$1" '.files[] | select(.disposable) | .path')
+}
+kill_worker() {
+    on "$VICTIM" kill -KILL "$(job_pid "$1")"
+    returns "$1" 1
+    until_true 60 "$1 is interrupted" job_is "$1" interrupted
+}
+
+begin
+on node1 mkdir -m 777 "$DIR" "$DIR"/{a,b}
+expect 0 hactl pool add commands --dir "$DIR/a" --wait=no --json
+id=$(jq -er .job "$WORK/out")
+expect 0 as hactl-operate job follow "$id"
+expect_out '"commands"'
+expect 0 as hactl-view job show "$id"
+expect_out "requires the operator role"
+expect 5 hactl job cancel "$id"
+expect 4 hactl job show ../../etc
+
+for disk in vda vdb; do make_image node1 "$DIR/a/$disk" qcow2; done
+on node1 qemu-io -c 'write -q -P 1 16M 48M' "$DIR/a/vda"
+add_writer node1 two "$(for disk in vda vdb; do disk_xml "$DIR/a/$disk" qcow2 "$disk"; done | sed "s|type='qcow2'|& cache='none'|g")"
+await_writes two
+
+say "Ctrl-C leaves a storage move running, and another admin cancels it"
+job_start "move$$" 0 hactl storage move two --to "$DIR/b" --bandwidth 1
+until_true 60 "the copy makes progress" job_of "move$$" .progress_permille
+press_ctrl_c "move$$"
+returns "move$$" 130
+expect 0 as hactl-view status
+expect_out "copying disk vda, [0-9]* %"
+id=$(job_of "move$$" .id)
+expect 7 as hactl-operate job cancel "$id"
+expect 5 hactl job resume "$id"
+expect 0 hactl job cancel "$id"
+[[ ! $(on node1 ls "$DIR/b") ]] || fail "the unfinished copy is left"
+
+say "--wait=no moves all disks, and takes a snapshot"
+expect 0 hactl storage move two --to "$DIR/b" --remove-source --wait=no --json
+[[ $(jq -r '.disks[].state' "$WORK/out") == copying ]] || fail "it printed $(<"$WORK/out")"
+expect 0 on node2 hactl job follow "$(newest .id)"
+[[ $(image_of two vdb) == "$DIR"/b/* ]] || fail "the second disk was not moved"
+expect 0 hactl snapshot create two s --wait=no --json
+expect 0 hactl job follow "$(jq -er .job "$WORK/out")"
+expect_out "snapshot s was created"
+expect 0 hactl snapshot delete two s
+
+say "Ctrl-C cancels a new disk"
+stop_with_volume "undone$$"
+pid=$(job_pid "undone$$")
+press_ctrl_c "undone$$"
+until_true 30 "the worker has the signal" on "$VICTIM" grep -q '^ShdPnd:.*2$' "/proc/$pid/status"
+on "$VICTIM" kill -CONT "$pid"
+returns "undone$$" 130
+job_is "undone$$" cancelled || fail "the job is $(job_of "undone$$" .state)"
+expect 1 on "$VICTIM" test -e "$FILE"
+
+say "a cleanup asks, and keeps another file of the same name, and one that a VM has taken"
+stop_with_volume "killed$$"
+kill_worker "killed$$"
+id=$(job_of "killed$$" .id)
+expect 5 hactl job cancel "$id" <<<no
+on node1 mv "$FILE" "$FILE.own"
+put_decoy node1 "$FILE"
+expect 5 hactl job cancel "$id" --yes
+assert_decoy node1 "$FILE"
+on node1 sh -c "mv $FILE.own $FILE && qemu-img create -q -f qcow2 $FILE 1M"
+add_writer node1 taker "$(disk_xml "$FILE" qcow2 vda)" --stopped
+expect 0 hactl job cancel "$id" <<<"$id"
+expect_out "kept $FILE: it is used by VM taker"
+
+say "jobs on one pool exclude each other, and the repeated command resolves an interrupted one"
+job_start "pool$$" 2 hactl pool add commands --dir "$DIR/a"
+until_true 60 "the job stands" job_pid "pool$$"
+expect 5 hactl pool add commands --dir "$DIR/a"
+expect_err "hactl job follow $(job_of "pool$$" .id)"
+kill_worker "pool$$"
+expect 0 hactl pool add commands --dir "$DIR/a"
+job_is "pool$$" 'done' || fail "the first attempt is still open"
+
+say "a drain is in the list"
+host=$(vm_node two)
+expect 0 hactl drain "$host" --wait=no
+expect 0 as hactl-view job follow "drain:$host"
+drained "$host" >/dev/null || fail "the drain has not ended"
+hactl job list | tail -n 20
+assert_records two vda vdb
+assert_no_restart two
+for vm in two taker; do remove_vm "$vm"; done
+expect 0 hactl pool remove commands
+on node1 rm -r "$DIR"

@@ -1,0 +1,58 @@
+# shellcheck shell=bash
+# The table of jobs.sh for the jobs that exclude each other. Four hosts keep their quorum when one fails while a fifth is being added.
+# Watchdog fencing needs whole machines (machines_watchdog_lib.sh).
+# shellcheck disable=SC2034
+
+HOSTS=4
+LANES=("node_add node_remove pki server_add server_remove node_replace node_address")
+
+set_up() {
+    local host
+    lab up --hosts "$HOSTS" --plain --witness --package "$(package)"
+    expect 0 hactl init --name trial --token "$((3000 * $(slowness)))ms" node1=10.71.0.1 node2=10.71.0.2 node3=10.71.0.3 node4=10.71.0.4
+    for host in node2 node3 node4; do on "$host" hactl join node1 >"$WORK/$host" 2>&1 & done
+    wait
+    until_true 240 "all hosts have joined" hactl_ready
+    lab outlets add
+    add_writer node1 vm1 ''
+    lab wait guest vm1
+    [[ $(vm_node vm1) != "$VICTIM" ]] || expect 0 hactl migrate vm1 --to node1
+    on "$VICTIM" sync
+}
+
+files_agree() { [[ $(for host in $(hosts); do on "$host" sh -c 'cat /etc/corosync/corosync.conf /etc/corosync/authkey | sha256sum'; done | sort -u | wc -l) == 1 ]]; }
+check_all() {
+    files_agree || fail "the hosts differ in corosync.conf or its key"
+    until_true 60 "vm1 runs" at_rest vm1
+    assert_no_restart vm1
+}
+
+configured() { on node1 grep -qw "$1" /etc/corosync/corosync.conf; }
+add_node5() { expect 0 hactl node add node5=10.71.0.5; }
+take_out() { # HOST TEXT
+    configured "$2" || fail "corosync.conf lacks $2"
+    expect 0 hactl node remove "$1"
+}
+before_node_add() { WORDS=(hactl node add node5=10.71.0.5); }
+after_node_add() { take_out node5 node5; }
+before_node_remove() { add_node5 && WORDS=(hactl node remove node5); }
+after_node_remove() { ! configured node5 || fail "node5 was not removed"; }
+before_node_replace() { add_node5 && WORDS=(hactl node replace node5 node6=10.71.0.6); }
+after_node_replace() { after_node_remove && take_out node6 node6; }
+before_node_address() { add_node5 && WORDS=(hactl node address node5=10.71.0.55); }
+after_node_address() { take_out node5 10.71.0.55; }
+
+key() { on node1 sha256sum /etc/corosync/authkey; }
+before_pki() { KEY=$(key) WORDS=(hactl pki replace); }
+after_pki() { [[ $(key) != "$KEY" ]] || fail "corosync has its old key"; }
+
+before_server_add() { WORDS=(hactl quorum server add witness); }
+after_server_add() {
+    until_true 60 "the server votes" hactl quorum check
+    expect 0 hactl quorum server remove
+}
+before_server_remove() {
+    expect 0 hactl quorum server add witness
+    WORDS=(hactl quorum server remove)
+}
+after_server_remove() { ! configured witness || fail "the server was not removed"; }
