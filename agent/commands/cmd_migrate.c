@@ -24,11 +24,11 @@ static void set_refused(const char *title, const Hactl__PlanMove *move, GError *
 static CliExit already_there(CliRun *run, const Hactl__PlanMove *move)
 {
     gint64 now = cli_interrupt_now_ms();
-    g_autoptr(CliTrack) job = cli_track_new(CLI_TRACK_MIGRATE, move->vm, run->options.to, NULL, now);
-    cli_track_end(job, CLI_TRACK_DONE, now);
+    g_autoptr(CliTrack) track = cli_track_new(CLI_TRACK_MIGRATE, move->vm, run->options.to, NULL, now);
+    cli_track_end(track, CLI_TRACK_DONE, now);
     cli_plan_print_text(run, "%s is already running on %s\n", move->vm, move->from);
     if (run->options.json)
-        cli_plan_print_job(job);
+        cli_plan_print_track(track);
     return CLI_EXIT_DONE;
 }
 
@@ -96,9 +96,9 @@ static CliExit cmd_migrate(CliRun *run, GError **error)
         return CLI_EXIT_FAILED;
     if (!run->options.wait)
         return cli_plan_print_begun(run, "migrate", request.vm, plan->plan);
-    g_autoptr(CliTrack) job =
+    g_autoptr(CliTrack) track =
         cli_track_new(CLI_TRACK_MIGRATE, request.vm, run->options.to, plan->plan, cli_interrupt_now_ms());
-    return cli_follow(run, job, error);
+    return cli_follow(run, track, error);
 }
 
 const CliVerb cmd_verb_migrate = {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Copies of disks (agent/disk): hactl's orders reach the host that they are for, and every job has somebody who does
+/* Copies of disks (agent/disk): hactl's orders reach the host that they are for, and every copy has somebody who does
  * it. The work itself is that of `hactl __disk`, outside hactld's service: it outlives hactld, and writes where hactld
  * may not. */
 #include "agent/daemon/hd_pending.h"
@@ -194,7 +194,7 @@ static void drop(HdDaemon *daemon, char *const *words)
     hd_step(daemon, &(HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
 }
 
-/* Returns: (transfer full) the id of the job, if @text is the state of one that has ended. @text: nullable. */
+/* Returns: (transfer full) the id of the copy, if @text is the state of one that has ended. @text: nullable. */
 static char *ended_copy(const char *text)
 {
     g_auto(DkState) state = {0};

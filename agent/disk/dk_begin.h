@@ -16,7 +16,7 @@ typedef struct {
 } DkWish;
 
 /**
- * dk_begin - check, make the target and note the job (ST_DISK_COPIES).
+ * dk_begin - check, make the target and note the copy (ST_DISK_COPIES).
  * @remarks: sentences that the admin should know are appended, a line each.
  * Returns: (transfer full); NULL with DK_COPY_ERROR.
  */
@@ -26,6 +26,6 @@ DkCopy *dk_begin(const DkWish *wish, GString *remarks, GError **error);
 gboolean dk_begin_reach(const char *to, GError **error);
 
 /** dk_begin_undo - nobody will do it: nothing is left. */
-void dk_begin_undo(const DkCopy *job);
+void dk_begin_undo(const DkCopy *copy);
 
 #endif

@@ -14,7 +14,7 @@
 
 #define GROUP "disk"
 
-G_DEFINE_QUARK(dk - job - error - quark, dk_copy_error)
+G_DEFINE_QUARK(dk - copy - error - quark, dk_copy_error)
 
 static const char *const sources[DK_SOURCES] = {"rename", "keep", "remove"};
 
@@ -32,39 +32,39 @@ const char *dk_copy_source_word(DkSource source)
     return sources[source];
 }
 
-void dk_copy_free(DkCopy *job)
+void dk_copy_free(DkCopy *copy)
 {
-    if (job == NULL)
+    if (copy == NULL)
         return;
-    g_free(job->id);
-    g_free(job->vm);
-    g_free(job->uuid);
-    g_free(job->by);
-    g_free(job->node);
-    g_free(job->disk);
-    g_free(job->from);
-    g_free(job->to);
-    g_free(job->from_path);
-    g_free(job->to_path);
-    g_free(job->from_address);
-    g_free(job->to_address);
-    g_free(job->from_secret);
-    g_free(job->to_secret);
-    g_free(job->from_format);
-    g_free(job->xml);
-    g_free(job->format);
-    g_free(job->published);
-    g_free(job);
+    g_free(copy->id);
+    g_free(copy->vm);
+    g_free(copy->uuid);
+    g_free(copy->by);
+    g_free(copy->node);
+    g_free(copy->disk);
+    g_free(copy->from);
+    g_free(copy->to);
+    g_free(copy->from_path);
+    g_free(copy->to_path);
+    g_free(copy->from_address);
+    g_free(copy->to_address);
+    g_free(copy->from_secret);
+    g_free(copy->to_secret);
+    g_free(copy->from_format);
+    g_free(copy->xml);
+    g_free(copy->format);
+    g_free(copy->published);
+    g_free(copy);
 }
 
-DkImageAt dk_copy_target(const DkCopy *job)
+DkImageAt dk_copy_target(const DkCopy *copy)
 {
-    return (DkImageAt){job->to, job->to_address, job->to_secret, job->format};
+    return (DkImageAt){copy->to, copy->to_address, copy->to_secret, copy->format};
 }
 
 /* ---- text ---- */
 
-/* The texts of a job, by key. */
+/* The texts of a copy, by key. */
 typedef struct {
     const char *key;
     gsize offset;
@@ -92,55 +92,55 @@ static const Text texts[] = {
     {"format", G_STRUCT_OFFSET(DkCopy, format), TRUE},
 };
 
-static char **text_of(const DkCopy *job, const Text *text)
+static char **text_of(const DkCopy *copy, const Text *text)
 {
-    return G_STRUCT_MEMBER_P(job, text->offset);
+    return G_STRUCT_MEMBER_P(copy, text->offset);
 }
 
-char *dk_copy_format(const DkCopy *job)
+char *dk_copy_format(const DkCopy *copy)
 {
     g_autoptr(GKeyFile) file = g_key_file_new();
 
     for (gsize i = 0; i < G_N_ELEMENTS(texts); i++) {
-        const char *value = *text_of(job, &texts[i]);
+        const char *value = *text_of(copy, &texts[i]);
         if (value)
             g_key_file_set_string(file, GROUP, texts[i].key, value);
     }
-    g_key_file_set_boolean(file, GROUP, "off", job->off);
-    g_key_file_set_boolean(file, GROUP, "made", job->made);
-    g_key_file_set_boolean(file, GROUP, "bitmaps", job->bitmaps);
-    g_key_file_set_boolean(file, GROUP, "begun", job->begun);
-    g_key_file_set_boolean(file, GROUP, "in_step", job->in_step);
-    g_key_file_set_boolean(file, GROUP, "stopped", job->stopped);
-    g_key_file_set_uint64(file, GROUP, "from_inode", job->from_inode);
-    g_key_file_set_uint64(file, GROUP, "size_bytes", job->size_bytes);
-    g_key_file_set_uint64(file, GROUP, "bandwidth_mibps", job->bandwidth_mibps);
-    g_key_file_set_string(file, GROUP, "source", sources[job->source]);
+    g_key_file_set_boolean(file, GROUP, "off", copy->off);
+    g_key_file_set_boolean(file, GROUP, "made", copy->made);
+    g_key_file_set_boolean(file, GROUP, "bitmaps", copy->bitmaps);
+    g_key_file_set_boolean(file, GROUP, "begun", copy->begun);
+    g_key_file_set_boolean(file, GROUP, "in_step", copy->in_step);
+    g_key_file_set_boolean(file, GROUP, "stopped", copy->stopped);
+    g_key_file_set_uint64(file, GROUP, "from_inode", copy->from_inode);
+    g_key_file_set_uint64(file, GROUP, "size_bytes", copy->size_bytes);
+    g_key_file_set_uint64(file, GROUP, "bandwidth_mibps", copy->bandwidth_mibps);
+    g_key_file_set_string(file, GROUP, "source", sources[copy->source]);
     return g_key_file_to_data(file, NULL, NULL);
 }
 
-char *dk_copy_note(const DkCopy *job)
+char *dk_copy_note(const DkCopy *copy)
 {
-    DkCopy theirs = *job;
+    DkCopy theirs = *copy;
 
     theirs.begun = TRUE;
     return dk_copy_format(&theirs);
 }
 
-char *dk_copy_summary(const DkCopy *job)
+char *dk_copy_summary(const DkCopy *copy)
 {
-    DkCopy shown = *job;
+    DkCopy shown = *copy;
 
     shown.xml = shown.from_address = shown.to_address = (char *)"";
     shown.from_secret = shown.to_secret = NULL;
     return dk_copy_format(&shown);
 }
 
-static gboolean take_texts(GKeyFile *file, DkCopy *job, GError **error)
+static gboolean take_texts(GKeyFile *file, DkCopy *copy, GError **error)
 {
     for (gsize i = 0; i < G_N_ELEMENTS(texts); i++) {
-        *text_of(job, &texts[i]) = g_key_file_get_string(file, GROUP, texts[i].key, NULL);
-        if (texts[i].needed && !*text_of(job, &texts[i])) {
+        *text_of(copy, &texts[i]) = g_key_file_get_string(file, GROUP, texts[i].key, NULL);
+        if (texts[i].needed && !*text_of(copy, &texts[i])) {
             g_set_error(error, DK_COPY_ERROR, 0, "the key '%s' is missing", texts[i].key);
             return FALSE;
         }
@@ -151,26 +151,26 @@ static gboolean take_texts(GKeyFile *file, DkCopy *job, GError **error)
 DkCopy *dk_copy_parse(const char *text, GError **error)
 {
     g_autoptr(GKeyFile) file = g_key_file_new();
-    g_autoptr(DkCopy) job = g_new0(DkCopy, 1);
+    g_autoptr(DkCopy) copy = g_new0(DkCopy, 1);
 
-    if (!g_key_file_load_from_data(file, text, strlen(text), G_KEY_FILE_NONE, error) || !take_texts(file, job, error))
+    if (!g_key_file_load_from_data(file, text, strlen(text), G_KEY_FILE_NONE, error) || !take_texts(file, copy, error))
         return NULL;
     g_autofree char *source = g_key_file_get_string(file, GROUP, "source", NULL);
-    job->off = g_key_file_get_boolean(file, GROUP, "off", NULL);
-    job->made = g_key_file_get_boolean(file, GROUP, "made", NULL);
-    job->bitmaps = g_key_file_get_boolean(file, GROUP, "bitmaps", NULL);
-    job->begun = g_key_file_get_boolean(file, GROUP, "begun", NULL);
-    job->in_step = g_key_file_get_boolean(file, GROUP, "in_step", NULL);
-    job->stopped = g_key_file_get_boolean(file, GROUP, "stopped", NULL);
-    job->from_inode = g_key_file_get_uint64(file, GROUP, "from_inode", NULL);
-    job->size_bytes = g_key_file_get_uint64(file, GROUP, "size_bytes", NULL);
-    job->bandwidth_mibps = g_key_file_get_uint64(file, GROUP, "bandwidth_mibps", NULL);
-    job->source = dk_copy_source(source);
-    if (job->source == DK_SOURCES || !ha_vm_name_check(job->vm)) {
+    copy->off = g_key_file_get_boolean(file, GROUP, "off", NULL);
+    copy->made = g_key_file_get_boolean(file, GROUP, "made", NULL);
+    copy->bitmaps = g_key_file_get_boolean(file, GROUP, "bitmaps", NULL);
+    copy->begun = g_key_file_get_boolean(file, GROUP, "begun", NULL);
+    copy->in_step = g_key_file_get_boolean(file, GROUP, "in_step", NULL);
+    copy->stopped = g_key_file_get_boolean(file, GROUP, "stopped", NULL);
+    copy->from_inode = g_key_file_get_uint64(file, GROUP, "from_inode", NULL);
+    copy->size_bytes = g_key_file_get_uint64(file, GROUP, "size_bytes", NULL);
+    copy->bandwidth_mibps = g_key_file_get_uint64(file, GROUP, "bandwidth_mibps", NULL);
+    copy->source = dk_copy_source(source);
+    if (copy->source == DK_SOURCES || !ha_vm_name_check(copy->vm)) {
         g_set_error(error, DK_COPY_ERROR, 0, "the key 'source' or 'vm' has an invalid value");
         return NULL;
     }
-    return g_steal_pointer(&job);
+    return g_steal_pointer(&copy);
 }
 
 /* ---- files ---- */
@@ -179,11 +179,11 @@ static DkCopy *read_path(const char *path, GError **error)
 {
     g_autoptr(GError) why = NULL;
     g_autofree char *text = NULL;
-    DkCopy *job = g_file_get_contents(path, &text, NULL, &why) ? dk_copy_parse(text, &why) : NULL;
+    DkCopy *copy = g_file_get_contents(path, &text, NULL, &why) ? dk_copy_parse(text, &why) : NULL;
 
     if (why && !g_error_matches(why, G_FILE_ERROR, G_FILE_ERROR_NOENT))
         g_set_error(error, DK_COPY_ERROR, 0, "cannot read %s: %s", path, why->message);
-    return job;
+    return copy;
 }
 
 DkCopy *dk_copy_read(const char *dir, const char *vm, GError **error)
@@ -193,9 +193,9 @@ DkCopy *dk_copy_read(const char *dir, const char *vm, GError **error)
     return read_path(path, error);
 }
 
-gboolean dk_copy_write(const char *dir, const DkCopy *job, GError **error)
+gboolean dk_copy_write(const char *dir, const DkCopy *copy, GError **error)
 {
-    g_autofree char *path = st_file_of(dir, job->vm), *text = dk_copy_format(job);
+    g_autofree char *path = st_file_of(dir, copy->vm), *text = dk_copy_format(copy);
 
     if (g_mkdir_with_parents(dir, 0700) != 0) {
         g_set_error(error, DK_COPY_ERROR, 0, "cannot create %s: %s", dir, g_strerror(errno));
@@ -208,9 +208,9 @@ gboolean dk_copy_write(const char *dir, const DkCopy *job, GError **error)
 void dk_copy_remove(const char *dir, const char *vm, const char *id)
 {
     g_autofree char *path = st_file_of(dir, vm);
-    g_autoptr(DkCopy) job = read_path(path, NULL);
+    g_autoptr(DkCopy) copy = read_path(path, NULL);
 
-    if (job && strcmp(job->id, id) == 0)
+    if (copy && strcmp(copy->id, id) == 0)
         g_unlink(path);
 }
 
@@ -221,10 +221,10 @@ GPtrArray *dk_copy_list(const char *dir)
 
     for (const char *name = open ? g_dir_read_name(open) : NULL; name; name = g_dir_read_name(open)) {
         g_autofree char *path = g_build_filename(dir, name, NULL);
-        g_autoptr(DkCopy) job = read_path(path, NULL);
-        g_autofree char *id = job ? ha_vm_name_id(job->vm) : NULL;
+        g_autoptr(DkCopy) copy = read_path(path, NULL);
+        g_autofree char *id = copy ? ha_vm_name_id(copy->vm) : NULL;
         if (g_strcmp0(id, name) == 0) /* else it was about to be renamed */
-            g_ptr_array_add(jobs, g_steal_pointer(&job));
+            g_ptr_array_add(jobs, g_steal_pointer(&copy));
     }
     return jobs;
 }

@@ -2,9 +2,10 @@
 /*
  * dk_copy - one disk of a VM on its way to another storage: what whoever takes the work up has to know.
  *
- * DIR/ID, a key file, ID being the VM's (ha_vm_name_id): a VM has one such job at a time. Every host of the cluster has
- * the file, since the one where the work is done may be lost. It says what was wanted and made, and nothing of how far
- * the copy is: that is asked of libvirt and of the cluster's configuration (dk_rule.h). Written whole or not at all.
+ * DIR/ID, a key file, ID being the VM's (ha_vm_name_id): a VM has one such copy at a time. Every host of the cluster
+ * has the file, since the one where the work is done may be lost. It says what was wanted and made, and nothing of how
+ * far the copy is: that is asked of libvirt and of the cluster's configuration (dk_rule.h). Written whole or not at
+ * all.
  */
 #ifndef DK_COPY_H
 #define DK_COPY_H
@@ -30,7 +31,7 @@ typedef enum {
 } DkSource;
 
 typedef struct {
-    char *id; /* of this job, not the VM's */
+    char *id; /* of this copy, not the VM's */
     char *vm, *uuid;
     char *by;                        /* who asked for it */
     char *node;                      /* whose host does the work */
@@ -43,7 +44,7 @@ typedef struct {
     char *from_secret, *to_secret;   /* nullable: libvirt's, by their names */
     char *xml;                       /* the <disk> with its target storage */
     char *format;                    /* the target's: raw, qcow2 */
-    char *from_format;               /* nullable in the job of an earlier version */
+    char *from_format;               /* nullable in the record of an earlier version */
     guint64 size_bytes;              /* as the guest sees it */
     gboolean bitmaps;                /* the source has those of incremental backups */
     gboolean made;                   /* the target is a file that was made for this */
@@ -55,11 +56,11 @@ typedef struct {
     gboolean stopped; /* the guest stands still, for the moment of the switch */
 } DkCopy;
 
-void dk_copy_free(DkCopy *job);
+void dk_copy_free(DkCopy *copy);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(DkCopy, dk_copy_free)
 
 /** dk_copy_target - Returns: its texts are borrowed. */
-DkImageAt dk_copy_target(const DkCopy *job);
+DkImageAt dk_copy_target(const DkCopy *copy);
 
 /** dk_copy_source - "rename", "keep", "remove". dk_copy_source_word - the inverse. Returns: DK_SOURCES for another
  * word.
@@ -70,18 +71,18 @@ const char *dk_copy_source_word(DkSource source);
 /** dk_copy_format, dk_copy_parse - the file's text; pure. Returns: (transfer full); NULL and @error for what is not
  * whole.
  */
-char *dk_copy_format(const DkCopy *job);
+char *dk_copy_format(const DkCopy *copy);
 /** dk_copy_note - the text that the other hosts keep. To them it was begun, whatever its own host has come to: who
  * takes it up after a loss clears up, and never copies into a file that the lost host may remove when it is back. */
-char *dk_copy_note(const DkCopy *job);
+char *dk_copy_note(const DkCopy *copy);
 /** dk_copy_summary - what a viewer may know of it: no XML, addresses or secrets. dk_copy_parse reads it. */
-char *dk_copy_summary(const DkCopy *job);
+char *dk_copy_summary(const DkCopy *copy);
 DkCopy *dk_copy_parse(const char *text, GError **error);
 
 /** dk_copy_read - Returns: (transfer full); NULL without @error: there is none. @vm: its name. */
 DkCopy *dk_copy_read(const char *dir, const char *vm, GError **error);
 /** dk_copy_write - makes @dir. */
-gboolean dk_copy_write(const char *dir, const DkCopy *job, GError **error);
+gboolean dk_copy_write(const char *dir, const DkCopy *copy, GError **error);
 /** dk_copy_remove - if it still is that of @id; one that isn't there is a success. */
 void dk_copy_remove(const char *dir, const char *vm, const char *id);
 /** dk_copy_list - Returns: (transfer full) DkCopy*: those that can be read. */

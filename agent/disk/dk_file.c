@@ -274,19 +274,19 @@ gboolean dk_file_is_squashed(const char *path)
     return FALSE;
 }
 
-gboolean dk_file_share_source(const DkCopy *job, GError **error)
+gboolean dk_file_share_source(const DkCopy *copy, GError **error)
 {
     IoUser qemu;
 
-    if (!job->from_path || !job->to_path || !dk_file_is_squashed(job->to_path) || !find_qemu(&qemu) ||
-        can_open(&qemu, job->from_path) || !io_mount_is_shared(job->from_path))
+    if (!copy->from_path || !copy->to_path || !dk_file_is_squashed(copy->to_path) || !find_qemu(&qemu) ||
+        can_open(&qemu, copy->from_path) || !io_mount_is_shared(copy->from_path))
         return TRUE;
-    return chown(job->from_path, qemu.uid, qemu.gid) == 0 ||
-           fail("QEMU's user, the only user that can write the copy, cannot be made the owner of", job->from_path,
+    return chown(copy->from_path, qemu.uid, qemu.gid) == 0 ||
+           fail("QEMU's user, the only user that can write the copy, cannot be made the owner of", copy->from_path,
                error);
 }
 
-static gboolean is_marked(const DkCopy *job, const char *mark)
+static gboolean is_marked(const DkCopy *copy, const char *mark)
 {
     char id[128];
     int fd = io_user_open(mark, O_RDONLY | O_CLOEXEC);
@@ -294,55 +294,55 @@ static gboolean is_marked(const DkCopy *job, const char *mark)
 
     if (fd >= 0)
         close(fd);
-    return len == (ssize_t)strlen(job->id) && memcmp(id, job->id, (size_t)len) == 0;
+    return len == (ssize_t)strlen(copy->id) && memcmp(id, copy->id, (size_t)len) == 0;
 }
 
-gboolean dk_file_drop(const DkCopy *job, GError **error)
+gboolean dk_file_drop(const DkCopy *copy, GError **error)
 {
-    g_autofree char *mark = job->made ? mark_of(job->to_path) : NULL;
+    g_autofree char *mark = copy->made ? mark_of(copy->to_path) : NULL;
 
-    if (mark == NULL || !is_marked(job, mark))
+    if (mark == NULL || !is_marked(copy, mark))
         return TRUE;
-    if (io_user_unlink(job->to_path) != 0 && errno != ENOENT)
-        return fail("cannot remove", job->to_path, error);
+    if (io_user_unlink(copy->to_path) != 0 && errno != ENOENT)
+        return fail("cannot remove", copy->to_path, error);
     return io_user_unlink(mark) == 0 || errno == ENOENT || fail("cannot remove", mark, error);
 }
 
-gboolean dk_file_keep(const DkCopy *job, GError **error)
+gboolean dk_file_keep(const DkCopy *copy, GError **error)
 {
-    g_autofree char *mark = job->made ? mark_of(job->to_path) : NULL;
+    g_autofree char *mark = copy->made ? mark_of(copy->to_path) : NULL;
 
-    if (mark == NULL || !is_marked(job, mark))
+    if (mark == NULL || !is_marked(copy, mark))
         return TRUE;
     return (io_user_unlink(mark) == 0 || fail("cannot remove", mark, error)) && sync_dir_of(mark, error);
 }
 
-/* Whoever takes an old job up may find another VM's disk under that name. */
-static gboolean is_source(const DkCopy *job)
+/* Whoever takes an old copy up may find another VM's disk under that name. */
+static gboolean is_source(const DkCopy *copy)
 {
     struct stat there;
 
-    return io_user_stat(job->from_path, &there) == 0 && there.st_ino == job->from_inode;
+    return io_user_stat(copy->from_path, &there) == 0 && there.st_ino == copy->from_inode;
 }
 
-gboolean dk_file_give_up(const DkCopy *job, gint64 now_s, char **ret_where, GError **error)
+gboolean dk_file_give_up(const DkCopy *copy, gint64 now_s, char **ret_where, GError **error)
 {
-    g_autofree char *name = job->from_path ? mig_moved_name(job->from_path, now_s) : NULL;
+    g_autofree char *name = copy->from_path ? mig_moved_name(copy->from_path, now_s) : NULL;
 
     *ret_where = NULL;
-    if (name == NULL || !is_source(job))
+    if (name == NULL || !is_source(copy))
         return TRUE;
-    switch (job->source) {
+    switch (copy->source) {
     case DK_SOURCE_KEEP:
     case DK_SOURCES:
-        *ret_where = g_strdup(job->from_path);
+        *ret_where = g_strdup(copy->from_path);
         return TRUE;
     case DK_SOURCE_REMOVE:
-        return io_user_unlink(job->from_path) == 0 || fail("cannot remove", job->from_path, error);
+        return io_user_unlink(copy->from_path) == 0 || fail("cannot remove", copy->from_path, error);
     case DK_SOURCE_RENAME:
         errno = EEXIST; /* a second later the name is another one */
-        if (exists(name) || io_user_rename(job->from_path, name) != 0)
-            return fail("cannot rename", job->from_path, error);
+        if (exists(name) || io_user_rename(copy->from_path, name) != 0)
+            return fail("cannot rename", copy->from_path, error);
         *ret_where = g_steal_pointer(&name);
         return TRUE;
     }

@@ -2,8 +2,8 @@
 /*
  * dk_file - the files of a copy: the target that is made for it, and the source that it takes the place of.
  *
- * Beside a target lies .NAME.hactl-copy, which holds the job's id, until the copy has become the disk. Only a file that
- * has it is ever removed: it lies where the data does, so that every host sees the same.
+ * Beside a target lies .NAME.hactl-copy, which holds the copy's id, until the copy has become the disk. Only a file
+ * that has it is ever removed: it lies where the data does, so that every host sees the same.
  */
 #ifndef DK_FILE_H
 #define DK_FILE_H
@@ -36,16 +36,16 @@ gboolean dk_file_is_shared(const char *address);
 
 /** dk_file_share_source - where only QEMU's user can write the target, see that it can read the source too, as it could
  * after a start of the VM. */
-gboolean dk_file_share_source(const DkCopy *job, GError **error);
+gboolean dk_file_share_source(const DkCopy *copy, GError **error);
 
 /** dk_file_drop - remove the target, if it still is no disk. Returns: FALSE when it is in the way still. */
-gboolean dk_file_drop(const DkCopy *job, GError **error);
+gboolean dk_file_drop(const DkCopy *copy, GError **error);
 
 /** dk_file_keep - it is a disk from here on. */
-gboolean dk_file_keep(const DkCopy *job, GError **error);
+gboolean dk_file_keep(const DkCopy *copy, GError **error);
 
 /** dk_file_give_up - the source. @ret_where: (transfer full) nullable: under which name it lies on. One that isn't
  * there is a success. */
-gboolean dk_file_give_up(const DkCopy *job, gint64 now_s, char **ret_where, GError **error);
+gboolean dk_file_give_up(const DkCopy *copy, gint64 now_s, char **ret_where, GError **error);
 
 #endif

@@ -113,33 +113,33 @@ DkHostFacts dk_host_facts(DkHost *host, const char *uuid)
 }
 
 /* The target is there already, made in the right size. */
-gboolean dk_host_copy(DkHost *host, const DkCopy *job, GError **error)
+gboolean dk_host_copy(DkHost *host, const DkCopy *copy, GError **error)
 {
     virTypedParameterPtr params = NULL;
     int n = 0, max = 0;
-    virDomainPtr domain = find(host, job->uuid, error);
+    virDomainPtr domain = find(host, copy->uuid, error);
 
     if (domain == NULL)
         return FALSE;
-    if (job->bandwidth_mibps)
-        virTypedParamsAddULLong(&params, &n, &max, VIR_DOMAIN_BLOCK_COPY_BANDWIDTH, job->bandwidth_mibps << 20);
+    if (copy->bandwidth_mibps)
+        virTypedParamsAddULLong(&params, &n, &max, VIR_DOMAIN_BLOCK_COPY_BANDWIDTH, copy->bandwidth_mibps << 20);
     unsigned int flags = VIR_DOMAIN_BLOCK_COPY_REUSE_EXT | VIR_DOMAIN_BLOCK_COPY_TRANSIENT_JOB |
-                         (job->in_step ? VIR_DOMAIN_BLOCK_COPY_SYNCHRONOUS_WRITES : 0);
-    gboolean ok = virDomainBlockCopy(domain, job->disk, job->xml, params, n, flags) == 0 ||
+                         (copy->in_step ? VIR_DOMAIN_BLOCK_COPY_SYNCHRONOUS_WRITES : 0);
+    gboolean ok = virDomainBlockCopy(domain, copy->disk, copy->xml, params, n, flags) == 0 ||
                   fail("libvirt cannot start the disk copy", error);
     virTypedParamsFree(params, n);
     virDomainFree(domain);
     return ok;
 }
 
-gboolean dk_host_abort(DkHost *host, const DkCopy *job, gboolean pivot, GError **error)
+gboolean dk_host_abort(DkHost *host, const DkCopy *copy, gboolean pivot, GError **error)
 {
-    virDomainPtr domain = find(host, job->uuid, error);
+    virDomainPtr domain = find(host, copy->uuid, error);
 
     if (domain == NULL)
         return FALSE;
     gboolean ok =
-        virDomainBlockJobAbort(domain, job->disk, pivot ? VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT : 0) == 0 ||
+        virDomainBlockJobAbort(domain, copy->disk, pivot ? VIR_DOMAIN_BLOCK_JOB_ABORT_PIVOT : 0) == 0 ||
         fail(pivot ? "libvirt cannot switch the VM to the copy" : "libvirt cannot abort the disk copy", error);
     virDomainFree(domain);
     return ok;
@@ -175,11 +175,11 @@ gboolean dk_host_stop(DkHost *host, const char *uuid, gboolean stop, GError **er
     return ok;
 }
 
-gboolean dk_host_progress(DkHost *host, const DkCopy *job, guint64 *ret_done, guint64 *ret_total)
+gboolean dk_host_progress(DkHost *host, const DkCopy *copy, guint64 *ret_done, guint64 *ret_total)
 {
     virDomainBlockJobInfo info = {0};
-    virDomainPtr domain = find(host, job->uuid, NULL);
-    gboolean known = domain && virDomainGetBlockJobInfo(domain, job->disk, &info, 0) == 1;
+    virDomainPtr domain = find(host, copy->uuid, NULL);
+    gboolean known = domain && virDomainGetBlockJobInfo(domain, copy->disk, &info, 0) == 1;
 
     if (domain)
         virDomainFree(domain);

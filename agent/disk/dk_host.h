@@ -36,10 +36,10 @@ typedef struct {
 DkHostFacts dk_host_facts(DkHost *host, const char *uuid);
 
 /* Each: FALSE with libvirt's reason. */
-gboolean dk_host_copy(DkHost *host, const DkCopy *job, GError **error);
-gboolean dk_host_abort(DkHost *host, const DkCopy *job, gboolean pivot, GError **error);
+gboolean dk_host_copy(DkHost *host, const DkCopy *copy, GError **error);
+gboolean dk_host_abort(DkHost *host, const DkCopy *copy, gboolean pivot, GError **error);
 gboolean dk_host_stop(DkHost *host, const char *uuid, gboolean stop, GError **error);
 /** dk_host_progress - Returns: FALSE when there is nothing to tell. */
-gboolean dk_host_progress(DkHost *host, const DkCopy *job, guint64 *ret_done, guint64 *ret_total);
+gboolean dk_host_progress(DkHost *host, const DkCopy *copy, guint64 *ret_done, guint64 *ret_total);
 
 #endif

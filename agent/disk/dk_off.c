@@ -27,7 +27,7 @@ static void take_percent(DkRun *run, char *text, guint64 from, guint64 share)
     const char *open = strrchr(text, '(');
     double percent = open ? g_ascii_strtod(open + 1, NULL) : 0;
 
-    run->state.total_bytes = run->job->size_bytes;
+    run->state.total_bytes = run->copy->size_bytes;
     run->state.done_bytes = from + (guint64)(percent / 100 * (double)share);
     dk_run_wait(run, NULL);
 }
@@ -66,7 +66,7 @@ static int follow(DkRun *run, GPid pid, int out, guint64 from, guint64 share)
 /* Returns: as follow; 128 with @error when it can't be begun. */
 static int run_tool(DkRun *run, const char *const *words, guint64 from, guint64 share, GError **error)
 {
-    g_auto(GStrv) argv = dk_image_command(words, run->job->from_secret, run->job->to_secret, error);
+    g_auto(GStrv) argv = dk_image_command(words, run->copy->from_secret, run->copy->to_secret, error);
     GPid pid = 0;
     int out = -1;
 
@@ -88,59 +88,59 @@ static gboolean fail(DkRun *run, const char *what, int status, GError *error)
 
 static gboolean convert(DkRun *run)
 {
-    const DkCopy *job = run->job;
-    g_autofree char *rate = g_strdup_printf("%" G_GUINT64_FORMAT, job->bandwidth_mibps << 20);
+    const DkCopy *copy = run->copy;
+    g_autofree char *rate = g_strdup_printf("%" G_GUINT64_FORMAT, copy->bandwidth_mibps << 20);
     g_autoptr(GPtrArray) argv = g_ptr_array_new();
     GError *error = NULL;
     /* Left to itself qemu-img does not wait until the copy is on its disk. */
-    const char *const first[] = {"convert", "-p", "-n", "-t", "writeback", "-f", job->from_format, "-O", job->format};
+    const char *const first[] = {"convert", "-p", "-n", "-t", "writeback", "-f", copy->from_format, "-O", copy->format};
 
     for (gsize i = 0; i < G_N_ELEMENTS(first); i++)
         g_ptr_array_add(argv, (gpointer)first[i]);
-    if (dk_file_is_shared(job->from_address)) { /* this host's page cache may lack what the guest wrote elsewhere */
+    if (dk_file_is_shared(copy->from_address)) { /* this host's page cache may lack what the guest wrote elsewhere */
         g_ptr_array_add(argv, "-T");
         g_ptr_array_add(argv, "none");
     }
-    if (job->made) /* thin: its holes are read as zeros */
+    if (copy->made) /* thin: its holes are read as zeros */
         g_ptr_array_add(argv, "--target-is-zero");
-    if (job->bitmaps) { /* one that a crash has left inconsistent is of no use to any backup */
+    if (copy->bitmaps) { /* one that a crash has left inconsistent is of no use to any backup */
         g_ptr_array_add(argv, "--bitmaps");
         g_ptr_array_add(argv, "--skip-broken-bitmaps");
     }
-    if (job->bandwidth_mibps) {
+    if (copy->bandwidth_mibps) {
         g_ptr_array_add(argv, "-r");
         g_ptr_array_add(argv, rate);
     }
-    g_ptr_array_add(argv, job->from_address);
-    g_ptr_array_add(argv, job->to_address);
+    g_ptr_array_add(argv, copy->from_address);
+    g_ptr_array_add(argv, copy->to_address);
     g_ptr_array_add(argv, NULL);
-    int status = run_tool(run, (const char *const *)argv->pdata, 0, job->size_bytes / 2, &error);
+    int status = run_tool(run, (const char *const *)argv->pdata, 0, copy->size_bytes / 2, &error);
     return status == 0 || fail(run, "cannot copy the disk image", status, error);
 }
 
 static gboolean compare(DkRun *run)
 {
-    const DkCopy *job = run->job;
+    const DkCopy *copy = run->copy;
     GError *error = NULL;
     const char *argv[] = {
-        "compare", "-p", "-f", job->from_format, "-F", job->format, job->from_address, job->to_address, NULL};
+        "compare", "-p", "-f", copy->from_format, "-F", copy->format, copy->from_address, copy->to_address, NULL};
 
-    dk_file_drop_cache(job->from_address);
-    dk_file_drop_cache(job->to_address);
-    int status = run_tool(run, argv, job->size_bytes / 2, job->size_bytes / 2, &error);
+    dk_file_drop_cache(copy->from_address);
+    dk_file_drop_cache(copy->to_address);
+    int status = run_tool(run, argv, copy->size_bytes / 2, copy->size_bytes / 2, &error);
     return status == 0 ||
            fail(run, "the copy differs from the original, possibly because the VM was started in the meantime", status,
                error);
 }
 
 /* The leader records it only for a VM that runs. */
-static gboolean record_host(const DkCopy *job, const char *hash, GError **error)
+static gboolean record_host(const DkCopy *copy, const char *hash, GError **error)
 {
     g_autofree char *xml = io_definition_store_read(ST_DEFINITIONS, hash, NULL, error);
     g_autofree char *record =
-        xml && job->made && !io_mount_is_shared(job->to_path) ? dk_local_record(job->node, xml, NULL) : NULL;
+        xml && copy->made && !io_mount_is_shared(copy->to_path) ? dk_local_record(copy->node, xml, NULL) : NULL;
 
-    return xml && (record == NULL || dk_cib_set_disk_host(job->vm, record, error));
+    return xml && (record == NULL || dk_cib_set_disk_host(copy->vm, record, error));
 }
 
 /* Returns: FALSE with run->why when it can't be; TRUE also when Pacemaker has to be asked again. */
@@ -149,7 +149,7 @@ static gboolean define(DkRun *run, const DkNext *next)
     GError *error = NULL;
     g_autofree char *hash = dk_run_publish(run, next, &error);
 
-    if (!hash || !dk_cib_define(run->job->vm, next, hash, &error)) {
+    if (!hash || !dk_cib_define(run->copy->vm, next, hash, &error)) {
         dk_run_wait(run, error);
         g_usleep(STEP_MS * 1000);
     }
@@ -161,11 +161,11 @@ static gboolean begin(DkRun *run)
 {
     GError *error = NULL;
 
-    if (run->job->begun || run->job->from_format == NULL) {
+    if (run->copy->begun || run->copy->from_format == NULL) {
         run->why = g_strdup("the disk copy was interrupted; run the command again");
         return FALSE;
     }
-    run->job->begun = TRUE;
+    run->copy->begun = TRUE;
     if (dk_run_note(run, &error))
         return TRUE;
     run->why = g_strdup(error->message);
@@ -177,7 +177,7 @@ static gboolean end_moved(DkRun *run, const DkNext *next)
 {
     GError *error = NULL;
 
-    if (!next->stopped || record_host(run->job, next->definition, &error))
+    if (!next->stopped || record_host(run->copy, next->definition, &error))
         return dk_run_end(run, TRUE);
     dk_run_wait(run, error);
     g_usleep((gulong)STEP_MS * 1000);

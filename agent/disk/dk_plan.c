@@ -73,16 +73,16 @@ const char *dk_plan_format(const DkPlan *plan, const DkDisk *disk)
 static gboolean none_yet(const char *vm, GError **error)
 {
     g_autoptr(GError) why = NULL;
-    g_autoptr(DkCopy) job = dk_copy_read(ST_DISK_COPIES, vm, &why);
+    g_autoptr(DkCopy) copy = dk_copy_read(ST_DISK_COPIES, vm, &why);
 
     if (why) {
         g_propagate_error(error, g_steal_pointer(&why));
         return FALSE;
     }
-    return job == NULL || dk_plan_accept(g_strdup_printf("disk %s is already being moved to %s; wait for the move to "
-                                                         "finish, or cancel it with 'hactl storage cancel'",
-                                             job->disk, job->to),
-                              error);
+    return copy == NULL || dk_plan_accept(g_strdup_printf("disk %s is already being moved to %s; wait for the move to "
+                                                          "finish, or cancel it with 'hactl storage cancel'",
+                                              copy->disk, copy->to),
+                               error);
 }
 
 static gboolean has_no_snapshots(const char *vm, const char *xml, GError **error)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * dk_run - do the work of a VM's job, from wherever it stands to its end.
+ * dk_run - do the work of a VM's copy, from wherever it stands to its end.
  *
  * In a process of its own, which may be killed at any moment, as may hactld and libvirtd: QEMU copies on, and whoever
  * comes next looks at what is (dk_rule.h), and goes on.
@@ -13,11 +13,11 @@
 typedef struct {
     /* Give every host this definition. Returns: FALSE when that can't be done now: it is tried again. */
     gboolean (*publish)(const char *xml, GError **error);
-    /* No host has to remember the job any more, and the cluster's events tell its @end. Returns: FALSE when nobody can
+    /* No host has to remember the copy any more, and the cluster's events tell its @end. Returns: FALSE when nobody can
      * be told now. */
-    gboolean (*forget)(const DkCopy *job, const DkState *end);
+    gboolean (*forget)(const DkCopy *copy, const DkState *end);
     /* Rename the source, a volume of an LVM pool. @ret_where: (transfer full) nullable. Returns: as publish. */
-    gboolean (*set_aside)(const DkCopy *job, char **ret_where, GError **error);
+    gboolean (*set_aside)(const DkCopy *copy, char **ret_where, GError **error);
     /* Have all hosts record @entries of io_former.h. Returns: as publish. */
     gboolean (*record_former)(const char *uuid, const char *const *entries, GError **error);
     const gint *stop; /* the process is to end: no copy goes on without it */

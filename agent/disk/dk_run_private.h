@@ -10,7 +10,7 @@
 #include "agent/disk/dk_state.h"
 
 typedef struct {
-    DkCopy *job;
+    DkCopy *copy;
     const DkRunOutside *outside;
     DkHost host;
     DkState state;       /* as last told */
@@ -26,7 +26,7 @@ gboolean dk_run_cancelled(const DkRun *run);
 gboolean dk_run_must_end(DkRun *run);
 /** dk_run_wait - tell why it does not go on. @error: (transfer full) nullable. */
 void dk_run_wait(DkRun *run, GError *error);
-/** dk_run_note - keep what the job has come to. */
+/** dk_run_note - keep what the copy has come to. */
 gboolean dk_run_note(DkRun *run, GError **error);
 
 /** dk_run_next - where the next start looks. @ret_next: to be cleared; set unless DK_AT_UNKNOWN. */

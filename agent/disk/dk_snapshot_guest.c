@@ -309,13 +309,13 @@ static gboolean merge_step(DkWork *work, Merge *merge, gboolean *ret_over, GErro
 /* The guest may only go on once it is certain to stay on the overlay. Its job would keep it from migrating. */
 static void give_up(DkWork *work, const IoSnapshotDisk *disk)
 {
-    const DkCopy job = {.uuid = work->needs->uuid, .disk = disk->target};
+    const DkCopy merge = {.uuid = work->needs->uuid, .disk = disk->target};
     g_autoptr(GError) error = NULL;
 
     if (!dk_work_look(work, NULL))
         return;
     if ((is_our_mirror(work, disk) &&
-            !(dk_host_abort(&work->host, &job, FALSE, &error) && dk_work_look(work, &error))) ||
+            !(dk_host_abort(&work->host, &merge, FALSE, &error) && dk_work_look(work, &error))) ||
         (dk_guest_is_on(work, disk->target, disk->overlay) && !dk_guest_resume(work, &error)))
         g_string_append_printf(work->order->remarks, "%s\n", error->message);
 }

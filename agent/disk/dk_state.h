@@ -15,7 +15,7 @@ typedef enum {
 } DkStateKind;
 
 typedef struct {
-    char *id; /* the job's */
+    char *id; /* the copy's */
     DkStateKind kind;
     guint64 done_bytes, total_bytes;
     gboolean in_step;  /* DkCopy's */

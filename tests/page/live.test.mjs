@@ -103,10 +103,32 @@ test("an operator acknowledges an alert, and an administrator clears it and sets
     await admin.context().close();
 });
 
+test("a viewer sees a job, an operator its log, and an administrator cancels it", async () => {
+    lab("exec", "node2", "sh", "-c", "mkdir /srv/vms/other && qemu-io -c 'write -q -P 1 0 60M' /srv/vms/vm8.qcow2");
+    const viewer = await login(browser, "vera"), moving = page => row(page, /storage move vm8.*in progress.*node2.*copying disk vda/);
+    const operator = await login(browser, "otto"), admin = await login(browser, "anna", { admin: true });
+    for (const page of [viewer, operator, admin])
+        await open(page, "jobs");
+    await operator.getByRole("link", { name: "snapshot create vm9" }).click();
+    await card(operator, "Log").getByText("snapshot first was created").waitFor();
+    assert.deepEqual(await faults(operator, "job"), []);
+
+    hactl("storage", "move", "vm8", "--to=/srv/vms/other", "--bandwidth=1", "--wait=no");
+    await moving(viewer).waitFor();
+    assert.equal(await viewer.getByRole("button", { name: "Cancel the job" }).count(), 0);
+    admin.once("dialog", dialog => dialog.accept());
+    await moving(admin).getByRole("button", { name: "Cancel the job" }).click();
+    await row(viewer, /storage move vm8.*canceled/).getByRole("link", { name: "storage move vm8" }).click();
+    await viewer.getByText("Only operators can read the log.").waitFor();
+    assert.equal(lab("exec", "node2", "ls", "/srv/vms/other"), "");
+    for (const page of [viewer, operator, admin])
+        await page.context().close();
+});
+
 test("every role gets every view without an error or a barrier", async () => {
     for (const [user, admin] of [["vera", false], ["otto", false], ["anna", true]]) {
         const page = await login(browser, user, { admin }), found = [];
-        for (const view of ["vms", "hosts", "host/node2", "site/east", "groups", "groups/default", "group-edit/default", "storage", "storage/vms", "fencing", "updates", "vm/vm1", "vm/vm9"]) {
+        for (const view of ["vms", "hosts", "host/node2", "site/east", "groups", "groups/default", "group-edit/default", "storage", "storage/vms", "fencing", "updates", "jobs", "vm/vm1", "vm/vm9"]) {
             await open(page, view);
             found.push(...await faults(page, view));
         }

@@ -89,6 +89,6 @@ void cli_hosts_print_begun(const CliRun *run, CliTrackKind kind, const Hactl__Pl
             continue;
         }
         g_autoptr(CliTrack) track = job_of(kind, plan, view, run->options.args[i]);
-        cli_plan_print_job(track);
+        cli_plan_print_track(track);
     }
 }

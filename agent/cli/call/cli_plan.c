@@ -37,7 +37,7 @@ CliExit cli_plan_print_dry(const CliRun *run, const char *title, const Hactl__Pl
     return plan->n_blocked > 0 ? CLI_EXIT_PARTIAL : CLI_EXIT_DONE;
 }
 
-void cli_plan_print_job(const CliTrack *track)
+void cli_plan_print_track(const CliTrack *track)
 {
     g_autoptr(JsonBuilder) json = json_builder_new();
     cli_track_json(json, track);
@@ -56,7 +56,7 @@ CliExit cli_plan_print_begun(const CliRun *run, const char *verb, const char *su
         drain ? "hactl drain " : "hactl status --watch", drain ? subject : "");
     if (run->options.json) {
         g_autoptr(CliTrack) track = cli_track_new(kind_of(verb), subject, NULL, plan, cli_interrupt_now_ms());
-        cli_plan_print_job(track);
+        cli_plan_print_track(track);
     }
     return CLI_EXIT_DONE;
 }

@@ -21,7 +21,7 @@ CliExit cli_plan_print_begun(const CliRun *run, const char *verb, const char *su
 /** cli_plan_print_text - printf; nothing with --json. */
 void cli_plan_print_text(const CliRun *run, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
-/** cli_plan_print_job - a track as JSON. */
-void cli_plan_print_job(const CliTrack *track);
+/** cli_plan_print_track - a track as JSON. */
+void cli_plan_print_track(const CliTrack *track);
 
 #endif

@@ -15,7 +15,7 @@
 #include "agent/job/pool/cli_pool_step.h"
 
 typedef struct {
-    /* In the admin's hactl. Errors are CLI_ERRORs that begin with the job's title. */
+    /* In the admin's hactl. Errors are CLI_ERRORs that begin with the step's title. */
     /** prepare - check what concerns the whole cluster, and set the pool's path if it has none. Changes nothing. */
     gboolean (*prepare)(HaPoolSpec *pool, const CliPoolStep *step, GError **error);
     /** create - what is done only once. The pool has a random ID, which this may replace. Cleans up after its own

@@ -15,7 +15,7 @@ typedef struct {
     gboolean quiet; /* standard output is for JSON */
 } CliPoolStep;
 
-/** cli_pool_step_say - print a line of progress, unless the job is quiet. */
+/** cli_pool_step_say - print a line of progress, unless the step is quiet. */
 void cli_pool_step_say(const CliPoolStep *step, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
 /** cli_pool_step_run - run @task on @node, with the pool as its input. @ret_output: nullable; (transfer full). */

@@ -29,7 +29,7 @@ void cli_v2v_dir_remove(const char *dir, const char *title);
 /** cli_v2v_verify - have virt-v2v verify the checksums and list the disks. Returns: FALSE also if it misses a disk. */
 gboolean cli_v2v_verify(const CliV2vRun *v2v, GError **error);
 
-/** cli_v2v_convert - write qcow2 images into the job's directory. Returns: (transfer full) virt-v2v's domain XML. */
+/** cli_v2v_convert - write qcow2 images into the run's directory. Returns: (transfer full) virt-v2v's domain XML. */
 GBytes *cli_v2v_convert(const CliV2vRun *v2v, GError **error);
 
 #endif

@@ -55,7 +55,7 @@ static gboolean forget(const DkCopy *copy, const DkState *end)
     return result != NULL;
 }
 
-/* When an old job is taken up again, the pool may be gone, or the volume's name may be another VM's. */
+/* When an old copy is taken up again, the pool may be gone, or the volume's name may be another VM's. */
 static gboolean set_aside(const DkCopy *copy, char **ret_where, GError **error)
 {
     const char *title = "renaming the old volume";

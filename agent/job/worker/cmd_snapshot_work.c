@@ -38,13 +38,13 @@ typedef struct {
     DkSnapshotOrder work;
     char *told;       /* nullable: the last progress */
     HkPlaces *others; /* nullable: read once */
-} Job;
+} Worker;
 
 /* ---- the cluster ---- */
 
 static gboolean read_definition(gpointer data, DkNext *ret_next, char **ret_xml, GError **error)
 {
-    if (!dk_cib_read(((const Job *)data)->order->vm, ret_next, error))
+    if (!dk_cib_read(((const Worker *)data)->order->vm, ret_next, error))
         return FALSE;
     *ret_xml = io_definition_store_read(ST_DEFINITIONS, ret_next->definition, NULL, error);
     return *ret_xml != NULL;
@@ -61,13 +61,13 @@ static gboolean publish(gpointer data G_GNUC_UNUSED, const char *xml, GError **e
 
 static gboolean define(gpointer data, const DkNext *next, const char *hash, GError **error)
 {
-    return dk_cib_define(((const Job *)data)->order->vm, next, hash, error);
+    return dk_cib_define(((const Worker *)data)->order->vm, next, hash, error);
 }
 
 /* Its errors begin with the title, which is added again at the end. */
 static gboolean check(gpointer data, GError **error)
 {
-    const CliVmHold *hold = ((const Job *)data)->hold;
+    const CliVmHold *hold = ((const Worker *)data)->hold;
     g_autofree char *prefix = g_strconcat(hold->title, ": ", NULL);
     g_autoptr(GError) why = NULL;
 
@@ -119,10 +119,10 @@ static gboolean add_images(HkPlaces *places, const char *vm, const char *xml)
  * that was just added. */
 static const HkPlaces *others(gpointer data, GError **error)
 {
-    Job *job = data;
+    Worker *worker = data;
 
-    if (job->others)
-        return job->others;
+    if (worker->others)
+        return worker->others;
     g_autoptr(WireResult) result = cli_client_view("reading the other VMs' disks", error);
     g_autoptr(HkPlaces) places = hk_places_read(ST_PLACES);
     if (result == NULL)
@@ -131,7 +131,7 @@ static const HkPlaces *others(gpointer data, GError **error)
         places = hk_places_new("", "");
     for (gsize i = 0; i < result->view->n_vms; i++) {
         const Hactl__ViewVm *vm = result->view->vms[i];
-        if (!vm->definition || g_str_equal(vm->name, job->order->vm))
+        if (!vm->definition || g_str_equal(vm->name, worker->order->vm))
             continue;
         g_autofree char *xml = io_definition_store_read(ST_DEFINITIONS, vm->definition, NULL, NULL);
         if (xml && add_images(places, vm->name, xml))
@@ -141,34 +141,34 @@ static const HkPlaces *others(gpointer data, GError **error)
             vm->name, xml ? "storage is not responding" : "definition is missing on this host");
         return NULL;
     }
-    job->others = g_steal_pointer(&places);
-    return job->others;
+    worker->others = g_steal_pointer(&places);
+    return worker->others;
 }
 
 static void progress(gpointer data, const char *text)
 {
-    Job *job = data;
+    Worker *worker = data;
 
-    if (g_strcmp0(job->told, text) == 0)
+    if (g_strcmp0(worker->told, text) == 0)
         return;
-    g_free(job->told);
-    job->told = g_strdup(text);
+    g_free(worker->told);
+    worker->told = g_strdup(text);
     job_step("%s", text);
-    cli_snapshot_state_tell(job->order->id, &(CliSnapshotState){.text = job->told});
+    cli_snapshot_state_tell(worker->order->id, &(CliSnapshotState){.text = worker->told});
 }
 
-static void record(const Job *job, const char *text)
+static void record(const Worker *worker, const char *text)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
     g_autofree char *line = wire_text_repair_label(text, WIRE_LABEL_MAX);
     g_autoptr(GError) error = NULL;
 
     request.kind = HA_REQUEST_VM_CHANGED;
-    request.vm = job->order->vm;
-    request.by = job->order->by;
+    request.vm = worker->order->vm;
+    request.by = worker->order->by;
     request.why = line;
     if (!cli_client_request(&request, NULL, "the change is missing from 'hactl events'", &error))
-        g_string_append_printf(job->work.remarks, "%s\n", error->message);
+        g_string_append_printf(worker->work.remarks, "%s\n", error->message);
 }
 
 /* ---- stop and start ---- */
@@ -194,18 +194,18 @@ static gboolean is_running(const Hactl__View *view, const char *name, char **ret
 }
 
 /* Returns: (transfer full) how the VM is now. */
-static char *set_role(const Job *job, HaRequestKind kind, gboolean force, const char *what, GError **error)
+static char *set_role(const Worker *worker, HaRequestKind kind, gboolean force, const char *what, GError **error)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
     g_autoptr(WireResult) before = cli_client_view(what, error);
     char *text = NULL;
 
     request.kind = kind;
-    request.vm = job->order->vm;
-    request.by = job->order->by;
+    request.vm = worker->order->vm;
+    request.by = worker->order->by;
     request.has_force = request.force = force;
     if (!before || !cli_client_request(&request, NULL, what, error) ||
-        !cli_follow_vm(what, job->order->vm, before->view, kind == HA_REQUEST_VM_STOP ? is_stopped : is_running,
+        !cli_follow_vm(what, worker->order->vm, before->view, kind == HA_REQUEST_VM_STOP ? is_stopped : is_running,
             CLI_FOLLOW_VM_S, &text, error))
         return NULL;
     return text;
@@ -214,101 +214,102 @@ static char *set_role(const Job *job, HaRequestKind kind, gboolean force, const 
 /* What the guest would write while it shuts down is discarded, unless it has a disk that is not reverted. */
 static gboolean stop(gpointer data, GError **error)
 {
-    Job *job = data;
+    Worker *worker = data;
     g_auto(DkNext) next = {0};
     g_autofree char *xml = NULL;
 
-    if (!read_definition(job, &next, &xml, error))
+    if (!read_definition(worker, &next, &xml, error))
         return FALSE;
-    g_autofree char *others = cli_snapshot_other_disks(xml, job->order->name);
-    progress(job, others ? "shutting the VM down" : "powering the VM off");
-    g_autofree char *text = set_role(job, HA_REQUEST_VM_STOP, others == NULL, "stopping the VM", error);
+    g_autofree char *others = cli_snapshot_other_disks(xml, worker->order->name);
+    progress(worker, others ? "shutting the VM down" : "powering the VM off");
+    g_autofree char *text = set_role(worker, HA_REQUEST_VM_STOP, others == NULL, "stopping the VM", error);
     if (text == NULL)
         return FALSE;
     /* The stop goes on until the other hosts have the firmware state. If it does not end, the revert says so. */
-    cli_vm_hold_stopped(job->hold, STOP_S, NULL);
+    cli_vm_hold_stopped(worker->hold, STOP_S, NULL);
     return TRUE;
 }
 
 /* ---- the acts; each returns (transfer full) its result ---- */
 
-static char *conclude(const Job *job, const char *what_became)
+static char *conclude(const Worker *worker, const char *what_became)
 {
-    char *text = g_strdup_printf("snapshot %s %s", job->order->name, what_became);
+    char *text = g_strdup_printf("snapshot %s %s", worker->order->name, what_became);
 
-    record(job, text);
+    record(worker, text);
     return text;
 }
 
-static char *create(const Job *job, GError **error)
+static char *create(const Worker *worker, GError **error)
 {
     gboolean frozen = FALSE;
 
-    if (!dk_snapshot_create(&job->work, job->order->description, job->order->freeze, &frozen, error))
+    if (!dk_snapshot_create(&worker->work, worker->order->description, worker->order->freeze, &frozen, error))
         return NULL;
-    return conclude(job, frozen ? "was created, with the guest's filesystems frozen" : "was created");
+    return conclude(worker, frozen ? "was created, with the guest's filesystems frozen" : "was created");
 }
 
-static char *revert(Job *job, GError **error)
+static char *revert(Worker *worker, GError **error)
 {
-    const CliSnapshotOrder *order = job->order;
-    gboolean was_running = job->work.running;
+    const CliSnapshotOrder *order = worker->order;
+    gboolean was_running = worker->work.running;
     g_autofree char *typed = ha_vm_name_typed(order->vm);
 
-    if (!dk_snapshot_revert(&job->work, order->later, error)) {
-        if (was_running && !job->hold->node)
-            g_string_append_printf(job->work.remarks, "the VM is stopped; 'hactl vm start %s' starts it\n", typed);
+    if (!dk_snapshot_revert(&worker->work, order->later, error)) {
+        if (was_running && !worker->hold->node)
+            g_string_append_printf(worker->work.remarks, "the VM is stopped; 'hactl vm start %s' starts it\n", typed);
         return NULL;
     }
     g_autofree char *deleted = g_strdup_printf(
         "was restored, and %u later snapshot%s deleted", order->later, order->later == 1 ? " was" : "s were");
-    g_autofree char *text = conclude(job, order->later ? deleted : "was restored");
-    g_clear_pointer(&job->hold, cli_vm_hold_free);
+    g_autofree char *text = conclude(worker, order->later ? deleted : "was restored");
+    g_clear_pointer(&worker->hold, cli_vm_hold_free);
     if (!was_running && !order->start)
         return g_strconcat(text, "; the VM is stopped", NULL);
-    progress(job, "starting the VM");
-    g_autofree char *where = set_role(job, HA_REQUEST_VM_START, FALSE, "reverted, but the start failed", error);
+    progress(worker, "starting the VM");
+    g_autofree char *where = set_role(worker, HA_REQUEST_VM_START, FALSE, "reverted, but the start failed", error);
     return where ? g_strconcat(text, "; ", where, NULL) : NULL;
 }
 
-static char *delete_snapshot(const Job *job, GError **error)
+static char *delete_snapshot(const Worker *worker, GError **error)
 {
-    if (!dk_snapshot_delete(&job->work, error) && job_is_resumed() &&
+    if (!dk_snapshot_delete(&worker->work, error) && job_is_resumed() &&
         g_error_matches(*error, DK_COPY_ERROR, DK_COPY_ERROR_UNKNOWN))
         g_clear_error(error);
-    return *error ? NULL : conclude(job, "was deleted");
+    return *error ? NULL : conclude(worker, "was deleted");
 }
 
-static char *rescan(const Job *job, GError **error)
+static char *rescan(const Worker *worker, GError **error)
 {
-    char *text = dk_snapshot_rescan(&job->work, job->order->use, error);
+    char *text = dk_snapshot_rescan(&worker->work, worker->order->use, error);
 
     if (text)
-        record(job, text);
+        record(worker, text);
     return text;
 }
 
-static char *act(Job *job, GError **error)
+static char *act(Worker *worker, GError **error)
 {
-    const char *word = job->order->act;
+    const char *word = worker->order->act;
 
-    if (job->hold->node && !g_str_equal(job->hold->node, job->hold->self)) {
+    if (worker->hold->node && !g_str_equal(worker->hold->node, worker->hold->self)) {
         g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_REFUSED, "the VM is now running on %s; run the command again",
-            job->hold->node);
+            worker->hold->node);
         return NULL;
     }
-    job->work.running = job->hold->node != NULL;
+    worker->work.running = worker->hold->node != NULL;
     if (g_str_equal(word, "create"))
-        return create(job, error);
+        return create(worker, error);
     if (g_str_equal(word, "revert"))
-        return revert(job, error);
+        return revert(worker, error);
     if (g_str_equal(word, "rescan"))
-        return rescan(job, error);
+        return rescan(worker, error);
     if (g_str_equal(word, "delete"))
-        return delete_snapshot(job, error);
+        return delete_snapshot(worker, error);
     if (g_str_equal(word, "forget"))
-        return dk_snapshot_forget(&job->work, error) ? conclude(job, "was removed from the list; its files were kept")
-                                                     : NULL;
+        return dk_snapshot_forget(&worker->work, error)
+                   ? conclude(worker, "was removed from the list; its files were kept")
+                   : NULL;
     g_set_error(
         error, DK_COPY_ERROR, DK_COPY_ERROR_REFUSED, "hactl on the VM's host is too old; upgrade that host first");
     return NULL;
@@ -324,21 +325,21 @@ static CliExit exit_of(const GError *error)
 }
 
 /* A failure is an event, since the admin may no longer be waiting. Returns: (transfer full) the result. */
-static char *hold_and_act(Job *job, GError **error)
+static char *hold_and_act(Worker *worker, GError **error)
 {
-    const CliSnapshotOrder *order = job->order;
+    const CliSnapshotOrder *order = worker->order;
     g_autoptr(GError) why = NULL;
 
-    job->hold = cli_vm_hold_take(order->vm, order->title, SETTLE_S, error);
-    char *text = job->hold ? act(job, &why) : NULL;
-    g_clear_pointer(&job->hold, cli_vm_hold_free);
+    worker->hold = cli_vm_hold_take(order->vm, order->title, SETTLE_S, error);
+    char *text = worker->hold ? act(worker, &why) : NULL;
+    g_clear_pointer(&worker->hold, cli_vm_hold_free);
     if (why == NULL)
         return text;
     CliExit code = exit_of(why);
     g_autofree char *event =
         g_strdup_printf("snapshot %s%s%s failed: %s", order->act, *order->name ? " " : "", order->name, why->message);
     if (code != CLI_EXIT_REFUSED && code != CLI_EXIT_UNKNOWN)
-        record(job, event);
+        record(worker, event);
     g_set_error(error, CLI_ERROR, (gint)code, "%s: %s", order->title, why->message);
     return NULL;
 }
@@ -357,16 +358,16 @@ static gboolean is_start_refused(const char *name)
 }
 
 /* Pacemaker must not try the start again during the rescan. */
-static char *rescan_and_start(Job *job, GError **error)
+static char *rescan_and_start(Worker *worker, GError **error)
 {
-    g_autofree char *typed = ha_vm_name_typed(job->order->vm);
-    g_autofree char *stopped = set_role(job, HA_REQUEST_VM_STOP, FALSE, job->order->title, error);
-    g_autofree char *text = stopped ? hold_and_act(job, error) : NULL;
+    g_autofree char *typed = ha_vm_name_typed(worker->order->vm);
+    g_autofree char *stopped = set_role(worker, HA_REQUEST_VM_STOP, FALSE, worker->order->title, error);
+    g_autofree char *text = stopped ? hold_and_act(worker, error) : NULL;
 
     if (stopped && !text)
-        g_string_append_printf(job->work.remarks, "the VM is stopped; 'hactl vm start %s' starts it\n", typed);
+        g_string_append_printf(worker->work.remarks, "the VM is stopped; 'hactl vm start %s' starts it\n", typed);
     g_autofree char *where =
-        text ? set_role(job, HA_REQUEST_VM_START, FALSE, "rescanned, but the start failed", error) : NULL;
+        text ? set_role(worker, HA_REQUEST_VM_START, FALSE, "rescanned, but the start failed", error) : NULL;
     return where ? g_strconcat(text, "; ", where, NULL) : NULL;
 }
 
@@ -403,12 +404,12 @@ static CliExit cmd_snapshot_work(CliRun *run, GError **error)
     if (!cli_snapshot_order_take(run->options.args[0], &order, error))
         return CLI_EXIT_FAILED;
     g_autoptr(GString) remarks = g_string_new(NULL);
-    Job job = {.order = &order};
+    Worker worker = {.order = &order};
     const DkSnapshotCluster cluster = {read_definition, publish, define, check, restore_firmware, progress,
-        io_mount_is_shared, others, stop, cli_disk_record_former, &job};
-    job.work = (DkSnapshotOrder){.cluster = &cluster, .vm = order.vm, .name = order.name, .remarks = remarks};
+        io_mount_is_shared, others, stop, cli_disk_record_former, &worker};
+    worker.work = (DkSnapshotOrder){.cluster = &cluster, .vm = order.vm, .name = order.name, .remarks = remarks};
     gboolean refused = g_str_equal(order.act, "rescan") && is_start_refused(order.vm);
-    g_autofree char *text = begin(&order, error) ? (refused ? rescan_and_start : hold_and_act)(&job, error) : NULL;
+    g_autofree char *text = begin(&order, error) ? (refused ? rescan_and_start : hold_and_act)(&worker, error) : NULL;
     const CliSnapshotState end = {.over = TRUE,
         .exit = text ? CLI_EXIT_DONE : cli_error_exit(*error),
         .text = text ? text : (*error)->message,
@@ -417,8 +418,8 @@ static CliExit cmd_snapshot_work(CliRun *run, GError **error)
     g_printerr("%s", remarks->str); /* for the log */
     if (text)
         printf("%s: %s\n", order.vm, text);
-    g_free(job.told);
-    g_clear_pointer(&job.others, hk_places_free);
+    g_free(worker.told);
+    g_clear_pointer(&worker.others, hk_places_free);
     return end.exit;
 }
 
@@ -428,6 +429,6 @@ const CliVerb cmd_verb_internal_snapshot = {
     .arguments = "ID",
     .args_min = 1,
     .args_max = 1,
-    .job = CLI_JOB_ATTACHED,
+    .worker = CLI_JOB_ATTACHED,
     .run = cmd_snapshot_work,
 };

@@ -13,11 +13,12 @@ lab up --hosts "$HOSTS" --package "$package" --also "$(echo "${package%/*}"/hact
 until_true 120 "every hactld reports and one leads" hactl_ready
 add_vms
 until_true 180 "all VMs run" all_run
-# A stopped VM in a named pool, with a snapshot.
+# Stopped VMs in a named pool, one with a snapshot.
 expect 0 hactl pool add vms --dir /srv/vms
-make_image node1 /srv/vms/vm9.qcow2 qcow2
-lab guest xml vm9 --kind tiny --disk none | sed "s|<emulator>.*|&$(disk_xml /srv/vms/vm9.qcow2 qcow2 vda | sed "s|type='qcow2'|& cache='none'|")|" | on node1 sh -c 'cat >/tmp/vm9.xml'
-expect 0 hactl vm add --xml /tmp/vm9.xml --stopped
+for vm in vm8 vm9; do
+    make_image node1 "/srv/vms/$vm.qcow2" qcow2
+    add_writer node1 "$vm" "$(disk_xml "/srv/vms/$vm.qcow2" qcow2 vda | sed "s|type='qcow2'|& cache='none'|")" --stopped
+done
 expect 0 hactl snapshot create vm9 first --description '<b>as text</b>'
 for host in $(hosts); do
     # shellcheck disable=SC2016
@@ -41,5 +42,5 @@ export HACTL_PAGE_ORIGIN=https://10.73.0.1:9090 HACTL_PAGE_NPM=${HACTL_PAGE_NPM:
 mark_ticks
 lab exec storage node --test "$PAGE/live.test.mjs" || fail "the page does not do what it promises"
 assert_once
-say "roles, a drain with its progress, groups, alerts, sites, a lost host and the page's own"
+say "roles, a drain with its progress, groups, alerts, sites, jobs, a lost host and the page's own"
 lab down

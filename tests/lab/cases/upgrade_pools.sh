@@ -21,6 +21,15 @@ moves() { # VM HOST
     until_true 60 "$1 is at rest on $2" rests_on "$1" "$2"
 }
 has_left() { at_rest snap && [[ $(vm_node snap) != "$1" ]]; }
+# across ADMIN HOST DIRECTORY: long commands on one release, for a VM on the other
+across() {
+    moves plain "$2"
+    expect 0 on "$1" hactl snapshot create plain s
+    expect 0 on "$1" hactl snapshot delete plain s
+    expect 0 on "$1" hactl storage move plain --to "$3" --remove-source
+    [[ $(image_of plain vda) == "$3/plain.qcow2" ]] || fail "the disk is $(image_of plain vda)"
+    assert_records plain vda
+}
 
 old=$(released_package "$RELEASED")
 new=$(package)
@@ -58,11 +67,22 @@ moves snap node2
 moves snap node1
 kept
 say "the VM with the snapshot migrated to the new release, and back"
+
+on node1 mkdir "$POOL-other"
+make_image node1 "$POOL/plain.qcow2" qcow2
+add_writer node1 plain "$(disk_xml "$POOL/plain.qcow2" qcow2 vda | sed "s|type='qcow2'|& cache='none'|")"
+await_writes plain
+across node2 node1 "$POOL-other"
+across node1 node2 "$POOL"
+expect 0 on node2 hactl report node1 --since 1m --output /root/report.tar.gz
+remove_vm plain
+say "snapshots, storage moves and a report work across the releases"
 replace node1 "$new" "$(places)"
 replace node3 "$new" "$(places)"
 kept
 gone=$(comm -23 "$WORK/usage" <(usage node1))
 [[ ! $gone ]] || fail "commands and options are gone: $gone"
+hactl job list --json | jq -e 'any(.jobs[]; .command == "storage move" and .state == "done")' >/dev/null || fail "node1 has not learned of the earlier jobs"
 promised status status
 promised vm-list vm list
 promised vm vm show snap

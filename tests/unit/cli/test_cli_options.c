@@ -253,7 +253,7 @@ static void other_tools_verbs_are_answered(void **state)
         {{"constraint"}, "hactl group set GROUP"},
         {{"property"}, "crm_attribute --name NAME --query"},
         {{"describe", "web1"}, "hactl vm show VM"},
-        {{"tasks"}, "hactl status"},
+        {{"tasks"}, "hactl job list"},
         {{"attach-disk", "web1"}, "hactl vm disk add VM SIZE"},
         {{"disk", "resize"}, "hactl vm disk grow VM DISK SIZE"},
         {{"pool", "create"}, "hactl pool add NAME"},
