@@ -10,13 +10,13 @@
 #include "agent/job/job.h"
 #include "agent/job/job_process.h"
 #include "agent/job/vm/cli_disk.h"
+#include "agent/job/vm/cli_move_target.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/cli_format.h"
 #include "agent/job/pool/cli_pool_move.h"
 #include "agent/job/pool/cli_volume.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_check.h"
 #include "agent/state/st_file.h"
@@ -32,17 +32,20 @@
 
 typedef struct {
     CliRun *run;
-    const char *vm, *node; /* where the work is done */
+    const char *vm;
+    char *node; /* where the work is done */
     char *title;
     HaPoolSpec *pool; /* nullable: the named pool that --to names */
     const char *to;   /* as dk_place_parse takes it */
     DkPlace *place;
     JsonBuilder *json;
     gboolean plans; /* that host knows the order "plan" */
+    gboolean begun; /* an earlier disk was copied */
 } Move;
 
 static void move_clear(Move *move)
 {
+    g_free(move->node);
     g_free(move->title);
     ha_pool_spec_free(move->pool);
     dk_place_free(move->place);
@@ -54,94 +57,6 @@ static gboolean refuse(const Move *move, const char *why, GError **error)
 {
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED, "%s: %s", move->title, why);
     return FALSE;
-}
-
-/* ---- does every host reach the target? ---- */
-
-/* As hd_disk.c's look says it. In place of a reason a device that is there has the name that it bears. */
-static gboolean read_look(const char *text, HaReportStorage *ret_there, char **ret_reason)
-{
-    int ok = 0, shared = 0, read_only = 0, length = 0;
-    if (!text || sscanf(text, "%d %d %d %" G_GUINT64_FORMAT " %" G_GINT64_FORMAT " %" G_GUINT64_FORMAT " %n", &ok,
-                     &shared, &read_only, &ret_there->inode, &ret_there->born_s, &ret_there->total_bytes, &length) != 6)
-        return FALSE;
-    ret_there->ok = ok;
-    ret_there->shared = shared;
-    ret_there->read_only = read_only;
-    *ret_reason = g_strdup(text + length);
-    ret_there->reason = *ret_reason;
-    return TRUE;
-}
-
-static gboolean look(const Move *move, const char *node, HaReportStorage *ret_there, char **ret_reason, GError **error)
-{
-    const char *words[] = {"look", move->place->path, NULL};
-    g_autofree char *what = g_strdup_printf("%s: %s", move->title, node);
-    g_autoptr(WireResult) result = cli_disk_order(node, words, what, error);
-    if (!result)
-        return FALSE;
-    if (read_look(result->answer->text, ret_there, ret_reason))
-        return TRUE;
-    cli_client_set_mismatch(what, error);
-    return FALSE;
-}
-
-static gboolean may_run_on(const Hactl__View *view, const Hactl__ViewVm *vm, const char *node)
-{
-    for (gsize i = 0; i < view->n_groups; i++) {
-        const Hactl__Group *group = view->groups[i];
-        if (g_strcmp0(group->name, vm->group) != 0 || !group->n_only_on || group->only_on_strength != HA_RULE_HARD)
-            continue;
-        for (gsize j = 0; j < group->n_only_on; j++)
-            if (g_str_equal(group->only_on[j], node))
-                return TRUE;
-        return FALSE;
-    }
-    return TRUE;
-}
-
-static gboolean check_server(const Move *move, const char *node, GError **error)
-{
-    const char *words[] = {"reach", move->run->options.to_storage, NULL};
-    g_autofree char *what = g_strdup_printf("%s: %s", move->title, node);
-    g_autoptr(WireResult) result = cli_disk_order(node, words, what, error);
-    return result != NULL;
-}
-
-static gboolean check_node(const Move *move, const HaReportStorage *here, const char *node, GError **error)
-{
-    HaReportStorage there = {0};
-    g_autofree char *reason = NULL, *why = NULL;
-    if (move->place->kind == DK_PLACE_SERVER)
-        return check_server(move, node, error);
-    if (!look(move, node, &there, &reason, error))
-        return FALSE;
-    if (move->place->kind == DK_PLACE_DIRECTORY)
-        why = dk_check_host(move->place->path, here, node, &there, move->run->options.allow_local && !move->pool);
-    else if (here->ok) /* else its own host says what is wrong */
-        why = dk_check_device(move->place->path, here->reason, node, reason, there.ok ? NULL : reason);
-    return !why || refuse(move, why, error);
-}
-
-static gboolean check_hosts(const Move *move, const Hactl__View *view, const Hactl__ViewVm *vm, GError **error)
-{
-    HaReportStorage here = {0};
-    g_autofree char *reason = NULL;
-    if (move->place->kind != DK_PLACE_DIRECTORY && move->run->options.allow_local)
-        return TRUE;
-    if (move->place->path && !look(move, move->node, &here, &reason, error))
-        return FALSE;
-    for (gsize i = 0; i < view->n_nodes; i++) {
-        const Hactl__ViewNode *node = view->nodes[i];
-        if (!may_run_on(view, vm, node->node))
-            continue;
-        if (!node->agent)
-            fprintf(stderr, "%s: %s is not responding, so its access to %s was not checked\n", move->title, node->node,
-                move->run->options.to_storage);
-        else if (!check_node(move, &here, node->node, error))
-            return FALSE;
-    }
-    return TRUE;
 }
 
 /* ---- one disk ---- */
@@ -299,8 +214,7 @@ static gboolean begin_disk(const Move *move, const char *disk, GError **error)
     return FALSE;
 }
 
-/* @ret_unused: set to TRUE if it is certain that the VM does not use @to, and will not. */
-static gboolean move_disk(const Move *move, const char *disk, const char *to, gboolean *ret_unused, GError **error)
+static WireResult *order_copy(const Move *move, const char *disk, const char *to, GError **error)
 {
     const CliOptions *options = &move->run->options;
     g_autofree char *by = cli_client_caller();
@@ -310,12 +224,45 @@ static gboolean move_disk(const Move *move, const char *disk, const char *to, gb
                                                : DK_SOURCE_RENAME;
     const char *words[] = {"begin", move->vm, disk, to, move->node, bandwidth, dk_copy_source_word(source),
         options->force ? "force" : "", by, NULL};
+    cli_interrupt_defer(TRUE); /* the copy would begin all the same */
+    WireResult *result = cli_disk_order(move->node, words, move->title, error);
+    cli_interrupt_defer(FALSE);
+    return result;
+}
+
+/* A drain that has waited for one copy takes the VM before the next. Returns: TRUE if it has migrated, or tried to. */
+static gboolean await_migration(Move *move)
+{
+    for (gboolean waited = FALSE;; waited = TRUE) {
+        g_autoptr(WireResult) result = cli_client_view(move->title, NULL); /* the caller reports its own refusal */
+        const Hactl__ViewVm *vm = result ? cli_view_vm(result->view, move->vm) : NULL;
+        if (!vm || !vm->node)
+            return FALSE;
+        if (vm->move == HA_MOVE_NONE) {
+            g_autofree char *before = move->node;
+            move->node = g_strdup(vm->node);
+            return waited || !g_str_equal(before, move->node);
+        }
+        if (!waited)
+            fprintf(stderr, "%s: waiting for the VM's migration to end\n", move->title);
+        if (!cli_interrupt_pause(cli_interrupt_now_ms() + ASK_MS))
+            return FALSE;
+    }
+}
+
+/* @ret_unused: set to TRUE if it is certain that the VM does not use @to, and will not. */
+static gboolean move_disk(Move *move, const char *disk, const char *to, gboolean *ret_unused, GError **error)
+{
+    const CliOptions *options = &move->run->options;
     *ret_unused = TRUE;
     if (!begin_disk(move, disk, error))
         return FALSE;
-    cli_interrupt_defer(TRUE); /* the copy would begin all the same */
-    g_autoptr(WireResult) result = cli_disk_order(move->node, words, move->title, error);
-    cli_interrupt_defer(FALSE);
+    g_autoptr(WireResult) result = order_copy(move, disk, to, error);
+    while (!result && move->begun && cli_error_exit(*error) == CLI_EXIT_REFUSED && await_migration(move)) {
+        g_clear_error(error);
+        result = order_copy(move, disk, to, error);
+    }
+    move->begun = TRUE;
     g_autoptr(DkCopy) copy = result ? dk_copy_parse(result->answer->text ? result->answer->text : "", error) : NULL;
     *ret_unused = !result && cli_error_exit(*error) == CLI_EXIT_REFUSED;
     if (*ret_unused)
@@ -389,7 +336,7 @@ static gboolean begin(const Move *move, guint n_disks, GError **error)
 }
 
 /* One after the other: a copy at a time, and each that has moved stays so. */
-static gboolean move_disks(const Move *move, GError **error)
+static gboolean move_disks(Move *move, GError **error)
 {
     const char *one = move->run->options.args[1];
     g_autoptr(GPtrArray) names = one ? g_ptr_array_new_with_free_func(g_free) : own_disks(move, error);
@@ -410,7 +357,7 @@ static gboolean move_disks(const Move *move, GError **error)
     return TRUE;
 }
 
-static gboolean move_to_volume(const Move *move, const CliPoolMoveDisk *disk, GError **error)
+static gboolean move_to_volume(Move *move, const CliPoolMoveDisk *disk, GError **error)
 {
     g_autoptr(CliVolume) volume =
         cli_volume_create(move->pool, move->vm, disk->target, disk->size_bytes, move->title, error);
@@ -427,7 +374,7 @@ static gboolean move_to_volume(const Move *move, const CliPoolMoveDisk *disk, GE
 }
 
 /* `pool add` has compared the hosts' devices, and hactld goes on doing so. */
-static gboolean move_to_volumes(const Move *move, GError **error)
+static gboolean move_to_volumes(Move *move, GError **error)
 {
     g_autoptr(GPtrArray) disks =
         cli_pool_move_plan(move->pool, move->vm, move->run->options.args[1], move->node, move->title, error);
@@ -448,7 +395,7 @@ static gboolean choose_node(Move *move, const Hactl__View *view, const Hactl__Vi
             "the VM is migrating to another host; wait until 'hactl vm show VM' no longer shows a migration", error);
     if (vm->state != HA_VM_RUNNING && !off)
         return refuse(move, "the VM is neither running nor stopped; run 'hactl vm show VM' to see its state", error);
-    move->node = off ? view->self : vm->node;
+    move->node = g_strdup(off ? view->self : vm->node);
     const Hactl__ViewNode *node = cli_view_node(view, move->node);
     move->plans = !node || !node->report || !ha_versions_hactl_before(node->report->version, PLANS_MINOR_VERSION);
     return TRUE;
@@ -477,7 +424,10 @@ static gboolean do_it(Move *move, GError **error)
         return move_to_volumes(move, error);
     if (move->pool && !cli_volume_room(move->pool, 0, move->title, error)) /* it looks for the pool's marker */
         return FALSE;
-    return check_hosts(move, result->view, vm, error) && move_disks(move, error);
+    const CliOptions *options = &move->run->options;
+    const CliMoveTarget target = {
+        move->title, options->to_storage, move->place, move->node, options->allow_local, move->pool != NULL};
+    return cli_move_target_check(&target, result->view, vm, error) && move_disks(move, error);
 }
 
 static gboolean resume(Move *move, GError **error)

@@ -429,6 +429,6 @@ const CliVerb cmd_verb_internal_snapshot = {
     .arguments = "ID",
     .args_min = 1,
     .args_max = 1,
-    .worker = CLI_JOB_ATTACHED,
+    .job = CLI_JOB_ATTACHED,
     .run = cmd_snapshot_work,
 };

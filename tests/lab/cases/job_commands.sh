@@ -64,6 +64,15 @@ expect 0 hactl job follow "$(jq -er .job "$WORK/out")"
 expect_out "snapshot s was created"
 expect 0 hactl snapshot delete two s
 
+say "a storage move follows a VM that migrates between two disks"
+job_start "between$$" 4 hactl storage move two --to "$DIR/a" --remove-source
+until_true 120 "the first disk is moved" job_pid "between$$"
+[[ $(image_of two vda) == "$DIR"/a/* && $(image_of two vdb) == "$DIR"/b/* ]] || fail "the job does not stand between the disks"
+until_true 60 "the migration is accepted" hactl migrate two --to "$(other_than "$(vm_node two)")" --wait=no
+on "$VICTIM" kill -CONT "$(job_pid "between$$")"
+returns "between$$" 0
+[[ $(image_of two vdb) == "$DIR"/a/* ]] || fail "the second disk was not moved"
+
 say "Ctrl-C cancels a new disk"
 stop_with_volume "undone$$"
 pid=$(job_pid "undone$$")
