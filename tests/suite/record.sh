@@ -2,6 +2,7 @@
 # The record: the latest result of each job, one line each, with tabs between the fields.
 
 RECORD=tests/suite/record.tsv
+SUPPORT=docs/support.md # its tables show the record to admins
 RESULTS=(passed 'passed on retry' 'expected failure' failed skipped 'not run')
 declare -A RESULT=() TOOK_S=() AT_COMMIT=() ON_DAY=() NOTE=()
 
@@ -10,12 +11,12 @@ git() { command git -c safe.directory='*' "$@"; }
 # The last commit that changed more than the record. With uncommitted changes, a plus sign and their hash follow.
 tested_commit() {
     local commit
-    commit=$(git log -1 --format=%H -- . ":!$RECORD") || die "$TOP is not a git checkout"
+    commit=$(git log -1 --format=%H -- . ":!$RECORD" ":!$SUPPORT") || die "$TOP is not a git checkout"
     printf '%s' "${commit:0:8}"
-    [[ $(git status --porcelain -- . ":!$RECORD") ]] || return 0
+    [[ $(git status --porcelain -- . ":!$RECORD" ":!$SUPPORT") ]] || return 0
     printf '+%s' "$({
-        git diff --binary HEAD -- . ":!$RECORD"
-        git ls-files -z --others --exclude-standard -- . ":!$RECORD" | xargs -0r sha256sum
+        git diff --binary HEAD -- . ":!$RECORD" ":!$SUPPORT"
+        git ls-files -z --others --exclude-standard -- . ":!$RECORD" ":!$SUPPORT" | xargs -0r sha256sum
     } | sha256sum | cut -c1-6)"
 }
 
@@ -42,6 +43,35 @@ record_save() {
     } >"$new"
     chown --reference="$TOP/tests/suite/cases" "$new"
     mv "$new" "$TOP/$RECORD"
+}
+
+support_cell() { # RELEASE NAME...
+    local name job results=''
+    for name in "${@:2}"; do
+        [[ " ${JOBS[*]}" == *" $name"[/.]* ]] || die "$SUPPORT names the case '$name', which does not exist"
+        for job in "$name" "$name".{1..20}; do [[ ! ${LAB[$job/$1]-} ]] || results+=/${RESULT[$job/$1]:-not run}; done
+    done
+    case $results in
+        '') echo - ;;
+        *failed*) echo failed ;;
+        *expected*) echo 'open fault' ;;
+        *passed*) if [[ $results =~ not\ run|skipped ]]; then echo 'partly run'; else echo passed; fi ;;
+        *) echo 'not run' ;;
+    esac
+}
+
+# A row that ends with the names of cases gets their results in the two cells before those.
+support_save() {
+    local line names cells page='' row='^(.*\|)[^|]*\|[^|]*\| ((`[a-z0-9_]+` )+)\|$'
+    while IFS= read -r line; do
+        if [[ $line =~ $row ]]; then
+            read -ra names <<<"${BASH_REMATCH[2]//\`/}"
+            cells=$(support_cell 12 "${names[@]}" && support_cell 13 "${names[@]}")
+            line="${BASH_REMATCH[1]} ${cells/$'\n'/ | } | ${BASH_REMATCH[2]}|"
+        fi
+        page+=$line$'\n'
+    done <"$TOP/$SUPPORT"
+    printf '%s' "$page" >"$TOP/$SUPPORT"
 }
 
 is_current() { [[ ${AT_COMMIT[$1]-} == "$COMMIT" ]]; }
