@@ -50,11 +50,14 @@ static double sum_of(const HaView *view, const HaReport *report, HaResource reso
     return sum;
 }
 
+/* On a host that swaps, libvirt often does not respond in time. Its VMs then count as they were last reported. */
 static void learn_memory(const HaView *view, HaHostLoad *host, const HaReport *report, gint64 passed_ms)
 {
     double used = ((double)report->mem_total_bytes - (double)report->mem_available_bytes) / HA_MIB;
     gboolean tight = report->mem_available_bytes < report->mem_total_bytes / TIGHT_PARTS;
-    host->other_mib = used - sum_of(view, report, HA_RESOURCE_MEMORY, NULL);
+    if (report->libvirt == HA_LIBVIRT_OK)
+        host->vms_mib = sum_of(view, report, HA_RESOURCE_MEMORY, NULL);
+    host->other_mib = used - host->vms_mib;
     ha_trend_put(&host->other[HA_RESOURCE_MEMORY], host->other_mib, (double)passed_ms / 1000);
     ha_trend_put(&host->stall, report->psi_memory_permille / 1000.0, (double)passed_ms / 1000);
     count_full(&host->full_ms[HA_RESOURCE_MEMORY], tight && report->psi_memory_permille >= STALL_PERMILLE, passed_ms);
@@ -133,14 +136,17 @@ void ha_host_load_put_report(HaView *view, HaReport *report)
     }
     gint64 passed_ms = view->now_ms - host->reported_ms;
     host->reported_ms = view->now_ms;
-    if (report->vms->len != host->n_vms || any_migrates(report))
+    guint n_vms = report->libvirt == HA_LIBVIRT_OK ? report->vms->len : host->n_vms;
+    if (n_vms != host->n_vms || any_migrates(report))
         host->changed_ms = view->now_ms;
-    host->n_vms = report->vms->len;
+    host->n_vms = n_vms;
     for (guint i = 0; view->config && g_str_equal(report->node, view->self) && i < report->storage->len; i++)
         learn_slow_pool(view, host, ((const HaReportStorage *)report->storage->pdata[i])->key);
-    if (report->libvirt != HA_LIBVIRT_OK || view->now_ms - host->changed_ms < SAMPLE_MS)
+    if (view->now_ms - host->changed_ms < SAMPLE_MS)
         return;
     learn_memory(view, host, report, passed_ms);
+    if (report->libvirt != HA_LIBVIRT_OK)
+        return;
     learn_uplink(view, host, report, passed_ms);
     learn_disk(view, host, report, passed_ms);
 }

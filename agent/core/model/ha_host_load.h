@@ -26,6 +26,7 @@ typedef struct {
     guint n_vms;
     HaTrend other[HA_RESOURCES]; /* memory and uplink: the host's use beyond its VMs'; may be negative */
     double other_mib;            /* of memory, in the last report */
+    double vms_mib;              /* resident, when libvirt last responded */
     HaTrend stall;               /* share of the time in which tasks waited for memory */
     HaTrend disk;                /* of all its VMs */
     HaSeenRate disk_peak;

@@ -28,6 +28,7 @@ typedef struct {
     const char *why;   /* nullable: part of the first plan's reason */
     double other_mib[HOSTS + 1];
     guint stalling; /* a host that stalls on memory, however much is available */
+    guint silent;   /* a host whose libvirt does not respond */
     gboolean server_slow, server_disks_slow, fair_queue, local_traffic, shared_uplink, older, even, undecided;
 } Case;
 
@@ -96,7 +97,10 @@ static HaReport *report_of(const Case *world, guint host)
     report->psi_memory_permille = free_mib < 0 || world->stalling == host ? 300 : 0;
     g_ptr_array_add(report->bridges, g_strdup("br0"));
     g_ptr_array_add(report->storage, pool);
-    add_vms(world, host, MAX(-free_mib, 0), report);
+    if (world->silent == host)
+        report->libvirt = HA_LIBVIRT_AWAY;
+    else
+        add_vms(world, host, MAX(-free_mib, 0), report);
     if (world->older)
         return report;
     pool->queued_us = world->server_slow || (sum.disk > LINK && !world->fair_queue) ? 80000 : 200;
@@ -231,6 +235,23 @@ static const Case cases[] = {
         .other_mib = {[3] = 15000}, .even = TRUE},
 };
 
+static void memory_pressure_counts_while_libvirt_is_slow(void **state)
+{
+    Case world = {.vms = {{1, 2048, 2048}}};
+    g_autoptr(HaView) view = view_of(&world);
+    pass(view, &world, 300);
+    world.other_mib[1] = 14000;
+    for (guint s = 0; s < 300; s += 15) {
+        world.silent = 1;
+        pass(view, &world, 10);
+        world.silent = 0;
+        pass(view, &world, 5);
+    }
+    g_autoptr(HaPlan) plan = plan_of(view, FALSE, FALSE);
+    assert_int_equal(plan->moves->len, 1);
+    assert_non_null(strstr(plan->why, "node1 is short of memory"));
+}
+
 static void leveling_the_cpu_spares_memory(void **state)
 {
     Case world = {.vms = {{SMALL(1), 0, 0, 1}, {SMALL(1), 0, 0, 1}, {SMALL(1), 0, 0, 1}}, .other_mib = {[2] = 15000}};
@@ -267,6 +288,7 @@ static void a_burst_moves_nothing(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(memory_pressure_counts_while_libvirt_is_slow),
         cmocka_unit_test(leveling_the_cpu_spares_memory),
         cmocka_unit_test(an_admin_gets_the_figures),
         cmocka_unit_test(a_burst_moves_nothing),
