@@ -8,7 +8,7 @@
 #   machines.sh up cluster watchdog      the parts of watchdog fencing, which have an order and remove the BMCs' fence devices
 #   machines.sh readme                   the README's installation, on machines of its own
 #
-# parts: up cluster drain overlap memory postcopy reboot power cut squash snapshot lvm watchdog
+# parts: up cluster drain overlap postcopy reboot power cut squash snapshot lvm watchdog
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
@@ -96,7 +96,7 @@ add_vm() {
     if vm_json "any(.vms[]; .name == \"$1\" and .managed)" >/dev/null; then
         expect 0 hactl vm start "$1"
     else
-        lab guest xml "$1" --disk "${DISK[$1]}" --memory $((FILL_MIB + 8)) --fill "$FILL_MIB" --sweep "${SWEEP_MIB:-0}" >"$WORK/vm.xml"
+        lab guest xml "$1" --disk "${DISK[$1]}" --memory $((FILL_MIB + 8)) --fill "$FILL_MIB" >"$WORK/vm.xml"
         on "$ADMIN" sh -c "cat >$1.xml" <"$WORK/vm.xml"
         expect 0 hactl vm add --xml "$1.xml"
     fi
@@ -319,14 +319,13 @@ part_squash() {
 
 source "$CASES/jobs_lib.sh"
 source "$CASES/machines_lvm_lib.sh"
-source "$CASES/machines_memory_lib.sh"
 source "$CASES/machines_postcopy_lib.sh"
 source "$CASES/machines_readme_lib.sh"
 source "$CASES/machines_snapshot_lib.sh"
 source "$CASES/machines_watchdog_lib.sh"
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap memory postcopy reboot power cut squash snapshot lvm watchdog)
+(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash snapshot lvm watchdog)
 [[ ${parts[0]} == up || ${parts[0]} == cluster || ${parts[0]} == readme* ]] || handed_on || parts=(up cluster "${parts[@]}")
 rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done

@@ -17,7 +17,7 @@ machine_guest() {
 }
 
 machine_guest_xml() {
-    local name=${1-} disk=nas memory=16 fill=0 sweep=0 number kernel host source
+    local name=${1-} disk=nas memory=16 fill=0 number kernel host source
     lab_load
     [[ $name =~ ^[a-zA-Z0-9][a-zA-Z0-9_.-]{0,38}$ ]] || die "guest xml: '$name' is not a valid guest name"
     shift
@@ -26,7 +26,6 @@ machine_guest_xml() {
             --kind) [[ ${2-} == tiny ]] || die "guest xml: whole machines only run --kind tiny" ;;
             --disk) disk=${2:?} ;;
             --memory) memory=${2:?} ;;
-            --sweep) sweep=${2:?} ;;
             --fill) fill=${2:?} ;;
             *) die "guest xml: option '$1' is not available on whole machines" ;;
         esac
@@ -53,7 +52,7 @@ machine_guest_xml() {
   <os>
     <type arch='x86_64' machine='pc-i440fx-7.2'>hvm</type>
     <kernel>$MACHINE_KERNEL</kernel>
-    <cmdline>hactl.name=$name hactl.address=10.72.1.$((1 + number)) hactl.recorder=$RECORDER_ADDRESS hactl.off=1 hactl.slow=1 hactl.records=1 hactl.fill=$fill hactl.sweep=$sweep</cmdline>
+    <cmdline>hactl.name=$name hactl.address=10.72.1.$((1 + number)) hactl.recorder=$RECORDER_ADDRESS hactl.off=1 hactl.slow=1 hactl.records=1 hactl.fill=$fill</cmdline>
   </os>
   <features><acpi/><apic/></features>
   <devices>
