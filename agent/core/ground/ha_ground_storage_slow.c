@@ -3,11 +3,17 @@
 
 #include "agent/core/model/ha_host_load.h"
 
-/* Only idle hosts get quick answers, which they may also get from an overloaded server. @report: nullable. */
-static void judge_undecided(const HaGround *self, const HaView *view, const HaReport *report, GPtrArray *concerns)
+/* Only idle hosts get quick answers, which they may also get from an overloaded server. */
+static void judge_undecided(const HaGround *self, const HaView *view, GPtrArray *concerns)
 {
-    const HaHostLoad *host = report ? ha_host_load_get(view, report->node) : NULL;
-    if (host && ha_host_load_waits_for_server(host))
+    gboolean waits = FALSE, explained = FALSE;
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const HaReport *report = ha_ground_report(view, i);
+        const HaHostLoad *host = report ? ha_host_load_get(view, report->node) : NULL;
+        waits |= host && ha_host_load_waits_for_server(host);
+        explained |= host && ha_host_load_fills_path(host);
+    }
+    if (waits && !explained)
         ha_finding_add(concerns, self->id, HA_FINDING_WARNING, "storage",
             ha_remedy("check the load of the storage server; if it has room, migrate a busy VM to an idle host"),
             "the storage is slow for every host that uses it, so no VM is migrated automatically");
@@ -29,8 +35,8 @@ static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
                 "help",
                 delay_ms);
     }
-    for (guint i = 0; concerns->len == before && i < view->config->nodes->len; i++)
-        judge_undecided(self, view, ha_ground_report(view, i), concerns);
+    if (concerns->len == before)
+        judge_undecided(self, view, concerns);
 }
 
 const HaGround ha_ground_storage_slow = {.id = "storage-slow", .judge = judge};

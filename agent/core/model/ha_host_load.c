@@ -34,6 +34,12 @@ gboolean ha_host_load_waits_for_server(const HaHostLoad *host)
     return host->server_slow_ms >= LASTING_MS;
 }
 
+/* An overloaded server would leave it far less. */
+gboolean ha_host_load_fills_path(const HaHostLoad *host)
+{
+    return host->disk_limit.value > 0 && host->disk.recent >= host->disk_limit.value / 2;
+}
+
 static void count_full(gint64 *full_ms, gboolean full, gint64 passed_ms)
 {
     *full_ms += full ? MIN(passed_ms, SAMPLE_MS) : -passed_ms;
@@ -87,6 +93,8 @@ static void learn_disk(const HaView *view, HaHostLoad *host, const HaReport *rep
         return;
     if (bottleneck == HA_BOTTLENECK_PATH && ha_host_load_exhausted(host, HA_RESOURCE_DISK))
         host->disk_limit = now;
+    else if (host->server_slow && ha_host_load_fills_path(host))
+        host->disk_limit.seen_ms = now.seen_ms;
     else if (now.seen_ms - host->disk_limit.seen_ms > REMEMBER_MS ||
              (bottleneck == HA_BOTTLENECK_NONE && now.value > host->disk_limit.value))
         host->disk_limit.value = 0;

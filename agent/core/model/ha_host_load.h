@@ -46,6 +46,8 @@ const HaHostLoad *ha_host_load_get(const HaView *view, const char *node);
 gboolean ha_host_load_exhausted(const HaHostLoad *host, HaResource resource);
 /** ha_host_load_waits_for_server - has server_slow been true for as long? */
 gboolean ha_host_load_waits_for_server(const HaHostLoad *host);
+/** ha_host_load_fills_path - does it still get about the rate at which its own path was found to be the bottleneck? */
+gboolean ha_host_load_fills_path(const HaHostLoad *host);
 /** ha_host_load_settled - has the host had its present VMs long enough for the figures to show it? */
 gboolean ha_host_load_settled(const HaHostLoad *host);
 

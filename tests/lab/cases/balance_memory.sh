@@ -7,9 +7,10 @@
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-memory}
 source "$(dirname "$0")/lib.sh"
 
-HOST_MIB=2048 FILL_MIB=256 SHORT_MIB=64
+HOST_MIB=2048 FILL_MIB=256 SHORT_MIB=32
 SPAN_S=30 CALM_S=90
-LAB_DIR=${WHOLE%/*}
+OBSERVED_S=300 # until a VM may be moved automatically
+LAB_DIR=${WHOLE%/*} RAM=/var/lib/libvirt/qemu/ram
 V1=$(findmnt -n -t cgroup -O memory -o TARGET || true)
 METER=''
 
@@ -40,7 +41,7 @@ group_of() {
 write_meminfo() { # HOST GROUP. In place, because the file is mounted.
     local used
     if [[ $V1 ]]; then read -r used <"$2/memory.usage_in_bytes"; else read -r used <"$2/memory.current"; fi
-    printf 'MemTotal: %10d kB\nMemAvailable: %10d kB\n' $((HOST_MIB << 10)) $(((HOST_MIB << 10) - (used >> 10))) 1<>"$LAB_DIR/paged/$1/meminfo"
+    printf 'MemTotal: %10d kB\nMemAvailable: %10d kB\n' $((HOST_MIB << 10)) $(((HOST_MIB << 10) - (used >> 10))) 1<>"$LAB_DIR/disk/shared/meminfo-$1"
 }
 limit_memory() { # HOST
     local group
@@ -53,7 +54,15 @@ limit_memory() { # HOST
         on "$1" sh -c "systemctl start machine.slice && systemctl set-property --runtime machine.slice MemoryMax=${HOST_MIB}M"
     fi
     write_meminfo "$1" "$group"
-    on "$1" sh -ec 'cd /run/lab/paged; mkdir -p ram /var/lib/libvirt/qemu/ram; mount --bind ram /var/lib/libvirt/qemu/ram; mount --bind meminfo /proc/meminfo'
+    on "$1" mount --bind "/srv/shared/meminfo-$1" /proc/meminfo
+}
+# A host's own disk is in memory, so nothing could be paged out to it.
+add_paging_device() { # HOST
+    local device
+    mkfs.ext4 -q -O ^has_journal -E lazy_itable_init=1 "$LAB_DIR/paging-$1" 2G >/dev/null
+    device=$(losetup --find --show --direct-io=on "$LAB_DIR/paging-$1")
+    on "$1" sh -c "mknod /dev/paging b $(stat -c '%Hr %Lr' "$device") && mkdir -p $RAM && mount /dev/paging $RAM && chown libvirt-qemu: $RAM"
+    losetup --detach "$device" # takes effect when the host ends
 }
 meter() {
     local host
@@ -66,10 +75,10 @@ meter() {
 grow_service() { # HOST
     local group mib
     group=$(group_of "$1")
-    sync "$LAB_DIR/paged/$1"/ram/*/*
-    mib=$(awk '/^MemAvailable/ { print int($2 / 1024) }' "$LAB_DIR/paged/$1/meminfo")
+    on "$1" sync --file-system "$RAM"
+    mib=$(awk '/^MemAvailable/ { print int($2 / 1024) }' "$LAB_DIR/disk/shared/meminfo-$1")
     mib=$((mib + SHORT_MIB + $(awk '$1 == "cache" || $1 == "file" { print int($2 / 1048576) }' "$group/memory.stat") - FILL_MIB))
-    mkdir "$group/service" "$LAB_DIR/disk/service"
+    mkdir -p "$group/service" "$LAB_DIR/disk/service"
     mount -t tmpfs -o "size=${HOST_MIB}m" tmpfs "$LAB_DIR/disk/service"
     (echo "$BASHPID" >"$group/service/cgroup.procs" && exec fallocate -l "${mib}M" "$LAB_DIR/disk/service/memory")
 }
@@ -88,7 +97,10 @@ has_landed() { events_since "$FIRST_EVENT" | jq -e 'any(.kind == "move-landed")'
 
 VMS=()
 begin
-for host in $(hosts); do limit_memory "$host"; done
+for host in $(hosts); do
+    limit_memory "$host"
+    add_paging_device "$host"
+done
 meter &
 METER=$!
 expect 0 on node1 crm_attribute --name hactl-balance-level --update off
@@ -98,7 +110,7 @@ add_vms
 for vm in "${VMS[@]}"; do lab wait guest "$vm" --timeout 240; done
 for host in node2 node3; do expect 0 hactl undrain "$host"; done
 mark_ticks
-unhindered=$(ticks_per_minute)
+unhindered=$(SPAN_S=$((OBSERVED_S - 2 * SPAN_S)) ticks_per_minute)
 
 grow_service node1
 before=$(ticks_per_minute)

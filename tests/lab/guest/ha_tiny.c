@@ -12,7 +12,7 @@
  * hactl.records=N appends numbered records to each virtio disk, with a request at every Nth tick (write_records).
  * hactl.fill=MIB fills that much memory before the first tick and keeps changing a part of it, so that a migration has
  * something to copy; with hactl.idle=1 it changes none. hactl.tick=MS sets the time between ticks, up to 54 ms. For
- * nested guests, where every exit is expensive, hactl.slow=1 ticks every 220 ms. hactl.sweep=MIB reads 64 other pages
+ * nested guests, where every exit is expensive, hactl.slow=1 ticks every 220 ms. hactl.sweep=MIB reads 1024 other pages
  * of that much memory with each tick.
  *
  * Freestanding, 32 bit: gcc -m32 -ffreestanding -nostdlib, linked at 1 MiB. The registers: OSDev's and the RTL8139C
@@ -36,7 +36,7 @@
 #define PAGE_BYTES 4096U
 #define KIB_PER_MIB 1024U
 #define DIRTY_PAGES 16U
-#define SWEEP_PAGES 64U
+#define SWEEP_PAGES 1024U
 
 #define PIC_1 0x20U
 #define PIC_2 0xa0U
@@ -569,14 +569,14 @@ static void touch_pages(uint32_t pages)
     }
 }
 
-/* A prime stride, which defeats the read-ahead of a host that swaps. */
+/* One page of every 64 KiB, which is what the host maps for one page fault. */
 static void sweep_pages(uint32_t mib)
 {
     static uint32_t page;
     volatile uint8_t *memory = (volatile uint8_t *)HA_TINY_FILL_FROM;
 
     for (uint32_t i = 0; mib && i < SWEEP_PAGES; i++) {
-        page = (page + 1021U) % ((mib << 20U) / PAGE_BYTES);
+        page = (page + 16U) % ((mib << 20U) / PAGE_BYTES);
         (void)memory[page * PAGE_BYTES];
     }
 }

@@ -210,7 +210,7 @@ static const Case cases[] = {
         "short of disk bandwidth"},
     {"disk: a full card without latency", {{SMALL(1), 70}, {1, 4096, 4096, 70}}, "a>2", .fair_queue = TRUE},
     {"disk: one VM would fill any path", {{SMALL(1), 500}, {SMALL(1), 1}}, ""},
-    {"disk: two such VMs", {{SMALL(1), 500}, {1, 4096, 4096, 500}}, "a>2", .undecided = TRUE},
+    {"disk: two such VMs", {{SMALL(1), 500}, {1, 4096, 4096, 500}}, "a>2"},
     {"disk: only an idle host is quick", {{SMALL(1), 70}, {SMALL(1), 70}, {SMALL(2), 70}, {SMALL(2), 70}}, "",
         .undecided = TRUE},
     {"disk: the server is slow", {{SMALL(1), 20}, {SMALL(1), 20}}, "", .server_slow = TRUE},
