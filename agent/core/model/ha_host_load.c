@@ -10,6 +10,7 @@
 #define GRACE_MS 30000  /* the longest break after which a resource still counts as exhausted */
 #define SAMPLE_MS 20000 /* rates and resident sizes are this old at most */
 #define REMEMBER_MS (6 * G_GINT64_CONSTANT(3600000))
+#define LEVEL_MS 30000
 #define SLOW_KEPT_MS 60000
 #define STALL_PERMILLE 50U
 #define TIGHT_PARTS 10U /* with more than a tenth available, stalls come from a control group's own limit */
@@ -56,6 +57,15 @@ static double sum_of(const HaView *view, const HaReport *report, HaResource reso
     return sum;
 }
 
+/* An average would show only a part of a sudden shortage at first, and too small a VM would be moved for it. */
+static void put_level(HaLevel *level, double value, gint64 now_ms)
+{
+    if (!level->since_ms || now_ms - level->since_ms >= LEVEL_MS)
+        *level = (HaLevel){level->since_ms ? level->recent : value, value, now_ms};
+    level->recent = MIN(level->recent, value);
+    level->lasting = MIN(level->lasting, value);
+}
+
 /* On a host that swaps, libvirt often does not respond in time. Its VMs then count as they were last reported. */
 static void learn_memory(const HaView *view, HaHostLoad *host, const HaReport *report, gint64 passed_ms)
 {
@@ -63,8 +73,7 @@ static void learn_memory(const HaView *view, HaHostLoad *host, const HaReport *r
     gboolean tight = report->mem_available_bytes < report->mem_total_bytes / TIGHT_PARTS;
     if (report->libvirt == HA_LIBVIRT_OK)
         host->vms_mib = sum_of(view, report, HA_RESOURCE_MEMORY, NULL);
-    host->other_mib = used - host->vms_mib;
-    ha_trend_put(&host->other[HA_RESOURCE_MEMORY], host->other_mib, (double)passed_ms / 1000);
+    put_level(&host->other_mib, used - host->vms_mib, view->now_ms);
     ha_trend_put(&host->stall, report->psi_memory_permille / 1000.0, (double)passed_ms / 1000);
     count_full(&host->full_ms[HA_RESOURCE_MEMORY], tight && report->psi_memory_permille >= STALL_PERMILLE, passed_ms);
 }

@@ -20,12 +20,18 @@ typedef struct {
 } HaSlowPool;
 
 typedef struct {
+    double lasting; /* the lowest value of the last 30 to 60 s */
+    double recent;  /* the lowest since since_ms */
+    gint64 since_ms;
+} HaLevel;
+
+typedef struct {
     char *node; /* first: sorted by it */
     gint64 reported_ms;
     gint64 changed_ms; /* when a VM last came, left or was migrating */
     guint n_vms;
-    HaTrend other[HA_RESOURCES]; /* memory and uplink: the host's use beyond its VMs'; may be negative */
-    double other_mib;            /* of memory, in the last report */
+    HaTrend other[HA_RESOURCES]; /* of the uplink: the host's use beyond its VMs'; may be negative */
+    HaLevel other_mib;           /* the same of memory */
     double vms_mib;              /* resident, when libvirt last responded */
     HaTrend stall;               /* share of the time in which tasks waited for memory */
     HaTrend disk;                /* of all its VMs */

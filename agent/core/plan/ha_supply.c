@@ -49,7 +49,7 @@ static HaSupply supply_of(const Host *host, HaResource resource)
     if (resource == HA_RESOURCE_MEMORY) {
         supply.known = host->report->mem_available_bytes || supply.used > 0;
         supply.capacity = total - MIN(total / MARGIN_PARTS, MARGIN_MIB);
-        other = MIN(other, host->load->other_mib);
+        other = host->load->other_mib.lasting;
     } else if (resource == HA_RESOURCE_DISK) {
         supply.known = host->load->disk_peak.value > 0;
         supply.capacity = host->load->disk_limit.value;

@@ -252,6 +252,22 @@ static void memory_pressure_counts_while_libvirt_is_slow(void **state)
     assert_non_null(strstr(plan->why, "node1 is short of memory"));
 }
 
+static void a_sudden_shortage_moves_one_vm_that_is_large_enough(void **state)
+{
+    Case world = {.vms = {{1, 128, 128}, {1, 2048, 2048}}};
+    g_autoptr(HaView) view = view_of(&world);
+    g_autoptr(GString) moves = g_string_new(NULL);
+    pass(view, &world, 600);
+    for (guint s = 0; s < 600; s += 5) {
+        world.other_mib[1] = s < 25 || s >= 120 ? 14100 : 0;
+        pass(view, &world, 5);
+        g_autoptr(HaPlan) plan = plan_of(view, FALSE, FALSE);
+        carry_out(view, &world, plan, moves);
+        assert_true(s >= 120 || moves->len == 0); /* a spike moves nothing */
+    }
+    assert_string_equal(moves->str, "b>2");
+}
+
 static void leveling_the_cpu_spares_memory(void **state)
 {
     Case world = {.vms = {{SMALL(1), 0, 0, 1}, {SMALL(1), 0, 0, 1}, {SMALL(1), 0, 0, 1}}, .other_mib = {[2] = 15000}};
@@ -289,6 +305,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(memory_pressure_counts_while_libvirt_is_slow),
+        cmocka_unit_test(a_sudden_shortage_moves_one_vm_that_is_large_enough),
         cmocka_unit_test(leveling_the_cpu_spares_memory),
         cmocka_unit_test(an_admin_gets_the_figures),
         cmocka_unit_test(a_burst_moves_nothing),
