@@ -104,11 +104,13 @@ test("an operator acknowledges an alert, and an administrator clears it and sets
 });
 
 test("a viewer sees a job, an operator its log, and an administrator cancels it", async () => {
-    lab("exec", "node2", "sh", "-c", "mkdir /srv/vms/other && qemu-io -c 'write -q -P 1 0 60M' /srv/vms/vm8.qcow2");
-    const viewer = await login(browser, "vera"), moving = page => row(page, /storage move vm8.*in progress.*node2.*copying disk vda/);
-    const operator = await login(browser, "otto"), admin = await login(browser, "anna", { admin: true });
-    for (const page of [viewer, operator, admin])
-        await open(page, "jobs");
+    lab("exec", "node2", "sh", "-c", "mkdir -p /srv/vms/other && qemu-io -c 'write -q -P 1 0 60M' /srv/vms/vm8.qcow2");
+    const moving = page => row(page, /storage move vm8.*in progress.*node2.*copying disk vda/), pages = [];
+    for (const user of ["vera", "otto", "anna"]) {
+        pages.push(await login(browser, user, { admin: user === "anna" }));
+        await open(pages.at(-1), "jobs");
+    }
+    const [viewer, operator, admin] = pages;
     await operator.getByRole("link", { name: "snapshot create vm9" }).click();
     await card(operator, "Log").getByText("snapshot first was created").waitFor();
     assert.deepEqual(await faults(operator, "job"), []);
@@ -121,7 +123,7 @@ test("a viewer sees a job, an operator its log, and an administrator cancels it"
     await row(viewer, /storage move vm8.*canceled/).getByRole("link", { name: "storage move vm8" }).click();
     await viewer.getByText("Only operators can read the log.").waitFor();
     assert.equal(lab("exec", "node2", "ls", "/srv/vms/other"), "");
-    for (const page of [viewer, operator, admin])
+    for (const page of pages)
         await page.context().close();
 });
 
