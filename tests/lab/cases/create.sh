@@ -3,7 +3,8 @@
 # `vm remove --remove-disks` deletes only what is the VM's alone.
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-create}
 source "$(dirname "$0")/lib.sh"
-HOSTS=2
+source "$CASES/jobs_lib.sh"
+HOSTS=2 VICTIM=node1
 cleanup() { lab down >/dev/null; }
 
 in_node1() { on node1 sh -ec "cd /root; $1"; }
@@ -115,6 +116,11 @@ gone /srv/vms/second-vda.qcow2
 for file in installer.iso drivers.iso vda.qcow2; do there "/srv/vms/R_D_1-$file"; done
 
 say "without an answer from the cluster the volumes stay"
-expect 6 with_copy_hook 'systemctl stop hactld' unsure "${image[@]}" --pool vms
+job_start unsure 6 hactl vm create unsure "${image[@]}" --pool vms --memory 32M
+until_true 120 "the job is about to ask the leader" job_pid unsure
+expect 0 job_of unsure '.step == "adding the VM to the cluster" and all(.files[]; .disposable | not)'
+in_node1 "systemctl stop hactld; kill -CONT $(job_pid unsure)"
+until_true 120 "the command returns" job_has_returned unsure
+expect 6 in_node1 'cat /run/unsure.out >&2; exit "$(cat /run/unsure.exit)"'
 expect_err "may have been added"
 there /srv/vms/unsure-vda.qcow2
