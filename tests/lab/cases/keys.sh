@@ -60,10 +60,10 @@ before=$(secrets_of node2 | grep ^/etc | on node2 xargs sha256sum)
 expect 0 hactl pki replace --dry-run
 expect_out "node1, node2 would trust"
 [[ $(secrets_of node2 | grep ^/etc | on node2 xargs sha256sum) == "$before" ]] || fail "--dry-run changed files"
-# Killed when the first host has its new certificate.
+# Its worker is killed when the first host has its new certificate.
 # shellcheck disable=SC2016
 on node1 sh -c 'old=$(cat /etc/pki/libvirt/clientcert.pem); hactl pki replace & pid=$!
-    while kill -0 $pid && [ "$(cat /etc/pki/libvirt/clientcert.pem)" = "$old" ]; do sleep 0.02; done; kill -KILL $pid' || fail "the replacement ended too early"
+    while kill -0 $pid && [ "$(cat /etc/pki/libvirt/clientcert.pem)" = "$old" ]; do sleep 0.02; done; kill -KILL $(pgrep -P $pid) $pid' || fail "the replacement ended too early"
 expect 0 on node2 hactl pki show
 expect_out "run 'hactl pki replace' again"
 expect 5 hactl invite
