@@ -92,6 +92,7 @@ static CliExit cmd_fence_combine(CliRun *run, GError **error)
 
     if (!text || !cli_watchdog_cib_submit(io_xml_root(before), io_xml_root(after), error))
         return CLI_EXIT_FAILED;
+    cli_watchdog_cib_follow(TITLE);
     cli_fence_print_end(run, run->options.args[0], text);
     return CLI_EXIT_DONE;
 }

@@ -392,6 +392,7 @@ static gboolean enable(Setup *setup, GError **error)
     const IoCibWatchdog wanted = {plan.times, input.disk, input.ring.two_node ? first : NULL, input.bmc_timeout_s};
     if (!cli_watchdog_cib_write(&wanted, error))
         return fail(setup, error);
+    cli_watchdog_cib_follow(setup->title);
     show_result(setup, TRUE);
     printf("next, test each host's watchdog: 'hactl drain HOST', then 'hactl fence test HOST --watchdog'\n");
     return TRUE;

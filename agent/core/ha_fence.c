@@ -157,16 +157,11 @@ static HaFenceGap gap_of_level(const HaConfig *config, const HaFenceLevel *level
 /* Pacemaker stops at the first device or level that reports success, so a working one next to it does not help. */
 static gboolean may_succeed_falsely(const HaConfig *config, const char *node, const HaFenceDevice *without)
 {
-    gboolean levels = FALSE;
-    for (guint i = 0; i < config->fence_levels->len; i++) {
-        const HaFenceLevel *level = config->fence_levels->pdata[i];
-        if (g_strcmp0(level->node, node) != 0)
-            continue;
-        levels = TRUE;
-        if (gap_of_level(config, level, without) == HA_FENCE_GAP_INEFFECTIVE)
+    g_autoptr(GPtrArray) levels = ha_fence_levels_of(config->fence_levels, node);
+    for (guint i = 0; i < levels->len; i++)
+        if (gap_of_level(config, levels->pdata[i], without) == HA_FENCE_GAP_INEFFECTIVE)
             return TRUE;
-    }
-    for (guint i = 0; !levels && i < config->fences->len; i++)
+    for (guint i = 0; !levels->len && i < config->fences->len; i++)
         if (gap_with(config, config->fences->pdata[i], node, without) == HA_FENCE_GAP_INEFFECTIVE)
             return TRUE;
     return FALSE;
@@ -176,23 +171,18 @@ static gboolean may_succeed_falsely(const HaConfig *config, const char *node, co
 static HaFenceGap gap_of(const HaConfig *config, const char *node, const HaFenceDevice *without)
 {
     HaFenceGap best = HA_FENCE_GAP_UNCOVERED;
-    gboolean levels = FALSE;
     if (!config->stonith_enabled)
         return HA_FENCE_GAP_OFF;
     if (may_succeed_falsely(config, node, without))
         return HA_FENCE_GAP_INEFFECTIVE;
     if (config->fences->len == 0 && !config->fence_watchdog)
         return HA_FENCE_GAP_NO_DEVICE;
-    for (guint i = 0; i < config->fence_levels->len; i++) {
-        const HaFenceLevel *level = config->fence_levels->pdata[i];
-        if (g_strcmp0(level->node, node) != 0)
-            continue;
-        levels = TRUE;
-        best = better(best, gap_of_level(config, level, without));
-    }
-    if (!levels && config->fence_watchdog)
+    g_autoptr(GPtrArray) levels = ha_fence_levels_of(config->fence_levels, node);
+    for (guint i = 0; i < levels->len; i++)
+        best = better(best, gap_of_level(config, levels->pdata[i], without));
+    if (!levels->len && config->fence_watchdog)
         return HA_FENCE_GAP_NONE; /* whether that is safe, and enough after a power loss, is ha_power's question */
-    for (guint i = 0; !levels && i < config->fences->len; i++)
+    for (guint i = 0; !levels->len && i < config->fences->len; i++)
         best = better(best, gap_with(config, config->fences->pdata[i], node, without));
     return best;
 }

@@ -349,16 +349,14 @@ static char *last_error(void)
     return text ? g_strndup(text, strcspn(text, "\n")) : NULL;
 }
 
-static HaJobState state_after(CliExit exit)
+static HaJobEnd end_of(CliExit exit)
 {
     if (exit == CLI_EXIT_DONE)
-        return HA_JOB_DONE;
-    if (own.job->unfinished || own.job->files->len)
-        return HA_JOB_INTERRUPTED;
+        return HA_JOB_END_SUCCESS;
     if (exit == CLI_EXIT_INTERRUPTED || cli_interrupt_pending())
-        return HA_JOB_CANCELLED;
-    return !own.settled && (exit == CLI_EXIT_UNREACHABLE || daemon_has_restarted()) ? HA_JOB_INTERRUPTED
-                                                                                    : HA_JOB_FAILED;
+        return HA_JOB_END_CANCEL;
+    return !own.settled && (exit == CLI_EXIT_UNREACHABLE || daemon_has_restarted()) ? HA_JOB_END_NO_DAEMON
+                                                                                    : HA_JOB_END_ERROR;
 }
 
 static void end(CliExit exit)
@@ -367,7 +365,7 @@ static void end(CliExit exit)
         job_settled();
     if (exit == CLI_EXIT_DONE && own.job->topic)
         close_same_topic();
-    own.job->state = state_after(exit);
+    own.job->state = ha_job_state_after(own.job, end_of(exit));
     own.job->exit_code = exit;
     own.job->ended_s = now_s();
     own.job->result = exit == CLI_EXIT_DONE ? NULL : last_error();

@@ -32,8 +32,7 @@ void wire_job_put_view(WireArena *arena, const GPtrArray *jobs, Hactl__View *vie
     view->jobs = wire_arena_pointers(arena, jobs->len);
     for (guint i = 0; i < jobs->len; i++) {
         Hactl__Job *job = view->jobs[i] = put_public(arena, jobs->pdata[i], FALSE);
-        if (job->state == HA_JOB_RUNNING && job->away_until_s <= view->time_s && is_off(view, job->node))
-            job->state = HA_JOB_INTERRUPTED;
+        job->state = ha_job_state_seen(jobs->pdata[i], is_off(view, job->node), view->time_s);
     }
 }
 

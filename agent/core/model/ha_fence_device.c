@@ -96,6 +96,21 @@ HaFenceLevel *ha_fence_level_new(const char *node, guint32 index)
     return level;
 }
 
+GPtrArray *ha_fence_levels_of(const GPtrArray *levels, const char *node)
+{
+    GPtrArray *own = g_ptr_array_new();
+    for (guint i = 0; i < levels->len; i++) {
+        HaFenceLevel *level = levels->pdata[i];
+        guint at = own->len;
+        if (g_strcmp0(level->node, node) != 0)
+            continue;
+        while (at > 0 && ((const HaFenceLevel *)own->pdata[at - 1])->index > level->index)
+            at--;
+        g_ptr_array_insert(own, (gint)at, level);
+    }
+    return own;
+}
+
 void ha_fence_level_free(HaFenceLevel *level)
 {
     if (!level)

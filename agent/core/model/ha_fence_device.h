@@ -84,6 +84,9 @@ HaFenceResult *ha_fence_result_new(
 void ha_fence_result_free(HaFenceResult *result);
 HaFenceLevel *ha_fence_level_new(const char *node, guint32 index);
 void ha_fence_level_free(HaFenceLevel *level);
+/** ha_fence_levels_of - those of @levels that fence @node, in the order in which they are tried.
+ * Returns: (transfer container) HaFenceLevel*. */
+GPtrArray *ha_fence_levels_of(const GPtrArray *levels, const char *node);
 
 /* ---- what an admin asks for ---- */
 

@@ -79,6 +79,20 @@ char *ha_job_title(const HaJob *job)
     return g_strjoin(" ", job->command, job->subject, NULL);
 }
 
+HaJobState ha_job_state_after(const HaJob *job, HaJobEnd end)
+{
+    if (end == HA_JOB_END_SUCCESS)
+        return HA_JOB_DONE;
+    if (job->unfinished || job->files->len || end == HA_JOB_END_NO_DAEMON)
+        return HA_JOB_INTERRUPTED;
+    return end == HA_JOB_END_CANCEL ? HA_JOB_CANCELLED : HA_JOB_FAILED;
+}
+
+HaJobState ha_job_state_seen(const HaJob *job, gboolean host_off, gint64 now_s)
+{
+    return job->state == HA_JOB_RUNNING && host_off && job->away_until_s <= now_s ? HA_JOB_INTERRUPTED : job->state;
+}
+
 /* The version comes before the state, because systemd may restart an interrupted worker. */
 int ha_job_compare(const HaJob *a, const HaJob *b)
 {

@@ -69,6 +69,19 @@ gboolean ha_job_id_valid(const char *id);
 /** ha_job_title - "storage move web1". Returns: (transfer full). */
 char *ha_job_title(const HaJob *job);
 
+/* How a job's command has ended. */
+typedef enum {
+    HA_JOB_END_SUCCESS,
+    HA_JOB_END_CANCEL,
+    HA_JOB_END_NO_DAEMON, /* it failed because hactld was stopped */
+    HA_JOB_END_ERROR,
+} HaJobEnd;
+
+/** ha_job_state_after - work that is half done makes it interrupted, whatever ended it. */
+HaJobState ha_job_state_after(const HaJob *job, HaJobEnd end);
+/** ha_job_state_seen - by another host. @host_off: the job's host is known to be offline, not just lost. */
+HaJobState ha_job_state_seen(const HaJob *job, gboolean host_off, gint64 now_s);
+
 /** ha_job_compare - of two copies of one record. Returns: above 0 if @a replaces @b, below 0 for the reverse. */
 int ha_job_compare(const HaJob *a, const HaJob *b);
 /** ha_job_set_log - take the complete lines of @text. */

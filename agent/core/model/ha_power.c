@@ -7,6 +7,7 @@
 
 #define PACEMAKER_S 2u /* to elect a DC and to schedule, before the fencing and after it */
 #define LEVEL_MAX 9u
+#define PADDING_MARGIN_S 5u
 
 /* ---- devices ---- */
 
@@ -60,16 +61,13 @@ GPtrArray *ha_power_devices(const HaConfig *config, const char *node)
 
 gboolean ha_power_is_combined(const HaConfig *config, const char *node, const char *one, const char *other)
 {
-    gboolean levels = FALSE;
-    for (guint i = 0; i < config->fence_levels->len; i++) {
-        const HaFenceLevel *level = config->fence_levels->pdata[i];
-        if (!g_str_equal(level->node, node))
-            continue;
+    g_autoptr(GPtrArray) levels = ha_fence_levels_of(config->fence_levels, node);
+    for (guint i = 0; i < levels->len; i++) {
+        const HaFenceLevel *level = levels->pdata[i];
         if (!ha_strings_find(level->devices, one) != !ha_strings_find(level->devices, other))
             return FALSE;
-        levels = TRUE;
     }
-    return levels;
+    return levels->len > 0;
 }
 
 static guint32 timeout_of(const HaConfig *config, const HaFenceDevice *device)
@@ -156,9 +154,10 @@ static guint32 allowed_s(const Attempt *attempt)
 {
     const HaConfig *config = attempt->config;
     guint32 sum_s = 0;
-    for (guint i = 0; i < config->fence_levels->len; i++) {
-        const HaFenceLevel *level = config->fence_levels->pdata[i];
-        for (guint j = 0; g_str_equal(level->node, attempt->node) && j < level->devices->len; j++) {
+    g_autoptr(GPtrArray) levels = ha_fence_levels_of(config->fence_levels, attempt->node);
+    for (guint i = 0; i < levels->len; i++) {
+        const HaFenceLevel *level = levels->pdata[i];
+        for (guint j = 0; j < level->devices->len; j++) {
             const HaFenceDevice *device = ha_sorted_find(config->fences, level->devices->pdata[j]);
             if (device && !ha_power_is_sbd(device) && device->state != HA_FENCE_DISABLED)
                 sum_s += ha_power_device_s(config, device);
@@ -214,25 +213,30 @@ static HaPowerWay try_level(Attempt *attempt, const HaFenceLevel *level)
 /* Returns: HA_POWER_UNKNOWN if the host has no levels. */
 static HaPowerWay try_levels(Attempt *attempt)
 {
-    const GPtrArray *levels = attempt->config->fence_levels;
+    g_autoptr(GPtrArray) levels = ha_fence_levels_of(attempt->config->fence_levels, attempt->node);
     HaPowerWay way = HA_POWER_UNKNOWN;
-    guint last = 0;
     for (guint i = 0; i < levels->len; i++) {
-        const HaFenceLevel *level = levels->pdata[i];
-        last = g_str_equal(level->node, attempt->node) ? MAX(last, level->index) : last;
-    }
-    for (guint index = 1; index <= LEVEL_MAX; index++) {
-        for (guint i = 0; i < levels->len; i++) {
-            const HaFenceLevel *level = levels->pdata[i];
-            if (level->index != index || !g_str_equal(level->node, attempt->node))
-                continue;
-            attempt->last = index == last;
-            way = try_level(attempt, level);
-            if (way != HA_POWER_ONLY_BMC)
-                return way;
-        }
+        const HaFenceLevel *level = levels->pdata[i], *last = levels->pdata[levels->len - 1];
+        if (level->index < 1 || level->index > LEVEL_MAX)
+            continue;
+        attempt->last = level->index == last->index;
+        way = try_level(attempt, level);
+        if (way != HA_POWER_ONLY_BMC)
+            break;
     }
     return way;
+}
+
+/* The counterpart of allowed_s(). */
+guint ha_power_padding(const HaConfig *config, const GPtrArray *devices)
+{
+    guint32 least_s = G_MAXUINT32; /* the others may be disabled */
+    guint times = 0;
+    for (guint i = 0; i < devices->len; i++)
+        least_s = MIN(least_s, MAX(ha_power_device_s(config, devices->pdata[i]), 1));
+    while (devices->len && times * least_s * 6 / 5 + least_s / 5 < (guint32)config->watchdog_wait_s + PADDING_MARGIN_S)
+        times++;
+    return times;
 }
 
 /* Pacemaker takes the devices in an order of its own, so the worst one counts. It waits for the watchdog only if no

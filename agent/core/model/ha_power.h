@@ -56,6 +56,10 @@ GPtrArray *ha_power_devices(const HaConfig *config, const char *node);
 /** ha_power_device_s - how long Pacemaker spends on @device if that does not answer. */
 guint32 ha_power_device_s(const HaConfig *config, const HaFenceDevice *device);
 
+/** ha_power_padding - how many more times the levels must name a host's @devices (HaFenceDevice*), so that Pacemaker
+ * allows its fencing enough time for the watchdog. */
+guint ha_power_padding(const HaConfig *config, const GPtrArray *devices);
+
 /* What is wrong with a host's sbd. The first ones let VMs run twice, or reset healthy hosts. */
 typedef enum {
     HA_POWER_FAULT_NONE,

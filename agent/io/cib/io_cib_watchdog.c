@@ -14,7 +14,6 @@
 #define BMC_ID OWN "bmc-"
 #define COMBINED "hactl-combined" /* a device's meta attribute: the ids of all that fence together, with commas */
 #define LEVEL_MAX 9
-#define PADDING_MARGIN_S 5u
 #define TIE_DELAY "5s" /* longer than sbd needs to read a message */
 
 /* ---- elements ---- */
@@ -225,14 +224,10 @@ static GPtrArray *devices_of(const xmlNode *level, const HaConfig *config)
  * once, but the devices behind that one are counted. Returns: (transfer full) such a level's devices; NULL. */
 static char *padding_of(const GPtrArray *devices, const HaConfig *config)
 {
-    guint32 least_s = G_MAXUINT32; /* the others may be disabled */
-    for (guint i = 0; i < devices->len; i++)
-        least_s = MIN(least_s, MAX(ha_power_device_s(config, devices->pdata[i]), 1));
     if (devices->len == 0)
         return NULL;
     GString *list = g_string_new(IO_CIB_WATCHDOG_SKIP);
-    for (guint32 added_s = 0; added_s * 6 / 5 + least_s / 5 < (guint32)config->watchdog_wait_s + PADDING_MARGIN_S;
-         added_s += least_s)
+    for (guint times = ha_power_padding(config, devices); times > 0; times--)
         for (guint i = 0; i < devices->len; i++)
             g_string_append_printf(list, ",%s", ((const HaFenceDevice *)devices->pdata[i])->name);
     return g_string_free(list, FALSE);
@@ -274,14 +269,6 @@ static gboolean end_levels(xmlNode *cib, const xmlNode *level, const HaConfig *c
         sum_s += ha_power_device_s(config, devices->pdata[i]);
     raise_fencing_timeout(cib, sum_s);
     return (!padding || append_level(level, 1, padding, error)) && append_level(level, padding ? 2 : 1, last, error);
-}
-
-static gboolean has_levels(const HaConfig *config, const char *node)
-{
-    for (guint i = 0; i < config->fence_levels->len; i++)
-        if (g_str_equal(((const HaFenceLevel *)config->fence_levels->pdata[i])->node, node))
-            return TRUE;
-    return FALSE;
 }
 
 /* @id: NULL for any device. */
@@ -343,7 +330,8 @@ static gboolean write_levels(xmlNode *cib, const char *last, guint32 bmc_timeout
     gboolean needed = last || find(cib, is_combination, NULL);
     for (guint i = 0; needed && i < config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)config->nodes->pdata[i])->node;
-        if (!has_levels(config, node))
+        g_autoptr(GPtrArray) levels = ha_fence_levels_of(config->fence_levels, node);
+        if (levels->len == 0)
             write_host(cib, topology, config, node);
     }
     g_autoptr(GPtrArray) ends = g_ptr_array_new();

@@ -9,20 +9,22 @@
 #include "agent/core/model/ha_pool_spec.h"
 #include "agent/state/st_file.h"
 
+#define AWAIT_MS 30000 /* half of the time for which the asking command waits */
+
 static gboolean malformed(GError **error)
 {
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE, "the input of this step is malformed");
     return FALSE;
 }
 
-/* @input: "POOL TOKEN". @output: "yes" or "no". */
+/* @input: "POOL TOKEN". @output: "yes" as soon as that command has ended, or "no" after AWAIT_MS. */
 gboolean cli_task_lvm_ended(const char *input, GString *output, GError **error)
 {
     g_auto(GStrv) words = g_strsplit(input, " ", -1);
     gboolean ended = FALSE;
     if (g_strv_length(words) != 2 || !ha_pool_name_valid(words[0]))
         return malformed(error);
-    if (!cli_lvm_turn_ended(ST_LVM_LOCKS, words[0], words[1], &ended, error))
+    if (!cli_lvm_turn_await(ST_LVM_LOCKS, words[0], words[1], AWAIT_MS, &ended, error))
         return FALSE;
     g_string_append(output, ended ? "yes" : "no");
     return TRUE;

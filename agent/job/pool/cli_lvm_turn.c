@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #define TOKEN_BYTES_MAX 64
+#define LOOK_US 200000
 
 /* LVM closes all descriptors but the standard ones, so the lock is on its standard input. The token is compared after
  * locking: the command may have been killed, and its turn declared ended, before this shell got to run. */
@@ -64,16 +65,17 @@ static gboolean has_ended(int fd, const char *token, gboolean *ret_ended)
     if (flock(fd, LOCK_EX | LOCK_NB) == 0) {
         if (ftruncate(fd, 0) != 0)
             return FALSE;
-    } else if (errno != EWOULDBLOCK || read(fd, text, sizeof text - 1) < 0) {
+    } else if (errno != EWOULDBLOCK || pread(fd, text, sizeof text - 1, 0) < 0) {
         return FALSE;
     }
     *ret_ended = !g_str_equal(g_strchomp(text), token);
     return TRUE;
 }
 
-gboolean cli_lvm_turn_ended(
-    const char *directory, const char *pool, const char *token, gboolean *ret_ended, GError **error)
+gboolean cli_lvm_turn_await(
+    const char *directory, const char *pool, const char *token, gint64 for_ms, gboolean *ret_ended, GError **error)
 {
+    gint64 until_us = g_get_monotonic_time() + for_ms * 1000;
     g_autofree char *path = g_build_filename(directory, pool, NULL);
     int fd = open(path, O_RDWR | O_CLOEXEC);
     if (fd < 0 && errno == ENOENT) {
@@ -81,6 +83,10 @@ gboolean cli_lvm_turn_ended(
         return TRUE;
     }
     gboolean known = (fd >= 0 && has_ended(fd, token, ret_ended)) || fail(path, error);
+    while (known && !*ret_ended && g_get_monotonic_time() < until_us) {
+        g_usleep(LOOK_US);
+        known = has_ended(fd, token, ret_ended) || fail(path, error);
+    }
     if (fd >= 0)
         close(fd);
     return known;

@@ -23,8 +23,9 @@ CliLvmTurn *cli_lvm_turn_take(const char *directory, const char *pool, GError **
 void cli_lvm_turn_free(CliLvmTurn *turn);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(CliLvmTurn, cli_lvm_turn_free)
 
-/** cli_lvm_turn_ended - @ret_ended: nothing of the turn with @token runs, and nothing of it can start any more. */
-gboolean cli_lvm_turn_ended(
-    const char *directory, const char *pool, const char *token, gboolean *ret_ended, GError **error);
+/** cli_lvm_turn_await - wait at most @for_ms for the end of the turn with @token.
+ * @ret_ended: nothing of that turn runs, and nothing of it can start any more. */
+gboolean cli_lvm_turn_await(
+    const char *directory, const char *pool, const char *token, gint64 for_ms, gboolean *ret_ended, GError **error);
 
 #endif

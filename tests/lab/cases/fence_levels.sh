@@ -56,6 +56,15 @@ expect_out 'fence device fence-node3 failed'
 expect 0 hactl update --timeout 10m
 say "an update halts at that device, and can be continued"
 
+# Two admins change the devices at the same time. Each device gets its level.
+fence_add() { on "$1" hactl fence add "pdu-$1" --agent=fence_labpdu --host=node3 ip=outlet-node3 username=lab lanplus=1 cipher=3 password=- <<<fencing; }
+fence_add node1 >"$WORK/first" 2>&1 &
+expect 0 fence_add node2
+wait $! || fail "$(<"$WORK/first")"
+! grep 'levels were not updated' "$WORK/first" "$WORK/err" || fail "the levels were not updated"
+for pdu in pdu-node1 pdu-node2; do expect 0 on node1 cibadmin --query --xpath "//fencing-level[@devices='$pdu']"; done
+for pdu in pdu-node1 pdu-node2; do expect 0 hactl fence remove $pdu; done
+
 expect 0 hactl fence combine --undo pdu-a
 until_true 60 "status warns again" feeds_remedy
 assert_no_restart

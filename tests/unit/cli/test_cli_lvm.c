@@ -171,7 +171,7 @@ static void only_one_of_two_writers_gets_the_mark(void **state)
 static gboolean has_ended(const char *token)
 {
     gboolean ended = FALSE;
-    assert_true(cli_lvm_turn_ended(root, "san", token, &ended, NULL));
+    assert_true(cli_lvm_turn_await(root, "san", token, 0, &ended, NULL));
     return ended;
 }
 
@@ -202,7 +202,12 @@ static void a_turn_lasts_as_long_as_its_last_process(void **state)
     assert_false(has_ended(token));
     assert_null(cli_lvm_turn_take(root, "san", &error));
     assert_true(g_error_matches(error, G_IO_ERROR, G_IO_ERROR_BUSY));
+    gboolean ended = TRUE;
+    assert_true(cli_lvm_turn_await(root, "san", token, 500, &ended, NULL));
+    assert_false(ended);
     close(fd);
+    assert_true(cli_lvm_turn_await(root, "san", token, 600000, &ended, NULL));
+    assert_true(ended);
     io_run_wait(child);
     assert_null(child->error);
     assert_true(has_ended(token));

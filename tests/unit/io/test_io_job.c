@@ -49,6 +49,18 @@ static void open_and_closed_jobs_outlast_others(void **state)
     assert_null(ha_jobs_oldest(jobs, TRUE, 2));
 }
 
+static void half_done_work_interrupts(void **state)
+{
+    g_autoptr(HaJob) job = job_new(HA_JOB_RUNNING, 0);
+    assert_int_equal(ha_job_state_after(job, HA_JOB_END_CANCEL), HA_JOB_CANCELLED);
+    assert_int_equal(ha_job_state_after(job, HA_JOB_END_ERROR), HA_JOB_FAILED);
+    assert_int_equal(ha_job_state_after(job, HA_JOB_END_NO_DAEMON), HA_JOB_INTERRUPTED);
+    job->unfinished = g_strdup("watchdog fencing is off");
+    assert_int_equal(ha_job_state_after(job, HA_JOB_END_CANCEL), HA_JOB_INTERRUPTED);
+    assert_int_equal(ha_job_state_after(job, HA_JOB_END_ERROR), HA_JOB_INTERRUPTED);
+    assert_int_equal(ha_job_state_after(job, HA_JOB_END_SUCCESS), HA_JOB_DONE);
+}
+
 static void a_long_log_keeps_its_end(void **state)
 {
     g_autoptr(HaJob) job = job_new(HA_JOB_RUNNING, 0);
@@ -114,6 +126,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(later_copies_win),
         cmocka_unit_test(open_and_closed_jobs_outlast_others),
+        cmocka_unit_test(half_done_work_interrupts),
         cmocka_unit_test(a_long_log_keeps_its_end),
         cmocka_unit_test(only_a_host_that_is_off_interrupts),
         cmocka_unit_test(the_file_is_read_back_or_refused),
