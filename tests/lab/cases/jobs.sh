@@ -9,6 +9,7 @@ source "$CASES/disks_lib.sh"
 source "$CASES/jobs_lib.sh"
 
 VICTIM=node3 VMS=() ROUND=0
+declare -A STEP
 cleanup() { [[ ${HACTL_LAB_KEEP-} ]] || lab down >/dev/null; }
 diagnose() {
     hactl status || true
@@ -67,27 +68,28 @@ resolve() { # NAME
     job_is "$1" 'done' || [[ $outcome != completed ]] || fail "$1 is $(job_of "$1" '"\(.state): \(.result)"')"
     cat "$WORK/out" >>"$WORK/remedies"
     "after_${1%-*}" "$(job_of "$1" .state)"
-    say "$FAULT, $1: $outcome"
+    say "$FAULT, $1, step ${STEP[${1%-*}]}: $outcome"
 }
 
-# Each lane stops its first kind at the next step. A kind that ends without stopping has no more steps.
+# The kinds of a lane take turns, so that one prepares the cluster for the next. Each stops one step later than the last time.
+# A kind that ends without stopping has no more steps.
 round() {
-    local lane kind name pid
+    local lane kind others name pid
     ROUND=$((ROUND + 1)) STOPPED=() PIDS=()
     for lane in "${!LEFT[@]}"; do
-        kind=${LEFT[lane]%% *} name=$kind-$ROUND
-        STEP[lane]=$((${STEP[lane]:-0} + 1))
+        read -r kind others <<<"${LEFT[lane]}"
+        name=$kind-$ROUND
+        STEP[$kind]=$((${STEP[$kind]:-0} + 1))
         "before_$kind"
-        start "$kind" "${STEP[lane]}"
+        start "$kind" "${STEP[$kind]}"
         if pid=$(job_pid "$name"); then
-            STOPPED+=("$name") PIDS+=("$pid")
+            STOPPED+=("$name") PIDS+=("$pid") LEFT[lane]="$others $kind"
             continue
         fi
-        if [[ $(on "$VICTIM" cat "/run/$name.exit") != 0 ]] || ((STEP[lane] < 3)); then fail "$name has ended too early"; fi
+        if [[ $(on "$VICTIM" cat "/run/$name.exit") != 0 ]] || ((STEP[$kind] < 3)); then fail "$name has ended too early"; fi
         "after_$kind" 'done'
-        say "$kind has $((STEP[lane] - 1)) steps"
-        STEP[lane]=0
-        if [[ ${LEFT[lane]} == *" "* ]]; then LEFT[lane]=${LEFT[lane]#* }; else unset "LEFT[lane]"; fi
+        say "$kind has $((STEP[$kind] - 1)) steps"
+        if [[ $others ]]; then LEFT[lane]=$others; else unset "LEFT[lane]"; fi
     done
     ((${#STOPPED[@]})) || return 0
     "fault_$FAULT"

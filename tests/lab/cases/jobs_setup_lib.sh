@@ -4,7 +4,7 @@
 # shellcheck disable=SC2034
 
 HOSTS=4
-LANES=("node_add node_remove pki server_add server_remove node_replace node_address")
+LANES=("node_add node_address node_replace node_remove server_add server_remove pki")
 
 set_up() {
     local host
@@ -28,31 +28,33 @@ check_all() {
 }
 
 configured() { on node1 grep -qw "$1" /etc/corosync/corosync.conf; }
-add_node5() { expect 0 hactl node add node5=10.71.0.5; }
-take_out() { # HOST TEXT
-    configured "$2" || fail "corosync.conf lacks $2"
-    expect 0 hactl node remove "$1"
+# The fifth host never joins. SPARE is its name while it is configured.
+SPARE=''
+add_spare() { [[ $SPARE ]] || { remove_server && expect 0 hactl node add node5=10.71.0.5 && SPARE=node5; }; }
+remove_spare() { [[ ! $SPARE ]] || { expect 0 hactl node remove "$SPARE" && SPARE=''; }; }
+is_configured() { configured "$1" || fail "corosync.conf lacks $1"; }
+before_node_add() { remove_spare && remove_server && WORDS=(hactl node add node5=10.71.0.5); }
+after_node_add() { is_configured node5 && SPARE=node5; }
+before_node_remove() { add_spare && WORDS=(hactl node remove "$SPARE"); }
+after_node_remove() {
+    ! configured "$SPARE" || fail "$SPARE was not removed"
+    SPARE=''
 }
-before_node_add() { WORDS=(hactl node add node5=10.71.0.5); }
-after_node_add() { take_out node5 node5; }
-before_node_remove() { add_node5 && WORDS=(hactl node remove node5); }
-after_node_remove() { ! configured node5 || fail "node5 was not removed"; }
-before_node_replace() { add_node5 && WORDS=(hactl node replace node5 node6=10.71.0.6); }
-after_node_replace() { after_node_remove && take_out node6 node6; }
-before_node_address() { add_node5 && WORDS=(hactl node address node5=10.71.0.55); }
-after_node_address() { take_out node5 10.71.0.55; }
+before_node_replace() { add_spare && WORDS=(hactl node replace "$SPARE" "spare$ROUND=10.71.0.$((110 + ROUND % 100))"); }
+after_node_replace() { after_node_remove && is_configured "spare$ROUND" && SPARE=spare$ROUND; }
+before_node_address() { add_spare && WORDS=(hactl node address "$SPARE=10.71.0.$((110 + ROUND % 100))"); }
+after_node_address() { is_configured "10.71.0.$((110 + ROUND % 100))"; }
 
 key() { on node1 sha256sum /etc/corosync/authkey; }
-before_pki() { KEY=$(key) WORDS=(hactl pki replace); }
+before_pki() { remove_spare && remove_server && KEY=$(key) WORDS=(hactl pki replace); }
 after_pki() { [[ $(key) != "$KEY" ]] || fail "corosync has its old key"; }
 
-before_server_add() { WORDS=(hactl quorum server add witness); }
-after_server_add() {
-    until_true 60 "the server votes" hactl quorum check
-    expect 0 hactl quorum server remove
-}
+remove_server() { ! configured witness || expect 0 hactl quorum server remove; }
+before_server_add() { remove_spare && remove_server && WORDS=(hactl quorum server add witness); }
+after_server_add() { until_true 60 "the server votes" hactl quorum check; }
 before_server_remove() {
-    expect 0 hactl quorum server add witness
+    remove_spare
+    configured witness || expect 0 hactl quorum server add witness
     WORDS=(hactl quorum server remove)
 }
 after_server_remove() { ! configured witness || fail "the server was not removed"; }

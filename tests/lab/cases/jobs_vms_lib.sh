@@ -160,10 +160,13 @@ after_snapshot_revert() { # it discards writes and restarts the VM, so the count
 # ---- others ----
 
 has_pool() { hactl pool list --json | jq -e 'any(.pools[]; .named.name == "extra")' >/dev/null; }
-before_pool_add() { WORDS=(hactl pool add extra --dir /srv/vms/extra); }
-after_pool_add() { expect 0 hactl pool remove extra; }
+before_pool_add() {
+    ! has_pool || expect 0 hactl pool remove extra
+    WORDS=(hactl pool add extra --dir /srv/vms/extra)
+}
+after_pool_add() { has_pool || fail "the pool was not added"; }
 before_pool_remove() {
-    expect 0 hactl pool add extra --dir /srv/vms/extra
+    has_pool || expect 0 hactl pool add extra --dir /srv/vms/extra
     WORDS=(hactl pool remove extra)
 }
 after_pool_remove() { ! has_pool || fail "the pool was not removed"; }
