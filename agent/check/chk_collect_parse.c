@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What tools and files say, read into the facts. */
 #include <string.h>
-#include <sys/stat.h>
 
+#include "agent/base/io_run.h"
 #include "agent/check/chk_collect.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_decode.h"
@@ -13,6 +13,8 @@
 #include "agent/definition/io_device.h"
 #include "agent/definition/io_mount.h"
 #include "agent/definition/io_mount_trust.h"
+
+#define STAT_MS 10000u
 
 /* ---- corosync ---- */
 
@@ -110,11 +112,14 @@ static gboolean is_password(const char *name)
            !g_str_has_suffix(name, "_script");
 }
 
+/* In a process of its own, because the file may be on storage that hangs. */
 static void add_secret(const char *path, ChkFacts *facts)
 {
-    struct stat status = {0};
-    gboolean there = stat(path, &status) == 0;
-    chk_secret_add(facts, path, there, status.st_mode & 07777, status.st_uid);
+    g_autoptr(IoRun) run = io_run((const char *const[]){"stat", "-L", "-c", "%a %u", "--", path, NULL}, NULL, STAT_MS);
+    char *uid = NULL;
+    guint32 mode = (guint32)g_ascii_strtoull(run->error ? "0 0" : run->out, &uid, 8);
+    ChkSecret *secret = chk_secret_add(facts, path, !run->error, mode, (guint32)g_ascii_strtoull(uid, NULL, 10));
+    secret->hangs = run->outcome == IO_TOOL_TIMED_OUT;
 }
 
 /* "cat FILE...": hactl's own way of a password script. Any other program is its admin's. */

@@ -132,9 +132,10 @@ ChkDefinition *chk_definition_add(ChkFacts *facts, const char *vm)
     return definition;
 }
 
-void chk_secret_add(ChkFacts *facts, const char *path, gboolean there, guint32 mode, guint32 uid)
+ChkSecret *chk_secret_add(ChkFacts *facts, const char *path, gboolean there, guint32 mode, guint32 uid)
 {
     ChkSecret *secret = g_new0(ChkSecret, 1);
     *secret = (ChkSecret){.path = g_strdup(path), .there = there, .mode = mode, .uid = uid};
     g_ptr_array_add(facts->secrets, secret);
+    return secret;
 }

@@ -36,6 +36,7 @@ typedef struct {
 typedef struct {
     char *path;
     gboolean there;
+    gboolean hangs; /* nothing else is known then */
     guint32 mode; /* permission bits */
     guint32 uid;
 } ChkSecret;
@@ -137,6 +138,7 @@ guint64 chk_item_number(const GPtrArray *items, const char *name);
 void chk_probe_put(GPtrArray *probes, const char *name, ChkAnswer answer, const char *text);
 ChkHost *chk_host_put(ChkFacts *facts, const char *name);
 ChkDefinition *chk_definition_add(ChkFacts *facts, const char *vm);
-void chk_secret_add(ChkFacts *facts, const char *path, gboolean there, guint32 mode, guint32 uid);
+/** chk_secret_add - Returns: (transfer none) the new one. */
+ChkSecret *chk_secret_add(ChkFacts *facts, const char *path, gboolean there, guint32 mode, guint32 uid);
 
 #endif

@@ -91,7 +91,10 @@ static void files(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; i < facts->secrets->len; i++) {
         const ChkSecret *secret = facts->secrets->pdata[i];
-        if (!secret->there)
+        if (secret->hangs)
+            chk_find(report, secret->path, ha_remedy("keep the file on each host's own disk, so that fencing does not depend on the storage"),
+                "the file's storage does not respond on %s", facts->node);
+        else if (!secret->there)
             chk_find(report, secret->path, ha_remedy("copy the file from a host that has it (owner root, mode 600)"),
                 "the configuration refers to this file, but it is missing on %s", facts->node);
         else if (secret->mode & 077)

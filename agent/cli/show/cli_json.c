@@ -219,7 +219,7 @@ void cli_json_note(JsonBuilder *json, const Hactl__Note *message)
 {
     g_autoptr(HaNote) note = cli_view_note(message);
     g_autofree char *sentence = cli_view_sentence(message);
-    io_note_json_add(json, note, message->has_reason && note->vm, sentence);
+    io_note_json_add(json, note, (message->has_reason || message->has_newer_reason) && note->vm, sentence);
 }
 
 static void add_candidates(JsonBuilder *json, const Hactl__PlanMove *move)

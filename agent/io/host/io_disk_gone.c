@@ -72,9 +72,10 @@ static char *find_fd(const char *fds, const char *path, const char *xml, char **
 
 /* What to type on its host. The file lives as long as somebody has it open: so the guest can end in order. What has
  * taken its name meanwhile is kept beside it. */
-static char *way_out(const char *xml, const char *path, const char *fds, const char *vm, gboolean written)
+static char *way_out(
+    const char *fd, const char *now, const char *path, const char *fds, const char *vm, gboolean written)
 {
-    g_autofree char *now = NULL, *fd = find_fd(fds, path, xml, &now), *image = ha_typed_path(path);
+    g_autofree char *image = ha_typed_path(path);
     g_autofree char *typed = ha_vm_name_typed(vm), *there = now ? ha_typed_path(now) : NULL;
 
     if (there)
@@ -90,11 +91,41 @@ static char *way_out(const char *xml, const char *path, const char *fds, const c
         fd, typed, image, typed);
 }
 
+/* After 'umount -l', an open file's path begins at the root of its file system.
+ * Returns: (transfer full) where that was mounted; NULL: QEMU has no such file. */
+static char *detached_mount(const char *fds, const char *path)
+{
+    g_autoptr(GDir) dir = g_dir_open(fds, 0, NULL);
+
+    for (const char *name = dir ? g_dir_read_name(dir) : NULL; name; name = g_dir_read_name(dir)) {
+        g_autofree char *fd = g_build_filename(fds, name, NULL), *link = g_file_read_link(fd, NULL);
+        if (link && *link == '/' && strcmp(link, path) != 0 && g_str_has_suffix(path, link))
+            return g_strndup(path, strlen(path) - strlen(link));
+    }
+    return NULL;
+}
+
+static char *tell_unmounted(const char *path, const char *mount, const char *vm, Image image)
+{
+    g_autofree char *place = ha_typed_path(mount), *typed = ha_vm_name_typed(vm);
+    g_autofree char *remedy =
+        image == MISSING ? g_strdup_printf("mount it again, for example with 'mount %s'", place)
+                         : g_strdup_printf("check that the same storage is mounted there now, then run 'hactl vm "
+                                           "restart %s'",
+                               typed);
+
+    return g_strdup_printf("%s was unmounted, and the VM still uses %s through the old mount; %s", mount, path, remedy);
+}
+
 static char *tell(const char *xml, const xmlNode *root, const char *path, const char *fds, Image image, gboolean base)
 {
     g_autofree char *name = io_xml_copy_content(io_xml_child(root, "name"));
-    g_autofree char *remedy = way_out(xml, path, fds, name ? name : "VM", !base);
+    g_autofree char *now = NULL, *fd = find_fd(fds, path, xml, &now);
+    g_autofree char *mount = fd || now ? NULL : detached_mount(fds, path);
 
+    if (mount)
+        return tell_unmounted(path, mount, name ? name : "VM", image);
+    g_autofree char *remedy = way_out(fd, now, path, fds, name ? name : "VM", !base);
     return g_strdup_printf("%s %s was %s while the VM was running; %s", base ? "backing image" : "disk image", path,
         image == MISSING ? "deleted or renamed" : "replaced by another file", remedy);
 }

@@ -15,8 +15,8 @@ gboolean cli_watchdog_cib_submit(xmlNode *before, xmlNode *after, GError **error
 /** cli_watchdog_cib_write - @wanted: NULL removes watchdog fencing. */
 gboolean cli_watchdog_cib_write(const IoCibWatchdog *wanted, GError **error);
 
-/** cli_watchdog_cib_follow - after a change of the hosts, the fence devices or the levels. A failure is only a warning, since
- * that change has been made, and `hactl status` shows the missing level. */
+/** cli_watchdog_cib_follow - after a change of the hosts, the fence devices or the levels. A failure is only a warning,
+ * since that change has been made, and `hactl status` shows the missing level. */
 void cli_watchdog_cib_follow(const char *title);
 
 #endif

@@ -122,6 +122,18 @@ static void files_of_password_scripts(void **state)
     assert_int_equal(other->secrets->len, 0);
 }
 
+static void a_password_file_on_storage_that_hangs(void **state)
+{
+    g_autofree char *dir = g_dir_make_tmp(NULL, NULL), *tool = g_build_filename(dir, "stat", NULL);
+    g_autofree char *before = g_strdup(g_getenv("PATH")), *path = g_strconcat(dir, ":", before, NULL);
+    assert_true(g_file_set_contents_full(tool, "#!/bin/sh\nexec sleep 600\n", -1, 0, 0700, NULL));
+    g_setenv("PATH", path, TRUE);
+    g_autoptr(ChkFacts) facts = facts_of_cib(DEVICE("fence_x", "password_script", "cat /srv/password"), "");
+    g_setenv("PATH", before, TRUE);
+    assert_true(((const ChkSecret *)facts->secrets->pdata[0])->hangs);
+    remove_tree(dir);
+}
+
 static void constraints_and_foreign_vms(void **state)
 {
     g_autoptr(ChkFacts) facts =
@@ -239,6 +251,7 @@ int main(void)
         cmocka_unit_test(passwords_in_the_configuration),
         cmocka_unit_test(delays_of_fencing),
         cmocka_unit_test(files_of_password_scripts),
+        cmocka_unit_test(a_password_file_on_storage_that_hangs),
         cmocka_unit_test(constraints_and_foreign_vms),
         cmocka_unit_test(the_history_of_fencing),
         cmocka_unit_test(qemu_conf),

@@ -295,6 +295,14 @@ static void events(void **state)
     g_autoptr(JsonBuilder) json = json_builder_new();
     cli_json_note(json, f->view.notes[2]);
     assert_golden_json("event.json", "event.json", json);
+
+    note->has_reason = FALSE; /* as wire_note.c sends the reasons that the first release lacks */
+    note->has_newer_reason = TRUE;
+    note->newer_reason = HA_REASON_STORAGE;
+    g_autoptr(JsonBuilder) newer = json_builder_new();
+    cli_json_note(newer, note);
+    g_autofree char *text = cli_json_take(newer, TRUE);
+    assert_non_null(strstr(text, "\"storage\""));
 }
 
 static void jobs(void **state)

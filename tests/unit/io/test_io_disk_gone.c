@@ -74,6 +74,24 @@ static void an_image_that_is_no_longer_there(void **state G_GNUC_UNUSED)
     remove_tree(dir);
 }
 
+/* The open file stands for one on a detached mount, whose path lacks the mount point. */
+static void an_image_on_storage_that_was_unmounted(void **state G_GNUC_UNUSED)
+{
+    g_autofree char *dir = g_mkdtemp(g_strdup("/dev/shm/hactl-gone-XXXXXX")), *mount = g_dir_make_tmp(NULL, NULL);
+    g_autofree char *held = g_build_filename(dir, "web.img", NULL), *path = g_strconcat(mount, held, NULL);
+    g_autofree char *remount = g_strdup_printf("'mount %s'", mount), *home = g_path_get_dirname(path);
+    g_autofree char *xml =
+        g_strdup_printf("<domain><name>web</name><devices><disk><source file='%s'/></disk></devices></domain>", path);
+    int fd = open(held, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+
+    expect(xml, remount);
+    assert_true(g_mkdir_with_parents(home, 0700) == 0 && g_file_set_contents(path, "a", -1, NULL));
+    expect(xml, "the same storage is mounted there now, then run 'hactl vm restart web'");
+    close(fd);
+    remove_tree(dir);
+    remove_tree(mount);
+}
+
 /* In place of libvirt's: a paused domain whose disk exists, and is not open in this process. */
 static int paused_for;
 
@@ -105,6 +123,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(an_image_that_is_no_longer_there),
+        cmocka_unit_test(an_image_on_storage_that_was_unmounted),
         cmocka_unit_test(a_starting_vm_has_not_opened_its_images_yet),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
