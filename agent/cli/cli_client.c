@@ -19,6 +19,7 @@
 #include <unistd.h>
 
 #define READ_BYTES (64u * 1024u)
+#define CONNECT_AGAIN_MS 250
 
 struct CliClient {
     int fd;
@@ -88,11 +89,36 @@ static int try_connect(CliClient *client, const char *path)
     return code;
 }
 
+static struct {
+    gint64 for_ms;
+    gint64 until_ms; /* 0: the last connection succeeded */
+} patience;
+
+void cli_client_await_restarts(gint64 for_ms)
+{
+    patience.for_ms = for_ms;
+    patience.until_ms = 0;
+}
+
+/* One absence of hactld is waited for once, however many calls meet it. */
+static int connect_patiently(CliClient *client, const char *path)
+{
+    int code = try_connect(client, path);
+    if (code && !patience.until_ms)
+        patience.until_ms = cli_interrupt_now_ms() + patience.for_ms;
+    while ((code == ENOENT || code == ECONNREFUSED) && cli_interrupt_now_ms() < patience.until_ms &&
+           cli_interrupt_pause(cli_interrupt_now_ms() + CONNECT_AGAIN_MS))
+        code = try_connect(client, path);
+    if (!code)
+        patience.until_ms = 0;
+    return code;
+}
+
 static gboolean connect_to_daemon(CliClient *client, GError **error)
 {
     const char *named = g_getenv("HACTL_SOCKET");
     const char *path = named && *named ? named : sockets[0];
-    int code = try_connect(client, path);
+    int code = patience.for_ms ? connect_patiently(client, path) : try_connect(client, path);
     for (guint i = 1; path == sockets[0] && code == EACCES && i < G_N_ELEMENTS(sockets); i++)
         if (try_connect(client, sockets[i]) == 0)
             return TRUE;

@@ -79,4 +79,7 @@ gboolean cli_client_request(Hactl__Request *request, GBytes *xml, const char *wh
  */
 char *cli_client_ask(Hactl__Request *request, GBytes *xml, const char *what, GError **error);
 
+/** cli_client_await_restarts - from now on, a call waits for up to @for_ms while hactld is not running. */
+void cli_client_await_restarts(gint64 for_ms);
+
 #endif

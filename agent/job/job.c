@@ -288,6 +288,7 @@ gboolean job_begin(const JobSpec *spec, GError **error)
         return FALSE;
     own.job = g_steal_pointer(&job);
     leave_terminal(spec->flags);
+    cli_client_await_restarts(PATIENCE_MS);
     if (own.forked)
         (spec->flags & JOB_PERSISTS ? cli_interrupt_catch : cli_interrupt_catch_all)();
     if (!publish(error) || (spec->lock && !check_lock(error)))
@@ -370,6 +371,7 @@ static void end(CliExit exit)
     own.job->ended_s = now_s();
     own.job->result = exit == CLI_EXIT_DONE ? NULL : last_error();
     update(TRUE);
+    cli_client_await_restarts(0);
     tell_hosts(0, NULL); /* a hactld that is stopped reads the record when it starts */
     g_clear_pointer(&own.job, ha_job_free);
 }

@@ -50,7 +50,7 @@ static void await_report(const CliVmHold *hold, const char *mark)
 }
 
 /* Returns: (transfer full) what the admin has to know; NULL if the running VM has the device. */
-static char *attach(const CliLiveVm *vm, const CliDevicePlan *plan)
+static char *attach(const CliLiveVm *vm, const CliDevicePlan *plan, gboolean *ret_unknown)
 {
     g_autoptr(GError) error = NULL;
     g_autofree char *refusal = NULL, *typed = ha_vm_name_typed(vm->hold->vm);
@@ -61,6 +61,7 @@ static char *attach(const CliLiveVm *vm, const CliDevicePlan *plan)
     if (error || !job_unfinished("the VM may get the new device only at its next start", &error) ||
         !cli_live_attach(vm, plan->attach, mark, &refusal, &error)) {
         cli_error_print(error);
+        *ret_unknown = TRUE;
         return g_strdup_printf(
             "the running VM may not have it yet; if 'hactl vm diff %s' shows the change, run 'hactl vm restart %s'",
             typed, typed);
@@ -78,8 +79,10 @@ static char *attach(const CliLiveVm *vm, const CliDevicePlan *plan)
 CliExit cli_hotplug_finish(const CliRun *run, const CliLiveVm *vm, const CliDevicePlan *plan, const char *what)
 {
     const char *name = vm->hold->vm;
-    g_autofree char *pending = vm->live ? attach(vm, plan) : NULL;
-    job_settled();
+    gboolean unknown = FALSE;
+    g_autofree char *pending = vm->live ? attach(vm, plan, &unknown) : NULL;
+    if (!unknown)
+        job_settled();
     CliExit exit = pending ? CLI_EXIT_PARTIAL : CLI_EXIT_DONE;
     if (vm->live && !pending) {
         g_autofree char *event = g_strdup_printf("%s was attached to the running VM", what);

@@ -8,9 +8,9 @@ disk_xml() { # FILE FORMAT TARGET
 # make_image HOST FILE FORMAT [OPTION...]: 64 MiB, empty.
 make_image() { on "$1" qemu-img create -q -f "$3" "${@:4}" "$2" 64M; }
 
-# writer_xml VM DISK_XML: a tiny guest that appends numbered records to each of its disks.
+# writer_xml VM DISK_XML: a tiny guest that appends numbered records to each of its disks. WRITER_PACE has its options (guest/ha_tiny.c).
 writer_xml() {
-    lab guest xml "$1" --kind tiny --disk none --off 0 | sed "s|</cmdline>| hactl.records=1&|; s|<emulator>.*|&$2|"
+    lab guest xml "$1" --kind tiny --disk none --off 0 | sed "s|</cmdline>| ${WRITER_PACE:-hactl.records=1}&|; s|<emulator>.*|&$2|"
 }
 add_writer() { # HOST VM DISK_XML [OPTION...]
     writer_xml "$2" "$3" | on "$1" sh -c "cat >/tmp/$2.xml"
@@ -47,8 +47,8 @@ records_in() {
     local cache=writeback
     [[ ! $2 =~ ^/srv/(vms|squash|hactl)/ ]] || cache=none
     # shellcheck disable=SC2016
-    on "$1" sh -ec 'trap "rm -f /tmp/records" EXIT; qemu-img convert -U -T "$2" -O raw "$1" /tmp/records; head -c 16M /tmp/records | tr -d "\0"' \
-        sh "$2" "$cache" | sort
+    on "$1" sh -ec 'trap "rm -f /tmp/records" EXIT; qemu-img convert -U -T "$2" -O raw "$1" /tmp/records
+        head -c $((16 + $(du -m /tmp/records | cut -f 1)))M /tmp/records | tr -d "\0"' sh "$2" "$cache" | sort
 }
 assert_has_records() { # VM DISK FILE: the image that it runs from has the records in FILE
     local image missing

@@ -4,12 +4,13 @@
 # shellcheck disable=SC2034
 
 HOSTS=4
+WRITER_PACE=hactl.tick=50
 LANES=("node_add node_address node_replace node_remove server_add server_remove pki")
 
 set_up() {
     local host
     lab up --hosts "$HOSTS" --plain --witness --package "$(package)"
-    expect 0 hactl init --name trial --token "$((3000 * $(slowness)))ms" node1=10.71.0.1 node2=10.71.0.2 node3=10.71.0.3 node4=10.71.0.4
+    expect 0 hactl init --name trial --token "${HACTL_LAB_TOKEN_MS:-$((3000 * $(slowness)))}ms" node1=10.71.0.1 node2=10.71.0.2 node3=10.71.0.3 node4=10.71.0.4
     for host in node2 node3 node4; do on "$host" hactl join node1 >"$WORK/$host" 2>&1 & done
     wait
     until_true 240 "all hosts have joined" hactl_ready

@@ -4,6 +4,7 @@
 
 LANES=(virtualdomain create import "move grow" "disk_add nic_add" "remove rename" "snapshot_create snapshot_delete snapshot_revert" "pool_add pool_remove report")
 POOL=/srv/vms/jobs
+WRITER_PACE='hactl.tick=50 hactl.records=2' # a disk is full after three hours
 SMALL=(--pool vms --memory 32M --vcpu 1)
 
 as_qemu() { on node1 runuser -u libvirt-qemu -- "$@"; }
