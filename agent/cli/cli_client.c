@@ -19,7 +19,6 @@
 #include <unistd.h>
 
 #define READ_BYTES (64u * 1024u)
-#define CONNECT_AGAIN_MS 250
 
 struct CliClient {
     int fd;
@@ -89,36 +88,11 @@ static int try_connect(CliClient *client, const char *path)
     return code;
 }
 
-static struct {
-    gint64 for_ms;
-    gint64 until_ms; /* 0: the last connection succeeded */
-} patience;
-
-void cli_client_await_restarts(gint64 for_ms)
-{
-    patience.for_ms = for_ms;
-    patience.until_ms = 0;
-}
-
-/* One absence of hactld is waited for once, however many calls meet it. */
-static int connect_patiently(CliClient *client, const char *path)
-{
-    int code = try_connect(client, path);
-    if (code && !patience.until_ms)
-        patience.until_ms = cli_interrupt_now_ms() + patience.for_ms;
-    while ((code == ENOENT || code == ECONNREFUSED) && cli_interrupt_now_ms() < patience.until_ms &&
-           cli_interrupt_pause(cli_interrupt_now_ms() + CONNECT_AGAIN_MS))
-        code = try_connect(client, path);
-    if (!code)
-        patience.until_ms = 0;
-    return code;
-}
-
 static gboolean connect_to_daemon(CliClient *client, GError **error)
 {
     const char *named = g_getenv("HACTL_SOCKET");
     const char *path = named && *named ? named : sockets[0];
-    int code = patience.for_ms ? connect_patiently(client, path) : try_connect(client, path);
+    int code = try_connect(client, path);
     for (guint i = 1; path == sockets[0] && code == EACCES && i < G_N_ELEMENTS(sockets); i++)
         if (try_connect(client, sockets[i]) == 0)
             return TRUE;
@@ -141,6 +115,26 @@ static void send_all(int fd, const guint8 *data, gsize len)
     }
 }
 
+static CliAwaitDaemon await_daemon;
+
+void cli_client_await_restarts(CliAwaitDaemon await)
+{
+    await_daemon = await;
+}
+
+static gboolean connect_after_restart(CliClient *client, GError **error)
+{
+    CliAwaitDaemon await = await_daemon;
+    await_daemon = NULL; /* its own calls do not wait */
+    if (await)
+        await(FALSE);
+    gboolean connected = await && connect_to_daemon(client, NULL);
+    if (await && !connected)
+        await(TRUE);
+    await_daemon = await;
+    return connected || connect_to_daemon(client, error);
+}
+
 CliClient *cli_client_open(const Hactl__Call *call, GError **error)
 {
     g_autoptr(GError) refused = NULL;
@@ -153,7 +147,7 @@ CliClient *cli_client_open(const Hactl__Call *call, GError **error)
     CliClient *client = g_new0(CliClient, 1);
     client->fd = -1;
     client->in = g_byte_array_new();
-    if (!connect_to_daemon(client, error)) {
+    if (!connect_after_restart(client, error)) {
         cli_client_free(client);
         return NULL;
     }

@@ -79,7 +79,9 @@ gboolean cli_client_request(Hactl__Request *request, GBytes *xml, const char *wh
  */
 char *cli_client_ask(Hactl__Request *request, GBytes *xml, const char *what, GError **error);
 
-/** cli_client_await_restarts - from now on, a call waits for up to @for_ms while hactld is not running. */
-void cli_client_await_restarts(gint64 for_ms);
+/** cli_client_await_restarts - @await (nullable) runs before each call, and once more with @unreachable if hactld does
+ * not accept the connection. */
+typedef void (*CliAwaitDaemon)(gboolean unreachable);
+void cli_client_await_restarts(CliAwaitDaemon await);
 
 #endif

@@ -30,8 +30,9 @@ static struct {
     int log_fd;
     guint steps;
     gint64 clock_s; /* what the cluster's clock is ahead of this host's */
-    struct timespec daemon_started;
-    HaJob *job; /* NULL until it has begun */
+    struct timespec daemon_started, daemon_awaited;
+    gboolean daemon_missed; /* it was awaited in vain */
+    HaJob *job;             /* NULL until it has begun */
 } own;
 
 static gint64 now_s(void)
@@ -51,6 +52,30 @@ static gboolean daemon_has_restarted(void)
     struct timespec started = daemon_started();
     return started.tv_nsec != own.daemon_started.tv_nsec &&
            (!started.tv_sec || time(NULL) - started.tv_sec < RESTART_S);
+}
+
+/* For its first seconds hactld knows of no quorum, no configuration and no other host. */
+static gboolean daemon_is_ready(void)
+{
+    g_autoptr(WireResult) result = cli_client_view_now(own.job->command, NULL);
+    const Hactl__View *view = result ? result->view : NULL;
+    gboolean ready = view && view->quorate && view->pacemaker && view->leader;
+    for (gsize i = 0; ready && i < view->n_nodes; i++)
+        ready = view->nodes[i]->state != HA_NODE_ONLINE || view->nodes[i]->agent;
+    return ready;
+}
+
+/* Each restart is awaited once. If hactld stays away, the calls that follow report that. */
+static void await_daemon(gboolean unreachable)
+{
+    if (daemon_started().tv_nsec == own.daemon_awaited.tv_nsec && (!unreachable || own.daemon_missed))
+        return;
+    gint64 until_ms = cli_interrupt_now_ms() + PATIENCE_MS;
+    do
+        own.daemon_missed = !daemon_is_ready();
+    while (own.daemon_missed && cli_interrupt_now_ms() < until_ms &&
+           cli_interrupt_pause(cli_interrupt_now_ms() + RETRY_MS));
+    own.daemon_awaited = daemon_started();
 }
 
 /* ---- the record ---- */
@@ -280,7 +305,7 @@ gboolean job_begin(const JobSpec *spec, GError **error)
     if (!result)
         return FALSE;
     own.clock_s += result->view->time_s - now_s();
-    own.daemon_started = daemon_started();
+    own.daemon_started = own.daemon_awaited = daemon_started();
     g_autoptr(HaJob) job = record_new(spec, result->view->self);
     g_autoptr(HaJob) unread = io_job_read(ST_JOB_RUNS, job->id, NULL), stored = io_job_read(ST_JOBS, job->id, NULL);
     own.resumed |= unread || stored; /* systemd has restarted the worker */
@@ -288,7 +313,7 @@ gboolean job_begin(const JobSpec *spec, GError **error)
         return FALSE;
     own.job = g_steal_pointer(&job);
     leave_terminal(spec->flags);
-    cli_client_await_restarts(PATIENCE_MS);
+    cli_client_await_restarts(await_daemon);
     if (own.forked)
         (spec->flags & JOB_PERSISTS ? cli_interrupt_catch : cli_interrupt_catch_all)();
     if (!publish(error) || (spec->lock && !check_lock(error)))
@@ -371,7 +396,7 @@ static void end(CliExit exit)
     own.job->ended_s = now_s();
     own.job->result = exit == CLI_EXIT_DONE ? NULL : last_error();
     update(TRUE);
-    cli_client_await_restarts(0);
+    cli_client_await_restarts(NULL);
     tell_hosts(0, NULL); /* a hactld that is stopped reads the record when it starts */
     g_clear_pointer(&own.job, ha_job_free);
 }

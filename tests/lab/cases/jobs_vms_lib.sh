@@ -10,7 +10,7 @@ SMALL=(--pool vms --memory 32M --vcpu 1)
 as_qemu() { on node1 runuser -u libvirt-qemu -- "$@"; }
 exists() { vm_json --arg vm "$1" 'any(.vms[]; .name == $vm and .managed)' >/dev/null; }
 new_writer() { # VM HOST DISK...
-    local disk xml=
+    local disk xml="<controller type='scsi' model='virtio-scsi'/>"
     for disk in "${@:3}"; do
         as_qemu qemu-img create -q -f qcow2 "/srv/vms/a/$1-$disk.qcow2" 64M
         xml+=$(disk_xml "/srv/vms/a/$1-$disk.qcow2" qcow2 "$disk" | sed "s|type='qcow2'|& cache='none'|")
