@@ -1,8 +1,14 @@
 #!/bin/bash
-# Every kind of job is stopped at each of its steps, and meets a fault there. It completes, or `hactl status` shows it as interrupted,
-# and the command that is printed there resolves it. Jobs that do not exclude each other meet each fault together.
+# Every kind of job is stopped at each of its steps, and meets a fault there:
 #
-#   jobs.sh vms|setup FAULT[,FAULT...] [KIND...]     faults: terminal worker hactld power
+#   session   its login ends, and hactld restarts; the job completes
+#   worker    its process is killed
+#   power     its host loses power
+#
+# After the last two it completes, or `hactl status` shows it as interrupted, and the command that is printed there resolves it.
+# Jobs that do not exclude each other meet each fault together.
+#
+#   jobs.sh vms|setup FAULT[,FAULT...] [KIND...]
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-jobs}
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
@@ -26,17 +32,14 @@ source "$CASES/jobs_${1:?vms or setup}_lib.sh"
 
 # STOPPED has the names of the jobs, and PIDS their workers.
 signal_workers() { on "$VICTIM" kill "-$1" "${PIDS[@]}"; }
-fault_terminal() {
+fault_session() {
     local name
     for name in "${STOPPED[@]}"; do job_hang_up "$name"; done
-    signal_workers CONT
-}
-fault_worker() { signal_workers KILL; }
-fault_hactld() {
     on "$VICTIM" systemctl stop hactld
     signal_workers CONT
     on "$VICTIM" systemctl start hactld
 }
+fault_worker() { signal_workers KILL; }
 fault_power() {
     local name
     lab power off "$VICTIM" --hold
@@ -61,7 +64,7 @@ resolve() { # NAME
     : >"$WORK/out"
     if [[ $FAULT == worker && $1 == snapshot_delete-* ]]; then
         until_true 120 "systemd repeats $1" job_is "$1" 'done|failed'
-    elif [[ $FAULT != terminal ]] && job_is "$1" interrupted; then
+    elif [[ $FAULT != session ]] && job_is "$1" interrupted; then
         job_remedy "$1"
         outcome="interrupted: $(tail -n 2 "$WORK/out" | cut -c 1-100 | paste -sd ' ')"
     fi
