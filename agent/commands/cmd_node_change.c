@@ -66,7 +66,8 @@ static gboolean add(const CliRun *run, const char *title, const SuNode *node, GE
         return FALSE;
     if (run->options.dry_run)
         return cli_change_show(change, wanted, NULL, error);
-    if (!job_begin_setup(node->name, NULL, error) || !cli_layout_spread(title, wanted, NULL, error))
+    if (!job_begin_setup(node->name, NULL, error) || !cli_node_announce(change, wanted, node->name, error) ||
+        !cli_layout_spread(title, wanted, NULL, error))
         return FALSE;
     cli_node_end_disk(conf, wanted);
     if (!known && change->view->pacemaker &&

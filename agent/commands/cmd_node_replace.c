@@ -115,7 +115,8 @@ static gboolean replace(const CliRun *run, const char *title, const char *old, G
             cli_node_say_removal(change->view, old, node->name);
         return !changed || cli_change_show(change, wanted, NULL, error);
     }
-    if (!job_begin_setup(old, NULL, error) || !spread(change, between, wanted, error) ||
+    if (!job_begin_setup(old, NULL, error) || !cli_node_announce(change, wanted, node->name, error) ||
+        !spread(change, between, wanted, error) ||
         (renamed && !cli_node_succeed(change->view, old, node->name, su_layout_id(wanted, node->name), title, error)))
         return FALSE;
     if (renamed)

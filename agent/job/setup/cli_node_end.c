@@ -229,12 +229,36 @@ static gboolean configure(const char *const *argv, const char *name, const char 
     return FALSE;
 }
 
+static char *state_of_new(const char *name, guint32 id)
+{
+    return g_markup_printf_escaped(
+        "<node_state id='%u' uname='%s' in_ccm='false' crmd='offline' join='down' expected='down'/>", id, name);
+}
+
+/* This replaces the state that an abandoned attempt has left under the same ID. */
+gboolean cli_node_announce(const CliChange *change, const char *wanted, const char *name, GError **error)
+{
+    guint32 id = su_layout_id(wanted, name);
+    for (gsize i = 0; i < change->view->n_nodes; i++)
+        if (change->view->nodes[i]->node_id == id || g_str_equal(change->view->nodes[i]->node, name))
+            return TRUE;
+    if (!change->view->pacemaker || su_layout_id(change->conf, name))
+        return TRUE;
+    g_autofree char *state = state_of_new(name, id);
+    const char *const argv[] = {
+        "cibadmin", "--modify", "--allow-create", "--scope", "status", "--xml-text", state, NULL};
+    g_autoptr(IoRun) run = io_run(argv, NULL, TOOL_MS);
+    if (run->error)
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: cannot enter %s in Pacemaker: %s; run this command again",
+            change->title, name, run->error);
+    return !run->error;
+}
+
 /* The state comes first, so that the scheduler never sees the node without it. */
 gboolean cli_node_introduce(const char *name, guint32 id, const char *title, GError **error)
 {
     g_autofree char *node = g_markup_printf_escaped("<node id='%u' uname='%s'/>", id, name);
-    g_autofree char *state = g_markup_printf_escaped(
-        "<node_state id='%u' uname='%s' in_ccm='false' crmd='offline' join='down' expected='down'/>", id, name);
+    g_autofree char *state = state_of_new(name, id);
     const char *const add_state[] = {"cibadmin", "--create", "--scope", "status", "--xml-text", state, NULL};
     const char *const add_node[] = {"cibadmin", "--create", "--scope", "nodes", "--xml-text", node, NULL};
     if (!configure(add_state, name, title, error) || !configure(add_node, name, title, error))

@@ -4,6 +4,7 @@
 #ifndef CLI_NODE_END_H
 #define CLI_NODE_END_H
 
+#include "agent/job/setup/cli_change.h"
 #include "agent/setup/su_layout.h"
 #include "proto/hactl.pb-c.h"
 
@@ -24,6 +25,10 @@ gboolean cli_node_await(const char *name, const char *title, GError **error);
  * Only for a host that the CIB does not have, which therefore runs none of the cluster's VMs.
  */
 gboolean cli_node_introduce(const char *name, guint32 id, const char *title, GError **error);
+
+/** cli_node_announce - before @wanted becomes corosync.conf, record its new host @name as offline, which Pacemaker
+ * ignores until it has the host. Then an interruption before cli_node_introduce blocks no recovery. */
+gboolean cli_node_announce(const CliChange *change, const char *wanted, const char *name, GError **error);
 
 /** cli_node_succeed - cli_node_forget @old, but hand its site and its place in groups to the host @name, whose node ID
  * is @id. */

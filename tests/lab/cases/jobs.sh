@@ -23,7 +23,9 @@ diagnose() {
     on "$VICTIM" sh -c "tail -n 8 /run/*-$ROUND.out" || true
 }
 
-# A table has LANES, each a list of kinds, and the functions set_up and check_all. For each KIND:
+check_interrupted() { :; }
+
+# A table has LANES, each a list of kinds, the functions set_up and check_all, and perhaps check_interrupted. For each KIND:
 #   before_KIND    prepares the cluster, and sets WORDS to the command
 #   after_KIND     checks the result. Its argument is the job's final state, done or cancelled.
 # shellcheck source=/dev/null
@@ -97,6 +99,7 @@ round() {
     ((${#STOPPED[@]})) || return 0
     "fault_$FAULT"
     await_rejoined
+    check_interrupted
     for name in "${STOPPED[@]}"; do resolve "$name"; done
     ADMIN=$VICTIM until_true 60 "$VICTIM knows that all jobs have ended" no_open_jobs
     check_all

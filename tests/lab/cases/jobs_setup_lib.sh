@@ -22,7 +22,11 @@ set_up() {
 }
 
 files_agree() { [[ $(for host in $(hosts); do on "$host" sh -c 'cat /etc/corosync/corosync.conf /etc/corosync/authkey | sha256sum'; done | sort -u | wc -l) == 1 ]]; }
+# Pacemaker starts no VM while it wants to fence a host that it has never seen.
+none_unclean() { on node1 crm_mon --output-as=xml --exclude=all --include=nodes >"$WORK/nodes" && ! grep 'unclean="true"' "$WORK/nodes"; }
+check_interrupted() { until_true 30 "no host is unclean" none_unclean; }
 check_all() {
+    check_interrupted
     files_agree || fail "the hosts differ in corosync.conf or its key"
     until_true 60 "vm1 runs" at_rest vm1
     assert_no_restart vm1
