@@ -219,16 +219,16 @@ static gboolean format_overlay(const char *image, const IoImage *like, const cha
     return run(words, IO_RUN_QUICK_MS, error);
 }
 
-char *dk_chain_add_overlay(const char *image, gboolean bitmaps, GError **error)
+char *dk_chain_add_overlay(const char *image, const char *name, gboolean bitmaps, GError **error)
 {
-    g_autofree char *dir = g_path_get_dirname(image), *name = io_overlay_name(image, g_random_int());
+    g_autofree char *dir = g_path_get_dirname(image);
     g_auto(IoImage) like = {0};
     g_autoptr(GError) undone = NULL;
 
     if (!dk_image_read((DkImageAt){.name = image, .address = image, .format = "qcow2"}, &like, error))
         return NULL;
     g_autofree char *overlay = dk_file_make(dir, name, name, image, error);
-    const DkCopy made = {.id = name, .made = TRUE, .to_path = overlay};
+    const DkCopy made = {.id = (char *)name, .made = TRUE, .to_path = overlay};
     if (overlay == NULL)
         return NULL;
     if (format_overlay(image, &like, overlay, error) && (!bitmaps || continue_bitmaps(image, overlay, error)) &&

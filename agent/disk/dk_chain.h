@@ -30,10 +30,11 @@ gint dk_chain_index(const GPtrArray *chain, const char *path);
 
 /**
  * dk_chain_add_overlay - create an empty overlay beside @image, with its size, layout and owner.
+ * @name: of io_overlay_name().
  * @bitmaps: continue the image's dirty bitmaps, as libvirt does for a running VM.
  * Returns: (transfer full) its path; NULL with @error, and no file is left.
  */
-char *dk_chain_add_overlay(const char *image, gboolean bitmaps, GError **error);
+char *dk_chain_add_overlay(const char *image, const char *name, gboolean bitmaps, GError **error);
 
 /**
  * dk_chain_commit - write @overlay and its bitmaps into its backing file. No VM may use either.

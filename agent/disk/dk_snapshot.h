@@ -34,6 +34,8 @@ typedef struct {
     gboolean (*stop)(gpointer data, GError **error);
     /* Have all hosts record @entries of io_former.h. */
     gboolean (*record_former)(const char *uuid, const char *const *entries, GError **error);
+    /* No definition names this overlay yet, so an interruption would leave it behind. */
+    gboolean (*will_create)(gpointer data, const char *path, GError **error);
     gpointer data;
 } DkSnapshotCluster;
 

@@ -99,7 +99,7 @@ static gboolean add_overlays(
         const DkDisk *disk = disks->pdata[i];
         if (!disk->own)
             continue;
-        char *overlay = dk_chain_add_overlay(disk->path, !work->order->running, error);
+        char *overlay = dk_work_add_overlay(work, disk->path, !work->order->running, error);
         if (overlay == NULL)
             return FALSE;
         g_ptr_array_add(made, overlay);

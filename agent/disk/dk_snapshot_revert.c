@@ -63,10 +63,11 @@ static void name_foreign(const DkWork *work, const IoSnapshotDisk *disk, GString
 }
 
 /* They get no bitmaps: an incremental backup cannot continue across a revert. @made: char*: gets the overlays. */
-static gboolean add_overlays(const IoSnapshot *snapshot, GPtrArray *made, GError **error)
+static gboolean add_overlays(const DkWork *work, const IoSnapshot *snapshot, GPtrArray *made, GError **error)
 {
     for (guint i = 0; i < snapshot->disks->len; i++) {
-        char *overlay = dk_chain_add_overlay(((const IoSnapshotDisk *)snapshot->disks->pdata[i])->image, FALSE, error);
+        char *overlay =
+            dk_work_add_overlay(work, ((const IoSnapshotDisk *)snapshot->disks->pdata[i])->image, FALSE, error);
         if (overlay == NULL)
             return FALSE;
         g_ptr_array_add(made, overlay);
@@ -142,7 +143,7 @@ gboolean dk_snapshot_revert(const DkSnapshotOrder *order, guint later_max, GErro
     stopped.running = FALSE;
     if (!dk_work_open(&work, order, error) || !check(&work, later_max, &index, error))
         return FALSE;
-    if (!add_overlays(work.record->list->pdata[index], made, error) ||
+    if (!add_overlays(&work, work.record->list->pdata[index], made, error) ||
         (order->running && !stop(&work, &stopped, later_max, error)) || !define(&work, index, made, error)) {
         dk_work_discard(&work, made);
         return FALSE;

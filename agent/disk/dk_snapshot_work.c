@@ -355,6 +355,15 @@ gboolean dk_work_write_leaving(DkWork *work, GError **error)
 
 /* ---- files ---- */
 
+char *dk_work_add_overlay(const DkWork *work, const char *image, gboolean bitmaps, GError **error)
+{
+    const DkSnapshotCluster *cluster = work->order->cluster;
+    g_autofree char *dir = g_path_get_dirname(image), *name = io_overlay_name(image, g_random_int());
+    g_autofree char *path = g_build_filename(dir, name, NULL);
+
+    return cluster->will_create(cluster->data, path, error) ? dk_chain_add_overlay(image, name, bitmaps, error) : NULL;
+}
+
 void dk_work_discard(const DkWork *work, const GPtrArray *files)
 {
     for (guint i = 0; i < files->len; i++) {

@@ -71,6 +71,8 @@ gboolean dk_work_write_leaving(DkWork *work, GError **error);
  * with that one when it follows the disks. */
 void dk_work_mark(DkWork *work);
 
+/** dk_work_add_overlay - dk_chain_add_overlay, after the cluster has been told of the file. */
+char *dk_work_add_overlay(const DkWork *work, const char *image, gboolean bitmaps, GError **error);
 /** dk_work_discard - delete overlays that the CIB has never named. @files: char*. */
 void dk_work_discard(const DkWork *work, const GPtrArray *files);
 /** dk_work_sweep - delete the files of record->leftovers, and empty that list. One that is in use is kept, with a

@@ -17,6 +17,7 @@
 #include "agent/definition/io_images.h"
 #include "agent/definition/io_lineage.h"
 #include "agent/definition/io_mount.h"
+#include "agent/base/io_user.h"
 #include "agent/disk/dk_chain.h"
 #include "agent/disk/dk_domain.h"
 #include "agent/disk/dk_snapshot.h"
@@ -24,8 +25,10 @@
 #include "agent/state/st_file.h"
 #include "agent/wire/wire_text.h"
 
+#include <errno.h>
 #include <string.h>
 #include <stdio.h>
+#include <sys/stat.h>
 
 #define POLL_US 100000UL
 #define SETTLE_S 10U /* for the command before this one to end */
@@ -36,8 +39,9 @@ typedef struct {
     const CliSnapshotOrder *order;
     CliVmHold *hold; /* nullable */
     DkSnapshotOrder work;
-    char *told;       /* nullable: the last progress */
-    HkPlaces *others; /* nullable: read once */
+    char *told;          /* nullable: the last progress */
+    HkPlaces *others;    /* nullable: read once */
+    GPtrArray *overlays; /* char*: those that the job lists as its files */
 } Worker;
 
 /* ---- the cluster ---- */
@@ -59,9 +63,29 @@ static gboolean publish(gpointer data G_GNUC_UNUSED, const char *xml, GError **e
     return hash != NULL;
 }
 
+/* A canceled job only names such a file: whether the guest has written to it is not known. */
+static gboolean will_create(gpointer data, const char *path, GError **error)
+{
+    g_ptr_array_add(((Worker *)data)->overlays, g_strdup(path));
+    return job_file(&(HaJobFile){(char *)path}, error);
+}
+
+/* @defined: the definition has them now. Otherwise only those are dropped that do not exist. */
+static void drop_overlays(const Worker *worker, gboolean defined)
+{
+    for (guint i = 0; i < worker->overlays->len; i++) {
+        struct stat file;
+        if (defined || (io_user_stat(worker->overlays->pdata[i], &file) != 0 && errno == ENOENT))
+            job_file_gone(worker->overlays->pdata[i]);
+    }
+}
+
 static gboolean define(gpointer data, const DkNext *next, const char *hash, GError **error)
 {
-    return dk_cib_define(((const Worker *)data)->order->vm, next, hash, error);
+    if (!dk_cib_define(((const Worker *)data)->order->vm, next, hash, error))
+        return FALSE;
+    drop_overlays(data, TRUE);
+    return TRUE;
 }
 
 /* Its errors begin with the title, which is added again at the end. */
@@ -335,6 +359,7 @@ static char *hold_and_act(Worker *worker, GError **error)
     g_clear_pointer(&worker->hold, cli_vm_hold_free);
     if (why == NULL)
         return text;
+    drop_overlays(worker, FALSE);
     CliExit code = exit_of(why);
     g_autofree char *event =
         g_strdup_printf("snapshot %s%s%s failed: %s", order->act, *order->name ? " " : "", order->name, why->message);
@@ -404,9 +429,10 @@ static CliExit cmd_snapshot_work(CliRun *run, GError **error)
     if (!cli_snapshot_order_take(run->options.args[0], &order, error))
         return CLI_EXIT_FAILED;
     g_autoptr(GString) remarks = g_string_new(NULL);
-    Worker worker = {.order = &order};
+    g_autoptr(GPtrArray) overlays = g_ptr_array_new_with_free_func(g_free);
+    Worker worker = {.order = &order, .overlays = overlays};
     const DkSnapshotCluster cluster = {read_definition, publish, define, check, restore_firmware, progress,
-        io_mount_is_shared, others, stop, cli_disk_record_former, &worker};
+        io_mount_is_shared, others, stop, cli_disk_record_former, will_create, &worker};
     worker.work = (DkSnapshotOrder){.cluster = &cluster, .vm = order.vm, .name = order.name, .remarks = remarks};
     gboolean refused = g_str_equal(order.act, "rescan") && is_start_refused(order.vm);
     g_autofree char *text = begin(&order, error) ? (refused ? rescan_and_start : hold_and_act)(&worker, error) : NULL;

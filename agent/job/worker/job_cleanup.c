@@ -6,6 +6,7 @@
 #include "agent/cli/cli_ask.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
+#include "agent/definition/io_overlay.h"
 #include "agent/io/io_job.h"
 #include "agent/job/job_process.h"
 #include "agent/job/pool/cli_lvm_group.h"
@@ -73,10 +74,11 @@ static gboolean find_volume(
     return group != NULL;
 }
 
+/* @pool: NULL for an overlay outside the pools, which is never disposable. */
 static gboolean clean_volume(const HaPoolSpec *pool, const HaJobFile *file, const char *title, GError **error)
 {
-    gboolean found = FALSE;
-    if (!find_volume(pool, file->path, title, &found, error))
+    gboolean found = !pool;
+    if (pool && !find_volume(pool, file->path, title, &found, error))
         return FALSE;
     g_autoptr(GHashTable) users =
         found ? cli_disk_users_find(NULL, (const char *const[]){file->path, NULL}, title, error) : NULL;
@@ -85,7 +87,7 @@ static gboolean clean_volume(const HaPoolSpec *pool, const HaJobFile *file, cons
     const char *user = g_hash_table_lookup(users, file->path);
     if (user)
         printf("kept %s: it is used by %s\n", file->path, user);
-    else if (!file->disposable)
+    else if (!file->disposable || !pool)
         printf("kept %s: no VM uses it, but one may have written to it; delete it if you do not need it\n", file->path);
     else if (cli_volume_remove(pool, file->path, file->identity, title, error))
         printf("deleted %s\n", file->path);
@@ -113,8 +115,12 @@ gboolean job_cleanup(const HaJob *job, gboolean ask, const char *title, GError *
         g_autoptr(HaPoolSpec) pool = cli_pool_of_path_in(result->view, file->path);
         if (file->temporary)
             continue;
-        if (!pool)
+        struct stat found;
+        if (!pool && !io_overlay_is(file->path))
             printf("kept %s on %s, which may be incomplete; delete it if you do not need it\n", file->path, job->node);
+        else if (!pool && io_user_stat(file->path, &found) != 0)
+            printf("%s is not on this host; if %s has it, leave it there unless you are sure that no VM uses it\n",
+                file->path, job->node);
         else if (!clean_volume(pool, file, title, error))
             return FALSE;
     }
