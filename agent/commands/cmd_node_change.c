@@ -98,10 +98,11 @@ static CliExit cmd_node_add(CliRun *run, GError **error)
 /* ---- remove ---- */
 
 static gboolean remove_from_corosync(
-    const char *title, const char *conf, const char *wanted, const Hactl__ViewNode *node, GError **error)
+    const CliChange *change, const char *wanted, const Hactl__ViewNode *node, GError **error)
 {
     gboolean runs = node && node->heard;
-    return (strcmp(conf, wanted) == 0 && !runs) || cli_layout_spread(title, wanted, runs ? node->node : NULL, error);
+    return (!runs && cli_change_is_loaded(change, wanted)) ||
+           cli_layout_spread(change->title, wanted, runs ? node->node : NULL, error);
 }
 
 static gboolean check_removal(
@@ -138,7 +139,7 @@ static gboolean remove_node(const CliRun *run, const char *title, const char *na
         return cli_change_show(change, wanted, name, error);
     }
     gboolean ran = node && node->heard;
-    if (!job_begin_setup(name, NULL, error) || !remove_from_corosync(title, conf, wanted, node, error) ||
+    if (!job_begin_setup(name, NULL, error) || !remove_from_corosync(change, wanted, node, error) ||
         !cli_node_forget(change->view, name, title, error))
         return FALSE;
     cli_node_end_disk(conf, wanted);

@@ -67,9 +67,7 @@ static char *plan(const CliChange *change, const char *old, const SuNode *node, 
 
 static gboolean spread(const CliChange *change, const char *between, const char *wanted, GError **error)
 {
-    g_autofree char *digest = su_layout_digest(wanted);
-    g_autofree char *behind = cli_layout_behind(change->view, digest, su_layout_version(wanted), NULL);
-    return !behind || cli_change_spread(change, between, wanted, error);
+    return cli_change_is_loaded(change, wanted) || cli_change_spread(change, between, wanted, error);
 }
 
 static void say_next(const CliChange *change, const char *old, const char *name)

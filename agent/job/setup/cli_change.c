@@ -85,6 +85,13 @@ gboolean cli_change_is_written(const CliChange *change, const SuNode *node)
     return there && strcmp(there->addresses, addresses) == 0;
 }
 
+gboolean cli_change_is_loaded(const CliChange *change, const char *wanted)
+{
+    g_autofree char *digest = su_layout_digest(wanted);
+    g_autofree char *behind = cli_layout_behind(change->view, digest, su_layout_version(wanted), NULL);
+    return !behind;
+}
+
 /* ---- checks ---- */
 
 /* A host that comes back with its old list would not hear the new one; corosync refuses it only by config_version. */

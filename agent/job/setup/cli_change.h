@@ -24,6 +24,8 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(CliChange, cli_change_free)
 
 /** cli_change_is_written - does the file have @node already, with these addresses, as after an earlier attempt? */
 gboolean cli_change_is_written(const CliChange *change, const SuNode *node);
+/** cli_change_is_loaded - do all hosts have @wanted, and has their corosync loaded it? */
+gboolean cli_change_is_loaded(const CliChange *change, const char *wanted);
 
 /** cli_change_check_absent - can offline hosts be left with the old file? @but: nullable; one that needs no new file.
  */

@@ -26,8 +26,13 @@ files_agree() { [[ $(for host in $(hosts); do on "$host" sh -c 'cat /etc/corosyn
 none_unclean() { on node1 crm_mon --output-as=xml --exclude=all --include=nodes >"$WORK/nodes" && ! grep 'unclean="true"' "$WORK/nodes"; }
 check_interrupted() { until_true 30 "no host is unclean" none_unclean; }
 check_all() {
+    local host
     check_interrupted
     files_agree || fail "the hosts differ in corosync.conf or its key"
+    for host in $(hosts); do
+        on "$host" grep -qw "config_version: $(on "$host" corosync-cmapctl -g totem.config_version | cut -d ' ' -f 4)" /etc/corosync/corosync.conf ||
+            fail "corosync on $host has not loaded its file"
+    done
     until_true 60 "vm1 runs" at_rest vm1
     assert_no_restart vm1
 }
