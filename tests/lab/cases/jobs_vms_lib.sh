@@ -89,6 +89,7 @@ after_virtualdomain() {
     rests_on "stock$ROUND" node1 >/dev/null || broken "the VM has left node1"
     assert_no_restart "stock$ROUND"
     ! on node1 crm_attribute --query --name stop-orphan-resources &>/dev/null || fail "stop-orphan-resources is still set"
+    expect 0 on node1 cibadmin --query --xpath "//rsc_location[@id='stock-on-node1'][@rsc='stock$ROUND']"
     expect 0 on node1 cibadmin --delete --xpath "//rsc_location[@id='stock-on-node1']"
     remove_vm "stock$ROUND"
 }
