@@ -60,13 +60,17 @@ start() { # KIND STEP
     [[ $1 != snapshot_* ]] || on "$VICTIM" systemctl unset-environment HACTL_JOB_STOP
 }
 
+unit_has_ended() { [[ $(on "$VICTIM" systemctl show -P ActiveState "hactl-job-$(job_of "$1" .id)") =~ ^(inactive|failed)$ ]]; }
+
 resolve() { # NAME
     local outcome=completed
     until_true 300 "$1 ends" job_is "$1" 'done|interrupted|failed|cancelled'
     : >"$WORK/out"
     if [[ $FAULT == worker && $1 == snapshot_delete-* ]]; then
-        until_true 120 "systemd repeats $1" job_is "$1" 'done|failed'
-    elif [[ $FAULT != session ]] && job_is "$1" interrupted; then
+        until_true 120 "systemd has finished $1" unit_has_ended "$1"
+        [[ ! $(snapshots_of snap) ]] || fail "systemd has not repeated $1"
+    fi
+    if [[ $FAULT != session ]] && job_is "$1" interrupted; then
         job_remedy "$1"
         outcome="interrupted: $(tail -n 2 "$WORK/out" | cut -c 1-100 | paste -sd ' ')"
     fi
