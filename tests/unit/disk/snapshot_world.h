@@ -36,6 +36,12 @@ typedef struct {
     GError *error; /* of the last operation */
 } World;
 
+static inline gboolean will_create(gpointer data, const char *path, GError **error)
+{
+    assert_false(g_file_test(path, G_FILE_TEST_EXISTS));
+    return TRUE;
+}
+
 static inline gboolean record_former(const char *uuid, const char *const *entries, GError **error)
 {
     g_autofree char *key = io_former_key(uuid), *before = io_former_read(uuid);
@@ -147,8 +153,8 @@ static inline int set_up(void **state)
     world->xml =
         g_strdup("<domain><name>web</name><uuid>" UUID "</uuid><memory>65536</memory><devices></devices></domain>");
     world->remarks = g_string_new(NULL);
-    world->cluster = (DkSnapshotCluster){
-        read_definition, publish, define, check, NULL, progress, is_shared, others, NULL, record_former, world};
+    world->cluster = (DkSnapshotCluster){read_definition, publish, define, check, NULL, progress, is_shared, others,
+        NULL, record_former, will_create, world};
     add_disk(world, "vda", "qcow2");
     set_places(world, NULL);
     return 0;
