@@ -62,7 +62,7 @@ fence_add node1 >"$WORK/first" 2>&1 &
 expect 0 fence_add node2
 wait $! || fail "$(<"$WORK/first")"
 ! grep 'levels were not updated' "$WORK/first" "$WORK/err" || fail "the levels were not updated"
-for pdu in pdu-node1 pdu-node2; do expect 0 on node1 cibadmin --query --xpath "//fencing-level[@devices='$pdu']"; done
+for pdu in pdu-node1 pdu-node2; do expect 0 on node1 cibadmin --query --xpath "//fencing-level[@devices='hactl-fence-$pdu']"; done
 for pdu in pdu-node1 pdu-node2; do expect 0 hactl fence remove $pdu; done
 
 expect 0 hactl fence combine --undo pdu-a
