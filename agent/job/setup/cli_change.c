@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/job/setup/cli_change.h"
 
+#include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_diff.h"
+#include "agent/cli/cli_interrupt.h"
 #include "agent/job/setup/cli_layout.h"
 #include "agent/cli/cli_view.h"
 #include "agent/job/setup/cli_node_guard.h"
@@ -13,6 +15,9 @@
 
 #include <stdio.h>
 #include <string.h>
+
+#define LAG_S 30
+#define POLL_MS 300
 
 /* ---- the cluster as it is ---- */
 
@@ -50,9 +55,40 @@ static gboolean read_members(CliChange *change, GError **error)
         if (node->member)
             g_strv_builder_add(members, node->name);
     }
+    g_strfreev(change->members);
     change->members = g_strv_builder_end(members);
     change->device_votes = count.cast;
     return TRUE;
+}
+
+static gboolean view_lags(const CliChange *change)
+{
+    for (gsize i = 0; i < change->view->n_nodes; i++) {
+        const Hactl__ViewNode *node = change->view->nodes[i];
+        if (node->heard && !g_strv_contains((const char *const *)change->members, node->node))
+            return TRUE;
+    }
+    return FALSE;
+}
+
+/* The CIB has a stopped host as a member until the DC has recorded the stop, perhaps after an election. */
+static gboolean read_cluster(CliChange *change, GError **error)
+{
+    g_autoptr(CliBusy) busy = cli_busy_new(change->title, LAG_S);
+    gint64 until_ms = cli_interrupt_now_ms() + (gint64)LAG_S * 1000;
+    for (;;) {
+        g_clear_pointer(&change->result, wire_result_free);
+        change->result = cli_client_view(change->title, error);
+        if (!change->result)
+            return FALSE;
+        change->view = change->result->view;
+        if (change->view->quorate && !read_members(change, error))
+            return FALSE;
+        if (!change->view->quorate || !view_lags(change) || cli_interrupt_now_ms() >= until_ms ||
+            !cli_interrupt_pause(cli_interrupt_now_ms() + POLL_MS))
+            return check_view(change, error);
+        cli_busy_with(busy, "Pacemaker to record that a host has left");
+    }
 }
 
 CliChange *cli_change_new(const char *title, GError **error)
@@ -61,11 +97,7 @@ CliChange *cli_change_new(const char *title, GError **error)
     change->title = title;
     change->host = su_host_name();
     change->conf = read_conf(error);
-    change->result = change->conf ? cli_client_view(title, error) : NULL;
-    if (!change->result)
-        return NULL;
-    change->view = change->result->view;
-    return check_view(change, error) && read_members(change, error) ? g_steal_pointer(&change) : NULL;
+    return change->conf && read_cluster(change, error) ? g_steal_pointer(&change) : NULL;
 }
 
 void cli_change_free(CliChange *change)

@@ -30,6 +30,8 @@ no_word_of() { # HOST: nothing of it is left
 }
 state_of() { hactl node list --json | jq -r --arg n "$1" '.nodes[] | select(.name == $n) | .state'; }
 is_off() { [[ $(state_of "$1") == offline ]]; }
+is_dc() { [[ $(dc) == "$1" ]]; }
+controller() { on node1 sh -c "kill -$1 \$(pidof pacemaker-controld)"; }
 is_on() { [[ $(state_of "$1") == online ]]; }
 
 lab down >/dev/null
@@ -99,9 +101,16 @@ say "a host that had burnt down is gone, and comes back to no cluster"
 
 refused "systemctl stop hactld pacemaker corosync" node address node2=10.71.0.22
 expect 0 hactl drain node2
-on node2 systemctl stop hactld pacemaker corosync
+on node2 systemctl stop hactld pacemaker
 until_true 60 "node2 is stopped" is_off node2
-expect 0 hactl node address node2=10.71.0.22
+until_true 60 "node1 is the DC" is_dc node1
+# The command comes before Pacemaker has recorded that corosync is gone too.
+controller STOP
+on node2 systemctl stop corosync
+hactl node address node2=10.71.0.22 >"$WORK/address" 2>&1 &
+until_true 20 "the command waits" grep 'to record that a host has left' "$WORK/address"
+controller CONT
+wait $! || fail "$(<"$WORK/address")"
 on node2 sh -c 'ip address flush dev cluster0 && ip address add 10.71.0.22/24 dev cluster0'
 expect 0 on node2 hactl join node1
 expect 0 hactl undrain node2
