@@ -6,8 +6,10 @@
 #include "agent/definition/io_image.h"
 #include "agent/definition/io_lineage.h"
 #include "agent/definition/io_mount.h"
+#include "agent/base/io_run.h"
 #include "agent/base/io_xml.h"
 #include "agent/migrate/mig_error.h"
+#include "agent/migrate/mig_ssh.h"
 
 #include <string.h>
 
@@ -84,13 +86,28 @@ static char *against_dependents(const MigImagesMove *move)
     return why;
 }
 
-/* Of an image on another host QEMU tells what its files occupy, but not what their compressed clusters hold. */
+/* QEMU tells what an image's files occupy, but not what their compressed clusters hold. If qemu-img cannot be asked,
+ * that figure stays, and mig_room_guard.h stops a copy that turns out larger. */
+static void measure_at(const char *uri, const MigDisk *disk, IoImage *image)
+{
+    g_autofree char *path = g_shell_quote(disk->file);
+    g_autofree char *script = g_strconcat("qemu-img measure -U -O qcow2 --output=json -f qcow2 -- ", path, NULL);
+    g_auto(GStrv) command = g_str_equal(disk->format, "qcow2") ? mig_ssh_command(uri, script) : NULL;
+    g_autoptr(IoRun) ssh = command ? io_run((const char *const *)command, NULL, MIG_SSH_MS) : NULL;
+
+    if (ssh && !ssh->error)
+        io_image_take_measure(image, ssh->out);
+}
+
 static gboolean read_image(const MigImagesMove *move, const MigDisk *disk, IoImage *ret_image, GError **error)
 {
     if (move->source_is_here)
         return io_image_read_file(disk->file, disk->format, ret_image, error);
     g_autofree char *blocks = mig_host_blocks(move->source, move->disks->name, error);
-    return blocks && io_image_parse_running(blocks, disk->file, ret_image, error);
+    if (!blocks || !io_image_parse_running(blocks, disk->file, ret_image, error))
+        return FALSE;
+    measure_at(move->source_uri, disk, ret_image);
+    return TRUE;
 }
 
 static gboolean measure(const MigImagesMove *move, const MigDisk *disk, guint64 *ret_bytes, GError **error)

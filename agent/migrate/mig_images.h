@@ -27,6 +27,7 @@ typedef struct {
     const MigDomain *disks;  /* mig_images_of the running domain */
     const char *next;        /* nullable: the XML of the VM's next start */
     gboolean source_is_here; /* so that its images can be read */
+    const char *source_uri;  /* otherwise */
 } MigImagesMove;
 
 /** mig_images_plan - would all that the disks hold arrive, replace no file, and fit? Changes nothing. */

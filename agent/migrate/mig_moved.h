@@ -10,8 +10,7 @@ char *mig_moved_name(const char *path, gint64 now_s);
 /** mig_moved_rename - rename(2), but it never replaces a file: EEXIST. */
 int mig_moved_rename(const char *path, const char *name);
 
-/** mig_moved_ssh_command - the command that does the same on the host of a libvirt URI, logging in as libvirt does.
- * Pure. Returns: (transfer full); NULL: the URI is not a plain qemu+ssh one. */
+/** mig_moved_ssh_command - the mig_ssh_command() that does the same on the host of a libvirt URI. */
 GStrv mig_moved_ssh_command(const char *uri, const char *path, const char *name);
 
 /** mig_moved_rename_at - run that command. Returns: whether the file is known to have been renamed. */

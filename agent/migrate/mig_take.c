@@ -87,7 +87,11 @@ static gboolean make_images(Take *run, GError **error)
         g_clear_pointer(&run->images, mig_domain_free);
         return TRUE;
     }
-    const MigImagesMove move = {.source = run->far, .target = run->here, .where = "this host", .disks = run->images};
+    const MigImagesMove move = {.source = run->far,
+        .target = run->here,
+        .where = "this host",
+        .disks = run->images,
+        .source_uri = run->take->uri};
     run->xml = mig_images_xml(run->images, xml);
     run->targets = mig_images_targets(run->images);
     run->guard = mig_room_guard_new(HERE, run->images);

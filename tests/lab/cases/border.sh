@@ -2,7 +2,7 @@
 # VMs leave the cluster for a host that is no member, and come in from it, live: with a disk that both sides reach, and with one that goes along. The
 # other host's libvirtd is killed on the way, and the VM's own host loses its power: there is never a second copy.
 #
-#   border.sh [PART...]    parts: there_and_back disks layout full taken last_moment no_answer coming_in reply_lost coming_slowly interrupt libvirtd cut tls power
+#   border.sh [PART...]    parts: there_and_back disks layout compressed full taken last_moment no_answer coming_in reply_lost coming_slowly interrupt libvirtd cut tls power
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-border}
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
@@ -116,6 +116,19 @@ part_layout() {
     assert_records layout vda
     remove_vm layout
     say "internal snapshots are refused, and the copy has the source's cluster size, features and mode"
+}
+
+part_compressed() {
+    local file=$LOCAL/small/packed.qcow2
+    on "$ADMIN" sh -c "mkdir $LOCAL/small && mount -t tmpfs -o size=100M,mode=755 small $LOCAL/small"
+    on "$OTHER" sh -ec "mkdir $LOCAL/small; cd $LOCAL/small; truncate -s 200M raw; qemu-io -f raw -c 'write -q -P 0x0a 16M 184M' raw
+        qemu-img convert -c -O qcow2 raw $file; rm raw"
+    run_there packed "$file"
+    expect 1 take packed
+    expect_err "MiB free on the target"
+    expect 0 on "$OTHER" virsh destroy packed
+    expect 0 on "$ADMIN" umount "$LOCAL/small"
+    say "a compressed image is counted by its content"
 }
 
 # Somebody else fills the target's file system while the disk is being copied.
@@ -393,7 +406,7 @@ until_true 60 "every hactld reports and one leads" hactl_ready
 for host in $(hosts); do # who can't reach it can't move anything there
     on "$host" ssh -o StrictHostKeyChecking=no -o BatchMode=yes root@$ADDRESS true || fail "$host has no way to root on $OTHER"
 done
-(($#)) || set -- there_and_back disks layout full taken last_moment no_answer coming_in reply_lost coming_slowly interrupt libvirtd cut tls power
+(($#)) || set -- there_and_back disks layout compressed full taken last_moment no_answer coming_in reply_lost coming_slowly interrupt libvirtd cut tls power
 if [[ " $* " == *" tls "* ]]; then
     expect 0 on node1 hactl pki init
     expect 5 on node2 hactl join node1
