@@ -98,7 +98,8 @@ static CliExit begin(CliRun *run, const char *title, const Hactl__View *view, GE
     if (!restarts)
         return CLI_EXIT_UNKNOWN;
     Hactl__Request request = drain_request(run, reason, restarts);
-    g_autoptr(WireResult) plan = cli_client_plan(&request, title, error);
+    g_autoptr(WireResult) plan = request.copies && !run->options.dry_run ? cli_plan_at_rest(&request, title, error)
+                                                                         : cli_client_plan(&request, title, error);
     if (!plan)
         return CLI_EXIT_FAILED;
     if (run->options.dry_run)

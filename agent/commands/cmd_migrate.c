@@ -1,16 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/commands/cmd.h"
 
-#include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/call/cli_follow.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/call/cli_plan.h"
 #include "agent/core/ha_core.h"
-#include "agent/core/model/ha_block_words.h"
 #include "agent/cli/call/cli_snapshot_list.h"
-
-#include <string.h>
 
 static void set_refused(const char *title, const Hactl__PlanMove *move, GError **error)
 {
@@ -32,36 +28,6 @@ static CliExit already_there(CliRun *run, const Hactl__PlanMove *move)
     return CLI_EXIT_DONE;
 }
 
-#define REST_MS 20000
-#define LOOK_MS 500
-
-/* Returns: what blocks the migration only for a moment, NULL if nothing does. */
-static const char *passing_block(const WireResult *plan)
-{
-    const Hactl__PlanMove *move = plan->plan->n_moves > 0 ? plan->plan->moves[0] : NULL;
-    if (!move || move->block == HA_BLOCK_NONE)
-        return NULL;
-    if (move->block == HA_BLOCK_UNKNOWN && g_strcmp0(move->remedy, HA_BLOCK_SOON) == 0)
-        return "Pacemaker to finish the previous migration";
-    return move->detail && strstr(move->detail, HA_BLOCK_NOT_PROBED) ? "the hosts to probe the VM's storage" : NULL;
-}
-
-/* What is about to end is waited for, rather than that somebody types the command again. */
-static WireResult *plan_at_rest(Hactl__Request *request, const char *title, GError **error)
-{
-    gint64 until_ms = cli_interrupt_now_ms() + REST_MS;
-    g_autoptr(CliBusy) busy = cli_busy_new(title, REST_MS / 1000);
-    for (;;) {
-        WireResult *plan = cli_client_plan(request, title, error);
-        const char *awaited = plan ? passing_block(plan) : NULL;
-        if (awaited)
-            cli_busy_with(busy, awaited);
-        if (!awaited || cli_interrupt_now_ms() > until_ms || !cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS))
-            return plan;
-        wire_result_free(plan);
-    }
-}
-
 static CliExit cmd_migrate(CliRun *run, GError **error)
 {
     Hactl__Request request = HACTL__REQUEST__INIT;
@@ -79,7 +45,7 @@ static CliExit cmd_migrate(CliRun *run, GError **error)
     request.transport = run->options.transport;
     request.has_copies = request.copies = run->options.copy_storage;
     g_autoptr(WireResult) plan =
-        run->options.dry_run ? cli_client_plan(&request, title, error) : plan_at_rest(&request, title, error);
+        run->options.dry_run ? cli_client_plan(&request, title, error) : cli_plan_at_rest(&request, title, error);
     if (!plan)
         return CLI_EXIT_FAILED;
     if (run->options.dry_run)

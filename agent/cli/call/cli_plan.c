@@ -1,11 +1,55 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/call/cli_plan.h"
 
+#include "agent/cli/cli_busy.h"
+#include "agent/cli/cli_client.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_show.h"
+#include "agent/core/model/ha_block_words.h"
 
 #include <stdio.h>
+#include <string.h>
+
+#define REST_MS 20000
+#define LOOK_MS 500
+
+static gboolean lacked_disk(guint32 block, const char *detail)
+{
+    return block == HA_BLOCK_NODE_BARRED && detail && strstr(detail, HA_BLOCK_NO_DISK);
+}
+
+/* Returns: what blocks the migration only for a moment, NULL if nothing does. */
+static const char *passing_block(const Hactl__PlanMove *move)
+{
+    gboolean banned = lacked_disk(move->block, move->detail);
+    if (move->block == HA_BLOCK_NONE)
+        return NULL;
+    if (move->block == HA_BLOCK_UNKNOWN && g_strcmp0(move->remedy, HA_BLOCK_SOON) == 0)
+        return "Pacemaker to finish the previous migration";
+    for (gsize i = 0; i < move->n_candidates; i++)
+        banned |= lacked_disk(move->candidates[i]->block, move->candidates[i]->detail);
+    if (banned)
+        return "Pacemaker to lift the bans from the VM's start";
+    return move->detail && strstr(move->detail, HA_BLOCK_NOT_PROBED) ? "the hosts to probe the VM's storage" : NULL;
+}
+
+WireResult *cli_plan_at_rest(Hactl__Request *request, const char *title, GError **error)
+{
+    gint64 until_ms = cli_interrupt_now_ms() + REST_MS;
+    g_autoptr(CliBusy) busy = cli_busy_new(title, REST_MS / 1000);
+    for (;;) {
+        WireResult *plan = cli_client_plan(request, title, error);
+        const char *awaited = NULL;
+        for (gsize i = 0; plan && !awaited && i < plan->plan->n_moves; i++)
+            awaited = passing_block(plan->plan->moves[i]);
+        if (awaited)
+            cli_busy_with(busy, awaited);
+        if (!awaited || cli_interrupt_now_ms() > until_ms || !cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS))
+            return plan;
+        wire_result_free(plan);
+    }
+}
 
 void cli_plan_print_text(const CliRun *run, const char *format, ...)
 {

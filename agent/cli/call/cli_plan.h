@@ -7,6 +7,10 @@
 
 #include "agent/cli/cli_track.h"
 #include "agent/cli/line/cli_verb.h"
+#include "agent/wire/wire_control.h"
+
+/** cli_plan_at_rest - cli_client_plan(), but it waits up to 20 s for blockers that end by themselves. */
+WireResult *cli_plan_at_rest(Hactl__Request *request, const char *title, GError **error);
 
 /** cli_plan_print_dry - the plan, as text or JSON. Returns: CLI_EXIT_PARTIAL when it has blockers, else CLI_EXIT_DONE.
  */

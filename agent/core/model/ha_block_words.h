@@ -11,6 +11,9 @@
 /* Ends the detail of an HA_BLOCK_NODE_STORAGE that has no verdict yet. */
 #define HA_BLOCK_NOT_PROBED "not probed yet"
 
+/* In the detail of an HA_BLOCK_NODE_BARRED: the host lacked a local disk. That ban is lifted once the VM runs. */
+#define HA_BLOCK_NO_DISK "disk unavailable: "
+
 /* Begins an HaNeeds.host_device that names a setting rather than a device: "...WHAT; REMEDY". */
 #define HA_BLOCK_UNMIGRATABLE "libvirt cannot migrate "
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_plan.h"
@@ -83,7 +84,7 @@ char *ha_bar_shown(const char *refusal)
         {HA_ROOM_REFUSAL, "not enough memory: "},
         {HA_ROOM_NO_STORAGE, "storage unavailable: "},
         {HA_ROOM_MISSING, "missing on the host: "},
-        {HA_ROOM_NO_DISK, "disk unavailable: "},
+        {HA_ROOM_NO_DISK, HA_BLOCK_NO_DISK},
         {HA_ROOM_USED, "disk in use: "},
         {HA_ROOM_ELSEWHERE, "already has the VM, so it is not started a second time"},
     };

@@ -16,6 +16,7 @@ typedef struct {
     char *name;
     guint room_tries;    /* starts asked for anew since it ran */
     gint64 room_next_ms; /* not before; 0: it was not refused */
+    gboolean over;       /* cause_is_over, when it was last at rest */
 } Start;
 static const HaRecallKind STARTS = {HA_RECALL_VMS, sizeof(Start), NULL};
 
@@ -68,14 +69,14 @@ static gboolean has_room(const HaView *view, const HaConfigVm *vm, const HaWhere
     return FALSE;
 }
 
-/* Another host had it, and Pacemaker knows that by now: as long as the bars stand it could go nowhere, and would be
+/* Another host had it or its disk, and runs it by now: as long as the bars stand it could go nowhere, and would be
  * stopped if its host were put in standby. */
 static gboolean cause_is_over(const HaConfigVm *vm, const HaWhere *where)
 {
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
         if (ha_bar_heals(place) && !strstr(place->start_refusal, HA_ROOM_ELSEWHERE) &&
-            !ha_bar_is_lock(place->start_refusal))
+            !ha_bar_is_lock(place->start_refusal) && !g_str_has_prefix(place->start_refusal, HA_ROOM_NO_DISK))
             return FALSE;
     }
     return where->node != NULL;
@@ -116,8 +117,10 @@ static void on_vm(HaCore *core, const HaConfigVm *vm, GPtrArray *effects)
         mark->room_tries = 0, mark->room_next_ms = 0;
     if (!refused || !at_rest(core, vm, &where) || ha_stray_missing(core->view, vm) || waits_only_for_lock(vm, &where))
         return;
-    if (!mark->room_next_ms)
-        mark->room_next_ms = now_ms + (cause_is_over(vm, &where) ? 0 : pause_ms(0));
+    gboolean over = cause_is_over(vm, &where);
+    if (!mark->room_next_ms || (over && !mark->over))
+        mark->room_next_ms = now_ms + (over ? 0 : pause_ms(0));
+    mark->over = over;
     if (now_ms >= mark->room_next_ms && core->tool_effect)
         return; /* its end is an event */
     if (now_ms >= mark->room_next_ms && has_room(core->view, vm, &where))

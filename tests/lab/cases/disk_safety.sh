@@ -40,7 +40,6 @@ part_old_image() {
     expect 5 on node2 hactl storage claim safe
     assert_records safe vda
 
-    until_true 60 "node3 is no longer barred" hactl migrate safe --to node3 --copy-storage --dry-run
     expect 0 hactl migrate safe --to node3 --copy-storage
     expect_out "$IMAGE.moved-"
     told "$IMAGE.moved-" >/dev/null || fail "no event names the old image"

@@ -28,8 +28,7 @@ REFUSALS=(
 act_failed() {
     local refusal
     for refusal in "${REFUSALS[@]}"; do ! grep -qE -- "$refusal" "$WORK/said" || return 0; done
-    grep -q 'has banned the VM .* is not on this host' "$WORK/said" || fail "$1: $(<"$WORK/said")"
-    expected_failure local-disk-ban "$1: the target is banned after a failed start"
+    fail "$1: $(<"$WORK/said")"
 }
 
 new_vm() { # in DIR/a, on HOME_HOST
