@@ -89,6 +89,33 @@ static char *judge_disk(
     return refuse(domain, place, offence, HA_DISK_BASE_REMEDY);
 }
 
+/* Returns: borrowed, nullable: a disk that is written to in @disks, but not in @others. */
+static const char *written_only_in(const GPtrArray *disks, const GPtrArray *others)
+{
+    for (guint i = 0; i < disks->len; i++) {
+        gboolean only = !ha_disk_is_read(disks->pdata[i]);
+        for (guint j = 0; only && j < others->len; j++)
+            only = ha_disk_is_read(others->pdata[j]) || !ha_disk_same(disks->pdata[i], others->pdata[j]);
+        if (only)
+            return disks->pdata[i];
+    }
+    return NULL;
+}
+
+/* libvirt's own definition may be older than a snapshot or a storage move. Returns: (transfer full), nullable. */
+static char *judge_outdated(const HkPlace *place, const HkDomain *domain)
+{
+    const char *old = written_only_in(domain->disks, place->disks);
+    const char *current = written_only_in(place->disks, domain->disks);
+
+    if (place->kind != HK_PLACE_NOWHERE || old == NULL || current == NULL)
+        return NULL;
+    g_autofree char *vm = ha_vm_name_typed(place->vm);
+    return g_strdup_printf("hactl: %s is managed by the cluster, and this definition is outdated: it has the disk %s, "
+                           "but the VM uses %s. Instead, run 'hactl vm start %s'",
+        place->vm, old, current, vm);
+}
+
 char *hk_rule_refusal(const HkPlaces *places, gboolean current, const char *boot, const HkDomain *domain)
 {
     const HkPlace *own = domain->uuid ? hk_places_find(places, domain->uuid) : NULL;
@@ -96,6 +123,8 @@ char *hk_rule_refusal(const HkPlaces *places, gboolean current, const char *boot
 
     if (refusal == NULL && own && own->used)
         return g_strdup_printf("hactl: " HA_ROOM_USED "%s", own->used);
+    if (refusal == NULL && own)
+        refusal = judge_outdated(own, domain);
 
     for (guint i = 0; refusal == NULL && i < places->vms->len; i++) {
         const HkPlace *place = g_ptr_array_index(places->vms, i);

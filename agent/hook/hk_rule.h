@@ -2,8 +2,9 @@
 /*
  * hk_rule - may this domain be started here, though the cluster did not ask for it? Pure.
  *
- * Refused is what would be a second copy, or may be one; a domain that is no VM of the cluster, and writes to no disk
- * of one, never is. Source: docs/internals/architecture.md, "A start past the cluster".
+ * Refused is what would be a second copy, or may be one, or would run from a disk that the VM has left; a domain that
+ * is no VM of the cluster, and writes to no disk of one, never is.
+ * Source: docs/internals/architecture.md, "A start past the cluster".
  */
 #ifndef HK_RULE_H
 #define HK_RULE_H

@@ -152,6 +152,9 @@ static const HaProblem vms[] = {
     {"vm-copies", STATUS, 0, "a VM is running on several hosts",
         "Two copies of the VM write to the same disks and corrupt them. Immediately run 'virsh destroy VM' on the host "
         "where 'crm_mon -1' does not show the VM, then check the guest's file systems."},
+    {"vm-unprotected", STATUS | CHECK, 2, "a stopped VM was started outside the cluster",
+        "After 'hactl vm stop', the VM was started with virsh. The cluster does not recover it, and Pacemaker stops it "
+        "at its next probe. Run 'hactl vm start VM', which does not restart the guest."},
     {"vm-differs", STATUS, 0, "a VM was changed outside the cluster",
         "The running domain differs from the cluster's definition, so the change is lost at the next start. Make the "
         "same change with 'hactl vm edit VM', or undo it with virsh."},

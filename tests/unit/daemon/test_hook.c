@@ -129,6 +129,31 @@ static void a_disk_of_the_cluster_is_not_written_to_by_others(void **state)
 
 #define BASED(PATH) "<source file='/srv/c.qcow2'/><backingStore type='file'><source file='" PATH "'/></backingStore>"
 
+static void a_stopped_vm_does_not_start_from_a_disk_that_it_has_left(void **state)
+{
+    static const struct {
+        const char *disks;
+        gboolean refused;
+    } cases[] = {
+        {"<source file='/srv/base.qcow2'/>", TRUE},
+        {"<source file='/srv/old/c.qcow2'/>", TRUE},
+        {BASED("/srv/base.qcow2"), FALSE},
+        {"<source file='/srv/c.qcow2'/></disk><disk><source file='/srv/rescue.img'/>", FALSE},
+    };
+    g_autoptr(HkPlaces) places = hk_places_new("b1", "node1");
+    HkPlace *web = hk_places_add(places, "web", WEB, HK_PLACE_NOWHERE, NULL);
+    g_ptr_array_add(web->disks, g_strdup("/srv/c.qcow2"));
+    g_ptr_array_add(web->disks, g_strdup("read:/srv/base.qcow2"));
+    for (gsize i = 0; i < G_N_ELEMENTS(cases); i++) {
+        g_autofree char *xml =
+            g_strdup_printf("<domain><uuid>" WEB "</uuid><devices><disk>%s</disk></devices></domain>", cases[i].disks);
+        g_autoptr(HkDomain) domain = hk_domain_read("web", xml);
+        g_autofree char *refusal = hk_rule_refusal(places, TRUE, "b1", domain);
+
+        assert_true(cases[i].refused ? refusal && strstr(refusal, "the VM uses /srv/c.qcow2") : !refusal);
+    }
+}
+
 /* clone is based on golden.img; golden writes to it, which it should not. */
 static void a_template_is_not_written_to_under_its_clones(void **state)
 {
@@ -287,6 +312,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(what_would_be_a_second_copy_is_refused),
+        cmocka_unit_test(a_stopped_vm_does_not_start_from_a_disk_that_it_has_left),
         cmocka_unit_test(a_template_is_not_written_to_under_its_clones),
         cmocka_unit_test(a_disk_of_the_cluster_is_not_written_to_by_others),
         cmocka_unit_test(a_disk_that_a_host_uses_is_left_to_it),
