@@ -96,7 +96,7 @@ static void ask_if_due(HdDaemon *daemon)
     if (!config || self->task)
         return;
     g_autoptr(HaUpdate) update = ha_update_run_of(config);
-    gint64 reboot = ha_replicas_reboot(update, daemon->self, daemon->booted_s);
+    gint64 reboot = ha_replicas_own_reboot(ha_core_view(daemon->core), update, daemon->booted_s);
     gint64 period_ms = update && !update->halted ? UPDATING_MS : IDLE_MS;
     if (self->asked_ms && reboot == self->reboot && hd_now_ms() - self->asked_ms < period_ms)
         return;

@@ -2,6 +2,7 @@
 #include "agent/core/model/ha_replicas.h"
 
 #include "agent/core/model/ha_option.h"
+#include "agent/core/model/ha_votes.h"
 
 #define FACT "replicas"   /* older versions do not report it */
 #define ANSWER "answer"   /* text: HaReplicas.why; value: HaReplicas.reboot */
@@ -21,6 +22,12 @@ gint64 ha_replicas_reboot(const HaUpdate *update, const char *node, gint64 boote
     if (!update || update->halted || update->step != HA_UPDATE_REBOOT || g_strcmp0(update->node, node) != 0)
         return 0;
     return !update->booted_s || ABS(update->booted_s - booted_s) <= SAME_BOOT_S ? update->since_s : 0;
+}
+
+gint64 ha_replicas_own_reboot(const HaView *view, const HaUpdate *update, gint64 booted_s)
+{
+    gint64 reboot = ha_replicas_reboot(update, view->self, booted_s);
+    return reboot && ha_votes_spare(view, view->self) ? reboot : 0;
 }
 
 static const HaFact *fact_of(const HaView *view, const char *node, const char *subject)

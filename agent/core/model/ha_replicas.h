@@ -24,6 +24,9 @@ void ha_replicas_fill(const HaReplicas *replicas, HaReport *report);
 /** ha_replicas_reboot - the reboot that @update (nullable) has due for @node, which booted at @booted_s.
  * Returns: its HaUpdate.since_s; 0: none. */
 gint64 ha_replicas_reboot(const HaUpdate *update, const char *node, gint64 booted_s);
+/** ha_replicas_own_reboot - the same for this host, but 0 while the quorum cannot spare it. That wait has no limit, so
+ * Ceph's noout must not be set for it. @view: with a config. */
+gint64 ha_replicas_own_reboot(const HaView *view, const HaUpdate *update, gint64 booted_s);
 
 /** ha_replicas_objection - why the update of @node must not begin. Returns: (transfer full) "WHAT; REMEDY"; NULL. */
 char *ha_replicas_objection(const HaView *view, const char *node);

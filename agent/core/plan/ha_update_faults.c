@@ -20,13 +20,13 @@ static void add(GPtrArray *faults, const char *key, const char *format, ...)
     g_ptr_array_add(faults, g_strdup_printf("%s\t%s", key, text));
 }
 
-/* @unmounted: HaPoolSpec*: those whose clones do not run on the host. */
-static void add_storage(const HaReport *report, const GPtrArray *unmounted, GPtrArray *faults)
+/* @pools: HaPoolSpec*. @cloned: look at the storage that their clones mount, instead of all other. */
+static void add_storage(const HaReport *report, const GPtrArray *pools, gboolean cloned, GPtrArray *faults)
 {
     for (guint i = 0; i < report->storage->len; i++) {
         const HaReportStorage *storage = report->storage->pdata[i];
         const char *problem = ha_report_storage_problem(storage);
-        if (problem && !ha_pool_users_needs_clone(unmounted, storage->key))
+        if (problem && ha_pool_users_needs_clone(pools, storage->key) == cloned)
             add(faults, storage->key, "the host cannot access storage %s: %s", storage->key, problem);
     }
 }
@@ -92,9 +92,20 @@ GPtrArray *ha_update_faults(const HaView *view, const char *node)
         add(faults, "definitions", "the host has not yet received %u VM definition%s", report->definitions_missing,
             report->definitions_missing == 1 ? "" : "s");
     g_autoptr(GPtrArray) unmounted = known && known->standby ? ha_pool_specs_read(view->config) : ha_pool_specs_new();
-    add_storage(report, unmounted, faults);
+    add_storage(report, unmounted, FALSE, faults);
     add_concerns(view, node, faults);
     add_homes(view, node, unmounted, faults);
+    return faults;
+}
+
+GPtrArray *ha_update_mount_faults(const HaView *view, const char *node)
+{
+    GPtrArray *faults = g_ptr_array_new_with_free_func(g_free);
+    const HaConfigNode *known = ha_config_find_node(view->config, node);
+    const HaReport *report = ha_view_report(view, node);
+    g_autoptr(GPtrArray) pools = ha_pool_specs_read(view->config);
+    if (report && known && !known->standby)
+        add_storage(report, pools, TRUE, faults);
     return faults;
 }
 

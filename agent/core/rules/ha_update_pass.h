@@ -17,6 +17,7 @@ typedef struct {
     gint64 looked_ms;        /* for the next host; 0 never */
     gint64 blocked_since_ms; /* 0 not */
     gint64 storage_since_ms; /* the storage cannot spare the host; 0 it can */
+    gint64 unspared_s;       /* when the reboot last waited for the quorum, in Unix time; 0 never */
     char *said;              /* nullable: what it waits for, as it was told last */
     gint64 ordered_ms;       /* the host was last told; 0 not in this step */
     guint fenced;            /* how often its device was told */

@@ -14,6 +14,7 @@
 #define INSTALL_S (3 * 3600)  /* a command that asks something, and gets no answer */
 #define BOOT_S 1200           /* from the order to reboot to the first word after it */
 #define BACK_S 300            /* from then on, until it is as it was */
+#define MOUNT_S 180           /* from the end of its standby, until Pacemaker's clones have mounted their pools */
 #define BACK_TOLD_S 30        /* before that, what is missing is no news */
 #define SOUND_MS 6000         /* nothing missing for so long: a host that does not say so has looked at its storage */
 #define ANSWER_S 120          /* the host asks its storage; that takes less, even if every query times out */
@@ -192,7 +193,7 @@ static void await_storage(const HaUpdatePass *pass, char *why)
     g_autofree char *text = why;
     if (text)
         ha_update_pass_await_storage(pass, g_strconcat("the reboot is waiting, because ", text, NULL));
-    else if (ha_update_pass_lasts_s(pass) >= ANSWER_S)
+    else if (pass->core->view->now_s - MAX(pass->update->since_s, pass->mark->unspared_s) >= ANSWER_S)
         ha_update_pass_blocked(pass, g_strdup("the reboot is waiting, because the host has not reported whether the "
                                               "storage can spare it; check hactld on the host"));
 }
@@ -210,6 +211,7 @@ static void order_reboot(HaUpdatePass *pass)
         ha_update_pass_blocked(pass, g_strdup_printf("the reboot is waiting until the host is empty: %s",
                                          vm ? vm : "Pacemaker is still busy there"));
     } else if (!ha_votes_spare(core->view, node)) {
+        pass->mark->unspared_s = core->view->now_s;
         ha_update_pass_wait(
             pass, g_strdup("the reboot is waiting, because the cluster would lose quorum without this host"));
     } else if (!ha_replicas_permit_reboot(core->view, pass->update, &why)) {
@@ -325,15 +327,19 @@ static gboolean has_looked(const HaUpdatePass *pass)
     return (report && ha_update_said_looked(report)) || now_ms - pass->mark->sound_since_ms >= SOUND_MS;
 }
 
+static void halt_for(const HaUpdatePass *pass, const char *missing)
+{
+    ha_update_pass_halt(pass,
+        g_strdup_printf("the host has new problems after its update: %s; fix them, then run 'hactl update'", missing));
+}
+
 static void step_back(HaUpdatePass *pass)
 {
     HaCore *core = pass->core;
     g_autoptr(GPtrArray) faults = ha_update_faults(core->view, pass->update->node);
     g_autofree char *missing = ha_update_missing(faults, pass->update->before);
     if (missing && ha_update_pass_lasts_s(pass) >= BACK_S) {
-        ha_update_pass_halt(
-            pass, g_strdup_printf(
-                      "the host has new problems after its update: %s; fix them, then run 'hactl update'", missing));
+        halt_for(pass, missing);
         return;
     }
     if (missing) {
@@ -350,8 +356,17 @@ static void step_back(HaUpdatePass *pass)
 
 static void step_return(HaUpdatePass *pass)
 {
-    if (ha_core_drain(pass->core, pass->update->node) != HA_DRAIN_RETURNING)
+    HaCore *core = pass->core;
+    if (ha_core_drain(core, pass->update->node) == HA_DRAIN_RETURNING)
+        return;
+    g_autoptr(GPtrArray) faults = ha_update_mount_faults(core->view, pass->update->node);
+    g_autofree char *missing = ha_update_missing(faults, pass->update->before);
+    if (!missing)
         end_host(pass);
+    else if (ha_update_pass_lasts_s(pass) >= MOUNT_S)
+        halt_for(pass, missing);
+    else
+        ha_wake_at(core, core->view->now_ms + HA_UPDATE_LOOK_MS);
 }
 
 void ha_update_step(HaUpdatePass *pass)

@@ -62,6 +62,14 @@ until_true 120 "disk1 can migrate back" hactl migrate disk1 --to "$from"
 assert_no_restart
 say "after an undrain the host takes the VM again"
 
+expect 3 hactl update --hosts "$third" --reboot=never --command 'mv /etc/glusterfs/vms.vol /root' --timeout 10m
+expect_err "cannot access storage file:/srv/gfs"
+expect 0 on "$third" sh -c 'mv /root/vms.vol /etc/glusterfs && crm_resource --cleanup --resource fs'
+expect 0 hactl update --timeout 10m
+mounted "$third" || fail "the update has ended before $third had the mount"
+assert_no_restart
+say "an update halts at a host that can no longer mount the pool"
+
 for host in $(hosts); do lab power off "$host" --hold; done
 for host in $(hosts); do lab power on "$host"; done
 until_true 300 "all hosts are back" hactl_ready

@@ -63,6 +63,15 @@ static void a_reboot_is_due_until_the_host_has_booted(void **state G_GNUC_UNUSED
     assert_int_equal(ha_replicas_reboot(update, "node2", 11), 0);
 }
 
+static void a_reboot_is_not_due_while_the_quorum_needs_the_host(void **state G_GNUC_UNUSED)
+{
+    g_autoptr(HaView) view = fixture_new(3);
+    g_autoptr(HaUpdate) update = ha_update_parse("run id=5 node=node1 step=reboot since=60 booted=10");
+    assert_int_equal(ha_replicas_own_reboot(view, update, 10), 60);
+    fixture_node(view, "node3")->state = HA_NODE_OFFLINE;
+    assert_int_equal(ha_replicas_own_reboot(view, update, 10), 0);
+}
+
 static void a_drain_is_advised(void **state G_GNUC_UNUSED)
 {
     g_autoptr(HaView) view = fixture_new(3);
@@ -86,6 +95,7 @@ int main(void)
         cmocka_unit_test(a_reboot_needs_an_answer_of_its_own),
         cmocka_unit_test(an_older_host_waits_only_where_others_hold_replicas),
         cmocka_unit_test(a_reboot_is_due_until_the_host_has_booted),
+        cmocka_unit_test(a_reboot_is_not_due_while_the_quorum_needs_the_host),
         cmocka_unit_test(a_drain_is_advised),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
