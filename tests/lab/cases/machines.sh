@@ -8,7 +8,7 @@
 #   machines.sh up cluster watchdog      the parts of watchdog fencing, which have an order and remove the BMCs' fence devices
 #   machines.sh readme                   the README's installation, on machines of its own
 #
-# parts: up cluster drain overlap postcopy reboot power cut squash snapshot lvm watchdog
+# parts: up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm watchdog watchdog_job
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
@@ -317,6 +317,28 @@ part_squash() {
     assert_intact 0
 }
 
+# ---- VLANs, by the admin guide ----
+
+has_learned() { on "$1" bridge fdb show br br20 | grep -F "$2 dev enp3s0.20"; } # HOST MAC
+part_vlan() {
+    local host mac from
+    mend
+    sed -n '/^### Set up bridges and VLANs/,/^### /s/^    //p' "$CASES/../../../docs/admin-guide.md" | sed s/eno2/enp3s0/ >"$WORK/stanza"
+    for host in $(hosts); do
+        expect 0 on "$host" sh -c 'grep -q br20 /etc/network/interfaces || cat >>/etc/network/interfaces; ifup br20' <"$WORK/stanza"
+    done
+    lab guest xml tagged | sed s/br-guest/br20/ >"$WORK/vm.xml"
+    mac=$(xmllint --xpath 'string(//mac/@address)' "$WORK/vm.xml")
+    expect 0 on "$ADMIN" sh -c 'cat >tagged.xml && hactl vm add --xml tagged.xml' <"$WORK/vm.xml"
+    from=$(vm_node tagged)
+    until_true 300 "the other host hears the guest on the VLAN" has_learned "$(other_than "$from")" "$mac"
+    expect 0 hactl migrate tagged
+    until_true 300 "its former host hears it on the VLAN" has_learned "$from" "$mac"
+    lab ticks report --json | jq -e 'all(.guests[]; .name != "tagged")' >/dev/null || fail "the guest has reached the untagged network"
+    expect 0 hactl vm stop tagged --force
+    expect 0 hactl vm remove tagged
+}
+
 source "$CASES/jobs_lib.sh"
 source "$CASES/machines_lvm_lib.sh"
 source "$CASES/machines_postcopy_lib.sh"
@@ -325,7 +347,7 @@ source "$CASES/machines_snapshot_lib.sh"
 source "$CASES/machines_watchdog_lib.sh"
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash snapshot lvm watchdog)
+(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm watchdog watchdog_job)
 [[ ${parts[0]} == up || ${parts[0]} == cluster || ${parts[0]} == readme* ]] || handed_on || parts=(up cluster "${parts[@]}")
 rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done

@@ -170,7 +170,7 @@ part_watchdog_off() {
 
 part_watchdog() {
     local step
-    for step in on cord_bmc alone cut freeze disk cut cord freeze test join shutdown off job; do
+    for step in on cord_bmc alone cut freeze disk cut cord freeze test join shutdown off; do
         say "watchdog_$step"
         "part_watchdog_$step"
     done
