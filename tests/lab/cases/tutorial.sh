@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the commands of docs/tutorial.md on hosts as the packages leave them, and prints a transcript.
+# Runs the commands of docs/tutorial.md on hosts as the packages leave them, prints a transcript, and compares the sample output with it.
 #
 #   tutorial.sh              three lab hosts; GlusterFS stands in for NFS
 #   tutorial.sh --machines   two whole machines with KVM and NFS, without the commands for node3, and then snapshots and disk changes
@@ -64,13 +64,25 @@ run_on() { # HOST COMMAND
     echo "$1# $2"
     commands=$((commands + 1))
     [[ $2 != 'ipmitool chassis power off' ]] || { cut_power "$1" && return; }
-    on "$1" bash -c "$2" <<<fencing 2>&1 || status=$?
+    on "$1" bash -c "$2" <<<fencing 2>&1 | tee -a "$WORK/transcript" || status=$?
     ((status == 0 || status == allowed)) || fail "it ended with $status"
     say "($((SECONDS - began)) s)"
     allowed=0
     [[ $2 == 'hactl vm create '* ]] || return 0
     home=$(vm_node web1)
     wait_for 60 "the guest runs" has_booted 1
+}
+
+# Figures, their units, numbered names and plurals differ from run to run.
+wording() { sed -E 's/[^ ]*[0-9][^ ]*//g; s/\b(ms|s|min|MiB)\b//g; s/s\b//g; s/[^[:alpha:]]+/ /g; s/^ | $//g'; }
+check_samples() { # PAGE...
+    local line
+    wording <"$WORK/transcript" >"$WORK/printed"
+    # shellcheck disable=SC2016
+    sed -n '/^```text/,/^```$/ { /^[`#]/!p }' "$@" | while IFS= read -r line; do
+        grep -qF -- "$(wording <<<"$line")" "$WORK/printed" || echo "$line"
+    done >"$WORK/outdated"
+    [[ ! -s $WORK/outdated ]] || fail "hactl no longer prints this sample output: $(<"$WORK/outdated")"
 }
 
 lab down >/dev/null
@@ -97,4 +109,5 @@ if [[ $machines ]]; then
     daily_work
 else
     assert_once
+    check_samples "$PAGE" "$CASES/../../../README.md"
 fi
