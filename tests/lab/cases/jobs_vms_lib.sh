@@ -77,10 +77,11 @@ before_virtualdomain() {
     lab guest xml "$vm" --kind tiny --disk none --off 0 >"$WORK/stock.xml"
     for host in $(hosts); do on "$host" sh -c "cat >/etc/$vm.xml; sync /etc/$vm.xml /etc" <"$WORK/stock.xml"; done
     on node1 cibadmin --modify --allow-create --xml-text "<configuration><resources><primitive id='$vm.old' class='ocf' provider='heartbeat' type='VirtualDomain'>
-        <instance_attributes id='$vm-i'><nvpair id='$vm-c' name='config' value='/etc/$vm.xml'/></instance_attributes></primitive></resources>
+        <instance_attributes id='$vm-i'><nvpair id='$vm-c' name='config' value='/etc/$vm.xml'/></instance_attributes>
+        <operations><op id='$vm-s' name='start' interval='0' timeout='90s'/></operations></primitive></resources>
         <constraints><rsc_location id='stock-on-node1' rsc='$vm.old' node='node1' score='1000'/></constraints></configuration>"
     lab wait guest "$vm"
-    until_true 60 "hactl sees $vm" at_rest "$vm"
+    until_true 60 "hactl sees $vm" rests_on "$vm" node1
     until_true 120 "Pacemaker is at rest" pacemaker_rests
     WORDS=(hactl import-virtualdomain)
 }
