@@ -130,7 +130,11 @@ static void hosts_that_missed_its_disk_are_opened(void **state)
     fixture_says(bench.world, "node3", "vm1", HA_VM_RUNNING, 512);
     place->active = TRUE;
     place->failed = FALSE;
-    assert_int_equal(live(&bench, 4), 1); /* at once, so that it can migrate with its disk */
+    give_report(&bench, "node3");
+    give_config(&bench);
+    const HaEffect *cleanup = effect(&bench, HA_EFFECT_CLEANUP);
+    assert_non_null(cleanup); /* at once, so that it can migrate with its disk */
+    give_done(&bench, cleanup->id, HA_DONE_OK);
     assert_int_equal(live(&bench, 10), 0);
     bench_free(&bench);
 }
