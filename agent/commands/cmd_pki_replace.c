@@ -12,15 +12,19 @@
 #include "agent/job/setup/cli_setup.h"
 #include "agent/setup/su_members.h"
 #include "agent/setup/su_rekey.h"
+#include "agent/setup/su_rekey_step.h"
+#include "agent/setup/su_stall.h"
 
 #include <stdio.h>
 
 #define TITLE "pki replace"
 #define STEP_S 420 /* a host that has to restart libvirt first waits for its migrations */
 #define QUICK_S 60
+#define HOLD_MAX_MS 1000U /* well below the shortest timeout of sbd */
 
 typedef struct {
     GStrv nodes; /* the members of corosync when the command began */
+    const char *conf;
     guint step_s;
 } Replacement;
 
@@ -33,17 +37,23 @@ static char *step(gpointer data, const char *node, const char *order, GError **e
     return cli_remote_run(TITLE, node, "pki-replace", order, replacement->step_s, &answer, error) ? answer : NULL;
 }
 
+/* corosync sends with the new key as soon as it has the token, whether or not the others have loaded that key
+ * (exec/cfg.c). A host that is milliseconds late drops out of the membership, and is fenced. So the reload comes from
+ * the host before this one, and the token waits here, where corosync is kept from opening the key file. */
+static gboolean reload_in_step(const char *conf, GError **error)
+{
+    g_autofree char *path = NULL;
+    su_rekey_key_of(conf, &path);
+    g_autoptr(IoCmap) cmap = io_cmap_read(error);
+    g_autoptr(SuStall) stall = cmap ? su_stall_new(path, MIN(io_cmap_token_ms() / 3, HOLD_MAX_MS), error) : NULL;
+    return stall && cli_remote_run(TITLE, cli_rekey_predecessor(cmap), "pki-reload", NULL, QUICK_S, NULL, error);
+}
+
 static gboolean reload(gpointer data, GError **error)
 {
-    static const char *const argv[] = {"corosync-cfgtool", "-R", NULL};
     const Replacement *replacement = data;
-    g_autoptr(GError) failed = NULL;
-    if (!su_host_run(argv, IO_RUN_QUICK_MS, NULL, &failed)) {
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
-            TITLE ": corosync failed to reload its configuration: %s; run 'journalctl -u corosync' for details",
-            failed->message);
+    if (!reload_in_step(replacement->conf, error))
         return FALSE;
-    }
     for (guint i = 0; replacement->nodes[i]; i++)
         if (!cli_remote_run(TITLE, replacement->nodes[i], "pki-reloaded", NULL, QUICK_S, NULL, error))
             return FALSE;
@@ -109,7 +119,7 @@ static gboolean replace(const CliRun *run, const char *conf, const Hactl__View *
     static const SuRekeyOps ops = {.step = step, .reload = reload, .check_members = check_members, .say = say};
     g_autoptr(SuMembers) members = su_members_of_conf(conf);
     g_auto(GStrv) nodes = members_of(view);
-    Replacement replacement = {.nodes = nodes, .step_s = STEP_S};
+    Replacement replacement = {.nodes = nodes, .conf = conf, .step_s = STEP_S};
     g_autoptr(SuRekey) rekey = su_rekey_new(
         members->cluster ? members->cluster : "cluster", (const char *const *)nodes, &ops, &replacement, error);
     if (!rekey)

@@ -56,6 +56,18 @@ gboolean cli_rekey_check(const Hactl__View *view, const char *conf, gboolean for
     return FALSE;
 }
 
+/* The token goes round in the order of the node IDs (exec/totemsrp.c). */
+const char *cli_rekey_predecessor(const IoCmap *cmap)
+{
+    const char *last = io_cmap_self(cmap), *before = NULL;
+    for (guint i = 0; i < cmap->nodes->len; i++) {
+        const IoCmapNode *node = cmap->nodes->pdata[i];
+        if (node->member)
+            *(node->node_id < cmap->self_id ? &before : &last) = node->name;
+    }
+    return before ? before : last;
+}
+
 void cli_rekey_say_removed(const char *node, gboolean ran, const char *successor)
 {
     if (ran)
@@ -87,6 +99,16 @@ gboolean cli_task_pki_replace(const char *input, GString *output, GError **error
         return FALSE;
     g_string_append(output, answer);
     return TRUE;
+}
+
+gboolean cli_task_pki_reload(const char *input, GString *output, GError **error)
+{
+    g_autoptr(GError) failed = NULL;
+    if (!su_host_run((const char *const[]){"corosync-cfgtool", "-R", NULL}, IO_RUN_QUICK_MS, NULL, &failed))
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
+            "corosync failed to reload its configuration: %s; run 'journalctl -u corosync' on that host for details",
+            failed->message);
+    return !failed;
 }
 
 gboolean cli_rekey_reloads_key(const char *version)

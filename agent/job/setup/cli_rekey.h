@@ -3,6 +3,7 @@
 #ifndef CLI_REKEY_H
 #define CLI_REKEY_H
 
+#include "agent/io/corosync/io_cmap.h"
 #include "proto/hactl.pb-c.h"
 
 #include <glib.h>
@@ -13,6 +14,9 @@ gboolean cli_rekey_check(const Hactl__View *view, const char *conf, gboolean for
 
 /** cli_rekey_reloads_key - does this corosync read its key at a reload? Pure. @version: what `corosync -v` prints. */
 gboolean cli_rekey_reloads_key(const char *version);
+
+/** cli_rekey_predecessor - the member from which this host gets corosync's token. Pure. Returns: borrowed. */
+const char *cli_rekey_predecessor(const IoCmap *cmap);
 
 /** cli_rekey_say_removed - tell the admin to replace the keys that the removed host @node had.
  * @ran: it was running, and so could delete its copies. @successor: nullable; the host that has yet to join in its

@@ -27,9 +27,14 @@ has_rebooted() { # HOST OLD_BOOT_ID
     local now
     now=$(boot_id "$1") && [[ $now != "$2" ]] && on "$1" hactl status --json | jq -e .quorate && hactl_ready
 }
+# shellcheck disable=SC2016
+slow_key() { # HOST DELAY: its corosync takes that much longer to open the key file
+    on "$1" sh -c 'systemd-run -q -u slow strace -o /run/slow -p $(pidof corosync) -P /etc/corosync/authkey -e inject=openat:delay_enter=$0' "$2"
+    until_true 30 "strace has attached" on "$1" sh -c 'grep "^TracerPid:.[1-9]" /proc/$(pidof corosync)/status'
+}
 
 lab down >/dev/null
-lab up --hosts 3 --plain --package "$(package)"
+lab up --hosts 3 --plain --package "$(package)" --also strace
 expect 0 hactl init --name prod node1=10.71.0.1 node2=10.71.0.2 node3=10.71.0.3 --token "${HACTL_LAB_TOKEN_MS:-2000}ms"
 for host in node2 node3; do expect 0 on "$host" hactl join node1; done
 for host in $(hosts); do on "$host" sh -c 'umask 077; mkdir -p /etc/hactl/fence; echo fencing >/etc/hactl/fence/bmc'; done
@@ -40,6 +45,15 @@ expect 0 hactl vm add --xml /tmp/web1.xml
 lab wait guest web1
 [[ $(vm_node web1) == node1 ]] || expect 0 hactl migrate web1 --to node1
 mark_ticks
+
+ring_before=$(ring)
+slow_key node2 100ms
+slow_key node3 250ms
+expect 0 hactl pki replace
+for host in node2 node3; do expect 0 on "$host" sh -c 'systemctl stop slow && grep DELAYED /run/slow'; done
+[[ $(ring) == "$ring_before" ]] || fail "corosync's membership changed: $ring_before, then $(ring)"
+step "hosts that load the new key late stay in the cluster"
+
 on node3 sh -c 'mkdir /root/saved && cp /etc/pki/libvirt/clientcert.pem /etc/pki/libvirt/private/clientkey.pem /root/saved'
 on node3 cp /etc/pki/CA/cacert.pem /root/saved/old-ca.pem
 listens node3 || fail "node3 does not listen on libvirt's TLS port"

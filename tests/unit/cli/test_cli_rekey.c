@@ -60,10 +60,24 @@ static void old_corosync_reads_its_key_only_once(void **state)
     assert_false(cli_rekey_reloads_key(""));
 }
 
+static void the_token_comes_from_the_member_before(void **state)
+{
+    IoCmapNode nodes[] = {{1, "a", NULL, TRUE}, {2, "b", NULL, FALSE}, {5, "c", NULL, TRUE}, {7, "d", NULL, TRUE}};
+    g_autoptr(GPtrArray) all = g_ptr_array_new();
+    for (guint i = 0; i < G_N_ELEMENTS(nodes); i++)
+        g_ptr_array_add(all, &nodes[i]);
+    assert_string_equal(cli_rekey_predecessor(&(IoCmap){NULL, 1, all}), "d");
+    assert_string_equal(cli_rekey_predecessor(&(IoCmap){NULL, 5, all}), "a");
+    assert_string_equal(cli_rekey_predecessor(&(IoCmap){NULL, 7, all}), "c");
+    nodes[0].member = nodes[3].member = FALSE;
+    assert_string_equal(cli_rekey_predecessor(&(IoCmap){NULL, 5, all}), "c");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(no_host_is_locked_out_silently),
+        cmocka_unit_test(the_token_comes_from_the_member_before),
         cmocka_unit_test(old_corosync_reads_its_key_only_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
