@@ -100,13 +100,17 @@ GPtrArray *ha_update_faults(const HaView *view, const char *node)
 
 GPtrArray *ha_update_mount_faults(const HaView *view, const char *node)
 {
-    GPtrArray *faults = g_ptr_array_new_with_free_func(g_free);
     const HaConfigNode *known = ha_config_find_node(view->config, node);
-    const HaReport *report = ha_view_report(view, node);
+    const HaReport *report = known && !known->standby ? ha_view_report(view, node) : NULL;
     g_autoptr(GPtrArray) pools = ha_pool_specs_read(view->config);
-    if (report && known && !known->standby)
+    for (guint i = 0; report && i < report->storage->len; i++) {
+        if (!ha_pool_users_needs_clone(pools, ((const HaReportStorage *)report->storage->pdata[i])->key))
+            continue;
+        GPtrArray *faults = g_ptr_array_new_with_free_func(g_free);
         add_storage(report, pools, TRUE, faults);
-    return faults;
+        return faults;
+    }
+    return NULL;
 }
 
 /* A tab is in no key. */

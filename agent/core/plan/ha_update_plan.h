@@ -42,7 +42,8 @@ GPtrArray *ha_update_turns(const HaUpdateSight *sight, const GPtrArray *nodes);
 /** ha_update_faults - what is wrong with a host that would matter to VMs. Returns: (transfer full) char*,
  * "KEY\tsentence"; a key stays the same as long as the fault. */
 GPtrArray *ha_update_faults(const HaView *view, const char *node);
-/** ha_update_mount_faults - those of them that show only once the host has left standby: a clone's missing mounts. */
+/** ha_update_mount_faults - those of them that show only once the host has left standby: a clone's missing mounts.
+ * Returns: NULL if the host should have no such mount. */
 GPtrArray *ha_update_mount_faults(const HaView *view, const char *node);
 /** ha_update_keys - of @faults, as HaUpdate.before. Returns: (transfer full). */
 char *ha_update_keys(const GPtrArray *faults);

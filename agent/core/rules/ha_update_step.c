@@ -15,6 +15,7 @@
 #define BOOT_S 1200           /* from the order to reboot to the first word after it */
 #define BACK_S 300            /* from then on, until it is as it was */
 #define MOUNT_S 180           /* from the end of its standby, until Pacemaker's clones have mounted their pools */
+#define PROBED_S 30           /* until then, its verdict on such a pool may be from before the standby */
 #define BACK_TOLD_S 30        /* before that, what is missing is no news */
 #define SOUND_MS 6000         /* nothing missing for so long: a host that does not say so has looked at its storage */
 #define ANSWER_S 120          /* the host asks its storage; that takes less, even if every query times out */
@@ -360,8 +361,8 @@ static void step_return(HaUpdatePass *pass)
     if (ha_core_drain(core, pass->update->node) == HA_DRAIN_RETURNING)
         return;
     g_autoptr(GPtrArray) faults = ha_update_mount_faults(core->view, pass->update->node);
-    g_autofree char *missing = ha_update_missing(faults, pass->update->before);
-    if (!missing)
+    g_autofree char *missing = faults ? ha_update_missing(faults, pass->update->before) : NULL;
+    if (!faults || (!missing && ha_update_pass_lasts_s(pass) >= PROBED_S))
         end_host(pass);
     else if (ha_update_pass_lasts_s(pass) >= MOUNT_S)
         halt_for(pass, missing);

@@ -62,6 +62,7 @@ until_true 120 "disk1 can migrate back" hactl migrate disk1 --to "$from"
 assert_no_restart
 say "after an undrain the host takes the VM again"
 
+until_true 120 "hactl has seen all mounts" eval "! hactl pool list | grep foreign"
 expect 3 hactl update --hosts "$third" --reboot=never --command 'mv /etc/glusterfs/vms.vol /root' --timeout 10m
 expect_err "cannot access storage file:/srv/gfs"
 expect 0 on "$third" sh -c 'mv /root/vms.vol /etc/glusterfs && crm_resource --cleanup --resource fs'
