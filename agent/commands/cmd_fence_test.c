@@ -20,6 +20,7 @@
 #include <stdio.h>
 
 #define FENCE_S 120
+#define ALL_DEVICES_MS 1800000U /* Pacemaker allows FENCE_S for each device and action, and ends the request itself */
 #define BACK_DEFAULT_S 600
 #define LOOK_MS 1000
 
@@ -55,7 +56,7 @@ static void note(const char *node, const char *title)
 static gboolean fence(const char *node, const char *title, GError **error)
 {
     const char *argv[] = {"stonith_admin", "--reboot", node, "--tag", "hactl", "--timeout", G_STRINGIFY(FENCE_S), NULL};
-    g_autoptr(IoRun) run = io_run(argv, NULL, (FENCE_S + 30) * 1000u);
+    g_autoptr(IoRun) run = io_run(argv, NULL, ALL_DEVICES_MS);
     if (!run->error)
         return TRUE;
     g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
@@ -154,7 +155,7 @@ static CliExit cmd_fence_test(CliRun *run, GError **error)
     if (watchdog)
         fprintf(stderr, "sbd on %s is being stopped, so its watchdog should reset the host in %u s\n", node, watchdog_s);
     else
-        fprintf(stderr, "%s is being fenced, which may take up to %d s\n", node, FENCE_S);
+        fprintf(stderr, "%s is being fenced, which may take up to %d s for each device\n", node, FENCE_S);
     cli_interrupt_catch();
     note(node, title);
     gint64 begun_ms = cli_interrupt_now_ms();
