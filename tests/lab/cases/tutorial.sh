@@ -73,13 +73,13 @@ run_on() { # HOST COMMAND
     wait_for 60 "the guest runs" has_booted 1
 }
 
-# Figures, their units, numbered names and plurals differ from run to run.
-wording() { sed -E 's/[^ ]*[0-9][^ ]*//g; s/\b(ms|s|min|MiB)\b//g; s/s\b//g; s/[^[:alpha:]]+/ /g; s/^ | $//g'; }
+# Figures, their units, numbered names, plurals and the number of suitable hosts differ from run to run.
+wording() { sed -E 's/only suitable/least full suitable/; s/[^ ]*[0-9][^ ]*//g; s/\b(ms|s|min|MiB)\b//g; s/s\b//g; s/[^[:alpha:]]+/ /g; s/^ | $//g'; }
 check_samples() { # PAGE...
     local line
     wording <"$WORK/transcript" >"$WORK/printed"
     # shellcheck disable=SC2016
-    sed -n '/^```text/,/^```$/ { /^[`#]/!p }' "$@" | while IFS= read -r line; do
+    sed -n '/^```text/,/^```$/ { /^[`#]/!p }' "$@" | sed "$FOR_THE_LAB" | while IFS= read -r line; do
         grep -qF -- "$(wording <<<"$line")" "$WORK/printed" || echo "$line"
     done >"$WORK/outdated"
     [[ ! -s $WORK/outdated ]] || fail "hactl no longer prints this sample output: $(<"$WORK/outdated")"
