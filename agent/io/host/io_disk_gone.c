@@ -121,7 +121,8 @@ static char *tell(const char *xml, const xmlNode *root, const char *path, const 
 {
     g_autofree char *name = io_xml_copy_content(io_xml_child(root, "name"));
     g_autofree char *now = NULL, *fd = find_fd(fds, path, xml, &now);
-    g_autofree char *mount = fd || now ? NULL : detached_mount(fds, path);
+    /* The empty mount point is on a file system where QEMU may have other files open, such as UEFI variables. */
+    g_autofree char *mount = fd || (now && g_str_has_suffix(path, now)) ? NULL : detached_mount(fds, path);
 
     if (mount)
         return tell_unmounted(path, mount, name ? name : "VM", image);
