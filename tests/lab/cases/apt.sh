@@ -5,9 +5,11 @@ source "$(dirname "$0")/lib.sh"
 source "$CASES/repository.sh"
 
 export GNUPGHOME=$WORK/gnupg
+export DPKG_DEB_COMPRESSOR_TYPE=gzip DPKG_DEB_COMPRESSOR_LEVEL=1 # xz would take a minute
 # shellcheck disable=SC2034 # add_vms reads it
 VMS=(vm3)
-SUFFIX=+deb$(debian_number "$HACTL_LAB_RELEASE")
+SUFFIX=+deb13
+[[ $HACTL_LAB_RELEASE == trixie ]] || SUFFIX=+deb12
 cleanup() {
     gpgconf --kill all
     lab down >/dev/null
