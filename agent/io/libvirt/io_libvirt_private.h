@@ -53,4 +53,7 @@ struct IoLibvirt {
 /** io_libvirt_drop_requests - no callback any more. */
 void io_libvirt_drop_requests(IoLibvirt *io);
 
+/** io_libvirt_marker_write - write the cancellation marker of @vm. */
+gboolean io_libvirt_marker_write(const IoLibvirt *io, const char *vm, GError **error);
+
 #endif

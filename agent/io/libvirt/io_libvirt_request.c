@@ -11,15 +11,10 @@
 #include "agent/io/libvirt/io_libvirt_private.h"
 #include "agent/io/libvirt/io_libvirt_volume.h"
 #include "agent/io/libvirt/io_machine.h"
-#include "agent/state/st_file.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <gio/gio.h>
-#include <glib/gstdio.h>
 #include <libvirt/virterror.h>
 #include <string.h>
-#include <unistd.h>
 
 #define RESUME_LOOKS 10u
 #define RESUME_LOOK_MS 100u
@@ -560,43 +555,12 @@ void io_libvirt_check_cpu(IoLibvirt *io, const char *text, IoLibvirtDone done, g
     begin(io, check_cpu_work, (Request){.what = "comparing", .done = done, .data = data}, "a VM's CPU model", text);
 }
 
-/* ---- the cancel mark ---- */
-
-static char *mark_path(const IoLibvirt *io, const char *vm, GError **error)
-{
-    if (ha_vm_name_check(vm))
-        return st_file_of(io->cancel_dir, vm);
-    g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT, "\"%.64s\" is not a valid VM name", vm);
-    return NULL;
-}
-
-static gboolean mark(const IoLibvirt *io, const char *vm, GError **error)
-{
-    g_autofree char *path = mark_path(io, vm, error);
-
-    if (path == NULL)
-        return FALSE;
-    int fd = g_mkdir_with_parents(io->cancel_dir, 0755) < 0
-                 ? -1
-                 : open(path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
-    if (fd < 0) {
-        int saved = errno;
-
-        g_set_error(error, G_IO_ERROR, g_io_error_from_errno(saved),
-            "writing the cancellation marker %s failed: %s; the migration of %s was not canceled", path,
-            g_strerror(saved), vm);
-        return FALSE;
-    }
-    close(fd);
-    return TRUE;
-}
-
 void io_libvirt_cancel(IoLibvirt *io, const char *vm, IoLibvirtDone done, gpointer data)
 {
     Request request = {.what = "canceling the migration of", .done = done, .data = data};
     GError *error = NULL;
 
-    if (mark(io, vm, &error)) {
+    if (io_libvirt_marker_write(io, vm, &error)) {
         begin(io, cancel_work, request, vm, NULL);
         return;
     }
@@ -604,19 +568,4 @@ void io_libvirt_cancel(IoLibvirt *io, const char *vm, IoLibvirtDone done, gpoint
     kept->io = io;
     g_ptr_array_add(io->requests, kept);
     refuse(kept, error);
-}
-
-gboolean io_libvirt_uncancel(IoLibvirt *io, const char *vm, GError **error)
-{
-    g_autofree char *path = mark_path(io, vm, error);
-
-    if (path == NULL)
-        return FALSE;
-    if (g_unlink(path) == 0 || errno == ENOENT)
-        return TRUE;
-    int saved = errno;
-    g_set_error(error, G_IO_ERROR, g_io_error_from_errno(saved),
-        "removing the cancellation marker %s failed: %s; remove it by hand, or %s cannot migrate", path,
-        g_strerror(saved), vm);
-    return FALSE;
 }

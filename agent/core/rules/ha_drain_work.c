@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/rules/ha_drain_work.h"
+
+#include <string.h>
+
+#include "agent/core/ha_core_private.h"
+#include "agent/core/ha_move.h"
+#include "agent/core/plan/ha_park.h"
+#include "agent/core/plan/ha_plan_waves.h"
+#include "agent/core/rules/ha_stray.h"
+#include "agent/core/rules/ha_wave.h"
+
+/* ---- what a VM's attempts say ---- */
+
+typedef enum { TRY_NOW, TRY_LATER, TRY_NEVER } Try;
+
+static Try may_try(const HaCore *core, const char *vm)
+{
+    const HaAttempts *attempts = ha_memory_attempts(core->memory, vm);
+    if (!attempts || !attempts->attempts)
+        return TRY_NOW;
+    if (attempts->attempts >= core->settings.attempts)
+        return TRY_NEVER;
+    return core->view->now_ms >= attempts->retry_at_ms ? TRY_NOW : TRY_LATER;
+}
+
+/* ---- one wish ---- */
+
+#define OVER "the deadline has passed"
+
+void ha_drain_work_clear(HaDrainWork *wish)
+{
+    ha_plan_free(wish->plan);
+    g_ptr_array_unref(wish->ready);
+    g_ptr_array_unref(wish->due);
+    g_string_free(wish->stays, TRUE);
+}
+
+static void add_stay(HaDrainWork *wish, const char *vm, const char *why)
+{
+    g_string_append_printf(wish->stays, "%s%s: %s", wish->stays->len ? "; " : "", vm, why);
+}
+
+/* Tried as often as allowed: a stop and start, where the admin permits it, else it stays. Once: each costs the VM a
+ * while off. */
+static gboolean last_resort(const HaCore *core, HaDrainWork *wish, HaPlanMove *move, const HaPermit *permit)
+{
+    const HaAttempts *attempts = ha_memory_attempts(core->memory, move->vm);
+    gboolean restarted = move->mode == HA_MOVE_RESTART || attempts->attempts > core->settings.attempts;
+    if (!restarted && ha_plan_may_restart(core->view, move->vm, permit)) {
+        move->mode = HA_MOVE_RESTART;
+        return TRUE;
+    }
+    g_autofree char *why = g_strdup_printf("migration failed %u time%s, last error: %s", attempts->attempts,
+        attempts->attempts == 1 ? "" : "s", attempts->last_error ? attempts->last_error : "no reason given");
+    add_stay(wish, move->vm, why);
+    return FALSE;
+}
+
+static gboolean is_ready(const HaCore *core, HaDrainWork *wish, HaPlanMove *move, const HaPermit *permit)
+{
+    const HaConfigVm *vm = ha_config_find_vm(core->view->config, move->vm);
+    if (vm && vm->off.since_s) { /* libvirt also runs VMs that are not the cluster's */
+        wish->under_way = TRUE;  /* an admin stops it: soon it is no longer there */
+        return FALSE;
+    }
+    if (move->block != HA_BLOCK_NONE) {
+        add_stay(wish, move->vm, move->detail);
+        return FALSE;
+    }
+    if (!vm->wanted_running) {
+        wish->under_way = TRUE; /* Pacemaker is stopping it */
+        return FALSE;
+    }
+    gboolean tool = g_strcmp0(core->tool_vm, move->vm) == 0;
+    if (tool || ha_move_state(core->view, vm) != HA_MOVE_NONE || ha_stray_missing(core->view, vm)) {
+        wish->under_way = TRUE; /* its history is being cleaned up, or has to be: a pin now would race with that */
+        return FALSE;
+    }
+    switch (may_try(core, move->vm)) {
+    case TRY_NOW:
+        return TRUE;
+    case TRY_LATER:
+        wish->waiting = TRUE;
+        return FALSE;
+    case TRY_NEVER:
+        return last_resort(core, wish, move, permit);
+    }
+    g_assert_not_reached();
+}
+
+/* VMs whose pin belongs to this wish, or whose failed migration is being cleaned up where the wish looks for them. */
+static gboolean belongs(const HaView *view, const HaConfigNode *node, const HaConfigVm *vm)
+{
+    if (ha_node_wish(node)->kind == HA_WISH_RETURN)
+        return vm->pin_reason == HA_REASON_RETURN && g_strcmp0(vm->pin, node->node) == 0;
+    return g_strcmp0(ha_move_source(view, vm), node->node) == 0;
+}
+
+gboolean ha_drain_work_under_way(const HaCore *core, const HaConfigNode *node)
+{
+    const HaConfig *config = core->view->config;
+    for (guint i = 0; i < config->vms->len; i++) {
+        const HaConfigVm *vm = config->vms->pdata[i];
+        HaMoveState state = ha_move_state(core->view, vm);
+        if (vm->off.to && g_strcmp0(vm->off.with, node->node) == 0)
+            return TRUE;
+        if (ha_node_wish(node)->kind == HA_WISH_RETURN && vm->pin && g_strcmp0(vm->home, node->node) == 0)
+            return TRUE; /* the pin of the move away has not gone yet; then it comes home */
+        if (state != HA_MOVE_NONE && state != HA_MOVE_LANDED && belongs(core->view, node, vm))
+            return TRUE;
+    }
+    return FALSE;
+}
+
+/* Is @move's group one that moves as one, and another of it not ready now? */
+static gboolean lacks_companion(const HaCore *core, const HaDrainWork *wish, const HaPlanMove *move)
+{
+    const HaGroup *group = ha_plan_bound(core->view, move->vm);
+    for (guint i = 0; group && i < wish->plan->moves->len; i++) {
+        const HaPlanMove *other = wish->plan->moves->pdata[i];
+        if (ha_plan_bound(core->view, other->vm) == group && !g_ptr_array_find(wish->ready, other, NULL))
+            return TRUE;
+    }
+    return FALSE;
+}
+
+/* Without the other Pacemaker would draw it back, or the other after it. */
+static void keep_together(const HaCore *core, HaDrainWork *wish)
+{
+    g_autoptr(GPtrArray) parted = g_ptr_array_new();
+    for (guint i = 0; i < wish->ready->len; i++)
+        if (lacks_companion(core, wish, wish->ready->pdata[i]))
+            g_ptr_array_add(parted, wish->ready->pdata[i]);
+    for (guint i = 0; i < parted->len; i++) {
+        const HaPlanMove *move = parted->pdata[i];
+        g_ptr_array_remove(wish->ready, (gpointer)move);
+        if (!wish->waiting && !wish->under_way)
+            add_stay(wish, move->vm, ha_block_text(HA_BLOCK_TOGETHER, NULL));
+    }
+}
+
+/* From the moment in which its guest is off, a VM waits for whatever Pacemaker has begun: so nothing else is under way
+ * then. */
+static void keep_restarts_last(const HaView *view, const HaConfigNode *node, HaDrainWork *wish)
+{
+    g_autoptr(GPtrArray) others = g_ptr_array_new();
+    for (guint i = 0; i < wish->ready->len; i++)
+        if (!ha_wave_asks(view, node, wish->ready->pdata[i]))
+            g_ptr_array_add(others, wish->ready->pdata[i]);
+    if (!others->len && !wish->under_way && !wish->waiting)
+        return;
+    g_ptr_array_set_size(wish->ready, 0);
+    g_ptr_array_extend(wish->ready, others, NULL, NULL);
+}
+
+/* The first one of those that are left; they lie in its order. */
+static void keep_wave(HaDrainWork *wish)
+{
+    const HaPlanMove *first = wish->ready->len ? wish->ready->pdata[0] : NULL;
+    guint n = 0;
+    while (n < wish->ready->len && ((const HaPlanMove *)wish->ready->pdata[n])->wave == first->wave)
+        n++;
+    g_ptr_array_set_size(wish->ready, (gint)n);
+}
+
+static void read_stop(const HaCore *core, const HaConfigNode *node, const char *vm, gboolean over, HaDrainWork *wish)
+{
+    const HaConfigVm *known = ha_config_find_vm(core->view->config, vm);
+    if (!ha_park_due(known, node->node) || known->off.since_s)
+        wish->stopping = TRUE;
+    else if (over && !ha_node_wish(node)->leaving)
+        add_stay(wish, vm, OVER);
+    else if (g_strcmp0(core->tool_vm, vm) == 0 || ha_move_state(core->view, known) != HA_MOVE_NONE)
+        wish->under_way = TRUE;
+    else
+        g_ptr_array_add(wish->due, (char *)vm);
+}
+
+/* They would be off in vain: the host does not get empty. */
+static void keep_running(HaDrainWork *wish)
+{
+    for (guint i = 0; wish->stays->len && i < wish->due->len; i++)
+        add_stay(wish, wish->due->pdata[i], ha_block_text(HA_BLOCK_LAST, NULL));
+    if (wish->stays->len)
+        g_ptr_array_set_size(wish->due, 0);
+}
+
+/* A VM that fits nowhere may fit when the queue has moved others. The room that is being made for it must stay free. */
+static void await_room(const HaView *view, const HaConfigNode *node, HaDrainWork *wish)
+{
+    gboolean lacks = FALSE, returns = ha_node_wish(node)->kind == HA_WISH_RETURN;
+    for (guint i = 0; i < wish->plan->moves->len; i++) {
+        const HaPlanMove *move = wish->plan->moves->pdata[i];
+        lacks |= move->block == HA_BLOCK_NO_TARGET || move->reason == HA_REASON_BALANCE || (returns && !move->to);
+    }
+    for (guint i = 0; lacks && i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        wish->under_way |= vm->mark.id != 0;
+        if (vm->mark.id && vm->pin_reason == HA_REASON_BALANCE)
+            g_ptr_array_set_size(wish->ready, 0);
+    }
+}
+
+HaDrainWork ha_drain_work_read(const HaCore *core, const HaConfigNode *node)
+{
+    const HaWish *asked = ha_node_wish(node);
+    HaPermit permit = ha_wish_permit(asked);
+    gboolean draining = asked->kind == HA_WISH_DRAIN;
+    gboolean over = asked->deadline_s && core->view->now_s >= asked->deadline_s;
+    HaDrainWork wish = {
+        .plan = draining ? ha_core_plan_drain(core, node->node, &permit) : ha_core_plan_return(core, node->node),
+        .ready = g_ptr_array_new(),
+        .due = g_ptr_array_new(),
+        .stays = g_string_new(NULL),
+        .under_way = ha_drain_work_under_way(core, node),
+    };
+    for (guint i = 0; i < wish.plan->moves->len; i++) {
+        HaPlanMove *move = wish.plan->moves->pdata[i];
+        if (over) {
+            add_stay(&wish, move->vm, OVER);
+            continue;
+        }
+        if (is_ready(core, &wish, move, &permit))
+            g_ptr_array_add(wish.ready, move);
+    }
+    if (!over)
+        await_room(core->view, node, &wish);
+    keep_together(core, &wish);
+    keep_restarts_last(core->view, node, &wish);
+    keep_wave(&wish);
+    for (guint i = 0; i < wish.plan->stops->len; i++)
+        read_stop(core, node, wish.plan->stops->pdata[i], over, &wish);
+    if (!asked->leaving) /* a shutdown cuts them off otherwise */
+        keep_running(&wish);
+    return wish;
+}
