@@ -100,6 +100,12 @@ static gboolean begin(Setup *setup, GError **error)
     return TRUE;
 }
 
+static gboolean has_own_drain(const Hactl__ViewNode *node)
+{
+    return node && g_strcmp0(node->drain_why, DRAIN_REASON) == 0;
+}
+
+/* A host that an interrupted run has left drained comes first, because the others may need its room. */
 static gboolean inspect(Setup *setup, const char *disk, GError **error)
 {
     const Hactl__View *view = setup->result->view;
@@ -113,7 +119,7 @@ static gboolean inspect(Setup *setup, const char *disk, GError **error)
         CliWatchdogHost *host = cli_watchdog_host_parse(node, text, error);
         if (!host)
             return fail(setup, error);
-        g_ptr_array_add(setup->hosts, host);
+        g_ptr_array_insert(setup->hosts, has_own_drain(view->nodes[i]) ? 0 : -1, host);
     }
     return TRUE;
 }
@@ -126,7 +132,9 @@ static gboolean check_drain(const Setup *setup, const char *node, GError **error
     if (cli_view_node(setup->result->view, node)->n_vms == 0)
         return TRUE;
     g_autoptr(WireResult) plan = cli_client_plan(&request, setup->title, error);
-    if (!plan || (plan->plan->n_blocked == 0 && plan->plan->n_stops == 0))
+    const CliWatchdogHost *first = setup->hosts->pdata[0];
+    gboolean gains_room = has_own_drain(cli_view_node(setup->result->view, first->node));
+    if (!plan || ((gains_room || plan->plan->n_blocked == 0) && plan->plan->n_stops == 0))
         return plan != NULL;
     return refuse(setup,
         g_strdup_printf("%s has to be drained, and some of its VMs cannot migrate; run 'hactl drain %s --dry-run' to "
@@ -204,7 +212,7 @@ static gboolean undrain_own(const Setup *setup, const char *name, GError **error
 {
     g_autoptr(WireResult) result = cli_client_view(setup->title, error);
     const Hactl__ViewNode *node = result ? cli_view_node(result->view, name) : NULL;
-    if (!node || g_strcmp0(node->drain_why, DRAIN_REASON) != 0)
+    if (!has_own_drain(node))
         return result != NULL;
     return run_command(setup, (char *[]){"undrain", (char *)name, "--return", NULL}, error);
 }
