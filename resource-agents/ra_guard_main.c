@@ -7,6 +7,7 @@
 #include "resource-agents/ra_departure.h"
 #include "resource-agents/ra_epoch.h"
 #include "resource-agents/ra_incoming.h"
+#include "resource-agents/ra_pause.h"
 #include "resource-agents/ra_pending.h"
 #include "resource-agents/ra_witness.h"
 
@@ -66,14 +67,19 @@ int main(int argc, char **argv)
         return offline(argv[2]);
     if (argc == 2 && g_str_equal(argv[1], "epoch"))
         ra_epoch_serve();
+    if (argc == 2 && g_str_equal(argv[1], "continue")) {
+        ra_pause_end();
+        return 0;
+    }
     if (argc != 2 || !g_str_equal(argv[1], "serve")) {
         g_printerr("usage: hactl-guard serve | epoch | ask NODE VM UUID | offline NODE_ID | refresh RESOURCE NODE | "
-                   "incoming\n");
+                   "incoming | continue\n");
         return 2;
     }
     g_thread_unref(g_thread_new("pending", ra_pending_watch, NULL));
     g_thread_unref(g_thread_new("epoch", ra_epoch_supervise, NULL));
     io_quorum_new(&(IoQuorumHandler){.member = on_member}, NULL);
+    ra_pause_watch();
     ra_backlog_watch();
     ra_witness_serve();
 }

@@ -7,39 +7,23 @@ part() {
     for host in $(hosts); do lab cut "$host" cluster; done
     for host in $(hosts); do until_true 60 "$host is alone" alone "$host"; done
 }
-# The first two hosts that find each other have quorum. Prints the third, if Pacemaker has ordered its fencing because it was not with them yet.
-straggler() {
-    local fenced
-    fenced=$(awk -v since="$SINCE" '$1 >= since && $4 == "set" { print $2 }' "${WHOLE%/*}/log/power" | sort -u)
-    [[ $fenced && $fenced != *$'\n'* ]] || return 0
-    for host in $(hosts); do on "$host" journalctl -q --since "@$HEALED_S" -t pacemaker-schedulerd || true; done |
-        grep -o "$fenced will be fenced: peer is no longer part of the cluster" | sed 's/ .*//; q'
+all_but_node3() {
+    lab heal node1
+    lab heal node2
+    until_true 60 "two hosts have quorum" quorate_on node1
 }
-no_fencing_pending() { on "$ADMIN" crm_mon -1 --output-as=xml | { ! grep -q '<fence_event .*status="pending"'; }; }
 join() {
-    local late vm
-    local -A home=()
-    lab watch report --json >"$WORK/before"
-    for vm in "${VMS[@]}"; do home[$vm]=$(jq -r --arg vm "$vm" '[.qemus[] | select(.vm == $vm)][-1].host' "$WORK/before"); done
-    HEALED_S=$EPOCHSECONDS
+    local vm
     lab heal
     until_true 120 "all hosts are back" hactl_ready
     until_true 60 "Pacemaker has acted on the new membership" on "$ADMIN" crm_resource --wait --timeout 30s
     until_true 60 "no fencing is pending" no_fencing_pending
-    late=$(straggler)
-    if [[ $late ]]; then
-        expected_failure outage-straggler-fenced "$late was fenced after the network was back"
-        await_rejoined
-    else
-        assert_not_fenced
-    fi
+    assert_not_fenced
     until_true 60 "all VMs run" all_run
     assert_once
     for vm in "${VMS[@]}"; do
-        if [[ ${home[$vm]} != "$late" ]]; then
-            assert_births "$vm" 0 # its guest may not tick yet
-            assert_no_restart "$vm"
-        fi
+        assert_births "$vm" 0 # its guest may not tick yet
+        assert_no_restart "$vm"
     done
     assert_clean
 }
@@ -48,8 +32,10 @@ begin
 part
 expect 8 hactl drain node1
 sleep 15 # longer than Pacemaker takes to stop what has lost its quorum
+all_but_node3
+sleep 2 # its switch port takes longer
 join
-say "all hosts were alone for over 15 s, and have joined again"
+say "all hosts were alone for over 15 s, and have joined again one after another"
 
 # vm2 has left node3, and node1 has not told Pacemaker of its arrival.
 arrived() { on node1 virsh domstate vm2 | grep -q running; }
@@ -67,3 +53,18 @@ execd CONT
 for host in $(hosts); do until_true 120 "the side of $host has acted" on "$host" crm_resource --wait --timeout 30s; done
 join
 say "a VM that had just moved was neither restarted nor started beside its running copy"
+
+is_paused() { on "$1" ps -C pacemaker-controld -o stat= | grep -q ^T; }
+expect 0 hactl migrate vm2 --to node3
+part
+sleep 10 # the rest between two pauses
+all_but_node3
+until_true 10 "node1 waits for node3" is_paused node1
+on node1 systemctl kill --signal KILL hactl-guard
+until_true 20 "the controller continues without the guard" eval '! is_paused node1'
+has_left_node3() { [[ $(vm_node vm2) == node[12] ]]; }
+until_true 120 "vm2 has been recovered" has_left_node3
+lab heal
+await_rejoined
+assert_once
+say "a host that stays away is fenced"

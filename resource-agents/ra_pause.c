@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "resource-agents/ra_pause.h"
+
+#include "agent/io/corosync/io_quorum.h"
+#include "agent/setup/su_sbd.h"
+#include "agent/state/st_file.h"
+#include "resource-agents/ra_daemons.h"
+#include "resource-agents/ra_grace.h"
+
+#include <errno.h>
+#include <glib/gstdio.h>
+#include <signal.h>
+
+#define PAUSED ST_RUN "/controller-paused" /* its process ID */
+
+typedef struct {
+    RaGrace grace;
+    guint controller; /* found while quorum is lost, so that no time is spent later; 0: none may be paused */
+    guint timer;      /* during a pause */
+} Watch;
+
+static gboolean signal_controller(guint pid, int number)
+{
+    g_autofree char *path = g_strdup_printf("/proc/%u/comm", pid), *name = st_file_read(path);
+
+    if (!name || !g_str_has_prefix(name, "pacemaker-contr"))
+        return FALSE;
+    if (kill((pid_t)pid, number) == 0)
+        return TRUE;
+    g_printerr("cannot signal pacemaker-controld: %s\n", g_strerror(errno));
+    return FALSE;
+}
+
+void ra_pause_end(void)
+{
+    g_autofree char *pid = st_file_read(PAUSED);
+
+    if (pid && signal_controller((guint)g_ascii_strtoull(pid, NULL, 10), SIGCONT))
+        g_printerr("pacemaker-controld continues\n");
+    (void)g_unlink(PAUSED);
+}
+
+static gboolean on_over(gpointer data)
+{
+    ((Watch *)data)->timer = 0;
+    ra_pause_end();
+    return G_SOURCE_REMOVE;
+}
+
+static void begin(Watch *watch, guint pause_ms)
+{
+    g_autofree char *pid = g_strdup_printf("%u", watch->controller);
+    g_autoptr(GError) error = NULL;
+
+    watch->timer = g_timeout_add(pause_ms, on_over, watch);
+    if (!g_file_set_contents(PAUSED, pid, -1, &error))
+        g_printerr("%s\n", error->message);
+    else if (signal_controller(watch->controller, SIGSTOP))
+        g_printerr("quorum is back, but not every host; pausing pacemaker-controld for up to %u ms\n", pause_ms);
+}
+
+static void find_controller(Watch *watch)
+{
+    g_autoptr(GArray) sbd = su_sbd_processes("");
+    g_autoptr(GHashTable) controllers = ra_daemons_read(RA_DAEMONS_CONTROLLERS);
+    guint pid = GPOINTER_TO_UINT(g_hash_table_lookup(controllers, GUINT_TO_POINTER(ra_daemons_self_id())));
+
+    if (sbd->len)
+        watch->controller = 0;
+    else if (pid) /* corosync does not answer while it forms a membership */
+        watch->controller = pid;
+}
+
+static void on_member(guint32 node_id, gboolean member, gpointer data)
+{
+    ra_grace_member(&((Watch *)data)->grace, node_id, member);
+}
+
+static void on_counted(gboolean quorate, gpointer data)
+{
+    Watch *watch = data;
+    guint pause_ms = ra_grace_counted(&watch->grace, quorate, g_get_monotonic_time() / 1000);
+
+    if (pause_ms && !watch->timer) {
+        begin(watch, pause_ms);
+    } else if (!pause_ms && watch->timer) {
+        g_source_remove(watch->timer);
+        on_over(watch);
+    } else if (!quorate && !watch->timer) {
+        find_controller(watch);
+    }
+}
+
+void ra_pause_watch(void)
+{
+    static Watch watch;
+
+    io_quorum_new(&(IoQuorumHandler){.member = on_member, .counted = on_counted}, &watch);
+}
