@@ -4,6 +4,7 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_interrupt.h"
+#include "agent/io/host/io_sbd.h"
 #include "agent/job/job.h"
 #include "agent/job/setup/cli_layout.h"
 #include "agent/cli/cli_remote.h"
@@ -44,8 +45,14 @@ static gboolean reload_in_step(const char *conf, GError **error)
 {
     g_autofree char *path = NULL;
     su_rekey_key_of(conf, &path);
+    guint token_ms = io_sbd_ring().token_ms;
+    if (!token_ms) {
+        g_set_error(
+            error, SU_ERROR, SU_ERROR_HOST, "cannot read corosync's token timeout; check that corosync is running");
+        return FALSE;
+    }
     g_autoptr(IoCmap) cmap = io_cmap_read(error);
-    g_autoptr(SuStall) stall = cmap ? su_stall_new(path, MIN(io_cmap_token_ms() / 3, HOLD_MAX_MS), error) : NULL;
+    g_autoptr(SuStall) stall = cmap ? su_stall_new(path, MIN(token_ms / 3, HOLD_MAX_MS), error) : NULL;
     return stall && cli_remote_run(TITLE, cli_rekey_predecessor(cmap), "pki-reload", NULL, QUICK_S, NULL, error);
 }
 
@@ -145,8 +152,7 @@ static gboolean replace(const CliRun *run, const char *conf, const Hactl__View *
            "host.\n"
            "  - Remove that host's ssh keys from authorized_keys, and its access to the shared storage.\n"
            "  - Change the libvirt secrets, the alert token and the webhook URL, if you use them.\n"
-           "  - With a quorum server, recreate its certificate database (see corosync-qnetd-certutil(8)), then run "
-           "'hactl quorum server add ADDRESS' again.\n"
+           "  - With a quorum server, replace its key as the end of admin-guide.md shows.\n"
            "Earlier backups and invitations contain the old keys. Delete them, and run 'hactl backup FILE' again.\n\n");
     return !su_rekey_covers_all(rekey) || cli_pki_try(conf, error);
 }

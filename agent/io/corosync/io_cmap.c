@@ -173,19 +173,6 @@ guint64 io_cmap_version(void)
     return version;
 }
 
-guint32 io_cmap_token_ms(void)
-{
-    cmap_handle_t handle;
-    guint32 token_ms = 0;
-
-    if (cmap_initialize(&handle) != CS_OK)
-        return 0;
-    if (cmap_get_uint32(handle, "runtime.config.totem.token", &token_ms) != CS_OK)
-        token_ms = 0;
-    cmap_finalize(handle);
-    return token_ms;
-}
-
 gboolean io_cmap_quorum_device(void)
 {
     cmap_handle_t handle;

@@ -40,8 +40,6 @@ const char *io_cmap_self(const IoCmap *cmap);
 
 /** io_cmap_version - the config_version that corosync runs; 0: none, or it is away. */
 guint64 io_cmap_version(void);
-/** io_cmap_token_ms - the token timeout in effect; 0: corosync is away. */
-guint32 io_cmap_token_ms(void);
 /** io_cmap_quorum_device - has the cluster a quorum device, of any kind? FALSE too when corosync is away. */
 gboolean io_cmap_quorum_device(void);
 /** io_cmap_quorum_disk - the disk that hactl-qdiskd votes by. Returns: (transfer full); NULL: there is none, or

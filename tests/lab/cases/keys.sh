@@ -54,6 +54,16 @@ for host in node2 node3; do expect 0 on "$host" sh -c 'systemctl stop slow && gr
 [[ $(ring) == "$ring_before" ]] || fail "corosync's membership changed: $ring_before, then $(ring)"
 step "hosts that load the new key late stay in the cluster"
 
+expect 0 hactl disarm --for 10m
+slow_key node3 1500ms
+expect 0 hactl pki replace
+expect 0 on node3 sh -c 'systemctl stop slow && grep DELAYED /run/slow'
+await_rejoined
+expect 0 hactl arm
+expect 0 on node1 crm_resource --wait
+assert_not_fenced
+step "while the cluster is disarmed, a host may be later still"
+
 on node3 sh -c 'mkdir /root/saved && cp /etc/pki/libvirt/clientcert.pem /etc/pki/libvirt/private/clientkey.pem /root/saved'
 on node3 cp /etc/pki/CA/cacert.pem /root/saved/old-ca.pem
 listens node3 || fail "node3 does not listen on libvirt's TLS port"

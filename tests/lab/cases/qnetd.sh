@@ -70,7 +70,25 @@ hactl check >"$WORK/out" || true
 assert_no_restart
 say "added by ssh, and again without; nobody lost quorum"
 
+# The admin guide's commands for replacing the server's key.
+on node2 cp -a /etc/corosync/qdevice/net/nssdb /root/old-key
+expect 0 on witness sh -ec "$(sed -n 's/^    server# //p' "$CASES/../../../docs/admin-guide.md")"
+expect 0 hactl quorum server add witness
+expect 0 voting
+swap_key() { on node2 sh -ec 'cd /etc/corosync/qdevice/net; mv nssdb /root/key; mv /root/old-key nssdb; mv /root/key /root/old-key'; }
 on node2 systemctl stop corosync-qdevice
+swap_key
+# It trusts the new server, so that only the server can refuse.
+expect 0 on node2 sh -ec 'cd /etc/corosync/qdevice/net; certutil -d nssdb -D -n "QNet CA"
+    certutil -d /root/old-key -L -a -n "QNet CA" | certutil -d nssdb -A -a -t CT,c,c -n "QNet CA"'
+since=$EPOCHSECONDS
+on node2 systemctl start corosync-qdevice
+until_true 60 "the server refuses the old key" on witness sh -c "journalctl -u corosync-qnetd --since @$since | grep -i certificate"
+on node2 systemctl stop corosync-qdevice
+swap_key
+[[ $(all_losses) == "$before" ]] || fail "replacing the key cost the quorum"
+say "the server's key was replaced, and the old one is refused"
+
 until_true 60 "status names node2" reported node2
 on node2 systemctl start corosync-qdevice
 until_true 60 "the server votes for both" voting
