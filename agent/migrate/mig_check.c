@@ -28,8 +28,12 @@ static gboolean check_target_is_free(MigHost *target, const char *vm, const char
         return FALSE;
     if (!look.present || (look.state == VIR_DOMAIN_SHUTOFF && uuid && g_ascii_strcasecmp(uuid, look.uuid) == 0))
         return TRUE;
-    g_set_error(
-        error, MIG_ERROR, MIG_ERROR_REFUSED, "the target host already has a domain named %s (UUID %s)", vm, look.uuid);
+    if (look.state == VIR_DOMAIN_PAUSED && look.reason == VIR_DOMAIN_PAUSED_STARTING_UP)
+        g_set_error(error, MIG_ERROR, MIG_ERROR_REFUSED,
+            "the target host already has a domain named %s, half started; see Troubleshooting in admin-guide.md", vm);
+    else
+        g_set_error(error, MIG_ERROR, MIG_ERROR_REFUSED, "the target host already has a domain named %s (UUID %s)", vm,
+            look.uuid);
     return FALSE;
 }
 

@@ -343,6 +343,14 @@ static gboolean needs_parallel(const MigWish *wish, const MigReport *report)
            report->reason && g_str_has_prefix(report->reason, MIG_STREAM_SPENT);
 }
 
+/* QEMU on the target reopens the images when the guest continues. On GlusterFS a lock can outlast close() for a moment,
+ * and QEMU then meets its own. A lock that somebody else holds fails the second attempt too. */
+static gboolean met_lock(const MigWish *wish, const MigReport *report)
+{
+    return wish->disks.copy == MIG_COPY_NONE && report->outcome == MIG_OUTCOME_ON_SOURCE && report->reason &&
+           g_regex_match_simple("Failed to get (shared )?\"[a-z ]+\" lock", report->reason, 0, 0);
+}
+
 static void attempt(const MigRequest *request, MigHost *local, const MigLook *look, MigWish *wish, MigSentry *sentry,
     MigReport *report)
 {
@@ -384,12 +392,13 @@ static void run_from_here(const MigRequest *request, MigHost *local, const MigLo
         attempt(request, local, look, &wish, sentry, report);
     }
     guint64 used_ms = (guint64)(g_get_monotonic_time() - began_us) / 1000;
-    if (!needs_parallel(&wish, report) || used_ms >= request->limits.deadline_ms)
+    gboolean spent = needs_parallel(&wish, report);
+    if (!(spent || met_lock(&wish, report)) || used_ms >= request->limits.deadline_ms)
         return;
     MigRequest again = *request;
 
     again.limits.deadline_ms -= used_ms;
-    wish.outgrew = TRUE;
+    wish.outgrew |= spent;
     mig_report_clear(report);
     attempt(&again, local, look, &wish, sentry, report);
 }

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* A migration that has too much to send for one encrypted connection: libvirt's test driver, with a scripted job. */
+/* Migrations that are repeated at once: libvirt's test driver, with a scripted job. */
 #include "agent/migrate/mig_run.h"
 #include "agent/migrate/mig_stream.h"
 
 #include <glib/gstdio.h>
 #include <libvirt/libvirt.h>
+#include <libvirt/virterror.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -18,6 +19,9 @@
 
 static char *empty_host; /* the file that describes the target */
 static gint migrations, parallel_ones, aborts, samples, migrating;
+static virError failure = {.code = VIR_ERR_INTERNAL_ERROR, .level = VIR_ERR_ERROR, .message = (char *)"scripted"};
+
+int virSetError(virErrorPtr error); /* libvirt exports it without a header */
 
 /* These stand before libvirt's own. */
 int virDomainMigrateToURI3(
@@ -32,6 +36,7 @@ int virDomainMigrateToURI3(
     while (g_atomic_int_get(&aborts) == before && g_atomic_int_get(&samples) < SAMPLES)
         g_usleep(1000);
     g_atomic_int_set(&migrating, FALSE);
+    virSetError(&failure);
     return -1;
 }
 
@@ -123,9 +128,21 @@ static void without_encryption_there_is_no_limit(void **state)
     assert_int_equal(aborts, 0);
 }
 
+static void a_lock_at_the_switchover_is_tried_once_more(void **state)
+{
+    char *usual = failure.message;
+
+    failure.message = (char *)"unable to execute QEMU command 'cont': Failed to get shared \"write\" lock";
+    assert_false(migrate(FALSE, TRUE, MIG_COPY_NONE));
+    failure.message = usual;
+    assert_int_equal(migrations, 2);
+    assert_int_equal(parallel_ones, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_lock_at_the_switchover_is_tried_once_more),
         cmocka_unit_test(it_is_repeated_with_parallel_connections),
         cmocka_unit_test(a_transport_that_was_typed_is_not_replaced),
         cmocka_unit_test(disks_are_not_copied_twice),
