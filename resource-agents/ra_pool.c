@@ -20,6 +20,7 @@
 
 typedef struct {
     const char *known; /* ha_pool_known.h's text */
+    gboolean current;  /* hactld keeps that up to date */
     const char *key;   /* borrowed */
     IoStorageWay way;
     guint timeout_ms;
@@ -29,6 +30,12 @@ typedef struct {
 } Look;
 
 /* ---- paths ---- */
+
+static void log_directory(const char *key, const char *where, const HaReportStorage *seen)
+{
+    g_printerr("%s on %s: inode %" G_GUINT64_FORMAT ", created at %" G_GINT64_FORMAT ", %" G_GUINT64_FORMAT " bytes\n",
+        key, where, seen->inode, seen->born_s, seen->total_bytes);
+}
 
 static char *judge(Look *look, const IoLookFound *found)
 {
@@ -44,8 +51,12 @@ static char *judge(Look *look, const IoLookFound *found)
     if (!S_ISDIR(found->mode) || !look->known || !ha_pool_known_find(look->known, look->key, &right))
         return NULL;
     io_look_directory(found, look->way.path, &here);
+    if (here.shared && !look->current)
+        right.total_bytes = 0; /* it may have been enlarged since, and on ZFS it changes with the other datasets */
     if (ha_pool_fault_same(&here, &right))
         return NULL;
+    log_directory(look->key, "this host", &here);
+    log_directory(look->key, "most hosts", &right);
     return g_strdup("not the same storage as on the other hosts; check that it is mounted");
 }
 
@@ -132,7 +143,7 @@ static char *judge_device(const RaEnv *env, const Look *look, gint64 until_us)
 
 char *ra_pool_check(const RaEnv *env, const GPtrArray *storage)
 {
-    g_autofree char *known = ra_env_text(env, ST_POOLS);
+    g_autofree char *known = ra_env_text(env, ST_POOLS), *vouch = ra_env_path(env, ST_PLACES_CURRENT);
     g_autofree Look *looks = g_new0(Look, storage->len + 1);
     gint64 now_us = g_get_monotonic_time(), until_us = now_us + MIN(DEVICE_MS * 1000, (env->end_us - now_us) / 4);
     guint look_ms = MIN((guint)ra_env_patience_ms(env), LOOK_MS), pending = 0;
@@ -140,6 +151,7 @@ char *ra_pool_check(const RaEnv *env, const GPtrArray *storage)
 
     for (guint i = 0; i < storage->len; i++) {
         looks[i] = (Look){.known = known, .key = storage->pdata[i], .timeout_ms = look_ms, .pending = &pending};
+        looks[i].current = io_firmware_is_vouched(vouch);
         io_storage_way(looks[i].key, &looks[i].way);
         if (looks[i].way.kind == IO_STORAGE_BY_PATH)
             begin_look(&looks[i]);

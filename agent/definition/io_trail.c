@@ -111,8 +111,11 @@ gboolean io_trail_end_all(const char *before, const char *after, GError **error)
 
 char *io_trail_entry(const char *name, const char *file, IoTrailImage to)
 {
-    if (file && to.format && io_mount_is_shared(file))
-        return NULL;
+    return file && to.format && io_mount_is_shared(file) ? NULL : io_trail_entry_instead(name, file, to);
+}
+
+char *io_trail_entry_instead(const char *name, const char *file, IoTrailImage to)
+{
     g_autoptr(IoLineage) lineage = io_lineage_read("");
     gint64 modified_ns = file ? io_lineage_file(lineage, file, NULL)->modified_ns : 0;
 

@@ -30,6 +30,8 @@ gboolean io_trail_end_all(const char *before, const char *after, GError **error)
 /** io_trail_entry - the entry of io_former.h which says that the VM has gone over from the disk @name to @to.
  * @file: that disk's path; NULL if it is no file. Returns: (transfer full); NULL if io_trail_leave records it all. */
 char *io_trail_entry(const char *name, const char *file, IoTrailImage to);
+/** io_trail_entry_instead - the same after io_trail_leave has failed, as in a full pool. Returns: never NULL. */
+char *io_trail_entry_instead(const char *name, const char *file, IoTrailImage to);
 /** io_trail_entries_left - those of all disks that differ between two definitions. Returns: (transfer full). */
 GStrv io_trail_entries_left(const char *before, const char *after);
 /** io_trail_entries_used - entries for the former disks that @after has, and @before has not. Does not block.

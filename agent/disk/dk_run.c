@@ -135,13 +135,14 @@ static IoTrailImage target_of(const DkCopy *copy)
 static gboolean record_former(const DkRun *run)
 {
     const DkCopy *copy = run->copy;
-    g_autofree char *entry = io_trail_entry(copy->from, copy->from_path, target_of(copy));
+    g_autofree char *entry = run->no_trail ? io_trail_entry_instead(copy->from, copy->from_path, target_of(copy))
+                                           : io_trail_entry(copy->from, copy->from_path, target_of(copy));
 
     return !entry || run->outside->record_former(copy->uuid, (const char *const[]){entry, NULL}, NULL);
 }
 
-/* This must not hold up a move out of a full pool. */
-static void leave_trail(const DkRun *run)
+/* This must not hold up a move out of a full pool. The hosts' list of former disks then has the record. */
+static void leave_trail(DkRun *run)
 {
     const DkCopy *copy = run->copy;
     const IoTrailImage from = {copy->from_path, copy->from_format}, to = target_of(copy);
@@ -150,6 +151,7 @@ static void leave_trail(const DkRun *run)
     gboolean shared = copy->from_path && io_mount_is_shared(copy->from_path);
     if (!(shared ? io_trail_leave(copy->uuid, from, to, &error) : io_trail_end(copy->uuid, to.path, &error)))
         say(run, error->message);
+    run->no_trail = shared && error;
 }
 
 static gboolean give_up_source(DkRun *run, GError **error)

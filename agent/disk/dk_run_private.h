@@ -18,6 +18,7 @@ typedef struct {
     gboolean copied;     /* dk_off.c: both images are alike */
     guint64 first_bytes; /* what was to be copied when this process first looked; 0: not known yet */
     gint64 begun_us;     /* this process's part of it */
+    gboolean no_trail;   /* the note beside the source could not be written */
 } DkRun;
 
 /** dk_run_cancelled - by an admin, or with this process. */

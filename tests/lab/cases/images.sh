@@ -1,7 +1,7 @@
 #!/bin/bash
 # Restores, interrupted merges, merges by hand, a second mount and a full pool lose no data and prevent no failover.
 #
-#   images.sh [PART...]    parts: merge_failover merge_restart restore trail former virsh_merge two_paths dependents full twins dollar old_header
+#   images.sh [PART...]    parts: merge_failover merge_restart restore trail former virsh_merge two_paths dependents full grown twins dollar old_header
 source "$(dirname "$0")/lib.sh"
 source "$CASES/disks_lib.sh"
 source "$CASES/images_lib.sh"
@@ -42,7 +42,7 @@ assert_stamps() { # TARGET N...
         on "$(vm_node img)" qemu-io -r -U -t none -c "read -q -P $n ${n}M 64k" "$(image_of img "$1")" || broken "$1 has lost write $n"
     done
 }
-remedy_of() { { hactl status --json || true; } | jq -er --arg kind "$1" '.problems[] | select(.kind == $kind and .subject == "img") | .commands[0]'; }
+remedy_of() { hactl status --json | jq -er --arg kind "$1" '.problems[] | select(.kind == $kind and .subject == "img") | .commands[0]'; }
 follow_remedy() { # PROBLEM
     until_true 120 "status lists $1" remedy_of "$1"
     expect 0 on "$ADMIN" sh -c "$(remedy_of "$1")"
@@ -331,13 +331,44 @@ part_full() {
     assert_stamps vda 1
     free_small_pool
     expect 0 hactl snapshot revert img a --yes
+    say "a revert in a full pool is refused before the VM is powered off"
+
+    expect 0 hactl snapshot delete img a
+    save_definition first
+    fill_small_pool
+    expect 0 hactl storage move img --to $DIR --keep-source
+    expect 1 on node1 test -s $SMALL/.vda.qcow2.hactl-left
+    free_small_pool
+    stamp 2
+    restore_definition first img
+    start_as_advised img
+    assert_stamps vda 2
     tidy
     remove_small_pool
-    say "a revert in a full pool is refused before the VM is powered off"
+    say "an older definition catches up with a move out of a pool that had no room for its record"
+}
+
+part_grown() {
+    local host qemu
+    serve_small_export 48M
+    add_pool small small
+    new_vm $SMALL vda
+    qemu=$(qemu_of)
+    for host in $(hosts); do until_true 60 "$host has recorded the pool's size" on "$host" grep "$SMALL" /var/lib/hactl/pools; done
+    for host in $(hosts); do lab service "$host" stop hactld; done
+    until_true 60 "hactld's records count as outdated" on "$HOME_HOST" sh -c 'find /run/hactl/places-current ! -newermt "17 seconds ago" | grep .'
+    mount -o remount,size=96M "$WORK/export"
+    on "$HOME_HOST" kill -KILL "$qemu"
+    until_true 90 "img is restarted without hactld" on "$HOME_HOST" grep -vx "$qemu" /run/libvirt/qemu/img.pid
+    for host in $(hosts); do lab service "$host" start hactld; done
+    await_rejoined
+    tidy
+    remove_small_pool
+    say "a pool that is enlarged while hactld is down prevents no recovery"
 }
 
 begin
-(($#)) || set -- merge_failover merge_restart restore trail former virsh_merge two_paths dependents full twins dollar old_header
+(($#)) || set -- merge_failover merge_restart restore trail former virsh_merge two_paths dependents full grown twins dollar old_header
 for part in "$@"; do
     tidy
     "part_$part"
