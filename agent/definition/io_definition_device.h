@@ -58,6 +58,9 @@ char *io_definition_bound_port(const xmlNode *device);
  * may mean another on each. @text: nullable. */
 gboolean io_definition_is_hosts_address(const char *text);
 
+/** io_definition_pci_address - of a device's <source>. Returns: (transfer full) "0000:65:00.0"; NULL: it has none. */
+char *io_definition_pci_address(const xmlNode *source);
+
 /** io_definition_usb_key - @hostdev: of type usb. Returns: (transfer full) its key; NULL when it names a port of this
  * host rather than a kind of device. */
 char *io_definition_usb_key(const xmlNode *hostdev);

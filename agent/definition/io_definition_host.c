@@ -58,6 +58,30 @@ gboolean io_definition_stays(const xmlNode *device)
     return key == NULL && !is_optional(device);
 }
 
+char *io_definition_pci_address(const xmlNode *source)
+{
+    static const char *const parts[] = {"domain", "bus", "slot", "function"};
+    const xmlNode *address = io_xml_child(source, "address");
+    guint64 values[G_N_ELEMENTS(parts)] = {0};
+
+    if (address == NULL)
+        return NULL;
+    for (gsize i = 0; i < G_N_ELEMENTS(parts); i++) {
+        g_autofree char *text = io_xml_copy_attr(address, parts[i]);
+        values[i] = text ? g_ascii_strtoull(text, NULL, 0) : 0;
+    }
+    return g_strdup_printf(
+        "%04x:%02x:%02x.%x", (guint)values[0], (guint)values[1], (guint)values[2], (guint)values[3] & 7u);
+}
+
+static void read_pci(HaNeeds *needs, const xmlNode *device)
+{
+    g_autofree char *address = io_definition_pci_address(io_xml_child(device, "source"));
+
+    if (address)
+        g_ptr_array_add(needs->storage, g_strconcat(HA_NEEDS_PCI, address, "/config", NULL));
+}
+
 static void read_hostdev(HaNeeds *needs, const xmlNode *hostdev)
 {
     g_autofree char *type = io_xml_copy_attr(hostdev, "type");
@@ -65,6 +89,8 @@ static void read_hostdev(HaNeeds *needs, const xmlNode *hostdev)
 
     if (key && !is_optional(hostdev))
         g_ptr_array_add(needs->storage, g_steal_pointer(&key));
+    if (g_strcmp0(type, "pci") == 0)
+        read_pci(needs, hostdev);
 }
 
 /* ---- networks and addresses ---- */
@@ -93,6 +119,9 @@ static void read_interface(HaNeeds *needs, const xmlNode *interface)
         add(needs, HA_NEEDS_NETWORK, network);
     else if (g_strcmp0(type, "direct") == 0)
         add(needs, HA_NEEDS_LINK, device);
+    else if (g_strcmp0(type, "hostdev") == 0 &&
+             io_xml_attr_is(io_xml_path(interface, "source", "address", NULL), "type", "pci"))
+        read_pci(needs, interface);
 }
 
 gboolean io_definition_is_hosts_address(const char *text)

@@ -76,22 +76,6 @@ static void take_interface(IoDefinitionVerdict *verdict, const xmlNode *interfac
         first_of(io_xml_child(interface, "source"), places));
 }
 
-static char *pci_address(const xmlNode *source)
-{
-    static const char *const parts[] = {"domain", "bus", "slot", "function"};
-    const xmlNode *address = io_xml_child(source, "address");
-    guint64 values[G_N_ELEMENTS(parts)] = {0};
-
-    if (address == NULL)
-        return NULL;
-    for (gsize i = 0; i < G_N_ELEMENTS(parts); i++) {
-        g_autofree char *text = io_xml_copy_attr(address, parts[i]);
-        values[i] = text ? g_ascii_strtoull(text, NULL, 0) : 0;
-    }
-    return g_strdup_printf(
-        "%04x:%02x:%02x.%x", (guint)values[0], (guint)values[1], (guint)values[2], (guint)values[3] & 7u);
-}
-
 static void take_hostdev(IoDefinitionVerdict *verdict, const xmlNode *hostdev)
 {
     g_autofree char *type = io_xml_copy_attr(hostdev, "type");
@@ -99,7 +83,7 @@ static void take_hostdev(IoDefinitionVerdict *verdict, const xmlNode *hostdev)
     char *where = NULL;
 
     if (g_strcmp0(type, "pci") == 0)
-        where = pci_address(source);
+        where = io_definition_pci_address(source);
     else if (g_strcmp0(type, "usb") == 0)
         where = io_definition_usb_key(hostdev);
     else if (g_strcmp0(type, "mdev") == 0)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ground/ha_ground_facts.h"
@@ -303,29 +304,34 @@ static Hactl__Fact **put_facts(Builder *b, const HaReport *report, const char *i
     return *ret_n ? wire_record_put_all(b->arena, &wire_fact, report->facts->pdata + first, *ret_n) : NULL;
 }
 
-/* "web1, web2 and 3 more". Returns: (transfer full) nullable. */
-static char *who_needs(const HaView *view, const char *key)
+/* "web1, web2 and 3 more". Returns: (transfer full) nullable; "" if a hard only_on keeps them all off @node. */
+static char *who_needs(const HaView *view, const char *node, const char *key)
 {
     const guint named = 3;
-    guint n = 0;
+    guint n = 0, excluded = 0;
     g_autoptr(GString) names = g_string_new(NULL);
     for (guint i = 0; view->config && i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
         const HaNeeds *needs = vm->definition != NULL ? ha_view_needs(view, vm->definition) : NULL;
-        if (needs != NULL && ha_strings_find(needs->storage, key) && ++n <= named)
+        if (needs == NULL || !ha_strings_find(needs->storage, key))
+            continue;
+        const HaGroup *group = ha_config_group_of(view->config, vm);
+        if (group && group->only_on_strength == HA_RULE_HARD && !ha_rules_wants(group, node))
+            excluded++;
+        else if (++n <= named)
             g_string_append_printf(names, "%s%s", n > 1 ? ", " : "", vm->name);
     }
     if (n > named)
         g_string_append_printf(names, " and %u more", n - named);
-    return n > 0 ? g_strdup(names->str) : NULL;
+    return n + excluded > 0 ? g_strdup(names->str) : NULL;
 }
 
 static void put_needed_by(Builder *b, const Hactl__Report *report)
 {
     for (gsize i = 0; i < report->n_storage; i++)
         if (!report->storage[i]->ok && ha_needs_is_hosts(report->storage[i]->key))
-            report->storage[i]->needed_by =
-                wire_arena_prose(b->arena, wire_arena_keep(b->arena, who_needs(b->view, report->storage[i]->key)));
+            report->storage[i]->needed_by = wire_arena_prose(
+                b->arena, wire_arena_keep(b->arena, who_needs(b->view, report->node, report->storage[i]->key)));
 }
 
 static void put_node_report(Builder *b, const char *name, Hactl__ViewNode *message)

@@ -166,7 +166,7 @@ static void check_node_reports(const Hactl__View *view, const Hactl__ViewNode *n
     g_autoptr(GPtrArray) unmounted = node->standby ? cli_pool_all(view) : ha_pool_specs_new();
     for (gsize i = 0; report && i < report->n_storage; i++) {
         const Hactl__ReportStorage *storage = report->storage[i];
-        if (ha_pool_users_needs_clone(unmounted, storage->key))
+        if (ha_pool_users_needs_clone(unmounted, storage->key) || g_strcmp0(storage->needed_by, "") == 0)
             continue;
         if (!storage->ok && ha_needs_is_hosts(storage->key))
             check_host(node->node, storage, problems);

@@ -47,6 +47,9 @@ typedef struct {
 #define HA_NEEDS_MACHINE "machine:" /* ARCH/TYPE: a machine type that QEMU there has; an empty ARCH is the host's own  \
                                      */
 
+/* ADDRESS/config: a PCI device. It is spelled as a file, which every release knows to be no storage. */
+#define HA_NEEDS_PCI HA_NEEDS_FILE "/sys/bus/pci/devices/"
+
 #define HA_NEEDS_PROCESSORS "processors:" /* SET: numbers of processors, as libvirt writes them: "0-3,8,^2" */
 #define HA_NEEDS_NUMA "numa:"             /* SET: of NUMA nodes */
 #define HA_NEEDS_SECRET "secret:"         /* UUID, or TYPE/USAGE: a secret that libvirt there has, with its value */

@@ -38,6 +38,18 @@ static char *probe_file(const char *root G_GNUC_UNUSED, const char *path)
     return S_ISDIR(st.st_mode) ? g_strdup_printf("%s is a directory; replace it with the file", path) : NULL;
 }
 
+static char *probe_pci(const char *root, const char *file)
+{
+    g_autofree char *path = g_strconcat(root, &HA_NEEDS_PCI[strlen(HA_NEEDS_FILE)], file, NULL);
+    g_autofree char *address = g_path_get_dirname(file);
+
+    if (access(path, F_OK) == 0)
+        return NULL;
+    return g_strdup_printf("there is no PCI device %s; install it at that address, or keep the VM on the other hosts "
+                           "with a hard only_on in its group",
+        address);
+}
+
 static char *probe_link(const char *root, const char *name)
 {
     g_autofree char *path = g_strconcat(root, "/sys/class/net/", name, NULL);
@@ -277,7 +289,8 @@ char *io_host_probe(const char *root, const char *key)
     static const struct {
         const char *prefix;
         char *(*probe)(const char *root, const char *value);
-    } table[] = {{HA_NEEDS_FILE, probe_file}, {HA_NEEDS_LINK, probe_link}, {HA_NEEDS_NETWORK, probe_network},
+    } table[] = {{HA_NEEDS_PCI, probe_pci}, /* before the files, whose prefix it shares */
+        {HA_NEEDS_FILE, probe_file}, {HA_NEEDS_LINK, probe_link}, {HA_NEEDS_NETWORK, probe_network},
         {HA_NEEDS_ADDRESS, probe_address}, {HA_NEEDS_USB, probe_usb}, {HA_NEEDS_HUGE_PAGES, probe_pages},
         {HA_NEEDS_PROGRAM, probe_program}, {HA_NEEDS_MACHINE, probe_machine}, {HA_NEEDS_PROCESSORS, probe_processors},
         {HA_NEEDS_NUMA, probe_numa}, {HA_NEEDS_SECRET, probe_secret}};

@@ -24,6 +24,7 @@ static char *host_new(void)
     char *root = g_dir_make_tmp("hactl-host-XXXXXX", NULL);
 
     put(root, "sys/class/net/ovsbr0/mtu", "1500\n");
+    put(root, "sys/bus/pci/devices/0000:65:00.0/config", "");
     put(root, "sys/bus/usb/devices/1-1/idVendor", "0529\n");
     put(root, "sys/bus/usb/devices/1-1/idProduct", "00aB\n");
     put(root, "sys/kernel/mm/hugepages/hugepages-2048kB/nr_hugepages", "512\n");
@@ -48,6 +49,8 @@ static void what_a_host_has_and_lacks(void **state)
         {"local:/nonexistent/x.iso", "eject"},
         {"link:ovsbr0", NULL},
         {"link:ovsbr1", "no interface ovsbr1"},
+        {"local:/sys/bus/pci/devices/0000:65:00.0/config", NULL},
+        {"local:/sys/bus/pci/devices/0000:65:00.1/config", "no PCI device 0000:65:00.1;"},
         {"usb:0529:00ab", NULL},
         {"usb:0529:0002", "0529:0002"},
         {"hugepages:0:1024", NULL},

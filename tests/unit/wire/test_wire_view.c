@@ -223,16 +223,23 @@ static void nodes_are_shown(void **state)
 }
 
 /* "some VM can't run there": which? */
-static void who_lacks_something_of_a_host_is_named(void **state)
+static void assert_needed_by(const char *only_on, const char *names)
 {
     g_autoptr(HaCore) core = core_new();
     HaConfig *config = config_new(1);
+    HaGroup *group = ha_group_new("gpu");
+    group->only_on_strength = HA_RULE_HARD;
+    g_ptr_array_add(group->only_on, g_strdup(only_on));
+    g_ptr_array_add(config->groups, group);
     HaNeeds *needs = ha_needs_new();
     needs->hash = sample_hash(SAMPLE_XML);
     g_ptr_array_add(needs->storage, g_strdup(HA_NEEDS_LINK "ovsbr9"));
     for (guint i = 1; i <= 5; i++) {
         g_autofree char *name = g_strdup_printf("web%u", i);
-        config_vm(config, name, "node1")->definition = g_strdup(needs->hash);
+        HaConfigVm *vm = config_vm(config, name, "node1");
+        vm->definition = g_strdup(needs->hash);
+        g_free(vm->group);
+        vm->group = g_strdup(group->name);
     }
     HaReport *report = report_of(1);
     HaReportStorage *storage = ha_report_storage_new(HA_NEEDS_LINK "ovsbr9", FALSE, "no interface ovsbr9; make it");
@@ -242,7 +249,13 @@ static void who_lacks_something_of_a_host_is_named(void **state)
     step(core, &(HaEvent){.kind = HA_EVENT_NEEDS, .needs = needs}, NOW_MS);
     hear_report(core, report, NOW_MS);
     g_autoptr(WireResult) result = view_of(core, TRUE);
-    assert_string_equal(result->view->nodes[0]->report->storage[0]->needed_by, "web1, web2, web3 and 2 more");
+    assert_string_equal(result->view->nodes[0]->report->storage[0]->needed_by, names);
+}
+
+static void who_lacks_something_of_a_host_is_named(void **state)
+{
+    assert_needed_by("node1", "web1, web2, web3 and 2 more");
+    assert_needed_by("node2", "");
 }
 
 static void vms_are_shown_managed_or_not(void **state)
