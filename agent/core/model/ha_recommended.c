@@ -16,6 +16,7 @@ static const HaRecommended table[] = {
     {HA_SCOPE_PROPERTY, "node-health-base", "10000", "the health score never falls below 0, which would stop VMs"},
     {HA_SCOPE_PROPERTY, HA_FENCING_DELAY, "15s", "in an even split, the half with the more important VMs survives"},
     {HA_SCOPE_PROPERTY, "concurrent-fencing", "true", "hosts that fail together are fenced together, not one after another"},
+    {HA_SCOPE_PROPERTY, "pe-error-series-max", "1000", "the scheduler's saved inputs do not fill the disk"},
     {HA_SCOPE_PROPERTY, "shutdown-lock", "false", "the VMs of a host that shuts down continue on other hosts"},
     {HA_SCOPE_DEFAULT, "resource-stickiness", "1000", "a running VM stays on its host when another host rejoins"},
     {HA_SCOPE_DEFAULT, "migration-threshold", "3", "a VM that keeps failing on one host is tried on another"},
