@@ -13,7 +13,7 @@
 
 typedef struct {
     char *name;
-    gint64 pinned_ms; /* first seen pinned; 0 not pinned */
+    gint64 pinned_ms; /* first seen pinned, or last seen waiting in the queue; 0 not pinned */
     gint64 landed_ms; /* first seen landed, which may be long before its wave ends; 0 not */
 } Pinned;
 static const HaRecallKind PINNED = {HA_RECALL_VMS, sizeof(Pinned), NULL};
@@ -92,6 +92,11 @@ void ha_move_watch(HaCore *core, const HaConfigVm *vm)
         mark->landed_ms = 0;
     else if (!mark->landed_ms)
         mark->landed_ms = core->view->now_ms;
+}
+
+void ha_move_waits(HaCore *core, const HaConfigVm *vm)
+{
+    ((Pinned *)ha_recall_of(core->recall, &PINNED, vm->name))->pinned_ms = core->view->now_ms;
 }
 
 static guint64 watched_ms(const HaCore *core, const HaConfigVm *vm)

@@ -56,7 +56,7 @@ const char *ha_drain_state_text(HaDrainState state); /* for people */
 
 typedef enum {
     HA_EVENT_TICK,
-    HA_EVENT_MEMBERS,    /* members, quorate */
+    HA_EVENT_MEMBERS,    /* members, quorate, left_id */
     HA_EVENT_REPORT,     /* report */
     HA_EVENT_CONFIG,     /* config, NULL when Pacemaker is away; then also returning */
     HA_EVENT_NEEDS,      /* needs */
@@ -182,6 +182,7 @@ typedef struct {
     /* by kind; what is (transfer full) is taken over by the step */
     GPtrArray *members; /* HaMember*, (transfer full) */
     gboolean quorate;
+    guint32 left_id;    /* a host that has left corosync; 0: none */
     HaReport *report;   /* (transfer full) */
     HaConfig *config;   /* (transfer full) */
     gboolean returning; /* Pacemaker is running on this host, or starting */

@@ -86,6 +86,8 @@ HaNote *ha_move_note(const HaCore *core, HaNoteKind kind, const HaConfigVm *vm, 
 void ha_move_measure(const HaCore *core, HaNote *note);
 /** ha_move_watch - since when @vm is pinned; at each step. */
 void ha_move_watch(HaCore *core, const HaConfigVm *vm);
+/** ha_move_waits - @vm waits for its turn in the queue, which does not count as a part of its move. */
+void ha_move_waits(HaCore *core, const HaConfigVm *vm);
 /** ha_move_ms - how long that move has lasted. */
 guint64 ha_move_ms(const HaCore *core, const HaConfigVm *vm);
 HaEffect *ha_answer(HaCore *core, GPtrArray *effects, guint64 request_id, HaAnswer answer, const char *format, ...)
@@ -147,7 +149,7 @@ void ha_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects);
 /** ha_define_do - answer a HA_REQUEST_VM_DEFINE. @vm: the one it names. */
 void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects);
 
-/* ---- ha_moves.c: moves under way ---- */
+/* ---- ha_moves.c, ha_moves_unsaid.c: moves under way ---- */
 /** ha_moves_hold - @text: a ha_vm_name_list: their pins stay for now. */
 void ha_moves_hold(HaCore *core, const char *text);
 /** ha_moves_cancel - the migration of @vm, which is pinned, is to end: @by, copied, has asked. */
@@ -179,6 +181,8 @@ void ha_news_watch(HaCore *core, GPtrArray *effects);
 /* ---- ha_host_lost.c: hosts that are lost, and what becomes of their VMs ---- */
 /** ha_host_lost_members - who is missing from @members (HaMember*), before the view takes them over. */
 void ha_host_lost_members(HaCore *core, const GPtrArray *members);
+/** ha_host_lost_left - a host has left corosync. If its hactld had ended earlier, the loss counts from now. */
+void ha_host_lost_left(HaCore *core, guint32 node_id);
 /** ha_host_lost_catch_up - the view has a current configuration again, after having had none since @since_ms. */
 void ha_host_lost_catch_up(HaCore *core, gint64 since_ms);
 

@@ -36,7 +36,7 @@ static HdPeer *peer_of(HdDaemon *daemon, guint32 node_id)
 
 /* ---- members ---- */
 
-static void tell_members(HdDaemon *daemon)
+static void tell_members(HdDaemon *daemon, guint32 left_id)
 {
     GPtrArray *members = g_ptr_array_new_with_free_func((GDestroyNotify)ha_member_free);
     for (guint i = 0; i < daemon->member_ids->len; i++) {
@@ -44,7 +44,14 @@ static void tell_members(HdDaemon *daemon)
         const HdPeer *peer = peer_of(daemon, id);
         g_ptr_array_add(members, ha_member_new(id, peer ? peer->node : NULL, peer ? peer->joined : 0));
     }
-    hd_step(daemon, &(HaEvent){.kind = HA_EVENT_MEMBERS, .members = members, .quorate = daemon->quorate});
+    hd_step(daemon,
+        &(HaEvent){.kind = HA_EVENT_MEMBERS, .members = members, .quorate = daemon->quorate, .left_id = left_id});
+}
+
+static void on_host(guint32 node_id, gboolean member, gpointer data)
+{
+    if (!member && !hd_is_member(data, node_id))
+        tell_members(data, node_id);
 }
 
 static void forget_absent_peers(HdDaemon *daemon)
@@ -65,7 +72,7 @@ static void on_members(const guint32 *node_ids, guint n, guint64 ring_seq, gpoin
     g_array_set_size(daemon->member_ids, 0);
     g_array_append_vals(daemon->member_ids, node_ids, n);
     forget_absent_peers(daemon);
-    tell_members(daemon);
+    tell_members(daemon, 0);
     hd_report_soon(daemon);
 }
 
@@ -84,7 +91,7 @@ static void on_quorate(gboolean quorate, gpointer data)
     daemon->quorate = quorate;
     io_cib_set_quorate(daemon->cib, quorate); /* about a second before the CIB itself says so */
     g_message("this partition is %s", quorate ? "quorate" : "not quorate");
-    tell_members(daemon);
+    tell_members(daemon, 0);
 }
 
 /* ---- messages ---- */
@@ -105,7 +112,7 @@ static void take_report(HdDaemon *daemon, guint32 from, WireCast *cast)
     }
     hd_step(daemon, &(HaEvent){.kind = HA_EVENT_REPORT, .report = g_steal_pointer(&cast->report)});
     if (news)
-        tell_members(daemon);
+        tell_members(daemon, 0);
 }
 
 static void take_request(HdDaemon *daemon, guint32 from, WireCast *cast)
@@ -151,7 +158,7 @@ static void start(HdDaemon *daemon)
     daemon->own.corosync->peers = g_ptr_array_new_with_free_func((GDestroyNotify)peer_free);
     daemon->cpg = io_cpg_new(
         IO_CPG_GROUP, &(IoCpgHandler){.state = on_state, .members = on_members, .message = on_message}, daemon);
-    daemon->own.corosync->quorum = io_quorum_new(&(IoQuorumHandler){.quorate = on_quorate}, daemon);
+    daemon->own.corosync->quorum = io_quorum_new(&(IoQuorumHandler){.quorate = on_quorate, .member = on_host}, daemon);
 }
 
 static void stop(HdDaemon *daemon)

@@ -10,7 +10,8 @@
 #include "agent/io/storage/io_lock.h"
 
 #define PERIOD_MS 1000
-#define TESTS_MAX 16u /* at once; each has a process */
+#define LINGER_PERIODS 15u /* a start that is repeated has no refusal on record meanwhile */
+#define TESTS_MAX 16u      /* at once; each has a process */
 
 typedef struct HdLocks HdLocks;
 
@@ -23,6 +24,7 @@ typedef struct {
     HaLockState state;
     char *path;
     gboolean queued, testing;
+    guint idle; /* periods without a refusal; the last result is still reported, and no test runs */
 } Watch;
 
 struct HdLocks {
@@ -88,9 +90,11 @@ static void follow_config(HdLocks *locks)
     const HaView *view = ha_core_view(locks->daemon->core);
     const char *self = locks->daemon->self;
     for (guint i = locks->watches->len; i-- > 0;) {
-        const Watch *watch = locks->watches->pdata[i];
+        Watch *watch = locks->watches->pdata[i];
         const HaConfigVm *vm = view->config ? ha_config_find_vm(view->config, watch->vm) : NULL;
-        if (!vm || !ha_lock_wait_on(view, vm, self) || g_strcmp0(vm->definition, watch->definition) != 0)
+        gboolean down = vm && vm->wanted_running && ha_view_where(view, vm->name).state != HA_VM_RUNNING;
+        watch->idle = down && ha_lock_wait_on(view, vm, self) ? 0 : watch->idle + 1;
+        if (!down || watch->idle > LINGER_PERIODS || g_strcmp0(vm->definition, watch->definition) != 0)
             g_ptr_array_remove_index(locks->watches, i);
     }
     for (guint i = 0; view->config && i < view->config->vms->len; i++) {
@@ -123,7 +127,7 @@ static gboolean on_period(gpointer data)
     follow_config(locks);
     for (guint i = 0; i < locks->watches->len; i++) {
         Watch *watch = locks->watches->pdata[i];
-        if (watch->queued || watch->testing)
+        if (watch->queued || watch->testing || watch->idle)
             continue;
         watch->queued = TRUE;
         g_queue_push_tail(&locks->queue, watch);

@@ -259,6 +259,7 @@ static void take_members(HaCore *core, HaEvent *event)
         core->members_since_ms = event->now_ms;
     if (core->tool_effect && !core->tool_fences && anybody_new(event->members, core->view->members))
         core->tool_until_ms = event->now_ms + HA_STABLE_MS;
+    ha_host_lost_left(core, event->left_id);
     ha_host_lost_members(core, event->members);
     g_ptr_array_unref(core->view->members);
     core->view->members = g_steal_pointer(&event->members);

@@ -9,7 +9,7 @@ typedef struct {
     char *from, *to;
     guint landed, failed; /* a move that was cancelled is neither */
     /* medians of those that landed; 0: of none it is known */
-    guint64 move_ms;     /* from the wish to the end of the move */
+    guint64 move_ms;     /* from its turn in the queue to the end of the move */
     guint64 transfer_ms; /* of it: libvirt's migration */
     guint64 pause_ms;
     guint64 bandwidth_bytes_per_s;

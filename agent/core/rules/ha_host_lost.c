@@ -124,6 +124,17 @@ void ha_host_lost_members(HaCore *core, const GPtrArray *members)
     }
 }
 
+void ha_host_lost_left(HaCore *core, guint32 node_id)
+{
+    const HaView *view = core->view;
+    for (guint i = 0; node_id && view->config && i < view->config->nodes->len; i++) {
+        const HaConfigNode *node = view->config->nodes->pdata[i];
+        HaFailover *failover = node->node_id == node_id ? ha_failovers_open(core->failovers, node->node) : NULL;
+        if (failover && !failover->confirmed && view->now_unix_ms - failover->declared_ms > HA_STABLE_MS)
+            failover->heard_ms = failover->declared_ms = view->now_unix_ms;
+    }
+}
+
 /* Shut down in order, its VMs went elsewhere or were stopped: their history says so. */
 static gboolean any_vm_lost(const HaView *view, const HaFailover *failover)
 {
@@ -170,10 +181,11 @@ static gboolean unclean_for_certain(HaCore *core, const HaConfigNode *node, HaFa
 }
 
 /* When the cut heals, Pacemaker has a host offline for an instant that runs on: its hactld is back in the group then.
- */
+ * So may be that of a fenced host that boots quickly. */
 static gboolean is_off(const HaView *view, const HaConfigNode *node)
 {
-    return node->state == HA_NODE_OFFLINE && !has_member(view->members, node->node_id) && !is_unseen(view, node);
+    return node->state == HA_NODE_OFFLINE &&
+           (node->down || (!has_member(view->members, node->node_id) && !is_unseen(view, node)));
 }
 
 /* A core that has only heard of the loss from another goes by the clocks. */

@@ -69,6 +69,16 @@ char *ha_lock_wait_reason(const HaView *view, const HaConfigVm *vm)
     return g_strconcat(HA_ROOM_LOCKED, text, NULL);
 }
 
+gboolean ha_lock_wait_is_reported(const HaView *view, const HaConfigVm *vm)
+{
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        if (report && ha_facts_find(report->facts, HA_LOCK_FACT, vm->name))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 /* ---- the rule ---- */
 
 static void observe_vm(HaCore *core, const HaConfigVm *vm, Wait *wait)

@@ -19,6 +19,9 @@ gboolean ha_lock_wait_on(const HaView *view, const HaConfigVm *vm, const char *n
  * waits for none. */
 char *ha_lock_wait_reason(const HaView *view, const HaConfigVm *vm);
 
+/** ha_lock_wait_is_reported - does a host report on the locks of @vm? It also does between two attempts. */
+gboolean ha_lock_wait_is_reported(const HaView *view, const HaConfigVm *vm);
+
 /**
  * ha_lock_wait_ended - the lost host one of whose VMs is about to start, now that its lock has ended.
  * @ret_until_ms: nullable; set with a result: how long that start goes first at most.

@@ -18,7 +18,6 @@
 #include "agent/core/rules/ha_storage_lost.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_bar.h"
@@ -404,7 +403,10 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
 {
     HaCore *core = pass->core;
     const char *why = NULL;
-    if (core->acting || (vm->mark.id && ha_queue_turn(core, vm, &why) == HA_QUEUE_WAIT)) {
+    gboolean waits = vm->mark.id && ha_queue_turn(core, vm, &why) == HA_QUEUE_WAIT;
+    if (waits)
+        ha_move_waits(core, vm);
+    if (core->acting || waits) {
         mark->idle_pin_since_ms = 0;
         return;
     }
@@ -440,47 +442,6 @@ static void on_lost(Pass *pass, const HaConfigVm *vm)
         clear->node = g_strdup(vm->pin);
 }
 
-/* How a move without a pin ended whose end nobody said. */
-static HaNoteKind unsaid_end(const HaCore *core, const HaConfigVm *vm, const HaNote *begun)
-{
-    const char *error = ha_move_error(core->view, vm), *node = ha_view_where(core->view, vm->name).node;
-    if (error && g_str_has_prefix(error, HA_MOVE_CANCELLED_PREFIX))
-        return HA_NOTE_MOVE_CANCELLED;
-    if (g_strcmp0(node, begun->to) == 0)
-        return HA_NOTE_MOVE_LANDED;
-    return node ? HA_NOTE_MOVE_FAILED : HA_NOTE_MOVE_LOST;
-}
-
-/* A leader that died, or a write whose answer was lost, left a move without its note: every move has a beginning and
- * one end. */
-static void say_what_was_not_said(Pass *pass, const HaConfigVm *vm)
-{
-    HaCore *core = pass->core;
-    const HaNote *begun = ha_memory_begun(core->memory, vm->name);
-    if ((vm->pin || vm->off.to) == (begun != NULL))
-        return;
-    if (vm->pin || vm->off.to) {
-        HaNote *found =
-            vm->pin ? ha_move_note(pass->core, HA_NOTE_MOVE_BEGUN, vm, "already in progress when the leader noticed it")
-                    : ha_guest_off_note(
-                          vm, HA_NOTE_MOVE_BEGUN, vm->off.to, "already in progress when the leader noticed it");
-        if (g_strcmp0(found->from, found->to) == 0)
-            g_clear_pointer(&found->from, g_free); /* it is there already: nobody knows where it came from */
-        ha_speak(core, pass->effects, found);
-        return;
-    }
-    HaNote *end = ha_move_note(pass->core, unsaid_end(core, vm, begun), vm,
-        ha_move_error(core->view, vm) ? ha_move_error(core->view, vm)
-                                      : "the leader did not see how the migration ended");
-    g_free(end->from);
-    end->from = g_strdup(begun->from);
-    end->to = g_strdup(begun->to);
-    end->reason = begun->reason;
-    end->value = end->kind == HA_NOTE_MOVE_LANDED ? ha_move_ms(core, vm) : 0;
-    ha_move_measure(core, end);
-    ha_speak(core, pass->effects, end);
-}
-
 /* The pins whose removal would move their VM: they stay, and are tried again later. */
 void ha_moves_hold(HaCore *core, const char *text)
 {
@@ -504,13 +465,6 @@ void ha_moves_cleaned(HaCore *core, const char *vm)
 {
     Move *mark = move_of(core, vm);
     mark->foreign = mark->own_failure = FALSE;
-}
-
-void ha_say_unsaid(HaCore *core, GPtrArray *effects)
-{
-    Pass pass = {.core = core, .effects = effects};
-    for (guint i = 0; !core->write_id && i < core->view->config->vms->len; i++)
-        say_what_was_not_said(&pass, core->view->config->vms->pdata[i]);
 }
 
 static void on_vm(Pass *pass, const HaConfigVm *vm)

@@ -188,6 +188,13 @@ HaUnmet ha_unmet_by_place(const HaView *view, const HaConfigVm *vm)
             g_string_append_printf(text, " (%s)", candidate->detail);
     }
     g_ptr_array_unref(candidates);
+    if (node && ha_lock_wait_is_reported(view, vm)) {
+        g_string_free(text, TRUE);
+        return (HaUnmet){
+            .why = g_strdup(HA_UNMET_NOT_STARTED " yet: an image was locked, and the start is being repeated"),
+            .remedy = g_strdup("the VM starts automatically when the lock is released"),
+        };
+    }
     if (node) {
         g_string_truncate(text, 0);
         g_string_append_printf(text, HA_UNMET_NOT_STARTED ", although %s could run it", node);

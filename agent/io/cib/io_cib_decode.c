@@ -262,6 +262,7 @@ static void decode_node(const Decoder *decoder, const xmlNode *xml)
     node->site = ha_site_read(io_cib_rule_attribute(xml, state, HA_SITE_ATTRIBUTE));
     node->heard = membership_read(state).member;
     node->stopping = shutting_down(state);
+    node->down = io_xml_attr_is(state, "expected", "down");
     node->adrift = is_adrift(state, node->state);
     ha_wish_parse(io_cib_rule_attribute(xml, state, "hactl-drain"), &node->wish);
     g_ptr_array_unref(node->alerts);

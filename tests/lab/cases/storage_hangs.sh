@@ -7,13 +7,13 @@ source "$(dirname "$0")/storage_hangs_lib.sh"
 VMS=(vm1)
 DELAY_S=30 # the default of storage_loss_delay_s
 stop_has_failed() { on "$ADMIN" cibadmin -Q --xpath "//lrm_rsc_op[@operation_key='writer_stop_0'][@rc-code='1']" || is_fenced; }
-# A lab host that led can be back before its successor has seen it offline, so the events do not tell.
 fencings() { on "$ADMIN" stonith_admin --history "$host" --verbose --output-as xml | grep -c '<fence_event .*status="success"' || true; }
 is_fenced() { (($(fencings) > fenced_before)); }
 
 begin
 add_guest writer --disk nas
-host=$(vm_node writer)
+host=$(leader) # its successor has to report the fencing
+[[ $(vm_node writer) == "$host" ]] || expect 0 hactl migrate writer --to "$host"
 ADMIN=$(other_than "$host")
 fenced_before=$(fencings)
 mark_ticks
@@ -44,6 +44,8 @@ say "writer runs elsewhere $took_ms ms after the cut; fencing took $fencing_ms m
 events_since "$FIRST_EVENT" | jq -e 'any(.[]; (.text // "") | test("pools? lost: .*file:/srv/vms"))' >/dev/null || fail "no event names the lost pool"
 said "disk I/O is hanging: $host has lost access to pool file:/srv/vms" >/dev/null || fail "no event says that writer hangs"
 
+fencing_is_reported() { events_since "$FIRST_EVENT" | jq -e --arg host "$host" 'any(.[]; .kind == "node-fenced" and .node == $host)'; }
+until_true 60 "an event reports the fencing" fencing_is_reported
 ! events_since "$FIRST_EVENT" | jq -e 'any(.[]; .kind == "move-failed")' >/dev/null || fail "the restart is said to have failed"
 
 lab heal

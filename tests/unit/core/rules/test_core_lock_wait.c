@@ -187,9 +187,22 @@ static void the_admin_is_told_the_whole_path(void **state)
     bench_free(&bench);
 }
 
+static void the_lock_stays_the_reason_between_two_attempts(void **state)
+{
+    Bench bench = bench_leading();
+    refuse(&bench, "vm1");
+    finds(&bench, "node2", HA_LOCK_FREE);
+    for (guint i = 0; i < G_N_ELEMENTS(NODES); i++)
+        g_clear_pointer(&fixture_place(bench.world, "vm1", NODES[i])->start_refusal, g_free);
+    g_auto(HaUnmet) unmet = ha_unmet_of(bench.world, fixture_vm(bench.world, "vm1"));
+    assert_non_null(strstr(unmet.why, "an image was locked"));
+    bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_lock_stays_the_reason_between_two_attempts),
         cmocka_unit_test(it_starts_when_one_host_finds_the_lock_free),
         cmocka_unit_test(all_vms_of_a_host_start_together),
         cmocka_unit_test(an_invisible_lock_is_tried_every_few_seconds),

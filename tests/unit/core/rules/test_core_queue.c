@@ -4,7 +4,10 @@
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/rules/ha_queue.h"
+#include "agent/core/rules/ha_rule.h"
 #include "tests/unit/core_bench.h"
+
+extern const HaRule ha_rule_moves;
 
 static void announce(HaView *view, const char *node)
 {
@@ -113,9 +116,26 @@ static void slots_follow_the_cores_and_the_link(void **state)
     assert_int_equal(ha_mover_slots(256, 11900), 8);
 }
 
+static void the_wait_in_the_queue_is_no_part_of_a_move(void **state)
+{
+    Bench bench = bench_leading();
+    HaView *view = bench.core->view;
+    const HaConfigVm *first = mark(view, "c", "1 node1 node2");
+    mark(view, "b", "2 node1 node3");
+    const HaConfigVm *third = mark(view, "a", "3 node1 node2");
+    ha_rule_moves.act(bench.core, bench.effects);
+    view->now_ms += 3000;
+    ha_rule_moves.act(bench.core, bench.effects);
+    view->now_ms += 500;
+    assert_int_equal(ha_move_ms(bench.core, first), 3500);
+    assert_int_equal(ha_move_ms(bench.core, third), 500);
+    bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_wait_in_the_queue_is_no_part_of_a_move),
         cmocka_unit_test(a_damaged_mark_is_none),
         cmocka_unit_test(only_a_cluster_of_new_hosts_uses_marks),
         cmocka_unit_test(the_next_move_begins_when_one_has_left),
