@@ -4,7 +4,7 @@ source "$(dirname "$0")/lib.sh"
 
 # A plan that leaves a VM where it is ends with a status of its own.
 # shellcheck disable=SC2016
-foreseen() { { hactl drain node3 --dry-run --json || true; } | jq -e --arg vm "$1" '.. | objects | select(.vm? == $vm) | tostring | test("a backup job is running")'; }
+foreseen() { { hactl drain node3 --dry-run --json || true; } | jq -es --arg vm "$1" 'any(.. | objects | select(.vm? == $vm); tostring | test("a backup job is running"))'; }
 named() { hactl status --json | jq -e --arg vm "$1" 'any(.problems[]; .subject == $vm and (.text | test("a backup")))'; }
 
 begin node3

@@ -79,7 +79,7 @@ on "$first" test -e "$VARIABLES.replaced" || fail "the files of then are gone"
 [[ $(tpms_made "$first") == 1 ]] || fail "$first made a new TPM"
 say "back on $first it has the newest, not what lay there"
 
-unreplicated() { { hactl status --json || true; } | jq -e 'any(.problems[]; .kind == "firmware-unreplicated" and .subject == "uefi1")'; }
+unreplicated() { hactl status --json | jq -e 'any(.problems[]; .kind == "firmware-unreplicated" and .subject == "uefi1")'; }
 on "$first" sh -c "head -c 500K /dev/urandom >>$VARIABLES"
 until_true 60 "status reports the variables that are too large" unreplicated
 on "$first" truncate -s -500K "$VARIABLES"

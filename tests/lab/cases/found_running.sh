@@ -48,7 +48,7 @@ reprobe() {
     expect 0 on "$ADMIN" crm_resource --refresh --resource "$1" --node "$(vm_node "$1")"
     settled "$1"
 }
-stale() { { hactl status --json || true; } | jq -e 'any(.problems[]; .kind == "definition-stale" and .severity == "critical")'; }
+stale() { hactl status --json | jq -e 'any(.problems[]; .kind == "definition-stale" and .severity == "critical")'; }
 set_image() { # VM OLD NEW
     on "$ADMIN" env EDITOR="sed -i s,$2,$3," hactl vm edit "$1" --allow-local-disk
 }

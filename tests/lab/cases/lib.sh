@@ -105,6 +105,7 @@ expect() {
 }
 expect_err() { grep -qi -- "$1" "$WORK/err" || fail "the error does not say '$1': $(<"$WORK/err")"; }
 expect_out() { grep -qi -- "$1" "$WORK/out" || fail "the output does not say '$1': $(<"$WORK/out")"; }
+check_samples() { "$CASES/../../check-samples" "$1" "${2:-$WORK/out}" || fail "the manual's sample output is outdated"; } # CASE [FILE]
 
 # capture_while TEXT COMMAND...: SEEN is how many packets had TEXT while COMMAND ran; it must succeed.
 capture_while() {

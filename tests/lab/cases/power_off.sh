@@ -42,6 +42,7 @@ for host in $(hosts); do until_true 60 "upsmon watches the UPS on $host" ups_onl
 
 expect 0 hactl shutdown --within "${WITHIN}s" --dry-run
 cat "$WORK/out" "$WORK/err"
+check_samples power_off
 expect_out '1 *3 *30 s *t3a, t3b, t3c, t3d'
 expect 5 hactl shutdown </dev/null
 phase_is none >/dev/null || fail "a dry run, or a shutdown that was not confirmed, has begun"

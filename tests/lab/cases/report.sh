@@ -92,6 +92,7 @@ say "$(nrpe)"
 on node1 virsh -q suspend vm1
 until_true 60 "NRPE reports the paused VM" eval '[[ $(nrpe) == *"WARNING vm1: paused on node1"* ]]'
 expect 1 nrpe
+check_samples report
 until_true 60 "Zabbix's agent reports the warning" zabbix_says 1
 on node1 virsh -q resume vm1
 [[ $(hactl check --format=nagios) == *"[libvirt-locks]"* ]] || fail "root's check does not cover the configuration"

@@ -2,6 +2,7 @@
 # Runs the commands of docs/tutorial.md on hosts as the packages leave them, prints a transcript, and compares the sample output with it.
 #
 #   tutorial.sh              three lab hosts; GlusterFS stands in for NFS
+#   tutorial.sh --cloud      the same with a Debian guest that runs cloud-init
 #   tutorial.sh --machines   two whole machines with KVM and NFS, without the commands for node3, and then snapshots and disk changes
 #
 # The hosts stay up if HACTL_LAB_KEEP is set.
@@ -16,7 +17,7 @@ cleanup() { [[ ${HACTL_LAB_KEEP-} ]] || lab down >/dev/null; }
 PAGE=$CASES/../../../docs/tutorial.md
 # shellcheck disable=SC2034 # all_run counts them
 VMS=(web1)
-FOR_THE_LAB='s/10\.0\.0\./10.71.0./g; s/username=admin/username=lab/; s/20G --memory 2G/1G --memory 128M --vcpu 1/; s/br0/br-guest/'
+FOR_THE_LAB='s/10\.0\.0\./10.71.0./g; s/username=admin/username=lab/; s/br0/br-guest/'
 allowed=0 commands=0 machines='' home=node1 patience=1
 
 up_lab() {
@@ -73,22 +74,20 @@ run_on() { # HOST COMMAND
     wait_for 60 "the guest runs" has_booted 1
 }
 
-# Figures, their units, numbered names, plurals and the number of suitable hosts differ from run to run.
-wording() { sed -E 's/only suitable/least full suitable/; s/[^ ]*[0-9][^ ]*//g; s/\b(ms|s|min|MiB)\b//g; s/s\b//g; s/[^[:alpha:]]+/ /g; s/^ | $//g'; }
-check_samples() { # PAGE...
-    local line
-    wording <"$WORK/transcript" >"$WORK/printed"
-    # shellcheck disable=SC2016
-    sed -n '/^```text/,/^```$/ { /^[`#]/!p }' "$@" | sed "$FOR_THE_LAB" | while IFS= read -r line; do
-        grep -qF -- "$(wording <<<"$line")" "$WORK/printed" || echo "$line"
-    done >"$WORK/outdated"
-    [[ ! -s $WORK/outdated ]] || fail "hactl no longer prints this sample output: $(<"$WORK/outdated")"
-}
-
 lab down >/dev/null
 if [[ ${1-} == --machines ]]; then up_machines; else up_lab; fi
-lab guest image "$WORK/web1.qcow2"
-on node1 sh -c 'cat >debian.qcow2 && ssh-keygen -y -f ~/.ssh/id_ed25519 >~/.ssh/id_ed25519.pub' <"$WORK/web1.qcow2"
+if [[ ${1-} == --cloud ]]; then
+    source "$CASES/tutorial_cloud_lib.sh"
+    FOR_THE_LAB+='; s/node3=[0-9.]*/& --token 5s/' # the emulated guest takes both cores
+    patience=15
+    image=$(lab guest cloud)
+    serve_dhcp
+else
+    FOR_THE_LAB+='; s/20G --memory 2G/1G --memory 128M --vcpu 1/'
+    image=$WORK/web1.qcow2
+    lab guest image "$image"
+fi
+on node1 sh -c 'cat >debian.qcow2 && ssh-keygen -y -f ~/.ssh/id_ed25519 >~/.ssh/id_ed25519.pub' <"$image"
 mapfile -t lines < <(sed -e ':a' -e '/\\$/{N; s/\\\n *//; ba}' "$PAGE" | sed "$FOR_THE_LAB")
 for line in "${lines[@]}"; do
     line=${line//node1/$'\1'} && line=${line//$home/node1} && line=${line//$'\1'/$home}
@@ -109,5 +108,6 @@ if [[ $machines ]]; then
     daily_work
 else
     assert_once
-    check_samples "$PAGE" "$CASES/../../../README.md"
+    hactl status >>"$WORK/transcript"
+    if [[ ${1-} == --cloud ]]; then check_guest; else check_samples tutorial "$WORK/transcript"; fi
 fi

@@ -7,7 +7,7 @@ source "$CASES/disks_lib.sh"
 VMS=()
 FILE=/srv/vms/manual-$$.qcow2
 cleanup() { for host in $(hosts); do on "$host" virsh undefine manual &>/dev/null || true; done; }
-remedy() { { hactl status --json || true; } | jq -er '.problems[] | select(.kind == "vm-unprotected") | .commands[0]'; }
+remedy() { hactl status --json | jq -er '.problems[] | select(.kind == "vm-unprotected") | .commands[0]'; }
 pacemaker_has_it_on() { on node1 crm_resource --locate --resource manual | grep -w "$1"; }
 is_outdated() { ! on node1 virsh start manual 2>"$WORK/err" || broken "virsh has started the VM on the snapshot's base"; grep outdated "$WORK/err"; }
 

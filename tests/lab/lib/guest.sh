@@ -11,7 +11,8 @@ guest_verb() {
         build) guest_build ;;
         xml) guest_xml "$@" ;;
         image) guest_image "" "$@" ;;
-        *) die "guest: build, xml NAME or image FILE" ;;
+        cloud) cloud_image ;;
+        *) die "guest: build, xml NAME, image FILE or cloud" ;;
     esac
 }
 
