@@ -8,7 +8,7 @@
 
 #include <string.h>
 
-#define EVEN_MEMORY_SINCE "0.10.1"
+#define EVEN_MEMORY_SINCE "1.0.0"
 
 /* The command that does it, for the eye alone. */
 static void print_how(const CliRun *run, const Hactl__Plan *plan)
