@@ -18,8 +18,8 @@ job_pid() { # NAME: of its worker, if that is stopped
 job_has_returned() { on "$VICTIM" test -s "/run/$1.exit"; }
 job_stands() { job_has_returned "$1" || job_pid "$1"; }
 job_hang_up() { on "$VICTIM" systemctl stop "login-$1"; }
-job_problem() { # NAME FILTER
-    hactl status --json | jq -er --arg id "$(job_of "$1" .id)" ".problems[] | select(.kind == \"job-interrupted\" and (.remedy | contains(\$id))) | $2"
+job_problem() { # NAME FILTER. jq 1.6 can succeed without a result.
+    hactl status --json | jq -er --arg id "$(job_of "$1" .id)" ".problems[] | select(.kind == \"job-interrupted\" and (.remedy | contains(\$id))) | $2" | grep .
 }
 no_open_jobs() { hactl status --json | jq -e '.jobs == [] and all(.problems[]; .kind != "job-interrupted")'; }
 
