@@ -18,8 +18,10 @@ job_pid() { # NAME: of its worker, if that is stopped
 job_has_returned() { on "$VICTIM" test -s "/run/$1.exit"; }
 job_stands() { job_has_returned "$1" || job_pid "$1"; }
 job_hang_up() { on "$VICTIM" systemctl stop "login-$1"; }
-job_problem() { # NAME FILTER. jq 1.6 can succeed without a result.
-    hactl status --json | jq -er --arg id "$(job_of "$1" .id)" ".problems[] | select(.kind == \"job-interrupted\" and (.remedy | contains(\$id))) | $2" | grep .
+job_problem() { # NAME FILTER
+    local id
+    id=$(job_of "$1" .id) || return # inside the pipeline, ssh to a whole machine would take jq's input
+    hactl status --json | jq -er --arg id "$id" ".problems[] | select(.kind == \"job-interrupted\" and (.remedy | contains(\$id))) | $2"
 }
 no_open_jobs() { hactl status --json | jq -e '.jobs == [] and all(.problems[]; .kind != "job-interrupted")'; }
 
