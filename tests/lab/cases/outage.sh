@@ -3,8 +3,9 @@
 source "$(dirname "$0")/lib.sh"
 
 alone() { on "$1" crm_mon -1 | grep -q 'partition WITHOUT quorum'; }
-part() {
+part() { # [COMMAND...]: runs right after the cut
     for host in $(hosts); do lab cut "$host" cluster; done
+    "$@"
     for host in $(hosts); do until_true 60 "$host is alone" alone "$host"; done
 }
 all_but_node3() {
@@ -48,8 +49,7 @@ wait_moving vm2
 execd STOP
 until_true 60 "vm2 has left node3" arrived
 until_true 60 "Pacemaker has seen that" forgotten
-part
-execd CONT
+part execd CONT # after half a minute, pacemakerd would kill it
 for host in $(hosts); do until_true 120 "the side of $host has acted" on "$host" crm_resource --wait --timeout 30s; done
 join
 say "a VM that had just moved was neither restarted nor started beside its running copy"
