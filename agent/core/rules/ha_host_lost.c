@@ -533,6 +533,14 @@ static void speak(HaCore *core, const HaConfigNode *node, HaFailover *failover, 
         say_end(core, failover, effects);
 }
 
+/* A host that boots quickly can be back in the group before the CIB shows anything of its fencing. */
+static gboolean awaits_fencing(const HaView *view, const HaFailover *failover)
+{
+    return failover->booted_s && view->now_unix_ms - failover->declared_ms <= OLD_SUSPICION_MS &&
+           any_vm_lost(view, failover) &&
+           (!booted_s(ha_view_report(view, failover->node)) || has_rebooted(view, failover));
+}
+
 static void watch_node(HaCore *core, const HaConfigNode *node, GPtrArray *effects)
 {
     const HaView *view = core->view;
@@ -542,7 +550,7 @@ static void watch_node(HaCore *core, const HaConfigNode *node, GPtrArray *effect
     if (!failover)
         return;
     gboolean member = has_member(view->members, node->node_id);
-    if (!failover->confirmed && member && node->state == HA_NODE_ONLINE) {
+    if (!failover->confirmed && member && node->state == HA_NODE_ONLINE && !awaits_fencing(view, failover)) {
         ha_failovers_drop(core->failovers, failover);
         return;
     }

@@ -1,6 +1,7 @@
 #!/bin/bash
 # A host's file server stops answering while a guest writes to it. The VM is a critical problem with an event, is not
 # migrated live, and runs elsewhere within its delay, the fencing and 10 s.
+# With the argument `leader`, that host is the leader, and its successor has to report the fencing.
 # shellcheck source=tests/lab/cases/storage_hangs_lib.sh
 source "$(dirname "$0")/storage_hangs_lib.sh"
 
@@ -12,8 +13,8 @@ is_fenced() { (($(fencings) > fenced_before)); }
 
 begin
 add_guest writer --disk nas
-host=$(leader) # its successor has to report the fencing
-[[ $(vm_node writer) == "$host" ]] || expect 0 hactl migrate writer --to "$host"
+[[ ${1-} != leader || $(vm_node writer) == "$(leader)" ]] || expect 0 hactl migrate writer --to "$(leader)"
+host=$(vm_node writer)
 ADMIN=$(other_than "$host")
 fenced_before=$(fencings)
 mark_ticks
@@ -45,7 +46,7 @@ events_since "$FIRST_EVENT" | jq -e 'any(.[]; (.text // "") | test("pools? lost:
 said "disk I/O is hanging: $host has lost access to pool file:/srv/vms" >/dev/null || fail "no event says that writer hangs"
 
 fencing_is_reported() { events_since "$FIRST_EVENT" | jq -e --arg host "$host" 'any(.[]; .kind == "node-fenced" and .node == $host)'; }
-until_true 60 "an event reports the fencing" fencing_is_reported
+[[ ${1-} != leader ]] || until_true 60 "an event reports the fencing" fencing_is_reported
 ! events_since "$FIRST_EVENT" | jq -e 'any(.[]; .kind == "move-failed")' >/dev/null || fail "the restart is said to have failed"
 
 lab heal

@@ -448,11 +448,12 @@ static void a_host_that_has_rebooted_did_not_just_return(void **state)
 static void a_fenced_host_may_be_back_before_its_fencing_is_seen(void **state)
 {
     Scene scene = scene_new();
+    node3_reports_boot(&scene, 500);
     members(&scene, 0x6);
-    node_is(&scene, "node3", HA_NODE_UNCLEAN);
-    look(&scene, TRUE);
     scene.now_ms += 3000;
     members(&scene, 0xe);
+    node3_reports_boot(&scene, 700);
+    look(&scene, TRUE);
     fenced(&scene);
     fixture_node(scene.world, "node3")->down = TRUE;
     look(&scene, TRUE);
