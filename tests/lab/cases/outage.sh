@@ -42,6 +42,7 @@ say "all hosts were alone for over 15 s, and have joined again one after another
 arrived() { on node1 virsh domstate vm2 | grep -q running; }
 forgotten() { ! on node3 crm_resource --locate -r vm2 | grep -q node3; }
 execd() { on node1 sh -c "kill -$1 \$(pidof pacemaker-execd)"; }
+is_idle() { on "$1" crmadmin --status "$1" | grep -q S_IDLE; } # crm_resource --wait would wait for the start that is pending on node1
 [[ $(vm_node vm2) == node3 ]] || expect 0 hactl migrate vm2 --to node3
 mark_ticks
 expect 0 hactl migrate vm2 --to node1 --wait=no
@@ -50,7 +51,7 @@ execd STOP
 until_true 60 "vm2 has left node3" arrived
 until_true 60 "Pacemaker has seen that" forgotten
 part execd CONT # after half a minute, pacemakerd would kill it
-for host in $(hosts); do until_true 120 "the side of $host has acted" on "$host" crm_resource --wait --timeout 30s; done
+for host in $(hosts); do until_true 120 "the side of $host has acted" is_idle "$host"; done
 join
 say "a VM that had just moved was neither restarted nor started beside its running copy"
 
