@@ -83,7 +83,7 @@ expect 0 on node2 sh -ec 'cd /etc/corosync/qdevice/net; certutil -d nssdb -D -n 
     certutil -d /root/old-key -L -a -n "QNet CA" | certutil -d nssdb -A -a -t CT,c,c -n "QNet CA"'
 since=$EPOCHSECONDS
 on node2 systemctl start corosync-qdevice
-until_true 60 "the server refuses the old key" on witness sh -c "journalctl -u corosync-qnetd --since @$since | grep -i certificate"
+until_true 60 "the server refuses the old key" on witness sh -c "journalctl -u corosync-qnetd --since @$since | grep -i 'Disconnecting client.*cert'"
 on node2 systemctl stop corosync-qdevice
 swap_key
 [[ $(all_losses) == "$before" ]] || fail "replacing the key cost the quorum"
