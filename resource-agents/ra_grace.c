@@ -35,7 +35,7 @@ guint ra_grace_counted(RaGrace *grace, gboolean quorate, gint64 now_ms)
 
     grace->quorate = quorate;
     grace->joined &= !quorate; /* the vote of a quorum device may follow */
-    if (!any_missing(grace))
+    if (!any_missing(grace) || grace->sbd)
         grace->until_ms = MIN(grace->until_ms, now_ms);
     else if (regained && (!grace->until_ms || now_ms >= grace->until_ms + RA_GRACE_REST_MS))
         grace->until_ms = now_ms + RA_GRACE_MS;

@@ -22,6 +22,7 @@ typedef struct {
     guint32 missing[RA_GRACE_HOSTS]; /* the hosts that have left, and are not back; 0: a free slot */
     gboolean joined;                 /* one of them has returned since the last count with quorum */
     gboolean quorate;
+    gboolean sbd;    /* set by the caller: it resets the host unless the controller soon records that quorum is back */
     gint64 until_ms; /* of the latest pause */
 } RaGrace;
 

@@ -11,11 +11,12 @@
 #include <glib/gstdio.h>
 #include <signal.h>
 
-#define PAUSED ST_RUN "/controller-paused" /* its process ID */
+#define LOOKUP_AGAIN_MS 1000
 
 typedef struct {
     RaGrace grace;
-    guint controller; /* found while quorum is lost, so that no time is spent later; 0: none may be paused */
+    guint controller; /* found while quorum is lost, so that no time is spent later; 0: unknown */
+    guint lookup;     /* the timer that looks for it again */
     guint timer;      /* during a pause */
 } Watch;
 
@@ -33,11 +34,11 @@ static gboolean signal_controller(guint pid, int number)
 
 void ra_pause_end(void)
 {
-    g_autofree char *pid = st_file_read(PAUSED);
+    g_autofree char *pid = st_file_read(ST_CONTROLLER_PAUSED);
 
     if (pid && signal_controller((guint)g_ascii_strtoull(pid, NULL, 10), SIGCONT))
         g_printerr("pacemaker-controld continues\n");
-    (void)g_unlink(PAUSED);
+    (void)g_unlink(ST_CONTROLLER_PAUSED);
 }
 
 static gboolean on_over(gpointer data)
@@ -53,22 +54,30 @@ static void begin(Watch *watch, guint pause_ms)
     g_autoptr(GError) error = NULL;
 
     watch->timer = g_timeout_add(pause_ms, on_over, watch);
-    if (!g_file_set_contents(PAUSED, pid, -1, &error))
+    if (!g_file_set_contents(ST_CONTROLLER_PAUSED, pid, -1, &error))
         g_printerr("%s\n", error->message);
     else if (signal_controller(watch->controller, SIGSTOP))
         g_printerr("quorum is back, but not every host; pausing pacemaker-controld for up to %u ms\n", pause_ms);
 }
 
-static void find_controller(Watch *watch)
+/* corosync does not answer while it forms a membership. */
+static gboolean find_controller(gpointer data)
 {
+    Watch *watch = data;
+
+    watch->lookup = 0;
+    if (watch->grace.quorate || watch->timer)
+        return G_SOURCE_REMOVE;
     g_autoptr(GArray) sbd = su_sbd_processes("");
     g_autoptr(GHashTable) controllers = ra_daemons_read(RA_DAEMONS_CONTROLLERS);
     guint pid = GPOINTER_TO_UINT(g_hash_table_lookup(controllers, GUINT_TO_POINTER(ra_daemons_self_id())));
 
-    if (sbd->len)
-        watch->controller = 0;
-    else if (pid) /* corosync does not answer while it forms a membership */
+    watch->grace.sbd = sbd->len > 0;
+    if (pid)
         watch->controller = pid;
+    else
+        watch->lookup = g_timeout_add(LOOKUP_AGAIN_MS, find_controller, watch);
+    return G_SOURCE_REMOVE;
 }
 
 static void on_member(guint32 node_id, gboolean member, gpointer data)
@@ -86,7 +95,7 @@ static void on_counted(gboolean quorate, gpointer data)
     } else if (!pause_ms && watch->timer) {
         g_source_remove(watch->timer);
         on_over(watch);
-    } else if (!quorate && !watch->timer) {
+    } else if (!watch->lookup) {
         find_controller(watch);
     }
 }

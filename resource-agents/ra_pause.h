@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_pause - pauses this host's pacemaker-controld when ra_grace.h says so. Not while sbd runs, which resets the host
- * unless the controller soon records that quorum is back. */
+/* ra_pause - pauses this host's pacemaker-controld when ra_grace.h says so. */
 #pragma once
 
 /** ra_pause_watch - on the default main context, for the life of the process. */

@@ -37,6 +37,7 @@ ROW(ST_PLACES_CURRENT, ST_RUN, "places-current", "hactld", "agent", "expires unl
 ROW(ST_LOCKS_WATCHED, ST_RUN, "locks-watched", "hactld", "agent", "expires unless refreshed")
 ROW(ST_LEASES, ST_RUN, "leases", "hactld", "agent", "one failover")
 ROW(ST_DEPARTURES, ST_RUN, "departures", "hactl-guard", "agent", "until replaced")
+ROW(ST_CONTROLLER_PAUSED, ST_RUN, "controller-paused", "hactl-guard", "hactl-guard", "one pause")
 ROW(ST_BACKLOG, ST_RUN, "backlog", "hactl-guard", "agent, hactl", "expires unless refreshed")
 ROW(ST_LOGINS, ST_RUN, "logins-rejected", "hactld, hactl", "hactld", "until the login changes")
 ROW(ST_CANCEL, ST_RUN, "cancel", "hactld", "agent", "one migration")

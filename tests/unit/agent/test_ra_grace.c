@@ -53,9 +53,18 @@ static void a_flapping_link_does_not_prolong_the_pause(void **state)
     assert_int_equal(change(&grace, 2, TRUE, TRUE, 1000 + RA_GRACE_MS + RA_GRACE_REST_MS), RA_GRACE_MS);
 }
 
+static void there_is_no_pause_with_sbd(void **state)
+{
+    RaGrace grace = left_alone();
+
+    grace.sbd = TRUE;
+    assert_int_equal(change(&grace, 2, TRUE, TRUE, 1000), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(there_is_no_pause_with_sbd),
         cmocka_unit_test(the_pause_ends_when_the_last_host_is_back),
         cmocka_unit_test(the_vote_of_a_quorum_device_alone_delays_nothing),
         cmocka_unit_test(a_flapping_link_does_not_prolong_the_pause),
