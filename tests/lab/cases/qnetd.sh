@@ -48,6 +48,7 @@ on node2 mv /usr/sbin/corosync-qdevice-net-certutil /root/
 refused 5 "corosync-qdevice is not installed on node2" add witness
 on node2 mv /root/corosync-qdevice-net-certutil /usr/sbin/
 on witness systemctl stop ssh
+on witness rm -r /etc/corosync/qnetd/nssdb # the script creates it
 refused 5 "without ssh, save the output" add witness
 hactl quorum server add witness --script | on witness sh | on node1 sh -c 'cat >/root/reply'
 expect 0 hactl quorum server add witness --reply /root/reply --dry-run
