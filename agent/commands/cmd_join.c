@@ -8,6 +8,7 @@
 #include "agent/job/setup/cli_pki.h"
 #include "agent/job/setup/cli_server.h"
 #include "agent/job/setup/cli_setup.h"
+#include "agent/job/setup/cli_watchdog_host.h"
 #include "agent/core/model/ha_types.h"
 
 #include <stdio.h>
@@ -107,6 +108,8 @@ static gboolean join(const CliRun *run, const char *host, GError **error)
     if (!invitation)
         return FALSE;
     compare_clocks(invitation, host);
+    if (!run->options.allow_softdog && !cli_watchdog_host_check_softdog(invitation->sbd, error))
+        return FALSE;
     if (!cli_join_take(invitation, NULL, NULL, &started, error))
         return FALSE;
     if (!started || !run->options.wait) {
@@ -150,6 +153,8 @@ const CliVerb cmd_verb_join = {
              "is already a member it repairs what is missing.",
     .options =
         (const CliOption[]){
+            {"allow-softdog", CLI_VALUE_FLAG, CLI_AT(allow_softdog), NULL,
+                "Join a cluster with watchdog fencing although this host has no hardware watchdog"},
             CLI_WAIT,
             CLI_TIMEOUT("Stop waiting for quorum after this time"),
             {0},

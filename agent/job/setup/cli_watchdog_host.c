@@ -356,6 +356,21 @@ static gboolean check_disk(const char *disks, GError **error)
     return TRUE;
 }
 
+/* A host whose sbd is enabled was accepted before. Other obstacles are for cli_watchdog_host_join() to report. */
+gboolean cli_watchdog_host_check_softdog(const char *settings, GError **error)
+{
+    if (!settings || su_service_is("active", "pacemaker.service"))
+        return TRUE;
+    g_autoptr(SuSbd) sbd = su_sbd_read("");
+    g_auto(Choice) choice = {0};
+    if ((sbd->installed && sbd->enabled && sbd->ours) || !choose(&choice, NULL) || !choice.softdog)
+        return TRUE;
+    return refuse(error,
+        "the cluster uses watchdog fencing, but this host has no hardware watchdog, so its VMs could run twice after "
+        "its kernel has hung; enable the watchdog in its firmware, or add --allow-softdog if its BMC will fence it or "
+        "you accept that risk");
+}
+
 gboolean cli_watchdog_host_join(const char *text, GError **error)
 {
     g_auto(SuSbdSettings) settings = {0};

@@ -38,6 +38,9 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(CliWatchdogHost, cli_watchdog_host_free)
 /** cli_watchdog_host_settings - for an invitation. Returns: (transfer full); NULL unless sbd is running here. */
 char *cli_watchdog_host_settings(void);
 
+/** cli_watchdog_host_check_softdog - refuse a new host whose sbd would use softdog. @settings: nullable, as above. */
+gboolean cli_watchdog_host_check_softdog(const char *settings, GError **error);
+
 /** cli_watchdog_host_join - install, configure and enable sbd, before corosync starts. @settings: nullable, as above.
  */
 gboolean cli_watchdog_host_join(const char *settings, GError **error);

@@ -138,6 +138,10 @@ part_watchdog_join() {
     ADMIN=$FROM
     expect 0 hactl drain "$TO"
     expect 0 on "$TO" sh -c 'systemctl stop pacemaker && systemctl stop corosync && apt-get -qq purge -y sbd && rm -r /etc/systemd/system/sbd.service.d'
+    expect 0 on "$TO" modprobe --remove --all i6300esb iTCO_wdt
+    expect 5 on "$TO" hactl join "$FROM" --wait=no
+    expect_err 'no hardware watchdog'
+    expect 0 on "$TO" modprobe i6300esb
     expect 0 on "$TO" hactl join "$FROM" --wait=no
     expect_out 'enabled: sbd'
     until_true 600 "$TO is back" hactl_ready
