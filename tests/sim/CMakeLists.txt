@@ -1,7 +1,7 @@
 # The simulator (agent/sim) tested, and the core by it.
 
 # The fake scheduler and the real one plan the same, on what the real adapter writes.
-add_executable(test_contract contract/test_contract.c contract/contract_cib.c)
+add_executable(test_contract contract/test_contract.c contract/contract_cib.c contract/contract_compare.c)
 target_link_libraries(test_contract PRIVATE ha_sim ha_io PkgConfig::CMOCKA PkgConfig::LIBXML)
 target_compile_definitions(test_contract PRIVATE HA_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 add_test(NAME sim.contract COMMAND test_contract)

@@ -20,6 +20,7 @@
  */
 #include "tests/lab/guest/ha_tiny_fill.h"
 #include "tests/lab/guest/ha_tiny_net.h"
+#include "tests/lab/guest/ha_tiny_port.h"
 #include "tests/lab/ticks/ha_tick.h"
 
 #include <stdbool.h>
@@ -182,45 +183,6 @@ static struct disk disks[DISKS_MAX];
 static unsigned n_disks;
 static uint32_t beat_ms = HA_TICK_INTERVAL_MS;
 
-static void out8(uint16_t port, uint8_t value)
-{
-    __asm__ volatile("outb %0, %1" : : "a"(value), "Nd"(port));
-}
-
-static void out16(uint16_t port, uint16_t value)
-{
-    __asm__ volatile("outw %0, %1" : : "a"(value), "Nd"(port));
-}
-
-static void out32(uint16_t port, uint32_t value)
-{
-    __asm__ volatile("outl %0, %1" : : "a"(value), "Nd"(port));
-}
-
-static uint8_t in8(uint16_t port)
-{
-    uint8_t value;
-
-    __asm__ volatile("inb %1, %0" : "=a"(value) : "Nd"(port));
-    return value;
-}
-
-static uint16_t in16(uint16_t port)
-{
-    uint16_t value;
-
-    __asm__ volatile("inw %1, %0" : "=a"(value) : "Nd"(port));
-    return value;
-}
-
-static uint32_t in32(uint16_t port)
-{
-    uint32_t value;
-
-    __asm__ volatile("inl %1, %0" : "=a"(value) : "Nd"(port));
-    return value;
-}
-
 static void say(const char *text)
 {
     for (; *text; text++) {
@@ -268,14 +230,9 @@ static bool read_address(const char *text, uint8_t ret_address[4])
     return text != NULL;
 }
 
-static uint32_t pci_address(unsigned slot, unsigned offset)
-{
-    return 0x80000000U | (slot << 11U) | offset;
-}
-
 static uint32_t pci_read(unsigned slot, unsigned offset)
 {
-    out32(PCI_ADDRESS, pci_address(slot, offset));
+    out32(PCI_ADDRESS, 0x80000000U | (slot << 11U) | offset);
     return in32(PCI_DATA);
 }
 

@@ -2,6 +2,8 @@
 /* Registers: Virtual I/O Device (VIRTIO) 1.1, sections 2.6, 4.1.4 and 5.1. */
 #include "tests/lab/guest/ha_tiny_net.h"
 
+#include "tests/lab/guest/ha_tiny_port.h"
+
 #include <stddef.h>
 
 #define PCI_ADDRESS 0xcf8U
@@ -53,16 +55,13 @@ static volatile uint16_t *doorbell;
 
 static void pci_select(uint32_t function, uint32_t offset)
 {
-    __asm__ volatile("outl %0, %1" : : "a"(0x80000000U | function << 8U | offset), "Nd"((uint16_t)PCI_ADDRESS));
+    out32(PCI_ADDRESS, 0x80000000U | function << 8U | offset);
 }
 
 static uint32_t pci_read(uint32_t function, uint32_t offset)
 {
-    uint32_t value;
-
     pci_select(function, offset);
-    __asm__ volatile("inl %1, %0" : "=a"(value) : "Nd"((uint16_t)PCI_DATA));
-    return value;
+    return in32(PCI_DATA);
 }
 
 /* Returns: the offset of the capability that describes the region, or 0. */
@@ -95,7 +94,7 @@ static void start(uint32_t function, uint8_t ret_mac[6])
     uint32_t stride = pci_read(function, find_capability(function, REGION_NOTIFY) + 16U);
 
     pci_select(function, PCI_COMMAND);
-    __asm__ volatile("outl %0, %1" : : "a"(PCI_MEMORY_AND_BUS_MASTER), "Nd"((uint16_t)PCI_DATA));
+    out32(PCI_DATA, PCI_MEMORY_AND_BUS_MASTER);
     common->status = 0;
     common->status = STATUS_DRIVER;
     common->driver_feature_select = 0;

@@ -89,7 +89,7 @@ static void the_catalogue_has_the_ids_of_the_checks(void **state)
     for (guint i = 0; i < G_N_ELEMENTS(lists); i++)
         for (guint j = 0; j < lists[i]->len; j++)
             if (!ha_problem_find(lists[i]->pdata[j], NULL))
-                fail_msg("ha_problem.c has no entry for %s", (char *)lists[i]->pdata[j]);
+                fail_msg("ha_problem*.c has no entry for %s", (char *)lists[i]->pdata[j]);
 
     g_autofree const char **ids = cli_problem_help_ids();
     for (const char **id = ids; *id; id++) {
@@ -98,7 +98,7 @@ static void the_catalogue_has_the_ids_of_the_checks(void **state)
                       (has(check, *id) || has(periodic, *id) ? HA_SHOWN_CHECK : 0);
         guint optional = has(periodic, *id) ? problem->shown & HA_SHOWN_STATUS : 0; /* unless it has only notes */
         if (!shown || problem->shown != (shown | optional) || has(periodic, *id) != (problem->every_s > 0))
-            fail_msg("%s is not reported where ha_problem.c says", *id);
+            fail_msg("%s is not reported where ha_problem*.c says", *id);
         assert_false(g_strv_contains(id + 1, *id));
         assert_true(*problem->title && g_str_has_suffix(problem->explanation, "."));
     }
@@ -118,7 +118,7 @@ static void every_marked_command_parses(void **state)
 
 static void explanations_name_real_commands(void **state)
 {
-    g_autofree char *code = sources("core/model/ha_problem.c");
+    g_autofree char *code = sources("core/model/ha_problem*.c");
     g_autoptr(GPtrArray) commands = matches("'hactl ([^']*)'", code);
     assert_true(commands->len > 40);
     for (guint i = 0; i < commands->len; i++) {

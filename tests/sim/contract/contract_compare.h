@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* contract_compare - asks the fake Pacemaker and crm_simulate what they would do next with each VM. */
+#pragma once
+
+#include "agent/sim/sim_world.h"
+
+/** contract_compare - prints each difference after @what. Returns: their number. */
+guint contract_compare(const Sim *sim, const char *what);
