@@ -7,6 +7,7 @@ source "$(dirname "$0")/storage_hangs_lib.sh"
 VMS=(vm1) # on NBD
 is_well() { ! hangs "$1" && hosts_reach_pools; }
 lost_for() { (($(lab ticks now) - lost_ms >= $1 * 1000)); } # SECONDS
+refused_because() { [[ $(hactl migrate writer --check 2>&1 | tr -s '\n ' ' ') == *"$1"* ]]; }
 assert_untouched() {
     local vm
     assert_once
@@ -32,9 +33,17 @@ say "lost for all hosts: nothing was stopped"
 
 expect 0 hactl group create patient on_storage_loss=wait storage_loss_delay_s=20
 expect 0 hactl group add patient writer vm1
+ADMIN=$(leader)
+host=$(other_than "$ADMIN")
+[[ $(vm_node writer) == "$host" ]] || expect 0 hactl migrate writer --to "$host"
 anew
-lab cut "$(vm_node writer)" storage
+lab cut "$host" storage
 until_true 90 "it is said that writer waits" said "file:/srv/vms: the VM is waiting for it (its group has on_storage_loss=wait)"
+until_true 60 "a migration is refused" refused_because "its disk I/O is hanging"
+on "$host" systemctl kill --kill-whom=main --signal=STOP hactld
+until_true 60 "it stays refused without reports" refused_because "run 'systemctl restart hactld' on that host"
+expect 0 on "$host" systemctl restart hactld
+until_true 90 "the host reports the hang again" refused_because "its disk I/O is hanging"
 lab heal
 until_true 180 "writer goes on" is_well writer
 assert_untouched writer vm1
