@@ -78,7 +78,7 @@ static char *real_next(xmlDoc *answer, const char *vm)
 
 /* ---- the fake ---- */
 
-static char *fake_next(const Sim *sim, const guint *chosen, guint index)
+char *contract_fake_next(const Sim *sim, const guint *chosen, guint index)
 {
     const SimVm *vm = &sim->vms[index];
     SimNext next = sim_schedule_next(sim, vm, chosen[index]);
@@ -109,7 +109,7 @@ guint contract_compare(const Sim *sim, const char *what)
     sim_schedule(sim, NULL, chosen);
     for (guint i = 0; i < sim->n_vms; i++) {
         g_autofree char *real = real_next(answer, sim->vms[i].name);
-        g_autofree char *fake = fake_next(sim, chosen, i);
+        g_autofree char *fake = contract_fake_next(sim, chosen, i);
         if (strcmp(real, fake) == 0)
             continue;
         print_message("%s: %s: Pacemaker says \"%s\", the fake \"%s\"\n", what, sim->vms[i].name, real, fake);

@@ -401,7 +401,7 @@ static void named(void **state)
         guint chosen[SIM_VMS_MAX];
         rows[i].make(sim);
         sim_schedule(sim, NULL, chosen);
-        g_autofree char *fake = fake_next(sim, chosen, 0);
+        g_autofree char *fake = contract_fake_next(sim, chosen, 0);
         if (rows[i].vm1 && strcmp(fake, rows[i].vm1) != 0) {
             print_message("%s: the fake says \"%s\", not \"%s\"\n", rows[i].what, fake, rows[i].vm1);
             differences++;
