@@ -77,10 +77,11 @@ support_save() {
 is_current() { [[ ${AT_COMMIT[$1]-} == "$COMMIT" ]]; }
 is_broken() { is_current "$1" && [[ ${NOTE[$1]} == 'broken: '* ]]; }
 
-record_wants() { # new|any|unpassed JOB
+record_wants() { # new|any|unpassed|since JOB
     case $1 in
         new) ! is_current "$2" ;;
         unpassed) [[ ${RESULT[$2]-} != passed* ]] ;;
+        since) [[ ${RESULT[$2]-} != passed* ]] || ! git merge-base --is-ancestor "$SINCE" "${AT_COMMIT[$2]}" 2>/dev/null ;;
     esac
 }
 
