@@ -81,6 +81,7 @@ if [[ ${1-} == --cloud ]]; then
     FOR_THE_LAB+='; s/node3=[0-9.]*/& --token 5s/' # the emulated guest takes both cores
     patience=15
     image=$(lab guest cloud)
+    mount -o remount,size=24g "${WHOLE%/*}/disk" # for the page's disk of 20 GiB, which stays sparse
     serve_dhcp
 else
     FOR_THE_LAB+='; s/20G --memory 2G/1G --memory 128M --vcpu 1/'
