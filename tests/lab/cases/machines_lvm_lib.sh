@@ -192,12 +192,12 @@ lvm_await_mark() { # ASKED HOLDER: it is held for seconds only, so a host polls
         fail "$2 never took the lock"
 }
 
-# A command is killed while it has the lock and an unfinished volume. Another host takes over, and removes the volume.
+# A command and its worker are killed while they have the lock and an unfinished volume. Another host takes over, and removes the volume.
 part_lvm_kill() {
     begin lv1
     expect 0 lvm_add_spare spare
     expect 0 on "$FROM" sh -c 'hactl vm disk add spare 8M --pool san & until ls /dev/hactl-pool-san/hactl-unfinished-*; do
-        kill -0 $! || exit; sleep 0.1; done 2>/dev/null; kill -KILL $!'
+        kill -0 $! || exit; sleep 0.1; done 2>/dev/null; kill -KILL $(pgrep -P $!) $!'
     lvm_is_held_by "$TO" "$FROM" || fail "the killed command does not hold the lock: $(lvm_mark "$TO")"
     until_true 120 "$TO has added a disk" hactl vm disk add spare 8M --pool san # the VM's hold ends with the next report
     expect 0 lvm_volumes 'all(.volumes[]; .path | test("unfinished") | not)'
