@@ -32,6 +32,7 @@ static struct {
     gint64 clock_s; /* what the cluster's clock is ahead of this host's */
     struct timespec daemon_started, daemon_awaited;
     gboolean daemon_missed; /* it was awaited in vain */
+    GStrv reserved; /* nullable: the files that other jobs could delete when this one began */
     HaJob *job;             /* NULL until it has begun */
 } own;
 
@@ -169,6 +170,11 @@ gboolean job_file(const HaJobFile *file, GError **error)
     return !own.job || publish(error);
 }
 
+gboolean job_path_is_reserved(const char *path)
+{
+    return own.reserved && g_strv_contains((const char *const *)own.reserved, path);
+}
+
 gboolean job_keep_files(GError **error)
 {
     for (guint i = 0; own.job && i < own.job->files->len; i++)
@@ -293,6 +299,19 @@ static void leave_terminal(guint flags)
         cli_screen_log(own.log_fd);
 }
 
+static GStrv reserved_paths(const Hactl__View *view)
+{
+    g_autoptr(GStrvBuilder) paths = g_strv_builder_new();
+    for (gsize i = 0; i < view->n_jobs; i++) {
+        const Hactl__Job *job = view->jobs[i];
+        gboolean open = job->state == HA_JOB_RUNNING || job->state == HA_JOB_INTERRUPTED;
+        for (gsize j = 0; open && j < job->n_files; j++)
+            if (job->files[j]->disposable)
+                g_strv_builder_add(paths, job->files[j]->path);
+    }
+    return g_strv_builder_end(paths);
+}
+
 gboolean job_begin(const JobSpec *spec, GError **error)
 {
     if (own.job)
@@ -312,6 +331,7 @@ gboolean job_begin(const JobSpec *spec, GError **error)
     if (!lock_log(job->id, error))
         return FALSE;
     own.job = g_steal_pointer(&job);
+    own.reserved = reserved_paths(result->view);
     leave_terminal(spec->flags);
     cli_client_await_restarts(await_daemon);
     if (own.forked)

@@ -158,11 +158,11 @@ static CliLvmChange *finish(Space *space, GError **error)
 
 /* ---- creating ---- */
 
-static char *free_name(const CliLvmGroup *group, const char *vm, const char *label)
+static char *free_name(const CliLvmGroup *group, const char *pool, const char *vm, const char *label)
 {
     for (guint attempt = 1;; attempt++) {
-        g_autofree char *name = ha_lvm_volume_name(vm, label, attempt);
-        if (!cli_lvm_group_find(group, name))
+        g_autofree char *name = ha_lvm_volume_name(vm, label, attempt), *path = ha_lvm_path(pool, name);
+        if (!cli_lvm_group_find(group, name) && !job_path_is_reserved(path))
             return g_steal_pointer(&name);
     }
 }
@@ -180,7 +180,7 @@ char *cli_lvm_volume_create(const char *title, const HaPoolSpec *pool, const cha
     change = finish(&space, error);
     if (!change)
         return NULL;
-    g_autofree char *name = free_name(change->group, vm, label), *path = ha_lvm_path(pool->name, name);
+    g_autofree char *name = free_name(change->group, pool->name, vm, label), *path = ha_lvm_path(pool->name, name);
     char *uuid = cli_lvm_group_find(change->group, space.name)->uuid;
     if (!job_file(&(HaJobFile){path, uuid, .disposable = TRUE}, error) ||
         !cli_lvm_change_run(

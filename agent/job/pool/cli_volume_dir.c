@@ -32,6 +32,12 @@ static char *identity_of(const struct stat *file)
     return g_strdup_printf("%" G_GUINT64_FORMAT, (guint64)file->st_ino);
 }
 
+char *cli_volume_file_identity(const char *path)
+{
+    struct stat file;
+    return io_user_stat(path, &file) == 0 && S_ISREG(file.st_mode) ? identity_of(&file) : NULL;
+}
+
 static gboolean remove_file(const HaPoolSpec *pool, const char *path, const char *identity, GError **error)
 {
     struct stat file;
@@ -63,7 +69,7 @@ static gboolean claim_name(CliVolume *volume, const char *vm, const char *label,
     for (guint number = 1; number <= NAMES_MAX; number++) {
         g_autofree char *path = path_of(volume->pool, vm, label, number, iso);
         struct stat file;
-        if (io_user_stat(path, &file) == 0)
+        if (job_path_is_reserved(path) || io_user_stat(path, &file) == 0)
             continue;
         if (!job_file(&(HaJobFile){.path = path}, error))
             return FALSE;

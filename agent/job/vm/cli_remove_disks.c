@@ -233,9 +233,11 @@ static gboolean check_unchanged(const CliVmHold *hold, GBytes *xml, GError **err
 static gboolean record_volumes(const GPtrArray *removals, gboolean disposable, GError **error)
 {
     g_auto(GStrv) paths = doomed(removals);
-    for (char **path = paths; *path; path++)
-        if (!job_file(&(HaJobFile){*path, .disposable = disposable}, error))
+    for (char **path = paths; *path; path++) {
+        g_autofree char *identity = cli_volume_file_identity(*path);
+        if (!job_file(&(HaJobFile){*path, identity, .disposable = disposable}, error))
             return FALSE;
+    }
     return TRUE;
 }
 

@@ -97,6 +97,23 @@ add_writer node1 taker "$(disk_xml "$FILE" qcow2 vda)" --stopped
 expect 0 hactl job cancel "$id" <<<"$id"
 expect_out "kept $FILE: it is used by VM taker"
 
+say "the cleanup of a removal spares later disks of the same name"
+small=(--disk 1M --pool commands --memory 64M --vcpu 1 --network none --stopped)
+expect 0 hactl vm create again "${small[@]}"
+job_start "removal$$" 4 hactl vm remove again --remove-disks --yes
+until_true 60 "the VM is removed" job_pid "removal$$"
+kill_worker "removal$$"
+id=$(job_of "removal$$" .id) FILE=$(job_of "removal$$" '.files[] | select(.disposable) | .path')
+on node1 mv "$FILE" "$FILE.own"
+put_decoy node1 "$FILE"
+expect 5 hactl job cancel "$id" --yes
+assert_decoy node1 "$FILE"
+on node1 rm "$FILE" "$FILE.own"
+expect 0 hactl vm create again "${small[@]}"
+expect 0 hactl vm remove again
+expect 0 hactl job cancel "$id" --yes
+expect 0 on node1 test -s "${FILE%.qcow2}-2.qcow2"
+
 say "jobs on one pool exclude each other, and the repeated command resolves an interrupted one"
 job_start "pool$$" 2 hactl pool add commands --dir "$DIR/a"
 until_true 60 "the job stands" job_pid "pool$$"
