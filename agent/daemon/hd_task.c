@@ -9,11 +9,13 @@
 #include <string.h>
 
 #define EXIT_FAILED 1
+#define EXIT_TIMEOUT 10
 #define ERROR_PREFIX "hactl: "
 
 typedef struct {
-    guint64 id;
+    WireTask *task;
     IoControlClient *client;
+    gboolean lost; /* its host has been unclean */
 } Waiting;
 
 /* The client decides how long it waits. Unlike a request, a task does not depend on the leader. */
@@ -70,7 +72,7 @@ static void take_result(HdDaemon *daemon, guint32 from, WireCast *cast)
     GArray *waiting = daemon->own.task->waiting;
     for (guint i = 0; i < waiting->len; i++) {
         const Waiting one = g_array_index(waiting, Waiting, i);
-        if (one.id != cast->task->id)
+        if (one.task->id != cast->task->id)
             continue;
         g_array_remove_index(waiting, i);
         hd_send_last(one.client, wire_task_result_build(cast->task));
@@ -89,10 +91,34 @@ static void call_task(HdDaemon *daemon, IoControlClient *client, WireCall *call)
         hd_answer_now(client, HA_ANSWER_REFUSED, why);
         return;
     }
-    Waiting one = {hd_new_id(), client};
-    call->task->id = one.id;
+    Waiting one = {g_steal_pointer(&call->task), client, FALSE};
+    one.task->id = hd_new_id();
     g_array_append_val(daemon->own.task->waiting, one);
-    hd_cast(daemon, wire_cast_task(WIRE_CAST_TASK, call->task));
+    hd_cast(daemon, wire_cast_task(WIRE_CAST_TASK, one.task));
+}
+
+/* A host that is only cut off may still be at work, so the wait ends with its fencing. */
+static void config_changed(HdDaemon *daemon)
+{
+    const HaView *view = ha_core_view(daemon->core);
+    GArray *waiting = daemon->own.task->waiting;
+    for (guint i = 0; view->config && i < waiting->len;) {
+        Waiting *one = &g_array_index(waiting, Waiting, i);
+        const HaConfigNode *node = ha_config_find_node(view->config, one->task->node);
+        one->lost |= node && node->state == HA_NODE_UNCLEAN;
+        if (!one->lost || !node || node->state != HA_NODE_OFFLINE || ha_view_report(view, one->task->node)) {
+            i++;
+            continue;
+        }
+        WireTask result = *one->task;
+        result.exit_code = EXIT_TIMEOUT;
+        result.text = (char *)"the host failed during this step; check it with 'hactl status', then run the same "
+                              "command again";
+        IoControlClient *client = one->client;
+        GBytes *answer = wire_task_result_build(&result);
+        g_array_remove_index(waiting, i);
+        hd_send_last(client, answer);
+    }
 }
 
 static void client_gone(HdDaemon *daemon, IoControlClient *client)
@@ -108,9 +134,15 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
     g_ptr_array_add(report->facts, ha_fact_new(WIRE_TASK_FACT, "", NULL, 1));
 }
 
+static void waiting_clear(gpointer data)
+{
+    wire_task_free(((Waiting *)data)->task);
+}
+
 static void start(HdDaemon *daemon)
 {
     daemon->own.task->waiting = g_array_new(FALSE, FALSE, sizeof(Waiting));
+    g_array_set_clear_func(daemon->own.task->waiting, waiting_clear);
 }
 
 static void stop(HdDaemon *daemon)
@@ -123,6 +155,7 @@ const HdPart hd_part_task = {
     .start = start,
     .stop = stop,
     .fill_report = fill_report,
+    .config_changed = config_changed,
     .client_gone = client_gone,
     .casts = {{WIRE_CAST_TASK, take_task}, {WIRE_CAST_TASK_RESULT, take_result}},
     .calls = {{HACTL__CALL_KIND__CALL_TASK, call_task}},

@@ -32,7 +32,7 @@ static struct {
     gint64 clock_s; /* what the cluster's clock is ahead of this host's */
     struct timespec daemon_started, daemon_awaited;
     gboolean daemon_missed; /* it was awaited in vain */
-    GStrv reserved; /* nullable: the files that other jobs could delete when this one began */
+    GStrv reserved;         /* nullable: the files that other jobs could delete when this one began */
     HaJob *job;             /* NULL until it has begun */
 } own;
 
