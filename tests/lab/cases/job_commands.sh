@@ -98,8 +98,11 @@ expect 0 hactl job cancel "$id" <<<"$id"
 expect_out "kept $FILE: it is used by VM taker"
 
 say "the cleanup of a removal spares later disks of the same name"
-small=(--disk 1M --pool commands --memory 64M --vcpu 1 --network none --stopped)
-expect 0 hactl vm create again "${small[@]}"
+add_again() {
+    add_writer node1 again '' --stopped
+    expect 0 hactl vm disk add again 1M --pool commands
+}
+add_again
 job_start "removal$$" 4 hactl vm remove again --remove-disks --yes
 until_true 60 "the VM is removed" job_pid "removal$$"
 kill_worker "removal$$"
@@ -109,7 +112,7 @@ put_decoy node1 "$FILE"
 expect 5 hactl job cancel "$id" --yes
 assert_decoy node1 "$FILE"
 on node1 rm "$FILE" "$FILE.own"
-expect 0 hactl vm create again "${small[@]}"
+add_again
 expect 0 hactl vm remove again
 expect 0 hactl job cancel "$id" --yes
 expect 0 on node1 test -s "${FILE%.qcow2}-2.qcow2"
