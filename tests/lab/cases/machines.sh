@@ -5,10 +5,10 @@
 #   machines.sh              all parts, then the machines are taken down (more than an hour)
 #   machines.sh PART...      in any order, on the machines that the last call left running, or else after `up` and `cluster`
 #
-#   machines.sh up cluster watchdog      the parts of watchdog fencing, which have an order and remove the BMCs' fence devices
-#   machines.sh readme                   the README's installation, on machines of its own
+#   machines.sh watchdog sbd_disk sbd_hosts   watchdog fencing; these have an order, and remove the BMCs' fence devices
+#   machines.sh readme                        the README's installation, on machines of its own
 #
-# parts: up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm watchdog watchdog_job
+# parts: up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm watchdog sbd_disk sbd_hosts watchdog_job
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
@@ -347,7 +347,7 @@ source "$CASES/machines_snapshot_lib.sh"
 source "$CASES/machines_watchdog_lib.sh"
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm watchdog watchdog_job)
+(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm watchdog sbd_disk sbd_hosts watchdog_job)
 [[ ${parts[0]} == up || ${parts[0]} == cluster || ${parts[0]} == readme* ]] || handed_on || parts=(up cluster "${parts[@]}")
 rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done

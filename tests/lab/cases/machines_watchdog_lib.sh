@@ -100,10 +100,10 @@ part_watchdog_job() {
 part_watchdog_cord_bmc() { pull_cord; }
 
 # From here on only the watchdog can fence.
-part_watchdog_alone() {
+part_watchdog_alone() { # [WAY]
     expect 0 hactl fence remove n1
     expect 0 hactl fence remove n2
-    until_true 120 "the watchdog alone covers both hosts" all_fenced_by watchdog
+    until_true 120 "the watchdog alone covers both hosts" all_fenced_by "${1:-watchdog}"
 }
 
 part_watchdog_cord() { pull_cord; }
@@ -172,10 +172,27 @@ part_watchdog_off() {
     for host in $(hosts); do expect 1 on "$host" pidof sbd; done
 }
 
-part_watchdog() {
+watchdog_steps() {
     local step
-    for step in on cord_bmc alone cut freeze disk cut cord freeze test join shutdown off; do
-        say "watchdog_$step"
+    for step in "$@"; do
+        say "$(date +%T) watchdog_$step"
         "part_watchdog_$step"
     done
+}
+
+# Each of the three parts below leaves what the next one needs. On other machines this sets it up.
+need_watchdog() { # WAY OPTION...
+    ! all_fenced_by "$1" >/dev/null || return 0
+    if ! hactl quorum status --json | grep -q 10.73.0.100; then add_server; fi
+    expect 0 hactl fence watchdog enable "${@:2}"
+    part_watchdog_alone "$1"
+}
+part_watchdog() { watchdog_steps on cord_bmc alone cut freeze; }
+part_sbd_disk() {
+    need_watchdog watchdog --force
+    watchdog_steps disk cut cord freeze test
+}
+part_sbd_hosts() {
+    need_watchdog disk --disk "$SBD_DISK"
+    watchdog_steps join shutdown off
 }
