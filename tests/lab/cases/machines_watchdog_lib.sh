@@ -60,7 +60,9 @@ cut_host() {
     lose "host cut off" lab cut "$FROM" cluster
 }
 
+# All of sbd's waits grow with the token.
 add_server() {
+    expect 0 hactl init --token 8000ms
     for host in $(hosts); do expect 0 on "$host" apt-get -qq install -y corosync-qdevice; done
     expect 0 hactl quorum server add 10.73.0.100
 }
