@@ -135,20 +135,31 @@ part_watchdog_disk() {
 }
 
 # As a host that was reinstalled: Pacemaker relies on its sbd from the moment it joins.
-part_watchdog_join() {
-    begin lun1
-    ADMIN=$FROM
-    expect 0 hactl drain "$TO"
+purge_sbd() {
     expect 0 on "$TO" sh -c 'systemctl stop pacemaker && systemctl stop corosync && apt-get -qq purge -y sbd && rm -r /etc/systemd/system/sbd.service.d'
-    expect 0 on "$TO" modprobe --remove --all i6300esb iTCO_wdt
-    expect 5 on "$TO" hactl join "$FROM" --wait=no
-    expect_err 'no hardware watchdog'
-    expect 0 on "$TO" modprobe i6300esb
-    expect 0 on "$TO" hactl join "$FROM" --wait=no
+}
+join_again() { # [OPTION]
+    expect 0 on "$TO" hactl join "$FROM" --wait=no "$@"
     expect_out 'enabled: sbd'
     until_true 600 "$TO is back" hactl_ready
     until_true 120 "$TO can be fenced through the disk" all_fenced_by disk
     until_true 120 "sbd matches the CIB" no_watchdog_problem
+}
+part_watchdog_join() {
+    begin lun1
+    ADMIN=$FROM
+    expect 0 hactl drain "$TO"
+    purge_sbd
+    join_again
+    purge_sbd
+    # A watchdog that has run since the boot holds its module until a V stops it.
+    expect 0 on "$TO" sh -c 'printf V | tee /dev/watchdog[0-9] && modprobe --remove --all i6300esb iTCO_wdt'
+    expect 5 on "$TO" hactl join "$FROM" --wait=no
+    expect_err 'no hardware watchdog'
+    join_again --allow-softdog
+    expect 0 on "$TO" cat /sys/class/watchdog/watchdog0/{identity,state}
+    expect_out 'Software Watchdog'
+    expect_out '^active'
     expect 0 hactl undrain "$TO"
     assert_intact 0
 }
