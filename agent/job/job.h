@@ -61,8 +61,8 @@ gboolean job_host_away(gint64 for_s, GError **error);
 void job_file_gone(const char *path);
 void job_settled(void);
 
-/** job_path_is_reserved - would canceling another job delete a volume at @path? A file's identity does not rule that
- * out, because file systems reuse inode numbers. */
+/** job_path_is_reserved - would canceling another job delete a volume at @path? Not every kind of storage can
+ * tell it from an earlier one of that name. */
 gboolean job_path_is_reserved(const char *path);
 
 /** job_resume - run the command line of the interrupted job @old, and close @old if that succeeds. */

@@ -9,7 +9,11 @@
 #include "agent/disk/dk_file.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <linux/magic.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
+#include <unistd.h>
 
 #define NAMES_MAX 100U
 #define STEM_MAX 160
@@ -27,15 +31,32 @@ static gboolean room(const HaPoolSpec *pool, guint64 *ret_free_bytes, guint64 *r
                                                     fail("read the free space of", pool->path, error));
 }
 
-static char *identity_of(const struct stat *file)
+/* Inode numbers are reused. A file handle also has the inode's generation, and is the same on all hosts, except with
+ * FUSE. Returns: (transfer full) its digest; NULL if there is none. */
+static char *handle_of(const char *path)
 {
-    return g_strdup_printf("%" G_GUINT64_FORMAT, (guint64)file->st_ino);
+    int fd = io_user_open(path, O_PATH | O_CLOEXEC), mount_id = 0;
+    if (fd < 0)
+        return NULL;
+    g_autofree struct file_handle *handle = g_malloc0(sizeof *handle + MAX_HANDLE_SZ);
+    handle->handle_bytes = MAX_HANDLE_SZ;
+    struct statfs filesystem;
+    gboolean found = fstatfs(fd, &filesystem) == 0 && filesystem.f_type != FUSE_SUPER_MAGIC &&
+                     name_to_handle_at(fd, "", handle, &mount_id, AT_EMPTY_PATH) == 0;
+    close(fd);
+    return found ? g_compute_checksum_for_data(G_CHECKSUM_SHA1, handle->f_handle, handle->handle_bytes) : NULL;
+}
+
+static char *identity_of(const char *path, const struct stat *file)
+{
+    char *handle = handle_of(path);
+    return handle ? handle : g_strdup_printf("%" G_GUINT64_FORMAT, (guint64)file->st_ino);
 }
 
 char *cli_volume_file_identity(const char *path)
 {
     struct stat file;
-    return io_user_stat(path, &file) == 0 && S_ISREG(file.st_mode) ? identity_of(&file) : NULL;
+    return io_user_stat(path, &file) == 0 && S_ISREG(file.st_mode) ? identity_of(path, &file) : NULL;
 }
 
 static gboolean remove_file(const HaPoolSpec *pool, const char *path, const char *identity, GError **error)
@@ -45,7 +66,7 @@ static gboolean remove_file(const HaPoolSpec *pool, const char *path, const char
         return FALSE;
     if (io_user_stat(path, &file) != 0)
         return errno == ENOENT || fail("remove", path, error);
-    g_autofree char *found = identity_of(&file);
+    g_autofree char *found = identity_of(path, &file);
     if (!S_ISREG(file.st_mode) || (identity && !g_str_equal(identity, found))) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
             "%s is not the expected image file; check it, and remove it yourself", path);
@@ -76,7 +97,7 @@ static gboolean claim_name(CliVolume *volume, const char *vm, const char *label,
         switch (cli_pool_file_create(path, &file, error)) {
         case CLI_POOL_FILE_CREATED:
             volume->path = g_steal_pointer(&path);
-            volume->identity = identity_of(&file);
+            volume->identity = identity_of(volume->path, &file);
             return job_file(&(HaJobFile){volume->path, volume->identity, .disposable = TRUE}, error);
         case CLI_POOL_FILE_FAILED:
             job_file_gone(path);

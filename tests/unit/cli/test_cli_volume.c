@@ -16,6 +16,8 @@
 #include "agent/job/pool/cli_pool_file.h"
 #include "agent/job/pool/cli_volume.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <glib/gstdio.h>
 #include <signal.h>
 #include <string.h>
@@ -173,9 +175,24 @@ static void an_interrupted_copy_is_removed(void **state)
     assert_int_equal(count_images(), 0);
 }
 
+/* ext4 and XFS give the new file the old one's inode number. */
+static void a_later_file_of_the_same_name_is_kept(void **state)
+{
+    int mount_id = 0;
+    if (name_to_handle_at(AT_FDCWD, home, &(struct file_handle){0}, &mount_id, 0) != 0 && errno != EOVERFLOW)
+        skip(); /* a container's overlayfs, which cannot be a pool */
+    GError *error = NULL;
+    g_autoptr(CliVolume) volume = cli_volume_create(pool, "web1", "vda", MIB, "t", NULL);
+    assert_int_equal(g_unlink(volume->path), 0);
+    SUCCEEDS("qemu-img", "create", "-f", "qcow2", volume->path, "2M");
+    assert_fails(cli_volume_remove(pool, volume->path, volume->identity, "t", &error), &error, "not the expected");
+    assert_size(volume->path, 2 * MIB);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup_teardown(a_later_file_of_the_same_name_is_kept, set_up, tear_down),
         cmocka_unit_test_setup_teardown(nothing_is_overwritten, set_up, tear_down),
         cmocka_unit_test_setup_teardown(an_import_keeps_the_content, set_up, tear_down),
         cmocka_unit_test_setup_teardown(bad_input_leaves_no_file, set_up, tear_down),
