@@ -19,6 +19,7 @@
 #include "agent/job/setup/cli_watchdog_host.h"
 #include "agent/cli/show/cli_power.h"
 #include "agent/core/model/ha_recommended.h"
+#include "agent/io/host/io_sbd.h"
 #include "agent/setup/su_layout.h"
 #include "agent/setup/su_server.h"
 
@@ -216,6 +217,7 @@ static gboolean add(const CliRun *run, const char *address, GError **error)
     SuServerPlan plan = {.address = address,
         .cluster = cluster.running->cluster,
         .times = su_server_times(cluster.running->detect_ms),
+        .old_sync_ms = io_sbd_ring().sync_ms,
         .in_use = g_strcmp0(cluster.running->server, address) == 0};
     g_autofree char *wanted = su_server_conf(cluster.change->conf, address, plan.times, error);
     if (!wanted)

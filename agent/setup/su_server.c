@@ -227,7 +227,7 @@ static gboolean judge_sbd(const SuServerPlan *plan, const char *node, const char
 {
     g_autofree char *timeout = su_server_value(facts, "SBD_WATCHDOG_TIMEOUT");
     guint64 has_s = timeout && *timeout ? g_ascii_strtoull(timeout, NULL, 10) : SBD_DEFAULT_S;
-    guint needs_s = ha_sbd_timeout_min(&(HaRing){.sync_ms = plan->times.sync_timeout_ms});
+    guint needs_s = ha_sbd_timeout_for_device(plan->old_sync_ms, plan->times.sync_timeout_ms);
     if (has_s >= needs_s)
         return TRUE;
     g_set_error(error, SU_ERROR, SU_ERROR_HOST,

@@ -57,8 +57,9 @@ char *su_server_script(const char *cluster, gboolean sign);
 typedef struct {
     const char *address, *cluster;
     SuServerTimes times;
-    gboolean in_use;   /* corosync.conf already names this server */
-    gboolean watchdog; /* have-watchdog: sbd is running */
+    guint32 old_sync_ms; /* of the quorum device so far; 0 */
+    gboolean in_use;     /* corosync.conf already names this server */
+    gboolean watchdog;   /* have-watchdog: sbd is running */
 } SuServerPlan;
 
 /** su_server_judge_host - Returns: FALSE with SU_ERROR_HOST if @node cannot use the server. */

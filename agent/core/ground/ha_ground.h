@@ -6,7 +6,7 @@
  * and the events all read this list. What will end at a date, a boot or a rename belongs here as much as what has
  * failed.
  *
- * A new row is a file ha_ground_NAME.c with its HaGround, a line in ha_ground_rows.h, and an entry in ha_problem.c.
+ * A new row is a file ha_ground_NAME.c with its HaGround, a line in ha_ground_rows.h, and an entry in ha_problem*.c.
  * If hosts have to find something out for it, a probe in agent/io/host/io_facts_looks.c adds an HaFact with the row's
  * id to their reports.
  */

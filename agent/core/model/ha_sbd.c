@@ -70,6 +70,12 @@ guint32 ha_sbd_timeout_min(const HaRing *ring)
     return seconds_up(MAX(ring->sync_ms, ring->token_ms)) + NOTICE_S;
 }
 
+/* A wait that was set for a faster device is only known to be twice the timeout, and must still outlast the reset. */
+guint32 ha_sbd_timeout_for_device(guint32 before_ms, guint32 sync_ms)
+{
+    return ha_sbd_timeout_min(&(HaRing){.sync_ms = sync_ms}) + (sync_ms > before_ms);
+}
+
 guint32 ha_sbd_timeout_for_vms(guint n_vms, gboolean disk)
 {
     return !disk && n_vms > MANY_VMS ? MANY_VMS_TIMEOUT_S : 0;

@@ -59,6 +59,9 @@ typedef struct {
 
 /** ha_sbd_timeout_min - a shorter watchdog timeout resets healthy hosts during a change of the membership. */
 guint32 ha_sbd_timeout_min(const HaRing *ring);
+/** ha_sbd_timeout_for_device - what a running sbd needs before a quorum device's sync_timeout changes from @before_ms
+ * (0: there was none) to @sync_ms. */
+guint32 ha_sbd_timeout_for_device(guint32 before_ms, guint32 sync_ms);
 /** ha_sbd_timeout_for_vms - without a disk, sbd resets a host whose CIB manager is slow to respond, as all are when
  * many VMs start at once (tests/bench/scale --running). Returns: the timeout that outlasts this; 0 if any does. */
 guint32 ha_sbd_timeout_for_vms(guint n_vms, gboolean disk);

@@ -389,8 +389,8 @@ gboolean cli_watchdog_host_join(const char *text, GError **error)
 gboolean cli_watchdog_host_fits(guint32 sync_ms, GError **error)
 {
     g_autoptr(SuSbd) sbd = su_sbd_read("");
-    guint32 least_s = ha_sbd_timeout_min(&(HaRing){.sync_ms = sync_ms}) + 1; /* the wait is at least twice as long */
-    if (!sbd->pid || sbd->timeout_s >= least_s || sync_ms <= io_sbd_ring().sync_ms)
+    guint32 before_ms = io_sbd_ring().sync_ms, least_s = ha_sbd_timeout_for_device(before_ms, sync_ms);
+    if (!sbd->pid || sbd->timeout_s >= least_s || sync_ms <= before_ms)
         return TRUE;
     g_set_error(error, SU_ERROR, SU_ERROR_HOST,
         "the watchdog timeout of %u s is too short for a quorum device that may need %u ms to decide, so hosts could "

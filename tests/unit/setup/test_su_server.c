@@ -128,11 +128,15 @@ static void hosts_are_judged(void **state G_GNUC_UNUSED)
     };
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
         SuServerPlan plan = {.address = "q", .cluster = "trial", .times = times, .watchdog = rows[i].watchdog};
+        plan.old_sync_ms = times.sync_timeout_ms;
         g_autoptr(GError) error = NULL;
         assert_int_equal(su_server_judge_host(&plan, rows[i].node, rows[i].facts, &error), !rows[i].why);
         if (rows[i].why)
             has(error->message, rows[i].why);
     }
+    const SuServerPlan first = {.address = "q", .cluster = "trial", .times = times, .watchdog = TRUE};
+    assert_false(su_server_judge_host(&first, "a", HOST "SBD_WATCHDOG_TIMEOUT=10\n", NULL));
+    assert_true(su_server_judge_host(&first, "a", HOST "SBD_WATCHDOG_TIMEOUT=11\n", NULL));
 }
 
 static void servers_are_judged(void **state G_GNUC_UNUSED)
