@@ -206,6 +206,7 @@ part_sbd_disk() {
     watchdog_steps disk cut cord freeze test
 }
 part_sbd_hosts() {
+    if all_fenced_by watchdog >/dev/null; then watchdog_steps disk; fi
     need_watchdog disk --disk "$SBD_DISK"
     watchdog_steps join shutdown off
 }
