@@ -231,6 +231,8 @@ SuReach su_host_reach(const char *address, guint bytes)
 gboolean su_host_run(const char *const *argv, guint timeout_ms, char **ret_out, GError **error)
 {
     g_autoptr(IoRun) run = io_run(argv, NULL, timeout_ms);
+    while (argv[1] && strchr(*argv, '=')) /* the program's environment */
+        argv++;
     if (run->error && run->outcome == IO_TOOL_EXITED && *g_strstrip(run->err))
         g_set_error(error, SU_ERROR, SU_ERROR_HOST, "'%s' failed: %s", argv[0], run->err);
     else if (run->error)

@@ -5,6 +5,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 
+#include "agent/core/model/ha_sbd.h"
 #include "agent/core/model/ha_sorted.h"
 
 #define SLOW_MS 5000
@@ -26,6 +27,8 @@ static HaRemedy remedy_of(const char *node, const HaFact *fact)
     if (strstr(fact->text, "No such file"))
         return ha_remedy(
             "copy the file from another host (owner root, mode 600), and %s will check again within a minute", node);
+    if (strstr(fact->text, HA_SBD_AGENT " is not installed"))
+        return ha_remedy("run `hactl fence watchdog enable`, which installs it");
     if (strstr(fact->text, "is not installed"))
         return ha_remedy(
             "run `apt install fence-agents` on %s, or install the package that provides the fence agent", node);

@@ -240,6 +240,22 @@ static gboolean install_package(const char *name, GError **error)
     return done;
 }
 
+static gboolean has_agent(void)
+{
+    return g_file_test("/usr/sbin/" HA_SBD_AGENT, G_FILE_TEST_EXISTS);
+}
+
+/* Debian 12 has all agents in fence-agents. Debian 13 has that package too, but without this agent. */
+static gboolean install_agent(GError **error)
+{
+    g_autoptr(GError) own = NULL;
+    if (!install_package("fence-agents-sbd", &own) && !RUN(NULL, "apt-cache", "show", "fence-agents-sbd") &&
+        !install_package("fence-agents", error))
+        return FALSE;
+    return has_agent() ||
+           refuse(error, own ? own->message : HA_SBD_AGENT " is missing; reinstall the package fence-agents-sbd");
+}
+
 /* Debian's package enables the unit, which would start with corosync, unconfigured. @input: the disk, or nothing. */
 gboolean cli_task_watchdog_install(const char *input, GString *output, GError **error)
 {
@@ -247,8 +263,7 @@ gboolean cli_task_watchdog_install(const char *input, GString *output, GError **
     g_autoptr(SuSbd) sbd = su_sbd_read("");
     if (!choose(&choice, error) || (!sbd->installed && (!install_package("sbd", error) || !disable(error))))
         return FALSE;
-    return !*input || g_file_test("/usr/sbin/" HA_SBD_AGENT, G_FILE_TEST_EXISTS) ||
-           install_package("fence-agents-sbd", NULL) || install_package("fence-agents", error);
+    return !*input || has_agent() || install_agent(error);
 }
 
 /* The caller has found the disk blank or unused on every host. @input: "TIMEOUT MSGWAIT DISK". */

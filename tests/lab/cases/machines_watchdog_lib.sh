@@ -124,10 +124,20 @@ part_watchdog_test() {
     assert_intact 0
 }
 
+# As with an outdated package list. On Debian 12 the agent is already installed.
+refuse_without_agent() {
+    expect 0 on node1 sh -c 'mv /srv/mirror/fence-agents-sbd_*.deb /srv'
+    expect 5 hactl fence watchdog enable --disk "$SBD_DISK"
+    expect_err 'cannot install the package fence-agents-sbd'
+    all_fenced_by watchdog >/dev/null || fail "the refused command has changed how the hosts are fenced"
+    expect 0 on node1 sh -c 'mv /srv/fence-agents-sbd_*.deb /srv/mirror'
+}
+
 part_watchdog_disk() {
     begin lun1
     expect 5 hactl fence watchdog enable --disk "${SBD_DISK%2}1"
     expect_err "is a VM's disk"
+    on node1 test -e /usr/sbin/fence_sbd || refuse_without_agent
     watchdog_command disk enable --disk "$SBD_DISK"
     expect 105 on "$ADMIN" crm_attribute --name stonith-watchdog-timeout --query
     expect 0 hactl fence watchdog enable --dry-run

@@ -6,7 +6,8 @@
 IMAGE_BASE='linux-image-amd64 dbus libpam-systemd openssh-server sudo nfs-common bridge-utils zstd'
 IMAGE_HOST='open-iscsi multipath-tools jq strace lvm2 virtinst cloud-image-utils virtnbdbackup'
 IMAGE_STORAGE='nfs-kernel-server tgt corosync-qnetd'
-IMAGE_MIRROR='sbd corosync-qdevice' # not installed, but apt finds them in a host
+# Not installed, but apt finds them in a host. The pattern matches nothing on Debian 12.
+IMAGE_MIRROR='sbd corosync-qdevice ?exact-name(fence-agents-sbd)'
 
 # What hactl's package depends on and recommends, with its libraries: installing it in a machine then needs no mirror.
 image_needs() {

@@ -89,8 +89,8 @@ static void test_run(void **state)
     assert_true(su_host_run((const char *[]){"sh", "-c", "printf said", NULL}, IO_RUN_QUICK_MS, &out, &error));
     assert_string_equal(out, "said");
     assert_false(su_host_run(
-        (const char *[]){"sh", "-c", "echo why >&2; echo more >&2; exit 3", NULL}, IO_RUN_QUICK_MS, NULL, &error));
-    assert_non_null(strstr(error->message, "why"));
+        (const char *[]){"A=b", "sh", "-c", "echo why >&2; echo more >&2; exit 3", NULL}, IO_RUN_QUICK_MS, NULL, &error));
+    assert_non_null(strstr(error->message, "'sh' failed: why"));
 }
 
 int main(void)

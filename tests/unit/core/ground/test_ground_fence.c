@@ -88,9 +88,20 @@ static void one_bmc_does_not_fence_two_hosts(void **state G_GNUC_UNUSED)
     }
 }
 
+/* Debian 13's fence-agents does not bring it. */
+static void the_watchdog_setup_installs_its_own_agent(void **state G_GNUC_UNUSED)
+{
+    g_autoptr(HaView) view = view_with_device();
+    says(view, "node2", "the fence agent fence_sbd is not installed on that host", 0);
+    g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
+    assert_int_equal(concerns->len, 1);
+    assert_non_null(strstr(((const HaFinding *)concerns->pdata[0])->remedy, "hactl fence watchdog enable"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_watchdog_setup_installs_its_own_agent),
         cmocka_unit_test(a_host_without_the_password_is_named),
         cmocka_unit_test(a_slow_device_is_named_with_its_seconds),
         cmocka_unit_test(one_bmc_does_not_fence_two_hosts),
