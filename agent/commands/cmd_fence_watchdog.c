@@ -16,6 +16,7 @@
 #include "agent/job/setup/cli_watchdog_cib.h"
 #include "agent/job/setup/cli_watchdog_plan.h"
 #include "agent/cli/show/cli_power.h"
+#include "agent/cli/show/cli_show.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/setup/su_members.h"
@@ -136,10 +137,14 @@ static gboolean check_drain(const Setup *setup, const char *node, GError **error
     gboolean gains_room = has_own_drain(cli_view_node(setup->result->view, first->node));
     if (!plan || ((gains_room || plan->plan->n_blocked == 0) && plan->plan->n_stops == 0))
         return plan != NULL;
+    g_autoptr(GString) out = g_string_new(NULL);
+    g_autofree char *title = g_strconcat("drain ", node, NULL);
+    cli_show_plan(&setup->run->style, title, plan->plan, out);
+    printf("%s", out->str);
     return refuse(setup,
-        g_strdup_printf("%s has to be drained, and some of its VMs cannot migrate; run 'hactl drain %s --dry-run' to "
-                        "see which, and stop or move them first",
-            node, node),
+        g_strdup_printf("%s has to be drained, and some of its VMs cannot migrate, as the plan above shows; remove "
+                        "the cause, or stop or move them first",
+            node),
         error);
 }
 

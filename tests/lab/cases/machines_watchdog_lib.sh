@@ -191,8 +191,15 @@ part_watchdog_off() {
     expect 5 hactl fence watchdog disable
     expect_err 'no other fence device'
     add_bmcs
+    # Starting the fence agents takes all of an emulated host, whose libvirt then responds too late for a drain.
+    expect 0 on "$ADMIN" crm_resource --wait --timeout 10m
+    until_true 300 "$TO can take all VMs" can_drain
     watchdog_command only-bmc disable
     for host in $(hosts); do expect 1 on "$host" pidof sbd; done
+    expect 0 hactl drain "$TO"
+    expect 5 hactl fence watchdog enable --force --dry-run
+    expect_out '^  lun1: '
+    expect 0 hactl undrain "$TO"
 }
 
 watchdog_steps() {
