@@ -8,6 +8,7 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_busy.h"
+#include "agent/cli/cli_client.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/job/job.h"
 #include "agent/job/setup/cli_layout.h"
@@ -19,6 +20,7 @@
 #include "agent/job/setup/cli_watchdog_host.h"
 #include "agent/cli/show/cli_power.h"
 #include "agent/core/model/ha_recommended.h"
+#include "agent/core/model/ha_votes.h"
 #include "agent/io/host/io_sbd.h"
 #include "agent/setup/su_layout.h"
 #include "agent/setup/su_server.h"
@@ -28,6 +30,7 @@
 #define ADD "quorum server add"
 #define REMOVE "quorum server remove"
 #define VOTE_S 30
+#define REPORT_MS 1500 /* from a host's probe until its report has arrived */
 #define POLL_MS 200
 #define SSH_FAILED 255
 
@@ -100,6 +103,32 @@ static gboolean set_fencing_delay(const char *value, const char *why, GError **e
         return FALSE;
     printf("set " HA_FENCING_DELAY "=%s, %s\n", value, why);
     return TRUE;
+}
+
+static gboolean reports_missing_vote(const Hactl__View *view)
+{
+    for (gsize i = 0; i < view->n_concerns; i++)
+        if (g_str_equal(view->concerns[i]->id, HA_VOTES_SERVER))
+            return TRUE;
+    return FALSE;
+}
+
+/* hactld probes the vote every few seconds, so `hactl check` could still report its absence during the change. */
+static void wait_for_reports(const char *title)
+{
+    gint64 clean_ms = cli_interrupt_now_ms(), until_ms = clean_ms + VOTE_S * 1000L;
+    while (cli_interrupt_pause(cli_interrupt_now_ms() + POLL_MS)) {
+        g_autoptr(WireResult) result = cli_client_view(title, NULL);
+        gint64 now_ms = cli_interrupt_now_ms();
+        if (!result || reports_missing_vote(result->view))
+            clean_ms = now_ms;
+        if (now_ms - clean_ms >= REPORT_MS)
+            return;
+        if (now_ms >= until_ms) {
+            cli_error_warn(title, "not all hosts have confirmed the change; run 'hactl status'");
+            return;
+        }
+    }
 }
 
 /* A CLI_ERROR already begins with the title. */
@@ -205,8 +234,11 @@ static gboolean install(
     if (!cli_layout_spread(ADD, wanted, NULL, error) || !run_everywhere(cluster, "qdevice-start", NULL, NULL, error))
         return FALSE;
     printf("started corosync-qdevice on all hosts\n");
-    return wait_for_votes(cluster, plan, error) &&
-           set_fencing_delay("0", "because the server decides which half of a split fences the other", error);
+    if (!wait_for_votes(cluster, plan, error) ||
+        !set_fencing_delay("0", "because the server decides which half of a split fences the other", error))
+        return FALSE;
+    wait_for_reports(ADD);
+    return TRUE;
 }
 
 static gboolean add(const CliRun *run, const char *address, GError **error)
@@ -305,9 +337,12 @@ static gboolean remove_server(const CliRun *run, GError **error)
                " would be set to 15s\n");
         return cli_change_show(cluster.change, wanted, NULL, error);
     }
-    return job_begin_setup(NULL, "quorum server", error) && cli_layout_spread(REMOVE, wanted, NULL, error) &&
-           set_fencing_delay("15s", "so that two hosts do not fence each other at the same time", error) &&
-           cli_server_retire(REMOVE, error);
+    if (!job_begin_setup(NULL, "quorum server", error) || !cli_layout_spread(REMOVE, wanted, NULL, error) ||
+        !set_fencing_delay("15s", "so that two hosts do not fence each other at the same time", error) ||
+        !cli_server_retire(REMOVE, error))
+        return FALSE;
+    wait_for_reports(REMOVE);
+    return TRUE;
 }
 
 static CliExit cmd_quorum_server_remove(CliRun *run, GError **error)

@@ -25,6 +25,10 @@ runs_on() { [[ $(vms_on "$1") == vm1 ]]; }
 # Pacemaker logs every change of quorum that corosync announces.
 losses() { on "$1" grep -c 'Quorum lost' /var/log/pacemaker/pacemaker.log || true; }
 all_losses() { echo "$(losses node1) $(losses node2)"; }
+assert_status_clean() {
+    hactl status --json >"$WORK/out" || true
+    [[ $(jq 'any(.problems[]; .kind == "quorum-server")' "$WORK/out") == false ]] || fail "status lags behind the command"
+}
 whole_again() {
     until_true 180 "both hosts are back" hactl_ready
     until_true 60 "the server votes for both" voting
@@ -93,6 +97,10 @@ say "the server's key was replaced, and the old one is refused"
 until_true 60 "status names node2" reported node2
 on node2 systemctl start corosync-qdevice
 until_true 60 "the server votes for both" voting
+on node2 systemctl stop corosync-qdevice
+until_true 60 "status names node2" reported node2
+expect 0 hactl quorum server add witness
+assert_status_clean
 
 lost=$(vm_node vm1)
 ADMIN=$(other_than "$lost")
@@ -138,6 +146,7 @@ say "the server is lost: status, check and quorum check say so"
 expect 0 hactl quorum server remove --dry-run
 expect_out "+ *two_node: 1"
 expect 0 hactl quorum server remove
+assert_status_clean
 until_true 30 "two_node is in effect" votes '.server == null and .expected_votes == 2 and .needed_votes == 1'
 for host in $(hosts); do
     on "$host" test ! -e /etc/corosync/qdevice/net/nssdb || fail "$host still has the certificate"
