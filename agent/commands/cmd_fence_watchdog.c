@@ -19,6 +19,7 @@
 #include "agent/cli/show/cli_show.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/io/cib/io_cib_decode.h"
+#include "agent/io/host/io_sbd.h"
 #include "agent/setup/su_members.h"
 
 #include <stdio.h>
@@ -296,10 +297,11 @@ static gboolean read_ring(const Setup *setup, CliWatchdogInput *input, GError **
             return refuse(setup,
                 g_strdup_printf("%s has not reported on sbd yet; try again in a few seconds", view->nodes[i]->node),
                 error);
-        input->ring = sbd.ring;
         input->disk = input->disk ? input->disk : sbd.disk;
     }
-    return TRUE;
+    input->ring = io_sbd_ring(); /* the reports lag behind a change of the token or the quorum server */
+    return input->ring.token_ms != 0 ||
+           refuse(setup, g_strdup("corosync is not responding on this host; see 'systemctl status corosync'"), error);
 }
 
 static gboolean make_plan(Setup *setup, CliWatchdogInput *input, CliWatchdogPlan *ret_plan, GError **error)
@@ -347,6 +349,42 @@ static gboolean restart_hosts(const Setup *setup, const CliWatchdogPlan *plan, G
             return FALSE;
     }
     return TRUE;
+}
+
+static HaFenceState device_state(const Hactl__View *view)
+{
+    for (gsize i = 0; i < view->n_fences; i++)
+        if (g_str_equal(view->fences[i]->name, IO_CIB_WATCHDOG_DEVICE))
+            return view->fences[i]->state;
+    return HA_FENCE_STOPPED;
+}
+
+/* A failure is not final, since Pacemaker tries the other hosts. It also fences with a device that it has not started,
+ * as when all hosts are in standby. */
+static gboolean await_device(const Setup *setup, GError **error)
+{
+    const char *id = IO_CIB_WATCHDOG_DEVICE, *const cleanup[] = {"crm_resource", "--cleanup", "--resource", id, NULL};
+    if (device_state(setup->result->view) == HA_FENCE_FAILED && !su_host_run(cleanup, STEP_S * 1000, NULL, error))
+        return fail(setup, error);
+    gint64 end_ms = cli_interrupt_now_ms() + (gint64)STEP_S * 1000;
+    g_autoptr(CliBusy) busy = cli_busy_new(setup->title, STEP_S);
+    cli_busy_with(busy, "the disk's fence device to start");
+    gboolean failed = FALSE;
+    do {
+        g_autoptr(WireResult) result = cli_client_view(setup->title, NULL);
+        HaFenceState state = result ? device_state(result->view) : HA_FENCE_STOPPED;
+        if (state == HA_FENCE_STARTED)
+            return TRUE;
+        failed |= state == HA_FENCE_FAILED;
+    } while (cli_interrupt_now_ms() < end_ms && cli_interrupt_pause(cli_interrupt_now_ms() + POLL_MS));
+    if (failed)
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
+            "%s: the disk's fence device does not start, so no host can be fenced through the disk; run 'hactl fence "
+            "check' to see why, then run the same command again",
+            setup->title);
+    else
+        cli_error_warn(setup->title, "no host has started the disk's fence device yet; see 'hactl fence list'");
+    return !failed;
 }
 
 /* The view follows the CIB within moments. */
@@ -406,6 +444,8 @@ static gboolean enable(Setup *setup, GError **error)
     if (!cli_watchdog_cib_write(&wanted, error))
         return fail(setup, error);
     cli_watchdog_cib_follow(setup->title);
+    if (input.disk && !await_device(setup, error))
+        return FALSE;
     show_result(setup, TRUE);
     printf("next, test each host's watchdog: 'hactl drain HOST', then 'hactl fence test HOST --watchdog'\n");
     return TRUE;

@@ -144,6 +144,19 @@ part_watchdog_disk() {
     [[ $(grep -c 'no change' "$WORK/out") == 2 ]] || fail "a second run would restart hosts: $(<"$WORK/out")"
 }
 
+# The agent is installed, but fails on every host.
+part_watchdog_device() {
+    local host
+    for host in $(hosts); do expect 0 on "$host" sed -i '1a raise SystemExit(1)' /usr/sbin/fence_sbd; done
+    expect 0 on "$ADMIN" crm_resource --resource hactl-fence-sbd --meta --set-parameter target-role --parameter-value Stopped
+    expect 0 on "$ADMIN" crm_resource --wait --timeout 10m
+    expect 1 hactl fence watchdog enable
+    expect_err 'fence device does not start'
+    for host in $(hosts); do expect 0 on "$host" sed -i 2d /usr/sbin/fence_sbd; done
+    expect 0 hactl fence watchdog enable
+    all_fenced_by disk >/dev/null || fail "the repeated command has not repaired the fence device"
+}
+
 # As a host that was reinstalled: Pacemaker relies on its sbd from the moment it joins.
 purge_sbd() {
     expect 0 on "$TO" sh -c 'systemctl stop pacemaker && systemctl stop corosync && apt-get -qq purge -y sbd && rm -r /etc/systemd/system/sbd.service.d'
@@ -225,5 +238,5 @@ part_sbd_disk() {
 part_sbd_hosts() {
     if all_fenced_by watchdog >/dev/null; then watchdog_steps disk; fi
     need_watchdog disk --disk "$SBD_DISK"
-    watchdog_steps join shutdown off
+    watchdog_steps join shutdown device off
 }
