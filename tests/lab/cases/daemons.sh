@@ -15,6 +15,12 @@ begin "$host"
 ADMIN=$(other_than "$host")
 before=$(times_off)
 
+pid=$(on "$host" systemctl show -P MainPID hactld)
+[[ $(on "$host" ps -Lo tid=,ni= -p "$pid" --ppid "$pid" | awk '$2 < 0 { print $1 }') == "$pid" ]] ||
+    fail "hactld's main thread, and only that, must have priority"
+weight() { on "$host" systemctl show -P CPUWeight "$1"; }
+[[ $(weight hactld) == $(($(weight pacemaker) / 2)) ]] || fail "a busy Pacemaker would starve hactld"
+
 fenced() { (($(times_off) > before)); }
 unharmed() { # WHAT
     until_true 60 "all hosts are members after $1" all_back
