@@ -51,6 +51,7 @@ longest_gap_ms() { for vm in "${VMS[@]}"; do guest_json "$vm" '.worst_gap_ms | c
 disk_file() { # VM: its disk on the storage server
     local source
     source=$(on "$(vm_node "$1")" virsh domblklist "$1" | awk '$1 == "vda" { print $2 }')
+    [[ $source ]] || return
     [[ $source != /dev/hactl-pool-* ]] || { lvm_file "${source##*/}" && return; }
     [[ $source == /dev/* || $source == /srv/vms/* || $source == /srv/squash/* ]] || source=/srv/vms/${source##*/} # in a named pool
     if [[ $source == /dev/* ]]; then echo "/srv/luns/${source: -1}"; else echo "$source"; fi
@@ -58,7 +59,7 @@ disk_file() { # VM: its disk on the storage server
 
 # assert_intact RESTARTS: each VM was restarted that often, has one QEMU process, still writes, and has lost no write.
 assert_intact() {
-    local vm host processes records restarts
+    local vm host file processes records restarts
     until_true 600 "all VMs run" all_run
     for vm in "${VMS[@]}"; do
         writes "$vm"
@@ -67,7 +68,8 @@ assert_intact() {
         ((restarts == $1)) || broken "$vm was restarted $restarts times, not $1"
         processes=$(for host in $(hosts); do on "$host" pgrep -f -- "-name guest=$vm," || true; done | wc -l)
         ((processes == 1)) || broken "$vm has $processes QEMU processes"
-        records=$(lab guest verify "$vm" "$(disk_file "$vm")") || broken "$vm has lost acknowledged writes"
+        file=$(disk_file "$vm") || fail "cannot find the disk of $vm"
+        records=$(lab guest verify "$vm" "$file") || broken "$vm has lost acknowledged writes"
         say "$vm runs once, and its disk has all $records acknowledged records"
     done
     until_true 300 "no hactl- constraint is left" no_constraints
