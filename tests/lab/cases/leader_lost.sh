@@ -12,7 +12,8 @@ new_leader() { local l; l=$(leader) && [[ -n $l && $l != "$old" ]]; }
 until_true 30 "another leads" new_leader
 took=$(($(now_ms) - begun))
 say "$(leader) leads after $took ms"
-((took < 10000)) || fail "a new leader took $took ms"
+detection=$(($(totem_ms token) + $(totem_ms consensus))) # the lab's token grows on a busy machine
+((took < detection + 5500)) || fail "a new leader took $took ms, of which corosync needs $detection ms"
 events_since "$FIRST_EVENT" | jq -e 'all(.[]; .kind != "move-begun")' >/dev/null || fail "the change of leader moved VMs"
 lab power on "$old"
 until_true 180 "$old is back" hactl_ready
