@@ -52,6 +52,7 @@ typedef struct {
     gboolean fenced_told; /* the fencing was said */
     gboolean lives;       /* it was seen to write to storage */
     gboolean lives_told;
+    gboolean still_unclean;  /* this host's CIB has shown it as unclean ever since the loss */
     gboolean rebooted;       /* the host is back, and has booted since it was lost */
     gint64 booted_s;         /* when it had booted before it was lost, by its own clock; 0 unknown */
     gint64 online_since_ms;  /* monotonic: it is online again, and has not reported yet; 0 not */

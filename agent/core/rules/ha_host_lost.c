@@ -544,8 +544,13 @@ static gboolean awaits_fencing(const HaView *view, const HaFailover *failover)
 static void watch_node(HaCore *core, const HaConfigNode *node, GPtrArray *effects)
 {
     const HaView *view = core->view;
+    HaFailover *last = ha_failovers_newest(core->failovers, node->node);
     HaFailover *failover = ha_failovers_open(core->failovers, node->node);
-    if (!failover && node->state == HA_NODE_UNCLEAN && !node->unjoined)
+    gboolean unclean = node->state == HA_NODE_UNCLEAN;
+    /* The leader's event can end a failover before this host's CIB shows the fencing. That is no new loss. */
+    if (last)
+        last->still_unclean = unclean && (last->still_unclean || last->state == HA_FAILOVER_LOST);
+    if (!failover && unclean && !node->unjoined && !(last && last->still_unclean))
         failover = ha_failovers_suspect(core->failovers, node->node, view->now_unix_ms, view->now_unix_ms);
     if (!failover)
         return;

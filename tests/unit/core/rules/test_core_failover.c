@@ -479,9 +479,38 @@ static void the_loss_does_not_count_from_the_end_of_hactld(void **state)
     scene_free(&scene);
 }
 
+/* The failover of an empty host ends with its fencing, and the leader's events can overtake that change of the CIB. */
+static void a_lagging_cib_opens_no_second_failover(void **state)
+{
+    static const HaNoteKind kinds[] = {HA_NOTE_FAILOVER_BEGUN, HA_NOTE_NODE_FENCED, HA_NOTE_FAILOVER_DONE};
+    Scene scene = scene_new();
+    scene.now_ms = 101500;
+    members(&scene, 0x6);
+    node_is(&scene, "node3", HA_NODE_UNCLEAN);
+    look(&scene, FALSE);
+    for (guint i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        HaNote *note = ha_note_new(kinds[i]);
+        note->id = (1ull << 32) + ++scene.core->note_counter;
+        note->node = g_strdup("node3");
+        note->at_ms = 1101500;
+        step(&scene, (HaEvent){.kind = HA_EVENT_NOTE, .note = note});
+        look(&scene, FALSE);
+    }
+    fenced(&scene);
+    look(&scene, TRUE);
+    assert_null(said(&scene, HA_NOTE_FAILOVER_BEGUN, NULL));
+    assert_int_equal(ha_failovers_list(ha_core_failovers(scene.core))->len, 1);
+
+    node_is(&scene, "node3", HA_NODE_UNCLEAN); /* lost again, before its hactld has started */
+    look(&scene, TRUE);
+    assert_non_null(said(&scene, HA_NOTE_FAILOVER_BEGUN, NULL));
+    scene_free(&scene);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_lagging_cib_opens_no_second_failover),
         cmocka_unit_test(a_fenced_host_may_be_back_before_its_fencing_is_seen),
         cmocka_unit_test(the_loss_does_not_count_from_the_end_of_hactld),
         cmocka_unit_test(a_failover_is_told_step_by_step),
