@@ -16,8 +16,9 @@ ADMIN=$(other_than "$host")
 before=$(times_off)
 
 pid=$(on "$host" systemctl show -P MainPID hactld)
-[[ $(on "$host" ps -Lo tid=,ni= -p "$pid" --ppid "$pid" | awk '$2 < 0 { print $1 }') == "$pid" ]] ||
-    fail "hactld's main thread, and only that, must have priority"
+expect 0 on "$host" ps -Lo tid=,ni=,stat=,comm= -p "$pid" --ppid "$pid"
+[[ $(awk '$2 + 0 < 0 { print $1 }' "$WORK/out") == "$pid" ]] ||
+    fail "hactld's main thread ($pid), and only that, must have priority: $(<"$WORK/out")"
 weight() { on "$host" systemctl show -P CPUWeight "$1"; }
 [[ $(weight hactld) == $(($(weight pacemaker) / 2)) ]] || fail "a busy Pacemaker would starve hactld"
 
