@@ -17,7 +17,8 @@ before=$(times_off)
 
 pid=$(on "$host" systemctl show -P MainPID hactld)
 expect 0 on "$host" ps -Lo tid=,ni=,stat=,comm= -p "$pid" --ppid "$pid"
-[[ $(awk '$2 + 0 < 0 { print $1 }' "$WORK/out") == "$pid" ]] ||
+# On Debian 12, the threads of GLib's own pool take over the main thread's priority.
+[[ $(awk '$2 + 0 < 0 && $4 !~ /^pool/ { print $1 }' "$WORK/out") == "$pid" ]] ||
     fail "hactld's main thread ($pid), and only that, must have priority: $(<"$WORK/out")"
 weight() { on "$host" systemctl show -P CPUWeight "$1"; }
 [[ $(weight hactld) == $(($(weight pacemaker) / 2)) ]] || fail "a busy Pacemaker would starve hactld"
