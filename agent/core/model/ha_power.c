@@ -295,6 +295,19 @@ static guint32 fencings_in_a_row(const HaConfig *config, const HaConfigNode *nod
     return MAX(n, 1);
 }
 
+/* The agent's run time on the slowest host. Without a host list Pacemaker runs it once more, to get that list. */
+static guint32 agent_s(const HaView *view, const HaFenceDevice *device)
+{
+    gint64 slowest_ms = 0;
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
+        const HaFact *login = report ? ha_facts_find(report->facts, "fence-login", device->name) : NULL;
+        if (login && !login->text)
+            slowest_ms = MAX(slowest_ms, login->value);
+    }
+    return (guint32)(slowest_ms / 1000) * (device->asks ? 2 : 1);
+}
+
 HaPower ha_power_recovery(const HaView *view, const char *node)
 {
     const HaConfig *config = view->config;
@@ -313,6 +326,8 @@ HaPower ha_power_recovery(const HaView *view, const char *node)
         return (HaPower){HA_POWER_NO_QUORUM, 0};
     if (!told)
         return (HaPower){way == HA_POWER_BY_DEVICE ? way : HA_POWER_UNKNOWN, 0};
+    if (way == HA_POWER_BY_DISK)
+        attempt.spent_s += agent_s(view, disk_of(config, node));
     /* Pacemaker applies priority-fencing-delay only if the hosts that are left are no majority. */
     guint32 delay_s = config->nodes->len == 2 ? config->priority_delay_s : 0;
     guint32 fencing_s = attempt.spent_s * fencings_in_a_row(config, known);

@@ -413,9 +413,31 @@ static void a_cluster_that_outgrows_its_timeout_is_reported(void **state G_GNUC_
     assert_int_equal(count_warnings(201, 30), 0);
 }
 
+static void a_slow_agent_delays_fencing_through_the_disk(void **state G_GNUC_UNUSED)
+{
+    static const struct {
+        const char *node, *error;
+        gint64 took_ms;
+        guint32 added_s;
+    } rows[] = {{"node1", NULL, 300, 0}, {"node2", NULL, 14200, 28}, {"node3", "timed out", 20000, 28}};
+    HaSbd sbd = running(30, DISK);
+    g_autoptr(xmlDoc) cib = cib_of("", "", "");
+    enable(cib, DISK);
+    g_autoptr(HaView) view = view_of(cib, &sbd);
+    HaPower unmeasured = ha_power_recovery(view, "node1");
+    assert_int_equal(unmeasured.way, HA_POWER_BY_DISK);
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        GPtrArray *facts = fixture_report(view, rows[i].node)->facts;
+        g_ptr_array_add(facts, ha_fact_new("fence-login", IO_CIB_WATCHDOG_DEVICE, rows[i].error, rows[i].took_ms));
+        ha_facts_sort(facts);
+        assert_int_equal(ha_power_recovery(view, "node1").recovery_s, unmeasured.recovery_s + rows[i].added_s);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_slow_agent_delays_fencing_through_the_disk),
         cmocka_unit_test(a_cluster_that_outgrows_its_timeout_is_reported),
         cmocka_unit_test(the_wait_outlasts_every_reset),
         cmocka_unit_test(without_a_disk_recovery_takes_26_s),
