@@ -280,7 +280,15 @@ static gboolean check_unmet(const Hactl__ViewVm *vm, GPtrArray *problems)
     return TRUE;
 }
 
-static void check_vm_state(const Hactl__ViewVm *vm, GPtrArray *problems)
+static HaRemedy unknown_remedy(const Hactl__View *view, const Hactl__ViewVm *vm)
+{
+    const Hactl__ViewNode *node = vm->node ? cli_view_node(view, vm->node) : NULL;
+    if (node && node->state == HA_NODE_UNCLEAN)
+        return ha_remedy("see the problem of %s: its VMs can be recovered only after it has been fenced", vm->node);
+    return ha_remedy("start hactld and libvirt on %s", vm->node ? vm->node : "the VM's host");
+}
+
+static void check_vm_state(const Hactl__View *view, const Hactl__ViewVm *vm, GPtrArray *problems)
 {
     g_autofree char *where = vm->node ? g_strdup_printf(" on %s", vm->node) : g_strdup("");
     const char *node = vm->node ? vm->node : "the VM's host";
@@ -301,8 +309,7 @@ static void check_vm_state(const Hactl__ViewVm *vm, GPtrArray *problems)
             "post-copy migration was interrupted%s: do not destroy the domain on either host", where);
         break;
     case HA_VM_UNKNOWN:
-        ha_finding_add(problems, "vm-unknown", HA_FINDING_WARNING, vm->name, ha_remedy("start hactld and libvirt on %s", node),
-            "the VM's state%s is unknown", where);
+        ha_finding_add(problems, "vm-unknown", HA_FINDING_WARNING, vm->name, unknown_remedy(view, vm), "the VM's state%s is unknown", where);
         break;
     case HA_VM_ABSENT:
         if (vm->managed && vm->wanted_running && !cli_view_moving(vm))
@@ -356,7 +363,7 @@ static void check_guest(const Hactl__ViewVm *vm, GPtrArray *problems)
             "the guest has not responded since the VM started: %s", why);
 }
 
-static void check_vm(const Hactl__ViewVm *vm, GPtrArray *problems)
+static void check_vm(const Hactl__View *view, const Hactl__ViewVm *vm, GPtrArray *problems)
 {
     g_autofree char *id = ha_vm_name_id(vm->name);
     if (vm->copies > 1)
@@ -377,7 +384,7 @@ static void check_vm(const Hactl__ViewVm *vm, GPtrArray *problems)
         check_guest(vm, problems);
     gboolean explained = check_unmet(vm, problems), panicked = vm->state == HA_VM_CRASHED && vm->guest == HA_GUEST_ILL;
     if (!explained && !panicked)
-        check_vm_state(vm, problems);
+        check_vm_state(view, vm, problems);
     check_vm_move(vm, problems);
     if (!explained && vm->failure && vm->block == HA_BLOCK_NONE && vm->move == HA_MOVE_NONE)
         ha_finding_add(problems, "action-failed", HA_FINDING_WARNING, vm->name,
@@ -412,7 +419,7 @@ GPtrArray *cli_problem_list(const Hactl__View *view)
     for (gsize i = 0; i < view->n_nodes; i++)
         check_node(view, view->nodes[i], problems);
     for (gsize i = 0; i < view->n_vms; i++)
-        check_vm(view->vms[i], problems);
+        check_vm(view, view->vms[i], problems);
     ha_findings_sort(problems);
     return problems;
 }

@@ -144,7 +144,7 @@ static const HaProblem vms[] = {
         "The guest is frozen, for example by 'virsh suspend', and serves no requests. Run 'hactl vm resume VM'."},
     {"vm-unknown", STATUS, 0, "a VM's state is unknown",
         "hactld or libvirt on the VM's host is not reporting. The VM may well be running, but hactl cannot migrate it. "
-        "Start both daemons there."},
+        "Start both daemons there, unless the host is lost and about to be fenced."},
     {"vm-copies", STATUS, 0, "a VM is running on several hosts",
         "Two copies of the VM write to the same disks and corrupt them. Immediately run 'virsh destroy VM' on the host "
         "where 'crm_mon -1' does not show the VM, then check the guest's file systems."},
