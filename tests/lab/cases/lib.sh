@@ -18,6 +18,7 @@ ADMIN=node1 # the host on which hactl is typed
 WHOLE=${HACTL_LAB_STATE:-/var/tmp/hactl-lab}/$HACTL_LAB_PREFIX/whole
 BEGUN=
 trap leave EXIT
+trap 'exit 143' TERM # otherwise a case that has timed out ends with status 0, and its hosts' logs are lost
 
 cleanup() { :; } # a case's own
 fetch_machine_logs() { # a whole machine's disk is an image, so the machine is asked; one that is off or hangs leaves its console only
