@@ -117,12 +117,13 @@ static gboolean starve(const char *node, guint32 timeout_s, const char *title, G
         return FALSE;
     gint64 limit_ms = cli_interrupt_now_ms() + (gint64)(timeout_s + RESET_GRACE_S) * 1000;
     while (cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS)) {
+        gint64 asked_ms = cli_interrupt_now_ms();
         g_autoptr(WireResult) result = cli_client_view(title, NULL);
         const Hactl__ViewNode *known = result ? cli_view_node(result->view, node) : NULL;
         if (known && result->view->pacemaker && !known->heard)
             return TRUE;
         gint64 age_ms = known && known->has_report_age_ms ? known->report_age_ms : SILENT_MS;
-        if (age_ms < SILENT_MS && cli_interrupt_now_ms() - age_ms > limit_ms) {
+        if (age_ms < SILENT_MS && asked_ms - age_ms > limit_ms) {
             g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
                 "%s: the watchdog did not reset the host within %u s, so its VMs could run twice after a real failure; "
                 "keep the host drained until its watchdog works, or run 'hactl fence watchdog disable'",

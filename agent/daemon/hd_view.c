@@ -15,7 +15,8 @@ static gboolean on_viewers(gpointer data)
     if (hd_viewers_wait_ms(daemon->viewers, hd_now_ms()) < 0) /* they have gone */
         return G_SOURCE_REMOVE;
     gint64 begun_ms = hd_now_ms();
-    g_autoptr(GBytes) frame = wire_view_build(daemon->core, daemon->jobs, hd_agreed_s(daemon, hd_now_s()), FALSE);
+    g_autoptr(GBytes) frame =
+        wire_view_build(daemon->core, daemon->jobs, hd_agreed_s(daemon, hd_now_s()), begun_ms, FALSE);
     hd_viewers_took(daemon->viewers, hd_now_ms() - begun_ms);
     if (!hd_viewers_send(daemon->viewers, frame, hd_now_ms()))
         schedule(daemon);
@@ -33,7 +34,8 @@ static void schedule(HdDaemon *daemon)
 
 static void call_view(HdDaemon *daemon, IoControlClient *client, WireCall *call)
 {
-    GBytes *frame = wire_view_build(daemon->core, daemon->jobs, hd_agreed_s(daemon, hd_now_s()), !call->watch);
+    GBytes *frame =
+        wire_view_build(daemon->core, daemon->jobs, hd_agreed_s(daemon, hd_now_s()), hd_now_ms(), !call->watch);
     if (!call->watch) {
         hd_send_last(client, frame);
         return;

@@ -101,12 +101,13 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(WireResult, wire_result_free)
  * wire_view_build - everything `hactl status`, `node`, `vm` show. O(n log n) in the VMs.
  * @jobs: HaJob*, nullable.
  * @now_s: Unix time.
+ * @now_ms: monotonic time. The core's is that of its last event, and there are hardly any while the ring is down.
  * @last: FALSE for a watch.
  *
  * Nodes and VMs ascend by name. A VM that a report shows and the CIB does not know has managed = false. A node's report
  * is there when it is fresh; report_age_ms also when it is stale.
  */
-GBytes *wire_view_build(const HaCore *core, const GPtrArray *jobs, gint64 now_s, gboolean last);
+GBytes *wire_view_build(const HaCore *core, const GPtrArray *jobs, gint64 now_s, gint64 now_ms, gboolean last);
 GBytes *wire_capacity_build(const HaCapacity *capacity, const HaConfig *config);
 GBytes *wire_compat_build(const HaCompat *compat);
 GBytes *wire_plan_build(const HaPlan *plan);

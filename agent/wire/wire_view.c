@@ -44,6 +44,7 @@ typedef struct {
     GPtrArray *nodes;   /* char*, borrowed, ascending, no doubles */
     GPtrArray *vms;     /* the same */
     guint *n_vms;       /* running on nodes[i] */
+    gint64 now_ms;
 } Builder;
 
 /* ---- which nodes, which VMs ---- */
@@ -340,7 +341,7 @@ static void put_node_report(Builder *b, const char *name, Hactl__ViewNode *messa
     const HaViewReport *last = ha_view_last_report(b->view, name);
     WIRE_SET(message, agent, fresh != NULL);
     if (last != NULL)
-        WIRE_SET(message, report_age_ms, b->view->now_ms - last->at_ms);
+        WIRE_SET(message, report_age_ms, b->now_ms - last->at_ms);
     if (fresh != NULL)
         WIRE_SET(message, clock_skew_s, last->skew_s);
     if (fresh == NULL)
@@ -529,10 +530,10 @@ static void put_capacity(const Builder *b, Hactl__View *message, char *text)
         message->capacity_kept = wire_arena_prose(b->arena, wire_arena_keep(b->arena, kept));
 }
 
-GBytes *wire_view_build(const HaCore *core, const GPtrArray *jobs, gint64 now_s, gboolean last)
+GBytes *wire_view_build(const HaCore *core, const GPtrArray *jobs, gint64 now_s, gint64 now_ms, gboolean last)
 {
     g_autoptr(WireArena) arena = wire_arena_new();
-    Builder b = {.arena = arena, .core = core, .view = ha_core_view(core), .leader = ha_core_leader(core)};
+    Builder b = {.arena = arena, .core = core, .view = ha_core_view(core), .leader = ha_core_leader(core), .now_ms = now_ms};
     Hactl__View message = HACTL__VIEW__INIT;
     Hactl__Result result = HACTL__RESULT__INIT;
     list_nodes(&b);

@@ -29,7 +29,7 @@ static GBytes *sample_view(void)
     ha_core_step(core, &reported, effects);
     HaEvent noted = {.kind = HA_EVENT_NOTE, .now_ms = 3, .now_s = 1, .note = sample_note()};
     ha_core_step(core, &noted, effects);
-    return wire_view_build(core, NULL, 1700000000, TRUE);
+    return wire_view_build(core, NULL, 1700000000, ha_core_view(core)->now_ms, TRUE);
 }
 
 GPtrArray *fuzz_specimens(void)

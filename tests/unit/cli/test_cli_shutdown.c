@@ -31,7 +31,7 @@ static WireResult *view_of_shutdown(guint hosts)
     }
     ha_config_add_setting(config->properties, HA_SHUTDOWN_PROPERTY, "stopping since=1 until=301 host=node1:one");
     give_config(&bench);
-    g_autoptr(GBytes) frame = wire_view_build(bench.core, NULL, 1, TRUE);
+    g_autoptr(GBytes) frame = wire_view_build(bench.core, NULL, 1, ha_core_view(bench.core)->now_ms, TRUE);
     bench_free(&bench);
     gsize len = 0;
     const guint8 *data = g_bytes_get_data(frame, &len);

@@ -114,16 +114,21 @@ static HaConfig *config_new(guint nodes)
     return config;
 }
 
-static WireResult *view_of(const HaCore *core, gboolean last)
+static WireResult *view_at(const HaCore *core, gint64 now_ms, gboolean last)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(GBytes) frame = wire_view_build(core, NULL, NOW_S, last);
+    g_autoptr(GBytes) frame = wire_view_build(core, NULL, NOW_S, now_ms, last);
     gsize len = 0;
     const guint8 *payload = sample_payload(frame, &len);
     WireResult *result = wire_result_decode(payload, len, &error);
     g_assert_no_error(error);
     g_assert(result != NULL && result->view != NULL);
     return result;
+}
+
+static WireResult *view_of(const HaCore *core, gboolean last)
+{
+    return view_at(core, ha_core_view(core)->now_ms, last);
 }
 
 static const Hactl__ViewVm *vm_of(const WireResult *result, const char *name)
@@ -450,7 +455,7 @@ static gdouble build_ms(guint vms, guint rounds)
         hear_report(core, reports[i], NOW_MS);
     clock_t since = clock();
     for (guint i = 0; i < rounds; i++) {
-        g_autoptr(GBytes) frame = wire_view_build(core, NULL, NOW_S, TRUE);
+        g_autoptr(GBytes) frame = wire_view_build(core, NULL, NOW_S, NOW_MS, TRUE);
         assert_true(g_bytes_get_size(frame) > 100 * vms);
     }
     return (gdouble)(clock() - since) * 1000 / CLOCKS_PER_SEC / rounds;
@@ -484,9 +489,17 @@ static void a_view_has_alerts_that_are_only_reported(void **state)
     ha_core_free(core);
 }
 
+static void a_report_ages_without_events(void **state)
+{
+    g_autoptr(HaCore) core = small_cluster();
+    g_autoptr(WireResult) result = view_at(core, NOW_MS + 17000, TRUE);
+    assert_int_equal(result->view->nodes[0]->report_age_ms, 17000);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_report_ages_without_events),
         cmocka_unit_test(a_core_that_knows_nothing_has_a_view),
         cmocka_unit_test(nodes_are_shown),
         cmocka_unit_test(who_lacks_something_of_a_host_is_named),
