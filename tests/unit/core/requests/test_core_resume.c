@@ -46,6 +46,7 @@ static void whoever_is_held_otherwise_is_refused(void **state G_GNUC_UNUSED)
         {HA_VM_MIGRATING, NULL, "is being migrated", HA_ANSWER_REFUSED},
         {HA_VM_CRASHED, NULL, "hactl vm restart vm1 --force", HA_ANSWER_REFUSED},
         {HA_VM_POSTCOPY_BROKEN, NULL, "another host", HA_ANSWER_REFUSED},
+        {HA_VM_UNKNOWN, NULL, "run 'hactl status'", HA_ANSWER_REFUSED},
     };
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         Bench bench = bench_leading();
