@@ -55,4 +55,5 @@ libvirtd_hangs
 until_true 400 "Pacemaker has stopped them" all_are stopped
 assert_ends 3
 say "stopped by Pacemaker alone, libvirtd without an answer for 12 s: after $((($(now_ms) - begun) / 1000)) s"
+drop_vms # while they are off: each would take 15 s to stop again
 on node1 crm_standby -N node1 -D >/dev/null
