@@ -8,7 +8,7 @@
 static void say(Bench *bench, HaVmState state, const char *busy)
 {
     HaReport *report = ha_report_new("node1", 1);
-    report->libvirt = HA_LIBVIRT_OK;
+    report->libvirt = state == HA_VM_UNKNOWN ? HA_LIBVIRT_AWAY : HA_LIBVIRT_OK;
     HaReportVm *vm = ha_report_vm_new("vm1");
     vm->state = state;
     g_ptr_array_add(report->vms, vm);
