@@ -83,7 +83,9 @@ static inline xmlNode *query(const Lab *lab)
 {
     xmlNode *cib = NULL;
     assert_int_equal(lab->cib->cmds->query(lab->cib, NULL, &cib, cib_sync_call), pcmk_ok);
-    return cib;
+    xmlDoc *copy = xmlCopyDoc(cib->doc, TRUE); /* without Pacemaker's own data, which xmlFreeDoc would leak */
+    free_xml(cib);
+    return xmlDocGetRootElement(copy);
 }
 
 static inline HaConfig *decode(const Lab *lab)
@@ -155,7 +157,7 @@ static inline char *dump(const Lab *lab, const char *xpath)
     if (lab->cib->cmds->query(lab->cib, xpath, &found, cib_sync_call | cib_xpath) != pcmk_ok)
         return NULL;
     g_autofree char *name = g_strdup((const char *)found->name);
-    xmlFreeDoc(found->doc);
+    free_xml(found);
     return g_steal_pointer(&name);
 }
 

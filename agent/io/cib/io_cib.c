@@ -177,8 +177,7 @@ static void query(IoCib *cib)
     int rc = cib->link->cmds->query(cib->link, NULL, sync ? &output : NULL, link_flags(cib));
     if (sync || rc < 0) {
         on_query_answer(NULL, 0, rc, output, NULL);
-        if (output)
-            xmlFreeDoc(output->doc);
+        free_xml(output); /* with Pacemaker 3, xmlFreeDoc would leak its data on each node */
         return;
     }
     cib->link->cmds->register_callback_full(
