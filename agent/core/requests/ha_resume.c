@@ -41,8 +41,8 @@ static char *refusal(const HaView *view, const HaConfigVm *vm, const HaWhere *wh
     case HA_VM_ABSENT:
         return g_strdup_printf("%s is not running; run 'hactl vm start %s' to start it", vm->name, typed);
     case HA_VM_UNKNOWN:
-        return g_strdup_printf("the state of %s is unknown; run 'hactl status' to see what is wrong with %s",
-            vm->name, where->node ? where->node : "its host");
+        return g_strdup_printf("the state of %s is unknown; run 'hactl status' to see what is wrong with %s", vm->name,
+            where->node ? where->node : "its host");
     case HA_VM_RUNNING:
     case HA_VM_STATES:
         break;
