@@ -67,7 +67,7 @@ static const struct {
     [HA_BLOCK_NOT_RUNNING] = {"not-running", "the VM's current state does not allow live migration",
         "repair the VM or resume it with 'hactl vm resume NAME', or allow a stop and start with --restart"},
     [HA_BLOCK_UNKNOWN] = {"unknown", "the VM's state or definition is unknown",
-        "run 'hactl status' to see what is wrong with the VM's host"},
+        "run 'hactl status' to see what is wrong with the VM or its host"},
     [HA_BLOCK_FAILED] = {"failed", "all allowed migration attempts have failed",
         "fix the reported cause, then run the command again"},
     [HA_BLOCK_UNMANAGED] = {"unmanaged", "Pacemaker is not managing the VM, or the cluster is in maintenance mode",
