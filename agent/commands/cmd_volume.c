@@ -205,7 +205,7 @@ static CliExit cmd_volume_remove(CliRun *run, GError **error)
     /* The admin may take long to answer. */
     if (!run->options.yes && (!cli_ask_name(title, stake, name, error) || !check_unused(path, title, error)))
         return cli_error_exit(*error);
-    if (!cli_lvm_volume_remove(title, pool, path, NULL, error))
+    if (!cli_lvm_volume_remove(title, pool, path, NULL, FALSE, error))
         return cli_error_exit(*error);
     record(pool, name, title);
     printf("%s was removed\n", path);

@@ -248,7 +248,7 @@ gboolean cli_lvm_volume_grow(
 /* ---- removing ---- */
 
 gboolean cli_lvm_volume_remove(
-    const char *title, const HaPoolSpec *pool, const char *path, const char *uuid, GError **error)
+    const char *title, const HaPoolSpec *pool, const char *path, const char *uuid, gboolean fresh, GError **error)
 {
     if (!ha_lvm_parse(path, NULL, NULL))
         return allowed(title, g_strdup_printf("%s is not a volume", path), error);
@@ -258,7 +258,7 @@ gboolean cli_lvm_volume_remove(
         return change != NULL;
     if (uuid && !g_str_equal(uuid, volume->uuid))
         return allowed(title, g_strdup_printf("%s is another volume by now", path), error);
-    return allowed(title, cli_lvm_hosts_user(change->hosts, pool->name, volume->name, uuid != NULL), error) &&
+    return allowed(title, cli_lvm_hosts_user(change->hosts, pool->name, volume->name, fresh), error) &&
            cli_lvm_change_remove(change, volume->name, error);
 }
 

@@ -22,9 +22,9 @@ gboolean cli_lvm_volume_grow(
     const char *title, const HaPoolSpec *pool, const char *path, guint64 size_bytes, GError **error);
 
 /** cli_lvm_volume_remove - refuses while a host has it active, or may have. It does not look at VMs' definitions.
- * @uuid: nullable: this command has created the volume, which must still be that one. One that is gone is a success. */
+ * @uuid: nullable: it must still be that volume. @fresh: this command created it. One that is gone is a success. */
 gboolean cli_lvm_volume_remove(
-    const char *title, const HaPoolSpec *pool, const char *path, const char *uuid, GError **error);
+    const char *title, const HaPoolSpec *pool, const char *path, const char *uuid, gboolean fresh, GError **error);
 
 /** cli_lvm_volume_set_aside - rename it to NAME.moved-DATE, so that no older definition starts from it. An active
  * volume keeps its name. @ret_where: (transfer full) its path afterwards; not set if it is gone. */

@@ -76,10 +76,16 @@ gboolean cli_volume_room(const HaPoolSpec *pool, guint64 bytes, const char *titl
     return titled(check_room(pool, bytes, 0, error), title, error);
 }
 
-static gboolean remove_volume(const HaPoolSpec *pool, const char *path, const char *identity, GError **error)
+char *cli_volume_identity(const HaPoolSpec *pool, const char *path)
+{
+    return backends[pool->kind] ? backends[pool->kind]->identify(pool, path) : NULL;
+}
+
+static gboolean remove_volume(
+    const HaPoolSpec *pool, const char *path, const char *identity, gboolean fresh, GError **error)
 {
     const CliVolumeBackend *backend = backend_of(pool, error);
-    if (!backend || !backend->remove(pool, path, identity, error))
+    if (!backend || !backend->remove(pool, path, identity, fresh, error))
         return FALSE;
     job_file_gone(path);
     return TRUE;
@@ -89,7 +95,7 @@ void cli_volume_discard(const CliVolume *volume, const char *title)
 {
     G_GNUC_UNUSED g_auto(CliCleanup) cleanup = cli_cleanup_begin();
     g_autoptr(GError) error = NULL;
-    if (!volume || remove_volume(volume->pool, volume->path, volume->identity, &error))
+    if (!volume || remove_volume(volume->pool, volume->path, volume->identity, TRUE, &error))
         return;
     g_autofree char *warning = g_strdup_printf("the new volume %s is left behind: %s", volume->path, error->message);
     cli_error_warn(title, warning);
@@ -266,7 +272,7 @@ gboolean cli_volume_remove(
             pool->name);
         return FALSE;
     }
-    return titled(remove_volume(pool, plain, identity, error), title, error);
+    return titled(remove_volume(pool, plain, identity, FALSE, error), title, error);
 }
 
 /* Without the host's page cache, a migration is safe on any shared storage. A thick volume has nothing to give back. */

@@ -66,8 +66,8 @@ gboolean cli_volume_grow(const HaPoolSpec *pool, const char *path, const char *f
  * warning with the volume's path. @volume: nullable; still to be freed. */
 void cli_volume_discard(const CliVolume *volume, const char *title);
 
-/** cli_volume_file_identity - as in CliVolume. Returns: (transfer full); NULL unless @path is a regular file. */
-char *cli_volume_file_identity(const char *path);
+/** cli_volume_identity - as in CliVolume. Returns: (transfer full); NULL if the volume is missing or unreadable. */
+char *cli_volume_identity(const HaPoolSpec *pool, const char *path);
 
 /** cli_volume_remove - delete the file or volume @path of @pool. The caller must have made sure that nothing uses it.
  * @identity: nullable: refuse any other volume of that name.

@@ -24,8 +24,11 @@ typedef struct {
     /** grow - as cli_volume_grow. */
     gboolean (*grow)(const HaPoolSpec *pool, const char *path, const char *format, guint64 size_bytes, gboolean running,
         GError **error);
-    /** remove - @identity: nullable; refuse a volume that has another. A volume that is already gone is a success. */
-    gboolean (*remove)(const HaPoolSpec *pool, const char *path, const char *identity, GError **error);
+    /** identify - as cli_volume_identity. */
+    char *(*identify)(const HaPoolSpec *pool, const char *path);
+    /** remove - @identity: nullable; refuse a volume that has another. A volume that is already gone is a success.
+     * @fresh: this command created it. */
+    gboolean (*remove)(const HaPoolSpec *pool, const char *path, const char *identity, gboolean fresh, GError **error);
 } CliVolumeBackend;
 
 extern const CliVolumeBackend cli_volume_dir, cli_volume_lvm;

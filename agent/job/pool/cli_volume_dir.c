@@ -53,13 +53,14 @@ static char *identity_of(const char *path, const struct stat *file)
     return handle ? handle : g_strdup_printf("%" G_GUINT64_FORMAT, (guint64)file->st_ino);
 }
 
-char *cli_volume_file_identity(const char *path)
+static char *identify(const HaPoolSpec *pool, const char *path)
 {
     struct stat file;
     return io_user_stat(path, &file) == 0 && S_ISREG(file.st_mode) ? identity_of(path, &file) : NULL;
 }
 
-static gboolean remove_file(const HaPoolSpec *pool, const char *path, const char *identity, GError **error)
+static gboolean remove_file(
+    const HaPoolSpec *pool, const char *path, const char *identity, gboolean fresh, GError **error)
 {
     struct stat file;
     if (!cli_pool_file_verify(pool, error))
@@ -124,7 +125,7 @@ static gboolean make(
     g_autofree char *out = cli_volume_tool(words, error);
     if (out)
         return TRUE;
-    gboolean removed = remove_file(volume->pool, volume->path, volume->identity, NULL);
+    gboolean removed = remove_file(volume->pool, volume->path, volume->identity, TRUE, NULL);
     if (removed)
         job_file_gone(volume->path);
     g_prefix_error(error, "cannot format %s%s: ", volume->path, removed ? "" : ", which is left behind");
@@ -146,4 +147,5 @@ static gboolean grow(
     return out != NULL;
 }
 
-const CliVolumeBackend cli_volume_dir = {.thin = TRUE, .room = room, .make = make, .grow = grow, .remove = remove_file};
+const CliVolumeBackend cli_volume_dir = {
+    .thin = TRUE, .room = room, .make = make, .grow = grow, .identify = identify, .remove = remove_file};

@@ -61,10 +61,20 @@ static gboolean grow(
     return FALSE;
 }
 
-static gboolean remove_volume(const HaPoolSpec *pool, const char *path, const char *identity, GError **error)
+static char *identify(const HaPoolSpec *pool, const char *path)
 {
-    g_autofree char *title = title_of(pool);
-    return cli_lvm_volume_remove(title, pool, path, identity, error);
+    g_autofree char *name = g_path_get_basename(path);
+    g_autoptr(CliLvmGroup) group = cli_lvm_group_read(pool->name, pool->source, NULL);
+    const CliLvmVolume *volume = group ? cli_lvm_group_find(group, name) : NULL;
+    return volume ? g_strdup(volume->uuid) : NULL;
 }
 
-const CliVolumeBackend cli_volume_lvm = {.room = room, .build = build, .grow = grow, .remove = remove_volume};
+static gboolean remove_volume(
+    const HaPoolSpec *pool, const char *path, const char *identity, gboolean fresh, GError **error)
+{
+    g_autofree char *title = title_of(pool);
+    return cli_lvm_volume_remove(title, pool, path, identity, fresh, error);
+}
+
+const CliVolumeBackend cli_volume_lvm = {
+    .room = room, .build = build, .grow = grow, .identify = identify, .remove = remove_volume};

@@ -230,12 +230,13 @@ static gboolean check_unchanged(const CliVmHold *hold, GBytes *xml, GError **err
     return now && g_bytes_equal(now, xml);
 }
 
-static gboolean record_volumes(const GPtrArray *removals, gboolean disposable, GError **error)
+/* Without an identity, the cleanup could take a later volume of the same name for this one. */
+static gboolean record_volumes(const GPtrArray *removals, const GPtrArray *pools, gboolean disposable, GError **error)
 {
     g_auto(GStrv) paths = doomed(removals);
     for (char **path = paths; *path; path++) {
-        g_autofree char *identity = cli_volume_file_identity(*path);
-        if (!job_file(&(HaJobFile){*path, identity, .disposable = disposable}, error))
+        g_autofree char *identity = cli_volume_identity(pool_of(pools, *path), *path);
+        if (!job_file(&(HaJobFile){*path, identity, .disposable = disposable && identity}, error))
             return FALSE;
     }
     return TRUE;
@@ -259,7 +260,8 @@ char *cli_remove_disks(const char *vm, const CliOptions *options, const char *ti
     g_autoptr(GPtrArray) pools = cli_pool_all(result->view);
     g_autoptr(GPtrArray) removals = cli_remove_disks_select(xml, pools);
     if (!keep_used(removals, vm, title, error) || (!options->yes && !confirm(vm, removals, title, error)) ||
-        !begin(vm, options, error) || !check_unchanged(hold, xml, error) || !record_volumes(removals, FALSE, error))
+        !begin(vm, options, error) || !check_unchanged(hold, xml, error) ||
+        !record_volumes(removals, pools, FALSE, error))
         return NULL;
     job_step("removing %s and its disks", vm);
     /* Look for users again: the question may have stood for hours, and a new VM may even have this one's name. */
@@ -267,7 +269,7 @@ char *cli_remove_disks(const char *vm, const CliOptions *options, const char *ti
     g_autofree char *after = g_strdup_printf("%s: the VM was removed", title);
     for (guint i = 0; !removed && cli_error_exit(*error) == CLI_EXIT_REFUSED && i < removals->len; i++)
         job_file_gone(((const CliRemoval *)removals->pdata[i])->path);
-    if (!removed || !keep_used(removals, NULL, after, error) || !record_volumes(removals, TRUE, error)) {
+    if (!removed || !keep_used(removals, NULL, after, error) || !record_volumes(removals, pools, TRUE, error)) {
         warn_left(removals, title);
         return NULL;
     }

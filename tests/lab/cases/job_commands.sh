@@ -117,6 +117,17 @@ expect 0 hactl vm remove again
 expect 0 hactl job cancel "$id" --yes
 expect 0 on node1 test -s "${FILE%.qcow2}-2.qcow2"
 
+say "the same if the disk was already missing"
+add_again
+on node1 rm "$FILE"
+job_start "missing$$" 4 hactl vm remove again --remove-disks --yes
+until_true 60 "the VM is removed" job_pid "missing$$"
+kill_worker "missing$$"
+put_decoy node1 "$FILE"
+expect 0 hactl job cancel "$(job_of "missing$$" .id)" --yes
+expect_out "kept $FILE"
+assert_decoy node1 "$FILE"
+
 say "jobs on one pool exclude each other, and the repeated command resolves an interrupted one"
 job_start "pool$$" 2 hactl pool add commands --dir "$DIR/a"
 until_true 60 "the job stands" job_pid "pool$$"

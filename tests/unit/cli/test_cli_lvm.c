@@ -4,6 +4,7 @@
 #include "agent/job/pool/cli_lvm_hosts.h"
 #include "agent/job/pool/cli_lvm_lun.h"
 #include "agent/job/pool/cli_lvm_turn.h"
+#include "agent/job/pool/cli_volume.h"
 #include "agent/core/model/ha_config.h"
 
 #include <setjmp.h>
@@ -41,6 +42,17 @@ static void reports_are_read(void **state)
     assert_null(none->name);
     assert_null(cli_lvm_group_parse("Reading all physical volumes\n", NULL));
     assert_null(cli_lvm_group_parse(GROUP "\n  vg0|G-2||1|1|1|1\n", NULL));
+}
+
+static void a_volume_is_identified_by_its_uuid(void **state)
+{
+    HaPoolSpec pool = {.name = "san", .kind = HA_POOL_KIND_LVM, .source = root};
+    put("report", REPORT);
+    put("bin/lvm", "#!/bin/sh\ncat \"$ROOT/report\"\n");
+    assert_says(cli_volume_identity(&pool, "/dev/hactl-pool-san/b"), "B-1");
+    assert_says(cli_volume_identity(&pool, "/dev/hactl-pool-san/c"), NULL);
+    put("bin/lvm", "#!/bin/sh\nexit 5\n");
+    assert_says(cli_volume_identity(&pool, "/dev/hactl-pool-san/b"), NULL);
 }
 
 /* ---- the hosts ---- */
@@ -274,6 +286,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(reports_are_read),
+        BENCH_TEST(a_volume_is_identified_by_its_uuid),
         cmocka_unit_test(an_absent_host_counts_by_how_it_left),
         cmocka_unit_test(active_volumes_are_kept),
         cmocka_unit_test(a_stale_mapping_stops_allocation),
