@@ -172,6 +172,15 @@ static const HaConfigVm *stop_awaited_by(const HaView *view, const HaRequest *re
     return NULL;
 }
 
+/* A VM counts as off only while every host reports. A hactld or libvirtd that was restarted needs a moment for that. */
+static gboolean lacks_report(const HaView *view, const HaRequest *request)
+{
+    if (request->kind != HA_REQUEST_VM_REMOVE && request->kind != HA_REQUEST_VM_RENAME)
+        return FALSE;
+    const HaConfigVm *vm = ha_config_find_vm(view->config, request->vm);
+    return vm && !vm->wanted_running && ha_view_where(view, vm->name).state == HA_VM_UNKNOWN;
+}
+
 static gboolean may_await_stop(HaCore *core)
 {
     if (!core->stop_awaited_ms)
@@ -187,7 +196,8 @@ static void do_waiting(HaCore *core, GPtrArray *effects)
     while (core->waiting->len && ha_write_ready(core)) {
         const HaRequest *first = core->waiting->pdata[0];
         const HaConfigVm *stopping = stop_awaited_by(core->view, first);
-        if ((first->vm && g_strcmp0(first->vm, core->tool_vm) == 0) || (stopping && may_await_stop(core)))
+        gboolean unknown = lacks_report(core->view, first);
+        if ((first->vm && g_strcmp0(first->vm, core->tool_vm) == 0) || ((stopping || unknown) && may_await_stop(core)))
             return;
         HaRequest *request = g_ptr_array_steal_index(core->waiting, 0);
         core->stop_awaited_ms = 0;
@@ -196,6 +206,11 @@ static void do_waiting(HaCore *core, GPtrArray *effects)
                 "%s cannot be removed yet: it is off, but Pacemaker has not finished its stop; try again when "
                 "'crm_resource --wait' returns",
                 stopping->name);
+        else if (unknown)
+            ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+                "cannot verify that %s is off, because a host is not reporting its VMs; fix the problem that 'hactl "
+                "status' shows, then run the command again",
+                request->vm);
         else
             ha_request_do(core, request, effects);
         ha_request_free(request);

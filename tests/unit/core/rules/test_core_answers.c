@@ -59,6 +59,35 @@ static void each_request_has_one_answer(void **state)
     }
 }
 
+static void a_removal_waits_until_every_host_reports(void **state)
+{
+    for (int returns = 0; returns <= 1; returns++) {
+        Bench bench = bench_leading();
+        fixture_vm(bench.world, "vm1")->wanted_running = FALSE;
+        fixture_place(bench.world, "vm1", "node1")->active = FALSE;
+        fixture_silent(bench.world, "node1", "vm1");
+        fixture_report(bench.world, "node2")->libvirt = HA_LIBVIRT_AWAY;
+        give_config(&bench);
+        give_report(&bench, "node1");
+        give_report(&bench, "node2");
+        ask(&bench, HA_REQUEST_VM_REMOVE, NULL, "vm1");
+        assert_null(effect(&bench, HA_EFFECT_CHANGE));
+        assert_null(effect(&bench, HA_EFFECT_ANSWER));
+        if (returns) {
+            fixture_report(bench.world, "node2")->libvirt = HA_LIBVIRT_OK;
+            give_report(&bench, "node2");
+            assert_non_null(effect(&bench, HA_EFFECT_CHANGE));
+        } else {
+            bench.now_ms += HA_STOP_PATIENCE_MS;
+            give_report(&bench, "node1");
+            assert_null(effect(&bench, HA_EFFECT_CHANGE));
+            assert_int_equal(effect(&bench, HA_EFFECT_ANSWER)->answer, HA_ANSWER_REFUSED);
+            assert_non_null(strstr(effect(&bench, HA_EFFECT_ANSWER)->text, "not reporting its VMs"));
+        }
+        bench_free(&bench);
+    }
+}
+
 static void a_removal_waits_until_pacemaker_has_stopped_the_vm(void **state)
 {
     for (int recorded = 0; recorded <= 1; recorded++) {
@@ -130,6 +159,7 @@ int main(void)
         cmocka_unit_test(without_quorum_nothing_is_done),
         cmocka_unit_test(who_does_not_lead_only_looks),
         cmocka_unit_test(each_request_has_one_answer),
+        cmocka_unit_test(a_removal_waits_until_every_host_reports),
         cmocka_unit_test(a_removal_waits_until_pacemaker_has_stopped_the_vm),
         cmocka_unit_test(a_request_waits_for_the_write_before_it),
         cmocka_unit_test(a_leader_without_a_picture_says_so),
