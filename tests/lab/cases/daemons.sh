@@ -22,6 +22,7 @@ expect 0 on "$host" ps -Lo tid=,ni=,stat=,comm= -p "$pid" --ppid "$pid"
     fail "hactld's main thread ($pid), and only that, must have priority: $(<"$WORK/out")"
 weight() { on "$host" systemctl show -P CPUWeight "$1"; }
 [[ $(weight hactld) == $(($(weight pacemaker) / 2)) ]] || fail "a busy Pacemaker would starve hactld"
+[[ $(weight libvirtd) == "$(weight hactld)" ]] || fail "hactld's probes would starve libvirtd"
 
 fenced() { (($(times_off) > before)); }
 unharmed() { # WHAT
