@@ -70,6 +70,24 @@ int virDomainGetInfo(virDomainPtr domain, virDomainInfoPtr info)
     return real(domain, info);
 }
 
+static gint forced_state, n_samples; /* a virDomainState for all domains; 0: the test driver's */
+
+int virTypedParamsGetInt(virTypedParameterPtr params, int n, const char *name, int *value)
+{
+    int (*real)(virTypedParameterPtr, int, const char *, int *) = dlsym(RTLD_NEXT, __func__);
+    static _Thread_local int state;
+    int found = real(params, n, name, value);
+
+    if (g_str_equal(name, "state.state")) {
+        state = g_atomic_int_get(&forced_state);
+        *value = state ? state : *value;
+        g_atomic_int_inc(&n_samples);
+    } else if (state && g_str_equal(name, "state.reason")) {
+        *value = state == VIR_DOMAIN_PAUSED ? VIR_DOMAIN_PAUSED_STARTING_UP : 0;
+    }
+    return found;
+}
+
 static IoLibvirt *watched;
 static guint n_changed;
 static HaLibvirtState wanted_state;
@@ -224,6 +242,34 @@ static void test_events(void **state)
     await(HA_LIBVIRT_OK, 1);
     virDomainFree(domain);
     virConnectClose(conn);
+}
+
+static gboolean is_sampled_again(void)
+{
+    return g_atomic_int_get(&n_samples) > 3 && is_as_wanted();
+}
+
+static void test_aborted_start(void **state)
+{
+    static const struct {
+        int before;
+        HaVmState expected;
+    } rows[] = {{VIR_DOMAIN_PAUSED, HA_VM_INCOMING}, {VIR_DOMAIN_RUNNING, HA_VM_RUNNING}};
+    guint usual_ms = deadline_ms;
+
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_atomic_int_set(&forced_state, rows[i].before);
+        deadline_ms = 10000;
+        open_uri(*state, "test:///default");
+        deadline_ms = usual_ms;
+        await(HA_LIBVIRT_OK, 1);
+        g_atomic_int_set(&forced_state, VIR_DOMAIN_SHUTDOWN);
+        g_atomic_int_set(&n_samples, 0);
+        assert_true(io_loop_until(is_sampled_again, 10000));
+        g_atomic_int_set(&forced_state, 0);
+        g_autoptr(HaReport) report = look();
+        assert_int_equal(ha_report_find_vm(report, "test")->state, rows[i].expected);
+    }
 }
 
 static void test_away(void **state)
@@ -538,6 +584,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_sample, setup, teardown),
         cmocka_unit_test_setup_teardown(test_few_calls, setup, teardown),
         cmocka_unit_test_setup_teardown(test_events, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_aborted_start, setup, teardown),
         cmocka_unit_test_setup_teardown(test_away, setup, teardown),
         cmocka_unit_test_setup_teardown(test_silent, setup, teardown),
         cmocka_unit_test_setup_teardown(test_periodic_calls_do_not_pile_up, setup, teardown),
