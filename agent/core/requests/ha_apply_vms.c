@@ -176,8 +176,10 @@ static void leave_vms(HaApplyPass *pass)
         if (ha_sorted_find(pass->manifest->vms, vm->name))
             continue;
         if (!pass->flags.prune || !stopped) {
+            const char *reason = state == HA_VM_UNKNOWN ? "not known to be stopped: a host is not reporting its VMs"
+                                                        : "not stopped: a running VM is never removed";
             ha_apply_say(pass, HA_APPLY_LEAVE, HA_APPLY_VMS, vm->name,
-                g_strdup(pass->flags.prune ? "not stopped: a running VM is never removed" : "not in the manifest"));
+                g_strdup(pass->flags.prune ? reason : "not in the manifest"));
             continue;
         }
         char *kept = ha_snapshots_remove_refusal(pass->view, vm);

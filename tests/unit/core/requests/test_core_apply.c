@@ -242,6 +242,25 @@ static void what_is_left_alone_is_named(void **state)
     ha_view_free(view);
 }
 
+static void pruning_keeps_a_vm_of_unknown_state(void **state)
+{
+    HaView *view = cluster();
+    fixture_report(view, "node2")->libvirt = HA_LIBVIRT_AWAY;
+    g_autoptr(HaManifest) wanted = manifest("version: 1\nvms: {vm1: {}, vm2: {}}\n");
+    g_autoptr(HaApply) apply = ha_apply_plan(view, wanted, (HaApplyFlags){.prune = TRUE});
+    guint found = 0;
+    for (guint i = 0; i < apply->lines->len; i++) {
+        const HaApplyLine *line = apply->lines->pdata[i];
+        if (!g_str_equal(line->subject, "vms.vm3"))
+            continue;
+        assert_int_equal(line->kind, HA_APPLY_LEAVE);
+        assert_non_null(strstr(line->text, "a host is not reporting"));
+        found++;
+    }
+    assert_int_equal(found, 1);
+    ha_view_free(view);
+}
+
 static void an_export_changes_nothing(void **state)
 {
     HaView *view = cluster();
@@ -327,6 +346,7 @@ int main(void)
         cmocka_unit_test(what_is_refused),
         cmocka_unit_test(nothing_while_a_vm_moves),
         cmocka_unit_test(what_is_left_alone_is_named),
+        cmocka_unit_test(pruning_keeps_a_vm_of_unknown_state),
         cmocka_unit_test(an_export_changes_nothing),
         cmocka_unit_test(changes_are_in_their_order),
         cmocka_unit_test(the_leader_writes_once_and_asks_the_scheduler_first),
