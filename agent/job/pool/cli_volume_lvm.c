@@ -64,8 +64,13 @@ static gboolean grow(
 static char *identify(const HaPoolSpec *pool, const char *path)
 {
     g_autofree char *name = g_path_get_basename(path);
-    g_autoptr(CliLvmGroup) group = cli_lvm_group_read(pool->name, pool->source, NULL);
-    const CliLvmVolume *volume = group ? cli_lvm_group_find(group, name) : NULL;
+    g_autoptr(GError) error = NULL;
+    g_autoptr(CliLvmGroup) group = cli_lvm_group_read(pool->name, pool->source, &error);
+    if (!group) {
+        cli_error_warn(path, error->message);
+        return NULL;
+    }
+    const CliLvmVolume *volume = cli_lvm_group_find(group, name);
     return volume ? g_strdup(volume->uuid) : NULL;
 }
 
