@@ -290,6 +290,8 @@ static gboolean is_last_chance(const MigPolicy *policy, const MigSample *sample,
 
     if (!has_last_steps(limits) || !deadline_nears(policy, elapsed_ms, 2) || elapsed_ms <= policy->begun_ms)
         return FALSE;
+    if (sample->processed_bytes == 0) /* the target is not ready; QEMU would refuse, and is asked only once */
+        return FALSE;
     guint64 deadline_ms = mig_policy_deadline_ms(policy), left_ms = deadline_ms - elapsed_ms;
     guint64 margin_ms = MIN(LAST_STEP_MARGIN_MS, deadline_ms / 4);
     guint64 speed = (sample->processed_bytes - policy->crawled_bytes) * 1000 / (elapsed_ms - policy->begun_ms) + 1;

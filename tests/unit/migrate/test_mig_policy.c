@@ -300,6 +300,24 @@ static void one_that_crawls_ends_with_its_time(void **state)
     assert_int_equal(mig_policy_crawl(&policy, NULL, gentle.deadline_ms).kind, MIG_ACTION_ABORT_LATE);
 }
 
+static void postcopy_waits_for_a_slow_target(void **state)
+{
+    MigLimits hurried = must_finish;
+    MigPolicy policy;
+    MigSample sample = {0};
+    guint64 at_ms = 0;
+
+    hurried.deadline_ms = 30000;
+    hurried.spare_ms = 3600000;
+    mig_policy_init(&policy, &hurried);
+    for (; at_ms < 26000; at_ms += STEP_MS)
+        assert_int_not_equal(mig_policy_step(&policy, &sample, at_ms).kind, MIG_ACTION_POSTCOPY);
+    sample = (MigSample){.total_bytes = 96 * MIB, .remaining_bytes = 95 * MIB, .processed_bytes = MIB, .iteration = 1};
+    for (; at_ms < hurried.deadline_ms; at_ms += STEP_MS)
+        mig_policy_step(&policy, &sample, at_ms);
+    assert_int_equal(policy.step, MIG_STEP_POSTCOPY);
+}
+
 static void there_is_no_abort_in_postcopy(void **state)
 {
     MigPolicy policy;
@@ -430,6 +448,7 @@ int main(void)
         cmocka_unit_test(a_guest_that_converges_is_not_pushed),
         cmocka_unit_test(one_that_crawls_is_not_judged_by_it),
         cmocka_unit_test(one_that_crawls_ends_with_its_time),
+        cmocka_unit_test(postcopy_waits_for_a_slow_target),
         cmocka_unit_test(there_is_no_abort_in_postcopy),
         cmocka_unit_test(converging_is_left_alone),
         cmocka_unit_test(flat_passes_climb_the_ladder_to_its_top),
