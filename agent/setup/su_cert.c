@@ -321,3 +321,19 @@ GStrv su_cert_split(const char *text)
     }
     return g_strv_builder_end(certs);
 }
+
+char *su_cert_dh_params(GError **error)
+{
+    static const char what[] = "cannot encode the Diffie-Hellman parameters";
+    const gnutls_datum_t *prime = &gnutls_ffdhe_2048_group_prime, *generator = &gnutls_ffdhe_2048_group_generator;
+    gnutls_dh_params_t params;
+    gnutls_datum_t pem = {0};
+    if (!done(gnutls_dh_params_init(&params), what, error))
+        return NULL;
+    gboolean ok = done(gnutls_dh_params_import_raw(params, prime, generator), what, error) &&
+                  done(gnutls_dh_params_export2_pkcs3(params, GNUTLS_X509_FMT_PEM, &pem), what, error);
+    char *text = ok ? g_strndup((const char *)pem.data, pem.size) : NULL;
+    gnutls_free(pem.data);
+    gnutls_dh_params_deinit(params);
+    return text;
+}

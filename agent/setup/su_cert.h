@@ -61,4 +61,7 @@ GStrv su_cert_split(const char *text);
 /** su_cert_end_s - when does it expire? Unix time; 0 when it is no certificate. */
 gint64 su_cert_end_s(const char *cert);
 
+/** su_cert_dh_params - the group ffdhe2048 of RFC 7919. Returns: (transfer full) as PEM; NULL with @error. */
+char *su_cert_dh_params(GError **error);
+
 #endif

@@ -53,7 +53,7 @@ static gboolean distrust(const char *root, GError **error)
 gboolean su_forget_certificates(const char *root, GError **error)
 {
     static const char *const files[] = {SU_PKI_MEMORY_CLIENT_CERT, SU_PKI_MEMORY_CLIENT_KEY, SU_PKI_MEMORY_SERVER_CERT,
-        SU_PKI_MEMORY_SERVER_KEY, SU_PKI_MEMORY_CA, SU_PKI_PATH, SU_PKI_REPLACEMENT};
+        SU_PKI_MEMORY_SERVER_KEY, SU_PKI_MEMORY_CA, SU_PKI_MEMORY_DH, SU_PKI_PATH, SU_PKI_REPLACEMENT};
     g_auto(SuPkiLock) lock = su_pki_file_lock(root);
     gboolean ok = delete_pair(root, SU_PKI_SERVER_CERT, SU_PKI_SERVER_KEY, error) &&
                   delete_pair(root, SU_PKI_CLIENT_CERT, SU_PKI_CLIENT_KEY, error) && distrust(root, error);

@@ -18,6 +18,8 @@
 #define SU_PKI_MEMORY_SERVER_KEY MIG_MEMORY_DIR "/server-key.pem"
 #define SU_PKI_MEMORY_CLIENT_CERT MIG_MEMORY_DIR "/client-cert.pem"
 #define SU_PKI_MEMORY_CLIENT_KEY MIG_MEMORY_DIR "/client-key.pem"
+/* Without it, QEMU spends seconds on generating parameters for each incoming migration. */
+#define SU_PKI_MEMORY_DH MIG_MEMORY_DIR "/dh-params.pem"
 /* Exists from the first to the last step of `hactl pki replace` (su_rekey_step.h). */
 #define SU_PKI_REPLACEMENT "/etc/hactl/pki/replacement"
 

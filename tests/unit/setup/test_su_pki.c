@@ -117,6 +117,20 @@ static void old_and_new_trust_each_other(void **state)
     assert_false(install(*state, old, SU_PKI_IF_DUE)); /* who joins again is sent the old authority */
 }
 
+static void qemu_gets_dh_params(void **state)
+{
+    static const char path[] = "/etc/pki/qemu/hactl/dh-params.pem";
+    g_autoptr(SuPki) pki = pki_new();
+    install(*state, pki, SU_PKI_IF_DUE);
+    g_autofree char *params = root_text(*state, path);
+    assert_true(g_str_has_prefix(params, "-----BEGIN DH PARAMETERS-----"));
+    assert_int_equal(root_mode(*state, path), 0644);
+    root_put(*state, path, "the administrator's");
+    install(*state, pki, SU_PKI_NEW_KEYS);
+    g_autofree char *kept = root_text(*state, path);
+    assert_string_equal(kept, "the administrator's");
+}
+
 static void a_spoilt_file_is_due(void **state)
 {
     static const char *const files[] = {SERVER, SERVER_KEY, MEMORY, "/etc/pki/libvirt/clientcert.pem",
@@ -197,6 +211,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(nothing_ends_or_begins, root_set_up, root_tear_down),
         cmocka_unit_test_setup_teardown(made_again_only_when_due, root_set_up, root_tear_down),
         cmocka_unit_test_setup_teardown(old_and_new_trust_each_other, root_set_up, root_tear_down),
+        cmocka_unit_test_setup_teardown(qemu_gets_dh_params, root_set_up, root_tear_down),
         cmocka_unit_test_setup_teardown(a_spoilt_file_is_due, root_set_up, root_tear_down),
         cmocka_unit_test_setup_teardown(another_address_is_due, root_set_up, root_tear_down),
         cmocka_unit_test_setup_teardown(who_has_no_authority_says_so, root_set_up, root_tear_down),
