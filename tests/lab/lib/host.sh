@@ -115,7 +115,9 @@ host_enter() { # replaces this process
     shift
     pid=$(host_init_pid "$host") || die "$host is off"
     host_join "$host"
-    exec nsenter --target "$pid" --mount --uts --ipc --net --pid --cgroup -- \
+    # A shell waits for the command. nsenter would stop itself when the command is stopped, as systemd does to every process
+    # during a shutdown, and nothing would continue it.
+    exec nsenter --no-fork --target "$pid" --mount --uts --ipc --net --pid --cgroup -- sh -c '"$@"; exit' lab-exec \
         setpriv --pdeathsig TERM -- env -C /root HOME=/root LANG=C.UTF-8 "$@"
 }
 
