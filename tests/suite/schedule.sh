@@ -30,7 +30,8 @@ copy_tree() { # RELEASE. Files that have not changed keep their times.
 # Of everything that the package and its unit tests are made of.
 sources_hash() { # RELEASE
     (cd "$(tree_of "$1")" && git ls-files -z --cached --others --exclude-standard -- . ':!tests/suite' ':!tests/run' ':!*.md' \
-        ':!tests/lab/cases' ':!tests/lab/lib' ':!tests/lab/machine' | cat - <(find docs README.md -name '*.md' ! -path "$SUPPORT" -print0) | sort -z |
+        ':!tests/lab/cases' ':!tests/lab/lib' ':!tests/lab/machine' ':!tests/lab/selftest' ':!tests/lab/campaign' |
+        cat - <(find docs README.md -name '*.md' ! -path "$SUPPORT" -print0) | sort -z |
         xargs -0 sha256sum 2>/dev/null || true) | sha256sum
 }
 
