@@ -17,15 +17,26 @@ export const begin = () => chromium.launch({ executablePath: "/usr/bin/chromium"
 export const situation = name => writeFileSync("/srv/hactl-page/situation", `${name}\n`);
 export const silent = yes => yes ? writeFileSync("/srv/hactl-page/silent", "") : rmSync("/srv/hactl-page/silent", { force: true });
 
+// Cockpit ends a session that has had no WebSocket for 15 s, and a busy machine can take longer to load the page.
+// For a user, Cockpit's shell holds one.
+const holdSession = tab => tab.evaluate(() => new Promise((resolve, reject) => {
+    window.socket = new WebSocket(`${location.origin.replace("http", "ws")}/cockpit/socket`, "cockpit1");
+    window.socket.onopen = () => resolve();
+    window.socket.onerror = () => reject(new Error("Cockpit refused a WebSocket"));
+}));
+
 // options: width, dark, language; admin: with Cockpit's administrative access, for a user who may use sudo
 export async function login(browser, user, { width = 1280, height = 900, dark = false, language = "en", admin = false } = {}) {
     const context = await browser.newContext({ viewport: { width, height }, colorScheme: dark ? "dark" : "light", reducedMotion: "reduce", ignoreHTTPSErrors: true, permissions: ["clipboard-read", "clipboard-write"] });
     context.setDefaultTimeout(PATIENCE);
     if (language !== "en")
         await context.addCookies([{ name: "CockpitLang", value: language, url: ORIGIN }]);
+    const shell = await context.newPage();
+    await shell.goto(`${ORIGIN}/ping`);
     const answer = await context.request.get(`${ORIGIN}/cockpit/login`, { headers: { Authorization: `Basic ${btoa(`${user}:${user}-page`)}`, "X-Superuser": admin ? "any" : "none" }, timeout: PATIENCE });
     if (!answer.ok())
         throw new Error(`${user} can't log in: ${answer.status()} ${await answer.text()}`);
+    await holdSession(shell);
     const page = await context.newPage();
     page.problems = [];
     page.on("pageerror", error => page.problems.push(String(error)));
