@@ -137,8 +137,7 @@ static void carry_over(IoLibvirtDomain *domain, const IoLibvirtDomain *old)
     domain->ran_since_us = domain->has_run ? g_get_monotonic_time() : 0;
     if (old == NULL || old->facts.id != domain->facts.id || strcmp(old->uuid, domain->uuid) != 0)
         return;
-    /* libvirt also reports a shutdown while it ends the QEMU of a failed start or migration, whose guest never ran. */
-    if (domain->state == VIR_DOMAIN_SHUTDOWN && state_of(old) == HA_VM_INCOMING) {
+    if (io_libvirt_state_is_aborted(domain->state, state_of(old))) {
         domain->state = old->state;
         domain->reason = old->reason;
     }

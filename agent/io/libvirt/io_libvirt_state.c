@@ -64,3 +64,8 @@ gboolean io_libvirt_state_needs_job(int state, int reason)
     return state == VIR_DOMAIN_PAUSED &&
            (reason == VIR_DOMAIN_PAUSED_MIGRATION || reason == VIR_DOMAIN_PAUSED_STARTING_UP);
 }
+
+gboolean io_libvirt_state_is_aborted(int state, HaVmState before)
+{
+    return state == VIR_DOMAIN_SHUTDOWN && before == HA_VM_INCOMING;
+}

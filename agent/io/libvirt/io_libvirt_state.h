@@ -39,4 +39,8 @@ IoLibvirtDoubt io_libvirt_state_doubt(int state, int reason, IoLibvirtJob job);
 /** io_libvirt_state_needs_job - does the state by itself leave open whether the VM comes or goes? */
 gboolean io_libvirt_state_needs_job(int state, int reason);
 
+/** io_libvirt_state_is_aborted - is libvirt ending the QEMU of a failed start or incoming migration? It reports that as
+ * a shutdown, although the guest never ran. @before: the same QEMU in the previous sample. */
+gboolean io_libvirt_state_is_aborted(int state, HaVmState before);
+
 #endif

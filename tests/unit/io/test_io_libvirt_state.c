@@ -120,6 +120,13 @@ static void test_doubt(void **state)
     }
 }
 
+static void test_is_aborted(void **state)
+{
+    assert_true(io_libvirt_state_is_aborted(VIR_DOMAIN_SHUTDOWN, HA_VM_INCOMING));
+    assert_false(io_libvirt_state_is_aborted(VIR_DOMAIN_SHUTDOWN, HA_VM_RUNNING));
+    assert_false(io_libvirt_state_is_aborted(VIR_DOMAIN_RUNNING, HA_VM_INCOMING));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -127,6 +134,7 @@ int main(void)
         cmocka_unit_test(test_sweep),
         cmocka_unit_test(test_needs_job),
         cmocka_unit_test(test_doubt),
+        cmocka_unit_test(test_is_aborted),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
