@@ -80,8 +80,11 @@ static void make_ready(const SuOwn *own)
 {
     g_autoptr(GPtrArray) before = look(own);
     g_autoptr(GError) error = NULL;
-    if (su_pki_state("", (const char *const *)own->names) == SU_PKI_DUE && is_urgent(before) && !renew(own, &error))
+    SuPkiState state = su_pki_state("", (const char *const *)own->names);
+    if (state == SU_PKI_DUE && is_urgent(before) && !renew(own, &error))
         printf("cannot renew the certificates: %s\n", error->message);
+    if (state == SU_PKI_WELL && !su_pki_add_dh_params("", &error)) /* releases before 1.0 wrote none */
+        printf("cannot write QEMU's Diffie-Hellman parameters: %s\n", error->message);
     g_clear_error(&error);
     g_autoptr(GPtrArray) after = look(own);
     const SuTrust *refused = su_trust_refused(after);

@@ -166,7 +166,7 @@ static gboolean put_libvirt(const char *root, const SuPki *pki, const SuCert *ow
            put_authority(root, SU_PKI_LIBVIRT_CA, pki->libvirt, error);
 }
 
-static gboolean put_dh_params(const char *root, GError **error)
+gboolean su_pki_add_dh_params(const char *root, GError **error)
 {
     if (su_pki_file_exists(root, SU_PKI_MEMORY_DH)) /* it may be the administrator's */
         return TRUE;
@@ -178,7 +178,7 @@ static gboolean put_dh_params(const char *root, GError **error)
 static gboolean put_memory(const char *root, const SuPki *pki, const SuCert *own, GError **error)
 {
     gid_t group = *root ? 0 : qemu_group();
-    return put_dh_params(root, error) && put_authority(root, SU_PKI_MEMORY_CA, pki->memory, error) &&
+    return su_pki_add_dh_params(root, error) && put_authority(root, SU_PKI_MEMORY_CA, pki->memory, error) &&
            put(root, SU_PKI_MEMORY_SERVER_KEY, own->key, 0640, group, error) &&
            put(root, SU_PKI_MEMORY_SERVER_CERT, own->cert, 0644, 0, error) &&
            put(root, SU_PKI_MEMORY_CLIENT_KEY, own->key, 0640, group, error) &&

@@ -78,6 +78,10 @@ typedef enum {
 gboolean su_pki_install(
     const char *root, const SuPki *pki, const char *const *names, SuPkiHow how, gboolean *ret_made, GError **error);
 
+/** su_pki_add_dh_params - write QEMU's Diffie-Hellman parameters unless it has some. su_pki_install includes this
+ * whenever it makes certificates. */
+gboolean su_pki_add_dh_params(const char *root, GError **error);
+
 /** su_pki_qemu_conf - qemu.conf with the migration's certificates named. Returns: (transfer full); NULL when they are
  * named already, rightly or by an admin's choice. Pure. */
 char *su_pki_qemu_conf(const char *text);

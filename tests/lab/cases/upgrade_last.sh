@@ -132,6 +132,8 @@ expect 0 hactl drain node1
 expect 0 hactl undrain node1 --return
 until_true 60 "no VM is on the move" all_run
 expect 0 on node1 hactl pki show
+expect 0 on node1 systemctl start hactl-certificates # as before each start of libvirtd
+expect 0 on node1 test -s /etc/pki/qemu/hactl/dh-params.pem
 assert_no_restart
 expect 0 hactl vm restart vm3
 assert_once
