@@ -13,12 +13,13 @@
 #include <unistd.h>
 
 #define SETTLE_MS 3600000 /* a migration may take long; then the next one goes on */
-#define MOMENT_S 90       /* longer than libvirt's word of a VM's end is told */
+#define UNSEEN_S 90       /* a doubt lasts so long while libvirt does not answer */
+#define EVENT_S 3         /* libvirt's event of a VM's end may come after the sample that lacks the VM */
 
 struct IoDoubt {
     char *run_dir;
     IoAgents *agents;
-    GHashTable *last; /* VM -> gint64*: monotonic, when it was last in doubt */
+    GHashTable *until; /* VM -> gint64*: monotonic, the end of its last doubt */
 };
 
 static void on_settled(const char *vm G_GNUC_UNUSED, const IoToolResult *result)
@@ -35,7 +36,7 @@ IoDoubt *io_doubt_new(const char *run_dir, const char *agent)
 
     doubt->run_dir = g_strdup(run_dir);
     doubt->agents = io_agents_new(agent, IO_DOUBT_AGENTS_MAX, on_settled);
-    doubt->last = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+    doubt->until = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
     return doubt;
 }
 
@@ -44,7 +45,7 @@ void io_doubt_free(IoDoubt *doubt)
     if (doubt == NULL)
         return;
     io_agents_free(doubt->agents);
-    g_hash_table_unref(doubt->last);
+    g_hash_table_unref(doubt->until);
     g_free(doubt->run_dir);
     g_free(doubt);
 }
@@ -106,23 +107,28 @@ void io_doubt_leaves(IoDoubt *doubt, const char *vm, const char *node)
 void io_doubt_over(IoDoubt *doubt, const char *vm)
 {
     g_autofree char *path = file_of(doubt, ST_MOVES, vm);
+    gint64 *until_us = g_hash_table_lookup(doubt->until, vm);
+    gint64 soon_us = g_get_monotonic_time() + EVENT_S * G_TIME_SPAN_SECOND;
 
     if (g_file_test(path, G_FILE_TEST_EXISTS) && !is_busy(doubt, vm))
         g_unlink(path);
+    if (until_us && *until_us > soon_us && !is_busy(doubt, vm))
+        *until_us = soon_us;
 }
 
-gboolean io_doubt_was(const IoDoubt *doubt, const char *vm)
+gboolean io_doubt_was(const IoDoubt *doubt, const char *vm, gint64 time_s)
 {
-    const gint64 *at_us = g_hash_table_lookup(doubt->last, vm);
+    const gint64 *until_us = g_hash_table_lookup(doubt->until, vm);
+    gint64 ago_us = g_get_real_time() - time_s * G_USEC_PER_SEC;
 
-    return at_us && g_get_monotonic_time() - *at_us < MOMENT_S * G_USEC_PER_SEC;
+    return until_us && g_get_monotonic_time() - ago_us < *until_us;
 }
 
 static void note_doubt(IoDoubt *doubt, const char *vm)
 {
-    gint64 now_us = g_get_monotonic_time();
+    gint64 until_us = g_get_monotonic_time() + UNSEEN_S * G_TIME_SPAN_SECOND;
 
-    g_hash_table_insert(doubt->last, g_strdup(vm), g_memdup2(&now_us, sizeof now_us));
+    g_hash_table_insert(doubt->until, g_strdup(vm), g_memdup2(&until_us, sizeof until_us));
 }
 
 void io_doubt_settle(IoDoubt *doubt, const char *vm, const char *definition, const char *seen_on)

@@ -30,8 +30,8 @@ char *io_doubt_target(const IoDoubt *doubt, const char *vm);
 /** io_doubt_held - Returns: (transfer full) the host that it may run on, while it is held here for that; else NULL. */
 char *io_doubt_held(const IoDoubt *doubt, const char *vm);
 
-/** io_doubt_was - was it in doubt a moment ago? The copy that is ended then has not crashed. */
-gboolean io_doubt_was(const IoDoubt *doubt, const char *vm);
+/** io_doubt_was - is the Unix time @time_s before the end of its last doubt? A copy that ended then has not crashed. */
+gboolean io_doubt_was(const IoDoubt *doubt, const char *vm, gint64 time_s);
 
 /**
  * io_doubt_settle - have the agent settle it, unless one is at it. May be repeated.
