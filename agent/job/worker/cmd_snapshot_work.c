@@ -291,7 +291,7 @@ static char *revert(Worker *worker, GError **error)
     if (!was_running && !order->start)
         return g_strconcat(text, "; the VM is stopped", NULL);
     progress(worker, "starting the VM");
-    g_autofree char *where = set_role(worker, HA_REQUEST_VM_START, FALSE, "reverted, but the start failed", error);
+    g_autofree char *where = set_role(worker, HA_REQUEST_VM_START, FALSE, "reverted; starting the VM", error);
     return where ? g_strconcat(text, "; ", where, NULL) : NULL;
 }
 
@@ -392,7 +392,7 @@ static char *rescan_and_start(Worker *worker, GError **error)
     if (stopped && !text)
         g_string_append_printf(worker->work.remarks, "the VM is stopped; 'hactl vm start %s' starts it\n", typed);
     g_autofree char *where =
-        text ? set_role(worker, HA_REQUEST_VM_START, FALSE, "rescanned, but the start failed", error) : NULL;
+        text ? set_role(worker, HA_REQUEST_VM_START, FALSE, "rescanned; starting the VM", error) : NULL;
     return where ? g_strconcat(text, "; ", where, NULL) : NULL;
 }
 
