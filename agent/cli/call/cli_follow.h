@@ -25,7 +25,8 @@ CliExit cli_follow(CliRun *run, CliTrack *track, GError **error);
 typedef gboolean (*CliFollowTest)(const Hactl__View *view, const char *vm, char **ret_text);
 
 /**
- * cli_follow_vm - watch until @test holds for a VM.
+ * cli_follow_vm - watch until @test holds for a VM. If Pacemaker's start of a running VM is still pending, that is
+ * awaited too, for a limited time.
  * @title: "vm start web1", for errors.
  * @before: nullable: the view from before the command: a failure that it has is no answer to it. For a VM that it does
  * not have, the first view of the wait counts.

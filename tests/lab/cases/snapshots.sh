@@ -241,10 +241,14 @@ part_power() {
 
 checkpoint() { expect 0 on "$(vm_node snap)" virsh checkpoint-create-as snap "$1"; }
 checkpoints() { on "$(vm_node snap)" virsh checkpoint-list snap --name --topological | xargs; }
+describe_checkpoints() {
+    echo "libvirt now has '$(checkpoints)', and QEMU these bitmaps:"
+    on "$(vm_node snap)" virsh qemu-monitor-command snap query-named-block-nodes | jq -c '.return[] | select(."dirty-bitmaps") | [.file, ."dirty-bitmaps"]'
+}
 assert_dirty() { # CHECKPOINT MIB: what an incremental backup would copy
     local bytes
     bytes=$(on "$(vm_node snap)" virsh checkpoint-dumpxml snap "$1" --size --no-domain | sed -n "s/.*<disk name='vda'.* size='\([0-9]*\)'.*/\1/p")
-    [[ $bytes == $(($2 << 20)) ]] || fail "'$bytes' bytes have changed since checkpoint $1, not $2 MiB"
+    [[ $bytes == $(($2 << 20)) ]] || fail "'$bytes' bytes have changed since checkpoint $1, not $2 MiB; $(describe_checkpoints)"
 }
 part_backups() {
     lab guest xml snap --kind tiny --disk none --off 0 | sed "s|<emulator>.*|&$(disks vda)|" | add_vm snap
@@ -272,6 +276,8 @@ part_backups() {
 
     expect 0 hactl snapshot create snap d
     checkpoint third
+    ! told "hactl did not request this" || fail "an event blames another tool for a stop"
+    FIRST_EVENT=$(last_event)
     expect 0 hactl snapshot revert snap d --yes
     until_true 60 "an event asks for a full backup" told "must be a full one"
     [[ -z $(checkpoints) ]] || fail "the checkpoints $(checkpoints) have outlived a revert"

@@ -184,7 +184,8 @@ part_starting() {
     expect 0 hactl group create later after=slow
     expect 0 hactl group add slow web
     expect 0 hactl vm stop web
-    expect 0 hactl vm start web
+    expect 0 hactl vm start web --wait=no
+    until_true 120 "web runs" vm_json 'any(.vms[]; .name == "web" and .state == "running")'
     run=$(run_of_web)
     expect 0 on "$ADMIN" cibadmin -Q --xpath "//lrm_resource[@id='web']/lrm_rsc_op[@operation='start' and @op-status='-1']"
     expect 0 move --to "$(other_dir)"

@@ -464,6 +464,28 @@ static void a_vm_is_started(void **state)
     assert_true(g_str_has_prefix(film.request->by, "anna@"));
 }
 
+static void complete_start_elsewhere(Film *film, CliServer *server, int fd)
+{
+    film->cluster->view.vms[0]->unsettled = FALSE;
+    film->cluster->view.vms[0]->node = (char *)"node2";
+    cli_server_send_view(fd, film->cluster, FALSE);
+    cli_server_wait_gone(fd);
+}
+
+static void a_pending_start_is_awaited(void **state)
+{
+    for (int completes = 0; completes <= 1; completes++) {
+        g_auto(Film) film;
+        film_init(&film);
+        film.cluster->view.vms[0]->has_unsettled = film.cluster->view.vms[0]->unsettled = TRUE;
+        film.watch = completes ? complete_start_elsewhere : NULL;
+        g_autoptr(CliServer) server = cli_server_new(film_play, &film);
+        g_auto(Run) run = HACTL(server, "vm", "start", "vm1", completes ? "--timeout=60s" : "--timeout=2s");
+        assert_int_equal(run.exit, CLI_EXIT_DONE);
+        assert_string_equal(run.out, completes ? "vm1 is running on node2\n" : "vm1 is running on node1\n");
+    }
+}
+
 /* Where a way of a verb can't be tried out, it is refused before anybody is asked: no hactld is there. */
 static void what_cannot_be_rehearsed_is_not_done(void **state)
 {
@@ -537,6 +559,7 @@ int main(void)
         cmocka_unit_test(help_explains_problems),
         cmocka_unit_test(answers_give_the_exit_code),
         cmocka_unit_test(a_vm_is_started),
+        cmocka_unit_test(a_pending_start_is_awaited),
         cmocka_unit_test(what_cannot_be_rehearsed_is_not_done),
         cmocka_unit_test(a_wait_ends_in_time),
         cmocka_unit_test(a_start_waits_for_the_storage_probe),
