@@ -30,7 +30,7 @@ act() { # act WHAT COMMAND...: done at once, noted with its time
     # shellcheck disable=SC2034 # data.sh reads it
     ACT_STATUS=$status
     ((status != 0)) || return 0
-    printf '            (ended with %s: %s)\n' "$status" "$(tail -n 1 "$WORK/said" | cut -c1-240)" | tee -a "$acts"
+    printf '            (ended with %s: %s)\n' "$status" "$(sed '/^$/d' "$WORK/said" | tail -n 1 | cut -c1-240)" | tee -a "$acts"
     act_failed "$what"
 }
 act_failed() { :; } # WHAT; its output is in $WORK/said. Amid faults, any command may fail.
