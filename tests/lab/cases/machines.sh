@@ -202,7 +202,7 @@ part_drain() {
 # Two KVM guests leave a host together. The target may be ready for one a minute later than for the other, so the switch slows the
 # copies down until they overlap.
 both_are_copied() {
-    hactl migrate list --json | jq -e '[.moves[] | select(.sent_bytes > 0 and .remaining_bytes > 0 and .step == "memory")] | length == 2'
+    hactl migrate list --json | jq -e '[.moves[] | select(.sent_bytes > 0 and .remaining_bytes > 0 and .step == null)] | length == 2'
 }
 limit() { # RATE [PORT]: by default towards the host TO
     LIMITED=${2:-$TO-cluster}
