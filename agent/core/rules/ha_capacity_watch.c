@@ -61,6 +61,23 @@ static gboolean any_unclean(const HaConfig *config)
     return FALSE;
 }
 
+/* Neither do the VMs of a fenced host until they run again, which can take a file server's lease or longer. */
+static gboolean awaits_recovery(const HaCore *core)
+{
+    const GPtrArray *nodes = core->view->config->nodes;
+    for (guint i = 0; i < nodes->len; i++) {
+        const HaFailover *last = ha_failovers_newest(core->failovers, ((const HaConfigNode *)nodes->pdata[i])->node);
+        if (last && last->state == HA_FAILOVER_RECOVERING)
+            return TRUE;
+        for (guint j = 0; last && last->state == HA_FAILOVER_PARTIAL && j < last->vms->len; j++) {
+            const HaFailoverVm *vm = last->vms->pdata[j];
+            if (vm->why && !vm->recovered_ms && !vm->unwanted)
+                return TRUE;
+        }
+    }
+    return FALSE;
+}
+
 static void look(HaCore *core, guint spare)
 {
     guint64 fingerprint = ha_capacity_fingerprint(core->view, spare);
@@ -72,7 +89,8 @@ static void look(HaCore *core, guint spare)
         last->fingerprint = fingerprint;
     }
     last->look_ms = core->view->now_ms;
-    if (is_short(last->capacity) != was_short || any_unclean(core->view->config))
+    if (is_short(last->capacity) != was_short || any_unclean(core->view->config) ||
+        (!was_short && awaits_recovery(core)))
         last->since_ms = core->view->now_ms;
 }
 

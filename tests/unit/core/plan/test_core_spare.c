@@ -45,7 +45,7 @@ static void strangers(Bench *bench, guint64 mem_mib)
     fixture_says(bench->world, "node3", "stranger3", HA_VM_RUNNING, mem_mib);
 }
 
-/* Every node reports, every two seconds. Returns: notes of a changed capacity; @ret_note: nullable, the last. */
+/* Every online node reports, every two seconds. Returns: notes of a changed capacity; @ret_note: nullable, the last. */
 static guint live(Bench *bench, guint seconds, HaNote **ret_note)
 {
     guint n = 0;
@@ -53,6 +53,8 @@ static guint live(Bench *bench, guint seconds, HaNote **ret_note)
         bench->now_ms += 2000;
         for (guint i = 1; i <= 3; i++) {
             g_autofree char *name = g_strdup_printf("node%u", i);
+            if (fixture_node(bench->world, name)->state != HA_NODE_ONLINE)
+                continue;
             give_report(bench, name);
             n += notes_of(bench, HA_NOTE_CAPACITY);
             if (ret_note && notes_of(bench, HA_NOTE_CAPACITY)) {
@@ -96,6 +98,37 @@ static void what_does_not_last_is_not_said(void **state)
         strangers(&bench, i % 2 ? 8000 : 100);
         assert_int_equal(live(&bench, 20, NULL), 0);
     }
+    bench_free(&bench);
+}
+
+static void a_vm_that_awaits_recovery_ends_no_shortage(void **state)
+{
+    HaNote *note = NULL;
+    Bench bench = bench_leading();
+    HaConfigVm *big = fixture_add(bench.world, "big", "node3", BIG_MIB);
+    fixture_says(bench.world, "node1", "stranger1", HA_VM_RUNNING, 8000);
+    fixture_says(bench.world, "node2", "stranger2", HA_VM_RUNNING, 8000);
+    give_needs(&bench, "big", BIG_MIB);
+    give_config(&bench);
+    assert_int_equal(live(&bench, 60, NULL), 1);
+
+    give_members(&bench, 2, TRUE);
+    fixture_node(bench.world, "node3")->state = HA_NODE_UNCLEAN;
+    give_config(&bench);
+    fixture_node(bench.world, "node3")->state = HA_NODE_OFFLINE;
+    g_ptr_array_set_size(big->places, 0);
+    fixture_place(bench.world, "big", "node2")->pending = HA_OP_START;
+    give_config(&bench);
+    assert_int_equal(live(&bench, 120, NULL), 0);
+    g_ptr_array_set_size(big->places, 0); /* the failover ends as partial */
+    give_config(&bench);
+    assert_int_equal(live(&bench, 120, NULL), 0);
+
+    big->wanted_running = FALSE;
+    give_config(&bench);
+    assert_int_equal(live(&bench, 60, &note), 1);
+    assert_int_equal(note->value, 0);
+    ha_note_free(note);
     bench_free(&bench);
 }
 
@@ -185,6 +218,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_shortage_is_said_once_and_its_end_once),
         cmocka_unit_test(what_does_not_last_is_not_said),
+        cmocka_unit_test(a_vm_that_awaits_recovery_ends_no_shortage),
         cmocka_unit_test(nobody_looks_when_it_is_off),
         cmocka_unit_test(a_strict_start_is_refused),
         cmocka_unit_test(another_is_done_with_a_warning),
