@@ -245,8 +245,9 @@ part_reboot() {
 
 # ---- failures ----
 
-fenced_after_s() { # HOST: from SINCE until its BMC first switched it off or reported it as off; nothing if it did not
-    awk -v host="$1" -v since="$SINCE" '$1 >= since && $2 == host && /bmc [gs]et 0/ { printf "%.0f", ($1 - since) / 1000; exit }' "${WHOLE%/*}/log/power"
+# Only fencing switches: the power state is also read by hactld's login check.
+fenced_after_s() { # HOST: from SINCE until its BMC was first told to switch it off, or on if it was off; nothing if it was not
+    awk -v host="$1" -v since="$SINCE" '$1 >= since && $2 == host && /bmc set/ { printf "%.0f", ($1 - since) / 1000; exit }' "${WHOLE%/*}/log/power"
 }
 await_restarts() { # WHAT: nobody types anything meanwhile
     local vm fenced
