@@ -53,6 +53,7 @@ records_in() {
 assert_has_records() { # VM DISK FILE: the image that it runs from has the records in FILE
     local image missing
     image=$(image_of "$1" "$2")
+    [[ $image != "$1" ]] || image=nbd://storage/$1 # virsh shows only the export's name
     records_in "$(vm_node "$1")" "$image" >"$WORK/written" || fail "$image can't be read"
     missing=$(comm -23 "$3" "$WORK/written" | wc -l)
     ((missing == 0)) || broken "$image on $(vm_node "$1") lacks $missing of $(wc -l <"$3") acknowledged records"
