@@ -6,10 +6,12 @@
 #include <gio/gio.h>
 #include <glib-unix.h>
 #include <signal.h>
+#include <string.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #define IDLE_MAX 8u /* three storages can have a heartbeat at once, and pools are looked at besides */
+#define RECHECK_MS 100
 
 struct IoChild {
     GPid pid;
@@ -19,6 +21,8 @@ struct IoChild {
     const IoChildHandler *handler; /* NULL once dropped */
     gpointer data;
     gsize result_bytes;
+    gint64 deadline_ms;    /* monotonic, without the time that it needs or awaits a CPU */
+    gint64 cpu_before_ms;  /* cpu_ms() when the work began */
     guint deadline_source; /* 0 once it has passed */
     gboolean overdue;
 };
@@ -133,13 +137,48 @@ static gboolean on_socket(int socket, GIOCondition condition G_GNUC_UNUSED, gpoi
     return G_SOURCE_CONTINUE;
 }
 
+/* ---- its deadline ---- */
+
+static char *read_proc(GPid pid, const char *name)
+{
+    g_autofree char *path = g_strdup_printf("/proc/%d/%s", pid, name);
+    char *text = NULL;
+    return g_file_get_contents(path, &text, NULL, NULL) ? text : NULL;
+}
+
+/* On a CPU and in its run queue. The kernel adds a wait only when that has ended. Returns: 0 if it keeps no count. */
+static gint64 cpu_ms(GPid pid)
+{
+    g_autofree char *text = read_proc(pid, "schedstat");
+    char *rest = NULL;
+    if (!text)
+        return 0;
+    gint64 ran_ns = g_ascii_strtoll(text, &rest, 10);
+    return (ran_ns + g_ascii_strtoll(rest, NULL, 10)) / 1000000;
+}
+
+/* Not from "stat": reading that blocks while the process is in exec(). */
+static gboolean is_runnable(GPid pid)
+{
+    g_autofree char *text = read_proc(pid, "status");
+    return text && strstr(text, "\nState:\tR");
+}
+
+static gint64 time_left_ms(const IoChild *self)
+{
+    gint64 late_ms = g_get_monotonic_time() / 1000 - self->deadline_ms;
+    gint64 excused_ms = is_runnable(self->pid) ? late_ms + RECHECK_MS : cpu_ms(self->pid) - self->cpu_before_ms;
+    return MIN(excused_ms, IO_CHILD_CPU_MAX_MS) - late_ms;
+}
+
 /* A main loop that was busy itself for so long blames nobody who has answered. */
 static gboolean on_deadline(gpointer data)
 {
     IoChild *self = data;
     GPollFD answer = {.fd = self->socket, .events = G_IO_IN};
-    self->deadline_source = 0;
-    if (g_poll(&answer, 1, 0) > 0)
+    gint64 left_ms = time_left_ms(self);
+    self->deadline_source = left_ms > 0 ? g_timeout_add((guint)left_ms, on_deadline, self) : 0;
+    if (left_ms > 0 || g_poll(&answer, 1, 0) > 0)
         return G_SOURCE_REMOVE;
     self->overdue = TRUE;
     kill(self->pid, SIGKILL);
@@ -185,6 +224,8 @@ IoChild *io_child_begin(IoChildWork work, gconstpointer input, gsize input_bytes
     self->handler = handler;
     self->data = data;
     self->result_bytes = result_bytes;
+    self->deadline_ms = g_get_monotonic_time() / 1000 + timeout_ms;
+    self->cpu_before_ms = cpu_ms(self->pid);
     self->deadline_source = g_timeout_add(timeout_ms, on_deadline, self);
     return self;
 }

@@ -17,6 +17,9 @@
 #define IO_CHILD_PROGRAM "/usr/lib/hactl/hactl-storage"
 #define IO_CHILD_PROGRAM_ENV "HACTL_STORAGE_PROGRAM" /* another one, for tests */
 
+/* An overloaded host is no fault of the storage: up to so much time on a CPU, or waiting for one, extends a timeout. */
+#define IO_CHILD_CPU_MAX_MS 10000
+
 /* On the default main context, never inside io_child_begin. Either done, or overdue and then (perhaps never) returned;
  * after done or returned the IoChild is not the caller's any more. */
 typedef struct {
