@@ -347,7 +347,7 @@ static RaExit conclude(const RaEnv *env, const RaRun *run, RaHook *hook, guint h
     const MigReport *result = &run->result;
     g_autoptr(HaTransfer) transfer = ra_transfer_measure(env, hook->uuid, run->target_uri, run->path, result);
     const char *reason = result->outcome == MIG_OUTCOME_ON_TARGET ? NULL
-                         : is_cancelled(env)                      ? "cancelled by an administrator"
+                         : is_cancelled(env)                      ? "cancelled by an administrator or by hactl"
                                                                   : result->reason;
 
     if (transfer) {
