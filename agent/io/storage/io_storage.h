@@ -3,8 +3,8 @@
  * io_storage - can this host reach the storage that the cluster's VMs need?
  *
  * Every key is probed every 10 s (each with its own jitter), a new one at once: a TCP connect for network disks, system
- * calls in a child process for directories and devices; 2 s at most. Beyond 1,000 keys the period grows, so that the
- * cost does not. The key that has waited longest goes first.
+ * calls in a child process for directories and devices; the timeout is 2 s (see IO_CHILD_CPU_MAX_MS). Beyond 1,000 keys
+ * the period grows, so that the cost does not. The key that has waited longest goes first.
  *
  * A probe that hangs (a dead NFS server) is left behind and not repeated until it returns. The other pools on the same
  * backend (io_backend.h) are then probed at once. If three more hang and none answers, all of them count as hanging,
