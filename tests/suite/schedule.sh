@@ -76,7 +76,7 @@ slot_clear() {
 
 lab_kept_by() { # JOB: nothing, unless it hands its lab on
     case ${LAB[$1]} in
-        shared | campaign) echo "shared/${1#*/}" ;;
+        shared | campaigns) echo "shared/${1#*/}" ;;
         machines) [[ ${COMMAND[$1]} != *machines.sh* ]] || echo "machines/${1#*/}" ;;
     esac
 }
@@ -186,7 +186,7 @@ run_jobs() { # AT_ONCE JOB...
 # is first, so that the slots end together.
 in_order() {
     local job weight
-    local -A rank=([shared]=2 [own]=3 [mixed]=3 [alone]=4 [none]=4 [machines]=5 [campaign]=6)
+    local -A rank=([shared]=2 [own]=3 [mixed]=3 [alone]=4 [none]=4 [machines]=5 [campaigns]=6)
     for job in "$@"; do
         [[ $job != package/* ]] || continue
         if [[ ${LAB[$job]} =~ ^(own|mixed)$ ]]; then weight=${MINUTES[$job]}; else weight=${job#*/}; fi

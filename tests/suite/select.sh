@@ -37,7 +37,7 @@ group_of() {
         none/yes) echo unit ;;
         */yes) echo lab ;;
         machines/) echo machines ;;
-        campaign/) echo campaigns ;;
+        campaigns/) echo campaigns ;;
         *) echo long ;;
     esac
 }
