@@ -25,6 +25,16 @@ const char *ha_failover_state_word(HaFailoverState state)
     return words[state];
 }
 
+gboolean ha_failover_has_vms_down(const HaFailover *failover)
+{
+    for (guint i = 0; failover->state == HA_FAILOVER_PARTIAL && i < failover->vms->len; i++) {
+        const HaFailoverVm *vm = failover->vms->pdata[i];
+        if (vm->why && !vm->recovered_ms && !vm->unwanted)
+            return TRUE;
+    }
+    return failover->state == HA_FAILOVER_RECOVERING;
+}
+
 const char *ha_failover_vm_word(const HaFailover *failover, const HaFailoverVm *vm)
 {
     if (failover->state == HA_FAILOVER_VOID)

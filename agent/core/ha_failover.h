@@ -91,6 +91,9 @@ void ha_failovers_drop(HaFailovers *failovers, HaFailover *failover);
 /** ha_failover_vm - the record's entry for @vm, made when missing. Returns: borrowed. */
 HaFailoverVm *ha_failover_vm(HaFailover *failover, const char *vm);
 
+/** ha_failover_has_vms_down - the host is off, and a VM that is still wanted does not run again yet. */
+gboolean ha_failover_has_vms_down(const HaFailover *failover);
+
 /** ha_failover_vm_word - "recovered", "unplaced", "unwanted", "waiting"; "stayed" when the host came back. */
 const char *ha_failover_vm_word(const HaFailover *failover, const HaFailoverVm *vm);
 

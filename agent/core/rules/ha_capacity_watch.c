@@ -67,13 +67,8 @@ static gboolean awaits_recovery(const HaCore *core)
     const GPtrArray *nodes = core->view->config->nodes;
     for (guint i = 0; i < nodes->len; i++) {
         const HaFailover *last = ha_failovers_newest(core->failovers, ((const HaConfigNode *)nodes->pdata[i])->node);
-        if (last && last->state == HA_FAILOVER_RECOVERING)
+        if (last && ha_failover_has_vms_down(last))
             return TRUE;
-        for (guint j = 0; last && last->state == HA_FAILOVER_PARTIAL && j < last->vms->len; j++) {
-            const HaFailoverVm *vm = last->vms->pdata[j];
-            if (vm->why && !vm->recovered_ms && !vm->unwanted)
-                return TRUE;
-        }
     }
     return FALSE;
 }
