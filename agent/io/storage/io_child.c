@@ -23,8 +23,9 @@ struct IoChild {
     gsize result_bytes;
     gint64 deadline_ms;    /* monotonic, without the time that it needs or awaits a CPU */
     gint64 cpu_before_ms;  /* cpu_ms() when the work began */
-    guint deadline_source; /* 0 once it has passed */
-    gboolean overdue;
+    guint late_ms;         /* from the deadline until it is killed */
+    guint deadline_source; /* 0 once it is killed */
+    gboolean overdue, killed;
 };
 
 static IoChild *idle[IDLE_MAX];
@@ -104,7 +105,8 @@ static void wait_for_work(IoChild *self)
 {
     g_clear_handle_id(&self->deadline_source, g_source_remove);
     self->handler = NULL;
-    self->result_bytes = 0;
+    self->result_bytes = self->late_ms = 0;
+    self->overdue = FALSE;
     if (n_idle < IDLE_MAX)
         idle[n_idle++] = self;
     else
@@ -121,7 +123,7 @@ static gboolean on_socket(int socket, GIOCondition condition G_GNUC_UNUSED, gpoi
     ssize_t n = recv(socket, &result, sizeof result, MSG_DONTWAIT);
     if (n < 0 && (errno == EINTR || errno == EAGAIN))
         return G_SOURCE_CONTINUE;
-    if (overdue && n > 0) /* it was killed right after this: its end is what counts */
+    if (self->killed && n > 0) /* it was killed right after this: its end is what counts */
         return G_SOURCE_CONTINUE;
     gboolean answered = n > 0 && (gsize)n == self->result_bytes;
     if (answered) {
@@ -130,7 +132,7 @@ static gboolean on_socket(int socket, GIOCondition condition G_GNUC_UNUSED, gpoi
         leave_idle(self);
         let_go(self);
     }
-    if (handler && overdue)
+    if (handler && overdue && !answered)
         handler->returned(user_data);
     else if (handler)
         handler->done(answered ? &result : NULL, user_data);
@@ -171,6 +173,19 @@ static gint64 time_left_ms(const IoChild *self)
     return MIN(excused_ms, IO_CHILD_CPU_MAX_MS) - late_ms;
 }
 
+static void kill_child(IoChild *self)
+{
+    g_clear_handle_id(&self->deadline_source, g_source_remove);
+    self->killed = TRUE;
+    kill(self->pid, SIGKILL);
+}
+
+static gboolean on_too_late(gpointer data)
+{
+    kill_child(data);
+    return G_SOURCE_REMOVE;
+}
+
 /* A main loop that was busy itself for so long blames nobody who has answered. */
 static gboolean on_deadline(gpointer data)
 {
@@ -181,7 +196,10 @@ static gboolean on_deadline(gpointer data)
     if (left_ms > 0 || g_poll(&answer, 1, 0) > 0)
         return G_SOURCE_REMOVE;
     self->overdue = TRUE;
-    kill(self->pid, SIGKILL);
+    if (self->handler && self->late_ms)
+        self->deadline_source = g_timeout_add(self->late_ms, on_too_late, self);
+    else
+        kill_child(self);
     if (self->handler)
         self->handler->overdue(self->data);
     return G_SOURCE_REMOVE;
@@ -230,8 +248,16 @@ IoChild *io_child_begin(IoChildWork work, gconstpointer input, gsize input_bytes
     return self;
 }
 
+void io_child_allow_late(IoChild *child, guint late_ms)
+{
+    child->late_ms = late_ms;
+}
+
 void io_child_drop(IoChild *child)
 {
-    if (child)
-        child->handler = NULL;
+    if (!child)
+        return;
+    child->handler = NULL;
+    if (child->overdue) /* it keeps its mount busy */
+        kill_child(child);
 }

@@ -21,7 +21,7 @@
 #define IO_CHILD_CPU_MAX_MS 10000
 
 /* On the default main context, never inside io_child_begin. Either done, or overdue and then (perhaps never) returned;
- * after done or returned the IoChild is not the caller's any more. */
+ * after done or returned the IoChild is not the caller's any more. With io_child_allow_late, done may follow overdue. */
 typedef struct {
     void (*done)(gconstpointer result, gpointer data); /* borrowed; NULL: the child died of something else */
     void (*overdue)(gpointer data);
@@ -37,6 +37,9 @@ typedef struct IoChild IoChild;
  */
 IoChild *io_child_begin(IoChildWork work, gconstpointer input, gsize input_bytes, gsize result_bytes, guint timeout_ms,
     const IoChildHandler *handler, gpointer data, GError **error);
+
+/** io_child_allow_late - an overdue child may answer for @late_ms more before it is killed. Call it after the begin. */
+void io_child_allow_late(IoChild *child, guint late_ms);
 
 /** io_child_drop - no callback any more; the work is done, or hangs on. @child: nullable. */
 void io_child_drop(IoChild *child);

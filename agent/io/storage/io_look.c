@@ -56,6 +56,11 @@ IoLook *io_look_begin(const char *path, guint timeout_ms, const IoLookHandler *h
     return NULL;
 }
 
+void io_look_allow_late(IoLook *look, guint late_ms)
+{
+    io_child_allow_late(look->child, late_ms);
+}
+
 void io_look_directory(const IoLookFound *found, const char *path, HaReportStorage *ret_said)
 {
     g_autofree char *type = io_mount_shared_type(path);

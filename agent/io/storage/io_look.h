@@ -29,7 +29,7 @@ typedef struct {
 } IoLookFound;
 
 /* On the default main context, never inside io_look_begin. Either found, or overdue and then (perhaps never) returned;
- * after found or returned the IoLook is gone. */
+ * after found or returned the IoLook is gone. With io_look_allow_late, found may follow overdue. */
 typedef struct {
     void (*found)(const IoLookFound *found, gpointer data);
     void (*overdue)(gpointer data);
@@ -44,6 +44,9 @@ typedef struct IoLook IoLook;
  * Returns: borrowed; NULL and @error when the system gives no process.
  */
 IoLook *io_look_begin(const char *path, guint timeout_ms, const IoLookHandler *handler, gpointer data, GError **error);
+
+/** io_look_allow_late - see io_child_allow_late. */
+void io_look_allow_late(IoLook *look, guint late_ms);
 
 /** io_look_directory - what a look that found a directory tells of the storage there. Sets shared to free_bytes. */
 void io_look_directory(const IoLookFound *found, const char *path, HaReportStorage *ret_said);

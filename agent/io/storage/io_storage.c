@@ -20,6 +20,10 @@
 #define RETRIES_MAX 8u       /* of these, for pools that hung last time */
 #define BACKEND_MAX 8u       /* of these, on one backend */
 #define STRIKES 3u           /* further probes that have to hang before all pools of a backend count as hanging */
+#define SLOW_FACTOR 3u       /* a backend's timeout over the duration of its last probe */
+#define SLOW_MAX_MS 15000u   /* and its upper limit */
+#define LATE_MS 30000u       /* after its timeout, a probe may still succeed for so long */
+#define LATE_MAX 4u          /* such probes on one backend: dead pools must leave room for the others */
 #define KEYS_AT_PERIOD 1000u /* with more keys the period grows */
 #define MARKED_MS 2000       /* between two looks at a disk that is told by its content: see HA_DEVICE_STEADY_MS */
 #define MARKED_EACH_MS 15    /* such a look takes a dozen reads: with many of these disks, so much for each */
@@ -31,6 +35,8 @@ typedef struct {
     gint64 suspect_us;      /* a probe has hung then, and none was answered since; 0: not so */
     guint strikes;          /* probes that began after that, and hung too */
     gint64 retry_us;        /* while it is down: no probe before */
+    gint64 good_ms;         /* monotonic: the last probe that succeeded */
+    guint took_ms;          /* its duration */
 } Backend;
 
 typedef struct {
@@ -42,6 +48,8 @@ typedef struct {
     gboolean hangs;   /* that probe was left behind */
     gboolean hung;    /* the verdict is a hang, its own or its backend's */
     gboolean retries; /* that probe began while it was */
+    guint timeout_ms; /* of that probe */
+    guint waited_ms;  /* the timeout of the probe that hung; 0: the hang is its backend's */
     gint64 due_us, begun_us;
     gboolean has_verdict;
     gboolean ok;
@@ -215,7 +223,7 @@ static void take(Target *target, const HaReportStorage *said)
         watch_device(target);
 }
 
-static void backend_answers(const Target *target)
+static void backend_answers(const Target *target, const HaReportStorage *said)
 {
     Backend *backend = target->backend;
 
@@ -225,18 +233,40 @@ static void backend_answers(const Target *target)
         hurry(target->storage, backend);
     backend->suspect_us = backend->retry_us = 0;
     backend->strikes = 0;
+    if (said->ok) {
+        backend->good_ms = g_get_monotonic_time() / 1000;
+        backend->took_ms = said->latency_us / 1000;
+    }
 }
 
+static void on_return(gpointer data)
+{
+    Target *target = data;
+
+    end_probe(target);
+    find_backend(target, FALSE); /* it may have returned because its file system was unmounted */
+    target->due_us = g_get_monotonic_time();
+    if (target->backend)
+        target->backend->retry_us = 0;
+}
+
+/* A late answer may be the end of an outage: the next probe follows at once, so that the timeout shrinks again. A late
+ * error may only say that the old connection has ended. */
 static void on_verdict(const HaReportStorage *said, gpointer data)
 {
     Target *target = data;
     g_autofree char *reason = g_strdup(said->reason);
+    gboolean late = target->hangs;
 
+    if (late && !said->ok) {
+        on_return(target);
+        return;
+    }
     end_probe(target);
-    backend_answers(target);
+    backend_answers(target, said);
     take(target, said);
     target->hung = FALSE;
-    target->due_us = next_due_us(target);
+    target->due_us = late ? g_get_monotonic_time() : next_due_us(target);
     if (said->ok)
         ha_pool_trend_look(&target->trend, g_get_monotonic_time() / 1000, &target->said);
     if (ha_needs_is_hosts(target->key)) { /* huge pages are there to be used up */
@@ -247,9 +277,10 @@ static void on_verdict(const HaReportStorage *said, gpointer data)
     begin_ready(target->storage);
 }
 
-static void set_hung(Target *target, const char *reason)
+static void set_hung(Target *target, guint waited_ms, const char *reason)
 {
     target->hung = TRUE;
+    target->waited_ms = waited_ms;
     set_verdict(target, FALSE, reason);
 }
 
@@ -258,7 +289,17 @@ static void share_hang(Target *target)
     if (target->hung || !is_down(target->backend))
         return;
     g_autofree char *reason = g_strdup_printf("no response from %s: " HA_HANG_REASON, target->backend->name);
-    set_hung(target, reason);
+    set_hung(target, 0, reason);
+}
+
+/* On a slow backend it takes minutes until hundreds of pools have had their turn. So the backend answers for a pool
+ * that has not been given as long as that answer took. */
+static gint64 good_ms_of(const Target *target)
+{
+    const Backend *backend = target->backend;
+    gboolean untried = target->hung && backend && target->waited_ms <= backend->took_ms;
+
+    return untried ? MAX(target->good_ms, backend->good_ms) : target->good_ms;
 }
 
 /* A pool that hangs again says nothing new about the others. */
@@ -285,18 +326,7 @@ static void on_hang(const char *reason, gpointer data)
     g_ptr_array_remove_fast(target->storage->active, target);
     if (target->backend)
         backend_hangs(target);
-    set_hung(target, reason);
-}
-
-static void on_return(gpointer data)
-{
-    Target *target = data;
-
-    end_probe(target);
-    find_backend(target, FALSE); /* it may have returned because its file system was unmounted */
-    target->due_us = g_get_monotonic_time();
-    if (target->backend)
-        target->backend->retry_us = 0;
+    set_hung(target, target->timeout_ms, reason);
 }
 
 /* ---- whose turn it is ---- */
@@ -304,13 +334,17 @@ static void on_return(gpointer data)
 static void begin(Target *target)
 {
     static const IoProbeHandler handler = {on_verdict, on_hang, on_return};
+    Backend *backend = target->backend;
 
     g_ptr_array_add(target->storage->active, target);
-    if (target->backend)
-        target->backend->n_active++;
+    if (backend)
+        backend->n_active++;
     target->begun_us = g_get_monotonic_time();
     target->retries = target->hung;
-    target->probe = io_probe_begin(target->key, IO_STORAGE_PROBE_MS, &handler, target);
+    target->timeout_ms = CLAMP(backend ? SLOW_FACTOR * backend->took_ms : 0, IO_STORAGE_PROBE_MS, SLOW_MAX_MS);
+    target->probe = io_probe_begin(target->key, target->timeout_ms, &handler, target);
+    if (backend && backend->n_active + backend->n_hung <= LATE_MAX)
+        io_probe_allow_late(target->probe, LATE_MS);
 }
 
 static gboolean backend_has_room(const Backend *backend, gint64 now_us)
@@ -506,7 +540,7 @@ void io_storage_fill(const IoStorage *storage, HaReport *report)
         if (!target->has_verdict)
             continue;
         HaReportStorage *said = say(target);
-        said->good_age_ms = (guint32)CLAMP(g_get_monotonic_time() / 1000 - target->good_ms, 1, G_MAXUINT32);
+        said->good_age_ms = (guint32)CLAMP(g_get_monotonic_time() / 1000 - good_ms_of(target), 1, G_MAXUINT32);
         g_ptr_array_add(report->storage, said);
     }
 }
@@ -528,7 +562,7 @@ gboolean io_storage_lost(const IoStorage *storage, const char *key, IoStorageLos
 
     if (target == NULL || !target->has_verdict || target->ok)
         return FALSE;
-    *ret_loss = (IoStorageLoss){target->good_ms, target->probe ? target->hangs : target->hung};
+    *ret_loss = (IoStorageLoss){good_ms_of(target), target->hung};
     return TRUE;
 }
 

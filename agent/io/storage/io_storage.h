@@ -10,6 +10,9 @@
  * backend (io_backend.h) are then probed at once. If three more hang and none answers, all of them count as hanging,
  * and only one probe at a time goes there until one is answered. So a hang is known for all its pools two timeouts after
  * it was met, and leaves at most IO_STORAGE_HUNG_MAX processes behind for each backend.
+ *
+ * Storage that is saturated is not lost: the first probes that are left behind on a backend still count if they succeed
+ * within 30 s, and a backend's timeout is three times what its last probe took, up to 15 s.
  */
 #ifndef IO_STORAGE_H
 #define IO_STORAGE_H
@@ -51,7 +54,7 @@ void io_storage_fill(const IoStorage *storage, HaReport *report);
 
 typedef struct {
     gint64 good_ms;       /* monotonic: the last probe that succeeded, or else the first one */
-    gboolean probe_hangs; /* the last probe has not returned */
+    gboolean probe_hangs; /* the last probe that has ended or timed out got no answer */
 } IoStorageLoss;
 
 gboolean io_storage_any_lost(const IoStorage *storage);

@@ -251,6 +251,12 @@ IoProbe *io_probe_begin(const char *key, guint timeout_ms, const IoProbeHandler 
     return probe;
 }
 
+void io_probe_allow_late(IoProbe *probe, guint late_ms)
+{
+    if (probe->look)
+        io_look_allow_late(probe->look, late_ms);
+}
+
 void io_probe_drop(IoProbe *probe)
 {
     if (probe == NULL)

@@ -9,8 +9,8 @@
 
 typedef struct IoProbe IoProbe;
 
-/* On the main context, never inside io_probe_begin. Either verdict, or hang and then (perhaps never) returned; after
- * verdict or returned the IoProbe is gone. */
+/* On the main context, never inside io_probe_begin. Either verdict, or hang and then (perhaps never) returned or
+ * a late verdict; after verdict or returned the IoProbe is gone. */
 typedef struct {
     /* @said: borrowed; latency_us is that of this look */
     void (*verdict)(const HaReportStorage *said, gpointer data);
@@ -26,6 +26,8 @@ typedef struct {
  * @handler: borrowed, static.
  */
 IoProbe *io_probe_begin(const char *key, guint timeout_ms, const IoProbeHandler *handler, gpointer data);
+/** io_probe_allow_late - after its timeout, the probe of a path may still give a verdict for @late_ms. */
+void io_probe_allow_late(IoProbe *probe, guint late_ms);
 /** io_probe_drop - no callback any more. @probe: nullable. */
 void io_probe_drop(IoProbe *probe);
 

@@ -16,7 +16,7 @@ HOSTS=2
 [[ ${1-} != readme* ]] || (($(nproc) < 4)) || HOSTS=3
 TOKEN_MS=${HACTL_LAB_TOKEN_MS:-20000} # an emulated host stalls for seconds
 FILL_MIB=16
-declare -A DISK=([nfs1]=nas [nfs2]=nas [lun1]=iscsi [squash1]=squash [lv1]=nas) BOOTS=()
+declare -A DISK=([nfs1]=nas [nfs2]=nas [aio1]=nas [lun1]=iscsi [squash1]=squash [lv1]=nas) BOOTS=()
 
 # A command costs an emulated host about a second, so polling is slow. The limits are several times what was measured.
 until_true() {
@@ -99,6 +99,7 @@ add_vm() {
         expect 0 hactl vm start "$1"
     else
         lab guest xml "$1" --disk "${DISK[$1]}" --memory $((FILL_MIB + 8)) --fill "$FILL_MIB" >"$WORK/vm.xml"
+        [[ $1 != aio* ]] || sed -i "s/type='qcow2'/& cache='none' io='native'/" "$WORK/vm.xml"
         on "$ADMIN" sh -c "cat >$1.xml" <"$WORK/vm.xml"
         expect 0 hactl vm add --xml "$1.xml"
     fi
@@ -286,7 +287,7 @@ part_power() {
 # After the cut has ended, a write that still hung on the old host would overwrite a record of the new boot.
 part_cut() {
     local vm
-    begin nfs1 lun1
+    begin nfs1 aio1 lun1
     assert_queues
     lab cut "$FROM" storage
     await_restarts "storage cut"

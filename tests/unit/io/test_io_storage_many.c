@@ -24,6 +24,7 @@
 #include <unistd.h>
 
 #define LIMIT_MS 120000
+#define SLOW_MS (IO_STORAGE_PROBE_MS + 1000)
 
 static gboolean may_mount;
 static char *top;
@@ -32,12 +33,25 @@ static GPtrArray *keys;
 
 /* ---- a file system in which every name is a directory, and that hangs on demand ---- */
 
+typedef struct {
+    guint64 unique;
+    gint64 due_ms;
+} Delayed;
+
 static struct {
     int fd;
     char *dir;
     const char *hang_on; /* a lookup of a name with this prefix gets no answer; NULL: all are answered */
     GArray *held;        /* guint64: those requests */
+    gboolean slow;       /* statfs takes SLOW_MS */
+    GArray *delayed;     /* Delayed: those requests, the oldest first */
+    gint deaf;           /* requests are not read, so that their senders can be killed, as on NFS */
 } fuse;
+
+static gint64 now_ms(void)
+{
+    return g_get_monotonic_time() / 1000;
+}
 
 static void reply(guint64 unique, int error, const void *body, gsize bytes)
 {
@@ -63,6 +77,8 @@ static void answer(const struct fuse_in_header *in)
         reply(in->unique, 0, &(struct fuse_entry_out){.nodeid = attr.ino, .attr = attr}, sizeof(struct fuse_entry_out));
     } else if (in->opcode == FUSE_GETATTR) {
         reply(in->unique, 0, &(struct fuse_attr_out){.attr = attr}, sizeof(struct fuse_attr_out));
+    } else if (in->opcode == FUSE_STATFS && fuse.slow) {
+        g_array_append_vals(fuse.delayed, &(Delayed){in->unique, now_ms() + SLOW_MS}, 1);
     } else if (in->opcode == FUSE_STATFS) {
         reply(in->unique, 0, &(struct fuse_statfs_out){0}, sizeof(struct fuse_statfs_out));
     } else if (in->opcode == FUSE_OPENDIR) {
@@ -76,13 +92,23 @@ static GMutex lock;
 static GThread *server;
 static gint serving;
 
+static void answer_delayed(void)
+{
+    while (fuse.delayed->len && g_array_index(fuse.delayed, Delayed, 0).due_ms <= now_ms()) {
+        reply(g_array_index(fuse.delayed, Delayed, 0).unique, 0, &(struct fuse_statfs_out){0},
+            sizeof(struct fuse_statfs_out));
+        g_array_remove_index(fuse.delayed, 0);
+    }
+}
+
 /* In a thread: hactld itself reads links on a path that has just answered. */
 static gpointer serve(gpointer data)
 {
     static guint64 request[FUSE_MIN_READ_BUFFER];
 
     while (g_atomic_int_get(&serving)) {
-        if (g_poll(&(GPollFD){.fd = fuse.fd, .events = G_IO_IN}, 1, 50) <= 0 ||
+        answer_delayed();
+        if (g_poll(&(GPollFD){.fd = fuse.fd, .events = G_IO_IN}, g_atomic_int_get(&fuse.deaf) ? 0 : 1, 50) <= 0 ||
             read(fuse.fd, request, sizeof request) <= 0)
             continue;
         g_mutex_lock(&lock);
@@ -103,6 +129,12 @@ static void hang_on(const char *prefix)
     g_mutex_unlock(&lock);
 }
 
+static void slow_down(void)
+{
+    g_autoptr(GMutexLocker) locker = g_mutex_locker_new(&lock);
+    fuse.slow = TRUE;
+}
+
 static guint n_held(void)
 {
     g_autoptr(GMutexLocker) locker = g_mutex_locker_new(&lock);
@@ -117,7 +149,9 @@ static void mount_fuse(void)
     g_autofree char *options = g_strdup_printf("fd=%d,rootmode=40000,user_id=0,group_id=0", fuse.fd);
     fuse.dir = g_build_filename(top, "a-nas", NULL); /* sorted before the healthy pools */
     fuse.held = g_array_new(FALSE, FALSE, sizeof(guint64));
+    fuse.delayed = g_array_new(FALSE, FALSE, sizeof(Delayed));
     fuse.hang_on = NULL;
+    fuse.slow = fuse.deaf = FALSE;
     assert_int_equal(g_mkdir(fuse.dir, 0700), 0);
     assert_int_equal(mount("nas1:/vms", fuse.dir, "fuse.glusterfs", 0, options), 0);
     serving = TRUE;
@@ -126,8 +160,11 @@ static void mount_fuse(void)
 
 /* ---- pools ---- */
 
+static guint n_losses;
+
 static void on_changed(const char *key, gboolean ok, gpointer data)
 {
+    n_losses += !ok;
 }
 
 static void add_pools(const char *dir, const char *prefix, guint n)
@@ -199,6 +236,69 @@ static void a_few_hung_pools_do_not_condemn_their_mount(void **state)
     begin(1000);
     await(200, 8);
     assert_int_equal(n_held(), 8);
+}
+
+/* A VM with io='native' counts as hung only if this holds for 5 s without a break. */
+static void a_hang_holds_while_killed_probes_are_repeated(void **state)
+{
+    mount_fuse();
+    add_pools(fuse.dir, "vm", 8);
+    begin(1000);
+    await(8, 0);
+    g_atomic_int_set(&fuse.deaf, TRUE);
+    await(0, 8);
+    for (gint64 end_ms = now_ms() + 6000; now_ms() < end_ms; io_loop_for(100)) {
+        for (guint i = 0; i < keys->len; i++) {
+            IoStorageLoss loss;
+            assert_true(io_storage_lost(storage, keys->pdata[i], &loss));
+            assert_true(loss.probe_hangs);
+        }
+    }
+}
+
+static gboolean is_called_slow(void)
+{
+    g_autoptr(HaReport) report = ha_report_new("node1", 1);
+
+    io_storage_fill(storage, report);
+    return ((const HaReportStorage *)report->storage->pdata[0])->slow;
+}
+
+static void a_pool_that_answers_late_is_slow_and_not_lost(void **state)
+{
+    mount_fuse();
+    add_pools(fuse.dir, "vm", 1);
+    begin(1000);
+    await(1, 0);
+    n_losses = 0;
+    slow_down();
+    await(0, 1);
+    await(1, 0);
+    assert_true(io_loop_until(is_called_slow, LIMIT_MS));
+    assert_int_equal(n_losses, 1);
+}
+
+static gint64 slow_since_ms;
+
+static gboolean lost_pools_have_a_recent_answer(void)
+{
+    IoStorageLoss loss;
+
+    for (guint i = 0; i < keys->len; i++)
+        if (io_storage_lost(storage, keys->pdata[i], &loss) && loss.good_ms < slow_since_ms + SLOW_MS)
+            return FALSE;
+    return io_storage_any_lost(storage);
+}
+
+static void a_slow_mount_answers_for_the_pools_that_await_their_turn(void **state)
+{
+    mount_fuse();
+    add_pools(fuse.dir, "vm", 200);
+    begin(1000);
+    await(200, 0);
+    slow_since_ms = now_ms();
+    slow_down();
+    assert_true(io_loop_until(lost_pools_have_a_recent_answer, LIMIT_MS));
 }
 
 /* ---- backends ---- */
@@ -292,6 +392,7 @@ static int tear_down(void **state)
         umount2(fuse.dir, MNT_DETACH);
         g_free(fuse.dir);
         g_array_unref(fuse.held);
+        g_array_unref(fuse.delayed);
     }
     gboolean ran = g_spawn_sync(NULL, (char **)argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, NULL, NULL, &status, NULL);
     g_ptr_array_unref(keys);
@@ -307,6 +408,9 @@ int main(void)
         TEST(every_pool_gets_a_verdict_and_keeps_being_probed),
         TEST(a_hung_mount_is_known_for_all_its_pools_and_starves_no_other),
         TEST(a_few_hung_pools_do_not_condemn_their_mount),
+        TEST(a_hang_holds_while_killed_probes_are_repeated),
+        TEST(a_pool_that_answers_late_is_slow_and_not_lost),
+        TEST(a_slow_mount_answers_for_the_pools_that_await_their_turn),
         TEST(backends_of_paths),
         TEST(a_volume_has_the_backend_of_its_lun),
         TEST(earlier_releases_can_read_a_long_report),
