@@ -39,6 +39,8 @@ new_vm() { # in DIR/a, on HOME_HOST
     for host in $(hosts); do
         on "$host" sh -c "rm -rf $LOCAL/a $LOCAL/b && mkdir $LOCAL/a $LOCAL/b"
     done
+    # A host may have just booted. Images below its mount point would be on no other host.
+    until_true 120 "$HOME_HOST has mounted /srv/vms" on "$HOME_HOST" mountpoint -q /srv/vms
     on "$HOME_HOST" sh -c 'rm -rf /srv/vms/a /srv/vms/b && mkdir /srv/vms/a /srv/vms/b'
     make_image "$HOME_HOST" "$DIR/a/system" qcow2
     make_image "$HOME_HOST" "$DIR/a/second" "$format"
