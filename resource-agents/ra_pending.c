@@ -4,6 +4,7 @@
 #include "agent/base/io_run.h"
 #include "agent/io/cib/io_cib_client.h"
 #include "agent/io/cib/io_cib_pending.h"
+#include "agent/io/cib/io_controller.h"
 #include "agent/io/corosync/io_cmap.h"
 #include "resource-agents/ra_cib.h"
 #include "resource-agents/ra_daemons.h"
@@ -13,7 +14,8 @@
 #define GRACE_POLLS 2U  /* an ordinary boot needs no entry */
 #define FENCE_POLLS 36U /* longer than sbd delays the start of Pacemaker */
 #define FENCE_MS 600000U
-#define NO_MATCH 105 /* CRM_EX_NOSUCH */
+#define NO_MATCH 105                   /* CRM_EX_NOSUCH */
+#define WAKE_ATTRIBUTE "hactl-pending" /* after "#", which becomes "." in an id */
 #define PRIMITIVES "/cib/configuration/resources//primitive"
 #define PENDING                                                                                                        \
     "/cib[@dc-uuid][@have-quorum='1' or @have-quorum='true']/status/node_state[@id='%u']"                              \
@@ -35,6 +37,11 @@ char *ra_pending_unseen(guint32 node_id)
         "[not(" RA_CIB_PROPERTIES
         "[@name='stonith-enabled' or @name='fencing-enabled' or @name='startup-fencing'][not(" RA_CIB_TRUE ")])]",
         node_id);
+}
+
+char *ra_pending_unjoined(guint32 node_id)
+{
+    return g_strdup_printf("/cib[@dc-uuid]/status/node_state[@id='%u'][not(@join='member')]", node_id);
 }
 
 static gboolean succeeds(const char *const *argv)
@@ -89,13 +96,30 @@ static gboolean record_offline(const IoCmapNode *node)
 static gboolean wake_scheduler(void)
 {
     g_autofree char *now = g_strdup_printf("%" G_GINT64_FORMAT, g_get_real_time() / G_USEC_PER_SEC);
+    const char *name = "#" WAKE_ATTRIBUTE;
 
-    return succeeds((const char *const[]){"attrd_updater", "--name", "#hactl-pending", "--update", now, NULL});
+    return succeeds((const char *const[]){"attrd_updater", "--name", name, "--update", now, NULL});
+}
+
+/* The DC holds an election when cibadmin replaces anything in the status section. @unjoined is part of the write, so
+ * nothing happens once the host has joined. Returns: FALSE also if wake_scheduler has not set the attribute yet. */
+static gboolean cause_election(const char *unjoined, guint32 self_id)
+{
+    g_autofree char *path = g_strconcat(unjoined, "//nvpair[@name='#" WAKE_ATTRIBUTE "']", NULL);
+    g_autofree char *pair = g_strdup_printf("<nvpair id='status-%u-." WAKE_ATTRIBUTE "' name='#" WAKE_ATTRIBUTE
+                                            "' value='%" G_GINT64_FORMAT "'/>",
+        self_id, g_get_real_time());
+
+    return matches(path) &&
+           succeeds((const char *const[]){"cibadmin", "--replace", "--xpath", path, "--xml-text", pair, NULL});
 }
 
 typedef struct {
     GHashTable *polls; /* node id -> how many in a row it was a member without Pacemaker */
     gboolean changed;  /* since the scheduler was last woken */
+    guint controller;  /* process id, on this host */
+    guint join_polls;  /* since it has started, or since the last election */
+    gboolean joined;
 } Watch;
 
 static guint count_poll(const Watch *watch, guint32 node_id, gboolean pending)
@@ -104,6 +128,36 @@ static guint count_poll(const Watch *watch, guint32 node_id, gboolean pending)
 
     g_hash_table_insert(watch->polls, GUINT_TO_POINTER(node_id), GUINT_TO_POINTER(polls));
     return polls;
+}
+
+static gboolean has_joined(guint32 self_id)
+{
+    g_autofree char *path = g_strdup_printf("/cib/status/node_state[@id='%u'][@join='member']", self_id);
+
+    return matches(path);
+}
+
+/* A DC that is idle is not going to complete the join. */
+static void poll_own_join(Watch *watch, guint32 self_id, guint controller)
+{
+    if (controller != watch->controller) {
+        watch->controller = controller;
+        watch->join_polls = 0;
+        watch->joined = FALSE;
+    }
+    if (watch->joined || ++watch->join_polls <= GRACE_POLLS)
+        return;
+    watch->joined = has_joined(self_id);
+    g_autofree char *unjoined = ra_pending_unjoined(self_id);
+    g_autofree char *dc_state = !watch->joined && matches(unjoined) ? io_controller_dc_state() : NULL;
+    if (g_strcmp0(dc_state, "S_IDLE") != 0)
+        return;
+    if (!cause_election(unjoined, self_id)) {
+        watch->changed = TRUE;
+        return;
+    }
+    g_printerr("the DC has dropped this host's join; an election has been requested, so that VMs can start\n");
+    watch->join_polls = 0;
 }
 
 static void poll_members(Watch *watch)
@@ -123,6 +177,9 @@ static void poll_members(Watch *watch)
         else if (polls && polls % FENCE_POLLS == 0 && ra_daemons_is_first(controllers, cmap->self_id))
             fence_if_unseen(node);
     }
+    if (able)
+        poll_own_join(
+            watch, cmap->self_id, GPOINTER_TO_UINT(g_hash_table_lookup(controllers, GUINT_TO_POINTER(cmap->self_id))));
     if (able && watch->changed)
         watch->changed = !wake_scheduler();
 }

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "agent/base/io_run.h"
-#include "agent/base/io_xml.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/core/requests/ha_apply_step.h"
+#include "agent/io/cib/io_controller.h"
 #include "agent/state/st_backlog.h"
 #include "agent/state/st_file.h"
 
@@ -16,20 +16,10 @@
 #define REST_MS 7000         /* pacemakerd checks the fencer this often, and counts the misses in a row */
 #define POLL_MS 500
 #define MIGRATION_POLL_MS 3000
-#define ASK_MS 15000u
 #define FENCER_MS 2000u
 #define IDLE_ANSWERS 2u /* in a row: the first may be older than the step */
 
 /* ---- Pacemaker ---- */
-
-/* In the XML of crmadmin, whose texts differ between versions. Returns: (transfer full); NULL if it does not say. */
-static char *ask(const char *option, const char *node, const char *tag, const char *attribute)
-{
-    const char *argv[] = {"crmadmin", "--output-as=xml", "--timeout=10000", option, node, NULL};
-    g_autofree char *xml = io_run_output(argv, NULL, ASK_MS, NULL);
-    g_autoptr(xmlDoc) doc = xml ? io_xml_parse_whole(xml) : NULL;
-    return g_strdup(io_xml_attr(io_xml_child(io_xml_root(doc), tag), attribute));
-}
 
 /* The fencer falls behind the other daemons, and answers only when it has caught up. pacemakerd kills it if it is
  * behind for half a minute. */
@@ -44,8 +34,7 @@ static gboolean fencer_keeps_up(void)
 static CliLoad read_load(void)
 {
     gint64 since_us = g_get_monotonic_time();
-    g_autofree char *dc = ask("--dc_lookup", NULL, "dc", "node_name");
-    g_autofree char *state = dc && *dc ? ask("--status", dc, "crmd", "state") : NULL;
+    g_autofree char *state = io_controller_dc_state();
     if (!state || !fencer_keeps_up() || st_backlog_until_us(ST_RUN) > since_us)
         return CLI_LOAD_BEHIND;
     return g_str_equal(state, "S_IDLE") ? CLI_LOAD_IDLE : CLI_LOAD_ACTIVE;

@@ -1,10 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_controller.h"
 
+#include "agent/base/io_run.h"
+#include "agent/base/io_xml.h"
+
 #include <crm/common/ipc.h>
 #include <crm/common/ipc_controld.h>
 #include <crm/common/results.h>
 #include <gio/gio.h>
+
+#define ASK_MS 15000U
 
 /* @api: also set after a failure. */
 static int connect_api(pcmk_ipc_api_t **api)
@@ -39,4 +44,19 @@ gboolean io_controller_refresh(const char *resource, const char *node, GError **
     if (rc == pcmk_rc_ok)
         rc = pcmk_controld_api_refresh(api, node, NULL, resource, NULL, "ocf", "hactl", "vm", false);
     return hang_up(api, rc, error);
+}
+
+/* In the XML of crmadmin, whose texts differ between versions. Returns: (transfer full); NULL if it does not say. */
+static char *ask(const char *option, const char *node, const char *tag, const char *attribute)
+{
+    const char *argv[] = {"crmadmin", "--output-as=xml", "--timeout=10000", option, node, NULL};
+    g_autofree char *xml = io_run_output(argv, NULL, ASK_MS, NULL);
+    g_autoptr(xmlDoc) doc = xml ? io_xml_parse_whole(xml) : NULL;
+    return g_strdup(io_xml_attr(io_xml_child(io_xml_root(doc), tag), attribute));
+}
+
+char *io_controller_dc_state(void)
+{
+    g_autofree char *dc = ask("--dc_lookup", NULL, "dc", "node_name");
+    return dc ? ask("--status", dc, "crmd", "state") : NULL;
 }

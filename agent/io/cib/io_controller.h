@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_controller - requests to Pacemaker's controller that its command-line tools do not deliver reliably. */
+/* io_controller - requests to Pacemaker's controller. */
 #ifndef IO_CONTROLLER_H
 #define IO_CONTROLLER_H
 
@@ -18,5 +18,8 @@ gboolean io_controller_purge(const char *node, GError **error);
  * `crm_resource --refresh` first reads the whole CIB, which takes seconds in a large cluster.
  */
 gboolean io_controller_refresh(const char *resource, const char *node, GError **error);
+
+/** io_controller_dc_state - such as "S_IDLE". Blocks. Returns: (transfer full); NULL if no DC answers. */
+char *io_controller_dc_state(void);
 
 #endif

@@ -1,5 +1,6 @@
 #!/bin/bash
 # A host hears of its fencing only after it has booted again. Pacemaker and corosync exit there, and the host rejoins by itself.
+# If only the DC hears of it, that drops the host's join, and no VM can start until the host has joined again.
 # shellcheck source=tests/lab/cases/lib.sh
 source "$(dirname "$0")/lib.sh"
 
@@ -18,3 +19,18 @@ for round in 1 2 3; do # the two exits race
     await_rejoined
     say "round $round: node3 has rejoined"
 done
+
+# Without its fencer, the controller misses the news, as one does that has only just started.
+is_pending() { on "$ADMIN" crm_mon -1 | grep -q "$host: pending"; }
+ADMIN=$(dc)
+host=$(other_than "$ADMIN")
+expect 0 on "$host" systemctl stop hactl-guard
+fencer=$(on "$host" pidof pacemaker-fenced)
+expect 0 on "$host" kill -STOP "$fencer"
+expect 0 on "$ADMIN" stonith_admin --confirm "$host"
+expect 0 on "$host" kill -KILL "$fencer"
+until_true 60 "$host is pending" is_pending
+expect 0 on "$host" systemctl start hactl-guard
+until_true 90 "$host causes an election" on "$host" journalctl --boot --quiet --unit hactl-guard --grep 'has dropped this host'
+await_rejoined
+say "the DC has dropped the join of $host, which has joined again"

@@ -119,12 +119,26 @@ static void only_a_host_that_pacemaker_would_fence_is_fenced(void **state)
     }
 }
 
+static void only_a_host_that_has_not_joined_a_dc_causes_an_election(void **state)
+{
+    g_autofree char *path = ra_pending_unjoined(3), *other = ra_pending_unjoined(2);
+    g_autoptr(xmlDoc) dropped = cib_of(TRUE, VM, "crmd='online' join='down' expected='member'", "");
+    g_autoptr(xmlDoc) joined = cib_of(TRUE, VM, "crmd='online' join='member' expected='member'", "");
+
+    assert_true(matches(dropped, path));
+    assert_false(matches(dropped, other));
+    assert_false(matches(joined, path));
+    xmlUnsetProp(io_xml_root(dropped), BAD_CAST "dc-uuid");
+    assert_false(matches(dropped, path));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_an_idle_pending_host_counts_as_offline),
         cmocka_unit_test(only_a_last_probe_or_stop_shows_a_vm_as_stopped),
         cmocka_unit_test(only_a_host_that_pacemaker_would_fence_is_fenced),
+        cmocka_unit_test(only_a_host_that_has_not_joined_a_dc_causes_an_election),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
