@@ -43,7 +43,7 @@ took_s=$((SECONDS - begun_s))
 assert_not_fenced
 say "the large write took $took_s s"
 ((took_s > DELAY_S + 15)) || fail "that is too short to be taken for a hang"
-said "the storage hangs" >/dev/null || fail "no probe has timed out, so the link was not saturated"
+said " lost: " >/dev/null || fail "no probe has timed out, so the link was not saturated"
 until_true 60 "the pool is shown as slow" is_slow
 
 lab heal
