@@ -297,6 +297,8 @@ restore() {
     } >/dev/null 2>&1 || true
 }
 
+mounts_answer() { on "$1" sh -c 'findmnt -n -t fuse.glusterfs -o TARGET | xargs -r stat --file-system'; } # HOST
+
 # begin [NODE]: everything on, whole and in service, six VMs running and ticking (all of them on NODE), no trace of a case before.
 begin() {
     local node host again=$BEGUN
@@ -314,6 +316,8 @@ begin() {
         done
     done
     until_true 240 "every hactld reports and one leads" hactl_ready
+    # After a cut that outlasted the lease, an idle GlusterFS mount fails its next request, and only then connects again.
+    for host in $(hosts); do until_true 60 "the mounts of $host answer" mounts_answer "$host"; done
     restore
     for host in $(hosts); do expect 0 hactl undrain "$host"; done # fence devices need hosts in service
     lab wait cluster --timeout 120

@@ -107,6 +107,7 @@ until_true 30 "hactld waits for Pacemaker" awaits "$host"
 expect 0 hactl drain "$source" --dry-run
 say "a command during the restart of Pacemaker: $(head -n 1 "$WORK/err")"
 until_true 120 "every host has joined" hactl_ready
+until_true 120 "Pacemaker has probed $host" on "$host" crm_resource --wait --timeout=20s # see docs/limits.md
 lab service "$host" stop pacemaker
 expect 9 timeout $((15 * $(slowness))) "$CASES/../lab" exec "$host" hactl drain "$source" --dry-run
 expect_err "Pacemaker"

@@ -11,12 +11,12 @@ VMS=()
 DELAY_S=30 # the default of storage_loss_delay_s
 
 qemu_io() { on "$host" virsh qemu-monitor-command "$1" --hmp "qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend \"$2\""; } # VM COMMAND
-holds() { (($(on "$ADMIN" du -m "/srv/vms/$1" | cut -f 1) >= $2)); } # IMAGE MIB
+holds_or_fenced() { (($(on "$ADMIN" du -m "/srv/vms/$1" | cut -f 1) >= $2)) || ! (assert_not_fenced); } # IMAGE MIB
 is_slow() { hactl pool list | grep -E '^file:/srv/vms .* slow'; }
-write_has_ended() { holds neighbor.raw 9 || ! hactl_ready; }
+remove_images() { on node1 sh -c 'rm -f /srv/vms/merged* /srv/vms/.merged* /srv/vms/neighbor.raw'; }
 
 begin
-on node1 sh -c 'rm -f /srv/vms/merged* /srv/vms/.merged* /srv/vms/neighbor.raw'
+remove_images
 make_image node1 /srv/vms/merged.qcow2 qcow2
 make_image node1 /srv/vms/neighbor.raw raw
 add_writer node1 merged "$(disk_xml /srv/vms/merged.qcow2 qcow2 vda)"
@@ -27,6 +27,8 @@ ADMIN=$(other_than "$host")
 [[ $(vm_node neighbor) == "$host" ]] || expect 0 hactl migrate neighbor --to "$host"
 expect 0 hactl snapshot create merged before
 expect 0 qemu_io merged 'write -f -P 1 32M 31M'
+# An inner merge has one request in flight. That of the top layer has 16 MiB, behind which no probe would pass this link within the delay.
+expect 0 hactl snapshot create merged after
 lab watch start
 lab watch reset
 SINCE=$(lab ticks now)
@@ -35,10 +37,11 @@ FIRST_EVENT=$(last_event)
 lab shape "$host" storage 2mbit
 hactl snapshot delete merged before >"$WORK/deletion" 2>&1 &
 deletion=$!
-until_true 120 "the merge has begun" holds merged.qcow2 2
+until_true 120 "the merge has begun" holds_or_fenced merged.qcow2 2
 begun_s=$SECONDS
-expect 0 qemu_io neighbor 'aio_write -q -P 2 32M 8M'
-until_true 300 "the large write has ended" write_has_ended
+assert_not_fenced
+expect 0 qemu_io neighbor 'aio_write -q -P 2 32M 12M'
+until_true 300 "the large write has ended" holds_or_fenced neighbor.raw 13
 took_s=$((SECONDS - begun_s))
 assert_not_fenced
 say "the large write took $took_s s"
@@ -59,4 +62,4 @@ for vm in merged neighbor; do
 done
 say "no VM was restarted, and no write was lost"
 assert_clean
-on node1 rm /srv/vms/merged.qcow2 /srv/vms/neighbor.raw
+remove_images
