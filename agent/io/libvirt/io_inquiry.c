@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #define PREFIX "qmp-" /* libvirt makes such a directory for each question, and removes it afterwards */
+#define DOUBLINGS_MAX 4U
 
 static gboolean is_there(const char *dir, const char *name)
 {
@@ -24,6 +25,8 @@ static void take_next(IoInquiry *inquiry, const char *dir, gint64 now_ms)
         ;
     g_strlcpy(inquiry->name, list && name ? name : "", sizeof inquiry->name);
     inquiry->since_ms = now_ms;
+    if (now_ms - inquiry->killed_ms >= IO_INQUIRY_MEMORY_MS)
+        inquiry->doublings = 0;
 }
 
 /* The directory may have outlived its QEMU, and the number belong to another process. */
@@ -54,8 +57,12 @@ gboolean io_inquiry_end(IoInquiry *inquiry, const char *dir, gint64 now_ms)
         take_next(inquiry, dir, now_ms);
         return FALSE;
     }
-    if (now_ms - inquiry->since_ms < IO_INQUIRY_PATIENCE_MS)
+    if (now_ms - inquiry->since_ms < (gint64)IO_INQUIRY_PATIENCE_MS << inquiry->doublings)
         return FALSE;
     inquiry->since_ms = now_ms; /* one whose process can't be ended is not tried all the time */
-    return end(dir, inquiry->name);
+    if (!end(dir, inquiry->name))
+        return FALSE;
+    inquiry->killed_ms = now_ms;
+    inquiry->doublings = MIN(inquiry->doublings + 1, DOUBLINGS_MAX);
+    return TRUE;
 }

@@ -68,6 +68,34 @@ static void one_that_never_answers_is_ended(void **state)
     assert_int_equal(g_rmdir(dir), 0);
 }
 
+/* Returns: when it was ended. */
+static gint64 assert_ended_after(IoInquiry *inquiry, const char *dir, gint64 now_ms, gint64 timeout_ms)
+{
+    pid_t pid = begin(dir, "qmp-C3", "unix:/x/qmp-C3/qmp.monitor");
+
+    assert_false(io_inquiry_end(inquiry, dir, now_ms));
+    assert_false(io_inquiry_end(inquiry, dir, now_ms + timeout_ms - 1));
+    assert_true(io_inquiry_end(inquiry, dir, now_ms + timeout_ms));
+    assert_int_equal(end_of(pid), SIGKILL);
+    forget(dir, "qmp-C3");
+    assert_false(io_inquiry_end(inquiry, dir, now_ms + timeout_ms));
+    return now_ms + timeout_ms;
+}
+
+static void each_kill_gives_the_next_probes_more_time(void **state)
+{
+    static const gint64 timeouts_s[] = {30, 60, 120, 240, 480, 480};
+    g_autofree char *dir = g_dir_make_tmp("hactl-inquiry-XXXXXX", NULL);
+    IoInquiry inquiry = {0};
+    gint64 now_ms = 1000;
+
+    (void)state;
+    for (gsize i = 0; i < G_N_ELEMENTS(timeouts_s); i++)
+        now_ms = assert_ended_after(&inquiry, dir, now_ms, timeouts_s[i] * 1000);
+    assert_ended_after(&inquiry, dir, now_ms + IO_INQUIRY_MEMORY_MS, IO_INQUIRY_PATIENCE_MS);
+    assert_int_equal(g_rmdir(dir), 0);
+}
+
 /* A directory that was left over, and a process that has its number today. */
 static void another_process_is_let_live(void **state)
 {
@@ -89,6 +117,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(one_that_never_answers_is_ended),
+        cmocka_unit_test(each_kill_gives_the_next_probes_more_time),
         cmocka_unit_test(another_process_is_let_live),
     };
 
