@@ -21,7 +21,8 @@
 #define IO_CHILD_CPU_MAX_MS 10000
 
 /* On the default main context, never inside io_child_begin. Either done, or overdue and then (perhaps never) returned;
- * after done or returned the IoChild is not the caller's any more. With io_child_allow_late, done may follow overdue. */
+ * after done or returned the IoChild is not the caller's any more. With io_child_allow_late, done may follow overdue.
+ */
 typedef struct {
     void (*done)(gconstpointer result, gpointer data); /* borrowed; NULL: the child died of something else */
     void (*overdue)(gpointer data);
