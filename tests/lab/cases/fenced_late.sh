@@ -32,5 +32,6 @@ expect 0 on "$host" kill -KILL "$fencer"
 until_true 60 "$host is pending" is_pending
 expect 0 on "$host" systemctl start hactl-guard
 until_true 90 "$host causes an election" on "$host" journalctl --boot --quiet --unit hactl-guard --grep 'has dropped this host'
+until_true 60 "$host has joined the DC" on "$ADMIN" cibadmin --query --xpath "//node_state[@uname='$host'][@join='member']"
 await_rejoined
 say "the DC has dropped the join of $host, which has joined again"
