@@ -9,6 +9,7 @@
 typedef struct {
     char *node; /* first: sorted by it */
     gboolean given_up;
+    gboolean stopping; /* it was asked to shut down, and the DC has not recorded the end of that yet */
 } Expected;
 
 struct HaGap {
@@ -77,11 +78,24 @@ static void forget_absent(const HaGap *gap, const HaView *view)
             g_ptr_array_remove_index(gap->expected, i);
 }
 
+/* The request to shut down leaves the CIB with the host's controller. Until a busy DC has recorded the shutdown, the
+ * CIB then calls the host unclean. */
+static gboolean is_shutting_down(const Expected *expected, const HaConfigNode *node)
+{
+    return node->stopping || (expected->stopping && node->adrift && node->state == HA_NODE_UNCLEAN);
+}
+
 /* A CIB without a DC has no status yet, so every host in the group is expected. */
 static void update_expected(const HaGap *gap, const HaView *view, const HaConfig *config, const HaConfigNode *node)
 {
     const HaViewReport *last = ha_view_last_report(view, node->node);
     Expected *expected = ha_sorted_find(gap->expected, node->node);
+    if (expected && is_shutting_down(expected, node)) {
+        expected->stopping = expected->given_up = TRUE;
+        return;
+    }
+    if (expected && expected->stopping)
+        g_ptr_array_remove(gap->expected, g_steal_pointer(&expected));
     if (!last || node->stopping || (!node->adrift && node->state != HA_NODE_ONLINE)) {
         g_ptr_array_remove(gap->expected, expected);
     } else if (expected) {

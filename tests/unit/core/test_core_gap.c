@@ -33,6 +33,7 @@ static void show(Scene *scene, const char *dc)
         copy->node_id = node->node_id;
         copy->adrift = node->adrift;
         copy->stopping = node->stopping;
+        copy->down = node->down;
         g_ptr_array_add(config->nodes, copy);
     }
     for (guint i = 0; i < from->vms->len; i++)
@@ -215,6 +216,45 @@ static void an_orderly_stop_is_told_at_once(void **state)
     assert_said(scene, "node-state node2: online -> offline\n");
 }
 
+static void a_stop_that_the_dc_records_late_is_no_loss(void **state)
+{
+    Scene *scene = *state;
+    HaConfigNode *node = fixture_node(scene->bench.world, "node2");
+    node->stopping = TRUE;
+    show(scene, "node1");
+    node->stopping = FALSE;
+    node_is(scene, "node2", HA_NODE_UNCLEAN, TRUE);
+    show(scene, "node1");
+    assert_null(view_of(scene)->awaited);
+    pass(scene, 90000);
+    node->down = TRUE;
+    node_is(scene, "node2", HA_NODE_OFFLINE, TRUE);
+    show(scene, "node1");
+    assert_false(ha_config_find_node(view_of(scene)->config, "node2")->unjoined);
+    node->down = FALSE;
+    node_is(scene, "node2", HA_NODE_ONLINE, FALSE);
+    show(scene, "node1");
+    assert_string_equal(scene->said->str,
+        "node-state node2: Pacemaker is not responding, but the host is still a corosync member\n"
+        "node-state node2: Pacemaker is running again\n");
+    node_is(scene, "node2", HA_NODE_UNCLEAN, TRUE);
+    show(scene, "node1");
+    assert_non_null(view_of(scene)->awaited);
+}
+
+static void a_host_that_is_fenced_during_its_stop_is_lost(void **state)
+{
+    Scene *scene = *state;
+    HaConfigNode *node = fixture_node(scene->bench.world, "node3");
+    node->stopping = TRUE;
+    show(scene, "node1");
+    node->stopping = FALSE;
+    node_is(scene, "node3", HA_NODE_UNCLEAN, TRUE);
+    show(scene, "node1");
+    node3_leaves(scene);
+    assert_said(scene, "failover-begun node3: vm3\n");
+}
+
 static void a_member_that_is_fenced_is_lost_with_its_vms(void **state)
 {
     Scene *scene = *state;
@@ -296,6 +336,8 @@ int main(void)
         SCENE(a_member_that_does_not_rejoin_is_not_called_lost),
         SCENE(a_host_that_reports_a_stopped_pacemaker_is_not_awaited),
         SCENE(an_orderly_stop_is_told_at_once),
+        SCENE(a_stop_that_the_dc_records_late_is_no_loss),
+        SCENE(a_host_that_is_fenced_during_its_stop_is_lost),
         SCENE(a_member_that_is_fenced_is_lost_with_its_vms),
         SCENE(a_whole_failover_during_a_gap_is_told_afterwards),
         SCENE(a_whole_failover_while_pacemaker_is_stopped_is_told_afterwards),
