@@ -292,6 +292,8 @@ static void put_config_node(Builder *b, const HaConfigNode *node, Hactl__ViewNod
     WIRE_SET(message, heard, node->heard);
     if (node->unjoined)
         WIRE_SET(message, unjoined, TRUE);
+    if (node->adrift && node->state == HA_NODE_ONLINE)
+        WIRE_SET(message, pending, TRUE);
     if (ha_fence_is_unseen(b->view, node))
         WIRE_SET(message, unseen, TRUE);
     message->site = node->site != NULL ? wire_arena_prose(b->arena, node->site) : NULL;

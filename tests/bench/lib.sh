@@ -46,7 +46,7 @@ bench_xml() { lab guest xml "$1"; }
 # recommended_token: the token that hactl recommends, in ms. The lab's own default is more patient.
 recommended_token() { sed -nE 's/^#define HA_RECOMMENDED_TOKEN_MS ([0-9]+).*/\1/p' "$BENCH/../../agent/core/model/ha_recommended.h"; }
 
-ready() { hactl status --json | jq -e '.quorate and .pacemaker and all(.problems[]; .kind != "pacemaker-awaited") and .leader != null and ([.nodes[] | select(.state == "online" and .agent)] | length == 3)'; }
+ready() { hactl status --json | jq -e '.quorate and .pacemaker and all(.problems[]; .kind != "pacemaker-awaited" and .kind != "node-pending") and .leader != null and ([.nodes[] | select(.state == "online" and .agent)] | length == 3)'; }
 victim() { # a host that is not the DC
     local dc
     dc=$(on node1 crmadmin -D -q 2>/dev/null | sed 's/.*: //')

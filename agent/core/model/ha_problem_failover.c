@@ -147,6 +147,10 @@ const HaProblem ha_problem_pacemaker[] = {
         "The host is still a corosync member, but its Pacemaker has left the cluster without shutting down. Its VMs "
         "keep running unmonitored until Pacemaker rejoins or the host is fenced. Run 'systemctl status pacemaker' and "
         "'journalctl -u pacemaker' on the host."},
+    {"node-pending", STATUS, 0, "a host has not completed its join",
+        "Pacemaker runs on the host, but the DC has not accepted it yet, and starts no VM on any host meanwhile. This "
+        "normally takes seconds. If the DC has dropped the join, hactl-guard on the host causes an election. If the "
+        "warning lasts longer than a minute, run 'systemctl restart hactl-guard' there."},
     {"cib-behind", STATUS | CHECK, 2, "Pacemaker has an outdated configuration on a host",
         "The host has not accepted the cluster's configuration (the CIB), and would manage the wrong VMs, or none, if "
         "it became the DC. Between Debian 12 and 13 the cause is an apostrophe in the CIB. On a Debian 12 host, search "

@@ -22,6 +22,7 @@ done
 
 # Without its fencer, the controller misses the news, as one does that has only just started.
 is_pending() { on "$ADMIN" crm_mon -1 | grep -q "$host: pending"; }
+named_pending() { hactl status --json | jq -e --arg node "$host" 'any(.problems[]; .kind == "node-pending" and .subject == $node)'; }
 ADMIN=$(dc)
 host=$(other_than "$ADMIN")
 expect 0 on "$host" systemctl stop hactl-guard
@@ -30,7 +31,8 @@ expect 0 on "$host" kill -STOP "$fencer"
 expect 0 on "$ADMIN" stonith_admin --confirm "$host"
 expect 0 on "$host" kill -KILL "$fencer"
 until_true 60 "$host is pending" is_pending
-expect 0 on "$host" systemctl start hactl-guard
+until_true 90 "the status names $host as pending" named_pending
+expect 0 on "$host" systemctl restart hactl-guard
 until_true 90 "$host causes an election" on "$host" journalctl --boot --quiet --unit hactl-guard --grep 'has dropped this host'
 until_true 60 "$host has joined the DC" on "$ADMIN" cibadmin --query --xpath "//node_state[@uname='$host'][@join='member']"
 await_rejoined

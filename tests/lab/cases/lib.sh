@@ -210,7 +210,7 @@ lab_up() { lab up --hosts "$HOSTS" --package "$(package)"; }
 
 hactl_ready() {
     hactl status --json | jq -e --argjson n "$HOSTS" \
-        '.quorate and .pacemaker and all(.problems[]; .kind != "pacemaker-awaited") and .leader != null and ([.nodes[] | select(.state == "online" and .agent)] | length == $n)'
+        '.quorate and .pacemaker and all(.problems[]; .kind != "pacemaker-awaited" and .kind != "node-pending") and .leader != null and ([.nodes[] | select(.state == "online" and .agent)] | length == $n)'
 }
 
 no_fencing_pending() {

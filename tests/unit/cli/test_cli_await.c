@@ -87,6 +87,19 @@ static void a_member_without_pacemaker_is_not_told_to_start_corosync(void **stat
     assert_null(strstr(run.out, "lost"));
 }
 
+static void a_pending_host_is_named(void **state)
+{
+    g_auto(Film) film;
+    film_init(&film);
+    Hactl__ViewNode *node = film.cluster->nodes->pdata[1];
+    node->has_pending = node->pending = TRUE;
+    g_autoptr(CliServer) server = cli_server_new(film_play, &film);
+    g_auto(Run) run = HACTL(server, "status");
+    assert_true(g_regex_match_simple("node2 +pending", run.out, 0, 0));
+    assert_non_null(strstr(run.out, "[node-pending]"));
+    assert_non_null(strstr(run.out, "hactl-guard' on node2"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -94,6 +107,7 @@ int main(void)
         cmocka_unit_test(a_request_is_repeated_when_the_leader_has_pacemaker_again),
         cmocka_unit_test(the_status_does_not_wait),
         cmocka_unit_test(a_member_without_pacemaker_is_not_told_to_start_corosync),
+        cmocka_unit_test(a_pending_host_is_named),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
