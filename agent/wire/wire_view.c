@@ -292,7 +292,7 @@ static void put_config_node(Builder *b, const HaConfigNode *node, Hactl__ViewNod
     WIRE_SET(message, heard, node->heard);
     if (node->unjoined)
         WIRE_SET(message, unjoined, TRUE);
-    if (node->adrift && node->state == HA_NODE_ONLINE)
+    if (node->pending)
         WIRE_SET(message, pending, TRUE);
     if (ha_fence_is_unseen(b->view, node))
         WIRE_SET(message, unseen, TRUE);

@@ -235,15 +235,15 @@ static void check_hardware(const Hactl__ViewNode *node, GPtrArray *problems)
 static void check_node(const Hactl__View *view, const Hactl__ViewNode *node, GPtrArray *problems)
 {
     check_hardware(node, problems);
-    if (node->unjoined)
+    if (node->pending)
+        ha_finding_add(problems, "node-pending", HA_FINDING_WARNING, node->node,
+            ha_remedy("if this lasts longer than a minute, run `systemctl restart hactl-guard` on {}"),
+            "Pacemaker has not completed its join, and starts no VM on any host until then");
+    else if (node->unjoined)
         ha_finding_add(problems, "pacemaker-unresponsive", HA_FINDING_ERROR, node->node,
             ha_remedy("run `systemctl status pacemaker` and `journalctl -u pacemaker` on {}"),
             "Pacemaker is not responding, but the host is still a corosync member%s",
             node->state == HA_NODE_UNCLEAN && view->fencing && !view->disarm ? ": the cluster will fence it" : "");
-    else if (node->pending)
-        ha_finding_add(problems, "node-pending", HA_FINDING_WARNING, node->node,
-            ha_remedy("if this lasts longer than a minute, run `systemctl restart hactl-guard` on {}"),
-            "Pacemaker has not completed its join, and starts no VM on any host until then");
     else if (node->state == HA_NODE_UNCLEAN)
         check_lost(view, node, problems);
     else if (node->state == HA_NODE_OFFLINE && node->agent)

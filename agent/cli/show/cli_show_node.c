@@ -11,8 +11,8 @@ char *cli_show_node_words(const Hactl__ViewNode *node)
     HaDrainState state = node->drain == HA_DRAIN_SETTLING ? HA_DRAIN_MOVING : (HaDrainState)node->drain;
     const char *drain = state == HA_DRAIN_NONE ? NULL : ha_drain_state_text(state);
     const char *seen = node->beat_place ? ha_beat_word(cli_view_beat(node).sign) : NULL;
-    const char *known = node->pending ? "pending" : ha_node_state_word((HaNodeState)node->state);
-    const char *word = node->unjoined ? "no Pacemaker" : known;
+    const char *state_word = node->unjoined ? "no Pacemaker" : ha_node_state_word((HaNodeState)node->state);
+    const char *word = node->pending ? "pending" : state_word;
     return g_strconcat(word, seen ? ", " : "", seen ? seen : "",
         node->standby ? ", standby" : "", node->maintenance ? ", maintenance" : "", drain ? ", " : NULL, drain, NULL);
 }

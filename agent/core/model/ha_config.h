@@ -85,6 +85,7 @@ typedef struct {
     gboolean heard; /* a member of corosync's membership, as Pacemaker has it */
     gboolean stopping; /* Pacemaker there has been asked to shut down */
     gboolean adrift;   /* it has not fully joined the DC, though the CIB does not say that it is stopping or no member */
+    gboolean pending;  /* adrift, although its controller runs */
     gboolean down;     /* Pacemaker has fenced it or shut it down, and it has not joined since */
     gboolean unjoined; /* it is not online for that reason alone; found anew each step (ha_gap.h) */
     char *site;     /* nullable: node attribute hactl-site, in lower case (ha_site.h) */

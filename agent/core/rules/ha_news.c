@@ -126,7 +126,9 @@ static gboolean watch_pacemaker(HaCore *core, const HaConfigNode *node, NodeNews
     gboolean stopped = node->state == HA_NODE_OFFLINE && (node->stopping || node->adrift) &&
                        ha_view_last_report(core->view, node->node);
     gboolean lacks = mark->seen && mark->node_state == HA_NODE_ONLINE && (node->unjoined || stopped);
-    if (lacks && !mark->no_pacemaker)
+    if (lacks && !mark->no_pacemaker && node->pending)
+        say(core, effects, HA_NOTE_NODE_STATE, NULL, node->node, g_strdup("Pacemaker has not completed its join"));
+    else if (lacks && !mark->no_pacemaker)
         say(core, effects, HA_NOTE_NODE_STATE, NULL, node->node,
             g_strdup_printf("Pacemaker %s, but the host is still a corosync member",
                 node->unjoined ? "is not responding" : "was stopped"));

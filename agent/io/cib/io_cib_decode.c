@@ -264,6 +264,7 @@ static void decode_node(const Decoder *decoder, const xmlNode *xml)
     node->stopping = shutting_down(state);
     node->down = io_xml_attr_is(state, "expected", "down");
     node->adrift = is_adrift(state, node->state);
+    node->pending = node->adrift && membership_read(state).peer;
     ha_wish_parse(io_cib_rule_attribute(xml, state, "hactl-drain"), &node->wish);
     g_ptr_array_unref(node->alerts);
     node->alerts = ha_alerts_parse(io_cib_rule_attribute(xml, state, "hactl-alerts"));

@@ -208,12 +208,13 @@ static void test_node_adrift(void **state)
 {
     static const struct {
         const char *state;
-        gboolean adrift;
+        gboolean adrift, pending;
     } table[] = {
         {"", TRUE}, /* the CIB manager has just started */
         {"<node_state id='1' in_ccm='true' crmd='offline' join='down' expected='member'/>", TRUE},
-        {"<node_state id='1' in_ccm='true' crmd='online' join='pending'/>", TRUE},
-        {"<node_state id='1' in_ccm='true' crmd='online' join='pending' expected='member'/>", TRUE},
+        {"<node_state id='1' in_ccm='true' crmd='online' join='pending'/>", TRUE, TRUE},
+        {"<node_state id='1' in_ccm='true' crmd='online' join='down' expected='down'><lrm/></node_state>", TRUE, TRUE},
+        {"<node_state id='1' in_ccm='true' crmd='online' join='pending' expected='member'/>", TRUE, TRUE},
         {"<node_state id='1' in_ccm='true' crmd='online' join='pending' expected='member'><lrm/></node_state>", FALSE},
         {"<node_state id='1' in_ccm='true' crmd='online' join='member' expected='member'/>", FALSE},
         {"<node_state id='1' in_ccm='false' crmd='offline' join='down' expected='member'/>", FALSE},
@@ -227,7 +228,8 @@ static void test_node_adrift(void **state)
             "<cib><configuration><nodes><node id='1' uname='node1'/></nodes></configuration><status>%s</status></cib>",
             table[i].state);
         g_autoptr(HaConfig) config = decode_text(text);
-        if (ha_config_find_node(config, "node1")->adrift != table[i].adrift)
+        const HaConfigNode *node = ha_config_find_node(config, "node1");
+        if (node->adrift != table[i].adrift || node->pending != table[i].pending)
             fail_msg("%s", table[i].state);
     }
 }

@@ -92,7 +92,7 @@ static void a_pending_host_is_named(void **state)
     g_auto(Film) film;
     film_init(&film);
     Hactl__ViewNode *node = film.cluster->nodes->pdata[1];
-    node->has_pending = node->pending = TRUE;
+    node->has_pending = node->pending = node->has_unjoined = node->unjoined = TRUE;
     g_autoptr(CliServer) server = cli_server_new(film_play, &film);
     g_auto(Run) run = HACTL(server, "status");
     assert_true(g_regex_match_simple("node2 +pending", run.out, 0, 0));

@@ -34,6 +34,7 @@ static void show(Scene *scene, const char *dc)
         copy->adrift = node->adrift;
         copy->stopping = node->stopping;
         copy->down = node->down;
+        copy->pending = node->pending;
         g_ptr_array_add(config->nodes, copy);
     }
     for (guint i = 0; i < from->vms->len; i++)
@@ -189,6 +190,16 @@ static void a_member_that_does_not_rejoin_is_not_called_lost(void **state)
         "node-state node3: Pacemaker is running again\n");
 }
 
+static void a_member_whose_join_was_dropped_is_called_pending(void **state)
+{
+    Scene *scene = *state;
+    node_is(scene, "node3", HA_NODE_OFFLINE, TRUE);
+    fixture_node(scene->bench.world, "node3")->pending = TRUE;
+    show(scene, "node2");
+    pass(scene, 2 * HA_GAP_MS);
+    assert_string_equal(scene->said->str, "node-state node3: Pacemaker has not completed its join\n");
+}
+
 static void a_host_that_reports_a_stopped_pacemaker_is_not_awaited(void **state)
 {
     Scene *scene = *state;
@@ -334,6 +345,7 @@ int main(void)
         SCENE(a_stopped_pacemaker_is_not_awaited),
         SCENE(a_cib_that_stays_away_is_given_up),
         SCENE(a_member_that_does_not_rejoin_is_not_called_lost),
+        SCENE(a_member_whose_join_was_dropped_is_called_pending),
         SCENE(a_host_that_reports_a_stopped_pacemaker_is_not_awaited),
         SCENE(an_orderly_stop_is_told_at_once),
         SCENE(a_stop_that_the_dc_records_late_is_no_loss),
