@@ -108,7 +108,7 @@ static void few_are_kept_when_many_were_needed(void **state)
     assert_true(io_loop_until(are_eight, 60000));
 }
 
-/* ---- a host that is short of CPU time ---- */
+/* ---- timeouts ---- */
 
 static guint n_overdue;
 
@@ -122,29 +122,39 @@ static void count_return(gpointer data)
     n_done++;
 }
 
-/* A new child, with a timeout of 1 s, that stays runnable for about so long before it works. */
-static void look_after_spinning(guint seconds)
+/* A new child, with a timeout of 1 s, that runs a shell command before it works. */
+static void look_after(const char *command, guint late_ms)
 {
     static const IoChildHandler handler = {on_done, count_overdue, count_return};
     IoLookWork work = {.path = "/"};
     g_autofree char *real = g_strdup(g_getenv(IO_CHILD_PROGRAM_ENV));
     g_autofree char *path = g_canonicalize_filename("test_io_child.spin", NULL);
-    g_autofree char *script =
-        g_strdup_printf("#!/bin/bash\nwhile ((SECONDS < %u)); do :; done\nexec '%s'\n", seconds, real);
+    g_autofree char *script = g_strdup_printf("#!/bin/bash\n%s\nexec '%s'\n", command, real);
     assert_true(g_file_set_contents_full(path, script, -1, G_FILE_SET_CONTENTS_NONE, 0755, NULL));
     g_setenv(IO_CHILD_PROGRAM_ENV, path, TRUE);
     n_done = n_answers = n_overdue = 0;
-    assert_non_null(io_child_begin(IO_CHILD_LOOK, &work, sizeof work, sizeof(IoLookFound), 1000, &handler, NULL, NULL));
+    IoChild *child = io_child_begin(IO_CHILD_LOOK, &work, sizeof work, sizeof(IoLookFound), 1000, &handler, NULL, NULL);
+    assert_non_null(child);
+    io_child_allow_late(child, late_ms);
     g_setenv(IO_CHILD_PROGRAM_ENV, real, TRUE);
     assert_true(io_loop_until(is_done, 60000));
     assert_int_equal(unlink(path), 0);
 }
 
+static void a_late_child_is_killed_when_its_extra_time_ends(void **state)
+{
+    gint64 begun_ms = g_get_monotonic_time() / 1000;
+    look_after("kill -STOP $$", 2000);
+    assert_true(g_get_monotonic_time() / 1000 - begun_ms >= 3000);
+    assert_int_equal(n_overdue, 1);
+    assert_int_equal(n_answers, 0);
+}
+
 static void cpu_time_extends_the_timeout_up_to_a_limit(void **state)
 {
-    look_after_spinning(50);
+    look_after("while ((SECONDS < 50)); do :; done", 0);
     assert_int_equal(n_overdue, 1);
-    look_after_spinning(3);
+    look_after("while ((SECONDS < 3)); do :; done", 0);
     assert_int_equal(n_overdue, 0);
     assert_int_equal(n_answers, 1);
 }
@@ -183,7 +193,8 @@ static void they_end_when_their_parent_dies(void **state)
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(cpu_time_extends_the_timeout_up_to_a_limit), /* first: no child is idle yet */
+        cmocka_unit_test(a_late_child_is_killed_when_its_extra_time_ends), /* these two first: no child is idle yet */
+        cmocka_unit_test(cpu_time_extends_the_timeout_up_to_a_limit),
         cmocka_unit_test(one_child_does_work_after_work),
         cmocka_unit_test(one_that_was_killed_is_replaced),
         cmocka_unit_test(few_are_kept_when_many_were_needed),
