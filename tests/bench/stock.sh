@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The peer of the benches: Pacemaker with its own defaults and ocf:heartbeat:VirtualDomain, the way its manual shows.
+# The peer of the benches: Pacemaker with its own defaults (but see stock_unthrottle) and ocf:heartbeat:VirtualDomain, the way its manual shows.
 
 # stock_xml VM...: every host gets the XML file of each.
 stock_xml() {
@@ -36,7 +36,12 @@ XML
     echo '</constraints></configuration>'
 }
 
+# Every host sees the load of the whole machine, including that of the lab's start. With the default threshold, Pacemaker
+# would then run one action at a time, which it does not do on an idle server.
+stock_unthrottle() { on node1 crm_attribute --name load-threshold --update 0%; }
+
 stock_add() { # NODE VM...
+    stock_unthrottle
     stock_xml "${@:2}"
     stock_resources "$@" | on node1 cibadmin --modify --allow-create --xml-pipe
     on node1 crm_resource --wait
