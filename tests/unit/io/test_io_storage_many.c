@@ -46,6 +46,8 @@ static struct {
     gboolean slow;       /* statfs takes SLOW_MS */
     GArray *delayed;     /* Delayed: those requests, the oldest first */
     gint deaf;           /* requests are not read, so that their senders can be killed, as on NFS */
+    gint killable;       /* a held request ends when its sender is killed */
+    gint n_killed;       /* those requests */
 } fuse;
 
 static gint64 now_ms(void)
@@ -83,6 +85,9 @@ static void answer(const struct fuse_in_header *in)
         reply(in->unique, 0, &(struct fuse_statfs_out){0}, sizeof(struct fuse_statfs_out));
     } else if (in->opcode == FUSE_OPENDIR) {
         reply(in->unique, 0, &(struct fuse_open_out){0}, sizeof(struct fuse_open_out));
+    } else if (in->opcode == FUSE_INTERRUPT && g_atomic_int_get(&fuse.killable)) {
+        reply(((const struct fuse_interrupt_in *)(in + 1))->unique, EINTR, NULL, 0);
+        g_atomic_int_inc(&fuse.n_killed);
     } else if (in->opcode != FUSE_FORGET && in->opcode != FUSE_BATCH_FORGET && in->opcode != FUSE_INTERRUPT) {
         reply(in->unique, ENOSYS, NULL, 0);
     }
@@ -151,7 +156,8 @@ static void mount_fuse(void)
     fuse.held = g_array_new(FALSE, FALSE, sizeof(guint64));
     fuse.delayed = g_array_new(FALSE, FALSE, sizeof(Delayed));
     fuse.hang_on = NULL;
-    fuse.slow = fuse.deaf = FALSE;
+    fuse.slow = fuse.deaf = fuse.killable = FALSE;
+    fuse.n_killed = 0;
     assert_int_equal(g_mkdir(fuse.dir, 0700), 0);
     assert_int_equal(mount("nas1:/vms", fuse.dir, "fuse.glusterfs", 0, options), 0);
     serving = TRUE;
@@ -236,6 +242,22 @@ static void a_few_hung_pools_do_not_condemn_their_mount(void **state)
     begin(1000);
     await(200, 8);
     assert_int_equal(n_held(), 8);
+}
+
+static gboolean four_were_killed(void)
+{
+    return g_atomic_int_get(&fuse.n_killed) >= 4;
+}
+
+static void only_four_probes_of_a_mount_get_extra_time(void **state)
+{
+    mount_fuse();
+    add_pools(fuse.dir, "vm", 8);
+    begin(1000);
+    await(8, 0);
+    g_atomic_int_set(&fuse.killable, TRUE);
+    hang_on("vm");
+    assert_true(io_loop_until(four_were_killed, 30000)); /* the extra time alone is that long */
 }
 
 /* A VM with io='native' counts as hung only if this holds for 5 s without a break. */
@@ -408,6 +430,7 @@ int main(void)
         TEST(every_pool_gets_a_verdict_and_keeps_being_probed),
         TEST(a_hung_mount_is_known_for_all_its_pools_and_starves_no_other),
         TEST(a_few_hung_pools_do_not_condemn_their_mount),
+        TEST(only_four_probes_of_a_mount_get_extra_time),
         TEST(a_hang_holds_while_killed_probes_are_repeated),
         TEST(a_pool_that_answers_late_is_slow_and_not_lost),
         TEST(a_slow_mount_answers_for_the_pools_that_await_their_turn),
