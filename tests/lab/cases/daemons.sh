@@ -41,10 +41,12 @@ expect_loss() { # what may be restarted from now on
     begun=$(lab ticks now)
 }
 recovered_once() { # WHAT
+    local back
     until_true 180 "all VMs tick again" recovered
+    back=$(lab ticks report --json | jq '[.guests[].boot_ids[-1].first_ms] | max | floor')
     until_true 60 "hactl and Pacemaker agree" all_run
     assert_recovered
-    say "$1: fenced, $(wc -w <<<"$LOST") VMs back after $(($(lab ticks now) - begun)) ms"
+    say "$1: fenced, $(wc -w <<<"$LOST") VMs back after $((back - begun)) ms"
     await_hosts
     assert_clean
 }
