@@ -243,7 +243,9 @@ static void check_node(const Hactl__View *view, const Hactl__ViewNode *node, GPt
         ha_finding_add(problems, "pacemaker-unresponsive", HA_FINDING_ERROR, node->node,
             ha_remedy("run `systemctl status pacemaker` and `journalctl -u pacemaker` on {}"),
             "Pacemaker is not responding, but the host is still a corosync member%s",
-            node->state == HA_NODE_UNCLEAN && view->fencing && !view->disarm ? ": the cluster will fence it" : "");
+            node->state == HA_NODE_UNCLEAN && view->fencing && !view->disarm
+                ? ": the cluster will fence it, unless Pacemaker has just completed a shutdown there"
+                : "");
     else if (node->state == HA_NODE_UNCLEAN)
         check_lost(view, node, problems);
     else if (node->state == HA_NODE_OFFLINE && node->agent)
