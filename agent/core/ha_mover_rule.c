@@ -47,8 +47,11 @@ HaMoverStep ha_mover_adopt(HaMoverAdoption *adoption, const HaMoverSight *sight,
     }
     if (sight->on_source || sight->elsewhere || !sight->marked)
         return HA_MOVER_DONE;
-    if (now_ms - idle_ms >= (sight->refused || sight->stopped ? HA_MOVER_REFUSED_MS : HA_MOVER_ADOPTION_MS))
+    gint64 wait_ms = sight->refused || sight->stopped ? HA_MOVER_REFUSED_MS : HA_MOVER_ADOPTION_MS;
+    if (now_ms - idle_ms >= wait_ms << MIN(adoption->n_all, HA_MOVER_DOUBLINGS)) {
+        adoption->n_all++;
         return HA_MOVER_PROBE_ALL;
+    }
     adoption->idle_ms = idle_ms;
     return HA_MOVER_WAIT;
 }

@@ -10,6 +10,7 @@
 #define HA_MOVER_REPEAT_MS 5000    /* a refresh of the source that shows no effect is repeated */
 #define HA_MOVER_ADOPTION_MS 10000 /* for Pacemaker to begin the start on the target */
 #define HA_MOVER_REFUSED_MS 2000   /* the same, if it has tried other hosts */
+#define HA_MOVER_DOUBLINGS 3u      /* of these two: each refresh makes a slow scheduler begin its pass again */
 
 typedef struct {
     gboolean quorate;
@@ -48,6 +49,7 @@ typedef enum {
 typedef struct {
     gint64 probed_ms;
     gint64 idle_ms; /* since when Pacemaker has the VM nowhere, and does nothing about it */
+    guint n_all;    /* how often all hosts were probed */
 } HaMoverAdoption;
 
 /** ha_mover_adopt - the next step after the VM has left. @back: it has a QEMU process on the source again. */

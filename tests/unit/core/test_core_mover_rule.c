@@ -57,6 +57,19 @@ static void steps_of_the_adoption(void **state)
     }
 }
 
+static void repeated_probes_of_all_hosts_back_off(void **state)
+{
+    static const gint64 waits_ms[] = {10000, 20000, 40000, 80000, 80000};
+    const HaMoverSight sight = {MARKED};
+    HaMoverAdoption adoption = {0};
+    gint64 now_ms = 1;
+    for (gsize i = 0; i < G_N_ELEMENTS(waits_ms); now_ms += waits_ms[i++]) {
+        assert_int_equal(ha_mover_adopt(&adoption, &sight, FALSE, now_ms), HA_MOVER_WAIT);
+        assert_int_equal(ha_mover_adopt(&adoption, &sight, FALSE, now_ms + waits_ms[i] - 1), HA_MOVER_WAIT);
+        assert_int_equal(ha_mover_adopt(&adoption, &sight, FALSE, now_ms + waits_ms[i]), HA_MOVER_PROBE_ALL);
+    }
+}
+
 static void a_vm_that_is_back_on_the_source_ends_it(void **state)
 {
     HaMoverAdoption adoption = {.probed_ms = 1};
@@ -79,6 +92,7 @@ int main(void)
         cmocka_unit_test(adoptions_wait_briefly_for_short_migrations),
         cmocka_unit_test(obstacles_before_and_during_the_copy),
         cmocka_unit_test(steps_of_the_adoption),
+        cmocka_unit_test(repeated_probes_of_all_hosts_back_off),
         cmocka_unit_test(a_vm_that_is_back_on_the_source_ends_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
