@@ -284,13 +284,24 @@ part_power() {
     assert_intact 1
 }
 
+set_start_timeout() { # TIMEOUT
+    local vm id
+    for vm in "${VMS[@]}"; do
+        expect 0 on "$ADMIN" cibadmin --query --xpath "//primitive[@id='$vm']/operations/op[@name='start']"
+        id=$(xmllint --xpath 'string(/op/@id)' "$WORK/out")
+        expect 0 on "$ADMIN" cibadmin --modify --xml-text "<op id='$id' timeout='$1'/>"
+    done
+}
+
 # After the cut has ended, a write that still hung on the old host would overwrite a record of the new boot.
 part_cut() {
     local vm
     begin nfs1 aio1 lun1
     assert_queues
+    set_start_timeout 300s # compiling the AppArmor profiles of three VMs takes an emulated host 90 s
     lab cut "$FROM" storage
     await_restarts "storage cut"
+    set_start_timeout 120s
     for vm in "${VMS[@]}"; do
         events_since "$FIRST_EVENT" | jq -e --arg vm "$vm" 'any(.[]; .vm == $vm and (.text | test("hang")))' >/dev/null ||
             fail "no event says that $vm hangs"
