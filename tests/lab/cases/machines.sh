@@ -94,15 +94,29 @@ mend() {
     until_true 900 "both hosts are in the cluster" hactl_ready
 }
 
+set_start_timeout() { # TIMEOUT VM...
+    local vm id
+    for vm in "${@:2}"; do
+        expect 0 on "$ADMIN" cibadmin --query --xpath "//primitive[@id='$vm']/operations/op[@name='start']"
+        id=$(xmllint --xpath 'string(/op/@id)' "$WORK/out")
+        expect 0 on "$ADMIN" cibadmin --modify --xml-text "<op id='$id' timeout='$1'/>"
+    done
+}
+
 add_vm() {
-    if vm_json "any(.vms[]; .name == \"$1\" and .managed)" >/dev/null; then
-        expect 0 hactl vm start "$1"
-    else
+    if ! vm_json "any(.vms[]; .name == \"$1\" and .managed)" >/dev/null; then
         lab guest xml "$1" --disk "${DISK[$1]}" --memory $((FILL_MIB + 8)) --fill "$FILL_MIB" >"$WORK/vm.xml"
         [[ $1 != aio* ]] || sed -i "s/type='qcow2'/& cache='none' io='native'/" "$WORK/vm.xml"
         on "$ADMIN" sh -c "cat >$1.xml" <"$WORK/vm.xml"
-        expect 0 hactl vm add --xml "$1.xml"
+        expect 0 hactl vm add --xml "$1.xml" --stopped
     fi
+}
+
+# Beside a running guest, compiling one VM's AppArmor profiles takes an emulated host up to 90 s.
+start_vm() {
+    set_start_timeout 300s "$1"
+    expect 0 hactl vm start "$1" --timeout 10m
+    set_start_timeout 120s "$1"
 }
 
 # begin VM...: only these VMs run, all on the host FROM. The other host, TO, is in service, and hactl is typed there.
@@ -120,6 +134,7 @@ begin() {
     if ! all_on "$FROM"; then
         expect 0 hactl drain "$TO"
         for vm in "$@"; do add_vm "$vm"; done
+        for vm in "$@"; do start_vm "$vm"; done
         expect 0 hactl undrain "$TO"
     fi
     until_true 600 "all VMs run" all_run
@@ -284,24 +299,15 @@ part_power() {
     assert_intact 1
 }
 
-set_start_timeout() { # TIMEOUT
-    local vm id
-    for vm in "${VMS[@]}"; do
-        expect 0 on "$ADMIN" cibadmin --query --xpath "//primitive[@id='$vm']/operations/op[@name='start']"
-        id=$(xmllint --xpath 'string(/op/@id)' "$WORK/out")
-        expect 0 on "$ADMIN" cibadmin --modify --xml-text "<op id='$id' timeout='$1'/>"
-    done
-}
-
 # After the cut has ended, a write that still hung on the old host would overwrite a record of the new boot.
 part_cut() {
     local vm
     begin nfs1 aio1 lun1
     assert_queues
-    set_start_timeout 300s # compiling the AppArmor profiles of three VMs takes an emulated host 90 s
+    set_start_timeout 300s "${VMS[@]}" # three VMs start at once
     lab cut "$FROM" storage
     await_restarts "storage cut"
-    set_start_timeout 120s
+    set_start_timeout 120s "${VMS[@]}"
     for vm in "${VMS[@]}"; do
         events_since "$FIRST_EVENT" | jq -e --arg vm "$vm" 'any(.[]; .vm == $vm and (.text | test("hang")))' >/dev/null ||
             fail "no event says that $vm hangs"
