@@ -389,14 +389,28 @@ static char *target_refusal(const HaConfigVm *vm)
     return g_strdup_printf("the migration was interrupted, and %s refused to start the VM: %s", vm->pin, refusal);
 }
 
-static const char *idle_text(const HaConfigVm *vm, gboolean off)
+/* The VM was stopped for the move. Its source may have been fenced since. */
+static char *off_text(const HaConfigVm *vm)
+{
+    const HaConfigPlace *target = ha_sorted_find(vm->places, vm->pin);
+    if (!target || !target->start_refusal)
+        return g_strdup(
+            "Pacemaker did not start the VM on the target host (" HA_NOTE_NOWHERE "), and may now choose any "
+            "host; run 'crm_mon -1' and 'pcs constraint' to see what blocked it");
+    g_autofree char *refusal = ha_bar_shown(target->start_refusal);
+    return g_strdup_printf(
+        "the start on %s failed: %s (" HA_NOTE_NOWHERE "); Pacemaker may now choose another host", vm->pin, refusal);
+}
+
+static char *idle_text(const HaConfigVm *vm, gboolean off)
 {
     if (vm->mark.id)
-        return "the source host did not start the migration within a minute; run 'systemctl status hactld' there";
-    return off ? "Pacemaker did not start the VM on the target host and is restarting it on the source host; run "
-                 "'crm_mon -1' and 'pcs constraint' to see what blocked it"
-               : "Pacemaker did not start the migration within a minute; run 'crm_mon -1' and 'pcs constraint' to see "
-                 "what blocks it";
+        return g_strdup(
+            "the source host did not start the migration within a minute; run 'systemctl status hactld' there");
+    return off ? off_text(vm)
+               : g_strdup(
+                     "Pacemaker did not start the migration within a minute; run 'crm_mon -1' and 'pcs constraint' to "
+                     "see what blocks it");
 }
 
 static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
@@ -418,9 +432,10 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
         mark->idle_pin_since_ms = core->view->now_ms;
     if (core->view->now_ms - mark->idle_pin_since_ms < patience_ms)
         ha_wake_at(core, mark->idle_pin_since_ms + patience_ms);
-    else if (!ha_stray_missing(core->view, vm)) /* else Pacemaker first has to know where it is (ha_stray.h) */
-        revoke_pin(pass, vm, unwanted(core->view, vm) ? HA_NOTE_MOVE_CANCELLED : HA_NOTE_MOVE_FAILED,
-            refused ? refused : idle_text(vm, off));
+    else if (!ha_stray_missing(core->view, vm)) { /* else Pacemaker first has to know where it is (ha_stray.h) */
+        g_autofree char *text = refused ? g_strdup(refused) : idle_text(vm, off);
+        revoke_pin(pass, vm, unwanted(core->view, vm) ? HA_NOTE_MOVE_CANCELLED : HA_NOTE_MOVE_FAILED, text);
+    }
 }
 
 static const char *lost_text(const HaConfigVm *vm)

@@ -59,24 +59,38 @@ static void the_host_with_the_local_disk_has_the_last_word(void **state)
     bench_free(&bench);
 }
 
+static const char *await_failed_move(Bench *bench)
+{
+    const HaEffect *write = NULL;
+    give_config(bench);
+    for (guint s = 0; s < 12 && !write; s++) {
+        g_autofree char *node = g_strdup_printf("node%u", 1 + s % 3);
+        bench->now_ms += 1000;
+        give_report(bench, node);
+        write = effect(bench, HA_EFFECT_CHANGE);
+    }
+    assert_non_null(write);
+    assert_int_equal(((HaChange *)write->changes->pdata[0])->kind, HA_CHANGE_PIN_CLEAR);
+    give_done(bench, write->id, HA_DONE_OK);
+    return text_of(bench, HA_NOTE_MOVE_FAILED);
+}
+
 /* Its source was lost during a move with disks, and it runs there again. */
 static void a_move_to_a_host_that_refused_its_start_ends_soon(void **state)
 {
     Bench bench = bench_leading();
-    const HaEffect *write = NULL;
     fixture_vm(bench.world, "vm1")->pin = g_strdup("node2");
     fixture_place(bench.world, "vm1", "node2")->start_refusal = g_strdup("no disk: its disk is on node1");
-    give_config(&bench);
-    for (guint s = 0; s < 12 && !write; s++) {
-        g_autofree char *node = g_strdup_printf("node%u", 1 + s % 3);
-        bench.now_ms += 1000;
-        give_report(&bench, node);
-        write = effect(&bench, HA_EFFECT_CHANGE);
-    }
-    assert_non_null(write);
-    assert_int_equal(((HaChange *)write->changes->pdata[0])->kind, HA_CHANGE_PIN_CLEAR);
-    give_done(&bench, write->id, HA_DONE_OK);
-    assert_non_null(strstr(text_of(&bench, HA_NOTE_MOVE_FAILED), "node2 refused to start the VM: disk unavailable"));
+    assert_non_null(strstr(await_failed_move(&bench), "node2 refused to start the VM: disk unavailable"));
+    bench_free(&bench);
+}
+
+static void a_failed_restart_on_the_target_says_that_the_vm_is_down(void **state)
+{
+    Bench bench = bench_barred();
+    fixture_vm(bench.world, "vm1")->pin = g_strdup("node2");
+    fixture_vm(bench.world, "vm1")->pin_mode = HA_MOVE_RESTART;
+    assert_non_null(strstr(await_failed_move(&bench), "the start on node2 failed: no such disk (" HA_NOTE_NOWHERE ")"));
     bench_free(&bench);
 }
 
@@ -145,6 +159,7 @@ int main(void)
         cmocka_unit_test(the_reason_is_told_once),
         cmocka_unit_test(the_host_with_the_local_disk_has_the_last_word),
         cmocka_unit_test(a_move_to_a_host_that_refused_its_start_ends_soon),
+        cmocka_unit_test(a_failed_restart_on_the_target_says_that_the_vm_is_down),
         cmocka_unit_test(a_start_tries_the_barred_hosts_again),
         cmocka_unit_test(a_start_counts_while_pacemaker_still_tries_other_hosts),
         cmocka_unit_test(a_vm_that_is_down_can_be_mended),
