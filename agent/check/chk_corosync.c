@@ -60,7 +60,8 @@ static void apart(const ChkFacts *facts, ChkReport *report)
 {
     for (guint i = 0; i < facts->apart->len; i++)
         chk_find(report, facts->apart->pdata[i],
-            ha_remedy("if that host has not joined yet, run `hactl join %s` on it; otherwise check `systemctl status corosync` and "
+            ha_remedy("if that host is still booting, repeat this check later; "
+                      "if it has not joined yet, run `hactl join %s` on it; otherwise check `systemctl status corosync` and "
                       "`corosync-quorumtool -s` there, and open UDP port 5405 between the hosts", facts->node),
             "the host is up but is not a member of %s's cluster: if it considers itself alone, it may start the same VMs",
             facts->node);

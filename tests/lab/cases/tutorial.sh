@@ -95,10 +95,10 @@ for line in "${lines[@]}"; do
     case $line in
         '    node'[1-3]'# '*) run_on "${line:4:5}" "${line#*# }" ;;
         '<!-- lab: allow '*) read -r _ _ _ allowed _ <<<"$line" ;;
+        '<!-- lab: rejoined '*) wait_for 240 "$home has rejoined" hactl_ready ;;
         '<!-- lab: count '*) ((commands == 6 + 2 * HOSTS)) || fail "the page needs $commands commands" ;;
     esac
 done
-wait_for 240 "$home has rejoined" hactl_ready
 wait_for 120 "$home has mounted the pool again" on "$home" mountpoint /srv/hactl/nas
 all_run >/dev/null || fail "web1 does not run"
 [[ $(lab ticks report --json | jq 'any(.guests[]; .overlap)') == false ]] || broken "two copies of web1 ticked at once"
