@@ -14,13 +14,12 @@
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/model/ha_group_members.h"
+#include "agent/core/rules/ha_move_idle.h"
 #include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_storage_lost.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
-#include "agent/core/plan/ha_bar.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
 
@@ -378,41 +377,6 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
     g_ptr_array_add(yields ? pass->due->revoke_notes : pass->due->landed_notes, note);
 }
 
-/* When the source is lost during a move, Pacemaker tries a start on the target. If that fails, it bars the target.
- * Returns: (transfer full) NULL unless that has happened. */
-static char *target_refusal(const HaConfigVm *vm)
-{
-    const HaConfigPlace *target = ha_sorted_find(vm->places, vm->pin);
-    if (!target || !target->start_refusal || vm->pin_mode != HA_MOVE_LIVE)
-        return NULL;
-    g_autofree char *refusal = ha_bar_shown(target->start_refusal);
-    return g_strdup_printf("the migration was interrupted, and %s refused to start the VM: %s", vm->pin, refusal);
-}
-
-/* The VM was stopped for the move. Its source may have been fenced since. */
-static char *off_text(const HaConfigVm *vm)
-{
-    const HaConfigPlace *target = ha_sorted_find(vm->places, vm->pin);
-    if (!target || !target->start_refusal)
-        return g_strdup(
-            "Pacemaker did not start the VM on the target host (" HA_NOTE_NOWHERE "), and may now choose any "
-            "host; run 'crm_mon -1' and 'pcs constraint' to see what blocked it");
-    g_autofree char *refusal = ha_bar_shown(target->start_refusal);
-    return g_strdup_printf(
-        "the start on %s failed: %s (" HA_NOTE_NOWHERE "); Pacemaker may now choose another host", vm->pin, refusal);
-}
-
-static char *idle_text(const HaConfigVm *vm, gboolean off)
-{
-    if (vm->mark.id)
-        return g_strdup(
-            "the source host did not start the migration within a minute; run 'systemctl status hactld' there");
-    return off ? off_text(vm)
-               : g_strdup(
-                     "Pacemaker did not start the migration within a minute; run 'crm_mon -1' and 'pcs constraint' to "
-                     "see what blocks it");
-}
-
 static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
 {
     HaCore *core = pass->core;
@@ -426,14 +390,14 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
     }
     gboolean off = vm->pin_mode == HA_MOVE_RESTART && ha_view_where(core->view, vm->name).state == HA_VM_ABSENT;
     gboolean fences = vm->pin_reason == HA_REASON_STORAGE; /* its stop may have failed: the start waits for fencing */
-    g_autofree char *refused = target_refusal(vm);
+    g_autofree char *refused = ha_move_idle_refusal(vm);
     gint64 patience_ms = (off || refused) && !fences ? HA_PIN_PATIENCE_OFF_MS : HA_PIN_PATIENCE_MS;
     if (!mark->idle_pin_since_ms)
         mark->idle_pin_since_ms = core->view->now_ms;
     if (core->view->now_ms - mark->idle_pin_since_ms < patience_ms)
         ha_wake_at(core, mark->idle_pin_since_ms + patience_ms);
     else if (!ha_stray_missing(core->view, vm)) { /* else Pacemaker first has to know where it is (ha_stray.h) */
-        g_autofree char *text = refused ? g_strdup(refused) : idle_text(vm, off);
+        g_autofree char *text = refused ? g_strdup(refused) : ha_move_idle_text(vm, off);
         revoke_pin(pass, vm, unwanted(core->view, vm) ? HA_NOTE_MOVE_CANCELLED : HA_NOTE_MOVE_FAILED, text);
     }
 }

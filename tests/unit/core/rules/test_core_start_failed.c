@@ -94,6 +94,15 @@ static void a_failed_restart_on_the_target_says_that_the_vm_is_down(void **state
     bench_free(&bench);
 }
 
+static void a_restart_that_the_target_never_tried_says_that_the_vm_is_down(void **state)
+{
+    Bench bench = bench_barred();
+    fixture_vm(bench.world, "vm1")->pin = g_strdup("node3");
+    fixture_vm(bench.world, "vm1")->pin_mode = HA_MOVE_RESTART;
+    assert_non_null(strstr(await_failed_move(&bench), "did not start the VM on the target host (" HA_NOTE_NOWHERE ")"));
+    bench_free(&bench);
+}
+
 static void a_start_tries_the_barred_hosts_again(void **state)
 {
     Bench bench = bench_barred();
@@ -160,6 +169,7 @@ int main(void)
         cmocka_unit_test(the_host_with_the_local_disk_has_the_last_word),
         cmocka_unit_test(a_move_to_a_host_that_refused_its_start_ends_soon),
         cmocka_unit_test(a_failed_restart_on_the_target_says_that_the_vm_is_down),
+        cmocka_unit_test(a_restart_that_the_target_never_tried_says_that_the_vm_is_down),
         cmocka_unit_test(a_start_tries_the_barred_hosts_again),
         cmocka_unit_test(a_start_counts_while_pacemaker_still_tries_other_hosts),
         cmocka_unit_test(a_vm_that_is_down_can_be_mended),

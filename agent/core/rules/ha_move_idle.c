@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/rules/ha_move_idle.h"
+
+#include "agent/core/model/ha_note.h"
+#include "agent/core/model/ha_sorted.h"
+#include "agent/core/plan/ha_bar.h"
+
+/* Returns: (transfer full) NULL unless a start on the target has failed. */
+static char *start_error(const HaConfigVm *vm)
+{
+    const HaConfigPlace *target = ha_sorted_find(vm->places, vm->pin);
+    return target && target->start_refusal ? ha_bar_shown(target->start_refusal) : NULL;
+}
+
+char *ha_move_idle_refusal(const HaConfigVm *vm)
+{
+    g_autofree char *error = start_error(vm);
+    if (!error || vm->pin_mode != HA_MOVE_LIVE)
+        return NULL;
+    return g_strdup_printf("the migration was interrupted, and %s refused to start the VM: %s", vm->pin, error);
+}
+
+static char *off_text(const HaConfigVm *vm)
+{
+    g_autofree char *error = start_error(vm);
+    if (!error)
+        return g_strdup(
+            "Pacemaker did not start the VM on the target host (" HA_NOTE_NOWHERE "), and may now choose any "
+            "host; run 'crm_mon -1' and 'pcs constraint' to see what blocked it");
+    return g_strdup_printf(
+        "the start on %s failed: %s (" HA_NOTE_NOWHERE "); Pacemaker may now choose another host", vm->pin, error);
+}
+
+char *ha_move_idle_text(const HaConfigVm *vm, gboolean off)
+{
+    if (vm->mark.id)
+        return g_strdup(
+            "the source host did not start the migration within a minute; run 'systemctl status hactld' there");
+    if (off)
+        return off_text(vm);
+    return g_strdup("Pacemaker did not start the migration within a minute; run 'crm_mon -1' and 'pcs constraint' to "
+                    "see what blocks it");
+}
