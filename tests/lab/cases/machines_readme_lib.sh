@@ -144,11 +144,14 @@ part_readme_no_bmc() { expect 0 hactl fence remove n2; }
 
 # The host returns while the others wait for its watchdog, and is declared fenced with its VM running. So the start guard
 # waits for the watchdog once more, and by then the host may have booted, which rules out ending its lease.
-has_left() { ! on "$ADMIN" corosync-quorumtool -l | grep -qw "$FROM"; }
+# A host that returns before the DC has requested its fencing just joins again. So that this request comes in time, the
+# host is not the DC: this step follows the one in which it was fenced.
 part_readme_blip() {
     begin_readme node2
     cut_links
-    until has_left; do (($(seconds_since "$SINCE") < 300)) || fail "$FROM is still a member"; done
+    until logged "$ADMIN" "Requesting fencing .* $FROM"; do
+        (($(seconds_since "$SINCE") < 300)) || fail "the fencing of $FROM was not requested"
+    done
     lab heal
     START_WITHIN_S=$LEASE_S recovers "cut off for $(seconds_since "$SINCE") s"
     expect 1 logged "$TO" 'Could not sync CIB'
@@ -156,7 +159,7 @@ part_readme_blip() {
 
 part_readme() {
     local step
-    for step in up cluster bmcs server watchdog vm drain cut cord no_bmc blip delegation crash; do
+    for step in up cluster bmcs server watchdog vm drain cut no_bmc blip cord delegation crash; do
         say "readme_$step"
         "part_readme_$step"
     done
