@@ -11,6 +11,7 @@ typedef struct {
     GPtrArray *found; /* HaFact*: by the last one that came back, or that it hangs */
     gboolean looked;  /* one has come back, or hangs */
     guint early_ms;   /* its next wait is shorter by so much */
+    gboolean stale;   /* what it checks was changed while it ran */
 } Look;
 
 struct IoFacts {
@@ -51,10 +52,11 @@ static gboolean begin(gpointer data);
 
 /* Each look keeps to a moment of its own within the second. A dozen of them connect to corosync, which serves them with
  * real-time priority: all at once, they would keep guests from a CPU for 50 ms. */
-static void wait_for_next(Look *look)
+static void wait_for_next(Look *look, guint at_most_ms)
 {
+    guint wait_ms = MIN(look->look->every_s * 1000 - look->early_ms, at_most_ms);
     look->task = NULL;
-    look->source = g_timeout_add(look->look->every_s * 1000 - look->early_ms, begin, look);
+    look->source = g_timeout_add(look->stale ? 0 : wait_ms, begin, look);
     look->early_ms = 0;
 }
 
@@ -62,7 +64,7 @@ static void on_done(gpointer result, gpointer data)
 {
     Look *look = data;
     know(look, result);
-    wait_for_next(look);
+    wait_for_next(look, G_MAXUINT);
 }
 
 static void on_overdue(gpointer data)
@@ -73,9 +75,11 @@ static void on_overdue(gpointer data)
     know(look, found);
 }
 
-static void on_returned(gpointer data)
+/* For a check that has ended without a result. Its period may be an hour, for which it would still count as hanging. */
+static void retry_soon(gpointer data)
 {
-    wait_for_next(data);
+    Look *look = data;
+    wait_for_next(look, look->facts->overdue_ms);
 }
 
 static gpointer work(gpointer input)
@@ -88,15 +92,16 @@ static gpointer work(gpointer input)
 
 static gboolean begin(gpointer data)
 {
-    static const IoTaskHandler handler = {.done = on_done, .overdue = on_overdue, .returned = on_returned};
+    static const IoTaskHandler handler = {.done = on_done, .overdue = on_overdue, .returned = retry_soon};
     Look *look = data;
     g_autoptr(GError) error = NULL;
     look->source = 0;
+    look->stale = FALSE;
     look->task = io_task_run(look->look->name, work, (gpointer)look->look, NULL, (GDestroyNotify)g_ptr_array_unref,
         look->facts->overdue_ms, &handler, look, &error);
     if (!look->task) {
         g_warning("cannot start the periodic check \"%s\": %s", look->look->name, error->message);
-        wait_for_next(look);
+        retry_soon(look);
     }
     return G_SOURCE_REMOVE;
 }
@@ -133,8 +138,12 @@ void io_facts_again(IoFacts *facts, const char *look)
 {
     for (guint i = 0; i < facts->n; i++) {
         Look *one = &facts->looks[i];
-        if (!one->source || !g_str_equal(one->look->name, look))
+        if (!g_str_equal(one->look->name, look))
             continue;
+        if (!one->source) {
+            one->stale = TRUE;
+            continue;
+        }
         g_source_remove(one->source);
         begin(one);
     }

@@ -31,7 +31,7 @@ IoFacts *io_facts_new(
 /** io_facts_free - @facts: nullable. */
 void io_facts_free(IoFacts *facts);
 
-/** io_facts_again - look now: what @look (its name) is about was just changed. */
+/** io_facts_again - look now, or right after a run in progress: what @look (its name) is about was just changed. */
 void io_facts_again(IoFacts *facts, const char *look);
 
 /** io_facts_looked - has each look come back at least once, or hangs? */

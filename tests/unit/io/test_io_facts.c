@@ -70,8 +70,33 @@ static void each_look_is_for_itself(void **state G_GNUC_UNUSED)
     io_facts_free(facts);
 }
 
+static void a_late_check_does_not_count_as_hanging_for_its_whole_period(void **state G_GNUC_UNUSED)
+{
+    static const IoFactsLook hourly[] = {{"slow", 3600, look_slow}};
+    g_mutex_lock(&gate);
+    facts = io_facts_new(hourly, 1, 200, NULL, NULL);
+    assert_true(io_loop_until(says_that_it_hangs, 20000));
+    g_mutex_unlock(&gate);
+    assert_true(io_loop_until(has_looked_after_all, 20000));
+    io_facts_free(facts);
+}
+
+static void a_change_during_a_check_repeats_it(void **state G_GNUC_UNUSED)
+{
+    static const IoFactsLook hourly[] = {{"quick", 3600, look_quick}};
+    g_atomic_int_set(&seen, 1);
+    facts = io_facts_new(hourly, 1, 600000, NULL, NULL);
+    io_facts_again(facts, "quick"); /* the first run cannot end before the main loop runs */
+    assert_true(io_loop_until(has_looked_again, 20000));
+    io_facts_free(facts);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(each_look_is_for_itself)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(each_look_is_for_itself),
+        cmocka_unit_test(a_late_check_does_not_count_as_hanging_for_its_whole_period),
+        cmocka_unit_test(a_change_during_a_check_repeats_it),
+    };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
