@@ -12,7 +12,7 @@ LEASE_S=180
 
 readme_command() { # BEGINNING
     sed -e ':more' -e '/\\$/ { N; s/\\\n *//; b more }' "$CASES/../../../README.md" |
-        sed -n "/^    sudo hactl $1/ { s/ *#.*//; $README_FOR_THE_LAB; s/^ *//; p; q }" | grep . || fail "the README has no 'hactl $1'"
+        sed -n "/^    sudo hactl $1/ { s/ *#.*//; $README_FOR_THE_LAB; s/^ *//; p }" | sed -n 1p | grep . || fail "the README has no 'hactl $1'"
 }
 type_on() { # HOST COMMAND [STATUS]: that is allowed besides 0
     local status=0 begun=$SECONDS
@@ -123,7 +123,7 @@ part_readme_delegation() {
     expect 0 hactl vm stop db1 --force
     for host in $(hosts | tail -n +2); do expect 0 hactl drain "$host"; done
     until_true 300 "node1 has a delegation" eval "on node1 sh -c ': <>$image' && is_delegated"
-    expect 0 hactl vm start db1
+    start_vm db1
     for host in $(hosts | tail -n +2); do expect 0 hactl undrain "$host"; done
 }
 
