@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The adapters that watch this host: its load, libvirt, migrations, storage and configuration. */
+#include "agent/core/model/ha_fence_used.h"
 #include "agent/core/rules/ha_all_off.h"
 #include "agent/daemon/hd_guests.h"
 #include "agent/daemon/hd_reach.h"
@@ -90,10 +91,12 @@ static void start(HdDaemon *daemon)
     daemon->storage = io_storage_new(IO_STORAGE_PERIOD_MS, &storage_handler, daemon);
 }
 
-/* A probe of the migration ports also times out in a network outage that corosync has not noticed yet. */
 static void host_joined(HdDaemon *daemon)
 {
+    /* A probe of the migration ports also times out in a network outage that corosync has not noticed yet. */
     io_facts_again(daemon->facts, "ports");
+    /* The host may be back from a fencing that the leader has not seen in the CIB. */
+    io_facts_again(daemon->facts, HA_FENCE_USED);
 }
 
 static void stop(HdDaemon *daemon)

@@ -39,9 +39,10 @@ char *ha_fence_used_names(const HaConfig *config, const GPtrArray *facts, const 
     return g_string_free(names, names->len == 0);
 }
 
-char *ha_fence_used_failed(const HaView *view, const char *node, gint64 age_s)
+/* Returns: (transfer container) HaFact*. */
+static GPtrArray *recent_facts(const HaView *view, gint64 age_s)
 {
-    g_autoptr(GPtrArray) recent = g_ptr_array_new();
+    GPtrArray *recent = g_ptr_array_new();
 
     for (guint i = 0; i < view->config->nodes->len; i++) {
         const HaReport *report = ha_view_report(view, ((const HaConfigNode *)view->config->nodes->pdata[i])->node);
@@ -50,5 +51,25 @@ char *ha_fence_used_failed(const HaView *view, const char *node, gint64 age_s)
             if (report->time_s - ((const HaFact *)report->facts->pdata[j])->value <= age_s)
                 g_ptr_array_add(recent, report->facts->pdata[j]);
     }
+    return recent;
+}
+
+char *ha_fence_used_failed(const HaView *view, const char *node, gint64 age_s)
+{
+    g_autoptr(GPtrArray) recent = recent_facts(view, age_s);
+
     return ha_fence_used_names(view->config, recent, node, FALSE);
+}
+
+gboolean ha_fence_used_succeeded(const HaView *view, const char *node, gint64 age_s)
+{
+    g_autoptr(GPtrArray) recent = recent_facts(view, age_s);
+    g_autofree char *prefix = g_strconcat(node, " ", NULL);
+
+    for (guint i = 0; i < recent->len; i++) {
+        const HaFact *fact = recent->pdata[i];
+        if (g_str_has_prefix(fact->subject, prefix) && g_strcmp0(fact->text, HA_FENCE_USED_OK) == 0)
+            return TRUE;
+    }
+    return FALSE;
 }

@@ -25,4 +25,7 @@ char *ha_fence_used_names(const HaConfig *config, const GPtrArray *facts, const 
 /** ha_fence_used_failed - the same with !ok, by what the hosts report of the last @age_s seconds. */
 char *ha_fence_used_failed(const HaView *view, const char *node, gint64 age_s);
 
+/** ha_fence_used_succeeded - does a host report that a device has reset or powered off @node in that time? */
+gboolean ha_fence_used_succeeded(const HaView *view, const char *node, gint64 age_s);
+
 #endif

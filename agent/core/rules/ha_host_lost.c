@@ -13,6 +13,7 @@
 #include "agent/core/rules/ha_all_off.h"
 #include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_beat.h"
+#include "agent/core/model/ha_fence_used.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
@@ -471,6 +472,14 @@ static void observe_heartbeat(const HaView *view, HaFailover *failover)
     failover->heartbeat = ha_beat_record(&verdict);
 }
 
+/* The CIB may show the fencing of a host that boots quickly only for an instant. With sbd a reset is the fencing.
+ * Without it, the fence device may have failed and the power come back, so the fencers' logs decide. */
+static gboolean rebooted_by_fencing(const HaView *view, const HaFailover *failover)
+{
+    return (view->config->has_watchdog && !view->config->disarmed) ||
+           ha_fence_used_succeeded(view, failover->node, (view->now_unix_ms - failover->heard_ms) / 1000 + 1);
+}
+
 static void observe(HaCore *core, const HaConfigNode *node, HaFailover *failover)
 {
     const HaView *view = core->view;
@@ -488,8 +497,7 @@ static void observe(HaCore *core, const HaConfigNode *node, HaFailover *failover
     if (!failover->confirmed)
         return;
     gboolean off = is_off(view, node), empty = failover->rebooted && node->state != HA_NODE_UNCLEAN;
-    /* With sbd a reset is the fencing. Without it, the fence device may have failed and the power come back. */
-    gboolean reset = empty && view->config->has_watchdog && !view->config->disarmed;
+    gboolean reset = empty && rebooted_by_fencing(view, failover);
     if ((off || reset) && view->config->fencing && !failover->fenced_ms)
         failover->fenced_ms = failover->offline_ms ? failover->offline_ms : view->now_unix_ms;
     if (off || empty || node->state == HA_NODE_ONLINE)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Hosts that are lost, as a dialogue: what a core sees, and what its leader says of it. */
 #include "agent/core/ha_core_private.h"
+#include "agent/core/model/ha_fence_used.h"
 #include "agent/core/rules/ha_all_off.h"
 #include "tests/unit/failover_scene.h"
 
@@ -461,6 +462,42 @@ static void a_fenced_host_may_be_back_before_its_fencing_is_seen(void **state)
     scene_free(&scene);
 }
 
+/* The CIB never shows node3 as offline. It was last heard 10 s before node2's report. */
+static void the_fencers_log_tells_whether_a_rebooted_host_was_fenced(void **state)
+{
+    static const struct {
+        const char *target;
+        gint64 age_s;
+        gboolean ok, rebooted, fenced;
+    } cases[] = {
+        {"node3", 8, TRUE, TRUE, TRUE},
+        {"node3", 8, FALSE, TRUE, FALSE},
+        {"node3", 8, TRUE, FALSE, FALSE},
+        {"node3", 60, TRUE, TRUE, FALSE},
+        {"node30", 8, TRUE, TRUE, FALSE},
+    };
+
+    for (guint i = 0; i < G_N_ELEMENTS(cases); i++) {
+        Scene scene = scene_new();
+        node3_reports_boot(&scene, 500);
+        members(&scene, 0x6);
+        node_is(&scene, "node3", HA_NODE_UNCLEAN);
+        look(&scene, TRUE);
+        scene.now_ms += 10000;
+        members(&scene, 0xe);
+        reports(&scene);
+        HaReport *report = ha_report_new("node2", 2);
+        report->time_s = 5000;
+        g_ptr_array_add(report->facts, ha_fence_used_fact(cases[i].target, "bmc", cases[i].ok, 5000 - cases[i].age_s));
+        step(&scene, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
+        node3_reports_boot(&scene, cases[i].rebooted ? 700 : 500);
+        node_is(&scene, "node3", HA_NODE_ONLINE);
+        look(&scene, TRUE);
+        assert_int_equal(said(&scene, HA_NOTE_NODE_FENCED, NULL) != NULL, cases[i].fenced);
+        scene_free(&scene);
+    }
+}
+
 static void the_loss_does_not_count_from_the_end_of_hactld(void **state)
 {
     Scene scene = scene_new();
@@ -512,6 +549,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_lagging_cib_opens_no_second_failover),
         cmocka_unit_test(a_fenced_host_may_be_back_before_its_fencing_is_seen),
+        cmocka_unit_test(the_fencers_log_tells_whether_a_rebooted_host_was_fenced),
         cmocka_unit_test(the_loss_does_not_count_from_the_end_of_hactld),
         cmocka_unit_test(a_failover_is_told_step_by_step),
         cmocka_unit_test(a_host_that_boots_may_take_its_own),
