@@ -70,9 +70,12 @@ void ra_checkpoints_restore(const RaEnv *env, MigHost *host)
     gboolean current = hactld_is_current(env); /* before the copy is read */
     g_autoptr(HaFirmware) copy = copy_of(env);
     g_autoptr(GPtrArray) list = copy ? io_checkpoints_unpack(copy, NULL) : NULL;
-    if (list && !define_all(env, host, list, &lost))
+    if (list)
+        io_checkpoints_drop_superseded(&at, list);
+    /* If the copy may be outdated, a later monitor restores it again, and reports the losses. */
+    if ((list && !define_all(env, host, list, &lost)) || !current)
         return;
-    if ((lost && !io_checkpoints_put_lost(&at, lost, &error)) || (current && !io_checkpoints_set_restored(&at, &error)))
+    if ((lost && !io_checkpoints_put_lost(&at, lost, &error)) || !io_checkpoints_set_restored(&at, &error))
         g_printerr("%s: %s\n", env->vm, error->message);
     g_autoptr(HaFirmware) latest = copy_of(env);
     if (latest && g_strcmp0(latest->node, env->node) != 0 && ha_firmware_is_newer(latest, copy))

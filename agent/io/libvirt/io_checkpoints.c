@@ -157,7 +157,9 @@ static void add_one(GPtrArray *list, const char *xml)
     if (name == NULL)
         return;
     IoCheckpoint *checkpoint = g_new0(IoCheckpoint, 1);
-    *checkpoint = (IoCheckpoint){name, io_xml_copy_content(io_xml_path(root, "parent", "name", NULL)), g_strdup(xml)};
+    g_autofree char *created = io_xml_copy_content(io_xml_child(root, "creationTime"));
+    *checkpoint = (IoCheckpoint){name, io_xml_copy_content(io_xml_path(root, "parent", "name", NULL)), g_strdup(xml),
+        created ? g_ascii_strtoll(created, NULL, 10) : 0};
     g_ptr_array_add(list, checkpoint);
 }
 
@@ -193,4 +195,31 @@ GPtrArray *io_checkpoints_unpack(const HaFirmware *copy, GError **error)
     while (list->len)
         g_ptr_array_add(ordered, g_ptr_array_steal_index(list, first_root(list)));
     return ordered;
+}
+
+static const IoCheckpoint *find(GPtrArray *list, const char *name)
+{
+    guint at = 0;
+
+    return g_ptr_array_find_with_equal_func(list, name, has_name, &at) ? list->pdata[at] : NULL;
+}
+
+void io_checkpoints_drop_superseded(const IoCheckpoints *at, GPtrArray *list)
+{
+    g_autoptr(GPtrArray) paths = paths_of(at);
+    g_autoptr(GPtrArray) local = g_ptr_array_new_with_free_func(checkpoint_free);
+    g_autoptr(GPtrArray) dropped = g_ptr_array_new_with_free_func(checkpoint_free);
+
+    for (guint i = 0; i < paths->len; i++) {
+        g_autofree char *xml = read_one(paths->pdata[i]);
+        if (xml)
+            add_one(local, xml);
+    }
+    for (guint i = 0; i < list->len;) {
+        const IoCheckpoint *one = list->pdata[i], *namesake = find(local, one->name);
+        if ((namesake && namesake->created_s > one->created_s) || find(dropped, one->parent))
+            g_ptr_array_add(dropped, g_ptr_array_steal_index(list, i));
+        else
+            i++;
+    }
 }

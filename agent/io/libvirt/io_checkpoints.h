@@ -47,10 +47,18 @@ GBytes *io_checkpoints_pack(const IoCheckpoints *at, char **ret_hash, GError **e
 typedef struct {
     char *name, *parent; /* parent: nullable */
     char *xml;
+    gint64 created_s; /* Unix time */
 } IoCheckpoint;
 
 /** io_checkpoints_unpack - Returns: (transfer full) IoCheckpoint*, each after its parent; NULL with @error. */
 GPtrArray *io_checkpoints_unpack(const HaFirmware *copy, GError **error);
+
+/**
+ * io_checkpoints_drop_superseded - remove from @list each checkpoint whose name libvirt has given to a newer one, with
+ * its descendants. A full backup can begin a new chain under the old names before the copy is restored for good.
+ * @list: from io_checkpoints_unpack().
+ */
+void io_checkpoints_drop_superseded(const IoCheckpoints *at, GPtrArray *list);
 
 /** io_checkpoints_put_lost, io_checkpoints_take_lost - the agent tells hactld how many it had to delete. Taking forgets
  * it. */

@@ -98,6 +98,17 @@ assert_backup full
 assert_backup incremental
 say "the manual's script goes on across a snapshot, and begins anew when the checkpoints are lost"
 
+# As after a start during which a host has joined: the next monitor restores the cluster's copy again.
+at=$(vm_node web1)
+ADMIN=$(other_than "$at")
+expect 0 on "$at" sh -ec 'systemctl stop hactld; rm -f /run/hactl/firmware-current; rm /run/hactl/web1.checkpoints'
+expect 0 on "$at" /usr/share/hactl/backup-vm web1 /srv/shared/script --full
+expect 0 on "$at" systemctl start hactld
+until_true 240 "every hactld reports and one leads" hactl_ready
+until_true 60 "the checkpoints are restored" on "$at" test -e /run/hactl/web1.checkpoints
+assert_backup incremental
+say "an older copy of the checkpoints does not replace a new chain"
+
 expect 0 hactl vm stop web1
 expect 0 hactl snapshot delete web1 a --keep-files
 expect 0 on "$ADMIN" sh -c 'cat /tmp/restored/*.qcow2 | runuser -u libvirt-qemu -- dd of=/srv/squash/restored.qcow2 bs=1M conv=excl,fsync'

@@ -69,8 +69,43 @@ static void parents_come_first(void **state G_GNUC_UNUSED)
     assert_int_equal(g_rmdir(dir), 0);
 }
 
+#define CHECKPOINT(name, time, parent)                                                                                 \
+    "<domaincheckpoint><name>" name "</name><creationTime>" #time "</creationTime>" parent "</domaincheckpoint>"
+
+static void an_old_chain_does_not_replace_a_new_one(void **state G_GNUC_UNUSED)
+{
+    static const struct {
+        const char *local;
+        guint kept;
+    } cases[] = {{CHECKPOINT("a", 99, ""), 3}, {CHECKPOINT("a", 100, ""), 3}, {CHECKPOINT("a", 300, ""), 1}};
+    g_autofree char *dir = g_dir_make_tmp("hactl-checkpoints-XXXXXX", NULL), *own = g_build_filename(dir, "web1", NULL);
+    const IoCheckpoints at = {"web1", dir, dir, dir};
+
+    assert_int_equal(g_mkdir(own, 0700), 0);
+    put(dir, "web1.pid", "4711");
+    assert_true(io_checkpoints_set_restored(&at, NULL));
+    for (guint i = 0; i < G_N_ELEMENTS(cases); i++) {
+        put(own, "a.xml", CHECKPOINT("a", 100, ""));
+        put(own, "b.xml", CHECKPOINT("b", 200, "<parent><name>a</name></parent>"));
+        put(own, "other.xml", CHECKPOINT("other", 150, ""));
+        g_autoptr(GPtrArray) list = round_trip(&at);
+        put(own, "a.xml", cases[i].local);
+        put(own, "b.xml", NULL);
+        put(own, "other.xml", NULL);
+        io_checkpoints_drop_superseded(&at, list);
+        assert_int_equal(list->len, cases[i].kept);
+        assert_string_equal(((const IoCheckpoint *)list->pdata[list->len - 1])->name, "other");
+    }
+    put(own, "a.xml", NULL);
+    put(dir, "web1.pid", NULL);
+    put(dir, "web1.checkpoints", NULL);
+    put(dir, "web1", NULL);
+    assert_int_equal(g_rmdir(dir), 0);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(parents_come_first)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(parents_come_first), cmocka_unit_test(an_old_chain_does_not_replace_a_new_one)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
