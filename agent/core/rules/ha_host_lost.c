@@ -11,20 +11,18 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_all_off.h"
+#include "agent/core/rules/ha_failover_say.h"
 #include "agent/core/rules/ha_unmet.h"
 #include "agent/core/model/ha_beat.h"
 #include "agent/core/model/ha_fence_used.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/rules/ha_rule.h"
 
 #define OLD_SUSPICION_MS 60000    /* its hactld had been away for long: that was not when the host was lost */
 #define UNPLACED_PATIENCE_MS 8000 /* nothing has been started for so long, and the VM does not run */
 #define FIRST_REPORT_MS 15000     /* hactld starts after Pacemaker */
 #define SAME_BOOT_S 5             /* a boot time is calculated back from now, and clocks are set */
-#define NAMES_BYTES_MAX 3000u
-#define VMS_IN_SUMMARY 8u
 
 static const HaConfigPlace *place_at(const HaConfigVm *vm, const char *node)
 {
@@ -291,6 +289,14 @@ static gboolean is_settled(const HaFailoverVm *vm)
     return vm->recovered_ms || vm->unwanted || vm->why;
 }
 
+static gboolean all_settled(const HaFailover *failover)
+{
+    for (guint i = 0; i < failover->vms->len; i++)
+        if (!is_settled(failover->vms->pdata[i]))
+            return FALSE;
+    return TRUE;
+}
+
 /* Pacemaker has nothing to do any more that a VM may be waiting for. */
 static gboolean pacemaker_quiet(const HaConfig *config)
 {
@@ -321,10 +327,7 @@ static char *why_not(const HaView *view, const HaConfigVm *vm)
 static void observe_unplaced(HaCore *core, HaFailover *failover)
 {
     gint64 now_ms = core->view->now_ms;
-    gboolean all_settled = TRUE;
-    for (guint i = 0; i < failover->vms->len; i++)
-        all_settled &= is_settled(failover->vms->pdata[i]);
-    if (all_settled || !pacemaker_quiet(core->view->config)) {
+    if (all_settled(failover) || !pacemaker_quiet(core->view->config)) {
         failover->quiet_since_ms = 0;
         return;
     }
@@ -339,124 +342,6 @@ static void observe_unplaced(HaCore *core, HaFailover *failover)
         if (!is_settled(vm))
             vm->why = why_not(core->view, ha_config_find_vm(core->view->config, vm->vm));
     }
-}
-
-/* ---- what is said ---- */
-
-static HaNote *note_of(HaNoteKind kind, const HaFailover *failover, gint64 at_ms)
-{
-    HaNote *note = ha_note_new(kind);
-    note->node = g_strdup(failover->node);
-    note->at_ms = at_ms;
-    note->value = (guint64)MAX(at_ms - failover->heard_ms, 0);
-    return note;
-}
-
-static void say_begun(HaCore *core, HaFailover *failover, GPtrArray *effects)
-{
-    HaNote *note = note_of(HA_NOTE_FAILOVER_BEGUN, failover, failover->declared_ms);
-    GString *names = g_string_new(NULL);
-    for (guint i = 0; i < failover->vms->len && names->len < NAMES_BYTES_MAX; i++)
-        ha_vm_name_list_add(names, ((const HaFailoverVm *)failover->vms->pdata[i])->vm);
-    note->text = g_string_free(names, FALSE);
-    ha_speak(core, effects, note);
-}
-
-static void say_fenced(HaCore *core, HaFailover *failover, GPtrArray *effects)
-{
-    HaNote *note = note_of(HA_NOTE_NODE_FENCED, failover, failover->fenced_ms);
-    note->text = g_strdup(failover->heartbeat);
-    ha_speak(core, effects, note);
-}
-
-static void say_vms(HaCore *core, HaFailover *failover, GPtrArray *effects)
-{
-    for (guint i = 0; i < failover->vms->len; i++) {
-        HaFailoverVm *vm = failover->vms->pdata[i];
-        gboolean recovered = vm->recovered_ms != 0;
-        if (vm->told || (!recovered && !vm->why))
-            continue;
-        HaNote *note = note_of(recovered ? HA_NOTE_VM_RECOVERED : HA_NOTE_VM_UNPLACED, failover,
-            recovered ? vm->recovered_ms : core->view->now_unix_ms);
-        note->vm = g_strdup(vm->vm);
-        note->to = g_strdup(recovered ? vm->to : NULL);
-        note->text = g_strdup(vm->why);
-        vm->told = TRUE;
-        ha_speak(core, effects, note);
-    }
-}
-
-static double seconds(const HaFailover *failover, gint64 at_ms)
-{
-    return (double)(at_ms - failover->heard_ms) / 1000.0;
-}
-
-typedef struct {
-    guint recovered, unplaced;
-    gint64 last_ms; /* of everything that was measured */
-} Tally;
-
-static Tally tally(const HaFailover *failover)
-{
-    Tally sum = {.last_ms = MAX(failover->declared_ms, failover->fenced_ms)};
-    for (guint i = 0; i < failover->vms->len; i++) {
-        const HaFailoverVm *vm = failover->vms->pdata[i];
-        sum.recovered += vm->recovered_ms != 0;
-        sum.unplaced += !vm->recovered_ms && !vm->unwanted;
-        sum.last_ms = MAX(sum.last_ms, vm->recovered_ms);
-    }
-    return sum;
-}
-
-/* "declared lost after 1.9 s, fenced after 5.2 s, 2 VMs recovered: web1 on node1 after 7.1 s, ..." */
-static char *timeline(const HaFailover *failover, const Tally *sum)
-{
-    GString *text = g_string_new(NULL);
-    g_string_append_printf(text, "declared lost after %.1f s, ", seconds(failover, failover->declared_ms));
-    if (failover->fenced_ms)
-        g_string_append_printf(text, "fenced after %.1f s, ", seconds(failover, failover->fenced_ms));
-    else if (failover->rebooted)
-        g_string_append(text, "the host rebooted, ");
-    if (failover->vms->len)
-        g_string_append_printf(text, "%u VM%s recovered", sum->recovered, sum->recovered == 1 ? "" : "s");
-    else
-        g_string_append(text, "no VMs were running on the host");
-    guint shown = 0;
-    for (guint i = 0; i < failover->vms->len && shown < VMS_IN_SUMMARY; i++) {
-        const HaFailoverVm *vm = failover->vms->pdata[i];
-        if (vm->recovered_ms)
-            g_string_append_printf(text, "%s%s on %s after %.1f s", shown++ ? ", " : ": ", vm->vm, vm->to,
-                seconds(failover, vm->recovered_ms));
-    }
-    if (sum->recovered > shown)
-        g_string_append_printf(text, ", ..., the last after %.1f s", seconds(failover, sum->last_ms));
-    if (sum->unplaced)
-        g_string_append_printf(text, "; %u VM%s not recovered", sum->unplaced, sum->unplaced == 1 ? "" : "s");
-    return g_string_free(text, FALSE);
-}
-
-static void say_end(HaCore *core, HaFailover *failover, GPtrArray *effects)
-{
-    for (guint i = 0; i < failover->vms->len; i++)
-        if (!is_settled(failover->vms->pdata[i]))
-            return;
-    Tally sum = tally(failover);
-    HaNote *note = note_of(sum.unplaced ? HA_NOTE_FAILOVER_PARTIAL : HA_NOTE_FAILOVER_DONE, failover, sum.last_ms);
-    note->text = timeline(failover, &sum);
-    ha_speak(core, effects, note);
-}
-
-/* An admin sees why its VMs wait, and that its power is on. */
-static void say_lives(HaCore *core, HaFailover *failover, GPtrArray *effects)
-{
-    if (!failover->lives || failover->lives_told || failover->fenced_ms)
-        return;
-    failover->lives_told = TRUE;
-    HaNote *note = ha_note_new(HA_NOTE_FENCING);
-    note->node = g_strdup(failover->node);
-    note->text = g_strdup_printf(
-        "%s; the host must still be fenced before its VMs are restarted elsewhere", failover->heartbeat);
-    ha_speak(core, effects, note);
 }
 
 /* ---- one host ---- */
@@ -527,18 +412,18 @@ static void speak(HaCore *core, const HaConfigNode *node, HaFailover *failover, 
     gboolean back =
         node->state == HA_NODE_ONLINE && core->view->config->fencing && !failover->fenced_ms && !failover->rebooted;
     if (!failover->id)
-        say_begun(core, failover, effects);
-    say_lives(core, failover, effects);
+        ha_failover_say_begun(core, failover, effects);
+    ha_failover_say_lives(core, failover, effects);
     if (failover->fenced_ms && !failover->fenced_told)
-        say_fenced(core, failover, effects);
+        ha_failover_say_fenced(core, failover, effects);
     if (back) {
         if (!awaits_report(core, failover))
-            ha_speak(core, effects, note_of(HA_NOTE_FAILOVER_VOID, failover, core->view->now_unix_ms));
+            ha_failover_say_void(core, failover, effects);
         return;
     }
-    say_vms(core, failover, effects);
-    if (failover->state == HA_FAILOVER_RECOVERING)
-        say_end(core, failover, effects);
+    ha_failover_say_vms(core, failover, effects);
+    if (failover->state == HA_FAILOVER_RECOVERING && all_settled(failover))
+        ha_failover_say_end(core, failover, effects);
 }
 
 /* A host that boots quickly can be back in the group before the CIB shows anything of its fencing. */
@@ -585,7 +470,7 @@ static void watch_late(HaCore *core, HaFailover *failover, GPtrArray *effects)
         vm->told &= !vm->recovered_ms;
     }
     if (effects)
-        say_vms(core, failover, effects);
+        ha_failover_say_vms(core, failover, effects);
 }
 
 /* Observe; @effects: nullable, the leader also speaks of what was not said yet. */
