@@ -22,6 +22,7 @@
 #define OLD_SUSPICION_MS 60000    /* its hactld had been away for long: that was not when the host was lost */
 #define UNPLACED_PATIENCE_MS 8000 /* nothing has been started for so long, and the VM does not run */
 #define FIRST_REPORT_MS 15000     /* hactld starts after Pacemaker */
+#define LATE_FENCE_LOG_MS 60000   /* after that, a logged fencing may be another one */
 #define SAME_BOOT_S 5             /* a boot time is calculated back from now, and clocks are set */
 
 static const HaConfigPlace *place_at(const HaConfigVm *vm, const char *node)
@@ -357,12 +358,16 @@ static void observe_heartbeat(const HaView *view, HaFailover *failover)
     failover->heartbeat = ha_beat_record(&verdict);
 }
 
+static gboolean fencing_is_logged(const HaView *view, const HaFailover *failover)
+{
+    return ha_fence_used_succeeded(view, failover->node, (view->now_unix_ms - failover->heard_ms) / 1000 + 1);
+}
+
 /* The CIB may show the fencing of a host that boots quickly only for an instant. With sbd a reset is the fencing.
  * Without it, the fence device may have failed and the power come back, so the fencers' logs decide. */
 static gboolean rebooted_by_fencing(const HaView *view, const HaFailover *failover)
 {
-    return (view->config->has_watchdog && !view->config->disarmed) ||
-           ha_fence_used_succeeded(view, failover->node, (view->now_unix_ms - failover->heard_ms) / 1000 + 1);
+    return (view->config->has_watchdog && !view->config->disarmed) || fencing_is_logged(view, failover);
 }
 
 static void observe(HaCore *core, const HaConfigNode *node, HaFailover *failover)
@@ -473,6 +478,23 @@ static void watch_late(HaCore *core, HaFailover *failover, GPtrArray *effects)
         ha_failover_say_vms(core, failover, effects);
 }
 
+/* The fencers' logs are read when the host rejoins, so their report can come after the end of the failover. */
+static void watch_late_fencing(HaCore *core, HaFailover *failover, GPtrArray *effects)
+{
+    const HaView *view = core->view;
+    if (!effects || !failover->ended_ms || !failover->rebooted || failover->fenced_told || !view->config->fencing ||
+        view->now_unix_ms - failover->ended_ms > LATE_FENCE_LOG_MS ||
+        ha_failovers_newest(core->failovers, failover->node) != failover || !fencing_is_logged(view, failover))
+        return;
+    failover->fenced_ms = failover->ended_ms; /* an estimate: no later than the first recovery */
+    for (guint i = 0; i < failover->vms->len; i++) {
+        const HaFailoverVm *vm = failover->vms->pdata[i];
+        if (vm->recovered_ms)
+            failover->fenced_ms = MIN(failover->fenced_ms, vm->recovered_ms);
+    }
+    ha_failover_say_fenced(core, failover, effects);
+}
+
 /* Observe; @effects: nullable, the leader also speaks of what was not said yet. */
 static void ha_host_lost_watch(HaCore *core, GPtrArray *effects)
 {
@@ -482,8 +504,10 @@ static void ha_host_lost_watch(HaCore *core, GPtrArray *effects)
     for (guint i = 0; i < view->config->nodes->len; i++)
         watch_node(core, view->config->nodes->pdata[i], effects);
     const GPtrArray *records = ha_failovers_list(core->failovers);
-    for (guint i = 0; i < records->len; i++)
+    for (guint i = 0; i < records->len; i++) {
+        watch_late_fencing(core, records->pdata[i], effects);
         watch_late(core, records->pdata[i], effects);
+    }
 }
 
 const HaRule ha_rule_host_lost = {.observe = ha_host_lost_watch};

@@ -477,7 +477,8 @@ static void the_fencers_log_tells_whether_a_rebooted_host_was_fenced(void **stat
         {"node30", 8, TRUE, TRUE, FALSE},
     };
 
-    for (guint i = 0; i < G_N_ELEMENTS(cases); i++) {
+    for (guint n = 0; n < 2 * G_N_ELEMENTS(cases); n++) {
+        guint i = n / 2, late = n % 2; /* late: the log is reported after the end of the failover */
         Scene scene = scene_new();
         node3_reports_boot(&scene, 500);
         members(&scene, 0x6);
@@ -489,11 +490,20 @@ static void the_fencers_log_tells_whether_a_rebooted_host_was_fenced(void **stat
         HaReport *report = ha_report_new("node2", 2);
         report->time_s = 5000;
         g_ptr_array_add(report->facts, ha_fence_used_fact(cases[i].target, "bmc", cases[i].ok, 5000 - cases[i].age_s));
-        step(&scene, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
+        if (!late)
+            step(&scene, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
         node3_reports_boot(&scene, cases[i].rebooted ? 700 : 500);
         node_is(&scene, "node3", HA_NODE_ONLINE);
+        place_is(&scene, "vm1", "node1", TRUE);
+        place_is(&scene, "vm2", "node2", TRUE);
+        look(&scene, TRUE);
+        guint n_spoken = scene.spoken->len;
+        if (late)
+            step(&scene, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
         look(&scene, TRUE);
         assert_int_equal(said(&scene, HA_NOTE_NODE_FENCED, NULL) != NULL, cases[i].fenced);
+        assert_int_equal(scene.spoken->len - n_spoken, late && cases[i].fenced);
+        assert_int_equal(newest(&scene)->state, cases[i].rebooted ? HA_FAILOVER_DONE : HA_FAILOVER_VOID);
         scene_free(&scene);
     }
 }
