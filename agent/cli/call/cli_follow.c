@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/call/cli_follow.h"
 
+#include "agent/cli/call/cli_start_wait.h"
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
@@ -185,7 +186,6 @@ CliExit cli_follow(CliRun *run, CliTrack *track, GError **error)
 #define OLD_HOLDS_MS 60000     /* what was on record before: that it is tried again may take a while */
 #define IDLE_HOLDS_MS 120000   /* nothing is against its start: Pacemaker may be slow, or busy with other VMs */
 #define HALT_HOLDS_MS 1500     /* a view may be older than the end of the halt */
-#define START_HOLDS_MS 30000   /* a group's `ready` condition can keep the start of a running VM pending for minutes */
 
 typedef struct {
     const char *title, *vm;
@@ -193,7 +193,7 @@ typedef struct {
     gboolean patient;   /* no time was asked for: the guest's own counts too */
     gint64 off_until_s; /* told already; 0: nothing */
     gint64 failed_ms;   /* since when Pacemaker shows a failure; 0: none */
-    gint64 running_ms;  /* since when the VM runs while its start is pending; 0: it does not */
+    CliStartWait start;
 } VmWait;
 
 static char *describe(const Hactl__View *view, const char *name)
@@ -237,19 +237,6 @@ static gboolean has_failed(VmWait *wait, const Hactl__View *view, gint64 now_ms,
             "%s: %s; fix the cause (with 'hactl vm edit %s' if it is in the definition), then run 'hactl vm start %s'",
             wait->title, vm->failure, typed, typed);
     return TRUE;
-}
-
-/* QEMU runs before the resource agent has restored the VM's backup checkpoints, which the next command may need. */
-static gboolean is_completing_start(VmWait *wait, const Hactl__View *view, gint64 now_ms)
-{
-    const Hactl__ViewVm *vm = cli_view_vm(view, wait->vm);
-    if (!vm || vm->state != HA_VM_RUNNING || !vm->unsettled || vm->stopping || vm->off_since_s) {
-        wait->running_ms = 0;
-        return FALSE;
-    }
-    if (wait->running_ms == 0)
-        wait->running_ms = now_ms;
-    return now_ms - wait->running_ms < START_HOLDS_MS;
 }
 
 /* @view: the first of the wait. */
@@ -338,7 +325,7 @@ static gboolean follow_vm(
             note_old_failure(wait, before, view);
             tell_shutdown(wait, view);
         }
-        gboolean conclusive = sound && (now >= end_ms || !is_completing_start(wait, view, now));
+        gboolean conclusive = sound && (now >= end_ms || !cli_start_wait(&wait->start, view, wait->vm, now));
         if (conclusive && test(view, wait->vm, ret_text))
             return TRUE;
         if (conclusive && has_failed(wait, view, now, error))

@@ -26,7 +26,7 @@ typedef gboolean (*CliFollowTest)(const Hactl__View *view, const char *vm, char 
 
 /**
  * cli_follow_vm - watch until @test holds for a VM. If Pacemaker's start of a running VM is still pending, that is
- * awaited too, for a limited time.
+ * awaited too (cli_start_wait.h).
  * @title: "vm start web1", for errors.
  * @before: nullable: the view from before the command: a failure that it has is no answer to it. For a VM that it does
  * not have, the first view of the wait counts.

@@ -1,0 +1,33 @@
+#!/bin/bash
+# A start fails when its QEMU has been running for 40 s. The command reports the host on which the VM runs in the end.
+# shellcheck source=/dev/null
+source "$(dirname "$0")/lib.sh"
+# shellcheck disable=SC2034 # lib.sh reads it
+VMS=(tiny1)
+AGENT=/usr/lib/ocf/resource.d/hactl/vm
+FIRST=/srv/shared/slow-start
+guest_of() { lab guest xml "$1" --kind tiny --off 1; }
+cleanup() { for host in $(hosts); do on "$host" sh -c "rm -f $FIRST && mv $AGENT.real $AGENT"; done; }
+
+begin
+for host in $(hosts); do
+    on "$host" sh -c "cp $AGENT $AGENT.real && cat >$AGENT.new && chmod +x $AGENT.new && mv $AGENT.new $AGENT" <<END
+#!/bin/sh
+[ "\$1" = start ] && [ ! -e $FIRST ] || exec $AGENT.real "\$@"
+$AGENT.real start || exit
+uname -n >$FIRST
+sleep 40
+exit 1
+END
+done
+guest_of late | on node1 sh -c 'cat >/tmp/late.xml'
+expect 0 hactl vm add --xml /tmp/late.xml
+first=$(on node1 cat "$FIRST")
+last=$(vm_node late)
+[[ $last && $last != "$first" ]] || fail "the command did not wait for the start on $first to fail: $(<"$WORK/out")"
+expect_out "running on $last"
+assert_once
+assert_births late 2
+expect 0 hactl vm stop late
+expect 0 hactl vm remove late
+say "the start failed on $first, and 'vm add' returned when the VM ran on $last"
