@@ -66,10 +66,10 @@ expected_failure() {
     say "EXPECTED FAILURE ($1): $2"
     printf 'expected %s\n' "$1" >>"${HACTL_VERDICTS:-/dev/null}"
 }
-# Of each VM that does not run: what libvirt has of it on every host, and what Pacemaker did with it last. The next case may start the lab anew.
+# Of up to ten VMs that do not run: what libvirt has of them on every host, and what Pacemaker did with them last. The next case may start the lab anew.
 diagnose_missing() {
     local vm host
-    for vm in $(hactl vm list --json | jq -r '.vms[] | select(.state != "running") | .name'); do
+    for vm in $(hactl vm list --json | jq -r '[.vms[] | select(.state != "running")] | sort_by(.wanted != "running")[:10][].name'); do
         for host in $(hosts); do
             printf '%s on %s: %s\n' "$vm" "$host" "$(on "$host" timeout 10 virsh domstate "$vm" --reason 2>&1 | head -n 1)"
             on "$host" grep -w -- "$vm" /var/log/pacemaker/pacemaker.log | grep -v pacemaker-based | tail -n 30 | cut -c 1-300
