@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/migrate/mig_busy.h"
 
+#include "agent/core/model/ha_block_words.h"
 #include "agent/migrate/mig_domain.h"
 
 #include <glib.h>
@@ -59,7 +60,7 @@ static gboolean has_backup_job(virDomainPtr domain)
 const char *mig_busy(virDomainPtr domain, int whole)
 {
     if (!is_starting(domain) && (whole || !is_occupied(domain)) && has_backup_job(domain))
-        return "a backup job is running";
+        return HA_BLOCK_BACKUP;
     char *xml = virDomainGetXMLDesc(domain, 0);
     gboolean copied = xml && (strstr(xml, "<mirror") || (whole && has_block_job(domain, xml)));
 

@@ -13,6 +13,7 @@
 
 #define REST_MS 20000
 #define LOOK_MS 500
+#define REPORT_MS 6000 /* until the end of a backup is in the report of its host */
 
 static gboolean lacked_disk(guint32 block, const char *detail)
 {
@@ -20,13 +21,15 @@ static gboolean lacked_disk(guint32 block, const char *detail)
 }
 
 /* Returns: what blocks the migration only for a moment, NULL if nothing does. */
-static const char *passing_block(const Hactl__PlanMove *move)
+static const char *passing_block(const Hactl__PlanMove *move, gint64 waited_ms)
 {
     gboolean banned = lacked_disk(move->block, move->detail);
     if (move->block == HA_BLOCK_NONE)
         return NULL;
     if (move->block == HA_BLOCK_UNKNOWN && g_strcmp0(move->remedy, HA_BLOCK_SOON) == 0)
         return "Pacemaker to finish the previous migration";
+    if (move->block == HA_BLOCK_BUSY && g_strcmp0(move->detail, HA_BLOCK_BACKUP) == 0)
+        return waited_ms < REPORT_MS ? "the host's next report on the VM's backup" : NULL;
     for (gsize i = 0; i < move->n_candidates; i++)
         banned |= lacked_disk(move->candidates[i]->block, move->candidates[i]->detail);
     if (banned)
@@ -36,13 +39,13 @@ static const char *passing_block(const Hactl__PlanMove *move)
 
 WireResult *cli_plan_at_rest(Hactl__Request *request, const char *title, GError **error)
 {
-    gint64 until_ms = cli_interrupt_now_ms() + REST_MS;
+    gint64 begun_ms = cli_interrupt_now_ms(), until_ms = begun_ms + REST_MS;
     g_autoptr(CliBusy) busy = cli_busy_new(title, REST_MS / 1000);
     for (;;) {
         WireResult *plan = cli_client_plan(request, title, error);
         const char *awaited = NULL;
         for (gsize i = 0; plan && !awaited && i < plan->plan->n_moves; i++)
-            awaited = passing_block(plan->plan->moves[i]);
+            awaited = passing_block(plan->plan->moves[i], cli_interrupt_now_ms() - begun_ms);
         if (awaited)
             cli_busy_with(busy, awaited);
         if (!awaited || cli_interrupt_now_ms() > until_ms || !cli_interrupt_pause(cli_interrupt_now_ms() + LOOK_MS))

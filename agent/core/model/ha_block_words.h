@@ -25,4 +25,7 @@
  */
 char *ha_block_words(HaBlock block, const char *detail, const char *vm, const char *node, char **ret_remedy);
 
+/* The detail of HA_BLOCK_BUSY during a backup. */
+#define HA_BLOCK_BACKUP "a backup job is running"
+
 #endif

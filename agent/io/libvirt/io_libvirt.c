@@ -278,6 +278,8 @@ static gboolean take_numbers(IoLibvirt *io, const GPtrArray *numbers)
         io_libvirt_traffic_put(&domain->traffic, &answer->counters);
         domain->written = answer->written;
         changed = changed || domain->busy != answer->busy;
+        if (answer->busy && !domain->busy) /* the event of the job's end may have come before this answer */
+            io->numbers_due_us = 0;
         domain->busy = answer->busy;
     }
     return changed;

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "agent/cli/cli_error.h"
+#include "agent/core/model/ha_block_words.h"
 #include "tests/unit/cli/cli_film.h"
 
 typedef struct {
@@ -100,6 +101,29 @@ static void a_pending_host_is_named(void **state)
     assert_non_null(strstr(run.out, "hactl-guard' on node2"));
 }
 
+/* Only the first plan shows the backup. */
+static void play_end_of_backup(CliServer *server, int fd, const WireCall *call, gpointer data)
+{
+    Film *film = data;
+    film_play(server, fd, call, film);
+    if (call->kind == HACTL__CALL_KIND__CALL_PLAN)
+        film->plan->plan.moves[0]->block = HA_BLOCK_NONE;
+}
+
+static void a_backup_that_has_just_ended_does_not_block_a_migration(void **state)
+{
+    for (int ended = 0; ended <= 1; ended++) {
+        g_auto(Film) film;
+        film_init(&film);
+        Hactl__PlanMove *move = cli_fixture_move(film.plan, "vm1", "node1", "node2");
+        move->block = HA_BLOCK_BUSY;
+        move->detail = (char *)HA_BLOCK_BACKUP;
+        g_autoptr(CliServer) server = cli_server_new(ended ? play_end_of_backup : film_play, &film);
+        g_auto(Run) run = HACTL(server, "migrate", "vm1", "--wait=no");
+        assert_int_equal(run.exit, ended ? CLI_EXIT_DONE : CLI_EXIT_REFUSED);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -108,6 +132,7 @@ int main(void)
         cmocka_unit_test(the_status_does_not_wait),
         cmocka_unit_test(a_member_without_pacemaker_is_not_told_to_start_corosync),
         cmocka_unit_test(a_pending_host_is_named),
+        cmocka_unit_test(a_backup_that_has_just_ended_does_not_block_a_migration),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
