@@ -6,6 +6,7 @@
 #include "agent/core/ha_core_private.h"
 
 #include "agent/core/rules/ha_evacuate.h"
+#include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/ha_leader.h"
 #include "agent/core/ha_move.h"
@@ -181,7 +182,19 @@ static gboolean lacks_report(const HaView *view, const HaRequest *request)
     return vm && !vm->wanted_running && ha_view_where(view, vm->name).state == HA_VM_UNKNOWN;
 }
 
-static gboolean may_await_stop(HaCore *core)
+/* These requests can change Pacemaker's choice of a target. An undrain also takes away the reason for a migration that
+ * begins during its write, so it lets short ones end first. */
+static gboolean awaits_pin(const HaView *view, const HaRequest *request)
+{
+    static const gboolean places[HA_REQUESTS] = {[HA_REQUEST_DRAIN] = TRUE, [HA_REQUEST_UNDRAIN] = TRUE,
+        [HA_REQUEST_MIGRATE] = TRUE, [HA_REQUEST_VM_ADD] = TRUE, [HA_REQUEST_VM_START] = TRUE, [HA_REQUEST_APPLY] = TRUE,
+        [HA_REQUEST_GROUP_SET] = TRUE, [HA_REQUEST_GROUP_VMS] = TRUE};
+    const HaConfigVm *vm = places[request->kind] ? ha_foreign_move_unpinned(view) : NULL;
+    return (vm && g_strcmp0(request->vm, vm->name) != 0) ||
+           (request->kind == HA_REQUEST_UNDRAIN && ha_foreign_move_is_due(view));
+}
+
+static gboolean may_wait(HaCore *core)
 {
     if (!core->stop_awaited_ms)
         core->stop_awaited_ms = core->view->now_ms;
@@ -197,7 +210,8 @@ static void do_waiting(HaCore *core, GPtrArray *effects)
         const HaRequest *first = core->waiting->pdata[0];
         const HaConfigVm *stopping = stop_awaited_by(core->view, first);
         gboolean unknown = lacks_report(core->view, first);
-        if ((first->vm && g_strcmp0(first->vm, core->tool_vm) == 0) || ((stopping || unknown) && may_await_stop(core)))
+        gboolean early = stopping || unknown || awaits_pin(core->view, first);
+        if ((first->vm && g_strcmp0(first->vm, core->tool_vm) == 0) || (early && may_wait(core)))
             return;
         HaRequest *request = g_ptr_array_steal_index(core->waiting, 0);
         core->stop_awaited_ms = 0;

@@ -8,6 +8,7 @@
 #include "agent/core/model/ha_size.h"
 #include "agent/core/model/ha_vm_name.h"
 
+#include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_start_again.h"
 #include "agent/core/requests/ha_apply.h"
 #include "agent/core/requests/ha_apply_pass.h"
@@ -136,6 +137,14 @@ static gboolean may_undrain(HaCore *core, const HaRequest *request, const char *
             "%s is out of service because its hardware is failing, not because of a drain; run 'hactl alert list %s' "
             "to see the alerts, then 'hactl alert clear' or 'hactl alert mute' to end them",
             name, name);
+        return FALSE;
+    }
+    const HaConfigVm *moving = node->standby ? ha_foreign_move_unpinned(core->view) : NULL;
+    if (moving) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+            "Pacemaker is migrating %s, and could restart it if the standby of %s ended now; try again when "
+            "'crm_resource --wait' returns",
+            moving->name, name);
         return FALSE;
     }
     return takes_back(core, request, node, effects);

@@ -5,6 +5,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_group_members.h"
+#include "agent/core/model/ha_sorted.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_recovery_first.h"
@@ -23,6 +24,47 @@ static gboolean moves_by_itself(const HaView *view, const HaConfigVm *vm)
     HaMoveState state = ha_move_state(view, vm);
     return vm->pin ? state == HA_MOVE_LANDING && g_strcmp0(ha_move_source(view, vm), vm->pin) == 0
                    : state == HA_MOVE_MOVING;
+}
+
+/* migrate_to has succeeded, and migrate_from has not begun. */
+static gboolean is_half_way(const HaConfigVm *vm)
+{
+    gboolean left = FALSE, active = FALSE;
+    for (guint i = 0; i < vm->places->len; i++) {
+        const HaConfigPlace *place = vm->places->pdata[i];
+        left |= place->left_for && place->pending == HA_OP_STOP;
+        active |= place->active;
+    }
+    return left && !active;
+}
+
+const HaConfigVm *ha_foreign_move_unpinned(const HaView *view)
+{
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        const HaConfigPlace *pinned = vm->pin ? ha_sorted_find(vm->places, vm->pin) : NULL;
+        gboolean moves = vm->pin ? pinned && pinned->pending == HA_OP_MIGRATE_TO
+                                 : ha_move_state(view, vm) == HA_MOVE_MOVING || is_half_way(vm);
+        if (moves && vm->managed && vm->wanted_running)
+            return vm;
+    }
+    return NULL;
+}
+
+gboolean ha_foreign_move_is_due(const HaView *view)
+{
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (!vm->managed || !vm->wanted_running || ha_move_state(view, vm) != HA_MOVE_NONE)
+            continue;
+        for (guint j = 0; j < vm->places->len; j++) {
+            const HaConfigPlace *place = vm->places->pdata[j];
+            const HaConfigNode *node = place->active ? ha_config_find_node(view->config, place->node) : NULL;
+            if (node && node->standby && node->state == HA_NODE_ONLINE)
+                return TRUE;
+        }
+    }
+    return FALSE;
 }
 
 /* Returns: where it is on its way to; NULL: it is not, or a pin would not hold it there. */

@@ -12,4 +12,11 @@
 /** ha_foreign_move_is - did hactl find this VM's move under way? @vm: has a pin. */
 gboolean ha_foreign_move_is(const HaConfigVm *vm);
 
+/** ha_foreign_move_unpinned - Returns: nullable; a VM that Pacemaker is migrating, and no pin holds to its target yet.
+ */
+const HaConfigVm *ha_foreign_move_unpinned(const HaView *view);
+
+/** ha_foreign_move_is_due - may Pacemaker begin one at any moment, because a host in standby still has a VM? */
+gboolean ha_foreign_move_is_due(const HaView *view);
+
 #endif

@@ -226,6 +226,7 @@ static void a_site_is_undrained_in_one_write(void **state)
 {
     Bench bench = bench_leading();
     fixture_node(bench.world, "node1")->standby = fixture_node(bench.world, "node2")->standby = TRUE;
+    fixture_place(bench.world, "vm1", "node1")->active = fixture_place(bench.world, "vm2", "node1")->active = FALSE;
     ask_for_site_a(&bench, HA_REQUEST_UNDRAIN);
     const GPtrArray *changes = effect(&bench, HA_EFFECT_CHANGE)->changes;
     assert_int_equal(changes->len, 4);

@@ -119,6 +119,58 @@ static void it_is_no_longer_to_be_stopped(void **state)
     bench_free(&bench);
 }
 
+static gboolean writes(const Bench *bench, HaChangeKind kind)
+{
+    const HaEffect *write = effect(bench, HA_EFFECT_CHANGE);
+    return write && ((const HaChange *)write->changes->pdata[0])->kind == kind;
+}
+
+static void requests_wait_for_the_pin(void **state)
+{
+    for (guint drains = 0; drains <= 1; drains++) {
+        Bench bench = bench_moving();
+        fixture_node(bench.world, "node1")->standby = TRUE;
+        fixture_vm(bench.world, "vm2")->managed = FALSE;
+        give_config(&bench);
+        ask(&bench, drains ? HA_REQUEST_DRAIN : HA_REQUEST_UNDRAIN, drains ? "node2" : "node1", NULL);
+        assert_null(effect(&bench, HA_EFFECT_CHANGE));
+        give_report(&bench, "node2");
+        assert_true(writes(&bench, HA_CHANGE_PIN_SET));
+        guint64 id = effect(&bench, HA_EFFECT_CHANGE)->id;
+        fixture_vm(bench.world, "vm1")->pin = g_strdup("node2");
+        give_config(&bench);
+        give_done(&bench, id, HA_DONE_OK);
+        assert_true(writes(&bench, drains ? HA_CHANGE_WISH_SET : HA_CHANGE_STANDBY_CLEAR));
+        bench_free(&bench);
+    }
+}
+
+/* The target of a short migration may never report it. */
+static void a_standby_does_not_end_during_an_unpinned_migration(void **state)
+{
+    static const HaOp pending[] = {HA_OP_NONE, HA_OP_MIGRATE_TO, HA_OP_STOP};
+
+    for (guint i = 0; i < G_N_ELEMENTS(pending); i++) {
+        Bench bench = bench_leading();
+        HaConfigPlace *source = fixture_place(bench.world, "vm1", "node1");
+        source->pending = pending[i];
+        source->active = pending[i] != HA_OP_STOP;
+        source->left_for = source->active ? NULL : g_strdup("node2");
+        fixture_node(bench.world, "node1")->standby = TRUE;
+        give_config(&bench);
+        ask(&bench, HA_REQUEST_UNDRAIN, "node1", NULL);
+        for (guint waited_ms = 0; waited_ms < HA_STOP_PATIENCE_MS; waited_ms += 1000) {
+            assert_null(effect(&bench, HA_EFFECT_CHANGE));
+            bench.now_ms += 1000;
+            give_report(&bench, "node1");
+        }
+        assert_int_equal(writes(&bench, HA_CHANGE_STANDBY_CLEAR), pending[i] == HA_OP_NONE);
+        if (pending[i] != HA_OP_NONE)
+            assert_non_null(strstr(effect(&bench, HA_EFFECT_ANSWER)->text, "could restart it"));
+        bench_free(&bench);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -127,6 +179,8 @@ int main(void)
         cmocka_unit_test(an_older_pin_gives_way),
         cmocka_unit_test(another_that_waits_for_that_node_is_planned_anew),
         cmocka_unit_test(it_is_no_longer_to_be_stopped),
+        cmocka_unit_test(requests_wait_for_the_pin),
+        cmocka_unit_test(a_standby_does_not_end_during_an_unpinned_migration),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
