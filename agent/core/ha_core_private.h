@@ -14,7 +14,7 @@
 
 #define HA_WRITE_TIMEOUT_MS 30000u
 #define HA_TOOL_TIMEOUT_MS 60000u
-#define HA_STOP_PATIENCE_MS 15000 /* a request waits so long for a stop to be confirmed, or a migration to be pinned */
+#define HA_REQUEST_WAIT_MS 15000 /* a request waits so long for a stop to be confirmed, or a migration to be pinned */
 #define HA_REPEAT_MS 5000        /* an effect without visible result is asked for again after this */
 #define HA_STABLE_MS 5000        /* a verdict "nothing more can move" must have held so long */
 #define HA_PIN_PATIENCE_MS 60000 /* pinned, and Pacemaker does nothing at all: the move is given up */
@@ -50,7 +50,7 @@ struct HaCore {
     gint64 recalled_s;  /* when the newest event was said that the disk had and nobody else told; 0 none */
     guint64 next_effect_id;
     GPtrArray *waiting; /* HaRequest*: they wait for the term or for the write before them */
-    gint64 stop_awaited_ms; /* since when the first of them has waited for a stop or a pin; 0: it does not */
+    gint64 first_waits_ms; /* since when the first of them has waited for a stop or a pin; 0: it does not */
     /* the one write under way */
     guint64 write_id;                 /* 0 none */
     guint64 write_request;            /* the request it answers; 0 none */

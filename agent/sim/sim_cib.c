@@ -78,6 +78,8 @@ static HaConfigVm *vm_picture(const Sim *sim, const SimVm *vm)
         HaConfigPlace *copy = ha_config_place_new(sim_node_name(sim, i));
         copy->active = place->active;
         copy->pending = place->pending;
+        if (place->pending == HA_OP_MIGRATE_TO && vm->act == SIM_ACT_MIGRATE_TO)
+            copy->leaving_for = g_strdup(sim_node_name(sim, vm->act_to));
         copy->failed_migrate_to = place->failed_migrate_to;
         copy->failures = place->refused_ms > sim->now_ms ? HA_FAILURES_MAX : place->crashes;
         copy->exit_reason = g_strdup(place->reason);

@@ -126,6 +126,7 @@ static inline HaConfigVm *copy_vm(const HaConfigVm *vm)
         new->exit_reason = g_strdup(place->exit_reason);
         new->failure_key = g_strdup(place->failure_key);
         new->start_refusal = g_strdup(place->start_refusal);
+        new->leaving_for = g_strdup(place->leaving_for);
         new->left_for = g_strdup(place->left_for);
         new->failures = place->failures;
         g_ptr_array_add(copy->places, new);

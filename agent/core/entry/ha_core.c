@@ -5,6 +5,7 @@
 
 #include "agent/core/ha_core_private.h"
 
+#include "agent/core/requests/ha_request.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_guest_off.h"
@@ -182,25 +183,21 @@ static gboolean lacks_report(const HaView *view, const HaRequest *request)
     return vm && !vm->wanted_running && ha_view_where(view, vm->name).state == HA_VM_UNKNOWN;
 }
 
-/* These requests can change Pacemaker's choice of a target. An undrain also takes away the reason for a migration that
- * begins during its write, so it lets short ones end first. */
+/* An undrain also takes away the reason for a migration that begins during its write, so it lets short ones end first. */
 static gboolean awaits_pin(const HaView *view, const HaRequest *request)
 {
-    static const gboolean places[HA_REQUESTS] = {[HA_REQUEST_DRAIN] = TRUE, [HA_REQUEST_UNDRAIN] = TRUE,
-        [HA_REQUEST_MIGRATE] = TRUE, [HA_REQUEST_VM_ADD] = TRUE, [HA_REQUEST_VM_START] = TRUE, [HA_REQUEST_APPLY] = TRUE,
-        [HA_REQUEST_GROUP_SET] = TRUE, [HA_REQUEST_GROUP_VMS] = TRUE};
-    const HaConfigVm *vm = places[request->kind] ? ha_foreign_move_unpinned(view) : NULL;
+    const HaConfigVm *vm = ha_request_row(request->kind)->places_vms ? ha_foreign_move_unpinned(view) : NULL;
     return (vm && g_strcmp0(request->vm, vm->name) != 0) ||
            (request->kind == HA_REQUEST_UNDRAIN && ha_foreign_move_is_due(view));
 }
 
 static gboolean may_wait(HaCore *core)
 {
-    if (!core->stop_awaited_ms)
-        core->stop_awaited_ms = core->view->now_ms;
-    if (core->view->now_ms >= core->stop_awaited_ms + HA_STOP_PATIENCE_MS)
+    if (!core->first_waits_ms)
+        core->first_waits_ms = core->view->now_ms;
+    if (core->view->now_ms >= core->first_waits_ms + HA_REQUEST_WAIT_MS)
         return FALSE;
-    ha_wake_at(core, core->stop_awaited_ms + HA_STOP_PATIENCE_MS);
+    ha_wake_at(core, core->first_waits_ms + HA_REQUEST_WAIT_MS);
     return TRUE;
 }
 
@@ -214,7 +211,7 @@ static void do_waiting(HaCore *core, GPtrArray *effects)
         if ((first->vm && g_strcmp0(first->vm, core->tool_vm) == 0) || (early && may_wait(core)))
             return;
         HaRequest *request = g_ptr_array_steal_index(core->waiting, 0);
-        core->stop_awaited_ms = 0;
+        core->first_waits_ms = 0;
         if (stopping && request->kind != HA_REQUEST_VM_START) /* a start removes the marker of the stop itself */
             ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
                 "%s cannot be removed yet: it is off, but Pacemaker has not finished its stop; try again when "
@@ -251,7 +248,7 @@ static void take_request(HaCore *core, HaRequest *request, GPtrArray *effects)
         ha_request_free(request);
     } else {
         if (!core->waiting->len)
-            core->stop_awaited_ms = 0;
+            core->first_waits_ms = 0;
         g_ptr_array_add(core->waiting, request);
     }
 }

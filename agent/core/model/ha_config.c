@@ -39,6 +39,7 @@ void ha_config_place_free(HaConfigPlace *place)
     g_free(place->node);
     g_free(place->exit_reason);
     g_free(place->failure_key);
+    g_free(place->leaving_for);
     g_free(place->left_for);
     g_free(place->start_refusal);
     g_free(place);

@@ -114,6 +114,7 @@ typedef struct {
     char *start_refusal;        /* nullable: why its last start there failed; stands after the stop that follows, as
                                    Pacemaker's bar does */
     char *failure_key;          /* nullable: tells the newest failure there from every other */
+    char *leaving_for;          /* nullable: the target of its pending migrate_to */
     char *left_for;             /* nullable: the target of a successful migrate_to that is still on record there */
     guint32 failures;           /* fail counts: HA_FAILURES_MAX stands for a start that failed */
 } HaConfigPlace;

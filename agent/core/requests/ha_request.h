@@ -19,6 +19,7 @@ typedef struct {
     const char *needs[2];    /* required fields, by their names in hactl.proto */
     gboolean dry_run;        /* it can be planned */
     gboolean while_disarmed; /* it needs no action from Pacemaker, so a disarmed cluster accepts it */
+    gboolean places_vms;     /* it can change the target of an unpinned migration (ha_foreign_move.h) */
     /* Exactly one of these answers it. @run_vm is called only with a VM that exists. */
     void (*run)(HaCore *core, const HaRequest *request, GPtrArray *effects);
     void (*run_vm)(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects);

@@ -67,12 +67,25 @@ gboolean ha_foreign_move_is_due(const HaView *view)
     return FALSE;
 }
 
+/* Returns: nullable. The CIB names the target from the start; a short migration ends before the target reports it. */
+static const char *target_of(const HaView *view, const HaConfigVm *vm)
+{
+    const char *target = ha_view_where(view, vm->name).incoming;
+    for (guint i = 0; !target && i < vm->places->len; i++) {
+        const HaConfigPlace *place = vm->places->pdata[i];
+        const HaConfigNode *source = ha_config_find_node(view->config, place->node);
+        if (place->pending == HA_OP_MIGRATE_TO && source && source->state == HA_NODE_ONLINE)
+            target = place->leaving_for;
+    }
+    return target;
+}
+
 /* Returns: where it is on its way to; NULL: it is not, or a pin would not hold it there. */
 static const char *aim(const HaView *view, const HaConfigVm *vm)
 {
     if (!vm->managed || !vm->wanted_running || !moves_by_itself(view, vm))
         return NULL;
-    const char *to = ha_view_where(view, vm->name).incoming;
+    const char *to = target_of(view, vm);
     if (g_strcmp0(to, vm->pin) == 0)
         return NULL;
     const HaConfigNode *node = to ? ha_config_find_node(view->config, to) : NULL;

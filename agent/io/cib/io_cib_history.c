@@ -200,6 +200,8 @@ static void take_pending(IoCibHistory *history, const Record *record, Failures *
         break;
     case HA_OP_MIGRATE_TO:
         failures->migrate_to = NULL;
+        if (!place->leaving_for)
+            place->leaving_for = g_strdup(record->target);
         place->active = history->presumed = TRUE;
         break;
     case HA_OP_STOP:

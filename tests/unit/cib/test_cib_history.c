@@ -113,7 +113,7 @@ static const Case cases[] = {
         {FAILURE("monitor", 9, 7, 0, 10000, "crashed"), START(12), MONITOR(13, 0)}, .active = TRUE},
     {"monitor well again: the same monitor supersedes",
         {START(8), FAILURE("monitor", 9, 1, 2, 10000, NULL), MONITOR(10, 0)}, .active = TRUE},
-    {"leaving: migrate_to pending", {START(8), MONITOR(9, 0), PENDING("v_migrate_to_0", "migrate_to", 0)},
+    {"leaving: migrate_to pending", {START(8), MONITOR(9, 0), MIGRATE_TO(-1, 193, -1, NULL)},
         .active = TRUE, .pending = HA_OP_MIGRATE_TO, .presumed = TRUE},
     {"left: migrate_to done, source not stopped yet", {START(8), MONITOR(9, 0), MIGRATE_TO(10, 0, 0, NULL)},
         .pending = HA_OP_STOP},
@@ -133,7 +133,7 @@ static const Case cases[] = {
     {"migrate_to failed, cleaned up, probed", {PROBE(12, 0)}, .active = TRUE},
     {"migrate_to failed, and is tried again",
         {START(8), {"v_last_failure_0", "migrate_to", 10, 1, 0, 0, 0, "node1", "no route"},
-            PENDING("v_migrate_to_0", "migrate_to", 0)},
+            MIGRATE_TO(-1, 193, -1, NULL)},
         .active = TRUE, .pending = HA_OP_MIGRATE_TO, .presumed = TRUE},
     {"migrate_to failed once, a later one did not",
         {{"v_last_failure_0", "migrate_to", 10, 1, 0, 0, 0, "node1", "no route"}, MIGRATE_TO(14, 0, 0, NULL)},
@@ -182,6 +182,8 @@ static void check_case(const Case *one, const IoCibHistory *history)
         fail_msg("%s: exit reason %s", one->name, place->exit_reason);
     if (g_strcmp0(place->start_refusal, one->start_refusal) != 0)
         fail_msg("%s: start refused: %s", one->name, place->start_refusal);
+    if (g_strcmp0(place->leaving_for, one->pending == HA_OP_MIGRATE_TO ? "node2" : NULL) != 0)
+        fail_msg("%s: leaving for %s", one->name, place->leaving_for);
     if (g_strcmp0(history->arrived_from, one->arrived_from) != 0)
         fail_msg("%s: arrived from %s", one->name, history->arrived_from);
 }

@@ -78,7 +78,7 @@ static void a_removal_waits_until_every_host_reports(void **state)
             give_report(&bench, "node2");
             assert_non_null(effect(&bench, HA_EFFECT_CHANGE));
         } else {
-            bench.now_ms += HA_STOP_PATIENCE_MS;
+            bench.now_ms += HA_REQUEST_WAIT_MS;
             give_report(&bench, "node1");
             assert_null(effect(&bench, HA_EFFECT_CHANGE));
             assert_int_equal(effect(&bench, HA_EFFECT_ANSWER)->answer, HA_ANSWER_REFUSED);
@@ -104,7 +104,7 @@ static void a_removal_waits_until_pacemaker_has_stopped_the_vm(void **state)
             give_config(&bench);
             assert_non_null(effect(&bench, HA_EFFECT_CHANGE));
         } else {
-            bench.now_ms += HA_STOP_PATIENCE_MS;
+            bench.now_ms += HA_REQUEST_WAIT_MS;
             give_report(&bench, "node1");
             assert_null(effect(&bench, HA_EFFECT_CHANGE));
             assert_int_equal(effect(&bench, HA_EFFECT_ANSWER)->answer, HA_ANSWER_REFUSED);

@@ -34,6 +34,21 @@ static void it_is_pinned_to_where_it_goes(void **state)
     bench_free(&bench);
 }
 
+static void the_pin_does_not_wait_for_the_targets_report(void **state)
+{
+    Bench bench = bench_leading();
+    HaConfigPlace *source = fixture_place(bench.world, "vm1", "node1");
+    source->pending = HA_OP_MIGRATE_TO;
+    source->leaving_for = g_strdup("node2");
+    give_config(&bench);
+    const HaEffect *write = effect(&bench, HA_EFFECT_CHANGE);
+    assert_non_null(write);
+    const HaChange *pin = write->changes->pdata[0];
+    assert_int_equal(pin->kind, HA_CHANGE_PIN_SET);
+    assert_string_equal(pin->node, "node2");
+    bench_free(&bench);
+}
+
 /* A pin would not hold it there, and Pacemaker is right to move it on. */
 static void a_target_in_standby_is_not_held(void **state)
 {
@@ -145,7 +160,6 @@ static void requests_wait_for_the_pin(void **state)
     }
 }
 
-/* The target of a short migration may never report it. */
 static void a_standby_does_not_end_during_an_unpinned_migration(void **state)
 {
     static const HaOp pending[] = {HA_OP_NONE, HA_OP_MIGRATE_TO, HA_OP_STOP};
@@ -159,7 +173,7 @@ static void a_standby_does_not_end_during_an_unpinned_migration(void **state)
         fixture_node(bench.world, "node1")->standby = TRUE;
         give_config(&bench);
         ask(&bench, HA_REQUEST_UNDRAIN, "node1", NULL);
-        for (guint waited_ms = 0; waited_ms < HA_STOP_PATIENCE_MS; waited_ms += 1000) {
+        for (guint waited_ms = 0; waited_ms < HA_REQUEST_WAIT_MS; waited_ms += 1000) {
             assert_null(effect(&bench, HA_EFFECT_CHANGE));
             bench.now_ms += 1000;
             give_report(&bench, "node1");
@@ -175,6 +189,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(it_is_pinned_to_where_it_goes),
+        cmocka_unit_test(the_pin_does_not_wait_for_the_targets_report),
         cmocka_unit_test(a_target_in_standby_is_not_held),
         cmocka_unit_test(an_older_pin_gives_way),
         cmocka_unit_test(another_that_waits_for_that_node_is_planned_anew),
