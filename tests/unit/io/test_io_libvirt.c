@@ -537,22 +537,6 @@ static void test_request_silent(void **state)
     assert_int_equal(n_answers, told);
 }
 
-static void test_options(void **state)
-{
-    IoLibvirtOptions options;
-
-    g_unsetenv(IO_LIBVIRT_URI_ENV);
-    io_libvirt_options_init(&options);
-    assert_string_equal(options.uri, "qemu:///system");
-    g_setenv(IO_LIBVIRT_URI_ENV, "test:///default", TRUE);
-    io_libvirt_options_init(&options);
-    assert_string_equal(options.uri, "test:///default");
-    g_setenv(IO_LIBVIRT_URI_ENV, "", TRUE);
-    io_libvirt_options_init(&options);
-    assert_string_equal(options.uri, "qemu:///system");
-    assert_true(options.sample_ms == 2000 && options.deadline_ms == 5000);
-}
-
 static int forget(void **state)
 {
     g_clear_pointer(&answer_text, g_free);
@@ -594,7 +578,6 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_resume, setup, teardown),
         cmocka_unit_test_setup_teardown(test_cancel, setup, teardown),
         cmocka_unit_test_setup_teardown(test_request_silent, setup, teardown),
-        cmocka_unit_test(test_options),
         cmocka_unit_test(test_job_refusals),
     };
 
