@@ -190,6 +190,17 @@ assert_clean() {
     until_true 60 "nothing is blocked" nothing_blocked
 }
 
+start_op() { # VM ATTRIBUTE
+    on "$ADMIN" cibadmin --query --xpath "//primitive[@id='$1']/operations/op[@name='start']" | xmllint --xpath "string(/op/@$2)" -
+}
+
+set_start_timeout() { # TIMEOUT VM...
+    local vm
+    for vm in "${@:2}"; do
+        expect 0 on "$ADMIN" cibadmin --modify --xml-text "<op id='$(start_op "$vm" id)' timeout='$1'/>"
+    done
+}
+
 # ---- a known beginning ----
 
 # package [RELEASE]: hactl's package for the hosts. tests/run has built it, in HACTL_PACKAGES/RELEASE. HACTL_PACKAGE names any other.

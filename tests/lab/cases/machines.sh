@@ -94,15 +94,6 @@ mend() {
     until_true 900 "both hosts are in the cluster" hactl_ready
 }
 
-set_start_timeout() { # TIMEOUT VM...
-    local vm id
-    for vm in "${@:2}"; do
-        expect 0 on "$ADMIN" cibadmin --query --xpath "//primitive[@id='$vm']/operations/op[@name='start']"
-        id=$(xmllint --xpath 'string(/op/@id)' "$WORK/out")
-        expect 0 on "$ADMIN" cibadmin --modify --xml-text "<op id='$id' timeout='$1'/>"
-    done
-}
-
 add_vm() {
     if ! vm_json "any(.vms[]; .name == \"$1\" and .managed)" >/dev/null; then
         lab guest xml "$1" --disk "${DISK[$1]}" --memory $((FILL_MIB + 8)) --fill "$FILL_MIB" >"$WORK/vm.xml"
@@ -114,9 +105,11 @@ add_vm() {
 
 # Beside a running guest, compiling one VM's AppArmor profiles takes an emulated host up to 90 s.
 start_vm() {
+    local usual
+    usual=$(start_op "$1" timeout)
     set_start_timeout 300s "$1"
     expect 0 hactl vm start "$1" --timeout 10m
-    set_start_timeout 120s "$1"
+    set_start_timeout "$usual" "$1"
 }
 
 # begin VM...: only these VMs run, all on the host FROM. The other host, TO, is in service, and hactl is typed there.
@@ -301,13 +294,14 @@ part_power() {
 
 # After the cut has ended, a write that still hung on the old host would overwrite a record of the new boot.
 part_cut() {
-    local vm
+    local vm usual
     begin nfs1 aio1 lun1
+    usual=$(start_op nfs1 timeout)
     assert_queues
     set_start_timeout 300s "${VMS[@]}" # three VMs start at once
     lab cut "$FROM" storage
     await_restarts "storage cut"
-    set_start_timeout 120s "${VMS[@]}"
+    set_start_timeout "$usual" "${VMS[@]}"
     for vm in "${VMS[@]}"; do
         events_since "$FIRST_EVENT" | jq -e --arg vm "$vm" 'any(.[]; .vm == $vm and (.text | test("hang")))' >/dev/null ||
             fail "no event says that $vm hangs"

@@ -31,3 +31,15 @@ assert_births late 2
 expect 0 hactl vm stop late
 expect 0 hactl vm remove late
 say "the start failed on $first, and 'vm add' returned when the VM ran on $last"
+
+# The recipe of docs/limits.md for a longer start timeout.
+expect 0 hactl group create slow
+expect 0 hactl group add slow tiny1
+set_start_timeout 300s tiny1
+expect 0 hactl migrate tiny1
+[[ $(start_op tiny1 timeout) == 300s ]] || fail "a migration reset the start timeout"
+expect 0 hactl group set slow tier=1
+[[ $(start_op tiny1 timeout) == 120s ]] || fail "the start timeout outlasts a change to the group; correct docs/limits.md"
+expect 0 on node1 crm_resource --wait
+assert_births tiny1 0
+say "a longer start timeout restarts nothing, and lasts until the VM's group changes"
