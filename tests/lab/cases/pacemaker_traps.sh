@@ -158,11 +158,10 @@ trap_timeout() {
         naive_remove
         naive_add 8s
         until_true 60 "the naive guest runs" lab wait guest naive --timeout 2
-    else
-        on "$ADMIN" cibadmin --modify --xml-text '<op id="hactl-vm-op.migrate_to.vm1" timeout="12s"/>' --scope resources ||
-            fail "the timeout can't be set"
     fi
-    start_at "$1" node1
+    start_at "$1" node1 # first, since this may need a migration that the short timeout would abort
+    [[ $1 == naive ]] ||
+        expect 0 on "$ADMIN" cibadmin --modify --xml-text '<op id="hactl-vm-op.migrate_to.vm1" timeout="12s"/>' --scope resources
     lab shape node1 cluster 4mbit
     move "$1" node2
     failed() { on "$ADMIN" crm_mon -1rf | grep -q 'migrate_to' || [[ $(restarts "$1") != 0 ]]; }
