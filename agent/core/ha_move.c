@@ -165,6 +165,25 @@ const char *ha_move_source(const HaView *view, const HaConfigVm *vm)
     return node ? node : ha_view_where(view, vm->name).node;
 }
 
+/* The CIB names the target from the start; a short migration ends before the target reports it. */
+const char *ha_move_target(const HaView *view, const HaConfigVm *vm)
+{
+    const char *target = ha_view_where(view, vm->name).incoming;
+    for (guint i = 0; !target && i < vm->places->len; i++) {
+        const HaConfigPlace *place = vm->places->pdata[i];
+        const HaConfigNode *source = ha_config_find_node(view->config, place->node);
+        if (place->pending == HA_OP_MIGRATE_TO && source && source->state == HA_NODE_ONLINE)
+            target = place->leaving_for;
+    }
+    return target;
+}
+
+gboolean ha_move_goes_on(const HaView *view, const HaConfigVm *vm, const HaNote *begun)
+{
+    return begun && (ha_move_state(view, vm) == HA_MOVE_MOVING || ha_view_where(view, vm->name).leaving) &&
+           g_strcmp0(ha_move_target(view, vm), begun->to) == 0;
+}
+
 const char *ha_move_error(const HaView *view, const HaConfigVm *vm)
 {
     for (guint i = 0; i < vm->places->len; i++) {

@@ -25,6 +25,12 @@ gboolean ha_move_boots(const HaView *view, const HaConfigVm *vm);
 /** ha_move_source - where it moves from. Returns: borrowed, nullable. */
 const char *ha_move_source(const HaView *view, const HaConfigVm *vm);
 
+/** ha_move_target - where its running migration goes, whatever its pin says. Returns: borrowed, nullable. */
+const char *ha_move_target(const HaView *view, const HaConfigVm *vm);
+
+/** ha_move_goes_on - the migration that the event @begun (nullable) announced still runs, perhaps without its pin. */
+gboolean ha_move_goes_on(const HaView *view, const HaConfigVm *vm, const HaNote *begun);
+
 /**
  * ha_move_error - why its mover or newest migrate_to failed: Pacemaker's reason, else what the agent told the source's hactld
  * (Pacemaker 2.1 records none). Returns: borrowed; NULL when nothing failed, or nobody has said why (yet).

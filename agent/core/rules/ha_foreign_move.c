@@ -67,25 +67,12 @@ gboolean ha_foreign_move_is_due(const HaView *view)
     return FALSE;
 }
 
-/* Returns: nullable. The CIB names the target from the start; a short migration ends before the target reports it. */
-static const char *target_of(const HaView *view, const HaConfigVm *vm)
-{
-    const char *target = ha_view_where(view, vm->name).incoming;
-    for (guint i = 0; !target && i < vm->places->len; i++) {
-        const HaConfigPlace *place = vm->places->pdata[i];
-        const HaConfigNode *source = ha_config_find_node(view->config, place->node);
-        if (place->pending == HA_OP_MIGRATE_TO && source && source->state == HA_NODE_ONLINE)
-            target = place->leaving_for;
-    }
-    return target;
-}
-
 /* Returns: where it is on its way to; NULL: it is not, or a pin would not hold it there. */
 static const char *aim(const HaView *view, const HaConfigVm *vm)
 {
     if (!vm->managed || !vm->wanted_running || !moves_by_itself(view, vm))
         return NULL;
-    const char *to = target_of(view, vm);
+    const char *to = ha_move_target(view, vm);
     if (g_strcmp0(to, vm->pin) == 0)
         return NULL;
     const HaConfigNode *node = to ? ha_config_find_node(view->config, to) : NULL;
@@ -176,7 +163,8 @@ static void ha_foreign_move_reconcile(HaCore *core, GPtrArray *effects)
         g_ptr_array_add(changes, ha_pin_change(core, vm->name, to, HA_MOVE_LIVE, HA_REASON_ADMIN, BY));
         add_landed(core, vm, notes);
         spare_guest(core, effects, vm, changes, notes);
-        g_ptr_array_add(notes, found_note(view, vm, to));
+        if (vm->pin || !ha_move_goes_on(view, vm, ha_memory_begun(core->memory, vm->name)))
+            g_ptr_array_add(notes, found_note(view, vm, to));
     }
     take_others_back(core, effects, changes, notes);
     if (changes->len)

@@ -33,6 +33,8 @@ static void say_what_was_not_said(HaCore *core, const HaConfigVm *vm, GPtrArray 
         ha_speak(core, effects, found);
         return;
     }
+    if (ha_move_goes_on(core->view, vm, begun))
+        return; /* an admin has deleted the pin */
     HaNote *end = ha_move_note(core, unsaid_end(core, vm, begun), vm,
         ha_move_error(core->view, vm) ? ha_move_error(core->view, vm)
                                       : "the leader did not see how the migration ended");

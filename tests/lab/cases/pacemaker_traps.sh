@@ -142,7 +142,9 @@ trap_standby() {
 
 # An admin removes the constraint that moves the VM.
 trap_unpin() {
+    local since
     start_at "$1" node1
+    since=$(last_event)
     set_off "$1" node1 node2
     if [[ $1 == naive ]]; then
         on "$ADMIN" crm_resource --clear -r naive >/dev/null 2>&1
@@ -150,6 +152,8 @@ trap_unpin() {
         on "$ADMIN" cibadmin --delete --xpath "//rsc_location[@id='hactl-pin-vm1']"
     fi
     verdict "$1" "removal of the pin in flight"
+    [[ $1 == naive ]] || events_since "$since" | jq -e 'all(.[]; .kind != "move-failed")' >/dev/null ||
+        fail "the migration was reported as failed"
 }
 
 # The operation's timeout is reached.

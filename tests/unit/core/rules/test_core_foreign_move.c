@@ -49,6 +49,46 @@ static void the_pin_does_not_wait_for_the_targets_report(void **state)
     bench_free(&bench);
 }
 
+/* Answers the pending write, and then shows the VM with @pin. Returns: how many migrations were announced. */
+static guint show_pin(Bench *bench, const char *pin)
+{
+    const HaEffect *write = effect(bench, HA_EFFECT_CHANGE);
+    assert_non_null(write);
+    guint64 id = write->id;
+    fixture_vm(bench->world, "vm1")->pin = g_strdup(pin);
+    give_config(bench);
+    give_done(bench, id, HA_DONE_OK);
+    return notes_of(bench, HA_NOTE_MOVE_BEGUN);
+}
+
+static void a_deleted_pin_does_not_end_the_migration(void **state)
+{
+    Bench bench = bench_moving();
+    give_report(&bench, "node2");
+    assert_int_equal(show_pin(&bench, "node2"), 1);
+    g_clear_pointer(&fixture_vm(bench.world, "vm1")->pin, g_free);
+    give_config(&bench);
+    assert_int_equal(notes_of(&bench, HA_NOTE_MOVE_FAILED), 0);
+    assert_int_equal(show_pin(&bench, "node2"), 0);
+    bench_free(&bench);
+}
+
+static void a_migration_that_fails_without_its_pin_is_reported(void **state)
+{
+    Bench bench = bench_moving();
+    give_report(&bench, "node2");
+    show_pin(&bench, "node2");
+    g_clear_pointer(&fixture_vm(bench.world, "vm1")->pin, g_free);
+    fixture_place(bench.world, "vm1", "node1")->pending = HA_OP_NONE;
+    give_config(&bench);
+    assert_int_equal(notes_of(&bench, HA_NOTE_MOVE_FAILED), 0);
+    fixture_silent(bench.world, "node1", "vm1");
+    fixture_says(bench.world, "node1", "vm1", HA_VM_RUNNING, 512);
+    give_report(&bench, "node1");
+    assert_int_equal(notes_of(&bench, HA_NOTE_MOVE_FAILED), 1);
+    bench_free(&bench);
+}
+
 /* A pin would not hold it there, and Pacemaker is right to move it on. */
 static void a_target_in_standby_is_not_held(void **state)
 {
@@ -190,6 +230,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(it_is_pinned_to_where_it_goes),
         cmocka_unit_test(the_pin_does_not_wait_for_the_targets_report),
+        cmocka_unit_test(a_deleted_pin_does_not_end_the_migration),
+        cmocka_unit_test(a_migration_that_fails_without_its_pin_is_reported),
         cmocka_unit_test(a_target_in_standby_is_not_held),
         cmocka_unit_test(an_older_pin_gives_way),
         cmocka_unit_test(another_that_waits_for_that_node_is_planned_anew),
