@@ -110,10 +110,18 @@ host_power_off_locked() {
     rm -f "$LAB_DIR/run/$1.pid"
 }
 
+# Until host/init has become systemd, its mount namespace still has this machine's own root.
+has_own_root() { grep -qs '^systemd' "/proc/$1/comm"; } # PID
+has_booted_or_ended() { has_own_root "$1" || [[ ! -e /proc/$1/ns/net ]]; }
+
 host_enter() { # replaces this process
     local host=$1 pid
     shift
     pid=$(host_init_pid "$host") || die "$host is off"
+    if ! has_own_root "$pid"; then
+        wait_until 60 has_booted_or_ended "$pid" || die "$host does not boot: see $LAB_DIR/log/$host"
+        has_own_root "$pid" || die "$host is off"
+    fi
     host_join "$host"
     # A shell waits for the command. nsenter would stop itself when the command is stopped, as systemd does to every process
     # during a shutdown, and nothing would continue it.
