@@ -5,6 +5,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/plan/ha_promises.h"
 #include "agent/core/model/ha_load.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site.h"
@@ -17,6 +18,7 @@ typedef struct {
     HaCluster *cluster;
     GHashTable *sets;  /* what decides where a VM may run, as text -> set + 1 */
     GHashTable *apart; /* group -> number + 1 */
+    GHashTable *awaited; /* awaited_key: a VM of that anti-affinity group is about to run on that node */
     HaClusterLoad load;
     HaForecastCommon common;
     const HaLimits *limits;
@@ -138,6 +140,33 @@ static gboolean keeps_site(const HaConfig *config, const HaGroup *group, const c
     return !ha_group_apart_by_site(group) && (ha_rules_prefers(config, group, there) || !ha_rules_prefers(config, group, here));
 }
 
+static char *awaited_key(const HaGroup *group, const char *node)
+{
+    return g_strdup_printf("%s\t%s", group->name, node);
+}
+
+/* The problem has a migrating VM on its source, and a crashed or starting one nowhere. */
+static void find_awaited(Builder *builder)
+{
+    const HaView *view = builder->cluster->view;
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        const HaGroup *group = ha_config_group_of(view->config, vm);
+        if (!group || group->affinity != HA_AFFINITY_APART)
+            continue;
+        HaWhere where = ha_view_where(view, vm->name);
+        const char *node = ha_promises_expected_on(view, vm, where);
+        if (node && g_strcmp0(node, where.node) != 0)
+            g_hash_table_add(builder->awaited, awaited_key(group, node));
+    }
+}
+
+static gboolean is_awaited(const Builder *builder, const HaGroup *group, const char *node)
+{
+    g_autofree char *key = group ? awaited_key(group, node) : NULL;
+    return key && g_hash_table_contains(builder->awaited, key);
+}
+
 /* @confined: only the hosts of its site. */
 static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *needs, gboolean confined)
 {
@@ -165,7 +194,7 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
         const char *name = ha_cluster_node(builder->cluster, node);
         if (ha_rules_wants(group, name) && /* a soft wish for certain nodes is kept too: no plan of ours breaks it */
             (confined ? ha_site_same(view->config, here, name) : keeps_site(view->config, group, here, name)) &&
-            ha_place_allows(view, vm->name, name))
+            !is_awaited(builder, group, name) && ha_place_allows(view, vm->name, name))
             ha_problem_allow(builder->cluster->problem, set, node);
     }
     g_hash_table_insert(builder->sets, g_strdup(key->str), GUINT_TO_POINTER(set + 1));
@@ -256,6 +285,7 @@ HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterL
         .bandwidth = g_new0(guint64, view->config->nodes->len + 1),
         .policies = g_hash_table_new_full(NULL, NULL, NULL, (GDestroyNotify)ha_policy_free),
         .sets = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+        .awaited = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
         .apart = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)};
     const HaConfig *config = view->config;
     cluster->view = view;
@@ -266,6 +296,7 @@ HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterL
         learn_common(&builder);
     for (guint32 node = 0; node < config->nodes->len; node++)
         builder.bandwidth[node] = ha_plan_bandwidth(view, limits, ha_cluster_node(cluster, node));
+    find_awaited(&builder);
     for (guint i = 0; i < config->vms->len; i++)
         add_vm(&builder, config->vms->pdata[i]);
     cluster->problem->n_vms = cluster->vms->len;
@@ -276,6 +307,7 @@ HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterL
         fill_node(&builder, node, own_mib);
     g_hash_table_unref(builder.sets);
     g_hash_table_unref(builder.apart);
+    g_hash_table_unref(builder.awaited);
     g_hash_table_unref(builder.policies);
     g_free(builder.bandwidth);
     return cluster;

@@ -32,6 +32,7 @@ typedef struct {
  * ha_cluster_new - the problem as it is: nobody is to leave, what can't be moved live now is fixed, and so is what a
  * hard rule keeps together. VMs that nobody knows the place of are left out; domains outside hactl, and VMs under way,
  * count as fixed memory and load. A VM costs its memory, times the passes that it is foretold to take (ha_plan_passes).
+ * No VM may go to a node on which another of its anti-affinity group is about to arrive or to start.
  * @limits: not kept.
  */
 HaCluster *ha_cluster_new(const HaView *view, const HaLimits *limits, HaClusterLoad load);

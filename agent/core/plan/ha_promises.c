@@ -167,9 +167,8 @@ static const char *in_history(const HaConfigVm *vm)
     return node;
 }
 
-/* Where it runs, or will. The last report of a host that has been fenced is older than what Pacemaker has done since.
- */
-static const char *expected_on(const HaView *view, const HaConfigVm *vm, HaWhere where)
+/* The last report of a host that has been fenced is older than what Pacemaker has done since. */
+const char *ha_promises_expected_on(const HaView *view, const HaConfigVm *vm, HaWhere where)
 {
     const HaConfigNode *host = where.node ? ha_config_find_node(view->config, where.node) : NULL;
     const char *node = ha_config_vm_to(vm) ? ha_config_vm_to(vm) : where.incoming;
@@ -194,10 +193,10 @@ void ha_promises_obey(HaPromises *promises, const HaView *view)
             continue;
         HaWhere where = ha_view_where(view, vm->name);
         if (ha_seats_matter(needs))
-            ha_seats_put(promises->seats, vm->name, needs, expected_on(view, vm, where));
+            ha_seats_put(promises->seats, vm->name, needs, ha_promises_expected_on(view, vm, where));
         if (!has_rules)
             continue;
-        ha_rules_put(promises->rules, vm->name, vm->group, expected_on(view, vm, where));
+        ha_rules_put(promises->rules, vm->name, vm->group, ha_promises_expected_on(view, vm, where));
         if (!vm->pin && where.incoming && where.node)
             ha_rules_leaving(promises->rules, vm->name, vm->group, where.node); /* Pacemaker moves it, by itself */
         else if (vm->mark.id && g_strcmp0(where.node, vm->mark.from) == 0)

@@ -25,6 +25,9 @@ void ha_promises_count(HaPromises *promises, const char *node, guint64 mem_mib);
 /** ha_promises_busy - for the ranking alone, VMs that come to @node (or leave it, below 0) take so much CPU
  * (ha_load_counted). */
 void ha_promises_busy(HaPromises *promises, const char *node, gint64 load_permille);
+/** ha_promises_expected_on - where @vm runs or is about to: the target of its migration, or the host on which Pacemaker
+ * restarts it. Returns: borrowed, nullable. */
+const char *ha_promises_expected_on(const HaView *view, const HaConfigVm *vm, HaWhere where);
 /** ha_promises_obey - from now on the rules of @view's groups count, with the VMs where they are (or are pinned to).
  * @view: borrowed, must outlive @promises. */
 void ha_promises_obey(HaPromises *promises, const HaView *view);

@@ -136,6 +136,47 @@ static void nobody_makes_room_whose_group_is_never_balanced(void **state)
     ha_view_free(view);
 }
 
+typedef enum { CRASHED, STARTING, ARRIVING, N_ABSENCES } Absence;
+
+/* No report has "peer" on node3, the only host to which "other" could go, but it is about to run there. */
+static HaView *crowded_with_peer(Absence absence, HaAffinity affinity)
+{
+    HaView *view = fixture_new(4);
+    fixture_node(view, "node2")->mem_mib = 8192;
+    fixture_node(view, "node3")->mem_mib = 4096;
+    fixture_node(view, "node4")->mem_mib = 256;
+    fixture_add(view, "big", "node1", 6144);
+    fixture_add(view, "other", "node2", 3072);
+    fixture_add(view, "peer", absence == ARRIVING ? "node4" : NULL, 256);
+    HaGroup *group = ha_group_new("pair");
+    group->affinity = affinity;
+    group->affinity_strength = HA_RULE_HARD;
+    g_ptr_array_add(view->config->groups, group);
+    fixture_vm(view, "other")->group = g_strdup("pair");
+    fixture_vm(view, "peer")->group = g_strdup("pair");
+    fixture_vm(view, "peer")->wanted_running = TRUE;
+    fixture_vm(view, "peer")->pin = absence == ARRIVING ? g_strdup("node3") : NULL;
+    fixture_place(view, "peer", "node3")->active = absence == CRASHED;
+    fixture_place(view, "peer", "node3")->pending = absence == STARTING ? HA_OP_START : HA_OP_NONE;
+    return view;
+}
+
+static void making_room_keeps_anti_affinity_with_a_vm_that_is_about_to_run(void **state)
+{
+    for (Absence absence = CRASHED; absence < N_ABSENCES; absence++) {
+        HaView *unruled = crowded_with_peer(absence, HA_AFFINITY_NONE);
+        g_autoptr(HaPlan) free_plan = ha_plan_drain(unruled, &limits, "node1", NULL, NULL);
+        assert_string_equal(move_of(free_plan, "other")->to, "node3");
+        ha_view_free(unruled);
+
+        HaView *view = crowded_with_peer(absence, HA_AFFINITY_APART);
+        g_autoptr(HaPlan) plan = ha_plan_drain(view, &limits, "node1", NULL, NULL);
+        assert_int_equal(plan->moves->len, 1);
+        assert_int_equal(move_of(plan, "big")->block, HA_BLOCK_NO_TARGET);
+        ha_view_free(view);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -145,6 +186,7 @@ int main(void)
         cmocka_unit_test(a_target_keeps_the_loss_of_any_host_survivable),
         cmocka_unit_test(what_cannot_be_kept_is_not_asked_for),
         cmocka_unit_test(nobody_makes_room_whose_group_is_never_balanced),
+        cmocka_unit_test(making_room_keeps_anti_affinity_with_a_vm_that_is_about_to_run),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
