@@ -132,6 +132,13 @@ gboolean ha_evacuate_has_work(const HaCore *core, const HaConfigNode *node)
     return FALSE;
 }
 
+/* Do its VMs fit elsewhere once VMs of other hosts have been migrated? */
+static gboolean makes_room(const HaCore *core, const HaConfigNode *node)
+{
+    g_autoptr(HaPlan) plan = ha_core_plan_drain(core, node->node, NULL);
+    return plan->moves->len && ((const HaPlanMove *)plan->moves->pdata[0])->reason == HA_REASON_BALANCE;
+}
+
 /* ---- who has to wait ---- */
 
 /* How many hosts warned, unknown to any admin, within minutes of this one? Where a room gets hot, the second host is
@@ -160,6 +167,22 @@ static HaHold hold_of(const HaCore *core, const GArray *failing, const Failing *
         return HA_HOLD_TURN;
     --*turns;
     return HA_HOLD_NONE;
+}
+
+static void hand_out_turns(const HaCore *core, const GArray *failing)
+{
+    guint turns = ha_evacuate_at_once(core->view->config);
+    for (guint i = 0; i < failing->len; i++) {
+        const Failing *one = &g_array_index(failing, Failing, i);
+        if (ha_node_wish(one->node)->hardware)
+            one->node->imposed.hold = hold_of(core, failing, one, &turns);
+    }
+    for (guint i = 0; turns == 0 && i < failing->len; i++) { /* making room takes no turn, but needs a free one */
+        HaConfigNode *node = g_array_index(failing, Failing, i).node;
+        if (ha_node_wish(node)->hardware && node->imposed.hold == HA_HOLD_NONE && node->state == HA_NODE_ONLINE &&
+            !ha_evacuate_has_work(core, node) && makes_room(core, node))
+            node->imposed.hold = HA_HOLD_TURN;
+    }
 }
 
 gboolean ha_evacuate_holds_back(const HaView *view, const HaConfigVm *vm)
@@ -238,7 +261,7 @@ static void watch_wish(HaCore *core, const HaConfigNode *node, Hardware *mark, G
 {
     HaHold hold = ha_node_wish(node)->hold;
     gboolean news = ha_node_wish(node)->hardware && (!mark->failing || mark->hold != hold);
-    if (news && effects && ha_evacuate_has_work(core, node)) {
+    if (news && effects && (ha_evacuate_has_work(core, node) || makes_room(core, node))) {
         if (hold == HA_HOLD_NONE)
             say(core, effects, HA_NOTE_EVACUATION_BEGUN, node->node,
                 node->imposed.site
@@ -336,7 +359,6 @@ static void ha_evacuate_watch(HaCore *core, GPtrArray *effects)
     if (!config)
         return;
     gint64 decay_s = ha_evacuate_decay_s(config);
-    guint turns = ha_evacuate_at_once(config);
     g_autoptr(GPtrArray) gradings = ha_gradings_read(config);
     g_autoptr(GArray) failing = g_array_new(FALSE, FALSE, sizeof(Failing));
     for (guint i = 0; i < config->nodes->len; i++)
@@ -345,11 +367,7 @@ static void ha_evacuate_watch(HaCore *core, GPtrArray *effects)
     for (guint i = 0; i < sites->len; i++)
         leave_site(core, sites->pdata[i], failing);
     g_array_sort(failing, by_since);
-    for (guint i = 0; i < failing->len; i++) {
-        Failing *one = &g_array_index(failing, Failing, i);
-        if (ha_node_wish(one->node)->hardware)
-            one->node->imposed.hold = hold_of(core, failing, one, &turns);
-    }
+    hand_out_turns(core, failing);
     for (guint i = 0; i < config->nodes->len; i++) {
         HaConfigNode *node = config->nodes->pdata[i];
         Hardware *mark = ha_recall_of(core->recall, &HARDWARE, node->node);

@@ -312,6 +312,63 @@ static void one_host_after_the_other(void **state)
     bench_free(&bench);
 }
 
+/* "big" on node1 fits nowhere until "other" has gone from node2 to node3. */
+static Bench bench_crowded(void)
+{
+    Bench bench = bench_fenced();
+    fixture_report(bench.world, "node2")->mem_total_bytes = 8ULL << 30;
+    fixture_report(bench.world, "node3")->mem_total_bytes = 5ULL << 30;
+    for (guint i = 1; i <= 2; i++) {
+        g_autofree char *name = g_strdup_printf("vm%u", i);
+        fixture_place(bench.world, name, "node1")->active = FALSE;
+        fixture_silent(bench.world, "node1", name);
+        fixture_vm(bench.world, name)->wanted_running = FALSE;
+    }
+    fixture_add(bench.world, "big", "node1", 6144);
+    fixture_add(bench.world, "other", "node2", 3072);
+    tell_needs(&bench);
+    later(&bench, 1000);
+    return bench;
+}
+
+static void an_evacuation_that_makes_room_first_is_announced(void **state)
+{
+    (void)state;
+    Bench bench = bench_crowded();
+    warn(&bench, "node1", HA_GRADE_FAILING);
+    give_config(&bench);
+    g_autoptr(GPtrArray) names = movers(&bench);
+    assert_int_equal(names->len, 1);
+    assert_string_equal(names->pdata[0], "other");
+    assert_int_equal(notes_of(&bench, HA_NOTE_EVACUATION_BEGUN), 1);
+    bench_free(&bench);
+}
+
+static void making_room_waits_for_its_turn(void **state)
+{
+    (void)state;
+    Bench bench = bench_crowded();
+    HaView *more = fixture_new(4);
+    g_ptr_array_add(bench.world->config->nodes, copy_node(fixture_node(more, "node4")));
+    ha_view_free(more);
+    HaReport *report = ha_report_new("node4", 4);
+    report->libvirt = HA_LIBVIRT_OK;
+    report->cores = 8;
+    report->mem_total_bytes = 1ULL << 30;
+    ha_view_put_report(bench.world, report);
+    fixture_add(bench.world, "small", "node4", 256);
+    give_members(&bench, 4, TRUE);
+    tell_needs(&bench);
+    give_report(&bench, "node4");
+    warn(&bench, "node4", HA_GRADE_FAILING)->since_s -= 2 * HA_EVACUATE_COMMON_S;
+    warn(&bench, "node1", HA_GRADE_FAILING);
+    give_config(&bench);
+    assert_int_equal(ha_node_wish(seen(&bench, "node4"))->hold, HA_HOLD_NONE);
+    assert_int_equal(ha_node_wish(seen(&bench, "node1"))->hold, HA_HOLD_TURN);
+    assert_int_equal(notes_of(&bench, HA_NOTE_EVACUATION_HELD), 1);
+    bench_free(&bench);
+}
+
 static void without_fencing_nothing_is_moved(void **state)
 {
     (void)state;
@@ -447,6 +504,8 @@ int main(void)
         cmocka_unit_test(clocks_that_differ_hide_no_common_cause),
         cmocka_unit_test(an_alert_names_the_clock_that_it_is_by),
         cmocka_unit_test(one_host_after_the_other),
+        cmocka_unit_test(an_evacuation_that_makes_room_first_is_announced),
+        cmocka_unit_test(making_room_waits_for_its_turn),
         cmocka_unit_test(without_fencing_nothing_is_moved),
         cmocka_unit_test(an_admins_drain_outranks_it),
         cmocka_unit_test(its_end_is_said_once),
