@@ -78,8 +78,7 @@ static guint64 memory_taken(const Sim *sim, guint node)
 
 gboolean sim_host_refuses_room(const Sim *sim, guint node, guint vm)
 {
-    return sim->uncounted && !sim_host_has(sim, node, vm) &&
-           memory_taken(sim, node) + sim->vms[vm].mem_mib > sim->nodes[node].mem_mib;
+    return !sim_host_has(sim, node, vm) && memory_taken(sim, node) + sim->vms[vm].mem_mib > sim->nodes[node].mem_mib;
 }
 
 gboolean sim_host_start(Sim *sim, guint node, guint vm)

@@ -31,7 +31,8 @@ void sim_host_off(Sim *sim, guint node, guint vm, gint64 left_ms);
  * needed in any other case is a broken promise already. Returns: FALSE when it was refused.
  */
 gboolean sim_host_start(Sim *sim, guint node, guint vm);
-/** sim_host_refuses_room - has @node too little memory left to start @vm, and does that count there alone? */
+/** sim_host_refuses_room - has @node too little memory left to start @vm? The resource agent checks that under every
+ * placement-strategy. */
 gboolean sim_host_refuses_room(const Sim *sim, guint node, guint vm);
 /** sim_host_stop - the agent's stop: this host's domain only. */
 void sim_host_stop(Sim *sim, guint node, guint vm);

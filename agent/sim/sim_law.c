@@ -122,10 +122,10 @@ static void check_balance(Sim *sim, guint leader, const GPtrArray *changes, cons
     gboolean room = config && makes_room_at_once(core, changes, vm);
     for (guint i = 0; config && i < config->nodes->len; i++) {
         const HaConfigNode *node = config->nodes->pdata[i];
-        if (leaves(core, node)) {
+        if (leaves(core, node))
             drained = node;
+        if (leaves(core, node) || (ha_node_wish(node)->hardware && ha_node_wish(node)->hold == HA_HOLD_NONE))
             room |= makes_room(core, node->node, ha_node_wish(node), vm);
-        }
         if (ha_node_wish(node)->kind == HA_WISH_RETURN)
             drained = node;
         if (node->state == HA_NODE_UNCLEAN)
