@@ -254,6 +254,8 @@ static GPtrArray *moved_already(const Builder *builder, const char *node, HaProm
         HaWhere where = ha_view_where(builder->view, vm->name);
         if (!where.node || strcmp(where.node, node) == 0)
             continue;
+        if (g_strcmp0(ha_promises_expected_on(builder->view, vm, where), where.node) != 0)
+            continue; /* it is on its way to a third node, and the rules have it there */
         HaPlanMove *move = ha_plan_move_new(vm->name, node);
         move->to = g_strdup(where.node);
         move->mem_mib = ha_view_vm_mem_mib(builder->view, vm->name);

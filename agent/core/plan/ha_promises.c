@@ -154,11 +154,12 @@ static const char *group_of(const HaView *view, const char *vm)
     return known ? known->group : NULL;
 }
 
-/* Where Pacemaker starts it, or still has it; one that stopped a moment ago is started there too. */
+/* Where Pacemaker starts it, or still has it; one that stopped a moment ago is started there too. A VM that is told to
+ * stop during its start boots all the same. */
 static const char *in_history(const HaConfigVm *vm)
 {
     const char *node = NULL;
-    for (guint i = 0; vm->wanted_running && i < vm->places->len; i++) {
+    for (guint i = 0; (vm->wanted_running || vm->managed) && i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
         if (place->pending == HA_OP_START)
             return place->node;

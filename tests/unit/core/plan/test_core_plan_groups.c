@@ -77,6 +77,41 @@ static void hard_apart_reckons_with_who_comes(void **state)
     }
 }
 
+/* web1 was told to stop while Pacemaker started it on node2. It boots before it shuts down. */
+static void hard_apart_counts_a_start_that_a_stop_follows(void **state)
+{
+    for (guint starting = 0; starting < 2; starting++) {
+        HaView *view = view_apart();
+        fixture_silent(view, "node1", "web1");
+        fixture_vm(view, "web1")->wanted_running = FALSE;
+        fixture_place(view, "web1", "node1")->active = FALSE;
+        fixture_place(view, "web1", "node2")->active = !starting;
+        fixture_place(view, "web1", "node2")->pending = starting ? HA_OP_START : HA_OP_NONE;
+        fixture_node(view, "node4")->state = HA_NODE_OFFLINE;
+        g_autoptr(HaPlan) plan = drain(view);
+        assert_string_equal(move_of(plan, "web2")->to, "node3");
+        assert_int_equal(move_of(plan, "web3")->block, HA_BLOCK_NO_TARGET);
+        ha_view_free(view);
+    }
+}
+
+/* This drain has moved web1 to node2, and it is now being migrated on to node3. */
+static void hard_apart_follows_a_drained_vm_to_its_next_host(void **state)
+{
+    HaView *view = view_apart();
+    fixture_silent(view, "node1", "web1");
+    fixture_says(view, "node2", "web1", HA_VM_RUNNING, 512);
+    fixture_place(view, "web1", "node1")->active = FALSE;
+    fixture_place(view, "web1", "node2")->active = TRUE;
+    fixture_vm(view, "web1")->home = g_strdup("node1");
+    fixture_vm(view, "web1")->pin = g_strdup("node3");
+    fixture_node(view, "node2")->standby = TRUE;
+    g_autoptr(HaPlan) plan = drain(view);
+    assert_string_equal(move_of(plan, "web2")->to, "node4");
+    assert_int_equal(move_of(plan, "web3")->block, HA_BLOCK_NO_TARGET);
+    ha_view_free(view);
+}
+
 /* node2 was fenced a moment ago: its last report still has web1, which Pacemaker has started on node3 since. */
 static void hard_apart_outlives_a_fenced_hosts_report(void **state)
 {
@@ -289,6 +324,8 @@ int main(void)
         cmocka_unit_test(hard_apart_spreads),
         cmocka_unit_test(hard_apart_blocks_what_is_too_much),
         cmocka_unit_test(hard_apart_reckons_with_who_comes),
+        cmocka_unit_test(hard_apart_counts_a_start_that_a_stop_follows),
+        cmocka_unit_test(hard_apart_follows_a_drained_vm_to_its_next_host),
         cmocka_unit_test(hard_apart_outlives_a_fenced_hosts_report),
         cmocka_unit_test(hard_apart_counts_who_is_under_way_at_both_ends),
         cmocka_unit_test(hard_only_on_limits),
