@@ -58,28 +58,18 @@ static gint64 due_ms(const Sim *sim, const SimVm *vm)
     return due;
 }
 
-static void on_check(Sim *sim, SimEvent *event);
-
 static gboolean nothing_may_start(Sim *sim)
 {
     return sim_disarm_holds(sim) || !sim_group_quorum(sim);
 }
 
-static void await_starts(Sim *sim, SimEvent *event G_GNUC_UNUSED)
+/* The event's number is the time from which VMs have been able to start for LATE_MS. */
+static void on_check(Sim *sim, SimEvent *event)
 {
-    if (nothing_may_start(sim))
-        sim_at(sim, CHECK_MS, await_starts);
-    else
-        sim_at(sim, LATE_MS, on_check);
-}
-
-static void on_check(Sim *sim, SimEvent *event G_GNUC_UNUSED)
-{
-    if (nothing_may_start(sim)) { /* the time counts from the end of that */
-        sim_at(sim, CHECK_MS, await_starts);
+    gint64 from_ms = nothing_may_start(sim) ? sim->now_ms + CHECK_MS + LATE_MS : (gint64)event->number;
+    sim_at(sim, CHECK_MS, on_check)->number = (guint64)from_ms;
+    if (sim->now_ms < from_ms)
         return;
-    }
-    sim_at(sim, CHECK_MS, on_check);
     for (guint i = 0; i < sim->n_vms; i++) {
         const SimVm *vm = &sim->vms[i];
         if (!vm->wanted_running || sim_host_where(sim, i) != SIM_NOBODY || sim->now_ms < due_ms(sim, vm) + LATE_MS)
@@ -95,9 +85,10 @@ void sim_lock_plan(Sim *sim, gint64 faults_end_ms)
 {
     GRand *rand = g_rand_new_with_seed((guint32)sim->seed * 2654435761u + 37);
     gint64 lease_ms = g_rand_int_range(rand, 0, 5) == 0 ? g_rand_int_range(rand, 10000, 420000) : 0;
+    gint64 from_ms = faults_end_ms + HEALED_MS;
     for (guint i = 0; lease_ms && i < sim->n_vms; i++)
         sim->vms[i].lease_ms = g_rand_int_range(rand, 0, 4) ? lease_ms : 0;
     if (lease_ms)
-        sim_at(sim, faults_end_ms + HEALED_MS - sim->now_ms, on_check);
+        sim_at(sim, from_ms - LATE_MS - sim->now_ms, on_check)->number = (guint64)from_ms;
     g_rand_free(rand);
 }
