@@ -61,6 +61,12 @@ static gboolean is_automatic(const SimVm *vm)
     return automatic && vm->act == SIM_ACT_MIGRATE_TO && vm->act_to == vm->pin;
 }
 
+/* The limits hold within the quorate partition. The mover of a source outside it aborts its job at its next look. */
+static gboolean is_cut_off(const Sim *sim, const SimVm *vm)
+{
+    return vm->mark && !sim_group_quorate(sim, vm->job_from);
+}
+
 /* The moves at one node, or in the cluster. A group that is hard together moves as one, whatever its size: where one of
  * its VMs goes the others follow, by Pacemaker's own doing. */
 typedef struct {
@@ -91,7 +97,7 @@ static void check_limits(Sim *sim)
           per_cluster = sim->moves_per_cluster ? sim->moves_per_cluster : 4;
     for (guint i = 0; i < sim->n_vms; i++) {
         const SimVm *vm = &sim->vms[i];
-        if (!is_automatic(vm))
+        if (!is_automatic(vm) || is_cut_off(sim, vm))
             continue;
         count(&total, vm);
         count(&at[vm->mark ? vm->job_from : vm->act_from], vm);
