@@ -94,6 +94,24 @@ static gboolean suits(const HaCore *core, const HaWave *wave, const HaPlanMove *
     return ha_place_check(core->view, move->vm, move->to, promises, NULL, NULL) == HA_BLOCK_NONE;
 }
 
+/* How many VMs leave when @move begins: its VM, or all of its hard-together group on that node. */
+static guint moves_with(const HaCore *core, const HaPlanMove *move)
+{
+    const HaGroup *group = ha_plan_bound(core->view, move->vm);
+    guint n = 0;
+    for (guint i = 0; group && i < core->view->config->vms->len; i++) {
+        const HaConfigVm *vm = core->view->config->vms->pdata[i];
+        n += ha_plan_bound(core->view, vm->name) == group && ha_view_is_on(core->view, vm, move->from);
+    }
+    return MAX(n, 1);
+}
+
+/* A group that is larger than the limit goes alone. */
+static gboolean fits(guint busy, guint n, guint limit)
+{
+    return busy == 0 || busy + n <= limit;
+}
+
 /* Where Pacemaker has a migration-limit it keeps to it at both ends by itself, and so does the queue. */
 static gboolean has_room(const HaCore *core, const HaWave *wave, const HaPlanMove *move)
 {
@@ -109,8 +127,12 @@ static gboolean has_room(const HaCore *core, const HaWave *wave, const HaPlanMov
     if (move->mode == HA_MOVE_LIVE && core->queued) /* Pacemaker does not count the movers */
         return FALSE;
     const HaConfigNode *from = ha_config_find_node(core->view->config, move->from);
+    guint n = moves_with(core, move);
+    if (!fits(wave->moves, n, wave->moves_max))
+        return FALSE;
     return core->view->config->moves_per_node ||
-           (busy_at(core, wave, move->from) < ha_core_moves_from(core, from) && busy_at(core, wave, move->to) < limit);
+           (fits(busy_at(core, wave, move->from), n, ha_core_moves_from(core, from)) &&
+               fits(busy_at(core, wave, move->to), n, limit));
 }
 
 /* Those that are hard together leave in one wave; failing hardware may not last that long. */
