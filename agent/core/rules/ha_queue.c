@@ -20,14 +20,17 @@ static gboolean is_online(const HaView *view, const char *name)
     return node && node->state == HA_NODE_ONLINE;
 }
 
-/* A guest in post-copy has arrived, and still needs the link. */
+/* A guest in post-copy has arrived, and still needs the link. So does a job whose mover has crashed. */
 static gboolean needs_slot(const HaView *view, const HaConfigVm *vm)
 {
     HaMoveState state = ha_move_state(view, vm);
 
     if (state == HA_MOVE_NONE || vm->pin_mode != HA_MOVE_LIVE || !is_online(view, ha_move_source(view, vm)))
         return FALSE;
-    return state == HA_MOVE_PINNED || state == HA_MOVE_MOVING || ha_mover_phase(view, vm, NULL) == HA_MARK_COPYING;
+    if (state == HA_MOVE_PINNED || state == HA_MOVE_MOVING)
+        return TRUE;
+    HaMarkPhase phase = ha_mover_phase(view, vm, NULL);
+    return phase == HA_MARK_COPYING || (phase == HA_MARK_FAILED && ha_view_where(view, vm->name).leaving);
 }
 
 static gboolean has_slot(const HaCore *core, const HaConfigVm *vm)
