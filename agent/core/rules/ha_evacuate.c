@@ -86,7 +86,7 @@ static gint64 warned_ms(HaCore *core, const Failing *failing)
         gint64 since_s = failing->since_s - (last ? ha_clock_skew_s(view, writer) : 0);
         /* A time in the future means that the clock was further ahead than is known here. */
         mark->warned_ms = view->now_ms - MAX(view->now_s - since_s, 0) * 1000;
-        mark->warned_since_s = last ? failing->since_s : 0;
+        mark->warned_since_s = last && ha_clock_skew_is_known(view, writer) ? failing->since_s : 0;
     }
     return mark->warned_ms;
 }
