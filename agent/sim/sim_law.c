@@ -59,7 +59,8 @@ static void check_kin(Sim *sim, const SimVm *vm, const SimVm *other, guint to)
         g_strcmp0(sim->nodes[at].site, sim->nodes[to].site) == 0)
         sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s, in the site of %s of %s, which is hard apart by site", vm->name,
             sim_node_name(sim, to), other->name, policy->name);
-    if (is_hard(policy, HA_AFFINITY_TOGETHER) && at != to)
+    gboolean follows = other->job && other->job_to == to; /* an admin's migration with virsh */
+    if (is_hard(policy, HA_AFFINITY_TOGETHER) && at != to && !follows)
         sim_fail(sim, SIM_RULE_BROKEN, "%s is moved to %s without %s of %s, which is hard together", vm->name,
             sim_node_name(sim, to), other->name, policy->name);
 }
