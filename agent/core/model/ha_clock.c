@@ -79,14 +79,6 @@ gint64 ha_clock_skew_s(const HaView *view, const char *node)
     return last && !ha_clock_off_s(view, node) ? last->skew_s : 0;
 }
 
-gboolean ha_clock_skew_is_known(const HaView *view, const char *node)
-{
-    gboolean counted = FALSE;
-    for (guint i = 0; i < view->members->len; i++)
-        counted |= g_strcmp0(((const HaMember *)view->members->pdata[i])->node, node) == 0;
-    return ha_view_last_report(view, node) && (counted || !ha_clock_off_s(view, node));
-}
-
 gint64 ha_clock_end_ms(const HaView *view, gint64 since_s, gint64 until_s)
 {
     gint64 lasts_ms = (until_s - since_s) * 1000, gone_ms = view->now_unix_ms - since_s * 1000;

@@ -32,10 +32,6 @@ gint64 ha_clock_ahead_s(const HaView *view, const char *node);
  */
 gint64 ha_clock_skew_s(const HaView *view, const char *node);
 
-/** ha_clock_skew_is_known - FALSE without a report of @node, and while a host that joins is not yet counted among the
- * clocks: the others would outvote it. */
-gboolean ha_clock_skew_is_known(const HaView *view, const char *node);
-
 /**
  * ha_clock_end_ms - when something ends that was to last from @since_s to @until_s, by whoever wrote that. To be asked
  * once, when it is first seen: no clock that jumps later changes the answer.

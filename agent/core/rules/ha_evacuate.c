@@ -86,7 +86,7 @@ static gint64 warned_ms(HaCore *core, const Failing *failing)
         gint64 since_s = failing->since_s - (last ? ha_clock_skew_s(view, writer) : 0);
         /* A time in the future means that the clock was further ahead than is known here. */
         mark->warned_ms = view->now_ms - MAX(view->now_s - since_s, 0) * 1000;
-        mark->warned_since_s = last && ha_clock_skew_is_known(view, writer) ? failing->since_s : 0;
+        mark->warned_since_s = last ? failing->since_s : 0;
     }
     return mark->warned_ms;
 }
@@ -141,6 +141,13 @@ static gboolean makes_room(const HaCore *core, const HaConfigNode *node)
 
 /* ---- who has to wait ---- */
 
+/* While daemons restart, the skew of the clock that dated an alert can be misjudged: the recorded times count too. */
+static gboolean warned_together(const Failing *one, const Failing *other)
+{
+    return ABS(other->warned_ms - one->warned_ms) <= HA_EVACUATE_COMMON_S * 1000 ||
+           ABS(other->since_s - one->since_s) <= HA_EVACUATE_COMMON_S;
+}
+
 /* How many hosts warned, unknown to any admin, within minutes of this one? Where a room gets hot, the second host is
  * not failing yet when the first one is: it counts for that one. */
 static guint companions(const GArray *failing, const Failing *one)
@@ -149,7 +156,7 @@ static guint companions(const GArray *failing, const Failing *one)
     for (guint i = 0; i < failing->len; i++) {
         const Failing *other = &g_array_index(failing, Failing, i);
         gboolean is_alike = other->is_now || one->failing_s > one->since_s;
-        n += is_alike && !other->acked && ABS(other->warned_ms - one->warned_ms) <= HA_EVACUATE_COMMON_S * 1000;
+        n += is_alike && !other->acked && warned_together(one, other);
     }
     return n;
 }
