@@ -295,6 +295,22 @@ static void an_alert_names_the_clock_that_it_is_by(void **state)
     bench_free(&bench);
 }
 
+/* node2 dated its alert correctly, but its latest report makes its clock seem far ahead. */
+static void a_misjudged_skew_hides_no_common_cause(void **state)
+{
+    (void)state;
+    Bench bench = bench_fenced();
+    later(&bench, 3600000);
+    fixture_report(bench.world, "node2")->time_s = bench.now_ms / 1000 + 2 * HA_EVACUATE_COMMON_S;
+    give_report(&bench, "node2");
+    warn(&bench, "node1", HA_GRADE_FAILING)->clock = g_strdup("node2");
+    warn(&bench, "node3", HA_GRADE_FAILING)->clock = g_strdup("node1");
+    give_config(&bench);
+    assert_int_equal(ha_node_wish(seen(&bench, "node1"))->hold, HA_HOLD_COMMON);
+    assert_int_equal(ha_node_wish(seen(&bench, "node3"))->hold, HA_HOLD_COMMON);
+    bench_free(&bench);
+}
+
 static void one_host_after_the_other(void **state)
 {
     (void)state;
@@ -503,6 +519,7 @@ int main(void)
         cmocka_unit_test(a_room_that_gets_hot_is_a_common_cause),
         cmocka_unit_test(clocks_that_differ_hide_no_common_cause),
         cmocka_unit_test(an_alert_names_the_clock_that_it_is_by),
+        cmocka_unit_test(a_misjudged_skew_hides_no_common_cause),
         cmocka_unit_test(one_host_after_the_other),
         cmocka_unit_test(an_evacuation_that_makes_room_first_is_announced),
         cmocka_unit_test(making_room_waits_for_its_turn),

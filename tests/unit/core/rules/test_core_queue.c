@@ -76,6 +76,21 @@ static void the_next_move_begins_when_one_has_left(void **state)
     bench_free(&bench);
 }
 
+static void the_job_of_a_crashed_mover_keeps_its_slot(void **state)
+{
+    Bench bench = bench_leading();
+    HaView *view = bench.core->view;
+    const HaConfigVm *first = mark(view, "c", "1 node1 node2");
+    mark(view, "b", "2 node1 node3");
+    const HaConfigVm *third = mark(view, "a", "3 node1 node2");
+    report_phase(view, first, 1, "failed the mover has crashed");
+    fixture_says(view, "node1", "c", HA_VM_MIGRATING, 512);
+    assert_int_equal(turn(&bench, third), HA_QUEUE_WAIT);
+    fixture_says(view, "node1", "c", HA_VM_RUNNING, 512);
+    assert_int_equal(turn(&bench, third), HA_QUEUE_BEGIN);
+    bench_free(&bench);
+}
+
 static void a_queued_move_is_checked_again(void **state)
 {
     Bench bench = bench_leading();
@@ -139,6 +154,7 @@ int main(void)
         cmocka_unit_test(a_damaged_mark_is_none),
         cmocka_unit_test(only_a_cluster_of_new_hosts_uses_marks),
         cmocka_unit_test(the_next_move_begins_when_one_has_left),
+        cmocka_unit_test(the_job_of_a_crashed_mover_keeps_its_slot),
         cmocka_unit_test(a_queued_move_is_checked_again),
         cmocka_unit_test(the_state_follows_the_mover),
         cmocka_unit_test(slots_follow_the_cores_and_the_link),

@@ -452,6 +452,36 @@ static void two_drains_heed_each_other(void **state)
     bench_free(&bench);
 }
 
+/* Without movers, Pacemaker migrates the whole group at once, which here is more than the target's limit. */
+static void a_large_affinity_group_leaves_in_a_wave_of_its_own(void **state)
+{
+    static const char *const members[] = {"web1", "web2", "web3"};
+    Bench bench = bench_leading();
+    HaGroup *web = ha_group_new("web");
+    web->affinity = HA_AFFINITY_TOGETHER;
+    web->affinity_strength = HA_RULE_HARD;
+    ha_sorted_put(bench.world->config->groups, web);
+    for (gsize i = 0; i < G_N_ELEMENTS(members); i++)
+        fixture_add(bench.world, members[i], "node1", 512)->group = g_strdup("web");
+    tell_needs(&bench);
+    fixture_vm(bench.world, "vm2")->managed = FALSE;
+    fixture_node(bench.world, "node3")->standby = TRUE;
+    fixture_node(bench.world, "node1")->wish = (HaWish){.kind = HA_WISH_DRAIN, .since_s = 1, .hardware = TRUE};
+    give_report(&bench, "node1");
+    give_config(&bench);
+    const HaEffect *write = effect(&bench, HA_EFFECT_CHANGE);
+    guint pinned = 0;
+    for (guint i = 0; i < write->changes->len; i++) {
+        const HaChange *change = write->changes->pdata[i];
+        if (change->kind != HA_CHANGE_PIN_SET)
+            continue;
+        assert_string_equal(change->vm, "vm1");
+        pinned++;
+    }
+    assert_int_equal(pinned, 1);
+    bench_free(&bench);
+}
+
 /* One of its group was recovered where it landed, and they are hard apart: the pin keeps nobody where he belongs. */
 static void a_pin_yields_to_a_hard_rule(void **state)
 {
@@ -505,6 +535,7 @@ int main(void)
         cmocka_unit_test(a_pin_yields_to_a_hard_rule),
         cmocka_unit_test(a_drain_keeps_the_targets_it_chose),
         cmocka_unit_test(two_drains_heed_each_other),
+        cmocka_unit_test(a_large_affinity_group_leaves_in_a_wave_of_its_own),
         cmocka_unit_test(marks_go_with_what_they_mark),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
