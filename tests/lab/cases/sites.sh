@@ -8,7 +8,7 @@ cleanup() {
     drop_groups
     hactl node set node1 node2 node3 --site= >/dev/null
 }
-guest_of() { lab guest xml "$1" --kind tiny; }
+guest_of() { lab guest xml "$1" --kind tiny --off 1; }
 sites() { hactl node list --json | jq -r '[.nodes[] | .site // "-"] | join(" ")'; }
 shown() { sed 's/^/      /' "$WORK/out" "$WORK/err"; }
 put_on() { # VM HOST
