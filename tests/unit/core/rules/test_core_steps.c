@@ -453,7 +453,7 @@ static void two_drains_heed_each_other(void **state)
 }
 
 /* Without movers, Pacemaker migrates the whole group at once, which here is more than the target's limit. */
-static void a_large_affinity_group_leaves_in_a_wave_of_its_own(void **state)
+static void a_large_affinity_group_joins_no_wave_past_the_limit(void **state)
 {
     static const char *const members[] = {"web1", "web2", "web3"};
     Bench bench = bench_leading();
@@ -535,7 +535,7 @@ int main(void)
         cmocka_unit_test(a_pin_yields_to_a_hard_rule),
         cmocka_unit_test(a_drain_keeps_the_targets_it_chose),
         cmocka_unit_test(two_drains_heed_each_other),
-        cmocka_unit_test(a_large_affinity_group_leaves_in_a_wave_of_its_own),
+        cmocka_unit_test(a_large_affinity_group_joins_no_wave_past_the_limit),
         cmocka_unit_test(marks_go_with_what_they_mark),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
