@@ -81,9 +81,14 @@ lab_kept_by() { # JOB: nothing, unless it hands its lab on
     esac
 }
 
+# Each commit draws new rounds, but a job keeps a seed that has failed until it passes at the first try.
+seed_of() { # JOB
+    if [[ ${NOTE[$1]-} =~ \(SEED=([0-9]+)\)$ ]]; then echo "${BASH_REMATCH[1]}"; else echo $((16#${COMMIT:0:4})); fi
+}
+
 start() { # SLOT JOB
-    local slot=$1 job=$2 name=${2%/*} release=${CODENAME[${2#*/}]} keeps log other
-    keeps=$(lab_kept_by "$job")
+    local slot=$1 job=$2 name=${2%/*} release=${CODENAME[${2#*/}]} keeps log other seed
+    keeps=$(lab_kept_by "$job") seed=$(seed_of "$job")
     [[ $keeps && ${SLOT_KEEPS[$slot]-} == "$keeps" ]] || slot_clear "$slot"
     if needs_machine "$job"; then for other in $(seq 2 "$LABS"); do slot_clear "$other"; done; fi
     log=$(log_of "$job")
@@ -92,7 +97,7 @@ start() { # SLOT JOB
     (
         cd "$(tree_of "${job#*/}")" || exit
         export HACTL_LAB_PREFIX=run$slot HACTL_LAB_RELEASE=$release HACTL_PACKAGES=$WORK HACTL_VERDICTS=$log.verdicts
-        export CHUNK=${name##*.} SEED=$((16#${COMMIT:0:4}))
+        export CHUNK=${name##*.} SEED=$seed
         [[ $name == package ]] || HACTL_PACKAGE=$(echo "$WORK/$release"/hactl_*.deb)
         export HACTL_PACKAGE
         # Labs that share the cores get longer timeouts, and guests that tick less often.
@@ -136,7 +141,9 @@ finish() { # SLOT STATUS
         result=passed note=''
     fi
     note=${note//$TOP\//}
-    record_put "$job" "$result" $((SECONDS - SLOT_BEGUN[$1])) "$(tr -c '[:print:]' ' ' <<<"${note:0:160}" | sed 's/ *$//')"
+    note=$(tr -c '[:print:]' ' ' <<<"${note:0:160}" | sed 's/ *$//')
+    [[ $result != failed || ${COMMAND[$job]} != *SEED* ]] || note+=" (SEED=$(seed_of "$job"))"
+    record_put "$job" "$result" $((SECONDS - SLOT_BEGUN[$1])) "$note"
     unset "UNFINISHED[$job]"
     tell "$(record_line "$job")"
     [[ $result == failed ]] || return 0

@@ -6,7 +6,7 @@
 export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-check}l
 source "$(dirname "$0")/upgrade_lib.sh"
 
-RELEASED=${1:-2a5494c}
+RELEASED=${1:-24ab258c}
 HOSTS=2
 VMS=(vm1 vm2 vm3)
 DISK=/srv/shared/quorum
