@@ -140,7 +140,7 @@ q35_vm() {
     expect 0 hactl migrate modern
     before=$(placement modern)
     expect 0 hactl vm restart modern --force
-    ! diff <(echo "$before") <(placement modern) | grep '^<' || fail "addresses have changed"
+    [[ -z $(comm -23 <(sort <<<"$before") <(placement modern | sort)) ]] || fail "addresses have changed: $before, then $(placement modern)"
     [[ $(placement modern | grep -c macaddress) == 2 ]] || fail "the interface is missing after the restart"
     remove_vm modern
     say "a q35 VM used its one spare port, and got the next device at its next start"

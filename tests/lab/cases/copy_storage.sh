@@ -25,7 +25,7 @@ move() { hactl migrate ci --copy-storage "$@"; }
 left() { runs && [[ $(vm_node ci) != "$1" ]]; }
 copying() { on "$1" virsh domjobinfo ci | grep -q '^File processed: *[1-9]'; }
 other() { other_than "$(vm_node ci)"; }
-libvirt_answers() { ! hactl status | grep -q "cannot connect to libvirt"; }
+libvirt_answers() { ! hactl status | grep >/dev/null "cannot connect to libvirt"; }
 begin_slowly() { # sets FROM and TO
     until_true 60 "libvirt answers on every host" libvirt_answers
     FROM=$(vm_node ci)

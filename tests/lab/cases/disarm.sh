@@ -71,7 +71,7 @@ FIRST_EVENT=$(last_event)
 expect 0 hactl disarm --for 60s
 for host in $(hosts); do lab service "$host" kill hactld; done
 cut_all
-managed() { ! on "$1" crm_mon -1 | grep -q 'Resource management is DISABLED'; }
+managed() { ! on "$1" crm_mon -1 | grep >/dev/null 'Resource management is DISABLED'; }
 for host in $(hosts); do until_true 120 "$host's Pacemaker has ended it" managed "$host"; done
 for host in $(hosts); do lab service "$host" start hactld; done
 lab heal

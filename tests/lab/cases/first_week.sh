@@ -26,7 +26,7 @@ same_everywhere() { # HOST...: each runs a cluster of just these, in corosync an
     HOSTS=$# hactl_ready
 }
 no_word_of() { # HOST: nothing of it is left
-    ! hactl fence list | grep >/dev/null "$1" && ! on node1 cibadmin --query | grep >/dev/null "uname=\"$1\"" && ! hactl check | grep >/dev/null "$1"
+    ! hactl fence list | grep >/dev/null "$1" && ! on node1 cibadmin --query | grep >/dev/null "uname=\"$1\"" && check_lacks "$1"
 }
 state_of() { hactl node list --json | jq -r --arg n "$1" '.nodes[] | select(.name == $n) | .state'; }
 is_off() { [[ $(state_of "$1") == offline ]]; }

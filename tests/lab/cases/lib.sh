@@ -106,6 +106,12 @@ expect() {
 }
 expect_err() { grep -qi -- "$1" "$WORK/err" || fail "the error does not say '$1': $(<"$WORK/err")"; }
 expect_out() { grep -qi -- "$1" "$WORK/out" || fail "the output does not say '$1': $(<"$WORK/out")"; }
+# check_lacks TEXT: `hactl check` has run to its end, whatever else it found.
+check_lacks() {
+    local report
+    report=$(hactl check) || (($? == 11 || $? == 12)) || return
+    [[ $report != *"$1"* ]]
+}
 check_samples() { "$CASES/../../check-samples" "$1" "${2:-$WORK/out}" || fail "the manual's sample output is outdated"; } # CASE [FILE]
 
 # capture_while TEXT COMMAND...: SEEN is how many packets had TEXT while COMMAND ran; it must succeed.
@@ -239,6 +245,8 @@ await_rejoined() { until_true 240 "every host is back in the cluster" rejoined; 
 
 # Linux guests take most of a lab's CPU time, so there are only two. A case may have others.
 guest_of() { if [[ $1 == vm[3-6] ]]; then lab guest xml "$1" --kind light; else lab guest xml "$1"; fi; }
+# A filter for a definition. The hosts share this machine's vm.unprivileged_userfaultfd, which a QEMU that runs as root does not need.
+with_postcopy() { sed "s|</domain>|<seclabel type='static' model='dac' relabel='no'><label>+0:+0</label></seclabel>&|"; }
 add_vms() {
     local vm
     for vm in "${VMS[@]}"; do
@@ -255,6 +263,19 @@ snapshots_of() { hactl snapshot list "$1" --json | jq -r ".snapshots[] | select(
 forget_snapshots() { # VM. An earlier release has no such command.
     local name
     for name in $(snapshots_of "$1" 2>/dev/null); do until_true 60 "$name is forgotten" hactl snapshot delete "$1" "$name" --keep-files; done
+}
+
+# Cases use the same names for different guests, such as a vm2 with and without records.
+drop_other_guests() {
+    local stamp=${WHOLE%/*}/guests-by vm
+    if [[ -e $stamp && $(<"$stamp") != "$(declare -f guest_of add_vms)" ]]; then
+        for vm in $(hactl vm list --json | jq -r '.vms[] | select(.managed) | .name'); do
+            expect 0 hactl vm stop "$vm" --force
+            forget_snapshots "$vm"
+            expect 0 hactl vm remove "$vm"
+        done
+    fi
+    declare -f guest_of add_vms >"$stamp"
 }
 
 # What another case had besides.
@@ -294,7 +315,7 @@ stray_remove() {
 restore() {
     local host
     stray_remove naive
-    until_true 60 "Pacemaker has stopped what is not configured" eval '! on node1 crm_mon -1r | grep -q ORPHANED'
+    until_true 60 "Pacemaker has stopped what is not configured" eval '! on node1 crm_mon -1r | grep ORPHANED'
     for host in $(hosts); do on "$host" virsh -q destroy naive >/dev/null 2>&1 || true; done # a second copy, that nobody manages
     {
         on node1 crm_attribute -n stonith-enabled -v true
@@ -334,6 +355,7 @@ begin() {
     lab wait cluster --timeout 120
     drop_groups
     drop_vms
+    [[ $again ]] || drop_other_guests
     [[ $again ]] || drop_pools
     add_vms
     until_true 180 "all VMs run" all_run

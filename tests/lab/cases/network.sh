@@ -45,7 +45,7 @@ say "cards outside their bridge are named, and both remedies help"
 
 for host in $(hosts); do on "$host" sh -c 'printf "\n[migration]\nnetwork=10.73.0.0/24\n" >>/etc/hactl/hactl.conf'; done
 for host in $(hosts); do until_true 60 "$host knows the other's address there" on "$host" grep -q ' 10\.73\.0\.' /run/hactl/routes; done
-until_true 60 "no host lacks an address there" eval '! hactl check | grep -q migration-network'
+until_true 60 "no host lacks an address there" check_lacks migration-network
 expect 0 hactl migrate vm1
 hactl migrate history vm1 --json | jq -e '.moves[-1].transfer.path | startswith("10.73.0.")' >/dev/null ||
     fail "vm1 did not take the network of hactl.conf: $(hactl migrate history vm1 --json | jq -c '.moves[-1].transfer')"

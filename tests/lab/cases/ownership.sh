@@ -10,7 +10,7 @@ live_xml() { on "$(vm_node own)" virsh dumpxml own; }
 labelled() { live_xml | grep "<seclabel model='dac' relabel='no'"; }
 image() { on "$(vm_node own)" virsh -q domblklist own | awk '$1 == "vda" { print $2 }'; }
 owned() { [[ $(qemu stat -c %U "$1") == libvirt-qemu ]]; }
-no_copies() { hactl storage list --json | jq -e '.copies == []' && ! qemu find /srv/squash /srv/vms -name '.*.hactl-copy' 2>/dev/null | grep .; }
+no_copies() { hactl storage list --json | jq -e '.copies == []' && [[ -z $(qemu find /srv/squash /srv/vms -name '.*.hactl-copy' 2>/dev/null) ]]; }
 move_to() {
     expect 0 hactl storage move own --to "$1" --remove-source
     until_true 60 "the copy is cleared up" no_copies

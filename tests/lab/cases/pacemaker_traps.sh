@@ -32,7 +32,7 @@ naive_add() { # TIMEOUT of migrate_to
  </primitive></resources></configuration>
 EOF
 }
-nowhere() { ! where "$1" | grep -q .; }
+nowhere() { [[ -z $(where "$1") ]]; }
 naive_remove() {
     stray_remove naive
     until_true 90 "the naive guest is gone" nowhere naive

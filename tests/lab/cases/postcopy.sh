@@ -6,11 +6,7 @@ export HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-postc}
 source "$(dirname "$0")/mover_lib.sh"
 
 VMS=(big)
-# The hosts share this machine's vm.unprivileged_userfaultfd. A QEMU that runs as root does not need it.
-guest_of() {
-    lab guest xml big --kind tiny --fill 64 --off 1 |
-        sed "s|</domain>|<seclabel type='static' model='dac' relabel='no'><label>+0:+0</label></seclabel>&|"
-}
+guest_of() { lab guest xml big --kind tiny --fill 64 --off 1 | with_postcopy; }
 cleanup() { lab down; }
 
 # The first pass would outlast the policy's deadline, so hactl switches to post-copy.

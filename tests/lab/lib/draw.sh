@@ -27,7 +27,7 @@ act() { # act WHAT COMMAND...: done at once, noted with its time
     shift
     printf '   %5.1f s  %s\n' "$(bc -l <<<"($(now_ms) - $started_ms) / 1000")" "$what" | tee -a "$acts"
     "$@" >"$WORK/said" 2>&1 || status=$?
-    # shellcheck disable=SC2034 # data.sh reads it
+    # shellcheck disable=SC2034 # faults.sh and data.sh read it
     ACT_STATUS=$status
     ((status != 0)) || return 0
     printf '            (ended with %s: %s)\n' "$status" "$(sed '/^$/d' "$WORK/said" | tail -n 1 | cut -c1-240)" | tee -a "$acts"

@@ -4,23 +4,32 @@
 
 # ---- what is asked ----
 
+# ask WHAT COMMAND...: nothing is broken yet, so it must succeed.
+ask() {
+    act "$@"
+    ((ACT_STATUS == 0)) || fail "$1, which is refused before any fault: $(<"$WORK/said")"
+}
+
 work() {
     local what host vm
     pick what drain return migrate balance edit policy nothing
     pick host "${ALL_HOSTS[@]}"
     pick vm "${VMS[@]}"
     case $what in
-        drain) act "an admin drains $host" hactl drain "$host" --wait=no ;;
+        drain) ask "an admin drains $host" hactl drain "$host" --wait=no ;;
         return)
-            act "an admin drains $host" hactl drain "$host" --wait=no
+            ask "an admin drains $host" hactl drain "$host" --wait=no
             wait_drawn 100
-            act "and puts it back with its VMs" hactl undrain "$host" --return --wait=no
+            ask "and puts it back with its VMs" hactl undrain "$host" --return --wait=no
             ;;
-        migrate) act "an admin migrates $vm to $host" hactl migrate "$vm" --to "$host" --wait=no ;;
-        balance) act "an admin balances the cluster" hactl balance ;;
-        edit) act "an admin gives $vm another processor" hactl vm set "$vm" --vcpu 2 ;;
-        policy) act "an admin changes a group" hactl group set default "restarts=$((DRAWN + 1))" ;;
-        nothing) act "nobody asks for anything" true ;;
+        migrate)
+            [[ $(vm_node "$vm") != "$host" ]] || host=$(other_than "$host")
+            ask "an admin migrates $vm to $host" hactl migrate "$vm" --to "$host" --wait=no
+            ;;
+        balance) ask "an admin balances the cluster" hactl balance ;;
+        edit) ask "an admin gives $vm another processor" hactl vm set "$vm" --vcpu 2 ;;
+        policy) ask "an admin changes a group" hactl group set default "restarts=$((DRAWN + 1))" ;;
+        nothing) ask "nobody asks for anything" true ;;
     esac
 }
 

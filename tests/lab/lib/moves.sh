@@ -10,7 +10,7 @@ add_vms() {
     if vm_json 'any(.vms[]; .name == "ci" and .managed)' >/dev/null; then return; fi
     lab guest xml ci --disk local >"$WORK/ci"
     lab guest xml web --disk shared | sed "s|$SHARED/web.img|$SHARED/a/web.img|" >"$WORK/web"
-    lab guest xml busy --dirty 40 >"$WORK/busy"
+    lab guest xml busy --dirty 40 | with_postcopy >"$WORK/busy"
     for host in $(hosts); do on "$host" rm -f "$IMAGE"; done
     on "$ADMIN" sh -ec "cd $SHARED; rm -rf a b; mkdir a b; head -c 64M /dev/urandom >data; cp data a/web.img; cp data $IMAGE"
     for vm in "${VMS[@]}"; do
@@ -37,17 +37,16 @@ move_web() {
     act "$FROM copies the disk of web to $to" true
     wait_drawn 60
 }
-has_postcopy() { [[ $(</proc/sys/vm/unprivileged_userfaultfd) == 1 ]]; } # the hosts share this machine's kernel
 move_busy() {
     lab shape "$TO" cluster 50mbit
     asked migrate busy --to "$TO" --policy never-throttle
     act "busy moves from $FROM to $TO" true
     # shellcheck disable=SC2016
-    if has_postcopy && on "$FROM" timeout $((90 * $(slowness))) \
-        sh -c 'while state=$(virsh domstate busy --reason); do case $state in *post-copy*) exit ;; esac; sleep 0.1; done; false'; then
-        act "and is in post-copy" true
-        POSTCOPY_MS=$(lab ticks now)
-    fi
+    on "$FROM" timeout $((90 * $(slowness))) \
+        sh -c 'while state=$(virsh domstate busy --reason); do case $state in *post-copy*) exit ;; esac; sleep 0.1; done; false' ||
+        fail "the migration of busy has not reached post-copy"
+    act "and is in post-copy" true
+    POSTCOPY_MS=$(lab ticks now)
     wait_drawn 20
 }
 
