@@ -136,13 +136,13 @@ static gboolean leaves_site(const Sim *sim, guint node, guint to)
     return n > 1 && g_strcmp0(sim->nodes[to].site, site) != 0;
 }
 
-static gboolean is_for_hardware(const HaChange *change)
+static gboolean is_for_hardware(const HaChange *change, HaReason reason)
 {
     HaConfigVm parsed = {0};
     if (change->kind != HA_CHANGE_PIN_SET)
         return FALSE;
     ha_move_note_parse(change->value, &parsed);
-    gboolean is = parsed.pin_reason == HA_REASON_DRAIN && g_strcmp0(parsed.pin_by, HA_EVACUATE_BY) == 0;
+    gboolean is = parsed.pin_reason == reason && g_strcmp0(parsed.pin_by, HA_EVACUATE_BY) == 0;
     g_free(parsed.pin_by);
     return is;
 }
@@ -159,10 +159,11 @@ static guint leaves_from(const Sim *sim, const SimVm *vm)
 void sim_alert_pins(Sim *sim, guint writer, const GPtrArray *changes)
 {
     gint64 now_s = sim_clock_unix_s(sim, writer);
-    guint from = 0, most = MAX(sim->n_nodes / 4, 1);
+    guint from = 0, n = 0, most = MAX(sim->n_nodes / 4, 1);
     for (guint i = 0; i < changes->len; i++) {
         const HaChange *change = changes->pdata[i];
-        if (!is_for_hardware(change))
+        n += is_for_hardware(change, HA_REASON_BALANCE); /* a host makes room with one migration at a time */
+        if (!is_for_hardware(change, HA_REASON_DRAIN))
             continue;
         const SimVm *vm = &sim->vms[sim_find_vm(sim, change->vm)];
         guint node = leaves_from(sim, vm);
@@ -181,7 +182,6 @@ void sim_alert_pins(Sim *sim, guint writer, const GPtrArray *changes)
             sim_fail(sim, SIM_OVER_LIMIT, "%s leaves %s for its hardware, and several hosts warned at once", vm->name,
                 host->name);
     }
-    guint n = 0;
     for (; from; from &= from - 1)
         n++;
     if (n > most)

@@ -22,6 +22,7 @@ typedef struct {
     gint64 warned_ms;      /* the same on the view's clock, which nobody sets */
     gboolean failing;      /* its VMs are to leave */
     HaHold hold;           /* why they stay, as last spoken of */
+    gboolean making_room;  /* it has a turn, to migrate VMs of other hosts first */
 } Hardware;
 static const HaRecallKind HARDWARE = {HA_RECALL_NODES, sizeof(Hardware), NULL};
 
@@ -139,6 +140,16 @@ static gboolean makes_room(const HaCore *core, const HaConfigNode *node)
     return plan->moves->len && ((const HaPlanMove *)plan->moves->pdata[0])->reason == HA_REASON_BALANCE;
 }
 
+static gboolean room_is_being_made(const HaConfig *config)
+{
+    for (guint i = 0; i < config->vms->len; i++) {
+        const HaConfigVm *vm = config->vms->pdata[i];
+        if (vm->pin && vm->pin_reason == HA_REASON_BALANCE && g_strcmp0(vm->pin_by, HA_EVACUATE_BY) == 0)
+            return TRUE;
+    }
+    return FALSE;
+}
+
 /* ---- who has to wait ---- */
 
 /* While daemons restart, the skew of the clock that dated an alert can be misjudged: the recorded times count too. */
@@ -161,34 +172,53 @@ static guint companions(const GArray *failing, const Failing *one)
     return n;
 }
 
-static HaHold hold_of(const HaCore *core, const GArray *failing, const Failing *one, guint *turns)
+static HaHold take_turn(guint *turns)
 {
-    const HaView *view = core->view;
-    if (!one->acked && !one->node->imposed.site && companions(failing, one) > ha_evacuate_at_once(view->config))
-        return HA_HOLD_COMMON;
-    if (!ha_fence_permits(view->config, NULL))
-        return HA_HOLD_FENCING;
-    if (one->node->state != HA_NODE_ONLINE || !ha_evacuate_has_work(core, one->node))
-        return HA_HOLD_NONE; /* it takes no turn */
     if (*turns == 0)
         return HA_HOLD_TURN;
     --*turns;
     return HA_HOLD_NONE;
 }
 
-static void hand_out_turns(const HaCore *core, const GArray *failing)
+static HaHold hold_of(const HaCore *core, const GArray *failing, const Failing *one)
+{
+    const HaView *view = core->view;
+    if (!one->acked && !one->node->imposed.site && companions(failing, one) > ha_evacuate_at_once(view->config))
+        return HA_HOLD_COMMON;
+    return ha_fence_permits(view->config, NULL) ? HA_HOLD_NONE : HA_HOLD_FENCING;
+}
+
+/* A host keeps its turn while room is being made for it. Hosts that have yet to make room come last, since that may
+ * fail for good. */
+static void hand_out_turns(HaCore *core, const GArray *failing)
 {
     guint turns = ha_evacuate_at_once(core->view->config);
+    g_autoptr(GPtrArray) stuck = g_ptr_array_new();
+    g_autoptr(GPtrArray) working = g_ptr_array_new();
     for (guint i = 0; i < failing->len; i++) {
         const Failing *one = &g_array_index(failing, Failing, i);
-        if (ha_node_wish(one->node)->hardware)
-            one->node->imposed.hold = hold_of(core, failing, one, &turns);
+        HaConfigNode *node = one->node;
+        Hardware *mark = ha_recall_of(core->recall, &HARDWARE, node->node);
+        if (!ha_node_wish(node)->hardware)
+            continue;
+        node->imposed.hold = hold_of(core, failing, one);
+        mark->making_room = mark->making_room && room_is_being_made(core->view->config);
+        if (node->imposed.hold != HA_HOLD_NONE || node->state != HA_NODE_ONLINE)
+            continue;
+        if (mark->making_room)
+            node->imposed.hold = take_turn(&turns);
+        else
+            g_ptr_array_add(ha_evacuate_has_work(core, node) ? working : stuck, node);
     }
-    for (guint i = 0; turns == 0 && i < failing->len; i++) { /* making room takes no turn, but needs a free one */
-        HaConfigNode *node = g_array_index(failing, Failing, i).node;
-        if (ha_node_wish(node)->hardware && node->imposed.hold == HA_HOLD_NONE && node->state == HA_NODE_ONLINE &&
-            !ha_evacuate_has_work(core, node) && makes_room(core, node))
-            node->imposed.hold = HA_HOLD_TURN;
+    for (guint i = 0; i < working->len; i++)
+        ((HaConfigNode *)working->pdata[i])->imposed.hold = take_turn(&turns);
+    for (guint i = 0; i < stuck->len; i++) {
+        HaConfigNode *node = stuck->pdata[i];
+        Hardware *mark = ha_recall_of(core->recall, &HARDWARE, node->node);
+        if (!makes_room(core, node))
+            continue;
+        node->imposed.hold = take_turn(&turns);
+        mark->making_room = node->imposed.hold == HA_HOLD_NONE;
     }
 }
 

@@ -360,9 +360,9 @@ static void an_evacuation_that_makes_room_first_is_announced(void **state)
     bench_free(&bench);
 }
 
-static void making_room_waits_for_its_turn(void **state)
+/* The same with a node4, which has only "fourth". */
+static Bench bench_crowded_four(guint64 node4_mib, guint64 fourth_mib)
 {
-    (void)state;
     Bench bench = bench_crowded();
     HaView *more = fixture_new(4);
     g_ptr_array_add(bench.world->config->nodes, copy_node(fixture_node(more, "node4")));
@@ -370,12 +370,50 @@ static void making_room_waits_for_its_turn(void **state)
     HaReport *report = ha_report_new("node4", 4);
     report->libvirt = HA_LIBVIRT_OK;
     report->cores = 8;
-    report->mem_total_bytes = 1ULL << 30;
+    report->mem_total_bytes = node4_mib << 20;
     ha_view_put_report(bench.world, report);
-    fixture_add(bench.world, "small", "node4", 256);
+    fixture_add(bench.world, "fourth", "node4", fourth_mib);
     give_members(&bench, 4, TRUE);
     tell_needs(&bench);
     give_report(&bench, "node4");
+    return bench;
+}
+
+static void two_hosts_do_not_make_room_at_once(void **state)
+{
+    (void)state;
+    Bench bench = bench_crowded_four(8192, 6144);
+    warn(&bench, "node1", HA_GRADE_FAILING)->since_s -= 2 * HA_EVACUATE_COMMON_S;
+    warn(&bench, "node4", HA_GRADE_FAILING);
+    give_config(&bench);
+    assert_int_equal(ha_node_wish(seen(&bench, "node1"))->hold, HA_HOLD_NONE);
+    assert_int_equal(ha_node_wish(seen(&bench, "node4"))->hold, HA_HOLD_TURN);
+    assert_int_equal(notes_of(&bench, HA_NOTE_EVACUATION_BEGUN), 1);
+    bench_free(&bench);
+}
+
+static void a_host_keeps_its_turn_while_room_is_made(void **state)
+{
+    (void)state;
+    Bench bench = bench_crowded_four(1024, 256);
+    warn(&bench, "node1", HA_GRADE_FAILING);
+    give_config(&bench);
+    HaConfigVm *other = fixture_vm(bench.world, "other");
+    other->pin = g_strdup("node3");
+    other->pin_reason = HA_REASON_BALANCE;
+    other->pin_by = g_strdup(HA_EVACUATE_BY);
+    give_config(&bench);
+    warn(&bench, "node4", HA_GRADE_FAILING)->since_s -= 2 * HA_EVACUATE_COMMON_S;
+    give_config(&bench);
+    assert_int_equal(ha_node_wish(seen(&bench, "node1"))->hold, HA_HOLD_NONE);
+    assert_int_equal(ha_node_wish(seen(&bench, "node4"))->hold, HA_HOLD_TURN);
+    bench_free(&bench);
+}
+
+static void making_room_waits_for_its_turn(void **state)
+{
+    (void)state;
+    Bench bench = bench_crowded_four(1024, 256);
     warn(&bench, "node4", HA_GRADE_FAILING)->since_s -= 2 * HA_EVACUATE_COMMON_S;
     warn(&bench, "node1", HA_GRADE_FAILING);
     give_config(&bench);
@@ -523,6 +561,8 @@ int main(void)
         cmocka_unit_test(one_host_after_the_other),
         cmocka_unit_test(an_evacuation_that_makes_room_first_is_announced),
         cmocka_unit_test(making_room_waits_for_its_turn),
+        cmocka_unit_test(two_hosts_do_not_make_room_at_once),
+        cmocka_unit_test(a_host_keeps_its_turn_while_room_is_made),
         cmocka_unit_test(without_fencing_nothing_is_moved),
         cmocka_unit_test(an_admins_drain_outranks_it),
         cmocka_unit_test(its_end_is_said_once),
