@@ -8,7 +8,7 @@ find_program(CLANG_TIDY clang-tidy)
 add_custom_target(check COMMAND ${CMAKE_CTEST_COMMAND} --output-on-failure --label-exclude "long|tools|style" USES_TERMINAL)
 add_custom_target(lab COMMAND ${PROJECT_SOURCE_DIR}/tests/run lab USES_TERMINAL)
 if(TARGET hactl-sim)
-    add_custom_target(sim COMMAND hactl-sim search --seeds 2000 USES_TERMINAL)
+    add_custom_target(sim COMMAND hactl-sim search --uncounted --seeds 2000 USES_TERMINAL)
 endif()
 add_custom_target(bench
     COMMAND ${CMAKE_COMMAND} -E env HACTL_BUILD=${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR}/tests/bench/drain

@@ -272,6 +272,16 @@ static void act_on_all(Sim *sim, gboolean todo)
             act_on(sim, order[i], TRUE);
 }
 
+/* Whatever excused a stop has passed once Pacemaker knows where the VM runs, and leaves it running. */
+static void end_excuse(Sim *sim, guint index)
+{
+    SimVm *vm = &sim->vms[index];
+    SimNext next = sim_schedule_next(sim, vm, vm->chosen);
+    gboolean goes_on = next.kind == SIM_NEXT_NOTHING || next.kind == SIM_NEXT_MIGRATE;
+    if (goes_on && next.from != SIM_NOBODY && sim_host_has(sim, next.from, index) && !vm->off && !vm->off_until_ms)
+        vm->excused = FALSE;
+}
+
 static void on_pass(Sim *sim, SimEvent *event)
 {
     sim->pass_planned = FALSE;
@@ -283,6 +293,7 @@ static void on_pass(Sim *sim, SimEvent *event)
     for (guint i = 0; i < sim->n_vms; i++) {
         sim->vms[i].todo = FALSE;
         sim->vms[i].chosen = chosen[i];
+        end_excuse(sim, i);
     }
     act_on_all(sim, FALSE);
 }

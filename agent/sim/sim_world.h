@@ -255,7 +255,7 @@ typedef struct {
     gint64 down_since_ms, down_ms;
     /* what the checkers remember */
     gboolean unsure;  /* the source of somebody else's migration died before its end was on record */
-    gboolean excused; /* its host died, or an admin asked: it may be started (again) */
+    gboolean excused; /* its host died, or an admin asked: it may be stopped and started, until that has passed */
 } SimVm;
 
 typedef struct {

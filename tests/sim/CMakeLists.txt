@@ -6,15 +6,19 @@ target_link_libraries(test_contract PRIVATE ha_sim ha_io PkgConfig::CMOCKA PkgCo
 target_compile_definitions(test_contract PRIVATE HA_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 add_test(NAME sim.contract COMMAND test_contract)
 
+add_executable(test_excuses test_excuses.c)
+target_link_libraries(test_excuses PRIVATE ha_sim PkgConfig::CMOCKA)
+add_test(NAME sim.excuses COMMAND test_excuses)
+
 # The program as an admin meets it.
 add_test(NAME sim.program COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/program/test_program $<TARGET_FILE:hactl-sim>)
 
 # Seeds that once failed, new ones, and proof that the checkers check: each planted bug is found.
 add_test(NAME sim.regressions COMMAND hactl-sim search --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions.txt)
-add_test(NAME sim.search COMMAND hactl-sim search --seeds 300)
-add_test(NAME sim.search-3 COMMAND hactl-sim search --seeds 100 --hosts 3)
-add_test(NAME sim.search-uncounted COMMAND hactl-sim search --seeds 200 --hosts 3 --uncounted)
-set(HA_SIM_TESTS sim.contract sim.program sim.regressions sim.search sim.search-3 sim.search-uncounted)
+add_test(NAME sim.search COMMAND hactl-sim search --seeds 300 --uncounted)
+add_test(NAME sim.search-3 COMMAND hactl-sim search --seeds 200 --hosts 3 --uncounted)
+add_test(NAME sim.search-utilization COMMAND hactl-sim search --seeds 100)
+set(HA_SIM_TESTS sim.contract sim.excuses sim.program sim.regressions sim.search sim.search-3 sim.search-utilization)
 # The same with hosts that are too old for the mover.
 add_test(NAME sim.regressions-pins
     COMMAND hactl-sim search --pacemaker-moves --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions.txt)
