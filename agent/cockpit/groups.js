@@ -37,6 +37,7 @@ function rules(group) {
         group.health.length > 0 && _("health probes: $0", group.health.join(", ")),
         group.migration !== DEFAULTS.migration && _("migration policy $0", group.migration),
         group.restarts !== Number(DEFAULTS.restarts) && count(group.restarts, "$0 restart on the same host before another host is tried", "$0 restarts on the same host before another host is tried"),
+        group.start_s !== Number(DEFAULTS.start_s) && _("start timeout $0", duration(group.start_s * 1000)),
         group.shutdown_s !== Number(DEFAULTS.shutdown_s) && _("shutdown timeout $0", duration(group.shutdown_s * 1000)),
     ].filter(Boolean);
 }

@@ -6,7 +6,7 @@ import { _, number } from "./words.js";
 export const DEFAULTS = {
     tier: "3", restarts: "2", restart_window_s: "600", evacuation: "live", affinity: "none", affinity_strength: "soft", apart_by: "host", only_on: "", only_on_strength: "soft", prefer: "", prefer_site: "",
     prefer_strength: "soft", after: "", ready: "started", ready_port: "0", ready_delay_s: "0", migration: "default", alert: "evacuate", balance: "auto", on_shutdown: "restart", on_storage_loss: "restart",
-    storage_loss_delay_s: "30", shutdown_s: "280", health: "", health_delay_s: "120", health_every_s: "10", health_misses: "3", on_unhealthy: "report", health_restarts: "3", health_window_s: "86400", health_dump: "no",
+    storage_loss_delay_s: "30", start_s: "120", shutdown_s: "280", health: "", health_delay_s: "120", health_every_s: "10", health_misses: "3", on_unhealthy: "report", health_restarts: "3", health_window_s: "86400", health_dump: "no",
 };
 
 /* A group of the status in the same form. */
@@ -49,6 +49,7 @@ export const sections = () => [
         { key: "on_storage_loss", label: _("On storage loss"), choices: { restart: _("restart on another host"), wait: _("wait for the storage"), fence: _("fence the host") }, help: _("A restart also fences the host if the VM hangs on its storage.") },
         { key: "storage_loss_delay_s", label: _("Storage counts as lost after") },
         { key: "on_shutdown", label: _("If the guest shuts down"), choices: { restart: _("start it again"), "stay-off": _("leave it off") } },
+        { key: "start_s", label: _("Start timeout") },
         { key: "shutdown_s", label: _("Shutdown timeout") },
     ]],
     [_("Guest health"), [

@@ -10,6 +10,7 @@
 #include "agent/job/vm/cli_vm_defaults.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
+#include "agent/commands/cli_group_start.h"
 #include "agent/core/requests/ha_apply.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/definition/io_definition_fill.h"
@@ -125,6 +126,9 @@ static gboolean send_missing(
 
 WireResult *cli_manifest_plan(const CliRun *run, const MfFile *file, gboolean keep, GError **error)
 {
+    const GPtrArray *groups = file->text->manifest->groups;
+    if (!cli_group_start_supported((const HaGroup *const *)groups->pdata, groups->len, run->verb->name, error))
+        return NULL;
     g_autoptr(WireResult) first = plan(run, file, error);
     if (!first || first->apply->n_missing == 0)
         return g_steal_pointer(&first);

@@ -6,6 +6,7 @@
 #include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_group_plan.h"
 #include "agent/cli/show/cli_json.h"
+#include "agent/commands/cli_group_start.h"
 #include "agent/commands/cli_site.h"
 #include "agent/wire/wire_manifest.h"
 
@@ -83,6 +84,8 @@ static CliExit send_policy(const CliRun *run, const HaGroup *group, gboolean cre
         if (!result || !cli_site_supported(result->view, run->verb->name, error))
             return CLI_EXIT_FAILED;
     }
+    if (!cli_group_start_supported(&group, 1, run->verb->name, error))
+        return CLI_EXIT_FAILED;
     g_autoptr(WireArena) arena = wire_arena_new();
     Hactl__Request request = HACTL__REQUEST__INIT;
     Hactl__Group message = HACTL__GROUP__INIT;
@@ -150,7 +153,7 @@ static CliExit cmd_group_remove(CliRun *run, GError **error)
 #define GROUP_KEYS                                                                                                     \
     "The keys are the same as in a manifest, and " HACTL_DOC_DIR "/groups.md explains them. Lists are "                \
     "separated by commas.\n"                                                                                           \
-    "  Recovery     tier=1..5 restarts=N restart_window_s=N shutdown_s=N\n"                                            \
+    "  Recovery     tier=1..5 restarts=N restart_window_s=N start_s=N shutdown_s=N\n"                                  \
     "               on_shutdown=restart|stay-off\n"                                                                    \
     "               on_storage_loss=restart|wait|fence storage_loss_delay_s=N\n"                                       \
     "  Placement    affinity=none|together|apart affinity_strength=soft|hard\n"                                        \

@@ -221,7 +221,7 @@ const CliVerb cmd_verb_vm_start = {
         (const CliOption[]){
             CLI_STRICT,
             CLI_WAIT,
-            CLI_TIMEOUT("Stop waiting after this time (default: 5m)"),
+            CLI_TIMEOUT("Stop waiting after this time (default: 5m, or longer if a group raises start_s)"),
             CLI_JSON,
             {0},
         },

@@ -145,7 +145,7 @@ const CliVerb cmd_verb_vm_add = {
             {"cpu", CLI_VALUE_TEXT, CLI_AT(cpu), "cluster", "Give the VM the CPU model that all hosts support"},
             CLI_STRICT,
             CLI_WAIT,
-            CLI_TIMEOUT("Stop waiting after this time (default: 5m)"),
+            CLI_TIMEOUT("Stop waiting after this time (default: 5m, or longer if a group raises start_s)"),
             CLI_JSON,
             {0},
         },

@@ -4,11 +4,13 @@
 #include "agent/wire/wire_result.h"
 #include "agent/wire/wire_text.h"
 
-/* A group without sites has the bytes that earlier versions send. HA_FIELD_OPTIONAL would print "host" as null in JSON. */
+/* A group without sites and start_s has the bytes that earlier versions send. HA_FIELD_OPTIONAL would print "host" as
+ * null in JSON. */
 static void put_group(WireArena *arena, gconstpointer object, gpointer out)
 {
     Hactl__Group *message = out;
     message->has_apart_by = message->apart_by != HA_APART_BY_HOST;
+    message->has_start_s = message->start_s != HA_START_DEFAULT_S;
 }
 
 static gboolean check_group(gconstpointer in, GError **error)

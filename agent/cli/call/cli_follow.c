@@ -185,12 +185,13 @@ CliExit cli_follow(CliRun *run, CliTrack *track, GError **error)
 #define AFTER_GUEST_MS 50000   /* a recovery may hold up Pacemaker's part of the stop */
 #define OLD_HOLDS_MS 60000     /* what was on record before: that it is tried again may take a while */
 #define IDLE_HOLDS_MS 120000   /* nothing is against its start: Pacemaker may be slow, or busy with other VMs */
+#define STARTS_AWAITED 2       /* one that times out, and the next on another host */
 #define HALT_HOLDS_MS 1500     /* a view may be older than the end of the halt */
 
 typedef struct {
     const char *title, *vm;
     char *old_failure;  /* nullable: on record before the command */
-    gboolean patient;   /* no time was asked for: the guest's own counts too */
+    gboolean patient;   /* no time was asked for: the group's timeouts count too */
     gint64 off_until_s; /* told already; 0: nothing */
     gint64 failed_ms;   /* since when Pacemaker shows a failure; 0: none */
     CliStartWait start;
@@ -206,12 +207,12 @@ static char *describe(const Hactl__View *view, const char *name)
         vm->node ? vm->node : "", why ? ": " : "", why ? why : "");
 }
 
-static gint64 patience_ms(const VmWait *wait, const Hactl__ViewVm *vm)
+static gint64 patience_ms(const VmWait *wait, const Hactl__View *view, const Hactl__ViewVm *vm)
 {
     if (vm->unmet_halted)
         return HALT_HOLDS_MS;
     if (vm->unmet && g_str_has_prefix(vm->unmet, HA_UNMET_NOT_STARTED))
-        return IDLE_HOLDS_MS;
+        return IDLE_HOLDS_MS + cli_start_wait_extra_ms(view);
     return vm->failure_key && g_strcmp0(vm->failure_key, wait->old_failure) == 0 ? OLD_HOLDS_MS : FAILURE_HOLDS_MS;
 }
 
@@ -226,7 +227,7 @@ static gboolean has_failed(VmWait *wait, const Hactl__View *view, gint64 now_ms,
     }
     if (wait->failed_ms == 0)
         wait->failed_ms = now_ms;
-    if (now_ms - wait->failed_ms < patience_ms(wait, vm))
+    if (now_ms - wait->failed_ms < patience_ms(wait, view, vm))
         return FALSE;
     g_autofree char *typed = ha_vm_name_typed(wait->vm);
     if (vm->unmet)
@@ -294,7 +295,7 @@ static gboolean follow_vm(
     g_autoptr(WireResult) last = NULL;
     g_autofree char *typed = ha_vm_name_typed(wait->vm);
     g_autoptr(CliBusy) busy = cli_busy_new(wait->title, wait->patient ? 0 : timeout_s);
-    gint64 end_ms = cli_interrupt_now_ms() + timeout_s * 1000;
+    gint64 began_ms = cli_interrupt_now_ms(), usual_end_ms = began_ms + timeout_s * 1000, end_ms = usual_end_ms;
     for (;;) {
         WireResult *next = NULL;
         switch (cli_watch_next(watch, MIN(end_ms, cli_interrupt_now_ms() + TICK_MS), &next, error)) {
@@ -319,8 +320,10 @@ static gboolean follow_vm(
         const Hactl__View *view = last ? last->view : NULL;
         gint64 now = cli_interrupt_now_ms();
         gboolean sound = view && cli_view_sound(view);
-        if (sound && wait->patient)
-            end_ms = MAX(end_ms, guest_end_ms(wait, view, now));
+        if (sound && wait->patient) {
+            usual_end_ms = MAX(usual_end_ms, guest_end_ms(wait, view, now));
+            end_ms = MAX(end_ms, usual_end_ms + STARTS_AWAITED * cli_start_wait_extra_ms(view));
+        }
         if (sound) {
             note_old_failure(wait, before, view);
             tell_shutdown(wait, view);
@@ -333,7 +336,7 @@ static gboolean follow_vm(
         g_autofree char *what = awaited(wait, sound ? view : NULL);
         cli_busy_with(busy, what);
         if (now >= end_ms) {
-            set_wait_timeout(wait, view, timeout_s, error);
+            set_wait_timeout(wait, view, (end_ms - began_ms) / 1000, error);
             return FALSE;
         }
     }

@@ -41,3 +41,11 @@ gboolean cli_start_wait(CliStartWait *wait, const Hactl__View *view, const char 
         *wait = (CliStartWait){limit_ms, now_ms};
     return now_ms - wait->since_ms < limit_ms;
 }
+
+gint64 cli_start_wait_extra_ms(const Hactl__View *view)
+{
+    guint32 longest_s = HA_START_DEFAULT_S;
+    for (gsize i = 0; i < view->n_groups; i++)
+        longest_s = MAX(longest_s, view->groups[i]->start_s);
+    return (gint64)(longest_s - HA_START_DEFAULT_S) * 1000;
+}

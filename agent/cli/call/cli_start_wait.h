@@ -16,4 +16,8 @@ typedef struct {
 /** cli_start_wait - call it with each view. @now_ms: monotonic. Returns: whether the command has to wait. */
 gboolean cli_start_wait(CliStartWait *wait, const Hactl__View *view, const char *vm, gint64 now_ms);
 
+/** cli_start_wait_extra_ms - how far the longest start_s exceeds the default. Every group counts, because Pacemaker
+ * completes a pending start before it begins another transition. */
+gint64 cli_start_wait_extra_ms(const Hactl__View *view);
+
 #endif

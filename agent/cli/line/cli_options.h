@@ -62,7 +62,7 @@ typedef struct {
     gint lines;    /* 1..HA_EVENTS_TOLD_MAX; default 40 */
     gboolean lines_given;
     gboolean start, remove_disks, no_freeze;
-    gboolean check_only;
+    gboolean check_only, accept_pci;
     guint32 vcpus;                 /* 0: not given */
     guint32 lose;                  /* 1..HA_CAPACITY_LOSE_MAX; 0: not given */
     gint64 since_s, until_s;       /* Unix; 0: not given */

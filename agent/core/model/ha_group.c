@@ -46,6 +46,8 @@ static const HaField group_fields[] = {
         .doc = "the response when a host loses a VM's storage"},
     {HA_AT(HaGroup, storage_loss_delay_s), HA_FIELD_NUMBER, .min = HA_STORAGE_DELAY_MIN_S,
         .max = HA_STORAGE_DELAY_MAX_S, .doc = "how long a pool has to be lost before on_storage_loss acts"},
+    {HA_AT(HaGroup, start_s), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_START_MIN_S, .max = HA_START_MAX_S,
+        .doc = "how long a host may take to start a VM before the start fails"},
     {HA_AT(HaGroup, shutdown_s), HA_FIELD_NUMBER, HA_FIELD_POSITIVE, .min = HA_SHUTDOWN_MIN_S,
         .max = HA_SHUTDOWN_MAX_S, .doc = "how long a guest may take to shut down before it is powered off"},
     {HA_AT(HaGroup, health), HA_FIELD_PROBE, HA_FIELD_EXACT, .list = HA_PROBES_MAX, .doc = "guest health probes"},
@@ -75,6 +77,7 @@ HaGroup *ha_group_new(const char *name)
     group->restarts = 2;
     group->restart_window_s = 600;
     group->storage_loss_delay_s = HA_STORAGE_DELAY_DEFAULT_S;
+    group->start_s = HA_START_DEFAULT_S;
     group->shutdown_s = HA_SHUTDOWN_DEFAULT_S;
     group->migration = g_strdup("default");
     group->health_delay_s = 120;

@@ -62,6 +62,11 @@ typedef enum {
     HA_ALERTS
 } HaAlertPolicy;
 
+/* The timeout of Pacemaker's start operation, without the wait for a ready guest. */
+#define HA_START_DEFAULT_S 120u
+#define HA_START_MIN_S 60u
+#define HA_START_MAX_S 1800u
+
 /* What a guest has to shut down. Pacemaker's own stop of it has so long, and HA_SHUTDOWN_FORCE_S more for harder ways. */
 #define HA_SHUTDOWN_DEFAULT_S 280u
 #define HA_SHUTDOWN_MIN_S 10u
@@ -138,6 +143,7 @@ typedef struct {
     HaOnShutdown on_shutdown;
     HaOnStorageLoss on_storage_loss;
     guint32 storage_loss_delay_s;
+    guint32 start_s;
     guint32 shutdown_s; /* what a guest has to shut down, before it is switched off */
     GPtrArray *health;  /* char*, ascending: how its guests are looked at (ha_probe.h); empty: nobody looks */
     guint32 health_delay_s, health_every_s, health_misses; /* after the start; how often; in a row */

@@ -5,6 +5,7 @@
 
 #include "agent/core/requests/ha_apply_pass.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_group_start.h"
 #include "agent/core/model/ha_field.h"
 #include "agent/core/model/ha_site_name.h"
 #include "agent/core/model/ha_sorted.h"
@@ -162,6 +163,9 @@ static void compare_groups(HaApplyPass *pass)
                     group->migration));
         if (old && ha_group_equal(old, group))
             continue;
+        char *too_old = ha_group_start_refusal(pass->view, group);
+        if (too_old)
+            ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_GROUPS, group->name, too_old);
         g_autoptr(HaGroup) fresh = ha_group_new(group->name);
         char *text = ha_field_changes(ha_group_fields, old ? old : fresh, group);
         ha_apply_say(pass, old ? HA_APPLY_CHANGE : HA_APPLY_ADD, HA_APPLY_GROUPS, group->name, text);

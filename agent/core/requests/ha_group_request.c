@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* An admin's wishes about groups: each is checked as a whole configuration, and for the VMs that run. */
+#include "agent/core/model/ha_group_start.h"
 #include "agent/core/model/ha_group_members.h"
 
 #include <string.h>
@@ -101,6 +102,14 @@ static gboolean hosts_know_sites(const Task *task, const HaGroup *now, const HaG
     return TRUE;
 }
 
+static gboolean hosts_know_start(const Task *task, const HaGroup *wanted)
+{
+    g_autofree char *why = ha_group_start_refusal(task->core->view, wanted);
+    if (why)
+        answer(task, HA_ANSWER_REFUSED, why);
+    return why == NULL;
+}
+
 /* @text: (transfer full) the answer. @note: (transfer full) its text is what happened, without who asked. */
 static void write_it(const Task *task, GPtrArray *changes, char *text, HaNote *note)
 {
@@ -142,7 +151,7 @@ static void do_set(const Task *task)
         ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_OK, "group %s already has these settings", wanted->name);
     else if (!now && task->groups->len >= HA_GROUPS_MAX)
         answer(task, HA_ANSWER_REFUSED, "the maximum number of groups has been reached; delete a group first");
-    else if (has_policy(task, now, wanted) && hosts_know_sites(task, now, wanted)) {
+    else if (has_policy(task, now, wanted) && hosts_know_sites(task, now, wanted) && hosts_know_start(task, wanted)) {
         gboolean fresh = now == NULL;
         HaNote *note = set_note(now, wanted);
         ha_sorted_put(task->groups, ha_group_copy(wanted));

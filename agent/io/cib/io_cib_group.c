@@ -12,7 +12,6 @@
 #define PREFIX "hactl-group-"
 #define NONE "-" /* no group's name begins so; an empty value would read as a missing one */
 #define TIER_STEP 10u
-#define START_TIMEOUT_S 120u
 
 char *io_cib_group_id(const char *group)
 {
@@ -124,6 +123,20 @@ static void read_ready(const xmlNode *template, HaGroup *group)
         group->ready = HA_READY_STARTED;
 }
 
+/* The wait for a ready guest is part of its start. */
+static guint32 ready_s(const HaGroup *group)
+{
+    return (group->ready == HA_READY_STARTED ? 0 : HA_READY_WAIT_S) + group->ready_delay_s;
+}
+
+/* After read_ready(). */
+static void read_start(const xmlNode *template, HaGroup *group)
+{
+    const xmlNode *op = io_xml_find(io_xml_child(template, "operations"), "op", "name", "start");
+    guint32 wait_s = ready_s(group), timeout_s = seconds(io_xml_attr(op, "timeout"), group->start_s + wait_s);
+    group->start_s = CLAMP(timeout_s, HA_START_MIN_S + wait_s, HA_START_MAX_S + wait_s) - wait_s;
+}
+
 /* "PROBE..." and "delay=S every=S misses=N restarts=N window=S dump=yes|no" */
 static void read_health(const xmlNode *template, HaGroup *group)
 {
@@ -165,6 +178,7 @@ HaGroup *io_cib_group_read(const xmlNode *template)
     read_sites(template, group);
     read_after(template, group);
     read_ready(template, group);
+    read_start(template, group);
     read_health(template, group);
     ha_evacuation_parse(meta(template, "hactl-evacuation"), &group->evacuation);
     ha_alert_policy_parse(meta(template, "hactl-alert"), &group->alert);
@@ -303,11 +317,9 @@ static xmlNode *put_operation(
     return op;
 }
 
-/* The wait for a ready guest is part of its start. */
 static void put_start(const Writer *to, const HaGroup *group)
 {
-    guint32 wait_s = group->ready == HA_READY_STARTED ? 0 : HA_READY_WAIT_S;
-    g_autofree char *timeout = g_strdup_printf("%us", START_TIMEOUT_S + wait_s + group->ready_delay_s);
+    g_autofree char *timeout = g_strdup_printf("%us", group->start_s + ready_s(group));
     g_autofree char *ready = ready_text(group);
     g_autofree char *set_id = g_strconcat("hactl-start-", to->group, NULL);
     g_autofree char *id = g_strdup_printf("hactl-start.ready.%s", to->group);

@@ -16,6 +16,9 @@
  *   hactl-ready           "started|agent|tcp [port=N] [delay=S]"; also on the start operation, which hands it to the
  *                         agent without being a parameter, so that its change restarts nothing
  *
+ * start_s has no attribute: it is the start operation's timeout, less the wait for a ready guest. So it is what
+ * Pacemaker applies, even after an older hactl or an admin has written the template.
+ *
  * The constraints that follow from it are io_cib_rules.h's.
  */
 #ifndef IO_CIB_GROUP_H

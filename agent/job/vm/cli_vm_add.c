@@ -14,7 +14,6 @@
 #include "agent/cli/call/cli_verdict.h"
 #include "agent/core/model/ha_vm_name.h"
 
-#define WAIT_DEFAULT_S 300
 
 void cli_vm_added_clear(CliVmAdded *added)
 {
@@ -98,7 +97,7 @@ static gboolean is_listed(GBytes *xml, const char *name, const char *title)
 static gboolean await_vm(const CliOptions *options, const char *title, CliVmAdded *added, GError **error)
 {
     g_autofree char *what = g_strdup_printf("%s: the VM was added", title);
-    gint64 timeout_s = options->timeout_s > 0 ? options->timeout_s : WAIT_DEFAULT_S;
+    gint64 timeout_s = options->timeout_s > 0 ? options->timeout_s : CLI_FOLLOW_VM_S;
     if (added->name && options->wait)
         return cli_follow_vm(
             what, added->name, NULL, options->stopped ? is_known : runs, timeout_s, &added->text, error);

@@ -200,11 +200,9 @@ start_op() { # VM ATTRIBUTE
     on "$ADMIN" cibadmin --query --xpath "//primitive[@id='$1']/operations/op[@name='start']" | xmllint --xpath "string(/op/@$2)" -
 }
 
-set_start_timeout() { # TIMEOUT VM...
-    local vm
-    for vm in "${@:2}"; do
-        expect 0 on "$ADMIN" cibadmin --modify --xml-text "<op id='$(start_op "$vm" id)' timeout='$1'/>"
-    done
+# It is refused while a migration of one of the group's VMs is being completed.
+set_start_timeout() { # SECONDS [GROUP]
+    until_true 120 "group ${2:-default} has start_s=$1" hactl group set "${2:-default}" "start_s=$1"
 }
 
 # ---- a known beginning ----

@@ -105,11 +105,9 @@ add_vm() {
 
 # Beside a running guest, compiling one VM's AppArmor profiles takes an emulated host up to 90 s.
 start_vm() {
-    local usual
-    usual=$(start_op "$1" timeout)
-    set_start_timeout 300s "$1"
+    set_start_timeout 300
     expect 0 hactl vm start "$1" --timeout 10m
-    set_start_timeout "$usual" "$1"
+    set_start_timeout 120
 }
 
 # begin VM...: only these VMs run, all on the host FROM. The other host, TO, is in service, and hactl is typed there.
@@ -294,14 +292,13 @@ part_power() {
 
 # After the cut has ended, a write that still hung on the old host would overwrite a record of the new boot.
 part_cut() {
-    local vm usual
+    local vm
     begin nfs1 aio1 lun1
-    usual=$(start_op nfs1 timeout)
     assert_queues
-    set_start_timeout 300s "${VMS[@]}" # three VMs start at once
+    set_start_timeout 300 # three VMs start at once
     lab cut "$FROM" storage
     await_restarts "storage cut"
-    set_start_timeout "$usual" "${VMS[@]}"
+    set_start_timeout 120
     for vm in "${VMS[@]}"; do
         events_since "$FIRST_EVENT" | jq -e --arg vm "$vm" 'any(.[]; .vm == $vm and (.text | test("hang")))' >/dev/null ||
             fail "no event says that $vm hangs"

@@ -32,14 +32,18 @@ expect 0 hactl vm stop late
 expect 0 hactl vm remove late
 say "the start failed on $first, and 'vm add' returned when the VM ran on $last"
 
-# The recipe of docs/limits.md for a longer start timeout.
 expect 0 hactl group create slow
 expect 0 hactl group add slow tiny1
-set_start_timeout 300s tiny1
+set_start_timeout 300 slow
+[[ $(start_op tiny1 timeout) == 300s ]] || fail "start_s has not reached the VM's start operation"
 expect 0 hactl migrate tiny1
-[[ $(start_op tiny1 timeout) == 300s ]] || fail "a migration reset the start timeout"
 expect 0 hactl group set slow tier=1
-[[ $(start_op tiny1 timeout) == 120s ]] || fail "the start timeout outlasts a change to the group; correct docs/limits.md"
+[[ $(start_op tiny1 timeout) == 300s ]] || fail "a migration or a change to the group reset the start timeout"
+set_start_timeout 120 slow
+[[ $(start_op tiny1 timeout) == 120s ]] || fail "the VM has not got the default start timeout back"
+set_start_timeout 300
+[[ $(hactl group show default --json | jq .start_s) == 300 ]] || fail "the default group does not show its start_s"
+set_start_timeout 120
 expect 0 on node1 crm_resource --wait
 assert_births tiny1 0
-say "a longer start timeout restarts nothing, and lasts until the VM's group changes"
+say "start_s restarts nothing, and outlasts other changes to the group"

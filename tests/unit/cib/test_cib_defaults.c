@@ -182,6 +182,23 @@ static void a_group_of_a_thousand_complete_copies_can_change(void **state)
     xmlFreeDoc(cib->doc);
 }
 
+static void a_groups_start_timeout_outranks_the_defaults(void **state)
+{
+    const Lab *lab = *state;
+    g_autoptr(HaGroup) plain = ha_group_new("plain");
+    add_both(lab);
+    change(lab, of_kind(HA_CHANGE_PROBES_LIMIT));
+    change(lab, of_kind(HA_CHANGE_POLICY_COPY));
+    plain->start_s = 300;
+    change(lab, ha_change_group_set(plain));
+    g_autofree char *raised = start_timeout(lab, "plain"), *other = start_timeout(lab, "db");
+    assert_string_equal(raised, "300000");
+    assert_string_equal(other, "120000");
+    plain->start_s = HA_START_DEFAULT_S;
+    change(lab, ha_change_group_set(plain));
+    assert_short(lab);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -191,6 +208,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(deleted_defaults_come_back, lab_setup, lab_teardown),
         cmocka_unit_test(an_old_schema_cannot_have_them),
         cmocka_unit_test_setup_teardown(a_group_of_a_thousand_complete_copies_can_change, lab_setup, lab_teardown),
+        cmocka_unit_test_setup_teardown(a_groups_start_timeout_outranks_the_defaults, lab_setup, lab_teardown),
     };
     crm_xml_init();
     return cmocka_run_group_tests(tests, NULL, NULL);

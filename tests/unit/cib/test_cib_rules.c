@@ -47,6 +47,7 @@ static HaGroup *everything(const char *name)
     group->alert = HA_ALERT_REPORT;
     group->on_shutdown = HA_SHUTDOWN_STAY_OFF;
     group->on_storage_loss = HA_STORAGE_WAIT;
+    group->start_s = 300;
     group->shutdown_s = 1800;
     group->storage_loss_delay_s = 45;
     g_ptr_array_add(group->health, g_strdup("agent"));
@@ -79,7 +80,7 @@ static void there_and_back(void **state)
         assert_non_null(back);
         assert_true(ha_group_equal(back, table[i]));
     }
-    assert_present(lab, "//template[@id='hactl-group-web']//op[@name='start' and @timeout='185s']");
+    assert_present(lab, "//template[@id='hactl-group-web']//op[@name='start' and @timeout='365s']");
     assert_present(lab, "//op[@name='start']//nvpair[@name='hactl-ready' and @value='tcp port=443 delay=5']");
 }
 

@@ -25,7 +25,7 @@ static gboolean apply(HaGroup *group, const char *words, GError **error)
 #define ALL                                                                                                            \
     "tier=1 restarts=5 restart_window_s=0 evacuation=never affinity=apart affinity_strength=hard only_on=node2,node1 " \
     "only_on_strength=hard prefer=node1 prefer_strength=hard after=db,cache ready=tcp ready_port=80 ready_delay_s=3 "  \
-    "migration=slow alert=report balance=suggest on_shutdown=stay-off on_storage_loss=fence storage_loss_delay_s=45 shutdown_s=1800 "                  \
+    "migration=slow alert=report balance=suggest on_shutdown=stay-off on_storage_loss=fence storage_loss_delay_s=45 start_s=300 shutdown_s=1800 "      \
     "health=tcp:80,agent health_delay_s=0 health_every_s=30 health_misses=2 on_unhealthy=restart health_restarts=1 "   \
     "health_window_s=600 health_dump=yes apart_by=site prefer_site=West,east"
 

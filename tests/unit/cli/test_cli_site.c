@@ -92,6 +92,7 @@ static void bad_input_sends_nothing(void **state)
         {{"node", "set", "node1", "--site", "a"}, CLI_EXIT_REFUSED, "node3 runs hactl 0.9.0"},
         {{"group", "create", "g", "prefer_site=east"}, CLI_EXIT_REFUSED, "node3 runs hactl 0.9.0"},
         {{"undrain", "--site", "east"}, CLI_EXIT_REFUSED, "node3 runs hactl 0.9.0"},
+        {{"group", "create", "g", "start_s=300"}, CLI_EXIT_REFUSED, "runs an older hactl, which would reset start_s"},
     };
     g_auto(Film) film;
     film_with_sites(&film);

@@ -81,6 +81,18 @@ static void a_requested_stop_is_no_start(void **state)
     assert_false(waits_at(&start, 1));
 }
 
+static void the_longest_start_timeout_extends_the_wait(void **state)
+{
+    Hactl__Group usual = HACTL__GROUP__INIT, other = HACTL__GROUP__INIT;
+    Hactl__View view = HACTL__VIEW__INIT;
+    view.groups = (Hactl__Group *[]){&other, &usual};
+    view.n_groups = 2;
+    other.start_s = HA_START_MIN_S;
+    assert_int_equal(cli_start_wait_extra_ms(&view), 0);
+    other.start_s = HA_START_DEFAULT_S + 480;
+    assert_int_equal(cli_start_wait_extra_ms(&view), 480000);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -88,6 +100,7 @@ int main(void)
         cmocka_unit_test(a_failed_vm_that_is_not_stopped_counts_as_running),
         cmocka_unit_test(a_ready_condition_is_not_awaited_to_its_end),
         cmocka_unit_test(a_requested_stop_is_no_start),
+        cmocka_unit_test(the_longest_start_timeout_extends_the_wait),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

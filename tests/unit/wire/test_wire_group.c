@@ -33,6 +33,7 @@ static HaGroup *sample(void)
     group->balance = HA_BALANCE_NEVER;
     group->on_shutdown = HA_SHUTDOWN_STAY_OFF;
     group->on_storage_loss = HA_STORAGE_WAIT;
+    group->start_s = 300;
     group->shutdown_s = 1800;
     group->storage_loss_delay_s = 45;
     g_ptr_array_add(group->health, g_strdup("agent"));

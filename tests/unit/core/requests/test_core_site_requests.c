@@ -235,6 +235,20 @@ static void a_site_is_undrained_in_one_write(void **state)
     bench_free(&bench);
 }
 
+static void a_start_timeout_needs_every_host_upgraded(void **state)
+{
+    HaView *view = cluster();
+    fixture_report(view, "node1")->knows_start_s = fixture_report(view, "node3")->knows_start_s = TRUE;
+    ((HaGroup *)ha_config_find_group(view->config, "web"))->start_s = 200;
+    expect(view, "groups: {web: {start_s: 300}}", FALSE, "node2 runs an older hactl");
+    expect(view, "groups: {other: {start_s: 300}}", FALSE, "node2 runs an older hactl");
+    expect(view, "groups: {web: {start_s: 200, prefer_site: b, tier: 1}}", FALSE, "tier from 3 to 1\n1 changes");
+    expect(view, "groups: {web: {prefer_site: b}}", FALSE, "start_s from 200 to 120\n1 changes");
+    fixture_report(view, "node2")->knows_start_s = TRUE;
+    expect(view, "groups: {web: {start_s: 300, prefer_site: b}}", FALSE, "start_s from 200 to 300\n1 changes");
+    ha_view_free(view);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -248,6 +262,7 @@ int main(void)
         cmocka_unit_test(a_hard_rule_that_running_vms_break_is_refused),
         cmocka_unit_test(a_site_is_not_drained_without_room_elsewhere),
         cmocka_unit_test(a_site_is_undrained_in_one_write),
+        cmocka_unit_test(a_start_timeout_needs_every_host_upgraded),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

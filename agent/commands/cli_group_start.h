@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* cli_group_start - the command's side of ha_group_start.h: an older leader would not refuse a start_s. */
+#ifndef CLI_GROUP_START_H
+#define CLI_GROUP_START_H
+
+#include "agent/core/model/ha_group.h"
+
+/**
+ * cli_group_start_supported - call it before @groups are sent. It asks hactld only if one of them has a start_s.
+ * Returns: FALSE with CLI_EXIT_REFUSED and the host, or with the error of that call.
+ */
+gboolean cli_group_start_supported(const HaGroup *const *groups, guint n_groups, const char *title, GError **error);
+
+#endif
