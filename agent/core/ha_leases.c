@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/ha_leases.h"
 
+#include "agent/core/ground/ha_ground_facts.h"
+#include "agent/core/ground/ha_ground_lease.h"
+#include "agent/core/model/ha_beat.h"
 #include "agent/core/model/ha_option.h"
 
 #include <string.h>
 
-#define LISTED_S 900 /* after the loss. A lock that lasts longer is not that host's */
+#define LISTED_S 900   /* after the loss. A lock that lasts longer is not that host's */
+#define REPORTED_S 120 /* before the loss. If its hactld ended earlier, its names and the pings are out of date */
 
 static void add_line(GString *text, const char *const *fields)
 {
@@ -15,39 +19,21 @@ static void add_line(GString *text, const char *const *fields)
     }
 }
 
-static gboolean uses_owner(const HaReport *report, const char *owner)
-{
-    guint first = 0, n = ha_facts_of(report->facts, HA_NFS_CLIENT_FACT, &first);
-
-    for (guint i = first; i < first + n; i++) {
-        g_autoptr(HaNfsClient) client = ha_nfs_client_parse(((const HaFact *)report->facts->pdata[i])->text);
-        if (client && g_str_equal(client->owner, owner))
-            return TRUE;
-    }
-    return FALSE;
-}
-
-static gboolean is_shared(const HaView *view, const char *node, const char *owner)
-{
-    for (guint i = 0; i < view->config->nodes->len; i++) {
-        const char *other = ((const HaConfigNode *)view->config->nodes->pdata[i])->node;
-        const HaViewReport *last = g_str_equal(other, node) ? NULL : ha_view_last_report(view, other);
-        if (last && uses_owner(last->report, owner))
-            return TRUE;
-    }
-    return FALSE;
-}
-
 static gboolean add_mounts(GString *text, const HaView *view, const HaReport *report)
 {
-    guint first = 0, n = ha_facts_of(report->facts, HA_NFS_CLIENT_FACT, &first);
+    const HaViewReport *own = ha_view_last_report(view, view->self);
+    guint first = 0, n = ha_facts_of(report->facts, HA_GROUND_NFS, &first);
     gsize before = text->len;
 
-    for (guint i = first; i < first + n; i++) {
-        const HaFact *fact = report->facts->pdata[i];
-        g_autoptr(HaNfsClient) client = ha_nfs_client_parse(fact->text);
-        if (client && !is_shared(view, report->node, client->owner))
-            add_line(text, (const char *const[]){"mount", report->node, fact->subject, fact->text, NULL});
+    for (guint i = first; own && i < first + n; i++) {
+        const char *point = ((const HaFact *)report->facts->pdata[i])->subject;
+        g_autoptr(HaNfsClient) client = ha_ground_lease_client(report, point);
+        if (!client || !ha_ground_lease_is_answered(own->report, client))
+            continue;
+        g_autofree char *doubt = ha_ground_lease_name_doubt(view, report->node, point, client);
+        g_autofree char *formatted = ha_nfs_client_format(client);
+        if (!doubt)
+            add_line(text, (const char *const[]){"mount", report->node, point, formatted, NULL});
     }
     return text->len > before;
 }
@@ -55,10 +41,15 @@ static gboolean add_mounts(GString *text, const HaView *view, const HaReport *re
 static void add_host(GString *text, const HaView *view, const HaFailover *failover)
 {
     const HaViewReport *last = ha_view_parting(view, failover->node);
+    gint64 lost_s = view->now_s - failover->declared_ms / 1000;
 
     if (!last || failover->rebooted || failover->state == HA_FAILOVER_VOID || failover->state == HA_FAILOVER_DONE ||
-        view->now_s - failover->declared_ms / 1000 > LISTED_S || !add_mounts(text, view, last->report))
+        lost_s > LISTED_S || (view->now_ms - last->at_ms) / 1000 > lost_s + REPORTED_S ||
+        !add_mounts(text, view, last->report))
         return;
+    HaBeatVerdict beat = ha_beat_judge(view, failover->node);
+    if (ha_beat_lives(beat.sign))
+        add_line(text, (const char *const[]){"writes", failover->node, beat.place, NULL});
     for (guint i = 0; i < failover->vms->len; i++) {
         const HaFailoverVm *vm = failover->vms->pdata[i];
         if (!vm->recovered_ms) /* the last report may lack it, if libvirt was slow */
@@ -103,6 +94,18 @@ char *ha_leases_host(const char *text, const char *vm)
             host = g_uri_unescape_string(fields[0], NULL);
     }
     return g_steal_pointer(&host);
+}
+
+gboolean ha_leases_writes(const char *text, const char *node)
+{
+    g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+
+    for (char **line = lines; *line; line++) {
+        g_auto(GStrv) fields = fields_after(*line, "writes", node, 1);
+        if (fields)
+            return TRUE;
+    }
+    return FALSE;
 }
 
 /* The mount points are sorted, so the last one above @path is the innermost. */

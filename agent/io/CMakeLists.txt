@@ -25,7 +25,7 @@ target_link_libraries(ha_cmap PUBLIC PkgConfig::GLIB PkgConfig::GIO PkgConfig::C
 
 # Definitions and their store know nothing of the cluster: the resource agent reads them too.
 set(HA_DEFINITION_SOURCES ${HA_IO_SOURCES})
-list(FILTER HA_DEFINITION_SOURCES INCLUDE REGEX "/io_(age|definition.*|conf|device.*|firmware|checkpoints|images?|apparmor|lineage|note|overlay|trail|former|local_images|child|cib_history|cib_xml|lock|nfs_lease|look|owner|storage_way|mount.*|notifier|snapshots|pages)\\.c$")
+list(FILTER HA_DEFINITION_SOURCES INCLUDE REGEX "/io_(age|definition.*|conf|device.*|firmware|checkpoints|images?|apparmor|lineage|note|overlay|trail|former|local_images|child|cib_history|cib_xml|lock|nfs_lease|ping|look|owner|storage_way|mount.*|notifier|snapshots|pages)\\.c$")
 list(REMOVE_ITEM HA_IO_SOURCES ${HA_DEFINITION_SOURCES})
 add_library(ha_definition STATIC ${HA_DEFINITION_SOURCES})
 target_link_libraries(ha_definition PUBLIC ha_state ha_run ha_user ha_xml ha_core PkgConfig::GLIB PkgConfig::GIO PkgConfig::JSON PkgConfig::LIBXML PkgConfig::LIBVIRT)

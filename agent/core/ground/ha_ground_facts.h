@@ -19,10 +19,9 @@
 #define HA_NEXT_BOOT "next-boot"
 
 /* Subject: the mount point; text: the words below that apply, separated by blanks; value: the server's lease in
- * seconds, 0 if it is not known. Older versions do not report it. */
+ * seconds, 0 if it is not known. Older versions do not report it, and 1.0.0 has a further word, "ends". */
 #define HA_GROUND_NFS "nfs-mount"
 #define HA_NFS_LEASE "lease"     /* NFSv4: a dead client's locks end with its lease */
-#define HA_NFS_ENDS "ends"       /* the server has confirmed the client's name, so other hosts can end that lease */
 #define HA_NFS_NLM "nlm"         /* NFSv3 with network locks, which have no lease */
 #define HA_NFS_LOCAL "local"     /* NFSv3 whose locks stay on each client */
 #define HA_NFS_SOFT "soft"       /* requests fail after a timeout */

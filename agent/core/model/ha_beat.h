@@ -6,7 +6,8 @@
  * not hear its writer any more. Clocks of two hosts are never compared: what counts is whether a record changes while
  * the reader looks on, and how long its writer went on after its last report, by the writer's own clock.
  *
- * What is told so decides nothing about fencing: a lost host is fenced in any case, and nothing waits for a heartbeat.
+ * What is told so decides nothing about fencing: a lost host is fenced in any case. But a host that still writes keeps
+ * its NFS lease (ha_leases.h).
  */
 #ifndef HA_BEAT_H
 #define HA_BEAT_H

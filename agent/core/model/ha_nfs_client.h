@@ -5,8 +5,12 @@
 
 #include <glib.h>
 
-/* A fact. Subject: the mount point; text: ha_nfs_client_format(). Older versions do not report it. */
-#define HA_NFS_CLIENT_FACT "nfs-client"
+/* A fact. Subject: the mount point; text: ha_nfs_client_format(). 1.0.0 reports it under another id. It does not read
+ * the new one, and so ends no lease of a later version's host, which it would do without a test for firewalls. */
+#define HA_NFS_CLIENT_FACT "nfs-name"
+#define HA_NFS_CLIENT_FACT_1_0 "nfs-client"
+/* A fact. Subject: the address of another host's client, which answers this host's pings. Since 1.0.1. */
+#define HA_NFS_ANSWERS_FACT "nfs-answers"
 
 typedef struct {
     guint32 minor; /* version of NFSv4 */

@@ -5,7 +5,6 @@
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/definition/io_mount.h"
-#include "agent/io/storage/io_nfs_lease.h"
 #include "agent/state/st_file.h"
 
 #include <gio/gio.h>
@@ -13,8 +12,6 @@
 
 #define MOUNTSTATS "/proc/self/mountstats"
 #define NFS_PORT 2049
-#define ASK_MS 5000U
-#define ASK_AGAIN_S 600
 #define MOUNTS_MAX 64u /* in a report; a mount for each VM is possible, and they are alike then */
 
 typedef struct {
@@ -120,7 +117,15 @@ static char *server_of(const Mount *mount, const char *mounts)
     return NULL;
 }
 
-/* The kernel does not show its client owner, so this follows nfs4_init_uniform_client_string(), and asks the server. */
+/* @text: nullable. */
+static gboolean is_address_for_others(const char *text)
+{
+    g_autoptr(GInetAddress) address = text ? g_inet_address_new_from_string(text) : NULL;
+
+    return address && !g_inet_address_get_is_any(address) && !g_inet_address_get_is_loopback(address);
+}
+
+/* The kernel does not show its client owner, so this follows nfs4_init_uniform_client_string(). */
 static HaFact *client_of(const Mount *mount, const IoNfsHost *host)
 {
     guint32 minor = strstr(mount->options, ",vers=4.2,") ? 2 : strstr(mount->options, ",vers=4.1,") ? 1 : 0;
@@ -131,19 +136,18 @@ static HaFact *client_of(const Mount *mount, const IoNfsHost *host)
     guint16 number = port ? (guint16)g_ascii_strtoull(port, NULL, 10) : 0;
     HaNfsClient client = {minor, server, number ? number : NFS_PORT, address, owner};
 
-    if (!minor || !server || !address || !host->is_known(&client))
+    if (!minor || !server || !is_address_for_others(address) || strstr(mount->options, ",sec=krb5"))
         return NULL;
     g_autofree char *text = ha_nfs_client_format(&client);
     return ha_fact_new(HA_NFS_CLIENT_FACT, mount->point, text, 0);
 }
 
-static HaFact *fact_of(const Mount *mount, gboolean ends)
+static HaFact *fact_of(const Mount *mount)
 {
     const char *soft = strstr(mount->options, ",soft,")      ? HA_NFS_SOFT
                        : strstr(mount->options, ",softerr,") ? HA_NFS_SOFTERR
                                                              : NULL;
-    g_autofree char *words =
-        g_strjoin(" ", ends ? HA_NFS_LEASE " " HA_NFS_ENDS : locking_of(mount->options), soft, NULL);
+    g_autofree char *words = g_strjoin(" ", locking_of(mount->options), soft, NULL);
 
     return ha_fact_new(HA_GROUND_NFS, mount->point, words, mount->lease_s);
 }
@@ -164,36 +168,9 @@ void io_nfs_find(const HkPlaces *places, const IoNfsHost *host, GPtrArray *facts
         HaFact *client = client_of(mount, host);
         if (client)
             g_ptr_array_add(facts, client);
-        g_ptr_array_add(facts, fact_of(mount, client != NULL));
+        g_ptr_array_add(facts, fact_of(mount));
         n++;
     }
-}
-
-typedef struct {
-    gboolean known;
-    gint64 next_us; /* of the next question */
-} Asked;
-
-/* A host that has lost its storage keeps the last answer, since it may be fenced for that. One look runs at a time. */
-static gboolean ask_server(const HaNfsClient *client)
-{
-    static GHashTable *answers;
-    g_autofree char *key = ha_nfs_client_format(client);
-    g_autoptr(GError) error = NULL;
-
-    if (answers == NULL)
-        answers = g_hash_table_new(g_str_hash, g_str_equal);
-    if (!g_hash_table_contains(answers, key))
-        g_hash_table_insert(answers, g_strdup(key), g_new0(Asked, 1));
-    Asked *asked = g_hash_table_lookup(answers, key);
-    if (asked->known || g_get_monotonic_time() < asked->next_us)
-        return asked->known;
-    asked->known = io_nfs_lease_find(client, ASK_MS, &error);
-    if (error && !asked->next_us)
-        g_message("cannot verify this host's lease on the NFS server %s: %s", client->server, error->message);
-    gboolean answered = g_error_matches(error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED);
-    asked->next_us = g_get_monotonic_time() + (answered ? (gint64)ASK_AGAIN_S * G_USEC_PER_SEC : (gint64)ASK_MS * 1000);
-    return asked->known;
 }
 
 static char *read_uniquifier(void)
@@ -217,5 +194,5 @@ void io_nfs_look(GPtrArray *facts)
 
     /* Until hactld has written the places, no VM's disks are known. */
     if (places && mountstats && mounts)
-        io_nfs_find(places, &(IoNfsHost){mountstats, mounts, g_get_host_name(), uniquifier, ask_server}, facts);
+        io_nfs_find(places, &(IoNfsHost){mountstats, mounts, g_get_host_name(), uniquifier}, facts);
 }

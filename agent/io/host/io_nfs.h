@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_nfs - the options and the lease of the NFS mounts that VMs lie on. */
+/* io_nfs - the options and the lease of the NFS mounts that VMs lie on. No server is contacted. */
 #ifndef IO_NFS_H
 #define IO_NFS_H
 
@@ -7,10 +7,9 @@
 #include "agent/state/hk_places.h"
 
 typedef struct {
-    const char *mountstats, *mounts;                 /* the texts of these files in /proc/self */
-    const char *name;                                /* the host's name */
-    const char *uniquifier;                          /* that the kernel adds to it; may be empty */
-    gboolean (*is_known)(const HaNfsClient *client); /* to the server */
+    const char *mountstats, *mounts; /* the texts of these files in /proc/self */
+    const char *name;                /* the host's name */
+    const char *uniquifier;          /* that the kernel adds to it; may be empty */
 } IoNfsHost;
 
 /** io_nfs_find - add the facts of ha_ground_facts.h and ha_nfs_client.h. */

@@ -14,8 +14,8 @@
 enum { RPC_CALL = 0, RPC_REPLY = 1, RPC_VERSION = 2, AUTH_NONE = 0, AUTH_SYS = 1 };
 enum { NFS_PROGRAM = 100003, NFS_VERSION = 4, NFS_COMPOUND = 1, CALLBACK_PROGRAM = 0x40000000 };
 enum { EXCHANGE_ID = 42, CREATE_SESSION = 43, DESTROY_SESSION = 44, DESTROY_CLIENTID = 57 };
-enum { NFS_OK = 0, NFS_NOENT = 2, NFS_DELAY = 10008, NFS_NOT_SAME = 10027 };
-enum { UPDATE_CONFIRMED = 0x40000000, PROTECT_NONE = 0 };
+enum { NFS_OK = 0, NFS_DELAY = 10008 };
+enum { PROTECT_NONE = 0 };
 
 typedef struct {
     const HaNfsClient *client;
@@ -205,7 +205,7 @@ static gboolean read_reply(Link *link, const GByteArray *reply, guint n_words, G
 }
 
 /* A server is busy, for example, while it still carries out a write of the old client. */
-static gboolean call(Link *link, const GByteArray *operation, guint32 expected, guint n_words, GError **error)
+static gboolean call(Link *link, const GByteArray *operation, guint n_words, GError **error)
 {
     for (;;) {
         g_autoptr(GByteArray) reply = g_byte_array_new();
@@ -216,29 +216,25 @@ static gboolean call(Link *link, const GByteArray *operation, guint32 expected, 
             break;
         g_usleep((gulong)BUSY_MS * 1000);
     }
-    if (link->status == expected)
+    if (link->status == NFS_OK)
         return TRUE;
-    if (link->status == NFS_NOENT)
-        g_set_error(
-            error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED, "the server has no client named \"%s\"", link->client->owner);
-    else
-        g_set_error(error, G_IO_ERROR, link->status == NFS_DELAY ? G_IO_ERROR_BUSY : G_IO_ERROR_NOT_SUPPORTED,
-            "the server has answered with NFS status %u", link->status);
+    g_set_error(error, G_IO_ERROR, link->status == NFS_DELAY ? G_IO_ERROR_BUSY : G_IO_ERROR_NOT_SUPPORTED,
+        "the server has answered with NFS status %u", link->status);
     return FALSE;
 }
 
 /* ---- the operations ---- */
 
 /* Its result is the client ID, in two words, and the sequence number for CREATE_SESSION. */
-static gboolean exchange_id(Link *link, guint32 flags, guint32 expected, GError **error)
+static gboolean exchange_id(Link *link, GError **error)
 {
     g_autoptr(GByteArray) operation = g_byte_array_new();
     guint32 verifier[] = {g_random_int(), g_random_int()};
 
     PUT(operation, EXCHANGE_ID, verifier[0], verifier[1]);
     put_opaque(operation, link->client->owner, strlen(link->client->owner));
-    PUT(operation, flags, PROTECT_NONE, 0);
-    return call(link, operation, expected, 3, error);
+    PUT(operation, 0, PROTECT_NONE, 0); /* no flags, and no implementation ID */
+    return call(link, operation, 3, error);
 }
 
 /* Its result is the session ID, in four words. */
@@ -250,7 +246,7 @@ static gboolean create_session(Link *link, GError **error)
     for (guint channel = 0; channel < 2; channel++) /* no padding, three sizes, 8 operations, one slot, no RDMA */
         PUT(operation, 0, REPLY_BYTES_MAX, REPLY_BYTES_MAX, REPLY_BYTES_MAX / 4, 8, 1, 0);
     PUT(operation, CALLBACK_PROGRAM, 1, AUTH_NONE);
-    return call(link, operation, NFS_OK, 4, error);
+    return call(link, operation, 4, error);
 }
 
 /* If this fails, the new client holds nothing, and expires. */
@@ -261,23 +257,15 @@ static void leave(Link *link, const guint32 *client_id)
 
     PUT(session, DESTROY_SESSION, link->result[0], link->result[1], link->result[2], link->result[3]);
     PUT(client, DESTROY_CLIENTID, client_id[0], client_id[1]);
-    if (!call(link, session, NFS_OK, 0, &error) || !call(link, client, NFS_OK, 0, &error))
+    if (!call(link, session, 0, &error) || !call(link, client, 0, &error))
         g_debug("cannot remove the NFS client %s: %s", link->client->owner, error->message);
-}
-
-/* An update with a wrong verifier always fails, and the error tells whether the client exists. */
-gboolean io_nfs_lease_find(const HaNfsClient *client, guint timeout_ms, GError **error)
-{
-    g_auto(Link) link = {0};
-
-    return link_open(&link, client, timeout_ms, error) && exchange_id(&link, UPDATE_CONFIRMED, NFS_NOT_SAME, error);
 }
 
 gboolean io_nfs_lease_end(const HaNfsClient *client, guint timeout_ms, GError **error)
 {
     g_auto(Link) link = {0};
 
-    if (!link_open(&link, client, timeout_ms, error) || !exchange_id(&link, 0, NFS_OK, error))
+    if (!link_open(&link, client, timeout_ms, error) || !exchange_id(&link, error))
         return FALSE;
     const guint32 client_id[] = {link.result[0], link.result[1]};
     if (!create_session(&link, error))

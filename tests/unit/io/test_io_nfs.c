@@ -52,7 +52,7 @@ static void each_disk_names_its_mount(void **state)
 
         g_ptr_array_add(hk_places_add(places, "web1", "1", HK_PLACE_HERE, NULL)->disks, g_strdup(rows[i].disk));
         g_ptr_array_add(hk_places_add(places, "web2", "2", HK_PLACE_AWAY, "node2")->disks, g_strdup(rows[i].disk));
-        io_nfs_find(places, &(IoNfsHost){mountstats, "", "node1", "", NULL}, facts);
+        io_nfs_find(places, &(IoNfsHost){mountstats, "", "node1", ""}, facts);
         assert_int_equal(facts->len, rows[i].point ? 1 : 0);
         if (rows[i].point == NULL)
             continue;
@@ -63,17 +63,13 @@ static void each_disk_names_its_mount(void **state)
     }
 }
 
-static gboolean is_known(const HaNfsClient *client)
-{
-    return !g_str_has_suffix(client->owner, "renamed");
-}
-
-static void a_client_is_reported_once_the_server_knows_it(void **state)
+static void a_client_is_reported_if_its_lease_can_be_ended(void **state)
 {
     static const char *const rows[][4] = {
         {"vers=4.2", "node1", "", "2 10.0.3.9 2049 10.0.3.1 Linux NFSv4.2 node1"},
         {"vers=4.1,port=2050", "node1", "abc", "1 10.0.3.9 2050 10.0.3.1 Linux NFSv4.1 abc/node1"},
-        {"vers=4.2", "renamed", "", NULL},
+        {"vers=4.2,sec=krb5i", "node1", "", NULL},
+        {"vers=4.2,clientaddr=0.0.0.0", "node1", "", NULL},
         {"vers=4.0", "node1", "", NULL},
     };
     static const char mounts[] = "nas:/export /srv/my\\040vms nfs4 rw,clientaddr=10.0.3.1,addr=10.0.3.9 0 0\n";
@@ -84,10 +80,11 @@ static void a_client_is_reported_once_the_server_knows_it(void **state)
         g_autofree char *stats = g_strdup_printf(NFS("/srv/my\\040vms", "nfs4", "%s,clientaddr=10.0.3.1"), rows[i][0]);
         g_autoptr(GPtrArray) facts = ha_facts_new();
 
-        io_nfs_find(places, &(IoNfsHost){stats, mounts, rows[i][1], rows[i][2], is_known}, facts);
+        io_nfs_find(places, &(IoNfsHost){stats, mounts, rows[i][1], rows[i][2]}, facts);
+        ha_facts_sort(facts);
         const HaFact *client = ha_facts_find(facts, HA_NFS_CLIENT_FACT, "/srv/my vms");
         assert_int_equal(g_strcmp0(client ? client->text : NULL, rows[i][3]), 0);
-        assert_string_equal(ha_facts_find(facts, HA_GROUND_NFS, "/srv/my vms")->text, client ? "lease ends" : "lease");
+        assert_string_equal(ha_facts_find(facts, HA_GROUND_NFS, "/srv/my vms")->text, "lease");
     }
 }
 
@@ -95,7 +92,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(each_disk_names_its_mount),
-        cmocka_unit_test(a_client_is_reported_once_the_server_knows_it),
+        cmocka_unit_test(a_client_is_reported_if_its_lease_can_be_ended),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
