@@ -8,7 +8,7 @@
 #   machines.sh watchdog sbd_disk sbd_hosts   watchdog fencing; these have an order, and remove the BMCs' fence devices
 #   machines.sh readme                        the README's installation, on machines of its own
 #
-# parts: up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm watchdog sbd_disk sbd_hosts watchdog_job
+# parts: up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm ganesha firewall watchdog sbd_disk sbd_hosts watchdog_job
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-machines}
 source "$(dirname "$0")/lib.sh"
 
@@ -353,13 +353,14 @@ part_vlan() {
 
 source "$CASES/jobs_lib.sh"
 source "$CASES/machines_lvm_lib.sh"
+source "$CASES/machines_nfs_lib.sh"
 source "$CASES/machines_postcopy_lib.sh"
 source "$CASES/machines_readme_lib.sh"
 source "$CASES/machines_snapshot_lib.sh"
 source "$CASES/machines_watchdog_lib.sh"
 
 parts=("$@")
-(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm watchdog sbd_disk sbd_hosts watchdog_job)
+(($#)) || parts=(up cluster drain overlap postcopy reboot power cut squash vlan snapshot lvm ganesha firewall watchdog sbd_disk sbd_hosts watchdog_job)
 [[ ${parts[0]} == up || ${parts[0]} == cluster || ${parts[0]} == readme* ]] || handed_on || parts=(up cluster "${parts[@]}")
 rm -f "$WHOLE"
 for part in "${parts[@]}"; do declare -F "part_$part" >/dev/null || { echo "machines.sh: unknown part '$part'" >&2 && exit 2; }; done

@@ -72,7 +72,6 @@ part_readme_drain() {
     type_on node1 "$(readme_command undrain | sed "s/node3/node$HOSTS/")"
 }
 
-can_end_leases() { { hactl check || true; } | tr -s ' \n' ' ' | grep "on node1, .*node$HOSTS: hactl ends the lease"; }
 # In a tie the quorum server votes for node1, so a host that is to be cut off is node2.
 begin_readme() { # [HOST]
     VMS=(db1) SINCE=0
@@ -108,7 +107,7 @@ recovers() { # HOW
 cut_links() { lab cut "$FROM" cluster && lab cut "$FROM" admin; }
 
 part_readme_cord() {
-    until_true 300 "check says that the leases can be ended" can_end_leases
+    until_true 300 "check says that hactl will ask to end the leases" asks_to_end_leases
     begin_readme
     lab power off "$FROM" --cord
     recovers "cord pulled"
