@@ -5,7 +5,9 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_copy.h"
 #include "agent/io/cib/io_cib_client.h"
+#include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_forget.h"
+#include "agent/io/cib/io_cib_reload.h"
 #include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
 #include "agent/base/io_run.h"
@@ -149,9 +151,40 @@ static gboolean forget_probes(GError **error)
     return FALSE;
 }
 
+static void read_reload(const xmlNode *cib, const char *id, IoCibReload *reload)
+{
+    HaConfig *config = io_cib_decode(cib, NULL);
+
+    if (config)
+        io_cib_reload_read(cib, config, id, NULL, reload);
+    ha_config_free(config);
+}
+
+/* Does one thing about what is in the way. @ret_settled: nothing is. */
+static gboolean settle(const xmlNode *cib, const char *id, gboolean *ret_settled, GError **error)
+{
+    g_auto(IoCibReload) reload = {0};
+    g_autoptr(GError) cause = NULL;
+    gboolean probed = io_cib_forget_has_probes(cib);
+
+    read_reload(cib, id, &reload);
+    *ret_settled = reload.state == IO_CIB_RELOAD_READY && !probed && !io_cib_forget_is_busy(cib, id);
+    if (reload.state == IO_CIB_RELOAD_UNMANAGED) {
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_REFUSED,
+            "Pacemaker does not manage the VM at the moment, and could restart it afterwards for the new disk; end "
+            "the maintenance or run 'hactl arm' first");
+        return FALSE;
+    }
+    if (reload.state == IO_CIB_RELOAD_DUE && !io_cib_client_modify(reload.path, reload.mark, &cause)) {
+        g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_FAILED, "%s; is Pacemaker running here?", cause->message);
+        return FALSE;
+    }
+    return !probed || forget_probes(error);
+}
+
 /*
  * A VM runs before Pacemaker has recorded its start, and a pending start has no digest of the reloadable parameters.
- * Neither has a probe in IO_CIB_FORGET_PROBES. Returns: (transfer full) the CIB when it has none of them.
+ * Neither has a probe (io_cib_reload.h). Returns: (transfer full) the CIB when it has none of them.
  */
 static char *query_settled(const char *vm, GError **error)
 {
@@ -163,15 +196,16 @@ static char *query_settled(const char *vm, GError **error)
         g_autofree char *cib = run(query, error);
         g_autoptr(xmlDoc) doc = cib ? io_xml_parse_whole(cib) : NULL;
         const xmlNode *root = io_xml_root(doc);
-        gboolean probed = root && io_cib_forget_has_probes(root);
-        if (!root || (!probed && !io_cib_forget_is_busy(root, id)))
-            return g_steal_pointer(&cib);
-        if (probed && !forget_probes(error))
+        gboolean settled = TRUE;
+        if (root && !settle(root, id, &settled, error))
             return NULL;
+        if (settled)
+            return g_steal_pointer(&cib);
         g_usleep(SETTLE_POLL_MS * G_TIME_SPAN_MILLISECOND);
     } while (g_get_monotonic_time() < until_us);
     g_set_error(error, DK_COPY_ERROR, DK_COPY_ERROR_REFUSED,
-        "Pacemaker is still starting, stopping or migrating the VM; try again when 'crm_resource --wait' returns");
+        "Pacemaker is still starting, stopping or migrating the VM, or is electing a DC or busy with other actions; "
+        "try again when 'crm_resource --wait' returns");
     return NULL;
 }
 

@@ -5,6 +5,7 @@
 
 #include "agent/core/ha_core_private.h"
 
+#include "agent/core/entry/ha_held.h"
 #include "agent/core/requests/ha_request.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_foreign_move.h"
@@ -116,7 +117,9 @@ static void write_done(HaCore *core, const HaEvent *event, GPtrArray *effects)
     g_autofree char *said =
         event->outcome == HA_DONE_OK && text ? g_strdup(text) : ha_outcome_text(event->outcome, event->text);
     g_autofree char *warning = g_steal_pointer(&core->write_warning);
-    if (core->write_request)
+    if (core->write_request && ha_held_write_done(core, event->outcome, said))
+        core->write_done_ms = 0; /* no new configuration is to be expected */
+    else if (core->write_request)
         ha_answer(core, effects, core->write_request, answer_for(event->outcome), "%s", said)->warning =
             event->outcome == HA_DONE_OK ? g_steal_pointer(&warning) : NULL;
     core->write_request = 0;
@@ -203,6 +206,7 @@ static gboolean may_wait(HaCore *core)
 
 static void do_waiting(HaCore *core, GPtrArray *effects)
 {
+    ha_held_release(core, effects);
     while (core->waiting->len && ha_write_ready(core)) {
         const HaRequest *first = core->waiting->pdata[0];
         const HaConfigVm *stopping = stop_awaited_by(core->view, first);
@@ -224,7 +228,7 @@ static void do_waiting(HaCore *core, GPtrArray *effects)
                 request->vm);
         else
             ha_request_do(core, request, effects);
-        ha_request_free(request);
+        ha_held_keep(core, request);
     }
 }
 

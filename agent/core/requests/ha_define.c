@@ -111,7 +111,8 @@ char *ha_define_name_refusal(const HaView *view, const HaNeeds *needs)
 
 HaChange *ha_define_change(const HaView *view, const HaConfigVm *vm, const HaNeeds *needs)
 {
-    HaChange *change = ha_change_new(HA_CHANGE_VM_DEFINE, vm->name, NULL, needs->hash);
+    HaWhere where = ha_view_where(view, vm->name);
+    HaChange *change = ha_change_new(HA_CHANGE_VM_DEFINE, vm->name, where.report ? where.node : NULL, needs->hash);
     taken(view, vm, &change->mem_mib, &change->vcpus);
     change->mem_mib = MAX(change->mem_mib, needs->mem_mib);
     change->vcpus = MAX(change->vcpus, needs->vcpus);
@@ -227,7 +228,9 @@ void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
         /* A VM that is down has nothing to lose: the start that a simulation would object to is its own. */
         gboolean down = ha_start_failed_is_down(view, vm), failed = down && vm->wanted_running;
         GPtrArray *changes = ha_change_list_new();
-        g_ptr_array_add(changes, ha_define_change(view, vm, request->needs));
+        HaChange *change = ha_define_change(view, vm, request->needs);
+        change->running = follows_disks(request);
+        g_ptr_array_add(changes, change);
         ha_write_warn(core, ha_mac_warning(view, request->needs, needs_of(view, vm)));
         ha_write_warn(core, ha_ground_nvram_warning(view, request->needs));
         ha_write_warn(core, nowhere_warning(view, vm, request->needs));

@@ -28,6 +28,10 @@ static void refresh_file(IoCib *cib);
 static void on_written(IoCibRequest *request, int rc)
 {
     refresh_file(request->cib);
+    if (request->marking && (rc == pcmk_ok || rc == -ENXIO)) { /* the record may have been replaced meanwhile */
+        io_cib_hold_send(request);
+        return;
+    }
     if (rc == pcmk_ok) {
         io_cib_request_step(request);
         return;
@@ -94,6 +98,13 @@ void io_cib_send_modify(IoCibRequest *request)
     }
     on_write_sent(request, request->write->replaces ? link->cmds->replace(link, path, root, flags)
                                                     : link->cmds->modify(link, path, root, flags));
+}
+
+void io_cib_send_mark(IoCibRequest *request, const char *path, const char *mark)
+{
+    cib_t *link = request->cib->link;
+    g_autoptr(xmlDoc) doc = io_xml_parse_whole(mark);
+    on_write_sent(request, link->cmds->modify(link, path, io_xml_root(doc), link_flags(request->cib) | cib_xpath));
 }
 
 /* ---- the picture ---- */

@@ -12,6 +12,7 @@
 struct cib_s; /* libcib's */
 
 typedef struct IoCibRequest IoCibRequest;
+typedef struct IoCibHold IoCibHold;
 
 struct IoCib {
     IoCibHandler handler;
@@ -36,6 +37,8 @@ struct IoCibRequest {
     guint32 timeout_ms;
     guint begin, timer; /* sources */
     IoCibWrite *write;  /* nullable */
+    IoCibHold *hold;    /* nullable: the write may still have to wait */
+    gboolean marking;   /* the operation under way is the hold's */
     gboolean check_pins;
     gboolean removed; /* the removal is behind us */
     gboolean waits;   /* for a picture of another epoch than @epoch */
@@ -59,6 +62,16 @@ void io_cib_request_finish(IoCibRequest *request, HaOutcome outcome, const char 
 /** io_cib_request_wake - the picture has changed: those go on that waited for it. */
 void io_cib_request_wake(IoCib *cib);
 
+/* ---- io_cib_hold.c ---- */
+
+/** io_cib_hold_new - for @write, which was made of @changes and @cib. Returns: (transfer full). */
+IoCibHold *io_cib_hold_new(const IoCibWrite *write, const xmlNode *cib, const GPtrArray *changes);
+void io_cib_hold_free(IoCibHold *hold);
+/** io_cib_hold_takes - Returns: TRUE if the request has to wait, and comes back to io_cib_request_step(), or has ended. */
+gboolean io_cib_hold_takes(IoCibRequest *request);
+/** io_cib_hold_send - send the next mark, or wait. */
+void io_cib_hold_send(IoCibRequest *request);
+
 /* ---- io_cib.c ---- */
 
 /** io_cib_catch_up - a picture that is only being held back for a moment is handed on now. */
@@ -68,5 +81,7 @@ gboolean io_cib_is_file(const IoCib *cib);
 /** io_cib_send_remove, _modify - the write's two operations; each comes back to io_cib_request_step(), or ends it. */
 void io_cib_send_remove(IoCibRequest *request, const char *path);
 void io_cib_send_modify(IoCibRequest *request);
+/** io_cib_send_mark - that of an IoCibReload; it comes back to io_cib_hold_send(), or ends the request. */
+void io_cib_send_mark(IoCibRequest *request, const char *path, const char *mark);
 
 #endif

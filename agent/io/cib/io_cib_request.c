@@ -17,6 +17,7 @@ void io_cib_request_free(gpointer data)
     g_clear_pointer(&request->tool, io_tool_cancel);
     g_clear_pointer(&request->simulation, io_simulate_cancel);
     g_clear_pointer(&request->write, io_cib_write_free);
+    io_cib_hold_free(request->hold);
     g_free(request->text);
     g_free(request);
 }
@@ -97,7 +98,7 @@ IoCibRequest *io_cib_request_find(const IoCib *cib, guint64 serial)
     return NULL;
 }
 
-/* ---- steps: simulate, then the patch or the two operations, then tools ---- */
+/* ---- steps: hold, simulate, then the patch or the two operations, then tools ---- */
 
 static void on_tool_failed(IoCibRequest *request, const IoToolResult *result)
 {
@@ -230,7 +231,9 @@ void io_cib_request_step(IoCibRequest *request)
     const char *why = unwritable(request->cib);
     if (why)
         io_cib_request_finish(request, HA_DONE_REFUSED, why);
-    else if (request->check_pins && write->undisturbed->len > 0)
+    else if (io_cib_hold_takes(request))
+        return;
+    else if (request->check_pins)
         simulate(request);
     else if (write->reloads && write->modify_path && io_cib_forget_has_probes(xmlDocGetRootElement(request->cib->doc)))
         forget_probes(request);
@@ -276,8 +279,10 @@ void io_cib_change(
     IoCibRequest *request = request_new(cib, effect_id, timeout_ms);
     if (request->refused != HA_DONE_OK)
         return;
-    request->check_pins = check_pins;
     IoCibWrite *write = io_cib_write_changes(xmlDocGetRootElement(cib->doc), term, changes, &error);
+    request->check_pins = check_pins && write && write->undisturbed->len > 0;
+    if (write && write->reloads)
+        request->hold = io_cib_hold_new(write, xmlDocGetRootElement(cib->doc), changes);
     request_take_write(request, write, error);
 }
 

@@ -13,6 +13,7 @@
 #include "agent/io/cib/io_cib.h"
 
 #define WAIT_MS 20000
+#define NEW_HASH "7777777777777777777777777777777777777777777777777777777777777777"
 
 typedef struct {
     char *dir, *path;
@@ -312,6 +313,37 @@ static void test_simulation_hangs(void **state)
     assert_non_null(ha_config_find_vm(world->config, "vm1")->pin);
 }
 
+/* A probe has found vm1, and no Pacemaker is there to reload it. */
+static void define_probed(World *world, gboolean on_new_disks)
+{
+    HaChange *define = ha_change_new(HA_CHANGE_VM_DEFINE, "vm1", "node3", NEW_HASH);
+    define->running = on_new_disks;
+    start(world, "landed.xml", "<lrm_resource id=\"vm1\" type=\"vm\" class=\"ocf\" provider=\"hactl\">",
+        "<lrm_resource id='vm1' type='vm' class='ocf' provider='hactl'><lrm_rsc_op id='vm1_last_0' operation='monitor' "
+        "interval='0' call-id='900' rc-code='0' op-status='0' transition-key='5:31:7:x' op-digest='a' "
+        "op-restart-digest='b'/></lrm_resource><lrm_resource id='other' type='vm' class='ocf' provider='hactl'>");
+    change(world, 1, 1, define, FALSE);
+}
+
+static void test_definition_waits_for_a_reload(void **state)
+{
+    World *world = *state;
+    define_probed(world, FALSE);
+    assert_int_equal(world->outcome, HA_DONE_REFUSED);
+    assert_non_null(strstr(world->text, "changing vm1 now could restart it"));
+    assert_string_not_equal(ha_config_find_vm(world->config, "vm1")->definition, NEW_HASH);
+}
+
+static void test_new_disks_are_recorded_without_one(void **state)
+{
+    World *world = *state;
+    define_probed(world, TRUE);
+    assert_int_equal(world->outcome, HA_DONE_OK);
+    assert_string_equal(ha_config_find_vm(world->config, "vm1")->definition, NEW_HASH);
+    g_autofree char *calls = get(world, "calls");
+    assert_non_null(strstr(calls, "crm_resource --refresh --resource vm1 --node "));
+}
+
 static void test_cleanup(void **state)
 {
     World *world = *state;
@@ -400,6 +432,8 @@ int main(void)
         CASE(test_unpin_checked),
         CASE(test_unpin_would_move),
         CASE(test_simulation_hangs),
+        CASE(test_definition_waits_for_a_reload),
+        CASE(test_new_disks_are_recorded_without_one),
         CASE(test_cleanup),
         CASE(test_cleanup_fails),
         CASE(test_refresh),

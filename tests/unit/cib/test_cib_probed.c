@@ -8,10 +8,13 @@
 #include <cmocka.h>
 
 #include <libxml/parser.h>
+#include <libxml/xpath.h>
 #include <string.h>
 
 #include "agent/io/cib/io_cib_change.h"
+#include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_forget.h"
+#include "agent/io/cib/io_cib_reload.h"
 #include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
 #include "agent/base/io_run.h"
@@ -74,11 +77,16 @@ static IoCibWrite *write_of(xmlDoc *doc, HaChange *change)
     return write;
 }
 
-static gboolean restarts(xmlDoc *doc)
+static IoRun *schedule(xmlDoc *doc)
 {
     static const char *const argv[] = {"crm_simulate", "--xml-pipe", "--run", "--output-as=xml", NULL};
     g_autofree char *text = io_xml_dump(io_xml_root(doc));
-    g_autoptr(IoRun) run = io_run(argv, text, 120000);
+    return io_run(argv, text, 120000);
+}
+
+static gboolean restarts(xmlDoc *doc)
+{
+    g_autoptr(IoRun) run = schedule(doc);
     g_autoptr(GPtrArray) vms = g_ptr_array_new();
     g_ptr_array_add(vms, "vm1");
     g_autofree char *names = io_simulate_read(run->out, vms, NULL);
@@ -139,6 +147,115 @@ static void a_definition_of_the_same_size_waits_for_no_other_vm(void **state)
     assert_true(larger->undisturbed->len > 1);
 }
 
+/* ---- elections ---- */
+
+static xmlNode *last_of(xmlDoc *doc)
+{
+    return io_xml_find(history_of(doc, "node3"), "lrm_rsc_op", "id", "vm1_last_0");
+}
+
+static void set(xmlNode *node, const char *name, const char *value)
+{
+    xmlSetProp(node, BAD_CAST name, BAD_CAST value);
+}
+
+static IoCibReloadState read_reload(xmlDoc *doc, const char *runs_on, IoCibReload *ret_reload)
+{
+    g_auto(IoCibReload) own = {0};
+    IoCibReload *reload = ret_reload ? ret_reload : &own;
+    HaConfig *config = io_cib_decode(io_xml_root(doc), NULL);
+    io_cib_reload_read(io_xml_root(doc), config, "vm1", runs_on, reload);
+    ha_config_free(config);
+    return reload->state;
+}
+
+static void mark(xmlDoc *doc)
+{
+    g_auto(IoCibReload) reload = {0};
+    assert_int_equal(read_reload(doc, "node3", &reload), IO_CIB_RELOAD_DUE);
+    xmlXPathContext *context = xmlXPathNewContext(doc);
+    xmlXPathObject *found = xmlXPathEvalExpression(BAD_CAST reload.path, context);
+    g_autoptr(xmlDoc) update = io_xml_parse_whole(reload.mark);
+    assert_int_equal(found->nodesetval->nodeNr, 1);
+    io_xml_merge(found->nodesetval->nodeTab[0], io_xml_root(update));
+    xmlXPathFreeObject(found);
+    xmlXPathFreeContext(context);
+}
+
+static gboolean restarts_after_an_election(xmlDoc *doc)
+{
+    g_autoptr(IoCibWrite) write = write_of(doc, new_definition(256));
+    io_cib_write_preview(write, doc);
+    add_probe(doc, "node3", "vm1_last_failure_0", 0, "");
+    return restarts(doc);
+}
+
+static void the_mark_reloads_and_restarts_nothing(void **state)
+{
+    g_autoptr(xmlDoc) doc = probed(0);
+    g_autoptr(IoRun) before = schedule(doc);
+    assert_null(strstr(before->out, "action=\"reload\""));
+    mark(doc);
+    assert_int_equal(read_reload(doc, "node3", NULL), IO_CIB_RELOAD_AWAITED);
+    g_autoptr(IoRun) after = schedule(doc);
+    assert_non_null(strstr(after->out, "action=\"reload\""));
+    assert_false(restarts(doc));
+}
+
+static void after_the_reload_an_election_is_harmless(void **state)
+{
+    g_autoptr(xmlDoc) unprepared = probed(0), reloaded = probed(0);
+    assert_true(restarts_after_an_election(unprepared));
+
+    set(last_of(reloaded), "operation", "start");
+    set(last_of(reloaded), "operation_key", "vm1_start_0");
+    set(last_of(reloaded), "transition-key", "6:32:0:152cfd67");
+    set(last_of(reloaded), "transition-magic", "0:0;6:32:0:152cfd67");
+    set(last_of(reloaded), "call-id", "63");
+    assert_int_equal(read_reload(reloaded, "node3", NULL), IO_CIB_RELOAD_READY);
+    assert_false(restarts_after_an_election(reloaded));
+}
+
+static void a_running_vm_without_a_record_is_waited_for(void **state)
+{
+    g_autoptr(xmlDoc) doc = probed(0);
+    clear_history(doc, "node3");
+    assert_int_equal(read_reload(doc, "node3", NULL), IO_CIB_RELOAD_AWAITED);
+    assert_int_equal(read_reload(doc, NULL, NULL), IO_CIB_RELOAD_READY);
+    add_probe(doc, "node3", "vm1_last_0", 193, RELOADABLE);
+    set(last_of(doc), "op-status", "-1");
+    set(last_of(doc), "call-id", "-1");
+    assert_int_equal(read_reload(doc, "node3", NULL), IO_CIB_RELOAD_AWAITED);
+}
+
+static void a_record_that_would_restart_is_never_marked(void **state)
+{
+    g_autoptr(xmlDoc) doc = probed(0);
+    xmlUnsetProp(last_of(doc), BAD_CAST "op-restart-digest");
+    assert_int_not_equal(read_reload(doc, "node3", NULL), IO_CIB_RELOAD_DUE);
+}
+
+static void an_unmanaged_vm_is_not_waited_for(void **state)
+{
+    g_autoptr(xmlDoc) doc = probed(0);
+    g_autoptr(IoCibWrite) write = write_of(doc, ha_change_new(HA_CHANGE_DISARM_SET, NULL, NULL, "until=99999999999"));
+    io_cib_write_preview(write, doc);
+    assert_int_equal(read_reload(doc, "node3", NULL), IO_CIB_RELOAD_UNMANAGED);
+}
+
+static void only_changed_parameters_count(void **state)
+{
+    g_autoptr(xmlDoc) doc = probed(0);
+    g_autoptr(IoCibWrite) define = write_of(doc, new_definition(256));
+    g_autoptr(GPtrArray) changed = io_cib_reload_changed(define, io_xml_root(doc));
+    assert_int_equal(changed->len, 1);
+    assert_string_equal(changed->pdata[0], "vm1");
+    io_cib_write_preview(define, doc);
+    g_autoptr(IoCibWrite) resize = write_of(doc, new_definition(128));
+    g_autoptr(GPtrArray) none = io_cib_reload_changed(resize, io_xml_root(doc));
+    assert_int_equal(none->len, 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -146,6 +263,12 @@ int main(void)
         cmocka_unit_test(group_changes_and_arming_remove_the_record_too),
         cmocka_unit_test(real_failures_and_sole_records_stay),
         cmocka_unit_test(a_definition_of_the_same_size_waits_for_no_other_vm),
+        cmocka_unit_test(the_mark_reloads_and_restarts_nothing),
+        cmocka_unit_test(after_the_reload_an_election_is_harmless),
+        cmocka_unit_test(a_running_vm_without_a_record_is_waited_for),
+        cmocka_unit_test(a_record_that_would_restart_is_never_marked),
+        cmocka_unit_test(an_unmanaged_vm_is_not_waited_for),
+        cmocka_unit_test(only_changed_parameters_count),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

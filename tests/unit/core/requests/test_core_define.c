@@ -2,6 +2,7 @@
 /* A VM gets another definition: what is refused, what Pacemaker reckons with until the next start, who of two wins. */
 #include <string.h>
 
+#include "agent/core/entry/ha_held.h"
 #include "agent/core/requests/ha_define.h"
 #include "agent/core/requests/ha_snapshots.h"
 #include "tests/unit/core_bench.h"
@@ -283,6 +284,47 @@ static void what_is_no_longer_taken_is_given_back(void **state)
     bench_free(&bench);
 }
 
+/* ---- while Pacemaker is not ready ---- */
+
+static void refuse_and_pause(Bench *bench)
+{
+    guint64 id = effect(bench, HA_EFFECT_CHANGE)->id;
+    step(bench, (HaEvent){.kind = HA_EVENT_DONE, .effect_id = id, .outcome = HA_DONE_REFUSED, .text = "electing"});
+    assert_null(effect(bench, HA_EFFECT_ANSWER));
+    assert_null(effect(bench, HA_EFFECT_CHANGE));
+    assert_true(ha_core_next_deadline(bench->core) <= bench->now_ms + HA_HELD_PAUSE_MS);
+    for (guint i = 0; i < bench->world->config->nodes->len; i++)
+        give_report(bench, ((const HaConfigNode *)bench->world->config->nodes->pdata[i])->node);
+    bench->now_ms += HA_HELD_PAUSE_MS;
+    step(bench, (HaEvent){.kind = HA_EVENT_TICK});
+}
+
+static void an_edit_is_held_and_then_written(void **state)
+{
+    Bench bench = bench_leading();
+    ask_define(&bench, fixture_vm(bench.world, "vm1")->definition, 1024);
+    refuse_and_pause(&bench);
+    refuse_and_pause(&bench);
+    const HaEffect *write = effect(&bench, HA_EFFECT_CHANGE);
+    assert_string_equal(((const HaChange *)write->changes->pdata[0])->value, NEW_HASH);
+    give_done(&bench, write->id, HA_DONE_OK);
+    assert_answer(&bench, HA_ANSWER_OK, "has a new definition");
+    assert_non_null(strstr(effect(&bench, HA_EFFECT_ANSWER)->warning, "held for 2 s"));
+    bench_free(&bench);
+}
+
+static void an_edit_is_not_held_for_ever(void **state)
+{
+    Bench bench = bench_leading();
+    gint64 began_ms = bench.now_ms;
+    ask_define(&bench, fixture_vm(bench.world, "vm1")->definition, 1024);
+    while (bench.now_ms < began_ms + HA_HELD_MS)
+        refuse_and_pause(&bench);
+    assert_answer(&bench, HA_ANSWER_REFUSED, "electing");
+    assert_null(effect(&bench, HA_EFFECT_CHANGE));
+    bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -298,6 +340,8 @@ int main(void)
         cmocka_unit_test(a_vm_that_moves_keeps_its_definition),
         cmocka_unit_test(what_would_push_others_off_is_refused),
         cmocka_unit_test(what_is_no_longer_taken_is_given_back),
+        cmocka_unit_test(an_edit_is_held_and_then_written),
+        cmocka_unit_test(an_edit_is_not_held_for_ever),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
