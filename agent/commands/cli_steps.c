@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "agent/base/io_run.h"
+#include "agent/cli/cli_client.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/core/requests/ha_apply_step.h"
 #include "agent/io/cib/io_controller.h"
@@ -104,17 +105,36 @@ static void say_waiting(const CliRun *run, guint left, const char *what)
     fflush(stdout);
 }
 
-gboolean cli_steps_wait(const CliRun *run, guint left, GError **error)
+static gboolean wait_after_step(const CliRun *run, guint left, GError **error)
 {
     say_waiting(run, left, "Pacemaker");
     return wait_for_pacemaker() || interrupted(run, error);
+}
+
+gboolean cli_steps_disarm(const CliRun *run, const Hactl__Request *request, GError **error)
+{
+    guint left = 0;
+    do {
+        Hactl__Request step = *request;
+        g_autofree char *answer = cli_client_ask(&step, NULL, "disarm", error);
+        if (!answer)
+            break;
+        left = ha_apply_step_left(answer);
+        if (!left)
+            return TRUE;
+        cli_interrupt_catch();
+    } while (wait_after_step(run, left, error));
+    if (left)
+        cli_error_warn("disarm", "Pacemaker has stopped monitoring some VMs; run the command again to go on, or "
+                                 "'hactl arm' to undo that, which otherwise happens in 5 minutes");
+    return FALSE;
 }
 
 /* Load balancing may begin a migration for the VMs that the last step has started. */
 static gboolean wait_for_turn(
     const CliRun *run, const MfFile *file, const Hactl__Apply *shown, guint left, GError **error)
 {
-    if (!cli_steps_wait(run, left, error))
+    if (!wait_after_step(run, left, error))
         return FALSE;
     for (guint round = 0;; round++) {
         g_autoptr(WireResult) now = cli_manifest_plan(run, file, TRUE, error);

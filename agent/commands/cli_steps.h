@@ -13,8 +13,8 @@
  */
 gboolean cli_steps_apply(const CliRun *run, const MfFile *file, const Hactl__Apply *shown, GError **error);
 
-/** cli_steps_wait - say that @left VMs are left, and wait until Pacemaker has caught up. Returns: FALSE at Ctrl-C. */
-gboolean cli_steps_wait(const CliRun *run, guint left, GError **error);
+/** cli_steps_disarm - send @request until the cluster is disarmed. Only a large one has several steps (ha_disarm.h). */
+gboolean cli_steps_disarm(const CliRun *run, const Hactl__Request *request, GError **error);
 
 typedef enum { CLI_LOAD_IDLE, CLI_LOAD_ACTIVE, CLI_LOAD_BEHIND } CliLoad;
 

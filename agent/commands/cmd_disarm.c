@@ -7,12 +7,10 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_format.h"
-#include "agent/cli/cli_interrupt.h"
 #include "agent/job/setup/cli_setup.h"
 #include "agent/job/setup/cli_watchdog_cib.h"
 #include "agent/commands/cli_steps.h"
 #include "agent/core/model/ha_disarm.h"
-#include "agent/core/requests/ha_apply_step.h"
 #include "agent/io/cib/io_cib_disarm.h"
 #include "agent/wire/wire_text.h"
 
@@ -37,26 +35,6 @@ static CliExit extend_here(gint64 for_s, char *why, const GError *refusal, GErro
     return CLI_EXIT_DONE;
 }
 
-/* Only a large cluster has more than one step (ha_disarm.h). */
-static gboolean ask_in_steps(const CliRun *run, const Hactl__Request *request, GError **error)
-{
-    guint left = 0;
-    do {
-        Hactl__Request step = *request;
-        g_autofree char *answer = cli_client_ask(&step, NULL, "disarm", error);
-        if (!answer)
-            break;
-        left = ha_apply_step_left(answer);
-        if (!left)
-            return TRUE;
-        cli_interrupt_catch();
-    } while (cli_steps_wait(run, left, error));
-    if (left)
-        cli_error_warn("disarm", "Pacemaker has stopped monitoring some VMs; run the command again to go on, or "
-                                 "'hactl arm' to undo that, which otherwise happens in 5 minutes");
-    return FALSE;
-}
-
 static CliExit cmd_disarm(CliRun *run, GError **error)
 {
     g_autofree char *why = run->options.reason ? cli_format_clean(run->options.reason) : NULL;
@@ -78,7 +56,7 @@ static CliExit cmd_disarm(CliRun *run, GError **error)
     request.has_force = request.force = run->options.force;
     request.has_paced = request.paced = TRUE;
     g_autoptr(GError) refusal = NULL;
-    if (!ask_in_steps(run, &request, &refusal)) {
+    if (!cli_steps_disarm(run, &request, &refusal)) {
         if (cli_error_exit(refusal) == CLI_EXIT_NOT_QUORATE)
             return extend_here(run->options.for_s, why, refusal, error);
         g_propagate_error(error, g_steal_pointer(&refusal));

@@ -13,7 +13,7 @@
 #define TRIES 400U
 
 struct SuStall {
-    int fd, ended;
+    int fd, ended, opened;
     guint delay_ms;
     GThread *thread;
 };
@@ -28,6 +28,7 @@ static gpointer watch(gpointer data)
         g_usleep(POLL_US);
         opened = fcntl(stall->fd, F_GETLEASE) != F_WRLCK;
     }
+    g_atomic_int_set(&stall->opened, opened);
     if (opened)
         g_usleep(stall->delay_ms * 1000UL);
     close(stall->fd);
@@ -60,6 +61,11 @@ SuStall *su_stall_new(const char *path, guint delay_ms, GError **error)
     *stall = (SuStall){.fd = fd, .delay_ms = delay_ms};
     stall->thread = g_thread_new("stall", watch, stall);
     return stall;
+}
+
+gboolean su_stall_has_begun(const SuStall *stall)
+{
+    return g_atomic_int_get(&stall->opened);
 }
 
 void su_stall_free(SuStall *stall)

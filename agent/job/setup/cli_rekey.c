@@ -16,6 +16,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define RETRY_UNIT "hactl-key-reload"
+
 /* ---- on the host where it is typed ---- */
 
 static const char *unfenced(const Hactl__View *view)
@@ -124,6 +126,29 @@ static gboolean cmap_is(const char *key, const char *ending)
     g_autofree char *line =
         io_run_output((const char *const[]){"corosync-cmapctl", "-g", key, NULL}, NULL, IO_RUN_QUICK_MS, NULL);
     return line && g_str_has_suffix(g_strchomp(line), ending);
+}
+
+static void cancel_retry(void)
+{
+    (void)su_host_run((const char *const[]){"systemctl", "stop", RETRY_UNIT ".timer", NULL}, IO_RUN_QUICK_MS, NULL,
+        NULL); /* usually there is none */
+}
+
+/* A host that stalls can miss the reload, or the order to send with the new key. No message reaches it then, so it has
+ * to reload by itself. Reloading a key that is in use changes nothing. */
+gboolean cli_task_pki_retry(const char *input, GString *output, GError **error)
+{
+    cancel_retry();
+    return su_host_run((const char *const[]){"systemd-run", "--quiet", "--collect", "--unit=" RETRY_UNIT,
+                           "--on-active=" G_STRINGIFY(CLI_REKEY_RETRY_S), "--timer-property=AccuracySec=1",
+                           "--timer-property=RemainAfterElapse=no", "corosync-cfgtool", "-R", NULL},
+        IO_RUN_QUICK_MS, NULL, error);
+}
+
+gboolean cli_task_pki_retry_cancel(const char *input, GString *output, GError **error)
+{
+    cancel_retry();
+    return TRUE;
 }
 
 /* corosync-cfgtool reports only its own host's result. A file that cannot be parsed leaves the reload "in progress",

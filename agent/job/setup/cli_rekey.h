@@ -8,6 +8,8 @@
 
 #include <glib.h>
 
+#define CLI_REKEY_RETRY_S 20 /* after the task "pki-retry", a host reloads corosync by itself */
+
 /** cli_rekey_check - may the keys be replaced now? Pure. @conf: this host's corosync.conf. @force: also while hosts
  * are offline. Returns: FALSE with a CLI_ERROR. */
 gboolean cli_rekey_check(const Hactl__View *view, const char *conf, gboolean force, GError **error);
