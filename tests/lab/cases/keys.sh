@@ -1,6 +1,8 @@
 #!/bin/bash
 # A host that is removed deletes the cluster's secrets. `hactl pki replace` makes saved copies of them useless while a VM runs,
-# and a host that was off meanwhile comes back by the command that hactl names.
+# and a host that was off meanwhile comes back by the command that hactl names. A host that stalls at the switch is not fenced.
+#
+#   keys.sh [stall]    only the first part
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-keys}
 source "$(dirname "$0")/lib.sh"
 cleanup() { lab down >/dev/null; }
@@ -32,6 +34,15 @@ slow_key() { # HOST DELAY: its corosync takes that much longer to open the key f
     on "$1" sh -c 'systemd-run -q -u slow strace -o /run/slow -p $(pidof corosync) -P /etc/corosync/authkey -e inject=openat:delay_enter=$0' "$2"
     until_true 30 "strace has attached" on "$1" sh -c 'grep "^TracerPid:.[1-9]" /proc/$(pidof corosync)/status'
 }
+armed() { hactl status --json | jq -e 'all(.problems[]; .kind != "disarmed")' >/dev/null; }
+disarmed_for() { hactl status --json | jq -e --arg why "$1" 'any(.problems[]; .kind == "disarmed" and (.text | contains($why)))' >/dev/null; }
+interrupted_job() { hactl job list --json | jq -er '[.jobs[] | select(.state == "interrupted")][0].id'; }
+unharmed() {
+    await_rejoined
+    expect 0 on node1 crm_resource --wait
+    assert_not_fenced
+    assert_no_restart web1
+}
 
 lab down >/dev/null
 lab up --hosts 3 --plain --package "$(package)" --also strace
@@ -53,16 +64,42 @@ expect 0 hactl pki replace
 for host in node2 node3; do expect 0 on "$host" sh -c 'systemctl stop slow && grep DELAYED /run/slow'; done
 [[ $(ring) == "$ring_before" ]] || fail "corosync's membership changed: $ring_before, then $(ring)"
 step "hosts that load the new key late stay in the cluster"
+armed || fail "the command has left the cluster disarmed"
 
-expect 0 hactl disarm --for 10m
 slow_key node3 1500ms
 expect 0 hactl pki replace
 expect 0 on node3 sh -c 'systemctl stop slow && grep DELAYED /run/slow'
-await_rejoined
+unharmed
+armed || fail "the command has left the cluster disarmed"
+step "a host that is later still is not fenced"
+
+# Only the second reload has the new key. node2 then misses the order to use it.
+ring_before=$(ring)
+slow_key node2 "$((3 * $(totem_ms token)))ms:when=2"
+expect 0 hactl pki replace
+expect 0 on node2 sh -c 'systemctl stop slow && grep DELAYED /run/slow'
+[[ $(ring) != "$ring_before" ]] || fail "node2 did not drop out of the membership"
+unharmed
+armed || fail "the command has left the cluster disarmed"
+step "nor is one that stalls for longer than the token timeout"
+
+expect 0 hactl disarm --for 20m --reason mine
+expect 0 hactl pki replace
+disarmed_for mine || fail "the admin's disarm has ended"
 expect 0 hactl arm
-expect 0 on node1 crm_resource --wait
-assert_not_fenced
-step "while the cluster is disarmed, a host may be later still"
+step "a cluster that the admin has disarmed stays so"
+
+# Its worker is killed when the cluster is disarmed.
+# shellcheck disable=SC2016
+on node1 sh -c 'hactl pki replace & pid=$!
+    while kill -0 $pid && ! cibadmin -Q -o crm_config | grep -q hactl-disarm; do sleep 0.1; done; kill -KILL $(pgrep -P $pid) $pid' || fail "the replacement ended too early"
+disarmed_for "hactl pki replace" || fail "status does not name the protection"
+until_true 60 "the job counts as interrupted" interrupted_job
+expect 0 hactl job resume "$(interrupted_job)" --yes
+armed || fail "the resumed job has left the cluster disarmed"
+unharmed
+step "status names the protection of an interrupted run, and resuming it arms the cluster"
+[[ ${1-} != stall ]] || exit 0
 
 on node3 sh -c 'mkdir /root/saved && cp /etc/pki/libvirt/clientcert.pem /etc/pki/libvirt/private/clientkey.pem /root/saved'
 on node3 cp /etc/pki/CA/cacert.pem /root/saved/old-ca.pem
