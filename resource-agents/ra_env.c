@@ -191,6 +191,7 @@ gboolean ra_env_read(RaEnv *env, gint64 now_us, GError **error)
     env->definitions_dir = g_strdup(variable("HACTL_DEFINITIONS_DIR", ST_DEFINITIONS));
     env->firmware_dir = g_strdup(variable("HACTL_FIRMWARE_DIR", ST_FIRMWARE));
     env->run_dir = g_strdup(variable("HACTL_RUN_DIR", ST_RUN));
+    env->sys_root = g_strdup(variable("HACTL_SYS_ROOT", ""));
     env->proc_dir = g_strdup(variable("HACTL_PROC_DIR", "/proc"));
     env->hooks_dir = g_strdup(variable("HACTL_HOOKS_DIR", IO_NOTIFIER_HOOKS_DIR));
     env->seen_on = g_strdup(variable("HACTL_SEEN_ON", NULL));
@@ -213,6 +214,7 @@ void ra_env_clear(RaEnv *env)
     g_free(env->definitions_dir);
     g_free(env->firmware_dir);
     g_free(env->run_dir);
+    g_free(env->sys_root);
     g_free(env->proc_dir);
     g_free(env->hooks_dir);
     g_free(env->seen_on);

@@ -54,6 +54,7 @@ typedef struct {
     char *definitions_dir;
     char *firmware_dir; /* io_firmware.h */
     char *run_dir;
+    char *sys_root; /* "", or where a test has its /sys */
     char *proc_dir;
     char *seen_on;           /* another host that is known to run it; NULL: none is */
     char *peers;             /* the other hosts: "node2 node3-", a minus marks a lost one; NULL: ask corosync */

@@ -5,6 +5,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_patient.h"
+#include "agent/definition/io_definition_pci.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/definition/io_lineage.h"
 #include "agent/definition/io_trail.h"
@@ -231,6 +232,17 @@ static RaExit refuse_away(const RaEnv *env)
     return RA_ERR_INSTALLED;
 }
 
+/* libvirt would take the device from this host, whatever it is. */
+static RaExit refuse_other_device(const RaEnv *env, const char *xml)
+{
+    g_autofree char *why = io_definition_pci_refusal(xml, env->sys_root);
+
+    if (why == NULL)
+        return RA_OK;
+    ra_exit_reason(HA_ROOM_MISSING "%s", why);
+    return RA_ERR_INSTALLED;
+}
+
 static RaExit create(const RaEnv *env, MigHost *host)
 {
     gint64 now_us = g_get_monotonic_time();
@@ -244,6 +256,8 @@ static RaExit create(const RaEnv *env, MigHost *host)
     RaExit code = refuse_away(env);
     if (code == RA_OK)
         code = ra_local_definition(env, until_us, &xml, &domain);
+    if (code == RA_OK)
+        code = refuse_other_device(env, xml);
     if (code != RA_OK)
         return code;
     g_autofree char *renamed = ra_networks_start(env, xml);

@@ -7,6 +7,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/commands/cli_adopt.h"
 #include "agent/cli/call/cli_definition.h"
+#include "agent/job/vm/cli_pci.h"
 #include "agent/job/vm/cli_vm_defaults.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
@@ -29,9 +30,10 @@ static char *machine_for(const char *vm, GBytes *xml)
     return kept ? kept : io_machine_name(cli_vm_libvirt_uri(), text, NULL);
 }
 
-static GBytes *adopt(GBytes *xml, GError **error)
+static GBytes *adopt(const HaManifest *manifest, const HaManifestVm *vm, GBytes *xml, GError **error)
 {
-    return cli_adopt(xml, CLI_ADOPT_CLUSTER, error);
+    g_autoptr(GBytes) adopted = cli_adopt(xml, CLI_ADOPT_CLUSTER, error);
+    return adopted ? cli_pci_record(adopted, vm->group, manifest->groups, error) : NULL;
 }
 
 MfFile *cli_manifest_read(const CliRun *run, GError **error)

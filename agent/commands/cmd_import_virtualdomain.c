@@ -10,6 +10,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/base/io_xml.h"
+#include "agent/job/vm/cli_pci.h"
 #include "agent/state/st_file.h"
 
 #include <errno.h>
@@ -61,7 +62,8 @@ static void forget_record(const CliImport *import)
 static void define(CliImport *import, xmlDoc *cib, const Hactl__View *view, const CliRun *run, gboolean resumed)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(GBytes) file = import->problem ? NULL : cli_definition_read(import->config, &error);
+    g_autoptr(GBytes) given = import->problem ? NULL : cli_definition_read(import->config, &error);
+    g_autoptr(GBytes) file = given ? cli_pci_record(given, NULL, NULL, &error) : NULL;
     if (file)
         cli_import_define(import, cib, file, view, run->options.allow_local, resumed);
     else if (!import->problem)

@@ -6,6 +6,7 @@
 #include "agent/job/vm/cli_cpu.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/cli/cli_interrupt.h"
+#include "agent/job/vm/cli_pci.h"
 #include "agent/job/vm/cli_take.h"
 #include "agent/cli/call/cli_verdict.h"
 #include "agent/job/vm/cli_vm_add.h"
@@ -66,8 +67,12 @@ static gboolean take_in(CliRun *run, GError **error)
 static CliExit check(const CliRun *run, GBytes *given)
 {
     g_autoptr(GError) error = NULL;
-    g_autoptr(GBytes) xml = cli_adopt(given, CLI_ADOPT_RANDOM, &error);
-    g_autoptr(IoDefinitionVerdict) verdict = cli_verdict_of(xml ? xml : given, run->options.allow_local);
+    g_autoptr(GBytes) adopted = cli_adopt(given, CLI_ADOPT_RANDOM, &error);
+    g_autoptr(GBytes) xml = adopted ? cli_pci_record(adopted, run->options.group, NULL, &error) : NULL;
+    if (adopted && error && cli_error_exit(error) != CLI_EXIT_REFUSED)
+        g_clear_error(&error); /* the check needs no cluster, and says that the PCI devices are not recorded */
+    g_autoptr(IoDefinitionVerdict) verdict =
+        cli_verdict_of(xml ? xml : adopted ? adopted : given, run->options.allow_local);
     if (error)
         io_definition_verdict_refuse(verdict, error);
     return cli_verdict_print(run, verdict);
@@ -75,7 +80,8 @@ static CliExit check(const CliRun *run, GBytes *given)
 
 static GBytes *complete(const CliOptions *options, GBytes *given, GError **error)
 {
-    g_autoptr(GBytes) xml = cli_adopt(given, CLI_ADOPT_LIBVIRT, error);
+    g_autoptr(GBytes) adopted = cli_adopt(given, CLI_ADOPT_LIBVIRT, error);
+    g_autoptr(GBytes) xml = adopted ? cli_pci_record(adopted, options->group, NULL, error) : NULL;
     if (!xml)
         g_prefix_error(error, "vm add %s: ", options->xml);
     return xml && options->cpu ? cli_cpu_put(xml, options->cpu, "vm add", error) : g_steal_pointer(&xml);

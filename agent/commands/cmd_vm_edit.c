@@ -5,6 +5,7 @@
 #include "agent/cli/call/cli_definition.h"
 #include "agent/job/vm/cli_disk.h"
 #include "agent/cli/call/cli_verdict.h"
+#include "agent/job/vm/cli_pci.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>
@@ -73,7 +74,8 @@ static gboolean wants_again(const GError *error)
 static gboolean edit_once(CliRun *run, const char *path, const char *hash, GBytes *old, const char *title,
     gboolean *ret_changed, GError **error)
 {
-    g_autoptr(GBytes) new = run_editor(path, error) ? cli_definition_read(path, error) : NULL;
+    g_autoptr(GBytes) edited = run_editor(path, error) ? cli_definition_read(path, error) : NULL;
+    g_autoptr(GBytes) new = edited ? cli_pci_record(edited, NULL, NULL, error) : NULL;
     if (!new) {
         g_prefix_error(error, "%s: ", title);
         return FALSE;

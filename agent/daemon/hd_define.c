@@ -8,6 +8,7 @@
 #include "agent/daemon/hd_definitions.h"
 #include "agent/daemon/hd_images.h"
 #include "agent/daemon/hd_pools.h"
+#include "agent/definition/io_definition_pci.h"
 #include "agent/definition/io_local_images.h"
 #include "agent/definition/io_definition_fill.h"
 #include "agent/definition/io_mount.h"
@@ -117,7 +118,8 @@ static void on_libvirt_xml(const char *xml, const GError *error, gpointer data)
         hd_answer_now(client, HA_ANSWER_REFUSED, text);
     } else if (client) {
         g_autoptr(GBytes) bytes = g_bytes_new(xml, strlen(xml));
-        send_with_definition(ask, client, bytes, NULL, TRUE);
+        g_autoptr(GBytes) recorded = io_definition_pci_accept(bytes, ""); /* the domain is this host's */
+        send_with_definition(ask, client, recorded, NULL, TRUE);
     }
     ask_libvirt_free(ask);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/definition/io_definition_device.h"
 #include "agent/definition/io_definition_fill.h"
+#include "agent/definition/io_definition_pci.h"
 
 #include <arpa/inet.h>
 #include <string.h>
@@ -74,12 +75,17 @@ char *io_definition_pci_address(const xmlNode *source)
         "%04x:%02x:%02x.%x", (guint)values[0], (guint)values[1], (guint)values[2], (guint)values[3] & 7u);
 }
 
-static void read_pci(HaNeeds *needs, const xmlNode *device)
+/* Older releases know only the first key. The second, ADDRESS/IDS, is a file to them as well. */
+static void read_pci(HaNeeds *needs, const xmlNode *root)
 {
-    g_autofree char *address = io_definition_pci_address(io_xml_child(device, "source"));
+    g_autoptr(GPtrArray) devices = io_definition_pci_list(root);
 
-    if (address)
-        g_ptr_array_add(needs->storage, g_strconcat(HA_NEEDS_PCI, address, "/config", NULL));
+    for (guint i = 0; i < devices->len; i++) {
+        const IoDefinitionPci *device = devices->pdata[i];
+        g_ptr_array_add(needs->storage, g_strconcat(HA_NEEDS_PCI, device->address, "/config", NULL));
+        if (device->ids)
+            g_ptr_array_add(needs->storage, g_strconcat(HA_NEEDS_PCI, device->address, "/", device->ids, NULL));
+    }
 }
 
 static void read_hostdev(HaNeeds *needs, const xmlNode *hostdev)
@@ -89,8 +95,6 @@ static void read_hostdev(HaNeeds *needs, const xmlNode *hostdev)
 
     if (key && !is_optional(hostdev))
         g_ptr_array_add(needs->storage, g_steal_pointer(&key));
-    if (g_strcmp0(type, "pci") == 0)
-        read_pci(needs, hostdev);
 }
 
 /* ---- networks and addresses ---- */
@@ -119,9 +123,6 @@ static void read_interface(HaNeeds *needs, const xmlNode *interface)
         add(needs, HA_NEEDS_NETWORK, network);
     else if (g_strcmp0(type, "direct") == 0)
         add(needs, HA_NEEDS_LINK, device);
-    else if (g_strcmp0(type, "hostdev") == 0 &&
-             io_xml_attr_is(io_xml_path(interface, "source", "address", NULL), "type", "pci"))
-        read_pci(needs, interface);
 }
 
 gboolean io_definition_is_hosts_address(const char *text)
@@ -351,6 +352,7 @@ void io_definition_host(const xmlNode *root, HaNeeds *needs)
     read_pages(needs, root);
     read_pins(needs, root);
     read_machine(needs, root);
+    read_pci(needs, root);
     for (const xmlNode *node = devices ? devices->children : NULL; node; node = node->next) {
         for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
             if (io_xml_is(node, table[i].element))

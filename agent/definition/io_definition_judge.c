@@ -6,6 +6,7 @@
 #include "agent/definition/io_definition_device.h"
 #include "agent/definition/io_definition_fill.h"
 #include "agent/definition/io_definition_items.h"
+#include "agent/definition/io_definition_pci.h"
 #include "agent/definition/io_device.h"
 
 #include <string.h>
@@ -367,6 +368,26 @@ static void judge_hostdev(Judge *judge, const xmlNode *hostdev)
             key + strlen(HA_NEEDS_USB));
 }
 
+static void judge_pci(Judge *judge)
+{
+    g_autoptr(GPtrArray) devices = io_definition_pci_list(judge->root);
+
+    for (guint i = 0; i < devices->len; i++) {
+        const IoDefinitionPci *device = devices->pdata[i];
+        if (device->ids)
+            FIND(judge, "pci", HA_FINDING_NOTE,
+                ha_remedy("to accept another model, run `hactl vm set {} --accept-pci` on the host that has it"),
+                "the VM uses the PCI device %s: it can run on only those hosts that have such a device at %s",
+                device->ids, device->address);
+        else
+            FIND(judge, "pci", HA_FINDING_WARNING,
+                ha_remedy("run `hactl vm set {} --accept-pci` on a host that has the right device there"),
+                "the PCI device at %s is not recorded: another host would give the VM whatever it has at that "
+                "address, even its disk controller",
+                device->address);
+    }
+}
+
 static void judge_disk(Judge *judge, const xmlNode *disk)
 {
     judge_media(judge, disk);
@@ -398,7 +419,7 @@ static void judge_all(Judge *judge)
 {
     static void (*const rules[])(Judge * judge) = {judge_local_disk, judge_device, judge_trust, judge_nvram,
         judge_template, judge_poweroff, judge_reboot, judge_host, judge_files, judge_genid, judge_machine,
-        judge_processor, judge_pages, judge_pinning, judge_devices};
+        judge_processor, judge_pages, judge_pinning, judge_devices, judge_pci};
 
     for (gsize i = 0; i < G_N_ELEMENTS(rules); i++)
         rules[i](judge);

@@ -6,6 +6,7 @@
  */
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/ground/ha_ground_facts.h"
+#include "agent/definition/io_definition_pci.h"
 #include "agent/definition/io_mount_cache.h"
 #include "agent/hook/hk_rule.h"
 #include "agent/state/hk_ticket.h"
@@ -78,13 +79,19 @@ static char *judge(const char *name, const char *xml, gboolean restore)
     return restore ? hk_rule_restore(places, domain) : hk_rule_refusal(places, hactld_runs(), boot, domain);
 }
 
-/* libvirt itself sees to it that a migrating VM runs once. The mount is checked here too (ha_ground_gluster.c), because
- * Pacemaker and virsh also migrate VMs while hactld is down. */
+/* libvirt itself sees to it that a migrating VM runs once. The mount (ha_ground_gluster.c) and the PCI devices are
+ * checked here too, because Pacemaker and virsh also migrate VMs while hactld is down. */
 static int admit(const char *name, const char *xml)
 {
     g_autoptr(HkPlaces) places = hk_places_read(path_of("HACTL_PLACES", ST_PLACES));
     g_autoptr(HkDomain) domain = hk_domain_read(name, xml);
+    g_autofree char *other = io_definition_pci_refusal(xml, path_of("HACTL_SYS_ROOT", ""));
 
+    if (other) {
+        fprintf(stderr, "hactl: on the target %s; a device that was accepted later counts from the VM's next start\n",
+            other);
+        return 1;
+    }
     for (guint i = 0; places && i < domain->growing->len; i++) {
         g_autofree char *point = io_mount_cache_find("/proc", domain->growing->pdata[i]);
         if (point == NULL)

@@ -151,7 +151,7 @@ gboolean mf_file_adopt(MfFile *file, MfAdopt adopt, MfProblems *problems)
         HaManifestVm *vm = ha_sorted_find(file->text->manifest->vms, source->vm);
         const MfDefinition *given = ha_sorted_find(file->definitions, vm->hash);
         g_autoptr(GError) error = NULL;
-        g_autoptr(GBytes) xml = adopt(given->xml, &error);
+        g_autoptr(GBytes) xml = adopt(file->text->manifest, vm, given->xml, &error);
         if (!xml)
             mf_problems_add(problems, source->mark, "VM %s: %s", source->vm, error->message);
         else if (!g_bytes_equal(xml, given->xml))

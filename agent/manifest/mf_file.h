@@ -33,7 +33,7 @@ MfFile *mf_file_read(const char *path, MfProblems *problems);
 
 /** MfAdopt - complete a definition that hactld would not accept as it is. Returns: (transfer full); NULL with
  * "WHY; REMEDY". */
-typedef GBytes *(*MfAdopt)(GBytes *xml, GError **error);
+typedef GBytes *(*MfAdopt)(const HaManifest *manifest, const HaManifestVm *vm, GBytes *xml, GError **error);
 
 /** mf_file_adopt - pass the definitions that came with the file through @adopt. Returns: FALSE if a problem was added. */
 gboolean mf_file_adopt(MfFile *file, MfAdopt adopt, MfProblems *problems);

@@ -9,7 +9,7 @@
 #include "agent/sim/sim_group.h"
 #include "agent/sim/sim_host.h"
 
-#define AGENT_WAITS_MS 102000 /* of the 120 s that a start has */
+#define CREATE_MS 18000       /* the agent keeps this much of the start timeout for the creation */
 #define HEALED_MS 180000      /* after the last fault: every host is back, and one leads */
 #define LATE_MS 60000         /* far less than the time after which Pacemaker forgets a failed start */
 #define ORDER_MS 60000        /* the longest wait for the locks of the groups named by after= */
@@ -29,7 +29,7 @@ gboolean sim_lock_held(const Sim *sim, guint vm)
 gboolean sim_lock_agent_waits(const Sim *sim, guint node, guint vm)
 {
     return sim_lock_held(sim, vm) && !sim_daemon_running(sim, node) &&
-           sim->now_ms - sim->vms[vm].act_since_ms < AGENT_WAITS_MS;
+           sim->now_ms - sim->vms[vm].act_since_ms < sim->vms[vm].group->policy->start_s * (gint64)1000 - CREATE_MS;
 }
 
 static gboolean is_barred(const Sim *sim, guint node, guint vm)

@@ -24,6 +24,7 @@ ha_unit_test(cli_pool_host ha_cli)
 ha_unit_test(cli_volume ha_cli)
 ha_unit_test(cli_time ha_cli)
 ha_unit_test(cli_start_wait ha_cli)
+ha_unit_test(cli_pci ha_cli)
 ha_unit_test(cli_revision ha_cli)
 ha_unit_test(cli_remedy ha_cli)
 

@@ -204,6 +204,10 @@ static const HaProblem definitions[] = {
     {"usb", VM_ADD, 0, "the VM uses a USB device",
         "The VM can run only on hosts that have such a device. Plug one into every host, or set startupPolicy=optional "
         "on the device."},
+    {"pci", VM_ADD, 0, "the VM uses a PCI device",
+        "The VM can run only on hosts that have a device with the recorded vendor and device ID at that address. "
+        "Without a record it gets whatever device is there. To record a host's device, run 'hactl vm set VM "
+        "--accept-pci' on that host."},
     {"file", VM_ADD, 0, "the VM needs a file on its host",
         "The definition names a file, such as a kernel, and the VM can run only on hosts that have it. Copy the file "
         "to every host."},
@@ -274,6 +278,10 @@ static const HaProblem storage[] = {
         "The host cannot mount a pool that was added with 'hactl pool add', sees other storage at its path, or cannot "
         "remove a pool that the cluster no longer has. Remove the cause that the message names. hactld retries every "
         "10 s."},
+    {"drbd-split", STATUS | CHECK, 30, "an LVM pool is on a DRBD device that could split",
+        "With DRBD's present settings the hosts can see different data, and a VM that fails over or migrates loses "
+        "writes. Every connection needs protocol C, and either fencing resource-and-stonith or, with DRBD 9, quorum "
+        "majority. hactl reads the settings with 'drbdsetup show', and reports this also if it cannot."},
     {"storage-disputed", STATUS, 0, "hosts have different storage under one name",
         "A VM that is recovered on another host would find no disk there, or an old one. Mount the same storage at "
         "that path on all hosts."},

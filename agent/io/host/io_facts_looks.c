@@ -9,6 +9,7 @@
 #include "agent/core/model/ha_links.h"
 #include "agent/io/corosync/io_links.h"
 #include "agent/io/corosync/io_votes.h"
+#include "agent/io/storage/io_drbd_split.h"
 #include "agent/io/storage/io_look_fence.h"
 #include "agent/io/host/io_disk_gone.h"
 #include "agent/io/host/io_disk_used.h"
@@ -50,6 +51,7 @@ static const IoFactsLook looks[] = {
     {"overlays", 30, io_overlays_look},
     {"nfs-mount", 30, io_nfs_look},
     {"gluster-cache", 10, io_gluster_look},
+    {"drbd-split", 30, io_drbd_split_look},
     {"dlm", 10, io_dlm_look},
     {"fence-login", 60, io_look_fence},
     {"fence-used", 3600, io_fence_log_look},

@@ -2,6 +2,7 @@
 #include "agent/io/storage/io_host_probe.h"
 
 #include "agent/core/model/ha_needs.h"
+#include "agent/definition/io_device_pci.h"
 #include "agent/io/libvirt/io_libvirt.h"
 #include "agent/io/libvirt/io_libvirt_sample.h"
 #include "agent/io/libvirt/io_secret.h"
@@ -38,11 +39,23 @@ static char *probe_file(const char *root G_GNUC_UNUSED, const char *path)
     return S_ISDIR(st.st_mode) ? g_strdup_printf("%s is a directory; replace it with the file", path) : NULL;
 }
 
+static char *probe_pci_ids(const char *root, const char *address, const char *ids)
+{
+    g_autofree char *why = io_device_pci_objection(root, address, ids);
+
+    return why ? g_strdup_printf(
+                     "%s; if it is the right device, run 'hactl vm set VM --accept-pci' on that host", why)
+               : NULL;
+}
+
+/* @file: ADDRESS/config, or ADDRESS/IDS. */
 static char *probe_pci(const char *root, const char *file)
 {
     g_autofree char *path = g_strconcat(root, &HA_NEEDS_PCI[strlen(HA_NEEDS_FILE)], file, NULL);
     g_autofree char *address = g_path_get_dirname(file);
 
+    if (!g_str_has_suffix(file, "/config"))
+        return probe_pci_ids(root, address, file + strlen(address) + 1);
     if (access(path, F_OK) == 0)
         return NULL;
     return g_strdup_printf("there is no PCI device %s; install it at that address, or keep the VM on the other hosts "

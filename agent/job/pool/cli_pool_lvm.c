@@ -12,6 +12,7 @@
 #include "agent/definition/io_definition_disk.h"
 #include "agent/definition/io_device_below.h"
 #include "agent/io/corosync/io_cmap.h"
+#include "agent/io/storage/io_drbd_split.h"
 #include "agent/setup/su_sbd.h"
 #include "agent/state/hk_places.h"
 
@@ -97,7 +98,15 @@ static gboolean has_lvm(GError **error)
 static gboolean inspect(const HaPoolSpec *pool, GError **error)
 {
     return has_lvm(error) && allowed(NULL, pool, against_device(pool), error) &&
+           allowed(NULL, pool, io_drbd_split_ask("", pool->source), error) &&
            allowed(NULL, pool, against_owners(pool), error) && allowed(NULL, pool, against_data(pool), error);
+}
+
+/* It repeats a part of inspect(), which older hosts pass without a look at DRBD. They refuse this task instead. */
+gboolean cli_task_lvm_drbd(const char *input, GString *output, GError **error)
+{
+    g_autoptr(HaPoolSpec) pool = cli_pool_step_input(input, FALSE, error);
+    return pool && allowed(NULL, pool, io_drbd_split_ask("", pool->source), error);
 }
 
 static gboolean cannot(const char *what, const char *path, GError **error)
@@ -202,6 +211,9 @@ static gboolean prepare(HaPoolSpec *pool, const CliPoolStep *step, GError **erro
         !allowed(step->title, pool, against_name(pool), error) ||
         !allowed(step->title, pool, against_owners(pool), error) ||
         !allowed(step->title, pool, against_probed(pool, step->view), error))
+        return FALSE;
+    g_autoptr(GArray) drbd = io_drbd_split_minors("", pool->source);
+    if (drbd->len > 0 && !cli_pool_step_run_all(step, "lvm-drbd", pool, error))
         return FALSE;
     g_autoptr(CliLvmHosts) hosts = cli_lvm_hosts_read(step->title, error);
     g_autoptr(CliLvmGroup) group = cli_lvm_group_read(pool->name, pool->source, NULL); /* `inspect` reports failures */

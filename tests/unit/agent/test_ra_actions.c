@@ -2,8 +2,10 @@
 /* The actions without a hypervisor to speak of: libvirt's test driver, no libvirt at all, a made-up /proc. */
 #include "resource-agents/ra_local.h"
 #include "agent/core/model/ha_refusal.h"
+#include "agent/core/plan/ha_bar.h"
 #include "agent/migrate/mig_run.h"
 #include "resource-agents/ra_refused.h"
+#include "tests/unit/ra_reason.h"
 #include "tests/unit/ra_world.h"
 
 #include <dlfcn.h>
@@ -154,6 +156,26 @@ static void start_refuses(void **state)
         if (got != rows[i].want)
             fail_msg("row %zu: %d", i, (int)got);
     }
+}
+
+static void start_refuses_another_pci_device(void **state)
+{
+    g_autofree char *id = store(*state,
+        "<domain type='test'><name>web1</name><uuid>00000000-0000-0000-0000-000000000001</uuid><memory>1024</memory>"
+        "<metadata><p:devices xmlns:p='urn:hactl:pci:1'><device address='0000:65:00.0' id='10de:2204'/></p:devices>"
+        "</metadata><os><type>hvm</type></os><devices><hostdev mode='subsystem' type='pci'><source>"
+        "<address bus='0x65' slot='0' function='0'/></source></hostdev></devices></domain>");
+    g_auto(RaEnv) env = env_for(*state, "test:///default", "web1", id);
+    g_autofree char *dir = g_build_filename(env.sys_root, "sys/bus/pci/devices/0000:65:00.0", NULL), *reason = NULL;
+    g_autofree char *vendor = g_build_filename(dir, "vendor", NULL), *device = g_build_filename(dir, "device", NULL);
+
+    assert_int_equal(g_mkdir_with_parents(dir, 0700), 0);
+    assert_true(g_file_set_contents(vendor, "0x10de\n", -1, NULL) && g_file_set_contents(device, "0x0097\n", -1, NULL));
+    assert_int_equal(run_action(ra_start, &env, &reason), RA_ERR_INSTALLED);
+    assert_string_equal(
+        reason, HA_ROOM_MISSING "the PCI device at 0000:65:00.0 is 10de:0097, but the VM needs 10de:2204");
+    assert_true(g_file_set_contents(device, "0x2204\n", -1, NULL));
+    assert_int_equal(ra_start(&env), RA_OK);
 }
 
 static void start_never_makes_a_second(void **state)
@@ -341,6 +363,7 @@ int main(void)
         WORLD_TEST(stop_of_nothing_is_success),
         WORLD_TEST(start_of_what_runs_is_success),
         WORLD_TEST(start_refuses),
+        WORLD_TEST(start_refuses_another_pci_device),
         WORLD_TEST(start_never_makes_a_second),
         WORLD_TEST(start_asks_the_other_hosts),
         WORLD_TEST(a_late_definition_is_waited_for_and_marked),

@@ -4,6 +4,7 @@
 #include "agent/job/pool/cli_lvm_hosts.h"
 #include "agent/job/pool/cli_lvm_lun.h"
 #include "agent/job/pool/cli_lvm_turn.h"
+#include "agent/job/pool/cli_pool_kind.h"
 #include "agent/job/pool/cli_volume.h"
 #include "agent/core/model/ha_config.h"
 
@@ -13,10 +14,12 @@
 
 #include <cmocka.h>
 
+#include "tests/unit/loop_device.h"
 #include "tests/unit/lvm_bench.h"
 
 #include <fcntl.h>
 #include <gio/gio.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define MIB (G_GUINT64_CONSTANT(1) << 20)
@@ -282,6 +285,24 @@ static void luns_with_data_are_refused(void **state)
     close(fd);
 }
 
+/* A blank LUN that passes every other check, with the name of a DRBD device. */
+static void drbd_that_could_split_is_refused(void **state)
+{
+    g_auto(LoopDevice) loop = {.fd = -1};
+    g_autofree char *path = in_root("drbd7");
+    HaPoolSpec pool = {.name = "mirror", .kind = HA_POOL_KIND_LVM, .source = path};
+    g_autoptr(GError) error = NULL;
+    struct stat device;
+    if (!loop_device_attach(&loop, "", 0) || fstat(loop.fd, &device) != 0 ||
+        mknod(path, S_IFBLK | 0600, device.st_rdev) != 0)
+        skip();
+    assert_true(truncate(loop.file, 64 * MIB) == 0 && ioctl(loop.fd, LOOP_SET_CAPACITY, 0) == 0);
+    put("bin/lvm", "#!/bin/sh\n");
+    put("bin/drbdsetup", "#!/bin/sh\necho 'resource r0 { net { protocol A; } _this_host { volume 0 { device minor 7; } } }'\n");
+    assert_false(cli_pool_kind_lvm.inspect(&pool, &error));
+    assert_non_null(strstr(error->message, "uses protocol A"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -294,6 +315,7 @@ int main(void)
         BENCH_TEST(a_turn_lasts_as_long_as_its_last_process),
         BENCH_TEST(luns_that_are_part_of_something_are_refused),
         BENCH_TEST(luns_with_data_are_refused),
+        BENCH_TEST(drbd_that_could_split_is_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -308,6 +308,21 @@ static void only_a_living_hactld_knows_where_a_vm_is(void **state)
     g_unsetenv("HACTL_SOCKET");
 }
 
+static void a_migration_does_not_take_another_pci_device(void **state)
+{
+    const World *world = *state;
+    g_autofree char *script = g_strdup_printf(
+        "export HACTL_SYS_ROOT=%s; d=$HACTL_SYS_ROOT/sys/bus/pci/devices/0000:3b:02.0; mkdir -p $d\n"
+        "arrive() { echo \"<domain><name>web</name><metadata><p:devices xmlns:p='urn:hactl:pci:1'>"
+        "<device address='0000:3b:02.0' id='8086:154c'/></p:devices></metadata><devices><hostdev type='pci'><source>"
+        "<address bus='0x3b' slot='2'/></source></hostdev></devices></domain>\" | " HOOK " web migrate begin -; }\n"
+        "echo 0x8086 >$d/vendor; echo 0x154c >$d/device; arrive || exit 1\n"
+        "echo 0xa182 >$d/device; said=$(arrive 2>&1) && exit 2; echo \"$said\" | grep -q 'is 8086:a182'",
+        world->dir);
+
+    assert_int_equal(system(script), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -320,6 +335,7 @@ int main(void)
         cmocka_unit_test_setup_teardown(as_libvirt_calls_it, set_up, tear_down),
         cmocka_unit_test_setup_teardown(old_memory_does_not_meet_new_disks, set_up, tear_down),
         cmocka_unit_test_setup_teardown(only_a_living_hactld_knows_where_a_vm_is, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(a_migration_does_not_take_another_pci_device, set_up, tear_down),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

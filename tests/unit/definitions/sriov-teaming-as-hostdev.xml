@@ -19,6 +19,9 @@
   <on_poweroff>destroy</on_poweroff>
   <on_reboot>restart</on_reboot>
   <on_crash>destroy</on_crash>
+  <metadata>
+    <pci:devices xmlns:pci='urn:hactl:pci:1'><device address='0000:3b:02.2' id='8086:154c'/></pci:devices>
+  </metadata>
   <devices>
     <emulator>/usr/bin/qemu-system-x86_64</emulator>
     <disk type='file' device='disk'>
