@@ -5,12 +5,16 @@
  * While a pool is lost, each VM with a disk there is looked at once a second (io_stall.h), without libvirt. The result
  * goes into the host's report, and into a mark for the resource agent. A pool on which a VM of another host hangs is
  * probed more often: the leader acts only on a recent answer.
+ *
+ * A pool whose probe hangs while its data still moves is saturated (ha_flow.h). Its VMs are reported as hung all the
+ * same, because the kernel holds writes of them, but their delay counts from the last progress.
  */
 #include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/base/io_task.h"
+#include "agent/io/storage/io_flow.h"
 #include "agent/io/storage/io_stall.h"
 #include "agent/migrate/mig_qemu.h"
 
@@ -31,8 +35,10 @@ typedef struct {
     char **others;
     gboolean probe_hangs;
     pid_t pid;
-    IoStall *stall; /* nullable */
-    gboolean runs, stalled;
+    IoStall *stall;   /* nullable */
+    IoFlow *counters; /* nullable */
+    HaFlow flow;
+    gboolean runs, stalled, progress;
     GError *error;
 } Look;
 
@@ -44,7 +50,8 @@ typedef struct {
     Look *look;   /* nullable */
     IoTask *task; /* nullable: under way */
     gboolean wanted, hung, warned;
-    gboolean exited; /* QEMU did, while it hung */
+    gboolean exited;    /* QEMU did, while it hung */
+    gint64 progress_ms; /* monotonic: when the pool's data was last seen to move; 0 never */
     gint64 due_ms;
 } Watch;
 
@@ -64,6 +71,8 @@ static void look_free(gpointer data)
     g_free(look->key);
     g_strfreev(look->others);
     io_stall_free(look->stall);
+    io_flow_free(look->counters);
+    ha_flow_clear(&look->flow);
     g_clear_error(&look->error);
     g_free(look);
 }
@@ -74,6 +83,14 @@ static gboolean has_command_line(pid_t pid)
     g_autofree char *path = g_strdup_printf("/proc/%d/cmdline", (int)pid), *text = NULL;
 
     return g_file_get_contents(path, &text, NULL, NULL) && *text;
+}
+
+static gboolean data_moves(Look *look)
+{
+    if (look->counters == NULL)
+        look->counters = io_flow_new(look->key);
+    GArray *counters = io_flow_read(look->counters, look->error ? NULL : &look->error);
+    return counters && ha_flow_sample(&look->flow, counters, g_get_monotonic_time() / 1000);
 }
 
 static gpointer look_work(gpointer data)
@@ -95,6 +112,7 @@ static gpointer look_work(gpointer data)
     if (!look->runs)
         g_clear_error(&look->error);
     mig_qemu_clear(&qemu);
+    look->progress = data_moves(look) && look->probe_hangs;
     return look;
 }
 
@@ -150,6 +168,13 @@ static void watch_free(gpointer data)
     g_free(watch);
 }
 
+static void note_progress(Watch *watch)
+{
+    if (watch->progress_ms == 0)
+        g_message("%s is saturated: its probe times out, but data still moves, so %s waits", watch->key, watch->vm);
+    watch->progress_ms = g_get_monotonic_time() / 1000;
+}
+
 /* Writes that the kernel has taken over from a QEMU that was killed hang for as long as the pool does. */
 static void on_looked(gpointer result, gpointer data)
 {
@@ -161,6 +186,8 @@ static void on_looked(gpointer result, gpointer data)
     if (look->error && !watch->warned)
         g_warning("cannot tell whether disk I/O of %s hangs: %s", watch->vm, look->error->message);
     watch->warned = look->error != NULL;
+    if (look->progress)
+        note_progress(watch);
     watch->exited = watch->exited || (watch->hung && !look->runs && ha_hang_outlives_qemu(watch->key));
     set_hung(watch, look->stalled || watch->exited);
 }
@@ -231,7 +258,7 @@ static void watch_vm(HdHang *hang, const HaView *view, const HaConfigVm *vm)
             continue;
         Watch *watch = watch_of(hang, vm->name, key);
         watch->wanted = TRUE;
-        watch->due_ms = loss.good_ms + ha_hang_delay_ms(view->config, vm) - EARLY_MS;
+        watch->due_ms = MAX(loss.good_ms, watch->progress_ms) + ha_hang_delay_ms(view->config, vm) - EARLY_MS;
         if (watch->hung)
             write_mark(hang, vm->name);
         if (watch->task == NULL)
@@ -301,6 +328,19 @@ static void stop(HdDaemon *daemon)
     g_ptr_array_unref(hang->watches);
 }
 
+/* The leader counts the delay from this age, also a leader of an earlier version. */
+static void report_progress(const Watch *watch, HaReport *report)
+{
+    gint64 age_ms = MAX(g_get_monotonic_time() / 1000 - watch->progress_ms, 1);
+
+    for (guint i = 0; i < report->storage->len; i++) {
+        HaReportStorage *pool = report->storage->pdata[i];
+
+        if (!pool->ok && g_str_equal(pool->key, watch->key))
+            pool->good_age_ms = (guint32)MIN(pool->good_age_ms, age_ms);
+    }
+}
+
 static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     HdHang *hang = daemon->own.hang;
@@ -309,6 +349,8 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
 
         if (watch->hung)
             g_ptr_array_add(report->facts, ha_fact_new(HA_HANG, watch->vm, watch->key, 0));
+        if (watch->progress_ms)
+            report_progress(watch, report);
     }
 }
 

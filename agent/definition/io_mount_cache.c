@@ -45,19 +45,30 @@ static gboolean serves(const char *proc, const char *pid, const char *point, gbo
     return TRUE;
 }
 
-/* The client of a covered or lazily unmounted mount lives on, so the newest counts. Without one, the default does. */
-static gboolean client_caches(const char *proc, const char *point)
+/* The client of a covered or lazily unmounted mount lives on, so the newest counts. @ret_caches: set if there is one.
+ */
+static char *find_client(const char *proc, const char *point, gboolean *ret_caches)
 {
     g_autoptr(GDir) processes = g_dir_open(proc, 0, NULL);
-    gboolean caches = TRUE;
+    char *client = NULL;
     guint64 newest = 0;
 
     for (const char *pid; processes && (pid = g_dir_read_name(processes));) {
         guint64 started = start_time_of(proc, pid);
-        if (started > newest && serves(proc, pid, point, &caches))
+        if (started > newest && serves(proc, pid, point, ret_caches)) {
             newest = started;
+            g_free(client);
+            client = g_build_filename(proc, pid, NULL);
+        }
     }
-    return caches;
+    return client;
+}
+
+char *io_mount_cache_client(const char *proc, const char *point)
+{
+    gboolean caches = FALSE;
+
+    return find_client(proc, point, &caches);
 }
 
 char *io_mount_cache_find(const char *proc, const char *path)
@@ -68,5 +79,7 @@ char *io_mount_cache_find(const char *proc, const char *path)
     if (g_strcmp0(type, IO_MOUNT_GLUSTER) != 0)
         return NULL;
     g_autofree char *point = io_mount_origin(table, path);
-    return client_caches(proc, point) ? g_steal_pointer(&point) : NULL;
+    gboolean caches = TRUE; /* the default */
+    g_free(find_client(proc, point, &caches));
+    return caches ? g_steal_pointer(&point) : NULL;
 }

@@ -14,4 +14,8 @@
  * Returns: (transfer full) the mount point, if @path lies on such a mount; otherwise NULL. */
 char *io_mount_cache_find(const char *proc, const char *path);
 
+/** io_mount_cache_client - the process that serves the GlusterFS mount at @point (see io_mount_origin).
+ * Returns: (transfer full) its directory in @proc; NULL: there is none. */
+char *io_mount_cache_client(const char *proc, const char *point);
+
 #endif

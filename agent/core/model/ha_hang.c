@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_hang.h"
 
+#include "agent/core/model/ha_flow.h"
+
 const HaNeeds *ha_hang_needs(const HaView *view, const HaConfigVm *vm)
 {
     const HaReportVm *report = ha_view_where(view, vm->name).report;
@@ -21,6 +23,19 @@ const HaReportStorage *ha_hang_pool(const HaView *view, const char *vm, const ch
 gboolean ha_hang_probe_hangs(const HaReportStorage *pool)
 {
     return !pool->ok && pool->reason && g_str_has_suffix(pool->reason, HA_HANG_REASON);
+}
+
+const HaReportStorage *ha_hang_saturated(const HaView *view, const HaConfigVm *vm, const char *node)
+{
+    const HaReport *report = node ? ha_view_report(view, node) : NULL;
+    const HaNeeds *needs = report ? ha_hang_needs(view, vm) : NULL;
+    for (guint i = 0; needs && i < needs->storage->len; i++) {
+        const HaReportStorage *pool = ha_report_find_storage(report, needs->storage->pdata[i]);
+        if (pool && !ha_needs_is_hosts(pool->key) && ha_hang_probe_hangs(pool) && pool->good_age_ms &&
+            pool->good_age_ms <= HA_FLOW_WINDOW_MS)
+            return pool;
+    }
+    return NULL;
 }
 
 gboolean ha_hang_outlives_qemu(const char *key)

@@ -4,7 +4,8 @@
  *
  * Hard NFS mounts, RBD, iSCSI and queueing multipath return no error, so QEMU never pauses such a VM. Its host finds
  * out (agent/io/storage/io_stall.h) and reports a fact: the id HA_HANG, the VM as subject, the pool as text. Hosts of
- * earlier versions report none. Source: docs/storage.md, "When a host loses a pool".
+ * earlier versions report none. While the probe hangs, HaReportStorage.good_age_ms also restarts when data moves
+ * (ha_flow.h). Source: docs/storage.md, "When a host loses a pool".
  */
 #ifndef HA_HANG_H
 #define HA_HANG_H
@@ -23,6 +24,13 @@ const HaReportStorage *ha_hang_pool(const HaView *view, const char *vm, const ch
 
 /** ha_hang_probe_hangs - has the last probe of @pool not returned? */
 gboolean ha_hang_probe_hangs(const HaReportStorage *pool);
+
+/**
+ * ha_hang_saturated - a pool of @vm whose probe hangs on @node (nullable), although the host has just seen it make
+ * progress (ha_flow.h). Storage that has begun to hang within HA_FLOW_WINDOW_MS looks the same.
+ * Returns: borrowed, nullable.
+ */
+const HaReportStorage *ha_hang_saturated(const HaView *view, const HaConfigVm *vm, const char *node);
 
 /**
  * ha_hang_outlives_qemu - can writes to the pool @key still be sent after QEMU has exited?

@@ -287,7 +287,8 @@ static const HaProblem storage[] = {
         "that path on all hosts."},
     {"storage-hangs", STATUS | CHECK, 1, "a VM's disk I/O hangs",
         "The VM's host has lost a pool, so the guest's disk requests do not complete, and it cannot migrate live. "
-        "Restore the connection. The group's on_storage_loss decides whether the VM waits or is restarted elsewhere."},
+        "Restore the connection. The group's on_storage_loss decides whether the VM waits or is restarted elsewhere. "
+        "If a copy, merge or backup only saturates the storage, the VM waits for as long as data still moves."},
     {"vm-io-error", STATUS, 0, "a VM is paused on an I/O error",
         "QEMU paused the guest because its storage failed or is full. Restore the storage, then run 'hactl vm resume "
         "VM'."},

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #define SILENCE_MAX_MS 30000 /* a hactld that is started again is there by then */
+#define SATURATED_MS 20000   /* what a guest has left to shut down while its storage is saturated */
 
 typedef struct {
     char *name;
@@ -19,6 +20,7 @@ typedef struct {
     gint64 off_end_ms;               /* when the guest's time is over */
     gint64 off_since_s, off_until_s; /* of which mark that was reckoned */
     gint64 off_silent_ms;            /* since when its host has not answered meanwhile; 0 it does */
+    gboolean off_extended;           /* the end was put off for saturated storage */
 } Guest;
 static const HaRecallKind GUESTS = {HA_RECALL_VMS, sizeof(Guest), NULL};
 
@@ -34,7 +36,8 @@ gboolean ha_guest_off_possible(const HaView *view, const HaConfigVm *vm)
 {
     HaWhere where = ha_view_where(view, vm->name);
     return vm->managed && where.state == HA_VM_RUNNING && where.copies <= 1 && is_heard(view, where.node) &&
-           ha_move_state(view, vm) == HA_MOVE_NONE && !ha_hang_pool(view, vm->name, where.node);
+           ha_move_state(view, vm) == HA_MOVE_NONE &&
+           (!ha_hang_pool(view, vm->name, where.node) || ha_hang_saturated(view, vm, where.node));
 }
 
 gboolean ha_guest_off_unrecorded(const HaView *view, const HaConfigVm *vm)
@@ -112,11 +115,34 @@ static gboolean is_void(const HaView *view, const HaConfigVm *vm)
 static gint64 end_ms(HaCore *core, const HaConfigVm *vm)
 {
     Guest *mark = ha_recall_of(core->recall, &GUESTS, vm->name);
-    if (!mark->off_end_ms || mark->off_since_s != vm->off.since_s || mark->off_until_s != vm->off.until_s)
+    if (!mark->off_end_ms || mark->off_since_s != vm->off.since_s || mark->off_until_s != vm->off.until_s) {
         mark->off_end_ms = ha_clock_end_ms(core->view, vm->off.since_s, vm->off.until_s);
+        mark->off_extended = FALSE;
+    }
     mark->off_since_s = vm->off.since_s;
     mark->off_until_s = vm->off.until_s;
     return mark->off_end_ms;
+}
+
+/* A QEMU that is killed cannot exit before its requests have passed the queue. Its stop could time out, and that would
+ * get the host fenced. */
+static void extend_while_saturated(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, const char *node)
+{
+    const HaReportStorage *pool = ha_hang_saturated(core->view, vm, node);
+    gint64 until_ms = core->view->now_ms + SATURATED_MS;
+    if (!pool || end_ms(core, vm) >= until_ms)
+        return;
+    Guest *mark = ha_recall_of(core->recall, &GUESTS, vm->name);
+    mark->off_end_ms = until_ms;
+    if (mark->off_extended)
+        return;
+    mark->off_extended = TRUE;
+    HaNote *note = ha_note_new(HA_NOTE_VM_STATE);
+    note->vm = g_strdup(vm->name);
+    note->node = g_strdup(node);
+    note->text = g_strdup_printf(
+        "the guest gets more time to shut down, because pool %s is responding too slowly on %s", pool->key, node);
+    ha_speak(core, effects, note);
 }
 
 static void ask(HaCore *core, GPtrArray *effects, const HaConfigVm *vm)
@@ -252,6 +278,7 @@ static gboolean may_answer(HaCore *core, const HaConfigVm *vm)
 static void look_at(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, GPtrArray *changes, GPtrArray *notes)
 {
     HaWhere where = ha_view_where(core->view, vm->name);
+    extend_while_saturated(core, effects, vm, where.node);
     gboolean off = where.state == HA_VM_ABSENT, late = core->view->now_ms >= end_ms(core, vm);
     const HaReportStorage *hung = vm->off.to ? ha_hang_pool(core->view, vm->name, where.node) : NULL;
     gboolean in_vain = late || (hung && hung->good_age_ms >= ha_hang_delay_ms(core->view->config, vm));

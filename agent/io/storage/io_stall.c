@@ -2,6 +2,7 @@
 #include "agent/io/storage/io_stall.h"
 
 #include "agent/io/storage/io_storage_way.h"
+#include "agent/core/model/ha_flow.h"
 #include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_server.h"
 #include "agent/io/storage/io_tcp.h"
@@ -33,6 +34,7 @@ struct IoStall {
     GArray *waits;          /* Wait: at the last look */
     guint64 completed;      /* a number that changes when an asynchronous request completes */
     gint64 quiet_ms;        /* since when nothing has completed, or been received; 0: not known */
+    HaFlow sent;            /* to a server that is pinged */
 };
 
 IoStall *io_stall_new(const char *proc_dir, pid_t pid, const char *key, const char *const *others)
@@ -55,6 +57,7 @@ void io_stall_free(IoStall *stall)
     g_strfreev(stall->others);
     g_clear_pointer(&stall->other_peers, g_ptr_array_unref);
     g_array_unref(stall->waits);
+    ha_flow_clear(&stall->sent);
     g_free(stall);
 }
 
@@ -261,11 +264,35 @@ static gboolean is_for_other_pool(IoStall *stall, const IoTcp *connection)
     return g_ptr_array_find_with_equal_func(stall->other_peers, connection->peer, g_str_equal, NULL);
 }
 
+static gboolean has_port_of(char *const *addresses, const IoTcp *connection)
+{
+    for (char *const *address = addresses; address && *address; address++)
+        if (g_str_has_suffix(*address, strrchr(connection->peer, ':')))
+            return TRUE;
+    return FALSE;
+}
+
+/* By the port: the stream of a migration is acknowledged too. */
+static gboolean server_takes_data(IoStall *stall, const GArray *connections, gint64 now_ms)
+{
+    g_auto(GStrv) addresses = ha_server_addresses(stall->key);
+    GArray *counters = g_array_new(FALSE, FALSE, sizeof(HaFlowCounter));
+
+    for (guint i = 0; i < connections->len; i++) {
+        const IoTcp *one = &g_array_index(connections, IoTcp, i);
+        HaFlowCounter counter = {one->inode, one->acked_bytes, one->unacked_ms};
+
+        if (has_port_of(addresses, one) && !is_for_other_pool(stall, one))
+            g_array_append_val(counters, counter);
+    }
+    return ha_flow_sample(&stall->sent, counters, now_ms);
+}
+
 /* Any outgoing connection may be the pool's: iSCSI portals redirect, and RBD's data comes from servers that no
  * definition names. These clients reconnect for ever, so having no connection is a stall too. */
 static gboolean pings_are_stalled(IoStall *stall, const GArray *connections, gint64 now_ms)
 {
-    gint64 heard_ms = stall->quiet_ms;
+    gint64 heard_ms = server_takes_data(stall, connections, now_ms) ? now_ms : stall->quiet_ms;
 
     for (guint i = 0; i < connections->len; i++) {
         const IoTcp *one = &g_array_index(connections, IoTcp, i);
@@ -277,14 +304,6 @@ static gboolean pings_are_stalled(IoStall *stall, const GArray *connections, gin
     return now_ms - stall->quiet_ms >= IO_STALL_PING_MS;
 }
 
-static gboolean has_port_of(char *const *addresses, const IoTcp *connection)
-{
-    for (char *const *address = addresses; address && *address; address++)
-        if (g_str_has_suffix(*address, strrchr(connection->peer, ':')))
-            return TRUE;
-    return FALSE;
-}
-
 static gboolean requests_are_stalled(IoStall *stall, const GArray *connections, gint64 now_ms)
 {
     g_auto(GStrv) addresses = ha_server_addresses(stall->key);
@@ -292,7 +311,7 @@ static gboolean requests_are_stalled(IoStall *stall, const GArray *connections, 
 
     for (guint i = 0; i < connections->len; i++) {
         const IoTcp *one = &g_array_index(connections, IoTcp, i);
-        Wait wait = {.channel = one->inode, .state = one->received_bytes};
+        Wait wait = {.channel = one->inode, .state = one->received_bytes + one->acked_bytes / HA_FLOW_BYTES};
 
         if (one->awaits_answer && has_port_of(addresses, one) && !is_for_other_pool(stall, one))
             g_array_append_val(waits, wait);

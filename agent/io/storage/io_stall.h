@@ -10,6 +10,9 @@
  *                 the pool's probe has not returned, and no request has completed
  *   iSCSI, RBD    nothing was received, although these clients ping their servers every 5 s (IO_STALL_PING_MS)
  *   NBD, others   a connection to the server has sent data, and has received nothing since
+ *
+ * On a saturated link, a ping or an answer waits for the writes before it. So a network disk is not stalled while its
+ * server keeps acknowledging HA_FLOW_BYTES.
  */
 #ifndef IO_STALL_H
 #define IO_STALL_H

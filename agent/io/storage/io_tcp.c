@@ -25,6 +25,8 @@ static void read_info(const struct rtattr *attribute, IoTcp *connection)
 
     memcpy(&info, RTA_DATA(attribute), MIN(RTA_PAYLOAD(attribute), sizeof info));
     connection->received_bytes = info.tcpi_bytes_received;
+    connection->acked_bytes = info.tcpi_bytes_acked;
+    connection->unacked_ms = info.tcpi_retransmits ? info.tcpi_last_ack_recv : 0;
     connection->silent_ms = info.tcpi_last_data_recv;
     connection->awaits_answer = connection->awaits_answer || info.tcpi_last_data_sent < info.tcpi_last_data_recv;
 }
@@ -156,6 +158,23 @@ GArray *io_tcp_outgoing(const char *process_dir, GError **error)
         if (g_hash_table_contains(ports, GUINT_TO_POINTER(g_array_index(own, IoTcp, i).local_port)))
             g_array_remove_index_fast(own, i);
     return own;
+}
+
+/* ---- those to one server ---- */
+
+GArray *io_tcp_to(const char *address, GError **error)
+{
+    g_autoptr(GArray) all = all_sockets(error);
+    g_autoptr(GPtrArray) peers = g_ptr_array_new_with_free_func(g_free);
+
+    if (all == NULL)
+        return NULL;
+    GArray *found = g_array_new(FALSE, FALSE, sizeof(IoTcp));
+    io_tcp_resolve(address, peers);
+    for (guint i = 0; i < all->len; i++)
+        if (g_ptr_array_find_with_equal_func(peers, g_array_index(all, IoTcp, i).peer, g_str_equal, NULL))
+            g_array_append_vals(found, &g_array_index(all, IoTcp, i), 1);
+    return found;
 }
 
 void io_tcp_resolve(const char *address, GPtrArray *peers)

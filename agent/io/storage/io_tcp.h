@@ -12,7 +12,9 @@ typedef struct {
     gboolean listens;
     gboolean awaits_answer; /* it has sent data since it last received any, or can't get rid of what it has to send */
     guint64 received_bytes;
-    guint32 silent_ms; /* since it last received data */
+    guint64 acked_bytes; /* sent, and acknowledged by the peer's kernel */
+    guint32 silent_ms;   /* since it last received data */
+    guint32 unacked_ms;  /* since the last acknowledgment, if it is repeating what it has sent; else 0 */
 } IoTcp;
 
 /**
@@ -21,6 +23,9 @@ typedef struct {
  * Returns: (transfer full) IoTcp; NULL and @error when the kernel does not tell.
  */
 GArray *io_tcp_outgoing(const char *process_dir, GError **error);
+
+/** io_tcp_to - the connections of this network namespace to "HOST:PORT", the kernel's own too. Returns: as above. */
+GArray *io_tcp_to(const char *address, GError **error);
 
 /** io_tcp_resolve - append what "HOST:PORT" can be as IoTcp.peer; nothing for an unknown name. @peers: char*, owned. */
 void io_tcp_resolve(const char *address, GPtrArray *peers);

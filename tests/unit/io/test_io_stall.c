@@ -2,6 +2,7 @@
 /* Threads are those of a made-up /proc; AIO rings and connections are this process's own. */
 #include "agent/io/storage/io_stall.h"
 
+#include "agent/core/model/ha_flow.h"
 #include "agent/core/model/ha_hang.h"
 #include "agent/definition/io_definition.h"
 #include "tests/unit/tree.h"
@@ -181,6 +182,39 @@ static void iscsi_is_stalled_when_no_connection_of_its_own_answers(void **state)
     link_close(&other);
 }
 
+static void pass_write(const Link *link)
+{
+    char piece[4096] = {0};
+
+    for (guint64 sent = 0; sent < 2 * HA_FLOW_BYTES; sent += sizeof piece) {
+        assert_int_equal(write(link->client, piece, sizeof piece), sizeof piece);
+        assert_int_equal(recv(link->server, piece, sizeof piece, MSG_WAITALL), sizeof piece);
+    }
+    g_usleep(SHARED_US);
+}
+
+static void a_long_write_is_no_stall_while_the_server_takes_it(void **state)
+{
+    static const char *const protocols[] = {"nbd", "iscsi"};
+
+    for (gsize i = 0; i < G_N_ELEMENTS(protocols); i++) {
+        Link link = link_open(), migration = link_open();
+        g_autofree char *key = g_strdup_printf("%s://127.0.0.1:%u", protocols[i], link.port);
+        g_autoptr(IoStall) stall = io_stall_new("/proc", getpid(), key, NO_OTHERS);
+
+        g_usleep(SHARED_US);
+        assert_false(stalled_after(stall, 0, FALSE));
+        for (guint round = 0; round < 3; round++) {
+            pass_write(&link);
+            assert_false(stalled_after(stall, IO_STALL_PING_MS, FALSE));
+        }
+        pass_write(&migration);
+        assert_true(stalled_after(stall, IO_STALL_PING_MS, FALSE));
+        link_close(&link);
+        link_close(&migration);
+    }
+}
+
 /* ---- which pools are watched ---- */
 
 static gboolean all_shared(const char *path G_GNUC_UNUSED)
@@ -208,6 +242,7 @@ int main(void)
         cmocka_unit_test(native_io_is_a_stall_while_the_probe_hangs_and_nothing_completes),
         cmocka_unit_test(nbd_is_stalled_by_a_request_without_answer),
         cmocka_unit_test(iscsi_is_stalled_when_no_connection_of_its_own_answers),
+        cmocka_unit_test(a_long_write_is_no_stall_while_the_server_takes_it),
         cmocka_unit_test(a_cdrom_or_a_kernel_is_no_disk),
     };
 

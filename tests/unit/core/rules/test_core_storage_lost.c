@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_storage_lost.h"
+#include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_sorted.h"
@@ -292,6 +293,41 @@ static void a_hang_counts_from_the_last_good_answer(void **state)
     }
 }
 
+/* node1 reports progress every second, and the leader does nothing. */
+static void stays_saturated_for(Bench *bench, gint64 ms)
+{
+    for (gint64 passed_ms = 0; passed_ms < ms; passed_ms += 1000) {
+        nfs_on(bench, "node1")->good_age_ms = 0;
+        assert_int_equal(acts_after_ms(bench, 1000), -1);
+    }
+}
+
+static void the_delay_begins_when_saturated_storage_stops_making_progress(void **state)
+{
+    Bench bench = bench_on_nfs(HA_STORAGE_RESTART, 30);
+    vm1_hangs(&bench, FOUND_MS);
+    stays_saturated_for(&bench, 10 * DELAY_MS);
+    assert_int_equal(acts_after_ms(&bench, 200000), DELAY_MS - 1000);
+    bench_free(&bench);
+}
+
+static void a_guest_is_not_powered_off_while_its_storage_is_saturated(void **state)
+{
+    Bench bench = bench_on_nfs(HA_STORAGE_RESTART, 30);
+    const HaView *view = ha_core_view(bench.core);
+    vm1_hangs(&bench, 1000);
+    assert_true(ha_guest_off_possible(view, ha_config_find_vm(view->config, "vm1")));
+    fixture_vm(bench.world, "vm1")->off = (HaOff){view->now_s, view->now_s + 5, .by = g_strdup("admin")};
+    give_config(&bench);
+    assert_non_null(strstr(said_of(&bench, HA_NOTE_VM_STATE), "more time to shut down"));
+    stays_saturated_for(&bench, 10 * DELAY_MS);
+    assert_in_range(acts_after_ms(&bench, 200000), 1000, DELAY_MS);
+    const HaChange *change = effect(&bench, HA_EFFECT_CHANGE)->changes->pdata[0];
+    assert_int_equal(change->kind, HA_CHANGE_ROLE_SET);
+    assert_false(ha_guest_off_possible(view, ha_config_find_vm(view->config, "vm1")));
+    bench_free(&bench);
+}
+
 static void a_hung_vm_is_a_problem_and_does_not_migrate(void **state)
 {
     Bench bench = bench_on_nfs(HA_STORAGE_WAIT, 30);
@@ -397,6 +433,8 @@ int main(void)
         cmocka_unit_test(a_group_may_wait),
         cmocka_unit_test(a_group_may_have_its_host_fenced),
         cmocka_unit_test(a_hang_counts_from_the_last_good_answer),
+        cmocka_unit_test(the_delay_begins_when_saturated_storage_stops_making_progress),
+        cmocka_unit_test(a_guest_is_not_powered_off_while_its_storage_is_saturated),
         cmocka_unit_test(a_hung_vm_is_a_problem_and_does_not_migrate),
         cmocka_unit_test(a_failing_probe_alone_stops_nothing),
         cmocka_unit_test(an_outage_for_all_stops_nothing),
