@@ -57,7 +57,10 @@ after_node_address() { is_configured "10.71.0.$((110 + ROUND % 100))"; }
 
 key() { on node1 sha256sum /etc/corosync/authkey; }
 before_pki() { remove_spare && remove_server && KEY=$(key) WORDS=(hactl pki replace); }
-after_pki() { [[ $(key) != "$KEY" ]] || fail "corosync has its old key"; }
+after_pki() {
+    [[ $(key) != "$KEY" ]] || fail "corosync has its old key"
+    hactl status --json | jq -e 'all(.problems[]; .kind != "disarmed")' >/dev/null || fail "the cluster is still disarmed"
+}
 
 remove_server() { ! configured witness || expect 0 hactl quorum server remove; }
 before_server_add() { remove_spare && remove_server && WORDS=(hactl quorum server add witness); }
