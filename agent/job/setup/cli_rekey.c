@@ -139,8 +139,8 @@ static void cancel_retry(void)
 gboolean cli_task_pki_retry(const char *input, GString *output, GError **error)
 {
     cancel_retry();
-    return su_host_run((const char *const[]){"systemd-run", "--quiet", "--collect", "--unit=" RETRY_UNIT,
-                           "--on-active=" G_STRINGIFY(CLI_REKEY_RETRY_S), "--timer-property=AccuracySec=1",
+    return su_host_run((const char *const[]){"systemd-run", "--quiet", "--collect", "--unit", RETRY_UNIT, "--on-active",
+                           G_STRINGIFY(CLI_REKEY_RETRY_S), "--timer-property=AccuracySec=1",
                            "--timer-property=RemainAfterElapse=no", "corosync-cfgtool", "-R", NULL},
         IO_RUN_QUICK_MS, NULL, error);
 }
