@@ -94,7 +94,7 @@ static gboolean is_true(const char *text)
 
 gboolean ra_aim_urgent(const RaAim *aim)
 {
-    static const char *const who[] = {"by=" HA_EVACUATE_BY, "by=" HA_HOST_LEAVES_BY, NULL};
+    static const char *const who[] = {"by=" HA_EVACUATE_BY, "by=" HA_HOST_LEAVES_BY, HA_EVACUATE_URGENT, NULL};
     g_auto(GStrv) words = g_strsplit(aim->move ? aim->move : "", " ", -1);
 
     for (char **word = words; *word; word++)

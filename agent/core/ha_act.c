@@ -60,7 +60,8 @@ static const HaTransfer *transfer_of(const HaView *view, const char *vm, const c
 
 void ha_move_measure(const HaCore *core, HaNote *note)
 {
-    const HaTransfer *transfer = transfer_of(core->view, note->vm, note->from, note->to);
+    const HaTransfer *transfer =
+        note->mode == HA_MOVE_LIVE ? transfer_of(core->view, note->vm, note->from, note->to) : NULL;
     ha_transfer_free(note->transfer);
     note->transfer = transfer ? ha_transfer_copy(transfer) : NULL;
     if (note->vm)
@@ -75,6 +76,7 @@ HaNote *ha_move_note(const HaCore *core, HaNoteKind kind, const HaConfigVm *vm, 
     note->from = g_strdup(begun && begun->from ? begun->from : ha_move_source(core->view, vm));
     note->to = g_strdup(vm->pin);
     note->reason = vm->pin_reason;
+    note->mode = vm->pin_mode;
     note->text = g_strdup(text);
     if (ha_note_is_move_end(kind))
         ha_move_measure(core, note);
@@ -244,6 +246,7 @@ HaNote *ha_begun_note(const HaPlanMove *move)
     note->from = g_strdup(move->from);
     note->to = g_strdup(move->to);
     note->reason = move->reason;
+    note->mode = move->mode;
     note->text = g_strdup(move->detail);
     note->others = ha_candidates_others(move->candidates, move->to);
     if (move->mode == HA_MOVE_LIVE && move->outlook.likely_ms) {

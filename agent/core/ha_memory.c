@@ -2,6 +2,7 @@
 #include "agent/core/ha_memory.h"
 
 #include "agent/core/ha_failover.h"
+#include "agent/core/ha_move.h"
 #include "agent/core/model/ha_sorted.h"
 
 #define FAILOVER_NOTES_MAX (HA_EVENTS_KEPT / 4 * 3)
@@ -11,6 +12,7 @@
 typedef struct {
     char *vm;
     char *from; /* nullable: the node that it could not leave */
+    gint64 first_s, last_s; /* Unix: its first and last failure. A host may hear of them much later */
     HaAttempts attempts;
 } Entry;
 
@@ -26,6 +28,15 @@ struct HaMemory {
     GPtrArray *begun;   /* Begun*, ascending vm: moves without an end yet */
     GHashTable *tried;  /* vm -> entries' tried, borrowed both; looked up only, never iterated */
 };
+
+char *ha_attempts_text(const HaAttempts *attempts)
+{
+    const char *error = attempts->last_error ? attempts->last_error : "no reason given";
+    if (attempts->mode == HA_MOVE_RESTART)
+        return g_strdup_printf("restart on another host failed: %s", error);
+    return g_strdup_printf(
+        "migration failed %u time%s, last error: %s", attempts->attempts, attempts->attempts == 1 ? "" : "s", error);
+}
 
 static void entry_free(Entry *entry)
 {
@@ -81,13 +92,31 @@ static Entry *entry_of(HaMemory *memory, const char *vm)
     return entry;
 }
 
+static gint64 delay_ms(const HaMemory *memory, const HaAttempts *attempts)
+{
+    return (gint64)memory->settings.retry_delay_ms << MIN(attempts->attempts - 1, RETRY_DOUBLINGS_MAX);
+}
+
+/* Another leader's clock may have been ahead. */
+static gboolean is_old(const HaMemory *memory, const Entry *entry, gint64 now_s)
+{
+    return ABS(now_s - entry->last_s) >= HA_ATTEMPTS_KEPT_S + delay_ms(memory, &entry->attempts) / 1000;
+}
+
 static void learn_failure(HaMemory *memory, const HaNote *note, gint64 now_ms)
 {
+    const Entry *earlier = ha_sorted_find(memory->entries, note->vm);
+    gboolean first_recovery = earlier && note->reason == HA_REASON_STORAGE && earlier->attempts.reason != note->reason;
+    if (first_recovery || (earlier && is_old(memory, earlier, note->time_s)))
+        ha_memory_forget(memory, note->vm);
     Entry *entry = entry_of(memory, note->vm);
     HaAttempts *attempts = &entry->attempts;
-    guint doublings = MIN(attempts->attempts, RETRY_DOUBLINGS_MAX);
-    attempts->attempts++;
-    attempts->retry_at_ms = now_ms + ((gint64)memory->settings.retry_delay_ms << doublings);
+    if (attempts->attempts++ == 0)
+        entry->first_s = note->time_s;
+    entry->last_s = note->time_s;
+    attempts->retry_at_ms = now_ms + delay_ms(memory, attempts);
+    attempts->reason = note->reason;
+    attempts->mode = note->mode;
     g_free(attempts->last_error);
     attempts->last_error = g_strdup(note->text);
     g_free(entry->from);
@@ -121,6 +150,55 @@ static void forget_those_on(HaMemory *memory, const char *node)
     }
 }
 
+/* A time that lies ahead would void every new failure too, and with it the delay before the retry. */
+static gboolean began_before(const HaView *view, const Entry *entry, gint64 since_s)
+{
+    return entry->first_s < since_s && since_s <= view->now_s;
+}
+
+void ha_memory_forget_before(HaMemory *memory, const HaView *view, const char *node, gint64 since_s)
+{
+    for (guint i = memory->entries->len; i-- > 0;) {
+        const Entry *entry = memory->entries->pdata[i];
+        if (g_strcmp0(entry->from, node) == 0 && began_before(view, entry, since_s))
+            ha_memory_forget(memory, entry->vm);
+    }
+}
+
+/* Returns: borrowed; NULL unless the host @name (nullable) has a wish of @kind. */
+static const HaWish *wish_of(const HaView *view, const char *name, HaWishKind kind)
+{
+    const HaConfigNode *node = name ? ha_config_find_node(view->config, name) : NULL;
+    return node && ha_node_wish(node)->kind == kind ? ha_node_wish(node) : NULL;
+}
+
+/* Judged by the state, because the leader that was to announce a drain or a shutdown may have died. */
+static gboolean has_expired(const HaMemory *memory, const HaView *view, const Entry *entry)
+{
+    const HaConfigVm *vm = ha_config_find_vm(view->config, entry->vm);
+    HaWhere where = ha_view_where(view, entry->vm);
+    const HaWish *drain = wish_of(view, entry->from, HA_WISH_DRAIN);
+    const HaWish *back = wish_of(view, vm ? vm->home : NULL, HA_WISH_RETURN);
+
+    if (vm && ha_move_state(view, vm) != HA_MOVE_NONE)
+        return FALSE; /* the cleanup of a failed move goes by its attempts */
+    if ((vm && !vm->wanted_running) || (where.report && entry->from && !g_str_equal(where.node, entry->from)))
+        return TRUE;
+    if ((drain && began_before(view, entry, drain->since_s)) || (back && began_before(view, entry, back->since_s)))
+        return TRUE;
+    /* Otherwise one drain would shut the guest down again every hour. */
+    return !(drain && entry->attempts.mode == HA_MOVE_RESTART) && is_old(memory, entry, view->now_s);
+}
+
+void ha_memory_expire(HaMemory *memory, const HaView *view)
+{
+    for (guint i = memory->entries->len; i-- > 0;) {
+        const Entry *entry = memory->entries->pdata[i];
+        if (has_expired(memory, view, entry))
+            ha_memory_forget(memory, entry->vm);
+    }
+}
+
 static void learn_attempts(HaMemory *memory, const HaNote *note, gint64 now_ms)
 {
     switch (note->kind) {
@@ -138,6 +216,7 @@ static void learn_attempts(HaMemory *memory, const HaNote *note, gint64 now_ms)
     case HA_NOTE_DRAIN_CANCELLED:
         forget_all(memory); /* everything may be tried afresh */
         break;
+    case HA_NOTE_LEAVING:
     case HA_NOTE_EVACUATION_BEGUN:
         forget_those_on(memory, note->node);
         break;

@@ -1,19 +1,27 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * ha_memory - what a core remembers of failed moves, learnt from notes alone, so that every member knows the same and
- * the next leader goes on counting.
+ * the next leader goes on counting. Failures count only in the situation in which they happened
+ * (docs/internals/states.md, rule R7).
  */
 #ifndef HA_MEMORY_H
 #define HA_MEMORY_H
 
 #include "agent/core/ha_core.h"
 
+#define HA_ATTEMPTS_KEPT_S 3600 /* after the last retry delay */
+
 typedef struct {
     guint attempts;     /* failed since the wish began */
     gint64 retry_at_ms; /* monotonic; before it the VM is not tried again */
     char *last_error;   /* nullable */
     GPtrArray *tried;   /* char*: targets that failed */
+    HaReason reason;    /* of the last move that failed */
+    HaMoveMode mode;    /* likewise */
 } HaAttempts;
+
+/** ha_attempts_text - "migration failed 3 times, last error: ...". Returns: (transfer full). */
+char *ha_attempts_text(const HaAttempts *attempts);
 
 typedef struct HaMemory HaMemory;
 
@@ -42,6 +50,19 @@ GHashTable *ha_memory_tried(const HaMemory *memory);
 
 /** ha_memory_forget - an admin asks anew: the VM may be tried again at once. */
 void ha_memory_forget(HaMemory *memory, const char *vm);
+
+/**
+ * ha_memory_forget_before - the VMs of @node have had a new reason to leave it since @since_s (Unix): forget the
+ * attempts that began earlier. May be called at every step; a time that lies ahead of @view's is ignored.
+ */
+void ha_memory_forget_before(HaMemory *memory, const HaView *view, const char *node, gint64 since_s);
+
+/**
+ * ha_memory_expire - forget the attempts that are too old, that began before the drain or return which now wants the
+ * VM, or whose VM has since been stopped or runs on another host. At every step, on every core.
+ * @view: has a config, with the wishes that the rules impose.
+ */
+void ha_memory_expire(HaMemory *memory, const HaView *view);
 
 /** ha_memory_next_retry - the earliest retry after @now_ms. G_MAXINT64 when none waits. */
 gint64 ha_memory_next_retry(const HaMemory *memory, gint64 now_ms);

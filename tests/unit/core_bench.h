@@ -116,6 +116,7 @@ static inline HaConfigVm *copy_vm(const HaConfigVm *vm)
     copy->pin_reason = vm->pin_reason;
     copy->pin_mode = vm->pin_mode;
     copy->pin_by = g_strdup(vm->pin_by);
+    copy->mark = (HaMark){vm->mark.id, g_strdup(vm->mark.from), g_strdup(vm->mark.to)};
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
         HaConfigPlace *new = ha_config_place_new(place->node);

@@ -237,9 +237,19 @@ static const char *result_word(HaNoteKind kind)
 }
 
 /* For people; result_word is the JSON's. */
-static const char *result_text(HaNoteKind kind)
+static const char *result_text(const HaNote *note)
 {
-    return kind == HA_NOTE_MOVE_LANDED ? "completed" : kind == HA_NOTE_MOVE_CANCELLED ? "canceled" : result_word(kind);
+    gboolean restart = note->mode == HA_MOVE_RESTART;
+    switch (note->kind) {
+    case HA_NOTE_MOVE_LANDED:
+        return restart ? "restarted" : "completed";
+    case HA_NOTE_MOVE_FAILED:
+        return restart ? "restart failed" : "failed";
+    case HA_NOTE_MOVE_CANCELLED:
+        return restart ? "restart canceled" : "canceled";
+    default:
+        return restart ? "restart lost" : "lost";
+    }
 }
 
 static CliColour result_colour(const HaNote *note)
@@ -291,7 +301,7 @@ void cli_moves_history(const CliStyle *style, const GPtrArray *ended, gint64 now
         cli_table_cell(table, CLI_PLAIN, note->from);
         cli_table_cell(table, CLI_PLAIN, note->to);
         cli_table_cell(table, CLI_PLAIN, ha_reason_word(note->reason));
-        cli_table_cell(table, result_colour(note), result_text(note->kind));
+        cli_table_cell(table, result_colour(note), result_text(note));
         cli_table_take(table, CLI_PLAIN, note->value ? cli_format_duration((gint64)note->value) : NULL);
         cli_table_take(table, CLI_PLAIN, took && took->forecast_ms ? cli_format_duration(took->forecast_ms) : NULL);
         cli_table_take(table, CLI_PLAIN, pause_words(took));
@@ -342,9 +352,9 @@ static void show_transfer(const CliStyle *style, const HaTransfer *took, GString
 void cli_moves_detail(const CliStyle *style, const HaNote *note, gint64 now_s, GString *out)
 {
     g_autofree char *clock = cli_format_clock(note->time_s, now_s);
-    field(style, out, "Last migration",
+    field(style, out, note->mode == HA_MOVE_RESTART ? "Last move" : "Last migration",
         g_strdup_printf("%s -> %s, %s, %s at %s", note->from ? note->from : "?", note->to ? note->to : "?",
-            ha_reason_word(note->reason), result_text(note->kind), clock));
+            ha_reason_word(note->reason), result_text(note), clock));
     field(style, out, "Duration", note->value ? cli_format_duration((gint64)note->value) : NULL);
     field(style, out, "Expected", note->transfer ? forecast_words(note->transfer) : NULL);
     if (note->transfer)
@@ -365,6 +375,8 @@ void cli_moves_history_json(JsonBuilder *json, const GPtrArray *ended)
         cli_json_text(json, "to", note->to);
         cli_json_text(json, "reason", ha_reason_word(note->reason));
         cli_json_text(json, "result", result_word(note->kind));
+        if (note->mode == HA_MOVE_RESTART)
+            cli_json_text(json, "mode", ha_move_mode_word(note->mode));
         cli_json_known(json, "move_ms", note->value > 0, (gint64)note->value);
         cli_json_text(json, "text", note->text);
         json_builder_set_member_name(json, "transfer");

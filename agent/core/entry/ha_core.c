@@ -468,6 +468,8 @@ void ha_core_step(HaCore *core, HaEvent *event, GPtrArray *effects)
     gboolean leads = ha_term_lead(core, effects), outdated = core->view->config && core->view->awaited;
     if (!outdated)
         ha_rulebook_wish(core, leads ? effects : NULL);
+    if (!outdated && core->view->config)
+        ha_memory_expire(core->memory, core->view);
     if ((event->kind == HA_EVENT_MEMBERS && newcomers(core->view) && tells_newcomers(core)) ||
         tells_new_leader(core, reporter)) /* with a term or not: it is no write */
         ha_term_repeat_notes(core, effects);

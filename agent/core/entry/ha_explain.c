@@ -131,7 +131,10 @@ static gboolean say_started(const HaCore *core, const HaConfigVm *vm, const HaNo
     gboolean elsewhere = newest && node && last->to && strcmp(node, last->to) != 0;
     if (elsewhere)
         say(lines, "the VM was last %s %s, and has since been started on %s or moved there outside hactl",
-            last == recovered ? "recovered on" : "migrated to", last->to, node);
+            last == recovered               ? "recovered on"
+            : last->mode == HA_MOVE_RESTART ? "restarted on"
+                                            : "migrated to",
+            last->to, node);
     return elsewhere || (newest && last == recovered);
 }
 
@@ -141,22 +144,23 @@ static void say_last_move(const HaCore *core, const HaConfigVm *vm, GPtrArray *l
     const HaNote *begun = last_note(core, vm->name, HA_NOTE_MOVE_BEGUN);
     HaMoveStatus status = ha_core_move(core, vm->name);
     if (status.state != HA_MOVE_NONE)
-        say(lines, "a migration%s%s is under way (state: %s, reason: %s)", status.to ? " to " : "",
+        say(lines, "a %s%s%s is under way (state: %s, reason: %s)", ha_note_move_noun(status.mode),
+            !status.to ? "" : status.mode == HA_MOVE_RESTART ? " on " : " to ",
             status.to ? status.to : "", ha_move_state_text(status.state), ha_reason_word(status.reason));
     gboolean started = say_started(core, vm, begun, lines);
     if (begun)
-        say(lines, "last migration%s: from %s to %s (reason: %s): %s", started ? " before that" : "",
-            begun->from ? begun->from : "an unknown host",
+        say(lines, "last %s%s: from %s to %s (reason: %s): %s", ha_note_move_noun(begun->mode),
+            started ? " before that" : "", begun->from ? begun->from : "an unknown host",
             begun->to ? begun->to : "an unknown host", ha_reason_word(begun->reason),
             begun->text ? begun->text : "no details recorded");
     else if (!started && status.state == HA_MOVE_NONE && ha_view_where(core->view, vm->name).node)
         say(lines, "no migration of the VM is recorded in the last %u event%s: Pacemaker started it on its current host",
             ha_memory_notes(core->memory)->len, ha_memory_notes(core->memory)->len == 1 ? "" : "s");
     if (begun && begun->others && !started)
-        say(lines, "other hosts at the start of that migration: %s", begun->others);
-    if (status.attempts)
-        say(lines, "migration failed %u time%s, last error: %s", status.attempts, status.attempts == 1 ? "" : "s",
-            status.last_error ? status.last_error : "no reason given");
+        say(lines, "other hosts at the start of that %s: %s", ha_note_move_noun(begun->mode), begun->others);
+    const HaAttempts *attempts = ha_memory_attempts(core->memory, vm->name);
+    if (attempts)
+        g_ptr_array_add(lines, ha_attempts_text(attempts));
     if (vm->home)
         say(lines, "the VM's home host is %s; run 'hactl undrain %s --return' to migrate it back", vm->home, vm->home);
 }

@@ -56,27 +56,39 @@ static char *end_text(const HaCore *core, const HaNote *begun, const HaNote *end
         "completed in %" G_GUINT64_FORMAT ".%u s", end->value / 1000, (guint)(end->value % 1000 / 100));
 }
 
+/* Returns: (transfer full) "2 migrations and 1 restart". */
+static char *count_text(guint migrations, guint restarts)
+{
+    GString *text = g_string_new(migrations || restarts ? NULL : "no migration");
+    if (migrations)
+        g_string_append_printf(text, "%u migration%s", migrations, migrations == 1 ? "" : "s");
+    if (restarts)
+        g_string_append_printf(text, "%s%u restart%s", migrations ? " and " : "", restarts, restarts == 1 ? "" : "s");
+    return g_string_free(text, FALSE);
+}
+
 GPtrArray *ha_explain_moves(const HaCore *core, const char *vm)
 {
     const GPtrArray *notes = ha_memory_notes(core->memory);
     if (!ha_config_find_vm(core->view->config, vm))
         return NULL;
     GPtrArray *lines = g_ptr_array_new_with_free_func(g_free);
+    guint restarts = 0;
     for (guint i = notes->len; i-- > 0;) {
         const HaNote *begun = notes->pdata[i];
         if (begun->kind != HA_NOTE_MOVE_BEGUN || g_strcmp0(begun->vm, vm) != 0)
             continue;
         g_autofree char *ago = age(core->view->now_s - begun->time_s), *end = end_text(core, begun, end_of(notes, i));
+        restarts += begun->mode == HA_MOVE_RESTART;
         g_ptr_array_add(
-            lines, g_strdup_printf("%s ago from %s to %s (reason: %s): %s; %s%s%s", ago,
+            lines, g_strdup_printf("%s ago %sfrom %s to %s (reason: %s): %s; %s%s%s", ago,
+                       begun->mode == HA_MOVE_RESTART ? "restart " : "",
                        begun->from ? begun->from : "an unknown host", begun->to ? begun->to : "an unknown host",
                        ha_reason_word(begun->reason), begun->text ? begun->text : "no details recorded", end,
                        begun->others ? "; other hosts at the start: " : "", begun->others ? begun->others : ""));
     }
+    g_autofree char *found = count_text(lines->len - restarts, restarts);
     g_ptr_array_insert(lines, 0,
-        lines->len ? g_strdup_printf("%u migration%s of %s found in the last %u event%s", lines->len,
-                         lines->len == 1 ? "" : "s", vm, notes->len, notes->len == 1 ? "" : "s")
-                   : g_strdup_printf("no migration of %s found in the last %u event%s", vm, notes->len,
-                         notes->len == 1 ? "" : "s"));
+        g_strdup_printf("%s of %s found in the last %u event%s", found, vm, notes->len, notes->len == 1 ? "" : "s"));
     return lines;
 }

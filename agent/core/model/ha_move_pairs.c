@@ -105,7 +105,7 @@ GPtrArray *ha_move_pairs(const GPtrArray *notes)
         const HaNote *note = notes->pdata[i];
         gboolean counts =
             note->kind == HA_NOTE_MOVE_LANDED || note->kind == HA_NOTE_MOVE_FAILED || note->kind == HA_NOTE_MOVE_LOST;
-        if (counts && note->from && note->to)
+        if (counts && note->mode == HA_MOVE_LIVE && note->from && note->to)
             learn(tally_of(tallies, note), note);
     }
     for (guint i = 0; i < tallies->len; i++) {

@@ -16,6 +16,8 @@ static const HaField note_fields[] = {
     {HA_AT(HaNote, from), HA_FIELD_NODE, .doc = "the source host"},
     {HA_AT(HaNote, to), HA_FIELD_NODE, .doc = "the target host"},
     {HA_AT(HaNote, reason), HA_FIELD_WORD, .end = HA_REASONS, .word = ha_reason_word, .doc = "why the VM is migrated"},
+    {HA_AT(HaNote, mode), HA_FIELD_WORD, HA_FIELD_OPTIONAL | HA_FIELD_RARE, .end = HA_MOVE_RESTART + 1,
+        .word = ha_move_mode_word, .doc = "present only if the VM is stopped and started instead of migrated live"},
     {HA_AT(HaNote, text), HA_FIELD_TEXT, .doc = "details, depending on the kind"},
     {HA_AT(HaNote, others), HA_FIELD_TEXT, .doc = "move-begun: how some of the other hosts were rated as targets"},
     {HA_AT(HaNote, value), HA_FIELD_NUMBER,
@@ -190,17 +192,28 @@ const char *ha_note_cancel_reason(const HaNote *note)
     return note->text && g_str_has_prefix(note->text, marker) ? note->text + strlen(marker) : note->text;
 }
 
+const char *ha_note_move_noun(HaMoveMode mode)
+{
+    return mode == HA_MOVE_RESTART ? "restart" : "migration";
+}
+
 /* A VM whose host has lost its storage is always restarted on the target. */
 static const char *move_noun(const HaNote *note)
 {
-    return note->reason == HA_REASON_STORAGE ? "recovery" : "migration";
+    return note->reason == HA_REASON_STORAGE ? "recovery" : ha_note_move_noun(note->mode);
+}
+
+static const char *move_preposition(const HaNote *note)
+{
+    return note->mode == HA_MOVE_RESTART && note->reason != HA_REASON_STORAGE ? "on" : "to";
 }
 
 static char *landed_sentence(const HaNote *note, const char *vm, const char *to)
 {
     const HaTransfer *transfer = note->transfer;
     GString *text = g_string_new(NULL);
-    g_string_append_printf(text, "%s of %s to %s completed in %.1f s", move_noun(note), vm, to, (double)note->value / 1000.0);
+    g_string_append_printf(text, "%s of %s %s %s completed in %.1f s", move_noun(note), vm, move_preposition(note), to,
+        (double)note->value / 1000.0);
     if (transfer && transfer->pause_ms)
         g_string_append_printf(text, ", downtime %u ms", transfer->pause_ms);
     if (transfer && transfer->amiss)
@@ -241,7 +254,7 @@ char *ha_note_sentence(const HaNote *note)
         return g_strdup_printf("%s of %s from %s%s%s failed%s: %s", move_noun(note), vm, from, note->to ? " to " : "",
             note->to ? to : "", strstr(text, HA_NOTE_NOWHERE) ? "" : ", the VM stays on the source host", text);
     case HA_NOTE_MOVE_LOST:
-        return g_strdup_printf("%s of %s to %s did not complete: %s", move_noun(note), vm, to, text);
+        return g_strdup_printf("%s of %s %s %s did not complete: %s", move_noun(note), vm, move_preposition(note), to, text);
     case HA_NOTE_MOVE_CANCELLED:
         return g_strdup_printf("%s of %s from %s to %s canceled, the VM stays on the source host%s%s", move_noun(note), vm,
             from, to, note->text ? ": " : "", note->text ? ha_note_cancel_reason(note) : "");

@@ -81,6 +81,7 @@ typedef struct {
     char *text;                  /* nullable */
     guint64 value;
     HaReason reason;
+    HaMoveMode mode; /* of a move; leaders before 1.0.1 do not say that it is a restart */
     char *others; /* nullable; MOVE_BEGUN: what the other nodes were to the VM (ha_candidates_others) */
     GPtrArray *changes; /* nullable; char*: what an admin changed, one thing each: "groups.web: tier 3 -> 2" */
     GPtrArray *kept;    /* nullable; char*; UPDATE_INSTALLED: packages that were left as they were: "libc6: 1.0 -> 1.1" */
@@ -108,6 +109,8 @@ char *ha_note_join(const GPtrArray *parts);
 void ha_note_changed(HaNote *note, const char *subject, char *text);
 /** ha_note_cancel_reason - the text of a MOVE_CANCELLED as it is shown. Returns: borrowed, nullable. */
 const char *ha_note_cancel_reason(const HaNote *note);
+/** ha_note_move_noun - what a move is called: "migration" or "restart". Returns: static. */
+const char *ha_note_move_noun(HaMoveMode mode);
 /** ha_note_sentence - one line for an admin, without the time. Returns: (transfer full). */
 char *ha_note_sentence(const HaNote *note);
 

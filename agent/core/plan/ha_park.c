@@ -13,10 +13,14 @@ gboolean ha_park_restarts(const HaConfigVm *vm)
     return g_strcmp0(vm->parked ? vm->parked : vm->off.with, HA_PARK_RESTART) == 0;
 }
 
+gboolean ha_park_stop_requested(const HaConfigVm *vm)
+{
+    return vm->off.since_s && !vm->off.with;
+}
+
 gboolean ha_park_wanted(const HaConfigVm *vm)
 {
-    gboolean stops = vm->off.since_s && !vm->off.with; /* Pacemaker is told later (ha_guest_off.h) */
-    return (vm->wanted_running && !stops) || vm->parked;
+    return (vm->wanted_running && !ha_park_stop_requested(vm)) || vm->parked;
 }
 
 gboolean ha_park_stops(const HaView *view, const HaConfigVm *vm, const char *node)

@@ -28,6 +28,9 @@ gboolean ha_park_due(const HaConfigVm *vm, const char *node);
 /** ha_park_restarts - is @vm off, or on its way there, only to be started again? */
 gboolean ha_park_restarts(const HaConfigVm *vm);
 
+/** ha_park_stop_requested - has an admin stopped @vm, while Pacemaker has yet to be told (ha_guest_off.h)? */
+gboolean ha_park_stop_requested(const HaConfigVm *vm);
+
 /** ha_park_wanted - is it to run, now or when it is parked no longer? What a manifest calls running. */
 gboolean ha_park_wanted(const HaConfigVm *vm);
 

@@ -104,7 +104,7 @@ static guint64 quick(const Few *few)
 
 static gboolean is_landed(const HaNote *note)
 {
-    return note->kind == HA_NOTE_MOVE_LANDED && note->value && note->vm;
+    return note->kind == HA_NOTE_MOVE_LANDED && note->mode == HA_MOVE_LIVE && note->value && note->vm;
 }
 
 /* A way is as fast as the slower of its ends has been with others. The link between two sites says nothing of that. */

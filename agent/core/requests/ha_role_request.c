@@ -11,6 +11,8 @@
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_start_again.h"
 
+#define LATER "will be asked to shut down when its migration has been canceled or has finished"
+
 static const char *by_of(const HaRequest *request)
 {
     return request->by ? request->by : "admin";
@@ -36,18 +38,19 @@ static GPtrArray *role_notes(const HaRequest *request, const char *what)
 /* The guest first; Pacemaker is told when it is off (ha_guest_off.h). */
 static void ask_guest(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
 {
-    if (vm->off.since_s && !vm->off.with) {
+    gboolean later = ha_guest_off_awaits_move(core->view, vm);
+    if (ha_park_stop_requested(vm)) {
         g_autofree char *typed = ha_vm_name_typed(vm->name);
         ha_answer(core, effects, request->id, HA_ANSWER_OK,
-            "%s has already been asked to shut down; run 'hactl vm stop %s --force' to power it off immediately",
-            vm->name, typed);
+            "%s %s; run 'hactl vm stop %s --force' to power it off immediately", vm->name,
+            later ? LATER : "has already been asked to shut down", typed);
         return;
     }
     GPtrArray *changes = ha_change_list_new();
     g_ptr_array_add(changes, ha_guest_off_change(core->view, vm->name, by_of(request), NULL, NULL));
     ha_write(core, effects, changes, FALSE, role_notes(request, "stop"), request->id,
-        g_strdup_printf("%s was asked to shut down, and will be powered off if it is still running after %u s",
-            vm->name, ha_guest_off_guest_s(core->view, vm)));
+        g_strdup_printf("%s %s, and will be powered off if it is still running after %u s", vm->name,
+            later ? LATER : "was asked to shut down", ha_guest_off_guest_s(core->view, vm)));
 }
 
 /* A guest that was asked may go off all the same. */

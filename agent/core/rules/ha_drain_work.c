@@ -51,8 +51,7 @@ static gboolean last_resort(const HaCore *core, HaDrainWork *wish, HaPlanMove *m
         move->mode = HA_MOVE_RESTART;
         return TRUE;
     }
-    g_autofree char *why = g_strdup_printf("migration failed %u time%s, last error: %s", attempts->attempts,
-        attempts->attempts == 1 ? "" : "s", attempts->last_error ? attempts->last_error : "no reason given");
+    g_autofree char *why = ha_attempts_text(attempts);
     add_stay(wish, move->vm, why);
     return FALSE;
 }

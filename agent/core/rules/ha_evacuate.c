@@ -20,6 +20,7 @@ typedef struct {
     HaHealthGrade grade;   /* last spoken of */
     gint64 warned_since_s; /* since when it warns, as its alerts say; 0 it never did */
     gint64 warned_ms;      /* the same on the view's clock, which nobody sets */
+    gint64 failed_s;       /* when this core saw it become failing; 0 never */
     gboolean failing;      /* its VMs are to leave */
     HaHold hold;           /* why they stay, as last spoken of */
     gboolean making_room;  /* it has a turn, to migrate VMs of other hosts first */
@@ -389,6 +390,22 @@ static void leave_site(HaCore *core, const char *site, GArray *failing)
     }
 }
 
+/* Each alert that makes a host failing is a new reason to leave it, also if it is being drained already. */
+static void renew_attempts(HaCore *core, const HaConfigNode *node, const GPtrArray *gradings, gint64 decay_s)
+{
+    Hardware *mark = ha_recall_of(core->recall, &HARDWARE, node->node);
+    if (node->grade != HA_GRADE_FAILING)
+        return;
+    if (mark->seen && mark->grade != HA_GRADE_FAILING) /* also by an unmute, a new grading, or with its site */
+        mark->failed_s = core->view->now_s;
+    ha_memory_forget_before(core->memory, core->view, node->node, mark->failed_s);
+    for (guint i = 0; i < node->alerts->len; i++) {
+        const HaAlert *alert = node->alerts->pdata[i];
+        if (ha_alert_counts(alert, core->view->now_s, decay_s))
+            ha_memory_forget_before(core->memory, core->view, node->node, ha_grading_failing_s(gradings, alert));
+    }
+}
+
 /* Every node's grade, and the wishes that follow. @effects: nullable, the leader also speaks. */
 static void ha_evacuate_watch(HaCore *core, GPtrArray *effects)
 {
@@ -403,6 +420,8 @@ static void ha_evacuate_watch(HaCore *core, GPtrArray *effects)
     g_autoptr(GPtrArray) sites = ha_sites(config);
     for (guint i = 0; i < sites->len; i++)
         leave_site(core, sites->pdata[i], failing);
+    for (guint i = 0; i < config->nodes->len; i++)
+        renew_attempts(core, config->nodes->pdata[i], gradings, decay_s);
     g_array_sort(failing, by_since);
     hand_out_turns(core, failing);
     for (guint i = 0; i < config->nodes->len; i++) {

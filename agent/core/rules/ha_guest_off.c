@@ -8,6 +8,7 @@
 #include "agent/core/model/ha_hang.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/rules/ha_stray.h"
 
 #include <string.h>
 
@@ -19,6 +20,7 @@ typedef struct {
     gint64 off_sent_ms;              /* its guest was last asked to shut down; 0 never */
     gint64 off_end_ms;               /* when the guest's time is over */
     gint64 off_since_s, off_until_s; /* of which mark that was reckoned */
+    gboolean forced;                 /* it is to be powered off, and the target of its move has not been told */
     gint64 off_silent_ms;            /* since when its host has not answered meanwhile; 0 it does */
     gboolean off_extended;           /* the end was put off for saturated storage */
 } Guest;
@@ -32,12 +34,33 @@ static gboolean is_heard(const HaView *view, const char *node)
     return known && known->state == HA_NODE_ONLINE && report && report->libvirt == HA_LIBVIRT_OK;
 }
 
+/* In a switchover the source may report that the VM has left before the target reports it. */
+static gboolean is_alive(const HaView *view, const HaConfigVm *vm, HaMoveState state)
+{
+    HaWhere where = ha_view_where(view, vm->name);
+    if (where.node)
+        return (where.state == HA_VM_RUNNING || where.state == HA_VM_MIGRATING) && is_heard(view, where.node);
+    return (state == HA_MOVE_MOVING || state == HA_MOVE_LANDING) && (!vm->pin || vm->pin_mode == HA_MOVE_LIVE) &&
+           is_heard(view, ha_move_source(view, vm)) && is_heard(view, vm->pin ? vm->pin : ha_move_target(view, vm));
+}
+
+/* If the guest went off before Pacemaker has it on its new host, Pacemaker would boot it there. */
+gboolean ha_guest_off_awaits_move(const HaView *view, const HaConfigVm *vm)
+{
+    HaMoveState state = ha_move_state(view, vm);
+    return state != HA_MOVE_NONE && is_alive(view, vm, state) &&
+           (ha_move_in_flight(state) || !ha_move_settled(view, vm->name) || ha_stray_missing(view, vm));
+}
+
 gboolean ha_guest_off_possible(const HaView *view, const HaConfigVm *vm)
 {
     HaWhere where = ha_view_where(view, vm->name);
-    return vm->managed && where.state == HA_VM_RUNNING && where.copies <= 1 && is_heard(view, where.node) &&
-           ha_move_state(view, vm) == HA_MOVE_NONE &&
-           (!ha_hang_pool(view, vm->name, where.node) || ha_hang_saturated(view, vm, where.node));
+    if (!vm->managed || (ha_hang_pool(view, vm->name, where.node) && !ha_hang_saturated(view, vm, where.node)))
+        return FALSE;
+    if (vm->pin && vm->pin_mode == HA_MOVE_RESTART && g_strcmp0(where.node, vm->pin) != 0)
+        return FALSE; /* Pacemaker has been told to stop it already */
+    return (where.state == HA_VM_RUNNING && where.copies <= 1 && is_heard(view, where.node)) ||
+           ha_guest_off_awaits_move(view, vm);
 }
 
 gboolean ha_guest_off_unrecorded(const HaView *view, const HaConfigVm *vm)
@@ -88,6 +111,8 @@ void ha_guest_off_tell(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, g
     const char *node = where_asked(core->view, vm);
     if (!node)
         return;
+    Guest *mark = ha_recall_of(core->recall, &GUESTS, vm->name);
+    mark->forced = left_ms == 0 && vm->pin && !g_str_equal(node, vm->pin);
     HaEffect *effect = ha_emit(core, effects, HA_EFFECT_OFF, 0);
     effect->vm = g_strdup(vm->name);
     effect->node = g_strdup(node);
@@ -161,7 +186,7 @@ static void ask(HaCore *core, GPtrArray *effects, const HaConfigVm *vm)
 static gboolean waits(HaCore *core, const HaConfigVm *vm, HaWhere where)
 {
     gint64 until_ms = 0;
-    if (ha_move_state(core->view, vm) != HA_MOVE_NONE)
+    if (vm->off.with && ha_move_state(core->view, vm) != HA_MOVE_NONE)
         return TRUE;
     if ((where.node && !is_heard(core->view, where.node)) || !ha_recovery_first_of(core, &until_ms))
         return FALSE;
@@ -202,6 +227,7 @@ HaNote *ha_guest_off_note(const HaConfigVm *vm, HaNoteKind kind, const char *to,
     note->from = g_strdup(vm->off.with);
     note->to = g_strdup(to);
     note->reason = HA_REASON_DRAIN;
+    note->mode = HA_MOVE_RESTART;
     note->text = g_strdup(text);
     return note;
 }
@@ -242,6 +268,15 @@ static void take_back(HaCore *core, GPtrArray *effects, const HaConfigVm *vm)
     mark->off_sent_ms = 0;
 }
 
+/* The migration was too far along to be canceled. Pacemaker's stop on the target would wait for the guest. */
+static void force_on_target(HaCore *core, GPtrArray *effects, const HaConfigVm *vm)
+{
+    Guest *mark = ha_recall_of(core->recall, &GUESTS, vm->name);
+    mark->forced = mark->forced && vm->pin;
+    if (mark->forced && !vm->wanted_running && g_strcmp0(ha_view_where(core->view, vm->name).node, vm->pin) == 0)
+        ha_guest_off_tell(core, effects, vm, 0);
+}
+
 /* The guest stays on, or is where nobody asks it. */
 static void give_up(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, GPtrArray *changes, GPtrArray *notes)
 {
@@ -273,6 +308,25 @@ static gboolean may_answer(HaCore *core, const HaConfigVm *vm)
         return FALSE;
     ha_wake_at(core, mark->off_silent_ms + SILENCE_MAX_MS);
     return TRUE;
+}
+
+static gboolean is_deferred(const HaView *view, const HaConfigVm *vm)
+{
+    return vm->wanted_running && ha_park_stop_requested(vm) && ha_guest_off_awaits_move(view, vm);
+}
+
+/* A guest's time begins when its migration has ended. Every core keeps count, so that the next leader knows it too. */
+static void defer_ends(HaCore *core, GPtrArray *effects G_GNUC_UNUSED)
+{
+    const HaView *view = core->view;
+    for (guint i = 0; view->config && i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (!is_deferred(view, vm))
+            continue;
+        Guest *mark = ha_recall_of(core->recall, &GUESTS, vm->name);
+        gint64 before_ms = end_ms(core, vm);
+        mark->off_end_ms = MAX(before_ms, view->now_ms + (vm->off.until_s - vm->off.since_s) * 1000);
+    }
 }
 
 static void look_at(HaCore *core, GPtrArray *effects, const HaConfigVm *vm, GPtrArray *changes, GPtrArray *notes)
@@ -310,13 +364,14 @@ static void ha_guest_off_reconcile(HaCore *core, GPtrArray *effects)
     g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     for (guint i = 0; i < vms->len; i++) {
         const HaConfigVm *vm = vms->pdata[i];
-        if (vm->off.since_s)
-            look_at(core, effects, vm, changes, notes);
-        else
+        force_on_target(core, effects, vm);
+        if (!vm->off.since_s)
             take_back(core, effects, vm);
+        else if (!is_deferred(core->view, vm))
+            look_at(core, effects, vm, changes, notes);
     }
     if (changes->len)
         ha_write(core, effects, g_steal_pointer(&changes), FALSE, g_steal_pointer(&notes), 0, NULL);
 }
 
-const HaRule ha_rule_guest_off = {.act = ha_guest_off_reconcile};
+const HaRule ha_rule_guest_off = {.observe = defer_ends, .act = ha_guest_off_reconcile};

@@ -8,15 +8,23 @@
  * its host asks the guest. When the guest is off, or its time is over, the leader writes target-role Stopped, or the
  * pin of a move that stops and starts the VM, and what Pacemaker has left to do is short. The mark is in the CIB:
  * whoever leads next goes on.
+ *
+ * A VM that is to be stopped during a live migration gets the mark too. The migration is canceled or finishes first,
+ * and the guest's time begins after that.
  */
 #ifndef HA_GUEST_OFF_H
 #define HA_GUEST_OFF_H
 
 #include "agent/core/ha_core.h"
 
-/** ha_guest_off_possible - can the guest of @vm be asked now? Else Pacemaker is told at once. @vm: of the view's
- * config. */
+#define HA_GUEST_OFF_REQUESTED "a stop of the VM was requested" /* why its move ends */
+
+/** ha_guest_off_possible - can the guest of @vm be asked, now or when its migration has ended? Else Pacemaker is told
+ * at once. @vm: of the view's config. */
 gboolean ha_guest_off_possible(const HaView *view, const HaConfigVm *vm);
+
+/** ha_guest_off_awaits_move - does the migration of @vm have to end before its guest can be asked? */
+gboolean ha_guest_off_awaits_move(const HaView *view, const HaConfigVm *vm);
 
 /**
  * ha_guest_off_unrecorded - is @vm off and meant to be, while Pacemaker has yet to run or finish its stop action?

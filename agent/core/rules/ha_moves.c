@@ -10,7 +10,9 @@
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/model/ha_mover.h"
+#include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_drain.h"
+#include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/model/ha_group_members.h"
@@ -38,6 +40,7 @@ typedef struct {
     char *cancelled_by;    /* an admin took it back; NULL not */
     const char *ended_for; /* static: why the leader cancelled it; NULL not */
     gint64 landed_since_ms;
+    guint64 took_ms;    /* it has landed, after this time; 0 not */
     gboolean booted;    /* on its target, by ha_move_boots */
     char *refresh_node; /* landed there: its history is to be refreshed once nothing moves */
 } Move;
@@ -156,6 +159,13 @@ static const char *storage_ends(HaCore *core, const HaConfigVm *vm, const char *
     return ha_storage_lost_ends_move(core, vm);
 }
 
+/* Until it is told of the stop, Pacemaker would begin its own migration again at once, so that one finishes. */
+static gboolean stop_ends(const HaConfigVm *vm)
+{
+    return vm->pin_mode == HA_MOVE_LIVE &&
+           (!vm->wanted_running || (ha_park_stop_requested(vm) && !ha_foreign_move_is(vm)));
+}
+
 static void cancel_unwanted(const Pass *pass, const HaConfigVm *vm, Move *mark)
 {
     const char *source = ha_move_source(pass->core->view, vm);
@@ -163,6 +173,8 @@ static void cancel_unwanted(const Pass *pass, const HaConfigVm *vm, Move *mark)
     const char *hang = vm->pin ? storage_ends(pass->core, vm, source) : NULL;
     if (!hang && ha_move_is_marked(vm))
         hang = ha_queue_ends_move(pass->core->view, vm);
+    if (!hang && vm->pin && stop_ends(vm) && g_strcmp0(source, vm->pin) != 0)
+        hang = HA_GUEST_OFF_REQUESTED;
     if (hang)
         mark->ended_for = hang;
     gboolean ends =
@@ -246,8 +258,8 @@ static void on_blocked(Pass *pass, const HaConfigVm *vm, Move *mark)
         note->value = ha_move_ms(pass->core, vm);
         g_ptr_array_add(pass->due->revoke, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));
         g_ptr_array_add(pass->due->revoke_notes, note);
-    } else if (vm->mark.id && !vm->wanted_running) {
-        revoke_pin(pass, vm, HA_NOTE_MOVE_CANCELLED, "a stop of the VM was requested");
+    } else if (stop_ends(vm)) {
+        revoke_pin(pass, vm, HA_NOTE_MOVE_CANCELLED, HA_GUEST_OFF_REQUESTED);
     } else if (g_str_has_prefix(error, HA_MOVE_CANCELLED_PREFIX ": ")) {
         revoke_pin(pass, vm, HA_NOTE_MOVE_CANCELLED, error + strlen(HA_MOVE_CANCELLED_PREFIX ": "));
     } else if (g_str_has_prefix(error, HA_GROUND_BUSY_REASON)) {
@@ -340,6 +352,8 @@ static void on_revoked(Pass *pass, const HaConfigVm *vm, Move *mark)
     }
     if (ha_recovery_first_writes(core))
         return; /* it runs, and can be cleaned up when the lost VMs run again */
+    if (ha_park_stop_requested(vm))
+        return; /* the probe that follows might find the guest off, and Pacemaker would start it */
     uncancel(pass, vm->name, ha_move_source(core->view, vm), mark);
     mark->cleanup_sent_ms = core->view->now_ms;
     g_free(mark->cleaned_key);
@@ -366,7 +380,7 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
     HaNote *note = mark->booted ? ha_move_note(core, HA_NOTE_MOVE_LOST, vm,
                                       "the source failed, and the VM was restarted on the target")
                                 : ha_move_note(core, HA_NOTE_MOVE_LANDED, vm, NULL);
-    note->value = mark->booted ? 0 : ha_move_ms(core, vm);
+    note->value = mark->took_ms = mark->booted ? 0 : MAX(ha_move_ms(core, vm), 1);
     /* Another of its group was recovered where it landed, or elsewhere than where they are to be together: without the
      * pin Pacemaker moves it, live, as the rule asks. So the pin needs not wait until that would move nothing. */
     gboolean yields = mark->held && ha_group_forbids(core->view, vm, vm->pin);
@@ -398,24 +412,25 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
         ha_wake_at(core, mark->idle_pin_since_ms + patience_ms);
     else if (!ha_stray_missing(core->view, vm)) { /* else Pacemaker first has to know where it is (ha_stray.h) */
         g_autofree char *text = refused ? g_strdup(refused) : ha_move_idle_text(vm, off);
-        revoke_pin(pass, vm, unwanted(core->view, vm) ? HA_NOTE_MOVE_CANCELLED : HA_NOTE_MOVE_FAILED, text);
+        revoke_pin(pass, vm, unwanted(core->view, vm) || stop_ends(vm) ? HA_NOTE_MOVE_CANCELLED : HA_NOTE_MOVE_FAILED, text);
     }
 }
 
-static const char *lost_text(const HaConfigVm *vm)
-{
-    return vm->wanted_running ? "the target host is no longer available" : "a stop of the VM was requested";
-}
-
 /* When the target comes back in this moment, Pacemaker moves the VM there at once: then the pin has to stay. */
-static void on_lost(Pass *pass, const HaConfigVm *vm)
+static void on_lost(Pass *pass, const HaConfigVm *vm, const Move *mark)
 {
+    if (!vm->wanted_running && mark->took_ms) { /* it was stopped on its target */
+        revoke_pin(pass, vm, HA_NOTE_MOVE_LANDED, NULL);
+        ((HaNote *)pass->due->revoke_notes->pdata[pass->due->revoke_notes->len - 1])->value = mark->took_ms;
+        return;
+    }
     const HaConfigNode *to = ha_config_find_node(pass->core->view->config, vm->pin);
     if (vm->mark.id && vm->wanted_running && to && to->state == HA_NODE_ONLINE) {
         revoke_pin(pass, vm, HA_NOTE_MOVE_LOST, "Pacemaker has placed the VM on another host");
         return;
     }
-    revoke_pin(pass, vm, HA_NOTE_MOVE_LOST, lost_text(vm));
+    revoke_pin(pass, vm, HA_NOTE_MOVE_LOST,
+        vm->wanted_running ? "the target host is no longer available" : HA_GUEST_OFF_REQUESTED);
     HaChange *clear = pass->due->revoke->pdata[pass->due->revoke->len - 1];
     if (vm->wanted_running)
         clear->node = g_strdup(vm->pin);
@@ -453,6 +468,8 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
     HaMoveState state = ha_move_state(core->view, vm);
     if (state != HA_MOVE_LANDED)
         mark->held = 0, mark->held_until_ms = mark->landed_since_ms = 0;
+    if (!vm->pin || (state != HA_MOVE_LANDED && vm->wanted_running))
+        mark->took_ms = 0;
     ha_move_watch(core, vm);
     mark->booted = vm->mark.id && (mark->booted || ha_move_boots(core->view, vm));
     if (state != HA_MOVE_PINNED)
@@ -477,7 +494,7 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
         on_revoked(pass, vm, mark);
         break;
     case HA_MOVE_LOST:
-        on_lost(pass, vm);
+        on_lost(pass, vm, mark);
         break;
     case HA_MOVE_NONE:
         mark->foreign = mark->own_failure = FALSE;

@@ -3,6 +3,7 @@
 #include "agent/core/ha_core_private.h"
 
 #include "agent/core/ha_move.h"
+#include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_guest_off.h"
 
 /* How a move without a pin ended whose end nobody said. */
@@ -13,6 +14,8 @@ static HaNoteKind unsaid_end(const HaCore *core, const HaConfigVm *vm, const HaN
         return HA_NOTE_MOVE_CANCELLED;
     if (g_strcmp0(node, begun->to) == 0)
         return HA_NOTE_MOVE_LANDED;
+    if (ha_park_stop_requested(vm)) /* its mark has replaced that of a restart on another host */
+        return HA_NOTE_MOVE_CANCELLED;
     return node ? HA_NOTE_MOVE_FAILED : HA_NOTE_MOVE_LOST;
 }
 
@@ -35,13 +38,18 @@ static void say_what_was_not_said(HaCore *core, const HaConfigVm *vm, GPtrArray 
     }
     if (ha_move_goes_on(core->view, vm, begun))
         return; /* an admin has deleted the pin */
-    HaNote *end = ha_move_note(core, unsaid_end(core, vm, begun), vm,
-        ha_move_error(core->view, vm) ? ha_move_error(core->view, vm)
-                                      : "the leader did not see how the migration ended");
+    HaNoteKind kind = unsaid_end(core, vm, begun);
+    const char *error = ha_move_error(core->view, vm);
+    g_autofree char *unseen = g_strdup_printf("the leader did not see how the %s ended", ha_note_move_noun(begun->mode));
+    HaNote *end = ha_move_note(core, kind, vm,
+        error                            ? error
+        : kind == HA_NOTE_MOVE_CANCELLED ? HA_GUEST_OFF_REQUESTED
+                                         : unseen);
     g_free(end->from);
     end->from = g_strdup(begun->from);
     end->to = g_strdup(begun->to);
     end->reason = begun->reason;
+    end->mode = begun->mode;
     end->value = end->kind == HA_NOTE_MOVE_LANDED ? ha_move_ms(core, vm) : 0;
     ha_move_measure(core, end);
     ha_speak(core, effects, end);

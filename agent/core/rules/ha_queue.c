@@ -7,7 +7,9 @@
 #include "agent/core/model/ha_shutdown.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_evacuate.h"
+#include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
 
@@ -87,8 +89,8 @@ static const char *obstacle(const HaView *view, const HaConfigVm *vm)
 
     if (!is_online(view, vm->pin) || to->standby || to->maintenance || to->stopping || to->wish.kind == HA_WISH_DRAIN)
         return DROPPED "the target host is no longer available";
-    if (!vm->wanted_running || ha_shutdown_holds(view->config))
-        return DROPPED "a stop of the VM was requested";
+    if (!vm->wanted_running || ha_park_stop_requested(vm) || ha_shutdown_holds(view->config))
+        return DROPPED HA_GUEST_OFF_REQUESTED;
     if (!vm->managed || view->config->disarmed)
         return DROPPED "Pacemaker no longer manages the VM";
     if (state == HA_VM_IO_ERROR || state == HA_VM_CRASHED || state == HA_VM_ABSENT)

@@ -8,7 +8,6 @@
 #include "agent/core/rules/ha_stray.h"
 
 #define LOOK_MS 5000
-#define GIVEN_UP_MS 3600000 /* between the attempts of a VM that a drain would have given up */
 
 typedef struct {
     char *name;
@@ -51,12 +50,13 @@ static guint hash_of(const HaPlan *plan)
     return hash;
 }
 
+/* A VM that a drain or a return has given up is still tried; one that a repair has, when its attempts have expired. */
 static gboolean is_due(const HaCore *core, const HaPlan *plan)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaAttempts *failed = ha_memory_attempts(core->memory, ((const HaPlanMove *)plan->moves->pdata[i])->vm);
-        if (failed &&
-            core->view->now_ms < failed->retry_at_ms + (failed->attempts >= core->settings.attempts ? GIVEN_UP_MS : 0))
+        gboolean given_up = failed && failed->attempts >= core->settings.attempts && failed->reason == HA_REASON_BALANCE;
+        if (given_up || (failed && core->view->now_ms < failed->retry_at_ms))
             return FALSE;
     }
     return TRUE;

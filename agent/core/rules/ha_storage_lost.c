@@ -211,10 +211,11 @@ static gboolean at_rest(const HaCore *core, const HaConfigVm *vm)
     return !ha_config_vm_acts(vm) && !vm->pin && ha_move_state(core->view, vm) == HA_MOVE_NONE;
 }
 
-/* A live move that has failed because of the hang says nothing against its target. */
+/* Only a failed recovery says anything against its target, and for a hang only one that was begun for this hang. */
 static const HaAttempts *attempts_of(const HaCore *core, const Stuck *mark)
 {
-    return mark->hung_since_ms && !mark->pinned ? NULL : ha_memory_attempts(core->memory, mark->name);
+    const HaAttempts *attempts = ha_memory_attempts(core->memory, mark->name);
+    return attempts && attempts->reason == HA_REASON_STORAGE && (!mark->hung_since_ms || mark->pinned) ? attempts : NULL;
 }
 
 /* A hang counts from the pool's last good answer. The VM's own requests must have hung for most of the delay too: a

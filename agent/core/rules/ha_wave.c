@@ -5,6 +5,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_mover.h"
+#include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/plan/ha_plan_waves.h"
@@ -149,6 +150,10 @@ static HaChange *beginning(const HaCore *core, const HaConfigNode *node, const H
     HaChange *pin = ha_pin_change(core, move->vm, move->to, move->mode, move->reason, ha_node_wish(node)->by);
     if (move->copies && move->mode == HA_MOVE_LIVE)
         ha_pin_carry(pin);
+    if (move->reason == HA_REASON_DRAIN && node->grade == HA_GRADE_FAILING && !ha_node_wish(node)->hardware) {
+        g_autofree char *text = pin->value;
+        pin->value = g_strconcat(text, " " HA_EVACUATE_URGENT, NULL); /* no hook may veto it */
+    }
     return pin;
 }
 

@@ -525,6 +525,12 @@ static void moves_that_ended(void **state)
     g_autofree char *text = cli_json_take(event, TRUE), *wrong = cli_schema_check("event.json", text);
     assert_null(wrong);
     assert_non_null(strstr(text, "downtime 312 ms"));
+
+    ((HaNote *)notes->pdata[1])->mode = HA_MOVE_RESTART;
+    cli_moves_history(&plain, notes, f->view.time_s, g_string_truncate(out, 0));
+    assert_non_null(strstr(out->str, "restarted"));
+    g_autoptr(GPtrArray) live = ha_move_pairs(notes);
+    assert_int_equal(((const HaMovePair *)live->pdata[0])->landed, 1);
 }
 
 static HaNote *update_note(GPtrArray *notes, HaNoteKind kind, const char *node, const char *text)

@@ -96,6 +96,21 @@ static void lose(Bench *bench)
     give_reports(bench);
 }
 
+static void failed_migrations_exclude_no_host_from_the_recovery(void **state)
+{
+    Bench bench = bench_with(HA_STORAGE_RESTART);
+    for (guint i = 2; i <= 3; i++) {
+        HaNote *failed = ha_note_new(HA_NOTE_MOVE_FAILED);
+        failed->vm = g_strdup("vm1");
+        failed->to = g_strdup_printf("node%u", i);
+        ha_speak(bench.core, bench.effects, failed);
+    }
+    lose(&bench);
+    wait_ms(&bench, DELAY_MS * 2);
+    assert_non_null(effect(&bench, HA_EFFECT_CHANGE));
+    bench_free(&bench);
+}
+
 static void who_lost_it_is_restarted_elsewhere(void **state)
 {
     Bench bench = bench_with(HA_STORAGE_RESTART);
@@ -427,6 +442,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(who_lost_it_is_restarted_elsewhere),
+        cmocka_unit_test(failed_migrations_exclude_no_host_from_the_recovery),
         cmocka_unit_test(a_blip_restarts_nothing),
         cmocka_unit_test(who_runs_on_is_left_alone),
         cmocka_unit_test(what_all_have_lost_moves_nothing_and_is_said),
