@@ -111,6 +111,14 @@ void ha_discovery_keep(const HaView *view, GPtrArray *changes)
         add_switch(changes, HA_CHANGE_PROBES_FREE);
 }
 
+gboolean ha_discovery_awaits(const HaView *view, const HaConfigVm *vm, const char *node)
+{
+    const HaConfigPlace *place = ha_sorted_find(vm->places, node);
+    if (place)
+        return place->pending == HA_OP_MONITOR;
+    return view->config->probes_limited && (!vm->probe_on || names(vm, node));
+}
+
 const char *ha_discovery_misleads(const HaView *view, const HaConfigVm *vm)
 {
     for (guint i = 0; view->config->probes_limited && i < vm->places->len; i++) {

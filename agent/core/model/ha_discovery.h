@@ -34,6 +34,9 @@ void ha_discovery_keep(const HaView *view, GPtrArray *changes);
  */
 void ha_discovery_follow(const HaView *view, GPtrArray *changes);
 
+/** ha_discovery_awaits - is Pacemaker's probe of @vm on @node under way, or due because the VM now names that host? */
+gboolean ha_discovery_awaits(const HaView *view, const HaConfigVm *vm, const char *node);
+
 /**
  * ha_discovery_misleads - does the record of an old migration of @vm name a target that has no history of it? Without
  * a probe there, Pacemaker takes that migration for unfinished as soon as the target is online, and restarts the VM.

@@ -3,6 +3,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_discovery.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_shutdown.h"
 #include "agent/core/model/ha_sorted.h"
@@ -116,7 +117,9 @@ HaQueueTurn ha_queue_turn(const HaCore *core, const HaConfigVm *vm, const char *
     if (*ret_why)
         return HA_QUEUE_DROP;
     gboolean held = ha_recovery_first_of(core, NULL) || ha_evacuate_holds_back(view, vm);
-    return !held && has_slot(core, vm) ? HA_QUEUE_BEGIN : HA_QUEUE_WAIT;
+    if (held || !has_slot(core, vm))
+        return HA_QUEUE_WAIT;
+    return ha_discovery_awaits(view, vm, vm->pin) ? HA_QUEUE_UNREADY : HA_QUEUE_BEGIN;
 }
 
 gboolean ha_queue_is_full(const HaCore *core, const HaConfigNode *node)
