@@ -3,6 +3,7 @@ set(HA_OCF_DIR /usr/lib/ocf/resource.d/hactl)
 
 add_library(ha_ra STATIC
     ra_adopt.c ra_after.c ra_aim.c ra_carry.c ra_carry_begin.c ra_carry_files.c ra_carry_mark.c ra_carry_rule.c ra_cause.c ra_checkpoints.c ra_cib.c ra_deadline.c ra_disk.c ra_disk_host.c ra_env.c ra_firmware.c ra_front.c ra_gate.c ra_guard.c ra_guard_rule.c ra_hook.c ra_hook_child.c ra_departure.c ra_lease.c ra_local.c ra_lock.c ra_meta.c ra_migrate.c ra_missing.c ra_monitor.c ra_move.c ra_move_sight.c ra_mover.c ra_networks.c ra_off.c ra_owner.c ra_pace.c ra_patience.c ra_peers.c ra_pool.c ra_proc.c
+    ra_anchor.c ra_inbound.c
     ra_progress.c ra_hang.c ra_qemu.c ra_rate.c ra_rate_rule.c ra_reach.c ra_ready.c ra_refused.c ra_room.c ra_route.c ra_room_rule.c ra_settle.c ra_settle_rule.c ra_share.c ra_start.c ra_state.c ra_stop.c ra_transfer.c ra_turn.c ra_validate.c)
 target_link_libraries(ha_ra PUBLIC ha_migrate ha_hook ha_definition ha_cmap ha_core PkgConfig::GLIB PkgConfig::LIBXML PRIVATE PkgConfig::LIBVIRT PkgConfig::QUORUM)
 

@@ -91,7 +91,10 @@ char *ra_cib_history_path(const char *resource)
 xmlDoc *ra_cib_read_history(const char *vm, gint64 timeout_ms)
 {
     g_autofree char *history = ra_cib_history_path(vm), *primitive = ra_cib_primitive_path(vm);
-    g_autofree char *path = g_strjoin(" | ", history, primitive, NULL);
+    g_autofree char *path = g_strjoin(" | ", history, primitive,
+        "/cib/configuration/nodes/node[instance_attributes/nvpair/@name='" RA_CIB_VOID "']"
+        "[@id=/cib/status/node_state[@expected='down']/@id]",
+        NULL);
 
     return ra_cib_read(path, timeout_ms);
 }
@@ -101,6 +104,16 @@ HaMark ra_cib_mark(xmlDoc *cib, const char *resource)
     const xmlNode *resources = io_xml_path(io_xml_root(cib), "configuration", "resources", NULL);
 
     return ha_mark_parse(io_xml_value(io_xml_find(resources, "primitive", "id", resource), "meta_attributes", HA_MARK_META));
+}
+
+gboolean ra_cib_is_void(xmlDoc *cib, const char *node, gint64 id)
+{
+    const xmlNode *nodes = io_xml_path(io_xml_root(cib), "configuration", "nodes", NULL);
+    const char *value = io_xml_value(io_xml_find(nodes, "node", "uname", node), "instance_attributes", RA_CIB_VOID);
+    g_auto(GStrv) ids = g_strsplit(value ? value : "", " ", -1);
+    g_autofree char *wanted = g_strdup_printf("%" G_GINT64_FORMAT, id);
+
+    return g_strv_contains((const char *const *)ids, wanted);
 }
 
 /* "//primitive" would have the CIB manager walk through all of every VM, and through the status section. */

@@ -27,6 +27,12 @@ char *ra_cib_history_path(const char *resource);
 /** ra_cib_mark - @cib: nullable; of ra_cib_read_history, for example. Returns: as ha_mark_parse. */
 HaMark ra_cib_mark(xmlDoc *cib, const char *resource);
 
+#define RA_CIB_VOID "hactl-void-marks" /* a permanent node attribute: ids of marks, with spaces (ra_incoming.h) */
+
+/** ra_cib_is_void - has @node declared the mark @id void? An excerpt of ra_cib_read_history says so only while Pacemaker
+ * expects that host to be down. */
+gboolean ra_cib_is_void(xmlDoc *cib, const char *node, gint64 id);
+
 /** ra_cib_primitive_path - Returns: (transfer full) the XPath of that resource, in parentheses. */
 char *ra_cib_primitive_path(const char *resource);
 

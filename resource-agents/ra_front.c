@@ -2,11 +2,15 @@
 #include "resource-agents/ra_front.h"
 
 #include "resource-agents/ra_env.h"
+#include "resource-agents/ra_inbound.h"
 #include "resource-agents/ra_qemu.h"
 
+#include <errno.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/pidfd.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -46,12 +50,41 @@ static pid_t begin(const RaFront *front)
     return pid;
 }
 
-/* Returns: what it said; -1: it has not begun; -2: it died. */
+/* On hung storage, the absence of a process proves nothing (ra_hang.h). */
+static gboolean is_hung(const RaFront *front)
+{
+    g_autofree char *dir = front->run_dir ? st_file_below(front->run_dir, ST_HUNG) : NULL;
+    g_autofree char *path = dir ? st_file_of(dir, front->vm) : NULL;
+
+    return path && g_file_test(path, G_FILE_TEST_EXISTS);
+}
+
+static gboolean is_too_slow(const RaFront *front, pid_t pid)
+{
+    struct pollfd ended = {.fd = front->probe_us ? pidfd_open(pid, 0) : -1, .events = POLLIN};
+    int n_ready = -1;
+
+    if (ended.fd < 0)
+        return FALSE;
+    do
+        n_ready = poll(&ended, 1, (int)CLAMP((front->probe_us - g_get_monotonic_time()) / 1000, 0, G_MAXINT));
+    while (n_ready < 0 && errno == EINTR);
+    close(ended.fd);
+    return n_ready == 0 && !is_hung(front);
+}
+
+/* Returns: what it said; -1: it has not begun; -2: it died, or was killed here. */
 static int run(const RaFront *front)
 {
     int status = 0;
     pid_t pid = begin(front);
 
+    if (pid > 0 && is_too_slow(front, pid)) {
+        fputs("the probe is about to time out, so its result is based on the QEMU process alone\n", stderr);
+        kill(pid, SIGKILL); /* not waited for: it may be stuck in the kernel */
+        agent = 0;
+        return -2;
+    }
     while (pid > 0 && waitpid(pid, &status, 0) < 0)
         ;
     agent = 0;
@@ -71,6 +104,8 @@ static int answer(const RaFront *front)
     pid_t pid = 0;
     RaQemu qemu = {front->proc_dir, front->run_dir, front->vm, NULL};
 
+    if (front->probe_us && ra_inbound_find(&qemu) == RA_INBOUND_COPYING)
+        return RA_NOT_RUNNING;
     ra_qemu_remember(&qemu);
     RaQemuState state = ra_qemu_await(&qemu, front->end_us, &pid);
     if (looks(front->action))

@@ -222,7 +222,7 @@ static gboolean read_record(const RaEnv *env, GPtrArray *peers)
     for (guint i = 0; i < peers->len; i++) {
         RaGuardPeer *peer = g_ptr_array_index(peers, i);
         peer->migration_on_record = cib == NULL || ra_cib_has_migration(cib, env->resource, peer->node);
-        peer->marked = cib == NULL || g_strcmp0(mark.to, peer->node) == 0;
+        peer->marked = cib == NULL || (g_strcmp0(mark.to, peer->node) == 0 && !ra_cib_is_void(cib, mark.to, mark.id));
         peer->unprobed = cib == NULL || ra_cib_is_unprobed(cib, env->resource, peer->node);
     }
     if (cib == NULL)

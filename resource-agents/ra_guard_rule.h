@@ -16,7 +16,8 @@
  *                                                                          Else as for a member; without quorum, where
  *                                                                          nobody fences: ask again; at last refuse
  *
- * The target of a mark (ha_mark.h) may run the VM unknown to Pacemaker. It has to answer "absent", or be fenced.
+ * The target of a mark (ha_mark.h) may run the VM unknown to Pacemaker. It has to answer "absent", be fenced, or
+ * have declared the mark void when it shut down (ra_incoming.h).
  *
  * A host that counts as fenced before its watchdog has reset it (ra_departure.h) is waited for, unless it says "absent".
  *

@@ -5,6 +5,7 @@
 #include "agent/migrate/mig_side.h"
 #include "resource-agents/ra_after.h"
 #include "resource-agents/ra_aim.h"
+#include "resource-agents/ra_anchor.h"
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_checkpoints.h"
 #include "resource-agents/ra_deadline.h"
@@ -439,7 +440,10 @@ static RaExit migrate_when_settled(const RaEnv *env, RaProgress *progress, RaOrd
     held = ra_settle_held(env);
     if (held == NULL && !is_open(env, &run))
         ra_settle_done(env);
-    if (code == RA_OK && run.result.witnessed && ra_stop_is_done(env))
+    gboolean gone = code == RA_OK && run.result.witnessed && ra_stop_is_done(env);
+    if (order)
+        order->gone = gone;
+    else if (gone)
         ra_after_left(env->run_dir, env->resource);
     if (gate >= 0)
         close(gate);
@@ -487,6 +491,7 @@ RaExit ra_migrate_to(const RaEnv *env)
         return RA_ERR_ARGS;
     }
     ra_migrate_catch_signals();
+    ra_anchor_release(env); /* Pacemaker restarts a VM if it prefers the source between migrate_to and migrate_from */
     if (ra_mover_await(env, env->migrate_target, env->end_us - ANSWER_MAX_MS * 1000, &stop_asked))
         return migrate_watched(env, NULL);
     ra_exit_reason("hactl is still migrating the VM; run 'hactl migrate list' to see the progress");

@@ -16,6 +16,7 @@ typedef struct {
     MigOutcome outcome;
     gboolean switched; /* as in MigReport */
     char *failure;     /* (transfer full) NULL if the VM has arrived */
+    gboolean gone;     /* the caller may tell that to the next probe, with ra_after_left */
 } RaOrder;
 
 /** ra_migrate_catch_signals - from now on, SIGTERM and SIGINT abort the migration of this process. */

@@ -2,6 +2,7 @@
 #include "resource-agents/ra_actions.h"
 
 #include "agent/core/model/ha_guest_watch.h"
+#include "resource-agents/ra_anchor.h"
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_checkpoints.h"
 #include "resource-agents/ra_hang.h"
@@ -171,6 +172,8 @@ RaExit ra_monitor(const RaEnv *env)
 {
     if (is_held(env) || (!env->probe && ra_mover_find(env) == RA_MOVER_WORKS))
         return RA_OK;
+    if (env->probe && ra_anchor_hides(env))
+        return RA_NOT_RUNNING;
     RaExit code = look(env);
     RaMover mover = code == RA_OK || env->probe ? RA_MOVER_NONE : ra_mover_find(env);
 
@@ -180,8 +183,11 @@ RaExit ra_monitor(const RaEnv *env)
         ra_exit_reason("the VM has left this host, and the process that migrated it has died");
         return RA_ERR_INSTALLED;
     }
-    if (code == RA_NOT_RUNNING && env->probe)
+    if (code == RA_NOT_RUNNING && env->probe) {
+        if (ra_mover_find(env) != RA_MOVER_NONE) /* an admin's or the leader's refresh may precede the mover's */
+            ra_anchor_release(env);
         ra_carry_tidy(env);
+    }
     /* Pacemaker would count a failure, and start it again. */
     if (code != RA_NOT_RUNNING || env->probe || ra_off_until_us(env) == 0)
         return code;

@@ -2,11 +2,14 @@
 /* The mover: docs/internals/states.md, "The mover". */
 #include "agent/base/io_run.h"
 #include "agent/base/io_xml.h"
+#include "agent/core/model/ha_anchor.h"
 #include "agent/io/cib/io_cib_xml.h"
 #include "agent/migrate/mig_qemu.h"
 #include "agent/state/st_file.h"
 #include "agent/state/st_mover.h"
 #include "resource-agents/ra_actions.h"
+#include "resource-agents/ra_after.h"
+#include "resource-agents/ra_anchor.h"
 #include "resource-agents/ra_guard.h"
 #include "resource-agents/ra_local.h"
 #include "resource-agents/ra_lock.h"
@@ -35,6 +38,8 @@ typedef struct {
     RaAim aim;         /* as the migration began */
     gpointer obstacle; /* atomic: static text, set by the thread that watches */
     gint copying;      /* atomic */
+    gboolean gone;     /* as in RaOrder */
+    gboolean released; /* the anchor */
 } Mover;
 
 static void set_phase(Mover *mover, HaMarkPhase phase, const char *reason)
@@ -88,6 +93,16 @@ static void probe(const Mover *mover, const char *node, gboolean clear)
         run_tool(mover, (const char *[]){RA_WITNESS_PROGRAM, "refresh", id, node, NULL});
 }
 
+/* The probe skips the agent proper if it is told that the VM is gone, so the anchor is released before that. */
+static void probe_source(Mover *mover, const HaMoverSight *sight)
+{
+    mover->released |= ra_anchor_release(&mover->env);
+    if (mover->gone)
+        ra_after_left(mover->env.run_dir, mover->env.resource);
+    mover->gone = FALSE;
+    probe(mover, mover->env.node, sight->has_failures);
+}
+
 static gboolean batch_is_open(const Mover *mover)
 {
     g_autoptr(GArray) all = st_mover_list(mover->dir);
@@ -101,7 +116,7 @@ static gboolean batch_is_open(const Mover *mover)
     return waits;
 }
 
-static void await_adoption(const Mover *mover)
+static void await_adoption(Mover *mover)
 {
     HaMoverAdoption adoption = {0};
 
@@ -114,7 +129,7 @@ static void await_adoption(const Mover *mover)
         if (step == HA_MOVER_DONE || (step == HA_MOVER_PROBE_ALL && ask_target(mover) == RA_GUARD_ABSENT))
             return;
         if (step == HA_MOVER_PROBE_SOURCE || step == HA_MOVER_PROBE_BOTH)
-            probe(mover, mover->env.node, sight.has_failures);
+            probe_source(mover, &sight);
         if (step == HA_MOVER_PROBE_BOTH)
             probe(mover, mover->record.to, FALSE);
         if (step == HA_MOVER_PROBE_ALL && !sight.target_lost)
@@ -133,8 +148,9 @@ static void remove_mark(const Mover *mover)
         id, id, mover->record.id);
     g_autofree char *path =
         g_strdup_printf("%s | %s/../meta_attributes/nvpair[@name='hactl-move'] | "
-                        "%s/../../../constraints/rsc_location[@id=concat('" HA_MARK_LOCATION "', %s)]",
-            own, own, own, id);
+                        "%s/../../../constraints/rsc_location[@id=concat('" HA_MARK_LOCATION "', %s) or "
+                        "@id=concat('" HA_ANCHOR_LOCATION "', %s)]",
+            own, own, own, id, id);
 
     run_tool(mover, (const char *[]){"cibadmin", "--delete-all", "--force", "--xpath", path, NULL});
 }
@@ -198,6 +214,7 @@ static void migrate(Mover *mover, xmlDoc *cib, gboolean resumed)
     g_thread_unref(g_thread_new("watch", watch, mover));
     ra_migrate_order(&mover->env, &order);
     g_atomic_int_set(&mover->copying, FALSE);
+    mover->gone = order.gone;
 
     g_autoptr(GString) failure = g_string_new(order.failure);
     g_free(order.failure);
@@ -214,7 +231,7 @@ static void migrate(Mover *mover, xmlDoc *cib, gboolean resumed)
         return; /* a guest that has ended by itself is the monitor's to find */
     HaMoverSight sight = look(mover);
     if (sight.quorate && sight.on_source && !sight.pending)
-        probe(mover, mover->env.node, sight.has_failures);
+        probe_source(mover, &sight);
 }
 
 static void copy(Mover *mover)
@@ -258,5 +275,7 @@ RaExit ra_move(const RaEnv *env)
     }
     close(lock);
     await_unmarking(&mover);
+    if (mover.released)
+        ra_anchor_forget(&mover.env);
     return RA_OK;
 }

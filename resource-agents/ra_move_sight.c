@@ -20,6 +20,7 @@ static void read_history(const RaEnv *env, const xmlNode *resource, HaMoverSight
     const char *node = io_xml_attr(io_xml_child(resource, "lrm_rsc_op"), "on_node");
     g_autofree char *failure_id = g_strconcat(env->resource, "_last_failure_0", NULL);
     g_autofree char *last_id = g_strconcat(env->resource, "_last_0", NULL);
+    const xmlNode *failure = io_xml_find(resource, "lrm_rsc_op", "id", failure_id);
     gboolean here = g_strcmp0(node, env->node) == 0;
     IoCibHistory history;
 
@@ -29,8 +30,11 @@ static void read_history(const RaEnv *env, const xmlNode *resource, HaMoverSight
     sight->acting |= place->pending != HA_OP_NONE && place->pending != HA_OP_MONITOR && place->pending != HA_OP_OTHER;
     sight->pending |=
         sight->acting || io_xml_attr_is(io_xml_find(resource, "lrm_rsc_op", "id", last_id), "op-status", "-1");
+    /* Pacemaker is about to stop it there. Without the source, that stop would be a restart of the VM. */
+    sight->pending |= !here && place->active && place->failed && io_xml_attr_is(failure, "operation", "monitor") &&
+                      io_xml_attr_is(failure, "interval", "0");
     sight->refused |= place->start_refusal != NULL;
-    sight->has_failures |= here && io_xml_attr_int(io_xml_find(resource, "lrm_rsc_op", "id", failure_id), "rc-code", 0);
+    sight->has_failures |= here && io_xml_attr_int(failure, "rc-code", 0);
     *(here ? &sight->on_source : &sight->elsewhere) |= place->active && !place->start_refusal;
     ha_config_place_free(history.place);
 }
@@ -53,6 +57,7 @@ HaMoverSight ra_move_sight_parse(const RaEnv *env, gint64 id, const RaAim *befor
     HaMoverSight sight = {
         .known = TRUE,
         .marked = mark.id == id && g_strcmp0(aim.pin, env->migrate_target) == 0,
+        .voided = ra_cib_is_void(cib, env->migrate_target, id),
         .stopped = role && g_ascii_strcasecmp(role, "Stopped") == 0,
         .excluded = aim.standby || (before && ra_aim_changed(before, &aim, env->migrate_target)) ||
                     is_set(state, "shutdown") || is_set(state, HA_MARK_STOPPING),

@@ -2,6 +2,7 @@
 #include "resource-agents/ra_actions.h"
 
 #include "agent/migrate/mig_error.h"
+#include "resource-agents/ra_anchor.h"
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_checkpoints.h"
 #include "resource-agents/ra_firmware.h"
@@ -296,6 +297,10 @@ RaExit ra_stop(const RaEnv *env)
     };
     RaQemu qemu = ra_env_qemu(env, uuid);
 
+    if (ra_anchor_spares(env)) {
+        ra_exit_reason("hactl is migrating the VM to this host, so the incoming domain was not stopped");
+        return RA_OK;
+    }
     ra_qemu_remember(&qemu);
     if (!ra_hang_is_due(env)) /* if it goes on, stop_present deals with its migration */
         ra_mover_await(env, NULL, MIN(now_us + MOVER_MS * 1000, stop.force_us), NULL);

@@ -17,9 +17,10 @@ typedef struct {
     gboolean target_lost;          /* it is no member */
     gboolean known;                /* the CIB could be read; else the rest is FALSE */
     gboolean marked;               /* the VM has this mover's mark */
+    gboolean voided;               /* by the target, when it shut down (ra_incoming.h) */
     gboolean stopped;              /* by its target-role */
     gboolean excluded;             /* the target is in standby, shutting down, or banned */
-    gboolean pending;              /* a probe, start, stop or migration of the VM is running */
+    gboolean pending;              /* a probe, start, stop or migration of the VM is running, or is due */
     gboolean acting;               /* one of these other than a probe */
     gboolean on_source, elsewhere; /* Pacemaker has it active */
     gboolean refused;              /* some host has refused its start */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Starts the movers of this host's marked VMs when it is their turn (ha_queue.h), and reports how far they are. */
+#include "agent/core/model/ha_anchor.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_sorted.h"
@@ -148,7 +149,7 @@ static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     g_autoptr(GArray) movers = st_mover_list(ST_MOVERS);
 
-    g_ptr_array_add(report->facts, ha_fact_new(HA_MOVER_FACT, "", NULL, 0));
+    g_ptr_array_add(report->facts, ha_fact_new(HA_MOVER_FACT, "", NULL, HA_ANCHOR_SUPPORT));
     for (guint i = 0; i < movers->len; i++) {
         const StMover *mover = &g_array_index(movers, StMover, i);
         gboolean dead =

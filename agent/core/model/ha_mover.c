@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_mover.h"
 
+#include "agent/core/model/ha_anchor.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_sorted.h"
@@ -31,6 +32,16 @@ gboolean ha_mover_is_used(const HaView *view)
            ha_mover_is_supported(view);
 }
 
+/* Pacemaker would stop the clone on the target without waiting for a VM that it does not know to be there. */
+static gboolean needs_clone(const HaConfig *config, const char *vm)
+{
+    for (guint i = 0; i < config->clones->len; i++)
+        if (ha_clone_forms(config->clone_orders, vm, ((const HaClone *)config->clones->pdata[i])->id, FALSE) &
+            (HA_CLONE_STOP_MANDATORY | HA_CLONE_STOP_OPTIONAL))
+            return TRUE;
+    return FALSE;
+}
+
 /* An adoption is a start for Pacemaker, and would restart the resources that are coupled to the VM. */
 const char *ha_mover_source(const HaView *view, const HaConfigVm *vm)
 {
@@ -42,7 +53,18 @@ const char *ha_mover_source(const HaView *view, const HaConfigVm *vm)
         if (pending == HA_OP_MIGRATE_TO || pending == HA_OP_MIGRATE_FROM)
             return NULL;
     }
-    return host && !host->standby && !vm->coupled && !vm->pin && ha_mover_is_used(view) ? host->node : NULL;
+    if (vm->coupled || needs_clone(view->config, vm->name))
+        return NULL;
+    return host && !host->standby && !vm->pin && ha_mover_is_used(view) ? host->node : NULL;
+}
+
+/* An older source would never release it, and an older target would let Pacemaker stop a VM that has arrived. */
+static gboolean supports_anchor(const HaView *view, const char *node)
+{
+    const HaReport *report = ha_view_report(view, node);
+    const HaFact *fact = report ? ha_facts_find(report->facts, HA_MOVER_FACT, "") : NULL;
+
+    return fact && fact->value >= HA_ANCHOR_SUPPORT && !view->config->old_schema;
 }
 
 void ha_mover_mark(const HaView *view, GPtrArray *changes)
@@ -56,8 +78,11 @@ void ha_mover_mark(const HaView *view, GPtrArray *changes)
         HaChange *change = changes->pdata[i];
         gboolean migrates = change->kind == HA_CHANGE_PIN_SET && change->mode == HA_MOVE_LIVE;
         const char *from = migrates ? ha_mover_source(view, ha_config_find_vm(config, change->vm)) : NULL;
-        if (from)
-            change->name = ha_mark_format(++id, from, change->node);
+        if (!from)
+            continue;
+        g_autofree char *mark = ha_mark_format(++id, from, change->node);
+        gboolean anchored = supports_anchor(view, from) && supports_anchor(view, change->node);
+        change->name = anchored ? ha_anchor_add(mark) : g_steal_pointer(&mark);
     }
 }
 

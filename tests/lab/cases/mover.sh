@@ -1,7 +1,7 @@
 #!/bin/bash
 # Failures during a migration that runs outside Pacemaker's transitions: a part for each row of the table in docs/internals/states.md, "The mover".
 # postcopy.sh has the rows about post-copy, and switch_over.sh those about libvirtd.
-#   mover.sh [hosts|daemons|admins|PART...]
+#   mover.sh [hosts|daemons|admins|probes|PART...]
 # shellcheck source=tests/lab/cases/mover_lib.sh
 source "$(dirname "$0")/mover_lib.sh"
 
@@ -168,11 +168,104 @@ part_pins() {
     expect 0 on "$ADMIN" cibadmin --delete --xpath "//rsc_order[@id='test-order']"
 }
 
+# The mover is killed, so that the mark stays as that of a queued move does.
+part_target_down() {
+    put_on small "$ADMIN"
+    begin_copy
+    every_hactld kill
+    signal_mover HUP
+    on "$FROM" virsh domjobabort big >/dev/null 2>&1 || true # the mover's watchdog may be faster
+    until_true 60 "the migration has ended" on "$TO" test ! -e /run/libvirt/qemu/big.pid
+    expect 0 on "$TO" systemctl stop pacemaker corosync
+    lab power off "$TO" --hold
+    expect 0 on "$ADMIN" cibadmin -Q --xpath "//rsc_location[@id='hactl-toward-big']"
+    kill_qemu "$FROM"
+    until_true 90 "the VM is recovered without hactld" restarted big
+    for host in "$FROM" "$ADMIN"; do lab service "$host" start hactld; done
+    expect 0 on "$ADMIN" crm_resource --cleanup -r big
+    ends_on any 1 "a mark toward a host that was shut down, and no hactld"
+}
+
+probe_stalled_target() {
+    local pid
+    pid=$(on "$TO" systemctl show --value --property MainPID libvirtd)
+    on "$TO" kill -STOP "$pid"
+    reprobe "$TO"
+    on "$TO" kill -CONT "$pid"
+}
+# With several active hosts, Pacemaker goes by their order. So the VM migrates there and back.
+part_silent_target() {
+    local home=$FROM
+    for TO in "$TO" "$home"; do
+        FROM=$(vm_node big)
+        begin_copy
+        probe_stalled_target
+        goes_on
+        ends_on "$TO" 0 "a probe while libvirtd of the target is stalled"
+    done
+}
+part_failed_probes() {
+    begin_copy
+    fail_probe "$ADMIN"
+    fail_probe "$TO"
+    signal_mover STOP
+    goes_on
+    until_true 60 "the VM has arrived" has_left
+    reprobe "$TO"
+    fail_probe "$ADMIN"
+    fail_probe "$TO"
+    signal_mover CONT
+    ends_on "$TO" 0 "failed probes during the copy and after the switchover"
+    until_true 60 "the anchor's attribute is deleted" eval "! on $ADMIN cibadmin -Q -o status | grep hactl-released-big"
+}
+part_early_refresh() {
+    arrive_unknown
+    reprobe "$FROM"
+    expect 105 on "$ADMIN" cibadmin -Q --xpath "//lrm_resource[@id='big']/*[@operation='start' and @rc-code!='0']"
+    signal_mover CONT
+    ends_on "$TO" 0 "an admin's refresh of the source after the switchover"
+}
+target_is_probed() { on "$ADMIN" cibadmin -Q --xpath "//node_state[@uname='$TO']//lrm_resource[@id='big']/*[@op-status='0']" &>/dev/null; }
+# The start of another resource delays the probe that the mark causes on the target.
+part_limited_drain() {
+    put_on small "$ADMIN"
+    expect 0 on "$ADMIN" crm_attribute --name hactl-probes --update limited
+    until_true 120 "the probes are limited" on "$ADMIN" cibadmin -Q --xpath "//rsc_location[@id='hactl-probes']"
+    expect 0 on "$ADMIN" crm_resource --meta -r big --set-parameter hactl-probe-on --parameter-value "$FROM"
+    expect 0 on "$ADMIN" crm_resource --meta -r big --set-parameter hactl-probe-also --parameter-value "$ADMIN"
+    reprobe "$TO"
+    ! target_is_probed || fail "the target has been probed"
+    expect 0 on "$ADMIN" cibadmin --modify -o configuration -X "<configuration><resources>
+        <primitive id='slow' class='ocf' provider='heartbeat' type='Delay'><instance_attributes id='slow-p'>
+            <nvpair id='slow-1' name='startdelay' value='$((10 + 5 * $(slowness)))'/><nvpair id='slow-2' name='stopdelay' value='0'/>
+            <nvpair id='slow-3' name='mondelay' value='0'/></instance_attributes>
+            <operations><op id='slow-start' name='start' interval='0' timeout='600s'/></operations></primitive></resources><constraints>
+        <rsc_location id='test-slow' rsc='slow' node='$ADMIN' score='INFINITY'/>
+        <rsc_location id='test-ban' rsc='big' node='$ADMIN' score='-INFINITY'/></constraints></configuration>"
+    until_true 60 "Pacemaker is busy" on "$ADMIN" cibadmin -Q --xpath "//lrm_resource[@id='slow']/*[@operation='start']"
+    slow_down
+    mark_ticks
+    FIRST_EVENT=$(last_event)
+    expect 0 hactl drain "$FROM" --wait=no
+    until_true 180 "the memory is being copied" is_copying
+    target_is_probed || fail "the migration began before the target's probe had finished"
+    probe_stalled_target
+    goes_on
+    ends_on "$TO" 0 "a drain with limited probes, while libvirtd of the target stalls"
+    expect 0 hactl drain "$FROM"
+    expect 0 hactl undrain "$FROM"
+    expect 0 on "$ADMIN" cibadmin --delete-all --force --xpath "//constraints/*[starts-with(@id, 'test-')] | //primitive[@id='slow']"
+    expect 0 on "$ADMIN" crm_attribute --name hactl-probes --update all
+    until_true 120 "all hosts are probed again" eval "! on $ADMIN cibadmin -Q -o constraints | grep hactl-probes"
+    expect 0 on "$ADMIN" crm_attribute --name hactl-probes --delete
+}
+
 declare -A PARTS=(
     [hosts]="source_copying source_arrived target_copying target_arrived others"
-    [daemons]="leader no_hactld mover_killed nobody_left silent_libvirt"
+    [daemons]="leader no_hactld mover_killed nobody_left silent_libvirt target_down"
     [admins]="source_standby target_standby target_stops stop pins"
+    [probes]="silent_target failed_probes early_refresh limited_drain"
 )
-(($#)) || set -- hosts daemons admins
+(($#)) || set -- hosts daemons admins probes
 read -ra parts < <(for name; do echo "${PARTS[$name]:-$name}"; done | xargs)
 run_parts "${parts[@]}"

@@ -58,6 +58,23 @@ arrive_unknown() {
     is_located "$FROM" || fail "Pacemaker already knows of the arrival"
 }
 
+reprobe() { # [HOST]
+    expect 0 on "$ADMIN" crm_resource --refresh --resource big ${1:+--node "$1"}
+    expect 0 on "$ADMIN" crm_resource --wait --timeout 120s
+}
+# The next probe of `big` on HOST fails. The script then puts the agent back.
+fail_probe() { # HOST
+    local agent=/usr/lib/ocf/resource.d/hactl/vm
+    on "$1" sh -ec "cat >$agent.new; chmod +x $agent.new; cp -a $agent $agent.real; mv $agent.new $agent" <<'END'
+#!/bin/sh
+[ "$1 $OCF_RESOURCE_INSTANCE ${OCF_RESKEY_CRM_meta_interval:-0}" = "monitor big 0" ] || exec "$0.real" "$@"
+mv "$0.real" "$0"
+exit 1
+END
+    reprobe "$1"
+    expect 0 on "$1" test ! -e "$agent.real"
+}
+
 # ends_on HOST|any STARTS WHAT: `big` was started so many times, ran once at any moment, and nothing is left to clean up.
 ends_on() {
     local host

@@ -58,6 +58,14 @@ part_broken() {
     fi
     [[ $(libvirtd_pid) == "$pid" ]] || fail "libvirtd of $TO has crashed"
 }
+part_probes() {
+    begin_postcopy
+    reprobe "$TO"
+    fail_probe "$TO"
+    reprobe
+    domain_is "$TO" 'running (post-copy)' || fail "post-copy has not outlasted the probes"
+    arrives "probes in post-copy"
+}
 part_mover() {
     begin_postcopy
     signal_mover KILL
@@ -93,6 +101,6 @@ part_power() {
     done
 }
 
-(($#)) || set -- plain mover libvirtd broken network qemu power
+(($#)) || set -- plain probes mover libvirtd broken network qemu power
 encrypt_migrations
 run_parts "$@"

@@ -57,12 +57,22 @@ static void the_history_shows_each_step_of_an_adoption(void **state)
     assert_true(sight.elsewhere && !sight.on_source && !sight.pending);
 }
 
+static void the_adoption_waits_for_the_stop_after_a_failed_probe(void **state)
+{
+    HaMoverSight sight = parse(7, "",
+        HISTORY("node1", "start", "0", "0") "<lrm_resource id='db'><lrm_rsc_op id='db_last_failure_0' on_node='node2' "
+                                            "operation='monitor' op-status='2' rc-code='1' call-id='3' interval='0' "
+                                            "transition-key='1:1:7:x'/></lrm_resource>");
+    assert_true(sight.pending && !sight.acting);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_its_own_mark_counts),
         cmocka_unit_test(a_target_that_leaves_is_excluded),
         cmocka_unit_test(the_history_shows_each_step_of_an_adoption),
+        cmocka_unit_test(the_adoption_waits_for_the_stop_after_a_failed_probe),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

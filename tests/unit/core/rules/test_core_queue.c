@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Marks and their queue (agent/core/rules/ha_queue.h). vm1 and vm2 run on node1. */
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_anchor.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/rules/ha_queue.h"
@@ -57,6 +58,51 @@ static void only_a_cluster_of_new_hosts_uses_marks(void **state)
     assert_null(ha_mover_source(view, vm));
     g_ptr_array_add(view->config->nodes, ha_config_node_new("node3")); /* never heard of */
     assert_false(ha_mover_is_supported(view));
+}
+
+static void a_vm_that_must_stop_before_a_clone_gets_no_mark(void **state)
+{
+    g_autoptr(HaView) view = fixture_new(2);
+    const HaConfigVm *vm = fixture_add(view, "db", "node1", 512), *other = fixture_add(view, "web", "node1", 512);
+    announce(view, "node1");
+    announce(view, "node2");
+    g_ptr_array_add(view->config->clones, ha_clone_new("fs", "/srv/gfs", 1));
+    g_ptr_array_add(view->config->clone_orders, ha_clone_order_new("db", "fs", "hactl-clone-x-db", HA_CLONE_LIVE));
+    assert_null(ha_mover_source(view, vm));
+    assert_string_equal(ha_mover_source(view, other), "node1");
+}
+
+static void an_anchor_needs_the_support_of_both_hosts(void **state)
+{
+    for (guint hosts = 0; hosts < 4; hosts++) {
+        g_autoptr(HaView) view = fixture_new(2);
+        g_autoptr(GPtrArray) changes = ha_change_list_new();
+        HaChange *change = ha_change_new(HA_CHANGE_PIN_SET, "db", "node2", NULL);
+        fixture_add(view, "db", "node1", 512);
+        g_ptr_array_add(fixture_report(view, "node1")->facts, ha_fact_new(HA_MOVER_FACT, "", NULL, hosts % 2));
+        g_ptr_array_add(fixture_report(view, "node2")->facts, ha_fact_new(HA_MOVER_FACT, "", NULL, hosts / 2));
+        g_ptr_array_add(changes, change);
+        ha_mover_mark(view, changes);
+        assert_non_null(change->name);
+        assert_int_equal(ha_anchor_is_in(change->name), hosts == 3);
+    }
+}
+
+static void a_move_waits_for_the_probe_of_its_target(void **state)
+{
+    Bench bench = bench_leading();
+    HaView *view = bench.core->view;
+    HaConfigVm *vm = mark(view, "a", "1 node1 node2");
+    view->config->probes_limited = TRUE;
+    vm->probe_on = g_strdup("node1");
+    assert_int_equal(turn(&bench, vm), HA_QUEUE_BEGIN); /* no probe will come */
+    vm->probe_also = g_strdup("node2");
+    assert_int_equal(turn(&bench, vm), HA_QUEUE_UNREADY);
+    fixture_place(view, "a", "node2")->pending = HA_OP_MONITOR;
+    assert_int_equal(turn(&bench, vm), HA_QUEUE_UNREADY);
+    fixture_place(view, "a", "node2")->pending = HA_OP_NONE;
+    assert_int_equal(turn(&bench, vm), HA_QUEUE_BEGIN);
+    bench_free(&bench);
 }
 
 static void the_next_move_begins_when_one_has_left(void **state)
@@ -153,6 +199,9 @@ int main(void)
         cmocka_unit_test(the_wait_in_the_queue_is_no_part_of_a_move),
         cmocka_unit_test(a_damaged_mark_is_none),
         cmocka_unit_test(only_a_cluster_of_new_hosts_uses_marks),
+        cmocka_unit_test(a_vm_that_must_stop_before_a_clone_gets_no_mark),
+        cmocka_unit_test(an_anchor_needs_the_support_of_both_hosts),
+        cmocka_unit_test(a_move_waits_for_the_probe_of_its_target),
         cmocka_unit_test(the_next_move_begins_when_one_has_left),
         cmocka_unit_test(the_job_of_a_crashed_mover_keeps_its_slot),
         cmocka_unit_test(a_queued_move_is_checked_again),
