@@ -125,5 +125,6 @@ on node3 sh -c 'mkdir -p /var/lib/hactl/lvm && ln -s /dev/drbd7 /var/lib/hactl/l
 until_true 90 "status reports a pool that exists already" has_problem "pool old can lose writes"
 hactl check >"$WORK/out" || true
 expect_out "pool old can lose writes"
+assert_once
 assert_births tiny1 0
 say "a DRBD device that could split on one host is refused, and an existing pool is reported"
