@@ -15,6 +15,8 @@
 #define DEVICES "/sys/dev/block/"
 #define NFS_PORT "2049"
 #define SMB_PORT "445"
+#define CEPH_FIRST_PORT 6800 /* ms_bind_port_min and _max: where OSDs and metadata servers listen by default */
+#define CEPH_LAST_PORT 7568
 #define SECTOR_BYTES 512
 #define STACK_MAX 16 /* devices on top of each other */
 
@@ -26,6 +28,7 @@ struct IoFlow {
     char *server; /* "[ADDRESS]:PORT" */
     char *client; /* "/proc/PID" */
     char *lun;    /* in sysfs */
+    gboolean ceph;
 };
 
 static char *read_file(const char *dir, const char *name)
@@ -215,6 +218,8 @@ IoFlow *io_flow_new_mount(const char *table, const char *path)
     g_autofree char *origin = io_mount_origin(table, path);
     if (strcmp(words[n - 3], IO_MOUNT_GLUSTER) == 0)
         flow->client = io_mount_cache_client("/proc", origin);
+    else if (strcmp(words[n - 3], "ceph") == 0 || g_str_has_prefix(words[n - 3], "fuse.ceph"))
+        flow->ceph = TRUE;
     else
         flow->server = server_of(words[n - 3], words[n - 1]);
     return flow;
@@ -254,6 +259,7 @@ GArray *io_flow_read(const IoFlow *flow, GError **error)
     if (flow->lun)
         add_lun(counters, flow->lun);
     if ((flow->server && !add_connections(counters, io_tcp_to(flow->server, error))) ||
+        (flow->ceph && !add_connections(counters, io_tcp_to_ports(CEPH_FIRST_PORT, CEPH_LAST_PORT, error))) ||
         (flow->client && !add_connections(counters, io_tcp_outgoing(flow->client, error))))
         return NULL;
     return g_steal_pointer(&counters);

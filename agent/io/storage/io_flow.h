@@ -7,6 +7,7 @@
  *
  *   NFS, SMB              the host's TCP connections to that server and port, which its mounts share
  *   GlusterFS             the TCP connections of the mount's client process
+ *   CephFS                the host's TCP connections to Ceph's default ports
  *   block device, GFS2,   the completed requests of its LUN; while that has requests in flight, also those of the other
  *   OCFS2                 LUNs of its SCSI target, which share the queue
  *

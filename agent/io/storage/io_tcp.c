@@ -177,6 +177,23 @@ GArray *io_tcp_to(const char *address, GError **error)
     return found;
 }
 
+GArray *io_tcp_to_ports(guint16 first, guint16 last, GError **error)
+{
+    g_autoptr(GArray) all = all_sockets(error);
+
+    if (all == NULL)
+        return NULL;
+    GArray *found = g_array_new(FALSE, FALSE, sizeof(IoTcp));
+    for (guint i = 0; i < all->len; i++) {
+        const IoTcp *one = &g_array_index(all, IoTcp, i);
+        guint64 port = g_ascii_strtoull(strrchr(one->peer, ':') + 1, NULL, 10);
+
+        if (port >= first && port <= last)
+            g_array_append_vals(found, one, 1);
+    }
+    return found;
+}
+
 void io_tcp_resolve(const char *address, GPtrArray *peers)
 {
     const char *port = strrchr(address, ':');

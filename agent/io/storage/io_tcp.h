@@ -27,6 +27,9 @@ GArray *io_tcp_outgoing(const char *process_dir, GError **error);
 /** io_tcp_to - the connections of this network namespace to "HOST:PORT", the kernel's own too. Returns: as above. */
 GArray *io_tcp_to(const char *address, GError **error);
 
+/** io_tcp_to_ports - the same for the ports @first to @last of any host. */
+GArray *io_tcp_to_ports(guint16 first, guint16 last, GError **error);
+
 /** io_tcp_resolve - append what "HOST:PORT" can be as IoTcp.peer; nothing for an unknown name. @peers: char*, owned. */
 void io_tcp_resolve(const char *address, GPtrArray *peers);
 

@@ -1,8 +1,9 @@
 #!/bin/bash
-# A snapshot merge saturates a host's storage link. The storage still makes progress, so no VM is restarted, and no host is fenced.
+# A snapshot merge or a storage move saturates a host's storage link. The storage still makes progress, so no VM is restarted, and no host is fenced.
 #   top (the default)  The merge of the top layer has many requests in flight, behind which no probe passes within the storage loss delay.
 #                      One large write of another VM takes longer than that delay too.
 #   inner              An inner merge has one request in flight. Probes take several times their usual timeout, and the pool is slow.
+#   move               The same as top, with a storage move of the running VM within the pool.
 #   hang               The link is cut during the merge of the top layer, and the VMs are recovered in the usual time.
 # shellcheck source=tests/lab/cases/storage_hangs_lib.sh
 source "$(dirname "$0")/storage_hangs_lib.sh"
@@ -18,13 +19,13 @@ qemu_io() { on "$host" virsh qemu-monitor-command "$1" --hmp "qemu-io -d /machin
 is_fenced() { ! (assert_not_fenced); }
 holds_or_fenced() { (($(on "$ADMIN" du -m "/srv/vms/$1" | cut -f 1) >= $2)) || is_fenced; } # IMAGE MIB
 is_slow() { hactl pool list | grep -E '^file:/srv/vms .* slow'; }
-remove_images() { on node1 sh -c 'rm -f /srv/vms/merged* /srv/vms/.merged* /srv/vms/neighbor.raw'; }
+remove_images() { on node1 sh -c 'rm -rf /srv/vms/moved /srv/vms/merged* /srv/vms/.merged* /srv/vms/neighbor.raw'; }
 is_over_or_fenced() { ((SECONDS >= $1)) || is_fenced; } # TIME
 restart_has_begun() { events_since "$FIRST_EVENT" | jq -e 'any(.[]; .kind == "move-begun")'; }
 
 # FUSE passes on 2 to 4 MiB of the merge's requests at once, so at 2 Mbit/s a probe is sometimes answered in time.
 outlast_full_queue() {
-    until_true 120 "the I/O of neighbor waits behind the merge" hangs neighbor
+    until_true 120 "the I/O of neighbor waits behind the copy" hangs neighbor
     until_true 90 "the delay has passed" is_over_or_fenced $((SECONDS + DELAY_S))
     assert_not_fenced
     ! restart_has_begun >/dev/null || broken "a VM is restarted although its storage makes progress"
@@ -46,7 +47,7 @@ outlast_large_write() {
     [[ $PART != inner ]] || until_true 60 "the pool is shown as slow" is_slow
 
     lab heal
-    wait "$deletion" || fail "the deletion has failed: $(<"$WORK/deletion")"
+    wait "$job" || fail "'hactl ${copy[*]}' has failed: $(<"$WORK/job")"
     until_true 60 "every host reaches the pools" hosts_reach_pools
     assert_not_fenced
     STARTS=0
@@ -64,14 +65,14 @@ recover_from_hang() {
     say "both VMs run elsewhere $(($(lab ticks now) - cut_ms)) ms after the cut"
 
     lab heal
-    ! wait "$deletion" || fail "the deletion claims to have succeeded: $(<"$WORK/deletion")"
+    ! wait "$job" || fail "the deletion claims to have succeeded: $(<"$WORK/job")"
     until_true 120 "$host has its mounts again" on "$host" sh -c 'mount -a -t glusterfs; mountpoint -q /srv/vms && mountpoint -q /srv/squash'
     until_true 60 "every host reaches the pools" hosts_reach_pools
     until_true 120 "the deletion is repeated" hactl snapshot delete merged before
     STARTS=1
 }
 
-[[ $PART =~ ^(top|inner|hang)$ ]] || fail "there is no part $PART"
+[[ $PART =~ ^(top|inner|move|hang)$ ]] || fail "there is no part $PART"
 # shellcheck disable=SC2119 # its argument is not the part
 begin
 remove_images
@@ -83,7 +84,13 @@ for vm in merged neighbor; do await_writes "$vm"; done
 host=$(vm_node merged)
 ADMIN=$(other_than "$host")
 [[ $(vm_node neighbor) == "$host" ]] || expect 0 hactl migrate neighbor --to "$host"
-expect 0 hactl snapshot create merged before
+if [[ $PART == move ]]; then
+    expect 0 on "$host" mkdir /srv/vms/moved
+    copy=(storage move merged --to /srv/vms/moved --remove-source)
+else
+    expect 0 hactl snapshot create merged before
+    copy=(snapshot delete merged before)
+fi
 expect 0 qemu_io merged 'write -f -P 1 32M 31M'
 [[ $PART != inner ]] || expect 0 hactl snapshot create merged after
 lab watch start
@@ -92,8 +99,8 @@ SINCE=$(lab ticks now)
 FIRST_EVENT=$(last_event)
 
 lab shape "$host" storage "$([[ $PART == inner ]] && echo 2mbit || echo 512kbit)"
-hactl snapshot delete merged before >"$WORK/deletion" 2>&1 &
-deletion=$!
+hactl "${copy[@]}" >"$WORK/job" 2>&1 &
+job=$!
 [[ $PART == inner ]] || outlast_full_queue
 if [[ $PART == hang ]]; then recover_from_hang; else outlast_large_write; fi
 assert_once

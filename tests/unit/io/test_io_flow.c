@@ -15,6 +15,7 @@
 
 #define SECTOR_BYTES 512
 #define SHARED_US 250000 /* io_tcp.c keeps its list of sockets for a little less */
+#define OSD_PORT 6800
 #define SDA "host2/target2:0:0/2:0:0:0/block/sda"
 #define SDB "host2/target2:0:0/2:0:0:1/block/sdb"
 #define SDC "host3/target3:0:0/3:0:0:0/block/sdc"
@@ -163,6 +164,30 @@ static void an_nfs_mount_has_the_connections_to_its_server(void **state)
     close(listener);
 }
 
+/* Other connections of this machine may use these ports too, so there is only a lower bound. */
+static void a_ceph_mount_has_the_connections_to_the_daemons(void **state)
+{
+    static const char table[] =
+        "31 20 0:41 / /srv/vms rw shared:9 - ceph vms@.cephfs=/ rw,name=vms,mon_addr=127.0.0.1\n";
+    struct sockaddr_in address = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    int listener = socket(AF_INET, SOCK_STREAM, 0), client = socket(AF_INET, SOCK_STREAM, 0);
+    guint16 port = OSD_PORT;
+
+    do
+        address.sin_port = htons(port++);
+    while (bind(listener, (struct sockaddr *)&address, sizeof address) != 0 && port < OSD_PORT + 100);
+    assert_int_equal(listen(listener, 1) || connect(client, (struct sockaddr *)&address, sizeof address), 0);
+    int server = accept(listener, NULL, NULL);
+    g_autoptr(IoFlow) flow = io_flow_new_mount(table, "/srv/vms/web1");
+
+    pass(server, client, 3000);
+    g_usleep(SHARED_US);
+    assert_true(bytes_of(flow) >= 3000);
+    close(client);
+    close(server);
+    close(listener);
+}
+
 /* The traffic of the host's own disk says nothing of a pool whose mount is missing. */
 static void a_local_directory_has_no_counters(void **state)
 {
@@ -193,6 +218,7 @@ int main(void)
             a_lun_with_requests_in_flight_waits_for_the_others_of_its_target, set_up, tear_down),
         cmocka_unit_test_setup_teardown(the_paths_of_multipath_devices_do_not_count, set_up, tear_down),
         cmocka_unit_test(an_nfs_mount_has_the_connections_to_its_server),
+        cmocka_unit_test(a_ceph_mount_has_the_connections_to_the_daemons),
         cmocka_unit_test(a_local_directory_has_no_counters),
     };
 
