@@ -1,18 +1,19 @@
 #!/bin/bash
 # A VM gets no other PCI device than the recorded one, and no LVM pool is added on a DRBD device that could split.
-# The hosts have neither: they get a made-up /sys/bus/pci/devices, a loop device named drbd7, and scripts as drbdsetup and lvm.
+# The hosts have neither: they get a made-up /sys/bus/pci/devices and IOMMU, a loop device named drbd7, and scripts as drbdsetup and lvm.
 # shellcheck source=/dev/null
 source "$(dirname "$0")/lib.sh"
 # shellcheck disable=SC2034 # lib.sh reads it
 VMS=(tiny1)
 PCI=/sys/bus/pci/devices
+IOMMU=/sys/kernel/iommu_groups # libvirt 11 accepts no PCI device without one, and /dev/vfio/vfio
 SLOT=0000:65:00.0
 LOOP=
 
 cleanup() {
     local host
     for host in $(hosts); do
-        on "$host" sh -c "umount $PCI; rm -rf /run/pci /dev/drbd* /usr/local/sbin/drbdsetup /usr/local/sbin/lvm /var/lib/hactl/lvm/old" || true
+        on "$host" sh -c "umount $PCI $IOMMU; rm -rf /run/pci /run/iommu /dev/vfio /dev/drbd* /usr/local/sbin/drbdsetup /usr/local/sbin/lvm /var/lib/hactl/lvm/old" || true
         lab service "$host" restart hactld
     done
     [[ -z $LOOP ]] || losetup --detach "$LOOP"
@@ -39,6 +40,7 @@ apply_on() { on "$1" hactl apply -f - <<<"version: 1"$'\n'"$2"; } # HOST YAML
 begin
 for host in $(hosts); do
     on "$host" sh -c "mkdir -p /run/pci && mount --bind /run/pci $PCI"
+    on "$host" sh -c "mkdir -p /run/iommu/0 /dev/vfio && mount --bind /run/iommu $IOMMU && touch /dev/vfio/vfio"
     lab service "$host" restart hactld # it has mounts of its own
 done
 until_true 120 "every hactld reports" ready_on_all

@@ -38,6 +38,7 @@ recovers_beside() {
     expect 0 hactl vm start big
     until_true 180 "all VMs run" all_run
     lab wait guest big
+    expect 0 on "$ADMIN" crm_resource --cleanup --resource small # a third crash would ban it from its host
     assert_clean
 }
 
