@@ -3,7 +3,8 @@
  * the adoption, the VM would stay here unmanaged, and end with the host.
  *
  * A host that has shut down is never fenced, and cannot tell the start guard that it does not have a marked VM. It
- * therefore says so beforehand, by declaring the marks toward it void (RA_CIB_VOID). No mover begins with such a mark. */
+ * therefore says so beforehand, by declaring the marks toward it void (RA_CIB_VOID). No mover begins with such a mark.
+ */
 #ifndef RA_INCOMING_H
 #define RA_INCOMING_H
 

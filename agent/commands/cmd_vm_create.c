@@ -451,7 +451,8 @@ const CliVerb cmd_verb_vm_create = {
             CLI_DRY_RUN("Print the definition, and create nothing"),
             CLI_STRICT,
             CLI_WAIT,
-            CLI_TIMEOUT("Stop waiting for the VM to start after this time (default: 5m, or longer if a group raises start_s)"),
+            CLI_TIMEOUT(
+                "Stop waiting for the VM to start after this time (default: 5m, or longer if a group raises start_s)"),
             CLI_JSON,
             {0},
         },

@@ -9,10 +9,10 @@
 #include "agent/sim/sim_group.h"
 #include "agent/sim/sim_host.h"
 
-#define CREATE_MS 18000       /* the agent keeps this much of the start timeout for the creation */
-#define HEALED_MS 180000      /* after the last fault: every host is back, and one leads */
-#define LATE_MS 60000         /* far less than the time after which Pacemaker forgets a failed start */
-#define ORDER_MS 60000        /* the longest wait for the locks of the groups named by after= */
+#define CREATE_MS 18000  /* the agent keeps this much of the start timeout for the creation */
+#define HEALED_MS 180000 /* after the last fault: every host is back, and one leads */
+#define LATE_MS 60000    /* far less than the time after which Pacemaker forgets a failed start */
+#define ORDER_MS 60000   /* the longest wait for the locks of the groups named by after= */
 #define CHECK_MS 10000
 
 void sim_lock_leave(Sim *sim, guint vm)

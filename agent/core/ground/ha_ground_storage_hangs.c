@@ -9,7 +9,8 @@ static HaRemedy remedy_for(const HaConfig *config, const HaConfigVm *vm, const c
     if (group && group->on_storage_loss == HA_STORAGE_WAIT)
         return ha_remedy("restore the connection from %s to the pool; the VM waits (on_storage_loss=wait)", node);
     return ha_remedy("restore the connection from %s to the pool; if another host can reach the pool and has capacity, "
-                     "the VM is restarted there after %" G_GINT64_FORMAT " s in which no data moves (see `hactl events`)",
+                     "the VM is restarted there after %" G_GINT64_FORMAT
+                     " s in which no data moves (see `hactl events`)",
         node, ha_hang_delay_ms(config, vm) / 1000);
 }
 

@@ -10,9 +10,9 @@
 
 #include "agent/core/ha_core.h"
 
-#define HA_EVACUATE_BY "hardware" /* who asked for the moves, as displays name it */
+#define HA_EVACUATE_BY "hardware"     /* who asked for the moves, as displays name it */
 #define HA_EVACUATE_URGENT "urgent=1" /* in a move's note: an admin's drain moves it, and the hardware is failing */
-#define HA_EVACUATE_COMMON_S 600  /* hosts that warn within this time have a common cause */
+#define HA_EVACUATE_COMMON_S 600      /* hosts that warn within this time have a common cause */
 
 /** ha_evacuate_decay_s - how long a fault counts after its first end: property hactl-alert-decay, in seconds. */
 gint64 ha_evacuate_decay_s(const HaConfig *config);

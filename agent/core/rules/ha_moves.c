@@ -412,7 +412,8 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
         ha_wake_at(core, mark->idle_pin_since_ms + patience_ms);
     else if (!ha_stray_missing(core->view, vm)) { /* else Pacemaker first has to know where it is (ha_stray.h) */
         g_autofree char *text = refused ? g_strdup(refused) : ha_move_idle_text(vm, off);
-        revoke_pin(pass, vm, unwanted(core->view, vm) || stop_ends(vm) ? HA_NOTE_MOVE_CANCELLED : HA_NOTE_MOVE_FAILED, text);
+        revoke_pin(
+            pass, vm, unwanted(core->view, vm) || stop_ends(vm) ? HA_NOTE_MOVE_CANCELLED : HA_NOTE_MOVE_FAILED, text);
     }
 }
 

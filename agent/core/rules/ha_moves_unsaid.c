@@ -40,7 +40,8 @@ static void say_what_was_not_said(HaCore *core, const HaConfigVm *vm, GPtrArray 
         return; /* an admin has deleted the pin */
     HaNoteKind kind = unsaid_end(core, vm, begun);
     const char *error = ha_move_error(core->view, vm);
-    g_autofree char *unseen = g_strdup_printf("the leader did not see how the %s ended", ha_note_move_noun(begun->mode));
+    g_autofree char *unseen =
+        g_strdup_printf("the leader did not see how the %s ended", ha_note_move_noun(begun->mode));
     HaNote *end = ha_move_note(core, kind, vm,
         error                            ? error
         : kind == HA_NOTE_MOVE_CANCELLED ? HA_GUEST_OFF_REQUESTED

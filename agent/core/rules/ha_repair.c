@@ -55,7 +55,8 @@ static gboolean is_due(const HaCore *core, const HaPlan *plan)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaAttempts *failed = ha_memory_attempts(core->memory, ((const HaPlanMove *)plan->moves->pdata[i])->vm);
-        gboolean given_up = failed && failed->attempts >= core->settings.attempts && failed->reason == HA_REASON_BALANCE;
+        gboolean given_up =
+            failed && failed->attempts >= core->settings.attempts && failed->reason == HA_REASON_BALANCE;
         if (given_up || (failed && core->view->now_ms < failed->retry_at_ms))
             return FALSE;
     }

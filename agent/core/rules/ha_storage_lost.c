@@ -215,7 +215,8 @@ static gboolean at_rest(const HaCore *core, const HaConfigVm *vm)
 static const HaAttempts *attempts_of(const HaCore *core, const Stuck *mark)
 {
     const HaAttempts *attempts = ha_memory_attempts(core->memory, mark->name);
-    return attempts && attempts->reason == HA_REASON_STORAGE && (!mark->hung_since_ms || mark->pinned) ? attempts : NULL;
+    return attempts && attempts->reason == HA_REASON_STORAGE && (!mark->hung_since_ms || mark->pinned) ? attempts
+                                                                                                       : NULL;
 }
 
 /* A hang counts from the pool's last good answer. The VM's own requests must have hung for most of the delay too: a

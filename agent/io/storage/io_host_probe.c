@@ -43,8 +43,7 @@ static char *probe_pci_ids(const char *root, const char *address, const char *id
 {
     g_autofree char *why = io_device_pci_objection(root, address, ids);
 
-    return why ? g_strdup_printf(
-                     "%s; if it is the right device, run 'hactl vm set VM --accept-pci' on that host", why)
+    return why ? g_strdup_printf("%s; if it is the right device, run 'hactl vm set VM --accept-pci' on that host", why)
                : NULL;
 }
 

@@ -14,7 +14,6 @@
 #include "agent/cli/call/cli_verdict.h"
 #include "agent/core/model/ha_vm_name.h"
 
-
 void cli_vm_added_clear(CliVmAdded *added)
 {
     g_clear_pointer(&added->name, g_free);

@@ -298,7 +298,8 @@ static void drbd_that_could_split_is_refused(void **state)
         skip();
     assert_true(truncate(loop.file, 64 * MIB) == 0 && ioctl(loop.fd, LOOP_SET_CAPACITY, 0) == 0);
     put("bin/lvm", "#!/bin/sh\n");
-    put("bin/drbdsetup", "#!/bin/sh\necho 'resource r0 { net { protocol A; } _this_host { volume 0 { device minor 7; } } }'\n");
+    put("bin/drbdsetup",
+        "#!/bin/sh\necho 'resource r0 { net { protocol A; } _this_host { volume 0 { device minor 7; } } }'\n");
     assert_false(cli_pool_kind_lvm.inspect(&pool, &error));
     assert_non_null(strstr(error->message, "uses protocol A"));
 }
