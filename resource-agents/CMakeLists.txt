@@ -17,7 +17,7 @@ set_target_properties(ocf_front PROPERTIES OUTPUT_NAME vm)
 target_link_options(ocf_front PRIVATE -Wl,--as-needed)
 target_link_libraries(ocf_front PRIVATE ha_ra)
 
-add_library(ha_guard STATIC ra_backlog.c ra_daemons.c ra_epoch.c ra_grace.c ra_incoming.c ra_pause.c ra_pending.c ra_witness.c)
+add_library(ha_guard STATIC ra_backlog.c ra_daemons.c ra_epoch.c ra_grace.c ra_incoming.c ra_pause.c ra_pending.c ra_return.c ra_witness.c)
 target_link_libraries(ha_guard PUBLIC ha_ra ha_io)
 add_executable(hactl-guard ra_guard_main.c)
 target_link_options(hactl-guard PRIVATE -Wl,--as-needed)

@@ -3,6 +3,8 @@
 
 #include "agent/state/st_file.h"
 
+static GMutex writing;
+
 /* The file is missing until the first host has left. */
 static GKeyFile *load(const char *path)
 {
@@ -10,6 +12,13 @@ static GKeyFile *load(const char *path)
 
     g_key_file_load_from_file(file, path, G_KEY_FILE_NONE, NULL);
     return file;
+}
+
+static gboolean save(GKeyFile *file, const char *path, GError **error)
+{
+    g_autofree char *text = g_key_file_to_data(file, NULL, NULL);
+
+    return st_file_write(path, text, error);
 }
 
 RaDeparture ra_departure_read(const char *path, guint32 node_id)
@@ -23,6 +32,7 @@ RaDeparture ra_departure_read(const char *path, guint32 node_id)
 
 gboolean ra_departure_note(const char *path, guint32 node_id, gboolean member, gint64 now_us, GError **error)
 {
+    g_autoptr(GMutexLocker) locker G_GNUC_UNUSED = g_mutex_locker_new(&writing);
     g_autoptr(GKeyFile) file = load(path);
     g_autofree char *id = g_strdup_printf("%u", node_id);
     gint64 left_us = g_key_file_get_int64(file, id, "left_us", NULL);
@@ -30,8 +40,20 @@ gboolean ra_departure_note(const char *path, guint32 node_id, gboolean member, g
     if (left_us)
         g_key_file_set_int64(file, id, "earlier_us", left_us);
     g_key_file_set_int64(file, id, "left_us", member ? 0 : now_us);
-    g_autofree char *text = g_key_file_to_data(file, NULL, NULL);
-    return st_file_write(path, text, error);
+    return save(file, path, error);
+}
+
+gboolean ra_departure_forget(const char *path, guint32 node_id, gint64 earlier_us, GError **error)
+{
+    g_autoptr(GMutexLocker) locker G_GNUC_UNUSED = g_mutex_locker_new(&writing);
+    RaDeparture now = ra_departure_read(path, node_id);
+
+    if (now.left_us || now.earlier_us != earlier_us)
+        return TRUE;
+    g_autoptr(GKeyFile) file = load(path);
+    g_autofree char *id = g_strdup_printf("%u", node_id);
+    g_key_file_set_int64(file, id, "earlier_us", 0);
+    return save(file, path, error);
 }
 
 gboolean ra_departure_may_run(RaDeparture departure, gint64 wait_s, gint64 now_us)

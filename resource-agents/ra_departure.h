@@ -14,7 +14,7 @@
 
 /* Times of this host's monotonic clock; 0: never. */
 typedef struct {
-    gint64 earlier_us; /* the latest departure from which it has returned */
+    gint64 earlier_us; /* the latest departure from which it has returned, until ra_return.h drops it */
     gint64 left_us;    /* 0 while it is a member */
 } RaDeparture;
 
@@ -23,6 +23,10 @@ RaDeparture ra_departure_read(const char *path, guint32 node_id);
 
 /** ra_departure_note - the host has joined or left at @now_us. */
 gboolean ra_departure_note(const char *path, guint32 node_id, gboolean member, gint64 now_us, GError **error);
+
+/** ra_departure_forget - drop the departure @earlier_us, unless the host has left again since. Any thread may call this
+ * and ra_departure_note. */
+gboolean ra_departure_forget(const char *path, guint32 node_id, gint64 earlier_us, GError **error);
 
 /** ra_departure_may_run - could the host still run, although a wait of @wait_s for its watchdog has ended? Pure. */
 gboolean ra_departure_may_run(RaDeparture departure, gint64 wait_s, gint64 now_us);

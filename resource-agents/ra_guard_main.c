@@ -9,6 +9,7 @@
 #include "resource-agents/ra_incoming.h"
 #include "resource-agents/ra_pause.h"
 #include "resource-agents/ra_pending.h"
+#include "resource-agents/ra_return.h"
 #include "resource-agents/ra_witness.h"
 
 #include <signal.h>
@@ -78,6 +79,7 @@ int main(int argc, char **argv)
     }
     g_thread_unref(g_thread_new("pending", ra_pending_watch, NULL));
     g_thread_unref(g_thread_new("epoch", ra_epoch_supervise, NULL));
+    g_thread_unref(g_thread_new("return", ra_return_watch, NULL));
     io_quorum_new(&(IoQuorumHandler){.member = on_member}, NULL);
     ra_pause_watch();
     ra_backlog_watch();

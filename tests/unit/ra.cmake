@@ -12,6 +12,7 @@ ha_unit_test(ra_slow ha_ra PkgConfig::LIBVIRT ${CMAKE_DL_LIBS})
 ha_unit_test(ra_needs ha_ra PkgConfig::LIBVIRT)
 ha_unit_test(ra_grace ha_guard)
 ha_unit_test(ra_pending ha_guard)
+ha_unit_test(ra_return ha_guard)
 ha_unit_test(ra_lease ha_ra ha_daemon PkgConfig::LIBVIRT)
 set_tests_properties(unit.ra_lease PROPERTIES LABELS "unit;corosync" SKIP_RETURN_CODE 77) # with the other tests that need root
 ha_unit_test(ra_departure ha_ra PkgConfig::LIBVIRT)
