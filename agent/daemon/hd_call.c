@@ -6,6 +6,7 @@
 #include "agent/daemon/hd_pools.h"
 
 #include "agent/core/model/ha_site.h"
+#include "agent/core/entry/ha_dry_run.h"
 #include "agent/core/entry/ha_explain.h"
 #include "agent/core/entry/ha_explain_move.h"
 #include "agent/core/model/ha_policy.h"
@@ -19,49 +20,6 @@
 #include "agent/wire/wire_manifest.h"
 
 /* ---- plans ---- */
-
-static HaPlan *plan_drain(HdDaemon *daemon, const HaRequest *request)
-{
-    g_autoptr(GPtrArray) nodes = ha_request_drained(request);
-    HaPermit permit = ha_request_permit(request);
-    return ha_core_plan_drains(daemon->core, nodes, &permit);
-}
-
-static HaPlan *plan_undrain(HdDaemon *daemon, const HaRequest *request)
-{
-    g_autoptr(GPtrArray) nodes = ha_request_drained(request);
-    return request->returning ? ha_core_plan_returns(daemon->core, nodes) : ha_plan_new(nodes->len == 1 ? request->node : NULL);
-}
-
-static HaPlan *plan_migrate(HdDaemon *daemon, const HaRequest *request)
-{
-    g_autofree char *why = NULL; /* there is none: names_known */
-    g_autofree char *instead =
-        ha_policy_override(ha_core_view(daemon->core)->config, request->policy, request->transport, &why);
-    return ha_core_plan_migrate(daemon->core, request->vm, request->node, request->copies, instead);
-}
-
-static HaPlan *plan_of(HdDaemon *daemon, const HaRequest *request)
-{
-    switch (request->kind) {
-    case HA_REQUEST_DRAIN:
-        return plan_drain(daemon, request);
-    case HA_REQUEST_UNDRAIN:
-        return plan_undrain(daemon, request);
-    case HA_REQUEST_MIGRATE:
-        return plan_migrate(daemon, request);
-    case HA_REQUEST_BALANCE:
-        return ha_core_plan_balance(daemon->core);
-    case HA_REQUEST_EVEN_MEMORY:
-        return ha_core_plan_even_memory(daemon->core);
-    case HA_REQUEST_PLAN_OFF:
-        return ha_core_plan_off(daemon->core);
-    case HA_REQUEST_ALERT_RAISE:
-        return ha_core_plan_evacuate(daemon->core, request->node);
-    default:
-        g_assert_not_reached(); /* wire_call_decode lets only these through */
-    }
-}
 
 /* Sorted, without doubles. */
 static GPtrArray *configured_hashes(const HaConfig *config)
@@ -167,7 +125,7 @@ static void call_plan(HdDaemon *daemon, IoControlClient *client, WireCall *call)
         hd_send_last(client, wire_answer_build(0, preview.answer, preview.text, preview.warning));
         return;
     }
-    g_autoptr(HaPlan) plan = plan_of(daemon, call->request);
+    g_autoptr(HaPlan) plan = ha_dry_run_plan(daemon->core, call->request);
     hd_send_last(client, wire_plan_build(plan));
 }
 

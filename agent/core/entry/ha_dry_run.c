@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/entry/ha_dry_run.h"
+
+#include "agent/core/model/ha_policy.h"
+
+static HaPlan *plan_drain(const HaCore *core, const HaRequest *request)
+{
+    g_autoptr(GPtrArray) nodes = ha_request_drained(request);
+    HaPermit permit = ha_request_permit(request);
+    return ha_core_plan_drains(core, nodes, &permit);
+}
+
+static HaPlan *plan_undrain(const HaCore *core, const HaRequest *request)
+{
+    g_autoptr(GPtrArray) nodes = ha_request_drained(request);
+    return request->returning ? ha_core_plan_returns(core, nodes) : ha_plan_new(nodes->len == 1 ? request->node : NULL);
+}
+
+static HaPlan *plan_migrate(const HaCore *core, const HaRequest *request)
+{
+    g_autofree char *why = NULL; /* there is none: the names exist */
+    g_autofree char *instead =
+        ha_policy_override(ha_core_view(core)->config, request->policy, request->transport, &why);
+    return ha_core_plan_migrate(core, request->vm, request->node, request->copies, instead);
+}
+
+HaPlan *ha_dry_run_plan(const HaCore *core, const HaRequest *request)
+{
+    switch (request->kind) {
+    case HA_REQUEST_DRAIN:
+        return plan_drain(core, request);
+    case HA_REQUEST_UNDRAIN:
+        return plan_undrain(core, request);
+    case HA_REQUEST_MIGRATE:
+        return plan_migrate(core, request);
+    case HA_REQUEST_BALANCE:
+        return ha_core_plan_balance(core);
+    case HA_REQUEST_EVEN_MEMORY:
+        return ha_core_plan_even_memory(core);
+    case HA_REQUEST_PLAN_OFF:
+        return ha_core_plan_off(core);
+    case HA_REQUEST_ALERT_RAISE:
+        return ha_core_plan_evacuate(core, request->node);
+    default:
+        g_assert_not_reached(); /* wire_call_decode lets only these through */
+    }
+}
