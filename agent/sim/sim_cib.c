@@ -14,6 +14,7 @@
 #include "agent/sim/sim_guest.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_law.h"
+#include "agent/sim/sim_life.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_plant.h"
 #include "agent/sim/sim_rules.h"
@@ -63,6 +64,7 @@ static HaConfigVm *vm_picture(const Sim *sim, const SimVm *vm)
     picture->probe_on = g_strdup(vm->probe_on);
     picture->probe_also = g_strdup(vm->probe_also);
     ha_off_parse(vm->off, &picture->off);
+    sim_life_picture(sim, vm, picture);
     if (vm->pin != SIM_NOBODY) {
         ha_move_note_parse(vm->pin_text, picture);
         picture->pin = g_strdup(sim_node_name(sim, vm->pin));
@@ -132,6 +134,8 @@ HaConfig *sim_cib_picture(const Sim *sim, guint node)
         g_ptr_array_add(config->vms, vm_picture(sim, &sim->vms[i]));
     if (sim->balance_level)
         ha_config_add_setting(config->properties, "hactl-balance-level", sim->balance_level);
+    if (sim->balance_memory)
+        ha_config_add_setting(config->properties, "hactl-balance-memory", "even");
     if (sim->batch_limit)
         ha_config_add_setting(config->properties, "batch-limit", sim->batch_limit);
     if (sim->transition_delay)
@@ -347,10 +351,12 @@ static void apply(Sim *sim, const HaChange *change)
         if (!sim_shutdown_set(sim, change))
             set_property(sim, change);
         break;
+    case HA_CHANGE_VM_DEFINE:
+        sim_life_define(&sim->vms[sim_find_vm(sim, change->vm)], change->value);
+        break;
     case HA_CHANGE_VM_ADD:
     case HA_CHANGE_VM_REMOVE:
     case HA_CHANGE_DEFAULT_SET:
-    case HA_CHANGE_VM_DEFINE:
     case HA_CHANGE_FENCE_ADD:
     case HA_CHANGE_FENCE_REMOVE:
     case HA_CHANGE_POLICY_COPY:

@@ -225,10 +225,10 @@ void sim_daemon_report_soon(Sim *sim, guint node)
 
 /* ---- life ---- */
 
-static HaNeeds *needs_of(const Sim *sim, const SimVm *vm)
+static HaNeeds *needs_of(const Sim *sim, const SimVm *vm, const char *hash)
 {
     HaNeeds *needs = ha_needs_new();
-    needs->hash = g_strdup(vm->hash);
+    needs->hash = g_strdup(hash);
     needs->name = g_strdup(vm->name);
     needs->mem_mib = vm->mem_mib;
     needs->vcpus = vm->vcpus;
@@ -237,6 +237,19 @@ static HaNeeds *needs_of(const Sim *sim, const SimVm *vm)
     g_ptr_array_add(needs->bridges, g_strdup("br0"));
     sim_pool_needs(sim, vm, needs);
     return needs;
+}
+
+static void store(Sim *sim, SimDaemon *daemon, const SimVm *vm, const char *hash)
+{
+    step(sim, daemon, &(HaEvent){.kind = HA_EVENT_NEEDS, .needs = needs_of(sim, vm, hash)});
+}
+
+HaNeeds *sim_daemon_store(Sim *sim, const SimVm *vm, const char *hash)
+{
+    for (guint i = 0; i < sim->n_nodes; i++)
+        if (sim->daemons[i]->running)
+            store(sim, sim->daemons[i], vm, hash);
+    return needs_of(sim, vm, hash);
 }
 
 static void on_start(Sim *sim, SimEvent *event)
@@ -252,8 +265,11 @@ static void on_start(Sim *sim, SimEvent *event)
     daemon->started_ms = sim->now_ms;
     daemon->core = ha_core_new(&settings, sim_node_name(sim, event->node), event->node + 1);
     sim_trace(sim, "hactld starts on %s", sim_node_name(sim, event->node));
-    for (guint i = 0; i < sim->n_vms; i++)
-        step(sim, daemon, &(HaEvent){.kind = HA_EVENT_NEEDS, .needs = needs_of(sim, &sim->vms[i])});
+    for (guint i = 0; i < sim->n_vms; i++) {
+        store(sim, daemon, &sim->vms[i], sim->vms[i].hash);
+        if (sim->vms[i].other_hash)
+            store(sim, daemon, &sim->vms[i], sim->vms[i].other_hash);
+    }
     sim_group_changed(sim);
     sim_pacemaker_tell(sim, event->node);
     SimEvent *report = sim_at(sim, 10, on_report);
@@ -348,6 +364,8 @@ static void take_message(Sim *sim, SimDaemon *daemon, guint from, GBytes *bytes)
         step(sim, daemon, &(HaEvent){.kind = HA_EVENT_NOTE, .note = g_steal_pointer(&cast.note)});
         break;
     case WIRE_CAST_REQUEST:
+        if (cast.hash)
+            cast.request->needs = needs_of(sim, &sim->vms[sim_find_vm(sim, cast.request->vm)], cast.hash);
         step(sim, daemon, &(HaEvent){.kind = HA_EVENT_REQUEST, .request = g_steal_pointer(&cast.request)});
         break;
     case WIRE_CAST_CANCEL:
@@ -473,7 +491,7 @@ guint64 sim_daemon_ask(Sim *sim, guint node, HaRequest *request)
     request->id = ((guint64)(node + 1) << 48) + (daemon->generation << 32) + ++daemon->requests;
     guint64 id = request->id;
     if (daemon->running)
-        sim_group_send(sim, node, wire_cast_request(request, NULL));
+        sim_group_send(sim, node, wire_cast_request(request, request->needs ? request->needs->hash : NULL));
     ha_request_free(request);
     return id;
 }

@@ -29,6 +29,8 @@ void sim_daemon_config(Sim *sim, guint node, HaConfig *config);
 void sim_daemon_done(Sim *sim, guint node, guint64 generation, guint64 effect_id, HaOutcome outcome, const char *text);
 /** sim_daemon_ask - an admin types something on @node. @request: (transfer full). Returns: its id. */
 guint64 sim_daemon_ask(Sim *sim, guint node, HaRequest *request);
+/** sim_daemon_store - every running hactld gets the definition @hash of @vm. Returns: (transfer full) its needs. */
+HaNeeds *sim_daemon_store(Sim *sim, const SimVm *vm, const char *hash);
 /** sim_daemon_hang - it stands still, in the group and without a word; or goes on. */
 void sim_daemon_hang(Sim *sim, guint node, gboolean on);
 gboolean sim_daemon_hangs(const Sim *sim, guint node);

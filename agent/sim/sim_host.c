@@ -7,6 +7,7 @@
 #include "agent/sim/sim_alert.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_law.h"
+#include "agent/sim/sim_life.h"
 #include "agent/sim/sim_mover.h"
 #include "agent/sim/sim_net.h"
 #include "agent/sim/sim_lock.h"
@@ -40,6 +41,8 @@ guint sim_host_where(const Sim *sim, guint vm)
 /* hactld hears of a domain's change at once. */
 static void set_domain(Sim *sim, guint node, guint vm, HaVmState state)
 {
+    if (state == HA_VM_ABSENT && sim_host_has(sim, node, vm))
+        sim->vms[vm].life.disk_job = FALSE;
     sim->nodes[node].domains[vm] = state;
     if (sim->nodes[node].powered)
         sim_daemon_report_soon(sim, node);
@@ -142,9 +145,7 @@ void sim_host_crash(Sim *sim, guint vm)
     if (node == SIM_NOBODY || self->job)
         return;
     sim_tell(sim, "%s crashes on %s", self->name, sim_node_name(sim, node));
-    self->excused = TRUE;
-    self->down_since_ms = sim->now_ms;
-    set_domain(sim, node, vm, HA_VM_ABSENT);
+    sim_host_end(sim, node, vm);
 }
 
 /* ---- migration ---- */
@@ -209,6 +210,16 @@ static void job_ends(Sim *sim, guint vm, const char *failure)
         answer(sim, vm, from, sim_draw(sim, 20, 400), failure ? failure : aim_changed(sim, self));
     if (!failure && sim_chance(sim, sim->nodes[from].doomed ? DOOMED_PERMILLE : sim->source_dies_permille))
         sim_at(sim, sim_draw(sim, 0, 300), on_source_dies)->node = from;
+}
+
+void sim_host_end(Sim *sim, guint node, guint vm)
+{
+    SimVm *self = &sim->vms[vm];
+    self->excused = TRUE;
+    self->down_since_ms = sim->now_ms;
+    set_domain(sim, node, vm, HA_VM_ABSENT);
+    if (self->job)
+        job_ends(sim, vm, "operation failed: domain is not running; " HA_NOTE_NOWHERE);
 }
 
 static void end_job_after(Sim *sim, guint vm, gint64 delay_ms, SimFn fn, const char *failure);
@@ -334,6 +345,8 @@ void sim_host_migrate(Sim *sim, guint vm, guint from, guint to)
         answer(sim, vm, from, 50, "its disk I/O is hanging");
     else if (sim->vms[vm].job && (sim->vms[vm].job_to != to || sim->vms[vm].job_mover))
         sim->vms[vm].job_agent = TRUE; /* the agent attaches to the migration that is under way */
+    else if (sim_life_refusal(sim, vm))
+        answer(sim, vm, from, 200, sim_life_refusal(sim, vm));
     else if (memory_taken(sim, to) + sim->vms[vm].mem_mib > target->mem_mib)
         answer(sim, vm, from, 300, "not enough memory on the target");
     else
@@ -351,6 +364,8 @@ const char *sim_host_move(Sim *sim, guint vm, guint from, guint to)
         return "libvirt on one of the hosts can't be reached";
     if (is_known_to_hang(sim, vm, from))
         return "its disk I/O is hanging";
+    if (sim_life_refusal(sim, vm))
+        return sim_life_refusal(sim, vm);
     if (memory_taken(sim, to) + sim->vms[vm].mem_mib > target->mem_mib)
         return "not enough memory on the target";
     begin_job(sim, vm, from, to);
@@ -441,6 +456,7 @@ void sim_host_lost(Sim *sim, guint node)
         if (state != HA_VM_ABSENT && state != HA_VM_INCOMING) {
             sim->vms[vm].excused = TRUE;
             sim->vms[vm].down_since_ms = sim->now_ms;
+            sim->vms[vm].life.disk_job = FALSE;
             sim_lock_leave(sim, vm);
         }
         if (state != HA_VM_ABSENT && state != HA_VM_INCOMING)
@@ -488,6 +504,7 @@ HaReport *sim_host_report(const Sim *sim, guint node, guint64 seq)
         g_ptr_array_add(report->vms, vm);
     }
     sim_mover_report(sim, node, report);
+    sim_life_report(sim, node, report);
     sim_alert_report(sim, node, report);
     sim_pool_report(sim, node, report);
     sim_lock_report(sim, node, report);

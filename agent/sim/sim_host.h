@@ -38,6 +38,8 @@ gboolean sim_host_refuses_room(const Sim *sim, guint node, guint vm);
 void sim_host_stop(Sim *sim, guint node, guint vm);
 /** sim_host_crash - the guest's QEMU dies, if it runs anywhere and does not migrate. */
 void sim_host_crash(Sim *sim, guint vm);
+/** sim_host_end - the domain of @vm on @node ends by itself; a migration of it fails. */
+void sim_host_end(Sim *sim, guint node, guint vm);
 /** sim_host_has - does the guest exist there and may it touch its disks? */
 gboolean sim_host_has(const Sim *sim, guint node, guint vm);
 /** sim_host_where - Returns: the node that runs @vm, SIM_NOBODY. */

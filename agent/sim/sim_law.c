@@ -6,6 +6,7 @@
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"
+#include "agent/sim/sim_life.h"
 #include "agent/sim/sim_order.h"
 #include "agent/sim/sim_rules.h"
 
@@ -291,7 +292,8 @@ void sim_law_migrate(Sim *sim, guint index, guint from, guint to)
     const SimVm *vm = &sim->vms[index];
     gboolean asked = vm->pin == to, flees = !sim_schedule_eligible(sim, from) || sim_schedule_barred(sim, vm, from);
     gboolean banned = vm->group->only_on && vm->group->only_on_score == -SIM_INFINITY && !(vm->group->only_on & (1u << from));
-    if (!asked && !flees && !banned && !sim_law_room_taken(sim, index, from))
+    gboolean drawn = sim_life_location(vm, to) > sim_life_location(vm, from);
+    if (!asked && !flees && !banned && !drawn && !sim_law_room_taken(sim, index, from))
         sim_fail(sim, SIM_UNEXPLAINED, "Pacemaker moves %s from %s to %s by itself, although it may stay",
             vm->name, sim_node_name(sim, from), sim_node_name(sim, to));
 }

@@ -4,6 +4,7 @@
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/sim/sim_coloc.h"
+#include "agent/sim/sim_life.h"
 #include "agent/sim/sim_rules.h"
 
 #define NEVER (-SIM_INFINITY)
@@ -92,11 +93,15 @@ static gint score(const Pass *pass, guint index, guint node)
 {
     const SimVm *vm = &pass->sim->vms[index];
     gint sum = rule_score(vm->group, node, &pass->sim->nodes[node]);
-    if (sum == NEVER || (!pass->without_bars && sim_schedule_barred(pass->sim, vm, node)))
+    gint location = sim_life_location(vm, node);
+    if (sum == NEVER || location == NEVER || (!pass->without_bars && sim_schedule_barred(pass->sim, vm, node)))
         return NEVER;
     gboolean kept = !(pass->unpinned && pass->unpinned[index]), pinned = kept && vm->pin == node;
     if ((pinned && !vm->mark) || vm->places[node].failed_migrate_to) /* what is blocked is not to be touched */
         return SIM_INFINITY;
+    if (location == SIM_INFINITY)
+        return SIM_INFINITY;
+    sum += location;
     gboolean sticks =
         current_node(pass->sim, vm) == node && failed_target(pass->sim, vm) == SIM_NOBODY; /* on one node alone */
     if (kept && vm->mark)

@@ -91,6 +91,11 @@ static gboolean send(SimVerbs *verbs, HaRequest *request)
     return TRUE;
 }
 
+gboolean sim_verbs_send(SimVerbs *verbs, HaRequest *request)
+{
+    return send(verbs, request);
+}
+
 static gboolean ask(SimVerbs *verbs, HaRequestKind kind, const Args *args)
 {
     HaRequest *request = ha_request_new(kind, 0);
@@ -99,6 +104,7 @@ static gboolean ask(SimVerbs *verbs, HaRequestKind kind, const Args *args)
     if (args->vm != SIM_NOBODY)
         request->vm = g_strdup(verbs->sim->vms[args->vm].name);
     request->restart = is(verbs, 2, "restart");
+    request->force = is(verbs, 2, "force");
     request->copies = is(verbs, 2, "copy");
     request->returning = is(verbs, 2, "return");
     return send(verbs, request);
@@ -310,12 +316,6 @@ static gboolean do_power(SimVerbs *verbs, const Args *args)
     return TRUE;
 }
 
-static gboolean do_crash(SimVerbs *verbs, const Args *args)
-{
-    sim_host_crash(verbs->sim, args->vm);
-    return TRUE;
-}
-
 static gboolean do_guest(SimVerbs *verbs, const Args *args)
 {
     if (args->on) {
@@ -475,10 +475,7 @@ static gboolean do_settle(SimVerbs *verbs, const Args *args)
 
 /* ---- the table ---- */
 
-static const struct {
-    const char *word, *arguments, *summary;
-    gboolean (*fn)(SimVerbs *verbs, const Args *args);
-} table[] = {
+static const SimVerb table[] = {
     {"nodes", "N [seed S]", "create the hosts node1 to nodeN, with 16 GiB each", do_nodes},
     {"limit", "N", "set Pacemaker's migration-limit", do_limit},
     {"pacemaker-moves", "", "have Pacemaker carry out all migrations, as with older hosts", do_pins},
@@ -495,8 +492,8 @@ static const struct {
     {"drain-site", "SITE", "like 'hactl drain --site'", do_drain_site},
     {"undrain-site", "SITE [return]", "like 'hactl undrain --site'", do_undrain_site},
     {"migrate", "VM [NODE]", "like 'hactl migrate'", do_migrate},
-    {"stop", "VM", "like 'hactl vm stop'", do_stop},
-    {"restart", "VM", "like 'hactl vm restart'", do_restart},
+    {"stop", "VM [force]", "like 'hactl vm stop'", do_stop},
+    {"restart", "VM [force]", "like 'hactl vm restart'", do_restart},
     {"run", "VM", "like 'hactl vm start'", do_run},
     {"disarm", "SECONDS", "like 'hactl disarm --for SECONDS' on the first host", do_disarm},
     {"arm", "", "like 'hactl arm --force' on the first host", do_arm},
@@ -511,7 +508,6 @@ static const struct {
     {"cord", "out|in NODE", "take the power from a host and its BMC, or restore it", sim_verbs_cord},
     {"site-power", "on|off SITE", "switch the power of a whole site, with its BMCs", sim_verbs_site_power},
     {"site-cut", "SITE [fencing|all]", "cut the cluster's link to a site; fencing: also to its fence devices; all: isolate it", sim_verbs_site_cut},
-    {"crash", "VM", "crash the VM", do_crash},
     {"guest", "VM hangs|mute", "the guest stops responding (hangs) or never responds (mute)", do_guest},
     {"kill", "[NODE|all]", "kill hactld, which restarts after 5 s; all: on every host, until revive", do_kill},
     {"hang", "NODE on|off", "suspend or resume hactld, as with SIGSTOP", do_hang},
@@ -539,15 +535,28 @@ static const struct {
     {"settle", "", "wait until the cluster is stable", do_settle},
 };
 
+/* Returns: NULL after the last one. */
+static const SimVerb *nth_verb(gsize n)
+{
+    const SimVerb *verb = n < G_N_ELEMENTS(table) ? &table[n] : &sim_verbs_life[n - G_N_ELEMENTS(table)];
+    return verb->word ? verb : NULL;
+}
+
+static const SimVerb *find_verb(const char *name)
+{
+    gsize i = 0;
+    while (nth_verb(i) && g_strcmp0(nth_verb(i)->word, name) != 0)
+        i++;
+    return nth_verb(i);
+}
+
 gboolean sim_verbs_do(SimVerbs *verbs, const char *line)
 {
     verbs->words = g_strsplit(line, " ", -1);
-    gboolean ok = FALSE;
+    const SimVerb *verb = find_verb(word(verbs, 0));
     Args args;
-    for (gsize i = 0; i < G_N_ELEMENTS(table); i++)
-        if (is(verbs, 0, table[i].word))
-            ok = (verbs->sim || table[i].fn == do_nodes) && read_arguments(verbs, table[i].arguments, &args) &&
-                 table[i].fn(verbs, &args);
+    gboolean ok = verb && (verbs->sim || verb->fn == do_nodes) && read_arguments(verbs, verb->arguments, &args) &&
+                  verb->fn(verbs, &args);
     g_clear_pointer(&verbs->words, g_strfreev);
     return ok;
 }
@@ -555,19 +564,19 @@ gboolean sim_verbs_do(SimVerbs *verbs, const char *line)
 char *sim_verbs_why(const char *line)
 {
     g_auto(GStrv) words = g_strsplit(line, " ", -1);
-    for (gsize i = 0; words[0] && i < G_N_ELEMENTS(table); i++)
-        if (strcmp(words[0], table[i].word) == 0)
-            return g_strdup_printf("\"%s\" does not match \"%s %s\", names an unknown host, site, VM or group, or is not possible at this point", line, table[i].word,
-                table[i].arguments);
+    const SimVerb *verb = find_verb(words[0]);
+    if (verb)
+        return g_strdup_printf("\"%s\" does not match \"%s %s\", names an unknown host, site, VM or group, or is not possible at this point", line, verb->word,
+            verb->arguments);
     return g_strdup_printf("\"%s\" is not a command", line);
 }
 
 char *sim_verbs_help(void)
 {
     GString *text = g_string_new(NULL);
-    for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
-        g_autofree char *usage = g_strdup_printf("%s %s", table[i].word, table[i].arguments);
-        g_string_append_printf(text, "  %-42s %s\n", usage, table[i].summary);
+    for (gsize i = 0; nth_verb(i); i++) {
+        g_autofree char *usage = g_strdup_printf("%s %s", nth_verb(i)->word, nth_verb(i)->arguments);
+        g_string_append_printf(text, "  %-42s %s\n", usage, nth_verb(i)->summary);
     }
     return g_string_free(text, FALSE);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Reading the arguments of the simulator's commands. */
 #include "agent/sim/sim_daemon.h"
+#include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_site.h"
 #include "agent/sim/sim_verbs_private.h"
 
@@ -23,6 +24,7 @@ static const struct {
     {"MIB", 1, G_MAXINT32},
     {"POOL", 1, SIM_POOLS},
     {"SECONDS", -100000, 100000},
+    {"SCORE", -SIM_INFINITY, SIM_INFINITY},
     {"PERMILLE", 0, 1000},
 };
 

@@ -16,6 +16,14 @@ typedef struct {
     gint64 number;
 } Args;
 
+/* A command. Its function returns FALSE if the line makes no sense. */
+typedef struct {
+    const char *word, *arguments, *summary;
+    gboolean (*fn)(SimVerbs *verbs, const Args *args);
+} SimVerb;
+
+extern const SimVerb sim_verbs_life[]; /* ends with a row without a word */
+
 static inline const char *word(const SimVerbs *verbs, guint index)
 {
     return index < g_strv_length(verbs->words) ? verbs->words[index] : "";
@@ -30,6 +38,9 @@ static inline gboolean is(const SimVerbs *verbs, guint index, const char *text)
 gboolean read_node(const SimVerbs *verbs, guint index, guint *ret_node);
 /** read_arguments - @usage: "NODE on|off [...]"; the command itself reads what is in brackets. */
 gboolean read_arguments(SimVerbs *verbs, const char *usage, Args *args);
+
+/** sim_verbs_send - root types @request (transfer full) on the first host that has a hactld. Returns: TRUE. */
+gboolean sim_verbs_send(SimVerbs *verbs, HaRequest *request);
 
 /* The commands of sim_verbs_site.c. Each returns FALSE if its line makes no sense. */
 gboolean sim_verbs_site(SimVerbs *verbs, const Args *args);

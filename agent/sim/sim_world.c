@@ -196,6 +196,7 @@ static void clear_vm(SimVm *vm)
 {
     g_free(vm->name);
     g_free(vm->hash);
+    g_free(vm->other_hash);
     g_free(vm->host_device);
     g_free(vm->local_disk);
     g_free(vm->pin_text);

@@ -15,6 +15,7 @@
  *   sim_law        the promises about groups
  *   sim_freeze     a hactld that stands still for a while
  *   sim_alert      hosts whose hardware warns
+ *   sim_life       ordinary events: hooks, location constraints, disk jobs, guests that end, edits
  *   sim_pool       storage that hosts lose
  *   sim_disarm     a cluster that is disarmed     sim_guest  guests that hang
  *   sim_site       sites that lose their power or their link; sim_vote: the third vote; sim_watchdog: hosts that reset themselves
@@ -201,9 +202,22 @@ typedef struct {
     gint64 wrong_s; /* Unix time less the true one */
 } SimClock;
 
+/* The ordinary events of one VM: sim_life.c */
+typedef struct {
+    gboolean vetoed;               /* a hook refuses its migrations */
+    gboolean disk_job;             /* a block job runs */
+    gint64 disk_job_seen_ms;       /* its host reports that job from then on */
+    gint locations[SIM_NODES_MAX]; /* the scores of an admin's constraints; 0 none */
+    gint64 ended_ms, ended_s;      /* when it last ended by itself, by our clock and by its host's; 0 never */
+    guint ended_on;
+    HaVmEnd ended_how;
+} SimLife;
+
 typedef struct {
     char *name;
     char *hash;
+    char *other_hash; /* nullable: the definition that an edit switches to */
+    SimLife life;
     guint64 mem_mib;
     guint vcpus;
     guint32 cpu_permille;           /* of one core, all the time */
@@ -351,6 +365,7 @@ struct Sim {
     char *shutdown;            /* nullable: the property HA_SHUTDOWN_PROPERTY (sim_shutdown.c) */
     gboolean maintenance, startup_unfenced; /* the properties maintenance-mode and startup-fencing=false */
     const char *balance_level; /* the property, nullable; static */
+    gboolean balance_memory;   /* hactl-balance-memory=even */
     gboolean uncounted;        /* placement-strategy=default: the hosts alone see to their memory; else: utilization */
     gboolean dirty, pass_planned;        /* Pacemaker has to look again; will */
     gboolean told_config[SIM_NODES_MAX]; /* a picture is on its way */
