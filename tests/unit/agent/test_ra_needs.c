@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a start needs of its host: memory, storage, the VM's UEFI variables; and what a stop leaves for the next one. */
 #include <fcntl.h>
+#include <libvirt/libvirt.h>
 #include <string.h>
 #include <sys/file.h>
 #include <unistd.h>
@@ -12,6 +13,24 @@
 #include "tests/unit/ra_world.h"
 
 #include "tests/unit/loop_device.h"
+
+/* libvirt's test driver keeps its domains until its last connection is closed, and the agent leaves that to a thread.
+ */
+static RaExit start_anew(const RaEnv *env)
+{
+    gint64 end_us = g_get_monotonic_time() + 120 * G_TIME_SPAN_SECOND;
+
+    for (;;) {
+        virConnectPtr conn = virConnectOpen(env->libvirt_uri);
+        assert_non_null(conn);
+        int running = virConnectNumOfDomains(conn);
+        virConnectClose(conn);
+        if (running == 1) /* the driver's own */
+            return ra_start(env);
+        assert_true(g_get_monotonic_time() < end_us);
+        g_usleep(10 * G_TIME_SPAN_MILLISECOND);
+    }
+}
 
 static void write_meminfo(const World *world, guint64 mib)
 {
@@ -47,7 +66,7 @@ static void start_needs_memory(void **state)
 
         write_meminfo(*state, rows[i].host_mib);
         env.reserve_mib = rows[i].reserve_mib;
-        assert_int_equal(ra_start(&env), rows[i].want);
+        assert_int_equal(start_anew(&env), rows[i].want);
     }
 }
 
@@ -142,13 +161,13 @@ static void start_takes_the_newest_variables(void **state)
     env.node = g_strdup("node1");
     vouch(world);
     g_file_set_contents(nvram, "old", -1, NULL);
-    assert_int_equal(ra_start(&env), RA_OK); /* nobody heard of any */
+    assert_int_equal(start_anew(&env), RA_OK); /* nobody heard of any */
     assert_text(nvram, "old");
     assert_true(io_firmware_write(env.firmware_dir, theirs, NULL));
-    assert_int_equal(ra_start(&env), RA_OK);
+    assert_int_equal(start_anew(&env), RA_OK);
     assert_text(nvram, "newest");
     assert_true(io_firmware_write(env.firmware_dir, ours, NULL));
-    assert_int_equal(ra_start(&env), RA_OK); /* this host ran it last: its file is the newest there is */
+    assert_int_equal(start_anew(&env), RA_OK); /* this host ran it last: its file is the newest there is */
     assert_text(nvram, "newest");
 }
 
@@ -175,7 +194,7 @@ static void start_waits_for_what_the_others_have(void **state)
     env.node = g_strdup("node1");
     g_file_set_contents(nvram, "old", -1, NULL);
     GThread *hactld = g_thread_new("hactld", hear_after_a_moment, (gpointer)world);
-    assert_int_equal(ra_start(&env), RA_OK);
+    assert_int_equal(start_anew(&env), RA_OK);
     g_thread_join(hactld);
     assert_text(nvram, "newest");
 }
@@ -220,9 +239,9 @@ static void start_leaves_huge_pages_alone(void **state)
     write_meminfo(*state, 11264 + 1024);
     g_mkdir_with_parents(dir, 0700);
     g_file_set_contents(pages, "513\n", -1, NULL);
-    assert_int_equal(ra_start(&env), RA_ERR_INSTALLED);
+    assert_int_equal(start_anew(&env), RA_ERR_INSTALLED);
     g_file_set_contents(pages, "512\n", -1, NULL);
-    assert_int_equal(ra_start(&env), RA_OK);
+    assert_int_equal(start_anew(&env), RA_OK);
 }
 
 static char *store_with_disk(const World *world, const char *dir)
@@ -253,10 +272,10 @@ static void start_needs_its_storage(void **state)
     g_autofree char *image = g_build_filename(pool, "web1.img", NULL);
 
     g_mkdir_with_parents(pool, 0700);
-    assert_int_equal(ra_start(&env), RA_ERR_INSTALLED); /* another host has the disk */
+    assert_int_equal(start_anew(&env), RA_ERR_INSTALLED); /* another host has the disk */
     assert_true(g_file_set_contents(image, "", 0, NULL));
-    assert_int_equal(ra_start(&env), RA_OK);
-    assert_int_equal(ra_start(&lost), RA_ERR_INSTALLED);
+    assert_int_equal(start_anew(&env), RA_OK);
+    assert_int_equal(start_anew(&lost), RA_ERR_INSTALLED);
 
     /* The other hosts have a shared filesystem there, and this one an ordinary directory: its mount is missing. */
     g_autofree char *link = g_build_filename(definitions, here, NULL);
@@ -265,9 +284,9 @@ static void start_needs_its_storage(void **state)
     assert_int_equal(g_rename(from, to), 0);
     g_free(env.definitions_dir);
     env.definitions_dir = g_steal_pointer(&definitions);
-    assert_int_equal(ra_start(&env), RA_OK);
+    assert_int_equal(start_anew(&env), RA_OK);
     g_file_set_contents(text, known, -1, NULL);
-    assert_int_equal(ra_start(&env), RA_ERR_INSTALLED);
+    assert_int_equal(start_anew(&env), RA_ERR_INSTALLED);
 }
 
 /* Of a start that goes on by its lock; what an agent that was killed left behind counts for nothing. */
@@ -284,10 +303,10 @@ static void start_counts_other_starts(void **state)
     g_file_set_contents(claim, "501\n", -1, NULL);
     int fd = open(claim, O_RDONLY);
     assert_int_equal(flock(fd, LOCK_EX), 0);
-    assert_int_equal(ra_start(&env), RA_ERR_INSTALLED);
+    assert_int_equal(start_anew(&env), RA_ERR_INSTALLED);
     assert_false(g_file_test(own, G_FILE_TEST_EXISTS));
     close(fd);
-    assert_int_equal(ra_start(&env), RA_OK);
+    assert_int_equal(start_anew(&env), RA_OK);
     assert_false(g_file_test(claim, G_FILE_TEST_EXISTS));
     assert_false(g_file_test(own, G_FILE_TEST_EXISTS));
 }
