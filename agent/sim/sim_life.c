@@ -103,12 +103,13 @@ void sim_life_picture(const Sim *sim, const SimVm *vm, HaConfigVm *picture)
 {
     for (guint i = 0; i < sim->n_nodes; i++) {
         gint score = vm->life.locations[i];
-        if (ABS(score) < SIM_INFINITY)
+        if (!score)
             continue;
         g_autofree char *id = ha_vm_name_id(vm->name);
         g_autofree char *constraint = g_strdup_printf("location-%s-%s", id, sim_node_name(sim, i));
-        g_ptr_array_add(
-            score < 0 ? picture->banned : picture->tied, ha_config_tie_new(sim_node_name(sim, i), constraint));
+        HaConfigTie *tie = ha_config_tie_new(sim_node_name(sim, i), constraint);
+        tie->score = ABS(score) < SIM_INFINITY ? score : 0;
+        g_ptr_array_add(tie->score ? picture->scored : score < 0 ? picture->banned : picture->tied, tie);
     }
 }
 

@@ -62,11 +62,16 @@ void ha_config_tie_free(HaConfigTie *tie)
     g_free(tie);
 }
 
+gboolean ha_config_tie_holds(const HaConfigTie *tie, gint64 now_s)
+{
+    return now_s >= tie->from_s && (!tie->until_s || now_s < tie->until_s);
+}
+
 const HaConfigTie *ha_config_find_tie(const GPtrArray *ties, const char *node, gint64 now_s)
 {
     for (guint i = 0; i < ties->len; i++) {
         const HaConfigTie *tie = ties->pdata[i];
-        if (strcmp(tie->node, node) == 0 && now_s >= tie->from_s && (!tie->until_s || now_s < tie->until_s))
+        if (strcmp(tie->node, node) == 0 && ha_config_tie_holds(tie, now_s))
             return tie;
     }
     return NULL;
@@ -79,6 +84,7 @@ HaConfigVm *ha_config_vm_new(const char *name)
     vm->places = g_ptr_array_new_with_free_func((GDestroyNotify)ha_config_place_free);
     vm->banned = g_ptr_array_new_with_free_func((GDestroyNotify)ha_config_tie_free);
     vm->tied = g_ptr_array_new_with_free_func((GDestroyNotify)ha_config_tie_free);
+    vm->scored = g_ptr_array_new_with_free_func((GDestroyNotify)ha_config_tie_free);
     vm->threshold = HA_FAILURES_MAX;
     return vm;
 }
@@ -100,10 +106,13 @@ void ha_config_vm_free(HaConfigVm *vm)
     ha_off_clear(&vm->off);
     g_free(vm->pin);
     ha_mark_clear(&vm->mark);
+    g_free(vm->kept_on);
+    ha_mark_clear(&vm->kept_mark);
     g_free(vm->pin_by);
     g_ptr_array_unref(vm->places);
     g_ptr_array_unref(vm->banned);
     g_ptr_array_unref(vm->tied);
+    g_ptr_array_unref(vm->scored);
     g_free(vm);
 }
 
@@ -171,6 +180,7 @@ void ha_config_sort(HaConfig *config)
         ha_sorted_sort(vm->places);
         ha_sorted_sort(vm->banned);
         ha_sorted_sort(vm->tied);
+        ha_sorted_sort(vm->scored);
     }
 }
 
@@ -291,6 +301,7 @@ void ha_wish_parse(const char *text, HaWish *ret_wish)
         ret_wish->kind = HA_WISH_RETURN;
     else {
         ret_wish->stays = g_strcmp0(words[0], "stay") == 0;
+        ret_wish->resumes = g_strcmp0(words[0], "resume") == 0;
         return;
     }
     ret_wish->restart = word_number(words, "restart") > 0;
@@ -305,6 +316,11 @@ void ha_wish_parse(const char *text, HaWish *ret_wish)
 char *ha_wish_stay(gint64 since_s, const char *by)
 {
     return g_strdup_printf("stay since=%" G_GINT64_FORMAT " by=%s", since_s, by);
+}
+
+char *ha_wish_resume(gint64 since_s, const char *by)
+{
+    return g_strdup_printf("resume since=%" G_GINT64_FORMAT " by=%s", since_s, by);
 }
 
 char *ha_wish_format(const HaWish *wish)

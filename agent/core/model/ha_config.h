@@ -54,6 +54,7 @@ typedef struct {
     gboolean site;     /* of hardware: its whole site is being left (ha_site_leave.h) */
     gboolean stays;    /* HA_WISH_NONE: its last drain was ended without a return: who left it is at home where it is, until
                           an admin asks for the return after all */
+    gboolean resumes;  /* HA_WISH_NONE: its last return left VMs away, which come home as soon as they can */
     HaHold hold;       /* of hardware */
 } HaWish;
 
@@ -119,12 +120,12 @@ typedef struct {
     guint32 failures;           /* fail counts: HA_FAILURES_MAX stands for a start that failed */
 } HaConfigPlace;
 
-/* Where a constraint of an administrator's has a VM run, or forbids it, with the score INFINITY: no pin outweighs it.
- */
+/* What an administrator's location constraint says about a VM and a host. No pin outweighs the score INFINITY. */
 typedef struct {
     char *node;             /* first: sorted by it */
     char *constraint;       /* nullable: its id */
     gint64 from_s, until_s; /* Unix time; 0: no limit. `crm_resource --lifetime` sets one */
+    gint score;             /* in HaConfigVm.scored; otherwise 0 */
 } HaConfigTie;
 
 typedef struct {
@@ -149,6 +150,8 @@ typedef struct {
     HaOff off;
     char *pin;           /* nullable: node of rsc_location hactl-pin-NAME, or the target of its mark */
     HaMark mark;
+    char *kept_on;       /* nullable: the VM rests there, and the pin of its completed move has to stay. The core sets it */
+    HaMark kept_mark;    /* and this at each step, in place of @pin and @mark (ha_move_kept.h) */
     gboolean coupled;    /* an admin's mandatory order or colocation names it */
     HaReason pin_reason; /* meta hactl-move */
     HaMoveMode pin_mode;
@@ -157,6 +160,7 @@ typedef struct {
     GPtrArray *places; /* HaConfigPlace*, ascending node; only nodes with a history of it */
     GPtrArray *banned; /* HaConfigTie*, ascending node: with the score -INFINITY */
     GPtrArray *tied;   /* HaConfigTie*, ascending node: with INFINITY */
+    GPtrArray *scored; /* HaConfigTie*, ascending node: with a finite score. Those of one host add up */
     guint32 threshold; /* migration-threshold: so many failures bar a node; 0: none do */
 } HaConfigVm;
 
@@ -219,6 +223,8 @@ HaConfigPlace *ha_config_place_new(const char *node);
 void ha_config_place_free(HaConfigPlace *place);
 HaConfigTie *ha_config_tie_new(const char *node, const char *constraint);
 void ha_config_tie_free(HaConfigTie *tie);
+/** ha_config_tie_holds - is @now_s within its lifetime? */
+gboolean ha_config_tie_holds(const HaConfigTie *tie, gint64 now_s);
 /** ha_config_find_tie - @ties: banned or tied. Returns: borrowed, one that holds at @now_s; NULL: none does. */
 const HaConfigTie *ha_config_find_tie(const GPtrArray *ties, const char *node, gint64 now_s);
 /** ha_config_sort - put every array in its order. The decoder calls it once after filling. */
@@ -256,6 +262,8 @@ const HaWish *ha_node_wish(const HaConfigNode *node);
 void ha_wish_parse(const char *text, HaWish *ret_wish);
 /** ha_wish_stay - the attribute of a node whose VMs stay where its drain took them. Returns: (transfer full). */
 char *ha_wish_stay(gint64 since_s, const char *by);
+/** ha_wish_resume - the attribute of a node whose return has left VMs away. Returns: (transfer full). */
+char *ha_wish_resume(gint64 since_s, const char *by);
 /** ha_wish_format - the inverse. Returns: (transfer full). @wish->kind is not NONE. */
 char *ha_wish_format(const HaWish *wish);
 void ha_wish_clear(HaWish *wish);

@@ -84,12 +84,17 @@ static gboolean is_known(const GPtrArray *ties, const char *node, IoCibRuleTime 
 static void tie_all(const Location *it, const char *node, const char *score_text, IoCibRuleTime time)
 {
     gint score = io_xml_score(score_text);
-    for (guint i = 0; i < it->meant->len && ABS(score) >= IO_CIB_INFINITY; i++) {
+    const char *id = io_xml_attr(it->location, "id");
+    gboolean finite = ABS(score) < IO_CIB_INFINITY;
+    if (!score || (finite && id && g_str_has_prefix(id, "hactl-")))
+        return;
+    for (guint i = 0; i < it->meant->len; i++) {
         const HaConfigVm *vm = it->meant->pdata[i];
-        GPtrArray *ties = score < 0 ? vm->banned : vm->tied;
-        if (is_known(ties, node, time))
+        GPtrArray *ties = finite ? vm->scored : score < 0 ? vm->banned : vm->tied;
+        if (!finite && is_known(ties, node, time))
             continue;
-        HaConfigTie *tie = ha_config_tie_new(node, io_xml_attr(it->location, "id"));
+        HaConfigTie *tie = ha_config_tie_new(node, id);
+        tie->score = finite ? score : 0;
         tie->from_s = time.from_s;
         tie->until_s = time.until_s;
         g_ptr_array_add(ties, tie);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "tests/unit/cib_lab.h"
 
+#include "agent/sim/sim_life.h"
 #include "tests/sim/contract/contract_cib.h"
 
 #define TERM 4 /* as in the head below */
@@ -113,6 +114,28 @@ static void add_state(GString *xml, const Sim *sim, guint index)
     g_string_append(xml, "</node_state>");
 }
 
+static void add_locations(GString *xml, const Sim *sim, const SimVm *vm)
+{
+    for (guint i = 0; i < sim->n_nodes; i++) {
+        if (sim_life_location(vm, i))
+            g_string_append_printf(xml, "<rsc_location id='location-%s-%u' rsc='%s' node='%s' score='%d'/>", vm->name,
+                i, vm->name, sim_node_name(sim, i), sim_life_location(vm, i));
+    }
+}
+
+/* They can only be written once their VMs exist. Returns: (transfer full). */
+static char *with_locations(const char *cib, const Sim *sim)
+{
+    g_autoptr(GString) locations = g_string_new(NULL);
+    GString *xml = g_string_new(cib);
+    for (guint i = 0; i < sim->n_vms; i++)
+        add_locations(locations, sim, &sim->vms[i]);
+    g_string_append(locations, "</constraints>");
+    g_string_replace(xml, "<constraints/>", "<constraints></constraints>", 1);
+    assert_int_equal(g_string_replace(xml, "</constraints>", locations->str, 1), 1);
+    return g_string_free(xml, FALSE);
+}
+
 static char *without_resources(const Sim *sim)
 {
     GString *xml = g_string_new(head);
@@ -188,7 +211,7 @@ char *contract_cib(const Sim *sim)
     xmlNode *cib = query(lab);
     xmlChar *text = NULL;
     xmlDocDumpMemory(cib->doc, &text, NULL);
-    char *copy = g_strdup((const char *)text);
+    char *copy = with_locations((const char *)text, sim);
     xmlFree(text);
     xmlFreeDoc(cib->doc);
     void *state = lab;

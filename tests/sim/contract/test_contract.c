@@ -341,6 +341,56 @@ static void standby_no_room(Sim *sim)
     sim_add_vm(sim, "vm3", 2, 1024);
 }
 
+static void located_weakly(Sim *sim)
+{
+    sim->vms[0].life.locations[2] = 900;
+    sim->vms[0].life.locations[0] = -100;
+}
+static void located_strongly(Sim *sim)
+{
+    sim->vms[0].life.locations[2] = 1001;
+}
+static void located_and_drained(Sim *sim)
+{
+    draining(sim);
+    sim->vms[0].life.locations[2] = 501;
+}
+static void repelled(Sim *sim)
+{
+    sim->vms[0].life.locations[0] = -1001;
+}
+static void repelled_everywhere(Sim *sim)
+{
+    sim->vms[0].life.locations[0] = -11001;
+    sim->vms[0].life.locations[1] = sim->vms[0].life.locations[2] = -10001;
+}
+static void located_and_marked(Sim *sim)
+{
+    marked(sim);
+    sim->vms[0].life.locations[1] = 5000;
+}
+static void located_and_left(Sim *sim)
+{
+    marked_and_left(sim);
+    sim->vms[0].life.locations[0] = 5000;
+    sim->vms[0].life.locations[2] = -20000;
+}
+static void bound_and_marked(Sim *sim)
+{
+    marked(sim);
+    sim->vms[0].life.locations[1] = SIM_INFINITY;
+}
+static void banned_and_marked(Sim *sim)
+{
+    marked(sim);
+    sim->vms[0].life.locations[0] = -SIM_INFINITY;
+}
+static void located_and_pinned(Sim *sim)
+{
+    pinned(sim);
+    sim->vms[0].life.locations[0] = 5000;
+}
+
 static void named(void **state)
 {
     static const struct {
@@ -355,6 +405,16 @@ static void named(void **state)
         {"marked, and gone from its source", marked_and_left, "start on node3"},
         {"marked, the source in standby", marked_and_standby, "migrate from node1 to node3"},
         {"marked, the source fenced", marked_and_lost, "start on node3"},
+        {"constraints that add up to the stickiness", located_weakly, "nothing"},
+        {"a constraint that outweighs the stickiness", located_strongly, "migrate from node1 to node3"},
+        {"a weaker constraint, on a host that is drained", located_and_drained, "migrate from node1 to node3"},
+        {"a negative constraint that outweighs the stickiness", repelled, "migrate from node1 to node3"},
+        {"finite constraints that make every score negative", repelled_everywhere, "stop on node1"},
+        {"marked, against a finite constraint", located_and_marked, "nothing"},
+        {"marked and gone from its source, against finite constraints", located_and_left, "start on node3"},
+        {"marked, and bound to a third host", bound_and_marked, "nothing"},
+        {"marked, and banned from its source", banned_and_marked, "migrate from node1 to node3"},
+        {"pinned, against a finite constraint", located_and_pinned, "migrate from node1 to node3"},
         {"hard together, both marked", together_marked, "nothing"},
         {"hard together, the other one has left", together_one_has_left, "nothing"},
         {"its node in standby", standby, "migrate from node1 to node3"},

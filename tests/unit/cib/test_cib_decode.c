@@ -361,6 +361,37 @@ static void test_locations(void **state)
     }
 }
 
+/* Constraints with a finite score are kept apart from those that bind or ban, and each one counts. vm2 has the
+ * score 100 on node2 already. */
+static void test_finite_locations(void **state)
+{
+    static const struct {
+        const char *xml, *hosts;
+        gint sum;
+    } table[] = {
+        {"<rsc_location id='x' rsc='vm2' node='node2' score='5000'/>", "node2 node2", 5100},
+        {"<rsc_location id='x' rsc='vm2' node='node2' score='-50'/>", "node2 node2", 50},
+        {"<rsc_location id='x' rsc='vm2' node='node2' score='600'/><rsc_location id='y' rsc='vm2' node='node2' "
+         "score='600'/>",
+            "node2 node2 node2", 1300},
+        {RULE("2000", UNAME("ne", "node2") UNTIL("2033-05-18 03:33:20Z")), "node1@2000000000 node2 node3@2000000000", 4100},
+        {"<rsc_location id='x' rsc='vm2' node='node2' score='0'/>", "node2", 100},
+        {"<rsc_location id='x' rsc='vm2' node='node2' score='INFINITY'/>", "node2", 100},
+        {"<rsc_location id='hactl-x' rsc='vm2' node='node2' score='100'/>", "node2", 100},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(table); i++) {
+        g_autofree char *xml = g_strconcat(table[i].xml, "</constraints>", NULL);
+        g_autoptr(HaConfig) config = decode_edited("</constraints>", xml);
+        const GPtrArray *scored = ha_config_find_vm(config, "vm2")->scored;
+        g_autofree char *hosts = ties_text(scored);
+        gint sum = 0;
+        for (guint k = 0; k < scored->len; k++)
+            sum += ((const HaConfigTie *)scored->pdata[k])->score;
+        if (!g_str_equal(hosts, table[i].hosts) || sum != table[i].sum)
+            fail_msg("%s: hosts %s, sum %d", table[i].xml, hosts, sum);
+    }
+}
+
 static void test_meta_precedence(void **state)
 {
     /* A set of a higher score outranks: so hactl forbids live migration for a move by restart. */
@@ -546,6 +577,7 @@ int main(void)
         cmocka_unit_test(test_node_unknown_to_status),
         cmocka_unit_test(test_vms),
         cmocka_unit_test(test_locations),
+        cmocka_unit_test(test_finite_locations),
         cmocka_unit_test(test_meta_precedence),
         cmocka_unit_test(test_places),
         cmocka_unit_test(test_places_of_lost_nodes),
