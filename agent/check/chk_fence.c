@@ -139,7 +139,7 @@ static void tie(const ChkFacts *facts, ChkReport *report)
 static void allowed(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->config && facts->config->allow_unfenced)
-        chk_find(report, "cluster", ha_remedy("once every host can be fenced, run `crm_attribute --name hactl-allow-unfenced --delete`"),
+        chk_find(report, "cluster", ha_remedy("once every host can be fenced, run `hactl config unset hactl-allow-unfenced`"),
             "hactl-allow-unfenced is set: load balancing and evacuation may place VMs on hosts from which they cannot be recovered");
 }
 

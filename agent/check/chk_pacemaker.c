@@ -28,15 +28,15 @@ static void quorum_ignored(const ChkFacts *facts, ChkReport *report)
 {
     const char *policy = property(facts, "no-quorum-policy");
     if (is(policy, "ignore"))
-        chk_find(report, "cluster", ha_remedy("run `crm_attribute --name no-quorum-policy --update freeze`"),
+        chk_find(report, "cluster", ha_remedy("run `hactl config set no-quorum-policy freeze`"),
             "no-quorum-policy=ignore: if the cluster splits, both halves start every VM");
     else if (is(policy, "suicide"))
-        chk_find(report, "cluster", ha_remedy("run `crm_attribute --name no-quorum-policy --update freeze`"),
+        chk_find(report, "cluster", ha_remedy("run `hactl config set no-quorum-policy freeze`"),
             "no-quorum-policy=suicide: a host that loses quorum even briefly resets itself, killing all its VMs");
     else if (is(policy, "freeze") && !facts->config->stonith_enabled)
         chk_find(report, "cluster",
-            ha_remedy("enable fencing with `crm_attribute --name %s --update true`; until then, run `crm_attribute --name "
-                      "no-quorum-policy --update stop`",
+            ha_remedy("enable fencing with `hactl config set %s true`; until then, run `hactl config set "
+                      "no-quorum-policy stop`",
                 ha_fence_switch(facts->config->fencing_renamed)),
             "no-quorum-policy=freeze without fencing: a host that is cut off keeps its VMs running, and the others "
             "start "
@@ -48,14 +48,14 @@ static void quorum_stops(const ChkFacts *facts, ChkReport *report)
 {
     const char *policy = property(facts, "no-quorum-policy");
     if (facts->config && facts->config->stonith_enabled && (!policy || is(policy, "stop")))
-        chk_find(report, "cluster", ha_remedy("run `crm_attribute --name no-quorum-policy --update freeze`"),
+        chk_find(report, "cluster", ha_remedy("run `hactl config set no-quorum-policy freeze`"),
             "no-quorum-policy=stop: if the cluster network fails for a few seconds, every VM is stopped");
 }
 
 static void maintenance(const ChkFacts *facts, ChkReport *report)
 {
     if (facts->config && facts->config->maintenance)
-        chk_find(report, "cluster", ha_remedy("run `crm_attribute --name maintenance-mode --delete`"),
+        chk_find(report, "cluster", ha_remedy("run `hactl config unset maintenance-mode`"),
             "the cluster is in maintenance mode: Pacemaker does not start, stop or recover VMs");
 }
 
@@ -69,8 +69,8 @@ static void placement(const ChkFacts *facts, ChkReport *report)
         const HaConfigNode *node = facts->config->nodes->pdata[i];
         if (node->mem_mib == 0)
             chk_find(report, node->node,
-                ha_remedy("run `crm_attribute --utilization --node {} --name memory --update MIB` (and likewise for vcpu), or set "
-                          "placement-strategy=default"),
+                ha_remedy("run `crm_attribute --utilization --node {} --name memory --update MIB` (and likewise for vcpu), or "
+                          "`hactl config set placement-strategy default`"),
                 "placement-strategy=%s, but the host has no utilization attributes, so no VM can start on it", strategy);
     }
 }
@@ -84,7 +84,7 @@ static void makes_room(const ChkFacts *facts, ChkReport *report)
     for (guint i = 0; i < facts->config->nodes->len; i++)
         if (((const HaConfigNode *)facts->config->nodes->pdata[i])->mem_mib == 0)
             return; /* placement() says what is worse */
-    chk_find(report, "cluster", ha_remedy("run `crm_attribute --name placement-strategy --update default`"),
+    chk_find(report, "cluster", ha_remedy("run `hactl config set placement-strategy default`"),
         "placement-strategy=%s: when memory is short, Pacemaker stops running VMs to start others, such as those of a failed host "
         "(with the default strategy it stops none, and each host checks its own free memory)",
         strategy);
@@ -95,8 +95,8 @@ static void health(const ChkFacts *facts, ChkReport *report)
     const char *strategy = property(facts, "node-health-strategy");
     if (is(strategy, "migrate-on-red") || is(strategy, "only-green"))
         chk_find(report, "cluster",
-            ha_remedy("run `crm_attribute --name node-health-strategy --update progressive` and `crm_attribute --name node-health-base --update "
-                      "10000`"),
+            ha_remedy("run `hactl config set node-health-base 10000`, then `hactl config set node-health-strategy "
+                      "progressive`"),
             "node-health-strategy=%s: if all hosts are unhealthy, every VM is stopped, and during a drain Pacemaker moves the VMs on "
             "its own",
             strategy);
@@ -125,7 +125,7 @@ static void fencing_delay(const ChkFacts *facts, ChkReport *report)
 {
     const char *delay = property(facts, HA_FENCING_DELAY);
     if (delay && g_ascii_strtoull(delay, NULL, 10) && has_quorum_device(facts))
-        chk_find(report, "cluster", ha_remedy("run `crm_attribute --name " HA_FENCING_DELAY " --update 0`"),
+        chk_find(report, "cluster", ha_remedy("run `hactl config set " HA_FENCING_DELAY " 0`"),
             HA_FENCING_DELAY "=%s delays the recovery of VMs after half of the hosts are lost, although the quorum device already "
                              "decides which half survives",
             delay);

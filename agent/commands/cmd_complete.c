@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hactl __complete verbs|options VERB|nodes|vms|groups|pools|group-keys|problems: words, one a line, for packaging/completion/hactl.
- */
+/* hactl __complete verbs|options VERB|nodes|vms|groups|pools|group-keys|problems|settings [NAME]: words, one a line, for
+ * packaging/completion/hactl. */
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_problem_help.h"
+#include "agent/core/model/ha_setting.h"
 
 #include <stdio.h>
 
@@ -74,6 +75,17 @@ static CliExit print_problems(void)
     return CLI_EXIT_DONE;
 }
 
+/* The names of the settings, or the values of @name. */
+static CliExit print_settings(const char *name)
+{
+    HaOption option = name ? ha_setting_option(name) : HA_OPTIONS;
+    for (HaOption each = 0; !name && each < HA_OPTIONS; each++)
+        printf("%s\n", ha_option_name(each));
+    for (const char *const *word = option < HA_OPTIONS ? ha_option_help(option).words : NULL; word && *word; word++)
+        printf("%s\n", *word);
+    return CLI_EXIT_DONE;
+}
+
 static CliExit cmd_complete(CliRun *run, GError **error)
 {
     const char *what = run->options.args[0];
@@ -91,8 +103,11 @@ static CliExit cmd_complete(CliRun *run, GError **error)
         return print_group_keys();
     if (g_str_equal(what, "problems"))
         return print_problems();
+    if (g_str_equal(what, "settings"))
+        return print_settings(run->options.args[1]);
     g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
-        "__complete: %s: not one of verbs, options, nodes, vms, groups, pools, group-keys, problems; see packaging/completion/hactl",
+        "__complete: %s: not one of verbs, options, nodes, vms, groups, pools, group-keys, problems, settings; see "
+        "packaging/completion/hactl",
         what);
     return CLI_EXIT_USAGE;
 }

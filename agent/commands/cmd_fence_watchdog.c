@@ -68,7 +68,7 @@ static char *cluster_obstacle(const Hactl__View *view)
     if (view->disarm)
         return g_strdup("the cluster is disarmed; run 'hactl arm' first");
     if (view->maintenance)
-        return g_strdup("the cluster is in maintenance mode; run 'crm_attribute --name maintenance-mode --delete'");
+        return g_strdup("the cluster is in maintenance mode; run 'hactl config unset maintenance-mode'");
     if (view->update)
         return g_strdup("a host update is in progress; wait for it, or run 'hactl update stop'");
     return cli_remote_unable(view);

@@ -183,8 +183,8 @@ static void end_fencing_delay(void)
         printf("set " HA_FENCING_DELAY "=0 (was %s), so that Pacemaker immediately fences the half without the vote\n",
             delay);
     else
-        printf("warning: Pacemaker is not responding (%s); when it is back, run 'crm_attribute --name " HA_FENCING_DELAY
-               " --update 0'\n",
+        printf("warning: Pacemaker is not responding (%s); when it is back, run 'hactl config set " HA_FENCING_DELAY
+               " 0'\n",
             failed->message);
 }
 

@@ -118,6 +118,8 @@ typedef enum {
     HA_REQUEST_POOL_REMOVE,     /* pool: only its name counts; by */
     HA_REQUEST_POOL_CHANGED,    /* pool, why: what a command has changed, by: only recorded as an event */
     HA_REQUEST_EVEN_MEMORY,     /* by: like BALANCE, by the VMs' configured memory */
+    HA_REQUEST_CONFIG_SET,      /* setting, value, force, by (ha_setting_request.h) */
+    HA_REQUEST_CONFIG_UNSET,    /* setting, force, by */
     HA_REQUESTS
 } HaRequestKind;
 
@@ -148,6 +150,7 @@ typedef struct {
     gboolean quorum_device; /* TUNE: the cluster has one */
     HaUpdate *update; /* nullable: UPDATE: what is wanted; left: of which hosts, none: all */
     HaPoolSpec *pool; /* nullable */
+    char *setting, *value; /* nullable: CONFIG_SET, CONFIG_UNSET */
 } HaRequest;
 
 #define HA_REQUEST_IMAGES_MAX 256u

@@ -46,7 +46,7 @@ HaRemedy ha_fence_gap_remedy(HaFenceGap gap, const char *node, const char *devic
     device = device ? device : gap == HA_FENCE_GAP_OFF ? ha_fence_switch(FALSE) : "DEVICE";
     switch (gap) {
     case HA_FENCE_GAP_OFF:
-        return ha_remedy("add a fence device for every host, then run `crm_attribute --name %s --update true`", device);
+        return ha_remedy("add a fence device for every host, then run `hactl config set %s true`", device);
     case HA_FENCE_GAP_NO_DEVICE:
         return ha_remedy("add a fence device for every host with `hactl fence add NAME --agent=AGENT --host=%s`", node);
     case HA_FENCE_GAP_UNCOVERED:

@@ -21,6 +21,7 @@ void hd_report_now(HdDaemon *daemon)
     report->newest_note = ha_core_newest_note(daemon->core);
     report->history = TRUE;
     report->knows_start_s = TRUE;
+    report->knows_config = TRUE;
     HD_PARTS_CALL(daemon, fill_report, report);
     ha_report_sort(report);
     GBytes *frame = wire_cast_report(report, io_cpg_joined(daemon->cpg), &error);

@@ -85,7 +85,7 @@ char *wire_access_what(const WireCall *call)
     GString *text = g_string_new(row_of(call).word);
     const char *names[] = {request ? request->vm : call->vm, request ? request->node : call->node,
         request ? request->group_name : NULL, call->task ? call->task->name : NULL,
-        call->task ? call->task->node : NULL};
+        call->task ? call->task->node : NULL, request ? request->setting : NULL, request ? request->value : NULL};
 
     for (guint i = 0; i < G_N_ELEMENTS(names); i++)
         if (names[i])

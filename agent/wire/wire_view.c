@@ -18,6 +18,7 @@
 #include "agent/core/model/ha_layout.h"
 #include "agent/core/model/ha_pool_users.h"
 #include "agent/core/model/ha_option.h"
+#include "agent/core/model/ha_setting.h"
 #include "agent/core/model/ha_power.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_votes.h"
@@ -450,6 +451,22 @@ static void put_disarm(const Builder *b, const HaConfig *config, Hactl__View *me
     message->disarm->why = wire_arena_label(b->arena, config->disarm.why, WIRE_LABEL_MAX);
 }
 
+static void put_settings(const Builder *b, const HaConfig *config, Hactl__View *message)
+{
+    Hactl__FenceParameter *structs = wire_arena_array(b->arena, config->properties->len, sizeof *structs);
+    message->settings = wire_arena_pointers(b->arena, config->properties->len);
+    for (guint i = 0; i < config->properties->len; i++) {
+        const HaConfigSetting *property = config->properties->pdata[i];
+        if (!ha_setting_is_covered(property))
+            continue;
+        hactl__fence_parameter__init(&structs[i]);
+        structs[i].name = property->name;
+        structs[i].value = property->value;
+        message->settings[message->n_settings++] = &structs[i];
+    }
+    WIRE_SET(message, lists_settings, TRUE);
+}
+
 static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
 {
     const HaConfig *config = b->view->config;
@@ -478,6 +495,7 @@ static void put_cluster(const Builder *b, gint64 now_s, Hactl__View *message)
     WIRE_SET(message, allow_unfenced, config->allow_unfenced);
     WIRE_SET(message, fencing_renamed, config->fencing_renamed);
     put_halt(config, message);
+    put_settings(b, config, message);
     message->update = (char *)ha_config_find_setting(config->properties, HA_UPDATE_PROPERTY);
     put_disarm(b, config, message);
     const char *shutdown = wire_arena_keep(b->arena, ha_shutdown_run_sentence(b->view));

@@ -142,6 +142,7 @@ static inline void give_config(Bench *bench)
     config->epoch = from->epoch;
     config->quorate = TRUE;
     config->allow_unfenced = from->allow_unfenced;
+    config->fencing_renamed = from->fencing_renamed;
     config->maintenance = from->maintenance;
     config->stonith_enabled = config->fence_watchdog = bench->fences;
     config->by_template = from->by_template;

@@ -127,7 +127,7 @@ const char *cli_subject_title(CliSubject subject)
         [CLI_SUBJECT_GROUPS] = "Groups of VMs",
         [CLI_SUBJECT_HOSTS] = "Hosts",
         [CLI_SUBJECT_FENCING] = "Fencing",
-        [CLI_SUBJECT_FILE] = "Manifests and backups",
+        [CLI_SUBJECT_FILE] = "Settings, manifests and backups",
         [CLI_SUBJECT_SETUP] = "Setup and help",
     };
     return titles[subject];

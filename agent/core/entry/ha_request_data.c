@@ -35,6 +35,8 @@ static const HaField request_fields[] = {
     {HA_AT(HaRequest, fence), HA_FIELD_RECORD, .record = &ha_fence_spec_record},
     {HA_AT(HaRequest, alert), HA_FIELD_RECORD, .record = &ha_alert_record},
     {HA_AT(HaRequest, pool), HA_FIELD_RECORD, .record = &ha_pool_spec_record},
+    {HA_AT(HaRequest, setting), HA_FIELD_LABEL, HA_FIELD_EXACT},
+    {HA_AT(HaRequest, value), HA_FIELD_KEY, HA_FIELD_EXACT},
     {NULL},
 };
 const HaRecord ha_request_record = {request_fields, sizeof(HaRequest)};

@@ -44,11 +44,11 @@ const char *ha_halt_text(HaHalt halt, const char **ret_remedy)
         break;
     case HA_HALT_MAINTENANCE:
         text = "the cluster is in maintenance mode: Pacemaker does not start, stop or recover any VM";
-        remedy = "end maintenance mode with 'crm_attribute --name maintenance-mode --delete'";
+        remedy = "end maintenance mode with 'hactl config unset maintenance-mode'";
         break;
     case HA_HALT_STOP_ALL:
         text = "stop-all-resources is set: Pacemaker stops every VM and starts none";
-        remedy = "unset the property with 'crm_attribute --name stop-all-resources --delete'";
+        remedy = "unset the property with 'hactl config unset stop-all-resources'";
         break;
     case HA_HALT_SHUTDOWN:
         text = "'hactl shutdown' is in progress: no host is fenced, and no VM is started, migrated or recovered";

@@ -4,22 +4,25 @@
 #include <string.h>
 
 #include "agent/core/model/ha_alert.h"
-#include "agent/core/model/ha_grading.h"
-#include "agent/core/model/ha_lvm.h"
-#include "agent/core/model/ha_mover.h"
-#include "agent/core/model/ha_nearest.h"
-#include "agent/core/model/ha_networks.h"
-#include "agent/core/model/ha_policy.h"
-#include "agent/core/model/ha_pool_spec.h"
-#include "agent/core/model/ha_remedy.h"
+#include "agent/core/model/ha_recommended.h"
 #include "agent/core/model/ha_typed.h"
-#include "agent/core/model/ha_update.h"
-#include "agent/core/model/ha_vm_name.h"
-#include "agent/core/model/ha_shutdown.h"
 
+#define SCORE_INFINITY 1000000u
 #define SPARE_HOSTS_MAX 3u          /* HA_CAPACITY_LOSE_MAX */
 #define HEARTBEATS_MAX 2u           /* HA_BEAT_PLACES_MAX */
 #define RETURN_MAX_S (30u * 86400u) /* HA_RETURN_HOME_MAX_S */
+
+/* The words of a value, by its number. */
+static const char *const booleans[] = {"false", "true", NULL};
+static const char *const levels[] = {
+    "off", "conservative", "cautious", "moderate", "active", "aggressive", NULL}; /* ha_balance_level() */
+static const char *const consolidations[] = {"never", "suggest", NULL};
+static const char *const memory_modes[] = {"pressure", "even", NULL};
+static const char *const probe_modes[] = {"auto", "all", "limited", NULL};
+static const char *const movers[] = {"hactl", "pacemaker", NULL};
+static const char *const quorum_policies[] = {"stop", "freeze", "ignore", "demote", "suicide", "fence", NULL};
+static const char *const placements[] = {"default", "utilization", "minimal", "balanced", NULL};
+static const char *const health_strategies[] = {"none", "migrate-on-red", "only-green", "progressive", "custom", NULL};
 
 /* ---- each kind of value ----
  * A reader sets @value, which is the cautious one before, and says whether it understood: what is out of range sets it
@@ -46,11 +49,9 @@ static gboolean read_word(const char *text, const char *const *words, guint64 *v
 
 static gboolean read_level(const char *text, guint64 *value)
 {
-    static const char *const words[] = {
-        "off", "conservative", "cautious", "moderate", "active", "aggressive", NULL}; /* ha_balance_level() */
     if (*text && ha_typed_never(text))
         *value = 0;
-    else if (!read_word(text, words, value)) {
+    else if (!read_word(text, levels, value)) {
         guint64 level;
         if (!ha_typed_number(text, HA_TYPED_COUNT, &level) || level > 5)
             return FALSE;
@@ -84,14 +85,12 @@ static gboolean read_yes(const char *text, guint64 *value)
 
 static gboolean read_suggest(const char *text, guint64 *value)
 {
-    static const char *const words[] = {"never", "suggest", NULL};
-    return read_word(text, words, value) || read_yes(text, value);
+    return read_word(text, consolidations, value) || read_yes(text, value);
 }
 
 static gboolean read_even(const char *text, guint64 *value)
 {
-    static const char *const words[] = {"pressure", "even", NULL};
-    return read_word(text, words, value);
+    return read_word(text, memory_modes, value);
 }
 
 static gboolean read_spare(const char *text, guint64 *value)
@@ -134,14 +133,12 @@ static gboolean read_moves(const char *text, guint64 *value)
 
 static gboolean read_probes(const char *text, guint64 *value)
 {
-    static const char *const words[] = {"auto", "all", "limited", NULL};
-    return read_word(text, words, value);
+    return read_word(text, probe_modes, value);
 }
 
 static gboolean read_mover(const char *text, guint64 *value)
 {
-    static const char *const words[] = {"hactl", "pacemaker", NULL};
-    return read_word(text, words, value);
+    return read_word(text, movers, value);
 }
 
 /* ---- as Pacemaker does ---- */
@@ -168,20 +165,70 @@ static gboolean read_pacemakers_yes(const char *text, guint64 *value)
 
 static gboolean read_policy(const char *text, guint64 *value)
 {
-    static const char *const words[] = {"stop", "freeze", "ignore", "demote", "suicide", "fence", NULL};
-    return read_word(text, words, value);
+    return read_word(text, quorum_policies, value);
 }
 
 static gboolean read_placement(const char *text, guint64 *value)
 {
-    static const char *const words[] = {"default", "utilization", "minimal", "balanced", NULL};
-    return read_word(text, words, value);
+    return read_word(text, placements, value);
 }
 
 static gboolean read_health(const char *text, guint64 *value)
 {
-    static const char *const words[] = {"none", "migrate-on-red", "only-green", "progressive", "custom", NULL};
-    return read_word(text, words, value);
+    return read_word(text, health_strategies, value);
+}
+
+/* A score that is not positive counts as 0 here. */
+static gboolean read_score(const char *text, guint64 *value)
+{
+    if (g_ascii_strcasecmp(text + (*text == '+'), "INFINITY") != 0)
+        return read_limit(text, value);
+    *value = SCORE_INFINITY;
+    return TRUE;
+}
+
+/* Pacemaker also takes the durations of ISO 8601, which hactl does not evaluate. */
+static gboolean read_delay(const char *text, guint64 *value)
+{
+    return g_str_has_prefix(text, "PT") || read_amount(text, HA_TYPED_TIME_S, 0, G_MAXINT32 / 1000, value);
+}
+
+/* ---- as values are stored ---- */
+
+static char *write_number(guint64 value)
+{
+    return g_strdup_printf("%" G_GUINT64_FORMAT, value);
+}
+
+static char *write_text(const char *text, guint64 value)
+{
+    return g_strdup(ha_typed_never(text) ? "none" : text);
+}
+
+static char *write_heartbeat(const char *text, guint64 value)
+{
+    g_autoptr(GPtrArray) places = ha_option_places(text, NULL);
+    g_ptr_array_add(places, NULL);
+    return places->len > 1 ? g_strjoinv(" ", (char **)places->pdata) : g_strdup("off");
+}
+
+static char *write_return(const char *text, guint64 value)
+{
+    if (value == HA_OPTION_RETURN_ASK || value == HA_OPTION_RETURN_NEVER)
+        return g_strdup(value == HA_OPTION_RETURN_ASK ? "ask" : "never");
+    return write_number(value);
+}
+
+static char *write_limit(const char *text, guint64 value)
+{
+    return value ? write_number(value) : g_strdup("-1");
+}
+
+static char *write_delay(const char *text, guint64 value)
+{
+    if (g_str_has_prefix(text, "PT"))
+        return NULL;
+    return value ? g_strdup_printf("%" G_GUINT64_FORMAT "s", value) : g_strdup("0");
 }
 
 /* ---- the table ---- */
@@ -194,65 +241,131 @@ typedef struct {
     const char *holds;                                  /* the same in words; NULL: its number */
     const char *example;
     const char *form; /* what it may be */
+    const char *meaning;
+    const char *unset; /* the default as one would type it; NULL: no value has that effect */
+    /* How a value is stored: as one of these words, by this function, or else as its number. */
+    const char *const *words;
+    char *(*write)(const char *text, guint64 value);
 } Row;
 
 static const Row rows[HA_OPTIONS] = {
     [HA_OPTION_BALANCE_LEVEL] = {"hactl-balance-level", read_level, 3, 0, "automatic load balancing is off", "moderate",
-        "off, conservative, cautious, moderate, active, aggressive, or 0 to 5"},
+        "off, conservative, cautious, moderate, active, aggressive, or 0 to 5",
+        .meaning = "How readily hactl migrates VMs to balance the load",
+        .unset = "moderate", .words = levels},
     [HA_OPTION_BALANCE_QUIET] = {"hactl-balance-quiet", read_quiet, 0, 0,
         "all hours count as quiet hours, and automatic load balancing is off", "22:00-06:30",
-        "time ranges in UTC, separated by commas, or none"},
+        "time ranges in UTC, separated by commas, or none",
+        .meaning = "Hours without automatic load balancing",
+        .unset = "none", .write = write_text},
     [HA_OPTION_BALANCE_MEMORY] = {"hactl-balance-memory", read_even, 0, 0, "memory is not evened out automatically",
-        "even", "pressure or even"},
+        "even", "pressure or even",
+        .meaning = "Whether load balancing also evens out the VMs' configured memory",
+        .unset = "pressure", .words = memory_modes},
     [HA_OPTION_BALANCE_CONSOLIDATE] = {"hactl-balance-consolidate", read_suggest, 0, 0,
-        "hactl does not suggest hosts to power off", "suggest", "suggest or never"},
-    [HA_OPTION_SPARE_HOSTS] = {"hactl-spare-hosts", read_spare, 1, 1, NULL, "1", "0 to 3"},
+        "hactl does not suggest hosts to power off", "suggest", "suggest or never",
+        .meaning = "Whether an event names hosts that could be powered off",
+        .unset = "never", .words = consolidations},
+    [HA_OPTION_SPARE_HOSTS] = {"hactl-spare-hosts", read_spare, 1, 1, NULL, "1", "0 to 3",
+        .meaning = "How many host failures the cluster should have spare capacity for",
+        .unset = "1"},
     [HA_OPTION_HEARTBEAT] = {"hactl-heartbeat", read_heartbeat, 0, 0,
         "hosts write their heartbeat only to the first two valid directories", "/srv/a",
-        "one or two absolute directory paths, separated by spaces, or off"},
+        "one or two absolute directory paths, separated by spaces, or off",
+        .meaning = "Where hosts write their storage heartbeat; if not set, to two shared pools",
+        .write = write_heartbeat},
     [HA_OPTION_ALERT_DECAY] = {"hactl-alert-decay", read_decay, HA_ALERT_DECAY_S, HA_ALERT_DECAY_S, NULL, "600",
-        "seconds, or a time such as 30min, up to a day"},
+        "seconds, or a time such as 30min, up to a day",
+        .meaning = "How many seconds a hardware fault still counts after it has ended",
+        .unset = "600"},
     [HA_OPTION_ALERT_RETURN] = {"hactl-alert-return", read_return, HA_OPTION_RETURN_ASK, HA_OPTION_RETURN_ASK,
         "hactl asks before it migrates VMs back to their home host", "ask",
-        "ask, never, or a time such as 1h, up to 30 days"},
+        "ask, never, or a time such as 1h, up to 30 days",
+        .meaning = "When evacuated VMs return to a host that is healthy again",
+        .unset = "ask", .write = write_return},
     [HA_OPTION_MOVES_PER_CLUSTER] = {"hactl-moves-per-cluster", read_moves, 0, 0, "the limit in hactl.conf applies",
-        "4", "1 or more"},
+        "4", "1 or more",
+        .meaning = "The most concurrent migrations in the cluster; if not set, hactl.conf applies"},
     [HA_OPTION_ALLOW_UNFENCED] = {"hactl-allow-unfenced", read_yes, 0, 0,
-        "hactl does not migrate VMs automatically if a host cannot be fenced", "false", "true or false"},
+        "hactl does not migrate VMs automatically if a host cannot be fenced", "false", "true or false",
+        .meaning = "Whether VMs migrate automatically although a host cannot be fenced",
+        .unset = "false", .words = booleans},
     [HA_OPTION_UPDATE_WINDOW] = {"hactl-update-window", read_window, 0, 0,
         "'hactl update --in-window' does not start on any host", "sat,sun 01:00-05:00",
         "days and hours, separated by semicolons and followed by a time zone such as Europe/Berlin if not UTC, or "
-        "none"},
+        "none",
+        .meaning = "The maintenance windows for 'hactl update --in-window'",
+        .unset = "none", .write = write_text},
     [HA_OPTION_UPDATE_FENCING] = {"hactl-update-fencing", read_yes, 0, 0,
-        "hosts reboot normally after an update, without being fenced", "true", "true or false"},
+        "hosts reboot normally after an update, without being fenced", "true", "true or false",
+        .meaning = "Whether 'hactl update' reboots hosts through their fence devices",
+        .unset = "false", .words = booleans},
     [HA_OPTION_CHECK_STORAGE] = {"hactl-update-check-storage", read_yes, 1, 1,
-        "an update waits until Ceph and DRBD can spare a host", "false", "true or false"},
+        "an update waits until Ceph and DRBD can spare a host", "false", "true or false",
+        .meaning = "Whether 'hactl update' waits until Ceph and DRBD can spare a host",
+        .unset = "true", .words = booleans},
     [HA_OPTION_ALLOW_OVERSIZE] = {"hactl-allow-oversize", read_yes, 0, 0,
-        "the cluster cannot grow beyond the supported numbers of VMs and pools", "false", "true or false"},
+        "the cluster cannot grow beyond the supported numbers of VMs and pools", "false", "true or false",
+        .meaning = "Whether the cluster may exceed the supported numbers of VMs and pools",
+        .unset = "false", .words = booleans},
     [HA_OPTION_PROBES] = {"hactl-probes", read_probes, HA_OPTION_PROBES_AUTO, HA_OPTION_PROBES_AUTO,
-        "hactl limits Pacemaker's probes only in a large cluster", "auto", "auto, all or limited"},
+        "hactl limits Pacemaker's probes only in a large cluster", "auto", "auto, all or limited",
+        .meaning = "Whether Pacemaker probes each VM on all hosts, or only where it runs",
+        .unset = "auto", .words = probe_modes},
     [HA_OPTION_NFS_RELEASE] = {"hactl-nfs-release", read_yes, 1, 0,
-        "the VMs of a fenced host wait until its NFS lease has expired", "true", "true or false"},
+        "the VMs of a fenced host wait until its NFS lease has expired", "true", "true or false",
+        .meaning = "Whether hactl ends a fenced host's NFS lease, so that its VMs need not wait",
+        .unset = "true", .words = booleans},
     [HA_OPTION_MOVES] = {"hactl-moves", read_mover, HA_OPTION_MOVES_HACTL, HA_OPTION_MOVES_HACTL,
-        "hactl migrates VMs itself", "hactl", "hactl or pacemaker"},
+        "hactl migrates VMs itself", "hactl", "hactl or pacemaker",
+        .meaning = "Whether hactl or Pacemaker runs live migrations",
+        .unset = "hactl", .words = movers},
     [HA_OPTION_MIGRATION_LIMIT] = {"migration-limit", read_limit, 0, 0, "the limit in hactl.conf applies", "2",
-        "a number, or -1 for no limit"},
+        "a number, or none",
+        .meaning = "The most concurrent migrations per host; -1 leaves hactl's to hactl.conf",
+        .unset = "-1", .write = write_limit},
     [HA_OPTION_STONITH_ENABLED] = {"stonith-enabled", read_pacemakers_yes, 1, 1, "Pacemaker treats it as true", "true",
-        "true or false"},
+        "true or false",
+        .meaning = "Whether a lost host is fenced before its VMs start elsewhere",
+        .unset = "true", .words = booleans},
     [HA_OPTION_MAINTENANCE_MODE] = {"maintenance-mode", read_pacemakers_yes, 0, 0, "Pacemaker treats it as false",
-        "false", "true or false"},
+        "false", "true or false",
+        .meaning = "Whether Pacemaker suspends all starts, stops and recovery",
+        .unset = "false", .words = booleans},
     [HA_OPTION_NO_QUORUM_POLICY] = {"no-quorum-policy", read_policy, 0, 0,
         "Pacemaker treats it as stop, which stops every VM if the cluster network fails", "freeze",
-        "freeze, stop, demote, ignore or suicide"},
+        "freeze, stop, demote, ignore or suicide",
+        .meaning = "What a host without quorum does with its VMs",
+        .unset = "stop", .words = quorum_policies},
     [HA_OPTION_PLACEMENT_STRATEGY] = {"placement-strategy", read_placement, 0, 0, "Pacemaker treats it as default",
-        "default", "default, utilization, minimal or balanced"},
+        "default", "default, utilization, minimal or balanced",
+        .meaning = "Whether Pacemaker places VMs by the hosts' utilization attributes",
+        .unset = "default", .words = placements},
     [HA_OPTION_HEALTH_STRATEGY] = {"node-health-strategy", read_health, 0, 0,
         "Pacemaker treats it as none, and does not avoid unhealthy hosts when it places VMs", "progressive",
-        "progressive, none, custom, migrate-on-red or only-green"},
+        "progressive, none, custom, migrate-on-red or only-green",
+        .meaning = "How Pacemaker treats drained and unhealthy hosts",
+        .unset = "none", .words = health_strategies},
     [HA_OPTION_SHUTDOWN_LOCK] = {"shutdown-lock", read_pacemakers_yes, 0, 0, "Pacemaker treats it as false", "false",
-        "true or false"},
+        "true or false",
+        .meaning = "Whether the VMs of a host that shuts down stay off until it returns",
+        .unset = "false", .words = booleans},
     [HA_OPTION_SYMMETRIC_CLUSTER] = {"symmetric-cluster", read_pacemakers_yes, 1, 1, "Pacemaker treats it as true",
-        "true", "true or false"},
+        "true", "true or false",
+        .meaning = "Whether a VM may run on hosts that no location constraint names",
+        .unset = "true", .words = booleans},
+    [HA_OPTION_STOP_ALL] = {"stop-all-resources", read_pacemakers_yes, 0, 0, "Pacemaker treats it as false", "false",
+        "true or false",
+        .meaning = "Whether Pacemaker stops every VM",
+        .unset = "false", .words = booleans},
+    [HA_OPTION_HEALTH_BASE] = {"node-health-base", read_score, 0, 0, "Pacemaker treats it as 0", "10000",
+        "a number",
+        .meaning = "A healthy host's score, from which drains and alerts are subtracted",
+        .unset = "0"},
+    [HA_OPTION_FENCING_DELAY] = {HA_FENCING_DELAY, read_delay, 0, 0, "Pacemaker treats it as 0", "15s",
+        "a time such as 15s, or 0",
+        .meaning = "In an even split, the head start of the half with the more important VMs",
+        .unset = "0", .write = write_delay},
 };
 
 const char *ha_option_name(HaOption option)
@@ -282,6 +395,45 @@ guint64 ha_option_read(HaOption option, const char *text)
     if (text)
         understood(option, text, &value);
     return value;
+}
+
+HaOptionHelp ha_option_help(HaOption option)
+{
+    g_assert(option < HA_OPTIONS);
+    const Row *row = &rows[option];
+    return (HaOptionHelp){row->meaning, row->form, row->example, row->unset, row->words};
+}
+
+char *ha_option_canonical(HaOption option, const char *text)
+{
+    g_assert(option < HA_OPTIONS);
+    const Row *row = &rows[option];
+    g_autofree char *bare = ha_typed_clean(text);
+    guint64 value = 0;
+    gboolean (*read)(const char *, guint64 *) = row->words == booleans ? read_yes : row->read;
+    if (option == HA_OPTION_MIGRATION_LIMIT && *bare && ha_typed_never(bare))
+        return write_limit(bare, 0);
+    if (!*bare || !read(bare, &value) || (option == HA_OPTION_HEALTH_BASE && *bare == '-'))
+        return NULL;
+    return row->words ? g_strdup(row->words[value]) : row->write ? row->write(bare, value) : write_number(value);
+}
+
+char *ha_option_fault(HaOption option, const char *text)
+{
+    g_assert(option < HA_OPTIONS);
+    guint64 value;
+    if (understood(option, text, &value))
+        return NULL;
+    return rows[option].holds ? g_strdup_printf("invalid value, so %s", rows[option].holds)
+                              : g_strdup_printf("invalid value, treated as %" G_GUINT64_FORMAT, value);
+}
+
+HaOption ha_option_find(const char *name)
+{
+    HaOption option = 0;
+    while (option < HA_OPTIONS && strcmp(rows[option].name, name) != 0)
+        option++;
+    return option;
 }
 
 guint64 ha_option_of(const HaConfig *config, HaOption option)
@@ -322,121 +474,4 @@ GPtrArray *ha_option_places(const char *text, char **ret_bad)
     if (ret_bad)
         *ret_bad = g_steal_pointer(&bad);
     return places;
-}
-
-/* ---- problems ---- */
-
-static void problem_free(HaOptionProblem *problem)
-{
-    g_free(problem->name);
-    g_free(problem->value);
-    g_free(problem->text);
-    g_free(problem->fix);
-    g_free(problem);
-}
-
-/* @text, @fix: (transfer full). */
-static void complain(GPtrArray *problems, const HaConfigSetting *setting, char *text, char *fix)
-{
-    HaOptionProblem *problem = g_new0(HaOptionProblem, 1);
-    *problem = (HaOptionProblem){
-        .name = g_strdup(setting->name), .value = ha_typed_shown(setting->value), .text = text, .fix = fix};
-    g_ptr_array_add(problems, problem);
-}
-
-static void look_at_row(GPtrArray *problems, const HaConfigSetting *setting, HaOption option)
-{
-    const Row *row = &rows[option];
-    guint64 value;
-    if (understood(option, setting->value, &value))
-        return;
-    char *text = row->holds ? g_strdup_printf("invalid value, so %s", row->holds)
-                            : g_strdup_printf("invalid value, treated as %" G_GUINT64_FORMAT, value);
-    const char *quote = strchr(row->example, ' ') ? "\"" : "";
-    complain(problems, setting, text,
-        g_strdup_printf("set a valid value, for example with 'crm_attribute --name %s --update %s%s%s' (allowed: %s)",
-            row->name, quote, row->example, quote, row->form));
-}
-
-/* What hactl keeps there for itself, and what has a module of its own. */
-static gboolean is_known(const char *name)
-{
-    return strcmp(name, "hactl-term") == 0 || strcmp(name, "hactl-disarm") == 0 ||
-           strcmp(name, HA_MOVER_PROPERTY) == 0 || strcmp(name, HA_SHUTDOWN_PROPERTY) == 0 ||
-           strcmp(name, HA_UPDATE_PROPERTY) == 0 || g_str_has_prefix(name, HA_LVM_PROPERTY) ||
-           g_str_has_prefix(name, HA_POLICY_PROPERTY) || g_str_has_prefix(name, HA_GRADING_PROPERTY) ||
-           g_str_has_prefix(name, HA_NETWORKS_PROPERTY) || g_str_has_prefix(name, HA_POOL_PROPERTY);
-}
-
-static void look_at_stranger(GPtrArray *problems, const HaConfigSetting *setting)
-{
-    const char *names[HA_OPTIONS + 1];
-    g_autofree char *small = g_ascii_strdown(setting->name, -1);
-    if (!g_str_has_prefix(small, "hactl") || is_known(setting->name))
-        return;
-    for (HaOption option = 0; option < HA_OPTIONS; option++)
-        names[option] = rows[option].name;
-    names[HA_OPTIONS] = NULL;
-    const char *near = ha_nearest(g_strdelimit(small, "_", '-'), names);
-    g_autofree char *name = ha_vm_name_typed(setting->name);
-    complain(problems, setting, g_strdup("unknown property, which has no effect"),
-        near
-            ? g_strdup_printf(
-                  "did you mean %s? Delete the misspelled property with 'crm_attribute --name %s --delete'", near, name)
-            : g_strdup_printf("delete the property with 'crm_attribute --name %s --delete'", name));
-}
-
-/* A policy or a grading: words that it does not know. */
-static void look_at_pairs(GPtrArray *problems, const HaConfigSetting *setting)
-{
-    gboolean policy = g_str_has_prefix(setting->name, HA_POLICY_PROPERTY);
-    g_autofree char *bad = policy ? ha_policy_unread(setting->value) : NULL;
-    if (!policy && g_str_has_prefix(setting->name, HA_GRADING_PROPERTY))
-        bad = ha_grading_unread(setting->name + strlen(HA_GRADING_PROPERTY), setting->value);
-    if (!policy && g_str_has_prefix(setting->name, HA_NETWORKS_PROPERTY))
-        bad = ha_networks_unread(setting->value);
-    if (!bad)
-        return;
-    g_autofree char *shown = ha_typed_shown(bad);
-    complain(problems, setting, g_strdup_printf("\"%s\" is not valid, so the default applies", shown),
-        g_strdup(
-            "set the property with 'hactl apply', which validates it ('hactl export' shows the values in effect)"));
-}
-
-static void look_at_pool(GPtrArray *problems, const HaConfigSetting *setting)
-{
-    g_autofree char *fault = NULL, *what = NULL;
-    if (!g_str_has_prefix(setting->name, HA_POOL_PROPERTY))
-        return;
-    g_autoptr(HaPoolSpec) pool = ha_pool_spec_parse(setting->name + strlen(HA_POOL_PROPERTY), setting->value, &fault);
-    if (pool)
-        return;
-    g_autofree char *name = ha_vm_name_typed(setting->name);
-    ha_remedy_split(fault, HA_SPLIT_LAST, &what);
-    complain(problems, setting, g_strdup_printf("%s, so hosts leave this pool as it is", what),
-        g_strdup_printf("correct the property, or delete it with 'crm_attribute --name %s --delete'", name));
-}
-
-static gint by_name(gconstpointer a, gconstpointer b)
-{
-    return strcmp((*(HaOptionProblem *const *)a)->name, (*(HaOptionProblem *const *)b)->name);
-}
-
-GPtrArray *ha_option_problems(const HaConfig *config)
-{
-    GPtrArray *problems = g_ptr_array_new_with_free_func((GDestroyNotify)problem_free);
-    for (guint i = 0; i < config->properties->len; i++) {
-        const HaConfigSetting *setting = config->properties->pdata[i];
-        HaOption option = 0;
-        while (option < HA_OPTIONS && strcmp(rows[option].name, setting->name) != 0)
-            option++;
-        if (option < HA_OPTIONS)
-            look_at_row(problems, setting, option);
-        else
-            look_at_stranger(problems, setting);
-        look_at_pairs(problems, setting);
-        look_at_pool(problems, setting);
-    }
-    g_ptr_array_sort(problems, by_name);
-    return problems;
 }

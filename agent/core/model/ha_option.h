@@ -39,6 +39,9 @@ typedef enum {
     HA_OPTION_HEALTH_STRATEGY,
     HA_OPTION_SHUTDOWN_LOCK,
     HA_OPTION_SYMMETRIC_CLUSTER,
+    HA_OPTION_STOP_ALL,
+    HA_OPTION_HEALTH_BASE,
+    HA_OPTION_FENCING_DELAY,
     HA_OPTIONS
 } HaOption;
 
@@ -58,6 +61,28 @@ typedef struct {
 /** ha_option_name - of the property. Static. */
 const char *ha_option_name(HaOption option);
 
+/** ha_option_find - by the exact name of its property. Returns: HA_OPTIONS if there is none. */
+HaOption ha_option_find(const char *name);
+
+/* All static. */
+typedef struct {
+    const char *meaning;
+    const char *form; /* the allowed values, in words */
+    const char *example;
+    const char *unset;        /* the default as one would type it; NULL: no value has that effect */
+    const char *const *words; /* nullable, NULL-terminated: all values, if it has only a few */
+} HaOptionHelp;
+
+HaOptionHelp ha_option_help(HaOption option);
+
+/** ha_option_canonical - what is stored for @text: "true" for "Yes", "300" for "5m". Pacemaker's properties accept the
+ * same spellings here as hactl's. Returns: (transfer full); NULL if @text is invalid or out of range. */
+char *ha_option_canonical(HaOption option, const char *text);
+
+/** ha_option_fault - Returns: (transfer full) a clause that says what applies instead of the stored @text; NULL if it is
+ * valid. */
+char *ha_option_fault(HaOption option, const char *text);
+
 /** ha_option_read - what @text means; the default for NULL, the cautious value for what can't be read. */
 guint64 ha_option_read(HaOption option, const char *text);
 /** ha_option_of - the same, of the cluster's property. */
@@ -73,6 +98,10 @@ HaWindow ha_option_window(const HaConfig *config);
 /** ha_option_places - directories of hactl-heartbeat. @ret_bad: nullable; (transfer full) the first word that is none,
  * or NULL. Returns: (transfer full) char*, none for "off". */
 GPtrArray *ha_option_places(const char *text, char **ret_bad);
+
+/** ha_option_is_stray - is it a property of hactl's without any effect: an unknown name, or a pool that cannot be
+ * parsed? */
+gboolean ha_option_is_stray(const char *name, const char *value);
 
 /** ha_option_problems - Returns: (transfer full) HaOptionProblem*, ascending name: what can't be read, and properties
  * of hactl's that there are not. */

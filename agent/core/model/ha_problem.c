@@ -23,7 +23,7 @@ static const HaProblem cluster[] = {
         "when the work is done."},
     {"halted", STATUS, 0, "Pacemaker is not managing VMs",
         "Maintenance mode is on, stop-all-resources is set, or fencing is enabled without any fence device. No VM is "
-        "started or recovered. Delete the property, or add a fence device."},
+        "started or recovered. Run 'hactl config unset NAME' for the property, or add a fence device."},
     {"capacity", STATUS, 0, "a host failure would leave VMs down",
         "If a host failed, the others could not run all of its VMs. 'hactl capacity' shows which VMs and why. Add "
         "memory or a host, stop VMs, or relax the rules that restrict them."},
@@ -33,7 +33,7 @@ static const HaProblem cluster[] = {
         "cluster, or put the images of several VMs into one directory."},
     {"property-unread", STATUS | CHECK, 2, "a cluster property has an invalid value",
         "A cluster property that hactl reads has a value that cannot be parsed, so a fallback value applies. Correct "
-        "it with crm_attribute."},
+        "it with 'hactl config set'."},
     {0},
 };
 

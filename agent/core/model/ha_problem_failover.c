@@ -47,7 +47,7 @@ const HaProblem ha_problem_fencing[] = {
         "recovery. Delete the parameter."},
     {"fence-allowed", CHECK, 0, "hosts without fencing are allowed",
         "With hactl-allow-unfenced, balancing and evacuation may place VMs on hosts from which they cannot be "
-        "recovered. Delete the property once every host can be fenced."},
+        "recovered. Run 'hactl config unset hactl-allow-unfenced' once every host can be fenced."},
     {"watchdog", STATUS | CHECK, 10, "watchdog fencing is misconfigured",
         "A host's sbd does not match what Pacemaker assumes about it. An error means that VMs can run twice, or that a "
         "healthy host can reset itself. 'hactl fence watchdog enable' corrects the settings on all hosts, and 'hactl "
@@ -161,8 +161,8 @@ const HaProblem ha_problem_pacemaker[] = {
         "Pacemaker on this host is not responding, so its settings, fencing and the VMs could not be checked. Run "
         "'systemctl status pacemaker', and start it."},
     {"maintenance", CHECK, 0, "maintenance mode",
-        "Pacemaker does not start, stop or recover any VM. When the work is done, run 'crm_attribute --name "
-        "maintenance-mode --delete'."},
+        "Pacemaker does not start, stop or recover any VM. When the work is done, run 'hactl config unset "
+        "maintenance-mode'."},
     {"quorum-policy", CHECK, 0, "no-quorum-policy is unsafe",
         "With ignore, or with freeze and no fencing, a split cluster runs VMs twice. With suicide, a brief loss of "
         "quorum resets hosts. Enable fencing, and set no-quorum-policy to freeze."},
@@ -171,7 +171,7 @@ const HaProblem ha_problem_pacemaker[] = {
         "freeze."},
     {"fencing-delay", CHECK, 0, "a fencing delay is unnecessary",
         "priority-fencing-delay slows recovery, although the quorum device already decides which half of a split "
-        "cluster survives. Set the property to 0."},
+        "cluster survives. Run 'hactl config set priority-fencing-delay 0'."},
     {"placement", CHECK, 0, "a host has no declared capacity",
         "placement-strategy is set, but the host has no utilization attributes, so no VM can start on it. Set the "
         "property to default, or declare the host's memory and vCPUs."},

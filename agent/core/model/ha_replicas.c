@@ -51,8 +51,8 @@ static gboolean is_checked(const HaView *view)
 
 static char *objection(const char *why, const char *remedy)
 {
-    return g_strdup_printf("the storage cannot spare the host: %s; %s, or turn this check off with 'crm_attribute "
-                           "--name %s --update false'",
+    return g_strdup_printf("the storage cannot spare the host: %s; %s, or turn this check off with 'hactl config "
+                           "set %s false'",
         why, remedy, ha_option_name(HA_OPTION_CHECK_STORAGE));
 }
 

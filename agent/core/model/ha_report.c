@@ -146,6 +146,7 @@ static const HaField report_fields[] = {
     {HA_AT(HaReport, leaving_s), HA_FIELD_TIME, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, newest_note), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, knows_start_s), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
+    {HA_AT(HaReport, knows_config), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, history), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, full), HA_FIELD_TEXT},
     {HA_AT(HaReport, own_cpu), HA_FIELD_TEXT},

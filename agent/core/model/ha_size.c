@@ -4,7 +4,7 @@
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_sorted.h"
 
-#define OVERRIDE "or accept an untested size with 'crm_attribute --name hactl-allow-oversize --update true'"
+#define OVERRIDE "or accept an untested size with 'hactl config set hactl-allow-oversize true'"
 #define FEWER_POOLS "put the images of several VMs into one directory"
 
 static gboolean grows_past(guint before, guint after, guint limit)

@@ -120,7 +120,7 @@ static const struct {
     [HA_BLOCK_NO_DEVICE] = {"no-fence-device",
         "the cluster has no fence device, so Pacemaker does not start, stop or migrate any VM",
         "add a device with 'hactl fence add NAME --agent=AGENT --host=NODE', or, only on a test cluster whose disks may be "
-        "corrupted, disable fencing with 'crm_attribute --name stonith-enabled --update false'"},
+        "corrupted, disable fencing with 'hactl config set stonith-enabled false --force'"},
 };
 
 const char *ha_block_word(HaBlock block)

@@ -44,8 +44,8 @@ static char *cluster_blocker(const HaUpdateSight *sight, const char *node)
             "the VMs of the failed host %s are being recovered; run 'hactl failover' to see the progress",
             sight->recovering);
     if (config->maintenance)
-        return g_strdup("the cluster is in maintenance mode, so no VM can be migrated; run 'crm_attribute --name "
-                        "maintenance-mode --update false'");
+        return g_strdup("the cluster is in maintenance mode, so no VM can be migrated; run 'hactl config unset "
+                        "maintenance-mode'");
     for (guint i = 0; i < config->nodes->len; i++) {
         const HaConfigNode *other = config->nodes->pdata[i];
         if (strcmp(other->node, node) == 0)

@@ -41,8 +41,8 @@ static const char *self_fencing(const HaConfig *config)
         return "sbd resets a host that is cut off (stonith-watchdog-timeout), even while the cluster is disarmed; "
                "replace one network link at a time, or run 'hactl fence watchdog disable' first";
     if (policy && (g_ascii_strcasecmp(policy, "suicide") == 0 || g_ascii_strcasecmp(policy, "fence") == 0))
-        return "hosts that lose quorum reset themselves (no-quorum-policy); run 'crm_attribute --name no-quorum-policy "
-               "--update freeze' first";
+        return "hosts that lose quorum reset themselves (no-quorum-policy); run 'hactl config set no-quorum-policy "
+               "freeze' first";
     return NULL;
 }
 

@@ -26,6 +26,7 @@
 #include "agent/core/requests/ha_pool_request.h"
 #include "agent/core/requests/ha_resume.h"
 #include "agent/core/requests/ha_role_request.h"
+#include "agent/core/requests/ha_setting_request.h"
 #include "agent/core/requests/ha_update_request.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/model/ha_disk.h"
@@ -532,6 +533,10 @@ static const HaRequestRow rows[HA_REQUESTS] = {
         .run = ha_pool_request_remove},
     [HA_REQUEST_POOL_CHANGED] = {"volume remove", HA_ACCESS_ADMIN, {"pool", "why"}, .while_disarmed = TRUE,
         .run = ha_pool_request_record},
+    [HA_REQUEST_CONFIG_SET] = {"config set", HA_ACCESS_ADMIN, {"setting", "value"}, .while_disarmed = TRUE,
+        .run = ha_setting_request_do},
+    [HA_REQUEST_CONFIG_UNSET] = {"config unset", HA_ACCESS_ADMIN, {"setting"}, .while_disarmed = TRUE,
+        .run = ha_setting_request_do},
 };
 
 const HaRequestRow *ha_request_row(HaRequestKind kind)

@@ -50,8 +50,8 @@ static char *refusal(const HaCore *core, const HaUpdate *wanted, const GPtrArray
 {
     HaWindow window = ha_option_window(core->view->config);
     if (wanted->in_window && !window.n)
-        return g_strdup_printf("no update window is configured; set one, for example with 'crm_attribute --name %s "
-                               "--update \"sat,sun 01:00-05:00\"'",
+        return g_strdup_printf("no update window is configured; set one, for example with 'hactl config set %s "
+                               "\"sat,sun 01:00-05:00\"'",
             ha_option_name(HA_OPTION_UPDATE_WINDOW));
     char *lacks = wanted->in_window ? ha_window_lacks_zone(&window) : NULL;
     if (lacks)

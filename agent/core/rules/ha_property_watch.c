@@ -40,6 +40,29 @@ static gboolean is_told(const HaCore *core)
     return FALSE;
 }
 
+static gboolean names_change(const HaNote *note, const char *change)
+{
+    return note->kind == HA_NOTE_TUNED && note->changes &&
+           g_ptr_array_find_with_equal_func(note->changes, change, g_str_equal, NULL);
+}
+
+/* `hactl config` has its own event, which names the admin. The configuration may show the change before its write has
+ * ended, or just after. */
+static gboolean is_requested(const HaCore *core, const char *name, const char *text)
+{
+    g_autofree char *change = g_strdup_printf("%s: %s", name, text);
+    const GPtrArray *notes = ha_memory_notes(core->memory);
+    for (guint i = 0; core->write_notes && i < core->write_notes->len; i++)
+        if (names_change(core->write_notes->pdata[i], change))
+            return TRUE;
+    for (guint i = notes->len; i-- > 0;) {
+        const HaNote *note = notes->pdata[i];
+        if (note->kind == HA_NOTE_TUNED)
+            return names_change(note, change);
+    }
+    return FALSE;
+}
+
 static void look(HaCore *core, GPtrArray *effects)
 {
     Known *known = core->view->config ? ha_recall_own(core->recall, &KNOWN) : NULL;
@@ -50,9 +73,11 @@ static void look(HaCore *core, GPtrArray *effects)
         const char *value = ha_config_find_setting(core->view->config->properties, name);
         if (g_strcmp0(value, known->values[i]) == 0)
             continue;
-        char *change = g_strdup_printf("%s -> %s", or_none(known->values[i]), or_none(value));
-        g_ptr_array_add(parts, g_strdup_printf("%s %s", name, change));
-        ha_note_changed(note, name, change);
+        g_autofree char *change = g_strdup_printf("%s -> %s", or_none(known->values[i]), or_none(value));
+        if (!is_requested(core, name, change)) {
+            g_ptr_array_add(parts, g_strdup_printf("%s %s", name, change));
+            ha_note_changed(note, name, g_strdup(change));
+        }
         g_free(known->values[i]);
         known->values[i] = g_strdup(value);
     }

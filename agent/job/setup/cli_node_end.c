@@ -334,8 +334,8 @@ void cli_node_end_disk(const char *before, const char *after)
             failed->message);
     g_autoptr(IoRun) run = io_run(argv, NULL, TOOL_MS);
     if (run->error)
-        printf("warning: Pacemaker is not responding (%s); when it is back, run 'crm_attribute --name " HA_FENCING_DELAY
-               " --update 15s'\n",
+        printf("warning: Pacemaker is not responding (%s); when it is back, run 'hactl config set " HA_FENCING_DELAY
+               " 15s'\n",
             run->error);
 }
 

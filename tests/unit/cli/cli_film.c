@@ -75,6 +75,8 @@ static void serve_request(Film *film, int fd, const WireCall *call)
     g_clear_pointer(&film->xml, g_bytes_unref);
     film->xml = call->xml ? g_bytes_ref(call->xml) : NULL;
     film->request->group_name = g_strdup(call->request->group_name);
+    film->request->setting = g_strdup(call->request->setting);
+    film->request->value = g_strdup(call->request->value);
     film->request->strict = call->request->strict;
     if (film->answered)
         film->answered(film);

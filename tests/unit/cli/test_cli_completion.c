@@ -19,6 +19,8 @@ static void bash_completes(void **state)
         {"hactl migrate vm1 --to node", "node1 node2 node3"}, {"hactl migrate vm1 --to = node2", "node2"},
         {"hactl drain node1 --dr", "--dry-run"}, {"hactl frob --", ""}, {"hactl vm dis", "disk"},
         {"hactl vm disk g", "grow"}, {"hactl vm nic add vm1", "vm1"}, {"hactl vm disk add vm1 --b", "--bus="},
+        {"hactl config un", "unset"}, {"hactl config get hactl-spa", "hactl-spare-hosts"},
+        {"hactl config set spa", "spare-hosts"}, {"hactl config set probes a", "auto all"},
         {"hactl vm console vm2", "vm2"}, {"hactl volume l", "list"}, {"hactl check --format n", "nagios"}};
     g_auto(Film) film;
     film_init(&film);

@@ -251,7 +251,7 @@ static void other_tools_verbs_are_answered(void **state)
         {{"watch"}, "hactl status --watch"},
         {{"ack", "node1"}, "hactl alert ack NODE"},
         {{"constraint"}, "hactl group set GROUP"},
-        {{"property"}, "crm_attribute --name NAME --query"},
+        {{"property"}, "hactl config list"},
         {{"describe", "web1"}, "hactl vm show VM"},
         {{"tasks"}, "hactl job list"},
         {{"attach-disk", "web1"}, "hactl vm disk add VM SIZE"},

@@ -57,7 +57,7 @@ static CliFixture *bad_cluster(void)
     view->nodes[1]->fence_gap = HA_FENCE_GAP_UNCOVERED;
     view->maintenance = TRUE;
     view->halt = (char *)"the cluster is in maintenance mode: Pacemaker does not start, stop or recover any VM";
-    view->halt_remedy = (char *)"end maintenance mode with 'crm_attribute --name maintenance-mode --delete'";
+    view->halt_remedy = (char *)"end maintenance mode with 'hactl config unset maintenance-mode'";
     view->nodes[1]->state = HA_NODE_UNCLEAN;
     view->nodes[1]->agent = FALSE;
     view->nodes[1]->has_report_age_ms = FALSE;

@@ -52,7 +52,7 @@ static void a_property_that_can_not_be_read(void **state G_GNUC_UNUSED)
     g_autoptr(GPtrArray) concerns = ha_ground_judge(view);
     const HaFinding *concern = only(concerns, "property-unread", "cluster");
     assert_non_null(strstr(concern->text, "hactl-balance-quiet=\"at night\""));
-    assert_non_null(strstr(concern->remedy, "crm_attribute --name hactl-balance-quiet --update 22:00-06:30"));
+    assert_non_null(strstr(concern->remedy, "hactl config set hactl-balance-quiet 22:00-06:30"));
 }
 
 int main(void)

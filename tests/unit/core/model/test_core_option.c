@@ -102,7 +102,7 @@ static void what_is_not_understood_is_told(void **state)
         {HA_OPTION_ALERT_RETURN, "soon", HA_OPTION_RETURN_ASK, "hactl asks"},
         {HA_OPTION_MOVES_PER_CLUSTER, "many", 0, "the limit in hactl.conf applies"},
         {HA_OPTION_ALLOW_UNFENCED, "maybe", 0, "does not migrate VMs automatically"},
-        {HA_OPTION_MIGRATION_LIMIT, "two", 0, "migration-limit --update 2"},
+        {HA_OPTION_MIGRATION_LIMIT, "two", 0, "migration-limit 2"},
         {HA_OPTION_STONITH_ENABLED, "ture", 1, "treats it as true"},
         {HA_OPTION_MAINTENANCE_MODE, "ture", 0, "treats it as false"},
         {HA_OPTION_NO_QUORUM_POLICY, "freze", 0, "stops every VM"},
@@ -114,7 +114,7 @@ static void what_is_not_understood_is_told(void **state)
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         const char *name = ha_option_name(rows[i].option);
         g_autoptr(HaConfig) config = config_of(name, rows[i].text);
-        g_autofree char *problems = problems_of(config), *command = g_strdup_printf("crm_attribute --name %s", name);
+        g_autofree char *problems = problems_of(config), *command = g_strdup_printf("hactl config set %s", name);
         if (ha_option_of(config, rows[i].option) != rows[i].value || !strstr(problems, rows[i].says) ||
             !strstr(problems, command))
             fail_msg("%s=%s is %" G_GUINT64_FORMAT "; %s", name, rows[i].text, ha_option_of(config, rows[i].option),
@@ -129,10 +129,11 @@ static void remedies_are_right(void **state)
     for (HaOption option = 0; option < HA_OPTIONS; option++) {
         const char *name = ha_option_name(option);
         g_autoptr(HaConfig) config = config_of(name, "?!");
-        g_autofree char *problems = problems_of(config);
-        const char *example = strstr(problems, " --update ");
+        g_autofree char *problems = problems_of(config), *command = g_strdup_printf("hactl config set %s ", name);
+        const char *example = strstr(problems, command);
         assert_non_null(example);
-        g_autofree char *value = g_strndup(example + 10, strcspn(example + 10, "'"));
+        example += strlen(command);
+        g_autofree char *value = g_strndup(example, strcspn(example, "'"));
         g_auto(GStrv) words = NULL;
         assert_true(g_shell_parse_argv(value, NULL, &words, NULL));
         assert_null(words[1]);
@@ -159,7 +160,7 @@ static void strangers_are_named(void **state)
     } rows[] = {
         {"hactl-spare-host", "2", "did you mean hactl-spare-hosts?"},
         {"hactl_balance_quiet", "22-6", "did you mean hactl-balance-quiet?"},
-        {"hactl-colour", "red", "crm_attribute --name hactl-colour --delete"},
+        {"hactl-colour", "red", "hactl config unset hactl-colour"},
         {"hactl-migration-slow", "bandwith_mibps=100", "bandwith_mibps=100"},
         {"hactl-health-fan", "warning=fine", "warning=fine"},
         {"hactl-health-fans", "warning=healthy", "\"fans\""},

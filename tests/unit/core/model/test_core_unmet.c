@@ -92,7 +92,7 @@ static void every_reason_has_its_remedy(void **state)
         gboolean halted;
     } rows[] = {
         {no_device, "no fence device", "hactl fence add", TRUE},
-        {maintenance, "maintenance", "crm_attribute --name maintenance-mode --delete", TRUE},
+        {maintenance, "maintenance", "hactl config unset maintenance-mode", TRUE},
         {unmanaged, "is-managed=false", "crm_resource --resource vm1 --meta", TRUE},
         {away, "may be running there", "hactl migrate vm1 --to-uri \"qemu+ssh://other/system\"", TRUE},
         {another_is_lost, "node3 is lost", "hactl fence check", FALSE},

@@ -11,7 +11,7 @@
 
 #define NEW_HASH "1111111111111111111111111111111111111111111111111111111111111111"
 #define NEW_VM "  new: {running: no, sha256: " NEW_HASH "}\n"
-#define OVERRIDE "'crm_attribute --name hactl-allow-oversize --update true'"
+#define OVERRIDE "'hactl config set hactl-allow-oversize true'"
 
 static void add_stopped(HaView *view, guint total)
 {
