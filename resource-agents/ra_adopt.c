@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_adopt.h"
 
+#include "agent/base/io_xml.h"
 #include "resource-agents/ra_actions.h"
 #include "resource-agents/ra_carry.h"
 #include "resource-agents/ra_checkpoints.h"
@@ -8,6 +9,8 @@
 #include "resource-agents/ra_guard.h"
 #include "resource-agents/ra_hook.h"
 #include "resource-agents/ra_local.h"
+#include "resource-agents/ra_off.h"
+#include "resource-agents/ra_peers.h"
 #include "resource-agents/ra_proc.h"
 #include "resource-agents/ra_state.h"
 
@@ -16,6 +19,8 @@
 #define ANSWER_MAX_MS 5000
 #define SILENCE_US ((gint64)10 * G_USEC_PER_SEC) /* for libvirt; Pacemaker recovers nothing meanwhile */
 #define FINISH_US ((gint64)3 * G_USEC_PER_SEC)   /* for a migration that has received everything */
+#define NEWS_US ((gint64)2 * G_USEC_PER_SEC)     /* for the leader to hear that a guest has ended */
+#define WRITE_US ((gint64)8 * G_USEC_PER_SEC)    /* for it to write that the VM stays off */
 
 typedef enum { ARRIVAL_DONE, ARRIVAL_NOT_YET, ARRIVAL_WRONG } Arrival;
 
@@ -60,9 +65,19 @@ static gboolean look_until(const RaEnv *env, MigHost **host, gint64 until_us, Mi
     }
 }
 
+static gboolean has_ended(const RaEnv *env, const char *uuid)
+{
+    RaQemu qemu = ra_env_qemu(env, uuid);
+    pid_t pid = 0;
+
+    return ra_qemu_find(&qemu, &pid) == RA_QEMU_GONE;
+}
+
+/* migrate_to has seen the guest run here, so a VM without a QEMU process has ended since, and will not come. */
 static RaExit await_arrival(const RaEnv *env, const char *uuid, gint64 until_us)
 {
     g_autoptr(MigHost) host = NULL;
+    gint64 gone_until_us = 0;
 
     for (;;) {
         g_autoptr(GError) error = NULL;
@@ -83,7 +98,12 @@ static RaExit await_arrival(const RaEnv *env, const char *uuid, gint64 until_us)
         case ARRIVAL_NOT_YET:
             break;
         }
-        if (!ra_env_wait(until_us)) {
+        gboolean ended = ra_state_judge(&look, NULL) == RA_STATE_NOT_RUNNING && has_ended(env, uuid);
+        if (ended && ra_off_until_us(env)) /* as for the monitor: hactl will tell Pacemaker to stop the VM */
+            return RA_OK;
+        if (!ended || !gone_until_us)
+            gone_until_us = ended ? MIN(until_us, g_get_monotonic_time() + NEWS_US) : 0;
+        if (!ra_env_wait(ended ? gone_until_us : until_us)) {
             ra_exit_reason("the VM is not running on this host after its migration from %s",
                 env->migrate_source ? env->migrate_source : "the source host");
             return RA_ERR_GENERIC;
@@ -166,6 +186,30 @@ static void discard(const RaEnv *env, const RaQemu *qemu, MigHost *host)
     ra_proc_kill(qemu->proc_dir, qemu->vm, qemu->uuid, g_get_monotonic_time() + FINISH_US);
     if (!mig_host_destroy(host, env->vm, ra_env_patience_ms(env), &error))
         g_printerr("%s: %s\n", env->vm, error->message);
+}
+
+static gboolean is_stopped(const RaEnv *env)
+{
+    g_autoptr(xmlDoc) cib = ra_cib_read_primitive(env->resource, ra_env_patience_ms(env));
+    const char *role = ra_cib_meta_in(cib, env->resource, "target-role");
+
+    return role && g_ascii_strcasecmp(role, "Stopped") == 0;
+}
+
+gboolean ra_adopt_stays_off(const RaEnv *env, xmlDoc *cib)
+{
+    g_auto(HaMark) mark = ra_cib_mark(cib, env->resource);
+    gint64 begin_us = g_get_monotonic_time();
+
+    if (!mark.id || g_strcmp0(mark.to, env->node) != 0)
+        return FALSE;
+    g_autoptr(GPtrArray) lost = ra_peers_read_lost(env);
+    gint64 news_us = ra_peers_find(lost, mark.from) ? 0 : NEWS_US; /* a recovery does not wait */
+    while (!is_stopped(env))
+        if (!ra_env_wait(begin_us + (ra_off_until_us(env) ? WRITE_US : news_us)))
+            return FALSE;
+    g_printerr("%s: the VM has ended during its migration and is to stay off, so it was not started\n", env->vm);
+    return TRUE;
 }
 
 /* A failed start is followed by a stop, which would end the guest. */

@@ -99,11 +99,16 @@ xmlDoc *ra_cib_read_history(const char *vm, gint64 timeout_ms)
     return ra_cib_read(path, timeout_ms);
 }
 
-HaMark ra_cib_mark(xmlDoc *cib, const char *resource)
+const char *ra_cib_meta_in(xmlDoc *cib, const char *resource, const char *name)
 {
     const xmlNode *resources = io_xml_path(io_xml_root(cib), "configuration", "resources", NULL);
 
-    return ha_mark_parse(io_xml_value(io_xml_find(resources, "primitive", "id", resource), "meta_attributes", HA_MARK_META));
+    return io_xml_value(io_xml_find(resources, "primitive", "id", resource), "meta_attributes", name);
+}
+
+HaMark ra_cib_mark(xmlDoc *cib, const char *resource)
+{
+    return ha_mark_parse(ra_cib_meta_in(cib, resource, HA_MARK_META));
 }
 
 gboolean ra_cib_is_void(xmlDoc *cib, const char *node, gint64 id)
@@ -138,9 +143,11 @@ char *ra_cib_meta(const char *resource, const char *name, gint64 timeout_ms, gbo
     return value;
 }
 
-char *ra_cib_away(const char *resource, gint64 timeout_ms)
+xmlDoc *ra_cib_read_primitive(const char *resource, gint64 timeout_ms)
 {
-    return ra_cib_meta(resource, "hactl-away", timeout_ms, NULL);
+    g_autofree char *path = ra_cib_primitive_path(resource);
+
+    return ra_cib_read(path, timeout_ms);
 }
 
 /* What can't be asked for counts as found. */

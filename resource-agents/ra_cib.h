@@ -75,9 +75,13 @@ gint64 ra_cib_watchdog_wait_s(xmlDoc *cib);
  * there was no answer within @timeout_ms. Returns: (transfer full); NULL: it has none, or the CIB can't be had. */
 char *ra_cib_meta(const char *resource, const char *name, gint64 timeout_ms, gboolean *ret_late);
 
-/** ra_cib_away - where `hactl migrate --to-uri` sent it, out of the cluster; asked for at most @timeout_ms.
- * Returns: (transfer full); NULL: nowhere, or the CIB can't be had. */
-char *ra_cib_away(const char *resource, gint64 timeout_ms);
+/** ra_cib_read_primitive - as ra_cib_read: the resource's configuration, for ra_cib_mark and ra_cib_meta_in. */
+xmlDoc *ra_cib_read_primitive(const char *resource, gint64 timeout_ms);
+
+/** ra_cib_meta_in - a meta attribute of the resource. @cib: nullable. Returns: borrowed from @cib; NULL: it has none. */
+const char *ra_cib_meta_in(xmlDoc *cib, const char *resource, const char *name);
+
+#define RA_CIB_AWAY "hactl-away" /* a meta attribute: where `hactl migrate --to-uri` sent it, out of the cluster */
 
 /** ra_cib_node_memory - the utilization `memory` that an admin gave @node, in MiB; 0 for none. @nodes: that section.
  */

@@ -290,6 +290,17 @@ gboolean ra_settle_is_marked(const RaEnv *env)
     return g_file_test(path, G_FILE_TEST_EXISTS);
 }
 
+void ra_settle_ended(const RaEnv *env)
+{
+    g_autofree char *path = ra_env_file(env, ST_ENDED), *dir = g_path_get_dirname(path);
+    g_autofree char *text = g_strdup_printf("%" G_GINT64_FORMAT "\n", g_get_real_time() / G_USEC_PER_SEC);
+    g_autoptr(GError) error = NULL;
+
+    g_mkdir_with_parents(dir, 0700); /* if that fails, the write says why */
+    if (!st_file_write(path, text, &error))
+        g_printerr("%s: %s\n", env->vm, error->message);
+}
+
 void ra_settle_end(const RaEnv *env)
 {
     MigQemu qemu = {.fd = -1};

@@ -39,3 +39,6 @@ gboolean ra_settle_now(const RaEnv *env, gint64 until_us);
 
 /** ra_settle_end - end this host's copy, which may be the older one, without a word to its guest. */
 void ra_settle_end(const RaEnv *env);
+
+/** ra_settle_ended - tell hactld that the VM ended before the switchover, so that no migration has ended its QEMU. */
+void ra_settle_ended(const RaEnv *env);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "resource-agents/ra_actions.h"
 
+#include "agent/base/io_xml.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/definition/io_definition.h"
@@ -222,9 +223,10 @@ static RaExit create_domain(const RaEnv *env, MigHost *host, const char *uuid, c
 }
 
 /* Pacemaker leaves such a VM alone, unless somebody hands it back without having asked there. */
-static RaExit refuse_away(const RaEnv *env)
+static RaExit refuse_away(const RaEnv *env, xmlDoc *cib)
 {
-    g_autofree char *uri = ra_cib_away(env->resource, ra_env_patience_ms(env)), *typed = ha_vm_name_typed(env->vm);
+    const char *uri = ra_cib_meta_in(cib, env->resource, RA_CIB_AWAY);
+    g_autofree char *typed = ha_vm_name_typed(env->vm);
 
     if (uri == NULL)
         return RA_OK;
@@ -253,7 +255,10 @@ static RaExit create(const RaEnv *env, MigHost *host)
     pid_t pid = 0;
 
     ra_guard_prepare(env);
-    RaExit code = refuse_away(env);
+    g_autoptr(xmlDoc) cib = ra_cib_read_primitive(env->resource, ra_env_patience_ms(env));
+    if (ra_adopt_stays_off(env, cib))
+        return RA_OK;
+    RaExit code = refuse_away(env, cib);
     if (code == RA_OK)
         code = ra_local_definition(env, until_us, &xml, &domain);
     if (code == RA_OK)

@@ -50,12 +50,9 @@ static void look_at(HdDaemon *daemon, const HaConfigVm *vm)
 /* To the leader it still migrates: nothing of it is to be cleaned up, or begun. */
 static void fill_report(HdDaemon *daemon, HaReport *report)
 {
-    for (guint i = report->ends->len; i-- > 0;) {
-        const HaReportEnd *end = report->ends->pdata[i];
-
-        if (io_doubt_was(daemon->doubt, end->name, end->time_s))
+    for (guint i = report->ends->len; i-- > 0;)
+        if (io_doubt_hides(daemon->doubt, report->ends->pdata[i]))
             g_ptr_array_remove_index(report->ends, i);
-    }
     for (guint i = 0; i < report->vms->len; i++) {
         HaReportVm *vm = report->vms->pdata[i];
         g_autofree char *target = io_doubt_held(daemon->doubt, vm->name);

@@ -116,12 +116,20 @@ void io_doubt_over(IoDoubt *doubt, const char *vm)
         *until_us = soon_us;
 }
 
-gboolean io_doubt_was(const IoDoubt *doubt, const char *vm, gint64 time_s)
+static gboolean is_confirmed(const IoDoubt *doubt, const HaReportEnd *end)
 {
-    const gint64 *until_us = g_hash_table_lookup(doubt->until, vm);
-    gint64 ago_us = g_get_real_time() - time_s * G_USEC_PER_SEC;
+    g_autofree char *path = file_of(doubt, ST_ENDED, end->name), *text = st_file_read(path);
 
-    return until_us && g_get_monotonic_time() - ago_us < *until_us;
+    return text && end->time_s <= g_ascii_strtoll(text, NULL, 10) + EVENT_S;
+}
+
+gboolean io_doubt_hides(const IoDoubt *doubt, const HaReportEnd *end)
+{
+    const gint64 *until_us = g_hash_table_lookup(doubt->until, end->name);
+    gint64 ago_us = g_get_real_time() - end->time_s * G_USEC_PER_SEC;
+
+    return until_us && g_get_monotonic_time() - ago_us < *until_us && end->how != HA_END_SHUT_DOWN &&
+           !is_confirmed(doubt, end);
 }
 
 static void note_doubt(IoDoubt *doubt, const char *vm)

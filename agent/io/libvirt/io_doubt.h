@@ -6,6 +6,7 @@
 #ifndef IO_DOUBT_H
 #define IO_DOUBT_H
 
+#include "agent/core/model/ha_report.h"
 #include "agent/io/libvirt/io_agent.h"
 
 #define IO_DOUBT_AGENTS_MAX 16u /* at once; the others are settled when it is their turn */
@@ -30,8 +31,13 @@ char *io_doubt_target(const IoDoubt *doubt, const char *vm);
 /** io_doubt_held - Returns: (transfer full) the host that it may run on, while it is held here for that; else NULL. */
 char *io_doubt_held(const IoDoubt *doubt, const char *vm);
 
-/** io_doubt_was - is the Unix time @time_s before the end of its last doubt? A copy that ended then has not crashed. */
-gboolean io_doubt_was(const IoDoubt *doubt, const char *vm, gint64 time_s);
+/**
+ * io_doubt_hides - may @end be that of a copy which a migration has left behind? Then it is not reported.
+ *
+ * That holds for an end before that of the VM's last doubt, unless the guest shut down by itself, or the resource agent
+ * has found since that the VM ended before the switchover (ra_settle_ended()).
+ */
+gboolean io_doubt_hides(const IoDoubt *doubt, const HaReportEnd *end);
 
 /**
  * io_doubt_settle - have the agent settle it, unless one is at it. May be repeated.

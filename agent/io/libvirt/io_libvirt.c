@@ -150,6 +150,7 @@ static void carry_over(IoLibvirtDomain *domain, const IoLibvirtDomain *old)
     domain->busy = old->busy;
     domain->has_run = domain->has_run || old->has_run;
     domain->ran_since_us = old->has_run ? old->ran_since_us : domain->ran_since_us;
+    domain->arrived = old->arrived;
     domain->defined = old->defined;
     domain->job = old->job;
     domain->migration = old->migration;
@@ -426,7 +427,7 @@ static void on_ended(gpointer data, const char *vm, HaVmEnd how)
     const HaReportEnd *last = ha_sorted_find(io->ends, vm);
     gint64 now_s = g_get_real_time() / G_USEC_PER_SEC;
 
-    if (domain == NULL || !domain->has_run)
+    if (how != HA_END_SHUT_DOWN && !(domain && (domain->has_run || domain->arrived)))
         return;
     if (last && now_s - last->time_s <= ONE_END_S) /* a crash is told by several events */
         return;
@@ -437,7 +438,10 @@ static void on_ended(gpointer data, const char *vm, HaVmEnd how)
 static void on_reset(gpointer data, const char *vm, gboolean arrived, gint64 at_us)
 {
     IoLibvirt *io = data;
+    IoLibvirtDomain *domain = find(io->domains, vm);
 
+    if (domain)
+        domain->arrived |= arrived;
     if (!arrived && io->handler.reset)
         io->handler.reset(vm, io->data);
     if (arrived)

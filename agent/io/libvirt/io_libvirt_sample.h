@@ -89,6 +89,7 @@ typedef struct {
     IoLibvirtJob job;
     gboolean has_run; /* this QEMU was seen running: it is no migration's target */
     gint64 ran_since_us; /* monotonic: when has_run was first seen */
+    gboolean arrived;    /* libvirt has resumed it after an incoming migration; a sample may not show that yet */
     gboolean defined;    /* libvirt was given a new definition while this QEMU ran */
     HaMigration migration;
 } IoLibvirtDomain;

@@ -319,10 +319,13 @@ static void migrate_from(void **state)
     g_auto(RaEnv) absent = env_for(*state, "test:///default", "web1", NULL);
     g_auto(RaEnv) wrong = env_for(*state, "test:///default", "test", stranger);
 
-    absent.end_us = g_get_monotonic_time() + 1000000;
     assert_int_equal(ra_migrate_from(&arrived), RA_OK);
-    assert_int_equal(ra_migrate_from(&absent), RA_ERR_GENERIC);
     assert_int_equal(ra_migrate_from(&wrong), RA_ERR_GENERIC);
+
+    /* Pacemaker recovers nothing meanwhile, so a guest that has ended is not waited for. */
+    absent.end_us = g_get_monotonic_time() + (gint64)120 * G_USEC_PER_SEC;
+    assert_int_equal(ra_migrate_from(&absent), RA_ERR_GENERIC);
+    assert_true(ra_env_left_ms(absent.end_us) > 60000);
 }
 
 /* The guest runs: a failure here would have Pacemaker restart it. */

@@ -3,6 +3,7 @@
 #include "resource-agents/ra_anchor.h"
 
 #include "agent/base/io_xml.h"
+#include "resource-agents/ra_adopt.h"
 #include "resource-agents/ra_cib.h"
 #include "resource-agents/ra_front.h"
 #include "tests/unit/ra_world.h"
@@ -146,6 +147,25 @@ static void a_mark_is_void_only_by_its_id_and_while_the_target_is_down(void **st
     assert_false(ra_cib_is_void(back, "node2", 5));
 }
 
+/* @stopped: the leader has written the target-role since the start first read the CIB. */
+static gboolean stays_off(const World *world, const char *node, gboolean stopped)
+{
+    g_auto(RaEnv) env = probe_on(world, node);
+
+    put_cib(world, MARK, STARTED, "member");
+    g_autoptr(xmlDoc) cib = ra_cib_read_primitive("db", 60000);
+    if (stopped)
+        put_cib(world, MARK "'/><nvpair id='r' name='target-role' value='Stopped", STARTED, "member");
+    return ra_adopt_stays_off(&env, cib);
+}
+
+static void an_adoption_does_not_boot_a_guest_that_is_to_stay_off(void **state)
+{
+    assert_true(stays_off(*state, "node2", TRUE));
+    assert_false(stays_off(*state, "node2", FALSE));
+    assert_false(stays_off(*state, "node1", TRUE));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -154,6 +174,7 @@ int main(void)
         WORLD_TEST(a_second_copy_is_not_hidden),
         WORLD_TEST(a_probe_that_hangs_is_answered_in_time),
         WORLD_TEST(a_mark_is_void_only_by_its_id_and_while_the_target_is_down),
+        WORLD_TEST(an_adoption_does_not_boot_a_guest_that_is_to_stay_off),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -95,7 +95,8 @@ static void cibadmin_is_asked_for_excerpts(void **state G_GNUC_UNUSED)
     g_setenv("CIB_file", HA_SOURCE_DIR "/tests/unit/agent/cib.xml", TRUE);
     g_autoptr(xmlDoc) moved = ra_cib_read_history("vm1", 60000), never = ra_cib_read_history("vm9", 60000);
     g_autoptr(xmlDoc) fenced = ra_cib_read_fenced(60000);
-    g_autofree char *away = ra_cib_away("vm3", 60000), *here = ra_cib_away("vm1", 60000);
+    g_autoptr(xmlDoc) vm1 = ra_cib_read_primitive("vm1", 60000), vm3 = ra_cib_read_primitive("vm3", 60000);
+    const char *away = ra_cib_meta_in(vm3, "vm3", RA_CIB_AWAY), *here = ra_cib_meta_in(vm1, "vm1", RA_CIB_AWAY);
 
     assert_true(moved && never && fenced);
     assert_true(ra_cib_has_migration(moved, "vm1", "node2"));
