@@ -36,6 +36,19 @@ typedef enum {
 const char *ha_move_state_word(HaMoveState state); /* for JSON */
 const char *ha_move_state_text(HaMoveState state); /* for people: "starting", "in progress" */
 
+/* What a move in the state HA_MOVE_PINNED waits for in the queue (ha_queue.h). On the wire: append only. */
+typedef enum {
+    HA_WAIT_NONE,
+    HA_WAIT_SLOT,
+    HA_WAIT_RECOVERY, /* of a lost host's VMs */
+    HA_WAIT_ALERTS,   /* several hosts have hardware alerts */
+    HA_WAIT_COMMAND,  /* that is changing the VM (ha_vm_hold.h) */
+    HA_WAITS
+} HaMoveWait;
+
+/** ha_move_wait_text - ha_move_state_text(), or what the move waits for. @wait: may come from a newer hactld. */
+const char *ha_move_wait_text(HaMoveState state, guint wait);
+
 /* How the agent's exit reason begins when it ended a migration on hactl's word. */
 #define HA_MOVE_CANCELLED_PREFIX "cancelled"
 
@@ -310,6 +323,7 @@ typedef struct {
     gint64 retry_in_ms;     /* 0 when none waits */
     const char *last_error; /* borrowed, nullable */
     HaBlock block;          /* wanted to move, and can't */
+    HaMoveWait wait;
 } HaMoveStatus;
 
 HaMoveStatus ha_core_move(const HaCore *core, const char *vm);

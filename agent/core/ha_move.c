@@ -30,6 +30,17 @@ const char *ha_move_state_text(HaMoveState state)
     return texts[state] ? texts[state] : ha_move_state_word(state);
 }
 
+const char *ha_move_wait_text(HaMoveState state, guint wait)
+{
+    static const char *const texts[HA_WAITS] = {
+        [HA_WAIT_SLOT] = "waiting for a slot",
+        [HA_WAIT_RECOVERY] = "waiting for a failover",
+        [HA_WAIT_ALERTS] = "held by hardware alerts",
+        [HA_WAIT_COMMAND] = "waiting for a change to the VM",
+    };
+    return wait < HA_WAITS && texts[wait] ? texts[wait] : ha_move_state_text(state);
+}
+
 /* Pacemaker's account of the VM, all nodes together. */
 typedef struct {
     gboolean on_pin;       /* active on the pin's node */

@@ -96,6 +96,8 @@ gboolean sim_host_start(Sim *sim, guint node, guint vm)
     }
     if (elsewhere != SIM_NOBODY)
         return !guarded(sim, node, vm, elsewhere);
+    if (self->mark && self->pin == node && !self->wanted_running) /* ra_adopt_stays_off() */
+        return TRUE;
     if (sim_pool_lost(sim, node, vm)) {
         sim_tell(sim, "%s refuses to start %s: it does not reach its storage", sim_node_name(sim, node), self->name);
         return FALSE;

@@ -25,6 +25,16 @@ static gboolean is_hard(const HaGroup *policy, HaAffinity affinity)
     return policy->affinity == affinity && policy->affinity_strength == HA_RULE_HARD;
 }
 
+/* Its guest shuts down, so that it can start there. */
+static guint restart_target(const Sim *sim, const SimVm *vm)
+{
+    HaOff off = {0};
+    ha_off_parse(vm->off, &off);
+    guint to = off.to ? sim_find_node(sim, off.to) : SIM_NOBODY;
+    ha_off_clear(&off);
+    return to;
+}
+
 /* Where it will be when all that is under way has ended, as far as hactl can know; SIM_NOBODY otherwise. */
 static guint heading(const Sim *sim, const SimVm *vm)
 {
@@ -33,6 +43,8 @@ static guint heading(const Sim *sim, const SimVm *vm)
         return SIM_NOBODY; /* its guest is off; Pacemaker has only to take note of that */
     if (vm->pin != SIM_NOBODY)
         return vm->pin;
+    if (restart_target(sim, vm) != SIM_NOBODY)
+        return restart_target(sim, vm);
     if (vm->act == SIM_ACT_MIGRATE_TO && sim->now_ms - vm->act_since_ms < HEARD_MS)
         return SIM_NOBODY;
     if (vm->act == SIM_ACT_MIGRATE_TO || vm->partial)

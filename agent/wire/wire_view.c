@@ -192,6 +192,8 @@ static void put_move(Builder *b, const HaMoveStatus *move, const HaWhere *where,
         WIRE_SET(message, move_reason, move->reason);
         WIRE_SET(message, move_mode, move->mode);
     }
+    if (move->wait != HA_WAIT_NONE)
+        WIRE_SET(message, move_wait, move->wait);
     WIRE_SET(message, attempts, move->attempts);
     WIRE_SET(message, retry_in_ms, move->retry_in_ms);
     message->last_error = wire_arena_prose(b->arena, move->last_error);

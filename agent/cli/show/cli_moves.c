@@ -92,7 +92,7 @@ static char *ladder_step(const Hactl__ViewVm *vm)
 static char *step_words(const Hactl__ViewVm *vm)
 {
     g_autofree char *step = ladder_step(vm);
-    return g_strjoin(", ", ha_move_state_text((HaMoveState)vm->move), step, NULL);
+    return g_strjoin(", ", ha_move_wait_text((HaMoveState)vm->move, vm->move_wait), step, NULL);
 }
 
 void cli_moves_now(const CliStyle *style, const Hactl__View *view, const char *only, GString *out)
@@ -163,7 +163,7 @@ void cli_moves_brief(const CliStyle *style, const Hactl__View *view, guint inden
         cli_table_cell(table, CLI_PLAIN, vm->move_from);
         cli_table_cell(table, CLI_PLAIN, vm->move_to);
         cli_table_cell(table, CLI_PLAIN, ha_reason_word((HaReason)vm->move_reason));
-        cli_table_cell(table, CLI_PLAIN, ha_move_state_text((HaMoveState)vm->move));
+        cli_table_cell(table, CLI_PLAIN, ha_move_wait_text((HaMoveState)vm->move, vm->move_wait));
         cli_table_cell(table, CLI_PLAIN, figures.bar);
         cli_table_cell(table, CLI_PLAIN, figures.time_left);
         add_remarks(table, vm, &figures);

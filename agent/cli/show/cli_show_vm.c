@@ -60,7 +60,7 @@ char *cli_show_move_words(const Hactl__ViewVm *vm)
     GString *words = g_string_new(ha_reason_word((HaReason)vm->move_reason));
     if (vm->move_to)
         g_string_append_printf(words, " to %s", vm->move_to);
-    g_string_append_printf(words, " (%s", ha_move_state_text((HaMoveState)vm->move));
+    g_string_append_printf(words, " (%s", ha_move_wait_text((HaMoveState)vm->move, vm->move_wait));
     if (vm->migration && vm->migration->total_bytes > 0)
         g_string_append_printf(words, ", %u %%", cli_moves_progress(vm->migration) / 10);
     g_string_append_c(words, ')');

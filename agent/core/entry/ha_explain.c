@@ -146,7 +146,7 @@ static void say_last_move(const HaCore *core, const HaConfigVm *vm, GPtrArray *l
     if (status.state != HA_MOVE_NONE)
         say(lines, "a %s%s%s is under way (state: %s, reason: %s)", ha_note_move_noun(status.mode),
             !status.to ? "" : status.mode == HA_MOVE_RESTART ? " on " : " to ",
-            status.to ? status.to : "", ha_move_state_text(status.state), ha_reason_word(status.reason));
+            status.to ? status.to : "", ha_move_wait_text(status.state, status.wait), ha_reason_word(status.reason));
     gboolean started = say_started(core, vm, begun, lines);
     if (begun)
         say(lines, "last %s%s: from %s to %s (reason: %s): %s", ha_note_move_noun(begun->mode),

@@ -42,7 +42,7 @@ static char *end_text(const HaCore *core, const HaNote *begun, const HaNote *end
         HaMoveStatus status = ha_core_move(core, begun->vm);
         const HaNote *under_way = ha_memory_begun(core->memory, begun->vm);
         gboolean this_one = under_way && under_way->id == begun->id && status.state != HA_MOVE_NONE;
-        return this_one ? g_strdup_printf("under way (state: %s)", ha_move_state_text(status.state))
+        return this_one ? g_strdup_printf("under way (state: %s)", ha_move_wait_text(status.state, status.wait))
                         : g_strdup("outcome not recorded");
     }
     const char *why = end->text ? end->text : "no reason given";

@@ -18,6 +18,11 @@ gboolean ha_park_stop_requested(const HaConfigVm *vm)
     return vm->off.since_s && !vm->off.with;
 }
 
+gboolean ha_park_off_requested(const HaConfigVm *vm)
+{
+    return vm->off.since_s && (!vm->off.with || ha_park_restarts(vm));
+}
+
 gboolean ha_park_wanted(const HaConfigVm *vm)
 {
     return (vm->wanted_running && !ha_park_stop_requested(vm)) || vm->parked;

@@ -31,6 +31,9 @@ gboolean ha_park_restarts(const HaConfigVm *vm);
 /** ha_park_stop_requested - has an admin stopped @vm, while Pacemaker has yet to be told (ha_guest_off.h)? */
 gboolean ha_park_stop_requested(const HaConfigVm *vm);
 
+/** ha_park_off_requested - the same for a stop or a restart. Either cancels the VM's migration. */
+gboolean ha_park_off_requested(const HaConfigVm *vm);
+
 /** ha_park_wanted - is it to run, now or when it is parked no longer? What a manifest calls running. */
 gboolean ha_park_wanted(const HaConfigVm *vm);
 

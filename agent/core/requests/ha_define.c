@@ -12,6 +12,7 @@
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_startable.h"
+#include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_rule.h"
 #include "agent/core/requests/ha_snapshots.h"
 
@@ -203,6 +204,20 @@ static char *size_refusal(const HaView *view, const HaRequest *request)
     return follows_disks(request) ? NULL : ha_size_refusal_of_vm(view, request->needs);
 }
 
+/* Pacemaker counts the new size at once, and would not adopt the VM on a target that lacks the room for it. */
+static void cancel_outgrown_move(HaCore *core, const HaRequest *request, const HaConfigVm *vm, const HaChange *change)
+{
+    guint64 capacity_mib = 0, used_mib = 0;
+    if (!vm->pin || change->mem_mib <= vm->mem_mib)
+        return;
+    ha_view_node_mem(core->view, vm->pin, &capacity_mib, &used_mib);
+    if (used_mib + change->mem_mib - vm->mem_mib <= capacity_mib)
+        return;
+    ha_moves_cancel(core, vm->name, request->by ? request->by : "admin");
+    ha_write_warn(core, g_strdup_printf("the queued migration of %s is canceled, because %s lacks the memory for its "
+                                        "new size", vm->name, vm->pin));
+}
+
 void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
 {
     const HaView *view = core->view;
@@ -215,7 +230,8 @@ void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
             vm->name, typed);
     } else if (g_strcmp0(request->needs->hash, vm->definition) == 0) {
         ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s already has this definition", vm->name);
-    } else if (state != HA_MOVE_NONE) { /* a parameter that changes under a migration may end in a restart */
+    } else if (state != HA_MOVE_NONE && ha_queue_wait(core, vm) == HA_WAIT_NONE) {
+        /* A parameter that changes under a migration may end in a restart. */
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name, ha_move_state_text(state),
             typed);
@@ -231,6 +247,7 @@ void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, 
         HaChange *change = ha_define_change(view, vm, request->needs);
         change->running = follows_disks(request);
         g_ptr_array_add(changes, change);
+        cancel_outgrown_move(core, request, vm, change);
         ha_write_warn(core, ha_mac_warning(view, request->needs, needs_of(view, vm)));
         ha_write_warn(core, ha_ground_nvram_warning(view, request->needs));
         ha_write_warn(core, nowhere_warning(view, vm, request->needs));

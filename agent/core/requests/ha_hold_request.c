@@ -5,10 +5,12 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/core/rules/ha_queue.h"
 
 /* Returns: (transfer full), nullable. */
-static char *refusal(const HaView *view, const HaRequest *request, const HaConfigVm *vm)
+static char *refusal(const HaCore *core, const HaRequest *request, const HaConfigVm *vm)
 {
+    const HaView *view = core->view;
     const HaReport *report = ha_view_report(view, request->node);
     HaMoveState move = ha_move_state(view, vm);
     g_autofree char *typed = ha_vm_name_typed(vm->name);
@@ -16,7 +18,9 @@ static char *refusal(const HaView *view, const HaRequest *request, const HaConfi
         return g_strdup_printf("hactld on %s has not reported that %s is being changed; check that host with "
                                "'hactl status', then run the command again",
             request->node, vm->name);
-    if (move != HA_MOVE_NONE)
+    /* If nothing but this hold keeps the move in the queue, its source may have begun it before hearing of the hold. */
+    HaMoveWait wait = ha_queue_wait(core, vm);
+    if (move != HA_MOVE_NONE && (wait == HA_WAIT_NONE || (wait == HA_WAIT_COMMAND && !request->force)))
         return g_strdup_printf("%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name,
             ha_move_state_text(move), typed);
     if (ha_vm_hold_unsettled(vm))
@@ -28,7 +32,7 @@ static char *refusal(const HaView *view, const HaRequest *request, const HaConfi
 
 void ha_hold_request_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
 {
-    g_autofree char *why = request->stop ? NULL : refusal(core->view, request, vm);
+    g_autofree char *why = request->stop ? NULL : refusal(core, request, vm);
     if (why)
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", why);
     else

@@ -5,6 +5,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_waves.h"
+#include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_recovery_first.h"
 
 static const char *const words[HA_DRAIN_STATES] = {
@@ -68,6 +69,7 @@ HaMoveStatus ha_core_move(const HaCore *core, const char *vm)
         return status;
     const HaAttempts *attempts = ha_memory_attempts(core->memory, vm);
     status.state = ha_move_state(view, known);
+    status.wait = ha_queue_wait(core, known);
     status.from = ha_move_source(view, known);
     status.to = ha_config_vm_to(known);
     status.reason = known->pin_reason;

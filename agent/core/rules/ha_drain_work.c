@@ -47,7 +47,7 @@ static gboolean last_resort(const HaCore *core, HaDrainWork *wish, HaPlanMove *m
 {
     const HaAttempts *attempts = ha_memory_attempts(core->memory, move->vm);
     gboolean restarted = move->mode == HA_MOVE_RESTART || attempts->attempts > core->settings.attempts;
-    if (!restarted && ha_plan_may_restart(core->view, move->vm, permit)) {
+    if (!restarted && move->reason == HA_REASON_DRAIN && ha_plan_may_restart(core->view, move->vm, permit)) {
         move->mode = HA_MOVE_RESTART;
         return TRUE;
     }
@@ -140,13 +140,15 @@ static void keep_together(const HaCore *core, HaDrainWork *wish)
 }
 
 /* From the moment in which its guest is off, a VM waits for whatever Pacemaker has begun: so nothing else is under way
- * then. */
+ * then. But the VMs of a hard together group leave in one wave, and failing hardware may not last that long. */
 static void keep_restarts_last(const HaView *view, const HaConfigNode *node, HaDrainWork *wish)
 {
     g_autoptr(GPtrArray) others = g_ptr_array_new();
-    for (guint i = 0; i < wish->ready->len; i++)
-        if (!ha_wave_asks(view, node, wish->ready->pdata[i]))
-            g_ptr_array_add(others, wish->ready->pdata[i]);
+    for (guint i = 0; i < wish->ready->len; i++) {
+        HaPlanMove *move = wish->ready->pdata[i];
+        if (!ha_wave_asks(view, move) || ha_plan_bound(view, move->vm) || ha_node_wish(node)->hardware)
+            g_ptr_array_add(others, move);
+    }
     if (!others->len && !wish->under_way && !wish->waiting)
         return;
     g_ptr_array_set_size(wish->ready, 0);

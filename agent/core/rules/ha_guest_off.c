@@ -132,8 +132,9 @@ static gboolean is_void(const HaView *view, const HaConfigVm *vm)
     const HaConfigNode *with = vm->off.with ? ha_config_find_node(view->config, vm->off.with) : NULL;
     if (!vm->wanted_running || !vm->off.with || ha_park_restarts(vm))
         return !vm->wanted_running;
-    return !with || ha_node_wish(with)->kind != HA_WISH_DRAIN || ha_node_wish(with)->hardware ||
-           (vm->off.to && has_left(view, vm, with));
+    if (!with || ha_node_wish(with)->kind != HA_WISH_DRAIN)
+        return TRUE;
+    return vm->off.to ? has_left(view, vm, with) : ha_node_wish(with)->hardware; /* an evacuation parks no VM */
 }
 
 /* When the guest's time is over, monotonic. */
@@ -312,7 +313,7 @@ static gboolean may_answer(HaCore *core, const HaConfigVm *vm)
 
 static gboolean is_deferred(const HaView *view, const HaConfigVm *vm)
 {
-    return vm->wanted_running && ha_park_stop_requested(vm) && ha_guest_off_awaits_move(view, vm);
+    return vm->wanted_running && ha_park_off_requested(vm) && ha_guest_off_awaits_move(view, vm);
 }
 
 /* A guest's time begins when its migration has ended. Every core keeps count, so that the next leader knows it too. */

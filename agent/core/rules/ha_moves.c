@@ -17,6 +17,7 @@
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/model/ha_group_members.h"
 #include "agent/core/rules/ha_move_idle.h"
+#include "agent/core/rules/ha_move_interrupted.h"
 #include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_storage_lost.h"
 #include "agent/core/rules/ha_stray.h"
@@ -163,7 +164,7 @@ static const char *storage_ends(HaCore *core, const HaConfigVm *vm, const char *
 static gboolean stop_ends(const HaConfigVm *vm)
 {
     return vm->pin_mode == HA_MOVE_LIVE &&
-           (!vm->wanted_running || (ha_park_stop_requested(vm) && !ha_foreign_move_is(vm)));
+           (!vm->wanted_running || (ha_park_off_requested(vm) && !ha_foreign_move_is(vm)));
 }
 
 static void cancel_unwanted(const Pass *pass, const HaConfigVm *vm, Move *mark)
@@ -352,7 +353,7 @@ static void on_revoked(Pass *pass, const HaConfigVm *vm, Move *mark)
     }
     if (ha_recovery_first_writes(core))
         return; /* it runs, and can be cleaned up when the lost VMs run again */
-    if (ha_park_stop_requested(vm))
+    if (ha_park_off_requested(vm))
         return; /* the probe that follows might find the guest off, and Pacemaker would start it */
     uncancel(pass, vm->name, ha_move_source(core->view, vm), mark);
     mark->cleanup_sent_ms = core->view->now_ms;
@@ -559,6 +560,7 @@ static void look(HaCore *core, GPtrArray *effects)
 
 static void write_list(HaCore *core, GPtrArray *effects, GPtrArray **changes, GPtrArray **notes, gboolean check_pins)
 {
+    ha_move_interrupted_correct(core, *notes);
     ha_write(core, effects, g_steal_pointer(changes), check_pins, g_steal_pointer(notes), 0, NULL);
 }
 

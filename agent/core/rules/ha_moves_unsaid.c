@@ -14,7 +14,7 @@ static HaNoteKind unsaid_end(const HaCore *core, const HaConfigVm *vm, const HaN
         return HA_NOTE_MOVE_CANCELLED;
     if (g_strcmp0(node, begun->to) == 0)
         return HA_NOTE_MOVE_LANDED;
-    if (ha_park_stop_requested(vm)) /* its mark has replaced that of a restart on another host */
+    if (ha_park_off_requested(vm)) /* its mark has replaced that of a restart on another host */
         return HA_NOTE_MOVE_CANCELLED;
     return node ? HA_NOTE_MOVE_FAILED : HA_NOTE_MOVE_LOST;
 }

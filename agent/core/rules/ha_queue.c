@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_shutdown.h"
 #include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_evacuate.h"
@@ -90,7 +91,7 @@ static const char *obstacle(const HaView *view, const HaConfigVm *vm)
 
     if (!is_online(view, vm->pin) || to->standby || to->maintenance || to->stopping || to->wish.kind == HA_WISH_DRAIN)
         return DROPPED "the target host is no longer available";
-    if (!vm->wanted_running || ha_park_stop_requested(vm) || ha_shutdown_holds(view->config))
+    if (!vm->wanted_running || ha_park_off_requested(vm) || ha_shutdown_holds(view->config))
         return DROPPED HA_GUEST_OFF_REQUESTED;
     if (!vm->managed || view->config->disarmed)
         return DROPPED "Pacemaker no longer manages the VM";
@@ -101,6 +102,26 @@ static const char *obstacle(const HaView *view, const HaConfigVm *vm)
     if (ha_bar_constraint(view, vm, vm->pin, TRUE, NULL))
         return "a constraint excludes the target host";
     return delays_urgent(view, vm) ? DROPPED "the evacuation of another host takes priority" : NULL;
+}
+
+static HaMoveWait wait_of(const HaCore *core, const HaConfigVm *vm)
+{
+    if (ha_recovery_first_of(core, NULL))
+        return HA_WAIT_RECOVERY;
+    if (ha_evacuate_holds_back(core->view, vm))
+        return HA_WAIT_ALERTS;
+    if (!has_slot(core, vm))
+        return HA_WAIT_SLOT;
+    g_autofree char *hold = ha_vm_hold_text(core->view, vm->name, NULL);
+    return hold ? HA_WAIT_COMMAND : HA_WAIT_NONE;
+}
+
+HaMoveWait ha_queue_wait(const HaCore *core, const HaConfigVm *vm)
+{
+    gboolean queued = ha_move_is_marked(vm) && ha_move_state(core->view, vm) == HA_MOVE_PINNED &&
+                      ha_mover_phase(core->view, vm, NULL) == HA_MARK_UNKNOWN;
+
+    return queued ? wait_of(core, vm) : HA_WAIT_NONE;
 }
 
 HaQueueTurn ha_queue_turn(const HaCore *core, const HaConfigVm *vm, const char **ret_why)
@@ -116,8 +137,7 @@ HaQueueTurn ha_queue_turn(const HaCore *core, const HaConfigVm *vm, const char *
     *ret_why = obstacle(view, vm);
     if (*ret_why)
         return HA_QUEUE_DROP;
-    gboolean held = ha_recovery_first_of(core, NULL) || ha_evacuate_holds_back(view, vm);
-    if (held || !has_slot(core, vm))
+    if (wait_of(core, vm) != HA_WAIT_NONE)
         return HA_QUEUE_WAIT;
     return ha_discovery_awaits(view, vm, vm->pin) ? HA_QUEUE_UNREADY : HA_QUEUE_BEGIN;
 }

@@ -12,13 +12,16 @@
 
 typedef enum {
     HA_QUEUE_BEGIN,
-    HA_QUEUE_WAIT,    /* for a slot, or for the recovery of a lost host */
+    HA_QUEUE_WAIT,    /* ha_queue_wait() says for what */
     HA_QUEUE_UNREADY, /* for Pacemaker; the leader gives the move up if that lasts */
     HA_QUEUE_DROP,    /* it is not to begin any more */
 } HaQueueTurn;
 
 /** ha_queue_turn - @vm: marked, and not begun. @ret_why: with HA_QUEUE_DROP, a static reason for HA_MARK_FAILED. */
 HaQueueTurn ha_queue_turn(const HaCore *core, const HaConfigVm *vm, const char **ret_why);
+
+/** ha_queue_wait - Returns: what the move of @vm waits for; HA_WAIT_NONE unless it is marked and has not begun. */
+HaMoveWait ha_queue_wait(const HaCore *core, const HaConfigVm *vm);
 
 /** ha_queue_is_full - has the drain or return of @node enough moves in the queue to keep its slots busy? */
 gboolean ha_queue_is_full(const HaCore *core, const HaConfigNode *node);

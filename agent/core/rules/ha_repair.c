@@ -24,7 +24,8 @@ static gboolean is_settled(const HaView *view, const HaGroup *group)
             continue;
         HaWhere where = ha_view_where(view, vm->name);
         gboolean unknown = vm->wanted_running && !where.node && where.state != HA_VM_ABSENT;
-        if (unknown || where.incoming || ha_move_state(view, vm) != HA_MOVE_NONE || ha_stray_missing(view, vm))
+        if (unknown || vm->off.to || where.incoming || ha_move_state(view, vm) != HA_MOVE_NONE ||
+            ha_stray_missing(view, vm))
             return FALSE;
     }
     return TRUE;

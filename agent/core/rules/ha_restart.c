@@ -61,7 +61,7 @@ static char *guest_refusal(const HaView *view, const HaConfigVm *vm, gboolean fo
 {
     HaMoveState move = ha_move_state(view, vm);
     HaWhere where = ha_view_where(view, vm->name);
-    if (move != HA_MOVE_NONE)
+    if (move != HA_MOVE_NONE && !(move == HA_MOVE_PINNED && ha_move_is_marked(vm))) /* that one is canceled */
         return g_strdup_printf("%s is being migrated (%s); wait until 'hactl vm show %s' shows no migration", vm->name,
             ha_move_state_text(move), typed);
     if (!where.node)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/rules/ha_vm_ended.h"
 
-#include "agent/core/model/ha_mover.h"
+#include "agent/core/rules/ha_move_interrupted.h"
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/rules/ha_recovery_first.h"
@@ -18,15 +18,24 @@ typedef struct {
     gint64 crashed_s;   /* and crashed */
     guint crashes;      /* in a row */
     gboolean stays_off; /* it was shut down from inside, and Pacemaker is to be told */
+    char *held_on;      /* nullable: the target of its move, whose resource agent was told to wait for that */
 } End;
-static const HaRecallKind ENDS = {HA_RECALL_VMS, sizeof(End), NULL};
+
+static void clear(void *thing)
+{
+    g_free(((End *)thing)->held_on);
+}
+
+static const HaRecallKind ENDS = {HA_RECALL_VMS, sizeof(End), clear};
 
 /* Nobody asked for it: Pacemaker has it as running there, with nothing under way. A stop of its own is on record when
- * the guest begins to shut down, and for as long as it takes. */
-static gboolean by_itself(const HaConfigVm *vm, const char *node)
+ * the guest begins to shut down, and for as long as it takes. During a migration, only such a stop counts. */
+static gboolean by_itself(const HaConfigVm *vm, const char *node, gboolean migrates)
 {
     const HaConfigPlace *place = ha_sorted_find(vm->places, node);
-    return place && place->active && !ha_config_vm_acts(vm) && vm->managed && vm->wanted_running && !vm->off.since_s;
+    if (!vm->managed || !vm->wanted_running || vm->off.since_s)
+        return FALSE;
+    return migrates ? !place || place->pending != HA_OP_STOP : place && place->active && !ha_config_vm_acts(vm);
 }
 
 /* Did hactl ask for its stop, or take part in it? Its last word on the VM says so. */
@@ -104,12 +113,12 @@ static void say(HaCore *core, GPtrArray *effects, const char *vm, const char *no
 }
 
 /* Until Pacemaker is told, its monitor on that host takes the VM for well. */
-static void hold_monitor(HaCore *core, GPtrArray *effects, const char *vm, const char *node)
+static void hold_monitor(HaCore *core, GPtrArray *effects, const char *vm, const char *node, gboolean holds)
 {
     HaEffect *effect = ha_emit(core, effects, HA_EFFECT_OFF, 0);
     effect->vm = g_strdup(vm);
     effect->node = g_strdup(node);
-    effect->left_ms = 0;
+    effect->left_ms = holds ? 0 : -1;
 }
 
 /* It ended while the hosts were parted. Pacemaker may have stopped it there; this side's CIB learns of it only when the
@@ -146,14 +155,13 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
         return;
     if (is_watched_panic(core->view, vm, end, HA_VM_RUNNING)) /* the VM's new state follows in a later report */
         return;
-    HaMarkPhase phase = ha_mover_phase(core->view, vm, NULL);
-    if (phase == HA_MARK_COPYING) /* the mover may have ended a stale copy */
+    HaInterruption interruption = ha_move_interrupted_judge(core->view, vm, node, end->how);
+    if (interruption == HA_INTERRUPTION_UNDECIDED)
         return;
     mark->ended_s = end->time_s;
-    if (((phase == HA_MARK_LEFT || phase == HA_MARK_DONE) && g_str_equal(node, vm->mark.from)) ||
-        is_watched_panic(core->view, vm, end, HA_VM_CRASHED))
+    if (interruption == HA_INTERRUPTION_COPY || is_watched_panic(core->view, vm, end, HA_VM_CRASHED))
         return;
-    if (!by_itself(vm, node)) {
+    if (!by_itself(vm, node, interruption == HA_INTERRUPTION_GUEST)) {
         const char *stopped = effects ? stopped_text(core, vm, node, end->how) : NULL;
         if (stopped)
             say(core, effects, vm->name, node, stopped);
@@ -162,18 +170,40 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
     const char *next = next_text(core->view, vm, node);
     g_autofree char *crash = end->how == HA_END_CRASHED ? crash_text(mark, end->time_s, next) : NULL;
     mark->stays_off = end->how == HA_END_SHUT_DOWN && stays_off(core->view->config, vm);
+    if (interruption == HA_INTERRUPTION_GUEST)
+        ha_move_interrupted_by(core, vm, node, end->how);
+    if (mark->stays_off && g_strcmp0(node, vm->pin) == 0) {
+        g_free(mark->held_on);
+        mark->held_on = g_strdup(node);
+    }
     if (!effects)
         return;
     if (mark->stays_off)
-        hold_monitor(core, effects, vm->name, node);
+        hold_monitor(core, effects, vm->name, node, TRUE);
     g_autofree char *ended = crash ? NULL : end_text(end->how, mark->stays_off, next);
     say(core, effects, vm->name, node, crash ? crash : ended);
+}
+
+/* Pacemaker's next start or stop ends the hold, but none follows on a target where it never had the VM. */
+static void release_target(HaCore *core, GPtrArray *effects, const HaConfigVm *vm)
+{
+    End *mark = ha_recall_of(core->recall, &ENDS, vm->name);
+    if (!mark->held_on || vm->pin)
+        return;
+    g_autofree char *node = g_steal_pointer(&mark->held_on);
+    const HaConfigPlace *place = ha_sorted_find(vm->places, node);
+    if (effects && !(place && (place->active || place->pending == HA_OP_START)))
+        hold_monitor(core, effects, vm->name, node, FALSE);
 }
 
 /* Take in what the hosts report. @effects: nullable; the leader also says it. */
 static void ha_vm_ended_watch(HaCore *core, GPtrArray *effects)
 {
     const HaConfig *config = core->view->config;
+    for (guint i = 0; config && i < config->vms->len; i++) {
+        ha_move_interrupted_watch(core, config->vms->pdata[i]);
+        release_target(core, effects, config->vms->pdata[i]);
+    }
     for (guint i = 0; config && i < config->nodes->len; i++) {
         const char *node = ((const HaConfigNode *)config->nodes->pdata[i])->node;
         const HaReport *report = ha_view_report(core->view, node);
@@ -193,12 +223,15 @@ static gboolean is_still_told(const HaView *view, const End *mark)
     return FALSE;
 }
 
-/* Somebody has started it meanwhile, or told Pacemaker; or it did not end after all. */
+/* Somebody has started it meanwhile, or told Pacemaker; or it did not end after all. The start that was to adopt
+ * it waits for Pacemaker to be told (ra_adopt.h). */
 static gboolean is_moot(const HaView *view, const HaConfigVm *vm, const End *mark)
 {
-    for (guint i = 0; i < vm->places->len; i++)
-        if (((const HaConfigPlace *)vm->places->pdata[i])->pending == HA_OP_START)
+    for (guint i = 0; i < vm->places->len; i++) {
+        const HaConfigPlace *place = vm->places->pdata[i];
+        if (place->pending == HA_OP_START && g_strcmp0(place->node, vm->mark.to) != 0)
             return TRUE;
+    }
     return !vm->wanted_running || !is_still_told(view, mark);
 }
 

@@ -136,16 +136,15 @@ static gboolean has_room(const HaCore *core, const HaWave *wave, const HaPlanMov
                fits(busy_at(core, wave, move->to), n, limit));
 }
 
-/* Those that are hard together leave in one wave; failing hardware may not last that long. */
-gboolean ha_wave_asks(const HaView *view, const HaConfigNode *node, const HaPlanMove *move)
+gboolean ha_wave_asks(const HaView *view, const HaPlanMove *move)
 {
-    return move->mode == HA_MOVE_RESTART && move->reason == HA_REASON_DRAIN && !ha_node_wish(node)->hardware &&
-           !ha_plan_bound(view, move->vm) && ha_guest_off_possible(view, ha_config_find_vm(view->config, move->vm));
+    return move->mode == HA_MOVE_RESTART && move->reason == HA_REASON_DRAIN &&
+           ha_guest_off_possible(view, ha_config_find_vm(view->config, move->vm));
 }
 
 static HaChange *beginning(const HaCore *core, const HaConfigNode *node, const HaPlanMove *move)
 {
-    if (ha_wave_asks(core->view, node, move))
+    if (ha_wave_asks(core->view, move))
         return ha_guest_off_change(core->view, move->vm, ha_node_wish(node)->by, node->node, move->to);
     HaChange *pin = ha_pin_change(core, move->vm, move->to, move->mode, move->reason, ha_node_wish(node)->by);
     if (move->copies && move->mode == HA_MOVE_LIVE)

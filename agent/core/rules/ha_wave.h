@@ -20,8 +20,8 @@ typedef struct {
 
 void ha_wave_init(const HaCore *core, HaWave *wave);
 
-/** ha_wave_asks - does @move, of the drain of @node, begin with the guest, and not with Pacemaker (ha_guest_off.h)? */
-gboolean ha_wave_asks(const HaView *view, const HaConfigNode *node, const HaPlanMove *move);
+/** ha_wave_asks - does @move begin with the guest, and not with Pacemaker (ha_guest_off.h)? */
+gboolean ha_wave_asks(const HaView *view, const HaPlanMove *move);
 
 /**
  * ha_wave_fill - add the moves that the wish on @node is ready for, as far as there is room. @ready: HaPlanMove*.

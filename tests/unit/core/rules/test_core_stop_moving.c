@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A stop in each phase of a move (agent/core/rules/ha_guest_off.h). vm1 moves from node1 to node2. */
 #include "agent/core/model/ha_mover.h"
+#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/rules/ha_guest_off.h"
+#include "agent/core/rules/ha_queue.h"
 #include "tests/unit/core_bench.h"
 
 #define GUEST_MS (HA_SHUTDOWN_DEFAULT_S * (gint64)1000)
@@ -215,6 +217,89 @@ static void pacemakers_migration_is_canceled_only_if_hactl_began_it(void **state
     }
 }
 
+static void give_end(Bench *bench, const char *node, HaVmEnd how)
+{
+    put(bench, node, HA_VM_ABSENT);
+    HaReport *report = ha_report_new(node, fixture_report(bench->world, node)->node_id);
+    const GPtrArray *facts = fixture_report(bench->world, node)->facts;
+    report->libvirt = HA_LIBVIRT_OK;
+    for (guint i = 0; i < facts->len; i++) {
+        const HaFact *fact = facts->pdata[i];
+        g_ptr_array_add(report->facts, ha_fact_new(fact->id, fact->subject, fact->text, fact->value));
+    }
+    g_ptr_array_add(report->ends, ha_report_end_new("vm1", how, bench->now_ms / 1000));
+    bench->now_ms += 6000; /* the hosts joined a while ago */
+    reports(bench);
+    step(bench, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
+}
+
+static void the_end_of_a_copy_is_not_the_end_of_the_guest(void **state)
+{
+    static const struct {
+        Phase phase;
+        const char *node;
+        HaVmEnd how;
+        guint events;
+    } rows[] = {
+        {COPYING, "node1", HA_END_SHUT_DOWN, 1},
+        {COPYING, "node1", HA_END_CRASHED, 0}, /* until the outcome is known */
+        {COPYING, "node2", HA_END_CRASHED, 0},
+        {ARRIVED, "node1", HA_END_CRASHED, 0},
+        {ARRIVED, "node1", HA_END_SHUT_DOWN, 0},
+        {ARRIVED, "node2", HA_END_SHUT_DOWN, 1},
+        {ARRIVED, "node2", HA_END_CRASHED, 1},
+        {FAILED, "node1", HA_END_CRASHED, 1},
+        {FAILED, "node2", HA_END_CRASHED, 0},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Bench bench = bench_moving(rows[i].phase);
+        give_end(&bench, rows[i].node, rows[i].how);
+        if (notes_of(&bench, HA_NOTE_VM_STATE) != rows[i].events)
+            fail_msg("row %zu has %u events", i, notes_of(&bench, HA_NOTE_VM_STATE));
+        bench_free(&bench);
+    }
+}
+
+/* Pacemaker was quicker than the leader, and has booted the VM on the target. */
+static void a_stop_and_a_start_are_no_migration(void **state)
+{
+    Bench bench = bench_moving(COPYING);
+    HaConfigVm *vm = fixture_vm(bench.world, "vm1");
+    HaConfigPlace *source = fixture_place(bench.world, "vm1", "node1");
+    vm->wanted_running = FALSE;
+    source->pending = HA_OP_STOP;
+    give_config(&bench);
+    enter(&bench, FAILED);
+    put(&bench, "node1", HA_VM_ABSENT);
+    put(&bench, "node2", HA_VM_INCOMING);
+    reports(&bench);
+    vm->wanted_running = TRUE;
+    source->pending = HA_OP_NONE;
+    source->active = FALSE;
+    fixture_place(bench.world, "vm1", "node2")->active = TRUE;
+    give_config(&bench);
+    put(&bench, "node2", HA_VM_RUNNING);
+    give_report(&bench, "node2");
+    assert_non_null(change(&bench, HA_CHANGE_PIN_CLEAR));
+    const HaNote *end = bench.core->write_notes->pdata[0];
+    assert_int_equal(end->kind, HA_NOTE_MOVE_LOST);
+    assert_string_equal(end->text, "the VM was stopped on the source host, and was restarted on the target host");
+    bench_free(&bench);
+}
+
+static void a_command_that_changes_a_queued_vm_keeps_it_in_the_queue(void **state)
+{
+    Bench bench = bench_moving(QUEUED);
+    const char *why = NULL;
+    assert_int_equal(ha_core_move(bench.core, "vm1").wait, HA_WAIT_NONE);
+    g_ptr_array_add(fixture_report(bench.world, "node3")->facts, ha_fact_new(HA_VM_HOLD_FACT, "vm1", "vm set", 0));
+    give_report(&bench, "node3");
+    assert_int_equal(ha_core_move(bench.core, "vm1").wait, HA_WAIT_COMMAND);
+    assert_int_equal(
+        ha_queue_turn(bench.core, ha_config_find_vm(bench.core->view->config, "vm1"), &why), HA_QUEUE_WAIT);
+    bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -226,6 +311,9 @@ int main(void)
         cmocka_unit_test(a_start_takes_the_stop_back),
         cmocka_unit_test(force_reaches_a_vm_that_arrives_all_the_same),
         cmocka_unit_test(pacemakers_migration_is_canceled_only_if_hactl_began_it),
+        cmocka_unit_test(the_end_of_a_copy_is_not_the_end_of_the_guest),
+        cmocka_unit_test(a_stop_and_a_start_are_no_migration),
+        cmocka_unit_test(a_command_that_changes_a_queued_vm_keeps_it_in_the_queue),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/rules/ha_move_interrupted.h"
+
+#include "agent/core/ha_core_private.h"
+#include "agent/core/ha_move.h"
+#include "agent/core/model/ha_mover.h"
+#include "agent/core/model/ha_sorted.h"
+#include "agent/core/rules/ha_guest_off.h"
+
+typedef struct {
+    char *name;
+    gint64 mark_id, since_s; /* tell this move from the next */
+    gboolean arrived;        /* the guest has run on the target */
+    gboolean landed;         /* and Pacemaker knows that: what happens from now on is not part of the move */
+    gboolean stop_written;   /* Pacemaker was told to stop the VM */
+    gboolean stopped;        /* and did so on the source */
+    gboolean ended, ended_on_target;
+    HaVmEnd how;
+} Move;
+static const HaRecallKind MOVES = {HA_RECALL_VMS, sizeof(Move), NULL};
+
+/* ---- which QEMU process has ended ---- */
+
+static gboolean is_online(const HaView *view, const char *name)
+{
+    const HaConfigNode *node = ha_config_find_node(view->config, name);
+    return node && node->state == HA_NODE_ONLINE;
+}
+
+/* libvirt resumes the guest on the source if the target fails in the switchover. */
+static HaInterruption judge_on_target(const HaView *view, const HaConfigVm *vm, const char *node, HaVmEnd how)
+{
+    HaWhere where = ha_view_where(view, vm->name);
+    if (where.leaving && !g_str_equal(where.leaving, node))
+        return HA_INTERRUPTION_UNDECIDED;
+    if (where.report && !g_str_equal(where.node, node))
+        return ha_mover_phase(view, vm, NULL) == HA_MARK_COPYING ? HA_INTERRUPTION_UNDECIDED : HA_INTERRUPTION_COPY;
+    /* The start destroys the incomplete domain that a lost source leaves behind. */
+    gboolean abandoned = vm->mark.id && !is_online(view, vm->mark.from);
+    return abandoned && how != HA_END_SHUT_DOWN ? HA_INTERRUPTION_COPY : HA_INTERRUPTION_GUEST;
+}
+
+/* The resource agent kills an outdated copy, but no migration makes a guest shut down. */
+static HaInterruption judge_on_source(const HaView *view, const HaConfigVm *vm, const char *node, HaVmEnd how)
+{
+    HaWhere where = ha_view_where(view, vm->name);
+    HaMarkPhase phase = ha_mover_phase(view, vm, NULL);
+    const HaConfigPlace *place = ha_sorted_find(vm->places, node);
+    if ((phase == HA_MARK_LEFT || phase == HA_MARK_DONE) && g_str_equal(node, vm->mark.from))
+        return HA_INTERRUPTION_COPY;
+    if (how != HA_END_SHUT_DOWN && (phase == HA_MARK_COPYING || (place && place->pending == HA_OP_MIGRATE_TO)))
+        return HA_INTERRUPTION_UNDECIDED;
+    if (where.report && !g_str_equal(where.node, node) && phase != HA_MARK_FAILED)
+        return HA_INTERRUPTION_COPY;
+    gboolean had_it = place && (place->active || place->pending == HA_OP_MIGRATE_TO || place->failed_migrate_to);
+    return had_it ? HA_INTERRUPTION_GUEST : HA_INTERRUPTION_COPY;
+}
+
+HaInterruption ha_move_interrupted_judge(const HaView *view, const HaConfigVm *vm, const char *node, HaVmEnd how)
+{
+    if (ha_move_state(view, vm) == HA_MOVE_NONE || (vm->pin && vm->pin_mode != HA_MOVE_LIVE))
+        return HA_INTERRUPTION_NO_MOVE;
+    const char *target = vm->pin ? vm->pin : ha_move_target(view, vm);
+    return g_strcmp0(node, target) == 0 ? judge_on_target(view, vm, node, how) : judge_on_source(view, vm, node, how);
+}
+
+/* ---- what has happened during a move ---- */
+
+static const HaConfigPlace *source_place(const HaCore *core, const HaConfigVm *vm)
+{
+    const HaNote *begun = ha_memory_begun(core->memory, vm->name);
+    const char *source = vm->mark.id ? vm->mark.from : begun ? begun->from : NULL;
+    return source ? ha_sorted_find(vm->places, source) : NULL;
+}
+
+static gboolean has_arrived(const HaView *view, const HaConfigVm *vm, const HaConfigPlace *source)
+{
+    HaMarkPhase phase = ha_mover_phase(view, vm, NULL);
+    const HaConfigPlace *target = ha_sorted_find(vm->places, vm->pin);
+    return phase == HA_MARK_LEFT || phase == HA_MARK_DONE || (target && target->pending == HA_OP_MIGRATE_FROM) ||
+           (source && g_strcmp0(source->left_for, vm->pin) == 0) ||
+           g_strcmp0(ha_view_where(view, vm->name).node, vm->pin) == 0;
+}
+
+/* A stop that finds a mover at work may come too late to abort it. */
+static gboolean is_stopped(const HaView *view, const HaConfigVm *vm, const HaConfigPlace *source)
+{
+    HaWhere where = ha_view_where(view, vm->name);
+    if (!source || ha_mover_phase(view, vm, NULL) == HA_MARK_COPYING)
+        return FALSE;
+    if (source->pending == HA_OP_STOP)
+        return TRUE;
+    return !source->active && source->pending == HA_OP_NONE &&
+           (vm->mark.id || (where.state == HA_VM_ABSENT && !where.incoming));
+}
+
+void ha_move_interrupted_watch(HaCore *core, const HaConfigVm *vm)
+{
+    Move *move = ha_recall_of(core->recall, &MOVES, vm->name);
+    if (!vm->pin || move->mark_id != vm->mark.id || move->since_s != vm->pin_since_s)
+        *move = (Move){.name = move->name, .mark_id = vm->mark.id, .since_s = vm->pin_since_s};
+    if (!vm->pin || vm->pin_mode != HA_MOVE_LIVE || move->stopped || move->ended)
+        return;
+    const HaConfigPlace *source = source_place(core, vm);
+    move->arrived |= has_arrived(core->view, vm, source);
+    move->landed |= ha_move_state(core->view, vm) == HA_MOVE_LANDED;
+    move->stop_written |= !vm->wanted_running;
+    move->stopped = move->stop_written && !move->arrived && is_stopped(core->view, vm, source);
+}
+
+void ha_move_interrupted_by(HaCore *core, const HaConfigVm *vm, const char *node, HaVmEnd how)
+{
+    Move *move = ha_recall_of(core->recall, &MOVES, vm->name);
+    if (!vm->pin || move->landed || move->stopped || move->ended)
+        return;
+    move->ended = TRUE;
+    move->ended_on_target = g_str_equal(node, vm->pin);
+    move->how = how;
+}
+
+/* ---- the event that ends the move ---- */
+
+static const char *end_words(HaVmEnd how)
+{
+    switch (how) {
+    case HA_END_SHUT_DOWN:
+        return "the guest shut down";
+    case HA_END_CRASHED:
+        return "the VM crashed";
+    case HA_END_SWITCHED_OFF:
+        return "the VM was powered off";
+    case HA_END_SAVED:
+        return "the VM was saved";
+    case HA_ENDS:
+        break;
+    }
+    g_assert_not_reached();
+}
+
+/* @text: (transfer full). */
+static void replace(HaNote *note, HaNoteKind kind, char *text)
+{
+    g_free(note->text);
+    note->text = text;
+    note->kind = kind;
+    note->value = 0;
+}
+
+static void correct(const HaView *view, const Move *move, const HaConfigVm *vm, HaNote *note)
+{
+    gboolean runs_there = vm->pin && g_strcmp0(ha_view_where(view, vm->name).node, vm->pin) == 0;
+    const char *booted =
+        note->kind == HA_NOTE_MOVE_LANDED && runs_there ? ", and was restarted on the target host" : "";
+    /* The migration may be the cause of a crash, so this failure has to count as an attempt. */
+    if (move->ended && move->how == HA_END_CRASHED && note->kind == HA_NOTE_MOVE_FAILED)
+        return;
+    if (move->ended)
+        replace(note, HA_NOTE_MOVE_LOST,
+            g_strdup_printf("%s %s%s", end_words(move->how),
+                move->ended_on_target ? "just after its arrival" : "on the source host", booted));
+    else if (move->stopped && vm->wanted_running)
+        replace(note, HA_NOTE_MOVE_LOST,
+            g_strdup_printf("the VM was stopped on the source host%s", *booted ? booted : ", and is starting again"));
+    else if (move->stop_written && note->kind == HA_NOTE_MOVE_FAILED)
+        replace(note, HA_NOTE_MOVE_CANCELLED, g_strdup(HA_GUEST_OFF_REQUESTED));
+}
+
+void ha_move_interrupted_correct(HaCore *core, GPtrArray *notes)
+{
+    for (guint i = 0; i < notes->len; i++) {
+        HaNote *note = notes->pdata[i];
+        const HaConfigVm *vm = ha_note_is_move_end(note->kind) ? ha_config_find_vm(core->view->config, note->vm) : NULL;
+        if (vm)
+            correct(core->view, ha_recall_of(core->recall, &MOVES, vm->name), vm, note);
+    }
+}
