@@ -123,11 +123,19 @@ slow_move() {
     cut_short "$1" migrate
     lab heal
 }
-step_move() { act "an admin moves it from $FROM to $TO" hactl migrate "$VM" --to "$TO" --copy-storage; }
+assert_has_left() { # after a command that has to leave FROM without the VM, if it succeeds
+    ((ACT_STATUS != 0)) || ! on "$FROM" virsh domstate "$VM" 2>/dev/null | grep -x running >/dev/null ||
+        fail "the command has succeeded, but the VM still runs on $FROM"
+}
+step_move() {
+    act "an admin moves it from $FROM to $TO" hactl migrate "$VM" --to "$TO" --copy-storage
+    assert_has_left
+}
 step_move_cancelled() { slow_move cancel; }
 step_move_broken() { slow_move break; }
 step_drain() {
     act "an admin drains $FROM" hactl drain "$FROM" --copy-storage --timeout 20
+    assert_has_left
     expect 0 hactl undrain "$FROM"
 }
 

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What a campaign asks of a cluster, and what it breaks. Each act says who does it. Sourced by tests/lab/campaign, which has draw,
-# pick, act and the helpers of cases/lib.sh and restarts.sh.
+# pick, act and the helpers of cases/lib.sh, restarts.sh and claims.sh.
 
 # ---- what is asked ----
 
@@ -10,25 +10,40 @@ ask() {
     ((ACT_STATUS == 0)) || fail "$1, which is refused before any fault: $(<"$WORK/said")"
 }
 
+drain_and_follow() {
+    ask "an admin drains $1" is_taken "emptied $1" hactl drain "$1"
+    follow "emptied $1" hactl job follow "drain:$1"
+}
+at_home_on() { hactl vm list --json | jq -r --arg host "$1" '[.vms[] | select(.home == $host) | .name] | join(" ")'; }
+# shellcheck disable=SC2016
+has_vcpus() { vm_json --arg vm "$1" --argjson n "$2" 'any(.vms[]; .name == $vm and .vcpus == $n)'; }
+has_restarts() { hactl group list --json | jq -e --argjson n "$1" 'any(.groups[]; .name == "default" and .restarts == $n)'; }
+
 work() {
     local what host vm
     pick what drain return migrate balance edit policy nothing
     pick host "${ALL_HOSTS[@]}"
     pick vm "${VMS[@]}"
     case $what in
-        drain) ask "an admin drains $host" hactl drain "$host" --wait=no ;;
+        drain) drain_and_follow "$host" ;;
         return)
-            ask "an admin drains $host" hactl drain "$host" --wait=no
+            drain_and_follow "$host"
             wait_drawn 100
-            ask "and puts it back with its VMs" hactl undrain "$host" --return --wait=no
+            ask "and puts it back with its VMs" is_taken "returned $host $(at_home_on "$host")" hactl undrain "$host" --return
             ;;
         migrate)
             [[ $(vm_node "$vm") != "$host" ]] || host=$(other_than "$host")
-            ask "an admin migrates $vm to $host" hactl migrate "$vm" --to "$host" --wait=no
+            ask "an admin migrates $vm to $host" is_taken "arrived $host $vm" hactl migrate "$vm" --to "$host"
             ;;
-        balance) ask "an admin balances the cluster" hactl balance ;;
-        edit) ask "an admin gives $vm another processor" hactl vm set "$vm" --vcpu 2 ;;
-        policy) ask "an admin changes a group" hactl group set default "restarts=$((DRAWN + 1))" ;;
+        balance) ask "an admin balances the cluster" is_taken "balanced $(last_event)" hactl balance ;;
+        edit)
+            ask "an admin gives $vm another processor" hactl vm set "$vm" --vcpu 2
+            until_true 30 "$vm has two vCPUs" has_vcpus "$vm" 2
+            ;;
+        policy)
+            ask "an admin changes a group" hactl group set default "restarts=$((DRAWN + 1))"
+            until_true 30 "the group has changed" has_restarts $((DRAWN + 1))
+            ;;
         nothing) ask "nobody asks for anything" true ;;
     esac
 }

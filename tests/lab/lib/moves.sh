@@ -23,9 +23,10 @@ disk_of() { on "$(vm_node "$1")" virsh domblklist "$1" | awk '$1 == "vda" { prin
 # ---- a move: from FROM to TO, up to a drawn moment ----
 
 asked() { until_true 120 "hactl takes it: $*" hactl "$@" --wait=no; } # hosts that came back may still be looked at
+migrate_and_follow() { until_true 120 "hactl migrates $1" is_taken "arrived $TO $1" hactl migrate "$@" --to "$TO"; } # VM OPTION...
 move_ci() {
     lab shape "$TO" cluster 200mbit
-    asked migrate ci --to "$TO" --copy-storage
+    migrate_and_follow ci --copy-storage
     act "ci moves from $FROM to $TO with its disk" true
     wait_drawn 90
 }
@@ -39,7 +40,7 @@ move_web() {
 }
 move_busy() {
     lab shape "$TO" cluster 50mbit
-    asked migrate busy --to "$TO" --policy never-throttle
+    migrate_and_follow busy --policy never-throttle
     act "busy moves from $FROM to $TO" true
     # shellcheck disable=SC2016
     on "$FROM" timeout $((90 * $(slowness))) \
@@ -91,6 +92,7 @@ judge_disks() {
 round() { # SEED
     local vm what at
     excuses_begin
+    claims_begin
     POSTCOPY_MS=''
     draw_from "$1"
     begin
