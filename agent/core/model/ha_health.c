@@ -220,6 +220,7 @@ static void join_alert(HaHealthAlert *alert, const HaHealthReading *reading)
 /* "memory" and "memory DIMM 8" are one fault, told less and more exactly. */
 typedef struct {
     GHashTable *exact;  /* an alert's component -> its place, counted from 1 */
+    GHashTable *named;  /* a set: the sensors that degrade the host, with and without their class */
     GHashTable *beyond; /* each beginning of one, in whole words -> the place of the first alert that has it */
 } Index;
 
@@ -259,9 +260,33 @@ static guint find_alert(const Index *index, const char *component)
     return longer && shorter ? MIN(longer, shorter) : MAX(longer, shorter);
 }
 
+/* Returns: (transfer full) the component in lower case, without its class: "fan 1" of "hardware Fan 1". */
+static char *label_of(const HaHealthReading *reading)
+{
+    const char *rest = reading->component + strlen(rule_of(reading->kind, reading->number)->component);
+    return g_ascii_strdown(rest + (*rest == ' '), -1);
+}
+
+static void index_names(const Index *index, const HaHealthReading *reading)
+{
+    g_hash_table_add(index->named, g_ascii_strdown(reading->component, -1));
+    g_hash_table_add(index->named, label_of(reading));
+}
+
+/* A sensor crosses its warning threshold, for which there may be no rule, on the way to its critical one. */
+static gboolean is_superseded(const Index *index, const HaHealthReading *reading)
+{
+    g_autofree char *label = reading->kind == HA_HEALTH_OTHER ? label_of(reading) : NULL;
+    return label && *label && g_hash_table_contains(index->named, label);
+}
+
 static void take_reading(GPtrArray *alerts, const Index *index, const HaHealthReading *reading)
 {
     const HaHealthRule *rule = rule_of(reading->kind, reading->number);
+    if (is_superseded(index, reading))
+        return;
+    if (rule->grade >= DEGRADED)
+        index_names(index, reading);
     guint place = find_alert(index, reading->component);
     if (place) {
         HaHealthAlert *known = alerts->pdata[place - 1];
@@ -289,6 +314,7 @@ HaHealthVerdict *ha_health_judge(const GPtrArray *readings)
     HaHealthVerdict *verdict = g_new0(HaHealthVerdict, 1);
     GPtrArray *sorted = g_ptr_array_new();
     Index index = {g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+        g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
         g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL)};
     verdict->grade = HA_GRADE_UNKNOWN;
     verdict->alerts = g_ptr_array_new_with_free_func(alert_free);
@@ -304,6 +330,7 @@ HaHealthVerdict *ha_health_judge(const GPtrArray *readings)
             take_reading(verdict->alerts, &index, reading);
     }
     g_hash_table_unref(index.exact);
+    g_hash_table_unref(index.named);
     g_hash_table_unref(index.beyond);
     g_ptr_array_unref(sorted);
     return verdict;

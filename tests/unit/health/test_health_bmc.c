@@ -202,6 +202,24 @@ static void outputs_mean_what_they_say(void **state)
     assert_int_equal(wrong, 0);
 }
 
+static void a_sensor_that_crosses_two_thresholds_is_one_alert(void **state)
+{
+    (void)state;
+    static const char *const sensors[] = {"Fan Fan 1", "Voltage 12V"};
+    for (gsize i = 0; i < G_N_ELEMENTS(sensors); i++) {
+        g_autofree char *log =
+            g_strdup_printf("   1 | 12/22/2026 | 08:44:48 | %s | Lower Non-critical going low | Asserted\n"
+                            "   2 | 12/22/2026 | 08:44:48 | %s | Lower Critical going low | Asserted\n",
+                sensors[i], sensors[i]);
+        g_autoptr(GPtrArray) readings = hr_read_text("ipmi-sel", log, NULL, NULL);
+        g_autoptr(HaHealthVerdict) verdict = ha_health_judge(readings);
+        assert_int_equal(verdict->grade, HA_GRADE_DEGRADED);
+        assert_int_equal(verdict->alerts->len, 1);
+        assert_true(
+            g_str_has_prefix(((const HaHealthAlert *)verdict->alerts->pdata[0])->component, i ? "voltage" : "fan"));
+    }
+}
+
 static void a_date_that_would_be_guessed_is_refused(void **state)
 {
     (void)state;
@@ -260,6 +278,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(outputs_mean_what_they_say),
+        cmocka_unit_test(a_sensor_that_crosses_two_thresholds_is_one_alert),
         cmocka_unit_test(a_date_that_would_be_guessed_is_refused),
         cmocka_unit_test(the_words_are_those_of_ipmitool_1_8_19),
     };
