@@ -95,6 +95,7 @@ typedef struct {
     gboolean copies;               /* of disks: the event that names the old images comes just after the landing */
     gboolean sound;                /* the last view could be believed */
     gboolean standby;              /* the node's, in the last view */
+    gboolean failing;              /* the host's hardware: it takes no VMs, also without a drain */
     HaDrainState drain;            /* the node's, in the last view */
     char *cancelled_by;            /* nullable: who put the node back into service */
 } CliTrack;

@@ -13,7 +13,8 @@ static gboolean drain_moves_left(const CliTrack *track, const Hactl__View *view)
 {
     for (gsize i = 0; i < view->n_vms; i++) {
         const Hactl__ViewVm *vm = view->vms[i];
-        if (cli_view_moving(vm) && vm->move_reason == HA_REASON_DRAIN && g_strcmp0(vm->move_from, track->subject) == 0)
+        if (cli_view_moving(vm) && vm->move_reason == HA_REASON_DRAIN && !vm->move_alert &&
+            g_strcmp0(vm->move_from, track->subject) == 0)
             return TRUE;
     }
     return FALSE;
@@ -54,6 +55,8 @@ static CliTrackState judge_return(CliTrack *track, const Hactl__View *view)
         track->seen = TRUE;
         return CLI_TRACK_RUNNING;
     }
+    if (track->failing)
+        return CLI_TRACK_CANCELLED;
     if (track->drain != HA_DRAIN_NONE)
         return track->seen ? CLI_TRACK_CANCELLED : CLI_TRACK_RUNNING;
     if (track->standby || parked_left(track, view))
@@ -173,7 +176,8 @@ void cli_track_update(CliTrack *track, const Hactl__View *view, gint64 now_ms)
     }
     track->updated_ms = now_ms;
     const Hactl__ViewNode *node = cli_view_node(view, track->subject);
-    track->drain = node ? (HaDrainState)node->drain : HA_DRAIN_NONE;
+    track->drain = node ? cli_view_drain(node) : HA_DRAIN_NONE;
+    track->failing = node && node->grade == HA_GRADE_FAILING;
     track->standby = node && node->standby;
     cli_track_learn(track, view, now_ms);
     settle(track, judge(track, view), view, now_ms);

@@ -44,6 +44,25 @@ gboolean cli_view_moving(const Hactl__ViewVm *vm)
     return vm->move == HA_MOVE_PINNED || vm->move == HA_MOVE_MOVING || vm->move == HA_MOVE_LANDING;
 }
 
+HaDrainState cli_view_drain(const Hactl__ViewNode *node)
+{
+    return node->evacuating ? HA_DRAIN_NONE : (HaDrainState)node->drain;
+}
+
+char *cli_view_alert(const Hactl__ViewNode *node)
+{
+    const Hactl__Alert *worst = NULL;
+    for (gsize i = 0; i < node->n_alerts; i++)
+        if (node->alerts[i]->counts && (!worst || node->alerts[i]->grade > worst->grade))
+            worst = node->alerts[i];
+    return worst && node->grade >= HA_GRADE_DEGRADED ? ha_alert_label(worst->component, worst->text) : NULL;
+}
+
+const char *cli_view_reason(const Hactl__ViewVm *vm)
+{
+    return ha_note_reason_text((HaReason)vm->move_reason, vm->move_alert);
+}
+
 gboolean cli_view_definition_waits(const Hactl__ViewVm *vm)
 {
     return vm->running_definition && vm->definition && !g_str_equal(vm->running_definition, vm->definition);

@@ -25,6 +25,16 @@ guint cli_view_in_state(const Hactl__View *view, HaVmState state);
 /** cli_view_moving - is this VM on its way now (pinned, moving or landing)? */
 gboolean cli_view_moving(const Hactl__ViewVm *vm);
 
+/** cli_view_drain - the state of an admin's drain of @node, or of its shutdown. An evacuation is neither. */
+HaDrainState cli_view_drain(const Hactl__ViewNode *node);
+
+/** cli_view_alert - name the worst alert that counts for the grade of @node. Returns: (transfer full) NULL if the host
+ * is neither degraded nor failing. */
+char *cli_view_alert(const Hactl__ViewNode *node);
+
+/** cli_view_reason - why @vm moves, for people. Returns: static. */
+const char *cli_view_reason(const Hactl__ViewVm *vm);
+
 /** cli_view_definition_waits - does it run with another definition than it will be started with? */
 gboolean cli_view_definition_waits(const Hactl__ViewVm *vm);
 

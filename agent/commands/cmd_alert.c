@@ -128,6 +128,8 @@ static CliExit change(CliRun *run, HaRequestKind kind, gboolean force, GError **
     request.kind = kind;
     request.node = run->options.args[0];
     request.has_force = request.force = force;
+    request.has_for_s = run->options.for_s > 0;
+    request.for_s = run->options.for_s;
     alert.component = run->options.args[1];
     alert.source = run->options.source ? run->options.source : (char *)"";
     if (!alert.component)
@@ -294,12 +296,16 @@ const CliVerb cmd_verb_alert_mute = {
     .args_min = 1,
     .args_max = 2,
     .summary = "Ignore a hardware alert",
+    .about = "A muted alert does not affect the host's grade, so the host is not evacuated for it. 'hactl status' and "
+             "'hactl check' still report a muted critical alert. Alerts about other parts are not muted.",
     .options =
         (const CliOption[]){
+            {"for", CLI_VALUE_DURATION, CLI_AT(for_s), "DURATION",
+                "End the mute after this time: 30m, 2h, 7d (default: at 'hactl alert unmute')"},
             CLI_JSON,
             {0},
         },
-    .examples = "hactl alert mute node3 'fan 2'\n",
+    .examples = "hactl alert mute node3 'fan 2'\nhactl alert mute node3 --for 2h\n",
     .run = cmd_alert_mute,
 };
 

@@ -71,7 +71,8 @@ static gboolean is_rejoin(const CliRun *run, const Hactl__View *view)
 {
     for (guint i = 0; i < run->options.n_args; i++) {
         const Hactl__ViewNode *node = cli_view_node(view, run->options.args[i]);
-        if (node->drain != HA_DRAIN_MOVING && node->drain != HA_DRAIN_SETTLING && node->drain != HA_DRAIN_DONE)
+        HaDrainState drain = cli_view_drain(node);
+        if (drain != HA_DRAIN_MOVING && drain != HA_DRAIN_SETTLING && drain != HA_DRAIN_DONE)
             return FALSE;
     }
     return !run->options.restart && !run->options.restarts && !run->options.copy_storage &&

@@ -226,7 +226,7 @@ static gboolean undrain_own(const Setup *setup, const char *name, GError **error
 /* @settings: NULL turns sbd off. */
 static gboolean restart_host(const Setup *setup, const char *name, const SuSbdSettings *settings, GError **error)
 {
-    gboolean drained = cli_view_node(setup->result->view, name)->drain != HA_DRAIN_NONE;
+    gboolean drained = cli_view_drain(cli_view_node(setup->result->view, name)) != HA_DRAIN_NONE;
     char *drain[] = {"drain", (char *)name, drained ? NULL : "--reason=" DRAIN_REASON, NULL};
     g_autofree char *text = settings ? su_sbd_settings_format(settings) : NULL;
     printf("\n");

@@ -86,7 +86,7 @@ static void say_next(const CliChange *change, const char *old, const char *name)
         printf("    hactl fence check             # if its BMC has changed, remove and add its fence device\n");
     else
         printf("    hactl fence add ...           # a fence device for %s, see 'hactl help fence add'\n", name);
-    if (same && known && known->drain != HA_DRAIN_NONE)
+    if (same && known && cli_view_drain(known) != HA_DRAIN_NONE)
         printf("    hactl undrain %s\n", name);
     printf("    hactl check\n"
            "Do not boot the old installation of %s again on the cluster's networks.\n",

@@ -7,6 +7,8 @@
 #include "agent/cli/call/cli_plan.h"
 #include "agent/commands/cli_site.h"
 
+#include <stdio.h>
+
 static CliExit cmd_undrain(CliRun *run, GError **error)
 {
     g_autofree char *title = cli_site_title(run);
@@ -27,6 +29,8 @@ static CliExit cmd_undrain(CliRun *run, GError **error)
         return cli_plan_print_dry(run, title, plan->plan);
     if (run->options.returning)
         cli_plan_print(run, title, plan->plan);
+    if (run->options.json && plan->plan->why)
+        fprintf(stderr, "%s\n", plan->plan->why);
     cli_interrupt_catch();
     if (!cli_client_request(&request, NULL, title, error))
         return CLI_EXIT_FAILED;

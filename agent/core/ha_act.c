@@ -8,6 +8,7 @@
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_note_query.h"
 #include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_hardware.h"
 
 #define PLAUSIBLE_S 1800 /* for a migration that was not expected to take longer */
 
@@ -77,6 +78,8 @@ HaNote *ha_move_note(const HaCore *core, HaNoteKind kind, const HaConfigVm *vm, 
     note->to = g_strdup(vm->pin);
     note->reason = vm->pin_reason;
     note->mode = vm->pin_mode;
+    if (ha_hardware_evacuates(vm))
+        note->alert = begun && begun->alert ? g_strdup(begun->alert) : ha_hardware_cause(core->view, note->from);
     note->text = g_strdup(text);
     if (ha_note_is_move_end(kind))
         ha_move_measure(core, note);

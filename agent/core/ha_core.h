@@ -110,7 +110,7 @@ typedef enum {
     HA_REQUEST_ALERT_RAISE,     /* node, alert, by */
     HA_REQUEST_ALERT_CLEAR,     /* node, alert: its component alone, NULL: all; by */
     HA_REQUEST_ALERT_ACK,       /* the same */
-    HA_REQUEST_ALERT_MUTE,      /* the same; force: it counts again */
+    HA_REQUEST_ALERT_MUTE,      /* the same; for_s; force: it counts again */
     HA_REQUEST_PLAN_OFF,        /* only planned: which nodes could be off */
     HA_REQUEST_VM_RESTART,      /* vm; force: switched off, its guest is not asked */
     HA_REQUEST_FENCE_TEST,      /* node, by: it is fenced at once, by whoever asks this; the events are to say so */
@@ -159,6 +159,7 @@ typedef struct {
     GPtrArray *vms;                /* nullable: char*; DRAIN: those that may be stopped and started; @restart: all */
     gboolean creating;
     HaAlert *alert;  /* nullable */
+    gint64 for_s;    /* ALERT_MUTE: the mute ends after so many seconds; 0: it has no end */
     gboolean strict; /* VM_START, VM_ADD, GROUP_SET, GROUP_VMS: refused when it would cost the spare capacity */
     gboolean quorum_device; /* TUNE: the cluster has one */
     HaUpdate *update; /* nullable: UPDATE: what is wanted; left: of which hosts, none: all */
@@ -323,10 +324,13 @@ typedef struct {
     gint64 retry_in_ms;     /* 0 when none waits */
     const char *last_error; /* borrowed, nullable */
     HaBlock block;          /* wanted to move, and can't */
+    gboolean evacuated;     /* the reason is DRAIN, and the cause is the source's failing hardware */
     HaMoveWait wait;
 } HaMoveStatus;
 
 HaMoveStatus ha_core_move(const HaCore *core, const char *vm);
+/** ha_core_move_alert - Returns: (transfer full) the alert for which @vm is being evacuated; NULL if it is not. */
+char *ha_core_move_alert(const HaCore *core, const char *vm, const HaMoveStatus *status);
 HaDrainState ha_core_drain(const HaCore *core, const char *node);
 
 /**
@@ -344,8 +348,9 @@ HaPlan *ha_core_plan_returns(const HaCore *core, const GPtrArray *nodes);
 /** @copies: disks that one host alone has may go along. @instead: nullable: ha_policy_override's text. */
 HaPlan *ha_core_plan_migrate(
     const HaCore *core, const char *vm, const char *to, gboolean copies, const char *instead);
-/** ha_core_plan_evacuate - which VMs would leave @node, known to the CIB, if its hardware were failing. */
-HaPlan *ha_core_plan_evacuate(const HaCore *core, const char *node);
+/** ha_core_plan_evacuate - which VMs would leave @node, known to the CIB, if @alert were raised. Its `why` says if the
+ * host would not be failing, or if the evacuation would be held. */
+HaPlan *ha_core_plan_evacuate(const HaCore *core, const char *node, const HaAlert *alert);
 /** ha_core_plan_balance - what `hactl balance` would do now; its `why` has the numbers. */
 HaPlan *ha_core_plan_balance(const HaCore *core);
 /** ha_core_plan_even_memory - the same for `hactl balance --by memory`. */

@@ -18,6 +18,7 @@
 #include "agent/definition/io_mount.h"
 #include "agent/wire/wire_definition.h"
 #include "agent/wire/wire_manifest.h"
+#include "agent/core/model/ha_hardware.h"
 
 /* ---- plans ---- */
 
@@ -125,6 +126,11 @@ static void call_plan(HdDaemon *daemon, IoControlClient *client, WireCall *call)
         hd_send_last(client, wire_answer_build(0, preview.answer, preview.text, preview.warning));
         return;
     }
+    g_autofree char *refusal = ha_dry_run_refusal(daemon->core, call->request);
+    if (refusal) {
+        hd_answer_now(client, HA_ANSWER_REFUSED, refusal);
+        return;
+    }
     g_autoptr(HaPlan) plan = ha_dry_run_plan(daemon->core, call->request);
     hd_send_last(client, wire_plan_build(plan));
 }
@@ -147,6 +153,11 @@ static void call_request(HdDaemon *daemon, IoControlClient *client, WireCall *ca
         hd_report_now(daemon);
     if (!can_ask(daemon, client) || !names_known(daemon, client, call->request))
         return;
+    g_autofree char *too_old = call->request->for_s ? ha_hardware_timed_mute_refusal(ha_core_view(daemon->core)) : NULL;
+    if (too_old) {
+        hd_answer_now(client, HA_ANSWER_REFUSED, too_old);
+        return;
+    }
     if (call->request->deadline_s) /* by this host's clock */
         call->request->deadline_s = MAX(hd_agreed_s(daemon, call->request->deadline_s), 1);
     if (!ha_request_has_definition(call->request->kind))

@@ -6,6 +6,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/plan/ha_supply.h"
 #include "agent/core/rules/ha_alerts_kept.h"
+#include "agent/core/rules/ha_evacuate.h"
 #include "agent/daemon/hd_daemon.h"
 
 #include <errno.h>
@@ -78,6 +79,17 @@ static guint64 n_alerts(const HaCore *core, const HaConfigNode *node)
     return alerts_of(core, node);
 }
 
+static guint64 is_evacuated(const HaCore *core, const HaConfigNode *node)
+{
+    return ha_node_wish(node)->hardware && ha_core_drain(core, node->node) != HA_DRAIN_NONE;
+}
+
+static guint64 n_muted(const HaCore *core, const HaConfigNode *node)
+{
+    g_autoptr(GPtrArray) muted = ha_hardware_muted(ha_core_view(core), node);
+    return muted->len;
+}
+
 static const struct {
     const char *name, *help;
     guint64 (*value)(const HaCore *core, const HaConfigNode *node);
@@ -88,6 +100,9 @@ static const struct {
         can_be_fenced},
     {"hactl_node_hardware_grade", "0 unknown, 1 healthy, 2 watch, 3 degraded, 4 failing", grade_of},
     {"hactl_node_alerts", "number of active hardware faults", n_alerts},
+    {"hactl_node_evacuating", "1 while VMs are being evacuated from the host's failing hardware, or cannot be",
+        is_evacuated},
+    {"hactl_node_critical_alerts_muted", "number of critical hardware faults that are muted", n_muted},
 };
 
 static void add_nodes(const HaCore *core, const HaConfig *config, GString *out)
@@ -100,6 +115,37 @@ static void add_nodes(const HaCore *core, const HaConfig *config, GString *out)
                 per_node[i].value(core, node));
         }
     }
+}
+
+/* The labels are fixed words: the component's full name and the alert's text are free text. */
+static char *alert_labels(const HaAlert *alert, gint64 now_s)
+{
+    const char *part = ha_health_part(alert->component);
+    g_autofree char *component = g_strdelimit(g_ascii_strdown(part ? part : "hardware", -1), " ", '_');
+    return g_strdup_printf("component=\"%s\",severity=\"%s\",muted=\"%s\"", component,
+        ha_health_severity_name(alert->severity), ha_alert_is_muted(alert, now_s) ? "true" : "false");
+}
+
+static void add_alerts_of(const HaView *view, const HaConfigNode *node, GString *out)
+{
+    g_autoptr(GPtrArray) alerts = ha_alerts_kept_shown(view, node, NULL);
+    g_autoptr(GPtrArray) written = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < alerts->len; i++) {
+        const HaAlert *alert = alerts->pdata[i];
+        g_autofree char *labels = alert_labels(alert, view->now_s);
+        if (view->now_s >= ha_alert_end_s(alert, ha_evacuate_decay_s(view->config)) ||
+            g_ptr_array_find_with_equal_func(written, labels, g_str_equal, NULL))
+            continue;
+        g_string_append_printf(out, "hactl_node_alert_info{node=\"%s\",%s} 1\n", node->node, labels);
+        g_ptr_array_add(written, g_steal_pointer(&labels));
+    }
+}
+
+static void add_alerts(const HaView *view, GString *out)
+{
+    family(out, "hactl_node_alert_info", "gauge", "1 for each kind of component and severity with a hardware alert");
+    for (guint i = 0; i < view->config->nodes->len; i++)
+        add_alerts_of(view, view->config->nodes->pdata[i], out);
 }
 
 static void add_supplies(const HaView *view, GString *out)
@@ -187,6 +233,7 @@ char *hd_metrics_text(const HaCore *core, const HdCounts *counts)
     add_counts(counts, out);
     if (view->config && ha_core_is_leader(core)) {
         add_nodes(core, view->config, out);
+        add_alerts(view, out);
         add_supplies(view, out);
         add_vms(core, view->config, out);
         add_concerns(view, out);

@@ -2,6 +2,7 @@
 /* The hardware sensors (agent/sensor). They restart when hactl.conf turns one on or off. */
 #include "agent/core/ha_fence.h"
 #include "agent/daemon/hd_daemon.h"
+#include "agent/core/model/ha_hardware.h"
 
 #include <errno.h>
 #include <string.h>
@@ -47,6 +48,7 @@ static void tick(HdDaemon *daemon)
 static void fill_report(HdDaemon *daemon, HaReport *report)
 {
     sn_sensors_fill(daemon->own.sensors->all, report);
+    g_ptr_array_add(report->facts, ha_fact_new(HA_HARDWARE_TIMED_MUTE, "", NULL, 1));
 }
 
 const HdPart hd_part_sensors = {

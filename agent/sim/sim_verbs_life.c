@@ -78,6 +78,25 @@ static gboolean do_await(SimVerbs *verbs, const Args *args)
     return sim->failed || sim_life_phase(sim, args->vm) == phase;
 }
 
+static HaRequest *alert_request(const SimVerbs *verbs, HaRequestKind kind, guint node)
+{
+    HaRequest *request = ha_request_new(kind, 0);
+    request->node = g_strdup(sim_node_name(verbs->sim, node));
+    return request;
+}
+
+static gboolean do_clear(SimVerbs *verbs, const Args *args)
+{
+    return sim_verbs_send(verbs, alert_request(verbs, HA_REQUEST_ALERT_CLEAR, args->nodes[0]));
+}
+
+static gboolean do_mute(SimVerbs *verbs, const Args *args)
+{
+    HaRequest *request = alert_request(verbs, HA_REQUEST_ALERT_MUTE, args->nodes[0]);
+    request->for_s = args->number;
+    return sim_verbs_send(verbs, request);
+}
+
 const SimVerb sim_verbs_life[] = {
     {"hook", "VM refuses|agrees", "have a hook refuse the VM's migrations, or allow them again", do_hook},
     {"location", "VM NODE SCORE", "set an admin's location constraint; 1000000 is INFINITY, and 0 removes it",
@@ -89,6 +108,8 @@ const SimVerb sim_verbs_life[] = {
     {"load", "VM N", "make the VM use N percent of a core", do_load},
     {"balance", "[memory]", "like 'hactl balance'; memory: with '--by memory'", do_balance},
     {"balancer", "on|off [memory]", "turn automatic balancing on or off; memory: also even out memory", do_balancer},
+    {"clear", "NODE", "like 'hactl alert clear'", do_clear},
+    {"mute", "NODE N", "like 'hactl alert mute --for N'; 0: without an end", do_mute},
     {"await", "VM PHASE", "wait until the VM's migration is queued, copying or arrived", do_await},
     {NULL},
 };

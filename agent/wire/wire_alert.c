@@ -36,6 +36,7 @@ static void put_alerts(WireArena *arena, const GPtrArray *alerts, const HaView *
             for (gsize k = 0; k < G_N_ELEMENTS(texts); k++)
                 *texts[k] = wire_arena_keep(arena, g_strdup(*texts[k]));
             WIRE_SET(alert, fault, i + 1);
+            alert->muted = ha_alert_is_muted(fault->pdata[j], view->now_s);
             alert->grade = ha_grading_of(gradings, fault->pdata[j], view->now_s);
             WIRE_SET(alert, counts, ha_alert_counts(fault->pdata[j], view->now_s, decay_s));
             message->alerts[message->n_alerts++] = alert;
@@ -52,6 +53,8 @@ void wire_alert_put_node(WireArena *arena, const HaCore *core, const HaConfigNod
     WIRE_SET(message, grade, grade);
     message->bmc = bmc ? wire_arena_keep(arena, wire_text_repair_prose(bmc->address)) : NULL;
     put_alerts(arena, alerts, view, message);
+    if (ha_node_wish(node)->hardware)
+        WIRE_SET(message, evacuating, TRUE);
     if (ha_node_wish(node)->hardware && ha_node_wish(node)->hold != HA_HOLD_NONE) {
         g_autofree char *text = ha_evacuate_hold_text(core, node->node, ha_node_wish(node)->hold);
         message->held = wire_arena_keep(arena, wire_text_repair_prose(text));

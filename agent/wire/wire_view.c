@@ -234,6 +234,8 @@ static void put_vm(Builder *b, const char *name, Hactl__ViewVm *message)
         put_config_vm(b, known, message);
     put_where(b, &where, message);
     put_move(b, &move, &where, message);
+    if (move.evacuated)
+        message->move_alert = wire_arena_prose(b->arena, wire_arena_keep(b->arena, ha_core_move_alert(b->core, name, &move)));
     if (known != NULL)
         put_way_out(b, known, message);
 

@@ -47,6 +47,13 @@ groups:
         annotations:
           summary: The hardware of {{ $labels.node }} is degraded
           description: "hactl avoids placing VMs on the host. Run 'hactl alert show {{ $labels.node }}' to see the faults."
+      - alert: HactlCriticalAlertMuted
+        expr: hactl_node_critical_alerts_muted > 0 unless on(instance, job) hactl:silent
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: A critical hardware alert of {{ $labels.node }} is muted
+          description: "hactl does not evacuate the host for it. Run 'hactl alert show {{ $labels.node }}' to see the faults."
       - alert: HactlEvacuationHeld
         expr: increase(hactl_events_total{kind="evacuation-held"}[15m]) > 0
         labels: {severity: critical}

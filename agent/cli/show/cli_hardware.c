@@ -2,6 +2,7 @@
 #include "agent/cli/show/cli_hardware.h"
 
 #include "agent/cli/cli_format.h"
+#include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/show/cli_table.h"
 
@@ -22,10 +23,16 @@ CliColour cli_hardware_colour(HaHealthGrade grade)
     return colours[MIN(grade, HA_GRADE_FAILING)];
 }
 
+static char *mute_text(const Hactl__Alert *alert, gint64 now_s)
+{
+    g_autofree char *until = alert->muted_until_s ? cli_format_clock(alert->muted_until_s, now_s) : NULL;
+    return until ? g_strconcat("muted until ", until, NULL) : g_strdup("muted");
+}
+
 char *cli_hardware_state(const Hactl__Alert *alert, gint64 now_s)
 {
     if (alert->muted)
-        return g_strdup("muted");
+        return mute_text(alert, now_s);
     if (!alert->gone_s)
         return g_strdup(alert->acked ? "acknowledged" : "new");
     g_autofree char *age = cli_format_duration((now_s - alert->gone_s) * 1000);
@@ -38,6 +45,80 @@ static char *sources_of(const CliFault *fault)
     for (gsize i = 0; i < fault->n; i++)
         g_string_append_printf(names, "%s%s", i ? ", " : "", fault->alerts[i]->source);
     return g_string_free(names, FALSE);
+}
+
+/* ---- the evacuation ---- */
+
+CliEvacuation cli_hardware_evacuation(const Hactl__ViewNode *node)
+{
+    if (!node->evacuating || node->state != HA_NODE_ONLINE)
+        return CLI_EVACUATION_NONE;
+    if (node->drain == HA_DRAIN_MOVING)
+        return CLI_EVACUATION_RUNNING;
+    if (node->held && node->n_vms)
+        return CLI_EVACUATION_HELD;
+    return node->drain == HA_DRAIN_PARTIAL ? CLI_EVACUATION_PARTIAL : CLI_EVACUATION_DONE;
+}
+
+const char *cli_hardware_evacuation_word(CliEvacuation evacuation)
+{
+    static const char *const words[] = {"none", "held", "running", "partial", "done"};
+    return words[evacuation];
+}
+
+const char *cli_hardware_evacuation_text(CliEvacuation evacuation)
+{
+    static const char *const texts[] = {NULL, "evacuation held", "evacuating", "partially evacuated", NULL};
+    return texts[evacuation];
+}
+
+static gboolean has_vms_away(const Hactl__View *view, const char *node)
+{
+    for (gsize i = 0; i < view->n_vms; i++)
+        if (g_strcmp0(view->vms[i]->home, node) == 0 && view->vms[i]->node && !g_str_equal(view->vms[i]->node, node))
+            return TRUE;
+    return FALSE;
+}
+
+static HaRemedy hardware_remedy(const Hactl__View *view, const Hactl__ViewNode *node)
+{
+    HaRemedy look = ha_remedy("run `hactl health {}` to see all alerts");
+    if (node->drain == HA_DRAIN_PARTIAL)
+        return ha_remedy_join(
+            look, ha_remedy(", and `hactl drain {} --dry-run` to see what keeps the VMs on the host"));
+    if (node->n_vms && node->state == HA_NODE_ONLINE && node->drain == HA_DRAIN_NONE)
+        return ha_remedy_join(look, ha_remedy(", or `hactl drain {}` to empty the host"));
+    HaRemedy clear =
+        ha_remedy_join(look, ha_remedy("; %srepair the host, then run `hactl alert clear {}`",
+                                 node->n_vms && node->state == HA_NODE_ONLINE ? "when it is empty, " : ""));
+    if (has_vms_away(view, node->node))
+        return ha_remedy_join(clear, ha_remedy(" and, to bring its VMs back, `hactl undrain {} --return`"));
+    return clear;
+}
+
+static char *consequence(const Hactl__ViewNode *node)
+{
+    CliEvacuation evacuation = cli_hardware_evacuation(node);
+    if (node->grade != HA_GRADE_FAILING || node->state != HA_NODE_ONLINE)
+        return NULL;
+    if (evacuation == CLI_EVACUATION_RUNNING)
+        return g_strdup("its VMs are being evacuated");
+    if (node->held && node->n_vms)
+        return g_strconcat("its VMs are not evacuated: ", node->held, NULL);
+    if (!node->n_vms)
+        return g_strdup("the host is empty, and receives no VMs");
+    return g_strdup_printf("%u VM%s still running on the host", node->n_vms, node->n_vms == 1 ? " is" : "s are");
+}
+
+/* It names the worst fault; `hactl health` shows all of them. */
+void cli_hardware_problem(const Hactl__View *view, const Hactl__ViewNode *node, GPtrArray *problems)
+{
+    g_autofree char *alert = cli_view_alert(node), *follows = consequence(node);
+    gboolean failing = node->grade == HA_GRADE_FAILING;
+    if (alert)
+        ha_finding_add(problems, "hardware", failing ? HA_FINDING_ERROR : HA_FINDING_WARNING, node->node,
+            hardware_remedy(view, node), "hardware is %s: %s%s%s", ha_health_grade_name((HaHealthGrade)node->grade),
+            alert, follows ? "; " : "", follows ? follows : "");
 }
 
 /* ---- text ---- */
@@ -55,7 +136,8 @@ static void add_rows(CliTable *table, const Hactl__ViewNode *node, gint64 now_s)
         cli_table_cell(table, CLI_PLAIN, worst->component);
         cli_table_take(table, CLI_PLAIN, cli_hardware_state(worst, now_s));
         cli_table_take(table, CLI_PLAIN, cli_format_clock(worst->since_s, now_s));
-        cli_table_take(table, CLI_PLAIN, g_strdup_printf("%s (%s)", worst->text ? worst->text : "", sources));
+        cli_table_take(table, CLI_PLAIN,
+            g_strdup_printf("%s (%s)", worst->text && *worst->text ? worst->text : "no details", sources));
     }
 }
 
@@ -123,6 +205,7 @@ static void add_fault(JsonBuilder *json, const Hactl__ViewNode *node, const CliF
     cli_json_bool(json, "counts", worst->counts);
     cli_json_bool(json, "acknowledged", worst->acked);
     cli_json_bool(json, "muted", worst->muted);
+    cli_json_known(json, "muted_until_s", worst->muted && worst->muted_until_s > 0, worst->muted_until_s);
     json_builder_set_member_name(json, "told_by");
     json_builder_begin_array(json);
     for (gsize i = 0; i < fault->n; i++)

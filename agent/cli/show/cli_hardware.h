@@ -23,6 +23,22 @@ CliColour cli_hardware_colour(HaHealthGrade grade);
 /** cli_hardware_state - "new", "known", "muted", "ended 5 min ago". Returns: (transfer full). */
 char *cli_hardware_state(const Hactl__Alert *alert, gint64 now_s);
 
+typedef enum {
+    CLI_EVACUATION_NONE,
+    CLI_EVACUATION_HELD,
+    CLI_EVACUATION_RUNNING,
+    CLI_EVACUATION_PARTIAL,
+    CLI_EVACUATION_DONE, /* every VM that is to leave has left */
+} CliEvacuation;
+
+CliEvacuation cli_hardware_evacuation(const Hactl__ViewNode *node);
+/** cli_hardware_evacuation_word, _text - for JSON, and for people. The text is NULL if there is nothing to say. */
+const char *cli_hardware_evacuation_word(CliEvacuation evacuation);
+const char *cli_hardware_evacuation_text(CliEvacuation evacuation);
+
+/** cli_hardware_problem - add the problem "hardware" to @problems if @node is degraded or failing. */
+void cli_hardware_problem(const Hactl__View *view, const Hactl__ViewNode *node, GPtrArray *problems);
+
 /** cli_hardware_table - the faults of @node, of every node when it is NULL. */
 void cli_hardware_table(const CliStyle *style, const Hactl__View *view, const Hactl__ViewNode *node, GString *out);
 /** cli_hardware_fault - all that is said of one fault, to be pasted into a ticket. */

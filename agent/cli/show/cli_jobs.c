@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_update.h"
 #include "agent/io/io_record_json.h"
 #include "agent/wire/wire_job.h"
+#include "agent/cli/show/cli_hardware.h"
 
 /* @id: (transfer full). */
 static HaJob *add_of_leader(const Hactl__View *view, char *id, const char *command, const char *by, GPtrArray *jobs)
@@ -28,7 +29,10 @@ static void add_drain(const Hactl__View *view, const Hactl__ViewNode *node, GPtr
     job->subject = g_strdup(node->node);
     job->started_s = node->drain_since_s;
     job->state = node->drain == HA_DRAIN_DONE ? HA_JOB_DONE : HA_JOB_RUNNING;
-    job->step = g_strdup_printf("%s, %u VM%s on the host", ha_drain_state_text((HaDrainState)node->drain), node->n_vms,
+    job->cancelable = !node->evacuating;
+    const char *evacuation = cli_hardware_evacuation_text(cli_hardware_evacuation(node));
+    job->step = g_strdup_printf("%s, %u VM%s on the host",
+        evacuation ? evacuation : ha_drain_state_text((HaDrainState)node->drain), node->n_vms,
         node->n_vms == 1 ? "" : "s");
 }
 

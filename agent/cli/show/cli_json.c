@@ -17,6 +17,7 @@
 #include "agent/io/io_record_json.h"
 #include "agent/wire/wire_report.h"
 #include "agent/core/model/ha_shutdown.h"
+#include "agent/cli/show/cli_hardware.h"
 
 #include <stdio.h>
 
@@ -119,6 +120,10 @@ void cli_json_node(JsonBuilder *json, const Hactl__ViewNode *node)
     cli_json_known(json, "heartbeat_age_ms", node->beat_place != NULL, node->beat_since_ms);
     cli_json_text(json, "fence_gap", ha_fence_gap_word((HaFenceGap)node->fence_gap));
     cli_power_json(json, node);
+    g_autofree char *alert = cli_view_alert(node);
+    cli_json_text(json, "hardware_grade", ha_health_grade_name((HaHealthGrade)node->grade));
+    cli_json_text(json, "hardware_alert", alert);
+    cli_json_text(json, "evacuation", cli_hardware_evacuation_word(cli_hardware_evacuation(node)));
     cli_json_text(json, "drain", ha_drain_state_word((HaDrainState)node->drain));
     cli_json_text(json, "drain_by", node->drain_by);
     cli_json_text(json, "drain_reason", node->drain_why);
@@ -149,6 +154,7 @@ static void add_move(JsonBuilder *json, const Hactl__ViewVm *vm)
     cli_json_text(json, "from", vm->move_from);
     cli_json_text(json, "to", vm->move_to);
     cli_json_text(json, "reason", vm->has_move_reason ? ha_reason_word((HaReason)vm->move_reason) : NULL);
+    cli_json_text(json, "alert", vm->move_alert);
     cli_json_text(json, "mode", ha_move_mode_word((HaMoveMode)vm->move_mode));
     cli_json_int(json, "attempts_failed", vm->attempts);
     cli_json_known(json, "retry_in_ms", vm->retry_in_ms > 0, vm->retry_in_ms);

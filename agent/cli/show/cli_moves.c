@@ -162,7 +162,7 @@ void cli_moves_brief(const CliStyle *style, const Hactl__View *view, guint inden
         cli_table_cell(table, CLI_PLAIN, vm->name);
         cli_table_cell(table, CLI_PLAIN, vm->move_from);
         cli_table_cell(table, CLI_PLAIN, vm->move_to);
-        cli_table_cell(table, CLI_PLAIN, ha_reason_word((HaReason)vm->move_reason));
+        cli_table_cell(table, CLI_PLAIN, cli_view_reason(vm));
         cli_table_cell(table, CLI_PLAIN, ha_move_wait_text((HaMoveState)vm->move, vm->move_wait));
         cli_table_cell(table, CLI_PLAIN, figures.bar);
         cli_table_cell(table, CLI_PLAIN, figures.time_left);
@@ -183,6 +183,7 @@ static void add_now(JsonBuilder *json, const Hactl__ViewVm *vm)
     cli_json_text(json, "from", vm->move_from);
     cli_json_text(json, "to", vm->move_to);
     cli_json_text(json, "reason", vm->has_move_reason ? ha_reason_word((HaReason)vm->move_reason) : NULL);
+    cli_json_text(json, "alert", vm->move_alert);
     cli_json_text(json, "mode", ha_move_mode_word((HaMoveMode)vm->move_mode));
     cli_json_text(json, "state", ha_move_state_word((HaMoveState)vm->move));
     cli_json_known(json, "progress_permille", known, known ? cli_moves_progress(migration) : 0);
@@ -268,8 +269,13 @@ static CliColour result_colour(const HaNote *note)
 
 static char *remark(const HaNote *note)
 {
-    const char *amiss = note->transfer ? note->transfer->amiss : NULL;
-    return amiss && note->text ? g_strdup_printf("%s; %s", note->text, amiss) : g_strdup(amiss ? amiss : note->text);
+    g_autofree char *alert = note->alert ? g_strconcat("alert: ", note->alert, NULL) : NULL;
+    const char *parts[] = {note->text, note->transfer ? note->transfer->amiss : NULL, alert};
+    g_autoptr(GString) text = g_string_new(NULL);
+    for (gsize i = 0; i < G_N_ELEMENTS(parts); i++)
+        if (parts[i])
+            g_string_append_printf(text, "%s%s", text->len ? "; " : "", parts[i]);
+    return text->len ? g_strdup(text->str) : NULL;
 }
 
 static char *pause_words(const HaTransfer *transfer)
@@ -300,7 +306,7 @@ void cli_moves_history(const CliStyle *style, const GPtrArray *ended, gint64 now
         cli_table_cell(table, CLI_PLAIN, note->vm);
         cli_table_cell(table, CLI_PLAIN, note->from);
         cli_table_cell(table, CLI_PLAIN, note->to);
-        cli_table_cell(table, CLI_PLAIN, ha_reason_word(note->reason));
+        cli_table_cell(table, CLI_PLAIN, ha_note_reason_text(note->reason, note->alert));
         cli_table_cell(table, result_colour(note), result_text(note));
         cli_table_take(table, CLI_PLAIN, note->value ? cli_format_duration((gint64)note->value) : NULL);
         cli_table_take(table, CLI_PLAIN, took && took->forecast_ms ? cli_format_duration(took->forecast_ms) : NULL);
@@ -354,7 +360,7 @@ void cli_moves_detail(const CliStyle *style, const HaNote *note, gint64 now_s, G
     g_autofree char *clock = cli_format_clock(note->time_s, now_s);
     field(style, out, note->mode == HA_MOVE_RESTART ? "Last move" : "Last migration",
         g_strdup_printf("%s -> %s, %s, %s at %s", note->from ? note->from : "?", note->to ? note->to : "?",
-            ha_reason_word(note->reason), result_text(note), clock));
+            ha_note_reason_text(note->reason, note->alert), result_text(note), clock));
     field(style, out, "Duration", note->value ? cli_format_duration((gint64)note->value) : NULL);
     field(style, out, "Expected", note->transfer ? forecast_words(note->transfer) : NULL);
     if (note->transfer)
@@ -374,6 +380,7 @@ void cli_moves_history_json(JsonBuilder *json, const GPtrArray *ended)
         cli_json_text(json, "from", note->from);
         cli_json_text(json, "to", note->to);
         cli_json_text(json, "reason", ha_reason_word(note->reason));
+        cli_json_text(json, "alert", note->alert);
         cli_json_text(json, "result", result_word(note->kind));
         if (note->mode == HA_MOVE_RESTART)
             cli_json_text(json, "mode", ha_move_mode_word(note->mode));

@@ -2,6 +2,7 @@
 #include "agent/cli/show/cli_problem.h"
 
 #include "agent/cli/cli_pool_all.h"
+#include "agent/cli/show/cli_hardware.h"
 #include "agent/cli/show/cli_jobs.h"
 #include "agent/core/model/ha_pool_users.h"
 #include <string.h>
@@ -216,25 +217,9 @@ static void check_lost(const Hactl__View *view, const Hactl__ViewNode *node, GPt
             "lost, and being fenced: its VMs restart elsewhere as soon as the host is off%s", seen);
 }
 
-/* The fault that weighs most; who wants all of them asks 'hactl health'. */
-static void check_hardware(const Hactl__ViewNode *node, GPtrArray *problems)
-{
-    const Hactl__Alert *worst = NULL;
-    gboolean failing = node->grade == HA_GRADE_FAILING;
-    for (gsize i = 0; i < node->n_alerts; i++)
-        if (node->alerts[i]->counts && (!worst || node->alerts[i]->grade > worst->grade))
-            worst = node->alerts[i];
-    if (!worst || node->grade < HA_GRADE_DEGRADED)
-        return;
-    ha_finding_add(problems, "hardware", failing ? HA_FINDING_ERROR : HA_FINDING_WARNING, node->node,
-        ha_remedy("run `hactl health {}` to see all alerts, or `hactl drain {}` to empty the host"), "hardware is %s: %s: %s%s%s",
-        ha_health_grade_name((HaHealthGrade)node->grade), worst->component, worst->text ? worst->text : "",
-        node->held ? "; its VMs are not evacuated: " : "", node->held ? node->held : "");
-}
-
 static void check_node(const Hactl__View *view, const Hactl__ViewNode *node, GPtrArray *problems)
 {
-    check_hardware(node, problems);
+    cli_hardware_problem(view, node, problems);
     if (node->pending)
         ha_finding_add(problems, "node-pending", HA_FINDING_WARNING, node->node,
             ha_remedy("if this lasts longer than a minute, run `systemctl restart hactl-guard` on {}"),
@@ -268,8 +253,9 @@ static void check_node(const Hactl__View *view, const Hactl__ViewNode *node, GPt
             "in maintenance mode: Pacemaker is not managing the host");
     if (node->drain == HA_DRAIN_PARTIAL)
         ha_finding_add(problems, "drain-partial", HA_FINDING_WARNING, node->node,
-            ha_remedy("run `hactl drain {} --dry-run` to see what blocks the drain"), "the drain is partial: %u VM%s cannot be migrated",
-            node->n_vms, node->n_vms == 1 ? "" : "s");
+            ha_remedy("run `hactl drain {} --dry-run` to see what blocks the drain"),
+            "the %s is partial: %u VM%s cannot be migrated", node->evacuating ? "evacuation" : "drain", node->n_vms,
+            node->n_vms == 1 ? "" : "s");
     check_node_reports(view, node, problems);
 }
 

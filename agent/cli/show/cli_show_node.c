@@ -2,6 +2,7 @@
 #include "agent/cli/show/cli_show.h"
 
 #include "agent/cli/cli_format.h"
+#include "agent/cli/show/cli_hardware.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/cli/cli_view.h"
 #include "agent/core/model/ha_needs.h"
@@ -9,11 +10,16 @@
 char *cli_show_node_words(const Hactl__ViewNode *node)
 {
     HaDrainState state = node->drain == HA_DRAIN_SETTLING ? HA_DRAIN_MOVING : (HaDrainState)node->drain;
-    const char *drain = state == HA_DRAIN_NONE ? NULL : ha_drain_state_text(state);
+    const char *drain = node->evacuating         ? cli_hardware_evacuation_text(cli_hardware_evacuation(node))
+                        : state == HA_DRAIN_NONE ? NULL
+                                                 : ha_drain_state_text(state);
+    const char *grade = node->grade >= HA_GRADE_DEGRADED ? ha_health_grade_name((HaHealthGrade)node->grade) : NULL;
     const char *seen = node->beat_place ? ha_beat_word(cli_view_beat(node).sign) : NULL;
     const char *state_word = node->unjoined ? "no Pacemaker" : ha_node_state_word((HaNodeState)node->state);
     const char *word = node->pending ? "pending" : state_word;
-    return g_strconcat(word, seen ? ", " : "", seen ? seen : "",
+    if (node->grade == HA_GRADE_FAILING && node->state == HA_NODE_ONLINE && !node->pending && !node->unjoined)
+        word = g_steal_pointer(&grade);
+    return g_strconcat(word, seen ? ", " : "", seen ? seen : "", grade ? ", " : "", grade ? grade : "",
         node->standby ? ", standby" : "", node->maintenance ? ", maintenance" : "", drain ? ", " : NULL, drain, NULL);
 }
 
@@ -24,8 +30,10 @@ static const char *role_words(const Hactl__ViewNode *node)
 
 static CliColour node_colour(const Hactl__ViewNode *node)
 {
-    if (node->state != HA_NODE_ONLINE)
+    if (node->state != HA_NODE_ONLINE || node->grade == HA_GRADE_FAILING)
         return CLI_BAD;
+    if (node->grade == HA_GRADE_DEGRADED)
+        return CLI_WARN;
     return node->standby || node->maintenance || node->drain != HA_DRAIN_NONE ? CLI_WARN : CLI_GOOD;
 }
 
@@ -187,7 +195,9 @@ void cli_show_node(const CliStyle *style, const Hactl__View *view, const Hactl__
         cli_show_field(style, out, "Site", node->site);
     take_field(style, out, "State", cli_show_node_words(node));
     cli_show_field(style, out, "Role", role_words(node));
-    if (node->drain != HA_DRAIN_NONE) {
+    if (node->grade >= HA_GRADE_DEGRADED)
+        take_field(style, out, "Alert", cli_view_alert(node));
+    if (cli_view_drain(node) != HA_DRAIN_NONE) {
         g_autofree char *since = cli_format_clock(node->drain_since_s, view->time_s);
         take_field(style, out, "Drain",
             g_strdup_printf("%s, requested by %s at %s", ha_drain_state_text((HaDrainState)node->drain),

@@ -160,12 +160,31 @@ static void show_parked(const Hactl__View *view, const char *node, GString *out)
         g_string_append_c(out, '\n');
 }
 
+static void show_evacuations(const CliStyle *style, const Hactl__View *view, GString *out)
+{
+    gboolean any = FALSE;
+    for (gsize i = 0; i < view->n_nodes; i++) {
+        const Hactl__ViewNode *node = view->nodes[i];
+        if (!node->evacuating || node->drain == HA_DRAIN_NONE)
+            continue;
+        if (!any)
+            heading(style, out, "Evacuations");
+        any = TRUE;
+        g_autofree char *alert = cli_view_alert(node);
+        g_autofree char *line = g_strdup_printf("%s: %s, %u VM%s on the host; %s", node->node,
+            node->drain == HA_DRAIN_PARTIAL ? "partially evacuated" : "evacuating", node->n_vms,
+            node->n_vms == 1 ? "" : "s", alert ? alert : "its hardware is failing");
+        g_autofree char *wrapped = cli_show_wrap(style, line, 2);
+        g_string_append_printf(out, "  %s\n", wrapped);
+    }
+}
+
 static void show_drains(const CliStyle *style, const Hactl__View *view, GString *out)
 {
     gboolean any = FALSE;
     for (gsize i = 0; i < view->n_nodes; i++) {
         const Hactl__ViewNode *node = view->nodes[i];
-        if (node->drain == HA_DRAIN_NONE)
+        if (cli_view_drain(node) == HA_DRAIN_NONE)
             continue;
         if (!any)
             heading(style, out, "Drains");
@@ -266,6 +285,7 @@ void cli_show_status(const CliStyle *style, const Hactl__View *view, GString *ou
     show_moves(style, view, out);
     show_jobs(style, view, out);
     show_update(style, view, out);
+    show_evacuations(style, view, out);
     show_drains(style, view, out);
     show_shutdowns(style, view, out);
     show_events(style, view, out);

@@ -57,7 +57,7 @@ char *cli_show_move_words(const Hactl__ViewVm *vm)
         return g_strdup_printf("blocked: %s", ha_block_text((HaBlock)vm->block, NULL));
     if (vm->move == HA_MOVE_NONE)
         return NULL;
-    GString *words = g_string_new(ha_reason_word((HaReason)vm->move_reason));
+    GString *words = g_string_new(cli_view_reason(vm));
     if (vm->move_to)
         g_string_append_printf(words, " to %s", vm->move_to);
     g_string_append_printf(words, " (%s", ha_move_wait_text((HaMoveState)vm->move, vm->move_wait));

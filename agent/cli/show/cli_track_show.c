@@ -144,7 +144,10 @@ void cli_track_show(const CliStyle *style, const CliTrack *track, GString *out)
     g_string_append_printf(out, " after %s", time);
     if (track->kind == CLI_TRACK_DRAIN && done)
         g_string_append_printf(out, "; %s is empty and in standby", track->subject);
-    if ((track->kind == CLI_TRACK_UNDRAIN || track->kind == CLI_TRACK_RETURN) && done)
+    gboolean undrain = track->kind == CLI_TRACK_UNDRAIN || track->kind == CLI_TRACK_RETURN;
+    if (undrain && track->failing)
+        g_string_append_printf(out, "; %s accepts no VMs, because its hardware is failing", track->subject);
+    else if (undrain && done)
         g_string_append_printf(out, "; %s is accepting VMs again", track->subject);
     g_string_append_c(out, '\n');
     show_table(style, track, out);

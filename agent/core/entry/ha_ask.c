@@ -12,6 +12,7 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/plan/ha_suppose.h"
+#include "agent/core/rules/ha_return_home.h"
 
 #define BANDWIDTH_DEFAULT (100ull << 20) /* bytes/s, until one was measured */
 #define OVERHEAD_DEFAULT_MS 1000u
@@ -143,8 +144,11 @@ HaPlan *ha_core_plan_return(const HaCore *core, const char *node)
 
 HaPlan *ha_core_plan_returns(const HaCore *core, const GPtrArray *nodes)
 {
-    if (nodes->len == 1)
-        return ha_core_plan_return(core, nodes->pdata[0]);
+    if (nodes->len == 1) {
+        HaPlan *plan = ha_core_plan_return(core, nodes->pdata[0]);
+        plan->why = ha_return_home_others(core, nodes->pdata[0]);
+        return plan;
+    }
     HaLimits limits = ha_core_limits(core);
     HaPlan *all = ha_plan_new(NULL);
     for (guint i = 0; i < nodes->len; i++) {

@@ -2,6 +2,7 @@
 #include "agent/core/entry/ha_dry_run.h"
 
 #include "agent/core/model/ha_policy.h"
+#include "agent/core/requests/ha_undrain_request.h"
 
 static HaPlan *plan_drain(const HaCore *core, const HaRequest *request)
 {
@@ -40,8 +41,13 @@ HaPlan *ha_dry_run_plan(const HaCore *core, const HaRequest *request)
     case HA_REQUEST_PLAN_OFF:
         return ha_core_plan_off(core);
     case HA_REQUEST_ALERT_RAISE:
-        return ha_core_plan_evacuate(core, request->node);
+        return ha_core_plan_evacuate(core, request->node, request->alert);
     default:
         g_assert_not_reached(); /* wire_call_decode lets only these through */
     }
+}
+
+char *ha_dry_run_refusal(const HaCore *core, const HaRequest *request)
+{
+    return request->kind == HA_REQUEST_UNDRAIN ? ha_undrain_refusal(core, request) : NULL;
 }

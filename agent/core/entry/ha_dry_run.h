@@ -12,4 +12,7 @@
  */
 HaPlan *ha_dry_run_plan(const HaCore *core, const HaRequest *request);
 
+/** ha_dry_run_refusal - Returns: (transfer full) why @request would be refused whatever its plan is; NULL if not. */
+char *ha_dry_run_refusal(const HaCore *core, const HaRequest *request);
+
 #endif

@@ -21,6 +21,7 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_shutdown_run.h"
+#include "agent/core/entry/ha_explain_hardware.h"
 
 #define PERCENT "%u.%u %%"
 #define PERCENT_OF(permille) (guint)(permille) / 10, (guint)(permille) % 10
@@ -143,15 +144,17 @@ static void say_last_move(const HaCore *core, const HaConfigVm *vm, GPtrArray *l
 {
     const HaNote *begun = last_note(core, vm->name, HA_NOTE_MOVE_BEGUN);
     HaMoveStatus status = ha_core_move(core, vm->name);
+    g_autofree char *alert = ha_core_move_alert(core, vm->name, &status);
     if (status.state != HA_MOVE_NONE)
         say(lines, "a %s%s%s is under way (state: %s, reason: %s)", ha_note_move_noun(status.mode),
             !status.to ? "" : status.mode == HA_MOVE_RESTART ? " on " : " to ",
-            status.to ? status.to : "", ha_move_wait_text(status.state, status.wait), ha_reason_word(status.reason));
+            status.to ? status.to : "", ha_move_wait_text(status.state, status.wait),
+            ha_note_reason_text(status.reason, alert));
     gboolean started = say_started(core, vm, begun, lines);
     if (begun)
         say(lines, "last %s%s: from %s to %s (reason: %s): %s", ha_note_move_noun(begun->mode),
             started ? " before that" : "", begun->from ? begun->from : "an unknown host",
-            begun->to ? begun->to : "an unknown host", ha_reason_word(begun->reason),
+            begun->to ? begun->to : "an unknown host", ha_note_reason_text(begun->reason, begun->alert),
             begun->text ? begun->text : "no details recorded");
     else if (!started && status.state == HA_MOVE_NONE && ha_view_where(core->view, vm->name).node)
         say(lines, "no migration of the VM is recorded in the last %u event%s: Pacemaker started it on its current host",
@@ -161,8 +164,7 @@ static void say_last_move(const HaCore *core, const HaConfigVm *vm, GPtrArray *l
     const HaAttempts *attempts = ha_memory_attempts(core->memory, vm->name);
     if (attempts)
         g_ptr_array_add(lines, ha_attempts_text(attempts));
-    if (vm->home)
-        say(lines, "the VM's home host is %s; run 'hactl undrain %s --return' to migrate it back", vm->home, vm->home);
+    ha_explain_hardware_vm(core, vm, started ? NULL : begun, lines);
 }
 
 static void say_policy(const HaConfig *config, const HaConfigVm *vm, GPtrArray *lines)
@@ -301,16 +303,15 @@ static void explain_pair(const HaCore *core, const HaConfigVm *vm, const char *n
 
 static void say_wish(const HaCore *core, const HaConfigNode *node, GPtrArray *lines)
 {
-    if (ha_node_wish(node)->hardware)
-        say(lines, "the host's hardware is failing: VMs of groups with alert=evacuate are evacuated; "
-            "run 'hactl health %s' for details",
-            node->node);
-    else if (ha_node_wish(node)->kind != HA_WISH_NONE)
-        say(lines, "drain state: %s, requested by %s; run 'hactl undrain %s' to put the host back into service",
+    const char *effect = node->grade == HA_GRADE_FAILING ? "end the drain" : "put the host back into service";
+    ha_explain_hardware_node(core, node, lines);
+    if (ha_node_wish(node)->kind != HA_WISH_NONE && !ha_node_wish(node)->hardware)
+        say(lines, "drain state: %s, requested by %s; run 'hactl undrain %s' to %s",
             ha_drain_state_text(ha_core_drain(core, node->node)),
-            ha_node_wish(node)->by ? ha_node_wish(node)->by : "an admin", node->node);
-    else if (node->standby)
-        say(lines, "the host is in standby and accepts no VMs; run 'hactl undrain %s' to put it back into service", node->node);
+            ha_node_wish(node)->by ? ha_node_wish(node)->by : "an admin", node->node, effect);
+    else if (node->standby && node->grade != HA_GRADE_FAILING)
+        say(lines, "the host is in standby and accepts no VMs; run 'hactl undrain %s' to put it back into service",
+            node->node);
     g_autoptr(HaUpdate) update = ha_update_run_of(core->view->config);
     g_autofree char *updating = update ? ha_update_run_sentence(update) : NULL;
     if (updating && (g_strcmp0(update->node, node->node) == 0 ||

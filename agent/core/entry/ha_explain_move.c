@@ -79,13 +79,14 @@ GPtrArray *ha_explain_moves(const HaCore *core, const char *vm)
         if (begun->kind != HA_NOTE_MOVE_BEGUN || g_strcmp0(begun->vm, vm) != 0)
             continue;
         g_autofree char *ago = age(core->view->now_s - begun->time_s), *end = end_text(core, begun, end_of(notes, i));
+        g_autofree char *reason = g_strconcat(
+            ha_note_reason_text(begun->reason, begun->alert), begun->alert ? ", " : NULL, begun->alert, NULL);
         restarts += begun->mode == HA_MOVE_RESTART;
-        g_ptr_array_add(
-            lines, g_strdup_printf("%s ago %sfrom %s to %s (reason: %s): %s; %s%s%s", ago,
-                       begun->mode == HA_MOVE_RESTART ? "restart " : "",
-                       begun->from ? begun->from : "an unknown host", begun->to ? begun->to : "an unknown host",
-                       ha_reason_word(begun->reason), begun->text ? begun->text : "no details recorded", end,
-                       begun->others ? "; other hosts at the start: " : "", begun->others ? begun->others : ""));
+        g_ptr_array_add(lines,
+            g_strdup_printf("%s ago %sfrom %s to %s (reason: %s): %s; %s%s%s", ago,
+                begun->mode == HA_MOVE_RESTART ? "restart " : "", begun->from ? begun->from : "an unknown host",
+                begun->to ? begun->to : "an unknown host", reason, begun->text ? begun->text : "no details recorded",
+                end, begun->others ? "; other hosts at the start: " : "", begun->others ? begun->others : ""));
     }
     g_autofree char *found = count_text(lines->len - restarts, restarts);
     g_ptr_array_insert(lines, 0,

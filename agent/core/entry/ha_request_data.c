@@ -16,6 +16,7 @@ static const HaField request_fields[] = {
     {HA_AT(HaRequest, expected), HA_FIELD_HASH},
     {HA_AT(HaRequest, disk_host), HA_FIELD_TEXT, HA_FIELD_EXACT},
     {HA_AT(HaRequest, deadline_s), HA_FIELD_TIME},
+    {HA_AT(HaRequest, for_s), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL, .max = HA_ALERT_MUTE_MAX_S},
     {HA_AT(HaRequest, group_name), HA_FIELD_NAME},
     {HA_AT(HaRequest, from_group), HA_FIELD_NAME},
     {HA_AT(HaRequest, restart), HA_FIELD_YES_NO},

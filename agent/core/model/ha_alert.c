@@ -48,7 +48,10 @@ static void format_one(GString *to, const HaAlert *alert)
     format_number(to, "times", alert->times);
     format_number(to, "lasting", alert->lasting);
     format_number(to, "acked", alert->acked);
-    format_number(to, "muted", alert->muted);
+    /* Older versions do not know muted_until. They see no mute, which is safer than one without an end. */
+    format_number(to, "muted", alert->muted && !alert->muted_until_s);
+    format_number(to, "muted_until", alert->muted_until_s);
+    format_number(to, "repeated", alert->repeated_s);
     if (alert->clock) {
         g_string_append(to, " clock=");
         escape(to, alert->clock);
@@ -117,6 +120,11 @@ static void parse_word(HaAlert *alert, const char *name, const char *value)
         alert->acked = number != 0;
     } else if (strcmp(name, "muted") == 0) {
         alert->muted = number != 0;
+    } else if (strcmp(name, "muted_until") == 0) {
+        alert->muted = number != 0;
+        alert->muted_until_s = number;
+    } else if (strcmp(name, "repeated") == 0) {
+        alert->repeated_s = number;
     }
 }
 
@@ -180,14 +188,47 @@ gint64 ha_alert_end_s(const HaAlert *alert, gint64 decay_s)
     return alert->gone_s + MIN(decay_s, longest);
 }
 
+gboolean ha_alert_is_muted(const HaAlert *alert, gint64 now_s)
+{
+    return alert->muted && (!alert->muted_until_s || now_s < alert->muted_until_s);
+}
+
 gboolean ha_alert_counts(const HaAlert *alert, gint64 now_s, gint64 decay_s)
 {
-    return !alert->muted && now_s < ha_alert_end_s(alert, decay_s);
+    return !ha_alert_is_muted(alert, now_s) && now_s < ha_alert_end_s(alert, decay_s);
+}
+
+/* ---- in messages ---- */
+
+char *ha_alert_label(const char *component, const char *text)
+{
+    return text && *text ? g_strdup_printf("%s: %s", component, text) : g_strdup(component);
+}
+
+char *ha_alert_span_text(gint64 span_s)
+{
+    static const struct {
+        gint64 seconds;
+        const char *name;
+    } units[] = {{86400, "d"}, {3600, "h"}, {60, "min"}, {1, "s"}};
+    gsize i = 0;
+    while (units[i].seconds > 1 && span_s < 3 * units[i].seconds && (span_s % units[i].seconds || !span_s))
+        i++;
+    gint64 whole = span_s / units[i].seconds + (2 * (span_s % units[i].seconds) >= units[i].seconds);
+    return g_strdup_printf("%" G_GINT64_FORMAT " %s", whole, units[i].name);
+}
+
+char *ha_alert_mute_text(const HaAlert *alert, gint64 now_s)
+{
+    if (!alert->muted_until_s)
+        return g_strdup("muted");
+    g_autofree char *left = ha_alert_span_text(MAX(alert->muted_until_s - now_s, 0));
+    return g_strdup_printf("muted for another %s", left);
 }
 
 /* ---- what sensors say ---- */
 
-static HaAlert *find(const GPtrArray *alerts, const char *source, const char *component)
+HaAlert *ha_alerts_find(const GPtrArray *alerts, const char *source, const char *component)
 {
     for (guint i = 0; i < alerts->len; i++) {
         HaAlert *alert = alerts->pdata[i];
@@ -206,9 +247,24 @@ static void take_word(HaAlert *alert, const HaAlert *word)
     alert->text = g_strdup(word->text);
 }
 
+static gboolean weighs_more(const HaAlert *alert, const HaAlert *other)
+{
+    return alert->grade != other->grade ? alert->grade > other->grade : alert->severity > other->severity;
+}
+
+/* The text of a fatal fault counts its errors. Without the mute the host would be evacuated already. */
+static gboolean repeats_muted(const HaAlert *alert, const HaAlert *word, gint64 now_s)
+{
+    return alert->muted && word->grade == HA_GRADE_FAILING && strcmp(alert->text, word->text) != 0 &&
+           ABS(now_s - alert->repeated_s) >= HA_ALERT_REPEAT_S;
+}
+
 static void renew(HaAlert *alert, const HaAlert *word, gint64 now_s)
 {
-    gboolean back = alert->gone_s != 0, heavier = word->grade > alert->grade;
+    gboolean back = alert->gone_s != 0, heavier = weighs_more(word, alert);
+    gboolean repeats = !back && !heavier && repeats_muted(alert, word, now_s);
+    if (repeats)
+        alert->repeated_s = now_s;
     if (back) {
         alert->times++;
         alert->since_s = now_s;
@@ -217,7 +273,7 @@ static void renew(HaAlert *alert, const HaAlert *word, gint64 now_s)
         alert->heavier_s = now_s;
     }
     gboolean lighter = word->grade < alert->grade && alert->lasting; /* which proves no repair either */
-    if (back || (word->grade != alert->grade && !lighter))
+    if (back || heavier || repeats || (word->grade != alert->grade && !lighter))
         take_word(alert, word); /* a number that moves is no news */
     if (back || heavier)
         alert->acked = FALSE; /* nobody knows of that yet */
@@ -236,7 +292,7 @@ static guint lightest(const GPtrArray *alerts)
 
 gboolean ha_alerts_put(GPtrArray *alerts, HaAlert *alert, gint64 now_s)
 {
-    HaAlert *same = find(alerts, alert->source, alert->component);
+    HaAlert *same = ha_alerts_find(alerts, alert->source, alert->component);
     if (same) {
         renew(same, alert, now_s);
         take_word(same, alert);
@@ -271,14 +327,18 @@ GPtrArray *ha_alerts_fold(const GPtrArray *known, const HaReport *report, gint64
         if (is_forgotten(before, now_s, decay_s))
             continue;
         HaAlert *alert = ha_alert_copy(before);
+        if (!ha_alert_is_muted(alert, now_s)) {
+            alert->muted = FALSE;
+            alert->muted_until_s = alert->repeated_s = 0;
+        }
         if (sensor && sensor->ok && !alert->lasting && !alert->gone_s &&
-            !find(report->alerts, alert->source, alert->component))
+            !ha_alerts_find(report->alerts, alert->source, alert->component))
             alert->gone_s = now_s;
         g_ptr_array_add(alerts, alert);
     }
     for (guint i = 0; report && i < report->alerts->len; i++) {
         const HaAlert *word = report->alerts->pdata[i];
-        HaAlert *alert = find(alerts, word->source, word->component);
+        HaAlert *alert = ha_alerts_find(alerts, word->source, word->component);
         if (alert)
             renew(alert, word, now_s);
         else
@@ -291,7 +351,7 @@ void ha_alerts_sign(GPtrArray *alerts, const GPtrArray *before, const char *cloc
 {
     for (guint i = 0; i < alerts->len; i++) {
         HaAlert *alert = alerts->pdata[i];
-        const HaAlert *was = find(before, alert->source, alert->component);
+        const HaAlert *was = ha_alerts_find(before, alert->source, alert->component);
         if (was && was->since_s == alert->since_s && was->heavier_s == alert->heavier_s)
             continue;
         g_free(alert->clock);
@@ -304,11 +364,24 @@ GPtrArray *ha_alerts_news(const GPtrArray *before, const GPtrArray *now)
     GPtrArray *news = g_ptr_array_new();
     for (guint i = 0; i < now->len; i++) {
         HaAlert *alert = now->pdata[i];
-        const HaAlert *was = find(before, alert->source, alert->component);
-        if (!alert->gone_s && (!was || was->gone_s || alert->grade > was->grade))
+        const HaAlert *was = ha_alerts_find(before, alert->source, alert->component);
+        if (!alert->gone_s &&
+            (!was || was->gone_s || weighs_more(alert, was) || (alert->muted && alert->repeated_s != was->repeated_s)))
             g_ptr_array_add(news, alert);
     }
     return news;
+}
+
+GPtrArray *ha_alerts_unmuted(const GPtrArray *before, const GPtrArray *now)
+{
+    GPtrArray *unmuted = g_ptr_array_new();
+    for (guint i = 0; i < now->len; i++) {
+        HaAlert *alert = now->pdata[i];
+        const HaAlert *was = ha_alerts_find(before, alert->source, alert->component);
+        if (was && was->muted && !alert->muted)
+            g_ptr_array_add(unmuted, alert);
+    }
+    return unmuted;
 }
 
 /* ---- one fault, many voices ---- */

@@ -16,6 +16,7 @@ static const HaField alert_fields[] = {
     {HA_AT(HaAlert, times), HA_FIELD_NUMBER},
     {HA_AT(HaAlert, acked), HA_FIELD_YES_NO},
     {HA_AT(HaAlert, muted), HA_FIELD_YES_NO},
+    {HA_AT(HaAlert, muted_until_s), HA_FIELD_TIME, HA_FIELD_OPTIONAL},
     {NULL},
 };
 const HaRecord ha_alert_record = {alert_fields, sizeof(HaAlert), (GDestroyNotify)ha_alert_free};

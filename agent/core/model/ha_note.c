@@ -27,6 +27,8 @@ static const HaField note_fields[] = {
     {HA_AT(HaNote, changes), HA_FIELD_TEXT, HA_FIELD_OPTIONAL | HA_FIELD_EXACT | HA_FIELD_RARE,
         .list = HA_NOTE_CHANGES_MAX, .doc = "what an admin changed, one setting each: groups.web: tier 3 -> 2"},
     {HA_AT(HaNote, kept), HA_FIELD_TEXT, HA_FIELD_OPTIONAL | HA_FIELD_EXACT, .list = HA_NOTE_CHANGES_MAX},
+    {HA_AT(HaNote, alert), HA_FIELD_TEXT, HA_FIELD_RARE,
+        .doc = "the hardware alert behind an evacuation and its migrations, whose reason is drain"},
     {HA_AT(HaNote, revision), HA_FIELD_LABEL, HA_FIELD_RARE, .doc = "applied: the manifest's revision"},
     {HA_AT(HaNote, transfer), HA_FIELD_RECORD, HA_FIELD_RARE, .record = &ha_transfer_record,
         .doc = "the migration's statistics"},
@@ -192,6 +194,11 @@ const char *ha_note_cancel_reason(const HaNote *note)
     return note->text && g_str_has_prefix(note->text, marker) ? note->text + strlen(marker) : note->text;
 }
 
+const char *ha_note_reason_text(HaReason reason, const char *alert)
+{
+    return alert ? "hardware" : ha_reason_word(reason);
+}
+
 const char *ha_note_move_noun(HaMoveMode mode)
 {
     return mode == HA_MOVE_RESTART ? "restart" : "migration";
@@ -228,6 +235,7 @@ char *ha_note_sentence(const HaNote *note)
     const char *vm = or_dash(note->vm), *node = or_dash(note->node), *from = or_dash(note->from),
                *to = or_dash(note->to);
     const char *text = or_dash(note->text);
+    g_autofree char *alert = note->alert ? g_strdup_printf(" (%s)", note->alert) : g_strdup("");
     double seconds = (double)note->value / 1000.0;
     switch (note->kind) {
     case HA_NOTE_LEADER:
@@ -239,6 +247,10 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_DRAIN_PARTIAL:
         return g_strdup_printf("drain of %s is partial: %s", node, text);
     case HA_NOTE_DRAIN_CANCELLED:
+        if (note->alert)
+            return g_strdup_printf(
+                "drain of %s ended, requested by %s; the host stays out of service because its hardware is failing%s", node,
+                text, alert);
         return g_strdup_printf("%s put back into service, requested by %s", node, text);
     case HA_NOTE_RETURN_BEGUN:
         return g_strdup_printf("%s put back into service, its VMs are migrating back, requested by %s", node, text);
@@ -247,7 +259,8 @@ char *ha_note_sentence(const HaNote *note)
             "return of VMs to %s completed%s%s", node, note->text ? ": " : "", note->text ? note->text : "");
     case HA_NOTE_MOVE_BEGUN:
         return g_strdup_printf(
-            "%s of %s from %s to %s started (reason: %s): %s", move_noun(note), vm, from, to, ha_reason_word(note->reason), text);
+            "%s of %s from %s to %s started (reason: %s): %s", move_noun(note), vm, from, to,
+            ha_note_reason_text(note->reason, note->alert), text);
     case HA_NOTE_MOVE_LANDED:
         return landed_sentence(note, vm, to);
     case HA_NOTE_MOVE_FAILED:
@@ -319,14 +332,15 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_GRADE:
         return g_strdup_printf("hardware of %s: %s", node, text);
     case HA_NOTE_EVACUATION_BEGUN:
-        return g_strdup_printf("the hardware of %s is failing: its VMs are being evacuated%s%s", node, note->text ? " " : "",
-            note->text ? note->text : "");
+        return g_strdup_printf("the hardware of %s is failing: its VMs are being evacuated%s%s%s", node,
+            note->text ? " " : "", note->text ? note->text : "", alert);
     case HA_NOTE_EVACUATION_DONE:
-        return g_strdup_printf("evacuation of %s completed: its hardware is failing", node);
+        return g_strdup_printf("evacuation of %s completed%s%s: its hardware is failing%s", node,
+            note->text ? ", except for " : "", note->text ? note->text : "", alert);
     case HA_NOTE_EVACUATION_PARTIAL:
-        return g_strdup_printf("the hardware of %s is failing, and some VMs cannot be evacuated: %s", node, text);
+        return g_strdup_printf("the hardware of %s is failing%s, and some VMs cannot be evacuated: %s", node, alert, text);
     case HA_NOTE_EVACUATION_HELD:
-        return g_strdup_printf("the hardware of %s is failing, but its VMs are not being evacuated: %s", node, text);
+        return g_strdup_printf("the hardware of %s is failing%s, but its VMs are not being evacuated: %s", node, alert, text);
     case HA_NOTE_UPDATE_BEGUN:
         return g_strdup_printf("update of the hosts started, requested by %s", text);
     case HA_NOTE_UPDATE_STEP:

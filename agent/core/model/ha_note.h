@@ -52,7 +52,7 @@ typedef enum {
     HA_NOTE_GRADE,       /* node; text = old -> new */
     /* a host whose hardware is failing (ha_evacuate.h) */
     HA_NOTE_EVACUATION_BEGUN,
-    HA_NOTE_EVACUATION_DONE,
+    HA_NOTE_EVACUATION_DONE,    /* text, nullable = the VMs that an evacuation does not move */
     HA_NOTE_EVACUATION_PARTIAL, /* text = what stays and why */
     HA_NOTE_EVACUATION_HELD,    /* text = why nothing is moved */
     HA_NOTE_PLAN_OFF,           /* text = which nodes could be off, with numbers (ha_plan_off.h) */
@@ -85,6 +85,8 @@ typedef struct {
     char *others; /* nullable; MOVE_BEGUN: what the other nodes were to the VM (ha_candidates_others) */
     GPtrArray *changes; /* nullable; char*: what an admin changed, one thing each: "groups.web: tier 3 -> 2" */
     GPtrArray *kept;    /* nullable; char*; UPDATE_INSTALLED: packages that were left as they were: "libc6: 1.0 -> 1.1" */
+    char *alert; /* nullable; an evacuation and its moves: the alert that causes it (ha_alert_label). DRAIN_CANCELLED:
+                    the alert that keeps the host out of service */
     char *revision;     /* nullable; APPLIED: of the manifest */
     HaTransfer *transfer; /* nullable; MOVE_LANDED, FAILED: what it took; BEGUN: what is expected */
 } HaNote;
@@ -109,6 +111,9 @@ char *ha_note_join(const GPtrArray *parts);
 void ha_note_changed(HaNote *note, const char *subject, char *text);
 /** ha_note_cancel_reason - the text of a MOVE_CANCELLED as it is shown. Returns: borrowed, nullable. */
 const char *ha_note_cancel_reason(const HaNote *note);
+/** ha_note_reason_text - a move's reason for people: "hardware" for an evacuation, whose reason in JSON is "drain".
+ * @alert: nullable, as in HaNote. Returns: static. */
+const char *ha_note_reason_text(HaReason reason, const char *alert);
 /** ha_note_move_noun - what a move is called: "migration" or "restart". Returns: static. */
 const char *ha_note_move_noun(HaMoveMode mode);
 /** ha_note_sentence - one line for an admin, without the time. Returns: (transfer full). */

@@ -54,6 +54,9 @@ static const HaProblem hosts[] = {
     {"hardware", STATUS, 0, "a host's hardware is degraded or failing",
         "A sensor, a monitoring system or an admin has raised an alert. A degraded host receives VMs only as a last "
         "resort, and a failing one is evacuated. 'hactl health HOST' shows all alerts."},
+    {"alert-muted", STATUS | CHECK, 2, "a critical hardware alert is muted",
+        "hactl ignores a muted alert: it does not evacuate the host for it, and may place VMs there. "
+        "'hactl alert unmute HOST' ends the mute, and 'hactl alert mute HOST --for 2h' makes it end by itself."},
     {"host-full", STATUS | CHECK, 2, "a host's own disk is full",
         "/var/lib or /var/log is almost full. Pacemaker, libvirt and hactl cannot work without free space, and hactl "
         "moves no VM to the host. Delete files, or shrink the journal."},

@@ -79,6 +79,8 @@ static const struct {
     [HA_BLOCK_NODE_STANDBY] = {"standby", "the host is in standby", "run 'hactl undrain NODE'"},
     [HA_BLOCK_NODE_MAINTENANCE] = {"maintenance", "the host is in maintenance mode", "end the host's maintenance mode"},
     [HA_BLOCK_NODE_DRAINING] = {"draining", "the host is being drained", "run 'hactl undrain NODE'"},
+    [HA_BLOCK_NODE_FAILING] = {"draining", "the host's hardware is failing",
+        "choose another host, or repair this one and then run 'hactl alert clear NODE'"},
     [HA_BLOCK_NODE_NO_AGENT] = {"no-agent", "hactld on the host is not reporting", "start hactld on the host"},
     [HA_BLOCK_NODE_LIBVIRT] = {"libvirt", "libvirt on the host is unreachable", "start libvirt on the host"},
     [HA_BLOCK_NODE_MEMORY] = {"memory", "not enough free memory", "free up memory on the host, or add a host"},

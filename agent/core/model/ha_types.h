@@ -100,6 +100,7 @@ typedef enum {
     HA_BLOCK_NO_DEVICE,   /* Pacemaker acts on no VM, since the cluster has no fence device */
     HA_BLOCK_NODE_MOVE,   /* a candidate's: it could start there, and can't come live */
     HA_BLOCK_DISARMED,    /* nothing is moved while the cluster is disarmed */
+    HA_BLOCK_NODE_FAILING, /* a candidate's: its hardware is failing. JSON calls this "draining" too */
     HA_BLOCKS
 } HaBlock;
 

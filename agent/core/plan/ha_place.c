@@ -13,6 +13,7 @@
 #include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_networks.h"
 #include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_hardware.h"
 
 static HaBlock check_rules(const HaConfigVm *vm, const char *node, const HaPromises *promises, char **ret_detail)
 {
@@ -49,6 +50,8 @@ static HaBlock check_service(
     const HaView *view, const HaConfigVm *vm, const HaConfigNode *node, Question question, char **ret_detail)
 {
     HaBlock block = ha_service_state(node, (question & IN_SERVICE) != 0);
+    if (block == HA_BLOCK_NODE_FAILING && ret_detail && node->grade == HA_GRADE_FAILING)
+        set_detail(ret_detail, ha_hardware_cause(view, node->node));
     if (block == HA_BLOCK_NONE)
         block = ha_bar_constraint(view, vm, node->node, (question & MOVES) != 0, ret_detail);
     if (block == HA_BLOCK_NONE)

@@ -8,6 +8,8 @@ HaBlock ha_service_state(const HaConfigNode *node, gboolean in_service)
 {
     if (node->state != HA_NODE_ONLINE)
         return HA_BLOCK_NODE_OFFLINE;
+    if (node->grade == HA_GRADE_FAILING || ha_node_wish(node)->hardware)
+        return HA_BLOCK_NODE_FAILING;
     if (ha_node_wish(node)->kind == HA_WISH_DRAIN && !in_service)
         return HA_BLOCK_NODE_DRAINING;
     if (node->standby && !in_service)

@@ -8,7 +8,6 @@
 #include "agent/core/model/ha_size.h"
 #include "agent/core/model/ha_vm_name.h"
 
-#include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_start_again.h"
 #include "agent/core/requests/ha_apply.h"
 #include "agent/core/requests/ha_apply_pass.h"
@@ -27,6 +26,7 @@
 #include "agent/core/requests/ha_resume.h"
 #include "agent/core/requests/ha_role_request.h"
 #include "agent/core/requests/ha_setting_request.h"
+#include "agent/core/requests/ha_undrain_request.h"
 #include "agent/core/requests/ha_update_request.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/model/ha_disk.h"
@@ -52,14 +52,6 @@ static GPtrArray *note_list(HaNote *note)
     return notes;
 }
 
-static HaNote *node_note(HaNoteKind kind, const char *node, const HaRequest *request)
-{
-    HaNote *note = ha_note_new(kind);
-    note->node = g_strdup(node);
-    note->text = g_strdup(by_of(request));
-    return note;
-}
-
 static HaNote *vm_note(HaNoteKind kind, const char *vm)
 {
     HaNote *note = ha_note_new(kind);
@@ -73,123 +65,6 @@ static HaNote *vm_changed(HaNoteKind kind, const char *vm, const char *what)
     HaNote *note = vm_note(kind, vm);
     ha_note_changed(note, subject, g_strdup(what));
     return note;
-}
-
-/* ---- undrain ---- */
-
-static gboolean has_homes(const HaConfig *config, const char *node)
-{
-    for (guint i = 0; i < config->vms->len; i++)
-        if (g_strcmp0(((const HaConfigVm *)config->vms->pdata[i])->home, node) == 0)
-            return TRUE;
-    return FALSE;
-}
-
-/* "; vm4, vm5 will be started again". Returns: (transfer full), empty when none was stopped with the drain. */
-static char *parked_text(const HaConfig *config, const char *node)
-{
-    guint n = 0;
-    GString *text = g_string_new(NULL);
-    for (guint i = 0; i < config->vms->len; i++) {
-        const HaConfigVm *vm = config->vms->pdata[i];
-        if (g_strcmp0(vm->parked, node) == 0 && !vm->wanted_running)
-            g_string_append_printf(text, "%s%s", n++ ? ", " : "; ", vm->name);
-    }
-    if (n)
-        g_string_append(text, " will be started again");
-    return g_string_free(text, FALSE);
-}
-
-/* The worst that is said of its hardware. Returns: borrowed, nullable. */
-static const HaAlert *worst_alert(const HaConfigNode *node)
-{
-    const HaAlert *worst = NULL;
-    for (guint i = 0; i < node->alerts->len; i++) {
-        const HaAlert *alert = node->alerts->pdata[i];
-        if (!alert->muted && (!worst || alert->severity > worst->severity))
-            worst = alert;
-    }
-    return worst;
-}
-
-/* They would have to leave again at once. */
-static gboolean takes_back(HaCore *core, const HaRequest *request, const HaConfigNode *node, GPtrArray *effects)
-{
-    const HaAlert *alert = worst_alert(node);
-    if (!request->returning || node->grade != HA_GRADE_FAILING)
-        return TRUE;
-    ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-        "the hardware of %s is failing (%s%s%s), so its VMs cannot return; repair the host, run "
-        "'hactl alert clear %s', then run this command again",
-        node->node, alert ? alert->component : "see 'hactl alert list'", alert && *alert->text ? ": " : "",
-        alert ? alert->text : "", node->node);
-    return FALSE;
-}
-
-static gboolean may_undrain(HaCore *core, const HaRequest *request, const char *name, GPtrArray *effects)
-{
-    const HaConfigNode *node = ha_config_find_node(core->view->config, name);
-    if (!node) {
-        ha_answer(core, effects, request->id, HA_ANSWER_UNKNOWN, "no host named %s; run 'hactl node list' to see the hosts", name);
-        return FALSE;
-    }
-    if (ha_node_wish(node)->hardware && !node->standby) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "%s is out of service because its hardware is failing, not because of a drain; run 'hactl alert list %s' "
-            "to see the alerts, then 'hactl alert clear' or 'hactl alert mute' to end them",
-            name, name);
-        return FALSE;
-    }
-    const HaConfigVm *moving = node->standby ? ha_foreign_move_unpinned(core->view) : NULL;
-    if (moving) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "Pacemaker is migrating %s, and could restart it if the standby of %s ended now; try again when "
-            "'crm_resource --wait' returns",
-            moving->name, name);
-        return FALSE;
-    }
-    return takes_back(core, request, node, effects);
-}
-
-/* Returns: (transfer full) what becomes of @node. */
-static char *undrain(const HaCore *core, const HaRequest *request, const HaConfigNode *node, GPtrArray *changes, GPtrArray *notes)
-{
-    const HaConfig *config = core->view->config;
-    gboolean homes = has_homes(config, node->node), settled = !homes || (ha_node_wish(node)->stays && !request->returning);
-    if (ha_node_wish(node)->kind == HA_WISH_NONE && !node->standby && settled)
-        return g_strdup_printf("%s is already in service", node->node);
-    gboolean returning = request->returning && homes;
-    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_STANDBY_CLEAR, NULL, node->node, NULL));
-    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_CLEAR, NULL, node->node, NULL));
-    if (returning) {
-        HaWish wish = {.kind = HA_WISH_RETURN, .since_s = core->view->now_s, .by = (char *)by_of(request)};
-        g_autofree char *text = ha_wish_format(&wish);
-        g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_SET, NULL, node->node, text));
-    } else if (homes) {
-        g_autofree char *text = ha_wish_stay(core->view->now_s, by_of(request));
-        g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_SET, NULL, node->node, text));
-    }
-    g_ptr_array_add(notes, node_note(returning ? HA_NOTE_RETURN_BEGUN : HA_NOTE_DRAIN_CANCELLED, node->node, request));
-    g_autofree char *parked = parked_text(config, node->node);
-    return g_strdup_printf("%s is in service%s%s", node->node, returning ? ", and its VMs are returning" : "", parked);
-}
-
-/* All in one write: a host that is still being drained would send its VMs to one that is back in service. */
-static void do_undrain(HaCore *core, const HaRequest *request, GPtrArray *effects)
-{
-    g_autoptr(GPtrArray) nodes = ha_request_drained(request), changes = ha_change_list_new();
-    g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
-    g_autoptr(GString) answer = g_string_new(NULL);
-    for (guint i = 0; i < nodes->len; i++) {
-        if (!may_undrain(core, request, nodes->pdata[i], effects))
-            return;
-        g_autofree char *text = undrain(core, request, ha_config_find_node(core->view->config, nodes->pdata[i]), changes, notes);
-        g_string_append_printf(answer, "%s%s", i ? ", " : "", text);
-    }
-    if (changes->len)
-        ha_write(core, effects, g_steal_pointer(&changes), FALSE, g_steal_pointer(&notes), request->id, g_strdup(answer->str));
-    else
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s", answer->str);
 }
 
 /* ---- one VM ---- */
@@ -473,7 +348,7 @@ static const HaRequestRow rows[HA_REQUESTS] = {
     [HA_REQUEST_DRAIN] = {"drain", HA_ACCESS_OPERATOR, {"node"}, .dry_run = TRUE, .places_vms = TRUE,
         .run = ha_drain_request_do},
     [HA_REQUEST_UNDRAIN] = {"undrain", HA_ACCESS_OPERATOR, {"node"}, .dry_run = TRUE, .places_vms = TRUE,
-        .run = do_undrain},
+        .run = ha_undrain_request_do},
     [HA_REQUEST_MIGRATE] = {"migrate", HA_ACCESS_OPERATOR, {"vm"}, .dry_run = TRUE, .places_vms = TRUE,
         .run_vm = do_migrate},
     [HA_REQUEST_CANCEL] = {"migrate cancel", HA_ACCESS_OPERATOR, {"vm"}, .run_vm = ha_cancel_do},

@@ -53,16 +53,29 @@ static HaNote *note_of(const char *node, char *text)
     return note;
 }
 
-static char *sentence(const HaAlert *alert)
+static char *sentence(const HaAlert *alert, gint64 now_s)
 {
-    return g_strdup_printf("%s, %s: %s (%s)", alert->component, ha_health_severity_name(alert->severity),
-        *alert->text ? alert->text : "no details", alert->source);
+    g_autofree char *mute = ha_alert_is_muted(alert, now_s) ? ha_alert_mute_text(alert, now_s) : NULL;
+    return g_strdup_printf("%s, %s: %s (%s)%s%s", alert->component, ha_health_severity_name(alert->severity),
+        *alert->text ? alert->text : "no details", alert->source,
+        mute ? "; hactl ignores the alert, because it is " : "", mute ? mute : "");
 }
 
-static void add_news(GPtrArray *notes, const char *node, const GPtrArray *news)
+static void add_unmuted(GPtrArray *notes, const char *node, const GPtrArray *unmuted)
+{
+    g_autoptr(GPtrArray) faults = ha_alerts_groups(unmuted);
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (guint i = 0; i < faults->len; i++)
+        g_ptr_array_add(names, ((const HaAlert *)((const GPtrArray *)faults->pdata[i])->pdata[0])->component);
+    g_autofree char *list = ha_note_join(names);
+    if (names->len)
+        g_ptr_array_add(notes, note_of(node, g_strdup_printf("%s: the mute has expired", list)));
+}
+
+static void add_news(GPtrArray *notes, const char *node, const GPtrArray *news, gint64 now_s)
 {
     for (guint i = 0; i < news->len && i < NAMED_MAX; i++)
-        g_ptr_array_add(notes, note_of(node, sentence(news->pdata[i])));
+        g_ptr_array_add(notes, note_of(node, sentence(news->pdata[i], now_s)));
     if (news->len > NAMED_MAX)
         g_ptr_array_add(notes, note_of(node, g_strdup_printf("and %u more alert%s", news->len - NAMED_MAX,
                                                  news->len - NAMED_MAX == 1 ? "" : "s")));
@@ -84,9 +97,11 @@ static void look_at(HaCore *core, const HaConfigNode *node, GPtrArray *changes, 
     if (same(node->alerts, alerts) && (repel == repelled || is_drained(node))) /* a drain brings its own score */
         return;
     g_autoptr(GPtrArray) news = ha_alerts_news(node->alerts, alerts);
-    *urgent |= news->len || (repel && !repelled && !is_drained(node));
+    g_autoptr(GPtrArray) unmuted = ha_alerts_unmuted(node->alerts, alerts);
+    *urgent |= news->len || unmuted->len || (repel && !repelled && !is_drained(node));
     g_ptr_array_add(changes, change_of(core, node, alerts));
-    add_news(notes, node->node, news);
+    add_unmuted(notes, node->node, unmuted);
+    add_news(notes, node->node, news, core->view->now_s);
 }
 
 GPtrArray *ha_alerts_kept_shown(const HaView *view, const HaConfigNode *node, HaHealthGrade *ret_grade)
@@ -158,9 +173,7 @@ static void raise_alert(HaCore *core, const HaRequest *request, const HaConfigNo
     g_autoptr(GPtrArray) alerts = copy_of(node->alerts);
     HaAlert *alert = ha_alert_copy(request->alert);
     alert->lasting = TRUE;
-    char *said = sentence(alert);
     if (!ha_alerts_put(alerts, alert, core->view->now_s)) {
-        g_free(said);
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "%s already has the maximum of %u alerts, all at least as severe; run 'hactl alert clear %s' to clear "
             "those that are resolved",
@@ -168,14 +181,17 @@ static void raise_alert(HaCore *core, const HaRequest *request, const HaConfigNo
         return;
     }
     const char *grade = ha_health_grade_name(grade_of(core, alerts));
+    const HaAlert *kept = ha_alerts_find(alerts, request->alert->source, request->alert->component);
+    g_autofree char *muted = ha_alert_is_muted(kept, core->view->now_s)
+                                 ? g_strdup_printf("; the alert is muted, see 'hactl alert list %s'", node->node)
+                                 : g_strdup("");
     if (same(node->alerts, alerts)) {
-        g_free(said);
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s already has this alert; its hardware is %s", node->node,
-            grade);
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s already has this alert; its hardware is %s%s",
+            node->node, grade, muted);
         return;
     }
-    write_alerts(core, request, node, alerts, note_of(node->node, said),
-        g_strdup_printf("alert raised; the hardware of %s is %s", node->node, grade), effects);
+    write_alerts(core, request, node, alerts, note_of(node->node, sentence(kept, core->view->now_s)),
+        g_strdup_printf("alert raised; the hardware of %s is %s%s", node->node, grade, muted), effects);
 }
 
 static gboolean is_meant(const GPtrArray *fault, const char *component)
@@ -218,7 +234,21 @@ static const HaAlert *still_told(const HaCore *core, const HaRequest *request, c
     return NULL;
 }
 
-static void change_fault(GPtrArray *alerts, const GPtrArray *fault, const HaRequest *request)
+/* The stored text does not follow a sensor's counts. It is renewed, so that only later errors are news. */
+static void set_mute(const HaView *view, const HaRequest *request, HaAlert *alert)
+{
+    const HaReport *report = ha_view_report(view, request->node);
+    const HaAlert *word = report ? ha_alerts_find(report->alerts, alert->source, alert->component) : NULL;
+    alert->muted = !request->force;
+    alert->muted_until_s = alert->muted && request->for_s ? view->now_s + request->for_s : 0;
+    alert->repeated_s = 0;
+    if (word && word->grade == alert->grade) {
+        g_free(alert->text);
+        alert->text = g_strdup(word->text);
+    }
+}
+
+static void change_fault(const HaView *view, GPtrArray *alerts, const GPtrArray *fault, const HaRequest *request)
 {
     for (guint i = 0; i < fault->len; i++) {
         HaAlert *alert = fault->pdata[i];
@@ -227,19 +257,20 @@ static void change_fault(GPtrArray *alerts, const GPtrArray *fault, const HaRequ
         if (request->kind == HA_REQUEST_ALERT_CLEAR)
             g_ptr_array_remove(alerts, alert);
         else if (request->kind == HA_REQUEST_ALERT_MUTE)
-            alert->muted = !request->force;
+            set_mute(view, request, alert);
         else
             alert->acked = TRUE;
     }
 }
 
-static const char *done_word(const HaRequest *request)
+static char *done_text(const HaRequest *request)
 {
-    if (request->kind == HA_REQUEST_ALERT_CLEAR)
-        return "cleared";
-    if (request->kind == HA_REQUEST_ALERT_MUTE)
-        return request->force ? "unmuted" : "muted";
-    return "acknowledged";
+    if (request->kind != HA_REQUEST_ALERT_MUTE)
+        return g_strdup(request->kind == HA_REQUEST_ALERT_CLEAR ? "cleared" : "acknowledged");
+    if (request->force || !request->for_s)
+        return g_strdup(request->force ? "unmuted" : "muted");
+    g_autofree char *span = ha_alert_span_text(request->for_s);
+    return g_strdup_printf("muted for %s", span);
 }
 
 static gboolean is_unwritten(const HaCore *core, const HaConfigNode *node, const char *component)
@@ -255,6 +286,7 @@ static void change_alerts(HaCore *core, const HaRequest *request, const HaConfig
     g_autoptr(GPtrArray) alerts = copy_of(node->alerts);
     g_autoptr(GPtrArray) faults = ha_alerts_groups(alerts);
     GString *names = g_string_new(NULL);
+    g_autofree char *done = done_text(request);
     const HaAlert *told = NULL;
     for (guint i = 0; i < faults->len; i++) {
         const GPtrArray *fault = faults->pdata[i];
@@ -263,7 +295,7 @@ static void change_alerts(HaCore *core, const HaRequest *request, const HaConfig
         if (request->kind == HA_REQUEST_ALERT_CLEAR && (told = still_told(core, request, fault)))
             break;
         g_string_append_printf(names, "%s%s", names->len ? ", " : "", ((const HaAlert *)fault->pdata[0])->component);
-        change_fault(alerts, fault, request);
+        change_fault(core->view, alerts, fault, request);
     }
     if (told)
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
@@ -280,8 +312,8 @@ static void change_alerts(HaCore *core, const HaRequest *request, const HaConfig
             "%s has no such alert; run 'hactl alert list' to see the alerts", node->node);
     else
         write_alerts(core, request, node, alerts,
-            note_of(node->node, g_strdup_printf("%s: %s, by %s", names->str, done_word(request), by_of(request))),
-            g_strdup_printf("%s: %s", names->str, done_word(request)), effects);
+            note_of(node->node, g_strdup_printf("%s: %s, by %s", names->str, done, by_of(request))),
+            g_strdup_printf("%s: %s", names->str, done), effects);
     g_string_free(names, TRUE);
 }
 

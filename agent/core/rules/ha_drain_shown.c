@@ -7,6 +7,7 @@
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_recovery_first.h"
+#include "agent/core/model/ha_hardware.h"
 
 static const char *const words[HA_DRAIN_STATES] = {
     [HA_DRAIN_NONE] = "none",
@@ -73,6 +74,7 @@ HaMoveStatus ha_core_move(const HaCore *core, const char *vm)
     status.from = ha_move_source(view, known);
     status.to = ha_config_vm_to(known);
     status.reason = known->pin_reason;
+    status.evacuated = status.state != HA_MOVE_NONE && ha_hardware_evacuates(known);
     status.mode = known->off.to ? HA_MOVE_RESTART : known->pin_mode;
     status.attempts = attempts ? attempts->attempts : 0;
     gboolean fresh = status.state == HA_MOVE_BLOCKED; /* not counted yet: what is remembered is an earlier one's */
@@ -84,7 +86,16 @@ HaMoveStatus ha_core_move(const HaCore *core, const char *vm)
         ha_node_wish(node)->hold == HA_HOLD_NONE && ha_plan_leaves(view, known, node)) {
         status.state = HA_MOVE_QUEUED;
         status.reason = HA_REASON_DRAIN;
+        status.evacuated = ha_node_wish(node)->hardware;
         status.block = queued_block(core, vm, attempts);
     }
     return status;
+}
+
+char *ha_core_move_alert(const HaCore *core, const char *vm, const HaMoveStatus *status)
+{
+    if (!status->evacuated)
+        return NULL;
+    const HaNote *begun = ha_memory_begun(core->memory, vm);
+    return begun && begun->alert ? g_strdup(begun->alert) : ha_hardware_cause(core->view, status->from);
 }

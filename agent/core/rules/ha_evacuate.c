@@ -267,22 +267,49 @@ static void say(HaCore *core, GPtrArray *effects, HaNoteKind kind, const char *n
     HaNote *note = ha_note_new(kind);
     note->node = g_strdup(node);
     note->text = text;
+    note->alert = kind == HA_NOTE_GRADE ? NULL : ha_hardware_cause(core->view, node);
     ha_speak(core, effects, note);
 }
 
-static const HaNote *last_said(const HaCore *core, const char *node)
+/* A change of the grade ends what was said about an earlier evacuation. */
+static HaNoteKind last_said(const HaCore *core, const char *node)
 {
-    return ha_memory_last_of_node(core->memory, node, HA_NOTE_EVACUATION_BEGUN, HA_NOTE_EVACUATION_HELD);
+    const HaNote *last = ha_memory_last_of_node(core->memory, node, HA_NOTE_GRADE, HA_NOTE_EVACUATION_HELD);
+    return last ? last->kind : HA_NOTE_GRADE;
+}
+
+/* The host died before its evacuation ended. Its VMs were restarted, which the failover reports. */
+static gboolean was_lost(const HaCore *core, const char *node)
+{
+    const HaConfigNode *known = ha_config_find_node(core->view->config, node);
+    const HaNote *last = ha_memory_last_of_node(core->memory, node, HA_NOTE_GRADE, HA_NOTE_EVACUATION_HELD);
+    const HaNote *lost = ha_memory_last_of_node(core->memory, node, HA_NOTE_NODE_FENCED, HA_NOTE_NODE_FENCED);
+    return known->state == HA_NODE_UNCLEAN || (last && lost && lost->id > last->id);
+}
+
+/* VMs whose group keeps them on @node, or that hactl does not manage. Returns: (transfer full) NULL if none. */
+static char *exempt_text(const HaView *view, const char *node)
+{
+    const HaReport *report = ha_view_report(view, node);
+    g_autoptr(GPtrArray) names = g_ptr_array_new();
+    for (guint i = 0; report && i < report->vms->len; i++) {
+        const HaReportVm *vm = report->vms->pdata[i];
+        const HaConfigVm *known = ha_config_find_vm(view->config, vm->name);
+        if (vm->state != HA_VM_ABSENT && vm->state != HA_VM_INCOMING &&
+            (!known || !ha_plan_leaves(view, known, ha_config_find_node(view->config, node))))
+            g_ptr_array_add(names, vm->name);
+    }
+    g_autofree char *list = ha_note_join(names);
+    return names->len ? g_strdup_printf("%s (kept by group settings, or not managed)", list) : NULL;
 }
 
 void ha_evacuate_end(HaCore *core, const char *node, const char *stays, GPtrArray *effects)
 {
-    const HaNote *last = last_said(core, node);
-    if (!last || last->kind == HA_NOTE_EVACUATION_DONE || last->kind == HA_NOTE_EVACUATION_HELD)
-        return;
-    if (!*stays)
-        say(core, effects, HA_NOTE_EVACUATION_DONE, node, NULL);
-    else if (last->kind != HA_NOTE_EVACUATION_PARTIAL)
+    HaNoteKind last = last_said(core, node);
+    gboolean online = ha_config_find_node(core->view->config, node)->state == HA_NODE_ONLINE;
+    if (!*stays && (last == HA_NOTE_EVACUATION_BEGUN || last == HA_NOTE_EVACUATION_PARTIAL) && !was_lost(core, node))
+        say(core, effects, HA_NOTE_EVACUATION_DONE, node, exempt_text(core->view, node));
+    else if (*stays && online && last != HA_NOTE_EVACUATION_PARTIAL)
         say(core, effects, HA_NOTE_EVACUATION_PARTIAL, node, g_strdup(stays));
 }
 
@@ -318,7 +345,10 @@ static void watch_wish(HaCore *core, const HaConfigNode *node, Hardware *mark, G
 static void wake_at_next_end(HaCore *core, const HaConfigNode *node, gint64 decay_s)
 {
     for (guint i = 0; i < node->alerts->len; i++) {
-        gint64 end_s = ha_alert_end_s(node->alerts->pdata[i], decay_s);
+        const HaAlert *alert = node->alerts->pdata[i];
+        gint64 end_s = ha_alert_end_s(alert, decay_s);
+        if (alert->muted_until_s > core->view->now_s)
+            wake_at_unix(core, alert->muted_until_s);
         if (end_s != G_MAXINT64 && end_s > core->view->now_s)
             wake_at_unix(core, end_s);
     }
@@ -432,7 +462,28 @@ static void ha_evacuate_watch(HaCore *core, GPtrArray *effects)
     }
 }
 
-HaPlan *ha_core_plan_evacuate(const HaCore *core, const char *node)
+/* ---- the dry run of an alert ---- */
+
+/* The same judgement as hold_of, with @raised in place of its host's alerts. */
+static HaHold supposed_hold(const HaCore *core, const Failing *raised, const GPtrArray *gradings, gint64 decay_s)
+{
+    const HaView *view = core->view;
+    g_autoptr(GArray) failing = g_array_new(FALSE, FALSE, sizeof(Failing));
+    for (guint i = 0; i < view->config->nodes->len; i++) {
+        HaConfigNode *node = view->config->nodes->pdata[i];
+        Failing one = *raised;
+        if (node != raised->node && !failing_of(view, node, node->alerts, gradings, decay_s, &one))
+            continue;
+        one.warned_ms = view->now_ms - (view->now_s - one.since_s) * 1000;
+        one.is_now = one.failing_s <= view->now_s;
+        g_array_append_val(failing, one);
+    }
+    Failing one = *raised;
+    one.warned_ms = view->now_ms - (view->now_s - one.since_s) * 1000;
+    return hold_of(core, failing, &one);
+}
+
+static HaPlan *plan_failing(const HaCore *core, const char *node)
 {
     g_autoptr(HaSuppose) suppose = ha_suppose_new(core->view);
     ha_suppose_fail(suppose, node);
@@ -441,6 +492,32 @@ HaPlan *ha_core_plan_evacuate(const HaCore *core, const char *node)
     limits.moves_per_wave =
         MAX(limits.moves_per_wave, ha_core_moves_from(core, ha_config_find_node(view->config, node)));
     return ha_plan_drain_on(view, &limits, node, NULL, ha_memory_tried(core->memory), NULL);
+}
+
+HaPlan *ha_core_plan_evacuate(const HaCore *core, const char *node, const HaAlert *alert)
+{
+    const HaView *view = core->view;
+    HaConfigNode *known = (HaConfigNode *)ha_config_find_node(view->config, node);
+    gint64 decay_s = ha_evacuate_decay_s(view->config);
+    g_autoptr(GPtrArray) gradings = ha_gradings_read(view->config);
+    g_autoptr(GPtrArray) alerts = ha_alerts_fold(known->alerts, NULL, view->now_s, decay_s);
+    ha_alerts_put(alerts, ha_alert_copy(alert), view->now_s);
+    Failing raised;
+    if (!failing_of(view, known, alerts, gradings, decay_s, &raised)) {
+        HaPlan *none = ha_plan_new(node);
+        none->why =
+            g_strdup_printf("With this alert the hardware of %s would be graded %s, so it would not be evacuated.",
+                node, ha_health_grade_name(ha_grading_worst(gradings, alerts, view->now_s, decay_s)));
+        return none;
+    }
+    HaPlan *plan = plan_failing(core, node);
+    HaHold hold = known->wish.kind == HA_WISH_DRAIN ? HA_HOLD_NONE : supposed_hold(core, &raised, gradings, decay_s);
+    if (hold != HA_HOLD_NONE) {
+        g_autofree char *text = ha_evacuate_hold_text(core, node, hold);
+        g_free(plan->why);
+        plan->why = g_strdup_printf("These migrations would not start by themselves: %s.", text);
+    }
+    return plan;
 }
 
 const HaRule ha_rule_evacuate = {.wish = ha_evacuate_watch};

@@ -214,7 +214,8 @@ static const char *target_of(const HaView *view, const HaConfigVm *vm)
     g_autoptr(HaPromises) promises = ha_promises_new();
     ha_promises_obey(promises, view);
     ha_promises_start(promises, TRUE);
-    gboolean excluded = ha_place_check_home(view, vm->name, vm->off.to, promises, NULL) == HA_BLOCK_NODE_RULE;
+    HaBlock block = ha_place_check_home(view, vm->name, vm->off.to, promises, NULL);
+    gboolean excluded = block == HA_BLOCK_NODE_RULE || block == HA_BLOCK_NODE_FAILING;
     if (!excluded && to && to->state == HA_NODE_ONLINE && !to->standby && ha_node_wish(to)->kind != HA_WISH_DRAIN)
         return vm->off.to;
     const char *other = ha_place_pick(view, vm->name, promises, NULL, NULL);

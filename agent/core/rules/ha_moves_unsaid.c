@@ -50,6 +50,8 @@ static void say_what_was_not_said(HaCore *core, const HaConfigVm *vm, GPtrArray 
     end->from = g_strdup(begun->from);
     end->to = g_strdup(begun->to);
     end->reason = begun->reason;
+    g_free(end->alert);
+    end->alert = g_strdup(begun->alert);
     end->mode = begun->mode;
     end->value = end->kind == HA_NOTE_MOVE_LANDED ? ha_move_ms(core, vm) : 0;
     ha_move_measure(core, end);

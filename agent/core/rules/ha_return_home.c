@@ -7,6 +7,7 @@
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/ha_move.h"
 
 typedef struct {
     char *node;
@@ -41,6 +42,25 @@ static guint away_from(const HaView *view, const char *node)
     return n;
 }
 
+/* A mute repairs nothing. */
+static gboolean is_ill(const HaView *view, const HaConfigNode *node)
+{
+    if (node->grade >= HA_GRADE_DEGRADED || !node->alerts->len)
+        return node->grade >= HA_GRADE_DEGRADED;
+    g_autoptr(GPtrArray) muted = ha_hardware_muted(view, node);
+    return muted->len > 0;
+}
+
+static gboolean is_being_left(const HaConfig *config, const char *node)
+{
+    for (guint i = 0; i < config->vms->len; i++) {
+        const HaConfigVm *vm = config->vms->pdata[i];
+        if (vm->pin && ha_hardware_evacuates(vm) && g_strcmp0(vm->home, node) == 0)
+            return TRUE;
+    }
+    return FALSE;
+}
+
 static void ask(HaCore *core, const char *node, guint away, GPtrArray *effects)
 {
     HaNote *note = ha_note_new(HA_NOTE_ALERT);
@@ -61,14 +81,15 @@ static void ha_return_home_watch(HaCore *core, GPtrArray *effects)
         Home *mark = ha_recall_of(core->recall, &HOMES, node->node);
         gboolean in_service =
             node->state == HA_NODE_ONLINE && !node->standby && ha_node_wish(node)->kind == HA_WISH_NONE;
-        guint away = in_service && node->grade < HA_GRADE_DEGRADED ? away_from(core->view, node->node) : 0;
+        gboolean ill = is_ill(core->view, node);
+        guint away = in_service && !ill ? away_from(core->view, node->node) : 0;
         if (away && mark->was_ill && homing == HOMING_ASK && effects)
             ask(core, node->node, away, effects);
         if (!away)
             mark->well_since_ms = 0;
         else if (!mark->well_since_ms)
             mark->well_since_ms = core->view->now_ms;
-        mark->was_ill = node->grade >= HA_GRADE_DEGRADED || (mark->was_ill && !away);
+        mark->was_ill = ill || (mark->was_ill && in_service && !away && is_being_left(config, node->node));
         if (away && homing == HOMING_AFTER && mark->well_since_ms + after_ms > core->view->now_ms)
             ha_wake_at(core, mark->well_since_ms + after_ms);
     }
@@ -106,9 +127,79 @@ void ha_return_home_forget(const HaConfig *config, GPtrArray *changes)
     }
 }
 
+static gboolean has_change(const GPtrArray *changes, HaChangeKind kind, const char *vm)
+{
+    for (guint i = 0; i < changes->len; i++) {
+        const HaChange *change = changes->pdata[i];
+        if (change->kind == kind && g_strcmp0(change->vm, vm) == 0)
+            return TRUE;
+    }
+    return FALSE;
+}
+
+void ha_return_home_renew(const HaView *view, const HaConfigNode *node, GPtrArray *changes)
+{
+    if (!node->wish.stays)
+        return;
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (g_strcmp0(vm->home, node->node) == 0 && !has_change(changes, HA_CHANGE_HOME_SET, vm->name))
+            g_ptr_array_add(changes, ha_change_new(HA_CHANGE_HOME_CLEAR, vm->name, NULL, NULL));
+    }
+    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_CLEAR, NULL, node->node, NULL));
+    g_autofree char *alerts = ha_alerts_format(node->alerts);
+    HaChange *health = ha_change_new(HA_CHANGE_ALERTS_SET, NULL, node->node, alerts); /* WISH_CLEAR drops the score */
+    health->repels = TRUE;
+    g_ptr_array_add(changes, health);
+}
+
+/* Since its last move for another reason, has a drain taken @vm away from @node? */
+static gboolean was_drained_from(const GPtrArray *notes, const char *vm, const char *node)
+{
+    for (guint i = notes->len; i-- > 0;) {
+        const HaNote *note = notes->pdata[i];
+        if (note->kind != HA_NOTE_MOVE_LANDED || g_strcmp0(note->vm, vm) != 0)
+            continue;
+        if (note->reason != HA_REASON_DRAIN || g_strcmp0(note->from, node) == 0)
+            return note->reason == HA_REASON_DRAIN;
+    }
+    return FALSE;
+}
+
+char *ha_return_home_others(const HaCore *core, const char *node)
+{
+    const HaView *view = core->view;
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        const char *where = vm->home && strcmp(vm->home, node) != 0 ? ha_view_where(view, vm->name).node : NULL;
+        if (where && strcmp(where, node) != 0 && was_drained_from(ha_memory_notes(core->memory), vm->name, node))
+            g_ptr_array_add(names, g_strdup_printf("%s (home %s)", vm->name, vm->home));
+    }
+    g_autofree char *list = ha_note_join(names);
+    if (!names->len)
+        return NULL;
+    return g_strdup_printf("These VMs also left %s, but do not return to it, because they were first moved off another "
+                           "host, which is their home: %s. They return with 'hactl undrain HOME --return'.",
+        node, list);
+}
+
+/* A VM that never left, or that came back in another way, must not be drawn there after a later move. */
+static void forget_reached(const HaView *view, GPtrArray *changes)
+{
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        const HaConfigNode *home = vm->home ? ha_config_find_node(view->config, vm->home) : NULL;
+        if (home && ha_node_wish(home)->kind == HA_WISH_NONE && !home->standby && !vm->off.since_s &&
+            ha_move_state(view, vm) == HA_MOVE_NONE && g_strcmp0(ha_view_where(view, vm->name).node, vm->home) == 0)
+            g_ptr_array_add(changes, ha_change_new(HA_CHANGE_HOME_CLEAR, vm->name, NULL, NULL));
+    }
+}
+
 static void forget(HaCore *core, GPtrArray *effects)
 {
     GPtrArray *changes = ha_change_list_new();
+    forget_reached(core->view, changes);
     ha_return_home_forget(core->view->config, changes);
     if (changes->len)
         ha_write(core, effects, changes, FALSE, NULL, 0, NULL);

@@ -18,4 +18,12 @@
  * added to. */
 void ha_return_home_forget(const HaConfig *config, GPtrArray *changes);
 
+/** ha_return_home_renew - VMs begin to leave @node, which is failing. If an earlier undrain let its VMs stay away,
+ * those lose their home, and the ones that leave now will return. @changes: added to. */
+void ha_return_home_renew(const HaView *view, const HaConfigNode *node, GPtrArray *changes);
+
+/** ha_return_home_others - the VMs that left @node with a drain or an evacuation, and that its return leaves out
+ * because another host is their home. Returns: (transfer full) a sentence; NULL if there are none. */
+char *ha_return_home_others(const HaCore *core, const char *node);
+
 #endif

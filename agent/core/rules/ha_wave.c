@@ -9,6 +9,7 @@
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/plan/ha_plan_waves.h"
+#include "agent/core/rules/ha_return_home.h"
 
 void ha_wave_init(const HaCore *core, HaWave *wave)
 {
@@ -183,12 +184,16 @@ static void add(const HaCore *core, HaWave *wave, const HaConfigNode *node, cons
 {
     const HaConfigVm *vm = ha_config_find_vm(core->view->config, move->vm);
     gboolean leaves_home = !has_home(core->view->config, vm) && !is_stranded(core, node, move->vm);
+    /* After a reboot nobody is drawn back, unless the VM would have been evacuated anyway. */
+    gboolean may_return = !ha_node_wish(node)->leaving || node->grade == HA_GRADE_FAILING;
     /* A return would copy the disks once more: an admin asks for that. */
-    if (move->reason == HA_REASON_DRAIN && leaves_home && !move->copies &&
-        !ha_node_wish(node)->leaving) /* after a reboot nobody is drawn back */
+    if (move->reason == HA_REASON_DRAIN && leaves_home && !move->copies && may_return)
         g_ptr_array_add(wave->changes, ha_change_new(HA_CHANGE_HOME_SET, move->vm, move->from, NULL));
     g_ptr_array_add(wave->changes, beginning(core, node, move));
-    g_ptr_array_add(wave->notes, ha_begun_note(move));
+    HaNote *begun = ha_begun_note(move);
+    if (move->reason == HA_REASON_DRAIN && ha_node_wish(node)->hardware)
+        begun->alert = ha_hardware_cause(core->view, node->node);
+    g_ptr_array_add(wave->notes, begun);
     wave->moves++;
 }
 
@@ -198,9 +203,12 @@ void ha_wave_fill(const HaCore *core, HaWave *wave, const HaConfigNode *node, co
     if (!ready->len || wave->lanes == wave->lanes_max || node->state == HA_NODE_UNCLEAN)
         return;
     wave->lanes++;
+    guint before = wave->moves;
     for (guint i = 0; i < ready->len; i++)
         if (has_room(core, wave, ready->pdata[i]))
             add(core, wave, node, ready->pdata[i]);
+    if (wave->moves > before && node->grade == HA_GRADE_FAILING)
+        ha_return_home_renew(core->view, node, wave->changes);
 }
 
 void ha_wave_park(const HaCore *core, HaWave *wave, const HaConfigNode *node, const GPtrArray *due)

@@ -7,8 +7,11 @@
 
 #include <cmocka.h>
 
+#include "agent/cli/cli_track.h"
 #include "agent/cli/show/cli_hardware.h"
+#include "agent/cli/show/cli_moves.h"
 #include "agent/cli/show/cli_problem.h"
+#include "agent/cli/show/cli_show.h"
 #include "tests/unit/cli/cli_fixture.h"
 #include "tests/unit/cli/cli_schema.h"
 
@@ -110,6 +113,81 @@ static void status_names_the_worst(void **state)
     ailing_free(f);
 }
 
+static void status_follows_an_evacuation(void **state)
+{
+    static const struct {
+        gboolean evacuating;
+        HaDrainState drain;
+        guint n_vms;
+        const char *words, *text, *remedy;
+    } rows[] = {
+        {TRUE, HA_DRAIN_MOVING, 2, "failing, evacuating", "DIMM 8; its VMs are being evacuated", "when it is empty"},
+        {TRUE, HA_DRAIN_PARTIAL, 1, "failing, partially evacuated", "1 VM is still", "'hactl drain node3 --dry-run'"},
+        {TRUE, HA_DRAIN_NONE, 1, "failing", "1 VM is still", "'hactl drain node3' to empty"},
+        {TRUE, HA_DRAIN_NONE, 0, "failing", "DIMM 8; the host is empty", "'hactl alert clear node3'"},
+        {FALSE, HA_DRAIN_DONE, 0, "failing, drained", "the host is empty", "'hactl alert clear node3'"},
+    };
+    (void)state;
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Ailing *f = ailing_new();
+        Hactl__ViewNode *node = f->cluster->view.nodes[2];
+        f->alerts[0].text = (char *)"";
+        node->evacuating = rows[i].evacuating;
+        node->drain = rows[i].drain;
+        node->n_vms = rows[i].n_vms;
+        g_autofree char *words = cli_show_node_words(node);
+        assert_string_equal(words, rows[i].words);
+        g_autoptr(GPtrArray) problems = cli_problem_list(&f->cluster->view);
+        const HaFinding *first = problems->pdata[0];
+        if (!strstr(first->text, rows[i].text) || !strstr(first->remedy, rows[i].remedy))
+            fail_msg("%s: %s; %s", words, first->text, first->remedy);
+        assert_true(node->n_vms || !strstr(first->remedy, "hactl drain"));
+        ailing_free(f);
+    }
+}
+
+static void the_history_names_the_hardware(void **state)
+{
+    g_autoptr(HaNote) note = ha_note_new(HA_NOTE_MOVE_LANDED);
+    g_autoptr(GPtrArray) ended = g_ptr_array_new();
+    g_autoptr(GString) out = g_string_new(NULL);
+    g_autoptr(JsonBuilder) json = json_builder_new();
+    (void)state;
+    note->vm = g_strdup("vm1");
+    note->reason = HA_REASON_DRAIN;
+    note->alert = g_strdup("memory DIMM 8");
+    g_ptr_array_add(ended, note);
+    cli_moves_history(&plain, ended, 0, out);
+    assert_non_null(strstr(out->str, " hardware "));
+    assert_non_null(strstr(out->str, "memory DIMM 8"));
+    cli_moves_history_json(json, ended);
+    g_autofree char *text = cli_json_take(json, FALSE);
+    assert_non_null(strstr(text, "\"reason\":\"drain\",\"alert\":\"memory DIMM 8\""));
+}
+
+/* The evacuation goes on after an undrain, and must not be taken for the drain. */
+static void an_undrain_does_not_wait_for_the_evacuation(void **state)
+{
+    static const struct {
+        CliTrackKind kind;
+        CliTrackState end;
+    } rows[] = {{CLI_TRACK_UNDRAIN, CLI_TRACK_DONE}, {CLI_TRACK_RETURN, CLI_TRACK_CANCELLED}};
+    (void)state;
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Ailing *f = ailing_new();
+        f->cluster->view.nodes[2]->evacuating = TRUE;
+        f->cluster->view.nodes[2]->drain = HA_DRAIN_PARTIAL;
+        g_autoptr(CliTrack) track = cli_track_new(rows[i].kind, "node3", NULL, NULL, 1000);
+        for (gint64 ms = 1000; ms < 30000 && track->state == CLI_TRACK_RUNNING; ms += 500)
+            cli_track_update(track, &f->cluster->view, ms);
+        assert_int_equal(track->state, rows[i].end);
+        g_autoptr(GString) out = g_string_new(NULL);
+        cli_track_show(&plain, track, out);
+        assert_non_null(strstr(out->str, "its hardware is failing"));
+        ailing_free(f);
+    }
+}
+
 static void assert_schema(const char *schema, JsonBuilder *json)
 {
     g_autofree char *text = cli_json_take(json, TRUE);
@@ -147,6 +225,9 @@ int main(void)
         cmocka_unit_test(a_fault_is_one_line),
         cmocka_unit_test(a_ticket_has_every_source),
         cmocka_unit_test(status_names_the_worst),
+        cmocka_unit_test(status_follows_an_evacuation),
+        cmocka_unit_test(the_history_names_the_hardware),
+        cmocka_unit_test(an_undrain_does_not_wait_for_the_evacuation),
         cmocka_unit_test(json_obeys_its_schemas),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

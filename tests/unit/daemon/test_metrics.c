@@ -34,11 +34,33 @@ static void the_leader_tells_of_the_cluster(void **state)
     assert_has(text, "\nhactl_leader 1\n");
     assert_has(text, "\nhactl_node_hardware_grade{node=\"node2\"} 3\n");
     assert_has(text, "\nhactl_node_alerts{node=\"node2\"} 1\n");
+    assert_has(
+        text, "\nhactl_node_alert_info{node=\"node2\",component=\"fan\",severity=\"warning\",muted=\"false\"} 1\n");
+    assert_has(text, "\nhactl_node_evacuating{node=\"node2\"} 0\n");
     assert_has(text, "\nhactl_vms{state=\"running\"} 2\n");
     assert_has(text, "\nhactl_concerns{severity=\"error\"} 1\n");
     assert_has(text, "\nhactl_concerns{severity=\"warning\"} 0\n");
     assert_has(text, "\nhactl_events_total{kind=\"move-landed\"} 2\n");
     assert_has(text, "\nhactl_moves_seconds_total 2.468\n");
+    bench_free(&bench);
+}
+
+static void an_evacuation_and_a_mute_are_counted(void **state)
+{
+    Bench bench = bench_leading();
+    bench.world->config->allow_unfenced = TRUE;
+    for (guint i = 0; i < 2; i++) {
+        HaAlert *alert = ha_alert_new("memory DIMM 8", "edac", HA_SEVERITY_CRITICAL, HA_GRADE_FAILING, "1 error");
+        alert->since_s = 1;
+        alert->muted = i == 1;
+        g_ptr_array_add(fixture_node(bench.world, i ? "node2" : "node1")->alerts, alert);
+    }
+    give_config(&bench);
+    g_autofree char *text = hd_metrics_text(bench.core, &(HdCounts){0});
+    assert_has(text, "\nhactl_node_evacuating{node=\"node1\"} 1\n");
+    assert_has(text, "\nhactl_node_critical_alerts_muted{node=\"node1\"} 0\n");
+    assert_has(text, "\nhactl_node_critical_alerts_muted{node=\"node2\"} 1\n");
+    assert_null(strstr(text, "DIMM"));
     bench_free(&bench);
 }
 
@@ -126,6 +148,7 @@ static void the_file_ends_with_hactld(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        cmocka_unit_test(an_evacuation_and_a_mute_are_counted),
         cmocka_unit_test(resources_appear_once_they_are_measured),
         cmocka_unit_test(the_leader_tells_of_the_cluster),
         cmocka_unit_test(who_does_not_lead_tells_of_itself),

@@ -44,7 +44,9 @@ static void every_block_has_a_word_and_a_sentence(void **state)
         assert_non_null(ha_block_word((HaBlock)i));
         if (i != HA_BLOCK_NODE_SELF)
             assert_non_null(remedy);
-        for (guint j = 0; j < i; j++)
+        if (i == HA_BLOCK_NODE_FAILING) /* released JSON has this word for a failing host */
+            assert_string_equal(ha_block_word((HaBlock)i), "draining");
+        for (guint j = 0; i != HA_BLOCK_NODE_FAILING && j < i; j++)
             assert_string_not_equal(ha_block_word((HaBlock)i), ha_block_word((HaBlock)j));
     }
 }
