@@ -29,7 +29,7 @@ const report = told => el("div", {}, told.text, " ", el("span", { class: "soft" 
 const alerts = all => table([
     [_("Component"), alert => el("b", {}, alert.component)], [_("Severity"), alert => badgeOf(SEVERITIES(), alert.severity), "tight"], [_("Message"), alert => alert.told_by.map(report), "long"],
     [_("Since"), alert => alert.told_by.length > 0 && moment(Math.min(...alert.told_by.map(told => told.since_s))), "tight"],
-    [_("State"), alert => alert.muted ? _("muted") : alert.acknowledged ? _("acknowledged") : alert.counts ? _("new") : _("ended"), "tight"],
+    [_("State"), alert => alert.muted_until_s ? _("muted until $0", moment(alert.muted_until_s)) : alert.muted ? _("muted") : alert.acknowledged ? _("acknowledged") : alert.counts ? _("new") : _("ended"), "tight"],
     may("operator") && [_("Actions"), actions, "actions"],
 ], all, alert => alert.component, _("No hardware alerts."));
 

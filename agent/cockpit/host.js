@@ -5,7 +5,7 @@ import { follow, load } from "./answers.js";
 import { el } from "./dom.js";
 import { fenceBadge, powerLoss } from "./fencing.js";
 import { gradeBadge, hardware } from "./hardware.js";
-import { capacityOf, condition, sitesOf, usedOn } from "./model.js";
+import { capacityOf, condition, isEvacuation, sitesOf, usedOn } from "./model.js";
 import { block, conditionText, eventTable, explanation, hostBadge, hostLink, link, problemsOf, vmTable } from "./parts.js";
 import { freeText, fullness, host as drawHost, legend, vmCount } from "./picture.js";
 import { may } from "./program.js";
@@ -74,8 +74,8 @@ export function hosts(app) {
 /* ---- one host ---- */
 
 function buttons(node) {
-    const away = node.drain !== "none" || node.standby;
-    return [may("operator") && node.state === "online" && link([away ? "undrain" : "drain", node.name], away ? _("Undrain") : _("Drain"), { class: "button main" }), link(["lose", node.name], _("What if this host fails?"), { class: "button" })];
+    const away = node.drain !== "none" && !isEvacuation(node) || node.standby;
+    return [may("operator") && node.state === "online" && link([away ? "undrain" : "drain", node.name], away ? _("Undrain") : isEvacuation(node) ? _("Watch") : _("Drain"), { class: "button main" }), link(["lose", node.name], _("What if this host fails?"), { class: "button" })];
 }
 
 function overview(model, node) {
@@ -99,7 +99,7 @@ export function host(app) {
     const vms = model.on(name);
     return [
         top(conditionText(node) ? `${name}: ${conditionText(node)}` : name, dotted([link(["hosts"], _("All hosts")), vmCount(vms.length), _("memory $0 full", fullness(usedOn(model, node), node)),
-            node.drain_by && _("drained by $0", node.drain_by), node.drain_reason, node.drain_since_s && ago(model.status.time_s - node.drain_since_s)]), buttons(node)),
+            node.hardware_alert, !isEvacuation(node) && node.drain_by && _("drained by $0", node.drain_by), node.drain_reason, node.drain_since_s && ago(model.status.time_s - node.drain_since_s)]), buttons(node)),
         problemsOf(model, name), el("div", { class: "pair even" }, overview(model, node), picture(model, node)),
         hardware(node), hostStorage(node), vms.length > 8 && card(_("Virtual machines"), vmTable(vms, Infinity)),
         card(_("Recent events"), answered(follow(["events", `--node=${name}`, "-n", "10"]), eventTable)),

@@ -69,11 +69,16 @@ export const isPool = key => !/^(local|link|network|address|usb|hugepages|progra
 export function condition(node) {
     const drains = { draining: "draining", settling: "draining", partial: "partly drained", drained: "drained", returning: "returning" };
     return node.state === "unclean" ? ["lost", "critical"] : node.state === "offline" ? ["offline", "warning"] :
+        node.hardware_grade === "failing" ? [node.evacuation === "running" ? "evacuating" : "failing", "critical"] :
         drains[node.drain] ? [drains[node.drain], node.drain === "partial" ? "warning" : "busy"] :
             node.storage.some(storage => !storage.ok) ? [node.storage.some(storage => !storage.ok && isPool(storage.key)) ? "storage" : "lacks something", "warning"] :
                 node.fence_gap !== "none" ? ["no fencing", "warning"] : node.maintenance ? ["maintenance", "warning"] :
-                    node.standby ? ["standby", "busy"] : !node.agent ? ["hactld is silent", "warning"] : ["", ""];
+                    node.standby ? ["standby", "busy"] : !node.agent ? ["hactld is silent", "warning"] :
+                        node.hardware_grade === "degraded" ? ["degraded", "warning"] : ["", ""];
 }
+
+/* An evacuation has the drain states too, but nobody requested it, and an undrain does not end it. */
+export const isEvacuation = node => ["running", "partial"].includes(node.evacuation);
 
 /* A remedy as pieces: strings, and { command } for what can be typed. @commands: as hactl names them, in their order. */
 export function remedyParts(text, commands = []) {

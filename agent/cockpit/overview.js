@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The first view: the verdict, what needs a hand, what is under way, every host with its VMs, the latest events. */
 import { el } from "./dom.js";
-import { capacityOf, causes, condition, fitter, isSearch, look, progress, usedOn, withName } from "./model.js";
+import { capacityOf, causes, condition, fitter, isEvacuation, isSearch, look, progress, usedOn, withName } from "./model.js";
 import { bar, block, conditionText, eventList, hostLink, link, remedy, search, vmLink, vmTable } from "./parts.js";
 import { freeText, fullness, hosts, legend, vmCount } from "./picture.js";
 import { may } from "./program.js";
@@ -32,9 +32,9 @@ function job(model, node) {
     const { left, here, moving, all } = progress(model, node.name), returns = node.drain === "returning";
     const done = returns ? here.length : left.length;
     return el("li", { class: "job", "data-key": `job ${node.name}` },
-        el("div", { class: "grow" }, el("b", {}, returns ? _("VMs are migrating back to $0", node.name) : _("$0 is being drained", node.name)), " ",
+        el("div", { class: "grow" }, el("b", {}, returns ? _("VMs are migrating back to $0", node.name) : isEvacuation(node) ? _("$0 is being evacuated", node.name) : _("$0 is being drained", node.name)), " ",
             el("span", { class: "soft" }, [_("$0 of $1 VMs", number(done), number(all)), moving.length && count(moving.length, "$0 migrating", "$0 migrating"),
-                node.drain_by && _("requested by $0", node.drain_by), node.drain_since_s && ago(model.status.time_s - node.drain_since_s), node.drain_reason]
+                isEvacuation(node) ? node.hardware_alert : node.drain_by && _("requested by $0", node.drain_by), node.drain_since_s && ago(model.status.time_s - node.drain_since_s), node.drain_reason]
                 .filter(Boolean).join(" · ")),
             bar(done, all, _("VMs migrated"))),
         link([returns ? "undrain" : "drain", node.name], _("Watch"), { class: "button", "aria-label": _("Watch $0", node.name) }));

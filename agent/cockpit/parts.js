@@ -47,7 +47,7 @@ export function bar(done, all, label) {
 
 const STATES = () => ({ lost: _("lost"), offline: _("offline"), draining: _("draining"), "partly drained": _("partly drained"), drained: _("drained"),
     returning: _("returning"), storage: _("no storage"), "lacks something": _("missing resource"), "no fencing": _("no fencing"), maintenance: _("maintenance"), standby: _("standby"),
-    "hactld is silent": _("not reporting") });
+    "hactld is silent": _("not reporting"), evacuating: _("failing, being evacuated"), failing: _("failing"), degraded: _("degraded") });
 export const conditionText = node => {
     const [word] = condition(node);
     return word && STATES()[word];

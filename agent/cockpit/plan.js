@@ -3,7 +3,7 @@
 import { act, button, terminal } from "./act.js";
 import { forget, load } from "./answers.js";
 import { el } from "./dom.js";
-import { condition, progress, usedOn } from "./model.js";
+import { condition, isEvacuation, progress, usedOn } from "./model.js";
 import { bar, block, conditionText, hostLink, link, remedy, vmLink, vmState } from "./parts.js";
 import { freeText, fullness, hosts, legend, vmCount } from "./picture.js";
 import { card, table, top } from "./table.js";
@@ -168,11 +168,15 @@ function liveOrder(here) {
         el("thead", {}, el("tr", {}, [_("VM"), _("To"), _("Size"), _("Status")].map(text => el("th", { scope: "col" }, text)))), el("tbody", {}, rows.slice(0, 40).map(travels)))));
 }
 
+const evacuationTop = (node, left, here, all) => top(
+    node.evacuation === "partial" ? _("$0 is partly evacuated: $1 remaining", node.name, vmCount(here.length)) : _("$0 is being evacuated: $1 of $2 VMs migrated", node.name, number(left.length), number(all)),
+    _("The hardware is failing: $0", node.hardware_alert), link(["host", node.name], node.name, { class: "button" }));
+
 function liveDrain({ model }, node) {
     const { left, here, all } = progress(model, node.name), partial = node.drain === "partial", plan = partial ? load(["drain", node.name, "--dry-run"]).data : null;
-    const words = ["undrain", node.name];
+    const words = isEvacuation(node) ? ["health", node.name] : ["undrain", node.name];
     return [
-        top(partial ? _("$0 is partly drained: $1 remaining", node.name, vmCount(here.length)) : _("$0 is being drained: $1 of $2 VMs migrated", node.name, number(left.length), number(all)),
+        isEvacuation(node) ? evacuationTop(node, left, here, all) : top(partial ? _("$0 is partly drained: $1 remaining", node.name, vmCount(here.length)) : _("$0 is being drained: $1 of $2 VMs migrated", node.name, number(left.length), number(all)),
             [node.drain_by && _("requested by $0", node.drain_by), node.drain_reason].filter(Boolean).join(" · "),
             button("operator", _("Cancel the drain (VMs stay where they are)"), () => begin([...words, "--wait=no"]))),
         bar(left.length, all, _("VMs migrated")),
@@ -203,15 +207,18 @@ export function undrain(app) {
     if (node.drain === "returning")
         return [top(_("VMs are migrating back to $0: $1 of $2 completed", node.name, number(here.length), number(all)), ""), bar(here.length, all, _("VMs migrated back")),
             el("section", { class: "card" }, live(model, ""))];
-    if (node.drain === "none" && !node.standby)
+    if (node.hardware_grade === "failing")
+        return [top(_("$0 is not accepting VMs", node.name), _("The hardware is failing: $0", node.hardware_alert), link(["host", node.name], node.name, { class: "button" }),
+            (node.drain !== "none" || node.standby) && button("operator", _("Undrain"), () => begin(["undrain", node.name, "--wait=no"])))];
+    if (node.drain === "none" && !node.standby && !left.length)
         return [top(_("$0 is in service", node.name), _("The host is accepting VMs."), link(["host", node.name], node.name, { class: "button" }))];
     const words = ["undrain", node.name, "--return"], answer = load([...words, "--dry-run"]), plan = answer.data;
-    const alone = () => begin(["undrain", node.name, "--wait=no"]);
+    const alone = () => begin(["undrain", node.name, "--wait=no"]), serves = node.drain === "none" && !node.standby;
     return [
-        top(here.length ? _("$0 is not accepting VMs", node.name) : _("$0 is empty and ready for maintenance", node.name),
-            [node.drain_by && _("requested by $0", node.drain_by), node.drain_reason, _("the host accepts no VMs until it is undrained")].filter(Boolean).join(" · "),
+        top(serves ? _("$0 is in service", node.name) : here.length ? _("$0 is not accepting VMs", node.name) : _("$0 is empty and ready for maintenance", node.name),
+            [node.drain_by && _("requested by $0", node.drain_by), node.drain_reason, !serves && _("the host accepts no VMs until it is undrained")].filter(Boolean).join(" · "),
             left.length > 0 && button("operator", count(left.length, "Undrain and migrate $0 VM back", "Undrain and migrate all $0 VMs back"), () => begin([...words, "--wait=no"]), { class: "main" }),
-            button("operator", left.length ? _("Undrain without migrating VMs back") : _("Undrain"), alone, { class: left.length ? "" : "main" })),
+            !serves && button("operator", left.length ? _("Undrain without migrating VMs back") : _("Undrain"), alone, { class: left.length ? "" : "main" })),
         plan ? [staying(plan), stubborn(plan), afterwards(model, { ...plan, node: null }, _("After the VMs have migrated back")), order(app, plan)] : awaited(answer, _("VMs to migrate back")).slice(1), terminal(words),
     ];
 }

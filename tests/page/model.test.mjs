@@ -22,6 +22,14 @@ test("changes are merged", () => {
     assert.equal("gone" in next, false);
 });
 
+test("failing hardware is shown as such, also when the host is empty", () => {
+    const failing = more => ({ ...node("node1"), hardware_grade: "failing", ...more });
+    assert.deepEqual(model.condition(failing({ evacuation: "running", drain: "draining" })), ["evacuating", "critical"]);
+    assert.deepEqual(model.condition(failing({ evacuation: "done" })), ["failing", "critical"]);
+    assert.equal(model.isEvacuation(failing({ evacuation: "partial", drain: "partial" })), true);
+    assert.equal(model.isEvacuation(failing({ evacuation: "none", drain: "draining" })), false);
+});
+
 test("a host's trouble and what its VMs have of it are one thing", () => {
     const paused = name => ({ commands: [`virsh resume ${name}`], severity: "critical", subject: name, text: "paused on an I/O error on node1", remedy: `restore its storage, then on node1: virsh resume ${name}` });
     const seen = model.cluster(status({ vms: [vm("a", "node1", { state: "io-error" }), vm("b", "node1", { state: "io-error" })],
