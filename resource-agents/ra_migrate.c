@@ -339,8 +339,7 @@ static void migrate_now(
     ra_rate_clear(&rate);
     if (ret_run->result.outcome == MIG_OUTCOME_ON_TARGET && ret_run->result.switched)
         ra_owner_mend_after_end(env);
-    if (ret_run->result.outcome == MIG_OUTCOME_NOWHERE && !ret_run->result.switched)
-        ra_settle_ended(env);
+    ra_settle_ended(env, ret_run->result.outcome, ret_run->result.switched);
     ret_run->old_images = ra_carry_end(env, ret_run->result.outcome, ret_run->result.switched);
 }
 

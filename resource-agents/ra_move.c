@@ -223,8 +223,7 @@ static void migrate(Mover *mover, xmlDoc *cib, gboolean resumed)
     /* No stop follows on this host, and a libvirtd that was interrupted leaves the old copy paused. */
     if (outcome == MIG_OUTCOME_ON_TARGET && had_qemu && !mig_qemu_await_end(&qemu, EXIT_MS))
         ra_settle_end(&mover->env);
-    if (outcome == MIG_OUTCOME_NOWHERE && !order.switched)
-        ra_settle_ended(&mover->env);
+    ra_settle_ended(&mover->env, outcome, order.switched);
     if (failure->len)
         g_string_replace(failure, mig_outcome_text(order.outcome), mig_outcome_text(outcome), 1);
     set_phase(

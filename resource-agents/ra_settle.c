@@ -290,8 +290,10 @@ gboolean ra_settle_is_marked(const RaEnv *env)
     return g_file_test(path, G_FILE_TEST_EXISTS);
 }
 
-void ra_settle_ended(const RaEnv *env)
+void ra_settle_ended(const RaEnv *env, MigOutcome outcome, gboolean switched)
 {
+    if (switched || (outcome != MIG_OUTCOME_NOWHERE && outcome != MIG_OUTCOME_ON_SOURCE))
+        return;
     g_autofree char *path = ra_env_file(env, ST_ENDED), *dir = g_path_get_dirname(path);
     g_autofree char *text = g_strdup_printf("%" G_GINT64_FORMAT "\n", g_get_real_time() / G_USEC_PER_SEC);
     g_autoptr(GError) error = NULL;

@@ -9,6 +9,7 @@
  */
 #pragma once
 
+#include "agent/migrate/mig_outcome.h"
 #include "resource-agents/ra_env.h"
 
 /** ra_settle_leave - it is about to go to @node. Returns: a descriptor that keeps others from settling it, to be
@@ -40,5 +41,8 @@ gboolean ra_settle_now(const RaEnv *env, gint64 until_us);
 /** ra_settle_end - end this host's copy, which may be the older one, without a word to its guest. */
 void ra_settle_end(const RaEnv *env);
 
-/** ra_settle_ended - tell hactld that the VM ended before the switchover, so that no migration has ended its QEMU. */
-void ra_settle_ended(const RaEnv *env);
+/**
+ * ra_settle_ended - a migration has ended with @outcome. If it did so before the switchover, it has left no second copy
+ * to be killed. hactld is then told that an end of the VM's QEMU around this time is real (io_doubt.h).
+ */
+void ra_settle_ended(const RaEnv *env, MigOutcome outcome, gboolean switched);

@@ -35,7 +35,7 @@ char *io_doubt_held(const IoDoubt *doubt, const char *vm);
  * io_doubt_hides - may @end be that of a copy which a migration has left behind? Then it is not reported.
  *
  * That holds for an end before that of the VM's last doubt, unless the guest shut down by itself, or the resource agent
- * has found since that the VM ended before the switchover (ra_settle_ended()).
+ * has found that the migration ended before the switchover (ra_settle_ended()).
  */
 gboolean io_doubt_hides(const IoDoubt *doubt, const HaReportEnd *end);
 

@@ -426,10 +426,8 @@ static void on_ended(gpointer data, const char *vm, HaVmEnd how)
     const IoLibvirtDomain *domain = find(io->domains, vm);
     const HaReportEnd *last = ha_sorted_find(io->ends, vm);
     gint64 now_s = g_get_real_time() / G_USEC_PER_SEC;
-
-    if (how != HA_END_SHUT_DOWN && !(domain && (domain->has_run || domain->arrived)))
-        return;
-    if (last && now_s - last->time_s <= ONE_END_S) /* a crash is told by several events */
+    gboolean ran = how == HA_END_SHUT_DOWN || (domain && (domain->has_run || domain->arrived));
+    if (!ran || (last && now_s - last->time_s <= ONE_END_S)) /* a crash is told by several events */
         return;
     ha_sorted_put(io->ends, ha_report_end_new(vm, how, now_s));
     io->handler.changed(io->data);
@@ -440,10 +438,10 @@ static void on_reset(gpointer data, const char *vm, gboolean arrived, gint64 at_
     IoLibvirt *io = data;
     IoLibvirtDomain *domain = find(io->domains, vm);
 
-    if (domain)
-        domain->arrived |= arrived;
     if (!arrived && io->handler.reset)
         io->handler.reset(vm, io->data);
+    if (arrived && domain)
+        domain->arrived = TRUE;
     if (arrived)
         io_libvirt_reboots_arrived(io->reboots, vm, at_us);
     else if (io_libvirt_reboots_take(io->reboots, vm, at_us))

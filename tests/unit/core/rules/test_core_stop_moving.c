@@ -300,6 +300,35 @@ static void a_command_that_changes_a_queued_vm_keeps_it_in_the_queue(void **stat
     bench_free(&bench);
 }
 
+static HaAnswer ask_for_hold(Bench *bench)
+{
+    HaRequest *request = ha_request_new(HA_REQUEST_VM_HOLD, 77);
+    request->vm = g_strdup("vm1");
+    request->node = g_strdup("node3");
+    g_ptr_array_add(fixture_report(bench->world, "node3")->facts, ha_fact_new(HA_VM_HOLD_FACT, "vm1", "vm set", 0));
+    give_report(bench, "node3");
+    step(bench, (HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
+    return effect(bench, HA_EFFECT_ANSWER)->answer;
+}
+
+static void only_a_vm_that_waits_for_a_slot_can_be_changed(void **state)
+{
+    for (int behind = 0; behind <= 1; behind++) {
+        Bench bench = bench_moving(QUEUED);
+        HaConfigVm *vm = fixture_vm(bench.world, "vm1"), *other = fixture_vm(bench.world, "vm2");
+        bench.core->settings.per_node_set = TRUE;
+        bench.core->settings.moves_per_node = 1;
+        vm->mark.id = 5;
+        other->mark = ha_mark_parse(behind ? "4 node1 node2" : "6 node1 node2");
+        other->pin = g_strdup("node2");
+        give_config(&bench);
+        HaMoveStatus status = ha_core_move(bench.core, "vm1");
+        assert_string_equal(ha_move_wait_text(status.state, status.wait), behind ? "waiting for a slot" : "starting");
+        assert_int_equal(ask_for_hold(&bench), behind ? HA_ANSWER_OK : HA_ANSWER_REFUSED);
+        bench_free(&bench);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -314,6 +343,7 @@ int main(void)
         cmocka_unit_test(the_end_of_a_copy_is_not_the_end_of_the_guest),
         cmocka_unit_test(a_stop_and_a_start_are_no_migration),
         cmocka_unit_test(a_command_that_changes_a_queued_vm_keeps_it_in_the_queue),
+        cmocka_unit_test(only_a_vm_that_waits_for_a_slot_can_be_changed),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
