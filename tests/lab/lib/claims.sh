@@ -39,7 +39,7 @@ is_taken() {
     local before
     before=$(last_event)
     follow "$@"
-    until_true 120 "'${*:2}' begins or ends" is_under_way "$before"
+    (until_true 120 "'${*:2}' begins or ends" is_under_way "$before") || return # the caller shows the output
     [[ ! -s $FOLLOWED || $(<"$FOLLOWED") == 0 ]] || { cat "$FOLLOWED-said" && false; }
 }
 
