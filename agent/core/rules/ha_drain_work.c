@@ -5,6 +5,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/rules/ha_stray.h"
@@ -67,7 +68,8 @@ static gboolean is_ready(const HaCore *core, HaDrainWork *wish, HaPlanMove *move
         add_stay(wish, move->vm, move->detail);
         return FALSE;
     }
-    if (!vm->wanted_running) {
+    const HaConfigPlace *source = ha_sorted_find(vm->places, move->from);
+    if (!vm->wanted_running || (source && source->pending == HA_OP_STOP)) {
         wish->under_way = TRUE; /* Pacemaker is stopping it */
         return FALSE;
     }

@@ -13,7 +13,7 @@ typedef struct {
     gboolean arrived;        /* the guest has run on the target */
     gboolean landed;         /* and Pacemaker knows that: what happens from now on is not part of the move */
     gboolean stop_written;   /* Pacemaker was told to stop the VM */
-    gboolean stopped;        /* and did so on the source */
+    gboolean stopped;        /* Pacemaker has stopped it on the source */
     gboolean ended, ended_on_target;
     HaVmEnd how;
 } Move;
@@ -77,20 +77,21 @@ static gboolean has_arrived(const HaView *view, const HaConfigVm *vm, const HaCo
 {
     HaMarkPhase phase = ha_mover_phase(view, vm, NULL);
     const HaConfigPlace *target = ha_sorted_find(vm->places, vm->pin);
-    return phase == HA_MARK_LEFT || phase == HA_MARK_DONE || (target && target->pending == HA_OP_MIGRATE_FROM) ||
+    return phase == HA_MARK_LEFT || phase == HA_MARK_DONE ||
+           (target && (target->active || target->pending == HA_OP_MIGRATE_FROM)) ||
            (source && g_strcmp0(source->left_for, vm->pin) == 0) ||
            g_strcmp0(ha_view_where(view, vm->name).node, vm->pin) == 0;
 }
 
 /* A stop that finds a mover at work may come too late to abort it. */
-static gboolean is_stopped(const HaView *view, const HaConfigVm *vm, const HaConfigPlace *source)
+static gboolean is_stopped(const HaView *view, const HaConfigVm *vm, const HaConfigPlace *source, gboolean written)
 {
     HaWhere where = ha_view_where(view, vm->name);
     if (!source || ha_mover_phase(view, vm, NULL) == HA_MARK_COPYING)
         return FALSE;
-    if (source->pending == HA_OP_STOP)
-        return TRUE;
-    return !source->active && source->pending == HA_OP_NONE &&
+    if (source->pending == HA_OP_STOP) /* also one that Pacemaker was told of before the move began */
+        return written || where.state == HA_VM_ABSENT || (where.report && g_str_equal(where.node, source->node));
+    return written && !source->active && source->pending == HA_OP_NONE &&
            (vm->mark.id || (where.state == HA_VM_ABSENT && !where.incoming));
 }
 
@@ -105,7 +106,7 @@ void ha_move_interrupted_watch(HaCore *core, const HaConfigVm *vm)
     move->arrived |= has_arrived(core->view, vm, source);
     move->landed |= ha_move_state(core->view, vm) == HA_MOVE_LANDED;
     move->stop_written |= !vm->wanted_running;
-    move->stopped = move->stop_written && !move->arrived && is_stopped(core->view, vm, source);
+    move->stopped = !move->arrived && is_stopped(core->view, vm, source, move->stop_written);
 }
 
 void ha_move_interrupted_by(HaCore *core, const HaConfigVm *vm, const char *node, HaVmEnd how)
