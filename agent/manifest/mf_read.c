@@ -10,7 +10,7 @@
 #include "agent/manifest/mf_cause.h"
 #include "agent/manifest/mf_check.h"
 #include "agent/manifest/mf_document.h"
-#include "agent/core/model/ha_field.h"
+#include "agent/core/model/ha_field_typed.h"
 #include "agent/core/model/ha_site_name.h"
 
 typedef struct {
@@ -76,69 +76,29 @@ static const char *scalar(Reader *reader, const char *what, const MfNode *value,
     return NULL;
 }
 
-static void quoted(Reader *reader, const char *what, const MfNode *value)
+/* A number, a word, or yes or no. */
+static gboolean take_typed(Reader *reader, const char *what, const MfNode *value, const HaField *field, gpointer object)
 {
-    WRONG(reader, value, "%s is the quoted string \"%s\"; write %s without quotes", what, value->text, value->text);
-}
-
-static void take_number(
-    Reader *reader, const char *what, const MfNode *value, guint32 min, guint32 max, guint32 *ret_number)
-{
-    guint64 number = 0;
-    g_autofree char *expected =
-        min == max ? g_strdup_printf("%u", min) : g_strdup_printf("a number from %u to %u", min, max);
+    g_autofree char *expected = ha_field_typed_form(field);
     const char *text = scalar(reader, what, value, expected);
-    if (!text)
-        return;
-    gboolean fits = g_ascii_string_to_unsigned(text, 10, min, max, &number, NULL);
-    if (fits && !value->plain)
-        quoted(reader, what, value);
-    else if (!fits)
-        WRONG(reader, value, "%s is \"%s\"; expected %s", what, text, expected);
-    else
-        *ret_number = (guint32)number;
-}
-
-static gboolean take_yes_no(Reader *reader, const char *what, const MfNode *value, gboolean *ret_yes)
-{
-    static const char *const yes[] = {"yes", "true", "on", NULL}, *const no[] = {"no", "false", "off", NULL};
-    const char *text = scalar(reader, what, value, "yes or no");
-    if (!text)
-        return FALSE;
-    g_autofree char *word = g_ascii_strdown(text, -1); /* Yes and True are YAML, too */
-    gboolean known = g_strv_contains(yes, word) || g_strv_contains(no, word);
-    if (known && !value->plain)
-        quoted(reader, what, value);
-    else if (!known)
-        WRONG(reader, value, "%s is \"%s\"; expected yes or no", what, text);
-    if (!known || !value->plain)
-        return FALSE;
-    *ret_yes = g_strv_contains(yes, word);
-    return TRUE;
-}
-
-static void take_word(Reader *reader, const char *what, const MfNode *value, const HaField *field, gpointer object)
-{
+    if (!text || ha_field_typed_set(field, object, text))
+        return text != NULL;
     g_auto(GStrv) words = ha_field_words(field);
-    g_autofree char *all = g_strjoinv(", ", words);
-    g_autofree char *expected = g_strconcat("one of ", all, NULL);
-    const char *text = scalar(reader, what, value, expected);
-    if (!text || ha_field_set_word(field, object, text))
-        return;
-    const char *near = ha_nearest(text, (const char *const *)words);
+    g_autofree char *lower = g_ascii_strdown(text, -1);
+    const char *near = ha_nearest(lower, (const char *const *)words);
     if (near)
         WRONG(reader, value, "%s is \"%s\"; did you mean %s? Expected %s", what, text, near, expected);
     else
         WRONG(reader, value, "%s is \"%s\"; expected %s", what, text, expected);
+    return FALSE;
 }
 
 /* Returns: borrowed, NULL and a problem when it is no name. */
 static const char *name(Reader *reader, const char *what, const MfNode *value, gboolean (*check)(const char *name))
 {
     const char *text = scalar(reader, what, value, "a name");
-    if (text && check == ha_site_name_valid) /* the case of a site's name does not matter */
-        for (char *letter = value->text; *letter; letter++)
-            *letter = g_ascii_tolower(*letter);
+    if (text)
+        ha_field_typed_fold(check, value->text);
     if (!text || check(text))
         return text;
     if (check == ha_site_name_valid)
@@ -234,12 +194,8 @@ static void take_field(Reader *reader, const char *what, const HaField *field, c
     const char *text;
     if (field->list)
         take_names(reader, where, value, ha_field_check(field), field->list, *HA_FIELD_AT(GPtrArray *, object, field));
-    else if (field->type == HA_FIELD_NUMBER)
-        take_number(reader, where, value, field->min, field->max, HA_FIELD_AT(guint32, object, field));
-    else if (field->type == HA_FIELD_YES_NO)
-        take_yes_no(reader, where, value, HA_FIELD_AT(gboolean, object, field));
-    else if (field->type == HA_FIELD_WORD)
-        take_word(reader, where, value, field, object);
+    else if (ha_field_is_number(field))
+        take_typed(reader, where, value, field, object);
     else if ((text = name(reader, where, value, ha_field_check(field))))
         set_text(HA_FIELD_AT(char *, object, field), text);
 }
@@ -399,6 +355,7 @@ static void take_source(Reader *reader, const char *what, const MfNode *key, con
 static void take_vm_entry(Reader *reader, const char *what, const MfNode *key, const MfNode *value, gpointer data)
 {
     static const char *const known[] = {"group", "running", "xml", "definition", "sha256", NULL};
+    static const HaField running_field = {"running", .size = sizeof(gboolean), .type = HA_FIELD_YES_NO};
     VmEntry *entry = data;
     g_autofree char *where = g_strdup_printf("%s: %s", what, key->text);
     gboolean running;
@@ -407,7 +364,7 @@ static void take_vm_entry(Reader *reader, const char *what, const MfNode *key, c
         if (group)
             set_text(&entry->vm->group, group);
     } else if (strcmp(key->text, "running") == 0) {
-        if (take_yes_no(reader, where, value, &running))
+        if (take_typed(reader, where, value, &running_field, &running))
             entry->vm->role = running ? HA_ROLE_RUNNING : HA_ROLE_STOPPED;
     } else if (g_strv_contains(known, key->text)) {
         take_source(reader, what, key, value, entry);
@@ -538,10 +495,12 @@ static void take_revision(Reader *reader, const MfNode *value)
 static void take_section(Reader *reader, const char *what, const MfNode *key, const MfNode *value, gpointer data)
 {
     static const char *const known[] = {"version", "migration_policies", "groups", "health", "networks", "hosts", "pools", "vms", NULL};
+    static const HaField version_field = {
+        "version", .size = sizeof(guint32), .type = HA_FIELD_NUMBER, .min = MF_VERSION, .max = MF_VERSION};
     guint32 *version = data;
     add_place(reader, g_strdup(key->text), key);
     if (strcmp(key->text, "version") == 0)
-        take_number(reader, "version", value, MF_VERSION, MF_VERSION, version);
+        take_typed(reader, "version", value, &version_field, version);
     else if (strcmp(key->text, "revision") == 0)
         take_revision(reader, value);
     else if (strcmp(key->text, "migration_policies") == 0)

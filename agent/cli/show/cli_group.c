@@ -10,7 +10,7 @@
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/model/ha_probe.h"
 #include "agent/core/model/ha_nearest.h"
-#include "agent/core/model/ha_field.h"
+#include "agent/core/model/ha_field_typed.h"
 #include "agent/core/model/ha_site_name.h"
 #include "agent/wire/wire_manifest.h"
 #include "agent/io/io_record_json.h"
@@ -23,7 +23,7 @@ static const HaField *field_of(const char *key, GError **error)
 {
     g_autoptr(GPtrArray) keys = g_ptr_array_new();
     for (const HaField *field = ha_group_fields; field->key; field++) {
-        if (strcmp(field->key, key) == 0)
+        if (g_ascii_strcasecmp(field->key, key) == 0)
             return field;
         g_ptr_array_add(keys, (gpointer)field->key);
     }
@@ -37,23 +37,11 @@ static const HaField *field_of(const char *key, GError **error)
     return NULL;
 }
 
-static gboolean set_number(HaGroup *group, const HaField *field, const char *value, GError **error)
+static gboolean set_typed(HaGroup *group, const HaField *field, const char *value, GError **error)
 {
-    guint64 number;
-    if (!g_ascii_string_to_unsigned(value, 10, field->min, field->max, &number, NULL))
-        return REFUSE(error, "%s=%s: invalid value; use a number from %u to %u", field->key, value,
-            (guint)field->min, (guint)field->max);
-    ha_field_set_number(field, group, number);
-    return TRUE;
-}
-
-static gboolean set_word(HaGroup *group, const HaField *field, const char *value, GError **error)
-{
-    if (ha_field_set_word(field, group, value))
-        return TRUE;
-    g_auto(GStrv) words = ha_field_words(field);
-    g_autofree char *all = g_strjoinv(", ", words);
-    return REFUSE(error, "%s=%s: invalid value; use one of %s", field->key, value, all);
+    g_autofree char *form = ha_field_typed_form(field);
+    return ha_field_typed_set(field, group, value) ||
+           REFUSE(error, "%s=%s: invalid value; use %s", field->key, value, form);
 }
 
 static gboolean set_name(HaGroup *group, const HaField *field, const char *value, GError **error)
@@ -71,10 +59,10 @@ static gboolean set_name(HaGroup *group, const HaField *field, const char *value
 static gboolean set_list(HaGroup *group, const HaField *field, const char *value, GError **error)
 {
     GPtrArray *list = *HA_FIELD_AT(GPtrArray *, group, field);
-    g_autofree char *text = field->type == HA_FIELD_SITE ? g_ascii_strdown(value, -1) : g_strdup(value);
-    g_auto(GStrv) words = g_strsplit(text, ",", -1);
+    g_auto(GStrv) words = g_strsplit(value, ",", -1);
     g_ptr_array_set_size(list, 0);
     for (char **word = words; *value && *word; word++) {
+        ha_field_typed_fold(ha_field_check(field), *word);
         gboolean good = ha_field_check(field)(*word);
         if (!good && field->type == HA_FIELD_PROBE)
             return REFUSE(error,
@@ -99,9 +87,7 @@ static gboolean set_field(HaGroup *group, const HaField *field, const char *valu
 {
     if (field->list)
         return set_list(group, field, value, error);
-    if (field->type == HA_FIELD_NUMBER)
-        return set_number(group, field, value, error);
-    return field->word ? set_word(group, field, value, error) : set_name(group, field, value, error);
+    return ha_field_is_number(field) ? set_typed(group, field, value, error) : set_name(group, field, value, error);
 }
 
 static gboolean apply_word(HaGroup *group, const char *word, GHashTable *seen, GError **error)

@@ -106,8 +106,10 @@ static void problems_have_places(void **state)
         {"version: 1\ngroups:\n  db:\n    teir: 1\n", "c.yaml:4:5: group db: unknown key \"teir\"; did you mean tier?\n"},
         {"version: 1\ngroups:\n  db: {tier: high}\n",
             "c.yaml:3:14: group db: tier is \"high\"; expected a number from 1 to 5\n"},
-        {"version: 1\ngroups:\n  db: {tier: \"1\"}\n",
-            "c.yaml:3:14: group db: tier is the quoted string \"1\"; write 1 without quotes\n"},
+        {"version: 1\ngroups:\n  db: {tier: 1m}\n", "c.yaml:3:14: group db: tier is \"1m\"; expected a number from 1 to 5\n"},
+        {"version: 1\ngroups:\n  db: {health_delay_s: 1.200}\n",
+            "c.yaml:3:24: group db: health_delay_s is \"1.200\"; expected a number from 0 to 3600 seconds, which may be "
+            "written like 90s or 5m\n"},
         {"version: 1\ngroups:\n  db: {tier: [1]}\n",
             "c.yaml:3:14: group db: tier is a list; expected a number from 1 to 5\n"},
         {"version: 1\ngroups:\n  db: {tier: }\n", "c.yaml:3:14: group db: tier is empty; expected a number from 1 to 5\n"},
@@ -189,8 +191,6 @@ static void problems_have_places(void **state)
         {"  version: 1\ngroups:\n  db: {}\n",
             "c.yaml:2:1: inconsistent indentation: this line is indented by 0, but the block that it continues by 2; "
             "indent all keys of one level equally\n"},
-        {"version: 1\nvms:\n  vm1: {running: \"yes\"}\n",
-            "c.yaml:3:18: VM vm1: running is the quoted string \"yes\"; write yes without quotes\n"},
         {"version: [1\n", "c.yaml:2:1: invalid YAML: did not find expected ',' or ']', while parsing a flow sequence\n"},
         {"version: \"\\0\"\n", "c.yaml:1:10: a string contains a NUL character; remove the \"\\0\"\n"},
         {"version: 1\nvms:\n  gr\xc3\xbc\x66\xff: {}\n",
@@ -256,10 +256,46 @@ static void the_number_of_problems_is_capped(void **state)
     assert_string_equal(lines[MF_PROBLEMS_MAX], "c.yaml: and 7 more; fix the problems above first");
 }
 
+static char *rewritten(const char *yaml)
+{
+    g_autofree char *problems = NULL;
+    g_autoptr(MfText) text = read_text(yaml, &problems);
+    assert_string_equal(problems, "");
+    const HaManifest *manifest = text->manifest;
+    g_autoptr(HaGroup) fresh = ha_group_new("db");
+    g_autofree char *group = ha_field_changes(ha_group_fields, fresh, manifest->groups->pdata[0]);
+    g_autofree char *policy = ha_policy_format(manifest->policies->pdata[0]);
+    g_autofree char *grading = ha_grading_format(manifest->health->pdata[0]);
+    return g_strdup_printf(
+        "%s\n%s\n%s\n%d", group, policy, grading, ((const HaManifestVm *)manifest->vms->pdata[0])->role);
+}
+
+static void other_spellings_mean_the_same(void **state)
+{
+    g_autofree char *plain = rewritten(
+        "version: 1\n"
+        "migration_policies: {slow: {bandwidth_mibps: 1024, downtime_ms: 500, auto_converge: no, like: must-finish}}\n"
+        "groups:\n"
+        "  db: {tier: 1, affinity: apart, balance: never, shutdown_s: 300, restart_window_s: 5400, health_dump: yes,\n"
+        "       on_shutdown: stay-off, health: [agent, 'http:80/Ready']}\n"
+        "health: {fan: {warning: healthy, failing_after_s: 3600}}\n"
+        "vms: {vm1: {running: no}}\n");
+    g_autofree char *typed = rewritten(
+        "version: 1\n"
+        "migration_policies: {slow: {bandwidth_mibps: 1G, downtime_ms: 0.5s, auto_converge: 'Off', like: Must_Finish}}\n"
+        "groups:\n"
+        "  db: {tier: '1', affinity: Apart, balance: off, shutdown_s: 5m, restart_window_s: 1h 30min, health_dump: ON,\n"
+        "       on_shutdown: STAY-OFF, health: [Agent, 'HTTP:80/Ready']}\n"
+        "health: {fan: {warning: Healthy, failing_after_s: \"1h\"}}\n"
+        "vms: {vm1: {running: \"NO\"}}\n");
+    assert_string_equal(typed, plain);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(everything_is_read),
+        cmocka_unit_test(other_spellings_mean_the_same),
         cmocka_unit_test(problems_have_places),
         cmocka_unit_test(files_as_people_save_them),
         cmocka_unit_test(all_problems_at_once_in_order),
