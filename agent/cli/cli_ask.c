@@ -30,6 +30,12 @@ gboolean cli_ask_vm(const char *what, const char *stake, const char *name, GErro
     return ask("VM's name", what, stake, name, error);
 }
 
+gboolean cli_ask_count(const char *what, const char *stake, guint n, GError **error)
+{
+    g_autofree char *number = g_strdup_printf("%u", n);
+    return ask("number of VMs", what, stake, number, error);
+}
+
 gboolean cli_ask_job(const char *what, const char *stake, const char *id, GError **error)
 {
     return ask("job's ID", what, stake, id, error);

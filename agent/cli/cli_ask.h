@@ -17,6 +17,9 @@ gboolean cli_ask_name(const char *what, const char *stake, const char *name, GEr
 /** cli_ask_vm - the same for a VM's name. */
 gboolean cli_ask_vm(const char *what, const char *stake, const char *name, GError **error);
 
+/** cli_ask_count - the same for the number of VMs that are at stake. */
+gboolean cli_ask_count(const char *what, const char *stake, guint n, GError **error);
+
 /** cli_ask_job - the same for a job's ID. */
 gboolean cli_ask_job(const char *what, const char *stake, const char *id, GError **error);
 

@@ -68,6 +68,12 @@ gboolean cli_view_definition_waits(const Hactl__ViewVm *vm)
     return vm->running_definition && vm->definition && !g_str_equal(vm->running_definition, vm->definition);
 }
 
+const char *cli_view_old_leader(const Hactl__View *view)
+{
+    const Hactl__ViewNode *leader = view->leader ? cli_view_node(view, view->leader) : NULL;
+    return leader && leader->report && !leader->report->knows_config ? leader->node : NULL;
+}
+
 gboolean cli_view_sound(const Hactl__View *view)
 {
     return view->quorate && view->pacemaker && !view->awaited;

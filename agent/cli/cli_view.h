@@ -19,6 +19,9 @@ const Hactl__ViewVm *cli_view_vm(const Hactl__View *view, const char *name);
 /** cli_view_dc - Returns: borrowed node name, NULL when unknown. */
 const char *cli_view_dc(const Hactl__View *view);
 
+/** cli_view_old_leader - Returns: borrowed: the leader's name if its hactl is from before `hactl config`; else NULL. */
+const char *cli_view_old_leader(const Hactl__View *view);
+
 /** cli_view_in_state - how many VMs are in this state. */
 guint cli_view_in_state(const Hactl__View *view, HaVmState state);
 

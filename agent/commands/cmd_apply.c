@@ -5,6 +5,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/commands/cli_apply_pools.h"
 #include "agent/commands/cli_manifest.h"
+#include "agent/commands/cli_prune.h"
 #include "agent/commands/cli_revision.h"
 #include "agent/commands/cli_steps.h"
 #include "agent/cli/call/cli_verdict.h"
@@ -69,7 +70,6 @@ static CliExit cmd_apply(CliRun *run, GError **error)
     g_autoptr(MfFile) file = cli_manifest_read(run, error);
     if (!file)
         return CLI_EXIT_FAILED;
-    cli_interrupt_catch();
     g_autoptr(WireResult) result = cli_manifest_plan(run, file, !run->options.dry_run, error);
     if (!result)
         return CLI_EXIT_FAILED;
@@ -81,6 +81,9 @@ static CliExit cmd_apply(CliRun *run, GError **error)
     }
     if (changes > 0 && !run->options.overwrite && !cli_revision_check(run, file->text->manifest, result->apply, error))
         return CLI_EXIT_FAILED;
+    if (changes > 0 && !cli_prune_check(run, file, result->apply, error))
+        return CLI_EXIT_FAILED;
+    cli_interrupt_catch(); /* not before the question, which Ctrl-C has to end */
     if (!run->options.dry_run && changes > 0 && !write_all(run, file, result->apply, error))
         return CLI_EXIT_FAILED;
     warn(file, result->apply);
@@ -119,7 +122,8 @@ const CliVerb cmd_verb_apply = {
             {"file", CLI_VALUE_PATH, CLI_AT(file), "FILE", "The manifest; - is standard input", .letter = 'f'},
             CLI_DRY_RUN("Show what would change, and change nothing"),
             {"prune", CLI_VALUE_FLAG, CLI_AT(prune), NULL,
-                "Remove empty groups, unused migration policies and pools, and stopped VMs that the manifest does not name, and the sites of hosts that it does not name"},
+                "Remove empty groups, unused migration policies and pools, and stopped VMs that the manifest does not name, and the sites of hosts that it does not name. VMs and pools are removed only if it names any"},
+            {"yes", CLI_VALUE_FLAG, CLI_AT(yes), NULL, "Do not ask on a terminal before --prune removes VMs"},
             {"stop", CLI_VALUE_FLAG, CLI_AT(stop), NULL,
                 "Allow shutting down running VMs that the manifest lists as stopped"},
             {"overwrite", CLI_VALUE_FLAG, CLI_AT(overwrite), NULL,

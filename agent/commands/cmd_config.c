@@ -158,15 +158,15 @@ static CliExit cmd_config_get(CliRun *run, GError **error)
 /* An older leader would never answer. crm_attribute works with every version. */
 static gboolean leader_knows(const Hactl__View *view, const Hactl__Request *request, const char *title, GError **error)
 {
-    const Hactl__ViewNode *leader = view->leader ? cli_view_node(view, view->leader) : NULL;
-    if (!leader || !leader->report || leader->report->knows_config)
+    const char *leader = cli_view_old_leader(view);
+    if (!leader)
         return TRUE;
     g_autofree char *name = ha_typed_path(request->setting);
     g_autofree char *value = request->value ? ha_typed_path(request->value) : NULL;
     g_set_error(error, CLI_ERROR, CLI_EXIT_REFUSED,
         "%s: hactl on the leader, %s, is too old for this command; upgrade that host first, or run: crm_attribute "
         "--name %s %s%s",
-        title, leader->node, name, value ? "--update " : "--delete", value ? value : "");
+        title, leader, name, value ? "--update " : "--delete", value ? value : "");
     return FALSE;
 }
 

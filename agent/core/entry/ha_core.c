@@ -161,7 +161,7 @@ static void effect_done(HaCore *core, const HaEvent *event, GPtrArray *effects)
 static gboolean depends_on_stop(const HaRequest *request, const HaConfigVm *vm)
 {
     if (request->kind == HA_REQUEST_APPLY)
-        return request->prune && !ha_sorted_find(request->manifest->vms, vm->name);
+        return request->prune && request->manifest->vms->len && !ha_sorted_find(request->manifest->vms, vm->name);
     return (request->kind == HA_REQUEST_VM_REMOVE || request->kind == HA_REQUEST_VM_START) &&
            g_strcmp0(request->vm, vm->name) == 0;
 }

@@ -39,7 +39,8 @@ typedef struct {
 
 /* What the admin permits besides. */
 typedef struct {
-    gboolean prune;       /* groups, policies and stopped VMs that the manifest does not name are removed */
+    gboolean prune;       /* groups, policies and stopped VMs that the manifest does not name are removed;
+                             VMs and pools only if it names any */
     gboolean stop;        /* running VMs that it wants stopped are shut down */
     gboolean allow_local; /* new VMs may have a disk that only one host has */
 } HaApplyFlags;

@@ -175,6 +175,11 @@ static void leave_vms(HaApplyPass *pass)
         gboolean stopped = state == HA_VM_ABSENT && !ha_park_wanted(vm);
         if (ha_sorted_find(pass->manifest->vms, vm->name))
             continue;
+        if (pass->flags.prune && pass->manifest->vms->len == 0) { /* it may be only about groups, or cut short */
+            ha_apply_say(pass, HA_APPLY_LEAVE, HA_APPLY_VMS, vm->name,
+                g_strdup("not removed, because the manifest lists no VMs"));
+            continue;
+        }
         if (!pass->flags.prune || !stopped) {
             const char *reason = state == HA_VM_UNKNOWN ? "not known to be stopped: a host is not reporting its VMs"
                                                         : "not stopped: a running VM is never removed";

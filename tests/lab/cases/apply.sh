@@ -50,6 +50,7 @@ expect 0 hactl apply -f /tmp/cluster.yaml
 expect_out "nothing to change"
 expect 0 on node1 sh -c 'hactl export | hactl apply -f -'
 expect_out "nothing to change"
+expect 0 on node1 sh -c "sed 's/balance: never/balance: Off/; s/deadline_s: 600/deadline_s: 10m/' /tmp/cluster.yaml | hactl diff -f -"
 same "the same again"
 vm_json 'all(.vms[]; .state == "running")' >/dev/null || fail "a VM does not run"
 on node1 cibadmin -Q --xpath "//op[@name='migrate_to']//nvpair[@name='hactl-migration']" | grep -q downtime_ms=200 || fail "the policy does not reach the agent"
@@ -134,3 +135,17 @@ expect 0 hactl diff -f /tmp/cluster.yaml --prune
 vm_json 'all(.vms[]; .group == "default" and .state == "running")' >/dev/null || fail "not all VMs are in the default group again"
 assert_no_restart
 say "a move under the policy; groups and policy pruned; no VM was restarted"
+
+prune_in_terminal() { printf '%s\n' "$1" | on node1 script -qec "hactl apply -f /tmp/cluster.yaml --prune" /dev/null; } # ANSWER
+is_managed() { vm_json --arg vm "$1" 'any(.vms[]; .name == $vm and .managed)' >/dev/null; }
+lab guest xml spare --kind tiny --disk none --off 0 >"$WORK/xml"
+expect 0 hactl vm add --xml - --stopped <"$WORK/xml"
+on node1 sh -c 'echo "version: 1" >/tmp/no-vms.yaml'
+expect 0 hactl apply -f /tmp/no-vms.yaml --prune
+is_managed spare || fail "a manifest without VMs has removed one"
+expect 5 prune_in_terminal no
+expect_out "removes 1 VM from the cluster: spare"
+is_managed spare || fail "the VM was removed without a confirmation"
+expect 0 prune_in_terminal spare
+until_true 30 "the VM is removed" eval '! is_managed spare'
+say "--prune spares VMs if the manifest lists none, and asks on a terminal"

@@ -85,11 +85,11 @@ assert_once
 say "a failover; the host joins again without probing the stopped VMs"
 
 hactl export | sed '/^  many[0-9]*:/,/^  [^ m]/{/^  [^ m]/!d}' | on node1 sh -c 'cat >/tmp/few.yaml'
-expect 0 hactl apply -f /tmp/few.yaml --prune
+expect 0 hactl apply -f /tmp/few.yaml --prune --yes
 [[ $(stopped) == 0 ]] || fail "$(stopped) VMs are left after --prune"
-expect 0 on node1 crm_attribute --name hactl-probes --update all
+expect 0 hactl config set probes all
 until_true 60 "the constraint is gone" eval '! limited'
-expect 0 on node1 crm_attribute --name hactl-probes --delete
+expect 0 hactl config unset probes
 until_true 60 "every VM is probed on every host again" eval '[[ $(records tiny) == 9 ]]'
 for host in $(hosts); do
     ! on "$host" grep -E 'have it killed|Evicting client' /var/log/pacemaker/pacemaker.log || fail "Pacemaker was overloaded on $host"

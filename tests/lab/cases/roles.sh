@@ -30,11 +30,28 @@ out=$(as vera hactl migrate vm1 --to "$to" 2>&1) && fail "a viewer moves VMs"
 as oskar hactl migrate vm1 --to "$to" >/dev/null || fail "an operator can't move a VM"
 [[ $(vm_node vm1) == "$to" ]] || fail "vm1 is not on $to"
 on node1 journalctl -u hactld | grep -q "oskar@node1 (operator): migrate vm1 $to: done" || fail "the log does not say who moved vm1"
-for words in "vm edit vm1" "export" "group create mine" "vm remove vm1"; do
+for words in "vm edit vm1" "export" "group create mine" "vm remove vm1" "config set spare-hosts 2" "config unset spare-hosts"; do
     # shellcheck disable=SC2086
     out=$(as oskar hactl $words 2>&1) && fail "an operator may '$words'"
     [[ $out == *"requires root"* || $out == *"as root"* ]] || fail "'$words' is refused without the reason: $out"
 done
+
+expect 2 hactl config set spare-host 2
+expect_err "did you mean hactl-spare-hosts"
+expect 0 on node2 hactl config set Alert-Decay 5m
+[[ $(on node2 crm_attribute --name hactl-alert-decay --query --quiet) == 300 ]] || fail "the setting is not stored as 300"
+until_true 30 "a viewer sees the setting" eval '[[ $(as vera hactl config get alert-decay) == 300 ]]'
+until_true 30 "an event names the admin" eval 'hactl events | grep "hactl-alert-decay not set -> 300, by root@node2"'
+expect 0 on node1 crm_attribute --name hactl-alert-decai --update 60
+until_true 30 "the misspelled property is listed" eval 'hactl config list | grep "config unset hactl-alert-decai"'
+expect 0 hactl config unset hactl-alert-decai
+expect 0 hactl config unset alert-decay
+expect 0 hactl config list --json
+jq -e 'all(.settings[]; .value == null or (.name | startswith("hactl-alert-deca") | not))' "$WORK/out" >/dev/null ||
+    fail "a property is left: $(<"$WORK/out")"
+expect 5 hactl config set stop-all-resources yes
+expect_err "add --force"
+say "only root changes settings, which are checked and recorded"
 
 out=$(as ute hactl status 2>&1) && fail "anybody sees the status"
 [[ $out == *hactl-view* ]] || fail "the refusal does not name the group: $out"

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/core/model/ha_field.h"
+#include "agent/core/model/ha_field_typed.h"
 #include "agent/wire/wire_definition.h"
 #include "agent/wire/wire_manifest.h"
 #include "tests/unit/cli/cli_film.h"
@@ -17,7 +17,9 @@
 
 #include <glib/gstdio.h>
 #include <json-glib/json-glib.h>
+#include <pty.h>
 #include <string.h>
+#include <unistd.h>
 
 #define XML "<domain><name>new</name><uuid>6695eb01-f6a4-8304-79aa-97f2502e193f</uuid></domain>\n"
 
@@ -27,6 +29,8 @@ typedef struct {
     guint n_stored, n_kept; /* definitions: to look at, for everybody */
     guint n_requests;
     HaAnswer answer;
+    gboolean adds_vm4;       /* a stopped VM, after the first plan */
+    const CliFixture *shown; /* nullable: the answer to a call for the view */
 } Played;
 
 static void played_init(Played *played)
@@ -62,6 +66,9 @@ static void play_plan(Played *played, int fd, const HaRequest *request)
             g_ptr_array_add(missing, vm->hash);
     }
     send_frame(fd, wire_apply_build(apply, missing));
+    if (played->adds_vm4)
+        fixture_add(played->view, "vm4", NULL, 512)->wanted_running = FALSE;
+    played->adds_vm4 = FALSE;
 }
 
 static void play_store(Played *played, int fd, const WireCall *call)
@@ -84,6 +91,8 @@ static void play(CliServer *server, int fd, const WireCall *call, gpointer data)
     g_autoptr(HaManifest) exported = ha_apply_export(played->view->config);
     if (call->kind == HACTL__CALL_KIND__CALL_PLAN)
         play_plan(played, fd, call->request);
+    else if (call->kind == HACTL__CALL_KIND__CALL_VIEW && played->shown)
+        cli_server_send_view(fd, played->shown, TRUE);
     else if (call->kind == HACTL__CALL_KIND__CALL_STORE)
         play_store(played, fd, call);
     else if (call->kind == HACTL__CALL_KIND__CALL_EXPORT)
@@ -234,20 +243,133 @@ static void the_leader_has_the_last_word(void **state)
     g_unlink(path);
 }
 
-/* docs/schema/manifest.json knows exactly the keys, bounds and words that the reader takes. */
-static void check_schema(JsonObject *properties, const HaField *fields)
+/* Returns: a run whose standard input is a terminal on which @typed has been entered. */
+static Run prune_on_terminal(CliServer *server, const char *path, const char *typed, const char *option)
+{
+    int master = -1, terminal = -1;
+    assert_int_equal(openpty(&master, &terminal, NULL, NULL, NULL), 0);
+    assert_int_equal(write(master, typed, strlen(typed)), strlen(typed));
+    g_autoptr(GSubprocessLauncher) launcher =
+        g_subprocess_launcher_new(G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE);
+    g_subprocess_launcher_setenv(launcher, "HACTL_SOCKET", cli_server_path(server), TRUE);
+    g_subprocess_launcher_take_stdin_fd(launcher, terminal);
+    GSubprocess *child =
+        g_subprocess_launcher_spawn(launcher, NULL, HACTL_PROGRAM, "apply", "--prune", "-f", path, option, NULL);
+    assert_non_null(child);
+    Run run = run_finish(child);
+    close(master);
+    return run;
+}
+
+static void prune_asks_on_a_terminal(void **state)
+{
+    static const struct {
+        const char *vms, *typed, *option, *said;
+        gboolean stopped_meanwhile;
+        int exit;
+        guint n_requests;
+    } rows[] = {
+        {"vm1: {}, vm3: {}", "vm2\n", NULL, "removes 1 VM from the cluster: vm2", FALSE, CLI_EXIT_DONE, 1},
+        {"vm1: {}, vm3: {}", "y\n", NULL, "use --yes", FALSE, CLI_EXIT_REFUSED, 0},
+        {"vm1: {}", "2\n", NULL, "vm2, vm3", FALSE, CLI_EXIT_DONE, 1},
+        {"vm1: {}", "vm2\n", NULL, "number of VMs", FALSE, CLI_EXIT_REFUSED, 0},
+        {"vm1: {}", "\n", "--yes", "", FALSE, CLI_EXIT_DONE, 1},
+        {"vm1: {}", "\n", "--dry-run", "", FALSE, CLI_EXIT_DONE, 0},
+        {"vm1: {}, vm3: {}", "vm2\n", NULL, "vm4 would now be removed too", TRUE, CLI_EXIT_REFUSED, 0},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_auto(Played) played;
+        played_init(&played);
+        fixture_add(played.view, "vm3", NULL, 512)->wanted_running = FALSE;
+        played.adds_vm4 = rows[i].stopped_meanwhile;
+        g_autoptr(CliServer) server = cli_server_new(play, &played);
+        g_autofree char *yaml = g_strdup_printf("version: 1\nvms: {%s}\n", rows[i].vms);
+        g_autofree char *path = file_in(server, "c.yaml", yaml);
+        g_auto(Run) run = prune_on_terminal(server, path, rows[i].typed, rows[i].option);
+        if (run.exit != rows[i].exit || played.n_requests != rows[i].n_requests || !strstr(run.err, rows[i].said))
+            fail_msg("row %" G_GSIZE_FORMAT ": %d, %s", i, run.exit, run.err);
+        g_unlink(path);
+    }
+}
+
+static void a_script_prunes_without_a_question(void **state)
+{
+    g_auto(Played) played;
+    played_init(&played);
+    g_autoptr(CliServer) server = cli_server_new(play, &played);
+    g_autofree char *path = file_in(server, "c.yaml", "version: 1\nvms: {vm1: {}}\n");
+    g_auto(Run) run = HACTL(server, "apply", "--prune", "-f", path);
+    assert_int_equal(run.exit, CLI_EXIT_DONE);
+    assert_int_equal(played.n_requests, 1);
+    g_unlink(path);
+}
+
+static void an_older_leader_gets_no_manifest_without_vms(void **state)
+{
+    g_auto(Played) played;
+    played_init(&played);
+    g_ptr_array_add(played.view->config->groups, ha_group_new("idle"));
+    g_auto(Film) film;
+    film_init(&film);
+    played.shown = film.cluster;
+    g_autoptr(CliServer) server = cli_server_new(play, &played);
+    g_autofree char *path = file_in(server, "c.yaml", "version: 1\n");
+    g_auto(Run) run = HACTL(server, "apply", "--prune", "-f", path);
+    run_assert_error(&run, CLI_EXIT_REFUSED, "would remove all stopped VMs");
+    assert_int_equal(played.n_requests, 0);
+    g_unlink(path);
+}
+
+/* Does the string @text match one of the patterns in @schema's anyOf? */
+static gboolean schema_takes(JsonObject *definitions, JsonObject *schema, const char *text)
+{
+    if (json_object_has_member(schema, "$ref")) {
+        const char *name = strrchr(json_object_get_string_member(schema, "$ref"), '/') + 1;
+        return schema_takes(definitions, json_object_get_object_member(definitions, name), text);
+    }
+    if (json_object_has_member(schema, "pattern"))
+        return g_regex_match_simple(json_object_get_string_member(schema, "pattern"), text, 0, 0);
+    JsonArray *forms = json_object_has_member(schema, "anyOf") ? json_object_get_array_member(schema, "anyOf") : NULL;
+    for (guint i = 0; forms && i < json_array_get_length(forms); i++)
+        if (schema_takes(definitions, json_array_get_object_element(forms, i), text))
+            return TRUE;
+    return FALSE;
+}
+
+/* A schema cannot check the range of a number that has a unit. */
+static void check_spellings(JsonObject *definitions, JsonObject *schema, const HaField *field)
+{
+    static const char *const samples[] = {"0", "1", "90", "1.5", "5m", "5 Min", "1h30m", "1h30", "0.5s", "5x", "2G",
+        "1Gbit", "200 MiB/s", "Yes", "OFF", "true", "n", "maybe", "Apart", "HARD", "Stay_Off", "never", "None", ""};
+    HaField unbounded = *field;
+    unbounded.offset = unbounded.min = 0;
+    unbounded.max = G_MAXUINT32;
+    for (gsize i = 0; i < G_N_ELEMENTS(samples); i++) {
+        guint64 member = 0;
+        gboolean taken = ha_field_typed_set(&unbounded, &member, samples[i]);
+        if (taken != schema_takes(definitions, schema, samples[i]))
+            fail_msg("%s: \"%s\" is %s, but not by the schema", field->key, samples[i], taken ? "taken" : "refused");
+    }
+}
+
+/* docs/schema/manifest.json knows exactly the keys, bounds, words and spellings that the reader takes. */
+static void check_schema(JsonObject *definitions, JsonObject *properties, const HaField *fields)
 {
     guint n = 0;
     for (const HaField *field = fields; field->key; field++, n++) {
         JsonObject *one = json_object_get_object_member(properties, field->key);
         assert_non_null(one);
+        if (!ha_field_is_number(field))
+            continue;
+        check_spellings(definitions, one, field);
+        JsonObject *plain = json_array_get_object_element(json_object_get_array_member(one, "anyOf"), 0);
         if (field->type == HA_FIELD_NUMBER) {
-            assert_int_equal(json_object_get_int_member(one, "minimum"), field->min);
-            assert_int_equal(json_object_get_int_member(one, "maximum"), field->max);
+            assert_int_equal(json_object_get_int_member(plain, "minimum"), field->min);
+            assert_int_equal(json_object_get_int_member(plain, "maximum"), field->max);
         }
         for (guint i = 0; i < field->end; i++)
             assert_string_equal(
-                json_array_get_string_element(json_object_get_array_member(one, "enum"), i), field->word(i));
+                json_array_get_string_element(json_object_get_array_member(plain, "enum"), i), field->word(i));
     }
     assert_int_equal(json_object_get_size(properties), n);
 }
@@ -256,8 +378,9 @@ static void the_schema_is_the_reader_s(void **state)
 {
     g_autoptr(JsonParser) parser = json_parser_new();
     assert_true(json_parser_load_from_file(parser, HA_SOURCE_DIR "/docs/schema/manifest.json", NULL));
-    JsonObject *sections =
-        json_object_get_object_member(json_node_get_object(json_parser_get_root(parser)), "properties");
+    JsonObject *root = json_node_get_object(json_parser_get_root(parser));
+    JsonObject *sections = json_object_get_object_member(root, "properties");
+    JsonObject *definitions = json_object_get_object_member(root, "$defs");
     const struct {
         const char *section;
         const HaField *fields;
@@ -265,7 +388,7 @@ static void the_schema_is_the_reader_s(void **state)
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
         JsonObject *section = json_object_get_object_member(sections, rows[i].section);
         JsonObject *item = json_object_get_object_member(section, "additionalProperties");
-        check_schema(json_object_get_object_member(item, "properties"), rows[i].fields);
+        check_schema(definitions, json_object_get_object_member(item, "properties"), rows[i].fields);
     }
 }
 
@@ -279,6 +402,9 @@ int main(void)
         cmocka_unit_test(problems_of_the_file),
         cmocka_unit_test(refusals_of_the_cluster),
         cmocka_unit_test(the_leader_has_the_last_word),
+        cmocka_unit_test(prune_asks_on_a_terminal),
+        cmocka_unit_test(a_script_prunes_without_a_question),
+        cmocka_unit_test(an_older_leader_gets_no_manifest_without_vms),
         cmocka_unit_test(the_schema_is_the_reader_s),
     };
     g_setenv("HACTL_LIBVIRT_URI", "test:///default", TRUE);

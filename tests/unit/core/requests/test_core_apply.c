@@ -103,10 +103,15 @@ static void what_changes(void **state)
         {"version: 1\nvms:\n  vm2: {sha256: " OTHER_HASH "}\n", {0},
             "change vms.vm2: new definition at its next start (vcpu 1 -> 2)\n", 1},
         /* vm3 is stopped, and goes; vm1 and vm2 run, and stay; db has a VM, and stays; the default group stays. */
-        {"version: 1\n", {.prune = TRUE},
+        {"version: 1\nvms: {vm2: {}}\n", {.prune = TRUE},
             "remove health.fan: not in the manifest\nremove vms.vm3: not in the manifest\n"
             "remove groups.idle: not in the manifest\nremove migration_policies.slow: not in the manifest\n",
             4},
+        /* A manifest without VMs spares them. */
+        {"version: 1\n", {.prune = TRUE},
+            "remove health.fan: not in the manifest\n"
+            "remove groups.idle: not in the manifest\nremove migration_policies.slow: not in the manifest\n",
+            3},
         /* vm1 leaves db with this very change: db goes the next time. */
         {"version: 1\nvms: {vm1: {}, vm2: {}, vm3: {}}\nhealth: {fan: {warning: healthy}}\n", {.prune = TRUE},
             "change vms.vm1: group db -> default\nremove groups.idle: not in the manifest\n"

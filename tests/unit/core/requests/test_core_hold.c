@@ -115,9 +115,11 @@ static void a_manifest_neither_starts_nor_removes_a_held_vm(void **state)
     static const struct {
         const char *yaml;
         HaApplyKind kind;
-    } rows[] = {{"version: 1\nvms: {vm1: {running: yes}}", HA_APPLY_REFUSE}, {"version: 1\n", HA_APPLY_LEAVE}};
+    } rows[] = {
+        {"version: 1\nvms: {vm1: {running: yes}}", HA_APPLY_REFUSE}, {"version: 1\nvms: {vm2: {}}", HA_APPLY_LEAVE}};
     g_autoptr(HaView) view = fixture_new(2);
     fixture_add(view, "vm1", NULL, 512)->wanted_running = FALSE;
+    fixture_add(view, "vm2", "node1", 512);
     g_ptr_array_add(view->config->groups, ha_group_new("default"));
     g_ptr_array_add(fixture_report(view, "node2")->facts, ha_fact_new(HA_VM_HOLD_FACT, "vm1", "snapshot delete", 0));
     for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
