@@ -90,6 +90,32 @@ void dk_file_drop_chain_cache(const char *address, const char *format)
         dk_file_drop_cache(image->path);
 }
 
+static char *parent_of(const char *path)
+{
+    g_autofree char *whole = g_canonicalize_filename(path, NULL);
+
+    return g_path_get_dirname(whole);
+}
+
+/* A backing file counts by its path: under a second mount of the same directory, it keeps that mount in use. */
+gboolean dk_file_chain_is_in(const char *path, const char *format, const char *dir)
+{
+    g_autoptr(IoLineage) lineage = io_lineage_read("");
+    g_autofree char *parent = parent_of(path);
+    struct stat own, wanted;
+
+    if (io_user_stat(parent, &own) != 0 || io_user_stat(dir, &wanted) != 0 || own.st_ino != wanted.st_ino ||
+        own.st_dev != wanted.st_dev)
+        return FALSE;
+    const HaImage *image = io_lineage_file(lineage, path, format)->below;
+    for (guint depth = 0; image && depth < HA_LINEAGE_DEPTH_MAX; depth++, image = image->below) {
+        g_autofree char *other = parent_of(image->path);
+        if (!g_str_equal(other, parent))
+            return FALSE;
+    }
+    return TRUE;
+}
+
 gboolean dk_file_is_shared(const char *address)
 {
     struct stat file;

@@ -31,6 +31,10 @@ void dk_file_drop_cache(const char *address);
 /** dk_file_drop_chain_cache - the same, with the images below it: a merge rewrites their data and their headers. */
 void dk_file_drop_chain_cache(const char *address, const char *format);
 
+/** dk_file_chain_is_in - are the image @path and all its backing files in @dir, so that a move there has nothing to do?
+ */
+gboolean dk_file_chain_is_in(const char *path, const char *format, const char *dir);
+
 /** dk_file_is_shared - can other hosts write to it? True of block devices and of files on shared file systems. */
 gboolean dk_file_is_shared(const char *address);
 

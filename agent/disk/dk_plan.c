@@ -15,7 +15,6 @@
 
 #include <errno.h>
 #include <string.h>
-#include <sys/stat.h>
 
 typedef struct {
     DkPlan *plan;
@@ -137,13 +136,11 @@ static gboolean look_at_vm(Planner *planner, const char *name, GError **error)
 
 /* ---- its disks ---- */
 
+/* A linked clone whose template is elsewhere does not: its copy beside it no longer needs the template's storage. */
 static gboolean lies_there(const DkPlan *plan, const DkDisk *disk)
 {
-    g_autofree char *dir = disk->is_file ? g_path_get_dirname(disk->path) : NULL;
-    struct stat a, b;
-
-    return dir && plan->place->kind == DK_PLACE_DIRECTORY && io_user_stat(dir, &a) == 0 &&
-           io_user_stat(plan->place->path, &b) == 0 && a.st_ino == b.st_ino && a.st_dev == b.st_dev;
+    return disk->is_file && plan->place->kind == DK_PLACE_DIRECTORY &&
+           dk_file_chain_is_in(disk->path, disk->format, plan->place->path);
 }
 
 static gboolean add_disk(const Planner *planner, const char *target, GError **error)
@@ -160,7 +157,8 @@ static gboolean add_disk(const Planner *planner, const char *target, GError **er
         !dk_plan_accept(dk_local_against(planner->vm, planner->disk_host, planner->node, disk->path), error))
         return FALSE;
     if (lies_there(plan, disk))
-        return dk_plan_accept(g_strdup_printf("%s is already in %s", target, plan->place->path), error);
+        return dk_plan_accept(
+            g_strdup_printf("%s is already in %s; choose another target", target, plan->place->path), error);
     DkPlanDisk *one = g_new0(DkPlanDisk, 1);
     one->disk = disk;
     g_ptr_array_add(plan->copied, one);

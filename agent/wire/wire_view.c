@@ -529,6 +529,8 @@ static void put_pools(const Builder *b, const GPtrArray *pools, Hactl__View *mes
         pool->vms = wire_arena_pointers(b->arena, users->len);
         for (guint k = 0; k < users->len; k++)
             pool->vms[k] = users->pdata[k];
+        if (users->len)
+            WIRE_SET(pool, use, ha_pool_users_use(b->view, pools->pdata[i], users->pdata[0]));
     }
 }
 

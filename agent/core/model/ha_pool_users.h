@@ -17,8 +17,18 @@ GPtrArray *ha_pool_users(const HaView *view, const HaPoolSpec *pool);
  * clone mounts? A host in standby then rightly lacks it. */
 gboolean ha_pool_users_needs_clone(const GPtrArray *pools, const char *key);
 
-/** ha_pool_users_refusal - why a pool with @n (> 0) users cannot be removed. Returns: (transfer full) "WHAT; REMEDY".
- */
-char *ha_pool_users_refusal(char *const *vms, guint n);
+/* What has to change before a VM no longer uses a pool. The numbers are sent. */
+typedef enum {
+    HA_POOL_USE_DISK,    /* a disk that it writes to, or a backing image of one */
+    HA_POOL_USE_FILE,    /* only something that a storage move does not copy, such as a CD-ROM */
+    HA_POOL_USE_RUNNING, /* only the definition that it was started with */
+} HaPoolUse;
+
+/** ha_pool_users_use - @vm: one of ha_pool_users(). */
+HaPoolUse ha_pool_users_use(const HaView *view, const HaPoolSpec *pool, const char *vm);
+
+/** ha_pool_users_refusal - why a pool with @n (> 0) users cannot be removed. @use: of the first of them.
+ * Returns: (transfer full) "WHAT; REMEDY". */
+char *ha_pool_users_refusal(char *const *vms, guint n, HaPoolUse use);
 
 #endif

@@ -62,7 +62,9 @@ void ha_pool_request_remove(HaCore *core, const HaRequest *request, GPtrArray *e
         return;
     }
     g_autoptr(GPtrArray) users = ha_pool_users(core->view, pool);
-    g_autofree char *refusal = users->len ? ha_pool_users_refusal((char **)users->pdata, users->len) : NULL;
+    char **vms = (char **)users->pdata;
+    g_autofree char *refusal =
+        users->len ? ha_pool_users_refusal(vms, users->len, ha_pool_users_use(core->view, pool, vms[0])) : NULL;
     const HaConfigVm *unknown = without_definition(core->view);
     if (refusal)
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", refusal);

@@ -10,6 +10,7 @@
 #include "agent/job/pool/cli_pool_kind.h"
 #include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_pool_users.h"
+#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/disk/dk_copy.h"
 #include "agent/state/st_file.h"
@@ -171,7 +172,7 @@ static gboolean check_unused(const HaPoolSpec *pool, const CliPoolStep *step, GE
         const Hactl__ViewPool *one = step->view->pools[i];
         if (!g_str_equal(one->spec->name, pool->name) || one->n_vms == 0)
             continue;
-        g_autofree char *why = ha_pool_users_refusal(one->vms, (guint)one->n_vms);
+        g_autofree char *why = ha_pool_users_refusal(one->vms, (guint)one->n_vms, (HaPoolUse)one->use);
         return refuse(step, CLI_EXIT_REFUSED, why, error);
     }
     return TRUE;
@@ -186,9 +187,11 @@ static gboolean check_not_based(
         const char *base = ha_disk_name(bases->pdata[i]);
         if (!ha_pool_spec_holds(pool, base))
             continue;
-        g_autofree char *why = g_strdup_printf("a disk of %s is based on %s; stop the VM and replace that disk by a "
-                                               "copy from 'qemu-img convert', or remove the VM",
-            vm, base);
+        g_autofree char *typed = ha_vm_name_typed(vm);
+        g_autofree char *why = g_strdup_printf(
+            "a disk of %s is based on %s; if the VM writes to that disk, make it independent with 'hactl storage move "
+            "%s --to POOL', otherwise stop the VM and replace the disk by a copy from 'qemu-img convert'",
+            vm, base, typed);
         return refuse(step, CLI_EXIT_REFUSED, why, error);
     }
     if (bases || cli_error_exit(failure) == CLI_EXIT_UNKNOWN) /* the leader refuses if a definition is missing */

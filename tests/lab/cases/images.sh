@@ -270,6 +270,19 @@ part_dependents() {
     on node1 sh -c "cd $DIR && qemu-img convert -O qcow2 clone.qcow2 copy && mv copy clone.qcow2"
     expect 0 hactl pool remove again
 
+    add_pool again vms
+    make_image node1 $DIR/linked.qcow2 qcow2 -F qcow2 -b $AGAIN/base.qcow2
+    add_vm img "$(disk_xml $DIR/linked.qcow2 qcow2 vda)"
+    stamp 1
+    expect 5 hactl pool remove again
+    expect_err "hactl storage move img --to POOL"
+    expect 0 hactl storage move img --to $DIR
+    assert_stamps vda 1
+    until_true 60 "the pool of the clone's template can be removed" hactl pool remove again
+    expect 5 hactl storage move img --to $DIR
+    expect_err "vda is already in $DIR; choose another target"
+    remove_vm img
+
     make_image node1 "$image" qcow2
     make_image node1 "$image.clone" qcow2 -F qcow2 -b "$image"
     add_vm img "$(disk_xml "$image" qcow2 vda)" --allow-local-disk

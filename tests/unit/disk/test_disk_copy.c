@@ -185,10 +185,35 @@ static void test_time_left(void **state G_GNUC_UNUSED)
     assert_int_equal(dk_state_left_ms(&(DkState){.done_bytes = 100, .total_bytes = 100}, 4000), 0);
 }
 
+static void test_a_clone_is_where_its_template_is(void **state)
+{
+    const World *world = *state;
+    const char *argv[] = {"sh", "-ec",
+        "mkdir old new; qemu-img create -q -f qcow2 old/base 1M; qemu-img create -q -f qcow2 new/plain 1M;"
+        "qemu-img create -q -f qcow2 -F qcow2 -b ../old/base new/clone; qemu-img create -q -f qcow2 -F qcow2 -b plain "
+        "new/near; qemu-img create -q -f qcow2 -F qcow2 -b clone new/deep",
+        NULL};
+    static const struct {
+        const char *image;
+        gboolean there;
+    } rows[] = {
+        {"new/plain", TRUE}, {"new/near", TRUE}, {"new/clone", FALSE}, {"new/deep", FALSE}, {"old/base", FALSE}};
+    int status = -1;
+    assert_true(
+        g_spawn_sync(world->dir, (char **)argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, NULL, NULL, &status, NULL));
+    assert_int_equal(status, 0);
+    g_autofree char *dir = g_build_filename(world->dir, "new", NULL);
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autofree char *path = g_build_filename(world->dir, rows[i].image, NULL);
+        assert_int_equal(dk_file_chain_is_in(path, "qcow2", dir), rows[i].there);
+    }
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {TEST(test_text), TEST(test_file), TEST(test_lock), TEST(test_target),
-        TEST(test_target_that_is_a_disk), TEST(test_source), TEST(test_state), TEST(test_time_left)};
+        TEST(test_target_that_is_a_disk), TEST(test_source), TEST(test_state), TEST(test_time_left),
+        TEST(test_a_clone_is_where_its_template_is)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -3,6 +3,7 @@
 #include "tests/unit/core_bench.h"
 
 #include "agent/core/ground/ha_ground.h"
+#include "agent/core/model/ha_pool_users.h"
 #include "agent/core/requests/ha_apply.h"
 #include "agent/manifest/mf_read.h"
 #include "agent/manifest/mf_write.h"
@@ -83,6 +84,30 @@ static void a_change_is_one_property_and_one_event(void **state)
     assert_writes(
         HA_REQUEST_POOL_ADD, "new kind=dir path=/srv/new id=3", "hactl-pool-new", "kind=dir path=/srv/new id=3");
     assert_writes(HA_REQUEST_POOL_REMOVE, "idle kind=lvm source=/dev/sdb", "hactl-pool-idle", NULL);
+}
+
+/* A storage move copies neither a CD-ROM, nor what only the running VM still has. */
+static void the_remedy_fits_the_use_of_the_pool(void **state)
+{
+    g_autoptr(HaView) view = fixture_new(2);
+    fixture_add(view, "vm1", "node1", 512);
+    add_pools(view);
+    g_autoptr(HaPoolSpec) pool = ha_pool_spec_parse("nas", NAS, NULL);
+    HaNeeds *needs = fixture_needs(view, "vm1");
+    assert_int_equal(ha_pool_users_use(view, pool, "vm1"), HA_POOL_USE_FILE);
+    g_ptr_array_add(needs->disks, g_strdup("read:/srv/hactl/nas/web/base.qcow2"));
+    assert_int_equal(ha_pool_users_use(view, pool, "vm1"), HA_POOL_USE_DISK);
+    g_ptr_array_set_size(needs->disks, 0);
+    g_ptr_array_set_size(needs->storage, 0);
+    assert_int_equal(ha_pool_users_use(view, pool, "vm1"), HA_POOL_USE_RUNNING);
+
+    static const char *const commands[] = {[HA_POOL_USE_DISK] = "'hactl storage move vm1 --to POOL'",
+        [HA_POOL_USE_FILE] = "'hactl vm edit vm1'",
+        [HA_POOL_USE_RUNNING] = "'hactl vm restart vm1'"};
+    for (guint use = 0; use < G_N_ELEMENTS(commands); use++) {
+        g_autofree char *text = ha_pool_users_refusal((char *[]){(char *)"vm1"}, 1, use);
+        assert_non_null(strstr(text, commands[use]));
+    }
 }
 
 static void a_removed_volume_is_only_an_event(void **state)
@@ -194,6 +219,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(requests_that_write_nothing),
         cmocka_unit_test(a_change_is_one_property_and_one_event),
+        cmocka_unit_test(the_remedy_fits_the_use_of_the_pool),
         cmocka_unit_test(a_removed_volume_is_only_an_event),
         cmocka_unit_test(a_manifest_lists_what_becomes_of_pools),
         cmocka_unit_test(an_export_changes_nothing),
