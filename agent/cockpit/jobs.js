@@ -21,9 +21,9 @@ function detail(model, one) {
         problem && remedy(problem.remedy, problem.commands));
 }
 
-/* Operators may end a drain or an update. */
+/* Operators may end a drain, an update or a storage move. */
 function cancel(one) {
-    const role = /^[0-9a-f]{8}$/.test(one.id) ? "admin" : "operator";
+    const role = /^[0-9a-f]{8}$/.test(one.id) && one.command !== "storage move" ? "admin" : "operator";
     return one.state === "running" && one.cancelable && may(role) && button(role, _("Cancel the job"), sure(_("Cancel $0?", title(one)), ["job", "cancel", one.id], role), { class: "small" });
 }
 

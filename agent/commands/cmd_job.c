@@ -11,12 +11,14 @@
 #include "agent/io/io_record_json.h"
 #include "agent/job/job.h"
 #include "agent/job/setup/cli_setup.h"
+#include "agent/job/vm/cli_disk.h"
 #include "agent/job/worker/job_cleanup.h"
 #include "agent/state/st_file.h"
 #include "agent/wire/wire_job.h"
 
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #define TASK_S 30U
 
@@ -84,8 +86,9 @@ static void print_job(const HaJob *job, const GPtrArray *log)
     g_autofree char *ended = job->ended_s ? cli_format_clock(job->ended_s, 0) : NULL;
     g_autofree char *remedy =
         job->state == HA_JOB_INTERRUPTED ? ha_remedy_finish(cli_jobs_remedy(job), NULL, NULL) : NULL;
+    g_autofree char *canceler = job->canceled_by ? g_strconcat("by ", job->canceled_by, NULL) : NULL;
     const char *const rows[][2] = {{"Job", job->id}, {"Command", title}, {"Host", job->node}, {"User", job->user},
-        {"Started", started}, {"Ended", ended}, {"State", ha_job_state_word(job->state)},
+        {"Started", started}, {"Ended", ended}, {"State", ha_job_state_word(job->state)}, {"Canceled", canceler},
         {job->result ? "Result" : "Step", detail}, {"Warning", remedy ? job->unfinished : NULL}, {"Remedy", remedy}};
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++)
         if (rows[i][1])
@@ -173,11 +176,19 @@ static CliExit dismiss(const CliRun *run, const HaJob *job, GError **error)
     return CLI_EXIT_DONE;
 }
 
+static gboolean signal_job(const CliRun *run, const HaJob *job, GError **error)
+{
+    const char *const words[] = {geteuid() == 0 ? "cancel-job" : "cancel-move", job->id, NULL};
+    g_autoptr(WireResult) result = cli_disk_order(job->node, words, run->verb->name, error);
+    if (result || geteuid() != 0 || !strstr((*error)->message, DK_COPY_UNKNOWN_ORDER))
+        return result != NULL;
+    g_clear_error(error);
+    return cli_remote_run(run->verb->name, job->node, "job-cancel", job->id, TASK_S, NULL, error);
+}
+
 static CliExit stop(const CliRun *run, const HaJob *job, GError **error)
 {
-    g_autoptr(HaJob) end = cli_remote_run(run->verb->name, job->node, "job-cancel", job->id, TASK_S, NULL, error)
-                               ? cli_job_follow(job->id, 0, NULL, NULL, error)
-                               : NULL;
+    g_autoptr(HaJob) end = signal_job(run, job, error) ? cli_job_follow(job->id, 0, NULL, NULL, error) : NULL;
     if (!end)
         return CLI_EXIT_FAILED;
     if (end->state == HA_JOB_INTERRUPTED) {
@@ -200,7 +211,8 @@ static CliExit cmd_job_cancel(CliRun *run, GError **error)
     if (!ha_job_id_valid(job->id))
         return cli_verb_run(
             run->all, job->subject ? &cmd_verb_undrain : &cmd_verb_update_stop, (char *[]){job->subject, NULL});
-    if (!cli_setup_root(run->verb->name, error))
+    gboolean for_operators = job->state == HA_JOB_RUNNING && ha_job_is_storage_move(job);
+    if (!for_operators && !cli_setup_root(run->verb->name, error))
         return CLI_EXIT_PERMISSION;
     if (job->state == HA_JOB_INTERRUPTED)
         return dismiss(run, job, error);
@@ -277,8 +289,10 @@ const CliVerb cmd_verb_job_cancel = {
     .args_min = 1,
     .args_max = 1,
     .summary = "Cancel a running job, or clean up after an interrupted one",
-    .about = "Of an interrupted job, the unfinished volumes are deleted, and those that a VM may have written to are "
-             "listed. Canceling a drain is 'hactl undrain', and canceling the update is 'hactl update stop'.",
+    .about =
+        "Of an interrupted job, the unfinished volumes are deleted, and those that a VM may have written to are "
+        "listed. Canceling a drain is 'hactl undrain', and canceling the update is 'hactl update stop'. Operators can "
+        "cancel these and a running storage move; other jobs need root.",
     .options =
         (const CliOption[]){
             {"yes", CLI_VALUE_FLAG, CLI_AT(yes), NULL, "Do not ask for confirmation"},

@@ -159,7 +159,8 @@ const CliVerb cmd_verb_storage_cancel = {
     .args_min = 1,
     .args_max = 1,
     .summary = "Cancel a disk copy",
-    .about = "The VM keeps its old disk, and the unfinished copy is removed.",
+    .about = "The VM keeps its old disk, and the unfinished copy is removed. The job of the storage move is "
+             "canceled too, as by 'hactl job cancel'.",
     .options =
         (const CliOption[]){
             CLI_JSON,

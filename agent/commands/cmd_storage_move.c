@@ -2,7 +2,6 @@
 /* storage move: the disks of a VM go to another storage, while it runs. */
 #include "agent/commands/cmd.h"
 
-#include "agent/base/io_user.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_cleanup.h"
@@ -19,11 +18,11 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/disk/dk_check.h"
+#include "agent/disk/dk_file.h"
 #include "agent/state/st_file.h"
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #define PLANS_MINOR_VERSION 10
 #define ASK_MS 1000
@@ -108,6 +107,8 @@ static gboolean conclude(const Move *move, const DkCopy *copy, const DkState *st
 {
     add_result(move, copy, state);
     job_settled();
+    if (state->kind == DK_STATE_CANCELLED)
+        job_canceled();
     if (state->kind != DK_STATE_MOVED) {
         g_autofree char *why = g_strdup_printf("%s was not moved: %s%s", copy->disk,
             state->why ? state->why : "the storage move was canceled",
@@ -176,7 +177,7 @@ static gboolean follow(const Move *move, const DkCopy *copy, gboolean *ret_unuse
     }
 }
 
-/* A job learns of Ctrl-C only from 'hactl job cancel'. */
+/* A job learns of Ctrl-C only from 'hactl job cancel' and 'hactl storage cancel'. */
 static gboolean follow_or_cancel(const Move *move, const DkCopy *copy, gboolean *ret_unused, GError **error)
 {
     const char *words[] = {"cancel", move->vm, NULL};
@@ -185,6 +186,7 @@ static gboolean follow_or_cancel(const Move *move, const DkCopy *copy, gboolean 
     if (!job_is_detached() || cli_error_exit(*error) != CLI_EXIT_INTERRUPTED)
         return FALSE;
     g_clear_error(error);
+    job_canceled(); /* so that hactld does not answer the order with a second signal */
     G_GNUC_UNUSED g_auto(CliCleanup) cleanup = cli_cleanup_begin();
     g_autoptr(WireResult) result = cli_disk_order(move->node, words, move->title, error);
     if (!result && cli_error_exit(*error) != CLI_EXIT_REFUSED) /* it is refused if the copy has just ended */
@@ -280,14 +282,10 @@ static gboolean move_disk(Move *move, const char *disk, const char *to, gboolean
 
 static gboolean is_at_target(const Move *move, const DkDisk *disk)
 {
-    struct stat own, wanted;
     if (move->pool && move->pool->kind == HA_POOL_KIND_LVM)
         return disk->path && ha_pool_spec_holds(move->pool, disk->path);
-    if (move->place->kind == DK_PLACE_DIRECTORY) {
-        g_autofree char *dir = disk->is_file ? g_path_get_dirname(disk->path) : NULL;
-        return dir && io_user_stat(dir, &own) == 0 && io_user_stat(move->place->path, &wanted) == 0 &&
-               own.st_ino == wanted.st_ino && own.st_dev == wanted.st_dev;
-    }
+    if (move->place->kind == DK_PLACE_DIRECTORY)
+        return disk->is_file && dk_file_chain_is_in(disk->path, disk->format, move->place->path);
     g_autofree char *xml = dk_place_xml(move->place, NULL, "raw", disk->target);
     g_autoptr(DkDisk) there = dk_disk_parse(xml);
     return there && g_str_equal(there->name, disk->name);

@@ -133,6 +133,7 @@ typedef enum {
     HA_REQUEST_EVEN_MEMORY,     /* by: like BALANCE, by the VMs' configured memory */
     HA_REQUEST_CONFIG_SET,      /* setting, value, force, by (ha_setting_request.h) */
     HA_REQUEST_CONFIG_UNSET,    /* setting, force, by */
+    HA_REQUEST_JOB_CANCELED,    /* node, vm (nullable), why: which job, and by whom: only recorded as an event */
     HA_REQUESTS
 } HaRequestKind;
 

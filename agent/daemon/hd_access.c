@@ -85,6 +85,10 @@ static void sign(WireCall *call, const char *by)
         g_free(call->request->by);
         call->request->by = g_strdup(by);
     }
+    if (call->disk_order) {
+        g_free(call->disk_order->by);
+        call->disk_order->by = g_strdup(by);
+    }
     if (call->kind == HACTL__CALL_KIND__CALL_NOTIFY_TEST) {
         g_free(call->by);
         call->by = g_strdup(by);
@@ -108,7 +112,7 @@ static void serve(const Door *door, IoControlClient *client, WireCall *call, con
     const char *role = wire_access_word(door->role);
     HaAccess needed = wire_access_needed(call);
     g_autofree char *what = wire_access_what(call), *by = g_strdup_printf("%s@%s", name, access->daemon->self);
-    g_autofree char *label = g_strdup_printf("%s (%s): %s", by, role, what);
+    g_autofree char *label = g_strdelimit(g_strdup_printf("%s (%s): %s", by, role, what), "\r\n", ' ');
     g_strcanon(by, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "_.@-", '_');
     if (needed > door->role) {
         g_autofree char *text = refusal(access, needed);
@@ -122,7 +126,7 @@ static void serve(const Door *door, IoControlClient *client, WireCall *call, con
         return;
     }
     sign(call, by);
-    if (call->kind == HACTL__CALL_KIND__CALL_REQUEST)
+    if (wire_access_is_logged(call))
         io_control_set_label(client, g_steal_pointer(&label));
     dispatch(access->daemon, client, call);
 }

@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/daemon/hd_former.h"
+#include "agent/daemon/hd_job.h"
 #include "agent/daemon/hd_outside.h"
 #include "agent/daemon/hd_snapshot.h"
 #include "agent/core/model/ha_lvm.h"
@@ -180,6 +181,31 @@ static void cancel(HdDaemon *daemon, const WireDiskOrder *wanted)
             NULL);
 }
 
+static const char *by_of(const WireDiskOrder *order)
+{
+    return order->by ? order->by : "an admin";
+}
+
+/* On every host, because the job may run on another one than the copy. The end of a job has its own event. */
+static void cancel_move(HdDaemon *daemon, const WireDiskOrder *order)
+{
+    if (hd_job_cancel_moves(daemon, order->words[1], by_of(order)))
+        return;
+    g_autoptr(DkCopy) copy = dk_copy_read(ST_DISK_COPIES, order->words[1], NULL); /* cancel() reports a damaged one */
+    if (!copy)
+        return;
+    g_autofree char *text =
+        g_strdup_printf("%s asked to cancel the copy of disk %s of %s", by_of(order), copy->disk, copy->vm);
+    hd_job_announce(daemon, copy->node, copy->vm, text);
+}
+
+static void cancel_job(HdDaemon *daemon, const WireDiskOrder *order, gboolean only_moves)
+{
+    g_autoptr(GError) error = NULL;
+    gboolean ok = hd_job_cancel(daemon, order->words[1], by_of(order), only_moves, &error);
+    answer(daemon, order->request_id, ok ? HA_ANSWER_OK : HA_ANSWER_FAILED, ok ? "signaled" : error->message, NULL);
+}
+
 static void drop(HdDaemon *daemon, char *const *words)
 {
     dk_copy_remove(ST_DISK_COPIES, words[1], words[2]);
@@ -215,6 +241,8 @@ static void take_order(HdDaemon *daemon, guint32 from, WireCast *cast)
     const WireDiskOrder *order = cast->disk_order;
     guint n = g_strv_length(order->words);
     const char *act = order->words[0];
+    if (g_str_equal(act, "cancel") && n == 2)
+        cancel_move(daemon, order);
     if (order->node && !g_str_equal(order->node, daemon->self))
         return;
     g_autofree char *held = g_str_equal(act, "begin") && n > 1
@@ -230,6 +258,8 @@ static void take_order(HdDaemon *daemon, guint32 from, WireCast *cast)
         tell_state(daemon, order);
     } else if (g_str_equal(act, "cancel") && n == 2) {
         cancel(daemon, order);
+    } else if ((g_str_equal(act, "cancel-job") || g_str_equal(act, "cancel-move")) && n == 2) {
+        cancel_job(daemon, order, g_str_equal(act, "cancel-move"));
     } else if (g_str_equal(act, "keep") && n == 2) {
         keep(daemon, order->words[1]);
     } else if (g_str_equal(act, "drop") && n >= 3) {
@@ -306,6 +336,7 @@ static void call_disk(HdDaemon *daemon, IoControlClient *client, WireCall *call)
     }
     g_autoptr(WireDiskOrder) sent =
         wire_disk_order_new(order->node ? hd_new_id() : 0, order->node, (const char *const *)order->words);
+    sent->by = g_strdup(order->by);
     if (!sent->node) {
         send_to_all(daemon, client, sent);
         return;

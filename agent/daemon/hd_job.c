@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The records of all jobs (agent/job/job.h). A record travels in this host's reports until it has been heard in one. */
+#include "agent/daemon/hd_job.h"
+
 #include "agent/core/model/ha_sorted.h"
-#include "agent/daemon/hd_daemon.h"
+#include "agent/core/model/ha_vm_name.h"
 #include "agent/daemon/hd_outside.h"
 #include "agent/daemon/hd_pending.h"
 #include "agent/daemon/hd_viewers.h"
@@ -18,7 +20,57 @@ struct HdJobs {
     GHashTable *missed;  /* IDs: of those that another host may lack */
     gint64 relay_ms;     /* when to send these, unless a host of a lower rank has done so */
     GPtrArray *waiting;  /* IoControlClient*: until `changed` is empty */
+    GQueue events;       /* HaRequest*: for the core, which cannot take them while a report is being filled */
 };
+
+/* ---- cancellations ---- */
+
+void hd_job_announce(HdDaemon *daemon, const char *node, const char *vm, const char *text)
+{
+    g_message("%s", text);
+    if (!node || !ha_core_is_leader(daemon->core) || daemon->own.job->events.length >= HA_JOBS_KEPT)
+        return;
+    HaRequest *request = ha_request_new(HA_REQUEST_JOB_CANCELED, hd_new_id());
+    request->node = g_strdup(node);
+    request->vm = vm && ha_vm_name_check(vm) ? g_strdup(vm) : NULL;
+    request->why = g_strdup(text);
+    g_queue_push_tail(&daemon->own.job->events, request);
+}
+
+static void raise_events(HdDaemon *daemon)
+{
+    for (HaRequest *request; (request = g_queue_pop_head(&daemon->own.job->events));)
+        hd_step(daemon, &(HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
+}
+
+gboolean hd_job_cancel(HdDaemon *daemon, const char *id, const char *by, gboolean only_moves, GError **error)
+{
+    const HaJob *job = ha_sorted_find(daemon->jobs, id);
+    if (!only_moves)
+        return io_job_cancel(ST_JOB_RUNS, id, by, error);
+    if (!job || !ha_job_is_storage_move(job)) {
+        g_set_error(error, G_FILE_ERROR, G_FILE_ERROR_PERM, "only root can cancel this job; use sudo");
+        return FALSE;
+    }
+    /* A second signal would interrupt its cleanup. */
+    g_autofree char *earlier = io_job_canceled_by(ST_JOB_RUNS, id);
+    return earlier || io_job_cancel(ST_JOB_RUNS, id, by, error);
+}
+
+gboolean hd_job_cancel_moves(HdDaemon *daemon, const char *vm, const char *by)
+{
+    gboolean found = FALSE;
+    for (guint i = 0; i < daemon->jobs->len; i++) {
+        const HaJob *job = daemon->jobs->pdata[i];
+        g_autoptr(GError) error = NULL;
+        if (job->state != HA_JOB_RUNNING || !ha_job_is_storage_move(job) || g_strcmp0(job->subject, vm) != 0)
+            continue;
+        found = TRUE;
+        if (g_strcmp0(job->node, daemon->self) == 0 && !hd_job_cancel(daemon, job->id, by, TRUE, &error))
+            g_warning("cannot cancel job %s: %s", job->id, error->message);
+    }
+    return found;
+}
 
 /* ---- the list ---- */
 
@@ -40,6 +92,9 @@ static void keep(HdDaemon *daemon, const HaJob *job, gboolean changed)
     g_autoptr(GError) error = NULL;
     if (old && ha_job_compare(job, old) <= 0)
         return;
+    g_autofree char *canceled = old ? ha_job_cancel_news(old, job) : NULL;
+    if (canceled)
+        hd_job_announce(daemon, job->node, ha_job_vm(job), canceled);
     gboolean lasting = !old || job->state != HA_JOB_RUNNING || old->checkpoint != job->checkpoint;
     if (lasting && !io_job_write(ST_JOBS, job, &error))
         g_warning("cannot store the record of job %s: %s", job->id, error->message);
@@ -162,6 +217,7 @@ static void take_report(HdDaemon *daemon, guint32 from, WireCast *cast)
     if (from == daemon->self_id && jobs->len == HA_JOBS_PER_REPORT)
         hd_report_soon(daemon);
     g_ptr_array_set_size(jobs, 0);
+    raise_events(daemon);
     while (own->waiting->len && g_hash_table_size(own->changed) == 0)
         hd_answer_now(g_ptr_array_steal_index(own->waiting, 0), HA_ANSWER_OK, "recorded");
 }
@@ -220,12 +276,14 @@ static void stop(HdDaemon *daemon)
     g_hash_table_unref(daemon->own.job->changed);
     g_hash_table_unref(daemon->own.job->missed);
     g_ptr_array_unref(daemon->own.job->waiting);
+    g_queue_clear_full(&daemon->own.job->events, (GDestroyNotify)ha_request_free);
 }
 
 const HdPart hd_part_job = {
     .size = sizeof(struct HdJobs),
     .start = start,
     .stop = stop,
+    .tick = raise_events,
     .fill_report = fill_report,
     .host_joined = host_joined,
     .client_gone = client_gone,

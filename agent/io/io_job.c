@@ -5,7 +5,10 @@
 #include "agent/wire/wire_frame.h"
 #include "agent/wire/wire_job.h"
 
+#include <errno.h>
 #include <glib/gstdio.h>
+#include <signal.h>
+#include <unistd.h>
 
 HaJob *io_job_read(const char *directory, const char *id, GError **error)
 {
@@ -36,9 +39,46 @@ gboolean io_job_write(const char *directory, const HaJob *job, GError **error)
                         G_FILE_SET_CONTENTS_CONSISTENT, 0600, error);
 }
 
+static char *cancel_path(const char *directory, const char *id)
+{
+    return g_strdup_printf("%s/%s.canceled", directory, id);
+}
+
+/* A symbolic link is created with its content, and only once. */
+gboolean io_job_mark_canceled(const char *directory, const char *id, const char *by, GError **error)
+{
+    g_autofree char *path = cancel_path(directory, id);
+    if (symlink(by, path) == 0 || errno == EEXIST)
+        return TRUE;
+    g_set_error(error, G_FILE_ERROR, g_file_error_from_errno(errno), "cannot create %s: %s", path, g_strerror(errno));
+    return FALSE;
+}
+
+char *io_job_canceled_by(const char *directory, const char *id)
+{
+    g_autofree char *path = cancel_path(directory, id);
+    return g_file_read_link(path, NULL);
+}
+
+gboolean io_job_cancel(const char *directory, const char *id, const char *by, GError **error)
+{
+    g_autoptr(HaJob) job = ha_job_id_valid(id) ? io_job_read(directory, id, NULL) : NULL;
+    if (!job || !job->cancelable || !job->pid || !io_job_is_alive(directory, id))
+        return TRUE;
+    if (!io_job_mark_canceled(directory, id, by, error))
+        return FALSE;
+    if (kill((pid_t)job->pid, SIGINT) == 0 || errno == ESRCH)
+        return TRUE;
+    g_set_error(error, G_FILE_ERROR, g_file_error_from_errno(errno), "cannot signal process %u: %s", job->pid,
+        g_strerror(errno));
+    return FALSE;
+}
+
 void io_job_remove(const char *directory, const char *id)
 {
     g_autofree char *path = g_build_filename(directory, id, NULL), *log = io_job_log_path(directory, id);
+    g_autofree char *canceled = cancel_path(directory, id);
+    g_unlink(canceled);
     g_unlink(path);
     g_unlink(log);
 }

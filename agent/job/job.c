@@ -211,6 +211,14 @@ void job_settled(void)
     pass_step();
 }
 
+/* Whoever cancels it with hactl has left a name before. */
+void job_canceled(void)
+{
+    g_autoptr(GError) error = NULL;
+    if (own.job && !io_job_mark_canceled(ST_JOB_RUNS, own.job->id, HA_JOB_BY_SIGNAL, &error))
+        cli_error_warn("cannot record the cancellation", error->message);
+}
+
 /* ---- the beginning ---- */
 
 static void add_words(HaJob *job, const char *const *words)
@@ -367,6 +375,8 @@ gboolean job_close(const char *id, HaJobState state, GError **error)
     job->closed = TRUE;
     job->ended_s = now_s();
     job->exit_code = state == HA_JOB_DONE ? CLI_EXIT_DONE : CLI_EXIT_INTERRUPTED;
+    g_free(job->canceled_by);
+    job->canceled_by = state == HA_JOB_CANCELLED ? g_strdup(user) : NULL;
     g_free(job->result);
     job->result = g_strdup_printf("interrupted, then %s by %s", state == HA_JOB_DONE ? "resolved" : "canceled", user);
     return io_job_write(ST_JOB_RUNS, job, error) && tell_hosts(PATIENCE_MS, error);
@@ -395,11 +405,18 @@ static char *last_error(void)
     return text ? g_strndup(text, strcspn(text, "\n")) : NULL;
 }
 
+/* Returns: (transfer full); NULL if it was not canceled. */
+static char *canceled_by(CliExit exit)
+{
+    char *by = io_job_canceled_by(ST_JOB_RUNS, own.job->id);
+    return !by && (exit == CLI_EXIT_INTERRUPTED || cli_interrupt_pending()) ? g_strdup(HA_JOB_BY_SIGNAL) : by;
+}
+
 static HaJobEnd end_of(CliExit exit)
 {
     if (exit == CLI_EXIT_DONE)
         return HA_JOB_END_SUCCESS;
-    if (exit == CLI_EXIT_INTERRUPTED || cli_interrupt_pending())
+    if (own.job->canceled_by)
         return HA_JOB_END_CANCEL;
     return !own.settled && (exit == CLI_EXIT_UNREACHABLE || daemon_has_restarted()) ? HA_JOB_END_NO_DAEMON
                                                                                     : HA_JOB_END_ERROR;
@@ -411,6 +428,7 @@ static void end(CliExit exit)
         job_settled();
     if (exit == CLI_EXIT_DONE && own.job->topic)
         close_same_topic();
+    own.job->canceled_by = exit == CLI_EXIT_DONE ? NULL : canceled_by(exit);
     own.job->state = ha_job_state_after(own.job, end_of(exit));
     own.job->exit_code = exit;
     own.job->ended_s = now_s();

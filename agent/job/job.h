@@ -60,6 +60,8 @@ gboolean job_keep_files(GError **error);
 gboolean job_host_away(gint64 for_s, GError **error);
 void job_file_gone(const char *path);
 void job_settled(void);
+/** job_canceled - its work was canceled, so it does not count as failed. */
+void job_canceled(void);
 
 /** job_path_is_reserved - would canceling another job delete a volume at @path? Not every kind of storage can
  * tell it from an earlier one of that name. */

@@ -2,10 +2,12 @@
 #include "agent/job/job_process.h"
 
 #include "agent/base/io_run.h"
+#include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_screen.h"
 #include "agent/core/model/ha_job.h"
+#include "agent/io/io_job.h"
 #include "agent/setup/su_service.h"
 #include "agent/state/st_file.h"
 
@@ -64,6 +66,14 @@ static int exit_of(int status)
     return CLI_EXIT_FAILED;
 }
 
+static void sign_cancellation(void)
+{
+    g_autofree char *by = cli_client_caller();
+    g_autoptr(GError) error = NULL;
+    if (!io_job_mark_canceled(ST_JOB_RUNS, shared->id, by, &error))
+        cli_error_warn("cannot record who canceled the job", error->message);
+}
+
 static int follow(pid_t worker, const sigset_t *signals)
 {
     g_autoptr(GString) line = g_string_new(NULL);
@@ -83,6 +93,8 @@ static int follow(pid_t worker, const sigset_t *signals)
                 shared->id, shared->id);
             return CLI_EXIT_INTERRUPTED;
         }
+        if (interrupted && detached)
+            sign_cancellation();
         if (interrupted && (detached || info.si_code != SI_KERNEL)) /* else the terminal has sent it to both */
             kill(worker, SIGINT);
     }

@@ -25,6 +25,10 @@ static Row row_of_disk_order(const WireDiskOrder *order)
         return (Row){HA_ACCESS_VIEWER, "storage list"};
     if (g_str_equal(act, "snapshots"))
         return (Row){HA_ACCESS_VIEWER, "snapshot list"};
+    if (g_str_equal(act, "cancel-move"))
+        return OPERATOR("job cancel");
+    if (g_str_equal(act, "cancel-job"))
+        return ADMIN("job cancel");
     return g_str_equal(act, "cancel") ? OPERATOR("storage cancel") : ADMIN("storage move");
 }
 
@@ -79,13 +83,24 @@ HaAccess wire_access_needed(const WireCall *call)
     return row_of(call).access;
 }
 
+static gboolean cancels(const WireCall *call)
+{
+    return call->disk_order && g_str_has_prefix(call->disk_order->words[0], "cancel");
+}
+
+gboolean wire_access_is_logged(const WireCall *call)
+{
+    return call->kind == HACTL__CALL_KIND__CALL_REQUEST || cancels(call);
+}
+
 char *wire_access_what(const WireCall *call)
 {
     const HaRequest *request = call->request;
     GString *text = g_string_new(row_of(call).word);
     const char *names[] = {request ? request->vm : call->vm, request ? request->node : call->node,
         request ? request->group_name : NULL, call->task ? call->task->name : NULL,
-        call->task ? call->task->node : NULL, request ? request->setting : NULL, request ? request->value : NULL};
+        call->task ? call->task->node : NULL, request ? request->setting : NULL, request ? request->value : NULL,
+        cancels(call) ? call->disk_order->words[1] : NULL};
 
     for (guint i = 0; i < G_N_ELEMENTS(names); i++)
         if (names[i])

@@ -16,6 +16,8 @@ const char *wire_access_word(HaAccess access);
 /** wire_access_needed - @call: as wire_call_decode made it. */
 HaAccess wire_access_needed(const WireCall *call);
 
+/** wire_access_is_logged - does the journal get a line with the caller and the outcome? */
+gboolean wire_access_is_logged(const WireCall *call);
 /** wire_access_what - what is asked, in the command's words and with its names, no definitions: "drain node3".
  * Returns: (transfer full) printable. */
 char *wire_access_what(const WireCall *call);

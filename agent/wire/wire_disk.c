@@ -16,6 +16,7 @@ void wire_disk_order_free(WireDiskOrder *order)
         return;
     g_free(order->node);
     g_strfreev(order->words);
+    g_free(order->by);
     g_free(order);
 }
 
@@ -27,6 +28,7 @@ void wire_disk_order_put(const WireDiskOrder *order, Hactl__DiskOrder *ret_messa
     ret_message->node = order->node;
     ret_message->n_words = g_strv_length(order->words);
     ret_message->words = order->words;
+    ret_message->by = order->by;
 }
 
 WireDiskOrder *wire_disk_order_take(const Hactl__DiskOrder *message, GError **error)
@@ -36,6 +38,7 @@ WireDiskOrder *wire_disk_order_take(const Hactl__DiskOrder *message, GError **er
         return NULL;
     }
     if (!wire_text_count("disk_order.words", message->n_words, WIRE_DISK_WORDS_MAX, error) ||
+        (message->by && !wire_text_label("disk_order.by", message->by, WIRE_LABEL_MAX, error)) ||
         (message->node && !wire_text_node("disk_order.node", message->node, error)))
         return NULL;
     g_autoptr(GStrvBuilder) words = g_strv_builder_new();
@@ -45,5 +48,7 @@ WireDiskOrder *wire_disk_order_take(const Hactl__DiskOrder *message, GError **er
         g_strv_builder_add(words, message->words[i]);
     }
     g_auto(GStrv) list = g_strv_builder_end(words);
-    return wire_disk_order_new(message->request_id, message->node, (const char *const *)list);
+    WireDiskOrder *order = wire_disk_order_new(message->request_id, message->node, (const char *const *)list);
+    order->by = g_strdup(message->by);
+    return order;
 }

@@ -12,6 +12,7 @@ typedef struct {
     guint64 request_id; /* 0: nobody waits for an answer */
     char *node;         /* NULL: every host */
     char **words;       /* the act, then what belongs to it; at least one */
+    char *by;           /* nullable: who asks; an older hactld does not say */
 } WireDiskOrder;
 
 /** wire_disk_order_new - @node: nullable. @words: NULL-terminated; copied. */

@@ -31,6 +31,7 @@ static const HaField fields[] = {
     {HA_AT(HaJob, step), HA_FIELD_TEXT, .doc = "what it is doing, or did last"},
     {HA_AT(HaJob, progress_permille), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL, .doc = "of that step"},
     {HA_AT(HaJob, result), HA_FIELD_TEXT, .doc = "the error, or who ended an interrupted job"},
+    {HA_AT(HaJob, canceled_by), HA_FIELD_LABEL, .doc = "who canceled it, as user@host, or \"a signal\""},
     {HA_AT(HaJob, unfinished), HA_FIELD_TEXT, .doc = "what holds until the job is complete"},
     {HA_AT(HaJob, files), HA_FIELD_RECORD, .list = 256, .record = &ha_job_file_record,
         .doc = "what an interruption would leave behind"},
@@ -77,6 +78,29 @@ gboolean ha_job_id_valid(const char *id)
 char *ha_job_title(const HaJob *job)
 {
     return g_strjoin(" ", job->command, job->subject, NULL);
+}
+
+gboolean ha_job_is_storage_move(const HaJob *job)
+{
+    return g_strcmp0(job->command, "storage move") == 0;
+}
+
+const char *ha_job_vm(const HaJob *job)
+{
+    return ha_job_is_storage_move(job) || g_str_has_prefix(job->command, "vm ") ||
+                   g_str_has_prefix(job->command, "snapshot ")
+               ? job->subject
+               : NULL;
+}
+
+char *ha_job_cancel_news(const HaJob *before, const HaJob *job)
+{
+    gboolean half_done = job->state == HA_JOB_INTERRUPTED;
+    if (!job->canceled_by || before->state == job->state || (job->state != HA_JOB_CANCELLED && !half_done))
+        return NULL;
+    g_autofree char *title = ha_job_title(job);
+    return g_strdup_printf("job %s (%s), started by %s, was canceled by %s%s", job->id, title,
+        job->user ? job->user : "an admin", job->canceled_by, half_done ? ", and its work is half done" : "");
 }
 
 HaJobState ha_job_state_after(const HaJob *job, HaJobEnd end)

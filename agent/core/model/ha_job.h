@@ -10,6 +10,7 @@
 #define HA_JOB_LOG_BYTES 16384U /* of a longer log the end is kept */
 #define HA_JOB_OUT "1 "         /* begins a log line from standard output */
 #define HA_JOB_ERR "2 "
+#define HA_JOB_BY_SIGNAL "a signal" /* canceled_by, if it was no command of hactl's */
 
 /* The numbers are stored and sent. */
 typedef enum {
@@ -38,7 +39,8 @@ typedef struct {
     char *step;
     guint32 progress_permille, exit_code;
     char *result, *unfinished;
-    GPtrArray *files; /* HaJobFile* */
+    char *canceled_by; /* nullable */
+    GPtrArray *files;  /* HaJobFile* */
     gboolean cancelable, resumable;
 
     gboolean local;      /* only its own host can resume it */
@@ -68,6 +70,14 @@ gboolean ha_job_has_ended(const HaJob *job);
 gboolean ha_job_id_valid(const char *id);
 /** ha_job_title - "storage move web1". Returns: (transfer full). */
 char *ha_job_title(const HaJob *job);
+
+/** ha_job_is_storage_move - operators may cancel it while it runs, because they may cancel the copy of a disk. */
+gboolean ha_job_is_storage_move(const HaJob *job);
+/** ha_job_vm - Returns: borrowed: its subject if that is a VM, else NULL. */
+const char *ha_job_vm(const HaJob *job);
+/** ha_job_cancel_news - @before, @job: two successive copies of one record. Returns: (transfer full) a sentence if it
+ * was canceled between them, else NULL. */
+char *ha_job_cancel_news(const HaJob *before, const HaJob *job);
 
 /* How a job's command has ended. */
 typedef enum {

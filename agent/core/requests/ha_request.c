@@ -17,6 +17,7 @@
 #include "agent/core/requests/ha_disarm_request.h"
 #include "agent/core/requests/ha_drain_request.h"
 #include "agent/core/requests/ha_hold_request.h"
+#include "agent/core/requests/ha_job_request.h"
 #include "agent/core/requests/ha_rename.h"
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/rules/ha_stray.h"
@@ -408,6 +409,8 @@ static const HaRequestRow rows[HA_REQUESTS] = {
         .run = ha_pool_request_remove},
     [HA_REQUEST_POOL_CHANGED] = {"volume remove", HA_ACCESS_ADMIN, {"pool", "why"}, .while_disarmed = TRUE,
         .run = ha_pool_request_record},
+    [HA_REQUEST_JOB_CANCELED] = {"event about job", HA_ACCESS_ADMIN, {"node", "why"}, .while_disarmed = TRUE,
+        .run = ha_job_request_record},
     [HA_REQUEST_CONFIG_SET] = {"config set", HA_ACCESS_ADMIN, {"setting", "value"}, .while_disarmed = TRUE,
         .run = ha_setting_request_do},
     [HA_REQUEST_CONFIG_UNSET] = {"config unset", HA_ACCESS_ADMIN, {"setting"}, .while_disarmed = TRUE,

@@ -34,7 +34,7 @@ static gboolean publish(const char *xml, GError **error)
     return hash != NULL;
 }
 
-/* Returns: (transfer full); NULL: it was cancelled, which is no event. */
+/* Returns: (transfer full); NULL: it was canceled, and hactld has an event for that (hd_job.h). */
 static char *end_text(const DkCopy *copy, const DkState *end)
 {
     if (end->kind == DK_STATE_FAILED)

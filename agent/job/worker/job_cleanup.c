@@ -19,21 +19,16 @@
 #include "agent/state/st_file.h"
 
 #include <errno.h>
-#include <signal.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 
 /* ---- on the job's host ---- */
 
+/* For an older hactl, which does not say who asks. */
 gboolean cli_task_job_cancel(const char *input, GString *output, GError **error)
 {
-    g_autoptr(HaJob) job = ha_job_id_valid(input) ? io_job_read(ST_JOB_RUNS, input, NULL) : NULL;
-    if (!job || !job->cancelable || !io_job_is_alive(ST_JOB_RUNS, input) || kill((pid_t)job->pid, SIGINT) == 0 ||
-        errno == ESRCH)
-        return TRUE; /* the caller sees how it has ended */
-    g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "cannot signal process %u: %s", job->pid, g_strerror(errno));
-    return FALSE;
+    return io_job_cancel(ST_JOB_RUNS, input, "root", error);
 }
 
 /* Programs that the worker has started, such as qemu-img, may still be writing. */

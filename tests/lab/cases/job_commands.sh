@@ -14,6 +14,15 @@ returns() { # NAME STATUS
     until_true 60 "$1 returns" job_has_returned "$1"
     [[ $(on "$VICTIM" cat "/run/$1.exit") == "$2" ]] || fail "$1 did not end with $2: $(on "$VICTIM" cat "/run/$1.out")"
 }
+journal_has() { on "$1" journalctl -u hactld --no-pager | grep -F -- "$2"; } # HOST TEXT
+assert_canceled() { # ID BY
+    local record=".jobs[] | select(.id == \"$1\") | .state == \"cancelled\" and .canceled_by == \"$2\""
+    until_true 60 "job $1 is canceled by $2" eval "hactl job list --json | jq -e '$record'"
+    until_true 30 "an event names $2" eval "hactl events two | grep 'job $1 .* canceled by $2'"
+    until_true 30 "the journal names $2" journal_has node3 "was canceled by $2"
+    until_true 30 "the copy has ended" eval 'hactl storage list | grep "no disk is being copied"'
+    [[ ! $(on node1 ls "$DIR/b") ]] || fail "the unfinished copy is left"
+}
 stop_with_volume() { # NAME
     job_start "$1" 4 hactl vm disk add two 1M --pool commands
     until_true 60 "the volume exists" job_pid "$1"
@@ -49,10 +58,21 @@ returns "move$$" 130
 expect 0 as hactl-view status
 expect_out "copying disk vda, [0-9]* %"
 id=$(job_of "move$$" .id)
-expect 7 as hactl-operate job cancel "$id"
+expect 7 as hactl-view job cancel "$id"
 expect 5 hactl job resume "$id"
-expect 0 hactl job cancel "$id"
-[[ ! $(on node1 ls "$DIR/b") ]] || fail "the unfinished copy is left"
+expect 0 on node1 hactl job cancel "$id"
+assert_canceled "$id" root@node1
+
+say "an operator cancels a storage move with either command"
+for how in job storage; do
+    expect 0 hactl storage move two --to "$DIR/b" --bandwidth 1 --wait=no
+    id=$(newest .id)
+    target=$id
+    [[ $how == job ]] || target=two
+    expect 0 as hactl-operate "$how" cancel "$target"
+    assert_canceled "$id" nobody@node2
+    until_true 30 "the journal has the command" journal_has node2 "nobody@node2 (operator): $how cancel $target"
+done
 
 say "--wait=no moves all disks, and takes a snapshot"
 expect 0 hactl storage move two --to "$DIR/b" --remove-source --wait=no --json
@@ -87,6 +107,7 @@ say "a cleanup asks, and keeps another file of the same name, and one that a VM 
 stop_with_volume "killed$$"
 kill_worker "killed$$"
 id=$(job_of "killed$$" .id)
+expect 7 as hactl-operate job cancel "$id" --yes
 expect 5 hactl job cancel "$id" <<<no
 on node1 mv "$FILE" "$FILE.own"
 put_decoy node1 "$FILE"

@@ -3,10 +3,13 @@
 #include "agent/io/io_job.h"
 #include "agent/wire/wire_job.h"
 
+#include <fcntl.h>
 #include <glib/gstdio.h>
 #include <setjmp.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -121,6 +124,47 @@ static void the_file_is_read_back_or_refused(void **state)
     assert_int_equal(g_rmdir(dir), 0);
 }
 
+static void the_first_to_cancel_is_named(void **state)
+{
+    g_autofree char *dir = g_dir_make_tmp(NULL, NULL);
+    g_autoptr(HaJob) job = job_new(HA_JOB_RUNNING, 0);
+    g_autofree char *log = io_job_log_path(dir, job->id);
+    job->cancelable = TRUE;
+    job->pid = (guint32)getpid();
+    sigset_t interrupt, before;
+    sigemptyset(&interrupt);
+    sigaddset(&interrupt, SIGINT);
+    sigprocmask(SIG_BLOCK, &interrupt, &before);
+    assert_true(io_job_write(dir, job, NULL));
+    assert_true(io_job_cancel(dir, job->id, "late@node1", NULL)); /* no worker holds the log */
+    assert_null(io_job_canceled_by(dir, job->id));
+
+    int fd = open(log, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    assert_int_equal(fcntl(fd, F_OFD_SETLK, &(struct flock){.l_type = F_WRLCK}), 0);
+    assert_true(io_job_cancel(dir, job->id, "anna@node2", NULL));
+    assert_int_equal(sigtimedwait(&interrupt, NULL, &(struct timespec){0}), SIGINT);
+    assert_true(io_job_mark_canceled(dir, job->id, HA_JOB_BY_SIGNAL, NULL));
+    g_autofree char *by = io_job_canceled_by(dir, job->id);
+    assert_string_equal(by, "anna@node2");
+    sigprocmask(SIG_SETMASK, &before, NULL);
+    close(fd);
+    io_job_remove(dir, job->id);
+    assert_int_equal(g_rmdir(dir), 0);
+}
+
+static void a_cancellation_is_news_once(void **state)
+{
+    g_autoptr(HaJob) running = job_new(HA_JOB_RUNNING, 0), job = job_new(HA_JOB_CANCELLED, 7);
+    job->subject = g_strdup("web1");
+    job->user = g_strdup("root@node3");
+    job->canceled_by = g_strdup("anna@node2");
+    g_autofree char *news = ha_job_cancel_news(running, job);
+    assert_string_equal(news, "job 3fa81c07 (vm create web1), started by root@node3, was canceled by anna@node2");
+    assert_null(ha_job_cancel_news(job, job));
+    job->state = HA_JOB_DONE;
+    assert_null(ha_job_cancel_news(running, job));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -129,6 +173,8 @@ int main(void)
         cmocka_unit_test(half_done_work_interrupts),
         cmocka_unit_test(a_long_log_keeps_its_end),
         cmocka_unit_test(only_a_host_that_is_off_interrupts),
+        cmocka_unit_test(the_first_to_cancel_is_named),
+        cmocka_unit_test(a_cancellation_is_news_once),
         cmocka_unit_test(the_file_is_read_back_or_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -68,12 +68,32 @@ static void test_what(void **state)
     assert_string_equal(what, "migrate web1 node2");
 }
 
+static void test_cancellations(void **state)
+{
+    static const struct {
+        const char *act, *what;
+        HaAccess needed;
+    } rows[] = {{"cancel", "storage cancel x", HA_ACCESS_OPERATOR}, {"cancel-move", "job cancel x", HA_ACCESS_OPERATOR},
+        {"cancel-job", "job cancel x", HA_ACCESS_ADMIN}};
+
+    (void)state;
+    for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {
+        WireDiskOrder order = {.words = (char *[]){(char *)rows[i].act, (char *)"x", NULL}};
+        WireCall call = {.kind = HACTL__CALL_KIND__CALL_DISK, .disk_order = &order};
+        g_autofree char *what = wire_access_what(&call);
+        assert_string_equal(what, rows[i].what);
+        assert_int_equal(wire_access_needed(&call), rows[i].needed);
+        assert_true(wire_access_is_logged(&call));
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_requests),
         cmocka_unit_test(test_calls),
         cmocka_unit_test(test_what),
+        cmocka_unit_test(test_cancellations),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
