@@ -41,9 +41,12 @@ static void ask_guest(HaCore *core, const HaRequest *request, const HaConfigVm *
     gboolean later = ha_guest_off_awaits_move(core->view, vm);
     if (ha_park_stop_requested(vm)) {
         g_autofree char *typed = ha_vm_name_typed(vm->name);
-        ha_answer(core, effects, request->id, HA_ANSWER_OK,
-            "%s %s; run 'hactl vm stop %s --force' to power it off immediately", vm->name,
-            later ? LATER : "has already been asked to shut down", typed);
+        g_autofree char *risky = ha_guest_off_force_refusal(core->view, vm, "stop");
+        g_autofree char *more =
+            risky ? g_strdup("it is not powered off while its storage is saturated")
+                  : g_strdup_printf("run 'hactl vm stop %s --force' to power it off immediately", typed);
+        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s %s; %s", vm->name,
+            later ? LATER : "has already been asked to shut down", more);
         return;
     }
     GPtrArray *changes = ha_change_list_new();
@@ -85,6 +88,11 @@ void ha_role_request_do(HaCore *core, const HaRequest *request, const HaConfigVm
     gboolean running = request->kind == HA_REQUEST_VM_START, force = !running && request->force;
     if (!running && !force && vm->wanted_running && ha_ground_stale_fact(core->view, vm->name)) {
         refuse_stale(core, request, vm, effects);
+        return;
+    }
+    g_autofree char *risky = force ? ha_guest_off_force_refusal(core->view, vm, "stop") : NULL;
+    if (risky) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", risky);
         return;
     }
     if (force)

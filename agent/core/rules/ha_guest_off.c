@@ -6,6 +6,7 @@
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/model/ha_clock.h"
 #include "agent/core/model/ha_hang.h"
+#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_rule.h"
 #include "agent/core/rules/ha_stray.h"
@@ -61,6 +62,22 @@ gboolean ha_guest_off_possible(const HaView *view, const HaConfigVm *vm)
         return FALSE; /* Pacemaker has been told to stop it already */
     return (where.state == HA_VM_RUNNING && where.copies <= 1 && is_heard(view, where.node)) ||
            ha_guest_off_awaits_move(view, vm);
+}
+
+/* A killed QEMU cannot exit before its requests have passed the queue. Once Pacemaker's stop has begun, or if the guest
+ * cannot be asked, a refusal would avoid nothing. */
+char *ha_guest_off_force_refusal(const HaView *view, const HaConfigVm *vm, const char *verb)
+{
+    const char *node = ha_view_where(view, vm->name).node;
+    const HaReportStorage *pool = ha_hang_saturated(view, vm, node);
+    if (!pool || !vm->wanted_running || !ha_guest_off_possible(view, vm))
+        return NULL;
+    g_autofree char *typed = ha_vm_name_typed(vm->name);
+    return g_strdup_printf(
+        "pool %s is responding too slowly on %s, so the stop of %s could time out and get the host fenced; run 'hactl "
+        "vm "
+        "%s %s' without --force, which waits for the storage, or first end the copy, merge or backup that saturates it",
+        pool->key, node, vm->name, verb, typed);
 }
 
 gboolean ha_guest_off_unrecorded(const HaView *view, const HaConfigVm *vm)

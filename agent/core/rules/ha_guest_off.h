@@ -23,6 +23,10 @@
  * at once. @vm: of the view's config. */
 gboolean ha_guest_off_possible(const HaView *view, const HaConfigVm *vm);
 
+/** ha_guest_off_force_refusal - why @vm must not be powered off now: on saturated storage, that could get its host
+ * fenced. @verb: "stop" or "restart". Returns: (transfer full) "WHAT; REMEDY"; NULL if it may. */
+char *ha_guest_off_force_refusal(const HaView *view, const HaConfigVm *vm, const char *verb);
+
 /** ha_guest_off_awaits_move - does the migration of @vm have to end before its guest can be asked? */
 gboolean ha_guest_off_awaits_move(const HaView *view, const HaConfigVm *vm);
 

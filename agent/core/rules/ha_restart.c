@@ -66,7 +66,9 @@ static char *guest_refusal(const HaView *view, const HaConfigVm *vm, gboolean fo
             ha_move_state_text(move), typed);
     if (!where.node)
         return g_strdup_printf("%s is not running; run 'hactl explain %s' to see why", vm->name, typed);
-    if (force || ha_guest_off_possible(view, vm))
+    if (force)
+        return ha_guest_off_force_refusal(view, vm, "restart");
+    if (ha_guest_off_possible(view, vm))
         return NULL;
     return g_strdup_printf("%s cannot be shut down gracefully now (%s on %s); run 'hactl vm restart %s --force' to "
                            "power it off and start it again",

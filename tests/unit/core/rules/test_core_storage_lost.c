@@ -343,6 +343,36 @@ static void a_guest_is_not_powered_off_while_its_storage_is_saturated(void **sta
     bench_free(&bench);
 }
 
+static void ask_off(Bench *bench, HaRequestKind kind, gboolean force)
+{
+    HaRequest *request = ha_request_new(kind, 7);
+    request->vm = g_strdup("vm1");
+    request->force = force;
+    step(bench, (HaEvent){.kind = HA_EVENT_REQUEST, .request = request});
+}
+
+static void a_forced_power_off_is_refused_on_saturated_storage(void **state)
+{
+    static const HaRequestKind kinds[] = {HA_REQUEST_VM_STOP, HA_REQUEST_VM_RESTART};
+    for (gsize i = 0; i < G_N_ELEMENTS(kinds); i++) {
+        Bench bench = bench_on_nfs(HA_STORAGE_WAIT, 30);
+        vm1_hangs(&bench, 1000);
+        ask_off(&bench, kinds[i], TRUE);
+        assert_int_equal(effect(&bench, HA_EFFECT_ANSWER)->answer, HA_ANSWER_REFUSED);
+        assert_non_null(strstr(effect(&bench, HA_EFFECT_ANSWER)->text, "without --force"));
+        assert_null(effect(&bench, HA_EFFECT_OFF));
+        assert_null(effect(&bench, HA_EFFECT_CHANGE));
+        ask_off(&bench, kinds[i], FALSE); /* the remedy */
+        assert_non_null(effect(&bench, HA_EFFECT_CHANGE));
+        bench_free(&bench);
+    }
+    Bench hung = bench_on_nfs(HA_STORAGE_WAIT, 30);
+    vm1_hangs(&hung, 2 * DELAY_MS);
+    ask_off(&hung, HA_REQUEST_VM_STOP, TRUE);
+    assert_non_null(effect(&hung, HA_EFFECT_CHANGE));
+    bench_free(&hung);
+}
+
 static void a_hung_vm_is_a_problem_and_does_not_migrate(void **state)
 {
     Bench bench = bench_on_nfs(HA_STORAGE_WAIT, 30);
@@ -450,6 +480,7 @@ int main(void)
         cmocka_unit_test(a_group_may_have_its_host_fenced),
         cmocka_unit_test(a_hang_counts_from_the_last_good_answer),
         cmocka_unit_test(the_delay_begins_when_saturated_storage_stops_making_progress),
+        cmocka_unit_test(a_forced_power_off_is_refused_on_saturated_storage),
         cmocka_unit_test(a_guest_is_not_powered_off_while_its_storage_is_saturated),
         cmocka_unit_test(a_hung_vm_is_a_problem_and_does_not_migrate),
         cmocka_unit_test(a_failing_probe_alone_stops_nothing),
