@@ -56,8 +56,7 @@ gboolean cli_error_check_answer(const Hactl__Answer *answer, const char *what, G
         return TRUE;
     const CliAnswerClass *class = class_of(answer->answer);
     const char *why = answer->text && *answer->text ? answer->text : class->why;
-    gboolean explained = answer->answer == HA_ANSWER_REFUSED && why != class->why; /* `hactl status` would add nothing */
-    if (explained || strstr(why, "; "))
+    if (strstr(why, "; "))
         g_set_error(error, CLI_ERROR, (gint) class->exit, "%s: %s", what, why);
     else
         g_set_error(error, CLI_ERROR, (gint) class->exit, "%s: %s; %s", what, why, class->remedy);

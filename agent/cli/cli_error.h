@@ -48,7 +48,7 @@ void cli_error_warn(const char *what, const char *warning);
  * @answer: nullable; NULL is good.
  * @what: what was asked for, e.g. "drain node3".
  *
- * A text that brings no remedy of its own ("; ...") gets that of its class, unless it is a refusal with a reason.
+ * A text that brings no remedy of its own ("; ...") gets that of its class.
  * Returns: TRUE on HA_ANSWER_OK.
  */
 gboolean cli_error_check_answer(const Hactl__Answer *answer, const char *what, GError **error);

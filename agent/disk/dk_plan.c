@@ -207,7 +207,9 @@ static gboolean has_room(const Planner *planner, GError **error)
     char *text = NULL;
 
     if (!dk_file_room(plan->place->path, &free_bytes, &total_bytes))
-        return dk_plan_accept(g_strdup_printf("cannot access %s: %s", plan->place->path, g_strerror(errno)), error);
+        return dk_plan_accept(g_strdup_printf("cannot access %s: %s; check that the directory exists and is mounted",
+                                  plan->place->path, g_strerror(errno)),
+            error);
     for (guint i = 0; i < plan->copied->len; i++) {
         DkPlanDisk *one = plan->copied->pdata[i];
         gboolean full = !one->disk->discards && io_image_fills_holes(one->disk->format, planner->host.qemu_version);

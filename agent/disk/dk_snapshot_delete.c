@@ -51,7 +51,9 @@ static gboolean check_merge(const DkWork *work, const IoSnapshotDisk *disk, guin
         return refuse_changed(work, disk, error);
     *needed_bytes += dk_snapshot_merge_bytes(headers->pdata[0], headers->pdata[1]);
     if (!dk_file_room(disk->image, &free_bytes, &total_bytes))
-        return dk_plan_accept(g_strdup_printf("cannot access %s: %s", disk->image, g_strerror(errno)), error);
+        return dk_plan_accept(
+            g_strdup_printf("cannot access %s: %s; check that the storage is mounted", disk->image, g_strerror(errno)),
+            error);
     g_autofree char *needed = g_format_size_full(*needed_bytes, G_FORMAT_SIZE_IEC_UNITS);
     g_autofree char *available = g_format_size_full(free_bytes, G_FORMAT_SIZE_IEC_UNITS);
     return *needed_bytes <= free_bytes ||

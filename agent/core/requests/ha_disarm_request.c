@@ -153,7 +153,8 @@ static void do_disarm(HaCore *core, const HaRequest *request, GPtrArray *effects
     g_autofree char *clock = config->disarmed ? NULL : clock_refusal(core->view);
     const char *sbd = config->disarmed || request->force ? NULL : sbd_resets(config);
     if (request->deadline_s < HA_DISARM_MIN_S || request->deadline_s > HA_DISARM_MAX_S) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "the duration must be between 1 minute and 24 hours");
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+            "the duration must be between 1 minute and 24 hours; give another one with --for");
     } else if (resets || dlm) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", resets ? resets : dlm);
     } else if (clock) {

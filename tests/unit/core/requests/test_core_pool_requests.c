@@ -126,6 +126,7 @@ static HaView *cluster(void)
 {
     HaView *view = fixture_new(2);
     fixture_add(view, "vm1", NULL, 512)->wanted_running = FALSE;
+    fixture_add(view, "vm2", "node1", 512);
     g_ptr_array_add(view->config->groups, ha_group_new("default"));
     add_pools(view);
     HaNeeds *needs = ha_needs_new();
@@ -164,7 +165,8 @@ static void a_manifest_lists_what_becomes_of_pools(void **state)
         {"", FALSE, "leave pools.idle: not in the manifest\nleave pools.nas: in use\n"},
         {"pools: {a: {dir: /a}}\nvms: {vm1: {}}", TRUE,
             "add*remove pools.idle: not in the manifest\nleave pools.nas: in use\n"},
-        {"pools: {a: {dir: /a}}", TRUE, "add*remove pools.idle: *\nremove pools.nas: *"},
+        {"pools: {a: {dir: /a}}\nvms: {vm2: {}}", TRUE, "add*remove pools.idle: *\nremove pools.nas: *"},
+        {"pools: {a: {dir: /a}}", TRUE, "add*remove pools.idle: *\nleave pools.nas: in use\n"},
         {"", TRUE, "leave pools.idle: *\nleave pools.nas: *"},
         {"pools: {more: {nfs: 'nas2:/x'}}\nvms: {new: {sha256: " NEW_HASH "}}", FALSE,
             "add pools.more: nfs nas2:/x at /srv/hactl/more\nleave*"},
