@@ -119,8 +119,13 @@ function drainTitle(name, plan) {
         _("Drain $0: $1 of $2 VMs can be migrated", name, number(leave), number(all));
 }
 
+const toggled = (options, key, on) => Object.fromEntries(Object.entries({ ...options, [key]: "yes" }).filter(([name]) => on || name !== key));
+
 function planDrain(app, node) {
-    const { model, options, go } = app, restart = options.restart === "yes", words = ["drain", node.name, ...restart ? ["--restart"] : []];
+    const { model, options, go } = app, restart = options.restart === "yes", suspend = options.suspend === "yes";
+    const words = ["drain", node.name, ...restart ? ["--restart"] : [], ...suspend ? ["--suspend-rules"] : []];
+    const chosen = { ...restart && { restart: "yes" }, ...suspend && { suspend: "yes" } };
+    const choice = (key, text) => el("label", { class: "choice" }, el("input", { type: "checkbox", checked: key in chosen, onchange: event => go(["drain", node.name], toggled(chosen, key, event.target.checked)) }), " ", text);
     const answer = load([...words, "--dry-run"]), plan = answer.data;
     if (!plan)
         return awaited(answer, _("Drain $0", node.name));
@@ -129,8 +134,8 @@ function planDrain(app, node) {
         top(drainTitle(node.name, plan), [leave.length > 0 && _("migration to $0", count(targets, "$0 host", "$0 hosts")), estimate(plan), plan.stops.length && count(plan.stops.length, "$0 VM will be shut down until the undrain", "$0 VMs will be shut down until the undrain"),
             held ? _("$0 is not ready for maintenance while VMs remain on it", node.name) : _("nothing has been done yet")].filter(Boolean).join(" · "),
         button("operator", leave.length && held ? count(leave.length, "Migrate $0 VM", "Migrate $0 VMs") : _("Drain $0", node.name), () => begin([...words, "--wait=no"]), { class: "main" })),
-        (moves || restart) && el("label", { class: "choice" }, el("input", { type: "checkbox", checked: restart, onchange: event => go(["drain", node.name], event.target.checked ? { restart: "yes" } : {}) }),
-            " ", _("Shut down VMs that cannot be migrated live, and start them on another host (this interrupts their guests)")),
+        (moves || restart) && choice("restart", _("Shut down VMs that cannot be migrated live, and start them on another host (this interrupts their guests)")),
+        (stays(plan).some(move => move.suspendable) || suspend) && choice("suspend", _("Suspend hard affinity and anti-affinity rules during the drain (they are restored afterward)")),
         staying(plan), stubborn(plan), afterwards(model, plan, _("Expected result")), order(app, plan), terminal(words),
     ];
 }

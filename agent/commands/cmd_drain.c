@@ -7,6 +7,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/call/cli_plan.h"
 #include "agent/commands/cli_site.h"
+#include "agent/commands/cli_suspend.h"
 #include "agent/cli/cli_view.h"
 #include "agent/wire/wire_text.h"
 #include "agent/core/model/ha_types.h"
@@ -58,6 +59,7 @@ static Hactl__Request drain_request(const CliRun *run, char *reason, const GPtrA
     request.vms = (char **)restarts->pdata;
     request.n_vms = restarts->len;
     request.has_copies = request.copies = run->options.copy_storage;
+    request.has_suspends_rules = request.suspends_rules = run->options.suspend_rules;
     if (run->options.deadline_s > 0) {
         request.has_deadline_s = TRUE;
         request.deadline_s = g_get_real_time() / G_USEC_PER_SEC + run->options.deadline_s;
@@ -76,7 +78,7 @@ static gboolean is_rejoin(const CliRun *run, const Hactl__View *view)
             return FALSE;
     }
     return !run->options.restart && !run->options.restarts && !run->options.copy_storage &&
-           run->options.deadline_s == 0 && !run->options.reason;
+           !run->options.suspend_rules && run->options.deadline_s == 0 && !run->options.reason;
 }
 
 static CliExit rejoin(CliRun *run, const Hactl__View *view, GError **error)
@@ -95,6 +97,8 @@ static CliExit begin(CliRun *run, const char *title, const Hactl__View *view, GE
     g_autofree char *reason = run->options.reason ? reason_of(run, error) : NULL;
     if (run->options.reason && !reason)
         return CLI_EXIT_USAGE;
+    if (run->options.suspend_rules && !cli_suspend_supported(view, title, error))
+        return CLI_EXIT_REFUSED;
     g_autoptr(GPtrArray) restarts = restarts_of(run, view, error);
     if (!restarts)
         return CLI_EXIT_UNKNOWN;
@@ -157,6 +161,7 @@ const CliVerb cmd_verb_drain = {
                 "these VMs only"},
             {"copy-storage", CLI_VALUE_FLAG, CLI_AT(copy_storage), NULL,
                 "Also copy local disks. Such VMs stay on their new host after 'undrain --return'"},
+            CLI_SUSPEND_RULES,
             {"deadline", CLI_VALUE_DURATION, CLI_AT(deadline_s), "DURATION",
                 "Start no further migration after this time: 90s, 5m, 1h30m"},
             {"reason", CLI_VALUE_TEXT, CLI_AT(reason), "TEXT",
@@ -169,6 +174,7 @@ const CliVerb cmd_verb_drain = {
     .examples = "hactl drain node3 --dry-run\n"
                 "hactl drain node3\n"
                 "hactl drain node3 --restart=db1,db2\n"
+                "hactl drain node3 --suspend-rules\n"
                 "hactl drain node3 --deadline 30m --wait=no\n"
                 "hactl drain node3 --reason 'RAM, ticket 4711'\n"
                 "hactl drain node1 node2\n"

@@ -8,6 +8,7 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/show/cli_updates.h"
+#include "agent/commands/cli_suspend.h"
 #include "agent/core/rules/ha_update_run.h"
 
 #include <stdio.h>
@@ -69,6 +70,7 @@ static HaUpdate *wanted(const CliOptions *options, GError **error)
     }
     update->fencing = options->through_fencing;
     update->in_window = options->in_window;
+    update->suspends_rules = options->suspend_rules;
     if (update->fencing && update->reboot == HA_UPDATE_REBOOT_NEVER) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_USAGE,
             WHAT ": --through-fencing reboots the hosts, and cannot be combined with --reboot=never; omit one of them");
@@ -319,12 +321,17 @@ static char *rejoined(const HaUpdate *asked, GError **error)
 {
     g_autoptr(WireResult) result = cli_client_view(WHAT, error);
     g_autoptr(HaUpdate) there = result ? ha_update_parse(result->view->update) : NULL;
-    gboolean plain = !asked->left->len && asked->reboot == HA_UPDATE_REBOOT_IF_NEEDED && !asked->fencing &&
-                     !asked->in_window && !asked->command;
-    if (!there || there->halted || there->stopping || !plain)
+    if (!there || there->halted || there->stopping || ha_update_has_options(asked) ||
+        (asked->suspends_rules && !there->suspends_rules))
         return NULL;
     g_autofree char *sentence = ha_update_run_sentence(there);
     return g_strdup_printf("an update is in progress: %s", sentence);
+}
+
+static gboolean can_suspend(GError **error)
+{
+    g_autoptr(WireResult) result = cli_client_view(WHAT, error);
+    return result && cli_suspend_supported(result->view, WHAT, error);
 }
 
 static CliExit cmd_update(CliRun *run, GError **error)
@@ -332,6 +339,8 @@ static CliExit cmd_update(CliRun *run, GError **error)
     g_autoptr(HaUpdate) update = wanted(&run->options, error);
     if (!update)
         return CLI_EXIT_USAGE;
+    if (update->suspends_rules && !can_suspend(error))
+        return CLI_EXIT_FAILED;
     g_autofree char *text = ha_update_format(update);
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_UPDATE;
@@ -431,6 +440,7 @@ const CliVerb cmd_verb_update = {
                 "--reboot=always to test all. The cluster property hactl-update-fencing does the same"},
             {"in-window", CLI_VALUE_FLAG, CLI_AT(in_window), NULL,
                 "Begin a host only if it can finish within the cluster property hactl-update-window"},
+            CLI_SUSPEND_RULES,
             CLI_WAIT,
             CLI_TIMEOUT("Stop waiting after this time; the cluster continues (default: no limit)"),
             CLI_JSON,

@@ -89,7 +89,7 @@ typedef enum {
 } HaOutcome;
 
 typedef enum {
-    HA_REQUEST_DRAIN,           /* node, nodes, restart, vms, copies, deadline_s, why, by */
+    HA_REQUEST_DRAIN,           /* node, nodes, restart, vms, copies, suspends_rules, deadline_s, why, by */
     HA_REQUEST_UNDRAIN,         /* node, nodes, returning, by */
     HA_REQUEST_MIGRATE,         /* vm, node (nullable), policy, transport, copies, by */
     HA_REQUEST_VM_ADD,          /* needs (its XML was stored everywhere before), running, allow_local, group_name */
@@ -152,6 +152,7 @@ typedef struct {
     gboolean restart, returning, running, allow_local, prune, stop;
     gboolean paced;  /* APPLY, DISARM: write only the next step (ha_apply_step.h) */
     gboolean copies; /* DRAIN, MIGRATE: disks that one host alone has go along */
+    gboolean suspends_rules; /* DRAIN: as in HaPermit */
     gint64 deadline_s;
     HaFenceSpec *fence; /* nullable */
     gboolean force;
@@ -356,9 +357,9 @@ HaPlan *ha_core_plan_evacuate(const HaCore *core, const char *node, const HaAler
 HaPlan *ha_core_plan_balance(const HaCore *core);
 /** ha_core_plan_even_memory - the same for `hactl balance --by memory`. */
 HaPlan *ha_core_plan_even_memory(const HaCore *core);
-/** ha_core_plan_update - in which order hosts would be updated, and who can't be now. @nodes: char*, known to the CIB.
+/** ha_core_plan_update - in which order hosts would be updated, and who can't be now. @update: its `left` are known to the CIB.
  * Returns: (transfer full) HaUpdateTurn*. */
-GPtrArray *ha_core_plan_update(const HaCore *core, const GPtrArray *nodes);
+GPtrArray *ha_core_plan_update(const HaCore *core, const HaUpdate *update);
 /** ha_core_plan_off - which nodes could be off for the next hours (ha_plan_off.h). */
 HaPlan *ha_core_plan_off(const HaCore *core);
 

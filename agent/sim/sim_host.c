@@ -489,6 +489,7 @@ HaReport *sim_host_report(const Sim *sim, guint node, guint64 seq)
     report->version = g_strdup("sim");
     report->knows_start_s = TRUE;
     report->knows_config = TRUE;
+    report->knows_suspend = TRUE;
     report->cores = host->cores;
     report->leaving_s = host->leaving_s;
     report->mem_total_bytes = host->mem_mib << 20;

@@ -8,6 +8,7 @@
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_life.h"
 #include "agent/sim/sim_order.h"
+#include "agent/sim/sim_override.h"
 #include "agent/sim/sim_rules.h"
 
 #define HEARD_MS 5000 /* of a stranger's migration hactl has heard by then */
@@ -61,6 +62,8 @@ static void check_kin(Sim *sim, const SimVm *vm, const SimVm *other, guint to)
     guint at = heading(sim, other);
     if (other == vm || other->group != vm->group || at == SIM_NOBODY)
         return;
+    if (vm->overrides || (other->overrides && other->pin != SIM_NOBODY && other->pin_decided_ms >= vm->pin_decided_ms))
+        return; /* the second: it is the other one, in the same write, that violates the rule */
     if (other->pin == SIM_NOBODY && other->migration_ms > vm->pin_decided_ms)
         return; /* Pacemaker moved it by itself while the write was on its way */
     if (is_hard(policy, HA_AFFINITY_APART) && at == to)
@@ -182,6 +185,9 @@ void sim_law_effect(Sim *sim, guint node, const HaEffect *effect)
             continue;
         sim->vms[sim_find_vm(sim, change->vm)].pin_decided_ms = sim->now_ms;
         ha_move_note_parse(change->value, &parsed);
+        sim->vms[sim_find_vm(sim, change->vm)].overrides = FALSE;
+        if (parsed.pin_reason == HA_REASON_DRAIN)
+            sim_override_decide(sim, node, effect->changes, sim_find_vm(sim, change->vm));
         if (parsed.pin_reason == HA_REASON_BALANCE && !(sim_rules_hard(sim->vms[sim_find_vm(sim, change->vm)].group) &&
                                                           g_strcmp0(parsed.pin_by, HA_REPAIR_BY) == 0))
             check_balance(sim, node, effect->changes, &sim->vms[sim_find_vm(sim, change->vm)]);

@@ -7,6 +7,7 @@
 #include "agent/sim/sim_check.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"
+#include "agent/sim/sim_override.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_pool.h"
 #include "agent/sim/sim_schedule.h"
@@ -88,6 +89,8 @@ char *sim_rest_unsettled(Sim *sim, SimClass *ret_class)
     for (guint i = 0; !what && i < sim->n_nodes; i++)
         what = node_unsettled(sim, sim_daemon_core(sim, leader), i, ret_class);
     if (!what && (what = sim_update_unsettled(sim)))
+        *ret_class = SIM_NO_PROGRESS;
+    if (!what && (what = sim_override_unrepaired(sim, leader)))
         *ret_class = SIM_NO_PROGRESS;
     return what ? what : mark_left(sim, ret_class);
 }

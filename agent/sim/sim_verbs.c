@@ -106,6 +106,7 @@ static gboolean ask(SimVerbs *verbs, HaRequestKind kind, const Args *args)
     request->restart = is(verbs, 2, "restart");
     request->force = is(verbs, 2, "force");
     request->copies = is(verbs, 2, "copy");
+    request->suspends_rules = is(verbs, 2, "suspend-rules") || is(verbs, 3, "suspend-rules");
     request->returning = is(verbs, 2, "return");
     return send(verbs, request);
 }
@@ -124,6 +125,7 @@ static gboolean ask_for_site(SimVerbs *verbs, HaRequestKind kind, const Args *ar
 {
     HaRequest *request = ha_request_new(kind, 0);
     request->returning = is(verbs, 2, "return");
+    request->suspends_rules = is(verbs, 2, "suspend-rules");
     request->nodes = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < verbs->sim->n_nodes; i++)
         if (g_strcmp0(verbs->sim->nodes[i].site, args->site) == 0)
@@ -205,8 +207,12 @@ static gboolean do_update(SimVerbs *verbs, const Args *args G_GNUC_UNUSED)
     gboolean stop = is(verbs, 1, "stop");
     HaRequest *request = ha_request_new(stop ? HA_REQUEST_UPDATE_STOP : HA_REQUEST_UPDATE, 0);
     request->update = stop ? NULL : ha_update_new();
-    for (guint i = 1; !stop && *word(verbs, i); i++)
-        g_ptr_array_add(request->update->left, g_strdup(word(verbs, i)));
+    for (guint i = 1; !stop && *word(verbs, i); i++) {
+        if (is(verbs, i, "suspend-rules"))
+            request->update->suspends_rules = TRUE;
+        else
+            g_ptr_array_add(request->update->left, g_strdup(word(verbs, i)));
+    }
     return send(verbs, request);
 }
 
@@ -487,9 +493,9 @@ static const SimVerb table[] = {
     {"third-vote", "on|off [SITE]", "run or stop a quorum server, in SITE or else in a separate location", sim_verbs_third_vote},
     {"fencing", "[METHOD...]", "set how hosts are fenced: bmc (default), outlet, site-outlet, watchdog, sbd-disk", sim_verbs_fencing},
     {"start", "", "power on all hosts, and let 20 s pass", do_start},
-    {"drain", "NODE [restart|copy]", "like 'hactl drain'", do_drain},
+    {"drain", "NODE [restart|copy|suspend-rules] [suspend-rules]", "like 'hactl drain'", do_drain},
     {"undrain", "NODE [return]", "like 'hactl undrain'", do_undrain},
-    {"drain-site", "SITE", "like 'hactl drain --site'", do_drain_site},
+    {"drain-site", "SITE [suspend-rules]", "like 'hactl drain --site'", do_drain_site},
     {"undrain-site", "SITE [return]", "like 'hactl undrain --site'", do_undrain_site},
     {"migrate", "VM [NODE]", "like 'hactl migrate'", do_migrate},
     {"stop", "VM [force]", "like 'hactl vm stop'", do_stop},
@@ -500,7 +506,7 @@ static const SimVerb table[] = {
     {"shutdown", "[SECONDS|cancel|resume]", "like 'hactl shutdown'", do_shutdown},
     {"standby", "NODE on|off", "set or clear standby outside hactl, as with crm_standby", do_standby},
     {"reboot", "NODE", "reboot a host cleanly without a drain: its VMs migrate first", do_reboot},
-    {"update", "[stop|NODE...]", "like 'hactl update'", do_update},
+    {"update", "[stop|suspend-rules|NODE...]", "like 'hactl update'", do_update},
     {"updates", "NODE fail|work [keep]", "make package updates fail or work; keep: hold a package back", do_updates},
     {"replicas", "N", "the hosts hold replicated storage, which needs N seconds to catch up after a boot", do_replicas},
     {"confirm", "NODE", "like 'hactl fence confirm'", do_confirm},

@@ -243,6 +243,8 @@ typedef struct {
     guint64 act_number;
     gint64 act_since_ms;
     gint64 migration_ms;   /* when Pacemaker last began to migrate it */
+    gboolean overrides;    /* that decision may violate its group's hard affinity (sim_override.h) */
+    gboolean overrode;     /* so might an earlier one */
     gint64 pin_decided_ms; /* when a leader last decided to pin it; the write may take seconds */
     gboolean partial;  /* migrate_to succeeded from act_from to act_to, migrate_from is missing */
     gboolean todo;     /* the transition has an action for it that has not begun */

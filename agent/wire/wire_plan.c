@@ -24,6 +24,7 @@ static const HaField move_fields[] = {
     {HA_AT(HaPlanMove, mem_mib), HA_FIELD_NUMBER},
     {HA_AT(HaPlanMove, estimate_ms), HA_FIELD_NUMBER},
     {HA_AT(HaPlanMove, wave), HA_FIELD_NUMBER},
+    {HA_AT(HaPlanMove, suspendable), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaPlanMove, candidates), HA_FIELD_RECORD, .list = HA_FIELD_UNLIMITED, .record = &candidate_record},
     {NULL},
 };

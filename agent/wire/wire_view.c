@@ -23,6 +23,7 @@
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_votes.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/wire/wire_alert.h"
 #include "agent/wire/wire_job.h"
@@ -160,7 +161,10 @@ static void put_config_vm(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *messa
 /* What stands in its way may be a command's leftover rather than a want of room. */
 static void put_way_out(Builder *b, const HaConfigVm *vm, Hactl__ViewVm *message)
 {
-    char *way_out = message->block == HA_BLOCK_NO_TARGET ? ha_bar_way_out(b->view, vm) : NULL;
+    gboolean nowhere = message->block == HA_BLOCK_NO_TARGET;
+    char *way_out = nowhere || message->block == HA_BLOCK_TOGETHER ? ha_plan_override_way_out(b->view, vm->name) : NULL;
+    if (way_out == NULL && nowhere)
+        way_out = ha_bar_way_out(b->view, vm);
     if (way_out != NULL)
         message->way_out = wire_arena_prose(b->arena, wire_arena_keep(b->arena, way_out));
 }

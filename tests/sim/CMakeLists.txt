@@ -1,10 +1,12 @@
 # The simulator (agent/sim) tested, and the core by it.
 
 # The fake scheduler and the real one plan the same, on what the real adapter writes.
-add_executable(test_contract contract/test_contract.c contract/contract_cib.c contract/contract_compare.c)
-target_link_libraries(test_contract PRIVATE ha_sim ha_io PkgConfig::CMOCKA PkgConfig::LIBXML)
-target_compile_definitions(test_contract PRIVATE HA_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-add_test(NAME sim.contract COMMAND test_contract)
+foreach(name contract overrides)
+    add_executable(test_${name} contract/test_${name}.c contract/contract_cib.c contract/contract_compare.c)
+    target_link_libraries(test_${name} PRIVATE ha_sim ha_io PkgConfig::CMOCKA PkgConfig::LIBXML)
+    target_compile_definitions(test_${name} PRIVATE HA_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
+    add_test(NAME sim.${name} COMMAND test_${name})
+endforeach()
 
 add_executable(test_excuses test_excuses.c)
 target_link_libraries(test_excuses PRIVATE ha_sim PkgConfig::CMOCKA)
@@ -18,7 +20,7 @@ add_test(NAME sim.regressions COMMAND hactl-sim search --list ${CMAKE_CURRENT_SO
 add_test(NAME sim.search COMMAND hactl-sim search --seeds 300 --uncounted)
 add_test(NAME sim.search-3 COMMAND hactl-sim search --seeds 200 --hosts 3 --uncounted)
 add_test(NAME sim.search-utilization COMMAND hactl-sim search --seeds 100)
-set(HA_SIM_TESTS sim.contract sim.excuses sim.program sim.regressions sim.search sim.search-3 sim.search-utilization)
+set(HA_SIM_TESTS sim.contract sim.overrides sim.excuses sim.program sim.regressions sim.search sim.search-3 sim.search-utilization)
 # The same with hosts that are too old for the mover.
 add_test(NAME sim.regressions-pins
     COMMAND hactl-sim search --pacemaker-moves --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions.txt)

@@ -97,6 +97,7 @@ typedef struct {
     char *severity, *component, *source, *text; /* nullable */
     char *host_list, *reboot, *command;         /* nullable */
     gboolean through_fencing, in_window;
+    gboolean suspend_rules;
     gint64 within_s; /* a duration; 0: not given */
     gboolean cancel, resume;
     char *nfs, *dir, *lvm, *clone;                        /* nullable: of a pool */

@@ -253,6 +253,7 @@ static void add_plan_move(JsonBuilder *json, const Hactl__PlanMove *move)
     cli_json_text(json, "mode", ha_move_mode_word((HaMoveMode)move->mode));
     cli_json_text(json, "reason", ha_reason_word((HaReason)move->reason));
     cli_json_text(json, "block", ha_block_word((HaBlock)move->block));
+    cli_json_bool(json, "suspendable", move->suspendable);
     cli_json_text(json, "detail", move->detail);
     cli_remedy_json(json, move->remedy, NULL);
     cli_json_known(json, "mem_mib", move->mem_mib > 0, (gint64)move->mem_mib);

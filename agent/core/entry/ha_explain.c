@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/entry/ha_explain_rules.h"
 #include "agent/core/plan/ha_balance_plan.h"
 #include "agent/core/plan/ha_supply.h"
 #include "agent/core/rules/ha_start_failed.h"
@@ -249,6 +250,7 @@ static void explain_vm(HaCore *core, const HaConfigVm *vm, GPtrArray *lines)
     say_bars(core->view, vm, lines);
     say_last_move(core, vm, lines);
     say_policy(core->view->config, vm, lines);
+    ha_explain_rules_vm(core->view, vm, lines);
     if (ha_view_where(core->view, vm->name).node)
         say_movable(core, vm, lines);
     say_candidates(core, vm, lines);
@@ -392,6 +394,7 @@ static void explain_node(const HaCore *core, const HaConfigNode *node, GPtrArray
     if (heartbeat)
         say(lines, "%s", heartbeat);
     say_wish(core, node, lines);
+    ha_explain_rules_node(core->view, node, lines);
     say_load(core, node, lines);
     say_balance(core, lines);
 }

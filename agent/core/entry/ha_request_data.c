@@ -27,6 +27,7 @@ static const HaField request_fields[] = {
     {HA_AT(HaRequest, paced), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaRequest, stop), HA_FIELD_YES_NO},
     {HA_AT(HaRequest, copies), HA_FIELD_YES_NO},
+    {HA_AT(HaRequest, suspends_rules), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaRequest, force), HA_FIELD_YES_NO},
     {HA_AT(HaRequest, creating), HA_FIELD_YES_NO},
     {HA_AT(HaRequest, strict), HA_FIELD_YES_NO},

@@ -258,7 +258,10 @@ const HaWish *ha_node_wish(const HaConfigNode *node)
 
 HaPermit ha_wish_permit(const HaWish *wish)
 {
-    return (HaPermit){.restart = wish->restart, .restarts = wish->restarts, .copies = wish->copies};
+    return (HaPermit){.restart = wish->restart,
+        .restarts = wish->restarts,
+        .copies = wish->copies,
+        .suspends_rules = wish->suspends_rules};
 }
 
 gboolean ha_permit_restart(const HaPermit *permit, const char *vm)
@@ -307,6 +310,7 @@ void ha_wish_parse(const char *text, HaWish *ret_wish)
     ret_wish->restart = word_number(words, "restart") > 0;
     ret_wish->restarts = names_parse(word_value(words, "restarts"));
     ret_wish->copies = word_number(words, "copy") > 0;
+    ret_wish->suspends_rules = word_number(words, "suspend") > 0;
     ret_wish->since_s = word_number(words, "since");
     ret_wish->deadline_s = word_number(words, "deadline");
     ret_wish->by = g_strdup(word_value(words, "by"));
@@ -336,6 +340,8 @@ char *ha_wish_format(const HaWish *wish)
         names_append(text, wish->restarts);
     if (wish->copies)
         g_string_append(text, " copy=1");
+    if (wish->suspends_rules)
+        g_string_append(text, " suspend=1");
     if (wish->deadline_s)
         g_string_append_printf(text, " deadline=%" G_GINT64_FORMAT, wish->deadline_s);
     if (wish->why && *wish->why) {

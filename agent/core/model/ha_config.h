@@ -38,6 +38,7 @@ typedef struct {
     gboolean restart;    /* each may be stopped and started elsewhere */
     GPtrArray *restarts; /* nullable: char*: these alone may */
     gboolean copies;     /* disks that one host alone has go along */
+    gboolean suspends_rules; /* hard affinity and anti-affinity may be overridden (ha_override.h) */
 } HaPermit;
 
 typedef struct {
@@ -45,6 +46,7 @@ typedef struct {
     gboolean restart;  /* VMs that can't move live may be stopped and started */
     GPtrArray *restarts; /* nullable: char*: these alone may, without @restart */
     gboolean copies;     /* VMs take along the disks that this host alone has */
+    gboolean suspends_rules; /* as in HaPermit */
     gint64 since_s;    /* Unix time */
     gint64 deadline_s; /* Unix time, 0 none: after it nothing more is begun */
     char *by;          /* who asked: "root@node1" */
@@ -139,6 +141,7 @@ typedef struct {
     gboolean managed;        /* is-managed not false, no maintenance */
     gboolean maintenance;    /* its own meta attribute */
     gboolean live;           /* allow-migrate */
+    gboolean exempt;         /* from its group's hard affinity; only in a supposed view (ha_suppose.h) */
     char *home;              /* nullable: meta hactl-home */
     char *parked;            /* nullable: meta hactl-parked, the node with whose drain it was stopped (ha_park.h) */
     char *unwell;            /* nullable: meta hactl-unwell, when hactl restarted it for its guest (ha_guest_ill.h) */
@@ -255,7 +258,7 @@ const HaWish *ha_node_wish(const HaConfigNode *node);
 
 /**
  * ha_wish_parse - read a hactl-drain attribute: "drain|return since=S by=WHO [restart=1] [restarts=VM,VM] [copy=1]
- * [deadline=S] [why=TEXT]"; in VM and TEXT "%20" is a blank.
+ * [suspend=1] [deadline=S] [why=TEXT]"; in VM and TEXT "%20" is a blank.
  * @text: borrowed. Unknown keys are passed over; unknown first word = HA_WISH_NONE.
  * @ret_wish: overwritten; release with ha_wish_clear.
  */

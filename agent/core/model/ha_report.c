@@ -145,6 +145,7 @@ static const HaField report_fields[] = {
     {HA_AT(HaReport, definitions_missing), HA_FIELD_NUMBER},
     {HA_AT(HaReport, leaving_s), HA_FIELD_TIME, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, newest_note), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
+    {HA_AT(HaReport, knows_suspend), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, knows_start_s), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, knows_config), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReport, history), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},

@@ -69,6 +69,12 @@ void ha_rules_put(HaRules *rules, const char *vm, const char *group, const char 
  * apart from it can go to neither. Until it is put anew. */
 void ha_rules_leaving(HaRules *rules, const char *vm, const char *group, const char *node);
 
+/** ha_rules_exempt - from now on its group's hard affinity is only a cost for @vm, which has been put. */
+void ha_rules_exempt(HaRules *rules, const char *vm, const char *group);
+
+/** ha_rules_exclude - does a hard only_on keep the VMs of @group (nullable) off @node? @ret_detail: as below. */
+gboolean ha_rules_exclude(const HaRules *rules, const char *group, const char *node, char **ret_detail);
+
 /**
  * ha_rules_forbid - does a hard rule keep @vm off @node, given where the others are?
  * @ret_detail: nullable; (transfer full) on TRUE: "only on node1, node2"; "apart from web2".
@@ -77,7 +83,7 @@ gboolean ha_rules_forbid(const HaRules *rules, const char *vm, const char *group
 
 /* What soft rules think of a node; less is better. */
 typedef struct {
-    guint hard; /* hard prefer: outranks every load */
+    guint hard; /* hard prefer, and the hard affinity of an exempt VM: outranks every load */
     guint site; /* soft rules about sites: outrank every load, and the wish to stay in a site */
     guint soft; /* in the scores' unit (ha_types.h): 100 is weighed as a tenth of the node's memory */
 } HaRulesCost;
@@ -85,6 +91,16 @@ typedef struct {
 HaRulesCost ha_rules_cost(const HaRules *rules, const char *vm, const char *group, const char *node);
 
 /* ---- a group's rules by themselves, wherever its VMs are; @group: nullable, then it has none ---- */
+
+/** ha_rules_hard_affinity - has it a hard affinity or anti-affinity? */
+gboolean ha_rules_hard_affinity(const HaGroup *group);
+
+/** ha_rules_affinity_text - "the hard anti-affinity of group web". @group: has one. Returns: (transfer full). */
+char *ha_rules_affinity_text(const HaGroup *group);
+
+/** ha_rules_outside - Returns: (transfer full) that @vm is on @node against the soft only_on of @group; NULL if it is
+ * not. @verb: "runs on", "would run on". */
+char *ha_rules_outside(const HaGroup *group, const char *vm, const char *verb, const char *node);
 
 /** ha_rules_bound - must its VMs move as one? (hard together) */
 gboolean ha_rules_bound(const HaGroup *group);

@@ -12,6 +12,7 @@ typedef struct {
     char *node;
     char *leaves; /* nullable: it is there still, and may stay */
     char *origin; /* nullable: where it was put first */
+    gboolean exempt;
 } Spot;
 
 /* Where the VMs of one group are; only groups that have an affinity are kept. */
@@ -93,13 +94,32 @@ void ha_rules_put(HaRules *rules, const char *vm, const char *group, const char 
     spot->vm = g_strdup(vm);
     spot->node = g_strdup(node);
     spot->origin = g_strdup(before ? before->origin : node);
+    spot->exempt = before && before->exempt;
     ha_sorted_put(spots, spot);
+}
+
+static Spot *spot_of(const HaRules *rules, const char *vm, const char *group)
+{
+    const Lot *lot = ha_sorted_find(rules->lots, group);
+    return lot ? ha_sorted_find(lot->spots, vm) : NULL;
+}
+
+void ha_rules_exempt(HaRules *rules, const char *vm, const char *group)
+{
+    Spot *spot = spot_of(rules, vm, group);
+    if (spot)
+        spot->exempt = TRUE;
+}
+
+static gboolean is_exempt(const HaRules *rules, const char *vm, const char *group)
+{
+    const Spot *spot = spot_of(rules, vm, group);
+    return spot && spot->exempt;
 }
 
 void ha_rules_leaving(HaRules *rules, const char *vm, const char *group, const char *node)
 {
-    Lot *lot = ha_sorted_find(rules->lots, group);
-    Spot *spot = lot ? ha_sorted_find(lot->spots, vm) : NULL;
+    Spot *spot = spot_of(rules, vm, group);
     if (!spot)
         return;
     g_free(spot->leaves);
@@ -165,8 +185,7 @@ static guint n_in_site(const HaRules *rules, const char *vm, const char *group, 
  * Returns: (transfer full) the rule, NULL when it does not forbid @node. */
 static char *site_taken(const HaRules *rules, const char *vm, const char *group, const char *node)
 {
-    const Lot *lot = ha_sorted_find(rules->lots, group);
-    const Spot *own = lot ? ha_sorted_find(lot->spots, vm) : NULL, *other = NULL;
+    const Spot *own = spot_of(rules, vm, group), *other = NULL;
     if ((own && in_site_of(rules, own->origin, node)) || !n_in_site(rules, vm, group, node, &other))
         return NULL;
     g_autofree char *site = ha_site_text(ha_site_of(rules->config, node));
@@ -184,9 +203,7 @@ static char *only_on_text(const HaGroup *group)
 /* Returns: (transfer full) the rule, NULL when none forbids it. */
 static char *forbidding(const HaRules *rules, const char *vm, const HaGroup *group, const char *node)
 {
-    if (group->only_on_strength == HA_RULE_HARD && !ha_rules_wants(group, node))
-        return only_on_text(group);
-    if (group->affinity == HA_AFFINITY_NONE || group->affinity_strength != HA_RULE_HARD)
+    if (!ha_rules_hard_affinity(group) || is_exempt(rules, vm, group->name))
         return NULL;
     gboolean apart = group->affinity == HA_AFFINITY_APART;
     const Spot *other = apart ? occupant(rules, vm, group->name, node) : neighbour(rules, vm, group->name, node, FALSE);
@@ -196,13 +213,35 @@ static char *forbidding(const HaRules *rules, const char *vm, const HaGroup *gro
                  : g_strdup_printf("together with %s on %s", other->vm, other->node);
 }
 
+gboolean ha_rules_exclude(const HaRules *rules, const char *group, const char *node, char **ret_detail)
+{
+    const HaGroup *policy = group_of(rules, group);
+    if (!policy || policy->only_on_strength != HA_RULE_HARD || ha_rules_wants(policy, node))
+        return FALSE;
+    g_autofree char *rule = only_on_text(policy);
+    if (ret_detail)
+        *ret_detail = g_strdup_printf("group %s: %s", group, rule);
+    return TRUE;
+}
+
 gboolean ha_rules_forbid(const HaRules *rules, const char *vm, const char *group, const char *node, char **ret_detail)
 {
+    if (ha_rules_exclude(rules, group, node, ret_detail))
+        return TRUE;
     const HaGroup *policy = group_of(rules, group);
     g_autofree char *rule = policy ? forbidding(rules, vm, policy, node) : NULL;
     if (rule && ret_detail)
         *ret_detail = g_strdup_printf("group %s: %s", group, rule);
     return rule != NULL;
+}
+
+/* How badly @vm on @node would violate the affinity of its group. */
+static guint n_violations(const HaRules *rules, const char *vm, const HaGroup *group, const char *node)
+{
+    guint beside = n_neighbours(rules, vm, group->name, node);
+    if (group->affinity == HA_AFFINITY_APART)
+        return beside + (ha_group_apart_by_site(group) ? n_in_site(rules, vm, group->name, node, NULL) : 0);
+    return !beside && neighbour(rules, vm, group->name, node, FALSE);
 }
 
 HaRulesCost ha_rules_cost(const HaRules *rules, const char *vm, const char *group, const char *node)
@@ -211,6 +250,8 @@ HaRulesCost ha_rules_cost(const HaRules *rules, const char *vm, const char *grou
     const HaGroup *policy = group_of(rules, group);
     if (!policy)
         return cost;
+    if (is_exempt(rules, vm, group))
+        cost.hard += HA_SCORE_APART_HARD * n_violations(rules, vm, policy, node);
     if (!ha_rules_wants(policy, node))
         cost.soft += HA_SCORE_ONLY_ON;
     gboolean disliked = !ha_rules_prefers(rules->config, policy, node);
@@ -232,10 +273,28 @@ HaRulesCost ha_rules_cost(const HaRules *rules, const char *vm, const char *grou
 
 /* ---- a group's rules by themselves ---- */
 
+gboolean ha_rules_hard_affinity(const HaGroup *group)
+{
+    return group && group->affinity != HA_AFFINITY_NONE && group->affinity_strength == HA_RULE_HARD;
+}
+
+char *ha_rules_affinity_text(const HaGroup *group)
+{
+    return g_strdup_printf("the hard %saffinity%s of group %s", group->affinity == HA_AFFINITY_APART ? "anti-" : "",
+        ha_group_apart_by_site(group) ? " by site" : "", group->name);
+}
+
+char *ha_rules_outside(const HaGroup *group, const char *vm, const char *verb, const char *node)
+{
+    if (!node || ha_rules_wants(group, node) || group->only_on_strength == HA_RULE_HARD)
+        return NULL;
+    g_autofree char *rule = only_on_text(group);
+    return g_strdup_printf("%s %s %s, against the soft only_on rule of group %s (%s)", vm, verb, node, group->name, rule);
+}
+
 guint32 ha_rules_stickiness(const HaGroup *group)
 {
-    gboolean hard = group && group->affinity != HA_AFFINITY_NONE && group->affinity_strength == HA_RULE_HARD;
-    return hard ? HA_SCORE_STICKINESS_HARD : HA_SCORE_STICKINESS;
+    return ha_rules_hard_affinity(group) ? HA_SCORE_STICKINESS_HARD : HA_SCORE_STICKINESS;
 }
 
 gboolean ha_rules_bound(const HaGroup *group)

@@ -34,6 +34,12 @@ void ha_update_clear_node(HaUpdate *update)
     update->drained = FALSE;
 }
 
+gboolean ha_update_has_options(const HaUpdate *wanted)
+{
+    return wanted->left->len || wanted->reboot != HA_UPDATE_REBOOT_IF_NEEDED || wanted->fencing || wanted->in_window ||
+           wanted->command;
+}
+
 HaUpdate *ha_update_copy(const HaUpdate *update)
 {
     g_autofree char *text = update ? ha_update_format(update) : NULL;
@@ -104,6 +110,7 @@ char *ha_update_format(const HaUpdate *update)
     put_text(text, "reboot", reboots[update->reboot]);
     put_number(text, "fencing", update->fencing);
     put_number(text, "window", update->in_window);
+    put_number(text, "suspend", update->suspends_rules);
     put_text(text, "command", update->command);
     put_number(text, "stopping", update->stopping);
     put_text(text, "halted", update->halted);
@@ -170,6 +177,7 @@ HaUpdate *ha_update_parse(const char *text)
     update->reboot = (HaUpdateReboot)take_word(words, "reboot", reboots, HA_UPDATE_REBOOTS);
     update->fencing = take_number(words, "fencing") != 0;
     update->in_window = take_number(words, "window") != 0;
+    update->suspends_rules = take_number(words, "suspend") != 0;
     update->command = take_text(words, "command");
     update->stopping = take_number(words, "stopping") != 0;
     update->halted = take_text(words, "halted");

@@ -33,13 +33,14 @@ typedef struct {
     char *by;        /* nullable: who asked: "root@node1" */
     GPtrArray *left; /* char*, ascending: hosts whose turn has not come; in a request: those that were named, or none */
     HaUpdateReboot reboot;
-    gboolean fencing;   /* the reboot is a fencing */
-    gboolean in_window; /* begin only what ends within HA_OPTION_UPDATE_WINDOW */
-    char *command;      /* nullable: the distribution's own update */
-    gboolean stopping;  /* no other host is begun */
-    char *halted;       /* nullable: why it stands still */
-    gint64 took_s;      /* the longest that a host of it took; 0: none has ended */
-    guint32 done;       /* hosts that have ended */
+    gboolean fencing;        /* the reboot is a fencing */
+    gboolean in_window;      /* begin only what ends within HA_OPTION_UPDATE_WINDOW */
+    gboolean suspends_rules; /* in its drains (ha_override.h) */
+    char *command;           /* nullable: the distribution's own update */
+    gboolean stopping;       /* no other host is begun */
+    char *halted;            /* nullable: why it stands still */
+    gint64 took_s;           /* the longest that a host of it took; 0: none has ended */
+    guint32 done;            /* hosts that have ended */
     /* the host that is worked on */
     char *node; /* nullable */
     HaUpdateStep step;
@@ -67,6 +68,10 @@ char *ha_update_format(const HaUpdate *update);
 /** ha_update_parse - the inverse. Unknown words are passed over. @text: nullable. Returns: (transfer full); NULL when
  * it is none. */
 HaUpdate *ha_update_parse(const char *text);
+
+/** ha_update_has_options - does a request ask for more than the defaults? Its suspends_rules does not count: a running
+ * update accepts that. */
+gboolean ha_update_has_options(const HaUpdate *wanted);
 
 /** ha_update_clear_node - no host is worked on. */
 void ha_update_clear_node(HaUpdate *update);

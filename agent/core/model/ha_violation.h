@@ -20,4 +20,8 @@ char *ha_violation_of(const HaConfig *config, const HaGroup *group, const GArray
 /** ha_violation - the same for the first member that does. */
 char *ha_violation(const HaView *view, const HaGroup *group);
 
+/** ha_violation_origin - the home host of one of @members whose drain or evacuation overrides the rules
+ * (ha_override.h). Returns: borrowed, nullable. */
+const char *ha_violation_origin(const HaConfig *config, const GArray *members);
+
 #endif

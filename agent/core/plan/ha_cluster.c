@@ -204,7 +204,7 @@ static guint32 set_for(Builder *builder, const HaConfigVm *vm, const HaNeeds *ne
 static guint32 apart_for(Builder *builder, const HaConfigVm *vm)
 {
     const HaGroup *group = ha_config_group_of(builder->cluster->view->config, vm);
-    if (!group || group->affinity != HA_AFFINITY_APART)
+    if (!group || group->affinity != HA_AFFINITY_APART || vm->exempt)
         return HA_SOLVE_NONE;
     guint known = GPOINTER_TO_UINT(g_hash_table_lookup(builder->apart, group->name));
     if (known)
@@ -217,7 +217,7 @@ static guint32 apart_for(Builder *builder, const HaConfigVm *vm)
 static gboolean held_together(const HaView *view, const HaConfigVm *vm)
 {
     const HaGroup *group = ha_config_group_of(view->config, vm);
-    return group && (group->affinity == HA_AFFINITY_TOGETHER || group->evacuation == HA_EVACUATE_NEVER);
+    return group && ((group->affinity == HA_AFFINITY_TOGETHER && !vm->exempt) || group->evacuation == HA_EVACUATE_NEVER);
 }
 
 /* ---- building ---- */

@@ -307,7 +307,7 @@ HaBlock ha_place_check_home(
     return check(view, vm, node, promises, NULL, TRUE, ret_detail);
 }
 
-HaBlock ha_place_check_fixed(const HaView *view, const char *vm, const char *node, char **ret_detail)
+static HaBlock check_fixed(const HaView *view, const char *vm, const char *node, Question question, char **ret_detail)
 {
     const HaConfigVm *known = ha_config_find_vm(view->config, vm);
     const HaConfigNode *target = ha_config_find_node(view->config, node);
@@ -317,7 +317,7 @@ HaBlock ha_place_check_fixed(const HaView *view, const char *vm, const char *nod
         return HA_BLOCK_UNKNOWN;
     g_autoptr(HaNeeds) renamed = ha_networks_needs_on(view->config, node, needs);
     needs = renamed ? renamed : needs;
-    HaBlock block = check_service(view, known, target, HEALED, ret_detail);
+    HaBlock block = check_service(view, known, target, HEALED | question, ret_detail);
     if (block == HA_BLOCK_NONE)
         block = check_storage(report, needs, TRUE, ret_detail);
     if (block == HA_BLOCK_NONE)
@@ -325,4 +325,15 @@ HaBlock ha_place_check_fixed(const HaView *view, const char *vm, const char *nod
     if (block == HA_BLOCK_NONE && report)
         block = check_ground(view, report, needs, ret_detail);
     return block;
+}
+
+HaBlock ha_place_check_fixed(const HaView *view, const char *vm, const char *node, char **ret_detail)
+{
+    return check_fixed(view, vm, node, 0, ret_detail);
+}
+
+HaBlock ha_place_check_recovery(const HaView *view, const char *vm, const char *node, char **ret_detail)
+{
+    const HaConfigNode *target = ha_config_find_node(view->config, node);
+    return check_fixed(view, vm, node, target && ha_place_is_last_resort(view, target) ? IN_SERVICE : 0, ret_detail);
 }

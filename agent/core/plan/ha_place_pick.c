@@ -16,6 +16,7 @@ typedef struct {
     const HaView *view;
     HaPromises *promises;
     const char *vm, *group; /* group: nullable */
+    gboolean exempt;        /* the plan says which hard rule it overrides */
     HaSubject subject;
     const HaBusy *busy;
     gboolean measured;
@@ -209,7 +210,7 @@ static char *fit_text(const Asker *asker, const Rank *rank)
                                       : "";
     return g_strdup_printf("memory %" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT " %% full%s after migration%s%s",
         rank->mem_permille / 10, rank->mem_permille % 10, cpu, flaw,
-        rank->cost.soft || rank->cost.site || rank->cost.hard ? ", violates a preference of the VM's group" : "");
+        !asker->exempt && (rank->cost.soft || rank->cost.site || rank->cost.hard) ? ", violates a preference of the VM's group" : "");
 }
 
 static HaCandidate *ask(const Asker *asker, const char *node, const GPtrArray *tried, GArray *fits)
@@ -251,6 +252,7 @@ const char *ha_place_pick(
             .promises = promises,
             .vm = vm,
             .group = known ? known->group : NULL,
+            .exempt = known && known->exempt,
             .subject = ha_promises_subject(view, vm, promises),
             .busy = busy,
             .measured = ha_busy_measured(busy),

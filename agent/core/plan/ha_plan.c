@@ -6,11 +6,13 @@
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_park.h"
+#include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_room.h"
 #include "agent/core/plan/ha_plan_together.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_policy.h"
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_sorted.h"
 
@@ -215,6 +217,7 @@ static HaPlanMove *new_move(const Builder *builder, const char *vm, const char *
     move->reason = builder->reason;
     move->mem_mib = ha_view_vm_mem_mib(builder->view, vm);
     const HaGroup *group = group_of(builder->view, vm);
+    move->exempt = group && ha_config_find_vm(builder->view->config, vm)->exempt;
     gboolean evacuates = group && builder->reason == HA_REASON_DRAIN;
     gboolean may_restart = evacuates ? ha_plan_may_restart(builder->view, vm, builder->permit) : ha_permit_restart(builder->permit, vm);
     char *detail = NULL;
@@ -233,9 +236,12 @@ static HaPlanMove *new_move(const Builder *builder, const char *vm, const char *
     return move;
 }
 
+/* Exempt VMs come last, so that they take no place from one that can keep its rule. */
 static gint by_size_descending(gconstpointer a, gconstpointer b)
 {
     const HaPlanMove *x = *(HaPlanMove *const *)a, *y = *(HaPlanMove *const *)b;
+    if (x->exempt != y->exempt)
+        return x->exempt ? 1 : -1;
     if (x->mem_mib != y->mem_mib)
         return x->mem_mib > y->mem_mib ? -1 : 1;
     return strcmp(x->vm, y->vm);
@@ -518,13 +524,26 @@ static void add_leaving(const Builder *builder, HaPlan *plan, const char *node)
         add_unmanaged(builder, plan, node);
 }
 
+/* A HaPlanEmpty. @data: the Builder, whose view does not count. */
+static HaPlan *plan_empty(const HaView *view, const GPtrArray *nodes, gconstpointer data)
+{
+    Builder builder = *(const Builder *)data;
+    HaPlan *plan = ha_plan_new(nodes->pdata[0]);
+    builder.view = view;
+    for (guint i = 0; i < nodes->len; i++)
+        add_leaving(&builder, plan, nodes->pdata[i]);
+    ha_strings_sort(plan->stops);
+    finish(&builder, plan, NULL);
+    return plan;
+}
+
 HaPlan *ha_plan_drain_on(
     const HaView *view, const HaLimits *limits, const char *node, const HaPermit *permit, GHashTable *tried, GHashTable *aims)
 {
     Builder builder = {view, limits, tried, aims, "chosen earlier and still suitable", permit, HA_REASON_DRAIN, FALSE};
-    HaPlan *plan = ha_plan_new(node);
-    add_leaving(&builder, plan, node);
-    finish(&builder, plan, NULL);
+    g_autoptr(GPtrArray) nodes = g_ptr_array_new();
+    g_ptr_array_add(nodes, (char *)node);
+    HaPlan *plan = ha_plan_override(view, nodes, permit, plan_empty, &builder);
     hold_stops(&builder, plan, view->config ? ha_config_find_node(view->config, node) : NULL);
     return plan;
 }
@@ -533,11 +552,7 @@ HaPlan *ha_plan_drain_all(
     const HaView *view, const HaLimits *limits, const GPtrArray *nodes, const HaPermit *permit, GHashTable *tried)
 {
     Builder builder = {view, limits, tried, NULL, NULL, permit, HA_REASON_DRAIN, nodes->len > 1};
-    HaPlan *plan = ha_plan_new(nodes->pdata[0]);
-    for (guint i = 0; i < nodes->len; i++)
-        add_leaving(&builder, plan, nodes->pdata[i]);
-    ha_strings_sort(plan->stops);
-    finish(&builder, plan, NULL);
+    HaPlan *plan = ha_plan_override(view, nodes, permit, plan_empty, &builder);
     if (builder.several)
         g_clear_pointer(&plan->node, g_free);
     return plan;
@@ -564,5 +579,6 @@ HaPlan *ha_plan_migrate(const HaView *view, const HaLimits *limits, const char *
     HaPlan *plan = ha_plan_new(NULL);
     g_ptr_array_add(plan->moves, new_move(&builder, vm, where.node ? where.node : ""));
     finish(&builder, plan, to);
+    plan->why = ha_rules_outside(group_of(view, vm), vm, "will run on", ((HaPlanMove *)plan->moves->pdata[0])->to);
     return plan;
 }

@@ -26,6 +26,8 @@ typedef struct {
     guint32 estimate_ms;   /* what is likely */
     HaOutlook outlook;     /* the same with its range; all 0 when blocked */
     gboolean copies;       /* disks that one host alone has go along */
+    gboolean exempt;       /* from its group's hard affinity, which no placement keeps (ha_plan_override.h) */
+    gboolean suspendable;  /* it is blocked, and would not be with --suspend-rules */
     guint32 wave;          /* 1-based: moves of a wave are handed to Pacemaker together; 0 when blocked */
     GPtrArray *candidates; /* HaCandidate*, ascending node */
 } HaPlanMove;
@@ -79,6 +81,13 @@ gboolean ha_place_in_service(const HaView *view, const HaConfigNode *node);
  * given: what stays so when hosts are lost. A storage that the node has not looked at yet, as after the first VM on it
  * was added, speaks not against it. Cheap: asks no other host. */
 HaBlock ha_place_check_fixed(const HaView *view, const char *vm, const char *node, char **ret_detail);
+
+/** ha_place_is_last_resort - is its failing hardware all that keeps @node out of service? Pacemaker restarts VMs there
+ * that no other host can take. */
+gboolean ha_place_is_last_resort(const HaView *view, const HaConfigNode *node);
+
+/** ha_place_check_recovery - as ha_place_check_fixed, but it accepts a host of last resort. */
+HaBlock ha_place_check_recovery(const HaView *view, const char *vm, const char *node, char **ret_detail);
 
 /** ha_place_check_home - the same for a node that is being put back into service: its drain and its standby do not
  * count. */
@@ -134,6 +143,7 @@ gboolean ha_plan_can_leave(const HaView *view, const char *vm);
 
 /** ha_plan_drain - empty @node. Where some VM fits nowhere, the places of all that leave are sought together; then VMs
  * of other nodes make room first if that can be: moves from elsewhere, of reason balance, in the first waves.
+ * If that fails too, hard affinity is overridden where ha_override.h allows it.
  * @permit: nullable, for VMs that can't move live.
  * @tried: nullable callback data-free map vm -> GPtrArray of nodes (GHashTable). */
 HaPlan *ha_plan_drain(

@@ -88,12 +88,15 @@ static HaPlan *gather(const Repair *repair, guint node_index)
     return g_steal_pointer(&plan);
 }
 
-static guint64 cost_mib(const HaPlan *plan)
+/* A VM that goes to its home host costs nothing: another one there would keep it from returning. */
+static guint64 cost_mib(const HaConfig *config, const HaPlan *plan)
 {
     guint64 sum = 0;
 
-    for (guint i = 0; i < plan->moves->len; i++)
-        sum += ((const HaPlanMove *)plan->moves->pdata[i])->mem_mib;
+    for (guint i = 0; i < plan->moves->len; i++) {
+        const HaPlanMove *move = plan->moves->pdata[i];
+        sum += g_strcmp0(ha_config_find_vm(config, move->vm)->home, move->to) == 0 ? 0 : move->mem_mib;
+    }
     return sum;
 }
 
@@ -104,7 +107,7 @@ static HaPlan *cheapest(const Repair *repair)
 
     for (guint i = 0; i < (apart ? repair->members->len : repair->view->config->nodes->len); i++) {
         g_autoptr(HaPlan) plan = apart ? separate(repair, i) : gather(repair, i);
-        if (plan == NULL || (best && cost_mib(best) <= cost_mib(plan)))
+        if (plan == NULL || (best && cost_mib(repair->view->config, best) <= cost_mib(repair->view->config, plan)))
             continue;
         ha_plan_free(best);
         best = g_steal_pointer(&plan);

@@ -10,7 +10,8 @@
 
 /**
  * ha_plan_repair - for anti-affinity, the move of the smallest VM that has a target. For affinity, the moves that bring
- * the whole group onto one host with the least memory to copy; they all begin together.
+ * the whole group onto one host with the least memory to copy; they all begin together. VMs that
+ * return to their home host are preferred.
  * @tried: nullable, vm -> GPtrArray of nodes that are its last choice.
  * Returns: (transfer full); NULL if the rule holds, or if no live migration can restore it now.
  */

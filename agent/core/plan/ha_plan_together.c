@@ -64,7 +64,7 @@ static guint allow(Sought *sought, const HaPlanMove *move, guint32 set, const GP
 static guint32 apart_for(Sought *sought, const char *vm)
 {
     const HaConfigVm *known = ha_config_find_vm(sought->view->config, vm);
-    const HaGroup *group = known ? ha_config_find_group(sought->view->config, known->group) : NULL;
+    const HaGroup *group = known && !known->exempt ? ha_config_find_group(sought->view->config, known->group) : NULL;
     if (!group || group->affinity != HA_AFFINITY_APART || group->affinity_strength != HA_RULE_HARD)
         return HA_SOLVE_NONE;
     for (guint32 i = 0; i < sought->apart->len; i++)

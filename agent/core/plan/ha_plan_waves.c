@@ -8,7 +8,7 @@
 const HaGroup *ha_plan_bound(const HaView *view, const char *vm)
 {
     const HaConfigVm *known = ha_config_find_vm(view->config, vm);
-    const HaGroup *group = known ? ha_config_find_group(view->config, known->group) : NULL;
+    const HaGroup *group = known && !known->exempt ? ha_config_find_group(view->config, known->group) : NULL;
     return ha_rules_bound(group) ? group : NULL;
 }
 

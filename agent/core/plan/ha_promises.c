@@ -198,6 +198,8 @@ void ha_promises_obey(HaPromises *promises, const HaView *view)
         if (!has_rules)
             continue;
         ha_rules_put(promises->rules, vm->name, vm->group, ha_promises_expected_on(view, vm, where));
+        if (vm->exempt)
+            ha_rules_exempt(promises->rules, vm->name, vm->group);
         if (!vm->pin && where.incoming && where.node)
             ha_rules_leaving(promises->rules, vm->name, vm->group, where.node); /* Pacemaker moves it, by itself */
         else if (vm->mark.id && g_strcmp0(where.node, vm->mark.from) == 0)
@@ -217,6 +219,11 @@ void ha_promises_move(HaPromises *promises, const char *vm, const char *node)
         ha_rules_put(promises->rules, vm, group_of(promises->view, vm), node);
     if (promises->seats)
         ha_seats_move(promises->seats, vm, node);
+}
+
+void ha_promises_exempt(HaPromises *promises, const char *vm)
+{
+    ha_rules_exempt(promises->rules, vm, group_of(promises->view, vm));
 }
 
 void ha_promises_demand(HaPromises *promises, guint64 mem_mib)

@@ -37,6 +37,8 @@ void ha_promises_obey(HaPromises *promises, const HaView *view);
 void ha_promises_spare(HaPromises *promises, const HaView *view, const char *leaving);
 /** ha_promises_move - for the rules, @vm will be on @node; NULL: it is about to be placed, and is nowhere till then. */
 void ha_promises_move(HaPromises *promises, const char *vm, const char *node);
+/** ha_promises_exempt - its group's hard affinity keeps @vm off no node. After ha_promises_obey. */
+void ha_promises_exempt(HaPromises *promises, const char *vm);
 /** ha_promises_demand - the next picks have to find room for so much more: VMs that have to follow. 0: none. */
 void ha_promises_demand(HaPromises *promises, guint64 mem_mib);
 /** ha_promises_start - the next picks are stopped and started anew, which needs no processor like the last one's. */

@@ -27,6 +27,12 @@ HaBlock ha_service_agent(const HaView *view, const HaConfigNode *node)
     return report->libvirt == HA_LIBVIRT_OK ? HA_BLOCK_NONE : HA_BLOCK_NODE_LIBVIRT;
 }
 
+gboolean ha_place_is_last_resort(const HaView *view, const HaConfigNode *node)
+{
+    return ha_node_wish(node)->hardware && !node->standby && ha_service_state(node, TRUE) == HA_BLOCK_NONE &&
+           ha_service_agent(view, node) == HA_BLOCK_NONE;
+}
+
 gboolean ha_place_in_service(const HaView *view, const HaConfigNode *node)
 {
     return ha_service_state(node, FALSE) == HA_BLOCK_NONE && ha_service_agent(view, node) == HA_BLOCK_NONE;

@@ -83,6 +83,11 @@ void ha_suppose_member(HaSuppose *suppose, const char *vm, const char *group)
     own_vm(suppose, vm)->group = (char *)group;
 }
 
+void ha_suppose_exempt(HaSuppose *suppose, const char *vm)
+{
+    own_vm(suppose, vm)->exempt = TRUE;
+}
+
 static gboolean probed_anywhere(const HaView *view, const char *key)
 {
     for (guint i = 0; i < view->config->nodes->len; i++) {

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_override.h"
 #include "agent/core/model/ha_replicas.h"
 #include "agent/core/model/ha_update_said.h"
 #include "agent/core/model/ha_votes.h"
@@ -84,13 +85,22 @@ static char *host_blocker(const HaUpdateSight *sight, const HaConfigNode *node)
     return NULL;
 }
 
-static char *plan_blocker(const HaPlan *plan)
+/* A new update is repeated with its own options; a running one has kept them. */
+static const char *suspend_remedy(const HaUpdate *update)
+{
+    return update && !update->id && ha_update_has_options(update)
+               ? "add --suspend-rules to the command to suspend the rule during the update"
+               : HA_OVERRIDE_UPDATE_REMEDY;
+}
+
+static char *plan_blocker(const HaUpdateSight *sight, const HaPlan *plan)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
+        const char *remedy = move->suspendable ? suspend_remedy(sight->update) : move->remedy;
         if (move->block != HA_BLOCK_NONE)
             return g_strdup_printf("%s cannot be migrated off the host: %s%s%s", move->vm,
-                move->detail ? move->detail : "", move->remedy ? "; " : "", move->remedy ? move->remedy : "");
+                move->detail ? move->detail : "", remedy ? "; " : "", remedy ? remedy : "");
     }
     return NULL;
 }
@@ -107,6 +117,8 @@ static char *costs_of(const HaUpdateSight *sight, HaSuppose *suppose, const HaPl
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
         ha_suppose_move(suppose, move->vm, move->to);
+        if (move->exempt)
+            g_ptr_array_add(parts, g_strdup_printf("the hard rule of %s will be suspended", move->vm));
         if (move->mode == HA_MOVE_RESTART)
             g_ptr_array_add(parts, g_strdup_printf("%s will be restarted (its group allows this)", move->vm));
     }
@@ -169,9 +181,10 @@ static HaUpdateTurn *turn_of(const HaUpdateSight *sight, const char *name)
         turn->why = cluster_blocker(sight, name);
     g_autoptr(HaSuppose) suppose = ha_suppose_new(sight->view);
     ha_suppose_close(suppose, name);
-    g_autoptr(HaPlan) plan = ha_plan_drain(ha_suppose_view(suppose), sight->limits, name, FALSE, sight->tried);
+    const HaPermit permit = {.suspends_rules = sight->update && sight->update->suspends_rules};
+    g_autoptr(HaPlan) plan = ha_plan_drain(ha_suppose_view(suppose), sight->limits, name, &permit, sight->tried);
     if (!turn->why)
-        turn->why = plan_blocker(plan);
+        turn->why = plan_blocker(sight, plan);
     if (!turn->why) {
         turn->why = ha_replicas_objection(sight->view, name);
         turn->waits = turn->why != NULL;

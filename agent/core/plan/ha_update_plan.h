@@ -21,6 +21,7 @@ typedef struct {
     const char *recovering; /* nullable: the lost host whose VMs are being recovered */
     const HaWindow *window; /* nullable: to be kept to */
     const char *unfenced;   /* nullable: what is missing so that hosts can be fenced */
+    const HaUpdate *update; /* nullable: the run, or the request for one */
 } HaUpdateSight;
 
 /* One host's turn. */

@@ -41,7 +41,10 @@ HaPlan *ha_core_plan_drains(const HaCore *core, const GPtrArray *nodes, const Ha
 
 HaPermit ha_request_permit(const HaRequest *request)
 {
-    return (HaPermit){.restart = request->restart, .restarts = request->vms, .copies = request->copies};
+    return (HaPermit){.restart = request->restart,
+        .restarts = request->vms,
+        .copies = request->copies,
+        .suspends_rules = request->suspends_rules};
 }
 
 GPtrArray *ha_request_drained(const HaRequest *request)
@@ -89,7 +92,12 @@ static gboolean finds_room(HaCore *core, const HaRequest *request, const GPtrArr
         if (move->block != HA_BLOCK_NO_TARGET)
             continue;
         const char *site = whole_site(core->view->config, nodes);
-        if (site)
+        g_autofree char *what = site ? g_strconcat("site ", site, NULL) : g_strdup("these hosts together");
+        if (move->suspendable)
+            ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
+                "cannot drain %s, because a hard rule leaves %s on %s no target host: %s; %s (no drain was started)",
+                what, move->vm, move->from, move->detail, move->remedy);
+        else if (site)
             ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
                 "cannot drain site %s, because %s on %s would have no target host: %s; stop the VM, free memory in "
                 "another site, or make its group's rule soft (no drain was started)",
@@ -137,7 +145,8 @@ static gboolean is_drained(const HaConfigNode *node, const HaRequest *request)
     const HaWish *wish = ha_node_wish(node);
     return wish->kind == HA_WISH_DRAIN && !wish->leaving && !wish->hardware && wish->restart == request->restart &&
            are_among(wish->restarts, request->vms) && are_among(request->vms, wish->restarts) &&
-           wish->copies == request->copies && wish->deadline_s == request->deadline_s;
+           wish->copies == request->copies && wish->suspends_rules == request->suspends_rules &&
+           wish->deadline_s == request->deadline_s;
 }
 
 /* What failed before may be tried afresh. */
@@ -157,6 +166,7 @@ static void add_drain(
         .restart = request->restart,
         .restarts = request->vms,
         .copies = request->copies,
+        .suspends_rules = request->suspends_rules,
         .since_s = same ? old->since_s : core->view->now_s,
         .deadline_s = request->deadline_s,
         .by = same && old->by ? old->by : (char *)by_of(request),

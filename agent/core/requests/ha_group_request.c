@@ -135,6 +135,19 @@ static HaNote *set_note(const HaGroup *now, const HaGroup *wanted)
     return note;
 }
 
+/* The key's name suggests a restriction. Returns: (transfer full), nullable. */
+static char *only_on_warning(const HaGroup *now, const HaGroup *wanted)
+{
+    if (!wanted->only_on->len || wanted->only_on_strength == HA_RULE_HARD)
+        return NULL;
+    g_autofree char *before = now ? ha_note_join(now->only_on) : NULL, *after = ha_note_join(wanted->only_on);
+    if (g_strcmp0(before, after) == 0)
+        return NULL;
+    return g_strdup_printf("only_on is only a preference, so the VMs can still run on other hosts; to forbid that, run "
+                           "'hactl group set %s only_on_strength=hard'",
+        wanted->name);
+}
+
 /* ---- the kinds ---- */
 
 static void do_set(const Task *task)
@@ -154,6 +167,7 @@ static void do_set(const Task *task)
     else if (has_policy(task, now, wanted) && hosts_know_sites(task, now, wanted) && hosts_know_start(task, wanted)) {
         gboolean fresh = now == NULL;
         HaNote *note = set_note(now, wanted);
+        g_autofree char *warning = only_on_warning(now, wanted);
         ha_sorted_put(task->groups, ha_group_copy(wanted));
         if (!sound(task, wanted->name) || !group_at_rest(task, wanted->name) || !spares(task)) {
             ha_note_free(note);
@@ -161,6 +175,7 @@ static void do_set(const Task *task)
         }
         GPtrArray *changes = ha_change_list_new();
         g_ptr_array_add(changes, ha_change_group_set(wanted));
+        ha_write_warn(task->core, g_steal_pointer(&warning));
         write_it(task, changes, g_strdup_printf("group %s %s", wanted->name, fresh ? "created" : "changed"), note);
     }
 }

@@ -125,6 +125,7 @@ static void do_migrate(HaCore *core, const HaRequest *request, const HaConfigVm 
         g_ptr_array_add(changes, ha_change_new(HA_CHANGE_HOME_CLEAR, vm->name, NULL, NULL));
     g_ptr_array_add(changes, admin_pin(core, request, move, instead));
     ha_uncancel(core, effects, vm->name, move->from);
+    ha_write_warn(core, g_strdup(plan->why));
     ha_write(core, effects, changes, FALSE, note_list(ha_begun_note(move)), request->id,
         g_strdup_printf("%s is migrating from %s to %s", vm->name, move->from, move->to));
 }

@@ -46,7 +46,7 @@ static const char *unknown_of(const HaConfig *config, const HaUpdate *wanted)
 
 /* What passes is waited for; where nothing can begin at all the admin should know at once. Returns: (transfer full),
  * nullable. */
-static char *refusal(const HaCore *core, const HaUpdate *wanted, const GPtrArray *hosts)
+static char *refusal(const HaCore *core, const HaUpdate *wanted)
 {
     HaWindow window = ha_option_window(core->view->config);
     if (wanted->in_window && !window.n)
@@ -56,7 +56,7 @@ static char *refusal(const HaCore *core, const HaUpdate *wanted, const GPtrArray
     char *lacks = wanted->in_window ? ha_window_lacks_zone(&window) : NULL;
     if (lacks)
         return lacks;
-    g_autoptr(GPtrArray) turns = ha_core_plan_update(core, hosts);
+    g_autoptr(GPtrArray) turns = ha_update_run_plan(core, wanted);
     for (guint i = 0; i < turns->len; i++) {
         const HaUpdateTurn *turn = turns->pdata[i];
         if (!turn->why || turn->waits)
@@ -70,9 +70,10 @@ static char *refusal(const HaCore *core, const HaUpdate *wanted, const GPtrArray
 static char *begun_text(const HaUpdate *update, const char *by)
 {
     g_autofree char *names = ha_update_run_names(update->left);
-    return g_strdup_printf("%s: %s; reboot %s%s%s%s%s", by, names, ha_update_reboot_word(update->reboot),
+    return g_strdup_printf("%s: %s; reboot %s%s%s%s%s%s", by, names, ha_update_reboot_word(update->reboot),
         update->fencing ? ", by fencing" : "", update->in_window ? ", within the update window" : "",
-        update->command ? ", with command " : "", update->command ? update->command : "");
+        update->suspends_rules ? ", with --suspend-rules" : "", update->command ? ", with command " : "",
+        update->command ? update->command : "");
 }
 
 static void begin(HaCore *core, const HaRequest *request, GPtrArray *effects)
@@ -87,7 +88,7 @@ static void begin(HaCore *core, const HaRequest *request, GPtrArray *effects)
     g_autoptr(HaUpdate) update = ha_update_copy(request->update);
     g_ptr_array_unref(update->left);
     update->left = hosts_of(config, request->update);
-    g_autofree char *why = refusal(core, update, update->left);
+    g_autofree char *why = refusal(core, request->update);
     if (why) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", why);
         return;
@@ -108,12 +109,6 @@ static void begin(HaCore *core, const HaRequest *request, GPtrArray *effects)
 
 /* ---- one that is there ---- */
 
-static gboolean asks_nothing(const HaUpdate *wanted)
-{
-    return !wanted->left->len && wanted->reboot == HA_UPDATE_REBOOT_IF_NEEDED && !wanted->fencing &&
-           !wanted->in_window && !wanted->command;
-}
-
 /* A host that somebody took back into service begins anew. */
 static void take_up(const HaConfig *config, HaUpdate *update, gint64 now_s)
 {
@@ -128,14 +123,29 @@ static void take_up(const HaConfig *config, HaUpdate *update, gint64 now_s)
     ha_update_clear_node(update);
 }
 
+static void suspend_rules(HaCore *core, const HaRequest *request, const HaUpdate *update, GPtrArray *effects)
+{
+    GPtrArray *changes = ha_change_list_new();
+    g_autofree char *text = g_strdup_printf("continuing with --suspend-rules, requested by %s", by_of(request));
+    g_ptr_array_add(changes, ha_update_run_save(update));
+    answer_written(core, request, changes, ha_update_run_note(HA_NOTE_UPDATE_STEP, update->node, text),
+        g_strdup("the update continues with --suspend-rules"), effects);
+}
+
 static void go_on(HaCore *core, const HaRequest *request, HaUpdate *update, GPtrArray *effects)
 {
     g_autofree char *sentence = ha_update_run_sentence(update);
-    if (!asks_nothing(request->update)) {
+    if (ha_update_has_options(request->update)) {
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
             "an update requested by %s is already in progress: %s; run 'hactl update' without options to follow or "
             "resume it, or 'hactl update stop' to end it",
             update->by ? update->by : "an admin", sentence);
+        return;
+    }
+    gboolean suspends = request->update->suspends_rules && !update->suspends_rules;
+    update->suspends_rules |= suspends;
+    if (!update->halted && !update->stopping && suspends) {
+        suspend_rules(core, request, update, effects);
         return;
     }
     if (!update->halted && !update->stopping) {
@@ -145,7 +155,8 @@ static void go_on(HaCore *core, const HaRequest *request, HaUpdate *update, GPtr
     take_up(core->view->config, update, core->view->now_s);
     GPtrArray *changes = ha_change_list_new();
     g_ptr_array_add(changes, ha_update_run_save(update));
-    g_autofree char *text = g_strdup_printf("resumed by %s", by_of(request));
+    g_autofree char *text =
+        g_strdup_printf("resumed by %s%s", by_of(request), suspends ? ", with --suspend-rules" : "");
     if (update->node && update->step == HA_UPDATE_DRAIN) /* VMs that failed to move are tried afresh */
         ha_speak(core, effects, ha_update_run_note(HA_NOTE_DRAIN_BEGUN, update->node, HA_UPDATE_WHY));
     answer_written(core, request, changes, ha_update_run_note(HA_NOTE_UPDATE_STEP, update->node, text),

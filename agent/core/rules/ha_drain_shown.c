@@ -4,7 +4,7 @@
 
 #include "agent/core/ha_move.h"
 #include "agent/core/plan/ha_park.h"
-#include "agent/core/plan/ha_plan_waves.h"
+#include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/model/ha_hardware.h"
@@ -56,9 +56,7 @@ static HaBlock queued_block(const HaCore *core, const char *vm, const HaAttempts
         return block;
     if (group && group->evacuation == HA_EVACUATE_NEVER)
         return HA_BLOCK_EVACUATION;
-    g_autoptr(HaPromises) none = ha_promises_new();
-    ha_promises_obey(none, core->view); /* the hard rules of its group */
-    return ha_place_any(core->view, vm, none) ? HA_BLOCK_NONE : HA_BLOCK_NO_TARGET;
+    return ha_plan_override_block(core->view, vm, here);
 }
 
 HaMoveStatus ha_core_move(const HaCore *core, const char *vm)

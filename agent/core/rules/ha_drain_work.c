@@ -7,6 +7,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_park.h"
+#include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/rules/ha_wave.h"
@@ -117,7 +118,7 @@ gboolean ha_drain_work_under_way(const HaCore *core, const HaConfigNode *node)
 /* Is @move's group one that moves as one, and another of it not ready now? */
 static gboolean lacks_companion(const HaCore *core, const HaDrainWork *wish, const HaPlanMove *move)
 {
-    const HaGroup *group = ha_plan_bound(core->view, move->vm);
+    const HaGroup *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
     for (guint i = 0; group && i < wish->plan->moves->len; i++) {
         const HaPlanMove *other = wish->plan->moves->pdata[i];
         if (ha_plan_bound(core->view, other->vm) == group && !g_ptr_array_find(wish->ready, other, NULL))
@@ -134,9 +135,15 @@ static void keep_together(const HaCore *core, HaDrainWork *wish)
         if (lacks_companion(core, wish, wish->ready->pdata[i]))
             g_ptr_array_add(parted, wish->ready->pdata[i]);
     for (guint i = 0; i < parted->len; i++) {
-        const HaPlanMove *move = parted->pdata[i];
-        g_ptr_array_remove(wish->ready, (gpointer)move);
-        if (!wish->waiting && !wish->under_way)
+        HaPlanMove *move = parted->pdata[i];
+        gboolean stuck = !wish->waiting && !wish->under_way;
+        HaOverride override = ha_override_of(core->view->config, move->from);
+        if (stuck && override != HA_OVERRIDE_NONE && move->reason == HA_REASON_DRAIN) {
+            ha_plan_override_part(core->view, move, override);
+            continue;
+        }
+        g_ptr_array_remove(wish->ready, move);
+        if (stuck)
             add_stay(wish, move->vm, ha_block_text(HA_BLOCK_TOGETHER, NULL));
     }
 }

@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_clock.h"
 #include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_vm_name.h"
+#include "agent/core/model/ha_override.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_rule.h"
 #include "agent/core/rules/ha_stray.h"
@@ -231,6 +232,8 @@ static const char *target_of(const HaView *view, const HaConfigVm *vm)
     g_autoptr(HaPromises) promises = ha_promises_new();
     ha_promises_obey(promises, view);
     ha_promises_start(promises, TRUE);
+    if (ha_override_of(view->config, vm->off.with) != HA_OVERRIDE_NONE && !ha_place_any(view, vm->name, promises))
+        ha_promises_exempt(promises, vm->name);
     HaBlock block = ha_place_check_home(view, vm->name, vm->off.to, promises, NULL);
     gboolean excluded = block == HA_BLOCK_NODE_RULE || block == HA_BLOCK_NODE_FAILING;
     if (!excluded && to && to->state == HA_NODE_ONLINE && !to->standby && ha_node_wish(to)->kind != HA_WISH_DRAIN)

@@ -387,7 +387,8 @@ static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
     gboolean yields = mark->held && ha_group_forbids(core->view, vm, vm->pin);
     GPtrArray *changes = yields ? pass->due->revoke : pass->due->landed;
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));
-    if (vm->pin_reason == HA_REASON_RETURN && vm->home)
+    gboolean repaired_home = vm->pin_reason == HA_REASON_BALANCE && g_strcmp0(vm->home, vm->pin) == 0;
+    if ((vm->pin_reason == HA_REASON_RETURN && vm->home) || repaired_home)
         g_ptr_array_add(changes, ha_change_new(HA_CHANGE_HOME_CLEAR, vm->name, NULL, NULL));
     g_ptr_array_add(yields ? pass->due->revoke_notes : pass->due->landed_notes, note);
 }

@@ -89,7 +89,7 @@ void ha_update_next(HaUpdatePass *pass)
     }
     pass->mark->looked_ms = core->view->now_ms;
     ha_wake_at(core, core->view->now_ms + HA_UPDATE_LOOK_MS);
-    g_autoptr(GPtrArray) turns = ha_core_plan_update(core, update->left);
+    g_autoptr(GPtrArray) turns = ha_core_plan_update(core, update);
     for (guint i = 0; i < turns->len; i++) {
         const HaUpdateTurn *turn = turns->pdata[i];
         if (turn->why)

@@ -64,18 +64,19 @@ static HaUpdateSight sight_of(const HaCore *core, const HaLimits *limits, char *
 }
 
 /* @window: nullable. */
-static GPtrArray *plan_turns(const HaCore *core, const GPtrArray *nodes, const HaWindow *window)
+static GPtrArray *plan_turns(const HaCore *core, const HaUpdate *update, const GPtrArray *nodes, const HaWindow *window)
 {
     g_autofree char *unfenced = NULL;
     HaLimits limits = ha_core_limits(core);
     HaUpdateSight sight = sight_of(core, &limits, &unfenced);
     sight.window = window;
+    sight.update = update;
     return ha_update_turns(&sight, nodes);
 }
 
-GPtrArray *ha_core_plan_update(const HaCore *core, const GPtrArray *nodes)
+GPtrArray *ha_core_plan_update(const HaCore *core, const HaUpdate *update)
 {
-    return plan_turns(core, nodes, NULL);
+    return plan_turns(core, update, update->left, NULL);
 }
 
 GPtrArray *ha_update_run_plan(const HaCore *core, const HaUpdate *wanted)
@@ -88,5 +89,5 @@ GPtrArray *ha_update_run_plan(const HaCore *core, const HaUpdate *wanted)
         if (!wanted->left->len || g_ptr_array_find_with_equal_func(wanted->left, node, g_str_equal, NULL))
             g_ptr_array_add(names, node);
     }
-    return plan_turns(core, names, wanted->in_window ? &window : NULL);
+    return plan_turns(core, wanted, names, wanted->in_window ? &window : NULL);
 }

@@ -73,7 +73,7 @@ static gboolean has_companion(const HaCore *core, const HaWave *wave, const HaPl
 {
     const HaConfig *config = core->view->config;
     const char *group = ha_config_find_vm(config, move->vm)->group;
-    if (!ha_rules_bound(ha_config_find_group(config, group)))
+    if (move->exempt || !ha_rules_bound(ha_config_find_group(config, group)))
         return FALSE;
     for (guint i = 0; i < wave->notes->len; i++) {
         const HaConfigVm *other = ha_config_find_vm(config, ((const HaNote *)wave->notes->pdata[i])->vm);
@@ -88,6 +88,8 @@ static gboolean suits(const HaCore *core, const HaWave *wave, const HaPlanMove *
 {
     g_autoptr(HaPromises) promises = ha_promises_new();
     ha_promises_obey(promises, core->view);
+    if (move->exempt)
+        ha_promises_exempt(promises, move->vm);
     for (guint i = 0; i < wave->notes->len; i++) {
         const HaNote *begun = wave->notes->pdata[i];
         ha_promises_add(promises, begun->to, ha_view_vm_mem_mib(core->view, begun->vm));
@@ -99,7 +101,7 @@ static gboolean suits(const HaCore *core, const HaWave *wave, const HaPlanMove *
 /* How many VMs leave when @move begins: its VM, or all of its hard-together group on that node. */
 static guint moves_with(const HaCore *core, const HaPlanMove *move)
 {
-    const HaGroup *group = ha_plan_bound(core->view, move->vm);
+    const HaGroup *group = move->exempt ? NULL : ha_plan_bound(core->view, move->vm);
     guint n = 0;
     for (guint i = 0; group && i < core->view->config->vms->len; i++) {
         const HaConfigVm *vm = core->view->config->vms->pdata[i];

@@ -1,6 +1,6 @@
 #!/bin/bash
 # After a failover has violated a hard rule, Pacemaker moves nothing. The leader repairs the rule as soon as a host has the memory,
-# and the resource agent refuses a migration to a full host.
+# and the resource agent refuses a migration to a full host. An evacuation, and a drain with --suspend-rules, override the rule live.
 source "$(dirname "$0")/lib.sh"
 
 VMS=(vm3 vm4 vm5)
@@ -42,7 +42,29 @@ until_true 180 "the rule holds again" repaired
 expect 0 hactl explain "$(vms_on node3)"
 expect_out 'anti-affinity'
 assert_no_restart
+say "the leader has repaired the rule by a live migration"
+
+vm=$(vms_on node3)
+overridden() { all_run && [[ ! $(vms_on node3) ]] && violated; }
+expect 0 hactl capacity
+expect_out 'would share a host'
+expect 0 hactl alert raise node3 --severity critical
+until_true 120 "$vm has left the failing host" overridden
+expect 0 hactl explain "$vm"
+expect_out 'overrides the hard anti-affinity of group web'
+expect 0 hactl whatif 'power off node1'
+expect 0 hactl alert clear node3
+until_true 180 "the rule holds after the repair of node3" repaired
+say "an evacuation has overridden the rule"
+
+expect 3 hactl drain node3
+expect_out 'suspend-rules'
+expect 0 hactl drain node3 --suspend-rules
+until_true 60 "status reports the violation" overridden
+expect 0 hactl undrain node3 --return
+until_true 180 "the rule holds after the drain" repaired
+assert_no_restart
 assert_once
 drop_groups
 assert_clean
-say "the leader has repaired the rule by a live migration"
+say "a drain has kept the rule, and overridden it with --suspend-rules"

@@ -38,6 +38,7 @@ expect_err 'would share site rack-b'
 shown
 expect 5 hactl drain --site rack-a
 expect_err 'cannot drain site rack-a'
+expect_err 'suspend-rules'
 shown
 expect 0 hactl group set db affinity_strength=soft
 expect 0 hactl migrate vm1

@@ -273,6 +273,34 @@ static void a_dry_run_answers_and_leaves_the_core_alone(void **state)
     bench_free(&bench);
 }
 
+static void a_soft_only_on_comes_with_a_warning(void **state)
+{
+    Bench bench = bench_groups();
+    HaRequest *wish = ha_request_new(HA_REQUEST_GROUP_SET, 7);
+    wish->group = ha_group_new(HA_GROUP_DEFAULT);
+    g_ptr_array_add(wish->group->only_on, g_strdup("node1"));
+    HaGroupPreview soft = ha_group_preview(bench.core, wish);
+    assert_non_null(strstr(soft.warning, "only a preference"));
+    assert_non_null(strstr(soft.warning, "'hactl group set default only_on_strength=hard'"));
+    wish->group->only_on_strength = HA_RULE_HARD;
+    HaGroupPreview hard = ha_group_preview(bench.core, wish);
+    assert_true(!hard.warning || !strstr(hard.warning, "preference"));
+
+    wish->group->only_on_strength = HA_RULE_SOFT;
+    ha_sorted_put(bench.world->config->groups, ha_group_copy(wish->group));
+    give_config(&bench);
+    HaRequest *migrate = ha_request_new(HA_REQUEST_MIGRATE, 8);
+    migrate->vm = g_strdup("vm1");
+    migrate->node = g_strdup("node2");
+    request(&bench, migrate);
+    give_done(&bench, effect(&bench, HA_EFFECT_CHANGE)->id, HA_DONE_OK);
+    assert_non_null(strstr(effect(&bench, HA_EFFECT_ANSWER)->warning, "against the soft only_on rule"));
+    ha_group_preview_clear(&soft);
+    ha_group_preview_clear(&hard);
+    ha_request_free(wish);
+    bench_free(&bench);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -286,6 +314,7 @@ int main(void)
         cmocka_unit_test(a_new_vm_of_no_group_is_refused),
         cmocka_unit_test(a_new_vm_that_breaks_its_groups_rule_is_refused),
         cmocka_unit_test(a_group_in_use_stays),
+        cmocka_unit_test(a_soft_only_on_comes_with_a_warning),
         cmocka_unit_test(a_dry_run_answers_and_leaves_the_core_alone),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
