@@ -28,6 +28,11 @@ function without(loss) {
         el("table", {}, el("tbody", {}, loss.down.map(vm => el("tr", { "data-key": vm.vm }, el("td", {}, vmLink(vm.vm)), el("td", {}, memory(vm.mem_mib)), el("td", { class: "soft" }, vm.reason))))));
 }
 
+function compromised({ compromised: vms = [] }) {
+    return vms.length > 0 && el("section", { class: "card" }, el("h2", {}, _("VMs that restart against a rule or on failing hardware")),
+        el("table", {}, el("tbody", {}, vms.map(vm => el("tr", { "data-key": vm.vm }, el("td", {}, vmLink(vm.vm)), el("td", {}, memory(vm.mem_mib)), el("td", { class: "soft" }, vm.reason))))));
+}
+
 /* All hosts, each with what its loss would mean. */
 function drawEach(model, capacity, node) {
     const loss = lossOf(capacity, node.name), down = new Set(loss ? loss.down.map(vm => vm.vm) : []);
@@ -63,7 +68,7 @@ function outcome(model, loss, name, more, words) {
     return [
         top(!loss.vms ? _("If $0 fails, no VMs are affected: none are running on it", name) : loss.down.length ? _("If $0 fails, $1 of $2 VMs cannot be restarted", name, number(loss.down.length), number(loss.vms)) : _("If $0 fails, all its VMs can be restarted on other hosts", name),
             [placed > 0 && count(placed, "$0 VM restarts on another host", "$0 VMs restart on other hosts"), placed > 0 && _("after the host has been fenced"), more].filter(Boolean).flatMap((part, i) => [i ? " · " : "", part])),
-        without(loss),
+        without(loss), compromised(loss),
         el("section", { class: "card" }, el("div", { class: "row" }, el("h2", { class: "grow" }, _("Hosts")), legend([["arrives", _("restarts on this host")], ["ghost", _("restarts on another host")], ["bad", _("cannot restart")], ["runs", _("already on the host")], ["empty", _("free memory")]])),
             hosts(model, node => draw(model, loss, node), () => [loss])),
         el("p", { class: "terminal" }, link(["lose"], _("Effect of each host's failure"))), terminal(words),

@@ -11,6 +11,20 @@
 
 #include <stdio.h>
 
+static void add_vms_json(JsonBuilder *json, const char *name, Hactl__LossVm *const *vms, gsize n)
+{
+    json_builder_set_member_name(json, name);
+    json_builder_begin_array(json);
+    for (gsize i = 0; i < n; i++) {
+        json_builder_begin_object(json);
+        cli_json_text(json, "vm", vms[i]->vm);
+        cli_json_int(json, "mem_mib", (gint64)vms[i]->mem_mib);
+        cli_json_text(json, "reason", vms[i]->why);
+        json_builder_end_object(json);
+    }
+    json_builder_end_array(json);
+}
+
 static void add_loss_json(JsonBuilder *json, const Hactl__Loss *loss)
 {
     json_builder_begin_object(json);
@@ -21,16 +35,8 @@ static void add_loss_json(JsonBuilder *json, const Hactl__Loss *loss)
     json_builder_end_array(json);
     cli_json_int(json, "vms", loss->n_vms);
     cli_json_int(json, "mem_mib", (gint64)loss->mem_mib);
-    json_builder_set_member_name(json, "down");
-    json_builder_begin_array(json);
-    for (gsize i = 0; i < loss->n_down; i++) {
-        json_builder_begin_object(json);
-        cli_json_text(json, "vm", loss->down[i]->vm);
-        cli_json_int(json, "mem_mib", (gint64)loss->down[i]->mem_mib);
-        cli_json_text(json, "reason", loss->down[i]->why);
-        json_builder_end_object(json);
-    }
-    json_builder_end_array(json);
+    add_vms_json(json, "down", loss->down, loss->n_down);
+    add_vms_json(json, "compromised", loss->compromised, loss->n_compromised);
     cli_json_bool(json, "could_fit", loss->could_fit);
     json_builder_set_member_name(json, "placed");
     json_builder_begin_array(json);
@@ -80,15 +86,16 @@ static void add_rows(CliTable *table, const Hactl__Loss *loss)
     cli_table_take(table, CLI_PLAIN, g_strdup_printf("%u", loss->n_vms));
     cli_table_take(table, CLI_PLAIN, cli_format_mib(loss->mem_mib));
     cli_table_take(table, loss->n_down ? CLI_BAD : CLI_GOOD, g_strdup_printf("%" G_GSIZE_FORMAT, (gsize)loss->n_down));
-    if (!loss->n_down)
+    if (!loss->n_down && !loss->n_compromised)
         cli_table_cell(table, CLI_PLAIN, NULL);
-    for (gsize i = 0; i < loss->n_down; i++) {
+    for (gsize i = 0; i < loss->n_down + loss->n_compromised; i++) {
+        const Hactl__LossVm *vm = i < loss->n_down ? loss->down[i] : loss->compromised[i - loss->n_down];
         if (i > 0) {
             cli_table_row(table);
             for (guint column = 0; column < 4; column++)
                 cli_table_cell(table, CLI_PLAIN, "");
         }
-        cli_table_take(table, CLI_PLAIN, g_strdup_printf("%s: %s", loss->down[i]->vm, loss->down[i]->why));
+        cli_table_take(table, CLI_PLAIN, g_strdup_printf("%s: %s", vm->vm, vm->why));
     }
 }
 
@@ -174,11 +181,12 @@ const CliVerb cmd_verb_capacity = {
     .name = "capacity",
     .arguments = "",
     .summary = "Show which VMs could not be restarted after a host failure",
-    .about = "The calculation uses real memory and all hard rules, and includes VMs that the cluster does not "
+    .about = "The calculation uses real memory and the groups' rules, and includes VMs that the cluster does not "
              "manage. The cluster property hactl-spare-hosts (0 to 3, default 1) sets how many host failures the "
              "cluster should survive. A VM that is listed might still fit if other VMs were moved.\n"
              "The exit status is 3 if a VM would not fit. A VM with a local disk is listed too, since it stays off "
-             "until its host is back, but does not affect the exit status.\n"
+             "until its host is back, but does not affect the exit status. Neither does a VM that would be restarted "
+             "against its group's hard affinity, as in \"would share a host\", or on a host whose hardware is failing.\n"
              "With --site, only capacity is calculated. 'hactl check' shows whether the remaining hosts would also "
              "keep quorum and could fence the site.\n"
              "The leader repeats this calculation continuously, and reports a change as an event and in 'hactl "

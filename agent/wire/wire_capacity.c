@@ -27,6 +27,7 @@ static const HaField loss_fields[] = {
     {HA_AT(HaCapacityLoss, could_fit), HA_FIELD_YES_NO},
     {HA_AT(HaCapacityLoss, down), HA_FIELD_RECORD, .list = HA_FIELD_UNLIMITED, .record = &down_record},
     {HA_AT(HaCapacityLoss, placed), HA_FIELD_RECORD, .list = HA_FIELD_UNLIMITED, .record = &placed_record},
+    {HA_AT(HaCapacityLoss, compromised), HA_FIELD_RECORD, .list = HA_FIELD_UNLIMITED, .record = &down_record},
     {NULL},
 };
 static const HaRecord loss_record = {loss_fields, sizeof(HaCapacityLoss)};

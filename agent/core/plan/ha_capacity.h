@@ -3,10 +3,13 @@
  * ha_capacity - which VMs would find no place if hosts were lost (N+k), before any is.
  *
  * Memory as ha_view_node_mem counts it (the reserve taken off, VMs that hactl does not manage counted in; a VM on its
- * way counts where it goes), every hard limit of ha_place and every hard rule of the groups. The lost hosts' VMs are
+ * way counts where it goes), every hard limit of ha_place and the groups' hard only_on. The lost hosts' VMs are
  * packed the big ones first, once onto the emptiest host and, if that leaves one over, once as tightly as they go; the
  * better packing counts. That is a heuristic: a VM said to find no place might fit if others were moved. `could_fit`
  * says whether the hosts left have the memory in all; no VM said to find a place lacks one.
+ *
+ * Like Pacemaker, it restarts a VM against its group's hard affinity, or on a host whose hardware is failing, rather than
+ * not at all. Such a compromise is named, and makes no loss a bad one.
  *
  * A VM whose disk its host alone has is down with it, whatever room there is. It is named with the others, but makes no
  * loss a bad one: its admin chose that, and a shortage of room would not be noticed beside it.
@@ -20,12 +23,21 @@
 #define HA_CAPACITY_SETS_MAX 10000u /* more sets of hosts are not tried: then those of the fullest hosts alone */
 #define HA_CAPACITY_LISTED 128u     /* losses kept: all of single hosts, of several the worst */
 
+typedef enum {
+    HA_COMPROMISE_HOST,    /* it shares one with a VM that it should be apart from */
+    HA_COMPROMISE_SITE,    /* likewise */
+    HA_COMPROMISE_PARTS,   /* from the VMs that it should be together with */
+    HA_COMPROMISE_FAILING, /* it restarts on failing hardware */
+    HA_COMPROMISES
+} HaCompromise;
+
 typedef struct {
     char *vm;
     guint64 mem_mib;
     char *why;
     gboolean nowhere; /* no host left may run it, however much memory there is */
     gboolean tied;    /* the lost host alone has its disk */
+    HaCompromise compromise; /* of a VM in HaCapacityLoss.compromised */
 } HaCapacityVm;
 
 typedef struct {
@@ -41,6 +53,7 @@ typedef struct {
     GPtrArray *down;    /* HaCapacityVm*, ascending name: no place, or tied */
     guint n_short;      /* of them: those without a place */
     GPtrArray *placed;  /* HaCapacityPlace*, ascending name: the others; only of one host or site that is asked for */
+    GPtrArray *compromised; /* HaCapacityVm*, ascending name: those that are restarted with a compromise */
     gboolean could_fit; /* there are VMs without a place, and memory enough in all */
 } HaCapacityLoss;
 
@@ -50,6 +63,7 @@ typedef struct {
     gboolean exhaustive; /* every set was tried */
     GPtrArray *tied;     /* char*, ascending: VMs that are down as long as the host is that alone has their disk */
     GPtrArray *losses;   /* HaCapacityLoss*: for one host all, by name; else the bad ones, the worst first */
+    GPtrArray *compromised[HA_COMPROMISES]; /* char*, ascending: the VMs of each kind, in losses that are not bad */
     char *site;          /* nullable: its hosts are the one set that was tried */
 } HaCapacity;
 

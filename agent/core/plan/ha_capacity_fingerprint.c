@@ -71,6 +71,8 @@ guint64 ha_capacity_fingerprint(const HaView *view, guint lose)
         const HaConfigNode *node = config->nodes->pdata[i];
         mix_number(&hash, node->state);
         mix_number(&hash, node->standby | node->maintenance << 1);
+        mix_number(&hash, node->grade); /* it changes with time, as does the wish that follows */
+        mix_number(&hash, ha_node_wish(node)->kind);
         mix_report(&hash, ha_view_report(view, node->node));
     }
     for (guint i = 0; i < config->vms->len; i++) {

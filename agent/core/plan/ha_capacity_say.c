@@ -70,6 +70,23 @@ static void add_tied(GString *text, const GPtrArray *tied)
     add_names(text, tied);
 }
 
+static void add_compromises(GString *text, const HaCapacity *capacity)
+{
+    static const char *const what[HA_COMPROMISES] = {
+        [HA_COMPROMISE_HOST] = "would share a host despite hard anti-affinity",
+        [HA_COMPROMISE_SITE] = "would share a site despite hard anti-affinity",
+        [HA_COMPROMISE_PARTS] = "would run apart despite hard affinity",
+        [HA_COMPROMISE_FAILING] = "would restart on failing hardware",
+    };
+    for (guint i = 0; i < HA_COMPROMISES; i++) {
+        if (!capacity->compromised[i]->len)
+            continue;
+        g_string_append(text, "; ");
+        add_names(text, capacity->compromised[i]);
+        g_string_append_printf(text, " %s", what[i]);
+    }
+}
+
 char *ha_capacity_sentence(const HaCapacity *capacity)
 {
     const HaCapacityLoss *worst = ha_capacity_worst(capacity);
@@ -81,11 +98,13 @@ char *ha_capacity_sentence(const HaCapacity *capacity)
         add_worst(text, capacity, worst);
     } else if (capacity->site) {
         g_string_append_printf(text, "the other hosts have capacity for all VMs if site %s fails", capacity->site);
+        add_compromises(text, capacity);
         add_tied(text, capacity->tied);
     } else {
         g_string_append_printf(text, "all VMs can be restarted if any %u host%s%s", capacity->lose,
             capacity->lose == 1 ? " fails" : "s fail",
             capacity->exhaustive ? "" : " (only the fullest hosts were checked)");
+        add_compromises(text, capacity);
         add_tied(text, capacity->tied);
     }
     return g_string_free(text, FALSE);

@@ -126,7 +126,8 @@ static void a_rule_about_sites_gives_way_to_a_sites_failure(void **state)
     }
     ha_config_sort(view->config);
     g_autoptr(HaCapacity) hosts = ha_capacity_check(view, 2), site = ha_capacity_check_site(view, "east");
-    assert_true(is_down(loss_of(hosts, "node1"), "db1"));
+    assert_int_equal(hosts->n_bad, 0);
+    assert_int_equal(hosts->compromised[HA_COMPROMISE_SITE]->len, 2);
     assert_int_equal(site->n_bad, 0);
     assert_string_equal(((const HaCapacityPlace *)loss_of(site, "node1")->placed->pdata[0])->node, "node4");
     ha_view_free(view);
@@ -284,7 +285,7 @@ static void hard_rules_count(void **state)
 }
 
 /* Three VMs apart on three hosts: whichever host is lost, its one has no place, though there is memory. */
-static void apart_is_kept_when_hosts_are_lost(void **state)
+static void apart_is_kept_where_possible(void **state)
 {
     HaView *view = half_full();
     group_with(view, "db", HA_AFFINITY_APART);
@@ -292,11 +293,12 @@ static void apart_is_kept_when_hosts_are_lost(void **state)
     member(view, "vm2", "db");
     g_autoptr(HaCapacity) two = ha_capacity_check(view, 1);
     assert_int_equal(two->n_bad, 0);
+    assert_int_equal(two->compromised[HA_COMPROMISE_HOST]->len, 0);
     member(view, "vm3", "db");
     g_autoptr(HaCapacity) three = ha_capacity_check(view, 1);
-    assert_int_equal(three->n_bad, 3);
-    assert_true(is_down(loss_of(three, "node2"), "vm2"));
-    assert_non_null(strstr(((const HaCapacityVm *)loss_of(three, "node2")->down->pdata[0])->why, "apart from"));
+    assert_int_equal(three->n_bad, 0);
+    assert_int_equal(loss_of(three, "node2")->compromised->len, 1);
+    assert_string_equal(((const HaCapacityVm *)loss_of(three, "node2")->compromised->pdata[0])->vm, "vm2");
     ha_view_free(view);
 }
 
@@ -537,7 +539,7 @@ int main(void)
         cmocka_unit_test(memory_in_pieces_is_said),
         cmocka_unit_test(a_disk_of_one_host_goes_down_with_it),
         cmocka_unit_test(hard_rules_count),
-        cmocka_unit_test(apart_is_kept_when_hosts_are_lost),
+        cmocka_unit_test(apart_is_kept_where_possible),
         cmocka_unit_test(together_is_placed_as_one),
         cmocka_unit_test(together_but_for_a_disk_of_one_host),
         cmocka_unit_test(ports_and_huge_pages_count),
