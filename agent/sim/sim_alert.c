@@ -25,6 +25,18 @@ void sim_alert_set(Sim *sim, guint node, HaHealthGrade grade)
     sim_daemon_report_soon(sim, node);
 }
 
+void sim_alert_begin(Sim *sim, guint node, HaHealthGrade grade, gboolean acked)
+{
+    SimNode *host = &sim->nodes[node];
+    g_autoptr(GPtrArray) alerts = ha_alerts_new();
+    HaAlert *alert = ha_alert_new(PART, SENSOR, HA_SEVERITY_CRITICAL, grade, "it warns");
+    ha_alerts_put(alerts, alert, sim_clock_unix_s(sim, node));
+    alert->acked = host->acked = acked;
+    host->alerts = ha_alerts_format(alerts);
+    host->ailing = host->ailed = grade;
+    host->health = HA_SCORE_REPEL;
+}
+
 void sim_alert_report(const Sim *sim, guint node, HaReport *report)
 {
     HaHealthGrade grade = sim->nodes[node].ailing;

@@ -10,6 +10,8 @@
 void sim_alert_plan(Sim *sim, gint64 until_ms);
 /** sim_alert_set - the hardware of @node is in this state from now on. */
 void sim_alert_set(Sim *sim, guint node, HaHealthGrade grade);
+/** sim_alert_begin - before the start: the cluster already knows that the hardware of @node has this @grade. */
+void sim_alert_begin(Sim *sim, guint node, HaHealthGrade grade, gboolean acked);
 /** sim_alert_ask - an admin's ack of all alerts of @node. Returns: (transfer full). */
 HaRequest *sim_alert_ack(Sim *sim, guint node);
 /** sim_alert_report - what its sensor says, put into @report. */

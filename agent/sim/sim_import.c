@@ -8,6 +8,7 @@
 #include "agent/core/model/ha_field.h"
 #include "agent/core/model/ha_power.h"
 #include "agent/core/model/ha_site.h"
+#include "agent/sim/sim_alert.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_watchdog.h"
 
@@ -56,6 +57,16 @@ static JsonObject *element(JsonArray *array, guint index, const char *what, GErr
 
 /* ---- nodes ---- */
 
+/* Returns: whether its drain state is that of an evacuation, which follows from the alert. */
+static gboolean take_hardware(Sim *sim, guint index, JsonObject *from)
+{
+    const char *evacuation = text(from, "evacuation");
+    for (HaHealthGrade grade = HA_GRADE_DEGRADED; grade <= HA_GRADE_FAILING; grade++)
+        if (g_strcmp0(text(from, "hardware_grade"), ha_health_grade_name(grade)) == 0)
+            sim_alert_begin(sim, index, grade, g_strcmp0(evacuation, "held") != 0);
+    return evacuation && strcmp(evacuation, "none") != 0;
+}
+
 static void take_node(Sim *sim, guint index, JsonObject *from)
 {
     SimNode *node = &sim->nodes[index];
@@ -67,6 +78,8 @@ static void take_node(Sim *sim, guint index, JsonObject *from)
     node->standby = truth(from, "standby");
     node->mem_mib = (guint64)MAX(number(from, "mem_capacity_mib", 0), 0);
     node->cores = (guint)CLAMP(number(from, "cores", 8), 1, 4096);
+    if (take_hardware(sim, index, from))
+        return;
     if (g_strcmp0(drain, "returning") == 0)
         node->wish = g_strdup("return since=1000000 by=hactl-sim");
     else if (drain && strcmp(drain, "none") != 0)
@@ -147,11 +160,20 @@ static gboolean take_groups(Sim *sim, JsonArray *groups, GError **error)
 
 /* ---- VMs ---- */
 
+/* The status names a device only while it keeps the VM on a host that is being emptied. */
+static gboolean has_host_device(JsonObject *from)
+{
+    JsonNode *move = json_object_get_member(from, "move");
+    const char *block = move && JSON_NODE_HOLDS_OBJECT(move) ? text(json_node_get_object(move), "block") : NULL;
+    return g_strcmp0(block, ha_block_word(HA_BLOCK_HOST_DEVICE)) == 0;
+}
+
 static void take_managed(Sim *sim, JsonObject *from, guint node, guint64 mem_mib)
 {
     SimVm *vm = &sim->vms[sim_add_vm(sim, text(from, "name"), node, mem_mib)];
     const char *home = text(from, "home"), *parked = text(from, "parked");
     vm->vcpus = (guint)CLAMP(number(from, "vcpus", 1), 1, 4096);
+    vm->host_device = has_host_device(from) ? g_strdup("a device of its host") : NULL;
     vm->home = home ? sim_find_node(sim, home) : SIM_NOBODY;
     vm->parked = parked ? sim_find_node(sim, parked) : SIM_NOBODY;
     vm->wanted_running = g_strcmp0(text(from, "wanted"), "stopped") != 0;

@@ -5,13 +5,15 @@ foreach(name cli_format cli_options cli_problems cli_reference cli_shutdown cli_
     target_sources(test_${name} PRIVATE ${HA_CLI_TESTS}/cli_fixture.c ${HA_CLI_TESTS}/cli_schema.c)
 endforeach()
 
-foreach(name cli_preview cli_program cli_completion cli_await cli_define cli_live cli_apply cli_compat cli_pool cli_storage cli_snapshot cli_nagios cli_report cli_site cli_changes cli_config)
+foreach(name cli_preview cli_program cli_completion cli_await cli_define cli_live cli_apply cli_compat cli_pool cli_storage cli_snapshot cli_nagios cli_report cli_site cli_rules cli_changes cli_config)
     ha_unit_test(${name} ha_cli util)
     target_sources(test_${name} PRIVATE ${HA_CLI_TESTS}/cli_fixture.c ${HA_CLI_TESTS}/cli_schema.c
         ${HA_CLI_TESTS}/cli_server.c ${HA_CLI_TESTS}/cli_film.c)
     target_compile_definitions(test_${name} PRIVATE HACTL_PROGRAM="$<TARGET_FILE:hactl>")
     add_dependencies(test_${name} hactl)
 endforeach()
+target_compile_definitions(test_cli_rules PRIVATE HACTL_SIM_DIR="$<TARGET_FILE_DIR:hactl-sim>")
+add_dependencies(test_cli_rules hactl-sim)
 ha_unit_test(cli_import ha_cli)
 ha_unit_test(cli_change ha_cli)
 ha_unit_test(cli_cpu ha_cli)

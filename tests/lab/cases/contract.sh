@@ -6,7 +6,7 @@ source "$(dirname "$0")/lib.sh"
 VMS=(vm1 vm2)
 
 foretell() { # COMMAND: what the simulator says of it, from the cluster's own account
-    on "$ADMIN" sh -c "hactl status --json | hactl-sim whatif --from - '$1'" >"$WORK/foretold" || fail "hactl-sim: $(<"$WORK/foretold")"
+    hactl whatif "$1" >"$WORK/foretold" || fail "hactl whatif: $(<"$WORK/foretold")"
 }
 foretold() { sed -n "s/^  $1: from .* to \(node[0-9]*\), $2.*/\1/p" "$WORK/foretold"; } # VM live|restarted
 empty() { [[ -z $(vms_on "$1") ]]; }

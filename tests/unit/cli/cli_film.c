@@ -67,6 +67,8 @@ static void serve_request(Film *film, int fd, const WireCall *call)
     film->request->manifest = ha_record_copy(&ha_manifest_record, call->request->manifest);
     film->request->pool = ha_pool_spec_copy(call->request->pool);
     film->request->restart = call->request->restart;
+    film->request->suspends_rules = call->request->suspends_rules;
+    film->request->update = ha_update_copy(call->request->update);
     film->request->running = call->request->running;
     film->request->force = call->request->force;
     film->request->fence = call->request->fence ? ha_fence_spec_copy(call->request->fence) : NULL;
