@@ -186,7 +186,7 @@ const CliVerb cmd_verb_capacity = {
              "cluster should survive. A VM that is listed might still fit if other VMs were moved.\n"
              "The exit status is 3 if a VM would not fit. A VM with a local disk is listed too, since it stays off "
              "until its host is back, but does not affect the exit status. Neither does a VM that would be restarted "
-             "against its group's hard affinity, as in \"would share a host\", or on a host whose hardware is failing.\n"
+             "against its group's hard affinity, as in \"would share a host\", or on a host that is failing or still being drained.\n"
              "With --site, only capacity is calculated. 'hactl check' shows whether the remaining hosts would also "
              "keep quorum and could fence the site.\n"
              "The leader repeats this calculation continuously, and reports a change as an event and in 'hactl "

@@ -8,8 +8,8 @@
  * better packing counts. That is a heuristic: a VM said to find no place might fit if others were moved. `could_fit`
  * says whether the hosts left have the memory in all; no VM said to find a place lacks one.
  *
- * Like Pacemaker, it restarts a VM against its group's hard affinity, or on a host whose hardware is failing, rather than
- * not at all. Such a compromise is named, and makes no loss a bad one.
+ * Like Pacemaker, it restarts a VM against its group's hard affinity, or on a host that is failing or still being
+ * drained, rather than not at all. Such a compromise is named, and makes no loss a bad one.
  *
  * A VM whose disk its host alone has is down with it, whatever room there is. It is named with the others, but makes no
  * loss a bad one: its admin chose that, and a shortage of room would not be noticed beside it.
@@ -28,6 +28,7 @@ typedef enum {
     HA_COMPROMISE_SITE,    /* likewise */
     HA_COMPROMISE_PARTS,   /* from the VMs that it should be together with */
     HA_COMPROMISE_FAILING, /* it restarts on failing hardware */
+    HA_COMPROMISE_DRAINED, /* or on a host that is being drained, and is not in standby yet */
     HA_COMPROMISES
 } HaCompromise;
 

@@ -9,7 +9,7 @@
 #define REASONS_SHOWN 3u
 
 /* What a VM gives up to be restarted, in the order in which the packing tries it. */
-typedef enum { KEEP_ALL = 0, VIOLATE_AFFINITY = 1 << 0, USE_FAILING = 1 << 1, GIVE_ALL = (1 << 2) - 1 } Concession;
+typedef enum { KEEP_ALL = 0, VIOLATE_AFFINITY = 1 << 0, USE_LAST_RESORT = 1 << 1, GIVE_ALL = (1 << 2) - 1 } Concession;
 
 /* ---- the model ---- */
 
@@ -65,9 +65,9 @@ Model ha_capacity_model_new(const HaView *view, HaRules *rules)
     for (guint i = 0; i < model.n_nodes; i++) {
         const HaConfigNode *node = config->nodes->pdata[i];
         model.nodes[i].name = node->node;
-        model.nodes[i].failing = ha_place_is_last_resort(view, node);
+        model.nodes[i].last_resort = ha_place_is_last_resort(view, node);
         model.nodes[i].degraded = node->grade >= HA_GRADE_DEGRADED;
-        model.nodes[i].takes = model.nodes[i].failing || ha_place_in_service(view, node);
+        model.nodes[i].takes = model.nodes[i].last_resort || ha_place_in_service(view, node);
         ha_view_node_mem(view, node->node, &model.nodes[i].capacity_mib, &model.nodes[i].used_mib);
     }
     for (guint i = 0; i < config->vms->len; i++)
@@ -128,7 +128,7 @@ static gboolean others_allow(const Model *model, const Guest *guest, guint node,
 
 static gboolean allowed(Model *model, guint index, guint node, Concession concession)
 {
-    return (!model->nodes[node].failing || concession & USE_FAILING) && allowed_fixed(model, index, node) &&
+    return (!model->nodes[node].last_resort || concession & USE_LAST_RESORT) && allowed_fixed(model, index, node) &&
            others_allow(model, guest_at(model, index), node, concession, NULL);
 }
 
@@ -349,10 +349,12 @@ static HaCapacityVm *compromise_of(const Model *model, const Guest *guest)
     HaCapacityVm *vm = g_new0(HaCapacityVm, 1);
     vm->vm = g_strdup(guest->vm->name);
     vm->mem_mib = guest->mem_mib;
-    if (model->nodes[guest->to].failing) {
-        vm->compromise = HA_COMPROMISE_FAILING;
-        vm->why = g_strdup_printf("would restart on %s, whose hardware is failing, because no other host can take it",
-            model->nodes[guest->to].name);
+    if (model->nodes[guest->to].last_resort) {
+        const HaConfigNode *node = model->view->config->nodes->pdata[guest->to];
+        gboolean failing = node->grade == HA_GRADE_FAILING;
+        vm->compromise = failing ? HA_COMPROMISE_FAILING : HA_COMPROMISE_DRAINED;
+        vm->why = g_strdup_printf("would restart on %s, %s, because no other host can take it", node->node,
+            failing ? "whose hardware is failing" : "which is being drained");
     } else if (guest->bound) {
         vm->compromise = HA_COMPROMISE_PARTS;
         vm->why = g_strdup_printf("would run apart from other VMs of group %s", group->name);
@@ -373,7 +375,7 @@ static void add_placed(const Model *model, HaCapacityLoss *loss)
         const Guest *guest = guest_at(model, i);
         if (!model->lost[guest->at] || guest->to == NOWHERE)
             continue;
-        if (guest->violates || model->nodes[guest->to].failing)
+        if (guest->violates || model->nodes[guest->to].last_resort)
             g_ptr_array_add(loss->compromised, compromise_of(model, guest));
         if (!model->tells)
             continue;

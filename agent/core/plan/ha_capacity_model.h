@@ -16,8 +16,8 @@ typedef struct {
     const char *name;
     guint64 capacity_mib, used_mib;
     gboolean takes;
-    gboolean degraded; /* Pacemaker prefers the others */
-    gboolean failing;  /* it takes only what no other host can */
+    gboolean degraded;    /* Pacemaker prefers the others */
+    gboolean last_resort; /* it takes only what no other host can */
 } Node;
 
 typedef struct {

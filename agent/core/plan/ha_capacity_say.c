@@ -77,6 +77,7 @@ static void add_compromises(GString *text, const HaCapacity *capacity)
         [HA_COMPROMISE_SITE] = "would share a site despite hard anti-affinity",
         [HA_COMPROMISE_PARTS] = "would run apart despite hard affinity",
         [HA_COMPROMISE_FAILING] = "would restart on failing hardware",
+        [HA_COMPROMISE_DRAINED] = "would restart on a host that is being drained",
     };
     for (guint i = 0; i < HA_COMPROMISES; i++) {
         if (!capacity->compromised[i]->len)

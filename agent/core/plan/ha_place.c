@@ -36,6 +36,7 @@ typedef enum {
     IN_SERVICE = 1 << 1, /* the node's drain and standby are about to end */
     FORGIVEN = 1 << 2,   /* failures are about to be cleaned up: all of them, */
     HEALED = 1 << 3,     /* or those that hactl cleans up by itself */
+    LAST_RESORT = 1 << 4, /* the node's state does not count: ha_place_is_last_resort has accepted it */
 } Question;
 
 static HaBlock check_failure(const HaConfigVm *vm, const char *node, Question question, char **ret_detail)
@@ -49,7 +50,7 @@ static HaBlock check_failure(const HaConfigVm *vm, const char *node, Question qu
 static HaBlock check_service(
     const HaView *view, const HaConfigVm *vm, const HaConfigNode *node, Question question, char **ret_detail)
 {
-    HaBlock block = ha_service_state(node, (question & IN_SERVICE) != 0);
+    HaBlock block = question & LAST_RESORT ? HA_BLOCK_NONE : ha_service_state(node, (question & IN_SERVICE) != 0);
     if (block == HA_BLOCK_NODE_FAILING && ret_detail && node->grade == HA_GRADE_FAILING)
         set_detail(ret_detail, ha_hardware_cause(view, node->node));
     if (block == HA_BLOCK_NONE)
@@ -335,5 +336,5 @@ HaBlock ha_place_check_fixed(const HaView *view, const char *vm, const char *nod
 HaBlock ha_place_check_recovery(const HaView *view, const char *vm, const char *node, char **ret_detail)
 {
     const HaConfigNode *target = ha_config_find_node(view->config, node);
-    return check_fixed(view, vm, node, target && ha_place_is_last_resort(view, target) ? IN_SERVICE : 0, ret_detail);
+    return check_fixed(view, vm, node, target && ha_place_is_last_resort(view, target) ? LAST_RESORT : 0, ret_detail);
 }

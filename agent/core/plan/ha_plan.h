@@ -82,8 +82,8 @@ gboolean ha_place_in_service(const HaView *view, const HaConfigNode *node);
  * was added, speaks not against it. Cheap: asks no other host. */
 HaBlock ha_place_check_fixed(const HaView *view, const char *vm, const char *node, char **ret_detail);
 
-/** ha_place_is_last_resort - is its failing hardware all that keeps @node out of service? Pacemaker restarts VMs there
- * that no other host can take. */
+/** ha_place_is_last_resort - is @node out of service for its hardware or a drain, but not in standby? Pacemaker still
+ * restarts VMs there that no other host can take. */
 gboolean ha_place_is_last_resort(const HaView *view, const HaConfigNode *node);
 
 /** ha_place_check_recovery - as ha_place_check_fixed, but it accepts a host of last resort. */

@@ -29,7 +29,8 @@ HaBlock ha_service_agent(const HaView *view, const HaConfigNode *node)
 
 gboolean ha_place_is_last_resort(const HaView *view, const HaConfigNode *node)
 {
-    return ha_node_wish(node)->hardware && !node->standby && ha_service_state(node, TRUE) == HA_BLOCK_NONE &&
+    gboolean emptied = ha_node_wish(node)->kind == HA_WISH_DRAIN && !ha_node_wish(node)->leaving;
+    return emptied && node->state == HA_NODE_ONLINE && !node->standby && !node->maintenance &&
            ha_service_agent(view, node) == HA_BLOCK_NONE;
 }
 

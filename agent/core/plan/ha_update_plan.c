@@ -122,6 +122,7 @@ static char *costs_of(const HaUpdateSight *sight, HaSuppose *suppose, const HaPl
         if (move->mode == HA_MOVE_RESTART)
             g_ptr_array_add(parts, g_strdup_printf("%s will be restarted (its group allows this)", move->vm));
     }
+    ha_suppose_off(suppose, plan->node);
     g_autoptr(HaCapacity) before = spare ? ha_capacity_check(sight->view, 1) : NULL;
     g_autoptr(HaCapacity) after = before && !before->n_bad ? ha_capacity_check(ha_suppose_view(suppose), 1) : NULL;
     const HaCapacityLoss *worst = after ? ha_capacity_worst(after) : NULL;

@@ -258,6 +258,10 @@ static void capacity_uses_a_failing_host_last(void **state)
     assert_int_equal(loss->compromised->len, 0);
     fixture_node(view, "node2")->mem_mib = 1024;
     assert_compromise(view, "node1", "would restart on node3, whose hardware is failing");
+    fixture_node(view, "node3")->imposed = (HaWish){0};
+    fixture_node(view, "node3")->grade = HA_GRADE_HEALTHY;
+    fixture_node(view, "node3")->wish.kind = HA_WISH_DRAIN;
+    assert_compromise(view, "node1", "would restart on node3, which is being drained");
     fixture_node(view, "node3")->standby = TRUE;
     g_autoptr(HaCapacity) none = ha_capacity_check_node(view, "node1");
     assert_int_equal(none->n_bad, 1);
