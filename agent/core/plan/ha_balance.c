@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/plan/ha_contention.h"
 #include "agent/core/plan/ha_even.h"
 
 #define FULL_PERMILLE 900u /* of its cores: from here on VMs wait for each other */
@@ -146,6 +147,31 @@ HaBalanceDecision ha_balance_ask_memory(const HaProblem *problem, guint level)
     return decision;
 }
 
+static gboolean is_possible(const HaProblem *problem, const HaSolution *solution)
+{
+    g_autoptr(HaContention) contention = ha_contention_new(problem);
+    for (guint i = 0; i < solution->moves->len; i++) {
+        const HaSolveMove *move = &g_array_index(solution->moves, HaSolveMove, i);
+        if (move->hop != HA_SOLVE_NONE || !ha_contention_may_go(contention, move->vm, move->to))
+            return FALSE;
+        ha_contention_move(contention, move->vm, move->to);
+    }
+    return TRUE;
+}
+
+/* Those that neither add to the gain nor make room for another move. A plan with detours stays whole. */
+static void drop_idle_moves(const HaProblem *problem, HaSolution *solution, guint64 gain_core_s)
+{
+    for (guint i = is_possible(problem, solution) ? solution->moves->len : 0; i-- > 0;) {
+        HaSolveMove move = g_array_index(solution->moves, HaSolveMove, i);
+        g_array_remove_index(solution->moves, i);
+        if (ha_relieve_gain(problem, solution) >= gain_core_s && is_possible(problem, solution))
+            solution->cost -= MIN(problem->vms[move.vm].cost, solution->cost);
+        else
+            g_array_insert_val(solution->moves, i, move);
+    }
+}
+
 static HaBalanceDecision level_cpu(const HaProblem *problem, const HaBalanceLevel *level)
 {
     HaBalanceDecision decision = {.before = ha_problem_load(problem), .verdict = HA_BALANCE_LEVEL_ENOUGH};
@@ -157,6 +183,13 @@ static HaBalanceDecision level_cpu(const HaProblem *problem, const HaBalanceLeve
     decision.verdict = decision.solution && decision.solution->moves->len ? HA_BALANCE_MOVES : HA_BALANCE_NO_WAY;
     if (decision.verdict != HA_BALANCE_MOVES)
         return decision;
+    guint64 gain_core_s = ha_relieve_gain(problem, decision.solution);
+    if (!gain_core_s) {
+        ha_balance_decision_clear(&decision);
+        decision.verdict = decision.before.busiest_permille < FULL_PERMILLE ? HA_BALANCE_NOT_BUSY : HA_BALANCE_NO_WAY;
+        return decision;
+    }
+    drop_idle_moves(problem, decision.solution, gain_core_s);
     decision.after = load_after(problem, decision.solution);
     decision.gain_core_s = ha_relieve_gain(problem, decision.solution);
     decision.cost_core_s = ha_contention_cost(decision.solution->cost);

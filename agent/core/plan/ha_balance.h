@@ -79,7 +79,7 @@ HaBalanceDecision ha_balance_decide_memory(
     const HaProblem *problem, guint level, const HaQuiet *quiet, HaBalanceState *state, gint64 now_s);
 
 /** ha_balance_ask - an admin asks now, so there is no waiting and there are no quiet hours. A shortage of memory, disk
- * or network is relieved first; without one, the CPU load is leveled at any cost. */
+ * or network is relieved first; without one, the CPU load is leveled at any cost, with moves that gain something. */
 HaBalanceDecision ha_balance_ask(const HaProblem *problem, guint level);
 /** ha_balance_ask_memory - an admin asks for even memory. */
 HaBalanceDecision ha_balance_ask_memory(const HaProblem *problem, guint level);

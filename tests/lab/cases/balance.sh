@@ -37,6 +37,14 @@ steal() { # Returns: ms a second, over 20 s
     echo $((($(waited_ms) - from) / 20))
 }
 
+# hactl balances only where VMs may run short of CPU, so each hactld is told that its host has one core.
+CPUS=/sys/devices/system/cpu/online
+in_hactld() { on "$1" sh -c 'exec nsenter -m -t "$(systemctl show --value -p MainPID hactld)" "$@"' nsenter "${@:2}"; } # HOST COMMAND...
+cleanup() {
+    local host
+    for host in $(hosts); do in_hactld "$host" umount "$CPUS"; done
+}
+
 begin
 property hactl-balance-level -v off
 for vm in "${VMS[@]}"; do
@@ -51,6 +59,9 @@ for pair in busy1:node1 busy2:node1 busy3:node1 busy4:node2 busy5:node2 busy6:no
 done
 until_true 60 "all VMs run" all_run
 mark_ticks
+
+on node1 sh -c 'echo 0 >/srv/shared/one-core'
+for host in $(hosts); do in_hactld "$host" mount --bind /srv/shared/one-core "$CPUS"; done
 
 # Not before the load is known.
 measured() { hactl balance --dry-run --json >"$WORK/plan" && jq -e '.moves | length == 2' "$WORK/plan"; }
@@ -67,6 +78,7 @@ first=$(last_event)
 expect 0 hactl balance --dry-run --json
 plan_of "$WORK/out" >"$WORK/wanted"
 expect 0 hactl balance
+expect_out "balance: done"
 until_true 120 "all moves are over" all_run
 events_since "$first" | jq -c '[.[] | select(.kind == "move-begun") | {vm, from, to}] | sort' >"$WORK/moved"
 cmp -s "$WORK/wanted" "$WORK/moved" || fail "moved $(<"$WORK/moved"), planned $(<"$WORK/wanted")"

@@ -239,6 +239,18 @@ static void an_admin_need_not_wait(void **state)
     assert_int_equal(even.verdict, HA_BALANCE_LEVEL_ENOUGH);
 }
 
+static void an_admin_gets_no_move_that_gains_nothing(void **state)
+{
+    g_autoptr(HaProblem) problem = lopsided();
+    for (guint32 i = 0; i < problem->n_vms; i++) {
+        problem->vms[i].load /= 50;
+        problem->vms[i].variance = 0;
+    }
+    g_auto(HaBalanceDecision) idle = ha_balance_ask(problem, 3);
+    assert_int_equal(idle.verdict, HA_BALANCE_NOT_BUSY);
+    assert_null(idle.solution);
+}
+
 /* Load that nothing can move (VMs outside hactl) fills a node like any other. */
 static void foreign_load_counts(void **state)
 {
@@ -429,6 +441,7 @@ int main(void)
         cmocka_unit_test(an_imbalance_that_goes_is_forgotten),
         cmocka_unit_test(what_may_not_move_or_is_not_worth_it_stays),
         cmocka_unit_test(an_admin_need_not_wait),
+        cmocka_unit_test(an_admin_gets_no_move_that_gains_nothing),
         cmocka_unit_test(foreign_load_counts),
         cmocka_unit_test(quiet_hours_are_read),
         cmocka_unit_test(quiet_hours_are_written_in_many_ways),

@@ -270,7 +270,7 @@ static void a_sudden_shortage_moves_one_vm_that_is_large_enough(void **state)
 
 static void leveling_the_cpu_spares_memory(void **state)
 {
-    Case world = {.vms = {{SMALL(1), 0, 0, 1}, {SMALL(1), 0, 0, 1}, {SMALL(1), 0, 0, 1}}, .other_mib = {[2] = 15000}};
+    Case world = {.vms = {{SMALL(1), 0, 0, 2}, {SMALL(1), 0, 0, 2}, {SMALL(1), 0, 0, 2}}, .other_mib = {[2] = 15000}};
     g_autoptr(HaView) view = view_of(&world);
     pass(view, &world, 330);
     g_autoptr(HaPlan) plan = plan_of(view, FALSE, TRUE);
