@@ -34,7 +34,7 @@ typedef enum {
     HA_NOTE_VM_DEFINED, /* vm, text = what changed and who asked */
     HA_NOTE_FENCING,    /* node, nullable; text: what became of its fencing */
     HA_NOTE_GROUP,      /* text: which group, what became of it, by whom */
-    HA_NOTE_BALANCE,    /* text = why, the numbers, and who */
+    HA_NOTE_BALANCE,    /* value = moves; text = why, the numbers, and who */
     /* a host's loss (ha_failover.h): node = the lost host, at_ms = when, value = ms since it was last heard */
     HA_NOTE_FAILOVER_BEGUN,   /* declared lost; text = its VMs, space separated, as far as they fit */
     HA_NOTE_NODE_FENCED,      /* fenced, or confirmed to be off by an admin */
@@ -62,7 +62,7 @@ typedef enum {
     HA_NOTE_UPDATE_INSTALLED, /* node; value = ms that took, changes = packages, text = in short */
     HA_NOTE_UPDATE_HOST_DONE, /* node; value = ms from its drain to its last VM's return */
     HA_NOTE_UPDATE_HALTED,    /* node, nullable; text = why, and what to do */
-    HA_NOTE_UPDATE_DONE,      /* value = hosts, text = in short */
+    HA_NOTE_UPDATE_DONE,      /* value = hosts, text = in short, kept = the hosts that a stop has left out */
     HA_NOTE_DISARMED,           /* text = by whom, for how long, why (ha_disarmed.h) */
     HA_NOTE_ARMED,              /* text = by whom, or that its time was over */
     HA_NOTE_GUEST,              /* vm, node; text: how its guest is; value: HaGuestState (ha_guest_ill.h) */

@@ -182,6 +182,8 @@ static void stop(HaCore *core, const HaRequest *request, HaUpdate *update, GPtrA
                            update->done == 1 ? "" : "s", by_of(request), *left ? "; skipped: " : "", left)
                      : g_strdup_printf("stop requested by %s: the update will end after this host", by_of(request));
     note->value = now ? update->done : 0;
+    if (now)
+        ha_update_run_left_out(update, update->node, note);
     update->stopping = TRUE;
     GPtrArray *changes = ha_change_list_new();
     g_ptr_array_add(changes, ha_update_run_save(now ? NULL : update));

@@ -211,6 +211,7 @@ static void begin(HaCore *core, GPtrArray *effects, HaPlan *plan, const char *by
     g_free(balance->round_by);
     balance->round_by = g_strdup(by);
     HaNote *note = ha_note_new(HA_NOTE_BALANCE);
+    note->value = plan->moves->len;
     note->text = g_strdup_printf("%s; started by %s", sentence, by);
     ha_speak(core, effects, note);
 }

@@ -82,6 +82,7 @@ static HaNote *end_note(const HaUpdate *update)
     g_autofree char *left = ha_update_run_names(update->left);
     HaNote *note = ha_note_new(HA_NOTE_UPDATE_DONE);
     note->value = update->done;
+    ha_update_run_left_out(update, NULL, note);
     note->text = g_strdup_printf("%u host%s updated%s%s", update->done, update->done == 1 ? "" : "s",
         *left ? "; skipped because the update was stopped: " : "", left);
     return note;

@@ -50,6 +50,17 @@ char *ha_update_run_sentence(const HaUpdate *update)
     return g_string_free(text, FALSE);
 }
 
+void ha_update_run_left_out(const HaUpdate *update, const char *unfinished, HaNote *note)
+{
+    if (!unfinished && !update->left->len)
+        return;
+    note->kept = g_ptr_array_new_with_free_func(g_free);
+    if (unfinished)
+        g_ptr_array_add(note->kept, g_strdup(unfinished));
+    for (guint i = 0; i < update->left->len; i++)
+        g_ptr_array_add(note->kept, g_strdup(update->left->pdata[i]));
+}
+
 /* ---- the plan ---- */
 
 static HaUpdateSight sight_of(const HaCore *core, const HaLimits *limits, char **ret_unfenced)

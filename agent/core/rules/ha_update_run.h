@@ -32,4 +32,8 @@ char *ha_update_run_names(const GPtrArray *names);
 /** ha_update_run_sentence - how far it is, for whoever asks. Returns: (transfer full). */
 char *ha_update_run_sentence(const HaUpdate *update);
 
+/** ha_update_run_left_out - name in the last @note of @update the hosts that it has not updated. @unfinished: nullable,
+ * one that it has begun. */
+void ha_update_run_left_out(const HaUpdate *update, const char *unfinished, HaNote *note);
+
 #endif
