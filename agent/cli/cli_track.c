@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/cli_track_private.h"
+#include "agent/core/model/ha_job.h"
 
 static void move_free(CliTrackMove *move)
 {
@@ -8,6 +9,8 @@ static void move_free(CliTrackMove *move)
     g_free(move->to);
     g_free(move->detail);
     g_free(move->remedy);
+    g_free(move->evidence.target);
+    g_free(move->evidence.confirmed);
     g_free(move);
 }
 
@@ -24,6 +27,7 @@ CliTrackMove *cli_track_add_move(CliTrack *track, const char *vm, const char *fr
     move->from = from && *from ? g_strdup(from) : NULL;
     move->to = g_strdup(to);
     move->duration_ms = -1;
+    move->was_there = track->kind != CLI_TRACK_DRAIN;
     g_ptr_array_add(track->moves, move);
     return move;
 }
@@ -45,6 +49,7 @@ CliTrack *cli_track_new(
     track->target = g_strdup(target);
     track->moves = g_ptr_array_new_with_free_func((GDestroyNotify)move_free);
     track->news = g_ptr_array_new_with_free_func((GDestroyNotify)news_free);
+    track->jobs = ha_jobs_new();
     track->begun_ms = now_ms;
     track->settle_ms = CLI_TRACK_SETTLE_MS;
     track->patience_ms = CLI_TRACK_BEGIN_MS;
@@ -75,6 +80,7 @@ void cli_track_free(CliTrack *track)
     g_free(track->cancelled_by);
     g_ptr_array_unref(track->moves);
     g_ptr_array_unref(track->news);
+    g_ptr_array_unref(track->jobs);
     g_free(track);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_track - a drain, a return or a migration as its admin follows it: each VM's way, and the end. Pure: views and the
- * time go in, a state and news come out.
+ * cli_track - a drain, a return, a migration or a round of balancing as its admin follows it: each VM's way, and the
+ * end. Pure: views and the time go in, a state and news come out.
  *
  * The track holds no truth: the cluster works on without it, and a track that starts in the middle (a rejoin) reaches
  * the same end. It believes only sound views (quorate, CIB read) and takes an end for an end when it has held for a
@@ -18,6 +18,7 @@
 
 #define CLI_TRACK_SETTLE_MS 3000 /* how long an end must hold */
 #define CLI_TRACK_BEGIN_MS 15000 /* how long the cluster may take to show that it began */
+#define CLI_TRACK_EVENT_MS 5000  /* how long the event that explains an arrival is awaited */
 #define CLI_TRACK_GAP_MS 5000    /* views further apart than this: what was seen before the gap counts for nothing */
 
 typedef enum {
@@ -25,6 +26,7 @@ typedef enum {
     CLI_TRACK_RETURN,  /* subject: the node */
     CLI_TRACK_UNDRAIN, /* subject: the node; nothing moves, what moves is cancelled */
     CLI_TRACK_MIGRATE, /* subject: the VM */
+    CLI_TRACK_BALANCE, /* subject: "cluster" */
 } CliTrackKind;
 
 typedef enum {
@@ -50,11 +52,34 @@ typedef enum {
     CLI_MOVE_STATES
 } CliMoveState;
 
+/* How a VM has reached its new host. */
+typedef enum {
+    CLI_ARRIVAL_UNKNOWN,
+    CLI_ARRIVAL_MIGRATED,
+    CLI_ARRIVAL_RESTARTED, /* as planned, or after a crash, a stop or the loss of its host */
+} CliArrival;
+
+/* What was seen of a VM since it last ran on its source host. */
+typedef struct {
+    char *target;      /* nullable: of its last move in a view */
+    char *confirmed;   /* nullable: where the leader says that its move has landed */
+    HaMoveMode mode;   /* of that move */
+    gboolean copied;   /* libvirt was migrating it */
+    gboolean doubtful; /* it may have been restarted */
+    gboolean stopped;  /* it was not running for certain */
+    gint64 absent_ms;  /* since when no host reports it; 0: one does */
+    gint64 arrived_ms; /* since when it runs on its new host; 0: it does not */
+} CliEvidence;
+
 typedef struct {
     char *vm, *from;
     char *to; /* nullable: not chosen yet */
     HaMoveMode mode;
     CliMoveState state;
+    CliArrival arrival; /* in the state LANDED */
+    CliEvidence evidence;
+    gboolean was_there; /* on @from. A drain's plan also has the VMs that are only on their way there */
+    gboolean tried;     /* a move of it has begun */
     gint64 begun_ms;    /* when it was first seen moving; 0: not yet */
     gint64 duration_ms; /* of the landed move; -1 unknown */
     guint32 progress_permille;
@@ -96,6 +121,11 @@ typedef struct {
     gboolean sound;                /* the last view could be believed */
     gboolean standby;              /* the node's, in the last view */
     gboolean failing;              /* the host's hardware: it takes no VMs, also without a drain */
+    gboolean evacuation;           /* it follows the node's evacuation, and no admin's drain */
+    gboolean offline;              /* the node is, in the last view */
+    GPtrArray *jobs;               /* HaJob*: those that run on a drained node, in the last view */
+    guint expected;                /* how many moves the leader's round of balancing has; 0: not known */
+    gint64 busy_ms;                /* when a move of that round was last seen */
     HaDrainState drain;            /* the node's, in the last view */
     char *cancelled_by;            /* nullable: who put the node back into service */
 } CliTrack;
@@ -107,6 +137,9 @@ CliTrack *cli_track_new(
     CliTrackKind kind, const char *subject, const char *target, const Hactl__Plan *plan, gint64 now_ms);
 void cli_track_free(CliTrack *track);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(CliTrack, cli_track_free)
+
+/** cli_track_before - learn from a @view from before the request where the VMs were, and which events are old. */
+void cli_track_before(CliTrack *track, const Hactl__View *view);
 
 /** cli_track_rejoin - a drain that runs since @since_s: learn from the events which VMs have left already. */
 void cli_track_rejoin(CliTrack *track, Hactl__Note *const *notes, gsize n, gint64 since_s);
@@ -122,6 +155,8 @@ void cli_track_end(CliTrack *track, CliTrackState state, gint64 now_ms);
 
 /** cli_track_count - how many moves are in this state. */
 guint cli_track_count(const CliTrack *track, CliMoveState state);
+/** cli_track_arrivals - how many moves have landed in this way. */
+guint cli_track_arrivals(const CliTrack *track, CliArrival arrival);
 
 const char *cli_track_state_word(CliTrackState state);
 const char *cli_move_word(CliMoveState state);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What a track learns from a view: how each VM is, and what the events say of its move. */
+/* What a track learns from a view: how each VM is. */
 #include "agent/cli/cli_track_private.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/cli_format.h"
@@ -7,18 +7,25 @@
 
 /* ---- one VM ---- */
 
+/* The leader does not repeat such a move if it fails. */
+static gboolean is_tried_once(const CliTrack *track)
+{
+    return track->kind == CLI_TRACK_MIGRATE || track->kind == CLI_TRACK_BALANCE;
+}
+
 static gboolean has_arrived(const CliTrack *track, const CliTrackMove *move, const Hactl__ViewVm *vm)
 {
     if (!vm->node || vm->state == HA_VM_UNKNOWN || vm->state == HA_VM_ABSENT)
         return FALSE;
     switch (track->kind) {
     case CLI_TRACK_DRAIN:
-        return !g_str_equal(vm->node, track->subject);
+        return !g_str_equal(vm->node, track->subject) && g_strcmp0(vm->node, move->from) != 0;
     case CLI_TRACK_RETURN:
         return g_str_equal(vm->node, track->subject);
     case CLI_TRACK_UNDRAIN:
         return FALSE;
     case CLI_TRACK_MIGRATE:
+    case CLI_TRACK_BALANCE:
         return g_strcmp0(vm->node, move->from) != 0;
     }
     g_return_val_if_reached(FALSE);
@@ -34,7 +41,10 @@ static gboolean has_failed(const CliTrackMove *move, const Hactl__ViewVm *vm)
 /* It rests where it was: does it wait, is it tried again, or does it stay? */
 static CliMoveState classify_resting(const CliTrack *track, const CliTrackMove *move, const Hactl__ViewVm *vm)
 {
-    if (vm->move == HA_MOVE_BLOCKED || vm->move == HA_MOVE_REVOKED)
+    gboolean ending = vm->move == HA_MOVE_BLOCKED || vm->move == HA_MOVE_REVOKED;
+    if (track->kind == CLI_TRACK_BALANCE)
+        return (ending ? has_failed(move, vm) : move->tried) ? CLI_MOVE_STAYS : CLI_MOVE_WAITING;
+    if (ending)
         return has_failed(move, vm) ? CLI_MOVE_RETRYING : CLI_MOVE_WAITING;
     gboolean passing =
         vm->block == HA_BLOCK_UNKNOWN && vm->attempts > 0; /* Pacemaker cleans up, and it is tried again */
@@ -44,29 +54,26 @@ static CliMoveState classify_resting(const CliTrack *track, const CliTrackMove *
     if (vm->block != HA_BLOCK_NONE && !passing)
         return CLI_MOVE_STAYS;
     if (track->kind == CLI_TRACK_MIGRATE)
-        return vm->move == HA_MOVE_NONE && (move->begun_ms || vm->attempts || move->called_back) ? CLI_MOVE_STAYS
-                                                                                                 : CLI_MOVE_WAITING;
+        return vm->move == HA_MOVE_NONE && (move->tried || vm->attempts) ? CLI_MOVE_STAYS : CLI_MOVE_WAITING;
     if (vm->attempts > 0)
         return CLI_MOVE_RETRYING;
     /* A view names no blockers of a return: what the plan said holds. */
     return track->kind == CLI_TRACK_RETURN && move->state == CLI_MOVE_STAYS ? CLI_MOVE_STAYS : CLI_MOVE_WAITING;
 }
 
-/* Until its pin has gone a VM that has landed still shows that move; one that arrives on a node that is being drained
- * does not leave it yet. Neither is a move of this track's. */
+/* A move that has landed on the source, or that leads away from the track's goal, is not the track's. */
 static gboolean is_leaving(const CliTrack *track, const CliTrackMove *move, const Hactl__ViewVm *vm)
 {
-    if (!cli_view_moving(vm) || !vm->move_to)
+    if (!cli_view_moving(vm) || !vm->move_to || g_strcmp0(vm->move_to, move->from) == 0)
         return FALSE;
-    if (track->kind == CLI_TRACK_DRAIN && g_str_equal(vm->move_to, track->subject))
-        return FALSE;
-    return move->state != CLI_MOVE_LANDED || g_strcmp0(vm->move_to, move->to) != 0;
+    gboolean to_subject = g_str_equal(vm->move_to, track->subject);
+    return track->kind == CLI_TRACK_DRAIN ? !to_subject : track->kind != CLI_TRACK_RETURN || to_subject;
 }
 
 static gboolean awaits_slot(const CliTrack *track, const CliTrackMove *move, const Hactl__ViewVm *vm)
 {
-    return (track->kind == CLI_TRACK_DRAIN || track->kind == CLI_TRACK_RETURN) && move->state == CLI_MOVE_WAITING &&
-           vm->move == HA_MOVE_PINNED && (HaMoveMode)vm->move_mode == HA_MOVE_LIVE;
+    return !is_tried_once(track) && move->state == CLI_MOVE_WAITING && vm->move == HA_MOVE_PINNED &&
+           (HaMoveMode)vm->move_mode == HA_MOVE_LIVE;
 }
 
 static CliMoveState classify(const CliTrack *track, const CliTrackMove *move, const Hactl__ViewVm *vm)
@@ -79,7 +86,8 @@ static CliMoveState classify(const CliTrack *track, const CliTrackMove *move, co
         return awaits_slot(track, move, vm) ? CLI_MOVE_WAITING : CLI_MOVE_MOVING;
     if (has_arrived(track, move, vm))
         return CLI_MOVE_LANDED;
-    if (vm->state == HA_VM_UNKNOWN)
+    gboolean restarts = vm->move_mode == HA_MOVE_RESTART && vm->move_to && vm->wanted_running;
+    if (vm->state == HA_VM_UNKNOWN || (vm->state == HA_VM_ABSENT && restarts))
         return move->state;
     if (vm->state == HA_VM_ABSENT)
         return vm->wanted_running ? CLI_MOVE_DOWN : CLI_MOVE_GONE;
@@ -92,6 +100,7 @@ static void take_progress(CliTrackMove *move, const Hactl__ViewVm *vm, gint64 no
     move->mode = (HaMoveMode)vm->move_mode;
     if (move->begun_ms == 0) {
         move->begun_ms = now_ms;
+        move->tried = TRUE;
         move->called_back = FALSE;
     }
     cli_track_set_text(&move->to, vm->move_to);
@@ -125,6 +134,18 @@ static void take_reason(CliTrackMove *move, const Hactl__ViewVm *vm)
     }
 }
 
+static void take_arrival(CliTrackMove *move, const Hactl__ViewVm *vm)
+{
+    move->arrival = cli_track_arrival(move, vm->node);
+    gboolean by_move = g_strcmp0(move->evidence.target, vm->node) == 0 &&
+                       (move->arrival == CLI_ARRIVAL_MIGRATED || move->evidence.mode == HA_MOVE_RESTART);
+    cli_track_set_text(&move->to, vm->node);
+    cli_track_set_text(&move->detail, NULL);
+    cli_track_set_text(&move->remedy, NULL);
+    if (move->duration_ms < 0 && move->begun_ms > 0 && by_move)
+        move->duration_ms = move->evidence.arrived_ms - move->begun_ms;
+}
+
 static void take_details(CliTrackMove *move, const Hactl__ViewVm *vm, gint64 now_ms)
 {
     if (vm && !move->from)
@@ -136,11 +157,7 @@ static void take_details(CliTrackMove *move, const Hactl__ViewVm *vm, gint64 now
         take_progress(move, vm, now_ms);
         break;
     case CLI_MOVE_LANDED:
-        cli_track_set_text(&move->to, vm->node);
-        cli_track_set_text(&move->detail, NULL);
-        cli_track_set_text(&move->remedy, NULL);
-        if (move->duration_ms < 0 && move->begun_ms > 0)
-            move->duration_ms = now_ms - move->begun_ms;
+        take_arrival(move, vm);
         break;
     case CLI_MOVE_RETRYING:
     case CLI_MOVE_STAYS:
@@ -158,110 +175,144 @@ static void take_details(CliTrackMove *move, const Hactl__ViewVm *vm, gint64 now
     }
 }
 
-static void update_move(CliTrack *track, CliTrackMove *move, const Hactl__View *view, gint64 now_ms)
+/* What happens to a VM after its arrival is not the track's business, unless it fails or is back on the drained host.
+ */
+static gboolean remains_landed(const CliTrack *track, const Hactl__ViewVm *vm)
 {
-    const Hactl__ViewVm *vm = cli_view_vm(view, move->vm);
+    if (!vm || vm->state == HA_VM_ABSENT)
+        return !vm || !vm->wanted_running || vm->move_to;
+    return track->kind != CLI_TRACK_DRAIN || vm->state == HA_VM_UNKNOWN || g_strcmp0(vm->node, track->subject) != 0;
+}
+
+static void leave_landed(CliTrackMove *move, const Hactl__ViewVm *vm)
+{
+    cli_track_forget_evidence(move);
+    move->evidence.doubtful = vm->state == HA_VM_ABSENT;
+    move->duration_ms = -1;
+    move->begun_ms = 0;
+}
+
+/* The leader's event can tell a migration from a restart where the views cannot. */
+static gboolean awaits_event(CliTrackMove *move, const Hactl__ViewVm *vm, gint64 now_ms)
+{
+    if (!move->evidence.arrived_ms)
+        move->evidence.arrived_ms = now_ms;
+    return cli_track_arrival(move, vm->node) == CLI_ARRIVAL_UNKNOWN &&
+           now_ms - move->evidence.arrived_ms < CLI_TRACK_EVENT_MS;
+}
+
+static void update_move(CliTrack *track, CliTrackMove *move, const Hactl__ViewVm *vm, gint64 now_ms)
+{
     CliMoveState old = move->state;
-    move->state = classify(track, move, vm);
+    if (old == CLI_MOVE_LANDED && remains_landed(track, vm)) {
+        if (move->arrival == CLI_ARRIVAL_UNKNOWN && (move->arrival = cli_track_arrival(move, move->to)))
+            cli_track_tell_move(track, move, vm);
+        return;
+    }
+    if (old == CLI_MOVE_LANDED)
+        leave_landed(move, vm);
+    CliMoveState state = classify(track, move, vm);
+    if (state == CLI_MOVE_LANDED && awaits_event(move, vm, now_ms)) {
+        move->state = CLI_MOVE_MOVING;
+        return;
+    }
+    move->state = state;
     gboolean failed = track->kind == CLI_TRACK_MIGRATE &&
                       (move->state == CLI_MOVE_RETRYING ||
                           (move->state == CLI_MOVE_STAYS && vm->block == HA_BLOCK_NONE)); /* the track's end says why */
-    take_details(move, vm, now_ms);
+    if (state != CLI_MOVE_MOVING || is_leaving(track, move, vm))
+        take_details(move, vm, now_ms);
     gboolean counted = move->state == CLI_MOVE_RETRYING && move->failures > move->failures_told;
     if ((move->state != old || counted) && !failed)
-        cli_track_tell_move(track, move);
-}
-
-/* ---- events ---- */
-
-static void learn_landed(CliTrack *track, const Hactl__Note *note)
-{
-    CliTrackMove *move = cli_track_find_move(track, note->vm);
-    if (move && move->duration_ms < 0)
-        move->duration_ms = (gint64)note->value;
-}
-
-/* @note->text: why; without one somebody asked for it, and the end of the track says who. */
-static void learn_called_back(CliTrack *track, const Hactl__Note *note)
-{
-    CliTrackMove *move = cli_track_find_move(track, note->vm);
-    if (!move)
-        return;
-    move->called_back = TRUE;
-    move->begun_ms = track->kind == CLI_TRACK_MIGRATE ? move->begun_ms : 0;
-    g_autofree char *detail = note->text ? g_strdup_printf("the migration was canceled: %s", note->text) : NULL;
-    cli_track_set_text(&move->detail, detail ? detail : "the migration was canceled");
-    cli_track_set_text(&move->remedy,
-        track->kind == CLI_TRACK_MIGRATE ? "run the command again later ('hactl events' has the details)" : NULL);
-    if (track->kind != CLI_TRACK_MIGRATE)
-        cli_track_tell_called_back(track, note);
-}
-
-static void learn_note(CliTrack *track, const Hactl__Note *note)
-{
-    gboolean back = note->kind == HA_NOTE_DRAIN_CANCELLED || note->kind == HA_NOTE_RETURN_BEGUN;
-    if (note->kind == HA_NOTE_MOVE_LANDED && note->transfer && note->transfer->old_images &&
-        cli_track_find_move(track, note->vm))
-        cli_track_tell(track, CLI_PLAIN, TRUE,
-            g_strdup_printf("%s: the old disk images are kept on %s as %s; remove them when you no longer need them",
-                note->vm, note->from ? note->from : "the source host", note->transfer->old_images));
-    if (note->kind == HA_NOTE_MOVE_LANDED)
-        learn_landed(track, note);
-    else if (note->kind == HA_NOTE_MOVE_CANCELLED)
-        learn_called_back(track, note);
-    else if (back && track->kind == CLI_TRACK_DRAIN && g_strcmp0(note->node, track->subject) == 0)
-        cli_track_set_text(&track->cancelled_by, note->text);
-}
-
-/* The leader measured from the pin to the landing: better than what a watcher sees. */
-static void learn_notes(CliTrack *track, const Hactl__View *view)
-{
-    guint64 newest = track->last_note;
-    for (gsize i = 0; i < view->n_notes; i++) {
-        const Hactl__Note *note = view->notes[i];
-        if (track->note_seen && note->id > track->last_note)
-            learn_note(track, note);
-        newest = MAX(newest, note->id);
-    }
-    track->last_note = newest;
-    track->note_seen = TRUE;
-}
-
-void cli_track_rejoin(CliTrack *track, Hactl__Note *const *notes, gsize n, gint64 since_s)
-{
-    for (gsize i = 0; i < n; i++) {
-        const Hactl__Note *note = notes[i];
-        gboolean ours = note->kind == HA_NOTE_MOVE_LANDED && note->time_s >= since_s &&
-                        note->reason == HA_REASON_DRAIN && g_strcmp0(note->from, track->subject) == 0;
-        if (!ours || cli_track_find_move(track, note->vm))
-            continue;
-        CliTrackMove *move = cli_track_add_move(track, note->vm, note->from, note->to);
-        move->state = CLI_MOVE_LANDED;
-        move->duration_ms = (gint64)note->value;
-    }
+        cli_track_tell_move(track, move, vm);
 }
 
 /* ---- a view ---- */
 
-/* VMs that the plan did not know: started or migrated there since, or a rejoin without a plan. */
+static gboolean belongs(const CliTrack *track, const Hactl__ViewVm *vm)
+{
+    gboolean there = vm->state != HA_VM_ABSENT && g_strcmp0(vm->node, track->subject) == 0;
+    gboolean coming = cli_view_moving(vm) && g_strcmp0(vm->move_to, track->subject) == 0;
+    switch (track->kind) {
+    case CLI_TRACK_DRAIN:
+        return there || coming ||
+               (cli_view_moving(vm) && vm->move_reason == HA_REASON_DRAIN &&
+                   g_strcmp0(vm->move_from, track->subject) == 0);
+    case CLI_TRACK_RETURN:
+        return track->drain == HA_DRAIN_RETURNING && vm->node && !there && vm->wanted_running &&
+               g_strcmp0(vm->home, track->subject) == 0;
+    case CLI_TRACK_BALANCE:
+        return cli_view_moving(vm) && vm->move_reason == HA_REASON_BALANCE &&
+               g_strcmp0(vm->move_from, vm->move_to) != 0;
+    case CLI_TRACK_UNDRAIN:
+    case CLI_TRACK_MIGRATE:
+        return FALSE;
+    }
+    g_return_val_if_reached(FALSE);
+}
+
+/* VMs that the plan did not know: started or migrated there since, busy with an earlier move, or a rejoin without a
+ * plan. */
 static void adopt_vms(CliTrack *track, const Hactl__View *view)
 {
-    if (track->kind != CLI_TRACK_DRAIN)
-        return;
     for (gsize i = 0; i < view->n_vms; i++) {
         const Hactl__ViewVm *vm = view->vms[i];
-        gboolean there = vm->state != HA_VM_ABSENT && g_strcmp0(vm->node, track->subject) == 0;
-        gboolean leaving =
-            cli_view_moving(vm) && vm->move_reason == HA_REASON_DRAIN && g_strcmp0(vm->move_from, track->subject) == 0;
-        if ((there || leaving) && !cli_track_find_move(track, vm->name))
-            cli_track_add_move(track, vm->name, track->subject, vm->move_to);
+        const char *from = track->kind == CLI_TRACK_DRAIN     ? track->subject
+                           : track->kind == CLI_TRACK_BALANCE ? vm->move_from
+                                                              : vm->node;
+        if (belongs(track, vm) && !cli_track_find_move(track, vm->name))
+            cli_track_add_move(track, vm->name, from, g_strcmp0(vm->move_to, from) != 0 ? vm->move_to : NULL);
     }
+}
+
+/* A VM that has not been on the drained host yet. Returns: FALSE if it is no longer on its way there either. */
+static gboolean await_incoming(CliTrack *track, CliTrackMove *move, const Hactl__ViewVm *vm)
+{
+    gboolean migrating = vm && g_strcmp0(vm->move_to, move->from) == 0, starting = vm && vm->unsettled && !vm->node;
+    if (!migrating && !starting) {
+        cli_track_tell(track, CLI_PLAIN, TRUE,
+            g_strdup_printf("%s is not on %s, and does not have to be migrated", move->vm, move->from));
+        return FALSE;
+    }
+    if (migrating && !move->told)
+        cli_track_tell(track, CLI_PLAIN, TRUE,
+            g_strdup_printf("%s is on its way to %s; the drain waits until it has arrived, or its move is canceled",
+                move->vm, move->from));
+    move->told |= migrating;
+    return TRUE;
+}
+
+void cli_track_before(CliTrack *track, const Hactl__View *view)
+{
+    for (guint i = 0; i < track->moves->len; i++) {
+        CliTrackMove *move = track->moves->pdata[i];
+        const Hactl__ViewVm *vm = cli_view_vm(view, move->vm);
+        move->was_there |= vm && g_strcmp0(vm->node, move->from) == 0;
+    }
+    cli_track_learn_notes(track, view);
 }
 
 void cli_track_learn(CliTrack *track, const Hactl__View *view, gint64 now_ms)
 {
-    learn_notes(track, view);
     adopt_vms(track, view);
-    for (guint i = 0; i < track->moves->len; i++)
-        update_move(track, track->moves->pdata[i], view, now_ms);
+    cli_track_learn_notes(track, view);
+    for (guint i = 0; i < track->moves->len;) {
+        CliTrackMove *move = track->moves->pdata[i];
+        const Hactl__ViewVm *vm = cli_view_vm(view, move->vm);
+        gboolean was_there = move->was_there;
+        if (track->kind == CLI_TRACK_RETURN && vm && vm->node && !g_str_equal(vm->node, track->subject) &&
+            move->state != CLI_MOVE_LANDED)
+            cli_track_set_text(&move->from, vm->node);
+        if (vm && move->state != CLI_MOVE_LANDED)
+            cli_track_observe(move, view, vm, now_ms);
+        if (!move->was_there && !await_incoming(track, move, vm)) {
+            g_ptr_array_remove_index(track->moves, i);
+            continue;
+        }
+        if (move->was_there && !was_there)
+            move->told = move->planned;
+        if (move->was_there)
+            update_move(track, move, vm, now_ms);
+        i++;
+    }
 }

@@ -19,14 +19,26 @@ static const char *or_unknown(const char *text)
 
 static void tell_landed(CliTrack *track, const CliTrackMove *move)
 {
-    g_autofree char *time = move->duration_ms >= 0 ? cli_format_duration(move->duration_ms) : NULL;
-    cli_track_tell(track, CLI_GOOD, TRUE,
-        g_strdup_printf("%s %s %s%s%s (%u of %u)", move->vm,
-            move->mode == HA_MOVE_RESTART ? "restarted on" : "migrated to", or_unknown(move->to), time ? " in " : "",
-            time ? time : "", cli_track_count(track, CLI_MOVE_LANDED), track->moves->len));
+    static const char *const verbs[] = {[CLI_ARRIVAL_UNKNOWN] = "now runs on",
+        [CLI_ARRIVAL_MIGRATED] = "migrated to",
+        [CLI_ARRIVAL_RESTARTED] = "restarted on"};
+    gboolean as_planned =
+        move->arrival == (move->mode == HA_MOVE_RESTART ? CLI_ARRIVAL_RESTARTED : CLI_ARRIVAL_MIGRATED);
+    g_autofree char *time = as_planned && move->duration_ms >= 0 ? cli_format_duration(move->duration_ms) : NULL;
+    cli_track_tell(track, as_planned ? CLI_GOOD : CLI_WARN, TRUE,
+        g_strdup_printf("%s %s %s%s%s (%u of %u)", move->vm, verbs[move->arrival], or_unknown(move->to),
+            time ? " in " : "", time ? time : "", cli_track_count(track, CLI_MOVE_LANDED), track->moves->len));
 }
 
-static void tell_retrying(CliTrack *track, CliTrackMove *move)
+/* @vm: nullable. */
+static const char *still_running(const Hactl__ViewVm *vm, const char *source)
+{
+    gboolean runs = vm && (vm->state == HA_VM_RUNNING || vm->state == HA_VM_MIGRATING) && vm->wanted_running &&
+                    (!source || g_strcmp0(vm->node, source) == 0);
+    return runs ? " (the VM is still running on the source host)" : "";
+}
+
+static void tell_retrying(CliTrack *track, CliTrackMove *move, const Hactl__ViewVm *vm)
 {
     if (move->failures_told == move->failures) /* it is not counted yet, or was told */
         return;
@@ -34,25 +46,25 @@ static void tell_retrying(CliTrack *track, CliTrackMove *move)
     gboolean lost = move->detail && strstr(move->detail, HA_NOTE_NOWHERE);
     g_autofree char *delay = cli_format_duration(move->retry_in_ms);
     cli_track_tell(track, CLI_WARN, TRUE,
-        g_strdup_printf("%s: migration to %s failed%s: %s%s%s", move->vm, or_unknown(move->to),
-            lost ? "" : " (the VM is still running on the source host)",
-            move->detail ? move->detail : "no reason given", move->retry_in_ms > 0 ? "; retrying in " : "",
-            move->retry_in_ms > 0 ? delay : ""));
+        g_strdup_printf("%s: %s to %s failed%s: %s%s%s", move->vm, ha_note_move_noun(move->mode), or_unknown(move->to),
+            lost ? "" : still_running(vm, move->from), move->detail ? move->detail : "no reason given",
+            move->retry_in_ms > 0 ? "; retrying in " : "", move->retry_in_ms > 0 ? delay : ""));
 }
 
-void cli_track_tell_move(CliTrack *track, CliTrackMove *move)
+void cli_track_tell_move(CliTrack *track, CliTrackMove *move, const Hactl__ViewVm *vm)
 {
     switch (move->state) {
     case CLI_MOVE_MOVING:
         cli_track_tell(track, CLI_PLAIN, FALSE,
-            g_strdup_printf("%s is migrating from %s to %s (%s)", move->vm, or_unknown(move->from),
-                or_unknown(move->to), ha_move_mode_word(move->mode)));
+            g_strdup_printf("%s is %s from %s to %s (%s)", move->vm,
+                move->mode == HA_MOVE_RESTART ? "moving" : "migrating", or_unknown(move->from), or_unknown(move->to),
+                ha_move_mode_word(move->mode)));
         break;
     case CLI_MOVE_LANDED:
         tell_landed(track, move);
         break;
     case CLI_MOVE_RETRYING:
-        tell_retrying(track, move);
+        tell_retrying(track, move, vm);
         break;
     case CLI_MOVE_STAYS:
         if (!move->told)
@@ -78,9 +90,9 @@ void cli_track_tell_move(CliTrack *track, CliTrackMove *move)
     }
 }
 
-void cli_track_tell_called_back(CliTrack *track, const Hactl__Note *note)
+void cli_track_tell_called_back(CliTrack *track, const Hactl__Note *note, const Hactl__ViewVm *vm)
 {
     cli_track_tell(track, CLI_PLAIN, TRUE,
-        g_strdup_printf("%s: migration to %s was canceled (the VM is still running on the source host)%s%s", note->vm,
-            or_unknown(note->to), note->text ? ": " : "", note->text ? note->text : ""));
+        g_strdup_printf("%s: %s to %s was canceled%s%s%s", note->vm, ha_note_move_noun((HaMoveMode)note->mode),
+            or_unknown(note->to), still_running(vm, note->from), note->text ? ": " : "", note->text ? note->text : ""));
 }

@@ -5,6 +5,7 @@
 #include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_problem.h"
 #include "agent/core/model/ha_unknown.h"
+#include "agent/wire/wire_job.h"
 #include "agent/wire/wire_note.h"
 
 const Hactl__ViewNode *cli_view_node(const Hactl__View *view, const char *name)
@@ -61,6 +62,15 @@ char *cli_view_alert(const Hactl__ViewNode *node)
 const char *cli_view_reason(const Hactl__ViewVm *vm)
 {
     return ha_note_reason_text((HaReason)vm->move_reason, vm->move_alert);
+}
+
+GPtrArray *cli_view_jobs_on(const Hactl__View *view, const char *node)
+{
+    GPtrArray *jobs = ha_jobs_new();
+    for (gsize i = 0; i < view->n_jobs; i++)
+        if (view->jobs[i]->state == HA_JOB_RUNNING && g_strcmp0(view->jobs[i]->node, node) == 0)
+            g_ptr_array_add(jobs, wire_record_read(&wire_job, view->jobs[i]));
+    return jobs;
 }
 
 gboolean cli_view_definition_waits(const Hactl__ViewVm *vm)

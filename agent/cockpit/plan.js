@@ -264,7 +264,7 @@ export function balance(app) {
     const moves = goes(plan);
     return [
         top(moves.length ? count(moves.length, "One migration would balance the load", "$0 migrations would balance the load") : _("No migrations are planned for load balancing"), [plan.why, moves.length > 0 && estimate(plan)].filter(Boolean).join(" · "),
-            moves.length > 0 && button("operator", count(moves.length, "Migrate $0 VM", "Migrate $0 VMs"), () => begin(["balance"]), { class: "main" })),
+            moves.length > 0 && button("operator", count(moves.length, "Migrate $0 VM", "Migrate $0 VMs"), () => begin(["balance", "--wait=no"]), { class: "main" })),
         stubborn(plan), afterwards(model, plan, moves.length ? _("Expected result") : _("Current state")), order(app, plan), terminal(["balance"]),
     ];
 }

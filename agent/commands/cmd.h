@@ -16,5 +16,7 @@ CliExit cmd_node_show(CliRun *run, GError **error);
 CliExit cmd_vm_show(CliRun *run, GError **error);
 CliExit cmd_migrate_check(CliRun *run, GError **error); /* migrate --check */
 CliExit cmd_migrate_out(CliRun *run, GError **error);   /* migrate --to-uri */
+/* job follow update; @listed: it is in the list of jobs, else the last one that has ended is meant */
+CliExit cmd_update_follow(CliRun *run, gboolean listed, GError **error);
 
 #endif

@@ -67,29 +67,42 @@ static Hactl__Request drain_request(const CliRun *run, char *reason, const GPtrA
     return request;
 }
 
+static gboolean is_drained(const Hactl__ViewNode *node)
+{
+    HaDrainState drain = cli_view_drain(node);
+    return drain == HA_DRAIN_MOVING || drain == HA_DRAIN_SETTLING || drain == HA_DRAIN_DONE;
+}
+
 /* Under way, and nothing new is asked of it: only watch. A partial drain is asked for again, so that it is tried again.
  */
 static gboolean is_rejoin(const CliRun *run, const Hactl__View *view)
 {
-    for (guint i = 0; i < run->options.n_args; i++) {
-        const Hactl__ViewNode *node = cli_view_node(view, run->options.args[i]);
-        HaDrainState drain = cli_view_drain(node);
-        if (drain != HA_DRAIN_MOVING && drain != HA_DRAIN_SETTLING && drain != HA_DRAIN_DONE)
+    for (guint i = 0; i < run->options.n_args; i++)
+        if (!is_drained(cli_view_node(view, run->options.args[i])))
             return FALSE;
-    }
     return !run->options.restart && !run->options.restarts && !run->options.copy_storage &&
            !run->options.suspend_rules && run->options.deadline_s == 0 && !run->options.reason;
 }
 
-static CliExit rejoin(CliRun *run, const Hactl__View *view, GError **error)
+static void print_begun_before(const CliRun *run, const Hactl__View *view)
 {
     for (guint i = 0; i < run->options.n_args; i++) {
         const Hactl__ViewNode *node = cli_view_node(view, run->options.args[i]);
-        cli_plan_print_text(run, "%s is already being drained (requested by %s%s%s), following its progress\n",
-            node->node, node->drain_by ? node->drain_by : "an administrator", node->drain_why ? ", " : "",
-            node->drain_why ? node->drain_why : "");
+        gboolean done = node->drain == HA_DRAIN_DONE, follows = run->options.wait && !run->options.dry_run && !done;
+        if (is_drained(node))
+            cli_plan_print_text(run, "%s is already %s (requested by %s%s%s)%s\n", node->node,
+                done ? "drained" : "being drained", node->drain_by ? node->drain_by : "an administrator",
+                node->drain_why ? ", " : "", node->drain_why ? node->drain_why : "",
+                follows ? ", following its progress" : "");
     }
-    return run->options.wait ? cli_hosts_follow(run, CLI_TRACK_DRAIN, NULL, view, error) : CLI_EXIT_DONE;
+}
+
+static CliExit rejoin(CliRun *run, const Hactl__View *view, GError **error)
+{
+    if (run->options.wait)
+        return cli_hosts_follow(run, CLI_TRACK_DRAIN, NULL, view, error);
+    cli_hosts_print_begun(run, CLI_TRACK_DRAIN, NULL, view);
+    return CLI_EXIT_DONE;
 }
 
 static CliExit begin(CliRun *run, const char *title, const Hactl__View *view, GError **error)
@@ -107,9 +120,9 @@ static CliExit begin(CliRun *run, const char *title, const Hactl__View *view, GE
                                                                          : cli_client_plan(&request, title, error);
     if (!plan)
         return CLI_EXIT_FAILED;
+    CliExit verdict = cli_plan_print_hosts(run, CLI_TRACK_DRAIN, title, plan->plan, view);
     if (run->options.dry_run)
-        return cli_plan_print_dry(run, title, plan->plan);
-    cli_plan_print(run, title, plan->plan);
+        return verdict;
     cli_interrupt_catch();
     if (!cli_client_request(&request, NULL, title, error))
         return CLI_EXIT_FAILED;
@@ -131,6 +144,7 @@ static CliExit cmd_drain(CliRun *run, GError **error)
         g_prefix_error(error, "drain: ");
         return CLI_EXIT_UNKNOWN;
     }
+    print_begun_before(run, result->view);
     if (!run->options.dry_run && is_rejoin(run, result->view)) {
         cli_interrupt_catch();
         return rejoin(run, result->view, error);
@@ -147,7 +161,8 @@ const CliVerb cmd_verb_drain = {
     .summary = "Migrate all VMs off a host, and put it in standby",
     .about = "Shows a plan, and then migrates the VMs live. A VM that cannot migrate keeps running, and is listed "
              "with the reason and a remedy; the exit status is then 3. VMs of groups with evacuation=stop are shut "
-             "down last, and stay off until 'hactl undrain'. The host stays in standby across reboots.\n"
+             "down last, and stay off until 'hactl undrain'. The host stays in standby across reboots. "
+             "Jobs that run on the host are listed; the drain does not wait for them.\n"
              "Several hosts are drained together by one plan, which does not begin unless their VMs fit on the "
              "remaining hosts. --site, instead of host names, does so for all hosts of a site.\n"
              "After Ctrl-C the drain continues. Run the same command to follow it again, or 'hactl undrain NODE' "

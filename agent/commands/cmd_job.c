@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* job list, show, follow, cancel, resume */
+#include "agent/cli/call/cli_hosts.h"
 #include "agent/cli/call/cli_job_follow.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_format.h"
+#include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/cli_screen.h"
+#include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_jobs.h"
 #include "agent/commands/cmd.h"
 #include "agent/io/io_job.h"
@@ -116,7 +119,7 @@ static CliExit cmd_job_show(CliRun *run, GError **error)
 
 typedef struct {
     guint32 lines;
-    gboolean has_log;
+    gboolean has_log, withheld;
     char *detail; /* nullable */
 } Printed;
 
@@ -132,25 +135,80 @@ static void print_news(const HaJob *job, gpointer data)
         printed->lines = logged->log_lines;
         printed->has_log = logged->log->len > 0;
     }
+    if (logged && logged->log_lines && !printed->has_log && !printed->withheld) {
+        cli_error_warn("job follow", "the job's output requires the operator role; only its steps are shown");
+        printed->withheld = TRUE;
+    }
     g_autofree char *before = printed->detail;
     printed->detail = cli_jobs_detail(job);
     if (!printed->has_log && printed->detail && g_strcmp0(before, printed->detail) != 0)
         fprintf(stderr, "%s\n", printed->detail);
 }
 
-static CliExit cmd_job_follow(CliRun *run, GError **error)
+static CliExit follow_worker(const HaJob *job, GError **error)
 {
     Printed printed = {0};
-    g_autoptr(HaJob) job = find(run, error), end = job ? cli_job_follow(job->id, 0, print_news, &printed, error) : NULL;
+    g_autoptr(HaJob) end = cli_job_follow(job->id, 0, print_news, &printed, error);
     g_free(printed.detail);
-    if (job && !end && !ha_job_id_valid(job->id) && cli_error_exit(*error) == CLI_EXIT_UNKNOWN) {
-        g_clear_error(error);
-        printf("the %s has ended; 'hactl events' shows its result\n", job->command);
-        return CLI_EXIT_DONE;
-    }
-    if (end && end->state == HA_JOB_INTERRUPTED)
+    if (!end)
+        return CLI_EXIT_FAILED;
+    if (end->state == HA_JOB_INTERRUPTED) {
         cli_job_set_interrupted(end, error);
-    return end ? (CliExit)end->exit_code : CLI_EXIT_FAILED;
+        return CLI_EXIT_PARTIAL;
+    }
+    if (!printed.has_log)
+        printf("job %s: %s\n", end->id, end->state == HA_JOB_CANCELLED ? "canceled" : ha_job_state_word(end->state));
+    return end->state != HA_JOB_DONE && !end->exit_code ? CLI_EXIT_FAILED : (CliExit)end->exit_code;
+}
+
+static CliExit follow_drain(const CliRun *run, const HaJob *job, const Hactl__View *view, GError **error)
+{
+    gboolean returning = cli_view_node(view, job->subject)->drain == HA_DRAIN_RETURNING;
+    CliRun drain = *run;
+    printf("following the %s of %s (%s)\n", job->command, job->subject, job->step);
+    fflush(stdout);
+    drain.options.args = (char *[]){job->subject, NULL};
+    return cli_hosts_follow(&drain, returning ? CLI_TRACK_RETURN : CLI_TRACK_DRAIN, NULL, view, error);
+}
+
+/* A canceled drain is no longer listed. Returns: FALSE if the events cannot be read, or if that is how the last drain
+ * of
+ * @node has ended. */
+static gboolean check_not_canceled(const char *node, GError **error)
+{
+    Hactl__Call call = HACTL__CALL__INIT;
+    call.kind = HACTL__CALL_KIND__CALL_EVENTS;
+    g_autoptr(WireResult) result = cli_client_call(&call, "job follow", CLI_CALL_TIMEOUT_MS, error);
+    for (gsize i = result ? result->n_notes : 0; i-- > 0;) {
+        const Hactl__Note *note = result->notes[i];
+        if (note->kind < HA_NOTE_DRAIN_BEGUN || note->kind > HA_NOTE_RETURN_DONE || g_strcmp0(note->node, node) != 0)
+            continue;
+        if (note->kind != HA_NOTE_DRAIN_CANCELLED)
+            return TRUE;
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "drain %s: canceled by %s; run 'hactl events %s' for details",
+            node, note->text ? note->text : "another command", node);
+        return FALSE;
+    }
+    return result != NULL;
+}
+
+static CliExit cmd_job_follow(CliRun *run, GError **error)
+{
+    const char *id = run->options.args[0];
+    g_autoptr(WireResult) result = cli_client_view(run->verb->name, error);
+    if (!result)
+        return CLI_EXIT_FAILED;
+    g_autoptr(GError) unknown = NULL;
+    g_autoptr(HaJob) job = cli_jobs_find(result->view, id, &unknown);
+    cli_interrupt_catch();
+    if (g_ascii_strcasecmp(id, CLI_JOBS_UPDATE) == 0)
+        return cmd_update_follow(run, job != NULL, error);
+    if (job)
+        return ha_job_id_valid(job->id) ? follow_worker(job, error) : follow_drain(run, job, result->view, error);
+    if (g_str_has_prefix(id, CLI_JOBS_DRAIN) && !check_not_canceled(id + strlen(CLI_JOBS_DRAIN), error))
+        return CLI_EXIT_FAILED;
+    g_propagate_error(error, g_steal_pointer(&unknown));
+    return CLI_EXIT_UNKNOWN;
 }
 
 /* ---- cancel and resume ---- */
@@ -276,8 +334,9 @@ const CliVerb cmd_verb_job_follow = {
     .args_min = 1,
     .args_max = 1,
     .summary = "Print a job's output until it ends",
-    .about = "The exit status is that of the job's command, or 3 if the job was interrupted. Ctrl-C does not affect "
-             "the job.",
+    .about = "The exit status is that of the job's command, or 3 if the job was interrupted. For a drain it is 0 "
+             "if the host has no VMs left, 3 if the drain is partial, and 1 if it was canceled. Ctrl-C does not affect "
+             "the job. Except for drains and the update, the output requires the operator role.",
     .examples = "hactl job follow 3fa81c07\n",
     .run = cmd_job_follow,
 };

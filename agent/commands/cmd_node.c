@@ -2,6 +2,7 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_client.h"
+#include "agent/cli/show/cli_jobs.h"
 #include "agent/cli/show/cli_list.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/cli_view.h"
@@ -26,7 +27,10 @@ CliExit cmd_node_show(CliRun *run, GError **error)
     }
     if (run->options.json) {
         g_autoptr(JsonBuilder) json = json_builder_new();
-        cli_json_node(json, node);
+        g_autoptr(GPtrArray) jobs = cli_view_jobs_on(result->view, node->node);
+        cli_json_node_members(json_builder_begin_object(json), node);
+        cli_jobs_json(json, jobs);
+        json_builder_end_object(json);
         cli_json_print(json, TRUE);
         return CLI_EXIT_DONE;
     }

@@ -2,6 +2,7 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_interrupt.h"
+#include "agent/cli/cli_keys.h"
 #include "agent/cli/show/cli_changes.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/cli_screen.h"
@@ -14,6 +15,7 @@
 
 /* A program that reads hears from a calm cluster at least as often, and so tells it from a dead host. */
 #define SIGN_MS 2000
+#define KEY_MS 200 /* between two looks at the keyboard */
 
 static void print_node(JsonNode *node, gboolean pretty)
 {
@@ -49,19 +51,24 @@ static void draw_screen(CliRun *run, const Hactl__View *view)
 {
     cli_style_resize(STDOUT_FILENO, &run->style);
     g_autoptr(GString) out = g_string_new(NULL);
-    cli_show_status(&run->style, view, out);
+    cli_show_screen(&run->style, view, out);
     g_auto(GStrv) lines = g_strsplit(out->str, "\n", -1);
     const char *escape = cli_screen_escape();
     printf("%s[H", escape);
-    for (guint i = 0; lines[i] && i + 1 < run->style.height; i++)
-        printf("%s%s[K\n", lines[i], escape);
+    for (guint i = 0; lines[i] && lines[i + 1]; i++) /* erasing after a full line would take its last character */
+        printf("%s[K%s\n", escape, lines[i]);
     printf("%s[J", escape);
     fflush(stdout);
 }
 
+static gboolean draws_screen(const CliRun *run)
+{
+    return run->style.tty && !run->options.json;
+}
+
 static void print_again(CliRun *run, const Hactl__View *view)
 {
-    if (run->style.tty && !run->options.json) {
+    if (draws_screen(run)) {
         draw_screen(run, view);
         return;
     }
@@ -81,6 +88,7 @@ typedef struct {
 
 static void watched_clear(Watched *watched)
 {
+    cli_keys_restore();
     cli_changes_free(watched->changes);
     g_clear_pointer(&watched->last, wire_result_free);
 }
@@ -120,11 +128,14 @@ static CliExit watch(CliRun *run, GError **error)
     g_autoptr(CliWatch) stream = cli_watch_call(&call, CLI_WATCH_RECONNECT_MS);
     g_auto(Watched)
         watched = {run->options.changes ? cli_changes_new(run->options.brief) : NULL, NULL, cli_interrupt_now_ms()};
-    cli_interrupt_catch();
-    for (;;) {
+    gint64 pause_ms = run->options.json ? SIGN_MS : draws_screen(run) ? KEY_MS : 0;
+    if (draws_screen(run))
+        cli_interrupt_catch_all(); /* the terminal has to be restored */
+    else
+        cli_interrupt_catch();
+    while (!draws_screen(run) || !cli_keys_quit()) {
         WireResult *result = NULL;
-        switch (
-            cli_watch_next(stream, run->options.json ? cli_interrupt_now_ms() + SIGN_MS : G_MAXINT64, &result, error)) {
+        switch (cli_watch_next(stream, pause_ms ? cli_interrupt_now_ms() + pause_ms : G_MAXINT64, &result, error)) {
         case CLI_WATCH_RESULT:
             print_result(run, &watched, result);
             if (ferror(stdout))
@@ -137,7 +148,8 @@ static CliExit watch(CliRun *run, GError **error)
         case CLI_WATCH_INTERRUPTED:
             return CLI_EXIT_INTERRUPTED;
         case CLI_WATCH_TIMEOUT:
-            print_sign(run, &watched);
+            if (run->options.json)
+                print_sign(run, &watched);
             if (ferror(stdout))
                 return CLI_EXIT_FAILED;
             break;
@@ -146,6 +158,7 @@ static CliExit watch(CliRun *run, GError **error)
             return CLI_EXIT_FAILED;
         }
     }
+    return CLI_EXIT_DONE;
 }
 
 /* "status web1", "status node1" */
@@ -210,7 +223,7 @@ const CliVerb cmd_verb_status = {
     .options =
         (const CliOption[]){
             {"watch", CLI_VALUE_FLAG, CLI_AT(watch), NULL,
-                "Redraw on every change. With --json, print a line at least every 2 seconds", .letter = 'w'},
+                "Redraw on every change, with work in progress first; q quits. With --json, print a line at least every 2 seconds", .letter = 'w'},
             {"changes", CLI_VALUE_FLAG, CLI_AT(changes), NULL,
                 "With --watch and --json: print everything once, then only what changed"},
             {"brief", CLI_VALUE_FLAG, CLI_AT(brief), NULL,

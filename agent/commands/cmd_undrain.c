@@ -12,9 +12,9 @@
 static CliExit cmd_undrain(CliRun *run, GError **error)
 {
     g_autofree char *title = cli_site_title(run);
-    g_autoptr(WireResult) result = run->options.site ? cli_client_view(title, error) : NULL;
+    g_autoptr(WireResult) result = cli_client_view(title, error);
     const Hactl__View *view = result ? result->view : NULL;
-    if (run->options.site && (!view || !cli_site_expand(run, view, error) || !cli_site_supported(view, title, error)))
+    if (!view || (run->options.site && (!cli_site_expand(run, view, error) || !cli_site_supported(view, title, error))))
         return CLI_EXIT_FAILED;
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_UNDRAIN;
@@ -25,10 +25,11 @@ static CliExit cmd_undrain(CliRun *run, GError **error)
     g_autoptr(WireResult) plan = cli_client_plan(&request, title, error);
     if (!plan)
         return CLI_EXIT_FAILED;
+    CliExit verdict = run->options.returning ? cli_plan_print_hosts(run, CLI_TRACK_RETURN, title, plan->plan, view)
+                      : run->options.dry_run ? cli_plan_print_dry(run, title, plan->plan)
+                                             : CLI_EXIT_DONE;
     if (run->options.dry_run)
-        return cli_plan_print_dry(run, title, plan->plan);
-    if (run->options.returning)
-        cli_plan_print(run, title, plan->plan);
+        return verdict;
     if (run->options.json && plan->plan->why)
         fprintf(stderr, "%s\n", plan->plan->why);
     cli_interrupt_catch();

@@ -4,7 +4,9 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_interrupt.h"
+#include "agent/cli/cli_view.h"
 #include "agent/cli/cli_watch.h"
+#include "agent/cli/show/cli_jobs.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/show/cli_updates.h"
@@ -83,7 +85,26 @@ static HaUpdate *wanted(const CliOptions *options, GError **error)
 
 /* ---- the plan ---- */
 
-static CliExit dry_run(const CliRun *run, Hactl__Request *request, GError **error)
+/* Returns: (transfer full) HaJob*: those that run on the hosts that @update is for. */
+static GPtrArray *jobs_at_risk(const HaUpdate *update, const Hactl__View *view)
+{
+    GPtrArray *jobs = ha_jobs_new();
+    for (gsize i = 0; i < view->n_nodes; i++) {
+        const char *node = view->nodes[i]->node;
+        if (!update->left->len || g_ptr_array_find_with_equal_func(update->left, node, g_str_equal, NULL))
+            g_ptr_array_extend_and_steal(jobs, cli_view_jobs_on(view, node));
+    }
+    return jobs;
+}
+
+static void print_jobs(const CliRun *run, const GPtrArray *jobs)
+{
+    g_autoptr(GString) out = g_string_new(NULL);
+    cli_jobs_warn(&run->style, jobs, out);
+    fputs(out->str, stdout);
+}
+
+static CliExit dry_run(const CliRun *run, Hactl__Request *request, const GPtrArray *jobs, GError **error)
 {
     Hactl__Call call = HACTL__CALL__INIT;
     call.kind = HACTL__CALL_KIND__CALL_PLAN;
@@ -100,6 +121,7 @@ static CliExit dry_run(const CliRun *run, Hactl__Request *request, GError **erro
         json_builder_begin_object(json);
         json_builder_set_member_name(json, "hosts");
         cli_updates_plan_json(json, result->update);
+        cli_jobs_json(json, jobs);
         json_builder_end_object(json);
         cli_json_print(json, TRUE);
         return CLI_EXIT_DONE;
@@ -107,6 +129,7 @@ static CliExit dry_run(const CliRun *run, Hactl__Request *request, GError **erro
     g_autoptr(GString) out = g_string_new(NULL);
     cli_updates_plan(&run->style, result->update, out);
     fputs(out->str, stdout);
+    print_jobs(run, jobs);
     return CLI_EXIT_DONE;
 }
 
@@ -214,7 +237,8 @@ static CliExit cmd_update_show(CliRun *run, GError **error)
 typedef struct {
     guint64 last_id;
     HaNoteKind last;
-    char *text; /* nullable: of the last */
+    char *text;       /* nullable: of the last */
+    gboolean skipped; /* the last names hosts that were left out */
 } Seen;
 
 /* Of updates of before only what stands since the last one's beginning. */
@@ -234,6 +258,7 @@ static void print_new(const CliRun *run, const WireResult *result, Seen *seen)
             fputs(out->str, stdout);
         seen->last_id = note->id;
         seen->last = (HaNoteKind)note->kind;
+        seen->skipped = note->n_kept > 0;
         g_free(seen->text);
         seen->text = g_strdup_printf("%s%s: %s", note->node ? " at " : "", note->node ? note->node : "", note->text);
     }
@@ -244,9 +269,13 @@ static CliExit end_of(const CliRun *run, const Seen *seen, GError **error)
 {
     if (run->options.json && !show(run, NULL, error))
         return CLI_EXIT_FAILED;
-    if (seen->last == HA_NOTE_UPDATE_DONE)
+    if (seen->last == HA_NOTE_UPDATE_DONE && !seen->skipped)
         return CLI_EXIT_DONE;
-    g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL, WHAT ": halted%s", seen->text);
+    if (seen->last == HA_NOTE_UPDATE_DONE)
+        g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL,
+            WHAT ": stopped before all hosts were updated; run 'hactl update show' to see which ones were");
+    else
+        g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL, WHAT ": halted%s", seen->text);
     return CLI_EXIT_PARTIAL;
 }
 
@@ -298,6 +327,17 @@ static CliExit follow_last(const CliRun *run, GError **error)
     return exit;
 }
 
+CliExit cmd_update_follow(CliRun *run, gboolean listed, GError **error)
+{
+    g_autoptr(GPtrArray) notes = listed ? NULL : fetch(0, 0, error);
+    if (!listed && !notes)
+        return CLI_EXIT_FAILED;
+    if (listed || (notes->len && ((const HaNote *)notes->pdata[notes->len - 1])->kind == HA_NOTE_UPDATE_DONE))
+        return follow_last(run, error);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_UNKNOWN, "there is no job update; run 'hactl job list' to see the jobs");
+    return CLI_EXIT_UNKNOWN;
+}
+
 /* ---- the verbs ---- */
 
 static CliExit print_answer(const CliRun *run, const char *answer)
@@ -317,10 +357,9 @@ static CliExit print_answer(const CliRun *run, const char *answer)
 
 /* Under way, and nothing new is asked of it: no leader is needed to watch. Returns: (transfer full) what is said of it;
  * NULL: the leader is to be asked. */
-static char *rejoined(const HaUpdate *asked, GError **error)
+static char *rejoined(const HaUpdate *asked, const Hactl__View *view)
 {
-    g_autoptr(WireResult) result = cli_client_view(WHAT, error);
-    g_autoptr(HaUpdate) there = result ? ha_update_parse(result->view->update) : NULL;
+    g_autoptr(HaUpdate) there = ha_update_parse(view->update);
     if (!there || there->halted || there->stopping || ha_update_has_options(asked) ||
         (asked->suspends_rules && !there->suspends_rules))
         return NULL;
@@ -345,18 +384,19 @@ static CliExit cmd_update(CliRun *run, GError **error)
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = HA_REQUEST_UPDATE;
     request.update = text;
-    if (run->options.dry_run)
-        return dry_run(run, &request, error);
-    cli_interrupt_catch();
-    g_autoptr(GError) away = NULL;
-    g_autofree char *there = rejoined(update, &away);
-    if (away) {
-        g_propagate_error(error, g_steal_pointer(&away));
+    g_autoptr(WireResult) before = cli_client_view(WHAT, error);
+    if (!before)
         return CLI_EXIT_FAILED; /* @error has the exit code */
-    }
+    g_autoptr(GPtrArray) jobs = jobs_at_risk(update, before->view);
+    if (run->options.dry_run)
+        return dry_run(run, &request, jobs, error);
+    cli_interrupt_catch();
+    g_autofree char *there = rejoined(update, before->view);
     g_autofree char *answer = there ? g_steal_pointer(&there) : cli_client_ask(&request, NULL, WHAT, error);
     if (!answer)
         return CLI_EXIT_FAILED;
+    if (!run->options.json)
+        print_jobs(run, jobs);
     if (!run->options.wait || !run->options.json)
         print_answer(run, answer);
     return run->options.wait ? follow_last(run, error) : CLI_EXIT_DONE;

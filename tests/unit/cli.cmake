@@ -1,11 +1,11 @@
 # hactl: its pure parts by themselves, and the program against a hactld that the test plays.
 set(HA_CLI_TESTS ${CMAKE_CURRENT_LIST_DIR}/cli)
-foreach(name cli_format cli_options cli_problems cli_reference cli_shutdown cli_show cli_track cli_group cli_hardware)
+foreach(name cli_format cli_options cli_problems cli_reference cli_shutdown cli_show cli_track cli_narrow cli_group cli_hardware)
     ha_unit_test(${name} ha_cli)
     target_sources(test_${name} PRIVATE ${HA_CLI_TESTS}/cli_fixture.c ${HA_CLI_TESTS}/cli_schema.c)
 endforeach()
 
-foreach(name cli_preview cli_program cli_completion cli_await cli_define cli_live cli_apply cli_compat cli_pool cli_storage cli_snapshot cli_nagios cli_report cli_site cli_rules cli_changes cli_config)
+foreach(name cli_preview cli_program cli_completion cli_await cli_define cli_live cli_job_follow cli_apply cli_compat cli_pool cli_storage cli_snapshot cli_nagios cli_report cli_site cli_rules cli_changes cli_config)
     ha_unit_test(${name} ha_cli util)
     target_sources(test_${name} PRIVATE ${HA_CLI_TESTS}/cli_fixture.c ${HA_CLI_TESTS}/cli_schema.c
         ${HA_CLI_TESTS}/cli_server.c ${HA_CLI_TESTS}/cli_film.c)

@@ -36,24 +36,37 @@ static void set_interrupted(const CliTrack *track, const char *title, GError **e
         return;
     case CLI_TRACK_UNDRAIN:
     case CLI_TRACK_MIGRATE:
+    case CLI_TRACK_BALANCE:
         g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
             "%s: interrupted, but the operation continues in the cluster; run 'hactl status --watch' to follow it", title);
         return;
     }
 }
 
+/* A drain or a return has no business with a VM that is no longer in its way. */
+static guint n_moved(const CliTrack *track)
+{
+    guint landed = cli_track_count(track, CLI_MOVE_LANDED);
+    if (track->kind == CLI_TRACK_BALANCE)
+        return landed - cli_track_arrivals(track, CLI_ARRIVAL_RESTARTED);
+    return landed + cli_track_count(track, CLI_MOVE_GONE) + cli_track_count(track, CLI_MOVE_PARKED);
+}
+
 static void set_partial(const CliTrack *track, const char *title, GError **error)
 {
     g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL,
         "%s: partial: %u of %u VM%s could not be migrated; fix the causes listed above and run the command again%s", title,
-        cli_track_count(track, CLI_MOVE_STAYS), track->moves->len, track->moves->len == 1 ? "" : "s",
+        track->moves->len - n_moved(track), track->moves->len, track->moves->len == 1 ? "" : "s",
         track->kind == CLI_TRACK_DRAIN ? ", or shut down the remaining VMs" : "");
 }
 
 static void set_failed(const CliTrack *track, const char *title, GError **error)
 {
     const CliTrackMove *move = track->kind == CLI_TRACK_MIGRATE && track->moves->len > 0 ? track->moves->pdata[0] : NULL;
-    if (!track->seen && !(move && move->detail))
+    if (move && move->state == CLI_MOVE_LANDED)
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: the VM %s %s instead; run 'hactl events' for details", title,
+            move->arrival == CLI_ARRIVAL_RESTARTED ? "was restarted on" : "has moved to", move->to);
+    else if (!track->seen && !(move && move->detail))
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
             "%s: the cluster accepted the request but did not start on it within %u s; run 'hactl status', and "
             "'journalctl -u hactld' on the leader",
@@ -64,7 +77,7 @@ static void set_failed(const CliTrack *track, const char *title, GError **error)
             move && move->remedy ? move->remedy : "run 'hactl events' for details");
 }
 
-static CliExit conclude(const CliTrack *track, GError **error)
+CliExit cli_follow_conclude(const CliTrack *track, GError **error)
 {
     g_autofree char *title = cli_track_title(track);
     switch (track->state) {
@@ -75,7 +88,10 @@ static CliExit conclude(const CliTrack *track, GError **error)
         return CLI_EXIT_PARTIAL;
     case CLI_TRACK_CANCELLED:
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: canceled by %s; run 'hactl events %s' for details", title,
-            track->cancelled_by ? track->cancelled_by : "another command", track->subject);
+            track->cancelled_by ? track->cancelled_by
+            : track->evacuation || track->failing ? "a change in the host's hardware alerts"
+                                                  : "another command",
+            track->subject);
         return CLI_EXIT_FAILED;
     case CLI_TRACK_TIMEOUT:
         g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
@@ -135,7 +151,7 @@ static gboolean watch_to_end(CliTrack *track, CliProgress *progress, gint64 end_
 /* A fresh plan names blockers better than a view does. Without one the view's words stand. */
 static void explain(CliTrack *track)
 {
-    if (track->kind == CLI_TRACK_MIGRATE || track->kind == CLI_TRACK_UNDRAIN)
+    if (track->kind != CLI_TRACK_DRAIN && track->kind != CLI_TRACK_RETURN)
         return;
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = track->kind == CLI_TRACK_DRAIN ? HA_REQUEST_DRAIN : HA_REQUEST_UNDRAIN;
@@ -160,7 +176,7 @@ static void print_end(const CliRun *run, const CliTrack *track)
     fflush(stdout);
 }
 
-CliExit cli_follow(CliRun *run, CliTrack *track, GError **error)
+gboolean cli_follow_to_end(CliRun *run, CliTrack *track, GError **error)
 {
     gint64 timeout_s = run->options.timeout_s;
     gint64 end_ms = timeout_s > 0 ? track->begun_ms + timeout_s * 1000 : G_MAXINT64;
@@ -170,13 +186,20 @@ CliExit cli_follow(CliRun *run, CliTrack *track, GError **error)
         if (!watch_to_end(track, progress, end_ms, error)) {
             g_autofree char *title = cli_track_title(track);
             g_prefix_error(error, "%s: ", title);
-            return CLI_EXIT_FAILED;
+            return FALSE;
         }
     }
     if (track->state == CLI_TRACK_PARTIAL)
         explain(track);
+    return TRUE;
+}
+
+CliExit cli_follow(CliRun *run, CliTrack *track, GError **error)
+{
+    if (!cli_follow_to_end(run, track, error))
+        return CLI_EXIT_FAILED;
     print_end(run, track);
-    return conclude(track, error);
+    return cli_follow_conclude(track, error);
 }
 
 /* ---- one VM's start, stop, removal ---- */

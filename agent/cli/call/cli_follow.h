@@ -16,6 +16,10 @@
  * Prints the closing table or JSON. Returns: the exit code; @error says what is left to be done.
  */
 CliExit cli_follow(CliRun *run, CliTrack *track, GError **error);
+/** cli_follow_to_end - only the watching. Returns: FALSE if hactld stays away. */
+gboolean cli_follow_to_end(CliRun *run, CliTrack *track, GError **error);
+/** cli_follow_conclude - only the exit code of a track that has ended, and its @error. Pure. */
+CliExit cli_follow_conclude(const CliTrack *track, GError **error);
 
 #define CLI_FOLLOW_VM_S 330 /* where no time was asked for: a guest's to shut down by default, and some */
 

@@ -62,9 +62,11 @@ CliExit cli_hosts_follow(
         g_autoptr(CliTrack) track = plan && run->options.n_args > 1
                                         ? job_of(kind, plan, view, name)
                                         : cli_track_new(kind, name, NULL, plan, cli_interrupt_now_ms());
+        cli_track_before(track, view);
+        track->evacuation = kind == CLI_TRACK_DRAIN && !plan && cli_view_node(view, name)->evacuating;
         if (kind == CLI_TRACK_DRAIN && (i > 0 || !plan))
             learn_past(track, plan ? view->time_s : cli_view_node(view, name)->drain_since_s);
-        track->seen |= kind != CLI_TRACK_DRAIN && i > 0; /* it may have ended while the others were followed */
+        track->seen |= i > 0 || (!plan && kind != CLI_TRACK_UNDRAIN); /* it may have ended by now */
         if (run->options.timeout_s > 0)
             run->options.timeout_s = MAX((end_ms - cli_interrupt_now_ms()) / 1000, 1);
         g_autoptr(GError) wrong = NULL;
@@ -84,11 +86,16 @@ CliExit cli_hosts_follow(
 void cli_hosts_print_begun(const CliRun *run, CliTrackKind kind, const Hactl__Plan *plan, const Hactl__View *view)
 {
     for (guint i = 0; i < run->options.n_args; i++) {
-        if (!run->options.json || run->options.n_args == 1) {
-            cli_plan_print_begun(run, run->verb->name, run->options.args[i], plan);
+        const char *name = run->options.args[i];
+        if (!run->options.json) {
+            if (plan)
+                cli_plan_print_begun(run, run->verb->name, name, plan);
             continue;
         }
-        g_autoptr(CliTrack) track = job_of(kind, plan, view, run->options.args[i]);
+        g_autoptr(CliTrack) track = plan && run->options.n_args > 1
+                                        ? job_of(kind, plan, view, name)
+                                        : cli_track_new(kind, name, NULL, plan, cli_interrupt_now_ms());
+        g_ptr_array_extend_and_steal(track->jobs, cli_view_jobs_on(view, name));
         cli_plan_print_track(track);
     }
 }

@@ -20,7 +20,7 @@ HaJob *cli_job_follow(const char *id, gint64 grace_ms, CliJobChanged changed, gp
                 "interrupted: the work continues; run 'hactl job follow %s' to see its result", id);
         if (outcome == CLI_WATCH_INTERRUPTED || outcome == CLI_WATCH_FAILED)
             return NULL;
-        if (!result || (!ha_job_id_valid(id) && !result->view->pacemaker))
+        if (!result)
             continue;
         gboolean late = cli_interrupt_now_ms() - running_ms >= grace_ms;
         g_autoptr(HaJob) job = cli_jobs_find(result->view, id, late ? error : NULL);

@@ -84,6 +84,22 @@ CliExit cli_plan_print_dry(const CliRun *run, const char *title, const Hactl__Pl
     return plan->n_blocked > 0 ? CLI_EXIT_PARTIAL : CLI_EXIT_DONE;
 }
 
+CliExit cli_plan_print_hosts(
+    const CliRun *run, CliTrackKind kind, const char *title, const Hactl__Plan *plan, const Hactl__View *view)
+{
+    g_auto(CliPending) pending = cli_pending_of(kind, run->options.args, plan, view);
+    g_autoptr(GString) out = g_string_new(NULL);
+    cli_show_plan_with(&run->style, title, plan, &pending, out);
+    cli_plan_print_text(run, "%s\n", out->str);
+    if (run->options.json && run->options.dry_run) {
+        g_autoptr(JsonBuilder) json = json_builder_begin_object(json_builder_new());
+        cli_json_plan_members(json, plan);
+        cli_pending_json(json, &pending);
+        cli_json_print(json_builder_end_object(json), TRUE);
+    }
+    return plan->n_blocked > 0 ? CLI_EXIT_PARTIAL : CLI_EXIT_DONE;
+}
+
 void cli_plan_print_track(const CliTrack *track)
 {
     g_autoptr(JsonBuilder) json = json_builder_new();

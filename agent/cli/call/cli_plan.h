@@ -19,6 +19,11 @@ CliExit cli_plan_print_dry(const CliRun *run, const char *title, const Hactl__Pl
 /** cli_plan_print - the plan as text; nothing with --json. */
 void cli_plan_print(const CliRun *run, const char *title, const Hactl__Plan *plan);
 
+/** cli_plan_print_hosts - the plan of a drain or return of the hosts in @run's arguments, with what @view has under way
+ * there. JSON only for --dry-run. Returns: as cli_plan_print_dry(). */
+CliExit cli_plan_print_hosts(
+    const CliRun *run, CliTrackKind kind, const char *title, const Hactl__Plan *plan, const Hactl__View *view);
+
 /** cli_plan_print_begun - after a request with --wait=no: how to follow it; with --json the track as it stands. */
 CliExit cli_plan_print_begun(const CliRun *run, const char *verb, const char *subject, const Hactl__Plan *plan);
 

@@ -3,6 +3,7 @@
 
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
+#include "agent/cli/show/cli_show.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/model/ha_update.h"
 #include "agent/io/io_record_json.h"
@@ -125,6 +126,7 @@ void cli_jobs_table(const CliStyle *style, const GPtrArray *jobs, gint64 now_s, 
     g_autoptr(CliTable) table = cli_table_new(style);
     for (guint i = 0; i < G_N_ELEMENTS(headings); i++)
         cli_table_column(table, headings[i], CLI_COLUMN_LEFT);
+    cli_table_optional(table, "USER", "STARTED", "NODE", NULL);
     for (guint i = 0; i < jobs->len; i++) {
         const HaJob *job = jobs->pdata[i];
         g_autofree char *detail = cli_jobs_detail(job);
@@ -140,6 +142,27 @@ void cli_jobs_table(const CliStyle *style, const GPtrArray *jobs, gint64 now_s, 
             cli_table_remark(table, detail);
     }
     cli_table_append(table, out, indent);
+}
+
+char *cli_jobs_name(const HaJob *job)
+{
+    g_autofree char *title = ha_job_title(job);
+    return g_strdup_printf("%s (job %s)", title, job->id);
+}
+
+void cli_jobs_warn(const CliStyle *style, const GPtrArray *jobs, GString *out)
+{
+    if (jobs->len)
+        g_string_append(out, "Running jobs:\n");
+    for (guint i = 0; i < jobs->len; i++) {
+        const HaJob *job = jobs->pdata[i];
+        g_autofree char *name = cli_jobs_name(job);
+        g_autofree char *text = g_strdup_printf("%s: a reboot of %s would interrupt it", name, job->node);
+        g_autofree char *remedy = g_strdup_printf("wait for it with 'hactl job follow %s'", job->id);
+        g_autofree char *first = cli_show_wrap(style, text, 2), *second = cli_show_wrap(style, remedy, 9);
+        cli_style_append(style, out, CLI_WARN, "  %s", first);
+        g_string_append_printf(out, "\n      -> %s\n", second);
+    }
 }
 
 void cli_jobs_json(JsonBuilder *json, const GPtrArray *jobs)

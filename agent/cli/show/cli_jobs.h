@@ -23,5 +23,9 @@ void cli_jobs_problems(const Hactl__View *view, GPtrArray *problems);
 /** cli_jobs_detail - the result, or the step and its progress. Returns: (transfer full), nullable. */
 char *cli_jobs_detail(const HaJob *job);
 void cli_jobs_table(const CliStyle *style, const GPtrArray *jobs, gint64 now_s, guint indent, GString *out);
+/** cli_jobs_name - "storage move web1 (job 3fa81c07)". Returns: (transfer full). */
+char *cli_jobs_name(const HaJob *job);
+/** cli_jobs_warn - for each of the running @jobs: that a reboot of its host interrupts it, and how to wait for it. */
+void cli_jobs_warn(const CliStyle *style, const GPtrArray *jobs, GString *out);
 /** cli_jobs_json - add the member "jobs" to an open object. */
 void cli_jobs_json(JsonBuilder *json, const GPtrArray *jobs);

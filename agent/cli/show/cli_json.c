@@ -102,9 +102,8 @@ static const char *address_of(const Hactl__ViewNode *node)
     return NULL;
 }
 
-void cli_json_node(JsonBuilder *json, const Hactl__ViewNode *node)
+void cli_json_node_members(JsonBuilder *json, const Hactl__ViewNode *node)
 {
-    json_builder_begin_object(json);
     cli_json_text(json, "name", node->node);
     cli_json_int(json, "node_id", node->node_id);
     cli_json_text(json, "address", address_of(node));
@@ -133,6 +132,11 @@ void cli_json_node(JsonBuilder *json, const Hactl__ViewNode *node)
     cli_json_int(json, "vms_running", node->n_vms);
     cli_json_known(json, "report_age_ms", node->has_report_age_ms, node->report_age_ms);
     add_report(json, node->report);
+}
+
+void cli_json_node(JsonBuilder *json, const Hactl__ViewNode *node)
+{
+    cli_json_node_members(json_builder_begin_object(json), node);
     json_builder_end_object(json);
 }
 
@@ -264,9 +268,8 @@ static void add_plan_move(JsonBuilder *json, const Hactl__PlanMove *move)
     json_builder_end_object(json);
 }
 
-void cli_json_plan(JsonBuilder *json, const Hactl__Plan *plan)
+void cli_json_plan_members(JsonBuilder *json, const Hactl__Plan *plan)
 {
-    json_builder_begin_object(json);
     cli_json_text(json, "node", plan->node);
     json_builder_set_member_name(json, "moves");
     json_builder_begin_array(json);
@@ -278,6 +281,11 @@ void cli_json_plan(JsonBuilder *json, const Hactl__Plan *plan)
     cli_json_int(json, "moves_blocked", plan->n_blocked);
     cli_json_int(json, "estimate_ms", plan->estimate_ms);
     cli_json_text(json, "why", plan->why);
+}
+
+void cli_json_plan(JsonBuilder *json, const Hactl__Plan *plan)
+{
+    cli_json_plan_members(json_builder_begin_object(json), plan);
     json_builder_end_object(json);
 }
 

@@ -12,11 +12,15 @@
 
 /* Each adds one value to an open array, or after a member's name. */
 void cli_json_node(JsonBuilder *json, const Hactl__ViewNode *node);
+/** cli_json_node_members - the same into an open object. */
+void cli_json_node_members(JsonBuilder *json, const Hactl__ViewNode *node);
 void cli_json_nodes(JsonBuilder *json, const Hactl__View *view);
 void cli_json_vm(JsonBuilder *json, const Hactl__ViewVm *vm);
 void cli_json_vms(JsonBuilder *json, const Hactl__View *view);
 void cli_json_note(JsonBuilder *json, const Hactl__Note *note);
 void cli_json_plan(JsonBuilder *json, const Hactl__Plan *plan);
+/** cli_json_plan_members - the same into an open object. */
+void cli_json_plan_members(JsonBuilder *json, const Hactl__Plan *plan);
 
 /** cli_json_status - the object that `hactl status --json` prints. */
 void cli_json_status(JsonBuilder *json, const Hactl__View *view);

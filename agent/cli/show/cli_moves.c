@@ -108,7 +108,8 @@ void cli_moves_now(const CliStyle *style, const Hactl__View *view, const char *o
     cli_table_column(table, "SPEED", CLI_COLUMN_RIGHT);
     cli_table_column(table, "DIRTY RATE", CLI_COLUMN_RIGHT);
     cli_table_column(table, "TIME LEFT", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "STEP", CLI_COLUMN_WRAP);
+    cli_table_column(table, "STEP", CLI_COLUMN_BELOW);
+    cli_table_optional(table, "SENT", "PASS", "DIRTY RATE", "REMAINING", "SPEED", "FROM", "TIME LEFT", NULL);
     for (gsize i = 0; i < view->n_vms; i++) {
         const Hactl__ViewVm *vm = view->vms[i];
         if (!is_shown(vm, only))
@@ -153,6 +154,7 @@ void cli_moves_brief(const CliStyle *style, const Hactl__View *view, guint inden
     cli_table_column(table, "STEP", CLI_COLUMN_LEFT);
     cli_table_column(table, "PROGRESS", CLI_COLUMN_LEFT);
     cli_table_column(table, "TIME LEFT", CLI_COLUMN_RIGHT);
+    cli_table_optional(table, "REASON", "FROM", "TIME LEFT", "STEP", NULL);
     for (gsize i = 0; i < view->n_vms; i++) {
         const Hactl__ViewVm *vm = view->vms[i];
         if (!cli_view_moving(vm))
@@ -297,7 +299,8 @@ void cli_moves_history(const CliStyle *style, const GPtrArray *ended, gint64 now
     cli_table_column(table, "DOWNTIME", CLI_COLUMN_RIGHT);
     cli_table_column(table, "SENT", CLI_COLUMN_RIGHT);
     cli_table_column(table, "PASSES", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "REMARK", CLI_COLUMN_WRAP);
+    cli_table_column(table, "REMARK", CLI_COLUMN_BELOW);
+    cli_table_optional(table, "PASSES", "SENT", "EXPECTED", "DOWNTIME", "DURATION", "FROM", "REASON", NULL);
     for (guint i = 0; i < ended->len; i++) {
         const HaNote *note = ended->pdata[i];
         const HaTransfer *took = note->transfer;
@@ -412,6 +415,7 @@ void cli_moves_pairs(const CliStyle *style, const GPtrArray *pairs, GString *out
     cli_table_column(table, "DOWNTIME", CLI_COLUMN_RIGHT);
     cli_table_column(table, "SPEED", CLI_COLUMN_RIGHT);
     cli_table_column(table, "ESTIMATE ERROR", CLI_COLUMN_RIGHT);
+    cli_table_optional(table, "ESTIMATE ERROR", "TRANSFER", "SPEED", "DOWNTIME", NULL);
     for (guint i = 0; i < pairs->len; i++) {
         const HaMovePair *pair = pairs->pdata[i];
         guint64 speed = pair->bandwidth_bytes_per_s;

@@ -9,6 +9,7 @@
 #define BAR_CELLS 24u
 #define BAR_CELLS_NARROW 10u
 #define NARROW_COLUMNS 90u
+#define TIGHT_COLUMNS 60u /* names are not padded */
 
 struct CliProgress {
     CliStyle *style;
@@ -38,7 +39,9 @@ static char *counts_line(const CliTrack *track, gint64 now_ms)
     g_autofree char *title = cli_track_title(track);
     g_autofree char *elapsed = cli_format_duration(now_ms - track->begun_ms);
     GString *line = g_string_new(title);
-    g_string_append_printf(line, ": %u of %u migrated", cli_track_count(track, CLI_MOVE_LANDED), track->moves->len);
+    g_string_append_printf(line, ": %u of %u migrated", cli_track_arrivals(track, CLI_ARRIVAL_MIGRATED), track->moves->len);
+    add_count(line, cli_track_arrivals(track, CLI_ARRIVAL_RESTARTED), "restarted");
+    add_count(line, cli_track_arrivals(track, CLI_ARRIVAL_UNKNOWN), "moved");
     add_count(line, cli_track_count(track, CLI_MOVE_MOVING), "in progress");
     add_count(line, cli_track_count(track, CLI_MOVE_WAITING), "waiting");
     add_count(line, cli_track_count(track, CLI_MOVE_RETRYING), "waiting to retry");
@@ -56,11 +59,12 @@ static char *counts_line(const CliTrack *track, gint64 now_ms)
 static char *moving_line(const CliStyle *style, const CliTrackMove *move, gint64 now_ms)
 {
     guint cells = style->width > 0 && style->width < NARROW_COLUMNS ? BAR_CELLS_NARROW : BAR_CELLS;
+    gboolean tight = style->width > 0 && style->width < TIGHT_COLUMNS;
     g_autofree char *bar = cli_format_bar(move->progress_permille, cells, style->utf8);
     g_autofree char *elapsed = cli_format_duration(move->begun_ms > 0 ? now_ms - move->begun_ms : 0);
     GString *line = g_string_new(NULL);
-    g_string_append_printf(line, "  %-12s -> %-10s %s %3u %%  %s", move->vm, move->to ? move->to : "?", bar,
-        move->progress_permille / 10, elapsed);
+    g_string_append_printf(line, "  %-*s -> %-*s %s %3u %%  %s", tight ? 0 : 12, move->vm, tight ? 0 : 10,
+        move->to ? move->to : "?", bar, move->progress_permille / 10, elapsed);
     if (move->mode == HA_MOVE_RESTART)
         g_string_append(line, "  stop and start");
     if (move->bandwidth_bytes_per_s > 0) {
@@ -84,9 +88,9 @@ static char *retrying_line(const CliTrackMove *move)
 void cli_progress_block(const CliStyle *style, const CliTrack *track, gint64 now_ms, GString *out)
 {
     guint lines_max = style->height > 4 ? style->height - 2 : G_MAXUINT;
-    guint lines = 1;
+    guint lines = 1, left = cli_track_count(track, CLI_MOVE_MOVING) + cli_track_count(track, CLI_MOVE_RETRYING);
     append_fitted(style, out, CLI_BOLD, counts_line(track, now_ms));
-    for (guint i = 0; i < track->moves->len && lines < lines_max; i++) {
+    for (guint i = 0; i < track->moves->len && (lines + 1 < lines_max || left == 1); i++) {
         const CliTrackMove *move = track->moves->pdata[i];
         if (move->state == CLI_MOVE_MOVING)
             append_fitted(style, out, CLI_PLAIN, moving_line(style, move, now_ms));
@@ -95,7 +99,10 @@ void cli_progress_block(const CliStyle *style, const CliTrack *track, gint64 now
         else
             continue;
         lines++;
+        left--;
     }
+    if (left > 0)
+        append_fitted(style, out, CLI_DIM, g_strdup_printf("  and %u more", left));
 }
 
 /* ---- the terminal ---- */

@@ -8,11 +8,15 @@
 #define CLI_SHOW_H
 
 #include "agent/cli/cli_style.h"
+#include "agent/cli/show/cli_pending.h"
 #include "proto/hactl.pb-c.h"
 
 /** cli_show_status - the whole story: cluster, problems with remedies, nodes, VMs by state, moves, drains, the newest
  * events. */
 void cli_show_status(const CliStyle *style, const Hactl__View *view, GString *out);
+/** cli_show_screen - the same for a terminal that is redrawn: work in progress comes first, and what does not fit into
+ * style->height - 1 lines is replaced by a notice. */
+void cli_show_screen(const CliStyle *style, const Hactl__View *view, GString *out);
 
 void cli_show_nodes(const CliStyle *style, const Hactl__View *view, GString *out);
 void cli_show_node(const CliStyle *style, const Hactl__View *view, const Hactl__ViewNode *node, GString *out);
@@ -21,6 +25,9 @@ void cli_show_vm(const CliStyle *style, const Hactl__View *view, const Hactl__Vi
 
 /** cli_show_plan - @title: "drain node3". Moves in their order, then each blocker with reason, candidates, remedy. */
 void cli_show_plan(const CliStyle *style, const char *title, const Hactl__Plan *plan, GString *out);
+/** cli_show_plan_with - the same, and what is already under way. @pending: nullable. */
+void cli_show_plan_with(
+    const CliStyle *style, const char *title, const Hactl__Plan *plan, const CliPending *pending, GString *out);
 
 /** cli_show_note - one event, one line. @now_s: decides whether the date is shown. */
 void cli_show_note(const CliStyle *style, const Hactl__Note *note, gint64 now_s, GString *out);

@@ -3,6 +3,7 @@
 
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_hardware.h"
+#include "agent/cli/show/cli_jobs.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/cli/cli_view.h"
 #include "agent/core/model/ha_needs.h"
@@ -112,6 +113,7 @@ void cli_show_node_table(const CliStyle *style, const Hactl__View *view, guint i
     cli_table_column(table, "MEMORY", CLI_COLUMN_RIGHT);
     cli_table_column(table, "PRESSURE", CLI_COLUMN_LEFT);
     cli_table_column(table, "LAST REPORT", CLI_COLUMN_LEFT);
+    cli_table_optional(table, "PRESSURE", "LAST REPORT", "ROLE", "CPU", "MEMORY", NULL);
     for (gsize i = 0; i < view->n_nodes; i++)
         add_row(view->nodes[i], sites, table);
     cli_table_append(table, out, indent);
@@ -204,6 +206,9 @@ void cli_show_node(const CliStyle *style, const Hactl__View *view, const Hactl__
                 node->drain_by ? node->drain_by : "an administrator", since));
         cli_show_field(style, out, "Reason", node->drain_why);
     }
+    g_autoptr(GPtrArray) jobs = cli_view_jobs_on(view, node->node);
+    for (guint i = 0; i < jobs->len; i++)
+        take_field(style, out, i ? "" : "Running jobs", cli_jobs_name(jobs->pdata[i]));
     take_field(style, out, "Memory", memory_words(node));
     take_field(style, out, "Last report", agent_words(node));
     char *heartbeat = cli_view_heartbeat(node);

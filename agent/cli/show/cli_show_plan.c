@@ -63,7 +63,8 @@ static void show_moves(const CliStyle *style, const Hactl__Plan *plan, GString *
     cli_table_column(table, "TIME", CLI_COLUMN_RIGHT);
     if (foreseen)
         cli_table_column(table, "DOWNTIME", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "REASON", CLI_COLUMN_WRAP);
+    cli_table_column(table, "REASON", CLI_COLUMN_BELOW);
+    cli_table_optional(table, "DOWNTIME", "SIZE", "WAVE", "TIME", "FROM", NULL);
     for (gsize i = 0; i < plan->n_moves; i++) {
         const Hactl__PlanMove *move = plan->moves[i];
         if (move->block != HA_BLOCK_NONE)
@@ -86,14 +87,18 @@ static void show_moves(const CliStyle *style, const Hactl__Plan *plan, GString *
     show_stubborn(style, plan, out);
 }
 
-static void show_stops(const Hactl__Plan *plan, GString *out)
+static void show_stops(const CliStyle *style, const Hactl__Plan *plan, GString *out)
 {
+    if (!plan->n_stops)
+        return;
+    g_autoptr(GString) names = g_string_new("Shut down last:");
     for (gsize i = 0; i < plan->n_stops; i++)
-        g_string_append_printf(out, "%s%s", i ? ", " : "Shut down last: ", plan->stops[i]);
-    if (plan->n_stops)
-        g_string_append_printf(out, "\n  %s will be shut down by the drain of %s, and started again by the undrain\n",
-            plan->n_stops == 1 ? "this VM" : "these VMs",
-            plan->node ? plan->node : plan->n_stops == 1 ? "its host" : "their hosts");
+        g_string_append_printf(names, "%s %s", i ? "," : "", plan->stops[i]);
+    g_autofree char *text = g_strdup_printf("%s will be shut down by the drain of %s, and started again by the undrain",
+        plan->n_stops == 1 ? "this VM" : "these VMs",
+        plan->node ? plan->node : plan->n_stops == 1 ? "its host" : "their hosts");
+    g_autofree char *first = cli_format_wrap(names->str, 0, 2, style->width), *second = cli_show_wrap(style, text, 2);
+    g_string_append_printf(out, "%s\n  %s\n", first, second);
 }
 
 static void show_blocked(const CliStyle *style, const Hactl__PlanMove *move, GString *out)
@@ -119,29 +124,47 @@ static void show_blocked(const CliStyle *style, const Hactl__PlanMove *move, GSt
         g_string_append_printf(out, "      -> %s\n", remedy);
 }
 
-void cli_show_plan(const CliStyle *style, const char *title, const Hactl__Plan *plan, GString *out)
+static void show_head(const CliStyle *style, const char *title, const Hactl__Plan *plan, guint under_way, GString *out)
 {
     guint n_moves = (guint)plan->n_moves - MIN((guint)plan->n_moves, plan->n_blocked);
-    g_autofree char *time = cli_format_duration(plan->estimate_ms);
-    cli_style_append(style, out, CLI_BOLD, "Plan: %s", title);
+    g_autofree char *time = cli_format_duration(plan->estimate_ms), *head = g_strdup_printf("Plan: %s", title);
+    g_autoptr(GString) counts = g_string_new(NULL);
     if (n_moves > 0)
-        g_string_append_printf(out, ", %u VM%s to migrate, about %s", n_moves, n_moves == 1 ? "" : "s", time);
-    else
-        g_string_append(out, ", nothing to migrate");
+        g_string_append_printf(counts, ", %u VM%s to migrate, about %s", n_moves, n_moves == 1 ? "" : "s", time);
+    else if (!under_way)
+        g_string_append(counts, ", nothing to migrate");
+    if (under_way)
+        g_string_append_printf(
+            counts, ", %u %s already under way", under_way, n_moves ? "more" : under_way == 1 ? "VM" : "VMs");
     if (plan->n_stops > 0)
-        g_string_append_printf(out, ", %u to shut down", (guint)plan->n_stops);
+        g_string_append_printf(counts, ", %u to shut down", (guint)plan->n_stops);
     if (plan->n_blocked > 0)
-        g_string_append_printf(out, ", %u blocked", plan->n_blocked);
-    g_string_append_c(out, '\n');
+        g_string_append_printf(counts, ", %u blocked", plan->n_blocked);
+    g_autofree char *wrapped = cli_format_wrap(counts->str, cli_format_width(head), 6, style->width);
+    cli_style_append(style, out, CLI_BOLD, "%s", head);
+    g_string_append_printf(out, "%s\n", wrapped);
+}
+
+void cli_show_plan_with(
+    const CliStyle *style, const char *title, const Hactl__Plan *plan, const CliPending *pending, GString *out)
+{
+    show_head(style, title, plan, pending ? pending->vms->len : 0, out);
     if (plan->why) {
         g_autofree char *why = cli_show_wrap(style, plan->why, 0);
         g_string_append_printf(out, "%s\n", why);
     }
     show_moves(style, plan, out);
-    show_stops(plan, out);
+    show_stops(style, plan, out);
     if (plan->n_blocked > 0)
         g_string_append(out, "Cannot be migrated:\n");
     for (gsize i = 0; i < plan->n_moves; i++)
         if (plan->moves[i]->block != HA_BLOCK_NONE)
             show_blocked(style, plan->moves[i], out);
+    if (pending)
+        cli_pending_show(style, pending, out);
+}
+
+void cli_show_plan(const CliStyle *style, const char *title, const Hactl__Plan *plan, GString *out)
+{
+    cli_show_plan_with(style, title, plan, NULL, out);
 }

@@ -271,10 +271,8 @@ static void show_events(const CliStyle *style, const Hactl__View *view, GString 
     }
 }
 
-void cli_show_status(const CliStyle *style, const Hactl__View *view, GString *out)
+static void show_state(const CliStyle *style, const Hactl__View *view, GString *out)
 {
-    show_disarmed(style, view, out);
-    show_cluster(style, view, out);
     show_problems(style, view, out);
     if (view->n_nodes > 0) {
         heading(style, out, "Nodes");
@@ -282,11 +280,72 @@ void cli_show_status(const CliStyle *style, const Hactl__View *view, GString *ou
     }
     show_vm_counts(style, view, out);
     cli_power_show(style, view, out);
+}
+
+static void show_work(const CliStyle *style, const Hactl__View *view, GString *out)
+{
     show_moves(style, view, out);
     show_jobs(style, view, out);
     show_update(style, view, out);
     show_evacuations(style, view, out);
     show_drains(style, view, out);
     show_shutdowns(style, view, out);
+}
+
+void cli_show_status(const CliStyle *style, const Hactl__View *view, GString *out)
+{
+    show_disarmed(style, view, out);
+    show_cluster(style, view, out);
+    show_state(style, view, out);
+    show_work(style, view, out);
     show_events(style, view, out);
+}
+
+/* Returns: (transfer full). */
+static GStrv screen_lines(const CliStyle *style, const Hactl__View *view)
+{
+    g_autoptr(GString) out = g_string_new(NULL), work = g_string_new(NULL);
+    g_autoptr(GPtrArray) problems = cli_problem_list(view);
+    show_disarmed(style, view, out);
+    show_cluster(style, view, out);
+    show_work(style, view, work);
+    if (work->len && problems->len) { /* the work may push them off the screen */
+        cli_style_append(style, out, cli_finding_colour(((const HaFinding *)problems->pdata[0])->severity),
+            "%*s%u problem%s, listed below", (int)HEAD_INDENT, "", problems->len, problems->len == 1 ? "" : "s");
+        g_string_append_c(out, '\n');
+    }
+    g_string_append(out, work->str);
+    show_state(style, view, out);
+    show_events(style, view, out);
+    return g_strsplit(g_strchomp(out->str), "\n", -1);
+}
+
+/* Returns: how many of the @lines fit into @rows of a terminal that wraps long ones. */
+static guint lines_within(char *const *lines, guint rows, guint width)
+{
+    guint n = 0;
+    for (guint used = 0; lines[n]; n++) {
+        used += MAX((cli_format_width(lines[n]) + width - 1) / width, 1);
+        if (used > rows)
+            break;
+    }
+    return n;
+}
+
+void cli_show_screen(const CliStyle *style, const Hactl__View *view, GString *out)
+{
+    CliStyle uncoloured = *style;
+    uncoloured.colour = FALSE;
+    g_auto(GStrv) lines = screen_lines(style, view);
+    g_auto(GStrv) plain = screen_lines(&uncoloured, view);
+    guint all = g_strv_length(plain), rows = MAX(style->height, 2) - 1;
+    guint shown = lines_within(plain, rows, style->width) == all ? all : lines_within(plain, rows - 1, style->width);
+    for (guint i = 0; i < shown; i++)
+        g_string_append_printf(out, "%s\n", lines[i]);
+    if (shown == all)
+        return;
+    g_autofree char *notice = g_strdup_printf("%u more lines: see 'hactl status'; q quits", all - shown);
+    g_autofree char *fitted = cli_format_fit(notice, style->width);
+    cli_style_append(style, out, CLI_BOLD, "%s", fitted);
+    g_string_append_c(out, '\n');
 }

@@ -9,11 +9,12 @@
 
 typedef struct {
     guint width; /* of its widest cell */
-    gboolean wraps;
+    gboolean wraps, below, hidden;
+    GQuark heading;
 } Column;
 
 typedef struct {
-    guint row;
+    guint row, indent;
     char *text;
 } Remark;
 
@@ -24,11 +25,13 @@ struct CliTable {
     guint n_columns, n_rows, cell;
     GArray *columns;  /* Column */
     GPtrArray *texts; /* char* of each cell, row by row */
+    GArray *optional; /* guint: columns, in the order in which they are left out */
     GArray *remarks;  /* Remark, by ascending row */
 };
 
 #define SEPARATOR "  "
 #define REMARK_INDENT 2u
+#define BELOW_INDENT 6u /* it stands out from a first column that is aligned to the right */
 #define WRAP_COLUMNS_MIN 12u /* narrower than that, the table is wider than the terminal */
 
 /* libsmartcols reports nothing but a lack of memory, and a lack of memory aborts, as in GLib. */
@@ -49,6 +52,7 @@ CliTable *cli_table_new(const CliStyle *style)
     table->scols = scols_new_table();
     table->columns = g_array_new(FALSE, TRUE, sizeof(Column));
     table->texts = g_ptr_array_new_with_free_func(g_free);
+    table->optional = g_array_new(FALSE, FALSE, sizeof(guint));
     table->remarks = g_array_new(FALSE, FALSE, sizeof(Remark));
     g_array_set_clear_func(table->remarks, remark_clear);
     g_assert(table->scols);
@@ -67,12 +71,14 @@ void cli_table_free(CliTable *table)
     scols_unref_table(table->scols);
     g_array_unref(table->columns);
     g_ptr_array_unref(table->texts);
+    g_array_unref(table->optional);
     g_array_unref(table->remarks);
     g_free(table);
 }
 
 void cli_table_column(CliTable *table, const char *heading, CliColumn kind)
 {
+    GQuark name = g_quark_from_string(heading);
     if (table->style->no_headings) /* older versions of libsmartcols leave room for a heading that they do not print */
         heading = "";
     int flags = kind == CLI_COLUMN_RIGHT ? SCOLS_FL_RIGHT : kind == CLI_COLUMN_WRAP ? SCOLS_FL_WRAP : 0;
@@ -84,9 +90,20 @@ void cli_table_column(CliTable *table, const char *heading, CliColumn kind)
         must(scols_column_set_safechars(column, "\n"));
         must(scols_column_set_wrapfunc(column, scols_wrapnl_chunksize, scols_wrapnl_nextchunk, NULL));
     }
-    Column new = {cli_format_width(heading), kind == CLI_COLUMN_WRAP};
+    Column new = {cli_format_width(heading), kind == CLI_COLUMN_WRAP, kind == CLI_COLUMN_BELOW, .heading = name};
     g_array_append_val(table->columns, new);
     table->n_columns++;
+}
+
+void cli_table_optional(CliTable *table, ...)
+{
+    va_list headings;
+    va_start(headings, table);
+    for (const char *heading; (heading = va_arg(headings, const char *));)
+        for (guint i = 0; i < table->n_columns; i++)
+            if (g_array_index(table->columns, Column, i).heading == g_quark_from_string(heading))
+                g_array_append_val(table->optional, i);
+    va_end(headings);
 }
 
 void cli_table_row(CliTable *table)
@@ -130,7 +147,7 @@ void cli_table_remark(CliTable *table, const char *text)
     for (guint i = 0; i < table->n_columns; i++)
         g_assert(!g_array_index(table->columns, Column, i).wraps);
     must(scols_table_set_termforce(table->scols, SCOLS_TERMFORCE_NEVER)); /* a row stays one line, however narrow */
-    Remark remark = {table->n_rows - 1, cli_format_clean(text)};
+    Remark remark = {table->n_rows - 1, REMARK_INDENT, cli_format_clean(text)};
     g_array_append_val(table->remarks, remark);
 }
 
@@ -148,13 +165,54 @@ static void wrap_column(CliTable *table, guint column, guint room)
     }
 }
 
+/* With the columns that wrap at their narrowest. */
+static guint least_width(const CliTable *table)
+{
+    guint width = 0;
+    for (guint i = 0; i < table->n_columns; i++) {
+        const Column *column = &g_array_index(table->columns, Column, i);
+        if (!column->hidden)
+            width += (column->wraps ? MIN(column->width, WRAP_COLUMNS_MIN) : column->width) + (guint)strlen(SEPARATOR);
+    }
+    return width - (guint)strlen(SEPARATOR);
+}
+
+static void hide_column(CliTable *table, guint index)
+{
+    struct libscols_column *column = scols_table_get_column(table->scols, index);
+    g_array_index(table->columns, Column, index).hidden = TRUE;
+    must(scols_column_set_flags(column, scols_column_get_flags(column) | SCOLS_FL_HIDDEN));
+}
+
+static void move_below(CliTable *table, guint column)
+{
+    hide_column(table, column);
+    for (guint row = 0; row < table->n_rows; row++) {
+        const char *text = table->texts->pdata[row * table->n_columns + column];
+        if (g_str_equal(text, "-"))
+            continue;
+        Remark remark = {row, BELOW_INDENT, g_strdup(text)};
+        g_array_append_val(table->remarks, remark);
+    }
+    must(scols_table_set_termforce(table->scols, SCOLS_TERMFORCE_NEVER));
+}
+
+static void fit_columns(CliTable *table, guint width)
+{
+    guint last = table->n_columns - 1;
+    if (g_array_index(table->columns, Column, last).below && least_width(table) > width)
+        move_below(table, last);
+    for (guint i = 0; i < table->optional->len && least_width(table) > width; i++)
+        hide_column(table, g_array_index(table->optional, guint, i));
+}
+
 /* The columns that wrap share what the others leave of @width; what one does not need goes to those behind it. */
 static void wrap_cells(CliTable *table, guint width)
 {
-    guint fixed = (table->n_columns - 1) * (guint)strlen(SEPARATOR), left = 0;
+    guint fixed = least_width(table), left = 0;
     for (guint i = 0; i < table->n_columns; i++) {
         const Column *column = &g_array_index(table->columns, Column, i);
-        fixed += column->wraps ? 0 : column->width;
+        fixed -= column->wraps ? MIN(column->width, WRAP_COLUMNS_MIN) : 0;
         left += column->wraps;
     }
     guint room = width > fixed ? width - fixed : 0;
@@ -185,8 +243,9 @@ static guint append_remarks(const CliTable *table, guint line, guint next, guint
         const Remark *remark = &g_array_index(table->remarks, Remark, next);
         if (remark->row + headings != line)
             break;
-        g_autofree char *text = cli_format_wrap(remark->text, indent, indent, table->style->width);
-        g_string_append_printf(out, "%*s%s\n", (int)indent, "", text);
+        guint column = indent + remark->indent;
+        g_autofree char *text = cli_format_wrap(remark->text, column, column, table->style->width);
+        g_string_append_printf(out, "%*s%s\n", (int)column, "", text);
     }
     return next;
 }
@@ -197,6 +256,7 @@ void cli_table_append(CliTable *table, GString *out, guint indent)
         return;
     if (table->style->width > indent) {
         must(scols_table_set_termwidth(table->scols, table->style->width - indent));
+        fit_columns(table, table->style->width - indent);
         wrap_cells(table, table->style->width - indent);
     }
     char *text = NULL;
@@ -207,7 +267,7 @@ void cli_table_append(CliTable *table, GString *out, guint indent)
     for (guint i = 0, remark = 0; lines[i]; i++) {
         if (*lines[i] || lines[i + 1])
             g_string_append_printf(out, "%*s%.*s\n", (int)indent, "", (int)trimmed_length(lines[i]), lines[i]);
-        remark = append_remarks(table, i, remark, indent + REMARK_INDENT, out);
+        remark = append_remarks(table, i, remark, indent, out);
     }
     free(text);
 }

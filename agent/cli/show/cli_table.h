@@ -13,6 +13,7 @@ typedef enum {
     CLI_COLUMN_LEFT,
     CLI_COLUMN_RIGHT, /* numbers */
     CLI_COLUMN_WRAP,  /* sentences: broken into lines on a narrow terminal */
+    CLI_COLUMN_BELOW, /* sentences in the last column: below their row if the terminal is too narrow. No column wraps */
 } CliColumn;
 
 /** cli_table_new - @style: borrowed, must outlive the table. */
@@ -22,6 +23,10 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC(CliTable, cli_table_free)
 
 /** cli_table_column - add a column; all of them before the first row. @heading: upper case. */
 void cli_table_column(CliTable *table, const char *heading, CliColumn kind);
+
+/** cli_table_optional - the headings of the columns that are left out, in this order, while the table is wider than the
+ * terminal; none of them wraps. Output that is not a terminal has all columns. */
+void cli_table_optional(CliTable *table, ...) G_GNUC_NULL_TERMINATED;
 
 /** cli_table_row - begin a row; its cells follow from left to right. */
 void cli_table_row(CliTable *table);

@@ -28,7 +28,7 @@ void cli_updates_plan(const CliStyle *style, const Hactl__UpdatePlan *plan, GStr
     cli_table_column(table, "VMS", CLI_COLUMN_RIGHT);
     cli_table_column(table, "MEMORY", CLI_COLUMN_RIGHT);
     cli_table_column(table, "ESTIMATE", CLI_COLUMN_RIGHT);
-    cli_table_column(table, "REMARK", CLI_COLUMN_WRAP);
+    cli_table_column(table, "REMARK", CLI_COLUMN_BELOW);
     for (gsize i = 0; i < plan->n_turns; i++) {
         const Hactl__UpdateTurn *turn = plan->turns[i];
         cli_table_row(table);

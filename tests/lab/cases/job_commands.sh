@@ -7,6 +7,8 @@ source "$CASES/jobs_lib.sh"
 
 VICTIM=node3 VMS=()
 DIR=/srv/vms/commands-$$
+HOOK=/etc/hactl/migrate.d/10-refuse
+cleanup() { for host in $(hosts); do on "$host" rm -f "$HOOK"; done; }
 as() { on node2 setpriv --reuid nobody --regid "$1" --clear-groups hactl "${@:2}"; } # GROUP WORD...
 newest() { hactl job list --json | jq -er ".jobs[-1] | $1"; }
 press_ctrl_c() { on "$VICTIM" sh -c "kill -INT \$(pgrep -P \$(systemctl show --value -p MainPID login-$1))"; }
@@ -42,6 +44,8 @@ expect 0 as hactl-operate job follow "$id"
 expect_out '"commands"'
 expect 0 as hactl-view job show "$id"
 expect_out "requires the operator role"
+expect 0 as hactl-view job follow "$id"
+expect_err "requires the operator role"
 expect 5 hactl job cancel "$id"
 expect 4 hactl job show ../../etc
 
@@ -158,8 +162,39 @@ kill_worker "pool$$"
 expect 0 hactl pool add commands --dir "$DIR/a"
 job_is "pool$$" 'done' || fail "the first attempt is still open"
 
-say "a drain is in the list"
+say "a drain names the job that runs on its host"
+host=$(other_than "$(vm_node two)" node1)
+add_writer node1 cold '' --stopped
+expect 0 hactl vm disk add cold 64M --pool commands
+on node1 qemu-io -c 'write -q -P 1 0 64M' "$(on node1 sh -c "ls $DIR/a/cold*")"
+expect 0 on "$host" hactl storage move cold --to "$DIR/b" --bandwidth 1 --wait=no
+id=$(newest .id) host=$(newest .node)
+for words in "drain $host --dry-run" "update --dry-run" "node show $host" "drain $host"; do
+    # shellcheck disable=SC2086 # they are several
+    expect 0 hactl $words
+    expect_out "storage move cold (job $id)"
+done
+! grep -q "is empty" "$WORK/out" || fail "$host is called empty: $(<"$WORK/out")"
+expect 0 hactl job cancel "$id"
+expect 0 hactl undrain "$host"
+remove_vm cold
+
+say "whoever follows a drain that is canceled gets status 1"
 host=$(vm_node two)
+on "$host" sh -ec "mkdir -p ${HOOK%/*}; printf '#!/bin/sh\\nexit 1\\n' >$HOOK; chmod +x $HOOK"
+expect 0 hactl drain "$host" --wait=no
+hactl job follow "drain:$host" >"$WORK/follow" 2>&1 &
+follower=$!
+until_true 60 "the follower has begun" grep -q "^following" "$WORK/follow"
+expect 0 on node2 hactl job cancel "drain:$host"
+status=0
+wait "$follower" || status=$?
+((status == 1)) || fail "job follow ended with $status: $(<"$WORK/follow")"
+expect 1 hactl job follow "drain:$host"
+expect_err "canceled by"
+on "$host" rm "$HOOK"
+
+say "a drain is in the list"
 expect 0 hactl drain "$host" --wait=no
 expect 0 as hactl-view job follow "drain:$host"
 drained "$host" >/dev/null || fail "the drain has not ended"

@@ -55,6 +55,7 @@ static void second_half(Film *film, int fd)
 {
     Hactl__View *view = &film->cluster->view;
     land(view->vms[4], "node1");
+    cli_fixture_moving(film->cluster, view->vms[5], "node3", "node2", 100);
     show(film, fd);
     land(view->vms[5], "node2");
     view->nodes[2]->drain = HA_DRAIN_SETTLING;
@@ -349,6 +350,17 @@ static void ctrl_c_on_a_terminal(void **state)
     g_string_free(screen.out, TRUE);
 }
 
+static void q_ends_the_watch(void **state)
+{
+    g_auto(Film) film;
+    film_init(&film);
+    g_autoptr(CliServer) server = cli_server_new(film_play, &film);
+    char *words[] = {(char *)"hactl", (char *)"status", (char *)"--watch", NULL};
+    Screen screen = run_on_terminal(server, words, TRUE, "Nodes", "q");
+    assert_int_equal(screen.exit, CLI_EXIT_DONE);
+    g_string_free(screen.out, TRUE);
+}
+
 int main(void)
 {
     g_setenv("TZ", "UTC", TRUE);
@@ -366,6 +378,7 @@ int main(void)
         cmocka_unit_test(a_drain_goes_on_after_an_interrupt),
         cmocka_unit_test(a_terminal_gets_a_live_display),
         cmocka_unit_test(ctrl_c_on_a_terminal),
+        cmocka_unit_test(q_ends_the_watch),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -198,7 +198,7 @@ static void all_json_obeys_its_schema(void **state)
         {"version.json", {"version", "--json"}},
         {"plan.json", {"drain", "node3", "--dry-run", "--json"}},
         {"plan.json", {"balance", "--dry-run", "--json"}},
-        {"plan.json", {"balance", "--json"}},
+        {"plan.json", {"balance", "--wait=no", "--json"}},
         {"explain.json", {"explain", "vm1", "--json"}},
         {"explain.json", {"explain", "node2", "--json"}},
         {"explain.json", {"explain", "vm1", "--moves", "--json"}},

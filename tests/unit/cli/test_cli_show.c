@@ -311,6 +311,7 @@ static void jobs(void **state)
     g_autoptr(CliTrack) job = cli_track_new(CLI_TRACK_DRAIN, "node3", NULL, &f->plan, 1000);
     CliTrackMove *landed = job->moves->pdata[0];
     landed->state = CLI_MOVE_LANDED;
+    landed->arrival = CLI_ARRIVAL_MIGRATED;
     landed->duration_ms = 1620;
     cli_track_end(job, CLI_TRACK_PARTIAL, 13000);
     g_autoptr(GString) out = g_string_new(NULL);

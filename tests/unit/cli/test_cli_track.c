@@ -166,6 +166,8 @@ static void a_failed_move_is_told_and_tried_again(void **state)
     assert_int_equal(move_of(job, "vm5")->state, CLI_MOVE_RETRYING);
     assert_int_equal(times_told(job, "vm5: migration to node1 failed"), 1);
     assert_false(told(job, "cannot be migrated"));
+    cli_fixture_moving(f, vm, "node3", "node2", 100);
+    cli_track_update(job, &f->view, 13000);
     land(vm, "node2");
     cli_track_update(job, &f->view, 14000);
     assert_int_equal(move_of(job, "vm5")->state, CLI_MOVE_LANDED);
@@ -533,6 +535,41 @@ static void a_drain_waits_for_a_vm_that_pacemaker_is_starting(void **state)
     assert_false(told(job, "start hactld"));
 }
 
+/* The plan has it, because it would have to leave again. Then its migration is canceled. */
+static void a_vm_that_never_came_has_not_migrated(void **state)
+{
+    g_autoptr(CliFixture) f = cli_fixture_cluster();
+    Hactl__ViewVm *vm = f->view.vms[0];
+    cli_fixture_move(f, "vm1", "node3", "node1");
+    cli_fixture_moving(f, vm, "node1", "node3", 10);
+    f->view.nodes[2]->drain = HA_DRAIN_MOVING;
+    g_autoptr(CliTrack) job = cli_track_new(CLI_TRACK_DRAIN, "node3", NULL, &f->plan, 1000);
+    cli_track_update(job, &f->view, 1500);
+    assert_int_equal(move_of(job, "vm1")->state, CLI_MOVE_WAITING);
+    land(vm, "node1");
+    cli_track_update(job, &f->view, 2000);
+    assert_true(told(job, "vm1 is on its way to node3"));
+    assert_true(told(job, "vm1 is not on node3"));
+    assert_int_equal(job->moves->len, 2); /* vm5 and vm6 */
+}
+
+/* hactld was away meanwhile. */
+static void an_unexplained_arrival_is_not_called_a_migration(void **state)
+{
+    g_autoptr(CliTrack) job = NULL;
+    g_autoptr(CliFixture) f = begin_drain(&job);
+    cli_fixture_moving(f, f->view.vms[4], "node3", "node1", 100);
+    cli_track_update(job, &f->view, 2000);
+    land(f->view.vms[4], "node1");
+    for (gint64 t = 60000; t <= 60000 + CLI_TRACK_EVENT_MS; t += 1000)
+        cli_track_update(job, &f->view, t);
+    assert_true(told(job, "vm5 now runs on node1"));
+    cli_fixture_note(f, 9, HA_NOTE_VM_RECOVERED)->vm = (char *)"vm5";
+    cli_track_update(job, &f->view, 66000);
+    assert_true(told(job, "vm5 restarted on node1"));
+    assert_false(told(job, "migrated"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -559,6 +596,8 @@ int main(void)
         cmocka_unit_test(an_undrain_waits_for_what_it_cancels),
         cmocka_unit_test(a_migration_lands_or_fails),
         cmocka_unit_test(ends_from_outside),
+        cmocka_unit_test(a_vm_that_never_came_has_not_migrated),
+        cmocka_unit_test(an_unexplained_arrival_is_not_called_a_migration),
         cmocka_unit_test(a_drain_waits_for_a_vm_that_pacemaker_is_starting),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
