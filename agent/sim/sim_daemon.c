@@ -5,6 +5,7 @@
 #include "agent/wire/wire_cast.h"
 #include "agent/sim/sim_beat.h"
 #include "agent/sim/sim_check.h"
+#include "agent/sim/sim_client.h"
 #include "agent/sim/sim_clock.h"
 #include "agent/sim/sim_fence.h"
 #include "agent/sim/sim_host.h"
@@ -377,6 +378,9 @@ static void take_message(Sim *sim, SimDaemon *daemon, guint from, GBytes *bytes)
             sim_host_off(sim, daemon->node, sim_find_vm(sim, cast.off.vm), cast.off.left_ms);
         break;
     case WIRE_CAST_ANSWER:
+        if (sim->client)
+            sim->client->answered(sim->client, sim, daemon->node, &cast.answer);
+        break;
     case WIRE_CAST_DEFINITION:
     case WIRE_CAST_DEFINITION_WANTED:
     case WIRE_CAST_DEFINITIONS:
@@ -489,6 +493,8 @@ guint64 sim_daemon_ask(Sim *sim, guint node, HaRequest *request)
 {
     SimDaemon *daemon = sim->daemons[node];
     request->id = ((guint64)(node + 1) << 48) + (daemon->generation << 32) + ++daemon->requests;
+    if (daemon->running && sim->client)
+        sim->client->asked(sim->client, sim, node, request);
     guint64 id = request->id;
     if (daemon->running)
         sim_group_send(sim, node, wire_cast_request(request, request->needs ? request->needs->hash : NULL));

@@ -63,6 +63,7 @@ static Sim *draw_cluster(guint64 seed, const SimSeedOptions *options)
     Sim *sim = sim_new(seed, n_nodes);
     sim->plant = options->plant;
     sim->verbose = options->verbose;
+    sim->client = options->client;
     sim->uncounted = options->uncounted;
     sim->no_movers = options->no_movers;
     sim->migration_limit = limits[sim_draw(sim, 0, 3)];

@@ -4,6 +4,7 @@
 #include <stdio.h>
 
 #include "agent/sim/sim_check.h"
+#include "agent/sim/sim_client.h"
 #include "agent/sim/sim_cib.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_group.h"
@@ -80,6 +81,8 @@ gboolean sim_run_until(Sim *sim, gint64 at_ms)
         event->fn(sim, event);
         event_free(event);
         sim_check_step(sim);
+        if (sim->client)
+            sim->client->stepped(sim->client, sim);
     }
     sim->now_ms = MAX(sim->now_ms, at_ms);
     return !sim->failed;

@@ -326,6 +326,7 @@ typedef struct {
     gboolean cib;                /* Pacemaker runs there and its CIB can be read */
 } SimNode;
 
+typedef struct SimClient SimClient;
 typedef struct SimDaemon SimDaemon;
 typedef struct SimCheck SimCheck;
 
@@ -380,6 +381,7 @@ struct Sim {
     gboolean fenced_stay_off; /* who is fenced does not boot again */
     gboolean hactld_gone;     /* none starts any more, not even with its host */
     SimPlant plant;
+    SimClient *client; /* nullable, borrowed: sim_client.h */
     /* the outcome */
     SimClass failed;
     char *failure;
