@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_override.h"
 
+#include <string.h>
+
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_violation.h"
+#include "agent/core/plan/ha_plan_repair.h"
 #include "agent/sim/sim_daemon.h"
+#include "agent/sim/sim_host.h"
 
 /* ---- may it override? ---- */
 
@@ -185,4 +189,37 @@ char *sim_override_unrepaired(const Sim *sim, guint leader)
         text = group ? unrepaired(core, group) : NULL;
     }
     return text;
+}
+
+/* ---- planted bugs ---- */
+
+static void send_to_kin(const Sim *sim, guint vm, HaChange *change)
+{
+    const SimGroup *group = sim->vms[vm].group;
+    guint from = sim_host_where(sim, vm);
+
+    if (from == SIM_NOBODY || sim->nodes[from].ailing != HA_GRADE_FAILING || !ha_rules_hard_affinity(group->policy) ||
+        ha_rules_bound(group->policy))
+        return;
+    for (guint i = 0; i < sim->n_vms; i++) {
+        guint at = sim_host_where(sim, i);
+        if (sim->vms[i].group != group || at == SIM_NOBODY || at == from)
+            continue;
+        g_free(change->node);
+        change->node = g_strdup(sim_node_name(sim, at));
+    }
+}
+
+void sim_override_plant(const Sim *sim, HaEffect *effect)
+{
+    for (guint i = 0; i < effect->changes->len; i++) {
+        HaChange *change = effect->changes->pdata[i];
+        if (change->kind != HA_CHANGE_PIN_SET)
+            continue;
+        guint vm = sim_find_vm(sim, change->vm);
+        if (sim->plant == SIM_PLANT_CROWD)
+            send_to_kin(sim, vm, change);
+        else if (sim->vms[vm].overrode && strstr(change->value, " by=" HA_REPAIR_BY))
+            effect->term = G_MAXUINT64; /* the write is refused */
+    }
 }

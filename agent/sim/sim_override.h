@@ -18,4 +18,7 @@ void sim_override_decide(Sim *sim, guint leader, const GPtrArray *changes, guint
  * if there is none. */
 char *sim_override_unrepaired(const Sim *sim, guint leader);
 
+/** sim_override_plant - spoil @effect, a change, for SIM_PLANT_CROWD or SIM_PLANT_NO_REPAIR. */
+void sim_override_plant(const Sim *sim, HaEffect *effect);
+
 #endif

@@ -7,6 +7,7 @@
 #include "agent/sim/sim_clock.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_group.h"
+#include "agent/sim/sim_override.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_schedule.h"
 #include "agent/wire/wire_cast.h"
@@ -42,6 +43,8 @@ static const struct {
     [SIM_PLANT_ALARMIST] = {"alarmist", SIM_UNEXPLAINED},
     [SIM_PLANT_MEDDLE] = {"meddle", SIM_UNEXPLAINED},
     [SIM_PLANT_PANIC] = {"panic", SIM_UNEXPLAINED},
+    [SIM_PLANT_CROWD] = {"crowd", SIM_RULE_BROKEN},
+    [SIM_PLANT_NO_REPAIR] = {"no-repair", SIM_NO_PROGRESS},
     [SIM_PLANT_NURSE] = {"nurse", SIM_UNEXPLAINED},
     [SIM_PLANT_RASH] = {"rash", SIM_UNTIMELY},
     [SIM_PLANT_GHOST] = {"ghost", SIM_UNEXPLAINED},
@@ -160,6 +163,8 @@ void sim_plant_effect(Sim *sim, guint node, HaEffect *effect)
         add_storm(sim, node, effect);
     else if (sim->plant == SIM_PLANT_ANONYMOUS)
         forget_who(effect);
+    else if (sim->plant == SIM_PLANT_CROWD || sim->plant == SIM_PLANT_NO_REPAIR)
+        sim_override_plant(sim, effect);
     else if (sim->plant == SIM_PLANT_HASTY)
         update_at_once(sim, node, effect);
 }

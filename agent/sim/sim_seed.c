@@ -116,6 +116,7 @@ static HaRequest *draw_request(Sim *sim)
         request->vm = g_strdup(sim->vms[sim_draw(sim, 0, sim->n_vms - 1)].name);
     request->returning = sim_chance(sim, 600);
     request->restart = sim_chance(sim, 200);
+    request->suspends_rules = request->kind == HA_REQUEST_DRAIN && sim->seed % 5 < 2;
     if (request->kind == HA_REQUEST_DRAIN && sim_chance(sim, 80))
         request->deadline_s = SIM_EPOCH_S + sim_draw(sim, 30, 200);
     return request;
@@ -186,6 +187,7 @@ static void plan_update(Sim *sim)
     HaRequest *request = ha_request_new(HA_REQUEST_UPDATE, 0);
     request->by = g_strdup("root@node1");
     request->update = ha_update_new();
+    request->update->suspends_rules = sim->seed % 5 < 2;
     event->node = (guint)(sim->seed % sim->n_nodes);
     event->data = request;
     event->free = free_request;

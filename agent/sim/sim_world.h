@@ -103,6 +103,8 @@ typedef enum {
     SIM_PLANT_ALARMIST,    /* and for one of a host that is failing */
     SIM_PLANT_MEDDLE,      /* and takes every group for one whose VMs leave for it */
     SIM_PLANT_PANIC,       /* a host says that it has lost its storage, and reaches it */
+    SIM_PLANT_CROWD,       /* an evacuation overrides a hard anti-affinity although a placement keeps it */
+    SIM_PLANT_NO_REPAIR,   /* an overridden rule is never repaired */
     SIM_PLANT_NURSE,       /* a host takes a guest that answers for ill */
     SIM_PLANT_RASH,        /* the core does not see that the cluster is disarmed */
     SIM_PLANT_GHOST,       /* a host takes each heartbeat that it reads for a new one */

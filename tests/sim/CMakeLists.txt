@@ -49,6 +49,11 @@ foreach(bug clear-pin standby-first clean-early inquorate-write no-cleanup no-un
     add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --from ${HA_FIRST_SEED_${bug}} --seeds 5000 --plant ${bug} ${mode})
     list(APPEND HA_SIM_TESTS sim.plant-${bug})
 endforeach()
+# Few hosts leave a hard rule no placement more often.
+foreach(bug crowd no-repair)
+    add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --hosts 3 --seeds 5000 --plant ${bug})
+    list(APPEND HA_SIM_TESTS sim.plant-${bug})
+endforeach()
 # Four hosts in two sites, with a third vote.
 add_test(NAME sim.search-sites COMMAND hactl-sim search --sites --seeds 200)
 add_test(NAME sim.search-sites-uncounted COMMAND hactl-sim search --sites --from 201 --seeds 200 --uncounted)
