@@ -46,8 +46,9 @@ static void learn_of_vm(CliTrack *track, CliTrackMove *move, const Hactl__Note *
         return;
     else if (note->kind == HA_NOTE_MOVE_CANCELLED)
         learn_called_back(track, move, note, view);
-    else if ((note->kind == HA_NOTE_MOVE_FAILED || note->kind == HA_NOTE_MOVE_LOST) &&
-             (track->kind == CLI_TRACK_MIGRATE || track->kind == CLI_TRACK_BALANCE))
+    else if (((note->kind == HA_NOTE_MOVE_FAILED || note->kind == HA_NOTE_MOVE_LOST) &&
+                 (track->kind == CLI_TRACK_MIGRATE || track->kind == CLI_TRACK_BALANCE)) ||
+             (note->kind == HA_NOTE_BALANCE && track->kind == CLI_TRACK_BALANCE)) /* the leader has dropped the move */
         learn_failed(move, note);
 }
 

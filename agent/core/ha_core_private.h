@@ -149,7 +149,7 @@ void ha_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects);
 /** ha_define_do - answer a HA_REQUEST_VM_DEFINE. @vm: the one it names. */
 void ha_define_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects);
 
-/* ---- ha_moves.c, ha_moves_unsaid.c: moves under way ---- */
+/* ---- ha_moves.c, ha_move_kept.c, ha_moves_unsaid.c: moves under way ---- */
 /** ha_moves_hold - @text: a ha_vm_name_list: their pins stay for now. */
 void ha_moves_hold(HaCore *core, const char *text);
 /** ha_moves_cancel - the migration of @vm, which is pinned, is to end: @by, copied, has asked. */

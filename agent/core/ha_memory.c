@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/ha_memory.h"
 
+#include <string.h>
+
 #include "agent/core/ha_failover.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_sorted.h"
@@ -21,11 +23,20 @@ typedef struct {
     HaNote *note;
 } Begun;
 
+typedef struct {
+    char *vm;
+    char *from;       /* nullable */
+    gint64 length_ms; /* of the last pause */
+    gint64 until_ms;
+} Pause;
+
 struct HaMemory {
     HaSettings settings;
     GPtrArray *notes;   /* HaNote*, ascending id */
     GPtrArray *entries; /* Entry*, ascending vm */
     GPtrArray *begun;   /* Begun*, ascending vm: moves without an end yet */
+    GPtrArray *ended;   /* Begun*, ascending vm: the ends of moves whose pin may still exist */
+    GPtrArray *pauses;  /* Pause*, ascending vm */
     GHashTable *tried;  /* vm -> entries' tried, borrowed both; looked up only, never iterated */
 };
 
@@ -54,6 +65,20 @@ static void begun_free(Begun *begun)
     g_free(begun);
 }
 
+static void pause_free(Pause *pause)
+{
+    g_free(pause->vm);
+    g_free(pause->from);
+    g_free(pause);
+}
+
+static void remove_of_vm(GPtrArray *sorted, const char *vm)
+{
+    guint index;
+    if (ha_sorted_index(sorted, vm, &index))
+        g_ptr_array_remove_index(sorted, index);
+}
+
 HaMemory *ha_memory_new(const HaSettings *settings)
 {
     HaMemory *memory = g_new0(HaMemory, 1);
@@ -61,6 +86,8 @@ HaMemory *ha_memory_new(const HaSettings *settings)
     memory->notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     memory->entries = g_ptr_array_new_with_free_func((GDestroyNotify)entry_free);
     memory->begun = g_ptr_array_new_with_free_func((GDestroyNotify)begun_free);
+    memory->ended = g_ptr_array_new_with_free_func((GDestroyNotify)begun_free);
+    memory->pauses = g_ptr_array_new_with_free_func((GDestroyNotify)pause_free);
     memory->tried = g_hash_table_new(g_str_hash, g_str_equal);
     return memory;
 }
@@ -75,6 +102,8 @@ void ha_memory_free(HaMemory *memory)
     g_hash_table_unref(memory->tried);
     g_ptr_array_unref(memory->entries);
     g_ptr_array_unref(memory->begun);
+    g_ptr_array_unref(memory->ended);
+    g_ptr_array_unref(memory->pauses);
     g_ptr_array_unref(memory->notes);
     g_free(memory);
 }
@@ -92,15 +121,26 @@ static Entry *entry_of(HaMemory *memory, const char *vm)
     return entry;
 }
 
-static gint64 delay_ms(const HaMemory *memory, const HaAttempts *attempts)
+static gint64 doubled_ms(const HaMemory *memory, guint attempts)
 {
-    return (gint64)memory->settings.retry_delay_ms << MIN(attempts->attempts - 1, RETRY_DOUBLINGS_MAX);
+    return (gint64)memory->settings.retry_delay_ms << MIN(attempts - 1, RETRY_DOUBLINGS_MAX);
+}
+
+/* Recoveries, and the migrations that Pacemaker begins, have no last attempt. */
+static gint64 delay_ms(const HaMemory *memory, const Entry *entry)
+{
+    const HaAttempts *attempts = &entry->attempts;
+    if (attempts->attempts < memory->settings.attempts || attempts->reason == HA_REASON_STORAGE ||
+        attempts->reason == HA_REASON_ADMIN)
+        return doubled_ms(memory, attempts->attempts);
+    gint64 late_ms = CLAMP((entry->last_s - entry->first_s) * 1000 / 4, HA_RETRY_LATE_MIN_MS, HA_RETRY_LATE_MAX_MS);
+    return MAX(late_ms, doubled_ms(memory, memory->settings.attempts));
 }
 
 /* Another leader's clock may have been ahead. */
 static gboolean is_old(const HaMemory *memory, const Entry *entry, gint64 now_s)
 {
-    return ABS(now_s - entry->last_s) >= HA_ATTEMPTS_KEPT_S + delay_ms(memory, &entry->attempts) / 1000;
+    return ABS(now_s - entry->last_s) >= HA_ATTEMPTS_KEPT_S + delay_ms(memory, entry) / 1000;
 }
 
 static void learn_failure(HaMemory *memory, const HaNote *note, gint64 now_ms)
@@ -114,9 +154,11 @@ static void learn_failure(HaMemory *memory, const HaNote *note, gint64 now_ms)
     if (attempts->attempts++ == 0)
         entry->first_s = note->time_s;
     entry->last_s = note->time_s;
-    attempts->retry_at_ms = now_ms + delay_ms(memory, attempts);
     attempts->reason = note->reason;
     attempts->mode = note->mode;
+    attempts->restarted |= note->mode == HA_MOVE_RESTART;
+    attempts->fatal = note->mode == HA_MOVE_LIVE && note->text && strstr(note->text, HA_NOTE_NOWHERE);
+    attempts->retry_at_ms = now_ms + delay_ms(memory, entry);
     g_free(attempts->last_error);
     attempts->last_error = g_strdup(note->text);
     g_free(entry->from);
@@ -125,9 +167,21 @@ static void learn_failure(HaMemory *memory, const HaNote *note, gint64 now_ms)
         g_ptr_array_add(attempts->tried, g_strdup(note->to));
 }
 
+static void learn_pause(HaMemory *memory, const HaNote *note, gint64 now_ms)
+{
+    const Pause *earlier = ha_sorted_find(memory->pauses, note->vm);
+    Pause *pause = g_new0(Pause, 1);
+    pause->vm = g_strdup(note->vm);
+    pause->from = g_strdup(note->from);
+    pause->length_ms = earlier ? MIN(2 * earlier->length_ms, HA_PAUSE_MAX_MS) : HA_PAUSE_MIN_MS;
+    pause->until_ms = now_ms + pause->length_ms;
+    ha_sorted_put(memory->pauses, pause);
+}
+
 void ha_memory_forget(HaMemory *memory, const char *vm)
 {
     guint index;
+    remove_of_vm(memory->pauses, vm);
     if (!ha_sorted_index(memory->entries, vm, &index))
         return;
     g_hash_table_remove(memory->tried, vm);
@@ -138,6 +192,7 @@ static void forget_all(HaMemory *memory)
 {
     g_hash_table_remove_all(memory->tried);
     g_ptr_array_set_size(memory->entries, 0);
+    g_ptr_array_set_size(memory->pauses, 0);
 }
 
 /* Nobody asked for this: what has been given up on other nodes stays so, or two of them take turns for ever. */
@@ -148,6 +203,9 @@ static void forget_those_on(HaMemory *memory, const char *node)
         if (g_strcmp0(entry->from, node) == 0)
             ha_memory_forget(memory, entry->vm);
     }
+    for (guint i = memory->pauses->len; i-- > 0;)
+        if (g_strcmp0(((const Pause *)memory->pauses->pdata[i])->from, node) == 0)
+            g_ptr_array_remove_index(memory->pauses, i);
 }
 
 /* A time that lies ahead would void every new failure too, and with it the delay before the retry. */
@@ -187,7 +245,7 @@ static gboolean has_expired(const HaMemory *memory, const HaView *view, const En
     if ((drain && began_before(view, entry, drain->since_s)) || (back && began_before(view, entry, back->since_s)))
         return TRUE;
     /* Otherwise one drain would shut the guest down again every hour. */
-    return !(drain && entry->attempts.mode == HA_MOVE_RESTART) && is_old(memory, entry, view->now_s);
+    return !(drain && entry->attempts.restarted) && is_old(memory, entry, view->now_s);
 }
 
 void ha_memory_expire(HaMemory *memory, const HaView *view)
@@ -197,6 +255,15 @@ void ha_memory_expire(HaMemory *memory, const HaView *view)
         if (has_expired(memory, view, entry))
             ha_memory_forget(memory, entry->vm);
     }
+    for (guint i = memory->pauses->len; i-- > 0;)
+        if (view->now_ms >= ((const Pause *)memory->pauses->pdata[i])->until_ms + HA_RETRY_LATE_MIN_MS)
+            g_ptr_array_remove_index(memory->pauses, i);
+    for (guint i = memory->ended->len; i-- > 0;) {
+        const Begun *ended = memory->ended->pdata[i];
+        const HaConfigVm *vm = ha_config_find_vm(view->config, ended->vm);
+        if (!vm || g_strcmp0(vm->kept_on ? vm->kept_on : vm->pin, ended->note->to) != 0)
+            g_ptr_array_remove_index(memory->ended, i);
+    }
 }
 
 static void learn_attempts(HaMemory *memory, const HaNote *note, gint64 now_ms)
@@ -205,6 +272,11 @@ static void learn_attempts(HaMemory *memory, const HaNote *note, gint64 now_ms)
     case HA_NOTE_MOVE_FAILED:
         if (note->vm)
             learn_failure(memory, note, now_ms);
+        break;
+    case HA_NOTE_MOVE_CANCELLED:
+    case HA_NOTE_MOVE_LOST:
+        if (note->vm)
+            learn_pause(memory, note, now_ms);
         break;
     case HA_NOTE_MOVE_LANDED:
     case HA_NOTE_VM_REMOVED:
@@ -225,30 +297,56 @@ static void learn_attempts(HaMemory *memory, const HaNote *note, gint64 now_ms)
     }
 }
 
+static void put_note(GPtrArray *sorted, const HaNote *note)
+{
+    Begun *kept = g_new0(Begun, 1);
+    kept->vm = g_strdup(note->vm);
+    kept->note = ha_note_copy(note);
+    ha_sorted_put(sorted, kept);
+}
+
 static void learn_begun(HaMemory *memory, const HaNote *note)
 {
-    guint index;
     if (!note->vm)
         return;
     switch (note->kind) {
-    case HA_NOTE_MOVE_BEGUN: {
-        Begun *begun = g_new0(Begun, 1);
-        begun->vm = g_strdup(note->vm);
-        begun->note = ha_note_copy(note);
-        ha_sorted_put(memory->begun, begun);
+    case HA_NOTE_MOVE_BEGUN:
+        put_note(memory->begun, note);
+        if (note->mode == HA_MOVE_LIVE) /* a restart replaces a kept pin only when the guest is off */
+            remove_of_vm(memory->ended, note->vm);
         break;
-    }
     case HA_NOTE_MOVE_LANDED:
-    case HA_NOTE_MOVE_FAILED:
     case HA_NOTE_MOVE_LOST:
+        remove_of_vm(memory->begun, note->vm);
+        put_note(memory->ended, note);
+        break;
+    case HA_NOTE_MOVE_FAILED:
     case HA_NOTE_MOVE_CANCELLED:
     case HA_NOTE_VM_REMOVED:
-        if (ha_sorted_index(memory->begun, note->vm, &index))
-            g_ptr_array_remove_index(memory->begun, index);
+        remove_of_vm(memory->begun, note->vm);
         break;
     default:
         break;
     }
+}
+
+gboolean ha_memory_is_lasting(const HaMemory *memory, guint index)
+{
+    const HaNote *note = memory->notes->pdata[index];
+    if (note->kind >= HA_NOTE_DRAIN_BEGUN && note->kind <= HA_NOTE_DRAIN_PARTIAL)
+        return note == ha_memory_last_of_node(memory, note->node, HA_NOTE_DRAIN_BEGUN, HA_NOTE_RETURN_DONE);
+    if (note->kind >= HA_NOTE_EVACUATION_BEGUN && note->kind <= HA_NOTE_EVACUATION_HELD)
+        return note == ha_memory_last_of_node(memory, note->node, HA_NOTE_GRADE, HA_NOTE_EVACUATION_HELD);
+    return FALSE;
+}
+
+/* Returns: the index of the oldest note that is neither lasting nor of a failover; 0 if there is none. */
+static guint oldest_ordinary(const HaMemory *memory)
+{
+    for (guint i = 0; i < memory->notes->len; i++)
+        if (!ha_note_is_failover(((const HaNote *)memory->notes->pdata[i])->kind) && !ha_memory_is_lasting(memory, i))
+            return i;
+    return 0;
 }
 
 static gboolean is_of_vm(HaNoteKind kind)
@@ -261,20 +359,20 @@ static gboolean is_of_vm(HaNoteKind kind)
  * they take too much of the room the oldest failover goes; of the only one its VMs' notes go, since without its
  * beginning nothing is left of it.
  */
-static guint least_wanted(const GPtrArray *notes)
+static guint least_wanted(const HaMemory *memory)
 {
-    guint failovers = 0, begun = 0, other = 0, of_vm = 0, oldest = 0;
+    const GPtrArray *notes = memory->notes;
+    guint failovers = 0, begun = 0, of_vm = 0, oldest = 0;
     for (guint i = notes->len; i-- > 0;) {
         HaNoteKind kind = ((const HaNote *)notes->pdata[i])->kind;
         gboolean is = ha_note_is_failover(kind);
         failovers += is;
         begun += kind == HA_NOTE_FAILOVER_BEGUN;
-        other = is ? other : i;
         of_vm = is_of_vm(kind) ? i : of_vm;
         oldest = is ? i : oldest;
     }
     if (failovers <= FAILOVER_NOTES_MAX)
-        return other;
+        return oldest_ordinary(memory);
     return begun > 1 ? oldest : of_vm;
 }
 
@@ -293,7 +391,7 @@ gboolean ha_memory_learn(HaMemory *memory, const HaNote *note, gint64 now_ms)
     if (newest && !follows(note, newest)) /* what had begun may have ended in what was missed: that was said then */
         g_ptr_array_set_size(memory->begun, 0);
     if (memory->notes->len == HA_EVENTS_KEPT)
-        g_ptr_array_remove_index(memory->notes, least_wanted(memory->notes));
+        g_ptr_array_remove_index(memory->notes, least_wanted(memory));
     g_ptr_array_add(memory->notes, ha_note_copy(note));
     learn_attempts(memory, note, now_ms);
     learn_begun(memory, note);
@@ -316,6 +414,31 @@ const HaAttempts *ha_memory_attempts(const HaMemory *memory, const char *vm)
     return entry ? &entry->attempts : NULL;
 }
 
+gint64 ha_memory_paused_ms(const HaMemory *memory, const char *vm)
+{
+    const Pause *pause = ha_sorted_find(memory->pauses, vm);
+    return pause ? pause->until_ms : 0;
+}
+
+gint64 ha_memory_due_ms(const HaMemory *memory, const char *vm)
+{
+    const HaAttempts *attempts = ha_memory_attempts(memory, vm);
+    return MAX(attempts ? attempts->retry_at_ms : 0, ha_memory_paused_ms(memory, vm));
+}
+
+gboolean ha_memory_may_retry(const HaMemory *memory, const char *vm, gint64 now_ms)
+{
+    const HaAttempts *attempts = ha_memory_attempts(memory, vm);
+    gboolean harmful = attempts && attempts->fatal && attempts->attempts >= memory->settings.attempts;
+    return !harmful && now_ms >= ha_memory_due_ms(memory, vm);
+}
+
+const HaNote *ha_memory_ended(const HaMemory *memory, const char *vm)
+{
+    const Begun *ended = ha_sorted_find(memory->ended, vm);
+    return ended ? ended->note : NULL;
+}
+
 const HaNote *ha_memory_begun(const HaMemory *memory, const char *vm)
 {
     const Begun *begun = ha_sorted_find(memory->begun, vm);
@@ -334,6 +457,11 @@ gint64 ha_memory_next_retry(const HaMemory *memory, gint64 now_ms)
         const Entry *entry = memory->entries->pdata[i];
         if (entry->attempts.retry_at_ms > now_ms)
             next = MIN(next, entry->attempts.retry_at_ms);
+    }
+    for (guint i = 0; i < memory->pauses->len; i++) {
+        const Pause *pause = memory->pauses->pdata[i];
+        if (pause->until_ms > now_ms)
+            next = MIN(next, pause->until_ms);
     }
     return next;
 }

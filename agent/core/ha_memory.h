@@ -11,6 +11,14 @@
 
 #define HA_ATTEMPTS_KEPT_S 3600 /* after the last retry delay */
 
+/* After the last of the quick attempts, the delay is a quarter of the time for which the VM's moves have been failing,
+ * within these limits. A longer retry_delay_ms raises them. */
+#define HA_RETRY_LATE_MIN_MS 40000
+#define HA_RETRY_LATE_MAX_MS 300000
+/* The delay after a move that was canceled or lost. It doubles while that repeats. */
+#define HA_PAUSE_MIN_MS 5000
+#define HA_PAUSE_MAX_MS 20000
+
 typedef struct {
     guint attempts;     /* failed since the wish began */
     gint64 retry_at_ms; /* monotonic; before it the VM is not tried again */
@@ -18,6 +26,8 @@ typedef struct {
     GPtrArray *tried;   /* char*: targets that failed */
     HaReason reason;    /* of the last move that failed */
     HaMoveMode mode;    /* likewise */
+    gboolean restarted; /* one of the moves that failed was a stop and start */
+    gboolean fatal;     /* the last one was a live migration that the VM did not survive */
 } HaAttempts;
 
 /** ha_attempts_text - "migration failed 3 times, last error: ...". Returns: (transfer full). */
@@ -41,6 +51,23 @@ guint64 ha_memory_newest(const HaMemory *memory);
 
 /** ha_memory_attempts - Returns: borrowed, NULL when the VM's last move did not fail. */
 const HaAttempts *ha_memory_attempts(const HaMemory *memory, const char *vm);
+
+/** ha_memory_due_ms - the monotonic time before which hactl begins no move of @vm by itself, because its last one
+ * failed, was canceled or was lost. Returns: 0 if there is none. */
+gint64 ha_memory_due_ms(const HaMemory *memory, const char *vm);
+
+/** ha_memory_paused_ms - the same, without the failures. */
+gint64 ha_memory_paused_ms(const HaMemory *memory, const char *vm);
+/** ha_memory_may_retry - has ha_memory_due_ms come? Never after the last quick attempt, if the VM did not survive it. */
+gboolean ha_memory_may_retry(const HaMemory *memory, const char *vm, gint64 now_ms);
+
+/** ha_memory_ended - the event that reported the VM's arrival, for as long as the pin of that move exists. Returns:
+ * borrowed, nullable. */
+const HaNote *ha_memory_ended(const HaMemory *memory, const char *vm);
+
+/** ha_memory_is_lasting - is the note at @index of ha_memory_notes() the last word on a host's drain or evacuation?
+ * Such a note outlives newer ones, since a leader that lacks it would say it again. */
+gboolean ha_memory_is_lasting(const HaMemory *memory, guint index);
 
 /** ha_memory_begun - the MOVE_BEGUN of the VM's move that was not said to have ended. Returns: borrowed, nullable. */
 const HaNote *ha_memory_begun(const HaMemory *memory, const char *vm);

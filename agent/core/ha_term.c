@@ -11,7 +11,8 @@ void ha_term_repeat_notes(HaCore *core, GPtrArray *effects)
     const GPtrArray *notes = ha_memory_notes(core->memory);
     guint first = notes->len > HA_NOTES_REPEATED ? notes->len - HA_NOTES_REPEATED : 0;
     for (guint i = 0; i < notes->len; i++)
-        if (i >= first || ha_note_is_failover(((const HaNote *)notes->pdata[i])->kind))
+        if (i >= first || ha_note_is_failover(((const HaNote *)notes->pdata[i])->kind) ||
+            ha_memory_is_lasting(core->memory, i))
             ha_emit(core, effects, HA_EFFECT_NOTE, 0)->note = ha_note_copy(notes->pdata[i]);
 }
 

@@ -132,6 +132,8 @@ HaConfig *sim_cib_picture(const Sim *sim, guint node)
         g_ptr_array_add(config->nodes, node_picture(sim, i, config->quorate, sim->nodes[node].members));
     for (guint i = 0; i < sim->n_vms; i++)
         g_ptr_array_add(config->vms, vm_picture(sim, &sim->vms[i]));
+    ha_config_add_setting(config->properties, "node-health-strategy", "progressive");
+    ha_config_add_setting(config->properties, "node-health-base", G_STRINGIFY(SIM_HEALTH_BASE));
     if (sim->balance_level)
         ha_config_add_setting(config->properties, "hactl-balance-level", sim->balance_level);
     if (sim->balance_memory)

@@ -203,6 +203,15 @@ static void take_turn(Sim *sim, guint node, const HaConfigVm *known)
         plan(sim, node, vm, sim_draw(sim, 50, sim->nodes[node].slow ? 2000 : 200), on_watch);
 }
 
+/* hactld removes the record once its view has no mark, and the mover then ends. */
+static void forget(Sim *sim, guint node, const HaConfigVm *known)
+{
+    SimMover *mover = find(sim, node, sim_find_vm(sim, known->name));
+
+    if (mover && mover->id == known->kept_mark.id && !is_unfinished(mover))
+        *mover = (SimMover){0};
+}
+
 void sim_mover_take_turns(Sim *sim, guint node)
 {
     const HaConfig *config = ha_core_view(sim_daemon_core(sim, node))->config;
@@ -211,6 +220,8 @@ void sim_mover_take_turns(Sim *sim, guint node)
         const HaConfigVm *vm = config->vms->pdata[i];
         if (vm->mark.id && g_str_equal(vm->mark.from, sim_node_name(sim, node)))
             take_turn(sim, node, vm);
+        if (vm->kept_mark.id)
+            forget(sim, node, vm);
     }
 }
 

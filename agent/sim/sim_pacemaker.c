@@ -175,6 +175,7 @@ static void begin_start(Sim *sim, guint index, guint node)
     sim_law_start(sim, index);
     vm->unsure |= node != vm->pin && arrived_unknown(sim, index);
     vm->unsure |= vm->mark && (!sim_schedule_eligible(sim, vm->pin) || sim_schedule_barred(sim, vm, vm->pin));
+    vm->unsure |= vm->mark && node != vm->pin && vm->life.locations[node] > HA_MARK_SCORE; /* crm_resource --move */
     vm->places[node].known = TRUE;
     vm->places[node].pending = HA_OP_START;
     begin_timed(sim, index, SIM_ACT_START, node, node, sim_draw(sim, 300, 2000));

@@ -8,7 +8,6 @@
 #include "agent/sim/sim_rules.h"
 
 #define NEVER (-SIM_INFINITY)
-#define HEALTH_BASE 10000 /* ha_recommended.c: node-health-base, on every node */
 
 gboolean sim_schedule_eligible(const Sim *sim, guint node)
 {
@@ -114,7 +113,7 @@ static void read_nodes(Pass *pass)
     for (guint i = 0; i < pass->sim->n_nodes; i++) {
         HaWish wish;
         ha_wish_parse(pass->sim->nodes[i].wish, &wish);
-        pass->health[i] = HEALTH_BASE + (wish.kind == HA_WISH_DRAIN || pass->sim->nodes[i].health ? HA_SCORE_REPEL : 0);
+        pass->health[i] = SIM_HEALTH_BASE + (wish.kind == HA_WISH_DRAIN || pass->sim->nodes[i].health ? HA_SCORE_REPEL : 0);
         ha_wish_clear(&wish);
         pass->eligible |= sim_schedule_eligible(pass->sim, i) ? 1u << i : 0;
     }

@@ -13,6 +13,8 @@
 
 #include "agent/sim/sim_world.h"
 
+#define SIM_HEALTH_BASE 10000 /* ha_recommended.c: node-health-base, on every node */
+
 /**
  * sim_schedule - one pass. Pure.
  * @unpinned: nullable; bools, a VM each: as if its pin were gone.

@@ -24,6 +24,7 @@
 #include "agent/core/model/ha_votes.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_plan_override.h"
+#include "agent/core/rules/ha_move_problems.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/wire/wire_alert.h"
 #include "agent/wire/wire_job.h"
@@ -580,6 +581,7 @@ GBytes *wire_view_build(const HaCore *core, const GPtrArray *jobs, gint64 now_s,
     g_autoptr(GPtrArray) pools = b.view->config ? ha_pool_specs_read(b.view->config) : ha_pool_specs_new();
     put_pools(&b, pools, &message);
     g_autoptr(GPtrArray) concerns = ha_ground_judge(b.view);
+    ha_move_problems_add(core, concerns);
     message.n_concerns = MIN(concerns->len, WIRE_VIEW_CONCERNS);
     message.concerns = wire_record_put_all(arena, &wire_concern, concerns->pdata, message.n_concerns);
     g_autofree char *sentence = ha_core_capacity(core) != NULL ? ha_capacity_sentence(ha_core_capacity(core)) : NULL;

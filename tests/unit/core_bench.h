@@ -69,6 +69,7 @@ static inline void give_report(Bench *bench, const char *node)
         copy->mem_bytes = vm->mem_bytes;
         copy->vcpus = vm->vcpus;
         copy->cpu_permille = vm->cpu_permille;
+        copy->migration = vm->migration;
         copy->guest = vm->guest;
         copy->guest_misses = vm->guest_misses;
         copy->guest_why = g_strdup(vm->guest_why);
@@ -117,6 +118,12 @@ static inline HaConfigVm *copy_vm(const HaConfigVm *vm)
     copy->pin_mode = vm->pin_mode;
     copy->pin_by = g_strdup(vm->pin_by);
     copy->mark = (HaMark){vm->mark.id, g_strdup(vm->mark.from), g_strdup(vm->mark.to)};
+    for (guint i = 0; i < vm->scored->len; i++) {
+        const HaConfigTie *tie = vm->scored->pdata[i];
+        HaConfigTie *new = ha_config_tie_new(tie->node, tie->constraint);
+        new->score = tie->score;
+        g_ptr_array_add(copy->scored, new);
+    }
     for (guint i = 0; i < vm->places->len; i++) {
         const HaConfigPlace *place = vm->places->pdata[i];
         HaConfigPlace *new = ha_config_place_new(place->node);

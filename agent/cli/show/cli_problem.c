@@ -328,6 +328,11 @@ static void check_vm_move(const Hactl__ViewVm *vm, GPtrArray *problems)
     } else if (vm->block != HA_BLOCK_NONE) {
         g_autofree char *remedy = NULL;
         g_autofree char *text = ha_block_words((HaBlock)vm->block, NULL, vm->name, vm->move_to, &remedy);
+        g_autofree char *delay = cli_format_duration(vm->retry_in_ms);
+        if (vm->block == HA_BLOCK_FAILED && vm->retry_in_ms > 0) {
+            g_free(remedy);
+            remedy = g_strdup_printf("fix the reported cause; the migration is retried in %s", delay);
+        }
         const char *way_out = vm->way_out ? vm->way_out : remedy;
         ha_finding_add(problems, "move-blocked", HA_FINDING_WARNING, vm->name,
             way_out ? ha_remedy_received(way_out) : ha_remedy("see `hactl vm show {}`"), "should migrate but cannot: %s%s%s", text,

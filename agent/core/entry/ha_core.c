@@ -10,6 +10,7 @@
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_guest_off.h"
+#include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/ha_leader.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_rulebook.h"
@@ -465,6 +466,8 @@ void ha_core_step(HaCore *core, HaEvent *event, GPtrArray *effects)
     }
     give_up_tool(core);
     look_at_gap(core, event->kind, effects);
+    if (core->view->config)
+        ha_move_kept_find(core);
     gboolean leads = ha_term_lead(core, effects), outdated = core->view->config && core->view->awaited;
     if (!outdated)
         ha_rulebook_wish(core, leads ? effects : NULL);

@@ -7,6 +7,7 @@
 #include "agent/core/plan/ha_balance_plan.h"
 #include "agent/core/plan/ha_supply.h"
 #include "agent/core/rules/ha_start_failed.h"
+#include "agent/core/entry/ha_explain_wait.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/ha_move.h"
@@ -146,7 +147,8 @@ static void say_last_move(const HaCore *core, const HaConfigVm *vm, GPtrArray *l
     const HaNote *begun = last_note(core, vm->name, HA_NOTE_MOVE_BEGUN);
     HaMoveStatus status = ha_core_move(core, vm->name);
     g_autofree char *alert = ha_core_move_alert(core, vm->name, &status);
-    if (status.state != HA_MOVE_NONE)
+    ha_explain_waiting(core, vm, lines);
+    if (status.state != HA_MOVE_NONE && status.state != HA_MOVE_QUEUED)
         say(lines, "a %s%s%s is under way (state: %s, reason: %s)", ha_note_move_noun(status.mode),
             !status.to ? "" : status.mode == HA_MOVE_RESTART ? " on " : " to ",
             status.to ? status.to : "", ha_move_wait_text(status.state, status.wait),
@@ -314,6 +316,7 @@ static void say_wish(const HaCore *core, const HaConfigNode *node, GPtrArray *li
     else if (node->standby && node->grade != HA_GRADE_FAILING)
         say(lines, "the host is in standby and accepts no VMs; run 'hactl undrain %s' to put it back into service",
             node->node);
+    ha_explain_arrivals(core, node, lines);
     g_autoptr(HaUpdate) update = ha_update_run_of(core->view->config);
     g_autofree char *updating = update ? ha_update_run_sentence(update) : NULL;
     if (updating && (g_strcmp0(update->node, node->node) == 0 ||

@@ -305,6 +305,7 @@ void ha_wish_parse(const char *text, HaWish *ret_wish)
     else {
         ret_wish->stays = g_strcmp0(words[0], "stay") == 0;
         ret_wish->resumes = g_strcmp0(words[0], "resume") == 0;
+        ret_wish->by = ret_wish->resumes ? g_strdup(word_value(words, "by")) : NULL;
         return;
     }
     ret_wish->restart = word_number(words, "restart") > 0;

@@ -7,6 +7,7 @@
 #include "agent/core/model/ha_sorted.h"
 
 #define IDS_PER_EPOCH 10000
+#define SOON_S 10U
 #define SLOTS_MIN 2U /* one migration uses the link while the other starts its QEMU */
 #define SLOTS_MAX 8U
 #define SLOT_CORES 4U   /* a migration keeps about one core busy, and the guests need the others */
@@ -53,6 +54,8 @@ const char *ha_mover_source(const HaView *view, const HaConfigVm *vm)
         if (pending == HA_OP_MIGRATE_TO || pending == HA_OP_MIGRATE_FROM)
             return NULL;
     }
+    if (vm->kept_on && !vm->kept_mark.id) /* only a pin overwrites a pin */
+        return NULL;
     if (vm->coupled || needs_clone(view->config, vm->name))
         return NULL;
     return host && !host->standby && !vm->pin && ha_mover_is_used(view) ? host->node : NULL;
@@ -92,6 +95,17 @@ HaMarkPhase ha_mover_phase(const HaView *view, const HaConfigVm *vm, const char 
     const HaFact *fact = report ? ha_facts_find(report->facts, HA_MOVER_FACT, vm->name) : NULL;
 
     return ha_mark_phase_parse(fact && fact->value == vm->mark.id ? fact->text : NULL, ret_reason);
+}
+
+gboolean ha_mover_ends_soon(const HaView *view, const HaConfigVm *vm)
+{
+    HaWhere where = ha_view_where(view, vm->name);
+
+    if (!where.report || !g_str_equal(where.node, vm->mark.from))
+        return TRUE;
+    const HaMigration *copy = &where.report->migration;
+    guint64 net_bytes_per_s = copy->bandwidth_bytes_per_s - MIN(copy->dirty_bytes_per_s, copy->bandwidth_bytes_per_s);
+    return copy->postcopy || (copy->total_bytes && copy->remaining_bytes <= net_bytes_per_s * SOON_S);
 }
 
 guint ha_mover_slots(guint cores, guint64 link_mibps)

@@ -24,6 +24,9 @@ void ha_mover_mark(const HaView *view, GPtrArray *changes);
 /** ha_mover_phase - of @vm's mark, by its source's report. @ret_reason: nullable; borrowed, or NULL. */
 HaMarkPhase ha_mover_phase(const HaView *view, const HaConfigVm *vm, const char **ret_reason);
 
+/** ha_mover_ends_soon - has the marked @vm left its source, or will it within seconds at the copy's present speed? */
+gboolean ha_mover_ends_soon(const HaView *view, const HaConfigVm *vm);
+
 /** ha_mover_slots - how many migrations a host takes part in at once. @link_mibps: 0 if it is not known. */
 guint ha_mover_slots(guint cores, guint64 link_mibps);
 

@@ -255,8 +255,8 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_RETURN_BEGUN:
         return g_strdup_printf("%s put back into service, its VMs are migrating back, requested by %s", node, text);
     case HA_NOTE_RETURN_DONE:
-        return g_strdup_printf(
-            "return of VMs to %s completed%s%s", node, note->text ? ": " : "", note->text ? note->text : "");
+        return note->text ? g_strdup_printf("return of VMs to %s is partial: %s", node, note->text)
+                          : g_strdup_printf("return of VMs to %s completed", node);
     case HA_NOTE_MOVE_BEGUN:
         return g_strdup_printf(
             "%s of %s from %s to %s started (reason: %s): %s", move_noun(note), vm, from, to,

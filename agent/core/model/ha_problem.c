@@ -372,10 +372,16 @@ static const HaProblem networks[] = {
 
 static const HaProblem migration[] = {
     {"move-blocked", STATUS, 0, "a VM should migrate but cannot",
-        "The VM stays on its host, which holds up a drain or an evacuation. 'hactl explain VM' shows what blocks it."},
+        "The VM stays on its host, which holds up a drain, an evacuation or a return. 'hactl explain VM' shows what "
+        "blocks "
+        "it. The VM migrates without another command once that has been resolved."},
     {"move-failed", STATUS, 0, "a migration failed and will be retried",
         "The VM keeps running on the source host. If the retries also fail, fix the error that the message and 'hactl "
         "migrate history' show."},
+    {"move-held", STATUS, 0, "a VM is held on its host against a constraint",
+        "The VM has migrated, but a Pacemaker constraint would move it to a host that is being emptied or cannot take "
+        "it. hactl holds the VM where it is until that changes. The VM is still protected, and can be drained or "
+        "evacuated. Remove the constraint that the message names if you no longer need it."},
     {"move-lost", STATUS, 0, "a migration did not finish",
         "The target host went offline, or the VM was told to stop, before the migration completed. If the VM should be "
         "running, Pacemaker recovers it, which may restart the guest. Follow it with 'crm_mon -1'."},

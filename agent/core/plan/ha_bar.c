@@ -11,8 +11,13 @@
 
 /* ---- constraints ---- */
 
+const char *ha_bar_name(const HaConfigTie *tie)
+{
+    return tie->constraint ? tie->constraint : "a constraint";
+}
+
 /* crm_resource names its own so, and only those it takes back. */
-static char *removal_of(const HaConfigVm *vm, const HaConfigTie *tie)
+char *ha_bar_removal(const HaConfigVm *vm, const HaConfigTie *tie)
 {
     g_autofree char *id = ha_vm_name_id(vm->name);
     const char *constraint = tie->constraint ? tie->constraint : "ID";
@@ -21,12 +26,45 @@ static char *removal_of(const HaConfigVm *vm, const HaConfigTie *tie)
                : g_strdup_printf("'pcs constraint delete %s' or 'crm configure delete %s'", constraint, constraint);
 }
 
-/* Pacemaker could have it there now: else the tie draws at nothing. */
-static gboolean is_open(const HaView *view, const HaConfigVm *vm, const char *node)
+gint64 ha_bar_score(const HaView *view, const HaConfigVm *vm, const char *node)
+{
+    gint64 sum = 0;
+    for (guint i = 0; i < vm->scored->len; i++) {
+        const HaConfigTie *tie = vm->scored->pdata[i];
+        if (strcmp(tie->node, node) == 0 && ha_config_tie_holds(tie, view->now_s))
+            sum += tie->score;
+    }
+    return sum;
+}
+
+/* The score that every host has to begin with. */
+static gint64 health_base(const HaConfig *config)
+{
+    const char *base = ha_config_find_setting(config->properties, "node-health-base");
+    gboolean counts = g_strcmp0(ha_config_find_setting(config->properties, "node-health-strategy"), "progressive") == 0;
+    return base && counts ? g_ascii_strtoll(base, NULL, 10) : 0;
+}
+
+/* Pacemaker runs no VM on a host whose total score is negative, so a finite score can ban too. */
+static const HaConfigTie *ban_of(const HaView *view, const HaConfigVm *vm, const char *node)
+{
+    const HaConfigTie *ban = ha_config_find_tie(vm->banned, node, view->now_s);
+    gint64 score = ha_bar_score(view, vm, node);
+    if (ban || score >= 0 || score + health_base(view->config) >= 0 || ha_config_find_tie(vm->tied, node, view->now_s))
+        return ban;
+    for (guint i = 0; i < vm->scored->len; i++) {
+        const HaConfigTie *tie = vm->scored->pdata[i];
+        if (strcmp(tie->node, node) == 0 && ha_config_tie_holds(tie, view->now_s) && (!ban || tie->score < ban->score))
+            ban = tie;
+    }
+    return ban;
+}
+
+gboolean ha_bar_is_open(const HaView *view, const HaConfigVm *vm, const char *node)
 {
     const HaConfigNode *known = ha_config_find_node(view->config, node);
     return known && known->state == HA_NODE_ONLINE && !known->standby && !known->maintenance &&
-           !ha_config_find_tie(vm->banned, node, view->now_s) && ha_bar_failure(vm, node, NULL) == HA_BLOCK_NONE;
+           !ban_of(view, vm, node) && ha_bar_failure(vm, node, NULL) == HA_BLOCK_NONE;
 }
 
 /* A pin has the same score: Pacemaker leaves the VM where it is. */
@@ -36,7 +74,7 @@ static const HaConfigTie *tied_elsewhere(const HaView *view, const HaConfigVm *v
         return NULL;
     for (guint i = 0; i < vm->tied->len; i++) {
         const HaConfigTie *tie = vm->tied->pdata[i];
-        if (ha_config_find_tie(vm->tied, tie->node, view->now_s) == tie && is_open(view, vm, tie->node))
+        if (ha_config_find_tie(vm->tied, tie->node, view->now_s) == tie && ha_bar_is_open(view, vm, tie->node))
             return tie;
     }
     return NULL;
@@ -44,15 +82,15 @@ static const HaConfigTie *tied_elsewhere(const HaView *view, const HaConfigVm *v
 
 HaBlock ha_bar_constraint(const HaView *view, const HaConfigVm *vm, const char *node, gboolean moves, char **ret_detail)
 {
-    const HaConfigTie *ban = ha_config_find_tie(vm->banned, node, view->now_s);
+    const HaConfigTie *ban = ban_of(view, vm, node);
     const HaConfigTie *tie = ban || !moves ? ban : tied_elsewhere(view, vm, node);
     if (!tie)
         return HA_BLOCK_NONE;
     if (ret_detail) {
-        g_autofree char *removal = removal_of(vm, tie);
+        g_autofree char *removal = ha_bar_removal(vm, tie);
         g_autofree char *where = ban ? NULL : g_strdup_printf(" binds the VM to %s", tie->node);
-        *ret_detail = g_strdup_printf("%s%s; run %s to remove the constraint",
-            tie->constraint ? tie->constraint : "a constraint", where ? where : "", removal);
+        *ret_detail =
+            g_strdup_printf("%s%s; run %s to remove the constraint", ha_bar_name(tie), where ? where : "", removal);
     }
     return HA_BLOCK_NODE_BANNED;
 }

@@ -41,6 +41,15 @@ char *ha_bar_shown(const char *refusal);
 HaBlock ha_bar_constraint(
     const HaView *view, const HaConfigVm *vm, const char *node, gboolean moves, char **ret_detail);
 
+/** ha_bar_score - the sum of the finite scores that an admin's constraints give @vm on @node now. */
+gint64 ha_bar_score(const HaView *view, const HaConfigVm *vm, const char *node);
+/** ha_bar_is_open - could Pacemaker run @vm on @node now, by the host's state, constraints and failures? */
+gboolean ha_bar_is_open(const HaView *view, const HaConfigVm *vm, const char *node);
+/** ha_bar_name - what a message calls the constraint. Returns: borrowed. */
+const char *ha_bar_name(const HaConfigTie *tie);
+/** ha_bar_removal - the command that removes it, in quotes. Returns: (transfer full). */
+char *ha_bar_removal(const HaConfigVm *vm, const HaConfigTie *tie);
+
 /** ha_bar_failure - does Pacemaker start @vm on @node no more, since it failed there? @ret_detail: the same, on
  * HA_BLOCK_NODE_BARRED. */
 HaBlock ha_bar_failure(const HaConfigVm *vm, const char *node, char **ret_detail);

@@ -81,6 +81,8 @@ guint64 ha_capacity_fingerprint(const HaView *view, guint lose)
             const HaConfigPlace *place = vm->places->pdata[j];
             mix_number(&hash, place->active | (ha_bar_failure(vm, place->node, NULL) != HA_BLOCK_NONE) << 1);
         }
+        for (guint j = 0; j < vm->scored->len; j++)
+            mix_number(&hash, ha_config_tie_holds(vm->scored->pdata[j], view->now_s));
         for (guint j = 0; j < vm->banned->len; j++) { /* it may end by itself */
             const HaConfigTie *ban = vm->banned->pdata[j];
             mix_number(&hash, ha_config_find_tie(vm->banned, ban->node, view->now_s) != NULL);

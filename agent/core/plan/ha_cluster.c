@@ -124,6 +124,8 @@ static void add_bars(GString *text, const HaView *view, const HaConfigVm *vm)
         if (ha_config_find_tie(ties, tie->node, view->now_s) == tie)
             g_string_append_printf(text, "%c%s\n", ties == vm->banned ? '-' : '+', tie->node);
     }
+    if (vm->scored->len) /* what the scores allow also depends on where the VM runs */
+        g_string_append_printf(text, "=%s\n", vm->name);
     for (guint i = 0; i < vm->places->len; i++) {
         const char *node = ((const HaConfigPlace *)vm->places->pdata[i])->node;
         if (ha_bar_failure(vm, node, NULL) != HA_BLOCK_NONE)

@@ -8,6 +8,7 @@
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/ground/ha_ground_transport.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/plan/ha_draw.h"
 #include "agent/core/plan/ha_promises_private.h"
 #include "agent/core/plan/ha_service.h"
 #include "agent/core/model/ha_block_words.h"
@@ -37,6 +38,7 @@ typedef enum {
     FORGIVEN = 1 << 2,   /* failures are about to be cleaned up: all of them, */
     HEALED = 1 << 3,     /* or those that hactl cleans up by itself */
     LAST_RESORT = 1 << 4, /* the node's state does not count: ha_place_is_last_resort has accepted it */
+    OPTIONAL = 1 << 5,    /* the VM could stay where it is, so the move must not go against a constraint's preference */
 } Question;
 
 static HaBlock check_failure(const HaConfigVm *vm, const char *node, Question question, char **ret_detail)
@@ -55,9 +57,18 @@ static HaBlock check_service(
         set_detail(ret_detail, ha_hardware_cause(view, node->node));
     if (block == HA_BLOCK_NONE)
         block = ha_bar_constraint(view, vm, node->node, (question & MOVES) != 0, ret_detail);
+    if (block == HA_BLOCK_NONE && question & OPTIONAL)
+        block = ha_draw_check(view, vm, node->node, ret_detail);
     if (block == HA_BLOCK_NONE)
         block = check_failure(vm, node->node, question, ret_detail);
     return block != HA_BLOCK_NONE ? block : ha_service_agent(view, node);
+}
+
+/* @here: nullable; where the VM runs. */
+static Question question_of_move(const HaView *view, const char *here)
+{
+    const HaConfigNode *source = here ? ha_config_find_node(view->config, here) : NULL;
+    return source && ha_node_wish(source)->kind != HA_WISH_DRAIN ? MOVES | OPTIONAL : MOVES;
 }
 
 /* @trusting: what the host has not looked at yet is taken for reachable. */
@@ -220,7 +231,9 @@ static HaBlock check(const HaView *view, const char *vm, const char *node, const
         return HA_BLOCK_NODE_SELF;
     if (g_strcmp0(promises->closed, node) == 0)
         return HA_BLOCK_NODE_DRAINING;
-    Question question = (here ? MOVES : 0) | (in_service ? IN_SERVICE : 0) | (promises->forgiving ? FORGIVEN : 0);
+    gboolean must_leave = promises->started || g_strcmp0(promises->closed, here) == 0;
+    Question question = !here ? 0 : must_leave ? MOVES : question_of_move(view, here);
+    question |= (in_service ? IN_SERVICE : 0) | (promises->forgiving ? FORGIVEN : 0);
     HaBlock block = check_service(view, known, target, question, ret_detail);
     if (block == HA_BLOCK_NONE && tried && ha_strings_find(tried, node))
         block = HA_BLOCK_NODE_TRIED;
@@ -252,8 +265,9 @@ gboolean ha_place_allows(const HaView *view, const char *vm, const char *node)
     const HaReport *report = ha_view_report(view, node);
     if (!known || !target || !needs || !report)
         return FALSE;
-    return (g_strcmp0(ha_view_where(view, vm).node, node) == 0 ||
-               check_service(view, known, target, MOVES, NULL) == HA_BLOCK_NONE) &&
+    const char *here = ha_view_where(view, vm).node;
+    return (g_strcmp0(here, node) == 0 ||
+               check_service(view, known, target, question_of_move(view, here), NULL) == HA_BLOCK_NONE) &&
            check_host(view, vm, report, needs, TRUE, NULL) == HA_BLOCK_NONE;
 }
 

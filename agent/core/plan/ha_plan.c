@@ -5,12 +5,14 @@
 
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/plan/ha_draw.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_room.h"
 #include "agent/core/plan/ha_plan_together.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/model/ha_block_words.h"
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_policy.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site.h"
@@ -185,9 +187,12 @@ static void place_move(const Builder *builder, HaPlanMove *move, HaPromises *pro
             return;
         }
         const char *picked = node;
-        node = aim_of(builder, move, picked);
-        move->detail = ha_candidates_choice(
-            move->candidates, node, strcmp(node, picked) != 0 ? builder->aimed : site_reason(builder->view->config, move, node));
+        const char *aim = aim_of(builder, move, picked);
+        node = ha_draw_choose(builder->view, move->vm, move->candidates, aim);
+        move->detail = ha_candidates_choice(move->candidates, node,
+            strcmp(node, aim) != 0      ? "preferred by a location constraint"
+            : strcmp(node, picked) != 0 ? builder->aimed
+                                        : site_reason(builder->view->config, move, node));
     }
     move->to = g_strdup(node);
     ha_plan_foresee(builder->view, builder->limits, move);
@@ -451,11 +456,12 @@ static void add_unmanaged(const Builder *builder, HaPlan *plan, const char *node
     }
 }
 
-/* On its way to a node whose drain has not begun: it arrives first, and leaves again with the others. */
-static gboolean arrives(const HaConfigVm *vm, const HaConfigNode *node)
+/* On its way to a node whose drain has not begun: it arrives first, and leaves again with the others. The drain
+ * cancels a marked move that is far from its end. */
+static gboolean arrives(const HaView *view, const HaConfigVm *vm, const HaConfigNode *node)
 {
     return node && ha_node_wish(node)->kind == HA_WISH_NONE && vm->wanted_running &&
-           g_strcmp0(vm->pin, node->node) == 0;
+           g_strcmp0(vm->pin, node->node) == 0 && (!vm->mark.id || ha_mover_ends_soon(view, vm));
 }
 
 /* Likewise one that Pacemaker is starting there. */
@@ -511,7 +517,7 @@ static void add_leaving(const Builder *builder, HaPlan *plan, const char *node)
     const HaConfigNode *known = view->config ? ha_config_find_node(view->config, node) : NULL;
     for (guint i = 0; view->config && i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        if (arrives(vm, known))
+        if (arrives(view, vm, known))
             g_ptr_array_add(plan->moves, new_arrival(builder, vm, node));
         if (ha_config_vm_to(vm) || !(starts(vm, known) || ha_view_is_on(view, vm, node)) || !ha_plan_leaves(view, vm, known))
             continue;

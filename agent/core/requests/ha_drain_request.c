@@ -27,6 +27,22 @@ static HaPlan *plan_of(const HaCore *core, const HaSuppose *suppose, const GPtrA
     return ha_plan_drain_all(ha_suppose_view(suppose), &limits, nodes, permit, ha_memory_tried(core->memory));
 }
 
+/* The plan itself has no obstacle for a VM whose migrations fail, so its summary names those. */
+static void add_failures(const HaCore *core, HaPlan *plan)
+{
+    g_autoptr(GString) why = g_string_new(plan->why);
+    for (guint i = 0; i < plan->moves->len; i++) {
+        const HaPlanMove *move = plan->moves->pdata[i];
+        const HaAttempts *attempts = ha_memory_attempts(core->memory, move->vm);
+        if (!attempts || move->block != HA_BLOCK_NONE)
+            continue;
+        g_autofree char *text = ha_attempts_text(attempts);
+        g_string_append_printf(why, "%s%s is tried again (%s).", why->len ? " " : "", move->vm, text);
+    }
+    g_free(plan->why);
+    plan->why = why->len ? g_strdup(why->str) : NULL;
+}
+
 HaPlan *ha_core_plan_drains(const HaCore *core, const GPtrArray *nodes, const HaPermit *permit)
 {
     g_autoptr(HaSuppose) suppose = nodes->len > 1 ? suppose_drained(core, nodes) : NULL;
@@ -36,6 +52,7 @@ HaPlan *ha_core_plan_drains(const HaCore *core, const GPtrArray *nodes, const Ha
         g_autofree char *before = plan->why;
         plan->why = g_strconcat(advice, before ? " " : NULL, before, NULL);
     }
+    add_failures(core, plan);
     return plan;
 }
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * Rounds of balancing: the leader decides now and then, or an admin asks; what was decided is carried out wave by wave,
- * exactly as it was planned, or not at all. The round is kept in memory alone: losing it loses nothing (rule R20).
+ * as it was planned. A move that is no longer possible is dropped, with an event. The round is kept in memory alone
+ * (rule R20).
  */
 #include "agent/core/ha_core_private.h"
 
@@ -11,6 +12,7 @@
 #include "agent/core/ha_fence.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/rules/ha_rule.h"
 
@@ -23,6 +25,7 @@ typedef struct {
     gint64 look_ms; /* not before: the next look at the load */
     HaPlan *round;  /* nullable: what is still to be begun of the round under way */
     char *round_by; /* nullable */
+    guint64 term;   /* in which the events were searched for a round that the last leader left unfinished */
 } Balance;
 
 static void clear(void *thing)
@@ -58,6 +61,21 @@ static const char *restless_node(const HaCore *core, const HaConfigNode *node)
     return NULL;
 }
 
+/* It has failed or landed, and needs a moment more. */
+static gboolean is_ending(const HaView *view, const HaConfigVm *vm)
+{
+    HaMoveState state = ha_move_state(view, vm);
+    return state == HA_MOVE_REVOKED || (state != HA_MOVE_NONE && vm->pin && vm->pin_reason == HA_REASON_BALANCE);
+}
+
+static gboolean any_is_ending(const HaView *view)
+{
+    for (guint i = 0; i < view->config->vms->len; i++)
+        if (is_ending(view, view->config->vms->pdata[i]))
+            return TRUE;
+    return FALSE;
+}
+
 /* Returns: (transfer full) what has to end first; NULL when nothing does. */
 static char *unrest(const HaCore *core)
 {
@@ -85,7 +103,8 @@ static char *unrest(const HaCore *core)
 
 /* ---- the problem ---- */
 
-/* VMs that landed within the level's cooldown, by the notes, which every member has. */
+/* VMs that landed within the level's cooldown, by the notes, which every member has, and those whose
+ * next attempt is not due. */
 static GHashTable *resting(const HaCore *core, guint level)
 {
     GHashTable *names = g_hash_table_new(g_str_hash, g_str_equal);
@@ -95,6 +114,11 @@ static GHashTable *resting(const HaCore *core, guint level)
         if (note->kind == HA_NOTE_MOVE_LANDED && note->vm &&
             core->view->now_s - note->time_s < ha_balance_level(level)->cooldown_s)
             g_hash_table_add(names, note->vm);
+    }
+    for (guint i = 0; i < core->view->config->vms->len; i++) {
+        const HaConfigVm *vm = core->view->config->vms->pdata[i];
+        if (!ha_memory_may_retry(core->memory, vm->name, core->view->now_ms))
+            g_hash_table_add(names, vm->name);
     }
     return names;
 }
@@ -203,10 +227,55 @@ static HaPlan *automatic_plan(const HaCore *core, guint level, HaBalanceState *s
 
 /* ---- a round ---- */
 
+static void say_dropped(HaCore *core, const HaPlanMove *move, const char *why, GPtrArray *effects)
+{
+    HaNote *note = ha_note_new(HA_NOTE_BALANCE);
+    note->vm = g_strdup(move->vm);
+    note->from = g_strdup(move->from);
+    note->to = g_strdup(move->to);
+    note->reason = HA_REASON_BALANCE;
+    note->text =
+        g_strdup_printf("the planned migration of %s from %s to %s was dropped: %s", move->vm, move->from, move->to, why);
+    ha_speak(core, effects, note);
+}
+
+static void drop_round(HaCore *core, Balance *balance, const char *why, GPtrArray *effects)
+{
+    for (guint i = 0; balance->round && i < balance->round->moves->len; i++)
+        say_dropped(core, balance->round->moves->pdata[i], why, effects);
+    g_clear_pointer(&balance->round, ha_plan_free);
+}
+
+/* Returns: how many moves of the last round, if an earlier leader began it, were neither begun nor dropped. */
+static guint64 moves_left_over(const HaCore *core)
+{
+    const GPtrArray *notes = ha_memory_notes(core->memory);
+    guint64 handled = 0;
+    for (guint i = notes->len; i-- > 0;) {
+        const HaNote *note = notes->pdata[i];
+        if (note->kind == HA_NOTE_BALANCE && !note->vm)
+            return note->id >> 32 == core->my_term ? 0 : note->value - MIN(handled, note->value);
+        handled += note->kind == HA_NOTE_BALANCE || (note->kind == HA_NOTE_MOVE_BEGUN && note->reason == HA_REASON_BALANCE);
+    }
+    return 0;
+}
+
+static void say_left_over(HaCore *core, Balance *balance, GPtrArray *effects)
+{
+    guint64 left = balance->term == core->my_term ? 0 : moves_left_over(core);
+    balance->term = core->my_term;
+    if (!left)
+        return;
+    HaNote *note = ha_note_new(HA_NOTE_BALANCE);
+    note->text = g_strdup_printf("%" G_GUINT64_FORMAT " planned migration%s dropped, because the leader has changed", left,
+        left == 1 ? " was" : "s were");
+    ha_speak(core, effects, note);
+}
+
 static void begin(HaCore *core, GPtrArray *effects, HaPlan *plan, const char *by, const char *sentence)
 {
     Balance *balance = balance_of(core);
-    ha_plan_free(balance->round);
+    drop_round(core, balance, "a new plan replaces it", effects);
     balance->round = plan;
     g_free(balance->round_by);
     balance->round_by = g_strdup(by);
@@ -216,13 +285,16 @@ static void begin(HaCore *core, GPtrArray *effects, HaPlan *plan, const char *by
     ha_speak(core, effects, note);
 }
 
-/* The plan was made a moment ago: a move that no longer holds is left out, and so is all that was to follow it. */
-static gboolean still_holds(const HaCore *core, const HaPlanMove *move, const HaPromises *promises)
+/* The plan was made a moment ago, and counted on the moves before this one. Returns: (transfer full), nullable. */
+static char *obstacle_of(const HaCore *core, const HaPlanMove *move, const HaPromises *promises)
 {
-    const HaAttempts *attempts = ha_memory_attempts(core->memory, move->vm);
-    return !attempts && ha_plan_movable(core->view, move->vm, NULL) == HA_BLOCK_NONE &&
-           g_strcmp0(ha_view_where(core->view, move->vm).node, move->from) == 0 &&
-           ha_place_check(core->view, move->vm, move->to, promises, NULL, NULL) == HA_BLOCK_NONE;
+    g_autofree char *detail = NULL, *remedy = NULL;
+    HaBlock block = ha_plan_movable(core->view, move->vm, &detail);
+    if (block == HA_BLOCK_NONE && g_strcmp0(ha_view_where(core->view, move->vm).node, move->from) != 0)
+        return g_strdup_printf("the VM is not on %s", move->from);
+    if (block == HA_BLOCK_NONE)
+        block = ha_place_check(core->view, move->vm, move->to, promises, NULL, &detail);
+    return block == HA_BLOCK_NONE ? NULL : ha_block_words(block, detail, move->vm, move->to, &remedy);
 }
 
 static void next_wave(HaCore *core, Balance *balance, GPtrArray *effects)
@@ -231,21 +303,23 @@ static void next_wave(HaCore *core, Balance *balance, GPtrArray *effects)
     GPtrArray *changes = ha_change_list_new();
     GPtrArray *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     guint32 wave = ((const HaPlanMove *)balance->round->moves->pdata[0])->wave;
-    gboolean whole = TRUE;
+    ha_promises_obey(promises, core->view);
     while (balance->round->moves->len && ((const HaPlanMove *)balance->round->moves->pdata[0])->wave == wave) {
         const HaPlanMove *move = balance->round->moves->pdata[0];
-        if (still_holds(core, move, promises)) {
+        g_autofree char *obstacle = obstacle_of(core, move, promises);
+        if (!obstacle) {
             ha_promises_add(promises, move->to, move->mem_mib);
+            ha_promises_move(promises, move->vm, move->to);
             g_ptr_array_add(
                 changes, ha_pin_change(core, move->vm, move->to, HA_MOVE_LIVE, HA_REASON_BALANCE, balance->round_by));
             g_ptr_array_add(notes, ha_begun_note(move));
             ha_uncancel(core, effects, move->vm, move->from);
         } else {
-            whole = FALSE;
+            say_dropped(core, move, obstacle, effects);
         }
         g_ptr_array_remove_index(balance->round->moves, 0);
     }
-    if (!whole || !balance->round->moves->len)
+    if (!balance->round->moves->len)
         g_clear_pointer(&balance->round, ha_plan_free);
     if (changes->len) {
         ha_write(core, effects, changes, FALSE, notes, 0, NULL);
@@ -253,6 +327,7 @@ static void next_wave(HaCore *core, Balance *balance, GPtrArray *effects)
     }
     g_ptr_array_unref(changes);
     g_ptr_array_unref(notes);
+    ha_wake_at(core, core->view->now_ms); /* for the next wave */
 }
 
 static void look(HaCore *core, Balance *balance, GPtrArray *effects)
@@ -288,17 +363,21 @@ char *ha_balance_explain(const HaCore *core, guint level)
 static void ha_balance_reconcile(HaCore *core, GPtrArray *effects)
 {
     Balance *balance = balance_of(core);
+    say_left_over(core, balance, effects);
     gboolean due = core->view->now_ms >= balance->look_ms;
     if (!balance->round && !due) {
         ha_wake_at(core, balance->look_ms);
         return;
     }
+    if (any_is_ending(core->view))
+        return;
     g_autofree char *why = unrest(core);
     if (due) {
         balance->look_ms = core->view->now_ms + LOOK_MS;
         ha_wake_at(core, balance->look_ms);
     }
     if (why) {
+        drop_round(core, balance, why, effects);
         ha_balance_forget(core);
         return;
     }

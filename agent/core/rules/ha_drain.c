@@ -157,6 +157,22 @@ static gboolean standby_waits(const HaView *view, const char *node)
     return ha_view_recovering(view) || comes_back_to(view, node) || may_hide_vm(view, node);
 }
 
+/* A reboot ends the standby that the shutdown has set, and the drain sets it again. That is no news unless a VM has had
+ * to leave the host since. */
+static gboolean done_said(const HaCore *core, const char *node)
+{
+    const GPtrArray *notes = ha_memory_notes(core->memory);
+    const HaNote *last = ha_memory_last_of_node(core->memory, node, HA_NOTE_DRAIN_BEGUN, HA_NOTE_RETURN_DONE);
+    if (!last || last->kind != HA_NOTE_DRAIN_DONE)
+        return FALSE;
+    for (guint i = notes->len; notes->pdata[--i] != last;) {
+        const HaNote *note = notes->pdata[i];
+        if (note->kind == HA_NOTE_MOVE_BEGUN && note->reason == HA_REASON_DRAIN && g_strcmp0(note->from, node) == 0)
+            return FALSE;
+    }
+    return TRUE;
+}
+
 static void end_drain(HaCore *core, const HaConfigNode *node, const HaDrainWork *wish, Drain *mark, GPtrArray *effects)
 {
     if (wish->stays->len) {
@@ -171,10 +187,10 @@ static void end_drain(HaCore *core, const HaConfigNode *node, const HaDrainWork 
     if (!node->standby && standby_waits(core->view, node->node) && !held_for(core, mark, HA_RECOVERY_PATIENCE_MS))
         return;
     mark->partial_since_ms = 0;
-    gboolean done = !pins_left(core, node->node);
+    gboolean done = !pins_left(core, node->node) && !done_said(core, node->node);
     if (!node->standby && ha_write_ready(core))
         write_standby(core, effects, node->node, done ? end_note(HA_NOTE_DRAIN_DONE, node->node, NULL) : NULL);
-    else if (node->standby && done && !last_said(core, node->node, HA_NOTE_DRAIN_DONE))
+    else if (node->standby && done)
         ha_speak(core, effects, end_note(HA_NOTE_DRAIN_DONE, node->node, NULL));
 }
 
@@ -211,6 +227,47 @@ static void shut_down_rest(HaCore *core, const HaConfigNode *node, HaDrainWork *
         ha_wave_park(core, wave, node, wish->due);
 }
 
+/* A VM that is tied to its present host needs an admin. */
+static gboolean may_return_later(const HaPlan *plan)
+{
+    for (guint i = 0; i < plan->moves->len; i++) {
+        HaBlock block = ((const HaPlanMove *)plan->moves->pdata[i])->block;
+        if (block != HA_BLOCK_HOST_DEVICE && block != HA_BLOCK_LOCAL_DISK && block != HA_BLOCK_TOGETHER)
+            return TRUE;
+    }
+    return FALSE;
+}
+
+/* Is a VM of @node running elsewhere, or on its way? */
+static gboolean has_vm_away(const HaView *view, const char *node)
+{
+    for (guint i = 0; i < view->config->vms->len; i++) {
+        const HaConfigVm *vm = view->config->vms->pdata[i];
+        if (g_strcmp0(vm->home, node) == 0 && vm->wanted_running &&
+            (vm->pin || g_strcmp0(ha_view_where(view, vm->name).node, node) != 0))
+            return TRUE;
+    }
+    return FALSE;
+}
+
+/* The rest of a return that has ended. After an evacuation, hactl-alert-return decides anew. */
+static void resume_return(HaCore *core, const HaConfigNode *node, HaWave *wave, GPtrArray *effects)
+{
+    if (node->imposed.hardware || !has_vm_away(core->view, node->node)) {
+        if (!ha_write_ready(core))
+            return;
+        GPtrArray *changes = ha_change_list_new();
+        g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_CLEAR, NULL, node->node, NULL));
+        if (!node->imposed.hardware)
+            forget_homes_reached(core, node->node, changes);
+        write_list(core, effects, changes, NULL);
+    } else if (ha_node_wish(node)->resumes && can_take(core, node) && !core->queued && !wave->moves) {
+        HaDrainWork wish = ha_drain_work_read(core, node);
+        ha_wave_fill(core, wave, node, wish.ready);
+        ha_drain_work_clear(&wish);
+    }
+}
+
 static void end_return(HaCore *core, const HaConfigNode *node, const HaDrainWork *wish, Drain *mark, GPtrArray *effects)
 {
     if (wish->plan->moves->len && !can_take(core, node)) {
@@ -223,7 +280,10 @@ static void end_return(HaCore *core, const HaConfigNode *node, const HaDrainWork
         return;
     mark->partial_since_ms = 0;
     GPtrArray *changes = ha_change_list_new();
-    g_ptr_array_add(changes, ha_change_new(HA_CHANGE_WISH_CLEAR, NULL, node->node, NULL));
+    g_autofree char *rest = may_return_later(wish->plan)
+                                ? ha_wish_resume(core->view->now_s, node->wish.by ? node->wish.by : "admin")
+                                : NULL;
+    g_ptr_array_add(changes, ha_change_new(rest ? HA_CHANGE_WISH_SET : HA_CHANGE_WISH_CLEAR, NULL, node->node, rest));
     forget_homes_reached(core, node->node, changes);
     ha_return_home_forget(core->view->config, changes);
     write_list(core, effects, changes, end_note(HA_NOTE_RETURN_DONE, node->node, wish->stays->str));
@@ -303,6 +363,11 @@ static void ha_drain_reconcile(HaCore *core, GPtrArray *effects)
         const HaConfigNode *node = core->view->config->nodes->pdata[i];
         if (ha_node_wish(node)->kind != HA_WISH_NONE)
             reconcile_wish(core, node, &wave, effects);
+    }
+    for (guint i = 0; i < core->view->config->nodes->len; i++) {
+        const HaConfigNode *node = core->view->config->nodes->pdata[i];
+        if (node->wish.resumes)
+            resume_return(core, node, &wave, effects);
     }
     ha_wake_at(core, ha_memory_next_retry(core->memory, core->view->now_ms));
     ha_wave_write(core, &wave, effects);

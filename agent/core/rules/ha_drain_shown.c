@@ -5,6 +5,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
+#include "agent/core/rules/ha_drain_work.h"
 #include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/model/ha_hardware.h"
@@ -39,10 +40,8 @@ static gboolean is_partial(const HaCore *core, const char *node)
 }
 
 /* What keeps an unpinned VM of a node that is to be emptied. */
-static HaBlock queued_block(const HaCore *core, const char *vm, const HaAttempts *attempts)
+static HaBlock queued_block(const HaCore *core, const char *vm)
 {
-    if (attempts && attempts->attempts >= core->settings.attempts)
-        return HA_BLOCK_FAILED;
     if (ha_recovery_first_of(core, NULL))
         return HA_BLOCK_RECOVERY;
     const HaConfigVm *known = ha_config_find_vm(core->view->config, vm);
@@ -85,7 +84,12 @@ HaMoveStatus ha_core_move(const HaCore *core, const char *vm)
         status.state = HA_MOVE_QUEUED;
         status.reason = HA_REASON_DRAIN;
         status.evacuated = ha_node_wish(node)->hardware;
-        status.block = queued_block(core, vm, attempts);
+        status.block = queued_block(core, vm);
+        gboolean spent = status.attempts >= core->settings.attempts;
+        if (spent && (status.block == HA_BLOCK_NONE || status.block == HA_BLOCK_UNKNOWN || attempts->restarted))
+            status.block = HA_BLOCK_FAILED;
+        if (spent && !ha_drain_work_retries_late(core, node, vm))
+            status.retry_in_ms = 0;
     }
     return status;
 }

@@ -9,21 +9,56 @@
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_waves.h"
+#include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/rules/ha_wave.h"
 
 /* ---- what a VM's attempts say ---- */
 
-typedef enum { TRY_NOW, TRY_LATER, TRY_NEVER } Try;
+#define PARTIAL_SHOWN_S 10 /* for commands that wait for the drain to see that it is partial */
+
+typedef enum { TRY_NOW, TRY_LATER, TRY_SPENT } Try;
 
 static Try may_try(const HaCore *core, const char *vm)
 {
     const HaAttempts *attempts = ha_memory_attempts(core->memory, vm);
-    if (!attempts || !attempts->attempts)
-        return TRY_NOW;
-    if (attempts->attempts >= core->settings.attempts)
-        return TRY_NEVER;
-    return core->view->now_ms >= attempts->retry_at_ms ? TRY_NOW : TRY_LATER;
+    if (core->view->now_ms < ha_memory_paused_ms(core->memory, vm))
+        return TRY_LATER;
+    if (attempts && attempts->attempts >= core->settings.attempts)
+        return TRY_SPENT;
+    return core->view->now_ms >= ha_memory_due_ms(core->memory, vm) ? TRY_NOW : TRY_LATER;
+}
+
+/* Only once: each restart costs the VM a while off. */
+static gboolean restart_is_next(const HaCore *core, const HaConfigNode *node, const char *vm)
+{
+    HaPermit permit = ha_wish_permit(ha_node_wish(node));
+    return ha_view_is_on(core->view, ha_config_find_vm(core->view->config, vm), node->node) &&
+           !ha_memory_attempts(core->memory, vm)->restarted && ha_plan_may_restart(core->view, vm, &permit);
+}
+
+gboolean ha_drain_work_retries_late(const HaCore *core, const HaConfigNode *node, const char *vm)
+{
+    const HaWish *asked = ha_node_wish(node);
+    const HaAttempts *attempts = ha_memory_attempts(core->memory, vm);
+    gboolean over = asked->deadline_s && core->view->now_s >= asked->deadline_s;
+    if (!attempts || attempts->fatal || restart_is_next(core, node, vm))
+        return FALSE;
+    return !over && !asked->leaving && asked->kind != HA_WISH_RETURN &&
+           ha_plan_movable_with(core->view, vm, asked->copies, NULL) == HA_BLOCK_NONE;
+}
+
+/* An admin's drain first ends as partial, or the retries of several VMs could keep it from ever doing so. */
+static gboolean late_retry_is_due(const HaCore *core, const HaConfigNode *node, const HaPlanMove *move)
+{
+    if (move->mode != HA_MOVE_LIVE || core->view->now_ms < ha_memory_due_ms(core->memory, move->vm) ||
+        !ha_drain_work_retries_late(core, node, move->vm))
+        return FALSE;
+    if (ha_node_wish(node)->hardware)
+        return ha_evacuate_may_retry(core, node);
+    const HaNote *last = ha_memory_last_of_node(core->memory, node->node, HA_NOTE_DRAIN_BEGUN, HA_NOTE_RETURN_DONE);
+    return ha_node_wish(node)->resumes ||
+           (last && last->kind == HA_NOTE_DRAIN_PARTIAL && ABS(core->view->now_s - last->time_s) >= PARTIAL_SHOWN_S);
 }
 
 /* ---- one wish ---- */
@@ -43,22 +78,23 @@ static void add_stay(HaDrainWork *wish, const char *vm, const char *why)
     g_string_append_printf(wish->stays, "%s%s: %s", wish->stays->len ? "; " : "", vm, why);
 }
 
-/* Tried as often as allowed: a stop and start, where the admin permits it, else it stays. Once: each costs the VM a
- * while off. */
-static gboolean last_resort(const HaCore *core, HaDrainWork *wish, HaPlanMove *move, const HaPermit *permit)
+/* The quick attempts are used up: a stop and start, where the admin permits it. Otherwise the VM stays until its next
+ * retry is due. */
+static gboolean last_resort(const HaCore *core, const HaConfigNode *node, HaDrainWork *wish, HaPlanMove *move)
 {
     const HaAttempts *attempts = ha_memory_attempts(core->memory, move->vm);
-    gboolean restarted = move->mode == HA_MOVE_RESTART || attempts->attempts > core->settings.attempts;
-    if (!restarted && move->reason == HA_REASON_DRAIN && ha_plan_may_restart(core->view, move->vm, permit)) {
+    if (move->mode == HA_MOVE_LIVE && move->reason == HA_REASON_DRAIN && restart_is_next(core, node, move->vm)) {
         move->mode = HA_MOVE_RESTART;
         return TRUE;
     }
+    if (late_retry_is_due(core, node, move))
+        return TRUE;
     g_autofree char *why = ha_attempts_text(attempts);
     add_stay(wish, move->vm, why);
     return FALSE;
 }
 
-static gboolean is_ready(const HaCore *core, HaDrainWork *wish, HaPlanMove *move, const HaPermit *permit)
+static gboolean is_ready(const HaCore *core, const HaConfigNode *node, HaDrainWork *wish, HaPlanMove *move)
 {
     const HaConfigVm *vm = ha_config_find_vm(core->view->config, move->vm);
     if (vm && vm->off.since_s) { /* libvirt also runs VMs that are not the cluster's */
@@ -85,8 +121,8 @@ static gboolean is_ready(const HaCore *core, HaDrainWork *wish, HaPlanMove *move
     case TRY_LATER:
         wish->waiting = TRUE;
         return FALSE;
-    case TRY_NEVER:
-        return last_resort(core, wish, move, permit);
+    case TRY_SPENT:
+        return last_resort(core, node, wish, move);
     }
     g_assert_not_reached();
 }
@@ -94,9 +130,15 @@ static gboolean is_ready(const HaCore *core, HaDrainWork *wish, HaPlanMove *move
 /* VMs whose pin belongs to this wish, or whose failed migration is being cleaned up where the wish looks for them. */
 static gboolean belongs(const HaView *view, const HaConfigNode *node, const HaConfigVm *vm)
 {
-    if (ha_node_wish(node)->kind == HA_WISH_RETURN)
+    if (ha_node_wish(node)->kind != HA_WISH_DRAIN)
         return vm->pin_reason == HA_REASON_RETURN && g_strcmp0(vm->pin, node->node) == 0;
     return g_strcmp0(ha_move_source(view, vm), node->node) == 0;
+}
+
+gboolean ha_drain_work_awaits(const HaView *view, const HaConfigNode *node, const HaConfigVm *vm)
+{
+    return ha_node_wish(node)->kind == HA_WISH_DRAIN && g_strcmp0(vm->pin, node->node) == 0 &&
+           node->state == HA_NODE_ONLINE && ha_plan_leaves(view, vm, node);
 }
 
 gboolean ha_drain_work_under_way(const HaCore *core, const HaConfigNode *node)
@@ -109,6 +151,8 @@ gboolean ha_drain_work_under_way(const HaCore *core, const HaConfigNode *node)
             return TRUE;
         if (ha_node_wish(node)->kind == HA_WISH_RETURN && vm->pin && g_strcmp0(vm->home, node->node) == 0)
             return TRUE; /* the pin of the move away has not gone yet; then it comes home */
+        if (ha_drain_work_awaits(core->view, node, vm))
+            return TRUE;
         if (state != HA_MOVE_NONE && state != HA_MOVE_LANDED && belongs(core->view, node, vm))
             return TRUE;
     }
@@ -231,7 +275,7 @@ HaDrainWork ha_drain_work_read(const HaCore *core, const HaConfigNode *node)
             add_stay(&wish, move->vm, OVER);
             continue;
         }
-        if (is_ready(core, &wish, move, &permit))
+        if (is_ready(core, node, &wish, move))
             g_ptr_array_add(wish.ready, move);
     }
     if (!over)

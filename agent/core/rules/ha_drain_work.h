@@ -14,9 +14,15 @@ typedef struct {
     GString *stays;     /* "vm1: reason; vm2: reason" */
 } HaDrainWork;
 
-/** ha_drain_work_read - @node: is being drained or refilled. Returns: to be cleared. */
+/** ha_drain_work_read - @node: is being drained or refilled, or its return resumes. Returns: to be cleared. */
 HaDrainWork ha_drain_work_read(const HaCore *core, const HaConfigNode *node);
 void ha_drain_work_clear(HaDrainWork *wish);
 
 /** ha_drain_work_under_way - is one of its moves in progress? This needs no plan. */
 gboolean ha_drain_work_under_way(const HaCore *core, const HaConfigNode *node);
+
+/** ha_drain_work_awaits - is @vm migrating to @node, which is being emptied? The drain waits for the end of that. */
+gboolean ha_drain_work_awaits(const HaView *view, const HaConfigNode *node, const HaConfigVm *vm);
+
+/** ha_drain_work_retries_late - does the wish of @node go on trying @vm after its quick attempts have failed? */
+gboolean ha_drain_work_retries_late(const HaCore *core, const HaConfigNode *node, const char *vm);

@@ -111,7 +111,8 @@ static void impose(const Failing *failing)
             .kind = HA_WISH_DRAIN, .since_s = failing->since_s, .by = (char *)HA_EVACUATE_BY, .hardware = TRUE};
 }
 
-static gboolean may_leave(const HaCore *core, const HaConfigVm *vm, const HaConfigNode *node)
+/* @retries: a VM whose quick attempts have failed counts too, if its next retry is due. */
+static gboolean may_leave(const HaCore *core, const HaConfigVm *vm, const HaConfigNode *node, gboolean retries)
 {
     const HaView *view = core->view;
     const HaAttempts *attempts = ha_memory_attempts(core->memory, vm->name);
@@ -119,26 +120,14 @@ static gboolean may_leave(const HaCore *core, const HaConfigVm *vm, const HaConf
         return FALSE;
     if (ha_move_state(view, vm) != HA_MOVE_NONE)
         return g_strcmp0(ha_move_source(view, vm), node->node) == 0;
-    gboolean given_up = attempts && attempts->attempts >= core->settings.attempts;
-    if (!ha_view_is_on(view, vm, node->node) || (given_up && !ha_plan_may_restart(view, vm->name, NULL)))
+    gboolean given_up = attempts && attempts->attempts >= core->settings.attempts &&
+                        (attempts->restarted || !ha_plan_may_restart(view, vm->name, NULL));
+    gboolean due = retries && given_up && ha_memory_may_retry(core->memory, vm->name, view->now_ms) &&
+                   ha_plan_movable(view, vm->name, NULL) == HA_BLOCK_NONE;
+    if (!ha_view_is_on(view, vm, node->node) || (given_up && !due))
         return FALSE;
     g_autoptr(HaPromises) none = ha_promises_new();
     return ha_plan_can_leave(view, vm->name) && ha_place_any(view, vm->name, none);
-}
-
-gboolean ha_evacuate_has_work(const HaCore *core, const HaConfigNode *node)
-{
-    for (guint i = 0; i < core->view->config->vms->len; i++)
-        if (may_leave(core, core->view->config->vms->pdata[i], node))
-            return TRUE;
-    return FALSE;
-}
-
-/* Do its VMs fit elsewhere once VMs of other hosts have been migrated? */
-static gboolean makes_room(const HaCore *core, const HaConfigNode *node)
-{
-    g_autoptr(HaPlan) plan = ha_core_plan_drain(core, node->node, NULL);
-    return plan->moves->len && ((const HaPlanMove *)plan->moves->pdata[0])->reason == HA_REASON_BALANCE;
 }
 
 static gboolean room_is_being_made(const HaConfig *config)
@@ -149,6 +138,39 @@ static gboolean room_is_being_made(const HaConfig *config)
             return TRUE;
     }
     return FALSE;
+}
+
+static gboolean has_work(const HaCore *core, const HaConfigNode *node, gboolean retries)
+{
+    for (guint i = 0; i < core->view->config->vms->len; i++)
+        if (may_leave(core, core->view->config->vms->pdata[i], node, retries))
+            return TRUE;
+    return FALSE;
+}
+
+gboolean ha_evacuate_has_work(const HaCore *core, const HaConfigNode *node)
+{
+    return has_work(core, node, FALSE);
+}
+
+gboolean ha_evacuate_may_retry(const HaCore *core, const HaConfigNode *node)
+{
+    const HaConfig *config = core->view->config;
+    guint busy = room_is_being_made(config);
+    for (guint i = 0; i < config->nodes->len; i++) {
+        const HaConfigNode *other = config->nodes->pdata[i];
+        const HaWish *wish = ha_node_wish(other);
+        busy += other != node && wish->hardware && wish->hold == HA_HOLD_NONE && other->state == HA_NODE_ONLINE &&
+                has_work(core, other, strcmp(other->node, node->node) < 0);
+    }
+    return busy < ha_evacuate_at_once(config);
+}
+
+/* Do its VMs fit elsewhere once VMs of other hosts have been migrated? */
+static gboolean makes_room(const HaCore *core, const HaConfigNode *node)
+{
+    g_autoptr(HaPlan) plan = ha_core_plan_drain(core, node->node, NULL);
+    return plan->moves->len && ((const HaPlanMove *)plan->moves->pdata[0])->reason == HA_REASON_BALANCE;
 }
 
 /* ---- who has to wait ---- */
@@ -322,11 +344,20 @@ static void watch_grade(HaCore *core, const HaConfigNode *node, Hardware *mark, 
     mark->seen = TRUE;
 }
 
+/* Nobody led when the host began to fail, or a VM has come to it since. Without this event there would be no end either. */
+static gboolean begins_unsaid(const HaCore *core, const HaConfigNode *node)
+{
+    if (!ha_node_wish(node)->hardware || ha_node_wish(node)->hold != HA_HOLD_NONE || node->state != HA_NODE_ONLINE)
+        return FALSE;
+    HaNoteKind last = last_said(core, node->node);
+    return last != HA_NOTE_EVACUATION_BEGUN && last != HA_NOTE_EVACUATION_PARTIAL && ha_evacuate_has_work(core, node);
+}
+
 static void watch_wish(HaCore *core, const HaConfigNode *node, Hardware *mark, GPtrArray *effects)
 {
     HaHold hold = ha_node_wish(node)->hold;
     gboolean news = ha_node_wish(node)->hardware && (!mark->failing || mark->hold != hold);
-    if (news && effects && (ha_evacuate_has_work(core, node) || makes_room(core, node))) {
+    if (effects && (news ? ha_evacuate_has_work(core, node) || makes_room(core, node) : begins_unsaid(core, node))) {
         if (hold == HA_HOLD_NONE)
             say(core, effects, HA_NOTE_EVACUATION_BEGUN, node->node,
                 node->imposed.site

@@ -17,6 +17,9 @@
 /** ha_evacuate_decay_s - how long a fault counts after its first end: property hactl-alert-decay, in seconds. */
 gint64 ha_evacuate_decay_s(const HaConfig *config);
 
+/** ha_evacuate_may_retry - is a turn free for the late retries of @node? They only use turns that no other host needs.
+ */
+gboolean ha_evacuate_may_retry(const HaCore *core, const HaConfigNode *node);
 /** ha_evacuate_has_work - can a VM still leave @node, or is one under way? @node: its hardware is failing. */
 gboolean ha_evacuate_has_work(const HaCore *core, const HaConfigNode *node);
 

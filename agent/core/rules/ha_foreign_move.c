@@ -7,6 +7,8 @@
 #include "agent/core/model/ha_group_members.h"
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/plan/ha_bar.h"
+#include "agent/core/plan/ha_draw.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
@@ -87,7 +89,9 @@ static HaNote *found_note(const HaView *view, const HaConfigVm *vm, const char *
     note->from = g_strdup(ha_move_source(view, vm));
     note->to = g_strdup(to);
     note->reason = HA_REASON_ADMIN;
-    note->text = g_strdup("started by Pacemaker because of a rule, a constraint or a host's state");
+    HaDraw draw = note->from ? ha_draw_from(view, vm, note->from) : (HaDraw){0};
+    note->text = g_strdup_printf("started by Pacemaker because of %s",
+        draw.node ? ha_bar_name(draw.cause) : "a rule, a constraint or a host's state");
     return note;
 }
 

@@ -15,14 +15,13 @@
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_evacuate.h"
-#include "agent/core/model/ha_group_members.h"
 #include "agent/core/rules/ha_move_idle.h"
 #include "agent/core/rules/ha_move_interrupted.h"
+#include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_storage_lost.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
 
@@ -36,10 +35,8 @@ typedef struct {
     char *cancel_node;                      /* we asked for its migration's end there; NULL not */
     gboolean own_failure;                   /* its failed migration was ours */
     gboolean foreign;                       /* it was not: cleaned up with a growing delay */
-    guint held;                             /* how often in a row its pin's removal would have moved it */
-    gint64 held_until_ms;
-    char *cancelled_by;    /* an admin took it back; NULL not */
-    const char *ended_for; /* static: why the leader cancelled it; NULL not */
+    char *cancelled_by;                     /* an admin took it back; NULL not */
+    const char *ended_for;                  /* static: why the leader cancelled it; NULL not */
     gint64 landed_since_ms;
     guint64 took_ms;    /* it has landed, after this time; 0 not */
     gboolean booted;    /* on its target, by ha_move_boots */
@@ -127,7 +124,7 @@ static gboolean unwanted(const HaView *view, const HaConfigVm *vm)
     if (vm->pin_reason == HA_REASON_DRAIN)
         return from && ha_node_wish(from)->kind != HA_WISH_DRAIN;
     if (vm->pin_reason == HA_REASON_RETURN)
-        return to && ha_node_wish(to)->kind != HA_WISH_RETURN;
+        return to && ha_node_wish(to)->kind != HA_WISH_RETURN && !ha_node_wish(to)->resumes;
     return FALSE;
 }
 
@@ -190,7 +187,8 @@ static void cancel_unwanted(const Pass *pass, const HaConfigVm *vm, Move *mark)
 static void revoke_pin(Pass *pass, const HaConfigVm *vm, HaNoteKind kind, const char *text)
 {
     g_ptr_array_add(pass->due->revoke, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));
-    g_ptr_array_add(pass->due->revoke_notes, ha_move_note(pass->core, kind, vm, text));
+    if (!ha_move_kept_is_reported(pass->core, vm))
+        g_ptr_array_add(pass->due->revoke_notes, ha_move_note(pass->core, kind, vm, text));
 }
 
 /* A half that arrives from nowhere will not run by itself, and Pacemaker starts and moves nothing until the failure is
@@ -362,35 +360,41 @@ static void on_revoked(Pass *pass, const HaConfigVm *vm, Move *mark)
     ha_tool_run(core, pass->effects, HA_EFFECT_CLEANUP, vm->name, NULL);
 }
 
+static HaNote *landed_note(HaCore *core, const HaConfigVm *vm, Move *mark)
+{
+    HaNote *note = mark->booted ? ha_move_note(core, HA_NOTE_MOVE_LOST, vm,
+                                      "the source failed, and the VM was restarted on the target")
+                                : ha_move_note(core, HA_NOTE_MOVE_LANDED, vm, NULL);
+    note->value = mark->took_ms = mark->booted ? 0 : MAX(ha_move_ms(core, vm), 1);
+    return note;
+}
+
+/* Also for a pin that is kept, whose move has been reported already. */
 static void on_landed(Pass *pass, const HaConfigVm *vm, Move *mark)
 {
     HaCore *core = pass->core;
-    if (core->view->now_ms < mark->held_until_ms) {
-        ha_wake_at(core, mark->held_until_ms);
+    HaKeptStep step = ha_move_kept_step(core, vm);
+    if (step == HA_KEPT_REPORT)
+        ha_move_kept_report(core, landed_note(core, vm, mark), pass->effects);
+    if (step == HA_KEPT_REPORT || step == HA_KEPT_WAIT)
         return;
-    }
     if (mark->cancel_node)
         uncancel(pass, vm->name, NULL, mark);
     if (!mark->landed_since_ms)
         mark->landed_since_ms = core->view->now_ms;
     pass->due->landed_since_ms = MIN(pass->due->landed_since_ms, mark->landed_since_ms);
-    if (vm->pin_mode == HA_MOVE_LIVE && !vm->mark.id) {
+    if (vm->pin && vm->pin_mode == HA_MOVE_LIVE && !vm->mark.id) {
         g_free(mark->refresh_node);
         mark->refresh_node = g_strdup(vm->pin);
     }
-    HaNote *note = mark->booted ? ha_move_note(core, HA_NOTE_MOVE_LOST, vm,
-                                      "the source failed, and the VM was restarted on the target")
-                                : ha_move_note(core, HA_NOTE_MOVE_LANDED, vm, NULL);
-    note->value = mark->took_ms = mark->booted ? 0 : MAX(ha_move_ms(core, vm), 1);
-    /* Another of its group was recovered where it landed, or elsewhere than where they are to be together: without the
-     * pin Pacemaker moves it, live, as the rule asks. So the pin needs not wait until that would move nothing. */
-    gboolean yields = mark->held && ha_group_forbids(core->view, vm, vm->pin);
-    GPtrArray *changes = yields ? pass->due->revoke : pass->due->landed;
+    gboolean releases = step == HA_KEPT_RELEASE;
+    GPtrArray *changes = releases ? pass->due->revoke : pass->due->landed;
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_PIN_CLEAR, vm->name, NULL, NULL));
     gboolean repaired_home = vm->pin_reason == HA_REASON_BALANCE && g_strcmp0(vm->home, vm->pin) == 0;
     if ((vm->pin_reason == HA_REASON_RETURN && vm->home) || repaired_home)
         g_ptr_array_add(changes, ha_change_new(HA_CHANGE_HOME_CLEAR, vm->name, NULL, NULL));
-    g_ptr_array_add(yields ? pass->due->revoke_notes : pass->due->landed_notes, note);
+    if (!vm->kept_on)
+        g_ptr_array_add(releases ? pass->due->revoke_notes : pass->due->landed_notes, landed_note(core, vm, mark));
 }
 
 static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
@@ -422,7 +426,8 @@ static void on_pinned(Pass *pass, const HaConfigVm *vm, Move *mark)
 /* When the target comes back in this moment, Pacemaker moves the VM there at once: then the pin has to stay. */
 static void on_lost(Pass *pass, const HaConfigVm *vm, const Move *mark)
 {
-    if (!vm->wanted_running && mark->took_ms) { /* it was stopped on its target */
+    if (!vm->wanted_running && mark->took_ms &&
+        !ha_move_kept_is_reported(pass->core, vm)) { /* it was stopped on its target */
         revoke_pin(pass, vm, HA_NOTE_MOVE_LANDED, NULL);
         ((HaNote *)pass->due->revoke_notes->pdata[pass->due->revoke_notes->len - 1])->value = mark->took_ms;
         return;
@@ -437,18 +442,6 @@ static void on_lost(Pass *pass, const HaConfigVm *vm, const Move *mark)
     HaChange *clear = pass->due->revoke->pdata[pass->due->revoke->len - 1];
     if (vm->wanted_running)
         clear->node = g_strdup(vm->pin);
-}
-
-/* The pins whose removal would move their VM: they stay, and are tried again later. */
-void ha_moves_hold(HaCore *core, const char *text)
-{
-    g_auto(GStrv) names = ha_vm_name_list_read(text);
-    for (char **name = names; *name; name++) {
-        Move *mark = move_of(core, *name);
-        gint64 pause_ms = HA_HELD_PAUSE_MS << MIN(mark->held, 8u);
-        mark->held++;
-        mark->held_until_ms = core->view->now_ms + MIN(pause_ms, HA_HELD_PAUSE_MAX_MS);
-    }
 }
 
 void ha_moves_cancel(HaCore *core, const char *vm, const char *by)
@@ -469,8 +462,10 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
     HaCore *core = pass->core;
     Move *mark = move_of(core, vm->name);
     HaMoveState state = ha_move_state(core->view, vm);
-    if (state != HA_MOVE_LANDED)
-        mark->held = 0, mark->held_until_ms = mark->landed_since_ms = 0;
+    if (state != HA_MOVE_LANDED && !vm->kept_on) {
+        mark->landed_since_ms = 0;
+        ha_move_kept_forget(core, vm);
+    }
     if (!vm->pin || (state != HA_MOVE_LANDED && vm->wanted_running))
         mark->took_ms = 0;
     ha_move_watch(core, vm);
@@ -505,6 +500,8 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
         mark->ended_for = NULL;
         if (mark->cancel_node)
             uncancel(pass, vm->name, NULL, mark);
+        if (vm->kept_on)
+            on_landed(pass, vm, mark);
         break;
     case HA_MOVE_LANDING:
     case HA_MOVE_QUEUED:

@@ -5,6 +5,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_guest_off.h"
+#include "agent/core/rules/ha_move_kept.h"
 
 /* How a move without a pin ended whose end nobody said. */
 static HaNoteKind unsaid_end(const HaCore *core, const HaConfigVm *vm, const HaNote *begun)
@@ -24,7 +25,7 @@ static HaNoteKind unsaid_end(const HaCore *core, const HaConfigVm *vm, const HaN
 static void say_what_was_not_said(HaCore *core, const HaConfigVm *vm, GPtrArray *effects)
 {
     const HaNote *begun = ha_memory_begun(core->memory, vm->name);
-    if ((vm->pin || vm->off.to) == (begun != NULL))
+    if ((vm->pin || vm->off.to) == (begun != NULL) || (vm->pin && ha_move_kept_is_reported(core, vm)))
         return;
     if (vm->pin || vm->off.to) {
         HaNote *found =

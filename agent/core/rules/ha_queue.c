@@ -9,6 +9,7 @@
 #include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/plan/ha_draw.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_guest_off.h"
@@ -101,6 +102,8 @@ static const char *obstacle(const HaView *view, const HaConfigVm *vm)
         return "the VM has failed to start on the target host";
     if (ha_bar_constraint(view, vm, vm->pin, TRUE, NULL))
         return "a constraint excludes the target host";
+    if (vm->pin_reason == HA_REASON_BALANCE && ha_draw_from(view, vm, vm->pin).node)
+        return DROPPED "a constraint would make Pacemaker move the VM away from the target host";
     return delays_urgent(view, vm) ? DROPPED "the evacuation of another host takes priority" : NULL;
 }
 
@@ -164,6 +167,9 @@ const char *ha_queue_ends_move(const HaView *view, const HaConfigVm *vm)
         return "the deadline has passed";
     if (is_urgent(view, vm->pin))
         return "the target host is being evacuated";
+    const HaConfigNode *to = ha_config_find_node(view->config, vm->pin);
+    if (to && to->wish.kind == HA_WISH_DRAIN && !ha_mover_ends_soon(view, vm))
+        return "the target host is being drained";
     return ha_mover_is_supported(view) ? NULL : "a host with an older version of hactl has joined";
 }
 

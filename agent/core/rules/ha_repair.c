@@ -51,16 +51,11 @@ static guint hash_of(const HaPlan *plan)
     return hash;
 }
 
-/* A VM that a drain or a return has given up is still tried; one that a repair has, when its attempts have expired. */
 static gboolean is_due(const HaCore *core, const HaPlan *plan)
 {
-    for (guint i = 0; i < plan->moves->len; i++) {
-        const HaAttempts *failed = ha_memory_attempts(core->memory, ((const HaPlanMove *)plan->moves->pdata[i])->vm);
-        gboolean given_up =
-            failed && failed->attempts >= core->settings.attempts && failed->reason == HA_REASON_BALANCE;
-        if (given_up || (failed && core->view->now_ms < failed->retry_at_ms))
+    for (guint i = 0; i < plan->moves->len; i++)
+        if (!ha_memory_may_retry(core->memory, ((const HaPlanMove *)plan->moves->pdata[i])->vm, core->view->now_ms))
             return FALSE;
-    }
     return TRUE;
 }
 

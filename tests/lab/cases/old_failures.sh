@@ -3,24 +3,18 @@
 #   old_failures.sh [alert|alert_draining|reboot|restart]...
 # shellcheck source=tests/lab/cases/shutdown_lib.sh
 source "$(dirname "$0")/shutdown_lib.sh"
+# shellcheck source=tests/lab/cases/hook_lib.sh
+source "$(dirname "$0")/hook_lib.sh"
 
 # shellcheck disable=SC2034
 VMS=(db)
-HOOK=/etc/hactl/migrate.d/10-test
 guest_of() { lab guest xml "$1" --kind tiny --off 1; }
 
-veto() { # HOST
-    on "$1" mkdir -p "${HOOK%/*}"
-    # shellcheck disable=SC2016
-    printf '#!/bin/sh\n[ "$1" != before ] || { echo "a backup is running" >&2; exit 1; }\n' |
-        on "$1" sh -c "cat >$HOOK && chmod +x $HOOK"
-}
-allow() { for host in $(hosts); do on "$host" rm -f "$HOOK"; done; }
 cleanup() {
     allow || true
     for host in $(hosts); do hactl alert clear "$host" >/dev/null 2>&1 || true; done
 }
-given_up() { vm_json 'any(.vms[]; .name == "db" and .move.attempts_failed == 3)'; }
+given_up() { vm_json 'any(.vms[]; .name == "db" and .move.attempts_failed >= 3)'; }
 has_left() { vm_json --arg host "$1" 'any(.vms[]; .name == "db" and .state == "running" and .node != $host and .move.state == "none")'; }
 told() { events_since "$FIRST_EVENT" | jq -e "any(.[]; $1)"; } # CONDITION
 

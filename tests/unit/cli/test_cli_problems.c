@@ -77,7 +77,8 @@ static gboolean has(GPtrArray *ids, const char *id)
 
 static void the_catalogue_has_the_ids_of_the_checks(void **state)
 {
-    g_autoptr(GPtrArray) status = ids_in("cli/{show/cli_problem,show/cli_hardware,show/cli_jobs,cli_begin}.c"),
+    g_autoptr(GPtrArray) status =
+        ids_in("{cli/{show/cli_problem,show/cli_hardware,show/cli_jobs,cli_begin},core/rules/ha_move_problems}.c"),
                          check = ids_in("check/*.c");
     g_autoptr(GPtrArray) vm_add = ids_in("definition/io_definition_judge.c"), periodic = g_ptr_array_new();
     for (guint i = 0; i < G_N_ELEMENTS(rows); i++) {

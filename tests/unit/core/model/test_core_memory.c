@@ -145,11 +145,13 @@ static void the_past_is_bounded(void **state)
         learn(memory, i, i == HA_EVENTS_KEPT ? HA_NOTE_DRAIN_DONE : HA_NOTE_VM_STATE, "vm1", NULL, 0);
     const GPtrArray *notes = ha_memory_notes(memory);
     assert_int_equal(notes->len, HA_EVENTS_KEPT);
-    assert_int_equal(((HaNote *)notes->pdata[0])->id, 2 * HA_EVENTS_KEPT + 1);
-    assert_null(ha_memory_last_of_node(memory, "node1", HA_NOTE_DRAIN_BEGUN, HA_NOTE_RETURN_DONE));
+    assert_int_equal(((HaNote *)notes->pdata[0])->id, HA_EVENTS_KEPT); /* the last word on the drain */
+    assert_int_equal(((HaNote *)notes->pdata[1])->id, 2 * HA_EVENTS_KEPT + 2);
     learn(memory, 9999, HA_NOTE_DRAIN_PARTIAL, NULL, NULL, 0);
     assert_int_equal(
         ha_memory_last_of_node(memory, "node1", HA_NOTE_DRAIN_BEGUN, HA_NOTE_RETURN_DONE)->kind, HA_NOTE_DRAIN_PARTIAL);
+    learn(memory, 10000, HA_NOTE_VM_STATE, "vm1", NULL, 0);
+    assert_null(ha_memory_last_of_node(memory, "node1", HA_NOTE_DRAIN_DONE, HA_NOTE_DRAIN_DONE));
     assert_null(ha_memory_last_of_node(memory, "node2", HA_NOTE_DRAIN_BEGUN, HA_NOTE_RETURN_DONE));
     ha_memory_free(memory);
 }

@@ -192,7 +192,14 @@ static void a_failed_restart_is_not_repeated_in_the_same_drain(void **state)
 {
     Bench bench = bench_partial();
     hear(&bench, HA_NOTE_MOVE_FAILED, HA_MOVE_RESTART, 0);
-    later(&bench, 2 * (gint64)HA_ATTEMPTS_KEPT_S);
+    later(&bench, HA_RETRY_LATE_MAX_MS / 1000);
+    const GPtrArray *retry = effect(&bench, HA_EFFECT_CHANGE)->changes;
+    for (guint i = 0; i < retry->len; i++) {
+        const HaChange *change = retry->pdata[i];
+        assert_true(change->mode == HA_MOVE_LIVE && change->kind != HA_CHANGE_OFF_SET);
+    }
+    bench.now_ms += 2000 * (gint64)HA_ATTEMPTS_KEPT_S;
+    give_config(&bench);
     assert_int_equal(attempts(&bench), 4);
     fixture_node(bench.world, "node1")->wish = (HaWish){0};
     give_config(&bench);

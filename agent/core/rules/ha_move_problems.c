@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "agent/core/rules/ha_move_problems.h"
+
+#include "agent/core/ha_core_private.h"
+#include "agent/core/ha_move.h"
+#include "agent/core/model/ha_finding.h"
+#include "agent/core/plan/ha_bar.h"
+#include "agent/core/plan/ha_draw.h"
+#include "agent/core/rules/ha_move_kept.h"
+
+#define KEPT_SETTLED_S 3 /* a host can hear of a move's end a moment before it sees that the pin is gone */
+
+static void add_unexplained(const HaConfigVm *vm, GPtrArray *findings)
+{
+    g_autoptr(GString) names = g_string_new(NULL);
+
+    for (guint i = 0; i < vm->scored->len; i++)
+        g_string_append_printf(
+            names, "%s%s", i ? ", " : "; its location constraints are ", ha_bar_name(vm->scored->pdata[i]));
+    ha_finding_add(findings, "move-held", HA_FINDING_WARNING, vm->name,
+        ha_remedy("run `cibadmin --query --scope constraints` to find the constraint, and remove or change it"),
+        "hactl holds the VM on %s after its migration, because Pacemaker would otherwise move or stop it%s",
+        vm->kept_on, names->str);
+}
+
+static void add_kept(const HaCore *core, const HaConfigVm *vm, GPtrArray *findings)
+{
+    const HaView *view = core->view;
+    const HaNote *end = ha_memory_ended(core->memory, vm->name);
+    HaDraw draw = ha_draw_from(view, vm, vm->kept_on);
+
+    if (!draw.node) {
+        if (!end || ABS(view->now_s - end->time_s) >= KEPT_SETTLED_S)
+            add_unexplained(vm, findings);
+        return;
+    }
+    g_autofree char *obstacle = ha_move_kept_obstacle(view, vm, draw.node);
+    g_autofree char *removal = ha_bar_removal(vm, draw.cause);
+    g_autofree char *remedy =
+        g_strdup_printf("run %s to remove the constraint; otherwise the VM migrates to %s as soon as that is possible",
+            removal, draw.node);
+    if (obstacle)
+        ha_finding_add(findings, "move-held", HA_FINDING_WARNING, vm->name, ha_remedy_received(remedy),
+            "hactl holds the VM on %s, because %s would make Pacemaker move it to %s, where it cannot go now: %s",
+            vm->kept_on, ha_bar_name(draw.cause), draw.node, obstacle);
+}
+
+static void add_failed(const HaCore *core, const HaConfigVm *vm, const HaAttempts *attempts, GPtrArray *findings)
+{
+    g_autofree char *text = ha_attempts_text(attempts);
+    int left_s = (int)((MAX(attempts->retry_at_ms - core->view->now_ms, 0) + 999) / 1000);
+
+    ha_finding_add(findings, "move-failed", HA_FINDING_WARNING, vm->name,
+        attempts->reason == HA_REASON_RETURN
+            ? ha_remedy("fix the reported cause; the return to %s is retried in %d s", vm->home, left_s)
+            : ha_remedy(
+                  "fix the reported cause; if the VM still has to migrate, that is retried in %d s at the earliest",
+                  left_s),
+        "%s", text);
+}
+
+static void add_return(const HaCore *core, const HaConfigNode *node, GPtrArray *findings)
+{
+    g_autoptr(HaPlan) plan = ha_core_plan_return(core, node->node);
+
+    for (guint i = 0; i < plan->moves->len; i++) {
+        const HaPlanMove *move = plan->moves->pdata[i];
+        const HaConfigVm *vm = ha_config_find_vm(core->view->config, move->vm);
+        const HaAttempts *attempts = ha_memory_attempts(core->memory, move->vm);
+        if (ha_move_state(core->view, vm) != HA_MOVE_NONE)
+            continue;
+        if (move->block != HA_BLOCK_NONE)
+            ha_finding_add(findings, "move-blocked", HA_FINDING_WARNING, vm->name,
+                ha_remedy("the VM returns as soon as it can; to leave it on %s instead, run `hactl undrain %s`",
+                    move->from, node->node),
+                "should return to %s but cannot: %s", node->node, move->detail);
+        else if (attempts && attempts->reason == HA_REASON_RETURN)
+            add_failed(core, vm, attempts, findings);
+    }
+}
+
+static void add_overdue(const HaCore *core, const HaConfigVm *vm, GPtrArray *findings)
+{
+    const char *at = ha_view_where(core->view, vm->name).node;
+    const HaConfigNode *node = at ? ha_config_find_node(core->view->config, at) : NULL;
+
+    if (!node || ha_node_wish(node) != &node->wish || !node->wish.deadline_s ||
+        core->view->now_s < node->wish.deadline_s)
+        return;
+    HaMoveStatus status = ha_core_move(core, vm->name);
+    if (status.state == HA_MOVE_QUEUED && status.block == HA_BLOCK_NONE)
+        ha_finding_add(findings, "move-blocked", HA_FINDING_WARNING, vm->name,
+            ha_remedy("run `hactl drain %s` to go on without a deadline", at),
+            "should migrate but cannot: the deadline of the drain has passed");
+}
+
+void ha_move_problems_add(const HaCore *core, GPtrArray *findings)
+{
+    const HaConfig *config = core->view->config;
+
+    for (guint i = 0; config && i < config->vms->len; i++) {
+        const HaConfigVm *vm = config->vms->pdata[i];
+        const HaAttempts *attempts = ha_memory_attempts(core->memory, vm->name);
+        add_overdue(core, vm, findings);
+        if (vm->kept_on)
+            add_kept(core, vm, findings);
+        if (attempts && attempts->reason == HA_REASON_BALANCE && attempts->retry_at_ms > core->view->now_ms &&
+            ha_core_move(core, vm->name).state == HA_MOVE_NONE)
+            add_failed(core, vm, attempts, findings);
+    }
+    for (guint i = 0; config && i < config->nodes->len; i++) {
+        const HaConfigNode *node = config->nodes->pdata[i];
+        if (ha_node_wish(node)->kind == HA_WISH_RETURN || ha_node_wish(node)->resumes)
+            add_return(core, node, findings);
+    }
+}

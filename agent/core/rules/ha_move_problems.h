@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* ha_move_problems - the problems of moves that need the core's memory as well as the view. */
+#pragma once
+
+#include "agent/core/ha_core.h"
+
+/**
+ * ha_move_problems_add - pins that are kept, returns that wait, drains past their deadline, and failed moves of the
+ * balancer or of a rule repair.
+ * @findings: HaFinding*; added to. Nothing is added while the core has no configuration.
+ */
+void ha_move_problems_add(const HaCore *core, GPtrArray *findings);
