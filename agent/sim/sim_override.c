@@ -120,7 +120,7 @@ void sim_override_decide(Sim *sim, guint leader, const GPtrArray *changes, guint
     const HaConfigVm *known = view && view->config ? ha_config_find_vm(view->config, moved->name) : NULL;
     const HaGroup *group = known ? ha_config_group_of(view->config, known) : NULL;
 
-    if (!ha_rules_hard_affinity(group))
+    if (!known || !ha_rules_hard_affinity(group))
         return;
     const char *at = known->off.with ? known->off.with : ha_view_where(view, moved->name).node;
     const HaConfigNode *from = at ? ha_config_find_node(view->config, at) : NULL;
