@@ -13,6 +13,7 @@
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_law.h"
 #include "agent/sim/sim_plant.h"
+#include "agent/sim/sim_progress.h"
 #include "agent/sim/sim_rest.h"
 
 #define CLOCKS_APART_S 300 /* a pin's time may be that far from its writer's clock: it was written by that clock */
@@ -226,6 +227,7 @@ void sim_check_note(Sim *sim, guint node, guint hearer, const HaNote *note)
     if (note->id <= sim->check->last_note)
         return;
     sim->check->last_note = note->id;
+    sim_progress_note(sim, note);
     sim_tell(sim, "%s", sentence);
     if (sim_plant_hides_note(sim, note))
         return;

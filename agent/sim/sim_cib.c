@@ -17,6 +17,7 @@
 #include "agent/sim/sim_life.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_plant.h"
+#include "agent/sim/sim_progress.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_schedule.h"
 #include "agent/sim/sim_shutdown.h"
@@ -503,6 +504,7 @@ static HaOutcome carry_out(Sim *sim, const HaEffect *effect, const char *self, c
             return HA_DONE_REFUSED;
         sim_disarm_check(sim, effect->changes);
         sim_guest_check(sim, effect->changes);
+        sim_progress_changes(sim, effect->changes);
         for (guint i = 0; i < effect->changes->len; i++)
             apply(sim, effect->changes->pdata[i]);
         sim_check_changes(sim, sim_find_node(sim, self), effect->changes);

@@ -13,7 +13,7 @@
 typedef struct {
     gint64 from, seeds;
     int hosts;
-    gboolean verbose, keep_going, plain, uncounted, sites, no_movers;
+    gboolean verbose, keep_going, plain, uncounted, sites, life, no_movers;
     char *plant, *list;
     /* what --plant means */
     SimPlant planted;
@@ -43,6 +43,7 @@ static SimClass run_one(const Options *options, guint64 seed)
         .uncounted = options->uncounted,
         .no_movers = options->no_movers,
         .sites = options->sites,
+        .life = options->life,
         .verbose = options->verbose,
     };
     g_autoptr(Sim) sim = sim_seed_run(seed, &how);
@@ -156,7 +157,10 @@ static char *description(void)
         "  23  a migration or a plan broke a hard rule\n"
         "  24  VMs started in the wrong order\n"
         "  25  hactl acted at the wrong time, or balanced against a group's policy\n"
-        "  26  two partitions had quorum at once",
+        "  26  two partitions had quorum at once\n"
+        "  27  a migration that was due and possible did not happen in time\n"
+        "  30  no problem named the obstacle of a migration that was due\n"
+        "  31  a migration was retried too often within a minute",
         words);
 }
 
@@ -182,6 +186,8 @@ int sim_cmd_search(int argc, char **argv)
             "Let Pacemaker ignore memory when it places VMs (placement-strategy=default)", NULL},
         {"sites", 0, 0, G_OPTION_ARG_NONE, &options.sites,
             "Simulate two sites and a quorum server, and let a site lose its power or its link", NULL},
+        {"life", 0, 0, G_OPTION_ARG_NONE, &options.life,
+            "Simulate ordinary events during drains, evacuations and balancing, and check that the work gets done", NULL},
         {"list", 0, 0, G_OPTION_ARG_FILENAME, &options.list,
             "Run the seeds in FILE, one \"SEED HOSTS [plain|uncounted]\" per line", "FILE"},
         {"keep-going", 'k', 0, G_OPTION_ARG_NONE, &options.keep_going,
@@ -194,6 +200,10 @@ int sim_cmd_search(int argc, char **argv)
         return EX_USAGE;
     if (options.hosts == G_MININT)
         options.hosts = options.sites ? 4 : 5;
+    if (options.sites && options.life) {
+        fprintf(stderr, "hactl-sim: search: --sites and --life are different searches; run them one after the other\n");
+        return EX_USAGE;
+    }
     if (options.sites && options.hosts % 2) {
         fprintf(stderr, "hactl-sim: search: --sites simulates two sites of equal size; use --hosts 4, 6 or 8\n");
         return EX_USAGE;

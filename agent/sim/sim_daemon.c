@@ -260,6 +260,10 @@ static void on_start(Sim *sim, SimEvent *event)
         return;
     HaSettings settings;
     ha_settings_init(&settings);
+    if (sim->plant == SIM_PLANT_EAGER) {
+        settings.retry_delay_ms = 1;
+        settings.attempts = G_MAXUINT16;
+    }
     daemon->running = TRUE;
     daemon->generation++;
     daemon->joined = (sim->ring << 32) | (guint64)sim_clock_unix_s(sim, event->node); /* as io_cpg.c */

@@ -74,7 +74,9 @@ const char *sim_life_refusal(const Sim *sim, guint vm)
     const SimVm *self = &sim->vms[vm];
     if (self->life.disk_job)
         return HA_GROUND_BUSY_REASON SIM_LIFE_DISK_JOB;
-    return self->life.vetoed && !is_urgent(self) ? SIM_LIFE_HOOK : NULL;
+    if (!self->life.vetoed || is_urgent(self))
+        return NULL;
+    return sim->plant == SIM_PLANT_VAGUE ? "the migration did not begin" : SIM_LIFE_HOOK;
 }
 
 /* ---- location constraints ---- */
@@ -136,7 +138,8 @@ void sim_life_report(const Sim *sim, guint node, HaReport *report)
     for (guint i = 0; sim->nodes[node].libvirt && i < sim->n_vms; i++) {
         const SimVm *vm = &sim->vms[i];
         const SimLife *life = &vm->life;
-        if (life->disk_job && sim->now_ms >= life->disk_job_seen_ms && sim_host_has(sim, node, i))
+        gboolean stale = sim->plant == SIM_PLANT_STALE_JOB && life->disk_job_seen_ms;
+        if ((life->disk_job || stale) && sim->now_ms >= life->disk_job_seen_ms && sim_host_has(sim, node, i))
             g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_BUSY, vm->name, SIM_LIFE_DISK_JOB, 0));
         if (life->ended_on == node && life->ended_ms > sim_daemon_started_ms(sim, node) &&
             sim->now_ms - life->ended_ms <= ENDS_MS)

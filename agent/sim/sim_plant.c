@@ -53,6 +53,10 @@ static const struct {
     [SIM_PLANT_SHORT_WAIT] = {"short-wait", SIM_TWO_COPIES},
     [SIM_PLANT_NO_PILL] = {"no-pill", SIM_TWO_COPIES},
     [SIM_PLANT_ONE_LEVEL] = {"one-level", SIM_UNPROTECTED},
+    [SIM_PLANT_STALE_JOB] = {"stale-job", SIM_STALLED},
+    [SIM_PLANT_VAGUE] = {"vague", SIM_UNNAMED},
+    [SIM_PLANT_EAGER] = {"eager", SIM_SPINS},
+    [SIM_PLANT_TIMID] = {"timid", SIM_RESTARTED},
 };
 
 SimPlant sim_plant_find(const char *word, SimClass *ret_class)

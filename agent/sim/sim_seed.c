@@ -12,6 +12,7 @@
 #include "agent/sim/sim_groups.h"
 #include "agent/sim/sim_guest.h"
 #include "agent/sim/sim_host.h"
+#include "agent/sim/sim_life_seed.h"
 #include "agent/sim/sim_off.h"
 #include "agent/sim/sim_lock.h"
 #include "agent/sim/sim_pacemaker.h"
@@ -147,7 +148,7 @@ static gboolean is_off_and_being_fenced(const Sim *sim)
 }
 
 /* A host is switched on only after its fencing, which can take minutes with a watchdog. */
-static void heal_and_settle(Sim *sim)
+static void heal(Sim *sim)
 {
     gboolean left_off = FALSE;
     for (guint i = 0; (i < HEAL_ROUNDS || (left_off && i < HEAL_ROUNDS_MAX)) && !sim->failed; i++) {
@@ -155,6 +156,11 @@ static void heal_and_settle(Sim *sim)
         left_off = is_off_and_being_fenced(sim);
         sim_run_until(sim, sim->now_ms + 8000);
     }
+}
+
+static void heal_and_settle(Sim *sim)
+{
+    heal(sim);
     if (!sim->failed)
         sim_rest_settle(sim, updates(sim->seed) ? UPDATE_PATIENCE_MS : PATIENCE_MS);
 }
@@ -332,10 +338,28 @@ static Sim *run_sites(guint64 seed, const SimSeedOptions *options)
     return sim;
 }
 
+/* ---- ordinary life ---- */
+
+static Sim *run_life(guint64 seed, const SimSeedOptions *options)
+{
+    SimSeedOptions own = *options;
+    own.plain |= sim_life_seed_balances(seed);
+    Sim *sim = draw_cluster(seed, &own);
+    sim_life_seed_draw(sim);
+    sim_start(sim);
+    sim_plant_start(sim);
+    if (sim_life_seed_play(sim))
+        heal(sim);
+    sim_life_seed_finish(sim);
+    return sim;
+}
+
 /* ---- a seed ---- */
 
 Sim *sim_seed_run(guint64 seed, const SimSeedOptions *options)
 {
+    if (options->life)
+        return run_life(seed, options);
     if (options->sites)
         return run_sites(seed, options);
     Sim *sim = draw_cluster(seed, options);

@@ -2,6 +2,7 @@
 /* The simulator's commands for ordinary events (sim_life.h), and for balancing. */
 #include "agent/sim/sim_life.h"
 #include "agent/sim/sim_pacemaker.h"
+#include "agent/sim/sim_progress.h"
 #include "agent/sim/sim_verbs_private.h"
 
 #define AWAIT_MS 600000
@@ -97,6 +98,12 @@ static gboolean do_mute(SimVerbs *verbs, const Args *args)
     return sim_verbs_send(verbs, request);
 }
 
+static gboolean do_progress(SimVerbs *verbs, const Args *args G_GNUC_UNUSED)
+{
+    sim_progress_await(verbs->sim);
+    return TRUE;
+}
+
 const SimVerb sim_verbs_life[] = {
     {"hook", "VM refuses|agrees", "have a hook refuse the VM's migrations, or allow them again", do_hook},
     {"location", "VM NODE SCORE", "set an admin's location constraint; 1000000 is INFINITY, and 0 removes it",
@@ -111,5 +118,7 @@ const SimVerb sim_verbs_life[] = {
     {"clear", "NODE", "like 'hactl alert clear'", do_clear},
     {"mute", "NODE N", "like 'hactl alert mute --for N'; 0: without an end", do_mute},
     {"await", "VM PHASE", "wait until the VM's migration is queued, copying or arrived", do_await},
+    {"progress", "", "wait until every migration that is due and possible is done, and keep checking that",
+        do_progress},
     {NULL},
 };

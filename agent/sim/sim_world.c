@@ -12,6 +12,7 @@
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_net.h"
 #include "agent/sim/sim_pacemaker.h"
+#include "agent/sim/sim_progress.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_vote.h"
 
@@ -182,6 +183,7 @@ Sim *sim_new(guint64 seed, guint n_nodes)
     sim->check = sim_check_new();
     sim->dc = sim->vote_near = SIM_NOBODY;
     sim->fence_methods = SIM_FENCE_BMC;
+    sim->progress = sim_progress_new();
     sim->n_nodes = n_nodes;
     for (guint i = 0; i < n_nodes; i++) {
         sim->nodes[i].name = g_strdup_printf("node%u", i + 1);
@@ -232,6 +234,7 @@ void sim_free(Sim *sim)
     sim_check_free(sim->check);
     sim_rules_clear(sim);
     g_rand_free(sim->rand);
+    sim_progress_free(sim->progress);
     g_free(sim->disarm);
     g_free(sim->shutdown);
     g_free(sim->term_owner);

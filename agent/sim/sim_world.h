@@ -13,6 +13,7 @@
  *   sim_mover      migrations outside Pacemaker's transitions
  *   sim_check      the promises, checked after every event; sim_rest: what must be true at rest
  *   sim_law        the promises about groups
+ *   sim_progress   work that can be done gets done; sim_work: what is owed; sim_placement: what is possible
  *   sim_freeze     a hactld that stands still for a while
  *   sim_alert      hosts whose hardware warns
  *   sim_life       ordinary events: hooks, location constraints, disk jobs, guests that end, edits
@@ -20,6 +21,7 @@
  *   sim_disarm     a cluster that is disarmed     sim_guest  guests that hang
  *   sim_site       sites that lose their power or their link; sim_vote: the third vote; sim_watchdog: hosts that reset themselves
  *   sim_faults     what can go wrong       sim_seed   a seed's cluster, its faults and its admins
+ *   sim_life_seed  a seed of ordinary life
  *   sim_groups     a seed's groups, and what its admins ask of them
  *   sim_script     scenarios as text       sim_import a live cluster's export as a simulated one
  *   sim_replay     recorded load, replayed to a balancing policy
@@ -71,6 +73,9 @@ typedef enum {
     SIM_UNEXPLAINED = 21, /* a move without an owner, a reason or a time */
     SIM_UNPROTECTED = 22, /* with every hactld dead, a VM was not recovered */
     SIM_RULE_BROKEN = 23, /* a move of hactl's breaks a hard rule */
+    SIM_STALLED = 27,     /* work that is possible is not done in time */
+    SIM_UNNAMED = 30,     /* work waits, and no problem names its obstacle */
+    SIM_SPINS = 31,       /* a move is retried too often within a minute */
     SIM_UNTIMELY = 25,    /* balanced while something more important goes on, or against a group's policy */
     SIM_ORDER = 24,       /* a VM starts before those its group waits for, or before one of an earlier tier */
     SIM_BOTH_SIDES = 26,  /* two partitions have quorum */
@@ -113,6 +118,10 @@ typedef enum {
     SIM_PLANT_SHORT_WAIT,  /* Pacemaker does not wait long enough for a watchdog */
     SIM_PLANT_NO_PILL,     /* it waits for the watchdog of a host that still reads its sbd disk, and writes nothing there */
     SIM_PLANT_ONE_LEVEL,   /* it tries nothing else after a BMC that does not respond */
+    SIM_PLANT_STALE_JOB,   /* a host goes on reporting a disk job that has ended */
+    SIM_PLANT_VAGUE,       /* the agent does not say that a hook has refused */
+    SIM_PLANT_EAGER,       /* the core retries without a delay, and without end */
+    SIM_PLANT_TIMID,       /* a host that shuts down reports snapshots of its VMs, which prevent migrations */
     SIM_PLANTS
 } SimPlant;
 
@@ -329,6 +338,7 @@ typedef struct {
 } SimNode;
 
 typedef struct SimClient SimClient;
+typedef struct SimProgress SimProgress;
 typedef struct SimDaemon SimDaemon;
 typedef struct SimCheck SimCheck;
 
@@ -342,6 +352,7 @@ struct Sim {
     GPtrArray *groups; /* SimGroup*, ascending name; "default" is always there */
     SimNode nodes[SIM_NODES_MAX];
     SimVm vms[SIM_VMS_MAX];
+    SimProgress *progress;
     SimDaemon *daemons[SIM_NODES_MAX];
     SimCheck *check;
     /* the group */
@@ -371,6 +382,7 @@ struct Sim {
     gboolean maintenance, startup_unfenced; /* the properties maintenance-mode and startup-fencing=false */
     const char *balance_level; /* the property, nullable; static */
     gboolean balance_memory;   /* hactl-balance-memory=even */
+    gboolean balance_asked;    /* an admin has asked for even memory in a cluster at rest, and nothing is in the way */
     gboolean uncounted;        /* placement-strategy=default: the hosts alone see to their memory; else: utilization */
     gboolean dirty, pass_planned;        /* Pacemaker has to look again; will */
     gboolean told_config[SIM_NODES_MAX]; /* a picture is on its way */
