@@ -59,6 +59,16 @@ static void add_failed(const HaCore *core, const HaConfigVm *vm, const HaAttempt
         "%s", text);
 }
 
+/* A drain reports its own retries. Pacemaker repeats a migration that it has begun as soon as the failure is cleaned
+ * up, so that cleanup is put off for minutes. */
+static gboolean awaits_retry(const HaCore *core, const HaConfigVm *vm, const HaAttempts *attempts)
+{
+    if (attempts->retry_at_ms <= core->view->now_ms)
+        return FALSE;
+    HaMoveState state = ha_core_move(core, vm->name).state;
+    return state == HA_MOVE_REVOKED || (state == HA_MOVE_NONE && attempts->reason == HA_REASON_BALANCE);
+}
+
 static void add_return(const HaCore *core, const HaConfigNode *node, GPtrArray *findings)
 {
     g_autoptr(HaPlan) plan = ha_core_plan_return(core, node->node);
@@ -104,8 +114,7 @@ void ha_move_problems_add(const HaCore *core, GPtrArray *findings)
         add_overdue(core, vm, findings);
         if (vm->kept_on)
             add_kept(core, vm, findings);
-        if (attempts && attempts->reason == HA_REASON_BALANCE && attempts->retry_at_ms > core->view->now_ms &&
-            ha_core_move(core, vm->name).state == HA_MOVE_NONE)
+        if (attempts && awaits_retry(core, vm, attempts))
             add_failed(core, vm, attempts, findings);
     }
     for (guint i = 0; config && i < config->nodes->len; i++) {
