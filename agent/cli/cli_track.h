@@ -61,14 +61,17 @@ typedef enum {
 
 /* What was seen of a VM since it last ran on its source host. */
 typedef struct {
-    char *target;      /* nullable: of its last move in a view */
-    char *confirmed;   /* nullable: where the leader says that its move has landed */
-    HaMoveMode mode;   /* of that move */
-    gboolean copied;   /* libvirt was migrating it */
-    gboolean doubtful; /* it may have been restarted */
-    gboolean stopped;  /* it was not running for certain */
-    gint64 absent_ms;  /* since when no host reports it; 0: one does */
-    gint64 arrived_ms; /* since when it runs on its new host; 0: it does not */
+    char *target;       /* nullable: of its last move in a view */
+    char *confirmed;    /* nullable: where the leader says that its move has landed */
+    HaMoveMode mode;    /* of that move */
+    gboolean copied;    /* libvirt was migrating it */
+    gboolean doubtful;  /* it may have been restarted */
+    gboolean stopped;   /* it was not running for certain */
+    gboolean orphaned;  /* its source host was lost */
+    gboolean recovered; /* a failover counts it, as it does a VM that has arrived just before its source was lost */
+    gboolean lost;      /* the leader says that its move was lost */
+    gint64 absent_ms;   /* since when no host reports it; 0: one does */
+    gint64 arrived_ms;  /* since when it runs on its new host; 0: it does not */
 } CliEvidence;
 
 typedef struct {

@@ -28,7 +28,7 @@ void cli_track_observe(CliTrackMove *move, const Hactl__View *view, const Hactl_
     const Hactl__ViewNode *source = cli_view_node(view, move->from);
     gboolean on_source = vm->node && g_strcmp0(vm->node, move->from) == 0;
     if (on_source && vm->state != HA_VM_UNKNOWN) {
-        evidence->doubtful = evidence->stopped = FALSE;
+        evidence->doubtful = evidence->stopped = evidence->orphaned = evidence->recovered = evidence->lost = FALSE;
         evidence->arrived_ms = 0;
         if (!vm->move_to)
             cli_track_forget_evidence(move);
@@ -40,7 +40,8 @@ void cli_track_observe(CliTrackMove *move, const Hactl__View *view, const Hactl_
     }
     move->was_there |= on_source;
     evidence->copied |= vm->state == HA_VM_MIGRATING;
-    evidence->doubtful |= vm->state == HA_VM_UNKNOWN || !source || source->state != HA_NODE_ONLINE;
+    evidence->orphaned |= !source || source->state != HA_NODE_ONLINE;
+    evidence->doubtful |= vm->state == HA_VM_UNKNOWN || evidence->orphaned;
     if (vm->state == HA_VM_ABSENT)
         observe_absence(evidence, vm, now_ms);
     else
@@ -50,8 +51,8 @@ void cli_track_observe(CliTrackMove *move, const Hactl__View *view, const Hactl_
 void cli_track_observe_note(CliTrackMove *move, const Hactl__Note *note)
 {
     CliEvidence *evidence = &move->evidence;
-    if (note->kind == HA_NOTE_VM_RECOVERED)
-        evidence->stopped = TRUE;
+    evidence->recovered |= note->kind == HA_NOTE_VM_RECOVERED;
+    evidence->lost |= note->kind == HA_NOTE_MOVE_LOST;
     if (note->kind != HA_NOTE_MOVE_LANDED || g_strcmp0(note->from, move->from) != 0)
         return;
     move->was_there = TRUE;
@@ -68,7 +69,11 @@ CliArrival cli_track_arrival(const CliTrackMove *move, const char *node)
     gboolean confirmed = g_strcmp0(evidence->confirmed, node) == 0, aimed = g_strcmp0(evidence->target, node) == 0;
     if (evidence->stopped || ((confirmed || aimed) && evidence->mode == HA_MOVE_RESTART))
         return CLI_ARRIVAL_RESTARTED;
-    return confirmed || (aimed && !evidence->doubtful) ? CLI_ARRIVAL_MIGRATED : CLI_ARRIVAL_UNKNOWN;
+    if (confirmed)
+        return evidence->orphaned && !evidence->copied ? CLI_ARRIVAL_UNKNOWN : CLI_ARRIVAL_MIGRATED;
+    if (evidence->recovered && (!aimed || evidence->lost))
+        return CLI_ARRIVAL_RESTARTED;
+    return aimed && !evidence->doubtful ? CLI_ARRIVAL_MIGRATED : CLI_ARRIVAL_UNKNOWN;
 }
 
 guint cli_track_arrivals(const CliTrack *track, CliArrival arrival)

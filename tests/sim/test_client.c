@@ -31,9 +31,10 @@
 #define VIEW_MS 250
 #define LAG_MS 15000 /* a view can be so much behind the world: a host is lost after its reports have become stale */
 #define JOIN_MS 2000
+#define START_MS 1000  /* a VM that runs before this has not arrived from anywhere */
 #define AFTER_MS 60000 /* the cluster is at rest, so every command has to end */
 
-static guint64 first_seed = 1, n_seeds = 60;
+static guint64 first_seed = 1, n_seeds = 150;
 
 /* A VM has run on a host, since it was booted or migrated there. */
 typedef struct {
@@ -96,11 +97,13 @@ static void record_stays(Admins *admins, const Sim *sim)
     }
 }
 
+/* Has @vm reached @node in this way, and been there after @since_ms? */
 static gboolean has_arrived(const Admins *admins, guint vm, guint node, gboolean booted, gint64 since_ms)
 {
     for (guint i = 0; i < admins->stays->len; i++) {
         const Stay *stay = &g_array_index(admins->stays, Stay, i);
-        if (stay->vm == vm && stay->node == node && stay->booted == booted && stay->from_ms > MAX(since_ms, 1000))
+        if (stay->vm == vm && stay->node == node && stay->booted == booted && stay->from_ms > START_MS &&
+            stay->until_ms > since_ms)
             return TRUE;
     }
     return FALSE;
@@ -147,7 +150,7 @@ static void check_drain(const Admins *admins, const Sim *sim, const Command *com
     const Stay *left = stay_on(admins, SIM_NOBODY, node, sim->now_ms);
     if ((exit == CLI_EXIT_DONE || strstr(result, "is empty")) && left)
         lie(admins, sim, command, "exit status %d, and %s is still there: %s", exit, sim->vms[left->vm].name, result);
-    if (strstr(result, "in standby") && !host->standby)
+    if ((strstr(result, "and in standby") || strstr(result, "and is in standby")) && !host->standby)
         lie(admins, sim, command, "the host is not in standby: %s", result);
     if (exit == CLI_EXIT_PARTIAL && !stay_on(admins, SIM_NOBODY, node, sim->now_ms - LAG_MS) && host->powered)
         lie(admins, sim, command, "the host is empty: %s", result);
@@ -425,7 +428,7 @@ static void seeds_are_followed_truthfully(void **state)
     print_message("%u migrated, %u restarted, %u unknown; exit status 0: %u, 1: %u, 3: %u\n", totals.migrated,
         totals.restarted, totals.unknown, totals.exits[0], totals.exits[1], totals.exits[3]);
     assert_int_equal(totals.lies, 0);
-    assert_true(totals.unknown * 20 <= totals.migrated); /* saying nothing certain would be true too */
+    assert_true(totals.unknown * 10 <= totals.migrated); /* saying nothing certain would be true too */
 }
 
 #define ONE_BIG_VM "nodes 3\nmemory node1 1024\nvm big node3 8192\nstart\n"

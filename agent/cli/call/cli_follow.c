@@ -148,14 +148,18 @@ static gboolean watch_to_end(CliTrack *track, CliProgress *progress, gint64 end_
     return TRUE;
 }
 
-/* A fresh plan names blockers better than a view does. Without one the view's words stand. */
-static void explain(CliTrack *track)
+/* A fresh plan names blockers better than a view does. Without one the view's words stand. It has to allow what the
+ * drain allows, or its remedy would be an option that was given. */
+static void explain(const CliOptions *options, CliTrack *track)
 {
-    if (track->kind != CLI_TRACK_DRAIN && track->kind != CLI_TRACK_RETURN)
+    if ((track->kind != CLI_TRACK_DRAIN && track->kind != CLI_TRACK_RETURN) || track->evacuation || options->restarts)
         return;
     Hactl__Request request = HACTL__REQUEST__INIT;
     request.kind = track->kind == CLI_TRACK_DRAIN ? HA_REQUEST_DRAIN : HA_REQUEST_UNDRAIN;
     request.node = track->subject;
+    request.has_restart = request.restart = options->restart;
+    request.has_copies = request.copies = options->copy_storage;
+    request.has_suspends_rules = request.suspends_rules = options->suspend_rules;
     request.has_returning = request.returning = track->kind == CLI_TRACK_RETURN;
     g_autoptr(WireResult) result = cli_client_plan(&request, "plan", NULL);
     if (result)
@@ -190,7 +194,7 @@ gboolean cli_follow_to_end(CliRun *run, CliTrack *track, GError **error)
         }
     }
     if (track->state == CLI_TRACK_PARTIAL)
-        explain(track);
+        explain(&run->options, track);
     return TRUE;
 }
 

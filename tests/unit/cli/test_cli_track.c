@@ -565,6 +565,9 @@ static void an_unexplained_arrival_is_not_called_a_migration(void **state)
         cli_track_update(job, &f->view, t);
     assert_true(told(job, "vm5 now runs on node1"));
     cli_fixture_note(f, 9, HA_NOTE_VM_RECOVERED)->vm = (char *)"vm5";
+    cli_track_update(job, &f->view, 65500);
+    assert_false(told(job, "restarted")); /* it may have arrived just before node3 was lost */
+    cli_fixture_note(f, 10, HA_NOTE_MOVE_LOST)->vm = (char *)"vm5";
     cli_track_update(job, &f->view, 66000);
     assert_true(told(job, "vm5 restarted on node1"));
     assert_false(told(job, "migrated"));
