@@ -5,6 +5,7 @@
 #include "agent/core/rules/ha_foreign_move.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/sim/sim_daemon.h"
+#include "agent/sim/sim_check.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_life.h"
 #include "agent/sim/sim_order.h"
@@ -218,9 +219,10 @@ void sim_law_park(Sim *sim, guint index, guint node)
     if (vm->group->policy->evacuation != HA_EVACUATE_STOP && !sim->nodes[node].leaving_s && !was_asked(sim, vm, node))
         sim_fail(sim, SIM_RESTARTED, "%s is shut down by a drain, its group's evacuation mode is %s", vm->name,
             ha_evacuation_word(vm->group->policy->evacuation));
-    if (!is_drained(sim, node) || vm->pin != SIM_NOBODY)
+    gboolean moves = vm->pin != SIM_NOBODY && (vm->pin != node || sim->check->open[index]); /* not by a kept pin */
+    if (!is_drained(sim, node) || moves)
         sim_fail(sim, SIM_RESTARTED, "%s is shut down with the drain of %s, which %s", vm->name,
-            sim_node_name(sim, node), vm->pin != SIM_NOBODY ? "moves it" : "is not drained");
+            sim_node_name(sim, node), moves ? "moves it" : "is not drained");
 }
 
 void sim_law_restart(Sim *sim, guint index, guint node)

@@ -11,6 +11,7 @@
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_suppose.h"
+#include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/rules/ha_rule.h"
 #include "agent/core/rules/ha_site_leave.h"
 
@@ -118,8 +119,8 @@ static gboolean may_leave(const HaCore *core, const HaConfigVm *vm, const HaConf
     const HaAttempts *attempts = ha_memory_attempts(core->memory, vm->name);
     if (!ha_plan_leaves(view, vm, node))
         return FALSE;
-    if (ha_move_state(view, vm) != HA_MOVE_NONE)
-        return g_strcmp0(ha_move_source(view, vm), node->node) == 0;
+    if (ha_move_state(view, vm) != HA_MOVE_NONE) /* a pin that was kept still names the host that the VM has left */
+        return g_strcmp0(ha_move_source(view, vm), node->node) == 0 && !ha_move_kept_is_reported(core, vm);
     gboolean given_up = attempts && attempts->attempts >= core->settings.attempts &&
                         (attempts->restarted || !ha_plan_may_restart(view, vm->name, NULL));
     gboolean due = retries && given_up && ha_memory_may_retry(core->memory, vm->name, view->now_ms) &&
