@@ -2,6 +2,7 @@
 /* The leader restores hard affinity and anti-affinity, one group at a time (docs/internals/states.md, rule R42). */
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_violation.h"
 #include "agent/core/plan/ha_plan_repair.h"
 #include "agent/core/rules/ha_rule.h"
@@ -59,6 +60,17 @@ static gboolean is_due(const HaCore *core, const HaPlan *plan)
     return TRUE;
 }
 
+/* Pacemaker does not count the movers, so a migration that it has to run waits until the queue is empty. */
+static gboolean keeps_limits(const HaCore *core, const HaPlan *plan)
+{
+    for (guint i = 0; core->queued && i < plan->moves->len; i++) {
+        const HaPlanMove *move = plan->moves->pdata[i];
+        if (!ha_mover_source(core->view, ha_config_find_vm(core->view->config, move->vm)))
+            return FALSE;
+    }
+    return TRUE;
+}
+
 static void begin(HaCore *core, const HaPlan *plan, GPtrArray *effects)
 {
     GPtrArray *changes = ha_change_list_new(), *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
@@ -87,7 +99,7 @@ static void act(HaCore *core, GPtrArray *effects)
     for (guint i = 0; i < view->config->groups->len; i++) {
         const HaGroup *group = view->config->groups->pdata[i];
         g_autoptr(HaPlan) plan = ha_plan_repair(view, &limits, group, ha_memory_tried(core->memory));
-        if (!plan || !is_settled(view, group) || !is_due(core, plan))
+        if (!plan || !is_settled(view, group) || !is_due(core, plan) || !keeps_limits(core, plan))
             continue;
         if (has_member_to_start(view, group) && hash_of(plan) != planned)
             look->planned = hash_of(plan);
