@@ -69,6 +69,15 @@ static gboolean awaits_retry(const HaCore *core, const HaConfigVm *vm, const HaA
     return state == HA_MOVE_REVOKED || (state == HA_MOVE_NONE && attempts->reason == HA_REASON_BALANCE);
 }
 
+/* `hactl undrain` is refused for a failing host. */
+static HaRemedy return_remedy(const HaConfigNode *home, const HaPlanMove *move)
+{
+    if (home->imposed.hardware)
+        return ha_remedy("the VM returns when %s is healthy again; see `hactl health %s`", home->node, home->node);
+    return ha_remedy(
+        "the VM returns as soon as it can; to leave it on %s instead, run `hactl undrain %s`", move->from, home->node);
+}
+
 static void add_return(const HaCore *core, const HaConfigNode *node, GPtrArray *findings)
 {
     g_autoptr(HaPlan) plan = ha_core_plan_return(core, node->node);
@@ -80,9 +89,7 @@ static void add_return(const HaCore *core, const HaConfigNode *node, GPtrArray *
         if (ha_move_state(core->view, vm) != HA_MOVE_NONE)
             continue;
         if (move->block != HA_BLOCK_NONE)
-            ha_finding_add(findings, "move-blocked", HA_FINDING_WARNING, vm->name,
-                ha_remedy("the VM returns as soon as it can; to leave it on %s instead, run `hactl undrain %s`",
-                    move->from, node->node),
+            ha_finding_add(findings, "move-blocked", HA_FINDING_WARNING, vm->name, return_remedy(node, move),
                 "should return to %s but cannot: %s", node->node, move->detail);
         else if (attempts && attempts->reason == HA_REASON_RETURN)
             add_failed(core, vm, attempts, findings);
@@ -119,7 +126,8 @@ void ha_move_problems_add(const HaCore *core, GPtrArray *findings)
     }
     for (guint i = 0; config && i < config->nodes->len; i++) {
         const HaConfigNode *node = config->nodes->pdata[i];
-        if (ha_node_wish(node)->kind == HA_WISH_RETURN || ha_node_wish(node)->resumes)
+        gboolean interrupted = node->wish.kind == HA_WISH_RETURN && node->imposed.hardware;
+        if (ha_node_wish(node)->kind == HA_WISH_RETURN || ha_node_wish(node)->resumes || interrupted)
             add_return(core, node, findings);
     }
 }
