@@ -51,7 +51,7 @@ static void check_copies(Sim *sim, guint vm)
 }
 
 /* What an admin asks for one by one ("hactl migrate") is no storm. */
-static gboolean is_automatic(const SimVm *vm)
+static gboolean is_automatic(const Sim *sim, const SimVm *vm)
 {
     HaConfigVm parsed = {0};
     ha_move_note_parse(vm->pin_text, &parsed);
@@ -59,7 +59,8 @@ static gboolean is_automatic(const SimVm *vm)
     g_free(parsed.pin_by);
     if (vm->mark) /* Pacemaker migrates a marked VM only for an admin's standby */
         return vm->job && vm->job_mover && !vm->job_cancelled;
-    return automatic && vm->act == SIM_ACT_MIGRATE_TO && vm->act_to == vm->pin;
+    gboolean copied = vm->act == SIM_ACT_MIGRATE_TO && !vm->job && sim_host_has(sim, vm->act_to, (guint)(vm - sim->vms));
+    return automatic && vm->act == SIM_ACT_MIGRATE_TO && vm->act_to == vm->pin && !copied;
 }
 
 /* The limits hold within the quorate partition. The mover of a source outside it aborts its job at its next look. */
@@ -98,7 +99,7 @@ static void check_limits(Sim *sim)
           per_cluster = sim->moves_per_cluster ? sim->moves_per_cluster : 4;
     for (guint i = 0; i < sim->n_vms; i++) {
         const SimVm *vm = &sim->vms[i];
-        if (!is_automatic(vm) || is_cut_off(sim, vm))
+        if (!is_automatic(sim, vm) || is_cut_off(sim, vm))
             continue;
         count(&total, vm);
         count(&at[vm->mark ? vm->job_from : vm->act_from], vm);

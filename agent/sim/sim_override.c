@@ -86,6 +86,17 @@ static gboolean takes_all(const HaCore *core, const GPtrArray *vms, const char *
     return TRUE;
 }
 
+/* Is the rule violated already, by a VM that has to leave another host? */
+static gboolean is_split(const HaView *view, const HaConfigVm *vm, const GPtrArray *kin)
+{
+    for (guint i = 0; i < kin->len; i++) {
+        const HaConfigVm *other = kin->pdata[i];
+        if (g_strcmp0(ha_view_where(view, other->name).node, ha_view_where(view, vm->name).node) != 0)
+            return TRUE;
+    }
+    return FALSE;
+}
+
 /* TRUE only if a placement keeps the rule wherever the other VMs go. */
 static gboolean can_keep(const HaCore *core, const GPtrArray *changes, const HaConfigVm *vm, const HaGroup *group)
 {
@@ -98,6 +109,8 @@ static gboolean can_keep(const HaCore *core, const GPtrArray *changes, const HaC
 
     if (ha_group_apart_by_site(group) && kin->len)
         return FALSE; /* one of them may take a whole site */
+    if (together && is_split(view, vm, kin))
+        return FALSE;
     ha_promises_obey(promises, view);
     ha_promises_demand(promises, rivals.mem_mib);
     for (guint i = 0; together && i < kin->len; i++)
