@@ -397,6 +397,7 @@ static void play(Admins *admins, const char *script)
             verbs.sim->client = &admins->client;
     }
     g_autoptr(Sim) sim = verbs.sim;
+    g_assert(sim);
     finish(admins, sim);
 }
 

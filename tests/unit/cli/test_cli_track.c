@@ -7,55 +7,7 @@
 
 #include <cmocka.h>
 
-#include "agent/cli/cli_track.h"
-#include "tests/unit/cli/cli_fixture.h"
-
-#include <string.h>
-
-static CliTrackMove *move_of(const CliTrack *job, const char *vm)
-{
-    for (guint i = 0; i < job->moves->len; i++)
-        if (g_str_equal(((CliTrackMove *)job->moves->pdata[i])->vm, vm))
-            return job->moves->pdata[i];
-    fail_msg("no move of %s", vm);
-    return NULL;
-}
-
-static gboolean told(const CliTrack *job, const char *text)
-{
-    for (guint i = 0; i < job->news->len; i++)
-        if (strstr(((CliNews *)job->news->pdata[i])->text, text))
-            return TRUE;
-    return FALSE;
-}
-
-static void land(Hactl__ViewVm *vm, const char *node)
-{
-    vm->state = HA_VM_RUNNING;
-    vm->node = (char *)node;
-    vm->move = HA_MOVE_NONE;
-    vm->move_to = vm->move_from = NULL;
-    vm->migration = NULL;
-}
-
-static void queue(Hactl__ViewVm *vm)
-{
-    vm->move = HA_MOVE_QUEUED;
-    vm->move_reason = HA_REASON_DRAIN;
-}
-
-/* node3 has vm5 and vm6. */
-static CliFixture *begin_drain(CliTrack **ret_job)
-{
-    CliFixture *f = cli_fixture_cluster();
-    cli_fixture_move(f, "vm5", "node3", "node1");
-    cli_fixture_move(f, "vm6", "node3", "node2");
-    f->view.nodes[2]->drain = HA_DRAIN_MOVING;
-    queue(f->view.vms[4]);
-    queue(f->view.vms[5]);
-    *ret_job = cli_track_new(CLI_TRACK_DRAIN, "node3", NULL, &f->plan, 1000);
-    return f;
-}
+#include "tests/unit/cli/cli_tracks.h"
 
 static void a_drain_ends_when_the_node_is_in_standby(void **state)
 {
@@ -535,44 +487,6 @@ static void a_drain_waits_for_a_vm_that_pacemaker_is_starting(void **state)
     assert_false(told(job, "start hactld"));
 }
 
-/* The plan has it, because it would have to leave again. Then its migration is canceled. */
-static void a_vm_that_never_came_has_not_migrated(void **state)
-{
-    g_autoptr(CliFixture) f = cli_fixture_cluster();
-    Hactl__ViewVm *vm = f->view.vms[0];
-    cli_fixture_move(f, "vm1", "node3", "node1");
-    cli_fixture_moving(f, vm, "node1", "node3", 10);
-    f->view.nodes[2]->drain = HA_DRAIN_MOVING;
-    g_autoptr(CliTrack) job = cli_track_new(CLI_TRACK_DRAIN, "node3", NULL, &f->plan, 1000);
-    cli_track_update(job, &f->view, 1500);
-    assert_int_equal(move_of(job, "vm1")->state, CLI_MOVE_WAITING);
-    land(vm, "node1");
-    cli_track_update(job, &f->view, 2000);
-    assert_true(told(job, "vm1 is on its way to node3"));
-    assert_true(told(job, "vm1 is not on node3"));
-    assert_int_equal(job->moves->len, 2); /* vm5 and vm6 */
-}
-
-/* hactld was away meanwhile. */
-static void an_unexplained_arrival_is_not_called_a_migration(void **state)
-{
-    g_autoptr(CliTrack) job = NULL;
-    g_autoptr(CliFixture) f = begin_drain(&job);
-    cli_fixture_moving(f, f->view.vms[4], "node3", "node1", 100);
-    cli_track_update(job, &f->view, 2000);
-    land(f->view.vms[4], "node1");
-    for (gint64 t = 60000; t <= 60000 + CLI_TRACK_EVENT_MS; t += 1000)
-        cli_track_update(job, &f->view, t);
-    assert_true(told(job, "vm5 now runs on node1"));
-    cli_fixture_note(f, 9, HA_NOTE_VM_RECOVERED)->vm = (char *)"vm5";
-    cli_track_update(job, &f->view, 65500);
-    assert_false(told(job, "restarted")); /* it may have arrived just before node3 was lost */
-    cli_fixture_note(f, 10, HA_NOTE_MOVE_LOST)->vm = (char *)"vm5";
-    cli_track_update(job, &f->view, 66000);
-    assert_true(told(job, "vm5 restarted on node1"));
-    assert_false(told(job, "migrated"));
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -599,8 +513,6 @@ int main(void)
         cmocka_unit_test(an_undrain_waits_for_what_it_cancels),
         cmocka_unit_test(a_migration_lands_or_fails),
         cmocka_unit_test(ends_from_outside),
-        cmocka_unit_test(a_vm_that_never_came_has_not_migrated),
-        cmocka_unit_test(an_unexplained_arrival_is_not_called_a_migration),
         cmocka_unit_test(a_drain_waits_for_a_vm_that_pacemaker_is_starting),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
