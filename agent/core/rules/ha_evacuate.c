@@ -345,7 +345,8 @@ static void watch_grade(HaCore *core, const HaConfigNode *node, Hardware *mark, 
     mark->seen = TRUE;
 }
 
-/* Nobody led when the host began to fail, or a VM has come to it since. Without this event there would be no end either. */
+/* Nobody led when the host began to fail, or a VM has come to it since. Without this event there would be no end
+ * either. */
 static gboolean begins_unsaid(const HaCore *core, const HaConfigNode *node)
 {
     if (!ha_node_wish(node)->hardware || ha_node_wish(node)->hold != HA_HOLD_NONE || node->state != HA_NODE_ONLINE)

@@ -3,6 +3,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_finding.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"
@@ -111,6 +112,18 @@ static void add_overdue(const HaCore *core, const HaConfigVm *vm, GPtrArray *fin
             "should migrate but cannot: the deadline of the drain has passed");
 }
 
+/* Pacemaker goes on trying a migration of its own, which hactl's plans would not begin. */
+static void add_busy(const HaView *view, const HaConfigVm *vm, GPtrArray *findings)
+{
+    g_autofree char *detail = NULL, *remedy = NULL;
+
+    if (ha_move_state(view, vm) != HA_MOVE_REVOKED || ha_plan_movable(view, vm->name, &detail) != HA_BLOCK_BUSY)
+        return;
+    g_autofree char *text = ha_block_words(HA_BLOCK_BUSY, detail, vm->name, NULL, &remedy);
+    ha_finding_add(findings, "move-blocked", HA_FINDING_WARNING, vm->name, ha_remedy_received(remedy),
+        "should migrate but cannot: %s", text);
+}
+
 void ha_move_problems_add(const HaCore *core, GPtrArray *findings)
 {
     const HaConfig *config = core->view->config;
@@ -119,6 +132,7 @@ void ha_move_problems_add(const HaCore *core, GPtrArray *findings)
         const HaConfigVm *vm = config->vms->pdata[i];
         const HaAttempts *attempts = ha_memory_attempts(core->memory, vm->name);
         add_overdue(core, vm, findings);
+        add_busy(core->view, vm, findings);
         if (vm->kept_on)
             add_kept(core, vm, findings);
         if (attempts && awaits_retry(core, vm, attempts))

@@ -5,8 +5,8 @@
 #include "agent/core/ha_core.h"
 
 /**
- * ha_move_problems_add - pins that are kept, returns that wait, drains past their deadline, and failed moves of the
- * balancer or of a rule repair.
+ * ha_move_problems_add - pins that are kept, returns that wait, drains past their deadline, busy VMs that
+ * Pacemaker tries to migrate, and failed moves of the balancer or of a rule repair.
  * @findings: HaFinding*; added to. Nothing is added while the core has no configuration.
  */
 void ha_move_problems_add(const HaCore *core, GPtrArray *findings);

@@ -299,11 +299,11 @@ static gboolean foreign_waits(const Pass *pass, const HaConfigVm *vm, Move *mark
         mark->foreign = TRUE;
         ha_speak(core, pass->effects, ha_move_note(pass->core, HA_NOTE_MOVE_FAILED, vm, error));
     }
-    const HaAttempts *attempts = ha_memory_attempts(core->memory, vm->name);
-    if (!mark->foreign || !attempts)
+    gint64 due_ms = ha_memory_due_ms(core->memory, vm->name);
+    if (!mark->foreign || core->view->now_ms >= due_ms)
         return FALSE;
-    ha_wake_at(core, attempts->retry_at_ms);
-    return core->view->now_ms < attempts->retry_at_ms;
+    ha_wake_at(core, due_ms);
+    return TRUE;
 }
 
 /* Returns: borrowed, nullable. */
