@@ -237,8 +237,18 @@ void sim_progress_changes(Sim *sim, const GPtrArray *changes)
     }
 }
 
+/* An admin's drain or undrain lets every VM be tried again at once (docs/internals/states.md, rule R7). */
+static void forget_begins(Sim *sim)
+{
+    for (guint i = 0; i < sim->n_vms; i++)
+        memset(sim->progress->vms[i].begun_ms, 0, sizeof sim->progress->vms[i].begun_ms);
+}
+
 void sim_progress_note(Sim *sim, const HaNote *note)
 {
+    if (note->kind == HA_NOTE_DRAIN_BEGUN || note->kind == HA_NOTE_DRAIN_CANCELLED ||
+        note->kind == HA_NOTE_RETURN_BEGUN)
+        forget_begins(sim);
     if (note->kind == HA_NOTE_MOVE_FAILED && note->vm && !(note->text && strstr(note->text, SIM_LIFE_HOOK)))
         sim->progress->vms[sim_find_vm(sim, note->vm)].failures++;
     for (guint i = 0; note->kind == HA_NOTE_RETURN_DONE && i < sim->n_vms; i++) {
