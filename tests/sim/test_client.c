@@ -421,7 +421,8 @@ static void seeds_are_followed_truthfully(void **state)
     for (guint64 seed = first_seed; seed < first_seed + n_seeds; seed++) {
         g_autoptr(Admins) admins = admins_new(g_strdup_printf("seed %" G_GUINT64_FORMAT, seed));
         SimSeedOptions options = {.hosts = 3 + (guint)(seed % 2), .uncounted = TRUE, .verbose = n_seeds == 1};
-        options.no_movers = seed % 5 == 0;
+        options.life = seed / 2 % 2;
+        options.no_movers = !options.life && seed % 5 == 0;
         options.client = &admins->client;
         g_autoptr(Sim) sim = sim_seed_run(seed, &options);
         finish(admins, sim);
