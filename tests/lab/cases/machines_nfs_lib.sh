@@ -21,8 +21,8 @@ END
 
 # hactld's probes keep a mount busy for a moment at a time.
 unmount_exports() { on "$1" sh -c 'for _ in 1 2 3 4 5 6 7; do umount -a -t nfs4; ! grep -q " nfs4 " /proc/mounts && exit 0; done; exit 1'; }
-# Creating a file waits for the end of the server's grace period.
-mount_exports() { on "$1" sh -ec 'mount -a; findmnt /srv/squash; findmnt /srv/vms; touch /srv/vms/mounted; rm /srv/vms/mounted'; }
+# A lock waits for the end of the server's grace period. An open does not, if Linux's server knows no NFSv4 client.
+mount_exports() { on "$1" sh -ec 'mount -a; findmnt /srv/squash; findmnt /srv/vms; flock /srv/vms/mounted true; rm /srv/vms/mounted'; }
 
 # The two servers have different file handles, so the hosts mount the exports again, while no VM runs.
 replace_server() { # SCRIPT: for the storage machine
