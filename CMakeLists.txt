@@ -1,6 +1,6 @@
 # hactl: high availability for virtual machines on plain Linux hosts.
 cmake_minimum_required(VERSION 3.25)
-project(hactl VERSION 1.0.1 LANGUAGES C)
+project(hactl VERSION 1.1.0 LANGUAGES C)
 
 set(CMAKE_C_STANDARD 11)
 set(CMAKE_C_EXTENSIONS ON)

@@ -1,6 +1,6 @@
-# The tarball: git archive --prefix=hactl-1.0.1/ -o hactl-1.0.1.tar.gz HEAD
+# The tarball: git archive --prefix=hactl-1.1.0/ -o hactl-1.1.0.tar.gz HEAD
 Name:           hactl
-Version:        1.0.1
+Version:        1.1.0
 Release:        1%{?dist}
 Summary:        High availability for virtual machines on plain Linux hosts
 License:        GPL-2.0-or-later
