@@ -8,6 +8,7 @@
 #include "agent/core/model/ha_field.h"
 #include "agent/core/model/ha_power.h"
 #include "agent/core/model/ha_site.h"
+#include "agent/core/model/ha_vm_name.h"
 #include "agent/sim/sim_alert.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_watchdog.h"
@@ -45,11 +46,12 @@ static JsonArray *list(JsonObject *object, const char *name)
 }
 
 /* Every element of a list that is an object with a name; NULL and @error otherwise. */
-static JsonObject *element(JsonArray *array, guint index, const char *what, GError **error)
+static JsonObject *element(
+    JsonArray *array, guint index, const char *what, gboolean (*is_name)(const char *name), GError **error)
 {
     JsonNode *node = json_array_get_element(array, index);
     JsonObject *object = JSON_NODE_HOLDS_OBJECT(node) ? json_node_get_object(node) : NULL;
-    if (object && ha_node_name_check(text(object, "name")))
+    if (object && is_name(text(object, "name")))
         return object;
     g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s %u has no valid name", what, index + 1);
     return NULL;
@@ -89,7 +91,7 @@ static void take_node(Sim *sim, guint index, JsonObject *from)
 static gboolean take_nodes(Sim *sim, JsonArray *nodes, GError **error)
 {
     for (guint i = 0; i < sim->n_nodes; i++) {
-        JsonObject *from = element(nodes, i, "host", error);
+        JsonObject *from = element(nodes, i, "host", ha_node_name_check, error);
         if (!from)
             return FALSE;
         take_node(sim, i, from);
@@ -146,7 +148,7 @@ static void take_field(JsonObject *from, const HaField *field, HaGroup *policy)
 static gboolean take_groups(Sim *sim, JsonArray *groups, GError **error)
 {
     for (guint i = 0; groups && i < json_array_get_length(groups); i++) {
-        JsonObject *from = element(groups, i, "group", error);
+        JsonObject *from = element(groups, i, "group", ha_node_name_check, error);
         if (!from)
             return FALSE;
         g_autoptr(HaGroup) policy = ha_group_new(text(from, "name"));
@@ -205,7 +207,7 @@ static gboolean take_vm(Sim *sim, JsonObject *from, GError **error)
 static gboolean take_vms(Sim *sim, JsonArray *vms, GError **error)
 {
     for (guint i = 0; vms && i < json_array_get_length(vms); i++) {
-        JsonObject *from = element(vms, i, "VM", error);
+        JsonObject *from = element(vms, i, "VM", ha_vm_name_check, error);
         if (!from || !take_vm(sim, from, error))
             return FALSE;
     }
