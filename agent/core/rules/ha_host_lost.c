@@ -99,7 +99,8 @@ static void note_reported_vms(const HaConfig *config, const HaReport *report, Ha
     for (guint i = 0; i < report->vms->len; i++) {
         const HaReportVm *told = report->vms->pdata[i];
         const HaConfigVm *vm = ha_config_find_vm(config, told->name);
-        gboolean unrecorded = vm && vm->wanted_running && vm->managed && !place_at(vm, failover->node);
+        const HaConfigPlace *place = vm ? place_at(vm, failover->node) : NULL;
+        gboolean unrecorded = vm && vm->wanted_running && vm->managed && (!place || place->pending == HA_OP_START);
         if (told->state == HA_VM_RUNNING && (!config || unrecorded))
             ha_failover_vm(failover, told->name);
     }
