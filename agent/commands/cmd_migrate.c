@@ -48,10 +48,13 @@ static CliExit cmd_migrate(CliRun *run, GError **error)
         run->options.dry_run ? cli_client_plan(&request, title, error) : cli_plan_at_rest(&request, title, error);
     if (!plan)
         return CLI_EXIT_FAILED;
-    if (run->options.dry_run)
-        return cli_plan_print_dry(run, title, plan->plan);
     const Hactl__PlanMove *move = plan->plan->n_moves > 0 ? plan->plan->moves[0] : NULL;
-    if (move && move->block == HA_BLOCK_NODE_SELF)
+    gboolean is_there = move && move->block == HA_BLOCK_NODE_SELF;
+    if (run->options.dry_run) {
+        CliExit exit = cli_plan_print_dry(run, title, plan->plan);
+        return is_there ? CLI_EXIT_DONE : exit;
+    }
+    if (is_there)
         return already_there(run, move);
     if (move && move->block != HA_BLOCK_NONE) {
         set_refused(title, move, error);

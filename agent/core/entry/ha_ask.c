@@ -161,8 +161,9 @@ HaPlan *ha_core_plan_returns(const HaCore *core, const GPtrArray *nodes)
 }
 
 /* Where it is now says nothing of where it will be. */
-static void on_its_way(const HaView *view, const HaConfigVm *vm, HaPlanMove *move)
+static void on_its_way(const HaView *view, const HaConfigVm *vm, HaPlan *plan)
 {
+    HaPlanMove *move = plan->moves->pdata[0];
     HaMoveState state = ha_move_state(view, vm);
     const char *from = ha_move_source(view, vm), *to = ha_config_vm_to(vm);
     gboolean goes = to && (state == HA_MOVE_PINNED || state == HA_MOVE_MOVING);
@@ -175,6 +176,9 @@ static void on_its_way(const HaView *view, const HaConfigVm *vm, HaPlanMove *mov
                    from ? from : "its host", to, typed)
              : g_strdup("Pacemaker is still finishing the VM's previous migration; " HA_BLOCK_SOON);
     move->block = HA_BLOCK_UNKNOWN;
+    move->wave = move->estimate_ms = plan->estimate_ms = 0;
+    move->outlook = (HaOutlook){0};
+    plan->n_blocked = 1;
     g_clear_pointer(&move->to, g_free);
     g_free(move->detail);
     g_free(move->remedy);
@@ -189,6 +193,6 @@ HaPlan *ha_core_plan_migrate(const HaCore *core, const char *vm, const char *to,
     HaPlan *plan = ha_plan_migrate(core->view, &limits, vm, to, ha_memory_tried(core->memory));
     const HaConfigVm *known = ha_config_find_vm(core->view->config, vm);
     if (known)
-        on_its_way(core->view, known, plan->moves->pdata[0]);
+        on_its_way(core->view, known, plan);
     return plan;
 }
