@@ -58,11 +58,14 @@ static void say_where(const HaCore *core, const HaConfigVm *vm, GPtrArray *lines
     HaLoadFigure load = ha_load_get(core->view->load, vm->name, core->view->now_ms);
     guint64 mem_mib = ha_view_vm_mem_mib(core->view, vm->name);
     if (!where.node) {
+        g_autofree char *typed = ha_vm_name_typed(vm->name);
+        g_autofree char *stopped =
+            g_strdup_printf("the VM is configured to be stopped; run 'hactl vm start %s' to start it", typed);
         say(lines, "%s is %s: %s", vm->name, ha_vm_state_word(where.state),
             ha_park_restarts(vm)          ? "the VM is being restarted"
             : ha_shutdown_parked(vm)      ? "the VM was stopped by 'hactl shutdown', and will start again by itself"
             : vm->parked                  ? "the VM was shut down by the drain of its host"
-            : !vm->wanted_running         ? "the VM is configured to be stopped; run 'hactl vm start' to start it"
+            : !vm->wanted_running         ? stopped
             : where.state == HA_VM_ABSENT ? "the VM should be running, but Pacemaker has not started it"
                                           : "not all hosts have reported, so the VM may or may not be running");
         return;
@@ -200,6 +203,12 @@ static void say_movable(const HaCore *core, const HaConfigVm *vm, GPtrArray *lin
     }
 }
 
+/* Would 'hactl migrate' accept the VM, given a target? */
+static gboolean can_migrate(const HaView *view, const HaConfigVm *vm)
+{
+    return ha_plan_movable(view, vm->name, NULL) == HA_BLOCK_NONE && ha_move_state(view, vm) == HA_MOVE_NONE;
+}
+
 static void say_candidates(const HaCore *core, const HaConfigVm *vm, GPtrArray *lines)
 {
     g_autoptr(HaPromises) none = ha_promises_new();
@@ -208,8 +217,10 @@ static void say_candidates(const HaCore *core, const HaConfigVm *vm, GPtrArray *
     ha_promises_spare(none, core->view, NULL);
     const char *best = ha_place_pick(core->view, vm->name, none, NULL, &candidates);
     g_autofree char *typed = ha_vm_name_typed(vm->name);
-    if (best)
+    if (best && can_migrate(core->view, vm))
         say(lines, "'hactl migrate %s' would choose %s", typed, best);
+    else if (best)
+        say(lines, "the best host for the VM is %s", best);
     for (guint i = 0; i < candidates->len; i++) {
         const HaCandidate *candidate = candidates->pdata[i];
         g_autofree char *text = candidate_text(candidate);
@@ -275,7 +286,8 @@ static void say_preference(const HaCore *core, const HaConfigVm *vm, const char 
             say(lines, "the best host for the VM is %s: %s", best, candidate->detail);
     }
     g_autofree char *typed = ha_vm_name_typed(vm->name);
-    say(lines, "hactl does not migrate a running VM without a reason; to migrate it, run 'hactl migrate %s --to %s'", typed, node);
+    if (can_migrate(core->view, vm))
+        say(lines, "hactl does not migrate a running VM without a reason; to migrate it, run 'hactl migrate %s --to %s'", typed, node);
     g_ptr_array_unref(candidates);
 }
 
