@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_block_words.h"
 
+#include <string.h>
+
 #include "agent/core/model/ha_remedy.h"
 #include "agent/core/model/ha_vm_name.h"
 
@@ -43,4 +45,12 @@ char *ha_block_words(HaBlock block, const char *detail, const char *vm, const ch
         return g_strdup(text);
     gboolean whole = block == HA_BLOCK_NONE || block == HA_BLOCK_UNKNOWN || is_unmigratable(block, detail);
     return whole ? g_strdup(what) : g_strdup_printf("%s: %s", text, what);
+}
+
+gboolean ha_block_words_without_restart(char *remedy)
+{
+    if (!remedy || !g_str_has_suffix(remedy, HA_BLOCK_OR_RESTART))
+        return FALSE;
+    remedy[strlen(remedy) - strlen(HA_BLOCK_OR_RESTART)] = '\0';
+    return TRUE;
 }

@@ -17,6 +17,9 @@
 /* Begins an HaNeeds.host_device that names a setting rather than a device: "...WHAT; REMEDY". */
 #define HA_BLOCK_UNMIGRATABLE "libvirt cannot migrate "
 
+/* Ends the remedies of the blocks that a restart on another host gets around. */
+#define HA_BLOCK_OR_RESTART ", or allow a stop and start with --restart"
+
 /**
  * ha_block_words - @detail: nullable; as ha_place_check and ha_plan_movable set it: of some blocks "WHAT; REMEDY".
  * @vm, @node: nullable; whom the remedy is for.
@@ -24,6 +27,11 @@
  * Returns: (transfer full) the reason.
  */
 char *ha_block_words(HaBlock block, const char *detail, const char *vm, const char *node, char **ret_remedy);
+/**
+ * ha_block_words_without_restart - shorten @remedy (nullable) for a command that has no option --restart.
+ * Returns: TRUE if it had advised that option.
+ */
+gboolean ha_block_words_without_restart(char *remedy);
 
 /* The detail of HA_BLOCK_BUSY during a backup. */
 #define HA_BLOCK_BACKUP "a backup job is running"

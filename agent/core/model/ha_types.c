@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_block_words.h"
+
 static const char *const vm_state_words[HA_VM_STATES] = {
     [HA_VM_UNKNOWN] = "unknown",
     [HA_VM_ABSENT] = "stopped",
@@ -63,9 +65,9 @@ static const struct {
     [HA_BLOCK_LOCAL_DISK] = {"local-disk", "the VM has a disk on its host's local file system",
         "copy the disk with --copy-storage, move the image to shared storage, or shut the VM down"},
     [HA_BLOCK_HOST_DEVICE] = {"host-device", "the VM uses a host device",
-        "detach the device, or allow a stop and start with --restart"},
+        "detach the device" HA_BLOCK_OR_RESTART},
     [HA_BLOCK_NOT_RUNNING] = {"not-running", "the VM's current state does not allow live migration",
-        "repair the VM or resume it with 'hactl vm resume NAME', or allow a stop and start with --restart"},
+        "repair the VM or resume it with 'hactl vm resume NAME'" HA_BLOCK_OR_RESTART},
     [HA_BLOCK_UNKNOWN] = {"unknown", "the VM's state or definition is unknown",
         "run 'hactl status' to see what is wrong with the VM or its host"},
     [HA_BLOCK_FAILED] = {"failed", "the migration has failed repeatedly",

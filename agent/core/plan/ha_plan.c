@@ -75,6 +75,8 @@ static void set_block(HaPlanMove *move, HaBlock block, const char *node, char *d
     g_free(move->detail);
     g_free(move->remedy);
     move->detail = ha_block_words(block, detail, move->vm, node, &move->remedy);
+    if (move->reason != HA_REASON_DRAIN)
+        ha_block_words_without_restart(move->remedy);
     g_free(detail);
 }
 
@@ -225,7 +227,7 @@ static HaPlanMove *new_move(const Builder *builder, const char *vm, const char *
     move->exempt = group && ha_config_find_vm(builder->view->config, vm)->exempt;
     gboolean evacuates = group && builder->reason == HA_REASON_DRAIN;
     gboolean may_restart = evacuates ? ha_plan_may_restart(builder->view, vm, builder->permit) : ha_permit_restart(builder->permit, vm);
-    char *detail = NULL;
+    g_autofree char *detail = NULL;
     move->copies = builder->limits->copies && has_own_disk(builder->view, vm);
     HaBlock block = ha_plan_movable_with(builder->view, vm, move->copies, &detail);
     if (block != HA_BLOCK_NONE && may_restart && restart_helps(block)) {
@@ -235,9 +237,7 @@ static HaPlanMove *new_move(const Builder *builder, const char *vm, const char *
     if (block == HA_BLOCK_NONE && evacuates && group->evacuation == HA_EVACUATE_NEVER)
         block = HA_BLOCK_EVACUATION;
     if (block != HA_BLOCK_NONE)
-        set_block(move, block, NULL, detail);
-    else
-        g_free(detail);
+        set_block(move, block, NULL, block == HA_BLOCK_EVACUATION ? NULL : g_steal_pointer(&detail));
     return move;
 }
 

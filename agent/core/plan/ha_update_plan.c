@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_override.h"
 #include "agent/core/model/ha_replicas.h"
 #include "agent/core/model/ha_update_said.h"
@@ -85,6 +86,20 @@ static char *host_blocker(const HaUpdateSight *sight, const HaConfigNode *node)
     return NULL;
 }
 
+/* The usual remedies name options of a drain, which an update does not have. Returns: (transfer full), nullable. */
+static char *update_remedy(const HaPlanMove *move)
+{
+    const char *usual = NULL;
+    g_autofree char *remedy = g_strdup(move->remedy);
+    ha_block_text(move->block, &usual);
+    if (ha_block_words_without_restart(remedy))
+        return g_strdup_printf("%s, or first run 'hactl drain %s --restart'", remedy, move->from);
+    if (move->block == HA_BLOCK_LOCAL_DISK && g_strcmp0(remedy, usual) == 0)
+        return g_strdup_printf(
+            "move the image to shared storage, shut the VM down, or first run 'hactl drain %s --copy-storage'", move->from);
+    return g_steal_pointer(&remedy);
+}
+
 /* A new update is repeated with its own options; a running one has kept them. */
 static const char *suspend_remedy(const HaUpdate *update)
 {
@@ -97,7 +112,7 @@ static char *plan_blocker(const HaUpdateSight *sight, const HaPlan *plan)
 {
     for (guint i = 0; i < plan->moves->len; i++) {
         const HaPlanMove *move = plan->moves->pdata[i];
-        const char *remedy = move->suspendable ? suspend_remedy(sight->update) : move->remedy;
+        g_autofree char *remedy = move->suspendable ? g_strdup(suspend_remedy(sight->update)) : update_remedy(move);
         if (move->block != HA_BLOCK_NONE)
             return g_strdup_printf("%s cannot be migrated off the host: %s%s%s", move->vm,
                 move->detail ? move->detail : "", remedy ? "; " : "", remedy ? remedy : "");
