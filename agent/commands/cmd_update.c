@@ -85,6 +85,14 @@ static HaUpdate *wanted(const CliOptions *options, GError **error)
 
 /* ---- the plan ---- */
 
+static CliExit verdict_of(const Hactl__UpdatePlan *plan)
+{
+    for (gsize i = 0; i < plan->n_turns; i++)
+        if (plan->turns[i]->why && !plan->turns[i]->waits)
+            return CLI_EXIT_PARTIAL;
+    return CLI_EXIT_DONE;
+}
+
 /* Returns: (transfer full) HaJob*: those that run on the hosts that @update is for. */
 static GPtrArray *jobs_at_risk(const HaUpdate *update, const Hactl__View *view)
 {
@@ -124,13 +132,13 @@ static CliExit dry_run(const CliRun *run, Hactl__Request *request, const GPtrArr
         cli_jobs_json(json, jobs);
         json_builder_end_object(json);
         cli_json_print(json, TRUE);
-        return CLI_EXIT_DONE;
+        return verdict_of(result->update);
     }
     g_autoptr(GString) out = g_string_new(NULL);
     cli_updates_plan(&run->style, result->update, out);
     fputs(out->str, stdout);
     print_jobs(run, jobs);
-    return CLI_EXIT_DONE;
+    return verdict_of(result->update);
 }
 
 /* ---- the past ---- */

@@ -36,6 +36,7 @@ static const HaField turn_fields[] = {
     {HA_AT(HaUpdateTurn, why), HA_FIELD_TEXT},
     {HA_AT(HaUpdateTurn, costs), HA_FIELD_TEXT},
     {HA_AT(HaUpdateTurn, leads), HA_FIELD_YES_NO},
+    {HA_AT(HaUpdateTurn, waits), HA_FIELD_YES_NO},
     {HA_AT(HaUpdateTurn, n_vms), HA_FIELD_NUMBER},
     {HA_AT(HaUpdateTurn, mem_mib), HA_FIELD_NUMBER},
     {HA_AT(HaUpdateTurn, took_s), HA_FIELD_NUMBER},

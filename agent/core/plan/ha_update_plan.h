@@ -29,7 +29,7 @@ typedef struct {
     char *node;
     char *why;      /* nullable: why it can't go now, and what to do */
     char *costs;    /* nullable: what to know before */
-    gboolean waits; /* only the storage stands in its way (ha_replicas.h), which passes by itself; not on the wire */
+    gboolean waits; /* only the storage stands in its way (ha_replicas.h), which passes by itself */
     gboolean leads;
     guint n_vms;
     guint64 mem_mib; /* of its VMs */
