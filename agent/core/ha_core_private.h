@@ -173,6 +173,8 @@ void ha_suggest_off_look(HaCore *core, GPtrArray *effects);
 void ha_balance_forget(HaCore *core);
 /** ha_balance_explain - what the next automatic decision would be, in words. Returns: (transfer full). */
 char *ha_balance_explain(const HaCore *core, guint level);
+/** ha_balance_refusal - Returns: (transfer full) why an admin cannot balance now; NULL if nothing prevents it. */
+char *ha_balance_refusal(const HaCore *core);
 void ha_balance_request(HaCore *core, const HaRequest *request, GPtrArray *effects);
 
 /* ---- ha_news.c: what changed, said once ---- */

@@ -116,11 +116,6 @@ static void call_plan(HdDaemon *daemon, IoControlClient *client, WireCall *call)
         hd_send_last(client, plan_apply(daemon, call->request));
         return;
     }
-    if (call->request->kind == HA_REQUEST_UPDATE) {
-        g_autoptr(GPtrArray) turns = ha_update_run_plan(daemon->core, call->request->update);
-        hd_send_last(client, wire_update_build(turns));
-        return;
-    }
     if (ha_group_preview_takes(call->request->kind)) {
         g_auto(HaGroupPreview) preview = ha_group_preview(daemon->core, call->request);
         hd_send_last(client, wire_answer_build(0, preview.answer, preview.text, preview.warning));
@@ -129,6 +124,11 @@ static void call_plan(HdDaemon *daemon, IoControlClient *client, WireCall *call)
     g_autofree char *refusal = ha_dry_run_refusal(daemon->core, call->request);
     if (refusal) {
         hd_answer_now(client, HA_ANSWER_REFUSED, refusal);
+        return;
+    }
+    if (call->request->kind == HA_REQUEST_UPDATE) {
+        g_autoptr(GPtrArray) turns = ha_update_run_plan(daemon->core, call->request->update);
+        hd_send_last(client, wire_update_build(turns));
         return;
     }
     g_autoptr(HaPlan) plan = ha_dry_run_plan(daemon->core, call->request);

@@ -12,7 +12,11 @@
  */
 HaPlan *ha_dry_run_plan(const HaCore *core, const HaRequest *request);
 
-/** ha_dry_run_refusal - Returns: (transfer full) why @request would be refused whatever its plan is; NULL if not. */
+/**
+ * ha_dry_run_refusal - why @request would be refused for a reason that its plan does not show.
+ * @request: as above, or UPDATE.
+ * Returns: (transfer full); NULL if the plan gives the verdict.
+ */
 char *ha_dry_run_refusal(const HaCore *core, const HaRequest *request);
 
 #endif

@@ -235,9 +235,8 @@ void ha_disarm_request_do(HaCore *core, const HaRequest *request, GPtrArray *eff
 
 /* ---- between them ---- */
 
-void ha_disarm_request_refuse(HaCore *core, const HaRequest *request, GPtrArray *effects)
+char *ha_disarm_request_refusal(const HaConfig *config)
 {
-    g_autofree char *said = ha_disarmed_said(&core->view->config->disarm);
-    ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-        "the cluster is disarmed (%s), so Pacemaker takes no action; run 'hactl arm' first", said);
+    g_autofree char *said = ha_disarmed_said(&config->disarm);
+    return g_strdup_printf("the cluster is disarmed (%s), so Pacemaker takes no action; run 'hactl arm' first", said);
 }

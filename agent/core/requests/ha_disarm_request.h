@@ -11,7 +11,7 @@
 /** ha_disarm_request_do - answer a HA_REQUEST_DISARM or _ARM. */
 void ha_disarm_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects);
 
-/** ha_disarm_request_refuse - refuse @request because the cluster is disarmed. */
-void ha_disarm_request_refuse(HaCore *core, const HaRequest *request, GPtrArray *effects);
+/** ha_disarm_request_refusal - Returns: (transfer full) what a disarmed cluster answers to a request. */
+char *ha_disarm_request_refusal(const HaConfig *config);
 
 #endif

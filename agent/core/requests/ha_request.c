@@ -8,6 +8,7 @@
 #include "agent/core/model/ha_size.h"
 #include "agent/core/model/ha_vm_name.h"
 
+#include "agent/core/rules/ha_shutdown_run.h"
 #include "agent/core/rules/ha_start_again.h"
 #include "agent/core/requests/ha_apply.h"
 #include "agent/core/requests/ha_apply_pass.h"
@@ -81,6 +82,20 @@ static HaChange *admin_pin(HaCore *core, const HaRequest *request, const HaPlanM
     return pin;
 }
 
+char *ha_request_migrate_later(const HaCore *core, const HaConfigVm *vm)
+{
+    const char *at = ha_stray_missing(core->view, vm);
+    if (at)
+        return g_strdup_printf(
+            "Pacemaker does not know yet that %s is running on %s; try again in 30 seconds", vm->name, at);
+    const char *lost = ha_recovery_first_of(core, NULL);
+    if (lost)
+        return g_strdup_printf("the VMs of %s are being recovered, and this migration would delay their recovery; try "
+                               "again when 'hactl failover list' shows that the failover is done",
+            lost);
+    return NULL;
+}
+
 static void do_migrate(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects)
 {
     HaMoveState state = ha_move_state(core->view, vm);
@@ -91,18 +106,9 @@ static void do_migrate(HaCore *core, const HaRequest *request, const HaConfigVm 
             ha_move_state_text(state), typed);
         return;
     }
-    const char *at = ha_stray_missing(core->view, vm);
-    if (at) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "Pacemaker does not know yet that %s is running on %s; try again in 30 seconds", vm->name, at);
-        return;
-    }
-    const char *lost = ha_recovery_first_of(core, NULL);
-    if (lost) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "the VMs of %s are being recovered, and this migration would delay their recovery; try again when "
-            "'hactl failover list' shows that the failover is done",
-            lost);
+    g_autofree char *later = ha_request_migrate_later(core, vm);
+    if (later) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", later);
         return;
     }
     g_autofree char *why = NULL;
@@ -424,15 +430,23 @@ const HaRequestRow *ha_request_row(HaRequestKind kind)
     return &rows[kind];
 }
 
+char *ha_request_halted(const HaView *view, HaRequestKind kind)
+{
+    if (ha_request_row(kind)->while_disarmed)
+        return NULL;
+    if (ha_shutdown_holds(view->config))
+        return ha_shutdown_run_sentence(view);
+    return view->config->disarmed ? ha_disarm_request_refusal(view->config) : NULL;
+}
+
 void ha_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects)
 {
     const HaRequestRow *row = ha_request_row(request->kind);
     const HaConfig *config = core->view->config;
     const HaConfigVm *vm = row->run_vm ? ha_config_find_vm(config, request->vm) : NULL;
-    if (!row->while_disarmed && ha_shutdown_holds(config))
-        ha_shutdown_request_refuse(core, request, effects);
-    else if (config->disarmed && !row->while_disarmed)
-        ha_disarm_request_refuse(core, request, effects);
+    g_autofree char *halted = ha_request_halted(core->view, request->kind);
+    if (halted)
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", halted);
     else if (row->run)
         row->run(core, request, effects);
     else if (!vm)

@@ -28,4 +28,10 @@ typedef struct {
 /** ha_request_row - Pre: @kind < HA_REQUESTS. Returns: static. */
 const HaRequestRow *ha_request_row(HaRequestKind kind);
 
+/** ha_request_halted - Returns: (transfer full) the refusal of a cluster that is disarmed or shutting down; NULL if
+ * it takes requests of this @kind. */
+char *ha_request_halted(const HaView *view, HaRequestKind kind);
+/** ha_request_migrate_later - Returns: (transfer full) why an admin cannot migrate @vm just now; NULL if nothing. */
+char *ha_request_migrate_later(const HaCore *core, const HaConfigVm *vm);
+
 #endif

@@ -135,11 +135,9 @@ static void suspend_rules(HaCore *core, const HaRequest *request, const HaUpdate
 static void go_on(HaCore *core, const HaRequest *request, HaUpdate *update, GPtrArray *effects)
 {
     g_autofree char *sentence = ha_update_run_sentence(update);
-    if (ha_update_has_options(request->update)) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "an update requested by %s is already in progress: %s; run 'hactl update' without options to follow or "
-            "resume it, or 'hactl update stop' to end it",
-            update->by ? update->by : "an admin", sentence);
+    g_autofree char *busy = ha_update_request_busy(core->view->config, request->update);
+    if (busy) {
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", busy);
         return;
     }
     gboolean suspends = request->update->suspends_rules && !update->suspends_rules;
@@ -188,6 +186,17 @@ static void stop(HaCore *core, const HaRequest *request, HaUpdate *update, GPtrA
     GPtrArray *changes = ha_change_list_new();
     g_ptr_array_add(changes, ha_update_run_save(now ? NULL : update));
     answer_written(core, request, changes, note, answer, effects);
+}
+
+char *ha_update_request_busy(const HaConfig *config, const HaUpdate *wanted)
+{
+    g_autoptr(HaUpdate) update = ha_update_run_of(config);
+    if (!update || !ha_update_has_options(wanted))
+        return NULL;
+    g_autofree char *sentence = ha_update_run_sentence(update);
+    return g_strdup_printf("an update requested by %s is already in progress: %s; run 'hactl update' without options "
+                           "to follow or resume it, or 'hactl update stop' to end it",
+        update->by ? update->by : "an admin", sentence);
 }
 
 void ha_update_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects)

@@ -389,13 +389,20 @@ static void ha_balance_reconcile(HaCore *core, GPtrArray *effects)
         next_wave(core, balance, effects);
 }
 
-void ha_balance_request(HaCore *core, const HaRequest *request, GPtrArray *effects)
+char *ha_balance_refusal(const HaCore *core)
 {
     g_autofree char *why = unrest(core);
+    if (!why)
+        return NULL;
+    return g_strdup_printf("cannot balance the load now: %s; try again when 'hactl status' no longer shows this", why);
+}
+
+void ha_balance_request(HaCore *core, const HaRequest *request, GPtrArray *effects)
+{
+    g_autofree char *why = ha_balance_refusal(core);
     g_autofree char *sentence = NULL;
     if (why) {
-        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED,
-            "cannot balance the load now: %s; try again when 'hactl status' no longer shows this", why);
+        ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s", why);
         return;
     }
     HaPlan *plan =
