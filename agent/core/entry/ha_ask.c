@@ -12,6 +12,7 @@
 #include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/plan/ha_suppose.h"
+#include "agent/core/requests/ha_cancel.h"
 #include "agent/core/rules/ha_return_home.h"
 
 #define BANDWIDTH_DEFAULT (100ull << 20) /* bytes/s, until one was measured */
@@ -170,10 +171,11 @@ static void on_its_way(const HaView *view, const HaConfigVm *vm, HaPlan *plan)
     if (state == HA_MOVE_NONE)
         return;
     g_autofree char *typed = ha_vm_name_typed(vm->name);
+    g_autofree char *cancel =
+        goes && ha_cancel_is_possible(view, vm) ? g_strdup_printf(", or run 'hactl migrate cancel %s'", typed) : NULL;
     g_autofree char *detail =
-        goes ? g_strdup_printf("the VM is already migrating from %s to %s; wait for the migration to end, or run "
-                               "'hactl migrate cancel %s'",
-                   from ? from : "its host", to, typed)
+        goes ? g_strdup_printf("the VM is already migrating from %s to %s; wait for the migration to end%s",
+                   from ? from : "its host", to, cancel ? cancel : "")
              : g_strdup("Pacemaker is still finishing the VM's previous migration; " HA_BLOCK_SOON);
     move->block = HA_BLOCK_UNKNOWN;
     move->wave = move->estimate_ms = plan->estimate_ms = 0;

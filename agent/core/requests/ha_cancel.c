@@ -50,6 +50,13 @@ static char *who_repeats(const HaView *view, const HaConfigVm *vm)
     return NULL;
 }
 
+gboolean ha_cancel_is_possible(const HaView *view, const HaConfigVm *vm)
+{
+    g_autofree char *repeats = who_repeats(view, vm);
+    const HaMigration *migration = migration_of(view, vm->name);
+    return !repeats && !(migration && migration->postcopy);
+}
+
 /* An abort is heard late while libvirt still starts the target's QEMU. */
 static const char *how_soon(HaMoveState state, const HaMigration *migration)
 {

@@ -12,5 +12,7 @@
  * return, and a move of Pacemaker's own with its reason. The answer says when it will be over.
  */
 void ha_cancel_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects);
+/** ha_cancel_is_possible - would that be accepted for @vm, whose move has not arrived yet? */
+gboolean ha_cancel_is_possible(const HaView *view, const HaConfigVm *vm);
 
 #endif
