@@ -136,7 +136,9 @@ gboolean ha_move_boots(const HaView *view, const HaConfigVm *vm)
         return FALSE;
     if (there && there->state == HA_VM_POSTCOPY_BROKEN)
         return TRUE;
-    return state_of(view, vm->mark.from) != HA_NODE_ONLINE && (!there || there->state == HA_VM_INCOMING);
+    if (there && there->state != HA_VM_INCOMING)
+        return FALSE;
+    return vm->mark.id ? state_of(view, vm->mark.from) != HA_NODE_ONLINE : !ha_view_where(view, vm->name).report;
 }
 
 gboolean ha_move_is_marked(const HaConfigVm *vm)

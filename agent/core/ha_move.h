@@ -19,7 +19,7 @@ gboolean ha_move_in_flight(HaMoveState state);
 /** ha_move_is_marked - is the move left to the mover (ha_mark.h), so that Pacemaker is free for other work? */
 gboolean ha_move_is_marked(const HaConfigVm *vm);
 
-/** ha_move_boots - is Pacemaker starting the marked @vm anew on its target, because the source was lost too early? */
+/** ha_move_boots - is Pacemaker booting the pinned @vm on its target, because the source was lost too early? */
 gboolean ha_move_boots(const HaView *view, const HaConfigVm *vm);
 
 /** ha_move_source - where it moves from. Returns: borrowed, nullable. */

@@ -469,7 +469,7 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
     if (!vm->pin || (state != HA_MOVE_LANDED && vm->wanted_running))
         mark->took_ms = 0;
     ha_move_watch(core, vm);
-    mark->booted = vm->mark.id && (mark->booted || ha_move_boots(core->view, vm));
+    mark->booted = vm->pin && vm->pin_mode == HA_MOVE_LIVE && (mark->booted || ha_move_boots(core->view, vm));
     if (state != HA_MOVE_PINNED)
         mark->idle_pin_since_ms = 0;
     if (state != HA_MOVE_BLOCKED && state != HA_MOVE_REVOKED)
