@@ -54,3 +54,9 @@ gboolean ha_block_words_without_restart(char *remedy)
     remedy[strlen(remedy) - strlen(HA_BLOCK_OR_RESTART)] = '\0';
     return TRUE;
 }
+
+gboolean ha_block_restart_helps(HaBlock block)
+{
+    return block == HA_BLOCK_HOST_DEVICE || block == HA_BLOCK_NOT_RUNNING || block == HA_BLOCK_FAILED ||
+           block == HA_BLOCK_SNAPSHOT;
+}

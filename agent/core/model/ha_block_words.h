@@ -32,6 +32,8 @@ char *ha_block_words(HaBlock block, const char *detail, const char *vm, const ch
  * Returns: TRUE if it had advised that option.
  */
 gboolean ha_block_words_without_restart(char *remedy);
+/** ha_block_restart_helps - can a VM with this @block still be stopped, and started on another host? */
+gboolean ha_block_restart_helps(HaBlock block);
 
 /* The detail of HA_BLOCK_BUSY during a backup. */
 #define HA_BLOCK_BACKUP "a backup job is running"

@@ -18,15 +18,6 @@
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_sorted.h"
 
-/* ---- can it be moved at all ---- */
-
-/* Blocks that a stop and start elsewhere gets around. */
-static gboolean restart_helps(HaBlock block)
-{
-    return block == HA_BLOCK_HOST_DEVICE || block == HA_BLOCK_NOT_RUNNING || block == HA_BLOCK_FAILED ||
-           block == HA_BLOCK_SNAPSHOT;
-}
-
 /* ---- what its group says ---- */
 
 static const HaGroup *group_of(const HaView *view, const char *vm)
@@ -44,7 +35,7 @@ gboolean ha_plan_may_restart(const HaView *view, const char *vm, const HaPermit 
 gboolean ha_plan_can_leave(const HaView *view, const char *vm)
 {
     HaBlock block = ha_plan_movable(view, vm, NULL);
-    return block == HA_BLOCK_NONE || (restart_helps(block) && ha_plan_may_restart(view, vm, NULL));
+    return block == HA_BLOCK_NONE || (ha_block_restart_helps(block) && ha_plan_may_restart(view, vm, NULL));
 }
 
 gboolean ha_plan_leaves(const HaView *view, const HaConfigVm *vm, const HaConfigNode *node)
@@ -230,7 +221,7 @@ static HaPlanMove *new_move(const Builder *builder, const char *vm, const char *
     g_autofree char *detail = NULL;
     move->copies = builder->limits->copies && has_own_disk(builder->view, vm);
     HaBlock block = ha_plan_movable_with(builder->view, vm, move->copies, &detail);
-    if (block != HA_BLOCK_NONE && may_restart && restart_helps(block)) {
+    if (block != HA_BLOCK_NONE && may_restart && ha_block_restart_helps(block)) {
         move->mode = HA_MOVE_RESTART;
         block = HA_BLOCK_NONE;
     }

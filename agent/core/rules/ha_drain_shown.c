@@ -3,6 +3,7 @@
 #include "agent/core/ha_core_private.h"
 
 #include "agent/core/ha_move.h"
+#include "agent/core/model/ha_block_words.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/rules/ha_drain_work.h"
@@ -51,7 +52,8 @@ static HaBlock queued_block(const HaCore *core, const char *vm)
     if (known && ha_park_stops(core->view, known, here))
         return ha_park_due(known, here) && is_partial(core, here) ? HA_BLOCK_LAST : HA_BLOCK_NONE;
     const HaGroup *group = known ? ha_config_find_group(core->view->config, known->group) : NULL;
-    if (block != HA_BLOCK_NONE)
+    HaPermit permit = node ? ha_wish_permit(ha_node_wish(node)) : (HaPermit){0};
+    if (block != HA_BLOCK_NONE && !(ha_block_restart_helps(block) && ha_plan_may_restart(core->view, vm, &permit)))
         return block;
     if (group && group->evacuation == HA_EVACUATE_NEVER)
         return HA_BLOCK_EVACUATION;
