@@ -170,18 +170,28 @@ char *ha_return_home_others(const HaCore *core, const char *node)
 {
     const HaView *view = core->view;
     g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    g_autoptr(GPtrArray) settled = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        const char *where = vm->home && strcmp(vm->home, node) != 0 ? ha_view_where(view, vm->name).node : NULL;
-        if (where && strcmp(where, node) != 0 && was_drained_from(ha_memory_notes(core->memory), vm->name, node))
+        const char *where = g_strcmp0(vm->home, node) != 0 ? ha_view_where(view, vm->name).node : NULL;
+        if (!where || g_str_equal(where, node) || !was_drained_from(ha_memory_notes(core->memory), vm->name, node))
+            continue;
+        if (vm->home)
             g_ptr_array_add(names, g_strdup_printf("%s (home %s)", vm->name, vm->home));
+        else
+            g_ptr_array_add(settled, g_strdup_printf("%s (on %s)", vm->name, where));
     }
-    g_autofree char *list = ha_note_join(names);
-    if (!names->len)
-        return NULL;
-    return g_strdup_printf("These VMs also left %s, but do not return to it, because they were first moved off another "
-                           "host, which is their home: %s. They return with 'hactl undrain HOME --return'.",
-        node, list);
+    g_autofree char *list = ha_note_join(names), *staying = ha_note_join(settled);
+    g_autoptr(GString) text = g_string_new(NULL);
+    if (names->len)
+        g_string_append_printf(text,
+            "These VMs also left %s, but do not return to it, because they were first moved off another "
+            "host, which is their home: %s. They return with 'hactl undrain HOME --return'.",
+            node, list);
+    if (settled->len)
+        g_string_append_printf(text, "%sThese VMs also left %s, but their new host is now their home: %s.",
+            text->len ? " " : "", node, staying);
+    return text->len ? g_strdup(text->str) : NULL;
 }
 
 /* A VM that never left, or that came back in another way, must not be drawn there after a later move. */
