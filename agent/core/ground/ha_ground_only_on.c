@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A soft only_on stops no migration and no recovery, and nothing moves the VMs back. A license may depend on it. */
 #include "agent/core/ground/ha_ground.h"
+#include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/model/ha_group_members.h"
 #include "agent/core/model/ha_vm_name.h"
 
@@ -16,10 +17,22 @@ static gboolean takes(const HaView *view, const HaConfigVm *vm, const char *name
     return used_mib + ha_view_vm_mem_mib(view, vm->name) <= capacity_mib && !ha_group_forbids(view, vm, name);
 }
 
+/* Only the planner can tell which hosts a location constraint leaves open. */
+static gboolean may_be_bound(const HaView *view, const HaConfigVm *vm)
+{
+    const HaNeeds *needs = vm->definition ? ha_view_needs(view, vm->definition) : NULL;
+
+    return (needs && needs->host_device) || ha_ground_local_disk(view, vm) || vm->banned->len || vm->tied->len ||
+           vm->scored->len;
+}
+
 static HaRemedy remedy_of(const HaView *view, const HaGroup *group, const HaConfigVm *vm)
 {
     g_autofree char *typed = ha_vm_name_typed(vm->name);
 
+    if (may_be_bound(view, vm))
+        return ha_remedy(
+            "add the VM's host to only_on, or see with `hactl explain %s` what it takes to move the VM", typed);
     for (guint i = 0; i < group->only_on->len; i++)
         if (takes(view, vm, group->only_on->pdata[i]))
             return ha_remedy("run `hactl migrate %s --to %s`, or add the host to only_on", typed,
