@@ -132,7 +132,7 @@ static gboolean leaves(const HaCore *core, const HaConfigNode *node)
 /* Nothing is moved for balance while a node is drained, returned to or lost, as far as the leader knows; nor a VM whose
  * group does not want it. What makes room for a drain goes on, whatever else is drained or returned to, and goes where
  * "suggest" says that an admin decides: he has. */
-static void check_balance(Sim *sim, guint leader, const GPtrArray *changes, const SimVm *vm)
+static void check_balance(Sim *sim, guint leader, const GPtrArray *changes, const SimVm *vm, gboolean asked)
 {
     const HaCore *core = sim_daemon_core(sim, leader);
     const HaConfig *config = core ? ha_core_view(core)->config : NULL;
@@ -151,7 +151,8 @@ static void check_balance(Sim *sim, guint leader, const GPtrArray *changes, cons
     }
     if (!busy && !room)
         busy = drained;
-    if (vm->group->policy->balance != HA_BALANCE_AUTO && !(room && vm->group->policy->balance == HA_BALANCE_SUGGEST))
+    gboolean suggested = (room || asked) && vm->group->policy->balance == HA_BALANCE_SUGGEST;
+    if (vm->group->policy->balance != HA_BALANCE_AUTO && !suggested)
         sim_fail(sim, SIM_UNTIMELY, "%s is moved for balance, its group says %s", vm->name,
             ha_balance_word(vm->group->policy->balance));
     if (busy)
@@ -191,7 +192,8 @@ void sim_law_effect(Sim *sim, guint node, const HaEffect *effect)
             sim_override_decide(sim, node, effect->changes, sim_find_vm(sim, change->vm));
         if (parsed.pin_reason == HA_REASON_BALANCE && !(sim_rules_hard(sim->vms[sim_find_vm(sim, change->vm)].group) &&
                                                           g_strcmp0(parsed.pin_by, HA_REPAIR_BY) == 0))
-            check_balance(sim, node, effect->changes, &sim->vms[sim_find_vm(sim, change->vm)]);
+            check_balance(sim, node, effect->changes, &sim->vms[sim_find_vm(sim, change->vm)],
+                parsed.pin_by && strchr(parsed.pin_by, '@')); /* only admins are USER@HOST */
         g_free(parsed.pin_by);
     }
 }
