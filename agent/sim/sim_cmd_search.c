@@ -13,7 +13,7 @@
 typedef struct {
     gint64 from, seeds;
     int hosts;
-    gboolean verbose, keep_going, plain, uncounted, sites, life, no_movers;
+    gboolean verbose, keep_going, plain, uncounted, sites, life, no_movers, all_claims;
     char *plant, *list;
     /* what --plant means */
     SimPlant planted;
@@ -44,6 +44,7 @@ static SimClass run_one(const Options *options, guint64 seed)
         .no_movers = options->no_movers,
         .sites = options->sites,
         .life = options->life,
+        .all_claims = options->all_claims,
         .verbose = options->verbose,
     };
     g_autoptr(Sim) sim = sim_seed_run(seed, &how);
@@ -159,6 +160,7 @@ static char *description(void)
         "  25  hactl acted at the wrong time, or balanced against a group's policy\n"
         "  26  two partitions had quorum at once\n"
         "  27  a migration that was due and possible did not happen in time\n"
+        "  28  an event, a state, a dry run or a prediction was not true\n"
         "  30  no problem named the obstacle of a migration that was due\n"
         "  31  a migration was retried too often within a minute",
         words);
@@ -188,6 +190,8 @@ int sim_cmd_search(int argc, char **argv)
             "Simulate two sites and a quorum server, and let a site lose its power or its link", NULL},
         {"life", 0, 0, G_OPTION_ARG_NONE, &options.life,
             "Simulate ordinary events during drains, evacuations and balancing, and check that the work gets done", NULL},
+        {"all-claims", 0, 0, G_OPTION_ARG_NONE, &options.all_claims,
+            "Also check the events of failovers, and that no boot is called a migration; a few seeds fail", NULL},
         {"list", 0, 0, G_OPTION_ARG_FILENAME, &options.list,
             "Run the seeds in FILE, one \"SEED HOSTS [plain|uncounted]\" per line", "FILE"},
         {"keep-going", 'k', 0, G_OPTION_ARG_NONE, &options.keep_going,

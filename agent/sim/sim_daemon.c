@@ -7,11 +7,13 @@
 #include "agent/sim/sim_check.h"
 #include "agent/sim/sim_client.h"
 #include "agent/sim/sim_clock.h"
+#include "agent/sim/sim_dry_run.h"
 #include "agent/sim/sim_fence.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_plant.h"
 #include "agent/sim/sim_pool.h"
+#include "agent/sim/sim_truth.h"
 #include "agent/sim/sim_update.h"
 
 #define REPORT_MS 2000
@@ -118,6 +120,7 @@ static void carry_out(Sim *sim, SimDaemon *daemon, HaEffect *effect)
     guint node = daemon->node;
     sim_check_effect(sim, node, daemon->quorate, effect);
     sim_plant_effect(sim, node, effect);
+    sim_truth_effect(sim, node, effect);
     switch (effect->kind) {
     case HA_EFFECT_TERM:
     case HA_EFFECT_CHANGE:
@@ -371,6 +374,8 @@ static void take_message(Sim *sim, SimDaemon *daemon, guint from, GBytes *bytes)
     case WIRE_CAST_REQUEST:
         if (cast.hash)
             cast.request->needs = needs_of(sim, &sim->vms[sim_find_vm(sim, cast.request->vm)], cast.hash);
+        sim_dry_run_ask(sim, daemon->node, cast.request);
+        sim_plant_request(sim, cast.request);
         step(sim, daemon, &(HaEvent){.kind = HA_EVENT_REQUEST, .request = g_steal_pointer(&cast.request)});
         break;
     case WIRE_CAST_CANCEL:

@@ -492,7 +492,7 @@ HaReport *sim_host_report(const Sim *sim, guint node, guint64 seq)
     report->knows_suspend = TRUE;
     report->cores = host->cores;
     report->leaving_s = host->leaving_s;
-    report->mem_total_bytes = host->mem_mib << 20;
+    report->mem_total_bytes = (sim->plant == SIM_PLANT_ROOMY ? 4 : 1) * host->mem_mib << 20;
     report->libvirt = host->libvirt ? HA_LIBVIRT_OK : HA_LIBVIRT_AWAY;
     g_ptr_array_add(report->bridges, g_strdup("br0"));
     for (guint i = 0; host->libvirt && i < sim->n_vms; i++) {

@@ -226,6 +226,7 @@ static Sim *take_cluster(JsonObject *root, guint64 seed, guint *ret_leader, GErr
         return NULL;
     }
     g_autoptr(Sim) sim = sim_new(seed, n);
+    sim->imported = TRUE;
     if (!take_nodes(sim, nodes, error) || !take_groups(sim, list(root, "groups"), error) ||
         !take_vms(sim, list(root, "vms"), error))
         return NULL;

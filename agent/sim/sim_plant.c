@@ -49,6 +49,11 @@ static const struct {
     [SIM_PLANT_RASH] = {"rash", SIM_UNTIMELY},
     [SIM_PLANT_GHOST] = {"ghost", SIM_UNEXPLAINED},
     [SIM_PLANT_HASTY] = {"hasty", SIM_STANDBY_OCCUPIED},
+    [SIM_PLANT_BOAST] = {"boast", SIM_UNTRUE},
+    [SIM_PLANT_DISGUISE] = {"disguise", SIM_UNTRUE},
+    [SIM_PLANT_HUSH] = {"hush", SIM_UNTRUE},
+    [SIM_PLANT_FICKLE] = {"fickle", SIM_UNTRUE},
+    [SIM_PLANT_ROOMY] = {"roomy", SIM_UNTRUE},
     [SIM_PLANT_TWO_VOTES] = {"two-votes", SIM_BOTH_SIDES},
     [SIM_PLANT_SHORT_WAIT] = {"short-wait", SIM_TWO_COPIES},
     [SIM_PLANT_NO_PILL] = {"no-pill", SIM_TWO_COPIES},
@@ -147,8 +152,28 @@ static void update_at_once(Sim *sim, guint node, const HaEffect *effect)
     }
 }
 
+static void falsify(const Sim *sim, HaNote *note)
+{
+    if (sim->plant == SIM_PLANT_BOAST && note->kind == HA_NOTE_EVACUATION_PARTIAL)
+        note->kind = HA_NOTE_EVACUATION_DONE;
+    else if (sim->plant == SIM_PLANT_DISGUISE && note->kind == HA_NOTE_MOVE_LANDED)
+        note->mode = HA_MOVE_LIVE;
+    else if (sim->plant == SIM_PLANT_HUSH && note->kind == HA_NOTE_VM_RECOVERED)
+        note->kind = HA_NOTE_NODE_STATE;
+}
+
+void sim_plant_request(const Sim *sim, HaRequest *request)
+{
+    if (sim->plant != SIM_PLANT_FICKLE || request->kind != HA_REQUEST_MIGRATE)
+        return;
+    g_free(request->node);
+    request->node = g_strdup(sim_node_name(sim, 0));
+}
+
 void sim_plant_effect(Sim *sim, guint node, HaEffect *effect)
 {
+    if (effect->kind == HA_EFFECT_NOTE)
+        falsify(sim, effect->note);
     if (sim->plant == SIM_PLANT_NO_CLEANUP && effect->kind == HA_EFFECT_CLEANUP) {
         effect->kind = HA_EFFECT_REFRESH;
         effect->node = g_strdup("nowhere");

@@ -16,5 +16,7 @@ void sim_plant_effect(Sim *sim, guint node, HaEffect *effect);
 void sim_plant_start(Sim *sim);
 /** sim_plant_hides_note - is this note swallowed? */
 gboolean sim_plant_hides_note(const Sim *sim, const HaNote *note);
+/** sim_plant_request - spoil a request on its way into a core. */
+void sim_plant_request(const Sim *sim, HaRequest *request);
 
 #endif

@@ -15,10 +15,12 @@
 #include "agent/sim/sim_life_seed.h"
 #include "agent/sim/sim_off.h"
 #include "agent/sim/sim_lock.h"
+#include "agent/sim/sim_loss.h"
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_plant.h"
 #include "agent/sim/sim_rest.h"
 #include "agent/sim/sim_site_seed.h"
+#include "agent/sim/sim_truth.h"
 
 #define FAULTS_END_MS 150000
 #define HEAL_ROUNDS 8
@@ -56,7 +58,7 @@ static void draw_clocks(Sim *sim)
         };
 }
 
-static Sim *draw_cluster(guint64 seed, const SimSeedOptions *options)
+Sim *sim_seed_cluster(guint64 seed, const SimSeedOptions *options)
 {
     static const guint64 sizes_mib[] = {256, 512, 512, 1024, 1024, 2048, 3072, 4096};
     static const guint32 limits[] = {0, 0, 1, 2};
@@ -64,6 +66,7 @@ static Sim *draw_cluster(guint64 seed, const SimSeedOptions *options)
     Sim *sim = sim_new(seed, n_nodes);
     sim->plant = options->plant;
     sim->verbose = options->verbose;
+    sim->truth->fewer_claims = !options->all_claims;
     sim->client = options->client;
     sim->uncounted = options->uncounted;
     sim->no_movers = options->no_movers;
@@ -205,6 +208,11 @@ static gboolean disarms(guint64 seed)
     return seed % 13 == 6;
 }
 
+static gboolean loses_host(guint64 seed)
+{
+    return seed % 5 == 3;
+}
+
 static gboolean guests_hang(guint64 seed)
 {
     return seed % 13 == 9;
@@ -328,7 +336,7 @@ static void run_orphaned(Sim *sim)
 
 static Sim *run_sites(guint64 seed, const SimSeedOptions *options)
 {
-    Sim *sim = draw_cluster(seed, options);
+    Sim *sim = sim_seed_cluster(seed, options);
     sim_site_seed_draw(sim);
     sim_start(sim);
     sim_plant_start(sim);
@@ -344,7 +352,7 @@ static Sim *run_life(guint64 seed, const SimSeedOptions *options)
 {
     SimSeedOptions own = *options;
     own.plain |= sim_life_seed_balances(seed);
-    Sim *sim = draw_cluster(seed, &own);
+    Sim *sim = sim_seed_cluster(seed, &own);
     sim_life_seed_draw(sim);
     sim_start(sim);
     sim_plant_start(sim);
@@ -362,7 +370,7 @@ Sim *sim_seed_run(guint64 seed, const SimSeedOptions *options)
         return run_life(seed, options);
     if (options->sites)
         return run_sites(seed, options);
-    Sim *sim = draw_cluster(seed, options);
+    Sim *sim = sim_seed_cluster(seed, options);
     sim->no_reasons = sim_chance(sim, 500);
     guint kind = (guint)sim_draw(sim, 0, 999);
     sim_pool_draw(sim);
@@ -382,5 +390,7 @@ Sim *sim_seed_run(guint64 seed, const SimSeedOptions *options)
         sim_guest_play(sim);
     if (disarms(seed) && !sim->failed)
         sim_disarm_play(sim);
+    if (loses_host(seed) && !sim->failed)
+        sim_loss_play(sim, (guint)(seed / 5 % sim->n_nodes));
     return sim;
 }

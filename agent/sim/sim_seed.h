@@ -20,11 +20,14 @@ typedef struct {
     gboolean uncounted; /* as Sim has it */
     gboolean sites;     /* two sites of equal size and a third vote: sim_site_seed.h */
     gboolean life;      /* ordinary events, and the progress check: sim_life_seed.h */
+    gboolean all_claims; /* also check the events of failovers, and that no boot is called a migration */
     gboolean verbose;
     SimClient *client;  /* nullable */
     gboolean no_movers; /* Pacemaker carries out all migrations */
 } SimSeedOptions;
 
+/** sim_seed_cluster - the cluster of @seed, before sim_start. Returns: (transfer full). */
+Sim *sim_seed_cluster(guint64 seed, const SimSeedOptions *options);
 /** sim_seed_run - a whole run. Returns: (transfer full); failed and failure say how it ended. */
 Sim *sim_seed_run(guint64 seed, const SimSeedOptions *options);
 

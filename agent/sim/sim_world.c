@@ -14,6 +14,8 @@
 #include "agent/sim/sim_pacemaker.h"
 #include "agent/sim/sim_progress.h"
 #include "agent/sim/sim_rules.h"
+#include "agent/sim/sim_stay.h"
+#include "agent/sim/sim_truth.h"
 #include "agent/sim/sim_vote.h"
 
 /* ---- the heap ---- */
@@ -84,6 +86,7 @@ gboolean sim_run_until(Sim *sim, gint64 at_ms)
         sim_check_step(sim);
         if (sim->client)
             sim->client->stepped(sim->client, sim);
+        sim_truth_step(sim);
     }
     sim->now_ms = MAX(sim->now_ms, at_ms);
     return !sim->failed;
@@ -181,6 +184,8 @@ Sim *sim_new(guint64 seed, guint n_nodes)
     sim->story = g_ptr_array_new_with_free_func(g_free);
     sim->ring_queue = g_ptr_array_new_with_free_func((GDestroyNotify)sim_cast_free);
     sim->check = sim_check_new();
+    sim->stays = sim_stays_new();
+    sim->truth = sim_truth_new();
     sim->dc = sim->vote_near = SIM_NOBODY;
     sim->fence_methods = SIM_FENCE_BMC;
     sim->progress = sim_progress_new();
@@ -232,6 +237,8 @@ void sim_free(Sim *sim)
     g_ptr_array_unref(sim->story);
     g_ptr_array_unref(sim->ring_queue);
     sim_check_free(sim->check);
+    sim_stays_free(sim->stays);
+    sim_truth_free(sim->truth);
     sim_rules_clear(sim);
     g_rand_free(sim->rand);
     sim_progress_free(sim->progress);

@@ -12,6 +12,7 @@
  *   sim_host       hypervisors: domains, migration jobs, cancel marks, the start guard
  *   sim_mover      migrations outside Pacemaker's transitions
  *   sim_check      the promises, checked after every event; sim_rest: what must be true at rest
+ *   sim_truth      what hactl says is true; sim_stay: where each VM has run
  *   sim_law        the promises about groups
  *   sim_progress   work that can be done gets done; sim_work: what is owed; sim_placement: what is possible
  *   sim_freeze     a hactld that stands still for a while
@@ -79,6 +80,7 @@ typedef enum {
     SIM_UNTIMELY = 25,    /* balanced while something more important goes on, or against a group's policy */
     SIM_ORDER = 24,       /* a VM starts before those its group waits for, or before one of an earlier tier */
     SIM_BOTH_SIDES = 26,  /* two partitions have quorum */
+    SIM_UNTRUE = 28,      /* an event, a state, a dry run or a prediction contradicts the simulated world */
 } SimClass;
 
 /* Bugs planted between the core and the fakes, to prove that the checkers check. */
@@ -114,6 +116,11 @@ typedef enum {
     SIM_PLANT_RASH,        /* the core does not see that the cluster is disarmed */
     SIM_PLANT_GHOST,       /* a host takes each heartbeat that it reads for a new one */
     SIM_PLANT_HASTY,       /* has hosts updated that are not empty yet */
+    SIM_PLANT_BOAST,       /* calls a partial evacuation completed */
+    SIM_PLANT_DISGUISE,    /* calls a restart on another host a migration */
+    SIM_PLANT_HUSH,        /* does not report the recovery of a VM */
+    SIM_PLANT_FICKLE,      /* refuses a migration that its dry run has planned */
+    SIM_PLANT_ROOMY,       /* a host reports more memory than it has */
     SIM_PLANT_TWO_VOTES,   /* the quorum server votes for both halves */
     SIM_PLANT_SHORT_WAIT,  /* Pacemaker does not wait long enough for a watchdog */
     SIM_PLANT_NO_PILL,     /* it waits for the watchdog of a host that still reads its sbd disk, and writes nothing there */
@@ -341,6 +348,8 @@ typedef struct SimClient SimClient;
 typedef struct SimProgress SimProgress;
 typedef struct SimDaemon SimDaemon;
 typedef struct SimCheck SimCheck;
+typedef struct SimStays SimStays;
+typedef struct SimTruth SimTruth;
 
 struct Sim {
     guint64 seed;
@@ -355,6 +364,9 @@ struct Sim {
     SimProgress *progress;
     SimDaemon *daemons[SIM_NODES_MAX];
     SimCheck *check;
+    SimStays *stays;
+    SimTruth *truth;
+    gboolean imported; /* a real cluster with an unknown past, so statements are not checked */
     /* the group */
     guint64 ring;
     gboolean ring_forming; /* a member is out of reach, or came within: messages wait */

@@ -19,12 +19,14 @@ target_compile_definitions(test_client PRIVATE HA_SOURCE_DIR="${PROJECT_SOURCE_D
 add_test(NAME sim.client COMMAND test_client)
 set_tests_properties(sim.client PROPERTIES LABELS sim TIMEOUT 600)
 
+add_subdirectory(admin)
+
 # The program as an admin meets it.
 add_test(NAME sim.program COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/program/test_program $<TARGET_FILE:hactl-sim>)
 
 # Seeds that once failed, new ones, and proof that the checkers check: each planted bug is found.
 add_test(NAME sim.regressions COMMAND hactl-sim search --list ${CMAKE_CURRENT_SOURCE_DIR}/regressions.txt)
-add_test(NAME sim.search COMMAND hactl-sim search --seeds 300 --uncounted)
+add_test(NAME sim.search COMMAND hactl-sim search --seeds 300 --uncounted --all-claims)
 add_test(NAME sim.search-3 COMMAND hactl-sim search --seeds 200 --hosts 3 --uncounted)
 add_test(NAME sim.search-utilization COMMAND hactl-sim search --seeds 100)
 set(HA_SIM_TESTS sim.contract sim.overrides sim.excuses sim.program sim.regressions sim.search sim.search-3 sim.search-utilization)
@@ -52,6 +54,11 @@ endforeach()
 # Few hosts leave a hard rule no placement more often.
 foreach(bug crowd no-repair)
     add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --hosts 3 --seeds 5000 --plant ${bug})
+    list(APPEND HA_SIM_TESTS sim.plant-${bug})
+endforeach()
+# What hactl says is true.
+foreach(bug boast disguise hush fickle roomy)
+    add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --uncounted --all-claims --seeds 300 --plant ${bug})
     list(APPEND HA_SIM_TESTS sim.plant-${bug})
 endforeach()
 # Four hosts in two sites, with a third vote.

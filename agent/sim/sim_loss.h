@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* sim_loss - what `hactl capacity` predicts for the loss of a host is what then happens. */
+#ifndef SIM_LOSS_H
+#define SIM_LOSS_H
+
+#include "agent/sim/sim_world.h"
+
+/**
+ * sim_loss_play - ask the leader what the loss of @node would do, switch that host off for good, and compare.
+ * Does nothing unless sim_loss_is_possible().
+ */
+void sim_loss_play(Sim *sim, guint node);
+/** sim_loss_is_possible - is the cluster at rest, with a quorum even without @node, and no VM on local disks there? */
+gboolean sim_loss_is_possible(Sim *sim, guint node);
+
+#endif
