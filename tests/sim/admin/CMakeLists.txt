@@ -1,0 +1,22 @@
+# The real client and hactld's call handlers on a simulated cluster (admin.h).
+file(GLOB HA_ADMIN_SOURCES CONFIGURE_DEPENDS admin_*.c)
+add_executable(sim-admin ${HA_ADMIN_SOURCES})
+target_link_libraries(sim-admin PRIVATE ha_sim ha_cli ha_daemon)
+foreach(symbol connect poll g_get_monotonic_time g_get_real_time cli_interrupt_catch cli_busy_with
+        io_control_send io_control_finish io_control_label hd_ask_leader wire_cast_answer)
+    target_link_options(sim-admin PRIVATE LINKER:--wrap=${symbol})
+endforeach()
+
+add_test(NAME sim.admin-search COMMAND sim-admin --seeds 200)
+set(HA_ADMIN_TESTS sim.admin-search)
+foreach(bug idle deaf strict forgetful)
+    add_test(NAME sim.admin-plant-${bug} COMMAND sim-admin --seeds 200 --plant ${bug})
+    list(APPEND HA_ADMIN_TESTS sim.admin-plant-${bug})
+endforeach()
+file(GLOB HA_ADMIN_SCENARIOS CONFIGURE_DEPENDS scenarios/*.txt)
+foreach(scenario ${HA_ADMIN_SCENARIOS})
+    get_filename_component(name ${scenario} NAME_WE)
+    add_test(NAME sim.admin-${name} COMMAND sim-admin ${scenario})
+    list(APPEND HA_ADMIN_TESTS sim.admin-${name})
+endforeach()
+set_tests_properties(${HA_ADMIN_TESTS} PROPERTIES LABELS sim TIMEOUT 600)
