@@ -57,10 +57,13 @@ foreach(bug crowd no-repair)
     list(APPEND HA_SIM_TESTS sim.plant-${bug})
 endforeach()
 # What hactl says is true.
-foreach(bug boast disguise hush fickle roomy)
+foreach(bug boast disguise hush fickle)
     add_test(NAME sim.plant-${bug} COMMAND hactl-sim search --uncounted --all-claims --seeds 300 --plant ${bug})
     list(APPEND HA_SIM_TESTS sim.plant-${bug})
 endforeach()
+# Few seeds are short of memory when they lose a host, so this search begins shortly before one that is.
+add_test(NAME sim.plant-roomy COMMAND hactl-sim search --uncounted --hosts 3 --from 550 --seeds 5000 --plant roomy)
+list(APPEND HA_SIM_TESTS sim.plant-roomy)
 # Four hosts in two sites, with a third vote.
 add_test(NAME sim.search-sites COMMAND hactl-sim search --sites --seeds 200)
 add_test(NAME sim.search-sites-uncounted COMMAND hactl-sim search --sites --from 201 --seeds 200 --uncounted)
