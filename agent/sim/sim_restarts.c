@@ -5,7 +5,7 @@
 #include "agent/sim/sim_stay.h"
 #include "agent/sim/sim_truth.h"
 
-#define OVERDUE_MS 30000 /* after the boot, and after the end of the VM's move */
+#define OVERDUE_MS 30000 /* after the boot, the end of the VM's move, and the leader's election */
 
 static gboolean explains_restart(const HaNote *note)
 {
@@ -73,7 +73,9 @@ void sim_restarts_boot(Sim *sim, guint vm)
 void sim_restarts_look(Sim *sim)
 {
     guint leader = sim_daemon_leader(sim);
-    for (guint i = 0; leader != SIM_NOBODY && i < sim->n_vms; i++) {
+    if (leader == SIM_NOBODY || g_strcmp0(sim->term_owner, sim_node_name(sim, leader)) != 0)
+        sim->truth->unled_ms = sim->now_ms;
+    for (guint i = 0; sim->now_ms >= sim->truth->unled_ms + OVERDUE_MS && i < sim->n_vms; i++) {
         SimTruthVm *known = &sim->truth->vms[i];
         gint64 since_ms = known->down_ms - SIM_TRUTH_LAG_MS;
         if (!known->boot_ms || sim->vms[i].pin != SIM_NOBODY || !sim_stay_now(sim, i) ||
