@@ -15,6 +15,7 @@
 static void on_boot(Sim *sim, SimEvent *event)
 {
     sim->nodes[event->node].standby = FALSE;
+    sim->nodes[event->node].rebooting = FALSE;
     sim_power_on(sim, event->node);
 }
 
@@ -33,6 +34,7 @@ static void on_pacemaker(Sim *sim, SimEvent *event)
     }
     sim_power_off(sim, event->node);
     node->leaving_s = 0;
+    node->rebooting = TRUE;
     node->state = HA_NODE_OFFLINE;
     sim_fence_forget(sim, event->node);
     sim_pacemaker_look_again(sim);

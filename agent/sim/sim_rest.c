@@ -51,7 +51,7 @@ static char *node_unsettled(const Sim *sim, const HaCore *core, guint index, Sim
     const char *name = sim_node_name(sim, index);
     HaDrainState state = ha_core_drain(core, name);
     *ret_class = SIM_NO_PROGRESS;
-    if (sim->nodes[index].leaving_s || (!sim->nodes[index].powered && sim->nodes[index].standby))
+    if (sim->nodes[index].leaving_s || sim->nodes[index].rebooting)
         return g_strdup_printf("%s is being rebooted", name);
     if (state != HA_DRAIN_NONE && state != HA_DRAIN_DONE && state != HA_DRAIN_PARTIAL)
         return g_strdup_printf("the drain of %s is in state %s", name, ha_drain_state_word(state));

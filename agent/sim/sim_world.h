@@ -328,6 +328,7 @@ typedef struct {
     /* being shut down in order: sim_leave.c */
     gint64 leaving_s; /* until then it waits for its VMs, its own Unix time; 0 it is not */
     gint64 hopeless_since_ms;
+    gboolean rebooting; /* it has shut down, and is going to boot */
     /* its update: sim_update.c */
     gint64 booted_ms;
     gint64 update_order, update_end_ms; /* the last one that it obeyed; 0 none */
