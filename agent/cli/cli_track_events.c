@@ -20,7 +20,8 @@ static void learn_called_back(CliTrack *track, CliTrackMove *move, const Hactl__
     gboolean once = track->kind == CLI_TRACK_MIGRATE || track->kind == CLI_TRACK_BALANCE;
     move->called_back = move->tried = TRUE;
     move->begun_ms = track->kind == CLI_TRACK_MIGRATE ? move->begun_ms : 0;
-    g_autofree char *detail = note->text ? g_strdup_printf("the migration was canceled: %s", note->text) : NULL;
+    const char *reason = ha_note_cancel_reason(&(HaNote){.text = note->text});
+    g_autofree char *detail = reason ? g_strdup_printf("the migration was canceled: %s", reason) : NULL;
     cli_track_set_text(&move->detail, detail ? detail : "the migration was canceled");
     cli_track_set_text(&move->remedy, once ? "run the command again later ('hactl events' has the details)" : NULL);
     if (!once)

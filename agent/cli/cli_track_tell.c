@@ -30,12 +30,15 @@ static void tell_landed(CliTrack *track, const CliTrackMove *move)
             time ? " in " : "", time ? time : "", cli_track_count(track, CLI_MOVE_LANDED), track->moves->len));
 }
 
-/* @vm: nullable. */
-static const char *still_running(const Hactl__ViewVm *vm, const char *source)
+/* @vm, @reason: nullable. The resource agent's reasons say by themselves where the VM is. */
+static const char *still_running(const Hactl__ViewVm *vm, const char *source, const char *reason)
 {
+    static const char remark[] = " (the VM is still running on the source host)";
+    if (reason && (strstr(reason, remark) || strstr(reason, HA_NOTE_NOWHERE)))
+        return "";
     gboolean runs = vm && (vm->state == HA_VM_RUNNING || vm->state == HA_VM_MIGRATING) && vm->wanted_running &&
                     (!source || g_strcmp0(vm->node, source) == 0);
-    return runs ? " (the VM is still running on the source host)" : "";
+    return runs ? remark : "";
 }
 
 static void tell_retrying(CliTrack *track, CliTrackMove *move, const Hactl__ViewVm *vm)
@@ -43,11 +46,10 @@ static void tell_retrying(CliTrack *track, CliTrackMove *move, const Hactl__View
     if (move->failures_told == move->failures) /* it is not counted yet, or was told */
         return;
     move->failures_told = move->failures;
-    gboolean lost = move->detail && strstr(move->detail, HA_NOTE_NOWHERE);
     g_autofree char *delay = cli_format_duration(move->retry_in_ms);
     cli_track_tell(track, CLI_WARN, TRUE,
         g_strdup_printf("%s: %s to %s failed%s: %s%s%s", move->vm, ha_note_move_noun(move->mode), or_unknown(move->to),
-            lost ? "" : still_running(vm, move->from), move->detail ? move->detail : "no reason given",
+            still_running(vm, move->from, move->detail), move->detail ? move->detail : "no reason given",
             move->retry_in_ms > 0 ? "; retrying in " : "", move->retry_in_ms > 0 ? delay : ""));
 }
 
@@ -92,7 +94,8 @@ void cli_track_tell_move(CliTrack *track, CliTrackMove *move, const Hactl__ViewV
 
 void cli_track_tell_called_back(CliTrack *track, const Hactl__Note *note, const Hactl__ViewVm *vm)
 {
+    const char *reason = ha_note_cancel_reason(&(HaNote){.text = note->text});
     cli_track_tell(track, CLI_PLAIN, TRUE,
         g_strdup_printf("%s: %s to %s was canceled%s%s%s", note->vm, ha_note_move_noun((HaMoveMode)note->mode),
-            or_unknown(note->to), still_running(vm, note->from), note->text ? ": " : "", note->text ? note->text : ""));
+            or_unknown(note->to), still_running(vm, note->from, reason), reason ? ": " : "", reason ? reason : ""));
 }

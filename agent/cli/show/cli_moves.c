@@ -272,7 +272,8 @@ static CliColour result_colour(const HaNote *note)
 static char *remark(const HaNote *note)
 {
     g_autofree char *alert = note->alert ? g_strconcat("alert: ", note->alert, NULL) : NULL;
-    const char *parts[] = {note->text, note->transfer ? note->transfer->amiss : NULL, alert};
+    const char *why = note->kind == HA_NOTE_MOVE_CANCELLED ? ha_note_cancel_reason(note) : note->text;
+    const char *parts[] = {why, note->transfer ? note->transfer->amiss : NULL, alert};
     g_autoptr(GString) text = g_string_new(NULL);
     for (gsize i = 0; i < G_N_ELEMENTS(parts); i++)
         if (parts[i])

@@ -70,6 +70,18 @@ static void the_history_leaves_out_columns(void **state)
     assert_matches(out, "EXPECTED +DOWNTIME +SENT +PASSES +REMARK$");
 }
 
+static void the_history_says_why_a_migration_was_canceled(void **state)
+{
+    g_autoptr(CliFixture) f = cli_fixture_new();
+    Hactl__Note *note = cli_fixture_note(f, 1, HA_NOTE_MOVE_CANCELLED);
+    note->vm = (char *)"db";
+    note->text = (char *)"it moves later: a backup job is running";
+    g_autoptr(GPtrArray) ended = cli_moves_ended(f->view.notes, f->view.n_notes);
+    g_autoptr(GString) out = g_string_new(NULL);
+    cli_moves_history(&(CliStyle){.tty = TRUE, .width = 80}, ended, f->view.time_s, out);
+    assert_matches(out, "canceled.*\n +a backup job is running$");
+}
+
 static void the_screen_shows_progress_first_and_says_what_is_cut(void **state)
 {
     g_autoptr(CliFixture) f = cli_fixture_cluster();
@@ -95,6 +107,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_plan_has_its_reasons_below_the_rows),
         cmocka_unit_test(the_history_leaves_out_columns),
+        cmocka_unit_test(the_history_says_why_a_migration_was_canceled),
         cmocka_unit_test(the_screen_shows_progress_first_and_says_what_is_cut),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -193,6 +193,22 @@ static void a_move_that_gives_way_says_to_whom(void **state)
     assert_true(told(job, "Connection refused")); /* this one did fail */
 }
 
+static void a_busy_vm_is_reported_in_plain_words(void **state)
+{
+    g_autoptr(CliTrack) job = NULL;
+    g_autoptr(CliFixture) f = begin_drain(&job);
+    cli_fixture_moving(f, f->view.vms[4], "node3", "node1", 100);
+    cli_track_update(job, &f->view, 2000);
+    Hactl__Note *note = cli_fixture_note(f, 9, HA_NOTE_MOVE_CANCELLED);
+    note->vm = (char *)"vm5";
+    note->to = (char *)"node1";
+    note->text = (char *)"it moves later: a backup job is running (the VM is still running on the source host)";
+    land(f->view.vms[4], "node3");
+    cli_track_update(job, &f->view, 3000);
+    assert_true(told(job, "was canceled: a backup job is running (the VM is still running on the source host)"));
+    assert_null(strstr(move_of(job, "vm5")->detail, "it moves later"));
+}
+
 static void a_migration_that_gives_way_says_so(void **state)
 {
     g_autoptr(CliFixture) f = cli_fixture_cluster();
@@ -497,6 +513,7 @@ int main(void)
         cmocka_unit_test(a_failed_move_is_told_and_tried_again),
         cmocka_unit_test(a_cancelled_drain_is_no_failure),
         cmocka_unit_test(a_move_that_gives_way_says_to_whom),
+        cmocka_unit_test(a_busy_vm_is_reported_in_plain_words),
         cmocka_unit_test(a_migration_that_gives_way_says_so),
         cmocka_unit_test(the_remedy_is_that_of_the_reason),
         cmocka_unit_test(partial_must_hold_before_it_is_believed),
