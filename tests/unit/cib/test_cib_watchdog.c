@@ -297,7 +297,7 @@ static void the_new_property_names_count_from_3_0_2(void **state G_GNUC_UNUSED)
         assert_int_equal(config->fence_watchdog, rows[i].known);
         assert_int_equal(config->watchdog_wait_s, rows[i].known ? 60 : 0);
         g_autofree char *remedy = rows[i].known ? ha_remedy_finish(ha_fence_remedy(config, "node1"), NULL, NULL) : NULL;
-        assert_true(!remedy || strstr(remedy, "--name fencing-enabled --update true"));
+        assert_true(!remedy || strstr(remedy, "hactl config set fencing-enabled true"));
     }
 }
 
