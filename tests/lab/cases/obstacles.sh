@@ -21,7 +21,7 @@ told() { (($(count_events "$1") > 0)); }                                        
 has_problem() { # ID TEXT
     local json
     json=$(hactl status --json || true)
-    jq -e --arg id "$1" --arg text "$2" 'any(.problems[]; .id == $id and (tostring | contains($text)))' <<<"$json"
+    jq -e --arg id "$1" --arg text "$2" 'any(.problems[]; .kind == $id and (tostring | contains($text)))' <<<"$json"
 }
 
 part_constraint() {
