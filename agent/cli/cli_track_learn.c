@@ -106,6 +106,7 @@ static void take_progress(CliTrackMove *move, const Hactl__ViewVm *vm, gint64 no
     cli_track_set_text(&move->to, vm->move_to);
     if (!migration || migration->total_bytes == 0)
         return;
+    move->begun_ms = CLAMP(now_ms - migration->elapsed_ms, 1, move->begun_ms); /* it may be older than the command */
     guint64 done = migration->total_bytes - MIN(migration->remaining_bytes, migration->total_bytes);
     move->progress_permille = cli_format_share(done, migration->total_bytes);
     move->bandwidth_bytes_per_s = migration->bandwidth_bytes_per_s;

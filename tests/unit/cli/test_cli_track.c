@@ -25,8 +25,8 @@ static void a_drain_ends_when_the_node_is_in_standby(void **state)
     land(f->view.vms[4], "node1");
     cli_fixture_moving(f, f->view.vms[5], "node3", "node2", 0);
     cli_track_update(job, &f->view, 3600);
-    assert_int_equal(move_of(job, "vm5")->duration_ms, 1600);
-    assert_true(told(job, "vm5 migrated to node1 in 1.6 s (1 of 2)"));
+    assert_int_equal(move_of(job, "vm5")->duration_ms, 2900); /* it was 1.3 s old when it was first seen */
+    assert_true(told(job, "vm5 migrated to node1 in 2.9 s (1 of 2)"));
     land(f->view.vms[5], "node2");
     f->view.nodes[2]->drain = HA_DRAIN_SETTLING;
     cli_track_update(job, &f->view, 5000);
