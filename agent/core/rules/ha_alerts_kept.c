@@ -182,16 +182,17 @@ static void raise_alert(HaCore *core, const HaRequest *request, const HaConfigNo
     }
     const char *grade = ha_health_grade_name(grade_of(core, alerts));
     const HaAlert *kept = ha_alerts_find(alerts, request->alert->source, request->alert->component);
-    g_autofree char *muted = ha_alert_is_muted(kept, core->view->now_s)
-                                 ? g_strdup_printf("; the alert is muted, see 'hactl alert list %s'", node->node)
-                                 : g_strdup("");
+    g_autofree char *state =
+        ha_alert_is_muted(kept, core->view->now_s)
+            ? g_strdup_printf("counts as %s because the alert is muted; see 'hactl alert list %s'", grade, node->node)
+            : g_strdup_printf("is %s", grade);
     if (same(node->alerts, alerts)) {
-        ha_answer(core, effects, request->id, HA_ANSWER_OK, "%s already has this alert; its hardware is %s%s",
-            node->node, grade, muted);
+        ha_answer(
+            core, effects, request->id, HA_ANSWER_OK, "%s already has this alert; its hardware %s", node->node, state);
         return;
     }
     write_alerts(core, request, node, alerts, note_of(node->node, sentence(kept, core->view->now_s)),
-        g_strdup_printf("alert raised; the hardware of %s is %s%s", node->node, grade, muted), effects);
+        g_strdup_printf("alert raised; the hardware of %s %s", node->node, state), effects);
 }
 
 static gboolean is_meant(const GPtrArray *fault, const char *component)

@@ -106,6 +106,8 @@ static void raised_known_muted_and_cleared_by_hand(void **state)
     assert_true(((const HaAlert *)node->alerts->pdata[0])->acked);
     ask_alert(&bench, HA_REQUEST_ALERT_MUTE, "rack", HA_GRADE_WATCH);
     write_alerts(&bench);
+    ask_alert(&bench, HA_REQUEST_ALERT_RAISE, "rack", HA_GRADE_DEGRADED);
+    assert_non_null(strstr(effect(&bench, HA_EFFECT_ANSWER)->text, "counts as healthy because the alert is muted"));
     assert_int_equal(node->health, 0);
     ask_alert(&bench, HA_REQUEST_ALERT_CLEAR, "rack", HA_GRADE_WATCH);
     write_alerts(&bench);
