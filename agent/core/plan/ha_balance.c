@@ -159,13 +159,21 @@ static gboolean is_possible(const HaProblem *problem, const HaSolution *solution
     return TRUE;
 }
 
-/* Those that neither add to the gain nor make room for another move. A plan with detours stays whole. */
+static gboolean leaves_none_full(const HaProblem *problem, const HaSolution *solution)
+{
+    return load_after(problem, solution).busiest_permille < FULL_PERMILLE;
+}
+
+/* Those that neither add to the gain, nor relieve a full node, nor make room for another move. A plan with detours
+ * stays whole. */
 static void drop_idle_moves(const HaProblem *problem, HaSolution *solution, guint64 gain_core_s)
 {
+    gboolean none_full = leaves_none_full(problem, solution);
     for (guint i = is_possible(problem, solution) ? solution->moves->len : 0; i-- > 0;) {
         HaSolveMove move = g_array_index(solution->moves, HaSolveMove, i);
         g_array_remove_index(solution->moves, i);
-        if (ha_relieve_gain(problem, solution) >= gain_core_s && is_possible(problem, solution))
+        if (ha_relieve_gain(problem, solution) >= gain_core_s && is_possible(problem, solution) &&
+            (!none_full || leaves_none_full(problem, solution)))
             solution->cost -= MIN(problem->vms[move.vm].cost, solution->cost);
         else
             g_array_insert_val(solution->moves, i, move);
@@ -184,9 +192,10 @@ static HaBalanceDecision level_cpu(const HaProblem *problem, const HaBalanceLeve
     if (decision.verdict != HA_BALANCE_MOVES)
         return decision;
     guint64 gain_core_s = ha_relieve_gain(problem, decision.solution);
-    if (!gain_core_s) {
+    gboolean full = decision.before.busiest_permille >= FULL_PERMILLE;
+    if (!gain_core_s && !(full && leaves_none_full(problem, decision.solution))) {
         ha_balance_decision_clear(&decision);
-        decision.verdict = decision.before.busiest_permille < FULL_PERMILLE ? HA_BALANCE_NOT_BUSY : HA_BALANCE_NO_WAY;
+        decision.verdict = full ? HA_BALANCE_NO_WAY : HA_BALANCE_NOT_BUSY;
         return decision;
     }
     drop_idle_moves(problem, decision.solution, gain_core_s);
@@ -255,7 +264,7 @@ static char *outcome(const HaBalanceDecision *decision, const char *before)
     else
         g_string_append_printf(text, "bring the %s host to %u.%u %%", decision->evens_memory ? "fullest" : "busiest",
             after / 10, after % 10);
-    if (!decision->evens_memory)
+    if (!decision->evens_memory && decision->gain_core_s)
         g_string_append_printf(text,
             ", gaining %" G_GUINT64_FORMAT " core-seconds in 30 minutes at a cost of %" G_GUINT64_FORMAT,
             decision->gain_core_s, decision->cost_core_s);

@@ -251,6 +251,22 @@ static void an_admin_gets_no_move_that_gains_nothing(void **state)
     assert_null(idle.solution);
 }
 
+/* Steady loads never exceed the cores, so the forecast loses no work; the VMs still wait for each other. */
+static void an_admin_can_relieve_a_full_host_with_steady_loads(void **state)
+{
+    g_autoptr(HaProblem) problem = lopsided();
+    for (guint32 i = 0; i < problem->n_vms; i++) {
+        problem->vms[i].load = 760000; /* 95 % of the first host */
+        problem->vms[i].variance = 1e-6;
+    }
+    g_auto(HaBalanceDecision) full = ha_balance_ask(problem, 3);
+    assert_int_equal(full.verdict, HA_BALANCE_MOVES);
+    assert_int_equal(full.solution->moves->len, 1);
+    assert_int_equal(full.after.busiest_permille, 760);
+    g_autofree char *text = ha_balance_sentence(&full, 3, "node1");
+    assert_true(g_str_has_suffix(text, "1 migration can bring the busiest host to 76.0 %"));
+}
+
 /* Load that nothing can move (VMs outside hactl) fills a node like any other. */
 static void foreign_load_counts(void **state)
 {
@@ -442,6 +458,7 @@ int main(void)
         cmocka_unit_test(what_may_not_move_or_is_not_worth_it_stays),
         cmocka_unit_test(an_admin_need_not_wait),
         cmocka_unit_test(an_admin_gets_no_move_that_gains_nothing),
+        cmocka_unit_test(an_admin_can_relieve_a_full_host_with_steady_loads),
         cmocka_unit_test(foreign_load_counts),
         cmocka_unit_test(quiet_hours_are_read),
         cmocka_unit_test(quiet_hours_are_written_in_many_ways),
