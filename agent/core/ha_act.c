@@ -93,15 +93,19 @@ void ha_move_watch(HaCore *core, const HaConfigVm *vm)
         mark->pinned_ms = 0;
     else if (!mark->pinned_ms)
         mark->pinned_ms = core->view->now_ms;
-    if (!vm->pin || ha_move_state(core->view, vm) != HA_MOVE_LANDED)
+    /* A stop and a start on the target, before the pin has gone, are not part of the move. */
+    const char *node = vm->pin ? ha_view_where(core->view, vm->name).node : NULL;
+    if (!vm->pin || (node && !g_str_equal(node, vm->pin)))
         mark->landed_ms = 0;
-    else if (!mark->landed_ms)
+    else if (!mark->landed_ms && ha_move_state(core->view, vm) == HA_MOVE_LANDED)
         mark->landed_ms = core->view->now_ms;
 }
 
 void ha_move_waits(HaCore *core, const HaConfigVm *vm)
 {
-    ((Pinned *)ha_recall_of(core->recall, &PINNED, vm->name))->pinned_ms = core->view->now_ms;
+    Pinned *mark = ha_recall_of(core->recall, &PINNED, vm->name);
+    mark->pinned_ms = core->view->now_ms;
+    mark->landed_ms = 0;
 }
 
 static guint64 watched_ms(const HaCore *core, const HaConfigVm *vm)

@@ -345,6 +345,17 @@ static void watch_grade(HaCore *core, const HaConfigNode *node, Hardware *mark, 
     mark->seen = TRUE;
 }
 
+/* The move of a VM that has left can still name @node, until Pacemaker has the VM on the target. */
+static gboolean has_vm_to_move(const HaCore *core, const HaConfigNode *node)
+{
+    for (guint i = 0; i < core->view->config->vms->len; i++) {
+        const HaConfigVm *vm = core->view->config->vms->pdata[i];
+        if (ha_view_is_on(core->view, vm, node->node) && may_leave(core, vm, node, FALSE))
+            return TRUE;
+    }
+    return FALSE;
+}
+
 /* Nobody led when the host began to fail, or a VM has come to it since. Without this event there would be no end
  * either. */
 static gboolean begins_unsaid(const HaCore *core, const HaConfigNode *node)
@@ -352,6 +363,8 @@ static gboolean begins_unsaid(const HaCore *core, const HaConfigNode *node)
     if (!ha_node_wish(node)->hardware || ha_node_wish(node)->hold != HA_HOLD_NONE || node->state != HA_NODE_ONLINE)
         return FALSE;
     HaNoteKind last = last_said(core, node->node);
+    if (last == HA_NOTE_EVACUATION_DONE)
+        return has_vm_to_move(core, node);
     return last != HA_NOTE_EVACUATION_BEGUN && last != HA_NOTE_EVACUATION_PARTIAL && ha_evacuate_has_work(core, node);
 }
 

@@ -287,6 +287,56 @@ static void a_stop_and_a_start_are_no_migration(void **state)
     bench_free(&bench);
 }
 
+/* vm1 has been adopted, and Pacemaker stops it before its mark could be removed. */
+static void stop_on_target(Bench *bench)
+{
+    fixture_place(bench->world, "vm1", "node2")->active = FALSE;
+    put(bench, "node2", HA_VM_ABSENT);
+    give_config(bench);
+}
+
+static void a_restart_on_the_target_does_not_count_as_migration_time(void **state)
+{
+    Bench bench = bench_moving(COPYING);
+    pass(&bench, 2000);
+    enter(&bench, ADOPTED);
+    reports(&bench);
+    give_config(&bench);
+    finish_write(&bench, HA_DONE_WOULD_MOVE);
+    stop_on_target(&bench);
+    pass(&bench, 9000);
+    enter(&bench, ADOPTED);
+    reports(&bench);
+    give_config(&bench);
+    const HaNote *end = bench.core->write_notes->pdata[0];
+    assert_int_equal(end->kind, HA_NOTE_MOVE_LANDED);
+    assert_in_range(end->value, 2000, 2999);
+    bench_free(&bench);
+}
+
+static void a_stop_on_the_target_does_not_begin_the_evacuation_again(void **state)
+{
+    Bench bench = bench_moving(COPYING);
+    HaAlert *alert = ha_alert_new("memory DIMM 8", "edac", HA_SEVERITY_CRITICAL, HA_GRADE_FAILING, "1 error");
+    alert->since_s = bench.now_ms / 1000;
+    g_ptr_array_add(fixture_node(bench.world, "node1")->alerts, alert);
+    fixture_node(bench.world, "node1")->health = HA_SCORE_REPEL;
+    bench.world->config->allow_unfenced = TRUE;
+    fixture_vm(bench.world, "vm2")->wanted_running = fixture_place(bench.world, "vm2", "node1")->active = FALSE;
+    fixture_silent(bench.world, "node1", "vm2");
+    reports(&bench);
+    give_config(&bench);
+    assert_int_equal(notes_of(&bench, HA_NOTE_EVACUATION_BEGUN), 1);
+    enter(&bench, ADOPTED);
+    reports(&bench);
+    give_config(&bench);
+    finish_write(&bench, HA_DONE_WOULD_MOVE);
+    assert_int_equal(notes_of(&bench, HA_NOTE_EVACUATION_DONE), 1);
+    stop_on_target(&bench);
+    assert_int_equal(notes_of(&bench, HA_NOTE_EVACUATION_BEGUN), 0);
+    bench_free(&bench);
+}
+
 static void a_command_that_changes_a_queued_vm_keeps_it_in_the_queue(void **state)
 {
     Bench bench = bench_moving(QUEUED);
@@ -342,6 +392,8 @@ int main(void)
         cmocka_unit_test(pacemakers_migration_is_canceled_only_if_hactl_began_it),
         cmocka_unit_test(the_end_of_a_copy_is_not_the_end_of_the_guest),
         cmocka_unit_test(a_stop_and_a_start_are_no_migration),
+        cmocka_unit_test(a_restart_on_the_target_does_not_count_as_migration_time),
+        cmocka_unit_test(a_stop_on_the_target_does_not_begin_the_evacuation_again),
         cmocka_unit_test(a_command_that_changes_a_queued_vm_keeps_it_in_the_queue),
         cmocka_unit_test(only_a_vm_that_waits_for_a_slot_can_be_changed),
     };
