@@ -95,6 +95,7 @@ typedef struct {
     guint failures_told;
     gboolean planned;     /* the plan had it stay: its words are better than those of a view */
     gboolean called_back; /* its last move was ended by hactl itself; detail, when there is one, says why */
+    gboolean end_heard;   /* an event has said why its move failed, or was canceled or dropped */
 } CliTrackMove;
 
 /* Something that happened. Lasting news stay on a terminal; the others only show without one. */

@@ -18,7 +18,7 @@ static void learn_landed(CliTrack *track, CliTrackMove *move, const Hactl__Note 
 static void learn_called_back(CliTrack *track, CliTrackMove *move, const Hactl__Note *note, const Hactl__View *view)
 {
     gboolean once = track->kind == CLI_TRACK_MIGRATE || track->kind == CLI_TRACK_BALANCE;
-    move->called_back = move->tried = TRUE;
+    move->called_back = move->tried = move->end_heard = TRUE;
     move->begun_ms = track->kind == CLI_TRACK_MIGRATE ? move->begun_ms : 0;
     const char *reason = ha_note_cancel_reason(&(HaNote){.text = note->text});
     g_autofree char *detail = reason ? g_strdup_printf("the migration was canceled: %s", reason) : NULL;
@@ -31,7 +31,7 @@ static void learn_called_back(CliTrack *track, CliTrackMove *move, const Hactl__
 /* A move can fail between two views. */
 static void learn_failed(CliTrackMove *move, const Hactl__Note *note)
 {
-    move->tried = TRUE;
+    move->tried = move->end_heard = TRUE;
     if (!note->text)
         return;
     cli_track_set_text(&move->detail, note->text);

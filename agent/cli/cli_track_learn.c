@@ -3,6 +3,7 @@
 #include "agent/cli/cli_track_private.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/cli_format.h"
+#include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/model/ha_block_words.h"
 
 /* ---- one VM ---- */
@@ -35,7 +36,8 @@ static gboolean has_arrived(const CliTrack *track, const CliTrackMove *move, con
 static gboolean has_failed(const CliTrackMove *move, const Hactl__ViewVm *vm)
 {
     const char *error = vm->last_error ? vm->last_error : vm->failure;
-    return !move->called_back && error && !g_str_has_prefix(error, HA_MOVE_CANCELLED_PREFIX);
+    return !move->called_back && error && !g_str_has_prefix(error, HA_MOVE_CANCELLED_PREFIX) &&
+           !g_str_has_prefix(error, HA_GROUND_BUSY_REASON);
 }
 
 /* It rests where it was: does it wait, is it tried again, or does it stay? */
@@ -51,6 +53,7 @@ static CliMoveState classify_resting(const CliTrack *track, const CliTrackMove *
     /* hactld and libvirt report it, so it is unknown only to Pacemaker, which is still starting it */
     passing |= track->kind == CLI_TRACK_DRAIN && vm->block == HA_BLOCK_UNKNOWN && vm->state == HA_VM_RUNNING &&
                vm->wanted_running && vm->copies <= 1;
+    passing |= track->kind == CLI_TRACK_DRAIN && vm->off_since_s; /* the drain waits for the guest's shutdown */
     if (vm->block != HA_BLOCK_NONE && !passing)
         return CLI_MOVE_STAYS;
     if (track->kind == CLI_TRACK_MIGRATE)
@@ -89,8 +92,12 @@ static CliMoveState classify(const CliTrack *track, const CliTrackMove *move, co
     gboolean restarts = vm->move_mode == HA_MOVE_RESTART && vm->move_to && vm->wanted_running;
     if (vm->state == HA_VM_UNKNOWN || (vm->state == HA_VM_ABSENT && restarts))
         return move->state;
+    if (vm->state == HA_VM_ABSENT && vm->restarting)
+        return CLI_MOVE_DOWN;
+    if (vm->state == HA_VM_ABSENT && vm->wanted_running) /* a stop is written only when the guest has shut down */
+        return vm->off_since_s ? move->state : CLI_MOVE_DOWN;
     if (vm->state == HA_VM_ABSENT)
-        return vm->wanted_running ? CLI_MOVE_DOWN : CLI_MOVE_GONE;
+        return CLI_MOVE_GONE;
     return classify_resting(track, move, vm);
 }
 
@@ -224,7 +231,9 @@ static void update_move(CliTrack *track, CliTrackMove *move, const Hactl__ViewVm
     if (state != CLI_MOVE_MOVING || is_leaving(track, move, vm))
         take_details(move, vm, now_ms);
     gboolean counted = move->state == CLI_MOVE_RETRYING && move->failures > move->failures_told;
-    if ((move->state != old || counted) && !failed)
+    /* The event with the reason follows the end of the move. If none comes, the result still lists the VM. */
+    gboolean dropped = track->kind == CLI_TRACK_BALANCE && move->state == CLI_MOVE_STAYS;
+    if (dropped ? move->end_heard : (move->state != old || counted) && !failed)
         cli_track_tell_move(track, move, vm);
 }
 

@@ -76,8 +76,11 @@ void cli_track_tell_move(CliTrack *track, CliTrackMove *move, const Hactl__ViewV
         move->told = TRUE;
         break;
     case CLI_MOVE_DOWN:
-        cli_track_tell(
-            track, CLI_BAD, TRUE, g_strdup_printf("%s is not running: Pacemaker is recovering it", move->vm));
+        if (vm && vm->restarting)
+            cli_track_tell(track, CLI_PLAIN, TRUE, g_strdup_printf("%s is being restarted", move->vm));
+        else
+            cli_track_tell(
+                track, CLI_BAD, TRUE, g_strdup_printf("%s is not running; run 'hactl events' to see why", move->vm));
         break;
     case CLI_MOVE_GONE:
         cli_track_tell(track, CLI_PLAIN, TRUE, g_strdup_printf("%s was stopped or removed in the meantime", move->vm));

@@ -38,7 +38,8 @@ static void set_interrupted(const CliTrack *track, const char *title, GError **e
     case CLI_TRACK_MIGRATE:
     case CLI_TRACK_BALANCE:
         g_set_error(error, CLI_ERROR, CLI_EXIT_INTERRUPTED,
-            "%s: interrupted, but the operation continues in the cluster; run 'hactl status --watch' to follow it", title);
+            "%s: interrupted, but the operation continues in the cluster; run 'hactl status --watch' to follow it",
+            title);
         return;
     }
 }
@@ -54,18 +55,22 @@ static guint n_moved(const CliTrack *track)
 
 static void set_partial(const CliTrack *track, const char *title, GError **error)
 {
-    g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL,
-        "%s: partial: %u of %u VM%s could not be migrated; fix the causes listed above and run the command again%s", title,
+    /* A VM that was stopped or restarted meanwhile leaves nothing to fix. */
+    gboolean outdated = track->kind == CLI_TRACK_BALANCE && !cli_track_count(track, CLI_MOVE_STAYS);
+    g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL, "%s: partial: %u of %u VM%s could not be migrated; %s%s", title,
         track->moves->len - n_moved(track), track->moves->len, track->moves->len == 1 ? "" : "s",
+        outdated ? "run the command again, which makes a new plan"
+                 : "fix the causes listed above and run the command again",
         track->kind == CLI_TRACK_DRAIN ? ", or shut down the remaining VMs" : "");
 }
 
 static void set_failed(const CliTrack *track, const char *title, GError **error)
 {
-    const CliTrackMove *move = track->kind == CLI_TRACK_MIGRATE && track->moves->len > 0 ? track->moves->pdata[0] : NULL;
+    const CliTrackMove *move =
+        track->kind == CLI_TRACK_MIGRATE && track->moves->len > 0 ? track->moves->pdata[0] : NULL;
     if (move && move->state == CLI_MOVE_LANDED)
-        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: the VM %s %s instead; run 'hactl events' for details", title,
-            move->arrival == CLI_ARRIVAL_RESTARTED ? "was restarted on" : "has moved to", move->to);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: the VM %s %s instead; run 'hactl events' for details",
+            title, move->arrival == CLI_ARRIVAL_RESTARTED ? "was restarted on" : "has moved to", move->to);
     else if (!track->seen && !(move && move->detail))
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED,
             "%s: the cluster accepted the request but did not start on it within %u s; run 'hactl status', and "
@@ -88,14 +93,15 @@ CliExit cli_follow_conclude(const CliTrack *track, GError **error)
         return CLI_EXIT_PARTIAL;
     case CLI_TRACK_CANCELLED:
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "%s: canceled by %s; run 'hactl events %s' for details", title,
-            track->cancelled_by ? track->cancelled_by
+            track->cancelled_by                   ? track->cancelled_by
             : track->evacuation || track->failing ? "a change in the host's hardware alerts"
                                                   : "another command",
             track->subject);
         return CLI_EXIT_FAILED;
     case CLI_TRACK_TIMEOUT:
         g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-            "%s: timed out, but the operation continues in the cluster; run 'hactl status --watch' to follow it", title);
+            "%s: timed out, but the operation continues in the cluster; run 'hactl status --watch' to follow it",
+            title);
         return CLI_EXIT_TIMEOUT;
     case CLI_TRACK_INTERRUPTED:
         set_interrupted(track, title, error);
@@ -230,8 +236,8 @@ static char *describe(const Hactl__View *view, const char *name)
     if (!vm)
         return g_strdup("the VM's state is unknown");
     const char *why = vm->unmet ? vm->unmet : vm->failure;
-    return g_strdup_printf("the VM's state is %s%s%s%s%s", ha_vm_state_word((HaVmState)vm->state), vm->node ? " on " : "",
-        vm->node ? vm->node : "", why ? ": " : "", why ? why : "");
+    return g_strdup_printf("the VM's state is %s%s%s%s%s", ha_vm_state_word((HaVmState)vm->state),
+        vm->node ? " on " : "", vm->node ? vm->node : "", why ? ": " : "", why ? why : "");
 }
 
 static gint64 patience_ms(const VmWait *wait, const Hactl__View *view, const Hactl__ViewVm *vm)
@@ -300,7 +306,8 @@ static void set_wait_timeout(const VmWait *wait, const Hactl__View *view, gint64
     g_autofree char *now = describe(view, wait->vm), *typed = ha_vm_name_typed(wait->vm);
     g_autofree char *time = cli_format_duration(timeout_s * 1000);
     g_set_error(error, CLI_ERROR, CLI_EXIT_TIMEOUT,
-        "%s: timed out after %s (%s), but the operation continues in the cluster; run 'hactl vm show %s' to check on it",
+        "%s: timed out after %s (%s), but the operation continues in the cluster; run 'hactl vm show %s' to check on "
+        "it",
         wait->title, time, now, typed);
 }
 

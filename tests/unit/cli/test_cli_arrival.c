@@ -47,11 +47,53 @@ static void an_unexplained_arrival_is_not_called_a_migration(void **state)
     assert_false(told(job, "migrated"));
 }
 
+static void a_vm_that_an_admin_stops_or_restarts_has_not_failed(void **state)
+{
+    for (int restarts = 0; restarts <= 1; restarts++) {
+        g_autoptr(CliTrack) job = NULL;
+        g_autoptr(CliFixture) f = begin_drain(&job);
+        Hactl__ViewVm *vm = f->view.vms[4];
+        cli_track_update(job, &f->view, 1500);
+        vm->restarting = restarts;
+        vm->off_since_s = 1;
+        vm->block = HA_BLOCK_NOT_RUNNING;
+        cli_track_update(job, &f->view, 2000);
+        vm->state = HA_VM_ABSENT;
+        vm->node = NULL;
+        cli_track_update(job, &f->view, 2500);
+        vm->off_since_s = 0;
+        vm->wanted_running = FALSE;
+        cli_track_update(job, &f->view, 3000);
+        assert_int_equal(job->news->len, 1);
+        assert_true(told(job, restarts ? "vm5 is being restarted" : "vm5 was stopped"));
+    }
+}
+
+static void balancing_waits_for_the_reason_of_a_failure(void **state)
+{
+    g_autoptr(CliFixture) f = cli_fixture_cluster();
+    cli_fixture_move(f, "vm5", "node3", "node1");
+    cli_fixture_move(f, "vm6", "node3", "node2");
+    g_autoptr(CliTrack) job = cli_track_new(CLI_TRACK_BALANCE, "cluster", NULL, &f->plan, 1000);
+    cli_fixture_moving(f, f->view.vms[4], "node3", "node1", 0);
+    cli_track_update(job, &f->view, 1500);
+    land(f->view.vms[4], "node3");
+    cli_track_update(job, &f->view, 2000);
+    assert_false(told(job, "cannot be migrated"));
+    Hactl__Note *note = cli_fixture_note(f, 9, HA_NOTE_MOVE_FAILED);
+    note->vm = (char *)"vm5";
+    note->text = (char *)"hook 10-test failed";
+    cli_track_update(job, &f->view, 2100);
+    assert_true(told(job, "vm5 cannot be migrated: hook 10-test failed"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_vm_that_never_came_has_not_migrated),
         cmocka_unit_test(an_unexplained_arrival_is_not_called_a_migration),
+        cmocka_unit_test(a_vm_that_an_admin_stops_or_restarts_has_not_failed),
+        cmocka_unit_test(balancing_waits_for_the_reason_of_a_failure),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

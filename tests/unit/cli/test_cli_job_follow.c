@@ -264,6 +264,14 @@ static void refuse(Film *film, CliServer *server, int fd)
     show_last(film, fd);
 }
 
+static void stop(Film *film, CliServer *server, int fd)
+{
+    end_move(film, NULL);
+    film->cluster->view.vms[4]->state = HA_VM_ABSENT;
+    film->cluster->view.vms[4]->wanted_running = FALSE;
+    show_last(film, fd);
+}
+
 static void balance_has_a_result(void **state)
 {
     static const struct {
@@ -274,6 +282,7 @@ static void balance_has_a_result(void **state)
         {land, {NULL}, "vm5 migrated to node1", CLI_EXIT_DONE},
         {land, {"--json"}, "\"outcome\" : \"done\"", CLI_EXIT_DONE},
         {refuse, {NULL}, "vm5: a backup is running", CLI_EXIT_PARTIAL},
+        {stop, {NULL}, "vm5 was stopped", CLI_EXIT_PARTIAL},
         {NULL, {"--timeout=1s"}, "balance: timed out", CLI_EXIT_TIMEOUT},
         {NULL, {"--json", "--wait=no"}, "\"outcome\" : \"running\"", CLI_EXIT_DONE},
     };
@@ -287,6 +296,8 @@ static void balance_has_a_result(void **state)
         g_auto(Run) run = HACTL(server, "balance", rows[i].options[0], rows[i].options[1]);
         assert_int_equal(run.exit, rows[i].exit);
         assert_has(run.out, rows[i].printed);
+        if (run.exit == CLI_EXIT_PARTIAL)
+            assert_has(run.err, rows[i].watch == stop ? "makes a new plan" : "fix the causes");
         if (g_strcmp0(rows[i].options[0], "--json") == 0)
             assert_schema("plan.json", run.out);
     }
