@@ -25,6 +25,7 @@
 typedef struct {
     char *node;
     gint64 partial_since_ms; /* nothing more can move, since; 0 not */
+    gint64 restart_until_ms; /* the end of its evacuation waits for a crashed VM until then; 0 it does not */
     gint64 wish_since_s;     /* the wish that this is about */
 } Drain;
 static const HaRecallKind DRAINS = {HA_RECALL_NODES, sizeof(Drain), NULL};
@@ -170,6 +171,31 @@ static gboolean done_said(const HaCore *core, const char *node)
         if (note->kind == HA_NOTE_MOVE_BEGUN && note->reason == HA_REASON_DRAIN && g_strcmp0(note->from, node) == 0)
             return FALSE;
     }
+    return TRUE;
+}
+
+/* Its stickiness outweighs the health score, so Pacemaker restarts a crashed VM on the failing host. The fail count
+ * covers the moment between the stop and the start. */
+static gboolean may_restart_on(const HaView *view, const HaConfigVm *vm, const HaConfigNode *node)
+{
+    const HaConfigPlace *place = ha_sorted_find(vm->places, node->node);
+    return place && (place->active || place->pending == HA_OP_START || place->failures) && vm->wanted_running &&
+           node->state == HA_NODE_ONLINE && ha_view_where(view, vm->name).state == HA_VM_ABSENT &&
+           ha_plan_leaves(view, vm, node);
+}
+
+/* An evacuation is not complete while a VM may boot on its host, but that start may never come. */
+static gboolean awaits_restart(HaCore *core, const HaConfigNode *node, Drain *mark)
+{
+    const HaView *view = core->view;
+    gboolean awaits = FALSE;
+    for (guint i = 0; !awaits && i < view->config->vms->len; i++)
+        awaits = may_restart_on(view, view->config->vms->pdata[i], node);
+    if (!awaits || !mark->restart_until_ms)
+        mark->restart_until_ms = awaits ? view->now_ms + HA_RECOVERY_PATIENCE_MS : 0;
+    if (view->now_ms >= mark->restart_until_ms)
+        return FALSE;
+    ha_wake_at(core, mark->restart_until_ms);
     return TRUE;
 }
 
@@ -334,12 +360,12 @@ static void reconcile_wish(HaCore *core, const HaConfigNode *node, HaWave *wave,
     if (asked->kind == HA_WISH_RETURN && !can_take(core, node))
         g_ptr_array_set_size(wish.ready, 0);
     if (wish.ready->len || wish.waiting || wish.under_way) {
-        mark->partial_since_ms = 0;
+        mark->partial_since_ms = mark->restart_until_ms = 0;
         ha_wave_fill(core, wave, node, wish.ready);
     } else if (asked->leaving) {
         shut_down_rest(core, node, &wish, mark, wave);
     } else if (asked->hardware) {
-        if (!wish.stays->len || held_for(core, mark, HA_STABLE_MS))
+        if (wish.stays->len ? held_for(core, mark, HA_STABLE_MS) : !awaits_restart(core, node, mark))
             ha_evacuate_end(core, node->node, wish.stays->str, effects);
     } else if (wish.due->len || wish.stopping) {
         mark->partial_since_ms = 0;
