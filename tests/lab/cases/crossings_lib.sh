@@ -149,10 +149,14 @@ judge_statuses() {
     [[ $(<"$ROW/action") == "$STATUS" ]] || fail "the action ended with $(<"$ROW/action"), not $STATUS: $(<"$ROW/action.out")"
     until_true 400 "the command for the $KIND has ended" has_ended work
     [[ ! -s $ROW/left ]] || fail "the command for the $KIND ended with 0, and $FROM had: $(<"$ROW/left")"
-    # A drain may report that it is blocked, and balancing gives up a move that meets anything. Nothing else may fail, or time out.
+    # A drain may report that it is blocked, and balancing gives up a move that is disturbed. Nothing else may fail, or time out.
     local allowed=0
-    [[ $KIND != drain || $EFFECT != delay ]] || allowed='0|1|3'
-    [[ $KIND != balance || $ACTION == edit ]] || allowed='0|1|3'
+    case $KIND/$PHASE/$EFFECT/$ACTION in
+    drain/queued/delay/* | balance/arrived/ends/* | balance/*/reboot) allowed='0|3' ;;
+    balance/queued/*/alert | balance/queued/*/*start | balance/queued/*/crash) allowed='0|3' ;; # big may be ready for its turn
+    balance/queued/*/edit | balance/arrived/*) ;;
+    balance/queued/* | balance/copying/ends/* | balance/copying/*/drain_target) allowed=3 ;;
+    esac
     [[ $(<"$ROW/work") =~ ^($allowed)$ ]] || fail "the command for the $KIND ended with $(<"$ROW/work"): $(<"$ROW/work.out")"
 }
 
@@ -194,6 +198,9 @@ judge_events() {
     (($(jq length "$ROW/moves") <= 10)) || fail "big's migration was tried again and again"
     [[ $ACTION =~ ^(crash|shutdown)$ ]] || ! told_of_big "the VM crashed" || fail "an event reports a crash"
     [[ $ACTION == shutdown ]] || ! told_of_big "from inside the guest" || fail "an event reports a shutdown"
+    row_events | jq -e --arg node "$FROM" 'map(select(.node == $node and (.kind | test("^(drain|evacuation)-done$")))) | length <= 1' >/dev/null ||
+        fail "$FROM was called empty more than once"
+    ! grep -q "unknown reason" "$ROW/work.out" || fail "the command for the $KIND does not know why a migration failed: $(<"$ROW/work.out")"
     [[ $EFFECT == ends ]] || return 0
     ! told_of_big "still running on the source" || fail "an event says that big is still running on $FROM"
     [[ $PHASE != copying ]] || jq -e '.[1].kind != "move-landed"' "$ROW/moves" >/dev/null || fail "the interrupted copy is called completed"
