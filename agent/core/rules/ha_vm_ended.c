@@ -7,6 +7,7 @@
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/model/ha_halt.h"
 #include "agent/core/model/ha_sorted.h"
+#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/rules/ha_rule.h"
 
 #define OFTEN_S 600 /* crashes within this time are counted together */
@@ -72,13 +73,15 @@ static gboolean stays_off(const HaConfig *config, const HaConfigVm *vm)
 }
 
 /* Pacemaker counts every end as a failure, and starts a VM no more where it failed as often as its group allows. */
-static const char *next_text(const HaView *view, const HaConfigVm *vm, const char *node)
+static char *next_text(const HaView *view, const HaConfigVm *vm, const char *node)
 {
     if (ha_halt_of(view->config) != HA_HALT_NONE)
-        return "and Pacemaker is currently not starting any VMs; run 'hactl status' to see why";
-    return ha_start_failed_after(view, vm, node)
-               ? "and will not be restarted: it has reached its group's failure limit; run 'hactl vm start' to retry"
-               : "and will be restarted";
+        return g_strdup("and Pacemaker is currently not starting any VMs; run 'hactl status' to see why");
+    if (!ha_start_failed_after(view, vm, node))
+        return g_strdup("and will be restarted");
+    g_autofree char *typed = ha_vm_name_typed(vm->name);
+    return g_strdup_printf(
+        "and will not be restarted: it has reached its group's failure limit; run 'hactl vm start %s' to retry", typed);
 }
 
 static char *crash_text(End *mark, gint64 time_s, const char *next)
@@ -167,7 +170,7 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
             say(core, effects, vm->name, node, stopped);
         return;
     }
-    const char *next = next_text(core->view, vm, node);
+    g_autofree char *next = next_text(core->view, vm, node);
     g_autofree char *crash = end->how == HA_END_CRASHED ? crash_text(mark, end->time_s, next) : NULL;
     mark->stays_off = end->how == HA_END_SHUT_DOWN && stays_off(core->view->config, vm);
     if (interruption == HA_INTERRUPTION_GUEST)

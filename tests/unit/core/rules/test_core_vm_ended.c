@@ -54,6 +54,18 @@ static void a_crash_is_told_once_and_counted(void **state)
     bench_free(&bench);
 }
 
+static void the_advice_after_the_last_crash_names_the_vm(void **state)
+{
+    Bench bench = bench_with(HA_SHUTDOWN_RESTART);
+    fixture_vm(bench.world, "vm1")->threshold = 1;
+    fixture_place(bench.world, "vm1", "node2")->failures = 1;
+    fixture_place(bench.world, "vm1", "node3")->failures = 1;
+    give_config(&bench);
+    give_end(&bench, HA_END_CRASHED, 1000);
+    assert_true(g_str_has_suffix(said(&bench), "run 'hactl vm start vm1' to retry"));
+    bench_free(&bench);
+}
+
 static gboolean tells_crash(const Bench *bench)
 {
     for (guint i = 0; i < bench->effects->len; i++) {
@@ -230,6 +242,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_crash_is_told_once_and_counted),
+        cmocka_unit_test(the_advice_after_the_last_crash_names_the_vm),
         cmocka_unit_test(a_panic_that_is_preserved_is_no_end),
         cmocka_unit_test(a_panic_is_judged_when_the_state_has_followed),
         cmocka_unit_test(a_shutdown_from_inside_is_the_groups_choice),
