@@ -106,6 +106,17 @@ HaFailover *ha_failovers_open(const HaFailovers *failovers, const char *node)
     return failover && failover->state < HA_FAILOVER_DONE ? failover : NULL;
 }
 
+HaFailover *ha_failovers_overtaken(const HaFailovers *failovers, const char *node)
+{
+    const HaFailover *newest = ha_failovers_newest(failovers, node);
+    for (guint i = failovers->records->len; newest && !newest->id && i-- > 0;) {
+        HaFailover *failover = failovers->records->pdata[i];
+        if (failover != newest && g_strcmp0(failover->node, node) == 0)
+            return failover->id && failover->state < HA_FAILOVER_DONE ? failover : NULL;
+    }
+    return NULL;
+}
+
 HaFailover *ha_failovers_suspect(HaFailovers *failovers, const char *node, gint64 heard_ms, gint64 declared_ms)
 {
     HaFailover *failover = g_new0(HaFailover, 1);
@@ -180,6 +191,8 @@ static void learn_recovered(HaFailover *failover, const HaNote *note)
 static void learn_unplaced(HaFailover *failover, const HaNote *note)
 {
     HaFailoverVm *vm = ha_failover_vm(failover, note->vm);
+    g_clear_pointer(&vm->to, g_free);
+    vm->recovered_ms = 0;
     g_free(vm->why);
     vm->why = g_strdup(note->text ? note->text : "no reason given");
 }
@@ -198,7 +211,8 @@ void ha_failovers_learn(HaFailovers *failovers, const HaNote *note)
 {
     if (!ha_note_is_failover(note->kind) || !note->node)
         return;
-    HaFailover *failover = ha_failovers_newest(failovers, note->node);
+    HaFailover *overtaken = ha_failovers_overtaken(failovers, note->node);
+    HaFailover *failover = overtaken ? overtaken : ha_failovers_newest(failovers, note->node);
     if (note->kind == HA_NOTE_FAILOVER_BEGUN)
         learn_begun(failovers, note);
     if (!failover || !failover->id)

@@ -54,6 +54,9 @@ typedef struct {
     gboolean lives_told;
     gboolean still_unclean;  /* this host's CIB has shown it as unclean ever since the loss */
     gboolean rebooted;       /* the host is back, and has booted since it was lost */
+    gboolean rejoined;       /* it has been online since that boot, so it can be lost again */
+    gint64 heard_again_ms;   /* when its last report came, if it has left the group again; 0 not */
+    gint64 booted_again_s;   /* the boot time in that report */
     gint64 booted_s;         /* when it had booted before it was lost, by its own clock; 0 unknown */
     gint64 online_since_ms;  /* monotonic: it is online again, and has not reported yet; 0 not */
     gint64 unclean_since_ms; /* monotonic; 0 not */
@@ -81,6 +84,10 @@ HaFailover *ha_failovers_newest(const HaFailovers *failovers, const char *node);
 
 /** ha_failovers_open - the record of @node that has no end yet. Returns: borrowed, NULL for none. */
 HaFailover *ha_failovers_open(const HaFailovers *failovers, const char *node);
+
+/** ha_failovers_overtaken - the announced record of @node that has no end yet, although the host has been lost again
+ * since. Returns: borrowed, NULL for none. */
+HaFailover *ha_failovers_overtaken(const HaFailovers *failovers, const char *node);
 
 /** ha_failovers_suspect - a record without an id. Returns: borrowed. */
 HaFailover *ha_failovers_suspect(HaFailovers *failovers, const char *node, gint64 heard_ms, gint64 declared_ms);

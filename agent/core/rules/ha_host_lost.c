@@ -113,9 +113,14 @@ void ha_host_lost_members(HaCore *core, const GPtrArray *members)
     for (guint i = 0; i < view->members->len; i++) {
         const char *node = ((const HaMember *)view->members->pdata[i])->node;
         const HaViewReport *last = node ? ha_view_last_report(view, node) : NULL;
-        if (!last || has_member(members, last->report->node_id) || ha_failovers_open(core->failovers, node) ||
-            (config && !ha_config_find_node(config, node)))
+        if (!last || has_member(members, last->report->node_id) || (config && !ha_config_find_node(config, node)))
             continue;
+        HaFailover *open = ha_failovers_open(core->failovers, node);
+        if (open) {
+            open->heard_again_ms = unix_ms(view, last->at_ms);
+            open->booted_again_s = booted_s(last->report);
+            continue;
+        }
         HaFailover *failover =
             ha_failovers_suspect(core->failovers, node, unix_ms(view, last->at_ms), view->now_unix_ms);
         failover->booted_s = booted_s(last->report);
@@ -267,21 +272,32 @@ static gboolean awaits_adoption(const HaConfigVm *vm, const char *node)
            (!place || !place->active || place->pending == HA_OP_START || has_failed_at(vm, node));
 }
 
-static void observe_vm(const HaView *view, const HaFailover *failover, HaFailoverVm *entry)
+/* Returns: borrowed; NULL if @vm does not run again. */
+static const char *recovered_on(const HaView *view, const HaFailover *failover, const HaConfigVm *vm)
 {
-    const HaConfigVm *vm = ha_config_find_vm(view->config, entry->vm);
-    entry->unwanted = !vm || !vm->wanted_running;
-    if (entry->unwanted || entry->recovered_ms)
-        return;
-    HaWhere where = ha_view_where(view, entry->vm);
+    HaWhere where = ha_view_where(view, vm->name);
     gboolean seen =
         where.state == HA_VM_RUNNING && strcmp(where.node, failover->node) != 0 && !is_being_stopped(vm, where.node);
     const char *to = seen ? where.node : active_elsewhere(view, vm, failover->node);
     if (!to && is_back(view->config, failover, vm, &where))
         to = failover->node;
     if (!to || is_being_stopped(vm, to) || awaits_adoption(vm, to) || (!seen && has_failed_at(vm, to)))
+        return NULL;
+    return to;
+}
+
+/* A recovery is judged anew until a leader has reported it: a core that has hung may have seen it in an outdated CIB.
+ */
+static void observe_vm(const HaView *view, const HaFailover *failover, HaFailoverVm *entry)
+{
+    const HaConfigVm *vm = ha_config_find_vm(view->config, entry->vm);
+    entry->unwanted = !vm || !vm->wanted_running;
+    if (entry->recovered_ms && entry->told && !entry->why)
         return;
-    entry->recovered_ms = view->now_unix_ms;
+    const char *to = vm && (!entry->unwanted || entry->recovered_ms) ? recovered_on(view, failover, vm) : NULL;
+    if (g_strcmp0(to, entry->to) == 0)
+        return;
+    entry->recovered_ms = to ? view->now_unix_ms : 0;
     g_free(entry->to);
     entry->to = g_strdup(to);
 }
@@ -387,6 +403,7 @@ static void observe(HaCore *core, const HaConfigNode *node, HaFailover *failover
     confirm(core, node, failover);
     if (!failover->confirmed)
         return;
+    failover->rejoined |= node->state == HA_NODE_ONLINE && has_rebooted(view, failover);
     gboolean off = is_off(view, node), empty = failover->rebooted && node->state != HA_NODE_UNCLEAN;
     gboolean reset = empty && rebooted_by_fencing(view, failover);
     if ((off || reset) && view->config->fencing && !failover->fenced_ms)
@@ -440,6 +457,46 @@ static gboolean awaits_fencing(const HaView *view, const HaFailover *failover)
            (!booted_s(ha_view_report(view, failover->node)) || has_rebooted(view, failover));
 }
 
+static gboolean is_lost_again(const HaView *view, const HaConfigNode *node, const HaFailover *failover)
+{
+    return failover->id && failover->rejoined && node->state == HA_NODE_UNCLEAN && !node->unjoined &&
+           !has_member(view->members, node->node_id);
+}
+
+/* The second loss gets a record of its own, which takes over the VMs that the first one still waits for. */
+static HaFailover *suspect_again(HaCore *core, const HaFailover *first)
+{
+    gint64 now_ms = core->view->now_unix_ms, booted_again_s = first->booted_again_s;
+    g_autofree char *node = g_strdup(first->node); /* a new record may displace the oldest */
+    g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+    for (guint i = 0; i < first->vms->len; i++) {
+        const HaFailoverVm *vm = first->vms->pdata[i];
+        if (!vm->unwanted && !vm->recovered_ms)
+            g_ptr_array_add(names, g_strdup(vm->vm));
+    }
+    HaFailover *second =
+        ha_failovers_suspect(core->failovers, node, first->heard_again_ms ? first->heard_again_ms : now_ms, now_ms);
+    second->booted_s = booted_again_s;
+    for (guint i = 0; i < names->len; i++)
+        ha_failover_vm(second, names->pdata[i]);
+    return second;
+}
+
+/* Events only name the host, so its first failover has to end before the second one is announced. */
+static void end_overtaken(HaCore *core, const char *node, GPtrArray *effects)
+{
+    HaFailover *first = ha_failovers_overtaken(core->failovers, node);
+    if (!first)
+        return;
+    for (guint i = 0; i < first->vms->len; i++) {
+        HaFailoverVm *vm = first->vms->pdata[i];
+        if (!is_settled(vm))
+            vm->why = g_strdup_printf("%s was lost again before the VM's start had finished", node);
+    }
+    ha_failover_say_vms(core, first, effects);
+    ha_failover_say_end(core, first, effects);
+}
+
 static void watch_node(HaCore *core, const HaConfigNode *node, GPtrArray *effects)
 {
     const HaView *view = core->view;
@@ -453,14 +510,18 @@ static void watch_node(HaCore *core, const HaConfigNode *node, GPtrArray *effect
         failover = ha_failovers_suspect(core->failovers, node->node, view->now_unix_ms, view->now_unix_ms);
     if (!failover)
         return;
+    if (is_lost_again(view, node, failover))
+        failover = suspect_again(core, failover);
     gboolean member = has_member(view->members, node->node_id);
     if (!failover->confirmed && member && node->state == HA_NODE_ONLINE && !awaits_fencing(view, failover)) {
         ha_failovers_drop(core->failovers, failover);
         return;
     }
     observe(core, node, failover);
-    if (effects && failover->confirmed)
-        speak(core, node, failover, effects);
+    if (!effects || !failover->confirmed)
+        return;
+    end_overtaken(core, node->node, effects);
+    speak(core, node, failover, effects);
 }
 
 /* A VM that found no place and runs in the end: its record is completed, unless its host was lost once more since. */

@@ -446,6 +446,47 @@ static void a_host_that_has_rebooted_did_not_just_return(void **state)
     }
 }
 
+/* A core that has hung may see a recovery in an outdated CIB. */
+static void a_recovery_is_judged_anew_until_it_is_reported(void **state)
+{
+    Scene scene = scene_new();
+    lose_node3(&scene, FALSE);
+    recover(&scene, FALSE);
+    place_is(&scene, "vm1", "node1", FALSE);
+    look(&scene, TRUE);
+    assert_null(said(&scene, HA_NOTE_VM_RECOVERED, "vm1"));
+    assert_non_null(said(&scene, HA_NOTE_VM_RECOVERED, "vm2"));
+    assert_null(said(&scene, HA_NOTE_FAILOVER_DONE, NULL));
+    scene_free(&scene);
+}
+
+static void a_host_that_is_lost_again_has_a_second_failover(void **state)
+{
+    Scene scene = scene_new();
+    node3_reports_boot(&scene, 500);
+    lose_node3(&scene, TRUE);
+    node_is(&scene, "node3", HA_NODE_ONLINE);
+    members(&scene, 0xe);
+    node3_reports_boot(&scene, 700);
+    place_is(&scene, "vm1", "node1", TRUE);
+    look(&scene, TRUE);
+    members(&scene, 0x6);
+    node_is(&scene, "node3", HA_NODE_UNCLEAN);
+    look(&scene, TRUE);
+    assert_non_null(strstr(said(&scene, HA_NOTE_VM_UNPLACED, "vm2")->text, "node3 was lost again"));
+    const GPtrArray *records = ha_failovers_list(ha_core_failovers(scene.core));
+    assert_int_equal(records->len, 2);
+    assert_int_equal(((const HaFailover *)records->pdata[0])->state, HA_FAILOVER_PARTIAL);
+    assert_int_equal(newest(&scene)->state, HA_FAILOVER_LOST);
+    assert_int_equal(newest(&scene)->vms->len, 1);
+    node_is(&scene, "node3", HA_NODE_OFFLINE);
+    place_is(&scene, "vm2", "node2", TRUE);
+    look(&scene, TRUE);
+    assert_string_equal(said(&scene, HA_NOTE_VM_RECOVERED, "vm2")->to, "node2");
+    assert_int_equal(newest(&scene)->state, HA_FAILOVER_DONE);
+    scene_free(&scene);
+}
+
 static void a_fenced_host_may_be_back_before_its_fencing_is_seen(void **state)
 {
     Scene scene = scene_new();
@@ -583,6 +624,8 @@ int main(void)
         cmocka_unit_test(records_are_bounded_and_nonsense_is_passed_over),
         cmocka_unit_test(a_failed_start_on_the_host_that_is_back_is_no_recovery),
         cmocka_unit_test(a_host_that_has_rebooted_did_not_just_return),
+        cmocka_unit_test(a_recovery_is_judged_anew_until_it_is_reported),
+        cmocka_unit_test(a_host_that_is_lost_again_has_a_second_failover),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
