@@ -31,7 +31,7 @@ static void check_landed(Sim *sim, guint vm, const HaNote *note)
     gint64 since_ms = sim->truth->vms[vm].moved_ms - SIM_TRUTH_LAG_MS;
     if (!sim_stay_was_on(sim, vm, to, since_ms, FALSE))
         refute(sim, note, vm, "has not run there");
-    else if (note->mode == HA_MOVE_LIVE && note->reason != HA_REASON_STORAGE &&
+    else if (note->mode == HA_MOVE_LIVE && note->reason != HA_REASON_STORAGE && !ha_note_is_unconfirmed(note) &&
              !sim_stay_was_on(sim, vm, to, since_ms, TRUE) && !sim->truth->fewer_claims)
         refute(sim, note, vm, "was booted there");
 }

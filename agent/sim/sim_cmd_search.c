@@ -191,7 +191,7 @@ int sim_cmd_search(int argc, char **argv)
         {"life", 0, 0, G_OPTION_ARG_NONE, &options.life,
             "Simulate ordinary events during drains, evacuations and balancing, and check that the work gets done", NULL},
         {"all-claims", 0, 0, G_OPTION_ARG_NONE, &options.all_claims,
-            "Also check the events of failovers, and that no boot is called a migration; a few seeds fail", NULL},
+            "Also check the events of failovers, and that no boot is called a migration", NULL},
         {"list", 0, 0, G_OPTION_ARG_FILENAME, &options.list,
             "Run the seeds in FILE, one \"SEED HOSTS [plain|uncounted]\" per line", "FILE"},
         {"keep-going", 'k', 0, G_OPTION_ARG_NONE, &options.keep_going,

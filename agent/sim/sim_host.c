@@ -38,11 +38,22 @@ guint sim_host_where(const Sim *sim, guint vm)
     return SIM_NOBODY;
 }
 
+/* As libvirt, which only knows the reason of the last change. */
+static HaVmOrigin origin_after(HaVmState before, HaVmState state)
+{
+    if (state != HA_VM_RUNNING)
+        return HA_ORIGIN_UNKNOWN;
+    return before == HA_VM_ABSENT     ? HA_ORIGIN_BOOTED
+           : before == HA_VM_INCOMING ? HA_ORIGIN_MIGRATED
+                                      : HA_ORIGIN_UNKNOWN;
+}
+
 /* hactld hears of a domain's change at once. */
 static void set_domain(Sim *sim, guint node, guint vm, HaVmState state)
 {
     if (state == HA_VM_ABSENT && sim_host_has(sim, node, vm))
         sim->vms[vm].life.disk_job = FALSE;
+    sim->nodes[node].origins[vm] = origin_after(sim->nodes[node].domains[vm], state);
     sim->nodes[node].domains[vm] = state;
     if (sim->nodes[node].powered)
         sim_daemon_report_soon(sim, node);
@@ -500,6 +511,7 @@ HaReport *sim_host_report(const Sim *sim, guint node, guint64 seq)
             continue;
         HaReportVm *vm = ha_report_vm_new(sim->vms[i].name);
         vm->state = host->domains[i];
+        vm->origin = sim->no_movers ? HA_ORIGIN_UNKNOWN : host->origins[i];
         vm->mem_bytes = sim->vms[i].mem_mib << 20;
         vm->vcpus = sim->vms[i].vcpus;
         vm->snapshots = sim->plant == SIM_PLANT_TIMID && host->leaving_s;

@@ -300,6 +300,7 @@ typedef struct {
     /* host */
     gboolean powered, libvirt;
     HaVmState domains[SIM_VMS_MAX];
+    HaVmOrigin origins[SIM_VMS_MAX];
     gboolean cancel_marks[SIM_VMS_MAX];
     const char *failures[SIM_VMS_MAX]; /* what its hactld heard from the agent; interned, nullable */
     gint64 failures_ms[SIM_VMS_MAX];   /* it is reported for half a minute (ha_report.h) */

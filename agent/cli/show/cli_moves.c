@@ -245,7 +245,7 @@ static const char *result_text(const HaNote *note)
     gboolean restart = note->mode == HA_MOVE_RESTART;
     switch (note->kind) {
     case HA_NOTE_MOVE_LANDED:
-        return restart ? "restarted" : "completed";
+        return restart ? "restarted" : ha_note_is_unconfirmed(note) ? "unconfirmed" : "completed";
     case HA_NOTE_MOVE_FAILED:
         return restart ? "restart failed" : "failed";
     case HA_NOTE_MOVE_CANCELLED:
@@ -259,7 +259,7 @@ static CliColour result_colour(const HaNote *note)
 {
     switch (note->kind) {
     case HA_NOTE_MOVE_LANDED:
-        return note->transfer && note->transfer->amiss ? CLI_WARN : CLI_GOOD;
+        return ha_note_is_unconfirmed(note) || (note->transfer && note->transfer->amiss) ? CLI_WARN : CLI_GOOD;
     case HA_NOTE_MOVE_CANCELLED:
         return CLI_PLAIN;
     case HA_NOTE_MOVE_FAILED:

@@ -215,8 +215,26 @@ static const char *move_preposition(const HaNote *note)
     return note->mode == HA_MOVE_RESTART && note->reason != HA_REASON_STORAGE ? "on" : "to";
 }
 
+gboolean ha_note_is_unconfirmed(const HaNote *note)
+{
+    return note->kind == HA_NOTE_MOVE_LANDED && note->mode == HA_MOVE_LIVE && note->text && !note->value;
+}
+
+static char *return_sentence(const HaNote *note, const char *node)
+{
+    if (note->text)
+        return g_strdup_printf("return of VMs to %s is partial: %s", node, note->text);
+    if (!note->value)
+        return g_strdup_printf("return of VMs to %s completed", node);
+    return g_strdup_printf("return of VMs to %s completed, except for %" G_GUINT64_FORMAT
+                           " VM%s whose home is another host",
+        node, note->value, note->value == 1 ? "" : "s");
+}
+
 static char *landed_sentence(const HaNote *note, const char *vm, const char *to)
 {
+    if (ha_note_is_unconfirmed(note))
+        return g_strdup_printf("%s is on %s, but may have been restarted there: %s", vm, to, note->text);
     const HaTransfer *transfer = note->transfer;
     GString *text = g_string_new(NULL);
     g_string_append_printf(text, "%s of %s %s %s completed in %.1f s", move_noun(note), vm, move_preposition(note), to,
@@ -255,8 +273,7 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_RETURN_BEGUN:
         return g_strdup_printf("%s put back into service, its VMs are migrating back, requested by %s", node, text);
     case HA_NOTE_RETURN_DONE:
-        return note->text ? g_strdup_printf("return of VMs to %s is partial: %s", node, note->text)
-                          : g_strdup_printf("return of VMs to %s completed", node);
+        return return_sentence(note, node);
     case HA_NOTE_MOVE_BEGUN:
         return g_strdup_printf(
             "%s of %s from %s to %s started (reason: %s): %s", move_noun(note), vm, from, to,

@@ -19,9 +19,9 @@ typedef enum {
     HA_NOTE_DRAIN_PARTIAL, /* text = what stays and why */
     HA_NOTE_DRAIN_CANCELLED,
     HA_NOTE_RETURN_BEGUN,
-    HA_NOTE_RETURN_DONE,
+    HA_NOTE_RETURN_DONE, /* text = the VMs that stay away; value = how many left the host too, but have another home */
     HA_NOTE_MOVE_BEGUN,  /* vm, from, to, reason */
-    HA_NOTE_MOVE_LANDED, /* value = ms from pin to landing */
+    HA_NOTE_MOVE_LANDED, /* value = ms from pin to landing; see also ha_note_is_unconfirmed */
     HA_NOTE_MOVE_FAILED, /* text = libvirt's reason; counts as an attempt */
     HA_NOTE_MOVE_LOST,
     HA_NOTE_MOVE_CANCELLED,
@@ -116,6 +116,10 @@ const char *ha_note_cancel_reason(const HaNote *note);
 const char *ha_note_reason_text(HaReason reason, const char *alert);
 /** ha_note_move_noun - what a move is called: "migration" or "restart". Returns: static. */
 const char *ha_note_move_noun(HaMoveMode mode);
+/** ha_note_is_unconfirmed - does @note say that a VM is on the target of its live migration, without knowing whether it
+ * has migrated or was booted there? Such an event has a text, and no duration. */
+gboolean ha_note_is_unconfirmed(const HaNote *note);
+
 /** ha_note_sentence - one line for an admin, without the time. Returns: (transfer full). */
 char *ha_note_sentence(const HaNote *note);
 

@@ -27,6 +27,7 @@ static const HaField report_vm_fields[] = {
     {HA_AT(HaReportVm, name), HA_FIELD_LABEL},
     {HA_AT(HaReportVm, uuid), HA_FIELD_LABEL},
     {HA_AT(HaReportVm, state), HA_FIELD_WORD, .end = HA_VM_STATES},
+    {HA_AT(HaReportVm, origin), HA_FIELD_WORD, HA_FIELD_OPTIONAL, .end = HA_ORIGINS},
     {HA_AT(HaReportVm, mem_bytes), HA_FIELD_BYTES},
     {HA_AT(HaReportVm, rss_bytes), HA_FIELD_BYTES},
     {HA_AT(HaReportVm, vcpus), HA_FIELD_NUMBER},

@@ -32,10 +32,15 @@ typedef struct {
     char step[HA_STEP_BYTES]; /* what was done last so that it ends, in words; "": nothing yet */
 } HaMigration;
 
+/* How a domain came to run on its host. libvirt forgets that when the domain is paused, and earlier versions of hactld
+ * do not report it. */
+typedef enum { HA_ORIGIN_UNKNOWN, HA_ORIGIN_BOOTED, HA_ORIGIN_MIGRATED, HA_ORIGINS } HaVmOrigin;
+
 typedef struct {
     char *name;        /* libvirt domain name = Pacemaker resource id */
     char *uuid;        /* canonical lower case */
     HaVmState state;   /* never UNKNOWN in a report with libvirt OK */
+    HaVmOrigin origin;
     guint64 mem_bytes; /* maximum memory */
     guint64 rss_bytes; /* of the QEMU process; 0 unknown */
     guint32 vcpus;

@@ -294,6 +294,20 @@ static void resume_return(HaCore *core, const HaConfigNode *node, HaWave *wave, 
     }
 }
 
+/* The plan of a return only has the VMs whose host is known. */
+static HaNote *return_note(const HaCore *core, const char *node, const HaDrainWork *wish)
+{
+    g_autoptr(GString) stays = g_string_new(wish->stays->str);
+    for (guint i = 0; i < core->view->config->vms->len; i++) {
+        const HaConfigVm *vm = core->view->config->vms->pdata[i];
+        if (g_strcmp0(vm->home, node) == 0 && vm->wanted_running && !ha_view_where(core->view, vm->name).node)
+            g_string_append_printf(stays, "%s%s: no host reports it as running", stays->len ? "; " : "", vm->name);
+    }
+    HaNote *note = end_note(HA_NOTE_RETURN_DONE, node, stays->str);
+    note->value = ha_return_home_count_others(core, node);
+    return note;
+}
+
 static void end_return(HaCore *core, const HaConfigNode *node, const HaDrainWork *wish, Drain *mark, GPtrArray *effects)
 {
     if (wish->plan->moves->len && !can_take(core, node)) {
@@ -312,7 +326,7 @@ static void end_return(HaCore *core, const HaConfigNode *node, const HaDrainWork
     g_ptr_array_add(changes, ha_change_new(rest ? HA_CHANGE_WISH_SET : HA_CHANGE_WISH_CLEAR, NULL, node->node, rest));
     forget_homes_reached(core, node->node, changes);
     ha_return_home_forget(core->view->config, changes);
-    write_list(core, effects, changes, end_note(HA_NOTE_RETURN_DONE, node->node, wish->stays->str));
+    write_list(core, effects, changes, return_note(core, node->node, wish));
 }
 
 /* An admin has set standby, and Pacemaker has failed to migrate every VM that is left. It would try for ever. */

@@ -10,6 +10,7 @@
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"
 #include "agent/core/rules/ha_guest_off.h"
+#include "agent/core/rules/ha_move_interrupted.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
 
@@ -101,7 +102,10 @@ static void add_landed(HaCore *core, const HaConfigVm *vm, GPtrArray *notes)
     if (!vm->pin || !ha_memory_begun(core->memory, vm->name))
         return;
     HaNote *note = ha_move_note(core, HA_NOTE_MOVE_LANDED, vm, NULL);
+    g_autoptr(GPtrArray) ends = g_ptr_array_new();
     note->value = ha_move_ms(core, vm);
+    g_ptr_array_add(ends, note);
+    ha_move_interrupted_correct(core, ends);
     g_ptr_array_add(notes, note);
 }
 

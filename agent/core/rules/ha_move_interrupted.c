@@ -2,6 +2,7 @@
 #include "agent/core/rules/ha_move_interrupted.h"
 
 #include "agent/core/ha_core_private.h"
+#include "agent/core/ha_leader.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_sorted.h"
@@ -16,6 +17,11 @@ typedef struct {
     gboolean stopped;        /* Pacemaker has stopped it on the source */
     gboolean ended, ended_on_target;
     HaVmEnd how;
+    gint64 watched_ms;      /* this core's last look at the move; 0 never */
+    gboolean doubtful;      /* this core has missed a part of the move, or the source was lost during it */
+    gboolean switched;      /* the source or Pacemaker has confirmed the switchover */
+    gboolean source_failed; /* ha_move_boots */
+    HaVmOrigin origin;      /* the first that the target has reported */
 } Move;
 static const HaRecallKind MOVES = {HA_RECALL_VMS, sizeof(Move), NULL};
 
@@ -95,6 +101,31 @@ static gboolean is_stopped(const HaView *view, const HaConfigVm *vm, const HaCon
            (vm->mark.id || (where.state == HA_VM_ABSENT && !where.incoming));
 }
 
+static HaVmOrigin origin_on(const HaView *view, const char *vm, const char *node)
+{
+    HaWhere where = ha_view_where(view, vm);
+    return where.report && where.copies == 1 && g_strcmp0(where.node, node) == 0 ? where.report->origin
+                                                                                 : HA_ORIGIN_UNKNOWN;
+}
+
+/* Collect the evidence on whether the VM migrates to its target or boots there. */
+static void watch_arrival(const HaView *view, const HaConfigVm *vm, const HaConfigPlace *source, Move *move)
+{
+    const HaConfigPlace *target = ha_sorted_find(vm->places, vm->pin);
+    gboolean missed =
+        move->watched_ms ? view->now_ms - move->watched_ms >= HA_LEADER_AWAKE_MS : has_arrived(view, vm, source);
+
+    move->watched_ms = view->now_ms;
+    move->switched |=
+        ha_mover_phase(view, vm, NULL) == HA_MARK_LEFT || (target && target->pending == HA_OP_MIGRATE_FROM);
+    if (move->origin == HA_ORIGIN_UNKNOWN)
+        move->origin = origin_on(view, vm->name, vm->pin);
+    if (move->landed)
+        return;
+    move->doubtful |= missed || !view->quorate || (source && !is_online(view, source->node));
+    move->source_failed |= move->origin != HA_ORIGIN_MIGRATED && ha_move_boots(view, vm);
+}
+
 void ha_move_interrupted_watch(HaCore *core, const HaConfigVm *vm)
 {
     Move *move = ha_recall_of(core->recall, &MOVES, vm->name);
@@ -103,6 +134,7 @@ void ha_move_interrupted_watch(HaCore *core, const HaConfigVm *vm)
     if (!vm->pin || vm->pin_mode != HA_MOVE_LIVE || move->stopped || move->ended)
         return;
     const HaConfigPlace *source = source_place(core, vm);
+    watch_arrival(core->view, vm, source, move);
     move->arrived |= has_arrived(core->view, vm, source);
     move->landed |= ha_move_state(core->view, vm) == HA_MOVE_LANDED;
     move->stop_written |= !vm->wanted_running;
@@ -147,6 +179,31 @@ static void replace(HaNote *note, HaNoteKind kind, char *text)
     note->value = 0;
 }
 
+/* The source has seen or measured the switchover. */
+static gboolean is_witnessed(const HaNote *note)
+{
+    return note->transfer && (note->transfer->seen || note->transfer->took_ms);
+}
+
+static void doubt(HaNote *note)
+{
+    if (!note->text)
+        note->text = g_strdup("the leader did not see how the migration ended");
+    note->value = 0;
+}
+
+static void correct_arrival(const Move *move, HaNote *note)
+{
+    if (move->source_failed)
+        replace(note, HA_NOTE_MOVE_LOST, g_strdup("the source failed, and the VM was restarted on the target"));
+    else if (move->switched || is_witnessed(note) || move->origin == HA_ORIGIN_MIGRATED)
+        return;
+    else if (move->origin == HA_ORIGIN_BOOTED)
+        replace(note, HA_NOTE_MOVE_LOST, g_strdup("the VM was restarted on the target"));
+    else if (move->doubtful)
+        doubt(note);
+}
+
 static void correct(const HaView *view, const Move *move, const HaConfigVm *vm, HaNote *note)
 {
     gboolean runs_there = vm->pin && g_strcmp0(ha_view_where(view, vm->name).node, vm->pin) == 0;
@@ -164,6 +221,15 @@ static void correct(const HaView *view, const Move *move, const HaConfigVm *vm, 
             g_strdup_printf("the VM was stopped on the source host%s", *booted ? booted : ", and is starting again"));
     else if (move->stop_written && note->kind == HA_NOTE_MOVE_FAILED)
         replace(note, HA_NOTE_MOVE_CANCELLED, g_strdup(HA_GUEST_OFF_REQUESTED));
+    else if (note->kind == HA_NOTE_MOVE_LANDED)
+        correct_arrival(move, note);
+}
+
+void ha_move_interrupted_correct_late(const HaView *view, HaNote *note)
+{
+    if (note->kind == HA_NOTE_MOVE_LANDED && note->mode == HA_MOVE_LIVE && !is_witnessed(note) &&
+        origin_on(view, note->vm, note->to) != HA_ORIGIN_MIGRATED)
+        doubt(note);
 }
 
 void ha_move_interrupted_correct(HaCore *core, GPtrArray *notes)

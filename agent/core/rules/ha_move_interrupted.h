@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_move_interrupted - live migrations during which the guest ended or was stopped (docs/internals/states.md, R27).
+ * ha_move_interrupted - live migrations during which the guest ended, was stopped or lost its source
+ * (docs/internals/states.md, R27).
  *
  * Pacemaker may then boot the VM on the target, so that the CIB looks as it does after a migration. Every core notes
  * what happened, and the leader corrects the event that ends the move.
@@ -28,5 +29,8 @@ void ha_move_interrupted_by(HaCore *core, const HaConfigVm *vm, const char *node
 
 /** ha_move_interrupted_correct - @notes: HaNote*; those that end an interrupted move get another kind and text. */
 void ha_move_interrupted_correct(HaCore *core, GPtrArray *notes);
+
+/** ha_move_interrupted_correct_late - the same for the end of a move whose pin is gone already. */
+void ha_move_interrupted_correct_late(const HaView *view, HaNote *note);
 
 #endif

@@ -39,7 +39,6 @@ typedef struct {
     const char *ended_for;                  /* static: why the leader cancelled it; NULL not */
     gint64 landed_since_ms;
     guint64 took_ms;    /* it has landed, after this time; 0 not */
-    gboolean booted;    /* on its target, by ha_move_boots */
     char *refresh_node; /* landed there: its history is to be refreshed once nothing moves */
 } Move;
 
@@ -362,10 +361,8 @@ static void on_revoked(Pass *pass, const HaConfigVm *vm, Move *mark)
 
 static HaNote *landed_note(HaCore *core, const HaConfigVm *vm, Move *mark)
 {
-    HaNote *note = mark->booted ? ha_move_note(core, HA_NOTE_MOVE_LOST, vm,
-                                      "the source failed, and the VM was restarted on the target")
-                                : ha_move_note(core, HA_NOTE_MOVE_LANDED, vm, NULL);
-    note->value = mark->took_ms = mark->booted ? 0 : MAX(ha_move_ms(core, vm), 1);
+    HaNote *note = ha_move_note(core, HA_NOTE_MOVE_LANDED, vm, NULL);
+    note->value = mark->took_ms = MAX(ha_move_ms(core, vm), 1);
     return note;
 }
 
@@ -469,7 +466,6 @@ static void on_vm(Pass *pass, const HaConfigVm *vm)
     if (!vm->pin || (state != HA_MOVE_LANDED && vm->wanted_running))
         mark->took_ms = 0;
     ha_move_watch(core, vm);
-    mark->booted = vm->pin && vm->pin_mode == HA_MOVE_LIVE && (mark->booted || ha_move_boots(core->view, vm));
     if (state != HA_MOVE_PINNED)
         mark->idle_pin_since_ms = 0;
     if (state != HA_MOVE_BLOCKED && state != HA_MOVE_REVOKED)

@@ -5,6 +5,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_guest_off.h"
+#include "agent/core/rules/ha_move_interrupted.h"
 #include "agent/core/rules/ha_move_kept.h"
 
 /* How a move without a pin ended whose end nobody said. */
@@ -56,6 +57,7 @@ static void say_what_was_not_said(HaCore *core, const HaConfigVm *vm, GPtrArray 
     end->mode = begun->mode;
     end->value = end->kind == HA_NOTE_MOVE_LANDED ? ha_move_ms(core, vm) : 0;
     ha_move_measure(core, end);
+    ha_move_interrupted_correct_late(core->view, end);
     ha_speak(core, effects, end);
 }
 

@@ -166,6 +166,22 @@ static gboolean was_drained_from(const GPtrArray *notes, const char *vm, const c
     return FALSE;
 }
 
+/* Returns: borrowed; where @vm runs, if it has left @node with a drain and has another home; otherwise NULL. */
+static const char *left_out_on(const HaCore *core, const HaConfigVm *vm, const char *node)
+{
+    const char *where = g_strcmp0(vm->home, node) != 0 ? ha_view_where(core->view, vm->name).node : NULL;
+    return where && !g_str_equal(where, node) && was_drained_from(ha_memory_notes(core->memory), vm->name, node) ? where
+                                                                                                                 : NULL;
+}
+
+guint ha_return_home_count_others(const HaCore *core, const char *node)
+{
+    guint n = 0;
+    for (guint i = 0; i < core->view->config->vms->len; i++)
+        n += left_out_on(core, core->view->config->vms->pdata[i], node) != NULL;
+    return n;
+}
+
 char *ha_return_home_others(const HaCore *core, const char *node)
 {
     const HaView *view = core->view;
@@ -173,8 +189,8 @@ char *ha_return_home_others(const HaCore *core, const char *node)
     g_autoptr(GPtrArray) settled = g_ptr_array_new_with_free_func(g_free);
     for (guint i = 0; i < view->config->vms->len; i++) {
         const HaConfigVm *vm = view->config->vms->pdata[i];
-        const char *where = g_strcmp0(vm->home, node) != 0 ? ha_view_where(view, vm->name).node : NULL;
-        if (!where || g_str_equal(where, node) || !was_drained_from(ha_memory_notes(core->memory), vm->name, node))
+        const char *where = left_out_on(core, vm, node);
+        if (!where)
             continue;
         if (vm->home)
             g_ptr_array_add(names, g_strdup_printf("%s (home %s)", vm->name, vm->home));

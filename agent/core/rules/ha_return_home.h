@@ -25,5 +25,7 @@ void ha_return_home_renew(const HaView *view, const HaConfigNode *node, GPtrArra
 /** ha_return_home_others - the VMs that left @node with a drain or an evacuation, and that its return leaves out
  * because another host is their home. Returns: (transfer full) a sentence; NULL if there are none. */
 char *ha_return_home_others(const HaCore *core, const char *node);
+/** ha_return_home_count_others - how many these are. */
+guint ha_return_home_count_others(const HaCore *core, const char *node);
 
 #endif

@@ -551,10 +551,10 @@ IoLibvirtDoubt io_libvirt_doubt(const IoLibvirt *io, const char *vm)
 static HaReportVm *to_report(const IoLibvirtDomain *domain, HaVmState state)
 {
     HaReportVm *vm = ha_report_vm_new(domain->name);
-
     g_free(vm->uuid);
     vm->uuid = g_strdup(domain->uuid);
     vm->state = state;
+    vm->origin = io_libvirt_state_origin(domain->state, domain->reason);
     vm->mem_bytes = domain->facts.mem_bytes;
     vm->rss_bytes = domain->rss_bytes;
     io_libvirt_traffic_fill(&domain->traffic, vm);

@@ -69,3 +69,12 @@ gboolean io_libvirt_state_is_aborted(int state, HaVmState before)
 {
     return state == VIR_DOMAIN_SHUTDOWN && before == HA_VM_INCOMING;
 }
+
+HaVmOrigin io_libvirt_state_origin(int state, int reason)
+{
+    if (state != VIR_DOMAIN_RUNNING)
+        return HA_ORIGIN_UNKNOWN;
+    if (reason == VIR_DOMAIN_RUNNING_BOOTED)
+        return HA_ORIGIN_BOOTED;
+    return reason == VIR_DOMAIN_RUNNING_MIGRATED ? HA_ORIGIN_MIGRATED : HA_ORIGIN_UNKNOWN;
+}

@@ -5,7 +5,7 @@
 #ifndef IO_LIBVIRT_STATE_H
 #define IO_LIBVIRT_STATE_H
 
-#include "agent/core/model/ha_types.h"
+#include "agent/core/model/ha_report.h"
 
 typedef enum {
     IO_LIBVIRT_JOB_UNKNOWN, /* nobody asked, or no answer yet */
@@ -23,6 +23,9 @@ typedef enum {
  * don't know is RUNNING: to take a running VM for stopped is the worse error.
  */
 HaVmState io_libvirt_state(int state, int reason, IoLibvirtJob job);
+
+/** io_libvirt_state_origin - was the domain booted here, or has it migrated here? */
+HaVmOrigin io_libvirt_state_origin(int state, int reason);
 
 /* What a migration may have left of a VM here (agent/migrate/mig_settle.h). */
 typedef enum {

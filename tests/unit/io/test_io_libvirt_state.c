@@ -127,6 +127,17 @@ static void test_is_aborted(void **state)
     assert_false(io_libvirt_state_is_aborted(VIR_DOMAIN_RUNNING, HA_VM_INCOMING));
 }
 
+/* The reasons of different states share their numbers, and post-copy may still fail. */
+static void test_origin(void **state)
+{
+    assert_int_equal(io_libvirt_state_origin(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_BOOTED), HA_ORIGIN_BOOTED);
+    assert_int_equal(io_libvirt_state_origin(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_MIGRATED), HA_ORIGIN_MIGRATED);
+    assert_int_equal(io_libvirt_state_origin(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_UNPAUSED), HA_ORIGIN_UNKNOWN);
+    assert_int_equal(io_libvirt_state_origin(VIR_DOMAIN_RUNNING, VIR_DOMAIN_RUNNING_POSTCOPY), HA_ORIGIN_UNKNOWN);
+    assert_int_equal(io_libvirt_state_origin(VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_USER), HA_ORIGIN_UNKNOWN);
+    assert_int_equal(io_libvirt_state_origin(VIR_DOMAIN_PAUSED, VIR_DOMAIN_PAUSED_MIGRATION), HA_ORIGIN_UNKNOWN);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -134,6 +145,7 @@ int main(void)
         cmocka_unit_test(test_sweep),
         cmocka_unit_test(test_needs_job),
         cmocka_unit_test(test_doubt),
+        cmocka_unit_test(test_origin),
         cmocka_unit_test(test_is_aborted),
     };
 
