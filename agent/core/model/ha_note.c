@@ -261,7 +261,7 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_DRAIN_BEGUN:
         return g_strdup_printf("drain of %s started, requested by %s", node, text);
     case HA_NOTE_DRAIN_DONE:
-        return g_strdup_printf("drain of %s completed: the host is empty and in standby", node);
+        return g_strdup_printf("drain of %s completed: the host runs no VMs and is in standby", node);
     case HA_NOTE_DRAIN_PARTIAL:
         return g_strdup_printf("drain of %s is partial: %s", node, text);
     case HA_NOTE_DRAIN_CANCELLED:
