@@ -79,8 +79,8 @@ HaOptionHelp ha_option_help(HaOption option);
  * same spellings here as hactl's. Returns: (transfer full); NULL if @text is invalid or out of range. */
 char *ha_option_canonical(HaOption option, const char *text);
 
-/** ha_option_fault - Returns: (transfer full) a clause that says what applies instead of the stored @text; NULL if it is
- * valid. */
+/** ha_option_fault - Returns: (transfer full) a clause that says what applies instead of the stored @text; NULL if it
+ * is valid. */
 char *ha_option_fault(HaOption option, const char *text);
 
 /** ha_option_read - what @text means; the default for NULL, the cautious value for what can't be read. */

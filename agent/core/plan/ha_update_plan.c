@@ -96,7 +96,8 @@ static char *update_remedy(const HaPlanMove *move)
         return g_strdup_printf("%s, or first run 'hactl drain %s --restart'", remedy, move->from);
     if (move->block == HA_BLOCK_LOCAL_DISK && g_strcmp0(remedy, usual) == 0)
         return g_strdup_printf(
-            "move the image to shared storage, shut the VM down, or first run 'hactl drain %s --copy-storage'", move->from);
+            "move the image to shared storage, shut the VM down, or first run 'hactl drain %s --copy-storage'",
+            move->from);
     return g_steal_pointer(&remedy);
 }
 

@@ -7,7 +7,8 @@
 
 /** ha_update_request_do - @request: of HA_REQUEST_UPDATE, HA_REQUEST_UPDATE_STOP. */
 void ha_update_request_do(HaCore *core, const HaRequest *request, GPtrArray *effects);
-/** ha_update_request_busy - Returns: (transfer full) the refusal if another update keeps @wanted from starting, or NULL. */
+/** ha_update_request_busy - Returns: (transfer full) the refusal if another update keeps @wanted from starting, or
+ * NULL. */
 char *ha_update_request_busy(const HaConfig *config, const HaUpdate *wanted);
 
 #endif
