@@ -53,7 +53,7 @@ static CliMoveState classify_resting(const CliTrack *track, const CliTrackMove *
     /* hactld and libvirt report it, so it is unknown only to Pacemaker, which is still starting it */
     passing |= track->kind == CLI_TRACK_DRAIN && vm->block == HA_BLOCK_UNKNOWN && vm->state == HA_VM_RUNNING &&
                vm->wanted_running && vm->copies <= 1;
-    passing |= track->kind == CLI_TRACK_DRAIN && vm->off_since_s; /* the drain waits for the guest's shutdown */
+    passing |= track->kind == CLI_TRACK_DRAIN && (vm->off_since_s || !vm->wanted_running); /* it waits for the stop */
     if (vm->block != HA_BLOCK_NONE && !passing)
         return CLI_MOVE_STAYS;
     if (track->kind == CLI_TRACK_MIGRATE)

@@ -69,6 +69,16 @@ static void a_vm_that_an_admin_stops_or_restarts_has_not_failed(void **state)
     }
 }
 
+static void a_drain_waits_for_a_forced_stop(void **state)
+{
+    g_autoptr(CliTrack) job = NULL;
+    g_autoptr(CliFixture) f = begin_drain(&job);
+    f->view.vms[4]->wanted_running = FALSE;
+    f->view.vms[4]->block = HA_BLOCK_NOT_RUNNING;
+    cli_track_update(job, &f->view, 2000);
+    assert_false(told(job, "cannot be migrated"));
+}
+
 static void balancing_waits_for_the_reason_of_a_failure(void **state)
 {
     g_autoptr(CliFixture) f = cli_fixture_cluster();
@@ -93,6 +103,7 @@ int main(void)
         cmocka_unit_test(a_vm_that_never_came_has_not_migrated),
         cmocka_unit_test(an_unexplained_arrival_is_not_called_a_migration),
         cmocka_unit_test(a_vm_that_an_admin_stops_or_restarts_has_not_failed),
+        cmocka_unit_test(a_drain_waits_for_a_forced_stop),
         cmocka_unit_test(balancing_waits_for_the_reason_of_a_failure),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
