@@ -45,8 +45,16 @@ lift_hook() {
 do_constraint() {
     on "$ADMIN" cibadmin --create --scope constraints --xml-text "<rsc_location id='test-big' rsc='big' node='$FROM' score='5000'/>"
 }
-# Pacemaker would restart a VM whose target changes during its own migration.
+# Without its mark, big would return to the failing host. A drain of the target has to replace that mark.
+replace_kept_mark() {
+    until_true 60 "a problem names the constraint" is_held_by test-big
+    expect 0 typed drain "$TO"
+    is_empty "$TO" || fail "'hactl drain $TO' ended with 0, and the host has: $(domains_on "$TO")"
+    is_empty "$FROM" || fail "big has returned to failing hardware"
+}
 lift_constraint() {
+    [[ $KIND != evacuation ]] || replace_kept_mark
+    # Pacemaker would restart a VM whose target changes during its own migration.
     until_true 120 "no VM is being copied" vm_json 'all(.vms[]; .state != "migrating")'
     expect 0 on "$ADMIN" cibadmin --delete --xpath "//rsc_location[@id='test-big']"
 }

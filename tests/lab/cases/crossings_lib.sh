@@ -30,6 +30,9 @@ has_rebooted() {
 }
 is_going_down() { ! on "$FROM" test ! -e /run/hactl/leaving || has_rebooted; }
 none_failing() { { hactl health --json || true; } | jq -e 'all(.nodes[]; .grade != "failing" and .grade != "degraded")'; }
+is_held_by() { # CONSTRAINT
+    { hactl status --json || true; } | jq -e --arg id "$1" 'any(.problems[]; .kind == "move-held" and (tostring | contains($id)))'
+}
 at_rest() { vm_json 'all(.vms[] | select(.managed); .move.state == "none" and .state == .wanted)'; }
 
 # in_background NAME COMMAND...: its output goes to $ROW/NAME.out, and then its exit status to $ROW/NAME.
@@ -166,7 +169,7 @@ is_balanced() { typed balance --by memory && (($(vms_on "$FROM" | wc -l) <= 1));
 judge_goal() {
     if [[ $KIND != balance || $ACTION == alert ]]; then
         until_true 180 "$FROM is empty" is_empty "$FROM"
-        [[ $KIND/$ACTION == evacuation/reboot ]] || until_true 120 "an event says that $FROM is empty" is_reported_done
+        until_true 120 "an event says that $FROM is empty" is_reported_done
     fi
     until_true 180 "no VM is moving, starting or stopping" at_rest
     assert_not_called_empty
