@@ -32,7 +32,7 @@ static void check_landed(Sim *sim, guint vm, const HaNote *note)
     if (!sim_stay_was_on(sim, vm, to, since_ms, FALSE))
         refute(sim, note, vm, "has not run there");
     else if (note->mode == HA_MOVE_LIVE && note->reason != HA_REASON_STORAGE && !ha_note_is_unconfirmed(note) &&
-             !sim_stay_was_on(sim, vm, to, since_ms, TRUE) && !sim->truth->fewer_claims)
+             !sim_stay_was_on(sim, vm, to, since_ms, TRUE))
         refute(sim, note, vm, "was booted there");
 }
 
@@ -136,12 +136,10 @@ void sim_claims_note(Sim *sim, guint leader, const HaNote *note)
         sim->truth->nodes[node].lost_ms = sim->now_ms;
         break;
     case HA_NOTE_VM_RECOVERED:
-        if (!sim->truth->fewer_claims)
-            check_recovered(sim, node, note);
+        check_recovered(sim, node, note);
         break;
     case HA_NOTE_FAILOVER_DONE:
-        if (!sim->truth->fewer_claims)
-            check_failed_over(sim, leader, node, note);
+        check_failed_over(sim, leader, node, note);
         sim->truth->nodes[node].failed_over_ms = sim->now_ms;
         break;
     case HA_NOTE_FAILOVER_PARTIAL:

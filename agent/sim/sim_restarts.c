@@ -53,7 +53,7 @@ void sim_restarts_down(Sim *sim, guint vm)
 static gboolean has_left_trace(const Sim *sim, guint vm, const SimStay *stay)
 {
     if (sim->truth->vms[vm].witness == SIM_NOBODY)
-        return !sim->truth->fewer_claims && sim->truth->nodes[stay->node].unclean_ms >= stay->until_ms;
+        return sim->truth->nodes[stay->node].unclean_ms >= stay->until_ms;
     return sim->vms[vm].life.ended_ms > stay->from_ms;
 }
 

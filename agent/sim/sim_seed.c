@@ -66,7 +66,6 @@ Sim *sim_seed_cluster(guint64 seed, const SimSeedOptions *options)
     Sim *sim = sim_new(seed, n_nodes);
     sim->plant = options->plant;
     sim->verbose = options->verbose;
-    sim->truth->fewer_claims = !options->all_claims;
     sim->client = options->client;
     sim->uncounted = options->uncounted;
     sim->no_movers = options->no_movers;

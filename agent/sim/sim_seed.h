@@ -20,7 +20,6 @@ typedef struct {
     gboolean uncounted; /* as Sim has it */
     gboolean sites;     /* two sites of equal size and a third vote: sim_site_seed.h */
     gboolean life;      /* ordinary events, and the progress check: sim_life_seed.h */
-    gboolean all_claims; /* also check the events of failovers, and that no boot is called a migration */
     gboolean verbose;
     SimClient *client;  /* nullable */
     gboolean no_movers; /* Pacemaker carries out all migrations */

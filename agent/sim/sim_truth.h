@@ -39,9 +39,8 @@ struct SimTruth {
     SimTruthNode nodes[SIM_NODES_MAX];
     guint64 last_note; /* leaders repeat older ones for hosts that join */
     gint64 looked_ms;
-    gint64 unled_ms;       /* when there last was no leader with a term, and so nobody to raise events */
-    gboolean fewer_claims; /* leave out the checks that SimSeedOptions.all_claims asks for */
-    GPtrArray *asked;      /* sim_dry_run.c: requests that the leader has not decided yet */
+    gint64 unled_ms;  /* when there last was no leader with a term, and so nobody to raise events */
+    GPtrArray *asked; /* sim_dry_run.c: requests that the leader has not decided yet */
 };
 
 SimTruth *sim_truth_new(void);

@@ -93,7 +93,6 @@ static SimClass run_seed(Admin *admin, const Options *options, guint64 seed)
     const guint32 words[] = {(guint32)seed, (guint32)(seed >> 32), SALT};
     const SimSeedOptions how = {.hosts = SIM_HOSTS_MIN + (guint)(seed % (HOSTS_MAX - SIM_HOSTS_MIN + 1)),
         .uncounted = TRUE,
-        .all_claims = TRUE,
         .verbose = options->verbose};
     g_autoptr(Sim) sim = admin->sim = sim_seed_cluster(seed, &how);
     g_autoptr(GRand) rand = admin->rand = g_rand_new_with_seed_array(words, G_N_ELEMENTS(words));
