@@ -8,7 +8,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 include(GNUInstallDirs)
 include(cmake/options.cmake)
 include(cmake/dependencies.cmake)
-
+include(cmake/library.cmake)
 
 add_subdirectory(proto)
 add_subdirectory(agent)

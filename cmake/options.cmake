@@ -11,6 +11,8 @@ endif()
 add_compile_definitions(_GNU_SOURCE HACTL_VERSION="${PROJECT_VERSION}")
 add_compile_options(-Wall -Wextra -Wformat=2 -Wshadow -Wstrict-prototypes -Wmissing-prototypes
     -Wpointer-arith -Wvla -Wno-unused-parameter -Wno-missing-field-initializers)
+# A program loads only the shared libraries that it calls, whatever else its static libraries use.
+add_link_options(LINKER:--as-needed)
 if(HACTL_WERROR)
     add_compile_options(-Werror)
 endif()

@@ -6,7 +6,7 @@
 #ifndef QD_DISK_H
 #define QD_DISK_H
 
-#include "quorum/qd_rule.h"
+#include "quorum/rule/qd_rule.h"
 
 #define QD_ERROR qd_error_quark()
 GQuark qd_error_quark(void);

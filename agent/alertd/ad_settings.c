@@ -5,7 +5,7 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-#include "agent/io/io_conf.h"
+#include "agent/local/io_conf.h"
 
 void ad_settings_free(AdSettings *settings)
 {

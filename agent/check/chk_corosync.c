@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "agent/check/chk_report.h"
-#include "agent/core/model/ha_links.h"
+#include "agent/core/fencing/ha_links.h"
 #include "agent/core/model/ha_recommended.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define CONF "/etc/corosync/corosync.conf on every host, then run `corosync-cfgtool -R`"
 #define NODES_MAX 128u

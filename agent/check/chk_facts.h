@@ -8,10 +8,10 @@
 #ifndef CHK_FACTS_H
 #define CHK_FACTS_H
 
+#include "agent/core/fencing/ha_power.h"
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_conf.h"
 #include "agent/core/model/ha_config.h"
-#include "agent/core/model/ha_power.h"
+#include "agent/core/settings/ha_conf.h"
 
 /* A name and what was found under it. */
 typedef struct {

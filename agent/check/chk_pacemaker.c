@@ -5,7 +5,7 @@
 #include "agent/check/chk_report.h"
 #include "agent/core/ha_fence.h"
 #include "agent/core/model/ha_recommended.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 static const char *property(const ChkFacts *facts, const char *name)
 {
@@ -75,7 +75,7 @@ static void placement(const ChkFacts *facts, ChkReport *report)
     }
 }
 
-/* Whatever the strategy, a host starts no VM for which it has no memory (resource-agents/ra_room.h). */
+/* Whatever the strategy, a host starts no VM for which it has no memory (resource-agents/start/ra_room.h). */
 static void makes_room(const ChkFacts *facts, ChkReport *report)
 {
     const char *strategy = property(facts, "placement-strategy");

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/check/chk_report.h"
 
-#include "agent/core/model/ha_links.h"
+#include "agent/core/fencing/ha_links.h"
 
 /* The health checks: hactld's findings, or without hactld those that this host can make alone. */
 static void take_concerns(const ChkFacts *facts, guint areas, GPtrArray *findings)

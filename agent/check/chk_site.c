@@ -3,7 +3,7 @@
 #include "agent/check/chk_report.h"
 #include "agent/check/chk_site_votes.h"
 #include "agent/core/model/ha_site.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 typedef void (*SiteCheck)(const ChkFacts *facts, const char *site, ChkReport *report);
 

@@ -4,7 +4,7 @@
 #ifndef CLI_BEGIN_H
 #define CLI_BEGIN_H
 
-#include "agent/core/model/ha_finding.h"
+#include "agent/core/problem/ha_finding.h"
 #include "proto/hactl.pb-c.h"
 
 /** cli_begin_of_conf - @conf: nullable, this host's corosync.conf. Returns: (transfer full); NULL: it names a cluster.

@@ -3,7 +3,7 @@
 #ifndef CLI_POOL_ALL_H
 #define CLI_POOL_ALL_H
 
-#include "agent/core/model/ha_pool_spec.h"
+#include "agent/core/settings/ha_pool_spec.h"
 #include "proto/hactl.pb-c.h"
 
 /** cli_pool_all - Pure. Returns: (transfer full) HaPoolSpec*, in the order of the view's pools. */

@@ -4,7 +4,7 @@
  *
  *   hactl --> this host's hactld --(corosync)--> that host's hactld --> hactl __task NAME
  *
- * The tasks are listed in agent/job/setup/cli_task_rows.h. Only root may ask for one. No quorum or leader is needed,
+ * The tasks are listed in agent/ops/setup/cli_task_rows.h. Only root may ask for one. No quorum or leader is needed,
  * but the host must remain a corosync member until the task has ended, or its result is lost.
  */
 #ifndef CLI_REMOTE_H

@@ -4,7 +4,7 @@
 #include "agent/cli/cli_view.h"
 #include "agent/cli/cli_format.h"
 #include "agent/core/ground/ha_ground_busy.h"
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 
 /* ---- one VM ---- */
 

@@ -3,8 +3,8 @@
 
 #include "agent/cli/cli_error.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_problem.h"
-#include "agent/core/model/ha_unknown.h"
+#include "agent/core/problem/ha_problem.h"
+#include "agent/core/util/ha_unknown.h"
 #include "agent/wire/wire_job.h"
 #include "agent/wire/wire_note.h"
 

@@ -7,9 +7,9 @@
 #ifndef CLI_VIEW_H
 #define CLI_VIEW_H
 
-#include "agent/core/model/ha_finding.h"
+#include "agent/core/problem/ha_finding.h"
 #include "agent/core/ha_core.h"
-#include "agent/core/model/ha_beat.h"
+#include "agent/core/storage/ha_beat.h"
 #include "proto/hactl.pb-c.h"
 
 /** cli_view_node, cli_view_vm - Returns: borrowed, NULL when the view has none of that name. */

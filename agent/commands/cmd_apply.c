@@ -3,11 +3,11 @@
 
 #include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/commands/cli_apply_pools.h"
-#include "agent/commands/cli_manifest.h"
-#include "agent/commands/cli_prune.h"
-#include "agent/commands/cli_revision.h"
-#include "agent/commands/cli_steps.h"
+#include "agent/commands/support/cli_apply_pools.h"
+#include "agent/commands/support/cli_manifest.h"
+#include "agent/commands/support/cli_prune.h"
+#include "agent/commands/support/cli_revision.h"
+#include "agent/commands/support/cli_steps.h"
 #include "agent/cli/call/cli_verdict.h"
 #include "agent/core/requests/ha_apply.h"
 

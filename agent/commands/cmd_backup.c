@@ -4,9 +4,9 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/job/setup/cli_archive.h"
-#include "agent/job/setup/cli_join.h"
-#include "agent/job/setup/cli_setup.h"
+#include "agent/ops/setup/cli_archive.h"
+#include "agent/ops/setup/cli_join.h"
+#include "agent/ops/setup/cli_setup.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/base/io_run.h"
 #include "agent/state/st_file.h"

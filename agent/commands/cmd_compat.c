@@ -5,7 +5,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_compat.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 #include <stdio.h>
 

@@ -6,7 +6,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_problem_help.h"
-#include "agent/core/model/ha_setting.h"
+#include "agent/core/settings/ha_setting.h"
 
 #include <stdio.h>
 

@@ -7,9 +7,9 @@
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
-#include "agent/core/model/ha_setting.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_typed.h"
+#include "agent/core/settings/ha_setting.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_typed.h"
 #include "agent/io/host/io_zone.h"
 
 #include <stdio.h>

@@ -2,7 +2,7 @@
 /* cpu baseline: the processor that every host can give a VM. */
 #include "agent/commands/cmd.h"
 
-#include "agent/job/vm/cli_cpu.h"
+#include "agent/ops/vm/cli_cpu.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/io/libvirt/io_cpu.h"

@@ -7,9 +7,9 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_format.h"
-#include "agent/job/setup/cli_setup.h"
-#include "agent/job/setup/cli_watchdog_cib.h"
-#include "agent/commands/cli_steps.h"
+#include "agent/ops/setup/cli_setup.h"
+#include "agent/ops/setup/cli_watchdog_cib.h"
+#include "agent/commands/support/cli_steps.h"
 #include "agent/core/model/ha_disarm.h"
 #include "agent/io/cib/io_cib_disarm.h"
 #include "agent/wire/wire_text.h"

@@ -6,11 +6,11 @@
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/call/cli_plan.h"
-#include "agent/commands/cli_site.h"
-#include "agent/commands/cli_suspend.h"
+#include "agent/commands/support/cli_site.h"
+#include "agent/commands/support/cli_suspend.h"
 #include "agent/cli/cli_view.h"
 #include "agent/wire/wire_text.h"
-#include "agent/core/model/ha_types.h"
+#include "agent/core/util/ha_types.h"
 
 #include <string.h>
 

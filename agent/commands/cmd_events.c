@@ -6,7 +6,7 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/cli_watch.h"
-#include "agent/core/model/ha_types.h"
+#include "agent/core/util/ha_types.h"
 
 #include <stdio.h>
 

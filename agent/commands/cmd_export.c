@@ -2,11 +2,11 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/commands/cli_revision.h"
+#include "agent/commands/support/cli_revision.h"
 #include "agent/definition/io_definition.h"
-#include "agent/definition/io_mount.h"
-#include "agent/io/libvirt/io_firmware.h"
+#include "agent/local/io_firmware.h"
 #include "agent/manifest/mf_write.h"
+#include "agent/mount/io_mount.h"
 #include "agent/wire/wire_manifest.h"
 
 #include <errno.h>

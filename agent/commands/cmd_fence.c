@@ -3,9 +3,9 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/job/setup/cli_fence_end.h"
-#include "agent/job/setup/cli_fence_remove.h"
-#include "agent/job/setup/cli_watchdog_cib.h"
+#include "agent/ops/setup/cli_fence_end.h"
+#include "agent/ops/setup/cli_fence_remove.h"
+#include "agent/ops/setup/cli_watchdog_cib.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_power.h"

@@ -3,11 +3,11 @@
 
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_client.h"
-#include "agent/job/setup/cli_fence_end.h"
-#include "agent/job/setup/cli_fence_password.h"
-#include "agent/job/setup/cli_fence_secret.h"
-#include "agent/job/setup/cli_fence_wait.h"
-#include "agent/job/setup/cli_watchdog_cib.h"
+#include "agent/ops/setup/cli_fence_end.h"
+#include "agent/ops/setup/cli_fence_password.h"
+#include "agent/ops/setup/cli_fence_secret.h"
+#include "agent/ops/setup/cli_fence_wait.h"
+#include "agent/ops/setup/cli_watchdog_cib.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/wire/wire_request.h"
 

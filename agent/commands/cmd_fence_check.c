@@ -7,7 +7,7 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/storage/io_rejected.h"
 #include "agent/state/st_file.h"
 

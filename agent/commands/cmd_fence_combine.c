@@ -2,11 +2,11 @@
 /* hactl fence combine: the PDUs of a host with several power supplies. */
 #include "agent/commands/cmd.h"
 
-#include "agent/job/setup/cli_fence_end.h"
-#include "agent/job/setup/cli_setup.h"
-#include "agent/job/setup/cli_watchdog_cib.h"
+#include "agent/ops/setup/cli_fence_end.h"
+#include "agent/ops/setup/cli_setup.h"
+#include "agent/ops/setup/cli_watchdog_cib.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_power.h"
+#include "agent/core/fencing/ha_power.h"
 #include "agent/io/cib/io_cib_decode.h"
 
 #define TITLE "fence combine"

@@ -3,7 +3,7 @@
 
 #include "agent/cli/cli_ask.h"
 #include "agent/cli/cli_client.h"
-#include "agent/job/setup/cli_fence_end.h"
+#include "agent/ops/setup/cli_fence_end.h"
 #include "agent/cli/cli_view.h"
 
 /* The leader judges again, and with more at hand; but nobody is asked to type a name in vain. */

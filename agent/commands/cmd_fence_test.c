@@ -7,13 +7,13 @@
 
 #include "agent/cli/cli_ask.h"
 #include "agent/cli/cli_client.h"
-#include "agent/job/setup/cli_fence_end.h"
-#include "agent/job/setup/cli_fence_guard.h"
+#include "agent/ops/setup/cli_fence_end.h"
+#include "agent/ops/setup/cli_fence_guard.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_remote.h"
 #include "agent/cli/cli_view.h"
-#include "agent/job/setup/cli_fence_used.h"
+#include "agent/ops/setup/cli_fence_used.h"
 #include "agent/cli/show/cli_power.h"
 #include "agent/base/io_run.h"
 

@@ -6,8 +6,8 @@
 #include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_group_plan.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/commands/cli_group_start.h"
-#include "agent/commands/cli_site.h"
+#include "agent/commands/support/cli_group_start.h"
+#include "agent/commands/support/cli_site.h"
 #include "agent/wire/wire_manifest.h"
 
 #include <stdio.h>

@@ -2,7 +2,7 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/show/cli_problem_help.h"
-#include "agent/core/model/ha_nearest.h"
+#include "agent/core/util/ha_nearest.h"
 
 #include <stdio.h>
 #include <string.h>

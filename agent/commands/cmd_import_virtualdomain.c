@@ -6,11 +6,11 @@
 #include "agent/cli/call/cli_definition.h"
 #include "agent/cli/call/cli_follow.h"
 #include "agent/job/job.h"
-#include "agent/job/setup/cli_import_step.h"
+#include "agent/ops/setup/cli_import_step.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/base/io_xml.h"
-#include "agent/job/vm/cli_pci.h"
+#include "agent/ops/vm/cli_pci.h"
 #include "agent/state/st_file.h"
 
 #include <errno.h>

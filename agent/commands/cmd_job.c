@@ -13,9 +13,9 @@
 #include "agent/io/io_job.h"
 #include "agent/io/io_record_json.h"
 #include "agent/job/job.h"
-#include "agent/job/setup/cli_setup.h"
-#include "agent/job/vm/cli_disk.h"
-#include "agent/job/worker/job_cleanup.h"
+#include "agent/ops/setup/cli_setup.h"
+#include "agent/ops/vm/cli_disk.h"
+#include "agent/ops/worker/job_cleanup.h"
 #include "agent/state/st_file.h"
 #include "agent/wire/wire_job.h"
 

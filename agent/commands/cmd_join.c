@@ -4,12 +4,12 @@
 
 #include "agent/cli/cli_busy.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/job/setup/cli_join.h"
-#include "agent/job/setup/cli_pki.h"
-#include "agent/job/setup/cli_server.h"
-#include "agent/job/setup/cli_setup.h"
-#include "agent/job/setup/cli_watchdog_host.h"
-#include "agent/core/model/ha_types.h"
+#include "agent/ops/setup/cli_join.h"
+#include "agent/ops/setup/cli_pki.h"
+#include "agent/ops/setup/cli_server.h"
+#include "agent/ops/setup/cli_setup.h"
+#include "agent/ops/setup/cli_watchdog_host.h"
+#include "agent/core/util/ha_types.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -8,8 +8,8 @@
 #include "agent/cli/cli_watch.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_moves.h"
-#include "agent/core/model/ha_move_pairs.h"
-#include "agent/core/model/ha_types.h"
+#include "agent/core/migration/ha_move_pairs.h"
+#include "agent/core/util/ha_types.h"
 
 #include <stdio.h>
 

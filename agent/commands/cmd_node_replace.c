@@ -3,15 +3,15 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/job/job.h"
-#include "agent/job/setup/cli_layout.h"
+#include "agent/ops/setup/cli_layout.h"
 #include "agent/cli/cli_view.h"
-#include "agent/job/setup/cli_change.h"
-#include "agent/job/setup/cli_node_end.h"
-#include "agent/job/setup/cli_node_guard.h"
-#include "agent/job/setup/cli_rekey.h"
-#include "agent/job/setup/cli_setup.h"
+#include "agent/ops/setup/cli_change.h"
+#include "agent/ops/setup/cli_node_end.h"
+#include "agent/ops/setup/cli_node_guard.h"
+#include "agent/ops/setup/cli_rekey.h"
+#include "agent/ops/setup/cli_setup.h"
 #include "agent/core/ha_core.h"
-#include "agent/io/corosync/io_cmap.h"
+#include "agent/local/io_cmap.h"
 #include "agent/setup/su_members.h"
 
 #include <stdio.h>

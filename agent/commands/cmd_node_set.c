@@ -5,9 +5,9 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/commands/cli_site.h"
+#include "agent/commands/support/cli_site.h"
 #include "agent/core/model/ha_site.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/wire/wire_manifest.h"
 
 #include <stdio.h>

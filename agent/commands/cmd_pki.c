@@ -3,8 +3,8 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/show/cli_json.h"
-#include "agent/job/setup/cli_pki.h"
-#include "agent/job/setup/cli_setup.h"
+#include "agent/ops/setup/cli_pki.h"
+#include "agent/ops/setup/cli_setup.h"
 #include "agent/setup/su_members.h"
 #include "agent/setup/su_own.h"
 #include "agent/setup/su_trust.h"

@@ -3,8 +3,8 @@
  * daemon starts after the other (hactl-certificates.service). What can't be done is said and changes nothing. */
 #include "agent/commands/cmd.h"
 
-#include "agent/job/setup/cli_setup.h"
 #include "agent/migrate/mig_address.h"
+#include "agent/ops/setup/cli_setup.h"
 #include "agent/setup/su_libvirt.h"
 #include "agent/setup/su_own.h"
 #include "agent/setup/su_pki.h"

@@ -4,10 +4,10 @@
 
 #include "agent/cli/cli_client.h"
 #include "agent/job/job.h"
-#include "agent/job/pool/cli_pool_change.h"
-#include "agent/job/pool/cli_pool_find.h"
+#include "agent/ops/pool/cli_pool_change.h"
+#include "agent/ops/pool/cli_pool_find.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/job/vm/cli_disk_users.h"
+#include "agent/ops/vm/cli_disk_users.h"
 
 #include <stdio.h>
 #include <unistd.h>

@@ -3,10 +3,10 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/show/cli_json.h"
-#include "agent/job/setup/cli_quorum.h"
-#include "agent/job/setup/cli_setup.h"
+#include "agent/ops/setup/cli_quorum.h"
+#include "agent/ops/setup/cli_setup.h"
 #include "agent/cli/show/cli_table.h"
-#include "agent/io/corosync/io_cmap.h"
+#include "agent/local/io_cmap.h"
 
 #include <stdio.h>
 

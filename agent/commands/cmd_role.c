@@ -3,9 +3,9 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/job/vm/cli_remove_disks.h"
+#include "agent/ops/vm/cli_remove_disks.h"
 #include "agent/cli/call/cli_follow.h"
-#include "agent/commands/cli_start_order.h"
+#include "agent/commands/support/cli_start_order.h"
 #include "agent/cli/cli_halt.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/show/cli_json.h"

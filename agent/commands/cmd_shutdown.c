@@ -13,7 +13,7 @@
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_shutdown.h"
-#include "agent/commands/cli_alone.h"
+#include "agent/commands/support/cli_alone.h"
 #include "agent/state/hk_places.h"
 #include "agent/wire/wire_text.h"
 

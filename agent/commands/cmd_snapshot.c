@@ -12,9 +12,9 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/job/job.h"
-#include "agent/job/vm/cli_snapshot_order.h"
+#include "agent/ops/vm/cli_snapshot_order.h"
 #include "agent/cli/call/cli_snapshot_list.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/disk/dk_snapshot_rule.h"
 
 #include <stdio.h>

@@ -2,12 +2,12 @@
 /* storage cancel, storage list: disks that are on their way to another storage. */
 #include "agent/commands/cmd.h"
 
-#include "agent/job/vm/cli_disk.h"
+#include "agent/ops/vm/cli_disk.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 #include <stdio.h>
 

@@ -6,8 +6,8 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/cli/cli_view.h"
-#include "agent/job/setup/cli_setup.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/ops/setup/cli_setup.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/disk/dk_cib.h"
 #include "agent/disk/dk_local.h"
 

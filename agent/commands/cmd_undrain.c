@@ -5,7 +5,7 @@
 #include "agent/cli/call/cli_hosts.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/call/cli_plan.h"
-#include "agent/commands/cli_site.h"
+#include "agent/commands/support/cli_site.h"
 
 #include <stdio.h>
 

@@ -10,7 +10,7 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/show/cli_updates.h"
-#include "agent/commands/cli_suspend.h"
+#include "agent/commands/support/cli_suspend.h"
 #include "agent/core/rules/ha_update_run.h"
 
 #include <stdio.h>

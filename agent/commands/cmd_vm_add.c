@@ -2,16 +2,16 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_client.h"
-#include "agent/commands/cli_adopt.h"
-#include "agent/job/vm/cli_cpu.h"
+#include "agent/commands/support/cli_adopt.h"
+#include "agent/ops/vm/cli_cpu.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/job/vm/cli_pci.h"
-#include "agent/job/vm/cli_take.h"
+#include "agent/ops/vm/cli_pci.h"
+#include "agent/ops/vm/cli_take.h"
 #include "agent/cli/call/cli_verdict.h"
-#include "agent/job/vm/cli_vm_add.h"
+#include "agent/ops/vm/cli_vm_add.h"
 #include "agent/cli/cli_view.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 static gboolean check_source(const CliOptions *options, GError **error)
 {

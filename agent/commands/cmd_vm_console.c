@@ -14,9 +14,9 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/call/cli_definition.h"
-#include "agent/core/model/ha_vm_name.h"
-#include "agent/io/corosync/io_cmap.h"
-#include "agent/io/io_conf.h"
+#include "agent/core/util/ha_vm_name.h"
+#include "agent/local/io_cmap.h"
+#include "agent/local/io_conf.h"
 #include "agent/migrate/mig_address.h"
 
 #define ASK_MS 10000u

@@ -6,7 +6,7 @@
 #include "agent/cli/show/cli_devices.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/call/cli_definition.h"
-#include "agent/definition/io_image.h"
+#include "agent/image/io_image.h"
 
 #include <stdio.h>
 

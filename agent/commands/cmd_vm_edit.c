@@ -3,9 +3,9 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/call/cli_definition.h"
-#include "agent/job/vm/cli_disk.h"
+#include "agent/ops/vm/cli_disk.h"
 #include "agent/cli/call/cli_verdict.h"
-#include "agent/job/vm/cli_pci.h"
+#include "agent/ops/vm/cli_pci.h"
 
 #include <errno.h>
 #include <glib/gstdio.h>

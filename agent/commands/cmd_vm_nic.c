@@ -3,9 +3,9 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/job/job.h"
-#include "agent/job/vm/cli_hotplug.h"
+#include "agent/ops/vm/cli_hotplug.h"
 #include "agent/cli/cli_client.h"
-#include "agent/core/model/ha_networks.h"
+#include "agent/core/settings/ha_networks.h"
 
 #include <string.h>
 

@@ -3,13 +3,13 @@
 #include "agent/commands/cmd.h"
 
 #include "agent/job/job.h"
-#include "agent/job/vm/cli_live.h"
-#include "agent/job/change/cli_rename.h"
+#include "agent/ops/vm/cli_live.h"
+#include "agent/ops/change/cli_rename.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_view.h"
 #include "agent/cli/call/cli_definition.h"
-#include "agent/core/model/ha_vm_name.h"
-#include "agent/io/libvirt/io_firmware.h"
+#include "agent/core/util/ha_vm_name.h"
+#include "agent/local/io_firmware.h"
 #include "agent/state/st_file.h"
 
 #include <string.h>

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/commands/cmd.h"
 
-#include "agent/job/vm/cli_cpu.h"
+#include "agent/ops/vm/cli_cpu.h"
 #include "agent/cli/call/cli_definition.h"
 #include "agent/cli/cli_domain.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/job/vm/cli_pci.h"
+#include "agent/ops/vm/cli_pci.h"
 
 static CliExit cmd_vm_set(CliRun *run, GError **error)
 {

@@ -5,7 +5,7 @@
 #include "agent/cli/show/cli_remedy.h"
 #include "agent/cli/cli_screen.h"
 #include "agent/cli/cli_style.h"
-#include "agent/commands/cli_plugin.h"
+#include "agent/commands/support/cli_plugin.h"
 #include "agent/commands/cli_verbs.h"
 #include "agent/job/job.h"
 

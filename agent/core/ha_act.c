@@ -3,12 +3,12 @@
 #include "agent/core/ha_core_private.h"
 
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_carry.h"
+#include "agent/core/migration/ha_carry.h"
 #include "agent/core/model/ha_discovery.h"
 #include "agent/core/model/ha_mover.h"
-#include "agent/core/model/ha_note_query.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_hardware.h"
+#include "agent/core/history/ha_note_query.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/settings/ha_hardware.h"
 
 #define PLAUSIBLE_S 1800 /* for a migration that was not expected to take longer */
 

@@ -13,7 +13,7 @@
 #define HA_CORE_H
 
 #include "agent/core/plan/ha_capacity.h"
-#include "agent/core/model/ha_manifest.h"
+#include "agent/core/settings/ha_manifest.h"
 #include "agent/core/model/ha_note.h"
 #include "agent/core/plan/ha_plan.h"
 #include "agent/core/model/ha_update.h"

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_vm_name.h"
 
 struct HaFailovers {
     GPtrArray *records; /* HaFailover* */

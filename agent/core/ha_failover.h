@@ -13,7 +13,7 @@
 #define HA_FAILOVER_H
 
 #include "agent/core/ha_core.h"
-#include "agent/core/model/ha_note_query.h"
+#include "agent/core/history/ha_note_query.h"
 
 #define HA_FAILOVERS_KEPT 32u
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/ha_fence.h"
 
-#include "agent/core/model/ha_beat.h"
-#include "agent/core/model/ha_sbd.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/fencing/ha_sbd.h"
+#include "agent/core/storage/ha_beat.h"
+#include "agent/core/util/ha_sorted.h"
 
 const char *ha_fence_gap_word(HaFenceGap gap)
 {

@@ -8,8 +8,8 @@
 #ifndef HA_FENCE_H
 #define HA_FENCE_H
 
-#include "agent/core/model/ha_remedy.h"
 #include "agent/core/model/ha_view.h"
+#include "agent/core/util/ha_remedy.h"
 
 /* Why a node can't be fenced. Each has one sentence and one remedy. */
 typedef enum {

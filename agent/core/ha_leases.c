@@ -3,8 +3,8 @@
 
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ground/ha_ground_lease.h"
-#include "agent/core/model/ha_beat.h"
 #include "agent/core/model/ha_option.h"
+#include "agent/core/storage/ha_beat.h"
 
 #include <string.h>
 

@@ -10,7 +10,7 @@
 #define HA_LEASES_H
 
 #include "agent/core/ha_failover.h"
-#include "agent/core/model/ha_nfs_client.h"
+#include "agent/core/storage/ha_nfs_client.h"
 
 /** ha_leases_text - a VM is listed until it has been recovered or its host has returned, and a mount only if this host
  * may end its lease (ha_ground_lease.h). Returns: (transfer full) empty if there is nothing, or hactl-nfs-release is

@@ -5,7 +5,7 @@
 
 #include "agent/core/ha_failover.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define FAILOVER_NOTES_MAX (HA_EVENTS_KEPT / 4 * 3)
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Where this host's heartbeat goes, and whose is looked for. */
-#include "agent/core/model/ha_beat.h"
+#include "agent/core/storage/ha_beat.h"
 #include "agent/daemon/hd_daemon.h"
-#include "agent/definition/io_mount.h"
 #include "agent/io/storage/io_beat.h"
+#include "agent/mount/io_mount.h"
 
 #define DISK_LOOK_MS 30000 /* a quorum disk is set up while hactld runs */
 

@@ -9,16 +9,16 @@
 #include "agent/core/entry/ha_dry_run.h"
 #include "agent/core/entry/ha_explain.h"
 #include "agent/core/entry/ha_explain_move.h"
-#include "agent/core/model/ha_policy.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_unknown.h"
+#include "agent/core/settings/ha_policy.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_unknown.h"
 #include "agent/core/plan/ha_spare.h"
 #include "agent/core/requests/ha_group_preview.h"
 #include "agent/core/rules/ha_update_run.h"
-#include "agent/definition/io_mount.h"
+#include "agent/mount/io_mount.h"
 #include "agent/wire/wire_definition.h"
 #include "agent/wire/wire_manifest.h"
-#include "agent/core/model/ha_hardware.h"
+#include "agent/core/settings/ha_hardware.h"
 
 /* ---- plans ---- */
 

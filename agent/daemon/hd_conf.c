@@ -2,7 +2,7 @@
 /* hactl.conf, at the start and whenever it changes: hactld obeys it without a restart. */
 #include "agent/daemon/hd_daemon.h"
 
-#include "agent/io/io_conf.h"
+#include "agent/local/io_conf.h"
 
 struct HdConf {
     char *stamp; /* io_conf_stamp() */

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "agent/definition/io_mount.h"
 #include "agent/io/corosync/io_quorum.h"
+#include "agent/mount/io_mount.h"
 
 typedef struct {
     guint32 node_id;

@@ -9,9 +9,9 @@
 #include "agent/daemon/hd_images.h"
 #include "agent/daemon/hd_pools.h"
 #include "agent/definition/io_definition_pci.h"
-#include "agent/definition/io_local_images.h"
+#include "agent/image/io_local_images.h"
 #include "agent/definition/io_definition_fill.h"
-#include "agent/definition/io_mount.h"
+#include "agent/mount/io_mount.h"
 
 /* A request that waits for libvirt's word, the definition that it has, or what it says of one; then for that of the
  * disks' own headers. */

@@ -4,12 +4,12 @@
 #include "agent/daemon/hd_definitions.h"
 
 #include "agent/core/ha_keep.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/daemon/hd_pending.h"
 #include "agent/daemon/hd_turn.h"
 #include "agent/definition/io_definition_judge.h"
-#include "agent/definition/io_mount.h"
-#include "agent/definition/io_mount_trust.h"
+#include "agent/mount/io_mount.h"
+#include "agent/mount/io_mount_trust.h"
 
 #define WANT_AGAIN_MS 3000
 #define PER_TURN 16u

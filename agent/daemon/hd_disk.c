@@ -4,17 +4,17 @@
  * may not. */
 #include "agent/daemon/hd_pending.h"
 
-#include "agent/core/model/ha_vm_hold.h"
+#include "agent/core/storage/ha_vm_hold.h"
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/daemon/hd_former.h"
 #include "agent/daemon/hd_job.h"
 #include "agent/daemon/hd_outside.h"
 #include "agent/daemon/hd_snapshot.h"
-#include "agent/core/model/ha_lvm.h"
+#include "agent/core/settings/ha_lvm.h"
 #include "agent/disk/dk_copy.h"
 #include "agent/disk/dk_state.h"
 #include "agent/base/io_tool.h"
-#include "agent/io/storage/io_look.h"
+#include "agent/probe/io_look.h"
 #include "agent/setup/su_service.h"
 
 #include <string.h>

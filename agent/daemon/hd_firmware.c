@@ -8,11 +8,11 @@
 #include "agent/daemon/hd_turn.h"
 
 #include "agent/core/ha_keep.h"
-#include "agent/definition/io_apparmor.h"
-#include "agent/definition/io_former.h"
-#include "agent/io/libvirt/io_checkpoints.h"
-#include "agent/io/libvirt/io_firmware.h"
+#include "agent/image/io_apparmor.h"
+#include "agent/image/io_former.h"
 #include "agent/io/storage/io_former_copy.h"
+#include "agent/local/io_checkpoints.h"
+#include "agent/local/io_firmware.h"
 
 #include <string.h>
 

@@ -7,12 +7,12 @@
 #include "agent/daemon/hd_former.h"
 
 #include "agent/core/ground/ha_ground_stale.h"
-#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/requests/ha_define.h"
+#include "agent/core/storage/ha_vm_hold.h"
 #include "agent/definition/io_definition_differ.h"
 #include "agent/definition/io_definition_disk.h"
 #include "agent/definition/io_definition_follow.h"
-#include "agent/definition/io_trail.h"
+#include "agent/image/io_trail.h"
 #include "agent/io/libvirt/io_disk_events.h"
 #include "agent/migrate/mig_qemu.h"
 

@@ -2,7 +2,7 @@
 #include "agent/daemon/hd_former.h"
 
 #include "agent/daemon/hd_firmware.h"
-#include "agent/definition/io_former.h"
+#include "agent/image/io_former.h"
 #include "agent/io/storage/io_former_copy.h"
 
 #define CHECK_MS 10000

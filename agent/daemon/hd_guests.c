@@ -5,7 +5,7 @@
 
 #include "agent/core/model/ha_guest.h"
 #include "agent/core/model/ha_guest_watch.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/base/io_tool.h"
 
 #define PROGRAM "/usr/lib/hactl/hactl-guest"

@@ -11,8 +11,8 @@
  */
 #include "agent/daemon/hd_daemon.h"
 
-#include "agent/core/model/ha_hang.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/storage/ha_hang.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/base/io_task.h"
 #include "agent/io/storage/io_flow.h"
 #include "agent/io/storage/io_stall.h"

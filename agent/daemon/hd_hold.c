@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* Reports the VMs that commands on this host are changing (agent/core/model/ha_vm_hold.h). */
+/* Reports the VMs that commands on this host are changing (agent/core/storage/ha_vm_hold.h). */
 #include "agent/daemon/hd_daemon.h"
 
 #include "agent/state/st_file.h"

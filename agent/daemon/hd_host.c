@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The adapters that watch this host: its load, libvirt, migrations, storage and configuration. */
-#include "agent/core/model/ha_fence_used.h"
+#include "agent/core/fencing/ha_fence_used.h"
 #include "agent/core/rules/ha_all_off.h"
 #include "agent/daemon/hd_guests.h"
 #include "agent/daemon/hd_reach.h"

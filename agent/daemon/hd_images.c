@@ -4,7 +4,7 @@
 #include "agent/daemon/hd_images.h"
 
 #include "agent/daemon/hd_definitions.h"
-#include "agent/definition/io_images.h"
+#include "agent/image/io_images.h"
 #include "agent/base/io_task.h"
 
 #define ASK_MS 15000u

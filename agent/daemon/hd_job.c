@@ -2,8 +2,8 @@
 /* The records of all jobs (agent/job/job.h). A record travels in this host's reports until it has been heard in one. */
 #include "agent/daemon/hd_job.h"
 
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/daemon/hd_outside.h"
 #include "agent/daemon/hd_pending.h"
 #include "agent/daemon/hd_viewers.h"

@@ -3,7 +3,7 @@
  * this host's part, since hactld itself may not write below /etc, and would end with its own service. */
 #include "agent/daemon/hd_daemon.h"
 
-#include "agent/core/model/ha_layout.h"
+#include "agent/core/fencing/ha_layout.h"
 #include "agent/base/io_tool.h"
 #include "agent/setup/su_service.h"
 

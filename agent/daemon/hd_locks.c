@@ -4,10 +4,10 @@
 #include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/ha_leases.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_lock_wait.h"
-#include "agent/io/libvirt/io_firmware.h"
-#include "agent/io/storage/io_lock.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/local/io_firmware.h"
+#include "agent/probe/io_lock.h"
 
 #define PERIOD_MS 1000
 #define LINGER_PERIODS 15u /* a start that is repeated has no refusal on record meanwhile */

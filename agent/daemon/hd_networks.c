@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The hosts' network names and migration addresses, in files for the resource agent: it also works without hactld. */
 #include "agent/core/ground/ha_ground_route.h"
-#include "agent/core/model/ha_networks.h"
+#include "agent/core/settings/ha_networks.h"
 #include "agent/daemon/hd_daemon.h"
 
 #include <string.h>

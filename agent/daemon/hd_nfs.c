@@ -4,7 +4,7 @@
 
 #include "agent/base/io_task.h"
 #include "agent/core/ground/ha_ground_lease.h"
-#include "agent/io/storage/io_ping.h"
+#include "agent/local/io_ping.h"
 
 #define OVERDUE_MS 30000U
 

@@ -2,7 +2,7 @@
 /* The admin's notifiers (io_messenger.h): they get the events that this host raises, and can be tested. */
 #include "agent/daemon/hd_pending.h"
 #include "agent/io/corosync/io_messenger.h"
-#include "agent/io/io_notifier.h"
+#include "agent/local/io_notifier.h"
 #include "agent/io/io_note_json.h"
 
 #define ERROR_BYTES_MAX 220 /* of each program: the answers of all are one text */

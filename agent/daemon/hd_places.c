@@ -3,7 +3,7 @@
 #include "agent/daemon/hd_daemon.h"
 
 #include "agent/core/ground/ha_ground_disk_used.h"
-#include "agent/io/libvirt/io_firmware.h"
+#include "agent/local/io_firmware.h"
 #include "agent/state/hk_places.h"
 
 struct HdPlaces {

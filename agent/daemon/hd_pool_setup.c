@@ -3,10 +3,10 @@
  * joined. `hactl __task pool-sync` does the work (cli_pool_host.h), outside hactld's service, which may not write below
  * /etc. */
 #include "agent/base/io_tool.h"
-#include "agent/core/model/ha_pool_spec.h"
+#include "agent/core/settings/ha_pool_spec.h"
 #include "agent/daemon/hd_daemon.h"
 #include "agent/daemon/hd_outside.h"
-#include "agent/definition/io_mount.h"
+#include "agent/mount/io_mount.h"
 #include "agent/wire/wire_text.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What this host and its resource agent know of the cluster's storage (ha_pool_known.h, ha_device.h). */
 #include "agent/core/ground/ha_ground_facts.h"
-#include "agent/core/model/ha_pool_known.h"
-#include "agent/core/model/ha_pools.h"
+#include "agent/core/storage/ha_pool_known.h"
+#include "agent/core/storage/ha_pools.h"
 #include "agent/daemon/hd_pools.h"
 #include "agent/wire/wire_pool.h"
 

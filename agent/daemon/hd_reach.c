@@ -2,8 +2,8 @@
 #include "agent/daemon/hd_reach.h"
 
 #include "agent/core/ground/ha_ground_facts.h"
-#include "agent/core/model/ha_networks.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/settings/ha_networks.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/host/io_forward.h"
 #include "agent/base/io_tool.h"
 

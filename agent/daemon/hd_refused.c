@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Which live moves away from this host would fail: for its resource agent, which Pacemaker calls whoever asked. */
-#include "agent/core/model/ha_block_words.h"
-#include "agent/core/model/ha_hang.h"
-#include "agent/core/model/ha_refusal.h"
-#include "agent/core/model/ha_vm_hold.h"
+#include "agent/core/migration/ha_refusal.h"
 #include "agent/core/plan/ha_place_hangs.h"
 #include "agent/core/plan/ha_plan.h"
+#include "agent/core/storage/ha_hang.h"
+#include "agent/core/storage/ha_vm_hold.h"
+#include "agent/core/util/ha_block_words.h"
 #include "agent/daemon/hd_daemon.h"
 
 struct HdRefused {

@@ -4,8 +4,8 @@
 
 #include "agent/base/io_task.h"
 #include "agent/core/model/ha_option.h"
-#include "agent/core/model/ha_replicas.h"
 #include "agent/core/rules/ha_update_run.h"
+#include "agent/core/storage/ha_replicas.h"
 #include "agent/io/storage/io_ceph.h"
 #include "agent/io/storage/io_drbd.h"
 

@@ -2,7 +2,7 @@
 /* The hardware sensors (agent/sensor). They restart when hactl.conf turns one on or off. */
 #include "agent/core/ha_fence.h"
 #include "agent/daemon/hd_daemon.h"
-#include "agent/core/model/ha_hardware.h"
+#include "agent/core/settings/ha_hardware.h"
 
 #include <errno.h>
 #include <string.h>

@@ -4,7 +4,7 @@
 #define HD_SETTINGS_H
 
 #include "agent/core/ha_core.h"
-#include "agent/core/model/ha_conf.h"
+#include "agent/core/settings/ha_conf.h"
 #include "agent/sensor/sn_sensors.h"
 
 typedef struct {

@@ -5,9 +5,9 @@
 
 #include <string.h>
 
-#include "agent/definition/io_mount.h"
 #include "agent/io/host/io_power.h"
 #include "agent/io/libvirt/io_off.h"
+#include "agent/mount/io_mount.h"
 #include "agent/state/hk_places.h"
 
 #define BOOT_CHARS 8

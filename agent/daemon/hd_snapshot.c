@@ -4,7 +4,7 @@
 #include "agent/daemon/hd_pending.h"
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_snapshots.h"
-#include "agent/io/libvirt/io_firmware.h"
+#include "agent/local/io_firmware.h"
 
 #include <string.h>
 

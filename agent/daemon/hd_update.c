@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_fence_used.h"
+#include "agent/core/fencing/ha_fence_used.h"
 #include "agent/core/rules/ha_update_run.h"
 #include "agent/io/host/io_update.h"
 

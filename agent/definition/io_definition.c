@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/definition/io_definition.h"
 
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/definition/io_definition_device.h"
 #include "agent/definition/io_definition_disk.h"
 #include "agent/definition/io_snapshots.h"

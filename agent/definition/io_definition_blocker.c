@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/definition/io_definition_blocker.h"
 
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 
 /* A passed-through CPU gets the host's invtsc unless it is migratable, which is the default. Emulation has none. */
 static gboolean has_invtsc(const xmlNode *root)

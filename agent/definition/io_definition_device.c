@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_carry.h"
-#include "agent/core/model/ha_lvm.h"
+#include "agent/core/migration/ha_carry.h"
+#include "agent/core/settings/ha_lvm.h"
 #include "agent/definition/io_definition_blocker.h"
 
 typedef struct {

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/definition/io_definition_disk.h"
 
-#include "agent/core/model/ha_disk.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/storage/ha_disk.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/definition/io_definition_device.h"
-#include "agent/definition/io_device.h"
-#include "agent/definition/io_mount.h"
+#include "agent/mount/io_device.h"
+#include "agent/mount/io_mount.h"
 
 #include <string.h>
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/definition/io_definition_judge.h"
 
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 #include "agent/definition/io_definition_blocker.h"
 #include "agent/definition/io_definition_device.h"
 #include "agent/definition/io_definition_fill.h"
 #include "agent/definition/io_definition_items.h"
 #include "agent/definition/io_definition_pci.h"
-#include "agent/definition/io_device.h"
+#include "agent/mount/io_device.h"
 
 #include <string.h>
 

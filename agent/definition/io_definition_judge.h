@@ -6,7 +6,7 @@
 #ifndef IO_DEFINITION_JUDGE_H
 #define IO_DEFINITION_JUDGE_H
 
-#include "agent/core/model/ha_finding.h"
+#include "agent/core/problem/ha_finding.h"
 #include "agent/definition/io_definition.h"
 
 /* A disk, a network interface or another device, as the definition has it. */

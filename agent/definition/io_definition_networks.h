@@ -8,7 +8,7 @@
 #ifndef IO_DEFINITION_NETWORKS_H
 #define IO_DEFINITION_NETWORKS_H
 
-#include "agent/core/model/ha_networks.h"
+#include "agent/core/settings/ha_networks.h"
 
 /** io_definition_networks - a definition as it starts on a host. @there: nullable. Returns: (transfer full); NULL: as
  * @xml is. */

@@ -2,7 +2,7 @@
 #include "agent/definition/io_definition_owner.h"
 
 #include "agent/definition/io_definition_disk.h"
-#include "agent/definition/io_mount.h"
+#include "agent/mount/io_mount.h"
 #include "agent/base/io_user.h"
 #include "agent/base/io_xml.h"
 

@@ -4,11 +4,11 @@
 #include "agent/base/io_run.h"
 #include "agent/base/io_user.h"
 #include "agent/base/io_xml.h"
-#include "agent/core/model/ha_disk.h"
+#include "agent/core/storage/ha_disk.h"
 #include "agent/definition/io_definition_disk.h"
-#include "agent/definition/io_images.h"
+#include "agent/image/io_images.h"
 #include "agent/disk/dk_file.h"
-#include "agent/definition/io_overlay.h"
+#include "agent/image/io_overlay.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_check.h"
 
-#include "agent/core/model/ha_carry.h"
-#include "agent/core/model/ha_disk.h"
+#include "agent/core/migration/ha_carry.h"
 #include "agent/core/model/ha_pool_fault.h"
-#include "agent/definition/io_lineage.h"
+#include "agent/core/storage/ha_disk.h"
+#include "agent/image/io_lineage.h"
 
 #include <string.h>
 

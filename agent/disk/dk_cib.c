@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_cib.h"
 
-#include "agent/core/model/ha_disk_host.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/storage/ha_disk_host.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/disk/dk_copy.h"
 #include "agent/io/cib/io_cib_client.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_reload.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
 #include "agent/base/io_run.h"
 

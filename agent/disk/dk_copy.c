@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_copy.h"
 
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/state/st_file.h"
 
 #include <errno.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_domain.h"
 
-#include "agent/core/model/ha_disk.h"
+#include "agent/core/storage/ha_disk.h"
 #include "agent/disk/dk_address.h"
 #include "agent/definition/io_definition_device.h"
 #include "agent/definition/io_definition_disk.h"

@@ -3,8 +3,8 @@
 
 #include "agent/base/io_qcow2.h"
 #include "agent/definition/io_definition_owner.h"
-#include "agent/definition/io_lineage.h"
-#include "agent/definition/io_mount.h"
+#include "agent/image/io_lineage.h"
+#include "agent/mount/io_mount.h"
 #include "agent/base/io_user.h"
 #include "agent/migrate/mig_moved.h"
 

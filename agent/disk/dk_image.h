@@ -3,7 +3,7 @@
 #ifndef DK_IMAGE_H
 #define DK_IMAGE_H
 
-#include "agent/definition/io_image.h"
+#include "agent/image/io_image.h"
 
 /* How qemu-img gets at one. All borrowed. */
 typedef struct {

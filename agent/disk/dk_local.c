@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_local.h"
 
-#include "agent/core/model/ha_carry.h"
-#include "agent/core/model/ha_disk_host.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/migration/ha_carry.h"
+#include "agent/core/storage/ha_disk_host.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/disk/dk_copy.h"
 #include "agent/definition/io_definition_disk.h"
 #include "agent/definition/io_definition_store.h"
-#include "agent/definition/io_local_images.h"
+#include "agent/image/io_local_images.h"
 #include "agent/state/st_file.h"
 
 #include <errno.h>

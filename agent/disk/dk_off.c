@@ -7,7 +7,7 @@
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_local.h"
 #include "agent/definition/io_definition_store.h"
-#include "agent/definition/io_mount.h"
+#include "agent/mount/io_mount.h"
 #include "agent/state/st_file.h"
 
 #include <fcntl.h>

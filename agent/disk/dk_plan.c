@@ -9,8 +9,8 @@
 #include "agent/definition/io_definition_store.h"
 #include "agent/base/io_user.h"
 #include "agent/migrate/mig_domain.h"
-#include "agent/core/model/ha_vm_name.h"
-#include "agent/definition/io_lineage.h"
+#include "agent/core/util/ha_vm_name.h"
+#include "agent/image/io_lineage.h"
 #include "agent/definition/io_snapshots.h"
 
 #include <errno.h>

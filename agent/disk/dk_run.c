@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_run_private.h"
 
-#include "agent/core/model/ha_carry.h"
-#include "agent/core/model/ha_lvm.h"
-#include "agent/definition/io_mount.h"
-#include "agent/definition/io_trail.h"
+#include "agent/core/migration/ha_carry.h"
+#include "agent/core/settings/ha_lvm.h"
+#include "agent/mount/io_mount.h"
+#include "agent/image/io_trail.h"
 #include "agent/disk/dk_domain.h"
 #include "agent/disk/dk_file.h"
 #include "agent/disk/dk_image.h"

@@ -4,7 +4,7 @@
 #include "agent/disk/dk_snapshot_guest.h"
 #include "agent/disk/dk_snapshot_marks.h"
 
-#include "agent/io/libvirt/io_firmware.h"
+#include "agent/local/io_firmware.h"
 #include "agent/state/st_file.h"
 
 #include <string.h>

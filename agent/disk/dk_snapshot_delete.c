@@ -2,8 +2,8 @@
 /* A commit changes only what the overlay hides, so the chain shows the same disk throughout. The snapshot itself is
  * ruined by the first write, which is why it is marked beforehand. Every step can be repeated. */
 #include "agent/disk/dk_snapshot_guest.h"
-#include "agent/definition/io_overlay.h"
-#include "agent/definition/io_trail.h"
+#include "agent/image/io_overlay.h"
+#include "agent/image/io_trail.h"
 #include "agent/disk/dk_snapshot_marks.h"
 
 #include "agent/disk/dk_file.h"

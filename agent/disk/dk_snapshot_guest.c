@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_snapshot_guest.h"
 
-#include "agent/definition/io_apparmor.h"
+#include "agent/image/io_apparmor.h"
 #include "agent/migrate/mig_bitmap.h"
 #include "agent/state/st_file.h"
 

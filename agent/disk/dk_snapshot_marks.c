@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_snapshot_marks.h"
 
-#include "agent/definition/io_overlay.h"
+#include "agent/image/io_overlay.h"
 
 /* A merge writes to images below the top, so the newest mark is renewed (ha_lineage.c, is_known_as_newer). */
 static gboolean confirm_disk(const IoSnapshots *record, const HaLineageDisk *disk, GError **error)

@@ -2,12 +2,12 @@
 /* Makes a definition name the newest images, and list the snapshots that the storage has. No image is written to. */
 #include "agent/disk/dk_snapshot_marks.h"
 
-#include "agent/core/model/ha_disk.h"
+#include "agent/core/storage/ha_disk.h"
 #include "agent/definition/io_definition_disk.h"
-#include "agent/definition/io_former.h"
-#include "agent/definition/io_overlay.h"
-#include "agent/definition/io_trail.h"
 #include "agent/disk/dk_snapshot_guest.h"
+#include "agent/image/io_former.h"
+#include "agent/image/io_overlay.h"
+#include "agent/image/io_trail.h"
 
 #include <errno.h>
 

@@ -2,8 +2,8 @@
 /* One write of the definition reverts all disks. It also records the discarded overlays, which are deleted afterwards.
  */
 #include "agent/disk/dk_snapshot_guest.h"
-#include "agent/definition/io_overlay.h"
-#include "agent/definition/io_trail.h"
+#include "agent/image/io_overlay.h"
+#include "agent/image/io_trail.h"
 #include "agent/disk/dk_snapshot_marks.h"
 
 static gboolean check_disk(const DkWork *work, const IoSnapshotDisk *disk, GError **error)

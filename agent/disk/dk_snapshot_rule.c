@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/disk/dk_snapshot_rule.h"
 
-#include "agent/core/model/ha_disk.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/storage/ha_disk.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/definition/io_definition_disk.h"
-#include "agent/definition/io_lineage.h"
+#include "agent/image/io_lineage.h"
 
 #include <string.h>
 

@@ -2,12 +2,12 @@
 #include "agent/disk/dk_snapshot_work.h"
 
 #include "agent/base/io_user.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_follow.h"
 #include "agent/definition/io_definition_mark.h"
 #include "agent/definition/io_definition_store.h"
-#include "agent/definition/io_overlay.h"
+#include "agent/image/io_overlay.h"
 
 #include <errno.h>
 #include <libvirt/virterror.h>

@@ -3,11 +3,11 @@
 #ifndef DK_SNAPSHOT_WORK_H
 #define DK_SNAPSHOT_WORK_H
 
-#include "agent/definition/io_lineage.h"
 #include "agent/disk/dk_host.h"
 #include "agent/disk/dk_plan.h"
 #include "agent/disk/dk_snapshot.h"
 #include "agent/disk/dk_snapshot_rule.h"
+#include "agent/image/io_lineage.h"
 
 typedef struct {
     const DkSnapshotOrder *order;

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "agent/core/model/ha_probe.h"
+#include "agent/core/util/ha_probe.h"
 #include "agent/guest/gu_network.h"
 #include "agent/migrate/mig_quiet.h"
 

@@ -11,8 +11,8 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/base/io_xml.h"
 
 /* ---- the console ---- */

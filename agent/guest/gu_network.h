@@ -5,7 +5,7 @@
 
 #include <libvirt/libvirt.h>
 
-#include "agent/core/model/ha_probe.h"
+#include "agent/core/util/ha_probe.h"
 
 /**
  * gu_network_answers - @probe: TCP or HTTP. Without an address in it those are tried that libvirt's leases, this host's

@@ -4,10 +4,10 @@
  * exit code and a text on standard error, which libvirt shows to whoever started the domain. Nothing goes to standard
  * output: libvirt would take it for another XML. It asks nobody, so that nothing that hangs can hold up a start.
  */
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/definition/io_definition_pci.h"
-#include "agent/definition/io_mount_cache.h"
+#include "agent/mount/io_mount_cache.h"
 #include "agent/hook/hk_rule.h"
 #include "agent/state/hk_ticket.h"
 #include "agent/base/io_age.h"

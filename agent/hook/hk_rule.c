@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/hook/hk_rule.h"
 
-#include "agent/core/model/ha_disk.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/storage/ha_disk.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/state/hk_ticket.h"
 
 #include <string.h>

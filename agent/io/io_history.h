@@ -9,7 +9,7 @@
 #ifndef IO_HISTORY_H
 #define IO_HISTORY_H
 
-#include "agent/core/model/ha_history.h"
+#include "agent/core/history/ha_history.h"
 
 #define IO_HISTORY_BYTES_MAX (16u * 1024u * 1024u)
 #define IO_HISTORY_AGE_S (366 * 86400)

@@ -3,7 +3,7 @@
 #ifndef IO_RECORD_JSON_H
 #define IO_RECORD_JSON_H
 
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_field.h"
 
 #include <json-glib/json-glib.h>
 

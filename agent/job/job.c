@@ -5,7 +5,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_screen.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/io_job.h"
 #include "agent/job/job_process.h"
 #include "agent/state/st_file.h"

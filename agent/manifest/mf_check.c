@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 typedef struct {
     const MfText *text;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/manifest/mf_decode.h"
 
-#include "agent/core/model/ha_decode.h"
+#include "agent/core/util/ha_decode.h"
 
 GBytes *mf_decode(const char *data, gsize len)
 {

@@ -3,15 +3,15 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_probe.h"
-#include "agent/core/model/ha_nearest.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_probe.h"
+#include "agent/core/util/ha_nearest.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/manifest/mf_cause.h"
 #include "agent/manifest/mf_check.h"
 #include "agent/manifest/mf_document.h"
-#include "agent/core/model/ha_field_typed.h"
-#include "agent/core/model/ha_site_name.h"
+#include "agent/core/util/ha_field_typed.h"
+#include "agent/core/util/ha_site_name.h"
 
 typedef struct {
     MfText *text;

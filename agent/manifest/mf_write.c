@@ -4,7 +4,7 @@
 #include <string.h>
 #include <yaml.h>
 
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_field.h"
 #include "agent/manifest/mf_document.h"
 
 typedef struct {

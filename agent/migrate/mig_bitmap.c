@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/migrate/mig_bitmap.h"
 
-#include "agent/definition/io_apparmor.h"
+#include "agent/image/io_apparmor.h"
 #include "agent/migrate/mig_error.h"
 
 #include <libvirt/virterror.h>

@@ -2,8 +2,8 @@
 #include "agent/migrate/mig_check.h"
 
 #include "agent/core/ground/ha_ground_busy.h"
-#include "agent/definition/io_mount.h"
 #include "agent/migrate/mig_error.h"
+#include "agent/mount/io_mount.h"
 
 #include <libvirt/libvirt.h>
 #include <string.h>

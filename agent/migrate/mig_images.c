@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/migrate/mig_images.h"
 
-#include "agent/core/model/ha_carry.h"
+#include "agent/core/migration/ha_carry.h"
 #include "agent/definition/io_definition_owner.h"
-#include "agent/definition/io_image.h"
-#include "agent/definition/io_lineage.h"
-#include "agent/definition/io_mount.h"
+#include "agent/image/io_image.h"
+#include "agent/image/io_lineage.h"
+#include "agent/mount/io_mount.h"
 #include "agent/base/io_run.h"
 #include "agent/base/io_xml.h"
 #include "agent/migrate/mig_error.h"

@@ -10,7 +10,7 @@
  */
 #pragma once
 
-#include "agent/core/model/ha_transport.h"
+#include "agent/core/settings/ha_transport.h"
 
 #include <glib.h>
 #include <libvirt/libvirt.h>

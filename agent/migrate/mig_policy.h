@@ -4,7 +4,7 @@
  *
  * Pure: no clock, no libvirt. The watcher feeds samples; the policy answers with one action at a time.
  *
- * The ladder (agent/core/model/ha_ladder.h has the lists): a migration starts with a short permitted interruption. When
+ * The ladder (agent/core/settings/ha_ladder.h has the lists): a migration starts with a short permitted interruption. When
  * two passes over the guest's memory in a row leave as much behind as the pass before, the guest dirties memory as fast
  * as the link carries it, and the permitted interruption doubles, up to a maximum. In the last quarter of its time a
  * migration gets the maximum at once: an interruption of seconds is better than a migration that was for nothing. Where
@@ -28,7 +28,7 @@
  */
 #pragma once
 
-#include "agent/core/model/ha_transport.h"
+#include "agent/core/settings/ha_transport.h"
 
 #include <glib.h>
 

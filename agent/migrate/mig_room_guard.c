@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/migrate/mig_room_guard.h"
 
-#include "agent/core/model/ha_carry.h"
+#include "agent/core/migration/ha_carry.h"
 #include "agent/migrate/mig_host.h"
 
 #define EVERY_MS 1000

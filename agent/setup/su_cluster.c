@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_recommended.h"
-#include "agent/core/model/ha_types.h"
+#include "agent/core/util/ha_types.h"
 #include "agent/setup/su_lines.h"
 #include "agent/setup/su_members.h"
 

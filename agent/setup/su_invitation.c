@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_decode.h"
+#include "agent/core/util/ha_decode.h"
 
 #define GROUP "hactl invitation"
 

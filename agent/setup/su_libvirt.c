@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/migrate/mig_moving.h"
 #include "agent/setup/su_cluster.h"
 #include "agent/setup/su_host.h"

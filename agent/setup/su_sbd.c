@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/setup/su_sbd.h"
 
-#include "agent/core/model/ha_sbd.h"
+#include "agent/core/fencing/ha_sbd.h"
 #include "agent/setup/su_host.h"
 
 #include <errno.h>

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sbd.h"
+#include "agent/core/fencing/ha_sbd.h"
 #include "agent/setup/su_layout.h"
 #include "agent/setup/su_lines.h"
 #include "agent/setup/su_quorum.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_beat.h"
 
-#include "agent/core/model/ha_beat.h"
+#include "agent/core/storage/ha_beat.h"
 #include "agent/sim/sim_clock.h"
 #include "agent/sim/sim_daemon.h"
 

@@ -4,7 +4,7 @@
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/rules/ha_start_refused.h"
 #include "agent/core/model/ha_update.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/sim/sim_alert.h"
 #include "agent/sim/sim_check.h"

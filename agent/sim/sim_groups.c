@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_groups.h"
 
-#include "agent/core/model/ha_field.h"
 #include "agent/core/model/ha_rules.h"
+#include "agent/core/util/ha_field.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_rules.h"

@@ -2,9 +2,9 @@
 #include "agent/sim/sim_life.h"
 
 #include "agent/core/ground/ha_ground_busy.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_host_leaves.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/sim/sim_clock.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_lock.h"
 
-#include "agent/core/model/ha_lock.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/storage/ha_lock.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_disarm.h"
 #include "agent/sim/sim_group.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_placement.h"
 
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_life.h"
 #include "agent/sim/sim_pool.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/sim/sim_pool.h"
 
-#include "agent/core/model/ha_hang.h"
+#include "agent/core/storage/ha_hang.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_law.h"

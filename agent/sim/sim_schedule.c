@@ -2,7 +2,7 @@
 #include "agent/sim/sim_schedule.h"
 
 #include "agent/core/model/ha_rules.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/sim/sim_coloc.h"
 #include "agent/sim/sim_life.h"
 #include "agent/sim/sim_rules.h"

@@ -3,7 +3,7 @@
 #ifndef SIM_STATUS_H
 #define SIM_STATUS_H
 
-#include "agent/core/model/ha_finding.h"
+#include "agent/core/problem/ha_finding.h"
 #include "agent/sim/sim_world.h"
 
 /** sim_status_problems - @node: its hactld runs. Returns: (transfer full) HaFinding*. */

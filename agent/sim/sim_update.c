@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_replicas.h"
+#include "agent/core/history/ha_update_said.h"
 #include "agent/core/model/ha_update.h"
-#include "agent/core/model/ha_update_said.h"
 #include "agent/core/rules/ha_all_off.h"
+#include "agent/core/storage/ha_replicas.h"
 #include "agent/sim/sim_clock.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_host.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/state/st_hold.h"
 
-#include "agent/core/model/ha_vm_hold.h"
+#include "agent/core/storage/ha_vm_hold.h"
 #include "agent/state/st_file.h"
 
 #include <errno.h>

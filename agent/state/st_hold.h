@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * st_hold - a locked file for each VM that a command on this host is changing (agent/core/model/ha_vm_hold.h).
+ * st_hold - a locked file for each VM that a command on this host is changing (agent/core/storage/ha_vm_hold.h).
  *
  * Only the lock counts, and the kernel drops it when the command ends, however it ends. The files are never removed, so
  * that two commands always lock the same one.

@@ -4,7 +4,7 @@
 #include "agent/core/rules/ha_alerts_kept.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_grading.h"
+#include "agent/core/settings/ha_grading.h"
 #include "agent/wire/wire_text.h"
 
 /* The receiver keeps its own history of an alert, so it takes only what the source says. */

@@ -34,7 +34,7 @@
 #define WIRE_CONTROL_H
 
 #include "agent/core/ha_core.h"
-#include "agent/core/model/ha_note_query.h"
+#include "agent/core/history/ha_note_query.h"
 #include "agent/core/plan/ha_compat.h"
 #include "agent/wire/wire_disk.h"
 #include "agent/wire/wire_error.h"

@@ -5,7 +5,7 @@
 #ifndef WIRE_FIRMWARE_H
 #define WIRE_FIRMWARE_H
 
-#include "agent/core/model/ha_firmware.h"
+#include "agent/core/storage/ha_firmware.h"
 #include "agent/wire/wire_pack.h"
 #include "proto/hactl.pb-c.h"
 

@@ -3,7 +3,7 @@
 #ifndef WIRE_HISTORY_H
 #define WIRE_HISTORY_H
 
-#include "agent/core/model/ha_history.h"
+#include "agent/core/history/ha_history.h"
 #include "agent/wire/wire_pack.h"
 #include "proto/hactl.pb-c.h"
 

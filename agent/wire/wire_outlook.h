@@ -3,7 +3,7 @@
 #ifndef WIRE_OUTLOOK_H
 #define WIRE_OUTLOOK_H
 
-#include "agent/core/model/ha_outlook.h"
+#include "agent/core/migration/ha_outlook.h"
 #include "agent/wire/wire_pack.h"
 #include "proto/hactl.pb-c.h"
 

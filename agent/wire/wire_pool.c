@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/wire/wire_pool.h"
 
-#include "agent/core/model/ha_pool_known.h"
+#include "agent/core/storage/ha_pool_known.h"
 #include "agent/wire/wire_text.h"
 
 static void put_device(const HaDevice *device, Hactl__ReportStorage *message)

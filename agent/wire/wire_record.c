@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/wire/wire_text.h"
 
 /* A row, matched to its field of the message. */

@@ -8,7 +8,7 @@
 #ifndef WIRE_RECORD_H
 #define WIRE_RECORD_H
 
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_field.h"
 #include "agent/wire/wire_pack.h"
 #include "proto/hactl.pb-c.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/wire/wire_report.h"
 
-#include "agent/core/model/ha_disk.h"
+#include "agent/core/storage/ha_disk.h"
 #include "agent/wire/wire_alert.h"
 #include "agent/wire/wire_pool.h"
 #include "agent/wire/wire_text.h"

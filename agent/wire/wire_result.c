@@ -5,7 +5,7 @@
 #include "agent/wire/wire_text.h"
 #include "agent/wire/wire_control.h"
 #include "agent/wire/wire_note.h"
-#include "agent/core/model/ha_finding.h"
+#include "agent/core/problem/ha_finding.h"
 
 static const HaField concern_fields[] = {
     {HA_AT(HaFinding, id), HA_FIELD_NAME},

@@ -3,7 +3,7 @@
 #ifndef WIRE_TASK_H
 #define WIRE_TASK_H
 
-#include "agent/core/model/ha_types.h"
+#include "agent/core/util/ha_types.h"
 #include "proto/hactl.pb-c.h"
 
 #define WIRE_TASK_FACT "tasks" /* in the report of a hactld that runs them */

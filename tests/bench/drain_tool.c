@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "agent/core/model/ha_host_load.h"
+#include "agent/core/migration/ha_host_load.h"
 #include "agent/core/plan/ha_balance_plan.h"
 #include "agent/core/plan/ha_supply.h"
 

@@ -6,7 +6,7 @@
  *
  * Prints one line of JSON with both outcomes. The model gets the write rate that the guest showed before the migration.
  */
-#include "agent/core/model/ha_ladder.h"
+#include "agent/core/settings/ha_ladder.h"
 #include "agent/migrate/mig_options.h"
 #include "tests/bench/qemu_guest.h"
 #include "tests/model/qemu_model.h"

@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "agent/io/cib/io_cib_change.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #define GROUP_VMS 25u
 #define NODE_MEM_MIB 524288u

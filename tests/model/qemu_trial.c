@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "tests/model/qemu_trial.h"
 
-#include "agent/core/model/ha_policy.h"
-#include "resource-agents/ra_deadline.h"
+#include "agent/core/settings/ha_policy.h"
+#include "resource-agents/migrate/ra_deadline.h"
 
 static MigLimits limits_of(const char *policy, gboolean *ret_throttles)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * The voting rule of the quorum disk (quorum/qd_rule.h) for two nodes, every order of events: the network is cut and mended,
+ * The voting rule of the quorum disk (quorum/rule/qd_rule.h) for two nodes, every order of events: the network is cut and mended,
  * a daemon stands still or dies at any step, corosync notices late.
  *
  * Time is reduced to the order that the leases enforce: a node's word expires, then corosync forgets its device, then the

@@ -22,7 +22,7 @@
 
 #include "agent/io/cib/io_cib_change.h"
 #include "agent/io/cib/io_cib_decode.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 /* A CIB in a file of its own, as the CIB library holds it. */
 typedef struct {

@@ -84,7 +84,7 @@ add_test(NAME unit.core-purity
     COMMAND ${CMAKE_COMMAND} -DNM=${CMAKE_NM} -DARCHIVE=$<TARGET_FILE:ha_core> -DALLOWED=${CMAKE_CURRENT_LIST_DIR}/purity/allowed.txt
         -P ${CMAKE_CURRENT_LIST_DIR}/purity/check.cmake)
 set_tests_properties(unit.core-purity PROPERTIES LABELS unit TIMEOUT 60)
-foreach(library ha_core ha_wire ha_cli ha_daemon)
+foreach(library ha_core ha_wire ha_cli ha_ops ha_commands ha_daemon)
     add_test(NAME unit.circles-${library} COMMAND ${CMAKE_CURRENT_LIST_DIR}/purity/circles ${CMAKE_NM} $<TARGET_FILE:${library}>)
     set_tests_properties(unit.circles-${library} PROPERTIES LABELS unit TIMEOUT 60)
 endforeach()

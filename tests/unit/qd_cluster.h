@@ -6,7 +6,7 @@
 #ifndef QD_CLUSTER_H
 #define QD_CLUSTER_H
 
-#include "quorum/qd_rule.h"
+#include "quorum/rule/qd_rule.h"
 
 #define QC_TIMEOUT_MS 1200u
 #define QC_SYNC_MS 3300u

@@ -8,8 +8,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "agent/core/model/ha_exit_reason.h"
-#include "resource-agents/ra_env.h"
+#include "agent/core/problem/ha_exit_reason.h"
+#include "resource-agents/common/ra_env.h"
 
 #define REASON_PREFIX "ocf-exit-reason:"
 #define REASON_BYTES 127

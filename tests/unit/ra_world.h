@@ -10,7 +10,7 @@
 
 #include <glib/gstdio.h>
 
-#include "resource-agents/ra_actions.h"
+#include "resource-agents/vm/ra_actions.h"
 #include "tests/unit/tree.h"
 
 typedef struct {

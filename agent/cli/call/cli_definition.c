@@ -4,7 +4,7 @@
 #include "agent/base/io_run.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_text.h"
 

@@ -11,7 +11,7 @@
 #include "agent/cli/cli_view.h"
 #include "agent/cli/cli_watch.h"
 #include "agent/core/rules/ha_unmet.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 #include <stdio.h>
 

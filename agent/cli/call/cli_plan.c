@@ -6,7 +6,7 @@
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_show.h"
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -6,7 +6,7 @@
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_table.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 static WireResult *ask(const char *vm, const char *title, GError **error)
 {

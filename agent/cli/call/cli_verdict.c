@@ -4,10 +4,10 @@
 #include "agent/cli/cli_format.h"
 #include "agent/cli/show/cli_findings.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/definition/io_device.h"
+#include "agent/mount/io_device.h"
 #include "agent/io/storage/io_host_probe.h"
-#include "agent/definition/io_mount.h"
-#include "agent/definition/io_mount_trust.h"
+#include "agent/mount/io_mount.h"
+#include "agent/mount/io_mount_trust.h"
 
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/line/cli_guess.h"
 
-#include "agent/core/model/ha_nearest.h"
+#include "agent/core/util/ha_nearest.h"
 
 #include <string.h>
 

@@ -4,8 +4,8 @@
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_format.h"
 #include "agent/cli/cli_time.h"
-#include "agent/core/model/ha_types.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_types.h"
+#include "agent/core/util/ha_vm_name.h"
 
 #include <string.h>
 

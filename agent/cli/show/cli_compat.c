@@ -5,7 +5,7 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_outlook.h"
 #include "agent/cli/show/cli_table.h"
-#include "agent/core/model/ha_types.h"
+#include "agent/core/util/ha_types.h"
 
 #include <string.h>
 

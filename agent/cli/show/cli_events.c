@@ -4,7 +4,7 @@
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_view.h"
-#include "agent/core/model/ha_nearest.h"
+#include "agent/core/util/ha_nearest.h"
 
 /* A VM or a host that is gone is known from the events alone. */
 static gboolean is_remembered(const char *word)

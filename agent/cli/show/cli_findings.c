@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/cli/show/cli_findings.h"
 
-#include "agent/check/chk_collect.h"
+#include "agent/check/collect/chk_collect.h"
 #include "agent/cli/cli_begin.h"
 #include "agent/cli/cli_client.h"
 #include "agent/cli/cli_format.h"

@@ -3,7 +3,7 @@
 
 #include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_field.h"
 
 typedef struct {
     const char *name; /* of a setting, or of a VM */

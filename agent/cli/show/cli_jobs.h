@@ -4,8 +4,8 @@
 
 #include "agent/cli/cli_style.h"
 #include "agent/cli/show/cli_json.h"
-#include "agent/core/model/ha_finding.h"
 #include "agent/core/model/ha_job.h"
+#include "agent/core/problem/ha_finding.h"
 
 #define CLI_JOBS_DRAIN "drain:" /* followed by the host, the ID of its drain */
 #define CLI_JOBS_UPDATE "update"

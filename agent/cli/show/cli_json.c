@@ -11,7 +11,7 @@
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_power.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_layout.h"
+#include "agent/core/fencing/ha_layout.h"
 #include "agent/core/rules/ha_update_run.h"
 #include "agent/io/io_note_json.h"
 #include "agent/io/io_record_json.h"

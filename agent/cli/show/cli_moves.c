@@ -6,8 +6,8 @@
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/show/cli_table.h"
-#include "agent/core/model/ha_move_pairs.h"
-#include "agent/core/model/ha_note_query.h"
+#include "agent/core/migration/ha_move_pairs.h"
+#include "agent/core/history/ha_note_query.h"
 #include "agent/io/io_record_json.h"
 #include "agent/wire/wire_note.h"
 

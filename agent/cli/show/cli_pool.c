@@ -6,7 +6,7 @@
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/model/ha_needs.h"
 #include "agent/core/model/ha_pool_fault.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #include <string.h>
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_power - what a view says about recovery after a host's power loss (agent/core/model/ha_power.h). Pure. */
+/* cli_power - what a view says about recovery after a host's power loss (agent/core/fencing/ha_power.h). Pure. */
 #ifndef CLI_POWER_H
 #define CLI_POWER_H
 
 #include "agent/cli/cli_style.h"
-#include "agent/core/model/ha_power.h"
+#include "agent/core/fencing/ha_power.h"
 #include "proto/hactl.pb-c.h"
 
 #include <json-glib/json-glib.h>

@@ -4,15 +4,15 @@
 #include "agent/cli/cli_pool_all.h"
 #include "agent/cli/show/cli_hardware.h"
 #include "agent/cli/show/cli_jobs.h"
-#include "agent/core/model/ha_pool_users.h"
+#include "agent/core/storage/ha_pool_users.h"
 #include <string.h>
 
-#include "agent/core/model/ha_block_words.h"
-#include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_guest.h"
-#include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_needs.h"
+#include "agent/core/storage/ha_disk.h"
+#include "agent/core/storage/ha_hang.h"
+#include "agent/core/util/ha_block_words.h"
 
 #include "agent/cli/cli_begin.h"
 #include "agent/cli/cli_format.h"
@@ -21,7 +21,7 @@
 #include "agent/cli/show/cli_remedy.h"
 #include "agent/cli/cli_view.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 const char *cli_severity_word(HaFindingSeverity severity)
 {

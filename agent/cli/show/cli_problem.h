@@ -5,7 +5,7 @@
 #ifndef CLI_PROBLEM_H
 #define CLI_PROBLEM_H
 
-#include "agent/core/model/ha_finding.h"
+#include "agent/core/problem/ha_finding.h"
 #include "proto/hactl.pb-c.h"
 
 #include <json-glib/json-glib.h>

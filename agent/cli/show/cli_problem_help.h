@@ -3,7 +3,7 @@
 #ifndef CLI_PROBLEM_HELP_H
 #define CLI_PROBLEM_HELP_H
 
-#include "agent/core/model/ha_problem.h"
+#include "agent/core/problem/ha_problem.h"
 
 /** cli_problem_help - the entry of @id. Returns: FALSE: there is none, and nothing was appended. */
 gboolean cli_problem_help(const char *id, GString *out);

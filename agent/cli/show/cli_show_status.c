@@ -8,7 +8,7 @@
 #include "agent/cli/show/cli_power.h"
 #include "agent/cli/show/cli_problem.h"
 #include "agent/cli/cli_view.h"
-#include "agent/core/model/ha_hang.h"
+#include "agent/core/storage/ha_hang.h"
 #include "agent/core/rules/ha_update_run.h"
 
 #define EVENTS_SHOWN 8u

@@ -5,9 +5,9 @@
 #include "agent/cli/show/cli_moves.h"
 #include "agent/cli/show/cli_table.h"
 #include "agent/cli/cli_view.h"
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 #include "agent/core/model/ha_guest.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 CliColour cli_show_vm_colour(const Hactl__ViewVm *vm)
 {

@@ -4,7 +4,7 @@
 #define CLI_UPDATES_H
 
 #include "agent/cli/cli_style.h"
-#include "agent/core/model/ha_update_record.h"
+#include "agent/core/history/ha_update_record.h"
 #include "agent/wire/wire_control.h"
 
 #include <json-glib/json-glib.h>

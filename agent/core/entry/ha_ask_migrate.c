@@ -2,9 +2,9 @@
 /* The plan of `hactl migrate`. Unlike the plans in ha_ask.c, no rule uses it, so it may ask the requests. */
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_block_words.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/requests/ha_cancel.h"
+#include "agent/core/util/ha_block_words.h"
+#include "agent/core/util/ha_vm_name.h"
 
 /* Where it is now says nothing of where it will be. */
 static void on_its_way(const HaView *view, const HaConfigVm *vm, HaPlan *plan)

@@ -14,9 +14,9 @@
 #include "agent/core/ha_leader.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_rulebook.h"
-#include "agent/core/model/ha_host_load.h"
+#include "agent/core/migration/ha_host_load.h"
 #include "agent/core/model/ha_clock.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 
 void ha_settings_init(HaSettings *settings)

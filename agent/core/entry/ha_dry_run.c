@@ -2,12 +2,12 @@
 #include "agent/core/entry/ha_dry_run.h"
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_policy.h"
 #include "agent/core/plan/ha_update_plan.h"
 #include "agent/core/requests/ha_request.h"
 #include "agent/core/requests/ha_undrain_request.h"
 #include "agent/core/requests/ha_update_request.h"
 #include "agent/core/rules/ha_update_run.h"
+#include "agent/core/settings/ha_policy.h"
 
 static HaPlan *plan_drain(const HaCore *core, const HaRequest *request)
 {

@@ -2,8 +2,8 @@
 #include "agent/core/entry/ha_explain_hardware.h"
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/rules/ha_evacuate.h"
+#include "agent/core/util/ha_vm_name.h"
 
 /* ---- a VM ---- */
 

@@ -2,7 +2,7 @@
 #include "agent/core/entry/ha_explain_wait.h"
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_finding.h"
+#include "agent/core/problem/ha_finding.h"
 #include "agent/core/rules/ha_drain_work.h"
 #include "agent/core/rules/ha_move_problems.h"
 

@@ -14,8 +14,8 @@
 #define HA_GROUND_H
 
 #include "agent/core/ground/ha_ground_facts.h"
-#include "agent/core/model/ha_finding.h"
 #include "agent/core/model/ha_view.h"
+#include "agent/core/problem/ha_finding.h"
 
 /* A VM that runs on one host and is to come live to another. */
 typedef struct {

@@ -2,8 +2,8 @@
 #include "agent/core/ground/ha_ground_busy.h"
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_vm_hold.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/storage/ha_vm_hold.h"
+#include "agent/core/util/ha_vm_name.h"
 
 char *ha_ground_busy_off(const HaView *view, const char *vm)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Order constraints between a clone and VMs that keep those VMs from migrating live (ha_clone.h). */
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_pool_spec.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/settings/ha_pool_spec.h"
+#include "agent/core/util/ha_sorted.h"
 
 static gboolean is_pool(const GPtrArray *pools, const char *clone)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A host with two power supplies keeps running when only one of its outlets is switched off. */
+#include "agent/core/fencing/ha_power.h"
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_power.h"
 
 static void judge_node(const HaGround *self, const HaConfig *config, const char *node, GPtrArray *concerns)
 {

@@ -5,8 +5,8 @@
 
 #include "agent/core/ground/ha_ground.h"
 
-#include "agent/core/model/ha_sbd.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/fencing/ha_sbd.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define SLOW_MS 5000
 

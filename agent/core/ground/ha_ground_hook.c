@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* hactl's programs that others call, and can't: the one that libvirt asks before each start, without which a start past
  * the cluster makes a second copy of a VM; and the agent proper. Of that Pacemaker hears that the VMs are well, and
- * nothing else can be done with them (resource-agents/ra_front.h). */
+ * nothing else can be done with them (resource-agents/vm/ra_front.h). */
 #include "agent/core/ground/ha_ground.h"
 
 static void judge_hook(

@@ -3,7 +3,7 @@
  * disagree keep each other out when one of them starts anew. */
 #include "agent/core/ground/ha_ground.h"
 
-#include "agent/core/model/ha_layout.h"
+#include "agent/core/fencing/ha_layout.h"
 
 static const HaFact *fact_of(const HaView *view, guint i, const char *subject)
 {

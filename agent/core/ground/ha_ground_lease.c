@@ -3,7 +3,7 @@
 
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_option.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #include <string.h>
 

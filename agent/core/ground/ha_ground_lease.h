@@ -12,8 +12,8 @@
 #ifndef HA_GROUND_LEASE_H
 #define HA_GROUND_LEASE_H
 
-#include "agent/core/model/ha_nfs_client.h"
 #include "agent/core/model/ha_view.h"
+#include "agent/core/storage/ha_nfs_client.h"
 
 #define HA_LEASE_PING_MS 4000 /* the period */
 

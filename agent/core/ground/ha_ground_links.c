@@ -5,7 +5,7 @@
  */
 #include "agent/core/ground/ha_ground.h"
 
-#include "agent/core/model/ha_links.h"
+#include "agent/core/fencing/ha_links.h"
 
 #define PAIRS_NAMED 4u
 

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_carry.h"
-#include "agent/core/model/ha_disk_host.h"
+#include "agent/core/migration/ha_carry.h"
+#include "agent/core/storage/ha_disk_host.h"
 
 static const char *text_of(const HaReport *report, const char *id, const char *vm)
 {

@@ -2,7 +2,7 @@
 /* Two VMs with one MAC address, which nothing but their users' complaints would tell. */
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_mac.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 static void judge(const HaGround *self, const HaView *view, GPtrArray *concerns)
 {

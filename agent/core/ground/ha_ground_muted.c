@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A mute keeps an alert from affecting its host. It must not make admins forget a critical fault. */
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_hardware.h"
+#include "agent/core/settings/ha_hardware.h"
 
 static void add(const HaGround *self, const HaView *view, const char *node, const HaAlert *alert, GPtrArray *concerns)
 {

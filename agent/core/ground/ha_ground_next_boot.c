@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 static gboolean is_needed(const HaView *view, const char *key)
 {

@@ -3,7 +3,7 @@
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/model/ha_group_members.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 static gboolean takes(const HaView *view, const HaConfigVm *vm, const char *name)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A host that could not set a named pool up, or remove it. The probes keep VMs off a host that lacks their storage. */
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_pool_spec.h"
+#include "agent/core/settings/ha_pool_spec.h"
 
 static void judge_fact(
     const HaGround *self, const HaView *view, const HaReport *report, const HaFact *fact, GPtrArray *concerns)

@@ -2,8 +2,8 @@
 #include "agent/core/ground/ha_ground_postcopy.h"
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_policy.h"
 #include "agent/core/model/ha_versions.h"
+#include "agent/core/settings/ha_policy.h"
 
 const char *ha_ground_postcopy_lack(const HaReport *host)
 {

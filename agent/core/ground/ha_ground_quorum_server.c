@@ -2,7 +2,7 @@
 /* A quorum server that does not vote is not missed until half of the hosts fail. */
 #include "agent/core/ground/ha_ground.h"
 
-#include "agent/core/model/ha_votes.h"
+#include "agent/core/fencing/ha_votes.h"
 
 #define HARM "if half of the hosts fail, the others lose quorum and recover no VMs"
 

@@ -2,7 +2,7 @@
 /* What snapshots have left behind. While a command holds the VM, these states are part of its work. */
 #include "agent/core/ground/ha_ground.h"
 
-#include "agent/core/model/ha_vm_hold.h"
+#include "agent/core/storage/ha_vm_hold.h"
 
 static gboolean is_held(const HaView *view, const char *vm)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* libvirt calls a VM running whose disk requests no longer complete (ha_hang.h). */
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_hang.h"
+#include "agent/core/storage/ha_hang.h"
 
 static HaRemedy remedy_for(const HaConfig *config, const HaConfigVm *vm, const char *node)
 {

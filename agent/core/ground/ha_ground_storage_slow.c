@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/ground/ha_ground.h"
 
-#include "agent/core/model/ha_host_load.h"
+#include "agent/core/migration/ha_host_load.h"
 
 /* Only idle hosts get quick answers, which they may also get from an overloaded server. */
 static void judge_undecided(const HaGround *self, const HaView *view, GPtrArray *concerns)

@@ -2,8 +2,8 @@
 #include "agent/core/ground/ha_ground_transport.h"
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_policy.h"
 #include "agent/core/model/ha_versions.h"
+#include "agent/core/settings/ha_policy.h"
 
 #define ZSTD_SINCE HA_VERSION(9, 4) /* libvirt; mig_options.c has the same */
 

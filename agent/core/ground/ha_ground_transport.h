@@ -4,7 +4,7 @@
 #define HA_GROUND_TRANSPORT_H
 
 #include "agent/core/model/ha_report.h"
-#include "agent/core/model/ha_transport.h"
+#include "agent/core/settings/ha_transport.h"
 
 #define HA_GROUND_TRANSPORT "transport" /* the fact: subject "rdma", value 1: the host has a card for it; 0: none */
 

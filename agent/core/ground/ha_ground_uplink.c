@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 static const HaFact *uplink(const HaReport *report, const char *name)
 {

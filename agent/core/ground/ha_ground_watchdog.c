@@ -3,7 +3,7 @@
  */
 #include "agent/core/ground/ha_ground.h"
 
-#include "agent/core/model/ha_power.h"
+#include "agent/core/fencing/ha_power.h"
 
 #define ENABLE "`hactl fence watchdog enable`"
 #define DISABLE "`hactl fence watchdog disable`"

@@ -11,7 +11,7 @@
 
 #include "agent/core/model/ha_health.h"
 #include "agent/core/model/ha_report.h"
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_field.h"
 
 #define HA_ALERTS_MAX 16u      /* of one node; the heaviest stay */
 #define HA_ALERT_WORD_MAX 80u  /* bytes of a component and of a source */

@@ -14,7 +14,7 @@
 #include "agent/core/model/ha_fence_device.h"
 #include "agent/core/model/ha_group.h"
 #include "agent/core/model/ha_mark.h"
-#include "agent/core/model/ha_zone.h"
+#include "agent/core/util/ha_zone.h"
 
 /* The wish an admin left on a node: node attribute `hactl-drain`. */
 typedef enum {

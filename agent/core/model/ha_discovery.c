@@ -2,8 +2,8 @@
 #include "agent/core/model/ha_discovery.h"
 
 #include "agent/core/model/ha_option.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_versions.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define FIRST_MINOR 10u /* an older leader would let the attributes go out of date */
 

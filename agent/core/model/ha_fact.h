@@ -9,7 +9,7 @@
 #ifndef HA_FACT_H
 #define HA_FACT_H
 
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_field.h"
 
 typedef struct {
     char *id;      /* whose fact it is: the id of a row in ha_ground.c; never renamed */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_fence_device.h"
 
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_types.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_types.h"
 
 static const HaField access_fields[] = {
     {HA_AT(HaFenceAccess, address), HA_FIELD_TEXT},

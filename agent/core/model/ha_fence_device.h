@@ -5,7 +5,7 @@
 #ifndef HA_FENCE_DEVICE_H
 #define HA_FENCE_DEVICE_H
 
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_field.h"
 
 #define HA_FENCE_PREFIX "hactl-fence-" /* ids of the devices that hactl made */
 #define HA_FENCE_TIMEOUT_S 60          /* Pacemaker's default for a fencing action */

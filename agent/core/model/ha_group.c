@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_probe.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_probe.h"
 
 static const HaField group_fields[] = {
     {HA_AT(HaGroup, name), HA_FIELD_NAME, .doc = "the group's name"},

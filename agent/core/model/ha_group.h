@@ -8,8 +8,8 @@
 #ifndef HA_GROUP_H
 #define HA_GROUP_H
 
-#include "agent/core/model/ha_types.h"
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_types.h"
+#include "agent/core/util/ha_field.h"
 
 #define HA_GROUP_DEFAULT "default"
 #define HA_GROUPS_MAX 1000u

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_probe.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_probe.h"
+#include "agent/core/util/ha_sorted.h"
 
 const char *ha_guest_state_word(HaGuestState state)
 {

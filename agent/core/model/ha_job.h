@@ -2,7 +2,7 @@
 /* ha_job - the record of a long command (agent/job/job.h), of which every host has a copy. Pure. */
 #pragma once
 
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_field.h"
 
 #define HA_JOB_ID_CHARS 8U
 #define HA_JOBS_KEPT 100U /* of those that have ended */

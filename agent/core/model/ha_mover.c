@@ -4,7 +4,7 @@
 #include "agent/core/model/ha_anchor.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_option.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define IDS_PER_EPOCH 10000
 #define SOON_S 10U

@@ -5,7 +5,7 @@
 #ifndef HA_NEEDS_H
 #define HA_NEEDS_H
 
-#include "agent/core/model/ha_types.h"
+#include "agent/core/util/ha_types.h"
 
 typedef struct {
     char *hash; /* sha256 of the XML: the definition's identity */

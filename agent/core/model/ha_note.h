@@ -6,8 +6,8 @@
 #define HA_NOTE_H
 
 #include "agent/core/model/ha_transfer.h"
-#include "agent/core/model/ha_types.h"
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_types.h"
+#include "agent/core/util/ha_field.h"
 
 /* Part of the reason of a failed migration that the VM did not survive. */
 #define HA_NOTE_NOWHERE "the VM has stopped and is running on neither host"

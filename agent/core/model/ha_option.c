@@ -5,7 +5,7 @@
 
 #include "agent/core/model/ha_alert.h"
 #include "agent/core/model/ha_recommended.h"
-#include "agent/core/model/ha_typed.h"
+#include "agent/core/util/ha_typed.h"
 
 #define SCORE_INFINITY 1000000u
 #define SPARE_HOSTS_MAX 3u          /* HA_CAPACITY_LOSE_MAX */

@@ -10,8 +10,8 @@
 #define HA_OPTION_H
 
 #include "agent/core/model/ha_config.h"
-#include "agent/core/model/ha_quiet.h"
-#include "agent/core/model/ha_window.h"
+#include "agent/core/util/ha_quiet.h"
+#include "agent/core/util/ha_window.h"
 
 typedef enum {
     HA_OPTION_BALANCE_LEVEL,       /* hactl-balance-level: 0 off, else a level of ha_balance.h */

@@ -2,7 +2,7 @@
 #include "agent/core/model/ha_override.h"
 
 #include "agent/core/model/ha_update.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 /* Returns: (transfer full); NULL unless an update is working on @node. */
 static HaUpdate *update_of(const HaConfig *config, const char *node)

@@ -5,7 +5,7 @@
 
 #include "agent/core/model/ha_alert.h"
 #include "agent/core/model/ha_job.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define GIB (1ull << 30)
 

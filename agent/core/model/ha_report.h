@@ -12,8 +12,8 @@
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_guest.h"
 #include "agent/core/model/ha_transfer.h"
-#include "agent/core/model/ha_types.h"
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_types.h"
+#include "agent/core/util/ha_field.h"
 
 #define HA_STEP_BYTES 64u
 #define HA_REPORT_STORAGE_MAX 4096u

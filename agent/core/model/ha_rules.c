@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_vm_name.h"
 
 G_DEFINE_QUARK(ha - rules - error - quark, ha_rules_error)
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_site.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 typedef struct {
     char *vm;

@@ -10,7 +10,7 @@
 #define HA_SITE_H
 
 #include "agent/core/model/ha_config.h"
-#include "agent/core/model/ha_site_name.h"
+#include "agent/core/util/ha_site_name.h"
 
 #define HA_SITE_ATTRIBUTE "hactl-site"
 

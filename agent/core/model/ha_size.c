@@ -2,7 +2,7 @@
 #include "agent/core/model/ha_size.h"
 
 #include "agent/core/model/ha_option.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define OVERRIDE "or accept an untested size with 'hactl config set hactl-allow-oversize true'"
 #define FEWER_POOLS "put the images of several VMs into one directory"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/model/ha_transfer.h"
 
-#include "agent/core/model/ha_types.h"
+#include "agent/core/util/ha_types.h"
 
 static const HaField transfer_fields[] = {
     {HA_AT(HaTransfer, vm), HA_FIELD_LABEL},

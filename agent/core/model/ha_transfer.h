@@ -8,7 +8,7 @@
 #ifndef HA_TRANSFER_H
 #define HA_TRANSFER_H
 
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_field.h"
 
 typedef struct {
     char *vm;             /* first: reports are sorted by it; NULL in an event, which names it itself */

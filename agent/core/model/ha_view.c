@@ -3,7 +3,7 @@
 
 #include "agent/core/model/ha_pool_device.h"
 #include "agent/core/model/ha_pool_fault.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 /* Reports and needs are kept under their key, a name first, so that ha_sorted finds them. */
 typedef struct {

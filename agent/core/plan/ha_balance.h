@@ -12,8 +12,8 @@
 #ifndef HA_BALANCE_H
 #define HA_BALANCE_H
 
-#include "agent/core/model/ha_quiet.h"
 #include "agent/core/plan/ha_relieve.h"
+#include "agent/core/util/ha_quiet.h"
 
 #define HA_BALANCE_LEVEL_MIN 1u /* conservative */
 #define HA_BALANCE_LEVEL_MAX 5u /* aggressive */

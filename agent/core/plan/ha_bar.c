@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_block_words.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_plan.h"
 #include "agent/core/plan/ha_service.h"
+#include "agent/core/util/ha_block_words.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_vm_name.h"
 
 /* ---- constraints ---- */
 

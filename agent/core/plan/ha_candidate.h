@@ -3,7 +3,7 @@
 #ifndef HA_CANDIDATE_H
 #define HA_CANDIDATE_H
 
-#include "agent/core/model/ha_types.h"
+#include "agent/core/util/ha_types.h"
 
 typedef struct {
     char *node;

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "agent/core/model/ha_site.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_capacity_model.h"
 #include "agent/core/plan/ha_loss.h"
+#include "agent/core/util/ha_sorted.h"
 
 static gint worse_first(gconstpointer a, gconstpointer b)
 {

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_plan.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define REASONS_SHOWN 3u
 

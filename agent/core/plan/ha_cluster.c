@@ -9,7 +9,7 @@
 #include "agent/core/model/ha_load.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define LOAD_BITS 4u /* of a load that count: a plan made a moment later is the same plan */
 #define PASS_PARTS 8u /* likewise of a pass over the memory; and guests that write little cost alike */

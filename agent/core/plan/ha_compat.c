@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_block_words.h"
-#include "agent/core/model/ha_networks.h"
-#include "agent/core/model/ha_policy.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/settings/ha_networks.h"
+#include "agent/core/settings/ha_policy.h"
+#include "agent/core/util/ha_block_words.h"
+#include "agent/core/util/ha_sorted.h"
 
 /* ---- putting together ---- */
 

@@ -11,10 +11,10 @@
 #include "agent/core/plan/ha_draw.h"
 #include "agent/core/plan/ha_promises_private.h"
 #include "agent/core/plan/ha_service.h"
-#include "agent/core/model/ha_block_words.h"
-#include "agent/core/model/ha_networks.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_hardware.h"
+#include "agent/core/util/ha_block_words.h"
+#include "agent/core/settings/ha_networks.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/settings/ha_hardware.h"
 
 static HaBlock check_rules(const HaConfigVm *vm, const char *node, const HaPromises *promises, char **ret_detail)
 {

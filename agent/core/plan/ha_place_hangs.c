@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/plan/ha_place_hangs.h"
 
-#include "agent/core/model/ha_hang.h"
+#include "agent/core/storage/ha_hang.h"
 
 /* A migration ends with a flush of the disks, and closes every image, also a CD-ROM's. */
 HaBlock ha_place_hangs(const HaView *view, const HaConfigVm *vm, char **ret_detail)

@@ -11,12 +11,12 @@
 #include "agent/core/plan/ha_plan_room.h"
 #include "agent/core/plan/ha_plan_together.h"
 #include "agent/core/plan/ha_plan_waves.h"
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 #include "agent/core/model/ha_mover.h"
-#include "agent/core/model/ha_policy.h"
+#include "agent/core/settings/ha_policy.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/model/ha_site.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 /* ---- what its group says ---- */
 

@@ -6,8 +6,8 @@
 #ifndef HA_PLAN_H
 #define HA_PLAN_H
 
-#include "agent/core/model/ha_outlook.h"
-#include "agent/core/model/ha_policy.h"
+#include "agent/core/migration/ha_outlook.h"
+#include "agent/core/settings/ha_policy.h"
 #include "agent/core/plan/ha_candidate.h"
 #include "agent/core/plan/ha_promises.h"
 #include "agent/core/model/ha_view.h"

@@ -3,12 +3,12 @@
 
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_local.h"
-#include "agent/core/model/ha_vm_hold.h"
-#include "agent/core/model/ha_block_words.h"
-#include "agent/core/model/ha_carry.h"
+#include "agent/core/storage/ha_vm_hold.h"
+#include "agent/core/util/ha_block_words.h"
+#include "agent/core/migration/ha_carry.h"
 #include "agent/core/model/ha_halt.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/core/plan/ha_place_hangs.h"
 
 /* The agent would wait there for libvirt, and fail minutes later. */

@@ -5,9 +5,9 @@
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/ground/ha_ground_route.h"
 #include "agent/core/model/ha_note.h"
-#include "agent/core/model/ha_policy.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_plan_company.h"
+#include "agent/core/settings/ha_policy.h"
 
 #define LEARNED_FROM 5u
 #define LATELY_S 3600

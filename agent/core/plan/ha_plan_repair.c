@@ -2,8 +2,8 @@
 #include "agent/core/plan/ha_plan_repair.h"
 
 #include "agent/core/model/ha_site.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_violation.h"
+#include "agent/core/util/ha_sorted.h"
 
 typedef struct {
     const HaView *view;

@@ -5,7 +5,7 @@
 
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/plan/ha_solve.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define EFFORT 20000u /* as ha_plan_room's: it is asked at every step of a drain that is stuck */
 

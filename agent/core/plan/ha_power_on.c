@@ -5,8 +5,8 @@
 
 #include "agent/core/model/ha_halt.h"
 #include "agent/core/model/ha_note.h"
-#include "agent/core/model/ha_pool_users.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/storage/ha_pool_users.h"
+#include "agent/core/util/ha_vm_name.h"
 
 char *ha_power_on_missing(const HaView *view, const HaShutdown *shutdown)
 {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/plan/ha_promises_private.h"
 
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_spare.h"
+#include "agent/core/util/ha_sorted.h"
 
 static void promise_free(HaPromise *promise)
 {

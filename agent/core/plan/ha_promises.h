@@ -3,8 +3,8 @@
 #ifndef HA_PROMISES_H
 #define HA_PROMISES_H
 
-#include "agent/core/model/ha_transport.h"
 #include "agent/core/model/ha_view.h"
+#include "agent/core/settings/ha_transport.h"
 
 /* Memory that a plan has already promised, a node each: later picks count it. Also the nodes that a VM is not to be
  * given again. */

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define SIZE_DEFAULT_KIB 2048u /* of a host whose administrator has chosen no other */
 

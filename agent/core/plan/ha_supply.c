@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/plan/ha_supply.h"
 
-#include "agent/core/model/ha_bottleneck.h"
-#include "agent/core/model/ha_host_load.h"
+#include "agent/core/migration/ha_bottleneck.h"
+#include "agent/core/migration/ha_host_load.h"
 
 #define MARGIN_PARTS 16.0 /* of a host's memory stays available, up to MARGIN_MIB */
 #define MARGIN_MIB 2048.0

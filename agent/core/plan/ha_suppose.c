@@ -3,7 +3,7 @@
 #include "agent/core/plan/ha_suppose.h"
 
 #include "agent/core/plan/ha_plan.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 struct HaSuppose {
     HaView view;

@@ -4,7 +4,7 @@
 #include "agent/core/plan/ha_capacity.h"
 #include "agent/core/plan/ha_loss.h"
 #include "agent/core/plan/ha_plan.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/core/plan/ha_spare.h"
 
 #define SETS_MAX 300u /* asked for each target of a plan: of more sets of hosts only the fullest hosts' are tried */

@@ -2,7 +2,7 @@
 /* Is a host that was updated back in every respect? */
 #include "agent/core/plan/ha_update_plan.h"
 
-#include "agent/core/model/ha_pool_users.h"
+#include "agent/core/storage/ha_pool_users.h"
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"

@@ -3,13 +3,13 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/fencing/ha_votes.h"
+#include "agent/core/history/ha_update_said.h"
 #include "agent/core/model/ha_override.h"
-#include "agent/core/model/ha_replicas.h"
-#include "agent/core/model/ha_update_said.h"
-#include "agent/core/model/ha_votes.h"
 #include "agent/core/plan/ha_spare.h"
 #include "agent/core/plan/ha_suppose.h"
+#include "agent/core/storage/ha_replicas.h"
+#include "agent/core/util/ha_block_words.h"
 
 /* ---- how long ---- */
 

@@ -8,8 +8,8 @@
 
 #include "agent/core/model/ha_note.h"
 #include "agent/core/model/ha_update.h"
-#include "agent/core/model/ha_window.h"
 #include "agent/core/plan/ha_plan.h"
+#include "agent/core/util/ha_window.h"
 
 #define HA_UPDATE_HOST_S 900 /* a host, where none was updated yet: the update and the boot */
 

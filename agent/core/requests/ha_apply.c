@@ -6,9 +6,9 @@
 #include "agent/core/requests/ha_apply_pass.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_group_start.h"
-#include "agent/core/model/ha_field.h"
-#include "agent/core/model/ha_site_name.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_field.h"
+#include "agent/core/util/ha_site_name.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/core/plan/ha_park.h"
 
 static const char *const words[HA_APPLY_KINDS] = {"add", "change", "remove", "leave", "refuse"};

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "agent/core/model/ha_group_members.h"
-#include "agent/core/model/ha_disk.h"
+#include "agent/core/storage/ha_disk.h"
 #include "agent/core/model/ha_rules.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 /* One VM of it, sorted by its group, or by its uuid. */
 typedef struct {

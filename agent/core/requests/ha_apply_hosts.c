@@ -4,8 +4,8 @@
 
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_site_rules.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_suppose.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define HOSTS "hosts"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The manifest's named pools. They get lines but no changes: `hactl apply` adds and removes them itself, with the tests
  * on all hosts that `hactl pool add` makes. */
-#include "agent/core/model/ha_pool_users.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/requests/ha_apply_pass.h"
+#include "agent/core/storage/ha_pool_users.h"
+#include "agent/core/util/ha_sorted.h"
 
 static void compare(HaApplyPass *pass, const HaPoolSpec *wanted, GPtrArray *known)
 {

@@ -3,7 +3,7 @@
 #include "agent/core/requests/ha_apply_pass.h"
 
 #include "agent/core/model/ha_size.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 static void add(GPtrArray *changes, HaSizeChange change)
 {

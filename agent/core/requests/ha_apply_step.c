@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "agent/core/model/ha_discovery.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/requests/ha_apply_pass.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define LEFT "; VMs left: "
 #define FEW_VMS 250u     /* among more, each action takes Pacemaker longer in proportion */

@@ -8,9 +8,9 @@
 #include "agent/core/rules/ha_start_again.h"
 #include "agent/core/requests/ha_define.h"
 #include "agent/core/rules/ha_guest_off.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_unknown.h"
-#include "agent/core/model/ha_vm_hold.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_unknown.h"
+#include "agent/core/storage/ha_vm_hold.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/requests/ha_snapshots.h"
 

@@ -3,7 +3,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 static void refuse(HaCore *core, const HaRequest *request, GPtrArray *effects, char *text)
 {

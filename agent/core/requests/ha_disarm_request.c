@@ -6,12 +6,12 @@
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_beat.h"
 #include "agent/core/model/ha_clock.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/requests/ha_apply_step.h"
 #include "agent/core/rules/ha_disarmed.h"
+#include "agent/core/storage/ha_beat.h"
 
 /* ---- disarm ---- */
 

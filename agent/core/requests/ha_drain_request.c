@@ -5,7 +5,7 @@
 #include "agent/core/rules/ha_drain_targets.h"
 #include "agent/core/rules/ha_rulebook.h"
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_replicas.h"
+#include "agent/core/storage/ha_replicas.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_suppose.h"
 

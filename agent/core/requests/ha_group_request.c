@@ -7,12 +7,12 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_field.h"
-#include "agent/core/model/ha_policy.h"
 #include "agent/core/model/ha_site_rules.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/requests/ha_spare_check.h"
+#include "agent/core/settings/ha_policy.h"
+#include "agent/core/util/ha_field.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_vm_name.h"
 
 typedef struct {
     HaCore *core;

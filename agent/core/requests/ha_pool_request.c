@@ -2,8 +2,8 @@
 #include "agent/core/requests/ha_pool_request.h"
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_pool_users.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/storage/ha_pool_users.h"
+#include "agent/core/util/ha_sorted.h"
 
 static void write_pool(HaCore *core, const HaRequest *request, const HaPoolSpec *pool, gboolean add, GPtrArray *effects)
 {

@@ -3,9 +3,9 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_vm_hold.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/requests/ha_define.h"
+#include "agent/core/storage/ha_vm_hold.h"
+#include "agent/core/util/ha_vm_name.h"
 
 /* Returns: (transfer full), nullable. */
 static char *refusal(const HaView *view, const HaRequest *request, const HaConfigVm *vm)

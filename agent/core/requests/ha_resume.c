@@ -3,8 +3,8 @@
 
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_vm_hold.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/storage/ha_vm_hold.h"
+#include "agent/core/util/ha_vm_name.h"
 
 static void resume(HaCore *core, const HaRequest *request, const char *vm, const char *node, GPtrArray *effects)
 {

@@ -5,7 +5,7 @@
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_disk_used.h"
 #include "agent/core/ground/ha_ground_stale.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/requests/ha_spare_check.h"
 #include "agent/core/rules/ha_guest_off.h"

@@ -5,10 +5,10 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_networks.h"
-#include "agent/core/model/ha_setting.h"
 #include "agent/core/model/ha_shutdown.h"
 #include "agent/core/requests/ha_shutdown_request.h"
+#include "agent/core/settings/ha_networks.h"
+#include "agent/core/settings/ha_setting.h"
 
 static void add_change(GPtrArray *changes, const char *name, const char *value)
 {

@@ -2,8 +2,8 @@
 #include "agent/core/requests/ha_snapshots.h"
 
 #include "agent/core/ground/ha_ground_stale.h"
-#include "agent/core/model/ha_disk.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/storage/ha_disk.h"
+#include "agent/core/util/ha_vm_name.h"
 
 #include <string.h>
 

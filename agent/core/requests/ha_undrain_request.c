@@ -2,8 +2,8 @@
 #include "agent/core/requests/ha_undrain_request.h"
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_hardware.h"
 #include "agent/core/rules/ha_foreign_move.h"
+#include "agent/core/settings/ha_hardware.h"
 
 /* ---- refusals ---- */
 

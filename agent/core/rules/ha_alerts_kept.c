@@ -5,7 +5,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/rules/ha_evacuate.h"
-#include "agent/core/model/ha_grading.h"
+#include "agent/core/settings/ha_grading.h"
 #include "agent/core/rules/ha_rule.h"
 
 #define NAMED_MAX 4u /* alerts of one host that one write speaks of: the rest is in its list */

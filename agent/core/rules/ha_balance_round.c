@@ -12,7 +12,7 @@
 #include "agent/core/ha_fence.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/rules/ha_rule.h"
 

@@ -2,9 +2,9 @@
 #include "agent/core/rules/ha_clone_kept.h"
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_pool_users.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/storage/ha_pool_users.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define AGAIN_MS 2000
 #define CHANGES_MAX 100u

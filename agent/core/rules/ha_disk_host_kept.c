@@ -7,8 +7,8 @@
 
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_disk_host.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/storage/ha_disk_host.h"
 
 /* Returns: (transfer full); NULL: the record is right, or nobody can tell now. */
 static HaChange *change_for(const HaView *view, const HaConfigVm *vm)

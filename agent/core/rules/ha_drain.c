@@ -19,7 +19,7 @@
 #include "agent/core/rules/ha_wave.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/model/ha_rules.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/core/rules/ha_rule.h"
 
 typedef struct {

@@ -3,13 +3,13 @@
 #include "agent/core/ha_core_private.h"
 
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/rules/ha_drain_work.h"
 #include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_recovery_first.h"
-#include "agent/core/model/ha_hardware.h"
+#include "agent/core/settings/ha_hardware.h"
 
 static const char *const words[HA_DRAIN_STATES] = {
     [HA_DRAIN_NONE] = "none",

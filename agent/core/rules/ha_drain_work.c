@@ -5,13 +5,13 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_waves.h"
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_stray.h"
 #include "agent/core/rules/ha_wave.h"
+#include "agent/core/util/ha_sorted.h"
 
 /* ---- what a VM's attempts say ---- */
 

@@ -7,13 +7,13 @@
 #include "agent/core/ha_fence.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_clock.h"
-#include "agent/core/model/ha_grading.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_suppose.h"
 #include "agent/core/rules/ha_move_kept.h"
 #include "agent/core/rules/ha_rule.h"
 #include "agent/core/rules/ha_site_leave.h"
+#include "agent/core/settings/ha_grading.h"
 
 typedef struct {
     char *node;

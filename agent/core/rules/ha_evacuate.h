@@ -9,7 +9,7 @@
 #define HA_EVACUATE_H
 
 #include "agent/core/ha_core.h"
-#include "agent/core/model/ha_hardware.h"
+#include "agent/core/settings/ha_hardware.h"
 
 #define HA_EVACUATE_URGENT "urgent=1" /* in a move's note: an admin's drain moves it, and the hardware is failing */
 #define HA_EVACUATE_COMMON_S 600      /* hosts that warn within this time have a common cause */

@@ -2,7 +2,7 @@
 #include "agent/core/rules/ha_failover_say.h"
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 
 #define NAMES_BYTES_MAX 3000u
 #define VMS_IN_SUMMARY 8u

@@ -5,7 +5,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_group_members.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"

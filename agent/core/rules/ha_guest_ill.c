@@ -5,11 +5,11 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_probe.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/rules/ha_restart.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/util/ha_probe.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define REST_S 60 /* between two restarts, of whichever VM */
 

@@ -2,8 +2,8 @@
 #include "agent/core/rules/ha_host_leaves.h"
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/util/ha_sorted.h"
 
 typedef struct {
     char *node;

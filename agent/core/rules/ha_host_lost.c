@@ -13,10 +13,10 @@
 #include "agent/core/rules/ha_all_off.h"
 #include "agent/core/rules/ha_failover_say.h"
 #include "agent/core/rules/ha_unmet.h"
-#include "agent/core/model/ha_beat.h"
-#include "agent/core/model/ha_fence_used.h"
+#include "agent/core/storage/ha_beat.h"
+#include "agent/core/fencing/ha_fence_used.h"
 #include "agent/core/model/ha_mover.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/core/rules/ha_rule.h"
 
 #define OLD_SUSPICION_MS 60000    /* its hactld had been away for long: that was not when the host was lost */

@@ -3,11 +3,11 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_failover.h"
-#include "agent/core/model/ha_lock.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/rules/ha_rule.h"
 #include "agent/core/rules/ha_start_failed.h"
+#include "agent/core/storage/ha_lock.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define RETRY_MS 5000  /* between two starts, when no host sees the lock */
 #define FIRST_MS 30000 /* enough to end the migrations that Pacemaker waits for, and to begin the start */

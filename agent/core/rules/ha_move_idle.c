@@ -2,8 +2,8 @@
 #include "agent/core/rules/ha_move_idle.h"
 
 #include "agent/core/model/ha_note.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
+#include "agent/core/util/ha_sorted.h"
 
 /* Returns: (transfer full) NULL unless a start on the target has failed. */
 static char *start_error(const HaConfigVm *vm)

@@ -5,8 +5,8 @@
 #include "agent/core/ha_leader.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_mover.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_guest_off.h"
+#include "agent/core/util/ha_sorted.h"
 
 typedef struct {
     char *name;

@@ -3,11 +3,11 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_block_words.h"
 #include "agent/core/model/ha_group_members.h"
-#include "agent/core/model/ha_vm_name.h"
 #include "agent/core/plan/ha_draw.h"
 #include "agent/core/rules/ha_move_interrupted.h"
+#include "agent/core/util/ha_block_words.h"
+#include "agent/core/util/ha_vm_name.h"
 
 #define REFUSALS_UNEXPLAINED 5u /* 15 s: a cause that hactl does not know may pass before that */
 

@@ -3,11 +3,11 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_block_words.h"
-#include "agent/core/model/ha_finding.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"
+#include "agent/core/problem/ha_finding.h"
 #include "agent/core/rules/ha_move_kept.h"
+#include "agent/core/util/ha_block_words.h"
 
 #define KEPT_SETTLED_S 3 /* a host can hear of a move's end a moment before it sees that the pin is gone */
 

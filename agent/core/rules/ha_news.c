@@ -3,7 +3,7 @@
 #include "agent/core/rules/ha_start_failed.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_halt.h"
-#include "agent/core/model/ha_hang.h"
+#include "agent/core/storage/ha_hang.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/rules/ha_pool_news.h"
 #include "agent/core/rules/ha_rule.h"

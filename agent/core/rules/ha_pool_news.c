@@ -2,7 +2,7 @@
 #include "agent/core/rules/ha_pool_news.h"
 
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 /* A pool that the host has reached at some time. */
 typedef struct {

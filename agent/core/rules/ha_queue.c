@@ -6,8 +6,6 @@
 #include "agent/core/model/ha_discovery.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_shutdown.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_draw.h"
 #include "agent/core/plan/ha_park.h"
@@ -15,6 +13,8 @@
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/storage/ha_vm_hold.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define DROPPED HA_MOVE_CANCELLED_PREFIX ": "
 

@@ -6,7 +6,7 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_unmet.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/core/plan/ha_park.h"
 #include "agent/core/plan/ha_startable.h"
 

@@ -5,10 +5,10 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/model/ha_option.h"
-#include "agent/core/model/ha_pool_users.h"
 #include "agent/core/plan/ha_power_off.h"
 #include "agent/core/plan/ha_power_on.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/storage/ha_pool_users.h"
 
 #define LOOK_MS 1000
 

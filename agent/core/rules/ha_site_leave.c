@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/rules/ha_site_leave.h"
 
-#include "agent/core/model/ha_grading.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/plan/ha_suppose.h"
+#include "agent/core/settings/ha_grading.h"
 
 #define WARNING_HOSTS_MIN 2u /* one host's warning says nothing about its site */
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/rules/ha_start_failed.h"
 
-#include "agent/core/model/ha_disk_host.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/core/plan/ha_plan.h"
+#include "agent/core/storage/ha_disk_host.h"
+#include "agent/core/util/ha_sorted.h"
 
 /* The place of a start that failed. A host that found a lock could run the VM, so its reason says most. */
 static const HaConfigPlace *refused_place(const HaConfigVm *vm)

@@ -3,13 +3,13 @@
 
 #include <string.h>
 
+#include "agent/core/fencing/ha_votes.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
-#include "agent/core/model/ha_hang.h"
-#include "agent/core/model/ha_votes.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/rules/ha_rule.h"
 #include "agent/core/rules/ha_stray.h"
+#include "agent/core/storage/ha_hang.h"
 
 #define LOOK_MS 5000         /* where no host can take it */
 #define CONFIRM_MS 1000      /* for the target's next probe */

@@ -5,8 +5,8 @@
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/model/ha_rules.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_rule.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define ASTRAY_MS 3000    /* Pacemaker's next action on it may be about to begin */
 #define ADOPTION_MS 15000 /* in a large cluster, that of a marked VM takes several passes of the scheduler */

@@ -3,12 +3,12 @@
 
 #include <string.h>
 
+#include "agent/core/fencing/ha_fence_used.h"
+#include "agent/core/fencing/ha_votes.h"
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_fence_used.h"
-#include "agent/core/model/ha_replicas.h"
-#include "agent/core/model/ha_update_said.h"
-#include "agent/core/model/ha_votes.h"
+#include "agent/core/history/ha_update_said.h"
 #include "agent/core/rules/ha_all_off.h"
+#include "agent/core/storage/ha_replicas.h"
 
 #define SILENCE_S 1200        /* no word of the host while its update runs, which may restart everything there */
 #define INSTALL_S (3 * 3600)  /* a command that asks something, and gets no answer */

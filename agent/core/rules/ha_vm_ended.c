@@ -6,8 +6,8 @@
 #include "agent/core/ha_core_private.h"
 #include "agent/core/rules/ha_recovery_first.h"
 #include "agent/core/model/ha_halt.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/core/rules/ha_rule.h"
 
 #define OFTEN_S 600 /* crashes within this time are counted together */

@@ -10,7 +10,7 @@
 #include "agent/io/cib/io_cib_client.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_follow.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #define RECONNECT_S 1
 #define DECODE_DELAY_MS 2

@@ -2,7 +2,7 @@
 #include "agent/io/cib/io_cib_build.h"
 
 #include "agent/io/cib/io_cib_group.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 void io_cib_build_init(IoCibBuild *build, const xmlNode *cib, char *condition, IoCibWrite *write)
 {

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_discovery.h"
-#include "agent/core/model/ha_disk_host.h"
+#include "agent/core/storage/ha_disk_host.h"
 #include "agent/io/cib/io_cib_fence.h"
 #include "agent/io/cib/io_cib_build.h"
 #include "agent/io/cib/io_cib_change_group.h"
@@ -23,7 +23,7 @@
 #include "agent/io/cib/io_cib_name.h"
 #include "agent/io/cib/io_cib_policy.h"
 #include "agent/io/cib/io_cib_rename.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 G_DEFINE_QUARK(io - cib - change - error - quark, io_cib_change_error)
 

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_policy.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/settings/ha_policy.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/cib/io_cib_change_list.h"
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_defaults.h"
@@ -13,7 +13,7 @@
 #include "agent/io/cib/io_cib_policy.h"
 #include "agent/io/cib/io_cib_rules.h"
 #include "agent/io/cib/io_cib_tag.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 static xmlNode *template_element(const IoCibBuild *build, const char *group)
 {

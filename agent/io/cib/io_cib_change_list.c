@@ -2,7 +2,7 @@
 #include "agent/io/cib/io_cib_change_list.h"
 
 #include "agent/io/cib/io_cib_copy.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 gboolean io_cib_change_list_has(const GPtrArray *changes, HaChangeKind kind)
 {

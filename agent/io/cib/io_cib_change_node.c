@@ -3,7 +3,7 @@
 
 #include "agent/core/model/ha_site.h"
 #include "agent/io/cib/io_cib_change_status.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 static gboolean set_node_attribute(const IoCibBuild *build, const char *node, const char *nvpair_id, const char *name,
     const char *value, GError **error)

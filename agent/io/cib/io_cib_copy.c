@@ -6,7 +6,7 @@
 #include "agent/io/cib/io_cib_defaults.h"
 #include "agent/io/cib/io_cib_foreign.h"
 #include "agent/io/cib/io_cib_group.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #define PREFIX "hactl-vm-"
 #define OURS "hactl-" /* a group's policy, which is nothing to Pacemaker */

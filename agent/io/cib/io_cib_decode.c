@@ -4,10 +4,10 @@
 #include <gio/gio.h>
 #include <string.h>
 
-#include "agent/core/model/ha_disk_host.h"
 #include "agent/core/model/ha_option.h"
 #include "agent/core/model/ha_site.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/storage/ha_disk_host.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/cib/io_cib_clone.h"
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_defaults.h"
@@ -16,7 +16,6 @@
 #include "agent/io/cib/io_cib_fence.h"
 #include "agent/io/cib/io_cib_fence_result.h"
 #include "agent/io/cib/io_cib_group.h"
-#include "agent/io/cib/io_cib_history.h"
 #include "agent/io/cib/io_cib_location.h"
 #include "agent/io/cib/io_cib_name.h"
 #include "agent/io/cib/io_cib_pending.h"
@@ -24,7 +23,8 @@
 #include "agent/io/cib/io_cib_rules.h"
 #include "agent/io/cib/io_cib_tag.h"
 #include "agent/io/cib/io_cib_text.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_history.h"
+#include "agent/local/io_cib_xml.h"
 
 /* A VM while it is being put together. */
 typedef struct {

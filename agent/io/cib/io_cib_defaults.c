@@ -2,7 +2,7 @@
 #include "agent/io/cib/io_cib_defaults.h"
 
 #include "agent/io/cib/io_cib_discovery.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #define ID "hactl-shared"
 #define COPY_PREFIX "hactl-vm-"

@@ -2,7 +2,7 @@
 #include "agent/io/cib/io_cib_disarm.h"
 
 #include "agent/core/model/ha_option.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #define SET "hactl-disarm"
 #define PAUSED "paused by hactl disarm"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_cib_discovery.h"
 
-#include "agent/io/cib/io_cib_history.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_history.h"
+#include "agent/local/io_cib_xml.h"
 
 #define ID "hactl-probes"
 

@@ -3,7 +3,7 @@
 
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_text.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 /* A "resource" is a child of <resources>: a group or a clone stays or goes as a whole. Strings are the CIB's own. */
 typedef struct {

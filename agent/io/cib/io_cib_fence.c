@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "agent/core/model/ha_option.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/io/cib/io_cib_history.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/local/io_cib_history.h"
+#include "agent/local/io_cib_xml.h"
 
 #define OP_CANCELLED 1 /* Pacemaker's op-status */
 #define TIME_MAX_S 86400

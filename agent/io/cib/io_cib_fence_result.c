@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_cib_fence_result.h"
 
-#include "agent/core/model/ha_sorted.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/local/io_cib_xml.h"
 
 /* Pacemaker's op-status. */
 enum { OP_PENDING = -1, OP_DONE = 0, OP_CANCELLED = 1 };

@@ -3,7 +3,7 @@
 
 #include "agent/io/cib/io_cib_change.h"
 #include "agent/io/cib/io_cib_tag.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #include <string.h>
 

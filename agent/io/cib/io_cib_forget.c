@@ -3,8 +3,8 @@
 
 #include <libxml/xpath.h>
 
-#include "agent/io/cib/io_cib_history.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_history.h"
+#include "agent/local/io_cib_xml.h"
 
 static const xmlNode *resource_of(const xmlNode *state, const char *vm)
 {

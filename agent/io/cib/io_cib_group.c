@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_probe.h"
 #include "agent/core/model/ha_rules.h"
-#include "agent/core/model/ha_site_name.h"
+#include "agent/core/util/ha_probe.h"
+#include "agent/core/util/ha_site_name.h"
 #include "agent/io/cib/io_cib_build.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #define PREFIX "hactl-group-"
 #define NONE "-" /* no group's name begins so; an empty value would read as a missing one */

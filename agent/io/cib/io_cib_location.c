@@ -6,7 +6,7 @@
 
 #include "agent/core/model/ha_config.h"
 #include "agent/io/cib/io_cib_rule.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #define PIN_PREFIX "hactl-pin-"
 

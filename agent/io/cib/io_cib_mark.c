@@ -2,7 +2,7 @@
 #include "agent/io/cib/io_cib_mark.h"
 
 #include "agent/core/model/ha_anchor.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 static xmlNode *add_comparison(
     xmlNode *rule, const char *vm, const char *attribute, const char *operation, const char *value)

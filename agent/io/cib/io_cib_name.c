@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_cib_name.h"
 
-#include "agent/core/model/ha_vm_name.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/core/util/ha_vm_name.h"
+#include "agent/local/io_cib_xml.h"
 
 const char *io_cib_name_of(const xmlNode *primitive)
 {

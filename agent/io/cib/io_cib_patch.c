@@ -3,7 +3,7 @@
 
 #include <libxml/xpath.h>
 
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 /* crm_exit_t: CRM_EX_OLD; CRM_EX_SOFTWARE, which stands for EINVAL. */
 #define EXIT_OLD 103

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_policy.h"
+#include "agent/core/settings/ha_policy.h"
 #include "agent/io/cib/io_cib_group.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #define ATTRIBUTE "hactl-migration"
 

@@ -5,7 +5,7 @@
 
 #include "agent/io/cib/io_cib_excerpt.h"
 #include "agent/io/cib/io_cib_forget.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 static void remove_all(const char *path, xmlDoc *doc)
 {

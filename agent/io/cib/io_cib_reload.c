@@ -5,7 +5,7 @@
 
 #include "agent/io/cib/io_cib_copy.h"
 #include "agent/io/cib/io_cib_name.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #define MARK "hactl-reload"
 

@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/io/cib/io_cib_change_status.h"
 #include "agent/io/cib/io_cib_foreign.h"
 #include "agent/io/cib/io_cib_name.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 typedef struct {
     const IoCibBuild *build;

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 typedef struct {
     const xmlNode *node, *state;

@@ -6,7 +6,7 @@
 #include "agent/core/model/ha_site.h"
 #include "agent/core/model/ha_site_rules.h"
 #include "agent/io/cib/io_cib_tag.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #define PREFIX "hactl-rule-"
 #define INFLUENCE_VMS_MAX 6u /* a group of six costs a pass some milliseconds */

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/cib/io_cib_watchdog.h"
 
-#include "agent/core/model/ha_power.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/fencing/ha_power.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_fence.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #include <gio/gio.h>
 

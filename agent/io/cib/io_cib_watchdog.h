@@ -12,8 +12,8 @@
 #ifndef IO_CIB_WATCHDOG_H
 #define IO_CIB_WATCHDOG_H
 
+#include "agent/core/fencing/ha_sbd.h"
 #include "agent/core/model/ha_fence_device.h"
-#include "agent/core/model/ha_sbd.h"
 
 #include <libxml/tree.h>
 

@@ -5,7 +5,7 @@
 #include <libxml/parser.h>
 #include <string.h>
 
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 static void event_free(IoFenceEvent *event)
 {

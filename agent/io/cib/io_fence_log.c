@@ -2,7 +2,7 @@
 #include "agent/io/cib/io_fence_log.h"
 
 #include "agent/base/io_run.h"
-#include "agent/core/model/ha_fence_used.h"
+#include "agent/core/fencing/ha_fence_used.h"
 
 enum { TIME = 1, NODE, DEVICE, RESULT };
 

@@ -5,7 +5,7 @@
 #include <libxml/parser.h>
 #include <string.h>
 
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 #include "agent/base/io_tool.h"
 
 struct IoSimulation {

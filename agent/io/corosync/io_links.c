@@ -4,9 +4,9 @@
 #include <corosync/cmap.h>
 #include <corosync/corotypes.h>
 
+#include "agent/core/fencing/ha_links.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/core/model/ha_links.h"
-#include "agent/io/corosync/io_cmap.h"
+#include "agent/local/io_cmap.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_layout.h"
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/io/io_notifier.h"
+#include "agent/local/io_notifier.h"
 #include "agent/base/io_tool.h"
 
 #define SUBJECT_CHARS_MAX 200

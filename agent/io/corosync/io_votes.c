@@ -4,8 +4,8 @@
 #include <corosync/corotypes.h>
 #include <corosync/votequorum.h>
 
-#include "agent/core/model/ha_votes.h"
-#include "agent/io/corosync/io_cmap.h"
+#include "agent/core/fencing/ha_votes.h"
+#include "agent/local/io_cmap.h"
 
 #define SELF VOTEQUORUM_QDEVICE_NODEID /* corosync answers with the host that asks */
 

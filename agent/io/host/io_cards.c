@@ -2,7 +2,7 @@
 #include "agent/io/host/io_cards.h"
 
 #include "agent/base/io_task.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/host/io_route.h"
 #include "agent/migrate/mig_link.h"
 

@@ -8,8 +8,8 @@
 
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/core/model/ha_typed.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_typed.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/io/host/io_running.h"
 #include "agent/base/io_xml.h"
 #include "agent/migrate/mig_qemu.h"

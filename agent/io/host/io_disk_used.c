@@ -3,7 +3,7 @@
 
 #include "agent/core/ground/ha_ground_disk_used.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/definition/io_mount_use.h"
+#include "agent/mount/io_mount_use.h"
 
 /* What writes outweighs what may. */
 static const IoMountUse *use_of(const HkPlace *place, const GPtrArray *uses)

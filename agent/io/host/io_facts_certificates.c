@@ -3,7 +3,7 @@
 
 #include "agent/core/model/ha_certificates.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/io/io_conf.h"
+#include "agent/local/io_conf.h"
 #include "agent/migrate/mig_address.h"
 #include "agent/setup/su_cert.h"
 #include "agent/setup/su_libvirt.h"

@@ -6,7 +6,7 @@
 #include "agent/io/host/io_host_uuid.h"
 #include "agent/io/host/io_facts_certificates.h"
 #include "agent/io/host/io_layout.h"
-#include "agent/core/model/ha_links.h"
+#include "agent/core/fencing/ha_links.h"
 #include "agent/io/corosync/io_links.h"
 #include "agent/io/corosync/io_votes.h"
 #include "agent/io/storage/io_drbd_split.h"

@@ -3,8 +3,8 @@
 
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/definition/io_mount.h"
-#include "agent/definition/io_mount_cache.h"
+#include "agent/mount/io_mount.h"
+#include "agent/mount/io_mount_cache.h"
 #include "agent/state/st_file.h"
 
 void io_gluster_look(GPtrArray *facts)

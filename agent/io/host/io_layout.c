@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_layout.h"
 
+#include "agent/core/fencing/ha_layout.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/core/model/ha_layout.h"
-#include "agent/io/corosync/io_cmap.h"
+#include "agent/local/io_cmap.h"
 #include "agent/setup/su_host.h"
 #include "agent/setup/su_layout.h"
 

@@ -6,9 +6,9 @@
 
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/state/hk_places.h"
-#include "agent/definition/io_image.h"
-#include "agent/definition/io_local_images.h"
-#include "agent/definition/io_mount.h"
+#include "agent/image/io_image.h"
+#include "agent/image/io_local_images.h"
+#include "agent/mount/io_mount.h"
 #include "agent/io/host/io_running.h"
 #include "agent/base/io_xml.h"
 

@@ -6,11 +6,11 @@
 
 #include "agent/base/io_run.h"
 #include "agent/core/ground/ha_ground_facts.h"
-#include "agent/core/model/ha_disk.h"
+#include "agent/core/storage/ha_disk.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/state/hk_places.h"
-#include "agent/definition/io_device_below.h"
-#include "agent/definition/io_mount.h"
+#include "agent/mount/io_device_below.h"
+#include "agent/mount/io_mount.h"
 
 static void say(GPtrArray *facts, gboolean missed, char *subject, char *text)
 {

@@ -2,9 +2,9 @@
 #include "agent/io/host/io_nfs.h"
 
 #include "agent/core/ground/ha_ground_facts.h"
-#include "agent/core/model/ha_disk.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/definition/io_mount.h"
+#include "agent/core/storage/ha_disk.h"
+#include "agent/mount/io_mount.h"
 #include "agent/state/st_file.h"
 
 #include <gio/gio.h>

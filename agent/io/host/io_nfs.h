@@ -3,7 +3,7 @@
 #ifndef IO_NFS_H
 #define IO_NFS_H
 
-#include "agent/core/model/ha_nfs_client.h"
+#include "agent/core/storage/ha_nfs_client.h"
 #include "agent/state/hk_places.h"
 
 typedef struct {

@@ -4,7 +4,7 @@
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/definition/io_definition_store.h"
-#include "agent/definition/io_lineage.h"
+#include "agent/image/io_lineage.h"
 #include "agent/io/host/io_running.h"
 #include "agent/state/hk_places.h"
 

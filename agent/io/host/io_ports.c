@@ -4,8 +4,8 @@
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/state/hk_routes.h"
-#include "agent/io/corosync/io_cmap.h"
-#include "agent/io/io_conf.h"
+#include "agent/local/io_cmap.h"
+#include "agent/local/io_conf.h"
 #include "agent/migrate/mig_address.h"
 #include "agent/setup/su_setting.h"
 

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "agent/definition/io_mount.h"
+#include "agent/mount/io_mount.h"
 #include "agent/state/st_file.h"
 
 #define PROGRAM "/usr/lib/hactl/host-off"

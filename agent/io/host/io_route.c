@@ -3,9 +3,9 @@
 
 #include "agent/core/ground/ha_ground_route.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/core/model/ha_subnet.h"
-#include "agent/io/corosync/io_cmap.h"
-#include "agent/io/io_conf.h"
+#include "agent/core/util/ha_subnet.h"
+#include "agent/local/io_cmap.h"
+#include "agent/local/io_conf.h"
 #include "agent/migrate/mig_link.h"
 
 #include <ifaddrs.h>

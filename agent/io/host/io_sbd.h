@@ -3,7 +3,7 @@
 #ifndef IO_SBD_H
 #define IO_SBD_H
 
-#include "agent/core/model/ha_sbd.h"
+#include "agent/core/fencing/ha_sbd.h"
 
 /** io_sbd_ring - ask corosync. Returns: all zeros if it is not running. */
 HaRing io_sbd_ring(void);

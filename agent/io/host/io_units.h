@@ -16,7 +16,7 @@ void io_units_look(GPtrArray *facts);
 /** io_units_look_hook - "hook": why hactl's hook can't run. */
 void io_units_look_hook(GPtrArray *facts);
 
-/** io_units_look_agent - "agent": why the agent proper can't run (resource-agents/ra_front.h). */
+/** io_units_look_agent - "agent": why the agent proper can't run (resource-agents/vm/ra_front.h). */
 void io_units_look_agent(GPtrArray *facts);
 
 /** io_units_read - the units' part of it. @text: of `systemctl show`, properties in any order, an empty line between

@@ -7,7 +7,7 @@
 #define IO_UPDATE_H
 
 #include "agent/core/ha_core.h"
-#include "agent/core/model/ha_update_said.h"
+#include "agent/core/history/ha_update_said.h"
 
 /** io_update_read - what is known of the last one. Returns: (transfer full); NULL: there was none. */
 HaUpdateSaid *io_update_read(const char *dir);

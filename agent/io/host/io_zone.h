@@ -3,7 +3,7 @@
 #ifndef IO_ZONE_H
 #define IO_ZONE_H
 
-#include "agent/core/model/ha_zone.h"
+#include "agent/core/util/ha_zone.h"
 
 /** io_zone_read - @name: as ha_zone_is_name has it. @now_s: from then on, for more than a year. Returns: n 0 where the
  * host does not know it. */

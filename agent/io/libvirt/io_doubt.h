@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
  * io_doubt - VMs that a migration may have left running on two hosts: this host's resource agent, called with `settle`
- * in a process of its own, ends the copy that must not run (resource-agents/ra_settle.h has the files).
+ * in a process of its own, ends the copy that must not run (resource-agents/vm/ra_settle.h has the files).
  */
 #ifndef IO_DOUBT_H
 #define IO_DOUBT_H

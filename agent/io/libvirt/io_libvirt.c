@@ -2,7 +2,7 @@
 #include "agent/io/libvirt/io_libvirt.h"
 
 #include "agent/core/ground/ha_ground_busy.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/libvirt/io_cpu.h"
 #include "agent/io/libvirt/io_libvirt_event.h"
 #include "agent/io/libvirt/io_libvirt_private.h"

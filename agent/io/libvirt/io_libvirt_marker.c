@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The file that tells a migration that it is canceled, even before it has begun. */
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/io/libvirt/io_libvirt_private.h"
 #include "agent/state/st_file.h"
 

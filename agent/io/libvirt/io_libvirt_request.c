@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/io/libvirt/io_cpu.h"
 #include "agent/io/libvirt/io_cpu_common.h"
 #include "agent/definition/io_definition_adopt.h"

@@ -2,7 +2,7 @@
 #include "agent/io/libvirt/io_libvirt_volume.h"
 
 #include "agent/base/io_xml.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/definition/io_definition_adopt.h"
 #include "agent/io/libvirt/io_libvirt_sample.h"
 

@@ -3,7 +3,7 @@
  * io_off - have a VM's guest on this host shut down while Pacemaker has the VM as started.
  *
  * The mark DIR/ID (ha_vm_name.h) holds the end of the guest's time: microseconds of the monotonic clock, in decimal.
- * The resource agent reads it (resource-agents/ra_off.h): its monitor takes a guest that is off for well, its stop asks
+ * The resource agent reads it (resource-agents/common/ra_off.h): its monitor takes a guest that is off for well, its stop asks
  * no longer than that. Who asks the guest is the agent too, called with `shutdown` in a process of its own.
  */
 #ifndef IO_OFF_H

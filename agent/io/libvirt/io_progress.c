@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/libvirt/io_progress.h"
 
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/io/libvirt/io_transfer.h"
 
 #include <errno.h>

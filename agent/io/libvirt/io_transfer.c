@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
-#include "agent/core/model/ha_types.h"
+#include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_types.h"
 
 /* ---- out of the line ---- */
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_backend.h"
 
-#include "agent/definition/io_mount.h"
+#include "agent/mount/io_mount.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

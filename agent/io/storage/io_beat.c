@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_beat.h"
 
-#include "agent/io/storage/io_child.h"
+#include "agent/probe/io_child.h"
 
 #include <errno.h>
 #include <string.h>

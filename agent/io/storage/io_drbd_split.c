@@ -4,7 +4,7 @@
 #include "agent/base/io_run.h"
 #include "agent/core/ground/ha_ground_drbd.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/definition/io_device_below.h"
+#include "agent/mount/io_device_below.h"
 #include "agent/state/st_file.h"
 
 #include <string.h>

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "agent/base/io_run.h"
-#include "agent/core/model/ha_sorted.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/storage/io_rejected.h"
+#include "agent/local/io_cib_xml.h"
 
 #define AGENTS_DIR "/usr/sbin/"
 #define SECRETS_DIR "/var/lib/pacemaker/lrm/secrets/" /* where cibsecret keeps them */

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_flow.h"
 
-#include "agent/definition/io_mount.h"
-#include "agent/definition/io_mount_cache.h"
-#include "agent/io/storage/io_storage_way.h"
 #include "agent/io/storage/io_tcp.h"
+#include "agent/local/io_storage_way.h"
+#include "agent/mount/io_mount.h"
+#include "agent/mount/io_mount_cache.h"
 
 #include <glob.h>
 #include <stdlib.h>

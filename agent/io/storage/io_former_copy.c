@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_former_copy.h"
 
-#include "agent/definition/io_former.h"
-#include "agent/io/libvirt/io_firmware.h"
+#include "agent/image/io_former.h"
+#include "agent/local/io_firmware.h"
 
 #define FILE_NAME "former-disks"
 

@@ -5,7 +5,7 @@
 
 #include <glib.h>
 
-#include "agent/core/model/ha_firmware.h"
+#include "agent/core/storage/ha_firmware.h"
 
 /** io_former_copy_pack - @ret_hash: (transfer full). Returns: (transfer full) the content of a copy. */
 GBytes *io_former_copy_pack(const char *list, char **ret_hash, GError **error);

@@ -5,7 +5,7 @@
 
 #include "agent/base/io_run.h"
 #include "agent/core/model/ha_fact.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/storage/io_fence_login.h"
 #include "agent/io/storage/io_fence_round.h"
 #include "agent/state/st_file.h"

@@ -3,8 +3,8 @@
 
 #include "agent/base/io_run.h"
 #include "agent/base/io_xml.h"
-#include "agent/core/model/ha_lvm.h"
-#include "agent/definition/io_device_below.h"
+#include "agent/core/settings/ha_lvm.h"
+#include "agent/mount/io_device_below.h"
 #include "agent/state/st_file.h"
 
 #include <errno.h>

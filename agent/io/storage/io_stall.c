@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_stall.h"
 
-#include "agent/io/storage/io_storage_way.h"
+#include "agent/local/io_storage_way.h"
 #include "agent/core/model/ha_flow.h"
-#include "agent/core/model/ha_hang.h"
-#include "agent/core/model/ha_server.h"
+#include "agent/core/storage/ha_hang.h"
+#include "agent/core/storage/ha_server.h"
 #include "agent/io/storage/io_tcp.h"
 
 #include <fcntl.h>

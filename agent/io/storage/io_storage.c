@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_storage.h"
 
-#include "agent/core/model/ha_hang.h"
 #include "agent/core/model/ha_needs.h"
-#include "agent/core/model/ha_pool_known.h"
-#include "agent/core/model/ha_pool_trend.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/storage/ha_hang.h"
+#include "agent/core/storage/ha_pool_known.h"
+#include "agent/core/storage/ha_pool_trend.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/io/storage/io_backend.h"
 #include "agent/io/storage/io_storage_probe.h"
-#include "agent/io/storage/io_storage_way.h"
+#include "agent/local/io_storage_way.h"
 
 #include <string.h>
 #include <sys/stat.h>

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_storage_probe.h"
 
-#include "agent/core/model/ha_hang.h"
+#include "agent/core/storage/ha_hang.h"
 #include "agent/io/storage/io_backend.h"
 #include "agent/io/storage/io_host_probe.h"
-#include "agent/io/storage/io_look.h"
-#include "agent/io/storage/io_storage_way.h"
+#include "agent/probe/io_look.h"
+#include "agent/local/io_storage_way.h"
 #include "agent/base/io_task.h"
 
 #include <errno.h>

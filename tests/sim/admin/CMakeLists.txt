@@ -1,7 +1,7 @@
 # The real client and hactld's call handlers on a simulated cluster (admin.h).
 file(GLOB HA_ADMIN_SOURCES CONFIGURE_DEPENDS admin_*.c)
 add_executable(sim-admin ${HA_ADMIN_SOURCES})
-target_link_libraries(sim-admin PRIVATE ha_sim ha_cli ha_daemon)
+target_link_libraries(sim-admin PRIVATE ha_sim ha_commands ha_daemon)
 foreach(symbol connect poll g_get_monotonic_time g_get_real_time cli_interrupt_catch cli_busy_with
         io_control_send io_control_finish io_control_label hd_ask_leader wire_cast_answer)
     target_link_options(sim-admin PRIVATE LINKER:--wrap=${symbol})

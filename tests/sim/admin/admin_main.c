@@ -9,8 +9,8 @@
 
 #include "agent/cli/show/cli_remedy.h"
 #include "agent/commands/cli_verbs.h"
-#include "agent/sim/sim_seed.h"
-#include "agent/sim/sim_verbs.h"
+#include "agent/sim/script/sim_verbs.h"
+#include "agent/sim/seed/sim_seed.h"
 
 #define SALT 0x61646d69U /* of the admin's generator */
 #define HOSTS_MAX 5U

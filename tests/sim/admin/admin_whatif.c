@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "agent/sim/sim_cmd.h"
+#include "agent/sim/program/sim_cmd.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_loss.h"
 #include "agent/sim/sim_outcome.h"

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The actions without a hypervisor to speak of: libvirt's test driver, no libvirt at all, a made-up /proc. */
-#include "resource-agents/ra_local.h"
-#include "agent/core/model/ha_refusal.h"
+#include "resource-agents/common/ra_local.h"
+#include "agent/core/migration/ha_refusal.h"
 #include "agent/core/plan/ha_bar.h"
 #include "agent/migrate/mig_run.h"
-#include "resource-agents/ra_refused.h"
+#include "resource-agents/migrate/ra_refused.h"
 #include "tests/unit/ra_reason.h"
 #include "tests/unit/ra_world.h"
 

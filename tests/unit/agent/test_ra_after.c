@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_after.h"
+#include "resource-agents/common/ra_after.h"
 #include "tests/unit/tree.h"
 
 #include <setjmp.h>

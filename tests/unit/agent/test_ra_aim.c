@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_aim.h"
+#include "resource-agents/migrate/ra_aim.h"
 
 #include <libxml/parser.h>
 #include <string.h>

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* db migrates from node1 to node2, where libvirt does not answer. The real cibadmin reads a CIB in a file. */
-#include "resource-agents/ra_anchor.h"
+#include "resource-agents/migrate/ra_anchor.h"
 
 #include "agent/base/io_xml.h"
-#include "resource-agents/ra_adopt.h"
-#include "resource-agents/ra_cib.h"
-#include "resource-agents/ra_front.h"
+#include "resource-agents/common/ra_cib.h"
+#include "resource-agents/vm/ra_adopt.h"
+#include "resource-agents/vm/ra_front.h"
 #include "tests/unit/ra_world.h"
 
 #define NO_LIBVIRT "qemu+unix:///system?socket=/nowhere"

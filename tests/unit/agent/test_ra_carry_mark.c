@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a host notes of a VM that moves with its disks. */
-#include "resource-agents/ra_carry_mark.h"
+#include "resource-agents/migrate/ra_carry_mark.h"
 
-#include "agent/definition/io_local_images.h"
-#include "resource-agents/ra_carry_files.h"
-#include "resource-agents/ra_disk_host.h"
+#include "agent/image/io_local_images.h"
+#include "resource-agents/common/ra_disk_host.h"
+#include "resource-agents/migrate/ra_carry_files.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Whose image is the disk, when a host was lost as a VM moved with its disks? */
-#include "resource-agents/ra_carry_rule.h"
+#include "resource-agents/migrate/ra_carry_rule.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <cmocka.h>
 
-#include "resource-agents/ra_cause.h"
+#include "resource-agents/common/ra_cause.h"
 
 #define START "libvirt cannot start the domain: "
 #define EXITED START "internal error: process exited while connecting to monitor: "

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_cib.h"
+#include "resource-agents/common/ra_cib.h"
 
 #include "agent/base/io_xml.h"
 

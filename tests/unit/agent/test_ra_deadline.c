@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_deadline.h"
+#include "resource-agents/migrate/ra_deadline.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

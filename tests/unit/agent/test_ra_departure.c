@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What hactl-guard leaves for the resource agent. */
-#include "resource-agents/ra_departure.h"
-#include "resource-agents/ra_pace.h"
+#include "resource-agents/common/ra_departure.h"
+#include "resource-agents/common/ra_pace.h"
 #include "tests/unit/ra_world.h"
 
 static void note(const char *path, gboolean member, gint64 at_s)

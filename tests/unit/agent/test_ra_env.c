@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_env.h"
+#include "resource-agents/common/ra_env.h"
 
-#include "agent/core/model/ha_policy.h"
-#include "resource-agents/ra_progress.h"
+#include "agent/core/settings/ha_policy.h"
+#include "resource-agents/migrate/ra_progress.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

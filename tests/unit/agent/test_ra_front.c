@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_front.h"
+#include "resource-agents/vm/ra_front.h"
 
-#include "resource-agents/ra_env.h"
+#include "resource-agents/common/ra_env.h"
 
 #include <glib/gstdio.h>
 #include <setjmp.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_gate.h"
+#include "resource-agents/common/ra_gate.h"
 
 #include <glib/gstdio.h>
 #include <signal.h>

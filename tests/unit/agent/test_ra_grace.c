@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* When host 1 of three pauses its controller. */
-#include "resource-agents/ra_grace.h"
+#include "resource-agents/guard/ra_grace.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#include "resource-agents/ra_guard.h"
+#include "resource-agents/start/ra_guard.h"
 #include "tests/unit/tree.h"
 
 #define OURS "6695eb01-f6a4-8304-79aa-97f2502e193f"

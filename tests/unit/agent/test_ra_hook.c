@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* An admin's programs around a migration: who agrees, refuses, hangs, or can't be run. */
-#include "resource-agents/ra_hook.h"
+#include "resource-agents/common/ra_hook.h"
 
 #include <setjmp.h>
 #include <signal.h>

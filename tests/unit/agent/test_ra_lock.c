@@ -7,9 +7,9 @@
 #include <signal.h>
 #include <utime.h>
 
-#include "agent/core/model/ha_lock.h"
 #include "agent/core/plan/ha_bar.h"
-#include "resource-agents/ra_lock.h"
+#include "agent/core/storage/ha_lock.h"
+#include "resource-agents/common/ra_lock.h"
 #include "tests/unit/ra_reason.h"
 #include "tests/unit/ra_world.h"
 

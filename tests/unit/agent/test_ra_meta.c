@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The meta-data of both agents against tests/ra/meta-data.rng, and against what the C code does. */
-#include "resource-agents/ra_meta.h"
+#include "resource-agents/vm/ra_meta.h"
 
 #include <glib.h>
 #include <libxml/parser.h>

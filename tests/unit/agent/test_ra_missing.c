@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "resource-agents/ra_missing.h"
+#include "resource-agents/start/ra_missing.h"
 
 static const char definition[] =
     "<domain type='kvm'><name>web1</name><uuid>00000000-0000-0000-0000-000000000001</uuid><memory>4096</memory>"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* db migrates from node1 to node2 with the mark 7. */
-#include "resource-agents/ra_move_sight.h"
+#include "resource-agents/migrate/ra_move_sight.h"
 
 #include <libxml/parser.h>
 #include <setjmp.h>

@@ -6,10 +6,10 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "agent/io/libvirt/io_firmware.h"
-#include "agent/core/model/ha_pool_known.h"
-#include "resource-agents/ra_local.h"
-#include "resource-agents/ra_pool.h"
+#include "agent/local/io_firmware.h"
+#include "agent/core/storage/ha_pool_known.h"
+#include "resource-agents/common/ra_local.h"
+#include "resource-agents/start/ra_pool.h"
 #include "tests/unit/ra_world.h"
 
 #include "tests/unit/loop_device.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What Pacemaker's status section has to say before a VM starts without a host's own answer. */
 #include "agent/base/io_xml.h"
-#include "resource-agents/ra_cib.h"
-#include "resource-agents/ra_pending.h"
+#include "resource-agents/common/ra_cib.h"
+#include "resource-agents/guard/ra_pending.h"
 
 #include <libxml/xpath.h>
 

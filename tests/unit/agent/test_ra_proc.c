@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_proc.h"
+#include "resource-agents/common/ra_proc.h"
 
 #include <glib/gstdio.h>
 #include <signal.h>

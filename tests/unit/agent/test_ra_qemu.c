@@ -2,9 +2,9 @@
 /* Nothing in the agent says "not running" or "stopped" while a thread of the VM's QEMU is left. */
 #include "tests/unit/ra_world.h"
 
-#include "resource-agents/ra_after.h"
-#include "resource-agents/ra_front.h"
-#include "resource-agents/ra_hang.h"
+#include "resource-agents/common/ra_after.h"
+#include "resource-agents/common/ra_hang.h"
+#include "resource-agents/vm/ra_front.h"
 
 #include <arpa/inet.h>
 #include <errno.h>

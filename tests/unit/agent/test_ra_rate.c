@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_rate.h"
+#include "resource-agents/migrate/ra_rate.h"
 
 #include "agent/state/st_file.h"
-#include "resource-agents/ra_rate_rule.h"
+#include "resource-agents/migrate/ra_rate_rule.h"
 
 #include <glib/gstdio.h>
 #include <setjmp.h>

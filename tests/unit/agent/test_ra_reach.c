@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_reach.h"
+#include "resource-agents/common/ra_reach.h"
 
 #include <arpa/inet.h>
 #include <sys/socket.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Readiness against libvirt's test driver, whose guests have no agent, and have addresses. */
-#include "resource-agents/ra_ready.h"
+#include "resource-agents/start/ra_ready.h"
 
-#include "resource-agents/ra_peers.h"
+#include "resource-agents/common/ra_peers.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

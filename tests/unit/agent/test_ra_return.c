@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* When hactl-guard forgets that a host has left and returned. Pacemaker's tools are scripts of the test. */
 #include "agent/base/io_xml.h"
-#include "resource-agents/ra_departure.h"
-#include "resource-agents/ra_return.h"
+#include "resource-agents/common/ra_departure.h"
+#include "resource-agents/guard/ra_return.h"
 
 #include <glib/gstdio.h>
 #include <libxml/xpath.h>

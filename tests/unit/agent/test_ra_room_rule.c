@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Has a host the memory for one more VM? */
-#include "resource-agents/ra_room_rule.h"
+#include "resource-agents/start/ra_room_rule.h"
 
 #include "agent/core/rules/ha_start_refused.h"
 

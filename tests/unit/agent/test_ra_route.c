@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_route.h"
+#include "resource-agents/migrate/ra_route.h"
 
 #include "agent/state/hk_routes.h"
 

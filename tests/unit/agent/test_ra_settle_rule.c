@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Who among the other hosts has the say about a VM that a migration left in doubt. */
-#include "resource-agents/ra_settle_rule.h"
+#include "resource-agents/vm/ra_settle_rule.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

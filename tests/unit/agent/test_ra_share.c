@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Starts that run side by side, each a process of its own, share what another host says. */
-#include "resource-agents/ra_share.h"
+#include "resource-agents/start/ra_share.h"
 
 #include <errno.h>
 #include <fcntl.h>

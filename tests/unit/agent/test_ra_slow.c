@@ -4,7 +4,7 @@
 #include <libvirt/libvirt.h>
 
 #include "agent/migrate/mig_host.h"
-#include "resource-agents/ra_guard.h"
+#include "resource-agents/start/ra_guard.h"
 #include "tests/unit/ra_reason.h"
 #include "tests/unit/ra_world.h"
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_state.h"
+#include "resource-agents/common/ra_state.h"
 
 #include <libvirt/libvirt.h>
 

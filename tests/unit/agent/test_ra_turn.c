@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "resource-agents/ra_turn.h"
+#include "resource-agents/migrate/ra_turn.h"
 
 #include <glib/gstdio.h>
 #include <setjmp.h>

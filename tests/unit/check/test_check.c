@@ -10,7 +10,7 @@
 
 #include "agent/check/chk_report.h"
 #include "agent/core/model/ha_recommended.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/core/model/ha_size.h"
 #include "tests/unit/cli/cli_command.h"
 

@@ -10,9 +10,9 @@
 #include <libxml/parser.h>
 #include <string.h>
 
-#include "agent/check/chk_collect.h"
+#include "agent/check/collect/chk_collect.h"
 #include "agent/check/chk_report.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/base/io_run.h"
 #include "tests/unit/tree.h"
 

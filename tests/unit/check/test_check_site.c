@@ -10,7 +10,7 @@
 
 #include "agent/check/chk_report.h"
 #include "agent/check/chk_site_votes.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/cli/cli_command.h"
 
 #define SERVER "quorum.device.model=net quorum.device.net.host=witness "

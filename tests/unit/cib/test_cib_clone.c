@@ -3,7 +3,7 @@
 #include "tests/unit/cib_lab.h"
 
 #include "agent/base/io_run.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 #define STATE(id, history)                                                                                             \
     "<node_state id='" id "' uname='node" id                                                                           \

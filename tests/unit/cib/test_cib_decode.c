@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "agent/io/cib/io_cib_decode.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 static xmlDoc *read_text(const char *text)
 {

@@ -13,8 +13,8 @@
 #include "agent/base/io_run.h"
 #include "agent/io/cib/io_cib_change.h"
 #include "agent/io/cib/io_cib_tree.h"
-#include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
+#include "agent/local/io_cib_xml.h"
 #include "tests/unit/xpath_count.h"
 
 #define VM(id, inside) "<primitive id='" id "' class='ocf' provider='hactl' type='vm'>" inside "</primitive>"

@@ -10,8 +10,8 @@
 #include <libxml/parser.h>
 #include <string.h>
 
-#include "agent/io/cib/io_cib_history.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_history.h"
+#include "agent/local/io_cib_xml.h"
 
 /* A record: as Pacemaker 2.1.5 writes it, without the attributes that nobody reads. */
 typedef struct {

@@ -2,7 +2,7 @@
 /* VMs whose names are no ids, through every change and back, by Pacemaker's own library and crm_verify. */
 #include "tests/unit/cib_lab.h"
 
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_vm_name.h"
 #include "agent/io/cib/io_cib_name.h"
 
 #define HASH "3333333333333333333333333333333333333333333333333333333333333333"

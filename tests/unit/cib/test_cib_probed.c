@@ -15,7 +15,7 @@
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_forget.h"
 #include "agent/io/cib/io_cib_reload.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
 #include "agent/base/io_run.h"
 

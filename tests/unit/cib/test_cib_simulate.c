@@ -19,8 +19,8 @@
 #include "agent/io/cib/io_cib_change.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_forget.h"
-#include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_simulate.h"
+#include "agent/local/io_cib_xml.h"
 
 static xmlDoc *load(const char *name)
 {

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Watchdog fencing in the CIB: what is written, and what hactl concludes from a CIB and the hosts' reports. */
 #include "agent/base/io_run.h"
+#include "agent/core/fencing/ha_fence_used.h"
+#include "agent/core/fencing/ha_power.h"
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_fence_used.h"
-#include "agent/core/model/ha_power.h"
 #include "agent/io/cib/io_cib_decode.h"
 #include "agent/io/cib/io_cib_watchdog.h"
-#include "agent/io/cib/io_cib_xml.h"
 #include "agent/io/cib/io_fence_log.h"
+#include "agent/local/io_cib_xml.h"
 #include "tests/unit/core_fixture.h"
 
 #include <string.h>

@@ -5,8 +5,8 @@
 
 #include "agent/cli/show/cli_remedy.h"
 #include "agent/commands/cli_verbs.h"
-#include "agent/core/model/ha_finding.h"
-#include "agent/core/model/ha_problem.h"
+#include "agent/core/problem/ha_finding.h"
+#include "agent/core/problem/ha_problem.h"
 
 #include <string.h>
 

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 #include "tests/unit/cli/cli_film.h"
 
 typedef struct {

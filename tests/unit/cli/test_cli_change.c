@@ -10,9 +10,9 @@
 #include <string.h>
 
 #include "agent/base/io_xml.h"
-#include "agent/job/change/cli_device.h"
-#include "agent/job/change/cli_grow.h"
-#include "agent/job/change/cli_rename.h"
+#include "agent/ops/change/cli_device.h"
+#include "agent/ops/change/cli_grow.h"
+#include "agent/ops/change/cli_rename.h"
 #include "agent/cli/cli_error.h"
 #include "agent/definition/io_definition_fill.h"
 

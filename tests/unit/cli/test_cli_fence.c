@@ -8,11 +8,11 @@
 #include <cmocka.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/job/setup/cli_fence_guard.h"
-#include "agent/job/setup/cli_fence_secret.h"
-#include "agent/job/setup/cli_fence_wait.h"
+#include "agent/ops/setup/cli_fence_guard.h"
+#include "agent/ops/setup/cli_fence_secret.h"
+#include "agent/ops/setup/cli_fence_wait.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/cli/cli_film.h"
 #include "tests/unit/cli/cli_schema.h"
 

@@ -12,7 +12,7 @@
 #include "agent/cli/show/cli_group.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/commands/cli_verbs.h"
-#include "agent/core/model/ha_field.h"
+#include "agent/core/util/ha_field.h"
 #include "agent/wire/wire_manifest.h"
 #include "tests/unit/cli/cli_schema.h"
 

@@ -10,9 +10,9 @@
 
 #include <cmocka.h>
 
-#include "agent/job/setup/cli_import_step.h"
+#include "agent/ops/setup/cli_import_step.h"
 #include "agent/cli/cli_error.h"
-#include "agent/io/cib/io_cib_xml.h"
+#include "agent/local/io_cib_xml.h"
 
 #include <libxml/parser.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 #include "agent/cli/cli_error.h"
 #include "tests/unit/cli/cli_film.h"
 

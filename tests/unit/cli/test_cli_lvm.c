@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Who may change an LVM pool's volume group, what may be removed, and which LUNs are refused. */
 #include "agent/base/io_run.h"
-#include "agent/job/pool/cli_lvm_hosts.h"
-#include "agent/job/pool/cli_lvm_lun.h"
-#include "agent/job/pool/cli_lvm_turn.h"
-#include "agent/job/pool/cli_pool_kind.h"
-#include "agent/job/pool/cli_volume.h"
+#include "agent/ops/pool/cli_lvm_hosts.h"
+#include "agent/ops/pool/cli_lvm_lun.h"
+#include "agent/ops/pool/cli_lvm_turn.h"
+#include "agent/ops/pool/cli_pool_kind.h"
+#include "agent/ops/pool/cli_volume.h"
 #include "agent/core/model/ha_config.h"
 
 #include <setjmp.h>

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "agent/job/vm/cli_pci.h"
+#include "agent/ops/vm/cli_pci.h"
 
 #include <string.h>
 

@@ -10,8 +10,8 @@
 
 #include "agent/base/io_run.h"
 #include "agent/cli/cli_error.h"
-#include "agent/job/pool/cli_pool_host.h"
-#include "agent/job/pool/cli_pool_unit.h"
+#include "agent/ops/pool/cli_pool_host.h"
+#include "agent/ops/pool/cli_pool_unit.h"
 
 #include <string.h>
 #include <utime.h>

@@ -12,7 +12,7 @@
 #include "agent/cli/show/cli_problem_help.h"
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 #include "agent/wire/wire_result.h"
 #include "tests/unit/cli/cli_command.h"
 #include "tests/unit/cli/cli_fixture.h"
@@ -119,7 +119,7 @@ static void every_marked_command_parses(void **state)
 
 static void explanations_name_real_commands(void **state)
 {
-    g_autofree char *code = sources("core/model/ha_problem*.c");
+    g_autofree char *code = sources("core/problem/ha_problem*.c");
     g_autoptr(GPtrArray) commands = matches("'hactl ([^']*)'", code);
     assert_true(commands->len > 40);
     for (guint i = 0; i < commands->len; i++) {

@@ -8,8 +8,8 @@
 #include <cmocka.h>
 
 #include "agent/base/io_xml.h"
-#include "agent/job/report/cli_excerpt.h"
-#include "agent/job/report/cli_redact.h"
+#include "agent/ops/report/cli_excerpt.h"
+#include "agent/ops/report/cli_redact.h"
 
 #include <string.h>
 

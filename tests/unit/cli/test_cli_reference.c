@@ -142,7 +142,7 @@ static void the_troubleshooting_page_is_current(void **state)
 {
     g_autoptr(GString) page = g_string_new(
         "# Troubleshooting\n\n"
-        "<!-- Generated from agent/core/model/ha_problem*.c by the build target \"reference\". Do not edit. -->\n\n"
+        "<!-- Generated from agent/core/problem/ha_problem*.c by the build target \"reference\". Do not edit. -->\n\n"
         "This page explains every problem that `hactl status`, `hactl check` and `hactl vm add --check` report.\n"
         "Each problem is printed with its ID in brackets, such as `[node-lost]`; in JSON the ID is `kind` or `id`.\n"
         "`hactl help PROBLEM-ID` prints the same text as this page, and `hactl help problems` lists the IDs.\n\n"

@@ -6,10 +6,10 @@
 #include <cmocka.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/commands/cli_rekey_guard.h"
-#include "agent/core/model/ha_sbd.h"
-#include "agent/job/setup/cli_rekey.h"
-#include "agent/core/model/ha_types.h"
+#include "agent/commands/support/cli_rekey_guard.h"
+#include "agent/core/fencing/ha_sbd.h"
+#include "agent/ops/setup/cli_rekey.h"
+#include "agent/core/util/ha_types.h"
 #include "agent/setup/su_layout.h"
 
 #include <string.h>

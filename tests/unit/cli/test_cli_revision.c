@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "agent/commands/cli_revision.h"
+#include "agent/commands/support/cli_revision.h"
 #include "agent/core/requests/ha_apply.h"
 #include "agent/core/ha_core.h"
 

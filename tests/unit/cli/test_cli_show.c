@@ -18,7 +18,7 @@
 #include "agent/cli/show/cli_show.h"
 #include "agent/cli/show/cli_updates.h"
 #include "agent/core/ha_fence.h"
-#include "agent/core/model/ha_move_pairs.h"
+#include "agent/core/migration/ha_move_pairs.h"
 #include "tests/unit/cli/cli_fixture.h"
 #include "tests/unit/cli/cli_schema.h"
 

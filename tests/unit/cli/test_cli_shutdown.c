@@ -3,11 +3,11 @@
 #include <string.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/job/setup/cli_archive.h"
+#include "agent/ops/setup/cli_archive.h"
 #include "agent/cli/show/cli_json.h"
 #include "agent/cli/show/cli_problem.h"
 #include "agent/cli/show/cli_shutdown.h"
-#include "agent/core/model/ha_sbd.h"
+#include "agent/core/fencing/ha_sbd.h"
 #include "agent/core/requests/ha_shutdown_request.h"
 #include "agent/wire/wire_control.h"
 #include "agent/wire/wire_frame.h"

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "agent/job/vm/cli_snapshot_order.h"
+#include "agent/ops/vm/cli_snapshot_order.h"
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_snapshots.h"
 #include "agent/wire/wire_task.h"

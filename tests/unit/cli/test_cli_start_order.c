@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "agent/commands/cli_start_order.h"
+#include "agent/commands/support/cli_start_order.h"
 
 static void assert_order(const Hactl__View *view, const char *given, const char *wanted)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* How long apply and disarm wait for Pacemaker between two steps. */
-#include "agent/commands/cli_steps.h"
+#include "agent/commands/support/cli_steps.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

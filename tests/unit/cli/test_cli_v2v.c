@@ -8,8 +8,8 @@
 #include <cmocka.h>
 
 #include "agent/cli/cli_error.h"
-#include "agent/job/v2v/cli_v2v_domain.h"
-#include "agent/job/v2v/cli_v2v_log.h"
+#include "agent/ops/v2v/cli_v2v_domain.h"
+#include "agent/ops/v2v/cli_v2v_log.h"
 
 #include <string.h>
 

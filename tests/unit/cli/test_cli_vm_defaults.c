@@ -9,8 +9,8 @@
 
 #include "agent/base/io_xml.h"
 #include "agent/cli/cli_error.h"
-#include "agent/job/vm/cli_vm_add.h"
-#include "agent/job/vm/cli_vm_defaults.h"
+#include "agent/ops/vm/cli_vm_add.h"
+#include "agent/ops/vm/cli_vm_defaults.h"
 #include "tests/unit/cli/cli_fixture.h"
 #include "tests/unit/xpath_count.h"
 

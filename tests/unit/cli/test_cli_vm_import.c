@@ -11,10 +11,10 @@
 #include <cmocka.h>
 
 #include "agent/base/io_run.h"
-#include "agent/job/v2v/cli_v2v_source.h"
-#include "agent/commands/cli_manifest.h"
+#include "agent/ops/v2v/cli_v2v_source.h"
+#include "agent/commands/support/cli_manifest.h"
 #include "agent/commands/cli_verbs.h"
-#include "agent/core/model/ha_pool_spec.h"
+#include "agent/core/settings/ha_pool_spec.h"
 #include "agent/definition/io_definition_adopt.h"
 #include "agent/definition/io_definition_fill.h"
 #include "tests/unit/cli/cli_film.h"

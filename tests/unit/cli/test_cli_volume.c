@@ -13,8 +13,8 @@
 #include "agent/cli/cli_cleanup.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
-#include "agent/job/pool/cli_pool_file.h"
-#include "agent/job/pool/cli_volume.h"
+#include "agent/ops/pool/cli_pool_file.h"
+#include "agent/ops/pool/cli_volume.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "agent/job/setup/cli_archive.h"
-#include "agent/job/setup/cli_watchdog_plan.h"
+#include "agent/ops/setup/cli_archive.h"
+#include "agent/ops/setup/cli_watchdog_plan.h"
 
 #include <string.h>
 

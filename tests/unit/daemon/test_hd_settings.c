@@ -11,7 +11,7 @@
 #include <stddef.h>
 #include <cmocka.h>
 
-#include "agent/io/io_conf.h"
+#include "agent/local/io_conf.h"
 
 static void without_a_file_the_defaults_of_the_core(void **state)
 {

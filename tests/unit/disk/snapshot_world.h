@@ -12,11 +12,11 @@
 
 #include "agent/base/io_run.h"
 #include "agent/definition/io_definition.h"
-#include "agent/definition/io_former.h"
-#include "agent/definition/io_lineage.h"
-#include "agent/definition/io_overlay.h"
 #include "agent/disk/dk_snapshot.h"
 #include "agent/disk/dk_snapshot_rule.h"
+#include "agent/image/io_former.h"
+#include "agent/image/io_lineage.h"
+#include "agent/image/io_overlay.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

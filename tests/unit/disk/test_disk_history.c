@@ -2,7 +2,7 @@
 /* Definitions that are older than the storage, in chosen and in random histories. */
 #include "tests/unit/disk/snapshot_world.h"
 
-#include "agent/definition/io_trail.h"
+#include "agent/image/io_trail.h"
 
 static gboolean rescan(World *world, const char *use)
 {

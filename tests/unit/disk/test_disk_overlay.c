@@ -9,8 +9,8 @@
 #include <cmocka.h>
 
 #include "agent/base/io_run.h"
-#include "agent/definition/io_lineage.h"
-#include "agent/definition/io_apparmor.h"
+#include "agent/image/io_lineage.h"
+#include "agent/image/io_apparmor.h"
 
 static void shell(const char *directory, const char *script)
 {

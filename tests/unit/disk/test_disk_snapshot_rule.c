@@ -10,7 +10,7 @@
 #include "agent/definition/io_definition.h"
 #include "agent/definition/io_definition_mark.h"
 #include "agent/disk/dk_snapshot_rule.h"
-#include "agent/definition/io_overlay.h"
+#include "agent/image/io_overlay.h"
 
 #include <string.h>
 

@@ -2,8 +2,8 @@
 /* Two hosts' heartbeats in one directory, and the slots of a quorum disk. */
 #include "agent/io/storage/io_beat.h"
 
-#include "agent/core/model/ha_beat.h"
-#include "quorum/qd_slot.h"
+#include "agent/core/storage/ha_beat.h"
+#include "quorum/rule/qd_slot.h"
 #include "tests/unit/io_loop.h"
 
 #include <fcntl.h>

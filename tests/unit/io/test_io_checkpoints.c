@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The checkpoints of a VM's backups are packed only while libvirt's list is the cluster's, and come back in order. */
-#include "agent/io/libvirt/io_checkpoints.h"
+#include "agent/local/io_checkpoints.h"
 
-#include "agent/io/libvirt/io_firmware.h"
+#include "agent/local/io_firmware.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

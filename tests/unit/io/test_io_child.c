@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* How many processes look at storage, and when they end. What one does that hangs is in test_io_look.c. */
-#include "agent/io/storage/io_child.h"
+#include "agent/probe/io_child.h"
 
 #include "tests/unit/io_loop.h"
 

@@ -3,11 +3,11 @@
  * The contract of io_cpg, io_quorum and io_cmap, against a real corosync: one node, in a network and mount namespace of
  * its own, so that it meets no other. Needs root, and is skipped without. The child dies with the test.
  */
-#include "agent/core/model/ha_votes.h"
-#include "agent/io/corosync/io_cmap.h"
+#include "agent/core/fencing/ha_votes.h"
 #include "agent/io/corosync/io_cpg.h"
 #include "agent/io/corosync/io_quorum.h"
 #include "agent/io/corosync/io_votes.h"
+#include "agent/local/io_cmap.h"
 #include "tests/unit/io_loop.h"
 
 #include <errno.h>

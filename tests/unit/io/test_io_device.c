@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Block devices by any link, here and away, against a made-up /sys: one device, one name. */
-#include "agent/definition/io_device.h"
+#include "agent/mount/io_device.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* UEFI variables and TPM content: out of one host's files, into a copy, and into another host's. */
-#include "agent/io/libvirt/io_firmware.h"
+#include "agent/local/io_firmware.h"
 
 #include <gio/gio.h>
 #include <glib/gstdio.h>

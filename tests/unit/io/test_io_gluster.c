@@ -6,7 +6,7 @@
 #include <cmocka.h>
 
 #include "agent/base/io_run.h"
-#include "agent/definition/io_mount_cache.h"
+#include "agent/mount/io_mount_cache.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What disks are based on by their own headers: images of this test's own, as qemu-img makes them. */
-#include "agent/definition/io_images.h"
+#include "agent/image/io_images.h"
 
 #include <glib/gstdio.h>
 #include <sys/stat.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A look at a filesystem whose server has stopped answering: a FUSE mount of this test's own. */
-#include "agent/io/storage/io_look.h"
+#include "agent/probe/io_look.h"
 
 #include "tests/unit/io_loop.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Which disk a look finds: loop devices of this test's own, where the machine gives any. */
-#include "agent/io/storage/io_look.h"
+#include "agent/probe/io_look.h"
 
 #include "tests/unit/io_loop.h"
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The names of LVM pools, what hosts probe for them, and the activation of their volumes. */
-#include "agent/core/model/ha_lvm.h"
+#include "agent/core/settings/ha_lvm.h"
 #include "agent/base/io_run.h"
 #include "agent/definition/io_definition.h"
 #include "agent/io/storage/io_lvm.h"
-#include "agent/io/storage/io_storage_way.h"
+#include "agent/local/io_storage_way.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "agent/io/corosync/io_messenger.h"
-#include "agent/io/io_notifier.h"
+#include "agent/local/io_notifier.h"
 
 #define PATIENCE_S 30
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "agent/definition/io_mount.h"
-#include "agent/definition/io_mount_trust.h"
+#include "agent/mount/io_mount.h"
+#include "agent/mount/io_mount_trust.h"
 
 #include <glib/gstdio.h>
 #include <setjmp.h>

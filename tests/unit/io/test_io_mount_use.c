@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Which disks a host itself uses, against a made-up /proc and /sys. */
-#include "agent/definition/io_mount_use.h"
+#include "agent/mount/io_mount_use.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

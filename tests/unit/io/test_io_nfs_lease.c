@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The requests that end an NFS lease. */
-#include "agent/io/storage/io_nfs_lease.h"
+#include "agent/local/io_nfs_lease.h"
 #include "tests/unit/nfs_server.h"
 
 static void busy_broken_and_silent_servers(void **state)

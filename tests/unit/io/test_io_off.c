@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The mark of a guest that is asked to shut down, and the agent that is called for it: a script of the test's own. */
 #include "agent/io/libvirt/io_off.h"
-#include "resource-agents/ra_actions.h"
-#include "resource-agents/ra_off.h"
+#include "resource-agents/common/ra_off.h"
+#include "resource-agents/vm/ra_actions.h"
 
 #include <glib/gstdio.h>
 #include <string.h>

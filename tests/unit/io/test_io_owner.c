@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Images are given to QEMU's user before a start, and libvirt is told to leave their owner alone. Needs root. */
-#include "agent/io/storage/io_owner.h"
+#include "agent/probe/io_owner.h"
 
 #include "agent/definition/io_definition_follow.h"
 #include "agent/base/io_user.h"

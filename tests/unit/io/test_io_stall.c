@@ -3,7 +3,7 @@
 #include "agent/io/storage/io_stall.h"
 
 #include "agent/core/model/ha_flow.h"
-#include "agent/core/model/ha_hang.h"
+#include "agent/core/storage/ha_hang.h"
 #include "agent/definition/io_definition.h"
 #include "tests/unit/tree.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/storage/io_storage.h"
 
-#include "agent/core/model/ha_server.h"
+#include "agent/core/storage/ha_server.h"
 #include "agent/io/storage/io_storage_probe.h"
 #include "tests/unit/io_loop.h"
 

@@ -4,7 +4,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ground/ha_ground_facts.h"
-#include "agent/definition/io_mount.h"
+#include "agent/mount/io_mount.h"
 #include "agent/io/storage/io_backend.h"
 #include "agent/wire/wire_cast.h"
 #include "agent/wire/wire_frame.h"

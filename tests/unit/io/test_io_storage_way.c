@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* One reading of the storage keys: hactld's looks and the agent's check before a start can't disagree. */
-#include "agent/io/storage/io_storage_way.h"
+#include "agent/local/io_storage_way.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -8,7 +8,7 @@
 #include <stdio.h>
 
 #include "agent/core/requests/ha_apply.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/definition/io_definition_store.h"
 #include "agent/manifest/mf_file.h"
 #include "agent/manifest/mf_write.h"

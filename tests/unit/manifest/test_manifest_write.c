@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/manifest/mf_read.h"
 #include "agent/manifest/mf_write.h"
 

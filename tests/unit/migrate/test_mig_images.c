@@ -4,8 +4,8 @@
 
 #include "agent/core/plan/ha_compat.h"
 #include "agent/definition/io_definition.h"
-#include "agent/definition/io_mount.h"
 #include "agent/migrate/mig_moved.h"
+#include "agent/mount/io_mount.h"
 #include "tests/unit/plan_fixture.h"
 
 #define DISK(target, inner) "<disk type='file' device='disk'><target dev='" target "'/>" inner "</disk>"

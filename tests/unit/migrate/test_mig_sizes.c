@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Every built-in policy against the model of QEMU: from 1 GiB to 1 TiB, from 1 to 100 Gbit/s, QEMU 7.2 and 10. */
-#include "agent/core/model/ha_ladder.h"
+#include "agent/core/settings/ha_ladder.h"
 #include "tests/model/qemu_model.h"
 
 #include <math.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What lies on a quorum disk. */
-#include "quorum/qd_slot.h"
+#include "quorum/rule/qd_slot.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -2,8 +2,8 @@
 /* Hosts whose corosync.conf disagree. */
 #include <string.h>
 
+#include "agent/core/fencing/ha_layout.h"
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_layout.h"
 #include "tests/unit/core_fixture.h"
 
 static void say(HaView *view, const char *node, const char *digest, gint64 version)

@@ -2,8 +2,8 @@
 /* A redundant corosync link is down: when that counts, and who is named. */
 #include <string.h>
 
+#include "agent/core/fencing/ha_links.h"
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_links.h"
 #include "tests/unit/core_fixture.h"
 
 static void a_link_counts_as_down_without_flapping(void **state G_GNUC_UNUSED)

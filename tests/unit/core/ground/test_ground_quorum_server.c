@@ -2,8 +2,8 @@
 /* A quorum server that does not vote. */
 #include <string.h>
 
+#include "agent/core/fencing/ha_votes.h"
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_votes.h"
 #include "tests/unit/core_fixture.h"
 
 static void lacks_vote(HaView *view, const char *node, gboolean asks)

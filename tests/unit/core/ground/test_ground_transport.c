@@ -3,8 +3,8 @@
  */
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ground/ha_ground_transport.h"
-#include "agent/core/model/ha_policy.h"
 #include "agent/core/plan/ha_compat.h"
+#include "agent/core/settings/ha_policy.h"
 #include "tests/unit/plan_fixture.h"
 
 static HaView *two_releases(void)

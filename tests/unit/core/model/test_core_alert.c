@@ -2,7 +2,7 @@
 /* What sources say of a host's hardware: kept as text, ended, come again, put together. */
 #include <string.h>
 
-#include "agent/core/model/ha_grading.h"
+#include "agent/core/settings/ha_grading.h"
 #include "tests/unit/core_fixture.h"
 
 #define DECAY_S 600

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Heartbeats on storage: what is written, where, and what it tells of a host that nobody hears. */
-#include "agent/core/model/ha_beat.h"
+#include "agent/core/storage/ha_beat.h"
 
 #include <string.h>
 

@@ -3,10 +3,10 @@
 #include "tests/unit/core_bench.h"
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_pool_spec.h"
 #include "agent/core/plan/ha_power_on.h"
 #include "agent/core/plan/ha_update_plan.h"
 #include "agent/core/rules/ha_clone_kept.h"
+#include "agent/core/settings/ha_pool_spec.h"
 
 /* `in` has a disk on the clone's file system, `out` does not. */
 static HaView *cluster(gboolean pooled)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* hactl.conf as people write it: what each form means, what is named, and what holds meanwhile. */
-#include "agent/core/model/ha_conf.h"
-#include "agent/core/model/ha_conf_row.h"
+#include "agent/core/settings/ha_conf.h"
+#include "agent/core/settings/ha_conf_row.h"
 
 #include <string.h>
 

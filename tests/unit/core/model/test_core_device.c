@@ -4,7 +4,7 @@
 
 #include "agent/core/model/ha_device.h"
 #include "agent/core/model/ha_pool_device.h"
-#include "agent/core/model/ha_pool_known.h"
+#include "agent/core/storage/ha_pool_known.h"
 #include "tests/unit/core_fixture.h"
 
 #define KEY "block:/dev/sdb"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/requests/ha_define.h"
-#include "agent/core/model/ha_disk.h"
+#include "agent/core/storage/ha_disk.h"
 #include "tests/unit/core_bench.h"
 
 static void the_same_disk_by_other_words(void **state)

@@ -7,7 +7,7 @@
 #include <cmocka.h>
 
 #include "agent/core/model/ha_group.h"
-#include "agent/core/model/ha_policy.h"
+#include "agent/core/settings/ha_policy.h"
 
 static void every_word_is_known_and_comes_back(void **state)
 {

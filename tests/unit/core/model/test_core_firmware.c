@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Who speaks for a VM's UEFI variables and TPM content, and what is put in place before a start. */
-#include "agent/core/model/ha_firmware.h"
+#include "agent/core/storage/ha_firmware.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,8 +3,8 @@
 #include "agent/core/model/ha_guest.h"
 
 #include "agent/core/model/ha_guest_watch.h"
-#include "agent/core/model/ha_probe.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_probe.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/core_fixture.h"
 
 static void probes_are_read(void **state G_GNUC_UNUSED)

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "agent/core/model/ha_history.h"
+#include "agent/core/history/ha_history.h"
 
 #define ID(term, n) (((guint64)(term) << 32) + (n))
 

@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "agent/core/model/ha_move_pairs.h"
+#include "agent/core/migration/ha_move_pairs.h"
 
 static void add(GPtrArray *notes, HaNoteKind kind, const char *from, const char *to, guint64 ms, guint pause_ms)
 {

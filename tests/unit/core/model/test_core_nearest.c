@@ -6,8 +6,8 @@
 
 #include <cmocka.h>
 
-#include "agent/core/model/ha_nearest.h"
-#include "agent/core/model/ha_unknown.h"
+#include "agent/core/util/ha_nearest.h"
+#include "agent/core/util/ha_unknown.h"
 
 static void distances(void **state)
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Networks that a host calls otherwise: their text, and that plans take the host's own names. */
-#include "agent/core/model/ha_networks.h"
 #include "agent/core/plan/ha_plan.h"
+#include "agent/core/settings/ha_networks.h"
 #include "tests/unit/core_fixture.h"
 
 static void a_text_is_read_and_written(void **state G_GNUC_UNUSED)

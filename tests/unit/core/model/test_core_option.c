@@ -12,8 +12,8 @@
 #include <cmocka.h>
 
 #include "agent/core/rules/ha_return_home.h"
-#include "agent/core/model/ha_beat.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/storage/ha_beat.h"
+#include "agent/core/util/ha_sorted.h"
 
 static HaConfig *config_of(const char *name, const char *value)
 {

@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <cmocka.h>
 
-#include "agent/core/model/ha_outlook.h"
+#include "agent/core/migration/ha_outlook.h"
 
 #define MIB (1ull << 20)
 

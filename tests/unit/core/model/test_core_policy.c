@@ -7,7 +7,7 @@
 #include <cmocka.h>
 #include <string.h>
 
-#include "agent/core/model/ha_policy.h"
+#include "agent/core/settings/ha_policy.h"
 
 static void text_and_back(void **state)
 {

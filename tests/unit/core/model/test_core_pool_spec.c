@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "agent/core/model/ha_option.h"
-#include "agent/core/model/ha_pool_spec.h"
+#include "agent/core/settings/ha_pool_spec.h"
 
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What a host remembers of the cluster's storage (ha_pools.h). */
-#include "agent/core/model/ha_pools.h"
+#include "agent/core/storage/ha_pools.h"
 
-#include "agent/core/model/ha_pool_known.h"
+#include "agent/core/storage/ha_pool_known.h"
 #include "tests/unit/core_fixture.h"
 
 #define KEY "block:/dev/vg0/web1"

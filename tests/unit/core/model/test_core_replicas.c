@@ -2,7 +2,7 @@
 /* Whether an update may begin on a host, and reboot it, by what the hosts say of Ceph and DRBD. */
 #include <string.h>
 
-#include "agent/core/model/ha_replicas.h"
+#include "agent/core/storage/ha_replicas.h"
 #include "tests/unit/core_fixture.h"
 
 static void answer(HaView *view, const char *node, gboolean present, const char *why, gint64 reboot)

@@ -8,7 +8,7 @@
 #include <cmocka.h>
 
 #include "agent/core/model/ha_rules.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 
 /* A small cluster: node1 to node4; groups web, db, cache; web1..web3 in web, db1 in db. */
 typedef struct {

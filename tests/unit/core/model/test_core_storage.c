@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "agent/core/model/ha_pool_fault.h"
-#include "agent/core/model/ha_pool_known.h"
-#include "agent/core/model/ha_pool_trend.h"
 #include "agent/core/plan/ha_plan.h"
+#include "agent/core/storage/ha_pool_known.h"
+#include "agent/core/storage/ha_pool_trend.h"
 #include "tests/unit/core_fixture.h"
 
 #define KEY "file:/srv/vms"

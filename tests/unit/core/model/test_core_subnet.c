@@ -6,7 +6,7 @@
 
 #include <cmocka.h>
 
-#include "agent/core/model/ha_subnet.h"
+#include "agent/core/util/ha_subnet.h"
 
 static void forms(void **state)
 {

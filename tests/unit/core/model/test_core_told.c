@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
+#include "agent/core/history/ha_note_query.h"
 #include "agent/core/model/ha_group.h"
-#include "agent/core/model/ha_note_query.h"
 
 static void long_changes_are_counted(void **state)
 {

@@ -3,10 +3,10 @@
 
 #include <string.h>
 
+#include "agent/core/history/ha_update_record.h"
+#include "agent/core/history/ha_update_said.h"
 #include "agent/core/model/ha_update.h"
-#include "agent/core/model/ha_update_record.h"
-#include "agent/core/model/ha_update_said.h"
-#include "agent/core/model/ha_window.h"
+#include "agent/core/util/ha_window.h"
 
 static void the_property_keeps_everything(void **state G_GNUC_UNUSED)
 {

@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "agent/core/model/ha_types.h"
-#include "agent/core/model/ha_vm_name.h"
+#include "agent/core/util/ha_types.h"
+#include "agent/core/util/ha_vm_name.h"
 
 static void what_libvirt_takes_is_a_name(void **state)
 {

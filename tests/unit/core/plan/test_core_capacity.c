@@ -5,7 +5,7 @@
 #include <time.h>
 
 #include "agent/core/plan/ha_capacity.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/core/plan/ha_spare.h"
 #include "agent/core/plan/ha_suppose.h"
 #include "tests/unit/core_fixture.h"

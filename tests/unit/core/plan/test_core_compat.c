@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Which VM can go to which host: each cell's words, and what many have in common said once. */
 #include "agent/core/ground/ha_ground_route.h"
+#include "agent/core/migration/ha_refusal.h"
 #include "agent/core/model/ha_note.h"
-#include "agent/core/model/ha_refusal.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_compat.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/plan_fixture.h"
 
 static char *joined(const GPtrArray *texts)

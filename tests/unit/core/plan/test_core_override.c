@@ -2,11 +2,11 @@
 /* Hard affinity and anti-affinity when a host is emptied or lost, and the soft only_on. */
 #include "agent/core/entry/ha_explain_rules.h"
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/model/ha_update.h"
 #include "agent/core/plan/ha_capacity.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_repair.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/plan_fixture.h"
 
 #define SUSPEND "run 'hactl drain node3 --suspend-rules' to suspend the rule during the drain"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Can this node take this VM? Each refusal with its reason. */
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/plan_fixture.h"
 
 typedef struct {

@@ -2,8 +2,8 @@
 /* Plans in a cluster with sites: who stays in its site, what the groups ask for, and how long a crossing takes. */
 #include "agent/core/model/ha_note.h"
 #include "agent/core/model/ha_site.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/plan/ha_cluster.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/plan_fixture.h"
 
 /* A node for each letter of @sites; web1, of group web, on node1. node2 is half full, so load alone avoids it. */

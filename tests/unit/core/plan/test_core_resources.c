@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Balancing by memory, disk and network, from the hosts' reports to the moves, on hosts that react to each move. */
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_host_load.h"
+#include "agent/core/migration/ha_host_load.h"
 #include "agent/core/plan/ha_balance_plan.h"
 #include "agent/core/plan/ha_supply.h"
 

@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_update_said.h"
-#include "agent/core/model/ha_votes.h"
+#include "agent/core/fencing/ha_votes.h"
+#include "agent/core/history/ha_update_said.h"
 #include "agent/core/plan/ha_update_plan.h"
 
 static const HaLimits limits = {.moves_per_node = 2,

@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/requests/ha_apply_step.h"
+#include "agent/core/util/ha_sorted.h"
 
 typedef struct {
     HaView *view;

@@ -2,7 +2,7 @@
 /* A move that an admin takes back; and what a finished one took, in the event that tells it. */
 #include <string.h>
 
-#include "agent/core/model/ha_block_words.h"
+#include "agent/core/util/ha_block_words.h"
 #include "tests/unit/core_bench.h"
 
 static void pin_vm1(Bench *bench)

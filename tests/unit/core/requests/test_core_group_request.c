@@ -2,8 +2,8 @@
 /* Groups by request: what is refused, with whose name, and what is written. */
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/requests/ha_group_preview.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/core_bench.h"
 
 /* vm1 and vm2 run on node1, in group default; group db has no VMs. */

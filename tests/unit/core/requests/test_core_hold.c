@@ -4,8 +4,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/requests/ha_apply.h"
+#include "agent/core/storage/ha_vm_hold.h"
 #include "agent/manifest/mf_read.h"
 #include "agent/state/st_file.h"
 #include "agent/state/st_hold.h"

@@ -3,8 +3,8 @@
 #include "tests/unit/core_bench.h"
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_pool_users.h"
 #include "agent/core/requests/ha_apply.h"
+#include "agent/core/storage/ha_pool_users.h"
 #include "agent/manifest/mf_read.h"
 #include "agent/manifest/mf_write.h"
 

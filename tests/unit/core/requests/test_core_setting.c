@@ -2,8 +2,8 @@
 /* `hactl config`: the names and values that it accepts, and what the leader does with them. */
 #include "tests/unit/core_bench.h"
 
-#include "agent/core/model/ha_setting.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/settings/ha_setting.h"
+#include "agent/core/util/ha_sorted.h"
 
 #include <string.h>
 

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/requests/ha_apply.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/manifest/mf_read.h"
 #include "agent/manifest/mf_write.h"
 #include "tests/unit/core_bench.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The leader records which host has a VM's local disks, and plans with those of the running domain. vm1 runs on node1.
  */
-#include "agent/core/model/ha_disk_host.h"
+#include "agent/core/storage/ha_disk_host.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_evacuate.h"
-#include "agent/core/model/ha_grading.h"
+#include "agent/core/settings/ha_grading.h"
 #include "tests/unit/core_bench.h"
 
 static Bench bench_fenced(void)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Hosts that are lost, as a dialogue: what a core sees, and what its leader says of it. */
+#include "agent/core/fencing/ha_fence_used.h"
 #include "agent/core/ha_core_private.h"
-#include "agent/core/model/ha_fence_used.h"
 #include "agent/core/rules/ha_all_off.h"
 #include "tests/unit/failover_scene.h"
 

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/core_bench.h"
 
 static Bench bench_with(HaOnUnhealthy policy)

@@ -2,8 +2,8 @@
 /* A stop: the guest first, then Pacemaker (agent/core/rules/ha_guest_off.h). vm1 runs on node1. */
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
 #include "agent/core/rules/ha_guest_off.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/core_bench.h"
 
 static const HaChange *only_change(const Bench *bench)

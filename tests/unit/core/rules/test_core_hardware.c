@@ -5,7 +5,7 @@
 #include "agent/core/entry/ha_dry_run.h"
 #include "agent/core/entry/ha_explain.h"
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_hardware.h"
+#include "agent/core/settings/ha_hardware.h"
 #include "tests/unit/core_bench.h"
 
 #define LABEL "memory DIMM 8: 1 error"

@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_unmet.h"
-#include "agent/core/model/ha_lock.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/storage/ha_lock.h"
+#include "agent/core/util/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
 #include "tests/unit/core_bench.h"
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/entry/ha_explain.h"
-#include "agent/core/model/ha_finding.h"
+#include "agent/core/problem/ha_finding.h"
 #include "agent/core/rules/ha_move_problems.h"
 #include "agent/core/rules/ha_queue.h"
 #include "tests/unit/core_bench.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A stop in each phase of a move (agent/core/rules/ha_guest_off.h). vm1 moves from node1 to node2. */
 #include "agent/core/model/ha_mover.h"
-#include "agent/core/model/ha_vm_hold.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_queue.h"
+#include "agent/core/storage/ha_vm_hold.h"
 #include "tests/unit/core_bench.h"
 
 #define GUEST_MS (HA_SHUTDOWN_DEFAULT_S * (gint64)1000)

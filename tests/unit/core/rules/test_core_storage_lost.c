@@ -6,8 +6,8 @@
 #include "agent/core/rules/ha_storage_lost.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/ground/ha_ground.h"
-#include "agent/core/model/ha_hang.h"
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/storage/ha_hang.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/core_bench.h"
 
 #define DELAY_MS (HA_STORAGE_DELAY_DEFAULT_S * (gint64)1000)

@@ -3,7 +3,7 @@
  * (agent/core/rules/ha_update_run.h). */
 #include <string.h>
 
-#include "agent/core/model/ha_update_said.h"
+#include "agent/core/history/ha_update_said.h"
 #include "agent/core/rules/ha_all_off.h"
 #include "agent/core/rules/ha_update_run.h"
 #include "tests/unit/core_bench.h"

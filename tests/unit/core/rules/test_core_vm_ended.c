@@ -2,7 +2,7 @@
 /* VMs that end by themselves (agent/core/rules/ha_vm_ended.h). vm1 and vm2 run on node1. */
 #include <string.h>
 
-#include "agent/core/model/ha_sorted.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/core_bench.h"
 
 /* What node1 says of vm1: it ended, and is not there. */

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/*
+ * cli_revision - an exported manifest bears the newest change that the cluster had then. When it is applied later, what
+ * it would take back is named: docs/groups.md, "The manifest".
+ */
+#ifndef CLI_REVISION_H
+#define CLI_REVISION_H
+
+#include "agent/cli/line/cli_verb.h"
+#include "agent/core/settings/ha_manifest.h"
+#include "proto/hactl.pb-c.h"
+
+/** cli_revision_of - @id: of the newest event that tells a change. Returns: (transfer full) "7.412". */
+char *cli_revision_of(guint64 id);
+
+/**
+ * cli_revision_conflicts - which changes since @revision would be taken back? What was applied from a file of the same
+ * revision is none.
+ * @notes: events that tell changes, oldest first.
+ * Returns: (transfer full) char*: what the manifest would change, and the event that changed it last.
+ */
+GPtrArray *cli_revision_conflicts(const char *revision, Hactl__Note *const *notes, gsize n, const Hactl__Apply *apply);
+
+/** cli_revision_check - name them on standard error. Returns: FALSE with CLI_EXIT_REFUSED when there are any; a dry run
+ * goes on. */
+gboolean cli_revision_check(const CliRun *run, const HaManifest *manifest, const Hactl__Apply *apply, GError **error);
+
+#endif

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* What the files of the catalogue share. */
+#pragma once
+
+#include "agent/core/problem/ha_problem.h"
+
+#define STATUS HA_SHOWN_STATUS
+#define CHECK HA_SHOWN_CHECK
+#define VM_ADD HA_SHOWN_VM_ADD
+
+extern const HaProblem ha_problem_fencing[], ha_problem_corosync[], ha_problem_pacemaker[], ha_problem_sites[];

@@ -1,0 +1,2 @@
+# The job runner.
+ha_library(ha_job USES ha_cli)

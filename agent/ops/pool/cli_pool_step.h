@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* cli_pool_step - a command that adds or removes a named pool, and how it runs steps on the hosts (cli_remote.h). */
+#ifndef CLI_POOL_STEP_H
+#define CLI_POOL_STEP_H
+
+#include "agent/core/settings/ha_pool_spec.h"
+#include "proto/hactl.pb-c.h"
+
+#define CLI_POOL_STEP_S 180U /* for one task on one host, which may first wait for hactld's own */
+
+typedef struct {
+    const char *title;       /* the command, with which errors begin */
+    const Hactl__View *view; /* from before the change */
+    gboolean dry_run;
+    gboolean quiet; /* standard output is for JSON */
+} CliPoolStep;
+
+/** cli_pool_step_say - print a line of progress, unless the step is quiet. */
+void cli_pool_step_say(const CliPoolStep *step, const char *format, ...) G_GNUC_PRINTF(2, 3);
+
+/** cli_pool_step_run - run @task on @node, with the pool as its input. @ret_output: nullable; (transfer full). */
+gboolean cli_pool_step_run(const CliPoolStep *step, const char *node, const char *task, const HaPoolSpec *pool,
+    char **ret_output, GError **error);
+
+/** cli_pool_step_run_all - the same on one host after another, until one fails. */
+gboolean cli_pool_step_run_all(const CliPoolStep *step, const char *task, const HaPoolSpec *pool, GError **error);
+
+/** cli_pool_step_input - in such a task: its pool. @added: it must have a path and an ID. Returns: (transfer full). */
+HaPoolSpec *cli_pool_step_input(const char *input, gboolean added, GError **error);
+
+#endif

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* cli_task - the functions of cli_task_rows.h. */
+#ifndef CLI_TASK_H
+#define CLI_TASK_H
+
+#include <glib.h>
+
+#define ROW(name, function) gboolean function(const char *input, GString *output, GError **error);
+#include "agent/ops/setup/cli_task_rows.h"
+#undef ROW
+
+#endif

@@ -1,9 +1,0 @@
-/* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_refused - which live moves hactld knows to fail: Pacemaker begins moves by itself too. */
-#pragma once
-
-#include "resource-agents/ra_env.h"
-
-/** ra_refused - Returns: (transfer full) why this VM can't go live to @node; NULL: nothing is known to stand in the
- * way. Without hactld, only holds and the target's memory are checked. */
-char *ra_refused(const RaEnv *env, const char *node);

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* ra_disk - before a VM is started: does another VM, or a host itself, write to its disks, or need them as they are?
+ * (hk_rule.h, io_mount_use.h) */
+#pragma once
+
+#include "resource-agents/common/ra_env.h"
+
+/**
+ * ra_disk_check - by what hactld last wrote down of the cluster's VMs; while it does not run that is no longer certain,
+ * and counts for nothing.
+ * @xml: the VM's definition.
+ * Returns: (transfer full) why it can't be started, for the admin; NULL: it can.
+ */
+char *ra_disk_check(const RaEnv *env, const char *xml);
