@@ -18,19 +18,32 @@ void ha_sorted_sort(GPtrArray *array)
     g_ptr_array_sort(array, compare_elements);
 }
 
+/* As strcmp, whose call costs more than comparing names this short. The leader looks up names in every step. */
+static inline int compare_names(const char *a, const char *b)
+{
+    while (*a && *a == *b) {
+        a++;
+        b++;
+    }
+    return (guchar)*a - (guchar)*b;
+}
+
 gboolean ha_sorted_index(const GPtrArray *array, const char *name, guint *ret_index)
 {
     guint low = 0, high = array->len;
+    gboolean found = FALSE;
     while (low < high) {
         guint middle = low + (high - low) / 2;
-        if (strcmp(name_of(array->pdata[middle]), name) < 0)
+        int order = compare_names(name_of(array->pdata[middle]), name);
+        found |= order == 0;
+        if (order < 0)
             low = middle + 1;
         else
             high = middle;
     }
     if (ret_index)
         *ret_index = low;
-    return low < array->len && strcmp(name_of(array->pdata[low]), name) == 0;
+    return found;
 }
 
 gpointer ha_sorted_find(const GPtrArray *array, const char *name)
