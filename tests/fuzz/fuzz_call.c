@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "tests/fuzz/fuzz.h"
-#include "tests/unit/wire_samples.h"
+#include "tests/unit/support/wire_samples.h"
 
 guint64 fuzz_accepted;
 

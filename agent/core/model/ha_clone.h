@@ -5,7 +5,7 @@
  * A VM keeps migrating live with one constraint: a mandatory, asymmetrical "stop the VM, then the clone". Any order
  * of the starts does harm when the clone stops on one host and starts on another during a migration: a mandatory one
  * turns the migration into a restart, and an optional one closes a loop, so that the transition never ends
- * (tests/unit/cib/test_cib_clone.c). A start that comes before the mount is refused by the agent, and tried again.
+ * (tests/unit/io/cib/test_cib_clone.c). A start that comes before the mount is refused by the agent, and tried again.
  */
 #ifndef HA_CLONE_H
 #define HA_CLONE_H

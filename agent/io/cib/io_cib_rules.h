@@ -5,7 +5,7 @@
  * A few for each group, however many VMs it has: a constraint names the group's tag, which stands for all its VMs. They
  * are a function of the policies and of how many VMs a group has: one without VMs has no tag (io_cib_tag.h).
  * Only anti-affinity by site, and a large group's soft anti-affinity, name the VMs themselves.
- * Forms and scores were tried with crm_simulate (docs/groups.md, tests/unit/cib/test_cib_rules.c).
+ * Forms and scores were tried with crm_simulate (docs/groups.md, tests/unit/io/cib/test_cib_rules.c).
  */
 #ifndef IO_CIB_RULES_H
 #define IO_CIB_RULES_H

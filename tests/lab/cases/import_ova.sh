@@ -1,6 +1,6 @@
 #!/bin/bash
 # What `vm import`, virt-install and virt-v2v produce starts and migrates with the real libvirt. virt-install is the real one.
-# virt-v2v replays its recorded output (tests/unit/imports), because a conversion takes seven minutes in software emulation.
+# virt-v2v replays its recorded output (tests/unit/support/imports), because a conversion takes seven minutes in software emulation.
 HACTL_LAB_PREFIX=${HACTL_LAB_PREFIX:-importova}
 source "$(dirname "$0")/lib.sh"
 HOSTS=2
@@ -36,7 +36,7 @@ networks=(--network 'VM Network=br-guest' --network DMZ=br-guest)
 lab down >/dev/null
 HACTL_LAB_HOST_DISK_MIB=3072 lab up --hosts "$HOSTS" --package "$(package)" --also virtinst
 until_true 240 "every hactld reports and one leads" hactl_ready
-tar -C "$CASES/../../unit/imports" -c . | in_node1 'tar -x; mkdir bin; mv virt-v2v bin; ln -s /bin/true bin/nbdkit; ln -s /bin/true bin/nbdcopy'
+tar -C "$CASES/../../unit/support/imports" -c . | in_node1 'tar -x; mkdir bin; mv virt-v2v bin; ln -s /bin/true bin/nbdkit; ln -s /bin/true bin/nbdcopy'
 expect 0 hactl pool add vms --dir /srv/vms
 expect 0 hactl pool add squash --dir /srv/squash
 mark_ticks

@@ -29,7 +29,7 @@ set_up() {
     until_true 240 "every hactld reports and one leads" hactl_ready
     on node1 mkdir -m 777 "$POOL" /srv/vms/{a,b,extra}
     expect 0 hactl pool add vms --dir "$POOL"
-    tar -C "$CASES/../../unit/imports" -c . | on "$VICTIM" sh -ec 'cd /root; tar -x; mkdir bin; mv virt-v2v bin; ln -s /bin/true bin/nbdkit; ln -s /bin/true bin/nbdcopy
+    tar -C "$CASES/../../unit/support/imports" -c . | on "$VICTIM" sh -ec 'cd /root; tar -x; mkdir bin; mv virt-v2v bin; ln -s /bin/true bin/nbdkit; ln -s /bin/true bin/nbdcopy
         for n in 1 2; do qemu-img create -q -f vmdk -o subformat=streamOptimized erp-disk$n.vmdk 16M; done; tar -cf erp.ova erp.ovf erp-disk?.vmdk
         qemu-img create -q -f qcow2 cloud.img 16M; ssh-keygen -q -t ed25519 -N "" -f key; sync'
     new_writer mover node1 vda vdb

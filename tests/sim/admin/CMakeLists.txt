@@ -1,5 +1,5 @@
 # The real client and hactld's call handlers on a simulated cluster (admin.h).
-file(GLOB HA_ADMIN_SOURCES CONFIGURE_DEPENDS admin_*.c)
+file(GLOB HA_ADMIN_SOURCES CONFIGURE_DEPENDS *.c)
 add_executable(sim-admin ${HA_ADMIN_SOURCES})
 target_link_libraries(sim-admin PRIVATE ha_sim ha_commands ha_daemon)
 foreach(symbol connect poll g_get_monotonic_time g_get_real_time cli_interrupt_catch cli_busy_with

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "tests/unit/cib_lab.h"
+#include "tests/unit/support/cib_lab.h"
 
 #include "agent/sim/sim_life.h"
 #include "tests/sim/contract/contract_cib.h"

@@ -3,7 +3,7 @@
 
 #include "agent/sim/sim_schedule.h"
 #include "tests/sim/contract/contract_cib.h"
-#include "tests/unit/cib_lab.h"
+#include "tests/unit/support/cib_lab.h"
 
 #include <stdio.h>
 

@@ -3,7 +3,7 @@
  * The fake Pacemaker and the real scheduler (crm_simulate), asked about the same clusters: what would be done next with
  * each VM, and where. First by name, each a thing that hactl relies on; then clusters drawn by a seed.
  */
-#include "tests/unit/cib_lab.h"
+#include "tests/unit/support/cib_lab.h"
 
 #include "tests/sim/contract/contract_compare.h"
 #include "agent/sim/sim_rules.h"

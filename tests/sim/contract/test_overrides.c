@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The fake and the real scheduler at each stage of a migration that overrides a hard affinity or anti-affinity. */
-#include "tests/unit/cib_lab.h"
+#include "tests/unit/support/cib_lab.h"
 
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_schedule.h"

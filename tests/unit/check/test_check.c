@@ -12,7 +12,7 @@
 #include "agent/core/model/ha_recommended.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/core/model/ha_size.h"
-#include "tests/unit/cli/cli_command.h"
+#include "tests/unit/support/cli_command.h"
 
 /* ---- a sound cluster of three ---- */
 

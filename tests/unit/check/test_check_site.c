@@ -11,7 +11,7 @@
 #include "agent/check/chk_report.h"
 #include "agent/check/chk_site_votes.h"
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/cli/cli_command.h"
+#include "tests/unit/support/cli_command.h"
 
 #define SERVER "quorum.device.model=net quorum.device.net.host=witness "
 #define DISK "quorum.device.model=hactl quorum.device.votes=1 "

@@ -10,7 +10,7 @@
 
 #include "agent/cli/cli_error.h"
 #include "agent/core/util/ha_block_words.h"
-#include "tests/unit/cli/cli_film.h"
+#include "tests/unit/support/cli_film.h"
 
 typedef struct {
     Film film;

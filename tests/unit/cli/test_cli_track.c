@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "tests/unit/cli/cli_tracks.h"
+#include "tests/unit/support/cli_tracks.h"
 
 static void a_drain_ends_when_the_node_is_in_standby(void **state)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Pacemaker's daemons restart while the hosts run on: what the leader, node1, says and does. vm3 runs on node3. */
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 typedef struct {
     Bench bench;

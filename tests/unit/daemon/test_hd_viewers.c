@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* How often a view of the cluster is made for those who watch it. */
 #include "agent/daemon/hd_viewers.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 #define HOSTS 64u
 #define MINUTE_MS 60000

@@ -5,7 +5,7 @@
 
 #include "agent/daemon/hd_daemon.h"
 #include "agent/daemon/hd_metrics.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static void assert_has(const char *text, const char *line)
 {

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "agent/io/io_note_json.h"
-#include "tests/unit/cli/cli_schema.h"
+#include "tests/unit/support/cli_schema.h"
 
 static void every_event_obeys_the_schema(void **state)
 {

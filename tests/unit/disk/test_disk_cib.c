@@ -10,7 +10,7 @@
 #include <cmocka.h>
 
 #include "agent/disk/dk_cib.h"
-#include "tests/unit/tree.h"
+#include "tests/unit/support/tree.h"
 
 #define PRIMITIVE(id, hash)                                                                                            \
     "<primitive id='" id "'><instance_attributes id='" id "-a'><nvpair id='" id "-d' name='definition' value='" hash   \

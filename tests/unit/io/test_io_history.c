@@ -14,8 +14,8 @@
 #include "agent/io/io_history.h"
 #include "agent/io/io_history_file.h"
 #include "agent/io/io_note_json.h"
-#include "tests/unit/io_loop.h"
-#include "tests/unit/tree.h"
+#include "tests/unit/support/io_loop.h"
+#include "tests/unit/support/tree.h"
 
 #define PATIENCE_MS 30000
 

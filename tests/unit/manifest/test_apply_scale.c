@@ -3,7 +3,7 @@
  * A manifest of 1,000 VMs, from its text to the CIB: one change, read back, nothing left to do. Prints what each step
  * took; docs/internals/measurements.md has a run. HACTL_SCALE sets another number of VMs.
  */
-#include "tests/unit/cib_lab.h"
+#include "tests/unit/support/cib_lab.h"
 
 #include <stdio.h>
 

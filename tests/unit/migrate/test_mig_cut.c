@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Which of QEMU's connections are ended: the test itself is in its place, with connections to itself. */
 #include "agent/migrate/mig_cut.h"
-#include "tests/unit/tree.h"
+#include "tests/unit/support/tree.h"
 
 #include <arpa/inet.h>
 #include <setjmp.h>

@@ -6,7 +6,7 @@
 #include "agent/definition/io_definition.h"
 #include "agent/migrate/mig_moved.h"
 #include "agent/mount/io_mount.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 #define DISK(target, inner) "<disk type='file' device='disk'><target dev='" target "'/>" inner "</disk>"
 #define SOURCE "<source file='/tmp/a.img'/>"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The speed of an interface, from a made-up /sys/class/net. */
 #include "agent/migrate/mig_link.h"
-#include "tests/unit/tree.h"
+#include "tests/unit/support/tree.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

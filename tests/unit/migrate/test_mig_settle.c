@@ -2,7 +2,7 @@
 /* What becomes of a source after a switch-over that broke off: libvirt's test driver, and a process in QEMU's place. */
 #include "agent/migrate/mig_qemu.h"
 #include "agent/migrate/mig_settle.h"
-#include "tests/unit/tree.h"
+#include "tests/unit/support/tree.h"
 
 #include <dlfcn.h>
 #include <libvirt/libvirt.h>

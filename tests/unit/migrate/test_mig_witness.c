@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* When a VM counts as arrived before libvirt says so: its test driver is the target, and a shell is in QEMU's place. */
 #include "agent/migrate/mig_witness.h"
-#include "tests/unit/tree.h"
+#include "tests/unit/support/tree.h"
 
 #include <gio/gio.h>
 #include <libvirt/libvirt.h>

@@ -8,7 +8,7 @@
 #include "agent/setup/su_forget.h"
 #include "agent/setup/su_pki_file.h"
 
-#include "tests/unit/root_bench.h"
+#include "tests/unit/support/root_bench.h"
 
 #include <string.h>
 #include <unistd.h>

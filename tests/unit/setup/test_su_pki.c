@@ -7,8 +7,8 @@
 
 #include "agent/setup/su_pki.h"
 
-#include "tests/unit/cert_bench.h"
-#include "tests/unit/root_bench.h"
+#include "tests/unit/support/cert_bench.h"
+#include "tests/unit/support/root_bench.h"
 
 #define THEN_S 1700000000
 #define YEAR_S (365 * (gint64)86400)

@@ -11,8 +11,8 @@
 #include "agent/setup/su_rekey_step.h"
 #include "agent/setup/su_seal.h"
 
-#include "tests/unit/cert_bench.h"
-#include "tests/unit/root_bench.h"
+#include "tests/unit/support/cert_bench.h"
+#include "tests/unit/support/root_bench.h"
 
 #include <string.h>
 

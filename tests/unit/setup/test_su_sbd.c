@@ -9,7 +9,7 @@
 
 #include "agent/setup/su_invitation.h"
 #include "agent/setup/su_sbd.h"
-#include "tests/unit/tree.h"
+#include "tests/unit/support/tree.h"
 
 #include <string.h>
 #include <unistd.h>

@@ -8,8 +8,8 @@
 #include "agent/setup/su_pki.h"
 #include "agent/setup/su_trust.h"
 
-#include "tests/unit/cert_bench.h"
-#include "tests/unit/root_bench.h"
+#include "tests/unit/support/cert_bench.h"
+#include "tests/unit/support/root_bench.h"
 
 #define NOW_S 1800000000
 #define DAY_S ((gint64)86400)

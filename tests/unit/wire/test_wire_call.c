@@ -8,8 +8,8 @@
 #include <cmocka.h>
 
 #include "agent/wire/wire_pack.h"
-#include "tests/unit/wire_refusal.h"
-#include "tests/unit/wire_samples.h"
+#include "tests/unit/support/wire_refusal.h"
+#include "tests/unit/support/wire_samples.h"
 
 static GBytes *pack_call(const Hactl__Call *call)
 {

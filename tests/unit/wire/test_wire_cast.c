@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "tests/unit/wire_samples.h"
+#include "tests/unit/support/wire_samples.h"
 
 /* ---- what is sent arrives ---- */
 

@@ -9,7 +9,7 @@
 
 #include "agent/wire/wire_pack.h"
 #include "agent/wire/wire_pool.h"
-#include "tests/unit/wire_samples.h"
+#include "tests/unit/support/wire_samples.h"
 
 static WireCast decode_ok(GBytes *frame)
 {

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "agent/wire/wire_pack.h"
-#include "tests/unit/wire_samples.h"
+#include "tests/unit/support/wire_samples.h"
 
 #define UUID "0a1b2c3d-0000-4000-8000-00000000000a"
 

@@ -10,7 +10,7 @@
 
 #include "agent/wire/wire_frame.h"
 #include "agent/wire/wire_pack.h"
-#include "tests/unit/wire_samples.h"
+#include "tests/unit/support/wire_samples.h"
 
 static gboolean decode(GBytes *frame, WireCast *cast)
 {

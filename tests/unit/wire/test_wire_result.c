@@ -9,8 +9,8 @@
 
 #include "agent/core/plan/ha_plan.h"
 #include "agent/wire/wire_pack.h"
-#include "tests/unit/wire_refusal.h"
-#include "tests/unit/wire_samples.h"
+#include "tests/unit/support/wire_refusal.h"
+#include "tests/unit/support/wire_samples.h"
 
 static WireResult *result_of(GBytes *frame)
 {

@@ -9,7 +9,7 @@
 #include <cmocka.h>
 
 #include "agent/wire/wire_alert.h"
-#include "tests/unit/wire_samples.h"
+#include "tests/unit/support/wire_samples.h"
 
 /* ---- a core that has heard of a small cluster ---- */
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void facts_are_found_by_id_and_subject(void **state G_GNUC_UNUSED)
 {

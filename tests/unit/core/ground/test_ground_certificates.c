@@ -4,7 +4,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_certificates.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 #define DAY_S 86400
 #define SERVER "/etc/pki/libvirt/servercert.pem"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A host whose Pacemaker has not accepted the cluster's CIB. */
 #include "agent/core/ground/ha_ground.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static HaReport *reports(HaView *view, const char *node, const char *id, gint64 value)
 {

@@ -5,7 +5,7 @@
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/model/ha_clock.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #define YEAR_S (365 * (gint64)86400)
 #define NOW_S 1800000000

@@ -5,7 +5,7 @@
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ground/ha_ground_nvram.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void says(HaView *view, const char *node, const char *subject, const char *name)
 {

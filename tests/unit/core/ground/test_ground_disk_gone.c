@@ -4,7 +4,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ground/ha_ground_facts.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void it_stays_and_is_told(void **state G_GNUC_UNUSED)
 {

@@ -4,7 +4,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ground/ha_ground_disk_used.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 #define MOUNTED "has /dev/vg/web mounted at /mnt; umount /mnt"
 

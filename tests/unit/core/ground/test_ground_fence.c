@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static HaView *view_with_device(void)
 {

@@ -3,7 +3,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ground/ha_ground_facts.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static char *remedy_when(HaNodeState state)
 {

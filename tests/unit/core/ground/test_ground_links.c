@@ -4,7 +4,7 @@
 
 #include "agent/core/fencing/ha_links.h"
 #include "agent/core/ground/ha_ground.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void a_link_counts_as_down_without_flapping(void **state G_GNUC_UNUSED)
 {

@@ -4,7 +4,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_mac.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 #define MAC "52:54:00:00:00:01"
 

@@ -9,7 +9,7 @@
 #include "agent/core/model/ha_certificates.h"
 #include "agent/core/model/ha_versions.h"
 #include "agent/core/plan/ha_plan.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void say(HaView *view, const char *node, const char *id, const char *subject, const char *text, gint64 value)
 {

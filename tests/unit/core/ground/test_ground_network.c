@@ -5,7 +5,7 @@
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/plan/ha_capacity.h"
 #include "agent/core/plan/ha_plan.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void says_of(HaView *view, const char *node, const char *bridge, const char *why)
 {

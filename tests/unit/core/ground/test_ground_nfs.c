@@ -6,7 +6,7 @@
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/ground/ha_ground_lease.h"
 #include "agent/core/ha_leases.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void mounts(HaView *view, const char *node, const char *words, gint64 lease_s)
 {

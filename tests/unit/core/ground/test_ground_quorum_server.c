@@ -4,7 +4,7 @@
 
 #include "agent/core/fencing/ha_votes.h"
 #include "agent/core/ground/ha_ground.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void lacks_vote(HaView *view, const char *node, gboolean asks)
 {

@@ -4,7 +4,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ground/ha_ground_facts.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static guint concerns_after(gint64 seconds, const char *runs_on, char **ret_text)
 {

@@ -4,7 +4,7 @@
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/ground/ha_ground_route.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void say(HaView *view, const char *node, const char *address)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void say(HaView *view, const char *node, const char *id, const char *subject, const char *text)
 {

@@ -5,7 +5,7 @@
 #include "agent/core/ground/ha_ground_transport.h"
 #include "agent/core/plan/ha_compat.h"
 #include "agent/core/settings/ha_policy.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 static HaView *two_releases(void)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/core/ground/ha_ground.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void only_a_vm_that_pacemaker_has_as_stopped_is_reported(void **state)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/settings/ha_grading.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 #define DECAY_S 600
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The leader orders exactly the VMs of a clone's pool with that clone, and harmful constraints are named. */
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/plan/ha_power_on.h"

@@ -5,7 +5,7 @@
 #include "agent/core/model/ha_device.h"
 #include "agent/core/model/ha_pool_device.h"
 #include "agent/core/storage/ha_pool_known.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 #define KEY "block:/dev/sdb"
 #define GIB_SECTORS (1ull << 21)

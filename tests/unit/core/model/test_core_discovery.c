@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* In a large cluster each VM is probed where it runs and where it is about to go, and nowhere else. */
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #include "agent/core/model/ha_discovery.h"
 

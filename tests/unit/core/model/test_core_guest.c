@@ -5,7 +5,7 @@
 #include "agent/core/model/ha_guest_watch.h"
 #include "agent/core/util/ha_probe.h"
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void probes_are_read(void **state G_GNUC_UNUSED)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* vm1 and vm2 of node1, which is to be drained; the migration of vm1 has failed already. */
 static Bench bench_failed(gboolean bound)

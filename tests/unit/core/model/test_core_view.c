@@ -2,7 +2,7 @@
 #include "agent/core/model/ha_view.h"
 
 #include "agent/core/ha_leader.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static void check_where(const HaView *view, HaVmState state, const char *node, const char *incoming, guint copies)
 {

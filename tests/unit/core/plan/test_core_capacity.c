@@ -8,7 +8,7 @@
 #include "agent/core/util/ha_sorted.h"
 #include "agent/core/plan/ha_spare.h"
 #include "agent/core/plan/ha_suppose.h"
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 static const HaCapacityLoss *loss_of(const HaCapacity *capacity, const char *host)
 {

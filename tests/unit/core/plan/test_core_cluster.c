@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agent/core/model/ha_note.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 static void takes_cpu(HaView *view, const char *vm, guint32 cpu_permille)
 {

@@ -5,7 +5,7 @@
 #include "agent/core/model/ha_note.h"
 #include "agent/core/plan/ha_compat.h"
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 static char *joined(const GPtrArray *texts)
 {

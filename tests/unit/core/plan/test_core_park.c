@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/plan/ha_park.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* ---- which: one VM on node1 ---- */
 

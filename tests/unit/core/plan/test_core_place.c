@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Can this node take this VM? Each refusal with its reason. */
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 typedef struct {
     const char *what;

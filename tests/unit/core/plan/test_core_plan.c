@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Plans of drains, returns and single moves: who goes where, in which order, in which waves. */
 #include "agent/core/util/ha_block_words.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 static void small_ones_go_first_in_waves_of_like_size(void **state)
 {

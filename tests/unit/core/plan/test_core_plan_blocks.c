@@ -3,7 +3,7 @@
 #include "agent/core/ground/ha_ground_busy.h"
 #include "agent/core/ground/ha_ground_local.h"
 #include "agent/core/plan/ha_compat.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 typedef struct {
     const char *what;

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 /* node1 to node4; web1, web2, web3 on node1, of group web. */
 static HaView *view_web(HaGroup **ret_web)

@@ -3,7 +3,7 @@
 #include "agent/core/plan/ha_plan_off.h"
 
 #include "agent/core/plan/ha_spare.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 #define DAY_S 86400
 

@@ -2,7 +2,7 @@
 /* A drain uses its links well: which targets it takes, which VMs share a wave, and what it expects that to take. */
 #include "agent/core/model/ha_note.h"
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 static const guint64 mixed_mib[] = {2048, 1024, 512, 256, 128, 128};
 

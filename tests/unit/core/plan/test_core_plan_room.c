@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Drains where memory is scarce: others make room, places are sought together, the loss of hosts is kept in mind. */
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 static HaView *crowded(void)
 {

@@ -4,7 +4,7 @@
 #include "agent/core/model/ha_site.h"
 #include "agent/core/plan/ha_cluster.h"
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/plan_fixture.h"
+#include "tests/unit/support/plan_fixture.h"
 
 /* A node for each letter of @sites; web1, of group web, on node1. node2 is half full, so load alone avoids it. */
 static HaView *view_of(const char *sites, HaGroup **ret_web)

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 #define HOSTS 3U
 #define VMS_MAX 8U

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #define BIG_MIB 9000u /* two of them fit on no host together */
 

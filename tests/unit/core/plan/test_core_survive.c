@@ -3,7 +3,7 @@
  * emptiest host. */
 #include "agent/core/plan/ha_survive.h"
 
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 #define HOSTS 4u
 #define VMS_MAX 8u

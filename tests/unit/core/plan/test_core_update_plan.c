@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-#include "tests/unit/core_fixture.h"
+#include "tests/unit/support/core_fixture.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A manifest against a cluster: vm1 and vm2 run on node1, vm3 is stopped; groups "db" and "idle", policy "slow". */
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #include <stdint.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A large manifest is written in steps that Pacemaker can keep up with, in an order that keeps its meaning. */
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #include <string.h>
 

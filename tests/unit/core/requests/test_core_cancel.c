@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/util/ha_block_words.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static void pin_vm1(Bench *bench)
 {

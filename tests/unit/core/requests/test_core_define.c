@@ -5,7 +5,7 @@
 #include "agent/core/entry/ha_held.h"
 #include "agent/core/requests/ha_define.h"
 #include "agent/core/requests/ha_snapshots.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #define UUID "11111111-2222-3333-4444-555555555555"
 #define NEW_HASH "4444444444444444444444444444444444444444444444444444444444444444"

@@ -2,7 +2,7 @@
 /* Drains as admins ask for them: several nodes at once, and with a note (agent/core/requests/ha_drain_request.h). */
 #include <string.h>
 
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static void ask_drain(Bench *bench, const char *why, const char *const *more)
 {

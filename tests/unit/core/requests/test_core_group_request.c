@@ -4,7 +4,7 @@
 
 #include "agent/core/requests/ha_group_preview.h"
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* vm1 and vm2 run on node1, in group default; group db has no VMs. */
 static Bench bench_groups(void)

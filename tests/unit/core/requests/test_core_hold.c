@@ -9,7 +9,7 @@
 #include "agent/manifest/mf_read.h"
 #include "agent/state/st_file.h"
 #include "agent/state/st_hold.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static void report_hold(Bench *bench, const char *node, gboolean held)
 {

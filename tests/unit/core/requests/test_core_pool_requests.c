@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* What the leader and a manifest do with named pools. The cluster has "nas", which vm1 uses, and "idle". */
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/requests/ha_apply.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground_busy.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static void say(Bench *bench, HaVmState state, const char *busy)
 {

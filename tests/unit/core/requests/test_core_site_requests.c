@@ -7,7 +7,7 @@
 #include "agent/core/util/ha_sorted.h"
 #include "agent/manifest/mf_read.h"
 #include "agent/manifest/mf_write.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #define HARD "{affinity: apart, affinity_strength: hard, apart_by: site"
 

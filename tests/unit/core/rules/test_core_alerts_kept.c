@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_alerts_kept.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static void sensor_says(Bench *bench, const char *node, HaHealthGrade grade)
 {

@@ -5,7 +5,7 @@
 #include "agent/core/entry/ha_explain.h"
 #include "agent/core/entry/ha_explain_move.h"
 #include "agent/core/rules/ha_evacuate.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #define DAY_S 86400
 

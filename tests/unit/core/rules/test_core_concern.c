@@ -6,7 +6,7 @@
 #include "agent/core/ground/ha_ground_stale.h"
 #include "agent/core/rules/ha_restart.h"
 #include "agent/core/rules/ha_concern.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* node2's clock is a year ahead for @lasting_ms. Returns: how many events tell it. */
 static guint told(Bench *bench, gint64 lasting_ms)

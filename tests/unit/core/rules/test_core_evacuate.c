@@ -4,7 +4,7 @@
 
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/settings/ha_grading.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static Bench bench_fenced(void)
 {

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_foreign_move.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* An admin has banned node1 for vm1: it is on its way to node2. */
 static Bench bench_moving(void)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The configuration of an earlier hactl is brought to the form of today, when nothing is under way. */
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static gboolean copies(const Bench *bench)
 {

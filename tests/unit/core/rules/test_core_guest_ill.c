@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static Bench bench_with(HaOnUnhealthy policy)
 {

@@ -4,7 +4,7 @@
 
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static const HaChange *only_change(const Bench *bench)
 {

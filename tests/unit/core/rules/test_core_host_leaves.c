@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_host_leaves.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static const HaConfigNode *node1(const Bench *bench)
 {

@@ -6,7 +6,7 @@
 #include "agent/core/storage/ha_lock.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/core/plan/ha_bar.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #define IMAGE "/srv/vms/a/very/long/path/vm1.qcow2"
 #define REFUSAL HA_ROOM_LOCKED ".../vm1.qcow2 is locked"

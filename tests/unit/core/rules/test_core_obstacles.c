@@ -6,7 +6,7 @@
 #include "agent/core/problem/ha_finding.h"
 #include "agent/core/rules/ha_move_problems.h"
 #include "agent/core/rules/ha_queue.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #define VETO "hook 10-backup failed"
 

@@ -6,7 +6,7 @@
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/rules/ha_queue.h"
 #include "agent/core/rules/ha_rule.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 extern const HaRule ha_rule_moves;
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A host with a VM is lost while another VM migrates elsewhere: the recovery does not wait for it. */
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #include "agent/core/rules/ha_recovery_first.h"
 

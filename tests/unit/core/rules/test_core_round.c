@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 static void busy(Bench *bench, const char *node, const char *vm, guint32 cpu_permille)
 {

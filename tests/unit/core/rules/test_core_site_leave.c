@@ -4,7 +4,7 @@
 
 #include "agent/core/rules/ha_evacuate.h"
 #include "agent/core/rules/ha_site_leave.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #define MEMORY "memory DIMM 8"
 #define POWER "power supply PS1"

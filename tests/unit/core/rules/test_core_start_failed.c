@@ -2,7 +2,7 @@
 /* A VM whose starts failed (agent/core/rules/ha_start_failed.h): it is said, it can be mended, and tried again. */
 #include <string.h>
 
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* vm1 is to run, its start failed on node2, and Pacemaker does nothing more. */
 static Bench bench_barred(void)

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_start_refused.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* vm1 is to run and runs nowhere: node1 to node3 refused it. Strangers take @mem_mib of each. */
 static Bench bench_refused(guint64 mem_mib, const char *reason)

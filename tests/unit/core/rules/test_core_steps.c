@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* Pins vm1 to node2, as a migrate request does, and shows it in the CIB. */
 static void pin_vm1(Bench *bench)

@@ -4,7 +4,7 @@
 #include "agent/core/rules/ha_guest_off.h"
 #include "agent/core/rules/ha_queue.h"
 #include "agent/core/storage/ha_vm_hold.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #define GUEST_MS (HA_SHUTDOWN_DEFAULT_S * (gint64)1000)
 

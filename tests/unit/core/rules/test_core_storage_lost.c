@@ -8,7 +8,7 @@
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/storage/ha_hang.h"
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 #define DELAY_MS (HA_STORAGE_DELAY_DEFAULT_S * (gint64)1000)
 #define POOL_A "nbd://a:10809"

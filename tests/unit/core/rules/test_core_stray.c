@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A VM that an admin moved past the cluster: Pacemaker missed it where it was, and has not found it where it is. */
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* vm1 runs on node3. Pacemaker's starts elsewhere were refused. */
 static Bench bench_astray(void)

@@ -6,7 +6,7 @@
 #include "agent/core/history/ha_update_said.h"
 #include "agent/core/rules/ha_all_off.h"
 #include "agent/core/rules/ha_update_run.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* What node@i's report says beside what the bench gives. */
 static void say(const Bench *bench, const char *node, const HaUpdateSaid *said, gint64 booted_s)

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "agent/core/util/ha_sorted.h"
-#include "tests/unit/core_bench.h"
+#include "tests/unit/support/core_bench.h"
 
 /* What node1 says of vm1: it ended, and is not there. */
 static void give_end(Bench *bench, HaVmEnd how, gint64 time_s)

@@ -1,6 +1,0 @@
-# What recorded outputs of hardware tools mean: fixtures and their labels lie in tests/unit/health.
-ha_unit_test(health ha_health)
-ha_unit_test(health_bmc ha_health)
-ha_unit_test(health_alertmanager ha_health)
-ha_unit_test(health_kmsg ha_health)
-ha_unit_test(health_text ha_health)

@@ -1,0 +1,15 @@
+# The scripts, units and rules of packaging/.
+add_test(NAME unit.packaging COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_packaging.sh ${PROJECT_SOURCE_DIR})
+set_tests_properties(unit.packaging PROPERTIES LABELS unit TIMEOUT 60)
+
+add_test(NAME unit.prometheus COMMAND promtool test rules ${CMAKE_CURRENT_SOURCE_DIR}/hactl.rules.test.yml)
+set_tests_properties(unit.prometheus PROPERTIES LABELS tools TIMEOUT 60)
+add_test(NAME unit.notify_mail COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_notify_mail.sh ${PROJECT_SOURCE_DIR})
+set_tests_properties(unit.notify_mail PROPERTIES LABELS unit TIMEOUT 60)
+add_test(NAME unit.host_off COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_host_off.sh ${PROJECT_SOURCE_DIR})
+set_tests_properties(unit.host_off PROPERTIES LABELS unit TIMEOUT 60)
+find_program(DEBHELPER dh)
+if(DEBHELPER)
+    add_test(NAME unit.packaging_deb COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/test_packaging_deb.sh ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR})
+    set_tests_properties(unit.packaging_deb PROPERTIES LABELS unit TIMEOUT 300)
+endif()
