@@ -1,4 +1,4 @@
-// The page in the Cockpit of a real host, before a cluster that lives: tests/lab/cases/page.sh begins it.
+// The page in the Cockpit of a real host, before a cluster that lives: tests/lab/cases/interface/page.sh begins it.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, before, test } from "node:test";

@@ -17,15 +17,16 @@ debian_number() {
 }
 
 cases_load() {
-    local name releases lab ci minutes command names one release
+    local name releases lab ci minutes command names one release script
     while read -r name releases lab ci minutes command; do
         [[ $name && $name != '#'* ]] || continue
         names=("$name")
         [[ $name != *'*'* ]] || mapfile -t names < <(seq -f "${name%\**}.%g" "${name#*\*}")
         for one in "${names[@]}"; do
+            script=("$TOP"/tests/lab/cases/*/"$one.sh")
             for release in ${releases//,/ }; do
                 JOBS+=("$one/$release")
-                LAB[$one/$release]=$lab MINUTES[$one/$release]=$minutes COMMAND[$one/$release]=${command:-tests/lab/cases/$one.sh}
+                LAB[$one/$release]=$lab MINUTES[$one/$release]=$minutes COMMAND[$one/$release]=${command:-${script[0]#"$TOP"/}}
                 [[ $ci != *$release* ]] || IN_CI[$one/$release]=yes
             done
         done

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Steps of `campaign --data` (data.sh): older definitions, merges with virsh, linked clones and a full pool.
 # shellcheck source=/dev/null
-source "$CASES/images_lib.sh"
+source "$CASES/common/images_lib.sh"
 
 virsh_merge() {
     act "and merges vda with virsh" on "$FROM" virsh blockcommit "$VM" vda --shallow --active --pivot

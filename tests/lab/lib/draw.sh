@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Rounds of random faults that a seed repeats. Sourced by tests/lab/campaign and by cases, after cases/lib.sh.
+# Rounds of random faults that a seed repeats. Sourced by tests/lab/campaign and by cases, after cases/common/lib.sh.
 acts=$WORK/acts
 
 draw_from() { # SEED

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What a campaign asks of a cluster, and what it breaks. Each act says who does it. Sourced by tests/lab/campaign, which has draw,
-# pick, act and the helpers of cases/lib.sh, restarts.sh and claims.sh.
+# pick, act and the helpers of cases/common/lib.sh, restarts.sh and claims.sh.
 
 # ---- what is asked ----
 

@@ -1,0 +1,29 @@
+#!/bin/bash
+# A library that the agent needs is gone, as half-way through an upgrade: the VMs run on, their host is not fenced, and hactl says what is wrong. When it is
+# back, all goes on by itself.
+source "$(dirname "$0")/../common/lib.sh"
+
+LIBRARY=/usr/lib/x86_64-linux-gnu/libssh.so.4
+LOG=/var/log/pacemaker/pacemaker.log
+pacemaker_says() { on node3 tail -n "+$KNOWN" "$LOG" | grep -qE "$1"; }
+is_told() { hactl status | grep -q "resource agent cannot run on the host"; }
+is_off() { hactl vm list --json | jq -e '.vms[] | select(.name == "vm1") | .state == "stopped"'; }
+
+begin node3
+booted=$(on node3 stat -c %Y /proc/1)
+KNOWN=$(on node3 sed -n '$=' "$LOG")
+on node3 mv "$LIBRARY" "$LIBRARY.away"
+until_true 120 "hactl says that the agent can't run" is_told
+until_true 60 "Pacemaker has asked for the VMs meanwhile" pacemaker_says 'vm[1-6]_monitor.*cannot open shared object'
+! pacemaker_says 'Result of monitor operation for vm[1-6].*(error|not running)' || fail "a monitor failed"
+assert_no_restart
+say "hactl status names it, and no monitor failed"
+
+on node1 crm_resource --resource vm1 --meta --set-parameter target-role --parameter-value Stopped
+until_true 60 "Pacemaker stops vm1" pacemaker_says 'local execution of stop operation for vm1'
+on node3 mv "$LIBRARY.away" "$LIBRARY"
+until_true 60 "vm1 is off" is_off
+[[ $(on node3 stat -c %Y /proc/1) == "$booted" ]] || fail "node3 was fenced"
+expect 0 hactl vm start vm1
+expect 0 hactl migrate vm2 --to node1
+say "the stop waited for the library, and all goes on"
