@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* report: one archive from all hosts, for a bug report. The parts are made in agent/job/report. */
+/* report: one archive from all hosts, for a bug report. The parts are made in agent/ops/report. */
 #include "agent/commands/cmd.h"
 
 #include "agent/cli/cli_busy.h"

@@ -3,7 +3,7 @@ add_test(NAME unit.core-purity
     COMMAND ${CMAKE_COMMAND} -DNM=${CMAKE_NM} -DARCHIVE=$<TARGET_FILE:ha_core> -DALLOWED=${CMAKE_CURRENT_LIST_DIR}/allowed.txt
         -P ${CMAKE_CURRENT_LIST_DIR}/check.cmake)
 set_tests_properties(unit.core-purity PROPERTIES LABELS unit TIMEOUT 60)
-foreach(library ha_core ha_wire ha_cli ha_ops ha_commands ha_daemon)
+foreach(library ha_core ha_wire ha_cli ha_ops ha_commands ha_daemon ha_check ha_health ha_image ha_setup ha_ra)
     add_test(NAME unit.circles-${library} COMMAND ${CMAKE_CURRENT_LIST_DIR}/circles ${CMAKE_NM} $<TARGET_FILE:${library}>)
     set_tests_properties(unit.circles-${library} PROPERTIES LABELS unit TIMEOUT 60)
 endforeach()
