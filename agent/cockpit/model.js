@@ -80,6 +80,9 @@ export function condition(node) {
 /* An evacuation has the drain states too, but nobody requested it, and an undrain does not end it. */
 export const isEvacuation = node => ["running", "partial"].includes(node.evacuation);
 
+/* The jobs that a reboot of the host would interrupt. Drains and the update are listed under the leader, but survive it. */
+export const jobsOn = (model, name) => (model.status.jobs || []).filter(job => job.node === name && job.state === "running" && /^[0-9a-f]{8}$/.test(job.id));
+
 /* A remedy as pieces: strings, and { command } for what can be typed. @commands: as hactl names them, in their order. */
 export function remedyParts(text, commands = []) {
     const parts = [];

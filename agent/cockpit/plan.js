@@ -3,7 +3,7 @@
 import { act, button, terminal } from "./act.js";
 import { forget, load } from "./answers.js";
 import { el } from "./dom.js";
-import { condition, isEvacuation, progress, usedOn } from "./model.js";
+import { condition, isEvacuation, jobsOn, progress, usedOn } from "./model.js";
 import { bar, block, conditionText, hostLink, link, remedy, vmLink, vmState } from "./parts.js";
 import { freeText, fullness, hosts, legend, vmCount } from "./picture.js";
 import { card, table, top } from "./table.js";
@@ -28,7 +28,7 @@ function drawAfterwards(model, plan, node) {
     const change = come.length || leaves.size ? `${fullness(used, node)} → ${fullness(then, node)}` : fullness(used, node);
     return {
         frame: source ? "source" : come.length ? "busy" : "", items, above: come, free: source ? "" : freeText(then, node),
-        state: source ? el("b", {}, left ? count(left, "$0 remains", "$0 remain") : _("empty")) :
+        state: source ? el("b", {}, left ? count(left, "$0 remains", "$0 remain") : _("no VMs")) :
             condition(node)[0] && !come.length ? conditionText(node) : come.length ? el("b", {}, model.few ? `+${number(come.length)} · ${change}` : `+${number(come.length)}`) : change,
         said: _("receives $0, memory $1 full", vmCount(come.length), change),
     };
@@ -119,6 +119,12 @@ function drainTitle(name, plan) {
         _("Drain $0: $1 of $2 VMs can be migrated", name, number(leave), number(all));
 }
 
+function runningJobs(model, node) {
+    const jobs = jobsOn(model, node.name);
+    return jobs.length > 0 && card(_("A reboot of $0 would interrupt these jobs", node.name), el("ul", { class: "plain-list" },
+        jobs.map(job => el("li", { "data-key": job.id }, link(["job", job.id], [job.command, job.subject].filter(Boolean).join(" "))))));
+}
+
 const toggled = (options, key, on) => Object.fromEntries(Object.entries({ ...options, [key]: "yes" }).filter(([name]) => on || name !== key));
 
 function planDrain(app, node) {
@@ -136,7 +142,7 @@ function planDrain(app, node) {
         button("operator", leave.length && held ? count(leave.length, "Migrate $0 VM", "Migrate $0 VMs") : _("Drain $0", node.name), () => begin([...words, "--wait=no"]), { class: "main" })),
         (moves || restart) && choice("restart", _("Shut down VMs that cannot be migrated live, and start them on another host (this interrupts their guests)")),
         (stays(plan).some(move => move.suspendable) || suspend) && choice("suspend", _("Suspend hard affinity and anti-affinity rules during the drain (they are restored afterward)")),
-        staying(plan), stubborn(plan), afterwards(model, plan, _("Expected result")), order(app, plan), terminal(words),
+        runningJobs(model, node), staying(plan), stubborn(plan), afterwards(model, plan, _("Expected result")), order(app, plan), terminal(words),
     ];
 }
 
@@ -150,7 +156,7 @@ function drawLive(model, name, { left, here }, node) {
     const items = model.on(node.name).map(vm => come.has(vm.name) ? { ...block(vm), look: "arrives", note: "" } : vm.state === "migrating" && source ? { ...block(vm), look: "travels", note: _("outgoing") } : block(vm));
     return {
         frame: source ? "source" : coming.length ? "busy" : "", items, above: source ? [] : coming, free: freeText(used, node),
-        state: source ? el("b", {}, items.length ? _("$0 remaining", number(items.length)) : _("empty")) : come.size ? el("b", {}, `+${number(come.size)}`) : fullness(used, node),
+        state: source ? el("b", {}, items.length ? _("$0 remaining", number(items.length)) : _("no VMs")) : come.size ? el("b", {}, `+${number(come.size)}`) : fullness(used, node),
         said: source ? _("is being drained") : _("has received $0", vmCount(come.size)),
     };
 }
@@ -220,10 +226,12 @@ export function undrain(app) {
     const words = ["undrain", node.name, "--return"], answer = load([...words, "--dry-run"]), plan = answer.data;
     const alone = () => begin(["undrain", node.name, "--wait=no"]), serves = node.drain === "none" && !node.standby;
     return [
-        top(serves ? _("$0 is in service", node.name) : here.length ? _("$0 is not accepting VMs", node.name) : _("$0 is empty and ready for maintenance", node.name),
+        top(serves ? _("$0 is in service", node.name) : here.length ? _("$0 is not accepting VMs", node.name) :
+            jobsOn(model, node.name).length ? _("$0 has no VMs, but is not ready for maintenance", node.name) : _("$0 is empty and ready for maintenance", node.name),
             [node.drain_by && _("requested by $0", node.drain_by), node.drain_reason, !serves && _("the host accepts no VMs until it is undrained")].filter(Boolean).join(" · "),
             left.length > 0 && button("operator", count(left.length, "Undrain and migrate $0 VM back", "Undrain and migrate all $0 VMs back"), () => begin([...words, "--wait=no"]), { class: "main" }),
             !serves && button("operator", left.length ? _("Undrain without migrating VMs back") : _("Undrain"), alone, { class: left.length ? "" : "main" })),
+        !serves && runningJobs(model, node),
         plan ? [staying(plan), stubborn(plan), afterwards(model, { ...plan, node: null }, _("After the VMs have migrated back")), order(app, plan)] : awaited(answer, _("VMs to migrate back")).slice(1), terminal(words),
     ];
 }

@@ -59,6 +59,16 @@ test("no range is made up", () => {
     assert.equal(lasts({ estimate_low_ms: 39900 }), "40 sec");
 });
 
+test("a drained host is not ready for maintenance while a job runs there", () => {
+    const status = JSON.parse(read("recorded/drained/watch").split("\n")[0]), { name } = status.nodes.find(node => node.drain === "drained");
+    const job = { id: "3fa81c07", command: "storage move", subject: "cold", node: name, state: "running" };
+    const page = (...jobs) => el("main", {}, views.drain({ model: cluster({ ...status, jobs }), path: ["drain", name], options: {} })).text;
+    globalThis.answer = JSON.parse(read("recorded/drained/undrain_node3_--return_--dry-run_--json"));
+    assert.match(page(job), /not ready for maintenance.*would interrupt these jobsstorage move cold/);
+    assert.doesNotMatch(page(job), /is empty/);
+    assert.match(page({ ...job, node: "other" }, { ...job, id: "update" }, { ...job, state: "interrupted" }), /is empty and ready for maintenance/);
+});
+
 test("the form has every setting of a group, with hactl's defaults and values", () => {
     const { name, vms, ...schema } = JSON.parse(read("../../docs/schema/group.json")).properties, usual = model.group("default");
     assert.deepEqual(form.settings().map(setting => setting.key).sort(), Object.keys(schema).sort());
