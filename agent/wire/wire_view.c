@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/core/model/ha_override.h"
 #include "agent/core/model/ha_rules.h"
 #include "agent/core/storage/ha_vm_hold.h"
 #include "agent/core/rules/ha_start_failed.h"
@@ -307,6 +308,9 @@ static void put_config_node(Builder *b, const HaConfigNode *node, Hactl__ViewNod
     if (ha_fence_is_unseen(b->view, node))
         WIRE_SET(message, unseen, TRUE);
     message->site = node->site != NULL ? wire_arena_prose(b->arena, node->site) : NULL;
+    HaOverride override = ha_override_of(b->view->config, node->node);
+    if (override == HA_OVERRIDE_DRAIN || override == HA_OVERRIDE_UPDATE)
+        WIRE_SET(message, drain_suspends_rules, TRUE);
     put_wish(ha_node_wish(node), wire_arena_prose(b->arena, ha_node_wish(node)->why), message);
 }
 

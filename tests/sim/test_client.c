@@ -391,8 +391,9 @@ static void play(Admins *admins, const char *script)
     g_auto(GStrv) lines = g_strsplit(script, "\n", -1);
     SimVerbs verbs = {0};
     for (char **line = lines; *line && !g_str_equal(*line, "----") && !(verbs.sim && verbs.sim->failed); line++) {
-        if (*g_strstrip(*line) && **line != '#' && !sim_verbs_do(&verbs, *line))
-            fail_msg("%s: \"%s\" is no command", admins->name, *line);
+        g_autofree char *why = NULL;
+        if (*g_strstrip(*line) && **line != '#' && !sim_verbs_do(&verbs, *line, &why))
+            fail_msg("%s: %s", admins->name, why);
         if (verbs.sim)
             verbs.sim->client = &admins->client;
     }

@@ -126,6 +126,7 @@ void cli_json_node_members(JsonBuilder *json, const Hactl__ViewNode *node)
     cli_json_text(json, "drain", ha_drain_state_word((HaDrainState)node->drain));
     cli_json_text(json, "drain_by", node->drain_by);
     cli_json_text(json, "drain_reason", node->drain_why);
+    cli_json_bool(json, "drain_suspends_rules", node->drain_suspends_rules);
     cli_json_known(json, "drain_since_s", node->has_drain_since_s && node->drain_since_s > 0, node->drain_since_s);
     cli_json_known(json, "mem_capacity_mib", node->mem_capacity_mib > 0, (gint64)node->mem_capacity_mib);
     cli_json_int(json, "mem_used_mib", (gint64)node->mem_used_mib);

@@ -32,10 +32,10 @@ static void start(Sim *sim, guint leader)
 static gboolean do_commands(SimVerbs *verbs, int argc, char **argv)
 {
     for (int i = 1; i < argc; i++) {
-        if (sim_verbs_do(verbs, argv[i]))
+        g_autofree char *why = NULL;
+        if (sim_verbs_do(verbs, argv[i], &why))
             continue;
-        g_autofree char *why = sim_verbs_why(argv[i]);
-        fprintf(stderr, "hactl-sim: whatif: %s; 'hactl-sim whatif --help' lists the commands\n", why);
+        fprintf(stderr, "hactl-sim: whatif: %s\n", why);
         return FALSE;
     }
     return TRUE;

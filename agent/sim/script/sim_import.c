@@ -85,7 +85,8 @@ static void take_node(Sim *sim, guint index, JsonObject *from)
     if (g_strcmp0(drain, "returning") == 0)
         node->wish = g_strdup("return since=1000000 by=hactl-sim");
     else if (drain && strcmp(drain, "none") != 0)
-        node->wish = g_strdup("drain since=1000000 by=hactl-sim");
+        node->wish = g_strconcat(
+            "drain since=1000000 by=hactl-sim", truth(from, "drain_suspends_rules") ? " suspend=1" : "", NULL);
 }
 
 static gboolean take_nodes(Sim *sim, JsonArray *nodes, GError **error)

@@ -14,11 +14,10 @@ static gboolean do_lines(SimVerbs *verbs, const char *path, const char *text, GE
     g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
     for (guint i = 0; lines[i] && !(verbs->sim && verbs->sim->failed); i++) {
         g_strstrip(lines[i]);
-        if (!*lines[i] || lines[i][0] == '#' || sim_verbs_do(verbs, lines[i]))
+        g_autofree char *why = NULL;
+        if (!*lines[i] || lines[i][0] == '#' || sim_verbs_do(verbs, lines[i], &why))
             continue;
-        g_autofree char *why = sim_verbs_why(lines[i]);
-        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-            "%s, line %u: %s; 'hactl-sim run --help' lists the commands", path, i + 1, why);
+        g_set_error(error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, "%s, line %u: %s", path, i + 1, why);
         return FALSE;
     }
     return TRUE;

@@ -78,8 +78,7 @@ static gboolean do_start(SimVerbs *verbs, const Args *args)
 
 /* ---- admins ---- */
 
-/* Asked on the first node that has a hactld. @request: (transfer full). */
-static gboolean send(SimVerbs *verbs, HaRequest *request)
+gboolean sim_verbs_send(SimVerbs *verbs, HaRequest *request)
 {
     Sim *sim = verbs->sim;
     guint at = 0;
@@ -89,11 +88,6 @@ static gboolean send(SimVerbs *verbs, HaRequest *request)
     request->by = g_strdup_printf("root@%s", sim_node_name(sim, at));
     sim_daemon_ask(sim, at, request);
     return TRUE;
-}
-
-gboolean sim_verbs_send(SimVerbs *verbs, HaRequest *request)
-{
-    return send(verbs, request);
 }
 
 static gboolean ask(SimVerbs *verbs, HaRequestKind kind, const Args *args)
@@ -108,7 +102,7 @@ static gboolean ask(SimVerbs *verbs, HaRequestKind kind, const Args *args)
     request->copies = is(verbs, 2, "copy");
     request->suspends_rules = is(verbs, 2, "suspend-rules") || is(verbs, 3, "suspend-rules");
     request->returning = is(verbs, 2, "return");
-    return send(verbs, request);
+    return sim_verbs_send(verbs, request);
 }
 
 static gboolean do_drain(SimVerbs *verbs, const Args *args)
@@ -131,7 +125,7 @@ static gboolean ask_for_site(SimVerbs *verbs, HaRequestKind kind, const Args *ar
         if (g_strcmp0(verbs->sim->nodes[i].site, args->site) == 0)
             g_ptr_array_add(request->nodes, g_strdup(sim_node_name(verbs->sim, i)));
     request->node = g_ptr_array_steal_index(request->nodes, 0);
-    return send(verbs, request);
+    return sim_verbs_send(verbs, request);
 }
 
 static gboolean do_drain_site(SimVerbs *verbs, const Args *args)
@@ -183,7 +177,7 @@ static gboolean do_arm(SimVerbs *verbs, const Args *args)
 static gboolean do_shutdown(SimVerbs *verbs, const Args *args G_GNUC_UNUSED)
 {
     HaRequest *request = sim_shutdown_request(word(verbs, 1));
-    return request && send(verbs, request);
+    return request && sim_verbs_send(verbs, request);
 }
 
 static gboolean do_standby(SimVerbs *verbs, const Args *args)
@@ -213,7 +207,7 @@ static gboolean do_update(SimVerbs *verbs, const Args *args G_GNUC_UNUSED)
         else
             g_ptr_array_add(request->update->left, g_strdup(word(verbs, i)));
     }
-    return send(verbs, request);
+    return sim_verbs_send(verbs, request);
 }
 
 static gboolean do_updates(SimVerbs *verbs, const Args *args)
@@ -255,7 +249,7 @@ static gboolean do_group(SimVerbs *verbs, const Args *args)
     HaRequest *request = ha_request_new(HA_REQUEST_GROUP_SET, 0);
     request->group = g_steal_pointer(&policy);
     request->creating = there == NULL;
-    return send(verbs, request);
+    return sim_verbs_send(verbs, request);
 }
 
 static gboolean do_join(SimVerbs *verbs, const Args *args)
@@ -270,7 +264,7 @@ static gboolean do_join(SimVerbs *verbs, const Args *args)
     request->group_name = g_strdup(word(verbs, 2));
     request->vms = g_ptr_array_new_with_free_func(g_free);
     g_ptr_array_add(request->vms, g_strdup(verbs->sim->vms[args->vm].name));
-    return send(verbs, request);
+    return sim_verbs_send(verbs, request);
 }
 
 /* ---- faults ---- */
@@ -431,7 +425,7 @@ static gboolean do_hardware(SimVerbs *verbs, const Args *args)
 
 static gboolean do_ack(SimVerbs *verbs, const Args *args)
 {
-    return send(verbs, sim_alert_ack(verbs->sim, args->nodes[0]));
+    return sim_verbs_send(verbs, sim_alert_ack(verbs->sim, args->nodes[0]));
 }
 
 static gboolean do_lies_on(SimVerbs *verbs, const Args *args)
@@ -556,25 +550,39 @@ static const SimVerb *find_verb(const char *name)
     return nth_verb(i);
 }
 
-gboolean sim_verbs_do(SimVerbs *verbs, const char *line)
+static char *unknown_verb(const char *typed)
 {
-    verbs->words = g_strsplit(line, " ", -1);
-    const SimVerb *verb = find_verb(word(verbs, 0));
-    Args args;
-    gboolean ok = verb && (verbs->sim || verb->fn == do_nodes) && read_arguments(verbs, verb->arguments, &args) &&
-                  verb->fn(verbs, &args);
-    g_clear_pointer(&verbs->words, g_strfreev);
-    return ok;
+    g_autoptr(GPtrArray) known = g_ptr_array_new();
+    for (gsize i = 0; nth_verb(i); i++)
+        g_ptr_array_add(known, (char *)nth_verb(i)->word);
+    g_autofree char *guess = sim_verbs_guess(typed, known);
+    return g_strdup_printf("there is no command \"%s\"%s; 'hactl-sim whatif --help' lists the commands", typed, guess);
 }
 
-char *sim_verbs_why(const char *line)
+/* Returns: (transfer full) why it was not done; NULL if it was. */
+static char *do_words(SimVerbs *verbs)
 {
-    g_auto(GStrv) words = g_strsplit(line, " ", -1);
-    const SimVerb *verb = find_verb(words[0]);
-    if (verb)
-        return g_strdup_printf("\"%s\" does not match \"%s %s\", names an unknown host, site, VM or group, or is not possible at this point", line, verb->word,
-            verb->arguments);
-    return g_strdup_printf("\"%s\" is not a command", line);
+    const SimVerb *verb = find_verb(word(verbs, 0));
+    Args args;
+    if (!verb)
+        return unknown_verb(word(verbs, 0));
+    if (!verbs->sim && verb->fn != do_nodes)
+        return g_strdup("there is no cluster yet; begin with \"nodes N\"");
+    char *wrong = read_arguments(verbs, verb, &args);
+    if (wrong || verb->fn(verbs, &args))
+        return wrong;
+    return g_strdup_printf("a value is invalid, or this is not possible at that point; the command is \"%s %s\": %s",
+        verb->word, verb->arguments, verb->summary);
+}
+
+gboolean sim_verbs_do(SimVerbs *verbs, const char *line, char **ret_why)
+{
+    verbs->words = g_strsplit(line, " ", -1);
+    g_autofree char *wrong = do_words(verbs);
+    g_clear_pointer(&verbs->words, g_strfreev);
+    if (wrong)
+        *ret_why = g_strdup_printf("\"%s\": %s", line, wrong);
+    return !wrong;
 }
 
 char *sim_verbs_help(void)

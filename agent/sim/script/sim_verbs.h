@@ -15,11 +15,9 @@ typedef struct {
     char **words; /* of the line at hand */
 } SimVerbs;
 
-/** sim_verbs_do - carry out one line. Returns: FALSE when it makes no sense. */
-gboolean sim_verbs_do(SimVerbs *verbs, const char *line);
-
-/** sim_verbs_why - what is wrong with a line that made no sense. Returns: (transfer full). */
-char *sim_verbs_why(const char *line);
+/** sim_verbs_do - carry out one line. Returns: FALSE when it makes no sense; @ret_why (transfer full) then has the
+ * line, the cause and the remedy. */
+gboolean sim_verbs_do(SimVerbs *verbs, const char *line, char **ret_why);
 
 /** sim_verbs_help - a line a command. Returns: (transfer full). */
 char *sim_verbs_help(void);

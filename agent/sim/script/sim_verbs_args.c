@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Reading the arguments of the simulator's commands. */
 #include "agent/sim/script/sim_verbs_private.h"
+
+#include "agent/core/util/ha_nearest.h"
 #include "agent/sim/sim_daemon.h"
 #include "agent/sim/sim_rules.h"
 #include "agent/sim/sim_site.h"
@@ -57,12 +59,87 @@ static gboolean read_argument(SimVerbs *verbs, guint index, const char *kind, Ar
     return read_number(verbs, index, kind, args);
 }
 
-gboolean read_arguments(SimVerbs *verbs, const char *usage, Args *args)
+/* ---- what is wrong with a word ---- */
+
+char *sim_verbs_guess(const char *typed, GPtrArray *known)
 {
-    g_auto(GStrv) kinds = g_strsplit(usage, " ", -1);
+    g_ptr_array_add(known, NULL);
+    const char *nearest = ha_nearest(typed, (const char *const *)known->pdata);
+    return nearest ? g_strdup_printf(" (did you mean \"%s\"?)", nearest) : g_strdup("");
+}
+
+static char *unknown_name(const Sim *sim, const char *kind, const char *typed)
+{
+    gboolean host = g_str_equal(kind, "NODE"), vm = g_str_equal(kind, "VM");
+    g_autoptr(GPtrArray) known = g_ptr_array_new();
+    for (guint i = 0; i < (vm ? sim->n_vms : sim->n_nodes); i++) {
+        char *name = vm ? sim->vms[i].name : host ? sim->nodes[i].name : sim->nodes[i].site;
+        if (name && !g_ptr_array_find_with_equal_func(known, name, g_str_equal, NULL))
+            g_ptr_array_add(known, name);
+    }
+    g_autofree char *guess = sim_verbs_guess(typed, known), *all = g_strjoinv(", ", (char **)known->pdata);
+    if (vm)
+        return g_strdup_printf("there is no managed VM \"%s\"%s; 'hactl vm list' shows the VMs", typed, guess);
+    const char *noun = host ? "host" : "site";
+    return g_strdup_printf(
+        "there is no %s \"%s\"%s; the cluster's %ss: %s", noun, typed, guess, noun, *all ? all : "none");
+}
+
+static gboolean is_name(const char *kind)
+{
+    return g_str_equal(kind, "NODE") || g_str_equal(kind, "VM") || g_str_equal(kind, "SITE");
+}
+
+static char *wrong_word(const SimVerbs *verbs, const SimVerb *verb, guint index, const char *kind)
+{
+    const char *typed = word(verbs, index);
+    if (*typed && is_name(kind))
+        return unknown_name(verbs->sim, kind, typed);
+    if (!*typed)
+        return g_strdup_printf("%s is missing; write \"%s %s\"", kind, verb->word, verb->arguments);
+    for (gsize i = 0; i < G_N_ELEMENTS(numbers); i++)
+        if (g_str_equal(kind, numbers[i].word))
+            return g_strdup_printf("\"%s\" is not valid for %s; use a whole number from %" G_GINT64_FORMAT
+                                   " to %" G_GINT64_FORMAT,
+                typed, kind, numbers[i].low, numbers[i].high);
+    return g_strdup_printf("\"%s\" is not expected there; write \"%s%s%s\"", typed, verb->word,
+        *verb->arguments ? " " : "", verb->arguments);
+}
+
+/* ---- all arguments ---- */
+
+/* @kind: "restart|copy", "NODE|all". */
+static gboolean fits_optional(SimVerbs *verbs, guint index, const char *kind)
+{
+    g_auto(GStrv) choices = g_strsplit(kind, "|", -1);
+    for (char **choice = choices; *choice; choice++) {
+        Args unused = {0};
+        if (g_ascii_islower(**choice) ? is(verbs, index, *choice)
+                                      : !is_name(*choice) || read_argument(verbs, index, *choice, &unused))
+            return TRUE;
+    }
+    return FALSE;
+}
+
+/* A word that is ignored would make the simulation answer another question than the one that was asked. */
+static char *check_optional(SimVerbs *verbs, const SimVerb *verb, guint first, char **kinds)
+{
+    for (guint i = first; i < g_strv_length(verbs->words); i++) {
+        g_autofree char *kind = g_strstrip(g_strdelimit(g_strdup(*kinds ? *kinds : ""), "[.]", ' '));
+        if (*word(verbs, i) && !fits_optional(verbs, i, kind))
+            return wrong_word(verbs, verb, i, kind);
+        kinds += *kinds && !strstr(*kinds, "...");
+    }
+    return NULL;
+}
+
+char *read_arguments(SimVerbs *verbs, const SimVerb *verb, Args *args)
+{
+    g_auto(GStrv) kinds = g_strsplit(verb->arguments, " ", -1);
+    guint i = 0;
     *args = (Args){.nodes = {SIM_NOBODY, SIM_NOBODY}, .vm = SIM_NOBODY};
-    for (guint i = 0; kinds[i] && *kinds[i] && *kinds[i] != '['; i++)
-        if (!read_argument(verbs, i + 1, kinds[i], args))
-            return FALSE;
-    return TRUE;
+    for (; kinds[i] && *kinds[i] != '['; i++)
+        if (!*word(verbs, i + 1) || !read_argument(verbs, i + 1, kinds[i], args))
+            return wrong_word(verbs, verb, i + 1, kinds[i]);
+    return check_optional(verbs, verb, i + 1, kinds + i);
 }

@@ -36,8 +36,11 @@ static inline gboolean is(const SimVerbs *verbs, guint index, const char *text)
 
 /** read_node - a host's name, "leader" or "dc". Returns: FALSE if there is no such host. */
 gboolean read_node(const SimVerbs *verbs, guint index, guint *ret_node);
-/** read_arguments - @usage: "NODE on|off [...]"; the command itself reads what is in brackets. */
-gboolean read_arguments(SimVerbs *verbs, const char *usage, Args *args);
+/** read_arguments - by a usage such as "NODE on|off [...]". What is in brackets is only checked; the command reads it.
+ * Returns: (transfer full) what is wrong, with the remedy; NULL if nothing is. */
+char *read_arguments(SimVerbs *verbs, const SimVerb *verb, Args *args);
+/** sim_verbs_guess - @known: char*; gets a closing NULL. Returns: (transfer full) " (did you mean ...?)", or "". */
+char *sim_verbs_guess(const char *typed, GPtrArray *known);
 
 /** sim_verbs_send - root types @request (transfer full) on the first host that has a hactld. Returns: TRUE. */
 gboolean sim_verbs_send(SimVerbs *verbs, HaRequest *request);

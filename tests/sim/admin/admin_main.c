@@ -32,16 +32,20 @@ static void print_failure(const Sim *sim, const char *run, gboolean trace)
 
 /* ---- scenarios ---- */
 
-/* "hactl ... => STATUS" only types the command. */
+/* "hactl ... => STATUS [TEXT]" only types the command. Its output must have TEXT exactly once. */
 static void expect_status(Admin *admin, const char *line, const char *arrow)
 {
     g_autofree char *command = g_strndup(line, (gsize)(arrow - line));
     g_auto(AdminResult) result = admin_judge_type(admin, command);
-    if (result.exit != g_ascii_strtoull(arrow + strlen(" => "), NULL, 10))
+    char *text;
+    if (result.exit != g_ascii_strtoull(arrow + strlen(" => "), &text, 10))
         sim_fail(admin->sim, SIM_TRACE_DIFFERS, "%s: it exits with %d", line, (int)result.exit);
+    const char *found = *text && result.output ? strstr(result.output, text + 1) : NULL;
+    if (*text && (!found || strstr(found + 1, text + 1)))
+        sim_fail(admin->sim, SIM_TRACE_DIFFERS, "%s: the text is %s", line, found ? "repeated" : "missing");
 }
 
-static gboolean do_line(Admin *admin, SimVerbs *verbs, const char *line)
+static gboolean do_line(Admin *admin, SimVerbs *verbs, const char *line, char **ret_why)
 {
     gboolean is_command = g_str_has_prefix(line, "hactl ");
     const char *arrow = strstr(line, " => ");
@@ -57,7 +61,7 @@ static gboolean do_line(Admin *admin, SimVerbs *verbs, const char *line)
     else if (lost != SIM_NOBODY)
         admin_whatif(admin, lost);
     else
-        return sim_verbs_do(verbs, line);
+        return sim_verbs_do(verbs, line, ret_why);
     return TRUE;
 }
 
@@ -73,8 +77,8 @@ static int play(Admin *admin, const Options *options, const char *path)
     SimVerbs verbs = {.verbose = options->verbose};
     int status = EXIT_SUCCESS;
     for (char **line = lines; *line && status == EXIT_SUCCESS; line++) {
-        if (**line && **line != '#' && !do_line(admin, &verbs, *line)) {
-            g_autofree char *why = sim_verbs_why(*line);
+        g_autofree char *why = NULL;
+        if (**line && **line != '#' && !do_line(admin, &verbs, *line, &why)) {
             fprintf(stderr, "sim-admin: %s: %s\n", path, why);
             status = EX_DATAERR;
         } else if (verbs.sim && verbs.sim->failed) {
