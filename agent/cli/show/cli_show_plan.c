@@ -104,7 +104,9 @@ static void show_stops(const CliStyle *style, const Hactl__Plan *plan, GString *
 static void show_blocked(const CliStyle *style, const Hactl__PlanMove *move, GString *out)
 {
     const char *text = ha_block_text((HaBlock)move->block, NULL);
-    g_autofree char *detail = cli_format_clean(move->detail ? move->detail : text);
+    /* This detail consists of the hosts' reasons, which get a line each below. */
+    gboolean itemized = move->block == HA_BLOCK_NO_TARGET && move->n_candidates > 0;
+    g_autofree char *detail = cli_format_clean(move->detail && !itemized ? move->detail : text);
     g_autofree char *wrapped = cli_format_wrap(detail, 4 + cli_format_width(move->vm), 6, style->width);
     g_autofree char *remedy = move->remedy ? cli_show_wrap(style, move->remedy, 9) : NULL;
     g_string_append(out, "  ");
