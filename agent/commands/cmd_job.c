@@ -171,25 +171,49 @@ static CliExit follow_drain(const CliRun *run, const HaJob *job, const Hactl__Vi
     return cli_hosts_follow(&drain, returning ? CLI_TRACK_RETURN : CLI_TRACK_DRAIN, NULL, view, error);
 }
 
-/* A canceled drain is no longer listed. Returns: FALSE if the events cannot be read, or if that is how the last drain
- * of
- * @node has ended. */
-static gboolean check_not_canceled(const char *node, GError **error)
+/* Returns: borrowed, nullable; the last event about a drain of @node or about the return to it. */
+static const Hactl__Note *last_drain_event(const WireResult *events, const char *node)
+{
+    for (gsize i = events->n_notes; i-- > 0;) {
+        const Hactl__Note *note = events->notes[i];
+        if (note->kind >= HA_NOTE_DRAIN_BEGUN && note->kind <= HA_NOTE_RETURN_DONE && g_strcmp0(note->node, node) == 0)
+            return note;
+    }
+    return NULL;
+}
+
+static CliExit report_return(const Hactl__Note *end, GError **error)
+{
+    if (end->text) {
+        g_autofree char *stays = cli_format_clean(end->text);
+        g_set_error(error, CLI_ERROR, CLI_EXIT_PARTIAL,
+            "undrain %s: partial: %s; run 'hactl undrain %s --return --dry-run' to see what is left", end->node, stays,
+            end->node);
+        return CLI_EXIT_PARTIAL;
+    }
+    printf("undrain %s: done; the return of its VMs has completed%s\n", end->node,
+        end->value ? ", except for those whose home is another host" : "");
+    return CLI_EXIT_DONE;
+}
+
+/* A canceled drain and an ended return are no longer listed, so only the events have their result. */
+static CliExit report_unlisted(const char *node, const GError *unknown, GError **error)
 {
     Hactl__Call call = HACTL__CALL__INIT;
     call.kind = HACTL__CALL_KIND__CALL_EVENTS;
-    g_autoptr(WireResult) result = cli_client_call(&call, "job follow", CLI_CALL_TIMEOUT_MS, error);
-    for (gsize i = result ? result->n_notes : 0; i-- > 0;) {
-        const Hactl__Note *note = result->notes[i];
-        if (note->kind < HA_NOTE_DRAIN_BEGUN || note->kind > HA_NOTE_RETURN_DONE || g_strcmp0(note->node, node) != 0)
-            continue;
-        if (note->kind != HA_NOTE_DRAIN_CANCELLED)
-            return TRUE;
+    g_autoptr(WireResult) events = cli_client_call(&call, "job follow", CLI_CALL_TIMEOUT_MS, error);
+    if (!events)
+        return CLI_EXIT_FAILED;
+    const Hactl__Note *last = last_drain_event(events, node);
+    if (last && last->kind == HA_NOTE_RETURN_DONE)
+        return report_return(last, error);
+    if (last && last->kind == HA_NOTE_DRAIN_CANCELLED) {
         g_set_error(error, CLI_ERROR, CLI_EXIT_FAILED, "drain %s: canceled by %s; run 'hactl events %s' for details",
-            node, note->text ? note->text : "another command", node);
-        return FALSE;
+            node, last->text ? last->text : "another command", node);
+        return CLI_EXIT_FAILED;
     }
-    return result != NULL;
+    g_propagate_error(error, g_error_copy(unknown));
+    return CLI_EXIT_UNKNOWN;
 }
 
 static CliExit cmd_job_follow(CliRun *run, GError **error)
@@ -205,8 +229,8 @@ static CliExit cmd_job_follow(CliRun *run, GError **error)
         return cmd_update_follow(run, job != NULL, error);
     if (job)
         return ha_job_id_valid(job->id) ? follow_worker(job, error) : follow_drain(run, job, result->view, error);
-    if (g_str_has_prefix(id, CLI_JOBS_DRAIN) && !check_not_canceled(id + strlen(CLI_JOBS_DRAIN), error))
-        return CLI_EXIT_FAILED;
+    if (g_str_has_prefix(id, CLI_JOBS_DRAIN))
+        return report_unlisted(id + strlen(CLI_JOBS_DRAIN), unknown, error);
     g_propagate_error(error, g_steal_pointer(&unknown));
     return CLI_EXIT_UNKNOWN;
 }

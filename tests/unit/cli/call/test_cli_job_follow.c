@@ -108,6 +108,21 @@ static void a_drain_that_has_ended_has_its_status(void **state)
     assert_has(done.out, "node3 is empty and in standby");
 }
 
+static void a_return_that_has_ended_has_its_status(void **state)
+{
+    g_auto(Film) film;
+    film_init(&film);
+    film.cluster->view.nodes[2]->drain = HA_DRAIN_NONE;
+    add_event(&film, 9, HA_NOTE_RETURN_DONE, "db1: not enough free memory");
+    g_autoptr(CliServer) server = cli_server_new(film_play, &film);
+    g_auto(Run) partial = HACTL(server, "job", "follow", "drain:node3");
+    run_assert_error(&partial, CLI_EXIT_PARTIAL, "partial: db1: not enough free memory");
+    add_event(&film, 10, HA_NOTE_RETURN_DONE, NULL);
+    g_auto(Run) done = HACTL(server, "job", "follow", "drain:node3");
+    assert_int_equal(done.exit, CLI_EXIT_DONE);
+    assert_has(done.out, "undrain node3: done");
+}
+
 static void end_evacuation(Film *film, CliServer *server, int fd)
 {
     empty_node3(film);
@@ -310,6 +325,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_canceled_drain_is_a_failure_then_and_later),
         cmocka_unit_test(a_drain_that_has_ended_has_its_status),
+        cmocka_unit_test(a_return_that_has_ended_has_its_status),
         cmocka_unit_test(an_evacuation_ends_without_standby),
         cmocka_unit_test(an_update_that_was_stopped_is_partial),
         cmocka_unit_test(a_job_ends_with_the_status_of_its_command),
