@@ -5,13 +5,13 @@
 #include "agent/daemon/hd_pending.h"
 
 #include "agent/core/storage/ha_vm_hold.h"
-#include "agent/core/ground/ha_ground_busy.h"
 #include "agent/daemon/hd_former.h"
 #include "agent/daemon/hd_job.h"
 #include "agent/daemon/hd_outside.h"
 #include "agent/daemon/hd_snapshot.h"
 #include "agent/core/settings/ha_lvm.h"
 #include "agent/disk/dk_copy.h"
+#include "agent/disk/dk_report.h"
 #include "agent/disk/dk_state.h"
 #include "agent/base/io_tool.h"
 #include "agent/probe/io_look.h"
@@ -274,15 +274,7 @@ static void take_order(HdDaemon *daemon, guint32 from, WireCast *cast)
 
 static void fill_report(HdDaemon *daemon, HaReport *report)
 {
-    g_autoptr(GPtrArray) copies = dk_copy_list(ST_DISK_COPIES);
-    for (guint i = 0; i < copies->len; i++) {
-        const DkCopy *copy = copies->pdata[i];
-        if (!copy->off || !g_str_equal(copy->node, report->node))
-            continue;
-        g_autofree char *text = dk_state_read(ST_DISK_RUNS, copy->vm), *ended = ended_copy(text);
-        if (g_strcmp0(ended, copy->id) != 0)
-            g_ptr_array_add(report->facts, ha_fact_new(HA_GROUND_BUSY_OFF, copy->vm, copy->disk, 0));
-    }
+    dk_report_fill(ST_DISK_COPIES, ST_DISK_RUNS, report);
     g_ptr_array_add(report->facts, ha_fact_new(DISK_FACT, "", NULL, 1));
 }
 

@@ -131,6 +131,11 @@ static void on_job_completed(virConnectPtr conn, virDomainPtr domain, virTypedPa
     post(hub, domain, TRUE);
 }
 
+static void on_block_job(virConnectPtr conn, virDomainPtr domain, const char *disk, int type, int status, void *hub)
+{
+    post(hub, domain, FALSE);
+}
+
 static void on_metadata(virConnectPtr conn, virDomainPtr domain, int type, const char *uri, void *hub)
 {
     g_atomic_int_set(&((IoLibvirtHub *)hub)->relabeled, TRUE);
@@ -154,6 +159,7 @@ static void subscribe(IoLibvirtSession *session)
         {VIR_DOMAIN_EVENT_ID_IO_ERROR, VIR_DOMAIN_EVENT_CALLBACK(on_io_error)},
         {VIR_DOMAIN_EVENT_ID_MIGRATION_ITERATION, VIR_DOMAIN_EVENT_CALLBACK(on_iteration)},
         {VIR_DOMAIN_EVENT_ID_JOB_COMPLETED, VIR_DOMAIN_EVENT_CALLBACK(on_job_completed)},
+        {VIR_DOMAIN_EVENT_ID_BLOCK_JOB_2, VIR_DOMAIN_EVENT_CALLBACK(on_block_job)},
         {VIR_DOMAIN_EVENT_ID_METADATA_CHANGE, VIR_DOMAIN_EVENT_CALLBACK(on_metadata)},
     };
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* A job survives its file, and only what was made for it is ever removed. */
+#include "agent/core/ground/ha_ground_busy.h"
 #include "agent/disk/dk_file.h"
+#include "agent/disk/dk_report.h"
 #include "agent/disk/dk_state.h"
 
 #include <glib/gstdio.h>
@@ -209,11 +211,41 @@ static void test_a_clone_is_where_its_template_is(void **state)
     }
 }
 
+static void test_a_copy_is_reported_from_its_record_to_its_end(void **state)
+{
+    const World *world = *state;
+    static const struct {
+        const char *node, *ended_id, *fact;
+        gboolean off, runs;
+    } rows[] = {
+        {"node1", NULL, HA_GROUND_BUSY, .runs = TRUE},
+        {"node1", NULL, HA_GROUND_BUSY_OFF, .off = TRUE},
+        {"node1", NULL, NULL, .runs = FALSE},
+        {"node2", NULL, NULL, .runs = TRUE},
+        {"node1", "earlier", HA_GROUND_BUSY, .runs = TRUE},
+        {"node1", "one", NULL, .runs = TRUE},
+    };
+    g_autofree char *copies = g_build_filename(world->dir, "copies", NULL);
+    g_autoptr(DkCopy) copy = job_new(NULL, NULL);
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        g_autoptr(HaReport) report = ha_report_new(rows[i].node, 1);
+        copy->off = rows[i].off;
+        assert_true(dk_copy_write(copies, copy, NULL));
+        if (rows[i].runs)
+            g_ptr_array_add(report->vms, ha_report_vm_new(copy->vm));
+        if (rows[i].ended_id)
+            dk_state_write(world->dir, copy->vm, &(DkState){.id = (char *)rows[i].ended_id, .kind = DK_STATE_MOVED});
+        dk_report_fill(copies, world->dir, report);
+        assert_int_equal(report->facts->len, rows[i].fact != NULL);
+        assert_true(!rows[i].fact || ha_facts_find(report->facts, rows[i].fact, copy->vm));
+    }
+}
+
 int main(void)
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {TEST(test_text), TEST(test_file), TEST(test_lock), TEST(test_target),
         TEST(test_target_that_is_a_disk), TEST(test_source), TEST(test_state), TEST(test_time_left),
-        TEST(test_a_clone_is_where_its_template_is)};
+        TEST(test_a_clone_is_where_its_template_is), TEST(test_a_copy_is_reported_from_its_record_to_its_end)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
