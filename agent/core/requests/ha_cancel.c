@@ -3,6 +3,7 @@
 
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
+#include "agent/core/rules/ha_queue.h"
 #include "agent/core/util/ha_vm_name.h"
 
 static void refuse(HaCore *core, const HaRequest *request, GPtrArray *effects, char *text)
@@ -48,6 +49,22 @@ static char *who_repeats(const HaView *view, const HaConfigVm *vm)
             "%s is being stopped and restarted on %s instead of migrated live; this cannot be canceled", vm->name,
             vm->pin);
     return NULL;
+}
+
+char *ha_cancel_queued_advice(const HaView *view, const HaConfigVm *vm)
+{
+    if (!ha_queue_has(view, vm))
+        return NULL;
+    g_autofree char *typed = ha_vm_name_typed(vm->name), *end = NULL;
+    const HaConfigNode *source = ha_config_find_node(view->config, vm->mark.from);
+    if (ha_cancel_is_possible(view, vm))
+        end = g_strdup_printf(", or cancel it with 'hactl migrate cancel %s'", typed);
+    else if (vm->pin_reason == HA_REASON_DRAIN && source && ha_node_wish(source) == &source->wish &&
+             source->grade != HA_GRADE_FAILING)
+        end = g_strdup_printf(", or end the drain with 'hactl undrain %s'", source->node);
+    else if (vm->pin_reason == HA_REASON_RETURN)
+        end = g_strdup_printf(", or end the return with 'hactl undrain %s'", vm->pin);
+    return g_strdup_printf("wait until 'hactl vm show %s' shows no migration%s", typed, end ? end : "");
 }
 
 gboolean ha_cancel_is_possible(const HaView *view, const HaConfigVm *vm)

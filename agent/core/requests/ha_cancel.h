@@ -14,5 +14,8 @@
 void ha_cancel_do(HaCore *core, const HaRequest *request, const HaConfigVm *vm, GPtrArray *effects);
 /** ha_cancel_is_possible - would that be accepted for @vm, whose move has not arrived yet? */
 gboolean ha_cancel_is_possible(const HaView *view, const HaConfigVm *vm);
+/** ha_cancel_queued_advice - for a refusal because of a move that has not begun: how to wait for it, and the command
+ * that ends it. Returns: (transfer full); NULL unless the move of @vm is queued. */
+char *ha_cancel_queued_advice(const HaView *view, const HaConfigVm *vm);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "agent/core/requests/ha_cancel.h"
 #include "agent/core/ha_core_private.h"
 #include "agent/core/ha_move.h"
 #include "agent/core/model/ha_site_rules.h"
@@ -33,9 +34,13 @@ static gboolean at_rest(const Task *task, const char *vm)
     const HaConfigVm *known = ha_config_find_vm(task->core->view->config, vm);
     if (!known->pin && ha_move_state(task->core->view, known) == HA_MOVE_NONE)
         return TRUE;
-    g_autofree char *typed = ha_vm_name_typed(vm);
-    ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_REFUSED,
-        "%s is being migrated; wait until 'hactl vm show %s' shows no migration", vm, typed);
+    g_autofree char *typed = ha_vm_name_typed(vm), *advice = ha_cancel_queued_advice(task->core->view, known);
+    if (advice)
+        ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_REFUSED,
+            "%s is queued for a migration to %s, which a new rule could forbid; %s", vm, known->pin, advice);
+    else
+        ha_answer(task->core, task->effects, task->request->id, HA_ANSWER_REFUSED,
+            "%s is being migrated; wait until 'hactl vm show %s' shows no migration", vm, typed);
     return FALSE;
 }
 

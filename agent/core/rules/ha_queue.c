@@ -119,12 +119,15 @@ static HaMoveWait wait_of(const HaCore *core, const HaConfigVm *vm)
     return hold ? HA_WAIT_COMMAND : HA_WAIT_NONE;
 }
 
+gboolean ha_queue_has(const HaView *view, const HaConfigVm *vm)
+{
+    return ha_move_is_marked(vm) && ha_move_state(view, vm) == HA_MOVE_PINNED &&
+           ha_mover_phase(view, vm, NULL) == HA_MARK_UNKNOWN;
+}
+
 HaMoveWait ha_queue_wait(const HaCore *core, const HaConfigVm *vm)
 {
-    gboolean queued = ha_move_is_marked(vm) && ha_move_state(core->view, vm) == HA_MOVE_PINNED &&
-                      ha_mover_phase(core->view, vm, NULL) == HA_MARK_UNKNOWN;
-
-    return queued ? wait_of(core, vm) : HA_WAIT_NONE;
+    return ha_queue_has(core->view, vm) ? wait_of(core, vm) : HA_WAIT_NONE;
 }
 
 HaQueueTurn ha_queue_turn(const HaCore *core, const HaConfigVm *vm, const char **ret_why)

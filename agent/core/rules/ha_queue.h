@@ -20,6 +20,9 @@ typedef enum {
 /** ha_queue_turn - @vm: marked, and not begun. @ret_why: with HA_QUEUE_DROP, a static reason for HA_MARK_FAILED. */
 HaQueueTurn ha_queue_turn(const HaCore *core, const HaConfigVm *vm, const char **ret_why);
 
+/** ha_queue_has - is the move of @vm marked, and has not begun? */
+gboolean ha_queue_has(const HaView *view, const HaConfigVm *vm);
+
 /** ha_queue_wait - Returns: what the move of @vm waits for; HA_WAIT_NONE unless it is marked and has not begun. */
 HaMoveWait ha_queue_wait(const HaCore *core, const HaConfigVm *vm);
 
