@@ -76,7 +76,8 @@ static void add_compromises(GString *text, const HaCapacity *capacity)
         [HA_COMPROMISE_HOST] = "would share a host despite hard anti-affinity",
         [HA_COMPROMISE_SITE] = "would share a site despite hard anti-affinity",
         [HA_COMPROMISE_PARTS] = "would run apart despite hard affinity",
-        [HA_COMPROMISE_FAILING] = "would restart on failing hardware",
+        [HA_COMPROMISE_FAILING] =
+            "would restart on failing hardware, so the reserve depends on a host that needs repair",
         [HA_COMPROMISE_DRAINED] = "would restart on a host that is being drained",
     };
     for (guint i = 0; i < HA_COMPROMISES; i++) {
