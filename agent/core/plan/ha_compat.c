@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
+#include "agent/core/model/ha_rules.h"
 #include "agent/core/settings/ha_networks.h"
 #include "agent/core/settings/ha_policy.h"
 #include "agent/core/util/ha_block_words.h"
@@ -79,6 +80,11 @@ static void warn(Looker *looker, const char *vm, const HaNeeds *needs, const cha
     g_autoptr(GPtrArray) warnings = move.to ? ha_ground_warns_move(&move) : g_ptr_array_new();
     for (guint i = 0; i < warnings->len; i++)
         say(looker, HA_BLOCK_NONE, warnings->pdata[i], vm, node);
+    const HaConfig *config = looker->view->config;
+    const HaGroup *group = looker->vm ? ha_config_group_of(config, ha_config_find_vm(config, vm)) : NULL;
+    g_autofree char *outside = ha_rules_outside(group, vm, "would run on", node);
+    if (outside)
+        say(looker, HA_BLOCK_NONE, outside, vm, node);
 }
 
 /* Returns: it can go there. */

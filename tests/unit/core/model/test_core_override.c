@@ -4,6 +4,7 @@
 #include "agent/core/ground/ha_ground.h"
 #include "agent/core/model/ha_update.h"
 #include "agent/core/plan/ha_capacity.h"
+#include "agent/core/plan/ha_compat.h"
 #include "agent/core/plan/ha_plan_override.h"
 #include "agent/core/plan/ha_plan_repair.h"
 #include "agent/core/util/ha_sorted.h"
@@ -277,7 +278,14 @@ static void a_soft_only_on_is_reported(void **state)
     assert_null(finding(view, "only-on"));
     g_autoptr(HaPlan) away = ha_plan_migrate(view, &limits, "g1", "node1", NULL);
     assert_string_equal(away->why, "g1 will run on node1, against the soft only_on rule of group kin (only on node3)");
+    g_autoptr(HaCompat) outside = ha_compat_new(view, &limits, "g1", "node1");
+    assert_int_equal(outside->cases->len, 1);
+    const HaCompatCase *warning = outside->cases->pdata[0];
+    assert_int_equal(warning->block, HA_BLOCK_NONE);
+    assert_says(warning->reason, "g1 would run on node1, against the soft only_on rule");
     carry_out(view, move_of(away, "g1"));
+    g_autoptr(HaCompat) inside = ha_compat_new(view, &limits, "g1", "node3");
+    assert_int_equal(inside->cases->len, 0);
     g_autofree char *problem = finding(view, "only-on");
     assert_says(problem, "g1 runs on node1, against the soft only_on rule");
     assert_says(problem, "'hactl migrate g1 --to node3'");
