@@ -14,8 +14,8 @@
 #include "agent/disk/dk_report.h"
 #include "agent/disk/dk_state.h"
 #include "agent/base/io_tool.h"
+#include "agent/base/io_transient.h"
 #include "agent/probe/io_look.h"
-#include "agent/setup/su_service.h"
 
 #include <string.h>
 #include <sys/stat.h>
@@ -49,13 +49,13 @@ static void on_started(const IoToolResult *result, gpointer data G_GNUC_UNUSED)
 
 static void start(const DkCopy *copy)
 {
-    g_autofree char *vm = hd_outside_literal(copy->vm);
-    g_autofree char *unit = g_strdup_printf("--unit=hactl-disk-%s", copy->id);
-    const char *outside[] = {"systemd-run", "--quiet", "--collect", unit, "--property=Restart=on-failure",
-        "--property=RestartSec=3", "--property=KillMode=mixed", "--property=After=libvirtd.service", "hactl", "__disk",
-        "run", vm, NULL};
-    const char *plain[] = {"setsid", "--fork", "hactl", "__disk", "run", vm, NULL};
-    io_tool_run(su_service_has_systemd() ? outside : plain, NULL, START_MS, on_started, NULL);
+    g_autofree char *name = g_strconcat("hactl-disk-", copy->id, NULL);
+    const IoTransient unit = {.name = name,
+        .options = {"--property=Restart=on-failure", "--property=RestartSec=3", "--property=KillMode=mixed",
+            "--property=After=libvirtd.service"},
+        .fallback = IO_TRANSIENT_DETACHED};
+    g_auto(GStrv) argv = io_transient_command(&unit, (const char *const[]){"hactl", "__disk", "run", copy->vm, NULL});
+    io_tool_run((const char *const *)argv, NULL, START_MS, on_started, NULL);
 }
 
 /* Its own host's; or the host's on which the VM was started since. */

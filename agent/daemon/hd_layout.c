@@ -5,12 +5,11 @@
 
 #include "agent/core/fencing/ha_layout.h"
 #include "agent/base/io_tool.h"
-#include "agent/setup/su_service.h"
+#include "agent/base/io_transient.h"
 
 #include <string.h>
 
 #define TAKE_MS 60000u
-#define OUTSIDE "systemd-run", "--quiet", "--collect"
 
 typedef struct HdLayout {
     IoTool *tool;     /* nullable: it is at work */
@@ -54,14 +53,14 @@ static void on_taken(const IoToolResult *result, gpointer data)
 
 static void begin(HdDaemon *daemon)
 {
-    static const char *const write[] = {OUTSIDE, "--wait", "--pipe", "--unit=hactl-layout", "hactl", "__layout", NULL};
-    static const char *const leave[] = {OUTSIDE, "--unit=hactl-leave", "hactl", "__leave", NULL};
+    static const IoTransient write = {.name = "hactl-layout", .wait = TRUE, .fallback = IO_TRANSIENT_CHILD};
+    static const IoTransient leave = {.name = "hactl-leave", .fallback = IO_TRANSIENT_CHILD};
     WireLayout *wanted = g_steal_pointer(&daemon->own.layout->next);
     gboolean leaves = g_strcmp0(wanted->leaves, daemon->self) == 0;
-    const char *const *argv = leaves ? leave : write;
     g_autoptr(GBytes) input = leaves ? NULL : g_bytes_new(wanted->conf, strlen(wanted->conf));
-    const char *const plain[] = {"hactl", leaves ? "__leave" : "__layout", NULL};
-    daemon->own.layout->tool = io_tool_run(su_service_has_systemd() ? argv : plain, input, TAKE_MS, on_taken, daemon);
+    const char *const words[] = {"hactl", leaves ? "__leave" : "__layout", NULL};
+    g_auto(GStrv) argv = io_transient_command(leaves ? &leave : &write, words);
+    daemon->own.layout->tool = io_tool_run((const char *const *)argv, input, TAKE_MS, on_taken, daemon);
     wire_layout_free(wanted);
 }
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* Starts the movers of this host's marked VMs when it is their turn (ha_queue.h), and reports how far they are. */
 #include "agent/core/model/ha_anchor.h"
+#include "agent/base/io_transient.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/model/ha_mover.h"
 #include "agent/core/rules/ha_queue.h"
 #include "agent/core/util/ha_sorted.h"
 #include "agent/daemon/hd_daemon.h"
 #include "agent/io/libvirt/io_agent.h"
-#include "agent/setup/su_service.h"
 #include "agent/state/st_file.h"
 #include "agent/state/st_mover.h"
 
@@ -53,26 +53,18 @@ static void on_started(const IoToolResult *result, gpointer data)
 /* Without default dependencies, the unit can start while systemd is shutting the host down. */
 static void start_mover(const HdDaemon *daemon, const HaConfigVm *vm)
 {
-    g_autofree char *unit = g_strdup_printf("--unit=hactl-move-%" G_GINT64_FORMAT, vm->mark.id);
+    g_autofree char *name = g_strdup_printf("hactl-move-%" G_GINT64_FORMAT, vm->mark.id);
     g_autofree char *node = g_strconcat("OCF_RESKEY_CRM_meta_on_node=", daemon->self, NULL);
     g_autofree char *target = g_strconcat("OCF_RESKEY_CRM_meta_migrate_target=", vm->mark.to, NULL);
     g_auto(GStrv) call =
         io_agent_command(IO_AGENT_PROPER, &(IoAgentCall){"move", vm->name, vm->definition, MIGRATE_MS, {node, target}});
-    g_autoptr(GStrvBuilder) words = g_strv_builder_new();
-    gboolean systemd = su_service_has_systemd();
+    const IoTransient unit = {.name = name,
+        .description = "hactl live migration",
+        .options = {"--no-block", "--property=DefaultDependencies=no", "--property=Restart=on-failure",
+            "--property=SyslogIdentifier=hactl-move"},
+        .fallback = IO_TRANSIENT_SILENT};
+    g_auto(GStrv) argv = io_transient_command(&unit, (const char *const *)call);
 
-    if (systemd)
-        g_strv_builder_add_many(words, "systemd-run", "--quiet", "--collect", "--no-block", unit,
-            "--description=hactl live migration", "--property=DefaultDependencies=no", "--property=Restart=on-failure",
-            "--property=SyslogIdentifier=hactl-move", NULL);
-    else
-        g_strv_builder_add_many(words, "setsid", "--fork", "sh", "-c", "exec env \"$@\" >/dev/null 2>&1", "sh", NULL);
-    for (char **word = call; *word; word++) {
-        if (systemd && g_str_has_prefix(*word, "OCF_"))
-            g_strv_builder_add(words, "--setenv");
-        g_strv_builder_add(words, *word);
-    }
-    g_auto(GStrv) argv = g_strv_builder_end(words);
     io_tool_run((const char *const *)argv, NULL, START_MS, on_started, g_strdup(vm->name));
 }
 

@@ -1,27 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/daemon/hd_outside.h"
 
-#include "agent/setup/su_service.h"
-
-char *hd_outside_literal(const char *word)
-{
-    GString *text = g_string_new(word);
-    if (su_service_has_systemd())
-        g_string_replace(text, "$", "$$", 0);
-    return g_string_free(text, FALSE);
-}
+#include "agent/base/io_transient.h"
 
 IoTool *hd_outside_run(
     const char *option, const char *const *words, GBytes *input, guint timeout_ms, IoToolDone done, gpointer data)
 {
     g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
-    if (su_service_has_systemd())
-        g_strv_builder_add_many(builder, "systemd-run", "--quiet", "--collect", "--wait", "--pipe", option, NULL);
     g_strv_builder_add(builder, "hactl");
-    for (; *words; words++) {
-        g_autofree char *word = hd_outside_literal(*words);
-        g_strv_builder_add(builder, word);
-    }
-    g_auto(GStrv) argv = g_strv_builder_end(builder);
+    g_strv_builder_addv(builder, (const char **)words);
+    g_auto(GStrv) command = g_strv_builder_end(builder);
+    const IoTransient unit = {.wait = TRUE, .options = {option}, .fallback = IO_TRANSIENT_CHILD};
+    g_auto(GStrv) argv = io_transient_command(&unit, (const char *const *)command);
     return io_tool_run((const char *const *)argv, input, timeout_ms, done, data);
 }

@@ -7,5 +7,3 @@
 /** hd_outside_run - io_tool_run in a transient unit. @option: one for systemd-run. @words: hactl's arguments. */
 IoTool *hd_outside_run(
     const char *option, const char *const *words, GBytes *input, guint timeout_ms, IoToolDone done, gpointer data);
-/** hd_outside_literal - systemd expands variables in the arguments of a service. Returns: (transfer full). */
-char *hd_outside_literal(const char *word);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "agent/health/hr_json.h"
+#include "agent/base/io_transient.h"
 #include "agent/health/hr_read.h"
 #include "agent/sensor/sn_sensor.h"
 
@@ -68,10 +69,11 @@ static void ask_next(SnSensor *sensor)
     const Disk *disk = own->disks->pdata[own->next];
     /* Only a raw command reaches a disk's own account. hactld has no right to any: systemd runs it beside its sandbox.
      */
-    const char *argv[] = {"systemd-run", "--quiet", "--pipe", "--wait", "--collect", "--property=RuntimeMaxSec=30",
+    const IoTransient unit = {.wait = TRUE, .options = {"--property=RuntimeMaxSec=30"}, .fallback = IO_TRANSIENT_CHILD};
+    const char *words[] = {
         "smartctl", "--json", "-x", "-n", "standby", disk->type ? "-d" : disk->name, disk->type, disk->name, NULL};
-    gboolean systemd = g_file_test("/run/systemd/system", G_FILE_TEST_IS_DIR);
-    sn_sensor_run(sensor, systemd ? argv : argv + 6, NULL, DISK_MS, on_disk);
+    g_auto(GStrv) argv = io_transient_command(&unit, words);
+    sn_sensor_run(sensor, (const char *const *)argv, NULL, DISK_MS, on_disk);
 }
 
 /* A scan opens no disk and calls each /dev/sda "scsi". Told so, smartctl would not look for the SATA disk behind it. */

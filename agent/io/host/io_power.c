@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/io/host/io_power.h"
+#include "agent/base/io_transient.h"
 
 #include <string.h>
 
@@ -27,17 +28,15 @@ gboolean io_power_write(const HaPowerOff *state, GError **error)
 /* Without default dependencies the unit outlasts systemd's shutdown, so that it can cut that short. */
 GStrv io_power_off_command(const HaPowerOff *state)
 {
-    g_autoptr(GStrvBuilder) argv = g_strv_builder_new();
     gint64 left_s = MAX(state->end_ms - g_get_monotonic_time() / 1000, 0) / 1000;
     g_autofree char *seconds = g_strdup_printf("%" G_GINT64_FORMAT, left_s);
-    g_strv_builder_add_many(argv, "systemd-run", "--quiet", "--collect", "--unit=hactl-host-off",
-        "--description=hactl: power-off of this host", "--property=DefaultDependencies=no", NULL);
     /* With sbd, a host that leaves early could cost the others their quorum, and reset them. */
     gboolean together = state->until_s || g_file_test(SBD_PID, G_FILE_TEST_EXISTS);
-    if (together) /* a corosync that only Pacemaker pulled in must not stop with it */
-        g_strv_builder_add(argv, "--property=Wants=corosync.service");
-    g_strv_builder_add_many(argv, PROGRAM, seconds, together ? "together" : "alone", NULL);
-    return g_strv_builder_end(argv);
+    /* A corosync that only Pacemaker pulled in must not stop with it. */
+    const IoTransient unit = {.name = "hactl-host-off",
+        .description = "hactl: power-off of this host",
+        .options = {"--property=DefaultDependencies=no", together ? "--property=Wants=corosync.service" : NULL}};
+    return io_transient_command(&unit, (const char *const[]){PROGRAM, seconds, together ? "together" : "alone", NULL});
 }
 
 /* Both files write a blank as \040. Returns: (transfer full); NULL if the line is shorter, or a comment. */

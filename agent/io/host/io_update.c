@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "agent/base/io_tool.h"
-#include "agent/setup/su_service.h"
+#include "agent/base/io_transient.h"
 
 #define PROGRAM "/usr/lib/hactl/host-update"
 #define START_MS 30000
@@ -144,16 +144,18 @@ void io_update_begin(const char *dir, const HaUpdateOrder *order)
 {
     g_autoptr(GError) error = NULL;
     g_autofree char *id = g_strdup_printf("%" G_GINT64_FORMAT, order->id);
-    const char *outside[] = {"systemd-run", "--quiet", "--collect", "--unit=hactl-update",
-        "--property=KillMode=process", "--description=hactl: update of this host", PROGRAM, id, NULL};
-    const char *plain[] = {"setsid", "--fork", PROGRAM, id, NULL};
+    const IoTransient unit = {.name = "hactl-update",
+        .description = "hactl: update of this host",
+        .options = {"--property=KillMode=process"},
+        .fallback = IO_TRANSIENT_DETACHED};
+    g_auto(GStrv) argv = io_transient_command(&unit, (const char *const[]){PROGRAM, id, NULL});
     if (!note_order(dir, order, &error)) {
         g_warning("cannot update this host: %s", error->message);
         return;
     }
     Begun *begun = g_new0(Begun, 1);
     *begun = (Begun){g_strdup(dir), order->id};
-    io_tool_run(su_service_has_systemd() ? outside : plain, NULL, START_MS, on_started, begun);
+    io_tool_run((const char *const *)argv, NULL, START_MS, on_started, begun);
 }
 
 static void on_rebooting(const IoToolResult *result, gpointer data G_GNUC_UNUSED)

@@ -2,6 +2,7 @@
 #include "agent/ops/report/cli_fetch.h"
 
 #include "agent/base/io_run.h"
+#include "agent/base/io_transient.h"
 #include "agent/cli/cli_error.h"
 #include "agent/cli/cli_interrupt.h"
 #include "agent/cli/cli_remote.h"
@@ -87,10 +88,10 @@ gboolean cli_fetch_serve(const char *id, const char *order, GError **error)
 
 static gboolean start_service(const char *id, const char *order, GError **error)
 {
-    g_autofree char *unit = g_strconcat("--unit=", id, NULL);
-    const char *const argv[] = {"systemd-run", "--quiet", "--collect", unit, "--description=hactl report", "--nice=10",
-        "--property=RuntimeMaxSec=2h", "hactl", "__report", "--", id, order, NULL};
-    g_autofree char *out = io_run_output(argv, NULL, TASK_S * 1000, error);
+    const IoTransient unit = {
+        .name = id, .description = "hactl report", .options = {"--nice=10", "--property=RuntimeMaxSec=2h"}};
+    g_auto(GStrv) argv = io_transient_command(&unit, (const char *const[]){"hactl", "__report", "--", id, order, NULL});
+    g_autofree char *out = io_run_output((const char *const *)argv, NULL, TASK_S * 1000, error);
     return out != NULL;
 }
 

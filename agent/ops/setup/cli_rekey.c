@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/ops/setup/cli_rekey.h"
+#include "agent/base/io_transient.h"
 
 #include "agent/cli/cli_error.h"
 #include "agent/ops/setup/cli_layout.h"
@@ -138,11 +139,12 @@ static void cancel_retry(void)
  * to reload by itself. Reloading a key that is in use changes nothing. */
 gboolean cli_task_pki_retry(const char *input, GString *output, GError **error)
 {
+    const IoTransient unit = {.name = RETRY_UNIT,
+        .options = {"--on-active=" G_STRINGIFY(CLI_REKEY_RETRY_S), "--timer-property=AccuracySec=1",
+            "--timer-property=RemainAfterElapse=no"}};
+    g_auto(GStrv) argv = io_transient_command(&unit, (const char *const[]){"corosync-cfgtool", "-R", NULL});
     cancel_retry();
-    return su_host_run((const char *const[]){"systemd-run", "--quiet", "--collect", "--unit", RETRY_UNIT, "--on-active",
-                           G_STRINGIFY(CLI_REKEY_RETRY_S), "--timer-property=AccuracySec=1",
-                           "--timer-property=RemainAfterElapse=no", "corosync-cfgtool", "-R", NULL},
-        IO_RUN_QUICK_MS, NULL, error);
+    return su_host_run((const char *const *)argv, IO_RUN_QUICK_MS, NULL, error);
 }
 
 gboolean cli_task_pki_retry_cancel(const char *input, GString *output, GError **error)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "agent/ops/setup/cli_watchdog_host.h"
+#include "agent/base/io_transient.h"
 
 #include "agent/cli/cli_error.h"
 #include "agent/ops/setup/cli_task.h"
@@ -287,6 +288,12 @@ static gboolean configure(const SuSbdSettings *settings, GError **error)
            RUN(error, "systemctl", "enable", "--quiet", SU_SBD_UNIT) && RUN(error, "systemctl", "daemon-reload");
 }
 
+static gboolean start_task(const IoTransient *unit, const char *task, GError **error)
+{
+    g_auto(GStrv) argv = io_transient_command(unit, (const char *const[]){"hactl", "__task", task, NULL});
+    return su_host_run((const char *const *)argv, IO_RUN_NO_TIMEOUT, NULL, error);
+}
+
 /* The result of a task cannot travel while corosync is stopped, so the restart goes on by itself.
  * @input: the settings, or nothing to turn sbd off. */
 gboolean cli_task_watchdog_apply(const char *input, GString *output, GError **error)
@@ -295,9 +302,9 @@ gboolean cli_task_watchdog_apply(const char *input, GString *output, GError **er
     if (*input ? !su_sbd_settings_parse(input, &settings, error) || !configure(&settings, error) : !disable(error))
         return FALSE;
     g_autoptr(SuSbd) sbd = su_sbd_read("");
-    return (!*input && !sbd->pid) ||
-           RUN(error, "systemd-run", "--quiet", "--collect", "--unit=hactl-watchdog", "--on-active=2",
-               "--timer-property=AccuracySec=100ms", "hactl", "__task", "watchdog-restart");
+    const IoTransient unit = {
+        .name = "hactl-watchdog", .options = {"--on-active=2", "--timer-property=AccuracySec=100ms"}};
+    return (!*input && !sbd->pid) || start_task(&unit, "watchdog-restart", error);
 }
 
 /* sbd refuses to be started or stopped by itself: it follows corosync. If it fails, the host returns without it. */
@@ -326,8 +333,7 @@ gboolean cli_task_watchdog_restart(const char *input, GString *output, GError **
 
 gboolean cli_task_watchdog_test(const char *input, GString *output, GError **error)
 {
-    return RUN(error, "systemd-run", "--quiet", "--collect", "--unit=hactl-watchdog-test", "hactl", "__task",
-        "watchdog-freeze");
+    return start_task(&(IoTransient){.name = "hactl-watchdog-test"}, "watchdog-freeze", error);
 }
 
 static void signal_all(const GArray *pids, int number)

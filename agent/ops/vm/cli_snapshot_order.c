@@ -2,10 +2,10 @@
 #include "agent/ops/vm/cli_snapshot_order.h"
 
 #include "agent/base/io_run.h"
+#include "agent/base/io_transient.h"
 #include "agent/core/model/ha_job.h"
 #include "agent/ops/setup/cli_task.h"
 #include "agent/disk/dk_copy.h"
-#include "agent/setup/su_service.h"
 #include "agent/state/st_file.h"
 
 #include <errno.h>
@@ -182,15 +182,14 @@ gboolean cli_task_snapshot_wait(const char *input, GString *output, GError **err
 /* A deletion whose process is killed may have paused the guest. It can be repeated, so systemd does that. */
 static gboolean spawn(const CliSnapshotOrder *order, GError **error)
 {
-    g_autofree char *unit = g_strdup_printf("--unit=hactl-job-%.*s", (int)HA_JOB_ID_CHARS, order->id);
-    const char *service[] = {"systemd-run", "--quiet", "--collect", unit,
-        g_str_equal(order->act, "delete") ? "--property=Restart=on-abnormal" : "--property=Restart=no",
-        "--property=RestartSec=2", "--property=StartLimitBurst=3", "--property=StartLimitIntervalSec=infinity",
-        "--property=KillMode=mixed", "--property=After=libvirtd.service hactld.service", "hactl", "__snapshot",
-        order->id, NULL};
-    const char *plain[] = {
-        "sh", "-c", "exec setsid --fork hactl __snapshot \"$0\" </dev/null >/dev/null 2>&1", order->id, NULL};
-    g_autofree char *out = io_run_output(su_service_has_systemd() ? service : plain, NULL, IO_RUN_QUICK_MS, error);
+    g_autofree char *name = g_strdup_printf("hactl-job-%.*s", (int)HA_JOB_ID_CHARS, order->id);
+    const IoTransient unit = {.name = name,
+        .options = {g_str_equal(order->act, "delete") ? "--property=Restart=on-abnormal" : "--property=Restart=no",
+            "--property=RestartSec=2", "--property=StartLimitBurst=3", "--property=StartLimitIntervalSec=infinity",
+            "--property=KillMode=mixed", "--property=After=libvirtd.service hactld.service"},
+        .fallback = IO_TRANSIENT_SILENT};
+    g_auto(GStrv) argv = io_transient_command(&unit, (const char *const[]){"hactl", "__snapshot", order->id, NULL});
+    g_autofree char *out = io_run_output((const char *const *)argv, NULL, IO_RUN_QUICK_MS, error);
 
     return out != NULL;
 }
