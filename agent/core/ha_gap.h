@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_gap - the time in which Pacemaker's account of the hosts cannot be believed (docs/internals/states.md, Gaps).
+ * ha_gap - the periods (gaps) in which the host states that Pacemaker reports cannot be trusted
+ * (docs/internals/states.md, Gaps).
  *
  * When one of Pacemaker's daemons is restarted, this host may lose the CIB, get one without a status section, or get
  * one that calls running hosts offline or unclean until they have joined the DC again. During such a gap the view keeps

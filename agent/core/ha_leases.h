@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_leases - the NFS leases of lost hosts that keep VMs from starting, as hactld tells the resource agent. Pure.
+ * ha_leases - the list of lost hosts' NFS leases that keep VMs from starting, which hactld passes to the resource
+ * agent. Pure.
  *
  * A line of the text is "vm", a VM and the lost host that ran it; or "mount", a lost host, a mount point and
  * ha_nfs_client_format(); or "writes", a lost host and the place where it still writes its heartbeat (ha_beat.h). The

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_mover_rule - what the mover does next, by what it sees of the cluster. Pure. */
+/*
+ * ha_mover_rule - decide the next step of the mover, the process that runs a live migration outside Pacemaker, from the
+ * cluster state that it observes. Pure.
+ */
 #ifndef HA_MOVER_RULE_H
 #define HA_MOVER_RULE_H
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_recall - what a rule remembers from one step to the next, of each VM, each node, or the cluster.
+ * ha_recall - the private state that a rule keeps from one step to the next, per VM, per host or for the cluster.
  *
- * The struct is the rule's own, in its .c: nobody else can read it. It begins with `char *name`, is made of zeros when
- * first asked for, and goes with the VM or node. A next leader needs nothing of it (docs/internals/states.md, rule R3).
+ * Each rule defines its struct in its own .c file, so no other code can read it. The struct begins with `char *name`,
+ * is zeroed when first requested, and is dropped together with its VM or host. A new leader does not need any of this
+ * state (docs/internals/states.md, rule R3).
  */
 #ifndef HA_RECALL_H
 #define HA_RECALL_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_dry_run - what --dry-run shows for a request that moves VMs. hactld and the simulator both ask here. */
+/* ha_dry_run - what --dry-run shows for a request that moves VMs. Both hactld and the simulator use it. */
 #ifndef HA_DRY_RUN_H
 #define HA_DRY_RUN_H
 

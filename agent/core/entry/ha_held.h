@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_held - an edit of VMs or groups whose write Pacemaker was not ready for is repeated for a while.
+ * ha_held - retry, for a limited time, an edit of VMs or groups whose CIB write Pacemaker was not ready for.
  *
- * Such a write is refused while it could restart a VM (agent/io/cib/io_cib_reload.h). Its request is then judged anew,
- * after a pause in which the rules and other requests can write. Each host answers for a leader that is lost meanwhile.
+ * Such a write is refused while it could restart a VM (agent/io/cib/io_cib_reload.h). Its request is then evaluated
+ * again, after a pause in which the rules and other requests can write. If the leader is lost meanwhile, each host
+ * answers in its place.
  */
 #ifndef HA_HELD_H
 #define HA_HELD_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_layout - which corosync.conf a host has: facts of the row "corosync-conf". A host of an earlier version says
- * nothing.
+ * ha_layout - the facts with the id "corosync-conf", in which a host reports which corosync.conf it has. Hosts with an
+ * older version do not report them.
  *
  *   subject            text                              value
  *   ""                 digest of what has to agree       config_version, as it is written

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_links - which of corosync's redundant links are down, as one host sees it: facts of the row HA_LINKS. A host of an
- * earlier version, or of a cluster with one link, says nothing. Pure.
+ * ha_links - which of corosync's redundant links are down, as seen from one host and reported in facts with the id
+ * HA_LINKS. Hosts with an older version, or in a cluster with one link, do not report them. Pure.
  *
  *   subject    value
  *   ""         the cluster's links, a bit for each link number

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_votes - what corosync counts: each host tells its own votes, those of its quorum device, and how many are needed
- * (agent/io/corosync/io_votes.h).
+ * ha_votes - corosync's quorum votes. Each host reports its own votes, those of its quorum device, and how many are
+ * needed for quorum (agent/io/corosync/io_votes.h).
  */
 #ifndef HA_VOTES_H
 #define HA_VOTES_H

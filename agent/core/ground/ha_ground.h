@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_ground - the health checks that hactld runs on what VMs, hosts and the cluster depend on, a row each. Pure.
+ * ha_ground - the table of health checks that hactld runs on everything that VMs, hosts and the cluster depend on. Each
+ * check is one row. Pure.
  *
- * A row reports findings, and may keep VMs away from a host. `hactl status`, `hactl check`, the planner, the metrics
- * and the events all read this list. What will end at a date, a boot or a rename belongs here as much as what has
- * failed.
+ * A check reports findings, and may keep VMs off a host. `hactl status`, `hactl check`, the planner, the metrics and
+ * the events all read this table. It covers things that will break at a certain date, at a boot or after a rename, as
+ * well as things that have already failed.
  *
  * A new row is a file ha_ground_NAME.c with its HaGround, a line in ha_ground_rows.h, and an entry in ha_problem*.c.
  * If hosts have to find something out for it, a probe in agent/io/host/io_facts_looks.c adds an HaFact with the row's

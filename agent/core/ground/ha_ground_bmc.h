@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_bmc - two hosts whose fence devices have one address, as when one was copied from the other. */
+/*
+ * ha_ground_bmc - health check for two hosts whose fence devices have the same BMC address, as when one was copied from
+ * the other.
+ */
 #ifndef HA_GROUND_BMC_H
 #define HA_GROUND_BMC_H
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_busy - a VM that libvirt moves only when it is done with something else: a backup, a copy of a disk. */
+/*
+ * ha_ground_busy - health check for a VM that libvirt cannot migrate until another job has ended, such as a backup or a
+ * disk copy.
+ */
 #ifndef HA_GROUND_BUSY_H
 #define HA_GROUND_BUSY_H
 

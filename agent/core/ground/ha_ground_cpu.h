@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_cpu - the processor that a running VM was given, which a live move has to find on the target too. */
+/*
+ * ha_ground_cpu - health check for the CPU that a running VM was started with, which the target of a live migration
+ * must also provide.
+ */
 #ifndef HA_GROUND_CPU_H
 #define HA_GROUND_CPU_H
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_disk_used - a host that itself writes to a VM's disk: mounted, swap, in a RAID array. */
+/*
+ * ha_ground_disk_used - health check for a host that itself writes to a VM's disk, because the disk is mounted, used as
+ * swap, or part of a RAID array.
+ */
 #ifndef HA_GROUND_DISK_USED_H
 #define HA_GROUND_DISK_USED_H
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_drbd - the fact of a host on which an LVM pool lies on a DRBD device that could split. */
+/*
+ * ha_ground_drbd - the health check fact that a host reports when an LVM pool is on a DRBD device that is at risk of
+ * split brain.
+ */
 #ifndef HA_GROUND_DRBD_H
 #define HA_GROUND_DRBD_H
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_ground_lease - what must be known while a host runs, so that its NFS lease may be ended once it is fenced. Pure.
+ * ha_ground_lease - the conditions for ending a host's NFS lease after the host has been fenced. They must be verified
+ * while the host is still running. Pure.
  *
  * - No other host has its client name.
  * - Its NFS address answers the pings of the host that would end the lease. Otherwise a firewall could make it look

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_local - VMs whose disks one host alone has. */
+/* ha_ground_local - health check for VMs with local disks, which only one host can access. */
 #ifndef HA_GROUND_LOCAL_H
 #define HA_GROUND_LOCAL_H
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_nvram - two VMs whose definitions name one file for their UEFI variables: one was copied from the other. */
+/*
+ * ha_ground_nvram - health check for two VMs whose definitions name the same UEFI variable (NVRAM) file, because one
+ * was copied from the other.
+ */
 #ifndef HA_GROUND_NVRAM_H
 #define HA_GROUND_NVRAM_H
 

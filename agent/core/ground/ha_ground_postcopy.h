@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_postcopy - can a VM come to a host by post-copy: run there before its memory is all there? */
+/*
+ * ha_ground_postcopy - health check: can a host be the target of a post-copy migration, in which the VM runs there
+ * before all of its memory has arrived?
+ */
 #ifndef HA_GROUND_POSTCOPY_H
 #define HA_GROUND_POSTCOPY_H
 

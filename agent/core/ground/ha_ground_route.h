@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_route - the network that hactl.conf names for moves, and each host's address on it. */
+/* ha_ground_route - health check for the migration network that hactl.conf names, and each host's address on it. */
 #ifndef HA_GROUND_ROUTE_H
 #define HA_GROUND_ROUTE_H
 

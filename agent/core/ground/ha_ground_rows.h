@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_rows - the rows of ha_ground.h, in the order in which they are read: ROW(NAME) is ha_ground_NAME. */
+/*
+ * ha_ground_rows - the list of health checks (ha_ground.h), in the order in which they are evaluated. ROW(NAME) is
+ * ha_ground_NAME.
+ */
 ROW(full)
 ROW(cib_behind)
 ROW(held)

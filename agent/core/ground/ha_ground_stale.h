@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_stale - a running VM writes to other images than its definition names, and the definition could not be
- * updated. Its next start would use the old images. */
+/*
+ * ha_ground_stale - health check for a running VM that writes to images other than those in its definition, when the
+ * definition could not be updated. Its next start would use the old images.
+ */
 #ifndef HA_GROUND_STALE_H
 #define HA_GROUND_STALE_H
 

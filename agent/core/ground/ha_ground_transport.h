@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_ground_transport - ways for a guest's memory that not every host has. */
+/* ha_ground_transport - health check for migration transports that not every host supports, such as RDMA. */
 #ifndef HA_GROUND_TRANSPORT_H
 #define HA_GROUND_TRANSPORT_H
 

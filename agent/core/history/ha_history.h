@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_history - which events a host keeps, and which another one lacks.
+ * ha_history - an index of the events that a host has stored, used to find those that another host is missing.
  *
- * An event is known by its id and its time together: ids begin anew when a cluster is made anew, on hosts that keep
- * the events of the one before.
+ * An event is identified by its id and its time together, because ids start again when a cluster is recreated on hosts
+ * that still have the previous cluster's events.
  */
 #ifndef HA_HISTORY_H
 #define HA_HISTORY_H

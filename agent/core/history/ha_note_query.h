@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_note_query - which events somebody wants to see. */
+/* ha_note_query - a filter that selects events (HaNote) by time, subject and kind. */
 #ifndef HA_NOTE_QUERY_H
 #define HA_NOTE_QUERY_H
 

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * ha_update_record - past updates of the hosts, made of the events that told of them: nothing else keeps them.
- */
+/* ha_update_record - the history of host updates, reconstructed from their events. It is not stored anywhere else. */
 #ifndef HA_UPDATE_RECORD_H
 #define HA_UPDATE_RECORD_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_update_said - what a host says of its own update, as facts of its report. Only while the cluster's run is at it:
- * the packages of an update would make every report long.
+ * ha_update_said - the state of a host's own software update, as facts in its report. They are sent only while the
+ * cluster's update is working on that host, because the package lists would make every report long.
  */
 #ifndef HA_UPDATE_SAID_H
 #define HA_UPDATE_SAID_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_bottleneck - which link or storage server the latest reports show to be full. Pure. */
+/* ha_bottleneck - which network link or storage server is saturated, according to the latest reports. Pure. */
 #pragma once
 
 #include "agent/core/model/ha_view.h"

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_carry - the wish that a VM's move takes the disks along that one host alone has: a word beside its pin, in
- * hactl-move, which the resource agent reads there. And which disks can't go along: plans and the move itself say so in
- * the same words. */
+/*
+ * ha_carry - storage migration: the request that a live migration also copies a VM's local disks. It is a keyword in
+ * hactl-move, next to the VM's pin, where the resource agent reads it. The reasons why a disk cannot be copied are here
+ * too, so that plans and the migration itself use the same messages.
+ */
 #ifndef HA_CARRY_H
 #define HA_CARRY_H
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_move_pairs - what moves took between each two hosts, out of the events that told their ends. Pure. */
+/*
+ * ha_move_pairs - migration statistics for each pair of hosts, computed from the events that report the end of a
+ * migration. Pure.
+ */
 #ifndef HA_MOVE_PAIRS_H
 #define HA_MOVE_PAIRS_H
 

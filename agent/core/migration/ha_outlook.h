@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_outlook - how long a live move will take, and how long its guest will stand still. Pure.
+ * ha_outlook - estimate the duration and the downtime of a live migration. Pure.
  *
- * QEMU sends the memory that is in use, then what the guest has written meanwhile, and so on, until the rest can be
- * sent in the pause that is permitted. A guest that writes nearly as fast as memory can be sent gets there late, or
- * never.
+ * QEMU sends the memory that is in use, then the pages that the guest has dirtied meanwhile, and so on, until the rest
+ * can be sent within the permitted downtime. If the dirty rate is close to the bandwidth, the migration converges late
+ * or never.
  */
 #ifndef HA_OUTLOOK_H
 #define HA_OUTLOOK_H

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_refusal - which live moves away from this host would fail, as hactld tells the resource agent: Pacemaker begins
- * moves by itself too, and the agent is to refuse them by the same list before libvirt starts anything. Pure.
+ * ha_refusal - the list of live migrations from this host that would fail, which hactld passes to the resource agent.
+ * Pacemaker also starts migrations by itself, and the agent uses this list to refuse them before libvirt starts
+ * anything. Pure.
  *
- * Text: "at MS", then a line for each: VM, tab, node, tab, why. Who finds it old goes without.
+ * Format: "at MS", then one line per migration: VM, tab, host, tab, reason. Readers ignore a list that is too old.
  */
 #ifndef HA_REFUSAL_H
 #define HA_REFUSAL_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_account - which hosts speak of a VM: an index over the reports of ha_view. Without it, each question where a VM is
- * would search every host's report; with 5,000 VMs on 64 hosts hactld did little else.
+ * ha_account - an index of the reports in ha_view: which hosts report each VM. Without it, every lookup of a VM's
+ * location would search every host's report; with 5,000 VMs on 64 hosts, that took most of hactld's time.
  */
 #ifndef HA_ACCOUNT_H
 #define HA_ACCOUNT_H

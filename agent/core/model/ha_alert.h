@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_alert - what warns of a host's hardware, and what that makes of the host (docs/health.md).
+ * ha_alert - hardware alerts, and their effect on a host's health grade (docs/health.md).
  *
- * An HaAlert is one source's word on one part. The leader keeps those of a node in its attribute `hactl-alerts`, so
- * that they outlive reboots and leaders. Sources give one part different names: ha_alerts_groups puts together what is
- * one fault.
+ * An HaAlert is one source's report about one component. The leader stores a host's alerts in its node attribute
+ * `hactl-alerts`, so that they survive reboots and changes of leader. Sources use different names for the same
+ * component, so ha_alerts_groups groups the alerts that describe the same fault.
  */
 #ifndef HA_ALERT_H
 #define HA_ALERT_H

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_anchor - the part of a mark (ha_mark.h) that makes Pacemaker prefer the source until the VM has left it. Pure.
+ * ha_anchor - the location constraint that makes Pacemaker prefer the source host until a migrating VM has left it. It
+ * is part of the migration's mark in the CIB (ha_mark.h). Pure.
  *
  * A probe that fails makes the VM count as active on that host too. Pacemaker then ignores the stickiness, and stops
  * the VM everywhere except on the host with the best score. The anchor is a location constraint that gives the source

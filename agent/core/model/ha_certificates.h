@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_certificates - hosts renew their certificates by themselves, one after the other. Pure.
+ * ha_certificates - automatic renewal of the hosts' certificates, one host at a time. Pure.
  *
- * A host says in its report what it has (facts of the row "certificates"), and takes a turn when something is due. The
- * turn is a fact, too: reports reach all hosts in one order, so that who hears its own first, and nobody else's before
- * it, has it alone. libvirt's handshakes fail while its certificates are read: no VM arrives or leaves meanwhile.
+ * A host reports the state of its certificates (facts with the id "certificates"), and claims a turn when a renewal is
+ * due. The claim is a fact too. Reports reach all hosts in the same order, so a host that receives its own claim before
+ * any other has the turn exclusively. libvirt's TLS handshakes fail while it reads its certificates, so no VM migrates
+ * to or from the host meanwhile.
  */
 #ifndef HA_CERTIFICATES_H
 #define HA_CERTIFICATES_H

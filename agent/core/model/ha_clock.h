@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_clock - what time it is, where a host's clock may be years off: its battery was empty, or somebody set it. Pure.
+ * ha_clock - the cluster's agreed time. A host's clock may be years off, because its battery was empty or somebody set
+ * it. Pure.
  *
- * Times that outlive a leader (since when a drain lasts, until when a guest may take to shut down) are Unix times in
- * the CIB, and the next leader compares them with its own. So every hactld goes by the time that more than half of the
- * hosts agree on, by their reports; a host that disagrees keeps to theirs. Where no majority agrees, as with two hosts,
- * each goes by its own clock.
+ * Times that outlive a leader (the start of a drain, the deadline for a guest's shutdown) are Unix times in the CIB,
+ * and the next leader compares them with its own time. So every hactld uses the time on which more than half of the
+ * hosts' reports agree, even if its own clock differs. Without such a majority, as with two hosts, each host uses its
+ * own clock.
  */
 #ifndef HA_CLOCK_H
 #define HA_CLOCK_H

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_device - which disk is it that a host has under a path? Pure.
+ * ha_device - identify the disk behind a block device path on a host. Pure.
  *
- * /dev/sdb, /dev/mapper/mpatha and /dev/vg0/web may be another disk on the next host, or after the next boot. So a
- * pool that is a block device has an identity: the name that the disk bears itself (a LUN's WWID, an LV's uuid), and
- * where it has none, marks: hashes of places where formats write what they are called, and of some others.
+ * /dev/sdb, /dev/mapper/mpatha and /dev/vg0/web may be a different disk on another host, or after the next boot. So a
+ * pool that is a block device has an identity: the disk's own identifier (a LUN's WWID, an LV's UUID) or, if it has
+ * none, "marks": hashes of the areas where on-disk formats store their identifiers, and of some other areas.
  *
- * A guest writes to its disk while hosts look at it at different moments. So a mark speaks against a disk only when
- * both hosts saw it unchanged for HA_DEVICE_STEADY_MS: these times overlap, and one disk can't hold two things at once.
+ * A guest writes to its disk while the hosts probe it at different moments. So a differing mark counts only if both
+ * hosts saw it unchanged for HA_DEVICE_STEADY_MS: these periods overlap, and one disk cannot have two contents at once.
  */
 #ifndef HA_DEVICE_H
 #define HA_DEVICE_H

@@ -2,10 +2,11 @@
 /*
  * ha_disarm - `hactl disarm`: for a time Pacemaker fences no host, and no VM is started, stopped or moved.
  *
- * It is a set of cluster properties with maintenance-mode=true and a rule that ends by the clock (io_cib_disarm.h). So
- * Pacemaker itself ends it, without quorum and without hactl, and what an admin has written of maintenance-mode stays.
- * Pacemaker fences nobody while it manages no resource (needs_fencing() in pcmk_sched_allocate.c, 2.1.5 and 3.0).
- * DLM and sbd do not go by that: ha_disarm_request.c refuses or warns where they are in use.
+ * It is a set of cluster properties with maintenance-mode=true and a rule that expires at a given time
+ * (io_cib_disarm.h). So Pacemaker itself ends it, without quorum and without hactl, and an admin's own setting of
+ * maintenance-mode is preserved. Pacemaker fences no host while it manages no resource (needs_fencing() in
+ * pcmk_sched_allocate.c, 2.1.5 and 3.0). DLM and sbd ignore this, so ha_disarm_request.c refuses or warns where they
+ * are in use.
  *
  * Maintenance mode cancels all monitors at once, which in a large cluster keeps the fencer busy until it is killed.
  * There the monitors are paused in steps beforehand. The VMs stay managed meanwhile.

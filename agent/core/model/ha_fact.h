@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_fact - one thing that a host has found out about what it stands on, in a form that any kind of it fits into.
+ * ha_fact - one observation that a host reports about something it depends on, in a generic form that fits every kind
+ * of observation.
  *
- * It says what is, and judges nothing: that is agent/core/ground's, alike on every host. A later version's facts pass
- * through an earlier one unread. A fact stays the same as long as what it tells of does: each change is reported at
- * once, and capacity is counted anew.
+ * A fact only describes; the health checks in agent/core/ground evaluate it, in the same way on every host. An older
+ * version passes a newer version's facts on without interpreting them. A fact must not change unless the thing that it
+ * describes does, because each change is reported at once and causes capacity to be recomputed.
  */
 #ifndef HA_FACT_H
 #define HA_FACT_H

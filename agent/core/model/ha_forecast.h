@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_forecast - how busy a VM will be in the next five minutes, and by how much that may be wrong. Pure.
+ * ha_forecast - predict a VM's CPU load for the next five minutes, and the error of that prediction. Pure.
  *
- * Loads differ in kind: some stay where they jump to, some only quiver, some come back every night. So several guesses
- * are made each time: as in the last five minutes; the mean of the last 20 minutes, 80 minutes and five hours; as at
- * the same time yesterday. How far each was off is remembered, and the better a guess has been, the more it counts. The
- * same errors say how far the forecast may be off.
+ * Loads differ in kind: some jump to a new level and stay there, some only fluctuate, and some recur every night. So
+ * several predictions are made each time: the load of the last five minutes; the means of the last 20 minutes, 80
+ * minutes and five hours; and the load at the same time yesterday. The error of each is recorded, and the more accurate
+ * a prediction has been, the more weight it gets. The same errors give the uncertainty of the forecast.
  */
 #ifndef HA_FORECAST_H
 #define HA_FORECAST_H

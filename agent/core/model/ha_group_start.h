@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_group_start - may a group get another start timeout? Up to 1.0.0 hactl does not know start_s: as the leader it
+ * ha_group_start - may a group's start timeout be changed? hactl up to 1.0.0 does not know start_s: as the leader it
  * drops the key from a request and reports success, and each change that it makes to a group resets it. Pure.
  */
 #ifndef HA_GROUP_START_H

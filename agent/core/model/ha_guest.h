@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_guest - how a VM's guest is, by what its host has asked it (ha_probe.h). Pure: the host's hactld brings the
- * answers, the leader's rule decides what follows (ha_guest_ill.h).
+ * ha_guest - the health state of a VM's guest, derived from the probes that its host runs (ha_probe.h). Pure: the
+ * host's hactld supplies the probe results, and the leader's rule decides what to do (ha_guest_ill.h).
  *
- * A guest is ill when it has answered since its start, and then missed as many looks in a row as its group allows. One
- * that has never answered is silent: perhaps it has no agent, or no such service. Nobody restarts it for that. A panic
- * makes a guest ill in any case.
+ * A guest is unhealthy ("ill") if it has answered since its start, and has then missed as many consecutive probes as
+ * its group allows. A guest that has never answered is "silent": it may have no agent, or no such service, and it is
+ * not restarted for that. A kernel panic always makes a guest unhealthy.
  *
- * A guest whose agent has closed its channel is probably shutting down. No miss counts for the group's shutdown_s.
+ * A guest whose agent has closed its channel is probably shutting down. Missed probes then do not count for the
+ * duration of the group's shutdown_s.
  */
 #ifndef HA_GUEST_H
 #define HA_GUEST_H

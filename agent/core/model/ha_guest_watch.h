@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_guest_watch - which guests a host looks at, when, and what it does before a restart. Pure.
+ * ha_guest_watch - which guests a host probes for their health, when, and what it does before a restart. Pure.
  *
- * With on_crash=preserve in its XML a VM whose kernel has panicked stays as it is. Pacemaker would start it anew at the
- * next monitor. Where its group has health=panic that is hactl's affair (on_unhealthy): hactld tells the resource agent
- * so in a file, which is void soon after hactld has gone.
+ * With on_crash=preserve in its XML, a VM whose kernel has panicked stays as it is. Pacemaker would restart it at the
+ * next monitor operation. If its group has health=panic, hactl handles the panic instead (on_unhealthy). hactld tells
+ * the resource agent so in a file, which expires soon after hactld has stopped.
  */
 #ifndef HA_GUEST_WATCH_H
 #define HA_GUEST_WATCH_H

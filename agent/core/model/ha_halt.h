@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_halt - what keeps Pacemaker from acting on any VM at all, whatever is wanted of it. A pure question on the CIB.
+ * ha_halt - the cluster-wide conditions that keep Pacemaker from acting on any VM, whatever is requested. A pure query
+ * of the CIB.
  */
 #ifndef HA_HALT_H
 #define HA_HALT_H

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_health - what hardware readings mean for the VMs of a host. Pure.
+ * ha_health - grade a host's hardware health from its readings, by the risk to its VMs. Pure.
  *
- * A reader (agent/health) turns the words of a source into readings. The policy's table gives each kind of reading a
- * severity and a grade; readings of one component become one alert.
+ * A parser (agent/health) turns the output of a source into readings. The policy's table gives each kind of reading a
+ * severity and a grade; the readings of one component become one alert.
  */
 #ifndef HA_HEALTH_H
 #define HA_HEALTH_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_mac - two VMs with one MAC address: on one network each takes the other's packets, and both lose their
- * connections. Most often one was copied from the other.
+ * ha_mac - detect two VMs with the same MAC address. On the same network each receives the other's packets, and both
+ * lose their connections. Usually one VM was copied from the other.
  */
 #ifndef HA_MAC_H
 #define HA_MAC_H

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_mark - a live migration that runs outside Pacemaker's transitions (docs/internals/states.md, "The mover"). Pure.
+ * ha_mark - the CIB entries (the mark) for a live migration that runs outside Pacemaker's transitions
+ * (docs/internals/states.md, "The mover"). Pure.
  *
  * The leader marks the VM in the CIB. The mark keeps the VM where it is active, and makes the target Pacemaker's choice
  * once it is not. A process on the source, the mover, migrates the VM and then has Pacemaker adopt it on the target.

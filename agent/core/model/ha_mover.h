@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_mover - which moves get a mark instead of a pin (ha_mark.h), and what the hosts report of them. Pure. */
+/*
+ * ha_mover - which migrations run outside Pacemaker, in a mover process, and so get a mark instead of a pin
+ * (ha_mark.h); and what the hosts report about them. Pure.
+ */
 #ifndef HA_MOVER_H
 #define HA_MOVER_H
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_option - properties of the cluster that admins type: a row for each that hactl reads.
+ * ha_option - the table of cluster properties that admins set and hactl reads.
  *
- * Every ordinary way of writing a value is understood. What can't be read is a problem, which `hactl status` and
- * `hactl check` name, and the cautious value holds until it is mended: nothing moves because of a typing error.
- * Pacemaker's own properties are read as Pacemaker reads them. Pure.
+ * Every common spelling of a value is accepted. An invalid value is a problem that `hactl status` and `hactl check`
+ * report, and a safe value applies until it is corrected, so no VM moves because of a typo. Pacemaker's own properties
+ * are parsed as Pacemaker parses them. Pure.
  */
 #ifndef HA_OPTION_H
 #define HA_OPTION_H

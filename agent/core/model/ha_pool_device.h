@@ -2,9 +2,9 @@
 /*
  * ha_pool_device - is the block device of one path the same disk on every host? Pure.
  *
- * Right is the disk that a VM runs on. While none runs it is the one that hosts remember from then, whatever else lies
- * there now: the host that had it may be the one that is lost. Where nobody remembers any it is the one that most hosts
- * have; where as many have another, nobody can tell, and none is right.
+ * The correct disk is the one that a VM is running on. While no VM runs, it is the one that hosts remember from that
+ * time, whatever is at the path now, because the host that had it may be the one that was lost. If no host remembers
+ * one, it is the disk that most hosts have. In a tie, no disk counts as correct.
  */
 #ifndef HA_POOL_DEVICE_H
 #define HA_POOL_DEVICE_H

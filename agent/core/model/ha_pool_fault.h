@@ -2,9 +2,9 @@
 /*
  * ha_pool_fault - is a directory the same storage on every host? Pure.
  *
- * Nothing is written to the users' storage for this. A directory on a filesystem that hosts share has the same inode
- * number, time of birth and size on each of them, and on the host that exports it from a disk of its own. The empty
- * mount point of a host that lacks its mount, or another filesystem mounted there, has others.
+ * The check writes nothing to the users' storage. A directory on a shared filesystem has the same inode number, birth
+ * time and size on every host, including a host that exports it from a local disk. These values differ for the empty
+ * mount point on a host where the mount is missing, and for another filesystem mounted there.
  */
 #ifndef HA_POOL_FAULT_H
 #define HA_POOL_FAULT_H

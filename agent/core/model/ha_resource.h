@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_resource - what a host can run short of, and the trend of a VM's use of it. Pure. */
+/*
+ * ha_resource - the resources that a host can run short of (CPU, memory, disk and network bandwidth), and the trend of
+ * a VM's use of each. Pure.
+ */
 #pragma once
 
 #include "agent/core/model/ha_forecast.h"

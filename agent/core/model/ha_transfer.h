@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_transfer - what a live migration took, and what is amiss after it: part of a host's report for some minutes, then
- * of the event that tells the move's end (ha_note.h). The event of its beginning has the forecast alone.
+ * ha_transfer - the statistics of a live migration, and any problems found after it. They are part of a host's report
+ * for some minutes, and then of the event for the migration's end (ha_note.h). The event for its start has only the
+ * forecast.
  *
- * Numbers are 0, and texts NULL, where nobody measured them: the target did not answer, or runs an earlier version.
+ * Numbers are 0, and texts NULL, if they were not measured: the target did not answer, or runs an older version.
  */
 #ifndef HA_TRANSFER_H
 #define HA_TRANSFER_H

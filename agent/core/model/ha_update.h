@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_update - one run of `hactl update`: what an admin asked for, and how far it is. It stands in the property
- * HA_UPDATE_PROPERTY from its beginning to its end, so that every leader goes on where the last one was.
+ * ha_update - the record of one run of `hactl update`: the admin's options, and the progress. It is stored in the
+ * cluster property HA_UPDATE_PROPERTY for the whole run, so that a new leader continues where the last one stopped.
  */
 #ifndef HA_UPDATE_H
 #define HA_UPDATE_H

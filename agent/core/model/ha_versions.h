@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_versions - a host's QEMU and libvirt, out of what its report calls its hypervisor. Pure. */
+/* ha_versions - parse a host's QEMU and libvirt versions from the hypervisor string in its report. Pure. */
 #ifndef HA_VERSIONS_H
 #define HA_VERSIONS_H
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_bar - nodes that Pacemaker keeps from a VM whatever hactl asks for: for a constraint of an administrator's, often
- * one that `crm_resource --ban` or `--move` has left behind, or because the VM failed there.
+ * ha_bar - bans: hosts on which Pacemaker will not run a VM, whatever hactl requests. The cause is either an admin's
+ * constraint, often one that `crm_resource --ban` or `--move` has left behind, or a failure of the VM on that host.
  *
- * Every detail names the command that ends the bar.
+ * Every detail text names the command that lifts the ban.
  */
 #ifndef HA_BAR_H
 #define HA_BAR_H

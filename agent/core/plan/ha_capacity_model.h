@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_capacity_model - hosts and VMs as ha_capacity.c packs them, and the loss of one set of hosts. Private to it. */
+/*
+ * ha_capacity_model - the model of hosts and VMs that ha_capacity.c uses for bin packing, and the simulated loss of one
+ * set of hosts. Private to ha_capacity.c.
+ */
 #ifndef HA_CAPACITY_MODEL_H
 #define HA_CAPACITY_MODEL_H
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_compat - which VM can go to which host now, and what stands in the way: the answers of ha_place_check and
- * ha_plan_movable, which every plan is made of, put together so that what many VMs or hosts have in common is said
- * once.
+ * ha_compat - which VMs can move to which hosts now, and what blocks the others. It collects the results of
+ * ha_place_check and ha_plan_movable, on which every plan is based, and groups them so that a reason shared by many VMs
+ * or hosts is reported once.
  */
 #ifndef HA_COMPAT_H
 #define HA_COMPAT_H

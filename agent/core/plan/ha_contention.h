@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_contention - how much work the nodes of a problem may lose for lack of a resource, while VMs are moved. Pure.
+ * ha_contention - estimate how much work the hosts of a placement problem may lose to resource contention, as the
+ * planner moves VMs between them. Pure.
  *
  * A node whose VMs ask for more than it has leaves the rest undone. Demand is known by a mean and a variance. Forecasts
  * go wrong when VMs jump, and independent jumps add up to a Laplace distribution. A node is charged with the expected

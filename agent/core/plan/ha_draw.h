@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_draw - whether an admin's location constraints make Pacemaker move a VM away from a host, once no pin holds it
- * there. They do if another host's score exceeds that host's by more than the VM's stickiness.
+ * ha_draw - whether an admin's location constraints make Pacemaker move a VM away from a host, once hactl no longer
+ * pins it there. They do if another host's score exceeds that host's by more than the VM's stickiness.
  *
  * This is an estimate that leaves out colocations. It serves to plan, and to name the constraint; only crm_simulate
  * decides whether a pin can be removed without a move (docs/internals/states.md, rule R4).

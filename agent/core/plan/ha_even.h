@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_even - moves that only make numbers even, and therefore must not cause contention. Pure.
+ * ha_even - plan migrations that only even out CPU load or memory between hosts, and therefore must not cause
+ * contention. Pure.
  *
  * Memory is evened out by the VMs' configured sizes, which is what a host's failure has to restart elsewhere.
  */

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_plan_company - what the record of a move says about the next move, if it had company.
+ * ha_plan_company - correct the measurements of a migration that ran concurrently with others, so that they can be used
+ * to estimate the next one.
  *
- * The moves of a wave wait for each other and share their hosts' links, so each of them takes longer and measures less
- * bandwidth than it would alone. Their ends are reported together, when the last one has landed.
+ * The migrations of one batch (wave) wait for each other and share their hosts' links, so each takes longer and
+ * measures less bandwidth than it would alone. Their ends are reported together, when the last one has completed.
  */
 #ifndef HA_PLAN_COMPANY_H
 #define HA_PLAN_COMPANY_H

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_plan_off - which nodes could be off for the next hours, and which VMs would have to move for that. A suggestion:
- * nothing carries it out (hactl balance --plan-off; docs/internals/decisions.md, "Nodes that could be off").
+ * ha_plan_off - which hosts could be powered off for the next hours, and which VMs would have to migrate for that. This
+ * is only a suggestion, and is never carried out (hactl balance --plan-off; docs/internals/decisions.md, "Nodes that
+ * could be off").
  *
- * The VMs' load is the most that each will take in that time (HA_CLUSTER_AHEAD); no other node is then above
- * HA_PLAN_OFF_FULL_PERMILLE of its CPU. Every hard limit and every rule of the groups holds, and what a VM's group says
- * about balance. The loss of any hactl-spare-hosts nodes is still made up for: there is memory for their VMs, and the
- * rest is a majority of all nodes, so that the quorum is kept.
+ * Each VM counts with its peak load in that period (HA_CLUSTER_AHEAD), and no remaining host may then exceed
+ * HA_PLAN_OFF_FULL_PERMILLE of its CPU. All hard limits, all group rules and each group's balance setting are
+ * respected. The cluster must still tolerate the loss of any hactl-spare-hosts hosts: there is memory for their VMs,
+ * and the rest are a majority of all hosts, so that quorum is kept.
  */
 #ifndef HA_PLAN_OFF_H
 #define HA_PLAN_OFF_H

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_relieve - the moves that save the most work, as ha_contention.h counts it. */
+/*
+ * ha_relieve - choose the migrations that reduce resource contention the most, measured as lost work (ha_contention.h).
+ */
 #ifndef HA_RELIEVE_H
 #define HA_RELIEVE_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_seats - VMs that get into each other's way on one host, and where they are: QEMU does not start where another one
- * listens on the same port, and what a host has set aside as huge pages is for all its VMs together.
+ * ha_seats - track which VMs use fixed ports or huge pages on each host, to detect conflicts. QEMU does not start if
+ * another QEMU listens on the same port, and all VMs of a host share its reserved huge pages.
  */
 #ifndef HA_SEATS_H
 #define HA_SEATS_H

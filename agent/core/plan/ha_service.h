@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_service - does a node take VMs at all? */
+/* ha_service - is a host in service, that is, can it accept any VMs? */
 #ifndef HA_SERVICE_H
 #define HA_SERVICE_H
 

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * ha_startable - would a VM find a host at its next start? A definition may name what no host has.
- */
+/* ha_startable - could any host start a VM the next time? Its definition may require something that no host has. */
 #ifndef HA_STARTABLE_H
 #define HA_STARTABLE_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_update_plan - updating hosts one after the other: who goes when, who can't go now, and whether one is back as it
- * was.
+ * ha_update_plan - plan a rolling update: the order of the hosts, which hosts cannot be updated now, and whether an
+ * updated host has come back without new faults.
  */
 #ifndef HA_UPDATE_PLAN_H
 #define HA_UPDATE_PLAN_H

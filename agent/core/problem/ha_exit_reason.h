@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_exit_reason - an exit reason of the resource agent on its way through the CIB.
+ * ha_exit_reason - encode the resource agent's exit reason for the CIB, and decode it again.
  *
  * Pacemaker reads one line, and its versions reject each other's CIB if a value has an apostrophe
  * (ha_ground_cib_behind.c). So a backtick stands for it there. Both functions change @text in place, and return it.

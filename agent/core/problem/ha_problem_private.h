@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* What the files of the catalogue share. */
+/* ha_problem_private - declarations shared by the files of the problem catalogue. */
 #pragma once
 
 #include "agent/core/problem/ha_problem.h"

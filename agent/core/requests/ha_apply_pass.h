@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_apply_pass - a comparison of ha_apply under way: what its parts share. Internal to ha_apply. */
+/*
+ * ha_apply_pass - the state and functions that the parts of ha_apply share while they compare a manifest with the
+ * cluster. Internal to ha_apply.
+ */
 #ifndef HA_APPLY_PASS_H
 #define HA_APPLY_PASS_H
 

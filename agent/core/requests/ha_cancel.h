@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_cancel - an admin takes one VM's move back while it is under way. */
+/* ha_cancel - handle an admin's request to cancel one VM's migration while it is in progress. */
 #ifndef HA_CANCEL_H
 #define HA_CANCEL_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_drain_request - an admin wants nodes emptied: written as one change, and refused where several at once find no
- * room.
+ * ha_drain_request - handle an admin's request to drain hosts. It is written as one change. Draining several hosts at
+ * once is refused if one of their VMs would have no target host.
  */
 #ifndef HA_DRAIN_REQUEST_H
 #define HA_DRAIN_REQUEST_H

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_hold_request - the leader's part in a command that changes a VM (agent/core/storage/ha_vm_hold.h). */
+/*
+ * ha_hold_request - the leader's handling of a hold: the lock that a command takes on a VM while changing it
+ * (agent/core/storage/ha_vm_hold.h).
+ */
 #ifndef HA_HOLD_REQUEST_H
 #define HA_HOLD_REQUEST_H
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_pool_request - write and drop the property of a named pool (ha_pool_spec.h).
+ * ha_pool_request - add and remove the cluster property of a named pool (ha_pool_spec.h).
  *
- * The hactl that asks has set the pool up and tested it on all hosts. The leader decides only what two admins could
- * disagree about.
+ * The requesting hactl has already set up and tested the pool on all hosts. The leader checks only for what could
+ * conflict between two admins.
  */
 #ifndef HA_POOL_REQUEST_H
 #define HA_POOL_REQUEST_H

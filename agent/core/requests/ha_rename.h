@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_rename - a stopped VM gets another name. Its UUID and its disks stay. Source: docs/change.md. */
+/* ha_rename - rename a stopped VM. Its UUID and its disks do not change. Source: docs/change.md. */
 #ifndef HA_RENAME_H
 #define HA_RENAME_H
 

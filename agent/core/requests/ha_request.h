@@ -2,8 +2,8 @@
 /*
  * ha_request - the table of request kinds: who may send each, what it must contain, and which function answers it.
  *
- * Viewers look, operators do the daily work, and root does the rest: a user who may define a VM or a fence device can
- * run commands as root.
+ * Viewers can only read, operators do the daily work, and everything else needs root, because a user who may define a
+ * VM or a fence device can run commands as root.
  */
 #ifndef HA_REQUEST_H
 #define HA_REQUEST_H

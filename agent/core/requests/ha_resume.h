@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_resume - an admin lets a guest go on that stands still: after an I/O error, or by somebody's word. */
+/* ha_resume - handle an admin's request to resume a VM that was paused by an I/O error or by hand. */
 #ifndef HA_RESUME_H
 #define HA_RESUME_H
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_role_request - an admin wants a VM to run, or to be stopped: its guest is asked first (docs/internals/states.md,
- * rule R23).
+/*
+ * ha_role_request - handle an admin's request to start or stop a VM. Before a stop, the guest is asked to shut down
+ * (docs/internals/states.md, rule R23).
  */
 #ifndef HA_ROLE_REQUEST_H
 #define HA_ROLE_REQUEST_H

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_snapshots - no request may lose a VM's snapshots. `hactl snapshot` writes to the CIB itself, not through the
- * leader. Each function returns (transfer full) a refusal with its remedy, or NULL. */
+/*
+ * ha_snapshots - refuse requests that would lose a VM's snapshots. `hactl snapshot` writes to the CIB itself, not
+ * through the leader. Each function returns (transfer full) a refusal with its remedy, or NULL.
+ */
 #ifndef HA_SNAPSHOTS_H
 #define HA_SNAPSHOTS_H
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_spare_check - requests that would use up the spare capacity (ha_spare.h): warned, or refused when they are strict.
+ * ha_spare_check - warn about requests that would use up the spare capacity (ha_spare.h), or refuse them if they are
+ * strict.
  */
 #ifndef HA_SPARE_CHECK_H
 #define HA_SPARE_CHECK_H

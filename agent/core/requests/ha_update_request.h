@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_update_request - an admin begins an update of the hosts, has it go on, or ends it (ha_update_run.h). */
+/*
+ * ha_update_request - handle an admin's request to start, resume or stop a rolling update of the hosts
+ * (ha_update_run.h).
+ */
 #ifndef HA_UPDATE_REQUEST_H
 #define HA_UPDATE_REQUEST_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_alerts_kept - the leader keeps what warns of hosts' hardware in their attribute `hactl-alerts`: what their sensors
- * report, and what is raised by hand.
+ * ha_alerts_kept - the rule by which the leader stores each host's hardware alerts in the node attribute
+ * `hactl-alerts`: those that its sensors report, and those raised by hand.
  */
 #ifndef HA_ALERTS_KEPT_H
 #define HA_ALERTS_KEPT_H

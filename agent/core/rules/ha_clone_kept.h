@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_clone_kept - orders each VM that uses a pool of the kind `clone` with that clone, and no other VM (ha_clone.h). */
+/*
+ * ha_clone_kept - maintain an order constraint between each VM that uses a pool of the kind `clone` and that Pacemaker
+ * clone, and for no other VM (ha_clone.h).
+ */
 #ifndef HA_CLONE_KEPT_H
 #define HA_CLONE_KEPT_H
 

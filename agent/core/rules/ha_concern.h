@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_concern - an event for what endangers a host's VMs by the list of what they stand on (ground/ha_ground.h): who
- * reads no `hactl status` hears of it all the same. */
+/*
+ * ha_concern - raise an event when a health check (ground/ha_ground.h) finds a problem that endangers a host's VMs, so
+ * that admins who do not run `hactl status` learn of it too.
+ */
 #ifndef HA_CONCERN_H
 #define HA_CONCERN_H
 

@@ -2,8 +2,9 @@
 /*
  * ha_disarmed - while the cluster is disarmed the leader does nothing by itself (docs/internals/states.md, rule R30).
  *
- * It tells of hosts that are lost meanwhile, warns before the time is over, and takes the note out of the configuration
- * afterwards. Nothing depends on that: Pacemaker ends it by the clock (ha_disarm.h).
+ * It reports hosts that are lost meanwhile, warns before the period ends, and afterwards removes the disarm record from
+ * the configuration. Nothing depends on that, because Pacemaker itself ends the disarm when its time is over
+ * (ha_disarm.h).
  */
 #ifndef HA_DISARMED_H
 #define HA_DISARMED_H

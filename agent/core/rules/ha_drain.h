@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_drain - the first and the last step of a drain, for the writes that they can share. Each write of the
+ * ha_drain - add the first and the last step of a drain to other CIB writes, to save writes. Each write of the
  * configuration costs every host a pass over the whole CIB, and the DC a run of the scheduler.
  */
 #ifndef HA_DRAIN_H

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_drain_targets - the targets that a drain under way has chosen, kept by the leader that chose them: a plan made
- * anew half-way is the rest of the first one, whatever else has changed, as long as the targets hold. Losing them loses
- * nothing: the next leader chooses anew.
+ * ha_drain_targets - the leader's memory of the target hosts that it chose for a drain in progress. When the drain is
+ * planned again midway, the new plan continues the first one as long as those targets remain valid, whatever else has
+ * changed. Losing them is harmless: the next leader chooses again.
  */
 #ifndef HA_DRAIN_TARGETS_H
 #define HA_DRAIN_TARGETS_H

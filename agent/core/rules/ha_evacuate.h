@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_evacuate - hosts whose hardware is failing lose their VMs before they die (docs/internals/states.md, rule R25).
+ * ha_evacuate - move VMs off hosts with failing hardware before those hosts go down (docs/internals/states.md, rule
+ * R25).
  *
- * Nothing is written for it but the alerts themselves: every core gives such a host the same wish in its own view, as
- * for a host that is being shut down (ha_host_leaves.h), and the leader carries it out. An admin's drain outranks it.
+ * Only the alerts themselves are written to the CIB. Every host's core derives the same drain request (wish) for such a
+ * host in its own view, as for a host that is being shut down (ha_host_leaves.h), and the leader carries it out. An
+ * admin's drain takes precedence.
  */
 #ifndef HA_EVACUATE_H
 #define HA_EVACUATE_H

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_failover_say - the leader's events of a failover, added to @effects. ha_host_lost.c decides when. Pure. */
+/*
+ * ha_failover_say - the events that the leader raises during a failover, added to @effects. ha_host_lost.c decides
+ * when. Pure.
+ */
 #ifndef HA_FAILOVER_SAY_H
 #define HA_FAILOVER_SAY_H
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_foreign_move - live moves that Pacemaker began by itself (a node in standby, an admin's constraint) get a pin too.
- * Without one their target is chosen anew after every change of the cluster; if it differs when the VM has just left,
- * Pacemaker stops the VM on both hosts and starts it anew (docs/internals/architecture.md, "Pacemaker during a move").
+ * ha_foreign_move - pin live migrations that Pacemaker began by itself (for a host in standby, or an admin's
+ * constraint) to their target, like hactl's own. Without a pin, Pacemaker chooses the target again after every change
+ * in the cluster. If it chooses another one just after the VM has left, it stops the VM on both hosts and restarts it
+ * (docs/internals/architecture.md, "Pacemaker during a move").
  */
 #ifndef HA_FOREIGN_MOVE_H
 #define HA_FOREIGN_MOVE_H

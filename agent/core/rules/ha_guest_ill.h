@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_guest_ill - VMs whose guest answers no longer (docs/internals/states.md, rule R31).
+ * ha_guest_ill - handle VMs whose guest no longer answers its health probes (docs/internals/states.md, rule R31).
  *
- * Their host says so (ha_guest.h). The leader tells it, and where the group has on_unhealthy=restart it restarts the VM
- * as `hactl vm restart` does, one at a time. When it did is noted on the VM in the CIB: a next leader counts on.
+ * The VM's host reports this (ha_guest.h), and the leader raises an event. If the group has on_unhealthy=restart, the
+ * leader restarts the VM as `hactl vm restart` does, one VM at a time. The restart times are recorded on the VM in the
+ * CIB, so that a new leader continues the count.
  */
 #ifndef HA_GUEST_ILL_H
 #define HA_GUEST_ILL_H

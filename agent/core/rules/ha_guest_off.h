@@ -4,10 +4,10 @@
  * R23).
  *
  * Pacemaker begins nothing, not even a fencing, while a stop is under way, and a guest may take minutes to shut down or
- * ignore the power button. So the VM gets the mark hactl-off, Pacemaker has it as started for as long, and hactld on
- * its host asks the guest. When the guest is off, or its time is over, the leader writes target-role Stopped, or the
- * pin of a move that stops and starts the VM, and what Pacemaker has left to do is short. The mark is in the CIB:
- * whoever leads next goes on.
+ * ignore the power button. So the VM gets the mark hactl-off, and hactld on its host asks the guest to shut down while
+ * Pacemaker still considers the VM started. When the guest is off, or its timeout has expired, the leader writes
+ * target-role Stopped, or the pin of a move that stops and starts the VM, and Pacemaker's remaining work is short. The
+ * mark is in the CIB, so a new leader can continue.
  *
  * A VM that is to be stopped during a live migration gets the mark too. The migration is canceled or finishes first,
  * and the guest's time begins after that.

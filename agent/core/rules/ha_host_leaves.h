@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_host_leaves - a host that is being shut down hands its VMs over (docs/internals/states.md, rule R24).
+ * ha_host_leaves - drain a host that is being shut down (docs/internals/states.md, rule R24).
  *
- * The host itself says so in its reports (HaReport.leaving_s), and nothing is written to the CIB for it: when it is
- * back its reports say it no longer, and it is in service. Until then it counts as drained, whoever leads.
+ * The host announces its shutdown in its reports (HaReport.leaving_s), and nothing is written to the CIB for it. When
+ * the host is back, its reports no longer have that, and it is in service again. Until then it counts as drained,
+ * whichever host is the leader.
  */
 #ifndef HA_HOST_LEAVES_H
 #define HA_HOST_LEAVES_H

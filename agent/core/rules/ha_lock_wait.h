@@ -2,9 +2,9 @@
 /*
  * ha_lock_wait - VMs whose start was refused because an image is locked (ra_lock.h).
  *
- * Pacemaker bars each host that refused. These hosts keep testing the lock (ha_lock.h), and the leader cleans up the
- * failed starts as soon as one of them finds it free, however long that takes. A lock that they can't see, such as
- * sanlock's, is waited for by repeating the start every few seconds.
+ * Pacemaker bans the VM from each host that refused. These hosts keep testing the lock (ha_lock.h), and the leader
+ * cleans up the failed starts as soon as one of them finds it free, however long that takes. For a lock that they
+ * cannot see, such as sanlock's, the start is repeated every few seconds.
  */
 #ifndef HA_LOCK_WAIT_H
 #define HA_LOCK_WAIT_H

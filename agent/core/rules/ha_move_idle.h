@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_move_idle - the reason that is reported for a pinned VM whose move makes no progress. */
+/* ha_move_idle - the reason that is reported when a VM is pinned to a target host, but its move makes no progress. */
 #ifndef HA_MOVE_IDLE_H
 #define HA_MOVE_IDLE_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_move_kept - the pin of a completed move, when Pacemaker would move the VM again without it
- * (docs/internals/states.md, rule R4).
+ * ha_move_kept - handle the pin (location constraint) of a completed migration, when Pacemaker would move the VM again
+ * without it (docs/internals/states.md, rule R4).
  *
  * The pin is released if a rule or a constraint leads the VM to a host that can take it. Otherwise it is kept: the
  * leader reports the move as completed, and from that event every core knows that the VM is at rest. The view then has

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_move_problems - the problems of moves that need the core's memory as well as the view. */
+/* ha_move_problems - findings about migrations that depend on the core's internal state as well as on the view. */
 #pragma once
 
 #include "agent/core/ha_core.h"

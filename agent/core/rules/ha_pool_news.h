@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_pool_news - events for the pools that a host has lost, and for those that it reaches again. */
+/* ha_pool_news - raise events when a host loses access to a storage pool, and when it regains it. */
 #ifndef HA_POOL_NEWS_H
 #define HA_POOL_NEWS_H
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_queue - when a marked move begins (docs/internals/states.md, rule R43). Each source decides that for itself.
+ * ha_queue - the migration queue: when a migration that runs outside Pacemaker (a marked move) may begin
+ * (docs/internals/states.md, rule R43). Each source host decides that for itself.
  *
  * A move waits while the moves ahead of it, begun or not, fill the slots of its source, its target or the cluster. A
  * host whose view is behind counts too many of those, never too few, so the limits hold without any agreement.

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_rebooted - a guest that rebooted itself right after a move: whoever looks for the reason is told both at once. */
+/*
+ * ha_rebooted - report a guest that rebooted itself right after a migration. One event names both, to help whoever
+ * looks for the cause.
+ */
 #ifndef HA_REBOOTED_H
 #define HA_REBOOTED_H
 

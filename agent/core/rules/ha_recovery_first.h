@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_recovery_first - live moves give way to the recovery of a lost host (docs/internals/states.md, rule R13).
+ * ha_recovery_first - cancel and postpone live migrations in favor of recovering a lost host's VMs
+ * (docs/internals/states.md, rule R13).
  *
- * Pacemaker computes nothing new while an action of its last transition runs: the fencing of a host, and the recovery
- * of its VMs, wait for the longest migration that is in flight anywhere in the cluster. So the leader ends those that
- * it may end, and begins none. A VM whose migration is ended runs on where it is; its pin stays until Pacemaker has the
- * migration on record as over, as after any cancellation.
+ * Pacemaker computes no new transition while an action of the last one is running, so the fencing of a host and the
+ * recovery of its VMs wait for the longest migration anywhere in the cluster. The leader therefore cancels the
+ * migrations that it may cancel, and begins none. A VM whose migration is canceled keeps running where it is. As after
+ * any cancellation, its pin stays until Pacemaker has recorded the end of the migration.
  */
 #ifndef HA_RECOVERY_FIRST_H
 #define HA_RECOVERY_FIRST_H

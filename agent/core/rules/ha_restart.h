@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_restart - a VM is shut down and started again, so that a changed definition holds (docs/internals/states.md, rule
- * R29).
+ * ha_restart - shut a VM down and start it again, so that a changed definition takes effect (docs/internals/states.md,
+ * rule R29).
  *
- * It goes off as with a drain (ha_guest_off.h, ha_park.h), and its marks name HA_PARK_RESTART in place of a node:
- * whoever leads by then starts it as soon as Pacemaker has stopped it.
+ * The VM is shut down as during a drain (ha_guest_off.h, ha_park.h), and its marks in the CIB name HA_PARK_RESTART
+ * instead of a host. Whichever host is then the leader starts the VM as soon as Pacemaker has stopped it.
  */
 #ifndef HA_RESTART_H
 #define HA_RESTART_H

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_return_home - VMs that left a host for its hardware come home when it is well again: by an admin's word, or after
- * a time (docs/internals/states.md, rule R25).
+ * ha_return_home - move VMs that were evacuated from failing hardware back to their home host once it is healthy again,
+ * on an admin's request or after a delay (docs/internals/states.md, rule R25).
  *
- * Property hactl-alert-return: "ask", the default, tells once how to bring them home; "never" is silent; a number
- * brings them home when the host has been well for so many seconds. What keeps a home away from home is its VMs'
- * `hactl-home`.
+ * The property hactl-alert-return selects how: "ask", the default, reports once how to bring the VMs back; "never"
+ * reports nothing; a number brings them back when the host has been healthy for that many seconds. While a VM is away,
+ * its home host is recorded in its `hactl-home`.
  */
 #ifndef HA_RETURN_HOME_H
 #define HA_RETURN_HOME_H

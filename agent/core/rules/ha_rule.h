@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_rule - something that the leader does by itself: a file, a row in ha_rule_rows.h, and a line in
- * docs/internals/decisions.md.
+ * ha_rule - the interface of a rule: an action that the leader takes automatically. Each rule has a file, a row in
+ * ha_rule_rows.h, and a line in docs/internals/decisions.md.
  *
- * What it remembers is a struct of its own (ha_recall.h).
+ * A rule keeps its state in a private struct (ha_recall.h).
  */
 #ifndef HA_RULE_H
 #define HA_RULE_H

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_rule_rows - who goes first. ROW(NAME, WHEN) is ha_rule_NAME. A row acts when its conditions hold; no row below one
- * that writes can write in the same step, nor run a tool below one that runs one.
+ * ha_rule_rows - the leader's rules, in order of priority. ROW(NAME, WHEN) is ha_rule_NAME. A rule acts when its
+ * conditions hold. Once a rule has written to the CIB, no later rule can write in the same step; the same goes for
+ * running a tool.
  */
 #define AT_REST (HA_WHEN_CAN_WRITE | HA_WHEN_NO_HOST_LOST | HA_WHEN_NOTHING_MOVES)
 

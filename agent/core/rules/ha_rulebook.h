@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_rulebook - the rules in their order: ha_rule_rows.h has the table. */
+/* ha_rulebook - run the leader's rules in the order of the table in ha_rule_rows.h. */
 #ifndef HA_RULEBOOK_H
 #define HA_RULEBOOK_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_site_leave - hardware warnings from a whole site mean that its VMs leave for another site
+ * ha_site_leave - decide whether to evacuate a site's VMs to another site, because the whole site has hardware alerts
  * (docs/internals/states.md, rule R25). Pure; ha_evacuate.c acts on it.
  */
 #ifndef HA_SITE_LEAVE_H

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_start_again - VMs that an admin wants tried again: whatever failure keeps Pacemaker from starting them is cleaned
- * up, one VM at a time, as soon as no other tool is at work. The wish is the leader's own; whoever leads next does not
- * know it, and the admin, whose command still waits, is told why the VM does not run.
+ * ha_start_again - retry the start of VMs on an admin's request. Any failure that keeps Pacemaker from starting them is
+ * cleaned up, one VM at a time, as soon as no other tool is running. Only the current leader knows of the request.
+ * After a change of leader it is lost, and the admin, whose command is still waiting, is told why the VM is not
+ * running.
  */
 #ifndef HA_START_AGAIN_H
 #define HA_START_AGAIN_H

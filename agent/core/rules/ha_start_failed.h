@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_start_failed - VMs that failed: at their start, or while they ran as often as their group allows. Pacemaker bars
- * the host for that VM until the failure is cleaned up or has expired; a VM that is barred everywhere stays down,
- * whatever is wanted.
+ * ha_start_failed - VMs that failed to start, or that failed while running as often as their group allows. Pacemaker
+ * bans the VM from that host until the failure is cleaned up or has expired. A VM that is banned from all hosts stays
+ * down, whatever its requested state.
  */
 #ifndef HA_START_FAILED_H
 #define HA_START_FAILED_H

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_start_refused - VMs that a host refused to start: it has not the memory (ra_room.h), or does not reach the storage
- * (ra_pool.h). Pacemaker bars that host for the VM. When it can take the VM the failure is cleaned up, so that
- * Pacemaker starts a VM that runs nowhere, and one that runs elsewhere may go there again.
+ * ha_start_refused - VMs that a host refused to start, because it lacks the memory (ra_room.h) or cannot reach the
+ * storage (ra_pool.h). Pacemaker bans the VM from that host. Once the host can take the VM, the failure is cleaned up,
+ * so that Pacemaker starts the VM if it is down, and a VM that runs elsewhere may move there again.
  */
 #ifndef HA_START_REFUSED_H
 #define HA_START_REFUSED_H

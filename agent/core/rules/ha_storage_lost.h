@@ -3,9 +3,9 @@
  * ha_storage_lost - VMs that can't use their disks because their host has lost a pool (docs/internals/states.md, rule
  * R28).
  *
- * Two things have to hold together, for the group's storage_loss_delay_s: the host does not reach a pool of the VM, and
- * either QEMU has paused the VM on a disk error or its requests no longer complete (ha_hang.h). Where another host
- * reaches the pool and can take the VM, the VM's group says what is done. A pool that no host reaches moves nothing.
+ * Two conditions must both hold for the group's storage_loss_delay_s: the host cannot reach one of the VM's pools, and
+ * either QEMU has paused the VM on a disk error or its requests no longer complete (ha_hang.h). If another host reaches
+ * the pool and can take the VM, the VM's group determines the action. If no host reaches the pool, no VM is moved.
  */
 #ifndef HA_STORAGE_LOST_H
 #define HA_STORAGE_LOST_H

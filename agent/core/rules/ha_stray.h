@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_stray - VMs that run where Pacemaker does not know of them: a migration whose source died before it could say so,
- * a `virsh migrate` of an admin's. Pacemaker would start them a second time, or leave them to themselves for good. It
- * is told to look again.
+ * ha_stray - detect VMs that run on a host without Pacemaker's knowledge, after a migration whose source died before it
+ * could report the result, or after an admin's `virsh migrate`. Pacemaker would start them a second time, or leave them
+ * unmanaged forever, so it is told to probe again.
  */
 #ifndef HA_STRAY_H
 #define HA_STRAY_H

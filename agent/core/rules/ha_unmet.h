@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_unmet - a VM that is not as it is wanted, and why Pacemaker does nothing about it. One account for `vm start`,
- * `vm show`, `status`, `explain` and the events, so that none of them is without a reason.
+ * ha_unmet - explain why a VM is not in its requested state, and why Pacemaker does nothing about it. `vm start`, `vm
+ * show`, `status`, `explain` and the events share this explanation, so that each of them gives a reason.
  */
 #ifndef HA_UNMET_H
 #define HA_UNMET_H

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_update_pass - one look of the rule `update` at the run: what its files share (ha_update_next.h, ha_update_step.h).
+ * ha_update_pass - the state and functions for one pass of the rule `update` over a rolling update, shared by the
+ * rule's files (ha_update_next.h, ha_update_step.h).
  */
 #ifndef HA_UPDATE_PASS_H
 #define HA_UPDATE_PASS_H

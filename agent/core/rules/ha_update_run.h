@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_update_run - bring hosts up to date, one after the other: drain, install, reboot, look, bring the VMs home.
+ * ha_update_run - the rolling update. For one host at a time: drain, install, reboot, check the host, and move its VMs
+ * back.
  *
- * What an admin wants and how far it is stands in the configuration (ha_update.h), and what a host has done in its
- * report (ha_update_said.h): a leader needs nothing else to go on.
+ * The admin's request and the progress are stored in the configuration (ha_update.h), and each host's result is in its
+ * report (ha_update_said.h). A leader needs nothing else to continue.
  */
 #ifndef HA_UPDATE_RUN_H
 #define HA_UPDATE_RUN_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_update_step - a host on its way through its update (HaUpdateStep). */
+/* ha_update_step - advance one host through the steps of its update (HaUpdateStep). */
 #ifndef HA_UPDATE_STEP_H
 #define HA_UPDATE_STEP_H
 

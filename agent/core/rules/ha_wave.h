@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_wave - the moves that are handed to Pacemaker together, in one write (docs/internals/states.md, rules R5 and R6).
+ * ha_wave - a batch of VM moves that are handed to Pacemaker together, in one CIB write (docs/internals/states.md,
+ * rules R5 and R6).
  *
- * Each wish on a node is planned by itself. The wave takes their moves in turn, and leaves out what does not fit beside
- * the moves of the other wishes, or exceeds the limits of a node or of the cluster.
+ * Each host's drain or return (wish) is planned separately. The wave takes their moves in turn, and leaves out those
+ * that do not fit beside the other plans' moves, or that exceed the limits of a host or of the cluster.
  */
 #ifndef HA_WAVE_H
 #define HA_WAVE_H

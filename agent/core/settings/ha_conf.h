@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_conf - hactl.conf(5): one table of its keys, and one reader for every program.
+ * ha_conf - the table of keys in hactl.conf(5), and the parser that every program uses.
  *
- * Nothing in the file keeps a program from its work. What can't be read is a problem with its line and its remedy, and
- * a cautious value stands in for it: never silently the default. What is misspelt is named with what was meant. Pure;
- * io_conf.h reads the file.
+ * No error in the file keeps a program from working. An invalid value is reported as a problem, with its line and a
+ * remedy, and a safe value is used instead; it never silently becomes the default. A misspelling is reported with the
+ * likely correction. Pure; io_conf.h reads the file.
  */
 #ifndef HA_CONF_H
 #define HA_CONF_H

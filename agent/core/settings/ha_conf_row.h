@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_conf_row - the table of hactl.conf's keys; for ha_conf alone. */
+/* ha_conf_row - the table of hactl.conf's keys. Private to ha_conf. */
 #ifndef HA_CONF_ROW_H
 #define HA_CONF_ROW_H
 

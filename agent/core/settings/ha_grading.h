@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_grading - what an admin wants alerts of one kind of part to make of their host, and what follows for an alert now.
+ * ha_grading - an admin's policy for how the alerts about one kind of component affect a host's health grade, and the
+ * grade that an alert currently results in.
  *
  * In the CIB a grading is the property `hactl-health-PART`. The alerts themselves keep the grade that their source gave
- * them: a changed grading counts at once, and a release that knows none goes by the sources.
+ * them. So a changed grading takes effect at once, and a release without gradings uses the sources' grades.
  */
 #ifndef HA_GRADING_H
 #define HA_GRADING_H

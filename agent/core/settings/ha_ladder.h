@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_ladder - what is done, step by step, when a guest changes its memory faster than the link carries it.
+ * ha_ladder - the convergence steps of a migration policy: what is done when a guest dirties its memory faster than the
+ * link can transfer it.
  *
- * Each built-in migration policy is such a list. A step is taken when the one before has not helped: at the end of a
- * pass over the memory that left little, and never while the guest would have to stand still for longer than the step
- * permits. The last word is always the same: the move is given up, and the VM goes on where it was.
+ * Each built-in migration policy is such a list. A step is taken when the previous one has not helped: at the end of a
+ * pass over the memory that left little to send, and never while the downtime would be longer than the step permits.
+ * The last step is always the same: the migration is aborted, and the VM keeps running on its source.
  */
 #ifndef HA_LADDER_H
 #define HA_LADDER_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_networks - bridges and libvirt networks that are called otherwise on some host. Definitions have one name for all;
- * what a host calls it is put in when a VM starts or arrives there.
+ * ha_networks - per-host names of bridges and libvirt networks. Definitions use one name for all hosts, and the host's
+ * own name is substituted when a VM starts on it or migrates to it.
  *
  * In the CIB it is the property `hactl-networks-NODE`: "br-guest=br-lan default=lan".
  */

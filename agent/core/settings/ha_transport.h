@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_transport - how a guest's memory gets to the other host. What each is good for:
+/*
+ * ha_transport - the transports by which a live migration sends a guest's memory. For when to use each, see
  * docs/migration-tuning.md, "Transports".
  */
 #ifndef HA_TRANSPORT_H

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_beat - heartbeats on storage: is a host that the network has lost dead, or alive and cut off? Pure.
+ * ha_beat - storage heartbeats: is a host that has dropped off the network dead, or alive but isolated? Pure.
  *
- * Every host writes a small record once a second to storage that all hosts share; the others read it when corosync does
- * not hear its writer any more. Clocks of two hosts are never compared: what counts is whether a record changes while
- * the reader looks on, and how long its writer went on after its last report, by the writer's own clock.
+ * Every host writes a small record to shared storage once a second. The other hosts read it when corosync has lost
+ * contact with the writer. The clocks of two hosts are never compared: what counts is whether a record changes while
+ * the reader watches it, and how long the writer kept writing after its last report, by the writer's own clock.
  *
- * What is told so decides nothing about fencing: a lost host is fenced in any case. But a host that still writes keeps
- * its NFS lease (ha_leases.h).
+ * The result has no effect on fencing: a lost host is always fenced. But a host that still writes keeps its NFS lease
+ * (ha_leases.h).
  */
 #ifndef HA_BEAT_H
 #define HA_BEAT_H

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_disk - is it the same disk, by what two definitions call it? And which two VMs would write to one.
+ * ha_disk - determine whether two definitions refer to the same disk, and which VMs would write to the same disk.
  *
- * A disk is "PATH" (a file or a block device, without symbolic links as far as they can be followed) or
- * "PROTOCOL://HOST[,HOST]/NAME". io_definition_disk.c spells them. With HA_DISK_READ in front it is an image that the
- * VM's own disk is based on, as a linked clone's on its template: it reads it, and what it reads must not change. Many
- * may read one image; who writes to it ruins them.
+ * A disk is "PATH" (a file or a block device, with symbolic links resolved as far as possible) or
+ * "PROTOCOL://HOST[,HOST]/NAME". io_definition_disk.c produces these names. The prefix HA_DISK_READ denotes a backing
+ * image of the VM's own disk, such as the template of a linked clone: the VM reads it, and it must not change. Many VMs
+ * may read one image, and writing to it corrupts their disks.
  */
 #ifndef HA_DISK_H
 #define HA_DISK_H

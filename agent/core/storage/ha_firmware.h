@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_firmware - what a VM's firmware keeps beside its disks: UEFI variables, and a TPM's content.
+ * ha_firmware - replication of the firmware state that a VM has besides its disks: UEFI variables and TPM state.
  *
  * libvirt keeps both in files of the host that runs the VM. That host multicasts them when they change, every host
  * keeps the newest, and the resource agent puts them in place before it starts the VM.

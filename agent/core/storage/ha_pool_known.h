@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_pool_known - which storage lies at a path, as the cluster's hosts agreed: text that hactld writes and the resource
- * agent reads, so that it can tell a missing mount without asking anybody. Pure.
+ * ha_pool_known - the record of which storage belongs at each path, as the cluster's hosts have agreed. hactld writes
+ * it and the resource agent reads it, so that the agent can detect a missing mount on its own. Pure.
  */
 #ifndef HA_POOL_KNOWN_H
 #define HA_POOL_KNOWN_H

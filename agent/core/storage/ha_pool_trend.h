@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_pool_trend - how quickly a storage answers, and when it will be full: out of the looks of one host. Pure.
+ * ha_pool_trend - a storage pool's latency, and when it will be full, computed from one host's probes. Pure.
  *
- * Both verdicts have hysteresis, so that a storage at the limit is not spoken of again and again.
+ * Both results have hysteresis, so that a pool near a threshold is not reported again and again.
  */
 #ifndef HA_POOL_TREND_H
 #define HA_POOL_TREND_H

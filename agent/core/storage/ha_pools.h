@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_pools - what a host remembers of the cluster's storage, for its resource agent and for the day when the others are
- * gone: the text of the file `pools` (ha_pool_known.h, ha_device.h). Pure.
+ * ha_pools - the content of the file `pools` (ha_pool_known.h, ha_device.h), in which a host records the identity of
+ * the cluster's storage, for its resource agent and for when the other hosts are down. Pure.
  */
 #ifndef HA_POOLS_H
 #define HA_POOLS_H

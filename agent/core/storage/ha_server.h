@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_server - where the server of a network storage may answer. Pure. */
+/* ha_server - the addresses at which a network storage server may be reachable. Pure. */
 #ifndef HA_SERVER_H
 #define HA_SERVER_H
 

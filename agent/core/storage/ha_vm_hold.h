@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_vm_hold - a command is changing a VM: its disks, its snapshots or its name. Pure.
+ * ha_vm_hold - the lock (hold) on a VM while a command changes its disks, its snapshots or its name. Pure.
  *
  * The host on which the command runs reports a fact for as long as the command lives (agent/state/st_hold.h). Meanwhile
  * hactl does not migrate, start or remove the VM. Nothing is written to the CIB, so Pacemaker recovers the VM as usual,

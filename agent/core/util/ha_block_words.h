@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_block_words - a refusal as an admin reads it: the reason, and what to type, with the names filled in. Pure. */
+/*
+ * ha_block_words - the message for a blocked start or migration (HaBlock): the reason, and the command to run, with the
+ * names filled in. Pure.
+ */
 #ifndef HA_BLOCK_WORDS_H
 #define HA_BLOCK_WORDS_H
 

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * ha_decode - text files as people's editors save them, as plain UTF-8.
- */
+/* ha_decode - convert a text file, as an editor may have saved it, to plain UTF-8. */
 #ifndef HA_DECODE_H
 #define HA_DECODE_H
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_probe - how a guest is looked at: "agent", "panic", "tcp:PORT", "http:PORT/PATH". Before a port its address may
- * stand, "tcp:10.0.0.5:80", "http:[2001:db8::5]:80/"; else libvirt is asked for it.
+ * ha_probe - parse the specification of a guest health probe: "agent", "panic", "tcp:PORT" or "http:PORT/PATH". The
+ * guest's address may precede the port, as in "tcp:10.0.0.5:80" or "http:[2001:db8::5]:80/"; otherwise libvirt is asked
+ * for it.
  */
 #ifndef HA_PROBE_H
 #define HA_PROBE_H

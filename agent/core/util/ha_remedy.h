@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_remedy - what to do about a finding: a sentence that knows which parts of it are commands. Pure.
+ * ha_remedy - the advice on how to fix a finding: a sentence in which the commands are marked. Pure.
  *
  * Commands are marked in the format string, so a name that is substituted into it is never taken for one:
  *

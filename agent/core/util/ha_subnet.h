@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_subnet - a network of one's own as an admin names it: "10.0.5.0/24", "fd00:5::/64", or an interface. Pure. */
+/*
+ * ha_subnet - match addresses against a network that an admin has specified: "10.0.5.0/24", "fd00:5::/64", or an
+ * interface name. Pure.
+ */
 #ifndef HA_SUBNET_H
 #define HA_SUBNET_H
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_typed - values as people type them: into hactl.conf, and into properties of the cluster. Pure.
+ * ha_typed - parse values that people type into hactl.conf and into cluster properties. Pure.
  *
- * Blanks around a value (no-break ones too), a pair of quotes, the case of its letters and a blank before a unit mean
- * nothing. What may mean two things is not understood: the caller names it.
+ * Blanks around a value (including no-break spaces), a pair of quotes, letter case and a blank before a unit are
+ * ignored. An ambiguous value is rejected, and the caller reports it.
  */
 #ifndef HA_TYPED_H
 #define HA_TYPED_H

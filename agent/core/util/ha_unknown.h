@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_unknown - a name that nothing has: which one was meant, and what can't be seen in the one that was typed.
+ * ha_unknown - error messages for an unknown name: suggest the intended name, and point out invisible characters in the
+ * typed one.
  */
 #ifndef HA_UNKNOWN_H
 #define HA_UNKNOWN_H

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_vm_name - a VM's name and the id that stands for it where a name can't: as a Pacemaker resource, as a file.
+ * ha_vm_name - VM names, and the ids that replace them where a name is not allowed: for Pacemaker resources and for
+ * files.
  *
- * hactl, libvirt and the admin know a VM by its libvirt name, which may have blanks, umlauts, a digit in front. An id
- * has letters, digits, "_", "." and "-", and begins with a letter or "_". A name that is an id already is its own.
- * In any other, each character that can't stand there is written as ISO 9075-14 writes it in XML: "Windows 10" is
- * Windows_x0020_10. Since a VM could bear that as its name too, the resource keeps the name beside its id
- * (io_cib_name.h), and nothing guesses it from the id.
+ * hactl, libvirt and the admin know a VM by its libvirt name, which may contain blanks or umlauts, or begin with a
+ * digit. An id consists of letters, digits, "_", "." and "-", and begins with a letter or "_". A name that is a valid
+ * id is used as it is. In any other name, each invalid character is escaped as ISO 9075-14 does for XML: "Windows 10"
+ * becomes Windows_x0020_10. Since that could also be a VM's real name, the resource stores the name beside its id
+ * (io_cib_name.h), and the name is never derived from the id.
  */
 #ifndef HA_VM_NAME_H
 #define HA_VM_NAME_H

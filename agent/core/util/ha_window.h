@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_window - days and hours in which something may be done: "sat,sun 01:00-05:00; wed 22:00-02:00", in UTC, or in the
- * time zone that stands at the end: "sat 01:00-05:00 Europe/Berlin".
+ * ha_window - a maintenance window, given as days and hours: "sat,sun 01:00-05:00; wed 22:00-02:00". Times are in UTC,
+ * unless a time zone is given at the end: "sat 01:00-05:00 Europe/Berlin".
  */
 #ifndef HA_WINDOW_H
 #define HA_WINDOW_H

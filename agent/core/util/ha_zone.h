@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ha_zone - a time zone: its distance from UTC, and when that changes. The host's zoneinfo is read elsewhere
+ * ha_zone - a time zone: its offset from UTC, and when that changes. The host's zoneinfo is read elsewhere
  * (agent/io/host/io_zone.h).
  */
 #ifndef HA_ZONE_H
