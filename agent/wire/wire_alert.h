@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_alert - what warns of a host's hardware: in its reports, in requests, in a view. */
+/* wire_alert - the protobuf form of a host's hardware alerts, in its reports, in requests and in views. */
 #ifndef WIRE_ALERT_H
 #define WIRE_ALERT_H
 

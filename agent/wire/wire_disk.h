@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_disk - what hosts are to do about a copy of a disk, on its way from hactl to a host's hactld (agent/disk). */
+/* wire_disk - the protobuf form of an order about a disk copy, which hactl sends to a host's hactld (agent/disk). */
 #ifndef WIRE_DISK_H
 #define WIRE_DISK_H
 

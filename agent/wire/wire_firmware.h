@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * wire_firmware - UEFI variables and a TPM's content from host to host (ha_firmware.h).
- */
+/* wire_firmware - the protobuf form of the UEFI variables and TPM state that hosts send each other (ha_firmware.h). */
 #ifndef WIRE_FIRMWARE_H
 #define WIRE_FIRMWARE_H
 

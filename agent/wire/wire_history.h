@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_history - the events that hosts tell each other of the time before: what one keeps, and what it lacks. */
+/*
+ * wire_history - the messages with which hosts synchronize past events: which events a host has, and those that it is
+ * missing.
+ */
 #ifndef WIRE_HISTORY_H
 #define WIRE_HISTORY_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_job - a job's record (ha_job.h) for hactl. */
+/* wire_job - the protobuf form of a job's record (ha_job.h), as it is sent to hactl. */
 #pragma once
 
 #include "agent/core/model/ha_job.h"

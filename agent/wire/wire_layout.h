@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_layout - a corosync.conf that every host is to take (agent/setup/su_layout.h). */
+/* wire_layout - the protobuf form of a corosync.conf that every host is to install (agent/setup/su_layout.h). */
 #ifndef WIRE_LAYOUT_H
 #define WIRE_LAYOUT_H
 

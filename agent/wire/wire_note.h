@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_note - an event (ha_note.h). */
+/* wire_note - the protobuf form of an event (ha_note.h). */
 #ifndef WIRE_NOTE_H
 #define WIRE_NOTE_H
 

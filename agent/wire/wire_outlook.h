@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_outlook - how long moves will take, in plans and in what `hactl compat` gets. */
+/* wire_outlook - the protobuf form of migration time estimates, in plans and in the answer to `hactl compat`. */
 #ifndef WIRE_OUTLOOK_H
 #define WIRE_OUTLOOK_H
 

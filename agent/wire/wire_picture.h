@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * wire_picture - what a host's report adds to a picture of the cluster: all of it but the figures that never rest, such
- * as load, free memory, latencies. Two reports of one picture need not be drawn twice.
+ * wire_picture - the part of a host's report that matters for drawing a picture of the cluster: everything except
+ * constantly changing figures such as load, free memory and latencies. If two reports agree in this part, no redraw is
+ * needed.
  */
 #ifndef WIRE_PICTURE_H
 #define WIRE_PICTURE_H

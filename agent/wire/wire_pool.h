@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_pool - the storage in a report. */
+/* wire_pool - the protobuf form of the storage pools in a host's report. */
 #ifndef WIRE_POOL_H
 #define WIRE_POOL_H
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_request - what is asked of the leader: in a call on its way to hactld, and in a cast to all of them. */
+/*
+ * wire_request - the protobuf form of a request to the leader, both in a client's call to hactld and in the multicast
+ * to all hosts.
+ */
 #ifndef WIRE_REQUEST_H
 #define WIRE_REQUEST_H
 

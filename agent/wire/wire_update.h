@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_update - updates of the hosts: what an admin requests, and the plan for it. */
+/* wire_update - the protobuf form of an admin's request to update the hosts, and of the plan for it. */
 #ifndef WIRE_UPDATE_H
 #define WIRE_UPDATE_H
 
