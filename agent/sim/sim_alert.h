@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_alert - hosts whose hardware warns: when, what their reports say of it, and the promises about it. */
+/*
+ * sim_alert - simulate hardware alerts: when hosts raise them, how they appear in reports, and the checks of hactl's
+ * guarantees about them.
+ */
 #ifndef SIM_ALERT_H
 #define SIM_ALERT_H
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_beat - heartbeats on storage that all hosts reach, and the promise that what they tell of a lost host is so. */
+/*
+ * sim_beat - simulate heartbeats on shared storage, and check that the state of a lost host is derived correctly from
+ * them.
+ */
 #ifndef SIM_BEAT_H
 #define SIM_BEAT_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_claims - "completed" and "empty" agree with the simulated hosts, and a restart is never called a migration.
- * Events are judged by their kind and typed fields, never by their wording.
+ * sim_claims - check that hactl's statements "completed" and "empty" agree with the simulated hosts, and that a restart
+ * is never called a migration. Events are judged by their kind and typed fields, never by their wording.
  */
 #ifndef SIM_CLAIMS_H
 #define SIM_CLAIMS_H

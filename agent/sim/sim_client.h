@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_client - stands where hactl does for the simulated admins, so that a test can follow their commands. It only
- * looks: a run is the same with and without it. */
+/*
+ * sim_client - callbacks in the place of hactl, through which a test can follow the simulated admins' commands. They
+ * only observe: a run is the same with and without them.
+ */
 #pragma once
 
 #include "agent/sim/sim_world.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_disarm - a cluster that is disarmed: Pacemaker fences nobody and acts on no VM until the time in the CIB is over,
- * whoever lives then (io_cib_disarm.h).
+ * sim_disarm - simulate a disarmed cluster: Pacemaker fences no host and acts on no VM until the end time in the CIB,
+ * whichever hosts are alive then (io_cib_disarm.h).
  */
 #ifndef SIM_DISARM_H
 #define SIM_DISARM_H

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_dry_run - each request of an admin is first asked as a dry run, which must give the verdict of the real one. */
+/*
+ * sim_dry_run - check that dry runs are accurate. Each admin request is first evaluated as a dry run, which must give
+ * the same verdict as the real request.
+ */
 #ifndef SIM_DRY_RUN_H
 #define SIM_DRY_RUN_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_freeze - hactld stands still and goes on, as by SIGSTOP and SIGCONT, or on a host that swaps: a member of the
- * group that says nothing. Whoever leads then, an admin is answered.
+ * sim_freeze - simulate a hactld that freezes and resumes, as with SIGSTOP and SIGCONT or on a swapping host: it stays
+ * a member of the corosync group, but sends nothing. An admin must still get an answer, whichever host is the leader.
  */
 #ifndef SIM_FREEZE_H
 #define SIM_FREEZE_H

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_guest - guests that hang, or never answer: what their hosts report, and that nobody else is restarted for it. */
+/*
+ * sim_guest - simulate guests that hang or never answer, and their hosts' reports. Checks that no other VM is restarted
+ * as unhealthy.
+ */
 #ifndef SIM_GUEST_H
 #define SIM_GUEST_H
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_leave - a host that is shut down in order, as hactl-handover.service and Pacemaker do it, and boots again. */
+/*
+ * sim_leave - simulate a host's orderly shutdown, as hactl-handover.service and Pacemaker perform it, and its next
+ * boot.
+ */
 #ifndef SIM_LEAVE_H
 #define SIM_LEAVE_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_loss - what `hactl capacity` predicts for the loss of a host is what then happens. */
+/* sim_loss - check that the prediction of `hactl capacity` for the loss of a host matches what then happens. */
 #ifndef SIM_LOSS_H
 #define SIM_LOSS_H
 

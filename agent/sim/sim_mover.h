@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_mover - the mover (ha_mark.h), and the part of hactld that starts it. Both decide by the product's own rules. */
+/*
+ * sim_mover - simulate the mover, the process that runs a live migration outside Pacemaker (ha_mark.h), and the part of
+ * hactld that starts it. Both use the product's own decision code.
+ */
 #ifndef SIM_MOVER_H
 #define SIM_MOVER_H
 

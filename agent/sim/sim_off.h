@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_off - if the nodes were switched off that hactl suggests (ha_plan_off.h), would everything still be as promised?
+ * sim_off - check that all guarantees would still hold if the hosts that hactl suggests (ha_plan_off.h) were powered
+ * off.
  */
 #ifndef SIM_OFF_H
 #define SIM_OFF_H

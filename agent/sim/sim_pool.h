@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_pool - storage that hosts lose: what it does to VMs, what reports say of it, and the promises about it. */
+/*
+ * sim_pool - simulate hosts that lose access to storage: the effect on VMs, how it appears in reports, and the checks
+ * of hactl's guarantees about it.
+ */
 #ifndef SIM_POOL_H
 #define SIM_POOL_H
 

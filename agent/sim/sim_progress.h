@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_progress - the promise that work which can be done gets done (docs/internals/measurements.md has the times).
+ * sim_progress - the liveness check: work that can be done must get done (docs/internals/measurements.md has the
+ * times).
  *
  * SIM_STALLED    A migration that hactl owes (sim_work.h) has been possible for too long.
  * SIM_UNNAMED    Work waits, and no problem of `hactl status` names its obstacle.

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_restarts - every restart of a VM has an event: a recovery, a crash, an admin's request, or a move that is called
- * a restart. It is required only if the leader, and the host on which the VM ended, could see the cluster throughout.
+ * sim_restarts - check that every restart of a VM has an event: a recovery, a crash, an admin's request, or a move that
+ * is reported as a restart. The event is required only if the leader, and the host on which the VM ended, could see the
+ * cluster throughout.
  */
 #ifndef SIM_RESTARTS_H
 #define SIM_RESTARTS_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_truth - what hactl says is true: the entry points of these checks, and what they remember.
+ * sim_truth - the entry points and the state of the checks that hactl's statements are true.
  *
  *   sim_claims    events and drain states that say "completed" or "empty" agree with the simulated hosts
  *   sim_restarts  every restart of a VM has an event

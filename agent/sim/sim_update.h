@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_update - hosts that are updated: what their hactld does for hactl update, and what goes wrong with it. */
+/*
+ * sim_update - simulate host updates: what each host's hactld does for `hactl update`, and the ways in which that
+ * fails.
+ */
 #ifndef SIM_UPDATE_H
 #define SIM_UPDATE_H
 

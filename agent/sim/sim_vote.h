@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_vote - a third vote, like that of corosync-qnetd with the algorithm ffsplit.
+ * sim_vote - simulate a quorum server's tie-breaking vote, like that of corosync-qnetd with the algorithm ffsplit.
  *
  * The vote matters only to a partition with exactly half of the hosts. Of two halves, the one with more hosts that
  * reach the server gets it, then the one that had quorum last, then the one with the lowest node ID. corosync holds a

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sim_work - the migration that hactl owes a VM, by the simulated world's facts, and whether it is possible. Pure. */
+/*
+ * sim_work - which migration hactl is expected to perform for a VM, according to the simulator's own state, and whether
+ * it is possible. Pure.
+ */
 #ifndef SIM_WORK_H
 #define SIM_WORK_H
 

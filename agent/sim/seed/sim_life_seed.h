@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_life_seed - what a seed of `hactl-sim search --life` stands for. Admins drain, return, migrate and balance, hosts
- * raise alerts, reboot and fail, and the ordinary events of sim_life.h come in each phase of the moves. A quarter of
- * the seeds have the faults of sim_faults.h as well. Then the obstacles go, and the work has to get done
- * (sim_progress.h).
+ * sim_life_seed - generate the scenario for a seed of `hactl-sim search --life`. Admins drain, return, migrate and
+ * balance; hosts raise alerts, reboot and fail; and the ordinary events of sim_life.h occur in every phase of the
+ * migrations. A quarter of the seeds have the faults of sim_faults.h as well. Then the obstacles are removed, and the
+ * work must complete (sim_progress.h).
  */
 #ifndef SIM_LIFE_SEED_H
 #define SIM_LIFE_SEED_H

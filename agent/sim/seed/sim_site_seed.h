@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sim_site_seed - what a seed stands for with `search --sites`: two sites of equal size, a quorum server, and one way
- * of fencing. While admins drain hosts and migrate VMs, one site loses its power or its link.
+ * sim_site_seed - generate the scenario for a seed of `search --sites`: two sites of equal size, a quorum server, and
+ * one fencing method. While admins drain hosts and migrate VMs, one site loses its power or its link.
  *
  * In half of the seeds the failure lasts, and nothing else goes wrong but migrations and, sometimes, every hactld. Then
  * the outcome is checked: exactly one site has quorum and runs every VM that fits, or, where the quorum server or the
