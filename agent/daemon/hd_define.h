@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hd_define - requests that bring a definition, between their client and the leader: libvirt is asked for what it has
- * or says of it, the text is completed, every host gets it, and then the leader decides.
+ * hd_define - prepare client requests that carry a VM definition for the leader. hactld queries libvirt about the
+ * definition, completes the XML and sends it to every host, and then the leader decides.
  */
 #ifndef HD_DEFINE_H
 #define HD_DEFINE_H

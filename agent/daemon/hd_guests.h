@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hd_guests - how the guests of this host are, where their groups want to know it (agent/core/model/ha_guest.h).
+ * hd_guests - run health probes on this host's guests, if their groups ask for that (agent/core/model/ha_guest.h).
  *
- * A process of its own asks them (agent/guest): one at a time, for all guests whose turn it is, and killed when it
- * takes too long. When a guest falls ill another one keeps what can be had of the reason, and only then it is reported.
+ * A separate process runs the probes (agent/guest). Only one runs at a time, for all guests that are due, and it is
+ * killed if it takes too long. When a guest becomes unhealthy, another process saves the available evidence of the
+ * cause, and only then is the guest reported.
  */
 #ifndef HD_GUESTS_H
 #define HD_GUESTS_H

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hd_history_share - hosts tell each other the events of the time when one was away.
+ * hd_history_share - synchronize the event history, so that a host gets the events that it missed while it was away.
  *
- * Who joins, and who is joined, says which events it has. Whoever has others sends them, a few at a time; of several
- * hosts the one with the lowest id, as long as it does. Hosts of a version that keeps no events are not asked, and
- * nothing is sent while there is no other host that does.
+ * After a join, the joining host and the existing members announce which events they have. A host that has others sends
+ * them, a few at a time. If several hosts could, the one with the lowest id does, for as long as it keeps sending.
+ * Hosts whose version stores no events are not asked, and nothing is sent unless another host stores events.
  */
 #ifndef HD_HISTORY_SHARE_H
 #define HD_HISTORY_SHARE_H

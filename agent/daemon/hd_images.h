@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hd_images - what the disks of a definition are based on, according to their headers. */
+/* hd_images - find the backing images of a definition's disks, according to the image headers. */
 #ifndef HD_IMAGES_H
 #define HD_IMAGES_H
 

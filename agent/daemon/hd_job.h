@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hd_job - the cancellation of jobs, as the part that takes the orders about disks needs it. */
+/* hd_job - cancel jobs, on behalf of the part of hactld that handles disk orders. */
 #pragma once
 
 #include "agent/daemon/hd_daemon.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hd_metrics - the cluster in numbers, as text for Prometheus: a file that node_exporter's textfile collector reads.
+ * hd_metrics - cluster metrics in Prometheus's text format, in a file that node_exporter's textfile collector reads.
  *
- * Every host writes its own file. What concerns the whole cluster is in that of the leader alone, so that a sum over
- * all hosts is right.
+ * Every host writes its own file. Cluster-wide metrics are only in the leader's file, so that a sum over all hosts is
+ * correct.
  */
 #ifndef HD_METRICS_H
 #define HD_METRICS_H

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hd_pools - which storage is the right one, for this host's report and for its resource agent. */
+/*
+ * hd_pools - determine which storage is the correct one at each path, for this host's report and for its resource
+ * agent.
+ */
 #ifndef HD_POOLS_H
 #define HD_POOLS_H
 

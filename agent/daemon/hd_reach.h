@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hd_reach - does the network know where a VM is that has moved?
+ * hd_reach - check that the network has learned a VM's new location after a migration.
  *
- * The host that it left looks at its own bridges: they must have heard the guest from elsewhere. While they have not,
- * its report says so, and the VM's new host has QEMU announce the guest once more: 2 s and 10 s after it came, then
- * each minute. Only then, since that marks the domain as tainted (custom-monitor) in libvirt.
+ * The source host checks its own bridges, which must have seen the guest's traffic arrive from elsewhere. Until they
+ * have, its report says so, and the VM's new host has QEMU announce the guest again: 2 s and 10 s after its arrival,
+ * then every minute. This is done only in that case, because it marks the domain as tainted (custom-monitor) in
+ * libvirt.
  */
 #ifndef HD_REACH_H
 #define HD_REACH_H

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hd_turn - of all hosts that could send what another host lacks, only one should.
+ * hd_turn - choose a single sender when several hosts could send the data that another host is missing.
  *
- * Each waits in proportion to its rank (hd_rank), and waits anew whenever it hears a host of a lower rank send. So the
- * lowest host that has something sends all of it, and the next one takes over when that host falls silent.
+ * Each host waits in proportion to its rank (hd_rank), and restarts its wait whenever a host of a lower rank sends. So
+ * the lowest-ranked host that has the data sends all of it, and the next one takes over if that host stops sending.
  */
 #ifndef HD_TURN_H
 #define HD_TURN_H

@@ -2,9 +2,9 @@
 /*
  * hd_viewers - the clients that watch the cluster, and when they are to get its next view.
  *
- * Most see loads and ages, and get a view after every step. Those that draw a picture (Call.picture) get one when
- * something in it has changed, and now and then for what time alone changes: of 5,000 VMs a view takes as long to make
- * as hundreds of reports.
+ * Most clients show loads and ages, and get a view after every step. Those that draw a picture of the cluster
+ * (Call.picture) get one when something in it has changed, and periodically for what changes with time alone. The
+ * reason is that with 5,000 VMs, building a view takes as long as hundreds of reports.
  */
 #ifndef HD_VIEWERS_H
 #define HD_VIEWERS_H
