@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_begin - a newcomer's next step: before there is a cluster, and until enough hosts have joined it, one thing is to
- * be done, and all else that could be said is noise. */
+/*
+ * cli_begin - the next setup step for a new user. Before there is a cluster, and until enough hosts have joined it,
+ * only that step is reported, because all other findings would be noise.
+ */
 #ifndef CLI_BEGIN_H
 #define CLI_BEGIN_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_busy - nobody waits without a word: what takes longer than CLI_BUSY_MUTE_MS is named on standard error, with the
- * time that it may take. It speaks from a thread of its own, so that it also covers calls that block.
+ * cli_busy - progress messages for slow operations: anything that takes longer than CLI_BUSY_MUTE_MS is named on
+ * standard error, with the time that it may take. A separate thread prints them, so blocking calls are covered too.
  */
 #ifndef CLI_BUSY_H
 #define CLI_BUSY_H

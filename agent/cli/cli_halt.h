@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * cli_halt - what a command has done may have no effect as long as Pacemaker acts on no VM. It is said at once.
- */
+/* cli_halt - warn at once that a command may have no effect, because Pacemaker is not acting on any VM. */
 #ifndef CLI_HALT_H
 #define CLI_HALT_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_screen - everything that hactl prints passes here, and no escape sequence out of a file, a name or a message of
- * another program reaches the terminal.
+ * cli_screen - the filter for all of hactl's output. It keeps escape sequences in files, names and other programs'
+ * messages from reaching the terminal.
  *
  * hactl's own sequences begin with cli_screen_escape(), which nobody else can know.
  */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_time - a moment as people type it. */
+/* cli_time - parse a date or time that a user has typed. */
 #ifndef CLI_TIME_H
 #define CLI_TIME_H
 

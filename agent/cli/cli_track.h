@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_track - a drain, a return, a migration or a round of balancing as its admin follows it: each VM's way, and the
- * end. Pure: views and the time go in, a state and news come out.
+ * cli_track - track the progress of a drain, a return of VMs, a migration or a round of balancing for the admin: the
+ * state of each VM, and the final result. Pure: it takes cluster views and the time, and produces a state and progress
+ * messages.
  *
- * The track holds no truth: the cluster works on without it, and a track that starts in the middle (a rejoin) reaches
- * the same end. It believes only sound views (quorate, CIB read) and takes an end for an end when it has held for a
- * moment.
+ * The tracker only observes: the cluster continues without it, and a tracker that starts in the middle (a rejoin)
+ * reaches the same result. It trusts only views with quorum and a readable CIB, and accepts a final state only after
+ * that has been stable for a moment.
  */
 #ifndef CLI_TRACK_H
 #define CLI_TRACK_H

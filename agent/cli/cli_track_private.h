@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_track_private - between the files of cli_track: the end of a track calls what it learns, that what it tells. */
+/*
+ * cli_track_private - functions shared by the files of the progress tracker (cli_track). Calls go one way: the code
+ * that detects the end calls the code that reads views and events, which calls the code that writes progress messages.
+ */
 #ifndef CLI_TRACK_PRIVATE_H
 #define CLI_TRACK_PRIVATE_H
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_hosts - the drain or undrain of the hosts that a command's arguments name, as one track for each host. */
+/*
+ * cli_hosts - follow the drain or undrain of the hosts that a command's arguments name, with one progress tracker
+ * (CliTrack) for each host.
+ */
 #ifndef CLI_HOSTS_H
 #define CLI_HOSTS_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_snapshot_list - a VM's snapshots, as hactld tells them to any role, and as they are shown. */
+/* cli_snapshot_list - fetch a VM's snapshots from hactld, which lists them for any role, and print them. */
 #ifndef CLI_SNAPSHOT_LIST_H
 #define CLI_SNAPSHOT_LIST_H
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_verdict - what `hactl vm add` has to say of a definition (io_definition_judge), in text and JSON.
+ * cli_verdict - print the result of checking a VM definition for `hactl vm add` (io_definition_judge), as text and
+ * JSON.
  */
 #ifndef CLI_VERDICT_H
 #define CLI_VERDICT_H

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_guess - what was meant by a command that hactl does not have: a word of virsh, pcs or another tool, or a slip.
+ * cli_guess - suggest the intended command for an unknown one, which may be a typo or a command of virsh, pcs or
+ * another tool.
  */
 #ifndef CLI_GUESS_H
 #define CLI_GUESS_H

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_verb - from a command line to its verb, its help, and what it does. The verbs themselves are cli_verbs's.
+ * cli_verb - find the command (verb) that a command line names, print its help, and run it. The commands themselves are
+ * listed by cli_verbs.
  */
 #ifndef CLI_VERB_H
 #define CLI_VERB_H

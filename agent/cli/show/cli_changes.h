@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_changes - what `hactl status --watch --changes --json` writes: the whole status first, then only what changed, so
- * that a page that shows 5,000 VMs reads some kilobytes a second and not megabytes. Pure but for what it remembers.
+ * cli_changes - the output of `hactl status --watch --changes --json`: the whole status first, then only what changed,
+ * so that a page that shows 5,000 VMs reads kilobytes per second instead of megabytes. Pure, apart from the state that
+ * it keeps between lines.
  *
  * A later line has the members that changed. Of `nodes`, `vms` and `groups` it has the elements that changed or are
  * new, each whole, and under `gone` the names of those that are no more. docs/schema/status-changes.json has the form.

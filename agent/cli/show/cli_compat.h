@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_compat - which VM can go to which host, for people and for programs: the exceptions, whatever the size. */
+/*
+ * cli_compat - print which VMs can move to which hosts, as text and JSON. Only the exceptions are listed, whatever the
+ * cluster's size.
+ */
 #ifndef CLI_COMPAT_H
 #define CLI_COMPAT_H
 

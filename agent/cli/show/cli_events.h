@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_events - whose events are asked for, in an admin's words. */
+/* cli_events - filter events by the VMs, hosts and groups that an admin has named. */
 #ifndef CLI_EVENTS_H
 #define CLI_EVENTS_H
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_hardware - what warns of hosts' hardware, as text and as JSON. One entry a fault, however many sources tell it.
+ * cli_hardware - print hosts' hardware alerts as text and JSON, with one entry per fault, however many sources report
+ * it.
  */
 #ifndef CLI_HARDWARE_H
 #define CLI_HARDWARE_H

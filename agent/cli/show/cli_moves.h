@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_moves - moves under way, and those that have ended, as text and as JSON. Pure. */
+/* cli_moves - print migrations in progress and past migrations, as text and JSON. Pure. */
 #ifndef CLI_MOVES_H
 #define CLI_MOVES_H
 

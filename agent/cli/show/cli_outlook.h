@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_outlook - how long a live move will take, and how long its guest stands still, for people and programs. */
+/* cli_outlook - format the estimated duration and downtime of a live migration, as text and JSON. */
 #ifndef CLI_OUTLOOK_H
 #define CLI_OUTLOOK_H
 

@@ -1,7 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/*
- * cli_pool - the storage that VMs need, by the hosts that reach it. Pure: out of a view, into a string or JSON.
- */
+/* cli_pool - print the storage that VMs need, and which hosts can reach it. Pure: it turns a view into text or JSON. */
 #ifndef CLI_POOL_H
 #define CLI_POOL_H
 

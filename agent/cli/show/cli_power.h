@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_power - what a view says about recovery after a host's power loss (agent/core/fencing/ha_power.h). Pure. */
+/*
+ * cli_power - print whether VMs would be recovered after a host's power loss, according to a view
+ * (agent/core/fencing/ha_power.h). Pure.
+ */
 #ifndef CLI_POWER_H
 #define CLI_POWER_H
 

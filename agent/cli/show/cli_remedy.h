@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_remedy - a remedy's commands, for programs that make buttons and links of them.
+ * cli_remedy - extract the commands from a remedy, for programs that turn them into buttons and links.
  *
  * hactl's own checks mark their commands (ha_remedy.h). This is the decoder for remedies that arrive as plain text:
  * from hactld, other hosts, Pacemaker or stored files. Older versions did not put the commands in quotes.

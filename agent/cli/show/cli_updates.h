@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_updates - updates of the hosts: planned, and past. */
+/* cli_updates - print planned and past software updates of the hosts. */
 #ifndef CLI_UPDATES_H
 #define CLI_UPDATES_H
 
