@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_adopt - complete a definition from virt-install or virt-v2v (io_definition_adopt.h) with what this host's libvirt
- * and the cluster know. A definition that needs nothing stays the same byte for byte, and nobody is asked.
+ * cli_adopt - complete a definition from virt-install or virt-v2v (io_definition_adopt.h) with information from this
+ * host's libvirt and from the cluster. A complete definition stays the same byte for byte, and neither is queried for
+ * it.
  */
 #ifndef CLI_ADOPT_H
 #define CLI_ADOPT_H

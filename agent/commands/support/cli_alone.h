@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_alone - `hactl shutdown --force` where the cluster cannot be shut down: this host does what it can. As root. */
+/*
+ * cli_alone - shut down only this host, as far as it can, for `hactl shutdown --force` when the cluster as a whole
+ * cannot be shut down. Runs as root.
+ */
 #ifndef CLI_ALONE_H
 #define CLI_ALONE_H
 

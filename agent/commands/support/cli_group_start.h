@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_group_start - the command's side of ha_group_start.h: an older leader would not refuse a start_s. */
+/*
+ * cli_group_start - the client-side check that the hosts support a new start timeout for a group (ha_group_start.h). An
+ * older leader would not refuse a start_s.
+ */
 #ifndef CLI_GROUP_START_H
 #define CLI_GROUP_START_H
 

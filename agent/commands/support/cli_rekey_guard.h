@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_rekey_guard - keep the cluster disarmed while corosync changes its key.
+ * cli_rekey_guard - keep the cluster disarmed while `hactl pki replace` changes corosync's key.
  *
  * A host that loads the new key late drops out of the membership for a few seconds. The protection is an ordinary
  * `hactl disarm` with CLI_REKEY_GUARD_WHY as its reason, so `hactl status` names it, and Pacemaker ends it by itself if

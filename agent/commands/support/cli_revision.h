@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_revision - an exported manifest bears the newest change that the cluster had then. When it is applied later, what
- * it would take back is named: docs/groups.md, "The manifest".
+ * cli_revision - detect an outdated manifest. An exported manifest records the cluster's newest change at that time.
+ * When it is applied later, the changes that it would revert are listed (docs/groups.md, "The manifest").
  */
 #ifndef CLI_REVISION_H
 #define CLI_REVISION_H
