@@ -213,10 +213,31 @@ static char *fit_text(const Asker *asker, const Rank *rank)
         !asker->exempt && (rank->cost.soft || rank->cost.site || rank->cost.hard) ? ", violates a preference of the VM's group" : "");
 }
 
+/* The memory of the followers is part of the first VM's demand. */
+static HaBlock check_followers(const Asker *asker, const char *node, char **ret_detail)
+{
+    HaPromises alone = *asker->promises;
+    ha_promises_demand(&alone, 0);
+    for (guint i = 0; alone.followers && i < alone.followers->len; i++) {
+        const char *vm = alone.followers->pdata[i];
+        g_autofree char *detail = NULL;
+        HaBlock block = ha_place_check(asker->view, vm, node, &alone, NULL, &detail);
+        if (block == HA_BLOCK_NONE)
+            continue;
+        g_free(*ret_detail);
+        *ret_detail = g_strdup_printf(
+            "applies to %s, which must run on the same host%s%s", vm, detail ? ": " : "", detail ? detail : "");
+        return block;
+    }
+    return HA_BLOCK_NONE;
+}
+
 static HaCandidate *ask(const Asker *asker, const char *node, const GPtrArray *tried, GArray *fits)
 {
     g_autofree char *detail = NULL;
     HaBlock block = ha_place_check(asker->view, asker->vm, node, asker->promises, tried, &detail);
+    if (block == HA_BLOCK_NONE)
+        block = check_followers(asker, node, &detail);
     if (block != HA_BLOCK_NONE)
         return ha_candidate_new(node, block, detail);
     Fit fit = {.node = node, .rank = rank_of(asker, node)};

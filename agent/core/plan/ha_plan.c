@@ -175,6 +175,9 @@ static void place_move(const Builder *builder, HaPlanMove *move, HaPromises *pro
         move->detail = g_strdup(builder->reason == HA_REASON_RETURN ? "its home host" : "requested target");
     } else {
         node = pick_or_restart(builder, move, promises);
+        ha_promises_lead(promises, NULL);
+        if (!node && ha_plan_bound(builder->view, move->vm)) /* the follower that is refused then names the obstacle */
+            node = pick_or_restart(builder, move, promises);
         if (!node) {
             block_nowhere(builder, move);
             return;
@@ -270,17 +273,24 @@ static GPtrArray *moved_already(const Builder *builder, const char *node, HaProm
 
 /* ---- VMs that move as one ---- */
 
-/* Memory of those in @line that have to follow @first, and have no place yet. */
-static guint64 followers_mib(const Builder *builder, const GPtrArray *line, const HaPlanMove *first)
+/* The host of @first must also take those in @line that have to follow it, and have no place yet. */
+static void place_first(
+    const Builder *builder, const GPtrArray *line, HaPlanMove *first, HaPromises *promises, const char *fixed)
 {
+    g_autoptr(GPtrArray) followers = g_ptr_array_new();
     guint64 mem_mib = 0;
     const HaGroup *group = ha_plan_bound(builder->view, first->vm);
     for (guint i = 0; group && i < line->len; i++) {
         const HaPlanMove *move = line->pdata[i];
-        if (move != first && !move->to && move->block == HA_BLOCK_NONE && group_of(builder->view, move->vm) == group)
-            mem_mib += move->mem_mib;
+        if (move == first || move->to || move->block != HA_BLOCK_NONE || group_of(builder->view, move->vm) != group)
+            continue;
+        mem_mib += move->mem_mib;
+        g_ptr_array_add(followers, move->vm);
     }
-    return mem_mib;
+    ha_promises_demand(promises, mem_mib);
+    ha_promises_lead(promises, followers);
+    place_move(builder, first, promises, fixed);
+    ha_promises_lead(promises, NULL);
 }
 
 static const HaPlanMove *blocked_of(const Builder *builder, const HaPlan *plan, const HaGroup *group)
@@ -354,8 +364,7 @@ static guint place_all(const Builder *builder, HaPlan *plan, const GPtrArray *ro
             ha_promises_busy(promises, move->to, load_of(builder, move));
             ha_promises_move(promises, move->vm, move->to);
         } else if (move->block == HA_BLOCK_NONE) {
-            ha_promises_demand(promises, followers_mib(builder, line, move));
-            place_move(builder, move, promises, fixed);
+            place_first(builder, line, move, promises, fixed);
         }
         without += move->block == HA_BLOCK_NO_TARGET;
     }

@@ -226,6 +226,11 @@ void ha_promises_exempt(HaPromises *promises, const char *vm)
     ha_rules_exempt(promises->rules, vm, group_of(promises->view, vm));
 }
 
+void ha_promises_lead(HaPromises *promises, const GPtrArray *followers)
+{
+    promises->followers = followers;
+}
+
 void ha_promises_demand(HaPromises *promises, guint64 mem_mib)
 {
     promises->demand_mib = mem_mib;

@@ -41,6 +41,10 @@ void ha_promises_move(HaPromises *promises, const char *vm, const char *node);
 void ha_promises_exempt(HaPromises *promises, const char *vm);
 /** ha_promises_demand - the next picks have to find room for so much more: VMs that have to follow. 0: none. */
 void ha_promises_demand(HaPromises *promises, guint64 mem_mib);
+
+/** ha_promises_lead - ha_place_pick only chooses a host that can also run @followers (char*; borrowed until the next
+ * call; NULL for none). Their memory is ha_promises_demand's. */
+void ha_promises_lead(HaPromises *promises, const GPtrArray *followers);
 /** ha_promises_start - the next picks are stopped and started anew, which needs no processor like the last one's. */
 void ha_promises_start(HaPromises *promises, gboolean started);
 /** ha_promises_close - @node is about to be emptied, and takes nothing. @node: borrowed, must outlive @promises. */

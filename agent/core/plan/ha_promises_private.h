@@ -38,6 +38,7 @@ struct HaPromises {
     const char *closed; /* nullable, borrowed: a node that is about to be emptied */
     gboolean forgiving; /* a VM's failures bar no node */
     HaTransport transport; /* that the guests' memory has to take; AUTO: any */
+    const GPtrArray *followers; /* nullable, borrowed: see ha_promises_lead */
 };
 
 /** ha_promises_find - Returns: borrowed; NULL: nothing was promised there. */

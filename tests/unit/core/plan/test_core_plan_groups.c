@@ -227,6 +227,23 @@ static void hard_together_is_not_parted(void **state)
     ha_view_free(view);
 }
 
+/* The first VM of the group does not choose a host that a later one cannot use. */
+static void hard_together_goes_where_all_can(void **state)
+{
+    HaGroup *web;
+    HaView *view = view_web(&web);
+    web->affinity = HA_AFFINITY_TOGETHER;
+    web->affinity_strength = HA_RULE_HARD;
+    g_ptr_array_add(fixture_needs(view, "web3")->bridges, g_strdup("br9"));
+    g_ptr_array_add(ha_view_report(view, "node4")->bridges, g_strdup("br9"));
+    g_autoptr(HaPlan) plan = drain(view);
+    assert_int_equal(plan->n_blocked, 0);
+    assert_string_equal(move_of(plan, "web1")->to, "node4");
+    assert_string_equal(move_of(plan, "web2")->to, "node4");
+    assert_string_equal(move_of(plan, "web3")->to, "node4");
+    ha_view_free(view);
+}
+
 static void evacuation_modes(void **state)
 {
     static const struct {
@@ -333,6 +350,7 @@ int main(void)
         cmocka_unit_test(soft_together_stays_together),
         cmocka_unit_test(hard_together_moves_as_one),
         cmocka_unit_test(hard_together_is_not_parted),
+        cmocka_unit_test(hard_together_goes_where_all_can),
         cmocka_unit_test(evacuation_modes),
         cmocka_unit_test(room_is_made_within_the_rules),
         cmocka_unit_test(who_is_never_balanced_makes_no_room),
