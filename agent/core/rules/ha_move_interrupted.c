@@ -18,7 +18,8 @@ typedef struct {
     gboolean ended, ended_on_target;
     HaVmEnd how;
     gint64 watched_ms;      /* this core's last look at the move; 0 never */
-    gboolean doubtful;      /* this core has missed a part of the move, or the source was lost during it */
+    gboolean doubtful;      /* this core has missed a part of the move, or the source failed during it */
+    gboolean had_source;    /* Pacemaker's history had the VM on the source */
     gboolean switched;      /* the source or Pacemaker has confirmed the switchover */
     gboolean source_failed; /* ha_move_boots */
     HaVmOrigin origin;      /* the first that the target has reported */
@@ -108,6 +109,14 @@ static HaVmOrigin origin_on(const HaView *view, const char *vm, const char *node
                                                                                  : HA_ORIGIN_UNKNOWN;
 }
 
+/* Without word from the source, or after a failure there, the guest may have ended unnoticed. */
+static gboolean is_source_in_doubt(const HaView *view, const HaConfigVm *vm, const HaConfigPlace *source)
+{
+    const HaReport *report = source ? ha_view_report(view, source->node) : NULL;
+    return ha_mover_phase(view, vm, NULL) == HA_MARK_FAILED ||
+           (source && (!is_online(view, source->node) || !report || report->libvirt != HA_LIBVIRT_OK));
+}
+
 /* Collect the evidence on whether the VM migrates to its target or boots there. */
 static void watch_arrival(const HaView *view, const HaConfigVm *vm, const HaConfigPlace *source, Move *move)
 {
@@ -122,7 +131,10 @@ static void watch_arrival(const HaView *view, const HaConfigVm *vm, const HaConf
         move->origin = origin_on(view, vm->name, vm->pin);
     if (move->landed)
         return;
-    move->doubtful |= missed || !view->quorate || (source && !is_online(view, source->node));
+    move->doubtful |= missed || !view->quorate || is_source_in_doubt(view, vm, source);
+    /* Fencing erases the source's history, which the CIB may show before the host counts as lost. */
+    move->doubtful |= (move->had_source && !source) || (!vm->mark.id && target && target->pending == HA_OP_START);
+    move->had_source |= source != NULL;
     move->source_failed |= move->origin != HA_ORIGIN_MIGRATED && ha_move_boots(view, vm);
 }
 
