@@ -19,11 +19,13 @@ typedef struct {
     gint64 crashed_s;   /* and crashed */
     guint crashes;      /* in a row */
     gboolean stays_off; /* it was shut down from inside, and Pacemaker is to be told */
+    char *ended_on;     /* the host of that end; set if stays_off is */
     char *held_on;      /* nullable: the target of its move, whose resource agent was told to wait for that */
 } End;
 
 static void clear(void *thing)
 {
+    g_free(((End *)thing)->ended_on);
     g_free(((End *)thing)->held_on);
 }
 
@@ -173,6 +175,8 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
     g_autofree char *next = next_text(core->view, vm, node);
     g_autofree char *crash = end->how == HA_END_CRASHED ? crash_text(mark, end->time_s, next) : NULL;
     mark->stays_off = end->how == HA_END_SHUT_DOWN && stays_off(core->view->config, vm);
+    g_free(mark->ended_on);
+    mark->ended_on = g_strdup(node);
     if (interruption == HA_INTERRUPTION_GUEST)
         ha_move_interrupted_by(core, vm, node, end->how);
     if (mark->stays_off && g_strcmp0(node, vm->pin) == 0) {
@@ -199,22 +203,6 @@ static void release_target(HaCore *core, GPtrArray *effects, const HaConfigVm *v
         hold_monitor(core, effects, vm->name, node, FALSE);
 }
 
-/* Take in what the hosts report. @effects: nullable; the leader also says it. */
-static void ha_vm_ended_watch(HaCore *core, GPtrArray *effects)
-{
-    const HaConfig *config = core->view->config;
-    for (guint i = 0; config && i < config->vms->len; i++) {
-        ha_move_interrupted_watch(core, config->vms->pdata[i]);
-        release_target(core, effects, config->vms->pdata[i]);
-    }
-    for (guint i = 0; config && i < config->nodes->len; i++) {
-        const char *node = ((const HaConfigNode *)config->nodes->pdata[i])->node;
-        const HaReport *report = ha_view_report(core->view, node);
-        for (guint j = 0; report && j < report->ends->len; j++)
-            take(core, effects, node, report->ends->pdata[j]);
-    }
-}
-
 static gboolean is_still_told(const HaView *view, const End *mark)
 {
     for (guint i = 0; i < view->config->nodes->len; i++) {
@@ -226,6 +214,15 @@ static gboolean is_still_told(const HaView *view, const End *mark)
     return FALSE;
 }
 
+/* Its host's monitor still takes it for well, also after a restart of that host's hactld, which then no longer tells
+ * the end. */
+static gboolean is_held(const HaView *view, const HaConfigVm *vm, const End *mark)
+{
+    const HaConfigPlace *place = ha_sorted_find(vm->places, mark->ended_on);
+    const HaConfigNode *host = ha_config_find_node(view->config, mark->ended_on);
+    return place && place->active && host && host->state == HA_NODE_ONLINE && !ha_view_where(view, vm->name).report;
+}
+
 /* Somebody has started it meanwhile, or told Pacemaker; or it did not end after all. The start that was to adopt
  * it waits for Pacemaker to be told (ra_adopt.h). */
 static gboolean is_moot(const HaView *view, const HaConfigVm *vm, const End *mark)
@@ -235,7 +232,31 @@ static gboolean is_moot(const HaView *view, const HaConfigVm *vm, const End *mar
         if (place->pending == HA_OP_START && g_strcmp0(place->node, vm->mark.to) != 0)
             return TRUE;
     }
-    return !vm->wanted_running || !is_still_told(view, mark);
+    return !vm->wanted_running || (!is_still_told(view, mark) && !is_held(view, vm, mark));
+}
+
+/* On every host, so that a later leader does not act on an end that is over. */
+static void forget_moot(HaCore *core, const HaConfigVm *vm)
+{
+    End *mark = ha_recall_of(core->recall, &ENDS, vm->name);
+    mark->stays_off = mark->stays_off && !is_moot(core->view, vm, mark);
+}
+
+/* Take in what the hosts report. @effects: nullable; the leader also says it. */
+static void ha_vm_ended_watch(HaCore *core, GPtrArray *effects)
+{
+    const HaConfig *config = core->view->config;
+    for (guint i = 0; config && i < config->vms->len; i++) {
+        ha_move_interrupted_watch(core, config->vms->pdata[i]);
+        release_target(core, effects, config->vms->pdata[i]);
+        forget_moot(core, config->vms->pdata[i]);
+    }
+    for (guint i = 0; config && i < config->nodes->len; i++) {
+        const char *node = ((const HaConfigNode *)config->nodes->pdata[i])->node;
+        const HaReport *report = ha_view_report(core->view, node);
+        for (guint j = 0; report && j < report->ends->len; j++)
+            take(core, effects, node, report->ends->pdata[j]);
+    }
 }
 
 /* Tell Pacemaker of those that stay off. Starts at most one write. */
