@@ -147,6 +147,7 @@ static void on_watch(Sim *sim, SimEvent *event)
         adopt(sim, event->node, event->vm);
     } else if (sim->now_ms - mover->ended_ms >= LEADER_MS && sight.quorate && sight.marked && !sight.pending &&
                (!sim_daemon_running(sim, event->node) || sim_daemon_leader(sim) == SIM_NOBODY)) {
+        sim_host_cancel(sim, event->node, event->vm, FALSE);
         sim_cib_unpin(vm);
         sim_pacemaker_changed(sim);
     }

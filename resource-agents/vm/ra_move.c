@@ -20,6 +20,7 @@
 #include "resource-agents/vm/ra_migrate.h"
 #include "resource-agents/vm/ra_settle.h"
 
+#include <errno.h>
 #include <signal.h>
 #include <unistd.h>
 
@@ -155,6 +156,15 @@ static void remove_mark(const Mover *mover)
     run_tool(mover, (const char *[]){"cibadmin", "--delete-all", "--force", "--xpath", path, NULL});
 }
 
+/* The leader that canceled the migration is not there to take that back, and it would end the next one too. */
+static void remove_cancel_mark(const Mover *mover)
+{
+    g_autofree char *path = ra_env_file(&mover->env, ST_CANCEL);
+
+    if (unlink(path) < 0 && errno != ENOENT)
+        g_printerr("%s: cannot remove %s: %s\n", mover->env.vm, path, g_strerror(errno));
+}
+
 /* hactld removes the record when the mark is gone. */
 static void await_unmarking(const Mover *mover)
 {
@@ -168,8 +178,11 @@ static void await_unmarking(const Mover *mover)
         HaMoverSight sight = look(mover);
         if (sight.known && !sight.marked)
             return;
-        if (sight.known && sight.quorate && !ra_lock_is_watched(&mover->env))
-            remove_mark(mover);
+        if (!sight.known || !sight.quorate || ra_lock_is_watched(&mover->env))
+            continue;
+        if (!sight.pending)
+            remove_cancel_mark(mover);
+        remove_mark(mover);
     }
 }
 
