@@ -168,6 +168,25 @@ static guint leaves_from(const Sim *sim, const SimVm *vm)
     return runs_on == SIM_NOBODY || has_left ? known_on : runs_on;
 }
 
+/* Returns: the host that @change begins to send a VM to for its own host's hardware; SIM_NOBODY if it begins nothing of
+ * the kind. A restart begins when the guest is asked to shut down. That cannot be taken back, so its pin must follow.
+ */
+static guint evacuates_to(const Sim *sim, const GPtrArray *changes, const HaChange *change)
+{
+    HaOff off = {0};
+    ha_off_parse(change->kind == HA_CHANGE_OFF_SET ? change->value : NULL, &off);
+    guint to = off.to && g_strcmp0(off.by, HA_EVACUATE_BY) == 0 ? sim_find_node(sim, off.to) : SIM_NOBODY;
+    ha_off_clear(&off);
+    if (!is_for_hardware(change, HA_REASON_DRAIN))
+        return to;
+    for (guint i = 0; i < changes->len; i++) {
+        const HaChange *other = changes->pdata[i];
+        if (other->kind == HA_CHANGE_OFF_CLEAR && g_str_equal(other->vm, change->vm))
+            return SIM_NOBODY;
+    }
+    return sim_find_node(sim, change->node);
+}
+
 void sim_alert_pins(Sim *sim, guint writer, const GPtrArray *changes)
 {
     gint64 now_s = sim_clock_unix_s(sim, writer);
@@ -175,7 +194,8 @@ void sim_alert_pins(Sim *sim, guint writer, const GPtrArray *changes)
     for (guint i = 0; i < changes->len; i++) {
         const HaChange *change = changes->pdata[i];
         n += is_for_hardware(change, HA_REASON_BALANCE); /* a host makes room with one migration at a time */
-        if (!is_for_hardware(change, HA_REASON_DRAIN))
+        guint to = evacuates_to(sim, changes, change);
+        if (to == SIM_NOBODY)
             continue;
         const SimVm *vm = &sim->vms[sim_find_vm(sim, change->vm)];
         guint node = leaves_from(sim, vm);
@@ -189,8 +209,7 @@ void sim_alert_pins(Sim *sim, guint writer, const GPtrArray *changes)
         if (host->ailed != HA_GRADE_FAILING)
             sim_fail(sim, SIM_UNEXPLAINED, "%s leaves %s for its hardware, which was never worse than %s", vm->name,
                 host->name, ha_health_grade_name(host->ailed));
-        if (!host->acked && companions(sim, node, now_s) > most &&
-            !leaves_site(sim, node, sim_find_node(sim, change->node)))
+        if (!host->acked && companions(sim, node, now_s) > most && !leaves_site(sim, node, to))
             sim_fail(sim, SIM_OVER_LIMIT, "%s leaves %s for its hardware, and several hosts warned at once", vm->name,
                 host->name);
     }

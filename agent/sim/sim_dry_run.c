@@ -18,6 +18,7 @@ typedef enum {
 typedef struct {
     HaRequest *request;
     gint64 at_ms;
+    guint64 epoch;   /* of the configuration, which a write can change within that millisecond */
     Verdict verdict; /* of the dry run at that time */
 } Asked;
 
@@ -75,7 +76,7 @@ void sim_dry_run_ask(Sim *sim, guint node, const HaRequest *request)
     if (sim->imported || !has_dry_run(request->kind) || !ha_core_is_leader(core) || !view->config || view->awaited)
         return;
     Asked *asked = g_new0(Asked, 1);
-    *asked = (Asked){copy_of(request), sim->now_ms, dry_run(core, request)};
+    *asked = (Asked){copy_of(request), sim->now_ms, view->config->epoch, dry_run(core, request)};
     g_ptr_array_add(sim->truth->asked, asked);
 }
 
@@ -86,7 +87,9 @@ static void judge(Sim *sim, const HaCore *core, const Asked *asked, const char *
     if (refusal && dry_run(core, asked->request) == VERDICT_ACCEPTED)
         sim_fail(sim, SIM_UNTRUE, "the dry run of 'hactl %s' shows no obstacle, but the request is refused: %s",
             command, refusal);
-    if (!refusal && asked->at_ms == sim->now_ms && asked->verdict == VERDICT_REFUSED)
+    const HaConfig *config = ha_core_view(core)->config;
+    gboolean unchanged = asked->at_ms == sim->now_ms && config && (guint64)config->epoch == asked->epoch;
+    if (!refusal && unchanged && asked->verdict == VERDICT_REFUSED)
         sim_fail(sim, SIM_UNTRUE, "the dry run of 'hactl %s' is refused, but the request is accepted", command);
 }
 

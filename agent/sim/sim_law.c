@@ -178,11 +178,21 @@ void sim_law_pins(Sim *sim, const GPtrArray *changes)
     }
 }
 
+/* Its group asks for no shutdown any more, and the host that it was to wait for is off. */
+static gboolean is_moot(const Sim *sim, const SimVm *vm)
+{
+    return vm->group->policy->evacuation != HA_EVACUATE_STOP && sim->nodes[vm->parked].state == HA_NODE_OFFLINE;
+}
+
 void sim_law_effect(Sim *sim, guint node, const HaEffect *effect)
 {
     for (guint i = 0; effect->kind == HA_EFFECT_CHANGE && i < effect->changes->len; i++) {
         const HaChange *change = effect->changes->pdata[i];
         HaConfigVm parsed = {0};
+        if (change->kind == HA_CHANGE_UNPARK) {
+            SimVm *vm = &sim->vms[sim_find_vm(sim, change->vm)];
+            vm->unpark_was_moot = vm->parked < sim->n_nodes && is_moot(sim, vm);
+        }
         if (change->kind != HA_CHANGE_PIN_SET)
             continue;
         sim->vms[sim_find_vm(sim, change->vm)].pin_decided_ms = sim->now_ms;
@@ -237,18 +247,12 @@ void sim_law_restart(Sim *sim, guint index, guint node)
             ha_evacuation_word(vm->group->policy->evacuation));
 }
 
-/* Its group asks for no shutdown any more, and the host that it was to wait for is off. */
-static gboolean is_moot(const Sim *sim, const SimVm *vm)
-{
-    return vm->group->policy->evacuation != HA_EVACUATE_STOP && sim->nodes[vm->parked].state == HA_NODE_OFFLINE;
-}
-
 void sim_law_unpark(Sim *sim, guint index)
 {
     const SimVm *vm = &sim->vms[index];
     if (vm->parked == SIM_NOBODY)
         sim_fail(sim, SIM_RESTARTED, "%s is started, and no drain had stopped it", vm->name);
-    else if (is_drained(sim, vm->parked) && !is_moot(sim, vm))
+    else if (is_drained(sim, vm->parked) && !is_moot(sim, vm) && !vm->unpark_was_moot)
         sim_fail(sim, SIM_RESTARTED, "%s is started again, and %s is still drained", vm->name,
             sim_node_name(sim, vm->parked));
 }

@@ -69,12 +69,19 @@ static gboolean is_urgent(const SimVm *vm)
     return FALSE;
 }
 
+/* As is_leaving() of ra_migrate.c: no hook may keep a VM on a host that shuts down, whoever migrates it. */
+static gboolean is_on_leaving_host(const Sim *sim, guint vm)
+{
+    guint node = sim_host_where(sim, vm);
+    return node != SIM_NOBODY && sim->nodes[node].leaving_s;
+}
+
 const char *sim_life_refusal(const Sim *sim, guint vm)
 {
     const SimVm *self = &sim->vms[vm];
     if (self->life.disk_job)
         return HA_GROUND_BUSY_REASON SIM_LIFE_DISK_JOB;
-    if (!self->life.vetoed || is_urgent(self))
+    if (!self->life.vetoed || is_urgent(self) || is_on_leaving_host(sim, vm))
         return NULL;
     return sim->plant == SIM_PLANT_VAGUE ? "the migration did not begin" : SIM_LIFE_HOOK;
 }

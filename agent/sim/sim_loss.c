@@ -5,6 +5,7 @@
 #include "agent/sim/sim_group.h"
 #include "agent/sim/sim_host.h"
 #include "agent/sim/sim_rest.h"
+#include "agent/sim/sim_schedule.h"
 
 #define NOTICED_MS 15000
 #define RETRIED_MS 120000
@@ -28,8 +29,23 @@ static gboolean runs(const Sim *sim, const char *vm)
     return sim_host_where(sim, sim_find_vm(sim, vm)) != SIM_NOBODY;
 }
 
+/* @ret_bans: for each VM, the hosts on which it has reached its failure limit, as bits. */
+static void read_bans(const Sim *sim, guint *ret_bans)
+{
+    for (guint vm = 0; vm < sim->n_vms; vm++)
+        for (guint node = 0; node < sim->n_nodes; node++)
+            ret_bans[vm] |= sim_schedule_barred(sim, &sim->vms[vm], node) ? 1U << node : 0;
+}
+
+/* A ban expires after the group's restart window. A start that had to wait for that is no recovery. */
+static gboolean is_recovered(const Sim *sim, const char *name, const guint *bans)
+{
+    guint vm = sim_find_vm(sim, name);
+    return runs(sim, name) && !(bans[vm] & 1U << sim_host_where(sim, vm));
+}
+
 /* Where memory is short, it is open which VMs stay down, but not whether some do. */
-static void compare(Sim *sim, const char *node, const HaCapacityLoss *loss)
+static void compare(Sim *sim, const char *node, const HaCapacityLoss *loss, const guint *bans)
 {
     const char *missing = NULL;
     gboolean some_down = FALSE;
@@ -40,8 +56,8 @@ static void compare(Sim *sim, const char *node, const HaCapacityLoss *loss)
     }
     for (guint i = 0; i < loss->down->len; i++) {
         const HaCapacityVm *vm = loss->down->pdata[i];
-        some_down |= !runs(sim, vm->vm);
-        if (vm->nowhere && runs(sim, vm->vm))
+        some_down |= !is_recovered(sim, vm->vm, bans);
+        if (vm->nowhere && is_recovered(sim, vm->vm, bans))
             sim_fail(sim, SIM_UNTRUE, "capacity said that %s stays down if %s fails (%s), but it was recovered", vm->vm,
                 node, vm->why);
     }
@@ -70,11 +86,13 @@ void sim_loss_play(Sim *sim, guint node)
     g_autoptr(HaCapacity) capacity =
         ha_capacity_check_node(ha_core_view(sim_daemon_core(sim, sim_daemon_leader(sim))), name);
     SimClass class;
+    guint bans[SIM_VMS_MAX] = {0};
 
+    read_bans(sim, bans);
     sim->nodes[node].stays_off = TRUE;
     sim_power_off(sim, node);
     sim_run_until(sim, sim->now_ms + NOTICED_MS + lock_wait_ms(sim));
     g_free(sim_rest_await(sim, PATIENCE_MS, &class)); /* with a host off, some work may never end */
     if (!sim->failed)
-        compare(sim, name, capacity->losses->pdata[0]);
+        compare(sim, name, capacity->losses->pdata[0], bans);
 }

@@ -264,6 +264,7 @@ typedef struct {
     gboolean overrides;    /* that decision may violate its group's hard affinity (sim_override.h) */
     gboolean overrode;     /* so might an earlier one */
     gint64 pin_decided_ms; /* when a leader last decided to pin it; the write may take seconds */
+    gboolean unpark_was_moot; /* when a leader last decided to unpark it, it had no reason to stay off */
     gboolean partial;  /* migrate_to succeeded from act_from to act_to, migrate_from is missing */
     gboolean todo;     /* the transition has an action for it that has not begun */
     gboolean readying; /* it runs, and its start waits for the guest to be ready */

@@ -375,6 +375,7 @@ Sim *sim_seed_run(guint64 seed, const SimSeedOptions *options)
     sim_pool_draw(sim);
     sim_start(sim);
     sim_plant_start(sim);
+    gint64 requests_end_ms = sim->now_ms + FAULTS_END_MS + NOTICED_MS;
     if (freezes(seed))
         run_frozen(sim);
     else if (kind < CALM_PERMILLE)
@@ -389,7 +390,8 @@ Sim *sim_seed_run(guint64 seed, const SimSeedOptions *options)
         sim_guest_play(sim);
     if (disarms(seed) && !sim->failed)
         sim_disarm_play(sim);
-    if (loses_host(seed) && !sim->failed)
+    /* No prediction covers a request that is still to come. */
+    if (loses_host(seed) && !sim->failed && sim_run_until(sim, MAX(sim->now_ms, requests_end_ms)))
         sim_loss_play(sim, (guint)(seed / 5 % sim->n_nodes));
     return sim;
 }
