@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ad_host - which node of the cluster a monitoring system means. Asks the host's resolver. */
+/* ad_host - map a host name or address from a monitoring system to a cluster node. Uses this host's name resolver. */
 #ifndef AD_HOST_H
 #define AD_HOST_H
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ad_http - the HTTP side: who has the token may send a message. libmicrohttpd, in a thread of its own.
+ * ad_http - the HTTP server that receives alerts from clients that have the token. Uses libmicrohttpd, in its own
+ * thread.
  *
  * POST /alertmanager, POST /redfish/NODE. The token comes as "Authorization: Bearer TOKEN", or as the password of
- * "Basic". It is looked at before a byte of the body is taken.
+ * "Basic". It is checked before any of the body is accepted.
  */
 #ifndef AD_HTTP_H
 #define AD_HTTP_H

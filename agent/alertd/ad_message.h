@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ad_message - what a message of a monitoring system says of hosts' hardware. Pure.
+ * ad_message - parse a monitoring system's message into alerts about the hosts' hardware. Pure.
  *
- * hactl's own judgement gives each alert its grade, as for its sensors: a message's "critical" alone empties no host.
+ * hactl grades each alert by its own rules, as it does for its sensors: "critical" in a message is not enough to drain
+ * a host.
  */
 #ifndef AD_MESSAGE_H
 #define AD_MESSAGE_H

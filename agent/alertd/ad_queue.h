@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ad_queue - what was taken and is still to be told to hactld. Bounded; one thread puts, another takes. */
+/* ad_queue - the alerts that were received and not yet sent to hactld. Bounded; one producer and one consumer thread.
+ */
 #ifndef AD_QUEUE_H
 #define AD_QUEUE_H
 

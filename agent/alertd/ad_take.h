@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ad_take - from a whole message to the queue: which path is whose, and what the client is told. */
+/* ad_take - handle a complete HTTP request: choose the parser by the path, queue the alerts, and make the response. */
 #ifndef AD_TAKE_H
 #define AD_TAKE_H
 

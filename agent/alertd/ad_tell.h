@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ad_tell - tell this host's hactld, as `hactl alert raise` and `hactl alert clear` do. Blocks until the leader
- * answers. */
+/* ad_tell - send an alert to this host's hactld, as `hactl alert raise` and `hactl alert clear` do. Blocks until the
+ * leader answers. */
 #ifndef AD_TELL_H
 #define AD_TELL_H
 
