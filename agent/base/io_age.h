@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_age - how old a file is by the clock that dated it: the file system's, not the process's, which may be another. */
+/* io_age - the age of a file by the file system's clock, which set its timestamp and may differ from the process's
+ * clock. */
 #ifndef IO_AGE_H
 #define IO_AGE_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_notify - tell systemd that this program is ready, and that its main loop still turns.
+ * io_notify - notify systemd that this program is ready, and that its main loop is still running (watchdog).
  *
  * The protocol of sd_notify(3): a datagram to $NOTIFY_SOCKET. Without that variable nothing is sent.
  */

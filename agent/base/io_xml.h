@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_xml - reading XML, libvirt's and Pacemaker's alike: one way to parse it, and to look at what is there.
+ * io_xml - helpers to parse and query XML, shared by the code for libvirt and for Pacemaker.
  *
- * What begins with io_xml_copy_ is the caller's to free; everything else is borrowed from the document.
+ * The caller frees the results of io_xml_copy_*; everything else is borrowed from the document.
  */
 #ifndef IO_XML_H
 #define IO_XML_H
