@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * chk_collect_path - do packets as large as the cards allow get through to the other hosts?
+ * chk_collect_path - check the path MTU: do packets as large as the network cards allow reach the other hosts?
  *
- * Hosts that were given jumbo frames, and a switch between them that passes none, look sound: short packets arrive, and
- * corosync's links count as up while its token is lost.
+ * Hosts with jumbo frames look healthy even if a switch between them drops such frames: small packets arrive, and
+ * corosync reports its links as up while its token is lost.
  */
 #ifndef CHK_COLLECT_PATH_H
 #define CHK_COLLECT_PATH_H
