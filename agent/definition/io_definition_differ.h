@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_definition_differ - what was changed in a VM past the cluster: by virsh attach-disk, detach-interface,
- * setvcpus. Its next start, perhaps on another host, takes the cluster's definition, and that does not have it.
- * Disks that a snapshot or a block copy moved are io_definition_follow's.
+ * io_definition_differ - find the changes that were made to a running VM outside the cluster, such as by virsh
+ * attach-disk, detach-interface or setvcpus. They are lost at the next start, possibly on another host, which uses the
+ * cluster's definition. Disks that a snapshot or a block copy moved are handled by io_definition_follow.
  */
 #ifndef IO_DEFINITION_DIFFER_H
 #define IO_DEFINITION_DIFFER_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_definition_disk - which disks a domain's XML names, in the one spelling that lets them be compared (ha_disk.h).
+ * io_definition_disk - list the disks in a domain's XML, by canonical names that can be compared (ha_disk.h).
  */
 #ifndef IO_DEFINITION_DISK_H
 #define IO_DEFINITION_DISK_H

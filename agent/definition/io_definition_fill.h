@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_definition_fill - write into a definition what libvirt would make up anew at each start, or throw away at each
- * stop.
+ * io_definition_fill - complete a definition, so that it preserves what libvirt would otherwise generate anew at each
+ * start or discard at each stop: MAC addresses, the generation ID, the machine type and the TPM state.
  */
 #ifndef IO_DEFINITION_FILL_H
 #define IO_DEFINITION_FILL_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_definition_follow - the disks of a running VM were changed under it: a snapshot made an overlay, a block copy or
- * commit moved it. Its next start has to find the newest image, so the definition follows.
+ * io_definition_follow - update a definition after the disks of the running VM have changed: a snapshot added an
+ * overlay, or a block copy or commit moved a disk. The next start has to use the newest image.
  */
 #ifndef IO_DEFINITION_FOLLOW_H
 #define IO_DEFINITION_FOLLOW_H

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_definition_items - list a definition's disks, networks and devices in an admin's words. Internal to
- * io_definition_judge.
+ * io_definition_items - list a definition's disks, networks and devices for display. Internal to io_definition_judge.
  */
 #ifndef IO_DEFINITION_ITEMS_H
 #define IO_DEFINITION_ITEMS_H

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_definition_judge - may a VM be handed to the cluster, and what will it lose or lack there? Pure: no libvirt, no
- * cluster. `hactl vm add --check` prints it, `hactl vm add` warns with it (docs/vms.md has the tables).
+ * io_definition_judge - validate a definition: can the VM be added to the cluster, and what will it lose or lack there?
+ * Pure: uses neither libvirt nor the cluster. `hactl vm add --check` prints the result, and `hactl vm add` takes its
+ * warnings from it (docs/vms.md has the tables).
  */
 #ifndef IO_DEFINITION_JUDGE_H
 #define IO_DEFINITION_JUDGE_H

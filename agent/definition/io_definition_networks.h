@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_definition_networks - put a host's own names of bridges and libvirt networks into a VM's XML. Pure.
+ * io_definition_networks - map the bridges and libvirt networks in a VM's XML to the names that a host uses for them.
+ * Pure.
  *
- * A name that was mapped once travels with the running VM: the next host may know neither it nor where it came from. So
- * a move begins with the cluster's definition each time.
+ * A mapped name stays in the XML of the running VM, and the next host may know neither that name nor the original one.
+ * So each migration maps the names from the cluster's definition again.
  */
 #ifndef IO_DEFINITION_NETWORKS_H
 #define IO_DEFINITION_NETWORKS_H

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_definition_patient - a definition as it is started: its VM waits while its storage is away, and comes back when
- * its guest reboots.
+ * io_definition_patient - adjust a definition for the start, so that the VM pauses while its storage is unavailable,
+ * and restarts when its guest reboots.
  *
- * Left to itself QEMU tells the guest that its disk is broken, and the guest's filesystem is read-only from then on.
- * With <on_reboot>destroy, as virt-install writes it for an installation, a reboot would end the VM. The cluster's
- * definition stays as the admin wrote it.
+ * By default QEMU passes the I/O error to the guest, whose file system then stays read-only. With <on_reboot>destroy,
+ * which virt-install writes for an installation, a reboot would stop the VM. The cluster's definition stays as the
+ * admin wrote it.
  */
 #ifndef IO_DEFINITION_PATIENT_H
 #define IO_DEFINITION_PATIENT_H

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_definition_text - a definition's file as people and editors save it, made into what libvirt reads everywhere.
+ * io_definition_text - convert a definition file, as saved by any editor, to the plain UTF-8 that libvirt always
+ * accepts.
  */
 #ifndef IO_DEFINITION_TEXT_H
 #define IO_DEFINITION_TEXT_H

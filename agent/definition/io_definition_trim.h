@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_definition_trim - take out the outer blanks that hactl reads over and libvirt does not: " web1 " is another domain
- * than "web1", and " 64 " no size.
+ * io_definition_trim - remove the leading and trailing whitespace that hactl ignores and libvirt does not: to libvirt,
+ * " web1 " is a different domain from "web1", and " 64 " is not a valid size.
  */
 #ifndef IO_DEFINITION_TRIM_H
 #define IO_DEFINITION_TRIM_H
