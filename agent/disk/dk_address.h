@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_address - a disk on a server, from libvirt's words into qemu-img's. Pure. */
+/* dk_address - convert a network disk from libvirt's <disk> element to an address for qemu-img. Pure. */
 #ifndef DK_ADDRESS_H
 #define DK_ADDRESS_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_begin - on the VM's host: everything that is checked and made before a copy begins. Nothing is left of a refusal.
- */
+/* dk_begin - run the checks and prepare the target before a disk is copied, on the VM's host. A refusal leaves nothing
+ * behind. */
 #ifndef DK_BEGIN_H
 #define DK_BEGIN_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_check - may this disk be copied there? Pure, except that dk_check_others asks for the identity of files.
- * Each returns (transfer full) why not, with the remedy; NULL: it may.
- */
+/* dk_check - check whether a disk may be copied to a given target. Pure, except that dk_check_others asks for the
+ * identity of files. Each function returns (transfer full) the reason for a refusal, with the remedy, or NULL if the
+ * copy is allowed. */
 #ifndef DK_CHECK_H
 #define DK_CHECK_H
 

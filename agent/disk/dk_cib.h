@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * dk_cib - what a VM's next start takes, by Pacemaker's configuration, and to change it between two writes of the
+ * dk_cib - read from the CIB which definition a VM's next start uses, and change it between two disk writes of the
  * guest.
  *
- * The guest stands still meanwhile. So this is one conditional write by Pacemaker's own tool, which waits for no leader
- * of hactl's. It is taken only where the definition still is the one that was read.
+ * The guest is paused during the change. So it is a single conditional write with Pacemaker's own tool, which does not
+ * wait for hactl's leader. The write applies only if the definition is still the one that was read.
  */
 #ifndef DK_CIB_H
 #define DK_CIB_H

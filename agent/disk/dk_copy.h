@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * dk_copy - one disk of a VM on its way to another storage: what whoever takes the work up has to know.
+ * dk_copy - the persistent record of one disk's move to other storage: what a process needs to resume the move.
  *
- * DIR/ID, a key file, ID being the VM's (ha_vm_name_id): a VM has one such copy at a time. Every host of the cluster
- * has the file, since the one where the work is done may be lost. It says what was wanted and made, and nothing of how
- * far the copy is: that is asked of libvirt and of the cluster's configuration (dk_rule.h). Written whole or not at
- * all.
+ * It is the key file DIR/ID, where ID is the VM's (ha_vm_name_id), so a VM has one such copy at a time. Every host of
+ * the cluster has the file, because the host that does the work may fail. It records what was requested and created,
+ * but not the progress, which is read from libvirt and the cluster's configuration (dk_rule.h). It is written
+ * atomically.
  */
 #ifndef DK_COPY_H
 #define DK_COPY_H

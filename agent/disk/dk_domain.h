@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_domain - the disks in a domain's XML, as a copy needs to know them. Pure, but for links that names resolve. */
+/* dk_domain - read and replace the disks in a domain's XML, for a storage move. Pure, except that symbolic links in
+ * disk names are resolved. */
 #ifndef DK_DOMAIN_H
 #define DK_DOMAIN_H
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * dk_file - the files of a copy: the target that is made for it, and the source that it takes the place of.
+ * dk_file - the image files of a storage move: create the target, and retire the source that it replaces.
  *
- * Beside a target lies .NAME.hactl-copy, which holds the copy's id, until the copy has become the disk. Only a file
- * that has it is ever removed: it lies where the data does, so that every host sees the same.
+ * Until the copy has become the VM's disk, the marker file .NAME.hactl-copy beside the target holds the copy's id. A
+ * target is removed only if it has that marker. The marker is stored with the data, so that all hosts see the same
+ * state.
  */
 #ifndef DK_FILE_H
 #define DK_FILE_H

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_host - this host's libvirt, as a copy of a disk needs it. Its calls block; whoever copies has a process of its
- * own. */
+/* dk_host - the calls to this host's libvirt for copying a disk. They block; the copy runs in a process of its own. */
 #ifndef DK_HOST_H
 #define DK_HOST_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_image - what qemu-img says of an image, and does with one. */
+/* dk_image - inspect, measure and create disk images with qemu-img. */
 #ifndef DK_IMAGE_H
 #define DK_IMAGE_H
 

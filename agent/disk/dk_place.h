@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_place - where a disk is to go, as an admin types it: a directory, a block device, an export of a server. Pure. */
+/* dk_place - parse the destination of a storage move as an admin types it: a directory, a block device or a server's
+ * export. Pure. */
 #ifndef DK_PLACE_H
 #define DK_PLACE_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_plan - on the VM's host: which disks a storage move copies, and whether all that they hold would arrive. It
- * changes nothing. A move of all disks makes the plan for all of them first; each copy makes its own once more as it
+/* dk_plan - plan a storage move, on the VM's host: which disks to copy, and whether all their contents would be
+ * preserved. Changes nothing. A move of all disks first plans for all of them; each copy is planned again when it
  * begins. */
 #ifndef DK_PLAN_H
 #define DK_PLAN_H

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * dk_rule - what is to be done next about the copy of a running VM's disk? Pure, and without a memory: the answer
- * depends on what is, so that whoever takes the work up goes on where it stands.
+ * dk_rule - decide the next step in copying a running VM's disk. Pure and stateless: the answer depends only on the
+ * observed state, so any process can resume the work.
  *
- * What the VM's next start takes is decided by the cluster's configuration alone, at any moment. It changes while the
- * guest stands still between the last write to the source and the first to the copy: both are whole then.
- * Source: docs/disks.md, "If the host fails during a move", the table of moments.
+ * At any moment, the cluster's configuration alone determines which image the VM's next start uses. It is changed while
+ * the guest is paused, between the last write to the source and the first write to the copy, when both are complete.
+ * Source: the table in docs/disks.md, "If the host fails during a move".
  */
 #ifndef DK_RULE_H
 #define DK_RULE_H

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * dk_run - do the work of a VM's copy, from wherever it stands to its end.
+ * dk_run - run the copy of a VM's disk from its current state to its end.
  *
- * In a process of its own, which may be killed at any moment, as may hactld and libvirtd: QEMU copies on, and whoever
- * comes next looks at what is (dk_rule.h), and goes on.
+ * It runs in a process of its own, which may be killed at any moment, as may hactld and libvirtd. QEMU keeps copying,
+ * and the next process reads the current state (dk_rule.h) and continues.
  */
 #ifndef DK_RUN_H
 #define DK_RUN_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_snapshot_guest - what libvirt does to a running VM for a snapshot. */
+/* dk_snapshot_guest - the libvirt calls that create and merge snapshots of a running VM. */
 #ifndef DK_SNAPSHOT_GUEST_H
 #define DK_SNAPSHOT_GUEST_H
 

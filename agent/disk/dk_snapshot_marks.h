@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_snapshot_marks - keeps the overlays' marks (io_overlay.h) in step with the definition. Each call follows the write
- * to the CIB that it records, so no mark ever forbids a start from the current definition. */
+/* dk_snapshot_marks - keep the overlays' marker files (io_overlay.h) consistent with the definition. Each call comes
+ * after the CIB write that it records, so a marker never prevents a start from the current definition. */
 #ifndef DK_SNAPSHOT_MARKS_H
 #define DK_SNAPSHOT_MARKS_H
 

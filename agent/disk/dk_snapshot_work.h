@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_snapshot_work - what the operations of dk_snapshot.h share: the VM's definition, its disks, and writing it. */
+/* dk_snapshot_work - common code of the operations in dk_snapshot.h: read the VM's definition and disks, and write the
+ * definition. */
 #ifndef DK_SNAPSHOT_WORK_H
 #define DK_SNAPSHOT_WORK_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* dk_state - how far a copy is, or how it ended: a few words in /run/hactl/disks, told to whoever asks. */
+/* dk_state - the progress or outcome of a disk copy: a small status file in /run/hactl/disks, reported on request. */
 #ifndef DK_STATE_H
 #define DK_STATE_H
 
