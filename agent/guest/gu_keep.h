@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * gu_keep - before a guest is restarted: what can be had of the reason.
+ * gu_keep - save diagnostic data before a guest is restarted.
  *
- * In @dir, for root alone, NAME-TIME.txt has the end of its serial console (where libvirt writes that to a file), .ppm
- * or .png its display, .dump its memory. Each VM keeps its newest GU_KEEP_MAX, and one dump; all VMs together
- * GU_KEEP_ALL_MAX files.
+ * The files are in @dir, readable only by root. NAME-TIME.txt has the end of the serial console's output (if libvirt
+ * logs it to a file), .ppm or .png a screenshot, and .dump a memory dump. The newest GU_KEEP_MAX and one dump are kept
+ * for each VM, and at most GU_KEEP_ALL_MAX files for all VMs together.
  */
 #ifndef GU_KEEP_H
 #define GU_KEEP_H

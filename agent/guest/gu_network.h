@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* gu_network - does something answer on a guest's port? */
+/* gu_network - health check of a guest's TCP or HTTP port. */
 #ifndef GU_NETWORK_H
 #define GU_NETWORK_H
 
