@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hr_ipmi_date - dates and times of a management controller's log, as the tools print them in any language.
+ * hr_ipmi_date - parse the dates and times in a BMC's event log, as the IPMI tools print them in any locale.
  *
- * ipmitool 1.8.19 writes them as the language of whoever calls it does: 12/22/26, 22.12.2026, 2026年12月22日.
+ * ipmitool 1.8.19 uses the caller's locale: 12/22/26, 22.12.2026, 2026年12月22日.
  */
 #ifndef HR_IPMI_DATE_H
 #define HR_IPMI_DATE_H

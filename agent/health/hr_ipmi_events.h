@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hr_ipmi_events - what a management controller's sensors say, in the words of ipmitool and FreeIPMI.
+ * hr_ipmi_events - classify the sensor states and events of a BMC, by the texts that ipmitool and FreeIPMI print.
  *
- * ipmitool prints the same text for a state that a sensor is in (sdr elist) and for a record of its log (sel elist).
- * Texts that the table does not have, of OEM sensors and other tools, are judged by their words.
+ * ipmitool prints the same text for a sensor's current state (sdr elist) and for a record in the event log (sel elist).
+ * Texts that are not in the table, from OEM sensors and other tools, are classified by keywords.
  */
 #ifndef HR_IPMI_EVENTS_H
 #define HR_IPMI_EVENTS_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hr_ipmi_record - one line of a management controller's event log, of ipmitool sel list and of FreeIPMI's ipmi-sel.
+ * hr_ipmi_record - parse one line of a BMC's event log, as printed by `ipmitool sel list` or FreeIPMI's ipmi-sel.
  */
 #ifndef HR_IPMI_RECORD_H
 #define HR_IPMI_RECORD_H

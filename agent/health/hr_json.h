@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hr_json - members of JSON that may be missing or of another type than the format's description says.
+ * hr_json - parse JSON, and read members that may be missing or have a different type than the format specifies.
  */
 #ifndef HR_JSON_H
 #define HR_JSON_H

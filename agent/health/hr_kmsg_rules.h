@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hr_kmsg_rules - the kernel's words for faults of hardware, as one table.
+ * hr_kmsg_rules - the table of kernel log messages that indicate hardware faults.
  *
  * tests/unit/health/kernel-words.txt has the kernel's own format strings for them, with the releases that have each.
  */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hr_read - recorded outputs of hardware tools, read into readings for ha_health_judge.
+ * hr_read - parse the recorded output of hardware tools into readings for ha_health_judge.
  */
 #ifndef HR_READ_H
 #define HR_READ_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hr_redfish_event - events and log entries of a Redfish service. A log has the end of a fault as an entry of its own:
- * what is over is not told.
+ * hr_redfish_event - turn the events and log entries of a Redfish service into readings. A log records the end of a
+ * fault as a separate entry; faults that have ended are not reported.
  */
 #ifndef HR_REDFISH_EVENT_H
 #define HR_REDFISH_EVENT_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hr_text - recorded text as terminals, editors, tickets and wikis leave it, made plain again. */
+/* hr_text - normalize recorded text that has passed through terminals, editors, tickets or wikis to plain UTF-8. */
 #ifndef HR_TEXT_H
 #define HR_TEXT_H
 
