@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hk_domain - who is about to start, out of the XML that libvirt hands to its hook. */
+/* hk_domain - read the name, UUID and disks of the domain that is about to start from the XML that libvirt passes to
+ * its hook. */
 #ifndef HK_DOMAIN_H
 #define HK_DOMAIN_H
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hk_rule - may this domain be started here, though the cluster did not ask for it? Pure.
+ * hk_rule - decide whether a domain may start on this host although the cluster did not request the start. Pure.
  *
- * Refused is what would be a second copy, or may be one, or would run from a disk that the VM has left; a domain that
- * is no VM of the cluster, and writes to no disk of one, never is.
- * Source: docs/internals/architecture.md, "A start past the cluster".
+ * A start is refused if it would or might create a second instance of a VM, or would use a disk that the VM has moved
+ * away from. A domain that is not a cluster VM, and writes to no disk of one, is never refused. Source:
+ * docs/internals/architecture.md, "A start past the cluster".
  */
 #ifndef HK_RULE_H
 #define HK_RULE_H
