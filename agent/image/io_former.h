@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_former - the disks that a VM has left, where no note on shared storage can say so: for moves from local files, and
- * from or to block devices and network disks. Every host has each VM's list (hd_former.h). It is not part of the
- * configuration, so it outlasts the return to an older one.
+ * io_former - the list of a VM's former disks, for moves that a marker file on shared storage cannot record: from local
+ * files, and from or to block devices and network disks. Every host has each VM's list (hd_former.h). It is not part of
+ * the configuration, so it survives the restore of an older configuration.
  *
  * A list has one entry on each line, oldest first. Disks are named as in ha_disk.h.
  */

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_image - what a disk image holds, by qemu-img. Every kind of copy judges its source by this. */
+/* io_image - a disk image's size, backing file and features, according to qemu-img. Every kind of disk copy checks its
+ * source with this. */
 #ifndef IO_IMAGE_H
 #define IO_IMAGE_H
 

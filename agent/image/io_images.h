@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_images - what a VM's disks are based on by their own headers, below the definition's last <backingStore>:
- * qemu-img is asked, as libvirt itself looks there at each start.
+ * io_images - find the backing images of a VM's disks from the image headers, below the definition's last
+ * <backingStore>. libvirt reads those headers at each start; this module runs qemu-img.
  */
 #ifndef IO_IMAGES_H
 #define IO_IMAGES_H

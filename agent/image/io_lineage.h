@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_lineage - reads what ha_lineage.h decides on. The calls block while the storage of the VM's disks does. */
+/* io_lineage - read a VM's backing chains and overlays from the storage, as input for the decisions in ha_lineage.h.
+ * The calls block while the storage of the VM's disks hangs. */
 #ifndef IO_LINEAGE_H
 #define IO_LINEAGE_H
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_local_images - a VM's image files on this host's own file systems, and what tells each from another file of the
- * same name (ha_disk_host.h). */
+/* io_local_images - a VM's image files on this host's local file systems, and the identity that distinguishes each from
+ * another file of the same name (ha_disk_host.h). */
 #ifndef IO_LOCAL_IMAGES_H
 #define IO_LOCAL_IMAGES_H
 

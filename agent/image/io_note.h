@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_note - the hidden file .NAME.hactl-WORD beside the image NAME. It lies where the data does, so it outlives the
- * cluster's configuration. The calls block on the storage, use QEMU's user if necessary, and fail with errno. */
+/* io_note - the hidden marker file .NAME.hactl-WORD beside the image NAME. It is stored with the data, so it outlives
+ * the cluster's configuration. The calls block on the storage, use QEMU's user if necessary, and fail with errno. */
 #ifndef IO_NOTE_H
 #define IO_NOTE_H
 

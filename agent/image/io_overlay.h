@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_overlay - the overlay files of hactl's snapshots, and their marks (ha_lineage.h), as they lie on the storage.
+ * io_overlay - the overlay files of hactl's snapshots, and their marker files (ha_lineage.h), on the storage.
  *
- * The mark of NAME is the file .NAME.hactl-current, -merging or -outdated beside it. Its name holds the state, so that
- * a start has no file to open, and a change is a rename that works in a full pool. Its content describes the snapshot.
+ * The marker of NAME is the file .NAME.hactl-current, -merging or -outdated beside it. Its name holds the state, so
+ * that a start has no file to open, and a change is a rename that works in a full pool. Its content describes the
+ * snapshot.
  */
 #ifndef IO_OVERLAY_H
 #define IO_OVERLAY_H
