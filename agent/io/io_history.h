@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_history - this host's events, kept over restarts and power cuts (io_history_file.h).
+ * io_history - this host's persistent event history, which survives restarts and power loss (io_history_file.h).
  *
- * Whatever touches the disk happens in a thread of its own: a disk that is full or hangs delays nobody. What can't be
- * written yet is kept in memory, IO_HISTORY_UNSAVED_MAX events of it, and tried again. Callbacks come on the default
+ * All disk access happens in a separate thread, so a full or hanging disk delays nothing else. Up to
+ * IO_HISTORY_UNSAVED_MAX events that cannot be written yet are kept in memory and retried. Callbacks run on the default
  * main context.
  */
 #ifndef IO_HISTORY_H

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_history_file - events in files: a line of JSON each (io_note_json.h), in parts 00000001.jsonl, 00000002.jsonl, ...
- * of a folder. These calls may block.
+ * io_history_file - the files of the event history: one line of JSON for each event (io_note_json.h), in the parts
+ * 00000001.jsonl, 00000002.jsonl, ... of a directory. These calls may block.
  *
- * Lines are only ever added, and each stands for itself: whatever a power cut or a fault leaves of one, the others can
- * be read. The oldest part goes when all together are too large, or when it was last written to too long ago.
+ * Lines are only appended, and each is self-contained: if a power loss or a fault damages one, the others remain
+ * readable. The oldest part is deleted when the total size is too large, or when its last write is too old.
  */
 #ifndef IO_HISTORY_FILE_H
 #define IO_HISTORY_FILE_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_note_json - an event as a line of JSON, docs/schema/event.json: for programs that are told, and for the file that
- * keeps it.
+ * io_note_json - encode and decode an event as a line of JSON (docs/schema/event.json), for notification programs and
+ * for the history file.
  */
 #ifndef IO_NOTE_JSON_H
 #define IO_NOTE_JSON_H

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_record_json - a record as JSON, by its table (ha_field.h). Only rows with a description take part. */
+/* io_record_json - encode and decode a record as JSON, using its field table (ha_field.h). Only fields with a
+ * description are included. */
 #ifndef IO_RECORD_JSON_H
 #define IO_RECORD_JSON_H
 

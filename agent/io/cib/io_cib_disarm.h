@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_cib_disarm - `hactl disarm` in the CIB: a <cluster_property_set> with maintenance-mode=true and a rule that holds
- * until its time. Pacemaker looks again at that time by itself.
+ * io_cib_disarm - `hactl disarm` in the CIB: a <cluster_property_set> with maintenance-mode=true and a rule that
+ * expires at a set time. Pacemaker re-evaluates the rule at that time by itself.
  */
 #ifndef IO_CIB_DISARM_H
 #define IO_CIB_DISARM_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_cib_excerpt - a CIB cut down to what decides where some VMs run, so that a simulation of them takes as long among
- * a thousand VMs as among none. Plain libxml2.
+ * io_cib_excerpt - reduce a CIB to the parts that affect the placement of some VMs, so that the time to simulate them
+ * does not depend on the number of other VMs. Plain libxml2.
  *
  * With the default placement strategy and a stickiness, the scheduler places a running VM by its scores alone. Other
  * VMs count only through constraints that link them to it, directly or by way of further resources.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_cib_fence_result - what Pacemaker has on record of fence devices, each result by itself: who has just added a
- * device has to tell its results from those of an older one of the same name, which stay on record for a while.
+ * io_cib_fence_result - read the individual operation results of fence devices from the CIB. After a device is added,
+ * its results must be distinguished from those of an older device of the same name, which stay in the CIB for a while.
  */
 #ifndef IO_CIB_FENCE_RESULT_H
 #define IO_CIB_FENCE_RESULT_H

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_cib_mark - a move's mark (ha_mark.h) in the CIB. */
+/* io_cib_mark - write and remove the CIB's record of a live migration that runs outside Pacemaker's transitions
+ * (ha_mark.h). */
 #ifndef IO_CIB_MARK_H
 #define IO_CIB_MARK_H
 

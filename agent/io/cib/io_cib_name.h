@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_cib_name - VMs' names on the way into the CIB and out of it, where an id stands for each (ha_vm_name.h).
+ * io_cib_name - convert between VM names and their resource ids in the CIB (ha_vm_name.h).
  *
- * A VM whose name is no id has it in the parameter `name` of its primitive, which is also how its agent knows it.
+ * If a VM's name is not a valid id, it is stored in the parameter `name` of the primitive, where the resource agent
+ * also reads it.
  */
 #ifndef IO_CIB_NAME_H
 #define IO_CIB_NAME_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_fence_log - the fence devices that this host's fencer has run lately. Pacemaker tells that to its log only.
- * Source: log_async_result() in Pacemaker 2.1.5 and 3.0.0.
+ * io_fence_log - find the fence devices that this host's fencer has used recently. Pacemaker reports that only in its
+ * log. Source: log_async_result() in Pacemaker 2.1.5 and 3.0.0.
  */
 #ifndef IO_FENCE_LOG_H
 #define IO_FENCE_LOG_H

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_messenger - programs of the admin's that are told events: every executable file of a folder, hactl.conf(5).
+ * io_messenger - run the admin's notification programs for events: every executable file in a directory, see
+ * hactl.conf(5).
  *
  * A program gets the events as lines of JSON on its standard input, and a subject in HACTL_SUBJECT. The first event is
- * told at once; what follows within IO_MESSENGER_PAUSE_MS is told together. A program that hangs is ended.
+ * delivered at once; those that follow within IO_MESSENGER_PAUSE_MS are delivered as one batch. A program that hangs is
+ * killed.
  */
 #ifndef IO_MESSENGER_H
 #define IO_MESSENGER_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_caller - who is at the other end of a socket, by what the kernel says of the process. */
+/* io_caller - identify the user at the other end of a socket, from the kernel's information about the process. */
 #ifndef IO_CALLER_H
 #define IO_CALLER_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_copied - what a host that was installed as a copy of another one has in common with it (ha_ground_copied.c). */
+/* io_copied - collect the identifiers that a cloned host shares with its original (ha_ground_copied.c). */
 #ifndef IO_COPIED_H
 #define IO_COPIED_H
 

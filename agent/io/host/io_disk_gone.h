@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_disk_gone - do the VMs of this host write to the images that their definitions name? */
+/* io_disk_gone - check that this host's running VMs still write to the image files that their definitions name. */
 #ifndef IO_DISK_GONE_H
 #define IO_DISK_GONE_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_disk_used - the VMs to whose disks this host itself writes. */
+/* io_disk_used - find the VMs whose disks the host itself writes to. */
 #ifndef IO_DISK_USED_H
 #define IO_DISK_USED_H
 

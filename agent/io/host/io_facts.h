@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_facts - what this host finds out about what it stands on, for its reports (agent/core/ground/ha_ground.h).
+ * io_facts - run the probes of this host whose results go into its reports for the health checks
+ * (agent/core/ground/ha_ground.h).
  *
- * Each look runs in a thread of its own at its own pace, and may block. One that hangs is left behind, begins anew only
- * after it has come back, and is told as a fact itself.
+ * Each probe (IoFactsLook) runs in its own thread at its own interval, and may block. A probe that hangs is not waited
+ * for, runs again only after it has returned, and is itself reported as a fact.
  */
 #ifndef IO_FACTS_H
 #define IO_FACTS_H

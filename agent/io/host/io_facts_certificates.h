@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_facts_certificates - a look at this host's certificates (ha_certificates.h has the facts). Blocks. */
+/* io_facts_certificates - probe this host's certificates (ha_certificates.h lists the facts). Blocks. */
 #ifndef IO_FACTS_CERTIFICATES_H
 #define IO_FACTS_CERTIFICATES_H
 

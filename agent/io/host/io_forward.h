@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_forward - where a bridge of this host sends frames for a MAC address: its forwarding table, as the kernel has it.
- */
+/* io_forward - look up a MAC address in the kernel's forwarding table for a bridge of this host. */
 #ifndef IO_FORWARD_H
 #define IO_FORWARD_H
 

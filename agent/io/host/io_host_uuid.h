@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_host_uuid - by which uuid libvirt knows this host: the board's, or host_uuid of its configuration. */
+/* io_host_uuid - the UUID that libvirt uses for this host: the mainboard's, or host_uuid from its configuration. */
 #ifndef IO_HOST_UUID_H
 #define IO_HOST_UUID_H
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_layout - which corosync.conf this host has, and runs: facts of the row "corosync-conf" (ha_layout.h). */
+/* io_layout - report which corosync.conf this host has on disk and which it is running: the facts for the health check
+ * "corosync-conf" (ha_layout.h). */
 #ifndef IO_LAYOUT_H
 #define IO_LAYOUT_H
 

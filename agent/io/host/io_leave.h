@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_leave - the sign that this host is being shut down: a file that `hactl handover` writes and hactld reads. It lies
- * in /run, so that it outlives a restart of hactld, and no reboot.
+ * io_leave - the marker file that shows that this host is shutting down. `hactl handover` writes it and hactld reads
+ * it. It is in /run, so it survives a restart of hactld but not a reboot.
  */
 #ifndef IO_LEAVE_H
 #define IO_LEAVE_H

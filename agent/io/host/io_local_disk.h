@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_local_disk - the disks that this host alone has, of each VM that runs here: the facts of ha_ground_local.h. */
+/* io_local_disk - report the local (unshared) disks of each VM that runs on this host: the facts of ha_ground_local.h.
+ */
 #ifndef IO_LOCAL_DISK_H
 #define IO_LOCAL_DISK_H
 

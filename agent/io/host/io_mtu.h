@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_mtu - how large a packet leaves this host from a bridge: the smallest MTU of the network cards in it. The bridge's
- * own says less: the kernel makes it what its ports have, VMs' among them.
+ * io_mtu - the effective MTU of a bridge's uplink: the smallest MTU of its network cards. The bridge's own MTU is less
+ * useful, because the kernel derives it from all ports, including those of VMs.
  */
 #ifndef IO_MTU_H
 #define IO_MTU_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_next_boot - what VMs need of this host that was begun by hand, and would not be there after its next boot. Finds
- * the facts of ha_ground_facts.h. */
+/* io_next_boot - find the daemons, mounts and iSCSI sessions that VMs need, but that were started by hand and would be
+ * missing after this host's next boot. Produces the facts of ha_ground_facts.h. */
 #ifndef IO_NEXT_BOOT_H
 #define IO_NEXT_BOOT_H
 

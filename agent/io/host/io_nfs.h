@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_nfs - the options and the lease of the NFS mounts that VMs lie on. No server is contacted. */
+/* io_nfs - the options and the lease time of the NFS mounts that hold VM disks. No server is contacted. */
 #ifndef IO_NFS_H
 #define IO_NFS_H
 

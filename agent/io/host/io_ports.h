@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_ports - the TCP ports by which VMs' memory comes to a host: is one free here, and do the other hosts let them
- * through?
+ * io_ports - check the TCP ports for incoming migrations: is one free on this host, and are those of the other hosts
+ * reachable?
  *
- * A port of another host that nobody listens on answers at once that it is closed; one behind a firewall mostly does
- * not answer. The last port of the range is knocked at: libvirt takes the first that is free, and a range so small that
- * a VM could be arriving there is left alone. A firewall that answers like a closed port can't be told from one.
+ * A port that nothing listens on refuses a connection at once; one behind a firewall usually does not answer. The last
+ * port of the range is tested, because libvirt uses the first free one. A range so small that a migration could be
+ * using that port is not tested. A firewall that rejects like a closed port cannot be distinguished from one.
  */
 #ifndef IO_PORTS_H
 #define IO_PORTS_H

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_postcopy - may QEMU here take a VM in by post-copy? It has to hear of page faults in the kernel (userfaultfd), and
- * Linux grants that to root, to everybody (vm.unprivileged_userfaultfd), or to whoever may open /dev/userfaultfd.
+ * io_postcopy - check whether QEMU on this host may receive a post-copy migration. It has to handle page faults in the
+ * kernel (userfaultfd), which Linux permits to root, to all users (vm.unprivileged_userfaultfd), or to users who may
+ * open /dev/userfaultfd.
  */
 #ifndef IO_POSTCOPY_H
 #define IO_POSTCOPY_H

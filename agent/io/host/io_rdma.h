@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_rdma - has this host a card for RDMA? */
+/* io_rdma - check whether this host has an RDMA adapter. */
 #ifndef IO_RDMA_H
 #define IO_RDMA_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_route - this host's address on the network that hactl.conf names for moves (ha_ground_route.h). */
+/* io_route - this host's address on the migration network that hactl.conf names (ha_ground_route.h). */
 #ifndef IO_ROUTE_H
 #define IO_ROUTE_H
 

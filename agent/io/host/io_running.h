@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_running - this host's running domains, one after the other, for looks that read their XML. */
+/* io_running - iterate over this host's running domains, for probes that read their XML. */
 #ifndef IO_RUNNING_H
 #define IO_RUNNING_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_tap - is a running VM's network card still in its bridge? A restart of the host's network makes the bridge anew,
- * and leaves the VMs' cards outside.
+ * io_tap - check that the tap devices of running VMs are still attached to their bridges. A restart of the host's
+ * network recreates a bridge without them.
  */
 #ifndef IO_TAP_H
 #define IO_TAP_H

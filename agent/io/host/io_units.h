@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_units - what systemd's units and libvirt's hook of this host would do to its VMs (agent/core/ground). */
+/* io_units - check this host's systemd units, libvirt hook and resource agent for problems that would affect its VMs
+ * (agent/core/ground). */
 #ifndef IO_UNITS_H
 #define IO_UNITS_H
 

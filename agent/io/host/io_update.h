@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_update - this host's own update. systemd runs it (packaging/host-update), so that it outlives an upgrade of
- * hactl; what came of it lies in files, which the next hactld reads.
+ * io_update - start this host's software update, and read its result. systemd runs it (packaging/host-update), so that
+ * it survives an upgrade of hactl. The result is stored in files, which the next hactld reads.
  */
 #ifndef IO_UPDATE_H
 #define IO_UPDATE_H

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_uplink - does a bridge, or an interface that VMs sit on, lead out of this host? A name alone says little: a card
- * that is called otherwise after an upgrade leaves a bridge behind that is there and leads nowhere.
+ * io_uplink - check that a bridge, or another interface that VMs use, has an uplink. Its existence is not enough: if a
+ * network card is renamed by an upgrade, the bridge still exists but is connected to nothing.
  */
 #ifndef IO_UPLINK_H
 #define IO_UPLINK_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_zone - a time zone, out of this host's zoneinfo. */
+/* io_zone - read a time zone from this host's zoneinfo. */
 #ifndef IO_ZONE_H
 #define IO_ZONE_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_cpu_common - the processor that several hosts can all give a VM. Blocks. */
+/* io_cpu_common - compute the baseline CPU model that several hosts can all provide to a VM. Blocks. */
 #ifndef IO_CPU_COMMON_H
 #define IO_CPU_COMMON_H
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_disk_events - tells at once that a running domain writes to other images, or has another mark.
+ * io_disk_events - report at once when a running domain switches to other images, or its definition hash in the
+ * metadata changes.
  *
- * libvirt has no event for a disk-only snapshot, but it rewrites the domain's status file before the call returns.
- * A change to a paused domain is told when it resumes: hactl's own commands update the definition during their pause.
+ * libvirt has no event for a disk-only snapshot, but it rewrites the domain's status file before the call returns. A
+ * change to a paused domain is reported when it resumes: hactl's own commands update the definition during their pause.
  */
 #ifndef IO_DISK_EVENTS_H
 #define IO_DISK_EVENTS_H

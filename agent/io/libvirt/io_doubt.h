@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_doubt - VMs that a migration may have left running on two hosts: this host's resource agent, called with `settle`
- * in a process of its own, ends the copy that must not run (resource-agents/vm/ra_settle.h has the files).
+ * io_doubt - resolve migrations with an unknown outcome, which may have left a VM running on two hosts. This host's
+ * resource agent is called with `settle` in a separate process, and destroys the instance that must not run
+ * (resource-agents/vm/ra_settle.h describes the files).
  */
 #ifndef IO_DOUBT_H
 #define IO_DOUBT_H

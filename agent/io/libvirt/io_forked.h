@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_forked - a child of libvirt's daemon that hangs before it becomes QEMU.
+ * io_forked - detect and kill a child of libvirt's daemon that hangs before it executes QEMU.
  *
- * To ask its lock manager, libvirt calls GLib between fork() and exec(). If another thread held one of GLib's locks in
- * that moment, the child waits for it for ever, the daemon waits for the child, and every caller for the daemon. The
- * child is no VM yet: once it is gone, that one start fails, and libvirt answers again.
+ * To contact its lock manager, libvirt calls GLib between fork() and exec(). If another thread held one of GLib's locks
+ * at the fork, the child deadlocks, the daemon waits for the child, and every client waits for the daemon. The child is
+ * not a VM yet: killing it makes that one start fail, and libvirt responds again.
  */
 #ifndef IO_FORKED_H
 #define IO_FORKED_H

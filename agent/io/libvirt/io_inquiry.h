@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_inquiry - a QEMU that libvirt asks what it can do, and that never answers.
+ * io_inquiry - detect and kill a QEMU that hangs while libvirt probes its capabilities.
  *
- * On a busy host QEMU 7.2 may accept libvirt's connection in two threads at once: one of them waits for another
- * connection for ever, and libvirt for QEMU. Whatever needs to know what QEMU can do waits behind it: each start, each
- * definition. Such a QEMU runs no VM; once it is gone, libvirt goes on, and asks anew when it needs to.
+ * On a busy host, QEMU 7.2 may accept libvirt's connection in two threads at once. One of them then waits forever for
+ * another connection, and libvirt waits for QEMU. Everything that needs the capabilities blocks, including every start
+ * and every definition of a domain. Such a QEMU runs no VM; once it is killed, libvirt continues, and probes again when
+ * it needs to.
  *
  * On an overloaded host the probe may only be slow, and would be killed each time. So each kill doubles the timeout for
  * the probes of the next IO_INQUIRY_MEMORY_MS.

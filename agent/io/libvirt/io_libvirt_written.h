@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_libvirt_written - how much of its memory each guest writes to, for the forecast of a move. Internal to io_libvirt;
+ * io_libvirt_written - measure the memory dirty rate of each guest, to predict its migration. Internal to io_libvirt;
  * blocks.
  *
- * QEMU looks at a sample of the pages for a second. Its other ways of counting are left alone: the dirty bitmap has
- * killed guests. A domain that has a job is not asked: the question would wait for that to end.
+ * QEMU samples the pages for one second. Its other methods are not used: the dirty bitmap has crashed guests. A domain
+ * with an active job is skipped, because the request would wait for the job to end.
  */
 #ifndef IO_LIBVIRT_WRITTEN_H
 #define IO_LIBVIRT_WRITTEN_H

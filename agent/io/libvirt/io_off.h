@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_off - have a VM's guest on this host shut down while Pacemaker has the VM as started.
+ * io_off - shut down the guest of a VM on this host while Pacemaker still considers the VM started.
  *
- * The mark DIR/ID (ha_vm_name.h) holds the end of the guest's time: microseconds of the monotonic clock, in decimal.
- * The resource agent reads it (resource-agents/common/ra_off.h): its monitor takes a guest that is off for well, its stop asks
- * no longer than that. Who asks the guest is the agent too, called with `shutdown` in a process of its own.
+ * The marker file DIR/ID (ha_vm_name.h) holds the deadline for the shutdown, in decimal microseconds of the monotonic
+ * clock. The resource agent reads it (resource-agents/common/ra_off.h): its monitor reports success for a guest that is
+ * off, and its stop asks the guest only until the deadline. The shutdown request is also sent by the agent, which is
+ * called with `shutdown` in a separate process.
  */
 #ifndef IO_OFF_H
 #define IO_OFF_H

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_secret - the keys and passwords that libvirt keeps on this host. @name: a uuid, or TYPE/USAGE. Both block. */
+/* io_secret - find the secrets (keys and passwords) that libvirt stores on this host. @name: a uuid, or TYPE/USAGE. The
+ * lookups block. */
 #ifndef IO_SECRET_H
 #define IO_SECRET_H
 

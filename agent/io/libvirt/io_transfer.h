@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_transfer - what migrations away from this host took: out of the agent's last line (io_progress.h), kept for the
- * reports of some minutes. */
+/* io_transfer - statistics of the migrations away from this host. They are parsed from the resource agent's last
+ * progress line (io_progress.h), and included in the host's reports for some minutes. */
 #ifndef IO_TRANSFER_H
 #define IO_TRANSFER_H
 

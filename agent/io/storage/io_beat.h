@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_beat - this host's heartbeat on storage, and what can be read of hosts that the network has lost (ha_beat.h).
+ * io_beat - write this host's storage heartbeat, and read those of hosts that are unreachable over the network
+ * (ha_beat.h).
  *
- * Once a second one file of 4 KiB is written in each directory, DIRECTORY/.hactl-heartbeat/NODE. Files of other hosts
- * are read only while these are lost. A quorum disk is only read: hactl-qdiskd writes there. A storage that hangs is
- * left behind, and looked at again when it answers.
+ * Once a second, one file of 4 KiB is written in each directory: DIRECTORY/.hactl-heartbeat/NODE. The files of other
+ * hosts are read only while those hosts are unreachable. A quorum disk is only read: hactl-qdiskd writes to it. Storage
+ * that hangs is not waited for, and is polled again once it responds.
  */
 #ifndef IO_BEAT_H
 #define IO_BEAT_H

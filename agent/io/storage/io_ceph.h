@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_ceph - can Ceph spare the OSDs and the monitor of this host? And the flag noout for its OSDs during a reboot.
+ * io_ceph - check whether Ceph can tolerate the loss of this host's OSDs and monitor, and set noout for its OSDs during
+ * a reboot.
  *
  * Before hactld sets noout, it records the OSDs and an expiry time in Ceph itself, as the config-key hactl/noout/HOST.
  * The host clears its flags once its OSDs are up again. If it does not come back, any other host that runs Ceph clears

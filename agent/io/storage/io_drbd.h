@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_drbd - can DRBD spare this host? Only if every peer of each of its resources is connected and up to date. */
+/* io_drbd - check whether DRBD can tolerate the loss of this host: only if every peer of each of its resources is
+ * connected and up to date. */
 #ifndef IO_DRBD_H
 #define IO_DRBD_H
 

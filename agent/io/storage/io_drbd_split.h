@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_drbd_split - can a block device that lies on DRBD show different data on different hosts?
+ * io_drbd_split - check whether a block device on DRBD can suffer a split brain, with different data on different
+ * hosts.
  *
  * It cannot if each connection has protocol C, so that a write is complete only on all disks, and if a host that has
  * lost its peers stops writing: by `fencing resource-and-stonith`, or by a quorum of more than half of the nodes

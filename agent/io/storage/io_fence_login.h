@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_fence_login - does a fence device answer this host? Its agent's monitor is run as Pacemaker's fencer runs it, with
- * the same parameters. `stonith_admin --query` does not tell: after a monitor that failed it is content with the list
- * of hosts, which a static one always gives.
+ * io_fence_login - test whether this host can log in to a fence device, by running its agent's monitor as Pacemaker's
+ * fencer does, with the same parameters. `stonith_admin --query` is no such test: after a failed monitor it settles for
+ * the list of hosts, which always succeeds if the list is static.
  */
 #ifndef IO_FENCE_LOGIN_H
 #define IO_FENCE_LOGIN_H

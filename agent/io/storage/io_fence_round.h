@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_fence_round - which fence devices a host logs in to now, and in which order. Pure.
+ * io_fence_round - schedule this host's login tests of fence devices: which are due now, and in which order. Pure.
  *
  * Every host tests the devices of all others, and a BMC has only a few sessions. So a host repeats one successful login
  * at a time, however many devices there are, and the hosts begin at different devices.

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_host_probe - has this host what a VM asks of it (the keys of ha_needs_is_hosts)? Blocks: for a thread.
+ * io_host_probe - check whether this host provides something that a VM requires of it (the keys of ha_needs_is_hosts).
+ * Blocks, so call it from a worker thread.
  */
 #ifndef IO_HOST_PROBE_H
 #define IO_HOST_PROBE_H

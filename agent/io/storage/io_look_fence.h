@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_look_fence - can this host use the fence devices that it may have to use? Pacemaker has one host monitor a device;
- * that another lacks the password, or the agent, would show when the first one is lost.
+ * io_look_fence - probe whether this host can use every fence device that it may need. Pacemaker monitors a device from
+ * only one host, so a missing password or agent on another would go unnoticed until the first one fails.
  */
 #ifndef IO_LOOK_FENCE_H
 #define IO_LOOK_FENCE_H
