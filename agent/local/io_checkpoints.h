@@ -2,10 +2,10 @@
 /*
  * io_checkpoints - libvirt's checkpoints of a VM, from which incremental backups continue.
  *
- * Their bitmaps lie in the disk images, but libvirt forgets the checkpoints of a transient domain when it stops or
- * leaves. So their XML travels as UEFI variables do (ha_firmware.h), in a copy of its own. The resource agent gives
- * them back to libvirt after each start and arrival (ra_checkpoints.h). Only from then on is libvirt's list the
- * cluster's.
+ * Their bitmaps are in the disk images, but libvirt forgets the checkpoints of a transient domain when it stops or
+ * migrates away. So their XML is replicated like UEFI variables (ha_firmware.h), as a separate copy. The resource agent
+ * redefines them in libvirt after each start and incoming migration (ra_checkpoints.h). Only from then on is libvirt's
+ * list authoritative for the cluster.
  */
 #ifndef IO_CHECKPOINTS_H
 #define IO_CHECKPOINTS_H

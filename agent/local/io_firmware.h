@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_firmware - the files in which libvirt keeps a VM's UEFI variables and its TPM's content, and this host's copies of
- * the newest that the cluster knows (ha_firmware.h).
+ * io_firmware - the files in which libvirt keeps a VM's UEFI variables and TPM state, and this host's replicas of the
+ * newest version that the cluster knows (ha_firmware.h).
  *
- * Packed, the files are one compressed blob of names and bytes, without times or owners: the same content has the same
- * hash on every host. Copies lie in DIR/UUID, written whole or not at all, root's alone.
+ * The files are packed into one compressed blob of names and contents, without timestamps or owners, so the same
+ * content has the same hash on every host. Replicas are stored in DIR/UUID, written atomically, and accessible only to
+ * root.
  */
 #ifndef IO_FIRMWARE_H
 #define IO_FIRMWARE_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_notifier - the programs of a folder: those that are told events (notify.d) or that migrations run (migrate.d), and
- * whether each can work. */
+/* io_notifier - list the programs in a directory, either event notifiers (notify.d) or migration hooks (migrate.d), and
+ * check that each can run. */
 #ifndef IO_NOTIFIER_H
 #define IO_NOTIFIER_H
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_storage_way - how a host finds out whether it reaches a storage: the one reading of HaNeeds' storage keys, for
- * hactld's look every few seconds and for the resource agent's before a start. Pure.
+ * io_storage_way - decide how a host tests that it can reach a given storage. The only interpretation of the storage
+ * keys in HaNeeds, shared by hactld's probe every few seconds and the resource agent's probe before a start. Pure.
  */
 #ifndef IO_STORAGE_WAY_H
 #define IO_STORAGE_WAY_H
