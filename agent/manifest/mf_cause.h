@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mf_cause - what made a text no YAML, where libyaml only says what it did not expect, and often a line later.
+ * mf_cause - find the real cause of a YAML syntax error. libyaml only reports what it did not expect, and often one
+ * line too late.
  */
 #ifndef MF_CAUSE_H
 #define MF_CAUSE_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mf_decode - text files as people's editors save them, as plain UTF-8.
+ * mf_decode - convert a text file, which an editor may have saved with a byte-order mark or as UTF-16, to plain UTF-8.
  */
 #ifndef MF_DECODE_H
 #define MF_DECODE_H
