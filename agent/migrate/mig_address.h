@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_address - how another host's libvirt is reached where hactl.conf says nothing.
+ * mig_address - the URI of another host's libvirt, and its default when hactl.conf sets none.
  *
- * With the certificates that `hactl init` and `join` make: by TLS, at the address that corosync's node list has, so
- * that no name has to resolve, and the guests' memory is encrypted too. Without them: by plain TCP, at the node's name.
+ * With the certificates that `hactl init` and `join` create, the default is TLS to the address in corosync's node list,
+ * so that no name resolution is needed, and the guests' memory is encrypted too. Without them it is plain TCP to the
+ * node's name.
  */
 #pragma once
 

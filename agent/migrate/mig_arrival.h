@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_arrival - what a migration took that has succeeded, and whether its VM is where it should be.
+ * mig_arrival - after a successful migration, read its statistics and verify that the VM is running on the target.
  *
- * libvirt keeps the statistics of a finished migration on the target; a source without the domain has none. They have
- * the pause as it was. What is told while a migration runs is QEMU's guess of it.
+ * libvirt keeps the statistics of a finished migration on the target; the source has none once the domain is gone. They
+ * contain the actual downtime, whereas the value reported during a migration is QEMU's estimate.
  */
 #pragma once
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* mig_busy - what libvirt is doing with a VM that it moves only afterwards: a backup, a copy of a disk. */
+/* mig_busy - detect libvirt jobs that must end before a VM can migrate, such as a backup or a disk copy. */
 #pragma once
 
 #include <libvirt/libvirt.h>

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_cut - end QEMU's connections to a target that has fallen silent.
+ * mig_cut - close QEMU's migration connections to a target that has stopped responding.
  *
- * An abort waits for the writes of a disk's copy that are under way, and QEMU hears none while it sends the last of the
- * memory. TCP gives a lost host up after a quarter of an hour, and until the migration has ended Pacemaker fences
- * nobody. QEMU's monitor may hang with it, so its sockets are shut down from outside.
+ * An abort waits for the pending writes of a disk copy, and QEMU handles no abort while it sends the last of the
+ * memory. TCP takes 15 minutes to time out on a lost host, and Pacemaker fences no host until the migration has ended.
+ * QEMU's monitor may hang too, so the sockets are shut down from outside the process.
  */
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_images - the images on another host that a VM's disks are copied into: which disks these are, and the files, thin
- * and of the exact size. libvirt would make them fully allocated, and leave them behind.
+ * mig_images - the target images of a migration that copies disks: select the disks, and create the files on the other
+ * host, thin and of the exact size. libvirt would create them fully allocated, and would leave them behind.
  */
 #pragma once
 

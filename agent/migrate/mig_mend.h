@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_mend - bring a post-copy migration to its end that has broken half-way.
+ * mig_mend - recover a post-copy migration that was interrupted halfway, and bring it to its end.
  *
- * The guest then runs on the target, and stands still as soon as it needs memory that only the source has. Neither half
- * is ended here as long as the other may be there. A target's QEMU that has ended, as one does that loses the stream in
- * the first moment, or a host that was fenced, takes its half along: the other one is no guest any more, and is ended,
- * so that the VM can be started anew. Where QEMU's own stream survived, libvirt says that the migration is still
- * running: that is waited for. Else the transfer is begun again; where nothing moves for long, it is broken off and
- * begun again. Neither is tried with a target whose libvirt cannot resume. The source's half is also ended when the
- * target runs and QEMU reports the migration as completed.
+ * The guest then runs on the target, and stalls as soon as it needs memory that only the source has. Neither QEMU is
+ * destroyed as long as the other may still exist. If the target's QEMU has exited, as it does when it loses the stream
+ * at the very beginning, or if a host was fenced, that part of the guest is lost. The remaining QEMU is then useless,
+ * and is destroyed so that the VM can be restarted.
+ * If QEMU's own stream survived, libvirt reports that the migration is still running, and this module waits for it.
+ * Otherwise the transfer is resumed; if no data moves for a long time, it is interrupted and resumed. Neither is tried
+ * with a target whose libvirt cannot resume.
+ * The source's QEMU is also destroyed when the target runs and QEMU reports the migration as completed.
  */
 #pragma once
 

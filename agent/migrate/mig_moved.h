@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* mig_moved - the name of an image that a VM has left: no start finds it, an admin does. */
+/* mig_moved - rename an image that a VM has moved away from, so that no start uses it but an admin can still find it.
+ */
 #pragma once
 
 #include <glib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_moving - does a VM arrive at this host, or leave it? Whoever restarts libvirt asks first: a restart ends the
- * migrations of its host, and one in its last moment would leave the VM running on both.
+ * mig_moving - check whether a VM is migrating to or from this host. Call it before restarting libvirt: a restart
+ * aborts the host's migrations, and one that is in its final phase would leave the VM running on both hosts.
  */
 #pragma once
 

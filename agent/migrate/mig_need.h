@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_need - how much of its host's bandwidth a migration has use for. Pure.
+ * mig_need - estimate how much of its host's migration bandwidth a migration can use. Pure.
  *
- * One that is still being prepared, waits for its turn, has a slow target or walks through empty memory does not use an
- * even share. What it leaves goes to the other migrations of the host.
+ * A migration does not use an equal share while it is being prepared, waits for its turn, has a slow target or scans
+ * empty memory. The unused bandwidth goes to the host's other migrations.
  */
 #pragma once
 

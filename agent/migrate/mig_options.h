@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_options - what libvirt is told when a migration begins: flags and typed parameters.
+ * mig_options - build the flags and typed parameters that are passed to libvirt when a migration begins.
  *
- * libvirt and QEMU accept pairs of options that lose the guest at the switch-over, and others that do nothing or that
- * fail only after the target's QEMU was started. All of that is known here, and refused before anything is begun. What
- * has to be chosen at the start (throttling, post-copy, compression, parallel connections) can't be added later.
+ * libvirt and QEMU accept some combinations of options that lose the guest at the switchover, and others that have no
+ * effect or fail only after the target's QEMU was started. This module refuses all of these before anything is begun.
+ * Options that have to be chosen at the start (throttling, post-copy, compression, parallel connections) cannot be
+ * added later.
  *
- * Pure: the same wish gives the same options.
+ * Pure: the same request (MigWish) gives the same options.
  */
 #pragma once
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_probe - can guests move between this host and another, both ways? A guest of 16 MiB without disks tries it.
+ * mig_probe - test live migration between this host and another, in both directions, with a diskless guest of 16 MiB.
  *
- * It takes what a real move takes: names, ports, certificates, libvirt's and QEMU's. The way back is carried out by the
- * other host's libvirt, so nobody has to be asked there. Nothing is left of the guest.
+ * The test needs everything that a real migration needs: names, ports, and the certificates of libvirt and QEMU. The
+ * other host's libvirt performs the migration back, so no other program is needed there. The guest is removed
+ * afterwards.
  */
 #pragma once
 

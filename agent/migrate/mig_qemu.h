@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_qemu - a VM's own process, for the moments in which libvirt is too slow or too kind.
+ * mig_qemu - signal a VM's QEMU process directly, for cases in which libvirt is too slow or would let QEMU flush its
+ * data.
  *
- * SIGSTOP keeps a guest from writing at once, in whatever state libvirt has it. libvirt's suspend would first write out
- * what the image's format has in memory, and its destroy begins with a SIGTERM, at which QEMU does the same. libvirt
- * can ask a stopped process nothing, and waits for it.
+ * SIGSTOP stops a guest's writes at once, whatever its state in libvirt. libvirt's suspend would first flush the image
+ * format's cached data, and its destroy begins with SIGTERM, on which QEMU does the same. libvirt cannot query a
+ * stopped process, and blocks on it.
  */
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_room_guard - watches the target's free space while disks are copied into or out of the cluster. Within the
- * cluster the leader does that, from the hosts' reports.
+ * mig_room_guard - watch the target's free disk space while disks are copied into or out of the cluster. For copies
+ * within the cluster, the leader does that from the hosts' reports.
  */
 #pragma once
 

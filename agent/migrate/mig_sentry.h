@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_sentry - stand by the source while it migrates, and hold it in the moment in which libvirt on the target ends.
+ * mig_sentry - migration watchdog on the source: freeze the VM the moment that libvirt on the target dies.
  *
- * libvirt here notices that too, and lets the VM go on some milliseconds later, although it may run on the target by
- * then. The sentry has a connection of its own to the target's libvirt. When that breaks, it stops the VM's process
- * first and looks then: a VM whose memory still flows goes on at once, one that had stopped for the switch-over stays
- * held for mig_settle. Where the sentry comes too late, mig_settle holds the VM a little later.
+ * libvirt on the source notices that too, and resumes the VM some milliseconds later, although it may be running on the
+ * target by then. The watchdog has its own connection to the target's libvirt. When that breaks, it first stops the
+ * VM's process, and then checks the state. A VM whose memory was still being transferred continues at once; one that
+ * had paused for the switchover stays frozen for mig_settle. If the watchdog is too late, mig_settle freezes the VM a
+ * little later.
  */
 #pragma once
 

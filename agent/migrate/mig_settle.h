@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_settle - find out where a VM is after a migration, and see to it that one copy is left.
+ * mig_settle - resolve the outcome of a migration: find out where the VM is, and make sure that only one instance is
+ * left.
  *
- * When libvirt on the target ends in the last moment, libvirt on the source hears no answer and lets the VM go on
- * there, although it may run on the target. Such a source is held: its process is stopped (mig_qemu.h), so that it
- * writes nothing. It goes on when the other host says that it has no such VM. When that host has it, or is off and may
- * have had it, the source is killed: the disks are newer than its memory.
+ * If libvirt on the target dies in the final phase, libvirt on the source gets no answer and resumes the VM, although
+ * it may be running on the target. Such a source is frozen ("held"): its process is stopped (mig_qemu.h), so that it
+ * writes nothing. It is continued when the other host reports that it has no such VM. If that host has the VM, or is
+ * off and may have had it, the source is killed, because the disks are newer than its memory.
  */
 #pragma once
 

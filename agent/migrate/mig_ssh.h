@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* mig_ssh - a shell on a host outside the cluster, for what libvirt cannot do there. */
+/* mig_ssh - run a shell script by ssh on a host outside the cluster, for operations that libvirt cannot do there. */
 #pragma once
 
 #include <glib.h>

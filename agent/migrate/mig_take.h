@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_take - take a running VM in from any libvirt host: live, by a client on this host that reaches both.
+ * mig_take - live-migrate a running VM to this host from any libvirt host, with a client on this host that connects to
+ * both.
  *
- * The other host need not reach this one's libvirt, only its migration ports. Whatever fails before the switch-over
- * leaves the VM there, running; after it the other host has no definition of the VM any more, and won't start it again.
+ * The other host needs to reach only this host's migration ports, not its libvirt. After a failure before the
+ * switchover, the VM keeps running there. After the switchover, the other host no longer has a definition of the VM,
+ * and will not start it again.
  *
- * It arrives standing still, and goes on here once the other host has surely let it go: libvirt itself lets the source
- * go on whenever it misses the target's answer, and two copies would run.
+ * The VM arrives paused, and is resumed here only once the other host has certainly released it. libvirt resumes the
+ * source whenever it misses the target's answer, and two instances would then run.
  */
 #pragma once
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * mig_witness - see that a VM has arrived, before libvirt's call says so.
+ * mig_witness - detect that a migration has completed before libvirt's call returns.
  *
- * When the guest runs on the target, libvirt ends its QEMU here and sleeps for 200 ms before it looks again. A process
- * that has ended can't run a second copy, whatever the call will say: Pacemaker may go on meanwhile.
+ * When the guest runs on the target, libvirt terminates its QEMU on this host and sleeps for 200 ms before it checks
+ * again. A process that has exited cannot run a second instance, whatever the call returns, so Pacemaker may already
+ * proceed.
  */
 #pragma once
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* mig_written - how fast a guest changed its memory when libvirt counted last: hactld has it count now and then. */
+/* mig_written - read a guest's memory dirty rate from libvirt's last measurement, which hactld triggers periodically.
+ */
 #pragma once
 
 #include <glib.h>
