@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_device - a block device's lasting name: the same by whatever link, on every host, and whether it is attached or
- * not.
+ * io_device - a block device's persistent name: the same through any symbolic link, on every host, and whether or not
+ * the device is attached.
  *
- * The kernel gives its own names (dm-3, sdb) to the next device when one goes, as an LV does that another host has
- * taken.
+ * The kernel reuses its own names (dm-3, sdb) when a device disappears, as an LV does when another host has taken it
+ * over.
  */
 #ifndef IO_DEVICE_H
 #define IO_DEVICE_H

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_device_below - what a block device of this host lies on, by /sys alone: nothing hangs, whatever state it is in. */
+/* io_device_below - list the devices underneath a block device of this host. Reads only /sys, so it never hangs,
+ * whatever the device's state. */
 #ifndef IO_DEVICE_BELOW_H
 #define IO_DEVICE_BELOW_H
 

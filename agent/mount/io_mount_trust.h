@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_mount_trust - which filesystems libvirt itself takes for shared: by their type, or by qemu.conf. */
+/* io_mount_trust - which file systems libvirt itself regards as shared: by their type, or by qemu.conf. */
 #ifndef IO_MOUNT_TRUST_H
 #define IO_MOUNT_TRUST_H
 

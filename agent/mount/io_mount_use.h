@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_mount_use - which disks does this host itself use: below its mounts, its swap, its RAID arrays, its LVM?
+ * io_mount_use - find the disks that the host itself uses, for its mounts, swap, RAID arrays or LVM.
  *
- * A VM's disk among them is written to by two that know nothing of each other: an admin mounted it to rescue something,
- * mdadm found an array in it. QEMU locks no block device, and a loop device locks no file.
+ * If a VM's disk is among them, it has two writers that are unaware of each other: for example, an admin mounted it to
+ * recover data, or mdadm found an array on it. QEMU does not lock block devices, and a loop device does not lock its
+ * file.
  */
 #ifndef IO_MOUNT_USE_H
 #define IO_MOUNT_USE_H
