@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_device - a new disk or network interface in a VM's definition. Pure.
+ * cli_device - add a disk or network interface to a VM's definition. Pure.
  *
  * libvirt numbers the PCI devices that have no address anew at each start, so one more device would shift others. For a
  * running VM the definition therefore gets the addresses that the guest sees now, and the new device a free one.

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_image_head - what the beginning of an untrusted disk image tells. Pure.
+ * cli_image_head - inspect the first bytes of an untrusted disk image, to detect truncation and references to other
+ * files. Pure.
  *
  * QEMU reads what is missing from a truncated file as zeros, and opens any file that a header names.
  * Each @head has CLI_IMAGE_HEAD_BYTES, with zeros behind the end of the file.

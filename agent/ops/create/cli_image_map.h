@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_image_map - where an image's tables say that its data ends. `qemu-img check` accepts a part of a last cluster. */
+/* cli_image_map - find where an image's data ends according to its allocation tables, to detect truncation. `qemu-img
+ * check` accepts an incomplete last cluster. */
 #ifndef CLI_IMAGE_MAP_H
 #define CLI_IMAGE_MAP_H
 

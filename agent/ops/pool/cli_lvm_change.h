@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_lvm_change - the right to change a pool's volume group, which one command in the cluster has at a time.
+ * cli_lvm_change - exclusive access to a pool's volume group: only one command in the cluster may change it at a time.
  *
- * It takes this host's turn (cli_lvm_turn.h), then the mark in the CIB (cli_lvm_mark.h), and then asks every member
- * which volumes it has active. Their answers also prove that they were in this host's partition after the mark was
- * written. That matters with two hosts, where both sides of a split have quorum and a CIB of their own: so a host that
- * is lost and not yet fenced holds up every change, whether it had the mark or not.
+ * A command takes this host's lock (cli_lvm_turn.h), then the lock in the CIB (cli_lvm_mark.h), and then asks every
+ * member which volumes it has active. Their answers also prove that they were in this host's partition after the CIB
+ * lock was written. That matters with two hosts, where both sides of a split have quorum and a CIB of their own. So a
+ * host that is lost and not yet fenced blocks every change, whether or not it held the lock.
  */
 #ifndef CLI_LVM_CHANGE_H
 #define CLI_LVM_CHANGE_H

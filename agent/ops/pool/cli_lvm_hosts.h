@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_lvm_hosts - what the cluster's hosts may be doing with an LVM pool, and what that permits. Pure, except for
- * cli_lvm_hosts_read and cli_lvm_hosts_survey. */
+/* cli_lvm_hosts - the membership and active volumes of the cluster's hosts, and which changes to an LVM pool they
+ * permit. Pure, except for cli_lvm_hosts_read and cli_lvm_hosts_survey. */
 #ifndef CLI_LVM_HOSTS_H
 #define CLI_LVM_HOSTS_H
 

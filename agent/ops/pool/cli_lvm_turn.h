@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_lvm_turn - which command on this host may change a pool's volume group, and whether it has ended.
+ * cli_lvm_turn - the host-local lock on a pool's volume group: which command on this host may change the group, and
+ * whether that command has ended.
  *
  * A file holds the command's token, and the command holds a lock on the file. So does each LVM process that it starts,
  * which may outlive it, for example with a write that hangs. The kernel drops the locks when all have ended, and a

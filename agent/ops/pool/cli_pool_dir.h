@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_pool_dir - the proof that all hosts see the same directory, for every kind of pool that is one (cli_pool_kind.h).
- */
+/* cli_pool_dir - verify that all hosts see the same directory, for every kind of pool that is a directory
+ * (cli_pool_kind.h). */
 #ifndef CLI_POOL_DIR_H
 #define CLI_POOL_DIR_H
 

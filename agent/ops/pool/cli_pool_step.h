@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_pool_step - a command that adds or removes a named pool, and how it runs steps on the hosts (cli_remote.h). */
+/* cli_pool_step - the context of a command that adds or removes a named pool, and running its steps on the hosts
+ * (cli_remote.h). */
 #ifndef CLI_POOL_STEP_H
 #define CLI_POOL_STEP_H
 

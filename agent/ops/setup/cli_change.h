@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_change - the steps that all commands share which change corosync.conf in a running cluster. */
+/* cli_change - the steps shared by all commands that change corosync.conf in a running cluster. */
 #ifndef CLI_CHANGE_H
 #define CLI_CHANGE_H
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_fence_wait - does a device that was just added answer? Pacemaker keeps the results of an older device of the same
- * name, and begins with the new one when it can: only a result that was not on record before the add counts.
+ * cli_fence_wait - wait until a newly added fence device responds. Pacemaker keeps the results of an older device of
+ * the same name, and may start the new one only later, so only results that were not recorded before the addition
+ * count.
  */
 #ifndef CLI_FENCE_WAIT_H
 #define CLI_FENCE_WAIT_H

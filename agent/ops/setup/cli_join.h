@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_join - what `hactl invite` and `join` do with an invitation; `backup` and `restore host` do the same. */
+/* cli_join - create an invitation (`hactl invite`) and join a cluster with it (`hactl join`). `backup` and `restore
+ * host` use the same steps. */
 #ifndef CLI_JOIN_H
 #define CLI_JOIN_H
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_layout - have every host take one corosync.conf, by the hactld daemons and their group, and corosync read it.
+ * cli_layout - distribute a corosync.conf to all hosts through the hactld daemons' process group, and have corosync
+ * reload it.
  *
- * Nothing is in force before all hosts that run have the file: a failure half-way leaves the cluster as it was, and the
- * same command typed again goes on.
+ * Nothing takes effect until all running hosts have the file. A failure halfway leaves the cluster unchanged, and
+ * repeating the command continues the work.
  */
 #ifndef CLI_LAYOUT_H
 #define CLI_LAYOUT_H

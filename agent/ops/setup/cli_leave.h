@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_leave - make this host one that was never in a cluster, so that it can join again, or join another one. */
+/* cli_leave - remove this host's cluster setup, so that it can join the same cluster again, or another one. */
 #ifndef CLI_LEAVE_H
 #define CLI_LEAVE_H
 

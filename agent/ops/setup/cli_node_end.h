@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_node_end - what follows a change of the cluster's hosts: what Pacemaker and hactl know of one that has gone, and
- * what an admin has to know of the new votes. */
+/* cli_node_end - the follow-up steps after a change of the cluster's hosts: update what Pacemaker and hactl know of a
+ * removed or new host, and tell the admin about the new quorum votes. */
 #ifndef CLI_NODE_END_H
 #define CLI_NODE_END_H
 

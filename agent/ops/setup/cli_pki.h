@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_pki - the steps by which live migration works between this host and the others, encrypted. Each says what it did.
- */
+/* cli_pki - the steps that set up and test encrypted live migration between this host and the others. Each prints what
+ * it did. */
 #ifndef CLI_PKI_H
 #define CLI_PKI_H
 

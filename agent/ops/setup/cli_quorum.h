@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_quorum - what the quorum verbs share.
+ * cli_quorum - code shared by the quorum commands.
  */
 #ifndef CLI_QUORUM_H
 #define CLI_QUORUM_H

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_rekey - when `hactl pki replace` may run, what other commands must know of it, and its tasks on each host. */
+/* cli_rekey - support for `hactl pki replace`: its preconditions, helpers for other commands, and its steps on each
+ * host. */
 #ifndef CLI_REKEY_H
 #define CLI_REKEY_H
 

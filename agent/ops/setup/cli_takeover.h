@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_takeover - have this host's corosync and Pacemaker run the cluster that was written, whatever they ran before.
+ * cli_takeover - make this host's corosync and Pacemaker run the newly written cluster configuration, in place of
+ * whatever they ran before.
  */
 #ifndef CLI_TAKEOVER_H
 #define CLI_TAKEOVER_H

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_task - the functions of cli_task_rows.h. */
+/* cli_task - declarations of the remote steps (tasks) that cli_task_rows.h lists. */
 #ifndef CLI_TASK_H
 #define CLI_TASK_H
 

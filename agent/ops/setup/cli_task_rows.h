@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_task_rows - what one host's hactl may have another host do (agent/cli/cli_remote.h). ROW(NAME, FUNCTION) declares
+ * cli_task_rows - the steps (tasks) that hactl can run on another host (agent/cli/cli_remote.h).
+ * ROW(NAME, FUNCTION) declares
  *
  *     gboolean FUNCTION(const char *input, GString *output, GError **error);
  *

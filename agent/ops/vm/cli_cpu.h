@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_cpu - the processor that every host of the cluster can give a VM, out of their reports. */
+/* cli_cpu - the baseline CPU model that every host of the cluster can provide to a VM, computed from the hosts'
+ * reports. */
 #ifndef CLI_CPU_H
 #define CLI_CPU_H
 

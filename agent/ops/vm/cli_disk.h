@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_disk - orders about copies of disks, by way of hactld to the host that they are for (agent/disk). */
+/* cli_disk - send requests about disk copies through hactld to the host that is to carry them out (agent/disk). */
 #ifndef CLI_DISK_H
 #define CLI_DISK_H
 

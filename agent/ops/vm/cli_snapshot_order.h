@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_snapshot_order - a snapshot command's work is a process of its own on the VM's host, so that neither Ctrl-C nor a
- * timeout ends it halfway.
+ * cli_snapshot_order - run a snapshot command's work in a separate process on the VM's host, so that neither Ctrl-C nor
+ * a timeout stops it halfway.
  *
  *   hactl snapshot --task "snapshot-start"--> that host: hactl __snapshot ID
  *                  --task "snapshot-wait"---> ...reads the state that it leaves in ST_DISK_RUNS
  *
- * That process is a job, whose ID the first task returns. The second is polled only with a host of 0.10.0.
- * Order and state are key files. Hosts of different versions exchange them, so keys are only ever added.
+ * That process is a job, whose ID the first task returns. The second is polled only if the host runs 0.10.0. The
+ * request (order) and the state are key files. Hosts of different versions exchange them, so keys are only ever added.
  */
 #ifndef CLI_SNAPSHOT_ORDER_H
 #define CLI_SNAPSHOT_ORDER_H

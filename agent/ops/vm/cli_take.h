@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* cli_take - vm add --from-uri: a VM comes from a libvirt host outside the cluster to this one, running. */
+/* cli_take - `vm add --from-uri`: live-migrate a VM from a libvirt host outside the cluster to this host. */
 #ifndef CLI_TAKE_H
 #define CLI_TAKE_H
 

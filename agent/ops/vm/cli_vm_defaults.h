@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * cli_vm_defaults - what every VM gets that hactl creates or imports, and what a --network name means.
+ * cli_vm_defaults - the defaults for every VM that hactl creates or imports, and the resolution of a --network name.
  */
 #ifndef CLI_VM_DEFAULTS_H
 #define CLI_VM_DEFAULTS_H

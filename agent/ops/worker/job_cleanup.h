@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* job_cleanup - what an interrupted job has left. */
+/* job_cleanup - clean up the volumes that an interrupted job has left behind. */
 #pragma once
 
 #include "agent/core/model/ha_job.h"
