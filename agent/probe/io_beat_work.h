@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_beat_work - what io_beat does with a storage: system calls, in a child of io_child. Internal to io_beat.
+ * io_beat_work - the reads and writes of the storage heartbeat, which run in a child process of io_child. Internal to
+ * io_beat.
  */
 #ifndef IO_BEAT_WORK_H
 #define IO_BEAT_WORK_H

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_child - system calls on storage, in a process that may hang for ever without harm.
+ * io_child - run system calls on storage in a child process, which may hang forever without harm.
  *
- * A dead NFS server, a FUSE filesystem whose server stands still, or a LUN without a path blocks in the kernel whoever
- * asks it anything, and no signal ends that. A thread that is stuck so keeps its whole process from ending. So the work
- * is a child's, which holds nothing of its parent's: no file, no lock, no memory.
+ * A dead NFS server, a FUSE file system whose server hangs, or a LUN without a path blocks every caller in the kernel,
+ * and no signal interrupts that. A thread that is stuck there prevents its whole process from exiting. So the calls run
+ * in a child that holds none of its parent's files, locks or memory.
  *
- * A child that has answered waits for the next work, whoever it is for: a process a second costs more than all the rest
- * of a heartbeat. One that hangs is left behind, and another begun. Children end when their parent does.
+ * A child that has answered is reused for the next request from any caller, because starting a process every second
+ * costs more than all the rest of a heartbeat. A child that hangs is abandoned, and another is started. Children exit
+ * when their parent does.
  */
 #ifndef IO_CHILD_H
 #define IO_CHILD_H

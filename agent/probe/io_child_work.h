@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_child_work - what a child of io_child can do, and how it is asked. Internal to agent/io.
+ * io_child_work - the operations that a child of io_child offers, and the protocol for requesting them. Internal to
+ * agent/io.
  *
- * A child is the program hactl-storage (io_child_main.c). Its standard input is a socket that keeps messages apart: a
- * question comes, the answer goes back, and the next one is waited for until the other end is closed.
+ * A child is the program hactl-storage (io_child_main.c). Its standard input is a socket that preserves message
+ * boundaries. It answers one request after another until the other end is closed.
  */
 #ifndef IO_CHILD_WORK_H
 #define IO_CHILD_WORK_H

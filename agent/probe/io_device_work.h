@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_device_work - which disk is this block device? System calls, in a child of io_child. Internal to io_look.
+ * io_device_work - identify the disk behind a block device. The system calls run in a child of io_child. Internal to
+ * io_look.
  *
- * What the disk bears itself comes first: a multipath map's or LV's uuid, a LUN's WWID, an NVMe namespace's, an RBD
- * image's id. A loop device has the number of its file. Where there is none of these, or it is not certain, hashes of
- * some places on the disk count besides: those where partition tables and filesystems write their own uuid.
+ * The disk's own identifier is preferred: the uuid of a multipath map or LV, the WWID of a LUN or NVMe namespace, or
+ * the id of an RBD image. A loop device is identified by its file's inode number. If there is no such identifier, or it
+ * is not reliable, hashes of the areas where partition tables and file systems store their uuids are used as well.
  */
 #ifndef IO_DEVICE_WORK_H
 #define IO_DEVICE_WORK_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_look - look at a path, in a process that may hang for ever without harm (io_child.h).
+ * io_look - probe a storage path, in a child process that may hang forever without harm (io_child.h).
  */
 #ifndef IO_LOOK_H
 #define IO_LOOK_H

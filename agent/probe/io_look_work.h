@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_look_work - what io_look does with a path: system calls, in a child of io_child. Internal to io_look.
+ * io_look_work - the system calls of io_look's storage probe, which run in a child of io_child. Internal to io_look.
  */
 #ifndef IO_LOOK_WORK_H
 #define IO_LOOK_WORK_H

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * io_owner - give a VM's images to QEMU's user, in libvirt's place (io_definition_owner.h says why).
+ * io_owner - make QEMU's user the owner of a VM's images, instead of leaving that to libvirt (io_definition_owner.h
+ * explains why).
  *
- * The work is a child's (io_child.h). These functions wait for it, and iterate the default main context meanwhile.
+ * The work is done in a child process (io_child.h). These functions wait for it, and iterate the default main context
+ * meanwhile.
  */
 #ifndef IO_OWNER_H
 #define IO_OWNER_H

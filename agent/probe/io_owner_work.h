@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* io_owner_work - give one image file to QEMU's user, in a child of io_child. Internal to io_owner. */
+/* io_owner_work - make QEMU's user the owner of one image file, in a child of io_child. Internal to io_owner. */
 #ifndef IO_OWNER_WORK_H
 #define IO_OWNER_WORK_H
 
