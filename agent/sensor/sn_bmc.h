@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sn_bmc - ipmitool's command line for this host's own BMC. For the files of this folder alone. */
+/* sn_bmc - build ipmitool's command line for this host's own BMC. Internal to this folder. */
 #ifndef SN_BMC_H
 #define SN_BMC_H
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sn_sel - which records of a BMC's event log count: those written since hactld saw the log for the first time. For the
- * files of this folder alone.
+/* sn_sel - select the records of a BMC's event log (SEL) that count: those written since hactld first read the log.
+ * Internal to this folder.
  *
- * A log is what ipmitool sel elist prints with LC_ALL=C and TZ=UTC0, the oldest record first. A record is known by its
- * number and the BMC's own time of it: its words change with ipmitool, and with the names of the BMC's sensors. */
+ * A log is the output of `ipmitool sel elist` with LC_ALL=C and TZ=UTC0, oldest record first. A record is identified by
+ * its number and the BMC's timestamp, because its text varies with ipmitool and with the names of the BMC's sensors.
+ */
 #ifndef SN_SEL_H
 #define SN_SEL_H
 

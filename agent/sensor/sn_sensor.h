@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sn_sensor - one sensor: what all of them share. For the files of this folder alone. */
+/* sn_sensor - the state and helper functions that all kinds of hardware sensor share. Internal to this folder. */
 #ifndef SN_SENSOR_H
 #define SN_SENSOR_H
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * sn_sensors - what hactld knows of its own host's hardware: sensors that look now and then, each in a process or a
+ * sn_sensors - hactld's hardware monitoring of its own host: sensors that poll periodically, each in a process or
  * thread that may hang without harm.
  *
- * The readers of agent/health read what is found, ha_health judges it; a sensor only fetches. One that has nothing to
- * look at on this host (no BMC, no smartctl) is silent: it is neither well nor broken.
+ * A sensor only fetches data. The readers in agent/health parse it, and ha_health evaluates it. A sensor that has
+ * nothing to poll on this host (no BMC, no smartctl) reports nothing: it counts as neither healthy nor broken.
  */
 #ifndef SN_SENSORS_H
 #define SN_SENSORS_H
