@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_cert - X.509 certificates by GnuTLS, which libvirt and QEMU use too: an authority, and what it signs. As PEM text.
+ * su_cert - create and inspect X.509 certificates as PEM text: a certificate authority, and the certificates that it
+ * signs. Uses GnuTLS, as libvirt and QEMU do.
  *
- * None of them ends, and all begin in 1970: who may sign has the authority's key on every host, beside what it signed,
- * so that an end would protect nothing, and a clock that is years off would stop libvirt and with it the VMs. What ends
- * was made by an earlier hactl, and is replaced (su_pki.h).
+ * All certificates are valid from 1970 and never expire. Every host has the authority's key beside the certificates
+ * signed with it, so expiry would protect nothing, whereas a clock that is years off would stop libvirt, and with it
+ * the VMs. A certificate that expires was made by an earlier hactl, and is replaced (su_pki.h).
  */
 #ifndef SU_CERT_H
 #define SU_CERT_H

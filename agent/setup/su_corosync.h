@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_corosync - let corosync judge a configuration before it replaces corosync.conf. A running corosync survives a file
- * that it refuses, but does not start again.
+ * su_corosync - have corosync validate a configuration before it replaces corosync.conf. A running corosync survives an
+ * invalid file, but fails at its next start.
  */
 #ifndef SU_COROSYNC_H
 #define SU_COROSYNC_H

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_layout - a host more, a host less, or another host, address or token in a corosync.conf that is in use. Pure.
+ * su_layout - edit the corosync.conf of a running cluster: add, remove or replace a host, or change an address or the
+ * token timeout. Pure.
  *
- * Everything else stays as it is, comments too. What depends on the number of hosts follows it: two_node, the expected
- * votes, and the votes of a quorum device; a quorum disk or server goes where it would decide nothing. config_version
- * rises each time: by it corosync refuses a host that comes back with an older file.
+ * Everything else is preserved, including comments. Settings that depend on the number of hosts are adjusted: two_node,
+ * the expected votes, and the votes of a quorum device. A quorum disk or server is removed if it would no longer decide
+ * anything. config_version is raised each time, so that corosync refuses a host that returns with an older file.
  */
 #ifndef SU_LAYOUT_H
 #define SU_LAYOUT_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_lines - corosync.conf as corosync itself reads it (exec/coroparse.c). Pure.
+ * su_lines - parse corosync.conf line by line, the same way as corosync does (exec/coroparse.c). Pure.
  */
 #ifndef SU_LINES_H
 #define SU_LINES_H

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_members - who belongs to a cluster: as corosync.conf has it written, and as a running corosync has it. Pure.
+ * su_members - a cluster's node list, as written in corosync.conf and as loaded by a running corosync. Pure.
  *
- * The two differ where a service kept running when its file was replaced: Debian's package starts corosync with a
- * cluster of one host, and a host that keeps it is quorate by itself.
+ * The two differ if corosync kept running when its file was replaced. Debian's package starts corosync with a one-host
+ * cluster, and a host that keeps running that cluster is quorate by itself.
  */
 #ifndef SU_MEMBERS_H
 #define SU_MEMBERS_H

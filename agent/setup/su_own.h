@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_own - by which names and addresses this host is reached: what its certificates have to name.
+ * su_own - the names and addresses by which this host is reached, which its certificates must contain.
  *
- * The other hosts' libvirt looks in a certificate for what it was told to connect to: an address of corosync's node
- * list, or what [migration] uri in hactl.conf makes of the host's name (agent/migrate/mig_address.h).
+ * libvirt on the other hosts checks a certificate against the name that it connects to: an address from corosync's node
+ * list, or the result of applying [migration] uri in hactl.conf to the host's name (agent/migrate/mig_address.h).
  */
 #ifndef SU_OWN_H
 #define SU_OWN_H

@@ -2,10 +2,10 @@
 /*
  * su_pki - the certificates that live migration needs, and where libvirt and QEMU look for them.
  *
- * A cluster has two authorities, one for the hosts' libvirt daemons and one for the guests' memory: QEMU reads the keys
- * of the second, and a guest that breaks out of it must not be able to speak to a libvirt daemon. Every host has both
- * authorities (whoever has corosync's key could run anything on every host anyway), makes its own keys and signs for
- * itself, so that it can renew without another.
+ * A cluster has two certificate authorities, one for the hosts' libvirt daemons and one for the migration of the
+ * guests' memory. QEMU reads the keys of the second, and a guest that escapes from QEMU must not be able to connect to
+ * a libvirt daemon. Every host has both authorities (anyone with corosync's key could run anything on every host
+ * anyway). It generates its own keys and signs its own certificates, so that it can renew them without another host.
  */
 #ifndef SU_PKI_H
 #define SU_PKI_H

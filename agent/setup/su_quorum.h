@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_quorum - a quorum disk in corosync.conf. Pure.
+ * su_quorum - configure a quorum disk in corosync.conf. Pure.
  */
 #ifndef SU_QUORUM_H
 #define SU_QUORUM_H

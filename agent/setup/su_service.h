@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_service - this host's services, by systemd. Translates; decides nothing. Every call blocks until it is done.
+ * su_service - start, stop and query this host's systemd services. A thin wrapper that makes no decisions. Every call
+ * blocks until it is done.
  */
 #ifndef SU_SERVICE_H
 #define SU_SERVICE_H

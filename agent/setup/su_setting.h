@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* su_setting - what libvirt's configuration files say: libvirtd.conf, qemu.conf. */
+/* su_setting - read a setting from libvirt's configuration files: libvirtd.conf, qemu.conf. */
 #ifndef SU_SETTING_H
 #define SU_SETTING_H
 

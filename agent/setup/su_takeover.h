@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_takeover - what becomes of the cluster that a host has already when it gets another configuration. Pure.
+ * su_takeover - decide what happens to a host's existing cluster when the host gets a new configuration. Pure.
  *
- * A package's own cluster of one host is replaced without a question. A cluster with resources never is.
+ * The one-host cluster that a package has set up is replaced without asking. A cluster with resources is never
+ * replaced.
  */
 #ifndef SU_TAKEOVER_H
 #define SU_TAKEOVER_H

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * su_trust - are this host's certificates fit for their uses? hactl's own and those of somebody's own authority alike.
+ * su_trust - check that this host's certificates are valid for their uses, whether hactl or the admin's own authority
+ * issued them.
  *
- * It asks what libvirt (virNetTLSContextSanityCheckCredentials) and QEMU (qcrypto_tls_creds_x509_sanity_check) ask when
- * they read them, since libvirt does not start, and QEMU starts no VM, with one that they refuse: dates, purposes,
- * chain, key. And whether it names this host, which the other side asks.
+ * It makes the checks that libvirt (virNetTLSContextSanityCheckCredentials) and QEMU
+ * (qcrypto_tls_creds_x509_sanity_check) make when they load a certificate: dates, purposes, chain and key. With a
+ * certificate that fails these, libvirt does not start, and QEMU starts no VM. It also checks that the certificate
+ * names this host, which the peer verifies.
  */
 #ifndef SU_TRUST_H
 #define SU_TRUST_H
