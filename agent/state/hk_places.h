@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hk_places - where the cluster's VMs are, as this host last knew it: a small file that hactld writes and libvirt's
- * hook reads. It needs nobody to answer, and outlives a hung hactld and a reboot.
+ * hk_places - the last known locations of the cluster's VMs: a small file that hactld writes and libvirt's hook reads.
+ * Reading it needs no daemon, so it is still available when hactld hangs, and after a reboot.
  */
 #ifndef HK_PLACES_H
 #define HK_PLACES_H

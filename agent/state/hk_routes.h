@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* hk_routes - the other hosts' addresses on the migration network: a small file that hactld writes and the agent reads.
- * It outlives a hung hactld, and no reboot. A line a host: "node2 10.0.5.2". */
+/* hk_routes - the other hosts' addresses on the migration network: a small file that hactld writes and the resource
+ * agent reads. It is still available when hactld hangs, but not after a reboot. One line for each host: "node2
+ * 10.0.5.2". */
 #ifndef HK_ROUTES_H
 #define HK_ROUTES_H
 

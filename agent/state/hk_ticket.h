@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * hk_ticket - a start that is wanted: a file that bears the VM's id (ha_vm_name.h), taken away by the start that it
- * permits.
+ * hk_ticket - a one-time permission to start a VM: a file named by the VM's id (ha_vm_name.h), which the permitted
+ * start removes.
  *
- * Made by ocf:hactl:vm just before it creates the domain, by the hook itself for a migration that arrives, and by an
- * admin who knows better.
+ * It is created by ocf:hactl:vm just before it creates the domain, by libvirt's hook itself for an incoming migration,
+ * and by an admin who wants to override the hook.
  */
 #ifndef HK_TICKET_H
 #define HK_TICKET_H

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* st_backlog - until when the fencer of some host counts as having a backlog. Times are monotonic. */
+/* st_backlog - the file that records until when Pacemaker's fencer on some host counts as having a backlog (ra_pace.h).
+ * Times are monotonic. */
 #ifndef ST_BACKLOG_H
 #define ST_BACKLOG_H
 

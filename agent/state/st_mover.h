@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* st_mover - how far this host is with a VM's mark (ha_mark.h): a record in ST_MOVERS, and a lock beside it. */
+/* st_mover - this host's progress with a live migration that runs outside Pacemaker (ha_mark.h): a record for each VM
+ * in ST_MOVERS, and a lock beside it. */
 #ifndef ST_MOVER_H
 #define ST_MOVER_H
 
