@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qd_corosync - what corosync says of this node, and the device's vote to it. Translates; decides nothing.
+ * qd_corosync - the interface to corosync: read this node's configuration and membership, and cast the quorum device's
+ * vote. A thin wrapper that makes no decisions.
  */
 #ifndef QD_COROSYNC_H
 #define QD_COROSYNC_H

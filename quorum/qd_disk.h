@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qd_disk - reads and writes a quorum disk, past every cache of this host. Every call blocks for as long as the disk
+ * qd_disk - read and write a quorum disk, bypassing all caches of this host. Every call blocks for as long as the disk
  * does.
  */
 #ifndef QD_DISK_H

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qd_io - the disk's thread: a round at a time, so that a disk that hangs holds up nobody but itself.
+ * qd_io - the thread that does the quorum disk's I/O, one round at a time, so that a hanging disk blocks only this
+ * thread.
  */
 #ifndef QD_IO_H
 #define QD_IO_H

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qd_rule - who gets the disk's vote. Pure: no clock, no I/O; in words, and why it is safe:
- * docs/internals/quorum-disk.md.
+ * qd_rule - decide which partition gets the quorum disk's vote. Pure: no clock, no I/O. docs/internals/quorum-disk.md
+ * describes the algorithm, and why it is safe.
  *
- * Only a partition with exactly half of the nodes needs the disk. Its nodes write a claim into their slots; each node
- * outside gives way to it in its own slot, after corosync has taken its quorum, or has been silent for so long that it
- * can't have any. A node's cycle is a round: its own slot is written, then all slots are read. At most one round is
- * under way, and none begins before the last one's I/O is over, well or not.
+ * Only a partition with exactly half of the nodes needs the disk. Its nodes write a claim into their slots. Each node
+ * outside the partition either yields to the claim in its own slot, after it has lost quorum in corosync, or has not
+ * written for so long that it cannot have quorum. A node works in rounds: it writes its own slot, then reads all slots.
+ * At most one round is in progress, and none begins before the previous round's I/O has completed or failed.
  *
  *     qd_rule_begin() until it says what to do, then for ever:
  *     qd_rule_ring(), qd_rule_lost()      as corosync says it
  *     qd_rule_prepare() -> write, read -> qd_rule_round()
  *     qd_rule_vote() -> corosync
  *
- * Times are milliseconds of one clock that goes on while the host sleeps, and never go back.
+ * Times are milliseconds of a single clock that keeps running while the host is suspended, and never go back.
  */
 #ifndef QD_RULE_H
 #define QD_RULE_H

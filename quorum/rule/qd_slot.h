@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qd_slot - what lies on a quorum disk: a label, and a slot for each node that this node alone writes. Pure.
+ * qd_slot - the on-disk format of a quorum disk: a label, and for each node a slot that only this node writes. Pure.
  *
- * Blocks of QD_BLOCK_BYTES, as the coarsest disks write them; a record fills the first QD_RECORD_BYTES, which every
- * disk writes whole or not at all, and ends with a CRC-32C in case one does not. Little-endian. Block 0 is the label,
+ * Blocks have QD_BLOCK_BYTES, the largest sector size of disks. A record fills the first QD_RECORD_BYTES, which every
+ * disk writes atomically, and ends with a CRC-32C in case a disk does not. Little-endian. Block 0 is the label, and
  * block N the slot of the node with corosync's nodeid N. A released layout stays readable: a new one gets a new
  * QD_LAYOUT.
  */
