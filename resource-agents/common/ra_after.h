@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_after - the two actions that follow a migration, answered without libvirt where they have nothing to do.
+ * ra_after - a fast path for the two actions that follow a migration: answer them without libvirt when they have
+ * nothing to do.
  *
  * Pacemaker runs migrate_from on the target only when migrate_to has found the guest there, then stop on the source,
- * then a monitor on the target. Each start of the agent proper takes processor time from a guest that has just arrived,
- * and libvirt on the source answers nothing about the VM for 200 ms after its QEMU has ended. Needs GLib alone.
+ * then a monitor on the target. Each start of the full resource agent takes CPU time from a guest that has just
+ * arrived, and libvirt on the source answers nothing about the VM for 200 ms after its QEMU has exited. Needs only
+ * GLib.
  */
 #pragma once
 

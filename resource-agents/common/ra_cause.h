@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_cause - the cause of a failed start, out of libvirt's error.
+ * ra_cause - extract the cause of a failed start from libvirt's error message.
  *
- * Pacemaker keeps 127 bytes of an exit reason. libvirt's error begins with its own words, and QEMU's with a timestamp,
- * the program's name and a whole command line option, so the cause itself comes after some hundred bytes.
+ * Pacemaker keeps only 127 bytes of an exit reason. libvirt's error begins with a prefix of its own, and QEMU's with a
+ * timestamp, the program's name and a whole command line option, so the cause itself comes after some hundred bytes.
  */
 #pragma once
 

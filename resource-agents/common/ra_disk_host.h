@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_disk_host - a VM with local disks starts only where they are (ha_disk_host.h), never from another host's file of
- * the same name. Without a record, as after `apply`, it starts only if no other host has such a file.
+ * ra_disk_host - start a VM with local disks only on the host that has them (ha_disk_host.h), never from another host's
+ * file of the same name. If that host is not on record, as after `apply`, the VM starts only if no other host has such
+ * a file.
  *
- * After a move with disks the leader rewrites the record within seconds. Until then the target proves its right with a
- * file that the source made there, and that is valid for one text of the record.
+ * After a migration with disks, the leader updates the record within seconds. Until then the target proves that it has
+ * the disks with a file that the source created there, and that is valid for only one value of the record.
  */
 #pragma once
 

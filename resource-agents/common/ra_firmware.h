@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_firmware - a VM starts with the newest UEFI variables and TPM content that the cluster knows (ha_firmware.h), and
- * a stop ends when the cluster knows what the guest wrote last. */
+/* ra_firmware - start a VM with the newest UEFI variables and TPM state that the cluster knows (ha_firmware.h), and
+ * make a stop wait until the guest's last changes to them have been replicated. */
 #pragma once
 
 #include "resource-agents/common/ra_env.h"

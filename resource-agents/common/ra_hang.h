@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_hang - a VM whose storage hangs, by the mark that hactld keeps for it (agent/core/storage/ha_hang.h).
+ * ra_hang - detect and stop a VM whose storage hangs, using the marker file that hactld keeps for it
+ * (agent/core/storage/ha_hang.h).
  *
- * Its guest can't shut down, and libvirt's calls for it may never return. Without hactld there is no mark.
+ * Its guest cannot shut down, and libvirt's calls for it may never return. Without hactld there is no marker.
  */
 #pragma once
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_hook - an admin's programs in /etc/hactl/migrate.d, run before and after a live migration.
+ * ra_hook - run the admin's hook programs in /etc/hactl/migrate.d before and after a live migration.
  *
- * Each is run by itself, in the order of their names, with the arguments PHASE VM FROM TO and an environment of its
- * own: HACTL_PHASE, HACTL_SIDE, HACTL_VM, HACTL_UUID, HACTL_FROM, HACTL_TO, HACTL_URGENT, HACTL_RESULT, HACTL_REASON.
- * Whoever takes longer than its time is ended with its children. One that can't be run is passed over: `hactl check`
- * names it.
+ * They run one at a time, in the order of their names, with the arguments PHASE VM FROM TO and an environment of their
+ * own: HACTL_PHASE, HACTL_SIDE, HACTL_VM, HACTL_UUID, HACTL_FROM, HACTL_TO, HACTL_URGENT, HACTL_RESULT, HACTL_REASON. A
+ * program that exceeds its timeout is killed with its children. One that cannot be run is skipped, and `hactl check`
+ * reports it.
  */
 #pragma once
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_hook_child - run one program to its end, or to that of its time; then its children end with it. */
+/* ra_hook_child - run one hook program until it exits or times out; on a timeout, its children are killed with it. */
 #pragma once
 
 #include <glib.h>

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_mover - how Pacemaker's actions on the source get along with the VM's mover (ha_mark.h). */
+/* ra_mover - coordinate Pacemaker's actions on the source with the VM's mover, the process that runs a live migration
+ * outside Pacemaker (ha_mark.h). */
 #ifndef RA_MOVER_H
 #define RA_MOVER_H
 

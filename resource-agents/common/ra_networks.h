@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_networks - bridges and libvirt networks by the names that a host has for them (ha_networks.h). */
+/* ra_networks - map a VM's bridges and libvirt networks to the names that a host uses for them (ha_networks.h). */
 #pragma once
 
 #include "agent/migrate/mig_host.h"

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_off - a guest that hactld has asked to shut down, while Pacemaker has the VM as started
+ * ra_off - handle a guest that hactld has asked to shut down while Pacemaker still considers the VM started
  * (agent/io/libvirt/io_off.h).
  *
- * The mark off/VM in env->run_dir holds the end of the guest's time. A guest that is off by then is no failure: the
- * leader tells Pacemaker. Where nobody does, the mark is void some minutes later, and the VM counts as stopped.
+ * The marker file off/VM in env->run_dir holds the deadline for the shutdown. A guest that is off by then has not
+ * failed: the leader informs Pacemaker. If no leader does, the marker expires some minutes later, and the VM counts as
+ * stopped.
  */
 #pragma once
 

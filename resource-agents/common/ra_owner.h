@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_owner - a VM's images on shared storage belong to QEMU's user, whichever of its copies ends.
+ * ra_owner - keep a VM's images on shared storage owned by QEMU's user, whichever instance of the VM exits.
  *
- * A copy that hactl has started or migrated bears a label that keeps libvirt from changing the owner
- * (io_definition_owner.h). Others don't: one that was taken over or started by an earlier release and has not moved
- * since, or one that has got a new image from a snapshot. After such a copy has ended, the owner is set again.
+ * An instance that hactl has started or migrated has a security label that keeps libvirt from changing the owner
+ * (io_definition_owner.h). Others lack it: one that was taken over or started by an earlier release and has not
+ * migrated since, or one that has a new image from a snapshot. After such an instance has exited, the owner is set
+ * again.
  */
 #ifndef RA_OWNER_H
 #define RA_OWNER_H

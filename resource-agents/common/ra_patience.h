@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_patience - connections to libvirt for the preparation of a migration, which has time to wait for slow answers. */
+/* ra_patience - libvirt connections with a longer timeout, for the preparation of a migration, which can wait for slow
+ * answers. */
 #pragma once
 
 #include "agent/migrate/mig_host.h"

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_incoming - Pacemaker knows nothing of a VM that a mover is bringing to this host (ha_mark.h). If it stopped before
- * the adoption, the VM would stay here unmanaged, and end with the host.
+/* ra_incoming - before Pacemaker stops on this host, resolve the incoming migrations that movers run outside Pacemaker
+ * (ha_mark.h). Pacemaker does not know of such a VM. If it stopped before adopting the VM, the VM would stay here
+ * unmanaged, and go down with the host.
  *
- * A host that has shut down is never fenced, and cannot tell the start guard that it does not have a marked VM. It
- * therefore says so beforehand, by declaring the marks toward it void (RA_CIB_VOID). No mover begins with such a mark.
+ * A host that has shut down is never fenced, and cannot tell the start guard that it does not have a VM that is marked
+ * for migration. It therefore says so beforehand, by declaring the CIB marks of migrations to it void (RA_CIB_VOID). No
+ * mover begins a migration with such a mark.
  */
 #ifndef RA_INCOMING_H
 #define RA_INCOMING_H

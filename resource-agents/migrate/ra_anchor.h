@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_anchor - for Pacemaker, a marked VM belongs to its source until the source gives it up (ha_anchor.h).
+ * ra_anchor - during a migration outside Pacemaker, make Pacemaker regard the VM as being on its source until the
+ * source releases it (ha_anchor.h).
  *
- * Until then, Pacemaker's probe and stop on the target leave the migration's domain out. Pacemaker thus believes what
- * it would believe without them, and the start guard is strict about the target for that reason (ra_guard_rule.h).
+ * Until then, Pacemaker's probe and stop on the target ignore the incoming domain. Pacemaker's view is thus the same as
+ * without these actions, and the start guard is strict about the target for that reason (ra_guard_rule.h).
  */
 #ifndef RA_ANCHOR_H
 #define RA_ANCHOR_H

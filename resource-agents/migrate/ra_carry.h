@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_carry - a VM that moves together with the disks that one host alone has.
+ * ra_carry - storage migration: live-migrate a VM together with its local disks.
  *
- * The images on the target are made here, thin and of the exact size, under the same path; libvirt copies into them.
- * Once the VM runs there its old images are renamed (mig_moved.h), so that no start finds them. Until then each host
- * has a note (ra_carry_rule.h), by which a start after a loss knows whose image is the disk.
+ * This module creates the images on the target, thin, of the exact size and under the same path; libvirt copies into
+ * them. Once the VM runs there, its old images are renamed (mig_moved.h), so that no start finds them. Until then each
+ * host has a marker file (ra_carry_rule.h), which tells a start after a host failure which host's image is the valid
+ * disk.
  */
 #pragma once
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_carry_files - the record of a move with disks, and everything that deletes or renames an image because of one.
+ * ra_carry_files - the record of a storage migration, and all code that deletes or renames an image because of one.
  *
- * The record names the images of the running domain that the move copies. The source writes it before anything is
- * created, and keeps it in its mark. Only what it names is deleted on the target, or renamed on the source.
+ * The record lists the images of the running domain that the migration copies. The source writes it before anything is
+ * created, and keeps it in its marker file. Only the images that it lists are deleted on the target, or renamed on the
+ * source.
  */
 #pragma once
 

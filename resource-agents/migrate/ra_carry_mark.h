@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_carry_mark - what this host notes of VMs that move with their disks (ra_carry_rule.h): DIR/ID:MARK:NODE.
+ * ra_carry_mark - this host's marker files for storage migrations (ra_carry_rule.h): DIR/ID:MARK:NODE.
  *
- * The source's mark holds the record of the move (ra_carry_files.h). It can make only empty files on the target, by
- * libvirt: the mark, and one more for each image that it creates.
+ * The source's marker holds the record of the migration (ra_carry_files.h). On the target, the source can create only
+ * empty files, through libvirt: the marker, and one more for each image that it creates.
  */
 #pragma once
 

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_carry_rule - two hosts have an image of a VM's disk, since one of them was lost as the VM moved with its disks:
- * whose is the VM's? Pure.
+ * ra_carry_rule - decide which host's image is a VM's valid disk when two hosts have one, because a host failed during
+ * a storage migration. Pure.
  *
- * Before anything is copied the source notes that the VM may leave (TO), and the target that its image is a copy
- * (FROM). When the VM has arrived, the source notes that (LEFT), the target's note goes, then the source's image, and
- * its note. Of a VM that stays the source notes just that (STAYS), until the target has cleared up.
+ * Before anything is copied, a marker on the source records that the VM may leave (TO), and one on the target that its
+ * image is a copy (FROM). When the VM has arrived, the source records that (LEFT); then the target's marker, the
+ * source's image and the source's marker are removed in this order. If the VM stays, the source records that (STAYS)
+ * until the target has been cleaned up.
  */
 #pragma once
 

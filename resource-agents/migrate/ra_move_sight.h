@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_move_sight - what the mover reads from corosync and the CIB. It needs no hactld. */
+/* ra_move_sight - read the cluster state that the mover (the migration process of ha_mark.h) needs from corosync and
+ * the CIB. Needs no hactld. */
 #ifndef RA_MOVE_SIGHT_H
 #define RA_MOVE_SIGHT_H
 

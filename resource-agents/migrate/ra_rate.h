@@ -2,8 +2,9 @@
 /*
  * ra_rate - the outgoing migrations of a host share its bandwidth limit.
  *
- * Each has an agent of its own, which keeps its claim (ra_rate_rule.h) in a file that it holds locked: the claim of an
- * agent that died does not count. A migration's limit is raised only after the others' have been lowered.
+ * Each migration has its own resource agent process, which keeps its claim (ra_rate_rule.h) in a file that it holds
+ * locked, so the claim of an agent that died does not count. A migration's limit is raised only after those of the
+ * others have been lowered.
  */
 #pragma once
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_refused - which live moves hactld knows to fail: Pacemaker begins moves by itself too. */
+/* ra_refused - refuse a live migration that hactld knows would fail. The agent checks that because Pacemaker also
+ * begins migrations by itself. */
 #pragma once
 
 #include "resource-agents/common/ra_env.h"

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_route - which way a move takes, and how much of it.
+ * ra_route - choose a migration's network address, and the host's bandwidth limit on that network.
  *
- * hactld writes the other hosts' addresses on the migration network to a file (hk_routes.h). The moves of a host share
- * what they may take together (ra_rate.h).
- * Where corosync has the same link, a tenth of it stays free: a cluster that does not hear
- * itself fences hosts.
+ * hactld writes the other hosts' addresses on the migration network to a file (hk_routes.h). The migrations of a host
+ * share one limit (ra_rate.h). If corosync uses the same link, a tenth of its bandwidth stays free, because hosts are
+ * fenced when corosync's messages do not get through.
  */
 #pragma once
 

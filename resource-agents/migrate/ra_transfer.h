@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_transfer - what a migration took, for hactld's record of it. */
+/* ra_transfer - collect the statistics of a finished migration, for hactld's record of it. */
 #pragma once
 
 #include "agent/core/model/ha_transfer.h"

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_turn - the emulated guests of one host are copied one at a time, while their targets start in parallel.
+ * ra_turn - copy the memory of a host's emulated (non-KVM) guests one migration at a time, while their targets start in
+ * parallel.
  *
- * Without KVM, QEMU may miss a write while it scans for dirty pages, and the guest then crashes on the target. With the
- * link to itself, a guest needs the fewest passes. A long migration is not waited for. KVM guests take no turns.
+ * Without KVM, QEMU may miss a write while it scans for dirty pages, and the guest then crashes on the target. A guest
+ * needs the fewest passes when it has the whole link. A long migration is not waited for. KVM guests are not
+ * serialized.
  */
 #pragma once
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_disk - before a VM is started: does another VM, or a host itself, write to its disks, or need them as they are?
- * (hk_rule.h, io_mount_use.h) */
+/* ra_disk - before a VM is started: check that no other VM, and no host itself, writes to its disks or needs them
+ * unchanged (hk_rule.h, io_mount_use.h). */
 #pragma once
 
 #include "resource-agents/common/ra_env.h"

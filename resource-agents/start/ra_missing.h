@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_missing - did a start fail for something that the host itself should have: a bridge, a network, a file? After a
- * power cut the network may be up later than Pacemaker. hactl has such a start tried again (HA_ROOM_MISSING).
+ * ra_missing - detect that a start failed because the host lacks a bridge, a network or a file. After a power failure
+ * the network may come up later than Pacemaker, so hactl retries such a start (HA_ROOM_MISSING).
  */
 #pragma once
 

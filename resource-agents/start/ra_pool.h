@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_pool - before a VM is started: does this host reach the storage that its definition names, and is it the right
- * one?
+ * ra_pool - before a VM is started: check that this host can reach the storage that its definition names, and that it
+ * is the right storage.
  *
- * Pacemaker has no rule for it, on purpose: one would stop running VMs whenever a storage is out of reach for a moment.
- * A start that is refused bars this host for this VM, and Pacemaker tries the next. What the right storage is hactld
- * has written down (ha_pool_known.h); without it only the reach counts.
+ * There is deliberately no Pacemaker rule for this, since a rule would stop running VMs whenever storage is unreachable
+ * for a moment. A refused start bans the VM from this host, and Pacemaker tries the next. hactld records the identity
+ * of the right storage (ha_pool_known.h); without that record only reachability is checked.
  */
 #pragma once
 

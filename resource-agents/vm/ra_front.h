@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_front - what Pacemaker starts: it runs the agent proper, and answers for it when that can't run.
+ * ra_front - the small wrapper that Pacemaker executes. It runs the real resource agent, and answers in its place if
+ * that cannot run.
  *
- * The agent needs some sixty libraries. Half-way through an upgrade one of them may be missing or of the wrong version,
- * and a file may be damaged. Pacemaker takes a monitor that can't run for a VM that has failed, and a stop that can't
- * run for a host that has to be fenced, with all VMs on it. This program needs GLib alone. It looks for the VM's QEMU
- * process meanwhile, and tries again: an upgrade ends.
+ * The agent needs some sixty libraries. Halfway through an upgrade, one of them may be missing or of the wrong version,
+ * and a file may be damaged. Pacemaker treats a monitor that cannot run as a failed VM, and a stop that cannot run as a
+ * reason to fence the host, with all its VMs. The wrapper needs only GLib. While the agent cannot run, the wrapper
+ * looks for the VM's QEMU process, and retries, since an upgrade is temporary.
  *
- * It also answers for a probe that is about to time out. Pacemaker would take the VM to be active on this host, and
- * might stop it on the host where it really runs.
+ * It also answers for a probe that is about to time out. Pacemaker would otherwise consider the VM active on this host,
+ * and might stop it on the host where it really runs.
  */
 #pragma once
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_migrate - the migration of migrate_to, for the mover. */
+/* ra_migrate - the live migration that migrate_to performs, exported for the mover, which migrates outside Pacemaker
+ * (ha_mark.h). */
 #ifndef RA_MIGRATE_H
 #define RA_MIGRATE_H
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * ra_settle - a VM of this host that a migration may have left running on two (mig_settle.h), when whoever migrated it
- * is not there any more: the agent was killed, or ran out of time; an admin typed `virsh migrate`.
+ * ra_settle - resolve a migration that may have left a VM of this host running on two hosts (mig_settle.h), when the
+ * process that ran the migration is gone: the agent was killed or timed out, or an admin ran `virsh migrate`.
  *
- * The mark RUN_DIR/moves/ID names the host that it goes to. migrate_to makes it and takes it away when all is clear;
- * for an admin's own migration hactld makes it (agent/io/libvirt/io_doubt.h). One settles a VM at a time
- * (RUN_DIR/settle/ID).
+ * The marker file RUN_DIR/moves/ID names the target host. migrate_to creates it, and removes it when the outcome is
+ * known; for an admin's own migration, hactld creates it (agent/io/libvirt/io_doubt.h). Only one process at a time
+ * resolves a given VM (lock file RUN_DIR/settle/ID).
  */
 #pragma once
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_settle_rule - what the other hosts say of a VM that a migration left in doubt, as one answer. Pure. */
+/* ra_settle_rule - combine the other hosts' answers about a VM whose migration has an unknown outcome into one result.
+ * Pure. */
 #pragma once
 
 #include "agent/migrate/mig_outcome.h"
