@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* plan_spread - even a cluster out as Ganeti's hbal does, to be compared with it by its own measure. */
+/* plan_spread - balance a cluster as Ganeti's hbal does, for a comparison with hbal by its own metric. */
 #pragma once
 
 #include "agent/core/plan/ha_solve.h"

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* qemu_guest - the words in the memory of tests/bench/qemu_guest.c through which it is told what to do, and reports. */
+/* qemu_guest - the words in the memory of tests/bench/qemu_guest.c that hold its parameters and its progress counter.
+ */
 #pragma once
 
 #define QEMU_GUEST_WORDS 0x200000U

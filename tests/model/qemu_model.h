@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qemu_model - QEMU's live migration as arithmetic, for guests and links that no test machine has.
+ * qemu_model - a numerical model of QEMU's live migration, for guests and links that no test machine has.
  *
- * A cursor goes round the guest's memory and sends what is marked. The guest writes to pages of its hot set at random.
- * A sync marks what was written since the last one. QEMU syncs when the marked rest would fit into the downtime limit,
- * and stops the guest if it still fits then. With auto-converge it throttles the guest after every second period in
- * which more than half as much was marked anew as was sent, and QEMU 10 also syncs by a timer.
+ * A cursor cycles through the guest's memory and sends the dirty pages. The guest writes to random pages of its hot
+ * set. A sync marks the pages written since the last sync as dirty. QEMU syncs when the remaining dirty pages would fit
+ * into the downtime limit, and stops the guest if they still fit then. With auto-converge it throttles the guest after
+ * every second period in which more than half as much was dirtied as was sent, and QEMU 10 also syncs by a timer.
  *
  * Left out: compression, the cost of a sync and of the devices' state, and KVM's way of forgetting writes to pages that
  * have not been sent yet, which only makes passes shorter. tests/bench/qemu-model compares it with the real program.

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* qemu_trial - one migration under a policy, with the resource agent's limits and pace, of the model or a real QEMU. */
+/* qemu_trial - run one migration under a policy, with the resource agent's limits and pace, against the model or a real
+ * QEMU. */
 #pragma once
 
 #include "agent/migrate/mig_policy.h"

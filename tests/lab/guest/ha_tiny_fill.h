@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ha_tiny_fill - gives the tiny guest memory that no compression makes smaller. */
+/* ha_tiny_fill - fill the tiny guest's memory with incompressible data. */
 #pragma once
 
 #include <stdint.h>

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* ra_world - the agent's surroundings in a folder of the test's own: definitions, a made-up /proc, an environment. */
+/* ra_world - a test environment for the resource agent, in a temporary directory: definitions, a fake /proc, and an
+ * RaEnv. */
 #ifndef RA_WORLD_H
 #define RA_WORLD_H
 

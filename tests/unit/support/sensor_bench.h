@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* sensor_bench - sensors on a folder of the test's own, one kind at a time, quickened. */
+/* sensor_bench - run the sensors on a test's own directory, one kind at a time, with shortened polling intervals. */
 #ifndef SENSOR_BENCH_H
 #define SENSOR_BENCH_H
 

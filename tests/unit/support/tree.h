@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* tree - a folder that a test made, removed with all it holds. */
+/* tree - remove a test's directory recursively. */
 #ifndef TREE_H
 #define TREE_H
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
-/* wire_refusal - why something from the wire was refused. Include cmocka.h first. */
+/* wire_refusal - assert the reason for which a wire message was rejected. Include cmocka.h first. */
 #ifndef WIRE_REFUSAL_H
 #define WIRE_REFUSAL_H
 

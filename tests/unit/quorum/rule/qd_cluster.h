@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /*
- * qd_cluster - hosts with corosync's votequorum, as its 3.1.7 sources count, and a shared disk, in one process and one
- * clock. The rule is the real one; whatever else a host does here, it does as hactl-qdiskd does.
+ * qd_cluster - a simulated cluster in one process with one clock: hosts with corosync's votequorum, which counts as in
+ * its 3.1.7 sources, and a shared disk. The voting rule is the real code; the rest of a host imitates hactl-qdiskd.
  */
 #ifndef QD_CLUSTER_H
 #define QD_CLUSTER_H
