@@ -33,8 +33,8 @@ static void tell_landed(CliTrack *track, const CliTrackMove *move)
 /* @vm, @reason: nullable. The resource agent's reasons say by themselves where the VM is. */
 static const char *still_running(const Hactl__ViewVm *vm, const char *source, const char *reason)
 {
-    static const char remark[] = " (the VM is still running on the source host)";
-    if (reason && (strstr(reason, remark) || strstr(reason, HA_NOTE_NOWHERE)))
+    static const char remark[] = " (" HA_WORDING_ON_SOURCE ")";
+    if (ha_wording_locates_vm(reason))
         return "";
     gboolean runs = vm && (vm->state == HA_VM_RUNNING || vm->state == HA_VM_MIGRATING) && vm->wanted_running &&
                     (!source || g_strcmp0(vm->node, source) == 0);

@@ -98,8 +98,6 @@ export function remedyParts(text, commands = []) {
 const withoutName = (text, name) => text.replace(/[^\s,;()']+/g, word => word === name ? "\0" : word);
 export const withName = (text, name) => text.split("\0").join(name);
 
-const waits = problem => problem.remedy.startsWith("nothing to do");
-
 /* What needs a hand, a card for each cause: the host's own trouble first, then what its VMs have of it. Problems of the
  * same words are one line with several VMs. Worst first. */
 export function causes(model) {
@@ -111,7 +109,7 @@ export function causes(model) {
         const card = cards.get(at), name = problem.subject;
         const general = text => vm ? withoutName(text, name) : text, remedy = general(problem.remedy), key = `${Boolean(vm)}${problem.text}\n${remedy}`;
         if (!card.lines.has(key))
-            card.lines.set(key, { text: problem.text, remedy, commands: (problem.commands || []).map(general), vms: [], waits: waits(problem), critical: problem.severity === "critical" });
+            card.lines.set(key, { text: problem.text, remedy, commands: (problem.commands || []).map(general), vms: [], waits: Boolean(problem.no_action), critical: problem.severity === "critical" });
         card.critical = card.critical || problem.severity === "critical";
         if (vm) {
             card.lines.get(key).vms.push(name);

@@ -20,20 +20,18 @@ static guint count_changes(const Hactl__Apply *apply)
            cli_manifest_count(apply, HA_APPLY_REMOVE);
 }
 
-/* ha_apply_plan's words of a VM that is to start. */
 static gboolean starts_vms(const Hactl__Apply *apply)
 {
     for (gsize i = 0; i < apply->n_lines; i++)
-        if (apply->lines[i]->kind != HA_APPLY_REFUSE && strstr(apply->lines[i]->text, "will be started"))
+        if (apply->lines[i]->starts)
             return TRUE;
     return FALSE;
 }
 
-/* Does a line give this VM a definition? In ha_apply_plan's words. */
+/* Does a line give this VM a definition? */
 static gboolean defines(const Hactl__ApplyLine *line, const char *vm)
 {
-    return g_str_has_prefix(line->subject, "vms.") && g_str_equal(line->subject + strlen("vms."), vm) &&
-           (line->kind == HA_APPLY_ADD || (line->kind == HA_APPLY_CHANGE && strstr(line->text, "new definition")));
+    return line->defines && g_str_has_prefix(line->subject, "vms.") && g_str_equal(line->subject + strlen("vms."), vm);
 }
 
 static void warn(const MfFile *file, const Hactl__Apply *apply)

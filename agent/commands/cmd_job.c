@@ -10,6 +10,7 @@
 #include "agent/cli/cli_view.h"
 #include "agent/cli/show/cli_jobs.h"
 #include "agent/commands/cmd.h"
+#include "agent/core/util/ha_wording.h"
 #include "agent/io/io_job.h"
 #include "agent/io/io_record_json.h"
 #include "agent/job/job.h"
@@ -262,7 +263,7 @@ static gboolean signal_job(const CliRun *run, const HaJob *job, GError **error)
 {
     const char *const words[] = {geteuid() == 0 ? "cancel-job" : "cancel-move", job->id, NULL};
     g_autoptr(WireResult) result = cli_disk_order(job->node, words, run->verb->name, error);
-    if (result || geteuid() != 0 || !strstr((*error)->message, DK_COPY_UNKNOWN_ORDER))
+    if (result || geteuid() != 0 || !ha_wording_unknown_order((*error)->message))
         return result != NULL;
     g_clear_error(error);
     return cli_remote_run(run->verb->name, job->node, "job-cancel", job->id, TASK_S, NULL, error);

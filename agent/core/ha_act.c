@@ -34,6 +34,8 @@ void ha_speak(HaCore *core, GPtrArray *effects, HaNote *note)
 {
     note->id = (core->my_term << 32) + ++core->note_counter;
     note->time_s = core->view->now_s;
+    /* The resource agent reports that in its exit reason, which has no room for a code. */
+    note->vm_down |= note->kind == HA_NOTE_MOVE_FAILED && ha_wording_vm_down(note->text);
     ha_memory_learn(core->memory, note, core->view->now_ms);
     ha_failovers_learn(core->failovers, note);
     ha_emit(core, effects, HA_EFFECT_NOTE, 0)->note = note;

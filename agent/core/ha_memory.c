@@ -157,7 +157,7 @@ static void learn_failure(HaMemory *memory, const HaNote *note, gint64 now_ms)
     attempts->reason = note->reason;
     attempts->mode = note->mode;
     attempts->restarted |= note->mode == HA_MOVE_RESTART;
-    attempts->fatal = note->mode == HA_MOVE_LIVE && note->text && strstr(note->text, HA_NOTE_NOWHERE);
+    attempts->fatal = note->mode == HA_MOVE_LIVE && note->vm_down;
     attempts->retry_at_ms = now_ms + delay_ms(memory, entry);
     g_free(attempts->last_error);
     attempts->last_error = g_strdup(note->text);

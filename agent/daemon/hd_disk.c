@@ -2,6 +2,7 @@
 /* Copies of disks (agent/disk): hactl's orders reach the host that they are for, and every copy has somebody who does
  * it. The work itself is that of `hactl __disk`, outside hactld's service: it outlives hactld, and writes where hactld
  * may not. */
+#include "agent/core/util/ha_wording.h"
 #include "agent/daemon/hd_pending.h"
 
 #include "agent/core/storage/ha_vm_hold.h"

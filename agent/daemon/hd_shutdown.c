@@ -160,6 +160,7 @@ static void look_at_mounts(struct HdShutdown *own, HaReport *report, gboolean re
         if (!point)
             continue;
         pool->ok = FALSE;
+        pool->hangs = FALSE;
         g_free(pool->reason);
         pool->reason = g_strdup_printf("%s is not mounted yet", point);
         const char *argv[] = {"systemctl", "start", "--no-block", point, NULL};

@@ -12,8 +12,6 @@
 
 #include "agent/disk/dk_image.h"
 
-#define DK_COPY_UNKNOWN_ORDER "hactld there does not know this order" /* every version answers so */
-
 #define DK_COPY_ERROR dk_copy_error_quark()
 GQuark dk_copy_error_quark(void);
 typedef enum {

@@ -56,5 +56,8 @@ HaNote *io_note_json_read(const char *line, gsize len)
     if (!object || !has(object, "id", G_TYPE_INT64) || !has(object, "time_s", G_TYPE_INT64) ||
         !has(object, "kind", G_TYPE_STRING) || !ha_note_kind(json_object_get_string_member(object, "kind"), &kind))
         return NULL;
-    return io_record_json_read(&ha_note_record, object);
+    HaNote *note = io_record_json_read(&ha_note_record, object);
+    if (note)
+        ha_note_upgrade(note);
+    return note;
 }

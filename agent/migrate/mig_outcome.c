@@ -125,7 +125,7 @@ const char *mig_outcome_text(MigOutcome outcome)
     case MIG_OUTCOME_ON_TARGET:
         return "the VM is running on the target host";
     case MIG_OUTCOME_ON_SOURCE:
-        return "the VM is still running on the source host";
+        return HA_WORDING_ON_SOURCE;
     case MIG_OUTCOME_NOWHERE:
         return HA_NOTE_NOWHERE;
     case MIG_OUTCOME_BOTH:

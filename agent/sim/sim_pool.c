@@ -141,6 +141,7 @@ static void report_hanging(const Sim *sim, guint node, guint pool, const char *k
     gint64 ago_ms = turned_ago_ms(sim, node, pool);
     gboolean ok = !hangs || ago_ms < VERDICT_MS;
     HaReportStorage *said = ha_report_storage_new(key, ok, ok ? NULL : HA_HANG_REASON);
+    said->hangs = !ok;
     said->good_age_ms = hangs ? (guint32)(ago_ms + GOOD_BEFORE_MS) : 1000;
     g_ptr_array_add(report->storage, said);
     for (guint vm = 0; ago_ms >= STALL_MS && vm < sim->n_vms; vm++)

@@ -370,6 +370,8 @@ WireResult *wire_result_decode(const guint8 *data, gsize len, GError **error)
     g_autoptr(WireResult) result = (Hactl__Result *)wire_unpack("Result", &hactl__result__descriptor, data, len, error);
     if (result == NULL || !result_check(result, error))
         return NULL;
+    if (result->apply)
+        wire_apply_upgrade(result->apply);
     return g_steal_pointer(&result);
 }
 

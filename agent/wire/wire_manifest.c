@@ -66,6 +66,9 @@ static const HaField line_fields[] = {
     {HA_AT(HaApplyLine, kind), HA_FIELD_WORD, .end = HA_APPLY_KINDS},
     {HA_AT(HaApplyLine, subject), HA_FIELD_TEXT, HA_FIELD_EXACT},
     {HA_AT(HaApplyLine, text), HA_FIELD_TEXT},
+    {HA_AT(HaApplyLine, starts), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
+    {HA_AT(HaApplyLine, defines), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
+    {HA_AT(HaApplyLine, migrating), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {NULL},
 };
 static const HaRecord line_record = {line_fields, sizeof(HaApplyLine)};
@@ -77,6 +80,19 @@ static const HaField apply_fields[] = {
 static const HaRecord apply_record = {apply_fields, sizeof(HaApply)};
 
 WireType wire_apply = {"apply", &apply_record, &hactl__apply__descriptor};
+
+void wire_apply_upgrade(Hactl__Apply *apply)
+{
+    for (gsize i = 0; i < apply->n_lines; i++) {
+        Hactl__ApplyLine *line = apply->lines[i];
+        gboolean added = line->kind == HA_APPLY_ADD, changed = line->kind == HA_APPLY_CHANGE;
+        if (!g_str_has_prefix(line->subject, "vms."))
+            continue;
+        line->starts |= (added || changed) && ha_wording_line_starts(line->text);
+        line->defines |= added || (changed && ha_wording_line_defines(line->text));
+        line->migrating |= line->kind == HA_APPLY_REFUSE && ha_wording_line_migrating(line->text);
+    }
+}
 
 GBytes *wire_apply_build(const HaApply *apply, const GPtrArray *missing)
 {

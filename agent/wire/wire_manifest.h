@@ -21,5 +21,7 @@ GBytes *wire_manifest_build(const HaManifest *manifest);
  * Returns: (transfer full) a whole frame, last.
  */
 GBytes *wire_apply_build(const HaApply *apply, const GPtrArray *missing);
+/** wire_apply_upgrade - fill in the fields that the plan of an older hactld has only in its texts. */
+void wire_apply_upgrade(Hactl__Apply *apply);
 
 #endif

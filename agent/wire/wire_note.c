@@ -32,6 +32,7 @@ static void put_note(WireArena *arena, gconstpointer object, gpointer out)
     gsize bytes = 0;
     message->changes = put_texts(arena, note->changes, &bytes, &message->n_changes);
     message->kept = put_texts(arena, note->kept, &bytes, &message->n_kept);
+    message->staying = put_texts(arena, note->staying, &bytes, &message->n_staying);
     if (note->reason > HA_REASON_BALANCE) { /* the first release refuses it as `reason` */
         message->has_reason = FALSE;
         WIRE_SET(message, newer_reason, note->reason);
@@ -48,6 +49,7 @@ static void read_note(gconstpointer in, gpointer object)
     const Hactl__Note *message = in;
     if (message->has_newer_reason)
         ((HaNote *)object)->reason = (HaReason)message->newer_reason;
+    ha_note_upgrade(object);
 }
 
 WireType wire_note = {

@@ -2,6 +2,7 @@
 #include "agent/wire/wire_pool.h"
 
 #include "agent/core/storage/ha_pool_known.h"
+#include "agent/core/util/ha_wording.h"
 #include "agent/wire/wire_text.h"
 
 static void put_device(const HaDevice *device, Hactl__ReportStorage *message)
@@ -41,6 +42,7 @@ static void read_pool(gconstpointer in, gpointer object)
     HaReportStorage *storage = object;
     storage->free_bytes = MIN(storage->free_bytes, storage->total_bytes);
     storage->full_in_s = MAX(storage->full_in_s, 0);
+    storage->hangs |= !storage->ok && ha_wording_storage_hangs(storage->reason);
     if (!message->has_device_sectors)
         return;
     HaDevice *device = storage->device = g_new0(HaDevice, 1);

@@ -2,6 +2,7 @@
 #include "agent/wire/wire_report.h"
 
 #include "agent/core/storage/ha_disk.h"
+#include "agent/core/util/ha_wording.h"
 #include "agent/wire/wire_alert.h"
 #include "agent/wire/wire_pool.h"
 #include "agent/wire/wire_text.h"
@@ -134,6 +135,8 @@ static void read_fact(gconstpointer in, gpointer object)
     HaFact *fact = object;
     if (!fact->subject)
         fact->subject = g_strdup("");
+    if (!fact->cause && g_strcmp0(fact->id, "fence-login") == 0)
+        fact->cause = ha_wording_login_cause(fact->text);
 }
 
 WireType wire_fact = {NULL, &ha_fact_record, &hactl__fact__descriptor, .read = read_fact};

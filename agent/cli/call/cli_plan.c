@@ -15,26 +15,33 @@
 #define LOOK_MS 500
 #define REPORT_MS 6000 /* until the end of a backup is in the report of its host */
 
-static gboolean lacked_disk(guint32 block, const char *detail)
+static HaAwaits awaits_of(const Hactl__PlanMove *move)
 {
-    return block == HA_BLOCK_NODE_BARRED && detail && strstr(detail, HA_BLOCK_NO_DISK);
+    HaAwaits awaits = ha_wording_block_awaits(move->block, move->detail, move->remedy);
+    if (move->block == HA_BLOCK_NONE || awaits == HA_AWAITS_PACEMAKER || awaits == HA_AWAITS_BACKUP)
+        return awaits;
+    for (gsize i = 0; i < move->n_candidates; i++)
+        if (ha_wording_block_awaits(move->candidates[i]->block, move->candidates[i]->detail, NULL) == HA_AWAITS_UNBAN)
+            return HA_AWAITS_UNBAN;
+    return awaits;
 }
 
 /* Returns: what blocks the migration only for a moment, NULL if nothing does. */
 static const char *passing_block(const Hactl__PlanMove *move, gint64 waited_ms)
 {
-    gboolean banned = lacked_disk(move->block, move->detail);
-    if (move->block == HA_BLOCK_NONE)
-        return NULL;
-    if (move->block == HA_BLOCK_UNKNOWN && g_strcmp0(move->remedy, HA_BLOCK_SOON) == 0)
+    switch (awaits_of(move)) {
+    case HA_AWAITS_PACEMAKER:
         return "Pacemaker to finish the previous migration";
-    if (move->block == HA_BLOCK_BUSY && g_strcmp0(move->detail, HA_BLOCK_BACKUP) == 0)
+    case HA_AWAITS_BACKUP:
         return waited_ms < REPORT_MS ? "the host's next report on the VM's backup" : NULL;
-    for (gsize i = 0; i < move->n_candidates; i++)
-        banned |= lacked_disk(move->candidates[i]->block, move->candidates[i]->detail);
-    if (banned)
+    case HA_AWAITS_UNBAN:
         return "Pacemaker to lift the bans from the VM's start";
-    return move->detail && strstr(move->detail, HA_BLOCK_NOT_PROBED) ? "the hosts to probe the VM's storage" : NULL;
+    case HA_AWAITS_PROBE:
+        return "the hosts to probe the VM's storage";
+    case HA_AWAITS_NOTHING:
+        break;
+    }
+    return NULL;
 }
 
 WireResult *cli_plan_at_rest(Hactl__Request *request, const char *title, GError **error)

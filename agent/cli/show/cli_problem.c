@@ -88,7 +88,8 @@ static void check_cluster(const Hactl__View *view, GPtrArray *problems)
             "this partition of the cluster has no quorum, so it cannot recover or migrate VMs");
     if (view->awaited) {
         ha_finding_add(problems, "pacemaker-awaited", HA_FINDING_WARNING, "cluster",
-            ha_remedy("nothing to do yet: if this happens repeatedly, run `journalctl -u pacemaker` to see why"),
+            ha_remedy_no_action(
+                ha_remedy("nothing to do yet: if this happens repeatedly, run `journalctl -u pacemaker` to see why")),
             "waiting for %s: until then hactl migrates no VM, and this status may be outdated", view->awaited);
         if (!view->pacemaker)
             return;
@@ -133,7 +134,7 @@ static void check_host(const char *node, const Hactl__ReportStorage *storage, GP
 {
     g_autofree char *resource = host_resource(storage->key);
     g_autofree char *reason = !storage->reason ? g_strdup_printf("%s is not available", resource)
-                              : g_str_has_suffix(storage->reason, HA_HANG_REASON) /* which would call it storage */
+                              : storage->hangs /* its reason would call it storage */
                                   ? g_strdup_printf("the probe for %s timed out", resource)
                                   : g_strdup(storage->reason);
     g_autofree char *what = NULL;
@@ -212,8 +213,8 @@ static void check_lost(const Hactl__View *view, const Hactl__ViewNode *node, GPt
             "lost, and not fenced yet: Pacemaker is waiting for %s to shut down on %s%s", slow->name, slow->node, seen);
     else
         ha_finding_add(problems, "node-lost", HA_FINDING_ERROR, node->node,
-            ha_remedy("nothing to do yet: follow the progress with `hactl status --watch`, and run `hactl fence check` if it takes "
-                      "minutes"),
+            ha_remedy_no_action(ha_remedy("nothing to do yet: follow the progress with `hactl status --watch`, and run "
+                                          "`hactl fence check` if it takes minutes")),
             "lost, and being fenced: its VMs restart elsewhere as soon as the host is off%s", seen);
 }
 
@@ -340,7 +341,8 @@ static void check_vm_move(const Hactl__ViewVm *vm, GPtrArray *problems)
     } else if (vm->move == HA_MOVE_QUEUED && vm->retry_in_ms > 0) {
         g_autofree char *delay = cli_format_duration(vm->retry_in_ms);
         ha_finding_add(problems, "move-failed", HA_FINDING_WARNING, vm->name,
-            ha_remedy("nothing to do: the migration is retried in %s (%u failed so far)", delay, vm->attempts),
+            ha_remedy_no_action(
+                ha_remedy("nothing to do: the migration is retried in %s (%u failed so far)", delay, vm->attempts)),
             "migration failed, and the VM keeps running on the source host: %s", error ? error : "no reason given");
     }
 }
@@ -453,6 +455,8 @@ void cli_problem_json(JsonBuilder *json, const Hactl__View *view)
         locate(json, view, vms, problem);
         cli_json_text(json, "text", problem->text);
         cli_remedy_json(json, problem->remedy, problem->commands);
+        if (problem->no_action)
+            json_builder_add_boolean_value(json_builder_set_member_name(json, "no_action"), TRUE);
         json_builder_end_object(json);
     }
     json_builder_end_array(json);

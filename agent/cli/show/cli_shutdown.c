@@ -8,6 +8,7 @@
 #include "agent/cli/show/cli_table.h"
 #include "agent/core/ground/ha_ground_facts.h"
 #include "agent/core/requests/ha_shutdown_request.h"
+#include "agent/core/util/ha_wording.h"
 #include "agent/wire/wire_manifest.h"
 
 #define SHORT_STEP_S 20
@@ -130,7 +131,7 @@ gboolean cli_shutdown_check(const Hactl__View *view, GError **error)
 gboolean cli_shutdown_check_answer(const Hactl__View *view, const char *boot, const char *answer, GError **error)
 {
     g_autoptr(HaShutdown) shutdown = ha_shutdown_parse(view->shutdown);
-    if (!shutdown || shutdown->phase != HA_SHUTDOWN_OFF || !view->self || g_strcmp0(answer, HA_SHUTDOWN_ALREADY) != 0)
+    if (!shutdown || shutdown->phase != HA_SHUTDOWN_OFF || !view->self || !ha_wording_already_shutting_down(answer))
         return TRUE;
     const char *recorded = ha_shutdown_boot(shutdown, view->self);
     if (recorded && g_str_has_prefix(boot, recorded))

@@ -86,7 +86,7 @@ static const Hactl__ApplyLine *unseen_change(const Hactl__Apply *shown, const Ha
 static const Hactl__ApplyLine *migration_in(const Hactl__Apply *now)
 {
     for (gsize i = 0; i < now->n_lines; i++)
-        if (now->lines[i]->kind == HA_APPLY_REFUSE && g_str_has_prefix(now->lines[i]->text, HA_APPLY_MIGRATING))
+        if (now->lines[i]->migrating)
             return now->lines[i];
     return NULL;
 }
@@ -119,7 +119,7 @@ gboolean cli_steps_disarm(const CliRun *run, const Hactl__Request *request, GErr
         g_autofree char *answer = cli_client_ask(&step, NULL, "disarm", error);
         if (!answer)
             break;
-        left = ha_apply_step_left(answer);
+        left = ha_wording_vms_left(answer);
         if (!left)
             return TRUE;
         cli_interrupt_catch();
@@ -169,14 +169,14 @@ gboolean cli_steps_apply(const CliRun *run, const MfFile *file, const Hactl__App
     g_autofree char *first = cli_manifest_apply(run, file, error);
     if (!first)
         return FALSE;
-    for (guint left = ha_apply_step_left(first); left;) {
+    for (guint left = ha_wording_vms_left(first); left;) {
         GError *cause = NULL;
         g_autofree char *answer =
             wait_for_turn(run, file, shown, left, &cause) ? cli_manifest_apply(run, file, &cause) : NULL;
         if (!answer)
             return unfinished(cause, left, error);
         guint before = left;
-        left = ha_apply_step_left(answer);
+        left = ha_wording_vms_left(answer);
         if (left >= before)
             return unfinished(
                 g_error_new(CLI_ERROR, CLI_EXIT_PARTIAL, "%s: somebody else is undoing the changes", run->verb->name),

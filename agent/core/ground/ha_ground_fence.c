@@ -7,6 +7,7 @@
 
 #include "agent/core/fencing/ha_sbd.h"
 #include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_wording.h"
 
 #define SLOW_MS 5000
 
@@ -24,12 +25,12 @@ static gboolean another_can(const HaView *view, const HaReport *but, const char 
 
 static HaRemedy remedy_of(const char *node, const HaFact *fact)
 {
-    if (strstr(fact->text, "No such file"))
+    if (fact->cause == HA_LOGIN_NO_FILE)
         return ha_remedy(
             "copy the file from another host (owner root, mode 600), and %s will check again within a minute", node);
-    if (strstr(fact->text, HA_SBD_AGENT " is not installed"))
+    if (fact->cause == HA_LOGIN_NO_SBD_AGENT)
         return ha_remedy("run `hactl fence watchdog enable`, which installs it");
-    if (strstr(fact->text, "is not installed"))
+    if (fact->cause == HA_LOGIN_NO_AGENT)
         return ha_remedy(
             "run `apt install fence-agents` on %s, or install the package that provides the fence agent", node);
     return ha_remedy("compare the device's password file and network access on %s with a host where it works, then run "

@@ -8,6 +8,7 @@ static const HaField fact_fields[] = {
     {HA_AT(HaFact, subject), HA_FIELD_KEY},
     {HA_AT(HaFact, text), HA_FIELD_TEXT},
     {HA_AT(HaFact, value), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
+    {HA_AT(HaFact, cause), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
     {NULL},
 };
 const HaRecord ha_fact_record = {fact_fields, sizeof(HaFact), (GDestroyNotify)ha_fact_free};

@@ -17,6 +17,7 @@ typedef struct {
     char *subject; /* what there, e.g. a bridge or a file; "" where there is but one */
     char *text;    /* nullable: in words, or a value to compare; the row says which */
     gint64 value;  /* the row says of what: a second in time, a number; 0 */
+    guint32 cause; /* of a failure, as a code that the row defines; 0: none */
 } HaFact;
 
 extern const HaRecord ha_fact_record;

@@ -32,6 +32,13 @@ static const HaField note_fields[] = {
     {HA_AT(HaNote, revision), HA_FIELD_LABEL, HA_FIELD_RARE, .doc = "applied: the manifest's revision"},
     {HA_AT(HaNote, transfer), HA_FIELD_RECORD, HA_FIELD_RARE, .record = &ha_transfer_record,
         .doc = "the migration's statistics"},
+    {HA_AT(HaNote, stop_requested), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL | HA_FIELD_RARE,
+        .doc = "vm-state: a stop or a restart was requested through hactl"},
+    {HA_AT(HaNote, vm_down), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL | HA_FIELD_RARE,
+        .doc = "move-failed: the VM runs on neither host"},
+    {HA_AT(HaNote, staying), HA_FIELD_TEXT, HA_FIELD_OPTIONAL | HA_FIELD_EXACT | HA_FIELD_RARE,
+        .list = HA_NOTE_CHANGES_MAX, .doc = "drain-partial: the VMs that stay; read from the text for older versions, so it may then name hosts too"},
+    {HA_AT(HaNote, problem), HA_FIELD_LABEL, HA_FIELD_RARE, .doc = "node-state: the ID of the problem that it reports"},
     {NULL},
 };
 const HaRecord ha_note_record = {note_fields, sizeof(HaNote)};
@@ -51,6 +58,14 @@ void ha_note_free(HaNote *note)
 HaNote *ha_note_copy(const HaNote *note)
 {
     return ha_record_copy(&ha_note_record, note);
+}
+
+void ha_note_upgrade(HaNote *note)
+{
+    note->stop_requested |= note->kind == HA_NOTE_VM_STATE && ha_wording_requests_stop(note->text);
+    note->vm_down |= note->kind == HA_NOTE_MOVE_FAILED && ha_wording_vm_down(note->text);
+    if (note->kind == HA_NOTE_DRAIN_PARTIAL && !note->staying)
+        note->staying = ha_wording_staying(note->text);
 }
 
 char *ha_note_join(const GPtrArray *parts)
@@ -282,7 +297,7 @@ char *ha_note_sentence(const HaNote *note)
         return landed_sentence(note, vm, to);
     case HA_NOTE_MOVE_FAILED:
         return g_strdup_printf("%s of %s from %s%s%s failed%s: %s", move_noun(note), vm, from, note->to ? " to " : "",
-            note->to ? to : "", strstr(text, HA_NOTE_NOWHERE) ? "" : ", the VM stays on the source host", text);
+            note->to ? to : "", note->vm_down ? "" : ", the VM stays on the source host", text);
     case HA_NOTE_MOVE_LOST:
         return g_strdup_printf("%s of %s %s %s did not complete: %s", move_noun(note), vm, move_preposition(note), to, text);
     case HA_NOTE_MOVE_CANCELLED:
@@ -293,7 +308,7 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_VM_REMOVED:
         return g_strdup_printf("VM %s removed%s%s", vm, note->text ? ": " : "", note->text ? note->text : "");
     case HA_NOTE_VM_STATE:
-        if (g_str_has_prefix(text, "rebooted itself ")) /* HA_REBOOTED_TEXT names the node */
+        if (ha_wording_names_host(text))
             return g_strdup_printf("%s %s", vm, text);
         return note->node ? g_strdup_printf("%s on %s: %s", vm, node, text) : g_strdup_printf("%s: %s", vm, text);
     case HA_NOTE_NODE_STATE:
@@ -309,7 +324,7 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_FENCING:
         return g_strdup_printf("fencing%s%s: %s", note->node ? " of " : "", note->node ? node : "", text);
     case HA_NOTE_GROUP:
-        return g_strdup_printf("%s%s", note->changes || g_str_has_prefix(text, "group ") ? "" : "groups: ", text);
+        return g_strdup_printf("%s%s", note->changes || ha_wording_names_group(text) ? "" : "groups: ", text);
     case HA_NOTE_PLAN_OFF:
         return g_strdup_printf("%s; run 'hactl balance --plan-off' to list the migrations", text);
     case HA_NOTE_BALANCE:
@@ -380,7 +395,7 @@ char *ha_note_sentence(const HaNote *note)
     case HA_NOTE_POOL:
         return g_strdup_printf("pool %s", text);
     case HA_NOTE_ARMED:
-        return g_strdup_printf("the cluster was armed again%s %s", g_str_has_prefix(text, "by ") ? "" : ":", text);
+        return g_strdup_printf("the cluster was armed again%s %s", ha_wording_names_user(text) ? "" : ":", text);
     case HA_NOTES:
         break;
     }

@@ -8,9 +8,7 @@
 #include "agent/core/model/ha_transfer.h"
 #include "agent/core/util/ha_types.h"
 #include "agent/core/util/ha_field.h"
-
-/* Part of the reason of a failed migration that the VM did not survive. */
-#define HA_NOTE_NOWHERE "the VM has stopped and is running on neither host"
+#include "agent/core/util/ha_wording.h"
 
 typedef enum {
     HA_NOTE_LEADER,      /* node leads, term in value */
@@ -89,9 +87,13 @@ typedef struct {
                     the alert that keeps the host out of service */
     char *revision;     /* nullable; APPLIED: of the manifest */
     HaTransfer *transfer; /* nullable; MOVE_LANDED, FAILED: what it took; BEGUN: what is expected */
+    gboolean stop_requested; /* VM_STATE: hactl has requested a stop or a restart */
+    gboolean vm_down;        /* MOVE_FAILED: the VM runs on neither host */
+    GPtrArray *staying;      /* nullable; char*; DRAIN_PARTIAL: the VMs that stay */
+    char *problem;           /* nullable; NODE_STATE: the ID of the problem that it reports */
 } HaNote;
 
-#define HA_NOTE_CHANGES_MAX 1000u /* on the wire, of changes and of kept */
+#define HA_NOTE_CHANGES_MAX 1000u /* on the wire, of each list */
 
 extern const HaRecord ha_note_record;
 
@@ -99,6 +101,8 @@ HaNote *ha_note_new(HaNoteKind kind);
 void ha_note_free(HaNote *note);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC(HaNote, ha_note_free)
 HaNote *ha_note_copy(const HaNote *note);
+/** ha_note_upgrade - for decoders: fill in the fields that an event of an older version has only in its text. */
+void ha_note_upgrade(HaNote *note);
 const char *ha_note_word(HaNoteKind kind);
 /** ha_note_kind - Returns: FALSE when @word is no event's. */
 gboolean ha_note_kind(const char *word, HaNoteKind *ret_kind);

@@ -69,6 +69,7 @@ static const HaField report_storage_fields[] = {
     {HA_AT(HaReportStorage, latency_high_us), HA_FIELD_NUMBER, HA_FIELD_DETAIL},
     {HA_AT(HaReportStorage, queued_us), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
     {HA_AT(HaReportStorage, good_age_ms), HA_FIELD_NUMBER, HA_FIELD_OPTIONAL},
+    {HA_AT(HaReportStorage, hangs), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {HA_AT(HaReportStorage, slow), HA_FIELD_YES_NO, HA_FIELD_OPTIONAL},
     {NULL},
 };

@@ -113,6 +113,7 @@ typedef struct {
     guint32 good_age_ms; /* since the last probe that succeeded, or else the first one; 0: an earlier hactld */
     guint32 latency_us, latency_high_us; /* of the last looks: the median, and what 95 of 100 stay below */
     guint32 queued_us; /* the last minute's median above the quickest probe ever, at least 1; 0: unknown */
+    gboolean hangs;                      /* it is not ok because its probe has not returned */
     gboolean slow, filling;              /* with hysteresis: ha_pool_trend.h */
     HaPoolFault fault;                   /* beside the other hosts': ha_pool_fault.h, ha_pool_device.h */
     HaDevice *device; /* nullable: which disk a "block:" key is here; NULL: it can't be told, or an earlier hactld */

@@ -33,6 +33,7 @@ HaFinding *ha_finding_add(GPtrArray *findings, const char *id, HaFindingSeverity
     HaFinding *finding = g_new(HaFinding, 1);
     *finding = (HaFinding){.id = id, .title = problem ? problem->title : id, .severity = severity};
     finding->subject = g_strdup(subject);
+    finding->no_action = remedy.no_action;
     finding->remedy = ha_remedy_finish(remedy, subject, &finding->commands);
     va_list args;
     va_start(args, format);

@@ -20,6 +20,7 @@ typedef struct {
     char *text;          /* what is wrong: one sentence in lower case, without a period */
     char *remedy;        /* what to do; may be empty */
     GPtrArray *commands; /* char*: those in the remedy. NULL: the remedy was received as text (cli_remedy.h) */
+    gboolean no_action;  /* it ends by itself; not sent */
 } HaFinding;
 
 /** ha_findings_new - Returns: (transfer full) an empty array that owns its findings. */

@@ -225,11 +225,12 @@ static void check_moves(HaApplyPass *pass)
     for (guint i = 0; pass->apply->changes->len && i < pass->config->vms->len; i++) {
         const HaConfigVm *vm = pass->config->vms->pdata[i];
         HaMoveState state = ha_move_state(pass->view, vm);
+        if (state == HA_MOVE_NONE || (ha_move_is_marked(vm) && concerns_only_others(pass->apply->changes, vm->name)))
+            continue;
         g_autofree char *advice = ha_cancel_queued_advice(pass->view, vm);
-        if (state != HA_MOVE_NONE && !(ha_move_is_marked(vm) && concerns_only_others(pass->apply->changes, vm->name)))
-            ha_apply_refuse_vm(pass, vm->name,
-                g_strdup_printf(HA_APPLY_MIGRATING " (%s); %s", advice ? "queued" : ha_move_state_text(state),
-                    advice ? advice : "wait until 'hactl status' shows no migration"));
+        char *text = g_strdup_printf(HA_APPLY_MIGRATING " (%s); %s", advice ? "queued" : ha_move_state_text(state),
+            advice ? advice : "wait until 'hactl status' shows no migration");
+        ha_apply_refuse_vm(pass, vm->name, text)->migrating = TRUE;
     }
 }
 

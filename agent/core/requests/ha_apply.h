@@ -12,6 +12,7 @@
 
 #include "agent/core/model/ha_view.h"
 #include "agent/core/settings/ha_manifest.h"
+#include "agent/core/util/ha_wording.h"
 
 typedef enum {
     HA_APPLY_ADD,
@@ -22,12 +23,14 @@ typedef enum {
     HA_APPLY_KINDS
 } HaApplyKind;
 
-#define HA_APPLY_MIGRATING "is being migrated" /* begins the refusal that ends by itself */
-
 typedef struct {
     HaApplyKind kind;
     char *subject; /* "migration_policies.slow", "groups.db", "vms.web1"; "groups": all of them */
     char *text;    /* what becomes of it; of a refusal: why, and what to do */
+    gboolean starts;      /* the VM will be started */
+    gboolean defines;     /* the VM gets a definition: its first, or a new one */
+    gboolean migrating;   /* a refusal that ends with the VM's migration */
+    gboolean names_group; /* the text of a refusal says by itself which group it is about; not sent */
 } HaApplyLine;
 
 typedef struct {

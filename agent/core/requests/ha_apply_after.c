@@ -149,12 +149,13 @@ static void check_rules(HaApplyPass *pass, const GPtrArray *groups)
     for (guint i = 0; i < pass->config->nodes->len; i++)
         g_ptr_array_add(nodes, ((const HaConfigNode *)pass->config->nodes->pdata[i])->node);
     if (pass->apply->changes->len + pass->late->len && !ha_rules_check(groups, members, nodes, &error))
-        ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_GROUPS, NULL, g_strdup(error->message));
+        ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_GROUPS, NULL, g_strdup(error->message))->names_group = TRUE;
     for (guint i = 0; i < groups->len; i++) {
         const HaGroup *group = groups->pdata[i];
         g_autoptr(GError) broken = NULL;
         if (ha_apply_touches(pass, group->name) && !ha_rules_check_running(group, members, &broken))
-            ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_GROUPS, group->name, g_strdup(broken->message));
+            ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_GROUPS, group->name, g_strdup(broken->message))->names_group =
+                TRUE;
     }
     ha_apply_check_sites(pass, groups, members);
 }

@@ -85,7 +85,8 @@ void ha_apply_check_sites(HaApplyPass *pass, const GPtrArray *groups, const GPtr
         /* A rule that is broken already, as after the loss of a site, does not block unrelated changes. */
         if (ha_apply_touches(pass, group->name) || gains_vms(pass, group->name) ||
             ha_site_rules_check(pass->config, group, members, NULL))
-            ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_GROUPS, group->name, g_strdup(error->message));
+            ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_GROUPS, group->name, g_strdup(error->message))->names_group =
+                TRUE;
     }
     check_versions(pass);
 }

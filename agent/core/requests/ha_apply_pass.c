@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-void ha_apply_say(HaApplyPass *pass, HaApplyKind kind, const char *section, const char *name, char *text)
+HaApplyLine *ha_apply_say(HaApplyPass *pass, HaApplyKind kind, const char *section, const char *name, char *text)
 {
     HaApplyLine *line = g_new0(HaApplyLine, 1);
     line->kind = kind;
@@ -11,11 +11,12 @@ void ha_apply_say(HaApplyPass *pass, HaApplyKind kind, const char *section, cons
     line->text = text;
     g_ptr_array_add(pass->apply->lines, line);
     pass->apply->n_refusals += kind == HA_APPLY_REFUSE;
+    return line;
 }
 
-void ha_apply_refuse_vm(HaApplyPass *pass, const char *vm, char *text)
+HaApplyLine *ha_apply_refuse_vm(HaApplyPass *pass, const char *vm, char *text)
 {
-    ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_VMS, vm, text);
+    return ha_apply_say(pass, HA_APPLY_REFUSE, HA_APPLY_VMS, vm, text);
 }
 
 void ha_apply_set(HaApplyPass *pass, HaChange *change)

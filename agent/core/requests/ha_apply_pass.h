@@ -22,10 +22,11 @@ typedef struct {
     HaApply *apply;
 } HaApplyPass;
 
-/** ha_apply_say - add a line. @name: nullable: it is about the whole section. @text: (transfer full). */
-void ha_apply_say(HaApplyPass *pass, HaApplyKind kind, const char *section, const char *name, char *text);
-/** ha_apply_refuse_vm - add a refusal. @text: (transfer full). */
-void ha_apply_refuse_vm(HaApplyPass *pass, const char *vm, char *text);
+/** ha_apply_say - add a line. @name: nullable: it is about the whole section. @text: (transfer full).
+ * Returns: borrowed. */
+HaApplyLine *ha_apply_say(HaApplyPass *pass, HaApplyKind kind, const char *section, const char *name, char *text);
+/** ha_apply_refuse_vm - add a refusal. @text: (transfer full). Returns: borrowed. */
+HaApplyLine *ha_apply_refuse_vm(HaApplyPass *pass, const char *vm, char *text);
 /** ha_apply_set - add a change. @change: (transfer full). */
 void ha_apply_set(HaApplyPass *pass, HaChange *change);
 /** ha_apply_is_removed - does the VM, or the group, go? @kind: HA_CHANGE_VM_REMOVE, HA_CHANGE_GROUP_DELETE. */

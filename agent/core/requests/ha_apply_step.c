@@ -7,7 +7,6 @@
 #include "agent/core/requests/ha_apply_pass.h"
 #include "agent/core/util/ha_sorted.h"
 
-#define LEFT "; VMs left: "
 #define FEW_VMS 250u     /* among more, each action takes Pacemaker longer in proportion */
 #define START_ACTIONS 2u /* the start or the reload, and the monitor */
 
@@ -202,13 +201,6 @@ char *ha_apply_step_answer(guint n_written, guint n_left)
     GString *text = g_string_new(NULL);
     g_string_append_printf(text, "%u change%s written", n_written, n_written == 1 ? "" : "s");
     if (n_left)
-        g_string_append_printf(text, LEFT "%u", n_left);
+        g_string_append_printf(text, HA_WORDING_LEFT "%u", n_left);
     return g_string_free(text, FALSE);
-}
-
-guint ha_apply_step_left(const char *answer)
-{
-    const char *left = strstr(answer, LEFT);
-    guint64 n = 0;
-    return left && g_ascii_string_to_unsigned(left + strlen(LEFT), 10, 0, G_MAXUINT, &n, NULL) ? (guint)n : 0;
 }

@@ -28,7 +28,5 @@ guint ha_apply_step(const HaView *view, const HaManifest *manifest, HaApply *app
 
 /** ha_apply_step_answer - the leader's answer to a step. Returns: (transfer full). */
 char *ha_apply_step_answer(guint n_written, guint n_left);
-/** ha_apply_step_left - @n_left of such an answer; 0 for any other text, such as that of an older leader. */
-guint ha_apply_step_left(const char *answer);
 
 #endif

@@ -72,8 +72,10 @@ static void add_vm(HaApplyPass *pass, const HaManifestVm *vm)
     change->group = g_strdup(vm->group);
     change->running = vm->role != HA_ROLE_STOPPED;
     ha_apply_set(pass, change);
-    ha_apply_say(pass, HA_APPLY_ADD, HA_APPLY_VMS, vm->name,
-        g_strdup_printf("to group %s, %s", vm->group, change->running ? "will be started" : "will stay stopped"));
+    HaApplyLine *line = ha_apply_say(pass, HA_APPLY_ADD, HA_APPLY_VMS, vm->name,
+        g_strdup_printf("to group %s, %s", vm->group, change->running ? HA_WORDING_STARTS : "will stay stopped"));
+    line->starts = change->running;
+    line->defines = TRUE;
 }
 
 static void change_group(HaApplyPass *pass, const HaManifestVm *vm, const HaConfigVm *old, GString *text)
@@ -87,10 +89,11 @@ static void change_group(HaApplyPass *pass, const HaManifestVm *vm, const HaConf
     g_string_append_printf(text, "group %s -> %s", group, vm->group);
 }
 
-static void change_definition(HaApplyPass *pass, const HaManifestVm *vm, const HaConfigVm *old, GString *text)
+/* Returns: whether the VM gets a new definition. */
+static gboolean change_definition(HaApplyPass *pass, const HaManifestVm *vm, const HaConfigVm *old, GString *text)
 {
     if (!vm->hash || g_strcmp0(vm->hash, old->definition) == 0)
-        return;
+        return FALSE;
     const HaNeeds *needs = new_needs(pass, vm);
     char *refusal = needs ? ha_define_refusal(pass->view, old, needs, may_look_local(pass, needs)) : NULL;
     if (needs && !refusal)
@@ -98,35 +101,38 @@ static void change_definition(HaApplyPass *pass, const HaManifestVm *vm, const H
     if (refusal)
         ha_apply_refuse_vm(pass, vm->name, refusal);
     if (!needs || refusal)
-        return;
+        return FALSE;
     const HaNeeds *present = old->definition ? ha_view_needs(pass->view, old->definition) : NULL;
     g_autofree char *summary = ha_define_summary(present, needs);
     ha_apply_set(pass, ha_define_change(pass->view, old, needs));
-    g_string_append_printf(text, "%snew definition at its next start (%s)", text->len ? ", " : "", summary);
+    g_string_append_printf(text, "%s" HA_WORDING_DEFINES " at its next start (%s)", text->len ? ", " : "", summary);
+    return TRUE;
 }
 
-static void change_role(HaApplyPass *pass, const HaManifestVm *vm, const HaConfigVm *old, GString *text)
+/* Returns: whether the VM will be started. */
+static gboolean change_role(HaApplyPass *pass, const HaManifestVm *vm, const HaConfigVm *old, GString *text)
 {
     gboolean running = vm->role == HA_ROLE_RUNNING;
     if (vm->role == HA_ROLE_KEEP || running == ha_park_wanted(old))
-        return;
+        return FALSE;
     char *held = running ? ha_vm_hold_refusal(pass->view, vm->name, NULL) : NULL;
     if (held) {
         ha_apply_refuse_vm(pass, vm->name, held);
-        return;
+        return FALSE;
     }
     if (!running && old->wanted_running && !pass->flags.stop) {
         ha_apply_refuse_vm(pass, vm->name,
             g_strdup_printf("is running, but the manifest lists it as stopped; add --stop to allow the shutdown, or "
                             "remove \"running: no\""));
-        return;
+        return FALSE;
     }
     gboolean asks = !running && ha_guest_off_possible(pass->view, old);
     HaChange *change = asks ? ha_guest_off_change(pass->view, vm->name, "manifest", NULL, NULL)
                             : ha_change_new(HA_CHANGE_ROLE_SET, vm->name, NULL, NULL);
     change->running = running;
     ha_apply_set(pass, change);
-    g_string_append_printf(text, "%s%s", text->len ? ", " : "", running ? "will be started" : "will be shut down");
+    g_string_append_printf(text, "%s%s", text->len ? ", " : "", running ? HA_WORDING_STARTS : "will be shut down");
+    return running;
 }
 
 /* It may be wanted running already: then nothing is written, and its failures are cleaned up all the same. */
@@ -143,11 +149,14 @@ static void change_vm(HaApplyPass *pass, const HaManifestVm *vm, const HaConfigV
 {
     g_autoptr(GString) text = g_string_new(NULL);
     change_group(pass, vm, old, text);
-    change_definition(pass, vm, old, text);
-    change_role(pass, vm, old, text);
+    gboolean defines = change_definition(pass, vm, old, text);
+    gboolean starts = change_role(pass, vm, old, text);
     try_again(pass, vm, old, text);
-    if (text->len)
-        ha_apply_say(pass, HA_APPLY_CHANGE, HA_APPLY_VMS, vm->name, g_strdup(text->str));
+    if (!text->len)
+        return;
+    HaApplyLine *line = ha_apply_say(pass, HA_APPLY_CHANGE, HA_APPLY_VMS, vm->name, g_strdup(text->str));
+    line->starts = starts;
+    line->defines = defines;
 }
 
 static void compare_vms(HaApplyPass *pass)

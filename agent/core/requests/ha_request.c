@@ -329,7 +329,7 @@ static void do_apply(HaCore *core, const HaRequest *request, GPtrArray *effects)
     guint n = apply->changes->len;
     if (apply->n_refusals) {
         const HaApplyLine *line = first_refusal(apply);
-        gboolean repeats = request->node && g_str_has_prefix(line->text, "group "); /* `hactl node set` has no sections */
+        gboolean repeats = request->node && line->names_group; /* `hactl node set` has no sections */
         ha_answer(core, effects, request->id, HA_ANSWER_REFUSED, "%s%s%s", repeats ? "" : line->subject, repeats ? "" : ": ", line->text);
     } else if (n == 0) {
         try_again(core, apply, effects);

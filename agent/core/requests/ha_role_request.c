@@ -28,10 +28,12 @@ static HaNote *role_note(const HaRequest *request, const char *what)
     return note;
 }
 
-static GPtrArray *role_notes(const HaRequest *request, const char *what)
+static GPtrArray *role_notes(const HaRequest *request, gboolean running)
 {
     GPtrArray *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
-    g_ptr_array_add(notes, role_note(request, what));
+    HaNote *note = role_note(request, running ? "start" : HA_WORDING_STOP);
+    note->stop_requested = !running;
+    g_ptr_array_add(notes, note);
     return notes;
 }
 
@@ -51,7 +53,7 @@ static void ask_guest(HaCore *core, const HaRequest *request, const HaConfigVm *
     }
     GPtrArray *changes = ha_change_list_new();
     g_ptr_array_add(changes, ha_guest_off_change(core->view, vm->name, by_of(request), NULL, NULL));
-    ha_write(core, effects, changes, FALSE, role_notes(request, "stop"), request->id,
+    ha_write(core, effects, changes, FALSE, role_notes(request, FALSE), request->id,
         g_strdup_printf("%s %s, and will be powered off if it is still running after %u s", vm->name,
             later ? LATER : "was asked to shut down", ha_guest_off_guest_s(core->view, vm)));
 }
@@ -69,7 +71,7 @@ static void keep_on(HaCore *core, const HaRequest *request, const HaConfigVm *vm
     GPtrArray *changes = ha_change_list_new();
     ha_guest_off_tell(core, effects, vm, -1);
     g_ptr_array_add(changes, ha_change_new(HA_CHANGE_OFF_CLEAR, vm->name, NULL, NULL));
-    ha_write(core, effects, changes, FALSE, role_notes(request, "start"), request->id,
+    ha_write(core, effects, changes, FALSE, role_notes(request, TRUE), request->id,
         g_strdup_printf(
             "the stop of %s was canceled; if the guest shuts down anyway, Pacemaker will start it again", vm->name));
 }
@@ -140,7 +142,7 @@ void ha_role_request_do(HaCore *core, const HaRequest *request, const HaConfigVm
     HaChange *change = ha_change_new(HA_CHANGE_ROLE_SET, vm->name, NULL, NULL);
     change->running = running;
     g_ptr_array_add(changes, change);
-    ha_write(core, effects, changes, FALSE, role_notes(request, running ? "start" : "stop"), request->id,
+    ha_write(core, effects, changes, FALSE, role_notes(request, running), request->id,
         g_strdup_printf("%s %s", vm->name,
             running ? "is starting"
             : force ? "is being powered off"

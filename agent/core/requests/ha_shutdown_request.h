@@ -5,8 +5,6 @@
 
 #include "agent/core/ha_core.h"
 
-#define HA_SHUTDOWN_ALREADY "the cluster is already shutting down" /* the answer when nothing was written */
-
 /** ha_shutdown_request_begin - a repeated request succeeds, and can only bring the deadline forward. */
 void ha_shutdown_request_begin(HaCore *core, const HaRequest *request, GPtrArray *effects);
 void ha_shutdown_request_cancel(HaCore *core, const HaRequest *request, GPtrArray *effects);

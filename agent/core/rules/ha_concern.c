@@ -42,7 +42,7 @@ static const HaFinding *first_error(const GPtrArray *concerns, const char *node)
 static gboolean is_told(const HaCore *core, const char *node, const HaFinding *concern)
 {
     const HaNote *last = ha_memory_last_of_node(core->memory, node, HA_NOTE_NODE_STATE, HA_NOTE_NODE_STATE);
-    return last && last->text && g_str_has_prefix(last->text, concern->title);
+    return last && g_strcmp0(last->problem, concern->id) == 0;
 }
 
 static void look_at(HaCore *core, GPtrArray *effects, const char *node, const HaFinding *concern)
@@ -62,6 +62,7 @@ static void look_at(HaCore *core, GPtrArray *effects, const char *node, const Ha
     HaNote *note = ha_note_new(HA_NOTE_NODE_STATE);
     note->node = g_strdup(node);
     note->text = g_strdup_printf("%s: %s", concern->title, concern->text);
+    note->problem = g_strdup(concern->id);
     ha_speak(core, effects, note);
 }
 

@@ -105,8 +105,14 @@ static gboolean held_for(HaCore *core, Drain *mark, gint64 patience_ms)
 
 static gboolean is_named(const HaNote *note, const char *vm)
 {
-    g_autofree char *name = g_strdup_printf("%s: ", vm);
-    return note->text && strstr(note->text, name);
+    return note->staying && g_ptr_array_find_with_equal_func(note->staying, vm, g_str_equal, NULL);
+}
+
+static HaNote *partial_note(const char *node, const HaDrainWork *wish)
+{
+    HaNote *note = end_note(HA_NOTE_DRAIN_PARTIAL, node, wish->stays->str);
+    note->staying = g_ptr_array_ref(wish->staying);
+    return note;
 }
 
 /* Was the end of this drain told, with every VM that stays? One that was recovered onto the node since then is news. */
@@ -203,7 +209,7 @@ static void end_drain(HaCore *core, const HaConfigNode *node, const HaDrainWork 
 {
     if (wish->stays->len) {
         if (held_for(core, mark, HA_STABLE_MS) && !partial_said(core, node->node, wish->plan))
-            ha_speak(core, effects, end_note(HA_NOTE_DRAIN_PARTIAL, node->node, wish->stays->str));
+            ha_speak(core, effects, partial_note(node->node, wish));
         return;
     }
     if (!nothing_active(core, node->node)) {

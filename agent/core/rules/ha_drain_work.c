@@ -71,11 +71,13 @@ void ha_drain_work_clear(HaDrainWork *wish)
     g_ptr_array_unref(wish->ready);
     g_ptr_array_unref(wish->due);
     g_string_free(wish->stays, TRUE);
+    g_ptr_array_unref(wish->staying);
 }
 
 static void add_stay(HaDrainWork *wish, const char *vm, const char *why)
 {
-    g_string_append_printf(wish->stays, "%s%s: %s", wish->stays->len ? "; " : "", vm, why);
+    g_string_append_printf(wish->stays, "%s" HA_WORDING_STAYS, wish->stays->len ? "; " : "", vm, why);
+    g_ptr_array_add(wish->staying, g_strdup(vm));
 }
 
 /* The quick attempts are used up: a stop and start, where the admin permits it. Otherwise the VM stays until its next
@@ -267,6 +269,7 @@ HaDrainWork ha_drain_work_read(const HaCore *core, const HaConfigNode *node)
         .ready = g_ptr_array_new(),
         .due = g_ptr_array_new(),
         .stays = g_string_new(NULL),
+        .staying = g_ptr_array_new_with_free_func(g_free),
         .under_way = ha_drain_work_under_way(core, node),
     };
     for (guint i = 0; i < wish.plan->moves->len; i++) {

@@ -12,6 +12,7 @@ typedef struct {
     gboolean waiting;   /* some VM is tried again later */
     gboolean under_way; /* some VM of this wish has a pin or a failure that is being dealt with */
     GString *stays;     /* "vm1: reason; vm2: reason" */
+    GPtrArray *staying; /* char*: the names of those VMs */
 } HaDrainWork;
 
 /** ha_drain_work_read - @node: is being drained or refilled, or its return resumes. Returns: to be cleared. */

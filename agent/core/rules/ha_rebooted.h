@@ -13,7 +13,4 @@
 #define HA_REBOOTED_AFTER_S 60 /* later ones have another reason */
 #define HA_REBOOTED_TOLD_S 60  /* a host tells it so long */
 
-/* How the text of the note begins: HA_NOTE_VM_STATE. */
-#define HA_REBOOTED_TEXT "rebooted itself "
-
 #endif

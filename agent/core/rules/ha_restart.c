@@ -90,7 +90,8 @@ void ha_restart_write(HaCore *core, const HaConfigVm *vm, const char *by, gboole
     GPtrArray *notes = g_ptr_array_new_with_free_func((GDestroyNotify)ha_note_free);
     HaNote *note = ha_note_new(HA_NOTE_VM_STATE);
     note->vm = g_strdup(vm->name);
-    note->text = g_strdup_printf("restart requested by %s%s%s", by, why ? ": " : "", why ? why : "");
+    note->text = g_strdup_printf(HA_WORDING_RESTART " requested by %s%s%s", by, why ? ": " : "", why ? why : "");
+    note->stop_requested = TRUE;
     g_ptr_array_add(notes, note);
     if (force) {
         ha_guest_off_tell(core, effects, vm, 0);

@@ -67,7 +67,7 @@ static HaUnmet by_fencing(const HaConfig *config, const HaConfigNode *node)
     if (gap == HA_FENCE_GAP_NONE)
         return (HaUnmet){
             .why = g_strdup_printf("%s is lost, and Pacemaker starts no VM until that host is fenced", node->node),
-            .remedy = g_strdup("nothing to do yet, but if fencing takes minutes, run 'hactl fence check'"),
+            .remedy = g_strdup(HA_WORDING_NO_ACTION " yet, but if fencing takes minutes, run 'hactl fence check'"),
         };
     g_autofree char *remedy = ha_remedy_finish(ha_fence_remedy(config, node->node), NULL, NULL);
     return (HaUnmet){
@@ -155,8 +155,8 @@ static const HaCandidate *still_probing(const GPtrArray *candidates)
 {
     for (guint i = 0; i < candidates->len; i++) {
         const HaCandidate *candidate = candidates->pdata[i];
-        if (candidate->block == HA_BLOCK_NODE_STORAGE && candidate->detail &&
-            g_str_has_suffix(candidate->detail, HA_BLOCK_NOT_PROBED))
+        if (candidate->block == HA_BLOCK_NODE_STORAGE &&
+            ha_wording_block_awaits(candidate->block, candidate->detail, NULL) == HA_AWAITS_PROBE)
             return candidate;
     }
     return NULL;

@@ -53,7 +53,7 @@ static gboolean is_ours(const HaCore *core, const HaConfigVm *vm, const char *no
         if (note->kind == HA_NOTE_APPLIED && core->view->now_s - note->time_s < OFTEN_S)
             return TRUE;
         if (note->kind == HA_NOTE_VM_STATE && g_strcmp0(note->vm, vm->name) == 0)
-            return note->text && (g_str_has_prefix(note->text, "stop ") || g_str_has_prefix(note->text, "restart "));
+            return note->stop_requested;
     }
     return FALSE;
 }

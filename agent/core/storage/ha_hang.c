@@ -22,7 +22,7 @@ const HaReportStorage *ha_hang_pool(const HaView *view, const char *vm, const ch
 
 gboolean ha_hang_probe_hangs(const HaReportStorage *pool)
 {
-    return !pool->ok && pool->reason && g_str_has_suffix(pool->reason, HA_HANG_REASON);
+    return !pool->ok && pool->hangs;
 }
 
 const HaReportStorage *ha_hang_saturated(const HaView *view, const HaConfigVm *vm, const char *node)

@@ -11,10 +11,10 @@
 #define HA_HANG_H
 
 #include "agent/core/model/ha_view.h"
+#include "agent/core/util/ha_wording.h"
 
-#define HA_HANG "storage-hangs"            /* also the id of the row in ha_ground_rows.h */
-#define HA_HANG_STALL_MS 5000              /* no request has completed for at least this long when the fact appears */
-#define HA_HANG_REASON "the storage hangs" /* ends HaReportStorage.reason while a probe has not returned */
+#define HA_HANG "storage-hangs" /* also the id of the row in ha_ground_rows.h */
+#define HA_HANG_STALL_MS 5000   /* no request has completed for at least this long when the fact appears */
 
 /** ha_hang_needs - by the definition that @vm runs with, or else its next one. Returns: borrowed, nullable. */
 const HaNeeds *ha_hang_needs(const HaView *view, const HaConfigVm *vm);

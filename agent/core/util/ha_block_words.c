@@ -8,7 +8,7 @@
 
 static gboolean is_unmigratable(HaBlock block, const char *detail)
 {
-    return block == HA_BLOCK_HOST_DEVICE && g_str_has_prefix(detail, HA_BLOCK_UNMIGRATABLE);
+    return block == HA_BLOCK_HOST_DEVICE && ha_wording_unmigratable(detail);
 }
 
 /* Details that end in a remedy of their own, after a semicolon. */
@@ -49,7 +49,7 @@ char *ha_block_words(HaBlock block, const char *detail, const char *vm, const ch
 
 gboolean ha_block_words_without_restart(char *remedy)
 {
-    if (!remedy || !g_str_has_suffix(remedy, HA_BLOCK_OR_RESTART))
+    if (!ha_wording_advises_restart(remedy))
         return FALSE;
     remedy[strlen(remedy) - strlen(HA_BLOCK_OR_RESTART)] = '\0';
     return TRUE;

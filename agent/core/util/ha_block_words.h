@@ -7,21 +7,7 @@
 #define HA_BLOCK_WORDS_H
 
 #include "agent/core/util/ha_types.h"
-
-/* The remedy of an HA_BLOCK_UNKNOWN that ends by itself within seconds. */
-#define HA_BLOCK_SOON "wait a few seconds, then run the command again"
-
-/* Ends the detail of an HA_BLOCK_NODE_STORAGE that has no verdict yet. */
-#define HA_BLOCK_NOT_PROBED "not probed yet"
-
-/* In the detail of an HA_BLOCK_NODE_BARRED: the host lacked a local disk. That ban is lifted once the VM runs. */
-#define HA_BLOCK_NO_DISK "disk unavailable: "
-
-/* Begins an HaNeeds.host_device that names a setting rather than a device: "...WHAT; REMEDY". */
-#define HA_BLOCK_UNMIGRATABLE "libvirt cannot migrate "
-
-/* Ends the remedies of the blocks that a restart on another host gets around. */
-#define HA_BLOCK_OR_RESTART ", or allow a stop and start with --restart"
+#include "agent/core/util/ha_wording.h"
 
 /**
  * ha_block_words - @detail: nullable; as ha_place_check and ha_plan_movable set it: of some blocks "WHAT; REMEDY".
@@ -37,8 +23,5 @@ char *ha_block_words(HaBlock block, const char *detail, const char *vm, const ch
 gboolean ha_block_words_without_restart(char *remedy);
 /** ha_block_restart_helps - can a VM with this @block still be stopped, and started on another host? */
 gboolean ha_block_restart_helps(HaBlock block);
-
-/* The detail of HA_BLOCK_BUSY during a backup. */
-#define HA_BLOCK_BACKUP "a backup job is running"
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "agent/core/util/ha_vm_name.h"
+#include "agent/core/util/ha_wording.h"
 
 /* Control characters, which no name contains. */
 #define COMMAND "\001"
@@ -16,20 +17,26 @@ HaRemedy ha_remedy(const char *format, ...)
     g_string_replace(marked, "{}", SUBJECT, 0);
     va_list args;
     va_start(args, format);
-    HaRemedy remedy = {g_strdup_vprintf(marked->str, args), FALSE};
+    HaRemedy remedy = {g_strdup_vprintf(marked->str, args), FALSE, FALSE};
     va_end(args);
     return remedy;
 }
 
 HaRemedy ha_remedy_received(const char *text)
 {
-    return (HaRemedy){g_strdelimit(g_strdup(text ? text : ""), COMMAND SUBJECT, ' '), TRUE};
+    return (HaRemedy){g_strdelimit(g_strdup(text ? text : ""), COMMAND SUBJECT, ' '), TRUE, ha_wording_no_action(text)};
+}
+
+HaRemedy ha_remedy_no_action(HaRemedy remedy)
+{
+    remedy.no_action = TRUE;
+    return remedy;
 }
 
 HaRemedy ha_remedy_join(HaRemedy first, HaRemedy second)
 {
     g_autofree char *a = first.marked, *b = second.marked;
-    return (HaRemedy){g_strconcat(a, b, NULL), first.received || second.received};
+    return (HaRemedy){g_strconcat(a, b, NULL), first.received || second.received, first.no_action};
 }
 
 char *ha_remedy_finish(HaRemedy remedy, const char *subject, GPtrArray **ret_commands)

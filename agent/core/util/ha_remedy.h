@@ -15,14 +15,17 @@
 #include <glib.h>
 
 typedef struct {
-    char *marked;      /* private */
-    gboolean received; /* it arrived as plain text, so its commands are not marked */
+    char *marked;       /* private */
+    gboolean received;  /* it arrived as plain text, so its commands are not marked */
+    gboolean no_action; /* the problem ends by itself */
 } HaRemedy;
 
 HaRemedy ha_remedy(const char *format, ...) G_GNUC_PRINTF(1, 2);
 #define HA_NO_REMEDY ha_remedy("%s", "")
 /** ha_remedy_received - a remedy that another host, program or file supplied as text. @text: nullable. */
 HaRemedy ha_remedy_received(const char *text);
+/** ha_remedy_no_action - @remedy, marked as that of a problem that ends by itself. */
+HaRemedy ha_remedy_no_action(HaRemedy remedy);
 /** ha_remedy_join - @first, directly followed by @second. */
 HaRemedy ha_remedy_join(HaRemedy first, HaRemedy second);
 

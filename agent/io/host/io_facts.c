@@ -162,6 +162,6 @@ void io_facts_fill(const IoFacts *facts, HaReport *report)
     for (guint i = 0; i < facts->n; i++)
         for (guint j = 0; j < facts->looks[i].found->len; j++) {
             const HaFact *fact = facts->looks[i].found->pdata[j];
-            g_ptr_array_add(report->facts, ha_fact_new(fact->id, fact->subject, fact->text, fact->value));
+            g_ptr_array_add(report->facts, ha_record_copy(&ha_fact_record, fact));
         }
 }

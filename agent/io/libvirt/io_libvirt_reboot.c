@@ -54,6 +54,6 @@ void io_libvirt_reboots_fill(IoLibvirtReboots *reboots, HaReport *report)
         if (ABS(now_ms - fact->value) > HA_REBOOTED_TOLD_S * 1000)
             g_ptr_array_remove_index(reboots->told, i);
         else
-            g_ptr_array_add(report->facts, ha_fact_new(fact->id, fact->subject, fact->text, fact->value));
+            g_ptr_array_add(report->facts, ha_record_copy(&ha_fact_record, fact));
     }
 }

@@ -5,6 +5,7 @@
 
 #include "agent/base/io_run.h"
 #include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_wording.h"
 #include "agent/io/storage/io_rejected.h"
 #include "agent/local/io_cib_xml.h"
 
@@ -236,7 +237,7 @@ char *io_fence_login_try(const IoFenceLogin *device, gint64 *ret_took_ms, gboole
     *ret_rejected = FALSE;
     if (!argv)
         return g_strdup_printf(
-            "the fence agent %s is not installed on that host", device->agent ? device->agent : "(none)");
+            "the fence agent %s" HA_WORDING_NOT_INSTALLED " on that host", device->agent ? device->agent : "(none)");
     /* A verbose agent hides the password from the system log, but not this key: it is verbose only after a failure. */
     gboolean tells = tells_when_verbose(device), has_key = ha_sorted_find(device->parameters, "hexadecimal_kg") != NULL;
     g_autoptr(IoRun) run = run_agent(argv, input, tells && !has_key, ret_took_ms);

@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "agent/base/io_run.h"
+#include "agent/core/fencing/ha_sbd.h"
 #include "agent/core/model/ha_fact.h"
 #include "agent/core/util/ha_sorted.h"
+#include "agent/core/util/ha_wording.h"
 #include "agent/io/storage/io_fence_login.h"
 #include "agent/io/storage/io_fence_round.h"
 #include "agent/state/st_file.h"
@@ -17,6 +19,7 @@ typedef struct {
     char *id;     /* first: sorted by it */
     char *stamp;  /* when it was tried */
     char *reason; /* nullable: it answers */
+    HaLoginCause cause;
     gint64 took_ms, tried_us;
     gboolean listed; /* by the look at hand */
 } Known;
@@ -44,12 +47,30 @@ static gboolean is_ours(const IoFenceLogin *device, const char *node)
            g_str_has_prefix(device->agent, "fence_") && strcmp(device->agent, "fence_watchdog") != 0;
 }
 
+/* @reason: the agent's own output, if it is installed. */
+static HaLoginCause cause_of(const IoFenceLogin *device, const char *reason)
+{
+    g_autofree char *path = NULL;
+    g_autofree const char **argv = io_fence_login_argv(device, &path);
+    if (!argv)
+        return g_strcmp0(device->agent, HA_SBD_AGENT) == 0 ? HA_LOGIN_NO_SBD_AGENT : HA_LOGIN_NO_AGENT;
+    return strstr(reason, "No such file") ? HA_LOGIN_NO_FILE : HA_LOGIN_OTHER;
+}
+
+static HaFact *fact_of(const Known *known)
+{
+    HaFact *fact = ha_fact_new("fence-login", known->id, known->reason, known->took_ms);
+    fact->cause = known->cause;
+    return fact;
+}
+
 static void try_it(const IoFenceLogin *device, Known *known)
 {
     g_free(known->stamp);
     known->stamp = io_fence_login_stamp(device);
     g_free(known->reason);
     known->reason = io_fence_login_poll(device, ST_LOGINS, &known->took_ms);
+    known->cause = known->reason ? cause_of(device, known->reason) : HA_LOGIN_UNKNOWN;
     known->tried_us = g_get_monotonic_time();
 }
 
@@ -106,6 +127,6 @@ void io_look_fence(GPtrArray *facts)
         if (!known->listed)
             g_ptr_array_remove_index(all, i);
         else if (known->stamp)
-            g_ptr_array_add(facts, ha_fact_new("fence-login", known->id, known->reason, known->took_ms));
+            g_ptr_array_add(facts, fact_of(known));
     }
 }

@@ -521,6 +521,7 @@ guint io_storage_left_out(const IoStorage *storage)
 static HaReportStorage *say(const Target *target)
 {
     HaReportStorage *said = ha_report_storage_new(target->key, target->ok, target->ok ? NULL : target->reason);
+    said->hangs = !target->ok && target->hung;
     HaReportStorage text = *said;
 
     if (!target->ok)

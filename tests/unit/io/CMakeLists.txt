@@ -2,6 +2,7 @@
 ha_unit_test(control ha_io ha_wire)
 ha_unit_test(control_socket ha_io ha_wire)
 ha_unit_test(io_history ha_io)
+ha_unit_test(io_older_texts ha_io ha_wire)
 ha_unit_test(io_job ha_io)
 
 ha_unit_test(cib/cib ha_io)

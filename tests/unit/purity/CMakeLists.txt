@@ -11,4 +11,5 @@ add_test(NAME unit.circles-folders COMMAND ${CMAKE_CURRENT_LIST_DIR}/folders ${P
 set_tests_properties(unit.circles-folders PROPERTIES LABELS unit TIMEOUT 60)
 add_test(NAME unit.processes COMMAND ${CMAKE_CURRENT_LIST_DIR}/processes ${PROJECT_SOURCE_DIR})
 add_test(NAME unit.transient-units COMMAND ${CMAKE_CURRENT_LIST_DIR}/transient-units ${PROJECT_SOURCE_DIR})
-set_tests_properties(unit.processes unit.transient-units PROPERTIES LABELS unit TIMEOUT 60)
+add_test(NAME unit.wording COMMAND ${CMAKE_CURRENT_LIST_DIR}/wording ${PROJECT_SOURCE_DIR})
+set_tests_properties(unit.processes unit.transient-units unit.wording PROPERTIES LABELS unit TIMEOUT 60)

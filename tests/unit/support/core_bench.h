@@ -53,13 +53,14 @@ static inline void give_report(Bench *bench, const char *node)
         const HaReportStorage *storage = from->storage->pdata[i];
         HaReportStorage *copy = ha_report_storage_new(storage->key, storage->ok, storage->reason);
         copy->good_age_ms = storage->good_age_ms;
+        copy->hangs = storage->hangs;
         copy->total_bytes = storage->total_bytes;
         copy->shared = storage->shared;
         g_ptr_array_add(report->storage, copy);
     }
     for (guint i = 0; i < from->facts->len; i++) {
         const HaFact *fact = from->facts->pdata[i];
-        g_ptr_array_add(report->facts, ha_fact_new(fact->id, fact->subject, fact->text, fact->value));
+        g_ptr_array_add(report->facts, ha_record_copy(&ha_fact_record, fact));
     }
     g_ptr_array_add(report->bridges, g_strdup("br0"));
     for (guint i = 0; i < from->vms->len; i++) {

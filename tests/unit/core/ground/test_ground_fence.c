@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "agent/core/ground/ha_ground.h"
+#include "agent/core/util/ha_wording.h"
 #include "tests/unit/support/core_fixture.h"
 
 static HaView *view_with_device(void)
@@ -16,7 +17,9 @@ static HaView *view_with_device(void)
 
 static void says(HaView *view, const char *node, const char *reason, gint64 took_ms)
 {
-    g_ptr_array_add(fixture_report(view, node)->facts, ha_fact_new("fence-login", "hactl-fence-n1", reason, took_ms));
+    HaFact *fact = ha_fact_new("fence-login", "hactl-fence-n1", reason, took_ms);
+    fact->cause = ha_wording_login_cause(reason);
+    g_ptr_array_add(fixture_report(view, node)->facts, fact);
 }
 
 static void a_host_without_the_password_is_named(void **state G_GNUC_UNUSED)

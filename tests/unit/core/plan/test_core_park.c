@@ -167,6 +167,30 @@ static void after_the_deadline_it_stays(void **state)
     bench_free(&bench);
 }
 
+static void a_vm_whose_name_ends_another_is_news(void **state)
+{
+    Bench bench = bench_draining();
+    let_vm1_land(&bench);
+    give_done(&bench, effect(&bench, HA_EFFECT_CHANGE)->id, HA_DONE_REFUSED);
+    fixture_node(bench.world, "node1")->wish.deadline_s = bench.now_ms / 1000;
+    bench.now_ms += 1000;
+    give_config(&bench);
+    bench.now_ms += HA_STABLE_MS;
+    step(&bench, (HaEvent){.kind = HA_EVENT_TICK});
+    assert_int_equal(notes_of(&bench, HA_NOTE_DRAIN_PARTIAL), 1); /* it names vm2 */
+
+    fixture_add(bench.world, "m2", "node1", 512);
+    guint said = 0;
+    give_config(&bench);
+    for (guint i = 0; i < 4; i++) {
+        said += notes_of(&bench, HA_NOTE_DRAIN_PARTIAL);
+        bench.now_ms += HA_STABLE_MS / 2;
+        give_report(&bench, "node1");
+    }
+    assert_int_equal(said + notes_of(&bench, HA_NOTE_DRAIN_PARTIAL), 1);
+    bench_free(&bench);
+}
+
 /* ---- the way back ---- */
 
 static Bench bench_parked(void)
@@ -235,6 +259,7 @@ int main(void)
         cmocka_unit_test(only_those_whose_group_says_so),
         cmocka_unit_test(it_stops_last_and_the_drain_is_done),
         cmocka_unit_test(after_the_deadline_it_stays),
+        cmocka_unit_test(a_vm_whose_name_ends_another_is_news),
         cmocka_unit_test(the_undrain_starts_it),
         cmocka_unit_test(a_new_leader_starts_it),
         cmocka_unit_test(an_admins_word_counts),

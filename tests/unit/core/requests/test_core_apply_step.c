@@ -150,9 +150,9 @@ static void the_answer_says_what_is_left(void **state)
 {
     g_autofree char *last = ha_apply_step_answer(1, 0), *first = ha_apply_step_answer(240, 800);
     assert_string_equal(last, "1 change written");
-    assert_int_equal(ha_apply_step_left(last), 0);
-    assert_int_equal(ha_apply_step_left(first), 800);
-    assert_int_equal(ha_apply_step_left("nothing to change"), 0);
+    assert_int_equal(ha_wording_vms_left(last), 0);
+    assert_int_equal(ha_wording_vms_left(first), 800);
+    assert_int_equal(ha_wording_vms_left("nothing to change"), 0);
 }
 
 int main(void)

@@ -36,6 +36,7 @@ static void hear(Bench *bench, HaNote *note)
 {
     note->time_s = bench->now_ms / 1000;
     note->id = (bench->core->my_term << 32) + ++bench->core->note_counter;
+    ha_note_upgrade(note);
     step(bench, (HaEvent){.kind = HA_EVENT_NOTE, .note = note});
 }
 

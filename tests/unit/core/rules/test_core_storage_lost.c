@@ -253,7 +253,8 @@ static void nfs_hangs(Bench *bench, guint32 good_age_ms)
     pool->ok = FALSE;
     pool->good_age_ms = good_age_ms;
     g_free(pool->reason);
-    pool->reason = g_strdup("no answer: " HA_HANG_REASON);
+    pool->reason = g_strdup("no answer");
+    pool->hangs = TRUE;
 }
 
 static void vm1_hangs(Bench *bench, guint32 good_age_ms)

@@ -66,6 +66,7 @@ static void a_vm_that_was_lost_is_not_said_to_stay(void **state)
 {
     HaNote *note = ha_note_new(HA_NOTE_MOVE_FAILED);
     note->text = g_strdup("QEMU exited (" HA_NOTE_NOWHERE ")");
+    note->vm_down = TRUE;
     g_autofree char *sentence = ha_note_sentence(note);
     assert_null(strstr(sentence, "stays"));
     ha_note_free(note);
