@@ -224,6 +224,8 @@ static void take_finished(IoCibHistory *history, const Record *record, Failures 
         history->place->left_for = g_strdup(record->target);
     if (record->interval_ms == 0)
         history->place->pending = has_left ? HA_OP_STOP : HA_OP_NONE;
+    if (record_failed(record))
+        history->place->found_stopped = record->op == HA_OP_MONITOR && record->rc == RC_NOT_RUNNING;
     history->place->active = active_after(record, history->place->active);
     failures_add(failures, record);
 }

@@ -85,6 +85,7 @@ static HaConfigVm *vm_picture(const Sim *sim, const SimVm *vm)
             copy->leaving_for = g_strdup(sim_node_name(sim, vm->act_to));
         copy->failed_migrate_to = place->failed_migrate_to;
         copy->failures = place->refused_ms > sim->now_ms ? HA_FAILURES_MAX : place->crashes;
+        copy->found_stopped = place->crashes > 0;
         copy->exit_reason = g_strdup(place->reason);
         copy->start_refusal = place->refused_ms > sim->now_ms ? g_strdup(place->refusal) : NULL;
         g_ptr_array_add(picture->places, copy);

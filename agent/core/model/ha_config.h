@@ -113,6 +113,7 @@ typedef struct {
     HaOp pending;
     gboolean failed_migrate_to; /* its newest migrate_to on this node failed and is not cleaned up */
     gboolean failed;            /* some other action failed and is not cleaned up */
+    gboolean found_stopped;     /* its newest failure on record, old or not, is a monitor that found it not running */
     char *exit_reason;          /* nullable: of the failure */
     char *start_refusal;        /* nullable: why its last start there failed; stands after the stop that follows, as
                                    Pacemaker's bar does */

@@ -21,12 +21,15 @@ typedef struct {
     gboolean stays_off; /* it was shut down from inside, and Pacemaker is to be told */
     char *ended_on;     /* the host of that end; set if stays_off is */
     char *held_on;      /* nullable: the target of its move, whose resource agent was told to wait for that */
+    char *well_on;      /* nullable: where Pacemaker last had it as running, with no failure and no action */
+    guint32 failures;   /* its fail count there at that time */
 } End;
 
 static void clear(void *thing)
 {
     g_free(((End *)thing)->ended_on);
     g_free(((End *)thing)->held_on);
+    g_free(((End *)thing)->well_on);
 }
 
 static const HaRecallKind ENDS = {HA_RECALL_VMS, sizeof(End), clear};
@@ -39,6 +42,47 @@ static gboolean by_itself(const HaConfigVm *vm, const char *node, gboolean migra
     if (!vm->managed || !vm->wanted_running || vm->off.since_s)
         return FALSE;
     return migrates ? !place || place->pending != HA_OP_STOP : place && place->active && !ha_config_vm_acts(vm);
+}
+
+/* Follow the fail count, up to the last moment at which both Pacemaker and the host had the VM as running. */
+static void watch_failures(HaCore *core, const HaConfigVm *vm)
+{
+    HaWhere where = ha_view_where(core->view, vm->name);
+    const HaConfigPlace *place = where.state == HA_VM_RUNNING ? ha_sorted_find(vm->places, where.node) : NULL;
+    if (!place || !place->active || place->failed || place->pending == HA_OP_STOP)
+        return;
+    End *mark = ha_recall_of(core->recall, &ENDS, vm->name);
+    if (g_strcmp0(mark->well_on, place->node) != 0) {
+        g_free(mark->well_on);
+        mark->well_on = g_strdup(place->node);
+    }
+    mark->failures = place->failures;
+}
+
+static gboolean is_counted(const End *mark, const HaConfigVm *vm, const char *node)
+{
+    const HaConfigPlace *place = ha_sorted_find(vm->places, node);
+    return place && g_strcmp0(mark->well_on, node) == 0 && place->failures > mark->failures;
+}
+
+/* Pacemaker's monitor has found the VM gone before the host's report came. After any other failure, the end may be the
+ * work of the resource agent's stop, which libvirt cannot tell from a crash. */
+static gboolean monitor_was_first(const End *mark, const HaConfigVm *vm, const char *node)
+{
+    const HaConfigPlace *place = ha_sorted_find(vm->places, node);
+    return vm->managed && vm->wanted_running && !vm->off.since_s && place && place->found_stopped &&
+           (place->failed || is_counted(mark, vm, node));
+}
+
+/* Somebody is starting it. The start that was to adopt it waits for Pacemaker to be told (ra_adopt.h). */
+static gboolean is_starting(const HaConfigVm *vm)
+{
+    for (guint i = 0; i < vm->places->len; i++) {
+        const HaConfigPlace *place = vm->places->pdata[i];
+        if (place->pending == HA_OP_START && g_strcmp0(place->node, vm->mark.to) != 0)
+            return TRUE;
+    }
+    return FALSE;
 }
 
 /* Did hactl ask for its stop, or take part in it? Its last word on the VM says so. */
@@ -74,7 +118,8 @@ static gboolean stays_off(const HaConfig *config, const HaConfigVm *vm)
     return group && group->on_shutdown == HA_SHUTDOWN_STAY_OFF;
 }
 
-/* Pacemaker counts every end as a failure, and starts a VM no more where it failed as often as its group allows. */
+/* Pacemaker counts every end as a failure, and starts a VM no more where it failed as often as its group allows.
+ * @node: where this failure is still to be counted; NULL if Pacemaker has counted it. */
 static char *next_text(const HaView *view, const HaConfigVm *vm, const char *node)
 {
     if (ha_halt_of(view->config) != HA_HALT_NONE)
@@ -152,6 +197,17 @@ static gboolean is_watched_panic(const HaView *view, const HaConfigVm *vm, const
            ha_view_where(view, vm->name).state == state;
 }
 
+/* After a failed monitor: is it too late to keep the VM off? */
+static gboolean is_restarted(const HaConfigVm *vm)
+{
+    for (guint i = 0; i < vm->places->len; i++) {
+        const HaConfigPlace *place = vm->places->pdata[i];
+        if (place->active && !place->failed && place->pending != HA_OP_STOP)
+            return TRUE;
+    }
+    return is_starting(vm);
+}
+
 static void take(HaCore *core, GPtrArray *effects, const char *node, const HaReportEnd *end)
 {
     const HaConfigVm *vm = ha_config_find_vm(core->view->config, end->name);
@@ -166,26 +222,28 @@ static void take(HaCore *core, GPtrArray *effects, const char *node, const HaRep
     mark->ended_s = end->time_s;
     if (interruption == HA_INTERRUPTION_COPY || is_watched_panic(core->view, vm, end, HA_VM_CRASHED))
         return;
-    if (!by_itself(vm, node, interruption == HA_INTERRUPTION_GUEST)) {
+    gboolean noticed = monitor_was_first(mark, vm, node);
+    if (!noticed && !by_itself(vm, node, interruption == HA_INTERRUPTION_GUEST)) {
         const char *stopped = effects ? stopped_text(core, vm, node, end->how) : NULL;
         if (stopped)
             say(core, effects, vm->name, node, stopped);
         return;
     }
-    g_autofree char *next = next_text(core->view, vm, node);
+    g_autofree char *next = next_text(core->view, vm, is_counted(mark, vm, node) ? NULL : node);
     g_autofree char *crash = end->how == HA_END_CRASHED ? crash_text(mark, end->time_s, next) : NULL;
-    mark->stays_off = end->how == HA_END_SHUT_DOWN && stays_off(core->view->config, vm);
+    gboolean restarts = noticed && is_restarted(vm);
+    mark->stays_off = end->how == HA_END_SHUT_DOWN && stays_off(core->view->config, vm) && !restarts;
     g_free(mark->ended_on);
     mark->ended_on = g_strdup(node);
     if (interruption == HA_INTERRUPTION_GUEST)
         ha_move_interrupted_by(core, vm, node, end->how);
-    if (mark->stays_off && g_strcmp0(node, vm->pin) == 0) {
+    if (mark->stays_off && !noticed && g_strcmp0(node, vm->pin) == 0) {
         g_free(mark->held_on);
         mark->held_on = g_strdup(node);
     }
     if (!effects)
         return;
-    if (mark->stays_off)
+    if (mark->stays_off && !noticed)
         hold_monitor(core, effects, vm->name, node, TRUE);
     g_autofree char *ended = crash ? NULL : end_text(end->how, mark->stays_off, next);
     say(core, effects, vm->name, node, crash ? crash : ended);
@@ -223,16 +281,10 @@ static gboolean is_held(const HaView *view, const HaConfigVm *vm, const End *mar
     return place && place->active && host && host->state == HA_NODE_ONLINE && !ha_view_where(view, vm->name).report;
 }
 
-/* Somebody has started it meanwhile, or told Pacemaker; or it did not end after all. The start that was to adopt
- * it waits for Pacemaker to be told (ra_adopt.h). */
+/* Somebody has started it meanwhile, or told Pacemaker; or it did not end after all. */
 static gboolean is_moot(const HaView *view, const HaConfigVm *vm, const End *mark)
 {
-    for (guint i = 0; i < vm->places->len; i++) {
-        const HaConfigPlace *place = vm->places->pdata[i];
-        if (place->pending == HA_OP_START && g_strcmp0(place->node, vm->mark.to) != 0)
-            return TRUE;
-    }
-    return !vm->wanted_running || (!is_still_told(view, mark) && !is_held(view, vm, mark));
+    return is_starting(vm) || !vm->wanted_running || (!is_still_told(view, mark) && !is_held(view, vm, mark));
 }
 
 /* On every host, so that a later leader does not act on an end that is over. */
@@ -257,6 +309,8 @@ static void ha_vm_ended_watch(HaCore *core, GPtrArray *effects)
         for (guint j = 0; report && j < report->ends->len; j++)
             take(core, effects, node, report->ends->pdata[j]);
     }
+    for (guint i = 0; config && i < config->vms->len; i++)
+        watch_failures(core, config->vms->pdata[i]);
 }
 
 /* Tell Pacemaker of those that stay off. Starts at most one write. */

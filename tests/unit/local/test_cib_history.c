@@ -237,12 +237,31 @@ static void test_no_transition_key(void **state)
     xmlFreeDoc(doc);
 }
 
+/* The failure stays on record after the stop that follows it. */
+static void test_found_stopped(void **state)
+{
+    static const int codes[] = {7, 1};
+    for (guint i = 0; i < G_N_ELEMENTS(codes); i++) {
+        g_autofree char *text = g_strdup_printf(
+            "<lrm_resource id='v'><lrm_rsc_op operation='monitor' interval='10000' op-status='0' rc-code='%d' "
+            "call-id='3'/><lrm_rsc_op operation='stop' op-status='0' rc-code='0' call-id='4'/></lrm_resource>",
+            codes[i]);
+        xmlDoc *doc = xmlReadMemory(text, (int)strlen(text), "history", NULL, 0);
+        IoCibHistory history;
+        assert_true(io_cib_history_read(xmlDocGetRootElement(doc), "node9", &history));
+        assert_int_equal(history.place->found_stopped, codes[i] == 7);
+        ha_config_place_free(history.place);
+        xmlFreeDoc(doc);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_cases),
         cmocka_unit_test(test_malformed),
         cmocka_unit_test(test_no_transition_key),
+        cmocka_unit_test(test_found_stopped),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

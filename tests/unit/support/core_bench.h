@@ -138,6 +138,7 @@ static inline HaConfigVm *copy_vm(const HaConfigVm *vm)
         new->leaving_for = g_strdup(place->leaving_for);
         new->left_for = g_strdup(place->left_for);
         new->failures = place->failures;
+        new->found_stopped = place->found_stopped;
         g_ptr_array_add(copy->places, new);
     }
     return copy;

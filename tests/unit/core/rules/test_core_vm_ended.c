@@ -238,6 +238,81 @@ static void every_other_end_is_told_by_what_it_was(void **state)
     }
 }
 
+/* What Pacemaker has on vm1 after a failed monitor on node1. */
+typedef struct {
+    gboolean found_stopped, failed;
+    guint32 failures;
+    HaOp pending;
+} Noticed;
+
+static void give_noticed(Bench *bench, const Noticed *noticed)
+{
+    HaConfigPlace *place = fixture_place(bench->world, "vm1", "node1");
+    place->found_stopped = noticed->found_stopped;
+    place->failed = noticed->failed;
+    place->failures = noticed->failures;
+    place->pending = noticed->pending;
+    place->active = noticed->pending == HA_OP_STOP;
+    give_config(bench);
+}
+
+/* The group allows one more restart. The first row is the usual order: the report comes before the monitor. */
+static void a_crash_is_reported_whoever_notices_it_first(void **state)
+{
+    static const Noticed rows[] = {
+        {0},
+        {TRUE, TRUE, 0, HA_OP_NONE},
+        {TRUE, TRUE, 1, HA_OP_STOP},
+        {TRUE, FALSE, 1, HA_OP_NONE},
+        {TRUE, FALSE, 1, HA_OP_START},
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Bench bench = bench_with(HA_SHUTDOWN_RESTART);
+        fixture_vm(bench.world, "vm1")->threshold = 2;
+        fixture_place(bench.world, "vm1", "node2")->failures = 2;
+        fixture_place(bench.world, "vm1", "node3")->failures = 2;
+        give_config(&bench);
+        if (i)
+            give_noticed(&bench, &rows[i]);
+        give_end(&bench, HA_END_CRASHED, 1000);
+        assert_string_equal(said(&bench), "the VM crashed, and will be restarted");
+        give_noticed(&bench, &rows[2]);
+        assert_string_equal(said(&bench), "");
+        bench_free(&bench);
+    }
+}
+
+/* libvirt reports a QEMU process that was killed as crashed. */
+static void the_agents_kill_is_no_crash(void **state)
+{
+    static const Noticed rows[] = {
+        {FALSE, TRUE, 2, HA_OP_STOP}, /* the monitor has failed in another way */
+        {TRUE, FALSE, 1, HA_OP_STOP}, /* an earlier crash is still on record */
+    };
+    for (gsize i = 0; i < G_N_ELEMENTS(rows); i++) {
+        Bench bench = bench_with(HA_SHUTDOWN_RESTART);
+        fixture_place(bench.world, "vm1", "node1")->failures = 1;
+        give_config(&bench);
+        give_noticed(&bench, &rows[i]);
+        give_end(&bench, HA_END_CRASHED, 1000);
+        assert_string_equal(said(&bench), "");
+        bench_free(&bench);
+    }
+}
+
+static void a_guest_stays_off_unless_its_start_has_begun(void **state)
+{
+    for (guint begun = 0; begun < 2; begun++) {
+        Bench bench = bench_with(HA_SHUTDOWN_STAY_OFF);
+        give_noticed(&bench, &(Noticed){TRUE, !begun, 1, begun ? HA_OP_START : HA_OP_STOP});
+        give_end(&bench, HA_END_SHUT_DOWN, 1000);
+        assert_non_null(strstr(said(&bench), begun ? "inside the guest, and will be restarted" : "stays off"));
+        assert_int_equal(effect(&bench, HA_EFFECT_CHANGE) == NULL, begun);
+        assert_null(effect(&bench, HA_EFFECT_OFF));
+        bench_free(&bench);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -251,6 +326,9 @@ int main(void)
         cmocka_unit_test(what_pacemaker_stopped_behind_a_cut_does_not_stay_off),
         cmocka_unit_test(what_hactl_asked_for_is_no_news),
         cmocka_unit_test(every_other_end_is_told_by_what_it_was),
+        cmocka_unit_test(a_crash_is_reported_whoever_notices_it_first),
+        cmocka_unit_test(the_agents_kill_is_no_crash),
+        cmocka_unit_test(a_guest_stays_off_unless_its_start_has_begun),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
