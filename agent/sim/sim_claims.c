@@ -88,11 +88,21 @@ static void check_returned(Sim *sim, guint leader, guint node, const HaNote *not
 
 /* ---- failovers ---- */
 
+/* Without a leader, a failover is announced long after it has happened. */
+static gboolean ran_after(const Sim *sim, guint vm, guint to, guint lost)
+{
+    const SimStay *stay;
+    gboolean ran = FALSE;
+    for (guint i = 0; (stay = sim_stay_nth(sim, vm, i)) && stay->node != lost; i++)
+        ran |= stay->node == to;
+    return ran && stay;
+}
+
 static void check_recovered(Sim *sim, guint node, const HaNote *note)
 {
-    guint vm = sim_find_vm(sim, note->vm);
-    if (!sim_stay_was_on(
-            sim, vm, sim_find_node(sim, note->to), sim->truth->nodes[node].lost_ms - SIM_TRUTH_LAG_MS, FALSE))
+    guint vm = sim_find_vm(sim, note->vm), to = sim_find_node(sim, note->to);
+    if (!sim_stay_was_on(sim, vm, to, sim->truth->nodes[node].lost_ms - SIM_TRUTH_LAG_MS, FALSE) &&
+        !ran_after(sim, vm, to, node))
         refute(sim, note, vm, "has not run there");
 }
 
