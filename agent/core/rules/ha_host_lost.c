@@ -36,6 +36,18 @@ static gboolean has_left_for(const HaView *view, const HaConfigVm *vm, const cha
     return g_strcmp0(vm->mark.to, node) == 0 && ha_mover_phase(view, vm, NULL) == HA_MARK_LEFT;
 }
 
+/* Pacemaker's history shows a VM as active on a host that it has crashed on or migrated away from. The host's report
+ * knows better. */
+static gboolean may_run_at(const HaView *view, const HaConfigVm *vm, const HaConfigPlace *place)
+{
+    const HaConfigNode *node = ha_config_find_node(view->config, place->node);
+    const HaReport *report = ha_view_report(view, place->node);
+    if (report && report->libvirt == HA_LIBVIRT_OK)
+        return ha_view_is_on(view, vm, place->node) && ha_report_find_vm(report, vm->name);
+    return node && node->state == HA_NODE_ONLINE && !place->failed_migrate_to && !place->leaving_for &&
+           !place->left_for;
+}
+
 /* What is being stopped there does not run again: half a migration that its host's loss has ended, for instance. Nor
  * does what failed to start there: Pacemaker has it active until it is stopped. */
 static const char *active_elsewhere(const HaView *view, const HaConfigVm *vm, const char *node)
@@ -44,7 +56,7 @@ static const char *active_elsewhere(const HaView *view, const HaConfigVm *vm, co
         const HaConfigPlace *place = vm->places->pdata[i];
         gboolean runs = place->active && place->pending != HA_OP_STOP && !place->start_refusal;
         gboolean stale = has_left_for(view, vm, node) && g_str_equal(place->node, vm->mark.from);
-        if (runs && !stale && strcmp(place->node, node) != 0)
+        if (runs && !stale && strcmp(place->node, node) != 0 && may_run_at(view, vm, place))
             return place->node;
     }
     return NULL;
@@ -92,16 +104,15 @@ static gint64 booted_s(const HaReport *report)
     return booted ? booted->value : 0;
 }
 
-/* What the host itself last said counts where Pacemaker has no history of it: that is rebuilt after each election of a
- * DC. @config: NULL during a gap; ha_host_lost_catch_up() then drops the VMs that are not the cluster's. */
+/* Pacemaker's history is rebuilt after each election of a DC, and lacks a migration whose end it has missed.
+ * @config: NULL during a gap; ha_host_lost_catch_up() then drops the VMs that are not the cluster's. */
 static void note_reported_vms(const HaConfig *config, const HaReport *report, HaFailover *failover)
 {
     for (guint i = 0; i < report->vms->len; i++) {
         const HaReportVm *told = report->vms->pdata[i];
         const HaConfigVm *vm = ha_config_find_vm(config, told->name);
-        const HaConfigPlace *place = vm ? place_at(vm, failover->node) : NULL;
-        gboolean unrecorded = vm && vm->wanted_running && vm->managed && (!place || place->pending == HA_OP_START);
-        if (told->state == HA_VM_RUNNING && (!config || unrecorded))
+        gboolean there = told->state == HA_VM_RUNNING || told->state == HA_VM_MIGRATING;
+        if (there && (!config || (vm && vm->wanted_running && vm->managed)))
             ha_failover_vm(failover, told->name);
     }
 }
@@ -240,14 +251,17 @@ void ha_host_lost_catch_up(HaCore *core, gint64 since_ms)
 /* ---- what becomes of the VMs ---- */
 
 /* The host has booted since it was fenced, and runs it again: those that waited for others may go there. */
-static gboolean is_back(const HaConfig *config, const HaFailover *failover, const HaConfigVm *vm, const HaWhere *where)
+static gboolean is_back(const HaView *view, const HaFailover *failover, const HaConfigVm *vm, const HaWhere *where)
 {
     if (failover->rebooted && where->state != HA_VM_RUNNING)
         return FALSE; /* Pacemaker's history of the host may still be that of before the boot */
-    const HaConfigNode *node = ha_config_find_node(config, failover->node);
+    const HaConfigNode *node = ha_config_find_node(view->config, failover->node);
     const HaConfigPlace *place = place_at(vm, failover->node);
-    return (failover->fenced_ms || failover->rebooted) && node && node->state == HA_NODE_ONLINE && place &&
-           place->active;
+    if (!(failover->fenced_ms || failover->rebooted) || !node || node->state != HA_NODE_ONLINE || !place)
+        return FALSE;
+    if (place->pending == HA_OP_START) /* it may wait for the guest for minutes */
+        return where->state == HA_VM_RUNNING && has_rebooted(view, failover);
+    return place->active && may_run_at(view, vm, place);
 }
 
 /* Pacemaker counts a VM as active after a failed start or probe, until it has stopped it. */
@@ -279,7 +293,7 @@ static const char *recovered_on(const HaView *view, const HaFailover *failover, 
     gboolean seen =
         where.state == HA_VM_RUNNING && strcmp(where.node, failover->node) != 0 && !is_being_stopped(vm, where.node);
     const char *to = seen ? where.node : active_elsewhere(view, vm, failover->node);
-    if (!to && is_back(view->config, failover, vm, &where))
+    if (!to && is_back(view, failover, vm, &where))
         to = failover->node;
     if (!to || is_being_stopped(vm, to) || awaits_adoption(vm, to) || (!seen && has_failed_at(vm, to)))
         return NULL;
@@ -397,6 +411,9 @@ static void observe(HaCore *core, const HaConfigNode *node, HaFailover *failover
     if (failover->confirmed && !failover->fenced_ms && has_rebooted(view, failover))
         failover->rebooted = TRUE;
     if (!failover->fenced_ms && !failover->rebooted) {
+        const HaReport *report = ha_view_report(view, failover->node);
+        if (report && !has_rebooted(view, failover)) /* the network has healed before the fencing */
+            note_reported_vms(view->config, report, failover);
         note_vms(view, failover);
         observe_heartbeat(view, failover);
     }

@@ -120,6 +120,7 @@ ha_unit_test(rules/core_storage_lost ha_core)
 ha_unit_test(rules/core_stray ha_core)
 ha_unit_test(rules/core_unmet ha_core)
 ha_unit_test(rules/core_update_run ha_core)
+ha_unit_test(rules/core_restart_news ha_core)
 ha_unit_test(rules/core_vm_ended ha_core)
 ha_unit_test(rules/rulebook ha_core)
 

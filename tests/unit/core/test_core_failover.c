@@ -8,10 +8,10 @@
 static void recover(Scene *scene, gboolean leads)
 {
     scene->now_ms = 106000;
-    place_is(scene, "vm1", "node1", TRUE);
+    runs_on(scene, "vm1", "node1");
     look(scene, leads);
     scene->now_ms = 107250;
-    place_is(scene, "vm2", "node2", TRUE);
+    runs_on(scene, "vm2", "node2");
     look(scene, leads);
 }
 
@@ -44,13 +44,14 @@ static void a_host_that_boots_may_take_its_own(void **state)
     Scene scene = scene_new();
     lose_node3(&scene, TRUE);
     scene.now_ms = 106000;
-    place_is(&scene, "vm1", "node1", TRUE);
+    runs_on(&scene, "vm1", "node1");
     look(&scene, TRUE);
     scene.now_ms = 108000;
     node_is(&scene, "node3", HA_NODE_ONLINE);
     look(&scene, TRUE);
     assert_null(said(&scene, HA_NOTE_VM_RECOVERED, "vm2"));
-    place_is(&scene, "vm2", "node3", TRUE);
+    members(&scene, 0xe);
+    runs_on(&scene, "vm2", "node3");
     look(&scene, TRUE);
     assert_string_equal(said(&scene, HA_NOTE_VM_RECOVERED, "vm2")->to, "node3");
     assert_int_equal(newest(&scene)->state, HA_FAILOVER_DONE);
@@ -95,7 +96,7 @@ static void who_finds_no_place_is_named_with_why(void **state)
     Scene scene = scene_new();
     lose_node3(&scene, TRUE);
     scene.now_ms = 106000;
-    place_is(&scene, "vm1", "node1", TRUE);
+    runs_on(&scene, "vm1", "node1");
     look(&scene, TRUE);
     scene.now_ms = 115000;
     reports(&scene);
@@ -106,7 +107,7 @@ static void who_finds_no_place_is_named_with_why(void **state)
     assert_int_equal(said(&scene, HA_NOTE_FAILOVER_PARTIAL, NULL)->value, 6000);
     scene.now_ms = 200000;
     reports(&scene);
-    place_is(&scene, "vm2", "node2", TRUE);
+    runs_on(&scene, "vm2", "node2");
     look(&scene, TRUE);
     assert_int_equal(said(&scene, HA_NOTE_VM_RECOVERED, "vm2")->at_ms, 1200000);
     assert_int_equal(newest(&scene)->state, HA_FAILOVER_DONE); /* nobody is missing any more */
@@ -129,7 +130,7 @@ static void what_is_being_stopped_does_not_run_again(void **state)
     look(&scene, TRUE);
     assert_null(said(&scene, HA_NOTE_VM_RECOVERED, "vm1"));
     scene.now_ms = 109000;
-    place_is(&scene, "vm1", "node1", TRUE);
+    runs_on(&scene, "vm1", "node1");
     fixture_place(scene.world, "vm1", "node1")->pending = HA_OP_NONE;
     look(&scene, TRUE);
     assert_int_equal(said(&scene, HA_NOTE_VM_RECOVERED, "vm1")->value, 9000);
@@ -148,7 +149,7 @@ static void what_failed_to_start_does_not_run_again(void **state)
     assert_null(said(&scene, HA_NOTE_VM_RECOVERED, "vm1"));
     place_is(&scene, "vm1", "node1", FALSE);
     scene.now_ms = 109000;
-    place_is(&scene, "vm1", "node2", TRUE);
+    runs_on(&scene, "vm1", "node2");
     look(&scene, TRUE);
     assert_string_equal(said(&scene, HA_NOTE_VM_RECOVERED, "vm1")->to, "node2");
     scene_free(&scene);
@@ -214,7 +215,7 @@ static void only_the_newest_record_is_completed(void **state)
         members(&scene, 0xe);
         look(&scene, TRUE);
     }
-    place_is(&scene, "vm1", "node1", TRUE);
+    runs_on(&scene, "vm1", "node1");
     look(&scene, TRUE);
     guint n = scene.spoken->len;
     look(&scene, TRUE);
@@ -342,7 +343,7 @@ static void an_admins_stop_is_not_missed(void **state)
     lose_node3(&scene, TRUE);
     fixture_vm(scene.world, "vm2")->wanted_running = FALSE;
     scene.now_ms = 106000;
-    place_is(&scene, "vm1", "node1", TRUE);
+    runs_on(&scene, "vm1", "node1");
     look(&scene, TRUE);
     assert_non_null(said(&scene, HA_NOTE_FAILOVER_DONE, NULL));
     const HaFailover *failover = newest(&scene);
@@ -437,8 +438,8 @@ static void a_host_that_has_rebooted_did_not_just_return(void **state)
         node3_reports_boot(&scene, rebooted ? 700 : 501);
         assert_int_equal(said(&scene, HA_NOTE_FAILOVER_VOID, NULL) == NULL, rebooted);
         assert_null(said(&scene, HA_NOTE_VM_RECOVERED, NULL)); /* by Pacemaker's old history of node3 */
-        place_is(&scene, "vm1", "node1", TRUE);
-        place_is(&scene, "vm2", "node2", TRUE);
+        runs_on(&scene, "vm1", "node1");
+        runs_on(&scene, "vm2", "node2");
         look(&scene, TRUE);
         assert_int_equal(newest(&scene)->state, rebooted ? HA_FAILOVER_DONE : HA_FAILOVER_VOID);
         assert_null(said(&scene, HA_NOTE_NODE_FENCED, NULL));
@@ -453,6 +454,8 @@ static void a_recovery_is_judged_anew_until_it_is_reported(void **state)
     lose_node3(&scene, FALSE);
     recover(&scene, FALSE);
     place_is(&scene, "vm1", "node1", FALSE);
+    reports(&scene);
+    runs_on(&scene, "vm2", "node2");
     look(&scene, TRUE);
     assert_null(said(&scene, HA_NOTE_VM_RECOVERED, "vm1"));
     assert_non_null(said(&scene, HA_NOTE_VM_RECOVERED, "vm2"));
@@ -468,7 +471,7 @@ static void a_host_that_is_lost_again_has_a_second_failover(void **state)
     node_is(&scene, "node3", HA_NODE_ONLINE);
     members(&scene, 0xe);
     node3_reports_boot(&scene, 700);
-    place_is(&scene, "vm1", "node1", TRUE);
+    runs_on(&scene, "vm1", "node1");
     look(&scene, TRUE);
     members(&scene, 0x6);
     node_is(&scene, "node3", HA_NODE_UNCLEAN);
@@ -480,7 +483,7 @@ static void a_host_that_is_lost_again_has_a_second_failover(void **state)
     assert_int_equal(newest(&scene)->state, HA_FAILOVER_LOST);
     assert_int_equal(newest(&scene)->vms->len, 1);
     node_is(&scene, "node3", HA_NODE_OFFLINE);
-    place_is(&scene, "vm2", "node2", TRUE);
+    runs_on(&scene, "vm2", "node2");
     look(&scene, TRUE);
     assert_string_equal(said(&scene, HA_NOTE_VM_RECOVERED, "vm2")->to, "node2");
     assert_int_equal(newest(&scene)->state, HA_FAILOVER_DONE);
@@ -527,7 +530,8 @@ static void the_fencers_log_tells_whether_a_rebooted_host_was_fenced(void **stat
         look(&scene, TRUE);
         scene.now_ms += 10000;
         members(&scene, 0xe);
-        reports(&scene);
+        runs_on(&scene, "vm1", "node1");
+        runs_on(&scene, "vm2", "node2");
         HaReport *report = ha_report_new("node2", 2);
         report->time_s = 5000;
         g_ptr_array_add(report->facts, ha_fence_used_fact(cases[i].target, "bmc", cases[i].ok, 5000 - cases[i].age_s));
@@ -535,8 +539,6 @@ static void the_fencers_log_tells_whether_a_rebooted_host_was_fenced(void **stat
             step(&scene, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
         node3_reports_boot(&scene, cases[i].rebooted ? 700 : 500);
         node_is(&scene, "node3", HA_NODE_ONLINE);
-        place_is(&scene, "vm1", "node1", TRUE);
-        place_is(&scene, "vm2", "node2", TRUE);
         look(&scene, TRUE);
         guint n_spoken = scene.spoken->len;
         if (late)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "agent/core/ha_core_private.h"
+#include "agent/core/util/ha_sorted.h"
 #include "tests/unit/support/core_fixture.h"
 
 /* Three cores would see the same: this one is node1, which leads when @term stands in the CIB. node3 runs vm1, vm2. */
@@ -23,7 +24,8 @@ static inline void step(Scene *scene, HaEvent event)
     ha_core_step(scene->core, &event, effects);
     for (guint i = 0; i < effects->len; i++) {
         const HaEffect *effect = effects->pdata[i];
-        if (effect->kind == HA_EFFECT_NOTE && ha_note_is_failover(effect->note->kind))
+        if (effect->kind == HA_EFFECT_NOTE &&
+            (ha_note_is_failover(effect->note->kind) || effect->note->kind == HA_NOTE_VM_STATE))
             g_ptr_array_add(scene->spoken, ha_note_copy(effect->note));
     }
 }
@@ -133,6 +135,26 @@ static inline void node_is(Scene *scene, const char *node, HaNodeState state)
 static inline void place_is(Scene *scene, const char *vm, const char *node, gboolean active)
 {
     fixture_place(scene->world, vm, node)->active = active;
+}
+
+/* Pacemaker has started @vm on @node, and that host reports it. */
+static inline void runs_on(Scene *scene, const char *vm, const char *node)
+{
+    HaReport *report = ha_report_new(node, fixture_node(scene->world, node)->node_id);
+    report->libvirt = HA_LIBVIRT_OK;
+    report->mem_total_bytes = 16ull << 30;
+    g_ptr_array_add(report->bridges, g_strdup("br0"));
+    place_is(scene, vm, node, TRUE);
+    for (guint i = 0; i < scene->world->config->vms->len; i++) {
+        const HaConfigVm *one = scene->world->config->vms->pdata[i];
+        const HaConfigPlace *place = ha_sorted_find(one->places, node);
+        if (!place || !place->active)
+            continue;
+        HaReportVm *told = ha_report_vm_new(one->name);
+        told->state = HA_VM_RUNNING;
+        g_ptr_array_add(report->vms, told);
+    }
+    step(scene, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
 }
 
 /* Fenced: Pacemaker forgets its history. */
