@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "agent/core/rules/ha_all_off.h"
+#include "agent/core/rules/ha_failover_arrival.h"
 #include "agent/core/rules/ha_failover_say.h"
 #include "agent/core/rules/ha_unmet.h"
 #include "agent/core/storage/ha_beat.h"
@@ -462,7 +463,8 @@ static void speak(HaCore *core, const HaConfigNode *node, HaFailover *failover, 
         return;
     }
     ha_failover_say_vms(core, failover, effects);
-    if (failover->state == HA_FAILOVER_RECOVERING && all_settled(failover))
+    if (failover->state == HA_FAILOVER_RECOVERING && all_settled(failover) &&
+        !ha_failover_arrival_awaits(core, failover))
         ha_failover_say_end(core, failover, effects);
 }
 
@@ -580,6 +582,7 @@ static void ha_host_lost_watch(HaCore *core, GPtrArray *effects)
     const HaView *view = core->view;
     if (!view->config || !view->config->quorate || !view->quorate)
         return; /* the others look lost from here */
+    ha_failover_arrival_watch(core);
     for (guint i = 0; i < view->config->nodes->len; i++)
         watch_node(core, view->config->nodes->pdata[i], effects);
     const GPtrArray *records = ha_failovers_list(core->failovers);

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 /* The events about restarts and recoveries follow what the hosts report. vm1 and vm2 run on node3. */
+#include <string.h>
+
 #include "agent/core/rules/ha_all_off.h"
 #include "tests/unit/support/failover_scene.h"
 
@@ -111,6 +113,28 @@ static void a_failover_includes_what_only_the_host_has_reported(void **state)
     scene_free(&scene);
 }
 
+/* node3 was cut off while vm3 was migrating to it, and the source no longer has the VM. */
+static void a_failover_waits_for_a_vm_that_left_for_the_host(void **state)
+{
+    Scene scene = scene_new();
+    fixture_add(scene.world, "vm3", "node2", 512);
+    look(&scene, FALSE);
+    HaReport *report = ha_report_new("node3", 3);
+    HaReportVm *incoming = ha_report_vm_new("vm3");
+    report->libvirt = HA_LIBVIRT_OK;
+    incoming->state = HA_VM_INCOMING;
+    g_ptr_array_add(report->vms, incoming);
+    step(&scene, (HaEvent){.kind = HA_EVENT_REPORT, .report = report});
+    lose_node3(&scene, TRUE);
+    runs_on(&scene, "vm1", "node1");
+    runs_on(&scene, "vm2", "node1");
+    look(&scene, TRUE);
+    assert_null(said(&scene, HA_NOTE_FAILOVER_DONE, NULL));
+    report_of(&scene, 2, "vm3", HA_ORIGIN_BOOTED, 500);
+    assert_non_null(strstr(said(&scene, HA_NOTE_FAILOVER_DONE, NULL)->text, "3 VMs recovered"));
+    scene_free(&scene);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -118,6 +142,7 @@ int main(void)
         cmocka_unit_test(a_vm_that_its_host_does_not_have_is_not_recovered),
         cmocka_unit_test(a_recovery_on_the_rebooted_host_is_reported_at_the_boot),
         cmocka_unit_test(a_failover_includes_what_only_the_host_has_reported),
+        cmocka_unit_test(a_failover_waits_for_a_vm_that_left_for_the_host),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
