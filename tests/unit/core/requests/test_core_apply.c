@@ -56,6 +56,16 @@ static HaManifest *manifest(const char *yaml)
     return taken;
 }
 
+/* An older hactl reads from the text what this one reads from the fields. */
+static void assert_text_matches_fields(const HaApplyLine *line)
+{
+    gboolean of_vm = g_str_has_prefix(line->subject, "vms."), refuses = line->kind == HA_APPLY_REFUSE;
+    assert_int_equal(line->starts, !refuses && ha_wording_line_starts(line->text));
+    assert_int_equal(line->defines,
+        of_vm && (line->kind == HA_APPLY_ADD || (line->kind == HA_APPLY_CHANGE && ha_wording_line_defines(line->text))));
+    assert_int_equal(line->migrating, refuses && ha_wording_line_migrating(line->text));
+}
+
 /* Everything but what is left alone: a line each. */
 static char *plan_text(const HaView *view, const char *yaml, HaApplyFlags flags, guint *ret_changes)
 {
@@ -64,6 +74,7 @@ static char *plan_text(const HaView *view, const char *yaml, HaApplyFlags flags,
     GString *text = g_string_new(NULL);
     for (guint i = 0; i < apply->lines->len; i++) {
         const HaApplyLine *line = apply->lines->pdata[i];
+        assert_text_matches_fields(line);
         if (line->kind != HA_APPLY_LEAVE)
             g_string_append_printf(text, "%s %s: %s\n", ha_apply_word(line->kind), line->subject, line->text);
     }
